@@ -28,8 +28,8 @@ void adopt(const Config& config, State& state, ProcessId successor, const Neighb
 }
 
 // The successor asked in the last round has not answered: the next in the list takes its place, and behind the last one
-// is oneself, a ring of one that looks for another. Both papers take it that only who has fallen is silent. Where nobody
-// may fall, silence means nothing.
+// is oneself, a ring of one that looks for another. Both papers take it that only who has fallen is silent. Where
+// nobody may fall, silence means nothing.
 void drop_silent_successor(const Config& config, State& state, Context<Protocol>& context) {
   if (!state.awaits_successor || config.t == 0) return;
   state.awaits_successor = false;
