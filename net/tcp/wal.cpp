@@ -113,7 +113,9 @@ void WalFile::recover(const WalIdentity& identity, WalRecovery& recovery) {
   const ByteView tail = ByteView(bytes).subspan(size_);
   const auto last = std::find_if(tail.rbegin(), tail.rend(), [](std::byte byte) { return byte != std::byte{0}; });
   recovery.cut_bytes = static_cast<std::uint64_t>(tail.rend() - last);  // zeros are what was reserved
-  if (!tail.empty() && (!file_.truncate(size_) || !file_.sync())) refuse(path_, "cannot cut off a torn tail");
+  if (!tail.empty() && !file_.truncate(size_)) refuse(path_, "cannot cut off a torn tail");
+  // Who was killed before a sync has left entries, or a name, that can be read and are not durable.
+  if (!file_.sync() || !sync_folder(folder_)) refuse(path_, "cannot sync the log");
   reserved_ = size_;
   if (scan.snapshot) recovery.snapshot.emplace(scan.snapshot->begin(), scan.snapshot->end());
   recovery.entries.clear();
@@ -176,6 +178,7 @@ WalStatus WalFile::append(ByteView bytes) {
     return WalStatus::kFailed;
   }
   size_ += bytes.size();
+  reserved_ = std::max(reserved_, size_);  // zeros are written from there on
   return WalStatus::kOk;
 }
 

@@ -310,5 +310,21 @@ TEST(WalFile, AFullDiskIsAStatusAndTheLogGoesOnWhenThereIsRoom) {
   EXPECT_EQ(texts(recovery.entries), std::vector<std::string>{"after"});
 }
 
+TEST(WalFile, ADiskWithRoomForEntriesButNotForTheReserveKeepsThemAll) {
+  const TempFolder folder;
+  const std::vector<std::string> entries{"one", "two", "three"};
+  WalRecovery recovery;
+  {
+    const FullDisk nearly_full(32 << 10);
+    Wal wal(folder.path(), kOwner, recovery);
+    for (const std::string& entry : entries) {
+      (void)wal.append(as_bytes(entry));
+      ASSERT_EQ(wal.commit(), WalStatus::kOk);
+    }
+  }
+  const Wal wal(folder.path(), kOwner, recovery);
+  EXPECT_EQ(texts(recovery.entries), entries);
+}
+
 }  // namespace
 }  // namespace parley::tcp::wal_testing
