@@ -148,7 +148,7 @@ class Bench {
       WorkloadOptions options;
       options.hash = hash;
       options.message_bytes = message_bytes;
-      const std::size_t count = std::max<std::size_t>(8, (1 << 16) / message_bytes);
+      const std::size_t count = std::max<std::size_t>(16, (1 << 16) / message_bytes);
       const Workload workload(Operation::kDigest, count, options);
       const auto& batch = std::get<DigestBatch>(workload.batch());
       const auto bytes = static_cast<double>(count * message_bytes);

@@ -48,6 +48,8 @@ std::vector<Row> rows(std::uint64_t seed) {
   add("Reed-Solomon (10,4), 2^16, data in", Operation::kCode, 16 * k1M, {.field = CodeField::kBinary16}, 10);
   add("Nakamoto race, 6 confirmations", Operation::kReplica, 16 * k1M, {}, 0);
   add("approximate majority, 1,000 agents", Operation::kReplica, k1M, {.model = Majority{1000, 520}}, 0);
+  add("two-colouring search, 8 symbols", Operation::kReplica, k1M, {.model = ColouringSearch{8}}, 0);
+  add("commitments to 16 entries", Operation::kCommit, k1M / 4, {.arity = 16}, 0);
   return all;
 }
 

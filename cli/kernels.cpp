@@ -48,6 +48,8 @@ std::vector<Kernel> kernels() {
   add("reed_solomon_8", "bytes a block (10 + 4 blocks)", Operation::kCode, 1 << 20);
   add("reed_solomon_16", "bytes a block (10 + 4 blocks)", Operation::kCode, 1 << 20)->field = gpu::CodeField::kBinary16;
   add("nakamoto_race", "replicas (6 confirmations)", Operation::kReplica, 1 << 14);
+  add("two_colouring_search", "descents (6 symbols)", Operation::kReplica, 1 << 10)->model = gpu::ColouringSearch{6};
+  add("vector_commitment", "vectors of 16 entries", Operation::kCommit, 1 << 7)->arity = 16;
   return all;
 }
 
@@ -99,7 +101,7 @@ class Measurement {
       tell_(fmt::format("cuda: {}; the CPU does all work", absence));
     for (const Kernel& kernel : kernels())
       if (stop_ || !measure(kernel)) return false;
-    return measure_commitments() && (!cuda_ || measure_crossover());
+    return measure_openings() && (!cuda_ || measure_crossover());
   }
 
   std::map<std::string, double> metrics;
@@ -125,17 +127,15 @@ class Measurement {
   }
 
   // No batches: they are computed on the thread that asks.
-  bool measure_commitments() {
+  bool measure_openings() {
     constexpr std::size_t kArity = 256;
     const gpu::CommitmentKey key(kArity);
     std::vector<gpu::Scalar> values;
     for (std::uint8_t i = 0; values.size() < kArity; ++i) values.push_back(gpu::scalar_from_wide({i, 1}));
     const gpu::Element commitment = key.commit(values);
     const gpu::InnerProductProof opening = prove_entry(key, values, 1);
-    const auto commit = [&] { return same_element(key.commit(values), commitment); };
     const auto verify = [&] { return verify_entry(key, commitment, 1, values[1], opening); };
-    return add("vector_commitment", "cpu", "sums of 256 multiples (one thread)", rate_of(commit, 1, 1, stop_)) &&
-           add("vector_opening", "cpu", "openings verified (256 entries, one thread)", rate_of(verify, 1, 1, stop_));
+    return add("vector_opening", "cpu", "openings verified (256 entries, one thread)", rate_of(verify, 1, 1, stop_));
   }
 
   // What a dispatcher on this machine would go by.

@@ -54,6 +54,13 @@ struct Checker {
     require(majority == nullptr || majority->x <= majority->agents, "more agents have an opinion than there are");
     const auto* race = std::get_if<Race>(&batch.model);
     require(race == nullptr || race->share < (1U << 31), "an attacker with half of the power or more needs no luck");
+    const auto* search = std::get_if<ColouringSearch>(&batch.model);
+    require(search == nullptr || (search->symbols >= 1 && search->symbols <= CountedRule::kMostSymbols),
+            "symbols: 1 to 16");
+  }
+  void operator()(const CommitBatch& batch) const {
+    require(batch.arity() > 0 && batch.table.size() % kFixedRow == 0, "the table has not one row a generator");
+    require(batch.values.size() == batch.size() * batch.arity(), "values are not one vector a commitment");
   }
 
  private:

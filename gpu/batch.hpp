@@ -11,6 +11,8 @@
 #include <variant>
 
 #include "gpu/arith/bytes.hpp"
+#include "gpu/arith/colouring_search.hpp"
+#include "gpu/arith/fixed_sum.hpp"
 #include "gpu/arith/replica.hpp"
 #include "gpu/batch_types.hpp"
 #include "gpu/ed25519/rule.hpp"
@@ -98,9 +100,11 @@ struct CodeBatch {
   std::size_t size() const { return length; }
 };
 
+using ReplicaModel = std::variant<Race, Majority, ColouringSearch>;
+
 // Independent runs of a small protocol: result i is that of replica first + i.
 struct ReplicaBatch {
-  std::variant<Race, Majority> model;
+  ReplicaModel model;
   std::uint64_t seed = 1;
   std::uint64_t first = 0;
   std::span<std::uint64_t> results;
@@ -108,23 +112,34 @@ struct ReplicaBatch {
   std::size_t size() const { return results.size(); }
 };
 
-using Batch =
-    std::variant<DigestBatch, NodeBatch, VerifyBatch, RegisteredVerifyBatch, MaskBatch, CodeBatch, ReplicaBatch>;
+// Pedersen commitments to vectors, such as a level of a Verkle tree: commitments[i] is the ristretto255 encoding of the
+// sum over j of values[i * arity() + j] times generator j.
+struct CommitBatch {
+  std::span<const AffineCached<Field51>> table;  // of the generators: CommitmentKey::table()
+  std::span<const Scalar> values;
+  std::span<Bytes32> commitments;
+
+  std::size_t arity() const { return table.size() / kFixedRow; }
+  std::size_t size() const { return commitments.size(); }
+};
+
+using Batch = std::variant<DigestBatch, NodeBatch, VerifyBatch, RegisteredVerifyBatch, MaskBatch, CodeBatch,
+                           ReplicaBatch, CommitBatch>;
 
 // In the order of Batch's alternatives.
-enum class Operation : std::uint8_t { kDigest, kNode, kVerify, kVerifyRegistered, kMask, kCode, kReplica };
+enum class Operation : std::uint8_t { kDigest, kNode, kVerify, kVerifyRegistered, kMask, kCode, kReplica, kCommit };
 inline constexpr std::size_t kOperations = std::variant_size_v<Batch>;
 
 constexpr std::string_view to_string(Operation operation) {
-  constexpr std::array<std::string_view, kOperations> names{"digest",     "node", "verify",  "verify-registered",
-                                                            "masked-sum", "code", "replicas"};
+  constexpr std::array<std::string_view, kOperations> names{"digest",     "node", "verify",   "verify-registered",
+                                                            "masked-sum", "code", "replicas", "commit"};
   return names[static_cast<std::size_t>(operation)];
 }
 
 inline Operation operation_of(const Batch& batch) {
   return static_cast<Operation>(batch.index());
 }
-// Digests, nodes, signatures, elements of the sum, bytes of a block, or replicas.
+// Digests, nodes, signatures, elements of the sum, bytes of a block, replicas, or commitments.
 inline std::size_t size_of(const Batch& batch) {
   return std::visit([](const auto& each) { return each.size(); }, batch);
 }

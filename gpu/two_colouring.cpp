@@ -6,25 +6,27 @@
 #include <stdexcept>
 #include <utility>
 
+#include "gpu/backend.hpp"
+
 namespace parley::gpu {
 
 namespace {
 
-__extension__ using Wide = __int128;
+__extension__ using Int128 = __int128;
 
-std::int64_t narrow(Wide value) {
+std::int64_t narrow(Int128 value) {
   if (value > INT64_MAX || value < -INT64_MAX) throw std::overflow_error("a rational number outgrows 64 bits");
   return static_cast<std::int64_t>(value);
 }
 
-Wide common_divisor(Wide a, Wide b) {
+Int128 common_divisor(Int128 a, Int128 b) {
   while (b != 0) a = std::exchange(b, a % b);
   return a < 0 ? -a : a;
 }
 
-Rational reduced(Wide numerator, Wide denominator) {
-  const Wide divisor = common_divisor(numerator, denominator);
-  const Wide sign = denominator < 0 ? -1 : 1;
+Rational reduced(Int128 numerator, Int128 denominator) {
+  const Int128 divisor = common_divisor(numerator, denominator);
+  const Int128 sign = denominator < 0 ? -1 : 1;
   return {narrow(sign * numerator / divisor), narrow(sign * denominator / divisor)};
 }
 
@@ -37,11 +39,12 @@ Rational make_rational(std::int64_t numerator, std::int64_t denominator) {
 Rational operator+(const Rational& a, const Rational& b) {
   // Through the least common denominator: sums of many terms over few denominators stay small.
   const std::int64_t divisor = std::gcd(a.denominator, b.denominator);
-  const Wide numerator = Wide{a.numerator} * (b.denominator / divisor) + Wide{b.numerator} * (a.denominator / divisor);
-  return reduced(numerator, Wide{a.denominator} * (b.denominator / divisor));
+  const Int128 numerator =
+      Int128{a.numerator} * (b.denominator / divisor) + Int128{b.numerator} * (a.denominator / divisor);
+  return reduced(numerator, Int128{a.denominator} * (b.denominator / divisor));
 }
 Rational operator*(const Rational& a, const Rational& b) {
-  return reduced(Wide{a.numerator} * b.numerator, Wide{a.denominator} * b.denominator);
+  return reduced(Int128{a.numerator} * b.numerator, Int128{a.denominator} * b.denominator);
 }
 
 namespace {
@@ -208,33 +211,6 @@ Counts count(std::span<const std::uint8_t> colours, std::size_t m) {
   return counts;
 }
 
-std::uint64_t splitmix(std::uint64_t& state) {
-  state += 0x9e3779b97f4a7c15;
-  std::uint64_t mixed = state;
-  mixed = (mixed ^ (mixed >> 30)) * 0xbf58476d1ce4e5b9;
-  mixed = (mixed ^ (mixed >> 27)) * 0x94d049bb133111eb;
-  return mixed ^ (mixed >> 31);
-}
-
-// Steepest descent by single flips is slow to code well and no better: first improvement, in order, until none is left.
-SymbolRule descend(std::vector<std::uint8_t> colours, std::size_t m) {
-  std::uint64_t best = monochromatic_quadruples(colours, m);
-  for (bool improved = true; improved;) {
-    improved = false;
-    for (std::uint8_t& colour : colours) {
-      colour ^= 1;
-      const std::uint64_t now = monochromatic_quadruples(colours, m);
-      if (now < best) {
-        best = now;
-        improved = true;
-      } else {
-        colour ^= 1;
-      }
-    }
-  }
-  return {std::move(colours), best};
-}
-
 }  // namespace
 
 std::uint64_t monochromatic_quadruples(std::span<const std::uint8_t> colours, std::size_t m) {
@@ -248,15 +224,17 @@ std::uint64_t monochromatic_quadruples(std::span<const std::uint8_t> colours, st
   return sum;
 }
 
-SymbolRule search_rule(std::size_t m, std::size_t starts, std::uint64_t seed) {
-  SymbolRule best;
-  for (std::size_t start = 0; start < starts; ++start) {
-    std::vector<std::uint8_t> colours(m * m * m);
-    for (std::uint8_t& colour : colours) colour = static_cast<std::uint8_t>(splitmix(seed) >> 63);
-    SymbolRule found = descend(std::move(colours), m);
-    if (best.colours.empty() || found.monochromatic < best.monochromatic) best = std::move(found);
-  }
-  return best;
+// Replicas tell their counts alone; the best one runs again here, for its colours.
+SymbolRule search_rule(Backend& backend, std::size_t m, std::size_t starts, std::uint64_t seed) {
+  const ColouringSearch search{static_cast<int>(m)};
+  std::vector<std::uint64_t> counts(starts);
+  if (!compute(backend, ReplicaBatch{search, seed, 0, counts})) throw std::runtime_error("the backend has failed");
+  const auto best = std::min_element(counts.begin(), counts.end());
+  const CountedRule rule = search.descend({seed, static_cast<std::uint64_t>(best - counts.begin())});
+  SymbolRule found;
+  rule.for_each_triple([&](int a, int b, int c) { found.colours.push_back(rule.colour(a, b, c) ? 1 : 0); });
+  found.monochromatic = monochromatic_quadruples(found.colours, m);
+  return found;
 }
 
 }  // namespace parley::gpu

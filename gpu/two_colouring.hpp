@@ -10,6 +10,8 @@
 
 namespace parley::gpu {
 
+class Backend;
+
 // In lowest terms, the denominator positive. Throws std::overflow_error beyond 64 bits.
 struct Rational {
   std::int64_t numerator = 0;
@@ -67,6 +69,7 @@ struct SymbolRule {
   std::uint64_t monochromatic = 0;
 };
 // Local search: flips of one colour while any lowers the count, from `starts` seeded random rules; the best of all.
-SymbolRule search_rule(std::size_t m, std::size_t starts, std::uint64_t seed);
+// Throws std::invalid_argument unless m is from 1 to 16, std::runtime_error when the backend fails.
+SymbolRule search_rule(Backend& backend, std::size_t m, std::size_t starts, std::uint64_t seed);
 
 }  // namespace parley::gpu

@@ -4,6 +4,7 @@
 #include <cstring>
 #include <sodium.h>
 
+#include "gpu/commitment/commitment.hpp"
 #include "gpu/reed_solomon.hpp"
 
 namespace parley::gpu {
@@ -57,6 +58,9 @@ Workload::Workload(Operation operation, std::size_t size, const WorkloadOptions&
     case Operation::kReplica:
       sum_.resize(size);
       batch_ = ReplicaBatch{options.model, options.seed, 0, sum_};
+      break;
+    case Operation::kCommit:
+      make_commitments(size, options);
       break;
   }
 }
@@ -127,6 +131,15 @@ void Workload::make_code(std::size_t size, const WorkloadOptions& options) {
   fill(bytes_, options.seed, 4);
   output_.resize(options.parity_blocks * size);
   batch_ = CodeBatch{options.field, options.data_blocks, size, coefficients_, bytes_, output_};
+}
+
+void Workload::make_commitments(std::size_t size, const WorkloadOptions& options) {
+  table_ = CommitmentKey(options.arity).table();
+  values_.resize(size * options.arity);
+  fill(values_, options.seed, 5);
+  for (Scalar& value : values_) value.limb.back() >>= 4;  // below 2^252, and so below the group's order
+  parents_.resize(size);
+  batch_ = CommitBatch{table_, values_, parents_};
 }
 
 std::vector<std::uint8_t> Workload::output() const {

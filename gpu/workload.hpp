@@ -1,7 +1,6 @@
 // Made-up batches of any size with all that they refer to: for measuring, and for comparing backends.
 #pragma once
 
-#include <variant>
 #include <vector>
 
 #include "gpu/batch.hpp"
@@ -19,8 +18,9 @@ struct WorkloadOptions {
   std::size_t keys = 32;  // signers
   std::size_t data_blocks = 10;
   std::size_t parity_blocks = 4;
-  bool damaged = false;  // one signature in 61 has a wrong bit, in itself or in its message
-  std::variant<Race, Majority> model = Race{1U << 30, 6, 64};
+  std::size_t arity = 2;  // of commitments
+  bool damaged = false;   // one signature in 61 has a wrong bit, in itself or in its message
+  ReplicaModel model = Race{1U << 30, 6, 64};
   std::uint64_t seed = 1;
 };
 
@@ -41,12 +41,15 @@ class Workload {
   void make_signatures(std::size_t size, const WorkloadOptions& options, bool registered);
   void make_masks(std::size_t size, const WorkloadOptions& options);
   void make_code(std::size_t size, const WorkloadOptions& options);
+  void make_commitments(std::size_t size, const WorkloadOptions& options);
   MessageBatch messages() const { return {bytes_, ends_}; }
 
   std::vector<std::uint8_t> bytes_;
   std::vector<std::size_t> ends_;
-  std::vector<Bytes32> words_;  // keys, or children
-  std::vector<Bytes32> parents_;
+  std::vector<Bytes32> words_;    // keys, or children
+  std::vector<Bytes32> parents_;  // or commitments
+  std::vector<AffineCached<Field51>> table_;
+  std::vector<Scalar> values_;
   std::vector<Bytes64> signatures_;
   std::vector<std::uint32_t> indices_;
   std::vector<Mask> masks_;

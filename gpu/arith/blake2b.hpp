@@ -77,17 +77,8 @@ constexpr std::size_t blake2b_blocks(std::size_t size) {
 // Bytes swapped and no padding but zeros: BLAKE2b counts bytes instead.
 template <class Source>
 constexpr std::array<std::uint64_t, 16> blake2b_block(const Source& source, std::size_t block) {
-  std::array<std::uint64_t, 16> words{};
-  unrolled<16>([&](auto index) __attribute__((always_inline)) {
-    constexpr std::size_t i = index;
-    const std::size_t at = 128 * block + 8 * i;
-    if (at + 8 <= source.size()) {
-      words[i] = swapped(source.template big<std::uint64_t>(at));
-    } else {
-      for (std::size_t j = at; j < source.size(); ++j)
-        words[i] |= static_cast<std::uint64_t>(source.byte(j)) << (8 * (j - at));
-    }
-  });
+  std::array<std::uint64_t, 16> words = padded_block<std::uint64_t>(source, block, 0);
+  for (std::uint64_t& word : words) word = swapped(word);
   return words;
 }
 

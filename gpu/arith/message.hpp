@@ -2,6 +2,7 @@
 #pragma once
 
 #include "gpu/arith/bytes.hpp"
+#include "gpu/arith/unrolled.hpp"
 
 namespace parley::gpu {
 
@@ -16,6 +17,27 @@ struct Message {
   template <class Word>
   constexpr Word big(std::size_t at) const {
     return load_big<Word>(data + at);
+  }
+};
+
+// The same for devices, which load a word only where it is aligned: the message begins `skipped` bytes (0 to 3) into
+// the first of some little-endian words. REQUIRES: kSlackBytes behind its end can be read, whatever they hold.
+struct WordMessage {
+  static constexpr std::size_t kSlackBytes = 256;  // all padding of any hash, and a word
+
+  const std::uint32_t* words = nullptr;
+  unsigned skipped = 0;
+  std::size_t length = 0;
+
+  constexpr std::size_t size() const { return length; }
+  // REQUIRES: at is a multiple of 4.
+  template <class Word>
+  constexpr Word big(std::size_t at) const {
+    const std::uint64_t second = sizeof(Word) == 8 ? little(at / 4 + 1) : 0;
+    return static_cast<Word>(swapped(second << 32 | little(at / 4)) >> (64 - 8 * sizeof(Word)));
+  }
+  constexpr std::uint32_t little(std::size_t word) const {
+    return static_cast<std::uint32_t>((std::uint64_t{words[word + 1]} << 32 | words[word]) >> (8 * skipped));
   }
 };
 
@@ -57,16 +79,50 @@ struct Challenge {
   }
 };
 
-// The big-endian word at byte `at` of message, bit 1, zeros.
+// The big-endian word at byte `at` of: message, the byte `marker`, zeros.
 template <class Word, class Source>
-constexpr Word padded_word(const Source& source, std::size_t at) {
+constexpr Word padded_word(const Source& source, std::size_t at, std::uint8_t marker) {
   if (at + sizeof(Word) <= source.size()) return source.template big<Word>(at);
+  if (at > source.size()) return 0;
   Word word = 0;
   for (std::size_t i = at; i < at + sizeof(Word); ++i) {
-    const unsigned byte = i < source.size() ? source.byte(i) : (i == source.size() ? 0x80U : 0U);
+    const unsigned byte = i < source.size() ? source.byte(i) : (i == source.size() ? marker : 0U);
     word = static_cast<Word>(word << 8) | static_cast<Word>(byte);
   }
   return word;
+}
+
+// The 16 words of a block of the same.
+template <class Word, class Source>
+constexpr std::array<Word, 16> padded_block(const Source& source, std::size_t block, std::uint8_t marker) {
+  std::array<Word, 16> words{};
+  unrolled<16>([&](auto index) __attribute__((always_inline)) {
+    constexpr std::size_t i = index;
+    words[i] = padded_word<Word>(source, (16 * block + i) * sizeof(Word), marker);
+  });
+  return words;
+}
+
+// By whole words, each loaded once; only a block that the message does not fill asks where it ends.
+template <class Word>
+constexpr std::array<Word, 16> padded_block(const WordMessage& source, std::size_t block, std::uint8_t marker) {
+  constexpr std::size_t kBytes = 16 * sizeof(Word);
+  const WordMessage rest{source.words + block * kBytes / 4, source.skipped, kBytes};
+  std::array<Word, 16> words{};
+  unrolled<16>([&](auto index) __attribute__((always_inline)) {
+    constexpr std::size_t i = index;
+    words[i] = rest.big<Word>(i * sizeof(Word));
+  });
+  if ((block + 1) * kBytes <= source.size()) return words;
+  const auto left = static_cast<int>(source.size() - block * kBytes);  // below 0 in a block of padding alone
+  unrolled<16>([&](auto index) __attribute__((always_inline)) {
+    constexpr std::size_t i = index;
+    constexpr int kBits = 8 * sizeof(Word);
+    const int bits = 8 * left - kBits * static_cast<int>(i);  // of the message in this word and behind it
+    if (bits >= kBits) return;
+    words[i] = bits < 0 ? 0 : (words[i] & ~(~Word{0} >> bits)) | Word{marker} << (kBits - 8 - bits);
+  });
+  return words;
 }
 
 }  // namespace parley::gpu

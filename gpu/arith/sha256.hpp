@@ -67,11 +67,7 @@ constexpr std::size_t sha256_blocks(std::size_t size) {
 
 template <class Source>
 constexpr std::array<std::uint32_t, 16> sha256_block(const Source& source, std::size_t block, bool last) {
-  std::array<std::uint32_t, 16> words{};
-  unrolled<16>([&](auto index) __attribute__((always_inline)) {
-    constexpr std::size_t i = index;
-    words[i] = padded_word<std::uint32_t>(source, 64 * block + 4 * i);
-  });
+  std::array<std::uint32_t, 16> words = padded_block<std::uint32_t>(source, block, 0x80);
   if (last) {
     const std::uint64_t bits = static_cast<std::uint64_t>(source.size()) * 8;
     words[14] = static_cast<std::uint32_t>(bits >> 32);

@@ -76,11 +76,7 @@ constexpr std::size_t sha512_blocks(std::size_t size) {
 
 template <class Source>
 constexpr std::array<std::uint64_t, 16> sha512_block(const Source& source, std::size_t block, bool last) {
-  std::array<std::uint64_t, 16> words{};
-  unrolled<16>([&](auto index) __attribute__((always_inline)) {
-    constexpr std::size_t i = index;
-    words[i] = padded_word<std::uint64_t>(source, 128 * block + 8 * i);
-  });
+  std::array<std::uint64_t, 16> words = padded_block<std::uint64_t>(source, block, 0x80);
   if (last) words[15] = static_cast<std::uint64_t>(source.size()) * 8;  // no message has 2^61 bytes
   return words;
 }

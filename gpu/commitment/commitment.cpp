@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "gpu/arith/fixed_sum.hpp"
 #include "gpu/arith/sha512.hpp"
 #include "gpu/commitment/transcript.hpp"
 #include "gpu/ed25519/msm.hpp"
@@ -37,6 +38,10 @@ CommitmentKey::CommitmentKey(std::size_t size, std::string_view label)
   if (size < 2 || size > 256 || !std::has_single_bit(size))
     throw std::invalid_argument("vector commitments have 2 to 256 entries, a power of two");
   for (std::size_t i = 0; i < size; ++i) generators_.push_back(generator(label, "entry", i));
+  for (const Element& point : generators_) {
+    const std::vector<AffineCached<Field51>> row = comb_table(point, 1, kFixedRow, kFixedWidth);
+    table_.insert(table_.end(), row.begin(), row.end());
+  }
   Transcript transcript("key");
   transcript.add(encode_ristretto(generators_.back()));
   transcript.add(encode_ristretto(product_));
@@ -44,11 +49,8 @@ CommitmentKey::CommitmentKey(std::size_t size, std::string_view label)
 }
 
 Element CommitmentKey::commit(std::span<const Scalar> values, const Scalar& blinding) const {
-  std::vector<Scalar> scalars(values.begin(), values.end());
-  std::vector<Element> points = generators_;
-  scalars.push_back(blinding);
-  points.push_back(blinding_);
-  return sum_of(scalars, points);
+  const Element sum = fixed_sum(values.data(), table_.data(), size());
+  return is_zero(blinding) ? sum : sum + multiply(blinding, blinding_);
 }
 
 Element CommitmentKey::update(const Element& commitment, std::size_t index, const Scalar& before,

@@ -30,6 +30,8 @@ class CommitmentKey {
   const std::vector<Element>& generators() const { return generators_; }
   const Element& blinding() const { return blinding_; }
   const Element& product() const { return product_; }  // carries inner products
+  // Multiples of the generators (gpu/arith/fixed_sum.hpp), with which a backend commits to many vectors at once.
+  const std::vector<AffineCached<Field51>>& table() const { return table_; }
   // Distinguishes keys in transcripts.
   const Bytes32& identity() const { return identity_; }
 
@@ -40,6 +42,7 @@ class CommitmentKey {
 
  private:
   std::vector<Element> generators_;
+  std::vector<AffineCached<Field51>> table_;
   Element blinding_;
   Element product_;
   Bytes32 identity_{};

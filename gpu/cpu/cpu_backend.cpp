@@ -16,7 +16,8 @@ Capabilities describe(const cpu::Features& features, unsigned threads) {
   Capabilities capabilities;
   capabilities.name = "cpu";
   capabilities.device = "host";
-  capabilities.detail = std::string(features.avx2 ? "AVX2" : "no AVX2") + (features.sha ? ", SHA extensions" : "");
+  capabilities.detail = std::string(features.avx2 ? "AVX2" : "no AVX2") + (features.avx512 ? ", AVX-512" : "") +
+                        (features.sha ? ", SHA extensions" : "");
   capabilities.lanes = threads;
   return capabilities;
 }

@@ -27,7 +27,7 @@ HashLanes one_by_one(Hash hash) {
   return {1, [](const Message* m, std::uint8_t* const* out) { put(blake2b<32>(*m), *out); }};
 }
 
-constexpr std::size_t kMostLanes = 8;
+constexpr std::size_t kMostLanes = 16;
 
 // Fills the lanes up with what comes; the last group repeats its last message where there are too few.
 class Group {
@@ -57,11 +57,11 @@ class Group {
 
 }  // namespace
 
-HashLanes hash_lanes(Hash hash, const Features& features) {
+HashLanes hash_lanes(Hash hash, [[maybe_unused]] const Features& features, [[maybe_unused]] std::size_t messages) {
 #if defined(__x86_64__)
   if (hash == Hash::kSha256 && features.sha) return sha256_with_sha_extensions();
-  if (hash == Hash::kSha512 && features.avx2) return sha512_with_avx2();
-  if (hash == Hash::kBlake2b256 && features.avx2) return blake2b_with_avx2();
+  if (features.avx512 && messages > 4) return hash_with_avx512(hash);
+  if (features.avx2 && messages > 1) return hash_with_avx2(hash);
 #endif
   return one_by_one(hash);
 }
@@ -79,7 +79,7 @@ std::size_t blocks_of(Hash hash, std::size_t message_bytes) {
 }
 
 void run(const Context& context, const DigestBatch& batch, std::size_t first, std::size_t last) {
-  const HashLanes lanes = hash_lanes(batch.hash, context.features);
+  const HashLanes lanes = hash_lanes(batch.hash, context.features, last - first);
   const auto blocks = [&](std::size_t i) { return blocks_of(batch.hash, batch.messages.message(i).size()); };
   // Lanes want messages of equally many blocks side by side.
   std::vector<std::size_t> order(last - first);
@@ -99,7 +99,7 @@ void run(const Context& context, const DigestBatch& batch, std::size_t first, st
 }
 
 void run(const Context& context, const NodeBatch& batch, std::size_t first, std::size_t last) {
-  const HashLanes lanes = hash_lanes(batch.hash, context.features);
+  const HashLanes lanes = hash_lanes(batch.hash, context.features, last - first);
   std::array<std::array<std::uint8_t, 65>, kMostLanes> nodes{};
   for (std::array<std::uint8_t, 65>& node : nodes) node[0] = 1;
   Group group(lanes);

@@ -10,6 +10,7 @@ Features detect_features() {
   Features features;
 #if defined(__x86_64__)
   features.avx2 = __builtin_cpu_supports("avx2") != 0;
+  features.avx512 = __builtin_cpu_supports("avx512f") != 0 && __builtin_cpu_supports("avx512bw") != 0;
   unsigned a = 0;
   unsigned b = 0;
   unsigned c = 0;

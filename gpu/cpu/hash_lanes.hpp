@@ -17,20 +17,21 @@ struct HashLanes {
   void (*run)(const Message* messages, std::uint8_t* const* digests);
 };
 
-// The fastest way that the machine has.
-HashLanes hash_lanes(Hash hash, const Features& features);
+// The fastest way that the machine has for so many messages.
+HashLanes hash_lanes(Hash hash, const Features& features, std::size_t messages);
 
 // Blocks that a message fills with its padding.
 std::size_t blocks_of(Hash hash, std::size_t message_bytes);
 
 HashLanes sha256_with_sha_extensions();
-HashLanes sha512_with_avx2();
-HashLanes blake2b_with_avx2();
+HashLanes hash_with_avx2(Hash hash);
+HashLanes hash_with_avx512(Hash hash);
 
 // The last blocks of a message, padded as FIPS 180-4 says; all before are read where they lie.
 template <std::size_t BlockBytes, std::size_t LengthBytes>
 class PaddedMessage {
  public:
+  PaddedMessage() = default;
   explicit PaddedMessage(const Message& message) : data_(message.data), whole_(message.length / BlockBytes) {
     const std::size_t rest = message.length % BlockBytes;
     if (rest > 0) std::memcpy(tail_.data(), data_ + whole_ * BlockBytes, rest);
@@ -45,8 +46,8 @@ class PaddedMessage {
   }
 
  private:
-  const std::uint8_t* data_;
-  std::size_t whole_;
+  const std::uint8_t* data_ = nullptr;
+  std::size_t whole_ = 0;
   std::size_t blocks_ = 0;
   std::array<std::uint8_t, 2 * BlockBytes> tail_{};
 };

@@ -14,7 +14,8 @@ namespace parley::gpu::cpu {
 // Instruction sets that are chosen at run time.
 struct Features {
   bool avx2 = false;
-  bool sha = false;  // and SSE 4.1
+  bool sha = false;     // and SSE 4.1
+  bool avx512 = false;  // F and BW
 };
 Features detect_features();
 
@@ -42,6 +43,7 @@ void run(const Context& context, const RegisteredVerifyBatch& batch, std::size_t
 void run(const Context& context, const MaskBatch& batch, std::size_t first, std::size_t last);
 void run(const Context& context, const CodeBatch& batch, std::size_t first, std::size_t last);
 void run(const Context& context, const ReplicaBatch& batch, std::size_t first, std::size_t last);
+void run(const Context& context, const CommitBatch& batch, std::size_t first, std::size_t last);
 
 // Items that are worth a thread's while; splits fall on multiples of it.
 constexpr std::size_t grain(const DigestBatch&) {
@@ -64,6 +66,9 @@ constexpr std::size_t grain(const CodeBatch&) {
 }
 constexpr std::size_t grain(const ReplicaBatch&) {
   return 64;
+}
+constexpr std::size_t grain(const CommitBatch&) {
+  return 4;
 }
 
 }  // namespace parley::gpu::cpu

@@ -18,6 +18,7 @@ void run([[maybe_unused]] const Context& context, const MaskBatch& batch, std::s
   std::copy(batch.start.begin() + begin, batch.start.begin() + static_cast<std::ptrdiff_t>(last),
             batch.sum.begin() + begin);
 #if defined(__x86_64__)
+  if (context.features.avx512) first = add_masks_avx512(batch, first, last);
   if (context.features.avx2) first = add_masks_avx2(batch, first, last);
 #endif
   switch (batch.group) {

@@ -30,7 +30,8 @@ void add_mask(const Mask& mask, std::span<std::uint64_t> sum, std::size_t first,
   }
 }
 
-// The same with AVX2 for whole groups of eight blocks; returns where it stopped. REQUIRES: first is a multiple of 64.
+// The same for whole groups of 16 or 8 blocks; they return where they stopped. REQUIRES: a block begins at `first`.
+std::size_t add_masks_avx512(const MaskBatch& batch, std::size_t first, std::size_t last);
 std::size_t add_masks_avx2(const MaskBatch& batch, std::size_t first, std::size_t last);
 
 }  // namespace parley::gpu::cpu

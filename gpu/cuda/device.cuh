@@ -30,12 +30,10 @@ inline void require(cudaError_t error) {
 template <class Value>
 class Buffer {
  public:
-  explicit Buffer(std::size_t size) : size_(size) {
+  explicit Buffer(std::size_t size) {
     if (size > 0) require(cudaMallocAsync(&memory_, size * sizeof(Value), cudaStreamPerThread));
   }
-  explicit Buffer(std::span<const Value> values) : Buffer(values.size()) {
-    copy(memory_, values.data(), cudaMemcpyHostToDevice);
-  }
+  explicit Buffer(std::span<const Value> values) : Buffer(values.size()) { write(std::as_bytes(values)); }
   ~Buffer() {
     if (memory_ != nullptr) cudaFreeAsync(memory_, cudaStreamPerThread);
   }
@@ -43,13 +41,18 @@ class Buffer {
   Buffer& operator=(const Buffer&) = delete;
 
   Value* get() const { return static_cast<Value*>(memory_); }
-  void read(std::span<Value> values) const { copy(values.data(), memory_, cudaMemcpyDeviceToHost); }
+  // To the buffer's beginning. REQUIRES: they fit.
+  void write(std::span<const std::byte> bytes) const {
+    copy(memory_, bytes.data(), bytes.size(), cudaMemcpyHostToDevice);
+  }
+  void read(std::span<Value> values) const {
+    copy(values.data(), memory_, values.size_bytes(), cudaMemcpyDeviceToHost);
+  }
 
  private:
-  void copy(void* to, const void* from, cudaMemcpyKind kind) const {
-    if (size_ > 0) require(cudaMemcpyAsync(to, from, size_ * sizeof(Value), kind, cudaStreamPerThread));
+  static void copy(void* to, const void* from, std::size_t bytes, cudaMemcpyKind kind) {
+    if (bytes > 0) require(cudaMemcpyAsync(to, from, bytes, kind, cudaStreamPerThread));
   }
-  std::size_t size_;
   void* memory_ = nullptr;
 };
 
@@ -84,6 +87,7 @@ class Device {
   double run_one(const MaskBatch& batch, int launches);
   double run_one(const CodeBatch& batch, int launches);
   double run_one(const ReplicaBatch& batch, int launches);
+  double run_one(const CommitBatch& batch, int launches);
   std::shared_ptr<const DeviceKeys> keys_of(const KeyRegistry& registry);
 
   int index_;

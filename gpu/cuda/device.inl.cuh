@@ -38,9 +38,13 @@ class Stopwatch {
 
 // The messages of a batch on the device.
 struct DeviceMessages {
-  explicit DeviceMessages(const MessageBatch& batch) : bytes(batch.bytes), ends(batch.ends) {}
-  Messages get() const { return {bytes.get(), ends.get()}; }
-  Buffer<std::uint8_t> bytes;
+  explicit DeviceMessages(const MessageBatch& batch)
+      : words(WordMessages::words_for(batch.bytes.size())), ends(batch.ends) {
+    words.write(std::as_bytes(batch.bytes));
+  }
+  Messages get() const { return {reinterpret_cast<const std::uint8_t*>(words.get()), ends.get()}; }
+  WordMessages by_words() const { return {words.get(), ends.get()}; }
+  Buffer<std::uint32_t> words;
   Buffer<std::size_t> ends;
 };
 
@@ -87,13 +91,13 @@ double Device::run_one(const DigestBatch& batch, int launches) {
   double seconds = 0;
   switch (batch.hash) {
     case Hash::kSha256:
-      seconds = launch(DigestKernel<Hash::kSha256>{messages.get(), digests.get()}, batch.size(), launches);
+      seconds = launch(DigestKernel<Hash::kSha256>{messages.by_words(), digests.get()}, batch.size(), launches);
       break;
     case Hash::kSha512:
-      seconds = launch(DigestKernel<Hash::kSha512>{messages.get(), digests.get()}, batch.size(), launches);
+      seconds = launch(DigestKernel<Hash::kSha512>{messages.by_words(), digests.get()}, batch.size(), launches);
       break;
     case Hash::kBlake2b256:
-      seconds = launch(DigestKernel<Hash::kBlake2b256>{messages.get(), digests.get()}, batch.size(), launches);
+      seconds = launch(DigestKernel<Hash::kBlake2b256>{messages.by_words(), digests.get()}, batch.size(), launches);
       break;
   }
   digests.read(batch.digests);
@@ -181,6 +185,17 @@ double Device::run_one(const ReplicaBatch& batch, int launches) {
       },
       batch.model);
   results.read(batch.results);
+  return seconds;
+}
+
+double Device::run_one(const CommitBatch& batch, int launches) {
+  const std::vector<DeviceEntry> entries = converted_table(batch.table);
+  const Buffer<DeviceEntry> table(entries);
+  const Buffer<Scalar> values(batch.values);
+  const Buffer<Bytes32> commitments(batch.size());
+  const CommitKernel kernel{batch.arity(), table.get(), values.get(), commitments.get()};
+  const double seconds = launch(kernel, batch.size(), launches);
+  commitments.read(batch.commitments);
   return seconds;
 }
 

@@ -6,9 +6,12 @@
 #include "gpu/arith/binary_field.hpp"
 #include "gpu/arith/blake2b.hpp"
 #include "gpu/arith/chacha20.hpp"
+#include "gpu/arith/colouring_search.hpp"
 #include "gpu/arith/ed25519.hpp"
+#include "gpu/arith/fixed_sum.hpp"
 #include "gpu/arith/modular.hpp"
 #include "gpu/arith/replica.hpp"
+#include "gpu/arith/ristretto.hpp"
 #include "gpu/arith/sha256.hpp"
 #include "gpu/batch_types.hpp"
 
@@ -25,6 +28,19 @@ struct Messages {
   }
 };
 
+// The same of bytes that were copied into words.
+struct WordMessages {
+  const std::uint32_t* words = nullptr;
+  const std::size_t* ends = nullptr;
+
+  static constexpr std::size_t words_for(std::size_t bytes) { return (bytes + WordMessage::kSlackBytes + 3) / 4; }
+
+  constexpr WordMessage at(std::size_t index) const {
+    const std::size_t begin = index == 0 ? 0 : ends[index - 1];
+    return {words + begin / 4, static_cast<unsigned>(begin % 4), ends[index] - begin};
+  }
+};
+
 template <Hash hash, class Source>
 constexpr auto digest(const Source& source) {
   if constexpr (hash == Hash::kSha256)
@@ -37,7 +53,7 @@ constexpr auto digest(const Source& source) {
 
 template <Hash hash>
 struct DigestKernel {
-  Messages messages;
+  WordMessages messages;
   std::uint8_t* digests = nullptr;
 
   constexpr void operator()(std::size_t index) const {
@@ -197,6 +213,18 @@ struct ReplicaKernel {
   std::uint64_t* results = nullptr;
 
   constexpr void operator()(std::size_t index) const { results[index] = model.run({seed, first + index}); }
+};
+
+// An item is a commitment. All threads go through the same rows of the table at the same time.
+struct CommitKernel {
+  std::size_t arity = 0;
+  const AffineCached<DeviceField>* table = nullptr;
+  const Scalar* values = nullptr;
+  Bytes32* commitments = nullptr;
+
+  constexpr void operator()(std::size_t index) const {
+    commitments[index] = encode_ristretto(fixed_sum(values + index * arity, table, arity));
+  }
 };
 
 // What a launch on a device does, one item after the other.

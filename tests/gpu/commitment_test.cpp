@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 #include <sodium.h>
 
+#include "gpu/backend.hpp"
 #include "gpu/ed25519/msm.hpp"
 #include "gpu/ed25519/tables.hpp"
 #include "tests/gpu/samples.hpp"
@@ -156,6 +157,28 @@ INSTANTIATE_TEST_SUITE_P(Arities, Commitments, testing::Values(2, 8, 64, 256));
 
 TEST(CommitmentKeys, HaveArities) {
   for (const std::size_t size : {0U, 1U, 3U, 512U}) EXPECT_THROW(CommitmentKey{size}, std::invalid_argument);
+}
+
+TEST(CommitBatch, IsLibsodiumsSumOfMultiples) {
+  Samples samples(1);
+  for (const std::size_t arity : {2U, 8U, 256U}) {
+    const CommitmentKey key(arity);
+    std::vector<Scalar> values(arity);  // a vector of zeros, one of the greatest scalar, two drawn ones
+    values.resize(2 * arity, negated(scalar_from(1)));
+    while (values.size() < 4 * arity) values.push_back(random_scalar(samples));
+    std::vector<Bytes32> expected(4);
+    for (std::size_t i = arity; i < values.size(); ++i) {
+      const Bytes32 generator = encode_ristretto(key.generators()[i % arity]);
+      Bytes32 multiple{};
+      ASSERT_EQ(crypto_scalarmult_ristretto255(multiple.data(), encode_scalar(values[i]).data(), generator.data()), 0);
+      crypto_core_ristretto255_add(expected[i / arity].data(), expected[i / arity].data(), multiple.data());
+    }
+    std::vector<Bytes32> commitments(4);
+    ASSERT_TRUE(compute(*make_inline_backend(), CommitBatch{key.table(), values, commitments}));
+    EXPECT_EQ(commitments, expected) << arity;
+    values.pop_back();
+    EXPECT_THROW(check_batch(CommitBatch{key.table(), values, commitments}), std::invalid_argument);
+  }
 }
 
 }  // namespace

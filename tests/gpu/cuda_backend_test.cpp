@@ -63,6 +63,8 @@ TEST_F(CudaBackend, ComputesAllVariantsAsTheCpuDoes) {
   all[0].field = CodeField::kBinary16;
   all[0].model = Majority{40, 25};
   all[1].hash = Hash::kBlake2b256;
+  all[1].model = ColouringSearch{5};
+  all[1].arity = 16;
   all[1].damaged = true;
   all[1].group = Group::kModulo32;
   for (const WorkloadOptions& options : all) {

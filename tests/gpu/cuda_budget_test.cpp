@@ -61,6 +61,8 @@ constexpr Budget kBudgets[] = {
     {"CodeKernelE", 24, 64, 64},
     {"ReplicaKernelINS0_4RaceE", 12, 48, 64},
     {"ReplicaKernelINS0_8MajorityE", 12, 64, 64},
+    {"ReplicaKernelINS0_15ColouringSearchE", 20, 64, 1100},  // the rule
+    {"CommitKernelE", 64, 128, 256},
 };
 
 TEST(CudaBudget, NoKernelSpillsOrOutgrowsItsRegisters) {

@@ -1,4 +1,5 @@
 // The device's kernels, looped over on the host, against the CPU backend: the logic of both is tested without a GPU.
+#include <cstring>
 #include <gtest/gtest.h>
 
 #include "gpu/backend.hpp"
@@ -29,10 +30,13 @@ class DeviceKernels : public testing::Test {
 
   template <Hash hash>
   void check_hash() {
-    for (const std::size_t bytes : {0U, 55U, 100U, 128U, 300U}) {
+    for (std::size_t bytes = 0; bytes <= 300; ++bytes) {  // odd lengths begin at every byte of a word
       check(Operation::kDigest, 57, {.hash = hash, .message_bytes = bytes}, [](const Batch& batch) {
         const auto& digests = std::get<DigestBatch>(batch);
-        run_on_host(cuda::DigestKernel<hash>{pointers(digests.messages), digests.digests.data()}, digests.size());
+        const MessageBatch& all = digests.messages;
+        std::vector<std::uint32_t> words(cuda::WordMessages::words_for(all.bytes.size()), ~0U);
+        if (!all.bytes.empty()) std::memcpy(words.data(), all.bytes.data(), all.bytes.size());
+        run_on_host(cuda::DigestKernel<hash>{{words.data(), all.ends.data()}, digests.digests.data()}, digests.size());
       });
     }
     if constexpr (hash != Hash::kSha512) {
@@ -91,6 +95,18 @@ TEST_F(DeviceKernels, Replicas) {
     run_on_host(cuda::ReplicaKernel<Race>{race, replicas.seed, replicas.first, replicas.results.data()},
                 replicas.size());
   });
+}
+
+TEST_F(DeviceKernels, Commitments) {
+  for (const std::size_t arity : {2U, 16U, 256U}) {
+    check(Operation::kCommit, 3, {.arity = arity}, [](const Batch& batch) {
+      const auto& level = std::get<CommitBatch>(batch);
+      std::vector<AffineCached<DeviceField>> table;
+      for (const auto& entry : level.table) table.push_back(converted<DeviceField>(entry));
+      run_on_host(cuda::CommitKernel{level.arity(), table.data(), level.values.data(), level.commitments.data()},
+                  level.size());
+    });
+  }
 }
 
 // Every fifth signature is spoilt.

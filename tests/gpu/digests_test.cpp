@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 #include <sodium.h>
 
-#include "gpu/cpu/kernels.hpp"
+#include "tests/gpu/contexts.hpp"
 #include "tests/gpu/samples.hpp"
 
 namespace parley::gpu {
@@ -24,11 +24,6 @@ std::vector<std::uint8_t> by_libsodium(Hash hash, std::span<const std::uint8_t> 
       break;
   }
   return digest;
-}
-
-// With what the machine has, and with nothing.
-std::array<cpu::Context, 2> contexts() {
-  return {cpu::Context(cpu::detect_features()), cpu::Context(cpu::Features{})};
 }
 
 TEST(Digests, OfAllLengthsAgreeWithLibsodium) {

@@ -4,6 +4,7 @@
 
 #include "gpu/arith/modular.hpp"
 #include "gpu/cpu/kernels.hpp"
+#include "tests/gpu/contexts.hpp"
 #include "tests/gpu/samples.hpp"
 
 namespace parley::gpu {
@@ -45,30 +46,30 @@ Mask draw_mask(Samples& samples) {
 }
 
 template <class G>
-void check_group(Group group, const cpu::Features& features, std::size_t elements) {
+void check_group(Group group, const cpu::Context& context, std::size_t elements) {
   Samples samples(1);
   std::vector<Mask> masks;
   for (int i = 0; i < 9; ++i) masks.push_back(draw_mask(samples));
-  check_masks<G>(group, cpu::Context(features), masks, draw_elements<G>(samples, elements));
+  check_masks<G>(group, context, masks, draw_elements<G>(samples, elements));
 }
 
 TEST(Masks, AreKeystreamAddedInTheGroup) {
-  for (const cpu::Features& features : {cpu::detect_features(), cpu::Features{}}) {
+  for (const cpu::Context& context : contexts()) {
     for (const std::size_t elements : {1UL, 7UL, 64UL, 65UL, 1000UL, 112'000UL}) {
-      check_group<Modulo64>(Group::kModulo64, features, elements);
-      check_group<Modulo61>(Group::kModulo61, features, elements);
-      check_group<Modulo32>(Group::kModulo32, features, elements);
+      check_group<Modulo64>(Group::kModulo64, context, elements);
+      check_group<Modulo61>(Group::kModulo61, context, elements);
+      check_group<Modulo32>(Group::kModulo32, context, elements);
     }
   }
 }
 
-// A group of eight blocks, which is AVX2's where there is AVX2, and up to two blocks more, which never are.
+// Groups of 16 blocks, of 8, or both, which are AVX-512's and AVX2's where there are these, and up to two blocks more.
 TEST(Masks, AMillionAgreeWithLibsodium) {
   Samples samples;
   const cpu::Context context(cpu::detect_features());
   const auto check = [&]<class G>(Group group, G) {
     const std::vector<Mask> masks{draw_mask(samples)};
-    check_masks<G>(group, context, masks, draw_elements<G>(samples, 64 + samples.below(17)));
+    check_masks<G>(group, context, masks, draw_elements<G>(samples, 64 + 64 * samples.below(3) + samples.below(17)));
   };
   for (std::uint64_t i = 0; i < samples.count() && !HasFatalFailure(); ++i) {
     switch (i % 3) {

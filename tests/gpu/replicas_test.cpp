@@ -9,8 +9,7 @@
 namespace parley::gpu {
 namespace {
 
-std::vector<std::uint64_t> results(const std::variant<Race, Majority>& model, std::size_t replicas,
-                                   std::uint64_t first = 0) {
+std::vector<std::uint64_t> results(const ReplicaModel& model, std::size_t replicas, std::uint64_t first = 0) {
   std::vector<std::uint64_t> out(replicas);
   EXPECT_TRUE(compute(*make_cpu_backend(2), ReplicaBatch{model, 1, first, out}));
   return out;

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <gtest/gtest.h>
 
+#include "gpu/backend.hpp"
 #include "tests/gpu/samples.hpp"
 
 namespace parley::gpu {
@@ -66,11 +67,28 @@ TEST(TwoColouring, CountsOfQuadruples) {
 
 // With two symbols the best is 4 of 16: the old bound. More symbols do better than that.
 TEST(TwoColouring, SearchFindsWhatIsKnown) {
-  EXPECT_EQ(search_rule(2, 20, 1).monochromatic, 4U);
-  const SymbolRule five = search_rule(5, 12, 1);
+  const auto cpu = make_cpu_backend(2);
+  EXPECT_EQ(search_rule(*cpu, 2, 20, 1).monochromatic, 4U);
+  const SymbolRule five = search_rule(*cpu, 5, 12, 1);
   EXPECT_EQ(five.monochromatic, slow_count(five.colours, 5));
   EXPECT_LE(five.monochromatic * 4, 625U + 40U);
-  EXPECT_EQ(search_rule(3, 3, 9).colours, search_rule(3, 3, 9).colours) << "seeded";
+  EXPECT_EQ(search_rule(*cpu, 3, 3, 9).colours, search_rule(*cpu, 3, 3, 9).colours) << "seeded";
+}
+
+TEST(TwoColouring, ADescentCountsRightAndEndsWhereNoFlipHelps) {
+  for (const std::size_t m : {1U, 2U, 5U, 16U}) {
+    const CountedRule rule = ColouringSearch{static_cast<int>(m)}.descend({7, m});
+    std::vector<std::uint8_t> colours;
+    rule.for_each_triple([&](int a, int b, int c) { colours.push_back(rule.colour(a, b, c) ? 1 : 0); });
+    const std::uint64_t count = slow_count(colours, m);
+    EXPECT_EQ(static_cast<std::uint64_t>(rule.monochromatic()), count);
+    for (std::uint8_t& colour : colours) {
+      colour ^= 1;
+      ASSERT_GE(monochromatic_quadruples(colours, m), count);
+      colour ^= 1;
+    }
+  }
+  EXPECT_THROW(search_rule(*make_inline_backend(), 17, 1, 1), std::invalid_argument);
 }
 
 TEST(Rationals, AreExact) {

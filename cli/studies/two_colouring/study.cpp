@@ -8,6 +8,7 @@
 
 #include "cli/studies/two_colouring/rings.hpp"
 #include "gpu/two_colouring.hpp"
+#include "protocols/crypto/backend_for.hpp"
 
 namespace parley::two_colouring {
 
@@ -87,7 +88,8 @@ std::vector<Value> searched_values(const Parameters& parameters, const StudyCond
   std::vector<std::optional<Value>> found(parameters.symbols.size());
   conditions.for_each(found.size(), [&](std::uint64_t index) {
     const std::uint64_t m = parameters.symbols[index];
-    const gpu::SymbolRule rule = gpu::search_rule(m, parameters.searches, conditions.seed);
+    const auto backend = crypto::backend_for(m * m * m * parameters.searches);
+    const gpu::SymbolRule rule = gpu::search_rule(*backend, m, parameters.searches, conditions.seed);
     const Rational share =
         gpu::make_rational(static_cast<std::int64_t>(rule.monochromatic), static_cast<std::int64_t>(m * m * m * m));
     found[index] = Value{std::to_string(m) + " symbols, searched", false, share};

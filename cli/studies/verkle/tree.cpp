@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "gpu/arith/sha512.hpp"
+#include "protocols/core/check.hpp"
+#include "protocols/crypto/backend_for.hpp"
 
 namespace parley::verkle {
 
@@ -64,22 +66,21 @@ Scalar node_value(const Bytes32& commitment) {
   return tagged_hash(1, commitment);
 }
 
-void VerkleTree::seal(Node& node) const {
-  node.commitment = key_->commit(node.values);
-  node.encoding = gpu::encode_ristretto(node.commitment);
-}
-
 VerkleTree::VerkleTree(const gpu::CommitmentKey& key, std::uint32_t depth, const std::vector<Bytes32>& data)
     : key_(&key), depth_(depth), places_(stride_of(key.size(), depth, 0) * key.size()) {
   std::vector<Scalar> values;
   for (std::size_t i = 0; i < places_; ++i) values.push_back(datum_value(i < data.size() ? data[i] : Bytes32{}));
   for (std::uint32_t level = 0; level < depth; ++level) {
     std::vector<Node> nodes(values.size() / key.size());
+    std::vector<Bytes32> encodings(nodes.size());
+    const auto backend = crypto::backend_for(values.size() * sizeof(Scalar));
+    check(compute(*backend, gpu::CommitBatch{key.table(), values, encodings}), "the CPU does what a device fails at");
     std::vector<Scalar> above;
     for (std::size_t i = 0; i < nodes.size(); ++i) {
       const auto first = values.begin() + static_cast<std::ptrdiff_t>(i * key.size());
       nodes[i].values.assign(first, first + static_cast<std::ptrdiff_t>(key.size()));
-      seal(nodes[i]);
+      nodes[i].encoding = encodings[i];
+      nodes[i].commitment = gpu::decode_ristretto<gpu::Field51>(encodings[i]).point;
       above.push_back(node_value(nodes[i].encoding));
     }
     levels_.insert(levels_.begin(), std::move(nodes));

@@ -65,7 +65,6 @@ class VerkleTree {
     gpu::Element commitment = {};
     gpu::Bytes32 encoding{};
   };
-  void seal(Node& node) const;
 
   const gpu::CommitmentKey* key_;
   std::uint32_t depth_ = 1;
