@@ -34,7 +34,7 @@ class NodeSession : public Session {
   }
 
   bool ask(const Request& request) override {
-    return node_.fire_now(Timer(ask_due()), consensus::choices_of(request.call, request.text));
+    return !answering_ && node_.fire_now(Timer(ask_due()), consensus::choices_of(request.call, request.text));
   }
 
   void stop(std::chrono::milliseconds limit, std::function<void()> done) override {
@@ -49,8 +49,13 @@ class NodeSession : public Session {
     typename tcp::Node<M>::Callbacks callbacks;
     // Whoever hears an answer may ask at once, which must not happen within the step that gave it.
     callbacks.on_output = [this](const typename M::Output& output) {
-      if (const auto* responded = std::get_if<problems::Responded>(&output))
-        node_.post([this, answer = responded->result] { callbacks_.on_answer(answer); });
+      const auto* responded = std::get_if<problems::Responded>(&output);
+      if (responded == nullptr) return;
+      answering_ = true;
+      node_.post([this, answer = responded->result] {
+        answering_ = false;
+        callbacks_.on_answer(answer);
+      });
     };
     callbacks.on_failure = [this](const std::string& why) { callbacks_.on_failure(why); };
     callbacks.is_held = [](const Timer& timer) {
@@ -61,6 +66,7 @@ class NodeSession : public Session {
   }
 
   Callbacks callbacks_;
+  bool answering_ = false;  // an answer is posted: a request that was taken now would be given it
   tcp::Node<M> node_;
 };
 

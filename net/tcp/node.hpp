@@ -14,6 +14,10 @@
 // full disk holds the releases back and is tried again; meanwhile at most `max_held` bytes of frames are kept and
 // further messages are dropped and counted. A disk error ends the node through `on_failure`.
 //
+// Back-pressure: while the queues to half of the servers are filling up, the protocol is given no messages, which wait
+// within the same bound. Fewer servers, which may all be liars, cannot slow a node: what does not fit their queues is
+// dropped and counted.
+//
 // A process whose strategies are Byzantine is a Node<faults::Mixed<P>> with the plan in its configuration.
 //
 // What no protocol matters to is in node_core.hpp.
@@ -73,9 +77,10 @@ class Node : private NodeHandler {
   void receive(ProcessId from, ByteView frame) { core_.receive(from.value, frame); }
 
   // Lets `timer` go off now, with these for the step's choices: so come requests from outside of the run into it, and
-  // into its trace. False when it is not armed, or nothing happens here any more.
+  // into its trace. False when it is not armed, outputs of earlier steps are still to come, or nothing happens here any
+  // more.
   bool fire_now(const typename P::Timer& timer, std::vector<std::uint64_t> choices) {
-    if (core_.stopping() || !local_.up || !timers_.take(timer)) return false;
+    if (core_.stopping() || !local_.up || !held_outputs_.empty() || !timers_.take(timer)) return false;
     choices_ = Choices::lenient(std::move(choices));
     on_timer(timer);
     choices_ = Choices(rng_);

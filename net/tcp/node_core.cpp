@@ -18,6 +18,8 @@ namespace parley::tcp {
 
 namespace {
 
+constexpr std::size_t kWaitingOverhead = 64;  // bytes that it takes to keep a frame, be it empty
+
 TransportConfig transport_config(const Cluster& cluster, PeerIndex own, const NodeOptions& options) {
   TransportConfig config = cluster.transport_config(own);
   if (!options.listen.host.empty()) config.listen = options.listen;
@@ -27,6 +29,9 @@ TransportConfig transport_config(const Cluster& cluster, PeerIndex own, const No
 // What all processes accept follows from the file they share, so that what one sends every other can read.
 NodeOptions with_limits_of(const Cluster& cluster, NodeOptions options) {
   options.limits.max_bytes = cluster.limits.max_frame - wire::kEnvelopeOverhead;
+  // Enough for a store of that size whose keys take 16 bytes with their values.
+  options.limits.max_elements = std::max(options.limits.max_elements, cluster.limits.max_frame / 16);
+  options.limits.max_memory = std::max(options.limits.max_memory, cluster.limits.max_frame * 4);
   return options;
 }
 
@@ -95,10 +100,11 @@ void NodeCore::open_trace(std::string_view protocol, std::uint64_t durable_line)
   next_payload_ = trace_->payloads();
 }
 
-void NodeCore::start(bool awaits_links) {
+void NodeCore::start(bool synchronous) {
   constexpr std::chrono::seconds kLongestWait{2};  // somebody may be down
+  synchronous_ = synchronous;
   transport_->start();
-  if (awaits_links && !has_all_links()) return boot_alarm_.set(std::chrono::steady_clock::now() + kLongestWait);
+  if (synchronous && !has_all_links()) return boot_alarm_.set(std::chrono::steady_clock::now() + kLongestWait);
   post([this] { boot(); });
 }
 
@@ -106,10 +112,31 @@ void NodeCore::boot() {
   if (stopping_ || booted_) return;
   booted_ = true;
   handler_.boot();
-  for (const auto& [from, frame] : std::exchange(early_, {})) {
-    held_bytes_ -= frame.size();
-    on_frame(from, frame);
+  take_waiting();
+}
+
+// Without half of the servers there is no quorum, so nothing is lost by waiting for them. Rounds wait for nobody.
+bool NodeCore::takes_input() const {
+  return booted_ && !stopping_ && (synchronous_ || 2 * busy_.size() < servers_);
+}
+
+void NodeCore::take_waiting() {
+  while (!waiting_.empty() && takes_input()) {
+    const auto [from, frame] = std::move(waiting_.front());
+    waiting_.pop_front();
+    held_bytes_ -= frame.size() + kWaitingOverhead;
+    take(from, frame);
   }
+}
+
+void NodeCore::on_writable(PeerIndex peer) {
+  busy_.erase(ProcessId{peer});
+  if (!waiting_.empty()) post([this] { take_waiting(); });
+}
+
+void NodeCore::on_peer_down(PeerIndex peer, Refusal) {
+  on_writable(peer);
+  callbacks_.on_peer(peer, false);
 }
 
 bool NodeCore::has_all_links() const {
@@ -133,11 +160,12 @@ void NodeCore::on_frame(PeerIndex from, ByteView frame) {
     ++metrics_.dropped_held;
     return;
   }
-  if (!booted_) {
-    early_.emplace_back(from, Bytes(frame.begin(), frame.end()));
-    held_bytes_ += frame.size();
-    return;
-  }
+  if (waiting_.empty() && takes_input()) return take(from, frame);
+  waiting_.emplace_back(from, Bytes(frame.begin(), frame.end()));
+  held_bytes_ += frame.size() + kWaitingOverhead;
+}
+
+void NodeCore::take(PeerIndex from, ByteView frame) {
   wire::Envelope envelope;
   if (codec_.decode_envelope(frame, envelope) != wire::Reject::kNone) return refuse(from);
   handler_.on_payload({ProcessId{from}, static_cast<std::uint32_t>(envelope.step)}, envelope.payload);
@@ -186,7 +214,8 @@ NodeCore::HeldStep* NodeCore::hold(std::uint64_t log_sequence) {
 
 void NodeCore::keep(const HeldStep& held) {
   held_bytes_ += held.bytes;
-  if (!held.order.empty()) log_->write_soon();
+  if (!held.order.empty()) return log_->write_soon();
+  if (held.log_sequence == 0) held_.pop_back();
 }
 
 void NodeCore::send(HeldStep* held, const std::optional<ProcessSet>& to, ByteView payload) {
@@ -197,6 +226,10 @@ void NodeCore::send(HeldStep* held, const std::optional<ProcessSet>& to, ByteVie
     return;
   }
   if (held == nullptr) return transmit(to, frame_);
+  if (held_bytes_ > options_.max_held) {  // timers go on while a disk is full
+    ++metrics_.dropped_held;
+    return;
+  }
   held->frames.push_back({to, frame_});
   held->bytes += frame_.size();
   held->order.push_back(true);
@@ -219,6 +252,7 @@ void NodeCore::transmit_one(ProcessId to, ByteView frame) {
 void NodeCore::hand_over(ProcessId to, ByteView frame) {
   const SendStatus status = transport_->send(to.value, frame);
   if (status != SendStatus::kQueued && status != SendStatus::kBusy) ++metrics_.undeliverable;
+  if (status == SendStatus::kBusy && to.value < servers_ && transport_->peer_up(to.value)) busy_.insert(to);
 }
 
 void NodeCore::on_durable(WalStatus status, std::uint64_t sequence) {

@@ -100,8 +100,8 @@ class NodeCore : private TransportHandler {
   // Continues the trace after the line of the last durable step.
   void open_trace(std::string_view protocol, std::uint64_t durable_line);
 
-  // With `awaits_links` the first step is taken once all servers are linked to, or after kLongestWait.
-  void start(bool awaits_links);
+  // A `synchronous` protocol takes its first step once all servers are linked to, or after kLongestWait.
+  void start(bool synchronous);
   void stop(std::chrono::milliseconds limit, std::function<void()> done);
   bool stopping() const { return stopping_; }
   // Calls `work` from the io_context, unless the node is gone by then.
@@ -141,10 +141,14 @@ class NodeCore : private TransportHandler {
  private:
   void on_frame(PeerIndex from, ByteView frame) override;
   void on_peer_up(PeerIndex peer) override;
-  void on_peer_down(PeerIndex peer, Refusal) override { callbacks_.on_peer(peer, false); }
+  void on_peer_down(PeerIndex peer, Refusal) override;
+  void on_writable(PeerIndex peer) override;
 
   void boot();
   bool has_all_links() const;
+  bool takes_input() const;
+  void take(PeerIndex from, ByteView frame);
+  void take_waiting();
   void transmit(const std::optional<ProcessSet>& to, ByteView frame);
   void transmit_one(ProcessId to, ByteView frame);
   void hand_over(ProcessId to, ByteView frame);
@@ -176,7 +180,9 @@ class NodeCore : private TransportHandler {
   NodeMetrics metrics_;
   bool booted_ = false;
   Alarm boot_alarm_;
-  std::vector<std::pair<PeerIndex, Bytes>> early_;  // frames of servers that have booted before this one
+  bool synchronous_ = false;
+  ProcessSet busy_;                                  // connected servers whose queues are more than half full
+  std::deque<std::pair<PeerIndex, Bytes>> waiting_;  // frames that came while no input was taken
   bool stopping_ = false;
   std::chrono::milliseconds stop_limit_{0};
   std::function<void()> stopped_;
