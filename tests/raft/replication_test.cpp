@@ -208,5 +208,32 @@ TEST(RaftReplication, PeersAndClientsKeepToTheirOwnMessages) {
   EXPECT_TRUE(node.silent());
 }
 
+TEST(RaftReplication, ASnapshotIsSentToWhoAnswersAndNotAtEveryHeartbeat) {
+  Node node({.snapshot_entries = 2});
+  node.win();
+  for (std::uint32_t request = 1; request <= 6; ++request) {
+    node.receive(kClient, Request{request, put_value(1)});
+    node.receive(kP1, Accepted{1, node.server().log.last_index()});
+  }
+  const Index base = node.server().log.base;
+  ASSERT_GT(base, 0U);
+  for (int lost = 0; lost < 2; ++lost) {
+    node.fire(HeartbeatDue{});
+    EXPECT_TRUE(node.sent<InstallSnapshot>(kP2).empty());
+    EXPECT_EQ(node.sent<AppendEntries>(kP2).at(0).prev_index, base);
+    node.receive(kP2, Refused{1, base, 0});
+    EXPECT_TRUE(node.silent());
+    node.fire(HeartbeatDue{});
+    EXPECT_EQ(node.sent<InstallSnapshot>(kP2).size(), 1U);
+  }
+}
+
+TEST(RaftReplication, LongTextsMakeShortBatches) {
+  Node node({.text_bytes = 1 << 20}, kP0, with_log({1, 1, 1, 1}, 1));
+  node.win();
+  node.receive(kP1, Refused{2, 4, 0});
+  EXPECT_EQ(node.sent<AppendEntries>(kP1).at(0).entries.size(), 1U);
+}
+
 }  // namespace
 }  // namespace parley::raft::testing::replication

@@ -30,8 +30,8 @@ std::size_t common_prefix(const Log& log, Index prev_index, std::span<const Entr
 
 void replace_after(Log& log, Index after, std::span<const Entry> entries) {
   check(log.contains(after), "entries are put behind the end of a Raft log: a record before them is missing");
-  log.entries.resize(after - log.base);
-  log.entries.insert(log.entries.end(), entries.begin(), entries.end());
+  while (log.last_index() > after) log.entries.pop_back();
+  for (const Entry& entry : entries) log.entries.push_back(entry);
 }
 
 void discard(Log& log, Index keep_after, Index index, Term term) {

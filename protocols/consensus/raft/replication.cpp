@@ -1,5 +1,6 @@
 // Log replication (section 5.3) and commitment (section 5.4.2), from the leader's and the followers' side.
 #include <algorithm>
+#include <utility>
 
 #include "protocols/consensus/raft/handlers.hpp"
 #include "protocols/consensus/raft/safety.hpp"
@@ -46,17 +47,32 @@ void advance_commit(const Config& config, Server& leader, RaftContext& context) 
 }
 
 // What the leader has applied by now: newer than the snapshot it keeps, and at hand.
+// It is all of the store, so it is not repeated blindly: who was sent something and has not answered, and may be down
+// for hours, is only asked whether it has the log's beginning, and gets the snapshot when it has refused that.
 void send_snapshot(Server& leader, const ProcessSet& to, RaftContext& context) {
-  to.for_each([&](ProcessId id) { leader.progress[id].waiting = true; });
-  context.multicast(to,
-                    InstallSnapshot{leader.term, {leader.commit, leader.log.term_at(leader.commit), leader.machine}});
+  ProcessSet silent;
+  ProcessSet lacking;
+  to.for_each([&](ProcessId id) { (std::exchange(leader.progress[id].waiting, true) ? silent : lacking).insert(id); });
+  const Log& log = leader.log;
+  if (!silent.empty())
+    context.multicast(silent, AppendEntries{leader.term, log.base, log.base_term, {}, leader.commit});
+  if (!lacking.empty())
+    context.multicast(lacking,
+                      InstallSnapshot{leader.term, {leader.commit, log.term_at(leader.commit), leader.machine}});
+}
+
+// A name and two values an entry; a message of some megabytes at most, which any deployment's frames hold.
+std::size_t most_entries(const Config& config) {
+  constexpr std::size_t kTextBytes = std::size_t{4} << 20;
+  if (config.text_bytes == 0) return config.max_batch;
+  return std::clamp<std::size_t>(kTextBytes / 3 / config.text_bytes, 1, config.max_batch);
 }
 
 // One payload for all of `to`, whose next index is `next`.
 void send_entries(const Config& config, Server& leader, const ProcessSet& to, Index next, RaftContext& context) {
   const Index prev = next - 1;
   if (prev < leader.log.base) return send_snapshot(leader, to, context);
-  AppendEntries append{leader.term, prev, leader.log.term_at(prev), leader.log.slice(prev, config.max_batch),
+  AppendEntries append{leader.term, prev, leader.log.term_at(prev), leader.log.slice(prev, most_entries(config)),
                        leader.commit};
   if (!append.entries.empty()) to.for_each([&](ProcessId id) { leader.progress[id].waiting = true; });
   if (to.size() + 1 == config.n) {
@@ -209,8 +225,13 @@ void on_refused(const Config& config, Server& server, ProcessId from, const Refu
   join_newer_term(config, server, refused.term, context);
   if (server.role != Role::kLeader || refused.term != server.term) return;
   Progress& progress = server.progress[from];
+  if (progress.next <= server.log.base) {
+    progress.waiting = false;  // the next heartbeat brings the snapshot: one, however many refusals have queued up
+    return;
+  }
   if (refused.prev_index + 1 != progress.next || progress.next == progress.match + 1) return;
   progress.next = std::max(progress.match, std::min(refused.prev_index - 1, refused.hint)) + 1;
+  progress.waiting = false;
   replicate(config, server, ProcessSet{from}, context);
 }
 
@@ -226,8 +247,10 @@ void on_request(const Config& config, Server& server, ProcessId from, const Requ
   const Index before = server.log.last_index();
   server.log.entries.push_back({server.term, Command{from, request.request, request.operation}});
   ProcessSet idle = followers(config, context.self());
-  for (std::uint32_t id = 0; id < config.n; ++id)
-    if (server.progress[ProcessId{id}].waiting) idle.erase(ProcessId{id});
+  for (std::uint32_t id = 0; id < config.n; ++id) {
+    const Progress& progress = server.progress[ProcessId{id}];
+    if (progress.waiting || progress.next <= server.log.base) idle.erase(ProcessId{id});
+  }
   // The entries may leave before they are durable here: the leader writes while its followers do (Ongaro's thesis,
   // section 10.2.1). If it forgets them, it has lost the term as well, so no others take their place in it.
   replicate(config, server, std::move(idle), context);
