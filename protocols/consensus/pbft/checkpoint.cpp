@@ -3,6 +3,7 @@
 
 #include "protocols/consensus/pbft/handlers.hpp"
 #include "protocols/consensus/pbft/rules.hpp"
+#include "protocols/core/equal.hpp"
 
 namespace parley::pbft {
 
@@ -81,6 +82,7 @@ void on_state_transfer(const Step& step, const StateTransfer& transfer) {
   if (transfer.sequence <= replica.stable || !valid_proof(step.config, transfer.sequence, transfer.proof)) return;
   if (transfer.sequence <= replica.executed) return learn_stable(step, transfer.sequence, transfer.proof);
   if (consensus::digest_of(transfer.machine) != transfer.proof.front().statement().state) return;
+  const bool has_served = !equal(replica.machine.sessions, transfer.machine.sessions);
   replica.machine = transfer.machine;
   replica.executed = transfer.sequence;
   replica.snapshots[transfer.sequence] = transfer.machine;
@@ -89,7 +91,7 @@ void on_state_transfer(const Step& step, const StateTransfer& transfer) {
     return waiting.second.statement().request <= raft::session_of(replica.machine, waiting.first).request;
   });
   move_window(step, transfer.sequence, transfer.proof);
-  rewatch(step);
+  has_served ? rewatch(step) : watch(step);
   execute_committed(step);
 }
 

@@ -112,11 +112,14 @@ void order(const Step& step, Requests requests) {
   accept(step, std::move(proposal));
 }
 
+bool is_executed(const Replica& replica, const Signed<Request>& request) {
+  return request.statement().request <= raft::session_of(replica.machine, request.signer()).request;
+}
+
 }  // namespace
 
 void await(const Step& step, const Signed<Request>& request) {
-  const std::uint64_t executed = raft::session_of(step.replica.machine, request.signer()).request;
-  if (request.statement().request <= executed) return;
+  if (is_executed(step.replica, request)) return;
   const auto [place, fresh] = step.replica.pending.emplace(request.signer(), request);
   if (!fresh && place->second.statement().request < request.statement().request) place->second = request;
 }
@@ -129,14 +132,16 @@ void await_all(const Step& step, const Requests& requests) {
 void execute_committed(const Step& step) {
   Replica& replica = step.replica;
   const Sequence before = replica.executed;
+  bool has_served = false;  // old requests under new numbers buy a primary no time
   for (auto next = replica.committed.find(replica.executed + 1); next != replica.committed.end();
        next = replica.committed.find(replica.executed + 1)) {
+    for (const Signed<Request>& request : next->second) has_served = has_served || !is_executed(replica, request);
     execute(step, next->second);
     if (is_checkpoint(step.config, replica.executed)) take_checkpoint(step);
   }
   if (replica.executed == before) return;
-  replica.attempts = 0;
-  rewatch(step);
+  if (has_served) replica.attempts = 0;
+  has_served ? rewatch(step) : watch(step);
   propose_pending(step);
 }
 
@@ -224,6 +229,7 @@ void on_commit(const Step& step, ProcessId from, const Commit& commit) {
 void on_executed(const Step& step, ProcessId from, const Executed& message) {
   Replica& replica = step.replica;
   if (message.sequence <= replica.executed || !in_window(step.config, replica.stable, message.sequence)) return;
+  if (!valid_requests(step.config, message.requests)) return;
   InlineVector<Report, 1>& reports = replica.reported[message.sequence];
   Report* same = nullptr;
   for (Report& report : reports) {
@@ -233,7 +239,7 @@ void on_executed(const Step& step, ProcessId from, const Executed& message) {
   if (same == nullptr) same = &reports.emplace_back(Report{message.requests, {}});
   same->from.insert(from);
   if (same->from.size() < weak_quorum(step.config)) {
-    if (valid_requests(step.config, message.requests)) await_all(step, message.requests);
+    await_all(step, message.requests);
     return watch(step);
   }
   replica.committed.emplace(message.sequence, message.requests);

@@ -139,6 +139,10 @@ State Protocol::initial(const Config& config, ProcessId self, const Durable& dur
   replica.machine = durable.machine;
   replica.snapshots[durable.stable] = durable.machine;
   replica.next = durable.stable + 1;
+  if (durable.opening) {
+    const Reissue reissued = reissue(config, durable.opening->statement().reports);
+    replica.next = std::max<Sequence>(replica.next, reissued.min + reissued.requests.size() + 1);
+  }
   replica.ahead = PerProcess<Sequence>(config.n);
   restore_slots(durable, replica);
   return {std::move(replica)};

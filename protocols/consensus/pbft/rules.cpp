@@ -27,6 +27,16 @@ void take_latest(std::map<Sequence, const Certificate*>& latest, const Certifica
   if (!fresh && place->second->proposal.ordering.statement().view < ordering.view) place->second = &certificate;
 }
 
+// min-s < n, and <v, n, d> is in O if n <= max-s (section 4.4). A replica that is behind has no slots for these numbers
+// that would say so.
+bool fits_opening(const ViewOpening& opening, const Ordering& ordering) {
+  const auto is_later = [&](const auto& report) { return report.statement().stable >= ordering.sequence; };
+  const auto differs = [&](const auto& reissued) {
+    return reissued.statement().sequence == ordering.sequence && reissued.statement().digest != ordering.digest;
+  };
+  return std::ranges::none_of(opening.reports, is_later) && std::ranges::none_of(opening.orderings, differs);
+}
+
 }  // namespace
 
 Digest digest_of_requests(const Requests& requests) {
@@ -55,6 +65,7 @@ bool may_accept(const Config& config, const Replica& replica, const PrePrepare& 
   if (!replica.active || ordering.view != replica.view || !in_window(config, replica.stable, ordering.sequence))
     return false;
   if (proposal.ordering.signer() != primary_of(config, ordering.view)) return false;
+  if (replica.opening && !fits_opening(replica.opening->statement(), ordering)) return false;
   const Sequence place = ordering.sequence - replica.stable - 1;
   if (place < replica.slots.size() && replica.slots[place].proposal) return false;
   return !proposal.requests.empty() && valid_requests(config, proposal.requests) &&
