@@ -48,6 +48,10 @@ void decide(const Step& step, const Digest& decided) {
 
 void look_for(const Step& step, ProcessId from, const Digest& block) {
   Search& search = step.replica.search;
+  // To begin at the tip with every proposal would never close a long gap. Without checkpoints some correct replica has
+  // the rest of the branch; with them it may be forgotten, and a snapshot closes the gap.
+  if (step.config.checkpoint_interval == 0 && search.wanted && !search.branch.empty())
+    return step.context.broadcast(FetchBlock{*search.wanted});
   search.wanted = block;
   search.branch.clear();
   if (from != step.self()) step.context.send(from, FetchBlock{block});

@@ -71,6 +71,13 @@ BallotBox* count(Replica& replica, const Signed<Ballot>& ballot) {
   return same;
 }
 
+// Whether two blocks of the present view are known. Its leader could fill memory and disk with more; one that gets a
+// certificate is fetched. A proposal mostly begins its view, and is spared the search.
+bool has_equivocated(const Replica& replica, View view) {
+  if (view != replica.view || view == replica.proposed) return false;
+  return std::ranges::count_if(replica.blocks, [&](const auto& known) { return known.second.view == view; }) >= 2;
+}
+
 }  // namespace
 
 void on_client_request(const Step& step, ProcessId, const ClientRequest& message) {
@@ -107,7 +114,7 @@ void on_proposal(const Step& step, ProcessId from, const Proposal& proposal) {
   Replica& replica = step.replica;
   const Block block = proposal.block;  // `proposal` may be the one that waits in `search`
   if (from != leader_of(step.config, block.view) || block.view < replica.view) return;
-  if (!valid_proposal(step.config, proposal)) return;
+  if (!valid_proposal(step.config, proposal) || has_equivocated(replica, block.view)) return;
   if (!store(step, from, block)) {
     replica.search.proposal = proposal;
     return;
