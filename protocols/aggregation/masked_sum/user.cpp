@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <set>
 
 #include "protocols/aggregation/masked_sum/rules.hpp"
 
@@ -15,9 +16,12 @@ Key draw_seed(const Config& config, std::uint64_t round, Context<Protocol>& cont
 void take_roster(const Config& config, User& user, const Roster& roster, Context<Protocol>& context) {
   if (!user.peers.empty() || roster.adverts.size() < threshold(config)) return;
   std::map<ProcessId, Peer> peers;
+  std::set<Key> known;
   for (const Signed<Advert>& advert : roster.adverts) {
     const Advert& keys = advert.statement();
     if (keys.round != user.round || !is_user(config, advert.signer())) return;
+    // Masks with two peers of one key could cancel each other (Bonawitz et al., figure 4, round 1: all keys differ).
+    if (!known.insert(keys.channel).second || !known.insert(keys.mask).second) return;
     peers.emplace(advert.signer(), Peer{keys.channel, keys.mask, {}});
   }
   if (!peers.contains(context.self()) || peers.size() < threshold(config)) return;
