@@ -12,7 +12,8 @@ namespace parley::htlc_network {
 namespace {
 
 Change draw_change(const Ends& ends) {
-  const PaymentId payment{ProcessId{9}, *rc::gen::inRange<std::uint32_t>(1, 5)};
+  const auto attempt = *rc::gen::inRange<std::uint32_t>(0, 5);
+  const PaymentId payment{ProcessId{9}, attempt, 2 * attempt};
   const ProcessId payee{8};
   switch (*rc::gen::inRange(0, 4)) {
     case 0:
@@ -21,7 +22,7 @@ Change draw_change(const Ends& ends) {
       return Fulfil{SignatureAccess::make(Receipt{payment}, *rc::gen::element(payee, ProcessId{7}))};
     default: {
       const ProcessId from = *rc::gen::element(ends.first, ends.second, ProcessId{5});
-      return Add{{payment, from, payee, *rc::gen::inRange<std::uint64_t>(0, 8), 1}, {}};
+      return Add{{payment, from, payee, payment.amount, 1}, {}};
     }
   }
 }
@@ -62,12 +63,12 @@ TEST(HtlcRules, NobodySpendsWhatItHasNot) {
   config.deposit = 3;
   const Ends ends{ProcessId{0}, ProcessId{4}};
   const Ledger ledger = opening(config, ends);
-  const Lock lock{{ends.second, 1}, ends.second, ProcessId{5}, 3, 1};
+  const Lock lock{{ends.second, 1, 3}, ends.second, ProcessId{5}, 3, 1};
   const std::optional<Ledger> next = following(ledger, Add{lock, {}});
   ASSERT_TRUE(next);
   Lock more = lock;
   ++more.payment.attempt;
-  more.amount = 1;
+  more.amount = more.payment.amount = 1;
   EXPECT_FALSE(following(*next, Add{more, {}}));
   EXPECT_FALSE(following(*next, Add{lock, {}})) << "one payment locked twice";
 }

@@ -63,7 +63,7 @@ std::vector<Add> false_adds(const Cheater& cheater) {
   std::erase_if(locks, [&](const Lock& lock) { return cheater.domain.signers.contains(lock.payee); });
   for (std::uint32_t id = routers(config); id < config.n; ++id)
     if (ProcessId{id} != cheater.self)
-      locks.push_back({{cheater.self, id}, cheater.self, ProcessId{id}, config.amount, 0});
+      locks.push_back({{cheater.self, id, config.amount}, cheater.self, ProcessId{id}, config.amount, 0});
   std::vector<Add> adds;
   for (Lock lock : locks)
     for (lock.expiry = 1; lock.expiry <= config.lifetime; ++lock.expiry) {

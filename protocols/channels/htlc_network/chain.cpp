@@ -14,8 +14,9 @@ namespace {
 void show(Chain& chain, Close& close, const Preimage& preimage) {
   const PaymentId& payment = preimage.statement().payment;
   const Lock* lock = find_lock(close.dispute.newest, payment);
-  const bool is_known =
-      std::any_of(close.shown.begin(), close.shown.end(), [&](const Shown& shown) { return shown.payment == payment; });
+  const bool is_known = std::any_of(close.shown.begin(), close.shown.end(), [&](const Shown& shown) {
+    return shown.payment == payment && shown.payee == preimage.signer();
+  });
   if (lock == nullptr || is_known || preimage.signer() != lock->payee || lock->expiry < chain.height) return;
   close.shown.push_back({payment, lock->payee, chain.height});
   std::vector<Preimage>& news = chain.next.preimages;

@@ -56,9 +56,12 @@ void on_request(Channel& channel, ProcessId from, const Request& request) {
   if (channel.is_closed || channel.ledger.second != from) return;
   const Ledger& latest = channel.proposed ? channel.proposed->ledger.statement() : channel.ledger;
   if (!following(latest, request.change) || !is_up_to(from, latest, request.change)) return;
-  for (const Wish& wish : channel.waiting)
+  std::uint64_t offered = given(request.change, from);
+  for (const Wish& wish : channel.waiting) {
     if (wish.of == from && payment_of(wish.change) == payment_of(request.change)) return;
-  channel.waiting.push_back({from, request.change});
+    offered += given(wish.change, from);
+  }
+  if (offered <= latest.second_balance) channel.waiting.push_back({from, request.change});
 }
 
 std::optional<Preimage> propose(Channel& channel, std::uint32_t height, Context<Protocol>& context) {

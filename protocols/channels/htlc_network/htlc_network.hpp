@@ -68,6 +68,7 @@ struct Config {
 struct PaymentId {
   ProcessId payer;
   std::uint32_t attempt = 0;  // of its payer, from 1
+  std::uint64_t amount = 0;   // of every lock for it, so that a receipt cannot be bought for less
   friend bool operator==(const PaymentId&, const PaymentId&) = default;
 };
 // Of `amount`, taken from the balance of end `from`: for the other end, if it has the payee's receipt in time.

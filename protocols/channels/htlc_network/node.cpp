@@ -97,7 +97,7 @@ void give_on(const Config& config, Node& node, const Lock& lock, const std::vect
 void take_on(const Config& config, Node& node, const Add& add, Context<Protocol>& context) {
   const Lock& lock = add.lock;
   const bool is_in_time = lock.expiry > node.height && lock.expiry <= config.lifetime;
-  const bool is_new = find_transit(node, lock.payment) == nullptr;
+  const bool is_new = find_transit(node, lock.payment) == nullptr && lock.payment.payer != context.self();
   if (is_in_time && is_new && lock.payee == context.self()) {
     const Preimage preimage = context.sign(Receipt{lock.payment});
     context.emit(problems::PaymentAccepted{lock.amount});
@@ -110,18 +110,22 @@ void take_on(const Config& config, Node& node, const Add& add, Context<Protocol>
   ask_of(config, node, lock.from, Fail{lock.payment}, context);
 }
 
-void on_agreed(const Config& config, Node& node, const Agreed& agreed, Context<Protocol>& context) {
+// A payer may use the name of a payment again, while an expired lock of that name is still in some channel.
+void on_agreed(const Config& config, Node& node, ProcessId peer, const Agreed& agreed, Context<Protocol>& context) {
   const bool is_own = agreed.lock.from == context.self();
+  const Transit* transit = find_transit(node, agreed.lock.payment);
   std::visit(Overloaded{
                  [&](const Add& add) {
                    if (!is_own) take_on(config, node, add, context);
                  },
                  [&](const Fulfil& fulfil) {
                    if (is_own) return learn(config, node, fulfil.preimage, context);
-                   forget(node, agreed.lock.payment);
+                   if (transit != nullptr && transit->lock == agreed.lock) forget(node, agreed.lock.payment);
                  },
                  [&](const Fail& failure) {
-                   if (is_own) fail(config, node, failure.payment, context);
+                   const bool is_live =
+                       transit != nullptr && transit->to == peer && transit->expiry == agreed.lock.expiry;
+                   if (is_own && is_live) fail(config, node, failure.payment, context);
                  },
              },
              agreed.change);
@@ -136,7 +140,7 @@ bool try_next_route(const Config& config, Node& node, Context<Protocol>& context
     const auto hops = static_cast<std::uint32_t>(route.size());
     const std::uint32_t latest = node.height + config.margin + hops;
     const std::uint32_t expiry = config.lock_times == LockTimes::kFalling ? latest : latest - hops + 1;
-    const Lock lock{{self, node.attempts + 1}, self, *node.payee, node.amount, expiry};
+    const Lock lock{{self, node.attempts + 1, node.amount}, self, *node.payee, node.amount, expiry};
     const Channel* channel = channel_with(node, route[0]);
     if (latest > config.lifetime || channel->is_closed || available(*channel, self) < lock.amount) continue;
     ++node.attempts;
@@ -241,7 +245,7 @@ void on_node_message(const Config& config, Node& node, ProcessId from, const Pro
   } else if (const auto* agreement = std::get_if<Agreement>(&message)) {
     agreed = on_agreement(*channel, *agreement);
   }
-  if (agreed) on_agreed(config, node, *agreed, context);
+  if (agreed) on_agreed(config, node, from, *agreed, context);
   propose_all(config, node, *channel, context);
 }
 

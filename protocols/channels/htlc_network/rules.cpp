@@ -13,6 +13,14 @@ std::vector<ProcessId> routers_of(const Config& config, ProcessId party) {
   return found;
 }
 
+// Wide, as two cheaters can sign any numbers.
+auto money_in(const Ledger& ledger) {
+  __extension__ unsigned __int128 sum = ledger.first_balance;
+  sum += ledger.second_balance;
+  for (const Lock& lock : ledger.locks) sum += lock.amount;
+  return sum;
+}
+
 }  // namespace
 
 std::vector<Ends> channels_of(const Config& config) {
@@ -79,7 +87,7 @@ std::optional<Ledger> following(const Ledger& before, const Change& change) {
     const Lock& lock = add->lock;
     if (known != nullptr || (lock.from != next.first && lock.from != next.second)) return std::nullopt;
     std::uint64_t& balance = lock.from == next.first ? next.first_balance : next.second_balance;
-    if (lock.amount == 0 || lock.amount > balance) return std::nullopt;
+    if (lock.amount == 0 || lock.amount != lock.payment.amount || lock.amount > balance) return std::nullopt;
     balance -= lock.amount;
     next.locks.push_back(lock);
     return next;
@@ -104,6 +112,7 @@ std::optional<Ledger> certified(const Config& config, const Ends& ends, const Ce
   const bool is_signed = certificate.size() == 2 && certificate[1].statement() == ledger &&
                          certificate[0].signer() == ends.first && certificate[1].signer() == ends.second;
   if (!is_signed || ledger.first != ends.first || ledger.second != ends.second) return std::nullopt;
+  if (money_in(ledger) != money_in(opening(config, ends))) return std::nullopt;
   return ledger;
 }
 

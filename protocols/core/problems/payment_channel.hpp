@@ -110,7 +110,8 @@ struct PaymentChannel {
     is_settled = true;
   }
   void judge(ProcessId id) {
-    if (payouts[id] < owned[id] + accepted[id]) violations.insert(kNoHonestLoss);
+    const std::uint64_t owed = owned[id] + accepted[id];  // below 0 for who spent what it got without being told
+    if (static_cast<std::int64_t>(owed) > 0 && payouts[id] < owed) violations.insert(kNoHonestLoss);
   }
 };
 
