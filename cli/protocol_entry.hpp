@@ -45,6 +45,7 @@ struct VerbOptions {
   Ranks* ranks = nullptr;                   // simulate, explore: those that share the work; null: it alone
 
   std::optional<std::uint64_t> runs;  // simulate --runs, attack --budget
+  bool sample_trace = true;           // simulate: the first run is kept where none violates anything
   std::string engine = "bfs";         // explore --engine
   bool symmetry = false;              // explore --symmetry
   bool reduction = false;             // explore --reduction

@@ -166,7 +166,7 @@ void read_crashes(const Place& place, std::uint64_t peers, json& document) {
   const std::uint64_t recovery = whole_or(place, "crash_recovery_round", 0, kMostTicks);
   const std::uint64_t down_for = whole_or(place, "crash_recovery_delay", 0, kMostTicks);
   const double odds = chance_or_none(place, "crash_odds");
-  for (std::uint64_t id = 0; id < count; ++id) {
+  for (std::uint64_t id = 0; id < count && recovery != 1; ++id) {  // back in round 1: never away
     json crash{{"process", id}, {"at_tick", std::uint64_t{1}}};
     if (recovery > 1) crash["restart_at_tick"] = recovery;
     document["faults"]["crashes"].push_back(std::move(crash));
@@ -175,7 +175,7 @@ void read_crashes(const Place& place, std::uint64_t peers, json& document) {
   json others = json::array();
   for (std::uint64_t id = count; id < peers; ++id) others.push_back(id);
   document["churn"] = {{"processes", std::move(others)},
-                       {"lifetime", {{"type", "exponential"}, {"mean", std::max(1.0, 1 / odds)}}},
+                       {"lifetime", {{"type", "exponential"}, {"mean", std::clamp(1 / odds, 1.0, 1e9)}}},
                        {"downtime", down_for},
                        {"from_tick", std::uint64_t{1}}};
 }

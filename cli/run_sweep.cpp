@@ -42,11 +42,16 @@ std::vector<VerbResult> simulate_points(const std::vector<SweepPoint>& points, s
       many || options.ranks != nullptr ? 1 : std::min<unsigned>(options.threads, static_cast<unsigned>(points.size()));
   VerbOptions inner = options;
   inner.threads = std::max(1U, options.threads / outer);
+  inner.sample_trace = false;
   std::vector<VerbResult> results(points.size());
   std::atomic<std::size_t> next{0};
   const auto work = [&] {
-    for (std::size_t index = 0; (index = next++) < points.size();)
+    bool has_counterexample = false;  // that of the first point alone is told
+    for (std::size_t index = 0; (index = next++) < points.size();) {
       results[index] = simulate_point(points[index], seed, inner);
+      if (has_counterexample) results[index].traces.clear();
+      has_counterexample = has_counterexample || !results[index].traces.empty();
+    }
   };
   std::vector<std::thread> workers;
   for (unsigned index = 1; index < outer; ++index) workers.emplace_back(work);
@@ -91,16 +96,16 @@ std::string csv_value(const json& value) {
   return csv_field(value.is_string() ? value.get<std::string>() : value.dump());
 }
 
-// What is violated at some points is violated in none of the runs of the others.
-void fill_broken_shares(std::vector<VerbResult>& results) {
-  std::set<std::string> shares;
+// What is violated, or answered, at some points is so in none of the runs of the others.
+void fill_zeros(std::vector<VerbResult>& results) {
+  std::set<std::string> counted;
   for (const VerbResult& one : results)
     for (const auto& [name, interval] : one.intervals)
-      if (name.starts_with(kBrokenShare)) shares.insert(name);
+      if (name.starts_with(kBrokenShare) || name == "operations" || name == "throughput") counted.insert(name);
   for (VerbResult& one : results)
-    for (const std::string& name : shares) {
+    for (const std::string& name : counted) {
       const auto runs = static_cast<std::uint64_t>(one.metrics.at("runs"));
-      if (one.intervals.emplace(name, Interval{runs, 0, 0, 0}).second) one.metrics[name] = 0;
+      if (runs > 0 && one.intervals.emplace(name, Interval{runs, 0, 0, 0}).second) one.metrics[name] = 0;
     }
 }
 
@@ -149,7 +154,7 @@ VerbResult simulate_sweep(const std::vector<SweepPoint>& points, std::optional<s
   within.threads = threads_within_memory(points, options.threads);
   const auto begin = std::chrono::steady_clock::now();
   std::vector<VerbResult> results = simulate_points(points, seed, within);
-  fill_broken_shares(results);
+  fill_zeros(results);
   VerbResult all;
   all.verb = "simulate";
   all.file = points.front().experiment.file.string();

@@ -64,4 +64,11 @@ bool is_wanted(const Experiment& experiment, std::string_view property) {
          std::find(experiment.properties.begin(), experiment.properties.end(), property) != experiment.properties.end();
 }
 
+PropertySet wanted_of(const Experiment& experiment, std::span<const PropertyInfo> properties) {
+  PropertySet wanted;
+  for (std::size_t index = 0; index < properties.size(); ++index)
+    if (is_wanted(experiment, properties[index].name)) wanted.insert(index);
+  return wanted;
+}
+
 }  // namespace parley::cli

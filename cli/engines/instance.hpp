@@ -79,5 +79,6 @@ Verdict judge_replay(const PropertyInfo& property, std::size_t index, const Foun
 
 // Whether the experiment asks for this property.
 bool is_wanted(const Experiment& experiment, std::string_view property);
+PropertySet wanted_of(const Experiment& experiment, std::span<const PropertyInfo> properties);
 
 }  // namespace parley::cli

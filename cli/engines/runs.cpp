@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "cli/engines/instance.hpp"
 #include "cli/engines/share_runs.hpp"
 #include "cli/engines/summary.hpp"
 #include "protocols/core/random.hpp"
@@ -28,6 +29,7 @@ sim::Options run_options(const Experiment& experiment, const Runnable& runnable,
   options.network = experiment.network;
   options.crypto = experiment.crypto;
   options.correct = runnable.correct;
+  options.judged = wanted_of(experiment, runnable.properties);
   options.churn = experiment.churn;
   options.joins = experiment.joins;
   options.max_ticks = experiment.max_ticks;
@@ -152,7 +154,7 @@ VerbResult make_runs(const Experiment& experiment, const VerbOptions& verb, cons
     run.trace.violation = found->property;
     if (run.is_whole) result.traces.push_back({"simulate-violation.trace.jsonl", std::move(run.trace), true});
   }
-  if (result.traces.empty()) {
+  if (result.traces.empty() && verb.sample_trace) {
     TracedRun run = traced_run(experiment, runnable, verb.seed, verb, kMostSampleBytes);
     result.traces.push_back({"simulate.trace.jsonl", std::move(run.trace), false});
   }

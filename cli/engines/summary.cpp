@@ -104,12 +104,10 @@ void RunTally::add_metrics(const sim::RunResult& run) {
   const std::array<std::uint64_t, kRunMetrics.size()> values{counted.ticks, counted.delivered, counted.sent,
                                                              counted.steps, counted.outputs};
   for (std::size_t index = 0; index < values.size(); ++index) run_metrics_[index].add(number(values[index]));
-  if (counted.operations > 0) {
-    const double operations = number(counted.operations);
-    operation_metrics_[0].add(operations);
-    operation_metrics_[1].add(number(counted.operation_ticks) / operations);
-    operation_metrics_[2].add(counted.ticks > 0 ? operations / number(counted.ticks) : 0);
-  }
+  const double operations = number(counted.operations);
+  operation_metrics_[0].add(operations);
+  if (operations > 0) operation_metrics_[1].add(number(counted.operation_ticks) / operations);
+  operation_metrics_[2].add(counted.ticks > 0 ? operations / number(counted.ticks) : 0);
   if (counted.bytes > 0) byte_moments_.add(number(counted.bytes));
   for (const auto& [name, value] : run.measures) measures_[name].add(value);
   if (const auto cost = payload_cost(*experiment_, run)) measures_["payload_cost"].add(*cost);
@@ -125,6 +123,7 @@ bool RunTally::is_precise(const Precision& precision) const {
   if (const auto measure = measures_.find(precision.metric); measure != measures_.end()) found = &measure->second;
   if (found == nullptr || found->count() < precision.least_runs) return false;
   const Interval interval = found->interval();
+  if (interval.mean == 0) return false;  // of what has not happened yet, no share of the mean is known
   return interval.half_width <= precision.relative * std::abs(interval.mean);
 }
 

@@ -85,7 +85,7 @@ class RunTally {
   sim::Counters sum_;
   sim::Counters whole_sum_;
   std::array<Moments, kRunMetrics.size()> run_metrics_;
-  std::array<Moments, kOperationMetrics.size()> operation_metrics_;  // of runs that have any
+  std::array<Moments, kOperationMetrics.size()> operation_metrics_;  // the latency of runs that have any
   Moments byte_moments_;                                             // of runs that count them
   std::map<std::string, Moments> measures_;
   Hash128 chain_;

@@ -23,6 +23,7 @@ class AlarmClock {
   }
   void cancel(ProcessId self, const Timer& timer) { timers_[self.value].cancel(timer); }
   void cancel_all(ProcessId self) { timers_[self.value].clear(); }
+  bool any_armed() const { return !std::ranges::all_of(timers_, &Timers<Timer>::empty); }
 
   // For alarms that go off now: takes the timers that are due, in the order in which they were set, and hands each to
   // `ring(process, timer)`, which may set and cancel others.

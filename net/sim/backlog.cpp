@@ -14,13 +14,14 @@ bool Backlog::wait(std::uint64_t link, std::uint64_t& taken, const Delivery& del
   return true;
 }
 
-void Backlog::take_waiting() {
+void Backlog::take_waiting(const ProcessSet& paused) {
   std::size_t kept = 0;
   for (const std::uint64_t link : waiting_) {
     const auto place = queues_.find(link);
     std::deque<Delivery>& queue = place->second;
     std::uint64_t& taken = taken_[link];
-    for (; taken < cap_.messages && !queue.empty(); ++taken) {
+    const std::uint64_t most = paused.contains(ProcessId{queue.front().to}) ? 0 : cap_.messages;
+    for (; taken < most && !queue.empty(); ++taken) {
       received_.push_back(queue.front());
       queue.pop_front();
     }

@@ -20,12 +20,12 @@ class Backlog {
 
   // Takes what is due at a tick (`key_of` says of a delivery which link it came by) and leaves in `due` what is
   // received in it: first what waited, link by link in the order in which they began to wait, then what has just
-  // arrived. What no queue had room for goes to `lost`.
+  // arrived. What no queue had room for goes to `lost`. What waits for the `paused` goes on waiting.
   template <class KeyOf>
-  void admit(std::vector<Delivery>& due, KeyOf&& key_of, std::vector<Delivery>& lost) {
+  void admit(std::vector<Delivery>& due, KeyOf&& key_of, std::vector<Delivery>& lost, const ProcessSet& paused = {}) {
     taken_.begin_tick(waiting_.size() + due.size());
     received_.clear();
-    take_waiting();
+    take_waiting(paused);
     for (const Delivery& delivery : due) {
       const std::uint64_t link = key_of(delivery);
       std::uint64_t& taken = taken_[link];
@@ -44,7 +44,7 @@ class Backlog {
 
   // Whether there was room.
   bool wait(std::uint64_t link, std::uint64_t& taken, const Delivery& delivery);
-  void take_waiting();
+  void take_waiting(const ProcessSet& paused);
 
   ReceiveCap cap_;
   std::unordered_map<std::uint64_t, std::deque<Delivery>> queues_;  // by link; none is empty

@@ -18,6 +18,11 @@ Links::Links(const Network& network, std::uint32_t processes, Rng& rng)
   if (loses_nothing_ && is_plain_ && takes_the_same) common_delay_ = delay(ProcessId{0}, ProcessId{0}, 0);
 }
 
+void Links::reorder(std::vector<Delivery>& due) {
+  for (std::size_t index = 0; index + 1 < due.size(); ++index)
+    if (rng_->chance(network_->reordering)) std::swap(due[index], due[index + 1 + rng_->below(due.size() - index - 1)]);
+}
+
 void Links::advance(std::uint64_t now) {
   for (; changes_done_ < network_->changes.size() && network_->changes[changes_done_].at_tick <= now; ++changes_done_) {
     const LinkChange& change = network_->changes[changes_done_];

@@ -8,6 +8,7 @@
 #include <unordered_map>
 #include <vector>
 
+#include "net/sim/due.hpp"
 #include "net/sim/options.hpp"
 
 namespace parley::sim {
@@ -22,6 +23,7 @@ class Links {
   // Of a message sent at tick `now`. Draws once where its link loses messages.
   Fate fate(ProcessId from, ProcessId to, std::uint64_t now) {
     if (loses_nothing_ && to.value < processes_) return Fate::kArrives;
+    if (from == to) return Fate::kArrives;  // by no link
     if (to.value >= processes_ || separated(from, to, now)) return Fate::kLost;
     if (!linked(from, to, now)) return Fate::kUnlinked;
     const double loss = settings_.empty() ? network_->loss : loss_of(from, to);
@@ -30,6 +32,7 @@ class Links {
 
   // Ticks until it arrives; 0 when a queue had no room for it.
   std::uint64_t delay(ProcessId from, ProcessId to, std::uint64_t now) {
+    if (common_delay_ != 0) return common_delay_;
     if (is_plain_) return network_->scheduler == Scheduler::kRounds ? 1 : network_->latency.sample(*rng_);
     return special_delay(from, to, now);
   }
@@ -46,6 +49,9 @@ class Links {
 
   // The processes to which `from` has got a link that its topology does not have, in order of their numbers.
   void added(ProcessId from, std::uint64_t now, std::vector<ProcessId>& to);
+
+  // Of what is due at one tick, some change places with later ones.
+  void reorder(std::vector<Delivery>& due);
 
  private:
   __extension__ using Wide = unsigned __int128;

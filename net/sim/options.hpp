@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "protocols/core/ids.hpp"
+#include "protocols/core/property.hpp"
 #include "protocols/core/random.hpp"
 #include "protocols/core/topology.hpp"
 
@@ -178,8 +179,9 @@ struct Options {
   std::vector<Crash> crashes;
   std::vector<Pause> pauses;
   std::optional<Churn> churn;
-  std::vector<Join> joins;  // each process at most once
-  ProcessSet correct;       // whose outputs properties observe
+  std::vector<Join> joins;                // each process at most once
+  ProcessSet correct;                     // whose outputs properties observe
+  PropertySet judged{~std::uint32_t{0}};  // a run ends when one of these is broken
   std::uint64_t max_ticks = 100'000;
   std::uint64_t warm_up_ticks = 0;  // what happens before this tick is told apart in the counters
   bool record_trace = false;
@@ -198,6 +200,13 @@ struct Options {
       }
     }
     return tick;
+  }
+
+  ProcessSet paused_at(std::uint64_t tick) const {
+    ProcessSet paused;
+    for (const Pause& pause : pauses)
+      if (pause.from_tick <= tick && tick < pause.until_tick) paused.insert(pause.process);
+    return paused;
   }
 
   bool is_stopped() const { return stop != nullptr && stop->load(std::memory_order_relaxed); }

@@ -36,7 +36,8 @@ class Simulation {
   // `config` must outlive the simulation.
   Simulation(const typename P::Config& config, const Options& options)
       : options_(options),
-        uniform_(options.network.uniform() && options.pauses.empty() && !options.crypto),
+        may_hold_(!options.pauses.empty() || options.crypto),
+        uniform_(options.network.uniform() && !may_hold_),
         stepper_(config),
         n_(config.n),
         monitor_(P::problem(config, options.correct)),
@@ -47,6 +48,7 @@ class Simulation {
         choice_rng_(Rng::stream(options.seed, 1)),
         choices_(choice_rng_),
         links_(options_.network, process_count(config), network_rng_),
+        common_delay_(options.network.duplication <= 0 && options.pauses.empty() ? links_.common_delay() : 0),
         attendance_(options_, Rng::stream(options.seed, 2)),
         is_warm_(options.warm_up_ticks == 0) {
     if (options.record_trace) trace_.emplace();
@@ -62,10 +64,8 @@ class Simulation {
     Ending ending = Ending::kQuiet;
     while (!ended(ending)) {
       const std::uint64_t tick = next_tick();
-      if (tick == Queue::kNever || tick > options_.max_ticks) {
-        ending = tick == Queue::kNever ? Ending::kQuiet : Ending::kTime;
-        break;
-      }
+      if (tick == Queue::kNever || tick > options_.max_ticks)
+        return result(is_quiet() ? Ending::kQuiet : Ending::kTime);
       run_tick(tick);
     }
     return result(ending);
@@ -85,11 +85,14 @@ class Simulation {
   }
 
   bool ended(Ending& ending) const {
-    if (!monitor_.broken().empty()) return ending = Ending::kViolation, true;
+    if ((monitor_.broken().bits & options_.judged.bits) != 0) return ending = Ending::kViolation, true;
     if (options_.is_stopped() || trace_bytes_ >= options_.most_trace_bytes) return ending = Ending::kStopped, true;
     if (!may_go_on_for_ever<P>() || !attendance_.settled() || !fulfilled(monitor_)) return false;
     return ending = Ending::kFulfilled, true;
   }
+
+  // The queue may still hold alarms of timers that were cancelled.
+  bool is_quiet() const { return pool_.live() == 0 && attendance_.settled() && !alarms_.any_armed(); }
 
   // In loops within a tick, of which one may take minutes, the flag is looked at now and then.
   bool is_stopped_at(std::size_t turn) const { return turn % 256 == 0 && options_.is_stopped(); }
@@ -103,31 +106,23 @@ class Simulation {
     if (!is_warm_ && tick >= options_.warm_up_ticks) {
       is_warm_ = true;
       warm_up_ = counters_;
-      warm_up_.ticks = options_.warm_up_ticks;
     }
     queue_.take(tick, slot_);
-    counters_.ticks = tick;
+    const std::uint64_t events = counters_.steps + counters_.lost;
     while (const auto plan = attendance_.take(tick)) come_or_go(*plan);
-    if (options_.network.reordering > 0) reorder();
+    if (options_.network.reordering > 0) links_.reorder(slot_.deliveries);
     if (backlog_) admit();
     deliver_slot();
     if constexpr (kHasTimers)
       alarms_.go_off(slot_.alarms, [this](ProcessId self, const Timer& timer) { fire(self, timer); });
     slot_.clear();
-  }
-
-  void reorder() {
-    std::vector<Delivery>& due = slot_.deliveries;
-    for (std::size_t index = 0; index + 1 < due.size(); ++index) {
-      if (network_rng_.chance(options_.network.reordering))
-        std::swap(due[index], due[index + 1 + network_rng_.below(due.size() - index - 1)]);
-    }
+    if (counters_.steps + counters_.lost > events) counters_.ticks = tick;
   }
 
   void admit() {
     over_cap_.clear();
     const auto link = [this](const Delivery& due) { return link_key(pool_[due.payload].key.from, ProcessId{due.to}); };
-    backlog_->admit(slot_.deliveries, link, over_cap_);
+    backlog_->admit(slot_.deliveries, link, over_cap_, options_.paused_at(queue_.now()));
     counters_.lost += over_cap_.size();
     for (const Delivery& delivery : over_cap_) pool_.release(delivery.payload);
   }
@@ -166,8 +161,7 @@ class Simulation {
   }
 
   void deliver_one(const Delivery& delivery) {
-    auto& payload = pool_[delivery.payload];
-    deliver_to(ProcessId{delivery.to}, payload);
+    deliver_to(ProcessId{delivery.to}, pool_[delivery.payload]);
     pool_.release(delivery.payload);
   }
 
@@ -217,7 +211,10 @@ class Simulation {
                                   0xa0761d6478bd642f ^ self.value);
     step_hash_ = hash_detail::mix(step_hash_, (std::uint64_t{key.from.value} << 32) | key.sequence, 0xe7037ed1a0b428db);
     if (trace_) record(kind, self, key, effects, timer, message);
-    if (processors_) held_ = processors_->finish(self, queue_.now(), message);
+    if (may_hold_) {
+      const std::uint64_t awake = options_.awake_at(self, queue_.now());  // later only for one that starts paused
+      held_ = awake - queue_.now() + (processors_ ? processors_->finish(self, awake, message) : 0);
+    }
     for (Effect<Q>& effect : effects) release<Q>(self, effect);
   }
 
@@ -266,10 +263,7 @@ class Simulation {
   }
 
   void arm(ProcessId self, const Timer& timer, TickRange after) {
-    const std::uint64_t spread = after.most.count - after.least.count;
-    const std::uint64_t delay =
-        std::max<std::uint64_t>(1, after.least.count + (spread > 0 ? network_rng_.below(spread + 1) : 0));
-    alarms_.set(self, timer, options_.awake_at(self, leaving_at() + delay));
+    alarms_.set(self, timer, options_.awake_at(self, leaving_at() + draw_ticks(after, network_rng_)));
   }
 
   // What the step under way does is seen then.
@@ -291,7 +285,7 @@ class Simulation {
       queue_.add_broadcast(payload);
       return;
     }
-    if (links_.common_delay() != 0 && options_.network.duplication <= 0) return send_together(from, payload);
+    if (common_delay_ != 0) return send_together(from, payload);
     const Neighbours receivers = options_.network.topology.neighbours(from, n_);
     for (std::uint32_t index = 0; index < receivers.size(); ++index) send_to(from, receivers[index], payload);
     std::uint64_t reached = receivers.size();
@@ -312,7 +306,7 @@ class Simulation {
     count_sent(receivers);
     pool_[payload].uses = receivers;
     if (receivers == 0) return pool_.retire(payload);
-    queue_.add_to_all(leaving_at() + links_.common_delay(), payload, from, n_);
+    queue_.add_to_all(leaving_at() + common_delay_, payload, from, n_);
   }
 
   // Of the payload that was added last.
@@ -348,8 +342,10 @@ class Simulation {
   RunResult result(Ending ending) {
     RunResult result;
     result.ending = ending;
+    if (ending == Ending::kTime) counters_.ticks = options_.max_ticks;
     result.counters = counters_;
     result.warm_up = is_warm_ ? warm_up_ : counters_;
+    result.warm_up.ticks = std::min(options_.warm_up_ticks, counters_.ticks);
     if constexpr (requires { monitor_.measures(); })
       for (const auto& [name, value] : monitor_.measures()) result.measures.emplace_back(name, value);
     result.broken = monitor_.broken();
@@ -366,6 +362,7 @@ class Simulation {
   }
 
   Options options_;
+  bool may_hold_;  // effects of a step may leave later than it is taken
   bool uniform_;
   world::Stepper<P> stepper_;
   std::uint32_t n_;
@@ -378,6 +375,7 @@ class Simulation {
   Rng choice_rng_;
   Choices choices_;
   Links links_;
+  std::uint64_t common_delay_;  // ticks after which every message is delivered, once; 0: not so
   PayloadPool<Message> pool_;
   Slot slot_;  // of this tick
   Attendance attendance_;

@@ -12,6 +12,12 @@
 
 namespace parley::sim {
 
+// How long a timer takes: at least one tick.
+inline std::uint64_t draw_ticks(TickRange after, Rng& rng) {
+  const std::uint64_t spread = after.most.count - after.least.count;
+  return std::max<std::uint64_t>(1, after.least.count + (spread > 0 ? rng.below(spread + 1) : 0));
+}
+
 template <class Timer>
 class Timers {
  public:
@@ -51,6 +57,7 @@ class Timers {
     return timer;
   }
 
+  bool empty() const { return armed_.empty(); }
   void clear() { armed_.clear(); }
 
  private:

@@ -78,6 +78,32 @@ TEST(Pause, APausedProcessTakesNoStepAndMissesNothing) {
   EXPECT_GT(at_waking, 0U);
 }
 
+TEST(Pause, HoldsInRoundsAndBehindACapAndFromTheStart) {
+  for (const std::uint32_t paused : {0U, 1U}) {
+    for (const std::uint64_t from : {0U, 2U}) {
+      Options options = plain(6);
+      options.network.receive_cap = ReceiveCap{1};
+      options.pauses = {{ProcessId{paused}, from, 50}};
+      const RunResult run = Simulation<bracha::Protocol>(six(), options).run();
+      EXPECT_TRUE(run.unfulfilled.empty());
+      const bool all_wait = paused == 0 && from == 0;  // for the sender
+      for (const world::TraceStep& step : run.trace->steps) {
+        const bool is_meanwhile = step.kind == world::EventKind::kDeliver && step.tick >= from && step.tick < 50;
+        EXPECT_FALSE(is_meanwhile && (all_wait || step.process == paused)) << paused << " " << from << " " << step.tick;
+      }
+    }
+  }
+}
+
+TEST(Links, WhatAProcessSendsItselfIsNotLost) {
+  Network network;
+  network.loss = 1;
+  Rng rng(1);
+  Links links(network, 2, rng);
+  EXPECT_EQ(links.fate(ProcessId{0}, ProcessId{0}, 0), Fate::kArrives);
+  EXPECT_EQ(links.fate(ProcessId{0}, ProcessId{1}, 0), Fate::kLost);
+}
+
 // Alternating renewal: over a long time the share of the time that a process is up is E[up] / (E[up] + E[down]).
 TEST(Churn, LivesAndAbsencesHaveTheirMeans) {
   const double scale = 300;
