@@ -62,6 +62,18 @@ void add_coverage(const faults::CampaignResult& found, VerbResult& result) {
     result.metrics["delivered_" + found.message_kinds[index]] = number(coverage.delivered_kinds[index]);
 }
 
+// What was asked for and did not happen, so that nobody takes it for withstood.
+void tell_untried(const AttackSection& section, const faults::CampaignResult& found, VerbResult& result) {
+  if (found.finding || found.out_of_time) return;
+  if (section.crashes > 0 && found.coverage.crashes == 0)
+    result.lines.push_back("no run had a restart: /attack/crashes is for protocols that keep something durable");
+  for (const std::string& strategy : section.strategies)
+    if (const auto runs = result.metrics.find("runs_with_" + strategy);
+        runs != result.metrics.end() && runs->second == 0)
+      result.lines.push_back(
+          fmt::format("no run had the strategy {}: nobody was faulty, or it does not apply", strategy));
+}
+
 void add_finding(const Experiment& experiment, faults::Finding finding, VerbResult& result) {
   result.lines.push_back("the counterexample violates " + finding.property);
   result.metrics["first_violation_run"] = static_cast<double>(finding.run);
@@ -182,6 +194,7 @@ VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, std:
     if (is_wanted(experiment, properties[index].name))
       result.verdicts.push_back(judge(properties[index], index, found));
   add_coverage(found, result);
+  tell_untried(experiment.attack, found, result);
   if (found.finding) add_finding(least, *std::move(found.finding), result);
   if (least.n > experiment.n)
     result.lines.push_back(fmt::format("with {} processes (t = {}), and not with {}", least.n, least.t, experiment.n));

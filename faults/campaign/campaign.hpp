@@ -37,7 +37,7 @@ Finding explain(const CampaignOptions& options, const SwarmSpace& space, const t
   const PropertyInfo& info = properties[property];
   const PropertySet whole{always_among(properties, judged).bits & ~outcome.broken.bits};
   const bool in_rounds = info.kind == PropertyKind::kAlways && space.is_synchronous();
-  const Goal goal{property, info.kind, space.healthy_steps(), whole, in_rounds};
+  const Goal goal{property, info.kind, space.healthy_steps(), whole, in_rounds, space.options.network.loss};
   Shrinker<P> shrinker(config, goal, options.shrink_budget, &cutoff);
   std::optional<Case> found = shrinker.adopt(run.mix().plan, recording);
   check(found.has_value(), "a violation of the campaign does not happen in the world: its queues are wrong");

@@ -27,6 +27,7 @@ struct Item {
   MessageIdentity message{};  // kDeliver
   std::uint64_t timer = 0;    // kTimer: its hash
   std::vector<std::uint64_t> choices{};
+  bool again = false;  // kDeliver: a duplicate
 };
 
 struct LostItem {
@@ -51,6 +52,7 @@ struct Goal {
   std::uint32_t completion_steps = 0;  // at most, for `eventually`
   PropertySet intact = {};             // what the run did not break: a smaller one must not, either
   bool in_rounds = false;  // for protocols that count on synchronous rounds: a smaller run keeps them, see reenact.hpp
+  bool may_lose = true;    // else only what is sent to liars and to those who crash is ever lost
 };
 
 }  // namespace parley::faults

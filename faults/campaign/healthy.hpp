@@ -60,8 +60,11 @@ class HealthyLimit {
       : enough_(steps), waited_(tick + kLongest * (latest - std::min(tick, latest))) {}
 
   bool over(std::uint64_t steps, std::uint64_t tick) const {
-    return steps >= kMost * enough_ || (steps >= enough_ && tick > waited_);
+    return steps >= kMost * enough_ || (steps >= answered_at_ + enough_ && tick > waited_);
   }
+
+  // An operation was answered after so many steps, and the count begins anew: a long workload is no livelock.
+  void note_answer(std::uint64_t steps) { answered_at_ = steps; }
 
  private:
   static constexpr std::uint64_t kMost = 100;
@@ -69,6 +72,18 @@ class HealthyLimit {
 
   std::uint64_t enough_;
   std::uint64_t waited_;
+  std::uint64_t answered_at_ = 0;
 };
+
+// Whether an output ends an operation, in problems that have any.
+template <class Problem, class Output>
+bool is_answer(const Output& output) {
+  if constexpr (requires { Problem::operation_of(output); }) {
+    const auto operation = Problem::operation_of(output);
+    return operation && operation->ends;
+  } else {
+    return false;
+  }
+}
 
 }  // namespace parley::faults

@@ -49,7 +49,10 @@ class Reenactment {
         world_(config, M::correct(config)),
         index_(world_),
         never_up_(gone(config.plan)),
-        share_(config.plan) {}
+        correct_(M::correct(config)),
+        share_(config.plan) {
+    for (const ByzantineFault& fault : config.plan.byzantine) deaf_.insert(fault.process);
+  }
   Reenactment(const Reenactment&) = delete;
   Reenactment& operator=(const Reenactment&) = delete;
 
@@ -87,14 +90,16 @@ class Reenactment {
     if (item.process.value >= world_.size()) return false;
     Item done = item;
     if (item.kind == world::EventKind::kDeliver) {
-      const std::optional<std::uint32_t> sequence = index_.find(item.key.from, item.process, item.message);
+      const std::optional<std::uint32_t> sequence = index_.find(item);
       if (!sequence) return false;
       done.key.sequence = *sequence;
+      done.message = identity(done.key, item.process);
     }
     const std::optional<world::Event<M>> event = event_of(world_, done);
     if (!event || world_.refusal(*event) != world::Refusal::kNone) return false;
     Choices choices = Choices::lenient(goal_.in_rounds ? scripted_choices(item) : item.choices);
     note(item.process, world_.apply(*event, choices));
+    if (item.kind == world::EventKind::kCrash) deaf_.insert(item.process);
     done.choices = choices.taken();
     done.choices.resize(choices.used());
     done_.push_back(std::move(done));
@@ -103,6 +108,7 @@ class Reenactment {
 
   const world::World<M>& world() const { return world_; }
   MessageIdentity identity(world::MessageKey key, ProcessId to) const { return index_.identity(key, to); }
+  bool has_arrived(world::MessageKey key, ProcessId to) const { return index_.has_arrived(key, to); }
   std::uint64_t steps() const { return done_.size(); }
   bool is_cut() { return is_cut_ = is_cut_ || (cutoff_ != nullptr && cutoff_->has_passed()); }
 
@@ -150,8 +156,11 @@ class Reenactment {
     const std::size_t known = index_.note_sent(self);
     if (goal_.kind == PropertyKind::kAlways && !goal_.in_rounds) return;
     if (completing_) put_in_flight(self, known);
-    for (const Effect<M>& effect : effects)
+    for (const Effect<M>& effect : effects) {
       if (const auto* set = std::get_if<SetTimer<M>>(&effect)) arm(self, *set);
+      if (const auto* emit = std::get_if<Emit<M>>(&effect); emit != nullptr && completing_ && correct_.contains(self))
+        has_answered_ = has_answered_ || is_answer<typename P::Problem>(emit->output);
+    }
   }
 
   // Ends of the range in turn, so that timers with a jitter do not go off together for ever.
@@ -171,9 +180,10 @@ class Reenactment {
         attempt({was_up(ProcessId{id}) ? world::EventKind::kRestart : world::EventKind::kStart, ProcessId{id}});
     for (std::uint32_t id = 0; id < world_.size(); ++id) put_in_flight(ProcessId{id}, 0);
     completing_ = true;
-    const HealthyLimit limit(goal_.completion_steps, now_, latest_due());
+    HealthyLimit limit(goal_.completion_steps, now_, latest_due());
     while (!is_over(limit)) {
       const bool delivered = deliver_round(losses, limit);
+      if (std::exchange(has_answered_, false)) limit.note_answer(share_.steps());
       ++now_;
       const bool fired = fire_due(limit);
       if (delivered || fired) continue;
@@ -202,7 +212,7 @@ class Reenactment {
   static bool sooner(const Due& a, const Due& b) { return a.tick < b.tick; }
 
   bool lost(const std::vector<LostItem>& losses, world::MessageKey key, ProcessId to) const {
-    if (losses.empty()) return false;
+    if (losses.empty() || !(goal_.may_lose || deaf_.contains(to))) return false;
     const LostItem message{key.from, to, identity(key, to)};
     return std::find(losses.begin(), losses.end(), message) != losses.end();
   }
@@ -246,7 +256,10 @@ class Reenactment {
   world::World<M> world_;
   SentIndex<M> index_;
   ProcessSet never_up_;
+  ProcessSet correct_;
+  ProcessSet deaf_;  // liars, and who has crashed: no network owes them anything
   HealthyShare share_;
+  bool has_answered_ = false;  // in this round of the completion
   std::vector<Item> done_;
   std::vector<Item> script_;  // in rounds: steps that have not come yet
   bool completing_ = false;

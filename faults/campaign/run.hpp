@@ -194,7 +194,8 @@ class CampaignRun : public Runner {
     stages_.restart_all([&](ProcessId who) { start(who, world::EventKind::kRestart); });
     if (space_.options.network.loss) record_losses();
     queue_.heal(space_.options.network.loss);
-    const HealthyLimit limit(space_.healthy_steps(), now_, armed_.latest_due());
+    has_answered_ = false;
+    HealthyLimit limit(space_.healthy_steps(), now_, armed_.latest_due());
     HealthyShare share(mix_.plan);
     while (broken().empty() && !limit.over(share.steps(), now_) && !is_given_up()) {
       queue_.take_all(batch_);
@@ -209,6 +210,7 @@ class CampaignRun : public Runner {
       }
       if (queue_.empty() && (armed_.empty() || monitor_.unfulfilled().empty())) return;
       now_ = queue_.empty() && !armed_.empty() ? std::max(now_ + 1, armed_.due(armed_.earliest())) : now_ + 1;
+      if (std::exchange(has_answered_, false)) limit.note_answer(share.steps());
       fire_due(share, limit);
     }
     if (broken().empty()) ++coverage_->unfinished_runs;
@@ -335,7 +337,9 @@ class CampaignRun : public Runner {
         const std::uint32_t payload = store(self, std::move(multicast->message));
         multicast->to.for_each([&](ProcessId to) { put_in_flight(payload, self, to.value); });
       } else if (const auto* emit = std::get_if<Emit<Q>>(&effect)) {
-        if (correct_.contains(self)) monitor_.observe(self, emit->output);
+        if (!correct_.contains(self)) continue;
+        monitor_.observe(self, emit->output);
+        has_answered_ = has_answered_ || is_answer<typename P::Problem>(emit->output);
       } else if (const auto* set = std::get_if<SetTimer<Q>>(&effect)) {
         arm(self, world::timer_of<M>(set->timer), set->after);
       } else if (const auto* cancel = std::get_if<CancelTimer<Q>>(&effect)) {
@@ -384,6 +388,7 @@ class CampaignRun : public Runner {
   Lineage lineage_;
   std::size_t segment_ = 0;  // of the lineage, from which is drawn
   LastStep last_step_;
+  bool has_answered_ = false;  // in this round of the healthy phase
   std::uint64_t now_ = 0;
   Coverage* coverage_ = nullptr;
   Recording<M>* recording_ = nullptr;

@@ -40,14 +40,26 @@ class SentIndex {
     return {content, occurrence};
   }
 
-  std::optional<std::uint32_t> find(ProcessId from, ProcessId to, MessageIdentity wanted) const {
+  // The number of the message that `delivery` means. Where that occurrence was not sent, or has arrived, the first one
+  // that has not: protocols that say the same in every period would else lose all later ones with any that is left out.
+  std::optional<std::uint32_t> find(const Item& delivery) const {
+    const ProcessId from = delivery.key.from;
     if (from.value >= senders_.size()) return std::nullopt;
-    const auto same = senders_[from.value].saying.find(wanted.content);
+    const auto same = senders_[from.value].saying.find(delivery.message.content);
     if (same == senders_[from.value].saying.end()) return std::nullopt;
-    std::uint32_t left = wanted.occurrence;
-    for (const std::uint32_t sequence : same->second)
-      if (is_addressed(from, sequence, to) && left-- == 0) return sequence;
-    return std::nullopt;
+    std::optional<std::uint32_t> waiting;
+    std::uint32_t occurrence = 0;
+    for (const std::uint32_t sequence : same->second) {
+      if (!is_addressed(from, sequence, delivery.process)) continue;
+      const bool waits = !has_arrived({from, sequence}, delivery.process);
+      if (occurrence++ == delivery.message.occurrence && (waits || delivery.again)) return sequence;
+      if (waits && !waiting) waiting = sequence;
+    }
+    return waiting;
+  }
+
+  bool has_arrived(world::MessageKey key, ProcessId to) const {
+    return world_.sent(key.from)[key.sequence].delivered.contains(to);
   }
 
   bool is_addressed(ProcessId from, std::size_t sequence, ProcessId to) const {

@@ -32,7 +32,10 @@ class Shrinker final : public ShrinkerCore {
     std::vector<Item> items;
     for (const world::Event<M>& event : recording.events) {
       Item item = item_of(event);
-      if (event.kind == world::EventKind::kDeliver) item.message = exact.identity(event.key, event.process);
+      if (event.kind == world::EventKind::kDeliver) {
+        item.message = exact.identity(event.key, event.process);
+        item.again = exact.has_arrived(event.key, event.process);
+      }
       if (exact.is_cut()) return as_recorded(plan, recording);
       check(exact.attempt(item), "a recorded event is impossible in the world: the campaign's queues are wrong");
       items.push_back(std::move(item));

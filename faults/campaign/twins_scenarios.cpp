@@ -1,6 +1,7 @@
 #include "faults/campaign/twins_scenarios.hpp"
 
 #include <algorithm>
+#include <numeric>
 
 namespace parley::faults {
 
@@ -28,7 +29,8 @@ std::uint64_t TwinsScenarios::count() const {
 void TwinsScenarios::choose(std::uint64_t run, Mix& mix) const {
   const std::uint64_t all = count();
   const std::uint64_t runs = std::max<std::uint64_t>(space_.options.runs, 1);
-  const std::uint64_t distance = runs >= all ? 1 : all / runs;
+  std::uint64_t distance = runs >= all ? 1 : all / runs;
+  while (std::gcd(distance, all) != 1) ++distance;  // else some processes would never be the twin
   const std::uint64_t number = run % all * distance % all;
   const auto twin = static_cast<std::uint32_t>(number % space_.n);
   std::uint64_t bits = number / space_.n;

@@ -160,6 +160,18 @@ TEST(TwinsScenarios, AreAllDifferentAndAsManyAsSaid) {
   }
 }
 
+TEST(TwinsScenarios, ASampleHasEveryTwin) {
+  const CampaignOptions options = all_twins(8);  // every sixth of 48 would have one of three
+  const SwarmSpace space = swarm_space<Protocol>(options, raft::Config{});
+  ProcessSet twins;
+  for (std::uint64_t run = 0; run < 8; ++run) {
+    Mix mix;
+    TwinsScenarios(space).choose(run, mix);
+    twins.insert(*mix.schedule.twin);
+  }
+  EXPECT_EQ(twins.size(), 3U);
+}
+
 TEST(TwinsScenarios, TellTheTwinWhomEachCopyHears) {
   Schedule schedule;
   schedule.twin = ProcessId{1};
