@@ -86,7 +86,9 @@ class BreadthFirst {
       standing.numbered = numbered_;
       standing.seconds = shared_.watch.seconds();
       write_ways(folder.way());
-      DiskFile(folder.run(0), DiskFile::Mode::kWrite).put(std::span<const std::uint64_t>(shared_.seen.sort_out()));
+      DiskFile seen(folder.run(0), DiskFile::Mode::kWrite);
+      seen.put(std::span<const std::uint64_t>(shared_.seen.sort_out()));
+      seen.sync();
       DiskFolder::Contents contents{standing, {0}, {}, {}};
       contents.journal.assign(shared_.journal->words().begin(), shared_.journal->words().end());
       for (const std::optional<Path>& path : result_.paths) contents.paths.push_back(path.value_or(Path{}));

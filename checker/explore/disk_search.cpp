@@ -209,7 +209,8 @@ class DiskSearch {
 
   // Finds out which candidates no state before was, numbers these and puts them into the next level.
   void take_new() {
-    candidates_.reset();  // all is written
+    candidates_->sync();  // closing would not tell that the disk is full
+    candidates_.reset();
     DiskFile candidates(candidates_file(), DiskFile::Mode::kRead);
     const std::span<const std::uint64_t> fresh = without_seen(fresh_.sort_out());
     std::vector<std::uint32_t> state(system_.width());

@@ -131,8 +131,10 @@ Exploration<P> run(const typename P::Config& config, const ExploreOptions& optio
   if (symmetry) collapse.alike = alike_processes<P>(config, options.byzantine);
   Collapse system(machine, collapse);
   Exploration<P> exploration;
-  const SearchResult found = search_reduced(system, options, exploration.result.searches);
+  std::uint32_t searches = 1;
+  const SearchResult found = search_reduced(system, options, searches);
   exploration.result = summarize(system.properties(), found);
+  exploration.result.searches = searches;
   exploration.result.renamings = std::max<std::uint64_t>(system.group().size(), 1);
   exploration.result.minimized = system.minimized();
   exploration.result.alphabet = machine.alphabet_size();
@@ -184,24 +186,19 @@ void keep_first_findings(Exploration<P>& before, Exploration<P>& next) {
   }
 }
 
-inline bool is_violated(const ExploreResult& result, PropertySet any_of) {
-  for (std::size_t index = 0; index < result.properties.size(); ++index)
-    if (any_of.contains(index) && result.properties[index].verdict == Verdict::kViolated) return true;
-  return false;
-}
-
 template <Process P>
 Exploration<P> deepen(const typename P::Config& config, ExploreOptions options) {
   const std::uint32_t most = options.crashes + options.restarts + options.losses + options.duplications;
   options.faults = 0;
   Exploration<P> found = run_with_symmetry<P>(config, options);
   while (options.faults < most && found.result.outcome == Outcome::kExhausted &&
-         !is_violated(found.result, options.stop_at)) {
+         !has_counterexample(found.result, options.stop_at)) {
     ++options.faults;
     Exploration<P> next = run_with_symmetry<P>(config, options);
     keep_first_findings(found, next);
     found = std::move(next);
   }
+  if (options.faults < most) keep_shown_verdicts(found.result);
   found.result.faults = options.faults;
   return found;
 }

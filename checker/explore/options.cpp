@@ -63,6 +63,20 @@ ExploreResult summarize(std::span<const PropertyInfo> properties, const SearchRe
   return result;
 }
 
+bool has_counterexample(const ExploreResult& result, PropertySet any_of) {
+  for (std::size_t index = 0; index < result.properties.size(); ++index) {
+    const PropertyReport& report = result.properties[index];
+    if (any_of.contains(index) && report.verdict == Verdict::kViolated && report.trace) return true;
+  }
+  return false;
+}
+
+void keep_shown_verdicts(ExploreResult& result) {
+  if (result.outcome == Outcome::kExhausted) result.outcome = Outcome::kViolation;
+  for (PropertyReport& report : result.properties)
+    if (!report.trace) report.verdict = Verdict::kUnknown;
+}
+
 PropertySet wants_liveness(const ExploreResult& result, const ExploreOptions& options) {
   PropertySet wanted;
   if (result.outcome != Outcome::kExhausted) return wanted;
@@ -75,7 +89,9 @@ PropertySet wants_liveness(const ExploreResult& result, const ExploreOptions& op
 }
 
 void skip_liveness(ExploreResult& result, PropertySet wanted, const ExploreOptions& options, bool all_end) {
-  const bool no_cycle = options.engine == Engine::kDepthFirst && !result.cyclic;
+  // A time-out that is not counted and changes nothing is a cycle, but no transition.
+  const bool may_idle = options.timer_firings == ExploreOptions::kUnlimited;
+  const bool no_cycle = options.engine == Engine::kDepthFirst && !result.cyclic && !may_idle;
   result.liveness.complete = all_end || no_cycle;
   if (result.liveness.complete) return;
   result.liveness.incomplete = options.liveness_states == 0 ? "not asked for" : "too many states";

@@ -110,6 +110,11 @@ struct ExploreResult {
 std::vector<PropertyReport> verdicts(std::span<const PropertyInfo> properties, const SearchResult& found);
 ExploreResult summarize(std::span<const PropertyInfo> properties, const SearchResult& found);
 
+// Whether a run violates one of these properties. A `sometimes` that no run reaches has no such run.
+bool has_counterexample(const ExploreResult& result, PropertySet any_of);
+// Of a search that left a part of what was asked for untried: only what a run shows is decided.
+void keep_shown_verdicts(ExploreResult& result);
+
 // The `eventually` properties that runs that go on for ever may violate: none unless `result` is exhausted.
 PropertySet wants_liveness(const ExploreResult& result, const ExploreOptions& options);
 // In place of the search for them, of more states than the options allow: what was found stands only if it is known
