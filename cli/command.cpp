@@ -171,6 +171,7 @@ void add_other_verbs(CLI::App& app, Command& command) {
   CLI::App& report = *app.add_subcommand("report", "the page of a folder of results");
   add_common(report, command);
   add_files(report, command, "DIR");
+  report.add_flag("--run", command.run, "DIR holds experiments, or is one: carry them out, each to a page of its own");
   CLI::App& list = *app.add_subcommand("list", "which verb applies to which protocol, and why not");
   add_common(list, command);
   list.add_flag("--kernels", command.kernels, "the batch kernels, their backends and measured rates");
@@ -201,7 +202,7 @@ int dispatch(Command& command) {
   if (command.verb == "replay") return run_replay(command, stop);
   if (command.verb == "tour") return run_tour(command, stop);
   if (command.verb == "keygen") return run_keygen(command);
-  if (command.verb == "report") return run_report(command);
+  if (command.verb == "report") return run_report(command, stop);
   return run_list(command, stop);
 }
 

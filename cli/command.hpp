@@ -77,6 +77,7 @@ struct Command {
   StoreCommand store;                           // gateway, load
   bool netns = false;                           // up
   bool ssh = false;                             // up
+  bool run = false;                             // report
   bool kernels = false;                         // list
 };
 
@@ -98,7 +99,7 @@ int run_gateway(const Command& command, const std::atomic<bool>& stop);
 int run_load(const Command& command, const std::atomic<bool>& stop);
 int run_keygen(const Command& command);
 int run_tour(const Command& command, const std::atomic<bool>& stop);
-int run_report(const Command& command);
+int run_report(const Command& command, const std::atomic<bool>& stop);
 int run_list(const Command& command, const std::atomic<bool>& stop);
 
 // For verbs over experiments: the options that the command and the experiment give together.

@@ -127,6 +127,8 @@ std::string to_html(const Page& page) {
       "initial-scale=1\"><title>{}</title><style>{}</style></head>"
       "<body>\n<h1>{}</h1>\n",
       escape_html(page.title), kStyle, escape_html(page.title));
+  for (const PageLink& link : page.links)
+    html += fmt::format("<a href=\"./{}\">{}</a><br>\n", escape_html(link.path), escape_html(link.text));
   html += verdict_table(page.results);
   for (const json& result : page.results) html += sweep_section(result) + table_sections(result);
   for (const ModelRunFile& run : page.model_runs) html += model_run_section(run);
@@ -159,7 +161,8 @@ Page read_page(const std::filesystem::path& folder) {
   }
   if (page.results.empty() && page.traces.empty() && page.model_runs.empty() && page.stories.empty())
     throw InputError(folder.string(), "",
-                     "expected at least one result (*.json, as --json leaves it) or trace (*.trace.jsonl)");
+                     "expected at least one result (*.json, as --json leaves it) or trace (*.trace.jsonl); "
+                     "experiments are carried out with --run");
   for (const PageTrace& trace : page.traces)
     if (page.experiment.is_null()) page.experiment = trace.trace.experiment;
   constexpr std::array<std::string_view, 6> order{"verify", "explore", "simulate", "attack", "up", "conform"};

@@ -24,6 +24,11 @@ struct PageStory {
   std::vector<std::string> lines;
 };
 
+struct PageLink {
+  std::string text;
+  std::string path;  // from the page's folder
+};
+
 struct Page {
   std::string title;
   nlohmann::json experiment;            // null when there is none
@@ -31,6 +36,7 @@ struct Page {
   std::vector<PageTrace> traces;
   std::vector<ModelRunFile> model_runs;
   std::vector<PageStory> stories;
+  std::vector<PageLink> links;
 };
 
 std::string to_html(const Page& page);
