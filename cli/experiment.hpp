@@ -18,12 +18,15 @@
 namespace parley::cli {
 
 struct ExploreSection {
+  std::optional<std::uint32_t> faulty;      // any so many servers are Byzantine; none: those of the fault plan
   std::vector<std::uint64_t> values{0, 1};  // that Byzantine processes may use
+  std::uint32_t max_sequence = 1;           // elements of a sequence in their messages
   std::uint32_t crashes = 0;                // budgets of one run
   std::uint32_t restarts = 0;
   std::uint32_t losses = 0;
   std::uint32_t duplications = 0;
   std::uint32_t timer_firings = 0;  // of each process; the largest number: unlimited
+  bool explore_starts = false;
   bool eventually_synchronous = false;
   std::uint64_t max_depth = 0;   // 0: none
   std::uint64_t max_states = 0;  // 0: none

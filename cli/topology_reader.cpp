@@ -4,6 +4,7 @@
 
 #include "cli/interrupt.hpp"
 #include "cli/network_reader.hpp"
+#include "cli/section_reader.hpp"
 #include "net/sim/graph_file.hpp"
 #include "net/sim/graphs.hpp"
 
@@ -19,10 +20,6 @@ constexpr std::uint64_t kMostDegree = 1000;
 void check_size(const Place& place, double links) {
   if (links > kMostLinks)
     place.fail(fmt::format("expected at most {:.0f} links, these would be about {:.3g}", kMostLinks, links));
-}
-
-std::uint32_t whole32(const Place& place, std::uint64_t least, std::uint64_t most) {
-  return static_cast<std::uint32_t>(place.whole(least, most));
 }
 
 Topology read_grid(const Place& place, std::uint32_t n, bool wraps) {

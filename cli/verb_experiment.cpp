@@ -4,6 +4,7 @@
 #include "cli/command.hpp"
 #include "cli/earlier_findings.hpp"
 #include "cli/explore_plain.hpp"
+#include "cli/faulty_sets.hpp"
 #include "cli/machine.hpp"
 #include "cli/ranks.hpp"
 #include "cli/run_study.hpp"
@@ -13,8 +14,6 @@
 namespace parley::cli {
 
 namespace {
-
-using Engine = VerbResult (*ProtocolEntry::*)(const Experiment&, const VerbOptions&);
 
 // An engine that refuses an instance knows no files.
 template <class Run>
@@ -37,9 +36,10 @@ Experiment read_instance(const Command& command) {
   return experiment;
 }
 
-int run_engine(const Command& command, const std::atomic<bool>& stop, Engine engine, StudyVerb study_verb) {
+int run_engine(const Command& command, const std::atomic<bool>& stop, StudyVerb study_verb) {
+  const bool explores = study_verb == StudyVerb::kExplore;
   const Experiment experiment = on_all_ranks([&] { return read_instance(command); });
-  if (experiment.is_plain && engine == &ProtocolEntry::explore) {
+  if (experiment.is_plain && explores) {
     remove_earlier_findings(command, experiment, command.verb);
     return finish(command, explore_plain(experiment, verb_options(command, experiment, stop)));
   }
@@ -48,7 +48,9 @@ int run_engine(const Command& command, const std::atomic<bool>& stop, Engine eng
   const ProtocolEntry& entry = find_protocol(experiment);
   remove_earlier_findings(command, experiment, command.verb);
   return with_file_in_refusals(experiment.file, [&] {
-    return finish(command, (entry.*engine)(experiment, verb_options(command, experiment, stop)));
+    const VerbOptions options = verb_options(command, experiment, stop);
+    return finish(command,
+                  explores ? explore_faulty_sets(entry, experiment, options) : entry.attack(experiment, options));
   });
 }
 
@@ -58,14 +60,14 @@ int run_explore(const Command& command, const std::atomic<bool>& stop) {
   if (command.serve && ranks() != nullptr)
     throw InputError("command line", "--serve", "expected one process: a page has one address");
   if (command.serve) return with_file_in_refusals(command.files.front(), [&] { return serve_walk(command, stop); });
-  const int status = run_engine(command, stop, &ProtocolEntry::explore, StudyVerb::kExplore);
+  const int status = run_engine(command, stop, StudyVerb::kExplore);
   if (ranks() == nullptr) return status;
   return std::stoi(ranks()->gather(std::to_string(status)).front());  // of the rank that speaks
 }
 
 int run_attack(const Command& command, const std::atomic<bool>& stop) {
   end_when_memory_is_full();
-  return run_engine(command, stop, &ProtocolEntry::attack, StudyVerb::kAttack);
+  return run_engine(command, stop, StudyVerb::kAttack);
 }
 
 }  // namespace parley::cli

@@ -10,6 +10,7 @@
 #include "cli/command.hpp"
 #include "cli/conform_trace.hpp"
 #include "cli/earlier_findings.hpp"
+#include "cli/faulty_sets.hpp"
 #include "cli/interrupt.hpp"
 #include "cli/output.hpp"
 #include "cli/report/page.hpp"
@@ -126,7 +127,7 @@ class Tour {
     constexpr std::uint64_t kTourMemoryMib = 2048;
     VerbOptions options = options_;
     options.max_memory_mib = kTourMemoryMib;
-    return entry.explore(experiment_, options);
+    return explore_faulty_sets(entry, experiment_, options);
   }
 
   VerbResult verify() {

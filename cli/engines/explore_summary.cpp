@@ -170,6 +170,8 @@ explore::ExploreOptions explore_options(const Experiment& experiment, const Verb
   explore::ExploreOptions options;
   for (const faults::ByzantineFault& fault : experiment.faults.byzantine) options.byzantine.insert(fault.process);
   options.values = section.values;
+  options.max_sequence = section.max_sequence;
+  options.explore_starts = section.explore_starts;
   options.crashes = section.crashes;
   options.restarts = section.restarts;
   options.losses = section.losses;
@@ -180,9 +182,7 @@ explore::ExploreOptions explore_options(const Experiment& experiment, const Verb
   options.liveness_states = liveness_states(verb);
   options.synchrony = synchrony_of(experiment);
   options.threads = verb.threads;
-  options.stop_at = {};
-  for (std::size_t index = 0; index < properties.size(); ++index)
-    if (is_wanted(experiment, properties[index].name)) options.stop_at.insert(index);
+  options.stop_at = wanted_of(experiment, properties);
   options.symmetry = verb.symmetry;
   options.reduction = verb.reduction;
   options.partial_order = verb.partial_order;

@@ -33,6 +33,9 @@ std::unique_ptr<explore::Walk> begin_walk(const Command& command, Experiment& ex
   const ProtocolEntry& entry = find_protocol(experiment);
   entry.validate(experiment);
   refuse_missing_links(entry, experiment);
+  if (experiment.explore.faulty)
+    throw InputError(experiment.file.string(), "/explore/faulty",
+                     "expected none with --serve; name one set in /faults/byzantine");
   return entry.walk(experiment, verb_options(command, experiment, stop));
 }
 
