@@ -169,6 +169,7 @@ TEST(LedgerTree, AMissingParentIsAskedForOnce) {
   const Entry below = entry_of(config, genesis(), first);
   const Block second = block_on(config, below, ProcessId{2}, 9);
   Listener listener(config);
+  EXPECT_EQ(fetches(listener.tell({second.header, {first.header}})), 0U) << "a copy with other uncles";
   EXPECT_EQ(fetches(listener.tell(second)), 1U);
   EXPECT_EQ(fetches(listener.tell(second)), 0U);
   EXPECT_EQ(listener.tip_id(), problems::kGenesis);
@@ -190,6 +191,7 @@ TEST(LedgerTree, BlocksThatBreakARuleAreRefused) {
   };
   EXPECT_FALSE(refused([](Header&, ProcessId&) {}));
   EXPECT_TRUE(refused([](Header& header, ProcessId&) { header.time = 0; }));
+  EXPECT_TRUE(refused([](Header& header, ProcessId&) { header.transactions = header.time = ~std::uint64_t{0}; }));
   EXPECT_TRUE(refused([](Header& header, ProcessId&) { --header.difficulty; }));
   EXPECT_TRUE(refused([](Header& header, ProcessId&) { ++header.transactions; }));
   EXPECT_TRUE(refused([](Header& header, ProcessId&) { ++header.height; }));
@@ -273,6 +275,30 @@ TEST(LedgerRules, InstancesThatMakeNoSense) {
   EXPECT_EQ(problem_with({.confirmations = 128}), "confirmations");
   EXPECT_EQ(problem_with({.uncles = 3}), "uncles");
   EXPECT_EQ(problem_with({.keep = 1}), "keep");
+}
+
+TEST(LedgerTree, NoHeaderAsksForATreeOfAnySize) {
+  EXPECT_EQ(transactions_of({.n = 4, .clients = 1, .submit_rate = 50}, genesis(), 4'000'000'000), 4096U);
+}
+
+TEST(LedgerTree, TheUnclesOfABlockThatWasAnUncleAreCheckedToo) {
+  const auto with_uncle = [](const Block& block, const Block& uncle) {
+    Header header = block.header.statement();
+    const std::vector<Signed<Header>> uncles{uncle.header};
+    header.uncles = hash_of_uncles(uncles);
+    return Block{SignatureAccess::make(header, header.miner), uncles};
+  };
+  const Config config = listening(Rule::kGhost);
+  const auto on_genesis = [&](std::uint64_t time) { return block_on(config, genesis(), ProcessId{2}, time); };
+  const Block with_its_sibling = with_uncle(on_genesis(6), on_genesis(7));
+  Listener listener(config);
+  listener.tell(on_genesis(5));
+  listener.tell(
+      with_uncle(block_on(config, entry_of(config, genesis(), on_genesis(5)), ProcessId{2}, 9), with_its_sibling));
+  listener.tell(with_its_sibling);
+  const Entry* entry = find(listener.state().tree, 1, id_of(with_its_sibling.header.statement()));
+  ASSERT_NE(entry, nullptr);
+  EXPECT_NE(entry->missing, 0U);
 }
 
 }  // namespace

@@ -92,14 +92,24 @@ bool is_complete(const Entry* entry) {
 }
 
 // The block was known as an uncle; now its own uncles are, too.
-void complete(State& state, const Block& block, BlockId id) {
-  if (block.header.statement().uncles != hash_of_uncles(block.uncles) || block.uncles.size() > kMostUncles) return;
+void complete(const Config& config, State& state, const Block& block, BlockId id, Context<Protocol>& context) {
+  const Header& header = block.header.statement();
+  const Entry* parent = find(state.tree, header.height - 1, header.parent);
+  if (!is_complete(parent) || !valid_uncles(config, state.tree, *parent, block)) return;
+  const std::array<BlockId, kMostUncles> uncles = take_uncles(config, state, block, context);
   for (Entry& entry : state.tree.entries) {
     if (entry.id != id) continue;
-    for (std::size_t index = 0; index < block.uncles.size(); ++index)
-      entry.uncles[index] = id_of(block.uncles[index].statement());
+    entry.uncles = uncles;
     entry.missing = 0;
   }
+}
+
+// What a block's identifier does not cover: a copy that differs there must not wait in the place of the real one.
+bool is_genuine(const Block& block) {
+  const auto is_by_its_miner = [](const Signed<Header>& header) { return header.signer() == header.statement().miner; };
+  return is_by_its_miner(block.header) && block.uncles.size() <= kMostUncles &&
+         block.header.statement().uncles == hash_of_uncles(block.uncles) &&
+         std::ranges::all_of(block.uncles, is_by_its_miner);
 }
 
 // Its parent is asked for where it came from; what lies between is asked for one block at a time.
@@ -150,13 +160,13 @@ void on_block(const Config& config, State& state, ProcessId from, const Block& b
   const BlockId id = id_of(header);
   if (const Entry* known = find(state.tree, header.height, id)) {
     if (known->missing == 0) return;
-    complete(state, block, id);
+    complete(config, state, block, id, context);
     return connect_waiting(config, state, context);
   }
   const Entry* parent = find(state.tree, header.height - 1, header.parent);
   if (!is_complete(parent)) {
     const auto same = [&](const Block& other) { return id_of(other.header.statement()) == id; };
-    if (std::any_of(state.waiting.begin(), state.waiting.end(), same)) return;
+    if (!is_genuine(block) || std::any_of(state.waiting.begin(), state.waiting.end(), same)) return;
     return wait_for_parent(state, state.waiting, from, block, context);
   }
   if (!connect(config, state, block, id, context)) return;
@@ -209,7 +219,7 @@ Block make_block(const Config& config, const State& state, const Entry& parent, 
   Header header;
   header.parent = parent.id;
   header.uncles = hash_of_uncles(block.uncles);
-  header.time = std::max(state.clock, below.time + 1);
+  header.time = std::clamp(state.clock, below.time + 1, latest_time(config, parent));
   header.difficulty = next_difficulty(config, parent);
   header.transactions = transactions_of(config, parent, header.time);
   header.height = below.height + 1;

@@ -75,11 +75,17 @@ std::uint64_t submitted_by(const Config& config, std::uint64_t time) {
 std::uint64_t transactions_of(const Config& config, const Entry& parent, std::uint64_t time) {
   const std::uint64_t before = parent.header.statement().transactions;
   const std::uint64_t all = submitted_by(config, time);
-  return config.block_size == 0 ? std::max(all, before) : std::max(before, std::min(all, before + config.block_size));
+  constexpr std::uint64_t kMostInATree = 4096;  // which every receiver builds, for whatever time a header claims
+  const std::uint64_t most = config.block_size == 0 && config.clients > 0 ? kMostInATree : config.block_size;
+  return std::max(before, most == 0 ? all : std::min(all, before + most));
 }
 
 crypto::Digest root_of(const Config& config, std::uint64_t first, std::uint64_t end) {
   return config.clients == 0 || first == end ? crypto::Digest{} : crypto::merkle_tree(contents(first, end)).root;
+}
+
+std::uint64_t latest_time(const Config& config, const Entry& parent) {
+  return parent.header.statement().time + std::max(std::uint64_t{1} << 32, 64 * config.block_ticks);
 }
 
 // Validity as in Garay, Kiayias and Leonardos, section 3.1: the chain is linked by hashes down to genesis, every block
@@ -88,7 +94,7 @@ bool valid_child(const Config& config, const Entry& parent, const Signed<Header>
   const Header& header = signed_header.statement();
   const Header& below = parent.header.statement();
   return header.parent == parent.id && header.height == below.height + 1 && header.time > below.time &&
-         header.difficulty == next_difficulty(config, parent) &&
+         header.time <= latest_time(config, parent) && header.difficulty == next_difficulty(config, parent) &&
          header.transactions == transactions_of(config, parent, header.time) &&
          header.miner == signed_header.signer() && header.miner.value < config.n &&
          header.root == root_of(config, below.transactions, header.transactions);

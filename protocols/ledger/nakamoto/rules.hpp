@@ -37,6 +37,10 @@ std::uint64_t transactions_of(const Config& config, const Entry& parent, std::ui
 // The root over the transactions from `first` to before `end`; zero where there are none, or nobody asks.
 crypto::Digest root_of(const Config& config, std::uint64_t first, std::uint64_t end);
 
+// The latest time of a block on top of `parent`: far beyond any honest one, but so that no chain comes to the end of
+// the numbers, where no valid block could follow.
+std::uint64_t latest_time(const Config& config, const Entry& parent);
+
 // Whether the header may stand on top of `parent`; its uncles are a matter of the tree.
 bool valid_child(const Config& config, const Entry& parent, const Signed<Header>& header);
 
