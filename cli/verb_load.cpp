@@ -43,9 +43,9 @@ void add_latencies(const store::Histogram& latency, std::map<std::string, double
 }
 
 void add_metrics(const store::LoadReport& report, VerbResult& result) {
-  const auto measured = static_cast<double>(report.latency.count());
-  result.metrics["operations"] = measured;
-  result.metrics["operations_per_second"] = report.seconds > 0 ? measured / report.seconds : 0;
+  result.metrics["operations"] = static_cast<double>(report.latency.count());
+  result.metrics["operations_per_second"] =
+      report.seconds > 0 ? static_cast<double>(report.served) / report.seconds : 0;
   result.metrics["unanswered"] = static_cast<double>(report.unanswered);
   result.metrics["turned_away"] = static_cast<double>(report.turned_away);
   add_latencies(report.latency, result.metrics);

@@ -152,14 +152,21 @@ class PartSearch {
     }
     taken_.push_back({entry, std::exchange(state_, std::move(after))});
     timeline_.take_out(entry);
-    if (taken_.size() > longest_.size()) longest_ = order();
+    if (taken_.size() > longest_.size()) keep_longest();
     return true;
+  }
+
+  // Only what differs: to copy all at every step would be quadratic in a history without any concurrency.
+  void keep_longest() {
+    longest_.resize(shared_);
+    for (; shared_ < taken_.size(); ++shared_) longest_.push_back(timeline_[taken_[shared_].entry].operation);
   }
 
   std::size_t undo() {
     const std::size_t entry = taken_.back().entry;
     state_ = std::move(taken_.back().before);
     taken_.pop_back();
+    shared_ = std::min(shared_, taken_.size());
     done_.flip(place_.at(timeline_[entry].operation));
     timeline_.put_back(entry);
     return timeline_[entry].next;
@@ -198,6 +205,7 @@ class PartSearch {
   typename S::State state_;
   std::vector<Taken> taken_;
   std::vector<std::size_t> longest_;
+  std::size_t shared_ = 0;  // operations that it begins with, as `taken_` does
   std::unordered_map<std::uint64_t, std::vector<std::pair<Bits, typename S::State>>> seen_;
 };
 

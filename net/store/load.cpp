@@ -55,6 +55,7 @@ void Load::on_answer(std::size_t index, std::uint64_t due, const Answer& answer)
   exchange.answered = now();
   --waiting_;
   ++report_.answered;
+  if (exchange.answered >= warm_until_ && exchange.answered < until_) ++report_.served;
   if (due >= warm_until_ && due < until_) report_.latency.record(exchange.answered - due);
   workload_.learn(exchange.request.text.name, answer.text);
   if (stopped_ || exchange.answered >= until_) return finish_when_answered();

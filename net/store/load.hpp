@@ -49,6 +49,7 @@ struct Exchange {
 struct LoadReport {
   Histogram latency;           // nanoseconds, of what was measured
   std::uint64_t answered = 0;  // all, within the warm-up too
+  std::uint64_t served = 0;    // of these, within `seconds`: an overloaded store answers the rest later
   std::uint64_t unanswered = 0;
   std::uint64_t turned_away = 0;  // open loop: not asked, as too many waited already
   double seconds = 0;             // measured

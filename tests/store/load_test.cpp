@@ -78,6 +78,7 @@ TEST_F(LoadTest, AClosedLoopAsksAgainWhenAnswered) {
                                 [](const Load& load) { return load.answered() == 100; });
   EXPECT_EQ(report.history.size(), 103U);
   EXPECT_EQ(report.answered, 103U);
+  EXPECT_EQ(report.served, 100U);
   EXPECT_EQ(report.latency.count(), 103U);
   EXPECT_EQ(report.unanswered, 0U);
 }
@@ -97,6 +98,7 @@ TEST_F(LoadTest, AnOpenLoopChargesAStallToAllWhoCame) {
   const LoadReport report = run({.rate = 2000, .warm_up = std::chrono::seconds(0), .length = std::chrono::hours(1)},
                                 [this](const Load&) { return pool.metrics().asked >= 50; });
   ASSERT_GE(report.latency.count(), 50U);
+  EXPECT_EQ(report.served, 0U);
   double waited = 0;
   for (const Exchange& exchange : report.history) {
     EXPECT_GE(exchange.answered, report.history.front().answered);
