@@ -14,9 +14,9 @@
 // full disk holds the releases back and is tried again; meanwhile at most `max_held` bytes of frames are kept and
 // further messages are dropped and counted. A disk error ends the node through `on_failure`.
 //
-// Back-pressure: while the queues to half of the servers are filling up, the protocol is given no messages, which wait
-// within the same bound. Fewer servers, which may all be liars, cannot slow a node: what does not fit their queues is
-// dropped and counted.
+// Back-pressure: while half of the servers are down or have queues that fill up, the protocol is given no messages,
+// which wait within the same bound. Fewer servers, which may all be liars, cannot slow a node: what does not fit their
+// queues is dropped and counted.
 //
 // A process whose strategies are Byzantine is a Node<faults::Mixed<P>> with the plan in its configuration.
 //

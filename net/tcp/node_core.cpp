@@ -117,21 +117,34 @@ void NodeCore::boot() {
 
 // Without half of the servers there is no quorum, so nothing is lost by waiting for them. Rounds wait for nobody.
 bool NodeCore::takes_input() const {
-  return booted_ && !stopping_ && (synchronous_ || 2 * busy_.size() < servers_);
+  if (!booted_ || stopping_) return false;
+  if (synchronous_ || busy_.empty()) return true;
+  std::uint32_t missing = busy_.size();
+  for (PeerIndex peer = 0; peer < servers_; ++peer)
+    missing += peer != self_.value && !transport_->peer_up(peer) ? 1U : 0U;
+  return 2 * missing < servers_;
 }
 
+// In portions: what steps send shows in the queues only when signatures are verified and records durable.
 void NodeCore::take_waiting() {
-  while (!waiting_.empty() && takes_input()) {
+  constexpr std::size_t kPortionBytes = std::size_t{256} << 10;
+  for (std::size_t taken = 0; !waiting_.empty() && takes_input() && held_bytes_ < kPortionBytes;) {
+    if (taken >= kPortionBytes) return take_waiting_soon();
     const auto [from, frame] = std::move(waiting_.front());
     waiting_.pop_front();
-    held_bytes_ -= frame.size() + kWaitingOverhead;
+    waiting_bytes_ -= frame.size() + kWaitingOverhead;
+    taken += frame.size() + kWaitingOverhead;
     take(from, frame);
   }
 }
 
+void NodeCore::take_waiting_soon() {
+  if (!waiting_.empty()) post([this] { take_waiting(); });
+}
+
 void NodeCore::on_writable(PeerIndex peer) {
   busy_.erase(ProcessId{peer});
-  if (!waiting_.empty()) post([this] { take_waiting(); });
+  take_waiting_soon();
 }
 
 void NodeCore::on_peer_down(PeerIndex peer, Refusal) {
@@ -147,6 +160,7 @@ bool NodeCore::has_all_links() const {
 
 void NodeCore::on_peer_up(PeerIndex peer) {
   callbacks_.on_peer(peer, true);
+  on_writable(peer);
   if (!booted_ && has_all_links()) post([this] { boot(); });
 }
 
@@ -156,13 +170,13 @@ void NodeCore::post(std::function<void()> work) {
 
 void NodeCore::on_frame(PeerIndex from, ByteView frame) {
   if (stopping_) return;
-  if (held_bytes_ > options_.max_held) {
+  if (held_bytes_ + waiting_bytes_ > options_.max_held) {
     ++metrics_.dropped_held;
     return;
   }
   if (waiting_.empty() && takes_input()) return take(from, frame);
   waiting_.emplace_back(from, Bytes(frame.begin(), frame.end()));
-  held_bytes_ += frame.size() + kWaitingOverhead;
+  waiting_bytes_ += frame.size() + kWaitingOverhead;
 }
 
 void NodeCore::take(PeerIndex from, ByteView frame) {
@@ -252,7 +266,8 @@ void NodeCore::transmit_one(ProcessId to, ByteView frame) {
 void NodeCore::hand_over(ProcessId to, ByteView frame) {
   const SendStatus status = transport_->send(to.value, frame);
   if (status != SendStatus::kQueued && status != SendStatus::kBusy) ++metrics_.undeliverable;
-  if (status == SendStatus::kBusy && to.value < servers_ && transport_->peer_up(to.value)) busy_.insert(to);
+  const bool fills = status == SendStatus::kBusy || status == SendStatus::kFull;
+  if (fills && to.value < servers_ && transport_->peer_up(to.value)) busy_.insert(to);
 }
 
 void NodeCore::on_durable(WalStatus status, std::uint64_t sequence) {
@@ -282,6 +297,7 @@ void NodeCore::release_held() {
       }
     }
   }
+  take_waiting_soon();
   if (stopping_ && held_.empty()) finish_stop();
 }
 
@@ -311,7 +327,7 @@ std::uint64_t NodeCore::tick_now() {
 NodeMetrics NodeCore::metrics() const {
   NodeMetrics now = metrics_;
   now.held_steps = held_.size();
-  now.held_bytes = held_bytes_;
+  now.held_bytes = held_bytes_ + waiting_bytes_;
   now.envelopes = codec_.counters();
   if (shaper_) now.shaper = shaper_->metrics();
   if (log_) now.log = log_->metrics();

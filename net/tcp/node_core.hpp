@@ -149,6 +149,7 @@ class NodeCore : private TransportHandler {
   bool takes_input() const;
   void take(PeerIndex from, ByteView frame);
   void take_waiting();
+  void take_waiting_soon();
   void transmit(const std::optional<ProcessSet>& to, ByteView frame);
   void transmit_one(ProcessId to, ByteView frame);
   void hand_over(ProcessId to, ByteView frame);
@@ -183,6 +184,7 @@ class NodeCore : private TransportHandler {
   bool synchronous_ = false;
   ProcessSet busy_;                                  // connected servers whose queues are more than half full
   std::deque<std::pair<PeerIndex, Bytes>> waiting_;  // frames that came while no input was taken
+  std::size_t waiting_bytes_ = 0;
   bool stopping_ = false;
   std::chrono::milliseconds stop_limit_{0};
   std::function<void()> stopped_;

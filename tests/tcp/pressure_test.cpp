@@ -36,10 +36,10 @@ TEST(BackPressure, ThreeTimesWhatQueuesHoldArrivesAndWhoIsDownHoldsNobodyUp) {
   ASSERT_TRUE(test::run_until(fleet.io, [&] { return fleet.node(0).metrics().delivered == kChunks; }));
   const std::vector<LinkMetrics> links = transport.metrics().peers;
   EXPECT_GT(links[3].dropped, 0U);
-  // The faster of two sets the pace.
-  const std::size_t faster = links[1].dropped == 0 ? 1 : 2;
-  ASSERT_EQ(links[faster].dropped, 0U);
-  EXPECT_TRUE(test::run_until(fleet.io, [&] { return fleet.node(faster).metrics().delivered == kChunks; }));
+  for (const std::size_t needed : {1U, 2U}) {
+    ASSERT_EQ(links[needed].dropped, 0U);
+    EXPECT_TRUE(test::run_until(fleet.io, [&] { return fleet.node(needed).metrics().delivered == kChunks; }));
+  }
 }
 
 }  // namespace
