@@ -35,6 +35,7 @@ Experiment with_liars(Experiment experiment, const FaultySet& set) {
   experiment.faults = {};
   for (const std::uint32_t id : set) experiment.faults.byzantine.push_back({ProcessId{id}, {faults::Mute{}}});
   experiment.document["faults"] = faults::write_fault_plan(experiment.faults);
+  for (const char* of_simulations : {"churn", "joins"}) experiment.document.erase(of_simulations);  // may name no liar
   experiment.document["explore"].erase("faulty");
   return experiment;
 }

@@ -71,10 +71,11 @@ BallotBox* count(Replica& replica, const Signed<Ballot>& ballot) {
   return same;
 }
 
-// Whether two blocks of the present view are known. Its leader could fill memory and disk with more; one that gets a
-// certificate is fetched. A proposal mostly begins its view, and is spared the search.
-bool has_equivocated(const Replica& replica, View view) {
-  if (view != replica.view || view == replica.proposed) return false;
+// Whether two blocks of its view are known. Its leader could fill memory and disk with more; one that gets a
+// certificate is fetched. A block that is about to get the vote is spared the search.
+bool has_equivocated(const Replica& replica, const Block& block) {
+  const View view = block.view;
+  if (view > replica.voted && block.parent_view > replica.locked.view) return false;
   return std::ranges::count_if(replica.blocks, [&](const auto& known) { return known.second.view == view; }) >= 2;
 }
 
@@ -114,7 +115,7 @@ void on_proposal(const Step& step, ProcessId from, const Proposal& proposal) {
   Replica& replica = step.replica;
   const Block block = proposal.block;  // `proposal` may be the one that waits in `search`
   if (from != leader_of(step.config, block.view) || block.view < replica.view) return;
-  if (!valid_proposal(step.config, proposal) || has_equivocated(replica, block.view)) return;
+  if (!valid_proposal(step.config, proposal) || has_equivocated(replica, block)) return;
   if (!store(step, from, block)) {
     replica.search.proposal = proposal;
     return;
