@@ -103,12 +103,15 @@ TEST(ChordRuns, SuccessorListsSurviveNeighboursThatFall) {
   }
 }
 
-// One more than the list is long cut the ring, and nobody can know who comes behind.
-TEST(ChordRuns, ListsThatAreTooShortDoNot) {
+// One more than the list is long cut the ring. Who is left without a successor finds one by going backwards around it.
+TEST(ChordRuns, ARingThatIsCutClosesAgain) {
   const Config config{.n = 32, .t = 1, .fingers = false, .successors = 2, .lookups = 5, .placement = Placement::even};
   const sim::RunResult result =
       simulate(config, 1, {{ProcessId{5}, 300, {}}, {ProcessId{6}, 300, {}}, {ProcessId{7}, 300, {}}});
-  EXPECT_TRUE(result.unfulfilled.contains(LookupRing::kRepair));
+  EXPECT_EQ(result.ending, sim::Ending::kFulfilled);
+  Config trusting = config;
+  trusting.t = 0;  // gives nobody up
+  EXPECT_TRUE(simulate(trusting, 1, {{ProcessId{5}, 300, {}}}).unfulfilled.contains(LookupRing::kRepair));
 }
 
 explore::ExploreResult explore_joins(const Config& config, std::uint32_t firings) {

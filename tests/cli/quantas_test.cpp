@@ -57,7 +57,7 @@ Experiment read_one(const json& document) {
 }
 
 // The `quantas` metrics of the one point, all properties holding.
-json metrics_of(const json& document) {
+json quantas_metrics_of(const json& document) {
   const std::vector<SweepPoint> points = read_quantas(document, "theirs.json");
   VerbResult result = simulate_sweep(points, 1, VerbOptions{});
   EXPECT_EQ(exit_status(result), kExitHolds);
@@ -188,7 +188,7 @@ TEST(Quantas, DelaysAndTopologies) {
 
 TEST(Quantas, RequestsAreConfirmedWhateverLiarsDo) {
   for (const int liars : {0, 2}) {
-    const json metrics = metrics_of(pbft_document(liars));
+    const json metrics = quantas_metrics_of(pbft_document(liars));
     EXPECT_GT(metrics.at("throughput").get<double>(), liars == 0 ? 15 : 5) << liars;
     EXPECT_GE(metrics.at("latency").get<double>(), 5);
     EXPECT_EQ(metrics.at("faultyConfirmed"), 0);
@@ -203,7 +203,7 @@ TEST(Quantas, NoRoundPassesWithoutALeader) {
   experiment["distribution"] = {{"maxDelay", 1}, {"maxMsgsRec", 10}};
   experiment["parameters"] = json::object();
   experiment["rounds"] = 90;  // fewer than an election waits for
-  const json metrics = metrics_of(document);
+  const json metrics = quantas_metrics_of(document);
   EXPECT_FALSE(metrics.contains("faultyConfirmed")) << "of PBFT alone, there too";
   EXPECT_NEAR(metrics.at("latency").get<double>(), 4, 0.5);
   EXPECT_NEAR(metrics.at("throughput").get<double>(), 90 / 4.0, 2);
@@ -216,7 +216,7 @@ TEST(Quantas, LeadersChangeWhereServersFall) {
   const auto changes = [&](double odds) {
     parameters["crash_odds"] = odds;
     parameters["crash_recovery_delay"] = 40;
-    return metrics_of(document).at("leaderChanges").get<double>();
+    return quantas_metrics_of(document).at("leaderChanges").get<double>();
   };
   EXPECT_EQ(changes(0), 1) << "the first leader is among those that are down at first";
   parameters["crash_count"] = 0;  // those that are down at first do not fall again
@@ -250,7 +250,7 @@ TEST(Quantas, BoundsOfNothing) {
     EXPECT_EQ(read_one(document).network.loss, 1) << member;
     EXPECT_EQ(read_point(document).notes.size(), 1U) << member;
   }
-  EXPECT_EQ(metrics_of(document).at("throughput"), 0);
+  EXPECT_EQ(quantas_metrics_of(document).at("throughput"), 0);
   experiment["distribution"] = {{"size", -1}};
   EXPECT_EQ(read_one(document).network.receive_cap->queue, sim::kNoLimit);
 }
