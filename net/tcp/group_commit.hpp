@@ -1,6 +1,6 @@
 // A write-ahead log whose disk waits happen on a thread of their own: while one sync is under way, everything appended
-// meanwhile becomes the next batch, so under load many steps share one fdatasync. A disk that is usually done sooner
-// than the thread is woken (tmpfs, or one with a cache of its own) is written to by the caller's thread.
+// meanwhile becomes the next batch, so under load many steps share one fdatasync. A disk that is usually done within
+// half a millisecond (tmpfs, or one with a cache of its own) is written to by the caller's thread.
 //
 // Thread safety: append(), snapshot() and the callback belong to the thread that runs `io`; the file to whoever has the
 // batch, the thread inside or, with the mutex, that of `io`.
