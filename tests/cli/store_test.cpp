@@ -93,7 +93,9 @@ TEST_F(StoreVerbs, LoadMeasuresAndJudges) {
                                    "--keys", "5", "--history", path("history.jsonl")});
     EXPECT_EQ(finished.status, 0) << finished.out << finished.err;
     const nlohmann::json metrics = result().at("metrics");
-    EXPECT_GT(metrics.at("operations_per_second"), 0) << experiment;
+    EXPECT_GT(metrics.at("operations"), 0) << experiment;
+    // Those under way at the end are not in the rate, and these are all where an election takes the whole time.
+    EXPECT_NEAR(metrics.at("operations_per_second").get<double>() * 0.5, metrics.at("operations").get<double>(), 3.5);
     EXPECT_GE(metrics.at("latency_ms_p99"), metrics.at("latency_ms_p50"));
     EXPECT_EQ(verdict_of("linearizability"), "holds");
     EXPECT_EQ(run({"load", "--judge", path("history.jsonl")}).status, 0);

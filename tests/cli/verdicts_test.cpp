@@ -37,13 +37,13 @@ TEST_F(Verdicts, TheFaultySetThatBreaksIsFoundAndReplays) {
                    "parameters/sender=2",
                    "parameters/echo_quorum=2",
                    "explore/faulty=1",
-                   R"(properties=["agreement","integrity"])",
+                   R"(properties=["totality","integrity"])",
                    "--reduction"};
   EXPECT_EQ(on_example("explore", "bracha", weak).status, 1);
   EXPECT_EQ(metric("faulty_sets"), 3) << "only a sender that lies";
   EXPECT_EQ(of("integrity"), "unknown");
-  EXPECT_EQ(run({"replay", path("out/explore-agreement-counterexample.trace.jsonl")}).status, 1);
-  EXPECT_EQ(of("agreement"), "violated");
+  EXPECT_EQ(run({"replay", path("out/explore-totality-counterexample.trace.jsonl")}).status, 1);
+  EXPECT_EQ(of("totality"), "violated");
 }
 
 TEST_F(Verdicts, FaultySetsThatCannotBeSearchedAreRefused) {
@@ -86,18 +86,18 @@ TEST_F(Verdicts, CancelledTimersTakeNoTime) {
 }
 
 TEST_F(Verdicts, RunsThatAnswerNothingCountInTheThroughput) {
-  on_example("simulate", "raft", {"max_ticks=330", "--runs", "100"});
+  on_example("simulate", "raft", {"max_ticks=700", "--runs", "100"});
   const nlohmann::json intervals = result().at("intervals");
   EXPECT_LT(intervals.at("latency").at("runs"), 100);
   EXPECT_EQ(intervals.at("throughput").at("runs"), 100);
-  EXPECT_EQ(metric("rounds"), 330);
+  EXPECT_EQ(metric("rounds"), 700);
 }
 
 TEST_F(Verdicts, AReportCarriesOutStudiesAndSweeps) {
   std::filesystem::create_directory(path("papers"));
   EXPECT_EQ(run({"report", path("papers"), "--run"}).status, 2);
   folder_.write("papers/sizes.json", R"({"protocol": "bracha", "n": {"sweep": [4, 5]}, "t": 1})");
-  folder_.write("papers/rules.json", R"({"study": "two_colouring", "parameters": {"n": 1000, "rings": 20}})");
+  folder_.write("papers/rules.json", R"({"study": "two_colouring", "n": 1000, "parameters": {"rings": 200}})");
   folder_.write("papers/wrong.json", "{}");
   EXPECT_EQ(run({"report", path("papers"), "--run"}).status, 2);
   EXPECT_FALSE(exists("out/rules")) << "nothing is begun";
