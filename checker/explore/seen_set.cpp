@@ -53,8 +53,7 @@ SeenSet::Slots SeenSet::allocate(std::size_t slots) {
 
 std::size_t SeenSet::grown(std::size_t wanted) const {
   std::size_t slots = slot_count_;
-  // While small, growth in large steps costs nothing that matters.
-  while (wanted * 5 > slots * 4) slots = slots < (std::size_t{1} << 20) ? slots * 4 : slots + slots / 2;
+  while (wanted * 5 > slots * 4) slots += slots / 2;
   return (slots + kBucket - 1) / kBucket * kBucket;
 }
 
