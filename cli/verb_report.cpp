@@ -58,6 +58,7 @@ Page run_parts(const Command& command, const std::atomic<bool>& stop, VerbResult
     result.seconds += verdict.seconds;
     if (!command.quiet)
       say("{:<32} {:<9} {:>7.1f} s  {}\n", verdict.property, to_string(verdict.verdict), verdict.seconds, verdict.note);
+    flush_output();
   }
   index.results.push_back(to_json(result));
   return index;
