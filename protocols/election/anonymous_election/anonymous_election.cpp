@@ -68,18 +68,20 @@ void Protocol::on_start(const Config& config, State& state, Context<Protocol>& c
 
 void Protocol::on_message(const Config& config, State& state, ProcessId from, const Message& message,
                           Context<Protocol>& context) {
-  const bool is_neighbour =
-      context.self().value < config.n && config.topology.neighbours(context.self(), config.n).contains(from);
+  const bool is_node = context.self().value < config.n;
+  const bool is_neighbour = is_node && config.topology.neighbours(context.self(), config.n).contains(from);
   std::visit(Overloaded{
                  [&](const Bits& bits) {
-                   if (from == source_of(config, context.self())) on_bits(config, state, bits, context);
+                   if (is_node && from == source_of(config, context.self())) on_bits(config, state, bits, context);
                  },
                  [&](const Request& request) { on_request(config, state, request, context); },
                  [&](const Colours& colours) {
-                   if (is_neighbour) on_colours(config, state, from, colours, context);
+                   if (is_neighbour && config.algorithm == Algorithm::kViews)
+                     on_colours(config, state, from, colours, context);
                  },
                  [&](const Numbered& numbered) {
-                   if (is_neighbour) on_numbered(config, state, from, numbered, context);
+                   if (is_neighbour && config.algorithm == Algorithm::kEnumeration)
+                     on_numbered(config, state, from, numbered, context);
                  },
              },
              message);
