@@ -9,13 +9,17 @@
 namespace parley::cli {
 
 // A number in that range; CLI::Range lets through what is not a number.
-inline CLI::Validator seconds_within(double least, double most) {
-  const auto check = [least, most](const std::string& text) {
+inline CLI::Validator number_within(double least, double most, const std::string& what = "a number") {
+  const auto check = [least, most, what](const std::string& text) {
     double value = 0;
     if (CLI::detail::lexical_cast(text, value) && value >= least && value <= most) return std::string();
-    return fmt::format("expected seconds from {} to {}, found {}", least, most, text);
+    return fmt::format("expected {} from {} to {}, found {}", what, least, most, text);
   };
-  return CLI::Validator(check, "SECONDS");
+  return CLI::Validator(check, "NUMBER");
+}
+
+inline CLI::Validator seconds_within(double least, double most) {
+  return number_within(least, most, "seconds").description("SECONDS");
 }
 
 // Digits alone: the library reads -1 as the largest number there is.

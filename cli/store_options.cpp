@@ -29,13 +29,13 @@ void add_load_options(CLI::App& verb, Command& command) {
   add_common_options(verb, command);
   StoreCommand& store = command.store;
   verb.add_option("--rate", store.rate, "open loop: so many requests a second (default: a closed loop)")
-      ->check(CLI::Range(0.001, 1e7));
+      ->check(number_within(0.001, 1e7));
   verb.add_option("--warm-up", store.warm_up, "seconds before latencies count (default: 1)")
       ->check(seconds_within(0, 1e6));
   verb.add_option("--mix", store.mix, "shares of GET:SET:CAS (default: 50:40:10)");
   verb.add_option("--keys", store.keys, "number of keys (default: 1000)")->check(CLI::Range(1U, 10'000'000U));
   verb.add_option("--skew", store.skew, "exponent of Zipf's law by which keys are chosen (default: 0, all alike)")
-      ->check(CLI::Range(0.0, 10.0));
+      ->check(number_within(0, 10.0));
   verb.add_option("--value-bytes", store.value_bytes, "length of values (default: 100)")
       ->check(CLI::Range(1U, 1'000'000U));
   verb.add_option("--history", store.history, "write what was asked and answered to this file")->check(path_name());

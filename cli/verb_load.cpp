@@ -48,7 +48,8 @@ void add_metrics(const store::LoadReport& report, VerbResult& result) {
       report.seconds > 0 ? static_cast<double>(report.served) / report.seconds : 0;
   result.metrics["unanswered"] = static_cast<double>(report.unanswered);
   result.metrics["turned_away"] = static_cast<double>(report.turned_away);
-  add_latencies(report.latency, result.metrics);
+  if (report.latency.count() > 0) return add_latencies(report.latency, result.metrics);
+  result.lines.push_back("no latencies: no request of the measured time was answered");
 }
 
 PropertyVerdict judge_answers(const Command& command, const store::LoadReport& report) {

@@ -6,6 +6,7 @@
 #include "cli/command.hpp"
 #include "cli/output.hpp"
 #include "cli/report/page.hpp"
+#include "cli/run_study.hpp"
 #include "cli/run_sweep.hpp"
 #include "protocols/core/error.hpp"
 
@@ -29,7 +30,12 @@ std::vector<ReportPart> report_parts(const std::filesystem::path& given) {
   }
   if (parts.empty()) throw InputError(given.string(), "", "expected at least one experiment (*.json)");
   std::ranges::sort(parts, {}, &ReportPart::file);
-  for (ReportPart& part : parts) part.is_sweep = !read_sweep(part.file, {}).front().at.empty();
+  for (ReportPart& part : parts) {
+    std::vector<SweepPoint> points = read_sweep(part.file, {});
+    const Experiment& first = points.front().experiment;
+    first.is_study ? find_study(first).validate(first) : check_points(points);
+    part.is_sweep = !points.front().at.empty();
+  }
   return parts;
 }
 

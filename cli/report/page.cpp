@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <cmath>
 #include <fmt/format.h>
 
@@ -118,6 +119,16 @@ std::string model_run_section(const ModelRunFile& run) {
                              : "<div class=scroll>" + to_svg(run.automaton, run.counterexample) + "</div>\n");
 }
 
+std::string as_url(const std::string& path) {
+  std::string url;
+  for (const char c : path) {
+    const auto byte = static_cast<unsigned char>(c);
+    const bool is_plain = std::isalnum(byte) != 0 || c == '/' || c == '.' || c == '-' || c == '_';
+    url += is_plain ? std::string(1, c) : fmt::format("%{:02X}", byte);
+  }
+  return url;
+}
+
 }  // namespace
 
 std::string to_html(const Page& page) {
@@ -128,7 +139,7 @@ std::string to_html(const Page& page) {
       "<body>\n<h1>{}</h1>\n",
       escape_html(page.title), kStyle, escape_html(page.title));
   for (const PageLink& link : page.links)
-    html += fmt::format("<a href=\"./{}\">{}</a><br>\n", escape_html(link.path), escape_html(link.text));
+    html += fmt::format("<a href=\"./{}\">{}</a><br>\n", as_url(link.path), escape_html(link.text));
   html += verdict_table(page.results);
   for (const json& result : page.results) html += sweep_section(result) + table_sections(result);
   for (const ModelRunFile& run : page.model_runs) html += model_run_section(run);

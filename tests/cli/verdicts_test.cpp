@@ -55,6 +55,14 @@ TEST_F(Verdicts, FaultySetsThatCannotBeSearchedAreRefused) {
   }
 }
 
+TEST_F(Verdicts, ALiarMaySendMessagesOfAnotherAlgorithm) {
+  for (const std::string algorithm : {"views", "enumeration"}) {
+    const Words lying{"explore/faulty=1", "parameters/algorithm=" + algorithm, "--max-states", "2000"};
+    const int status = on_example("explore", "anonymous_election", lying).status;
+    EXPECT_TRUE(status == 1 || status == 3) << status;
+  }
+}
+
 TEST_F(Verdicts, DeepeningGoesOnWhereSomethingIsNotReached) {
   on_example("explore", "two_phase_commit",
              {"--engine", "deepening", "parameters/refusal_odds=1", "explore/crashes=1"});
@@ -98,7 +106,7 @@ TEST_F(Verdicts, AReportCarriesOutStudiesAndSweeps) {
   EXPECT_EQ(run({"report", path("papers"), "--run"}).status, 2);
   folder_.write("papers/sizes.json", R"({"protocol": "bracha", "n": {"sweep": [4, 5]}, "t": 1})");
   folder_.write("papers/rules.json", R"({"study": "two_colouring", "n": 1000, "parameters": {"rings": 200}})");
-  folder_.write("papers/wrong.json", "{}");
+  folder_.write("papers/wrong.json", R"({"protocol": "bracha", "n": 4, "t": 1, "parameters": {"typo": 1}})");
   EXPECT_EQ(run({"report", path("papers"), "--run"}).status, 2);
   EXPECT_FALSE(exists("out/rules")) << "nothing is begun";
   std::filesystem::remove(path("papers/wrong.json"));
