@@ -12,12 +12,12 @@
 
 #include <CLI/CLI.hpp>
 
-#include "cli/interrupt.hpp"
 #include "cli/option_checks.hpp"
 #include "cli/output.hpp"
-#include "cli/ranks.hpp"
 #include "cli/store_options.hpp"
-#include "protocols/core/error.hpp"
+#include "experiment/interrupt.hpp"
+#include "experiment/ranks.hpp"
+#include "support/error.hpp"
 
 namespace parley::cli {
 

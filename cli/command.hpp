@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/protocol_entry.hpp"
+#include "experiment/modules/protocol_entry.hpp"
 
 namespace parley::cli {
 

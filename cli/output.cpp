@@ -10,8 +10,8 @@
 #include <system_error>
 #include <unistd.h>
 
-#include "faults/document_file.hpp"
-#include "protocols/core/error.hpp"
+#include "support/document_file.hpp"
+#include "support/error.hpp"
 
 namespace parley::cli {
 

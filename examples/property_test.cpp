@@ -1,7 +1,7 @@
 // A property test of one's own: a protocol, how many may be faulty, and what has to hold. RapidCheck draws instances,
 // fault plans and schedules, and shrinks what fails. Build it like any program that links parley_campaign, the
 // protocol's family and rapidcheck.
-#include "faults/campaign/generators.hpp"
+#include "checker/campaign/generators.hpp"
 #include "protocols/broadcast/bracha/bracha.hpp"
 
 int main() {

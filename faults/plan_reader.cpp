@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "faults/place.hpp"
+#include "support/place.hpp"
 
 namespace parley::faults {
 

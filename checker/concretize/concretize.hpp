@@ -15,7 +15,7 @@
 #include "checker/concretize/steering.hpp"
 #include "checker/smt/counterexample.hpp"
 #include "checker/smt/deadline.hpp"
-#include "models/threshold_automaton.hpp"
+#include "models/automata/threshold_automaton.hpp"
 #include "net/world/trace.hpp"
 
 namespace parley::concretize {

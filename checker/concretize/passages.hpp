@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "checker/smt/counterexample.hpp"
-#include "models/projection.hpp"
-#include "models/threshold_automaton.hpp"
+#include "models/automata/threshold_automaton.hpp"
+#include "models/maps/projection.hpp"
 
 namespace parley::concretize {
 

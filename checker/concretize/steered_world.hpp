@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "checker/concretize/steering.hpp"
-#include "models/projection.hpp"
-#include "models/state_view.hpp"
+#include "models/maps/projection.hpp"
+#include "models/maps/state_view.hpp"
 #include "net/world/trace.hpp"
 #include "net/world/world.hpp"
 #include "protocols/core/alphabet.hpp"

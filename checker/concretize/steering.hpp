@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "models/projection.hpp"
+#include "models/maps/projection.hpp"
 #include "net/world/event.hpp"
 
 namespace parley::concretize {

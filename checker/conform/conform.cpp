@@ -6,8 +6,8 @@
 #include <string_view>
 #include <utility>
 
-#include "models/configuration.hpp"
-#include "protocols/core/error.hpp"
+#include "models/automata/configuration.hpp"
+#include "support/error.hpp"
 
 namespace parley::conform {
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "models/projection.hpp"
-#include "models/threshold_automaton.hpp"
+#include "models/automata/threshold_automaton.hpp"
+#include "models/maps/projection.hpp"
 
 namespace parley::conform {
 

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "checker/explore/fingerprint.hpp"
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
 
 namespace parley::explore {
 

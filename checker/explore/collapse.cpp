@@ -3,8 +3,8 @@
 #include <cstring>
 #include <optional>
 
-#include "protocols/core/check.hpp"
-#include "protocols/core/error.hpp"
+#include "support/check.hpp"
+#include "support/error.hpp"
 
 namespace parley::explore {
 

@@ -9,7 +9,7 @@
 
 #include "checker/explore/collapse.hpp"
 #include "checker/explore/fingerprint.hpp"
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
 
 namespace parley::explore {
 

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "checker/explore/collapse.hpp"
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
 
 namespace parley::explore {
 

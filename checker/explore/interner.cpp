@@ -4,7 +4,7 @@
 #include <cstring>
 
 #include "checker/explore/fingerprint.hpp"
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
 
 namespace parley::explore {
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "checker/explore/state_graph.hpp"
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
 
 namespace parley::explore {
 

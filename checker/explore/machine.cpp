@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
 
 namespace parley::explore {
 

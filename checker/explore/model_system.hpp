@@ -14,9 +14,9 @@
 #include "checker/explore/interner.hpp"
 #include "checker/explore/search.hpp"
 #include "checker/explore/system.hpp"
-#include "protocols/core/check.hpp"
 #include "protocols/core/codec.hpp"
 #include "protocols/core/equal.hpp"
+#include "support/check.hpp"
 
 namespace parley::explore {
 

@@ -15,7 +15,7 @@
 #include "checker/explore/options.hpp"
 #include "net/world/step.hpp"
 #include "protocols/core/alphabet.hpp"
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
 
 namespace parley::explore {
 

@@ -13,7 +13,7 @@
 #include "checker/smt/loop.hpp"
 #include "checker/smt/reduce.hpp"
 #include "checker/smt/twins.hpp"
-#include "models/ta_writer.hpp"
+#include "models/readers/ta_writer.hpp"
 
 namespace parley {
 namespace {

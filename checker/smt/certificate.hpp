@@ -9,7 +9,7 @@
 #include <variant>
 
 #include "checker/smt/verify.hpp"
-#include "models/threshold_automaton.hpp"
+#include "models/automata/threshold_automaton.hpp"
 
 namespace parley {
 

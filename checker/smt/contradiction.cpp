@@ -4,8 +4,8 @@
 #include <string>
 
 #include "checker/smt/search.hpp"
-#include "models/ta_writer.hpp"
-#include "protocols/core/error.hpp"
+#include "models/readers/ta_writer.hpp"
+#include "support/error.hpp"
 
 namespace parley {
 namespace {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "models/threshold_automaton.hpp"
+#include "models/automata/threshold_automaton.hpp"
 
 namespace parley {
 

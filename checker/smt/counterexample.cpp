@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "checker/smt/fire.hpp"
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
 
 namespace parley {
 namespace {

@@ -8,7 +8,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "models/configuration.hpp"
+#include "models/automata/configuration.hpp"
 
 namespace parley {
 

@@ -6,7 +6,7 @@
 #include <functional>
 #include <vector>
 
-#include "models/formula.hpp"
+#include "models/automata/formula.hpp"
 
 namespace parley {
 

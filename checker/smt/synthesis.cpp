@@ -8,7 +8,7 @@
 
 #include "checker/smt/contradiction.hpp"
 #include "checker/smt/weaker.hpp"
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
 
 namespace parley {
 namespace {

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "checker/smt/verify.hpp"
-#include "models/model_template.hpp"
+#include "models/readers/model_template.hpp"
 
 namespace parley {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "checker/smt/prop.hpp"
-#include "models/threshold_automaton.hpp"
+#include "models/automata/threshold_automaton.hpp"
 
 namespace parley {
 

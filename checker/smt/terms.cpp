@@ -1,6 +1,6 @@
 #include "checker/smt/terms.hpp"
 
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
 
 namespace parley {
 

@@ -5,7 +5,7 @@
 #include <stdexcept>
 #include <utility>
 
-#include "models/ta_writer.hpp"
+#include "models/readers/ta_writer.hpp"
 
 namespace parley {
 namespace {

@@ -11,8 +11,8 @@
 #include "checker/smt/engines.hpp"
 #include "checker/smt/reduce.hpp"
 #include "checker/smt/search.hpp"
-#include "models/ta_reader.hpp"
-#include "protocols/core/error.hpp"
+#include "models/readers/ta_reader.hpp"
+#include "support/error.hpp"
 
 namespace parley {
 namespace {

@@ -31,7 +31,7 @@ struct VerifyOptions {
   std::string engine = "auto";                           // see engine_names()
   double timeout_seconds = 600;                          // for one specification
   unsigned threads = 2;                                  // specifications checked at a time
-  std::optional<std::string> resilience = std::nullopt;  // see with_resilience in models/ta_reader.hpp
+  std::optional<std::string> resilience = std::nullopt;  // see with_resilience in models/readers/ta_reader.hpp
 
   // When all has to be over. What is left until then is shared among the specifications not yet looked at; those that
   // ran out of their share get a second go with what the others did not need.

@@ -3,7 +3,7 @@
 #include <z3++.h>
 
 #include "checker/smt/encoding.hpp"
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
 
 namespace parley {
 namespace {

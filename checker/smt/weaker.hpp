@@ -1,7 +1,7 @@
 // Which of two instances of one model admits more.
 #pragma once
 
-#include "models/threshold_automaton.hpp"
+#include "models/automata/threshold_automaton.hpp"
 
 namespace parley {
 

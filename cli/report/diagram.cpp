@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "cli/report/html.hpp"
-#include "faults/json_text.hpp"
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
+#include "support/json_text.hpp"
 
 namespace parley::cli {
 

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "checker/smt/counterexample.hpp"
-#include "models/threshold_automaton.hpp"
+#include "models/automata/threshold_automaton.hpp"
 
 namespace parley::cli {
 

@@ -6,14 +6,14 @@
 #include <cmath>
 #include <fmt/format.h>
 
-#include "cli/document.hpp"
 #include "cli/report/diagram.hpp"
 #include "cli/report/html.hpp"
 #include "cli/report/model_diagram.hpp"
 #include "cli/report/plot.hpp"
 #include "cli/report/tables.hpp"
-#include "cli/run_study.hpp"
-#include "protocols/core/error.hpp"
+#include "cli/verbs/run_study.hpp"
+#include "experiment/document.hpp"
+#include "support/error.hpp"
 
 namespace parley::cli {
 

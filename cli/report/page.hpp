@@ -8,7 +8,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/model_run.hpp"
+#include "experiment/verify/model_run.hpp"
 #include "net/world/trace.hpp"
 
 namespace parley::cli {

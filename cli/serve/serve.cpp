@@ -5,10 +5,10 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
 
-#include "cli/explore_plain.hpp"
 #include "cli/output.hpp"
 #include "cli/serve/walk_site.hpp"
-#include "protocols/core/error.hpp"
+#include "experiment/engines/explore_plain.hpp"
+#include "support/error.hpp"
 
 namespace parley::cli {
 

@@ -7,10 +7,10 @@
 #include <sstream>
 #include <utility>
 
-#include "cli/machine.hpp"
 #include "cli/report/diagram.hpp"
 #include "cli/serve/assets.hpp"
-#include "protocols/core/error.hpp"
+#include "experiment/machine.hpp"
+#include "support/error.hpp"
 
 namespace parley::cli {
 

@@ -15,7 +15,7 @@
 #include <string_view>
 
 #include "checker/explore/walk.hpp"
-#include "cli/experiment.hpp"
+#include "experiment/experiment.hpp"
 #include "net/tcp/http_server.hpp"
 
 namespace parley::cli {

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "models/projection.hpp"
+#include "models/maps/projection.hpp"
 #include "protocols/consensus/paxos/paxos.hpp"
 
 namespace parley {

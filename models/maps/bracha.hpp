@@ -16,8 +16,8 @@
 #include <string>
 #include <vector>
 
-#include "models/projection.hpp"
-#include "models/state_view.hpp"
+#include "models/maps/projection.hpp"
+#include "models/maps/state_view.hpp"
 #include "protocols/broadcast/bracha/bracha.hpp"
 
 namespace parley {

@@ -19,7 +19,7 @@
 #include <utility>
 #include <vector>
 
-#include "models/projection.hpp"
+#include "models/maps/projection.hpp"
 #include "protocols/broadcast/payload.hpp"
 #include "protocols/broadcast/streams.hpp"
 

@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
-#include "models/projection.hpp"
-#include "models/state_view.hpp"
+#include "models/maps/projection.hpp"
+#include "models/maps/state_view.hpp"
 #include "protocols/overlay/gossip/gossip.hpp"
 
 namespace parley {

@@ -15,8 +15,8 @@
 #include <string_view>
 #include <vector>
 
-#include "models/projection.hpp"
-#include "models/state_view.hpp"
+#include "models/maps/projection.hpp"
+#include "models/maps/state_view.hpp"
 #include "protocols/broadcast/hashed_bracha/hashed_bracha.hpp"
 
 namespace parley {

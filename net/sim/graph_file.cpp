@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
 
 namespace parley::sim {
 

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <numeric>
 
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
 
 namespace parley::sim {
 

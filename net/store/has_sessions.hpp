@@ -6,8 +6,8 @@
 #include <type_traits>
 
 #include "protocols/consensus/register_settings.hpp"
-#include "protocols/core/error.hpp"
 #include "protocols/core/problems/replicated_log.hpp"
+#include "support/error.hpp"
 
 namespace parley::store {
 

@@ -7,7 +7,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "faults/json_text.hpp"
+#include "support/json_text.hpp"
 
 namespace parley::store {
 namespace {

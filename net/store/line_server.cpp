@@ -11,7 +11,7 @@
 
 #include "net/store/line_protocol.hpp"
 #include "net/store/patient_request.hpp"
-#include "protocols/core/overloaded.hpp"
+#include "support/overloaded.hpp"
 
 namespace parley::store {
 namespace {

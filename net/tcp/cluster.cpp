@@ -6,10 +6,10 @@
 
 #include <boost/asio/ip/address.hpp>
 
-#include "faults/document_file.hpp"
-#include "faults/json_text.hpp"
-#include "faults/place.hpp"
-#include "protocols/core/error.hpp"
+#include "support/document_file.hpp"
+#include "support/error.hpp"
+#include "support/json_text.hpp"
+#include "support/place.hpp"
 
 namespace parley::tcp {
 namespace {

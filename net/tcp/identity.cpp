@@ -7,8 +7,8 @@
 #include <unistd.h>
 
 #include "net/tcp/file.hpp"
-#include "protocols/core/check.hpp"
-#include "protocols/core/error.hpp"
+#include "support/check.hpp"
+#include "support/error.hpp"
 
 namespace parley::tcp {
 namespace {

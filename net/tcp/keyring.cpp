@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
 
 namespace parley::tcp {
 namespace {

@@ -1,6 +1,6 @@
 #include "net/tcp/link.hpp"
 
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
 
 namespace parley::tcp {
 namespace {

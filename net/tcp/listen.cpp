@@ -6,7 +6,7 @@
 #include <boost/asio/error.hpp>
 
 #include "net/tcp/cluster.hpp"
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
 
 namespace parley::tcp {
 

@@ -11,8 +11,8 @@
 #include "net/tcp/signature_checker.hpp"
 #include "net/tcp/signing_key.hpp"
 #include "net/tcp/transport.hpp"
-#include "protocols/core/check.hpp"
-#include "protocols/core/error.hpp"
+#include "support/check.hpp"
+#include "support/error.hpp"
 
 namespace parley::tcp {
 

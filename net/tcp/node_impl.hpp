@@ -5,7 +5,7 @@
 
 #include "net/tcp/random_seed.hpp"
 #include "net/tcp/wal_format.hpp"
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
 
 namespace parley::tcp {
 namespace node_detail {

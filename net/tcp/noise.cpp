@@ -3,7 +3,7 @@
 #include <limits>
 #include <string_view>
 
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
 
 namespace parley::tcp::noise {
 namespace {

@@ -1,5 +1,5 @@
 // The Noise Protocol Framework, revision 34: CipherState and SymmetricState (section 5) and the interactive patterns
-// XX and IK over 25519, ChaChaPoly and BLAKE2b. Checked against published vectors in tests/tcp/noise_test.cpp.
+// XX and IK over 25519, ChaChaPoly and BLAKE2b. Checked against published vectors in tests/net/tcp/noise_test.cpp.
 //
 // The transport uses IK. Both ends know each other's static key from the cluster file before they speak, so IK needs
 // one round trip where XX needs one and a half, a wrong key is found after a single Diffie-Hellman operation where XX

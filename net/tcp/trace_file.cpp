@@ -7,8 +7,8 @@
 #include <sstream>
 #include <sys/stat.h>
 
-#include "faults/json_text.hpp"
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
+#include "support/json_text.hpp"
 
 namespace parley::tcp {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "net/tcp/listen.hpp"
 #include "net/tcp/random_seed.hpp"
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
 
 namespace parley::tcp {
 namespace {

@@ -9,8 +9,8 @@
 #include <sys/file.h>
 #include <unistd.h>
 
-#include "protocols/core/check.hpp"
-#include "protocols/core/error.hpp"
+#include "support/check.hpp"
+#include "support/error.hpp"
 
 namespace parley::tcp {
 namespace {

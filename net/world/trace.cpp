@@ -7,9 +7,9 @@
 #include <system_error>
 #include <utility>
 
-#include "faults/document_file.hpp"
-#include "faults/json_text.hpp"
-#include "protocols/core/error.hpp"
+#include "support/document_file.hpp"
+#include "support/error.hpp"
+#include "support/json_text.hpp"
 
 namespace parley::world {
 

@@ -1,7 +1,7 @@
 // The problem of secure aggregation: the sum of what users hold, of theirs alone, and nothing else of it. Once a round:
 // users may drop out, and the sum is that of the others.
 //
-// What a coalition could compute is no matter of outputs: protocols/aggregation/secure_aggregation/ counts it. What a
+// What a coalition could compute is no matter of outputs: studies/secure_aggregation/ counts it. What a
 // monitor can see are the two mistakes by which schemes fail that are secure on paper: a key that hides two inputs, and
 // two sums of a round, or one of too few inputs, that honest users help to open; their difference is somebody's input.
 #pragma once

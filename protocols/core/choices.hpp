@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "protocols/core/check.hpp"
 #include "protocols/core/random.hpp"
+#include "support/check.hpp"
 
 namespace parley {
 

@@ -19,10 +19,10 @@
 #include <vector>
 
 #include "protocols/core/codec.hpp"
-#include "protocols/core/error.hpp"
 #include "protocols/core/rename.hpp"
 #include "protocols/core/signed.hpp"
 #include "protocols/core/walk.hpp"
+#include "support/error.hpp"
 
 namespace parley {
 

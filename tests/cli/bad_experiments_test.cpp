@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "cli/experiment.hpp"
-#include "cli/protocol_entry.hpp"
-#include "cli/study_entry.hpp"
-#include "cli/sweep.hpp"
-#include "protocols/core/error.hpp"
+#include "experiment/experiment.hpp"
+#include "experiment/modules/protocol_entry.hpp"
+#include "experiment/modules/study_entry.hpp"
+#include "experiment/sweep.hpp"
+#include "support/error.hpp"
 #include "tests/cli/documents.hpp"
 #include "tests/cli/temp_folder.hpp"
 #include "tests/source_dir.hpp"

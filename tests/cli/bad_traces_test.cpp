@@ -5,7 +5,7 @@
 #include <string>
 
 #include "net/world/trace.hpp"
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
 #include "tests/cli/temp_folder.hpp"
 
 namespace parley::cli::bad_traces {

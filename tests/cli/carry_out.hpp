@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/protocol_entry.hpp"
-#include "cli/sweep.hpp"
+#include "experiment/modules/protocol_entry.hpp"
+#include "experiment/sweep.hpp"
 #include "tests/source_dir.hpp"
 
 namespace parley::cli {

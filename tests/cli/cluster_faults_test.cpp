@@ -4,8 +4,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "cli/namespaces.hpp"
-#include "protocols/core/error.hpp"
+#include "net/cluster/namespaces.hpp"
+#include "support/error.hpp"
 #include "tests/cli/verb_fixture.hpp"
 #include "tests/source_dir.hpp"
 

@@ -57,7 +57,7 @@ TEST(Docs, LinksLeadSomewhere) {
 TEST(Docs, PagesOfStudiesTellAllParameters) {
   static const std::regex member("\n  [A-Za-z][A-Za-z0-9_:<>, ]* (\\w+)(?: =|;)");
   std::size_t parameters = 0;
-  for (const char* folder : {"protocols", "cli/studies"})
+  for (const char* folder : {"protocols", "studies"})
     for (const fs::directory_entry& entry : fs::recursive_directory_iterator(kSource / folder)) {
       const fs::path study = entry.path().parent_path().filename();
       if (entry.path().filename() != "study.hpp" || study == "core") continue;

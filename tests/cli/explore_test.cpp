@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/result.hpp"
+#include "experiment/result.hpp"
 #include "tests/cli/verb_fixture.hpp"
 #include "tests/source_dir.hpp"
 

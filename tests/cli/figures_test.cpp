@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/run_sweep.hpp"
-#include "tests/ledger/closed_forms.hpp"
+#include "cli/sweeps/run_sweep.hpp"
+#include "tests/protocols/ledger/closed_forms.hpp"
 #include "tests/source_dir.hpp"
 
 namespace parley::cli {

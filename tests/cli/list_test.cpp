@@ -2,7 +2,7 @@
 // measured until somebody has seen enough.
 #include <gtest/gtest.h>
 
-#include "cli/protocol_entry.hpp"
+#include "experiment/modules/protocol_entry.hpp"
 #include "tests/cli/verb_fixture.hpp"
 
 namespace parley::cli {

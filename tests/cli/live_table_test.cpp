@@ -1,5 +1,5 @@
 // A line a process, with rates since the last look.
-#include "cli/live_table.hpp"
+#include "cli/report/live_table.hpp"
 
 #include <gtest/gtest.h>
 #include <string>

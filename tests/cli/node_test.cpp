@@ -6,8 +6,8 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 
-#include "cli/cluster_folder.hpp"
-#include "cli/result.hpp"
+#include "experiment/cluster/cluster_folder.hpp"
+#include "experiment/result.hpp"
 #include "net/tcp/identity.hpp"
 #include "tests/cli/verb_fixture.hpp"
 

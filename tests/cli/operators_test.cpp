@@ -4,8 +4,8 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 
-#include "cli/cluster_folder.hpp"
-#include "cli/result.hpp"
+#include "experiment/cluster/cluster_folder.hpp"
+#include "experiment/result.hpp"
 #include "tests/cli/verb_fixture.hpp"
 #include "tests/source_dir.hpp"
 

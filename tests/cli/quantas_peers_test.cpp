@@ -2,9 +2,9 @@
 #include <cmath>
 #include <gtest/gtest.h>
 
-#include "cli/quantas.hpp"
-#include "cli/run_sweep.hpp"
-#include "protocols/core/error.hpp"
+#include "cli/sweeps/run_sweep.hpp"
+#include "experiment/quantas/quantas.hpp"
+#include "support/error.hpp"
 
 namespace parley::cli {
 namespace {

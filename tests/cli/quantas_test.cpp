@@ -1,12 +1,12 @@
 // Documents of QUANTAS: what their keys become, that they run, and what is refused.
-#include "cli/quantas.hpp"
+#include "experiment/quantas/quantas.hpp"
 
 #include <algorithm>
 #include <gtest/gtest.h>
 #include <numeric>
 
-#include "cli/run_sweep.hpp"
-#include "protocols/core/error.hpp"
+#include "cli/sweeps/run_sweep.hpp"
+#include "support/error.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/cli/temp_folder.hpp"
 #include "tests/source_dir.hpp"

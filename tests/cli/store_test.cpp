@@ -8,8 +8,8 @@
 #include <boost/asio/read.hpp>
 #include <boost/asio/write.hpp>
 
-#include "cli/cluster_folder.hpp"
-#include "cli/result.hpp"
+#include "experiment/cluster/cluster_folder.hpp"
+#include "experiment/result.hpp"
 #include "tests/cli/verb_fixture.hpp"
 #include "tests/source_dir.hpp"
 

@@ -1,12 +1,12 @@
 // Studies on the command line: verdicts, tables, pages; what is refused; parameters there and back.
-#include "cli/engines/study.hpp"
+#include "experiment/engines/study.hpp"
 
 #include <fmt/format.h>
 #include <set>
 
-#include "cli/result.hpp"
-#include "cli/run_study.hpp"
-#include "cli/sweep.hpp"
+#include "cli/verbs/run_study.hpp"
+#include "experiment/result.hpp"
+#include "experiment/sweep.hpp"
 #include "tests/cli/verb_fixture.hpp"
 #include "tests/source_dir.hpp"
 

@@ -6,11 +6,11 @@
 #include <sstream>
 #include <sys/resource.h>
 
-#include "cli/engines/summary.hpp"
-#include "cli/machine.hpp"
 #include "cli/report/plot.hpp"
-#include "cli/run_sweep.hpp"
-#include "protocols/core/error.hpp"
+#include "cli/sweeps/run_sweep.hpp"
+#include "experiment/engines/summary.hpp"
+#include "experiment/machine.hpp"
+#include "support/error.hpp"
 #include "tests/cli/documents.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/cli/temp_folder.hpp"

@@ -1,9 +1,9 @@
 // JSON from outside: what is refused, and where; and texts that are no UTF-8.
-#include "faults/json_text.hpp"
+#include "support/json_text.hpp"
 
 #include <gtest/gtest.h>
 
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
 
 namespace parley::faults {
 namespace {

@@ -5,7 +5,7 @@
 
 #include "faults/plan_writer.hpp"
 #include "protocols/core/equal.hpp"
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
 
 namespace parley::faults {
 namespace {

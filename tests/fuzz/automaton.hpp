@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "models/configuration.hpp"
-#include "models/threshold_automaton.hpp"
+#include "models/automata/configuration.hpp"
+#include "models/automata/threshold_automaton.hpp"
 
 namespace parley::fuzz {
 

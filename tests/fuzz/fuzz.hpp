@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
 

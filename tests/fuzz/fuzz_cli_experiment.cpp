@@ -3,9 +3,9 @@
 #include <string_view>
 #include <vector>
 
-#include "cli/experiment.hpp"
-#include "cli/protocol_entry.hpp"
-#include "protocols/core/error.hpp"
+#include "experiment/experiment.hpp"
+#include "experiment/modules/protocol_entry.hpp"
+#include "support/error.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 namespace {

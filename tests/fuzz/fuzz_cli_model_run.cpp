@@ -5,12 +5,12 @@
 
 #include <nlohmann/json.hpp>
 
-#include "cli/model_run.hpp"
 #include "cli/report/page.hpp"
-#include "faults/json_text.hpp"
-#include "models/ta_reader.hpp"
-#include "protocols/core/check.hpp"
-#include "protocols/core/error.hpp"
+#include "experiment/verify/model_run.hpp"
+#include "models/readers/ta_reader.hpp"
+#include "support/check.hpp"
+#include "support/error.hpp"
+#include "support/json_text.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 namespace {

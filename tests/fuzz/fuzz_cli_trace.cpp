@@ -8,16 +8,16 @@
 #include <string>
 #include <vector>
 
-#include "cli/conform_trace.hpp"
-#include "cli/experiment.hpp"
-#include "cli/protocol_entry.hpp"
 #include "cli/report/diagram.hpp"
 #include "cli/report/page.hpp"
-#include "faults/json_text.hpp"
-#include "models/ta_reader.hpp"
+#include "cli/verbs/conform_trace.hpp"
+#include "experiment/experiment.hpp"
+#include "experiment/modules/protocol_entry.hpp"
+#include "models/readers/ta_reader.hpp"
 #include "net/tcp/trace_file.hpp"
 #include "net/world/trace.hpp"
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
+#include "support/json_text.hpp"
 #include "tests/fuzz/fuzz.hpp"
 #include "tests/source_dir.hpp"
 

@@ -5,8 +5,8 @@
 #include "protocols/core/codec.hpp"
 #include "protocols/core/hash.hpp"
 #include "protocols/core/print.hpp"
-#include "tests/core/everything.hpp"
 #include "tests/fuzz/fuzz.hpp"
+#include "tests/protocols/core/everything.hpp"
 
 namespace {
 

@@ -1,10 +1,10 @@
 // Any text: a fault plan that survives being written and read, or an InputError.
 #include <string>
 
-#include "faults/json_text.hpp"
 #include "faults/plan_reader.hpp"
 #include "faults/plan_writer.hpp"
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
+#include "support/json_text.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 namespace {

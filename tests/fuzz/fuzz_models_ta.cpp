@@ -1,9 +1,9 @@
 // Any text: an automaton that survives being written and read, and whose formulas have values; or an InputError.
 #include <string>
 
-#include "models/ta_reader.hpp"
-#include "models/ta_writer.hpp"
-#include "protocols/core/error.hpp"
+#include "models/readers/ta_reader.hpp"
+#include "models/readers/ta_writer.hpp"
+#include "support/error.hpp"
 #include "tests/fuzz/automaton.hpp"
 #include "tests/fuzz/fuzz.hpp"
 

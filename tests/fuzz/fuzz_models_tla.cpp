@@ -1,7 +1,7 @@
 // Any text as a module of TLA+: an automaton whose formulas have values, or an InputError.
-#include "models/ta_writer.hpp"
-#include "models/tla_reader.hpp"
-#include "protocols/core/error.hpp"
+#include "models/readers/ta_writer.hpp"
+#include "models/readers/tla_reader.hpp"
+#include "support/error.hpp"
 #include "tests/fuzz/automaton.hpp"
 #include "tests/fuzz/fuzz.hpp"
 

@@ -4,7 +4,7 @@
 
 #include "net/store/http_request.hpp"
 #include "net/store/line_protocol.hpp"
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 namespace {

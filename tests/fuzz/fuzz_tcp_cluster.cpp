@@ -1,6 +1,6 @@
 // Any text: a cluster that survives being written and read, or an InputError of one line.
 #include "net/tcp/cluster.hpp"
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 std::vector<parley::fuzz::Input> parley::fuzz::fuzz_seeds() {

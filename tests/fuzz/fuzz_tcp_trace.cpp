@@ -7,7 +7,7 @@
 
 #include "net/tcp/file.hpp"
 #include "net/tcp/trace_file.hpp"
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 namespace {

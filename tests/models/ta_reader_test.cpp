@@ -1,13 +1,13 @@
 // The reader: what it understands, and the place and expectation of every kind of error.
-#include "models/ta_reader.hpp"
+#include "models/readers/ta_reader.hpp"
 
 #include <gtest/gtest.h>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "models/ta_writer.hpp"
-#include "protocols/core/error.hpp"
+#include "models/readers/ta_writer.hpp"
+#include "support/error.hpp"
 #include "tests/source_dir.hpp"
 
 namespace parley {

@@ -1,14 +1,14 @@
 // The TLA+ reader: the same automaton as in .ta, and the place and expectation of every kind of error.
-#include "models/tla_reader.hpp"
+#include "models/readers/tla_reader.hpp"
 
 #include <gtest/gtest.h>
 #include <string>
 #include <string_view>
 
-#include "models/ta_reader.hpp"
-#include "models/ta_writer.hpp"
-#include "protocols/core/error.hpp"
+#include "models/readers/ta_reader.hpp"
+#include "models/readers/ta_writer.hpp"
 #include "protocols/core/random.hpp"
+#include "support/error.hpp"
 
 namespace parley {
 namespace {

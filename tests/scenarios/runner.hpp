@@ -30,8 +30,8 @@
 #include <vector>
 
 #include "net/world/world.hpp"
-#include "protocols/core/error.hpp"
 #include "protocols/core/print.hpp"
+#include "support/error.hpp"
 #include "tests/source_dir.hpp"
 
 namespace parley::scenarios {

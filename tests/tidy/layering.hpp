@@ -24,7 +24,7 @@ inline const std::vector<Part>& parts() {
       {"protocols/crypto", {"protocols/core", "gpu"}},
       {"protocols/", {"protocols/core"}},
       {"models", {"protocols"}},
-      {"faults/campaign", {"protocols/core", "faults", "net/world", "net/sim"}},
+      {"checker/campaign", {"protocols/core", "faults", "net/world", "net/sim"}},
       {"faults", {"protocols/core"}},
       {"net/world", {"protocols/core", "faults"}},
       {"net/sim", {"protocols/core", "faults", "net/world"}},
@@ -37,9 +37,9 @@ inline const std::vector<Part>& parts() {
       {"checker/conform", {"protocols/core", "models", "net/world", "faults"}},
       {"checker/concretize", {"protocols/core", "models", "net/world", "faults", "checker/smt", "checker/conform"}},
       {"gpu", {}},
-      {"cli", {"protocols", "models", "faults", "faults/campaign", "net", "checker", "gpu"}},
-      {"tests", {"protocols", "models", "faults", "faults/campaign", "net", "checker", "gpu", "cli"}},
-      {"bench", {"protocols", "models", "faults", "faults/campaign", "net", "checker", "gpu", "cli", "tests"}},
+      {"cli", {"protocols", "models", "faults", "checker/campaign", "net", "checker", "gpu"}},
+      {"tests", {"protocols", "models", "faults", "checker/campaign", "net", "checker", "gpu", "cli"}},
+      {"bench", {"protocols", "models", "faults", "checker/campaign", "net", "checker", "gpu", "cli", "tests"}},
   };
   return table;
 }
@@ -62,7 +62,7 @@ inline std::string part_of(std::string_view path) {
   return std::string(path.substr(0, path.find('/', part->folder.size())));
 }
 
-// "faults" as a right does not include faults/campaign, which builds upon the network.
+// "faults" as a right does not include checker/campaign, which builds upon the network.
 inline bool may_include(std::string_view from, std::string_view to) {
   const std::string target = part_of(to);
   if (part_of(from) == target) return true;

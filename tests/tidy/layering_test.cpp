@@ -35,7 +35,7 @@ TEST(LayeringRule, FiresOnForbiddenIncludes) {
   EXPECT_EQ(layering_findings("protocols/consensus/a.hpp", "#include \"protocols/broadcast/b.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("protocols/consensus/a.hpp", "#include \"faults/plan.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("gpu/cpu/a.hpp", "#include \"protocols/core/ids.hpp\"\n"), 1U);
-  EXPECT_EQ(layering_findings("net/world/a.hpp", "#include \"faults/campaign/run.hpp\"\n"), 1U);
+  EXPECT_EQ(layering_findings("net/world/a.hpp", "#include \"checker/campaign/run.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("models/a.cpp", "#include \"checker/smt/verify.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("net/tcp/a.cpp", "#include \"cli/command.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("net/tcp/a.cpp", "#include \"neighbour.hpp\"\n"), 1U);
@@ -45,7 +45,7 @@ TEST(LayeringRule, IsSilentOnAllowedIncludes) {
   EXPECT_EQ(layering_findings("protocols/consensus/raft/a.hpp", "#include \"protocols/core/ids.hpp\"\n"), 0U);
   EXPECT_EQ(layering_findings("protocols/consensus/raft/a.hpp", "#include \"protocols/consensus/b.hpp\"\n"), 0U);
   EXPECT_EQ(layering_findings("models/a.hpp", "#include \"protocols/broadcast/b.hpp\"\n"), 0U);
-  EXPECT_EQ(layering_findings("faults/campaign/a.hpp", "#include \"net/sim/b.hpp\"\n"), 0U);
+  EXPECT_EQ(layering_findings("checker/campaign/a.hpp", "#include \"net/sim/b.hpp\"\n"), 0U);
   EXPECT_EQ(layering_findings("net/world/a.hpp", "#include \"faults/mixed.hpp\"\n"), 0U);
   EXPECT_EQ(layering_findings("cli/a.cpp", "// #include \"nowhere.hpp\"\n#include \"gpu/b.hpp\"\n"), 0U);
 }

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
 
 namespace parley::coded_gradient {
 

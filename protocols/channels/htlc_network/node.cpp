@@ -7,7 +7,7 @@
 #include "protocols/channels/htlc_network/handlers.hpp"
 #include "protocols/channels/htlc_network/rules.hpp"
 #include "protocols/channels/planned_payment.hpp"
-#include "protocols/core/overloaded.hpp"
+#include "support/overloaded.hpp"
 
 namespace parley::htlc_network {
 

@@ -5,7 +5,7 @@
 #include "protocols/channels/hyperedge/handlers.hpp"
 #include "protocols/channels/hyperedge/rules.hpp"
 #include "protocols/channels/planned_payment.hpp"
-#include "protocols/core/overloaded.hpp"
+#include "support/overloaded.hpp"
 
 namespace parley::hyperedge {
 

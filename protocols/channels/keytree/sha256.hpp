@@ -1,5 +1,5 @@
 // SHA-256 (FIPS 180-4) in parts, HMAC (RFC 2104) and HKDF (RFC 5869), small and plain. Held against the vectors of
-// those documents in tests/keytree. Not hardened against timing: it serves experiments.
+// those documents in tests/studies/keytree. Not hardened against timing: it serves experiments.
 #pragma once
 
 #include <array>

@@ -4,7 +4,7 @@
 
 #include "protocols/consensus/directed/conditions.hpp"
 #include "protocols/consensus/directed/vote.hpp"
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
 
 namespace parley::directed {
 namespace {

@@ -8,7 +8,7 @@
 #include <cstdint>
 
 #include "protocols/consensus/directed/digraph.hpp"
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
 
 namespace parley::directed {
 

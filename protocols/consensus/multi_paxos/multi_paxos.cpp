@@ -7,7 +7,7 @@
 #include "protocols/consensus/raft/client.hpp"
 #include "protocols/consensus/raft/ticks.hpp"
 #include "protocols/consensus/register_settings.hpp"
-#include "protocols/core/overloaded.hpp"
+#include "support/overloaded.hpp"
 
 namespace parley::multi_paxos {
 

@@ -6,7 +6,7 @@
 #include "protocols/consensus/pbft/handlers.hpp"
 #include "protocols/consensus/pbft/rules.hpp"
 #include "protocols/consensus/register_settings.hpp"
-#include "protocols/core/overloaded.hpp"
+#include "support/overloaded.hpp"
 
 namespace parley::pbft {
 

@@ -6,7 +6,7 @@
 #include "protocols/consensus/raft/handlers.hpp"
 #include "protocols/consensus/raft/ticks.hpp"
 #include "protocols/consensus/register_settings.hpp"
-#include "protocols/core/overloaded.hpp"
+#include "support/overloaded.hpp"
 
 namespace parley::raft {
 

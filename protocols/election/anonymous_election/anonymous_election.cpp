@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "protocols/core/overloaded.hpp"
 #include "protocols/election/anonymous_election/algorithms.hpp"
+#include "support/overloaded.hpp"
 
 namespace parley::anonymous_election {
 

@@ -1,6 +1,6 @@
 #include "protocols/election/ring_election/ring_election.hpp"
 
-#include "protocols/core/overloaded.hpp"
+#include "support/overloaded.hpp"
 
 namespace parley::ring_election {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "protocols/core/check.hpp"
+#include "support/check.hpp"
 
 namespace parley::nakamoto {
 

@@ -10,8 +10,8 @@
 
 #include <vector>
 
-#include "models/projection.hpp"
-#include "models/state_view.hpp"
+#include "models/maps/projection.hpp"
+#include "models/maps/state_view.hpp"
 #include "protocols/broadcast/echo_broadcast/echo_broadcast.hpp"
 
 namespace parley {

@@ -1,0 +1,64 @@
+// Makes a violating run small: fewer faulty processes and strategies, simpler ones, fewer processes that do anything,
+// fewer events (delta debugging, Zeller and Hildebrandt, IEEE TSE 2002), fewer losses, harmless or smaller choices.
+// Deterministic, and bounded by a budget of candidates and of their steps, unless a cutoff comes first.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "checker/campaign/case.hpp"
+#include "checker/campaign/cutoff.hpp"
+
+namespace parley::faults {
+
+class ShrinkerCore {
+ public:
+  static constexpr std::uint64_t kMostSteps = 20'000'000;  // of all candidates: long runs get fewer of them
+
+  // `cutoff`, if any, must outlive this object; once it has passed, what is found so far is the result.
+  ShrinkerCore(std::uint32_t processes, std::uint32_t budget, Cutoff* cutoff)
+      : cutoff_(cutoff), processes_(processes), left_(budget) {}
+  ShrinkerCore(const ShrinkerCore&) = delete;
+  ShrinkerCore& operator=(const ShrinkerCore&) = delete;
+  virtual ~ShrinkerCore() = default;
+
+  Case shrink(Case best);
+  std::uint32_t tried() const { return tried_; }
+
+ protected:
+  // Carries the items out; none when the violation does not happen. The steps that this takes are added to `steps`.
+  virtual std::optional<Case> reenact(const FaultPlan& plan, const std::vector<Item>& items,
+                                      const std::vector<LostItem>& losses, std::uint64_t& steps) = 0;
+  std::optional<Case> attempt(const FaultPlan& plan, const std::vector<Item>& items,
+                              const std::vector<LostItem>& losses);
+  void give_up() { left_ = 0; }
+
+  Cutoff* cutoff_;
+
+ private:
+  bool is_spent();
+  bool accept(const FaultPlan& plan, const std::vector<Item>& items, const std::vector<LostItem>& losses);
+  std::vector<Item> prefix() const;
+  std::uint64_t weight() const;
+  void fewer_faults();
+  void fewer_strategies(std::size_t fault);
+  void simpler_faults();
+  bool simplify(std::size_t fault, std::size_t index);
+  void fewer_processes();
+  std::vector<Item> without_crashes_of(ProcessId process) const;
+  void fewer_events();
+  void fewer_losses();
+  void smaller_choices();
+  void halve_choice(std::size_t index, std::size_t place);
+  bool with_choices(std::size_t index, std::vector<std::uint64_t> choices);
+
+  std::uint32_t processes_;
+  std::uint32_t left_;
+  std::uint32_t tried_ = 0;
+  std::uint64_t steps_ = 0;
+  Case best_;
+};
+
+}  // namespace parley::faults

@@ -1,0 +1,90 @@
+// The mix of a run, drawn from its seed: swarm testing (Groce et al., ISSTA 2012). A run that has everything at once
+// hides what a run with little of it finds.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "checker/campaign/coverage.hpp"
+#include "checker/campaign/options.hpp"
+#include "checker/campaign/schedule.hpp"
+#include "faults/attack.hpp"
+#include "faults/plan.hpp"
+
+namespace parley::faults {
+
+struct AttackShape {
+  std::string name;
+  std::vector<std::string> parameters;
+};
+
+// What there is to draw from, for one protocol and one set of options.
+struct SwarmSpace {
+  std::uint32_t n = 0;          // processes 0 .. n-1 can be faulty
+  std::uint32_t processes = 0;  // with clients
+  bool durable = false;         // the protocol keeps something across crashes, so that a restart is no fault
+  bool second_face = false;     // the protocol declares one
+  bool has_timers = false;
+  bool stands_liars = true;  // else nobody lies unless that is asked for by name
+  std::vector<std::string> kinds;
+  std::vector<AttackShape> attacks;
+  bool attacks_alone = false;           // they are among the strategies that may be drawn
+  std::vector<std::size_t> strategies;  // indexes into StrategySpec's alternatives
+  CampaignOptions options;
+
+  std::uint32_t max_steps() const { return options.max_steps != 0 ? options.max_steps : 200 + 20 * n * n; }
+  // Whether the first phase is too short for a message to be late: so are experiments with synchronous rounds made.
+  bool is_synchronous() const { return options.max_steps != 0 && options.max_steps <= 5; }
+  std::uint32_t healthy_steps() const { return options.healthy_steps != 0 ? options.healthy_steps : 5 * max_steps(); }
+};
+
+struct Mix {
+  FaultPlan plan;
+  Schedule schedule;
+};
+
+// Names of the strategies, in the order of StrategySpec's alternatives.
+const std::vector<std::string_view>& strategy_names();
+
+// Whether the strategy means nothing where nothing is durable.
+bool is_of_the_disk(std::string_view strategy);
+
+// Fills in `space.strategies`: those that the options want and that mean something for the protocol.
+void choose_strategies(SwarmSpace& space);
+
+// `alternative` is one of `space.strategies`.
+StrategySpec draw_strategy(Rng& rng, const SwarmSpace& space, std::size_t alternative);
+
+void draw_mix(Rng& rng, const SwarmSpace& space, Mix& mix);
+
+// One more run with that mix.
+void count_mix(const Mix& mix, bool guided, Coverage& coverage);
+
+template <Process P>
+SwarmSpace swarm_space(const CampaignOptions& options, const typename P::Config& config) {
+  SwarmSpace space;
+  space.n = config.n;
+  space.processes = process_count(config);
+  space.durable = !std::is_same_v<typename P::Durable, NoDurable>;
+  space.second_face = HasSecondFace<P>;
+  space.has_timers = !std::is_same_v<typename P::Timer, NoTimer>;
+  if constexpr (requires { P::kStandsLiars; }) space.stands_liars = P::kStandsLiars;
+  for (const std::string_view kind : kinds_of<typename P::Message>()) space.kinds.emplace_back(kind);
+  if constexpr (HasAttacks<P>) {
+    [&]<class... A>(std::type_identity<std::variant<A...>>) {
+      (space.attacks.push_back({std::string(A::kName), parameter_names<A>()}), ...);
+    }(std::type_identity<typename P::Attack>{});
+  }
+  space.options = options;
+  if constexpr (requires { P::fallible(config); })
+    if (options.faulty_processes.empty()) space.options.faulty_processes = P::fallible(config);
+  // Nobody who is on time is left out.
+  if (space.is_synchronous()) space.options.network.withholding = space.options.narrow_links = false;
+  choose_strategies(space);
+  return space;
+}
+
+}  // namespace parley::faults

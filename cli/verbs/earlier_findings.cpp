@@ -1,0 +1,92 @@
+#include "cli/verbs/earlier_findings.hpp"
+
+#include <filesystem>
+#include <fstream>
+#include <string>
+#include <system_error>
+#include <vector>
+
+#include <nlohmann/json.hpp>
+
+#include "cli/sweeps/run_sweep.hpp"
+#include "cli/verbs/run_study.hpp"
+#include "experiment/ranks.hpp"
+
+namespace parley::cli {
+
+namespace {
+
+bool is_any_or(const std::string& wanted, const nlohmann::json& found) {
+  return wanted.empty() || found == wanted;
+}
+
+// By its name, then by its first line. Of any protocol where `protocol` is empty.
+bool is_trace_of(const std::filesystem::path& file, std::string_view verb, const std::string& protocol) {
+  const std::string name = file.filename().string();
+  const bool named = name.starts_with(verb) && name.ends_with(".trace.jsonl");
+  std::error_code error;
+  if (!named || !std::filesystem::is_regular_file(file, error)) return false;
+  std::ifstream in(file);
+  std::string line;
+  std::getline(in, line);
+  const nlohmann::json header = nlohmann::json::parse(line, nullptr, false);
+  return header.is_object() && header.contains("parley_trace") && header.value("engine", nlohmann::json()) == verb &&
+         is_any_or(protocol, header.value("protocol", nlohmann::json()));
+}
+
+// Of any study where `study` is empty.
+bool is_case_of(const std::filesystem::path& file, std::string_view verb, const std::string& study) {
+  const std::string name = file.filename().string();
+  if ((!study.empty() && !name.starts_with(study + "-")) || !name.ends_with(kStudyCaseSuffix)) return false;
+  std::ifstream in(file);
+  const nlohmann::json found = nlohmann::json::parse(in, nullptr, false);
+  if (!found.is_object() || found.value("verb", nlohmann::json()) != verb) return false;
+  const nlohmann::json experiment = found.value("experiment", nlohmann::json());
+  return experiment.is_object() && is_any_or(study, experiment.value("study", nlohmann::json()));
+}
+
+// The table and the page tell the same as the object.
+std::vector<std::filesystem::path> sweep_in(const std::filesystem::path& folder) {
+  std::ifstream in(folder / kSweepObject);
+  const nlohmann::json found = nlohmann::json::parse(in, nullptr, false);
+  if (!found.is_object() || !found.contains("points")) return {};
+  return {folder / kSweepTable, folder / kSweepObject, folder / kSweepPage};
+}
+
+template <class Wanted>
+std::vector<std::filesystem::path> files_in(const std::filesystem::path& folder, const Wanted& is_wanted_file) {
+  std::vector<std::filesystem::path> files;
+  std::error_code error;
+  for (const auto& entry : std::filesystem::directory_iterator(folder, error))
+    if (is_wanted_file(entry.path())) files.push_back(entry.path());
+  return files;
+}
+
+// A folder tells of one simulation, be it of one experiment, a sweep or a study.
+std::vector<std::filesystem::path> simulations_in(const std::filesystem::path& folder) {
+  std::vector<std::filesystem::path> files = files_in(folder, [](const std::filesystem::path& file) {
+    return is_trace_of(file, "simulate", "") || is_case_of(file, "simulate", "");
+  });
+  const std::vector<std::filesystem::path> sweep = sweep_in(folder);
+  files.insert(files.end(), sweep.begin(), sweep.end());
+  return files;
+}
+
+std::vector<std::filesystem::path> findings_in(const std::filesystem::path& folder, const Experiment& experiment,
+                                               std::string_view verb) {
+  const auto is_of = experiment.is_study ? is_case_of : is_trace_of;
+  return files_in(folder, [&](const std::filesystem::path& file) { return is_of(file, verb, experiment.protocol); });
+}
+
+}  // namespace
+
+void remove_earlier_findings(const Command& command, const Experiment& experiment, std::string_view verb) {
+  if (ranks() != nullptr && ranks()->rank() > 0) return;
+  const std::vector<std::filesystem::path> earlier =
+      verb == "simulate" ? simulations_in(command.out) : findings_in(command.out, experiment, verb);
+  std::error_code error;
+  for (const std::filesystem::path& file : earlier)
+    if (!std::filesystem::equivalent(file, command.files.front(), error)) std::filesystem::remove(file, error);
+}
+
+}  // namespace parley::cli

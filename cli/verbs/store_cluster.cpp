@@ -1,0 +1,183 @@
+#include "cli/verbs/store_cluster.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <system_error>
+#include <unistd.h>
+#include <utility>
+
+#include "experiment/cluster/cluster_experiment.hpp"
+#include "experiment/cluster/link_shape.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+namespace {
+
+// Parameters by which clients wait to be asked, for an experiment whose own clients ask by themselves.
+std::vector<std::string> store_settings(const nlohmann::json& document, const StoreCommand& command) {
+  std::vector<std::string> settings;
+  const auto parameters = document.find("parameters");
+  const bool serves = parameters != document.end() && parameters->is_object() && parameters->contains("think_ticks");
+  if (!serves)
+    settings = {"parameters/operations=0", "parameters/calls=3", "parameters/think_ticks=1000",
+                fmt::format("parameters/text_bytes={}", std::max(1024U, command.value_bytes))};
+  if (command.sessions || !serves)
+    settings.push_back(fmt::format("parameters/clients={}", command.sessions.value_or(8)));
+  return settings;
+}
+
+Experiment read_store_experiment(const Command& command) {
+  const std::filesystem::path& file = command.files.front();
+  const Experiment plain = read_experiment(file, command.settings);
+  if (plain.is_plain || plain.is_study || find_protocol(plain).open_session == nullptr)
+    throw InputError(file.string(), "/protocol", "expected a replicated store: raft, pbft or hotstuff");
+  std::vector<std::string> settings = store_settings(plain.document, command.store);
+  settings.insert(settings.end(), command.settings.begin(), command.settings.end());
+  return read_experiment(file, settings);
+}
+
+}  // namespace
+
+MemoryFolder::MemoryFolder() {
+  const std::filesystem::path memory = "/dev/shm";
+  std::error_code error;
+  for (const auto& entry : std::filesystem::directory_iterator(memory, error)) {
+    std::error_code ignored;
+    if (is_left_behind(entry.path())) std::filesystem::remove_all(entry.path(), ignored);
+  }
+  const std::filesystem::path own = memory / fmt::format("{}{}", kOwnedName, getpid());
+  if (!std::filesystem::create_directory(own, error)) return;
+  lock_.emplace(own, own.string() + " is in use");
+  path_ = own;
+}
+
+MemoryFolder::~MemoryFolder() {
+  std::error_code ignored;
+  if (!path_.empty()) std::filesystem::remove_all(path_, ignored);
+}
+
+StoreCluster::StoreCluster(const Command& command, const std::atomic<bool>& stop)
+    : stop_(stop), outlives_servers_(command.verb == "gateway"), traces_(command.store.traces) {
+  if (!command.cluster.empty() && !command.files.empty())
+    throw InputError("command line", "--cluster", "expected an experiment or a cluster that runs, not both");
+  if (command.cluster.empty()) {
+    start_cluster(command);
+    open_sessions(command);
+    return;
+  }
+  cluster_ = tcp::read_cluster(command.cluster.string());
+  with_places_of_cluster(cluster_, [&] {
+    use_cluster(command);
+    open_sessions(command);
+  });
+}
+
+void StoreCluster::use_cluster(const Command& command) {
+  experiment_ = experiment_of(cluster_);
+  seed_ = command.seed.value_or(0);
+  folder_ = command.out;
+  std::filesystem::create_directories(folder_);
+  if (find_protocol(*experiment_).open_session == nullptr)
+    throw InputError(cluster_.file, "/protocol", "expected a replicated store: raft, pbft or hotstuff");
+}
+
+void StoreCluster::start_cluster(const Command& command) {
+  experiment_ = read_store_experiment(command);
+  const ProtocolEntry& entry = find_protocol(*experiment_);
+  entry.validate(*experiment_);
+  refuse_missing_links(entry, *experiment_);
+  folder_ = command.out / command.verb;
+  seed_ = command.seed.value_or(experiment_->seed.value_or(1));
+  LocalClusterOptions options;
+  options.clients = false;
+  options.trace = traces_;
+  local_ = std::make_unique<LocalCluster>(*experiment_, entry.processes(*experiment_), folder_, seed_, options);
+  cluster_ = tcp::read_cluster((folder_ / "cluster.json").string());
+  // What these sessions keep need not outlast the program, and to wait for a disk would be charged to the servers.
+  if (!traces_) memory_.emplace();
+}
+
+void StoreCluster::open_sessions(const Command& command) {
+  const auto servers = static_cast<std::uint32_t>(cluster_.node_count);
+  const auto size = static_cast<std::uint32_t>(cluster_.size());
+  const std::uint32_t first = command.store.first.value_or(servers);
+  const std::uint32_t count = command.store.sessions.value_or(size > first ? size - first : 0);
+  if (first < servers || count == 0 || count > size - std::min(first, size))
+    throw InputError(cluster_.file, "/clients",
+                     fmt::format("expected clients from process {} on, {} of them; there are processes {} to {}", first,
+                                 std::max(count, 1U), servers, size - 1));
+  const ProtocolEntry& entry = find_protocol(*experiment_);
+  for (std::uint32_t id = first; id < first + count; ++id) {
+    NodeOptions options;
+    options.cluster = cluster_.file;
+    options.id = id;
+    options.key = options.cluster.parent_path() / "keys" / fmt::format("{}.key", id);
+    check_key(cluster_, id, options.key);
+    // Two programs with one identity take its connections from each other, and neither is served.
+    keys_.emplace_back(options.key, fmt::format("another gateway or load runs client {}: choose others with --id and "
+                                                "--sessions",
+                                                id));
+    options.folder = memory_ && !memory_->path().empty() ? memory_->path() : folder_;
+    options.seed = seed_ == 0 ? 0 : std::max<std::uint64_t>(1, Rng::stream(seed_, id).next());
+    options.trace = traces_;
+    shape_links(cluster_, *experiment_, options);
+    pool_.add([&](store::Session::Callbacks callbacks) {
+      return entry.open_session(io_, *experiment_, options, std::move(callbacks));
+    });
+  }
+}
+
+std::size_t StoreCluster::text_bytes() const {
+  return cluster_.parameters.value("text_bytes", std::size_t{0});
+}
+
+void StoreCluster::run(double seconds, std::function<void()> on_end) {
+  on_end_ = std::move(on_end);
+  begin_ = std::chrono::steady_clock::now();
+  if (local_) local_->start();
+  pool_.start();
+  watch(seconds);
+  io_.run();
+  if (local_) local_->stop();
+}
+
+void StoreCluster::end() {
+  if (std::exchange(ended_, true)) return;
+  timer_.cancel();
+  on_end_();
+  constexpr std::chrono::milliseconds kGrace{2000};
+  pool_.stop(kGrace, [this] { io_.stop(); });
+}
+
+void StoreCluster::watch(double seconds) {
+  constexpr std::chrono::milliseconds kPause{20};
+  timer_.expires_after(kPause);
+  timer_.async_wait([this, seconds](const boost::system::error_code& error) {
+    if (error || ended_) return;
+    if (local_) watch_servers();
+    const std::chrono::duration<double> used = std::chrono::steady_clock::now() - begin_;
+    if (stop_.load() || !failure_.empty() || (seconds > 0 && used.count() >= seconds)) return end();
+    watch(seconds);
+  });
+}
+
+void StoreCluster::watch_servers() {
+  local_->pump(std::chrono::milliseconds(0));
+  const std::string ended = local_->take_failure();
+  if (ended.empty()) return;
+  if (outlives_servers_ && local_->any_runs()) {
+    fmt::print(stderr, "parley: {}; the others go on\n", ended);
+  } else if (failure_.empty()) {
+    failure_ = ended;
+  }
+}
+
+std::optional<VerbResult> StoreCluster::judge_traces() {
+  if (!local_ || !traces_) return std::nullopt;
+  tcp::MergedTrace merged = local_->merged();
+  VerbResult result = find_protocol(*experiment_).replay(*experiment_, merged.trace);
+  result.traces.push_back({"store.trace.jsonl", std::move(merged.trace), exit_status(result) == kExitViolated});
+  return result;
+}
+
+}  // namespace parley::cli

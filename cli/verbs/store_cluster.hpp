@@ -1,0 +1,87 @@
+// A replicated store, and the client processes through which this program uses it. The store's servers run elsewhere,
+// by a cluster file, or are started here from an experiment.
+#pragma once
+
+#include <filesystem>
+#include <functional>
+#include <list>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/steady_timer.hpp>
+
+#include "cli/command.hpp"
+#include "experiment/cluster/local_cluster.hpp"
+#include "net/store/session_pool.hpp"
+#include "net/tcp/cluster.hpp"
+
+namespace parley::cli {
+
+// A folder in memory where the system has such a file system, gone with this object; elsewhere none. What programs left
+// there that were killed is removed as well.
+class MemoryFolder {
+ public:
+  MemoryFolder();
+  ~MemoryFolder();
+  MemoryFolder(const MemoryFolder&) = delete;
+  MemoryFolder& operator=(const MemoryFolder&) = delete;
+
+  const std::filesystem::path& path() const { return path_; }  // empty: none
+
+ private:
+  std::filesystem::path path_;
+  std::optional<PathLock> lock_;
+};
+
+class StoreCluster {
+ public:
+  // Starts nothing yet. Throws InputError and EnvironmentError.
+  StoreCluster(const Command& command, const std::atomic<bool>& stop);
+
+  boost::asio::io_context& io() { return io_; }
+  store::SessionPool& pool() { return pool_; }
+  const Experiment& experiment() const { return *experiment_; }
+  const tcp::Cluster& cluster() const { return cluster_; }
+  std::size_t text_bytes() const;
+
+  // Starts all, and runs until end() is called, the stop flag is set, the time is up (0: none) or something fails, and
+  // then until all is closed. `on_end` is called in between, while the store is still there.
+  void run(
+      double seconds, std::function<void()> on_end = [] {});
+  void end();
+
+  // What went wrong; empty when nothing did.
+  const std::string& failure() const { return failure_; }
+
+  // What the traces of a cluster that was started here say; none where there are none.
+  std::optional<VerbResult> judge_traces();
+
+ private:
+  void use_cluster(const Command& command);
+  void start_cluster(const Command& command);
+  void open_sessions(const Command& command);
+  void watch(double seconds);
+  void watch_servers();
+
+  const std::atomic<bool>& stop_;
+  const bool outlives_servers_;         // serves on with those that are left: `load` would measure something else
+  std::optional<MemoryFolder> memory_;  // of sessions that end with the cluster
+  boost::asio::io_context io_;
+  boost::asio::steady_timer timer_{io_};
+  store::SessionPool pool_{[this](const std::string& why) { failure_ = why; }};
+  std::optional<Experiment> experiment_;  // in place: the local cluster refers to it
+  tcp::Cluster cluster_;
+  std::filesystem::path folder_;
+  std::list<PathLock> keys_;  // of the clients that run here
+  std::uint64_t seed_ = 1;
+  bool traces_ = false;
+  std::unique_ptr<LocalCluster> local_;
+  std::function<void()> on_end_;
+  std::chrono::steady_clock::time_point begin_;
+  bool ended_ = false;
+  std::string failure_;
+};
+
+}  // namespace parley::cli

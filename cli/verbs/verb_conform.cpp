@@ -1,0 +1,119 @@
+// `conform`: the first step of a trace that the model does not allow.
+#include <algorithm>
+#include <chrono>
+#include <fmt/format.h>
+#include <optional>
+#include <vector>
+
+#include "checker/conform/conform.hpp"
+#include "cli/command.hpp"
+#include "cli/verbs/conform_trace.hpp"
+#include "experiment/engines/read_traces.hpp"
+#include "models/readers/ta_reader.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+
+namespace {
+
+// The processes that are faulty in a run of the experiment. Those of a run that a counterexample of a model was turned
+// into are chosen with the run.
+std::optional<ProcessSet> faulty_in(const world::Trace& trace, const Experiment& experiment,
+                                    const ProtocolEntry& entry) {
+  if (trace.engine == "verify") return std::nullopt;
+  ProcessSet faulty;
+  if (trace.engine == "explore") {  // whose crashed processes forget nothing that a property speaks of
+    for (const faults::ByzantineFault& fault : experiment.faults.byzantine) faulty.insert(fault.process);
+    return faulty;
+  }
+  faulty = faults::discounted(experiment.faults, !entry.has_durable);
+  for (const world::TraceStep& step : trace.steps)
+    if (!entry.has_durable && step.kind == world::EventKind::kRestart) faulty.insert(ProcessId{step.process});
+  return faulty;
+}
+
+void check_faulty(const world::Trace& trace, const Experiment& experiment, const ProtocolEntry& entry) {
+  const std::optional<ProcessSet> expected = faulty_in(trace, experiment, entry);
+  ProcessSet found;
+  for (const std::uint32_t id : trace.faulty) found.insert(ProcessId{id});
+  if (!expected || *expected == found) return;
+  std::vector<std::uint32_t> ids;
+  expected->for_each([&](ProcessId id) { ids.push_back(id.value); });
+  throw InputError(experiment.file.string(), "line 1, /faulty",
+                   fmt::format("expected [{}], as its experiment has it, found [{}]", fmt::join(ids, ", "),
+                               fmt::join(trace.faulty, ", ")));
+}
+
+}  // namespace
+
+void check_processes(const world::Trace& trace, const Experiment& experiment, const ProtocolEntry& entry) {
+  const std::string file = experiment.file.string();
+  if (trace.protocol != entry.name)
+    throw InputError(file, "line 1, /protocol",
+                     fmt::format("expected {}, as its experiment has it, found \"{}\"", entry.name, trace.protocol));
+  const std::uint32_t processes = entry.processes(experiment);
+  const auto refuse = [&](const std::string& place) {
+    throw InputError(file, place, fmt::format("expected a process below {}", processes));
+  };
+  for (std::size_t index = 0; index < trace.faulty.size(); ++index)
+    if (trace.faulty[index] >= processes) refuse(fmt::format("line 1, /faulty/{}", index));
+  for (std::size_t index = 0; index < trace.steps.size(); ++index) {
+    const world::TraceStep& step = trace.steps[index];
+    const bool received = step.kind == world::EventKind::kDeliver || step.kind == world::EventKind::kInject;
+    if (step.process >= processes) refuse(fmt::format("line {}, /process", index + 2));
+    if (received && step.from >= processes) refuse(fmt::format("line {}, /from", index + 2));
+  }
+  if (trace.loop_from && *trace.loop_from >= trace.steps.size())
+    throw InputError(file, "line 1, /loop_from", fmt::format("expected a step below {}", trace.steps.size()));
+  check_faulty(trace, experiment, entry);
+}
+
+VerbResult conform_trace(const world::Trace& trace, const std::string& file, const ThresholdAutomaton& model,
+                         const std::atomic<bool>& stop) {
+  const auto begin = std::chrono::steady_clock::now();
+  const Experiment experiment = experiment_of(trace, file);
+  const ProtocolEntry& entry = find_protocol(experiment);
+  if (entry.project == nullptr)
+    throw InputError(file, "line 1, /protocol",
+                     fmt::format("expected a protocol with a model map; {} has none", entry.name));
+  if (std::find(entry.models.begin(), entry.models.end(), model.name) == entry.models.end())
+    throw InputError(
+        "--model", model.name,
+        fmt::format("expected a model that {} is mapped to: {}", entry.name, fmt::join(entry.models, ", ")));
+  check_processes(trace, experiment, entry);
+  const std::vector<Projection> projections = entry.project(experiment, trace, stop);
+  const bool stopped = stop.load();  // then there are none
+  const conform::ConformResult found = conform::check_conformance(model, projections);
+
+  VerbResult result;
+  result.verb = "conform";
+  result.file = file;
+  result.seed = trace.seed;
+  result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
+  PropertyVerdict verdict{"conformance", found.conforms ? Verdict::kHolds : Verdict::kViolated, result.seconds, ""};
+  if (!found.conforms) {
+    const world::TraceStep* step = found.step < trace.steps.size() ? &trace.steps[found.step] : nullptr;
+    verdict.note = found.at_beginning
+                       ? fmt::format("{}: {}", found.projection, found.reason)
+                       : fmt::format("step {} (line {}): process {}, {}: {}: {}", found.step, found.step + 2,
+                                     found.process, step != nullptr ? step->text : "", found.projection, found.reason);
+    result.metrics["first_rejected_step"] = static_cast<double>(found.step);
+  } else if (found.moves == 0) {
+    verdict.verdict = Verdict::kUnknown;
+    verdict.note = stopped ? "stopped before all was judged" : "the trace holds no move that the model speaks of";
+  }
+  result.verdicts.push_back(std::move(verdict));
+  result.metrics["steps"] = static_cast<double>(trace.steps.size());
+  result.metrics["moves"] = static_cast<double>(found.moves);
+  return result;
+}
+
+int run_conform(const Command& command, const std::atomic<bool>& stop) {
+  const std::filesystem::path& file = command.files.front();
+  const FoundTrace found = read_traces(command.files);
+  VerbResult result = conform_trace(found.trace, file.string(), read_model_file(command.model), stop);
+  tell_what_is_left_out(found, result);
+  return finish(command, result);
+}
+
+}  // namespace parley::cli

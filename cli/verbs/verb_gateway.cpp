@@ -1,0 +1,56 @@
+// `gateway`: a replicated store for programs outside.
+#include <fmt/format.h>
+#include <memory>
+
+#include "cli/command.hpp"
+#include "cli/output.hpp"
+#include "cli/verbs/store_cluster.hpp"
+#include "net/store/http_gateway.hpp"
+#include "net/store/line_server.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+namespace {
+
+std::string at_port(tcp::Address address, std::uint16_t port) {
+  address.port = port;
+  return tcp::to_text(address);
+}
+
+}  // namespace
+
+int run_gateway(const Command& command, const std::atomic<bool>& stop) {
+  if (command.http.empty() && command.lines.empty())
+    throw InputError("command line", "gateway", "expected --http HOST:PORT, --lines HOST:PORT or both");
+  StoreCluster cluster(command, stop);
+  const store::ServerLimits limits{.text_bytes = cluster.text_bytes()};
+  std::unique_ptr<store::HttpGateway> http;
+  std::unique_ptr<store::LineServer> lines;
+  if (!command.http.empty()) {
+    const tcp::Address address = tcp::parse_address(command.http, "--http", "");
+    http = std::make_unique<store::HttpGateway>(cluster.io(), address, cluster.pool(), limits);
+    say("http://{}/kv/KEY\n", at_port(address, http->port()));
+  }
+  if (!command.lines.empty()) {
+    const tcp::Address address = tcp::parse_address(command.lines, "--lines", "");
+    lines = std::make_unique<store::LineServer>(cluster.io(), address, cluster.pool(), limits);
+    say("lines {}\n", at_port(address, lines->port()));
+  }
+  flush_output();
+  const auto begin = std::chrono::steady_clock::now();
+  cluster.run(command.seconds, [&] {
+    if (http) http->stop();
+    if (lines) lines->stop();
+  });
+  if (!cluster.failure().empty()) throw EnvironmentError(cluster.failure());
+  VerbResult result = cluster.judge_traces().value_or(VerbResult{});
+  result.verb = command.verb;
+  result.file = cluster.experiment().file.string();
+  result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
+  const store::PoolMetrics metrics = cluster.pool().metrics();
+  result.metrics["requests"] = static_cast<double>(metrics.asked);
+  result.metrics["answers"] = static_cast<double>(metrics.answered);
+  return finish(command, result);
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,126 @@
+// `node` and `keygen`: one process of a cluster, and its identity.
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "cli/command.hpp"
+#include "cli/output.hpp"
+#include "experiment/cluster/cluster_experiment.hpp"
+#include "experiment/cluster/event_log.hpp"
+#include "experiment/cluster/link_shape.hpp"
+#include "experiment/interrupt.hpp"
+#include "net/cluster/disk_fault_text.hpp"
+#include "net/tcp/cluster.hpp"
+#include "net/tcp/identity.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+
+Experiment experiment_of(const tcp::Cluster& cluster) {
+  nlohmann::json document{{"protocol", cluster.protocol}, {"n", cluster.node_count}, {"t", 0}};
+  document["parameters"] = cluster.parameters;
+  if (const auto t = cluster.parameters.find("t"); t != cluster.parameters.end()) {
+    document["t"] = *t;
+    document["parameters"].erase("t");
+  }
+  if (cluster.beyond_resilience) document["beyond_resilience"] = true;
+  if (!cluster.topology.is_null()) document["topology"] = cluster.topology;
+  if (!cluster.faults.is_null()) document["faults"] = cluster.faults;
+  if (!cluster.network.is_null()) document["network"] = cluster.network;
+  document["deploy"] = {{"tick_ms", cluster.tick.count()}};
+  return parse_experiment(std::move(document), cluster.file);
+}
+
+std::string place_in_cluster(const std::string& place) {
+  if (place == "/t") return "/parameters/t";
+  if (place == "/n") return "/nodes";
+  return place == "/deploy/tick_ms" ? "/tick_ms" : place;
+}
+
+void check_key(const tcp::Cluster& cluster, std::uint32_t id, const std::filesystem::path& key) {
+  const tcp::VerifyKey found = tcp::Identity::load(key.string()).public_key();
+  if (cluster.keys[id] == found) return;
+  const auto owner = std::find(cluster.keys.begin(), cluster.keys.end(), found);
+  const std::string whose = owner == cluster.keys.end() ? "a process that the cluster does not have"
+                                                        : fmt::format("process {}", owner - cluster.keys.begin());
+  throw InputError(
+      key.string(), "",
+      fmt::format("expected the key of process {} of {}, found that of {}; see --key", id, cluster.file, whose));
+}
+
+namespace {
+
+// A log that is gone while something else of the process is there was lost.
+void require_log(const NodeOptions& options) {
+  const std::filesystem::path log = options.folder / fmt::format("data-{}", options.id) / "wal.log";
+  if (std::filesystem::exists(log)) return;
+  for (const char* const rest : {"trace.jsonl", "result"}) {
+    const std::string name = fmt::format("node-{}.{}", options.id, rest);
+    if (std::filesystem::exists(options.folder / name))
+      throw InputError(log.string(), "",
+                       fmt::format("expected the log of a process that ran before and left {}: put it back; "
+                                   "docs/deploy.md, \"A lost log\", says who may start without",
+                                   name));
+  }
+}
+
+void tell_of_plans(const Experiment& experiment, const NodeOptions& options) {
+  if (experiment.faults.crashes.empty() && experiment.faults.pauses.empty()) return;
+  EventLog(options.log, options.id)
+      .write(tcp::EventLevel::kWarning, "plan_ignored",
+             {{"reason", "crashes and pauses under faults are carried out by parley up"},
+              {"do", "kill, stop and start the process yourself, or give --disk-fault"}});
+}
+
+}  // namespace
+
+int run_node(const Command& command, const std::atomic<bool>& stop) {
+  if (command.parent > 0) end_with_parent(command.parent);
+  const tcp::Cluster cluster = tcp::read_cluster(command.cluster.string());
+  if (command.id >= cluster.size())
+    throw InputError("--id", "", fmt::format("expected a process of {}, below {}", cluster.file, cluster.size()));
+  NodeOptions options;
+  options.cluster = command.cluster;
+  options.id = command.id;
+  options.key =
+      command.key.empty() ? command.cluster.parent_path() / "keys" / fmt::format("{}.key", command.id) : command.key;
+  check_key(cluster, command.id, options.key);
+  options.folder = command.out;
+  options.json = command.json;
+  options.seconds = command.seconds;
+  options.seed = command.seed.value_or(0);
+  options.quiet = command.quiet;
+  options.trace = !command.no_trace;
+  options.status = command.status;
+  options.log = command.log;
+  options.stop = &stop;
+  options.trace_mib = command.trace_mib;
+  for (const std::string& fault : command.disk_faults) options.disk_faults.push_back(parse_disk_fault(fault));
+  if (!command.metrics.empty()) options.metrics = tcp::parse_address(command.metrics, "--metrics", "");
+  return with_places_of_cluster(cluster, [&] {
+    const Experiment experiment = experiment_of(cluster);
+    shape_links(cluster, experiment, options);
+    std::filesystem::create_directories(options.folder);
+    const ProtocolEntry& entry = find_protocol(experiment);
+    if (entry.has_durable) require_log(options);
+    if (command.parent == 0) tell_of_plans(experiment, options);
+    return entry.node(experiment, options);
+  });
+}
+
+// A key that is there already stays: whoever runs a script again wants to know its public half.
+int run_keygen(const Command& command) {
+  const std::string file = command.files.front().string();
+  const bool found = std::filesystem::exists(file);
+  const tcp::Identity identity = found ? tcp::Identity::load(file) : tcp::Identity::generate();
+  if (!found) identity.save(file);
+  if (found && !command.quiet) fmt::print(stderr, "parley: {} is there already; this is its public half\n", file);
+  VerbResult result;
+  result.verb = command.verb;
+  result.file = file;
+  result.facts["public_key"] = tcp::to_text(identity.public_key());
+  if (!command.quiet) say("{}\n", result.facts["public_key"]);
+  store(result, command.out, command.json);
+  return kExitHolds;
+}
+
+}  // namespace parley::cli

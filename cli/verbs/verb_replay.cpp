@@ -1,0 +1,164 @@
+// `replay`: carries out a run again step by step, and draws it: a trace in the world of its protocol, comparing every
+// state, or a counterexample of `verify` in its model.
+#include <algorithm>
+#include <chrono>
+#include <fmt/format.h>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "cli/command.hpp"
+#include "cli/output.hpp"
+#include "cli/report/diagram.hpp"
+#include "cli/report/page.hpp"
+#include "cli/verbs/conform_trace.hpp"
+#include "cli/verbs/run_study.hpp"
+#include "experiment/engines/explore_plain.hpp"
+#include "experiment/engines/read_traces.hpp"
+#include "experiment/verify/model_run.hpp"
+#include "support/error.hpp"
+#include "support/json_text.hpp"
+
+namespace parley::cli {
+
+namespace {
+
+// Writes the page of what was replayed beside other results; what was found is said first.
+int finish_replay(const Command& command, const VerbResult& result, Page page, const std::string& name) {
+  page.title = "Parley: replay of " + command.files.front().filename().string();
+  page.results.push_back(to_json(result));
+  const auto status = static_cast<ExitStatus>(finish(command, result));
+  return status_after_storing(status, [&] {
+    const std::filesystem::path drawn = command.out / (name + ".html");
+    write_text(drawn, to_html(page));
+    if (!command.quiet) say("page: {}\n", drawn.string());
+  });
+}
+
+constexpr std::size_t kMostDrawn = std::size_t{16} << 20;  // bytes: nobody reads more
+
+// What carrying out a step cannot do without.
+world::TraceStep bare(const world::TraceStep& step) {
+  world::TraceStep bare;
+  bare.tick = step.tick;
+  bare.kind = step.kind;
+  bare.process = step.process;
+  bare.from = step.from;
+  bare.sequence = step.sequence;
+  bare.message = step.message;
+  bare.timer = step.timer;
+  bare.choices = step.choices;
+  bare.digest = step.digest;
+  return bare;
+}
+
+// What a step says for people, as a file has it: bytes that are no text are replaced there.
+std::vector<std::string> said_by(const world::TraceStep& step) {
+  std::vector<std::string> said{faults::write_json(step.text)};
+  for (const world::TraceSend& send : step.sends)
+    said.push_back(fmt::format("message {} to {}: {}", send.sequence,
+                               send.to ? fmt::format("{}", fmt::join(*send.to, ", ")) : "all",
+                               faults::write_json(send.text)));
+  for (const std::string& output : step.outputs) said.push_back("output " + faults::write_json(output));
+  said.push_back(faults::write_json(step.state_text));
+  return said;
+}
+
+// Where two texts differ, with a little of what stands around it.
+std::string difference(const std::string& happened, const std::string& said) {
+  constexpr std::ptrdiff_t kBefore = 60;
+  constexpr std::size_t kShown = 120;
+  const auto until = std::mismatch(happened.begin(), happened.end(), said.begin(), said.end()).first;
+  const auto from = static_cast<std::size_t>(std::max<std::ptrdiff_t>(until - happened.begin() - kBefore, 0));
+  return fmt::format("expected {}, recorded was {}", happened.substr(from, kShown), said.substr(from, kShown));
+}
+
+// Puts what happens when the run is carried out in the place of what the file says of it, which nothing else depends
+// on. Says where they differ; terse steps say nothing.
+std::string retell(const Experiment& experiment, world::Trace& trace) {
+  const std::vector<world::TraceStep> recorded = std::exchange(trace.steps, {});
+  for (const world::TraceStep& step : recorded) trace.steps.push_back(bare(step));
+  find_protocol(experiment).complete(experiment, trace, kMostDrawn);
+  for (std::size_t at = 0; at < recorded.size() && !trace.steps[at].state_text.empty(); ++at) {
+    if (recorded[at].state_text.empty()) continue;
+    const std::vector<std::string> happened = said_by(trace.steps[at]);
+    const std::vector<std::string> said = said_by(recorded[at]);
+    const auto [made, found] = std::mismatch(happened.begin(), happened.end(), said.begin(), said.end());
+    if (made == happened.end() && found == said.end()) continue;
+    return fmt::format(
+        "diverges at step {}: {}", at,
+        difference(made == happened.end() ? "nothing" : *made, found == said.end() ? "nothing" : *found));
+  }
+  return {};
+}
+
+int replay_trace(const Command& command) {
+  const std::filesystem::path& file = command.files.front();
+  FoundTrace found = read_traces(command.files);
+  world::Trace& trace = found.trace;
+  const Experiment experiment = experiment_of(trace, file);
+  if (!experiment.is_plain) check_processes(trace, experiment, find_protocol(experiment));
+  VerbResult result =
+      experiment.is_plain ? replay_plain(experiment, trace) : find_protocol(experiment).replay(experiment, trace);
+  tell_what_is_left_out(found, result);
+  const bool agrees = std::none_of(result.verdicts.begin(), result.verdicts.end(),
+                                   [](const PropertyVerdict& verdict) { return verdict.property == "replay"; });
+  if (const std::string difference = experiment.is_plain ? "" : retell(experiment, trace);
+      agrees && !difference.empty())
+    result.verdicts.push_back({"replay", Verdict::kViolated, result.seconds, difference});
+  result.file = file.string();
+  result.seed = trace.seed;
+  if (!command.quiet) say_text(to_sequence_text(trace));
+  Page page;
+  page.experiment = trace.experiment;
+  page.traces.push_back({file.filename().string(), trace});
+  return finish_replay(command, result, std::move(page), file.stem().stem().string());
+}
+
+int replay_model_run(const Command& command) {
+  const std::filesystem::path& file = command.files.front();
+  if (command.files.size() > 1)
+    throw InputError(command.files[1].string(), "", "expected one counterexample at a time");
+  const auto begin = std::chrono::steady_clock::now();
+  ModelRunFile run = read_model_run(file);
+  const auto refuted = refute_counterexample(run.automaton, run.specification(), run.counterexample);
+  VerbResult result;
+  result.verb = "replay";
+  result.file = file.string();
+  result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
+  if (refuted) {
+    result.verdicts.push_back({"replay", Verdict::kViolated, result.seconds, "no counterexample: " + *refuted});
+    return finish(command, result);
+  }
+  result.verdicts.push_back({run.specification().name, Verdict::kViolated, result.seconds, "as " + run.model});
+  result.metrics["steps"] = static_cast<double>(run.counterexample.steps.size() + run.counterexample.loop.size());
+  if (!command.quiet) say_text(to_table(run.automaton, run.counterexample));
+  Page page;
+  page.model_runs.push_back(std::move(run));
+  return finish_replay(command, result, std::move(page), file.stem().string());
+}
+
+int replay_study_case(const Command& command, const std::atomic<bool>& stop) {
+  const std::filesystem::path& file = command.files.front();
+  if (command.files.size() > 1) throw InputError(command.files[1].string(), "", "expected one case at a time");
+  VerbOptions options;
+  options.threads = command.threads;
+  options.stop = &stop;
+  const nlohmann::json document = read_json_file(file);
+  const Place root(document, file.string());
+  VerbResult result = replay_study(root, options);
+  Page page;
+  page.experiment = document.at("experiment");
+  page.stories.push_back({file.filename().string(), read_story(root)});
+  return finish_replay(command, result, std::move(page), file.stem().stem().string());
+}
+
+}  // namespace
+
+int run_replay(const Command& command, const std::atomic<bool>& stop) {
+  const std::string name = command.files.front().filename().string();
+  if (name.ends_with(kStudyCaseSuffix)) return replay_study_case(command, stop);
+  return name.ends_with(kModelRunSuffix) ? replay_model_run(command) : replay_trace(command);
+}
+
+}  // namespace parley::cli

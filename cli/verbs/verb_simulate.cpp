@@ -1,0 +1,61 @@
+// `simulate`: an experiment, or all points of a sweep, each as an experiment of its own.
+#include <fmt/format.h>
+
+#include "cli/command.hpp"
+#include "cli/output.hpp"
+#include "cli/sweeps/run_sweep.hpp"
+#include "cli/verbs/earlier_findings.hpp"
+#include "cli/verbs/run_study.hpp"
+#include "experiment/machine.hpp"
+#include "experiment/quantas/quantas.hpp"
+#include "experiment/ranks.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+
+namespace {
+
+// An option would say the same for every point, against what their names say.
+void refuse_swept_options(const Command& command, const SweepPoint& point) {
+  for (const auto& [path, unused] : point.at) {
+    if ((path == "seed" && command.seed) || (path == "runs" && command.runs))
+      throw InputError("command line", "--" + path, fmt::format("expected none: the experiment sweeps {}", path));
+  }
+}
+
+std::vector<SweepPoint> read_points(const Command& command) {
+  std::vector<SweepPoint> points = read_sweep(command.files.front(), command.settings);
+  refuse_swept_options(command, points.front());
+  if (points.front().experiment.is_study) return points;
+  check_points(points);
+  threads_within_memory(points, 1);
+  return points;
+}
+
+}  // namespace
+
+int run_simulate(const Command& command, const std::atomic<bool>& stop) {
+  end_when_memory_is_full();
+  const std::vector<SweepPoint> points = on_all_ranks([&] { return read_points(command); });
+  for (const SweepPoint& point : points)
+    for (const std::string& note : point.notes)
+      if (!command.quiet) complain("warning: " + note);
+  VerbOptions options = verb_options(command, points.front().experiment, stop);
+  if (points.front().at.empty()) {
+    const Experiment& experiment = points.front().experiment;
+    if (experiment.is_study) return finish_study(command, experiment, StudyVerb::kSimulate, options);
+    remove_earlier_findings(command, experiment, command.verb);
+    options.threads = threads_within_memory(points, options.threads);
+    return finish(command, find_protocol(experiment).simulate(experiment, options));
+  }
+  VerbResult result = simulate_sweep(points, command.seed, options);
+  if (points.front().at.front().first == kQuantasPath) add_quantas_metrics(points, result);
+  remove_earlier_findings(command, points.front().experiment, command.verb);
+  const int status = finish(command, result);
+  if (ranks() != nullptr && ranks()->rank() > 0) return status;
+  for (const std::filesystem::path& file : store_sweep(result, command.out))
+    if (!command.quiet) say("sweep: {}\n", file.string());
+  return status;
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,244 @@
+// `up`: a whole local cluster. Its merged trace, replayed in the world, is what the verdicts are read from, so a real
+// run is judged by the same properties as a simulated one, and shown to be deterministic along the way.
+#include <algorithm>
+#include <chrono>
+#include <fmt/format.h>
+#include <thread>
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+
+#include "cli/command.hpp"
+#include "cli/output.hpp"
+#include "cli/report/live_table.hpp"
+#include "cli/verbs/up.hpp"
+#include "experiment/cluster/cluster_folder.hpp"
+#include "experiment/cluster/local_cluster.hpp"
+#include "experiment/engines/read_traces.hpp"
+#include "experiment/interrupt.hpp"
+#include "net/tcp/listen.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+
+namespace {
+
+bool all_hold(const VerbResult& result) {
+  return exit_status(result) == kExitHolds;
+}
+
+double percentile(const std::vector<std::uint64_t>& sorted, double share) {
+  if (sorted.empty()) return 0;
+  const auto index = static_cast<std::size_t>(share * static_cast<double>(sorted.size() - 1) + 0.5);
+  return static_cast<double>(sorted[index]) / 1000.0;
+}
+
+void add_metrics(const LocalCluster& cluster, double seconds, VerbResult& result) {
+  std::vector<std::uint64_t> latencies;
+  for (const NodeReport& report : cluster.reports()) {
+    latencies.insert(latencies.end(), report.latencies_us.begin(), report.latencies_us.end());
+    for (const auto& [name, value] : report.metrics.items())
+      if (value.is_number() && name != "steps") result.metrics[name] += value.get<double>();  // replay counted them
+  }
+  std::sort(latencies.begin(), latencies.end());
+  result.metrics["operations"] = static_cast<double>(latencies.size());
+  result.metrics["operations_per_second"] = seconds > 0 ? static_cast<double>(latencies.size()) / seconds : 0;
+  result.metrics["latency_ms_p50"] = percentile(latencies, 0.5);
+  result.metrics["latency_ms_p99"] = percentile(latencies, 0.99);
+  result.metrics["kills"] = cluster.kills();
+}
+
+// Judging costs a replay of all so far. How long that takes is measured, so that there is time for it in the end.
+class Judge {
+ public:
+  Judge(const LocalCluster& cluster, const Experiment& experiment, const ProtocolEntry& entry)
+      : cluster_(cluster), experiment_(experiment), entry_(entry) {}
+
+  bool is_fulfilled() {
+    const std::uint64_t bytes = cluster_.trace_bytes();
+    const double before = cluster_.seconds();
+    const bool fulfilled = all_hold(entry_.replay(experiment_, cluster_.merged().trace));
+    last_seconds_ = cluster_.seconds() - before;
+    seconds_a_byte_ = last_seconds_ / static_cast<double>(std::max<std::uint64_t>(bytes, 1));
+    return fulfilled;
+  }
+
+  double last_seconds() const { return last_seconds_; }
+
+  // Whether --timeout leaves no more time than stopping, judging and writing will take.
+  bool must_end() const {
+    const std::optional<double> left = seconds_left();
+    if (!left) return false;
+    constexpr double kMargin = 2;  // the machine may be busier then
+    const double stopping = std::min(1.0, 0.1 * (*left + cluster_.seconds()));
+    return *left < stopping + kMargin * seconds_a_byte_ * static_cast<double>(cluster_.trace_bytes());
+  }
+
+ private:
+  const LocalCluster& cluster_;
+  const Experiment& experiment_;
+  const ProtocolEntry& entry_;
+  double last_seconds_ = 0;
+  double seconds_a_byte_ = 0;
+};
+
+// Polls the cluster until everything its properties ask for has happened. Looks are ever rarer, as they cost more and
+// more.
+double wait_for_fulfilment(LocalCluster& cluster, const Experiment& experiment, const ProtocolEntry& entry,
+                           const VerbOptions& options, double seconds, bool whole_time) {
+  Judge judge(cluster, experiment, entry);
+  LiveTable table;
+  double next_look = 0.3;
+  const double least = whole_time ? seconds : 0;
+  constexpr double kLastAnswers = 5;  // to clients that ask again and again
+  const double limit = whole_time && experiment.deploy.trace_mib > 0 ? seconds + kLastAnswers : seconds;
+  double quiet_since = 0;
+  std::size_t outputs = 0;
+  while (cluster.seconds() < limit && !options.stop->load() && cluster.failure().empty() && !judge.must_end()) {
+    cluster.pump(std::chrono::milliseconds(50));
+    if (options.progress) table.show(cluster.statuses(), cluster.seconds(), cluster.kills());
+    if (cluster.outputs() != outputs) {
+      outputs = cluster.outputs();
+      quiet_since = cluster.seconds();
+    }
+    if (cluster.seconds() < next_look || experiment.deploy.trace_mib == 0) continue;
+    if (judge.is_fulfilled() && !cluster.has_plans() && cluster.seconds() >= least) break;
+    next_look = cluster.seconds() + std::max(0.3, 5 * judge.last_seconds());
+    if (cluster.seconds() < least) next_look = std::min(next_look, least);
+  }
+  return quiet_since;
+}
+
+}  // namespace
+
+VerbResult run_cluster(const Experiment& experiment, const ProtocolEntry& entry, const VerbOptions& options,
+                       const std::filesystem::path& folder, double seconds,
+                       const LocalClusterOptions& cluster_options) {
+  LocalClusterOptions watched = cluster_options;
+  watched.status = options.progress;
+  LocalCluster cluster(experiment, entry.processes(experiment), folder, options.seed, watched);
+  cluster.start();
+  const double active = wait_for_fulfilment(cluster, experiment, entry, options, seconds, watched.whole_time);
+  const bool plans_left = cluster.has_plans();
+  const bool interrupted = options.stop->load() && seconds_left().value_or(1) > 0;
+  const std::string end = interrupted ? "interrupted" : "not within the time";
+  cluster.stop();
+  tcp::MergedTrace merged = cluster.merged();
+  const std::size_t steps = merged.trace.steps.size();
+  if (merged.trace.steps.empty() && !cluster.failure().empty()) throw EnvironmentError(cluster.failure());
+  count_forgetful(entry, merged.trace);
+  VerbResult result = entry.replay(experiment, merged.trace);
+  result.verb = "up";
+  result.file = experiment.file.string();
+  result.seed = options.seed;
+  result.seconds = cluster.seconds();
+  const bool untraced = experiment.deploy.trace_mib == 0;
+  for (PropertyVerdict& verdict : result.verdicts) {
+    if (untraced) verdict.verdict = Verdict::kUnknown;
+    if (verdict.verdict == Verdict::kUnknown) verdict.note = untraced ? "there is no trace" : end;
+  }
+  if (!cluster.failure().empty()) result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, cluster.failure()});
+  if (cluster.failure().empty() && plans_left)
+    result.verdicts.push_back(
+        {"cluster", Verdict::kUnknown, 0, end + ": a planned crash, kill or restart was still to come"});
+  if (merged.unsent > 0)
+    result.verdicts.push_back({"trace", Verdict::kUnknown, 0,
+                               fmt::format("ends at its limit after {} steps: what came later was not judged; see "
+                                           "/deploy/trace_mib",
+                                           steps)});
+  add_metrics(cluster, active, result);
+  constexpr std::size_t kMostWritten = std::size_t{16} << 20;  // bytes beyond the terse steps
+  entry.complete(experiment, merged.trace, kMostWritten);
+  result.traces.push_back({"up.trace.jsonl", std::move(merged.trace), exit_status(result) == kExitViolated});
+  return result;
+}
+
+namespace {
+
+// Processes, each with threads, sockets to all others and a log of its own, that one machine carries.
+void check_machine(const Experiment& experiment, const ProtocolEntry& entry) {
+  const std::uint32_t most = 100 * std::max(1U, std::thread::hardware_concurrency());
+  const std::uint32_t processes = entry.processes(experiment);
+  if (processes > most)
+    throw InputError(experiment.file.string(), "/n",
+                     fmt::format("expected at most {} processes on this machine, found {}; --ssh prints the commands "
+                                 "for several hosts, and simulate takes a million",
+                                 most, processes));
+}
+
+// Whether clients wait for requests from outside, any number of them: nothing that they do by themselves is all.
+bool serves_outside(const Experiment& experiment, const ProtocolEntry& entry) {
+  const nlohmann::json parameters = experiment.document.value("parameters", nlohmann::json::object());
+  return entry.open_session != nullptr && parameters.contains("operations") && parameters["operations"] == 0;
+}
+
+// At once, and not when the first node has ended for it.
+void require_free_ports(const tcp::Address& first, std::uint32_t processes) {
+  boost::asio::io_context io;
+  for (std::uint32_t id = 0; id < processes; ++id) {
+    boost::asio::ip::tcp::acceptor acceptor(io);
+    tcp::open_listener(acceptor, {first.host, static_cast<std::uint16_t>(first.port + id)});
+  }
+}
+
+// Where process 0 is to answer; the others do at the ports behind.
+tcp::Address first_metrics(const std::string& text, std::uint32_t processes) {
+  constexpr std::uint32_t kLastPort = 65'535;
+  const tcp::Address first = tcp::parse_address(text, "--metrics", "");
+  if (first.port + processes - 1 > kLastPort)
+    throw InputError("command line", "--metrics",
+                     fmt::format("expected a port up to {}, as {} processes need one each, found {}",
+                                 kLastPort + 1 - processes, processes, first.port));
+  return first;
+}
+
+// The commands that bring every process its files and start it. Those that only dial run on the last node's host; where
+// they are sessions of a store, one gateway has them all.
+int print_commands(const Command& command, const Experiment& experiment, const ProtocolEntry& entry) {
+  const std::uint32_t processes = entry.processes(experiment);
+  if (experiment.deploy.hosts.empty())
+    experiment.place().fail_at("deploy", "expected member hosts: --ssh needs an address for each node");
+  std::vector<tcp::Address> addresses;
+  for (const std::string& host : experiment.deploy.hosts) addresses.push_back(tcp::parse_address(host, "", ""));
+  const std::filesystem::path folder = command.out / "cluster";
+  if (std::filesystem::exists(folder / "keys"))
+    throw EnvironmentError((folder / "keys").string() +
+                           " holds keys that may be in use: move them away, or choose another folder with --out");
+  make_cluster_folder(experiment, processes, addresses, folder, command.seed.value_or(experiment.seed.value_or(1)));
+  for (std::uint32_t id = 0; id < processes; ++id) {
+    const std::string& host = addresses[std::min<std::size_t>(id, addresses.size() - 1)].host;
+    const std::string copied = host.find(':') == std::string::npos ? host : "[" + host + "]";  // as scp has it
+    say("ssh {} mkdir -m 700 -p parley/keys\n", host);
+    say("scp {} {}:parley/\n", (folder / "cluster.json").string(), copied);
+    say("scp -p {} {}:parley/keys/\n", (folder / "keys" / fmt::format("{}.key", id)).string(), copied);
+    if (id < experiment.n || !serves_outside(experiment, entry)) {
+      say("ssh {} parley node --cluster parley/cluster.json --id {} --out parley/run\n", host, id);
+    } else if (id + 1 == processes) {
+      say("ssh {} parley gateway --cluster parley/cluster.json --http 127.0.0.1:8080 --out parley/gateway\n", host);
+    }
+  }
+  return kExitHolds;
+}
+
+}  // namespace
+
+int run_up(const Command& command, const std::atomic<bool>& stop) {
+  Experiment experiment = read_experiment(command.files.front(), command.settings);
+  const ProtocolEntry& entry = find_protocol(experiment);
+  entry.validate(experiment);
+  refuse_missing_links(entry, experiment);
+  if (!command.ssh) check_machine(experiment, entry);
+  if (command.ssh) return print_commands(command, experiment, entry);
+  LocalClusterOptions cluster_options;
+  cluster_options.netns = command.netns;
+  cluster_options.whole_time = serves_outside(experiment, entry);
+  if (!command.metrics.empty()) {
+    cluster_options.metrics = first_metrics(command.metrics, entry.processes(experiment));
+    if (!command.netns) require_free_ports(*cluster_options.metrics, entry.processes(experiment));
+  }
+  const double seconds = command.seconds > 0 ? command.seconds : static_cast<double>(experiment.deploy.seconds);
+  return finish(command, run_cluster(experiment, entry, verb_options(command, experiment, stop), command.out / "up",
+                                     seconds, cluster_options));
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,80 @@
+#include "experiment/cluster/cluster_folder.hpp"
+
+#include <fmt/format.h>
+#include <system_error>
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+
+#include "experiment/cluster/link_shape.hpp"
+#include "experiment/result.hpp"
+#include "net/tcp/identity.hpp"
+#include "net/tcp/random_seed.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+
+std::vector<tcp::Address> loopback_addresses(std::uint32_t nodes) {
+  using Tcp = boost::asio::ip::tcp;
+  boost::asio::io_context io;
+  std::vector<Tcp::acceptor> holders;  // held open together so that the ports differ
+  std::vector<tcp::Address> addresses;
+  for (std::uint32_t index = 0; index < nodes; ++index) {
+    holders.emplace_back(io, Tcp::endpoint(boost::asio::ip::address_v4::loopback(), 0));
+    addresses.push_back({"127.0.0.1", holders.back().local_endpoint().port()});
+  }
+  return addresses;
+}
+
+namespace {
+
+// Only what an earlier run made is removed: a folder with this file in it.
+constexpr const char* kMark = ".made-by-parley-up";
+
+void make_anew(const std::filesystem::path& folder) {
+  std::error_code error;
+  if (std::filesystem::exists(folder, error) && !std::filesystem::is_empty(folder, error) &&
+      !std::filesystem::exists(folder / kMark, error))
+    throw EnvironmentError(folder.string() + " holds files that `up` did not make: choose another folder with --out");
+  std::filesystem::remove_all(folder, error);
+  std::filesystem::create_directories(folder / "keys", error);
+  if (error) throw EnvironmentError("cannot make " + folder.string() + ": choose another folder with --out");
+  write_text(folder / kMark, "");
+}
+
+// Logs are kept apart by this name (WalIdentity), also those of clusters that were made from one experiment.
+std::string new_name(const Experiment& experiment, std::uint64_t seed) {
+  constexpr std::uint64_t kSixDigits = std::uint64_t{1} << 24;
+  return fmt::format("{}-{}-{:06x}", experiment.protocol, seed, tcp::random_seed() % kSixDigits);
+}
+
+}  // namespace
+
+tcp::Cluster make_cluster_folder(const Experiment& experiment, std::uint32_t processes,
+                                 const std::vector<tcp::Address>& addresses, const std::filesystem::path& folder,
+                                 std::uint64_t seed) {
+  if (experiment.deploy.shape) check_shape(experiment);
+  make_anew(folder);
+  tcp::Cluster cluster;
+  cluster.file = (folder / "cluster.json").string();
+  cluster.id = new_name(experiment, seed);
+  cluster.protocol = experiment.protocol;
+  cluster.parameters = experiment.parameters().json();
+  cluster.parameters["t"] = experiment.t;
+  cluster.beyond_resilience = experiment.beyond_resilience;
+  if (!experiment.network.topology.is_complete()) cluster.topology = topology_as_list(experiment);
+  if (experiment.document.contains("faults")) cluster.faults = experiment.document["faults"];
+  if (experiment.deploy.shape) cluster.network = experiment.document.value("network", nlohmann::json::object());
+  cluster.tick = std::chrono::milliseconds(experiment.deploy.tick_ms);
+  cluster.node_count = experiment.n;
+  for (std::uint32_t id = 0; id < processes; ++id) {
+    const tcp::Identity identity = tcp::Identity::generate();
+    identity.save((folder / "keys" / fmt::format("{}.key", id)).string());
+    cluster.keys.push_back(identity.public_key());
+    cluster.addresses.push_back(id < addresses.size() ? addresses[id] : tcp::Address{});
+  }
+  write_text(cluster.file, tcp::to_json(cluster).dump(2) + "\n");
+  return cluster;
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,320 @@
+#include "experiment/cluster/local_cluster.hpp"
+
+#include <algorithm>
+#include <csignal>
+#include <fmt/format.h>
+#include <fstream>
+#include <poll.h>
+#include <sstream>
+#include <thread>
+#include <unistd.h>
+#include <utility>
+
+#include "experiment/cluster/cluster_folder.hpp"
+#include "net/cluster/disk_fault_text.hpp"
+#include "net/sim/churn.hpp"
+#include "net/tcp/cluster.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+
+namespace {
+
+// All lines that are complete.
+std::string read_complete_lines(const std::filesystem::path& path) {
+  std::ifstream in(path, std::ios::binary);
+  std::ostringstream text;
+  text << in.rdbuf();
+  std::string lines = text.str();
+  const std::size_t end = lines.rfind('\n');
+  lines.resize(end == std::string::npos ? 0 : end + 1);
+  return lines;
+}
+
+}  // namespace
+
+PathLock lock_folder(const std::filesystem::path& folder) {
+  std::error_code error;
+  std::filesystem::create_directories(folder, error);
+  if (!std::filesystem::is_directory(folder, error))
+    throw EnvironmentError("cannot make " + folder.string() + ": choose another folder with --out");
+  return {folder, "another cluster runs in " + folder.string() + ": choose another folder with --out"};
+}
+
+LocalCluster::LocalCluster(const Experiment& experiment, std::uint32_t processes, std::filesystem::path folder,
+                           std::uint64_t seed, const LocalClusterOptions& options)
+    : experiment_(experiment),
+      folder_(std::move(folder)),
+      lock_(lock_folder(std::filesystem::absolute(folder_).parent_path())),
+      seed_(seed),
+      options_(options),
+      processes_(processes),
+      kill_armed_(experiment.deploy.kills.size(), true) {
+  if (options_.netns) namespaces_ = std::make_unique<Namespaces>(processes);
+  make_cluster_folder(experiment_, processes, addresses(), folder_, seed_);
+}
+
+std::vector<tcp::Address> LocalCluster::addresses() const {
+  if (!namespaces_) return loopback_addresses(experiment_.n);
+  constexpr std::uint16_t kPort = 7000;
+  std::vector<tcp::Address> result;
+  for (std::uint32_t id = 0; id < experiment_.n; ++id) result.push_back({namespaces_->host(id), kPort});
+  return result;
+}
+
+LocalCluster::Clock::time_point LocalCluster::at(Ticks tick) const {
+  return begin_ + std::chrono::milliseconds(tick.count * experiment_.deploy.tick_ms);
+}
+
+void LocalCluster::plan_crashes() {
+  constexpr std::chrono::hours kUntilItHappens{24 * 365};  // a disk shows its fault when it is next written to
+  for (const faults::CrashFault& crash : experiment_.faults.crashes) {
+    const bool killed = crash.by == faults::CrashCause::kKill;
+    due_.push_back({at(crash.at_tick), crash.process.value, killed ? Act::kKill : Act::kExpectDown, {}});
+    if (crash.restart_at_tick) due_.push_back({at(*crash.restart_at_tick), crash.process.value, Act::kRestart, {}});
+    if (killed) continue;
+    const bool torn = crash.by == faults::CrashCause::kTornWrite;
+    disk_faults_.push_back({crash.process.value, torn ? tcp::DiskFaultKind::kTornWrite : tcp::DiskFaultKind::kSyncError,
+                            at(crash.at_tick), at(crash.at_tick) + kUntilItHappens});
+  }
+  for (const sim::Join& join : experiment_.joins)
+    due_.push_back({at(Ticks{join.at_tick}), join.process.value, Act::kRestart, {}});
+  plan_pauses();
+  plan_churn();
+}
+
+void LocalCluster::plan_pauses() {
+  for (const faults::PauseFault& pause : experiment_.faults.pauses) {
+    if (pause.by == faults::PauseCause::kFullDisk) {
+      disk_faults_.push_back(
+          {pause.process.value, tcp::DiskFaultKind::kFull, at(pause.from_tick), at(pause.until_tick)});
+      continue;
+    }
+    due_.push_back({at(pause.from_tick), pause.process.value, Act::kStop, {}});
+    due_.push_back({at(pause.until_tick), pause.process.value, Act::kContinue, {}});
+  }
+}
+
+// For as long as the cluster may run; who comes and goes keeps no cluster up.
+void LocalCluster::plan_churn() {
+  if (!experiment_.churn) return;
+  const std::uint64_t last = experiment_.deploy.seconds * 1000 / experiment_.deploy.tick_ms;
+  sim::ChurnClock clock(*experiment_.churn, experiment_.joins, Rng::stream(seed_, 2));
+  while (clock.next_tick() <= last) {
+    const sim::Agenda::Plan plan = clock.take();
+    const bool restart = plan.kind == sim::Agenda::Kind::kRestart;
+    churn_.push_back({at(Ticks{plan.tick}), plan.process.value, restart ? Act::kRestart : Act::kKill, {}});
+  }
+}
+
+void LocalCluster::start() {
+  begin_ = Clock::now();
+  plan_crashes();
+  ProcessSet later;
+  for (const sim::Join& join : experiment_.joins) later.insert(join.process);
+  const std::size_t own = options_.clients ? processes_.size() : experiment_.n;
+  for (std::uint32_t id = 0; id < own; ++id)
+    if (!later.contains(ProcessId{id})) spawn(id);
+}
+
+void LocalCluster::spawn(std::uint32_t id) {
+  const std::uint64_t seed = Rng::stream(seed_, id).next();
+  processes_[id].expected_down = false;
+  std::vector<std::string> words{"node",
+                                 "--cluster",
+                                 (folder_ / "cluster.json").string(),
+                                 "--id",
+                                 std::to_string(id),
+                                 "--out",
+                                 folder_.string(),
+                                 "--seed",
+                                 std::to_string(seed == 0 ? 1 : seed),
+                                 "--with-parent",
+                                 std::to_string(getpid())};
+  if (options_.trace && experiment_.deploy.trace_mib > 0) {
+    words.insert(words.end(), {"--trace-mib", std::to_string(experiment_.deploy.trace_mib)});
+  } else {
+    words.emplace_back("--no-trace");
+  }
+  if (!options_.trace && experiment_.deploy.kills.empty()) words.emplace_back("--quiet");  // nobody counts outputs
+  if (options_.status) words.emplace_back("--status");
+  if (options_.metrics) {
+    tcp::Address metrics = *options_.metrics;
+    metrics.port = static_cast<std::uint16_t>(metrics.port + id);
+    words.insert(words.end(), {"--metrics", tcp::to_text(metrics)});
+  }
+  for (std::string& fault : disk_faults_of(id)) words.insert(words.end(), {"--disk-fault", std::move(fault)});
+  processes_[id].child.emplace(words, namespaces_ ? namespaces_->enter(id) : std::vector<std::string>{},
+                               folder_ / fmt::format("node-{}.err", id));
+}
+
+// Those that are still to come, or last: what ended a process is over when it comes back.
+std::vector<std::string> LocalCluster::disk_faults_of(std::uint32_t id) const {
+  std::vector<std::string> words;
+  const auto now = Clock::now();
+  for (const PlannedDiskFault& fault : disk_faults_) {
+    const bool over = fault.kind == tcp::DiskFaultKind::kFull ? fault.until <= now : fault.from <= now;
+    if (fault.process != id || over) continue;
+    const auto since = [now](Clock::time_point at) { return std::max(Clock::duration::zero(), at - now); };
+    words.push_back(to_text(tcp::DiskFault{fault.kind, since(fault.from), since(fault.until)}));
+  }
+  return words;
+}
+
+void LocalCluster::pump(std::chrono::milliseconds limit) {
+  std::vector<pollfd> watched;
+  for (const Process& process : processes_)
+    if (process.child && process.child->output() >= 0) watched.push_back({process.child->output(), POLLIN, 0});
+  ::poll(watched.data(), watched.size(), static_cast<int>(limit.count()));
+  for (std::uint32_t id = 0; id < processes_.size(); ++id) read_outputs(id);
+  std::vector<Due> ready;
+  const auto now = Clock::now();
+  std::copy_if(due_.begin(), due_.end(), std::back_inserter(ready), [&](const Due& due) { return due.at <= now; });
+  std::erase_if(due_, [&](const Due& due) { return due.at <= now; });
+  for (; churned_ < churn_.size() && churn_[churned_].at <= now; ++churned_) ready.push_back(churn_[churned_]);
+  for (const Due& due : ready) carry_out(due);
+  watch_exits();
+}
+
+void LocalCluster::read_outputs(std::uint32_t id) {
+  if (!processes_[id].child) return;
+  for (const std::string& line : processes_[id].child->read_lines()) {
+    if (line.starts_with("output ")) on_output(id, line.substr(7));
+    if (line.starts_with("status ")) processes_[id].status = nlohmann::json::parse(line.substr(7), nullptr, false);
+  }
+}
+
+std::vector<nlohmann::json> LocalCluster::statuses() const {
+  std::vector<nlohmann::json> statuses;
+  for (const Process& process : processes_) {
+    const bool up = process.child && process.child->running();
+    statuses.push_back(up && process.status.is_object() ? process.status : nlohmann::json());
+  }
+  return statuses;
+}
+
+void LocalCluster::on_output(std::uint32_t id, const std::string& text) {
+  ++outputs_;
+  for (std::size_t index = 0; index < kill_armed_.size(); ++index) {
+    const Kill& kill = experiment_.deploy.kills[index];
+    if (!kill_armed_[index] || !text.starts_with(kill.on_output)) continue;
+    kill_armed_[index] = false;
+    due_.push_back({Clock::now() + std::chrono::milliseconds(kill.after_ms), id, Act::kKill, kill.restart_after_ms});
+  }
+}
+
+void LocalCluster::carry_out(const Due& due) {
+  Process& process = processes_[due.process];
+  const bool runs = process.child && process.child->running();
+  if (due.act == Act::kRestart) {
+    if (runs && !process.expected_down) return;
+    process.child.reset();  // a disk that nobody wrote to has ended nothing
+    return spawn(due.process);
+  }
+  if (!runs) return;
+  if (due.act == Act::kStop) return process.child->send_signal(SIGSTOP);
+  if (due.act == Act::kContinue) return process.child->send_signal(SIGCONT);
+  process.expected_down = true;
+  ++kills_done_;
+  if (due.act == Act::kExpectDown) return;
+  process.child->send_signal(SIGKILL);
+  if (due.restart_after_ms)
+    due_.push_back({Clock::now() + std::chrono::milliseconds(*due.restart_after_ms), due.process, Act::kRestart, {}});
+}
+
+// What it said on standard error, its last line without the program's name. Warnings are of what it outlived.
+std::string LocalCluster::last_words(std::uint32_t id) const {
+  std::ifstream in(folder_ / fmt::format("node-{}.err", id));
+  std::string last;
+  for (std::string line; std::getline(in, line);)
+    if (!line.empty() && line.find(" warning node ") == std::string::npos) last = line;
+  constexpr std::string_view kName = "parley: ";
+  return last.starts_with(kName) ? last.substr(kName.size()) : last;
+}
+
+void LocalCluster::watch_exits() {
+  for (std::uint32_t id = 0; id < processes_.size(); ++id) {
+    Process& process = processes_[id];
+    if (!failure_.empty()) return;  // one at a time
+    if (!process.child || !process.child->running()) continue;
+    const std::optional<int> status = process.child->poll_exit();
+    if (!status || process.expected_down) continue;
+    failure_ = fmt::format("process {} ended by itself with status {}", id, *status);
+    if (const std::string words = last_words(id); !words.empty()) failure_ += ": " + words;
+  }
+}
+
+bool LocalCluster::any_runs() const {
+  return std::any_of(processes_.begin(), processes_.end(),
+                     [](const Process& process) { return process.child && process.child->running(); });
+}
+
+void LocalCluster::stop() {
+  due_.clear();
+  churned_ = churn_.size();
+  std::fill(kill_armed_.begin(), kill_armed_.end(), false);
+  for (Process& process : processes_) {
+    process.expected_down = true;
+    if (!process.child) continue;
+    process.child->send_signal(SIGTERM);
+    process.child->send_signal(SIGCONT);  // it may be paused
+  }
+  const auto limit = Clock::now() + std::chrono::seconds(5);
+  const auto any_running = [&] {
+    return std::any_of(processes_.begin(), processes_.end(),
+                       [](Process& process) { return process.child && !process.child->poll_exit(); });
+  };
+  while (any_running() && Clock::now() < limit) pump(std::chrono::milliseconds(10));
+  for (Process& process : processes_) process.child.reset();
+}
+
+double LocalCluster::seconds() const {
+  return std::chrono::duration<double>(Clock::now() - begin_).count();
+}
+
+bool LocalCluster::has_plans() const {
+  return !due_.empty() || std::find(kill_armed_.begin(), kill_armed_.end(), true) != kill_armed_.end();
+}
+
+std::filesystem::path LocalCluster::trace_path(std::uint32_t id) const {
+  return folder_ / fmt::format("node-{}.trace.jsonl", id);
+}
+
+tcp::MergedTrace LocalCluster::merged() const {
+  std::vector<world::Trace> traces;
+  for (std::uint32_t id = 0; id < processes_.size(); ++id) {
+    std::istringstream lines(read_complete_lines(trace_path(id)));
+    if (lines.str().empty()) continue;
+    traces.push_back(world::parse_trace(lines, trace_path(id).string()));
+  }
+  tcp::MergedTrace merged = tcp::merge_traces(traces, tcp::Unsent::kEnd);
+  merged.trace.protocol = experiment_.protocol;
+  merged.trace.engine = "node";
+  merged.trace.seed = seed_;
+  merged.trace.experiment = experiment_.document;
+  return merged;
+}
+
+std::uint64_t LocalCluster::trace_bytes() const {
+  std::uint64_t bytes = 0;
+  for (std::uint32_t id = 0; id < processes_.size(); ++id) {
+    std::error_code none;  // not begun
+    const std::uintmax_t size = std::filesystem::file_size(trace_path(id), none);
+    if (!none) bytes += size;
+  }
+  return bytes;
+}
+
+std::vector<NodeReport> LocalCluster::reports() const {
+  std::vector<NodeReport> reports;
+  for (std::uint32_t id = 0; id < processes_.size(); ++id) {
+    std::ifstream in(folder_ / fmt::format("node-{}.result", id));
+    const nlohmann::json document = nlohmann::json::parse(in, nullptr, false);
+    if (!document.is_object()) continue;  // killed and not restarted
+    reports.push_back({id, document.value("latencies_us", std::vector<std::uint64_t>{}),
+                       document.value("metrics", nlohmann::json::object())});
+  }
+  return reports;
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,32 @@
+// The verb `explore`: every schedule of the instance, its Byzantine processes unconstrained; or one schedule, step by
+// step by hand.
+#pragma once
+
+#include <memory>
+
+#include "checker/explore/explore.hpp"
+#include "checker/explore/protocol_walk.hpp"
+#include "experiment/engines/explore_summary.hpp"
+#include "experiment/engines/instance.hpp"
+#include "experiment/modules/protocol_entry.hpp"
+
+namespace parley::cli {
+
+template <Process P>
+VerbResult explore(const Experiment& experiment, const VerbOptions& verb) {
+  static_cast<void>(mixed_config<P>(experiment));  // the fault plan must make sense, though explore needs but its names
+  const Experiment explored = experiment.explored();
+  const typename P::Config config = honest_config<P>(explored);
+  const explore::ExploreOptions options = explore_options(explored, verb, P::Problem::kProperties);
+  return summarise(explored, verb, explore::explore<P>(config, options));
+}
+
+template <Process P>
+std::unique_ptr<explore::Walk> walk(const Experiment& experiment, const VerbOptions& verb) {
+  static_cast<void>(mixed_config<P>(experiment));
+  const Experiment explored = experiment.explored();
+  return std::make_unique<explore::ProtocolWalk<P>>(honest_config<P>(explored),
+                                                    explore_options(explored, verb, P::Problem::kProperties));
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,19 @@
+// Options and results of the explorer, as experiments state and verbs report them.
+#pragma once
+
+#include <span>
+
+#include "checker/explore/options.hpp"
+#include "experiment/experiment.hpp"
+#include "experiment/modules/protocol_entry.hpp"
+#include "experiment/result.hpp"
+
+namespace parley::cli {
+
+explore::Synchrony synchrony_of(const Experiment& experiment);
+// `properties` are those of the problem that is explored.
+explore::ExploreOptions explore_options(const Experiment& experiment, const VerbOptions& verb,
+                                        std::span<const PropertyInfo> properties);
+VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, explore::ExploreResult found);
+
+}  // namespace parley::cli

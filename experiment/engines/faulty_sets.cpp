@@ -1,0 +1,103 @@
+#include "experiment/engines/faulty_sets.hpp"
+
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+#include <utility>
+
+#include "faults/plan_writer.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+
+namespace {
+
+using FaultySet = std::vector<std::uint32_t>;
+
+std::vector<FaultySet> faulty_sets(const Experiment& experiment) {
+  constexpr std::size_t kMostSets = 1000;
+  std::vector<char> chosen(experiment.n, 0);
+  std::fill_n(chosen.begin(), *experiment.explore.faulty, 1);
+  std::vector<FaultySet> sets;
+  do {
+    if (sets.size() == kMostSets)
+      throw InputError(experiment.file.string(), "/explore/faulty",
+                       fmt::format("expected at most {} sets of so many; name one in /faults/byzantine", kMostSets));
+    FaultySet& set = sets.emplace_back();
+    for (std::uint32_t id = 0; id < experiment.n; ++id)
+      if (chosen[id] == 1) set.push_back(id);
+  } while (std::prev_permutation(chosen.begin(), chosen.end()));
+  return sets;
+}
+
+// The document says it too, as a trace replays by that. The explorer looks at no strategy.
+Experiment with_liars(Experiment experiment, const FaultySet& set) {
+  experiment.faults = {};
+  for (const std::uint32_t id : set) experiment.faults.byzantine.push_back({ProcessId{id}, {faults::Mute{}}});
+  experiment.document["faults"] = faults::write_fault_plan(experiment.faults);
+  for (const char* of_simulations : {"churn", "joins"}) experiment.document.erase(of_simulations);  // may name no liar
+  experiment.document["explore"].erase("faulty");
+  return experiment;
+}
+
+// A `sometimes` holds if it does with any set, the others if they do with all.
+Verdict deciding_verdict(const ProtocolEntry& entry, const std::string& property) {
+  const auto info = std::ranges::find(entry.properties, std::string_view(property), &PropertyInfo::name);
+  return info->kind == PropertyKind::kSometimes ? Verdict::kHolds : Verdict::kViolated;
+}
+
+void add_search(const ProtocolEntry& entry, VerbResult one, VerbResult& all) {
+  constexpr std::array<std::string_view, 8> kSummed{
+      "states",          "transitions",     "ends", "cuts", "collision_probability", "liveness_states",
+      "liveness_cycles", "liveness_seconds"};
+  for (std::size_t index = 0; index < all.verdicts.size(); ++index) {
+    PropertyVerdict& known = all.verdicts[index];
+    PropertyVerdict& next = one.verdicts[index];
+    const Verdict deciding = deciding_verdict(entry, known.property);
+    next.seconds = known.seconds += next.seconds;
+    if (known.verdict != deciding && (next.verdict == deciding || next.verdict == Verdict::kUnknown)) known = next;
+  }
+  for (const auto& [name, value] : one.metrics) {
+    double& total = all.metrics[name];
+    total = std::ranges::count(kSummed, name) > 0 ? total + value : std::max(total, value);
+  }
+  all.seconds += one.seconds;
+  all.metrics["states_per_second"] = all.seconds > 0 ? all.metrics["states"] / all.seconds : 0;
+  for (KeptTrace& trace : one.traces)
+    if (std::ranges::count(all.traces, trace.name, &KeptTrace::name) == 0) all.traces.push_back(std::move(trace));
+  all.lines.insert(all.lines.end(), one.lines.begin(), one.lines.end());
+}
+
+void leave_undecided(const ProtocolEntry& entry, VerbResult& all) {
+  for (PropertyVerdict& verdict : all.verdicts) {
+    if (verdict.verdict == deciding_verdict(entry, verdict.property) || verdict.verdict == Verdict::kUnknown) continue;
+    verdict.verdict = Verdict::kUnknown;
+    verdict.note = "not all faulty sets were searched";
+  }
+}
+
+}  // namespace
+
+VerbResult explore_faulty_sets(const ProtocolEntry& entry, const Experiment& experiment, const VerbOptions& verb) {
+  if (!experiment.explore.faulty) return entry.explore(experiment, verb);
+  if (!verb.checkpoint.empty() || !verb.spill.empty() || verb.ranks != nullptr)
+    throw InputError(experiment.file.string(), "/explore/faulty",
+                     "expected none with --checkpoint, --spill or several ranks; name one set in /faults/byzantine");
+  const auto search = [&](const FaultySet& set) {
+    VerbResult one = entry.explore(with_liars(experiment, set), verb);
+    one.lines.push_back(fmt::format("Byzantine {{{}}}: {} states", fmt::join(set, ", "), one.metrics.at("states")));
+    return one;
+  };
+  const std::vector<FaultySet> sets = faulty_sets(experiment);
+  VerbResult all = search(sets.front());
+  const auto is_over = [&] {
+    return std::ranges::any_of(all.traces, &KeptTrace::counterexample) || (verb.stop != nullptr && *verb.stop);
+  };
+  std::size_t searched = 1;
+  for (; searched < sets.size() && !is_over(); ++searched) add_search(entry, search(sets[searched]), all);
+  if (searched < sets.size()) leave_undecided(entry, all);
+  all.metrics["faulty_sets"] = static_cast<double>(searched);
+  return all;
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,13 @@
+// `explore` of an experiment that leaves open who is Byzantine (/explore/faulty).
+#pragma once
+
+#include "experiment/modules/protocol_entry.hpp"
+
+namespace parley::cli {
+
+// One search for each set of so many servers, up to the first that has a counterexample; one search, of the fault
+// plan's liars, where no number is given. Throws InputError when there are too many sets, or options that know one
+// search alone.
+VerbResult explore_faulty_sets(const ProtocolEntry& entry, const Experiment& experiment, const VerbOptions& verb);
+
+}  // namespace parley::cli

@@ -1,0 +1,207 @@
+#include "experiment/engines/node_run.hpp"
+
+#include <cstdio>
+#include <filesystem>
+#include <fmt/format.h>
+#include <utility>
+
+#include <boost/asio/io_context.hpp>
+#include <nlohmann/json.hpp>
+
+#include "cli/output.hpp"
+#include "experiment/result.hpp"
+#include "net/tcp/clock_watch.hpp"
+#include "net/tcp/http_server.hpp"
+#include "net/tcp/metrics_text.hpp"
+#include "net/tcp/wal_format.hpp"
+#include "support/json_text.hpp"
+
+namespace parley::cli {
+
+namespace {
+
+constexpr std::chrono::milliseconds kPoll{20};
+constexpr std::chrono::milliseconds kGrace{2000};
+
+std::uint64_t sum(const tcp::RefusalCounts& counts) {
+  std::uint64_t total = 0;
+  for (const auto count : counts) total += count;
+  return total;
+}
+
+nlohmann::json to_json(const tcp::NodeMetrics& metrics) {
+  std::uint64_t bytes_in = 0;
+  std::uint64_t bytes_out = 0;
+  std::uint64_t reconnects = 0;
+  for (const tcp::LinkMetrics& link : metrics.transport.peers) {
+    bytes_in += link.bytes_in;
+    bytes_out += link.bytes_out;
+    reconnects += link.connects > 0 ? link.connects - 1 : 0;
+  }
+  return {{"steps", metrics.steps},
+          {"delivered", metrics.delivered},
+          {"sent", metrics.sent},
+          {"outputs", metrics.outputs},
+          {"bad_messages", metrics.bad_messages},
+          {"bad_signatures", metrics.bad_signatures},
+          {"undeliverable", metrics.undeliverable},
+          {"shaped_lost", metrics.shaper.lost + metrics.shaper.overflow},
+          {"bytes_in", bytes_in},
+          {"bytes_out", bytes_out},
+          {"reconnects", reconnects},
+          {"refused", sum(metrics.transport.refusals)}};
+}
+
+// Whether that is so because the process is new, only people know.
+bool has_empty_log(const NodeOptions& options) {
+  std::error_code none;  // the protocol persists nothing
+  const std::filesystem::path log = options.folder / fmt::format("data-{}", options.id) / "wal.log";
+  return std::filesystem::file_size(log, none) == tcp::kWalHeaderSize;
+}
+
+// For whoever watches a cluster: numbers by name, those of the protocol under "state".
+std::string status_line(const tcp::NodeMetrics& metrics) {
+  std::uint64_t up = 0;
+  for (const tcp::LinkMetrics& link : metrics.transport.peers) up += link.up ? 1 : 0;
+  nlohmann::ordered_json state = nlohmann::ordered_json::object();
+  for (const Gauge& gauge : metrics.gauges) state[std::string(gauge.name)] = gauge.value;
+  const std::uint64_t rejected =
+      metrics.bad_messages + metrics.bad_signatures + metrics.dropped_held + metrics.envelopes.rejected_total();
+  const nlohmann::ordered_json status{{"outputs", metrics.outputs},
+                                      {"delivered", metrics.delivered},
+                                      {"peers_up", up},
+                                      {"rejected", rejected},
+                                      {"state", std::move(state)}};
+  return status.dump();
+}
+
+}  // namespace
+
+tcp::NodeOptions transport_options(const Experiment& experiment, const ProcessSet& correct, std::uint32_t processes,
+                                   const NodeOptions& options) {
+  tcp::NodeOptions node;
+  node.data_folder = (options.folder / fmt::format("data-{}", options.id)).string();
+  if (options.trace) node.trace_file = (options.folder / fmt::format("node-{}.trace.jsonl", options.id)).string();
+  node.disk_faults = options.disk_faults;
+  node.trace_detail = world::TraceDetail::kTerse;
+  node.trace_bytes = options.trace_mib << 20;
+  node.experiment = experiment.document;
+  node.seed = options.seed;
+  node.shape = options.shape;
+  for (std::uint32_t id = 0; id < processes; ++id)
+    if (!correct.contains(ProcessId{id})) node.faulty.push_back(id);
+  return node;
+}
+
+NodeRun::NodeRun(const NodeOptions& options)
+    : options_(options),
+      io_(std::make_unique<boost::asio::io_context>()),
+      next_poll_(*io_, [this] { poll(); }),
+      log_(options.log, options.id) {}
+
+NodeRun::~NodeRun() = default;
+
+void NodeRun::report_output(const std::string& text) {
+  log_.write_output(text);
+  if (!options_.quiet) say("output {}\n", text);  // poll() flushes: a system call for each would be felt
+}
+
+void NodeRun::observe(const tcp::Cluster& cluster, std::function<tcp::NodeMetrics()> metrics) {
+  metrics_ = std::move(metrics);
+  addresses_ = cluster.addresses;
+  serve_metrics(cluster);
+  log_.write(
+      tcp::EventLevel::kInfo, "started",
+      {{"cluster", cluster.id},
+       {"protocol", cluster.protocol},
+       {"address", options_.id < cluster.node_count ? tcp::to_text(cluster.addresses[options_.id]) : "a client"}});
+  if (has_empty_log(options_))
+    log_.write(tcp::EventLevel::kWarning, "empty_log",
+               {{"do",
+                 "nothing if this process is new; if it ran before, stop it and put its log back, as it has forgotten "
+                 "what it promised: docs/deploy.md, A lost log"}});
+}
+
+void NodeRun::look() {
+  constexpr std::chrono::milliseconds kPause{500};
+  const auto now = std::chrono::steady_clock::now();
+  if (!metrics_ || now < next_look_) return;
+  next_look_ = now + kPause;
+  tcp::NodeMetrics metrics = metrics_();
+  for (tcp::NodeEvent& event : tcp::events_between(seen_, metrics, options_.id)) {
+    const std::size_t peer = event.fields.value("peer", addresses_.size());
+    if (event.name == "peer_down" && peer < addresses_.size() && !addresses_[peer].host.empty())
+      event.fields["address"] = tcp::to_text(addresses_[peer]);
+    log_.write(event);
+  }
+  if (options_.status) {
+    say("status {}\n", status_line(metrics));
+    flush_output();
+  }
+  seen_ = std::move(metrics);
+}
+
+// Whoever asks for the metrics has a look at the clocks taken as well.
+void NodeRun::serve_metrics(const tcp::Cluster& cluster) {
+  const auto clocks = std::make_shared<tcp::ClockWatch>();
+  metrics_ = [this, clocks, metrics = std::move(metrics_)] {
+    if (const auto jump = clocks->look())
+      log_.write(tcp::EventLevel::kWarning, "clock_jump", {{"seconds", std::chrono::duration<double>(*jump).count()}});
+    return metrics();
+  };
+  if (options_.metrics.host.empty()) return;
+  const tcp::MetricsLabels labels{cluster.id, cluster.protocol, options_.id};
+  const auto respond = [this, labels, clocks](const tcp::HttpRequest& request) -> tcp::HttpAnswer {
+    if (request.path == "/metrics")
+      return {
+          .type = "text/plain; version=0.0.4",
+          .body = tcp::to_prometheus(metrics_(), labels, {std::chrono::steady_clock::now() - begin_, clocks->jumps()})};
+    if (request.path != "/healthz") return {.status = 404, .body = "there are /metrics and /healthz\n"};
+    const tcp::NodeMetrics now = metrics_();
+    return {.status = tcp::is_healthy(now) ? 200U : 503U,
+            .type = "application/json",
+            .body = tcp::to_health(now, options_.id)};
+  };
+  http_ = std::make_unique<tcp::HttpServer>(*io_, options_.metrics, respond);
+}
+
+void NodeRun::fail(const std::string& why) {
+  failure_ = why;
+}
+
+void NodeRun::until_stopped(const Stop& stop) {
+  stop_ = stop;
+  next_poll_.set(std::chrono::steady_clock::now() + kPoll);
+  io_->run();
+}
+
+void NodeRun::poll() {
+  std::fflush(stdout);
+  look();
+  const std::chrono::duration<double> used = std::chrono::steady_clock::now() - begin_;
+  const bool over =
+      options_.stop->load() || !failure_.empty() || (options_.seconds > 0 && used.count() >= options_.seconds);
+  if (!over) return next_poll_.set(std::chrono::steady_clock::now() + kPoll);
+  log_.write(tcp::EventLevel::kInfo, "stopping", nlohmann::ordered_json::object());
+  if (http_) http_->stop();
+  stop_(kGrace, [this] { io_->stop(); });
+}
+
+int NodeRun::finish(const tcp::NodeMetrics& metrics) const {
+  nlohmann::json result{
+      {"id", options_.id}, {"metrics", to_json(metrics)}, {"latencies_us", operations_.latencies_us()}};
+  if (!failure_.empty()) result["failure"] = failure_;
+  write_text(options_.folder / fmt::format("node-{}.result", options_.id), faults::write_json(result) + "\n");
+  VerbResult summary;
+  summary.verb = "node";
+  summary.file = options_.cluster.string();
+  summary.seed = options_.seed;
+  summary.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin_).count();
+  for (const auto& [name, value] : result["metrics"].items()) summary.metrics[name] = value.get<double>();
+  store(summary, options_.folder, options_.json);
+  if (failure_.empty()) return kExitHolds;
+  fmt::print(stderr, "parley: node {}: {}\n", options_.id, failure_);
+  return kExitUnusable;
+}
+
+}  // namespace parley::cli

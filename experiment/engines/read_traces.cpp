@@ -1,0 +1,121 @@
+#include "experiment/engines/read_traces.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fstream>
+#include <map>
+#include <set>
+#include <sstream>
+#include <string>
+#include <utility>
+
+#include "net/tcp/trace_file.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+
+namespace {
+
+void check_same_cluster(const world::Trace& first, const world::Trace& other, const std::filesystem::path& file) {
+  if (other.engine != "node" || first.engine != "node")
+    throw InputError(file.string(), "line 1, /engine", "expected traces of nodes where there are several");
+  if (other.experiment != first.experiment || other.faulty != first.faulty)
+    throw InputError(file.string(), "line 1", "expected a trace of the same cluster as the first file");
+}
+
+bool is_of_node(const std::string& first_line) {
+  const nlohmann::json header = nlohmann::json::parse(first_line, nullptr, false);
+  return header.is_object() && header.contains("engine") && header["engine"] == "node";
+}
+
+// A node that is killed, or whose disk is full, may leave half a line, and the run up to it is sound.
+world::Trace read_part(const std::filesystem::path& file) {
+  if (!std::filesystem::is_regular_file(file)) return world::read_trace(file);  // says what it is instead
+  std::ifstream in(file, std::ios::binary);
+  std::string first;
+  if (!std::getline(in, first) || !is_of_node(first)) return world::read_trace(file);
+  std::ostringstream rest;
+  rest << in.rdbuf();
+  std::string text = first + "\n" + rest.str();
+  const std::size_t last = text.rfind('\n') + 1;
+  if (!nlohmann::json::accept(text.substr(last))) text.resize(last);
+  std::istringstream lines(std::move(text));
+  return world::parse_trace(lines, file.string());
+}
+
+// A node has one trace. Two would be two runs, or one that is judged as if all had happened twice.
+void check_own_nodes(const std::vector<world::Trace>& traces, const std::vector<std::filesystem::path>& files) {
+  std::map<std::uint32_t, std::size_t> found;  // by process, in which file
+  for (std::size_t at = 0; at < traces.size(); ++at) {
+    for (const world::TraceStep& step : traces[at].steps) {
+      const std::size_t first = found.emplace(step.process, at).first->second;
+      if (first == at) continue;
+      throw InputError(files[at].string(), "",
+                       fmt::format("expected the trace of another node than {}: both are of process {}",
+                                   files[first].string(), step.process));
+    }
+  }
+}
+
+// Whose messages arrive, but whose trace is not among these.
+bool lacks_a_sender(const std::vector<world::Trace>& traces) {
+  std::set<std::uint32_t> there;
+  for (const world::Trace& trace : traces)
+    for (const world::TraceStep& step : trace.steps) there.insert(step.process);
+  return std::any_of(traces.begin(), traces.end(), [&](const world::Trace& trace) {
+    return std::any_of(trace.steps.begin(), trace.steps.end(), [&](const world::TraceStep& step) {
+      return step.kind == world::EventKind::kDeliver && !there.contains(step.from);
+    });
+  });
+}
+
+}  // namespace
+
+FoundTrace read_traces(const std::vector<std::filesystem::path>& files) {
+  std::vector<world::Trace> traces;
+  for (const std::filesystem::path& file : files) {
+    traces.push_back(read_part(file));
+    if (traces.size() > 1) check_same_cluster(traces.front(), traces.back(), file);
+  }
+  world::Trace& first = traces.front();
+  if (first.engine != "node") return {std::move(first)};
+  check_own_nodes(traces, files);
+  if (lacks_a_sender(traces))
+    throw InputError(files.front().string(), "",
+                     fmt::format("expected the traces of all nodes, one file after the other; {} messages arrive in "
+                                 "these that none of them sends",
+                                 tcp::merge_traces(traces).unsent));
+  tcp::MergedTrace merged = tcp::merge_traces(traces, tcp::Unsent::kEnd);
+  merged.trace.violation = std::move(first.violation);
+  count_forgetful(find_protocol(experiment_of(merged.trace, files.front())), merged.trace);
+  return {std::move(merged.trace), merged.unsent};
+}
+
+Experiment experiment_of(const world::Trace& trace, const std::filesystem::path& file) try {
+  Experiment experiment = parse_experiment(trace.experiment, file);
+  if (!experiment.is_plain) find_protocol(experiment).validate(experiment);
+  return experiment;
+} catch (const InputError& error) {
+  if (!error.place().starts_with('/')) throw;
+  throw InputError(error.file(), "line 1, /experiment" + error.place(), error.expectation());
+}
+
+void tell_what_is_left_out(const FoundTrace& found, VerbResult& result) {
+  if (found.left_out == 0) return;
+  result.verdicts.push_back(
+      {"trace", Verdict::kUnknown, 0,
+       fmt::format("the trace of a node ends early (its disk was full, or see --trace-mib): {} steps "
+                   "were judged, {} could not be",
+                   found.trace.steps.size(), found.left_out)});
+}
+
+void count_forgetful(const ProtocolEntry& entry, world::Trace& trace) {
+  if (entry.has_durable) return;
+  std::vector<std::uint32_t>& faulty = trace.faulty;
+  for (const world::TraceStep& step : trace.steps)
+    if (step.kind == world::EventKind::kRestart &&
+        std::find(faulty.begin(), faulty.end(), step.process) == faulty.end())
+      faulty.push_back(step.process);
+}
+
+}  // namespace parley::cli

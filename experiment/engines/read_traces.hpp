@@ -1,0 +1,33 @@
+// The trace of one run, be it one file or the files of all its nodes.
+#pragma once
+
+#include <filesystem>
+#include <vector>
+
+#include "experiment/modules/protocol_entry.hpp"
+#include "experiment/result.hpp"
+#include "net/world/trace.hpp"
+
+namespace parley::cli {
+
+struct FoundTrace {
+  world::Trace trace;
+  std::uint64_t left_out = 0;  // steps that say nothing, as the trace of another node ends before
+};
+
+// Several files are those that the nodes of one cluster left, a file a node, and become one trace. Throws InputError:
+// unreadable; files of different clusters; a node's trace without those of the nodes that it received messages from,
+// which says nothing by itself.
+FoundTrace read_traces(const std::vector<std::filesystem::path>& files);
+
+// What the trace says it is of. Throws InputError, at the trace's first line.
+Experiment experiment_of(const world::Trace& trace, const std::filesystem::path& file);
+
+// That not all of the run was judged, as a verdict of its own.
+void tell_what_is_left_out(const FoundTrace& found, VerbResult& result);
+
+// Of real nodes: who restarted though its protocol keeps nothing has forgotten its promises, and becomes faulty, as
+// those whose restart the fault plan has.
+void count_forgetful(const ProtocolEntry& entry, world::Trace& trace);
+
+}  // namespace parley::cli

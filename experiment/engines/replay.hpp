@@ -1,0 +1,40 @@
+// The verb `replay`: a trace carried out again in the world of the engine it came from.
+#pragma once
+
+#include <chrono>
+#include <optional>
+
+#include "checker/history/clients.hpp"
+#include "experiment/engines/instance.hpp"
+#include "experiment/engines/replay_summary.hpp"
+#include "experiment/modules/protocol_entry.hpp"
+#include "net/world/complete.hpp"
+#include "net/world/replay.hpp"
+
+namespace parley::cli {
+
+// Fills in what terse steps leave out, at most so many bytes of it.
+template <Process P>
+void complete(const Experiment& experiment, world::Trace& trace, std::size_t most_bytes) {
+  if (world::is_of_protocol_alone(trace)) return world::complete<P>(trace, honest_config<P>(experiment), most_bytes);
+  world::complete<faults::Mixed<P>>(trace, mixed_config<P>(experiment), most_bytes);
+}
+
+// With what the clients saw; nothing where there are no such clients, or one of them is faulty.
+template <Process P>
+Replayed replay_in(const world::Trace& trace, const typename P::Config& config) {
+  Replayed replayed{world::replay<P>(trace, config), std::nullopt};
+  if constexpr (history::HasRegisterClients<P>) replayed.history = history::client_history<P>(trace, config);
+  return replayed;
+}
+
+template <Process P>
+VerbResult replay(const Experiment& experiment, const world::Trace& trace) {
+  const auto begin = std::chrono::steady_clock::now();
+  const faults::MixedConfig<P> mixed = mixed_config<P>(experiment);
+  const Replayed replayed = world::is_of_protocol_alone(trace) ? replay_in<P>(trace, honest_config<P>(experiment))
+                                                               : replay_in<faults::Mixed<P>>(trace, mixed);
+  return summarise(experiment, P::Problem::kProperties, trace, replayed, begin);
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,67 @@
+#include "experiment/engines/replay_summary.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "checker/history/linearizability.hpp"
+#include "experiment/engines/instance.hpp"
+
+namespace parley::cli {
+
+namespace {
+
+// Whether some message arrived before it was sent: then the hosts of a cluster have clocks of their own, and which of
+// two operations was over before the other began is not known.
+bool clocks_differ(const world::Trace& trace) {
+  std::map<std::uint32_t, std::vector<std::uint64_t>> sent_at;  // ticks, by process and sequence
+  for (const world::TraceStep& step : trace.steps) {
+    std::vector<std::uint64_t>& ticks = sent_at[step.process];
+    ticks.insert(ticks.end(), step.sends.size() + step.sent, step.tick);
+  }
+  return std::any_of(trace.steps.begin(), trace.steps.end(), [&](const world::TraceStep& step) {
+    const std::vector<std::uint64_t>& ticks = sent_at[step.from];
+    return step.kind == world::EventKind::kDeliver && step.sequence < ticks.size() && step.tick < ticks[step.sequence];
+  });
+}
+
+void judge_clients(const world::Trace& trace, const history::RegisterHistory& seen, VerbResult& result) {
+  constexpr std::uint64_t kMostSteps = 1'000'000;
+  if (clocks_differ(trace)) {
+    result.verdicts.push_back({"clients_linearizable", Verdict::kUnknown, result.seconds,
+                               "the clocks of the hosts differ, so nobody knows which operation came first"});
+    return;
+  }
+  const history::HistoryVerdict found = history::check_linearizability(history::Registers{}, seen, kMostSteps);
+  result.verdicts.push_back({"clients_linearizable", found.verdict, result.seconds,
+                             fmt::format("{} operations as the clients saw them", seen.size())});
+  result.metrics["client_operations"] = static_cast<double>(seen.size());
+}
+
+}  // namespace
+
+VerbResult summarise(const Experiment& experiment, std::span<const PropertyInfo> properties, const world::Trace& trace,
+                     const Replayed& replayed, std::chrono::steady_clock::time_point begin) {
+  const world::ReplayResult& found = replayed.found;
+  VerbResult result;
+  result.verb = "replay";
+  result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
+  for (std::size_t index = 0; index < properties.size(); ++index)
+    if (is_wanted(experiment, properties[index].name))
+      result.verdicts.push_back({std::string(properties[index].name),
+                                 judge_replay(properties[index], index, found, trace), result.seconds, ""});
+  result.metrics["steps"] = static_cast<double>(found.step);
+  if (replayed.history) judge_clients(trace, *replayed.history, result);
+  if (!found.agrees())
+    result.verdicts.push_back({"replay", Verdict::kViolated, result.seconds,
+                               fmt::format("diverges at step {}: {}", found.step, found.explanation)});
+  if (found.starved > experiment.explore.losses)
+    result.verdicts.push_back({"replay", Verdict::kViolated, result.seconds,
+                               fmt::format("the loop leaves {} messages undelivered for ever, expected at most {}",
+                                           found.starved, experiment.explore.losses)});
+  return result;
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,27 @@
+// The runs of the verb `simulate`: independent and seeded, spread over threads, judged and summed in order of their
+// number, so that the result is a function of the seed alone.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <span>
+
+#include "experiment/experiment.hpp"
+#include "experiment/modules/protocol_entry.hpp"
+#include "experiment/result.hpp"
+#include "net/sim/options.hpp"
+#include "net/sim/run_result.hpp"
+
+namespace parley::cli {
+
+// An instance of a protocol that can be run.
+struct Runnable {
+  std::span<const PropertyInfo> properties;
+  std::uint32_t processes = 0;
+  ProcessSet correct;
+  std::function<sim::RunResult(const sim::Options&)> run;  // thread-safe
+};
+
+VerbResult make_runs(const Experiment& experiment, const VerbOptions& verb, const Runnable& runnable);
+
+}  // namespace parley::cli

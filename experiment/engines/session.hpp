@@ -1,0 +1,29 @@
+// The part of the verbs `gateway` and `load` that is of one protocol: a client process that is asked from outside.
+#pragma once
+
+#include <memory>
+#include <utility>
+
+#include "experiment/engines/node.hpp"
+#include "net/store/node_session.hpp"
+
+namespace parley::cli {
+
+template <Process P>
+std::unique_ptr<store::Session> open_session(boost::asio::io_context& io, const Experiment& experiment,
+                                             const NodeOptions& options, store::Session::Callbacks callbacks) {
+  if constexpr (store::HasSessions<P>) {
+    const faults::MixedConfig<P> config = mixed_config<P>(experiment);
+    const tcp::Cluster cluster = tcp::read_cluster(options.cluster.string());
+    store::check_sessions(config.honest, cluster.file);
+    const tcp::Identity identity = tcp::Identity::load(options.key.string());
+    return std::make_unique<store::NodeSession<P>>(
+        io, config, cluster, identity, options.id,
+        transport_options(experiment, faults::Mixed<P>::correct(config), process_count(config), options),
+        std::move(callbacks));
+  } else {
+    return nullptr;
+  }
+}
+
+}  // namespace parley::cli

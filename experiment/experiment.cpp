@@ -1,0 +1,275 @@
+#include "experiment/experiment.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <string_view>
+#include <utility>
+
+#include "experiment/readers/membership_reader.hpp"
+#include "experiment/readers/network_reader.hpp"
+#include "experiment/readers/section_reader.hpp"
+#include "experiment/sweep.hpp"
+#include "faults/plan_reader.hpp"
+#include "net/world/trace.hpp"
+#include "support/error.hpp"
+#include "support/json_text.hpp"
+
+namespace parley::cli {
+
+namespace {
+
+using nlohmann::json;
+
+constexpr std::uint64_t kMostProcesses = 1'000'000;
+
+// Whether a list on the way of `pointer` would be filled up with nulls to reach an index behind its end.
+bool leaves_gap(const json& document, json::json_pointer pointer) {
+  for (; !pointer.empty(); pointer.pop_back()) {
+    const json::json_pointer parent = pointer.parent_pointer();
+    if (!document.contains(parent) || !document[parent].is_array() || pointer.back() == "-") continue;
+    const std::string& index = pointer.back();
+    const bool number = !index.empty() && index.find_first_not_of("0123456789") == std::string::npos;
+    if (!number || index.size() > 9 || std::stoul(index) > document[parent].size()) return true;
+  }
+  return false;
+}
+
+// "a/b/0=value": the value is JSON when it parses as such, a string otherwise.
+void apply_setting(json& document, const std::string& setting) {
+  const std::size_t equals = setting.find('=');
+  if (equals == std::string::npos || equals == 0)
+    throw InputError("--set", setting, "expected path=value, such as n=7 or network/loss=0.1");
+  const std::string text = setting.substr(equals + 1);
+  const auto refuse = [&setting] {
+    throw InputError("--set", setting, "expected a path to a member that is there or can be added");
+  };
+  const auto levels = std::count(setting.begin(), setting.begin() + static_cast<std::ptrdiff_t>(equals), '/');
+  if (levels > faults::kDeepestDocument || faults::nests_deeper_than(text, faults::kDeepestDocument)) refuse();
+  try {
+    static_cast<void>(json(setting).dump());  // throws where it is no UTF-8
+    json value = json::parse(text, nullptr, false);
+    if (value.is_discarded()) value = text;
+    const json::json_pointer pointer((setting.front() == '/' ? "" : "/") + setting.substr(0, equals));
+    if (leaves_gap(document, pointer)) refuse();
+    document[pointer] = std::move(value);
+  } catch (const json::exception&) {
+    refuse();
+  }
+}
+
+// Servers and, where the parameters ask for them, clients: read here, ahead of the protocol that knows for certain, as
+// the bound on their number must hold before any sum is made of it.
+std::uint32_t count_processes(const Experiment& experiment) {
+  const Place parameters = experiment.parameters();
+  if (const auto clients = parameters.find("clients")) return experiment.n + whole32(*clients, 0, kMostProcesses);
+  return experiment.n;
+}
+
+Precision read_precision(const Place& place) {
+  place.only({"metric", "relative", "least_runs"});
+  Precision precision{place.require("metric").text(), place.require("relative").number(1e-6, 1)};
+  if (const auto least = place.find("least_runs")) precision.least_runs = least->whole(2, 1'000'000'000);
+  return precision;
+}
+
+void read_seed(const Place& root, Experiment& experiment) {
+  if (const auto seed = root.find("seed")) experiment.seed = seed->whole(0);
+}
+
+void read_runs(const Place& root, Experiment& experiment) {
+  if (const auto runs = root.find("runs")) experiment.runs = runs->whole(1, 1'000'000'000);
+  if (const auto ticks = root.find("max_ticks")) experiment.max_ticks = ticks->whole(1);
+  if (const auto ticks = root.find("warm_up_ticks")) {
+    experiment.warm_up_ticks = ticks->whole(0);
+    if (experiment.warm_up_ticks >= experiment.max_ticks)
+      ticks->fail(fmt::format("expected less than max_ticks, {}: nothing else counts", experiment.max_ticks));
+  }
+  if (const auto precision = root.find("precision")) experiment.precision = read_precision(*precision);
+  if (const auto properties = root.find("properties")) {
+    experiment.properties = read_names(*properties);
+    if (experiment.properties.empty()) properties->fail("expected at least one property; leave it out to check all");
+    for (std::size_t index = 1; index < experiment.properties.size(); ++index) {
+      const auto end = experiment.properties.begin() + static_cast<std::ptrdiff_t>(index);
+      if (std::find(experiment.properties.begin(), end, *end) != end)
+        properties->elements()[index].fail("expected each property once");
+    }
+  }
+}
+
+void read_sections(const Place& root, Experiment& experiment) {
+  const std::uint32_t processes = count_processes(experiment);
+  if (const auto network = root.find("network")) experiment.network = read_network(*network, processes);
+  if (const auto topology = root.find("topology"))
+    experiment.network.topology =
+        read_topology(*topology, experiment.n, experiment.file.parent_path(), experiment.seed.value_or(1));
+  if (const auto crypto = root.find("crypto")) experiment.crypto = read_crypto(*crypto);
+  if (const auto faults = root.find("faults"))
+    experiment.faults = faults::read_fault_plan(faults->json(), root.file(), faults->path(), processes);
+  if (const auto churn = root.find("churn")) {
+    experiment.churn = read_churn(*churn, experiment.n, experiment.faults);
+    experiment.faults.churned = experiment.churn->processes;
+  }
+  if (const auto joins = root.find("joins")) experiment.joins = read_joins(*joins, experiment.n, experiment.faults);
+  if (const auto explore = root.find("explore")) experiment.explore = read_explore(*explore, experiment.n);
+  if (const auto attack = root.find("attack")) experiment.attack = read_attack(*attack, experiment.n);
+  if (const auto verify = root.find("verify")) experiment.verify = read_verify(*verify, experiment.file.parent_path());
+  if (const auto deploy = root.find("deploy")) experiment.deploy = read_deploy(*deploy);
+  if (const std::size_t hosts = experiment.deploy.hosts.size(); hosts != 0 && hosts != experiment.n)
+    root.require("deploy").fail_at(
+        "hosts", fmt::format("expected an address for each of {} nodes, found {}", experiment.n, hosts));
+}
+
+}  // namespace
+
+Place Experiment::parameters() const {
+  static const json kEmpty = json::object();
+  const auto found = document.find("parameters");
+  return Place(found == document.end() ? kEmpty : *found, file.string(), parameters_path);
+}
+
+namespace {
+
+Experiment with_parameters(const Experiment& experiment, const json& parameters, std::string_view path) {
+  Experiment changed = experiment;
+  if (parameters.empty()) return changed;
+  json& merged = changed.document["parameters"];
+  if (!merged.is_object()) merged = json::object();
+  merged.update(parameters);
+  changed.parameters_path = path;  // the others have been read before
+  return changed;
+}
+
+}  // namespace
+
+Experiment Experiment::explored() const {
+  return with_parameters(*this, explore.parameters, "/explore/parameters");
+}
+
+std::vector<Experiment> Experiment::attacked() const {
+  Experiment judged = *this;
+  if (!attack.properties.empty()) {
+    judged.properties = attack.properties;
+    judged.document["properties"] = attack.properties;
+    judged.properties_path = "/attack/properties";
+  }
+  if (attack.parameters.empty()) return {judged};
+  std::vector<Experiment> instances;
+  for (const json& parameters : attack.parameters)
+    instances.push_back(with_parameters(judged, parameters, "/attack/parameters"));
+  return instances;
+}
+
+namespace {
+
+void read_plain(const Place& root, Experiment& experiment) {
+  root.only({"system", "parameters", "explore", "properties", "description"});
+  experiment.is_plain = true;
+  experiment.protocol = root.require("system").text();
+  if (const auto explore = root.find("explore")) {
+    explore->only({"eventually_synchronous", "max_depth", "max_states"});
+    experiment.explore = read_explore(*explore, experiment.n);
+  }
+}
+
+// Which of n, t and the topology a study takes, and what must stand there, its entry knows (experiment/engines/study.hpp).
+void read_study(const Place& root, Experiment& experiment) {
+  root.only({"study", "n", "t", "parameters", "topology", "properties", "seed", "description"});
+  read_seed(root, experiment);
+  experiment.is_study = true;
+  experiment.protocol = root.require("study").text();
+  if (const auto n = root.find("n")) experiment.n = whole32(*n, 1, kMostProcesses);
+  if (const auto t = root.find("t")) experiment.t = whole32(*t, 0, kMostProcesses);
+  if (const auto topology = root.find("topology"))
+    experiment.network.topology =
+        read_topology(*topology, experiment.n, experiment.file.parent_path(), experiment.seed.value_or(1));
+}
+
+void read_instance(const Place& root, Experiment& experiment) {
+  root.only({"protocol",         "n",     "t",         "parameters",    "topology",  "network", "crypto",
+             "faults",           "churn", "joins",     "explore",       "attack",    "verify",  "deploy",
+             "properties",       "runs",  "max_ticks", "warm_up_ticks", "precision", "seed",    "description",
+             "beyond_resilience"});
+  read_seed(root, experiment);
+  experiment.protocol = root.require("protocol").text();
+  experiment.n = whole32(root.require("n"), 1, kMostProcesses);
+  experiment.t = whole32(root.require("t"), 0, kMostProcesses);
+  if (const auto beyond = root.find("beyond_resilience")) experiment.beyond_resilience = beyond->flag();
+  read_sections(root, experiment);
+}
+
+// Traces hold the document and are read in other folders: small graphs from files go with them.
+void inline_graph(Experiment& experiment) {
+  constexpr std::uint32_t kMostInlined = 64;
+  const auto found = experiment.document.find("topology");
+  if (experiment.n > kMostInlined || found == experiment.document.end() || !found->contains("file")) return;
+  *found = topology_as_list(experiment);
+}
+
+}  // namespace
+
+json topology_as_list(const Experiment& experiment) {
+  json links = json::array();
+  for (std::uint32_t from = 0; from < experiment.n; ++from) {
+    const Neighbours to = experiment.network.topology.neighbours(ProcessId{from}, experiment.n);
+    for (std::uint32_t index = 0; index < to.size(); ++index) links.push_back({from, to[index].value});
+  }
+  return {{"type", "list"}, {"links", std::move(links)}, {"directed", true}};
+}
+
+Experiment parse_experiment(json document, const std::filesystem::path& name) {
+  Experiment experiment;
+  experiment.file = name;
+  experiment.document = std::move(document);
+  const Place root = experiment.place();
+  refuse_sweep(root);
+  if (const auto description = root.find("description")) description->text();
+  if (root.has("system")) {
+    read_plain(root, experiment);
+  } else if (root.has("study")) {
+    read_study(root, experiment);
+  } else {
+    read_instance(root, experiment);
+  }
+  read_runs(root, experiment);
+  inline_graph(experiment);
+  return experiment;
+}
+
+json read_document(std::string_view text, const std::filesystem::path& name, const std::vector<std::string>& settings) {
+  json document = faults::parse_json(text, name.string());
+  for (const std::string& setting : settings) apply_setting(document, setting);
+  return document;
+}
+
+Experiment parse_experiment_text(std::string_view text, const std::filesystem::path& name,
+                                 const std::vector<std::string>& settings) {
+  return parse_experiment(read_document(text, name, settings), name);
+}
+
+namespace {
+
+// That of a trace, to be run again by other engines. Its models lie relative to a folder that the trace does not name.
+Experiment experiment_of_trace(const std::filesystem::path& file, const std::vector<std::string>& settings) {
+  json document = world::read_trace(file).experiment;
+  if (document.is_object()) document.erase("verify");
+  for (const std::string& setting : settings) apply_setting(document, setting);
+  return parse_experiment(std::move(document), file);
+}
+
+}  // namespace
+
+Experiment read_experiment(const std::filesystem::path& file, const std::vector<std::string>& settings) {
+  if (file.string().ends_with(".trace.jsonl")) return experiment_of_trace(file, settings);
+  return parse_experiment_text(read_file(file), file, settings);
+}
+
+void find_models(const Experiment& experiment) {
+  const std::filesystem::path& file = experiment.file;
+  for (std::size_t index = 0; index < experiment.verify.models.size(); ++index)
+    if (!std::filesystem::exists(experiment.verify.models[index]))
+      throw InputError(
+          file.string(), fmt::format("/verify/models/{}", index),
+          fmt::format("expected a model file; {} does not exist", experiment.verify.models[index].string()));
+}
+
+}  // namespace parley::cli

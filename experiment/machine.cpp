@@ -1,0 +1,53 @@
+#include "experiment/machine.hpp"
+
+#include <algorithm>
+#include <cstdio>
+#include <fstream>
+#include <new>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include "experiment/result.hpp"
+
+namespace parley::cli {
+
+namespace {
+
+// What RLIMIT_DATA counts. A sanitizer maps terabytes that it never touches.
+std::uint64_t mapped_bytes() {
+  std::uint64_t size = 0, resident = 0, shared = 0, text = 0, library = 0, data = 0;
+  std::ifstream("/proc/self/statm") >> size >> resident >> shared >> text >> library >> data;
+  return data * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE));
+}
+
+}  // namespace
+
+std::uint64_t memory_bytes() {
+  const long pages = sysconf(_SC_PHYS_PAGES);
+  const long page_size = sysconf(_SC_PAGESIZE);
+  std::uint64_t bytes =
+      pages > 0 && page_size > 0 ? static_cast<std::uint64_t>(pages) * static_cast<std::uint64_t>(page_size) : 0;
+  for (const char* limit : {"/sys/fs/cgroup/memory.max", "/sys/fs/cgroup/memory/memory.limit_in_bytes"}) {
+    std::uint64_t allowed = 0;  // "max" reads as none
+    if (std::ifstream(limit) >> allowed && allowed > 0) bytes = bytes == 0 ? allowed : std::min(bytes, allowed);
+  }
+  return bytes;
+}
+
+void end_when_memory_is_full() {
+  const std::uint64_t bytes = memory_bytes();
+  rlimit limit{};
+  if (bytes > mapped_bytes() && getrlimit(RLIMIT_DATA, &limit) == 0) {
+    limit.rlim_cur = std::min<rlim_t>(limit.rlim_cur, bytes);
+    setrlimit(RLIMIT_DATA, &limit);
+  }
+  std::set_new_handler([] {
+    std::fputs(
+        "parley: out of memory, which states and messages in flight have filled; use fewer processes (/n), shorter "
+        "latencies or fewer threads (--threads), each of which makes a run\n",
+        stderr);
+    _exit(kExitUndecided);
+  });
+}
+
+}  // namespace parley::cli

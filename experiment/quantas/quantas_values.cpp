@@ -1,0 +1,38 @@
+#include "experiment/quantas/quantas_values.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace parley::cli::quantas {
+
+namespace {
+
+// What a type of peers, or a member of theirs, reads here.
+std::vector<std::string_view> read_by(std::string_view reader) {
+  if (reader == "pbft") return {"byzantine_count", "committee_id"};
+  if (reader == "raft" || reader == "paxos")
+    return {"committee_id",         "crash_count", "crash_odds",      "crash_recovery_round",
+            "crash_recovery_delay", "submit_rate", "timeout_spacing", "timeout_jitter"};
+  if (reader == "bitcoin" || reader == "ethereum")
+    return {"submitRate", "mineRate",    "defaultMineRate", "mineRates",
+            "mineScaler", "miner_count", "parasiteFault",   "parasiteLead"};
+  if (reader == "parasiteFault") return {"leadThreshold", "peerIndices", "count"};
+  if (reader == "altbit" || reader == "stabledatalink") return {"timeOutRate"};
+  if (reader == "example" || reader == "example2") return {"parameter1", "parameter2", "parameter3", "changePeerType"};
+  return {};
+}
+
+}  // namespace
+
+void note_unread(std::string_view reader, const Place& payload, Notes& notes) {
+  const std::vector<std::string_view> known = read_by(reader);
+  for (const auto& [name, member] : payload.members()) {
+    if (std::find(known.begin(), known.end(), name) == known.end()) {
+      notes.emplace_back(member.path(), "is read by nobody here, and without effect");
+    } else if (name == "parasiteFault") {
+      note_unread(name, member, notes);
+    }
+  }
+}
+
+}  // namespace parley::cli::quantas

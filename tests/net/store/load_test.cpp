@@ -1,0 +1,111 @@
+// What is asked at what time, and what counts.
+#include "net/store/load.hpp"
+
+#include <gtest/gtest.h>
+#include <map>
+#include <set>
+#include <string>
+
+#include "tests/net/store/fake_session.hpp"
+
+namespace parley::store {
+namespace {
+
+TEST(Workload, FollowsItsMix) {
+  Workload workload({.gets = 1, .puts = 2, .swaps = 1, .keys = 10, .value_bytes = 12}, 7);
+  std::map<Call, int> calls;
+  std::set<std::string> keys;
+  std::set<std::string> values;
+  for (int at = 0; at < 4000; ++at) {
+    const Request request = workload.next();
+    ++calls[request.call];
+    keys.insert(request.text.name);
+    if (request.call == Call::kGet) continue;
+    EXPECT_EQ(request.text.value.size(), 12U);
+    EXPECT_TRUE(values.insert(request.text.value).second) << request.text.value;
+  }
+  EXPECT_EQ(keys.size(), 10U);
+  EXPECT_NEAR(calls[Call::kGet], 1000, 150);
+  EXPECT_NEAR(calls[Call::kPut], 2000, 150);
+}
+
+TEST(Workload, RunsWriteNoValueTwice) {
+  const Mix mix{.gets = 0, .puts = 1, .swaps = 0, .keys = 1};
+  EXPECT_NE(Workload(mix, 7, "-a").next().text.value, Workload(mix, 7, "-b").next().text.value);
+}
+
+TEST(Workload, ASkewPrefersTheFirstKeys) {
+  Workload workload({.gets = 1, .puts = 0, .swaps = 0, .keys = 100, .skew = 1}, 7);
+  std::map<std::string, int> keys;
+  for (int at = 0; at < 10'000; ++at) ++keys[workload.next().text.name];
+  EXPECT_NEAR(keys["k0"], 10'000 / 5.187, 250);  // the hundredth harmonic number
+  EXPECT_NEAR(keys["k1"], 10'000 / 5.187 / 2, 200);
+}
+
+TEST(Workload, SwapsExpectWhatWasSeenLast) {
+  Workload workload({.gets = 0, .puts = 0, .swaps = 1, .keys = 1}, 7);
+  EXPECT_EQ(workload.next().text.expected, "");
+  workload.learn("k0", "seen");
+  EXPECT_EQ(workload.next().text.expected, "seen");
+}
+
+class LoadTest : public testing::Test {
+ protected:
+  LoadReport run(const LoadOptions& options, const std::function<bool(const Load&)>& enough) {
+    pool.start();
+    Load load(io, options, [this](Request request, auto done) { pool.submit(std::move(request), std::move(done)); });
+    bool over = false;
+    load.start([&] { over = true; });
+    while (!enough(load)) {
+      if (answers) store.answer_next();
+      io.poll_one();
+    }
+    load.stop();
+    while (store.answer_next()) continue;
+    EXPECT_TRUE(over);
+    return load.take();
+  }
+
+  test::FakeStore store;
+  bool answers = true;
+  boost::asio::io_context io;
+  SessionPool pool{[](const std::string&) {}};
+};
+
+TEST_F(LoadTest, AClosedLoopAsksAgainWhenAnswered) {
+  test::fill(pool, store, 3);
+  const LoadReport report = run({.askers = 3, .warm_up = std::chrono::seconds(0), .length = std::chrono::hours(1)},
+                                [](const Load& load) { return load.answered() == 100; });
+  EXPECT_EQ(report.history.size(), 103U);
+  EXPECT_EQ(report.answered, 103U);
+  EXPECT_EQ(report.served, 100U);
+  EXPECT_EQ(report.latency.count(), 103U);
+  EXPECT_EQ(report.unanswered, 0U);
+}
+
+TEST_F(LoadTest, WhatBeginsInTheWarmUpIsNotMeasured) {
+  test::fill(pool, store, 1);
+  const LoadReport report = run({.warm_up = std::chrono::hours(1), .length = std::chrono::hours(1)},
+                                [](const Load& load) { return load.answered() == 10; });
+  EXPECT_EQ(report.latency.count(), 0U);
+  EXPECT_EQ(report.seconds, 0);
+}
+
+// One session, which answers nobody until 50 have come: each has waited since it came, and not since it was served.
+TEST_F(LoadTest, AnOpenLoopChargesAStallToAllWhoCame) {
+  test::fill(pool, store, 1);
+  answers = false;
+  const LoadReport report = run({.rate = 2000, .warm_up = std::chrono::seconds(0), .length = std::chrono::hours(1)},
+                                [this](const Load&) { return pool.metrics().asked >= 50; });
+  ASSERT_GE(report.latency.count(), 50U);
+  EXPECT_EQ(report.served, 0U);
+  double waited = 0;
+  for (const Exchange& exchange : report.history) {
+    EXPECT_GE(exchange.answered, report.history.front().answered);
+    waited += static_cast<double>(exchange.answered - exchange.asked);
+  }
+  EXPECT_GE(report.latency.mean() * static_cast<double>(report.latency.count()), waited);
+}
+
+}  // namespace
+}  // namespace parley::store

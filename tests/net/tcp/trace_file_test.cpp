@@ -1,0 +1,158 @@
+// A node's trace goes on where it ended, whatever the file holds, and traces that name impossible processes merge.
+#include "net/tcp/trace_file.hpp"
+
+#include <csignal>
+#include <fstream>
+#include <gtest/gtest.h>
+#include <sys/resource.h>
+
+#include "support/error.hpp"
+#include "tests/net/tcp/temp_folder.hpp"
+
+namespace parley::tcp {
+namespace {
+
+using test::TempFolder;
+
+world::Trace header() {
+  world::Trace trace;
+  trace.protocol = "bracha";
+  trace.engine = "node";
+  return trace;
+}
+
+world::TraceStep timer(std::uint64_t tick) {
+  world::TraceStep step;
+  step.kind = world::EventKind::kTimer;
+  step.tick = tick;
+  step.timer = "00";
+  step.sends.push_back({0, std::nullopt, "payload"});
+  return step;
+}
+
+void append_text(const std::string& path, const std::string& text) {
+  std::ofstream(path, std::ios::binary | std::ios::app) << text;
+}
+
+TEST(TraceFile, GoesOnBehindTheLastDurableStep) {
+  const TempFolder folder;
+  const std::string path = folder.file("node.trace.jsonl");
+  {
+    TraceFile file(path, header(), 0);
+    EXPECT_EQ(file.append(timer(1), true), 1U);
+    EXPECT_EQ(file.append(timer(2), false), 2U);
+    EXPECT_EQ(file.append(timer(3), true), 3U);
+    EXPECT_EQ(file.append(timer(4), false), 4U);
+  }
+  append_text(path, "{\"kind\": \"ti");  // torn
+  TraceFile file(path, header(), 1);
+  EXPECT_EQ(file.lines(), 2U) << "step 3 persisted what the log does not hold";
+  EXPECT_EQ(file.payloads(), 2U);
+  EXPECT_EQ(file.append(timer(5), false), 3U);
+  const world::Trace whole = world::read_trace(path);
+  ASSERT_EQ(whole.steps.size(), 3U);
+  EXPECT_EQ(whole.steps[2].tick, 5U);
+}
+
+TEST(TraceFile, PassesOverEmptyLinesAndOddMarks) {
+  const TempFolder folder;
+  const std::string path = folder.file("node.trace.jsonl");
+  { TraceFile(path, header(), 0).append(timer(1), false); }
+  append_text(path, "\n\n{\"kind\": \"start\", \"process\": 0, \"persists\": \"perhaps\"}\n");
+  TraceFile file(path, header(), 0);
+  EXPECT_EQ(file.lines(), 2U);
+  file.append(timer(5), false);
+  EXPECT_EQ(world::read_trace(path).steps.size(), 3U);
+}
+
+TEST(TraceFile, RefusesWhatIsNoTrace) {
+  const TempFolder folder;
+  const std::string path = folder.file("node.trace.jsonl");
+  append_text(path, "no trace\n");
+  EXPECT_THROW(TraceFile(path, header(), 0), InputError);
+}
+
+TEST(TraceFile, KeepsTextsThatAreNoUtf8) {
+  const TempFolder folder;
+  const std::string path = folder.file("node.trace.jsonl");
+  world::TraceStep step = timer(1);
+  step.text = "from a peer: \xff";
+  { TraceFile(path, header(), 0).append(step, false); }
+  EXPECT_EQ(world::read_trace(path).steps.front().text, "from a peer: \xef\xbf\xbd");
+}
+
+TEST(TraceFile, EndsAtItsLimitAndStaysEnded) {
+  const TempFolder folder;
+  const std::string path = folder.file("node.trace.jsonl");
+  constexpr std::uint64_t kMost = 600;
+  std::uint64_t lines = 0;
+  {
+    TraceFile file(path, header(), 0, kMost);
+    while (!file.ended()) lines = file.append(timer(1), true);
+  }
+  EXPECT_GT(lines, 1U);
+  const TraceFile file(path, header(), lines);
+  EXPECT_TRUE(file.ended()) << "with more room there would be a gap";
+  EXPECT_EQ(file.lines(), lines);
+}
+
+// The limit of a file's length stands for a disk's: writes are cut off there.
+TEST(TraceFile, AFullDiskEndsItAtAWholeLineForGood) {
+  const TempFolder folder;
+  const std::string path = folder.file("node.trace.jsonl");
+  const auto old = std::signal(SIGXFSZ, SIG_IGN);
+  rlimit before{};
+  ASSERT_EQ(getrlimit(RLIMIT_FSIZE, &before), 0);
+  std::uint64_t lines = 0;
+  {
+    TraceFile file(path, header(), 0);
+    const rlimit full{600, before.rlim_max};
+    ASSERT_EQ(setrlimit(RLIMIT_FSIZE, &full), 0);
+    while (!file.ended() && lines < 100) lines = file.append(timer(1), true);
+    ASSERT_EQ(setrlimit(RLIMIT_FSIZE, &before), 0);
+    EXPECT_TRUE(file.failed());
+  }
+  std::signal(SIGXFSZ, old);
+  EXPECT_EQ(world::read_trace(path).steps.size(), lines) << "no half line";
+  const TraceFile file(path, header(), lines);
+  EXPECT_TRUE(file.ended());
+  EXPECT_FALSE(file.failed()) << "the disk has room again";
+}
+
+// Process 1 goes on where the trace of process 0 has ended: what it hears from then on cannot be told.
+TEST(MergeTraces, EndWhereASenderHasNoMoreToSay) {
+  world::TraceStep first = timer(1);
+  first.sends.clear();
+  first.sent = 2;
+  world::TraceStep heard = timer(2);
+  heard.kind = world::EventKind::kDeliver;
+  heard.process = 1;
+  heard.sends.clear();
+  world::TraceStep second = heard;
+  second.sequence = 1;
+  world::TraceStep third = heard;
+  third.sequence = 2;
+  world::Trace a = header();
+  a.steps = {first};
+  world::Trace b = header();
+  b.steps = {heard, second, third, timer(9)};
+  const MergedTrace merged = merge_traces({b, a}, Unsent::kEnd);
+  EXPECT_EQ(merged.trace.steps.size(), 3U);
+  EXPECT_EQ(merged.unsent, 2U);
+}
+
+TEST(MergeTraces, NeedsNoMemoryForTheProcessesThatAFileNames) {
+  world::TraceStep step;
+  step.kind = world::EventKind::kDeliver;
+  step.process = 0xffffffff;
+  step.from = 0xfffffffe;
+  step.sends.push_back({0, std::nullopt, ""});
+  world::Trace trace = header();
+  trace.steps = {step};
+  const MergedTrace merged = merge_traces({trace, trace});
+  EXPECT_EQ(merged.trace.steps.size(), 2U);
+  EXPECT_EQ(merged.unsent, 2U);
+}
+
+}  // namespace
+}  // namespace parley::tcp
