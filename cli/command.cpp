@@ -4,6 +4,7 @@
 #include <cstdio>
 #include <exception>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <functional>
 #include <new>
 #include <system_error>
@@ -16,6 +17,10 @@
 #include "cli/output.hpp"
 #include "cli/store_options.hpp"
 #include "experiment/interrupt.hpp"
+#include "experiment/modules/compile.hpp"
+#include "experiment/modules/installation.hpp"
+#include "experiment/modules/registry.hpp"
+#include "experiment/modules/tool.hpp"
 #include "experiment/ranks.hpp"
 #include "support/error.hpp"
 
@@ -33,6 +38,11 @@ void add_common(CLI::App& app, Command& command) {
       ->capture_default_str();
   app.add_option("--timeout", command.timeout_seconds, "stop after so many seconds")->check(seconds_within(1e-6, 1e9));
   app.add_flag("--quiet", command.quiet, "print nothing but errors");
+  CLI::Option* source =
+      app.add_option("--source", command.source, "compile and use the protocol in this folder, or use this module")
+          ->check(path_name());
+  app.add_flag("--optimize", command.optimize, "compile --source for the fastest simulate and attack; takes longer")
+      ->needs(source);
 }
 
 // How many there may be is checked after parsing (check_words), where an error can say what was found.
@@ -168,6 +178,9 @@ void add_other_verbs(CLI::App& app, Command& command) {
   CLI::App& keygen = *app.add_subcommand("keygen", "make an identity, or read one: an Ed25519 key, for its owner only");
   add_common(keygen, command);
   add_files(keygen, command, "FILE");
+  CLI::App& create = *app.add_subcommand("new", "write a small working protocol to start from");
+  add_files(create, command, "DIR");
+  create.add_flag("--quiet", command.quiet, "print nothing but errors");
   CLI::App& report = *app.add_subcommand("report", "the page of a folder of results");
   add_common(report, command);
   add_files(report, command, "DIR");
@@ -187,6 +200,9 @@ int dispatch(Command& command) {
           fmt::format("several ranks share the work of simulate and explore, not of {}", command.verb));
     command.quiet = command.quiet || shared->rank() > 0;
   }
+  if (command.quiet) silence_build_notes();
+  if (!command.source.empty())
+    on_all_ranks([&] { return load_user_module(module_of_source(command.source, command.optimize)), true; });
   if (command.threads == 0)
     command.threads = std::max(1U, std::thread::hardware_concurrency() / (ranks() == nullptr ? 1 : ranks()->here()));
   if (command.verb == "verify") return run_verify(command, stop);
@@ -201,6 +217,7 @@ int dispatch(Command& command) {
   if (command.verb == "conform") return run_conform(command, stop);
   if (command.verb == "replay") return run_replay(command, stop);
   if (command.verb == "tour") return run_tour(command, stop);
+  if (command.verb == "new") return run_new(command);
   if (command.verb == "keygen") return run_keygen(command);
   if (command.verb == "report") return run_report(command, stop);
   return run_list(command, stop);
@@ -231,6 +248,9 @@ int guarded(const std::function<int()>& body) {
   } catch (const std::system_error& error) {  // no thread, no file: from the library, where nobody asked first
     complain(error.what());
     return kExitUnusable;
+  } catch (const BuildInterrupted& error) {
+    complain(error.what());
+    return kExitUndecided;
   } catch (const std::bad_alloc&) {
     complain("out of memory; use a smaller instance or set a limit");
     return kExitUndecided;
@@ -324,7 +344,7 @@ int run_command(int argc, char** argv) {
   }
   const CLI::App* verb = app.get_subcommands().front();
   command.verb = verb->get_name();
-  command.out_given = verb->count("--out") > 0;
+  command.out_given = verb->get_option_no_throw("--out") != nullptr && verb->count("--out") > 0;
   if (command.quiet && command.verb == "node" && verb->count("--log-level") == 0) command.log.level = "error";
   const int status = guarded([&command] { return dispatch(command); });
   const int written = guarded([] {
@@ -332,59 +352,6 @@ int run_command(int argc, char** argv) {
     return static_cast<int>(kExitHolds);
   });
   return status == kExitHolds ? written : status;
-}
-
-VerbOptions verb_options(const Command& command, const Experiment& experiment, const std::atomic<bool>& stop) {
-  VerbOptions options;
-  options.seed = command.seed.value_or(experiment.seed.value_or(1));
-  options.threads = command.threads;
-  options.timeout_seconds = command.timeout_seconds;
-  options.quiet = command.quiet;
-  options.progress = !command.quiet && isatty(STDERR_FILENO) != 0;
-  options.stop = &stop;
-  options.ranks = ranks();
-  options.runs = command.runs;
-  if (!command.engine.empty()) options.engine = command.engine;
-  options.symmetry = command.symmetry;
-  options.reduction = command.reduction;
-  options.partial_order = command.partial_order;
-  options.max_states = command.max_states;
-  options.max_memory_mib = command.max_memory_mib;
-  options.checkpoint = command.checkpoint;
-  options.spill = command.spill;
-  options.walks = command.walks;
-  if (!command.liveness.empty()) options.liveness = command.liveness;
-  return options;
-}
-
-void refuse_missing_links(const ProtocolEntry& entry, const Experiment& experiment) {
-  if (entry.takes_topology || experiment.network.topology.is_complete()) return;
-  experiment.place()
-      .require("topology")
-      .require("type")
-      .fail(fmt::format("expected complete: {} sends to all processes, and only simulate cuts links", entry.name));
-}
-
-int status_after_storing(ExitStatus status, const std::function<void()>& store) {
-  try {
-    store();
-    return status;
-  } catch (const EnvironmentError& error) {
-    complain(error.what());
-    return status == kExitViolated ? kExitViolated : kExitUnusable;
-  }
-}
-
-int finish(const Command& command, const VerbResult& result) {
-  if (!command.quiet) {
-    for (const std::string& line : result.lines) say("{}\n", line);
-    say_text(to_lines(result));
-  }
-  if (ranks() != nullptr && ranks()->rank() > 0) return exit_status(result);
-  return status_after_storing(exit_status(result), [&] {
-    for (const std::filesystem::path& path : store(result, command.out, command.json))
-      if (!command.quiet) say("{}: {}\n", path.string().ends_with(".jsonl") ? "trace" : "file", path.string());
-  });
 }
 
 }  // namespace parley::cli

@@ -39,6 +39,8 @@ struct Command {
   unsigned threads = 0;  // 0: all cores
   double timeout_seconds = 0;
   bool quiet = false;
+  std::filesystem::path source;  // the user's protocol; empty: none
+  bool optimize = false;
 
   std::optional<std::uint64_t> runs;  // simulate --runs, attack --budget
   std::vector<std::string> specs;     // verify --spec
@@ -97,6 +99,7 @@ int run_up(const Command& command, const std::atomic<bool>& stop);
 int run_node(const Command& command, const std::atomic<bool>& stop);
 int run_gateway(const Command& command, const std::atomic<bool>& stop);
 int run_load(const Command& command, const std::atomic<bool>& stop);
+int run_new(const Command& command);
 int run_keygen(const Command& command);
 int run_tour(const Command& command, const std::atomic<bool>& stop);
 int run_report(const Command& command, const std::atomic<bool>& stop);

@@ -17,12 +17,6 @@ namespace parley::cli {
 
 namespace {
 
-int output_error = 0;  // the first one; standard output is one a program
-
-void note_error() {
-  if (output_error == 0) output_error = errno;
-}
-
 // The folder that exists of those that lead to `path`.
 std::filesystem::path existing_ancestor(const std::filesystem::path& path) {
   std::error_code error;
@@ -50,33 +44,6 @@ bool takes_certificates(const std::filesystem::path& path) {
 }
 
 }  // namespace
-
-void open_streams() {
-  for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO})
-    if (fcntl(stream, F_GETFD) == -1) static_cast<void>(open("/dev/null", O_RDWR));  // the lowest free number: this one
-}
-
-void say_text(std::string_view text) {
-  if (std::fwrite(text.data(), 1, text.size(), stdout) != text.size()) note_error();
-}
-
-void flush_output() {
-  if (std::fflush(stdout) != 0) note_error();
-}
-
-void finish_output() {
-  flush_output();
-  if (output_error != 0 && output_error != EPIPE)
-    throw EnvironmentError(std::string("cannot write to standard output: ") + std::strerror(output_error));
-}
-
-void complain(std::string text) {
-  constexpr std::size_t kLongest = 1000;
-  for (char& c : text)
-    if (static_cast<unsigned char>(c) < 0x20 || c == 0x7f) c = '?';
-  if (text.size() > kLongest) text.replace(kLongest / 2, text.size() - kLongest, " ... ");
-  fmt::print(stderr, "parley: {}\n", text);
-}
 
 void check_outputs(const Command& command) {
   if (command.out_given && !takes_files(command.out))

@@ -1,9 +1,15 @@
 # Warnings, linker and sanitizers for every target of the project.
 add_library(parley_options INTERFACE)
-target_include_directories(parley_options INTERFACE ${PROJECT_SOURCE_DIR})
+target_include_directories(parley_options INTERFACE ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/released)
+target_compile_definitions(parley_options INTERFACE PARLEY_VERSION="${PROJECT_VERSION}")
+target_link_libraries(parley_options INTERFACE Boost::headers nlohmann_json::nlohmann_json fmt::fmt PkgConfig::sodium
+                                               pugixml::pugixml parley_z3 Threads::Threads ${CMAKE_DL_LIBS})
+target_link_options(parley_options INTERFACE -Wl,--as-needed)
+# Nobody interposes Parley's functions, so code in a shared library can be as fast as in a program.
+target_compile_options(parley_options INTERFACE -fPIC -fno-semantic-interposition -fvisibility-inlines-hidden)
 target_compile_options(parley_options INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion -Wold-style-cast -Wnon-virtual-dtor
-  -Woverloaded-virtual -Werror)
+  -Woverloaded-virtual $<$<BOOL:${PARLEY_WERROR}>:-Werror>)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # GCC 12 reports false positives inside the standard library and Boost at -O2 and above.
   target_compile_options(parley_options INTERFACE
@@ -30,7 +36,8 @@ endif()
 find_program(PARLEY_CCACHE ccache)
 # Paths below the project are hashed as relative ones, so that clones share the cache.
 if(PARLEY_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} ${PARLEY_CCACHE})
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_DEPEND=1
+      CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${PARLEY_CCACHE})
 endif()
 
 if(PARLEY_SANITIZE)

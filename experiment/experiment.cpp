@@ -171,7 +171,7 @@ void read_plain(const Place& root, Experiment& experiment) {
   }
 }
 
-// Which of n, t and the topology a study takes, and what must stand there, its entry knows (experiment/engines/study.hpp).
+// Which of n, t and the topology a study takes, and what must stand there, its entry knows (engines/study.hpp).
 void read_study(const Place& root, Experiment& experiment) {
   root.only({"study", "n", "t", "parameters", "topology", "properties", "seed", "description"});
   read_seed(root, experiment);

@@ -31,6 +31,12 @@ void set_flag() {
   _exit(kExitUndecided);
 }
 
+void set_deadline(double seconds) {
+  const auto length = std::chrono::duration_cast<std::chrono::steady_clock::duration>(
+      std::chrono::duration<double>(seconds));  // at most 1e9 s: the command line sees to that
+  deadline = std::chrono::steady_clock::now() + length;
+}
+
 bool watch_signals() {
   signal(SIGPIPE, SIG_IGN);
   signal(SIGXFSZ, SIG_IGN);  // a file at its limit is for whoever writes it: a full disk, say
@@ -57,6 +63,18 @@ const std::atomic<bool>& stop_flag() {
   static const bool watched = watch_signals();
   static_cast<void>(watched);
   return stopped;
+}
+
+bool was_signalled() {
+  return received != 0;
+}
+
+DeadlinePause::DeadlinePause() : seconds_left_(seconds_left()) {
+  deadline = std::chrono::steady_clock::time_point::max();
+}
+
+DeadlinePause::~DeadlinePause() {
+  if (seconds_left_) set_deadline(*seconds_left_);
 }
 
 StopRelay::StopRelay(const std::atomic<bool>& flag)
@@ -90,12 +108,13 @@ std::optional<double> seconds_left() {
 
 Deadline::Deadline(double seconds) {
   if (seconds <= 0) return;
-  const auto length = std::chrono::duration_cast<std::chrono::steady_clock::duration>(
-      std::chrono::duration<double>(seconds));  // at most 1e9 s: the command line sees to that
-  deadline = std::chrono::steady_clock::now() + length;
-  watcher_ = std::thread([this, seconds] {
+  set_deadline(seconds);
+  watcher_ = std::thread([this] {
+    constexpr double kPausedPoll = 0.02;
     std::unique_lock lock(mutex_);
-    if (!condition_.wait_for(lock, std::chrono::duration<double>(seconds), [this] { return over_; })) set_flag();
+    for (double left = 0; (left = seconds_left().value_or(kPausedPoll)) > 0;)
+      if (condition_.wait_for(lock, std::chrono::duration<double>(left), [this] { return over_; })) return;
+    set_flag();
   });
 }
 

@@ -18,6 +18,21 @@ namespace parley::cli {
 // start, for they inherit which signals are blocked.
 const std::atomic<bool>& stop_flag();
 
+// Whether Ctrl-C or SIGTERM has arrived.
+bool was_signalled();
+
+// While one lives, the time of --timeout stands still.
+class DeadlinePause {
+ public:
+  DeadlinePause();
+  ~DeadlinePause();
+  DeadlinePause(const DeadlinePause&) = delete;
+  DeadlinePause& operator=(const DeadlinePause&) = delete;
+
+ private:
+  std::optional<double> seconds_left_;
+};
+
 // The flag as a stop token, for engines that wait for one.
 class StopRelay {
  public:

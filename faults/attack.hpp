@@ -23,6 +23,7 @@
 #include <vector>
 
 #include "faults/plan.hpp"
+#include "protocols/core/erased.hpp"
 #include "protocols/core/process.hpp"
 
 namespace parley::faults {
@@ -38,9 +39,17 @@ concept HasSecondFace = requires(const typename P::Config& config) {
 };
 
 template <class A>
-concept HasMemory = requires {
+concept HasMemory = std::same_as<A, ErasedAttack> || requires {
   { A::kMemory } -> std::convertible_to<std::size_t>;
 };
+
+template <class A>
+std::size_t memory_of(const A&) {
+  return A::kMemory;
+}
+inline std::size_t memory_of(const ErasedAttack& attack) {
+  return attack.ops->memory;
+}
 
 // Where a protocol has no attacks.
 struct NoAttack {};
@@ -61,7 +70,7 @@ template <class A>
 bool set_parameter(A& attack, const std::string& name, std::uint64_t value) {
   bool found = false;
   const auto set = [&]<std::size_t Index>(std::integral_constant<std::size_t, Index>) {
-    if (names::field_name<A, Index>() != name) return;
+    if (reflect::kFieldNames<A>[Index] != name) return;
     auto& field = boost::pfr::get<Index>(attack);
     using Field = std::remove_reference_t<decltype(field)>;
     if constexpr (std::is_same_v<Field, ProcessId>) {
@@ -89,14 +98,7 @@ using AttackOf = typename detail::AttackOf<P>::Type;
 // The names of the parameters of attack A.
 template <class A>
 std::vector<std::string> parameter_names() {
-  std::vector<std::string> parameters;
-  if constexpr (!std::is_empty_v<A>) {
-    [&]<std::size_t... Index>(std::index_sequence<Index...>) {
-      (parameters.emplace_back(names::field_name<A, Index>()), ...);
-    }
-    (std::make_index_sequence<boost::pfr::tuple_size_v<A>>{});
-  }
-  return parameters;
+  return {reflect::kFieldNames<A>.begin(), reflect::kFieldNames<A>.end()};
 }
 
 template <class P>

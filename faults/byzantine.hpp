@@ -146,9 +146,10 @@ class ByzantineStep {
   }
 
   void remember(const typename P::Message& message) {
-    for_each_attack([&]<class A>(const A&, Layer<P>& layer) {
+    for_each_attack([&]<class A>([[maybe_unused]] const A& attack, Layer<P>& layer) {
       if constexpr (HasMemory<A>) {
-        if (layer.held.size() == A::kMemory) layer.held.erase(layer.held.begin());
+        if (memory_of(attack) == 0) return;
+        if (layer.held.size() == memory_of(attack)) layer.held.erase(layer.held.begin());
         layer.held.push_back({0, {0, std::nullopt, message}});
       }
     });

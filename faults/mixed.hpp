@@ -22,6 +22,7 @@
 #include "protocols/core/equal.hpp"
 #include "protocols/core/print.hpp"
 #include "protocols/core/process.hpp"
+#include "protocols/core/scratch.hpp"
 
 namespace parley::faults {
 
@@ -41,6 +42,9 @@ template <class P>
 struct MixedState {
   typename P::State honest{};                // of a Byzantine process: its first face
   std::vector<ByzantineState<P>> byzantine;  // one when the process is Byzantine
+
+  const ProtocolTable& table() const requires ErasedProcess<P> { return honest.table(); }
+  static MixedState default_of(const ProtocolTable& table) { return {P::State::default_of(table), {}}; }
 };
 
 // REQUIRES, for running: Mixed<P>::validate finds no problem.
@@ -51,7 +55,9 @@ struct MixedConfig {
     n = honest.n;
     if constexpr (requires { honest.t; }) t = honest.t;
     clients = process_count(honest) - honest.n;
-    if constexpr (HasSecondFace<P>) second = P::second_face(honest);
+    if constexpr (HasSecondFace<P>) {
+      if (facts_of<P>(honest).has_second_face) second = P::second_face(honest);
+    }
     set_plan(std::move(faults));
   }
 
@@ -70,6 +76,8 @@ struct MixedConfig {
   std::optional<typename P::Config> second;       // of second faces, where P declares one
   std::vector<std::vector<AttackOf<P>>> attacks;  // of each Byzantine process
 
+  const ProtocolTable& table() const requires ErasedProcess<P> { return honest.table(); }
+
   Role<P> role(std::uint32_t index) const {
     return {plan.byzantine[index], attacks[index], honest, uses_second_inputs(index) ? *second : honest};
   }
@@ -80,7 +88,13 @@ struct MixedConfig {
     for (const StrategySpec& spec : plan.byzantine[role].strategies) {
       const auto* wanted = std::get_if<ProtocolAttack>(&spec);
       if (wanted == nullptr) continue;
-      if (std::optional<AttackOf<P>> made = make_attack<P>(*wanted)) attacks[role].push_back(*std::move(made));
+      std::optional<AttackOf<P>> made;
+      if constexpr (ErasedProcess<P>) {
+        made = ErasedAttack::find(table(), wanted->attack, wanted->parameters);
+      } else {
+        made = make_attack<P>(*wanted);
+      }
+      if (made) attacks[role].push_back(*std::move(made));
     }
   }
   bool uses_second_inputs(std::uint32_t index) const {
@@ -173,7 +187,7 @@ struct Mixed {
   static std::optional<ConfigProblem> validate(const Config& config) {
     std::optional<ConfigProblem> problem = P::validate(config.honest);
     if (problem && !problem->beyond_resilience) return problem;
-    if (auto of_plan = validate_plan<P>(config.plan, process_count(config))) return of_plan;
+    if (auto of_plan = validate_plan(facts_of<P>(config.honest), config.plan, process_count(config))) return of_plan;
     return problem;
   }
 
@@ -192,7 +206,8 @@ struct Mixed {
   // although nothing is expected of it in the end.
   static ProcessSet correct(const Config& config) {
     ProcessSet correct = ProcessSet::first(process_count(config));
-    discounted(config.plan, std::is_same_v<Durable, NoDurable>).for_each([&](ProcessId id) { correct.erase(id); });
+    const bool forgets = !facts_of<P>(config.honest).has_durable;
+    discounted(config.plan, forgets).for_each([&](ProcessId id) { correct.erase(id); });
     return correct;
   }
 
@@ -212,13 +227,13 @@ struct Mixed {
     const std::vector<StrategySpec>& strategies = role.fault.strategies;
     const bool wiped = std::any_of(strategies.begin(), strategies.end(),
                                    [](const StrategySpec& spec) { return std::holds_alternative<WipedDisk>(spec); });
-    const Durable durable = wiped ? Durable{} : written;
+    const Durable durable = wiped ? default_value<Durable>(config) : written;
     State state{P::initial(config.honest, self, durable), {}};
     ByzantineState<P>& byzantine = state.byzantine.emplace_back();
     byzantine.role = index;
     byzantine.layers.resize(strategies.size());
     if (role.two_faced()) byzantine.second.push_back(P::initial(role.second_config, self, durable));
-    if (equal(written, Durable{})) return state;
+    if (equal(written, default_value<Durable>(config))) return state;
     for (std::size_t layer = 0; layer < strategies.size(); ++layer)
       std::visit(
           [&](const auto& strategy) {
@@ -230,10 +245,7 @@ struct Mixed {
   }
 
   // Handlers of P append to a buffer of P's effects; one a thread is lent to all steps, so that none allocates.
-  static ByzantineScratch<P>& scratch() {
-    thread_local ByzantineScratch<P> lent;
-    return lent;
-  }
+  static ByzantineScratch<P>& scratch() { return thread_scratch<ByzantineScratch<P>>(); }
 
   template <class Handler>
   static void honestly(Context<Mixed>& context, Handler&& handler) {

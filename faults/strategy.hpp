@@ -27,6 +27,7 @@
 
 #include "protocols/core/choices.hpp"
 #include "protocols/core/effects.hpp"
+#include "protocols/core/facts.hpp"
 #include "protocols/core/ids.hpp"
 #include "protocols/core/walk.hpp"
 
@@ -89,26 +90,29 @@ struct Scene {
   Choices& choices;
 };
 
+// Of its kind, in ProtocolFacts::message_kinds.
+template <class Message>
+std::size_t kind_index(const Message& message) {
+  if constexpr (walk_detail::kIsVariant<Message> || walk_detail::IsErased<Message>) {
+    return message.index();
+  } else {
+    return 0;
+  }
+}
+
 // The kind of a message is the name of its alternative, or of the message itself when it is no variant.
 template <class Message>
 std::string_view kind_of(const Message& message) {
-  if constexpr (walk_detail::kIsVariant<Message>) {
-    return std::visit([](const auto& chosen) { return names::type_name<std::remove_cvref_t<decltype(chosen)>>(); },
-                      message);
+  if constexpr (walk_detail::IsErased<Message>) {
+    return message.table().facts.message_kinds[message.index()];
   } else {
-    return names::type_name<Message>();
+    return facts_detail::Kinds<Message>::kNames[kind_index(message)];
   }
 }
 
 template <class Message>
 std::vector<std::string_view> kinds_of() {
-  if constexpr (walk_detail::kIsVariant<Message>) {
-    return []<class... T>(std::type_identity<std::variant<T...>>) {
-      return std::vector<std::string_view>{names::type_name<T>()...};
-    }(std::type_identity<Message>{});
-  } else {
-    return {names::type_name<Message>()};
-  }
+  return {facts_detail::Kinds<Message>::kNames.begin(), facts_detail::Kinds<Message>::kNames.end()};
 }
 
 // An empty list of kinds selects every message.

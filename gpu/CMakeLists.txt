@@ -17,9 +17,10 @@ else()
 endif()
 
 # Each for an instruction set of its own, and few headers.
-parley_library(parley_gpu SOURCES ${sources} DEPS PkgConfig::sodium Threads::Threads ${CMAKE_DL_LIBS} BATCH 0)
+parley_part(gpu hot SOURCES ${sources})
+set_target_properties(parley_part_gpu PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 if(isal_FOUND)
-  target_link_libraries(parley_gpu PUBLIC PkgConfig::isal)
-  target_compile_definitions(parley_gpu PRIVATE PARLEY_ISAL)
+  target_link_libraries(parley_part_gpu PRIVATE PkgConfig::isal)
+  target_compile_definitions(parley_part_gpu PRIVATE PARLEY_ISAL)
 endif()
 include(cuda.cmake)

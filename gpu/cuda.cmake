@@ -1,7 +1,6 @@
 # The CUDA backend is a library of its own, which the program loads where it is there (gpu/cuda_library.cpp): compiling
 # it takes minutes, and nothing else waits for it. It is built with everything else where nvcc compiles a small kernel
 # for both architectures; a missing nvcc, or one that does not work, is no error and no warning.
-option(PARLEY_CUDA "Build the CUDA backend where nvcc works" ON)
 
 # What both sides must agree on; a library that was built from other headers is not used.
 file(GLOB interface CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.hpp ${CMAKE_CURRENT_SOURCE_DIR}/arith/*.hpp
@@ -53,7 +52,7 @@ add_custom_command(
   COMMENT "Compiling the CUDA kernels for sm_80 and sm_90"
   VERBATIM)
 add_library(parley_cuda SHARED ${object} batch.cpp ed25519/key_registry.cpp)
-set_target_properties(parley_cuda PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR} LINKER_LANGUAGE CXX
+set_target_properties(parley_cuda PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR} LINKER_LANGUAGE CXX
                                              PARLEY_PTXAS_LOG ${ptxas_log} PARLEY_OBJECT ${object}
                                              PARLEY_INCLUDE ${cuda_root}/../include)
 target_link_libraries(parley_cuda PRIVATE parley_options PkgConfig::sodium ${PARLEY_CUDART} Threads::Threads

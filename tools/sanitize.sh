@@ -30,10 +30,7 @@ sanitized() {
 }
 
 all_tests() {
-  local folder
-  for folder in tests/*/; do
-    compgen -G "${folder}*_test.cpp" >/dev/null && echo "test_$(basename "$folder")"
-  done
+  find tests -name '*_test.cpp' -not -path '*/data/*' -printf '%h\n' | sed 's|.*/|test_|' | sort -u
 }
 
 fuzzed() {

@@ -6,8 +6,8 @@ parley_packages=(
   g++ cmake ninja-build ccache mold pkg-config
   libz3-dev libsodium-dev libprotobuf-dev protobuf-compiler
   librapidcheck-dev libgtest-dev libbenchmark-dev
-  nlohmann-json3-dev libcli11-dev libfmt-dev libspdlog-dev cvc5
-  libgmp-dev libisal-dev libssl-dev libopenmpi-dev openmpi-bin
+  nlohmann-json3-dev libcli11-dev libfmt-dev libspdlog-dev libpugixml-dev cvc5
+  libgmp-dev libisal-dev libssl-dev libopenmpi-dev openmpi-bin dpkg-dev file git
 )
 
 # Tests that need these are skipped without them: a browser, for the page of explore --serve.
@@ -66,6 +66,7 @@ parley_update_index() {
   fi || echo "parley: apt-get update failed; going on with the package index as it is" >&2
 }
 
+# parley_install [PACKAGE...]: what the build needs, and these.
 parley_install() {
   if ! command -v dpkg-query >/dev/null; then
     parley_have_tools ||
@@ -73,7 +74,7 @@ parley_install() {
     return 0
   fi
   local -a missing
-  mapfile -t missing < <(parley_missing "${parley_packages[@]}")
+  mapfile -t missing < <(parley_missing "${parley_packages[@]}" "$@")
   local boost
   boost=$(parley_missing_boost)
   [[ ${#missing[@]} -eq 0 && -z $boost ]] && return
@@ -94,7 +95,7 @@ parley_have_tools() {
   done
 }
 
-# parley_build TARGET: Ninja configures again by itself when a CMake file changed; a half-made build folder has no
+# parley_build TARGET...: Ninja configures again when a CMake file changed; a half-made build folder has no
 # build.ninja.
 parley_build() {
   if [[ ! -f build/build.ninja ]]; then
@@ -104,5 +105,5 @@ parley_build() {
       parley_fail "configuring failed; the log is above"
     }
   fi
-  ninja -C build -j "$(nproc)" "$1" || parley_fail "the build failed; the errors are above"
+  ninja -C build -j "$(nproc)" "$@" || parley_fail "the build failed; the errors are above"
 }

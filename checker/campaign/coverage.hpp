@@ -48,14 +48,4 @@ struct Coverage {
 // One more run for each property of the set.
 void count_runs(PropertySet set, std::vector<std::uint64_t>& by_property);
 
-// Of its kind, in Coverage::delivered_kinds.
-template <class Message>
-std::size_t kind_index(const Message& message) {
-  if constexpr (walk_detail::kIsVariant<Message>) {
-    return message.index();
-  } else {
-    return 0;
-  }
-}
-
 }  // namespace parley::faults

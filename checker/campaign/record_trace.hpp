@@ -17,7 +17,7 @@ world::Trace record_trace(const typename P::Config& config, const Case& found) {
   const ProcessSet correct = M::correct(mixed);
   world::World<M> world(mixed, correct);
   world::Trace trace;
-  trace.protocol = P::kName;
+  trace.protocol = facts_of<P>(config).name;
   trace.engine = "attack";
   for (std::uint32_t id = 0; id < world.size(); ++id)
     if (!correct.contains(ProcessId{id})) trace.faulty.push_back(id);

@@ -43,7 +43,7 @@ class CampaignRun : public Runner {
         config_(config),
         stepper_(config_),
         choices_(rng_),
-        locals_(process_count(config)),
+        locals_(world::all_unstarted<M>(config_)),
         sent_(process_count(config)) {}
 
   // Run number `index` of the campaign with `seed`. `recording`, when given, is filled.
@@ -116,7 +116,7 @@ class CampaignRun : public Runner {
     armed_.clear();
     std::fill(sent_.begin(), sent_.end(), 0U);
     for (world::LocalState<M>& local : locals_) {
-      local.durable = typename P::Durable{};
+      reset_value(local.durable);
       local.up = false;
     }
     stages_.reset(mix_.schedule.crashes);

@@ -294,4 +294,22 @@ void count_mix(const Mix& mix, bool guided, Coverage& coverage) {
     coverage.strategy_runs[index] += (seen >> index) & 1;
 }
 
+SwarmSpace swarm_space(CampaignOptions options, const ProtocolFacts& facts, std::uint32_t n, std::uint32_t processes) {
+  SwarmSpace space;
+  space.n = n;
+  space.processes = processes;
+  space.durable = facts.has_durable;
+  space.second_face = facts.has_second_face;
+  space.has_timers = facts.has_timers;
+  space.stands_liars = facts.tolerates_byzantine;
+  space.kinds.assign(facts.message_kinds.begin(), facts.message_kinds.end());
+  for (const AttackFacts& attack : facts.attacks)
+    space.attacks.push_back({std::string(attack.name), {attack.parameters.begin(), attack.parameters.end()}});
+  space.options = std::move(options);
+  // Nobody who is on time is left out.
+  if (space.is_synchronous()) space.options.network.withholding = space.options.narrow_links = false;
+  choose_strategies(space);
+  return space;
+}
+
 }  // namespace parley::faults

@@ -63,28 +63,13 @@ void draw_mix(Rng& rng, const SwarmSpace& space, Mix& mix);
 // One more run with that mix.
 void count_mix(const Mix& mix, bool guided, Coverage& coverage);
 
+SwarmSpace swarm_space(CampaignOptions options, const ProtocolFacts& facts, std::uint32_t n, std::uint32_t processes);
+
 template <Process P>
-SwarmSpace swarm_space(const CampaignOptions& options, const typename P::Config& config) {
-  SwarmSpace space;
-  space.n = config.n;
-  space.processes = process_count(config);
-  space.durable = !std::is_same_v<typename P::Durable, NoDurable>;
-  space.second_face = HasSecondFace<P>;
-  space.has_timers = !std::is_same_v<typename P::Timer, NoTimer>;
-  if constexpr (requires { P::kStandsLiars; }) space.stands_liars = P::kStandsLiars;
-  for (const std::string_view kind : kinds_of<typename P::Message>()) space.kinds.emplace_back(kind);
-  if constexpr (HasAttacks<P>) {
-    [&]<class... A>(std::type_identity<std::variant<A...>>) {
-      (space.attacks.push_back({std::string(A::kName), parameter_names<A>()}), ...);
-    }(std::type_identity<typename P::Attack>{});
-  }
-  space.options = options;
+SwarmSpace swarm_space(CampaignOptions options, const typename P::Config& config) {
   if constexpr (requires { P::fallible(config); })
-    if (options.faulty_processes.empty()) space.options.faulty_processes = P::fallible(config);
-  // Nobody who is on time is left out.
-  if (space.is_synchronous()) space.options.network.withholding = space.options.narrow_links = false;
-  choose_strategies(space);
-  return space;
+    if (options.faulty_processes.empty()) options.faulty_processes = P::fallible(config);
+  return swarm_space(std::move(options), facts_of<P>(config), config.n, process_count(config));
 }
 
 }  // namespace parley::faults

@@ -80,8 +80,9 @@ class SteeredWorld final : public Steering {
   std::string violation(bool ends) const override {
     const auto& monitor = worlds_.back().monitor();
     const PropertySet broken = ends ? monitor.broken() | monitor.unfulfilled() : monitor.broken();
-    for (std::size_t i = 0; i < P::Problem::kProperties.size(); ++i)
-      if (broken.contains(i)) return std::string(P::Problem::kProperties[i].name);
+    const std::span<const PropertyInfo> properties = facts_of<P>(config_).properties;
+    for (std::size_t i = 0; i < properties.size(); ++i)
+      if (broken.contains(i)) return std::string(properties[i].name);
     return {};
   }
 

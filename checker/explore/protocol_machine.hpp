@@ -52,9 +52,11 @@ class ProtocolMachine final : public Machine {
 
   std::uint32_t slots() const override { return static_cast<std::uint32_t>(identities_.size()); }
   std::uint32_t processes() const override { return process_count(*config_); }
-  std::span<const PropertyInfo> properties() const override { return Problem::kProperties; }
+  std::span<const PropertyInfo> properties() const override { return facts_of<P>(*config_).properties; }
 
-  std::uint32_t unborn(std::uint32_t slot) override { return intern_local(slot, Local{}); }
+  std::uint32_t unborn(std::uint32_t slot) override {
+    return intern_local(slot, Local{world::unstarted<P>(*config_), false, 0, {}});
+  }
   std::uint32_t start_input(std::uint32_t slot) override { return inputs_[slot].intern({EventKind::kStart, 0, 0}); }
 
   std::uint32_t local_count(std::uint32_t slot) const override {
@@ -191,6 +193,10 @@ class ProtocolMachine final : public Machine {
     std::size_t sum = payload_ids_.bytes() + monitor_ids_.bytes() + knowledge_.bytes();
     for (std::size_t slot = 0; slot < locals_.size(); ++slot)
       sum += inputs_[slot].bytes() + local_ids_[slot].bytes() * 2 + locals_[slot].capacity() * sizeof(Local);
+    if constexpr (ErasedProcess<P>) {
+      for (const std::vector<Local>& all : locals_)
+        if (!all.empty()) sum += all.size() * (all[0].at.state.heap_bytes() + all[0].at.durable.heap_bytes());
+    }
     return sum;
   }
 
@@ -327,13 +333,15 @@ class ProtocolMachine final : public Machine {
     return scratch;
   }
   // Numbers `value` by its canonical bytes and keeps it under its number.
-  template <class T>
-  std::uint32_t keep(Interner<std::byte>& ids, std::vector<T>& values, const T& value) {
+  template <class T, class Value>
+  std::uint32_t keep(Interner<std::byte>& ids, std::vector<T>& values, Value&& value) {
     const auto place = ids.intern(bytes_of(value, scratch_));
-    if (place.fresh) values.push_back(value);
+    if (place.fresh) values.push_back(std::forward<Value>(value));
     return place.id;
   }
-  std::uint32_t intern_local(std::uint32_t slot, Local local) { return keep(local_ids_[slot], locals_[slot], local); }
+  std::uint32_t intern_local(std::uint32_t slot, Local&& local) {
+    return keep(local_ids_[slot], locals_[slot], std::move(local));
+  }
   std::uint32_t intern_payload(const Message& message) { return keep(payload_ids_, payloads_, message); }
   std::uint32_t intern_timer(const Timer& timer) { return keep(timer_ids_, timers_, timer); }
   std::uint32_t intern_monitor(const Problem& problem) { return keep(monitor_ids_, monitors_, problem); }

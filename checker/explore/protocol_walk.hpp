@@ -29,7 +29,7 @@ class ProtocolWalk final : public Walk {
     if (path.empty()) return beginnings();
     if (!go_to(path)) return std::nullopt;
     WalkView view;
-    view.trace = trace_of<P>({}, run_->steps(), options_.byzantine);
+    view.trace = trace_of<P>({}, run_->steps(), options_.byzantine, facts_of<P>(config_).name);
     const Judgement now = system_.judge(run_->state());
     view.broken = now.broken;
     view.witnessed = now.witnessed;
@@ -69,7 +69,7 @@ class ProtocolWalk final : public Walk {
     out_.clear();
     system_.initial(out_);
     WalkView view;
-    view.trace = trace_of<P>({}, {}, options_.byzantine);
+    view.trace = trace_of<P>({}, {}, options_.byzantine, facts_of<P>(config_).name);
     for (std::uint32_t at = 0; at < out_.size(); ++at) {
       WalkStep& step = view.steps.emplace_back();
       step.kind = "start";
@@ -165,7 +165,7 @@ class ProtocolWalk final : public Walk {
     const world::LocalState<P>& local = run_->world().local(id);
     process.up = local.up;
     process.state = to_text(symbolic(local.state));
-    if constexpr (!std::is_same_v<typename P::Durable, NoDurable>) process.durable = to_text(symbolic(local.durable));
+    if (facts_of<P>(config_).has_durable) process.durable = to_text(symbolic(local.durable));
     for (const typename P::Timer& timer : run_->world().armed(id)) process.timers.push_back(to_text(symbolic(timer)));
     for (std::uint32_t from = 0; from < run_->world().size(); ++from)
       for (const auto& payload : run_->world().sent(ProcessId{from}))

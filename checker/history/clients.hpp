@@ -46,8 +46,8 @@ class ClientRecorder {
 
 // The clients' history of a trace, found by carrying it out as far as that is possible. None where a client is faulty:
 // what it had done to the registers nobody knows. Times are those of the nodes' clock for real runs, else the order of
-// steps.
-template <HasRegisterClients P>
+// steps. REQUIRES: the outputs of P are those of a replicated log.
+template <Process P>
 std::optional<RegisterHistory> client_history(const world::Trace& trace, const typename P::Config& config) {
   const ProcessSet correct = world::correct_in(trace, process_count(config));
   for (std::uint32_t client = config.n; client < process_count(config); ++client)
@@ -55,12 +55,13 @@ std::optional<RegisterHistory> client_history(const world::Trace& trace, const t
   world::World<P> world(config, correct);
   ClientRecorder recorder;
   for (std::size_t at = 0; at < trace.steps.size(); ++at) {
-    const std::optional<world::Event<P>> event = world::event_of<P>(trace.steps[at]);
+    const std::optional<world::Event<P>> event = world::event_of<P>(trace.steps[at], value_ops_of<P>(config));
     if (!event || event->process.value >= world.size() || world.refusal(*event) != world::Refusal::kNone) break;
     Choices choices = Choices::lenient(event->choices);
     const std::uint64_t time = trace.engine == "node" ? trace.steps[at].tick : at;
     for (const Effect<P>& effect : world.apply(*event, choices))
-      if (const auto* emit = std::get_if<Emit<P>>(&effect)) recorder.observe(event->process, emit->output, time);
+      if (const auto* emit = std::get_if<Emit<P>>(&effect))
+        recorder.observe(event->process, typed<problems::ReplicatedLogOutput>(emit->output), time);
   }
   return recorder.take();
 }

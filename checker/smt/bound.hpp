@@ -1,6 +1,6 @@
 // How many segments a run needs, and whether "no violation with that many segments" proves a specification.
 //
-// Runs are maximal (models/automata/threshold_automaton.hpp). A segment is a stretch of a run given by its first configuration
+// Runs are maximal (threshold_automaton.hpp). A segment is a stretch of a run given by its first configuration
 // and a firing count for each rule. What the encoding (encoding.hpp) demands of a segment with counts c from
 // configuration s to configuration e:
 //   (S1) e = s + effect of c, and all counters of e are >= 0;

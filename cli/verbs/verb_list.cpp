@@ -1,10 +1,12 @@
 // `list`: protocol by verb, and for every empty cell the reason.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "cli/command.hpp"
 #include "cli/output.hpp"
 #include "cli/verbs/kernels.hpp"
 #include "cli/verbs/run_study.hpp"
+#include "experiment/modules/catalog.hpp"
 
 namespace parley::cli {
 
@@ -15,34 +17,33 @@ struct Cell {
   std::string reason;  // of an empty cell, or a remark
 };
 
-std::vector<std::pair<std::string, Cell>> row_of(const ProtocolEntry& entry) {
-  const bool mapped = entry.project != nullptr;
+std::vector<std::pair<std::string, Cell>> row_of(const ProtocolSummary& entry) {
+  const bool mapped = !entry.models.empty();
   const std::string models = mapped ? fmt::format("{}", fmt::join(entry.models, ", ")) : std::string(entry.no_model);
   return {{"verify", {mapped, models}},
-          {"explore", {entry.explore != nullptr, ""}},
-          {"simulate", {entry.simulate != nullptr, ""}},
-          {"attack", {entry.attack != nullptr, ""}},
-          {"up", {entry.node != nullptr, ""}},
+          {"explore", {true, ""}},
+          {"simulate", {true, ""}},
+          {"attack", {true, ""}},
+          {"up", {true, ""}},
           {"conform", {mapped, models}}};
 }
 
-std::vector<std::pair<std::string, Cell>> row_of(const StudyEntry& entry) {
+std::vector<std::pair<std::string, Cell>> row_of(const StudySummary& entry) {
   const std::string computed = "a study: it is computed, and no process runs";
   const std::string unanswered = "the study has no answer for it";
   std::vector<std::pair<std::string, Cell>> row{{"verify", {false, computed}}};
-  for (const StudyVerb verb : {StudyVerb::kExplore, StudyVerb::kSimulate, StudyVerb::kAttack}) {
-    const bool answers = answer_of(entry, verb) != nullptr;
-    row.push_back({std::string(to_string(verb)), {answers, answers ? "" : unanswered}});
-  }
+  for (const auto& [verb, answers] :
+       {std::pair{"explore", entry.explores}, {"simulate", entry.simulates}, {"attack", entry.attacks}})
+    row.push_back({verb, {answers, answers ? "" : unanswered}});
   row.push_back({"up", {false, computed}});
   row.push_back({"conform", {false, computed}});
   return row;
 }
 
 // Protocols or studies: a line each, its number of full cells, and the reasons of the others.
-template <class Entry>
-void add_rows(const std::vector<Entry>& entries, std::string& text, std::string& reasons, VerbResult& result) {
-  for (const Entry& entry : entries) {
+template <class Entries>
+void add_rows(const Entries& entries, std::string& text, std::string& reasons, VerbResult& result) {
+  for (const auto& entry : entries) {
     text += fmt::format("{:<22} {:<11}", entry.name, entry.family);
     double cells = 0;
     for (const auto& [verb, cell] : row_of(entry)) {
@@ -73,11 +74,11 @@ int run_list(const Command& command, const std::atomic<bool>& stop) {
   VerbResult result;
   result.verb = "list";
   std::string text = fmt::format("{:<22} {:<11}", "protocol", "family");
-  for (const auto& [verb, cell] : row_of(registry().front())) text += fmt::format(" {:<9}", verb);
+  for (const auto& [verb, cell] : row_of(ProtocolSummary{})) text += fmt::format(" {:<9}", verb);
   text += '\n';
   std::string reasons;
-  add_rows(registry(), text, reasons, result);
-  add_rows(study_registry(), text, reasons, result);
+  add_rows(protocol_summaries(), text, reasons, result);
+  add_rows(study_summaries(), text, reasons, result);
   if (!command.quiet) say("{}\n{}", text, reasons);
   store(result, command.out, command.json);
   return kExitHolds;

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "experiment/cluster/cluster_folder.hpp"
+#include "experiment/modules/registry.hpp"
 #include "net/cluster/disk_fault_text.hpp"
 #include "net/sim/churn.hpp"
 #include "net/tcp/cluster.hpp"
@@ -137,6 +138,7 @@ void LocalCluster::spawn(std::uint32_t id) {
     words.emplace_back("--no-trace");
   }
   if (!options_.trace && experiment_.deploy.kills.empty()) words.emplace_back("--quiet");  // nobody counts outputs
+  for (std::string& word : user_module_arguments()) words.push_back(std::move(word));
   if (options_.status) words.emplace_back("--status");
   if (options_.metrics) {
     tcp::Address metrics = *options_.metrics;

@@ -4,16 +4,19 @@
 #include "checker/campaign/campaign.hpp"
 #include "experiment/engines/attack_summary.hpp"
 #include "experiment/engines/instance.hpp"
+#include "experiment/modules/hot_loops.hpp"
 #include "experiment/modules/protocol_entry.hpp"
 
 namespace parley::cli {
 
 template <Process P>
 VerbResult attack(const Experiment& experiment, const VerbOptions& verb) {
-  static_cast<void>(mixed_config<P>(experiment));
-  return attack_with(experiment, verb, P::Problem::kProperties,
-                     [](const Experiment& instance, const faults::CampaignOptions& options) {
-                       return faults::run_campaign<P>(options, honest_config<P>(instance));
+  const faults::MixedConfig<P> config = mixed_config<P>(experiment);
+  const HotLoops* hot = ErasedProcess<P> ? loaded_module(experiment.protocol).hot_loops : nullptr;
+  return attack_with(experiment, verb, facts_of<P>(config.honest).properties,
+                     [hot](const Experiment& instance, const faults::CampaignOptions& options) {
+                       return faults::run_campaign(options, erase_config<P>(honest_config<P>(instance)),
+                                                   hot == nullptr ? nullptr : hot->make_runner);
                      });
 }
 

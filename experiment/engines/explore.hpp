@@ -17,7 +17,7 @@ VerbResult explore(const Experiment& experiment, const VerbOptions& verb) {
   static_cast<void>(mixed_config<P>(experiment));  // the fault plan must make sense, though explore needs but its names
   const Experiment explored = experiment.explored();
   const typename P::Config config = honest_config<P>(explored);
-  const explore::ExploreOptions options = explore_options(explored, verb, P::Problem::kProperties);
+  const explore::ExploreOptions options = explore_options(explored, verb, facts_of<P>(config).properties);
   return summarise(explored, verb, explore::explore<P>(config, options));
 }
 
@@ -25,8 +25,8 @@ template <Process P>
 std::unique_ptr<explore::Walk> walk(const Experiment& experiment, const VerbOptions& verb) {
   static_cast<void>(mixed_config<P>(experiment));
   const Experiment explored = experiment.explored();
-  return std::make_unique<explore::ProtocolWalk<P>>(honest_config<P>(explored),
-                                                    explore_options(explored, verb, P::Problem::kProperties));
+  const ErasedConfig config = erase_config<P>(honest_config<P>(explored));
+  return explore::walk_erased(config, explore_options(explored, verb, config.table().facts.properties));
 }
 
 }  // namespace parley::cli

@@ -15,6 +15,7 @@
 #include "checker/explore/fingerprint.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/machine.hpp"
+#include "experiment/modules/registry.hpp"
 #include "experiment/ranks.hpp"
 #include "support/error.hpp"
 
@@ -64,11 +65,8 @@ void add_metrics(const explore::ExploreResult& found, VerbResult& result) {
 
 // What a checkpoint must agree on: the experiment, the options that change the search, and the program.
 std::uint64_t checkpoint_key(const Experiment& experiment, const VerbOptions& verb) {
-  std::error_code ignored;
-  const std::filesystem::path program = std::filesystem::read_symlink("/proc/self/exe", ignored);
-  const std::string text = fmt::format("{} {} {} {} {} {}", experiment.document.dump(), verb.symmetry, verb.reduction,
-                                       program.string(), std::filesystem::file_size(program, ignored),
-                                       std::filesystem::last_write_time(program, ignored).time_since_epoch().count());
+  const std::string text = fmt::format("{} {} {} {}", experiment.document.dump(), verb.symmetry, verb.reduction,
+                                       code_identity(experiment.protocol));
   return explore::fingerprint_bytes(std::as_bytes(std::span(text)));
 }
 

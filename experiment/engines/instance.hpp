@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "experiment/experiment.hpp"
+#include "experiment/modules/module.hpp"
 #include "experiment/readers/parameters.hpp"
 #include "experiment/result.hpp"
 #include "faults/mixed.hpp"
@@ -34,13 +35,18 @@ void leave_out(PropertySet unpromised, std::span<const PropertyInfo> properties,
 // The protocol's own parameters. Throws InputError.
 template <Process P>
 typename P::Config honest_config(const Experiment& experiment) {
+  const auto read = [&](const ParameterType& type, void* object) {
+    parameters_detail::read_object(experiment.parameters(), type, object, true);
+  };
+  const ConfigSource source{experiment.n, experiment.t, experiment.network.topology, read};
   typename P::Config config;
-  config.n = experiment.n;
-  if constexpr (requires { config.t; }) config.t = experiment.t;
-  if constexpr (requires { config.topology; }) config.topology = experiment.network.topology;
-  read_parameters(experiment.parameters(), config);
+  if constexpr (ErasedProcess<P>) {
+    config = loaded_module(experiment.protocol).configure(source);
+  } else {
+    config = configure<P>(source);
+  }
   instance_detail::refuse(experiment, P::validate(config));
-  instance_detail::check_property_names(experiment, P::Problem::kProperties);
+  instance_detail::check_property_names(experiment, facts_of<P>(config).properties);
   return config;
 }
 
@@ -57,7 +63,7 @@ template <Process P>
 void leave_out_unpromised(const faults::MixedConfig<P>& config, Experiment& experiment) {
   if constexpr (requires(const typename P::Problem& problem) { problem.unpromised(); }) {
     const PropertySet unpromised = faults::Mixed<P>::problem(config, faults::Mixed<P>::correct(config)).unpromised();
-    instance_detail::leave_out(unpromised, P::Problem::kProperties, experiment);
+    instance_detail::leave_out(unpromised, facts_of<P>(config.honest).properties, experiment);
   }
 }
 

@@ -20,6 +20,9 @@ namespace node_detail {
 // has one a deliver, begun when the process started.
 template <class Problem, class Output>
 void count_operation(const Output& output, OperationLog& log) {
+  if constexpr (walk_detail::IsErased<Output>) {
+    if (!output.table().facts.has_operations) return log.end_of_start();
+  }
   if constexpr (requires { Problem::operation_of(output); }) {
     if (const auto operation = Problem::operation_of(output))
       operation->ends ? log.end(operation->id) : log.begin(operation->id);

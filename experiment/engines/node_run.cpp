@@ -8,13 +8,13 @@
 #include <boost/asio/io_context.hpp>
 #include <nlohmann/json.hpp>
 
-#include "cli/output.hpp"
 #include "experiment/result.hpp"
 #include "net/tcp/clock_watch.hpp"
 #include "net/tcp/http_server.hpp"
 #include "net/tcp/metrics_text.hpp"
 #include "net/tcp/wal_format.hpp"
 #include "support/json_text.hpp"
+#include "support/streams.hpp"
 
 namespace parley::cli {
 

@@ -18,29 +18,41 @@
 #include "net/world/world.hpp"
 #include "protocols/core/equal.hpp"
 
-namespace parley::cli {
+// Forwards to the map of the protocol's module. REQUIRES: it has one.
+template <>
+struct parley::ModelMap<parley::Erased> {
+  static constexpr std::span<const std::string_view> kModels{};
 
-template <class P>
-concept HasModelMap = requires {
-  ModelMap<P>::kModels;
+  static std::vector<Projection> projections(const ErasedConfig& config, const ProcessSet& correct,
+                                             const std::vector<StateView<Erased>>& steps) {
+    return cli::loaded_module(config.table().facts.name).projections(config, correct, steps);
+  }
+  static Erased::State seen(const Erased::State& state) {
+    const auto own = cli::loaded_module(state.table().facts.name).seen;
+    return own == nullptr ? state : own(state);
+  }
 };
+
+namespace parley::cli {
 
 // The state of P in the canonical bytes of one, or of one with its faults. Nothing when they are neither.
 template <Process P>
-std::optional<typename P::State> honest_state(const Bytes& bytes, bool alone) {
-  if (alone) return decode<typename P::State>(bytes).value;
-  auto mixed = decode<typename faults::Mixed<P>::State>(bytes).value;
+std::optional<typename P::State> honest_state(const Bytes& bytes, bool alone,
+                                              const reflect::ValueOps* erased = nullptr) {
+  if (alone) return decode<typename P::State>(bytes, {}, erased).value;
+  auto mixed = decode<typename faults::Mixed<P>::State>(bytes, {}, erased).value;
   if (!mixed) return std::nullopt;
   return std::move(mixed->honest);
 }
 
 template <Process P>
-typename P::State recorded_state(const world::Trace& trace, std::size_t index, const std::string& file) {
+typename P::State recorded_state(const world::Trace& trace, std::size_t index, const std::string& file,
+                                 const reflect::ValueOps* erased = nullptr) {
   std::optional<typename P::State> state;
   if (const std::optional<Bytes> bytes = world::from_hex(trace.steps[index].state))
-    state = honest_state<P>(*bytes, world::is_of_protocol_alone(trace));
+    state = honest_state<P>(*bytes, world::is_of_protocol_alone(trace), erased);
   if (!state)
-    throw InputError(file, fmt::format("line {}, /state", index + 2), fmt::format("expected a state of {}", P::kName));
+    throw InputError(file, fmt::format("line {}, /state", index + 2), "expected a state of " + trace.protocol);
   return std::move(*state);
 }
 
@@ -54,7 +66,7 @@ class CarriedOut {
   // That of the process after its step. REQUIRES: called for each step, in order.
   const typename P::State& next(const world::Trace& trace, std::size_t index, const std::string& file) {
     const world::TraceStep& step = trace.steps[index];
-    const auto event = world::event_of<faults::Mixed<P>>(step);
+    const auto event = world::event_of<faults::Mixed<P>>(step, value_ops_of<P>(world_.config().honest));
     if (!event || world_.refusal(*event) != world::Refusal::kNone)
       throw InputError(file, fmt::format("line {}", index + 2),
                        "expected a step that can happen here; parley replay says why it cannot");
@@ -73,7 +85,8 @@ class Views {
  public:
   void add(std::size_t index, const world::TraceStep& step, const typename P::State& state) {
     StateView<P> view{index, step.process, step.kind != world::EventKind::kCrash, {}};
-    if (view.up) view.state = seen(state);
+    view.state = view.up ? seen(state) : state;
+    if (!view.up) reset_value(view.state);
     const auto [last, is_first] = last_.try_emplace(step.process, views_.size());
     if (!is_first) {
       const StateView<P>& before = views_[last->second];
@@ -118,7 +131,9 @@ requires HasModelMap<P> std::vector<Projection> project(const Experiment& experi
       views.add(index, step, *state);
     } else {
       const bool up = step.kind != world::EventKind::kCrash;
-      views.add(index, step, up ? recorded_state<P>(trace, index, file) : typename P::State{});
+      views.add(index, step,
+                up ? recorded_state<P>(trace, index, file, value_ops_of<P>(config))
+                   : default_value<typename P::State>(config));
     }
   }
   return ModelMap<P>::projections(config, correct, views.all());

@@ -25,6 +25,10 @@ template <Process P>
 Replayed replay_in(const world::Trace& trace, const typename P::Config& config) {
   Replayed replayed{world::replay<P>(trace, config), std::nullopt};
   if constexpr (history::HasRegisterClients<P>) replayed.history = history::client_history<P>(trace, config);
+  if constexpr (ErasedProcess<P>) {
+    if (*config.table().values[value_slot::kOutput].identity == typeid(problems::ReplicatedLogOutput))
+      replayed.history = history::client_history<P>(trace, config);
+  }
   return replayed;
 }
 
@@ -34,7 +38,7 @@ VerbResult replay(const Experiment& experiment, const world::Trace& trace) {
   const faults::MixedConfig<P> mixed = mixed_config<P>(experiment);
   const Replayed replayed = world::is_of_protocol_alone(trace) ? replay_in<P>(trace, honest_config<P>(experiment))
                                                                : replay_in<faults::Mixed<P>>(trace, mixed);
-  return summarise(experiment, P::Problem::kProperties, trace, replayed, begin);
+  return summarise(experiment, facts_of<P>(mixed.honest).properties, trace, replayed, begin);
 }
 
 }  // namespace parley::cli

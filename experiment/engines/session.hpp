@@ -12,10 +12,14 @@ namespace parley::cli {
 template <Process P>
 std::unique_ptr<store::Session> open_session(boost::asio::io_context& io, const Experiment& experiment,
                                              const NodeOptions& options, store::Session::Callbacks callbacks) {
-  if constexpr (store::HasSessions<P>) {
+  if constexpr (ErasedProcess<P> || store::HasSessions<P>) {
     const faults::MixedConfig<P> config = mixed_config<P>(experiment);
     const tcp::Cluster cluster = tcp::read_cluster(options.cluster.string());
-    store::check_sessions(config.honest, cluster.file);
+    if constexpr (ErasedProcess<P>) {
+      loaded_module(experiment.protocol).check_sessions(config.honest, cluster.file);
+    } else {
+      store::check_sessions(config.honest, cluster.file);
+    }
     const tcp::Identity identity = tcp::Identity::load(options.key.string());
     return std::make_unique<store::NodeSession<P>>(
         io, config, cluster, identity, options.id,

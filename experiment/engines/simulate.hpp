@@ -3,6 +3,7 @@
 
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/runs.hpp"
+#include "experiment/modules/hot_loops.hpp"
 #include "experiment/modules/protocol_entry.hpp"
 #include "net/sim/simulation.hpp"
 
@@ -12,10 +13,14 @@ template <Process P>
 VerbResult simulate(const Experiment& experiment, const VerbOptions& verb) {
   using Running = faults::Mixed<P>;
   const faults::MixedConfig<P> config = mixed_config<P>(experiment);
-  return make_runs(
-      experiment, verb,
-      {P::Problem::kProperties, process_count(config), Running::correct(config),
-       [&config](const sim::Options& options) { return sim::Simulation<Running>(config, options).run(); }});
+  Simulator simulator;
+  if constexpr (ErasedProcess<P>) {
+    if (const HotLoops* hot = loaded_module(experiment.protocol).hot_loops)
+      simulator = hot->make_simulator(config.honest, config.plan);
+  }
+  if (!simulator) simulator = simulator_of<P>(config.honest, config.plan);
+  return make_runs(experiment, verb,
+                   {facts_of<P>(config.honest).properties, process_count(config), Running::correct(config), simulator});
 }
 
 }  // namespace parley::cli

@@ -1,6 +1,5 @@
-// The registry: one entry a protocol, with what each verb can do for it behind plain functions. This is the only type
-// erasure; the engines behind the functions are templates over the protocol, instantiated once each
-// (experiment/engines/instantiate_*.cpp.in).
+// One entry per protocol, with what each verb can do for it. The functions are the generic engines
+// (experiment/engines/entry.cpp), which run the module that the experiment names.
 #pragma once
 
 #include <atomic>
@@ -118,7 +117,7 @@ struct ProtocolEntry {
                                                   store::Session::Callbacks) = nullptr;
 };
 
-// Sorted by name.
+// Loads, and in a build tree builds, every module. To list protocols, use catalog.hpp.
 const std::vector<ProtocolEntry>& registry();
 
 // Throws InputError at /protocol, naming the known ones.

@@ -2,6 +2,9 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "protocols/core/reflect/access.hpp"
 
 namespace parley::cli::parameters_detail {
 
@@ -40,6 +43,53 @@ void check_members(const Place& place, const std::vector<std::string_view>& know
     if (std::find(known.begin(), known.end(), name) == known.end())
       Place(unused, place.file(), place.path() + "/" + name)
           .fail(fmt::format("unknown parameter; expected one of {}", fmt::join(known, ", ")));
+}
+
+namespace {
+
+void read_leaf(const Place& place, reflect::Ref value) {
+  const reflect::Type& type = *value.type;
+  if (type.kind == reflect::Kind::kString) {
+    reflect::as<std::string>(value) = place.text();
+  } else if (type.kind == reflect::Kind::kBool) {
+    reflect::as<bool>(value) = place.flag();
+  } else if (type.kind == reflect::Kind::kEnum) {
+    std::vector<std::string> words;
+    for (const std::string_view name : type.names) words.push_back(enumerator_word(name));
+    reflect::store(value, read_word(place, words));
+  } else if (type.is_signed) {
+    const auto max = static_cast<std::int64_t>(reflect::max_of(type));
+    reflect::store(value, static_cast<std::uint64_t>(read_signed(place, -max - 1, max)));
+  } else {
+    reflect::store(value, place.whole(0, std::min(reflect::max_of(type), kMostWhole)));
+  }
+}
+
+void read_value(const Place& place, const ParameterType& type, void* value) {
+  if (type.kind == ParameterType::Kind::kLeaf) return read_leaf(place, {type.leaf, value});
+  if (type.kind == ParameterType::Kind::kReal) return type.set_real(value, place.number(-type.max, type.max));
+  if (type.kind == ParameterType::Kind::kTopology) place.fail("expected the topology under /topology");
+  type.reset(value);
+  if (type.kind == ParameterType::Kind::kObject) return read_object(place, type, value, false);
+  for (const Place& element : place.elements())
+    type.append(value, [&](void* added) { read_value(element, *type.parts[0], added); });
+}
+
+}  // namespace
+
+void read_object(const Place& place, const ParameterType& type, void* object, bool top) {
+  std::vector<std::string_view> known;
+  for (std::size_t index = 0; index < type.names.size(); ++index) {
+    const std::string_view name = type.names[index];
+    const bool elsewhere = name == "n" || name == "t" || type.parts[index]->kind == ParameterType::Kind::kTopology;
+    if (!top || !elsewhere) known.push_back(name);
+  }
+  check_members(place, known);
+  std::vector<std::uint32_t> offsets(type.names.size());
+  if (!offsets.empty()) type.offsets(object, offsets.data());
+  for (std::size_t index = 0; index < offsets.size(); ++index)
+    if (const auto member = place.find(type.names[index]))
+      read_value(*member, *type.parts[index], static_cast<char*>(object) + offsets[index]);
 }
 
 }  // namespace parley::cli::parameters_detail

@@ -12,13 +12,11 @@
 #include <boost/pfr/core.hpp>
 
 #include "experiment/document.hpp"
+#include "experiment/readers/parameter_type.hpp"
 #include "protocols/core/process.hpp"
 #include "protocols/core/topology.hpp"
 
 namespace parley::cli {
-
-template <class Config>
-void read_members(const Place& place, Config& config);
 
 namespace parameters_detail {
 
@@ -30,38 +28,8 @@ std::size_t read_word(const Place& place, const std::vector<std::string>& words)
 // Throws InputError for a place that is no object, or has another member.
 void check_members(const Place& place, const std::vector<std::string_view>& known);
 
-template <class T>
-T read_value(const Place& place) {
-  if constexpr (std::is_same_v<T, bool>) {
-    return place.flag();
-  } else if constexpr (std::is_same_v<T, ProcessId>) {
-    return ProcessId{static_cast<std::uint32_t>(place.whole(0, std::numeric_limits<std::uint32_t>::max()))};
-  } else if constexpr (std::is_same_v<T, Ticks>) {
-    return Ticks{place.whole(0)};
-  } else if constexpr (std::is_same_v<T, std::string>) {
-    return place.text();
-  } else if constexpr (std::is_enum_v<T>) {
-    std::vector<std::string> words;
-    for (std::size_t value = 0; value < names::kEnumeratorLimit; ++value)
-      words.push_back(enumerator_word(names::enumerator_name(static_cast<T>(value))));
-    return static_cast<T>(read_word(place, words));
-  } else if constexpr (std::is_floating_point_v<T>) {
-    return static_cast<T>(place.number(std::numeric_limits<T>::lowest(), std::numeric_limits<T>::max()));
-  } else if constexpr (std::is_unsigned_v<T>) {
-    constexpr std::uint64_t most = std::min<std::uint64_t>(std::numeric_limits<T>::max(), kMostWhole);
-    return static_cast<T>(place.whole(0, most));
-  } else if constexpr (std::is_signed_v<T>) {
-    return static_cast<T>(read_signed(place, std::numeric_limits<T>::min(), std::numeric_limits<T>::max()));
-  } else if constexpr (std::is_aggregate_v<T>) {
-    T value;
-    read_members(place, value);
-    return value;
-  } else {
-    T list;
-    for (const Place& element : place.elements()) list.push_back(read_value<typename T::value_type>(element));
-    return list;
-  }
-}
+// With `top`, members that the experiment states elsewhere are left out.
+void read_object(const Place& place, const ParameterType& type, void* object, bool top);
 
 // What the experiment states elsewhere: n and t at its top, the topology in a section of its own. Not so within a
 // member.
@@ -73,42 +41,18 @@ constexpr bool is_elsewhere() {
          std::is_same_v<Field, Topology>;
 }
 
-template <bool kTop, class Config, std::size_t Index>
-void read_field(const Place& parameters, Config& config) {
-  if constexpr (!is_elsewhere<kTop, Config, Index>()) {
-    auto& field = boost::pfr::get<Index>(config);
-    if (const auto place = parameters.find(names::field_name<Config, Index>()))
-      field = read_value<std::remove_reference_t<decltype(field)>>(*place);
-  }
-}
-
-template <bool kTop, class Config>
-void read_all(const Place& parameters, Config& config) {
-  [&]<std::size_t... Index>(std::index_sequence<Index...>) {
-    std::vector<std::string_view> known;
-    (
-        [&] {
-          if constexpr (!is_elsewhere<kTop, Config, Index>()) known.push_back(names::field_name<Config, Index>());
-        }(),
-        ...);
-    check_members(parameters, known);
-    (read_field<kTop, Config, Index>(parameters, config), ...);
-  }
-  (std::make_index_sequence<boost::pfr::tuple_size_v<Config>>{});
-}
-
 }  // namespace parameters_detail
 
 // Everything but what the experiment states elsewhere. Members that are absent keep their default.
 template <class Config>
 void read_parameters(const Place& parameters, Config& config) {
-  parameters_detail::read_all<true>(parameters, config);
+  parameters_detail::read_object(parameters, ParameterDescription<Config>::kType, &config, true);
 }
 
 // All members of an aggregate within the parameters.
 template <class Config>
 void read_members(const Place& place, Config& config) {
-  parameters_detail::read_all<false>(place, config);
+  parameters_detail::read_object(place, ParameterDescription<Config>::kType, &config, false);
 }
 
 }  // namespace parley::cli

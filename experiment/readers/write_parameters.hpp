@@ -1,4 +1,4 @@
-// The way back from experiment/readers/parameters.hpp: members of an aggregate by their names, as a user would write them.
+// The way back from parameters.hpp: members of an aggregate by their names, as a user would write them.
 #pragma once
 
 #include <cstdint>

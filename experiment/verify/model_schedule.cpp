@@ -8,7 +8,9 @@
 #include <string>
 #include <string_view>
 
+#include "experiment/modules/catalog.hpp"
 #include "experiment/modules/protocol_entry.hpp"
+#include "experiment/modules/registry.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli {
@@ -25,13 +27,15 @@ std::string plain_name(std::string_view name) {
 
 // Of the protocols that are mapped to the model the one that it has its name from, else the first.
 const ProtocolEntry* protocol_of(const ThresholdAutomaton& automaton) {
-  const ProtocolEntry* first = nullptr;
-  for (const ProtocolEntry& entry : registry()) {
-    if (entry.concretize == nullptr || std::ranges::find(entry.models, automaton.name) == entry.models.end()) continue;
-    if (plain_name(automaton.name).starts_with(plain_name(entry.name))) return &entry;
-    if (first == nullptr) first = &entry;
+  std::string_view first;
+  for (const ProtocolSummary& summary : protocol_summaries()) {
+    if (std::ranges::find(summary.models, automaton.name) == summary.models.end()) continue;
+    const bool is_users = summary.file.empty();
+    if (is_users || plain_name(automaton.name).starts_with(plain_name(summary.name)))
+      return protocol_named(summary.name);
+    if (first.empty()) first = summary.name;
   }
-  return first;
+  return first.empty() ? nullptr : protocol_named(first);
 }
 
 std::optional<std::int64_t> parameter(const concretize::ModelRun& run, std::string_view name) {

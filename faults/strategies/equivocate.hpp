@@ -21,42 +21,9 @@ namespace parley::faults {
 
 enum class SecondFace : std::uint8_t { kRename, kConfig };
 
-namespace detail {
-
-class ValueExchange : public mutate_detail::FieldFilter<ValueExchange> {
- public:
-  explicit ValueExchange(std::span<const std::string> fields) : FieldFilter(fields) {}
-
-  template <class T>
-  void scalar(T& value) {
-    if constexpr (!std::is_enum_v<T>) {
-      if (selected()) value = static_cast<T>(value ^ T{1});
-    }
-  }
-  template <class T>
-  void blob(T& value) {
-    if (selected() && !value.empty()) value.back() = static_cast<typename T::value_type>(value.back() ^ 1);
-  }
-  template <class T>
-  void ordered(T& container) {
-    if constexpr (requires { typename T::mapped_type; }) {
-      for (auto& [key, mapped] : container) walk(*this, mapped);
-    }
-  }
-  template <class T>
-  void per_process(T& table) {
-    for (auto& entry : table) walk(*this, entry);
-  }
-  template <class T>
-  void signed_value(T&) {}
-};
-
-}  // namespace detail
-
 template <class Message>
 void exchange_values(Message& message, std::span<const std::string> fields = {}) {
-  detail::ValueExchange visitor(fields);
-  walk(visitor, message);
+  reflect::flip_values(reflect::ref(message), fields);
 }
 
 struct Equivocate {

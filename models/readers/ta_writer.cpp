@@ -1,6 +1,7 @@
 #include "models/readers/ta_writer.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace parley {
 namespace {

@@ -52,10 +52,7 @@ class Processors {
   template <class Message>
   std::uint64_t work_of(const Message& message) {
     std::uint64_t work = 0;
-    verify_all(message, [&](const auto&) {
-      work += costs_.verify;
-      return true;
-    });
+    reflect::for_each_signed(reflect::const_ref(message), [&](const reflect::SignedView&) { work += costs_.verify; });
     if (costs_.byte == 0) return work;
     encoded_.clear();
     encode_to(message, encoded_);

@@ -73,20 +73,16 @@ struct RunResult {
 // quiet with it.
 template <class P>
 constexpr bool may_go_on_for_ever() {
-  if constexpr (requires { typename P::Honest; }) {
-    return !std::is_same_v<typename P::Honest::Timer, NoTimer>;
-  } else {
-    return !std::is_same_v<typename P::Timer, NoTimer>;
-  }
+  return kFactsOf<P>.has_timers;
 }
 
 // Whether a run with that monitor has shown all that it can show: nothing is missing, and every `sometimes` was seen.
 template <class Monitor>
-bool fulfilled(const Monitor& monitor) {
+bool fulfilled(const Monitor& monitor, std::span<const PropertyInfo> properties = Monitor::kProperties) {
   if (!monitor.unfulfilled().empty()) return false;
   const PropertySet witnessed = monitor.witnessed();
-  for (std::size_t index = 0; index < std::size(Monitor::kProperties); ++index)
-    if (Monitor::kProperties[index].kind == PropertyKind::kSometimes && !witnessed.contains(index)) return false;
+  for (std::size_t index = 0; index < properties.size(); ++index)
+    if (properties[index].kind == PropertyKind::kSometimes && !witnessed.contains(index)) return false;
   return true;
 }
 

@@ -41,7 +41,7 @@ class Simulation {
         stepper_(config),
         n_(config.n),
         monitor_(P::problem(config, options.correct)),
-        locals_(process_count(config)),
+        locals_(world::all_unstarted<P>(config)),
         alarms_(kHasTimers ? process_count(config) : 0, queue_),
         sequences_(process_count(config), 0),
         network_rng_(Rng::stream(options.seed, 0)),
@@ -87,7 +87,8 @@ class Simulation {
   bool ended(Ending& ending) const {
     if ((monitor_.broken().bits & options_.judged.bits) != 0) return ending = Ending::kViolation, true;
     if (options_.is_stopped() || trace_bytes_ >= options_.most_trace_bytes) return ending = Ending::kStopped, true;
-    if (!may_go_on_for_ever<P>() || !attendance_.settled() || !fulfilled(monitor_)) return false;
+    const ProtocolFacts& facts = facts_of<P>(stepper_.config());
+    if (!facts.has_timers || !attendance_.settled() || !fulfilled(monitor_, facts.properties)) return false;
     return ending = Ending::kFulfilled, true;
   }
 

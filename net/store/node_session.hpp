@@ -15,7 +15,8 @@
 
 namespace parley::store {
 
-template <HasSessions P>
+// REQUIRES: HasSessions holds for P, or for the protocol that was erased.
+template <Process P>
 class NodeSession : public Session {
   using M = faults::Mixed<P>;
   using Timer = typename M::Timer;
@@ -25,6 +26,7 @@ class NodeSession : public Session {
   NodeSession(boost::asio::io_context& io, const faults::MixedConfig<P>& config, const tcp::Cluster& cluster,
               const tcp::Identity& identity, tcp::PeerIndex own, tcp::NodeOptions options, Callbacks callbacks)
       : callbacks_(std::move(callbacks)),
+        ask_due_(ask_due(config)),
         node_(io, config, cluster, identity, own, std::move(options), node_callbacks()) {}
 
   // The node posts its first step, which is thus over before what is posted here.
@@ -34,7 +36,7 @@ class NodeSession : public Session {
   }
 
   bool ask(const Request& request) override {
-    return !answering_ && node_.fire_now(Timer(ask_due()), consensus::choices_of(request.call, request.text));
+    return !answering_ && node_.fire_now(ask_due_, consensus::choices_of(request.call, request.text));
   }
 
   void stop(std::chrono::milliseconds limit, std::function<void()> done) override {
@@ -43,13 +45,23 @@ class NodeSession : public Session {
   tcp::NodeMetrics metrics() const override { return node_.metrics(); }
 
  private:
-  static faults::FaceTimer<P> ask_due() { return {0, typename P::Timer(consensus::AskDue{})}; }
+  static Timer ask_due([[maybe_unused]] const faults::MixedConfig<P>& config) {
+    if constexpr (ErasedProcess<P>) {
+      auto timer = default_value<typename P::Timer>(config);
+      const reflect::Type& type = *timer.ops().type;
+      for (std::size_t index = 0; type.kind == reflect::Kind::kVariant && index < type.parts.size(); ++index)
+        if (type.parts[index]->name == names::type_name<consensus::AskDue>()) type.reset(timer.data(), index);
+      return M::timer_of(timer);
+    } else {
+      return M::timer_of(typename P::Timer(consensus::AskDue{}));
+    }
+  }
 
   typename tcp::Node<M>::Callbacks node_callbacks() {
     typename tcp::Node<M>::Callbacks callbacks;
     // Whoever hears an answer may ask at once, which must not happen within the step that gave it.
     callbacks.on_output = [this](const typename M::Output& output) {
-      const auto* responded = std::get_if<problems::Responded>(&output);
+      const auto* responded = std::get_if<problems::Responded>(&typed<problems::ReplicatedLogOutput>(output));
       if (responded == nullptr) return;
       answering_ = true;
       node_.post([this, answer = responded->result] {
@@ -58,14 +70,12 @@ class NodeSession : public Session {
       });
     };
     callbacks.on_failure = [this](const std::string& why) { callbacks_.on_failure(why); };
-    callbacks.is_held = [](const Timer& timer) {
-      const auto* face = std::get_if<faults::FaceTimer<P>>(&timer);
-      return face != nullptr && std::holds_alternative<consensus::AskDue>(face->timer);
-    };
+    callbacks.is_held = [this](const Timer& timer) { return equal(timer, ask_due_); };
     return callbacks;
   }
 
   Callbacks callbacks_;
+  Timer ask_due_;
   bool answering_ = false;  // an answer is posted: a request that was taken now would be given it
   tcp::Node<M> node_;
 };

@@ -32,6 +32,7 @@
 #include <utility>
 #include <vector>
 
+#include "faults/strategy.hpp"
 #include "net/tcp/message_counts.hpp"
 #include "net/tcp/node_core.hpp"
 #include "net/tcp/node_timers.hpp"
@@ -69,9 +70,7 @@ class Node : private NodeHandler {
 
   // Listens, dials and runs the first step, which a synchronous protocol takes once its links are up. Throws
   // EnvironmentError when the address cannot be listened on.
-  void start() {
-    core_.start(requires { world::HonestOf<P>::type::kSynchronous; });
-  }
+  void start() { core_.start(facts().is_synchronous); }
 
   // A frame of a process that lives in this one.
   void receive(ProcessId from, ByteView frame) { core_.receive(from.value, frame); }
@@ -105,6 +104,8 @@ class Node : private NodeHandler {
     world::MessageKey key;
     typename P::Message message;
   };
+
+  const ProtocolFacts& facts() const { return facts_of<P>(config_); }
 
   void recover_state(ByteView snapshot) override;
   void recover_step(ByteView entry) override;
@@ -144,7 +145,7 @@ class Node : private NodeHandler {
   std::uint64_t durable_line_ = 0;               // of the recovered log
   std::chrono::steady_clock::time_point next_digest_{};
   Bytes payload_;
-  MessageCounts<typename P::Message> delivered_by_type_;
+  std::vector<NamedCount> delivered_by_type_;
   NodeCore core_;
 };
 

@@ -12,10 +12,10 @@ namespace node_detail {
 
 // A log holds one durable value however large; only what peers send is limited tightly.
 template <class T>
-T decode_logged(ByteView bytes, const std::string& folder) {
+T decode_logged(ByteView bytes, const std::string& folder, const reflect::ValueOps* erased) {
   constexpr CodecLimits kLimits{
       .max_bytes = kMaxWalPayload, .max_elements = kMaxWalPayload, .max_memory = std::size_t{1} << 36};
-  Decoded<T> decoded = decode<T>(bytes, kLimits);
+  Decoded<T> decoded = decode<T>(bytes, kLimits, erased);
   if (!decoded.value)
     throw InputError(folder, "wal.log",
                      "expected records of this protocol and release; start the release that wrote them");
@@ -34,18 +34,21 @@ Node<P>::Node(boost::asio::io_context& io, typename P::Config config, const Clus
       rng_(Rng::stream(options.seed != 0 ? options.seed : random_seed(), own)),
       choices_(rng_),
       stepper_(config_),
+      local_(world::unstarted<P>(config_)),
       timers_(io, [this](const typename P::Timer& timer) { on_timer(timer); }),
-      core_(io, cluster, identity, own, P::kName, std::move(options), std::move(callbacks), *this) {
+      core_(io, cluster, identity, own, facts().name, std::move(options), std::move(callbacks), *this) {
   NodeCore::check_size(cluster, config_.n, process_count(config_));
   stepper_.set_signing_key(core_.signing_key());
-  if constexpr (kDurable) core_.open_log(cluster, P::kName);
-  core_.open_trace(P::kName, durable_line_);
+  for (const std::string_view kind : facts().message_kinds) delivered_by_type_.push_back({kind, 0});
+  if (facts().has_records) core_.open_log(cluster, facts().name);
+  core_.open_trace(facts().name, durable_line_);
 }
 
 template <Process P>
 void Node<P>::recover_state(ByteView snapshot) {
   if constexpr (kDurable) {
-    auto state = node_detail::decode_logged<LoggedState<P>>(snapshot, core_.options().data_folder);
+    auto state =
+        node_detail::decode_logged<LoggedState<P>>(snapshot, core_.options().data_folder, value_ops_of<P>(config_));
     local_.durable = std::move(state.durable);
     durable_line_ = state.trace_line;
   }
@@ -54,7 +57,8 @@ void Node<P>::recover_state(ByteView snapshot) {
 template <Process P>
 void Node<P>::recover_step(ByteView entry) {
   if constexpr (kDurable) {
-    const auto step = node_detail::decode_logged<LoggedStep<P>>(entry, core_.options().data_folder);
+    const auto step =
+        node_detail::decode_logged<LoggedStep<P>>(entry, core_.options().data_folder, value_ops_of<P>(config_));
     for (const auto& record : step.records) apply(local_.durable, record);
     durable_line_ = step.trace_line;
   }
@@ -84,7 +88,8 @@ void Node<P>::on_timer(const typename P::Timer& timer) {
 
 template <Process P>
 void Node<P>::on_payload(world::MessageKey key, ByteView payload) {
-  Decoded<typename P::Message> message = decode<typename P::Message>(payload, core_.options().limits);
+  Decoded<typename P::Message> message =
+      decode<typename P::Message>(payload, core_.options().limits, value_ops_of<P>(config_));
   if (!message.value) {
     ++core_.counters().bad_messages;
     return core_.refuse(key.from.value);
@@ -115,7 +120,7 @@ void Node<P>::deliver_arrivals() {
 template <Process P>
 void Node<P>::deliver(Arrival arrival) {
   ++core_.counters().delivered;
-  delivered_by_type_.count(arrival.message);
+  ++delivered_by_type_[faults::kind_index(arrival.message)].count;
   const Effects<P>& effects = stepper_.deliver(self_, local_, arrival.key.from, arrival.message, choices_);
   after_step({world::EventKind::kDeliver, self_, arrival.key, std::move(arrival.message), {}, {}}, effects);
 }
@@ -124,11 +129,10 @@ void Node<P>::deliver(Arrival arrival) {
 template <Process P>
 bool Node<P>::collect_signatures(const typename P::Message& message) {
   bool any = false;
-  (void)verify_all(message, [&](const auto& value) {
-    if (!core_.options().clients_sign && value.signer().value >= config_.n) return true;
+  reflect::for_each_signed(reflect::const_ref(message), [&](const reflect::SignedView& value) {
+    if (!core_.options().clients_sign && value.signer.value >= config_.n) return;
     any = true;
-    core_.add_signature(value.signer(), signed_bytes(P::kName, value.statement(), value.signer()), value.signature());
-    return true;
+    core_.add_signature(value.signer, reflect::covered_bytes(facts().name, value), value.signature);
   });
   return any;
 }
@@ -183,7 +187,7 @@ void Node<P>::set_timers(const Effects<P>& effects) {
 
 template <Process P>
 std::uint64_t Node<P>::persist(const Effects<P>& effects, std::uint64_t trace_line) {
-  if constexpr (kDurable) {
+  if (facts().has_records) {
     LoggedStep<P> step{trace_line, {}};
     for (const Effect<P>& effect : effects) {
       if (const auto* record = std::get_if<Persist<P>>(&effect)) step.records.push_back(record->record);
@@ -242,7 +246,7 @@ void Node<P>::output_held() {
 template <Process P>
 NodeMetrics Node<P>::metrics() const {
   NodeMetrics now = core_.metrics();
-  now.delivered_by_type = delivered_by_type_.counts();
+  now.delivered_by_type = delivered_by_type_;
   if constexpr (requires { P::gauges(local_.state); })
     if (local_.up) now.gauges = P::gauges(local_.state);
   return now;

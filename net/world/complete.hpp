@@ -39,7 +39,7 @@ void complete(Trace& trace, const typename P::Config& config, std::size_t most_b
   World<P> world(config, correct_in(trace, process_count(config)));
   std::size_t bytes = 0;
   for (TraceStep& step : trace.steps) {
-    std::optional<Event<P>> event = event_of<P>(step);
+    std::optional<Event<P>> event = event_of<P>(step, value_ops_of<P>(config));
     if (!event || world.refusal(*event) != Refusal::kNone || bytes > most_bytes) return;
     Choices choices = Choices::lenient(step.choices);
     TraceStep whole = complete_detail::whole_step<P>(world, step, *event, choices);

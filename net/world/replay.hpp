@@ -36,12 +36,16 @@ struct ReplayResult {
   bool agrees() const { return divergence == Divergence::kNone; }
 };
 
+inline std::optional<std::size_t> find_property(std::span<const PropertyInfo> properties, std::string_view name) {
+  for (std::size_t index = 0; index < properties.size(); ++index)
+    if (properties[index].name == name) return index;
+  return std::nullopt;
+}
+
 // The property of M with that name.
 template <class M>
 std::optional<std::size_t> find_property(std::string_view name) {
-  for (std::size_t index = 0; index < std::size(M::kProperties); ++index)
-    if (M::kProperties[index].name == name) return index;
-  return std::nullopt;
+  return find_property(M::kProperties, name);
 }
 
 namespace replay_detail {
@@ -73,7 +77,7 @@ class Replayer {
   }
 
   void step(const TraceStep& recorded) {
-    const std::optional<Event<P>> event = event_of<P>(recorded);
+    const std::optional<Event<P>> event = event_of<P>(recorded, value_ops_of<P>(world_.config()));
     if (!event || event->process.value >= world_.size())
       return diverge(Divergence::kUnreadable, "the event is none of this protocol and size");
     if (event->kind == EventKind::kInject && world_.correct().contains(event->key.from))
@@ -100,9 +104,10 @@ class Replayer {
       diverge(Divergence::kState, "the state is " + text_of<P>(state) + ", recorded was " + recorded_state(recorded));
   }
 
-  static std::string recorded_state(const TraceStep& recorded) {
+  std::string recorded_state(const TraceStep& recorded) const {
     if (const std::optional<Bytes> bytes = from_hex(recorded.state))
-      if (const auto state = decode<typename P::State>(*bytes).value) return text_of<P>(*state);
+      if (const auto state = decode<typename P::State>(*bytes, {}, value_ops_of<P>(world_.config())).value)
+        return text_of<P>(*state);
     return "no state of this protocol";
   }
 
@@ -115,9 +120,8 @@ class Replayer {
   }
 
   void judge() {
-    using Monitor = typename P::Problem;
     if (trace_.violation.empty()) return;  // recorded for something else: the verdicts say what is broken
-    const std::optional<std::size_t> wanted = find_property<Monitor>(trace_.violation);
+    const std::optional<std::size_t> wanted = find_property(facts_of<P>(world_.config()).properties, trace_.violation);
     if (!wanted || !(result_.broken | result_.unfulfilled).contains(*wanted))
       diverge(Divergence::kViolation, "the recorded violation of " + trace_.violation + " does not happen");
   }

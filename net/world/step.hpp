@@ -9,6 +9,7 @@
 #include <utility>
 #include <variant>
 
+#include "protocols/core/facts.hpp"
 #include "protocols/core/process.hpp"
 
 namespace parley::world {
@@ -19,6 +20,22 @@ struct LocalState {
   typename P::Durable durable{};
   bool up = false;
 };
+
+// A process that has never started.
+template <Process P>
+LocalState<P> unstarted(const typename P::Config& config) {
+  return {default_value<typename P::State>(config), default_value<typename P::Durable>(config), false};
+}
+
+// All processes of an instance, before they start.
+template <Process P>
+std::vector<LocalState<P>> all_unstarted(const typename P::Config& config) {
+  if constexpr (ErasedProcess<P>) {
+    return std::vector<LocalState<P>>(process_count(config), unstarted<P>(config));
+  } else {
+    return std::vector<LocalState<P>>(process_count(config));
+  }
+}
 
 // What the correct processes of P run: of a protocol around another one (faults/mixed.hpp), that one.
 template <class P>
@@ -90,7 +107,7 @@ class Stepper {
 
   // Loses all but `durable`; the engine discards the timers of `local`.
   static void crash(LocalState<P>& local) {
-    local.state = typename P::State{};
+    reset_value(local.state);
     local.up = false;
   }
 

@@ -170,19 +170,20 @@ TraceStep describe_tersely(std::uint64_t tick, const Event<P>& event, const Loca
 }
 
 // The event that `step` records. Empty when its bytes do not decode: the trace belongs to another protocol.
+// `erased` is value_ops_of<P>(config).
 template <Process P>
-std::optional<Event<P>> event_of(const TraceStep& step) {
+std::optional<Event<P>> event_of(const TraceStep& step, const reflect::ValueOps* erased = nullptr) {
   Event<P> event{step.kind, ProcessId{step.process}, {ProcessId{step.from}, step.sequence}, {}, {}, step.choices};
   if (step.kind == EventKind::kInject) {
     const std::optional<Bytes> bytes = from_hex(step.message);
     if (!bytes) return std::nullopt;
-    event.message = decode<typename P::Message>(*bytes).value;
+    event.message = decode<typename P::Message>(*bytes, {}, erased).value;
     if (!event.message) return std::nullopt;
   }
   if (step.kind == EventKind::kTimer) {
     const std::optional<Bytes> bytes = from_hex(step.timer);
     if (!bytes) return std::nullopt;
-    event.timer = decode<typename P::Timer>(*bytes).value;
+    event.timer = decode<typename P::Timer>(*bytes, {}, erased).value;
     if (!event.timer) return std::nullopt;
   }
   return event;

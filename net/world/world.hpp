@@ -59,10 +59,11 @@ class World {
       : stepper_(config),
         correct_(correct),
         monitor_(P::problem(config, correct)),
-        locals_(process_count(config)),
+        locals_(all_unstarted<P>(config)),
         armed_(process_count(config)),
         sent_(process_count(config)) {}
 
+  const typename P::Config& config() const { return stepper_.config(); }
   std::uint32_t size() const { return static_cast<std::uint32_t>(locals_.size()); }
   std::uint32_t server_count() const { return stepper_.config().n; }  // the others are clients
   const LocalState<P>& local(ProcessId id) const { return locals_[id.value]; }

@@ -22,17 +22,19 @@ struct SigningKey {
   std::vector<std::uint8_t> (*sign)(const void* key, std::span<const std::byte> statement) = nullptr;
 };
 
+namespace reflect {
+Bytes signature_prefix(std::string_view protocol, std::string_view statement_type, ProcessId signer);
+// signed_bytes of a described value.
+Bytes covered_bytes(std::string_view protocol, const SignedView& value);
+}  // namespace reflect
+
 // The bytes a signature covers: domain, protocol, type of the statement, signer, statement. Two protocols may have
 // statements of one name and shape, and a process may run both with one key.
 template <class T>
 Bytes signed_bytes(std::string_view protocol, const T& statement, ProcessId signer) {
-  Bytes bytes;
-  for (const std::string_view part : {std::string_view("parley-signed-2"), protocol, names::type_name<T>()}) {
-    for (const char c : part) bytes.push_back(static_cast<std::byte>(c));
-    bytes.push_back(std::byte{0});
-  }
-  encode_part(signer, bytes);
-  encode_to(statement, bytes);
+  constexpr std::string_view kType = names::type_name<T>();
+  Bytes bytes = reflect::signature_prefix(protocol, kType, signer);
+  encode_part(statement, bytes);
   return bytes;
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 #include <variant>
 
+#include "protocols/core/reflect/value.hpp"
 #include "protocols/core/signed.hpp"
 #include "protocols/core/walk.hpp"
 
@@ -44,6 +45,8 @@ constexpr bool equal(const T& a, const T& b) {
   using namespace equal_detail;
   if constexpr (kIsScalar<T> || std::is_same_v<T, ProcessId> || std::is_same_v<T, ProcessSet> || kIsBlob<T>) {
     return a == b;
+  } else if constexpr (IsErased<T>) {
+    return reflect::equal_values(a.ref(), b.ref());
   } else if constexpr (kIsPerProcess<T>) {
     return equal(a.values(), b.values());
   } else if constexpr (kIsSigned<T>) {

@@ -100,7 +100,7 @@ template <class T>
 concept Walkable = walks<T>() && std::default_initializable<T> && std::copyable<T>;
 
 template <class P>
-concept Process = Walkable<typename P::State> && Walkable<typename P::Durable> && Walkable<typename P::Record> &&
+concept TypedProcess = Walkable<typename P::State> && Walkable<typename P::Durable> && Walkable<typename P::Record> &&
     Walkable<typename P::Message> && Walkable<typename P::Timer> && Walkable<typename P::Output> &&
     Walkable<typename P::Problem> && Monitor<typename P::Problem, typename P::Output> &&
     requires(const typename P::Config& config, typename P::State& state, const typename P::Message& message,
@@ -116,5 +116,9 @@ concept Process = Walkable<typename P::State> && Walkable<typename P::Durable> &
   { P::problem(config, correct) } -> std::same_as<typename P::Problem>;
   apply(durable, record);
 };
+
+// An erased protocol (erased.hpp) was checked when its table was built.
+template <class P>
+concept Process = walk_detail::IsErased<typename P::Message> || TypedProcess<P>;
 
 }  // namespace parley

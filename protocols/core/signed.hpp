@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "protocols/core/reflect/describe.hpp"
 #include "protocols/core/walk.hpp"
 
 namespace parley {
@@ -29,9 +30,13 @@ class Signed {
 
   template <class Visitor>
   constexpr void walk_parts(Visitor& visitor) const {
-    walk(visitor, statement_);
-    walk(visitor, signer_);
-    walk(visitor, signature_);
+    for_each_part([&](const auto& part) { walk(visitor, part); });
+  }
+  template <class Visit>
+  constexpr void for_each_part(Visit visit) const {
+    visit(statement_);
+    visit(signer_);
+    visit(signature_);
   }
 
   friend bool operator==(const Signed&, const Signed&) = default;
@@ -84,26 +89,28 @@ struct SignatureVisitor : VisitorDefaults<SignatureVisitor<Check>> {
   }
 };
 
-class SymbolicVisitor : public VisitorDefaults<SymbolicVisitor> {
- public:
-  template <class T>
-  void ordered(T& container) {
-    rewrite_ordered(*this, container);
-  }
-  template <class T>
-  void signed_value(T& value) {
-    SignatureAccess::make_symbolic(*this, value);
-  }
+}  // namespace signed_detail
+
+namespace reflect {
+
+struct SignedView {
+  ConstRef whole;
+  ConstRef statement;
+  ProcessId signer;
+  const std::vector<std::uint8_t>& signature;
 };
 
-}  // namespace signed_detail
+// Visits every signed value inside `value`, outer ones first.
+void for_each_signed(ConstRef value, FunctionRef<void(const SignedView&)> visit);
+void strip_signatures(Ref value);
+
+}  // namespace reflect
 
 // The value as simulation and exploration have it: every signature in it symbolic. Traces hold such values, so that a
 // run of real nodes can be carried out again where no key is.
 template <class T>
 T symbolic(T value) {
-  signed_detail::SymbolicVisitor visitor;
-  walk(visitor, value);
+  reflect::strip_signatures(reflect::ref(value));
   return value;
 }
 

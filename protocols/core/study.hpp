@@ -1,7 +1,7 @@
 // The contract of a study: a question about protocols whose answer is computed, and not observed in runs of processes
 // over a network: which graphs admit consensus, what a population stabilises to, which words a ring can elect under.
-// protocols/<family>/<name>/study.hpp defines `Study` in namespace parley::<name>; that file makes it known to the
-// program (cli/CMakeLists.txt), and an experiment {"study": "<name>", "parameters": {...}} drives it.
+// studies/<name>/study.hpp defines `Study` in namespace parley::<name>; that file makes it known to the
+// program (cmake/Catalog.cmake), and an experiment {"study": "<name>", "parameters": {...}} drives it.
 //
 //   kName         the folder's name
 //   kProperties   an array of PropertyInfo: everything that one of its verdicts may name

@@ -1,6 +1,6 @@
 // The field walk: the one place that knows the shape of states, messages, timers, outputs and durable records.
-// Hash, equality, codec, printing, renaming of process ids and mutation are visitors of it; none is written by hand,
-// so none can forget a field.
+// Hash, equality and encoding follow it at compile time; decoding, printing, renaming and mutation interpret a
+// description derived from it (reflect/describe.hpp). None is written by hand, so none can forget a field.
 //
 // Walkable types: bool, integers, enumerations, ProcessId, ProcessSet, PerProcess<T>, Signed<T>, std::string,
 // std::vector, boost small_vector/static_vector, std::array, std::optional, Boxed<T>, std::variant, std::map, std::set,
@@ -125,6 +125,12 @@ template <class T>
 inline constexpr bool kIsSigned = false;
 template <class T>
 inline constexpr bool kIsSigned<Signed<T>> = true;
+
+// A value whose type is known only at run time (erased.hpp).
+template <class T>
+concept IsErased = requires {
+  T::kErasedSlot;
+};
 
 template <class T>
 inline constexpr bool kIsScalar = std::is_integral_v<T> || std::is_enum_v<T>;
@@ -283,6 +289,9 @@ constexpr void walk(Visitor& visitor, T& value) {
     visitor.per_process(value);
   } else if constexpr (kIsSigned<Plain>) {
     visitor.signed_value(value);
+  } else if constexpr (IsErased<Plain>) {
+    static_assert(std::is_const_v<T>, "Parley: an erased value is changed through its description");
+    value.walk_parts(visitor);
   } else if constexpr (kIsSequence<Plain> || kIsArray<Plain> || kIsOptional<Plain> || kIsVariant<Plain> ||
                        kIsPair<Plain>) {
     walk_container(visitor, value);

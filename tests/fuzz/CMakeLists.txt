@@ -1,4 +1,4 @@
-# Every fuzz_<folder>_<what>.cpp is one fuzz target, linked with parley_<folder>. The fuzz preset (clang) links libFuzzer:
+# Every fuzz_<folder>_<what>.cpp is one fuzz target. The fuzz preset (clang) links libFuzzer:
 #   ./fuzz_tcp_wal -max_total_time=60
 # Otherwise the same file runs in the test suite over a bounded number of random and mutated inputs (standalone_main.cpp).
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz_*.cpp)
@@ -7,15 +7,12 @@ if(PARLEY_FUZZ)
 else()
   add_library(parley_fuzz_main OBJECT standalone_main.cpp)
 endif()
-target_link_libraries(parley_fuzz_main PRIVATE parley_core)
+target_link_libraries(parley_fuzz_main PRIVATE parley_options)
 foreach(source ${sources})
   get_filename_component(target ${source} NAME_WE)
-  string(REGEX REPLACE "^fuzz_([a-z0-9]+)_.*$" "parley_\\1" library ${target})
-  if(NOT TARGET ${library})
-    message(FATAL_ERROR "${target}.cpp should be named fuzz_<folder>_<what>.cpp; there is no target ${library}")
-  endif()
   add_executable(${target} ${source})
-  target_link_libraries(${target} PRIVATE ${library} parley_source_dir parley_fuzz_main)
+  parley_compile_as(${target} test)
+  target_link_libraries(${target} PRIVATE parley_catalog GTest::gtest parley_source_dir parley_fuzz_main)
   if(PARLEY_FUZZ)
     target_link_options(${target} PRIVATE -fsanitize=fuzzer)
   else()

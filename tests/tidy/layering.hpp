@@ -20,6 +20,7 @@ struct Part {
 // part each: see part_of.
 inline const std::vector<Part>& parts() {
   static const std::vector<Part> table{
+      {"support", {}},
       {"protocols/core", {}},
       {"protocols/crypto", {"protocols/core", "gpu"}},
       {"protocols/", {"protocols/core"}},
@@ -29,17 +30,22 @@ inline const std::vector<Part>& parts() {
       {"net/world", {"protocols/core", "faults"}},
       {"net/sim", {"protocols/core", "faults", "net/world"}},
       {"net/wire", {"protocols/core", "net/world"}},
-      {"net/tcp", {"protocols/core", "faults", "net/world", "net/wire", "gpu"}},
-      {"net/store", {"protocols", "faults", "net/world", "net/wire", "net/tcp"}},
+      {"net/http", {"protocols/core"}},
+      {"net/cluster", {"net/tcp"}},
+      {"net/tcp", {"protocols/core", "net/http", "faults", "net/world", "net/wire", "gpu"}},
+      {"net/store", {"protocols", "faults", "net/world", "net/wire", "net/tcp", "net/http"}},
       {"checker/smt", {"protocols/core", "models"}},
+      {"checker/inductive", {"protocols/core", "models", "checker/smt"}},
       {"checker/explore", {"protocols/core", "net/world", "faults"}},
       {"checker/history", {"protocols/core", "net/world"}},
       {"checker/conform", {"protocols/core", "models", "net/world", "faults"}},
       {"checker/concretize", {"protocols/core", "models", "net/world", "faults", "checker/smt", "checker/conform"}},
       {"gpu", {}},
-      {"cli", {"protocols", "models", "faults", "checker/campaign", "net", "checker", "gpu"}},
-      {"tests", {"protocols", "models", "faults", "checker/campaign", "net", "checker", "gpu", "cli"}},
-      {"bench", {"protocols", "models", "faults", "checker/campaign", "net", "checker", "gpu", "cli", "tests"}},
+      {"experiment", {"protocols", "models", "faults", "net", "checker", "gpu"}},
+      {"studies", {"protocols", "models", "faults", "net", "checker", "gpu", "experiment"}},
+      {"cli", {"protocols", "models", "faults", "net", "checker", "gpu", "experiment"}},
+      {"tests", {"protocols", "models", "faults", "net", "checker", "gpu", "experiment", "studies", "cli"}},
+      {"bench", {"protocols", "models", "faults", "net", "checker", "gpu", "experiment", "studies", "cli", "tests"}},
   };
   return table;
 }
@@ -62,12 +68,12 @@ inline std::string part_of(std::string_view path) {
   return std::string(path.substr(0, path.find('/', part->folder.size())));
 }
 
-// "faults" as a right does not include checker/campaign, which builds upon the network.
+// Every part may include support/.
 inline bool may_include(std::string_view from, std::string_view to) {
   const std::string target = part_of(to);
-  if (part_of(from) == target) return true;
+  if (part_of(from) == target || target == "support") return true;
   for (const std::string_view right : find_part(from)->may_include)
-    if (target == right || (right != "faults" && inside(target, right))) return true;
+    if (target == right || inside(target, right)) return true;
   return false;
 }
 

@@ -38,6 +38,9 @@ TEST(LayeringRule, FiresOnForbiddenIncludes) {
   EXPECT_EQ(layering_findings("net/world/a.hpp", "#include \"checker/campaign/run.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("models/a.cpp", "#include \"checker/smt/verify.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("net/tcp/a.cpp", "#include \"cli/command.hpp\"\n"), 1U);
+  EXPECT_EQ(layering_findings("support/a.cpp", "#include \"protocols/core/ids.hpp\"\n"), 1U);
+  EXPECT_EQ(layering_findings("experiment/a.cpp", "#include \"cli/command.hpp\"\n"), 1U);
+  EXPECT_EQ(layering_findings("protocols/local/a.cpp", "#include \"studies/refix/study.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("net/tcp/a.cpp", "#include \"neighbour.hpp\"\n"), 1U);
 }
 

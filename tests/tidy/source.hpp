@@ -101,6 +101,7 @@ inline Source make_source(std::string path, std::string text) {
 }
 
 inline bool is_code(const Source& source) {
+  if (source.path.starts_with("tests/compat/data/")) return false;  // kept as it was released
   return source.path.ends_with(".hpp") || source.path.ends_with(".cpp") || source.path.ends_with(".cu");
 }
 
@@ -112,7 +113,7 @@ inline std::vector<Source> read_tree(const std::filesystem::path& root) {
     sources.push_back(make_source(path.lexically_relative(root).generic_string(), std::move(text)));
   };
   for (const char* folder : {"protocols", "models", "checker", "net", "faults", "gpu", "cli", "tests", "bench", "docs",
-                             "examples", "tools", "cmake", ".ci"}) {
+                             "examples", "tools", "cmake", ".ci", "support", "experiment", "studies"}) {
     if (!std::filesystem::exists(root / folder)) continue;
     for (const auto& entry : std::filesystem::recursive_directory_iterator(root / folder))
       if (entry.is_regular_file()) add(entry.path());

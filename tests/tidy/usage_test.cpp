@@ -31,15 +31,15 @@ Findings check_targets(const Sources& sources) {
     if (source.path == "tests/CMakeLists.txt") named = source.text;
   Findings findings;
   for (const Source& source : sources) {
-    if (!source.path.starts_with("tests/") || !source.path.ends_with(".cpp")) continue;
+    if (!source.path.starts_with("tests/") || !source.path.ends_with(".cpp") || !is_code(source)) continue;
     if (source.path == "tests/source_dir.cpp") continue;  // the top CMakeLists.txt does
     const std::string folder = folder_of(source.path).substr(6);
     if (folder == "compile_fail" || folder == "fuzz") continue;  // these take every file of their folder
     if (named.find(" " + source.path.substr(6)) != std::string::npos) continue;  // of a target of its own
     if (!source.path.ends_with("_test.cpp"))
       findings.push_back({source.path, 1, "no target compiles it: name it *_test.cpp or make it a header"});
-    else if (named.find("\"" + folder + ":") == std::string::npos)
-      findings.push_back({source.path, 1, "tests/CMakeLists.txt does not name its folder"});
+    else if (source.path.find("/data/") != std::string::npos)
+      findings.push_back({source.path, 1, "no target compiles what lies in a folder named data"});
   }
   return findings;
 }
@@ -69,19 +69,19 @@ TEST(Usage, EveryScenarioAndDatumIsRead) {
 
 TEST(UsageRule, FiresOnWhatNothingUses) {
   const Sources sources{make_source("tests/CMakeLists.txt", "\"core:parley_core\"\n"),
-                        make_source("tests/protocols/core/a_test.cpp", "run(\"scenarios/known\"); read(\"used.json\");\n"),
-                        make_source("tests/protocols/core/helper.cpp", ""),
-                        make_source("tests/lost/b_test.cpp", ""),
+                        make_source("tests/core/a_test.cpp", "run(\"scenarios/known\"); read(\"used.json\", b_test.cpp);\n"),
+                        make_source("tests/core/helper.cpp", ""),
+                        make_source("tests/data/b_test.cpp", ""),
                         make_source("tests/scenarios/known/one.txt", ""),
                         make_source("tests/scenarios/lost/two.txt", ""),
-                        make_source("tests/protocols/core/data/used.json", ""),
-                        make_source("tests/protocols/core/data/lost.json", "")};
+                        make_source("tests/core/data/used.json", ""),
+                        make_source("tests/core/data/lost.json", "")};
   ASSERT_EQ(check_targets(sources).size(), 2U);
-  EXPECT_EQ(check_targets(sources)[0].path, "tests/protocols/core/helper.cpp");
-  EXPECT_EQ(check_targets(sources)[1].path, "tests/lost/b_test.cpp");
+  EXPECT_EQ(check_targets(sources)[0].path, "tests/core/helper.cpp");
+  EXPECT_EQ(check_targets(sources)[1].path, "tests/data/b_test.cpp");
   ASSERT_EQ(check_data(sources).size(), 2U);
   EXPECT_EQ(check_data(sources)[0].path, "tests/scenarios/lost/two.txt");
-  EXPECT_EQ(check_data(sources)[1].path, "tests/protocols/core/data/lost.json");
+  EXPECT_EQ(check_data(sources)[1].path, "tests/core/data/lost.json");
 }
 
 }  // namespace

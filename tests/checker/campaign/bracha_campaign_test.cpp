@@ -4,7 +4,8 @@
 #include <filesystem>
 #include <gtest/gtest.h>
 
-#include "cli/compiled/bracha.hpp"
+#include "checker/campaign/campaign.hpp"
+#include "checker/explore/explore.hpp"
 #include "faults/plan_reader.hpp"
 #include "faults/plan_writer.hpp"
 #include "protocols/broadcast/bracha/bracha.hpp"

@@ -2,7 +2,8 @@
 // most one server crashes for good; what it answered before that counts.
 #include <gtest/gtest.h>
 
-#include "cli/compiled/raft.hpp"
+#include "checker/campaign/campaign.hpp"
+#include "checker/explore/explore.hpp"
 #include "protocols/consensus/raft/raft.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"
 

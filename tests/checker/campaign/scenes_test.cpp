@@ -5,8 +5,9 @@
 #include <set>
 #include <string>
 
+#include "checker/campaign/campaign.hpp"
 #include "checker/campaign/crash_stages.hpp"
-#include "cli/compiled/raft.hpp"
+#include "checker/explore/explore.hpp"
 #include "protocols/consensus/raft/raft.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"
 

@@ -5,8 +5,8 @@
 
 #include <gtest/gtest.h>
 
+#include "checker/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
-#include "cli/compiled/bracha.hpp"
 
 namespace parley::explore {
 namespace {

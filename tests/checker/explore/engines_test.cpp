@@ -1,10 +1,10 @@
 // Random walks, and the search that allows one more fault at a time.
 #include <gtest/gtest.h>
 
+#include "checker/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "checker/explore/model_system.hpp"
 #include "checker/explore/plain/paxos.hpp"
-#include "cli/compiled/bracha.hpp"
 #include "protocols/broadcast/bracha/bracha.hpp"
 #include "tests/checker/explore/voter.hpp"
 

@@ -2,8 +2,8 @@
 #include <gtest/gtest.h>
 #include <sstream>
 
+#include "checker/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
-#include "cli/compiled/bracha.hpp"
 #include "net/world/replay.hpp"
 #include "protocols/broadcast/bracha/bracha.hpp"
 #include "tests/checker/explore/courier.hpp"

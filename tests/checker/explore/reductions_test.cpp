@@ -3,9 +3,8 @@
 #include <atomic>
 #include <gtest/gtest.h>
 
+#include "checker/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
-#include "cli/compiled/bracha.hpp"
-#include "cli/compiled/raft.hpp"
 #include "protocols/broadcast/bracha/bracha.hpp"
 #include "protocols/consensus/raft/raft.hpp"
 #include "tests/checker/explore/token.hpp"

@@ -1,6 +1,6 @@
 // A deliberately dumb checker for one instance of a threshold automaton: parameters are numbers, every reachable
 // configuration is enumerated, and a specification is decided by walking configurations together with what is left to
-// show of its negation. Written from the definitions in models/automata/threshold_automaton.hpp; nothing is shared with the
+// show of its negation. Written from the definitions in threshold_automaton.hpp; nothing is shared with the
 // engine but these types, not even the evaluation of guards.
 #pragma once
 

@@ -1,8 +1,9 @@
 // Multi-decree Paxos in every schedule of small instances, with pinned counts, and in campaigns of crashes and losses.
 #include <gtest/gtest.h>
 
+#include "checker/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
-#include "cli/compiled/multi_paxos.hpp"
+#include "protocols/consensus/multi_paxos/multi_paxos.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"
 
 namespace parley::multi_paxos {

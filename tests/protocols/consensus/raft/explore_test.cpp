@@ -3,7 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "cli/compiled/raft.hpp"
+#include "checker/campaign/campaign.hpp"
+#include "protocols/consensus/raft/raft.hpp"
 #include "tests/protocols/consensus/raft/forgetful.hpp"
 
 namespace parley::raft::testing {

@@ -1,11 +1,12 @@
 // Rumour spreading in every schedule of a small instance, in campaigns with liars, and against its model.
 #include <gtest/gtest.h>
 
+#include "checker/campaign/campaign.hpp"
 #include "checker/conform/conform.hpp"
 #include "checker/explore/explore.hpp"
-#include "cli/compiled/gossip.hpp"
 #include "models/maps/gossip.hpp"
 #include "models/readers/ta_reader.hpp"
+#include "protocols/overlay/gossip/gossip.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"
 #include "tests/protocols/consensus/paxos/random_run.hpp"
 #include "tests/source_dir.hpp"

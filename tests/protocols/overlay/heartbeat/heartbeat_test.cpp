@@ -1,8 +1,10 @@
 // The failure detector: single steps, who is suspected in whole runs, and every schedule of a small instance.
-#include "cli/compiled/heartbeat.hpp"
 
 #include <gtest/gtest.h>
 
+#include "checker/campaign/campaign.hpp"
+#include "checker/explore/explore.hpp"
+#include "protocols/overlay/heartbeat/heartbeat.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"
 #include "tests/lone.hpp"
 #include "tests/said.hpp"

@@ -2,8 +2,8 @@
 #include <cmath>
 #include <gtest/gtest.h>
 
+#include "checker/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
-#include "cli/compiled/kademlia.hpp"
 #include "net/sim/simulation.hpp"
 #include "protocols/overlay/kademlia/kademlia.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"

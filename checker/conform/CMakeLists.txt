@@ -1,2 +1,0 @@
-file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
-parley_library(parley_conform SOURCES ${sources} DEPS parley_core parley_models parley_world)

@@ -1,0 +1,64 @@
+// What all verbs share: their options, and how they end.
+#include <unistd.h>
+
+#include "cli/command.hpp"
+#include "cli/output.hpp"
+#include "experiment/ranks.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+
+VerbOptions verb_options(const Command& command, const Experiment& experiment, const std::atomic<bool>& stop) {
+  VerbOptions options;
+  options.seed = command.seed.value_or(experiment.seed.value_or(1));
+  options.threads = command.threads;
+  options.timeout_seconds = command.timeout_seconds;
+  options.quiet = command.quiet;
+  options.progress = !command.quiet && isatty(STDERR_FILENO) != 0;
+  options.stop = &stop;
+  options.ranks = ranks();
+  options.runs = command.runs;
+  if (!command.engine.empty()) options.engine = command.engine;
+  options.symmetry = command.symmetry;
+  options.reduction = command.reduction;
+  options.partial_order = command.partial_order;
+  options.max_states = command.max_states;
+  options.max_memory_mib = command.max_memory_mib;
+  options.checkpoint = command.checkpoint;
+  options.spill = command.spill;
+  options.walks = command.walks;
+  if (!command.liveness.empty()) options.liveness = command.liveness;
+  return options;
+}
+
+void refuse_missing_links(const ProtocolEntry& entry, const Experiment& experiment) {
+  if (entry.takes_topology || experiment.network.topology.is_complete()) return;
+  experiment.place()
+      .require("topology")
+      .require("type")
+      .fail(fmt::format("expected complete: {} sends to all processes, and only simulate cuts links", entry.name));
+}
+
+int status_after_storing(ExitStatus status, const std::function<void()>& store) {
+  try {
+    store();
+    return status;
+  } catch (const EnvironmentError& error) {
+    complain(error.what());
+    return status == kExitViolated ? kExitViolated : kExitUnusable;
+  }
+}
+
+int finish(const Command& command, const VerbResult& result) {
+  if (!command.quiet) {
+    for (const std::string& line : result.lines) say("{}\n", line);
+    say_text(to_lines(result));
+  }
+  if (ranks() != nullptr && ranks()->rank() > 0) return exit_status(result);
+  return status_after_storing(exit_status(result), [&] {
+    for (const std::filesystem::path& path : store(result, command.out, command.json))
+      if (!command.quiet) say("{}: {}\n", path.string().ends_with(".jsonl") ? "trace" : "file", path.string());
+  });
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,78 @@
+// `new`: a folder with a small working protocol to start from, copied from examples/starter.
+#include <algorithm>
+#include <cctype>
+
+#include "cli/command.hpp"
+#include "cli/output.hpp"
+#include "experiment/modules/installation.hpp"
+#include "support/error.hpp"
+#include "support/replace.hpp"
+
+namespace parley::cli {
+namespace {
+
+constexpr std::string_view kStarterName = "starter";
+
+// C++ keywords, and target names that CMake reserves.
+constexpr std::string_view kReservedNames =
+    " alignas alignof and and_eq asm auto bitand bitor bool break case catch char class compl concept const const_cast"
+    " consteval constexpr constinit continue decltype default delete do double dynamic_cast else enum explicit export"
+    " extern false float for friend goto if inline int long mutable namespace new noexcept not not_eq nullptr operator "
+    "or"
+    " or_eq private protected public register requires return short signed sizeof static struct switch template this"
+    " thread_local throw true try typedef typeid typename union unsigned using virtual void volatile while xor xor_eq"
+    " all clean help install package test properties parley std boost fmt rc linux unix errno ";
+
+// Whether a function or namespace of Parley's has that name: the protocol's namespace would collide with it.
+bool is_declared_by_parley(const std::string& name) {
+  for (const char* folder : {"support", "protocols/core", "faults", "net/world", "net/sim", "net/store"}) {
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(installation().includes.front() / folder)) {
+      if (entry.path().extension() != ".hpp") continue;
+      const std::string text = read_file(entry.path());
+      if (text.find(" " + name + "(") != std::string::npos || text.find(" " + name + "::") != std::string::npos ||
+          text.find("::" + name + " {") != std::string::npos)
+        return true;
+    }
+  }
+  return false;
+}
+
+std::string protocol_name_for(const std::filesystem::path& folder) {
+  std::string name;
+  for (const char c : (std::filesystem::absolute(folder) / "").lexically_normal().parent_path().filename().string()) {
+    const auto byte = static_cast<unsigned char>(c);
+    name += std::isalnum(byte) != 0 ? static_cast<char>(std::tolower(byte)) : '_';
+  }
+  if (name.ends_with("_test")) name += "_protocol";  // --source leaves such files out
+  // With a built-in name, forgetting --source would silently check the built-in protocol.
+  const bool usable = !name.empty() && std::isalpha(static_cast<unsigned char>(name[0])) != 0 &&
+                      kReservedNames.find(" " + name + " ") == std::string_view::npos &&
+                      std::ranges::count(installation().protocols, name) == 0 && !is_declared_by_parley(name);
+  return usable ? name : "my_" + name + (name == "test" ? "_protocol" : "");
+}
+
+}  // namespace
+
+int run_new(const Command& command) {
+  const std::filesystem::path& folder = command.files.front();
+  const std::string name = protocol_name_for(folder);
+  std::map<std::filesystem::path, std::string> files;
+  for (const auto& entry : std::filesystem::directory_iterator(installation().data / "examples" / kStarterName)) {
+    if (!entry.is_regular_file()) continue;
+    std::string file = entry.path().filename();
+    replace_all(file, kStarterName, name);
+    if (std::filesystem::exists(std::filesystem::symlink_status(folder / file)))
+      throw InputError((folder / file).string(), "", "exists already; nothing was written. Choose another folder");
+    replace_all(files[folder / file] = read_file(entry.path()), kStarterName, name);
+  }
+  std::filesystem::create_directories(folder);
+  for (const auto& [file, text] : files) {
+    write_text(file, text);
+    if (!command.quiet) say("wrote {}\n", file.string());
+  }
+  if (!command.quiet)
+    say("\nIn that folder, check the protocol {} with:\n  parley tour experiment.json --source .\n", name);
+  return kExitHolds;
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,105 @@
+# parley.json (experiment/modules/installation.hpp), the relocatable installation, and the Debian package.
+function(parley_json_list result)
+  list(TRANSFORM ARGN REPLACE "[\\\"]" "\\\\\\0")
+  list(TRANSFORM ARGN REPLACE ".+" "\"\\0\"")
+  list(JOIN ARGN ", " text)
+  set(${result} "[${text}]" PARENT_SCOPE)
+endfunction()
+
+function(parley_write_settings file)
+  cmake_parse_arguments(ARG "" "DATA" "INCLUDES;BUILD" ${ARGN})
+  set(compiler ${CMAKE_CXX_COMPILER} -std=c++20 -DNDEBUG)
+  if(PARLEY_SANITIZE)
+    list(APPEND compiler -fsanitize=${PARLEY_SANITIZE})
+  endif()
+  get_target_property(json_includes nlohmann_json::nlohmann_json INTERFACE_INCLUDE_DIRECTORIES)
+  foreach(folder ${Boost_INCLUDE_DIRS} ${json_includes})
+    if(NOT folder IN_LIST CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES)
+      list(APPEND compiler -isystem ${folder})
+    endif()
+  endforeach()
+  set(libraries)
+  foreach(unit ${units})
+    if(NOT unit MATCHES "^studies/")
+      parley_json_list(list ${libraries_${unit}})
+      list(APPEND libraries "\"${unit}\": ${list}")
+    endif()
+  endforeach()
+  list(JOIN libraries ",\n    " libraries)
+  foreach(list ARG_INCLUDES ARG_BUILD compiler PARLEY_PROTOCOLS PARLEY_STUDIES)
+    parley_json_list(${list} ${${list}})
+  endforeach()
+  file(CONFIGURE OUTPUT ${file} @ONLY CONTENT [[{
+  "data": "@ARG_DATA@",
+  "includes": @ARG_INCLUDES@,
+  "compiler": @compiler@,
+  "build": @ARG_BUILD@,
+  "protocols": @PARLEY_PROTOCOLS@,
+  "studies": @PARLEY_STUDIES@,
+  "libraries": {
+    @libraries@
+  }
+}
+]])
+endfunction()
+
+parley_write_settings(${PROJECT_BINARY_DIR}/parley.json DATA ${PROJECT_SOURCE_DIR}
+                      INCLUDES ${PROJECT_SOURCE_DIR} released
+                      BUILD ${CMAKE_COMMAND} --build ${CMAKE_BINARY_DIR} --target)
+add_library(Parley::protocols ALIAS parley_catalog)
+if(NOT PROJECT_IS_TOP_LEVEL)
+  return()
+endif()
+
+# The program, its library and the modules stay together; bin/parley is a link.
+set(private_dir lib/parley)
+set(include_dir include/parley)
+parley_write_settings(${PROJECT_BINARY_DIR}/package/parley.json DATA ../../share/parley INCLUDES ../../${include_dir})
+file(CREATE_LINK ../${private_dir}/parley ${PROJECT_BINARY_DIR}/package/parley SYMBOLIC)
+get_property(modules GLOBAL PROPERTY PARLEY_MODULES)
+set_target_properties(parley PROPERTIES INSTALL_RPATH "$ORIGIN" EXPORT_NAME program)
+set_target_properties(${modules} PROPERTIES INSTALL_RPATH "$ORIGIN/..")
+set_target_properties(parley parley_library ${modules} PROPERTIES INSTALL_RPATH_USE_LINK_PATH ON)
+install(TARGETS parley parley_library EXPORT ParleyTargets DESTINATION ${private_dir}
+        INCLUDES DESTINATION ${include_dir})
+install(TARGETS ${modules} ${PARLEY_PROTOCOL_LIBRARIES} DESTINATION ${private_dir}/modules)
+if(TARGET parley_cuda)
+  install(TARGETS parley_cuda DESTINATION ${private_dir} OPTIONAL)
+endif()
+install(FILES ${PROJECT_BINARY_DIR}/package/parley.json DESTINATION ${private_dir})
+install(FILES ${PROJECT_BINARY_DIR}/package/parley DESTINATION bin)
+install(DIRECTORY support gpu protocols models faults net checker experiment studies cli ${PROJECT_BINARY_DIR}/released/
+        DESTINATION ${include_dir} FILES_MATCHING PATTERN *.hpp PATTERN *_module.cpp.in PATTERN tests EXCLUDE)
+install(DIRECTORY models DESTINATION share/parley REGEX "\\.[ch]pp$|/models/(automata|maps|readers)$" EXCLUDE)
+install(DIRECTORY examples DESTINATION share/parley PATTERN out EXCLUDE PATTERN build EXCLUDE)
+install(DIRECTORY docs DESTINATION share/doc/parley)
+install(FILES README.md LICENSE DESTINATION share/doc/parley)
+install(FILES tools/completion.sh DESTINATION share/bash-completion/completions RENAME parley)
+
+set(man_page ${PROJECT_BINARY_DIR}/package/parley.1)
+add_custom_command(OUTPUT ${man_page} COMMAND ${PROJECT_SOURCE_DIR}/tools/man_page.sh $<TARGET_FILE:parley> ${man_page}
+                   DEPENDS parley parley_library tools/man_page.sh VERBATIM)
+install(FILES ${man_page} DESTINATION share/man/man1)
+# Everything that is installed, without the tests.
+add_custom_target(parley_dist ALL DEPENDS ${man_page})
+add_dependencies(parley_dist parley parley_modules)
+
+include(CMakePackageConfigHelpers)
+configure_package_config_file(cmake/ParleyConfig.cmake.in package/ParleyConfig.cmake
+                              INSTALL_DESTINATION lib/cmake/Parley PATH_VARS include_dir private_dir)
+write_basic_package_version_file(package/ParleyConfigVersion.cmake COMPATIBILITY AnyNewerVersion)
+install(EXPORT ParleyTargets NAMESPACE Parley:: DESTINATION lib/cmake/Parley)
+install(FILES ${PROJECT_BINARY_DIR}/package/ParleyConfig.cmake ${PROJECT_BINARY_DIR}/package/ParleyConfigVersion.cmake
+              cmake/ParleyAddProtocol.cmake DESTINATION lib/cmake/Parley)
+
+set(CPACK_GENERATOR DEB)
+set(CPACK_PACKAGE_CONTACT "The Parley project")
+set(CPACK_PACKAGE_DESCRIPTION "Explores, simulates, attacks and deploys one implementation of a protocol.")
+set(CPACK_PACKAGE_DIRECTORY ${PROJECT_BINARY_DIR})
+set(CPACK_STRIP_FILES ON)
+set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
+set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
+# Needed to compile the user's own protocol and its tests.
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS
+    "g++, libboost1.81-dev | libboost-dev (>= 1.81), nlohmann-json3-dev, libfmt-dev, librapidcheck-dev, cmake")
+include(CPack)

@@ -1,0 +1,26 @@
+# Keeps the include paths and target names of earlier releases working.
+function(parley_forward old)
+  set(text "// Generated: this header has moved.\n#pragma once\n")
+  foreach(new ${ARGN})
+    string(APPEND text "#include \"${new}\"\n")
+  endforeach()
+  file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/released/${old} CONTENT "${text}")
+endfunction()
+
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS cmake/moved_files.txt)
+file(STRINGS cmake/moved_files.txt moves REGEX "^[^#].*\\.hpp$")
+foreach(move ${moves})
+  string(REPLACE " " ";" move ${move})
+  parley_forward(${move})
+endforeach()
+foreach(name ${PARLEY_PROTOCOLS})
+  parley_forward(cli/compiled/${name}.hpp checker/campaign/campaign.hpp checker/explore/explore.hpp
+                 ${header_of_${name}})
+endforeach()
+
+foreach(name core crypto gpu models faults campaign world sim wire tcp store smt explore conform concretize)
+  add_library(parley_${name} ALIAS parley_library)
+endforeach()
+foreach(name cli maps history aggregation broadcast channels consensus election ledger link local overlay)
+  add_library(parley_${name} ALIAS parley_catalog)
+endforeach()

@@ -1,0 +1,50 @@
+// The per-user cache of compiled code. A file is named by a digest of everything that went into it, is made in a
+// private folder and is then renamed into place. So concurrent and interrupted builds need no lock and leave only
+// complete entries.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace parley::cli {
+
+std::string digest_of(const std::vector<std::string>& parts);
+
+// The prerequisites of the one rule that a compiler's -MMD writes.
+std::vector<std::string> parse_dependencies(std::string_view rule);
+
+class BuildCache {
+ public:
+  // Uses $PARLEY_CACHE, else parley/ in the XDG cache folder. Throws EnvironmentError if other users can write there.
+  BuildCache();
+  ~BuildCache();
+  BuildCache(const BuildCache&) = delete;
+  BuildCache& operator=(const BuildCache&) = delete;
+
+  std::filesystem::path entry(const std::string& name) const { return folder_ / name; }
+  // A place to make a file before it is renamed to an entry.
+  std::filesystem::path draft(const std::string& name) const { return drafts_ / name; }
+  // Syncs the draft and makes it the entry.
+  void publish(const std::string& draft_name, const std::string& name) const;
+  // Writes an entry unless it exists.
+  std::filesystem::path write(const std::string& name, std::string_view text) const;
+
+  struct Object {
+    std::filesystem::path file;  // empty: not in the cache
+    std::vector<std::string> inputs;
+  };
+  // The object last compiled under `key`, if none of its inputs has changed.
+  Object find_object(const std::string& key) const;
+  // Publishes the drafts KEY.o and KEY.d. Keeps nothing if an input was modified while the compiler ran.
+  Object keep_object(const std::string& key, std::filesystem::file_time_type started) const;
+  // The time that a file written now would have.
+  std::filesystem::file_time_type now() const;
+
+ private:
+  std::filesystem::path folder_;
+  std::filesystem::path drafts_;
+};
+
+}  // namespace parley::cli

@@ -1,0 +1,12 @@
+// Compiles a user's folder into a module.
+#pragma once
+
+#include <filesystem>
+
+namespace parley::cli {
+
+// The module for --source: `source` itself if it is one, else the folder's, compiled unless it is in the cache.
+// `optimize` adds the specialised hot loops. Throws InputError, EnvironmentError and BuildInterrupted.
+std::filesystem::path module_of_source(const std::filesystem::path& source, bool optimize);
+
+}  // namespace parley::cli

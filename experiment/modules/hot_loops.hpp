@@ -1,0 +1,35 @@
+// The two loops that a module may compile for its own types. Their steps take tens of nanoseconds, so erased values
+// would cost them a large share. They give the same results as the generic loops.
+#pragma once
+
+#include <functional>
+#include <memory>
+
+#include "checker/campaign/campaign.hpp"
+#include "net/sim/simulation.hpp"
+
+namespace parley::cli {
+
+using Simulator = std::function<sim::RunResult(const sim::Options&)>;
+
+struct HotLoops {
+  Simulator (*make_simulator)(const ErasedConfig&, const faults::FaultPlan&) = nullptr;
+  faults::MakeRunner make_runner = nullptr;
+};
+
+template <Process P>
+Simulator simulator_of(const typename P::Config& config, const faults::FaultPlan& plan) {
+  return [mixed = std::make_shared<faults::MixedConfig<P>>(config, plan)](const sim::Options& options) {
+    return sim::Simulation<faults::Mixed<P>>(*mixed, options).run();
+  };
+}
+
+template <Process P>
+Simulator specialized_simulator(const ErasedConfig& config, const faults::FaultPlan& plan) {
+  return simulator_of<P>(typed_config<P>(config), plan);
+}
+
+template <Process P>
+inline constexpr HotLoops kHotLoops{&specialized_simulator<P>, &faults::specialized_runner<P>};
+
+}  // namespace parley::cli

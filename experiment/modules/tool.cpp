@@ -1,0 +1,92 @@
+#include "experiment/modules/tool.hpp"
+
+#include <array>
+#include <cerrno>
+#include <csignal>
+#include <cstdio>
+#include <fcntl.h>
+#include <poll.h>
+#include <spawn.h>
+#include <sys/wait.h>
+#include <system_error>
+#include <thread>
+#include <unistd.h>
+
+#include "experiment/interrupt.hpp"
+#include "support/error.hpp"
+#include "support/parallel.hpp"
+
+namespace parley::cli {
+namespace {
+
+struct ToolFailure {
+  std::string output;
+};
+
+// Starts the tool in a process group of its own, so that it can be stopped with its children. Returns an errno.
+int spawn_tool(std::vector<std::string> words, int output, pid_t& pid) {
+  std::vector<char*> argv(words.size() + 1);
+  for (std::size_t index = 0; index < words.size(); ++index) argv[index] = words[index].data();
+  posix_spawn_file_actions_t actions;
+  posix_spawn_file_actions_init(&actions);
+  posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
+  posix_spawn_file_actions_adddup2(&actions, output, STDOUT_FILENO);
+  posix_spawn_file_actions_adddup2(&actions, output, STDERR_FILENO);
+  posix_spawnattr_t attributes;
+  posix_spawnattr_init(&attributes);
+  sigset_t none;
+  sigemptyset(&none);
+  posix_spawnattr_setsigmask(&attributes, &none);
+  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK);
+  const int error = posix_spawnp(&pid, words.front().c_str(), &actions, &attributes, argv.data(), environ);
+  posix_spawnattr_destroy(&attributes);
+  posix_spawn_file_actions_destroy(&actions);
+  return error;
+}
+
+std::string read_tool_output(int descriptor, pid_t group) {
+  constexpr int kPollMs = 50;
+  constexpr std::size_t kMaxOutput = 1 << 20;
+  std::string output;
+  std::array<char, 4096> buffer{};
+  for (pollfd waiting{descriptor, POLLIN, 0};;) {
+    if (was_signalled()) kill(-group, SIGTERM);
+    if (poll(&waiting, 1, kPollMs) <= 0) continue;
+    const ssize_t count = read(descriptor, buffer.data(), buffer.size());
+    if (count <= 0) return output;
+    if (output.size() < kMaxOutput) output.append(buffer.data(), static_cast<std::size_t>(count));
+  }
+}
+
+void run_tool(const std::vector<std::string>& words) {
+  std::array<int, 2> ends{};
+  if (pipe2(ends.data(), O_CLOEXEC) != 0) throw std::system_error(errno, std::generic_category(), "pipe");
+  pid_t pid = 0;
+  const int error = spawn_tool(words, ends[1], pid);
+  close(ends[1]);
+  std::string output = error == 0 ? read_tool_output(ends[0], pid) : "";
+  close(ends[0]);
+  if (error != 0)
+    throw EnvironmentError("cannot run " + words.front() + ": " + std::generic_category().message(error) +
+                           "; install it, or name another compiler in PARLEY_CXX");
+  int status = -1;
+  while (waitpid(pid, &status, 0) < 0 && errno == EINTR) {
+  }
+  if (was_signalled()) throw BuildInterrupted();
+  if (status != 0) throw ToolFailure{std::move(output)};
+}
+
+}  // namespace
+
+void run_tools(const std::vector<std::vector<std::string>>& commands, const std::string& failure) {
+  const DeadlinePause pause;
+  try {
+    parallel_for(commands.size(), std::thread::hardware_concurrency(),
+                 [&](std::uint64_t index) { run_tool(commands[index]); });
+  } catch (const ToolFailure& failed) {
+    std::fputs(failed.output.c_str(), stderr);
+    throw EnvironmentError(failure + "; the errors are above");
+  }
+}
+
+}  // namespace parley::cli

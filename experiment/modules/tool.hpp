@@ -1,0 +1,20 @@
+// Runs compilers and build tools, without a shell.
+#pragma once
+
+#include <stdexcept>
+#include <string>
+#include <vector>
+
+namespace parley::cli {
+
+// A signal arrived while a tool ran. Exit status 3.
+class BuildInterrupted : public std::runtime_error {
+ public:
+  BuildInterrupted() : std::runtime_error("interrupted while compiling") {}
+};
+
+// Runs the commands, one per core at a time. If one fails, prints its output to standard error and throws
+// EnvironmentError with `failure`. The time does not count towards --timeout.
+void run_tools(const std::vector<std::vector<std::string>>& commands, const std::string& failure);
+
+}  // namespace parley::cli

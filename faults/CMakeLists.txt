@@ -1,5 +1,0 @@
-file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
-parley_library(parley_faults SOURCES ${sources} DEPS parley_core nlohmann_json::nlohmann_json fmt::fmt)
-if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/campaign/CMakeLists.txt)
-  add_subdirectory(campaign)
-endif()

@@ -1,0 +1,35 @@
+#!/usr/bin/env bash
+# Runs clang-format, clang-tidy and shellcheck on the files that are new since release 0.1.0, or on the given files:
+#   tools/lint.sh [FILE...]
+# A moved file (cmake/moved_files.txt) is not new, nor are the released files under tests/compat/data.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+released=1c24d48
+
+if (($# == 0)); then
+  old=$(git ls-tree -r --name-only "$released" && cut -d ' ' -f 2 cmake/moved_files.txt)
+  mapfile -t files < <(git ls-files | grep -vxF -f <(echo "$old") | grep -v '^tests/compat/data/')
+  set -- "${files[@]}"
+fi
+mapfile -t code < <(printf '%s\n' "$@" | grep -E '\.[ch]pp$')
+mapfile -t scripts < <(printf '%s\n' "$@" | grep -E '\.sh$')
+((${#scripts[@]} == 0)) || shellcheck "${scripts[@]}"
+((${#code[@]} > 0)) || exit 0
+clang-format --dry-run --Werror "${code[@]}"
+
+# Nearly all of clang-tidy's time goes into library headers, so the files of a folder are checked as one unit. Files
+# that define a program's entry point stay alone.
+units=$(mktemp -d)
+trap 'rm -rf "$units"' EXIT
+for file in "${code[@]}"; do
+  unit=$(dirname "$file")
+  if grep -qE '^int main\(|LLVMFuzzerTestOneInput' "$file" || [[ $file == tests/fuzz/* ]]; then unit=$file; fi
+  echo "#include \"$file\"  // NOLINT(bugprone-suspicious-include)" >>"$units/${unit//\//_}.cpp"
+done
+filter="(^|/)($(IFS='|' && echo "${code[*]}"))\$"
+lines="[$(printf '{"name":"%s"},' "${code[@]}")]"
+find "$units" -name '*.cpp' -print0 | xargs -0 -P "${JOBS:-$(nproc)}" -I{} \
+  clang-tidy --quiet --config-file=.clang-tidy --warnings-as-errors='*' --header-filter="$filter" \
+  --line-filter="$lines" {} -- -std=c++20 -w -fno-caret-diagnostics -I. \
+  -DPARLEY_VERSION='"0"' -DPARLEY_PROGRAM='"parley"'
+echo "lint: ${#code[@]} C++ files and ${#scripts[@]} scripts pass"
