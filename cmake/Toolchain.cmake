@@ -37,7 +37,7 @@ find_program(PARLEY_CCACHE ccache)
 # Paths below the project are hashed as relative ones, so that clones share the cache.
 if(PARLEY_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_DEPEND=1
-      CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${PARLEY_CCACHE})
+      CCACHE_SLOPPINESS=pch_defines,time_macros ${PARLEY_CCACHE})
 endif()
 
 if(PARLEY_SANITIZE)

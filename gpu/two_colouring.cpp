@@ -12,43 +12,6 @@ namespace parley::gpu {
 
 namespace {
 
-__extension__ using Int128 = __int128;
-
-std::int64_t narrow(Int128 value) {
-  if (value > INT64_MAX || value < -INT64_MAX) throw std::overflow_error("a rational number outgrows 64 bits");
-  return static_cast<std::int64_t>(value);
-}
-
-Int128 common_divisor(Int128 a, Int128 b) {
-  while (b != 0) a = std::exchange(b, a % b);
-  return a < 0 ? -a : a;
-}
-
-Rational reduced(Int128 numerator, Int128 denominator) {
-  const Int128 divisor = common_divisor(numerator, denominator);
-  const Int128 sign = denominator < 0 ? -1 : 1;
-  return {narrow(sign * numerator / divisor), narrow(sign * denominator / divisor)};
-}
-
-}  // namespace
-
-Rational make_rational(std::int64_t numerator, std::int64_t denominator) {
-  if (denominator == 0) throw std::overflow_error("a rational number without a denominator");
-  return reduced(numerator, denominator);
-}
-Rational operator+(const Rational& a, const Rational& b) {
-  // Through the least common denominator: sums of many terms over few denominators stay small.
-  const std::int64_t divisor = std::gcd(a.denominator, b.denominator);
-  const Int128 numerator =
-      Int128{a.numerator} * (b.denominator / divisor) + Int128{b.numerator} * (a.denominator / divisor);
-  return reduced(numerator, Int128{a.denominator} * (b.denominator / divisor));
-}
-Rational operator*(const Rational& a, const Rational& b) {
-  return reduced(Int128{a.numerator} * b.numerator, Int128{a.denominator} * b.denominator);
-}
-
-namespace {
-
 Bound constant(std::int64_t value) {
   return {false, value};
 }

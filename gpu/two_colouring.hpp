@@ -8,19 +8,14 @@
 #include <span>
 #include <vector>
 
+#include "support/rational.hpp"
+
 namespace parley::gpu {
 
 class Backend;
 
-// In lowest terms, the denominator positive. Throws std::overflow_error beyond 64 bits.
-struct Rational {
-  std::int64_t numerator = 0;
-  std::int64_t denominator = 1;
-  friend bool operator==(const Rational&, const Rational&) = default;
-};
-Rational make_rational(std::int64_t numerator, std::int64_t denominator);
-Rational operator+(const Rational& a, const Rational& b);
-Rational operator*(const Rational& a, const Rational& b);
+using rational::make_rational;
+using rational::Rational;
 
 // The bound on c below which a node takes colour 1: a constant, or its own number.
 struct Bound {

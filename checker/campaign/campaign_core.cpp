@@ -14,6 +14,7 @@
 
 #include "checker/campaign/twins_scenarios.hpp"
 #include "support/check.hpp"
+#include "support/parallel.hpp"
 
 namespace parley::faults {
 
@@ -168,11 +169,7 @@ double seconds_since(std::chrono::steady_clock::time_point begin) {
 CampaignResult run_campaign(const CampaignOptions& options, const CampaignTarget& target) {
   const auto begin = std::chrono::steady_clock::now();
   BlockQueue queue(options);
-  std::vector<std::thread> threads;
-  for (std::uint32_t thread = 1; thread < options.threads; ++thread)
-    threads.emplace_back([&] { work(options, target, queue); });
-  work(options, target, queue);
-  for (std::thread& thread : threads) thread.join();
+  fork_join(options.threads, [&](unsigned) { work(options, target, queue); });
   CampaignResult result = describe(options, target, queue);
   result.seconds = seconds_since(begin);
   if (const std::optional<std::uint64_t> first = queue.first_violation()) {

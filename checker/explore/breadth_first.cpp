@@ -16,6 +16,7 @@
 #include "checker/explore/disk_file.hpp"
 #include "checker/explore/disk_search.hpp"
 #include "checker/explore/level.hpp"
+#include "support/parallel.hpp"
 
 namespace parley::explore {
 
@@ -221,10 +222,10 @@ class BreadthFirst {
   }
 
   void work_together() {
-    std::vector<std::jthread> helpers;
-    for (std::size_t index = 1; index < workers_.size(); ++index)
-      helpers.emplace_back([this, index] { help(workers_[index]); });
-    work_alone(false);
+    fork_join(static_cast<unsigned>(workers_.size()), [this](unsigned index) {
+      if (index > 0) return help(workers_[index]);
+      work_alone(false);
+    });
   }
 
   void help(Worker& worker) {

@@ -9,6 +9,8 @@
 #include <utility>
 #include <vector>
 
+#include "support/parallel.hpp"
+
 namespace parley::explore {
 
 namespace {
@@ -85,13 +87,9 @@ void SeenSet::spread(std::size_t old_count, std::vector<Displaced>& displaced) {
     const auto from = static_cast<std::size_t>(static_cast<double>(until) * shrinking);
     const std::size_t shares = until - from < kWorthThreads ? 1 : displaced.size();
     const std::size_t share = (until - from + shares - 1) / shares;
-    std::vector<std::jthread> helpers;
-    for (std::size_t index = 1; index < shares; ++index)
-      helpers.emplace_back([=, this, &displaced] {
-        move_up(from + index * share, std::min(from + (index + 1) * share, until), until, displaced[index]);
-      });
-    move_up(from, std::min(from + share, until), until, displaced[0]);
-    helpers.clear();
+    fork_join(static_cast<unsigned>(shares), [&](unsigned index) {
+      move_up(from + index * share, std::min(from + (index + 1) * share, until), until, displaced[index]);
+    });
     until = from;
   }
 }

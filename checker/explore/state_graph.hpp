@@ -10,6 +10,7 @@
 
 #include "checker/explore/search.hpp"
 #include "checker/explore/system.hpp"
+#include "support/strong_components.hpp"
 
 namespace parley::explore {
 
@@ -56,61 +57,24 @@ class StateGraph {
 // members of each component that holds a cycle, one of a single state and a step to itself included.
 template <class Inside, class Takes, class Visit>
 void for_each_cyclic_component(const StateGraph& graph, Inside inside, Takes takes, Visit visit) {
-  constexpr std::uint32_t kUnseen = 0;
-  constexpr std::uint32_t kDone = 0xffffffff;
-  struct Frame {
-    std::uint32_t state;
-    std::uint32_t next;  // successor to look at
-  };
-  std::vector<std::uint32_t> low(graph.size(), kUnseen);  // kDone once its component is known
-  std::vector<std::uint32_t> index(graph.size(), kUnseen);
-  std::vector<std::uint32_t> open;
-  std::vector<Frame> frames;
-  std::uint32_t count = 0;
-  const auto enter = [&](std::uint32_t state) {
-    low[state] = index[state] = ++count;
-    open.push_back(state);
-    frames.push_back({state, 0});
-  };
   const auto returns_at_once = [&](std::uint32_t state) {
     const std::span<const std::uint32_t> next = graph.successors(state);
     for (std::uint32_t ordinal = 0; ordinal < next.size(); ++ordinal)
       if (next[ordinal] == state && takes(state, ordinal)) return true;
     return false;
   };
-  const auto leave = [&](std::uint32_t state) {
-    if (low[state] != index[state]) return;
-    std::size_t first = open.size();
-    while (open[--first] != state) {
-    }
-    const std::span<const std::uint32_t> members(open.data() + first, open.size() - first);
-    if (members.size() > 1 || returns_at_once(state)) visit(members);
-    for (const std::uint32_t member : members) low[member] = kDone;
-    open.resize(first);
+  const auto successor = [&](std::uint32_t state, std::uint32_t& ordinal) -> std::optional<std::uint32_t> {
+    for (const std::span<const std::uint32_t> next = graph.successors(state); ordinal < next.size(); ++ordinal)
+      if (takes(state, ordinal) && inside(next[ordinal])) return next[ordinal++];
+    return std::nullopt;
   };
-  for (std::uint32_t root = 0; root < graph.size(); ++root) {
-    if (index[root] != kUnseen || !inside(root)) continue;
-    enter(root);
-    while (!frames.empty()) {
-      const std::uint32_t state = frames.back().state;
-      const std::span<const std::uint32_t> next = graph.successors(state);
-      if (frames.back().next < next.size()) {
-        const std::uint32_t ordinal = frames.back().next++;
-        if (!takes(state, ordinal)) continue;
-        const std::uint32_t to = next[ordinal];
-        if (index[to] == kUnseen) {
-          if (inside(to)) enter(to);
-        } else if (low[to] != kDone) {
-          low[state] = std::min(low[state], index[to]);
-        }
-        continue;
-      }
-      frames.pop_back();
-      const std::uint32_t lowest = low[state];
-      leave(state);
-      if (!frames.empty() && low[state] != kDone) low[frames.back().state] = std::min(low[frames.back().state], lowest);
-    }
-  }
+  const auto close = [&](std::span<const std::uint32_t> members, bool) {
+    if (members.size() > 1 || returns_at_once(members.front())) visit(members);
+    return true;
+  };
+  StrongComponents search(graph.size());
+  for (std::uint32_t root = 0; root < graph.size(); ++root)
+    if (inside(root)) search.search_from(root, successor, close);
 }
 
 }  // namespace parley::explore

@@ -5,6 +5,7 @@
 #include <unordered_set>
 
 #include "checker/smt/loop.hpp"
+#include "support/strong_components.hpp"
 
 namespace parley {
 namespace {
@@ -43,52 +44,10 @@ std::vector<std::size_t> distances_to_goal(const System& system, const Prop& tar
 // Strongly connected components (Tarjan 1972, without recursion), each handed to `found` until it returns true.
 template <class Successors, class Found>
 void each_component(std::size_t count, const Successors& successors, const Found& found) {
-  struct Frame {
-    std::uint32_t node;
-    std::vector<std::uint32_t> left;
-  };
-  std::vector<std::uint32_t> order(count, 0);  // 0: not visited
-  std::vector<std::uint32_t> low(count, 0);
-  std::vector<bool> open(count, false);
-  std::vector<std::uint32_t> stack;
-  std::vector<Frame> frames;
-  std::uint32_t visited = 0;
-  const auto enter = [&](std::uint32_t node) {
-    order[node] = low[node] = ++visited;
-    open[node] = true;
-    stack.push_back(node);
-    frames.push_back({node, successors(node)});
-  };
-  const auto leave = [&](std::uint32_t node) {
-    if (low[node] != order[node]) return false;
-    std::vector<std::uint32_t> component;
-    do {
-      component.push_back(stack.back());
-      open[stack.back()] = false;
-      stack.pop_back();
-    } while (component.back() != node);
-    return found(component);
-  };
-  for (std::uint32_t root = 0; root < count; ++root) {
-    if (order[root] == 0) enter(root);
-    while (!frames.empty()) {
-      Frame& frame = frames.back();
-      if (!frame.left.empty()) {
-        const std::uint32_t next = frame.left.back();
-        frame.left.pop_back();
-        if (order[next] == 0) {
-          enter(next);
-        } else if (open[next]) {
-          low[frame.node] = std::min(low[frame.node], order[next]);
-        }
-        continue;
-      }
-      const std::uint32_t node = frame.node;
-      frames.pop_back();
-      if (!frames.empty()) low[frames.back().node] = std::min(low[frames.back().node], low[node]);
-      if (leave(node)) return;
-    }
-  }
+  for_each_strong_component(count, successors, [&](std::span<const std::uint32_t> members, bool) {
+    std::vector<std::uint32_t> component(members.rbegin(), members.rend());
+    return !found(component);
+  });
 }
 
 }  // namespace

@@ -13,6 +13,7 @@
 #include "checker/smt/search.hpp"
 #include "models/readers/ta_reader.hpp"
 #include "support/error.hpp"
+#include "support/parallel.hpp"
 
 namespace parley {
 namespace {
@@ -68,14 +69,7 @@ class Board {
   };
 
   void pass(const std::vector<std::size_t>& open) {
-    std::atomic<std::size_t> next = 0;
-    const auto work = [&] {
-      for (std::size_t i = next++; i < open.size(); i = next++) attempt(open[i], open.size() - i);
-    };
-    std::vector<std::jthread> workers;
-    const std::size_t count = std::clamp<std::size_t>(options_.threads, 1, std::max<std::size_t>(open.size(), 1));
-    for (std::size_t i = 1; i < count; ++i) workers.emplace_back(work);
-    work();
+    parallel_for(open.size(), options_.threads, [&](std::uint64_t i) { attempt(open[i], open.size() - i); });
   }
 
   double seconds_left() const {

@@ -13,6 +13,7 @@
 #include "experiment/engines/instance.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
+#include "support/parallel.hpp"
 
 namespace parley::cli {
 
@@ -28,16 +29,13 @@ StudyConditions conditions_of(const VerbOptions& options) {
   conditions.for_each = [threads, stop = options.stop](std::uint64_t count,
                                                        const std::function<void(std::uint64_t)>& body) {
     std::atomic<std::uint64_t> next{0};
-    const auto work = [&] {
+    const auto work = [&](unsigned) {
       for (std::uint64_t index = 0; (index = next++) < count;) {
         if (stop != nullptr && stop->load(std::memory_order_relaxed)) return;
         body(index);
       }
     };
-    std::vector<std::thread> workers;
-    for (std::uint64_t index = 1; index < std::min<std::uint64_t>(threads, count); ++index) workers.emplace_back(work);
-    work();
-    for (std::thread& worker : workers) worker.join();
+    fork_join(static_cast<unsigned>(std::min<std::uint64_t>(threads, count)), work);
   };
   return conditions;
 }

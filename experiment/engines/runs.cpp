@@ -12,6 +12,7 @@
 #include "experiment/engines/share_runs.hpp"
 #include "experiment/engines/summary.hpp"
 #include "protocols/core/random.hpp"
+#include "support/parallel.hpp"
 
 namespace parley::cli {
 
@@ -94,17 +95,14 @@ std::vector<sim::RunResult> run_batch(const Experiment& experiment, const Runnab
   const std::uint64_t offset = verb.ranks == nullptr ? 0 : verb.ranks->rank();
   const std::uint64_t own = results.size() > offset ? (results.size() - offset + stride - 1) / stride : 0;
   std::atomic<std::uint64_t> next{0};
-  const auto work = [&] {
+  const auto work = [&](unsigned) {
     for (std::uint64_t turn = 0; !is_stopped(verb) && (turn = next++) < own;) {
       const std::uint64_t index = offset + turn * stride;
       const sim::Options options = run_options(experiment, runnable, run_seed(verb.seed, first + index), verb);
       results[index] = runnable.run(options);
     }
   };
-  std::vector<std::thread> workers;
-  for (unsigned index = 1; index < verb.threads && index < own; ++index) workers.emplace_back(work);
-  work();
-  for (std::thread& worker : workers) worker.join();
+  fork_join(static_cast<unsigned>(std::min<std::uint64_t>(verb.threads, own)), work);
   const std::uint64_t done = std::min(next.load(), own);
   if (verb.ranks == nullptr) {
     results.resize(done);

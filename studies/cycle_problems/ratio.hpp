@@ -5,6 +5,8 @@
 #include <numeric>
 #include <string>
 
+#include "support/rational.hpp"
+
 namespace parley::cycle_problems {
 
 __extension__ using Wide = __int128;
@@ -15,13 +17,14 @@ struct Ratio {
   std::int64_t den = 1;
 
   static Ratio of(std::int64_t num, std::int64_t den) {
-    const std::int64_t divisor = std::gcd(num, den) * (den < 0 ? -1 : 1);
-    return {num / divisor, den / divisor};
+    const rational::Rational lowest = rational::make_rational(num, den);
+    return {lowest.numerator, lowest.denominator};
   }
+  rational::Rational exact() const { return {num, den}; }
   friend bool operator==(const Ratio&, const Ratio&) = default;
-  friend bool operator<(const Ratio& a, const Ratio& b) { return Wide{a.num} * b.den < Wide{b.num} * a.den; }
+  friend bool operator<(const Ratio& a, const Ratio& b) { return a.exact() < b.exact(); }
   friend bool operator<=(const Ratio& a, const Ratio& b) { return !(b < a); }
-  double value() const { return static_cast<double>(num) / static_cast<double>(den); }
+  double value() const { return exact().value(); }
   std::string text() const { return std::to_string(num) + (den == 1 ? "" : "/" + std::to_string(den)); }
 };
 

@@ -4,6 +4,8 @@
 #include <limits>
 #include <numeric>
 
+#include "support/strong_components.hpp"
+
 namespace parley::cycle_problems {
 namespace {
 
@@ -58,26 +60,6 @@ WalkGraph restricted(const WalkGraph& graph, const std::vector<std::uint8_t>& ke
 
 namespace {
 
-std::vector<std::uint8_t> reached(const std::vector<std::vector<std::uint32_t>>& next, std::uint32_t from) {
-  std::vector<std::uint8_t> seen(next.size(), 0);
-  std::vector<std::uint32_t> open(next[from].begin(), next[from].end());
-  while (!open.empty()) {
-    const std::uint32_t node = open.back();
-    open.pop_back();
-    if (seen[node] != 0) continue;
-    seen[node] = 1;
-    open.insert(open.end(), next[node].begin(), next[node].end());
-  }
-  return seen;
-}
-
-std::vector<std::vector<std::uint32_t>> reversed(const WalkGraph& graph) {
-  std::vector<std::vector<std::uint32_t>> back(graph.size());
-  for (std::uint32_t node = 0; node < graph.size(); ++node)
-    for (const std::uint32_t to : graph.next[node]) back[to].push_back(node);
-  return back;
-}
-
 // Numbers of the component's nodes within it; kNoNode elsewhere.
 std::vector<std::uint32_t> index_in(const WalkGraph& graph, const Component& component) {
   std::vector<std::uint32_t> index(graph.size(), kNoNode);
@@ -88,22 +70,14 @@ std::vector<std::uint32_t> index_in(const WalkGraph& graph, const Component& com
 }  // namespace
 
 std::vector<Component> cyclic_components(const WalkGraph& graph) {
-  const std::vector<std::vector<std::uint32_t>> back = reversed(graph);
-  std::vector<std::uint8_t> placed(graph.size(), 0);
   std::vector<Component> components;
-  for (std::uint32_t node = 0; node < graph.size(); ++node) {
-    if (placed[node] != 0) continue;
-    const std::vector<std::uint8_t> after = reached(graph.next, node);
-    if (after[node] == 0) continue;  // on no cycle
-    const std::vector<std::uint8_t> before = reached(back, node);
-    Component component;
-    for (std::uint32_t other = node; other < graph.size(); ++other)
-      if (after[other] != 0 && before[other] != 0) {
-        placed[other] = 1;
-        component.push_back(other);
-      }
-    components.push_back(std::move(component));
-  }
+  const auto keep = [&](std::span<const std::uint32_t> members, bool) {
+    if (members.size() > 1 || std::ranges::count(graph.next[members[0]], members[0]) > 0)
+      std::ranges::sort(components.emplace_back(members.begin(), members.end()));
+    return true;
+  };
+  for_each_strong_component(graph.size(), [&](std::uint32_t node) { return graph.next[node]; }, keep);
+  std::sort(components.begin(), components.end());
   return components;
 }
 

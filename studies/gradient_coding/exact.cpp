@@ -47,20 +47,7 @@ bool is_small(const WideTable& table, std::size_t chunks) {
   return 2 * bits + 1 < 126.5;
 }
 
-std::optional<Fraction> reduced(Wide numerator, Wide denominator) {
-  Wide a = numerator;
-  Wide b = denominator;
-  while (b != 0) {
-    const Wide rest = a % b;
-    a = b;
-    b = rest;
-  }
-  numerator /= a;
-  denominator /= a;
-  constexpr Wide kMost = std::numeric_limits<std::int64_t>::max();
-  if (numerator > kMost || denominator > kMost) return std::nullopt;
-  return Fraction{static_cast<std::int64_t>(numerator), static_cast<std::int64_t>(denominator)};
-}
+using rational::reduced;
 
 }  // namespace
 

@@ -5,6 +5,7 @@
 #include <numeric>
 
 #include "studies/population/monoid.hpp"
+#include "support/strong_components.hpp"
 
 namespace parley::population {
 namespace {
@@ -29,8 +30,6 @@ class SupportAnalysis {
   std::uint32_t supports(std::size_t configuration) const { return reach_[configuration]; }
 
  private:
-  static constexpr std::uint32_t kUnseen = static_cast<std::uint32_t>(-1);
-
   std::vector<std::uint8_t> digits_of(std::size_t configuration) const {
     std::vector<std::uint8_t> digits(length_);
     for (std::size_t agent = length_; agent-- > 0; configuration /= states_)
@@ -53,83 +52,29 @@ class SupportAnalysis {
     return result;
   }
 
-  // Tarjan's search; the call depth is bounded by the 3^8 configurations, but a stack of its own is kept all the same.
+  // A bottom component reaches its own support; any other, what its successors reach.
   void find_components() {
-    low_.assign(count_, kUnseen);
-    index_.assign(count_, kUnseen);
     reach_.assign(count_, 0);
-    for (std::uint32_t root = 0; root < count_; ++root)
-      if (index_[root] == kUnseen) search_from(root);
-  }
-
-  struct Frame {
-    std::uint32_t node = 0;
-    std::vector<std::uint32_t> to = {};
-    std::size_t done = 0;
-  };
-
-  void enter(std::uint32_t node) {
-    index_[node] = low_[node] = next_index_++;
-    open_.push_back(node);
-    frames_.push_back({node, successors(node), 0});
-  }
-
-  void search_from(std::uint32_t root) {
-    enter(root);
-    while (!frames_.empty()) {
-      Frame& frame = frames_.back();
-      if (frame.done == frame.to.size()) {
-        leave();
-        continue;
+    std::vector<std::vector<std::uint32_t>> next(count_);
+    const auto close = [&](std::span<const std::uint32_t> members, bool is_bottom) {
+      std::uint32_t reach = 0;
+      std::uint32_t support = 0;
+      for (const std::uint32_t member : members) {
+        for (const std::uint32_t to : next[member]) reach |= reach_[to];
+        if (!is_bottom) continue;
+        for (const std::uint8_t state : digits_of(member)) support |= 1U << state;
       }
-      const std::uint32_t to = frame.to[frame.done++];
-      if (index_[to] == kUnseen)
-        enter(to);
-      else if (low_[to] == kUnseen)
-        reach_[frame.node] |= reach_[to];  // its component is complete
-      else
-        low_[frame.node] = std::min(low_[frame.node], index_[to]);
-    }
-  }
-
-  void leave() {
-    const std::uint32_t node = frames_.back().node;
-    frames_.pop_back();
-    const std::uint32_t low = low_[node];
-    if (low == index_[node]) close(node);
-    if (frames_.empty()) return;
-    const std::uint32_t parent = frames_.back().node;
-    reach_[parent] |= reach_[node];
-    if (low != index_[node]) low_[parent] = std::min(low_[parent], low);
-  }
-
-  // What its members reach outside is what the component reaches; a component that reaches nothing is a bottom one.
-  void close(std::uint32_t root) {
-    const auto begin = std::find(open_.rbegin(), open_.rend(), root).base() - 1;
-    std::uint32_t reach = 0;
-    std::uint32_t support = 0;
-    for (auto at = begin; at != open_.end(); ++at) {
-      reach |= reach_[*at];
-      for (const std::uint8_t state : digits_of(*at)) support |= 1U << state;
-    }
-    if (reach == 0) reach = 1U << support;
-    for (auto at = begin; at != open_.end(); ++at) {
-      reach_[*at] = reach;
-      low_[*at] = kUnseen;
-    }
-    open_.erase(begin, open_.end());
+      for (const std::uint32_t member : members) reach_[member] = is_bottom ? 1U << support : reach;
+      return true;
+    };
+    for_each_strong_component(count_, [&](std::uint32_t node) { return next[node] = successors(node); }, close);
   }
 
   std::size_t states_;
   std::size_t length_;
   std::size_t count_ = 0;
   std::vector<std::uint8_t> allowed_ = {};  // by (p, q, side): the states that p may become, as bits
-  std::vector<std::uint32_t> low_ = {};     // kUnseen for complete components
-  std::vector<std::uint32_t> index_ = {};
   std::vector<std::uint32_t> reach_ = {};
-  std::vector<std::uint32_t> open_ = {};
-  std::vector<Frame> frames_ = {};
-  std::uint32_t next_index_ = 0;
 };
 
 // Which sets of supports are a consensus: every support inside the states of output 1, or every one outside.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "studies/population/configurations.hpp"
+#include "support/strong_components.hpp"
 
 namespace parley::population {
 namespace {
@@ -13,7 +14,7 @@ constexpr std::uint32_t kStepsBetweenStops = 1U << 12;
 constexpr std::uint8_t kSaysNo = 1;
 constexpr std::uint8_t kSaysYes = 2;
 
-// Tarjan's search from one configuration, with a stack of its own instead of the program's.
+// The bottom components that one configuration reaches.
 class ComponentSearch {
  public:
   ComponentSearch(const Moves& moves, const std::vector<std::uint8_t>& output, std::size_t agents, std::uint32_t most,
@@ -25,27 +26,22 @@ class ComponentSearch {
         conditions_(conditions) {}
 
   Stabilisation run(const std::vector<State>& initial) {
-    enter(packing_.pack(initial));
     std::uint32_t steps = 0;
-    while (!frames_.empty()) {
-      if (++steps % kStepsBetweenStops == 0 && conditions_.is_stopped()) return unfinished();
+    bool is_cut = false;
+    const auto next = [&](std::uint32_t from, Successors::Cursor& cursor) -> std::optional<std::uint32_t> {
+      is_cut = is_cut || (++steps % kStepsBetweenStops == 0 && conditions_.is_stopped());
       Packed to = 0;
-      Frame& frame = frames_.back();
-      if (!successors_.next(numbering_[frame.node], frame.cursor, to)) {
-        leave();
-        continue;
-      }
-      const std::uint32_t known = numbering_.size();
+      if (is_cut || !successors_.next(numbering_[from], cursor, to)) return std::nullopt;
       const auto [node, fresh] = numbering_.number(to);
-      if (fresh) {
-        if (known == most_) return unfinished();
-        enter_numbered(node);
-      } else if (low_[node] == kClosed) {
-        leaves_[frame.node] = 1;
-      } else {
-        low_[frame.node] = std::min(low_[frame.node], node);
-      }
-    }
+      is_cut = fresh && node == most_;
+      return node;
+    };
+    const auto visit = [&](std::span<const std::uint32_t> members, bool is_bottom) {
+      if (is_bottom && !is_cut) add_bottom(members);
+      return !is_cut;
+    };
+    const std::uint32_t root = numbering_.number(packing_.pack(initial)).first;
+    if (!StrongComponents<Successors::Cursor>().search_from(root, next, visit)) return unfinished();
     result_.configurations = numbering_.size();
     result_.consensus = seen_ == kSaysYes  ? Consensus::kAccepts
                         : seen_ == kSaysNo ? Consensus::kRejects
@@ -54,49 +50,12 @@ class ComponentSearch {
   }
 
  private:
-  static constexpr std::uint32_t kClosed = static_cast<std::uint32_t>(-1);
-  struct Frame {
-    std::uint32_t node = 0;
-    Successors::Cursor cursor = {};
-  };
-
-  void enter(Packed packed) { enter_numbered(numbering_.number(packed).first); }
-  // Numbers are given in the order of discovery, so that they are Tarjan's indices.
-  void enter_numbered(std::uint32_t node) {
-    low_.push_back(node);
-    leaves_.push_back(0);
-    open_.push_back(node);
-    frames_.push_back({node, {}});
-  }
-
-  void leave() {
-    const std::uint32_t node = frames_.back().node;
-    frames_.pop_back();
-    const bool root = low_[node] == node;
-    if (root) close(node);
-    if (frames_.empty()) return;
-    const std::uint32_t parent = frames_.back().node;
-    if (root)
-      leaves_[parent] = 1;
-    else
-      low_[parent] = std::min(low_[parent], low_[node]);
-  }
-
-  void close(std::uint32_t root) {
-    bool bottom = true;
-    std::uint8_t says = 0;
-    for (std::uint32_t node = root + 1; node != root;) {
-      node = open_.back();
-      open_.pop_back();
-      low_[node] = kClosed;
-      bottom = bottom && leaves_[node] == 0;
-      for (std::size_t agent = 0; bottom && agent < packing_.agents(); ++agent)
-        says |= output_[packing_.state(numbering_[node], agent)] != 0 ? kSaysYes : kSaysNo;
-    }
-    if (!bottom) return;
-    seen_ |= says;
+  void add_bottom(std::span<const std::uint32_t> members) {
+    for (const std::uint32_t node : members)
+      for (std::size_t agent = 0; agent < packing_.agents(); ++agent)
+        seen_ |= output_[packing_.state(numbering_[node], agent)] != 0 ? kSaysYes : kSaysNo;
     ++result_.bottom_components;
-    if (result_.bottoms.size() < kBottomsKept) result_.bottoms.push_back(packing_.unpack(numbering_[root]));
+    if (result_.bottoms.size() < kBottomsKept) result_.bottoms.push_back(packing_.unpack(numbering_[members[0]]));
   }
 
   Stabilisation unfinished() {
@@ -111,10 +70,6 @@ class ComponentSearch {
   std::uint32_t most_;
   const StudyConditions& conditions_;
   Numbering numbering_ = {};
-  std::vector<std::uint32_t> low_ = {};    // by node; kClosed: its component is complete
-  std::vector<std::uint8_t> leaves_ = {};  // by node: an edge leads out of its component
-  std::vector<std::uint32_t> open_ = {};   // Tarjan's stack
-  std::vector<Frame> frames_ = {};
   std::uint8_t seen_ = 0;
   Stabilisation result_ = {};
 };

@@ -21,12 +21,11 @@ constexpr Rational kFloor{23879, 100000};      // the paper's lower bound, prove
 
 // Whether a < b, exactly.
 bool is_less(const Rational& a, const Rational& b) {
-  __extension__ using Wide = __int128;
-  return static_cast<Wide>(a.numerator) * b.denominator < static_cast<Wide>(b.numerator) * a.denominator;
+  return a < b;
 }
 
 double value_of(const Rational& rational) {
-  return static_cast<double>(rational.numerator) / static_cast<double>(rational.denominator);
+  return rational.value();
 }
 
 std::string text_of(const Rational& rational) {

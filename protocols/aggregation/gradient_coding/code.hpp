@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "protocols/aggregation/gradient_coding/design.hpp"
+#include "support/rational.hpp"
 
 namespace parley::gradient_coding {
 
@@ -72,12 +73,7 @@ double error_by_basis(const Code& code, Workers answered);
 // err of any decoder, best or not.
 double error_of(const Code& code, const std::vector<std::vector<double>>& decoder);
 
-struct Fraction {
-  std::int64_t numerator = 0;
-  std::int64_t denominator = 1;
-  double value() const { return static_cast<double>(numerator) / static_cast<double>(denominator); }
-  friend bool operator==(const Fraction&, const Fraction&) = default;
-};
+using Fraction = rational::Rational;
 
 // err(F) of l = 1 without coefficients, exactly; nullopt where numbers get
 // beyond 128 bits.
