@@ -7,7 +7,8 @@ endforeach()
 set(assets ${CMAKE_CURRENT_BINARY_DIR}/generated/assets.cpp)
 configure_file(serve/assets.cpp.in ${assets} @ONLY)
 parley_part(assets cold SOURCES ${assets})
-parley_folder(cli cold WITHOUT main.cpp APART report/plot.cpp sweeps/quantas.cpp BY_PREFIX verbs/verb_ DEPS CLI11::CLI11)
+parley_folder(cli cold WITHOUT main.cpp BY_PREFIX verbs/verb_ DEPS CLI11::CLI11
+              APART report/plot.cpp report/live_table.cpp sweeps/quantas.cpp)
 
 add_executable(parley main.cpp)
 add_executable(Parley::program ALIAS parley)

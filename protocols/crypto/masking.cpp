@@ -17,7 +17,7 @@ using Coder = gpu::ReedSolomon<gpu::Binary8>;
 using gpu::Modulo61;
 
 void append(std::string& text, const Key& key) {
-  text.append(key.bytes.begin(), key.bytes.end());
+  text.append(reinterpret_cast<const char*>(key.bytes.data()), key.bytes.size());
 }
 
 Key key_of(const Digest& digest) {

@@ -1,0 +1,33 @@
+// Runs shell commands as a user would type them: in an empty folder, with parley on the path and an empty cache.
+// $SOURCE is the source tree and $BUILD the build tree.
+#pragma once
+
+#include <gtest/gtest.h>
+
+#include "tests/cli/program.hpp"
+#include "tests/source_dir.hpp"
+
+namespace parley::cli {
+
+class ScriptFixture : public testing::Test {
+ protected:
+  // Returns standard output and standard error together.
+  std::string expect_status(int status, const std::string& commands) const {
+    const std::string build = std::filesystem::path(PARLEY_PROGRAM).parent_path();
+    folder_.write("script", "set -e\nexport PARLEY_CACHE=$PWD/cache SOURCE='" + source_dir() + "' BUILD='" + build +
+                                "'\nPATH=$BUILD:$PATH\n" + commands + "\n");
+    const std::string command = "cd '" + folder_.path().string() + "' && timeout 900 bash script >output 2>&1";
+    const int raw = std::system(command.c_str());  // NOLINT(concurrency-mt-unsafe): tests run one at a time
+    std::string output = read_text(folder_.path() / "output");
+    EXPECT_EQ(WEXITSTATUS(raw), status) << commands << '\n' << output;
+    return output;
+  }
+
+  void expect_output(int status, const std::string& commands, const std::string& text) const {
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, text, expect_status(status, commands));
+  }
+
+  TempFolder folder_;
+};
+
+}  // namespace parley::cli

@@ -1,0 +1,94 @@
+// parley new, --source and the installation. A compilation takes seconds, so each test checks several things.
+#include "experiment/modules/build_cache.hpp"
+#include "experiment/modules/source_folder.hpp"
+#include "tests/cli/script_fixture.hpp"
+
+namespace parley::cli {
+namespace {
+
+using OwnFolder = ScriptFixture;
+
+TEST_F(OwnFolder, TheCacheFollowsTheContent) {
+  const std::string attack = "parley attack 'a $b/demo/experiment.json' --source 'a $b/demo' --budget 2000";
+  const std::string header = " 'a $b/demo/demo.hpp'";
+  expect_status(0, "parley new 'a $b/demo' && cp -p" + header + " original");
+  // Interrupted, then twice at once.
+  expect_output(
+      3,
+      attack +
+          " 2>log & until grep -qs compiling log; do sleep 0.01; done; kill $!; wait $! || (s=$?; cat log; exit $s)",
+      "interrupted");
+  expect_output(0, attack + " --out one & " + attack + " --out two; wait $!", "compiling demo");
+  expect_status(0, "test -z \"$(find cache -name 'draft-*')\"");
+  EXPECT_EQ(expect_status(0, "touch" + header + "; " + attack).find("compiling"), std::string::npos);
+
+  // An edit that keeps the size and the time of the file.
+  expect_output(1, "sed -i 's|/ 2 + 1|/ 2 + 0|'" + header + "; touch -r original" + header + "; " + attack, "violated");
+  expect_output(1, "parley replay out/attack-counterexample.trace.jsonl --source 'a $b/demo'", "agreement");
+  expect_output(2, "parley replay out/attack-counterexample.trace.jsonl", "add --source");
+  expect_output(2, "parley attack \"$SOURCE/examples/bracha.json\" --source 'a $b/demo'", "the protocol of --source");
+  expect_output(2, "sed -i '1i #include \"absent.hpp\"'" + header + "; " + attack, "demo.hpp:1:");
+  EXPECT_EQ(expect_status(0, "cp original" + header + "; " + attack).find("compiling"), std::string::npos);
+}
+
+TEST_F(OwnFolder, AnInstallationWorksAfterItWasMoved) {
+  expect_status(0, "cmake --install \"$BUILD\" --prefix \"$PWD/first\" && mv first moved");
+  expect_status(1, "grep -rF \"$SOURCE/\" moved/lib/parley/parley.json moved/lib/cmake");
+  expect_output(0, "ldd moved/lib/parley/parley", "moved/lib/parley/libparley.so");
+  expect_output(0, "moved/bin/parley new demo && moved/bin/parley tour demo/experiment.json --source demo", "up  ");
+  expect_status(0, "moved/bin/parley simulate moved/share/parley/examples/raft.json --runs 2");
+  expect_output(0, "cat moved/share/man/man1/parley.1", ".SS attack");
+  expect_output(0,
+                "source moved/share/bash-completion/completions/parley; COMP_WORDS=(parley attack --bu) COMP_CWORD=2;"
+                " _parley parley; echo \"${COMPREPLY[@]}\"",
+                "--budget");
+  expect_output(
+      0,
+      "cmake -G Ninja -S demo -B demo/build -DCMAKE_PREFIX_PATH=\"$PWD/moved\"; cmake --build demo/build;"
+      " ctest --test-dir demo/build; moved/bin/parley simulate demo/experiment.json --source demo/build/demo.so",
+      "100% tests passed");
+}
+
+TEST_F(OwnFolder, NewOverwritesNothingAndAvoidsTakenNames) {
+  expect_output(2, "mkdir demo; echo mine >demo/experiment.json; parley new demo", "exists already");
+  EXPECT_EQ(expect_status(0, "cat demo/*"), "mine\n");
+  for (const std::string name : {"raft", "class", "hash64", "2pc", "faults"})
+    expect_output(0, "parley new " + name, "my_" + name + ".hpp");
+}
+
+TEST_F(OwnFolder, UnusableSourcesAreRefused) {
+  expect_output(2, "parley list --source absent", "absent: --source expects");
+  expect_output(2, "mkdir empty; parley list --source empty", "expected a header NAME.hpp");
+  expect_output(2, "parley new two/one; parley new two/other; parley list --source two", "expected one protocol");
+  expect_output(2, "PARLEY_CXX=absent-compiler parley list --source two/one", "cannot run absent-compiler");
+  expect_output(2, "chmod o+w cache; parley list --source two/one", "only you can write");
+  expect_output(2, "echo text >text.so; parley list --source text.so", "expected a module");
+  folder_.write("old.cpp",
+                "#include \"experiment/modules/export.hpp\"\n"
+                "extern \"C\" const parley::cli::ModuleExport parley_module{\"0.0.1\"};\n");
+  expect_output(2, "c++ -std=c++20 -I\"$SOURCE\" -fPIC -shared old.cpp -o old.so; parley list --source old.so",
+                "built for Parley 0.0.1");
+}
+
+TEST_F(OwnFolder, AnExperimentCannotNameCode) {
+  expect_status(0, "parley new demo");
+  for (const std::string name : {"demo", "./demo", "../modules/bracha", "catalog"})
+    expect_output(2, "parley simulate demo/experiment.json --set 'protocol=\"" + name + "\"'", "expected one of");
+  expect_status(0, "test ! -e cache");
+}
+
+TEST(SourceScan, IgnoresCommentsStringsAndDeclarations) {
+  EXPECT_FALSE(scan_source("// struct Protocol {\n/* struct Protocol { */ \"struct Protocol {\" struct Protocol;")
+                   .defines_protocol);
+  const SourceScan scan = scan_source("\xef\xbb\xbf# include \"a.hpp\"\r\nstruct\tProtocol\r\n{");
+  EXPECT_TRUE(scan.defines_protocol);
+  EXPECT_EQ(scan.includes, std::vector<std::string>{"a.hpp"});
+}
+
+TEST(DependencyRule, UnescapesFileNames) {
+  EXPECT_EQ(parse_dependencies("object: a\\ b.cpp \\\n c$$\\#.hpp\n"),
+            (std::vector<std::string>{"a b.cpp", "c$#.hpp"}));
+}
+
+}  // namespace
+}  // namespace parley::cli

@@ -1,0 +1,21 @@
+// The scanner of users' C++ files and the reader of the compiler's dependency rules.
+#include <string>
+
+#include "experiment/modules/build_cache.hpp"
+#include "experiment/modules/source_folder.hpp"
+#include "tests/fuzz/fuzz.hpp"
+
+std::vector<parley::fuzz::Input> parley::fuzz::fuzz_seeds() {
+  return {input_of("#include \"a.hpp\" // b\n/* c */ struct Protocol { const char* d = \"\\\"\"; };"),
+          input_of("object: a\\ b.cpp \\\n c$$.hpp\n")};
+}
+
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer's name
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  const std::string text(data, data + size);
+  for (const std::string& include : parley::cli::scan_source(text).includes)
+    parley::check(text.find('"' + include) != std::string::npos, "an include is quoted in the text");
+  for (const std::string& file : parley::cli::parse_dependencies(text))
+    parley::check(!file.empty() && file.find('\n') == std::string::npos, "a prerequisite is part of one line");
+  return 0;
+}
