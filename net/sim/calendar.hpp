@@ -6,6 +6,7 @@
 #include <array>
 #include <bit>
 #include <cstdint>
+#include <deque>
 #include <utility>
 #include <vector>
 
@@ -17,20 +18,15 @@ class Calendar {
  public:
   static constexpr std::uint64_t kSpan = 256;
 
+  Calendar() = default;
+  Calendar(Calendar&&) = default;
+  Calendar& operator=(Calendar&&) = default;
+
   // The slot of `tick`. REQUIRES: now() < tick < now() + kSpan, or nothing was taken yet.
   // References stay valid until the slot is taken.
   Slot& near(std::uint64_t tick) {
-    std::uint64_t& word = occupied_[(tick % kSpan) / 64];
-    const std::uint64_t bit = std::uint64_t{1} << (tick % 64);
-    Slot& slot = slots_[tick % kSpan];
-    if ((word & bit) == 0) {
-      word |= bit;
-      if (!spare_.empty()) {
-        std::swap(slot, spare_.back());
-        spare_.pop_back();
-      }
-    }
-    return slot;
+    Slot* const slot = slots_[tick % kSpan];
+    return slot != nullptr ? *slot : occupy(tick);
   }
 
   bool is_near(std::uint64_t tick) const { return tick < now_ + kSpan; }
@@ -56,17 +52,26 @@ class Calendar {
     const std::uint64_t bit = std::uint64_t{1} << (tick % 64);
     if ((word & bit) == 0) return;
     word &= ~bit;
-    spare_.push_back(std::move(out));
-    out = std::exchange(slots_[tick % kSpan], {});
+    using std::swap;
+    swap(out, *spare_.emplace_back(std::exchange(slots_[tick % kSpan], nullptr)));
   }
 
   void advance(std::uint64_t tick) { now_ = tick; }
 
  private:
+  Slot& occupy(std::uint64_t tick) {
+    if (spare_.empty()) spare_.push_back(&storage_.emplace_back());
+    occupied_[(tick % kSpan) / 64] |= std::uint64_t{1} << (tick % 64);
+    Slot* const slot = slots_[tick % kSpan] = spare_.back();
+    spare_.pop_back();
+    return *slot;
+  }
+
   std::uint64_t now_ = 0;
-  std::array<Slot, kSpan> slots_{};
+  std::array<Slot*, kSpan> slots_{};  // null where nothing is due
   std::array<std::uint64_t, kSpan / 64> occupied_{};
-  std::vector<Slot> spare_;
+  std::vector<Slot*> spare_;
+  std::deque<Slot> storage_;
 };
 
 }  // namespace parley::sim

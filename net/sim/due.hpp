@@ -25,6 +25,11 @@ struct Slot {
   std::vector<Delivery> deliveries;
   std::vector<Alarm> alarms;  // in any order
 
+  friend void swap(Slot& a, Slot& b) noexcept {
+    a.broadcasts.swap(b.broadcasts);
+    a.deliveries.swap(b.deliveries);
+    a.alarms.swap(b.alarms);
+  }
   void clear() {
     broadcasts.clear();
     deliveries.clear();

@@ -52,7 +52,7 @@ class PayloadPool {
   std::uint64_t live() const { return live_; }
 
  private:
-  static constexpr std::uint32_t kChunk = 256;
+  static constexpr std::uint32_t kChunk = 64;
 
   void grow() {
     const auto first = static_cast<std::uint32_t>(chunks_.size()) * kChunk;
