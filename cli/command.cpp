@@ -86,6 +86,8 @@ void add_experiment_verbs(CLI::App& app, Command& command) {
       .add_option("--spill", command.spill,
                   "when memory ends, go on in files in this folder; go on from there if it has any")
       ->check(path_name());
+  explore.add_flag("--adopt-checkpoint", command.adopt_checkpoint,
+                   "resume another build's checkpoint; you vouch that protocol, experiment and options are the same");
   explore.add_flag("--symmetry", command.symmetry, "explore one of each set of renamed states: on or off (default)");
   explore.add_flag("--reduction", command.reduction, "merge local states that behave alike: on or off (default)");
   explore.add_flag("--partial-order", command.partial_order,

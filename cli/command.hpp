@@ -54,6 +54,7 @@ struct Command {
   bool symmetry = false;  // explore
   bool reduction = false;
   bool partial_order = false;
+  bool adopt_checkpoint = false;
   std::optional<std::uint64_t> max_states;
   std::optional<std::uint64_t> max_memory_mib;  // explore
   std::filesystem::path checkpoint;             // explore

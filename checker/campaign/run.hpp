@@ -13,7 +13,6 @@
 #include <variant>
 #include <vector>
 
-#include "checker/campaign/abstract.hpp"
 #include "checker/campaign/armed.hpp"
 #include "checker/campaign/campaign_core.hpp"
 #include "checker/campaign/coverage.hpp"
@@ -28,6 +27,7 @@
 #include "faults/mixed.hpp"
 #include "net/world/event.hpp"
 #include "net/world/step.hpp"
+#include "protocols/core/outline.hpp"
 
 namespace parley::faults {
 

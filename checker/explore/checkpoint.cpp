@@ -83,7 +83,17 @@ CheckpointReader::CheckpointReader(const CheckpointPlan& plan)
   get(std::as_writable_bytes(std::span(magic)));
   if (magic != kMagic) fail("expected a checkpoint of this version; remove the file to search from the beginning");
   if (value<std::uint64_t>() != plan.key)
-    fail("expected a checkpoint of this experiment with these options by this program; remove it or name another file");
+    fail(
+        "expected a checkpoint of this experiment with these options by this program; remove it or name another file. "
+        "If only Parley was upgraded or rebuilt, add --adopt-checkpoint");
+}
+
+std::optional<std::uint64_t> stored_key(const std::filesystem::path& file) {
+  const checkpoint_detail::File in(std::fopen(file.c_str(), "rb"));
+  std::uint64_t key = 0;
+  if (!in || std::fseek(in.get(), sizeof kMagic, SEEK_SET) != 0 || std::fread(&key, sizeof key, 1, in.get()) != 1)
+    return std::nullopt;
+  return key;
 }
 
 void CheckpointReader::fail(const char* expectation) const {

@@ -7,6 +7,7 @@
 #include <cstdio>
 #include <filesystem>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <type_traits>
@@ -20,6 +21,9 @@ struct CheckpointPlan {
   std::uint64_t key = 0;
   double seconds = 10;  // between two checkpoints, at the least
 };
+
+// The key in that file; none if it cannot be read.
+std::optional<std::uint64_t> stored_key(const std::filesystem::path& file);
 
 namespace checkpoint_detail {
 

@@ -25,6 +25,7 @@ VerbOptions verb_options(const Command& command, const Experiment& experiment, c
   options.max_states = command.max_states;
   options.max_memory_mib = command.max_memory_mib;
   options.checkpoint = command.checkpoint;
+  options.adopt_checkpoint = command.adopt_checkpoint;
   options.spill = command.spill;
   options.walks = command.walks;
   if (!command.liveness.empty()) options.liveness = command.liveness;

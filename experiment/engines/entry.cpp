@@ -9,20 +9,28 @@
 namespace parley::cli {
 namespace {
 
-// What the texts of outputs begin with: the names of their types. Numbers have none.
-std::vector<std::string_view> output_names(const reflect::Type& output) {
-  if (output.kind <= reflect::Kind::kEnum) return {};
-  if (output.kind != reflect::Kind::kVariant) return {output.name};
+// What the texts of such values begin with: the names of their types. Numbers have none.
+std::vector<std::string_view> type_names(const reflect::Type& type) {
+  if (type.kind <= reflect::Kind::kEnum) return {};
+  if (type.kind != reflect::Kind::kVariant) return {type.name};
   std::vector<std::string_view> names;
-  for (const reflect::Type* alternative : output.parts) names.push_back(alternative->name);
+  for (const reflect::Type* alternative : type.parts) names.push_back(alternative->name);
   return names;
+}
+
+// store::HasSessions, for a module.
+bool has_sessions(const ProtocolModule& described) {
+  const auto& values = described.table->values;
+  return described.check_sessions != nullptr &&
+         *values[value_slot::kOutput].identity == typeid(problems::ReplicatedLogOutput) &&
+         std::ranges::count(type_names(*values[value_slot::kTimer].type), names::type_name<consensus::AskDue>()) > 0;
 }
 
 void validate_instance(Experiment& experiment) {
   const faults::MixedConfig<Erased> config = mixed_config<Erased>(experiment);
   leave_out_unpromised<Erased>(config, experiment);
   check_precision<Erased>(experiment);
-  check_kills(experiment, output_names(*config.table().values[value_slot::kOutput].type));
+  check_kills(experiment, type_names(*config.table().values[value_slot::kOutput].type));
 }
 
 }  // namespace
@@ -47,7 +55,7 @@ ProtocolEntry entry_of(const ProtocolModule& described) {
   entry.replay = &replay<Erased>;
   entry.complete = &complete<Erased>;
   entry.node = &run_protocol_node<Erased>;
-  if (described.check_sessions != nullptr) entry.open_session = &open_session<Erased>;
+  if (has_sessions(described)) entry.open_session = &open_session<Erased>;
   if (described.projections != nullptr) {
     entry.project = &project<Erased>;
     entry.concretize = &concretize_run<Erased>;

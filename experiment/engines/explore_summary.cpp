@@ -18,6 +18,7 @@
 #include "experiment/modules/registry.hpp"
 #include "experiment/ranks.hpp"
 #include "support/error.hpp"
+#include "support/streams.hpp"
 
 namespace parley::cli {
 
@@ -70,6 +71,17 @@ std::uint64_t checkpoint_key(const Experiment& experiment, const VerbOptions& ve
   return explore::fingerprint_bytes(std::as_bytes(std::span(text)));
 }
 
+// The key is one digest of experiment and program, so after an upgrade neither can be checked.
+explore::CheckpointPlan plan_at(const std::filesystem::path& file, const Experiment& experiment,
+                                const VerbOptions& verb) {
+  const std::uint64_t own = checkpoint_key(experiment, verb);
+  const std::uint64_t key = verb.adopt_checkpoint ? explore::stored_key(file).value_or(own) : own;
+  if (key != own)
+    complain("warning: adopting " + file.string() +
+             " unchecked; the verdicts are valid only if protocol, experiment and options are unchanged");
+  return {file, key};
+}
+
 explore::CheckpointPlan checkpoint_plan(const Experiment& experiment, const VerbOptions& verb) {
   if (verb.engine != "bfs")
     throw InputError("command line", "--checkpoint", "expected the engine bfs; the others keep no levels");
@@ -78,7 +90,7 @@ explore::CheckpointPlan checkpoint_plan(const Experiment& experiment, const Verb
     throw InputError(
         "command line", "--checkpoint",
         fmt::format("expected a file in a folder that can be written; {}: {}", folder.string(), std::strerror(errno)));
-  return {verb.checkpoint, checkpoint_key(experiment, verb)};
+  return plan_at(verb.checkpoint, experiment, verb);
 }
 
 explore::CheckpointPlan spill_plan(const Experiment& experiment, const VerbOptions& verb) {
@@ -88,7 +100,7 @@ explore::CheckpointPlan spill_plan(const Experiment& experiment, const VerbOptio
   std::filesystem::create_directories(verb.spill, error);
   if (!std::filesystem::is_directory(verb.spill, error))
     throw InputError("command line", "--spill", "expected a folder; cannot make " + verb.spill.string());
-  return {verb.spill / "search.checkpoint", checkpoint_key(experiment, verb)};
+  return plan_at(verb.spill / "search.checkpoint", experiment, verb);
 }
 
 // The reduction may have to search several times; a file knows one search, and a walk leaves out nothing.

@@ -11,7 +11,7 @@
 #include "experiment/readers/parameter_type.hpp"
 #include "models/maps/projection.hpp"
 #include "models/maps/state_view.hpp"
-#include "net/store/has_sessions.hpp"
+#include "net/store/check_sessions.hpp"
 #include "protocols/core/erase.hpp"
 
 namespace parley::cli {
@@ -37,7 +37,7 @@ struct ProtocolModule {
   bool takes_topology = false;
   ErasedConfig (*configure)(const ConfigSource&) = nullptr;
   const HotLoops* hot_loops = nullptr;
-  // Null unless the protocol is a replicated store.
+  // Null unless the protocol has the parameters of a replicated store.
   void (*check_sessions)(const ErasedConfig&, const std::string& file) = nullptr;
 
   // The members of ModelMap (models/maps/projection.hpp); empty without a map.
@@ -89,7 +89,7 @@ constexpr ProtocolModule describe_module(std::string_view family, const HotLoops
   described.configure = [](const ConfigSource& source) { return erase_config<P>(configure<P>(source)); };
   if constexpr (requires(const typename P::Config& config) { config.topology; }) described.takes_topology = true;
   if constexpr (requires { P::kNoModel; }) described.no_model = P::kNoModel;
-  if constexpr (store::HasSessions<P>)
+  if constexpr (store::HasSessionParameters<typename P::Config>)
     described.check_sessions = [](const ErasedConfig& config, const std::string& file) {
       store::check_sessions(typed_config<P>(config), file);
     };

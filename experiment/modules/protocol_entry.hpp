@@ -55,6 +55,7 @@ struct VerbOptions {
   std::filesystem::path spill;                  // explore --spill; empty: none
   std::optional<std::uint64_t> walks;           // explore --walks
   std::string liveness = "auto";                // explore --liveness
+  bool adopt_checkpoint = false;                // explore --adopt-checkpoint
 };
 
 // Some 300,000 steps. Trace of one node, unless told otherwise.

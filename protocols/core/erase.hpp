@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "protocols/core/erased.hpp"
+#include "protocols/core/outline.hpp"
 #include "protocols/core/scratch.hpp"
 #include "protocols/core/topology.hpp"
 
@@ -189,6 +190,7 @@ struct TableBuilder {
       step.flush(sink);
     };
     table.apply = [](void* durable, const void* record) { apply(as<Durable>(durable), as<Record>(record)); };
+    table.outline = [](const void* state) { return faults::outline(as<State>(state)); };
     table.validate = [](const void* config) { return P::validate(as<Config>(config)); };
     table.named_processes = [](const void* config) { return named_processes(as<Config>(config)); };
   }

@@ -105,6 +105,9 @@ struct ProtocolTable {
   std::uint64_t (*state_bytes)(const void* config) = nullptr;
   std::string (*state_text)(const void* state) = nullptr;
   std::string (*timer_text)(const void* timer) = nullptr;
+
+  // Compiled per protocol because a guided campaign would spend half its time interpreting it (outline.hpp).
+  std::uint64_t (*outline)(const void* state) = nullptr;
 };
 
 template <std::uint8_t kSlot>

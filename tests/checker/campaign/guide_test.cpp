@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "checker/campaign/abstract.hpp"
+#include "protocols/core/outline.hpp"
 #include "checker/campaign/simpler.hpp"
 #include "protocols/broadcast/bracha/bracha.hpp"
 

@@ -48,11 +48,16 @@ class Outline : public VisitorDefaults<Outline> {
 
 }  // namespace detail
 
+// REQUIRES: an erased value is a state.
 template <class T>
 std::uint64_t outline(const T& value) {
-  detail::Outline visitor;
-  walk(visitor, value);
-  return visitor.value();
+  if constexpr (walk_detail::IsErased<T>) {
+    return value.table().outline(value.data());
+  } else {
+    detail::Outline visitor;
+    walk(visitor, value);
+    return visitor.value();
+  }
 }
 
 }  // namespace parley::faults

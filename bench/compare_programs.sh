@@ -1,0 +1,35 @@
+#!/usr/bin/env bash
+# Compares the speed of two builds of the program on the same work, in turns:
+#   bench/compare_programs.sh OLD NEW [PAIRS]
+# Prints, per workload, the median over the pairs of OLD's CPU time divided by NEW's. Above 1, NEW is faster.
+set -euo pipefail
+old=$(realpath "$1") new=$(realpath "$2") pairs=${3:-5}
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+out=$(mktemp -d)
+trap 'rm -rf "$out"' EXIT
+
+cpu_seconds() {
+  local TIMEFORMAT='%U %S' status=0
+  { time "$@" --threads 1 --quiet --out "$out" 2>&3 || status=$?; } 3>&2 2>"$out/time"
+  ((status == 0 || status == 3)) || return "$status" # 3: stopped at --max-states
+  awk '{print $1 + $2}' "$out/time"
+}
+
+while read -r -a workload; do
+  for ((pair = 0; pair < pairs; ++pair)); do
+    before=$(cpu_seconds "$old" "${workload[@]}")
+    after=$(cpu_seconds "$new" "${workload[@]}")
+    awk "BEGIN {print $before / $after}"
+  done | sort -n | awk -v name="${workload[*]}" \
+    '{r[NR] = $1} END {printf "%.2f (%.2f to %.2f)  %s\n", r[int((NR + 1) / 2)], r[1], r[NR], name}'
+done <<'WORKLOADS'
+simulate examples/bracha.json --runs 50000
+simulate examples/bracha.json --set n=1000 --set t=333 --set faults={} --runs 3
+simulate examples/raft.json --runs 2000
+simulate examples/pbft.json --runs 200
+attack examples/bracha.json --budget 50000
+attack examples/raft.json --budget 1500
+attack examples/pbft.json --budget 300
+explore examples/bracha.json --max-states 700000
+explore examples/raft.json --max-states 300000
+WORKLOADS
