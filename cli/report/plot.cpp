@@ -1,13 +1,15 @@
 #include "cli/report/plot.hpp"
 
 #include <algorithm>
-#include <cmath>
 #include <fmt/format.h>
 #include <map>
 #include <optional>
 #include <vector>
 
+#include "cli/report/chart.hpp"
 #include "cli/report/html.hpp"
+#include "cli/report/sweep_layout.hpp"
+#include "cli/report/units.hpp"
 
 namespace parley::cli {
 
@@ -15,195 +17,106 @@ namespace {
 
 using nlohmann::json;
 
-constexpr double kWidth = 640;
-constexpr double kHeight = 300;
-constexpr double kLeft = 70;
-constexpr double kRight = 20;
-constexpr double kTop = 16;
-constexpr double kBottom = 44;
+// By point; empty where the point lacks the metric.
+using MetricSamples = std::vector<std::optional<chart::Sample>>;
 
-struct Mark {
-  double x = 0;
-  double mean = 0;
-  double low = 0;
-  double high = 0;
+struct SweptMetric {
+  std::string name;
+  MetricSamples samples;
+  std::string alias = {};  // another metric with the same values
 };
 
-struct Chart {
-  std::string metric;
-  std::string axis;
-  std::map<std::string, std::vector<Mark>> lines;  // by the other swept values; "" when there are none
-  std::map<double, std::string> names;             // of positions that are no numbers
-};
-
-std::string text_of(const json& value) {
-  return value.is_string() ? value.get<std::string>() : value.dump();
-}
-
-bool is_numeric(const json& points, std::size_t index) {
-  return std::all_of(points.begin(), points.end(),
-                     [&](const json& point) { return point.at("at").at(index).at("value").is_number(); });
-}
-
-std::size_t axis_of(const json& points) {
-  const std::size_t count = points.front().at("at").size();
-  for (std::size_t index = 0; index < count; ++index)
-    if (is_numeric(points, index)) return index;
-  return 0;
-}
-
-Chart make_chart(const json& points, const std::string& metric) {
-  const std::size_t axis = axis_of(points);
-  const bool numeric = is_numeric(points, axis);
-  Chart chart{metric, points.front().at("at").at(axis).at("path").get<std::string>(), {}, {}};
-  std::map<std::string, double> positions;
-  for (const json& point : points) {
-    const json intervals = point.value("intervals", json::object());
-    if (!intervals.contains(metric)) continue;
-    std::string line;
-    for (std::size_t index = 0; index < point.at("at").size(); ++index) {
-      const json& swept = point.at("at").at(index);
-      if (index != axis)
-        line += (line.empty() ? "" : ", ") + swept.at("path").get<std::string>() + " = " + text_of(swept.at("value"));
+std::vector<SweptMetric> read_metrics(const json& points, const char* member, const std::string& prefix) {
+  std::map<std::string, MetricSamples> by_name;
+  for (std::size_t point = 0; point < points.size(); ++point) {
+    if (!points[point].contains(member)) continue;
+    for (const auto& [name, value] : points[point].at(member).items()) {
+      const double mean = (value.is_object() ? value.at("mean") : value).get<double>();
+      chart::Sample sample{0, mean, mean, mean};
+      if (value.is_object()) sample = {0, mean, value.value("low", mean), value.value("high", mean)};
+      by_name.try_emplace(prefix + name, points.size()).first->second[point] = sample;
     }
-    const json& value = point.at("at").at(axis).at("value");
-    Mark mark;
-    mark.x = numeric ? value.get<double>()
-                     : positions.emplace(text_of(value), static_cast<double>(positions.size())).first->second;
-    if (!numeric) chart.names[mark.x] = text_of(value);
-    mark.mean = intervals.at(metric).at("mean").get<double>();
-    mark.low = intervals.at(metric).value("low", mark.mean);
-    mark.high = intervals.at(metric).value("high", mark.mean);
-    chart.lines[line].push_back(mark);
   }
-  for (auto& [name, marks] : chart.lines)
-    std::sort(marks.begin(), marks.end(), [](const Mark& a, const Mark& b) { return a.x < b.x; });
-  return chart;
+  std::vector<SweptMetric> metrics;
+  for (auto& [name, samples] : by_name) metrics.push_back({name, std::move(samples)});
+  return metrics;
 }
 
-struct Range {
-  double least = 0;
-  double most = 1;
-  double place(double value, double from, double to) const {
-    return from + (value - least) / (most - least) * (to - from);
+bool same_mean(const std::optional<chart::Sample>& a, const std::optional<chart::Sample>& b) {
+  return a && b ? std::abs(a->mean - b->mean) <= 1e-12 * std::abs(a->mean) : !a && !b;
+}
+
+bool is_constant(const SweptMetric& metric) {
+  return std::ranges::all_of(metric.samples, [&](const auto& sample) { return same_mean(sample, metric.samples[0]); });
+}
+
+// QUANTAS's metrics come first. One that renames a metric of ours replaces it and takes its confidence intervals.
+std::vector<SweptMetric> metrics_of(const json& points) {
+  std::vector<SweptMetric> metrics = read_metrics(points, "quantas", "quantas_");
+  std::vector<SweptMetric> ours = read_metrics(points, "intervals", "");
+  for (SweptMetric& metric : metrics) {
+    const auto twin = std::ranges::find_if(
+        ours, [&](const SweptMetric& other) { return std::ranges::equal(metric.samples, other.samples, same_mean); });
+    if (twin == ours.end() || is_constant(metric)) continue;
+    metric.samples = twin->samples;
+    metric.alias = twin->name;
+    ours.erase(twin);
   }
-};
-
-void widen(std::optional<Range>& range, double value) {
-  if (!range) range = Range{value, value};
-  range->least = std::min(range->least, value);
-  range->most = std::max(range->most, value);
+  metrics.insert(metrics.end(), ours.begin(), ours.end());
+  return metrics;
 }
 
-Range finished(std::optional<Range> range) {
-  if (!range) return {};
-  if (range->least == range->most) {
-    range->least -= 1;
-    range->most += 1;
-  }
-  return *range;
-}
-
-// 1, 2 or 5 times a power of ten, for about five steps.
-std::vector<double> ticks_of(const Range& range) {
-  const double rough = (range.most - range.least) / 5;
-  const double power = std::pow(10, std::floor(std::log10(rough)));
-  const double step = power * (rough / power < 1.5 ? 1 : rough / power < 3.5 ? 2 : rough / power < 7.5 ? 5 : 10);
-  std::vector<double> ticks;
-  for (double at = std::ceil(range.least / step); at * step <= range.most + step * 1e-9; ++at)
-    ticks.push_back(at * step);
-  return ticks;
-}
-
-class Drawing {
- public:
-  explicit Drawing(const Chart& chart) : chart_(chart) {
-    std::optional<Range> x;
-    std::optional<Range> y = Range{0, 0};
-    for (const auto& [name, marks] : chart.lines) {
-      for (const Mark& mark : marks) {
-        widen(x, mark.x);
-        widen(y, mark.low);
-        widen(y, mark.high);
-      }
+std::string panel_figure(const Panel& panel, const SweptMetric& metric) {
+  chart::Chart chart{{metric.name, metric_unit(metric.name)}, {panel.axis, parameter_unit(panel.axis)}};
+  chart.rows.name = fmt::format("{}", fmt::join(panel.series_by, ", "));
+  if (panel.series_by.size() == 1) chart.rows.unit = parameter_unit(chart.rows.name);
+  const bool as_lines = !panel.x.empty() && panel.series.size() <= chart::kColours;
+  for (const PanelSeries& members : panel.series) {
+    chart::Series series{as_lines ? members.name : members.values, {}};
+    for (const std::size_t point : members.points) {
+      if (!metric.samples[point]) continue;
+      series.samples.push_back(*metric.samples[point]);
+      if (!panel.x.empty()) series.samples.back().x = panel.x[point];
     }
-    x_ = finished(x);
-    y_ = finished(y);
+    chart.series.push_back(std::move(series));  // also when empty: colours stay the same from metric to metric
   }
+  if (std::ranges::all_of(chart.series, [](const chart::Series& series) { return series.samples.empty(); })) return "";
+  if (!panel.x.empty()) return chart::figure(as_lines ? chart::lines(chart) : chart::heat_map(chart), metric.name);
+  chart.x = chart.rows;
+  return chart::figure(chart::dot_plot(chart), metric.name);
+}
 
-  std::string draw() const {
-    std::string svg =
-        fmt::format(R"(<svg viewBox="0 0 {} {}" role="img"><title>{} against {}</title>)", kWidth,
-                    kHeight + 18 * static_cast<double>(keys()), escape_html(chart_.metric), escape_html(chart_.axis));
-    svg += axes();
-    std::size_t number = 0;
-    for (const auto& [name, marks] : chart_.lines) svg += line(name, marks, number++);
-    return svg + "</svg>\n";
-  }
-
- private:
-  std::size_t keys() const { return chart_.lines.size() > 1 ? chart_.lines.size() : 0; }
-  double x(double value) const { return x_.place(value, kLeft, kWidth - kRight); }
-  double y(double value) const { return y_.place(value, kHeight - kBottom, kTop); }
-
-  std::string axes() const {
-    std::string svg;
-    for (const double tick : ticks_of(y_))
-      svg += fmt::format(R"(<line class="life" x1="{0}" y1="{2:.1f}" x2="{1}" y2="{2:.1f}"/>)"
-                         R"(<text class="label" x="{3}" y="{4:.1f}" text-anchor="end">{5:.6g}</text>)",
-                         kLeft, kWidth - kRight, y(tick), kLeft - 6, y(tick) + 3, tick);
-    const auto name_x = [&](double at, const std::string& name) {
-      svg += fmt::format(R"(<text class="label" x="{:.1f}" y="{}" text-anchor="middle">{}</text>)", x(at),
-                         kHeight - kBottom + 16, escape_html(name));
-    };
-    for (const auto& [at, name] : chart_.names) name_x(at, name);
-    if (chart_.names.empty())
-      for (const double tick : ticks_of(x_)) name_x(tick, fmt::format("{:.6g}", tick));
-    return svg + fmt::format(R"(<text class="name" x="{}" y="{}">{}</text>)", (kLeft + kWidth - kRight) / 2,
-                             kHeight - 8, escape_html(chart_.axis));
-  }
-
-  std::string line(const std::string& name, const std::vector<Mark>& marks, std::size_t number) const {
-    const std::string colour = fmt::format("hsl({} 60% 50%)", 215 + 137 * number % 360);
-    std::string points;
-    std::string bars;
-    for (const Mark& mark : marks) {
-      points += fmt::format("{:.1f},{:.1f} ", x(mark.x), y(mark.mean));
-      bars += fmt::format(R"(<line x1="{0:.1f}" y1="{1:.1f}" x2="{0:.1f}" y2="{2:.1f}" stroke="{3}"/>)"
-                          R"(<circle cx="{0:.1f}" cy="{4:.1f}" r="3" fill="{3}"/>)",
-                          x(mark.x), y(mark.low), y(mark.high), colour, y(mark.mean));
-    }
-    std::string svg =
-        fmt::format(R"(<polyline points="{}" fill="none" stroke="{}" stroke-width="1.5"/>{})", points, colour, bars);
-    if (keys() > 0)
-      svg += fmt::format(R"(<text class="label" x="{}" y="{}" style="fill:{}">{}</text>)", kLeft,
-                         kHeight + 12 + 18 * static_cast<double>(number), colour, escape_html(name));
-    return svg;
-  }
-
-  const Chart& chart_;
-  Range x_;
-  Range y_;
-};
+std::string constants_table(const std::vector<SweptMetric>& metrics) {
+  std::string rows;
+  for (const SweptMetric& metric : metrics)
+    if (is_constant(metric))
+      rows += fmt::format("<tr><td>{}</td><td class=number>{:.6g}</td><td>{}</td></tr>\n", escape_html(metric.name),
+                          metric.samples.front()->mean, metric_unit(metric.name));
+  if (rows.empty()) return "";
+  return "<h2>The same at every point</h2><div class=scroll><table><thead><tr><th>metric</th>"
+         "<th style=\"text-align:right\">mean</th><th>unit</th></tr></thead><tbody>\n" +
+         rows + "</tbody></table></div>\n";
+}
 
 std::size_t column_of(const json& table, const json& name) {
   const json& columns = table.at("columns");
   return static_cast<std::size_t>(std::find(columns.begin(), columns.end(), name) - columns.begin());
 }
 
-Chart table_chart(const json& table, const json& plotted) {
-  Chart chart{plotted.get<std::string>(), table.at("drawn_over").get<std::string>(), {}, {}};
+chart::Chart table_chart(const json& table, const json& plotted) {
+  chart::Chart chart{{plotted.get<std::string>()}, {table.at("drawn_over").get<std::string>()}};
   const std::string line_of = table.at("line_of").get<std::string>();
-  const std::size_t x = column_of(table, chart.axis);
+  const std::size_t x = column_of(table, chart.x.name);
   const std::size_t y = column_of(table, plotted);
+  std::map<std::string, std::vector<chart::Sample>> lines;
   for (const json& row : table.at("rows")) {
     if (!row.at(x).is_number() || !row.at(y).is_number()) continue;
     const double value = row.at(y).get<double>();
-    const std::string line = line_of.empty() ? "" : text_of(row.at(column_of(table, line_of)));
-    chart.lines[line].push_back({row.at(x).get<double>(), value, value, value});
+    const json line = line_of.empty() ? json("") : row.at(column_of(table, line_of));
+    const std::string name = line.is_string() ? line.get<std::string>() : line.dump();
+    lines[name].push_back({row.at(x).get<double>(), value, value, value});
   }
-  for (auto& [name, marks] : chart.lines)
-    std::stable_sort(marks.begin(), marks.end(), [](const Mark& a, const Mark& b) { return a.x < b.x; });
+  for (auto& [name, samples] : lines) chart.series.push_back({name, std::move(samples)});
   return chart;
 }
 
@@ -212,26 +125,27 @@ Chart table_chart(const json& table, const json& plotted) {
 std::string table_charts(const json& table) {
   std::string html;
   for (const json& plotted : table.at("plotted"))
-    html += fmt::format("<p class=dim>{}</p><div class=scroll>{}</div>\n", escape_html(plotted.get<std::string>()),
-                        Drawing(table_chart(table, plotted)).draw());
+    html += chart::figure(chart::lines(table_chart(table, plotted)), plotted.get<std::string>());
   return html;
 }
 
 std::string sweep_section(const json& result) try {
   const auto points = result.find("points");
   if (points == result.end() || !points->is_array() || points->empty()) return "";
-  std::map<std::string, bool> metrics;
-  for (const json& point : *points) {
-    const json intervals = point.value("intervals", json::object());
-    for (const auto& [name, unused] : intervals.items()) metrics[name] = true;
+  const SweepLayout layout = lay_out_sweep(*points);
+  const std::vector<SweptMetric> metrics = metrics_of(*points);
+  std::string html =
+      "<p class=dim>Values are means over the runs of a point. Bars and the tooltips of heat maps give 95 % "
+      "confidence intervals.</p>\n";
+  if (!layout.dependent.empty())
+    html += fmt::format("<p class=dim>These vary together with the plotted parameters (see sweep.csv): {}.</p>\n",
+                        escape_html(fmt::format("{}", fmt::join(layout.dependent, ", "))));
+  for (const SweptMetric& metric : metrics) {
+    if (is_constant(metric)) continue;
+    html += "<h2>" + escape_html(metric.name + (metric.alias.empty() ? "" : " = " + metric.alias)) + "</h2>\n";
+    for (const Panel& panel : layout.panels) html += panel_figure(panel, metric);
   }
-  std::string html;
-  for (const auto& [metric, unused] : metrics)
-    html += fmt::format(
-        "<h2>{}</h2><p class=dim>mean of the runs, with its 95 % confidence interval</p>"
-        "<div class=scroll>{}</div>\n",
-        escape_html(metric), Drawing(make_chart(*points, metric)).draw());
-  return html;
+  return html + constants_table(metrics);
 } catch (const json::exception&) {  // a file of somebody else's
   return "<p class=dim>Its points are none of a sweep.</p>\n";
 }

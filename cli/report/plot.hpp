@@ -1,4 +1,4 @@
-// Line charts: the results of a sweep, one for each metric of single runs against what was swept, and tables of
+// Charts: the results of a sweep, one for each metric of single runs against what was swept, and tables of
 // studies.
 #pragma once
 
@@ -8,8 +8,8 @@
 
 namespace parley::cli {
 
-// A section of a page for a result that has `points`; empty for others. The first swept path whose values are numbers
-// is the horizontal axis (else the first path, by position), and each combination of the others is a line.
+// A section of a page for a result that has `points`; empty for others. Each metric that varies is plotted
+// as sweep_layout.hpp decides; the others share a table.
 std::string sweep_section(const nlohmann::json& result);
 
 // One chart a plotted column of a study's table (cli/report/tables.hpp). Throws json::exception where it is no such

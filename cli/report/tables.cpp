@@ -13,8 +13,8 @@ namespace {
 
 using nlohmann::json;
 
-constexpr std::size_t kMostLines = 60;  // on the terminal; files have all
-constexpr std::size_t kMostRows = 500;  // on a page
+constexpr std::size_t kMostTableLines = 60;  // on the terminal; files have all
+constexpr std::size_t kMostRows = 500;       // on a page
 
 std::string number_text(double value) {
   if (std::abs(value) < 1e15 && value == std::trunc(value)) return fmt::format("{:.0f}", value);
@@ -62,8 +62,8 @@ std::vector<std::string> to_table_lines(const StudyTable& table) {
   for (std::size_t index = 0; index < widths.size(); ++index)
     head += fmt::format("  {:<{}}", table.columns[index], widths[index]);
   for (const std::vector<StudyCell>& row : table.rows) {
-    if (lines.size() == kMostLines + 2) {
-      lines.push_back(fmt::format("  and {} more, see {}.csv", table.rows.size() - kMostLines, table.name));
+    if (lines.size() == kMostTableLines + 2) {
+      lines.push_back(fmt::format("  and {} more, see {}.csv", table.rows.size() - kMostTableLines, table.name));
       break;
     }
     std::string& line = lines.emplace_back();
@@ -89,8 +89,11 @@ json to_json(const StudyTable& table) {
 }
 
 std::string csv_field(const std::string& text) {
-  if (text.find_first_of(",\"\n\r") == std::string::npos) return text;
-  std::string quoted = "\"";
+  const std::size_t first = text.find_first_not_of(" \n");
+  const bool is_formula = first != std::string::npos && first == text.find_first_of("=+-@\t\r");
+  const std::string guard = is_formula ? "'" : "";
+  if (text.find_first_of(",\"\n\r") == std::string::npos) return guard + text;
+  std::string quoted = "\"" + guard;
   for (const char c : text) quoted += c == '"' ? std::string("\"\"") : std::string(1, c);
   return quoted + "\"";
 }

@@ -18,7 +18,7 @@ nlohmann::json to_json(const StudyTable& table);
 
 std::string to_csv(const StudyTable& table);
 
-// A field of a CSV file, in quotes where it must be.
+// Text as a CSV field, quoted where needed. Text that a spreadsheet would evaluate gets a leading apostrophe.
 std::string csv_field(const std::string& text);
 
 // A section of a page for each of a result's `tables`; empty for a result without.
