@@ -4,8 +4,10 @@
 #include <fcntl.h>
 #include <limits>
 #include <map>
+#include <set>
 #include <sstream>
 #include <sys/stat.h>
+#include <tuple>
 
 #include "support/error.hpp"
 #include "support/json_text.hpp"
@@ -32,7 +34,7 @@ std::string whole_lines(const std::string& path, const File& file) {
   return text;
 }
 
-// Next steps of several traces, consumed in causal order.
+// Next steps of several traces, consumed in causal order; a step costs O(log traces).
 class Merger {
  public:
   Merger(const std::vector<world::Trace>& traces, Unsent unsent)
@@ -40,53 +42,66 @@ class Merger {
 
   MergedTrace run() {
     MergedTrace merged;
-    for (;;) {
-      std::size_t chosen = earliest(true);
-      if (chosen == traces_.size()) {
-        if (unsent_ == Unsent::kEnd) merged.unsent = left();
-        chosen = unsent_ == Unsent::kEnd ? traces_.size() : earliest(false);
-        if (chosen == traces_.size()) return merged;
-        ++merged.unsent;
-      }
-      const world::TraceStep& step = traces_[chosen].steps[next_[chosen]++];
-      for (const world::TraceSend& send : step.sends) sent_[step.process] = std::uint64_t{send.sequence} + 1;
-      if (step.sent > 0) sent_[step.process] += step.sent;
-      merged.trace.steps.push_back(step);
+    std::size_t total = 0;
+    for (std::size_t trace = 0; trace < traces_.size(); ++trace) {
+      total += traces_[trace].steps.size();
+      enqueue(trace);
     }
+    merged.trace.steps.reserve(total);
+    while (merged.trace.steps.size() < total) {
+      if (ready_.empty() && unsent_ == Unsent::kEnd) {
+        merged.unsent = total - merged.trace.steps.size();
+        break;
+      }
+      if (ready_.empty()) {
+        ++merged.unsent;
+        unblock(blocked_.begin()->second);
+      }
+      merged.trace.steps.push_back(take(ready_.extract(ready_.begin()).value().second));
+    }
+    return merged;
   }
 
  private:
-  std::uint64_t left() const {
-    std::uint64_t steps = 0;
-    for (std::size_t i = 0; i < traces_.size(); ++i) steps += traces_[i].steps.size() - next_[i];
-    return steps;
+  const world::TraceStep& head(std::size_t trace) const { return traces_[trace].steps[next_[trace]]; }
+
+  void enqueue(std::size_t trace) {
+    if (next_[trace] == traces_[trace].steps.size()) return;
+    const world::TraceStep& step = head(trace);
+    const bool possible = step.kind != world::EventKind::kDeliver || sent_[step.from] > step.sequence;
+    (possible ? ready_ : blocked_).emplace(step.tick, trace);
+    if (!possible) awaited_.emplace(step.from, step.sequence, trace);
   }
 
-  bool possible(const world::TraceStep& step) const {
-    if (step.kind != world::EventKind::kDeliver) return true;
-    const auto found = sent_.find(step.from);
-    return found != sent_.end() && found->second > step.sequence;
+  void unblock(std::size_t trace) {
+    const world::TraceStep& step = head(trace);
+    awaited_.erase({step.from, step.sequence, trace});
+    ready_.insert(blocked_.extract({step.tick, trace}));
   }
 
-  // traces_.size() if there is none.
-  std::size_t earliest(bool only_possible) const {
-    std::size_t best = traces_.size();
-    std::uint64_t tick = std::numeric_limits<std::uint64_t>::max();
-    for (std::size_t i = 0; i < traces_.size(); ++i) {
-      if (next_[i] == traces_[i].steps.size()) continue;
-      const world::TraceStep& step = traces_[i].steps[next_[i]];
-      if (only_possible && !possible(step)) continue;
-      if (best != traces_.size() && step.tick >= tick) continue;
-      best = i;
-      tick = step.tick;
+  const world::TraceStep& take(std::size_t trace) {
+    const world::TraceStep& step = head(trace);
+    std::uint64_t& sent = sent_[step.process];
+    for (const world::TraceSend& send : step.sends) sent = std::uint64_t{send.sequence} + 1;
+    sent += step.sent;
+    for (auto at = awaited_.lower_bound({step.process, 0, 0}); at != awaited_.end();) {
+      const auto [from, sequence, waiting] = *at++;
+      if (from != step.process || sequence >= sent) break;
+      unblock(waiting);
     }
-    return best;
+    ++next_[trace];
+    enqueue(trace);
+    return step;
   }
 
   const std::vector<world::Trace>& traces_;
   Unsent unsent_;
   std::vector<std::size_t> next_;
   std::map<std::uint32_t, std::uint64_t> sent_;  // payloads sent so far, by process; a file may name any process
+  // Traces by the tick of their next step. A blocked one delivers a message that has not been sent yet.
+  std::set<std::pair<std::uint64_t, std::size_t>> ready_;
+  std::set<std::pair<std::uint64_t, std::size_t>> blocked_;
+  std::set<std::tuple<std::uint32_t, std::uint32_t, std::size_t>> awaited_;  // sender, sequence, blocked trace
 };
 
 }  // namespace
