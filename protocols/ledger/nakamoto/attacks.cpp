@@ -171,7 +171,8 @@ void SelfishMining::rewrite(const Config& config, const State& state, Effects<Pr
 void Parasite::rewrite(const Config& config, const State& state, Effects<Protocol>& effects,
                        Context<Protocol>& context) const {
   const Strategy strategy{[this](Race& race) {
-                            if (race.own >= race.open + lead) race.publish_all();
+                            if (race.own >= race.open + lead && race.open - race.shown >= public_blocks)
+                              race.publish_all();
                           },
                           [](Race&) {}};
   withhold_and_publish(config, state, strategy, effects, context);

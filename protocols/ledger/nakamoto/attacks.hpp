@@ -27,6 +27,7 @@ struct SelfishMining {
 struct Parasite {
   static constexpr std::string_view kName = "parasite";
   std::uint32_t lead = 2;
+  std::uint32_t public_blocks = 0;  // also waits until the public chain has grown by this much since the fork
   void rewrite(const Config& config, const State& state, Effects<Protocol>& effects, Context<Protocol>& context) const;
 };
 
