@@ -52,6 +52,7 @@ VerbResult summarise(const Experiment& experiment, std::span<const PropertyInfo>
     if (is_wanted(experiment, properties[index].name))
       result.verdicts.push_back({std::string(properties[index].name),
                                  judge_replay(properties[index], index, found, trace), result.seconds, ""});
+  result.metrics.insert(found.measures.begin(), found.measures.end());
   result.metrics["steps"] = static_cast<double>(found.step);
   if (replayed.history) judge_clients(trace, *replayed.history, result);
   if (!found.agrees())

@@ -32,6 +32,7 @@ struct ReplayResult {
   PropertySet witnessed;
   PropertySet unfulfilled;    // of a loop: all the time
   std::uint64_t starved = 0;  // messages that a loop never delivers: more than may be lost make it unfair
+  std::vector<std::pair<std::string, double>> measures = {};  // the problem's own metrics, after the last step
 
   bool agrees() const { return divergence == Divergence::kNone; }
 };
@@ -65,6 +66,8 @@ class Replayer {
     result_.broken = world_.monitor().broken();
     result_.witnessed = world_.monitor().witnessed();
     result_.unfulfilled = world_.monitor().unfulfilled();
+    if constexpr (requires { world_.monitor().measures(); })
+      for (const auto& [name, value] : world_.monitor().measures()) result_.measures.emplace_back(name, value);
     if (result_.agrees() && trace_.loop_from) judge_loop();
     if (result_.agrees()) judge();
     return std::move(result_);
