@@ -101,7 +101,10 @@ int run_node(const Command& command, const std::atomic<bool>& stop) {
     shape_links(cluster, experiment, options);
     std::filesystem::create_directories(options.folder);
     const ProtocolEntry& entry = find_protocol(experiment);
-    if (entry.has_durable) require_log(options);
+    for (NodeOptions own = options; own.id < cluster.group_end(options.id); ++own.id) {
+      if (own.id != options.id) check_key(cluster, own.id, own.key.replace_filename(fmt::format("{}.key", own.id)));
+      if (entry.has_durable) require_log(own);
+    }
     if (command.parent == 0) tell_of_plans(experiment, options);
     return entry.node(experiment, options);
   });

@@ -7,6 +7,7 @@
 #include <boost/asio/ip/tcp.hpp>
 
 #include "experiment/cluster/link_shape.hpp"
+#include "experiment/cluster/process_groups.hpp"
 #include "experiment/result.hpp"
 #include "net/tcp/identity.hpp"
 #include "net/tcp/random_seed.hpp"
@@ -67,6 +68,7 @@ tcp::Cluster make_cluster_folder(const Experiment& experiment, std::uint32_t pro
   if (experiment.deploy.shape) cluster.network = experiment.document.value("network", nlohmann::json::object());
   cluster.tick = std::chrono::milliseconds(experiment.deploy.tick_ms);
   cluster.node_count = experiment.n;
+  cluster.groups = process_groups(experiment);
   for (std::uint32_t id = 0; id < processes; ++id) {
     const tcp::Identity identity = tcp::Identity::generate();
     identity.save((folder / "keys" / fmt::format("{}.key", id)).string());

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "experiment/cluster/cluster_folder.hpp"
+#include "experiment/cluster/process_groups.hpp"
 #include "experiment/modules/registry.hpp"
 #include "net/cluster/disk_fault_text.hpp"
 #include "net/sim/churn.hpp"
@@ -51,8 +52,12 @@ LocalCluster::LocalCluster(const Experiment& experiment, std::uint32_t processes
       options_(options),
       processes_(processes),
       kill_armed_(experiment.deploy.kills.size(), true) {
+  if (!options_.clients && !process_groups(experiment).empty())
+    experiment.place().require("deploy").fail_at("peers_per_process", "expected 1: only `up` runs groups of nodes");
+  raise_open_file_limit();
   if (options_.netns) namespaces_ = std::make_unique<Namespaces>(processes);
-  make_cluster_folder(experiment_, processes, addresses(), folder_, seed_);
+  const tcp::Cluster cluster = make_cluster_folder(experiment_, processes, addresses(), folder_, seed_);
+  for (std::uint32_t id = 1; id < processes; ++id) processes_[id].is_hosted = id < cluster.group_end(id - 1);
 }
 
 std::vector<tcp::Address> LocalCluster::addresses() const {
@@ -115,7 +120,7 @@ void LocalCluster::start() {
   for (const sim::Join& join : experiment_.joins) later.insert(join.process);
   const std::size_t own = options_.clients ? processes_.size() : experiment_.n;
   for (std::uint32_t id = 0; id < own; ++id)
-    if (!later.contains(ProcessId{id})) spawn(id);
+    if (!later.contains(ProcessId{id}) && !processes_[id].is_hosted) spawn(id);
 }
 
 void LocalCluster::spawn(std::uint32_t id) {
@@ -137,7 +142,9 @@ void LocalCluster::spawn(std::uint32_t id) {
   } else {
     words.emplace_back("--no-trace");
   }
-  if (!options_.trace && experiment_.deploy.kills.empty()) words.emplace_back("--quiet");  // nobody counts outputs
+  const bool counts_outputs = (options_.trace && !options_.length) || !experiment_.deploy.kills.empty();
+  if (!counts_outputs) words.emplace_back("--quiet");
+  if (!options_.log_level.empty()) words.insert(words.end(), {"--log-level", options_.log_level});
   for (std::string& word : user_module_arguments()) words.push_back(std::move(word));
   if (options_.status) words.emplace_back("--status");
   if (options_.metrics) {
@@ -189,10 +196,24 @@ void LocalCluster::read_outputs(std::uint32_t id) {
 std::vector<nlohmann::json> LocalCluster::statuses() const {
   std::vector<nlohmann::json> statuses;
   for (const Process& process : processes_) {
+    if (process.is_hosted) continue;
     const bool up = process.child && process.child->running();
     statuses.push_back(up && process.status.is_object() ? process.status : nlohmann::json());
   }
   return statuses;
+}
+
+bool LocalCluster::all_started() const {
+  return std::ranges::all_of(processes_, [](const Process& process) {
+    return !process.child || process.expected_down || process.status.is_object();
+  });
+}
+
+std::uint64_t LocalCluster::operations() const {
+  std::uint64_t total = 0;
+  for (const Process& process : processes_)
+    if (process.status.is_object()) total += process.status.value("operations", std::uint64_t{0});
+  return total;
 }
 
 void LocalCluster::on_output(std::uint32_t id, const std::string& text) {

@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "experiment/cluster/run_length.hpp"
 #include "experiment/experiment.hpp"
 #include "net/cluster/child.hpp"
 #include "net/cluster/namespaces.hpp"
@@ -32,8 +33,10 @@ struct LocalClusterOptions {
   std::optional<tcp::Address> metrics;  // of process 0; that of process i is i ports on
   bool clients = true;                  // false: somebody else runs them
   bool trace = true;
-  bool status = false;      // nodes say how they stand, see statuses()
-  bool whole_time = false;  // `up`: runs until the time is up, whatever is fulfilled before
+  bool status = false;              // nodes say how they stand, see statuses()
+  bool whole_time = false;          // `up`: runs until the time is up, whatever is fulfilled before
+  std::optional<RunLength> length;  // `up`: ends the run, instead of its properties
+  std::string log_level;            // empty: the default of `node`
 };
 
 // Of a cluster's folder, made when missing.
@@ -54,6 +57,9 @@ class LocalCluster {
   std::size_t outputs() const { return outputs_; }
   // What each process said last of how it stands (`node --status`); null where it is down or has said nothing.
   std::vector<nlohmann::json> statuses() const;
+  // Both need LocalClusterOptions::status.
+  bool all_started() const;
+  std::uint64_t operations() const;
   std::uint32_t kills() const { return kills_done_; }
   double seconds() const;
   // Kills that are still to come, or processes that are down and will be back.
@@ -75,6 +81,7 @@ class LocalCluster {
   struct Process {
     std::optional<Child> child;
     bool expected_down = false;
+    bool is_hosted = false;  // runs in the process of an earlier node
     nlohmann::json status;
   };
   enum class Act : std::uint8_t {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "experiment/engines/instance.hpp"
-#include "experiment/engines/node_run.hpp"
+#include "experiment/engines/node_group.hpp"
 #include "experiment/modules/protocol_entry.hpp"
 #include "net/tcp/node.hpp"
 
@@ -37,23 +37,21 @@ template <Process P>
 int run_protocol_node(const Experiment& experiment, const NodeOptions& options) {
   using M = faults::Mixed<P>;
   const faults::MixedConfig<P> config = mixed_config<P>(experiment);
-  const tcp::Cluster cluster = tcp::read_cluster(options.cluster.string());
-  const tcp::Identity identity = tcp::Identity::load(options.key.string());
-  NodeRun run(options);
-  typename tcp::Node<M>::Callbacks callbacks;
-  callbacks.on_output = [&run](const typename M::Output& output) {
-    node_detail::count_operation<typename P::Problem>(output, run.operations());
-    if (run.tells_outputs()) run.report_output(to_text(output));
-  };
-  callbacks.on_failure = [&run](const std::string& why) { run.fail(why); };
-  tcp::Node<M> node(run.io(), config, cluster, identity, options.id,
-                    transport_options(experiment, faults::Mixed<P>::correct(config), process_count(config), options),
-                    std::move(callbacks));
-  node.start();
-  run.observe(cluster, [&node] { return node.metrics(); });
-  run.until_stopped(
-      [&node](std::chrono::milliseconds limit, std::function<void()> done) { node.stop(limit, std::move(done)); });
-  return run.finish(node.metrics());
+  return run_node_group(experiment, options, M::correct(config), process_count(config), [&](const NodeSetup& setup) {
+    NodeRun& run = setup.run;
+    typename tcp::Node<M>::Callbacks callbacks;
+    callbacks.on_output = [&run, &operations = setup.operations](const typename M::Output& output) {
+      node_detail::count_operation<typename P::Problem>(output, operations);
+      if (run.tells_outputs()) run.report_output(to_text(output));
+    };
+    callbacks.on_failure = [&run](const std::string& why) { run.fail(why); };
+    const auto node = std::make_shared<tcp::Node<M>>(run.io(), config, setup.cluster, setup.identity, setup.id,
+                                                     setup.options, std::move(callbacks));
+    return NodeControls{
+        [node] { node->start(); },
+        [node](std::chrono::milliseconds limit, std::function<void()> done) { node->stop(limit, std::move(done)); },
+        [node] { return node->metrics(); }};
+  });
 }
 
 }  // namespace parley::cli

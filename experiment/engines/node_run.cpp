@@ -60,18 +60,16 @@ bool has_empty_log(const NodeOptions& options) {
 }
 
 // For whoever watches a cluster: numbers by name, those of the protocol under "state".
-std::string status_line(const tcp::NodeMetrics& metrics) {
+std::string status_line(const tcp::NodeMetrics& metrics, std::size_t operations) {
   std::uint64_t up = 0;
   for (const tcp::LinkMetrics& link : metrics.transport.peers) up += link.up ? 1 : 0;
   nlohmann::ordered_json state = nlohmann::ordered_json::object();
   for (const Gauge& gauge : metrics.gauges) state[std::string(gauge.name)] = gauge.value;
   const std::uint64_t rejected =
       metrics.bad_messages + metrics.bad_signatures + metrics.dropped_held + metrics.envelopes.rejected_total();
-  const nlohmann::ordered_json status{{"outputs", metrics.outputs},
-                                      {"delivered", metrics.delivered},
-                                      {"peers_up", up},
-                                      {"rejected", rejected},
-                                      {"state", std::move(state)}};
+  const nlohmann::ordered_json status{
+      {"outputs", metrics.outputs}, {"delivered", metrics.delivered}, {"peers_up", up},
+      {"rejected", rejected},       {"operations", operations},       {"state", std::move(state)}};
   return status.dump();
 }
 
@@ -135,7 +133,9 @@ void NodeRun::look() {
     log_.write(event);
   }
   if (options_.status) {
-    say("status {}\n", status_line(metrics));
+    std::size_t completed = 0;
+    for (const auto& [position, log] : operations_) completed += log.latencies_us().size();
+    say("status {}\n", status_line(metrics, completed));
     flush_output();
   }
   seen_ = std::move(metrics);
@@ -188,8 +188,10 @@ void NodeRun::poll() {
 }
 
 int NodeRun::finish(const tcp::NodeMetrics& metrics) const {
-  nlohmann::json result{
-      {"id", options_.id}, {"metrics", to_json(metrics)}, {"latencies_us", operations_.latencies_us()}};
+  std::vector<std::uint64_t> latencies;
+  for (const auto& [position, log] : operations_)
+    latencies.insert(latencies.end(), log.latencies_us().begin(), log.latencies_us().end());
+  nlohmann::json result{{"id", options_.id}, {"metrics", to_json(metrics)}, {"latencies_us", latencies}};
   if (!failure_.empty()) result["failure"] = failure_;
   write_text(options_.folder / fmt::format("node-{}.result", options_.id), faults::write_json(result) + "\n");
   VerbResult summary;

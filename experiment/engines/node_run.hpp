@@ -59,7 +59,8 @@ class NodeRun {
   ~NodeRun();
 
   boost::asio::io_context& io() { return *io_; }
-  OperationLog& operations() { return operations_; }
+  // Of the node at this position in the process's group.
+  OperationLog& operations(std::uint32_t position = 0) { return operations_[position]; }
 
   // Whether anybody would read them.
   bool tells_outputs() const { return !options_.quiet || log_.tells_outputs(); }
@@ -89,7 +90,7 @@ class NodeRun {
   tcp::Alarm next_poll_;
   std::unique_ptr<tcp::HttpServer> http_;
   std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();
-  OperationLog operations_;
+  std::map<std::uint32_t, OperationLog> operations_;
   EventLog log_;
   std::function<tcp::NodeMetrics()> metrics_;
   std::vector<tcp::Address> addresses_;  // of the peers, for the log

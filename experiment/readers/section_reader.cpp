@@ -129,7 +129,7 @@ VerifySection read_verify(const Place& place, const std::filesystem::path& folde
 }
 
 DeploySection read_deploy(const Place& place) {
-  place.only({"tick_ms", "seconds", "kills", "shape", "hosts", "trace_mib"});
+  place.only({"tick_ms", "seconds", "kills", "shape", "hosts", "trace_mib", "peers_per_process"});
   DeploySection section;
   if (const auto kills = place.find("kills"))
     for (const Place& kill : kills->elements()) section.kills.push_back(read_kill(kill));
@@ -137,6 +137,9 @@ DeploySection read_deploy(const Place& place) {
   if (const auto hosts = place.find("hosts"))
     for (const Place& host : hosts->elements())
       section.hosts.push_back(tcp::to_text(tcp::parse_address(host.text(), host.file(), host.path())));
+  if (const auto peers = place.find("peers_per_process"); peers && peers->whole(1, 1'000'000) > 1)
+    if (!section.kills.empty() || !section.hosts.empty())
+      peers->fail("expected 1 beside kills or hosts, which need a process for each node");
   if (const auto tick = place.find("tick_ms")) section.tick_ms = tick->whole(1, 60'000);
   if (const auto trace = place.find("trace_mib")) section.trace_mib = trace->whole(0, 1 << 20);
   if (const auto seconds = place.find("seconds")) section.seconds = seconds->whole(1, 86'400);

@@ -56,6 +56,13 @@ void read_processes(Cluster& cluster, const Place& document) {
   }
 }
 
+void read_groups(Cluster& cluster, const Place& list) {
+  std::size_t nodes = 0;
+  for (const Place& size : list.elements())
+    nodes += cluster.groups.emplace_back(static_cast<std::uint32_t>(size.whole(1, cluster.node_count)));
+  if (nodes != cluster.node_count) list.fail("expected sizes that add up to the number of nodes");
+}
+
 void read_limits(TransportConfig& limits, const Place& place) {
   place.only(
       {"queue_bytes", "max_frame", "bytes_per_second", "handshakes_per_second", "idle_timeout_ms", "ping_interval_ms"});
@@ -115,6 +122,15 @@ std::string to_text(const Address& address) {
   return (v6 ? "[" + address.host + "]" : address.host) + ":" + std::to_string(address.port);
 }
 
+PeerIndex Cluster::group_end(PeerIndex node) const {
+  PeerIndex end = 0;
+  for (const std::uint32_t count : groups) {
+    end += count;
+    if (node < end) return end;
+  }
+  return node + 1;
+}
+
 PeerIndex Cluster::index_of(const VerifyKey& key) const {
   const auto found = std::find(keys.begin(), keys.end(), key);
   if (found == keys.end()) {
@@ -132,6 +148,7 @@ std::string Cluster::terms() const {
 
 // An own address may say "all of this host"; nobody can dial that, or a group.
 TransportConfig Cluster::transport_config(PeerIndex own) const {
+  if (!groups.empty()) throw InputError(file, "/groups", "only `parley node` can join a cluster that has groups");
   for (PeerIndex peer = 0; peer < node_count; ++peer) {
     boost::system::error_code is_name;
     const auto address = boost::asio::ip::make_address(addresses[peer].host, is_name);
@@ -150,13 +167,14 @@ Cluster parse_cluster(std::string_view text, const std::string& file) {
   const json document = faults::parse_json(text, file);
   const Place root(document, file);
   root.only({"cluster", "nodes", "clients", "protocol", "parameters", "beyond_resilience", "topology", "faults",
-             "network", "tick_ms", "limits"});
+             "network", "tick_ms", "groups", "limits"});
   Cluster cluster;
   cluster.file = file;
   const Place id = root.require("cluster");
   cluster.id = id.text();
   if (cluster.id.empty() || cluster.id.size() > 200) id.fail("expected a name of 1 to 200 bytes");
   read_processes(cluster, root);
+  if (const auto groups = root.find("groups")) read_groups(cluster, *groups);
   cluster.protocol = root.require("protocol").text();
   if (const auto parameters = root.find("parameters")) {
     parameters->members();  // an object
@@ -188,6 +206,7 @@ json to_json(const Cluster& cluster) {
     if (i < cluster.node_count) process["address"] = to_text(cluster.addresses[i]);
     document[i < cluster.node_count ? "nodes" : "clients"].push_back(std::move(process));
   }
+  if (!cluster.groups.empty()) document["groups"] = cluster.groups;
   if (cluster.beyond_resilience) document["beyond_resilience"] = true;
   if (!cluster.topology.is_null()) document["topology"] = cluster.topology;
   if (!cluster.faults.is_null()) document["faults"] = cluster.faults;

@@ -9,6 +9,7 @@
 //     "topology": { ... },                                        who has a link to whom
 //     "faults": { ... },                                          optional; checked by the faults reader
 //     "network": { ... },                                         optional; what the links do besides, see shaper.hpp
+//     "groups": [16, 16, 8],                                      optional; nodes per process, see shared_transport.hpp
 //     "tick_ms": 10,                                              one logical tick in milliseconds
 //     "limits": { "queue_bytes": ..., "max_frame": ..., "bytes_per_second": ..., "handshakes_per_second": ...,
 //                 "idle_timeout_ms": ..., "ping_interval_ms": ... } }   optional, as is each of them
@@ -42,8 +43,13 @@ struct Cluster {
   nlohmann::json network;   // null: links are as they are
   std::chrono::milliseconds tick{10};
   TransportConfig limits;  // its limits only
+  // The sizes of consecutive groups of nodes that share a process; empty: each node has its own.
+  std::vector<std::uint32_t> groups;
 
   std::size_t size() const { return keys.size(); }
+
+  // One past the last node that shares a process with `node`.
+  PeerIndex group_end(PeerIndex node) const;
 
   // The index whose key this is. Throws InputError when the cluster does not know it.
   PeerIndex index_of(const VerifyKey& key) const;

@@ -8,6 +8,7 @@
 
 #include "net/tcp/group_commit.hpp"
 #include "net/tcp/shaper.hpp"
+#include "net/tcp/shared_transport.hpp"
 #include "net/tcp/signature_checker.hpp"
 #include "net/tcp/signing_key.hpp"
 #include "net/tcp/transport.hpp"
@@ -49,11 +50,14 @@ NodeCore::NodeCore(boost::asio::io_context& io, const Cluster& cluster, const Id
       handler_(handler),
       tick_(cluster.tick),
       codec_(wire::protocol_id(protocol), {.max_payload = options_.limits.max_bytes}),
-      transport_(std::make_unique<Transport>(io, cluster.keyring(identity_, own),
-                                             transport_config(cluster, own, options_),
-                                             static_cast<TransportHandler&>(*this))),
+      transport_(options_.shared_transport != nullptr
+                     ? nullptr
+                     : std::make_unique<Transport>(io, cluster.keyring(identity_, own),
+                                                   transport_config(cluster, own, options_),
+                                                   static_cast<TransportHandler&>(*this))),
       boot_alarm_(io, [this] { boot(); }),
       stop_alarm_(io, [this] { finish_stop(); }) {
+  if (!transport_) options_.shared_transport->attach(own, *this);
   if (options_.shape)
     shaper_ = std::make_unique<Shaper>(io_, options_.shape, options_.max_held,
                                        [this](ProcessId to, ByteView frame) { hand_over(to, frame); });
@@ -103,7 +107,7 @@ void NodeCore::open_trace(std::string_view protocol, std::uint64_t durable_line)
 void NodeCore::start(bool synchronous) {
   constexpr std::chrono::seconds kLongestWait{2};  // somebody may be down
   synchronous_ = synchronous;
-  transport_->start();
+  if (transport_) transport_->start();
   if (synchronous && !has_all_links()) return boot_alarm_.set(std::chrono::steady_clock::now() + kLongestWait);
   post([this] { boot(); });
 }
@@ -120,8 +124,7 @@ bool NodeCore::takes_input() const {
   if (!booted_ || stopping_) return false;
   if (synchronous_ || busy_.empty()) return true;
   std::uint32_t missing = busy_.size();
-  for (PeerIndex peer = 0; peer < servers_; ++peer)
-    missing += peer != self_.value && !transport_->peer_up(peer) ? 1U : 0U;
+  for (PeerIndex peer = 0; peer < servers_; ++peer) missing += peer != self_.value && !peer_up(peer) ? 1U : 0U;
   return 2 * missing < servers_;
 }
 
@@ -152,9 +155,13 @@ void NodeCore::on_peer_down(PeerIndex peer, Refusal) {
   callbacks_.on_peer(peer, false);
 }
 
+bool NodeCore::peer_up(PeerIndex peer) const {
+  return transport_ ? transport_->peer_up(peer) : options_.shared_transport->peer_up(peer);
+}
+
 bool NodeCore::has_all_links() const {
   for (PeerIndex peer = 0; peer < servers_; ++peer)
-    if (peer != self_.value && !transport_->peer_up(peer)) return false;
+    if (peer != self_.value && !peer_up(peer)) return false;
   return true;
 }
 
@@ -197,6 +204,7 @@ bool NodeCore::all_signatures_valid() {
 // A correct peer never gets here. Checking signatures in vain costs more than the bytes of a message pay for.
 void NodeCore::refuse(PeerIndex from) {
   constexpr std::size_t kFine = std::size_t{64} << 10;
+  if (!transport_) return options_.shared_transport->penalise(from, kFine);
   transport_->penalise(from, kFine);
 }
 
@@ -264,6 +272,10 @@ void NodeCore::transmit_one(ProcessId to, ByteView frame) {
 }
 
 void NodeCore::hand_over(ProcessId to, ByteView frame) {
+  if (!transport_) {
+    if (!options_.shared_transport->send(self_.value, to.value, frame)) ++metrics_.undeliverable;
+    return;
+  }
   const SendStatus status = transport_->send(to.value, frame);
   if (status != SendStatus::kQueued && status != SendStatus::kBusy) ++metrics_.undeliverable;
   const bool fills = status == SendStatus::kBusy || status == SendStatus::kFull;
@@ -316,6 +328,7 @@ void NodeCore::finish_stop() {
   if (!stopped_) return;
   stop_alarm_.cancel();
   if (shaper_) shaper_->flush();
+  if (!transport_) return post(std::exchange(stopped_, nullptr));
   transport_->stop(stop_limit_, std::exchange(stopped_, nullptr));
 }
 
@@ -331,7 +344,7 @@ NodeMetrics NodeCore::metrics() const {
   now.envelopes = codec_.counters();
   if (shaper_) now.shaper = shaper_->metrics();
   if (log_) now.log = log_->metrics();
-  now.transport = transport_->metrics();
+  if (transport_) now.transport = transport_->metrics();
   now.trace_failed = trace_ && trace_->failed();
   return now;
 }

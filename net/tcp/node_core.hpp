@@ -31,6 +31,7 @@ namespace parley::tcp {
 
 class GroupCommit;
 class Shaper;
+class SharedTransport;
 class SignatureChecker;
 class Transport;
 enum class WalStatus : std::uint8_t;
@@ -52,6 +53,8 @@ struct NodeOptions {
   // measurements beside systems whose clients do not sign; the same for all processes of a cluster.
   bool clients_sign = true;
   CodecLimits limits;  // of messages; max_bytes follows from the cluster file's max_frame
+  // Used instead of a transport of the node's own. Its owner starts and stops it.
+  SharedTransport* shared_transport = nullptr;
 };
 
 struct NodeCallbacks {
@@ -145,6 +148,7 @@ class NodeCore : private TransportHandler {
   void on_writable(PeerIndex peer) override;
 
   void boot();
+  bool peer_up(PeerIndex peer) const;
   bool has_all_links() const;
   bool takes_input() const;
   void take(PeerIndex from, ByteView frame);
@@ -168,8 +172,8 @@ class NodeCore : private TransportHandler {
   NodeHandler& handler_;
   std::chrono::milliseconds tick_;
   wire::EnvelopeCodec codec_;
-  std::unique_ptr<Transport> transport_;
-  std::unique_ptr<Shaper> shaper_;  // none: links are as they are
+  std::unique_ptr<Transport> transport_;  // null with a shared transport
+  std::unique_ptr<Shaper> shaper_;        // none: links are as they are
   std::unique_ptr<GroupCommit> log_;
   std::unique_ptr<TraceFile> trace_;
   std::uint64_t durable_sequence_ = 0;

@@ -1,0 +1,14 @@
+// Ends a cluster's run by time or by work done, for workloads that no property ends.
+#pragma once
+
+#include <cstdint>
+
+namespace parley::cli {
+
+// The run ends at the first of these.
+struct RunLength {
+  double seconds = 0;            // from the moment when every process has started
+  std::uint64_t operations = 0;  // completed by all nodes together; 0: no limit
+};
+
+}  // namespace parley::cli
