@@ -103,6 +103,11 @@ void add_experiment_verbs(CLI::App& app, Command& command) {
   CLI::App& up = add_experiment_verb(app, command, "up", "real processes on this machine");
   up.add_option("--seconds", command.seconds, "stop the cluster after so long")->check(seconds_within(0.1, 86400));
   up.add_option("--metrics", command.metrics, "answer /metrics and /healthz at HOST:PORT, process i at PORT + i");
+  up.add_option("--runs", command.runs, "tests per experiment of a QUANTAS document")
+      ->check(CLI::Range(1U, 1'000'000U));
+  for (CLI::App* verb : {&simulate, &up})
+    verb->add_option("--only", command.only, "run only the sweep points whose label contains TEXT; may be repeated")
+        ->allow_extra_args(false);
   up.add_flag("--netns", command.netns, "each process in a network namespace of its own (needs root)");
   up.add_flag("--ssh", command.ssh, "write the cluster file and keys for /deploy/hosts, print what to run there");
 }

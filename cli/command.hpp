@@ -82,6 +82,7 @@ struct Command {
   bool ssh = false;                             // up
   bool run = false;                             // report
   bool kernels = false;                         // list
+  std::vector<std::string> only;                // simulate, up
 };
 
 // Parses and runs. Returns the exit status; never throws.

@@ -179,9 +179,25 @@ std::vector<SweepPoint> read_sweep(const std::filesystem::path& file, const std:
   return is_quantas(document) ? read_quantas(document, file) : parse_sweep(document, file);
 }
 
+void select_points(const std::vector<std::string>& texts, std::vector<SweepPoint>& points) {
+  if (texts.empty()) return;
+  std::set<std::string> unused(texts.begin(), texts.end());
+  std::erase_if(points, [&](const SweepPoint& point) {
+    bool wanted = false;
+    for (const std::string& text : texts) {
+      if (point.label().find(text) == std::string::npos) continue;
+      wanted = true;
+      unused.erase(text);
+    }
+    return !wanted;
+  });
+  if (!unused.empty())
+    throw InputError("command line", "--only", fmt::format("no point's label contains \"{}\"", *unused.begin()));
+}
+
 void refuse_sweep(const Place& root) {
   if (is_quantas(root.json()))
-    root.require("experiments").fail("expected one experiment of Parley; documents of QUANTAS are for simulate alone");
+    root.require("experiments").fail("expected one experiment of Parley; documents of QUANTAS are for simulate and up");
   std::vector<Swept> swept;
   find_sweeps(root.json(), json::json_pointer(), root.file(), swept);
   if (swept.empty()) return;

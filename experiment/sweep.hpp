@@ -10,6 +10,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "experiment/cluster/run_length.hpp"
 #include "experiment/document.hpp"
 #include "experiment/experiment.hpp"
 
@@ -25,6 +26,9 @@ struct SweepPoint {
   // What people should know of how the document was read, a line each: the file, the place in it, and what becomes of
   // it.
   std::vector<std::string> notes;
+  // For `up` on a QUANTAS document.
+  RunLength length = {};
+  std::string log_level = {};
 
   // "n = 7, network/loss = 0.1"
   std::string label() const;
@@ -35,6 +39,10 @@ struct SweepPoint {
 // a point with its label.
 std::vector<SweepPoint> read_sweep(const std::filesystem::path& file, const std::vector<std::string>& settings);
 std::vector<SweepPoint> parse_sweep(const nlohmann::json& document, const std::filesystem::path& name);
+
+// Keeps the points whose label contains one of `texts`; all if there are none. Throws InputError for a text that no
+// label contains.
+void select_points(const std::vector<std::string>& texts, std::vector<SweepPoint>& points);
 
 // Throws InputError at the first sweep of a document that must have none, and at the experiments of one of QUANTAS.
 void refuse_sweep(const Place& root);

@@ -7,7 +7,6 @@
 #include <fmt/format.h>
 #include <set>
 #include <string_view>
-#include <thread>
 
 #include "cli/report/page.hpp"
 #include "cli/report/tables.hpp"
@@ -16,6 +15,7 @@
 #include "protocols/core/hash.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
+#include "support/parallel.hpp"
 
 namespace parley::cli {
 
@@ -24,7 +24,8 @@ namespace {
 using nlohmann::json;
 
 // On the terminal; tables and pages have all metrics.
-constexpr std::array<std::string_view, 4> kToldOfPoints{"rounds", "latency", "throughput", "payload_cost"};
+constexpr std::array<std::string_view, 5> kToldOfPoints{"latency_ms_p50", "rounds", "latency", "throughput",
+                                                        "payload_cost"};
 
 VerbResult simulate_point(const SweepPoint& point, std::optional<std::uint64_t> seed, VerbOptions options) {
   options.seed = seed.value_or(point.experiment.seed.value_or(1));
@@ -45,18 +46,14 @@ std::vector<VerbResult> simulate_points(const std::vector<SweepPoint>& points, s
   inner.sample_trace = false;
   std::vector<VerbResult> results(points.size());
   std::atomic<std::size_t> next{0};
-  const auto work = [&] {
+  fork_join(outer, [&](unsigned) {
     bool has_counterexample = false;  // that of the first point alone is told
     for (std::size_t index = 0; (index = next++) < points.size();) {
       results[index] = simulate_point(points[index], seed, inner);
       if (has_counterexample) results[index].traces.clear();
       has_counterexample = has_counterexample || !results[index].traces.empty();
     }
-  };
-  std::vector<std::thread> workers;
-  for (unsigned index = 1; index < outer; ++index) workers.emplace_back(work);
-  work();
-  for (std::thread& worker : workers) worker.join();
+  });
   return results;
 }
 
@@ -64,7 +61,33 @@ int severity(Verdict verdict) {
   return verdict == Verdict::kViolated ? 2 : verdict == Verdict::kUnknown ? 1 : 0;
 }
 
-// Of each property the gravest verdict, with the first point that has it.
+// Ticks a run are no sum.
+void add_metrics(const VerbResult& one, VerbResult& all) {
+  for (const char* name : {"runs", "messages", "steps", "sent", "lost", "duplicated", "alarms", "outputs"})
+    if (one.metrics.contains(name)) all.metrics[name] += one.metrics.at(name);
+  if (one.metrics.contains("rounds")) all.metrics["rounds"] += one.metrics.at("rounds") * one.metrics.at("runs");
+}
+
+std::string csv_value(const json& value) {
+  if (value.is_number()) return value.dump();
+  return csv_field(value.is_string() ? value.get<std::string>() : value.dump());
+}
+
+// What is violated, or answered, at some points is so in none of the runs of the others.
+void fill_zeros(std::vector<VerbResult>& results) {
+  std::set<std::string> counted;
+  for (const VerbResult& one : results)
+    for (const auto& [name, interval] : one.intervals)
+      if (name.starts_with(kBrokenShare) || name == "operations" || name == "throughput") counted.insert(name);
+  for (VerbResult& one : results)
+    for (const std::string& name : counted) {
+      const auto runs = static_cast<std::uint64_t>(one.metrics.at("runs"));
+      if (runs > 0 && one.intervals.emplace(name, Interval{runs, 0, 0, 0}).second) one.metrics[name] = 0;
+    }
+}
+
+}  // namespace
+
 void merge_verdicts(const VerbResult& one, const std::string& label, VerbResult& all) {
   for (const PropertyVerdict& verdict : one.verdicts) {
     const auto same = [&](const PropertyVerdict& other) { return other.property == verdict.property; };
@@ -84,32 +107,6 @@ void merge_verdicts(const VerbResult& one, const std::string& label, VerbResult&
     }
   }
 }
-
-// Ticks a run are no sum.
-void add_metrics(const VerbResult& one, VerbResult& all) {
-  for (const char* name : {"runs", "messages", "steps", "sent", "lost", "duplicated", "alarms", "outputs"})
-    all.metrics[name] += one.metrics.at(name);
-  all.metrics["rounds"] += one.metrics.at("rounds") * one.metrics.at("runs");
-}
-
-std::string csv_value(const json& value) {
-  return csv_field(value.is_string() ? value.get<std::string>() : value.dump());
-}
-
-// What is violated, or answered, at some points is so in none of the runs of the others.
-void fill_zeros(std::vector<VerbResult>& results) {
-  std::set<std::string> counted;
-  for (const VerbResult& one : results)
-    for (const auto& [name, interval] : one.intervals)
-      if (name.starts_with(kBrokenShare) || name == "operations" || name == "throughput") counted.insert(name);
-  for (VerbResult& one : results)
-    for (const std::string& name : counted) {
-      const auto runs = static_cast<std::uint64_t>(one.metrics.at("runs"));
-      if (runs > 0 && one.intervals.emplace(name, Interval{runs, 0, 0, 0}).second) one.metrics[name] = 0;
-    }
-}
-
-}  // namespace
 
 std::vector<std::string> names_in(const json& points, const char* member) {
   std::set<std::string> names;
@@ -154,14 +151,23 @@ VerbResult simulate_sweep(const std::vector<SweepPoint>& points, std::optional<s
   within.threads = threads_within_memory(points, options.threads);
   const auto begin = std::chrono::steady_clock::now();
   std::vector<VerbResult> results = simulate_points(points, seed, within);
+  const std::chrono::duration<double> took = std::chrono::steady_clock::now() - begin;
+  Hash128 chain;
+  for (std::size_t index = 0; index < results.size(); ++index)
+    chain = combine(chain, Hash128{hash64(results[index].facts.at("trace_hash")), index});
+  VerbResult all = summarise_sweep(points, std::move(results), took.count());
+  all.verb = "simulate";
+  all.seed = options.seed;
+  all.facts["trace_hash"] = fmt::format("{:016x}{:016x}", chain.high, chain.low);
+  return all;
+}
+
+VerbResult summarise_sweep(const std::vector<SweepPoint>& points, std::vector<VerbResult> results, double seconds) {
   fill_zeros(results);
   VerbResult all;
-  all.verb = "simulate";
   all.file = points.front().experiment.file.string();
-  all.seed = options.seed;
-  all.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
+  all.seconds = seconds;
   all.points = json::array();
-  Hash128 chain;
   for (std::size_t index = 0; index < points.size(); ++index) {
     const VerbResult& one = results[index];
     json point = findings_to_json(one);
@@ -180,14 +186,16 @@ VerbResult simulate_sweep(const std::vector<SweepPoint>& points, std::optional<s
       all.lines.back() += fmt::format(", {} {:.5g}", name, interval.mean);
       if (interval.runs > 1) all.lines.back() += fmt::format(" +- {:.2g}", interval.half_width);
     }
-    chain = combine(chain, Hash128{hash64(one.facts.at("trace_hash")), index});
     if (all.traces.empty() && exit_status(one) == kExitViolated) all.traces = one.traces;
     all.points.push_back(std::move(point));
   }
   all.metrics["points"] = static_cast<double>(points.size());
-  if (all.metrics["runs"] > 0) all.metrics["rounds"] /= all.metrics["runs"];
+  if (all.metrics["runs"] > 0 && all.metrics.contains("rounds")) all.metrics["rounds"] /= all.metrics["runs"];
   all.metrics["messages_per_second"] = all.seconds > 0 ? all.metrics["messages"] / all.seconds : 0;
-  all.facts["trace_hash"] = fmt::format("{:016x}{:016x}", chain.high, chain.low);
+  for (PropertyVerdict& verdict : all.verdicts)
+    if (verdict.verdict == Verdict::kHolds &&
+        std::ranges::any_of(results, [](const VerbResult& one) { return one.metrics.at("runs") == 0; }))
+      verdict.note = "at every point that ran";
   return all;
 }
 
@@ -209,17 +217,17 @@ std::vector<std::pair<std::string, json>> columns_of(const json& point) {
 std::string to_csv(const VerbResult& result) {
   const std::vector<std::string> metrics = names_in(result.points, "intervals");
   std::string text;
-  for (const auto& [path, unused] : columns_of(result.points.front()))
-    text += (text.empty() ? "" : ",") + csv_field(path);
+  for (const auto& [path, unused] : columns_of(result.points.front())) text += csv_field(path) + ",";
+  text.pop_back();
   for (const PropertyVerdict& verdict : result.verdicts) text += "," + csv_field(verdict.property);
-  for (const std::string& name : metrics) text += fmt::format(",{0},{0}_low,{0}_high", name);
+  for (const std::string& name : metrics)
+    for (const char* suffix : {"", "_low", "_high"}) text += "," + csv_field(name + suffix);
   const std::vector<std::string> theirs = names_in(result.points, "quantas");
   for (const std::string& name : theirs) text += ",quantas_" + name;
   text += '\n';
   for (const json& point : result.points) {
-    std::string row;
-    for (const auto& [unused, value] : columns_of(point)) row += (row.empty() ? "" : ",") + csv_value(value);
-    text += row;
+    for (const auto& [unused, value] : columns_of(point)) text += csv_value(value) + ",";
+    text.pop_back();
     for (const PropertyVerdict& wanted : result.verdicts) {
       text += ',';
       for (const json& verdict : point.at("verdicts"))

@@ -25,6 +25,12 @@ unsigned threads_within_memory(const std::vector<SweepPoint>& points, unsigned t
 VerbResult simulate_sweep(const std::vector<SweepPoint>& points, std::optional<std::uint64_t> seed,
                           const VerbOptions& options);
 
+// The results of all points as one, without verb and seed.
+VerbResult summarise_sweep(const std::vector<SweepPoint>& points, std::vector<VerbResult> results, double seconds);
+
+// Keeps the gravest verdict of each property in `all`, with the label of the first result that has it.
+void merge_verdicts(const VerbResult& one, const std::string& label, VerbResult& all);
+
 // All names in the object that points have as `member`, in order.
 std::vector<std::string> names_in(const nlohmann::json& points, const char* member);
 

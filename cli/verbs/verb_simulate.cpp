@@ -25,6 +25,7 @@ void refuse_swept_options(const Command& command, const SweepPoint& point) {
 
 std::vector<SweepPoint> read_points(const Command& command) {
   std::vector<SweepPoint> points = read_sweep(command.files.front(), command.settings);
+  select_points(command.only, points);
   refuse_swept_options(command, points.front());
   if (points.front().experiment.is_study) return points;
   check_points(points);
@@ -49,7 +50,8 @@ int run_simulate(const Command& command, const std::atomic<bool>& stop) {
     return finish(command, find_protocol(experiment).simulate(experiment, options));
   }
   VerbResult result = simulate_sweep(points, command.seed, options);
-  if (points.front().at.front().first == kQuantasPath) add_quantas_metrics(points, result);
+  const std::string& swept = points.front().at.front().first;
+  if (swept == kQuantasPath || swept == kQuantasIdPath) add_quantas_metrics(points, result);
   remove_earlier_findings(command, points.front().experiment, command.verb);
   const int status = finish(command, result);
   if (ranks() != nullptr && ranks()->rank() > 0) return status;

@@ -14,8 +14,12 @@
 #include "cli/verbs/up.hpp"
 #include "experiment/cluster/cluster_folder.hpp"
 #include "experiment/cluster/local_cluster.hpp"
+#include "experiment/cluster/process_groups.hpp"
 #include "experiment/engines/read_traces.hpp"
 #include "experiment/interrupt.hpp"
+#include "experiment/modules/registry.hpp"
+#include "experiment/quantas/quantas.hpp"
+#include "net/cluster/shell_words.hpp"
 #include "net/tcp/listen.hpp"
 #include "support/error.hpp"
 
@@ -79,7 +83,7 @@ class Judge {
   const Experiment& experiment_;
   const ProtocolEntry& entry_;
   double last_seconds_ = 0;
-  double seconds_a_byte_ = 0;
+  double seconds_a_byte_ = 1e-7;  // an estimate, until a replay has been timed
 };
 
 // Polls the cluster until everything its properties ask for has happened. Looks are ever rarer, as they cost more and
@@ -109,17 +113,38 @@ double wait_for_fulfilment(LocalCluster& cluster, const Experiment& experiment, 
   return quiet_since;
 }
 
+// Whether the run reached its length.
+bool wait_for_length(LocalCluster& cluster, const Judge& judge, const RunLength& length, const VerbOptions& options) {
+  constexpr double kMaxStartSeconds = 60;
+  const auto pump = [&] {
+    cluster.pump(std::chrono::milliseconds(10));
+    return !options.stop->load() && cluster.failure().empty() && !judge.must_end();
+  };
+  while (!cluster.all_started())
+    if (!pump() || cluster.seconds() > kMaxStartSeconds) return false;
+  const double end = cluster.seconds() + length.seconds;
+  while (cluster.seconds() < end && (length.operations == 0 || cluster.operations() < length.operations))
+    if (!pump()) return false;
+  return true;
+}
+
 }  // namespace
 
 VerbResult run_cluster(const Experiment& experiment, const ProtocolEntry& entry, const VerbOptions& options,
                        const std::filesystem::path& folder, double seconds,
                        const LocalClusterOptions& cluster_options) {
   LocalClusterOptions watched = cluster_options;
-  watched.status = options.progress;
+  watched.status = options.progress || watched.length;
   LocalCluster cluster(experiment, entry.processes(experiment), folder, options.seed, watched);
   cluster.start();
-  const double active = wait_for_fulfilment(cluster, experiment, entry, options, seconds, watched.whole_time);
-  const bool plans_left = cluster.has_plans();
+  double active = 0;
+  std::string unfinished;
+  if (!watched.length) {
+    active = wait_for_fulfilment(cluster, experiment, entry, options, seconds, watched.whole_time);
+    if (cluster.has_plans()) unfinished = "a planned crash, kill or restart was still to come";
+  } else if (!wait_for_length(cluster, Judge(cluster, experiment, entry), *watched.length, options)) {
+    unfinished = "the stop condition was not reached";
+  }
   const bool interrupted = options.stop->load() && seconds_left().value_or(1) > 0;
   const std::string end = interrupted ? "interrupted" : "not within the time";
   cluster.stop();
@@ -138,33 +163,39 @@ VerbResult run_cluster(const Experiment& experiment, const ProtocolEntry& entry,
     if (verdict.verdict == Verdict::kUnknown) verdict.note = untraced ? "there is no trace" : end;
   }
   if (!cluster.failure().empty()) result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, cluster.failure()});
-  if (cluster.failure().empty() && plans_left)
-    result.verdicts.push_back(
-        {"cluster", Verdict::kUnknown, 0, end + ": a planned crash, kill or restart was still to come"});
+  if (cluster.failure().empty() && !unfinished.empty())
+    result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, end + ": " + unfinished});
   if (merged.unsent > 0)
     result.verdicts.push_back({"trace", Verdict::kUnknown, 0,
                                fmt::format("ends at its limit after {} steps: what came later was not judged; see "
                                            "/deploy/trace_mib",
                                            steps)});
+  if (watched.length && steps > 0) active = static_cast<double>(merged.trace.steps.back().tick) / 1e6;
   add_metrics(cluster, active, result);
-  constexpr std::size_t kMostWritten = std::size_t{16} << 20;  // bytes beyond the terse steps
+  if (watched.length && exit_status(result) != kExitViolated) return result;  // a sweep keeps counterexamples only
+  constexpr std::size_t kMostWritten = std::size_t{16} << 20;                 // bytes beyond the terse steps
   entry.complete(experiment, merged.trace, kMostWritten);
   result.traces.push_back({"up.trace.jsonl", std::move(merged.trace), exit_status(result) == kExitViolated});
   return result;
 }
 
-namespace {
-
-// Processes, each with threads, sockets to all others and a log of its own, that one machine carries.
-void check_machine(const Experiment& experiment, const ProtocolEntry& entry) {
+// Each process has threads, a log and sockets to all others; the traces of all nodes are replayed in memory.
+std::string why_too_large(const Experiment& experiment, const ProtocolEntry& entry) {
+  constexpr std::uint32_t kMaxGroupedNodes = 1024;
   const std::uint32_t most = 100 * std::max(1U, std::thread::hardware_concurrency());
-  const std::uint32_t processes = entry.processes(experiment);
-  if (processes > most)
-    throw InputError(experiment.file.string(), "/n",
-                     fmt::format("expected at most {} processes on this machine, found {}; --ssh prints the commands "
-                                 "for several hosts, and simulate takes a million",
-                                 most, processes));
+  const std::size_t groups = process_groups(experiment).size();
+  if (groups > 0 && experiment.n > kMaxGroupedNodes)
+    return fmt::format("expected at most {} peers on one machine, found {}; simulate takes a million", kMaxGroupedNodes,
+                       experiment.n);
+  const std::size_t processes = entry.processes(experiment) - (groups > 0 ? experiment.n - groups : 0);
+  if (processes <= most) return "";
+  return fmt::format(
+      "expected at most {} processes on this machine, found {}; --ssh prints the commands for several hosts, and "
+      "simulate takes a million; or run more peers per process",
+      most, processes);
 }
+
+namespace {
 
 // Whether clients wait for requests from outside, any number of them: nothing that they do by themselves is all.
 bool serves_outside(const Experiment& experiment, const ProtocolEntry& entry) {
@@ -192,14 +223,36 @@ tcp::Address first_metrics(const std::string& text, std::uint32_t processes) {
   return first;
 }
 
+std::vector<tcp::Address> ssh_addresses(const Experiment& experiment) {
+  std::vector<tcp::Address> addresses;
+  for (const Place& host : experiment.place().require("deploy").require("hosts").elements()) {
+    addresses.push_back(tcp::parse_address(host.text(), host.file(), host.path()));
+    if (!is_host_name(addresses.back().host))
+      host.fail("expected a host name or an IP address before the port, found " + host.json().dump());
+  }
+  return addresses;
+}
+
+// scp takes a relative path for an option if it begins with '-', and for a remote file if it has a colon.
+std::string scp_source(const std::filesystem::path& path) {
+  const std::string text = path.string();
+  return path.is_relative() && (text.starts_with('-') || text.find(':') != std::string::npos) ? "./" + text : text;
+}
+
 // The commands that bring every process its files and start it. Those that only dial run on the last node's host; where
 // they are sessions of a store, one gateway has them all.
 int print_commands(const Command& command, const Experiment& experiment, const ProtocolEntry& entry) {
   const std::uint32_t processes = entry.processes(experiment);
   if (experiment.deploy.hosts.empty())
     experiment.place().fail_at("deploy", "expected member hosts: --ssh needs an address for each node");
-  std::vector<tcp::Address> addresses;
-  for (const std::string& host : experiment.deploy.hosts) addresses.push_back(tcp::parse_address(host, "", ""));
+  const std::vector<tcp::Address> addresses = ssh_addresses(experiment);
+  // The remote shell splits the words after the host again; they are constants and numbers.
+  const auto print = [](const std::vector<std::string>& words) { say("{}\n", shell_line(words)); };
+  const std::vector<std::string> source = user_module_arguments();
+  const auto print_start = [&](std::vector<std::string> words) {
+    if (!source.empty()) words.insert(words.end(), {"--source", "parley/protocol.so"});
+    print(words);
+  };
   const std::filesystem::path folder = command.out / "cluster";
   if (std::filesystem::exists(folder / "keys"))
     throw EnvironmentError((folder / "keys").string() +
@@ -208,13 +261,16 @@ int print_commands(const Command& command, const Experiment& experiment, const P
   for (std::uint32_t id = 0; id < processes; ++id) {
     const std::string& host = addresses[std::min<std::size_t>(id, addresses.size() - 1)].host;
     const std::string copied = host.find(':') == std::string::npos ? host : "[" + host + "]";  // as scp has it
-    say("ssh {} mkdir -m 700 -p parley/keys\n", host);
-    say("scp {} {}:parley/\n", (folder / "cluster.json").string(), copied);
-    say("scp -p {} {}:parley/keys/\n", (folder / "keys" / fmt::format("{}.key", id)).string(), copied);
+    print({"ssh", host, "mkdir", "-m", "700", "-p", "parley/keys"});
+    print({"scp", scp_source(folder / "cluster.json"), copied + ":parley/"});
+    print({"scp", "-p", scp_source(folder / "keys" / fmt::format("{}.key", id)), copied + ":parley/keys/"});
+    if (!source.empty()) print({"scp", scp_source(source.back()), copied + ":parley/protocol.so"});
     if (id < experiment.n || !serves_outside(experiment, entry)) {
-      say("ssh {} parley node --cluster parley/cluster.json --id {} --out parley/run\n", host, id);
+      print_start({"ssh", host, "parley", "node", "--cluster", "parley/cluster.json", "--id", std::to_string(id),
+                   "--out", "parley/run"});
     } else if (id + 1 == processes) {
-      say("ssh {} parley gateway --cluster parley/cluster.json --http 127.0.0.1:8080 --out parley/gateway\n", host);
+      print_start({"ssh", host, "parley", "gateway", "--cluster", "parley/cluster.json", "--http", "127.0.0.1:8080",
+                   "--out", "parley/gateway"});
     }
   }
   return kExitHolds;
@@ -223,12 +279,19 @@ int print_commands(const Command& command, const Experiment& experiment, const P
 }  // namespace
 
 int run_up(const Command& command, const std::atomic<bool>& stop) {
-  Experiment experiment = read_experiment(command.files.front(), command.settings);
+  const std::filesystem::path& file = command.files.front();
+  const bool is_trace = file.string().ends_with(".trace.jsonl");
+  const nlohmann::json document = is_trace ? nlohmann::json() : read_document(read_file(file), file, command.settings);
+  if (is_quantas(document)) return run_up_quantas(command, document, stop);
+  if (command.runs || !command.only.empty())
+    throw InputError("command line", command.runs ? "--runs" : "--only", "`up` takes this for QUANTAS documents only");
+  Experiment experiment = is_trace ? read_experiment(file, command.settings) : parse_experiment(document, file);
   const ProtocolEntry& entry = find_protocol(experiment);
   entry.validate(experiment);
   refuse_missing_links(entry, experiment);
-  if (!command.ssh) check_machine(experiment, entry);
   if (command.ssh) return print_commands(command, experiment, entry);
+  if (const std::string obstacle = why_too_large(experiment, entry); !obstacle.empty())
+    throw InputError(file.string(), "/n", obstacle);
   LocalClusterOptions cluster_options;
   cluster_options.netns = command.netns;
   cluster_options.whole_time = serves_outside(experiment, entry);

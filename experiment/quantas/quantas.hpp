@@ -19,9 +19,15 @@ bool is_quantas(const nlohmann::json& document);
 
 // The one path that such a document sweeps: the name of the log file, or the number of the experiment.
 inline constexpr std::string_view kQuantasPath = "logFile";
+// The same where experiments have an `id`.
+inline constexpr std::string_view kQuantasIdPath = "id";
+
+// QUANTAS's terms for a simulation and for a run over sockets.
+enum class QuantasMode : std::uint8_t { kAbstract, kConcrete };
 
 // Throws InputError at the place in their document, also for types of peers that have no counterpart here.
-std::vector<SweepPoint> read_quantas(const nlohmann::json& document, const std::filesystem::path& name);
+std::vector<SweepPoint> read_quantas(const nlohmann::json& document, const std::filesystem::path& name,
+                                     QuantasMode mode = QuantasMode::kAbstract);
 
 // Adds to the result of each point its `quantas` metrics, by their names and with their meaning, and a table of them
 // all.

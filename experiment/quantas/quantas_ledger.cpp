@@ -61,7 +61,9 @@ std::set<std::uint64_t> read_parasites(const Place& fault, std::uint64_t peers) 
 
 void read_fault(const Place& fault, std::uint64_t usual_lead, std::uint64_t peers, json& document) {
   const std::set<std::uint64_t> ids = read_parasites(fault, peers);
-  const json parameters{{"lead", std::max<std::uint64_t>(1, rate_or(fault, "leadThreshold", usual_lead))}};
+  json parameters{{"lead", std::max<std::uint64_t>(1, rate_or(fault, "leadThreshold", usual_lead))}};
+  if (const std::uint64_t blocks = rate_or(fault, "publicBlockThreshold", 0); blocks > 0)
+    parameters["public_blocks"] = blocks;
   document["parameters"]["accomplices"] = ids;
   for (const std::uint64_t id : ids)
     document["faults"]["byzantine"].push_back(

@@ -4,6 +4,7 @@
 #include <bit>
 #include <fmt/format.h>
 
+#include "experiment/quantas/quantas_churn.hpp"
 #include "experiment/quantas/quantas_values.hpp"
 
 namespace parley::cli {
@@ -27,20 +28,31 @@ void read_link(std::string_view protocol, const Place& parameters, std::uint64_t
   document["parameters"] = {{"messages", kEndless}, {"resend_ticks", rounds + 1}};
 }
 
-// Rounds until a lookup through log2 n others is answered, as periods of n rounds.
-std::uint64_t periods_of_a_lookup(std::uint64_t peers, std::uint64_t slowest) {
-  return (std::bit_width(peers) + std::uint64_t{1}) * slowest / peers + 1;
+// Rounds between a peer's lookups. QUANTAS of 2025 starts one lookup per round in the whole network. That of 2026
+// starts one per round at each peer; its documents use ChordPeer or the parameters below.
+std::uint64_t lookup_period(std::string_view type, const Place& parameters, std::uint64_t peers) {
+  const auto size = parameters.find("initialPeers");
+  if (size && size->whole(1) != peers)
+    size->fail(fmt::format("expected {}, as in topology/initialPeers, found {}", peers, size->whole(1)));
+  return type == "chord" || size || parameters.has("stopAfterSatisfiedRequests") ? 1 : peers;
 }
 
-// Overlays choose their own links, among all peers. One lookup a round, of any peer: each of n peers makes one in n
-// rounds. Tables are perfect from the start and stay.
-json lookups(std::uint64_t peers) {
-  return {{"tables", "perfect"}, {"lookups", kEndless}, {"lookup_ticks", peers}};
-}
-
-void read_overlay(std::string_view protocol, json own, json& document) {
+// Overlays choose their own links, among all peers. Tables are perfect from the start and stay.
+void read_overlay(std::string_view type, const Place& parameters, std::uint64_t peers, std::uint64_t slowest,
+                  json& document) {
+  const std::uint64_t period = lookup_period(type, parameters, peers);
+  const std::uint64_t delay = period == 1 ? 4 * slowest : slowest;  // under load, messages queue on the links
+  json own{{"tables", "perfect"}, {"lookups", kEndless}, {"lookup_ticks", period}};
+  if (type == "kademlia") {
+    own["answer_ticks"] = 4 * delay;
+  } else {
+    own["placement"] = "even";
+    own["stabilise_ticks"] = 0;
+    own["independent"] = true;  // theirs are sent once, and nobody waits for them
+    own["patience"] = (std::bit_width(peers) + std::uint64_t{1}) * delay / period + 1;  // log2 n hops and the answer
+  }
   document["topology"] = {{"type", "complete"}};
-  document["protocol"] = protocol;
+  document["protocol"] = type == "kademlia" ? "kademlia" : "chord";
   document["t"] = 0;
   document["parameters"] = std::move(own);
 }
@@ -57,6 +69,19 @@ void read_greetings(std::uint32_t copies, const Place& parameters, json& documen
 
 }  // namespace
 
+bool is_quantas_overlay(std::string_view type) {
+  return type == "kademlia" || type == "chord" || type == "linearchord";
+}
+
+void limit_lookups(std::uint64_t count, bool must_finish, json& document) {
+  const bool is_chord = document.at("protocol") == "chord";
+  document["parameters"]["lookups"] = count;
+  if (is_chord) document["parameters"].update({{"independent", false}, {"tries", kEndless}});  // until satisfied
+  if (!must_finish) return;
+  document["properties"] = is_chord ? json::array({"owner", "ring", "stable"}) : json::array({"owner"});
+  document["properties"].push_back("answers");
+}
+
 bool read_link_or_overlay(std::string_view type, const Place& topology, const Place& parameters, std::uint64_t peers,
                           std::uint64_t slowest, json& document) {
   if (type == "altbit") {
@@ -66,17 +91,11 @@ bool read_link_or_overlay(std::string_view type, const Place& topology, const Pl
     need_two(topology, peers);
     read_link("stable_data_link", parameters, 4, document);
     document["parameters"]["arbitrary"] = false;
-  } else if (type == "kademlia") {
-    json own = lookups(peers);
-    own["answer_ticks"] = 4 * slowest;
-    read_overlay("kademlia", std::move(own), document);
-  } else if (type == "linearchord") {
-    json own = lookups(peers);
-    own["placement"] = "even";
-    own["stabilise_ticks"] = 0;
-    own["independent"] = true;  // theirs are sent once, and nobody waits for them
-    own["patience"] = periods_of_a_lookup(peers, slowest);
-    read_overlay("chord", std::move(own), document);
+  } else if (is_quantas_overlay(type)) {
+    read_overlay(type, parameters, peers, slowest, document);
+  } else if (type == "churnexample") {
+    read_greetings(1, parameters, document);
+    quantas::read_membership(parameters, peers, document);
   } else if (type == "example" || type == "example2") {
     read_greetings(type == "example" ? 1 : 5, parameters, document);
   } else {

@@ -13,7 +13,14 @@ namespace parley::cli {
 
 // The names that read_link_or_overlay knows, for messages.
 inline constexpr std::string_view kLinkAndOverlayPeers =
-    "AltBitPeer, StableDataLinkPeer, KademliaPeer, LinearChordPeer, ExamplePeer, ExamplePeer2";
+    "AltBitPeer, StableDataLinkPeer, KademliaPeer, ChordPeer, LinearChordPeer, ExamplePeer, ExamplePeer2, "
+    "ChurnExamplePeer";
+
+bool is_quantas_overlay(std::string_view type);
+
+// Ends the workload of a converted overlay after `count` lookups per peer. If `must_finish`, no other limit is meant to
+// end the test, so unanswered lookups are reported.
+void limit_lookups(std::uint64_t count, bool must_finish, nlohmann::json& document);
 
 // `type` is a name without "Peer", in lower case. Puts protocol, t and parameters into `document` and returns true, or
 // returns false when the type is none of these. `slowest` is the longest delay, in rounds. Throws InputError at the

@@ -11,6 +11,7 @@
 
 namespace parley::cli::quantas {
 
+inline constexpr std::uint64_t kMostPeers = 1'000'000;
 inline constexpr std::uint64_t kMostTicks = 1'000'000'000;
 inline constexpr std::uint64_t kEndless =
     4'000'000'000;  // operations, messages or lookups: more than a test has time for
@@ -28,5 +29,10 @@ inline std::uint64_t whole_or(const Place& place, std::string_view member, std::
   const auto found = place.find(member);
   return found ? found->whole(0, most) : otherwise;
 }
+
+// 0 where there is none. Throws InputError.
+double chance_or_none(const Place& place, std::string_view member);
+
+std::string lower(std::string text);
 
 }  // namespace parley::cli::quantas

@@ -314,11 +314,11 @@ TEST(Quantas, WhatMakesNoSenseIsRefused) {
 TEST(Quantas, OtherVerbsSayWhoReadsThem) {
   const TempFolder folder;
   const std::string file = source_dir() + "/examples/quantas/raft.json";
-  for (const std::string verb : {"explore", "attack", "up", "tour"}) {
+  for (const std::string verb : {"explore", "attack", "tour"}) {
     const Finished finished = Program(folder.path(), {verb, file}).wait();
     EXPECT_EQ(finished.status, 2) << verb;
     EXPECT_NE(finished.err.find("/experiments: expected one experiment"), std::string::npos) << finished.err;
-    EXPECT_NE(finished.err.find("QUANTAS are for simulate alone"), std::string::npos) << finished.err;
+    EXPECT_NE(finished.err.find("QUANTAS are for simulate and up"), std::string::npos) << finished.err;
   }
 }
 

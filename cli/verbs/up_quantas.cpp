@@ -1,0 +1,108 @@
+// `up` for a QUANTAS document: every test of every experiment is a local cluster, and the results form a sweep.
+#include <fmt/format.h>
+#include <map>
+
+#include "cli/command.hpp"
+#include "cli/output.hpp"
+#include "cli/sweeps/run_sweep.hpp"
+#include "cli/verbs/up.hpp"
+#include "experiment/engines/summary.hpp"
+#include "experiment/quantas/quantas.hpp"
+#include "protocols/core/random.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+
+namespace {
+
+// As in a simulation, counters are totals over the tests and the other metrics are means.
+void add_test_metrics(const std::vector<VerbResult>& tests, VerbResult& point) {
+  std::map<std::string, Moments> moments;
+  std::map<std::string, std::uint64_t> violations;
+  for (const VerbResult& test : tests) {
+    for (const auto& [name, value] : test.metrics) moments[name == "delivered" ? "messages" : name].add(value);
+    for (const PropertyVerdict& verdict : test.verdicts)
+      if (verdict.verdict == Verdict::kViolated) ++violations[verdict.property];
+  }
+  for (const auto& [property, count] : violations)
+    moments[std::string(kBrokenShare) + property] = Moments::of_share(count, tests.size());
+  for (const auto& [name, values] : moments) {
+    point.intervals[name] = values.interval();
+    point.metrics[name] = values.interval().mean;
+  }
+  for (const char* name : {"messages", "sent", "steps", "outputs", "operations"})
+    point.metrics[name] = std::round(point.metrics[name] * static_cast<double>(moments[name].count()));
+  point.metrics["runs"] = static_cast<double>(tests.size());
+}
+
+VerbResult run_tests(const Command& command, const SweepPoint& point, const std::atomic<bool>& stop) {
+  const Experiment& experiment = point.experiment;
+  const ProtocolEntry& entry = find_protocol(experiment);
+  VerbOptions options = verb_options(command, experiment, stop);
+  LocalClusterOptions cluster;
+  cluster.log_level = point.log_level;
+  cluster.length = point.length;
+  if (command.seconds > 0) cluster.length->seconds = std::min(command.seconds, point.length.seconds);
+  VerbResult result;
+  result.seed = options.seed;
+  const std::string obstacle = why_too_large(experiment, entry);
+  const std::uint64_t planned = command.runs.value_or(experiment.runs);
+  std::vector<VerbResult> tests;
+  while (obstacle.empty() && tests.size() < planned && !stop) {
+    VerbResult test = run_cluster(experiment, entry, options, command.out / "up", 0, cluster);
+    merge_verdicts(test, fmt::format("test = {}", tests.size()), result);
+    if (result.traces.empty()) result.traces.swap(test.traces);
+    test.traces.clear();
+    result.seconds += test.seconds;
+    tests.push_back(std::move(test));
+    options.seed = Rng::stream(result.seed, tests.size()).next();
+  }
+  for (PropertyVerdict& verdict : result.verdicts)
+    if (verdict.verdict == Verdict::kHolds) verdict.note = fmt::format("in {} runs", tests.size());
+  if (tests.size() < planned)
+    result.verdicts.push_back(
+        {"all_tests_ran", Verdict::kUnknown, 0, obstacle.empty() ? "stopped before the last test" : obstacle});
+  add_test_metrics(tests, result);
+  return result;
+}
+
+void check_quantas_point(const SweepPoint& point, bool quiet) {
+  const ProtocolEntry& entry = find_protocol(point.experiment);
+  try {
+    refuse_missing_links(entry, point.experiment);
+  } catch (const InputError& error) {
+    throw InputError(error.file(), error.place(), fmt::format("{} (where {})", error.expectation(), point.label()));
+  }
+  if (quiet) return;
+  for (const std::string& note : point.notes) complain("warning: " + note);
+  if (const std::string obstacle = why_too_large(point.experiment, entry); !obstacle.empty())
+    complain(fmt::format("warning: {} will not run: {}", point.label(), obstacle));
+}
+
+}  // namespace
+
+int run_up_quantas(const Command& command, const nlohmann::json& document, const std::atomic<bool>& stop) {
+  if (command.ssh || command.netns || !command.metrics.empty())
+    throw InputError("command line", "",
+                     "--ssh, --netns and --metrics need a Parley experiment; a QUANTAS document runs on 127.0.0.1");
+  std::vector<SweepPoint> points = read_quantas(document, command.files.front(), QuantasMode::kConcrete);
+  select_points(command.only, points);
+  for (const SweepPoint& point : points) check_quantas_point(point, command.quiet);
+  std::vector<VerbResult> results;
+  double seconds = 0;
+  for (const SweepPoint& point : points) {
+    if (!command.quiet && !stop) say("running {}\n", point.label());
+    flush_output();
+    seconds += results.emplace_back(run_tests(command, point, stop)).seconds;
+  }
+  VerbResult result = summarise_sweep(points, results, seconds);
+  result.verb = command.verb;
+  result.seed = results.front().seed;
+  add_quantas_metrics(points, result);
+  return status_after_storing(static_cast<ExitStatus>(finish(command, result)), [&] {
+    for (const std::filesystem::path& file : store_sweep(result, command.out))
+      if (!command.quiet) say("sweep: {}\n", file.string());
+  });
+}
+
+}  // namespace parley::cli
