@@ -8,7 +8,7 @@ namespace parley::cli {
 namespace {
 
 struct UnitRule {
-  const char* unit;
+  const char* unit = nullptr;
   std::initializer_list<const char*> patterns;
 };
 

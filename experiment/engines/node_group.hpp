@@ -14,7 +14,7 @@ struct NodeSetup {
   OperationLog& operations;
   const tcp::Cluster& cluster;
   tcp::Identity identity;
-  std::uint32_t id;
+  std::uint32_t id = 0;
   tcp::NodeOptions options;
 };
 

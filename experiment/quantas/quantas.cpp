@@ -141,9 +141,9 @@ std::vector<std::string> safety_of(Experiment experiment) {
 // False for a type of peers that has no counterpart.
 bool read_peers(const std::string& type, const Place& place, std::uint64_t peers, std::uint64_t slowest, Notes& notes,
                 json& document) {
-  static const json kEmpty = json::object();
+  const json empty = json::object();
   const auto given = place.find("parameters");
-  const Place parameters = given ? *given : Place(kEmpty, place.file(), place.path() + "/parameters");
+  const Place parameters = given ? *given : Place(empty, place.file(), place.path() + "/parameters");
   if (type == "pbft") {
     read_pbft(parameters, peers, slowest, document);
   } else if (type == "raft" || type == "paxos") {
@@ -168,7 +168,7 @@ void drop_link_model(const Place& place, std::uint64_t slowest, Notes& notes, js
 json convert(const Place& root, const Place& place, bool concrete, Notes& notes, SweepPoint& point) {
   place.only({"algorithm", "id", "logFile", "seed", "threadCount", "distribution", "topology", "parameters", "tests",
               "rounds", "concrete", "logging", "logging_level"});
-  static const json kEmpty = json::object();
+  const json empty = json::object();
   const Place topology = place.require("topology");
   const std::uint64_t peers = topology.require("initialPeers").whole(1, kMostPeers);
   if (const auto threads = place.find("threadCount"); threads && !threads->json().is_number())
@@ -177,7 +177,7 @@ json convert(const Place& root, const Place& place, bool concrete, Notes& notes,
   const std::string type = without_peer(named);
   const bool is_overlay = is_quantas_overlay(type);
   const quantas::RunSettings run = quantas::read_run_settings(root, place, is_overlay, concrete, notes);
-  const Place distribution = place.find("distribution").value_or(Place(kEmpty, root.file()));
+  const Place distribution = place.find("distribution").value_or(Place(empty, root.file()));
   const std::uint64_t slowest = quantas::delay_or(distribution, "maxDelay", 1);
   json document{{"n", peers}, {"runs", 1}, {"max_ticks", quantas::round_limit(run, slowest)}};
   if (const auto tests = place.find("tests")) document["runs"] = tests->whole(1, kMostTicks);

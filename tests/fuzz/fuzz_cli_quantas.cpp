@@ -6,7 +6,9 @@
 #include "support/error.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
+namespace {
 using namespace parley;
+}  // namespace
 
 std::vector<fuzz::Input> fuzz::fuzz_seeds() {
   return {input_of(R"({"algorithms":["RaftPeer/RaftPeer.cpp"],"experiments":[{"logFile":"a","tests":2,"rounds":9,
