@@ -20,20 +20,31 @@ std::string line_and_column(std::string_view text, std::size_t byte) {
   return "line " + std::to_string(line) + ", column " + std::to_string(std::max<std::size_t>(column, 1));
 }
 
-// Members seen so far in each object that is open while parsing.
-class DuplicateCheck {
+// Members seen so far in each object that is open while parsing. This is a pass of its own because the library's parser
+// with a callback scans a list again after each object in it, which takes quadratic time.
+class DuplicateCheck final : public json::json_sax_t {
  public:
   explicit DuplicateCheck(std::string_view file) : file_(file) {}
 
-  bool operator()(json::parse_event_t event, const json& parsed) {
-    if (event == json::parse_event_t::object_start) open_.emplace_back();
-    if (event == json::parse_event_t::object_end) open_.pop_back();
-    if (event == json::parse_event_t::key) open_.back().key = parsed.get<std::string>();
-    if (event == json::parse_event_t::key && !open_.back().seen.insert(open_.back().key).second)
-      throw InputError(file_, path(),
-                       "expected each member once, found \"" + open_.back().key + "\" twice in one object");
-    return true;
+  bool start_object(std::size_t) override { return open_.emplace_back(), true; }
+  bool end_object() override { return open_.pop_back(), true; }
+  bool key(std::string& name) override {
+    open_.back().key = name;
+    if (open_.back().seen.insert(name).second) return true;
+    throw InputError(file_, path(), "expected each member once, found \"" + name + "\" twice in one object");
   }
+
+  bool null() override { return true; }
+  bool boolean(bool) override { return true; }
+  bool number_integer(number_integer_t) override { return true; }
+  bool number_unsigned(number_unsigned_t) override { return true; }
+  bool number_float(number_float_t, const std::string&) override { return true; }
+  bool string(std::string&) override { return true; }
+  bool binary(binary_t&) override { return true; }
+  bool start_array(std::size_t) override { return true; }
+  bool end_array() override { return true; }
+  // The second pass reports it.
+  bool parse_error(std::size_t, const std::string&, const json::exception&) override { return false; }
 
  private:
   struct Object {
@@ -78,7 +89,8 @@ json parse_json(std::string_view text, std::string_view file) {
                      "expected at most " + std::to_string(kDeepestDocument) + " levels of nesting");
   DuplicateCheck check(file);
   try {
-    return json::parse(text, [&check](int, json::parse_event_t event, json& parsed) { return check(event, parsed); });
+    json::sax_parse(text, &check);
+    return json::parse(text);
   } catch (const json::parse_error& error) {
     throw InputError(file, line_and_column(text, error.byte), "expected valid JSON");
   } catch (const json::exception&) {
