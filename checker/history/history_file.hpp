@@ -1,0 +1,21 @@
+// Reading a history in any supported format, and writing Parley's own (docs/histories.md).
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <string_view>
+
+#include "checker/history/kv_history.hpp"
+
+namespace parley::history {
+
+// Detects the format from the content. Both throw InputError, also for a history without operations.
+HistoryFile parse_history(std::string_view text, std::string_view file);
+HistoryFile read_history_file(const std::filesystem::path& path);
+
+// One line each; failed operations, which mean nothing, are left out.
+std::string to_json_lines(const KvHistory& history);
+// With its line break. REQUIRES: the outcome is not kFailed.
+std::string to_json_line(const KvOperation& operation);
+
+}  // namespace parley::history

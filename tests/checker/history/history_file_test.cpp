@@ -1,0 +1,101 @@
+// What the three history formats mean, and what they refuse.
+#include "checker/history/history_file.hpp"
+
+#include <gtest/gtest.h>
+
+#include "checker/history/edn.hpp"
+#include "checker/history/kv_check.hpp"
+#include "support/error.hpp"
+#include "support/text_file.hpp"
+
+namespace parley::history {
+namespace {
+
+// The verdict, or the error.
+std::string checked(const std::string& text) {
+  try {
+    const HistoryFile file = parse_history(support::normalize_text(text), "h");
+    return std::string(to_string(check_keys(split_by_key(file.operations), {}).verdict));
+  } catch (const InputError& error) {
+    return error.what();
+  }
+}
+
+std::string logged(const std::string& call, const std::string& type = ":ok") {
+  return "0 :invoke " + call + "\n0 " + type + " " + call + "\n";
+}
+
+TEST(HistoryFile, AllFormatsGiveTheSameOperations) {
+  const std::string expected =
+      R"({"answered":2,"asked":1,"call":"cas","client":7,"done":true,"expected":"","key":"","value":"1"})"
+      "\n";
+  const std::string invoke = "{:process 7, :type :invoke, :f :cas, :value [nil 1]}";
+  const std::string ok = R"({:type :ok :f :cas :value (nil 1N) :process 7 :x [#{\] "}\""} #inst "2020" #_ 1 ##Inf]})";
+  const std::vector<std::string> texts{
+      "\xef\xbb\xbf\r\n" + expected + " \r\n",
+      invoke + ok,
+      "; comment\n(" + invoke + "{:process :nemesis :type :info :f :kill}" + ok + ")",
+      "[#jepsen.history.Op" + invoke + ok + "]",
+      "7\t:invoke\t:cas\t[nil 1]\r7\t:ok\t:cas\t[nil 1]",
+      ("[10:00] INFO jepsen.util - 7 :invoke :cas [nil 1]\nINFO jepsen.util - :nemesis :info :start \"\n"
+       "INFO [worker 2] jepsen.print: 7 :ok :cas [nil 1]\n{:valid? true,\n :type :ok}")};
+  for (const std::string& text : texts)
+    EXPECT_EQ(to_json_lines(parse_history(support::normalize_text(text), "h").operations), expected) << text;
+  EXPECT_EQ(parse_history(texts.back(), "h").other_lines, 2U);
+  EXPECT_EQ(parse_history(texts.back(), "h").nemesis_events, 1U);
+}
+
+TEST(HistoryFile, FailHasNoEffectAndInfoMayHaveOneLater) {
+  EXPECT_EQ(checked(logged(":write 1", ":fail") + logged(":read 1")), "violated");
+  EXPECT_EQ(checked(logged(":write 1") + logged(":cas [1 2]", ":fail") + logged(":read 1")), "holds");
+  const std::string late = logged(":write 1", ":info") + logged(":read nil") + logged(":read 1");
+  EXPECT_EQ(checked(late), "holds");
+  EXPECT_EQ(checked(late + logged(":write 2") + logged(":read 1")), "violated");
+}
+
+TEST(HistoryFile, ValuesKeepTheirTypes) {
+  EXPECT_EQ(checked(logged(":write 1") + logged(":read \"1\"")), "violated");
+  EXPECT_EQ(checked(logged(":write 1") + logged(":read nil")), "violated");
+  EXPECT_EQ(checked(logged(":write {:a 1 :b 2}") + logged(":read {:b 2, :a 1}")), "holds");
+  EXPECT_EQ(EdnReader(R"("\u00e9\ud83d\ude00\n")", "h").read().text, "é😀\n");
+  const std::string appends = logged(":get \"\"") + logged(":append \"a\"") + logged(":append \"b\"");
+  EXPECT_EQ(checked(appends + logged(":get \"ab\"")), "holds");
+  EXPECT_EQ(checked(appends + logged(":get \"ba\"")), "violated");
+}
+
+TEST(HistoryFile, KeysMayBeInTheValues) {
+  const std::string writes = logged(":write [:x 1]") + logged(":cas [:y [nil 2]]");
+  EXPECT_EQ(checked(writes + logged(":read [:x 1]")), "holds");
+  EXPECT_EQ(checked(writes + logged(":read [:x 2]")), "violated");
+}
+
+TEST(HistoryFile, AFailedCasInJsonSawAnotherValue) {
+  const std::string failed = R"({"client":0,"key":"k","asked":1,"answered":2,"done":false,"value":"b",)";
+  EXPECT_EQ(checked(failed + R"("call":"cas","expected":"a"})"), "holds");
+  EXPECT_EQ(checked(failed + R"("call":"cas","expected":""})"), "violated");
+  EXPECT_EQ(checked(failed + R"("call":"put"})"), "holds");
+  EXPECT_NE(checked(failed + R"("call":"put","holds":""})").find("line 1: /holds"), std::string::npos);
+}
+
+TEST(HistoryFile, ErrorsNameTheLine) {
+  const std::pair<std::string, std::string> cases[] = {
+      {"some text", "h: expected operations"},
+      {"\n0 :ok :read 1", "line 2: expected an :invoke"},
+      {"0 :invoke :read nil\n0 :invoke :read nil", "line 2: expected this process to complete"},
+      {"0 :invoke :read nil\n0 :okay :read 1", "line 2: expected the type"},
+      {"0 :invoke :read nil\n0 :ok :read", "line 2: expected a value"},
+      {"0 :invoke :write 1\n0 :ok :write 2", "line 2: expected the value of the invocation"},
+      {"0 :invoke :write 1\n0 :ok :read 1", "line 2: expected the function of the invocation"},
+      {logged(":txn []"), "found :txn"},
+      {logged(":cas 1"), "line 1: expected [old new]"},
+      {logged(":append 1"), "line 1: expected string values"},
+      {"{:process 0 :type :invoke :f :write :val 1}", "line 1: expected a :value"},
+      {"{:process 0 :process 1}", "line 1: expected :process once"},
+      {"[{:process 0 :type :invoke :f :read}\n", "line 2: expected a value"},
+      {std::string(1000, '{'), "64 levels"},
+      {R"({"client":0,"call":"get","key":"k","asked":1,"holds":"a"})", "line 1: /answered"}};
+  for (const auto& [text, error] : cases) EXPECT_NE(checked(text).find(error), std::string::npos) << checked(text);
+}
+
+}  // namespace
+}  // namespace parley::history
