@@ -58,16 +58,27 @@ void Load::on_answer(std::size_t index, std::uint64_t due, const Answer& answer)
   if (exchange.answered >= warm_until_ && exchange.answered < until_) ++report_.served;
   if (due >= warm_until_ && due < until_) report_.latency.record(exchange.answered - due);
   workload_.learn(exchange.request.text.name, answer.text);
-  if (stopped_ || exchange.answered >= until_) return finish_when_answered();
-  if (options_.rate == 0) ask(exchange.client, exchange.answered);
+  const bool is_late = stopped_ || exchange.answered >= until_;
+  if (options_.rate == 0 && !is_late) return ask(exchange.client, exchange.answered);
+  send_backlog();
+  if (is_late) finish_when_answered();
+}
+
+void Load::send_backlog() {
+  while (!backlog_.empty() && waiting_ < options_.max_in_flight) {
+    const std::uint64_t due = backlog_.front();
+    backlog_.pop_front();
+    ask(static_cast<std::uint32_t>(report_.history.size()), due);
+  }
 }
 
 // All that are due by now, however late this is called: being late must not thin out the load.
 void Load::arrive() {
   const std::uint64_t time = now();
   while (next_arrival_ <= static_cast<double>(time) && next_arrival_ < static_cast<double>(until_)) {
-    if (waiting_ < kMostWaiting) {
-      ask(static_cast<std::uint32_t>(report_.history.size()), static_cast<std::uint64_t>(next_arrival_));
+    if (waiting_ + backlog_.size() < kMostWaiting) {
+      backlog_.push_back(static_cast<std::uint64_t>(next_arrival_));
+      send_backlog();
     } else {
       ++report_.turned_away;
     }
@@ -85,11 +96,19 @@ void Load::stop() {
   until_ = std::min(until_, now());
   report_.seconds = until_ > warm_until_ ? static_cast<double>(until_ - warm_until_) * 1e-9 : 0;
   arrival_.cancel();
-  end_.expires_after(std::chrono::duration_cast<tcp::Duration>(options_.patience));
-  end_.async_wait(guard_([this](boost::system::error_code error) {
-    if (!error && over_) std::exchange(over_, nullptr)();
-  }));
+  await_last_answers();
   finish_when_answered();
+}
+
+// Requests that were never sent are not unanswered, and those sent a moment ago get their own time to complete.
+void Load::await_last_answers() {
+  end_.expires_after(std::chrono::duration_cast<tcp::Duration>(options_.patience));
+  end_.async_wait(guard_([this, sent = report_.history.size()](boost::system::error_code error) {
+    if (error || !over_) return;
+    report_.turned_away += std::exchange(backlog_, {}).size();
+    if (report_.history.size() > sent) return await_last_answers();
+    std::exchange(over_, nullptr)();
+  }));
 }
 
 void Load::finish_when_answered() {

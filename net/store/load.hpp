@@ -11,6 +11,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <optional>
 #include <string>
@@ -35,6 +36,8 @@ struct LoadOptions {
   std::chrono::duration<double> patience{10};  // for the last answers
   std::uint64_t seed = 1;
   std::string run = {};  // see Workload
+  // Open loop: further requests wait here and not behind `submit`, so the history has their real send times.
+  std::uint64_t max_in_flight = ~std::uint64_t{0};
 };
 
 // One request of a run, as the store's user saw it. Times are nanoseconds since its beginning.
@@ -51,7 +54,7 @@ struct LoadReport {
   std::uint64_t answered = 0;  // all, within the warm-up too
   std::uint64_t served = 0;    // of these, within `seconds`: an overloaded store answers the rest later
   std::uint64_t unanswered = 0;
-  std::uint64_t turned_away = 0;  // open loop: not asked, as too many waited already
+  std::uint64_t turned_away = 0;  // open loop: not asked, as too many waited already or the patience ended
   double seconds = 0;             // measured
   std::vector<Exchange> history;  // in order of asking
 };
@@ -77,6 +80,8 @@ class Load {
   void ask(std::uint32_t client, std::uint64_t due);
   void on_answer(std::size_t index, std::uint64_t due, const Answer& answer);
   void arrive();
+  void send_backlog();
+  void await_last_answers();
   void finish_when_answered();
 
   boost::asio::steady_timer arrival_;
@@ -91,6 +96,7 @@ class Load {
   std::uint64_t until_ = 0;
   double next_arrival_ = 0;
   std::uint64_t waiting_ = 0;
+  std::deque<std::uint64_t> backlog_;  // due times of requests that are not yet sent
   bool stopped_ = false;
   LoadReport report_;
   tcp::LifeGuard guard_;

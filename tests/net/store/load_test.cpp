@@ -107,5 +107,26 @@ TEST_F(LoadTest, AnOpenLoopChargesAStallToAllWhoCame) {
   EXPECT_GE(report.latency.mean() * static_cast<double>(report.latency.count()), waited);
 }
 
+// The store keeps answering, but the patience ends before the backlog does.
+TEST_F(LoadTest, OverloadLeavesNothingUnanswered) {
+  test::fill(pool, store, 1);
+  pool.start();
+  Load load(io, {.rate = 1e6, .length = std::chrono::hours(1), .patience = std::chrono::seconds(0), .max_in_flight = 1},
+            [this](Request request, auto done) { pool.submit(std::move(request), std::move(done)); });
+  bool over = false;
+  load.start([&] { over = true; });
+  for (int arrival = 0; arrival < 100; ++arrival) io.run_one();
+  load.stop();
+  while (!over) {
+    store.answer_next();
+    if (!over) io.run_one();
+  }
+  const LoadReport report = load.take();
+  EXPECT_EQ(report.unanswered, 0U);
+  EXPECT_GT(report.turned_away, 0U);
+  for (std::size_t at = 1; at < report.history.size(); ++at)
+    EXPECT_GE(report.history[at].asked, report.history[at - 1].answered);
+}
+
 }  // namespace
 }  // namespace parley::store
