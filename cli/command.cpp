@@ -16,6 +16,7 @@
 #include "cli/option_checks.hpp"
 #include "cli/output.hpp"
 #include "cli/store_options.hpp"
+#include "cli/verbs/verb_check.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/compile.hpp"
 #include "experiment/modules/installation.hpp"
@@ -116,6 +117,10 @@ void add_store_verbs(CLI::App& app, Command& command) {
   add_gateway_options(add_experiment_verb(app, command, "gateway", "a replicated store for programs outside"), command);
   add_load_options(
       add_experiment_verb(app, command, "load", "load on a replicated store: rate, latency, linearizability"), command);
+  CLI::App& check = *app.add_subcommand("check", "check recorded histories for linearizability");
+  add_common(check, command);
+  add_files(check, command, "HISTORY");
+  add_check_options(check, command);
 }
 
 void add_synthesize(CLI::App& app, Command& command) {
@@ -221,6 +226,7 @@ int dispatch(Command& command) {
   if (command.verb == "node") return run_node(command, stop);
   if (command.verb == "gateway") return run_gateway(command, stop);
   if (command.verb == "load") return run_load(command, stop);
+  if (command.verb == "check") return run_check(command, stop);
   if (command.verb == "conform") return run_conform(command, stop);
   if (command.verb == "replay") return run_replay(command, stop);
   if (command.verb == "tour") return run_tour(command, stop);
@@ -322,7 +328,7 @@ void check_words(const CLI::App& verb, const Command& command) {
     throw CLI::ValidationError(name, "expected a name, found an empty one");
   // The store of these two may be given by an option instead.
   if (command.files.empty() && (!command.cluster.empty() || !command.store.judge.empty())) return;
-  const bool many = verb.get_name() == "verify" || name == "TRACE";
+  const bool many = verb.get_name() == "verify" || name == "TRACE" || name == "HISTORY";
   if (!command.files.empty() && (many || command.files.size() == 1)) return;
   std::vector<std::string> found;
   for (const std::filesystem::path& file : command.files) found.push_back(file.string());

@@ -83,6 +83,7 @@ struct Command {
   bool run = false;                             // report
   bool kernels = false;                         // list
   std::vector<std::string> only;                // simulate, up
+  std::string initial;                          // check; the value that keys start with, or "any"
 };
 
 // Parses and runs. Returns the exit status; never throws.

@@ -9,5 +9,6 @@ namespace parley::cli {
 
 void add_gateway_options(CLI::App& verb, Command& command);
 void add_load_options(CLI::App& verb, Command& command);
+void add_check_options(CLI::App& verb, Command& command);
 
 }  // namespace parley::cli

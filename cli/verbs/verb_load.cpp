@@ -3,10 +3,14 @@
 #include <chrono>
 #include <fmt/format.h>
 #include <functional>
+#include <set>
 
+#include "checker/history/history_file.hpp"
 #include "cli/command.hpp"
 #include "cli/output.hpp"
+#include "cli/report/timeline.hpp"
 #include "cli/verbs/store_cluster.hpp"
+#include "cli/verbs/verb_check.hpp"
 #include "experiment/cluster/store_history.hpp"
 #include "net/store/load.hpp"
 #include "net/tcp/random_seed.hpp"
@@ -48,6 +52,9 @@ void add_metrics(const store::LoadReport& report, VerbResult& result) {
       report.seconds > 0 ? static_cast<double>(report.served) / report.seconds : 0;
   result.metrics["unanswered"] = static_cast<double>(report.unanswered);
   result.metrics["turned_away"] = static_cast<double>(report.turned_away);
+  if (report.turned_away > 0)
+    result.lines.push_back(
+        fmt::format("overloaded: {} requests were never sent, and the latencies leave them out", report.turned_away));
   if (report.latency.count() > 0) return add_latencies(report.latency, result.metrics);
   result.lines.push_back("no latencies: no request of the measured time was answered");
 }
@@ -73,25 +80,63 @@ std::function<bool()> patience(const std::atomic<bool>& stop) {
   return [until = std::chrono::steady_clock::now() + kSoon] { return std::chrono::steady_clock::now() > until; };
 }
 
-// The counterexample is small enough to look at: requests of one key.
-void judge(const Command& command, const StoreHistory& history, const std::atomic<bool>& stop, VerbResult& result) {
-  StoreHistory part;
-  result.verdicts.push_back(judge_history(history, part, patience(stop)));
-  if (part.empty()) return;
-  std::filesystem::create_directories(command.out);
+// Whether a value appears that this run did not write and that cannot be the initial one.
+bool shows_other_writers(const history::KeyOperations& key) {
+  std::uint64_t first_write = history::kNever;
+  for (const history::KvOperation* operation : key)
+    if (history::access_of(*operation).update != history::Update::kNone)
+      first_write = std::min(first_write, operation->returned);
+  std::set<std::string_view> known{""};
+  for (const history::KvOperation* operation : key) {
+    known.insert(operation->value);
+    if (operation->invoked <= first_write) known.insert(history::access_of(*operation).operand);
+  }
+  return std::any_of(key.begin(), key.end(), [&](const history::KvOperation* operation) {
+    return operation->observed && !known.contains(*operation->observed);
+  });
+}
+
+void keep_load_violation(const Command& command, const history::KeyOperations& key,
+                         const history::CheckOptions& options, VerbResult& result) {
+  const history::Violation violation = history::minimize_violation(key, options);
   const std::filesystem::path path = command.out / "load-counterexample.history.jsonl";
-  write_history(part, path);
+  write_text(path, history::to_json_lines(history::shortest_violating_prefix(key, options)));
+  result.files.push_back({"load-counterexample.html", timeline_html(violation, result.file)});
+  result.lines.push_back(timeline_text(violation));
   result.lines.push_back(
       fmt::format("counterexample: {}, again with parley load --judge {}", path.string(), path.string()));
+}
+
+// A running cluster may have other clients: the history of a key that they write is incomplete, and proves nothing.
+void judge(const Command& command, const history::KvHistory& operations, const std::atomic<bool>& stop,
+           VerbResult& result) {
+  const auto begin = std::chrono::steady_clock::now();
+  const history::CheckOptions options{std::nullopt, {.must_stop = patience(stop)}};
+  std::vector<history::KeyOperations> keys = history::split_by_key(operations);
+  const bool is_shared = !command.cluster.empty() && command.store.judge.empty();
+  const std::size_t foreign = is_shared ? std::erase_if(keys, shows_other_writers) : 0;
+  const history::KvVerdict found = history::check_keys(std::move(keys), options);
+  PropertyVerdict verdict = linearizability_verdict(found, options);
+  if (found.verdict == Verdict::kViolated) keep_load_violation(command, found.operations, options, result);
+  if (found.verdict == Verdict::kHolds && foreign > 0) {
+    verdict.verdict = Verdict::kUnknown;
+    verdict.note = fmt::format("others write to {} of the keys as well; ask for keys that nobody else uses", foreign);
+  }
+  verdict.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
+  result.verdicts.push_back(std::move(verdict));
 }
 
 int judge_file(const Command& command, const std::atomic<bool>& stop) {
   VerbResult result;
   result.verb = command.verb;
   result.file = command.store.judge.string();
-  const StoreHistory history = read_history(command.store.judge);
-  result.metrics["operations"] = static_cast<double>(history.size());
-  judge(command, history, stop, result);
+  if (const auto file = read_history_until(command.store.judge, stop)) {
+    result.metrics["operations"] = static_cast<double>(file->operations.size());
+    if (file->other_lines > 0) result.metrics["ignored_lines"] = static_cast<double>(file->other_lines);
+    judge(command, file->operations, stop, result);
+  } else {
+    result.verdicts.push_back({"linearizability", Verdict::kUnknown, 0, "stopped before all was judged"});
+  }
   return finish(command, result);
 }
 
@@ -100,6 +145,7 @@ store::LoadOptions load_options(const Command& command, const StoreCluster& clus
   options.mix = read_mix(command.store);
   options.rate = command.store.rate;
   options.askers = static_cast<std::uint32_t>(sessions);
+  options.max_in_flight = sessions;
   options.warm_up = std::chrono::duration<double>(command.store.warm_up);
   options.length = std::chrono::duration<double>(command.seconds > 0 ? command.seconds : 10);
   options.seed = command.seed.value_or(cluster.experiment().seed.value_or(1));
@@ -133,7 +179,7 @@ int run_load(const Command& command, const std::atomic<bool>& stop) {
   result.verdicts.push_back(judge_answers(command, report));
   if (!cluster.failure().empty()) result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, cluster.failure()});
   const bool was_new = command.cluster.empty();  // started here
-  judge(command, was_new ? with_empty_start(report.history) : report.history, stop, result);
+  judge(command, to_kv_history(was_new ? with_empty_start(report.history) : report.history), stop, result);
   add_metrics(report, result);
   result.metrics["sessions"] = static_cast<double>(cluster.pool().size());
   const int status = finish(command, result);

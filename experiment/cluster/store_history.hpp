@@ -10,6 +10,7 @@
 #include <functional>
 #include <vector>
 
+#include "checker/history/kv_check.hpp"
 #include "experiment/result.hpp"
 #include "net/store/load.hpp"
 
@@ -23,6 +24,11 @@ void write_history(const StoreHistory& history, const std::filesystem::path& pat
 
 // Throws InputError with the line.
 StoreHistory read_history(const std::filesystem::path& path);
+
+history::KvHistory to_kv_history(StoreHistory exchanges);
+
+// The verdict with a note for the user.
+PropertyVerdict linearizability_verdict(const history::KvVerdict& found, const history::CheckOptions& options);
 
 // The same history of a store that was new: each key is emptied before anything else happens.
 StoreHistory with_empty_start(const StoreHistory& history);

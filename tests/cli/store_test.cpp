@@ -135,8 +135,7 @@ TEST_F(StoreVerbs, AKeyMayHoldSomethingBefore) {
   EXPECT_EQ(run({"load", "--judge", file("history.jsonl", get(1, "old") + put + get(7, "old"))}).status, 1);
 }
 
-// A text that nobody here wrote is somebody else's, unless the store was new; then it is invented.
-TEST_F(StoreVerbs, OthersMayWriteAsWell) {
+TEST_F(StoreVerbs, AValueThatNobodyWroteIsAViolation) {
   const std::string put =
       R"({"client": 0, "call": "put", "key": "a", "value": "1", "asked": 5, "answered": 6, "done": true, "holds": "1"})"
       "\n";
@@ -146,7 +145,7 @@ TEST_F(StoreVerbs, OthersMayWriteAsWell) {
   const std::string emptied =
       R"({"client": 0, "call": "put", "key": "a", "value": "", "asked": 0, "answered": 0, "done": true, "holds": ""})"
       "\n";
-  EXPECT_EQ(run({"load", "--judge", file("history.jsonl", put + get)}).status, 3);
+  EXPECT_EQ(run({"load", "--judge", file("history.jsonl", put + get)}).status, 1);
   EXPECT_EQ(run({"load", "--judge", file("history.jsonl", emptied + put + get)}).status, 1);
 }
 
@@ -199,16 +198,16 @@ TEST_F(StoreVerbs, ACounterexampleIsTheShortestBeginning) {
   EXPECT_EQ(text.find("\"answered\":5"), std::string::npos) << text;  // not yet
 }
 
-// So many puts at once that their orders cannot all be tried.
+// Concurrent compare-and-sets between all pairs of values, two of which lead to a dead end: no order exists, and the
+// search cannot tell early.
 TEST_F(StoreVerbs, JudgingEndsWithTheTime) {
   std::string history;
-  for (int client = 0; client < 40; ++client) {
-    const std::string value = std::to_string(client);
-    const nlohmann::json put{{"client", client}, {"call", "put"}, {"key", "a"},   {"value", value},
-                             {"asked", 1},       {"answered", 9}, {"done", true}, {"holds", value}};
-    history += put.dump() + "\n";
-  }
-  history += R"({"client": 40, "call": "get", "key": "a", "asked": 1, "answered": 9, "done": true, "holds": "none"})";
+  for (int from = 0; from < 9; ++from)
+    for (int to = 0; to < (from < 2 ? 10 : 9); ++to) {
+      nlohmann::json cas{{"client", 0}, {"call", "cas"}, {"key", "a"}, {"asked", 1}, {"answered", 9}, {"done", true}};
+      cas.update({{"expected", std::to_string(from)}, {"value", std::to_string(to)}});
+      history += cas.dump() + "\n";
+    }
   const Finished finished = run({"load", "--judge", file("history.jsonl", history), "--timeout", "0.1"});
   EXPECT_EQ(finished.status, 3);
   EXPECT_NE(finished.out.find("stopped before all was judged"), std::string::npos) << finished.out;

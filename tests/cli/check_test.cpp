@@ -1,0 +1,51 @@
+// `parley check`: exit statuses, counterexamples and the timeline page.
+#include "tests/cli/serve/browser.hpp"
+#include "tests/cli/verb_fixture.hpp"
+#include "tests/source_dir.hpp"
+
+namespace parley::cli {
+namespace {
+
+using CheckVerb = VerbFixture;
+
+TEST_F(CheckVerb, ReportsEachFileAndKeepsEachCounterexample) {
+  const std::string stale = source_dir() + "/examples/histories/stale_read.edn";
+  const std::string good = folder_.write("good.log", "0 :invoke :read nil\n0 :ok :read nil\n");
+  EXPECT_EQ(run({"check", good}).status, 0);
+  const Finished finished = run({"check", stale, good, stale});
+  EXPECT_EQ(finished.status, 1);
+  EXPECT_NE(finished.out.find("[-]  * read 1 (client 2, line 9)"), std::string::npos) << finished.out;
+  const nlohmann::json verdicts = result().at("verdicts");
+  EXPECT_EQ(verdicts.at(1).at("verdict"), "holds");
+  EXPECT_NE(verdicts.at(0).at("evidence"), verdicts.at(2).at("evidence"));
+  EXPECT_EQ(run({"check", verdicts.at(0).at("evidence").get<std::string>()}).status, 1);
+  EXPECT_EQ(result().at("metrics").at("operations"), 3);
+  EXPECT_EQ(run({"check", path("missing.edn"), good}).status, 2);
+  EXPECT_EQ(result().at("verdicts").at(1).at("verdict"), "holds");
+}
+
+TEST_F(CheckVerb, AValueThatNobodyWroteNeedsAnInitialValue) {
+  const std::string file = folder_.write("read.log", "0 :invoke :read nil\n0 :ok :read 5\n");
+  const Finished finished = run({"check", file});
+  EXPECT_EQ(finished.status, 1);
+  EXPECT_NE(finished.out.find("--initial any"), std::string::npos) << finished.out;
+  EXPECT_EQ(run({"check", file, "--initial", "4"}).status, 1);
+  EXPECT_EQ(run({"check", file, "--initial", "5"}).status, 0);
+  EXPECT_EQ(run({"check", file, "--initial", "any"}).status, 0);
+}
+
+TEST_F(CheckVerb, TheTimelineShowsValuesAsTextInOrderOfTime) {
+  if (chromium().empty()) GTEST_SKIP() << "needs the package chromium";
+  const std::string file =
+      folder_.write("h.log", "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n1 :ok :read \"<b>x</b>\"\n");
+  ASSERT_EQ(run({"check", file}).status, 1);
+  Browser browser(chromium(), "file://" + path("out/h-counterexample.html"));
+  EXPECT_EQ(browser.evaluate("document.querySelector('.conflict code').innerText"), "* read \"<b>x</b>\"");
+  EXPECT_EQ(
+      browser.evaluate("const [a, b] = [...document.querySelectorAll('.bar')].map(e => e.getBoundingClientRect());"
+                       "a.width > 0 && a.right < b.left && b.right <= innerWidth"),
+      true);
+}
+
+}  // namespace
+}  // namespace parley::cli
