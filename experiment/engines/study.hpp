@@ -54,7 +54,8 @@ nlohmann::json document_of(const Experiment& experiment, const Parameters& param
   nlohmann::json document = experiment.document;
   document.erase("description");
   document["parameters"] = write_parameters(parameters);
-  if constexpr (requires { parameters.n; }) document["n"] = parameters.n;
+  if constexpr (requires { parameters.n; })
+    if (parameters.n != 0) document["n"] = parameters.n;
   if constexpr (requires { parameters.t; }) document["t"] = parameters.t;
   return document;
 }

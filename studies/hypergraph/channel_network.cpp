@@ -22,11 +22,29 @@ ChannelNetwork::ChannelNetwork(std::uint32_t users, double degree, std::uint64_t
     const auto a = static_cast<std::uint32_t>(rng.below(users));
     const auto b = static_cast<std::uint32_t>(rng.below(users));
     if (a == b || !chosen.insert({std::min(a, b), std::max(a, b)}).second) continue;
-    for (const auto& [from, to] : {std::pair{a, b}, std::pair{b, a}}) {
-      out_[from].push_back(static_cast<std::uint32_t>(arcs_.size()));
-      arcs_.push_back({to, 0});
-    }
+    open_channel(a, b);
   }
+  fund(deposit);
+}
+
+ChannelNetwork::ChannelNetwork(std::uint32_t users, const Topology& graph, std::uint64_t deposit)
+    : out_(users), reached_by_(users) {
+  for (std::uint32_t user = 0; user < users; ++user) {
+    const Neighbours peers = graph.neighbours(ProcessId{user}, users);
+    for (std::uint32_t at = 0; at < peers.size(); ++at)
+      if (user < peers[at].value || !graph.has_link(peers[at], ProcessId{user})) open_channel(user, peers[at].value);
+  }
+  fund(deposit);
+}
+
+void ChannelNetwork::open_channel(std::uint32_t a, std::uint32_t b) {
+  for (const auto& [from, to] : {std::pair{a, b}, std::pair{b, a}}) {
+    out_[from].push_back(static_cast<std::uint32_t>(arcs_.size()));
+    arcs_.push_back({to, 0});
+  }
+}
+
+void ChannelNetwork::fund(std::uint64_t deposit) {
   for (const std::vector<std::uint32_t>& own : out_)
     for (std::uint64_t index = 0; index < own.size(); ++index)  // to the unit: the first ones get the remainder
       arcs_[own[index]].balance = deposit / own.size() + (index < deposit % own.size() ? 1 : 0);
@@ -138,9 +156,10 @@ std::uint64_t ChannelNetwork::capital() const {
 }
 
 LoadResult run_channels(const Load& load, double degree, Router router, std::uint32_t retries, Rng rng,
-                        const StudyConditions& conditions) {
+                        const StudyConditions& conditions, const Topology& graph) {
   LoadResult result;
-  ChannelNetwork network(load.users, degree, load.deposit, rng);
+  ChannelNetwork network = graph.is_complete() ? ChannelNetwork(load.users, degree, load.deposit, rng)
+                                               : ChannelNetwork(load.users, graph, load.deposit);
   const std::uint64_t capital = network.capital();
   for (std::uint32_t batch = 0; batch < load.batches; ++batch) {
     BatchResult counted;

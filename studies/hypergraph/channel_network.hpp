@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "protocols/core/topology.hpp"
 #include "studies/hypergraph/load.hpp"
 
 namespace parley::hypergraph {
@@ -22,6 +23,8 @@ enum class Router : std::uint8_t {
 class ChannelNetwork {
  public:
   ChannelNetwork(std::uint32_t users, double degree, std::uint64_t deposit, Rng& rng);
+  // One channel for each pair of users that `graph` links in either direction.
+  ChannelNetwork(std::uint32_t users, const Topology& graph, std::uint64_t deposit);
 
   struct Outcome {
     bool paid = false;
@@ -39,6 +42,8 @@ class ChannelNetwork {
     std::uint64_t balance = 0;  // that can be sent this way
   };
 
+  void open_channel(std::uint32_t a, std::uint32_t b);
+  void fund(std::uint64_t deposit);
   // Arcs of a shortest path, first to last, over arcs with balance >= `least` that are not pruned; empty: none.
   std::vector<std::uint32_t> find_path(std::uint32_t from, std::uint32_t to, std::uint64_t least);
   std::uint64_t carry(const std::vector<std::uint32_t>& path, std::uint64_t amount);
@@ -53,7 +58,8 @@ class ChannelNetwork {
   std::vector<std::uint32_t> queue_;
 };
 
+// The channels are those of `graph`, or random if it is complete.
 LoadResult run_channels(const Load& load, double degree, Router router, std::uint32_t retries, Rng rng,
-                        const StudyConditions& conditions);
+                        const StudyConditions& conditions, const Topology& graph = {});
 
 }  // namespace parley::hypergraph

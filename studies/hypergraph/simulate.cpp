@@ -22,6 +22,10 @@ Load load_of(const Parameters& p, std::uint32_t users, double scale) {
   return {users, p.deposit, p.batches, p.payments, scale};
 }
 
+std::uint32_t users_of(const Parameters& p) {
+  return p.n == 0 ? p.users : p.n;
+}
+
 double percent(double share) {
   return 100 * share;
 }
@@ -34,10 +38,10 @@ bool is_whole(const Parameters& p, const LoadResult& result) {
 // All systems see the same payments: the stream of the scale. The channel graph is drawn from it first.
 LoadResult run_system(const Parameters& p, std::size_t system, double scale, Rng rng,
                       const StudyConditions& conditions) {
-  const Load load = load_of(p, p.users, scale);
+  const Load load = load_of(p, users_of(p), scale);
   if (system == 0) return run_hyperedge(load, rng, conditions);
   if (system == 1) return run_leader(load, p.leader_crash, p.takeover, rng, conditions);
-  return run_channels(load, p.degree, static_cast<Router>(system - 2), p.retries, rng, conditions);
+  return run_channels(load, p.degree, static_cast<Router>(system - 2), p.retries, rng, conditions, p.topology);
 }
 
 struct Loads {
@@ -186,7 +190,7 @@ bool simulate_faults(const Parameters& p, const StudyConditions& conditions, Fin
   conditions.for_each(results.size(), [&](std::uint64_t index) {
     const bool all = index >= count;
     const Faults faults{p.silent[index % count], all ? p.forkers : 0, all ? p.partition : 0};
-    results[index] = run_faults(load_of(p, p.users, scale), faults, Rng::stream(conditions.seed, 2), conditions);
+    results[index] = run_faults(load_of(p, users_of(p), scale), faults, Rng::stream(conditions.seed, 2), conditions);
   });
   StudyTable table{
       "faults",

@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "protocols/core/study.hpp"
+#include "protocols/core/topology.hpp"
 #include "studies/hypergraph/rules.hpp"
 
 namespace parley::hypergraph {
@@ -85,6 +86,9 @@ struct Parameters {
                                  Attack::two_of_four,    Attack::one_of_two_thirds, Attack::two_with_trust,
                                  Attack::nobody_watches, Attack::holder_sleeps,     Attack::instant_payment,
                                  Attack::equal_windows};
+  // simulate, on a given channel graph
+  std::uint32_t n = 0;     // if not 0, replaces `users`
+  Topology topology = {};  // unless complete, replaces the random channels of `degree`
 };
 
 struct Study {

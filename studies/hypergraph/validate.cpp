@@ -96,6 +96,7 @@ std::optional<ConfigProblem> Study::validate(const Parameters& p) {
                               in_range("retries", p.retries, 0, 100), in_range("takeover", p.takeover, 0, 1'000'000),
                               in_range("network_users", p.network_users, 8, 1'000'000));
   if (sizes) return sizes;
+  if (auto problem = in_range("n", p.n, 2, 100'000); problem && (p.n != 0 || !p.topology.is_complete())) return problem;
   if (std::uint64_t{p.batches} * p.payments > 10'000'000)
     return ConfigProblem{"payments", "must be at most 10000000 in all batches"};
   if (!std::isfinite(p.degree) || p.degree <= 0 || p.degree > 64)

@@ -24,6 +24,14 @@ TEST(Load, HyperedgeHasThePublishedSuccess) {
   EXPECT_TRUE(found.is_conserved);
 }
 
+TEST(Load, ChannelsFollowAGivenGraph) {
+  ChannelNetwork network(4, Topology({0, 1, 2, 3, 3}, {1, 0, 1}), 100);  // the path 0, 1, 2; user 3 is isolated
+  EXPECT_EQ(network.capital(), 300U);
+  EXPECT_FALSE(network.pay(Router::max_flow, 0, {0, 3, 1}).paid);
+  EXPECT_FALSE(network.pay(Router::max_flow, 0, {0, 2, 51}).paid);
+  EXPECT_TRUE(network.pay(Router::shortest_path, 0, {0, 2, 50}).paid);
+}
+
 TEST(Load, HyperedgeFollowsTheCard) {
   EXPECT_NEAR(run_hyperedge(load_at(0.05), Rng(2), {}).success(), 0.9895, 0.005);
   EXPECT_NEAR(run_hyperedge(load_at(0.30), Rng(2), {}).success(), 0.8653, 0.01);
