@@ -5,7 +5,9 @@
 #include <string_view>
 #include <utility>
 
+#include "experiment/interrupt.hpp"
 #include "experiment/readers/membership_reader.hpp"
+#include "experiment/readers/network_files.hpp"
 #include "experiment/readers/network_reader.hpp"
 #include "experiment/readers/section_reader.hpp"
 #include "experiment/sweep.hpp"
@@ -98,7 +100,8 @@ void read_runs(const Place& root, Experiment& experiment) {
 
 void read_sections(const Place& root, Experiment& experiment) {
   const std::uint32_t processes = count_processes(experiment);
-  if (const auto network = root.find("network")) experiment.network = read_network(*network, processes);
+  if (const auto network = root.find("network"))
+    experiment.network = read_network(*network, processes, experiment.file.parent_path());
   if (const auto topology = root.find("topology"))
     experiment.network.topology =
         read_topology(*topology, experiment.n, experiment.file.parent_path(), experiment.seed.value_or(1));
@@ -223,6 +226,8 @@ Experiment parse_experiment(json document, const std::filesystem::path& name) {
   const Place root = experiment.place();
   refuse_sweep(root);
   if (const auto description = root.find("description")) description->text();
+  if (!root.has("n") && !root.has("system"))
+    if (const auto n = size_from_files(root, name.parent_path())) experiment.document["n"] = *n;
   if (root.has("system")) {
     read_plain(root, experiment);
   } else if (root.has("study")) {
@@ -232,10 +237,13 @@ Experiment parse_experiment(json document, const std::filesystem::path& name) {
   }
   read_runs(root, experiment);
   inline_graph(experiment);
+  make_files_portable(experiment.document, experiment.network, name.parent_path());
   return experiment;
 }
 
 json read_document(std::string_view text, const std::filesystem::path& name, const std::vector<std::string>& settings) {
+  std::optional<EndsAtOnce> reading;
+  if (text.size() > std::size_t{1} << 20) reading.emplace();  // after a shorter one, the verb reports the stop itself
   json document = faults::parse_json(text, name.string());
   for (const std::string& setting : settings) apply_setting(document, setting);
   return document;

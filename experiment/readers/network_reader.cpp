@@ -6,6 +6,9 @@
 #include <utility>
 #include <vector>
 
+#include "experiment/interrupt.hpp"
+#include "experiment/readers/network_files.hpp"
+
 namespace parley::cli {
 
 namespace {
@@ -73,27 +76,6 @@ bool is_regions(const Place& latency) {
              {"constant", "uniform", "exponential", "poisson", "lognormal", "empirical", "weibull", "regions"}) == 7;
 }
 
-sim::Regions read_regions(const Place& place, std::uint32_t processes) {
-  place.only({"type", "matrix", "region_of"});
-  sim::Regions regions;
-  const std::vector<Place> rows = place.require("matrix").elements();
-  if (rows.empty()) place.require("matrix").fail("expected at least one row");
-  for (const Place& row : rows) {
-    const std::vector<Place> cells = row.elements();
-    if (cells.size() != rows.size())
-      row.fail(fmt::format("expected a latency for each of the {} regions, found {}", rows.size(), cells.size()));
-    std::vector<sim::Latency>& latencies = regions.latency.emplace_back();
-    for (const Place& cell : cells) latencies.push_back(read_latency(cell));
-  }
-  if (const auto of = place.find("region_of")) {
-    for (const Place& region : of->elements())
-      regions.region_of.push_back(static_cast<std::uint32_t>(region.whole(0, rows.size() - 1)));
-    if (regions.region_of.size() > processes)
-      of->fail(fmt::format("expected at most {} processes, found {}", processes, regions.region_of.size()));
-  }
-  return regions;
-}
-
 ProcessSet read_group(const Place& place, std::uint32_t processes) {
   ProcessSet group;
   for (const Place& member : place.elements()) group.insert(read_process(member, processes));
@@ -144,6 +126,8 @@ sim::Bandwidth read_bandwidth(const Place& place) {
 }
 
 void read_links(const Place& place, std::uint32_t processes, sim::Network& network) {
+  std::optional<EndsAtOnce> reading;
+  if (place.json().size() > 10'000) reading.emplace();
   std::set<std::pair<ProcessId, ProcessId>> seen;
   for (const Place& item : place.elements()) {
     const sim::LinkSetting link = read_link(item, processes, network.scheduler == sim::Scheduler::kEvents);
@@ -180,12 +164,13 @@ void read_changes(const Place& place, std::uint32_t processes, sim::Network& net
   }
 }
 
-void read_timing(const Place& place, std::uint32_t processes, sim::Network& network) {
+void read_timing(const Place& place, std::uint32_t processes, const std::filesystem::path& folder,
+                 sim::Network& network) {
   const bool rounds = network.scheduler == sim::Scheduler::kRounds;
   if (const auto latency = place.find("latency")) {
     if (rounds) latency->fail("expected no latency with the scheduler \"rounds\"; use \"events\"");
     if (is_regions(*latency)) {
-      network.regions = read_regions(*latency, processes);
+      network.regions = read_regions(*latency, processes, folder);
     } else {
       network.latency = read_latency(*latency);
     }
@@ -206,13 +191,13 @@ void read_timing(const Place& place, std::uint32_t processes, sim::Network& netw
 
 }  // namespace
 
-sim::Network read_network(const Place& place, std::uint32_t processes) {
+sim::Network read_network(const Place& place, std::uint32_t processes, const std::filesystem::path& folder) {
   place.only({"scheduler", "latency", "loss", "duplication", "reordering", "partitions", "links", "synchrony",
               "bandwidth", "receive_cap", "link_changes", "count_bytes"});
   sim::Network network;
   if (const auto scheduler = place.find("scheduler"))
     network.scheduler = static_cast<sim::Scheduler>(scheduler->one_of({"rounds", "events"}));
-  read_timing(place, processes, network);
+  read_timing(place, processes, folder, network);
   if (const auto loss = place.find("loss")) network.loss = loss->probability();
   if (const auto duplication = place.find("duplication")) network.duplication = duplication->probability();
   if (const auto reordering = place.find("reordering")) network.reordering = reordering->probability();

@@ -9,8 +9,8 @@
 
 namespace parley::cli {
 
-// All but the topology. `processes` counts clients too. Throws InputError.
-sim::Network read_network(const Place& place, std::uint32_t processes);
+// All but the topology. `processes` counts clients too. Files are looked for in `folder`. Throws InputError.
+sim::Network read_network(const Place& place, std::uint32_t processes, const std::filesystem::path& folder = {});
 
 // A law of durations in ticks, or a number of them. Throws InputError.
 sim::Latency read_latency(const Place& place);

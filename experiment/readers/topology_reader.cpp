@@ -3,9 +3,9 @@
 #include <functional>
 
 #include "experiment/interrupt.hpp"
+#include "experiment/readers/network_files.hpp"
 #include "experiment/readers/network_reader.hpp"
 #include "experiment/readers/section_reader.hpp"
-#include "net/sim/graph_file.hpp"
 #include "net/sim/graphs.hpp"
 
 namespace parley::cli {
@@ -43,24 +43,6 @@ Topology read_list(const Place& place, std::uint32_t n) {
   }
   const auto directed = place.find("directed");
   return sim::graph_of(n, edges, directed && directed->flag());
-}
-
-Topology read_graph_file(const Place& place, std::uint32_t n, const std::filesystem::path& folder, bool is_graphml) {
-  is_graphml ? place.only({"type", "file"}) : place.only({"type", "file", "directed"});
-  const Place name = place.require("file");
-  const std::filesystem::path file = folder / name.text();
-  if (!std::filesystem::is_regular_file(file))
-    name.fail(fmt::format("expected a file with a graph; {} is none", file.string()));
-  const std::string text = read_file(file);
-  sim::GraphFile graph =
-      is_graphml ? sim::parse_graphml(text, file.string()) : sim::parse_edge_list(text, file.string(), n);
-  if (is_graphml && graph.nodes != n)
-    name.fail(fmt::format("expected a graph with n = {} nodes, found {}", n, graph.nodes));
-  const bool has_link = std::any_of(graph.edges.begin(), graph.edges.end(),
-                                    [](const sim::Edge& edge) { return edge.first != edge.second; });
-  if (!has_link && n > 1) name.fail(fmt::format("expected links between two processes; {} has none", file.string()));
-  if (const auto directed = is_graphml ? std::nullopt : place.find("directed")) graph.directed = directed->flag();
-  return sim::graph_of(n, graph.edges, graph.directed);
 }
 
 // Draws until the graph is connected, where the document asks for that.
@@ -126,7 +108,8 @@ Topology read_star(const Place& place, std::uint32_t n) {
 Topology read_topology(const Place& place, std::uint32_t n, const std::filesystem::path& folder, std::uint64_t seed) {
   const std::size_t type = place.require("type").one_of({"complete", "star", "chain", "ring", "unidirectional_ring",
                                                          "grid", "torus", "list", "edge_list", "graphml",
-                                                         "random_regular", "erdos_renyi", "small_world", "scale_free"});
+                                                         "random_regular", "erdos_renyi", "small_world", "scale_free",
+                                                         "gml", "lnd"});
   const auto bare = [&place] { place.only({"type"}); };
   switch (type) {
     case 1:
@@ -144,7 +127,9 @@ Topology read_topology(const Place& place, std::uint32_t n, const std::filesyste
       return read_list(place, n);
     case 8:
     case 9:
-      return read_graph_file(place, n, folder, type == 9);
+    case 14:
+    case 15:
+      return read_topology_file(place, n, folder);
     case 10:
       return read_random_regular(place, n, seed);
     case 11:

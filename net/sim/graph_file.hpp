@@ -1,8 +1,10 @@
-// Graphs from text: edge lists, and the part of GraphML (Brandes et al., "GraphML progress report", 2001) that says
-// which nodes and edges there are. Both throw InputError with the line.
+// Graphs in published formats (docs/graphs.md). The parsers take normalized text (support/text_file.hpp) and throw
+// InputError with the place.
 #pragma once
 
 #include <cstdint>
+#include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -10,18 +12,28 @@
 
 namespace parley::sim {
 
+inline constexpr std::uint32_t kMaxGraphNodes = 1'000'000;
+
 struct GraphFile {
-  std::uint32_t nodes = 0;  // GraphML: as declared; an edge list: one more than the largest number
+  std::uint32_t nodes = 0;  // as declared; of an edge list one more than the largest process number
   std::vector<Edge> edges;  // each from, to; of an undirected edge once
-  bool directed = false;    // GraphML's edgedefault; of an edge list false
+  bool directed = false;    // of an edge list false
+  std::vector<std::string> warnings = {};
 };
 
-// A line an edge: two process numbers below `n`, separated by blanks, a tab or a comma. One word may follow them, a
-// weight, and is ignored, and so are empty lines and those that begin with # or %.
-GraphFile parse_edge_list(std::string_view text, std::string_view file, std::uint32_t n);
+// One edge per line. Ids that fit 0 .. n-1 are process numbers, and those that fit 1 .. n are shifted. Other numbers
+// are ranked, and names are numbered in order of appearance. `n` is 0 if unknown. `has_header` overrides detection.
+GraphFile parse_edge_list(std::string_view text, std::string_view file, std::uint32_t n,
+                          std::optional<bool> has_header = std::nullopt);
 
-// Nodes are processes 0, 1, ... in order of their elements. An edge with an attribute `directed` of its own that
-// differs from the graph's edgedefault is refused, and so are nested graphs, hyperedges and ports.
-GraphFile parse_graphml(std::string_view text, std::string_view file);
+// In the other formats, nodes are processes 0, 1, ... in order of declaration.
+
+// Nested graphs are flattened. A group node is a process only if it has an edge, or if `n` counts all group nodes.
+GraphFile parse_graphml(std::string_view text, std::string_view file, std::uint32_t n = 0);
+
+GraphFile parse_gml(std::string_view text, std::string_view file);
+
+// The output of `lncli describegraph`: each channel is an undirected edge.
+GraphFile parse_lnd_graph(std::string_view text, std::string_view file);
 
 }  // namespace parley::sim

@@ -32,14 +32,10 @@ void expect_bad_list(const std::string& text, const std::string& place, const st
 
 TEST(EdgeList, WhatIsNone) {
   expect_bad_list("0 1\n0\n", "line 2", "two process numbers");
-  expect_bad_list("a b\n", "line 1", "two process numbers");
-  expect_bad_list("0 1x\n", "line 1", "two process numbers");
-  expect_bad_list("0;1\n", "line 1", "two process numbers");
+  expect_bad_list("\"a b\n", "line 1", "closing quote");
   expect_bad_list("0 1\n0,,1\n", "line 2", "two process numbers");
   expect_bad_list("0 1 ,,2\n", "line 1", "at most a weight");
-  expect_bad_list("-1 2\n", "line 1", "two process numbers");
-  expect_bad_list("1 2\n\n3 4\n", "line 3", "below n = 4, found 4");
-  expect_bad_list("0 99999999999\n", "line 1", "two process numbers");
+  expect_bad_list("0 1\n1 2\n3 4\n", "line 3", "at most n = 4 nodes, found 5");
   expect_bad_list("0 1 2 3\n", "line 1", "at most a weight");
   expect_bad_list("0 1\n0,1,2,3\n", "line 2", "at most a weight");
 }
@@ -79,23 +75,18 @@ TEST(GraphMl, WhatIsNone) {
   const std::string open = "<graph edgedefault=\"directed\">\n";
   expect_bad_graphml("", "line 1", "<graph>");
   expect_bad_graphml("no markup at all", "line 1", "<graph>");
-  expect_bad_graphml("<graph>", "line 1", "attribute edgedefault");
-  expect_bad_graphml("<graph edgedefault=\"both\">", "line 1", "found both");
-  expect_bad_graphml(open + "<node id=\"a\"/>", "line 2", "</graph>");
+  expect_bad_graphml("<graph edgedefault=\"both\"/>", "line 1", "found both");
+  expect_bad_graphml(open + "<node id=\"a\"/>", "line 2", "well-formed");
   expect_bad_graphml(open + "<node/></graph>", "line 2", "attribute id");
   expect_bad_graphml(open + "<node id=\"a\"/>\n<node id=\"a\"/></graph>", "line 3", "a twice");
   expect_bad_graphml(open + "<node id=\"a\"/>\n<edge source=\"a\" target=\"b\"/></graph>", "line 3", "id b");
   expect_bad_graphml(open + "<node id=\"a\"/>\n<edge source=\"a\"/></graph>", "line 3", "attribute target");
-  expect_bad_graphml(open + "<edge directed=\"false\" source=\"a\" target=\"a\"/></graph>", "line 2", "edgedefault");
+  expect_bad_graphml(open + "<edge directed=\"maybe\" source=\"a\" target=\"a\"/></graph>", "line 2", "found maybe");
   expect_bad_graphml(open + "<hyperedge/></graph>", "line 2", "no <hyperedge>");
   expect_bad_graphml(open + open + "</graph></graph>", "line 2", "one <graph>");
   expect_bad_graphml("<node id=\"a\"/>", "line 1", "inside a <graph>");
-  expect_bad_graphml(open + "<node id=a/></graph>", "line 2", "quoted");
-  expect_bad_graphml(open + "<node id/></graph>", "line 2", "= after");
-  expect_bad_graphml(open + "<node id=\"a", "line 2", "end of the value");
-  expect_bad_graphml(open + "<node", "line 2", "> at the end");
-  expect_bad_graphml(open + "<!-- <node", "line 2", "end of the comment");
-  expect_bad_graphml(open + "< node/>", "line 2", "a name");
+  for (const char* rest : {"<node id=a/></graph>", "<node id/></graph>", "<node id=\"a", "<node", "<!-- <n", "< n/>"})
+    expect_bad_graphml(open + rest, "line 2", "well-formed");
 }
 
 }  // namespace

@@ -1,0 +1,43 @@
+// The Lightning channel graph as lnd describes it.
+#include <unordered_set>
+
+#include "net/sim/declared_graph.hpp"
+#include "support/json_text.hpp"
+#include "support/place.hpp"
+
+namespace parley::sim {
+namespace {
+
+// lncli writes Protobuf's field names; gRPC clients write them in camel case.
+std::string_view public_key(const faults::Place& object, std::string_view name, std::string_view camel_name) {
+  const faults::Place key = object.require(object.has(camel_name) ? camel_name : name);
+  if (key.text().empty()) key.fail("expected a public key, found an empty string");
+  return key.json().get_ref<const std::string&>();
+}
+
+}  // namespace
+
+GraphFile parse_lnd_graph(std::string_view text, std::string_view file) {
+  const nlohmann::json document = faults::parse_json(text, file);
+  const faults::Place root(document, std::string(file));
+  DeclaredGraph declared;
+  std::unordered_set<std::string_view> known;
+  for (const faults::Place& node : root.require("nodes").elements()) {
+    declared.nodes.push_back({public_key(node, "pub_key", "pubKey"), declared.nodes.size()});
+    known.insert(declared.nodes.back().id);
+  }
+  const std::size_t listed = declared.nodes.size();
+  for (const faults::Place& channel : root.require("edges").elements()) {
+    const DeclaredGraph::Link link{public_key(channel, "node1_pub", "node1Pub"),
+                                   public_key(channel, "node2_pub", "node2Pub")};
+    declared.links.push_back(link);
+    for (const std::string_view end : {link.source, link.target})
+      if (known.insert(end).second) declared.nodes.push_back({end});
+  }
+  GraphFile graph = number_nodes(declared, file, [](std::size_t index) { return "/nodes/" + std::to_string(index); });
+  if (graph.nodes > listed)
+    graph.warnings.push_back("added channel ends that /nodes does not list: " + std::to_string(graph.nodes - listed));
+  return graph;
+}
+
+}  // namespace parley::sim

@@ -1,0 +1,45 @@
+// Experiments that take their graph, latencies and size from files.
+#include "experiment/experiment.hpp"
+#include "tests/cli/verb_fixture.hpp"
+
+namespace parley::cli {
+namespace {
+
+using NetworkFiles = VerbFixture;
+
+TEST_F(NetworkFiles, TheDocumentNeedsNoSmallFileAfterwards) {
+  folder_.write("g.csv", "source,target\na,b\nb,c\n");
+  folder_.write("m.csv", ",x,y\nx,0,161.4\ny,158.2,0\n");
+  const Experiment first = read_experiment(folder_.write("e.json", R"({"protocol": "gossip", "t": 0,
+    "topology": {"type": "edge_list", "file": "g.csv"}, "network": {"scheduler": "events",
+    "latency": {"type": "regions", "file": "m.csv", "scale": 0.5, "region_of": ["y", "x"]}}})"));
+  std::filesystem::remove(path("g.csv"));
+  std::filesystem::remove(path("m.csv"));
+  for (const Experiment& experiment : {first, parse_experiment(first.document, "trace")}) {
+    const sim::Regions regions = experiment.network.regions.value_or(sim::Regions{});
+    ASSERT_EQ(regions.latency.size(), 2U);
+    EXPECT_EQ(experiment.n, 3U);
+    EXPECT_EQ(experiment.network.topology.link_count(), 4U);
+    EXPECT_EQ(regions.between(ProcessId{0}, ProcessId{1}).a, 79);
+    EXPECT_EQ(regions.between(ProcessId{1}, ProcessId{0}).a, 81);
+    EXPECT_EQ(regions.between(ProcessId{1}, ProcessId{2}).a, 1);
+  }
+}
+
+TEST_F(NetworkFiles, InlineFractionsAreRounded) {
+  const Experiment experiment = read_experiment(folder_.write("e.json", R"({"protocol": "bracha", "n": 4, "t": 1,
+    "network": {"scheduler": "events", "latency": {"type": "regions", "matrix": [[0, 80.7], [79.1, 3.4]]}}})"));
+  const sim::Regions regions = experiment.network.regions.value_or(sim::Regions{});
+  EXPECT_EQ(regions.latency.at(0).at(0).a, 1);
+  EXPECT_EQ(regions.latency.at(0).at(1).a, 81);
+}
+
+TEST_F(NetworkFiles, IsolatedProcessesAreReportedOnce) {
+  folder_.write("g.txt", "1 2\n2 3\n");
+  const Finished finished = run({"simulate", folder_.write("e.json", R"({"protocol": "bracha", "n": 4, "t": 1,
+    "topology": {"type": "edge_list", "file": "g.txt"}})")});
+  EXPECT_EQ(finished.err, "parley: warning: " + path("g.txt") + ": isolated processes (1 of 4): 0\n");
+}
+
+}  // namespace
+}  // namespace parley::cli
