@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "tests/cli/playground.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/cli/temp_folder.hpp"
 #include "tests/source_dir.hpp"
@@ -19,7 +20,7 @@ namespace fs = std::filesystem;
 const fs::path kSource = source_dir();
 
 std::vector<fs::path> documents() {
-  std::vector<fs::path> files{kSource / "README.md"};
+  std::vector<fs::path> files{kSource / "README.md", kSource / "CONTRIBUTING.md"};
   for (const fs::directory_entry& entry : fs::recursive_directory_iterator(kSource / "docs"))
     if (entry.path().extension() == ".md") files.push_back(entry.path());
   std::sort(files.begin(), files.end());
@@ -88,36 +89,17 @@ TEST(Docs, NamedFilesExist) {
   EXPECT_GT(names, 50U);
 }
 
-// A folder that looks like the repository after ./run, but for the program: a script that notes how it ends, and sets a
-// time limit in place of a reader's patience.
-class Playground {
- public:
-  Playground() {
-    for (const std::string part : {"examples", "models"}) fs::create_symlink(kSource / part, folder_.path() / part);
-    fs::create_directory(folder_.path() / "build");
-    const fs::path program = folder_.write("build/parley", "#!/bin/sh\ntimeout 100 '" PARLEY_PROGRAM
-                                                           "' \"$@\" --timeout 5\nstatus=$?\n"
-                                                           "echo \"$status $*\" >>statuses.txt\nexit $status\n");
-    fs::permissions(program, fs::perms::owner_all);
-  }
-
-  // What was run, a line each: exit status and arguments.
-  std::vector<std::string> run(const std::string& script) {
-    folder_.write("script.sh", script);
-    const std::string folder = folder_.path().string();
-    output_ = folder + "/output.txt";
-    if (std::system(("cd '" + folder + "' && sh script.sh >output.txt 2>&1").c_str()) == -1) return {};
-    std::vector<std::string> lines;
-    std::istringstream in(read_text(folder + "/statuses.txt"));
-    for (std::string line; std::getline(in, line);) lines.push_back(line);
-    return lines;
-  }
-  std::string output() const { return read_text(output_); }
-
- private:
-  TempFolder folder_;
-  fs::path output_;
-};
+TEST(Docs, AnUndocumentedStatusFails) {
+  const std::string violated = "build/parley attack examples/bracha.json \\\n --set attack/faulty=2";
+  const std::string undecided = "build/parley explore examples/bracha.json --max-states 10";
+  for (const std::string& script : {violated + "  # exit 1: why", violated + " # slow, exit 1", undecided + " # slow"})
+    EXPECT_EQ(Playground().failures_of(script), "") << script;
+  for (const std::string& script : {violated, violated + " &", violated + " | cat", violated + " # slow", undecided,
+                                    undecided + " # exit 1", violated + " # exit 1\nfalse"})
+    EXPECT_NE(Playground().failures_of(script), "") << script;
+  for (const char* script : {"true # exit 1", "no_such_program", "if"})
+    EXPECT_NE(Playground().failures_of(script), "") << script;
+}
 
 // Fixed ports are for people; tests run side by side.
 std::string with_own_ports(const std::string& script) {
@@ -127,14 +109,9 @@ std::string with_own_ports(const std::string& script) {
 
 class DocumentedCommands : public testing::TestWithParam<fs::path> {};
 
-TEST_P(DocumentedCommands, AreUnderstood) {
-  Playground playground;
-  const std::vector<std::string> runs = playground.run(with_own_ports(script_of(GetParam())));
-  EXPECT_FALSE(runs.empty()) << playground.output();
-  for (const std::string& run : runs) {
-    const int status = std::stoi(run);
-    EXPECT_TRUE(status == 0 || status == 1 || status == 3) << run << "\n" << playground.output();
-  }
+TEST_P(DocumentedCommands, ExitAsDocumented) {
+  const Playground playground;
+  EXPECT_EQ(playground.failures_of(with_own_ports(script_of(GetParam()))), "") << playground.output();
 }
 
 // All but those that build the project, or a protocol of the reader's.
