@@ -247,8 +247,8 @@ TEST(BadExperiments, TheProjectsOwnExamplesAreGood) {
   std::size_t seen = 0;
   const std::filesystem::path examples = std::filesystem::path(source_dir()) / "examples";
   for (auto it = std::filesystem::recursive_directory_iterator(examples); it != std::filesystem::end(it); ++it) {
-    // The tutorial's protocol is copied into the source tree first; this build does not have it.
-    if (it->is_directory() && it->path().filename() == "tutorial") it.disable_recursion_pending();
+    // The starter's protocol needs --source.
+    if (it->is_directory() && it->path().filename() == "starter") it.disable_recursion_pending();
     if (it->is_directory() && it->path().filename() == "quantas") it.disable_recursion_pending();  // quantas_test.cpp
     if (it->path().extension() != ".json") continue;
     const auto error = refusal_of_points(it->path());

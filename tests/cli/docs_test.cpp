@@ -1,6 +1,7 @@
 // What the documentation says can be done, done: its links lead somewhere, the files it names exist, its commands run.
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <filesystem>
 #include <gtest/gtest.h>
 #include <regex>
@@ -33,13 +34,40 @@ std::vector<std::string> matches(const std::string& text, const std::regex& patt
   return found;
 }
 
-// A document's fenced shell blocks, one after the other.
+// A document's shell blocks in order, with commands that write the blocks which start with "// File: PATH".
 std::string script_of(const fs::path& document) {
-  static const std::regex block("\n```sh\n([^`]*)```");
+  static const std::regex block("\n```(sh|\\w+\n// File: (\\S+))\n([^`]*)```");
+  const std::string text = read_text(document);
   std::string script;
-  for (const std::string& body : matches(read_text(document), block))
-    if (!body.starts_with("./run")) script += body;  // which sets up and builds
+  for (std::sregex_iterator it(text.begin(), text.end(), block), end; it != end; ++it) {
+    if ((*it)[2].matched) {
+      script += it->format("mkdir -p $$(dirname $2)\ncat >$2 <<'END'\n$3END\n");
+    } else if (!it->str(3).starts_with("./run")) {  // which sets up and builds
+      script += it->str(3);
+    }
+  }
   return script;
+}
+
+// The anchors that GitHub gives to a document's headings.
+std::vector<std::string> anchors_of(const fs::path& document) {
+  static const std::regex heading("\n#+ ([^\n]+)");
+  std::vector<std::string> anchors = matches("\n" + read_text(document), heading);
+  for (std::string& anchor : anchors) {
+    std::erase_if(anchor, [](unsigned char c) { return std::isalnum(c) == 0 && c != ' ' && c != '-' && c != '_'; });
+    for (char& c : anchor) c = c == ' ' ? '-' : static_cast<char>(std::tolower(c));
+  }
+  return anchors;
+}
+
+TEST(Docs, LinkedSectionsExist) {
+  static const std::regex link(R"(\]\(((?:[\w./-]+\.md)?#[^)]*)\))");
+  for (const fs::path& file : documents())
+    for (const std::string& target : matches(read_text(file), link)) {
+      const std::size_t hash = target.find('#');
+      const auto anchors = anchors_of(hash == 0 ? file : file.parent_path() / target.substr(0, hash));
+      EXPECT_GT(std::ranges::count(anchors, target.substr(hash + 1)), 0) << file << " links to " << target;
+    }
 }
 
 TEST(Docs, LinksLeadSomewhere) {
@@ -74,15 +102,15 @@ TEST(Docs, PagesOfStudiesTellAllParameters) {
   EXPECT_GT(parameters, 200U);
 }
 
-// Names in code type that look like a path of the repository. Those of the tutorial may be the reader's copies.
+// Names in code type that look like a path of the repository.
 TEST(Docs, NamedFilesExist) {
   static const std::regex name(
-      R"(`((?:bench|checker|cli|docs|examples|faults|gpu|models|net|protocols|tests|tools)/[A-Za-z0-9_./-]*)`)");
+      R"(`((?:bench|checker|cli|docs|examples|experiment|faults|gpu|models|net|protocols|studies|support|tests|tools))"
+      R"(/[A-Za-z0-9_./-]*)`)");
   std::size_t names = 0;
   for (const fs::path& file : documents()) {
     for (const std::string& target : matches(read_text(file), name)) {
-      const bool copied = file.filename() == "tutorial.md" && fs::exists(kSource / "examples/tutorial" / target);
-      EXPECT_TRUE(copied || fs::exists(kSource / target)) << file << " names " << target;
+      EXPECT_TRUE(fs::exists(kSource / target)) << file << " names " << target;
       ++names;
     }
   }
@@ -114,12 +142,12 @@ TEST_P(DocumentedCommands, ExitAsDocumented) {
   EXPECT_EQ(playground.failures_of(with_own_ports(script_of(GetParam()))), "") << playground.output();
 }
 
-// All but those that build the project, or a protocol of the reader's.
+// Those that call the program of a checkout, or write a protocol of the reader's.
 std::vector<fs::path> documents_with_commands() {
   std::vector<fs::path> files = documents();
   std::erase_if(files, [](const fs::path& file) {
     const std::string script = script_of(file);
-    return file.filename() == "tutorial.md" || script.find("build/parley ") == std::string::npos;
+    return script.find("<<'END'") == std::string::npos && script.find("build/parley ") == std::string::npos;
   });
   return files;
 }
