@@ -64,6 +64,7 @@ export playground=$PWD PATH=$PWD/build:$PATH XDG_CACHE_HOME=$PWD/cache expected=
 trap 'expect_status $? "$BASH_COMMAND"' ERR
 )";
     folder_.write("script.sh", prologue + with_expected_statuses(script) + "wait\n");
+    // NOLINTNEXTLINE(concurrency-mt-unsafe): the tests run on one thread
     const int status = std::system(("cd '" + folder_.path().string() + "' && bash script.sh >output.txt 2>&1").c_str());
     return read_text(folder_.path() / "failures.txt") + (status == 0 ? "" : "the script ended early\n");
   }
