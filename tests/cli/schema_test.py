@@ -52,6 +52,7 @@ class SchemaTest(unittest.TestCase):
     def setUp(self) -> None:
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         (self.folder / "graph.txt").write_text("0 1\n1 2\n2 3\n")
+        (self.folder / "graph.graphml").touch()
         self.visited: list[Node] = []
 
     def refusal(self, route: Route, value: Any) -> str:
@@ -107,7 +108,7 @@ class SchemaTest(unittest.TestCase):
                     self.check_choices(route, node["enum"])
                 elif kind in ("integer", "number"):
                     self.check_range(route, node)
-                elif kind in TYPE_ERRORS:
+                elif kind in TYPE_ERRORS and len(nodes) == 1:  # of a union, the error names one type
                     self.assertIn(TYPE_ERRORS[kind], self.refusal(route, -1))
                 if "items" in node:
                     self.check([*route, ([0] * node.get("minItems", 1), 0)], node["items"])
