@@ -9,6 +9,10 @@
 #include "experiment/cluster/cluster_experiment.hpp"
 #include "experiment/cluster/link_shape.hpp"
 #include "support/error.hpp"
+#include "cli/cluster_experiment.hpp"
+#include "cli/link_shape.hpp"
+#include "net/store/fenced_session.hpp"
+#include "protocols/core/error.hpp"
 
 namespace parley::cli {
 namespace {
@@ -121,9 +125,9 @@ void StoreCluster::open_sessions(const Command& command) {
     options.seed = seed_ == 0 ? 0 : std::max<std::uint64_t>(1, Rng::stream(seed_, id).next());
     options.trace = traces_;
     shape_links(cluster_, *experiment_, options);
-    pool_.add([&](store::Session::Callbacks callbacks) {
+    pool_.add(store::fenced([&](store::Session::Callbacks callbacks) {
       return entry.open_session(io_, *experiment_, options, std::move(callbacks));
-    });
+    }));
   }
 }
 

@@ -65,11 +65,7 @@ PropertyVerdict judge_answers(const Command& command, const store::LoadReport& r
   verdict.verdict = Verdict::kUnknown;
   verdict.note = fmt::format("{} requests have no answer, {} have one", report.unanswered, report.answered);
   if (report.answered == 0 && !command.cluster.empty())
-    verdict.note += fmt::format(
-        "; if the servers run, they may know these clients by later requests than {} does: use the folder in which "
-        "they "
-        "ran before (--out), or other clients (--id)",
-        command.out.string());
+    verdict.note += "; check that a quorum of the servers runs with this cluster file";
   return verdict;
 }
 

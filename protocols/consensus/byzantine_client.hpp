@@ -77,8 +77,10 @@ struct ClientPart {
 
   void on_reply(ProcessId from, const Reply& reply) {
     if (!client.asking || from.value >= config.n || reply.request != client.pending.request) return;
+    if (is_refusal(reply.result)) withdraw(from);
     if (count(from, reply) <= config.t) return;
     context.emit(problems::Responded{reply.request, reply.result});
+    client.pending.request = last_used(reply.request, reply.result);
     begin_operation();
   }
 
@@ -91,6 +93,16 @@ struct ClientPart {
   }
 
  private:
+  // A lagging server refuses with a lower number than it will later, so its latest refusal replaces its earlier answer.
+  void withdraw(ProcessId from) {
+    InlineVector<AnswerTally, 1> kept;
+    for (AnswerTally& tally : client.answers) {
+      tally.from.erase(from);
+      if (!tally.from.empty()) kept.push_back(std::move(tally));
+    }
+    client.answers = std::move(kept);
+  }
+
   // How many servers gave that answer; 0 when `from` has answered before.
   std::uint32_t count(ProcessId from, const Reply& reply) {
     for (const AnswerTally& tally : client.answers)

@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "protocols/consensus/session_fence.hpp"
 #include "protocols/core/problems/register.hpp"
 #include "protocols/core/process.hpp"
 
@@ -66,18 +67,24 @@ template <class Config>
 bool is_valid_operation(const Config& config, const problems::RegisterOperation& operation) {
   if (!operation.text) return operation.key < config.keys;
   const problems::TextOperation& text = *operation.text;
-  return operation.key == 0 && operation.value == 0 && operation.expected == 0 &&
-         std::max({text.name.size(), text.value.size(), text.expected.size()}) <= text_bytes(config);
+  if (operation.key != 0 || operation.value != 0 || operation.expected != 0) return false;
+  if (text_bytes(config) > 0 && is_fence(operation.call, text)) return true;
+  return std::max({text.name.size(), text.value.size(), text.expected.size()}) <= text_bytes(config);
 }
 
 // Seven bytes of a text are one choice, the first byte the lowest.
 inline constexpr std::size_t kBytesAChoice = 7;
 
+// A fence token may be longer than text_bytes. Its choices are a text of one byte with this word, then the token. No
+// other text is written that way, because unused bytes of a word are zero.
+inline constexpr std::uint64_t kFenceEscape = 0x65'63'6e'65'66'ff'ff;
+
 template <class Context>
-std::string draw_text(std::uint32_t most_bytes, Context& context) {
+std::string draw_text(std::uint32_t most_bytes, Context& context, bool may_escape = false) {
   std::string text(context.choose(std::uint64_t{most_bytes} + 1), '\0');
   for (std::size_t at = 0; at < text.size(); at += kBytesAChoice) {
     std::uint64_t word = context.choose(std::uint64_t{1} << (8 * kBytesAChoice));
+    if (may_escape && text.size() == 1 && word == kFenceEscape) return draw_text(kMaxFenceBytes, context);
     for (std::size_t byte = at; byte < std::min(at + kBytesAChoice, text.size()); ++byte, word >>= 8)
       text[byte] = static_cast<char>(word & 0xff);
   }
@@ -92,7 +99,7 @@ problems::RegisterOperation draw_operation(const Config& config, Context& contex
   if (const std::uint32_t most = text_bytes(config); most > 0) {
     problems::TextOperation& text = operation.text.emplace();
     text.name = draw_text(most, context);
-    if (operation.call != RegisterCall::kGet) text.value = draw_text(most, context);
+    if (operation.call != RegisterCall::kGet) text.value = draw_text(most, context, text.name.empty());
     if (operation.call == RegisterCall::kCompareAndSet) text.expected = draw_text(most, context);
     return operation;
   }
@@ -118,6 +125,7 @@ inline std::vector<std::uint64_t> choices_of(problems::RegisterCall call, const 
   using problems::RegisterCall;
   std::vector<std::uint64_t> choices{static_cast<std::uint64_t>(call)};
   add_choices(operation.name, choices);
+  if (is_fence(call, operation)) choices.insert(choices.end(), {1, kFenceEscape});
   if (call != RegisterCall::kGet) add_choices(operation.value, choices);
   if (call == RegisterCall::kCompareAndSet) add_choices(operation.expected, choices);
   return choices;

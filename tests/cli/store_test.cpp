@@ -176,8 +176,8 @@ TEST_F(StoreVerbs, ARunningStoreIsJudgedWithWhatItHolds) {
   load[6] = "2";
   std::filesystem::remove_all(path("out"));
   const Finished forgotten = run(load);
-  EXPECT_EQ(forgotten.status, 3);
-  EXPECT_NE(forgotten.out.find("use the folder in which they ran before"), std::string::npos) << forgotten.out;
+  EXPECT_EQ(forgotten.status, 0) << forgotten.out << forgotten.err;
+  EXPECT_EQ(verdict_of("linearizability"), "holds");
 }
 
 // The answer of "2" came too soon for anything that was asked later to matter.

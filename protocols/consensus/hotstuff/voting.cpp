@@ -88,8 +88,8 @@ void on_client_request(const Step& step, ProcessId, const ClientRequest& message
   const raft::Session session = raft::session_of(replica.machine, client);
   const Request& request = message.request.statement();
   const std::uint32_t number = request.request;
-  if (raft::answers(session, number, request.operation))
-    step.context.send(client, Reply{replica.view, number, session.result});
+  if (auto result = raft::reply_to_used(replica.machine, session, number, request.operation))
+    step.context.send(client, Reply{replica.view, number, *std::move(result)});
   if (number <= session.request) return;
   const auto [place, fresh] = replica.pending.emplace(client, message.request);
   if (!fresh && place->second.statement().request < number) place->second = message.request;

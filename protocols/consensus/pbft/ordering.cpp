@@ -174,7 +174,8 @@ void on_client_request(const Step& step, ProcessId from, const ClientRequest& me
   const ProcessId client = message.request.signer();
   const raft::Session session = raft::session_of(step.replica.machine, client);
   const Request& request = message.request.statement();
-  if (raft::answers(session, request.request, request.operation)) reply(step, client, session);
+  if (auto result = raft::reply_to_used(step.replica.machine, session, request.request, request.operation))
+    step.context.send(client, Reply{step.replica.view, request.request, *std::move(result)});
   if (request.request <= session.request) return;
   await(step, message.request);
   watch(step);

@@ -69,6 +69,7 @@ void on_reply(const C& config, Client& client, const Reply& reply, Context<P>& c
   if (!client.server || reply.request != client.pending.request) return;
   if (!consensus::is_asked(client.pending.operation)) return;
   context.emit(problems::Responded{reply.request, reply.result});
+  client.pending.request = consensus::last_used(reply.request, reply.result);
   begin_operation(config, client, context);
 }
 

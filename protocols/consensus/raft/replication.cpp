@@ -242,7 +242,8 @@ void on_request(const Config& config, Server& server, ProcessId from, const Requ
     return;
   }
   const Session session = session_of(server.machine, from);
-  if (answers(session, request.request, request.operation)) context.send(from, Reply{session.request, session.result});
+  if (auto result = reply_to_used(server.machine, session, request.request, request.operation))
+    context.send(from, Reply{request.request, *std::move(result)});
   if (request.request <= session.request || is_under_way(server, from, request.request)) return;
   const Index before = server.log.last_index();
   server.log.entries.push_back({server.term, Command{from, request.request, request.operation}});

@@ -1,5 +1,6 @@
 #include "protocols/consensus/raft/state_machine.hpp"
 
+#include "protocols/consensus/session_fence.hpp"
 #include "protocols/core/hash.hpp"
 
 namespace parley::raft {
@@ -63,6 +64,16 @@ std::uint64_t hash_of(const RegisterOperation& operation) {
 
 bool answers(const Session& session, std::uint32_t request, const RegisterOperation& operation) {
   return request == session.request && hash_of(operation) == session.operation;
+}
+
+std::optional<RegisterResult> reply_to_used(const Machine& machine, const Session& session, std::uint32_t request,
+                                            const RegisterOperation& operation) {
+  if (answers(session, request, operation)) return session.result;
+  if (request > session.request || !operation.text) return std::nullopt;
+  const auto reserved = machine.texts.find({});
+  const bool has_fences = reserved != machine.texts.end() && consensus::is_fence_token(reserved->second);
+  if (!has_fences && !consensus::is_fence(operation.call, *operation.text)) return std::nullopt;
+  return consensus::make_refusal(session.request);
 }
 
 const Session& execute(Machine& machine, const problems::ClientCommand& command) {

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 
 #include "protocols/core/problems/replicated_log.hpp"
@@ -26,6 +27,12 @@ struct Machine {
 // Whether `result` is the answer to this request. A client that has lost its numbers begins anew, and its new request
 // must not be answered with what came of an old one.
 bool answers(const Session& session, std::uint32_t request, const problems::RegisterOperation& operation);
+
+// The reply to a request whose number is used: its result if it is the session's last one, else a refusal
+// (session_fence.hpp). Nothing where clients send no fences: there such a request is only a late duplicate.
+std::optional<problems::RegisterResult> reply_to_used(const Machine& machine, const Session& session,
+                                                      std::uint32_t request,
+                                                      const problems::RegisterOperation& operation);
 
 // Executes `command` unless its session has executed it, or a later one, before. Returns the session afterwards.
 const Session& execute(Machine& machine, const problems::ClientCommand& command);

@@ -1,0 +1,12 @@
+// Sessions that stay correct when their folder is lost or restored from a backup.
+#pragma once
+
+#include "net/store/session_pool.hpp"
+
+namespace parley::store {
+
+// The session that `open` makes, but ready only once its fence has executed (protocols/consensus/session_fence.hpp).
+// It fails when it learns that another process has since opened the same client.
+SessionPool::Open fenced(SessionPool::Open open);
+
+}  // namespace parley::store
