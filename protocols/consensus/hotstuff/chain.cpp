@@ -136,7 +136,9 @@ void on_blocks(const Step& step, ProcessId from, const Blocks& message) {
 bool has_work(const Replica& replica) {
   if (!replica.pending.empty()) return true;
   for (Digest at = replica.highest.block; at != replica.committed;) {
-    const Block& block = replica.blocks.at(at);
+    const auto found = replica.blocks.find(at);
+    if (found == replica.blocks.end()) return false;  // older than the checkpoint
+    const Block& block = found->second;
     if (!block.requests.empty()) return true;
     if (block.view <= replica.stable.snapshot.block.view) return false;
     at = block.parent;

@@ -59,10 +59,12 @@ void take_state(const Step& step, const Stable& stable, const Certificate& highe
   replica.machine = stable.snapshot.machine;
   replica.latest = stable.snapshot;
   replica.search = {};
-  step.context.persist(replica.locked);
-  step.context.persist(Certified{highest});
-  step.context.persist(Decided{highest});
+  // The checkpoint first: after a power loss, no record may name a block that is cut off from the durable root.
+  // The highest certificate last: peers keep sending it until this replica reports it.
   root_chain(step, stable);
+  step.context.persist(replica.locked);
+  step.context.persist(Decided{highest});
+  step.context.persist(Certified{highest});
 }
 
 }  // namespace

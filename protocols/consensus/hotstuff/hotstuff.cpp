@@ -31,6 +31,17 @@ void replica_message(const Step& step, ProcessId from, const Protocol::Message& 
              message);
 }
 
+// A power loss during a state transfer leaves blocks without their checkpoint, or a checkpoint with the lock and
+// certificates from before it. Blocks that do not descend from the root would be executed across the gap.
+void drop_unrooted(Replica& replica) {
+  const Locked root{replica.stable.snapshot.block.view, replica.committed};
+  if (replica.locked.view < root.view) replica.locked = root;
+  if (replica.decisive.view < root.view) replica.decisive = {};
+  const auto needed = [&](const Certificate& known) { return known.view > root.view ? known.block : root.block; };
+  (void)cut_chain(replica.blocks, root.block,
+                  {replica.locked.block, needed(replica.highest), needed(replica.decisive)});
+}
+
 // It executes the decided blocks since the last checkpoint again, and asks what it missed.
 void take_up_again(const Step& step) {
   step.context.emit(problems::Restored{step.replica.height});
@@ -91,6 +102,7 @@ State Protocol::initial(const Config& config, ProcessId self, const Durable& dur
   replica.machine = durable.stable.snapshot.machine;
   replica.committed = digest_of(durable.stable.snapshot.block);  // the first block's, where there is no checkpoint
   replica.blocks.emplace(replica.committed, durable.stable.snapshot.block);
+  drop_unrooted(replica);
   replica.view = std::max(durable.voted, replica.highest.view + 1);
   return {std::move(replica)};
 }
@@ -99,7 +111,7 @@ void Protocol::on_start(const Config& config, State& state, Context<Protocol>& c
   if (auto* client = std::get_if<Client>(&state.part)) return HotstuffClient{config, *client, context}.start();
   Replica& replica = std::get<Replica>(state.part);
   const Step step{config, replica, context};
-  if (replica.blocks.size() > 1) take_up_again(step);
+  if (replica.blocks.size() > 1 || replica.height > 0) take_up_again(step);
   if (config.status_ticks > 0) context.set_timer(StatusDue{}, Ticks{config.status_ticks});
 }
 

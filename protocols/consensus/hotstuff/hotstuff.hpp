@@ -230,7 +230,8 @@ struct Search {
 // Invariants: (1) `voted`, `locked`, `highest`, `decisive` and `stable` equal what is durable; (2) `blocks` holds the
 // block of `stable`, the first one where there is no checkpoint, and with each other block its ancestors down to that
 // one, those that `locked`, `highest` and `committed` name among them; (3) `machine` is the outcome of the chain that
-// ends in `committed`, which has `height` entries: its requests, and one for each empty block.
+// ends in `committed`, which has `height` entries: its requests, and one for each empty block. After a power
+// loss in a state transfer, `highest` may be older than `stable`, and its block gone, until a peer sends a newer one.
 struct Replica {
   View view = 1;      // the one it is in
   View voted = 0;     // the latest it voted in: it votes in later ones alone

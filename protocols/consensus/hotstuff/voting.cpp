@@ -12,7 +12,9 @@ namespace {
 ProcessSet clients_under_way(const Replica& replica) {
   ProcessSet clients;
   for (Digest at = replica.highest.block; at != replica.committed;) {
-    const Block& block = replica.blocks.at(at);
+    const auto found = replica.blocks.find(at);
+    if (found == replica.blocks.end()) break;  // older than the checkpoint
+    const Block& block = found->second;
     if (block.view <= replica.stable.snapshot.block.view) break;
     for (const Signed<Request>& request : block.requests) {
       const auto pending = replica.pending.find(request.signer());
