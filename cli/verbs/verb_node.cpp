@@ -1,6 +1,7 @@
 // `node` and `keygen`: one process of a cluster, and its identity.
 #include <algorithm>
 #include <fmt/format.h>
+#include <utility>
 
 #include "cli/command.hpp"
 #include "cli/output.hpp"
@@ -9,6 +10,7 @@
 #include "experiment/cluster/link_shape.hpp"
 #include "experiment/interrupt.hpp"
 #include "net/cluster/disk_fault_text.hpp"
+#include "net/tcp/await_name.hpp"
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/identity.hpp"
 #include "support/error.hpp"
@@ -71,6 +73,21 @@ void tell_of_plans(const Experiment& experiment, const NodeOptions& options) {
               {"do", "kill, stop and start the process yourself, or give --disk-fault"}});
 }
 
+// If the name never resolves, opening the listener reports it.
+void await_own_name(const std::string& host, const NodeOptions& options) {
+  constexpr double kMaxSeconds = 60;
+  constexpr double kWarnAfterSeconds = 2;
+  const double limit = options.seconds > 0 ? std::min(options.seconds, kMaxSeconds) : kMaxSeconds;
+  bool warned = false;
+  tcp::await_name(host, [&](double seconds) {
+    if (seconds >= limit || options.stop->load()) return false;
+    if (seconds >= kWarnAfterSeconds && !std::exchange(warned, true))
+      EventLog(options.log, options.id)
+          .write(tcp::EventLevel::kWarning, "name_unresolved", {{"host", host}, {"retry_seconds", limit}});
+    return true;
+  });
+}
+
 }  // namespace
 
 int run_node(const Command& command, const std::atomic<bool>& stop) {
@@ -106,6 +123,7 @@ int run_node(const Command& command, const std::atomic<bool>& stop) {
       if (entry.has_durable) require_log(own);
     }
     if (command.parent == 0) tell_of_plans(experiment, options);
+    if (options.id < cluster.node_count) await_own_name(cluster.addresses[options.id].host, options);
     return entry.node(experiment, options);
   });
 }

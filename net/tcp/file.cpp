@@ -61,4 +61,19 @@ bool sync_parent(const std::string& path) {
   return sync_folder(parent.empty() ? "." : parent.string());
 }
 
+bool sync_ancestors(const std::string& folder, const std::function<bool(const std::string&)>& sync) {
+  std::error_code error;
+  std::filesystem::path path = std::filesystem::canonical(folder, error);
+  struct stat own {};
+  if (error || ::stat(path.c_str(), &own) != 0) return false;
+  while (path.has_relative_path()) {
+    path = path.parent_path();
+    struct stat above {};
+    if (::stat(path.c_str(), &above) != 0 || above.st_dev != own.st_dev) break;
+    // A folder that this process may not read or write is not one that it has changed.
+    if (!sync(path.string()) && errno != EACCES && errno != EROFS) return false;
+  }
+  return true;
+}
+
 }  // namespace parley::tcp

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <utility>
@@ -42,5 +43,8 @@ class File {
 // Makes a created, renamed or removed name durable: fsync of the folder that holds it.
 [[nodiscard]] bool sync_folder(const std::string& folder);
 [[nodiscard]] bool sync_parent(const std::string& path);
+// The same for every folder above `folder` on its file system: any of them may be new, whoever made it.
+[[nodiscard]] bool sync_ancestors(const std::string& folder,
+                                  const std::function<bool(const std::string&)>& sync = sync_folder);
 
 }  // namespace parley::tcp

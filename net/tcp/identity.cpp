@@ -32,7 +32,10 @@ void require_private(const std::string& path, const File& file) {
   if (::fstat(file.descriptor(), &info) != 0 || !S_ISREG(info.st_mode)) {
     throw InputError(path, "", "expected a secret key file");
   }
-  if ((info.st_mode & 077U) != 0) {
+  // With fsGroup, Kubernetes mounts a secret read-only for its owner and for a group of the process.
+  const bool is_mounted_secret =
+      (info.st_mode & 0777U) == 0440U && (info.st_gid == ::getegid() || ::group_member(info.st_gid) != 0);
+  if ((info.st_mode & 077U) != 0 && !is_mounted_secret) {
     throw InputError(path, "", "others can access this secret key; expected mode 0600 (run: chmod 600 " + path + ")");
   }
 }

@@ -100,7 +100,8 @@ void NodeCore::open_trace(std::string_view protocol, std::uint64_t durable_line)
   header.seed = options_.seed;
   header.experiment = options_.experiment;
   header.faulty = options_.faulty;
-  trace_ = std::make_unique<TraceFile>(options_.trace_file, header, durable_line, options_.trace_bytes);
+  trace_ =
+      std::make_unique<TraceFile>(TraceFile::recover(options_.trace_file, header, durable_line, options_.trace_bytes));
   next_payload_ = trace_->payloads();
 }
 

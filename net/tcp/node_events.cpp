@@ -114,7 +114,7 @@ void add_disk(const NodeMetrics& before, const NodeMetrics& now, Events& events)
   if (now.trace_failed && !before.trace_failed)
     events.add(
         EventLevel::kError, "trace_failed",
-        {{"do", "make room in the output folder before the next run; the trace ends here, and the node goes on"}});
+        {{"do", "check the output folder: it is full or the trace was damaged; the trace ends, the node goes on"}});
 }
 
 // What changes with every message is for /metrics.

@@ -1,7 +1,9 @@
 #include "net/tcp/trace_file.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <fcntl.h>
+#include <filesystem>
 #include <limits>
 #include <map>
 #include <set>
@@ -32,6 +34,22 @@ std::string whole_lines(const std::string& path, const File& file) {
   std::string text(reinterpret_cast<const char*>(bytes.data()), bytes.size());
   text.resize(text.rfind('\n') + 1);  // npos + 1 is 0
   return text;
+}
+
+// Cuts the trace before the line that `damage` names. It is marked as ended first, so that a crash hides no gap.
+void cut_before(const std::string& path, const InputError& damage) {
+  constexpr std::string_view kLine = "line ";
+  const std::string& place = damage.place();
+  std::size_t line = 1;
+  if (place.starts_with(kLine)) std::from_chars(place.data() + kLine.size(), place.data() + place.size(), line);
+  std::error_code no_room;
+  std::filesystem::copy_file(path, path + ".damaged", std::filesystem::copy_options::overwrite_existing, no_room);
+  const File file(::open(path.c_str(), O_RDWR | O_CLOEXEC));
+  const std::string text = whole_lines(path, file);
+  std::size_t size = 0;
+  for (; line > 1; --line) size = text.find('\n', size) + 1;
+  static_cast<void>(::fchmod(file.descriptor(), mode_of(file) | kEnded));
+  if (!file.truncate(size)) throw EnvironmentError(path + ": cannot cut off the damage; move the trace away");
 }
 
 // Next steps of several traces, consumed in causal order; a step costs O(log traces).
@@ -118,6 +136,21 @@ TraceFile::TraceFile(const std::string& path, const world::Trace& header, std::u
     throw EnvironmentError(path + ": cannot write the trace; check that the disk has room");
   }
   if (size_ >= most_bytes_) end();
+}
+
+TraceFile TraceFile::recover(const std::string& path, const world::Trace& header, std::uint64_t durable_line,
+                             std::uint64_t most_bytes) {
+  try {
+    TraceFile trace(path, header, durable_line, most_bytes);
+    const bool lost_its_tail = !trace.ended_ && trace.lines_ > 0 && trace.lines_ < durable_line;
+    if (!lost_its_tail) return trace;
+  } catch (const InputError& damage) {
+    cut_before(path, damage);
+  }
+  TraceFile beginning(path, header, durable_line, most_bytes);
+  beginning.end();
+  beginning.failed_ = true;
+  return beginning;
 }
 
 void TraceFile::continue_from(const std::string& text, std::uint64_t durable_line) {

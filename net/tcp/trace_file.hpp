@@ -29,6 +29,11 @@ class TraceFile {
   TraceFile(const std::string& path, const world::Trace& header, std::uint64_t durable_line,
             std::uint64_t most_bytes = ~std::uint64_t{0});
 
+  // The same, but damage ends the trace instead of throwing: a trace is not synced, and a node does not depend on it.
+  // The sound beginning stays; the whole file is copied to PATH.damaged if there is room.
+  static TraceFile recover(const std::string& path, const world::Trace& header, std::uint64_t durable_line,
+                           std::uint64_t most_bytes = ~std::uint64_t{0});
+
   // The number of steps in the file, and how many payloads `process` sends in them.
   std::uint64_t lines() const { return lines_; }
   std::uint64_t payloads() const { return payloads_; }
@@ -38,7 +43,7 @@ class TraceFile {
   std::uint64_t append(const world::TraceStep& step, bool persists);
 
   bool ended() const { return ended_; }
-  bool failed() const { return failed_; }  // ended for want of room, in this process
+  bool failed() const { return failed_; }  // ended by damage or for want of room, in this process
 
  private:
   void continue_from(const std::string& text, std::uint64_t durable_line);

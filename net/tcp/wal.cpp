@@ -76,10 +76,8 @@ WalBatch WalEncoder::take() {
 WalFile::WalFile(const std::string& folder, const WalIdentity& identity, WalRecovery& recovery)
     : folder_(folder), path_(folder + "/wal.log") {
   std::error_code error;
-  if (std::filesystem::create_directories(folder, error)) {
+  if (std::filesystem::create_directories(folder, error))
     std::filesystem::permissions(folder, std::filesystem::perms::owner_all, error);
-    if (!sync_parent(folder)) refuse(folder, "cannot make the folder durable");
-  }
   lock_ = File(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   if (!lock_.is_open()) refuse(folder, "cannot use it as the folder of the log");
   if (::flock(lock_.descriptor(), LOCK_EX | LOCK_NB) != 0) refuse(folder, "another process uses this log");
@@ -95,6 +93,7 @@ WalFile::~WalFile() {
 }
 
 void WalFile::create(const WalIdentity& identity) {
+  if (!sync_ancestors(folder_)) refuse(folder_, "cannot make the folder durable");
   Bytes header;
   append_wal_header({identity, new_salt(), 1}, header);
   if (replace(header) != WalStatus::kOk) refuse(path_, "cannot create the log");

@@ -160,7 +160,8 @@ json parse_line(const std::string& text, const std::string& file, std::size_t li
     throw InputError(file, "line " + std::to_string(line),
                      "expected at most " + std::to_string(kDeepest) + " levels of nesting");
   json value = json::parse(text, nullptr, false);
-  if (!value.is_object())
+  // The parser takes a zero byte for the end, which would hide the steps behind a zeroed line break.
+  if (!value.is_object() || text.find('\0') != std::string::npos)
     throw InputError(file, "line " + std::to_string(line), "expected one JSON object a line, as in a trace");
   return value;
 }

@@ -72,6 +72,25 @@ TEST(TraceFile, RefusesWhatIsNoTrace) {
   EXPECT_THROW(TraceFile(path, header(), 0), InputError);
 }
 
+TEST(TraceFile, RecoveryKeepsWhatPrecedesZeroedBytesAndEnds) {
+  const TempFolder folder;
+  const std::string sound = folder.file("sound");
+  for (TraceFile file(sound, header(), 0); file.lines() < 4;) file.append(timer(1), true);
+  EXPECT_FALSE(TraceFile::recover(sound, header(), 4).ended());
+  std::string text;
+  std::getline(std::ifstream(sound), text, '\0');
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const std::string path = folder.file(std::to_string(at));
+    append_text(path, std::string(text).replace(at, 30, 30, '\0'));
+    const auto whole = static_cast<std::size_t>(std::ranges::count(text.substr(0, at), '\n'));
+    EXPECT_TRUE(TraceFile::recover(path, header(), 4).failed()) << at;
+    EXPECT_EQ(world::read_trace(path).steps.size(), whole == 0 ? 0 : whole - 1) << at;
+    const TraceFile again = TraceFile::recover(path, header(), 4);
+    EXPECT_TRUE(again.ended() && !again.failed()) << at;
+  }
+  EXPECT_EQ(std::filesystem::file_size(folder.file("0.damaged")), text.size());
+}
+
 TEST(TraceFile, KeepsTextsThatAreNoUtf8) {
   const TempFolder folder;
   const std::string path = folder.file("node.trace.jsonl");
