@@ -136,6 +136,10 @@ void add_shaper(Page& page, const ShaperMetrics& metrics) {
   page.single("shaped_in_flight", "gauge", "Messages under way in the shaped network.", metrics.held);
 }
 
+std::size_t server_count(const TransportMetrics& transport) {
+  return transport.node_count == 0 ? transport.peers.size() : std::min(transport.node_count, transport.peers.size());
+}
+
 }  // namespace
 
 std::string to_prometheus(const NodeMetrics& metrics, const MetricsLabels& labels, const ClockMetrics& clocks) {
@@ -150,19 +154,37 @@ std::string to_prometheus(const NodeMetrics& metrics, const MetricsLabels& label
   return page.take();
 }
 
+std::string overrides_to_prometheus(std::size_t count, const MetricsLabels& labels) {
+  Page page(labels);
+  page.single("unsafe_overrides", "gauge", "Settings that void the protocol's guarantees.", count);
+  return page.take();
+}
+
 // A trace that has ended stays so, and takes nothing from what the node does for others.
 bool is_healthy(const NodeMetrics& metrics) {
   return metrics.log.full == 0;
 }
 
 std::string to_health(const NodeMetrics& metrics, PeerIndex node) {
-  std::size_t up = 0;
-  for (PeerIndex peer = 0; peer < metrics.transport.peers.size(); ++peer)
-    if (peer != node && metrics.transport.peers[peer].up) ++up;
+  const std::size_t up = servers_up(metrics.transport);
+  const std::size_t servers = server_count(metrics.transport);
   const bool healthy = is_healthy(metrics);
   return fmt::format("{{\"status\": \"{}\", \"disk\": \"{}\", \"trace\": \"{}\", \"peers_up\": {}, \"peers\": {}}}\n",
                      healthy ? "ok" : "degraded", healthy ? "ok" : "full", metrics.trace_failed ? "ended" : "ok", up,
-                     std::max<std::size_t>(metrics.transport.peers.size(), 1) - 1);
+                     servers - (node < servers ? 1 : 0));
+}
+
+std::size_t servers_up(const TransportMetrics& transport) {
+  std::size_t up = 0;
+  for (std::size_t peer = 0; peer < server_count(transport); ++peer) up += transport.peers[peer].up ? 1U : 0U;
+  return up;
+}
+
+Readiness readiness_of(const NodeMetrics& metrics, PeerIndex node, std::size_t quorum) {
+  const std::size_t up = servers_up(metrics.transport) + (node < server_count(metrics.transport) ? 1 : 0);
+  const bool ready = is_healthy(metrics) && up >= quorum;
+  return {ready, fmt::format("{{\"status\": \"{}\", \"disk\": \"{}\", \"servers_up\": {}, \"quorum\": {}}}\n",
+                             ready ? "ready" : "not_ready", is_healthy(metrics) ? "ok" : "full", up, quorum)};
 }
 
 }  // namespace parley::tcp

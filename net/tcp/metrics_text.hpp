@@ -22,10 +22,22 @@ struct ClockMetrics {
 
 // Every sample bears the labels; those of one peer `peer` besides, those of one reason `reason`.
 std::string to_prometheus(const NodeMetrics& metrics, const MetricsLabels& labels, const ClockMetrics& clocks);
+// The gauge parley_unsafe_overrides, to follow that page.
+std::string overrides_to_prometheus(std::size_t count, const MetricsLabels& labels);
 
 // {"status": "ok", "disk": "ok", "trace": "ok", "peers_up": 3, "peers": 3}; "degraded" while the disk is "full". A
 // trace that has "ended" for want of room is no reason to send users elsewhere.
 std::string to_health(const NodeMetrics& metrics, PeerIndex node);
 bool is_healthy(const NodeMetrics& metrics);
+
+// Other servers that are connected. Clients do not count.
+std::size_t servers_up(const TransportMetrics& transport);
+
+// Ready: healthy, and connected to `quorum` servers, counting itself if it is one.
+struct Readiness {
+  bool ready = false;
+  std::string json;
+};
+Readiness readiness_of(const NodeMetrics& metrics, PeerIndex node, std::size_t quorum);
 
 }  // namespace parley::tcp

@@ -1,0 +1,27 @@
+// What a cluster file implies for its operator: how many servers it needs, and whether it overrides a safety rule.
+#pragma once
+
+#include <cstddef>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace parley::tcp {
+
+struct Cluster;
+
+// The protocol's quorum without overrides; n - t for a protocol that has none of its own.
+std::size_t quorum_of(const Cluster& cluster);
+
+// The parameters with which a built-in protocol departs from its specification, as a JSON object of their safe values.
+struct SafeValues {
+  std::string_view protocol;
+  std::string_view json;
+};
+std::span<const SafeValues> safe_values();
+
+// Each setting that voids the protocol's guarantees, as "name=value".
+std::vector<std::string> unsafe_overrides(const Cluster& cluster);
+
+}  // namespace parley::tcp
