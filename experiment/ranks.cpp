@@ -14,13 +14,14 @@ namespace parley::cli {
 
 namespace {
 
-// How many ranks the launchers of Open MPI, MPICH and Slurm say there are.
-bool is_launched_as_several() {
-  for (const char* name : {"OMPI_COMM_WORLD_SIZE", "PMI_SIZE", "PMIX_SIZE"}) {
-    const char* value = std::getenv(name);
-    if (value != nullptr && std::string_view(value) != "1") return true;
-  }
-  return false;
+// How many ranks the launcher says there are; nothing if it is a PMIx launcher that does not say. PMIx exports a rank
+// but no size. Slurm's count alone proves nothing: srun --mpi=none starts independent tasks.
+std::optional<std::string> launched_size() {
+  for (const char* name : {"OMPI_COMM_WORLD_SIZE", "PMI_SIZE"})
+    if (const char* value = std::getenv(name)) return value;
+  if (std::getenv("PMIX_RANK") == nullptr) return "1";
+  if (const char* value = std::getenv("SLURM_STEP_NUM_TASKS")) return value;
+  return std::nullopt;
 }
 
 #ifdef PARLEY_MPI
@@ -87,6 +88,16 @@ std::unique_ptr<Ranks> join() {
 
 #endif
 
+std::unique_ptr<Ranks> join_if_launched() {
+  const std::optional<std::string> expected = launched_size();
+  if (expected == "1") return nullptr;
+  std::unique_ptr<Ranks> joined = join();
+  if (joined->size() > 1) return joined;
+  if (!expected) return nullptr;
+  throw EnvironmentError("started as " + *expected +
+                         " ranks, but MPI sees one, so each would do the whole job; use this MPI's mpirun");
+}
+
 }  // namespace
 
 bool is_first_rank() {
@@ -96,7 +107,7 @@ bool is_first_rank() {
 }
 
 Ranks* ranks() {
-  static const std::unique_ptr<Ranks> joined = is_launched_as_several() ? join() : nullptr;
+  static const std::unique_ptr<Ranks> joined = join_if_launched();
   return joined.get();
 }
 

@@ -85,6 +85,19 @@ TEST_P(RanksTest, FindTheStatesThatOneProcessFinds) {
   }
 }
 
+// Without its own variables, mpirun gives each rank what srun --mpi=pmix does: a PMIx server and PMIX_RANK.
+TEST_P(RanksTest, ShareTheWorkUnderAPmixLauncher) {
+  if (std::system("command -v mpirun > /dev/null 2>&1") != 0) GTEST_SKIP() << "no mpirun";
+  for (const std::string& slurm : {std::string(), "SLURM_STEP_NUM_TASKS=" + std::to_string(GetParam())}) {
+    const json shared =
+        result_of(ranks() + " env -u OMPI_COMM_WORLD_SIZE -u OMPI_COMM_WORLD_RANK " + slurm, "--runs 7");
+    const std::string said = read_text(output());
+    if (said.find("built without MPI") != std::string::npos) GTEST_SKIP() << "built without MPI";
+    ASSERT_TRUE(shared.is_object()) << said;
+    EXPECT_EQ(said.find("agreement"), said.rfind("agreement")) << "more than one rank spoke:\n" << said;
+  }
+}
+
 TEST_P(RanksTest, RefuseWhatTheyDoNotShare) {
   if (std::system("command -v mpirun > /dev/null 2>&1") != 0) GTEST_SKIP() << "no mpirun";
   const std::string command = ranks() + " " + PARLEY_PROGRAM + " list > " + output().string() + " 2>&1";
