@@ -1,9 +1,11 @@
 // The CUDA backend is a library beside the program, loaded when it is first asked for and kept until the program ends.
+#include <cstdio>
 #include <dlfcn.h>
 #include <filesystem>
 
 #include "gpu/cuda/library.hpp"
 #include "gpu/cuda/timing.hpp"
+#include "gpu/self_check.hpp"
 
 namespace parley::gpu {
 
@@ -18,14 +20,23 @@ Loaded load() {
   std::error_code error;
   const std::filesystem::path program = std::filesystem::read_symlink("/proc/self/exe", error);
   const std::filesystem::path file = program.parent_path() / kCudaLibraryFile;
-  if (error || !std::filesystem::exists(file, error)) return {nullptr, "not built"};
+  if (error || !std::filesystem::exists(file, error))
+    return {nullptr,
+            "not built (install the CUDA toolkit, then: cmake -B build -DPARLEY_CUDA=ON && cmake --build build -t "
+            "parley_cuda)"};
   void* handle = dlopen(file.c_str(), RTLD_NOW | RTLD_LOCAL);
   // POSIX promises that this conversion works.
   const auto entry = handle == nullptr ? nullptr : reinterpret_cast<CudaLibraryEntry>(dlsym(handle, kCudaLibraryEntry));
-  if (entry == nullptr) return {nullptr, std::string("cannot load ") + kCudaLibraryFile};
+  if (entry == nullptr) return {nullptr, std::string("cannot load ") + kCudaLibraryFile + ": " + dlerror()};
   const CudaLibrary* library = entry();
-  if (library->interface_hash != PARLEY_CUDA_INTERFACE) return {nullptr, "built for another version of this program"};
-  return {library, {}};
+  if (library->interface_hash != PARLEY_CUDA_INTERFACE)
+    return {nullptr, "built for another version of this program (rebuild the target parley_cuda)"};
+  if (std::string absence = library->absence(); !absence.empty()) return {nullptr, std::move(absence)};
+  const std::unique_ptr<Backend> backend = library->make_backend();
+  const std::string fault = backend ? check_against_cpu(*backend) : "the device did not start";
+  if (fault.empty()) return {library, {}};
+  std::fprintf(stderr, "parley: warning: CUDA self-check: %s; using the CPU\n", fault.c_str());
+  return {nullptr, "self-check: " + fault};
 }
 
 const Loaded& loaded() {
@@ -36,7 +47,7 @@ const Loaded& loaded() {
 }  // namespace
 
 std::string cuda_absence() {
-  return loaded().library == nullptr ? loaded().absence : loaded().library->absence();
+  return loaded().absence;
 }
 
 std::unique_ptr<Backend> make_cuda_backend() {

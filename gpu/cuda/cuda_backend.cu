@@ -1,16 +1,22 @@
 // The backend of a CUDA device: batches run on two threads with a stream each, so that copies of one overlap with the
 // kernel of the other.
 #include <condition_variable>
+#include <cstdio>
 #include <set>
 
 #include "gpu/backend.hpp"
 #include "gpu/cpu/worker_pool.hpp"
 #include "gpu/cuda/device.inl.cuh"
 #include "gpu/cuda/library.hpp"
+#include "gpu/cuda/requirements.hpp"
 
 namespace parley::gpu {
 
 namespace {
+
+void warn(const std::exception& error) {
+  std::fprintf(stderr, "parley: warning: CUDA: %s; the device is no longer used\n", error.what());
+}
 
 Capabilities describe(const cudaDeviceProp& properties) {
   Capabilities capabilities;
@@ -61,7 +67,8 @@ class CudaBackend : public Backend {
     try {
       device_.run(batch);
       return true;
-    } catch (const std::exception&) {
+    } catch (const std::exception& error) {
+      warn(error);
       return false;
     }
   }
@@ -90,16 +97,25 @@ class CudaBackend : public Backend {
 std::string absence() {
   int devices = 0;
   const cudaError_t error = cudaGetDeviceCount(&devices);
-  if (error == cudaErrorInsufficientDriver) return "no driver";
-  if (error != cudaSuccess) return cudaGetErrorString(error);
-  return devices > 0 ? "" : "no device";
+  if (error == cudaErrorInsufficientDriver) {
+    int driver = 0;
+    cudaDriverGetVersion(&driver);
+    return cuda::driver_problem(driver, CUDART_VERSION);
+  }
+  if (error != cudaSuccess && error != cudaErrorNoDevice) return cudaGetErrorString(error);
+  if (devices == 0) return "no device (check nvidia-smi and CUDA_VISIBLE_DEVICES)";
+  cudaDeviceProp device{};
+  if (const cudaError_t failure = cudaGetDeviceProperties(&device, 0); failure != cudaSuccess)
+    return cudaGetErrorString(failure);
+  return cuda::device_problem(device.name, device.major, device.minor, device.memoryPoolsSupported != 0);
 }
 
 std::unique_ptr<Backend> make_backend() {
   if (!absence().empty()) return nullptr;
   try {
     return std::make_unique<CudaBackend>();
-  } catch (const cuda::CudaError&) {
+  } catch (const cuda::CudaError& error) {
+    warn(error);
     return nullptr;
   }
 }
@@ -111,7 +127,8 @@ std::optional<double> time_batch(const Batch& batch, int launches) {
     cuda::Device device(0);
     device.run(batch);  // warms up
     return device.run(batch, launches);
-  } catch (const cuda::CudaError&) {
+  } catch (const cuda::CudaError& error) {
+    warn(error);
     return std::nullopt;
   }
 }

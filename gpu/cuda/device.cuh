@@ -56,6 +56,19 @@ class Buffer {
   void* memory_ = nullptr;
 };
 
+// For keys: zeroed before the memory returns to the pool.
+template <class Value>
+class SecretBuffer : public Buffer<Value> {
+ public:
+  explicit SecretBuffer(std::span<const Value> values) : Buffer<Value>(values), bytes_(values.size_bytes()) {}
+  ~SecretBuffer() {
+    if (bytes_ > 0) cudaMemsetAsync(this->get(), 0, bytes_, cudaStreamPerThread);
+  }
+
+ private:
+  std::size_t bytes_;
+};
+
 using DeviceEntry = AffineCached<DeviceField>;
 
 // Keys and tables of a registry on the device.

@@ -60,6 +60,11 @@ std::vector<DeviceEntry> converted_table(std::span<const AffineCached<Field51>> 
 Device::Device(int index) : index_(index) {
   require(cudaSetDevice(index));
   require(cudaGetDeviceProperties(&properties_, index));
+  // At the default threshold of 0, the pool returns its memory at every synchronisation and each batch allocates anew.
+  cudaMemPool_t pool{};
+  std::uint64_t kept_bytes = properties_.totalGlobalMem / 8;
+  require(cudaDeviceGetDefaultMemPool(&pool, index));
+  require(cudaMemPoolSetAttribute(pool, cudaMemPoolAttrReleaseThreshold, &kept_bytes));
   const std::vector<DeviceEntry> base = converted_table(base_table<Field51>());
   base_ = std::make_unique<Buffer<DeviceEntry>>(std::span<const DeviceEntry>(base));
   require(cudaStreamSynchronize(cudaStreamPerThread));
@@ -142,8 +147,8 @@ double Device::run_one(const RegisteredVerifyBatch& batch, int launches) {
 }
 
 double Device::run_one(const MaskBatch& batch, int launches) {
-  const Buffer<Mask> masks(batch.masks);
-  const Buffer<std::uint64_t> start(batch.start);
+  const SecretBuffer<Mask> masks(batch.masks);
+  const SecretBuffer<std::uint64_t> start(batch.start);
   const Buffer<std::uint64_t> sum(batch.size());
   const std::size_t items = MaskKernel<Modulo64>::items(batch.size());
   const auto with = [&]<class G>(G) {

@@ -4,7 +4,9 @@
 #include <gtest/gtest.h>
 
 #include "gpu/batcher.hpp"
+#include "gpu/cuda/requirements.hpp"
 #include "gpu/dispatcher.hpp"
+#include "gpu/self_check.hpp"
 #include "gpu/workload.hpp"
 
 namespace parley::gpu {
@@ -158,6 +160,24 @@ TEST(Crossover, IsWhereTheAcceleratorWinsForGood) {
 
 TEST(Cuda, IsThereOrSaysWhatIsMissing) {
   EXPECT_EQ(cuda_absence().empty(), make_cuda_backend() != nullptr) << cuda_absence();
+}
+
+TEST(Cuda, NamesAnOldDriverOrDevice) {
+  EXPECT_TRUE(cuda::driver_problem(0, 13000).starts_with("no driver"));
+  EXPECT_TRUE(cuda::driver_problem(12040, 13000).starts_with("the driver is too old: it supports CUDA 12.4"));
+  EXPECT_TRUE(cuda::device_problem("V100", 7, 0, true).starts_with("V100 is sm_70"));
+  EXPECT_TRUE(cuda::device_problem("T4", 7, 5, false).starts_with("T4 has no memory pools"));
+  EXPECT_EQ(cuda::device_problem("T4", 7, 5, true), "");
+}
+
+TEST(SelfCheck, FindsOneWrongBitThatTheAcceleratorDoesNotReport) {
+  struct Unaware : Fragile {
+    using Fragile::Fragile;
+    Progress poll(Ticket) override { return Progress::kDone; }
+  };
+  Unaware wrong(1);
+  EXPECT_EQ(check_against_cpu(wrong), "the masked-sum kernel disagrees with the CPU");
+  EXPECT_EQ(check_against_cpu(*make_cpu_backend(1)), "");
 }
 
 TEST(Batcher, FillsUpOrRunsOutOfPatience) {

@@ -6,6 +6,7 @@
 
 #include "gpu/cuda/library.hpp"
 #include "gpu/dispatcher.hpp"
+#include "gpu/self_check.hpp"
 #include "gpu/workload.hpp"
 #include "tests/gpu/cuda_on_host.hpp"
 
@@ -22,6 +23,7 @@ class CudaBackend : public testing::Test {
     library_ = reinterpret_cast<CudaLibraryEntry>(dlsym(handle, kCudaLibraryEntry))();
     fail_ = reinterpret_cast<decltype(&cuda_on_host_fail)>(dlsym(handle, "cuda_on_host_fail"));
     calls_ = reinterpret_cast<decltype(&cuda_on_host_calls)>(dlsym(handle, "cuda_on_host_calls"));
+    wiped_ = reinterpret_cast<decltype(&cuda_on_host_wiped)>(dlsym(handle, "cuda_on_host_wiped"));
   }
 
   std::vector<std::uint8_t> expected(Operation operation, std::size_t size, const WorkloadOptions& options = {}) {
@@ -33,6 +35,7 @@ class CudaBackend : public testing::Test {
   const CudaLibrary* library_ = nullptr;
   decltype(&cuda_on_host_fail) fail_ = nullptr;
   decltype(&cuda_on_host_calls) calls_ = nullptr;
+  decltype(&cuda_on_host_wiped) wiped_ = nullptr;
   std::unique_ptr<Backend> cpu_ = make_inline_backend();
 };
 
@@ -76,6 +79,22 @@ TEST_F(CudaBackend, ComputesAllVariantsAsTheCpuDoes) {
       EXPECT_EQ(workload.output(), expected(operation, 4 * kSize, options)) << to_string(operation);
     }
   }
+}
+
+TEST_F(CudaBackend, PassesItsSelfCheckUnlessACallFails) {
+  const auto cuda = library_->make_backend();
+  EXPECT_EQ(check_against_cpu(*cuda), "");
+  fail_(1);
+  testing::internal::CaptureStderr();
+  EXPECT_EQ(check_against_cpu(*cuda), "the digest kernel failed");
+  EXPECT_NE(testing::internal::GetCapturedStderr().find("an error that was asked for"), std::string::npos);
+  fail_(0);
+}
+
+TEST_F(CudaBackend, WipesTheKeysAndTheInputOfAMaskedSum) {
+  const std::uint64_t before = wiped_();
+  ASSERT_TRUE(compute(*library_->make_backend(), Workload(Operation::kMask, kSize, {.masks = 3}).batch()));
+  EXPECT_EQ(wiped_() - before, 3 * sizeof(Mask) + kSize * sizeof(std::uint64_t));
 }
 
 TEST_F(CudaBackend, IsMeasuredAgainstTheCpu) {
@@ -129,7 +148,7 @@ TEST_F(CudaBackend, ItsWorkIsDoneByTheCpuThen) {
 }
 
 TEST_F(CudaBackend, ADeviceThatDoesNotStartIsNone) {
-  for (const std::uint64_t call : {1U, 2U, 3U, 4U, 5U}) {
+  for (const std::uint64_t call : {1U, 2U, 3U, 4U, 5U, 6U, 7U, 8U}) {
     fail_(call);
     EXPECT_EQ(library_->make_backend(), nullptr) << call;
     fail_(0);

@@ -68,7 +68,7 @@ constexpr Budget kBudgets[] = {
 TEST(CudaBudget, NoKernelSpillsOrOutgrowsItsRegisters) {
   if (std::string_view(PARLEY_PTXAS_LOG).empty()) GTEST_SKIP() << "the CUDA backend is not built";
   const auto uses = read_log(PARLEY_PTXAS_LOG);
-  for (const char* architecture : {"sm_80", "sm_90"}) {
+  for (const char* architecture : {"sm_75", "sm_80", "sm_90"}) {
     for (const Budget& budget : kBudgets) {
       std::size_t found = 0;
       for (const auto& [kernel, use] : uses) {
@@ -82,7 +82,7 @@ TEST(CudaBudget, NoKernelSpillsOrOutgrowsItsRegisters) {
       EXPECT_EQ(found, 1U) << budget.name << " " << architecture;
     }
   }
-  EXPECT_EQ(uses.size(), 2 * std::size(kBudgets)) << "a kernel has no budget";
+  EXPECT_EQ(uses.size(), 3 * std::size(kBudgets)) << "a kernel has no budget";
 }
 
 }  // namespace

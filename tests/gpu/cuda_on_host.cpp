@@ -41,6 +41,7 @@ Run find(std::string_view name) {
 struct Runtime {
   std::map<const void*, Run> kernels;  // by the address that the compiler gave each on the host
   std::atomic<std::uint64_t> calls = 0;
+  std::atomic<std::uint64_t> wiped = 0;
   std::atomic<std::uint64_t> failing = std::numeric_limits<std::uint64_t>::max();
   std::atomic<cudaError_t> last = cudaSuccess;
 };
@@ -71,6 +72,9 @@ void cuda_on_host_fail(std::uint64_t call) {
 }
 std::uint64_t cuda_on_host_calls() {
   return runtime().calls;
+}
+std::uint64_t cuda_on_host_wiped() {
+  return runtime().wiped;
 }
 
 // What nvcc makes of a kernel and of <<< >>>.
@@ -112,9 +116,28 @@ cudaError_t cudaGetDeviceCount(int* count) {
 }
 cudaError_t cudaGetDeviceProperties(cudaDeviceProp* properties, int) {
   *properties = {};
+  properties->major = 7;
+  properties->minor = 5;
+  properties->memoryPoolsSupported = 1;
   constexpr std::string_view kName = "the host";
   std::copy(kName.begin(), kName.end(), properties->name);
   return counted();
+}
+cudaError_t cudaDriverGetVersion(int* version) {
+  *version = CUDART_VERSION;
+  return cudaSuccess;
+}
+cudaError_t cudaDeviceGetDefaultMemPool(cudaMemPool_t* pool, int) {
+  *pool = nullptr;
+  return counted();
+}
+cudaError_t cudaMemPoolSetAttribute(cudaMemPool_t, cudaMemPoolAttr, void*) {
+  return counted();
+}
+cudaError_t cudaMemsetAsync(void* memory, int value, std::size_t size, cudaStream_t) {
+  std::memset(memory, value, size);
+  runtime().wiped += size;
+  return cudaSuccess;
 }
 const char* cudaGetErrorString(cudaError_t) {
   return "an error that was asked for";

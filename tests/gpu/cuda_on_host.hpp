@@ -8,4 +8,6 @@ extern "C" {
 void cuda_on_host_fail(std::uint64_t call);
 // That could have failed, so far.
 std::uint64_t cuda_on_host_calls();
+// Bytes of device memory that were overwritten, so far.
+std::uint64_t cuda_on_host_wiped();
 }
