@@ -7,6 +7,7 @@
 #include "gpu/arith/modular.hpp"
 #include "gpu/reed_solomon.hpp"
 #include "gpu/secrecy.hpp"
+#include "protocols/core/wipe.hpp"
 #include "protocols/crypto/backend_for.hpp"
 
 namespace parley::crypto {
@@ -17,7 +18,7 @@ using Coder = gpu::ReedSolomon<gpu::Binary8>;
 using gpu::Modulo61;
 
 void append(std::string& text, const Key& key) {
-  text.append(reinterpret_cast<const char*>(key.bytes.data()), key.bytes.size());
+  text.append(reinterpret_cast<const char*>(key.bytes.data()), key.bytes.size());  // iterators would make a copy
 }
 
 Key key_of(const Digest& digest) {
@@ -71,6 +72,8 @@ std::uint64_t multiply_add(std::uint64_t a, std::uint64_t b, std::uint64_t c) {
 
 Key derive_key(const Key& key, std::string_view purpose, std::uint64_t number) {
   std::string text("parley-derive-1");
+  text.reserve(text.size() + sizeof key + sizeof number + purpose.size());
+  const ScopedWipe wipe_text(text);
   append(text, key);
   std::array<char, 8> digits{};
   gpu::store_little(reinterpret_cast<std::uint8_t*>(digits.data()), number);
@@ -83,9 +86,12 @@ KeyPair key_pair(const Key& secret) {
 }
 
 std::optional<Key> agree(const KeyPair& own, const Key& theirs) {
-  const auto shared = gpu::x25519(own.secret.bytes, theirs.bytes);
+  auto shared = gpu::x25519(own.secret.bytes, theirs.bytes);
+  const ScopedWipe wipe_shared(shared);
   if (!shared) return std::nullopt;
   std::string text("parley-agree-1");
+  text.reserve(text.size() + 3 * sizeof(Key));
+  const ScopedWipe wipe_text(text);
   append(text, {*shared});
   append(text, std::min(own.public_key, theirs));
   append(text, std::max(own.public_key, theirs));
@@ -102,6 +108,8 @@ std::optional<std::string> unseal(const Key& key, std::uint64_t number, std::str
 
 Elements add_masks(const Elements& start, std::span<const Mask> masks) {
   std::vector<gpu::Mask> streams;
+  streams.reserve(masks.size());
+  const ScopedWipe wipe_streams(streams);
   for (const Mask& mask : masks) {
     gpu::Mask& stream = streams.emplace_back();
     std::copy(mask.key.bytes.begin(), mask.key.bytes.end(), stream.key.begin());
@@ -114,23 +122,25 @@ Elements add_masks(const Elements& start, std::span<const Mask> masks) {
 }
 
 std::vector<std::string> share_bytes(const Sharing& sharing, std::string_view secret, const Key& randomness) {
-  std::vector<std::uint8_t> data(secret.begin(), secret.end());
+  std::vector<std::uint8_t> data;
+  data.reserve(secret.size() * (sharing.holders + 1));
+  const ScopedWipe wipe_data(data);
+  data.assign(secret.begin(), secret.end());
   data.resize(secret.size() * sharing.threshold);
   const std::size_t words = (data.size() - secret.size() + 7) / 8;
-  const gpu::Mask stream{[&] {
-    gpu::Bytes32 key{};
-    std::copy(randomness.bytes.begin(), randomness.bytes.end(), key.begin());
-    return key;
-  }()};
+  gpu::Mask stream{randomness.bytes};
+  const ScopedWipe wipe_stream(stream);
   Elements drawn(words, 0);
+  const ScopedWipe wipe_drawn(drawn);
   const std::shared_ptr<gpu::Backend> backend = backend_for(data.size());
   gpu::compute(*backend, gpu::MaskBatch{gpu::Group::kModulo64, {&stream, 1}, Elements(words, 0), drawn});
   for (std::size_t at = secret.size(); at < data.size(); ++at) {
     const std::size_t place = at - secret.size();
     data[at] = static_cast<std::uint8_t>(drawn[place / 8] >> (8 * (place % 8)));
   }
-  const std::vector<std::uint8_t> parity =
+  std::vector<std::uint8_t> parity =
       Coder(sharing.threshold, sharing.holders + 1).encode(*backend, data, secret.size());
+  const ScopedWipe wipe_parity(parity);
   data.insert(data.end(), parity.begin(), parity.end());
   std::vector<std::string> shares;
   for (std::size_t holder = 1; holder <= sharing.holders; ++holder) {

@@ -14,10 +14,6 @@ Key key_from(std::string_view text) {
   return key;
 }
 
-std::string text_of(const Key& key) {
-  return {key.bytes.begin(), key.bytes.end()};
-}
-
 // A secret of `user` from the shares that others revealed.
 std::optional<Key> recover(const Config& config, const Server& server, ProcessId user) {
   const auto revealed = server.shares.find(user);
@@ -25,7 +21,8 @@ std::optional<Key> recover(const Config& config, const Server& server, ProcessId
   std::vector<crypto::Fragment> shares;
   for (const auto& [holder, share] : revealed->second)
     if (share.size() == kSecretBytes) shares.push_back({holder_of(holder), share});
-  const auto secret = crypto::recover_bytes(sharing_of(config), shares);
+  auto secret = crypto::recover_bytes(sharing_of(config), shares);
+  const crypto::ScopedWipe wipe_secret(secret);
   return secret ? std::optional(key_from(*secret)) : std::nullopt;
 }
 
@@ -39,15 +36,20 @@ Secrets secrets_of(const Key& seed) {
 SealedShares seal_shares(const Config& config, ProcessId self, const Key& seed,
                          const std::map<ProcessId, Peer>& peers) {
   const Secrets secrets = secrets_of(seed);
-  const std::vector<std::string> shares =
-      crypto::share_bytes(sharing_of(config), text_of(secrets.mask.secret) + text_of(secrets.own_mask),
-                          crypto::derive_key(seed, "sharing"));
+  std::array<char, 2 * kSecretBytes> both{};
+  const crypto::ScopedWipe wipe_both(both);
+  std::ranges::copy(secrets.own_mask.bytes, std::ranges::copy(secrets.mask.secret.bytes, both.begin()).out);
+  Key randomness = crypto::derive_key(seed, "sharing");
+  const crypto::ScopedWipe wipe_randomness(randomness);
+  std::vector<std::string> shares = crypto::share_bytes(sharing_of(config), {both.data(), both.size()}, randomness);
+  const crypto::ScopedWipe wipe_shares(shares);
   SealedShares sealed;
   for (const auto& [id, peer] : peers) {
     const std::string& share = shares[holder_of(id)];
     if (id == self) {
       sealed[id] = share;  // never leaves the user
-    } else if (const auto key = crypto::agree(secrets.channel, peer.channel)) {
+    } else if (auto key = crypto::agree(secrets.channel, peer.channel)) {
+      const crypto::ScopedWipe wipe_key(key);
       sealed[id] = crypto::seal(*key, self.value, share);
     }
   }
@@ -56,16 +58,21 @@ SealedShares seal_shares(const Config& config, ProcessId self, const Key& seed,
 
 std::optional<std::string> unseal_share(const crypto::KeyPair& channel, ProcessId from, const Peer& peer,
                                         const std::string& sealed) {
-  const auto key = crypto::agree(channel, peer.channel);
+  auto key = crypto::agree(channel, peer.channel);
+  const crypto::ScopedWipe wipe_key(key);
   auto share = key ? crypto::unseal(*key, from.value, sealed) : std::nullopt;
-  return share && share->size() == 2 * kSecretBytes ? share : std::nullopt;
+  return share && share->size() == 2 * kSecretBytes ? std::move(share) : std::nullopt;
 }
 
 std::vector<crypto::Mask> pair_masks(const crypto::KeyPair& mask, ProcessId user,
                                      const std::map<ProcessId, Key>& others) {
   std::vector<crypto::Mask> masks;
-  for (const auto& [id, key] : others)
-    if (const auto shared = crypto::agree(mask, key)) masks.push_back({*shared, user > id});
+  masks.reserve(others.size() + 1);  // with room for the user's own
+  for (const auto& [id, key] : others) {
+    auto shared = crypto::agree(mask, key);
+    if (shared) masks.push_back({*shared, user > id});
+    crypto::wipe(shared);
+  }
   return masks;
 }
 

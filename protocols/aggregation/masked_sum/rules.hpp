@@ -6,6 +6,7 @@
 #include <string>
 
 #include "protocols/aggregation/masked_sum/masked_sum.hpp"
+#include "protocols/core/wipe.hpp"
 
 namespace parley::masked_sum {
 
@@ -39,6 +40,12 @@ struct Secrets {
   crypto::KeyPair channel;
   crypto::KeyPair mask;
   Key own_mask;
+
+  ~Secrets() {
+    crypto::wipe(channel);
+    crypto::wipe(mask);
+    crypto::wipe(own_mask);
+  }
 };
 Secrets secrets_of(const Key& seed);
 

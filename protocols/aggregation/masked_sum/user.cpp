@@ -13,6 +13,10 @@ Key draw_seed(const Config& config, std::uint64_t round, Context<Protocol>& cont
   return config.fixed_keys ? fixed_seed(context.self(), round) : aggregation::draw_key(context);
 }
 
+void wipe_shares(User& user) {
+  for (auto& [id, peer] : user.peers) crypto::wipe(peer.share);
+}
+
 void take_roster(const Config& config, User& user, const Roster& roster, Context<Protocol>& context) {
   if (!user.peers.empty() || roster.adverts.size() < threshold(config)) return;
   std::map<ProcessId, Peer> peers;
@@ -46,12 +50,14 @@ void contribute(const Config& config, State& state, const Entrusted& entrusted, 
     peers.emplace(id, Peer{peer->second.channel, peer->second.mask, std::move(*share)});
   }
   if (peers.size() < threshold(config)) return;
+  wipe_shares(user);
   user.peers = std::move(peers);
   user.contributed = true;
   std::map<ProcessId, Key> others;
   for (const auto& [id, peer] : user.peers)
     if (id != context.self()) others.emplace(id, peer.mask);
   std::vector<crypto::Mask> masks = pair_masks(secrets.mask, context.self(), others);
+  const crypto::ScopedWipe wipe_masks(masks);
   masks.push_back({secrets.own_mask, false});
   const Elements input =
       aggregation::input_of(aggregation::workload_of(config), context.self(), user.round, state.progress.last());
@@ -115,7 +121,9 @@ void learn(const Config& config, State& state, const Missed& missed, Context<Pro
 }  // namespace
 
 void enter_round(const Config& config, State& state, std::uint64_t round, Context<Protocol>& context) {
-  const Key seed = config.reuse_keys && state.user.round > 0 ? state.user.seed : draw_seed(config, round, context);
+  Key seed = config.reuse_keys && state.user.round > 0 ? state.user.seed : draw_seed(config, round, context);
+  const crypto::ScopedWipe wipe_seed(seed);
+  wipe_shares(state.user);
   state.user = {};
   state.user.round = round;
   state.user.seed = seed;
