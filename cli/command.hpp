@@ -26,6 +26,8 @@ struct StoreCommand {
   std::uint32_t value_bytes = 100;
   std::filesystem::path history;  // where to write it; empty: nowhere
   std::filesystem::path judge;    // a history to judge instead of a run; empty: none
+  std::vector<std::string> allowed_hosts;
+  std::filesystem::path token_file;
 };
 
 struct Command {

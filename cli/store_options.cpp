@@ -23,6 +23,10 @@ void add_gateway_options(CLI::App& verb, Command& command) {
   add_common_options(verb, command);
   verb.add_option("--http", command.http, "serve HTTP with JSON at HOST:PORT")->check(not_empty("an address"));
   verb.add_option("--lines", command.lines, "serve the line protocol at HOST:PORT")->check(not_empty("an address"));
+  verb.add_option("--allow-host", command.store.allowed_hosts, "accept this name in Host and Origin; repeatable")
+      ->allow_extra_args(false);
+  verb.add_option("--token-file", command.store.token_file, "require the token in this file from clients")
+      ->check(path_name());
 }
 
 void add_load_options(CLI::App& verb, Command& command) {

@@ -12,6 +12,7 @@
 #include "cli/cluster_experiment.hpp"
 #include "cli/link_shape.hpp"
 #include "net/store/fenced_session.hpp"
+#include "net/tcp/cluster_rules.hpp"
 #include "protocols/core/error.hpp"
 
 namespace parley::cli {
@@ -138,6 +139,8 @@ std::size_t StoreCluster::text_bytes() const {
 void StoreCluster::run(double seconds, std::function<void()> on_end) {
   on_end_ = std::move(on_end);
   begin_ = std::chrono::steady_clock::now();
+  for (const std::string& setting : tcp::unsafe_overrides(cluster_))
+    fmt::print(stderr, "parley: warning: unsafe override {}; acknowledged writes may be lost\n", setting);
   if (local_) local_->start();
   pool_.start();
   watch(seconds);
@@ -159,10 +162,21 @@ void StoreCluster::watch(double seconds) {
   timer_.async_wait([this, seconds](const boost::system::error_code& error) {
     if (error || ended_) return;
     if (local_) watch_servers();
+    watch_answers();
     const std::chrono::duration<double> used = std::chrono::steady_clock::now() - begin_;
     if (stop_.load() || !failure_.empty() || (seconds > 0 && used.count() >= seconds)) return end();
     watch(seconds);
   });
+}
+
+void StoreCluster::watch_answers() {
+  const store::PoolMetrics metrics = pool_.metrics();
+  const bool silent = metrics.unanswered > 0;
+  if (std::exchange(silent_, silent) == silent) return;
+  if (!silent) return fmt::print(stderr, "parley: the cluster answers again\n");
+  fmt::print(stderr,
+             "parley: warning: requests time out, with {} of {} sessions open; check that {} servers run with {}\n",
+             metrics.open, metrics.sessions, tcp::quorum_of(cluster_), cluster_.file);
 }
 
 void StoreCluster::watch_servers() {

@@ -64,6 +64,7 @@ class StoreCluster {
   void open_sessions(const Command& command);
   void watch(double seconds);
   void watch_servers();
+  void watch_answers();
 
   const std::atomic<bool>& stop_;
   const bool outlives_servers_;         // serves on with those that are left: `load` would measure something else
@@ -80,6 +81,7 @@ class StoreCluster {
   std::unique_ptr<LocalCluster> local_;
   std::function<void()> on_end_;
   std::chrono::steady_clock::time_point begin_;
+  bool silent_ = false;  // as last reported
   bool ended_ = false;
   std::string failure_;
 };

@@ -8,6 +8,8 @@
 #include "net/store/http_gateway.hpp"
 #include "net/store/line_server.hpp"
 #include "support/error.hpp"
+#include "net/tcp/cluster_rules.hpp"
+#include "protocols/core/error.hpp"
 
 namespace parley::cli {
 namespace {
@@ -17,23 +19,37 @@ std::string at_port(tcp::Address address, std::uint16_t port) {
   return tcp::to_text(address);
 }
 
+store::GatewayOptions read_access(const StoreCommand& command) {
+  store::GatewayOptions options{.hosts = {.check_host = true}};
+  for (const std::string& host : command.allowed_hosts) {
+    const std::optional<std::string> name = http::host_name(host);
+    if (!name)
+      throw InputError("command line", "--allow-host", "expected a host name such as kv.example, found " + host);
+    options.hosts.allowed.push_back(*name);
+  }
+  if (!command.token_file.empty()) options.token = http::read_token_file(command.token_file.string());
+  return options;
+}
+
 }  // namespace
 
 int run_gateway(const Command& command, const std::atomic<bool>& stop) {
   if (command.http.empty() && command.lines.empty())
     throw InputError("command line", "gateway", "expected --http HOST:PORT, --lines HOST:PORT or both");
+  store::GatewayOptions options = read_access(command.store);
   StoreCluster cluster(command, stop);
+  options.quorum = tcp::quorum_of(cluster.cluster());
   const store::ServerLimits limits{.text_bytes = cluster.text_bytes()};
   std::unique_ptr<store::HttpGateway> http;
   std::unique_ptr<store::LineServer> lines;
   if (!command.http.empty()) {
     const tcp::Address address = tcp::parse_address(command.http, "--http", "");
-    http = std::make_unique<store::HttpGateway>(cluster.io(), address, cluster.pool(), limits);
+    http = std::make_unique<store::HttpGateway>(cluster.io(), address, cluster.pool(), limits, options);
     say("http://{}/kv/KEY\n", at_port(address, http->port()));
   }
   if (!command.lines.empty()) {
     const tcp::Address address = tcp::parse_address(command.lines, "--lines", "");
-    lines = std::make_unique<store::LineServer>(cluster.io(), address, cluster.pool(), limits);
+    lines = std::make_unique<store::LineServer>(cluster.io(), address, cluster.pool(), limits, options.token);
     say("lines {}\n", at_port(address, lines->port()));
   }
   flush_output();

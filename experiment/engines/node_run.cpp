@@ -9,8 +9,12 @@
 #include <nlohmann/json.hpp>
 
 #include "experiment/result.hpp"
+#include "cli/output.hpp"
+#include "cli/result.hpp"
+#include "faults/json_text.hpp"
+#include "net/http/http_server.hpp"
 #include "net/tcp/clock_watch.hpp"
-#include "net/tcp/http_server.hpp"
+#include "net/tcp/cluster_rules.hpp"
 #include "net/tcp/metrics_text.hpp"
 #include "net/tcp/wal_format.hpp"
 #include "support/json_text.hpp"
@@ -113,6 +117,9 @@ void NodeRun::observe(const tcp::Cluster& cluster, std::function<tcp::NodeMetric
       {{"cluster", cluster.id},
        {"protocol", cluster.protocol},
        {"address", options_.id < cluster.node_count ? tcp::to_text(cluster.addresses[options_.id]) : "a client"}});
+  for (const std::string& setting : tcp::unsafe_overrides(cluster))
+    log_.write(tcp::EventLevel::kWarning, "unsafe_override",
+               {{"setting", setting}, {"do", "remove it from the cluster file: it voids the protocol's guarantees"}});
   if (has_empty_log(options_))
     log_.write(tcp::EventLevel::kWarning, "empty_log",
                {{"do",
@@ -151,12 +158,18 @@ void NodeRun::serve_metrics(const tcp::Cluster& cluster) {
   };
   if (options_.metrics.host.empty()) return;
   const tcp::MetricsLabels labels{cluster.id, cluster.protocol, options_.id};
-  const auto respond = [this, labels, clocks](const tcp::HttpRequest& request) -> tcp::HttpAnswer {
-    if (request.path == "/metrics")
-      return {
-          .type = "text/plain; version=0.0.4",
-          .body = tcp::to_prometheus(metrics_(), labels, {std::chrono::steady_clock::now() - begin_, clocks->jumps()})};
-    if (request.path != "/healthz") return {.status = 404, .body = "there are /metrics and /healthz\n"};
+  const std::string overrides = tcp::overrides_to_prometheus(tcp::unsafe_overrides(cluster).size(), labels);
+  const std::size_t quorum = tcp::quorum_of(cluster);
+  const auto respond = [this, labels, clocks, overrides, quorum](const tcp::HttpRequest& request) -> tcp::HttpAnswer {
+    if (request.path == "/metrics") {
+      const tcp::ClockMetrics times{std::chrono::steady_clock::now() - begin_, clocks->jumps()};
+      return {.type = "text/plain; version=0.0.4", .body = tcp::to_prometheus(metrics_(), labels, times) + overrides};
+    }
+    if (request.path == "/readyz") {
+      const tcp::Readiness readiness = tcp::readiness_of(metrics_(), options_.id, quorum);
+      return {.status = readiness.ready ? 200U : 503U, .type = "application/json", .body = readiness.json};
+    }
+    if (request.path != "/healthz") return {.status = 404, .body = "there are /metrics, /healthz and /readyz\n"};
     const tcp::NodeMetrics now = metrics_();
     return {.status = tcp::is_healthy(now) ? 200U : 503U,
             .type = "application/json",

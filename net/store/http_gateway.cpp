@@ -5,25 +5,13 @@
 #include <utility>
 #include <variant>
 
-#include <boost/asio/write.hpp>
-#include <boost/beast/core/flat_buffer.hpp>
-#include <boost/beast/core/tcp_stream.hpp>
-#include <boost/beast/http/parser.hpp>
-#include <boost/beast/http/read.hpp>
-#include <boost/beast/http/string_body.hpp>
-#include <boost/beast/http/write.hpp>
-
 #include "net/store/http_request.hpp"
 #include "net/store/patient_request.hpp"
-#include "net/tcp/http_server.hpp"
+#include "net/store/precondition.hpp"
+#include "net/tcp/metrics_text.hpp"
 
 namespace parley::store {
 namespace {
-
-namespace beast = boost::beast;
-namespace http = beast::http;
-using Socket = boost::asio::ip::tcp::socket;
-using boost::system::error_code;
 
 std::string metrics_page(const PoolMetrics& metrics) {
   std::string page;
@@ -35,6 +23,7 @@ std::string metrics_page(const PoolMetrics& metrics) {
   add("answers_total", "counter", "Answers in time.", metrics.answered);
   add("given_up_total", "counter", "Requests without an answer in time.", metrics.given_up);
   add("sessions", "gauge", "Client processes behind this gateway.", metrics.sessions);
+  add("sessions_open", "gauge", "Those that the cluster has opened.", metrics.open);
   add("sessions_busy", "gauge", "Those with a request under way.", metrics.busy);
   add("requests_waiting", "gauge", "Requests that wait for a session.", metrics.waiting);
   return page;
@@ -49,142 +38,108 @@ HttpReply health_page(const PoolMetrics& metrics) {
                            metrics.unanswered)};
 }
 
-// Kept alive by its pending operation alone: there is one at any time.
-class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
- public:
-  HttpConnection(Socket socket, std::unique_ptr<Place> place, SessionPool& pool, const ServerLimits& limits)
-      : stream_(std::move(socket)),
-        place_(std::move(place)),
-        pool_(pool),
-        limits_(limits),
-        request_(stream_.get_executor(), pool, limits.patience) {
-    wait_for_client();
-  }
+HttpReply ready_page(const SessionPool& pool, std::size_t quorum) {
+  const auto not_ready = [](std::string_view why) {
+    return HttpReply{503, fmt::format("{{\"status\": \"not_ready\", \"reason\": \"{}\"}}\n", why)};
+  };
+  const PoolMetrics metrics = pool.metrics();
+  if (metrics.open == 0) return not_ready("no session is open yet");
+  if (tcp::servers_up(pool.session(0).metrics().transport) < quorum) return not_ready("no quorum is connected");
+  if (metrics.unanswered > 0) return not_ready("the cluster does not answer");
+  return {200, "{\"status\": \"ready\"}\n"};
+}
 
-  // Whoever says nothing has more time than who has begun to speak.
-  void read() {
-    if (buffer_.size() > 0) return read_header();  // it came with the last request
-    stream_.expires_after(limits_.idle);
-    stream_.async_read_some(buffer_.prepare(kPiece), [self = shared_from_this()](error_code error, std::size_t size) {
-      self->buffer_.commit(size);
-      if (!error) self->read_header();
-    });
+http::Response as_response(HttpReply reply) {
+  return {.status = reply.status, .body = std::move(reply.body)};
+}
+
+// One HTTP request to a key. A conditional write reads the key, then writes by compare-and-set on what it read, so that
+// the condition holds at the moment of the write.
+class KeyExchange : public std::enable_shared_from_this<KeyExchange> {
+ public:
+  KeyExchange(PatientRequest store, Request request, Precondition condition, http::Server::Reply reply)
+      : store_(std::move(store)), request_(std::move(request)), condition_(condition), reply_(std::move(reply)) {}
+
+  void start() {
+    if (!condition_.can_fail()) return ask(request_, &KeyExchange::finish);
+    ask({Call::kGet, {request_.text.name, {}, {}}}, &KeyExchange::on_current);
   }
 
  private:
-  static constexpr std::size_t kPiece = 4096;
-
-  static std::string_view view(beast::string_view text) { return {text.data(), text.size()}; }
-
-  void wait_for_client() {
-    place_->wait([this] { stream_.close(); });
-  }
-
-  void read_header() {
-    constexpr std::size_t kTexts = 2;
-    parser_.emplace();
-    parser_->header_limit(static_cast<std::uint32_t>((8U << 10U) + 3 * limits_.text_bytes));
-    parser_->body_limit(kTexts * kMostEscaped * limits_.text_bytes + 256);
-    stream_.expires_after(limits_.request);  // for the body too
-    http::async_read_header(stream_, buffer_, *parser_, [self = shared_from_this()](error_code error, std::size_t) {
-      if (error) return self->refuse(error);
-      const bool asks = beast::iequals(self->parser_->get()[http::field::expect], "100-continue");
-      asks ? self->invite_body() : self->read_body();
+  void ask(Request request, void (KeyExchange::*next)(const Answer&)) {
+    store_.ask(std::move(request), [self = shared_from_this(), next](const auto& answer, const std::string& why) {
+      answer ? (*self.*next)(*answer) : self->reply_(as_response(http_error(504, why)));
     });
   }
 
-  void invite_body() {
-    static constexpr std::string_view kGoOn = "HTTP/1.1 100 Continue\r\n\r\n";
-    boost::asio::async_write(stream_, boost::asio::buffer(kGoOn),
-                             [self = shared_from_this()](error_code error, std::size_t) {
-                               if (!error) self->read_body();
-                             });
+  void on_current(const Answer& current) {
+    if (const unsigned status = condition_.failure(!current.text.empty()); status != 0)
+      return reply_(http::error_response(status, "the condition in If-Match or If-None-Match does not hold"));
+    if (request_.call == Call::kGet) return finish(current);
+    const bool differs = request_.call == Call::kCompareAndSet && request_.text.expected != current.text;
+    if (differs || attempts_left_-- == 0) return finish({false, 0, current.text});
+    ask({Call::kCompareAndSet, {request_.text.name, request_.text.value, current.text}}, &KeyExchange::on_swap);
   }
 
-  void read_body() {
-    http::async_read(stream_, buffer_, *parser_, [self = shared_from_this()](error_code error, std::size_t) {
-      error ? self->refuse(error) : self->take();
-    });
-  }
+  void on_swap(const Answer& answer) { answer.done ? finish(answer) : on_current(answer); }
+  void finish(const Answer& answer) { reply_(as_response(write_http(request_, answer))); }
 
-  void refuse(const error_code& error) {
-    const unsigned status = tcp::http_status_of(error);
-    if (status == 0) return;
-    keep_alive_ = is_head_ = false;
-    reply(http_error(status, status == 400
-                                 ? "expected a request of HTTP/1.1"
-                                 : "expected a shorter request; the cluster's parameter text_bytes is the limit"));
-  }
-
-  void take() {
-    const auto& message = parser_->get();
-    keep_alive_ = message.keep_alive();
-    is_head_ = message.method() == http::verb::head;
-    stream_.expires_never();  // the request has a limit of its own
-    const std::string_view target = view(message.target());
-    if (!target.starts_with("/kv/")) return answer_operator(target.substr(0, target.find('?')));
-    HttpRequest read = read_http(view(message.method_string()), target, message.body(), limits_.text_bytes);
-    if (auto* refused = std::get_if<HttpReply>(&read)) return reply(std::move(*refused));
-    const Request request = std::get<Request>(std::move(read));
-    place_->work();
-    request_.ask(request, [self = shared_from_this(), request](const auto& answer, const std::string& why) {
-      self->reply(answer ? write_http(request, *answer) : http_error(504, why));
-    });
-  }
-
-  void answer_operator(std::string_view path) {
-    if (path == "/metrics") return reply({200, metrics_page(pool_.metrics())}, "text/plain; version=0.0.4");
-    if (path == "/healthz") return reply(health_page(pool_.metrics()));
-    reply(http_error(404, "expected /kv/KEY, /kv/KEY/cas, /healthz or /metrics"));
-  }
-
-  void reply(HttpReply reply, const char* type = "application/json") {
-    wait_for_client();
-    response_ = {};
-    response_.result(reply.status);
-    response_.version(11);
-    response_.set(http::field::content_type, type);
-    response_.keep_alive(keep_alive_);
-    response_.body() = std::move(reply.body);
-    response_.prepare_payload();
-    if (is_head_) response_.body().clear();  // the length stays
-    stream_.expires_after(limits_.request);
-    http::async_write(stream_, response_, [self = shared_from_this()](error_code error, std::size_t) {
-      if (!error && self->keep_alive_) return self->read();
-      error_code ignored;
-      self->stream_.socket().shutdown(Socket::shutdown_send, ignored);
-      self->read_to_the_end();
-    });
-  }
-
-  // To close with something unread would take the answer from the client.
-  void read_to_the_end() {
-    buffer_.clear();
-    stream_.async_read_some(buffer_.prepare(kPiece), [self = shared_from_this()](error_code error, std::size_t) {
-      if (!error) self->read_to_the_end();
-    });
-  }
-
-  beast::tcp_stream stream_;
-  std::unique_ptr<Place> place_;
-  SessionPool& pool_;
-  ServerLimits limits_;
-  PatientRequest request_;
-  beast::flat_buffer buffer_;
-  std::optional<http::request_parser<http::string_body>> parser_;
-  http::response<http::string_body> response_;
-  bool keep_alive_ = false;
-  bool is_head_ = false;
+  PatientRequest store_;
+  Request request_;
+  Precondition condition_;
+  http::Server::Reply reply_;
+  int attempts_left_ = 16;
 };
+
+struct GatewayRoutes {
+  boost::asio::io_context& io;
+  SessionPool& pool;
+  ServerLimits limits;
+  GatewayOptions options;
+
+  void operator()(const http::Request& request, const http::Server::Reply& reply) const {
+    const bool is_probe = request.path == "/healthz" || request.path == "/readyz";
+    if (const auto refusal = http::check_bearer(request, options.token); refusal && !is_probe) return reply(*refusal);
+    if (request.path.starts_with("/kv/")) return serve_key(request, reply);
+    if (!is_probe && request.path != "/metrics")
+      return reply(http::error_response(404, "expected /kv/KEY, /kv/KEY/cas, /healthz, /readyz or /metrics"));
+    if (!request.is_read()) return reply(http::method_not_allowed("GET, HEAD"));
+    if (!is_probe) return reply({200, "text/plain; version=0.0.4", metrics_page(pool.metrics())});
+    reply(as_response(request.path == "/readyz" ? ready_page(pool, options.quorum) : health_page(pool.metrics())));
+  }
+
+  void serve_key(const http::Request& request, const http::Server::Reply& reply) const {
+    // Storing a part as the whole value would lose data (RFC 9110, 14.5).
+    if (request.field("content-range")) return reply(http::error_response(400, "expected no Content-Range"));
+    if (http::to_lower(request.field("content-encoding").value_or("identity")) != "identity")
+      return reply(http::error_response(415, "expected no Content-Encoding", {{"Accept-Encoding", "identity"}}));
+    HttpRequest read = read_http(request.method, request.path, request.body, limits.text_bytes);
+    if (auto* refused = std::get_if<HttpReply>(&read)) {
+      http::Response response = as_response(std::move(*refused));
+      if (response.status == 405) response.fields["Allow"] = allowed_methods(request.path);
+      return reply(response);
+    }
+    std::make_shared<KeyExchange>(PatientRequest(io.get_executor(), pool, limits.patience),
+                                  std::get<Request>(std::move(read)), Precondition(request), reply)
+        ->start();
+  }
+};
+
+http::ServerOptions server_options(const ServerLimits& limits, const GatewayOptions& options) {
+  constexpr std::size_t kTexts = 2;
+  return {.connections = limits.connections,
+          .header_bytes = static_cast<std::uint32_t>((8U << 10U) + 3 * limits.text_bytes),
+          .body_bytes = kTexts * kMostEscaped * limits.text_bytes + 256,
+          .idle_timeout = limits.idle,
+          .request_timeout = limits.request,
+          .keep_alive = true,
+          .hosts = options.hosts};
+}
 
 }  // namespace
 
 HttpGateway::HttpGateway(boost::asio::io_context& io, const tcp::Address& listen, SessionPool& pool,
-                         const ServerLimits& limits)
-    : listener_(io, listen, limits.connections, [&pool, limits](Socket socket, std::unique_ptr<Place> place) {
-        error_code ignored;
-        socket.set_option(boost::asio::ip::tcp::no_delay(true), ignored);
-        std::make_shared<HttpConnection>(std::move(socket), std::move(place), pool, limits)->read();
-      }) {}
+                         const ServerLimits& limits, const GatewayOptions& options)
+    : Server(io, listen, server_options(limits, options), GatewayRoutes{io, pool, limits, options}) {}
 
 }  // namespace parley::store

@@ -75,6 +75,10 @@ std::optional<std::string> percent_decode(std::string_view text) {
   return decoded;
 }
 
+std::string_view allowed_methods(std::string_view path) {
+  return path.substr(kPrefix.size()).ends_with(kCas) ? "POST" : "GET, HEAD, PUT, DELETE";
+}
+
 HttpReply http_error(unsigned status, std::string_view why) {
   return {status, faults::write_json({{"error", why}}) + "\n"};
 }

@@ -21,6 +21,9 @@ using HttpRequest = std::variant<Request, HttpReply>;
 // `target` is the path with what follows it. REQUIRES: it begins with /kv/.
 HttpRequest read_http(std::string_view method, std::string_view target, std::string_view body, std::size_t most_bytes);
 
+// For the Allow field. REQUIRES: `path` begins with /kv/.
+std::string_view allowed_methods(std::string_view path);
+
 HttpReply http_error(unsigned status, std::string_view why);
 HttpReply write_http(const Request& request, const Answer& answer);
 

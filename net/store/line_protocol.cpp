@@ -8,6 +8,8 @@
 #include <nlohmann/json.hpp>
 
 #include "support/json_text.hpp"
+#include "faults/json_text.hpp"
+#include "net/http/message.hpp"
 
 namespace parley::store {
 namespace {
@@ -87,6 +89,10 @@ Line parse_line(std::string_view line) {
   if ((name == "SET" || name == "CAS") && words->back().empty())
     return LineError{"expected a value that is not empty; DEL removes a key"};
   return request_of(*std::move(words));
+}
+
+bool looks_like_http(std::string_view line) {
+  return line.substr(line.rfind(' ') + 1).starts_with("HTTP/") || http::to_lower(line.substr(0, 5)) == "host:";
 }
 
 std::string format_answer(Call call, const Answer& answer) {

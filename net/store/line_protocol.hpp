@@ -31,6 +31,10 @@ using Line = std::variant<Request, LineCommand, LineError>;
 // `line` is without its end.
 Line parse_line(std::string_view line);
 
+// Whether a line that is no command is the request line or Host field of HTTP. A web page can make a browser post to
+// any port, with commands in the body.
+bool looks_like_http(std::string_view line);
+
 // Without the end of the line.
 std::string format_answer(Call call, const Answer& answer);
 

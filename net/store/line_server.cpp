@@ -9,6 +9,7 @@
 #include <boost/asio/read_until.hpp>
 #include <boost/asio/write.hpp>
 
+#include "net/http/access.hpp"
 #include "net/store/line_protocol.hpp"
 #include "net/store/patient_request.hpp"
 #include "support/overloaded.hpp"
@@ -22,10 +23,12 @@ using boost::system::error_code;
 // Kept alive by its pending operation alone: there is one at any time.
 class LineConnection : public std::enable_shared_from_this<LineConnection> {
  public:
-  LineConnection(Socket socket, std::unique_ptr<Place> place, SessionPool& pool, const ServerLimits& limits)
+  LineConnection(Socket socket, std::unique_ptr<Place> place, SessionPool& pool, const ServerLimits& limits,
+                 std::string token)
       : socket_(std::move(socket)),
         place_(std::move(place)),
         limits_(limits),
+        awaited_token_(std::move(token)),
         idle_(socket_.get_executor()),
         request_(socket_.get_executor(), pool, limits.patience) {
     wait_for_client();
@@ -33,7 +36,7 @@ class LineConnection : public std::enable_shared_from_this<LineConnection> {
 
   void read() {
     constexpr std::size_t kWords = 4;
-    const std::size_t longest = kWords * (kMostEscaped * limits_.text_bytes + 8);
+    const std::size_t longest = kWords * (kMostEscaped * limits_.text_bytes + 8) + awaited_token_.size();
     watch();
     boost::asio::async_read_until(socket_, boost::asio::dynamic_buffer(buffer_, longest), '\n',
                                   [self = shared_from_this()](error_code error, std::size_t size) {
@@ -65,12 +68,21 @@ class LineConnection : public std::enable_shared_from_this<LineConnection> {
     std::string line = buffer_.substr(0, size - 1);
     buffer_.erase(0, size);
     if (line.ends_with('\r')) line.pop_back();
+    if (!awaited_token_.empty()) return authenticate(line);
     std::visit(Overloaded{[&](Request& request) { ask(std::move(request)); },
-                          [&](LineError& error) { write("ERROR " + error.why); },
+                          [&](LineError& error) {
+                            looks_like_http(line) ? end("this port does not serve HTTP") : write("ERROR " + error.why);
+                          },
                           [&](LineCommand command) {
                             if (command == LineCommand::kPing) write("PONG");
                           }},
                parsed_ = parse_line(line));
+  }
+
+  void authenticate(std::string_view line) {
+    if (!http::tokens_equal(line, "AUTH " + awaited_token_)) return end("expected AUTH and the gateway's token");
+    awaited_token_.clear();
+    write("OK");
   }
 
   void ask(Request request) {
@@ -101,6 +113,7 @@ class LineConnection : public std::enable_shared_from_this<LineConnection> {
   Socket socket_;
   std::unique_ptr<Place> place_;
   ServerLimits limits_;
+  std::string awaited_token_;
   boost::asio::steady_timer idle_;
   PatientRequest request_;
   std::string buffer_;
@@ -111,11 +124,11 @@ class LineConnection : public std::enable_shared_from_this<LineConnection> {
 }  // namespace
 
 LineServer::LineServer(boost::asio::io_context& io, const tcp::Address& listen, SessionPool& pool,
-                       const ServerLimits& limits)
-    : listener_(io, listen, limits.connections, [&pool, limits](Socket socket, std::unique_ptr<Place> place) {
+                       const ServerLimits& limits, const std::string& token)
+    : listener_(io, listen, limits.connections, [&pool, limits, token](Socket socket, std::unique_ptr<Place> place) {
         error_code ignored;
         socket.set_option(boost::asio::ip::tcp::no_delay(true), ignored);
-        std::make_shared<LineConnection>(std::move(socket), std::move(place), pool, limits)->read();
+        std::make_shared<LineConnection>(std::move(socket), std::move(place), pool, limits, token)->read();
       }) {}
 
 }  // namespace parley::store

@@ -1,7 +1,7 @@
 // Serves the line protocol (line_protocol.hpp) on a TCP port. Requests of one connection are carried out one after the
 // other, those of several at once, as far as there are sessions.
 //
-// Whoever can reach the port can read and write: it is meant for loopback or an inner network. Memory is bounded by the
+// With a token, the first line must be "AUTH token". HTTP closes the connection. Memory is bounded by the
 // number of connections, and for each by its longest line, beyond which it is closed. A request that has no answer in
 // time is answered by ERROR.
 //
@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 
 #include "net/store/listener.hpp"
 #include "net/store/server_limits.hpp"
@@ -20,7 +21,8 @@ class LineServer {
  public:
   // Throws EnvironmentError when the address cannot be listened on. Port 0: any. `pool` must outlive all connections,
   // so the run of the context.
-  LineServer(boost::asio::io_context& io, const tcp::Address& listen, SessionPool& pool, const ServerLimits& limits);
+  LineServer(boost::asio::io_context& io, const tcp::Address& listen, SessionPool& pool, const ServerLimits& limits,
+             const std::string& token = {});
 
   std::uint16_t port() const { return listener_.port(); }
 

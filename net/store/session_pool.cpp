@@ -37,6 +37,8 @@ void SessionPool::dispatch() {
 }
 
 void SessionPool::on_ready(std::size_t index) {
+  ++open_;
+  unanswered_ = 0;  // opening took an answer from the cluster
   slots_[index].busy = false;
   dispatch();
 }
@@ -71,7 +73,8 @@ void SessionPool::stop(std::chrono::milliseconds limit, std::function<void()> do
 
 PoolMetrics SessionPool::metrics() const {
   const auto busy = std::count_if(slots_.begin(), slots_.end(), [](const Slot& slot) { return slot.busy; });
-  return {last_, answered_, given_up_, unanswered_, slots_.size(), static_cast<std::size_t>(busy), queue_.size()};
+  return {last_,         answered_, given_up_, unanswered_, slots_.size(), static_cast<std::size_t>(busy),
+          queue_.size(), open_};
 }
 
 }  // namespace parley::store

@@ -26,6 +26,7 @@ struct PoolMetrics {
   std::size_t sessions = 0;
   std::size_t busy = 0;
   std::size_t waiting = 0;
+  std::size_t open = 0;  // sessions that have become ready
 };
 
 class SessionPool {
@@ -75,6 +76,7 @@ class SessionPool {
   std::vector<Slot> slots_;
   std::deque<Waiting> queue_;
   Ticket last_ = 0;
+  std::size_t open_ = 0;
   bool stopping_ = false;
   std::uint64_t answered_ = 0;
   std::uint64_t given_up_ = 0;

@@ -37,7 +37,8 @@ std::string ask_http(std::uint16_t port, const std::string& head, const std::str
   boost::asio::ip::tcp::socket socket(io);
   socket.connect({boost::asio::ip::address_v4::loopback(), port});
   std::ostringstream request;
-  request << head << " HTTP/1.1\r\nHost: h\r\nConnection: close\r\nContent-Length: " << body.size() << "\r\n\r\n"
+  request << head << " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nContent-Length: " << body.size()
+          << "\r\n\r\n"
           << body;
   boost::asio::write(socket, boost::asio::buffer(request.str()));
   std::string answer;

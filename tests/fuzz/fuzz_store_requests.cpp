@@ -2,6 +2,8 @@
 #include <string>
 #include <string_view>
 
+#include "net/http/access.hpp"
+#include "net/http/request_reader.hpp"
 #include "net/store/http_request.hpp"
 #include "net/store/line_protocol.hpp"
 #include "support/check.hpp"
@@ -11,11 +13,27 @@ namespace {
 
 constexpr std::size_t kMost = 64;
 
+void read_as_http(std::string input) {
+  using namespace parley::http;
+  RequestReader reader(256, kMost);
+  if (reader.read(input) != RequestReader::Progress::kDone) return;
+  const Request& request = reader.request();
+  parley::check(request.body.size() <= kMost, "a body keeps to its limit");
+  parley::check(request.host.empty() || host_name(request.host), "an accepted host has a name");
+  static_cast<void>(check_sender(request, {true, {"h"}}, "", true));
+  static_cast<void>(check_bearer(request, "t"));
+}
+
 }  // namespace
 
 std::vector<parley::fuzz::Input> parley::fuzz::fuzz_seeds() {
-  return {input_of("SET colour \"light blue\""), input_of("CAS colour \"\" red"), input_of("a%20b"),
-          input_of(R"({"expected": "old", "value": "new"})"), input_of(R"({"value": null})")};
+  return {input_of("SET colour \"light blue\""),
+          input_of("CAS colour \"\" red"),
+          input_of("a%20b"),
+          input_of(R"({"expected": "old", "value": "new"})"),
+          input_of(R"({"value": null})"),
+          input_of("PUT http://[::1]:80/kv/a?b HTTP/1.1\r\nHost: h\r\nOrigin: http://h\r\nAuthorization: Bearer t\r\n"
+                   "Transfer-Encoding: chunked\r\n\r\n1\r\na\r\n0\r\n\r\n")};
 }
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
@@ -37,5 +55,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       check(refusal_of(*request, kMost).empty(), "a request that is read is one that the store takes");
   }
   static_cast<void>(read_http("GET", "/kv/" + text, "", kMost));
+  read_as_http(text);
   return 0;
 }

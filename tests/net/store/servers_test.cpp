@@ -196,6 +196,71 @@ TEST_F(HttpGatewayTest, IsHealthyWhileTheClusterAnswers) {
   EXPECT_TRUE(http(socket, "GET /healthz").starts_with("HTTP/1.1 200"));
 }
 
+class ConditionalRequests : public HttpGatewayTest {
+ protected:
+  static std::string request(const std::string& head, const std::string& field, const std::string& body) {
+    return head + " HTTP/1.1\r\nHost: h\r\n" + field + "\r\nContent-Length: " + std::to_string(body.size()) +
+           "\r\n\r\n" + body;
+  }
+  std::string status(const std::string& head, const std::string& field, const std::string& body = {}) {
+    Socket socket(io);
+    socket.connect(loopback(patient.port()));
+    return talk(socket, request(head, field, body), "\r\n\r\n").substr(9, 3);
+  }
+  HttpGateway patient{io, {"127.0.0.1", 0}, pool, {}};
+};
+
+TEST_F(ConditionalRequests, WriteOnlyIfTheConditionHolds) {
+  EXPECT_EQ(status("PUT /kv/a", "If-Match: *", R"({"value": "0"})"), "412");
+  EXPECT_EQ(status("GET /kv/a", "If-Match: *"), "404");
+  EXPECT_EQ(status("PUT /kv/a", "If-None-Match: *", R"({"value": "1"})"), "200");
+  EXPECT_EQ(status("PUT /kv/a", "If-None-Match: *", R"({"value": "2"})"), "412");
+  EXPECT_EQ(status("DELETE /kv/a", "If-Match: \"tag\""), "412");
+  EXPECT_EQ(status("POST /kv/a/cas", "If-Match: *", R"({"expected": "0", "value": "3"})"), "409");
+  EXPECT_EQ(status("PUT /kv/a", "Content-Range: bytes 0-13/99", R"({"value": "4"})"), "400");
+  EXPECT_EQ(status("GET /kv/a", "If-None-Match: *"), "304");
+  EXPECT_EQ(store.texts["a"], "1");
+  EXPECT_EQ(status("DELETE /kv/a", "If-Match: *"), "200");
+  EXPECT_EQ(store.texts["a"], "");
+}
+
+TEST_F(ConditionalRequests, LoseARaceWithoutOverwriting) {
+  Socket socket(io);
+  socket.connect(loopback(patient.port()));
+  boost::asio::write(socket, boost::asio::buffer(request("PUT /kv/a", "If-None-Match: *", R"({"value": "late"})")));
+  ASSERT_TRUE(run_until(io, [&] { return !store.pending.empty(); }));
+  store.texts["a"] = "first";
+  EXPECT_TRUE(talk(socket, "", "}\n").starts_with("HTTP/1.1 412"));
+  EXPECT_EQ(store.texts["a"], "first");
+}
+
+TEST_F(HttpGatewayTest, NamesTheAllowedMethods) {
+  Socket socket = connect();
+  EXPECT_NE(http(socket, "DELETE /metrics").find("\r\nAllow: GET, HEAD\r\n"), std::string::npos);
+  EXPECT_NE(http(socket, "GET /kv/a/cas").find("\r\nAllow: POST\r\n"), std::string::npos);
+  EXPECT_NE(http(socket, "POST /kv/cas").find("\r\nAllow: GET, HEAD, PUT, DELETE\r\n"), std::string::npos);
+}
+
+TEST_F(LineServerTest, RunsNoCommandFromTheBodyOfAnHttpRequest) {
+  Socket socket = connect();
+  EXPECT_EQ(line(socket, "SET version HTTP/1.1"), "OK\n");
+  EXPECT_EQ(talk(socket, "POST / HTTP/1.1\r\nHost: h\r\n\r\nSET a 1\n", "OK\n"),
+            "ERROR this port does not serve HTTP\n");
+  EXPECT_FALSE(store.texts.contains("a"));
+}
+
+TEST_F(ServersTest, LinesNeedTheTokenFirst) {
+  const LineServer server(io, {"127.0.0.1", 0}, pool, {}, "secret");
+  const auto session = [&](const std::string& lines) {
+    Socket socket(io);
+    socket.connect(loopback(server.port()));
+    return talk(socket, lines, "NONE\n");
+  };
+  EXPECT_EQ(session("SET a 1\nGET b\n"), "ERROR expected AUTH and the gateway's token\n");
+  EXPECT_EQ(session("AUTH secreT\nSET a 1\n"), "ERROR expected AUTH and the gateway's token\n");
+  EXPECT_EQ(session("AUTH secret\r\nGET a\n"), "OK\nNONE\n");
+}
+
 TEST_F(ServersTest, APortInUseIsAnErrorThatSaysSo) {
   const LineServer first(io, {"127.0.0.1", 0}, pool, limits);
   EXPECT_THROW(HttpGateway(io, {"127.0.0.1", first.port()}, pool, limits), EnvironmentError);

@@ -8,7 +8,7 @@
 #include <boost/asio/read.hpp>
 #include <boost/asio/write.hpp>
 
-#include "net/tcp/http_server.hpp"
+#include "net/http/http_server.hpp"
 #include "net/tcp/metrics_text.hpp"
 #include "support/error.hpp"
 

@@ -1,11 +1,11 @@
-#include "net/store/listener.hpp"
+#include "net/http/listener.hpp"
 
 #include <chrono>
 #include <utility>
 
 #include "net/tcp/listen.hpp"
 
-namespace parley::store {
+namespace parley::http {
 
 using Socket = boost::asio::ip::tcp::socket;
 using boost::system::error_code;
@@ -72,4 +72,4 @@ void Listener::accept_later() {
   }));
 }
 
-}  // namespace parley::store
+}  // namespace parley::http

@@ -1,9 +1,5 @@
-// A small HTTP/1.1 server for what operators ask a node, and for pages on loopback: GET, HEAD and, where a body is
-// allowed, POST; one answer a connection.
-//
-// Whoever can reach it can ask: it is meant for loopback or an inner network. Memory is bounded by the number of
-// connections (32; beyond it they are closed at once), their requests by HttpLimits and five seconds. What is no
-// request is answered with 400, one that is too long with 431 or 413.
+// The server of server.hpp for handlers that answer at once: GET, HEAD and, where a body is allowed, POST. It closes
+// the connection after each response.
 //
 // Thread safety: none; construct, destroy and run on the io_context's thread.
 #pragma once
@@ -11,16 +7,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
-#include <memory>
 #include <string>
 #include <string_view>
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
-#include <boost/asio/steady_timer.hpp>
 #include <boost/system/error_code.hpp>
 
-#include "net/tcp/guard.hpp"
+#include "net/http/server.hpp"
 #include "net/tcp/transport_types.hpp"
 
 namespace parley::tcp {
@@ -49,28 +43,12 @@ struct HttpLimits {
 // nobody to tell.
 unsigned http_status_of(const boost::system::error_code& error);
 
-class HttpServer {
+class HttpServer : public http::Server {
  public:
   using Respond = std::function<HttpAnswer(const HttpRequest&)>;
 
   // Throws EnvironmentError when the address cannot be listened on. Port 0: any.
   HttpServer(boost::asio::io_context& io, const Address& listen, Respond respond, const HttpLimits& limits = {});
-
-  std::uint16_t port() const;
-
-  // Accepts nobody any more; answers under way end by themselves.
-  void stop();
-
- private:
-  void accept();
-  void accept_later();
-
-  boost::asio::ip::tcp::acceptor acceptor_;
-  boost::asio::steady_timer pause_;
-  std::shared_ptr<const Respond> respond_;
-  HttpLimits limits_;
-  std::shared_ptr<std::size_t> open_ = std::make_shared<std::size_t>(0);  // connections
-  LifeGuard guard_;
 };
 
 }  // namespace parley::tcp
