@@ -29,20 +29,24 @@
           },
           "spec": {
             "terminationGracePeriodSeconds": 10,
+            "automountServiceAccountToken": false,
+            "securityContext": {"runAsNonRoot": true, "runAsUser": 10001, "runAsGroup": 10001, "fsGroup": 10001},
             "containers": [
               {
                 "name": "node",
                 "image": "parley:latest",
                 "imagePullPolicy": "IfNotPresent",
-                "command": ["sh", "-c", "exec parley node --cluster /etc/parley/cluster.json --id ${HOSTNAME##*-} --key /etc/parley-keys/${HOSTNAME##*-}.key --out /var/lib/parley --metrics 0.0.0.0:9100"],
+                "env": [{"name": "NODE_ID", "valueFrom": {"fieldRef": {"fieldPath": "metadata.labels['apps.kubernetes.io/pod-index']"}}}],
+                "command": ["sh", "-c", "exec parley node --cluster /etc/parley/cluster.json --id $NODE_ID --key /etc/parley-key/node.key --out /var/lib/parley --metrics 0.0.0.0:9100"],
                 "ports": [{"name": "peers", "containerPort": 7000}, {"name": "metrics", "containerPort": 9100}],
-                "readinessProbe": {"httpGet": {"path": "/healthz", "port": "metrics"}, "periodSeconds": 2},
+                "startupProbe": {"httpGet": {"path": "/metrics", "port": "metrics"}, "periodSeconds": 2, "failureThreshold": 60},
+                "readinessProbe": {"httpGet": {"path": "/readyz", "port": "metrics"}, "periodSeconds": 2},
                 "livenessProbe": {"httpGet": {"path": "/metrics", "port": "metrics"}, "periodSeconds": 10, "failureThreshold": 3},
                 "resources": {"requests": {"cpu": "100m", "memory": "64Mi"}, "limits": {"memory": "512Mi"}},
                 "securityContext": {"allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true},
                 "volumeMounts": [
                   {"name": "cluster", "mountPath": "/etc/parley", "readOnly": true},
-                  {"name": "keys", "mountPath": "/etc/parley-keys", "readOnly": true},
+                  {"name": "keys", "mountPath": "/etc/parley-key/node.key", "subPathExpr": "$(NODE_ID).key", "readOnly": true},
                   {"name": "data", "mountPath": "/var/lib/parley"}
                 ]
               }

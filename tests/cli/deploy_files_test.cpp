@@ -59,6 +59,10 @@ TEST_F(DeployFiles, KubernetesObjectsFitTogether) {
   for (const json& mount : container.at("volumeMounts")) EXPECT_EQ(volumes.erase(mount.at("name")), 1U);
   EXPECT_TRUE(volumes.empty());
   EXPECT_EQ(pod.at("spec").at("volumes").at(1).at("secret").at("defaultMode"), 0400);
+  EXPECT_EQ(container.at("readinessProbe").at("httpGet").at("path"), "/readyz");
+  EXPECT_EQ(service.at("spec").at("publishNotReadyAddresses"), true) << "pods need each other to become ready";
+  const std::string id = container.at("env").at(0).at("name");
+  EXPECT_EQ(container.at("volumeMounts").at(1).at("subPathExpr"), "$(" + id + ").key") << "its own key only";
   expect_options_of_node(container.at("command").at(2));
 }
 
