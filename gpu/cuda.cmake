@@ -1,6 +1,6 @@
 # The CUDA backend is a library of its own, which the program loads where it is there (gpu/cuda_library.cpp): compiling
 # it takes minutes, and nothing else waits for it. It is built with everything else where nvcc compiles a small kernel
-# for both architectures; a missing nvcc, or one that does not work, is no error and no warning.
+# for all architectures; a missing nvcc, or one that does not work, is no error and no warning.
 
 # What both sides must agree on; a library that was built from other headers is not used.
 file(GLOB interface CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.hpp ${CMAKE_CURRENT_SOURCE_DIR}/arith/*.hpp
@@ -22,7 +22,7 @@ endif()
 get_filename_component(cuda_root ${PARLEY_NVCC} DIRECTORY)
 find_library(PARLEY_CUDART cudart_static HINTS ${cuda_root}/../lib64 ${cuda_root}/../targets/x86_64-linux/lib)
 set(nvcc ${CMAKE_CXX_COMPILER_LAUNCHER} ${PARLEY_NVCC} -ccbin ${CMAKE_CXX_COMPILER} -std=c++20 -O3
-    --expt-relaxed-constexpr -Xcompiler -fPIC
+    --expt-relaxed-constexpr -Xcompiler -fPIC -gencode arch=compute_75,code=sm_75
     -gencode arch=compute_80,code=sm_80 -gencode arch=compute_90,code=[sm_90,compute_90] -I${PROJECT_SOURCE_DIR})
 if(NOT PARLEY_CUDART)
   return()
@@ -32,7 +32,7 @@ if(NOT "${PARLEY_NVCC_TRIED}" STREQUAL "${PARLEY_NVCC}")
     COMMAND ${nvcc} -c ${PROJECT_SOURCE_DIR}/bench/gpu/field_cost.cu -o ${CMAKE_CURRENT_BINARY_DIR}/tried.o
     RESULT_VARIABLE status OUTPUT_QUIET ERROR_QUIET TIMEOUT 300)
   string(COMPARE EQUAL "${status}" 0 works)
-  set(PARLEY_NVCC_WORKS ${works} CACHE INTERNAL "nvcc compiles a kernel for sm_80 and sm_90")
+  set(PARLEY_NVCC_WORKS ${works} CACHE INTERNAL "nvcc compiles a kernel for sm_75, sm_80 and sm_90")
   set(PARLEY_NVCC_TRIED ${PARLEY_NVCC} CACHE INTERNAL "The nvcc of which this is known")
 endif()
 if(NOT PARLEY_NVCC_WORKS)
@@ -49,7 +49,7 @@ add_custom_command(
   DEPFILE ${object}.d
   DEPENDS cuda/cuda_backend.cu cuda/compile.sh
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
-  COMMENT "Compiling the CUDA kernels for sm_80 and sm_90"
+  COMMENT "Compiling the CUDA kernels for sm_75, sm_80 and sm_90"
   VERBATIM)
 add_library(parley_cuda SHARED ${object} batch.cpp ed25519/key_registry.cpp)
 set_target_properties(parley_cuda PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR} LINKER_LANGUAGE CXX
