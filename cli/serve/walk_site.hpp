@@ -16,8 +16,6 @@
 
 #include "checker/explore/walk.hpp"
 #include "experiment/experiment.hpp"
-#include "net/tcp/http_server.hpp"
-#include "cli/experiment.hpp"
 #include "net/http/http_server.hpp"
 
 namespace parley::cli {

@@ -8,12 +8,9 @@
 
 #include "experiment/cluster/cluster_experiment.hpp"
 #include "experiment/cluster/link_shape.hpp"
-#include "support/error.hpp"
-#include "cli/cluster_experiment.hpp"
-#include "cli/link_shape.hpp"
 #include "net/store/fenced_session.hpp"
 #include "net/tcp/cluster_rules.hpp"
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
 
 namespace parley::cli {
 namespace {

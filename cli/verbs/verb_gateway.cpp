@@ -7,9 +7,8 @@
 #include "cli/verbs/store_cluster.hpp"
 #include "net/store/http_gateway.hpp"
 #include "net/store/line_server.hpp"
-#include "support/error.hpp"
 #include "net/tcp/cluster_rules.hpp"
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
 
 namespace parley::cli {
 namespace {

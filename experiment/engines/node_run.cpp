@@ -9,9 +9,6 @@
 #include <nlohmann/json.hpp>
 
 #include "experiment/result.hpp"
-#include "cli/output.hpp"
-#include "cli/result.hpp"
-#include "faults/json_text.hpp"
 #include "net/http/http_server.hpp"
 #include "net/tcp/clock_watch.hpp"
 #include "net/tcp/cluster_rules.hpp"

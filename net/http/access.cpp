@@ -5,7 +5,7 @@
 #include <fstream>
 #include <sodium/utils.h>
 
-#include "protocols/core/error.hpp"
+#include "support/error.hpp"
 
 namespace parley::http {
 namespace {

@@ -7,9 +7,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "support/json_text.hpp"
-#include "faults/json_text.hpp"
 #include "net/http/message.hpp"
+#include "support/json_text.hpp"
 
 namespace parley::store {
 namespace {

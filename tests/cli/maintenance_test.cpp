@@ -4,7 +4,7 @@
 #include <memory>
 #include <sys/socket.h>
 
-#include "cli/cluster_folder.hpp"
+#include "experiment/cluster/cluster_folder.hpp"
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/cluster_rules.hpp"
 #include "net/tcp/file.hpp"

@@ -8,7 +8,7 @@
 #include "protocols/consensus/hotstuff/hotstuff.hpp"
 #include "protocols/consensus/pbft/pbft.hpp"
 #include "protocols/consensus/raft/raft.hpp"
-#include "tests/store/fake_session.hpp"
+#include "tests/net/store/fake_session.hpp"
 
 namespace parley::store {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "net/http/access.hpp"
 #include "net/http/request_reader.hpp"
-#include "protocols/core/error.hpp"
-#include "tests/tcp/temp_folder.hpp"
+#include "support/error.hpp"
+#include "tests/net/tcp/temp_folder.hpp"
 
 namespace parley::http {
 namespace {

@@ -9,8 +9,8 @@
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/cluster_rules.hpp"
 #include "net/tcp/file.hpp"
-#include "protocols/core/error.hpp"
-#include "tests/tcp/temp_folder.hpp"
+#include "support/error.hpp"
+#include "tests/net/tcp/temp_folder.hpp"
 
 namespace parley::tcp {
 namespace {

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "net/world/step.hpp"
-#include "tests/hotstuff/statements.hpp"
+#include "tests/protocols/consensus/hotstuff/statements.hpp"
 
 namespace parley::hotstuff::testing {
 namespace {
