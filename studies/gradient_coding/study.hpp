@@ -1,4 +1,4 @@
-// Gradients summed up in spite of stragglers, with short messages: A. Munim, A.
+// Gradients summed up in spite of stragglers, with short messages: Munim,
 // Ramamoorthy, "communication-efficient approximate gradient coding" (arXiv
 // 2603.22514). Their claims are the study's questions; their formulas were not
 // available, so the codes are RECON (code.hpp).

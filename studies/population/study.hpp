@@ -1,4 +1,4 @@
-// Population protocols over ordered agents: M. Blondin, M. Cadilhac, T. Courchesne, L. Guillou, C. Mascle, I. Vialard
+// Population protocols over ordered agents: Blondin, Cadilhac, Courchesne, Guillou, Mascle, Vialard
 // (arXiv 2605.09937, ICALP 2026). Theirs is the theorem that IO-PP[<], where agents are ordered and only one of two
 // changes state, recognises exactly the languages of DA, the unambiguous star-free ones.
 //

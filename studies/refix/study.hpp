@@ -1,6 +1,6 @@
 // Local verification with two and three labels, and verifiers that survive errors in the labels.
 //
-// Source: P. Garncarek, T. Jurdzinski, D. R. Kowalski, S. Pramanick, "Error-resilient distributed local verification",
+// Source: Garncarek, Jurdzinski, Kowalski, Pramanick, "Error-resilient distributed local verification",
 // arXiv 2603.20831. Its full text was not available: the claims are the public abstract's, the constructions are
 // reconstructions (RECON), each marked where it is defined.
 //

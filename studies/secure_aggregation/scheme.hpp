@@ -2,7 +2,7 @@
 // over F_q, and whatever a user holds or hears is a linear form of them (L = 1; longer inputs repeat it symbol by
 // symbol).
 //
-// Z. Zhang, Z. Li, X. Li, K. Wan, D. W. K. Ng, G. Caire, "information-theoretic decentralized secure aggregation"
+// Zhang, Li, Li, Wan, Ng, Caire, "information-theoretic decentralized secure aggregation"
 // (arXiv 2508.00596): each user must learn the sum of all inputs, and together with T colluders nothing else.
 //
 //   plain        X_k = W_k

@@ -1,4 +1,4 @@
-// Adding up inputs without a server and without telling them: Z. Zhang, Z. Li, X. Li, K. Wan, D. W. K. Ng, G. Caire,
+// Adding up inputs without a server and without telling them: Zhang, Li, Li, Wan, Ng, Caire,
 // information-theoretic decentralized secure aggregation with collusion (arXiv 2508.00596, IEEE JSAC). Theirs are the
 // model, and the theorem that per input symbol one sent symbol, one key symbol a user, and K-1 independent key symbols
 // are needed and are enough. The scheme (scheme.hpp) is RECON.

@@ -1,4 +1,4 @@
-// Gradient descent in spite of stragglers, with short messages (A. Munim, A. Ramamoorthy, "Communication-efficient
+// Gradient descent in spite of stragglers, with short messages (Munim, Ramamoorthy, "Communication-efficient
 // approximate gradient coding", arXiv 2603.22514; the idea is that of R. Tandon et al., "Gradient coding", ICML 2017).
 // Process 0 is the server, the others are workers, each of which holds some chunks of the data. In each round
 //

@@ -1,7 +1,7 @@
 // A gradient code: what workers send, how the server decodes, and how far off
 // it is.
 //
-// A. Munim, A. Ramamoorthy, "communication-efficient approximate gradient
+// Munim, Ramamoorthy, "communication-efficient approximate gradient
 // coding" (arXiv 2603.22514). Their formulas were not available; all of this is
 // RECON (card 3).
 //

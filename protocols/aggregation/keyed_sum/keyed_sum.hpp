@@ -1,5 +1,5 @@
-// Decentralised secure aggregation with information-theoretic security against any number of colluding users (Z. Zhang,
-// Z. Li, X. Li, K. Wan, D. W. K. Ng, G. Caire, arXiv 2508.00596). Process 0 is a dealer that hands out keys beforehand
+// Decentralised secure aggregation with information-theoretic security against any number of colluding users (Zhang,
+// Li, Li, Wan, Ng, Caire, arXiv 2508.00596). Process 0 is a dealer that hands out keys beforehand
 // and hears nothing; the others are users. The keys of a round add up to zero, and any but one of them are independent.
 // A user sends its input plus its key to all others, once; all that has come, added up, is the sum of the inputs.
 //

@@ -1,5 +1,5 @@
 // Amortised asynchronous Byzantine reliable broadcast with sampled committees: a RECONSTRUCTION of the protocol that
-// B. Hu, Y. Yao and J. Li announce in "Amortized Asynchronous Byzantine Reliable Broadcast" (arXiv 2605.10372 v1), made
+// Hu, Yao and Li announce in "Amortized Asynchronous Byzantine Reliable Broadcast" (arXiv 2605.10372 v1), made
 // from the abstract, since the text was not at hand. Version 3 (29 May 2026) of the paper states the result for
 // randomly asynchronous networks, and that no such protocol with sampled committees exists in fully asynchronous ones;
 // the page docs/protocols/amortized.md says what of this shows here.

@@ -1,4 +1,4 @@
-// Local verification with errors among the labels (P. Garncarek, T. Jurdzinski, D. Kowalski, S. Pramanick, arXiv
+// Local verification with errors among the labels (Garncarek, Jurdzinski, Kowalski, Pramanick, arXiv
 // 2603.20831), as rounds over links: for 1 + 2 errors rounds each process tells its neighbours what it has learned of
 // the graph, and then accepts if some change of at most `errors` labels makes the base verifier accept around it.
 // RECON: the rule is that of the study `refix` (refix/repair.hpp), which also tells what of it is proved and what only
