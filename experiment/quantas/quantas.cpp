@@ -22,7 +22,6 @@ using nlohmann::json;
 using quantas::chance_or_none;
 using quantas::kEndless;
 using quantas::kMostPeers;
-using quantas::kMostTicks;
 using quantas::lower;
 using quantas::Notes;
 using quantas::whole_or;
@@ -41,9 +40,9 @@ void read_pbft(const Place& parameters, std::uint64_t peers, std::uint64_t slowe
                             {"retry_ticks", 20 * slowest},
                             {"status_ticks", 10 * slowest}};
   if (const auto delay = parameters.find("view_change_delay"))
-    document["parameters"]["request_ticks"] = delay->whole(1, kMostTicks);
+    document["parameters"]["request_ticks"] = delay->whole(1, quantas::kMostTicks);
   if (const auto interval = parameters.find("checkpoint_interval"))
-    document["parameters"]["checkpoint_interval"] = interval->whole(1, kMostTicks);
+    document["parameters"]["checkpoint_interval"] = interval->whole(1, quantas::kMostTicks);
   const std::uint64_t liars = whole_or(parameters, "byzantine_count", 0, peers);
   for (std::uint64_t id = 0; id < liars; ++id)
     document["faults"]["byzantine"].push_back(
@@ -54,8 +53,8 @@ void read_pbft(const Place& parameters, std::uint64_t peers, std::uint64_t slowe
 // recovery, and each of the others that is up falls with these odds in each round, if it is told for how long.
 void read_crashes(const Place& place, std::uint64_t peers, json& document) {
   const std::uint64_t count = std::min(whole_or(place, "crash_count", 0, kMostPeers), peers);
-  const std::uint64_t recovery = whole_or(place, "crash_recovery_round", 0, kMostTicks);
-  const std::uint64_t down_for = whole_or(place, "crash_recovery_delay", 0, kMostTicks);
+  const std::uint64_t recovery = whole_or(place, "crash_recovery_round", 0, quantas::kMostTicks);
+  const std::uint64_t down_for = whole_or(place, "crash_recovery_delay", 0, quantas::kMostTicks);
   const double odds = chance_or_none(place, "crash_odds");
   for (std::uint64_t id = 0; id < count && recovery != 1; ++id) {  // back in round 1: never away
     json crash{{"process", id}, {"at_tick", std::uint64_t{1}}};
@@ -86,9 +85,10 @@ void begin_with_a_leader(std::uint64_t before, json& document) {
 
 void read_log(std::string_view protocol, const Place& parameters, std::uint64_t peers, std::uint64_t slowest,
               json& document) {
-  const std::uint64_t spacing = std::max<std::uint64_t>(2, whole_or(parameters, "timeout_spacing", 100, kMostTicks));
-  const std::uint64_t jitter = whole_or(parameters, "timeout_jitter", 5, kMostTicks);
-  whole_or(parameters, "submit_rate", 20, kMostTicks);
+  const std::uint64_t spacing =
+      std::max<std::uint64_t>(2, whole_or(parameters, "timeout_spacing", 100, quantas::kMostTicks));
+  const std::uint64_t jitter = whole_or(parameters, "timeout_jitter", 5, quantas::kMostTicks);
+  whole_or(parameters, "submit_rate", 20, quantas::kMostTicks);
   const std::uint64_t retry = std::max(8 * slowest, spacing / 4);
   document["protocol"] = protocol;
   document["t"] = (peers - 1) / 2;
@@ -180,7 +180,7 @@ json convert(const Place& root, const Place& place, bool concrete, Notes& notes,
   const Place distribution = place.find("distribution").value_or(Place(empty, root.file()));
   const std::uint64_t slowest = quantas::delay_or(distribution, "maxDelay", 1);
   json document{{"n", peers}, {"runs", 1}, {"max_ticks", quantas::round_limit(run, slowest)}};
-  if (const auto tests = place.find("tests")) document["runs"] = tests->whole(1, kMostTicks);
+  if (const auto tests = place.find("tests")) document["runs"] = tests->whole(1, quantas::kMostTicks);
   if (const auto seed = place.find("seed")) document["seed"] = seed->whole(0);
   document["topology"] = quantas::read_quantas_topology(topology, peers, is_overlay, notes);
   document["network"] = quantas::read_distribution(distribution, notes);

@@ -13,7 +13,6 @@ namespace {
 
 using nlohmann::json;
 using quantas::kEndless;
-using quantas::kMostTicks;
 
 void need_two(const Place& topology, std::uint64_t peers) {
   if (peers != 2)
@@ -22,7 +21,7 @@ void need_two(const Place& topology, std::uint64_t peers) {
 
 // Theirs sends again when more than timeOutRate rounds have gone by; without it, never.
 void read_link(std::string_view protocol, const Place& parameters, std::uint64_t otherwise, json& document) {
-  const std::uint64_t rounds = quantas::whole_or(parameters, "timeOutRate", otherwise, kMostTicks);
+  const std::uint64_t rounds = quantas::whole_or(parameters, "timeOutRate", otherwise, quantas::kMostTicks);
   document["protocol"] = protocol;
   document["t"] = 0;
   document["parameters"] = {{"messages", kEndless}, {"resend_ticks", rounds + 1}};
