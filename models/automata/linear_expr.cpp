@@ -1,5 +1,6 @@
 #include "models/automata/linear_expr.hpp"
 
+#include <algorithm>
 #include <limits>
 #include <numeric>
 
@@ -93,9 +94,8 @@ LinearExpr without_denominator(LinearExpr expr) {
 }
 
 std::int64_t coefficient_of(const LinearExpr& expr, Symbol symbol) {
-  for (const Term& term : expr.terms)
-    if (term.symbol == symbol) return term.coefficient;
-  return 0;
+  const auto at = std::ranges::lower_bound(expr.terms, symbol, {}, &Term::symbol);
+  return at != expr.terms.end() && at->symbol == symbol ? at->coefficient : 0;
 }
 
 }  // namespace parley

@@ -50,6 +50,10 @@ std::optional<std::size_t> find_location(const ThresholdAutomaton& automaton, st
   return static_cast<std::size_t>(at - automaton.locations.begin());
 }
 
+bool is_state_predicate(const Formula& formula) {
+  return !is_temporal(formula) && (mentions(formula, SymbolKind::kShared) || mentions(formula, SymbolKind::kLocation));
+}
+
 bool has_resets_or_decrements(const ThresholdAutomaton& automaton) {
   const auto lowers = [](const Update& update) { return update.reset || update.amount < 0; };
   return std::ranges::any_of(automaton.rules,

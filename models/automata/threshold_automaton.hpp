@@ -46,8 +46,13 @@ struct Specification {
 // equal.
 struct ModelSource {
   std::string file;
-  std::vector<std::string> assumptions;  // "line 3, column 7", by assumption; empty when not known
-  std::vector<std::string> inits;        // likewise
+  std::vector<std::string> assumptions;    // "line 3, column 7", by assumption; empty when not known
+  std::vector<std::string> inits;          // likewise
+  std::vector<std::string> warnings = {};  // "line 3, column 7: ..."
+  // The format has integers (TLA+), so verify first proves that no shared variable and none of `signed_parameters`
+  // can be negative.
+  bool has_integers = false;
+  std::vector<std::size_t> signed_parameters = {};
   friend bool operator==(const ModelSource&, const ModelSource&) { return true; }
 };
 
@@ -67,6 +72,8 @@ struct ThresholdAutomaton {
 std::string_view name_of(const ThresholdAutomaton& automaton, Symbol symbol);
 std::optional<std::size_t> find_specification(const ThresholdAutomaton& automaton, std::string_view name);
 std::optional<std::size_t> find_location(const ThresholdAutomaton& automaton, std::string_view name);
+// Depends on the configuration and has no temporal operator.
+bool is_state_predicate(const Formula& formula);
 bool has_resets_or_decrements(const ThresholdAutomaton& automaton);
 
 // A comparison in the guard that counts some variables for and others against it, and that some rules make truer and

@@ -34,7 +34,11 @@ ThresholdAutomaton read_model_file(const std::filesystem::path& path) {
   if (extension != ".ta" && extension != ".eta" && extension != ".tla")
     throw InputError(path.string(), "", "expected the extension .ta, .eta or .tla, found '" + extension + "'");
   const std::string text = read_model_text(path);
-  return extension == ".tla" ? read_tla(text, path.string()) : read_ta(text, path.string());
+  if (extension != ".tla") return read_ta(text, path.string());
+  const std::filesystem::path config = std::filesystem::path(path).replace_extension(".cfg");
+  std::error_code error;
+  if (!std::filesystem::exists(std::filesystem::symlink_status(config, error))) return read_tla(text, path.string());
+  return read_configured_tla(text, path.string(), read_model_text(config), config.string());
 }
 
 }  // namespace parley

@@ -9,8 +9,8 @@ namespace parley {
 
 ModelTemplate::ModelTemplate(std::string text, std::string file_name, std::map<std::string, std::string> thresholds)
     : text_(std::move(text)), file_name_(std::move(file_name)), thresholds_(std::move(thresholds)) {
-  TaUnknowns found{.definitions = thresholds_, .values = {}, .names = {}};
-  read_ta_with(found, text_, file_name_);
+  TaUnknowns found{.definitions = thresholds_, .values = {}, .names = {}, .sketch = &sketch_};
+  sample_ = read_ta_with(found, text_, file_name_);
   if (!found.definitions.empty())
     throw InputError(
         "--threshold", "",

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "models/automata/sketch.hpp"
 #include "models/readers/ta_reader.hpp"
 
 namespace parley {
@@ -21,6 +22,10 @@ class ModelTemplate {
   // Those of `unknowns` and those of the thresholds, in the order of the file.
   const std::vector<std::string>& unknowns() const { return unknowns_; }
 
+  const Sketch& sketch() const { return sketch_; }
+  // With every unknown at 1: for the names, the shape and the warnings.
+  const ThresholdAutomaton& sample() const { return sample_; }
+
   // REQUIRES: one value an unknown. Throws InputError where these values make no model, such as a division by 0.
   ThresholdAutomaton with(std::span<const std::int64_t> values) const;
 
@@ -29,6 +34,8 @@ class ModelTemplate {
   std::string file_name_;
   std::map<std::string, std::string> thresholds_;
   std::vector<std::string> unknowns_;
+  Sketch sketch_;
+  ThresholdAutomaton sample_;
 };
 
 // A file in .ta or .eta. Throws InputError.

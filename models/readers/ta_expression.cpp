@@ -5,13 +5,14 @@
 #include <charconv>
 #include <optional>
 
+#include "models/automata/folding.hpp"
 #include "support/error.hpp"
 
 namespace parley {
 namespace {
 
 constexpr int kMaxDepth = 1000;
-constexpr std::size_t kMaxExpandedTerms = 50'000'000;  // bounds memory when defines are used again and again
+constexpr std::size_t kMaxExpandedTerms = 5'000'000;  // bounds memory when defines are used again and again
 
 enum Precedence : int { kImplication = 1, kDisjunction, kConjunction, kRelation, kSum, kProduct };
 
@@ -117,12 +118,43 @@ TaExpressionReader::Value TaExpressionReader::read_binary(int loosest) {
   Value left = read_operand();
   for (int precedence = precedence_of(cursor_.peek()); precedence >= loosest && precedence != 0;
        precedence = precedence_of(cursor_.peek())) {
+    if (precedence == kSum) {
+      left = read_sum(std::move(left));
+      continue;
+    }
     const Token op = cursor_.take();
     Value right = read_binary(precedence == kImplication ? precedence : precedence + 1);
     left = apply(op, std::move(left), std::move(right));
+    record(op, 2);
   }
   --depth_;
   return left;
+}
+
+TaExpressionReader::Value TaExpressionReader::read_sum(Value first) {
+  const Token start = cursor_.peek();
+  std::vector<LinearExpr> addends{as_expression(std::move(first), start)};
+  while (precedence_of(cursor_.peek()) == kSum) {
+    const Token op = cursor_.take();
+    addends.push_back(scale(as_expression(read_binary(kProduct), op), op.text == "+" ? 1 : -1));
+    record(op, 2);
+  }
+  try {
+    return fold_sum(std::move(addends));
+  } catch (const ArithmeticOverflow&) {
+    cursor_.fail(start, "expected coefficients below 2^63, found larger ones");
+  }
+}
+
+TaExpressionReader::Value TaExpressionReader::read_prefixed(const Token& op, int loosest) {
+  Value operand = read_binary(loosest);
+  record(op, 1);
+  return operand;
+}
+
+void TaExpressionReader::record(const Token& op, std::size_t operands) {
+  if (sketch_ != nullptr && !sketch_->apply(op.text, relation_of(op.text), operands))
+    cursor_.fail(op, "expected at most 2000 nested operators in a model with unknowns, found more");
 }
 
 TaExpressionReader::Value TaExpressionReader::read_operand() {
@@ -133,6 +165,7 @@ TaExpressionReader::Value TaExpressionReader::read_operand() {
     std::int64_t value = 0;
     const auto [end, error] = std::from_chars(number.text.data(), number.text.data() + number.text.size(), value);
     if (error != std::errc()) cursor_.fail(number, "expected a number below 2^63, found " + describe(number));
+    if (sketch_ != nullptr) sketch_->push_number(value);
     return constant_expr(value);
   }
   if (cursor_.accept("(")) {
@@ -141,13 +174,13 @@ TaExpressionReader::Value TaExpressionReader::read_operand() {
     return inner;
   }
   const Token op = token;
-  if (cursor_.accept("-")) return scale(as_expression(read_binary(kProduct), op), -1);
-  if (cursor_.accept("!")) return negate(as_formula(read_binary(kRelation), op));
+  if (cursor_.accept("-")) return scale(as_expression(read_prefixed(op, kProduct), op), -1);
+  if (cursor_.accept("!")) return negate(as_formula(read_prefixed(op, kRelation), op));
   if (cursor_.at("[]") || cursor_.at("<>")) {
     if (!scope_.temporal)
       cursor_.fail(op, "expected no temporal operator in " + std::string(scope_.where) + ", found " + describe(op));
     cursor_.take();
-    Formula operand = as_formula(read_binary(kRelation), op);
+    Formula operand = as_formula(read_prefixed(op, kRelation), op);
     return op.text == "[]" ? always(std::move(operand)) : eventually(std::move(operand));
   }
   cursor_.fail_expected("a number, a name or '('");
@@ -155,8 +188,10 @@ TaExpressionReader::Value TaExpressionReader::read_operand() {
 
 TaExpressionReader::Value TaExpressionReader::read_name() {
   const Token name = cursor_.take();
-  if (name.text == "true") return truth(true);
-  if (name.text == "false") return truth(false);
+  if (name.text == "true" || name.text == "false") {
+    if (sketch_ != nullptr) sketch_->push_number(name.text == "true" ? 1 : 0);
+    return truth(name.text == "true");
+  }
   const auto found = names_.find(std::string(name.text));
   if (found == names_.end())
     cursor_.fail(name, "expected a declared name, found " + describe(name) + ", which is not declared");
@@ -169,6 +204,7 @@ TaExpressionReader::Value TaExpressionReader::read_name() {
   expanded_terms_ += found->second.terms.size();
   if (expanded_terms_ > kMaxExpandedTerms)
     cursor_.fail(name, "expected a smaller file: its expressions grow too large");
+  if (sketch_ != nullptr) sketch_->push_name(name.text);
   return found->second;
 }
 
@@ -189,8 +225,6 @@ TaExpressionReader::Value TaExpressionReader::apply(const Token& op, Value left,
 
 TaExpressionReader::Value TaExpressionReader::apply_arithmetic(const Token& op, const LinearExpr& left,
                                                                const LinearExpr& right) {
-  if (op.text == "+") return add(left, right);
-  if (op.text == "-") return subtract(left, right);
   if (op.text == "*") {
     if (right.is_constant()) return scale(left, right.constant, right.denominator);
     if (left.is_constant()) return scale(right, left.constant, left.denominator);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "models/automata/formula.hpp"
+#include "models/automata/sketch.hpp"
 #include "models/readers/ta_lexer.hpp"
 
 namespace parley {
@@ -48,7 +49,9 @@ struct TaScope {
 // comparison. Nesting beyond 1,000 levels is an error.
 class TaExpressionReader {
  public:
-  TaExpressionReader(TaCursor& cursor, const TaNames& names) : cursor_(cursor), names_(names) {}
+  // What is read is also pushed onto `sketch`, if there is one.
+  TaExpressionReader(TaCursor& cursor, const TaNames& names, SketchRecorder* sketch = nullptr)
+      : cursor_(cursor), names_(names), sketch_(sketch) {}
 
   LinearExpr read_expression(const TaScope& scope);
   Formula read_formula(const TaScope& scope);
@@ -58,6 +61,9 @@ class TaExpressionReader {
   struct Operator;
 
   Value read_binary(int loosest);
+  Value read_sum(Value first);
+  Value read_prefixed(const Token& op, int loosest);
+  void record(const Token& op, std::size_t operands);
   Value read_operand();
   Value read_name();
   Value apply(const Token& op, Value left, Value right);
@@ -67,6 +73,7 @@ class TaExpressionReader {
 
   TaCursor& cursor_;
   const TaNames& names_;
+  SketchRecorder* sketch_;
   TaScope scope_;
   int depth_ = 0;
   std::size_t expanded_terms_ = 0;

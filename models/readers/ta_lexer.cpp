@@ -41,7 +41,7 @@ class Lexer {
   std::vector<Token> run() {
     if (rest().starts_with("\xEF\xBB\xBF")) at_ += 3;
     std::vector<Token> tokens;
-    for (skip_blanks(); at_ < text_.size(); skip_blanks()) tokens.push_back(next());
+    for (skip_blanks(); at_ < text_.size(); skip_blanks()) push_token(tokens, next(), file_name_);
     tokens.push_back(token(TokenKind::kEnd, 0));
     return tokens;
   }
@@ -105,6 +105,12 @@ class Lexer {
 };
 
 }  // namespace
+
+void push_token(std::vector<Token>& tokens, const Token& token, std::string_view file_name) {
+  if (tokens.size() == kMaxModelTokens)
+    throw InputError(file_name, place_of(token), "expected at most 8000000 tokens, found more");
+  tokens.push_back(token);
+}
 
 std::string place_of(const Token& token) {
   return "line " + std::to_string(token.line) + ", column " + std::to_string(token.column);

@@ -15,8 +15,13 @@ struct Token {
   TokenKind kind = TokenKind::kEnd;
   std::string_view text;  // points into the source
   std::size_t line = 1;
-  std::size_t column = 1;  // in bytes, from 1
+  std::size_t column = 1;  // from 1; in bytes, in TLA+ in characters
 };
+
+inline constexpr std::size_t kMaxModelTokens = 8'000'000;
+
+// Appends, or throws InputError beyond kMaxModelTokens.
+void push_token(std::vector<Token>& tokens, const Token& token, std::string_view file_name);
 
 std::string place_of(const Token& token);
 // How an error message calls the token: "'->'" or "the end of the file".

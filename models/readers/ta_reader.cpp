@@ -24,7 +24,10 @@ class TaReader {
  public:
   // Without `unknowns`, there may be none.
   TaReader(std::string_view text, std::string_view file_name, TaUnknowns* unknowns)
-      : unknowns_(unknowns), cursor_(tokenize(text, file_name), file_name), expressions_(cursor_, names_) {
+      : unknowns_(unknowns),
+        recorder_(unknowns != nullptr ? unknowns->sketch : nullptr),
+        cursor_(tokenize(text, file_name), file_name),
+        expressions_(cursor_, names_, &recorder_) {
     automaton_.source.file = file_name;
   }
 
@@ -32,11 +35,19 @@ class TaReader {
     read_header();
     while (!cursor_.accept("}")) read_section();
     if (cursor_.peek().kind != TokenKind::kEnd) cursor_.fail_expected("the end of the file");
-    check_guards();
+    try {
+      check_guards();
+    } catch (const ArithmeticOverflow&) {
+      cursor_.fail(cursor_.peek(), "expected coefficients below 2^63, found larger ones");
+    }
     return std::move(automaton_);
   }
 
  private:
+  void warn(const Token& where, const std::string& text) {
+    automaton_.source.warnings.push_back(place_of(where) + ": " + text);
+  }
+
   void read_header() {
     static constexpr std::array<std::string_view, 5> kKeywords = {"skel", "thresholdAutomaton", "threshAuto", "TA",
                                                                   "ta"};
@@ -91,12 +102,17 @@ class TaReader {
 
   void declare(const Token& name, LinearExpr meaning) {
     if (names_.size() >= kMaxNames) cursor_.fail(name, "expected at most 50000 declared names, found more");
+    if (name.text == "true" || name.text == "false")
+      cursor_.fail(name, "expected a name, found the constant " + describe(name));
+    recorder_.define(name.text);
     if (!names_.emplace(name.text, std::move(meaning)).second)
       cursor_.fail(name, "expected a new name, found " + describe(name) + ", which is already declared");
   }
 
   void declare(const Token& name, std::vector<std::string>& list, SymbolKind kind) {
-    declare(name, symbol_expr({.kind = kind, .index = static_cast<std::uint32_t>(list.size())}));
+    const Symbol symbol{.kind = kind, .index = static_cast<std::uint32_t>(list.size())};
+    recorder_.push_symbol(symbol);
+    declare(name, symbol_expr(symbol));
     list.emplace_back(name.text);
   }
 
@@ -121,6 +137,7 @@ class TaReader {
 
   void declare_unknown(const Token& name) {
     const auto value = unknowns_->values.try_emplace(std::string(name.text), 1).first->second;
+    recorder_.push_unknown(unknowns_->names.size());
     declare(name, constant_expr(value));
     unknowns_->names.emplace_back(name.text);
   }
@@ -142,7 +159,7 @@ class TaReader {
     for (const Token& token : tokens)
       if (token.kind == TokenKind::kIdentifier && !names_.contains(std::string(token.text))) declare_unknown(token);
     TaCursor cursor(std::move(tokens), kPlace);
-    TaExpressionReader expressions(cursor, names_);
+    TaExpressionReader expressions(cursor, names_, &recorder_);
     LinearExpr result = expressions.read_expression(kDefinition);
     if (cursor.peek().kind != TokenKind::kEnd) cursor.fail_expected("the end of the expression");
     return result;
@@ -151,11 +168,13 @@ class TaReader {
   void read_assumption() {
     automaton_.source.assumptions.push_back(place_of(cursor_.peek()));
     automaton_.assumptions.push_back(read_condition(kAssumption));
+    recorder_.finish(&Sketch::assumptions);
   }
 
   void read_init() {
     automaton_.source.inits.push_back(place_of(cursor_.peek()));
     automaton_.inits.push_back(read_condition(kInit));
+    recorder_.finish(&Sketch::inits);
   }
 
   Formula read_condition(const TaScope& scope) {
@@ -201,6 +220,7 @@ class TaReader {
     cursor_.expect("(");
     guards_.push_back(cursor_.peek());
     rule.guard = expressions_.read_formula(kGuard);
+    recorder_.finish(&Sketch::guards);
     cursor_.expect(")");
     cursor_.expect("do");
     cursor_.expect("{");
@@ -221,17 +241,25 @@ class TaReader {
     std::map<std::uint32_t, Update> updates;
     while (!cursor_.accept("}")) {
       const Token start = cursor_.peek();
-      std::vector<Update> part = read_update();
-      for (const Update& update : part)
-        if (!updates.emplace(update.shared, update).second)
-          cursor_.fail(start,
-                       "expected one update a variable, found a second for '" + automaton_.shared[update.shared] + "'");
+      for (const Update& update : read_update())
+        merge(updates.emplace(update.shared, update).first->second, update, start);
       end_entry();
     }
     std::vector<Update> result;
     for (const auto& [variable, update] : updates)
       if (update.reset || update.amount != 0) result.push_back(update);
     return result;
+  }
+
+  // ByMC and TACO both drop `unchanged` before they apply a rule, so an update wins over it.
+  void merge(Update& kept, const Update& update, const Token& where) {
+    if (kept == update) return;
+    const Update unchanged{.shared = update.shared};
+    const std::string& name = automaton_.shared[update.shared];
+    if (kept != unchanged && update != unchanged)
+      cursor_.fail(where, "expected one update a variable, found a second for '" + name + "'");
+    if (kept == unchanged) kept = update;
+    warn(where, "'" + name + "' is both updated and unchanged; the update applies");
   }
 
   std::vector<Update> read_update() {
@@ -245,6 +273,7 @@ class TaReader {
     if (!cursor_.accept("==") && !cursor_.accept(":=") && !cursor_.accept("=")) cursor_.fail_expected("'==' or ':='");
     const Token start = cursor_.peek();
     const LinearExpr value = expressions_.read_expression(kGuard);
+    recorder_.finish(&Sketch::updates);
     if (value == constant_expr(0)) return {Update{.shared = variable, .amount = 0, .reset = true}};
     const LinearExpr change = difference(value, variable, start);
     if (!change.is_constant() || change.denominator != 1)
@@ -278,9 +307,13 @@ class TaReader {
       cursor_.fail(name, "expected a new specification, found " + describe(name) + " again");
     cursor_.expect(":");
     automaton_.specifications.push_back({.name = std::string(name.text), .formula = read_condition(kSpecification)});
+    recorder_.finish(&Sketch::specifications);
+    if (is_state_predicate(automaton_.specifications.back().formula))
+      warn(name, describe(name) + " is a state predicate, checked in initial states only; an invariant needs []");
   }
 
   TaUnknowns* unknowns_;
+  SketchRecorder recorder_;
   ThresholdAutomaton automaton_;
   std::vector<Token> guards_;  // by rule: where its guard begins
   TaNames names_;

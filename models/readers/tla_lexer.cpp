@@ -4,6 +4,7 @@
 #include <array>
 #include <cctype>
 #include <string>
+#include <utility>
 
 #include "support/error.hpp"
 
@@ -11,9 +12,18 @@ namespace parley {
 namespace {
 
 // Longest first, so that "=>" is not read as "=".
-constexpr std::array<std::string_view, 37> kPunctuation = {
-    "<=>", "|->", "/\\", "\\/", "=>", "==", "=<", "<=", ">=", "/=", "<<", ">>", "[]", "<>", "~>", "->", "]_", "..", "=",
-    "#",   "<",   ">",   "~",   "'",  "(",  ")",  "[",  "]",  "{",  "}",  ",",  ":",  "!",  "+",  "-",  "*",  "/"};
+constexpr std::array<std::string_view, 40> kPunctuation = {
+    "-+->", "<=>", "|->", "/\\", "\\/", "=>", "==", "=<", "<=", ">=", "/=", "<<", ">>", "[]",
+    "<>",   "~>",  "->",  "]_",  "..",  "=",  "#",  "<",  ">",  "~",  "'",  "(",  ")",  "[",
+    "]",    "{",   "}",   ",",   ":",   "!",  "+",  "-",  "*",  "/",  "%",  "^"};
+// Unicode notation, and what it stands for.
+constexpr auto kUnicode = std::to_array<std::pair<std::string_view, std::string_view>>(
+    {{"≜", "=="},  {"∧", "/\\"},   {"∨", "\\/"},   {"¬", "~"},          {"⇒", "=>"},   {"⟹", "=>"},      {"⇔", "<=>"},
+     {"⟺", "<=>"}, {"≡", "<=>"},   {"□", "[]"},    {"◻", "[]"},         {"◇", "<>"},   {"◊", "<>"},      {"⋄", "<>"},
+     {"↝", "~>"},  {"⇝", "~>"},    {"∀", "\\A"},   {"∃", "\\E"},        {"∈", "\\in"}, {"∉", "\\notin"}, {"≠", "/="},
+     {"≤", "<="},  {"≥", ">="},    {"÷", "\\div"}, {"‥", ".."},         {"→", "->"},   {"⟶", "->"},      {"↦", "|->"},
+     {"⟼", "|->"}, {"⟨", "<<"},    {"⟩", ">>"},    {"〈", "<<"},        {"〉", ">>"},  {"′", "'"},       {"ℕ", "Nat"},
+     {"ℤ", "Int"}, {"∪", "\\cup"}, {"∩", "\\cap"}, {"⊆", "\\subseteq"}, {"×", "\\X"}});
 constexpr std::size_t kShortestRow = 4;
 constexpr std::string_view kEndOfModule = "====";
 
@@ -31,11 +41,12 @@ class TlaLexer {
  public:
   TlaLexer(std::string_view text, std::string_view file_name) : text_(text), file_name_(file_name) {}
 
-  std::vector<Token> run() {
+  std::vector<Token> run(bool is_module) {
     std::vector<Token> tokens;
-    advance(start_of_module());
+    if (rest().starts_with("\xEF\xBB\xBF")) at_ += 3;
+    if (is_module) advance(std::max(start_of_module(), at_) - at_);
     for (skip_blanks(); at_ < text_.size(); skip_blanks()) {
-      tokens.push_back(next());
+      push_token(tokens, next(), file_name_);
       if (tokens.back().text == kEndOfModule) break;
     }
     tokens.push_back(token(TokenKind::kEnd, 0));
@@ -58,6 +69,7 @@ class TlaLexer {
 
   void advance(std::size_t count) {
     for (; count > 0 && at_ < text_.size(); --count, ++at_) {
+      if ((static_cast<unsigned char>(text_[at_]) & 0xC0U) == 0x80U) continue;  // lists are aligned by character
       column_ = text_[at_] == '\n' ? 1 : column_ + 1;
       line_ += text_[at_] == '\n' ? 1U : 0U;
     }
@@ -78,7 +90,7 @@ class TlaLexer {
       if (std::isspace(static_cast<unsigned char>(text_[at_])) != 0) {
         advance(1);
       } else if (rest().starts_with("\\*")) {
-        advance(std::min(rest().find('\n'), rest().size()));
+        advance(std::min(rest().find_first_of("\r\n"), rest().size()));
       } else if (rest().starts_with("(*")) {
         skip_block_comment();
       } else {
@@ -125,6 +137,7 @@ class TlaLexer {
   }
 
   Token next() {
+    if (rest().starts_with("WF_") || rest().starts_with("SF_")) return token(TokenKind::kPunctuation, 3);
     if (is_letter(text_[at_])) return token(TokenKind::kIdentifier, span(0, is_word));
     if (is_digit(text_[at_])) return token(TokenKind::kNumber, span(0, is_digit));
     if (text_[at_] == '"') return string();
@@ -132,7 +145,13 @@ class TlaLexer {
     if (at_row('=')) return row('=');
     for (const std::string_view mark : kPunctuation)
       if (rest().starts_with(mark)) return token(TokenKind::kPunctuation, mark.size());
-    if (text_[at_] == '\\' && span(1, is_letter) > 1) return token(TokenKind::kPunctuation, span(1, is_letter));
+    if (text_[at_] == '\\') return token(TokenKind::kPunctuation, span(1, is_letter));
+    for (const auto& [symbol, ascii] : kUnicode) {
+      if (!rest().starts_with(symbol)) continue;
+      Token result = token(is_letter(ascii.front()) ? TokenKind::kIdentifier : TokenKind::kPunctuation, symbol.size());
+      result.text = ascii;
+      return result;
+    }
     const Token bad = token(TokenKind::kPunctuation, 1);
     fail(bad, "expected a name, a number, a string or an operator, found " + describe(bad));
   }
@@ -147,7 +166,11 @@ class TlaLexer {
 }  // namespace
 
 std::vector<Token> tokenize_tla(std::string_view text, std::string_view file_name) {
-  return TlaLexer(text, file_name).run();
+  return TlaLexer(text, file_name).run(true);
+}
+
+std::vector<Token> tokenize_tla_config(std::string_view text, std::string_view file_name) {
+  return TlaLexer(text, file_name).run(false);
 }
 
 }  // namespace parley

@@ -14,4 +14,7 @@ namespace parley {
 // Throws InputError on a byte that starts no token, and on a comment or string that is never closed.
 std::vector<Token> tokenize_tla(std::string_view text, std::string_view file_name);
 
+// The same tokens, from the whole text of a .cfg file.
+std::vector<Token> tokenize_tla_config(std::string_view text, std::string_view file_name);
+
 }  // namespace parley

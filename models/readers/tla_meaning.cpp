@@ -5,12 +5,12 @@
 #include <optional>
 #include <utility>
 
+#include "models/automata/folding.hpp"
 #include "support/error.hpp"
 
 namespace parley {
 namespace {
 
-constexpr int kMaxNesting = 5'000;            // of expressions and the definitions that they use
 constexpr std::size_t kMaxSteps = 5'000'000;  // bounds memory when definitions are used again and again
 
 std::optional<Relation> relation_of(std::string_view text) {
@@ -26,14 +26,18 @@ std::optional<Relation> relation_of(std::string_view text) {
 }  // namespace
 
 TlaMeaning::TlaMeaning(const TlaModule& module, const ThresholdAutomaton& automaton, std::string_view file_name)
-    : module_(module), automaton_(automaton), file_name_(file_name), visible_(module.definitions.size()) {
+    : module_(module),
+      automaton_(automaton),
+      file_name_(file_name),
+      expander_(module, file_name),
+      arithmetic_(automaton.parameters.size()) {
   const auto declare = [this](const std::vector<std::string>& names, SymbolKind kind) {
     for (std::uint32_t i = 0; i < names.size(); ++i)
       symbols_.emplace(names[i], symbol_expr({.kind = kind, .index = i}));
   };
   declare(automaton.parameters, SymbolKind::kParameter);
   declare(automaton.shared, SymbolKind::kShared);
-  for (std::size_t i = 0; i < module.definitions.size(); ++i) definitions_.emplace(module.definitions[i].name.text, i);
+  for (std::uint32_t i = 0; i < automaton.locations.size(); ++i) locations_.emplace(automaton.locations[i], i);
 }
 
 void TlaMeaning::fail(const Token& where, const std::string& expectation) const {
@@ -45,8 +49,7 @@ void TlaMeaning::fail_expected(const TlaNode& where, const std::string& what) co
 }
 
 const TlaDefinition* TlaMeaning::find_definition(std::string_view name) const {
-  const auto at = definitions_.find(name);
-  return at == definitions_.end() ? nullptr : &module_.definitions[at->second];
+  return expander_.find(name);
 }
 
 // Definitions use earlier ones only, so this ends.
@@ -77,206 +80,244 @@ std::vector<Token> TlaMeaning::strings_of(const TlaNode& set) const {
   return result;
 }
 
+void TlaMeaning::charge(const Token& where, std::size_t steps) {
+  steps_ += steps;
+  if (steps_ > kMaxSteps) fail(where, "expected a smaller file: its expressions grow too large");
+}
+
+void TlaMeaning::demand_processes(const TlaNode& domain) const {
+  if (!is_name(domain, kTlaProcesses)) fail_expected(domain, "Processes");
+}
+
+std::optional<std::uint32_t> TlaMeaning::find_shared(const TlaNode& node) const {
+  const auto found = symbols_.find(node.token.text);
+  if (node.kind != TlaKind::kName || found == symbols_.end()) return std::nullopt;
+  const Symbol variable = found->second.terms.front().symbol;
+  return variable.kind == SymbolKind::kShared ? std::optional(variable.index) : std::nullopt;
+}
+
+std::uint32_t TlaMeaning::location(const TlaNode& node) const {
+  if (node.kind == TlaKind::kString) {
+    Token name = node.token;
+    name.text = name.text.substr(1, name.text.size() - 2);
+    const auto found = locations_.find(name.text);
+    if (found == locations_.end()) fail(name, "expected a location that TypeOk names, found " + describe(name));
+    return found->second;
+  }
+  if (node.kind != TlaKind::kIndex || !is_name(node.children[0], kTlaLocations) ||
+      node.children[1].kind != TlaKind::kBound || !places_.contains(node.children[1].binder))
+    fail_expected(node, "a location's name in quotes, or ProcessesLocations[p]");
+  return places_.at(node.children[1].binder);
+}
+
+std::optional<std::vector<const TlaNode*>> TlaMeaning::codomain(const TlaNode& node) const {
+  const bool is_set = is_operator(node, "\\in");
+  if ((!is_set && !is_operator(node, "=")) || !is_name(node.children[0], kTlaLocations)) return std::nullopt;
+  const TlaNode& functions = node.children[1];
+  if (functions.kind != (is_set ? TlaKind::kFunctionSet : TlaKind::kFunction))
+    fail_expected(functions, "[Processes -> {...}]");
+  demand_processes(functions.children[0]);
+  const TlaNode& values = functions.children[1];
+  if (values.kind != (is_set ? TlaKind::kSet : TlaKind::kString))
+    fail_expected(values, is_set ? "a set of strings" : "a string");
+  if (!is_set) return std::vector{&values};
+  std::vector<const TlaNode*> names;
+  for (const TlaNode& member : values.children) {
+    if (member.kind != TlaKind::kString) fail_expected(member, "a string");
+    names.push_back(&member);
+  }
+  return names;
+}
+
+// Gives the errors of arithmetic a place.
+template <class Compute>
+auto TlaMeaning::computed(const TlaNode& where, Compute compute) const {
+  try {
+    return compute();
+  } catch (const ArithmeticOverflow&) {
+    fail(where.token, "expected coefficients below 2^63, found larger ones");
+  } catch (const std::domain_error& error) {
+    fail(where.token, std::string("expected ") + error.what());
+  }
+}
+
 TlaMeaning::Value TlaMeaning::value(const TlaNode& node, const TaScope& scope) {
-  scope_ = scope;
-  depth_ = 0;
-  return evaluate(node);
+  if (!node.expanded) return value(expand(node), scope);
+  if (is_boolean(node)) return formula(node, scope);
+  return expression(node, scope);
 }
 
 LinearExpr TlaMeaning::expression(const TlaNode& node, const TaScope& scope) {
+  if (!node.expanded) return expression(expand(node), scope);
   scope_ = scope;
-  depth_ = 0;
-  return as_expression(node);
+  return computed(node, [&] { return arithmetic_.exact(as_number(node)); });
 }
 
 Formula TlaMeaning::formula(const TlaNode& node, const TaScope& scope) {
+  if (!node.expanded) return formula(expand(node), scope);
   scope_ = scope;
-  depth_ = 0;
   return as_formula(node);
 }
 
-LinearExpr TlaMeaning::as_expression(const TlaNode& node) {
-  Value result = evaluate(node);
-  if (auto* expression = std::get_if<LinearExpr>(&result)) return std::move(*expression);
-  fail(node.token, "expected a number at " + describe(node.token) + ", found a condition");
-}
-
-Formula TlaMeaning::as_formula(const TlaNode& node) {
-  Value result = evaluate(node);
-  if (auto* formula = std::get_if<Formula>(&result)) return std::move(*formula);
-  fail(node.token, "expected a condition at " + describe(node.token) + ", found an expression");
-}
-
-TlaMeaning::Value TlaMeaning::evaluate(const TlaNode& node) {
-  if (++depth_ > kMaxNesting) fail(node.token, "expected at most 5000 levels of definitions, found more");
-  if (++steps_ > kMaxSteps) fail(node.token, "expected a smaller file: its expressions grow too large");
-  const auto dispatch = [&]() -> Value {
-    switch (node.kind) {
-      case TlaKind::kNumber:
-        return number(node.token);
-      case TlaKind::kName:
-        return evaluate_name(node);
-      case TlaKind::kPrefix:
-        return evaluate_prefix(node);
-      case TlaKind::kInfix:
-        return evaluate_infix(node);
-      case TlaKind::kForAll:
-      case TlaKind::kExists:
-        return quantified(node);
-      case TlaKind::kApply:
-        if (node.token.text == "Cardinality") return cardinality(node);
-        fail_expected(node, "Cardinality, the one operator that can be applied here");
-      case TlaKind::kPrime:
-        fail_expected(node, "no primed variable in " + std::string(scope_.where));
-      default:
-        fail_expected(node, "a number or a condition");
-    }
-  };
-  Value result = dispatch();
-  --depth_;
-  return result;
-}
-
-LinearExpr TlaMeaning::number(const Token& token) const {
+TlaNumber TlaMeaning::literal(const Token& token) const {
   std::int64_t value = 0;
   const auto [end, error] = std::from_chars(token.text.data(), token.text.data() + token.text.size(), value);
   if (error != std::errc()) fail(token, "expected a number below 2^63, found " + describe(token));
-  return constant_expr(value);
+  return {constant_expr(value)};
 }
 
-TlaMeaning::Value TlaMeaning::evaluate_name(const TlaNode& node) {
-  const Token& name = node.token;
-  if (name.text == "TRUE") return truth(true);
-  if (name.text == "FALSE") return truth(false);
-  if (const auto symbol = symbols_.find(name.text); symbol != symbols_.end()) return known_symbol(name, symbol->second);
-  const auto found = definitions_.find(name.text);
-  if (found == definitions_.end() || found->second >= visible_ ||
-      !module_.definitions[found->second].parameters.empty())
-    fail(name, "expected a declared name, found " + describe(name) + ", which is not declared before");
-  const std::size_t outer = std::exchange(visible_, found->second);
-  Value result = evaluate(module_.definitions[found->second].body);
-  visible_ = outer;
-  return result;
+TlaNumber TlaMeaning::as_number(const TlaNode& node) {
+  charge(node.token, 1);
+  if (is_boolean(node)) fail(node.token, "expected a number at " + describe(node.token) + ", found a condition");
+  if (node.kind == TlaKind::kNumber) return literal(node.token);
+  if (node.kind == TlaKind::kApply) return {cardinality(node)};
+  if (node.kind == TlaKind::kPrime) fail_expected(node, "no primed variable in " + std::string(scope_.where));
+  if (node.kind == TlaKind::kName && symbols_.contains(node.token.text)) {
+    if (!scope_.shared && find_shared(node)) fail_expected(node, "no shared variable in " + std::string(scope_.where));
+    return {symbol(node.token.text)};
+  }
+  if ((node.kind != TlaKind::kPrefix && node.kind != TlaKind::kInfix) || node.token.text == "..")
+    fail_expected(node, "a linear expression");
+  const TlaNumber left = node.kind == TlaKind::kPrefix ? TlaNumber{} : as_number(node.children.front());
+  const TlaNumber right = as_number(node.children.back());
+  return computed(node, [&] { return arithmetic_.apply(node.token.text, left, right); });
 }
 
-LinearExpr TlaMeaning::known_symbol(const Token& token, const LinearExpr& meaning) const {
-  if (meaning.terms.front().symbol.kind == SymbolKind::kShared && !scope_.shared)
-    fail(token, "expected no shared variable in " + std::string(scope_.where) + ", found " + describe(token));
-  return meaning;
+// Every operand is evaluated, whatever the others are: an error must not hide behind FALSE.
+Formula TlaMeaning::as_formula(const TlaNode& node) {
+  charge(node.token, 1);
+  if (!is_boolean(node)) fail(node.token, "expected a condition at " + describe(node.token) + ", found an expression");
+  if (const auto names = codomain(node)) return confined_to(node, *names);
+  switch (node.kind) {
+    case TlaKind::kName:
+      return truth(node.token.text == "TRUE");
+    case TlaKind::kApply:
+      if (node.token.text != "IsFiniteSet" || node.children.size() != 1) fail_expected(node, "a defined operator");
+      demand_processes(node.children[0]);
+      return truth(true);
+    case TlaKind::kForAll:
+    case TlaKind::kExists:
+      return quantified(node);
+    case TlaKind::kIf:
+      return choice(node.children[0], as_formula(node.children[1]), as_formula(node.children[2]));
+    case TlaKind::kPrefix:
+    case TlaKind::kInfix:
+      return connective(node);
+    default:
+      fail_expected(node, "no [][A]_v, WF_ or SF_ in a property");
+  }
 }
 
-TlaMeaning::Value TlaMeaning::evaluate_prefix(const TlaNode& node) {
-  const TlaNode& operand = node.children.front();
-  if (node.token.text == "-") return scale(as_expression(operand), -1);
-  if (node.token.text == "~") return negate(as_formula(operand));
-  if (node.token.text == "UNCHANGED") fail_expected(node, "no UNCHANGED in " + std::string(scope_.where));
-  if (!scope_.temporal) fail_expected(node, "no temporal operator in " + std::string(scope_.where));
-  return node.token.text == "[]" ? always(as_formula(operand)) : eventually(as_formula(operand));
+// The condition is evaluated twice rather than copied, so that nested ones are charged for their size.
+Formula TlaMeaning::choice(const TlaNode& condition, Formula then, Formula otherwise) {
+  std::vector<Formula> cases;
+  cases.push_back(fold_implies(as_formula(condition), std::move(then)));
+  cases.push_back(fold_implies(fold_not(as_formula(condition)), std::move(otherwise)));
+  return fold_and(std::move(cases));
 }
 
-TlaMeaning::Value TlaMeaning::evaluate_infix(const TlaNode& node) {
+Formula TlaMeaning::connective(const TlaNode& node) {
   const std::string_view op = node.token.text;
-  if (op == "/\\") return junction(node, Connective::kAnd);
-  if (op == "\\/") return junction(node, Connective::kOr);
-  if (op == "\\in") return membership(node);
-  try {
-    if (relation_of(op)) return relation(node);
-    if (op == "+" || op == "-" || op == "*" || op == "/") return arithmetic(node);
-  } catch (const ArithmeticOverflow&) {
-    fail(node.token, "expected coefficients below 2^63, found larger ones");
-  }
-  if (op != "=>" && op != "<=>" && op != "~>") fail_expected(node, "a number or a condition");
-  Formula left = as_formula(node.children[0]);
-  Formula right = as_formula(node.children[1]);
-  if (op == "=>") return implies(std::move(left), std::move(right));
-  if (op == "<=>") return combine(Connective::kAnd, implies(left, right), implies(right, left));
+  const std::vector<TlaNode>& sides = node.children;
+  if (const auto relation = relation_of(op)) return relate(sides[0], *relation, sides[1]);
+  if (op == "\\in") return membership(sides[0], sides[1]);
+  if (op == "\\notin") return fold_not(membership(sides[0], sides[1]));
+  if (op == "<=>") return choice(sides[0], as_formula(sides[1]), fold_not(as_formula(sides[1])));
+  if (op == "UNCHANGED") fail_expected(node, "no UNCHANGED in " + std::string(scope_.where));
+  std::vector<Formula> parts;
+  for (const TlaNode& side : sides) parts.push_back(as_formula(side));
+  if (op == "/\\") return fold_and(std::move(parts));
+  if (op == "\\/") return fold_or(std::move(parts));
+  if (op == "~") return fold_not(std::move(parts[0]));
+  if (op == "=>") return fold_implies(std::move(parts[0]), std::move(parts[1]));
   if (!scope_.temporal) fail_expected(node, "no temporal operator in " + std::string(scope_.where));
-  return always(implies(std::move(left), eventually(std::move(right))));
+  if (op == "[]") return always(std::move(parts[0]));
+  if (op == "<>") return eventually(std::move(parts[0]));
+  if (op != "~>") fail_expected(node, "a supported operator");
+  return always(implies(std::move(parts[0]), eventually(std::move(parts[1]))));
 }
 
-TlaMeaning::Value TlaMeaning::arithmetic(const TlaNode& node) {
-  const LinearExpr left = as_expression(node.children[0]);
-  const LinearExpr right = as_expression(node.children[1]);
-  if (node.token.text == "+") return add(left, right);
-  if (node.token.text == "-") return subtract(left, right);
-  if (node.token.text == "*") {
-    if (right.is_constant()) return scale(left, right.constant, right.denominator);
-    if (left.is_constant()) return scale(right, left.constant, left.denominator);
-    fail(node.token, "expected a linear expression, found a product of two names");
+Formula TlaMeaning::relate(const TlaNode& left, Relation relation, const TlaNode& right) {
+  if ((left.kind == TlaKind::kIndex || left.kind == TlaKind::kString) &&
+      (relation == Relation::kEqual || relation == Relation::kNotEqual)) {
+    charge(left.token, 1);
+    return truth((location(left) == location(right)) == (relation == Relation::kEqual));
   }
-  if (!right.is_constant() || right.constant == 0)
-    fail(node.token, "expected a number other than 0 to divide by, found another divisor");
-  return scale(left, right.denominator, right.constant);
+  const TlaNumber first = as_number(left);
+  const TlaNumber second = as_number(right);
+  return computed(left, [&] { return arithmetic_.relate(first, relation, second); });
 }
 
-Formula TlaMeaning::junction(const TlaNode& node, Connective connective) {
-  Formula result = as_formula(node.children.front());
-  for (std::size_t i = 1; i < node.children.size(); ++i)
-    result = combine(connective, std::move(result), as_formula(node.children[i]));
-  return result;
+Formula TlaMeaning::membership(const TlaNode& element, const TlaNode& set) {
+  if (set.kind == TlaKind::kSet) {
+    std::vector<Formula> equations;
+    for (const TlaNode& member : set.children) equations.push_back(relate(element, Relation::kEqual, member));
+    return fold_or(std::move(equations));
+  }
+  if (!is_name(set, "Nat") && !is_name(set, "Int") && !is_operator(set, ".."))
+    fail_expected(set, "Nat, Int, a range or an enumerated set");
+  const TlaNumber number = as_number(element);
+  if (!number.rounded && number.expr.denominator != 1) fail_expected(element, "an integer before \\in, not a fraction");
+  if (is_name(set, "Int")) return truth(true);
+  if (is_name(set, "Nat")) return compare(number.expr, Relation::kGreaterEqual, constant_expr(0));
+  return fold_and({relate(element, Relation::kGreaterEqual, set.children[0]),
+                   relate(element, Relation::kLessEqual, set.children[1])});
 }
 
-Formula TlaMeaning::relation(const TlaNode& node) {
-  const LinearExpr left = as_expression(node.children[0]);
-  return compare(left, relation_of(node.token.text).value(), as_expression(node.children[1]));
+Formula TlaMeaning::confined_to(const TlaNode& node, const std::vector<const TlaNode*>& names) {
+  if (!scope_.locations) fail_expected(node, "no location in " + std::string(scope_.where));
+  charge(node.token, locations_.size());
+  std::vector<bool> named(locations_.size(), false);
+  for (const TlaNode* name : names) named[location(*name)] = true;
+  LinearExpr others;
+  for (std::uint32_t i = 0; i < named.size(); ++i)
+    if (!named[i]) others.terms.push_back({{SymbolKind::kLocation, i}, 1});
+  return compare(others, Relation::kEqual, constant_expr(0));
 }
 
-// x \in Nat and x \in a..b.
-Formula TlaMeaning::membership(const TlaNode& node) {
-  const LinearExpr element = as_expression(node.children[0]);
-  const TlaNode& set = resolve(node.children[1]);
-  if (is_name(set, "Nat")) return truth(true);
-  if (set.kind != TlaKind::kInfix || set.token.text != "..") fail_expected(set, "Nat or a range of numbers");
-  return combine(Connective::kAnd, compare(element, Relation::kGreaterEqual, as_expression(set.children[0])),
-                 compare(element, Relation::kLessEqual, as_expression(set.children[1])));
+// What the predicate of a quantifier or filter says of a process, and the number of processes of which it says that.
+// Counters do not follow one process through time, hence no temporal operators.
+std::vector<std::pair<Formula, LinearExpr>> TlaMeaning::by_location(const TlaNode& bound) {
+  if (!scope_.locations) fail_expected(bound, "no location in " + std::string(scope_.where));
+  demand_processes(bound.children[0]);
+  const TaScope outer = scope_;
+  scope_.temporal = false;
+  scope_.where = "the scope of \\A or \\E";
+  std::vector<std::pair<Formula, LinearExpr>> groups;
+  for (std::uint32_t i = 0; i < automaton_.locations.size(); ++i) {
+    place(bound, i);
+    Formula body = as_formula(bound.children[1]);
+    const auto same = std::ranges::find_if(groups, [&](const auto& group) { return group.first == body; });
+    LinearExpr& count = same != groups.end() ? same->second : groups.emplace_back(std::move(body), LinearExpr{}).second;
+    count.terms.push_back({{SymbolKind::kLocation, i}, 1});
+  }
+  scope_ = outer;
+  return groups;
 }
 
-// "All processes are where P holds": none is where it does not.
 Formula TlaMeaning::quantified(const TlaNode& node) {
-  if (node.kind == TlaKind::kForAll) return compare(counted(node, false), Relation::kEqual, constant_expr(0));
-  return compare(counted(node, true), Relation::kGreaterEqual, constant_expr(1));
+  const bool all = node.kind == TlaKind::kForAll;
+  std::vector<Formula> parts;
+  for (const auto& [body, count] : by_location(node))
+    parts.push_back(all ? fold_or({compare(count, Relation::kEqual, constant_expr(0)), body})
+                        : fold_and({compare(count, Relation::kGreaterEqual, constant_expr(1)), body}));
+  return all ? fold_and(std::move(parts)) : fold_or(std::move(parts));
 }
 
 LinearExpr TlaMeaning::cardinality(const TlaNode& node) {
   if (node.children.size() != 1) fail_expected(node, "one argument of Cardinality");
-  const TlaNode& set = resolve(node.children.front());
-  if (is_name(set, kTlaProcesses)) return symbols_.at(kTlaProcessCount);
+  const TlaNode& set = node.children.front();
+  if (is_name(set, kTlaProcesses)) return symbol(kTlaProcessCount);
   if (set.kind != TlaKind::kFilter) fail_expected(set, "a set {p \\in Processes : ...}");
-  return counted(set, true);
-}
-
-// The number of processes in locations for which the predicate has the truth value. Shape of `bound`: a domain, and a
-// predicate over the bound process.
-LinearExpr TlaMeaning::counted(const TlaNode& bound, bool which) {
-  if (!scope_.locations) fail_expected(bound, "no location in " + std::string(scope_.where));
-  if (!is_name(resolve(bound.children[0]), kTlaProcesses)) fail_expected(bound.children[0], "Processes");
   LinearExpr sum;
-  for (std::uint32_t i = 0; i < automaton_.locations.size(); ++i)
-    if (applies(bound.children[1], bound.token.text, automaton_.locations[i]) == which)
-      sum.terms.push_back({.symbol = {.kind = SymbolKind::kLocation, .index = i}, .coefficient = 1});
-  return sum;
-}
-
-bool TlaMeaning::applies(const TlaNode& predicate, std::string_view process, const std::string& location) const {
-  const auto holds_for = [&](const TlaNode& part) { return applies(part, process, location); };
-  const std::string_view op = predicate.token.text;
-  if (predicate.kind == TlaKind::kPrefix && op == "~") return !holds_for(predicate.children.front());
-  if (predicate.kind == TlaKind::kInfix && op == "/\\") return std::ranges::all_of(predicate.children, holds_for);
-  if (predicate.kind == TlaKind::kInfix && op == "\\/") return std::ranges::any_of(predicate.children, holds_for);
-  if (predicate.kind != TlaKind::kInfix || (op != "=" && op != "/=" && op != "\\in"))
-    fail_expected(predicate, "a condition on ProcessesLocations[" + std::string(process) + "]");
-  const TlaNode& left = predicate.children[0];
-  if (left.kind != TlaKind::kIndex || !is_name(left.children[0], kTlaLocations) || !is_name(left.children[1], process))
-    fail_expected(left, "ProcessesLocations[" + std::string(process) + "]");
-  const TlaNode& right = predicate.children[1];
-  if (op == "\\in") {
-    const std::vector<Token> names = strings_of(right);
-    return std::ranges::any_of(names, [&](const Token& name) { return name.text == location; });
+  for (const auto& [body, count] : by_location(set)) {
+    if (body == truth(true)) {
+      sum = count;
+    } else if (body != truth(false)) {
+      fail_expected(set.children[1], "a condition on ProcessesLocations alone inside Cardinality");
+    }
   }
-  if (right.kind != TlaKind::kString) fail_expected(right, "a location's name in quotes");
-  const std::string_view name = right.token.text.substr(1, right.token.text.size() - 2);
-  if (!find_location(automaton_, name)) fail_expected(right, "a location that TypeOk names");
-  return (name == location) == (op == "=");
+  return sum;
 }
 
 }  // namespace parley

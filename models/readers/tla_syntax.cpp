@@ -17,17 +17,17 @@ enum Precedence : int { kImplication = 1, kEquivalence, kJunction, kRelation, kR
 
 struct OperatorClass {
   int precedence;
-  std::array<std::string_view, 11> texts;
+  std::array<std::string_view, 12> texts;
 };
 
 constexpr std::array<OperatorClass, 7> kOperators = {{
     {kImplication, {"=>"}},
     {kEquivalence, {"<=>", "~>", "\\equiv"}},
     {kJunction, {"/\\", "\\/", "\\land", "\\lor"}},
-    {kRelation, {"=", "/=", "#", "<", "<=", "=<", "\\leq", ">", ">=", "\\geq", "\\in"}},
+    {kRelation, {"=", "/=", "#", "<", "<=", "=<", "\\leq", ">", ">=", "\\geq", "\\in", "\\notin"}},
     {kRange, {".."}},
-    {kSum, {"+", "-"}},
-    {kProduct, {"*", "/"}},
+    {kSum, {"+", "-", "%"}},
+    {kProduct, {"*", "/", "\\div"}},
 }};
 
 int precedence_of(const Token& token) {
@@ -38,9 +38,11 @@ int precedence_of(const Token& token) {
 }
 
 bool is_keyword(const Token& token) {
-  static constexpr std::array<std::string_view, 14> kKeywords = {
-      "MODULE", "EXTENDS", "CONSTANT", "CONSTANTS", "VARIABLE", "VARIABLES", "ASSUME",
-      "AXIOM",  "THEOREM", "EXCEPT",   "LOCAL",     "INSTANCE", "LET",       "CHOOSE"};
+  static constexpr auto kKeywords = std::to_array<std::string_view>(
+      {"MODULE",  "EXTENDS", "CONSTANT",  "CONSTANTS",   "VARIABLE", "VARIABLES", "ASSUME",   "ASSUMPTION", "AXIOM",
+       "THEOREM", "LEMMA",   "COROLLARY", "PROPOSITION", "EXCEPT",   "LOCAL",     "INSTANCE", "IN",         "THEN",
+       "ELSE",    "CHOOSE",  "CASE",      "ENABLED",     "SUBSET",   "UNION",     "DOMAIN",   "LAMBDA",     "RECURSIVE",
+       "PROOF",   "BY",      "OBVIOUS",   "OMITTED",     "USE",      "HIDE"});
   return token.kind == TokenKind::kIdentifier && std::ranges::find(kKeywords, token.text) != kKeywords.end();
 }
 
@@ -61,14 +63,22 @@ class TlaParser {
   void read_unit() {
     if (cursor_.accept("----")) return;
     if (cursor_.accept("EXTENDS")) {
-      names();
+      // Another module could bring assumptions and theorems of its own.
+      constexpr auto kStandard = std::to_array<std::string_view>(
+          {"Naturals", "Integers", "Reals", "FiniteSets", "Sequences", "Bags", "TLC", "TLAPS"});
+      for (const Token& other : names())
+        if (std::ranges::count(kStandard, other.text) == 0)
+          cursor_.fail(other, "expected EXTENDS of standard modules only, found " + describe(other));
     } else if (cursor_.accept("CONSTANT") || cursor_.accept("CONSTANTS")) {
       append(module_.constants, names());
     } else if (cursor_.accept("VARIABLE") || cursor_.accept("VARIABLES")) {
       append(module_.variables, names());
-    } else if (cursor_.accept("ASSUME") || cursor_.accept("AXIOM")) {
+    } else if (cursor_.accept("ASSUME") || cursor_.accept("AXIOM") || cursor_.accept("ASSUMPTION")) {
       module_.assumptions.push_back(named_expression());
-    } else if (cursor_.accept("THEOREM")) {
+    } else if (cursor_.at("THEOREM") || cursor_.at("LEMMA") || cursor_.at("COROLLARY") || cursor_.at("PROPOSITION")) {
+      Token keyword = cursor_.take();
+      keyword.text = "THEOREM";
+      module_.theorem_names.push_back(cursor_.peek(1).text == "==" ? cursor_.peek() : keyword);
       module_.theorems.push_back(named_expression());
     } else if (cursor_.peek().kind == TokenKind::kIdentifier && !is_keyword(cursor_.peek())) {
       module_.definitions.push_back(definition());
@@ -122,10 +132,14 @@ class TlaParser {
   TlaNode binary(int loosest) {
     if (++depth_ > kMaxDepth) cursor_.fail(cursor_.peek(), "expected at most 200 levels of nesting, found more");
     TlaNode left = postfix();
+    std::string_view last_sum;
     while (!ended()) {
       const int precedence = precedence_of(cursor_.peek());
       if (precedence == 0 || precedence < loosest) break;
       const Token op = cursor_.take();
+      if (precedence == kSum && !last_sum.empty() && (op.text == "%" || last_sum == "%"))
+        cursor_.fail(op, "expected parentheses: % has no precedence over + and -");
+      if (precedence == kSum) last_sum = op.text;
       TlaNode right = binary(precedence == kImplication ? precedence : precedence + 1);
       left = join(op, std::move(left), std::move(right));
       if (precedence == kJunction && !ended() && precedence_of(cursor_.peek()) == kJunction &&
@@ -145,6 +159,8 @@ class TlaParser {
     if (op == "#") return "/=";
     if (op == "\\equiv") return "<=>";
     if (op == "\\lnot" || op == "\\neg") return "~";
+    if (op == "\\forall") return "\\A";
+    if (op == "\\exists") return "\\E";
     return op;
   }
 
@@ -212,12 +228,15 @@ class TlaParser {
     if (token.kind == TokenKind::kNumber) return node(TlaKind::kNumber, cursor_.take());
     if (token.kind == TokenKind::kString) return node(TlaKind::kString, cursor_.take());
     if (token.text == "UNCHANGED") return unary(cursor_.take(), kTightest);
+    if (cursor_.accept("IF")) return conditional(token);
+    if (cursor_.accept("LET")) return let();
+    if (cursor_.accept("WF_") || cursor_.accept("SF_")) return fairness(token);
     if (token.kind == TokenKind::kIdentifier) return name_or_call();
     if (cursor_.accept("(")) return bracketed([&] { return expression(); }, ")");
-    if (token.text == "/\\" || token.text == "\\/") return junction_list();
+    if (precedence_of(token) == kJunction) return junction_list();
     if (cursor_.accept("<<")) return node(TlaKind::kTuple, token, bracketed([&] { return elements(">>"); }, ">>"));
     if (cursor_.accept("{")) return bracketed([&] { return set(token); }, "}");
-    if (token.text == "\\A" || token.text == "\\E") return quantifier();
+    if (canonical(token.text) == "\\A" || canonical(token.text) == "\\E") return quantifier();
     if (token.text == "[]" && cursor_.peek(1).text == "[") return box_action();
     if (cursor_.accept("[")) return bracketed([&] { return function(token); }, "]");
     return prefix();
@@ -234,10 +253,36 @@ class TlaParser {
 
   TlaNode unary(const Token& op, int loosest) { return node(TlaKind::kPrefix, op, one(binary(loosest))); }
 
+  TlaNode conditional(const Token& token) {
+    std::vector<TlaNode> parts = one(expression());
+    for (const std::string_view word : {"THEN", "ELSE"}) {
+      cursor_.expect(word);
+      parts.push_back(expression());
+    }
+    return node(TlaKind::kIf, token, std::move(parts));
+  }
+
+  TlaNode let() {
+    std::vector<TlaDefinition> locals;
+    do locals.push_back(definition());
+    while (!cursor_.accept("IN"));
+    TlaNode result = expression();
+    for (; !locals.empty(); locals.pop_back()) {
+      result = node(TlaKind::kLet, locals.back().name, pair(std::move(locals.back().body), std::move(result)));
+      for (const Token& parameter : locals.back().parameters)
+        result.children.push_back(node(TlaKind::kName, parameter));
+    }
+    return result;
+  }
+
+  TlaNode fairness(const Token& token) {
+    TlaNode subscript = cursor_.at("<<") ? operand() : node(TlaKind::kName, name("a subscript"));
+    cursor_.expect("(");
+    return node(TlaKind::kFairness, token, pair(bracketed([&] { return expression(); }, ")"), std::move(subscript)));
+  }
+
   TlaNode name_or_call() {
     const Token called = cursor_.take();
-    // Weak fairness WF_vars(A): its subscript may be a tuple.
-    if (called.text == "WF_" || called.text == "SF_") binary(kTightest);
     if (ended() || !cursor_.accept("(")) return node(TlaKind::kName, called);
     return node(TlaKind::kApply, called, bracketed([&] { return elements(")"); }, ")"));
   }
@@ -251,10 +296,11 @@ class TlaParser {
   }
 
   TlaNode junction_list() {
-    const Token first = cursor_.peek();
+    Token first = cursor_.peek();
+    first.text = canonical(first.text);
     std::vector<TlaNode> items;
     const std::size_t outer = std::exchange(column_, first.column);
-    while (cursor_.at(first.text) && cursor_.peek().column == first.column) {
+    while (canonical(cursor_.peek().text) == first.text && cursor_.peek().column == first.column) {
       cursor_.take();
       items.push_back(expression());
     }
@@ -275,13 +321,21 @@ class TlaParser {
   }
 
   TlaNode quantifier() {
-    const TlaKind kind = cursor_.take().text == "\\A" ? TlaKind::kForAll : TlaKind::kExists;
-    const Token variable = name("a bound name");
-    cursor_.expect("\\in");
-    TlaNode domain = binary(kRange);
+    const TlaKind kind = canonical(cursor_.take().text) == "\\A" ? TlaKind::kForAll : TlaKind::kExists;
+    std::vector<std::pair<Token, TlaNode>> bound;
+    do {
+      const std::vector<Token> variables = names();
+      cursor_.expect("\\in");
+      const TlaNode domain = binary(kRange);
+      if (variables.size() > 1 && (domain.height > 2 || variables.size() * domain.children.size() > kMaxTlaHeight))
+        cursor_.fail(domain.token, "expected a name or a small set as the domain of several variables");
+      for (const Token& variable : variables) bound.emplace_back(variable, domain);
+    } while (cursor_.accept(","));
     cursor_.expect(":");
-    TlaNode body = expression();
-    return node(kind, variable, pair(std::move(domain), std::move(body)));
+    TlaNode result = expression();
+    for (; !bound.empty(); bound.pop_back())
+      result = node(kind, bound.back().first, pair(std::move(bound.back().second), std::move(result)));
+    return result;
   }
 
   TlaNode box_action() {
@@ -328,14 +382,6 @@ class TlaParser {
 
 TlaModule parse_tla(std::string_view text, std::string_view file_name) {
   return TlaParser(tokenize_tla(text, file_name), file_name).run();
-}
-
-std::vector<const TlaNode*> operands_of(const TlaNode& node, std::string_view op) {
-  if (node.kind != TlaKind::kInfix || node.token.text != op) return {&node};
-  std::vector<const TlaNode*> result;
-  for (const TlaNode& child : node.children)
-    for (const TlaNode* operand : operands_of(child, op)) result.push_back(operand);
-  return result;
 }
 
 }  // namespace parley

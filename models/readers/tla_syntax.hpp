@@ -27,6 +27,10 @@ enum class TlaKind : std::uint8_t {
   kForAll,       // \A v \in S : P: token v, children S, P
   kExists,
   kBoxAction,  // [][A]_v: children A, v
+  kFairness,   // WF_v(A), SF_v(A): children A, v
+  kIf,         // children: condition, THEN, ELSE
+  kLet,        // LET f(a, b) == d IN e: token f, children d, e, a, b
+  kBound,      // a bound variable, after expansion
 };
 
 struct TlaNode {
@@ -34,6 +38,10 @@ struct TlaNode {
   Token token;  // where the node stands, and its text
   std::vector<TlaNode> children;
   int height = 1;  // of the tree, at most kMaxTlaHeight: recursion over it is safe
+  // Set by TlaExpander.
+  bool expanded = false;
+  int binder = 0;                     // the same number in a quantifier and in its variable
+  const Token* definition = nullptr;  // the name that stood for this node
 };
 
 inline constexpr int kMaxTlaHeight = 2000;
@@ -51,6 +59,7 @@ struct TlaModule {
   std::vector<TlaNode> assumptions;
   std::vector<TlaDefinition> definitions;  // in the order of the file
   std::vector<TlaNode> theorems;
+  std::vector<Token> theorem_names = {};  // the word THEOREM where one has none
 };
 
 // Reads one module; what stands before and after it is ignored, as TLA+ says. The tree points into `text`.
@@ -63,5 +72,10 @@ TlaModule parse_tla(std::string_view text, std::string_view file_name);
 
 // The operands of a conjunction or disjunction, nested ones flattened; of any other node the node itself.
 std::vector<const TlaNode*> operands_of(const TlaNode& node, std::string_view op);
+
+bool is_operator(const TlaNode& node, std::string_view op);
+// Of expanded nodes: contains a prime or UNCHANGED; has a truth value, unlike a number, a set or a function.
+bool is_action(const TlaNode& node);
+bool is_boolean(const TlaNode& node);
 
 }  // namespace parley

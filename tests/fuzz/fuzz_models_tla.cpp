@@ -27,19 +27,25 @@ Spec == Init /\ [][Next]_vars /\ WF_vars(Next)
 Idle == Cardinality({p \in Processes : ProcessesLocations[p] \in {"idle", "told"}})
 safe == Idle = 0 => [](\A p \in Processes : ProcessesLocations[p] /= "idle")
 live == <>[](Idle = 0) => (sent # 0 ~> \E p \in Processes : ProcessesLocations[p] = "done")
+small == LET Half(n) == n \div 2 IN IF sent ∈ ℕ THEN sent <= 2 * Half(N) ELSE FALSE
+THEOREM Spec /\ (\A p \in Processes : SF_vars(Tell(p))) => <>small
 ====
+$SPECIFICATION Spec INVARIANT small PROPERTIES safe live CONSTANTS N = 4 Processes = {a, b, c}
 )";
 
 }  // namespace
 
 std::vector<parley::fuzz::Input> parley::fuzz::fuzz_seeds() {
-  return {input_of(kModule)};
+  return {input_of(kModule), input_of(kModule.substr(0, kModule.find('$')))};
 }
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace parley;
   try {
-    const ThresholdAutomaton automaton = read_tla(fuzz::text_of(data, size), "fuzz");
+    const std::string text(fuzz::text_of(data, size));
+    const std::size_t split = text.find('$');  // what follows is the .cfg file
+    const ThresholdAutomaton automaton =
+        read_configured_tla(text, "fuzz", split == std::string::npos ? "" : text.substr(split + 1), "fuzz");
     fuzz::evaluate_all(automaton);
     check(!write_dot(automaton).empty(), "it can be drawn");
   } catch (const InputError& error) {

@@ -158,7 +158,7 @@ INSTANTIATE_TEST_SUITE_P(
         ErrorCase{with_rule("0: a -> b when (true) do { x' == y + 1; };"), "line 6, column 34", "plus or minus"},
         ErrorCase{with_rule("0: a -> b when (true) do { x' == x + 1/2; };"), "line 6, column 34", "whole number"},
         ErrorCase{with_rule("0: a -> b when (true) do { x' < x; };"), "line 6, column 31", "'==' or ':='"},
-        ErrorCase{with_rule("0: a -> b when (true) do { x' == x; x' == x + 1; };"), "line 6, column 37",
+        ErrorCase{with_rule("0: a -> b when (true) do { x' == 0; x' == x + 1; };"), "line 6, column 37",
                   "one update a variable"},
         ErrorCase{with_rule("0: a -> b when (true) do { x' == x + 1 y' == y; };"), "line 6, column 40", "expected ';'"},
         ErrorCase{with_rule("0: a -> b when (x >= 1 && x > y + N) do { x' == x + 1; };\n"
@@ -233,6 +233,20 @@ TEST(Resilience, RefusesWhatReplacesNothing) {
   EXPECT_THROW(with_resilience(automaton, "N > 2"), InputError);
   EXPECT_THROW(with_resilience(automaton, "N > Q"), InputError);
   EXPECT_THROW(with_resilience(automaton, "N > T )"), InputError);
+}
+
+TEST(TaReader, AnUpdateWinsOverUnchangedWithAWarning) {
+  const auto with = [](const std::string& updates) {
+    return read_ta("ta A { shared x; locations { l; } rules {\n0: l -> l when (true) do {" + updates + "}; } }",
+                   "a.ta");
+  };
+  EXPECT_EQ(with("unchanged(x, x); unchanged(x)"), with(""));
+  EXPECT_TRUE(with("unchanged(x, x)").source.warnings.empty());
+  for (const char* conflict : {"x' == x + 1; unchanged(x)", "unchanged(x); x' == x + 1"}) {
+    EXPECT_EQ(with(conflict), with("x' == x + 1"));
+    EXPECT_TRUE(with(conflict).source.warnings.at(0).starts_with("line 2,"));
+  }
+  EXPECT_THROW(with("x' == x + 1; x' == x + 2"), InputError);
 }
 
 }  // namespace

@@ -61,7 +61,7 @@ constexpr std::string_view kEchoTa = R"(skel Echo {
   rules (3) {
     Tell: told -> done when (true) do { sent' == sent + 1; };
     Hear: idle -> done when ((sent >= Quorum || sent > N) && !(round < 1)) do { sent' == 0; round' == round - 2; };
-    Wait: done -> done when (true) do {};
+    // Wait changes nothing, so WF_vars(Next) does not let a process repeat it instead of moving.
   }
   specifications (3) {
     safe: told == 0 -> [](done == 0);
@@ -141,19 +141,21 @@ INSTANTIATE_TEST_SUITE_P(
                      "Tell to change 'round' or leave it UNCHANGED"},
         TlaErrorCase{"UNCHANGED round", "UNCHANGED <<round, sent>>", "line 18, column 25", "a second for 'sent'"},
         TlaErrorCase{"UNCHANGED round", "round' = sent + 1", "line 18, column 20", "'round' plus or minus"},
-        TlaErrorCase{"UNCHANGED round", "sent' >= 1", "line 18, column 6", "no primed variable in a guard"},
-        TlaErrorCase{"UNCHANGED round", "[](sent >= 1)", "line 18, column 6", "no temporal operator in a guard"},
-        TlaErrorCase{"ProcessesLocations[q] = \"idle\"", "TRUE", "line 19, column 1", "to test the location"},
+        TlaErrorCase{"UNCHANGED round", "sent' >= 1", "line 18, column 12", "no primed variable in a guard"},
+        TlaErrorCase{"UNCHANGED round", "[](sent >= 1) /\\ UNCHANGED round", "line 18, column 6",
+                     "no temporal operator in a guard"},
+        TlaErrorCase{"ProcessesLocations[q] = \"idle\"", "ProcessesLocations[q] = 1", "line 20, column 30",
+                     "name in quotes"},
         TlaErrorCase{"  /\\ ProcessesLocations' = [ProcessesLocations EXCEPT ![q] = \"done\"]\n", "",
                      "line 19, column 1", "to give ProcessesLocations' a value"},
-        TlaErrorCase{"EXCEPT ![q]", "EXCEPT ![p]", "line 23, column 28", "[ProcessesLocations EXCEPT ![q] = ...]"},
+        TlaErrorCase{"EXCEPT ![q]", "EXCEPT ![N]", "line 23, column 28", "[ProcessesLocations EXCEPT ![p] = ...]"},
         TlaErrorCase{"sent >= Quorum \\/ sent", "sent * sent >= 1 \\/ sent", "line 21, column 11",
                      "product of two names"},
         TlaErrorCase{"sent >= Quorum \\/", "sent >= Quorum /\\ TRUE \\/", "line 21, column 29", "expected parentheses"},
         TlaErrorCase{"sent > N (*", "sent > 99999999999999999999 (*", "line 21, column 31", "below 2^63"},
-        TlaErrorCase{"Tell(p) \\/", "Tell(q) \\/", "line 27, column 30", "a rule of the process, such as Rule0(p)"},
-        TlaErrorCase{"Tell(p) \\/", "Told(p) \\/", "line 27, column 30", "the name of a rule"},
-        TlaErrorCase{"WF_vars(Next)", "SF_vars(Next)", "line 29, column 34", "WF_vars(Next)"},
+        TlaErrorCase{"Tell(p) \\/", "Tell(q) \\/", "line 27, column 35", "'q', which is not declared"},
+        TlaErrorCase{"Tell(p) \\/", "Told(p) \\/", "line 27, column 30", "'Told', which is not declared"},
+        TlaErrorCase{"WF_vars(Next)", "~WF_vars(Next)", "line 29, column 34", "as conjuncts only"},
         TlaErrorCase{"= \"idle\"})", "= \"none\"})", "line 30, column 64", "a location that TypeOk names"},
         TlaErrorCase{"= \"idle\"})", "= \"idle})", "line 30, column 64", "expected a string that ends"},
         TlaErrorCase{"<>[](Busy = 0)", "<>[](Busier = 0)", "line 32, column 14", "'Busier', which is not declared"},
@@ -163,7 +165,7 @@ INSTANTIATE_TEST_SUITE_P(
         TlaErrorCase{"<>[](Busy = 0)", "<>[](Busy = ", "line 33, column 6", "expected ')'"},
         TlaErrorCase{"(* (* nested *) comments *)", "(* (* nested *) comments", "line 21, column 33",
                      "a comment that ends with '*)'"},
-        TlaErrorCase{"Fair == ", "Fair == LET x", "line 32, column 9", "an expression, found 'LET'"},
+        TlaErrorCase{"Fair == ", "Fair == CHOOSE x", "line 32, column 9", "an expression, found 'CHOOSE'"},
         TlaErrorCase{"Fair == ", "Fair == " + std::string(1500, '('), "line 32, column 209", "200 levels"}));
 
 // Cutting, doubling and swapping pieces of a good file leads into most branches of the reader.
