@@ -95,7 +95,8 @@ class Certifier {
     z3::context& context = encoding.context();
     z3::expr_vector assertions(context);
     const std::vector<LinearExpr> watched = loop_atoms(raw_);
-    if (binds_the_tail(target_) && comes_to_stay(system_, watched)) encoding.demand_stay(watched);
+    if (binds_the_tail(target_) && comes_to_stay(system_, {}))
+      encoding.demand_stay(comes_to_stay(system_, watched) ? watched : std::vector<LinearExpr>{});
     for (const z3::expr& assertion : encoding.assertions()) assertions.push_back(standard(assertion));
     z3::solver solver(context);
     z3::params params(context);

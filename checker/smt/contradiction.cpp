@@ -26,16 +26,22 @@ const std::string& file_of(const ThresholdAutomaton& automaton) {
   return automaton.source.file.empty() ? automaton.name : automaton.source.file;
 }
 
-std::optional<std::size_t> find_contradiction(const ThresholdAutomaton& automaton) {
-  const std::size_t conditions = automaton.assumptions.size() + automaton.inits.size();
-  for (std::size_t count = conditions; count > 0; --count)
-    if (has_parameters(prepare(beginning(automaton, count))))
-      return count == conditions ? std::nullopt : std::optional(count);
-  return conditions == 0 ? std::nullopt : std::optional(std::size_t{0});
+std::optional<std::size_t> find_contradiction(const ThresholdAutomaton& automaton, const Limits& limits) {
+  const auto satisfiable = [&](std::size_t count) {
+    return has_parameters(prepare(beginning(automaton, count)), limits);
+  };
+  std::size_t good = 0;
+  std::size_t bad = automaton.assumptions.size() + automaton.inits.size();
+  if (satisfiable(bad)) return std::nullopt;
+  while (bad - good > 1) {
+    const std::size_t middle = good + (bad - good) / 2;
+    (satisfiable(middle) ? good : bad) = middle;
+  }
+  return good;
 }
 
-void demand_consistency(const ThresholdAutomaton& automaton) {
-  const auto at = find_contradiction(automaton);
+void demand_consistency(const ThresholdAutomaton& automaton, const Limits& limits) {
+  const auto at = find_contradiction(automaton, limits);
   if (!at) return;
   const bool is_init = *at >= automaton.assumptions.size();
   const std::size_t position = is_init ? *at - automaton.assumptions.size() : *at;

@@ -170,7 +170,9 @@ SpecResult decide(const std::string& engine, const System& system, const Specifi
   const auto start = std::chrono::steady_clock::now();
   const auto prover = std::ranges::find(kProvers, engine, &NamedProver::name);
   SpecResult result;
-  if (engine == "auto") {
+  if (limits.reached()) {
+    result.reason = "timeout";
+  } else if (engine == "auto") {
     result = by_choice(system, specification, limits);
   } else if (engine == "explicit") {
     result = by_small_instances(system, specification, limits);

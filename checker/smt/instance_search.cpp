@@ -5,6 +5,7 @@
 #include <unordered_set>
 
 #include "checker/smt/loop.hpp"
+#include "protocols/core/random.hpp"
 #include "support/strong_components.hpp"
 
 namespace parley {
@@ -30,14 +31,17 @@ std::vector<std::size_t> distances_to_goal(const System& system, const Prop& tar
     for (const Term& term : atom.terms)
       if (term.symbol.kind == SymbolKind::kLocation && term.coefficient > 0) distances[term.symbol.index] = 0;
   });
-  for (bool changed = true; changed;) {
-    changed = false;
-    for (const GuardedRule& rule : system.rules) {
-      if (distances[rule.to] + 1 >= distances[rule.from]) continue;
-      distances[rule.from] = distances[rule.to] + 1;
-      changed = true;
+  std::vector<std::vector<std::size_t>> previous(far);
+  for (const GuardedRule& rule : system.rules) previous[rule.to].push_back(rule.from);
+  std::vector<std::size_t> queue;
+  for (std::size_t i = 0; i < far; ++i)
+    if (distances[i] == 0) queue.push_back(i);
+  for (std::size_t i = 0; i < queue.size(); ++i)
+    for (const std::size_t from : previous[queue[i]]) {
+      if (distances[from] != far) continue;
+      distances[from] = distances[queue[i]] + 1;
+      queue.push_back(from);
     }
-  }
   return distances;
 }
 
@@ -66,7 +70,7 @@ std::optional<Counterexample> InstanceSearch::run(std::size_t most_states, const
     for (const Owed owed : goal_.progress.begin_at(truth_at(start))) arrive(start, owed, kNone, {});
   bool complete = true;
   while (!open_.empty() && !found_) {
-    if ((states_.size() & 255U) == 0 && limits.reached()) return std::nullopt;
+    if (limits.reached()) return std::nullopt;
     complete = states_.size() <= most_states;
     if (!complete) break;
     const std::uint32_t next = open_.top().second;
@@ -75,6 +79,28 @@ std::optional<Counterexample> InstanceSearch::run(std::size_t most_states, const
   }
   if (!found_ && states_.size() <= kMostStatesForCycles) found_ = find_cycle(limits);
   exhausted = complete && !found_;
+  return found_;
+}
+
+std::optional<Counterexample> InstanceSearch::walk(std::size_t steps, const Limits& limits) {
+  constexpr std::size_t kRestart = 500;  // steps: leaves cycles
+  if (instance_.starts.empty()) return std::nullopt;
+  Rng rng(1);
+  std::uint32_t at = kNone;
+  for (std::size_t step = 0; step < steps && !found_ && !limits.reached(); ++step) {
+    std::vector<Later> options;
+    if (at != kNone && step % kRestart != 0) options = moves(numbers_of(at));
+    std::erase_if(options, [](const Later& later) { return later.via.move != Move::kRule; });
+    if (options.empty()) {
+      at = kNone;
+      options.push_back({instance_.starts[rng.below(instance_.starts.size())], {}});
+    }
+    const Later& next = options[rng.below(options.size())];
+    const std::vector<Owed> ways = at == kNone ? goal_.progress.begin_at(truth_at(next.numbers))
+                                               : goal_.progress.unfold_at(states_[at].owed, truth_at(next.numbers));
+    for (const Owed owed : ways) arrive(next.numbers, owed, at, next.via);
+    at = ways.empty() ? kNone : find(next.numbers, ways[rng.below(ways.size())]).value_or(kNone);
+  }
   return found_;
 }
 

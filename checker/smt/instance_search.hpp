@@ -41,6 +41,8 @@ class InstanceSearch {
 
   // Sets `exhausted` when all states were seen.
   std::optional<Counterexample> run(std::size_t most_states, const Limits& limits, bool& exhausted);
+  // Seeded random walks from the initial states. They reach the ends of runs that the best-first order postpones.
+  std::optional<Counterexample> walk(std::size_t steps, const Limits& limits);
 
  private:
   static constexpr std::uint32_t kNone = std::numeric_limits<std::uint32_t>::max();

@@ -131,6 +131,9 @@ void Progress::expand(Way way, std::vector<const Prop*> open, std::vector<Way>& 
         break;
       }
       case PropKind::kOr:
+        // Each branch copies both lists.
+        if (open.size() + way.atoms.size() > kMaxWays)
+          throw std::length_error("the specification has too many alternatives");
         for (const Prop& child : prop.children) {
           std::vector<const Prop*> branch = open;
           branch.push_back(&child);

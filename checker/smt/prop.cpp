@@ -1,6 +1,9 @@
 #include "checker/smt/prop.hpp"
 
 #include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
 #include <utility>
 
 namespace parley {
@@ -32,17 +35,17 @@ bool only_counters(const LinearExpr& expr) {
 
 // Merges the atoms of one kind into their sum: [a >= 1, b >= 1] in a disjunction, [a <= 0, b <= 0] in a conjunction.
 void merge_atoms(std::vector<Prop>& parts, bool (*mergeable)(const LinearExpr&), std::int64_t constant_of_sum) {
-  LinearExpr sum;
+  std::map<Symbol, std::int64_t> signs;
   std::vector<Prop> rest;
   for (Prop& part : parts) {
     if (part.kind != PropKind::kAtom || !mergeable(part.atom)) {
       rest.push_back(std::move(part));
       continue;
     }
-    for (const Term& term : part.atom.terms)
-      if (coefficient_of(sum, term.symbol) == 0)
-        sum = add(sum, {.terms = {{term.symbol, term.coefficient < 0 ? -1 : 1}}, .constant = 0, .denominator = 1});
+    for (const Term& term : part.atom.terms) signs.emplace(term.symbol, term.coefficient < 0 ? -1 : 1);
   }
+  LinearExpr sum;
+  for (const auto& [symbol, sign] : signs) sum.terms.push_back({symbol, sign});
   if (!sum.terms.empty()) {
     sum.constant = constant_of_sum;
     rest.push_back(atom_prop(std::move(sum)));
@@ -53,9 +56,33 @@ void merge_atoms(std::vector<Prop>& parts, bool (*mergeable)(const LinearExpr&),
 void append_part(std::vector<Prop>& parts, PropKind kind, Prop child) {
   if (child.kind == kind) {
     for (Prop& part : child.children) append_part(parts, kind, std::move(part));
-  } else if (std::ranges::find(parts, child) == parts.end()) {
+  } else {
     parts.push_back(std::move(child));
   }
+}
+
+std::strong_ordering order_of(const Prop& a, const Prop& b) {
+  const auto key = [](const Prop& p) {
+    return std::tuple(p.kind, p.atom.constant, p.atom.terms.size(), p.children.size());
+  };
+  auto order = key(a) <=> key(b);
+  for (std::size_t i = 0; std::is_eq(order) && i < a.atom.terms.size(); ++i)
+    order = std::tie(a.atom.terms[i].symbol, a.atom.terms[i].coefficient) <=>
+            std::tie(b.atom.terms[i].symbol, b.atom.terms[i].coefficient);
+  for (std::size_t i = 0; std::is_eq(order) && i < a.children.size(); ++i)
+    order = order_of(a.children[i], b.children[i]);
+  return order;
+}
+
+std::vector<Prop> without_repeats(std::vector<Prop> parts) {
+  std::vector<Prop> kept;
+  const auto less = [&](std::size_t a, std::size_t b) { return std::is_lt(order_of(kept[a], kept[b])); };
+  std::set<std::size_t, decltype(less)> seen(less);
+  for (Prop& part : parts) {
+    kept.push_back(std::move(part));
+    if (!seen.insert(kept.size() - 1).second) kept.pop_back();
+  }
+  return kept;
 }
 
 Prop junction(PropKind kind, std::vector<Prop> children) {
@@ -66,6 +93,7 @@ Prop junction(PropKind kind, std::vector<Prop> children) {
     if (child.kind == zero) return constant(zero == PropKind::kTrue);
     if (child.kind != unit) append_part(parts, kind, std::move(child));
   }
+  parts = without_repeats(std::move(parts));
   if (kind == PropKind::kAnd) merge_atoms(parts, is_zero_atom, 0);
   if (kind == PropKind::kOr) merge_atoms(parts, is_presence_atom, -1);
   if (parts.empty()) return constant(unit == PropKind::kTrue);
@@ -186,7 +214,9 @@ Prop to_nnf(const Formula& formula, bool negated) {
     case Connective::kOr:
       return children(negated ? PropKind::kAnd : PropKind::kOr);
     case Connective::kImplies: {
-      std::vector<Prop> parts{to_nnf(formula.children.front(), !negated), to_nnf(formula.children.back(), negated)};
+      std::vector<Prop> parts;
+      parts.push_back(to_nnf(formula.children.front(), !negated));
+      parts.push_back(to_nnf(formula.children.back(), negated));
       return junction(negated ? PropKind::kAnd : PropKind::kOr, std::move(parts));
     }
     case Connective::kAlways:

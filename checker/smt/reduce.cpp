@@ -28,8 +28,10 @@ class Reducer {
   }
 
   void run() {
-    for (std::size_t i = 0; i < system_.rules.size(); ++i) dropped_[i] = has_substitute(i);
-    for (std::size_t i = 0; i < system_.rules.size(); ++i) dropped_[i] = dropped_[i] || has_detour(i);
+    constexpr std::size_t kMaxSteps = 100'000'000;  // the search is cubic in a location's rules, and optional
+    for (std::size_t i = 0; i < system_.rules.size() && steps_ < kMaxSteps; ++i) dropped_[i] = has_substitute(i);
+    for (std::size_t i = 0; i < system_.rules.size() && steps_ < kMaxSteps; ++i)
+      dropped_[i] = dropped_[i] || has_detour(i);
     std::size_t at = 0;
     std::erase_if(system_.rules, [&](const GuardedRule&) { return bool{dropped_[at++]}; });
   }
@@ -46,8 +48,9 @@ class Reducer {
     });
   }
 
-  bool has_substitute(std::size_t number) const {
+  bool has_substitute(std::size_t number) {
     const GuardedRule& rule = system_.rules[number];
+    steps_ += by_source_[rule.from].size();
     return std::ranges::any_of(by_source_[rule.from], [&](std::size_t i) {
       const GuardedRule& other = system_.rules[i];
       return i != number && !dropped_[i] && other.to == rule.to && other.updates == rule.updates &&
@@ -55,13 +58,14 @@ class Reducer {
     });
   }
 
-  bool has_detour(std::size_t number) const {
+  bool has_detour(std::size_t number) {
     const GuardedRule& rule = system_.rules[number];
     if (rule.from == rule.to) return false;
     return std::ranges::any_of(by_source_[rule.from], [&](std::size_t i) {
       const GuardedRule& first = system_.rules[i];
       if (dropped_[i] || !silent_[i] || first.to == rule.to || first.to == rule.from) return false;
       if (first.to >= by_source_.size() || !follows(first, rule)) return false;
+      steps_ += by_source_[first.to].size();
       return std::ranges::any_of(by_source_[first.to], [&](std::size_t j) {
         return !dropped_[j] && j != number && completes(system_.rules[j], first, rule);
       });
@@ -83,24 +87,31 @@ class Reducer {
   std::vector<std::vector<std::size_t>> by_source_;
   std::vector<bool> silent_;
   std::vector<bool> dropped_;
+  std::size_t steps_ = 0;
 };
 
 }  // namespace
 
-void find_implications(System& system) {
+void find_implications(System& system, const Limits& limits) {
   const std::size_t count = system.guard_atoms.size();
   system.implied.assign(count, std::vector<bool>(count, false));
+  for (std::size_t i = 0; i < count; ++i) system.implied[i][i] = true;
+  if (count < 2) return;
+  constexpr std::size_t kMaxQueries = 20'000;
+  std::size_t queries = 0;
   z3::context context;
+  const Watch watch(context, limits);
   const Prop anything;
   SegmentEncoding encoding(context, system, anything, {});
   z3::solver solver(context, z3::solver::simple());
   for (const z3::expr& assertion : encoding.assertions()) solver.add(assertion);
   for (std::size_t i = 0; i < count; ++i) {
-    for (std::size_t j = 0; j < count; ++j) {
+    for (std::size_t j = 0; j < count && queries < kMaxQueries && !limits.reached(); ++j) {
       const LinearExpr slack = subtract(system.guard_atoms[j], system.guard_atoms[i]);
-      if (i == j || (slack.is_constant() && slack.constant >= 0)) {
+      if (slack.is_constant() && slack.constant >= 0) {
         system.implied[i][j] = true;
       } else if (!slack.is_constant() && is_over_parameters(slack)) {
+        ++queries;
         solver.push();
         solver.add(encoding.value(slack, 0) < 0);
         system.implied[i][j] = solver.check() == z3::unsat;

@@ -2,12 +2,14 @@
 // are sequences of others.
 #pragma once
 
+#include "checker/smt/limits.hpp"
 #include "checker/smt/system.hpp"
 
 namespace parley {
 
-// Fills system.implied: which guard atom follows from which under the assumptions. Asks Z3.
-void find_implications(System& system);
+// Fills system.implied: which guard atom follows from which under the assumptions. Asks Z3 at most 20,000 times,
+// within the limits; a missed implication only keeps a redundant rule.
+void find_implications(System& system, const Limits& limits = {Deadline::max()});
 
 // Drops rules that others replace, for runs judged by `target`:
 // - one with the same effect and a guard that follows;

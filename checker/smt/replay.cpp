@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <cstdint>
+#include <map>
 
 #include "checker/smt/counterexample.hpp"
 
@@ -14,13 +15,29 @@ Truth opposite(Truth value) {
   return value == Truth::kTrue ? Truth::kFalse : Truth::kTrue;
 }
 
-// Positions 0 .. configurations.size() - 1. The last one is followed by position `loop_start`, or by unknown ones.
-struct Trace {
-  std::vector<Configuration> configurations;
-  std::optional<std::size_t> loop_start;
-};
-
 using Values = std::vector<Truth>;
+
+// Positions 0 .. length - 1. The last one is followed by position `loop_start`, or by unknown ones. Only the values of
+// the largest state formulas are kept: all configurations of a long chain would take quadratic memory.
+struct Trace {
+  Configuration last;
+  std::size_t length = 0;
+  std::map<const Formula*, Values> observed;
+  std::optional<std::size_t> loop_start;
+
+  void observe(const Formula& formula) {
+    if (!is_temporal(formula)) {
+      observed.try_emplace(&formula);
+      return;
+    }
+    for (const Formula& child : formula.children) observe(child);
+  }
+
+  void record() {
+    ++length;
+    for (auto& [formula, values] : observed) values.push_back(evaluate(*formula, last) ? Truth::kTrue : Truth::kFalse);
+  }
+};
 
 Values values_of_temporal(const Trace& trace, Connective connective, const Values& body) {
   const bool is_always = connective == Connective::kAlways;
@@ -36,13 +53,8 @@ Values values_of_temporal(const Trace& trace, Connective connective, const Value
 }
 
 Values values_on(const Trace& trace, const Formula& formula) {
-  Values values;
-  if (!is_temporal(formula)) {
-    for (const Configuration& configuration : trace.configurations)
-      values.push_back(evaluate(formula, configuration) ? Truth::kTrue : Truth::kFalse);
-    return values;
-  }
-  values = values_on(trace, formula.children.front());
+  if (!is_temporal(formula)) return trace.observed.at(&formula);
+  Values values = values_on(trace, formula.children.front());
   if (formula.connective == Connective::kAlways || formula.connective == Connective::kEventually)
     return values_of_temporal(trace, formula.connective, values);
   if (formula.connective == Connective::kNot || formula.connective == Connective::kImplies)
@@ -57,18 +69,16 @@ Values values_on(const Trace& trace, const Formula& formula) {
 }
 
 std::optional<std::string> replay(const ThresholdAutomaton& automaton, const std::vector<AcceleratedStep>& steps,
-                                  std::vector<Configuration>& configurations) {
+                                  Trace& trace) {
   for (const AcceleratedStep& step : steps) {
     if (step.rule >= automaton.rules.size() || step.count < 1) return "a step names no rule or no positive count";
     const Rule& rule = automaton.rules[step.rule];
     for (std::int64_t i = 0; i < step.count; ++i) {
-      if (static_cast<std::int64_t>(configurations.size()) > kMaxReplayedFirings)
-        return "the run has more than 100000 firings";
-      if (!is_enabled(rule, configurations.back()))
-        return "rule " + rule.id + " is not enabled at firing " + std::to_string(configurations.size());
-      Configuration next = configurations.back();
-      fire(rule, next);
-      configurations.push_back(std::move(next));
+      if (static_cast<std::int64_t>(trace.length) > kMaxReplayedFirings) return "the run has more than 100000 firings";
+      if (!is_enabled(rule, trace.last))
+        return "rule " + rule.id + " is not enabled at firing " + std::to_string(trace.length);
+      fire(rule, trace.last);
+      trace.record();
     }
   }
   return std::nullopt;
@@ -76,10 +86,10 @@ std::optional<std::string> replay(const ThresholdAutomaton& automaton, const std
 
 std::optional<std::string> replay_loop(const ThresholdAutomaton& automaton, const std::vector<AcceleratedStep>& loop,
                                        Trace& trace) {
-  const Configuration start = trace.configurations.back();
-  const std::size_t position = trace.configurations.size() - 1;
-  if (auto failure = replay(automaton, loop, trace.configurations)) return failure;
-  if (trace.configurations.back() != start) return "the loop does not return to where it starts";
+  const Configuration start = trace.last;
+  const std::size_t position = trace.length - 1;
+  if (auto failure = replay(automaton, loop, trace)) return failure;
+  if (trace.last != start) return "the loop does not return to where it starts";
   const auto enabled = [&](const Rule& rule) { return is_enabled(rule, start); };
   if (!loop.empty() || std::ranges::none_of(automaton.rules, enabled)) trace.loop_start = position;
   return std::nullopt;
@@ -100,8 +110,10 @@ std::optional<std::string> refute_counterexample(const ThresholdAutomaton& autom
     if (!has_shape_of(automaton, counterexample.initial)) return "the first configuration does not fit the automaton";
     if (!is_initial(automaton, counterexample.initial)) return "the first configuration is not an initial one";
     Trace trace;
-    trace.configurations.push_back(counterexample.initial);
-    if (auto failure = replay(automaton, counterexample.steps, trace.configurations)) return failure;
+    trace.last = counterexample.initial;
+    trace.observe(specification.formula);
+    trace.record();
+    if (auto failure = replay(automaton, counterexample.steps, trace)) return failure;
     if (auto failure = replay_loop(automaton, counterexample.loop, trace)) return failure;
     const Truth truth = values_on(trace, specification.formula).front();
     if (truth == Truth::kTrue) return "the run satisfies the specification";

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "checker/smt/bound.hpp"
+#include "checker/smt/dead_resets.hpp"
 #include "checker/smt/encoding.hpp"
 #include "checker/smt/loop.hpp"
 #include "checker/smt/reduce.hpp"
@@ -38,7 +39,8 @@ constexpr unsigned kFirstBudget = 32'000'000;  // for a query in the first round
 constexpr unsigned kLargestBudget = 2'000'000'000;
 constexpr unsigned kBudgetGrowth = 4;
 constexpr double kSecondsPerUnit = 400e-9;
-constexpr std::size_t kTriesARound = 3;  // queries that may run out of their budget before a round ends
+constexpr std::size_t kRandomSteps = 10'000;  // per instance, once a query has proved hard
+constexpr std::size_t kTriesARound = 3;       // queries that may run out of their budget before a round ends
 
 class Search {
  public:
@@ -49,7 +51,7 @@ class Search {
         raw_(to_nnf(specification.formula, true)),
         target_(simplify(raw_)),
         loop_atoms_(loop_atoms(raw_)),
-        whole_(restrict_to(system, target_)),
+        whole_(restrict_to(without_dead_resets(system, target_, limits), target_)),
         twins_(whole_, raw_, target_),
         system_(twins_.merged()) {
     reduce(system_, target_);
@@ -111,6 +113,9 @@ class Search {
       if (limits_.reached()) return stop("timeout");
       const Task task = tasks_[i];
       const Answer answer = try_task(task);
+      if (answer == Answer::kLater && left.empty() && budget_ == kFirstBudget && scope_.instances &&
+          try_instances(kRandomSteps) == Answer::kFound)
+        return Answer::kFound;
       if (answer == Answer::kFound || answer == Answer::kStop) return answer;
       if (answer == Answer::kLater) left.push_back(task);
     }
@@ -123,7 +128,7 @@ class Search {
       case Kind::kProof:
         return try_proof(task.size);
       case Kind::kInstances:
-        return try_instances();
+        return try_instances(0);
       case Kind::kViolation:
         result_.segments = task.size;
         return try_violation(task.size);
@@ -131,14 +136,15 @@ class Search {
     return Answer::kNone;
   }
 
-  Answer try_instances() {
-    constexpr Effort kGlance{.instances = 8, .starts = 16, .first_states = 400, .most_states = 400};
+  Answer try_instances(std::size_t random_steps) {
+    const Effort glance{
+        .instances = 8, .starts = 16, .first_states = 400, .most_states = 400, .random_steps = random_steps};
     std::optional<Counterexample> run;
     try {
       System separate = whole_;
       reduce(separate, target_);
       find_directions(separate);
-      run = find_in_small_instances(separate, raw_, limits_, kGlance);
+      run = find_in_small_instances(separate, raw_, limits_, glance);
     } catch (const std::length_error&) {  // the formula has too many alternatives, which segments do not mind
     }
     if (!run || refute_or_end(system_.automaton, specification_, *run)) return Answer::kNone;
@@ -150,6 +156,8 @@ class Search {
     const std::size_t cuts = formula_cuts(target_);
     SegmentEncoding encoding(context_, system_, target_, proof_kinds(prefix, cuts));
     encoding.demand_progress(static_cast<unsigned>(cuts));
+    // Cycles without updates need not keep the target true, but a run that goes on has at least one of them enabled.
+    if (!stays_ && binds_the_tail(target_) && comes_to_stay(system_, {})) encoding.demand_stay({});
     const Reply reply = ask(encoding, stays_);
     if (reply.answer == z3::unsat) {
       result_.segments = prefix;
@@ -289,8 +297,9 @@ SpecResult search(const System& system, const Specification& specification, cons
   return result;
 }
 
-bool has_parameters(const System& system) {
+bool has_parameters(const System& system, const Limits& limits) {
   z3::context context;
+  const Watch watch(context, limits);
   const Prop anything;
   const SegmentEncoding encoding(context, system, anything, std::vector<SegmentKind>{});
   z3::solver solver(context, "QF_LIA");

@@ -15,7 +15,7 @@ struct SearchScope {
 SpecResult search(const System& system, const Specification& specification, const Limits& limits,
                   const SearchScope& scope = {});
 
-// Some values of the parameters satisfy the assumptions.
-bool has_parameters(const System& system);
+// Some values of the parameters satisfy the assumptions, or the limits were reached.
+bool has_parameters(const System& system, const Limits& limits = {Deadline::max()});
 
 }  // namespace parley

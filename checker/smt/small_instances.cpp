@@ -34,6 +34,8 @@ std::optional<Counterexample> find_in_small_instances(const System& system, cons
       if (instances[i].exhausted) continue;
       InstanceSearch search(goal, instances[i]);
       if (auto run = search.run(states, limits, instances[i].exhausted)) return run;
+      if (instances[i].exhausted) continue;
+      if (auto run = search.walk(std::min(effort.random_steps, kMostBytes / bytes), limits)) return run;
     }
   }
   return std::nullopt;

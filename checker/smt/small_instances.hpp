@@ -16,6 +16,7 @@ struct Effort {
   std::size_t starts = 300;  // initial configurations of one instance
   std::size_t first_states = 20'000;
   std::size_t most_states = 2'000'000;
+  std::size_t random_steps = 0;  // of random walks through an instance that the search has not exhausted
 };
 
 // A run that satisfies `target` (the negated specification in negation normal form), in firing order, with its loop

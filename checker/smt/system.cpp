@@ -6,12 +6,15 @@
 #include <stdexcept>
 #include <tuple>
 
+#include "checker/smt/guard_forms.hpp"
+#include "support/strong_components.hpp"
+
 namespace parley {
 namespace {
 
 using Conjunction = std::vector<LinearExpr>;
 
-constexpr std::size_t kMaxConjunctions = 4096;
+constexpr std::size_t kMaxGuardAtoms = 5'000;  // System::implied is quadratic in them
 
 bool expr_less(const LinearExpr& a, const LinearExpr& b) {
   const auto key = [](const LinearExpr& e) {
@@ -24,63 +27,6 @@ bool expr_less(const LinearExpr& a, const LinearExpr& b) {
     return numbers;
   };
   return key(a) < key(b);
-}
-
-void normalise(Conjunction& conjunction) {
-  std::ranges::sort(conjunction, expr_less);
-  const auto tail = std::ranges::unique(conjunction);
-  conjunction.erase(tail.begin(), tail.end());
-}
-
-bool contains_all(const Conjunction& large, const Conjunction& small) {
-  return std::ranges::includes(large, small, expr_less);
-}
-
-// Keeps only conjunctions that no other one of the list makes superfluous.
-void drop_dominated(std::vector<Conjunction>& list) {
-  std::ranges::sort(list, {}, [](const Conjunction& c) { return c.size(); });
-  std::vector<Conjunction> kept;
-  for (Conjunction& conjunction : list)
-    if (std::ranges::none_of(kept, [&](const Conjunction& smaller) { return contains_all(conjunction, smaller); }))
-      kept.push_back(std::move(conjunction));
-  list = std::move(kept);
-}
-
-std::vector<Conjunction> disjunctive_form(const Prop& prop) {
-  switch (prop.kind) {
-    case PropKind::kTrue:
-      return {Conjunction{}};
-    case PropKind::kFalse:
-      return {};
-    case PropKind::kAtom:
-      return {Conjunction{prop.atom}};
-    case PropKind::kOr: {
-      std::vector<Conjunction> result;
-      for (const Prop& child : prop.children)
-        for (Conjunction& part : disjunctive_form(child)) result.push_back(std::move(part));
-      drop_dominated(result);
-      return result;
-    }
-    default:
-      break;
-  }
-  std::vector<Conjunction> result{Conjunction{}};
-  for (const Prop& child : prop.children) {
-    const std::vector<Conjunction> parts = disjunctive_form(child);
-    if (result.size() * parts.size() > kMaxConjunctions) throw std::length_error("a guard has too many alternatives");
-    std::vector<Conjunction> product;
-    for (const Conjunction& left : result) {
-      for (const Conjunction& right : parts) {
-        Conjunction both = left;
-        both.insert(both.end(), right.begin(), right.end());
-        normalise(both);
-        product.push_back(std::move(both));
-      }
-    }
-    drop_dominated(product);
-    result = std::move(product);
-  }
-  return result;
 }
 
 // Counters that a conjunctive target wants to be 0 in every configuration.
@@ -114,14 +60,15 @@ void find_limits(System& system) {
 void find_alive(System& system, std::vector<bool> empty) {
   for (const Prop& init : system.inits) collect_empty(init, empty);
   system.alive.assign(empty.size(), false);
-  for (std::size_t i = 0; i < empty.size(); ++i) system.alive[i] = !empty[i];
-  for (bool changed = true; changed;) {
-    changed = false;
-    for (const GuardedRule& rule : system.rules) {
-      if (!system.alive[rule.from] || system.alive[rule.to]) continue;
-      system.alive[rule.to] = true;
-      changed = true;
-    }
+  std::vector<std::vector<std::uint32_t>> next(empty.size());
+  for (const GuardedRule& rule : system.rules) next[rule.from].push_back(rule.to);
+  std::vector<std::uint32_t> queue;
+  for (std::uint32_t i = 0; i < empty.size(); ++i)
+    if (!empty[i]) queue.push_back(i);
+  for (std::size_t i = 0; i < queue.size(); ++i) {
+    const std::uint32_t location = queue[i];
+    if (!system.alive[location]) queue.insert(queue.end(), next[location].begin(), next[location].end());
+    system.alive[location] = true;
   }
   const auto is_dead = [&](const GuardedRule& rule) { return !system.alive[rule.from]; };
   std::erase_if(system.rules, is_dead);
@@ -135,11 +82,14 @@ class AtomTable {
  public:
   explicit AtomTable(System& system) : system_(system), numbers_(expr_less) {}
 
-  std::vector<std::uint32_t> intern(const Conjunction& conjunction) {
+  std::vector<std::uint32_t> intern(Conjunction conjunction) {
+    std::ranges::sort(conjunction, expr_less);
     std::vector<std::uint32_t> result;
     for (const LinearExpr& atom : conjunction) {
       const auto [at, added] = numbers_.try_emplace(atom, static_cast<std::uint32_t>(system_.guard_atoms.size()));
       if (added) system_.guard_atoms.push_back(atom);
+      if (numbers_.size() > kMaxGuardAtoms)
+        throw std::length_error("the guards have more than 5000 distinct comparisons");
       result.push_back(at->second);
     }
     std::ranges::sort(result);
@@ -161,43 +111,24 @@ Effect effect_of(const Rule& rule) {
 }
 
 void add_rules(System& system) {
-  std::map<Effect, std::vector<std::pair<std::uint32_t, Conjunction>>> by_effect;
+  std::map<Effect, std::vector<std::pair<std::uint32_t, GuardForms::Cube>>> by_effect;
+  GuardForms forms;
   for (std::uint32_t i = 0; i < system.automaton.rules.size(); ++i) {
     const Rule& rule = system.automaton.rules[i];
-    for (Conjunction& conjunction : disjunctive_form(to_nnf(rule.guard, false)))
+    for (GuardForms::Cube& conjunction : forms.cubes_of(to_nnf(rule.guard, false)))
       by_effect[effect_of(rule)].emplace_back(i, std::move(conjunction));
   }
   AtomTable atoms(system);
   for (auto& [effect, alternatives] : by_effect) {
     std::ranges::stable_sort(alternatives, {}, [](const auto& alternative) { return alternative.second.size(); });
-    std::vector<Conjunction> kept;
+    std::vector<GuardForms::Cube> kept;
     for (auto& [original, conjunction] : alternatives) {
-      if (std::ranges::any_of(kept, [&](const Conjunction& small) { return contains_all(conjunction, small); }))
-        continue;
+      if (forms.is_subsumed(conjunction, kept)) continue;
       kept.push_back(conjunction);
       const Rule& rule = system.automaton.rules[original];
       (rule.from == rule.to && rule.updates.empty() ? system.waits : system.rules)
-          .push_back({original, rule.from, rule.to, atoms.intern(conjunction), rule.updates});
+          .push_back({original, rule.from, rule.to, atoms.intern(forms.atoms_of(conjunction)), rule.updates});
     }
-  }
-}
-
-// Depth-first order for Kosaraju's algorithm, without recursion: automata may have long chains.
-void finish_order(const std::vector<std::vector<std::uint32_t>>& next, std::uint32_t root, std::vector<bool>& seen,
-                  std::vector<std::uint32_t>& order) {
-  std::vector<std::pair<std::uint32_t, std::size_t>> stack{{root, 0}};
-  seen[root] = true;
-  while (!stack.empty()) {
-    auto& [location, at] = stack.back();
-    if (at == next[location].size()) {
-      order.push_back(location);
-      stack.pop_back();
-      continue;
-    }
-    const std::uint32_t target = next[location][at++];
-    if (seen[target]) continue;
-    seen[target] = true;
-    stack.emplace_back(target, 0);
   }
 }
 
@@ -285,25 +216,16 @@ namespace {
 
 std::vector<std::uint32_t> components_of(const std::vector<GuardedRule>& rules, std::size_t count) {
   std::vector<std::vector<std::uint32_t>> next(count);
-  std::vector<std::vector<std::uint32_t>> previous(count);
-  for (const GuardedRule& rule : rules) {
-    next[rule.from].push_back(rule.to);
-    previous[rule.to].push_back(rule.from);
-  }
-  std::vector<bool> seen(count, false);
-  std::vector<std::uint32_t> order;
-  for (std::uint32_t i = 0; i < count; ++i)
-    if (!seen[i]) finish_order(next, i, seen, order);
+  for (auto rule = rules.rbegin(); rule != rules.rend(); ++rule) next[rule->from].push_back(rule->to);
   std::vector<std::uint32_t> component(count, 0);
-  seen.assign(count, false);
-  std::uint32_t number = 0;
-  for (auto at = order.rbegin(); at != order.rend(); ++at) {
-    if (seen[*at]) continue;
-    std::vector<std::uint32_t> members;
-    finish_order(previous, *at, seen, members);
-    for (const std::uint32_t member : members) component[member] = number;
-    ++number;
-  }
+  std::uint32_t found = 0;
+  const auto successors = [&](std::uint32_t location) { return next[location]; };
+  for_each_strong_component(count, successors, [&](std::span<const std::uint32_t> members, bool) {
+    ++found;
+    for (const std::uint32_t member : members) component[member] = found;
+    return true;
+  });
+  for (std::uint32_t& number : component) number = found - number;  // they are found in reverse topological order
   return component;
 }
 

@@ -61,4 +61,22 @@ z3::expr term_of(z3::context& context, const Prop& state_formula, const Symbolic
   return state_formula.kind == PropKind::kAnd ? all_of(context, parts) : any_of(context, parts);
 }
 
+z3::expr integer_term_of(z3::context& context, const Formula& formula, const SymbolicConfiguration& configuration) {
+  std::vector<z3::expr> parts;
+  if (formula.connective == Connective::kComparison) {
+    const z3::expr value = term_of(context, formula.comparison.expr, configuration);
+    const Relation relation = formula.comparison.relation;
+    if (relation == Relation::kNotEqual) return value < 0 || value > 0;
+    if (!holds(-1, relation)) parts.push_back(value >= (holds(0, relation) ? 0 : 1));
+    if (!holds(1, relation)) parts.push_back(value <= (holds(0, relation) ? 0 : -1));
+    return all_of(context, parts);
+  }
+  if (formula.children.empty()) return context.bool_val(formula.connective == Connective::kTrue);
+  for (const Formula& child : formula.children) parts.push_back(integer_term_of(context, child, configuration));
+  if (formula.connective == Connective::kNot) return !parts[0];
+  if (formula.connective == Connective::kImplies) return z3::implies(parts[0], parts[1]);
+  check(formula.connective == Connective::kAnd || formula.connective == Connective::kOr, "a state formula");
+  return formula.connective == Connective::kAnd ? all_of(context, parts) : any_of(context, parts);
+}
+
 }  // namespace parley

@@ -25,5 +25,7 @@ z3::expr scaled(z3::context& context, std::int64_t factor, const z3::expr& varia
 z3::expr term_of(z3::context& context, const LinearExpr& expr, const SymbolicConfiguration& configuration);
 // REQUIRES: no temporal operator in the formula.
 z3::expr term_of(z3::context& context, const Prop& state_formula, const SymbolicConfiguration& configuration);
+// Likewise, without the simplifications of Prop, which take all symbols for natural numbers.
+z3::expr integer_term_of(z3::context& context, const Formula& formula, const SymbolicConfiguration& configuration);
 
 }  // namespace parley

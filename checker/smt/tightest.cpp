@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "models/readers/ta_writer.hpp"
+#include "support/error.hpp"
 
 namespace parley {
 namespace {
@@ -107,7 +108,11 @@ class Weakener {
     if (options_.is_over()) return {};
     ThresholdAutomaton changed = automaton_;
     changed.assumptions[position_].comparison = condition;
-    return verify(changed, options_).at(0);
+    try {
+      return verify(changed, options_).at(0);
+    } catch (const InputError&) {
+      return {};  // under this condition the model has no instance, or a negative variable
+    }
   }
 
   static Comparison with_more(const Comparison& condition, const LinearExpr& change) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <numeric>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -83,7 +84,12 @@ class Refinement {
   }
 
   Classes run(Classes classes) const {
-    for (std::size_t count = 0;;) {
+    constexpr std::size_t kMaxSignatures = 500'000;
+    for (std::size_t count = 0, signatures = 0;; signatures += classes.size()) {
+      if (signatures > kMaxSignatures) {  // a chain takes one round per location; merging none is always right
+        std::iota(classes.begin(), classes.end(), 0U);
+        return classes;
+      }
       Numbers<std::pair<std::uint32_t, std::set<std::pair<std::uint32_t, std::uint32_t>>>> numbers;
       Classes finer;
       for (std::uint32_t i = 0; i < classes.size(); ++i)

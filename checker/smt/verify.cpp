@@ -9,6 +9,7 @@
 
 #include "checker/smt/contradiction.hpp"
 #include "checker/smt/engines.hpp"
+#include "checker/smt/naturals.hpp"
 #include "checker/smt/reduce.hpp"
 #include "checker/smt/search.hpp"
 #include "models/readers/ta_reader.hpp"
@@ -41,6 +42,11 @@ std::vector<SpecResult> all_unknown(const std::vector<const Specification*>& spe
     results.back().reason = why;
   }
   return results;
+}
+
+std::string why_stopped(const VerifyOptions& options) {
+  constexpr double kAbout = 0.05;  // whoever stops at the end may do so a little earlier
+  return options.stop.stop_requested() && deadline_after(kAbout) < options.end ? "interrupted" : "timeout";
 }
 
 // The specifications of one automaton, decided by several threads within the time that there is.
@@ -100,9 +106,8 @@ class Board {
   void settle(std::size_t position) {
     const std::lock_guard guard(mutex_);
     Slot& slot = slots_[position];
-    constexpr double kAbout = 0.05;  // whoever stops at the end may do so a little earlier
     if (slot.result.verdict == Verdict::kUnknown && options_.stop.stop_requested())
-      slot.result.reason = options_.is_bounded() && seconds_left() < kAbout ? "timeout" : "interrupted";
+      slot.result.reason = why_stopped(options_);
     slot.settled = true;
     for (; told_ < slots_.size() && slots_[told_].settled; ++told_)
       if (options_.on_result) options_.on_result(slots_[told_].result);
@@ -139,16 +144,26 @@ std::vector<SpecResult> verify(const ThresholdAutomaton& automaton, const Verify
   demand_specifications(automaton, options.specs);
   const ThresholdAutomaton subject = options.resilience ? with_resilience(automaton, *options.resilience) : automaton;
   const std::vector<const Specification*> specifications = chosen(subject, options);
+  const Limits limits = Limits{options.end, options.stop}.within(options.timeout_seconds);
+  std::string reason = "no proof that all variables stay natural numbers";
   try {
-    demand_consistency(subject);
+    const bool integers = subject.source.has_integers;
+    const bool natural = !integers || starts_natural(subject, limits);
+    demand_consistency(subject, limits);
     System system = prepare(subject);
-    find_implications(system);
-    return Board(system, specifications, options).run();
+    find_implications(system, limits);
+    if (natural && !limits.reached() && (!integers || stays_natural(system, limits)))
+      return Board(system, specifications, options).run();
   } catch (const std::length_error& error) {
-    std::vector<SpecResult> results = all_unknown(specifications, error.what());
-    if (options.on_result) std::ranges::for_each(results, options.on_result);
-    return results;
+    reason = error.what();
+  } catch (const ArithmeticOverflow& error) {
+    reason = error.what();
+  } catch (const z3::exception& error) {
+    reason = std::string("Z3: ") + error.msg();
   }
+  std::vector<SpecResult> results = all_unknown(specifications, limits.reached() ? why_stopped(options) : reason);
+  if (options.on_result) std::ranges::for_each(results, options.on_result);
+  return results;
 }
 
 }  // namespace parley

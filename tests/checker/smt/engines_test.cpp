@@ -93,5 +93,27 @@ TEST(Engines, AreNamedInTheResult) {
   EXPECT_THROW(run(rounds("[](voted == 0)"), "guess"), InputError);
 }
 
+TEST(Engines, ResetsThatNoViolationReachesDoNotPreventAProof) {
+  const auto results = verify(read_ta(R"(ta Rounds { shared x; parameters n; assumptions { n >= 2; }
+    locations { a; b; } inits { a == n; b == 0; x == 0; }
+    rules { 0: a -> b when (true) do { x' == x + 1; }; 1: b -> a when (x >= n) do { x' == 0; }; }
+    specifications { round_ends: <>(a == 0); stays_ended: [](a == 0 -> [](a == 0)); } })",
+                                      "rounds.eta"),
+                              {.engine = "smt"});
+  EXPECT_EQ(results.at(0).verdict, Verdict::kHolds);
+  EXPECT_EQ(results.at(1).verdict, Verdict::kViolated);
+}
+
+TEST(Engines, ACycleThatNobodyHasEnteredIsNoWayToStay) {
+  const auto results = verify(read_ta(R"(ta Flag { shared x; parameters n; assumptions { n >= 1; }
+    locations { a; on; off; } inits { a == n; on + off + x == 0; }
+    rules { 0: a -> on when (true) do { x' == x + 1; };
+            1: on -> off when (true) do {}; 2: off -> on when (true) do {}; }
+    specifications { starts: <>(x > 0 || on > 1); } })",
+                                      "flag.ta"),
+                              {.engine = "smt"});
+  EXPECT_EQ(results.at(0).verdict, Verdict::kHolds);
+}
+
 }  // namespace
 }  // namespace parley

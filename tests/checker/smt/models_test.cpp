@@ -44,8 +44,8 @@ TEST(OwnModels, HaveTheExpectedVerdicts) {
     options.specs = {row[1]};
     options.timeout_seconds = 30;
     if (row.size() > 3 && !row[3].empty()) options.resilience = row[3];
-    const ThresholdAutomaton model = row.size() > 4 ? read_with_specification(kModels / row[0], row[1], row[4])
-                                                    : read_model_file(kModels / row[0]);
+    const ThresholdAutomaton model =
+        row.size() > 4 ? read_with_specification(kModels / row[0], row[1], row[4]) : read_model_file(kModels / row[0]);
     const SpecResult result = verify(model, options).at(0);
     EXPECT_EQ(to_string(result.verdict), row[2]) << row[0] << " " << row[1] << " " << result.reason;
   }
@@ -63,24 +63,26 @@ TEST(OwnModels, EverySpecificationIsInTheTable) {
   }
 }
 
-// PARLEY_BENCHMARKS names a folder with public models and their expected.csv (file,specification,kind,verdict,...).
-TEST(PublicModels, NoVerdictDisagrees) {
-  const char* folder = std::getenv("PARLEY_BENCHMARKS");
-  if (folder == nullptr) GTEST_SKIP() << "PARLEY_BENCHMARKS names no folder";
+// Public models and their expected.csv (file,specification,kind,verdict,...): in PARLEY_BENCHMARKS, or beside the
+// checkout.
+TEST(PublicModels, EveryKnownVerdictIsReached) {
+  const char* named = std::getenv("PARLEY_BENCHMARKS");
+  const std::filesystem::path folder = named != nullptr ? named : source_dir() + "/../shared/benchmarks/ta";
+  if (named == nullptr && !std::filesystem::exists(folder)) GTEST_SKIP() << "no public models in " << folder;
   std::map<std::string, std::map<std::string, std::string>> expected;
-  for (const Row& row : read_rows(std::filesystem::path(folder) / "expected.csv"))
-    expected[row.at(0)][row.at(1)] = row.at(3);
-  constexpr std::uintmax_t kSmallFile = 9'000;
+  for (const Row& row : read_rows(folder / "expected.csv"))
+    if (row.at(3) != "unknown") expected[row.at(0)][row.at(1)] = row.at(3);
+  ASSERT_FALSE(expected.empty());
   for (const auto& [file, verdicts] : expected) {
-    const std::filesystem::path path = std::filesystem::path(folder) / file;
-    if (!std::filesystem::exists(path) || std::filesystem::file_size(path) > kSmallFile) continue;
-    VerifyOptions options;
-    options.timeout_seconds = 0.5;
-    for (const SpecResult& result : verify(read_model_file(path), options)) {
-      const auto at = verdicts.find(result.spec);
-      if (at == verdicts.end() || at->second == "unknown" || result.verdict == Verdict::kUnknown) continue;
-      EXPECT_EQ(to_string(result.verdict), at->second) << file << " " << result.spec;
-    }
+    VerifyOptions options{.timeout_seconds = 120, .threads = 1};
+    for (const auto& [specification, verdict] : verdicts) options.specs.push_back(specification);
+    for (const SpecResult& result : verify(read_model_file(folder / file), options))
+      EXPECT_EQ(to_string(result.verdict), verdicts.at(result.spec))
+          << file << " " << result.spec << " " << result.reason;
+  }
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(folder)) {
+    if (entry.path().extension() != ".tla") continue;
+    EXPECT_FALSE(read_model_file(entry.path()).specifications.empty()) << entry.path();
   }
 }
 
