@@ -1,11 +1,13 @@
 #include "checker/smt/synthesis.hpp"
 
 #include <algorithm>
+#include <limits>
 #include <optional>
 #include <set>
 #include <string>
 #include <utility>
 
+#include "checker/smt/candidates.hpp"
 #include "checker/smt/contradiction.hpp"
 #include "checker/smt/weaker.hpp"
 #include "support/error.hpp"
@@ -27,6 +29,10 @@ std::vector<UnknownRange> all_ranges(const ModelTemplate& model, const Synthesis
       throw InputError("--range", "", "expected the name of an unknown, found '" + range.name + "'");
     if (!named.insert(range.name).second)
       throw InputError("--range", "", "expected each unknown once, found '" + range.name + "' again");
+    if (range.high < range.low)
+      throw InputError("--range", "",
+                       "expected the lower end first, found " + range.name + "=" + std::to_string(range.low) + ".." +
+                           std::to_string(range.high));
     *at = range;
   }
   return result;
@@ -36,12 +42,7 @@ std::size_t count_candidates(const std::vector<UnknownRange>& ranges) {
   std::size_t count = 1;
   for (const UnknownRange& range : ranges) {
     const auto width = static_cast<std::uint64_t>(range.high - range.low) + 1;
-    const std::string text = range.name + "=" + std::to_string(range.low) + ".." + std::to_string(range.high);
-    if (range.high < range.low) throw InputError("--range", "", "expected the lower end first, found " + text);
-    if (width > kMaxCandidates / count)
-      throw InputError("--range", "",
-                       "expected at most " + std::to_string(kMaxCandidates) +
-                           " candidates, the product of all ranges; found more with " + text);
+    if (width > std::numeric_limits<std::size_t>::max() / count) return std::numeric_limits<std::size_t>::max();
     count *= width;
   }
   return count;
@@ -59,89 +60,146 @@ bool advance(Values& values, const std::vector<UnknownRange>& ranges) {
   return false;
 }
 
-// An assumption over unknowns alone, such as "a >= 0", is false for these values.
-bool is_refused(const ThresholdAutomaton& automaton) {
-  return std::ranges::any_of(automaton.assumptions, [](const Formula& assumption) {
-    return assumption.connective == Connective::kComparison && assumption.comparison.expr.is_constant() &&
-           !holds(assumption.comparison.expr.constant, assumption.comparison.relation);
-  });
+std::size_t count_violating(const Formula& constraint, const std::vector<UnknownRange>& ranges) {
+  Configuration at;
+  for (const UnknownRange& range : ranges) at.parameters.push_back(range.low);
+  std::size_t count = 0;
+  do count += evaluate(constraint, at) ? 0U : 1U;
+  while (advance(at.parameters, ranges));
+  return count;
+}
+
+// The model's bounds; where one is missing, the default, moved next to the other bound if need be.
+UnknownRange within(UnknownRange range, const UnknownBounds& bounds) {
+  const std::int64_t width = range.high - range.low;
+  range.low = bounds.low.value_or(range.low);
+  range.high = bounds.high.value_or(range.high);
+  if (range.low > range.high && bounds.low) range.high = range.low + width;
+  if (range.low > range.high) range.low = range.high - width;
+  return range;
 }
 
 class Synthesis {
  public:
-  Synthesis(const ModelTemplate& model, const SynthesisOptions& options) : model_(model), options_(options) {}
+  Synthesis(const ModelTemplate& model, const SynthesisOptions& options)
+      : model_(model),
+        options_(options),
+        limits_{options.verify.end, options.verify.stop},
+        order_(options.verify.specs) {}
 
   SynthesisResult run() {
     result_.ranges = all_ranges(model_, options_);
-    result_.candidates = count_candidates(result_.ranges);
-    Values values;
-    for (const UnknownRange& range : result_.ranges) values.push_back(range.low);
-    std::size_t looked_at = 0;
-    do {
-      if (options_.verify.is_over()) break;
-      if (options_.progress) options_.progress(looked_at, result_.candidates);
-      look_at(values);
-      ++looked_at;
-    } while (advance(values, result_.ranges));
-    result_.not_looked_at = result_.candidates - looked_at;
-    result_.counterexamples = runs_.size();
+    result_.not_looked_at = result_.candidates = count_candidates(result_.ranges);
+    demand_specifications(model_.sample(), order_);
+    if (order_.empty())
+      for (const Specification& specification : model_.sample().specifications) order_.push_back(specification.name);
+    try {
+      search();
+    } catch (const z3::exception& error) {
+      result_.gap = limits_.reached() ? "out of time, or interrupted" : std::string("Z3: ") + error.msg();
+    } catch (const ArithmeticOverflow& error) {
+      result_.gap = error.what();
+    }
+    std::ranges::sort(result_.solutions, {}, &Solution::values);
+    std::ranges::sort(result_.undecided);
     mark_weakest();
     return std::move(result_);
   }
 
  private:
-  struct Run {
-    std::string spec;
-    Counterexample counterexample;
+  // Three nested boxes of candidates.
+  struct Boxes {
+    std::vector<UnknownBounds> listed;   // finite: all solutions in it are reported
+    std::vector<UnknownBounds> allowed;  // by the caller's ranges
+    std::vector<UnknownBounds> claimed;  // by "no solution": the model's bounds, else the caller's
   };
+
+  Boxes choose_ranges(const std::vector<UnknownBounds>& bounds) {
+    Boxes boxes;
+    for (std::size_t i = 0; i < bounds.size(); ++i) {
+      UnknownRange& range = result_.ranges[i];
+      const bool given = std::ranges::count(options_.ranges, range.name, &UnknownRange::name) > 0;
+      if (!given) range = within(range, bounds[i]);
+      boxes.listed.push_back({range.low, range.high});
+      const UnknownBounds& allowed = boxes.allowed.emplace_back(given ? boxes.listed.back() : UnknownBounds{});
+      boxes.claimed.push_back(
+          {bounds[i].low ? bounds[i].low : allowed.low, bounds[i].high ? bounds[i].high : allowed.high});
+    }
+    return boxes;
+  }
+
+  void search() {
+    constexpr int kMaxUnboundedTries = 200;
+    CandidateSet open(model_, limits_);
+    const Boxes boxes = choose_ranges(open.bounds());
+    result_.candidates = count_candidates(result_.ranges);
+    if (result_.candidates <= kMaxCandidates) result_.inadmissible = count_violating(open.constraint(), result_.ranges);
+    result_.not_looked_at = result_.candidates - result_.inadmissible;
+    for (std::size_t examined = 0; examine_one(open, boxes.listed);) {
+      --result_.not_looked_at;
+      if (options_.progress) options_.progress(examined, result_.candidates);
+      if (++examined < kMaxCandidates) continue;
+      result_.gap = "stopped after " + std::to_string(examined) + " candidates";
+      return;
+    }
+    result_.not_looked_at = 0;
+    for (int i = 0; i < kMaxUnboundedTries && result_.solutions.empty(); ++i)
+      if (!examine_one(open, boxes.allowed)) break;
+    if (open.pick(boxes.allowed)) {
+      result_.gap = "an unknown is unbounded: bound it in the assumptions or with --range";
+    } else if (open.pick(boxes.claimed)) {
+      result_.gap = "--range does not cover the model's bounds";
+    }
+  }
 
   std::optional<ThresholdAutomaton> instance(const Values& values) const {
     try {
-      ThresholdAutomaton automaton = model_.with(values);
-      if (!is_refused(automaton)) return automaton;
+      return model_.with(values);
     } catch (const InputError&) {
-      // These values make no model.
+      return std::nullopt;  // these values make no model
     }
-    return std::nullopt;
   }
 
-  void look_at(const Values& values) {
-    const auto automaton = instance(values);
-    if (!automaton || find_contradiction(*automaton)) {
+  // False if no candidate is left in the box.
+  bool examine_one(CandidateSet& open, const std::vector<UnknownBounds>& box) {
+    const std::optional<Values> values = open.pick(box);
+    if (!values) return false;
+    const auto automaton = instance(*values);
+    if (automaton && !find_contradiction(*automaton, limits_)) {
+      decide(open, *automaton, *values);
+    } else {
       ++result_.inadmissible;
-      return;
     }
-    if (!is_excluded(*automaton)) decide(*automaton, values);
-  }
-
-  // A known run violates its specification here too. Runs that were useful are tried first.
-  bool is_excluded(const ThresholdAutomaton& automaton) {
-    const auto at = std::ranges::find_if(runs_, [&](const Run& run) {
-      const auto specification = find_specification(automaton, run.spec);
-      return specification &&
-             !refute_counterexample(automaton, automaton.specifications[*specification], run.counterexample);
-    });
-    if (at == runs_.end()) return false;
-    std::rotate(runs_.begin(), at, at + 1);
+    open.exclude(*values);
     return true;
   }
 
-  void decide(const ThresholdAutomaton& automaton, const Values& values) {
+  // One violation is enough, and the specification that failed last is the likeliest to fail again.
+  void decide(CandidateSet& open, const ThresholdAutomaton& automaton, const Values& values) {
     ++result_.verified;
-    std::vector<SpecResult> verdicts = verify(automaton, options_.verify);
-    bool violated = false;
-    bool unknown = false;
-    for (SpecResult& verdict : verdicts) {
-      unknown = unknown || verdict.verdict == Verdict::kUnknown;
-      if (verdict.verdict != Verdict::kViolated) continue;
-      violated = true;
-      runs_.insert(runs_.begin(), {verdict.spec, std::move(*verdict.counterexample)});
-    }
-    if (violated) return;
-    if (unknown) {
+    std::stop_source refuted;
+    const std::stop_callback forward(limits_.stop, [&] { refuted.request_stop(); });
+    VerifyOptions options = options_.verify;
+    options.specs = order_;
+    options.threads = 1;
+    options.stop = refuted.get_token();
+    options.on_result = [&](const SpecResult& verdict) {
+      if (options_.verify.on_result) options_.verify.on_result(verdict);
+      if (verdict.counterexample) refuted.request_stop();
+    };
+    const std::vector<SpecResult> verdicts = verify(automaton, options);
+    const auto violated = std::ranges::find(verdicts, Verdict::kViolated, &SpecResult::verdict);
+    if (violated != verdicts.end()) {
+      ++result_.counterexamples;
+      open.exclude(
+          Refutation{values, automaton, *find_specification(automaton, violated->spec), *violated->counterexample});
+      const auto at = order_.begin() + (violated - verdicts.begin());
+      std::rotate(order_.begin(), at, at + 1);
+    } else if (std::ranges::count(verdicts, Verdict::kUnknown, &SpecResult::verdict) > 0) {
       result_.undecided.push_back(values);
     } else {
       result_.solutions.push_back({.values = values});
+      if (options_.on_solution) options_.on_solution(values);
     }
   }
 
@@ -153,6 +211,7 @@ class Synthesis {
     };
     std::vector<Class> weakest;
     for (std::size_t i = 0; i < result_.solutions.size(); ++i) {
+      if (limits_.reached()) return;  // none is known to be weakest
       ThresholdAutomaton automaton = model_.with(result_.solutions[i].values);
       bool beaten = false;
       for (std::size_t j = 0; j < weakest.size() && !beaten;) {
@@ -175,7 +234,8 @@ class Synthesis {
 
   const ModelTemplate& model_;
   const SynthesisOptions& options_;
-  std::vector<Run> runs_;
+  Limits limits_;
+  std::vector<std::string> order_;  // of the specifications
   SynthesisResult result_;
 };
 

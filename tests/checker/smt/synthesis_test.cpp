@@ -128,6 +128,49 @@ TEST(Synthesis, AssumptionsOverUnknownsRestrictTheCandidates) {
   EXPECT_TRUE(result.solutions[0].weakest);
 }
 
+// At least four processes vote; `done` must be reached, and not before three votes.
+ModelTemplate vote_template(const std::string& bounds, const std::string& guard, const std::string& step = "1") {
+  return {"ta Vote { shared x; parameters n; unknowns a, b; assumptions { n >= 4; " + bounds +
+              "} locations { start; voted; done; } inits { start == n; voted + done + x == 0; } rules {"
+              "0: start -> voted when (true) do { x' == x + " +
+              step + "; }; 1: voted -> done when (" + guard +
+              ") do {}; } specifications { three: [](done == 0 || x >= 3); ends: <>(done > 0); } }",
+          "vote.ta",
+          {}};
+}
+
+TEST(Synthesis, CoversTheBoundsOfTheModel) {
+  const SynthesisResult result = synthesize(vote_template("-5000 <= a && a <= 5000; b == a + 1;", "x >= a"), {});
+  ASSERT_EQ(result.solutions.size(), 2U);
+  EXPECT_TRUE(has(result, {3, 4}) && has(result, {4, 5}));
+  EXPECT_EQ(result.candidates, 10'001U * 10'001U);
+  EXPECT_EQ(result.gap, "");
+}
+
+TEST(Synthesis, NoSolutionIsClaimedOnlyOfCoveredBounds) {
+  SynthesisOptions narrow;
+  narrow.ranges = {{"a", 0, 2}};
+  EXPECT_NE(synthesize(vote_template("0 <= a; a <= 8; b == 0;", "x >= a"), narrow).gap, "");
+  EXPECT_FALSE(synthesize(vote_template("b == 0;", "x >= a"), {}).solutions.empty()) << "beyond the default range";
+  const SynthesisResult none = synthesize(vote_template("a >= 5;", "x >= a"), {});
+  EXPECT_TRUE(none.solutions.empty());
+  EXPECT_EQ(none.gap, "");
+}
+
+TEST(Synthesis, AgreesWithEnumerationWhereUnknownsAreNotLinear) {
+  const std::string bounds = "1 <= a; a <= 3; 1 <= b; b <= 3;";
+  for (const ModelTemplate& model :
+       {vote_template(bounds, "x >= a * b"), vote_template(bounds, "x >= n / a + b"),
+        vote_template(bounds, "x / a == b || x > 3"), vote_template(bounds, "!(x < 2 * a)", "b")}) {
+    const SynthesisResult result = synthesize(model, {});
+    for (std::int64_t i = 0; i < 9; ++i) {
+      const Values values{1 + i / 3, 1 + i % 3};
+      const auto verdicts = verify(model.with(values), {});
+      EXPECT_EQ(has(result, values), std::ranges::count(verdicts, Verdict::kHolds, &SpecResult::verdict) == 2) << i;
+    }
+  }
+}
+
 TEST(Synthesis, UnusableInputIsRefused) {
   const auto error_of = [](std::vector<UnknownRange> ranges, std::map<std::string, std::string> thresholds,
                            std::string_view text) -> std::string {
@@ -142,7 +185,6 @@ TEST(Synthesis, UnusableInputIsRefused) {
   };
   EXPECT_NE(error_of({}, {}, kMajority).find("expected a model with unknowns"), std::string::npos);
   EXPECT_NE(error_of({{"zz", 0, 1}}, {}, kBroadcast).find("found 'zz'"), std::string::npos);
-  EXPECT_NE(error_of({{"a", 0, 2'000'000}}, {}, kBroadcast).find("at most 1000000 candidates"), std::string::npos);
   EXPECT_NE(error_of({{"a", 2, 1}}, {}, kBroadcast).find("lower end first, found a=2..1"), std::string::npos);
   EXPECT_NE(error_of({}, {{"NONE", "a * n"}}, kMajority).find("found 'NONE'"), std::string::npos);
 }
