@@ -129,7 +129,7 @@ void add_synthesize(CLI::App& app, Command& command) {
   add_files(synthesize, command, "MODEL");
   synthesize.add_option("--spec", command.specs, "only this specification; may be repeated");
   synthesize.add_option("--engine", command.engine, "auto, or an engine by name");
-  synthesize.add_option("--range", command.ranges, "where to look for an unknown: NAME=LOW..HIGH (default -1..2)")
+  synthesize.add_option("--range", command.ranges, "NAME=LOW..HIGH for an unknown (default: the model's bounds)")
       ->expected(1)
       ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
   synthesize

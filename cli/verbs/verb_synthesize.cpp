@@ -8,7 +8,9 @@
 #include "checker/smt/synthesis.hpp"
 #include "cli/command.hpp"
 #include "cli/output.hpp"
+#include "cli/overrun_guard.hpp"
 #include "experiment/interrupt.hpp"
+#include "experiment/verify/verify_models.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 
@@ -71,12 +73,12 @@ VerbResult to_verb_result(const SynthesisResult& found, const std::string& file,
   result.verb = "synthesize";
   result.file = file;
   result.seconds = seconds;
-  const bool complete = found.undecided.empty() && found.not_looked_at == 0;
+  const bool complete = found.undecided.empty() && found.gap.empty();
   const Verdict none = complete ? Verdict::kViolated : Verdict::kUnknown;
   result.verdicts.push_back({.property = "some_values_satisfy_all",
                              .verdict = found.solutions.empty() ? none : Verdict::kHolds,
                              .seconds = seconds,
-                             .note = ""});
+                             .note = found.gap.empty() ? "" : "incomplete search: " + found.gap});
   const auto count = [](std::size_t number) { return static_cast<double>(number); };
   result.metrics = {{"candidates", count(found.candidates)},      {"inadmissible", count(found.inadmissible)},
                     {"verified", count(found.verified)},          {"counterexamples", count(found.counterexamples)},
@@ -97,7 +99,7 @@ void print(const SynthesisResult& found, const VerbResult& result) {
   for (const Solution& solution : found.solutions)
     say("{}{}\n", values_text(found.ranges, solution.values), solution.weakest ? "  (weakest)" : "");
   for (const auto& values : found.undecided) say("{}  (undecided)\n", values_text(found.ranges, values));
-  if (found.not_looked_at > 0) say("{} more were not looked at: out of time, or interrupted\n", found.not_looked_at);
+  if (found.not_looked_at > 0) say("up to {} candidates were not examined\n", found.not_looked_at);
   say_text(to_lines(result));
 }
 
@@ -105,6 +107,8 @@ void print(const SynthesisResult& found, const VerbResult& result) {
 
 int run_synthesize(const Command& command, const std::atomic<bool>& stop) {
   const StopRelay relay(stop);
+  keep_freed_memory();
+  OverrunGuard guard(command, "synthesize", "some_values_satisfy_all", relay.token());
   SynthesisOptions options;
   for (const std::string& text : command.ranges) options.ranges.push_back(range_of(text));
   options.verify.specs = command.specs;
@@ -112,8 +116,19 @@ int run_synthesize(const Command& command, const std::atomic<bool>& stop) {
   if (!command.engine.empty()) options.verify.engine = command.engine;
   options.verify.stop = relay.token();  // which --timeout sets as well
   const ModelTemplate model = read_model_template(command.files.front(), thresholds_of(command.thresholds));
+  print_warnings(model.sample().source);
+  std::vector<UnknownRange> unknowns;
+  for (const std::string& name : model.unknowns()) unknowns.push_back({.name = name});
+  options.on_solution = [&](const std::vector<std::int64_t>& values) {
+    guard.update([&](VerbResult& partial) {
+      partial.lines.push_back(values_text(unknowns, values));
+      partial.verdicts.front().verdict = Verdict::kHolds;
+      partial.verdicts.front().note = "incomplete search; one solution is " + partial.lines.front();
+    });
+  };
   const auto start = std::chrono::steady_clock::now();
   const SynthesisResult found = synthesize(model, options);
+  guard.dismiss();
   const double seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
   VerbResult result = to_verb_result(found, command.files.front().string(), seconds);
   result.seed = command.seed.value_or(1);

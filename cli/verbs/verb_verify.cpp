@@ -1,12 +1,12 @@
 // `verify`: one line a specification, FILE SPEC VERDICT SECONDS, as soon as it is decided.
 #include <chrono>
 #include <fmt/format.h>
-#include <malloc.h>
 #include <optional>
 
 #include "checker/smt/verify.hpp"
 #include "cli/command.hpp"
 #include "cli/output.hpp"
+#include "cli/overrun_guard.hpp"
 #include "cli/verbs/verify_extras.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/verify/verify_models.hpp"
@@ -21,13 +21,6 @@ void print_result(const ModelResult& model, const SpecResult& spec) {
   if (!spec.reason.empty()) say("  # {}", spec.reason);
   say("\n");
   if (spec.counterexample) say_text(to_table(model.automaton, *spec.counterexample));
-}
-
-// Each specification has a context of Z3's of its own, which begins with large blocks of memory (17 MiB in Z3 4.8).
-// Taken from what the one before gave back, they cost 2 ms instead of 14.
-void keep_freed_memory() {
-  mallopt(M_MMAP_THRESHOLD, 32 << 20);
-  mallopt(M_TRIM_THRESHOLD, 512 << 20);
 }
 
 VerifyOptions options_of(const Command& command) {
@@ -48,6 +41,19 @@ std::chrono::steady_clock::time_point half_way(std::chrono::steady_clock::time_p
   return end <= now ? end : now + (end - now) / 2;
 }
 
+// One unknown verdict for each specification to check, in the order of the results.
+std::vector<PropertyVerdict> pending_verdicts(const std::vector<ModelResult>& models, const VerifyOptions& options) {
+  std::vector<PropertyVerdict> verdicts;
+  for (const ModelResult& model : models) {
+    const std::string prefix = models.size() > 1 ? model.name + "." : "";
+    for (const std::string& name : options.specs) verdicts.push_back({.property = prefix + name});
+    if (!options.specs.empty()) continue;
+    for (const Specification& spec : model.automaton.specifications)
+      verdicts.push_back({.property = prefix + spec.name});
+  }
+  return verdicts;
+}
+
 }  // namespace
 
 int run_verify(const Command& command, const std::atomic<bool>& stop) {
@@ -58,12 +64,19 @@ int run_verify(const Command& command, const std::atomic<bool>& stop) {
   options.stop = relay.token();
   VerifyExtras extras{.vacuity = command.vacuity, .tightest = command.tightest};
   if (!command.certificate.empty()) extras.certificate = command.certificate;
+  OverrunGuard guard(command, "verify", "all_specifications", options.stop);
   std::vector<ModelResult> models = read_models(command.files, options);
   check_extras(extras, models, options);
+  guard.update([&](VerbResult& partial) { partial.verdicts = pending_verdicts(models, options); });
+  std::size_t decided = 0;
   std::optional<EnvironmentError> not_stored;
   VerifyOptions for_verdicts = options;
   if (extras.any() && options.is_bounded()) for_verdicts.end = half_way(options.end);
   verify_models(models, for_verdicts, [&](ModelResult& model, const SpecResult& spec) {
+    guard.update([&](VerbResult& partial) {
+      PropertyVerdict& verdict = partial.verdicts.at(decided++);
+      verdict = {verdict.property, spec.verdict, spec.seconds, spec.reason, spec.engine};
+    });
     if (!command.quiet) print_result(model, spec);
     try {
       store_counterexample(model, spec, command.out);
@@ -83,8 +96,10 @@ int run_verify(const Command& command, const std::atomic<bool>& stop) {
   }
   VerbResult result = to_verb_result(models, command.files.front().string());
   result.seed = command.seed.value_or(1);
+  guard.update([&](VerbResult& partial) { partial = result; });
   return status_after_storing(exit_status(result), [&] {
     add_extras(extras, models, options, command.quiet, result);
+    guard.dismiss();
     result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
     store(result, command.out, command.json);
     if (not_stored) throw EnvironmentError(*not_stored);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <fmt/format.h>
+#include <malloc.h>
 #include <system_error>
 #include <utility>
 
@@ -11,6 +12,7 @@
 #include "models/readers/ta_reader.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
+#include "support/streams.hpp"
 
 namespace parley::cli {
 namespace {
@@ -100,6 +102,17 @@ std::string store_schedule(ModelResult& model, const SpecResult& spec, const std
 
 }  // namespace
 
+// Each specification has a context of Z3's of its own, which begins with large blocks of memory (17 MiB in Z3 4.8).
+// Taken from what the one before gave back, they cost 2 ms instead of 14.
+void keep_freed_memory() {
+  mallopt(M_MMAP_THRESHOLD, 32 << 20);
+  mallopt(M_TRIM_THRESHOLD, 512 << 20);
+}
+
+void print_warnings(const ModelSource& source) {
+  for (const std::string& warning : source.warnings) complain("warning: " + source.file + ": " + warning);
+}
+
 std::vector<ModelResult> read_models(const std::vector<std::filesystem::path>& files, const VerifyOptions& options) {
   refuse_repeats(files);
   const std::vector<std::string> labels = labels_of(files);
@@ -108,6 +121,7 @@ std::vector<ModelResult> read_models(const std::vector<std::filesystem::path>& f
   for (std::size_t i = 0; i < files.size(); ++i) {
     models.push_back({.file = files[i], .automaton = read_model_file(files[i]), .label = labels[i]});
     ThresholdAutomaton& automaton = models.back().automaton;
+    print_warnings(automaton.source);
     demand_specifications(automaton, options.specs);
     if (options.resilience) automaton = with_resilience(std::move(automaton), *options.resilience);
     names.push_back(automaton.name);

@@ -24,6 +24,12 @@ struct ModelResult {
   std::map<std::string, std::filesystem::path> schedules = {};  // likewise: the same run in the implementation
 };
 
+// Tunes the allocator for many short-lived Z3 contexts.
+void keep_freed_memory();
+
+// On standard error.
+void print_warnings(const ModelSource& source);
+
 // Reads all before the first is verified, with the resilience condition of the options if there is one.
 // Throws InputError, also for a model given twice, one without specifications, and one that lacks one of options.specs.
 std::vector<ModelResult> read_models(const std::vector<std::filesystem::path>& files, const VerifyOptions& options);

@@ -240,6 +240,29 @@ TEST_F(VerifyExtras, SynthesizeWithoutASolutionIsAViolation) {
   EXPECT_TRUE(result().at("solutions").empty());
 }
 
+TEST_F(VerifyExtras, SynthesisOverPartOfTheBoundsIsUnknown) {
+  std::string bounded = kTemplate;
+  folder_.write("open.ta", bounded.insert(bounded.find("t >= 1;"), "0 <= a; a <= 4; "));
+  EXPECT_EQ(synthesize({"--range", "a=0..0"}).status, 3);
+  EXPECT_EQ(synthesize({}).status, 0);
+  EXPECT_EQ(result().at("metrics").at("solutions"), 4);
+}
+
+TEST_F(VerifyExtras, AConfigurationBesideAModuleNamesItsInvariants) {
+  folder_.write("count.tla", R"(---- MODULE count ----
+CONSTANTS Processes, NbOfCorrProc VARIABLES ProcessesLocations, x
+TypeOk == x \in Nat /\ ProcessesLocations \in [Processes -> {"a"}]
+Init == TypeOk /\ x = 0
+Next == \E p \in Processes : x' = x + 1 /\ UNCHANGED ProcessesLocations
+Zero == x = 0
+====)");
+  const Finished bare = run({"verify", path("count.tla")});
+  EXPECT_EQ(bare.status, 0);
+  EXPECT_NE(bare.err.find("line 6, column 1: 'Zero' is a state predicate"), std::string::npos) << bare.err;
+  folder_.write("count.cfg", "INVARIANT Zero");
+  EXPECT_EQ(run({"verify", path("count.tla")}).status, 1);
+}
+
 TEST_F(VerifyExtras, SynthesizeRefusesWhatItCannotUse) {
   expect_refused(synthesize({"--range", "a=0"}), "--range: expected NAME=LOW..HIGH");
   expect_refused(synthesize({"--range", "b=0..1"}), "--range: expected the name of an unknown, found 'b'");

@@ -1,0 +1,56 @@
+#include "cli/overrun_guard.hpp"
+
+#include <chrono>
+#include <condition_variable>
+#include <cstdlib>
+#include <utility>
+
+#include "experiment/interrupt.hpp"
+#include "support/error.hpp"
+#include "support/streams.hpp"
+
+namespace parley::cli {
+
+OverrunGuard::OverrunGuard(const Command& command, std::string verb, std::string property,
+                           const std::stop_token& stop) {
+  result_.verb = std::move(verb);
+  result_.file = command.files.front().string();
+  result_.seed = command.seed.value_or(1);
+  result_.verdicts.push_back({.property = std::move(property)});
+  thread_ = std::jthread([this, &command, stop](const std::stop_token& dismissed) {
+    const auto begin = std::chrono::steady_clock::now();
+    std::stop_source either;
+    const std::stop_callback on_stop(stop, [&] { either.request_stop(); });
+    const std::stop_callback on_dismissal(dismissed, [&] { either.request_stop(); });
+    std::condition_variable_any wake;
+    std::unique_lock lock(mutex_);
+    wake.wait(lock, either.get_token(), [] { return false; });
+    wake.wait_for(lock, dismissed, std::chrono::seconds(1), [] { return false; });
+    if (dismissed.stop_requested()) return;
+    result_.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
+    end_program(command);
+  });
+}
+
+void OverrunGuard::update(const std::function<void(VerbResult&)>& change) {
+  const std::lock_guard lock(mutex_);
+  change(result_);
+}
+
+void OverrunGuard::end_program(const Command& command) {
+  for (PropertyVerdict& verdict : result_.verdicts)
+    if (verdict.verdict == Verdict::kUnknown && verdict.note.empty())
+      verdict.note = seconds_left().value_or(1) <= 0 ? "timeout" : "interrupted";
+  if (!command.quiet) say_text(to_lines(result_));
+  flush_output();
+  int status = exit_status(result_);
+  try {
+    store(result_, command.out, command.json);
+  } catch (const EnvironmentError& error) {
+    complain(error.what());
+    if (status != kExitViolated) status = kExitUnusable;
+  }
+  std::_Exit(status);
+}
+
+}  // namespace parley::cli
