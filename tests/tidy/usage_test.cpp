@@ -70,19 +70,20 @@ TEST(Usage, EveryScenarioAndDatumIsRead) {
 
 TEST(UsageRule, FiresOnWhatNothingUses) {
   const Sources sources{make_source("tests/CMakeLists.txt", "\"core:parley_core\"\n"),
-                        make_source("tests/protocols/core/a_test.cpp", "run(\"scenarios/known\"); read(\"used.json\", b_test.cpp);\n"),
-                        make_source("tests/protocols/core/helper.cpp", ""),
+                        make_source("tests/core/a_test.cpp",
+                                    "run(\"scenarios/known\"); read(\"used.json\", b_test.cpp);\n"),
+                        make_source("tests/core/helper.cpp", ""),
                         make_source("tests/data/b_test.cpp", ""),
                         make_source("tests/scenarios/known/one.txt", ""),
                         make_source("tests/scenarios/lost/two.txt", ""),
-                        make_source("tests/protocols/core/data/used.json", ""),
-                        make_source("tests/protocols/core/data/lost.json", "")};
+                        make_source("tests/core/data/used.json", ""),
+                        make_source("tests/core/data/lost.json", "")};
   ASSERT_EQ(check_targets(sources).size(), 2U);
-  EXPECT_EQ(check_targets(sources)[0].path, "tests/protocols/core/helper.cpp");
+  EXPECT_EQ(check_targets(sources)[0].path, "tests/core/helper.cpp");
   EXPECT_EQ(check_targets(sources)[1].path, "tests/data/b_test.cpp");
   ASSERT_EQ(check_data(sources).size(), 2U);
   EXPECT_EQ(check_data(sources)[0].path, "tests/scenarios/lost/two.txt");
-  EXPECT_EQ(check_data(sources)[1].path, "tests/protocols/core/data/lost.json");
+  EXPECT_EQ(check_data(sources)[1].path, "tests/core/data/lost.json");
 }
 
 }  // namespace
