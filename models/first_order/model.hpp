@@ -1,0 +1,93 @@
+// A first-order transition system and its claims, with names resolved, sorts checked and definitions expanded.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "models/first_order/term.hpp"
+
+namespace parley::first_order {
+
+inline constexpr SortId kBoolSort = 0;
+inline constexpr SortId kIntSort = 1;
+inline constexpr SortId kFirstDeclaredSort = 2;
+
+enum class Mutability { kImmutable, kMutable, kDerived };
+
+// A relation, function or constant. No argument is an integer, so its table over a finite universe is finite.
+struct Symbol {
+  std::string name;
+  std::vector<SortId> domain;
+  SortId range = kBoolSort;
+  Mutability mutability = Mutability::kMutable;
+};
+
+struct Variable {
+  std::string name;
+  SortId sort = kBoolSort;
+};
+
+struct Transition {
+  std::string name;
+  std::vector<VariableId> parameters = {};
+  std::vector<bool> modifies = {};  // by symbol; includes the derived relations that can change
+  Term body = {};
+};
+
+struct Invariant {
+  std::string name;
+  Term formula;
+  bool safety = false;
+};
+
+struct Call {
+  std::size_t transition = 0;
+  std::vector<Term> arguments = {};  // read in the state before; a null or missing one is arbitrary
+};
+
+struct Fact {
+  Term formula;
+  std::size_t state = 0;
+};
+
+// Describes runs of a fixed length. Axioms and the constraints of derived relations hold in every state.
+struct Scenario {
+  bool from_initial = false;
+  std::vector<std::vector<Call>> steps = {};  // the alternatives of each step
+  std::vector<Fact> facts = {};
+};
+
+// A trace declaration, or a theorem: the claim that its negation is unsatisfiable.
+struct Claim {
+  std::string name;
+  Scenario scenario;
+  bool satisfiable = false;
+};
+
+struct Model {
+  std::vector<std::string> sorts = {"bool", "int"};
+  std::vector<Symbol> symbols;
+  std::vector<Variable> variables;  // each binder has its own
+  std::vector<Term> axioms;
+  std::vector<Term> derived;  // the constraints of derived relations
+  std::vector<Term> initial;
+  std::vector<Transition> transitions;  // the declared ones, then stutter() and havoc()
+  std::vector<Invariant> invariants;
+  std::vector<Claim> claims;
+  std::vector<std::string> unchecked;  // names of `fbii` proofs
+
+  std::size_t declared_transitions() const { return transitions.size() - 2; }
+  // Changes nothing; one alternative of `any transition`.
+  std::size_t stutter() const { return transitions.size() - 2; }
+  // Changes anything mutable. Relates the states of a two-state theorem and is no step of the system.
+  std::size_t havoc() const { return transitions.size() - 1; }
+
+  // A step that takes any declared transition, or none.
+  std::vector<Call> any_step() const {
+    std::vector<Call> calls;
+    for (std::size_t transition = 0; transition <= stutter(); ++transition) calls.push_back({transition});
+    return calls;
+  }
+};
+
+}  // namespace parley::first_order

@@ -1,0 +1,70 @@
+// Terms and formulas of many-sorted first-order logic over one or two states.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <vector>
+
+namespace parley::first_order {
+
+// Indexes into the tables of a Model.
+using SortId = std::size_t;
+using SymbolId = std::size_t;
+using VariableId = std::size_t;
+
+// An integer, a truth value (0 or 1), or the index of an element of a declared sort.
+using Value = std::int64_t;
+
+enum class Op {
+  kBoolean,
+  kInteger,
+  kVariable,
+  kApply,
+  kNot,
+  kAnd,
+  kOr,
+  kEqual,  // also "if and only if"
+  kIf,
+  kLess,
+  kAdd,
+  kSubtract,
+  kMultiply,
+  kForall,
+  kExists
+};
+
+struct Node;
+using Term = std::shared_ptr<const Node>;
+
+struct Node {
+  Op op = Op::kBoolean;
+  Value value = 0;     // of a literal
+  std::size_t id = 0;  // the variable, or the applied symbol
+  bool next = false;   // the symbol is read in the next state
+  std::vector<VariableId> bound = {};
+  std::vector<Term> operands = {};
+
+  // Of the whole tree; set by make_term.
+  std::size_t size = 1;
+  std::size_t depth = 1;
+  bool reads_next = false;
+  bool has_quantifier = false;
+};
+
+Term make_term(Node node);
+Term make_term(Op op, std::vector<Term> operands);
+Term make_variable(VariableId variable);
+Term make_boolean(bool value);
+Term negate(const Term& formula);
+// Binds those of `variables` that occur in the body. Sorts are never empty, so the others change nothing.
+Term quantify(Op quantifier, std::vector<VariableId> variables, const Term& body);
+
+bool any_node(const Term& term, const std::function<bool(const Node&)>& predicate);
+bool mentions_variable(const Term& term, VariableId variable);
+
+// Splits at conjunctions, also below universal quantifiers.
+std::vector<Term> conjuncts(const Term& formula);
+
+}  // namespace parley::first_order
