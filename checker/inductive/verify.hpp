@@ -1,0 +1,47 @@
+// Decides the invariants, theorems and traces of a first-order model.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/inductive/solver.hpp"
+#include "protocols/core/verdict.hpp"
+
+namespace parley::first_order {
+
+struct Options {
+  Resources resources = {};
+  std::vector<std::string> properties = {};  // to report; empty: all. Every invariant still serves as a lemma
+  std::size_t depth = 12;                    // of bounded model checking; 0 also turns off the random runs
+  bool certificates = false;
+};
+
+struct Certificate {
+  std::string name;
+  std::string smt2;  // one standalone query, whose answer is unsat
+};
+
+struct Finding {
+  std::string property;
+  Verdict verdict = Verdict::kUnknown;
+  std::string note = {};
+  double seconds = 0;
+  // Confirmed by the evaluator. With kViolated it starts in an initial state; with kUnknown it need not.
+  std::optional<Run> counterexample = {};
+};
+
+struct Report {
+  std::vector<Finding> findings;
+  std::vector<Certificate> certificates;
+};
+
+// Invariants, then theorems and traces, then `fbii` proofs: the order of the findings.
+std::vector<std::string> property_names(const Model& model);
+
+// Whether the run starts in an initial state and violates the named invariant or `unsat trace`. Uses no solver.
+bool violates(const Model& model, const std::string& property, const Run& run);
+
+Report verify(const Model& model, const Options& options);
+
+}  // namespace parley::first_order

@@ -1,0 +1,119 @@
+// Verdicts on small models, on the shipped ones, and after inference.
+#include "checker/inductive/verify.hpp"
+
+#include <fstream>
+#include <gtest/gtest.h>
+
+#include "checker/inductive/infer.hpp"
+#include "models/first_order/reader.hpp"
+#include "tests/source_dir.hpp"
+
+namespace parley::first_order {
+namespace {
+
+constexpr const char* kVoting = R"(sort node sort quorum sort value
+immutable relation member(node, quorum)  axiom exists N. member(N, Q) & member(N, R)
+mutable relation vote(node, value)  mutable relation chosen(value)
+init !vote(N, V) & !chosen(V)
+transition cast(n, v) modifies vote !vote(n, V) & (vote'(N, V) <-> vote(N, V) | N = n & V = v)
+transition choose(q, v) modifies chosen (member(N, q) -> vote(N, v)) & (chosen'(V) <-> chosen(V) | V = v)
+safety chosen(V) & chosen(W) -> V = W
+)";
+
+constexpr const char* kCounter = "mutable constant n: int init n = 0 transition up(k) modifies n k > 0 & n' = n + k\n";
+
+std::vector<Finding> findings_of(const std::string& text, std::size_t depth = 3) {
+  return verify(read_pyv(text, "m"), {.resources = {.threads = 2}, .depth = depth}).findings;
+}
+
+// The first letter of each verdict.
+std::string verdicts_of(const std::string& text, std::size_t depth = 3) {
+  std::string letters;
+  for (const Finding& finding : findings_of(text, depth)) letters += to_string(finding.verdict)[0];
+  return letters;
+}
+
+std::string shipped_without(const std::string& name, const char* marker) {
+  std::ifstream file(source_dir() + "/models/first_order/" + name + ".pyv");
+  std::string text;
+  for (std::string line; std::getline(file, line);)
+    if (marker == nullptr || line.find(marker) == std::string::npos) text += line + "\n";
+  return text;
+}
+
+TEST(Inductive, ATrueInvariantThatIsNotInductiveIsUnknownWithASmallestStep) {
+  const Finding finding = findings_of(kVoting).at(0);
+  EXPECT_EQ(finding.verdict, Verdict::kUnknown);
+  EXPECT_EQ(finding.note, "not inductive: fails on choose");
+  EXPECT_EQ(finding.counterexample.value_or(first_order::Run{}).universe, (Universe{2, 0, 1, 1, 2}));
+}
+
+TEST(Inductive, AFalseLemmaProvesNothing) {
+  EXPECT_EQ(verdicts_of(std::string(kVoting) + "invariant !vote(N, V)"), "uv");
+}
+
+TEST(Inductive, ContradictionsProveNothing) {
+  EXPECT_EQ(findings_of(std::string(kVoting) + "axiom !member(N, Q)")[0].note, "vacuous: the axioms are unsatisfiable");
+  EXPECT_EQ(verdicts_of(std::string(kCounter) + "init n = 1 safety n >= 0"), "u");
+}
+
+TEST(Inductive, NamesTheSortCycle) {
+  const std::string note = findings_of(std::string(kVoting) + "axiom exists Q. member(N, Q)", 0)[0].note;
+  EXPECT_TRUE(note.ends_with("sort cycle node -> quorum -> node")) << note;
+}
+
+TEST(Inductive, SmallUniversesAreNoProof) {
+  EXPECT_EQ(verdicts_of("sort s safety forall A: s. !distinct(A, B, C, D, E, F, G)"), "v");
+}
+
+TEST(Inductive, AnUnderdeterminedDerivedRelationMayChange) {
+  EXPECT_EQ(verdicts_of(std::string(kCounter) + "derived relation d: d <-> d init d safety d"), "v");
+  EXPECT_EQ(verdicts_of(std::string(kCounter) + "derived relation d: d <-> n = 0 safety d"), "v");
+}
+
+TEST(Inductive, TheoremsAndTraces) {
+  const std::string counter = std::string(kCounter) + "invariant [natural] n >= 0 ";
+  EXPECT_EQ(verdicts_of(counter + "twostate theorem up(K) -> n' > n twostate theorem n' = n theorem natural"), "hhuu");
+  EXPECT_EQ(verdicts_of(counter + "sat trace { up(2) assert n = 2 } sat trace { up(2) assert n = 3 }"), "hhu");
+  EXPECT_EQ(verdicts_of(counter + "unsat trace { up assert n = 0 } unsat trace { any transition assert n = 0 }"),
+            "hhv");
+  EXPECT_EQ(verdicts_of(counter + "unsat trace { assert n < 0 } fbii { forward { } }"), "huu");
+}
+
+TEST(Inductive, NothingHoldsAfterTheDeadline) {
+  const Report report = verify(read_pyv(std::string(kCounter) + "safety n >= 0", "m"), {{deadline_after(0)}});
+  EXPECT_EQ(report.findings[0].verdict, Verdict::kUnknown);
+  EXPECT_TRUE(report.findings[0].note.starts_with("timeout"));
+}
+
+TEST(Inference, FindsAQuorumInvariantThatThePlainCheckAccepts) {
+  const Inference inference = infer(read_pyv(kVoting, "m"), {});
+  EXPECT_TRUE(inference.found);
+  EXPECT_EQ(verdicts_of(kVoting + inference.text).find_first_not_of('h'), std::string::npos) << inference.text;
+  EXPECT_FALSE(infer(read_pyv(std::string(kVoting) + "safety !chosen(V)", "m"), {}).found);
+}
+
+class ShippedModel : public testing::TestWithParam<const char*> {};
+
+TEST_P(ShippedModel, Holds) {
+  const std::vector<Finding> findings = findings_of(shipped_without(GetParam(), nullptr));
+  ASSERT_GT(findings.size(), 2U);
+  EXPECT_TRUE(findings[findings.size() - 2].property.starts_with("sat-trace"));
+  for (const Finding& finding : findings) EXPECT_EQ(finding.verdict, Verdict::kHolds) << finding.property;
+}
+
+TEST_P(ShippedModel, IsUnsafeWithoutItsKeyRule) {
+  const Model model = read_pyv(shipped_without(GetParam(), "# key rule"), "m");
+  const Report report = verify(model, {.depth = 0});
+  bool unsafe = false;
+  for (std::size_t i = 0; i < model.invariants.size(); ++i)
+    unsafe |= model.invariants[i].safety && report.findings[i].verdict == Verdict::kViolated;
+  EXPECT_TRUE(unsafe);
+}
+
+INSTANTIATE_TEST_SUITE_P(All, ShippedModel,
+                         testing::Values("hotstuff", "htlc", "hyperedge", "multi_paxos", "pbft", "raft",
+                                         "ring_election"));
+
+}  // namespace
+}  // namespace parley::first_order
