@@ -140,7 +140,7 @@ void add_synthesize(CLI::App& app, Command& command) {
 }
 
 void add_model_verbs(CLI::App& app, Command& command) {
-  CLI::App& verify = *app.add_subcommand("verify", "prove a threshold automaton for every n, t, f");
+  CLI::App& verify = *app.add_subcommand("verify", "prove a threshold automaton or a .pyv model for every size");
   add_common(verify, command);
   add_files(verify, command, "MODEL");
   verify.add_option("--spec", command.specs, "only this specification; may be repeated");
@@ -153,6 +153,9 @@ void add_model_verbs(CLI::App& app, Command& command) {
       ->check(path_name());
   verify.add_flag("--tightest", command.tightest, "how far the resilience condition can be weakened");
   verify.add_flag("--vacuity", command.vacuity, "tell premises that no run satisfies, locations that none reaches");
+  verify.add_flag("--infer", command.infer, "search for the missing invariants of a .pyv model");
+  verify.add_option("--depth", command.depth, "steps of bounded search for a violation of a .pyv model (default 12)")
+      ->check(CLI::Range(0, 200));
   add_synthesize(app, command);
   CLI::App& conform = *app.add_subcommand("conform", "is the run an instance of the model?");
   add_common(conform, command);

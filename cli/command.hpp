@@ -86,6 +86,8 @@ struct Command {
   bool kernels = false;                         // list
   std::vector<std::string> only;                // simulate, up
   std::string initial;                          // check; the value that keys start with, or "any"
+  bool infer = false;                           // verify
+  std::optional<std::size_t> depth;             // verify
 };
 
 // Parses and runs. Returns the exit status; never throws.

@@ -13,6 +13,7 @@
 #include "cli/report/diagram.hpp"
 #include "cli/report/page.hpp"
 #include "cli/verbs/conform_trace.hpp"
+#include "cli/verbs/first_order_run.hpp"
 #include "cli/verbs/run_study.hpp"
 #include "experiment/engines/explore_plain.hpp"
 #include "experiment/engines/read_traces.hpp"
@@ -158,6 +159,7 @@ int replay_study_case(const Command& command, const std::atomic<bool>& stop) {
 
 int run_replay(const Command& command, const std::atomic<bool>& stop) {
   const std::string name = command.files.front().filename().string();
+  if (name.ends_with(kFirstOrderRunSuffix)) return replay_first_order_run(command);
   if (name.ends_with(kStudyCaseSuffix)) return replay_study_case(command, stop);
   return name.ends_with(kModelRunSuffix) ? replay_model_run(command) : replay_trace(command);
 }

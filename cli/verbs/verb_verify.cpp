@@ -8,6 +8,7 @@
 #include "cli/output.hpp"
 #include "cli/overrun_guard.hpp"
 #include "cli/verbs/verify_extras.hpp"
+#include "cli/verbs/verify_first_order.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/verify/verify_models.hpp"
 #include "support/error.hpp"
@@ -59,6 +60,7 @@ std::vector<PropertyVerdict> pending_verdicts(const std::vector<ModelResult>& mo
 int run_verify(const Command& command, const std::atomic<bool>& stop) {
   const auto begin = std::chrono::steady_clock::now();
   keep_freed_memory();
+  if (names_first_order_models(command)) return verify_first_order(command, stop);
   const StopRelay relay(stop);
   VerifyOptions options = options_of(command);
   options.stop = relay.token();

@@ -1,0 +1,15 @@
+// `verify` for first-order models (.pyv).
+#pragma once
+
+#include <atomic>
+
+#include "cli/command.hpp"
+
+namespace parley::cli {
+
+// Whether the command names .pyv models. Throws InputError if it mixes them, or their options, with automata.
+bool names_first_order_models(const Command& command);
+
+int verify_first_order(const Command& command, const std::atomic<bool>& stop);
+
+}  // namespace parley::cli
