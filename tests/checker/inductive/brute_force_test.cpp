@@ -5,8 +5,8 @@
 #include <fmt/core.h>
 #include <gtest/gtest.h>
 #include <map>
-#include <sstream>
 #include <rapidcheck.h>
+#include <sstream>
 
 #include "checker/inductive/verify.hpp"
 #include "models/first_order/reader.hpp"
