@@ -253,12 +253,11 @@ Resolver::Typed Resolver::named(const Expression& expression, Scope& scope) {
   const bool plain = expression.operands.empty() && expression.primes == 0;
   if (old_dialect_ && expression.primes > 0) reject(expression.head, "either old() or primes in one file", "both");
   for (const std::vector<Local>* locals : {&scope.locals, &scope.implicit}) {
-    for (auto local = locals->rbegin(); local != locals->rend(); ++local) {
-      if (local->name != name) continue;
-      if (!plain) reject(expression.head, "no arguments or primes on a variable");
-      resolved_ += local->value.term->size - 1;
-      return local->value;
-    }
+    const auto local = std::find_if(locals->rbegin(), locals->rend(), [&](const Local& it) { return it.name == name; });
+    if (local == locals->rend()) continue;
+    if (!plain) reject(expression.head, "no arguments or primes on a variable");
+    resolved_ += local->value.term->size - 1;
+    return local->value;
   }
   if (symbols_.contains(name)) return apply(symbols_.at(name), expression, scope);
   if (const auto found = definitions_.find(name); found != definitions_.end()) {
