@@ -1,7 +1,7 @@
 // Our own models and small mistakes in them: the engine's verdicts against the dumb checker on all small instances.
 //
 // PARLEY_MODEL_MUTANTS=12 makes twelve mutants of each model instead of one, allows larger instances, and prints the
-// table of docs/models.md; PARLEY_MODEL=bosco restricts it to one model.
+// table of docs/verify.md; PARLEY_MODEL=bosco restricts it to one model.
 #include <cstdlib>
 #include <filesystem>
 #include <gtest/gtest.h>
