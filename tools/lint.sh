@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs clang-format, clang-tidy, shellcheck and ruff on the files new since release 0.1.0, or on the given files:
+# Runs clang-format, clang-tidy, shellcheck, ruff and mypy on files new since release 0.1.0, or on the given files:
 #   tools/lint.sh [FILE...]
 # A moved file (cmake/moved_files.txt) is not new, nor are the released files under tests/compat/data.
 set -euo pipefail
@@ -16,6 +16,8 @@ mapfile -t scripts < <(printf '%s\n' "$@" | grep -E '\.sh$')
 ((${#scripts[@]} == 0)) || shellcheck "${scripts[@]}"
 mapfile -t python < <(printf '%s\n' "$@" | grep -E '\.py$')
 ((${#python[@]} == 0)) || ruff check --no-cache "${python[@]}"
+mapfile -t typed < <(printf '%s\n' "$@" | grep -E '\.py$' | grep -v '^tests/')
+((${#typed[@]} == 0)) || mypy --strict --cache-dir=/dev/null "${typed[@]}"
 ((${#code[@]} > 0)) || exit 0
 clang-format --dry-run --Werror "${code[@]}"
 
