@@ -109,7 +109,7 @@ Digest KeyTree::granted(Tree tree, std::size_t track_index, TreeNode wanted) con
 std::vector<std::string> KeyTree::labels() const {
   std::vector<std::string> all;
   for (const Tree tree : {Tree::encryption, Tree::access}) {
-    all.push_back(root_label(tree));
+    all.emplace_back(std::string_view(root_label(tree)));  // moving it trips a false warning of GCC 12
     for (std::size_t track = 0; track < kTracks.size(); ++track) all.push_back(track_label(tree, track));
     for (std::uint32_t digit = 0; digit < shape_.radix; ++digit) all.push_back(node_label(tree, digit));
   }
