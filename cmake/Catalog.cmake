@@ -16,12 +16,13 @@ set(study_families aggregation/gradient_coding aggregation/secure_aggregation ch
 # A unit is a folder of protocol or study code, or one model map. Each is a static library, and links the units that
 # it includes, so that a module builds only the code it uses.
 function(parley_unit_of result path)
-  set(${result} "" PARENT_SCOPE)
-  if(NOT path MATCHES "^(protocols/(core|crypto)/|models/maps/(projection|state_view))" AND
-     path MATCHES "^(models/maps/[^.]+|studies/[^/]+|protocols/.+)[./][^/]*pp$")
-    string(REGEX REPLACE "^(protocols/.+)/[^/]+$" "\\1" unit ${path})
-    string(REGEX REPLACE "^(models/maps/[^.]+|studies/[^/]+).*$" "\\1" unit ${unit})
-    set(${result} ${unit} PARENT_SCOPE)
+  if(path MATCHES "^(protocols/(core|crypto)/|models/maps/(projection|state_view))")
+    set(${result} "" PARENT_SCOPE)
+  elseif(path MATCHES "^(models/maps/[^.]+|studies/[^/]+)")
+    set(${result} ${CMAKE_MATCH_1} PARENT_SCOPE)
+  else()
+    get_filename_component(folder ${path} DIRECTORY)
+    set(${result} ${folder} PARENT_SCOPE)
   endif()
 endfunction()
 

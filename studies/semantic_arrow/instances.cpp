@@ -2,11 +2,6 @@
 
 #include "checker/explore/explore.hpp"
 
-// The program instantiates it once (experiment/engines/instantiate_explore.cpp.in).
-extern template auto parley::explore::explore<parley::reflecting_link::Protocol>(const parley::reflecting_link::Config&,
-                                                                                 const parley::explore::ExploreOptions&)
-    -> parley::explore::ExploreResult;
-
 namespace parley::semantic_arrow {
 
 namespace {
