@@ -11,6 +11,12 @@
 namespace parley::support {
 namespace {
 
+// Where a field such as networkx's node (0, 1) closes; 0 if `text` begins with no tuple.
+std::size_t tuple_end(std::string_view text) {
+  const std::size_t end = text.starts_with('(') ? text.find_first_of("()", 1) : std::string_view::npos;
+  return end != std::string_view::npos && text[end] == ')' ? end : 0;
+}
+
 // The previous row's delimiter goes first: a comma-separated field may contain a semicolon.
 void find_delimiter(TableRow& row, char previous) {
   constexpr std::string_view kDelimiters = ";\t,| ";
@@ -21,6 +27,7 @@ void find_delimiter(TableRow& row, char previous) {
   for (std::size_t at = 0; at < text.size(); ++at) {
     if (text[at] == '"') is_quoted = !is_quoted;
     if (is_quoted || (text[at] >= '0' && text[at] <= '9')) continue;
+    at += tuple_end(text.substr(at));
     const std::string_view rest = text.substr(at);
     const bool is_comment = rest.starts_with(" # ") || rest.starts_with("\t# ");
     if (is_comment || rest.starts_with("{'") || rest.starts_with("{\"") || rest == "{}") {
@@ -54,7 +61,7 @@ void TableReader::split(TableRow& row) const {
       while (close != std::string_view::npos && rest.substr(close + 1).starts_with('"'))
         close = rest.find('"', close + 2);
     }
-    const std::size_t end = std::min(rest.find(row.delimiter, close), rest.size());
+    const std::size_t end = std::min(rest.find(row.delimiter, std::max(close, tuple_end(rest))), rest.size());
     const std::string_view field = trim_field(rest.substr(0, end));
     if (close != 0 && close != field.size() - 1)
       throw InputError(file_, "line " + std::to_string(line_), "expected a closing quote at the end of the field");

@@ -26,10 +26,10 @@ bool is_event_type(std::string_view word) {
   return word == ":invoke" || word == ":ok" || word == ":fail" || word == ":info";
 }
 
-// jepsen.independent wraps every value as [key value].
-bool has_key_in_value(const JepsenEvent& event) {
+// jepsen.independent wraps every value as [key value]. A key may be a vector only if reads confirm the wrapping.
+bool has_key_in_value(const JepsenEvent& event, bool has_reads) {
   const Edn& value = event.value;
-  return event.key.is("nil") && value.is_pair() && value.items[0].kind != Edn::Kind::kSequence &&
+  return event.key.is("nil") && value.is_pair() && (has_reads || value.items[0].kind != Edn::Kind::kSequence) &&
          (!event.function.is(":cas") || value.items[1].is_pair());
 }
 
@@ -44,10 +44,11 @@ class EventPairing {
 
   HistoryFile pair(std::vector<JepsenEvent> events) {
     history_.nemesis_events = std::erase_if(events, [](const auto& event) { return event.process.is(":nemesis"); });
-    for (const JepsenEvent& event : events) function_of(event);
-    if (!events.empty() && has_key_in_value(events.front()) &&
+    bool has_reads = false;
+    for (const JepsenEvent& event : events) has_reads |= function_of(event) == Function::kRead;
+    if (!events.empty() && has_key_in_value(events.front(), has_reads) &&
         std::all_of(events.begin(), events.end(),
-                    [](const auto& event) { return !event.type.is(":invoke") || has_key_in_value(event); }))
+                    [&](const auto& event) { return !event.type.is(":invoke") || has_key_in_value(event, has_reads); }))
       for (JepsenEvent& event : events) unwrap_key(event);
     choose_representation(events);
     for (const JepsenEvent& event : events) {
@@ -214,6 +215,18 @@ std::string_view event_in(std::string_view line) {
   return {};
 }
 
+// An event that was logged as a map: the whole message after the logger's " - ". The analysis quotes events too, but
+// inside other maps.
+std::string_view event_map_in(std::string_view line) {
+  const std::size_t dash = line.find(" - {:");
+  if (dash == std::string_view::npos) return {};
+  const std::string_view map = line.substr(dash + 3);
+  const std::string_view outermost = map.substr(0, map.find('{', 1));
+  for (const char* key : {":process ", ":type ", ":f "})
+    if (outermost.find(key) == std::string_view::npos) return {};
+  return map;
+}
+
 }  // namespace
 
 HistoryFile parse_jepsen_edn(std::string_view text, std::string_view file) {
@@ -231,6 +244,11 @@ HistoryFile parse_jepsen_log(std::string_view text, std::string_view file) {
   std::size_t other_lines = 0;
   for (std::size_t number = 1; !text.empty(); ++number) {
     const std::string_view line = support::trim(support::take_line(text));
+    if (const std::string_view map = event_map_in(line); !map.empty()) {
+      EdnReader map_reader(map, file, number);
+      events.push_back(read_event_map(map_reader));
+      continue;
+    }
     EdnReader reader(event_in(line), file, number);
     if (reader.at_end()) {
       if (!line.empty()) ++other_lines;
@@ -241,7 +259,11 @@ HistoryFile parse_jepsen_log(std::string_view text, std::string_view file) {
     event.type = reader.read();
     event.function = reader.read();
     // Failures may be followed by an error message that is not EDN.
-    if (event.type.is(":invoke") || event.type.is(":ok")) event.value = reader.read();
+    if (!event.type.is(":invoke") && !event.type.is(":ok")) continue;
+    event.value = reader.read();
+    // Jepsen's :error column is a keyword; anything else would be a value cut short.
+    if (!reader.at_end() && !reader.read().text.starts_with(':'))
+      reader.fail("expected one EDN value; put text that has spaces in quotes");
   }
   HistoryFile history = EventPairing(file).pair(std::move(events));
   history.other_lines = other_lines;

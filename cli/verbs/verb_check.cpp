@@ -16,6 +16,18 @@
 namespace parley::cli {
 namespace {
 
+// An EDN register's strings are stored with their quotes, which a shell removes, and its nil as the empty text.
+std::string as_in_history(const std::string& initial, const history::KvHistory& operations) {
+  const auto occurs = [&](const std::string& value) {
+    return std::ranges::any_of(operations,
+                               [&](const auto& one) { return one.observed == value || one.expected == value; });
+  };
+  if (initial.empty() || occurs(initial)) return initial;
+  if (initial == "nil") return {};
+  const std::string quoted = '"' + initial + '"';
+  return occurs(quoted) ? quoted : initial;
+}
+
 class HistoryChecks {
  public:
   HistoryChecks(const Command& command, const std::atomic<bool>& stop) : command_(command), stop_(stop) {
@@ -55,6 +67,7 @@ class HistoryChecks {
     PropertyVerdict verdict{"", Verdict::kUnknown, 0, "stopped before the file was read"};
     std::string details;
     if (const std::optional<history::HistoryFile> file = read_history_until(path, stop_)) {
+      if (options_.initial) options_.initial = as_in_history(command_.initial, file->operations);
       const history::KvVerdict found = history::check_keys(history::split_by_key(file->operations), options_);
       verdict = linearizability_verdict(found, options_);
       details = summarize(*file);

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "models/readers/ta_expression.hpp"
 #include "models/readers/ta_reader.hpp"
@@ -19,6 +20,11 @@ std::set<Symbol> symbols_of(const Formula& formula) {
   return symbols;
 }
 
+void add_conjuncts(Formula formula, std::vector<Formula>& conjuncts) {
+  if (formula.connective != Connective::kAnd) return conjuncts.push_back(std::move(formula));
+  for (Formula& part : formula.children) add_conjuncts(std::move(part), conjuncts);
+}
+
 std::vector<Formula> read_conditions(const ThresholdAutomaton& automaton, std::string_view text) {
   TaNames names;
   for (std::uint32_t i = 0; i < automaton.parameters.size(); ++i)
@@ -29,11 +35,7 @@ std::vector<Formula> read_conditions(const ThresholdAutomaton& automaton, std::s
   do {
     Formula condition =
         reader.read_formula({.locations = false, .shared = false, .temporal = false, .where = "an assumption"});
-    if (condition.connective != Connective::kAnd) {
-      conditions.push_back(std::move(condition));
-      continue;
-    }
-    for (Formula& part : condition.children) conditions.push_back(std::move(part));
+    add_conjuncts(std::move(condition), conditions);
   } while (cursor.accept(";") && cursor.peek().kind != TokenKind::kEnd);
   if (cursor.peek().kind != TokenKind::kEnd) cursor.fail_expected("';', '&&' or the end");
   return conditions;
@@ -50,6 +52,15 @@ std::string list_of(const ThresholdAutomaton& automaton) {
 
 ThresholdAutomaton with_resilience(ThresholdAutomaton automaton, std::string_view conditions) {
   std::vector<Formula> replacements = read_conditions(automaton, conditions);
+  // A bound must not survive because it was written inside a conjunction.
+  for (Formula& old : std::exchange(automaton.assumptions, {})) {
+    const auto replaces_it = [&](const Formula& replacement) { return symbols_of(replacement) == symbols_of(old); };
+    if (std::ranges::any_of(replacements, replaces_it)) {
+      automaton.assumptions.push_back(std::move(old));
+    } else {
+      add_conjuncts(std::move(old), automaton.assumptions);
+    }
+  }
   for (const Formula& replacement : replacements) {
     const auto related = symbols_of(replacement);
     if (std::ranges::none_of(automaton.assumptions, [&](const Formula& old) { return symbols_of(old) == related; }))

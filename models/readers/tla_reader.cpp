@@ -113,12 +113,11 @@ class TlaReader {
         automaton_.source.assumptions.push_back(place_of(part->token));
         automaton_.assumptions.push_back(meaning_->formula(*part, kAssumption));
         const bool has_negatives = names_negatives(*part);
-        if (!has_negatives && !is_operator(*part, "=")) continue;
-        for (std::size_t i = 0; i < automaton_.parameters.size(); ++i)
-          if (automaton_.parameters[i] != kTlaProcessCount &&
-              (has_negatives ? contains_name(*part, automaton_.parameters[i])
-                             : meaning_->is_name(part->children[0], automaton_.parameters[i])))
+        for (std::size_t i = 0; i < automaton_.parameters.size(); ++i) {
+          const std::string& name = automaton_.parameters[i];
+          if (name != kTlaProcessCount && (has_negatives ? contains_name(*part, name) : computes(*part, name)))
             automaton_.source.signed_parameters.push_back(i);
+        }
       }
     }
     std::string fixed;
@@ -133,6 +132,18 @@ class TlaReader {
   bool names_negatives(const TlaNode& node) const {
     return meaning_->is_name(node, "Int") || (node.kind == TlaKind::kPrefix && node.token.text == "-") ||
            std::ranges::any_of(node.children, [&](const TlaNode& child) { return names_negatives(child); });
+  }
+
+  static bool subtracts(const TlaNode& node) {
+    return is_operator(node, "-") || std::ranges::any_of(node.children, subtracts);
+  }
+
+  // The node is name = e, or has name = e, e = name or name \in e anywhere, where e subtracts.
+  bool computes(const TlaNode& node, std::string_view name, bool is_top = true) const {
+    const auto is_side = [&](std::size_t side) { return meaning_->is_name(node.children[side], name); };
+    if (is_operator(node, "=") && (subtracts(node) ? is_side(0) || is_side(1) : is_top && is_side(0))) return true;
+    if (is_operator(node, "\\in") && is_side(0) && subtracts(node)) return true;
+    return std::ranges::any_of(node.children, [&](const TlaNode& child) { return computes(child, name, false); });
   }
 
   bool contains_name(const TlaNode& node, std::string_view name) const {

@@ -82,6 +82,9 @@ class EdgeListReader {
     if (has_header.value_or(true)) skip_header(has_header.has_value());
     support::TableReader rows = rows_;
     for (TableRow row; next_edge(rows, row);) {
+      if (row.delimiter == ' ' && header_.empty() && row.fields.size() > 2 && !is_numeric(row) &&
+          !support::parse_number(row.fields[2]))
+        fail(row.line, "expected two process numbers or names, then at most numbers; put names with spaces in quotes");
       const Edge edge{node_in(row, columns_[0]), node_in(row, columns_[1])};
       graph_.edges.push_back(edge);
       width_ = std::max(width_, row.fields.size());
@@ -139,6 +142,7 @@ class EdgeListReader {
                std::find_first_of(fields.begin(), fields.end(), titles.begin(), titles.end()) == fields.end();
       });
     }
+    if (row.fields.size() >= 3 && row.fields[0].empty()) return true;  // over a data frame's index
     return row.fields.size() >= 2 && !numeric_id(row.fields[0]) && !numeric_id(row.fields[1]) &&
            all_rows(below, is_numeric);
   }

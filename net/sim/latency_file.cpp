@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <unordered_map>
 
 #include "support/error.hpp"
@@ -77,8 +78,9 @@ class LatencyReader {
   bool has_numeric_labels() const {
     const std::vector<std::string_view>& top = rows_[0].fields;
     if (top.size() < 2 || top.size() != rows_.size() || cell_number(top[0])) return false;
-    for (std::size_t at = 1; at < top.size(); ++at)
-      if (top[at] != rows_[at].fields[0]) return false;
+    std::multiset<std::string_view> left;
+    for (std::size_t at = 1; at < top.size(); ++at) left.insert(rows_[at].fields[0]);
+    if (left != std::multiset<std::string_view>(top.begin() + 1, top.end())) return false;
     const bool has_diagonal = rows_[1].fields.size() > 1 && !is_missing_cell(rows_[1].fields[1]);
     return is_label_cell(top[0]) || has_diagonal || (top.size() > 2 && counts_up(rows_[0], 1));
   }
@@ -96,6 +98,9 @@ class LatencyReader {
     first_column_ = is_numbered || is_label_cell(rows_.back().fields[0]) ? 1 : 0;
     if (count == 0) return;
     header_ = rows_[count - 1];
+    for (const char* title : {"target", "to", "dst", "dest", "destination"})
+      if (support::folded_label(header_.fields[1]) == title)
+        fail(header_, "expected a matrix with one column per region, found a list of pairs");
     rows_.erase(rows_.begin(), rows_.begin() + static_cast<std::ptrdiff_t>(count));
     if (count > 1) result_.warnings.push_back("the rows above line " + std::to_string(header_.line) + " are ignored");
     if (first_column_ == 1 && header_.fields.size() == rows_.size() + 1) header_.fields.erase(header_.fields.begin());
