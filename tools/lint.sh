@@ -21,12 +21,13 @@ mapfile -t typed < <(printf '%s\n' "$@" | grep -E '\.py$' | grep -v '^tests/')
 ((${#code[@]} > 0)) || exit 0
 clang-format --dry-run --Werror "${code[@]}"
 
-# Nearly all of clang-tidy's time goes into library headers, so the files of a folder are checked as one unit. Files
-# that define a program's entry point stay alone.
+# Nearly all of clang-tidy's time goes into library headers, so the files of a top-level folder are checked as one unit;
+# programs stay alone. The path-sensitive clang-analyzer checks skip included files, so they do not apply here.
 units=$(mktemp -d)
 trap 'rm -rf "$units"' EXIT
 for file in "${code[@]}"; do
-  unit=$(dirname "$file")
+  unit=${file%%/*}
+  [[ $unit != tests ]] || unit=$(cut -d / -f 1,2 <<<"$file")
   if grep -qE '^int main\(|LLVMFuzzerTestOneInput' "$file" || [[ $file == tests/fuzz/* ]]; then unit=$file; fi
   echo "#include \"$file\"  // NOLINT(bugprone-suspicious-include)" >>"$units/${unit//\//_}.cpp"
 done
