@@ -4,7 +4,7 @@
 #include <string>
 
 #include "net/wire/envelope.hpp"
-#include "wire/next_envelope.pb.h"
+#include "net/wire/next_envelope.pb.h"
 
 namespace parley::wire {
 namespace {
