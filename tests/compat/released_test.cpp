@@ -95,7 +95,10 @@ TEST_F(Released, IncludePathsResolve) {
 }
 
 TEST_F(Released, AProtocolCompilesUnchangedWithItsModelMap) {
-  expect_output(0, "parley tour protocol/examples/echo_broadcast.json --source protocol", "real run of EchoBroadcast");
+  // Two specifications of the model are false on purpose.
+  expect_status(1, "parley tour protocol/examples/echo_broadcast.json --source protocol >table");
+  EXPECT_EQ(expect_status(0, "awk '/ (violated|unknown) / {print $2}' table"), "relay\nnobody_delivers\n");
+  expect_status(0, "grep 'real run of EchoBroadcast  *holds' table");
 }
 
 }  // namespace
