@@ -149,8 +149,17 @@ void StoreCluster::end() {
   if (std::exchange(ended_, true)) return;
   timer_.cancel();
   on_end_();
+  stop_sessions(std::chrono::steady_clock::now());
+}
+
+// A session that is still opening would leave an unanswered request in the trace, and `answers` undecided.
+void StoreCluster::stop_sessions(std::chrono::steady_clock::time_point since) {
   constexpr std::chrono::milliseconds kGrace{2000};
-  pool_.stop(kGrace, [this] { io_.stop(); });
+  const bool is_opening = traces_ && failure_.empty() && pool_.metrics().open < pool_.size();
+  if (!is_opening || std::chrono::steady_clock::now() - since > 2 * kGrace)
+    return pool_.stop(kGrace, [this] { io_.stop(); });
+  timer_.expires_after(std::chrono::milliseconds(20));
+  timer_.async_wait([this, since](const boost::system::error_code&) { stop_sessions(since); });
 }
 
 void StoreCluster::watch(double seconds) {

@@ -64,6 +64,7 @@ class StoreCluster {
   void open_sessions(const Command& command);
   void watch(double seconds);
   void watch_servers();
+  void stop_sessions(std::chrono::steady_clock::time_point since);
   void watch_answers();
 
   const std::atomic<bool>& stop_;
