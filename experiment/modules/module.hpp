@@ -24,7 +24,7 @@ concept HasModelMap = requires {
 };
 
 // The parts of an experiment that make a Config.
-struct ConfigSource {
+struct ConfigSource {  // NOLINT(cppcoreguidelines-pro-type-member-init): references have no default
   std::uint32_t n;
   std::uint32_t t;
   const Topology& topology;
