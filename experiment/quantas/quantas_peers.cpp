@@ -48,7 +48,8 @@ void read_overlay(std::string_view type, const Place& parameters, std::uint64_t 
     own["placement"] = "even";
     own["stabilise_ticks"] = 0;
     own["independent"] = true;  // theirs are sent once, and nobody waits for them
-    own["patience"] = (std::bit_width(peers) + std::uint64_t{1}) * delay / period + 1;  // log2 n hops and the answer
+    const auto hops = static_cast<std::uint64_t>(std::bit_width(peers));
+    own["patience"] = (hops + 1) * delay / period + 1;  // log2 n hops and the answer
   }
   document["topology"] = {{"type", "complete"}};
   document["protocol"] = type == "kademlia" ? "kademlia" : "chord";
