@@ -38,6 +38,17 @@ template <Process P>
 std::unique_ptr<store::Session> open_session(boost::asio::io_context& io, const Experiment& experiment,
                                              const NodeOptions& options, store::Session::Callbacks callbacks);
 
+// What the texts of outputs begin with: the names of their types. Numbers have none.
+template <class... Outputs>
+std::vector<std::string_view> names_of(std::type_identity<std::variant<Outputs...>>) {
+  return {names::type_name<Outputs>()...};
+}
+template <class Output>
+std::vector<std::string_view> names_of(std::type_identity<Output>) {
+  if constexpr (std::is_class_v<Output>) return {names::type_name<Output>()};
+  return {};
+}
+
 // Also makes the protocol known to find_protocol.
 template <Process P>
 ProtocolEntry make_entry(std::string_view family) {
