@@ -18,11 +18,15 @@ namespace parley::cli {
 std::vector<tcp::Address> loopback_addresses(std::uint32_t nodes) {
   using Tcp = boost::asio::ip::tcp;
   boost::asio::io_context io;
-  std::vector<Tcp::acceptor> holders;  // held open together so that the ports differ
   std::vector<tcp::Address> addresses;
   for (std::uint32_t index = 0; index < nodes; ++index) {
-    holders.emplace_back(io, Tcp::endpoint(boost::asio::ip::address_v4::loopback(), 0));
-    addresses.push_back({"127.0.0.1", holders.back().local_endpoint().port()});
+    Tcp::acceptor holder(io, Tcp::endpoint(boost::asio::ip::address_v4::loopback(), 0));
+    addresses.push_back({"127.0.0.1", holder.local_endpoint().port()});
+    // Closing a connection first leaves the port in TIME_WAIT. For a minute the kernel then gives it to nobody who asks
+    // for any port, while a listener that names it, with SO_REUSEADDR, gets it.
+    Tcp::socket caller(io);
+    caller.connect(holder.local_endpoint());
+    holder.accept().close();
   }
   return addresses;
 }
