@@ -9,10 +9,9 @@
 
 namespace parley::faults {
 
-// REQUIRES: the events of `found` are possible, with exact keys and choices. With `failure`, the last one fails.
+// REQUIRES: the events of `found` are possible, with exact keys and choices.
 template <Process P>
-world::Trace record_trace(const typename P::Config& config, const Case& found,
-                          const std::optional<Failure>& failure = std::nullopt) {
+world::Trace record_trace(const typename P::Config& config, const Case& found) {
   using M = Mixed<P>;
   const MixedConfig<P> mixed(config, found.plan);
   const ProcessSet correct = M::correct(mixed);
@@ -27,10 +26,6 @@ world::Trace record_trace(const typename P::Config& config, const Case& found,
     event.choices = item.choices;
     if (event.kind == world::EventKind::kDeliver)
       event.message = world.sent(event.key.from)[event.key.sequence].message;
-    if (failure && &item == &found.items.back()) {
-      trace.failure = world::describe_failure<M>(trace.steps.size(), event, world.local(event.process), failure->text);
-      break;
-    }
     const auto first = static_cast<std::uint32_t>(world.sent(event.process).size());
     const Effects<M>& effects = world.apply(event);
     trace.steps.push_back(
