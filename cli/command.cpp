@@ -101,6 +101,10 @@ void add_experiment_verbs(CLI::App& app, Command& command) {
   simulate.add_option("--runs", command.runs, "independent runs")->check(CLI::Range(1U, 1'000'000'000U));
   CLI::App& attack = add_experiment_verb(app, command, "attack", "fault campaigns that shrink and replay");
   attack.add_option("--budget", command.runs, "runs to try")->check(CLI::Range(1U, 1'000'000'000U));
+  for (CLI::App* verb : {&attack, app.get_subcommand("tour")})
+    verb->add_option("--effort", command.effort, "work for a campaign, in nominal CPU seconds (default 10)")
+        ->check(seconds_within(0.01, 1e9))
+        ->envname("PARLEY_EFFORT");
   CLI::App& up = add_experiment_verb(app, command, "up", "real processes on this machine");
   up.add_option("--seconds", command.seconds, "stop the cluster after so long")->check(seconds_within(0.1, 86400));
   up.add_option("--metrics", command.metrics, "answer /metrics and /healthz at HOST:PORT, process i at PORT + i");
@@ -210,14 +214,15 @@ int dispatch(Command& command) {
   const std::atomic<bool>& stop = stop_flag();
   const Deadline deadline(command.timeout_seconds);
   if (Ranks* const shared = ranks()) {
-    if (command.verb != "simulate" && command.verb != "explore")
+    if (command.verb != "simulate" && command.verb != "explore" && command.verb != "attack")
       throw EnvironmentError(
-          fmt::format("several ranks share the work of simulate and explore, not of {}", command.verb));
+          fmt::format("several ranks share the work of simulate, explore and attack, not of {}", command.verb));
     command.quiet = command.quiet || shared->rank() > 0;
   }
   if (command.quiet) silence_build_notes();
   if (!command.source.empty())
-    on_all_ranks([&] { return load_user_module(module_of_source(command.source, command.optimize)), true; });
+    on_all_ranks(
+        [&] { return load_user_module(module_of_source(command.source, command.optimize), command.source), true; });
   if (command.threads == 0)
     command.threads = std::max(1U, std::thread::hardware_concurrency() / (ranks() == nullptr ? 1 : ranks()->here()));
   if (command.verb == "verify") return run_verify(command, stop);

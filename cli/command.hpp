@@ -45,6 +45,8 @@ struct Command {
   bool optimize = false;
 
   std::optional<std::uint64_t> runs;  // simulate --runs, attack --budget
+  std::optional<double> effort;       // attack and tour --effort
+  bool conform = false;               // attack --conform
   std::vector<std::string> specs;     // verify --spec
   std::string engine;                 // verify, explore
   std::string resilience;             // verify

@@ -63,6 +63,8 @@ set_target_properties(parley parley_library ${modules} PROPERTIES INSTALL_RPATH_
 install(TARGETS parley parley_library EXPORT ParleyTargets DESTINATION ${private_dir}
         INCLUDES DESTINATION ${include_dir})
 install(TARGETS ${modules} ${PARLEY_PROTOCOL_LIBRARIES} DESTINATION ${private_dir}/modules)
+get_property(notes GLOBAL PROPERTY PARLEY_COVERAGE_NOTES)
+install(FILES ${notes} DESTINATION ${private_dir}/modules)
 if(TARGET parley_cuda)
   install(TARGETS parley_cuda DESTINATION ${private_dir} OPTIONAL)
 endif()

@@ -1,11 +1,13 @@
 # parley_compile_as(target LEVEL): how far a release build optimises the target, and the headers precompiled for that.
 #   hot    handlers, kernels, the explorer      warm   other code that runs per step or per message
 #   cold   readers, reports, the command line   test   tests
+#   probe  instrumented handlers
 function(parley_compile_as target level)
   set(flags_hot -O3)
   set(flags_warm -O2)
   set(flags_cold -O1)
   set(flags_test -Og)
+  set(flags_probe -O1 -D_GLIBCXX_ASSERTIONS)
   set(headers_warm <nlohmann/json.hpp>)
   set(headers_cold ${headers_warm} <fmt/format.h>)
   set(headers_test ${headers_warm} <gtest/gtest.h> <rapidcheck.h>)

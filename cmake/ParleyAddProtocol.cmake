@@ -1,11 +1,12 @@
-# parley_add_protocol(NAME [HEADER file] [MODEL_MAP file] [SOURCES file...] [TESTS file...] [OPTIMIZE])
+# parley_add_protocol(NAME [HEADER file] [MODEL_MAP file] [SOURCES file...] [TESTS file...] [OPTIMIZE] [NO_PROBE])
 #
 # HEADER (default: NAME.hpp) defines parley::NAME::Protocol. Creates
 #   NAME          a library of the handlers, for your own programs to link
 #   NAME_module   NAME.so, for `parley VERB --source NAME.so`; OPTIMIZE adds the specialised hot loops
+#   NAME_probe    NAME.probe.so, with which `attack` measures coverage; only with GCC, and not with NO_PROBE
 # and, for each file in TESTS, a program that links RapidCheck and is registered with CTest.
 function(parley_add_protocol name)
-  cmake_parse_arguments(PARSE_ARGV 1 ARG "OPTIMIZE" "HEADER;MODEL_MAP" "SOURCES;TESTS")
+  cmake_parse_arguments(PARSE_ARGV 1 ARG "OPTIMIZE;NO_PROBE" "HEADER;MODEL_MAP" "SOURCES;TESTS")
   if(ARG_UNPARSED_ARGUMENTS)
     message(FATAL_ERROR "parley_add_protocol: unknown arguments: ${ARG_UNPARSED_ARGUMENTS}")
   endif()
@@ -30,6 +31,11 @@ function(parley_add_protocol name)
   endforeach()
   _parley_module(${name}_module ${name} protocol ${name} user ${ARG_OPTIMIZE} ${headers})
   target_link_libraries(${name}_module PRIVATE ${name})
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT ARG_NO_PROBE)
+    _parley_probe(${name}_probe ${name} ${CMAKE_CURRENT_SOURCE_DIR} ${ARG_HEADER} ${ARG_SOURCES})
+    target_link_libraries(${name}_probe PRIVATE ${name})
+    target_compile_options(${name}_probe PRIVATE -O1 -D_GLIBCXX_ASSERTIONS)
+  endif()
 
   foreach(source ${ARG_TESTS})
     find_library(PARLEY_RAPIDCHECK_LIBRARY rapidcheck REQUIRED)
@@ -60,6 +66,16 @@ function(_parley_module target file kind NAME FAMILY optimize)
   set_target_properties(${target} PROPERTIES PREFIX "" OUTPUT_NAME ${file} DEFINE_SYMBOL "")
   # A module keeps its own copy of everything it defines, whatever the program or another module calls alike.
   set(exports ${CMAKE_CURRENT_BINARY_DIR}/generated/module.map)
-  file(CONFIGURE OUTPUT ${exports} CONTENT "{ global: parley_module; *RunLabel*; local: *; };\n")
+  file(CONFIGURE OUTPUT ${exports} CONTENT "{ global: parley_module; parley_probe; *RunLabel*; local: *; };\n")
   target_link_options(${target} PRIVATE "-Wl,--version-script=${exports}")
+endfunction()
+
+# NAME.probe.so and its coverage notes, from the header and the sources that follow, compiled as one file.
+function(_parley_probe target NAME FOLDER)
+  _parley_module(${target} ${NAME}.probe probe ${NAME} - OFF ${ARGN})
+  target_compile_options(${target} PRIVATE -w --coverage -fprofile-info-section=parley_counters
+                                           -fprofile-update=single -fwhole-program)
+  set(notes ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/generated/${NAME}.probe_module.cpp.gcno)
+  add_custom_command(TARGET ${target} POST_BUILD VERBATIM
+                     COMMAND ${CMAKE_COMMAND} -E copy ${notes} $<TARGET_FILE:${target}>.gcno)
 endfunction()

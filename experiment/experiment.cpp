@@ -249,9 +249,29 @@ json read_document(std::string_view text, const std::filesystem::path& name, con
   return document;
 }
 
+namespace {
+
+// Campaigns do not draw what the command line has set.
+Experiment with_pins(Experiment experiment, const std::vector<std::string>& settings) {
+  constexpr std::string_view kPrefix = "parameters/";
+  for (const std::string& setting : settings) {
+    std::string path = setting.substr(0, setting.find('='));
+    if (path.starts_with('/')) path.erase(0, 1);
+    std::vector<std::string>& pin = experiment.attack.pin;
+    if (path == "n" || path == "t") pin.push_back(path);
+    if (path == "parameters" && experiment.document.contains(path))
+      for (const auto& member : experiment.document[path].items()) pin.push_back(member.key());
+    if (path.starts_with(kPrefix))
+      pin.push_back(path.substr(0, path.find('/', kPrefix.size())).substr(kPrefix.size()));
+  }
+  return experiment;
+}
+
+}  // namespace
+
 Experiment parse_experiment_text(std::string_view text, const std::filesystem::path& name,
                                  const std::vector<std::string>& settings) {
-  return parse_experiment(read_document(text, name, settings), name);
+  return with_pins(parse_experiment(read_document(text, name, settings), name), settings);
 }
 
 namespace {
@@ -261,7 +281,7 @@ Experiment experiment_of_trace(const std::filesystem::path& file, const std::vec
   json document = world::read_trace(file).experiment;
   if (document.is_object()) document.erase("verify");
   for (const std::string& setting : settings) apply_setting(document, setting);
-  return parse_experiment(std::move(document), file);
+  return with_pins(parse_experiment(std::move(document), file), settings);
 }
 
 }  // namespace

@@ -49,6 +49,7 @@ struct AttackSection {
   // As of the explore section; several objects are as many instances, which share the runs.
   std::vector<nlohmann::json> parameters;
   std::vector<std::string> properties;  // empty: the document's. What rests on fast messages is not promised here
+  std::vector<std::string> pin;         // parameters that campaigns do not draw; "all" stands for every one
 };
 
 struct VerifySection {

@@ -74,6 +74,7 @@ json to_json(const VerbResult& result) {
   if (!result.intervals.empty()) object.emplace("intervals", json::object());  // no run was whole
   if (!result.points.is_null()) object["points"] = result.points;
   if (!result.tables.is_null()) object["tables"] = result.tables;
+  if (!result.details.is_null()) object.update(result.details);
   return object;
 }
 

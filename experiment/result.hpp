@@ -62,6 +62,7 @@ struct VerbResult {
   std::vector<KeptTrace> traces;
   std::vector<KeptFile> files;
   std::vector<std::string> lines;  // printed as they are
+  nlohmann::json details;          // further members of the JSON object; null when there are none
 };
 
 enum ExitStatus : int { kExitHolds = 0, kExitViolated = 1, kExitUnusable = 2, kExitUndecided = 3 };

@@ -31,6 +31,7 @@ struct Role {
   const std::vector<AttackOf<P>>& attacks;
   const typename P::Config& config;
   const typename P::Config& second_config;
+  const ProcessSet* liars = nullptr;
 
   bool two_faced() const { return std::any_of(fault.strategies.begin(), fault.strategies.end(), is_two_faced); }
 };
@@ -61,7 +62,11 @@ class ByzantineStep {
  public:
   ByzantineStep(const Role<P>& role, typename P::State& first, ByzantineState<P>& state, std::uint32_t n,
                 ProcessId self, Choices& choices, SigningKey key, ByzantineScratch<P>& scratch)
-      : role_(role), first_(first), state_(state), scene_{self, n, choices}, key_(key), scratch_(scratch) {
+      : role_(role),
+        first_(first),
+        state_(state),
+        scene_{self, n, choices, process_count(role.config), key, &facts_of<P>(role.config), role.liars},
+        scratch_(scratch) {
     scratch_.local.clear();
     scratch_.outbox.clear();
     scratch_.alarms.clear();
@@ -182,7 +187,7 @@ class ByzantineStep {
   template <class Handler>
   void run_face(std::uint8_t face, Handler&& handler) {
     scratch_.effects.clear();
-    Context<P> context(scene_.self, scratch_.effects, scene_.choices, key_);
+    Context<P> context(scene_.self, scratch_.effects, scene_.choices, scene_.key);
     const typename P::Config& config = face == 0 ? role_.config : role_.second_config;
     typename P::State& state = face == 0 ? first_ : state_.second.front();
     handler(config, state, context);
@@ -234,7 +239,6 @@ class ByzantineStep {
   typename P::State& first_;
   ByzantineState<P>& state_;
   Scene scene_;
-  SigningKey key_;
   ByzantineScratch<P>& scratch_;
   bool silent_ = false;
 };

@@ -64,6 +64,7 @@ struct MixedConfig {
   // Replaces the plan; the instance stays.
   void set_plan(FaultPlan faults) {
     plan = std::move(faults);
+    liars = discounted(plan, false);
     attacks.resize(plan.byzantine.size());
     for (std::size_t role = 0; role < attacks.size(); ++role) resolve(role);
   }
@@ -73,13 +74,14 @@ struct MixedConfig {
   std::uint32_t t = 0;
   std::uint32_t clients = 0;
   FaultPlan plan;
+  ProcessSet liars;
   std::optional<typename P::Config> second;       // of second faces, where P declares one
   std::vector<std::vector<AttackOf<P>>> attacks;  // of each Byzantine process
 
   const ProtocolTable& table() const requires ErasedProcess<P> { return honest.table(); }
 
   Role<P> role(std::uint32_t index) const {
-    return {plan.byzantine[index], attacks[index], honest, uses_second_inputs(index) ? *second : honest};
+    return {plan.byzantine[index], attacks[index], honest, uses_second_inputs(index) ? *second : honest, &liars};
   }
 
  private:
@@ -219,6 +221,14 @@ struct Mixed {
     for (std::size_t index = 0; index < strategies.size(); ++index)
       if (stops_at_writes(strategies[index]) && byzantine.layers[index].count == PowerLoss::kDown) return true;
     return false;
+  }
+
+  // The state that invariants speak of; null for a process that may have skipped or cut short a handler.
+  static const typename P::State* inspected_state(const Config& config, const State& state) {
+    if (state.byzantine.empty()) return &state.honest;
+    const std::vector<StrategySpec>& strategies = config.plan.byzantine[state.byzantine.front().role].strategies;
+    const bool is_whole = std::ranges::all_of(strategies, stops_at_writes) && !has_stopped_at_write(config, state);
+    return is_whole ? &state.honest : nullptr;
   }
 
  private:

@@ -13,6 +13,7 @@
 
 #include "faults/strategies/bit_rot.hpp"
 #include "faults/strategies/clock.hpp"
+#include "faults/strategies/craft.hpp"
 #include "faults/strategies/crash.hpp"
 #include "faults/strategies/delay.hpp"
 #include "faults/strategies/drop_to_some.hpp"
@@ -36,7 +37,7 @@ struct ProtocolAttack {
 };
 
 using StrategySpec = std::variant<Crash, Mute, Delay, DropToSome, Clock, PowerLoss, FullDisk, BitRot, WipedDisk, Replay,
-                                  Equivocate, Twins, Mutate, Fabricate, ProtocolAttack>;
+                                  Equivocate, Twins, Mutate, Fabricate, ProtocolAttack, Craft, Censor>;
 
 inline std::string_view name_of(const StrategySpec& spec) {
   return std::visit([](const auto& strategy) { return strategy.kName; }, spec);
@@ -66,7 +67,8 @@ struct ByzantineFault {
 inline bool may_lie(const StrategySpec& spec) {
   return is_two_faced(spec) || std::holds_alternative<WipedDisk>(spec) || std::holds_alternative<Replay>(spec) ||
          std::holds_alternative<Mutate>(spec) || std::holds_alternative<Fabricate>(spec) ||
-         std::holds_alternative<ProtocolAttack>(spec);
+         std::holds_alternative<ProtocolAttack>(spec) || std::holds_alternative<Craft>(spec) ||
+         std::holds_alternative<Censor>(spec);
 }
 inline bool may_lie(const ByzantineFault& fault) {
   return std::any_of(fault.strategies.begin(), fault.strategies.end(),

@@ -44,8 +44,8 @@ class Fault {
     return static_cast<std::uint32_t>(whole(member, least, most));
   }
   // A probability as thousandths, rounded; above 0 stays above 0.
-  Chance chance(std::uint32_t otherwise) const {
-    const std::optional<Place> probability = place_.find("probability");
+  Chance chance(std::uint32_t otherwise, std::string_view member = "probability") const {
+    const std::optional<Place> probability = place_.find(member);
     if (!probability) return {otherwise};
     const double value = probability->probability();
     return {value == 0 ? 0 : static_cast<std::uint32_t>(std::max(1L, std::lround(value * 1000)))};
@@ -63,7 +63,7 @@ class Fault {
     const std::optional<Place> face = place_.find("second_face");
     return face && face->one_of({"rename", "config"}) == 1 ? SecondFace::kConfig : SecondFace::kRename;
   }
-  ProcessId process() const { return to_process(place_.require("process")); }
+  ProcessId process(std::string_view member = "process") const { return to_process(place_.require(member)); }
   std::optional<ProcessSet> processes(std::string_view member) const {
     if (!place_.has(member)) return std::nullopt;
     ProcessSet set;
@@ -150,6 +150,20 @@ StrategySpec read_fabricate(const Fault& fault) {
                    fault.chance(500), fault.texts("messages")};
 }
 
+StrategySpec read_craft(const Fault& fault) {
+  fault.only({"type", "memory", "changes", "probability", "extra", "habit", "messages"});
+  return Craft{fault.whole32("memory", 1, kMostMemory, 4),
+               fault.whole32("changes", 0, kMostChanges, 2),
+               fault.chance(250),
+               fault.chance(100, "extra"),
+               fault.whole32("habit", 0, kMost32, 0),
+               fault.texts("messages")};
+}
+
+StrategySpec read_censor(const Fault& fault) {
+  return Censor{fault.only({"type", "victim"}).process("victim")};
+}
+
 StrategySpec read_replay(const Fault& fault) {
   fault.only({"type", "memory", "probability", "messages"});
   return Replay{fault.whole32("memory", 1, kMostMemory, 8), fault.chance(250), fault.texts("messages")};
@@ -198,6 +212,8 @@ constexpr StrategyReader kReaders[] = {
     {Mutate::kName, read_mutate},
     {Fabricate::kName, read_fabricate},
     {ProtocolAttack::kName, read_protocol_attack},
+    {Craft::kName, read_craft},
+    {Censor::kName, read_censor},
 };
 
 StrategySpec read_strategy(const Fault& fault) {

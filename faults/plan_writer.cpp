@@ -53,6 +53,15 @@ struct Writer {
     object["probability"] = probability(fabricate.probability);
     add_list(object, "messages", fabricate.messages);
   }
+  void operator()(const Craft& craft) const {
+    object["memory"] = craft.memory;
+    object["changes"] = craft.changes;
+    object["probability"] = probability(craft.probability);
+    object["extra"] = probability(craft.extra);
+    if (craft.habit != 0) object["habit"] = craft.habit;
+    add_list(object, "messages", craft.messages);
+  }
+  void operator()(const Censor& censor) const { object["victim"] = censor.victim.value; }
   void operator()(const Replay& replay) const {
     object["memory"] = replay.memory;
     object["probability"] = probability(replay.probability);

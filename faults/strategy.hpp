@@ -88,6 +88,10 @@ struct Scene {
   ProcessId self;
   std::uint32_t n = 0;  // processes that broadcasts go to
   Choices& choices;
+  std::uint32_t processes = 0;  // with clients
+  SigningKey key = {};
+  const ProtocolFacts* facts = nullptr;
+  const ProcessSet* liars = nullptr;  // whose keys the adversary holds
 };
 
 // Of its kind, in ProtocolFacts::message_kinds.
@@ -115,10 +119,18 @@ std::vector<std::string_view> kinds_of() {
   return {facts_detail::Kinds<Message>::kNames.begin(), facts_detail::Kinds<Message>::kNames.end()};
 }
 
+// "Signed" also names every kind that is told apart by its statement (facts.hpp).
+inline bool names_kind(std::string_view name, std::string_view kind) {
+  return name == kind || (name == "Signed" && kind.starts_with("Signed_"));
+}
+
 // An empty list of kinds selects every message.
+inline bool selects_kind(const std::vector<std::string>& kinds, std::string_view kind) {
+  return kinds.empty() || std::ranges::any_of(kinds, [&](const std::string& name) { return names_kind(name, kind); });
+}
 template <class Message>
 bool selects(const std::vector<std::string>& kinds, const Message& message) {
-  return kinds.empty() || std::find(kinds.begin(), kinds.end(), kind_of(message)) != kinds.end();
+  return kinds.empty() || selects_kind(kinds, kind_of(message));
 }
 
 // The receivers of `payload` by name.

@@ -32,7 +32,7 @@ std::optional<ConfigProblem> validate_strategy(const ProtocolFacts& facts, const
   if constexpr (requires { strategy.messages; }) {
     const std::span<const std::string_view> kinds = facts.message_kinds;
     for (const std::string& kind : strategy.messages)
-      if (std::find(kinds.begin(), kinds.end(), kind) == kinds.end())
+      if (std::ranges::none_of(kinds, [&](std::string_view known) { return names_kind(kind, known); }))
         return ConfigProblem{path + "/messages", "must name kinds of messages: " + listed(kinds)};
   }
   if constexpr (std::is_same_v<Strategy, ProtocolAttack>) return validate_attack(facts, strategy, path);

@@ -16,7 +16,11 @@ struct RunLabel {
   }
 };
 
+// Returns only outside contain() (contain.hpp). Weak, because this header is also used without the library.
+[[gnu::weak, gnu::visibility("default")]] void leave_contained_code(std::string_view what, const char* file, int line);
+
 [[noreturn]] inline void broken_invariant(std::string_view what, const char* file, int line) {
+  if (void (*volatile leave)(std::string_view, const char*, int) = &leave_contained_code) leave(what, file, line);
   const std::string_view run = RunLabel::current();
   std::fprintf(stderr, "parley: broken invariant at %s:%d: %.*s (%.*s)\n", file, line, static_cast<int>(what.size()),
                what.data(), static_cast<int>(run.size()), run.data());

@@ -24,7 +24,8 @@ foreach(folder ${folders})
     target_compile_definitions(test_${name} PRIVATE PARLEY_PROGRAM="$<TARGET_FILE:parley>")
   endif()
   add_test(NAME ${folder} COMMAND test_${name} --gtest_brief=1)
-  set_tests_properties(${folder} PROPERTIES TIMEOUT 1800 ENVIRONMENT PARLEY_CACHE=${PROJECT_BINARY_DIR}/cache)
+  set_tests_properties(${folder} PROPERTIES TIMEOUT 1800
+                       ENVIRONMENT "PARLEY_CACHE=${PROJECT_BINARY_DIR}/cache;PARLEY_EFFORT=0.5")
 endforeach()
 if(TARGET test_wire)
   # As in net/wire: generated code is compiled without the project's warnings.

@@ -3,16 +3,16 @@
 #include <algorithm>
 #include <atomic>
 #include <chrono>
-#include <condition_variable>
+#include <ctime>
 #include <iterator>
 #include <limits>
-#include <map>
-#include <mutex>
 #include <optional>
-#include <thread>
 #include <utility>
 
+#include "checker/campaign/effort.hpp"
 #include "checker/campaign/twins_scenarios.hpp"
+#include "checker/explore/peers.hpp"
+#include "protocols/core/codec.hpp"
 #include "support/check.hpp"
 #include "support/parallel.hpp"
 
@@ -20,165 +20,149 @@ namespace parley::faults {
 
 namespace {
 
-// Hands out blocks of runs, in order, and adds up what they have tried. Thread-safe.
-class BlockQueue {
+using WallClock = std::chrono::steady_clock;
+
+double seconds_since(WallClock::time_point begin) {
+  return std::chrono::duration<double>(WallClock::now() - begin).count();
+}
+
+// What came of some consecutive runs.
+struct Block {
+  Coverage coverage;
+  std::vector<Novelty> news;
+  Lineage violation;  // of the first run that had one
+  bool was_cut = false;
+  bool is_last = false;  // a budget of time ran out
+};
+
+// Runs are made in generations, between which the guide learns. Threads and peers share the blocks of a generation,
+// which are added up in order, so the result does not depend on how many they are.
+class Search {
  public:
-  static constexpr std::uint64_t kBlock = 128;
-  static constexpr std::uint64_t kGeneration = 16;  // blocks, between which the guide stays as it is
+  Search(const CampaignOptions& options, const CampaignTarget& target)
+      : options_(options), target_(target), runners_(std::max(options.threads, 1U)) {}
 
-  explicit BlockQueue(const CampaignOptions& options)
-      : options_(options), blocks_(options.runs / kBlock + (options.runs % kBlock != 0 ? 1 : 0)) {}
-
-  // The next block, none when the campaign is over.
-  std::optional<std::uint64_t> next() {
-    if (is_over()) return std::nullopt;
-    const std::uint64_t block = next_.fetch_add(1);
-    if (block >= blocks_ || is_past_first(block * kBlock)) return std::nullopt;
-    return block;
-  }
-  // Whether time is up or the caller wants it to end.
-  bool is_over() {
-    if (out_of_time() || (options_.stop != nullptr && options_.stop->load(std::memory_order_relaxed))) cut_.store(true);
-    return cut_.load();
-  }
-  std::uint64_t end_of(std::uint64_t block) const { return std::min((block + 1) * kBlock, options_.runs); }
-
-  void violated(std::uint64_t run, const Lineage& lineage) {
-    const std::lock_guard lock(mutex_);
-    if (run >= first_.load()) return;
-    first_.store(run);
-    lineage_ = lineage;
-  }
-  bool is_past_first(std::uint64_t run) const { return options_.stop_at_first && run > first_.load(); }
-
-  // The guide of the generation that `block` belongs to, once all earlier ones are done: valid until `block` is.
-  const Guide& guide_of(std::uint64_t block) {
-    std::unique_lock lock(mutex_);
-    merging_.wait(lock, [&] { return merged_ >= block - block % kGeneration; });
-    return guide_;
-  }
-
-  // Blocks are added up in order, so that those behind the first violation can be told and left out.
-  void done(std::uint64_t block, Coverage coverage, std::vector<Novelty> news) {
-    const std::lock_guard lock(mutex_);
-    waiting_.emplace(block, Block{std::move(coverage), std::move(news)});
-    while (!waiting_.empty() && waiting_.begin()->first == merged_) {
-      if (!is_past_first(merged_ * kBlock)) add(waiting_.begin()->second);
-      waiting_.erase(waiting_.begin());
-      if (++merged_ % kGeneration == 0) end_generation();
-    }
-    merging_.notify_all();
-  }
-
-  std::optional<std::uint64_t> first_violation() const {
-    if (first_.load() == std::numeric_limits<std::uint64_t>::max()) return std::nullopt;
-    return first_.load();
-  }
-  bool was_cut() const { return cut_.load(); }
-  // REQUIRES, for all that follows: all threads are done.
-  const Lineage& lineage_of_first() const { return lineage_; }
-  const Coverage& coverage() {
-    end_generation();
-    coverage_.abstract_states = guide_.states();
-    return coverage_;
+  CampaignResult run() {
+    while (!is_done()) run_generation();
+    CampaignResult result = describe();
+    runners_.clear();
+    if (all_.violation.empty()) return result;
+    Cutoff cutoff([this] { return is_cut(); });
+    result.finding = target_.explain(all_.violation.back().stream, all_.violation, cutoff);
+    result.shrink_seconds = seconds_since(begin_) - result.seconds;
+    return result;
   }
 
  private:
-  struct Block {
-    Coverage coverage;
-    std::vector<Novelty> news;
-  };
+  static constexpr std::uint64_t kBlocks = 64;  // of a generation
+
+  bool is_cut() const {
+    return (options_.max_seconds > 0 && seconds_since(begin_) > options_.max_seconds) ||
+           (options_.stop != nullptr && options_.stop->load(std::memory_order_relaxed));
+  }
+  bool has_used_its_time() const {
+    return options_.planned_seconds > 0 && seconds_since(begin_) > options_.planned_seconds;
+  }
+  bool has_found() const { return options_.stop_at_first && !all_.violation.empty(); }
+  bool is_done() const {
+    return next_run_ >= options_.runs || all_.was_cut || all_.is_last || has_found() ||
+           (options_.effort > 0 && effort_of(all_.coverage) >= options_.effort);
+  }
+
+  void run_generation() {
+    const std::uint64_t length = std::clamp<std::uint64_t>(next_run_ / (16 * kBlocks), 1, 1024);
+    const unsigned peers = options_.peers == nullptr ? 1 : options_.peers->size();
+    std::vector<Block> blocks(kBlocks);
+    std::atomic<std::uint64_t> next{options_.peers == nullptr ? 0 : options_.peers->rank()};
+    fork_join(options_.threads, [&](unsigned thread) {
+      if (runners_[thread] == nullptr) runners_[thread] = target_.make_runner();
+      for (std::uint64_t index = next.fetch_add(peers); index < kBlocks; index = next.fetch_add(peers))
+        run_block(*runners_[thread], next_run_ + index * length, length, blocks[index]);
+    });
+    // Counts miss the time that handlers spend in libraries. Such a campaign makes a prefix of its runs.
+    constexpr double kMostOverrun = 3;
+    const double used = static_cast<double>(std::clock() - cpu_begin_) * peers / CLOCKS_PER_SEC;
+    blocks.front().is_last |= options_.effort > 0 && used > kMostOverrun * options_.effort;
+    if (peers > 1) exchange(blocks);
+    next_run_ += kBlocks * length;
+    for (Block& block : blocks)
+      if (!has_found()) add(block);
+    guide_.learn(std::exchange(all_.news, {}), next_run_);
+  }
+
+  void run_block(Runner& runner, std::uint64_t first, std::uint64_t length, Block& block) {
+    Cutoff cutoff([&] {
+      block.is_last = has_used_its_time();
+      block.was_cut = !block.is_last && is_cut();
+      return block.is_last || block.was_cut;
+    });
+    runner.give_up_at(&cutoff);
+    if (options_.guided || options_.probe != nullptr) runner.look_for_news(&guide_);
+    block.coverage = empty_coverage(target_.space, target_.properties);
+    for (std::uint64_t index = first; index < std::min(first + length, options_.runs); ++index) {
+      if ((options_.stop_at_first && index > violating_run_.load()) || cutoff.ask()) return;
+      const Lineage lineage = options_.guided ? guide_.choose(options_.seed, index) : Lineage{{index, 0}};
+      if (runner.violates(options_.seed, lineage, block.coverage) && block.violation.empty()) {
+        block.violation = lineage;
+        violating_run_.store(std::min(index, violating_run_.load()));
+        if (options_.stop_at_first) return;
+      }
+      const std::uint32_t steps = runner.faulty_steps() != 0 ? runner.faulty_steps() : runner.steps();
+      if (!runner.news().empty() || !runner.features().empty())
+        block.news.push_back({lineage, runner.news(), steps, runner.features()});
+    }
+  }
+
+  void exchange(std::vector<Block>& blocks) const {
+    const Bytes own = reflect::bytes_of(reflect::const_ref(blocks));
+    const std::string text(reinterpret_cast<const char*>(own.data()), own.size());
+    const std::vector<std::string> told = options_.peers->exchange(std::vector(options_.peers->size(), text));
+    for (std::size_t peer = 0; peer < told.size(); ++peer) {
+      std::vector<Block> theirs;
+      reflect::assign_bytes(reflect::ref(theirs), std::as_bytes(std::span(told[peer])));
+      for (std::size_t index = peer; index < kBlocks; index += told.size()) blocks[index] = std::move(theirs[index]);
+    }
+  }
 
   void add(Block& block) {
-    coverage_.merge(block.coverage);
-    std::move(block.news.begin(), block.news.end(), std::back_inserter(news_));
-  }
-  void end_generation() {
-    guide_.learn(news_);
-    news_.clear();
+    all_.coverage.merge(block.coverage);
+    std::move(block.news.begin(), block.news.end(), std::back_inserter(all_.news));
+    if (all_.violation.empty()) all_.violation = block.violation;
+    all_.was_cut |= block.was_cut;
+    all_.is_last |= block.is_last;
   }
 
-  bool out_of_time() const {
-    const std::chrono::duration<double> used = std::chrono::steady_clock::now() - begin_;
-    return options_.max_seconds > 0 && used.count() > options_.max_seconds;
+  CampaignResult describe() const {
+    CampaignResult result;
+    result.coverage = all_.coverage;
+    result.coverage.merge(empty_coverage(target_.space, target_.properties));
+    result.coverage.abstract_states = guide_.states();
+    result.counted = guide_.counted();
+    result.runs = result.coverage.runs;
+    result.out_of_time = all_.was_cut || (all_.is_last && result.runs == 0);
+    result.seconds = seconds_since(begin_);
+    if (options_.twins_scenes > 0) result.scenarios = TwinsScenarios(target_.space).count();
+    result.message_kinds = target_.space.kinds;
+    result.strategy_names.assign(strategy_names().begin(), strategy_names().end());
+    for (const PropertyInfo& info : target_.properties) result.properties.emplace_back(info.name);
+    return result;
   }
 
   const CampaignOptions& options_;
-  std::uint64_t blocks_;
-  std::atomic<std::uint64_t> next_{0};
-  std::atomic<std::uint64_t> first_{std::numeric_limits<std::uint64_t>::max()};
-  std::atomic<bool> cut_{false};
-  std::mutex mutex_;
-  std::condition_variable merging_;
-  std::map<std::uint64_t, Block> waiting_;  // that an earlier one holds up
-  std::uint64_t merged_ = 0;                // blocks in coverage_
-  Coverage coverage_;
-  std::vector<Novelty> news_;  // of this generation
+  const CampaignTarget& target_;
+  std::vector<std::unique_ptr<Runner>> runners_;  // by thread
   Guide guide_;
-  Lineage lineage_;  // of the first violating run
-  std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();
+  Block all_;
+  std::uint64_t next_run_ = 0;
+  std::atomic<std::uint64_t> violating_run_{std::numeric_limits<std::uint64_t>::max()};  // later ones can be skipped
+  WallClock::time_point begin_ = WallClock::now();
+  std::clock_t cpu_begin_ = std::clock();
 };
-
-// What a broken invariant of a handler is told with.
-std::string label_of(std::uint64_t seed, std::uint64_t first, std::uint64_t end) {
-  return "attack, seed " + std::to_string(seed) + ", one of the runs " + std::to_string(first) + " to " +
-         std::to_string(end - 1);
-}
-
-void work(const CampaignOptions& options, const CampaignTarget& target, BlockQueue& queue) {
-  const std::unique_ptr<Runner> runner = target.make_runner();
-  Cutoff cutoff([&queue] { return queue.is_over(); });
-  runner->give_up_at(&cutoff);
-  while (const std::optional<std::uint64_t> block = queue.next()) {
-    const Guide& guide = queue.guide_of(*block);
-    if (options.guided) runner->look_for_news(&guide);
-    const std::string label = label_of(options.seed, *block * BlockQueue::kBlock, queue.end_of(*block));
-    RunLabel::current() = label;
-    Coverage coverage = empty_coverage(target.space, target.properties);
-    std::vector<Novelty> news;
-    for (std::uint64_t index = *block * BlockQueue::kBlock; index < queue.end_of(*block); ++index) {
-      if (queue.is_past_first(index) || queue.is_over()) break;
-      const Lineage lineage = guide.choose(options.seed, index);
-      if (runner->violates(options.seed, lineage, coverage)) queue.violated(index, lineage);
-      if (!runner->news().empty()) news.push_back({lineage, runner->news(), runner->steps()});
-    }
-    RunLabel::current() = "no run";
-    queue.done(*block, std::move(coverage), std::move(news));
-  }
-}
-
-CampaignResult describe(const CampaignOptions& options, const CampaignTarget& target, BlockQueue& queue) {
-  CampaignResult result;
-  result.coverage = queue.coverage();
-  result.coverage.merge(empty_coverage(target.space, target.properties));
-  result.runs = result.coverage.runs;
-  result.out_of_time = queue.was_cut();
-  if (options.twins_scenes > 0) result.scenarios = TwinsScenarios(target.space).count();
-  result.message_kinds = target.space.kinds;
-  result.strategy_names.assign(strategy_names().begin(), strategy_names().end());
-  for (const PropertyInfo& info : target.properties) result.properties.emplace_back(info.name);
-  return result;
-}
-
-double seconds_since(std::chrono::steady_clock::time_point begin) {
-  return std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
-}
 
 }  // namespace
 
 CampaignResult run_campaign(const CampaignOptions& options, const CampaignTarget& target) {
-  const auto begin = std::chrono::steady_clock::now();
-  BlockQueue queue(options);
-  fork_join(options.threads, [&](unsigned) { work(options, target, queue); });
-  CampaignResult result = describe(options, target, queue);
-  result.seconds = seconds_since(begin);
-  if (const std::optional<std::uint64_t> first = queue.first_violation()) {
-    const auto shrink_begin = std::chrono::steady_clock::now();
-    Cutoff cutoff([&queue] { return queue.is_over(); });
-    result.finding = target.explain(*first, queue.lineage_of_first(), cutoff);
-    result.shrink_seconds = seconds_since(shrink_begin);
-  }
-  return result;
+  return Search(options, target).run();
 }
 
 Coverage empty_coverage(const SwarmSpace& space, std::span<const PropertyInfo> properties) {

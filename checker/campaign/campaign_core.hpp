@@ -33,7 +33,12 @@ class Runner {
   // What the last run saw of abstract states that `guide` does not know; from then on `guide` is asked.
   void look_for_news(const Guide* guide) { guide_ = guide; }
   const std::vector<std::uint64_t>& news() const { return news_; }
-  std::uint32_t steps() const { return step_; }
+  const std::vector<std::uint32_t>& features() const { return features_; }
+  const std::uint32_t& steps() const { return step_; }
+  // Those in which other draws would have made a difference; 0: all.
+  std::uint32_t faulty_steps() const { return faulty_steps_; }
+  // Asked after a handler has failed.
+  virtual bool is_in_a_liars_step() const { return false; }
   // Runs are given up, unjudged, once `cutoff` has passed. It must outlive this object.
   void give_up_at(Cutoff* cutoff) { cutoff_ = cutoff; }
 
@@ -41,7 +46,9 @@ class Runner {
   const Guide* guide_ = nullptr;
   Cutoff* cutoff_ = nullptr;
   std::vector<std::uint64_t> news_;
+  std::vector<std::uint32_t> features_;  // those that the guide calls rare
   std::uint32_t step_ = 0;
+  std::uint32_t faulty_steps_ = 0;
 };
 
 // What a campaign has to know of the protocol.

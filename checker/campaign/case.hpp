@@ -9,6 +9,7 @@
 #include "faults/plan.hpp"
 #include "net/world/event.hpp"
 #include "protocols/core/property.hpp"
+#include "support/contain.hpp"
 
 namespace parley::faults {
 
@@ -53,6 +54,7 @@ struct Goal {
   PropertySet intact = {};             // what the run did not break: a smaller one must not, either
   bool in_rounds = false;  // for protocols that count on synchronous rounds: a smaller run keeps them, see reenact.hpp
   bool may_lose = true;    // else only what is sent to liars and to those who crash is ever lost
+  std::optional<Failure> failure = {};  // of a handler, in place of the property
 };
 
 }  // namespace parley::faults

@@ -16,7 +16,7 @@ void add(Counters& counters, const Counters& others) {
 
 void Coverage::merge(const Coverage& other) {
   resize(std::max(delivered_kinds.size(), other.delivered_kinds.size()),
-         std::max(witnessed.size(), other.witnessed.size()));
+         std::max({violations.size(), other.witnessed.size(), other.violations.size()}));
   runs += other.runs;
   steps += other.steps;
   deliveries += other.deliveries;
@@ -32,6 +32,10 @@ void Coverage::merge(const Coverage& other) {
   longest_run = std::max(longest_run, other.longest_run);
   latest_tick = std::max(latest_tick, other.latest_tick);
   unfinished_runs += other.unfinished_runs;
+  failed_runs += other.failed_runs;
+  abandoned_runs += other.abandoned_runs;
+  probed_steps += other.probed_steps;
+  branches_taken += other.branches_taken;
   add(strategy_runs, other.strategy_runs);
   add(schedule_runs, other.schedule_runs);
   add(delivered_kinds, other.delivered_kinds);
@@ -40,6 +44,7 @@ void Coverage::merge(const Coverage& other) {
 }
 
 void count_runs(PropertySet set, std::vector<std::uint64_t>& by_property) {
+  by_property.resize(std::max(by_property.size(), static_cast<std::size_t>(std::bit_width(set.bits))));
   for (std::uint32_t rest = set.bits; rest != 0; rest &= rest - 1)
     ++by_property[static_cast<std::size_t>(std::countr_zero(rest))];
 }

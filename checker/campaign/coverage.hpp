@@ -36,6 +36,10 @@ struct Coverage {
   std::vector<std::uint64_t> delivered_kinds;  // by kind of message
   std::vector<std::uint64_t> witnessed;        // runs, by property: `sometimes` ones
   std::vector<std::uint64_t> violations;       // runs, by property
+  std::uint64_t failed_runs = 0;               // in which a handler did not return
+  std::uint64_t abandoned_runs = 0;            // in which that was a Byzantine process's own
+  std::uint64_t probed_steps = 0;
+  std::uint64_t branches_taken = 0;  // in those steps
 
   void resize(std::size_t kinds, std::size_t properties) {
     delivered_kinds.resize(kinds);

@@ -10,7 +10,7 @@ namespace parley::faults {
 // Not thread-safe; one a thread.
 class Cutoff {
  public:
-  static constexpr std::uint32_t kAskEvery = 1024;  // steps
+  static constexpr std::uint32_t kAskEvery = 128;  // steps
 
   explicit Cutoff(std::function<bool()> is_over) : is_over_(std::move(is_over)) {}
 

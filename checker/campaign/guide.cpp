@@ -1,5 +1,6 @@
 #include "checker/campaign/guide.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "protocols/core/random.hpp"
@@ -16,11 +17,13 @@ constexpr std::uint64_t kSalt = 0x6775696465;  // apart from the streams of the 
 }  // namespace
 
 Lineage Guide::choose(std::uint64_t seed, std::uint64_t run) const {
-  if (parents_.empty()) return {{run, 0}};
+  if (parents_.empty() && rare_.empty()) return {{run, 0}};
   Rng rng = Rng::stream(seed ^ kSalt, run);
-  if (rng.below(fruitful_ ? 2 : 8) != 0) return {{run, 0}};
-  const std::uint64_t first = rng.below(parents_.size());
-  const Parent& parent = draw_parent(first, rng.below(parents_.size()));
+  if (rng.below(fruitful_ || !rare_.empty() ? 2 : 8) != 0) return {{run, 0}};
+  const bool by_feature = !rare_.empty() && (parents_.empty() || rng.below(4) != 0);
+  const std::uint64_t first = rng.below(by_feature ? rare_.size() : parents_.size());
+  const Parent& parent =
+      by_feature ? latest_[rare_[rng.below(first + 1)]] : draw_parent(first, rng.below(parents_.size()));
   const auto cut = static_cast<std::uint32_t>(1 + rng.below(parent.steps + 1ULL));
   Lineage lineage;
   for (const Segment& segment : parent.lineage)
@@ -36,7 +39,32 @@ const Guide::Parent& Guide::draw_parent(std::uint64_t first, std::uint64_t secon
   return one.weight >= other.weight ? one : other;
 }
 
-void Guide::learn(const std::vector<Novelty>& found) {
+std::vector<bool> Guide::counted() const {
+  std::vector<bool> counters(seen_.size() / kBuckets + 1);
+  for (std::size_t feature = 0; feature < seen_.size(); ++feature)
+    if (seen_[feature] > 0) counters[feature / kBuckets] = true;
+  return counters;
+}
+
+// Children raise the count of their parent's feature, so the effort moves on once that is no longer rare.
+void Guide::learn_features(const std::vector<Novelty>& found, std::uint64_t runs) {
+  for (const Novelty& novelty : found)
+    for (const std::uint32_t feature : novelty.features) {
+      seen_.resize(std::max<std::size_t>(seen_.size(), feature + 1));
+      latest_.resize(seen_.size());
+      ++seen_[feature];
+      latest_[feature].lineage = novelty.lineage;
+      latest_[feature].steps = novelty.steps;
+    }
+  rare_.clear();
+  for (std::uint32_t feature = 0; feature < seen_.size(); ++feature)
+    if (seen_[feature] > 0 && is_rare(feature)) rare_.push_back(feature);
+  std::ranges::stable_sort(rare_, {}, [&](std::uint32_t feature) { return seen_[feature]; });
+  rare_below_ = 8 + runs / 256;
+}
+
+void Guide::learn(const std::vector<Novelty>& found, std::uint64_t runs) {
+  learn_features(found, runs);
   fruitful_ = false;
   for (const Novelty& novelty : found) {
     std::size_t fresh = 0;

@@ -1,5 +1,6 @@
-// Coverage guidance: runs that came to new abstract states (abstract.hpp) become parents. A child has its parent's mix
-// of faults and its parent's events up to a drawn step, and goes its own way from there.
+// Coverage guidance: runs that had a rare feature or came to new abstract states (protocols/core/outline.hpp) become
+// parents. A feature is a branch of a handler or a kind of message, with roughly how often a run had it. A child has its
+// parent's configuration, mix of faults and events up to a drawn step, and goes its own way from there.
 //
 // The guide changes between generations of runs only, so that a campaign stays a function of its seed, whatever the
 // number of threads.
@@ -21,11 +22,12 @@ struct Segment {
 // The first segment begins at step 0 and draws the mix; from_step grows.
 using Lineage = std::vector<Segment>;
 
-// A run that saw abstract states that were not known before its generation.
+// A run with abstract states that were not known before its generation, or with features that were rare.
 struct Novelty {
   Lineage lineage;
   std::vector<std::uint64_t> states;
   std::uint32_t steps = 0;
+  std::vector<std::uint32_t> features = {};
 };
 
 class Guide {
@@ -35,10 +37,20 @@ class Guide {
   bool knows(std::uint64_t state) const { return known_.contains(state); }
   std::size_t states() const { return known_.size(); }
 
-  // Ends a generation; `found` in order of runs.
-  void learn(const std::vector<Novelty>& found);
+  // REQUIRES: times > 0.
+  static std::uint32_t feature_of(std::size_t counter, std::uint64_t times) {
+    return static_cast<std::uint32_t>(kBuckets * counter + (times > 1 ? 1 : 0) + (times > 3 ? 1 : 0) + (times > 15 ? 1 : 0));
+  }
+  bool is_rare(std::uint32_t feature) const { return feature >= seen_.size() || seen_[feature] < rare_below_; }
+  // By counter: whether any run had it.
+  std::vector<bool> counted() const;
+
+  // Ends a generation; `found` in order of runs, of which there were `runs` so far.
+  void learn(const std::vector<Novelty>& found, std::uint64_t runs = 0);
 
  private:
+  static constexpr std::size_t kBuckets = 4;
+
   struct Parent {
     Lineage lineage;
     std::uint32_t steps = 0;
@@ -46,7 +58,12 @@ class Guide {
   };
 
   const Parent& draw_parent(std::uint64_t first, std::uint64_t second) const;
+  void learn_features(const std::vector<Novelty>& found, std::uint64_t runs);
 
+  std::vector<std::uint64_t> seen_;  // runs by feature, counted while it is rare
+  std::vector<Parent> latest_;       // by feature
+  std::vector<std::uint32_t> rare_;  // the rarest first
+  std::uint64_t rare_below_ = 1;
   HashSet known_;
   std::vector<Parent> parents_;
   std::size_t oldest_ = 0;  // of the parents, once there are as many as are kept

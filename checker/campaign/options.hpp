@@ -3,13 +3,30 @@
 
 #include <atomic>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "faults/plan.hpp"
 
+namespace parley {
+struct ErasedConfig;
+}
+namespace parley::explore {
+class Peers;
+}
+
 namespace parley::faults {
+
+class Probe;
+
+// Another configuration of the same protocol.
+struct Variant {
+  std::shared_ptr<const ErasedConfig> config;
+  std::uint32_t faulty = 0;
+  bool is_drawn = false;
+};
 
 // Faults of the network during the first phase. Without `loss` what does not get through is only held back until the
 // network heals, as reliable channels do; with it, it is gone.
@@ -40,7 +57,7 @@ struct CampaignOptions {
   // Not 0: all scenarios of so many scenes with one pair of twins, in place of drawn runs (twins_scenarios.hpp).
   std::uint32_t twins_scenes = 0;
 
-  bool guided = true;  // runs that come to new abstract states are built upon (guide.hpp)
+  bool guided = true;  // runs that reach rare code or new abstract states are built upon (guide.hpp)
 
   std::vector<std::string> properties;  // judged ones, by name; empty: all
   std::uint32_t max_steps = 0;          // of the first phase; 0: by the number of processes
@@ -50,6 +67,14 @@ struct CampaignOptions {
   // A campaign cut short is no longer a function of its seed alone.
   const std::atomic<bool>* stop = nullptr;  // polled before and within runs and while shrinking; must outlive it
   double max_seconds = 0;                   // 0: none
+
+  // Budgets beside `runs`; 0: none. A campaign that uses one up is complete.
+  double effort = 0;  // see effort.hpp
+  double planned_seconds = 0;
+  std::vector<Variant> variants = {};  // they share the runs; the drawn ones come last
+  bool ends_when_served = false;       // a long workload is left unfinished once every client makes progress
+  Probe* probe = nullptr;              // measures the handlers' coverage
+  explore::Peers* peers = nullptr;     // share the runs, and all get the same result
 };
 
 }  // namespace parley::faults

@@ -9,9 +9,10 @@
 
 namespace parley::faults {
 
-// REQUIRES: the events of `found` are possible, with exact keys and choices.
+// REQUIRES: the events of `found` are possible, with exact keys and choices. With `failure`, the last one fails.
 template <Process P>
-world::Trace record_trace(const typename P::Config& config, const Case& found) {
+world::Trace record_trace(const typename P::Config& config, const Case& found,
+                          const std::optional<Failure>& failure = std::nullopt) {
   using M = Mixed<P>;
   const MixedConfig<P> mixed(config, found.plan);
   const ProcessSet correct = M::correct(mixed);
@@ -26,6 +27,10 @@ world::Trace record_trace(const typename P::Config& config, const Case& found) {
     event.choices = item.choices;
     if (event.kind == world::EventKind::kDeliver)
       event.message = world.sent(event.key.from)[event.key.sequence].message;
+    if (failure && &item == &found.items.back()) {
+      trace.failure = world::describe_failure<M>(trace.steps.size(), event, world.local(event.process), failure->text);
+      break;
+    }
     const auto first = static_cast<std::uint32_t>(world.sent(event.process).size());
     const Effects<M>& effects = world.apply(event);
     trace.steps.push_back(

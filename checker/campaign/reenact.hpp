@@ -50,7 +50,9 @@ class Reenactment {
         index_(world_),
         never_up_(gone(config.plan)),
         correct_(M::correct(config)),
-        share_(config.plan) {
+        share_(config.plan),
+        watch_(config, goal.failure ? PropertySet{} : PropertySet::of(goal.property)) {
+    progress_.reset(config.plan, world_.size());
     for (const ByzantineFault& fault : config.plan.byzantine) deaf_.insert(fault.process);
   }
   Reenactment(const Reenactment&) = delete;
@@ -73,6 +75,7 @@ class Reenactment {
     if (goal_.kind == PropertyKind::kAlways) return std::nullopt;
     const std::size_t prefix = done_.size();
     complete(losses);
+    if (standing_ == ClientProgress::Standing::kAllServed) return std::nullopt;
     if (is_cut_ || breaks_what_was_intact() || !world_.monitor().unfulfilled().contains(goal_.property))
       return std::nullopt;
     return found(losses, prefix);
@@ -97,14 +100,23 @@ class Reenactment {
     }
     const std::optional<world::Event<M>> event = event_of(world_, done);
     if (!event || world_.refusal(*event) != world::Refusal::kNone) return false;
-    Choices choices = Choices::lenient(goal_.in_rounds ? scripted_choices(item) : item.choices);
-    note(item.process, world_.apply(*event, choices));
-    if (item.kind == world::EventKind::kCrash) deaf_.insert(item.process);
-    done.choices = choices.taken();
-    done.choices.resize(choices.used());
+    choices_ = Choices::lenient(goal_.in_rounds ? scripted_choices(item) : item.choices);
     done_.push_back(std::move(done));
+    ++begun_;
+    note(item.process, watch_.apply(world_, *event, choices_));
+    if (item.kind == world::EventKind::kCrash) deaf_.insert(item.process);
+    keep_choices();
     return true;
   }
+
+  // After run() has ended in `failure`: the events up to the failed one, if that is the goal.
+  std::optional<Case> failed(const Failure& failure) {
+    if (!goal_.failure || goal_.failure->text != failure.text || done_.empty()) return std::nullopt;
+    if (config_.liars.contains(done_.back().process)) return std::nullopt;
+    keep_choices();
+    return found({}, done_.size());
+  }
+  const std::uint32_t& steps_begun() const { return begun_; }
 
   const world::World<M>& world() const { return world_; }
   MessageIdentity identity(world::MessageKey key, ProcessId to) const { return index_.identity(key, to); }
@@ -113,7 +125,13 @@ class Reenactment {
   bool is_cut() { return is_cut_ = is_cut_ || (cutoff_ != nullptr && cutoff_->has_passed()); }
 
  private:
-  bool is_broken() const { return world_.monitor().broken().contains(goal_.property); }
+  bool is_broken() const {
+    return !goal_.failure && (world_.monitor().broken() | watch_.broken()).contains(goal_.property);
+  }
+  void keep_choices() {
+    done_.back().choices = choices_.taken();
+    done_.back().choices.resize(choices_.used());
+  }
   // Of the first step in the script that does the same; each is taken once.
   std::vector<std::uint64_t> scripted_choices(const Item& item) {
     const auto same = std::find_if(script_.begin(), script_.end(), [&](const Item& other) {
@@ -158,13 +176,14 @@ class Reenactment {
     if (completing_) put_in_flight(self, known);
     for (const Effect<M>& effect : effects) {
       if (const auto* set = std::get_if<SetTimer<M>>(&effect)) arm(self, *set);
-      if (const auto* emit = std::get_if<Emit<M>>(&effect); emit != nullptr && completing_ && correct_.contains(self))
-        has_answered_ = has_answered_ || is_answer<typename P::Problem>(emit->output);
+      if (const auto* emit = std::get_if<Emit<M>>(&effect); emit != nullptr && correct_.contains(self))
+        progress_.observe<typename P::Problem>(self, emit->output);
     }
   }
 
   // Ends of the range in turn, so that timers with a jitter do not go off together for ever.
   void arm(ProcessId self, const SetTimer<M>& set) {
+    progress_.note_timer(set.after);
     const std::uint64_t spread = set.after.most.count - set.after.least.count;
     const std::uint64_t jitter = spread == 0 ? 0 : jitter_.below(spread + 1);
     const std::uint64_t timer = hash64(set.timer);
@@ -180,10 +199,15 @@ class Reenactment {
         attempt({was_up(ProcessId{id}) ? world::EventKind::kRestart : world::EventKind::kStart, ProcessId{id}});
     for (std::uint32_t id = 0; id < world_.size(); ++id) put_in_flight(ProcessId{id}, 0);
     completing_ = true;
+    progress_.heal(now_);
     HealthyLimit limit(goal_.completion_steps, now_, latest_due());
     while (!is_over(limit)) {
       const bool delivered = deliver_round(losses, limit);
-      if (std::exchange(has_answered_, false)) limit.note_answer(share_.steps());
+      if (progress_.end_round(share_.steps(), now_)) limit.note_answer(share_.steps());
+      standing_ = progress_.standing(goal_.completion_steps);
+      if (goal_.kind == PropertyKind::kEventually &&
+          (standing_ != ClientProgress::Standing::kOpen || world_.monitor().unfulfilled().empty()))
+        return;
       ++now_;
       const bool fired = fire_due(limit);
       if (delivered || fired) continue;
@@ -259,7 +283,11 @@ class Reenactment {
   ProcessSet correct_;
   ProcessSet deaf_;  // liars, and who has crashed: no network owes them anything
   HealthyShare share_;
-  bool has_answered_ = false;  // in this round of the completion
+  world::InvariantWatch<M> watch_;
+  ClientProgress progress_;
+  ClientProgress::Standing standing_ = ClientProgress::Standing::kOpen;
+  Choices choices_;  // of the latest step
+  std::uint32_t begun_ = 0;
   std::vector<Item> done_;
   std::vector<Item> script_;  // in rounds: steps that have not come yet
   bool completing_ = false;

@@ -24,6 +24,7 @@ struct Finding {
   std::size_t completing_events = 0;  // the last of them, which only complete the run: for `eventually`
   std::uint32_t candidates_tried = 0;
   world::Trace trace;  // `experiment` is left to the caller
+  std::size_t instance = 0;  // 0: the campaign's configuration; else variant number instance - 1
 };
 
 struct CampaignResult {
@@ -37,6 +38,7 @@ struct CampaignResult {
   std::vector<std::string> properties;      // of coverage.witnessed and coverage.violations
   std::uint64_t scenarios = 0;              // of twins that there are, where they are tried one by one
   std::optional<Finding> finding;
+  std::vector<bool> counted = {};  // for each kind of message, then each branch of the probe: whether any run had it
 };
 
 }  // namespace parley::faults

@@ -37,7 +37,9 @@ class Shrinker final : public ShrinkerCore {
         item.again = exact.has_arrived(event.key, event.process);
       }
       if (exact.is_cut()) return as_recorded(plan, recording);
-      check(exact.attempt(item), "a recorded event is impossible in the world: the campaign's queues are wrong");
+      const bool fails = goal_.failure && &event == &recording.events.back();
+      check(fails || exact.attempt(item),
+            "a recorded event is impossible in the world: the campaign's queues are wrong");
       items.push_back(std::move(item));
     }
     if (goal_.in_rounds) {
@@ -58,7 +60,7 @@ class Shrinker final : public ShrinkerCore {
     // Only the run's own healthy phase shows it.
     const bool happened =
         goal_.kind == PropertyKind::kEventually && exact.world().monitor().unfulfilled().contains(goal_.property);
-    return is_cut || happened ? std::optional(as_recorded(plan, recording)) : std::nullopt;
+    return is_cut || happened || goal_.failure ? std::optional(as_recorded(plan, recording)) : std::nullopt;
   }
 
  private:
@@ -73,9 +75,16 @@ class Shrinker final : public ShrinkerCore {
   std::optional<Case> reenact(const FaultPlan& plan, const std::vector<Item>& items,
                               const std::vector<LostItem>& losses, std::uint64_t& steps) override {
     const MixedConfig<P> config(config_, plan);
-    Reenactment<P> reenactment(config, goal_, cutoff_);
-    std::optional<Case> found = reenactment.run(items, losses);
-    steps += found ? found->items.size() : reenactment.steps();
+    auto reenactment = std::make_unique<Reenactment<P>>(config, goal_, cutoff_);
+    // A handler that was seen to hang gets less time from then on.
+    const bool hangs = goal_.failure && goal_.failure->kind == Failure::Kind::kHang;
+    std::optional<Case> found;
+    const std::optional<Failure> failure = contain([&] { found = reenactment->run(items, losses); },
+                                                   reenactment->steps_begun(), kHangSeconds / (hangs ? 50 : 1));
+    steps += reenactment->steps_begun();
+    if (!failure) return found;
+    found = reenactment->failed(*failure);
+    discard(reenactment, *failure);
     return found;
   }
 

@@ -106,6 +106,21 @@ struct SpecDrawer {
     mutate.per_receiver = coin(rng);
     mutate.messages = draw_kinds(rng, space);
   }
+  // Few lies let a run get far before one is told; a habit is kept up throughout.
+  void operator()(Craft& craft) const {
+    constexpr std::array<std::uint32_t, 5> kPermille{0, 20, 100, 250, 500};
+    craft.memory = 2 + below32(rng, 4);
+    craft.changes = 1 + below32(rng, 3);
+    craft.messages = draw_kinds(rng, space);
+    craft.extra = {kPermille[rng.below(kPermille.size())]};
+    craft.probability = craft.messages.empty() ? Chance{kPermille[rng.below(kPermille.size())]} : draw_chance(rng);
+    craft.habit = !craft.messages.empty() && rng.below(3) == 0 ? 1 + below32(rng, 1U << 30) : 0;
+    if (craft.habit != 0) craft.extra = {0};
+  }
+  void operator()(Censor& censor) const {
+    const std::uint32_t first = space.processes > space.n && rng.below(4) != 0 ? space.n : 0;
+    censor.victim = ProcessId{first + below32(rng, space.processes - first)};
+  }
   void operator()(ProtocolAttack& attack) const { attack = draw_attack(rng, space); }
 
   SecondFace draw_second_face() const {
@@ -127,7 +142,11 @@ void draw_strategies(Rng& rng, const SwarmSpace& space, std::vector<StrategySpec
   }
   std::uint64_t wanted = rng.below(2) == 0 ? 1 : 1 + rng.below(3);
   for (; wanted > 0; --wanted) {
-    StrategySpec spec = draw_strategy(rng, space, space.strategies[rng.below(space.strategies.size())]);
+    // `craft` has far more to try than the others.
+    const std::size_t craft = StrategySpec(std::in_place_type<Craft>).index();
+    const bool crafts = std::ranges::count(space.strategies, craft) > 0 && rng.below(3) == 0;
+    StrategySpec spec =
+        draw_strategy(rng, space, crafts ? craft : space.strategies[rng.below(space.strategies.size())]);
     if (is_two_faced(spec) && std::any_of(strategies.begin(), strategies.end(), is_two_faced)) continue;
     strategies.push_back(std::move(spec));
   }

@@ -18,6 +18,9 @@ VerbOptions verb_options(const Command& command, const Experiment& experiment, c
   options.stop = &stop;
   options.ranks = ranks();
   options.runs = command.runs;
+  options.effort = command.effort;
+  if (!options.effort && command.verb != "attack") options.effort = kDefaultEffort;  // other steps need time too
+  options.conform = command.conform;
   if (!command.engine.empty()) options.engine = command.engine;
   options.symmetry = command.symmetry;
   options.reduction = command.reduction;

@@ -2,21 +2,23 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <optional>
 #include <utility>
 #include <vector>
 
 #include "checker/campaign/coverage.hpp"
+#include "checker/campaign/effort.hpp"
 #include "checker/campaign/swarm.hpp"
+#include "experiment/engines/attack_gaps.hpp"
+#include "experiment/engines/attack_instances.hpp"
 #include "experiment/engines/instance.hpp"
+#include "experiment/ranks.hpp"
 #include "faults/plan_writer.hpp"
 
 namespace parley::cli {
 
 namespace {
-
-constexpr std::uint64_t kDefaultBudget = 10'000;
-constexpr std::uint64_t kMostGuided = 20'000;  // guidance costs a third of the speed: long campaigns do without
 
 PropertyVerdict judge(const PropertyInfo& property, std::size_t index, const faults::CampaignResult& found) {
   const faults::Coverage& coverage = found.coverage;
@@ -29,7 +31,8 @@ PropertyVerdict judge(const PropertyInfo& property, std::size_t index, const fau
     verdict.note = fmt::format("in {} of {} runs", coverage.violations[index], found.runs);
   } else {
     verdict.note = fmt::format("not broken in {} runs", found.runs);
-    if (found.out_of_time) verdict.verdict = Verdict::kUnknown;
+    if (found.finding) verdict.note += "; the campaign ended at its finding";
+    if (found.out_of_time || found.finding) verdict.verdict = Verdict::kUnknown;
   }
   return verdict;
 }
@@ -58,8 +61,13 @@ void add_coverage(const faults::CampaignResult& found, VerbResult& result) {
     result.metrics["runs_with_" + found.strategy_names[index]] = number(coverage.strategy_runs[index]);
   for (std::size_t index = 0; index < coverage.schedule_runs.size(); ++index)
     result.metrics["runs_by_" + std::string(faults::kScheduleNames[index])] = number(coverage.schedule_runs[index]);
-  for (std::size_t index = 0; index < found.message_kinds.size(); ++index)
-    result.metrics["delivered_" + found.message_kinds[index]] = number(coverage.delivered_kinds[index]);
+  for (std::size_t index = 0; index < found.message_kinds.size(); ++index) {
+    const std::string& kind = found.message_kinds[index];
+    result.metrics["delivered_" + kind] += number(coverage.delivered_kinds[index]);
+    if (kind.starts_with("Signed_")) result.metrics["delivered_Signed"] += number(coverage.delivered_kinds[index]);
+  }
+  result.metrics["effort"] = faults::effort_of(coverage);
+  result.metrics["abandoned_runs"] = number(coverage.abandoned_runs);
 }
 
 // What was asked for and did not happen, so that nobody takes it for withstood.
@@ -76,6 +84,9 @@ void tell_untried(const AttackSection& section, const faults::CampaignResult& fo
 
 void add_finding(const Experiment& experiment, faults::Finding finding, VerbResult& result) {
   result.lines.push_back("the counterexample violates " + finding.property);
+  if (const auto& failure = finding.trace.failure)
+    result.verdicts.push_back({finding.property, Verdict::kViolated, result.seconds,
+                               fmt::format("the handler of p{} {}", failure->step.process, failure->what)});
   result.metrics["first_violation_run"] = static_cast<double>(finding.run);
   result.metrics["recorded_events"] = static_cast<double>(finding.recorded_events);
   result.metrics["shrunk_events"] = static_cast<double>(finding.events);
@@ -85,35 +96,19 @@ void add_finding(const Experiment& experiment, faults::Finding finding, VerbResu
   result.traces.push_back({"attack-counterexample.trace.jsonl", std::move(finding.trace), true});
 }
 
-// Runs that are over after a few steps are cheap.
-std::uint64_t default_budget(const AttackSection& section) {
-  constexpr std::uint32_t kFewSteps = 4;
-  const bool is_short = section.max_steps != 0 && section.max_steps <= kFewSteps;
-  return is_short ? 10 * kDefaultBudget : kDefaultBudget;
-}
-
-// The same of another size, without what the document says of single processes.
-Experiment resized(const Experiment& experiment, std::uint32_t n, std::uint32_t t, std::uint32_t faulty) {
-  Experiment instance = experiment;
-  instance.n = n;
-  instance.t = t;
-  instance.attack.faulty = faulty;
-  instance.faults = {};
-  instance.document["n"] = n;
-  instance.document["t"] = t;
-  instance.document["attack"]["faulty"] = faulty;
-  instance.document.erase("faults");
-  instance.document.erase("deploy");
-  return instance;
-}
-
 faults::CampaignOptions attack_options(const Experiment& experiment, const VerbOptions& verb) {
   const AttackSection& section = experiment.attack;
   faults::CampaignOptions options;
   options.seed = verb.seed;
-  options.runs = verb.runs.value_or(default_budget(section));
+  options.runs = verb.runs.value_or(UINT64_MAX / 2);
+  if (!verb.runs && !verb.effort && verb.timeout_seconds > 0) {
+    options.planned_seconds = 0.9 * verb.timeout_seconds;  // the rest is for shrinking and for the report
+  } else if (!verb.runs) {
+    options.effort = verb.effort.value_or(kDefaultEffort);
+  }
+  options.peers = verb.ranks;
   options.threads = verb.threads;
-  options.guided = options.runs <= kMostGuided && section.twins_scenes == 0;
+  options.guided = section.twins_scenes == 0;
   options.faulty = section.faulty.value_or(experiment.t);
   options.strategies = section.strategies;
   options.restarts = section.crashes;
@@ -130,61 +125,9 @@ faults::CampaignOptions attack_options(const Experiment& experiment, const VerbO
   return options;
 }
 
-// An instance of one process more, with as many faults; none where runs would take too long.
-std::optional<Experiment> larger_instance(const Experiment& experiment) {
-  constexpr std::uint32_t kMostProcesses = 10;  // beyond, a run takes long
-  const bool has_own_links = !experiment.network.topology.is_complete();
-  if (has_own_links || experiment.n >= kMostProcesses || experiment.attack.twins_scenes != 0) return std::nullopt;
-  return resized(experiment, experiment.n + 1, experiment.t, experiment.attack.faulty.value_or(experiment.t));
-}
-
-// Instances of fewer processes, the smallest first, that are as resilient as the experiment's, and of whose processes
-// as many more than t are faulty. Whether they are instances of the protocol is left open.
-std::vector<Experiment> smaller_instances(const Experiment& experiment) {
-  std::vector<Experiment> smaller;
-  const std::uint32_t faulty = experiment.attack.faulty.value_or(experiment.t);
-  if (!experiment.network.topology.is_complete()) return smaller;
-  // Not one process: a quorum that is one too small would be none at all.
-  for (std::uint32_t n = 2; n < experiment.n; ++n)
-    for (std::uint32_t t = 0; t <= experiment.t; ++t) {
-      const std::uint32_t fewer = experiment.t - t;
-      const bool as_resilient = std::uint64_t{n} * experiment.t >= std::uint64_t{experiment.n} * t;
-      if (!as_resilient || faulty < fewer || faulty - fewer > n) continue;
-      smaller.push_back(resized(experiment, n, t, faulty - fewer));
-    }
-  return smaller;
-}
-
-// Where runs were short there is time for more of them, with other draws; none where the command says how many, or when
-// something was found.
-std::optional<faults::CampaignOptions> further_runs(const VerbOptions& verb, const faults::CampaignOptions& options,
-                                                    const faults::CampaignResult& found) {
-  constexpr std::uint64_t kSteps = 5'000'000;  // a few seconds
-  constexpr std::uint64_t kMostRuns = 100'000;
-  constexpr std::uint64_t kOtherDraws = 0x6d6f7265;
-  if (verb.runs || found.finding || found.out_of_time || options.twins_scenes != 0) return std::nullopt;
-  if (found.runs == 0 || found.runs >= kMostRuns || found.coverage.steps >= kSteps) return std::nullopt;
-  const std::uint64_t steps = std::max<std::uint64_t>(1, found.coverage.steps / found.runs);
-  faults::CampaignOptions further = options;
-  further.seed = options.seed ^ kOtherDraws;
-  further.guided = false;
-  further.runs = std::min((kSteps - found.coverage.steps) / steps + 1, kMostRuns - found.runs);
-  if (options.max_seconds > 0) further.max_seconds = std::max(0.001, options.max_seconds - found.seconds);
-  return further;
-}
-
-// Adds what a further campaign found to what those before it did, which is no violation.
-void add_runs(faults::CampaignResult& all, faults::CampaignResult more) {
-  if (more.finding) more.finding->run += all.runs;
-  more.coverage.merge(all.coverage);
-  more.runs += all.runs;
-  more.seconds += all.seconds;
-  all = std::move(more);
-}
-
 // The finding is one of `least`.
 VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, std::span<const PropertyInfo> properties,
-                     faults::CampaignResult found, const Experiment& least) {
+                     faults::CampaignResult found, const Experiment& least, const FoundProbe& probe) {
   VerbResult result;
   result.verb = "attack";
   result.file = experiment.file.string();
@@ -195,9 +138,12 @@ VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, std:
       result.verdicts.push_back(judge(properties[index], index, found));
   add_coverage(found, result);
   tell_untried(experiment.attack, found, result);
-  if (found.finding) add_finding(least, *std::move(found.finding), result);
-  if (least.n > experiment.n)
-    result.lines.push_back(fmt::format("with {} processes (t = {}), and not with {}", least.n, least.t, experiment.n));
+  add_gaps(found, probe, result);
+  if (!found.finding) return result;
+  add_finding(least, *std::move(found.finding), result);
+  const std::vector<std::string> settings = settings_between(experiment, least);
+  result.details["configuration"] = settings;
+  if (!settings.empty()) result.lines.push_back(fmt::format("its configuration: {}", fmt::join(settings, " ")));
   if (least.n < experiment.n)
     result.lines.push_back(fmt::format("shrunk from {} to {} processes (t = {})", experiment.n, least.n, least.t));
   return result;
@@ -219,10 +165,13 @@ Experiment shrink_instance(const RunCampaign& run_campaign, const Experiment& ex
   constexpr std::uint64_t kMostRuns = 1'000;
   options.runs = std::min(options.runs, kMostRuns);
   options.properties = {finding.property};
+  options.variants.clear();
+  options.peers = nullptr;
+  options.ends_when_served = true;
   for (const Experiment& smaller : smaller_instances(experiment)) {
     options.faulty = *smaller.attack.faulty;
     std::optional<faults::CampaignResult> found = run_if_valid(run_campaign, smaller, options);
-    if (!found || !found->finding) continue;
+    if (!found || !found->finding || found->finding->property != finding.property) continue;
     found->finding->run = finding.run;
     finding = *std::move(found->finding);
     return smaller;
@@ -230,49 +179,44 @@ Experiment shrink_instance(const RunCampaign& run_campaign, const Experiment& ex
   return experiment;
 }
 
-// With one process more, for a fifth of the runs. Quorums that agree for one n differ for the next: 2t + 1 is as good
-// as (n + t)/2 + 1 only where n = 3t + 1, and half of n rounded up is a majority only where n is odd.
-std::optional<Experiment> try_larger(const RunCampaign& run_campaign, const Experiment& experiment,
-                                     faults::CampaignOptions options, faults::CampaignResult& found) {
-  const std::optional<Experiment> larger = larger_instance(experiment);
-  if (!larger || found.out_of_time) return std::nullopt;
-  options.runs = std::max<std::uint64_t>(1, options.runs / 5);
-  if (options.max_seconds > 0) options.max_seconds = std::max(0.001, options.max_seconds - found.seconds);
-  std::optional<faults::CampaignResult> other = run_if_valid(run_campaign, *larger, options);
-  if (!other || !other->finding) return std::nullopt;
-  found = *std::move(other);
-  return larger;
-}
-
-// One instance, with what was found in those before; `experiment` becomes the one that the finding is of.
-void attack_instance(const RunCampaign& run_campaign, Experiment& experiment, const VerbOptions& verb,
-                     const faults::CampaignOptions& options, faults::CampaignResult& all) {
-  faults::CampaignResult found = run_campaign(experiment, options);
-  if (const auto further = further_runs(verb, options, found)) add_runs(found, run_campaign(experiment, *further));
-  std::optional<Experiment> larger;
-  if (!found.finding) larger = try_larger(run_campaign, experiment, options, found);
-  if (larger) experiment = *std::move(larger);
-  if (found.finding) experiment = shrink_instance(run_campaign, experiment, options, *found.finding);
-  add_runs(all, std::move(found));
+// Adds the drawn instances to the given ones, and returns all but the first.
+std::vector<faults::Variant> add_variants(std::vector<Experiment>& instances, const Configure& configure,
+                                          std::uint64_t seed) {
+  std::vector<faults::Variant> variants;
+  const auto add = [&](const Experiment& instance, bool is_drawn) {
+    variants.push_back(
+        {std::make_shared<ErasedConfig>(configure(instance)), instance.attack.faulty.value_or(instance.t), is_drawn});
+  };
+  for (const Experiment& instance : instances) add(instance, false);
+  const std::span<const ParameterRange> ranges = variants.front().config->table().facts.ranges;
+  for (Experiment& instance : drawn_instances(instances, ranges, seed, [&](const Experiment& drawn) {
+         try {
+           return add(drawn, true), true;
+         } catch (const InputError&) {
+           return false;
+         }
+       }))
+    instances.push_back(std::move(instance));
+  variants.erase(variants.begin());
+  return variants;
 }
 
 }  // namespace
 
 VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, std::span<const PropertyInfo> properties,
-                       const RunCampaign& run_campaign) {
+                       const RunCampaign& run_campaign, const Configure& configure) {
   std::vector<Experiment> instances = experiment.attacked();
-  const Experiment judged = instances.front();
-  faults::CampaignOptions options = attack_options(judged, verb);
-  options.runs = std::max<std::uint64_t>(1, options.runs / instances.size());
-  faults::CampaignResult found;
-  const Experiment* last = nullptr;
-  for (Experiment& instance : instances) {
-    if (verb.timeout_seconds > 0) options.max_seconds = std::max(0.001, verb.timeout_seconds - found.seconds);
-    attack_instance(run_campaign, instance, verb, options, found);
-    last = &instance;
-    if (found.finding || found.out_of_time) break;
-  }
-  return summarise(judged, verb, properties, std::move(found), *last);
+  faults::CampaignOptions options = attack_options(instances.front(), verb);
+  options.variants = add_variants(instances, configure ? configure : Configure(&honest_config<Erased>), verb.seed);
+  const FoundProbe probe = configure ? FoundProbe{nullptr, "the protocol is no module"} : probe_of(experiment.protocol);
+  options.probe = probe.probe;
+  faults::CampaignResult found = run_campaign(instances.front(), options);
+  const Experiment least = found.finding
+                               ? shrink_instance(run_campaign, instances[found.finding->instance], options, *found.finding)
+                               : instances.front();
+  VerbResult result = summarise(instances.front(), verb, properties, std::move(found), least, probe);
+  result.metrics["configurations"] = static_cast<double>(instances.size());
+  return result;
 }
 
 }  // namespace parley::cli

@@ -8,14 +8,19 @@
 #include "experiment/experiment.hpp"
 #include "experiment/modules/protocol_entry.hpp"
 #include "experiment/result.hpp"
+#include "protocols/core/erased.hpp"
 
 namespace parley::cli {
 
 // Throws InputError where the experiment is no instance of the protocol.
 using RunCampaign = std::function<faults::CampaignResult(const Experiment&, const faults::CampaignOptions&)>;
 
-// Also tries instances of one process more, and of fewer what is found in this one. Throws InputError.
+// The same. Without one, the experiment's module makes the configuration.
+using Configure = std::function<ErasedConfig(const Experiment&)>;
+
+// Shares the runs among the experiment's instances and drawn ones, and seeks a finding again with fewer processes.
+// Throws InputError.
 VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, std::span<const PropertyInfo> properties,
-                       const RunCampaign& run_campaign);
+                       const RunCampaign& run_campaign, const Configure& configure = {});
 
 }  // namespace parley::cli

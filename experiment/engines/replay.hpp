@@ -7,6 +7,7 @@
 #include "checker/history/clients.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/replay_summary.hpp"
+#include "experiment/modules/probes.hpp"
 #include "experiment/modules/protocol_entry.hpp"
 #include "net/world/complete.hpp"
 #include "net/world/replay.hpp"
@@ -24,6 +25,7 @@ void complete(const Experiment& experiment, world::Trace& trace, std::size_t mos
 template <Process P>
 Replayed replay_in(const world::Trace& trace, const typename P::Config& config) {
   Replayed replayed{world::replay<P>(trace, config), std::nullopt};
+  if (replayed.found.failure) return replayed;
   if constexpr (history::HasRegisterClients<P>) replayed.history = history::client_history<P>(trace, config);
   if constexpr (ErasedProcess<P>) {
     if (*config.table().values[value_slot::kOutput].identity == typeid(problems::ReplicatedLogOutput))
@@ -35,8 +37,13 @@ Replayed replay_in(const world::Trace& trace, const typename P::Config& config) 
 template <Process P>
 VerbResult replay(const Experiment& experiment, const world::Trace& trace) {
   const auto begin = std::chrono::steady_clock::now();
-  const faults::MixedConfig<P> mixed = mixed_config<P>(experiment);
-  const Replayed replayed = world::is_of_protocol_alone(trace) ? replay_in<P>(trace, honest_config<P>(experiment))
+  faults::MixedConfig<P> mixed = mixed_config<P>(experiment);
+  if constexpr (ErasedProcess<P>) {
+    // Campaigns find failures in the build that checks bounds.
+    if (faults::Probe* probe = trace.failure ? probe_of(experiment.protocol).probe : nullptr)
+      mixed.honest.protocol = &probe->lease()->table();
+  }
+  const Replayed replayed = world::is_of_protocol_alone(trace) ? replay_in<P>(trace, mixed.honest)
                                                                : replay_in<faults::Mixed<P>>(trace, mixed);
   return summarise(experiment, facts_of<P>(mixed.honest).properties, trace, replayed, begin);
 }

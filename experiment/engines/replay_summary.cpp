@@ -52,6 +52,9 @@ VerbResult summarise(const Experiment& experiment, std::span<const PropertyInfo>
     if (is_wanted(experiment, properties[index].name))
       result.verdicts.push_back({std::string(properties[index].name),
                                  judge_replay(properties[index], index, found, trace), result.seconds, ""});
+  if (found.failure)
+    result.verdicts.push_back({std::string(kHandlersReturn.name), Verdict::kViolated, result.seconds,
+                               fmt::format("at step {} the handler {}", found.step, found.failure->text)});
   result.metrics.insert(found.measures.begin(), found.measures.end());
   result.metrics["steps"] = static_cast<double>(found.step);
   if (replayed.history) judge_clients(trace, *replayed.history, result);

@@ -117,6 +117,7 @@ BuildCache::Object BuildCache::keep_object(const std::string& key, fs::file_time
   const fs::file_time_type hashed = now();
   for (const std::string& input : inputs)
     if (const auto modified = fs::last_write_time(input); modified > started && modified <= hashed) return {};
+  if (fs::exists(draft(key + ".gcno"))) publish(key + ".gcno", name + ".gcno");
   publish(key + ".o", name);
   publish(key + ".d", key + ".d");
   return {entry(name), std::move(inputs)};

@@ -37,7 +37,7 @@ class BuildCache {
   };
   // The object last compiled under `key`, if none of its inputs has changed.
   Object find_object(const std::string& key) const;
-  // Publishes the drafts KEY.o and KEY.d. Keeps nothing if an input was modified while the compiler ran.
+  // Publishes the drafts KEY.o, KEY.d and any KEY.gcno, unless an input was modified while the compiler ran.
   Object keep_object(const std::string& key, std::filesystem::file_time_type started) const;
   // The time that a file written now would have.
   std::filesystem::file_time_type now() const;

@@ -26,10 +26,15 @@ std::string include_line(const fs::path& header) {
   return "#include \"" + header.string() + "\"\n";
 }
 
+enum class BuildKind : std::uint8_t { kQuick, kOptimized, kProbe };
+
 class ModuleBuild {
  public:
-  ModuleBuild(const fs::path& source, bool optimize)
-      : source_(source), folder_(read_source_folder(source, installation().includes)), optimize_(optimize) {
+  ModuleBuild(const fs::path& source, BuildKind kind)
+      : source_(source),
+        folder_(read_source_folder(source, installation().includes)),
+        optimize_(kind == BuildKind::kOptimized),
+        is_probe_(kind == BuildKind::kProbe) {
     if (const char* program = secure_getenv("PARLEY_CXX")) compiler_.front() = program;
   }
 
@@ -47,6 +52,7 @@ class ModuleBuild {
     const std::string name = digest_of(command + identities) + ".so";
     if (!fs::exists(cache_.entry(name))) {
       run_tools({command + Words{"-o", cache_.draft(name)}}, source_ + ": the protocol does not link");
+      if (is_probe_) cache_.write(name + ".gcno", faults::read_file(objects.front().file.string() + ".gcno"));
       cache_.publish(name, name);
     }
     return cache_.entry(name);
@@ -55,9 +61,11 @@ class ModuleBuild {
  private:
   fs::path write_entry_point() const {
     std::string includes = include_line(folder_.protocol);
-    for (const fs::path& map : folder_.model_maps) includes += include_line(map);
+    for (const fs::path& file : is_probe_ ? folder_.sources : folder_.model_maps) includes += include_line(file);
     if (optimize_) includes += include_line("experiment/modules/hot_loops.hpp");
-    std::string text = faults::read_file(installation().includes.front() / "experiment/modules/protocol_module.cpp.in");
+    std::string text = faults::read_file(installation().includes.front() / "experiment/modules" /
+                                         (is_probe_ ? "probe_module.cpp.in" : "protocol_module.cpp.in"));
+    replace_all(text, "@FOLDER@", folder_.root.string());
     replace_all(text, "@NAME@", folder_.protocol.stem().string());
     replace_all(text, "@FAMILY@", "user");
     replace_all(text, "@RELEASE@", PARLEY_VERSION);
@@ -76,13 +84,21 @@ class ModuleBuild {
                                     "-Werror=return-type",     "-fmax-errors=3", "-iquote",
                                     cache_.entry(aliases),     "-iquote",        folder_.root};
     for (const fs::path& include : installation().includes) flags.push_back("-I" + include.string());
-    return flags;
+    if (!is_probe_) return flags;
+    // As in cmake/ParleyAddProtocol.cmake.
+    return flags + Words{"-w",
+                         "--coverage",
+                         "-fprofile-info-section=parley_counters",
+                         "-fprofile-update=single",
+                         "-fwhole-program",
+                         "-D_GLIBCXX_ASSERTIONS"};
   }
 
   std::vector<BuildCache::Object> compile() const {
     constexpr int kAttempts = 3;
     const Words flags = compile_flags();
-    const Words sources = Words{write_entry_point()} + Words(folder_.sources.begin(), folder_.sources.end());
+    Words sources{write_entry_point()};
+    if (!is_probe_) sources.insert(sources.end(), folder_.sources.begin(), folder_.sources.end());
     Words keys;
     std::vector<BuildCache::Object> objects;
     for (const std::string& source : sources) {
@@ -97,9 +113,10 @@ class ModuleBuild {
                                            sources[index], "-o", cache_.draft(keys[index] + ".o")});
       if (commands.empty()) return objects;
       if (attempt == kAttempts) throw InputError(source_, "", "the files keep changing while they are compiled");
-      note_build("compiling " + folder_.protocol.stem().string());
+      note_build((is_probe_ ? "instrumenting " : "compiling ") + folder_.protocol.stem().string());
       const fs::file_time_type started = cache_.now();
-      run_tools(commands, source_ + ": the protocol does not compile");
+      run_tools(commands, source_ + (is_probe_ ? ": GCC must be able to compile all its sources as one file"
+                                               : ": the protocol does not compile"));
       // Cached objects are looked up again: an edit meanwhile must not mix two versions of a header.
       for (std::size_t index = 0; index < sources.size(); ++index)
         objects[index] =
@@ -128,6 +145,7 @@ class ModuleBuild {
   std::string source_;
   SourceFolder folder_;
   bool optimize_;
+  bool is_probe_;
   Words compiler_ = installation().compiler;
   BuildCache cache_;
 };
@@ -135,9 +153,14 @@ class ModuleBuild {
 }  // namespace
 
 fs::path module_of_source(const fs::path& source, bool optimize) {
-  if (fs::is_directory(source)) return ModuleBuild(source, optimize).run();
+  if (fs::is_directory(source)) return ModuleBuild(source, optimize ? BuildKind::kOptimized : BuildKind::kQuick).run();
   if (source.extension() == ".so" && fs::is_regular_file(source)) return source;
   throw InputError(source.string(), "", "--source expects the folder of a protocol, or a module (.so) built from one");
+}
+
+fs::path probe_of_source(const fs::path& source) {
+  if (fs::is_directory(source)) return ModuleBuild(source, BuildKind::kProbe).run();
+  return fs::path(source).replace_extension(".probe.so");
 }
 
 }  // namespace parley::cli

@@ -9,4 +9,7 @@ namespace parley::cli {
 // `optimize` adds the specialised hot loops. Throws InputError, EnvironmentError and BuildInterrupted.
 std::filesystem::path module_of_source(const std::filesystem::path& source, bool optimize);
 
+// The same for its probe (probes.hpp). That of NAME.so is NAME.probe.so, which need not exist.
+std::filesystem::path probe_of_source(const std::filesystem::path& source);
+
 }  // namespace parley::cli

@@ -74,6 +74,10 @@ std::filesystem::path built_in_module(const std::string& name) {
   return built(name + ".so", "module_" + name, "the module " + name);
 }
 
+std::filesystem::path built_in_probe(const std::string& name) {
+  return built(name + ".probe.so", "probe_" + name, "the instrumented handlers of " + name);
+}
+
 std::filesystem::path built_in_library(const std::string& name) {
   return built("lib" + name + ".a", "library_" + name, "the library " + name);
 }

@@ -28,6 +28,8 @@ const Installation& installation();
 // The file of a built-in module. In a build tree, builds it first if it is missing or older than the program.
 std::filesystem::path built_in_module(const std::string& name);
 // The same for a static library of Installation::libraries.
+// It does not exist unless Parley was built with GCC.
+std::filesystem::path built_in_probe(const std::string& name);
 std::filesystem::path built_in_library(const std::string& name);
 
 // Changes whenever the file is rebuilt or replaced.

@@ -14,6 +14,10 @@
 #include "net/store/check_sessions.hpp"
 #include "protocols/core/erase.hpp"
 
+namespace parley {
+struct Refinement;
+}
+
 namespace parley::cli {
 
 struct HotLoops;
@@ -47,6 +51,7 @@ struct ProtocolModule {
   std::vector<Projection> (*projections)(const ErasedConfig&, const ProcessSet&,
                                          const std::vector<StateView<Erased>>&) = nullptr;
   Erased::State (*seen)(const Erased::State&) = nullptr;
+  const Refinement* refinement = nullptr;  // to a first-order model
 };
 
 template <Process P>

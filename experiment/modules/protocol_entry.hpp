@@ -34,6 +34,8 @@ namespace parley::cli {
 
 class Ranks;
 
+inline constexpr double kDefaultEffort = 10;
+
 struct VerbOptions {
   std::uint64_t seed = 1;
   unsigned threads = 1;
@@ -56,6 +58,8 @@ struct VerbOptions {
   std::optional<std::uint64_t> walks;           // explore --walks
   std::string liveness = "auto";                // explore --liveness
   bool adopt_checkpoint = false;                // explore --adopt-checkpoint
+  std::optional<double> effort;                 // attack --effort
+  bool conform = false;                         // attack --conform
 };
 
 // Some 300,000 steps. Trace of one node, unless told otherwise.

@@ -8,8 +8,10 @@
 #include <mutex>
 
 #include "experiment/modules/catalog.hpp"
+#include "experiment/modules/compile.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/module.hpp"
+#include "experiment/modules/probes.hpp"
 #include "experiment/modules/protocol_entry.hpp"
 #include "experiment/modules/study_entry.hpp"
 #include "support/error.hpp"
@@ -64,7 +66,8 @@ const Catalog& built_in_catalog() {
 
 void load_built_in(std::string_view name) {
   const std::filesystem::path file = built_in_module(std::string(name));
-  keep_protocol(*open_module(file, &ModuleExport::protocol), file, false);
+  const LoadedProtocol& loaded = keep_protocol(*open_module(file, &ModuleExport::protocol), file, false);
+  offer_probe(*loaded.described.table, [name = std::string(name)] { return built_in_probe(name); });
 }
 
 bool lists(const std::vector<std::string>& names, std::string_view name) {
@@ -80,8 +83,10 @@ const StudyEntry& load_study(const std::string& name) {
 
 }  // namespace
 
-void load_user_module(const std::filesystem::path& file) {
-  keep_protocol(*open_module(file, &ModuleExport::protocol), std::filesystem::absolute(file), true);
+void load_user_module(const std::filesystem::path& file, const std::filesystem::path& source) {
+  const LoadedProtocol& loaded =
+      keep_protocol(*open_module(file, &ModuleExport::protocol), std::filesystem::absolute(file), true);
+  offer_probe(*loaded.described.table, [from = source.empty() ? file : source] { return probe_of_source(from); });
 }
 
 const ProtocolEntry& register_module(const ProtocolModule& described) {

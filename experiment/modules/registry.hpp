@@ -12,8 +12,9 @@ namespace parley::cli {
 struct ProtocolEntry;
 struct ProtocolModule;
 
-// Loads the user's protocol, which replaces a built-in one of the same name. Throws InputError.
-void load_user_module(const std::filesystem::path& file);
+// Loads the user's protocol, which replaces a built-in one of the same name. `source` is what it was compiled from.
+// Throws InputError.
+void load_user_module(const std::filesystem::path& file, const std::filesystem::path& source = {});
 // The same for a protocol that is linked into the program.
 const ProtocolEntry& register_module(const ProtocolModule& described);
 

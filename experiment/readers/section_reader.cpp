@@ -90,7 +90,7 @@ std::vector<std::string> read_names(const Place& place) {
 
 AttackSection read_attack(const Place& place, std::uint32_t n) {
   place.only({"faulty", "strategies", "crashes", "loss", "duplication", "max_steps", "scenes", "narrow_links",
-              "clock_drift", "twins_scenes", "parameters", "properties"});
+              "clock_drift", "twins_scenes", "parameters", "properties", "pin"});
   AttackSection section;
   if (const auto faulty = place.find("faulty")) section.faulty = whole32(*faulty, 0, n);
   if (const auto strategies = place.find("strategies")) {
@@ -117,6 +117,7 @@ AttackSection read_attack(const Place& place, std::uint32_t n) {
   if (const auto steps = place.find("max_steps")) section.max_steps = whole32(*steps, 1);
   if (const auto parameters = place.find("parameters")) section.parameters = read_objects(*parameters);
   if (const auto properties = place.find("properties")) section.properties = read_names(*properties);
+  if (const auto pin = place.find("pin")) section.pin = read_names(*pin);
   return section;
 }
 

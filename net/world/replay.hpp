@@ -8,9 +8,11 @@
 #include <utility>
 #include <vector>
 
+#include "net/world/invariant_watch.hpp"
 #include "net/world/loop.hpp"
 #include "net/world/trace.hpp"
 #include "net/world/world.hpp"
+#include "support/contain.hpp"
 
 namespace parley::world {
 
@@ -33,6 +35,7 @@ struct ReplayResult {
   PropertySet unfulfilled;    // of a loop: all the time
   std::uint64_t starved = 0;  // messages that a loop never delivers: more than may be lost make it unfair
   std::vector<std::pair<std::string, double>> measures = {};  // the problem's own metrics, after the last step
+  std::optional<Failure> failure = {};                        // of the handler in step number `step`
 
   bool agrees() const { return divergence == Divergence::kNone; }
 };
@@ -55,25 +58,33 @@ template <Process P>
 class Replayer {
  public:
   Replayer(const Trace& trace, const typename P::Config& config)
-      : trace_(trace), world_(config, correct_in(trace, process_count(config))) {}
+      : trace_(trace), world_(config, correct_in(trace, process_count(config))), watch_(config, {~0U}) {}
 
   ReplayResult run() {
-    for (; result_.step < trace_.steps.size() && result_.agrees();) {
-      if (trace_.loop_from == result_.step) loop_.emplace(world_);
-      step(trace_.steps[result_.step]);
-      if (result_.agrees()) ++result_.step;
-    }
-    result_.broken = world_.monitor().broken();
+    result_.failure = contain([this] { run_steps(); }, progress_);
+    result_.broken = world_.monitor().broken() | watch_.broken();
     result_.witnessed = world_.monitor().witnessed();
     result_.unfulfilled = world_.monitor().unfulfilled();
     if constexpr (requires { world_.monitor().measures(); })
       for (const auto& [name, value] : world_.monitor().measures()) result_.measures.emplace_back(name, value);
+    if (result_.failure) return std::move(result_);
     if (result_.agrees() && trace_.loop_from) judge_loop();
     if (result_.agrees()) judge();
     return std::move(result_);
   }
 
  private:
+  void run_steps() {
+    for (; result_.step < trace_.steps.size() && result_.agrees(); ++progress_) {
+      if (trace_.loop_from == result_.step) loop_.emplace(world_);
+      step(trace_.steps[result_.step]);
+      if (result_.agrees()) ++result_.step;
+    }
+    if (!trace_.failure || !result_.agrees()) return;
+    step(trace_.failure->step);
+    diverge(Divergence::kViolation, "the handler " + trace_.failure->what + " when it was recorded, but not now");
+  }
+
   void diverge(Divergence divergence, std::string explanation) {
     result_.divergence = divergence;
     result_.explanation = std::move(explanation);
@@ -88,7 +99,9 @@ class Replayer {
     const Refusal refusal = world_.refusal(*event);
     if (refusal != Refusal::kNone) return diverge(Divergence::kImpossible, std::string(to_string(refusal)));
     Choices choices = Choices::lenient(recorded.choices);
-    world_.apply(*event, choices);
+    // Invariants cost as much as the state is large, so they are judged where the trace has paid that already.
+    recorded.state.empty() && recorded.digest == 0 ? world_.apply(*event, choices)
+                                                   : watch_.apply(world_, *event, choices);
     if (event->kind != EventKind::kCrash &&
         (choices.used() != recorded.choices.size() || choices.taken() != recorded.choices))
       return diverge(Divergence::kChoices, "recorded " + std::to_string(recorded.choices.size()) +
@@ -131,6 +144,8 @@ class Replayer {
 
   const Trace& trace_;
   World<P> world_;
+  InvariantWatch<P> watch_;
+  std::uint32_t progress_ = 0;
   std::optional<Loop<P>> loop_;  // once it has begun
   ReplayResult result_;
 };
@@ -139,7 +154,10 @@ class Replayer {
 
 template <Process P>
 ReplayResult replay(const Trace& trace, const typename P::Config& config) {
-  return replay_detail::Replayer<P>(trace, config).run();
+  auto replayer = std::make_unique<replay_detail::Replayer<P>>(trace, config);
+  ReplayResult result = replayer->run();
+  if (result.failure) discard(replayer, *result.failure);
+  return result;
 }
 
 }  // namespace parley::world

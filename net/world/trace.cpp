@@ -152,6 +152,10 @@ Trace read_header(const LineReader& reader) {
   trace.violation = reader.text("violation", false);
   trace.faulty = reader.numbers<std::uint32_t>("faulty");
   if (reader.find("loop_from", false) != nullptr) trace.loop_from = reader.number("loop_from", true, ~std::uint64_t{0});
+  if (const json* failure = reader.find("failure", false)) {
+    if (!failure->is_object()) reader.fail("failure", "expected an object");
+    trace.failure = {read_step(reader.of(*failure)), reader.of(*failure).text("what", true)};
+  }
   return trace;
 }
 
@@ -219,6 +223,10 @@ json header_to_json(const Trace& trace) {
   if (!trace.violation.empty()) header["violation"] = trace.violation;
   if (!trace.faulty.empty()) header["faulty"] = trace.faulty;
   if (trace.loop_from) header["loop_from"] = *trace.loop_from;
+  if (trace.failure) {
+    header["failure"] = step_to_json(trace.failure->step);
+    header["failure"]["what"] = trace.failure->what;
+  }
   return header;
 }
 

@@ -57,6 +57,12 @@ inline std::size_t bytes_of(const TraceStep& step) {
   return step.text.size() + step.state.size() + step.state_text.size();
 }
 
+// A step whose handler did not return. It has an event and choices, but no effects and no state.
+struct FailedStep {
+  TraceStep step;
+  std::string what;  // Failure::text
+};
+
 struct Trace {
   // `engine` is simulate, explore, attack, node or verify; `experiment` the whole document the run came from;
   // `violation` the violated property, empty when none was.
@@ -68,6 +74,7 @@ struct Trace {
   std::vector<std::uint32_t> faulty;
   std::optional<std::uint64_t> loop_from;  // the steps from this one on lead back to the state before it, for ever
   std::vector<TraceStep> steps;
+  std::optional<FailedStep> failure = {};  // follows the last step
 };
 
 // As a trace writes it.
@@ -141,6 +148,15 @@ TraceStep describe_step(std::uint64_t tick, const Event<P>& event, const LocalSt
   step.state = to_hex(encode(state));
   step.state_text = text_of<P>(state);
   return step;
+}
+
+// `before` is the process as it was before the event.
+template <Process P>
+FailedStep describe_failure(std::uint64_t tick, const Event<P>& event, const LocalState<P>& before, std::string what) {
+  FailedStep failed{describe_step<P>(tick, event, before, Effects<P>(), 0), std::move(what)};
+  failed.step.state.clear();
+  failed.step.state_text.clear();
+  return failed;
 }
 
 // Never 0.

@@ -67,6 +67,7 @@ class World {
   std::uint32_t size() const { return static_cast<std::uint32_t>(locals_.size()); }
   std::uint32_t server_count() const { return stepper_.config().n; }  // the others are clients
   const LocalState<P>& local(ProcessId id) const { return locals_[id.value]; }
+  const std::vector<LocalState<P>>& locals() const { return locals_; }
   const std::vector<Timer>& armed(ProcessId id) const { return armed_[id.value]; }
   const std::vector<Payload>& sent(ProcessId id) const { return sent_[id.value]; }
   const typename P::Problem& monitor() const { return monitor_; }

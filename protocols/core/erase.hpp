@@ -170,9 +170,9 @@ struct TableBuilder {
   using Problem = typename P::Problem;
 
   static constexpr void add_handlers(ProtocolTable& table) {
-    table.initial = [](const void* config, ProcessId self, const void* durable) {
+    table.initial = [](const void* config, ProcessId self, const void* durable, const reflect::ValueOps& ops) {
       State state = P::initial(as<Config>(config), self, as<Durable>(durable));
-      return reflect::Value(TableOf<P>::kTable.values[value_slot::kState], &state);
+      return reflect::Value(ops, &state);
     };
     table.on_start = [](const void* config, void* state, EffectSink& sink) {
       TypedStep<P> step(sink);
@@ -190,6 +190,14 @@ struct TableBuilder {
       step.flush(sink);
     };
     table.apply = [](void* durable, const void* record) { apply(as<Durable>(durable), as<Record>(record)); };
+  }
+
+  static constexpr void add_queries(ProtocolTable& table) {
+    if constexpr (facts_detail::HasInvariants<P>) table.invariants = P::kInvariants;
+    if constexpr (requires(const Config& config, const State& state) { P::within_bounds(config, state); })
+      table.within_bounds = [](const void* config, const void* state) -> bool {
+        return P::within_bounds(as<Config>(config), as<State>(state));
+      };
     table.outline = [](const void* state) { return faults::outline(as<State>(state)); };
     table.validate = [](const void* config) { return P::validate(as<Config>(config)); };
     table.named_processes = [](const void* config) { return named_processes(as<Config>(config)); };
@@ -245,6 +253,7 @@ struct TableBuilder {
     table.values = {value_ops<State>(self), value_ops<Durable>(self), value_ops<Record>(self), value_ops<Message>(self),
                     value_ops<Timer>(self), value_ops<Output>(self),  value_ops<Problem>(self)};
     add_handlers(table);
+    add_queries(table);
     add_monitor(table);
     add_optional(table);
     return table;

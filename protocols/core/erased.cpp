@@ -47,7 +47,7 @@ std::optional<Operation> ErasedProblem::operation_of(const Output& output) {
 }
 
 Erased::State Erased::initial(const Config& config, ProcessId self, const Durable& durable) {
-  return {config.table().initial(config.value.get(), self, durable.data())};
+  return {config.table().initial(config.value.get(), self, durable.data(), config.table().values[value_slot::kState])};
 }
 
 void Erased::on_start(const Config& config, State& state, Context<Erased>& context) {
@@ -95,6 +95,10 @@ std::vector<Erased::Message> Erased::alphabet(const Config& config, const Domain
     reflect::assign_bytes(messages.back().ref(), bytes);
   }
   return messages;
+}
+
+bool Erased::within_bounds(const Config& config, const State& state) {
+  return config.table().within_bounds == nullptr || config.table().within_bounds(config.value.get(), state.data());
 }
 
 std::vector<Gauge> Erased::gauges(const State& state) {

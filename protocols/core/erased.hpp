@@ -80,8 +80,10 @@ struct ProtocolTable {
   ProtocolFacts facts;
   std::array<reflect::ValueOps, value_slot::kCount> values;
   std::span<const AttackOps> attacks;  // in the order of facts.attacks
+  std::span<const Invariant> invariants;
 
-  reflect::Value (*initial)(const void* config, ProcessId self, const void* durable) = nullptr;
+  reflect::Value (*initial)(const void* config, ProcessId self, const void* durable,
+                            const reflect::ValueOps& state) = nullptr;
   void (*on_start)(const void* config, void* state, EffectSink&) = nullptr;
   void (*on_message)(const void* config, void* state, ProcessId from, const void* message, EffectSink&) = nullptr;
   void (*on_timer)(const void* config, void* state, const void* timer, EffectSink&) = nullptr;
@@ -102,6 +104,7 @@ struct ProtocolTable {
   std::vector<ProcessId> (*fallible)(const void* config) = nullptr;
   void (*alphabet)(const void* config, const Domain&, FunctionRef<void(void* message)>) = nullptr;
   std::vector<Gauge> (*gauges)(const void* state) = nullptr;
+  bool (*within_bounds)(const void* config, const void* state) = nullptr;
   std::uint64_t (*state_bytes)(const void* config) = nullptr;
   std::string (*state_text)(const void* state) = nullptr;
   std::string (*timer_text)(const void* timer) = nullptr;
@@ -170,6 +173,7 @@ struct Erased {
   static Config second_face(const Config& config);
   static std::vector<ProcessId> fallible(const Config& config);
   static std::vector<Message> alphabet(const Config& config, const Domain& domain);
+  static bool within_bounds(const Config& config, const State& state);
   static std::vector<Gauge> gauges(const State& state);
   static std::string text_of(const State& state);
   static std::string text_of(const Timer& timer);

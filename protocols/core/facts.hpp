@@ -2,6 +2,7 @@
 // protocol type and for an erased protocol (erased.hpp) alike.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <span>
 #include <string_view>
@@ -19,7 +20,9 @@ struct AttackFacts {
 
 struct ProtocolFacts {
   std::string_view name;
-  std::span<const PropertyInfo> properties;
+  std::span<const PropertyInfo> properties;  // the problem's, then one for each invariant
+  std::size_t first_invariant = SIZE_MAX;
+  std::span<const ParameterRange> ranges;
   std::span<const std::string_view> message_kinds;
   std::span<const AttackFacts> attacks;
   bool has_timers = false;  // of its own: a fault wrapper's do not count
@@ -29,9 +32,32 @@ struct ProtocolFacts {
   bool has_second_face = false;
   bool is_synchronous = false;
   bool tolerates_byzantine = true;
+
+  constexpr PropertySet invariants() const {
+    PropertySet all;
+    for (std::size_t index = first_invariant; index < properties.size(); ++index) all.insert(index);
+    return all;
+  }
 };
 
 namespace facts_detail {
+
+// Several signed alternatives are told apart by their statements: Signed_Vote.
+template <class Alternative>
+struct SignedKind {
+  static constexpr std::string_view kName = names::type_name<Alternative>();
+};
+template <class Statement>
+struct SignedKind<Signed<Statement>> {
+  static constexpr auto kText = [] {
+    constexpr std::string_view kPrefix = "Signed_";
+    constexpr std::string_view kStatement = names::type_name<Statement>();
+    std::array<char, kPrefix.size() + kStatement.size()> text{};
+    std::copy(kStatement.begin(), kStatement.end(), std::copy(kPrefix.begin(), kPrefix.end(), text.begin()));
+    return text;
+  }();
+  static constexpr std::string_view kName{kText.data(), kText.size()};
+};
 
 template <class Message>
 struct Kinds {
@@ -39,8 +65,30 @@ struct Kinds {
 };
 template <class... Alternative>
 struct Kinds<std::variant<Alternative...>> {
-  static constexpr std::array<std::string_view, sizeof...(Alternative)> kNames{names::type_name<Alternative>()...};
+  static constexpr bool kCollide = (int{walk_detail::kIsSigned<Alternative>} + ...) > 1;
+  static constexpr std::array<std::string_view, sizeof...(Alternative)> kNames{
+      (kCollide ? SignedKind<Alternative>::kName : names::type_name<Alternative>())...};
 };
+
+template <class P>
+inline constexpr auto kWithInvariants = [] {
+  constexpr std::size_t kCount = std::size(P::Problem::kProperties) + std::size(P::kInvariants);
+  static_assert(kCount <= 32, "Parley: a protocol has at most 32 properties and invariants together");
+  static_assert(std::ranges::all_of(P::kInvariants, &Invariant::fits<P>),
+                "Parley: an invariant must take the protocol's own Config, State and Durable");
+  std::array<PropertyInfo, kCount> all{};
+  std::size_t next = 0;
+  for (const PropertyInfo& property : P::Problem::kProperties) all[next++] = property;
+  for (const Invariant& invariant : P::kInvariants) all[next++] = invariant.property;
+  return all;
+}();
+
+// A wrapper that derives from a protocol and replaces its types does not inherit its invariants.
+template <class P>
+concept HasInvariants = requires {
+  P::kInvariants;
+}
+&&(P::kInvariants[0].template fits<P>() || !walk_detail::HasBase<P>);
 
 template <class Variant>
 struct Attacks;
@@ -54,6 +102,9 @@ constexpr ProtocolFacts derive() {
   ProtocolFacts facts;
   facts.name = P::kName;
   facts.properties = P::Problem::kProperties;
+  facts.first_invariant = facts.properties.size();
+  if constexpr (HasInvariants<P>) facts.properties = kWithInvariants<P>;
+  if constexpr (requires { P::kRanges; }) facts.ranges = P::kRanges;
   facts.message_kinds = Kinds<typename P::Message>::kNames;
   facts.has_timers = !std::is_same_v<typename P::Timer, NoTimer>;
   facts.has_durable = !std::is_same_v<typename P::Durable, NoDurable>;
@@ -65,6 +116,7 @@ constexpr ProtocolFacts derive() {
   if constexpr (requires { P::kSynchronous; }) facts.is_synchronous = true;
   if constexpr (requires { P::kStandsLiars; }) facts.tolerates_byzantine = P::kStandsLiars;
   if constexpr (requires { typename P::Honest; }) {
+    facts.properties = derive<typename P::Honest>().properties;
     facts.has_timers = derive<typename P::Honest>().has_timers;
     facts.is_synchronous = derive<typename P::Honest>().is_synchronous;
   }
@@ -86,6 +138,17 @@ const ProtocolFacts& facts_of([[maybe_unused]] const typename P::Config& config)
     return config.table().facts;
   } else {
     return kFactsOf<P>;
+  }
+}
+
+template <class P>
+std::span<const Invariant> invariants_of([[maybe_unused]] const typename P::Config& config) {
+  if constexpr (ErasedProcess<P>) {
+    return config.table().invariants;
+  } else if constexpr (facts_detail::HasInvariants<P>) {
+    return P::kInvariants;
+  } else {
+    return {};
   }
 }
 

@@ -35,7 +35,9 @@
 
 #include "protocols/core/context.hpp"
 #include "protocols/core/hash.hpp"
+#include "protocols/core/invariant.hpp"
 #include "protocols/core/property.hpp"
+#include "protocols/core/range.hpp"
 
 namespace parley {
 

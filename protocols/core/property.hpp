@@ -38,6 +38,10 @@ struct PropertyInfo {
   std::string_view formula;  // for people: what it says, in the words of the problem
 };
 
+// Every protocol has this property beside its numbered ones. It is reported only when it is violated.
+inline constexpr PropertyInfo kHandlersReturn{"handlers_return", PropertyKind::kAlways,
+                                              "every handler returns: it does not throw, fail a check, crash or hang"};
+
 // A set of properties of one problem, by index into its `properties`.
 struct PropertySet {
   std::uint32_t bits = 0;

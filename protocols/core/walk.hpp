@@ -43,6 +43,7 @@
 #include <boost/container/static_vector.hpp>
 #include <boost/pfr/core.hpp>
 
+#include "protocols/core/added.hpp"
 #include "protocols/core/boxed.hpp"
 #include "protocols/core/ids.hpp"
 #include "protocols/core/names.hpp"
@@ -87,6 +88,13 @@ template <class T>
 inline constexpr bool kIsOptional<std::optional<T>> = true;
 template <class T>
 inline constexpr bool kIsOptional<Boxed<T>> = true;
+template <class T>
+inline constexpr bool kIsOptional<Added<T>> = true;
+
+template <class T>
+inline constexpr bool kIsAdded = false;
+template <class T>
+inline constexpr bool kIsAdded<Added<T>> = true;
 
 template <class T>
 inline constexpr bool kIsVariant = false;
@@ -255,6 +263,10 @@ constexpr void walk_container(Visitor& visitor, T& value) {
     visitor.begin_array();
     for (auto& element : value) walk(visitor, element);
     visitor.end_sequence();
+  } else if constexpr (kIsAdded<Plain> && std::is_const_v<T>) {
+    if (!value) return;
+    for (const std::uint8_t& byte : kAddedMarker) visitor.scalar(byte);
+    walk(visitor, *value);
   } else if constexpr (kIsOptional<Plain>) {
     visitor.presence(value);
     if (value) walk(visitor, *value);

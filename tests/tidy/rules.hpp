@@ -75,7 +75,7 @@ inline const std::vector<Ban> kBans{
      word(R"(\bthread_local\b)"),
      "pass the state, or keep it in an object that is passed",
      {},
-     {"support/check.hpp", "protocols/core/scratch.hpp", "checker/explore/model_system.hpp"}},
+     {"support/check.hpp", "support/contain.cpp", "protocols/core/scratch.hpp", "checker/explore/model_system.hpp"}},
     {"mutable static variable",
      word(R"(^\s*static\s+(?!const\b|constexpr\b|consteval\b|constinit const\b|inline const))"
           R"([^()]*[\w>*&]\s+\w+\s*(=|;|\{))"),

@@ -26,7 +26,7 @@ std::size_t min_bytes(const Type& type) {
     case Kind::kErased:
       return min_bytes_of_parts(type);
     default:
-      return 1;
+      return type.is_added ? 0 : 1;
   }
 }
 
@@ -73,6 +73,12 @@ class Decoder {
     return 0;
   }
 
+  std::size_t added_count() {
+    if (left() < kAddedMarker.size() || std::memcmp(&in_[at_], kAddedMarker.data(), kAddedMarker.size()) != 0) return 0;
+    at_ += kAddedMarker.size();
+    return 1;
+  }
+
   void decode(Ref value) {
     if (failed()) return;
     value.type->kind <= Kind::kProcess ? scalar(value) : compound(value);
@@ -108,7 +114,7 @@ class Decoder {
         type.reset(value.data, length(type));
         break;
       case Kind::kOptional:
-        type.reset(value.data, below(byte(), 2));
+        type.reset(value.data, type.is_added ? added_count() : below(byte(), 2));
         break;
       case Kind::kVariant:
         type.reset(value.data, below(number(), type.parts.size()));

@@ -219,6 +219,7 @@ constexpr void describe_list(Type& type) {
 template <class T>
 constexpr void describe_optional(Type& type) {
   type.kind = Kind::kOptional;
+  type.is_added = walk_detail::kIsAdded<T>;
   type.parts = kParts<typename T::value_type>;
   type.count = &Access<T>::presence;
   type.reset = &Access<T>::engage;
@@ -260,9 +261,26 @@ constexpr void describe_signed(Type& type, std::type_identity<Signed<Statement>>
   type.with_temporary = &Access<Signed<Statement>>::with_temporary;
 }
 
+// See added.hpp.
+template <class T, std::size_t kIndex>
+constexpr bool is_unambiguous() {
+  using namespace walk_detail;
+  if constexpr (!kIsAdded<boost::pfr::tuple_element_t<kIndex, T>>) {
+    return true;
+  } else if constexpr (kIndex + 1 == field_count<T>()) {
+    return false;
+  } else {
+    using Next = boost::pfr::tuple_element_t<kIndex + 1, T>;
+    return std::is_same_v<Next, bool> || std::is_enum_v<Next> || (std::is_integral_v<Next> && sizeof(Next) > 1) ||
+           kIsSequence<Next> || kIsOrdered<Next> || kIsVariant<Next> || (kIsOptional<Next> && !kIsAdded<Next>);
+  }
+}
+
 template <class T, std::size_t... Index>
 constexpr void describe_struct(Type& type, std::index_sequence<Index...>) {
   static_assert(sizeof...(Index) <= kMaxFields);
+  static_assert((is_unambiguous<T, Index>() && ...),
+                "Parley: an Added field must be followed by a bool, a wider integer, an enumeration or a container");
   type.kind = std::is_same_v<T, ProcessId> ? Kind::kProcess : Kind::kStruct;
   if constexpr (sizeof...(Index) > 0) {
     type.parts = kParts<boost::pfr::tuple_element_t<Index, T>...>;

@@ -101,8 +101,9 @@ class Enumerator {
       case Kind::kSigned:
         return signed_values(type);
       case Kind::kOptional:
-        values.push_back(encoding_of(false));
-        for (const Bytes& value : all(*type.parts[0])) values.push_back(joined(encoding_of(true), value));
+        values.push_back(type.is_added ? Bytes() : encoding_of(false));
+        for (const Bytes& value : all(*type.parts[0]))
+          values.push_back(joined(type.is_added ? encoding_of(kAddedMarker) : encoding_of(true), value));
         return values;
       case Kind::kVariant:
         for (std::uint64_t index = 0; index < type.parts.size(); ++index)

@@ -61,9 +61,11 @@ void print_parts(ConstRef value, std::string_view open, std::string_view close, 
   const Type& type = *value.type;
   const bool is_map = type.kind == Kind::kOrdered && type.parts.size() == 2;
   std::size_t index = 0;
+  bool is_first = true;
   out += open;
   for_each_part(value, [&](ConstRef part) {
-    if (index > 0) out += is_map && index % 2 == 1 ? ": " : ", ";
+    if (part.type->is_added && part.type->count(part.data) == 0) return void(++index);
+    if (!std::exchange(is_first, false)) out += is_map && index % 2 == 1 ? ": " : ", ";
     if (type.kind == Kind::kStruct) out.append(type.names[index]).append(": ");
     print(part, out);
     ++index;

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "protocols/core/added.hpp"
 #include "protocols/core/reflect/access.hpp"
 
 namespace parley::reflect {
@@ -43,7 +44,10 @@ void read(Visitor& visitor, ConstRef value) {
   if (type.kind == Kind::kProcessSet) return visitor.process_set(as<ProcessSet>(value));
   if (type.is_leaf()) return with_blob(value, [&](const auto& blob) { visitor.blob(blob); });
   if (is_byte_table(type)) return visitor.blob(as<PerProcess<std::uint8_t>>(value).values());
-  if (type.reset != nullptr) {
+  if (type.is_added) {
+    if (type.count(value.data) == 0) return;
+    for (const std::uint8_t& byte : kAddedMarker) visitor.scalar(byte);
+  } else if (type.reset != nullptr) {
     const detail::Counted counted{type.count(value.data)};
     if (type.kind == Kind::kOptional) {
       visitor.presence(counted);

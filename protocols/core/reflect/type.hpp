@@ -41,6 +41,7 @@ using WriteEntry = FunctionRef<void(void* key, void* mapped)>;
 struct Type {
   Kind kind = Kind::kStruct;
   bool is_signed = false;
+  bool is_added = false;            // kOptional: an Added<T>
   std::uint8_t slot = 0;            // kErased: which of a protocol's types it holds
   std::size_t size = 0;             // sizeof
   std::size_t capacity = SIZE_MAX;  // the length of an array, the bound of a static_vector

@@ -1,0 +1,18 @@
+#include "checker/campaign/effort.hpp"
+
+namespace parley::faults {
+
+// The weights are fitted to the shipped examples on a 2 GHz Xeon. Time in libraries, such as cryptography, is not seen.
+double effort_of(const Coverage& coverage) {
+  constexpr double kPerRun = 8e-6;
+  constexpr double kPerStep = 5e-7;
+  constexpr double kPerBranch = 1e-8;
+  constexpr double kUsualBranches = 40;  // per step, where there is no probe
+  const double branches = coverage.probed_steps == 0 ? kUsualBranches
+                                                     : static_cast<double>(coverage.branches_taken) /
+                                                           static_cast<double>(coverage.probed_steps);
+  return kPerRun * static_cast<double>(coverage.runs) +
+         (kPerStep + kPerBranch * branches) * static_cast<double>(coverage.steps);
+}
+
+}  // namespace parley::faults

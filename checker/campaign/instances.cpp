@@ -1,0 +1,113 @@
+#include "checker/campaign/instances.hpp"
+
+#include "checker/campaign/probe/probe.hpp"
+#include "support/contain.hpp"
+
+namespace parley::faults {
+namespace {
+
+// A probed run takes about twice as long. The first ones all are, so that shallow memory errors meet a bounds check.
+bool is_probed(const Lineage& lineage) {
+  constexpr std::uint64_t kFirstRuns = 512;
+  return lineage.back().stream < kFirstRuns || lineage.back().stream % 3 == 0;
+}
+
+class InstanceRunner final : public Runner {
+ public:
+  InstanceRunner(const CampaignOptions& options, const std::vector<CampaignInstance>& instances, MakeRunner make_runner)
+      : options_(options),
+        instances_(instances),
+        make_runner_(make_runner),
+        probe_(options.probe == nullptr ? nullptr : options.probe->lease()),
+        runners_(2 * instances.size()) {}
+
+  bool violates(std::uint64_t seed, const Lineage& lineage, Coverage& coverage) override {
+    const bool probes = probe_ != nullptr && is_probed(lineage);
+    std::unique_ptr<Runner>& runner = runner_for(instance_of(options_, lineage), probes);
+    runner->look_for_news(probe_ == nullptr || lineage.back().stream % 8 == 0 ? guide_ : nullptr);
+    runner->give_up_at(cutoff_);
+    delivered_ = coverage.delivered_kinds;
+    bool violated = false;
+    const std::optional<Failure> failure =
+        contain([&] { violated = runner->violates(seed, lineage, coverage); }, runner->steps());
+    step_ = runner->steps();
+    faulty_steps_ = runner->faulty_steps();
+    news_ = runner->news();
+    collect_features(coverage, probes);
+    if (!failure) return violated;
+    // A Byzantine process may stop at any time, also because its own lies confused its handlers.
+    violated = !runner->is_in_a_liars_step() || failure->leaves_damage();
+    ++(violated ? coverage.failed_runs : coverage.abandoned_runs);
+    discard(runner, *failure);
+    return violated;
+  }
+
+ private:
+  std::unique_ptr<Runner>& runner_for(std::size_t index, bool probes) {
+    std::unique_ptr<Runner>& runner = runners_[2 * index + (probes ? 1 : 0)];
+    if (runner != nullptr) return runner;
+    const CampaignInstance& instance = instances_[index];
+    ErasedConfig config = instance.config;
+    if (probes) config.protocol = &probe_->table();
+    if (!probes && make_runner_ != nullptr) return runner = make_runner_(instance.space, config, instance.judged);
+    return runner = std::make_unique<CampaignRun<Erased>>(instance.space, config, instance.judged);
+  }
+
+  // Counters 0 .. kinds-1 are deliveries; the probe's branches follow.
+  void collect_features(Coverage& coverage, bool probed) {
+    features_.clear();
+    const auto add = [this](std::size_t counter, std::uint64_t times) {
+      const std::uint32_t feature = Guide::feature_of(counter, times);
+      if (guide_ != nullptr && guide_->is_rare(feature)) features_.push_back(feature);
+    };
+    for (std::size_t kind = 0; kind < delivered_.size(); ++kind)
+      if (const std::uint64_t times = coverage.delivered_kinds[kind] - delivered_[kind]; times > 0) add(kind, times);
+    if (!probed) return;
+    coverage.probed_steps += step_;
+    probe_->drain([&](std::uint32_t branch, std::uint64_t times) {
+      coverage.branches_taken += times;
+      add(delivered_.size() + branch, times);
+    });
+  }
+
+  const CampaignOptions& options_;
+  const std::vector<CampaignInstance>& instances_;
+  MakeRunner make_runner_;
+  std::shared_ptr<ProbeCopy> probe_;
+  std::vector<std::unique_ptr<Runner>> runners_;
+  std::vector<std::uint64_t> delivered_;  // before this run
+};
+
+}  // namespace
+
+std::vector<CampaignInstance> instances_of(const CampaignOptions& options, const ErasedConfig& config) {
+  const PropertySet judged = judged_properties(config.table().facts.properties, options.properties);
+  CampaignOptions own = options;
+  own.variants.clear();
+  std::vector<CampaignInstance> instances{{config, swarm_space<Erased>(own, config), judged}};
+  for (const Variant& variant : options.variants) {
+    const ErasedConfig& other = *variant.config;
+    own.faulty = variant.faulty;
+    own.ends_when_served = variant.is_drawn;
+    const PropertySet unpromised = Erased::problem(other, ProcessSet::first(process_count(other))).unpromised();
+    instances.push_back({other, swarm_space<Erased>(own, other), {judged.bits & ~unpromised.bits}});
+  }
+  return instances;
+}
+
+std::size_t instance_of(const CampaignOptions& options, const Lineage& lineage) {
+  constexpr std::uint64_t kInstanceSalt = 0x636f6e666967;
+  const auto drawn = static_cast<std::size_t>(std::ranges::count(options.variants, true, &Variant::is_drawn));
+  const std::size_t given = 1 + options.variants.size() - drawn;
+  Rng rng = Rng::stream(options.seed ^ kInstanceSalt, lineage.front().stream);
+  // Few drawn configurations get no more than their share.
+  const bool is_given = drawn == 0 || rng.below(4) >= std::min<std::size_t>(drawn, 3);
+  return is_given ? rng.below(given) : given + rng.below(drawn);
+}
+
+std::unique_ptr<Runner> runner_of(const CampaignOptions& options, const std::vector<CampaignInstance>& instances,
+                                  MakeRunner make_runner) {
+  return std::make_unique<InstanceRunner>(options, instances, make_runner);
+}
+
+}  // namespace parley::faults

@@ -1,0 +1,54 @@
+// Progress of each client in a healthy phase. A protocol that serves some clients for ever may still starve another.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "faults/plan.hpp"
+#include "protocols/core/property.hpp"
+
+namespace parley::faults {
+
+class ClientProgress {
+ public:
+  enum class Standing : std::uint8_t { kOpen, kAllServed, kOneStarves };
+
+  // Nothing is expected for the processes that `plan` names.
+  void reset(const FaultPlan& plan, std::uint32_t processes);
+
+  template <class Problem, class Output>
+  void observe([[maybe_unused]] ProcessId who, [[maybe_unused]] const Output& output) {
+    if constexpr (requires { Problem::operation_of(output); }) {
+      if (const auto operation = Problem::operation_of(output)) note(who, operation->ends);
+    }
+  }
+  void note(ProcessId who, bool is_answer);
+  void note_timer(TickRange after) { longest_timer_ = std::max(longest_timer_, after.most.count); }
+
+  // The healthy phase begins.
+  void heal(std::uint64_t tick);
+  // After each of its rounds. Returns whether an operation was answered in it.
+  bool end_round(std::uint64_t steps, std::uint64_t tick);
+  // A client starves once it has waited for `enough` steps, for many answers to others, and for many timeouts.
+  Standing standing(std::uint64_t enough) const;
+
+ private:
+  struct Moment {
+    std::uint64_t steps = 0;
+    std::uint64_t tick = 0;
+    std::uint64_t answers = 0;
+  };
+  struct Client {
+    bool is_faulty = false;
+    std::uint64_t open = 0;
+    std::uint64_t served = 0;  // in the healthy phase
+    Moment since;
+  };
+
+  std::vector<Client> clients_;
+  Moment now_;
+  bool has_answered_ = false;
+  std::uint64_t longest_timer_ = 0;
+};
+
+}  // namespace parley::faults

@@ -1,0 +1,54 @@
+#include "experiment/engines/attack_gaps.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace parley::cli {
+namespace {
+
+void add_line_gaps(const faults::CampaignResult& found, const faults::Probe& probe, VerbResult& result,
+                   std::vector<std::string>& lines) {
+  const auto is_taken = [&](std::uint32_t branch) {
+    const std::size_t counter = found.message_kinds.size() + branch;
+    return counter < found.counted.size() && found.counted[counter];
+  };
+  std::map<std::string, std::vector<std::uint32_t>> unreached;
+  std::map<std::string, std::vector<std::string>> stretches;
+  std::size_t reached = 0;
+  bool is_in_stretch = false;
+  for (const auto& [place, branches] : probe.lines()) {
+    const bool is_reached = std::ranges::any_of(branches, is_taken);
+    const bool goes_on = std::exchange(is_in_stretch, !is_reached) && unreached.contains(place.file);
+    reached += is_reached ? 1 : 0;
+    if (is_reached) continue;
+    unreached[place.file].push_back(place.line);
+    std::string& last = goes_on ? stretches[place.file].back() : stretches[place.file].emplace_back();
+    last = goes_on ? fmt::format("{}-{}", last.substr(0, last.find('-')), place.line) : std::to_string(place.line);
+  }
+  result.metrics["handler_lines"] = static_cast<double>(probe.lines().size());
+  result.metrics["handler_lines_reached"] = static_cast<double>(reached);
+  result.details["unreached_lines"] = unreached;
+  lines.push_back(fmt::format("reached {} of the handlers' {} lines", reached, probe.lines().size()));
+  for (const auto& [file, list] : stretches)
+    lines.push_back(fmt::format("never reached: {}:{}", file, fmt::join(list, ", ")));
+}
+
+}  // namespace
+
+void add_gaps(const faults::CampaignResult& found, const FoundProbe& probe, VerbResult& result) {
+  std::vector<std::string> lines;
+  if (probe.probe != nullptr) add_line_gaps(found, *probe.probe, result, lines);
+  if (probe.probe == nullptr) lines.push_back("line coverage is not measured: " + probe.why_none);
+  std::vector<std::string> kinds;
+  for (std::size_t kind = 0; kind < found.message_kinds.size(); ++kind)
+    if (found.coverage.delivered_kinds[kind] == 0) kinds.push_back(found.message_kinds[kind]);
+  result.details["undelivered_kinds"] = kinds;
+  if (!kinds.empty()) lines.push_back(fmt::format("never delivered: {}", fmt::join(kinds, ", ")));
+  if (found.coverage.abandoned_runs > 0)
+    lines.push_back(fmt::format("{} runs were abandoned because a Byzantine process's own handler failed",
+                                found.coverage.abandoned_runs));
+  // A campaign ends at its finding, so its gaps say nothing.
+  if (!found.finding) result.lines.insert(result.lines.end(), lines.begin(), lines.end());
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,27 @@
+// Other instances of an experiment's protocol: those that a campaign draws, and smaller ones for its finding.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "experiment/experiment.hpp"
+#include "protocols/core/range.hpp"
+#include "support/function_ref.hpp"
+
+namespace parley::cli {
+
+// Different instances, each one of `given` with parameters drawn from `ranges`, of those that `accepts` accepts.
+// Throws InputError if the experiment pins what is not drawn.
+std::vector<Experiment> drawn_instances(std::span<const Experiment> given, std::span<const ParameterRange> ranges,
+                                        std::uint64_t seed, FunctionRef<bool(const Experiment&)> accepts);
+
+// Instances of fewer processes, the smallest first, that are as resilient as the experiment's, and in which as many
+// more than t are faulty. They need not be valid.
+std::vector<Experiment> smaller_instances(const Experiment& experiment);
+
+// The arguments of --set that turn `from` into `to`.
+std::vector<std::string> settings_between(const Experiment& from, const Experiment& to);
+
+}  // namespace parley::cli

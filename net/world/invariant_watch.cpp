@@ -1,0 +1,38 @@
+#include "net/world/invariant_watch.hpp"
+
+namespace parley::world {
+namespace {
+
+bool invariant_holds(const Invariant& invariant, const Inspection& at) {
+  const void* state = at.states[at.self.value];
+  if (state == nullptr) return true;
+  switch (invariant.scope) {
+    case InvariantScope::kProcess:
+      return invariant.holds({at.config, state, at.durable, at.self});
+    case InvariantScope::kStep:
+      return at.before == nullptr || invariant.holds({at.config, state, at.before});
+    case InvariantScope::kAll:
+      return invariant.holds({.config = at.config, .states = at.states});
+    case InvariantScope::kPair:
+      break;
+  }
+  for (std::size_t id = 0; id < at.states.size(); ++id) {
+    const void* peer = at.states[id];
+    if (peer == nullptr || id == at.self.value) continue;
+    if (!invariant.holds({at.config, state, peer}) || !invariant.holds({at.config, peer, state})) return false;
+  }
+  return true;
+}
+
+}  // namespace
+
+PropertySet failing_invariants(std::span<const Invariant> invariants, std::size_t first, PropertySet wanted,
+                               const Inspection& inspection) {
+  PropertySet failing;
+  for (std::size_t index = 0; index < invariants.size(); ++index)
+    if (wanted.contains(first + index) && !invariant_holds(invariants[index], inspection))
+      failing.insert(first + index);
+  return failing;
+}
+
+}  // namespace parley::world

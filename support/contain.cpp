@@ -1,0 +1,168 @@
+#include "support/contain.hpp"
+
+#include <array>
+#include <atomic>
+#include <csetjmp>
+#include <csignal>
+#include <cstring>
+#include <ctime>
+#include <link.h>
+#include <mutex>
+#include <ucontext.h>
+#include <unistd.h>
+#include <vector>
+
+#include "support/check.hpp"
+#include "support/error.hpp"
+
+namespace parley {
+namespace {
+
+constexpr long kWatchdogNanoseconds = 10'000'000;
+constexpr int kWatchdogSignal = SIGVTALRM;
+
+struct Containment {
+  sigjmp_buf landing{};
+  const volatile std::uint32_t* progress = nullptr;
+  long patience = 0;  // in periods of the watchdog
+  std::uint32_t last_progress = 0;
+  long stalled = 0;
+  int signal = 0;
+  std::string failed_check = {};
+};
+
+// A signal handler can be passed nothing.
+[[gnu::tls_model("initial-exec")]] thread_local Containment* innermost_containment = nullptr;
+std::array<struct sigaction, NSIG> earlier_actions{};
+std::pair<std::uintptr_t, std::uintptr_t> libc_code;
+
+int find_libc_code(dl_phdr_info* library, std::size_t, void*) {
+  if (std::strstr(library->dlpi_name, "/libc.so") == nullptr) return 0;
+  for (int index = 0; index < library->dlpi_phnum; ++index) {
+    const ElfW(Phdr)& segment = library->dlpi_phdr[index];
+    const std::uintptr_t begin = library->dlpi_addr + segment.p_vaddr;
+    if (segment.p_type == PT_LOAD && (segment.p_flags & PF_X) != 0) libc_code = {begin, begin + segment.p_memsz};
+  }
+  return 1;
+}
+
+// To jump out of the C library could leave the allocator locked.
+bool interrupts_libc([[maybe_unused]] const ucontext_t& context) {
+#if defined(__x86_64__)
+  const auto address = static_cast<std::uintptr_t>(context.uc_mcontext.gregs[REG_RIP]);
+#elif defined(__aarch64__)
+  const auto address = static_cast<std::uintptr_t>(context.uc_mcontext.pc);
+#else
+  const std::uintptr_t address = 0;
+#endif
+  return libc_code.first <= address && address < libc_code.second;
+}
+
+bool has_stalled(Containment& contained) {
+  const std::uint32_t now = *contained.progress;
+  contained.stalled = std::exchange(contained.last_progress, now) == now ? contained.stalled + 1 : 0;
+  return contained.stalled > contained.patience;
+}
+
+void on_contained_signal(int signal, siginfo_t*, void* context) {
+  Containment* contained = innermost_containment;
+  if (signal == kWatchdogSignal) {
+    if (contained == nullptr || !has_stalled(*contained) || interrupts_libc(*static_cast<ucontext_t*>(context))) return;
+  } else if (contained == nullptr) {
+    sigaction(signal, &earlier_actions[static_cast<std::size_t>(signal)], nullptr);
+    raise(signal);
+    return;
+  }
+  contained->signal = signal;
+  siglongjmp(contained->landing, 1);
+}
+
+void install_containment() {
+  dl_iterate_phdr(&find_libc_code, nullptr);
+  struct sigaction action {};
+  action.sa_sigaction = &on_contained_signal;
+  action.sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER | SA_RESTART;
+  for (const int signal : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT, kWatchdogSignal})
+    sigaction(signal, &action, &earlier_actions[static_cast<std::size_t>(signal)]);
+}
+
+// A thread's timer of CPU time, and the stack on which it survives a stack overflow.
+class Watchdog {
+ public:
+  Watchdog() {
+    [[maybe_unused]] static const bool installed = (install_containment(), true);
+    const stack_t own{stack_.data(), 0, stack_.size()};
+    sigaltstack(&own, &earlier_stack_);
+    sigevent event{};
+    event.sigev_notify = SIGEV_THREAD_ID;
+    event.sigev_signo = kWatchdogSignal;
+    event._sigev_un._tid = gettid();
+    const itimerspec period{{0, kWatchdogNanoseconds}, {0, kWatchdogNanoseconds}};
+    has_timer_ = timer_create(CLOCK_THREAD_CPUTIME_ID, &event, &timer_) == 0;
+    if (has_timer_) timer_settime(timer_, 0, &period, nullptr);
+  }
+  ~Watchdog() {
+    if (has_timer_) timer_delete(timer_);
+    sigaltstack(&earlier_stack_, nullptr);
+  }
+  Watchdog(const Watchdog&) = delete;
+  Watchdog& operator=(const Watchdog&) = delete;
+
+ private:
+  std::vector<std::byte> stack_ = std::vector<std::byte>(std::size_t{1} << 16);
+  stack_t earlier_stack_{};
+  timer_t timer_{};
+  bool has_timer_ = false;
+};
+
+class ContainmentScope {
+ public:
+  ContainmentScope() = default;
+  ~ContainmentScope() { innermost_containment = outer_; }
+  ContainmentScope(const ContainmentScope&) = delete;
+  ContainmentScope& operator=(const ContainmentScope&) = delete;
+
+ private:
+  Containment* outer_ = innermost_containment;
+};
+
+[[gnu::noinline]] bool returns(FunctionRef<void()> work, Containment& contained) {
+  const ContainmentScope scope;
+  if (sigsetjmp(contained.landing, 0) != 0) return false;
+  innermost_containment = &contained;
+  work();
+  return true;
+}
+
+}  // namespace
+
+std::optional<Failure> contain(FunctionRef<void()> work, const std::uint32_t& progress, double hang_seconds) {
+  thread_local const Watchdog watchdog;
+  Containment contained{.progress = &progress,
+                        .patience = static_cast<long>(hang_seconds * 1e9) / kWatchdogNanoseconds};
+  try {
+    if (returns(work, contained)) return std::nullopt;
+  } catch (const InputError&) {
+    throw;
+  } catch (const EnvironmentError&) {
+    throw;
+  } catch (const std::exception& error) {
+    return Failure{Failure::Kind::kException, std::string("threw ") + error.what()};
+  } catch (...) {
+    return Failure{Failure::Kind::kException, "threw a value that is no std::exception"};
+  }
+  if (contained.signal == 0) return Failure{Failure::Kind::kCheck, "failed a check " + contained.failed_check};
+  if (contained.signal == kWatchdogSignal) return Failure{Failure::Kind::kHang, "did not return"};
+  return Failure{Failure::Kind::kSignal, std::string("crashed with SIG") + sigabbrev_np(contained.signal)};
+}
+
+void leave_contained_code(std::string_view what, const char* file, int line) {
+  Containment* contained = innermost_containment;
+  if (contained == nullptr) return;
+  const std::string_view path = file;
+  contained->failed_check.append("at ").append(path.substr(path.rfind('/') + 1));
+  contained->failed_check.append(":").append(std::to_string(line)).append(": ").append(what);
+  siglongjmp(contained->landing, 1);
+}
+
+}  // namespace parley
