@@ -11,6 +11,7 @@
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/share_runs.hpp"
 #include "experiment/engines/summary.hpp"
+#include "net/world/replay.hpp"
 #include "protocols/core/random.hpp"
 #include "support/parallel.hpp"
 
@@ -22,6 +23,18 @@ namespace {
 constexpr std::uint32_t kLargestTraced = 64;  // processes
 constexpr std::uint64_t kMostSampleBytes = std::uint64_t{16} << 20;
 constexpr std::uint64_t kMostViolationBytes = std::uint64_t{1} << 30;
+
+// Invariants that the document names are checked at every step, others at a sample.
+bool samples_invariants(const Experiment& experiment) {
+  return !experiment.document.contains("properties");
+}
+
+// The first run is inspected closely, at a cost that does not depend on the number of processes.
+std::uint64_t inspections_of(const Experiment& experiment, const Runnable& runnable, bool is_first) {
+  constexpr std::uint64_t kFirstRunPairs = 1024;
+  if (!samples_invariants(experiment)) return ~std::uint64_t{0};
+  return is_first ? 1 + kFirstRunPairs / runnable.processes : 1;
+}
 
 sim::Options run_options(const Experiment& experiment, const Runnable& runnable, std::uint64_t seed,
                          const VerbOptions& verb) {
@@ -36,6 +49,9 @@ sim::Options run_options(const Experiment& experiment, const Runnable& runnable,
   options.max_ticks = experiment.max_ticks;
   options.warm_up_ticks = experiment.warm_up_ticks;
   options.stop = verb.stop;
+  options.inspections = inspections_of(experiment, runnable, seed == verb.seed);
+  // In a large instance the simulator's own work between two steps can look like a hang.
+  options.contains_failures = runnable.processes <= kLargestTraced;
   for (const faults::CrashFault& crash : experiment.faults.crashes) {
     sim::Crash planned{crash.process, crash.at_tick.count, {}};
     if (crash.restart_at_tick) planned.restart_at_tick = crash.restart_at_tick->count;
@@ -71,7 +87,7 @@ TracedRun traced_run(const Experiment& experiment, const Runnable& runnable, std
   options.record_trace = true;
   options.most_trace_bytes = most_bytes;
   sim::RunResult result = runnable.run(options);
-  TracedRun traced{*std::move(result.trace), result.ending != sim::Ending::kStopped};
+  TracedRun traced{*std::move(result.trace), result.ending != sim::Ending::kStopped || !result.failure.empty()};
   world::Trace& trace = traced.trace;
   trace.protocol = experiment.protocol;
   trace.engine = "simulate";
@@ -119,7 +135,7 @@ struct AllRuns {
 
 // Whether the runs are precise enough is asked at numbers of runs that depend on nothing but these numbers.
 AllRuns run_all(const Experiment& experiment, const Runnable& runnable, std::uint64_t runs, const VerbOptions& verb) {
-  AllRuns all{RunTally(experiment, runnable.properties), runs};
+  AllRuns all{RunTally(experiment, runnable.properties, runnable.invariants), runs};
   RunTally& tally = all.tally;
   std::uint64_t next_look = experiment.precision ? experiment.precision->least_runs : runs;
   while (tally.runs() < runs && !are_stopped(verb)) {
@@ -146,6 +162,11 @@ VerbResult make_runs(const Experiment& experiment, const VerbOptions& verb, cons
 
   VerbResult result = tally.result(all.planned, seconds);
   result.seed = verb.seed;
+  for (PropertyVerdict& verdict : result.verdicts) {
+    const std::optional<std::size_t> index = world::find_property(runnable.properties, verdict.property);
+    if (index && runnable.invariants.contains(*index) && samples_invariants(experiment))
+      verdict.note += ", at sampled steps";
+  }
   if (runnable.processes > kLargestTraced || (verb.ranks != nullptr && verb.ranks->rank() > 0)) return result;
   if (const auto& found = tally.violation()) {
     TracedRun run = traced_run(experiment, runnable, run_seed(verb.seed, found->run), verb, kMostViolationBytes);

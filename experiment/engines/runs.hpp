@@ -20,6 +20,7 @@ struct Runnable {
   std::uint32_t processes = 0;
   ProcessSet correct;
   std::function<sim::RunResult(const sim::Options&)> run;  // thread-safe
+  PropertySet invariants = {};
 };
 
 VerbResult make_runs(const Experiment& experiment, const VerbOptions& verb, const Runnable& runnable);

@@ -24,6 +24,19 @@ void get(T& value, std::string_view& bytes) {
   bytes.remove_prefix(sizeof value);
 }
 
+void put_text(const std::string& text, std::string& bytes) {
+  put(text.size(), bytes);
+  bytes += text;
+}
+
+std::string get_text(std::string_view& bytes) {
+  std::size_t length = 0;
+  get(length, bytes);
+  std::string text(bytes.substr(0, length));
+  bytes.remove_prefix(length);
+  return text;
+}
+
 template <class Run, class Each>
 void walk_run(Run& run, const Each& each) {
   each(run.ending);
@@ -39,10 +52,10 @@ void walk_run(Run& run, const Each& each) {
 
 void put_run(const sim::RunResult& run, std::string& bytes) {
   walk_run(run, [&bytes](const auto& member) { put(member, bytes); });
+  put_text(run.failure, bytes);
   put(run.measures.size(), bytes);
   for (const auto& [name, value] : run.measures) {
-    put(name.size(), bytes);
-    bytes += name;
+    put_text(name, bytes);
     put(value, bytes);
   }
 }
@@ -50,14 +63,12 @@ void put_run(const sim::RunResult& run, std::string& bytes) {
 sim::RunResult get_run(std::string_view& bytes) {
   sim::RunResult run;
   walk_run(run, [&bytes](auto& member) { get(member, bytes); });
+  run.failure = get_text(bytes);
   std::size_t measures = 0;
   get(measures, bytes);
   for (; measures > 0; --measures) {
-    std::size_t length = 0;
-    get(length, bytes);
     auto& [name, value] = run.measures.emplace_back();
-    name = bytes.substr(0, length);
-    bytes.remove_prefix(length);
+    name = get_text(bytes);
     get(value, bytes);
   }
   return run;

@@ -19,8 +19,9 @@ VerbResult simulate(const Experiment& experiment, const VerbOptions& verb) {
       simulator = hot->make_simulator(config.honest, config.plan);
   }
   if (!simulator) simulator = simulator_of<P>(config.honest, config.plan);
+  const ProtocolFacts& facts = facts_of<P>(config.honest);
   return make_runs(experiment, verb,
-                   {facts_of<P>(config.honest).properties, process_count(config), Running::correct(config), simulator});
+                   {facts.properties, process_count(config), Running::correct(config), simulator, facts.invariants()});
 }
 
 }  // namespace parley::cli

@@ -73,8 +73,8 @@ Interval Moments::interval() const {
   return interval;
 }
 
-RunTally::RunTally(const Experiment& experiment, std::span<const PropertyInfo> properties)
-    : experiment_(&experiment), properties_(properties), seen_(properties.size()) {}
+RunTally::RunTally(const Experiment& experiment, std::span<const PropertyInfo> properties, PropertySet invariants)
+    : experiment_(&experiment), properties_(properties), invariants_(invariants), seen_(properties.size()) {}
 
 void RunTally::add(const sim::RunResult& run) {
   const bool conclusive = is_conclusive(run);
@@ -87,8 +87,13 @@ void RunTally::add(const sim::RunResult& run) {
     if (!violated) continue;
     ++seen.violations;
     if (!seen.violated_in) seen.violated_in = runs_;
-    if (!violation_ && is_wanted(*experiment_, properties_[index].name))
-      violation_ = Violation{runs_, std::string(properties_[index].name)};
+    const bool is_invariant = invariants_.contains(index);
+    if ((!violation_ || (violation_->is_invariant && !is_invariant)) && is_wanted(*experiment_, properties_[index].name))
+      violation_ = Violation{runs_, std::string(properties_[index].name), is_invariant};
+  }
+  if (failure_.empty() && !run.failure.empty()) {
+    failure_ = fmt::format("in run {} a handler {}", runs_, run.failure);
+    if (!violation_) violation_ = Violation{runs_, std::string(kHandlersReturn.name)};
   }
   add_metrics(run);
   chain_ = combine(chain_, run.trace_hash);
@@ -200,6 +205,8 @@ VerbResult RunTally::result(std::uint64_t planned, double seconds) const {
     result.verdicts.push_back(judge(index, cut_runs_ > 0 || runs_ < planned));
     result.verdicts.back().seconds = seconds;
   }
+  if (!failure_.empty())
+    result.verdicts.push_back({std::string(kHandlersReturn.name), Verdict::kViolated, seconds, failure_});
   add_counters(seconds, result);
   add_broken_shares(result);
   result.facts["trace_hash"] = fmt::format("{:016x}{:016x}", chain_.high, chain_.low);

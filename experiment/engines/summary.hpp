@@ -43,17 +43,19 @@ class Moments {
 class RunTally {
  public:
   // `experiment` and `properties` must outlive the tally.
-  RunTally(const Experiment& experiment, std::span<const PropertyInfo> properties);
+  RunTally(const Experiment& experiment, std::span<const PropertyInfo> properties, PropertySet invariants = {});
 
   // The next run: in order of their numbers, without a gap.
   void add(const sim::RunResult& run);
 
   std::uint64_t runs() const { return runs_; }
 
-  // The first run, and of it the first property asked for, that is violated.
+  // The first run, and of it the first property asked for, that is violated. A broken invariant gives way to a later
+  // run that shows the harm.
   struct Violation {
     std::uint64_t run = 0;
     std::string property;
+    bool is_invariant = false;
   };
   const std::optional<Violation>& violation() const { return violation_; }
 
@@ -79,6 +81,8 @@ class RunTally {
 
   const Experiment* experiment_;
   std::span<const PropertyInfo> properties_;
+  PropertySet invariants_;
+  std::string failure_;  // the first of a handler
   std::vector<Seen> seen_;
   std::optional<Violation> violation_;
   // Without warm-up. What one run does on average is of whole runs: a cut one would lower it.

@@ -7,6 +7,7 @@
 
 #include "checker/campaign/campaign.hpp"
 #include "net/sim/simulation.hpp"
+#include "support/contain.hpp"
 
 namespace parley::cli {
 
@@ -20,7 +21,14 @@ struct HotLoops {
 template <Process P>
 Simulator simulator_of(const typename P::Config& config, const faults::FaultPlan& plan) {
   return [mixed = std::make_shared<faults::MixedConfig<P>>(config, plan)](const sim::Options& options) {
-    return sim::Simulation<faults::Mixed<P>>(*mixed, options).run();
+    auto simulation = std::make_unique<sim::Simulation<faults::Mixed<P>>>(*mixed, options);
+    if (!options.contains_failures) return simulation->run();
+    sim::RunResult result;
+    if (const auto failure = contain([&] { result = simulation->run(); }, simulation->progress())) {
+      result = simulation->failed(failure->text);
+      discard(simulation, *failure);
+    }
+    return result;
   };
 }
 

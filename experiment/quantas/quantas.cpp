@@ -6,6 +6,7 @@
 #include <set>
 
 #include "experiment/engines/instance.hpp"
+#include "experiment/modules/module.hpp"
 #include "experiment/modules/protocol_entry.hpp"
 #include "experiment/quantas/quantas_ledger.hpp"
 #include "experiment/quantas/quantas_network.hpp"
@@ -131,8 +132,9 @@ std::string without_peer(const std::string& type) {
 std::vector<std::string> safety_of(Experiment experiment) {
   const ProtocolEntry& protocol = find_protocol(experiment);
   protocol.validate(experiment);  // leaves the properties that this instance promises
+  const ProtocolFacts& facts = loaded_module(experiment.protocol).table->facts;
   std::vector<std::string> names;
-  for (const PropertyInfo& property : protocol.properties)
+  for (const PropertyInfo& property : protocol.properties.first(facts.first_invariant))
     if (property.kind == PropertyKind::kAlways && is_wanted(experiment, property.name))
       names.emplace_back(property.name);
   return names;

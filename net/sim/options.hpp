@@ -189,6 +189,10 @@ struct Options {
   std::uint64_t most_trace_bytes = ~std::uint64_t{0};
   const std::atomic<bool>* stop = nullptr;  // polled now and then; the run ends unfinished
 
+  // How often invariants are checked while the number of steps doubles, roughly; 0: never. They do not end a run.
+  std::uint64_t inspections = 0;
+  bool contains_failures = false;  // a handler's failure is a result (support/contain.hpp); only in cli::Simulator
+
   // When what is due to `process` at `tick` happens.
   std::uint64_t awake_at(ProcessId process, std::uint64_t tick) const {
     for (bool moved = !pauses.empty(); moved;) {

@@ -57,16 +57,17 @@ constexpr Counters operator-(const Counters& a, const Counters& b) {
 
 struct RunResult {
   Ending ending = Ending::kQuiet;
-  Counters counters;                                     // of the whole run
-  Counters warm_up;                                      // of the part before Options::warm_up_ticks
-  std::vector<std::pair<std::string, double>> measures;  // what the monitor measures, by name
-  PropertySet broken;
-  PropertySet witnessed;
-  PropertySet unfulfilled;
-  Hash128 trace_hash;           // of every step and of all final states
-  Hash128 state_hash;           // as World::state_hash
+  Counters counters = {};                                // of the whole run
+  Counters warm_up = {};                                 // of the part before Options::warm_up_ticks
+  std::vector<std::pair<std::string, double>> measures = {};  // what the monitor measures
+  PropertySet broken = {};
+  PropertySet witnessed = {};
+  PropertySet unfulfilled = {};
+  Hash128 trace_hash = {};      // of every step and of all final states
+  Hash128 state_hash = {};      // as World::state_hash
   std::uint64_t next_draw = 0;  // the network generator's next value: equal only if all draws before were
-  std::optional<world::Trace> trace;
+  std::optional<world::Trace> trace = {};
+  std::string failure = {};  // of a handler, which ended the run
 };
 
 // Whether a run may never fall quiet. A wrapper may use timers of its own around a protocol that has none, and falls

@@ -25,8 +25,7 @@
 #include "net/sim/processors.hpp"
 #include "net/sim/queue.hpp"
 #include "net/sim/run_result.hpp"
-#include "net/world/step.hpp"
-#include "net/world/trace.hpp"
+#include "net/sim/step_watch.hpp"
 
 namespace parley::sim {
 
@@ -50,8 +49,8 @@ class Simulation {
         links_(options_.network, process_count(config), network_rng_),
         common_delay_(options.network.duplication <= 0 && options.pauses.empty() ? links_.common_delay() : 0),
         attendance_(options_, Rng::stream(options.seed, 2)),
-        is_warm_(options.warm_up_ticks == 0) {
-    if (options.record_trace) trace_.emplace();
+        is_warm_(options.warm_up_ticks == 0),
+        watch_(config, options_) {
     if (options.crypto) stepper_.set_signing_key(processors_.emplace(*options.crypto, locals_.size()).key());
     if (options.network.receive_cap) backlog_.emplace(*options.network.receive_cap);
   }
@@ -71,6 +70,13 @@ class Simulation {
     return result(ending);
   }
 
+  // In place of the result of a run that a handler's failure has ended.
+  RunResult failed(const std::string& what) {
+    watch_.note_failure(queue_.now(), choices_, what);
+    return {.ending = Ending::kStopped, .counters = counters_, .trace = watch_.take_trace(), .failure = what};
+  }
+  const std::uint32_t& progress() const { return progress_; }
+
   const world::LocalState<P>& local(ProcessId id) const { return locals_[id.value]; }
   const typename P::Problem& monitor() const { return monitor_; }
 
@@ -86,7 +92,7 @@ class Simulation {
 
   bool ended(Ending& ending) const {
     if ((monitor_.broken().bits & options_.judged.bits) != 0) return ending = Ending::kViolation, true;
-    if (options_.is_stopped() || trace_bytes_ >= options_.most_trace_bytes) return ending = Ending::kStopped, true;
+    if (options_.is_stopped() || watch_.is_full()) return ending = Ending::kStopped, true;
     const ProtocolFacts& facts = facts_of<P>(stepper_.config());
     if (!facts.has_timers || !attendance_.settled() || !fulfilled(monitor_, facts.properties)) return false;
     return ending = Ending::kFulfilled, true;
@@ -178,19 +184,21 @@ class Simulation {
       return;
     }
     ++counters_.delivered;
+    if (is_watched()) begin({world::EventKind::kDeliver, to, payload.key, payload.message, {}, {}});
     stepper_.deliver(to, local, payload.key.from, payload.message, choices_, [&](auto& effects) {
-      finish_step(world::EventKind::kDeliver, to, payload.key, effects, nullptr, &payload.message);
+      finish_step(world::EventKind::kDeliver, to, payload.key, effects, &payload.message);
     });
   }
 
   void start(ProcessId self, world::EventKind kind) {
-    finish_step(kind, self, {}, stepper_.start(self, locals_[self.value], choices_), nullptr, nullptr);
+    if (is_watched()) begin({kind, self, {}, {}, {}, {}});
+    finish_step(kind, self, {}, stepper_.start(self, locals_[self.value], choices_), nullptr);
   }
 
   void fire(ProcessId self, const Timer& timer) {
     ++counters_.alarms;
-    finish_step(world::EventKind::kTimer, self, {}, stepper_.fire(self, locals_[self.value], timer, choices_), &timer,
-                nullptr);
+    if (is_watched()) begin({world::EventKind::kTimer, self, {}, {}, timer, {}});
+    finish_step(world::EventKind::kTimer, self, {}, stepper_.fire(self, locals_[self.value], timer, choices_), nullptr);
   }
 
   void come_or_go(const Agenda::Plan& plan) {
@@ -198,36 +206,29 @@ class Simulation {
     if (local.up != (plan.kind == Agenda::Kind::kCrash)) return;
     if (plan.kind == Agenda::Kind::kJoin) return start(plan.process, world::EventKind::kStart);
     if (plan.kind == Agenda::Kind::kRestart) return start(plan.process, world::EventKind::kRestart);
+    if (is_watched()) begin({world::EventKind::kCrash, plan.process, {}, {}, {}, {}});
     world::Stepper<P>::crash(local);
     if constexpr (kHasTimers) alarms_.cancel_all(plan.process);
-    finish_step(world::EventKind::kCrash, plan.process, {}, no_effects_, nullptr, nullptr);
+    finish_step(world::EventKind::kCrash, plan.process, {}, no_effects_, nullptr);
   }
+
+  bool is_watched() const { return __builtin_expect(watch_.is_due(counters_.steps), false); }
+  void begin(const world::Event<P>& event) { watch_.before(counters_.steps, event, locals_[event.process.value]); }
 
   // The one step boundary: trace, hash, then the effects in order.
   template <class Q>
   void finish_step(world::EventKind kind, ProcessId self, world::MessageKey key, Effects<Q>& effects,
-                   const Timer* timer, const Message* message) {
-    ++counters_.steps;
+                   const Message* message) {
+    if (is_watched()) watch_.after(counters_.steps, queue_.now(), choices_, locals_, effects, sequences_[self.value]);
+    progress_ = static_cast<std::uint32_t>(++counters_.steps);
     step_hash_ = hash_detail::mix(step_hash_, (queue_.now() << 8) ^ static_cast<std::uint64_t>(kind),
                                   0xa0761d6478bd642f ^ self.value);
     step_hash_ = hash_detail::mix(step_hash_, (std::uint64_t{key.from.value} << 32) | key.sequence, 0xe7037ed1a0b428db);
-    if (trace_) record(kind, self, key, effects, timer, message);
     if (may_hold_) {
       const std::uint64_t awake = options_.awake_at(self, queue_.now());  // later only for one that starts paused
       held_ = awake - queue_.now() + (processors_ ? processors_->finish(self, awake, message) : 0);
     }
     for (Effect<Q>& effect : effects) release<Q>(self, effect);
-  }
-
-  template <class Q>
-  void record(world::EventKind kind, ProcessId self, world::MessageKey key, const Effects<Q>& effects,
-              const Timer* timer, const Message* message) {
-    world::Event<P> event{kind, self, key, {}, {}, choices_.taken()};
-    if (timer != nullptr) event.timer = *timer;
-    if (message != nullptr) event.message = *message;
-    trace_->steps.push_back(
-        world::describe_step<P>(queue_.now(), event, locals_[self.value], effects, sequences_[self.value]));
-    trace_bytes_ += world::bytes_of(trace_->steps.back());
   }
 
   // Takes the messages out of the effect.
@@ -349,10 +350,10 @@ class Simulation {
     result.warm_up.ticks = std::min(options_.warm_up_ticks, counters_.ticks);
     if constexpr (requires { monitor_.measures(); })
       for (const auto& [name, value] : monitor_.measures()) result.measures.emplace_back(name, value);
-    result.broken = monitor_.broken();
+    result.broken = monitor_.broken() | watch_.finish(locals_);
     result.witnessed = monitor_.witnessed();
     result.unfulfilled = monitor_.unfulfilled();
-    result.trace = std::move(trace_);
+    result.trace = watch_.take_trace();
     if (ending == Ending::kStopped) return result;  // the hashes are those of whole runs
     result.state_hash = hash128(monitor_);
     for (const world::LocalState<P>& local : locals_)
@@ -392,8 +393,8 @@ class Simulation {
   Counters warm_up_;
   bool is_warm_;
   std::uint64_t step_hash_ = hash_detail::kSeedLow;
-  std::optional<world::Trace> trace_;
-  std::uint64_t trace_bytes_ = 0;
+  std::uint32_t progress_ = 0;
+  StepWatch<P> watch_;
 };
 
 }  // namespace parley::sim

@@ -1,0 +1,88 @@
+// What looks at single steps of a simulation: the trace, and the protocol's invariants. Most steps skip both.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <utility>
+
+#include "net/sim/options.hpp"
+#include "net/world/invariant_watch.hpp"
+#include "net/world/trace.hpp"
+
+namespace parley::sim {
+
+template <Process P>
+class StepWatch {
+ public:
+  // Both arguments must outlive this object.
+  StepWatch(const typename P::Config& config, const Options& options)
+      : config_(config),
+        options_(options),
+        invariants_(config, options.inspections == 0 ? PropertySet{} : options.judged) {
+    if (options.record_trace) trace_.emplace();
+    plan_after(0);
+  }
+
+  // Whether before() and after() must be called for the step that follows `steps` others.
+  bool is_due(std::uint64_t steps) const { return steps >= next_due_; }
+
+  void before(std::uint64_t steps, const world::Event<P>& event, const world::LocalState<P>& local) {
+    const bool is_handled = event.kind == world::EventKind::kDeliver || event.kind == world::EventKind::kTimer;
+    if (is_handled && steps >= next_inspection_) invariants_.before(local);
+    event_ = event;
+  }
+
+  template <class Q>
+  void after(std::uint64_t steps, std::uint64_t tick, const Choices& choices,
+             std::span<const world::LocalState<P>> locals, const Effects<Q>& effects, std::uint32_t first_sequence) {
+    if (trace_) {
+      event_.choices = choices.taken();
+      trace_->steps.push_back(
+          world::describe_step<P>(tick, event_, locals[event_.process.value], effects, first_sequence));
+      trace_bytes_ += world::bytes_of(trace_->steps.back());
+    }
+    if (steps < next_inspection_) return;
+    invariants_.inspect(event_.process, locals, options_.correct);
+    plan_after(steps + 1);
+  }
+
+  // Inspects a few final states, each against all others, and returns what any inspection found broken.
+  PropertySet finish(std::span<const world::LocalState<P>> locals) {
+    constexpr std::uint32_t kFinalStates = 4;
+    for (std::uint32_t id = 0; id < std::min<std::size_t>(locals.size(), kFinalStates); ++id)
+      invariants_.inspect(ProcessId{id}, locals, options_.correct);
+    return invariants_.broken();
+  }
+
+  bool is_full() const { return trace_bytes_ >= options_.most_trace_bytes; }
+  std::optional<world::Trace> take_trace() { return std::move(trace_); }
+
+  // Ends the trace with the step that was begun last. Its process may be damaged, so it is not read.
+  void note_failure(std::uint64_t tick, const Choices& choices, const std::string& what) {
+    if (!trace_) return;
+    event_.choices = choices.taken();
+    trace_->failure = world::describe_failure<P>(tick, event_, world::unstarted<P>(config_), what);
+  }
+
+ private:
+  // An inspection costs as much as the states are large, and they grow with the run, so the gaps grow too.
+  void plan_after(std::uint64_t steps) {
+    constexpr std::uint64_t kNever = ~std::uint64_t{0};
+    constexpr std::uint64_t kFirstGap = 64;
+    next_inspection_ = invariants_.is_idle() ? kNever : steps + (steps + kFirstGap) / options_.inspections;
+    next_due_ = trace_ ? 0 : next_inspection_;
+  }
+
+  const typename P::Config& config_;
+  const Options& options_;
+  std::uint64_t next_due_ = 0;
+  std::uint64_t next_inspection_ = 0;
+  world::InvariantWatch<P> invariants_;
+  world::Event<P> event_;
+  std::optional<world::Trace> trace_;
+  std::uint64_t trace_bytes_ = 0;
+};
+
+}  // namespace parley::sim
