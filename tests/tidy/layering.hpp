@@ -25,7 +25,7 @@ inline const std::vector<Part>& parts() {
       {"protocols/crypto", {"protocols/core", "gpu"}},
       {"protocols/", {"protocols/core"}},
       {"models", {"protocols"}},
-      {"checker/campaign", {"protocols/core", "faults", "net/world", "net/sim"}},
+      {"checker/campaign", {"protocols/core", "faults", "net/world", "net/sim", "checker/explore/peers.hpp"}},
       {"faults", {"protocols/core"}},
       {"net/world", {"protocols/core", "faults"}},
       {"net/sim", {"protocols/core", "faults", "net/world"}},

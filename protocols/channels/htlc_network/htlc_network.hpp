@@ -215,6 +215,12 @@ struct NoForwarding {
   void rewrite(const Config& config, const State& state, Effects<Protocol>& effects, Context<Protocol>& context) const;
 };
 
+bool ledgers_are_funded(const Config&, const State&);
+bool forwarding_is_covered(const Config&, ProcessId self, const State&);
+bool amounts_agree(const Config&, const State&, const State&);
+bool ends_agree(const Config&, const State&, const State&);
+bool epochs_advance(const Config&, const State& before, const State& after);
+
 struct Protocol {
   using Config = htlc_network::Config;
   using State = htlc_network::State;
@@ -228,6 +234,20 @@ struct Protocol {
 
   static constexpr std::string_view kName = "htlc_network";
   static constexpr std::string_view kNoModel = channels::kNoModel;
+  static constexpr std::array kInvariants{
+      each_process<&ledgers_are_funded>("funded_ledgers", "a channel's state holds its deposits, signed by both ends"),
+      each_process<&forwarding_is_covered>("covered_forwarding",
+                                           "a forwarded lock expires first, and only its payee's receipt counts"),
+      each_pair<&amounts_agree>("end_to_end_amount", "a payment has the same amount at every hop"),
+      each_pair<&ends_agree>("ends_agree", "the ends of a channel are at most one agreed change apart"),
+      each_step<&epochs_advance>("monotonic", "a channel changes by one epoch at a time, and not once it is closed")};
+  static constexpr std::array kRanges{between("n", 3, 8),
+                                      between("attachments", 1, 2),
+                                      between("payments", 1, 4),
+                                      among("amount", "[1, 2, 5, 10]"),
+                                      between("retries", 0, 2),
+                                      between("margin", 1, 3),
+                                      between("lifetime", 4, 12)};
 
   static State initial(const Config& config, ProcessId self, const Durable& durable);
   static void on_start(const Config& config, State& state, Context<Protocol>& context);

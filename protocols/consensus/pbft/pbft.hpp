@@ -17,6 +17,7 @@
 #include "protocols/consensus/byzantine_client.hpp"
 #include "protocols/consensus/digest.hpp"
 #include "protocols/consensus/pbft/attacks.hpp"
+#include "protocols/consensus/pbft/invariants.hpp"
 #include "protocols/consensus/raft/state_machine.hpp"
 #include "protocols/core/problems/replicated_log.hpp"
 #include "protocols/core/process.hpp"
@@ -274,6 +275,8 @@ struct Protocol {
                               ForgeOpening, Usurper>;
 
   static constexpr std::string_view kName = "pbft";
+  static constexpr auto kInvariants = kStateInvariants;
+  static constexpr auto kRanges = kSafeRanges;
 
   static State initial(const Config& config, ProcessId self, const Durable& durable);
   static void on_start(const Config& config, State& state, Context<Protocol>& context);

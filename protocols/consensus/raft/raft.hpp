@@ -14,6 +14,7 @@
 #include <string_view>
 #include <variant>
 
+#include "protocols/consensus/raft/invariants.hpp"
 #include "protocols/consensus/raft/log.hpp"
 #include "protocols/consensus/raft/state_machine.hpp"
 #include "protocols/consensus/register_settings.hpp"
@@ -207,6 +208,8 @@ struct Protocol {
   using Problem = problems::ReplicatedLog;
 
   static constexpr std::string_view kName = "raft";
+  static constexpr auto kInvariants = kStateInvariants;
+  static constexpr auto kRanges = kSafeRanges;
   static constexpr bool kStandsLiars = false;
 
   static State initial(const Config& config, ProcessId self, const Durable& durable);
