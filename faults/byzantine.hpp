@@ -84,6 +84,7 @@ class ByzantineStep {
   void receive(ProcessId from, const typename P::Message& message) {
     if (silent() || !shown(from, message)) return leave_from(0);
     remember(message);
+    mislead(from, message);
     for (std::uint8_t face = 0; face <= state_.second.size(); ++face) {
       if (!hears(face, from)) continue;
       run_face(face, [&](const typename P::Config& config, typename P::State& state, Context<P>& context) {
@@ -137,6 +138,21 @@ class ByzantineStep {
       if (!passes) return false;
     }
     return true;
+  }
+
+  // The lie seems to come from a server: handlers may trust a client such as a chain, but must expect any server to
+  // lie.
+  void mislead(ProcessId from, const typename P::Message& message) {
+    const ProcessId source = from.value < scene_.n ? from : ProcessId{(scene_.self.value + 1) % scene_.n};
+    for (std::size_t index = 0; index < state_.layers.size(); ++index) {
+      const auto* craft = std::get_if<Craft>(&role_.fault.strategies[index]);
+      const auto lie =
+          craft == nullptr ? std::nullopt : craft->template mislead<P>(scene_, state_.layers[index], message);
+      if (!lie) continue;
+      run_face(0, [&](const typename P::Config& config, typename P::State& state, Context<P>& context) {
+        P::on_message(config, state, source, *lie, context);
+      });
+    }
   }
 
   // Visits the protocol's own attacks, each with the layer that is its memory.

@@ -58,6 +58,7 @@ struct Writer {
     object["changes"] = craft.changes;
     object["probability"] = probability(craft.probability);
     object["extra"] = probability(craft.extra);
+    if (craft.inward.permille != 0) object["inward"] = probability(craft.inward);
     if (craft.habit != 0) object["habit"] = craft.habit;
     add_list(object, "messages", craft.messages);
   }

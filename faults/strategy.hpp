@@ -5,6 +5,7 @@
 // A strategy is a walkable aggregate of parameters with `kName` and those of these hooks that it needs:
 //   silences(layer) -> bool                     before each step; once true the process does nothing more, for ever
 //   receive(scene, layer, from, message) -> bool   whether the process is shown the message
+//   mislead(scene, layer, message) -> optional<Message>   what the process is shown before that message
 //   send(scene, layer, outbox)                  rewrites what the step sends
 //   hears(layer, face, from) -> bool            whether that copy of a two-faced process is shown what `from` says
 //   cut(layer, effects)                         takes away from what a handler wants done, before anything is

@@ -1,7 +1,10 @@
 #include "faults/value_editor.hpp"
 
+#include <boost/unordered/unordered_flat_map.hpp>
+
 #include "protocols/core/mutate.hpp"
 #include "protocols/core/reflect/access.hpp"
+#include "protocols/core/scratch.hpp"
 
 namespace parley::faults {
 namespace {
@@ -35,10 +38,23 @@ void for_each_named(reflect::BasicRef<Void> value, std::string_view field, const
 
 using Donors = InlineVector<ConstRef, 16>;
 
+// Whether a value of type `outer` can hold one of type `inner`. Types are static, so the answers are kept.
+bool can_hold(const Type* outer, const Type* inner) {
+  using Answers = boost::unordered_flat_map<std::pair<const Type*, const Type*>, bool>;
+  const auto [answer, is_new] = thread_scratch<Answers>().try_emplace({outer, inner});
+  if (!is_new) return answer->second;
+  std::vector<const Type*> reached{outer};
+  for (std::size_t next = 0; next < reached.size(); ++next)
+    for (const Type* part : reached[next]->parts)
+      if (std::ranges::count(reached, part) == 0) reached.push_back(part);
+  return answer->second = std::ranges::count(reached, inner) > 0;
+}
+
 void collect_donors(ConstRef value, std::string_view field, const Type* type, std::string_view wanted, Donors& found) {
   if (value.type == type && (wanted.empty() || wanted == field)) found.push_back(value);
   for_each_named(value, field, [&](ConstRef part, std::string_view name) {
-    if (part.type == type || !part.type->is_leaf()) collect_donors(part, name, type, wanted, found);
+    if (part.type == type || (!part.type->is_leaf() && can_hold(part.type, type)))
+      collect_donors(part, name, type, wanted, found);
   });
 }
 

@@ -1,5 +1,5 @@
-// Builds and changes values of any described type as a Dolev-Yao adversary can (Dolev and Yao, "On the security of
-// public key protocols", 1983): from the parts of the messages it knows, and with the keys of the faulty processes.
+// Builds and changes values of any described type as a Dolev-Yao adversary can: from the parts of the messages it
+// knows, and with the keys of the faulty processes.
 //
 // It cannot forge. A signed value is either copied whole from a known message, or passes through sign(), which names a
 // faulty signer. Traces record only the seed of an edit, so the order of the draws is part of their format.

@@ -116,6 +116,7 @@ struct SpecDrawer {
     craft.probability = craft.messages.empty() ? Chance{kPermille[rng.below(kPermille.size())]} : draw_chance(rng);
     craft.habit = !craft.messages.empty() && rng.below(3) == 0 ? 1 + below32(rng, 1U << 30) : 0;
     if (craft.habit != 0) craft.extra = {0};
+    craft.inward = {craft.habit == 0 && coin(rng) ? kPermille[1 + rng.below(3)] : 0};
   }
   void operator()(Censor& censor) const {
     const std::uint32_t first = space.processes > space.n && rng.below(4) != 0 ? space.n : 0;

@@ -20,6 +20,7 @@ struct Craft {
   std::uint32_t changes = 2;               // to one message, at most
   Chance probability{250};                 // that a message is edited
   Chance extra{100};                       // that a step sends one more
+  Chance inward{0};                        // that its own handlers first get an edited copy of what arrives
   std::uint32_t habit = 0;                 // not 0: the seed of every edit, so that the same lie is kept up
   std::vector<std::string> messages = {};  // kinds that are edited and added
 
@@ -27,6 +28,17 @@ struct Craft {
   bool receive(const Scene&, Layer<P>& layer, ProcessId, const typename P::Message& message) const {
     keep(layer, message);
     return true;
+  }
+
+  // The handlers then build on the lie: they compute the digests and certificates that an edit cannot.
+  template <class P>
+  std::optional<typename P::Message> mislead(const Scene& scene, const Layer<P>& layer,
+                                             const typename P::Message& message) const {
+    if (!inward.happens(scene.choices)) return std::nullopt;
+    std::optional<typename P::Message> lie = message;
+    ProcessSet nobody;
+    edit_message(*this, scene, known(layer), reflect::ref(*lie), nobody);
+    return lie;
   }
 
   template <class P>
