@@ -55,6 +55,7 @@ void watch(const Step& step);    // arms or cancels ViewTimeout by whether somet
 void rewatch(const Step& step);  // the same from now on: progress was made
 void stop_watching(const Step& step);
 void on_view_timeout(const Step& step);
+void on_request_overdue(const Step& step, const RequestOverdue& overdue);
 void on_status_due(const Step& step);
 void report_status(const Step& step);
 void on_status(const Step& step, ProcessId from, const Status& status);

@@ -23,9 +23,22 @@ bool waits(const Step& step) {
 // "This period should be long enough": it doubles with every view left in vain. Doubling ends somewhere, so that what
 // was learnt in bad times does not outlast them for long: no more than 16 times `request_ticks`, which the time that a
 // request takes must stay below.
+constexpr std::uint32_t kDoublings = 4;
 Ticks patience(const Step& step) {
-  constexpr std::uint32_t kDoublings = 4;
   return {step.config.request_ticks << std::min(step.replica.attempts, kDoublings)};
+}
+
+// ViewTimeout starts anew with every execution, so it misses a client that starves while others are served. A busy
+// replica therefore also times one pending request in each status period. The primary allows half as long, to serve it
+// before the backups give up.
+void time_one_request(const Step& step) {
+  constexpr Sequence kBusy = 64;
+  const Replica& replica = step.replica;
+  if (!replica.active || replica.executed < kBusy || replica.pending.empty()) return;
+  const auto drawn = static_cast<std::ptrdiff_t>(hash64(replica.executed) % replica.pending.size());
+  const auto& [client, request] = *std::next(replica.pending.begin(), drawn);
+  step.context.set_timer(RequestOverdue{replica.view, replica.executed, client, request.statement().request},
+                         Ticks{step.config.request_ticks << (kDoublings - (is_primary(step) ? 1 : 0))});
 }
 
 void send_view(const Step& step, ProcessId to) {
@@ -96,6 +109,15 @@ void on_view_timeout(const Step& step) {
   if (waits(step)) leave_for(step, step.replica.view + 1);
 }
 
+void on_request_overdue(const Step& step, const RequestOverdue& overdue) {
+  Replica& replica = step.replica;
+  const auto pending = replica.pending.find(overdue.client);
+  if (!replica.active || replica.view != overdue.view || pending == replica.pending.end()) return;
+  if (pending->second.statement().request != overdue.request) return;
+  if (!is_primary(step)) return leave_for(step, replica.view + 1);
+  replica.overdue = overdue.client;
+}
+
 void report_status(const Step& step) {
   step.context.broadcast(Status{step.replica.view, step.replica.active, step.replica.executed, step.replica.stable});
 }
@@ -103,6 +125,7 @@ void report_status(const Step& step) {
 void on_status_due(const Step& step) {
   step.context.set_timer(StatusDue{}, Ticks{step.config.status_ticks});
   report_status(step);
+  time_one_request(step);
 }
 
 void on_status(const Step& step, ProcessId from, const Status& status) {

@@ -30,12 +30,14 @@ ProcessSet clients_under_way(const Replica& replica) {
 
 // What waits for a number, as much as may have one.
 Requests next_requests(const Step& step) {
-  const ProcessSet under_way = clients_under_way(step.replica);
+  ProcessSet under_way = clients_under_way(step.replica);
   Requests next;
   const auto take = [&](const auto& pending) {
-    if (next.size() < step.config.batch_requests && !under_way.contains(pending.first)) next.push_back(pending.second);
+    if (next.size() < step.config.batch_requests && under_way.insert(pending.first)) next.push_back(pending.second);
   };
   const auto& pending = step.replica.pending;
+  if (const auto overdue = std::exchange(step.replica.overdue, {}); overdue && pending.contains(*overdue))
+    take(*pending.find(*overdue));
   if (step.config.last_client_first) {
     std::for_each(pending.rbegin(), pending.rend(), take);
   } else {

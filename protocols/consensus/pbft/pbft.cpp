@@ -179,6 +179,7 @@ void Protocol::on_timer(const Config& config, State& state, const Timer& timer, 
   const Step step{config, std::get<Replica>(state.part), context};
   if (std::holds_alternative<ViewTimeout>(timer)) on_view_timeout(step);
   if (std::holds_alternative<StatusDue>(timer)) on_status_due(step);
+  if (const auto* overdue = std::get_if<RequestOverdue>(&timer)) on_request_overdue(step, *overdue);
 }
 
 std::vector<Gauge> Protocol::gauges(const State& state) {

@@ -166,6 +166,13 @@ struct StateTransfer {
 // The request was not executed in time, or the view was not opened in time.
 struct ViewTimeout {};
 struct StatusDue {};
+// That request was pending a long time ago, when the replica had executed so much in that view.
+struct RequestOverdue {
+  View view = 0;
+  Sequence executed = 0;
+  ProcessId client;
+  std::uint32_t request = 0;
+};
 
 // --- what survives a crash ---
 
@@ -239,6 +246,7 @@ struct Replica {
   bool active = true;          // false: it has left for `view`, which is not open yet
   bool timing = false;         // ViewTimeout is armed
   std::uint32_t attempts = 0;  // views left since something was executed
+  Added<ProcessId> overdue;    // the client whose request a primary orders next
   Sequence stable = 0;
   Sequence executed = 0;
   Sequence next = 1;  // the primary's next number
@@ -268,7 +276,7 @@ struct Protocol {
   using Record = pbft::Record;
   using Message = std::variant<ClientRequest, PrePrepare, Prepare, Commit, Reply, Checkpoint, ViewChange, NewView,
                                Status, Executed, StateTransfer>;
-  using Timer = std::variant<ViewTimeout, StatusDue, RetryDue, consensus::AskDue>;
+  using Timer = std::variant<ViewTimeout, StatusDue, RetryDue, consensus::AskDue, RequestOverdue>;
   using Output = problems::ReplicatedLogOutput;
   using Problem = problems::ReplicatedLog;
   using Attack = std::variant<EquivocatingPrimary, SilentPrimary, WithholdPrepares, OmitCertificates, ForgeCertificates,
