@@ -165,6 +165,8 @@ struct TwoSets {
   void rewrite(const Config& config, const State& state, Effects<Protocol>& effects, Context<Protocol>& context) const;
 };
 
+bool masks_hide_input(const Config&, const State&);
+
 struct Protocol {
   using Config = masked_sum::Config;
   using State = masked_sum::State;
@@ -178,6 +180,8 @@ struct Protocol {
   using Attack = std::variant<TwoSets>;
 
   static constexpr std::string_view kName = "masked_sum";
+  static constexpr std::array kInvariants{each_process<&masks_hide_input>(
+      "secrecy", "a user masks its input with enough peers, all with different keys, and reveals only for enough")};
   static constexpr std::string_view kNoModel = no_model::kOfSums;
 
   static State initial(const Config& config, ProcessId self, const Durable& durable);

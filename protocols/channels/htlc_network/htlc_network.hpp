@@ -241,12 +241,9 @@ struct Protocol {
       each_pair<&amounts_agree>("end_to_end_amount", "a payment has the same amount at every hop"),
       each_pair<&ends_agree>("ends_agree", "the ends of a channel are at most one agreed change apart"),
       each_step<&epochs_advance>("monotonic", "a channel changes by one epoch at a time, and not once it is closed")};
-  static constexpr std::array kRanges{between("n", 3, 8),
-                                      between("attachments", 1, 2),
-                                      between("payments", 1, 4),
-                                      among("amount", "[1, 2, 5, 10]"),
-                                      between("retries", 0, 2),
-                                      between("margin", 1, 3),
+  static constexpr std::array kRanges{between("n", 3, 8),        between("attachments", 1, 2),
+                                      between("payments", 1, 4), among("amount", "[1, 2, 5, 10]"),
+                                      between("retries", 0, 2),  between("margin", 1, 3),
                                       between("lifetime", 4, 12)};
 
   static State initial(const Config& config, ProcessId self, const Durable& durable);

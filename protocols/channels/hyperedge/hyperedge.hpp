@@ -139,6 +139,10 @@ struct RobbedRoot {
   void rewrite(const Config& config, const State& state, Effects<Protocol>& effects, Context<Protocol>& context) const;
 };
 
+bool root_is_funded(const Config&, const State&);
+bool roots_agree(const Config&, const State&, const State&);
+bool vouches_once(const Config&, const State& before, const State& after);
+
 struct Protocol {
   using Config = hyperedge::Config;
   using State = hyperedge::State;
@@ -151,6 +155,12 @@ struct Protocol {
   using Attack = std::variant<OldRoot, RobbedRoot>;
 
   static constexpr std::string_view kName = "hyperedge";
+  static constexpr std::array kInvariants{
+      each_process<&root_is_funded>("funded_root", "a party's root holds all deposits, and a quorum signed it"),
+      each_pair<&roots_agree>("root_agreement", "an epoch has one certified root"),
+      each_step<&vouches_once>("monotonic", "a party signs one root in an epoch, and epochs never fall")};
+  static constexpr std::array kRanges{between("payments", 1, 4), among("amount", "[1, 2, 5, 10]"),
+                                      among("has_leader", "[false, false, true]")};
   static constexpr std::string_view kNoModel = channels::kNoModel;
 
   static State initial(const Config& config, ProcessId self, const Durable& durable);

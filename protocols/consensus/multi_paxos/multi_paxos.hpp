@@ -153,6 +153,11 @@ struct State {
   std::variant<Server, Client> part;
 };
 
+bool promises_are_durable(const Config&, ProcessId, const State&, const Durable&);
+bool ballots_agree(const Config&, const State&, const State&);
+bool counted_votes_exist(const Config&, std::span<const State* const>);
+bool promises_bind(const Config&, const State& before, const State& after);
+
 struct Protocol {
   using Config = multi_paxos::Config;
   using State = multi_paxos::State;
@@ -165,6 +170,14 @@ struct Protocol {
   using Problem = problems::ReplicatedLog;
 
   static constexpr std::string_view kName = "multi_paxos";
+  static constexpr std::array kInvariants{
+      each_process<&promises_are_durable>("votes_are_durable", "promise and votes are on disk, no vote later"),
+      each_pair<&ballots_agree>("ballot_agreement", "a slot has one command in a ballot, and one that is chosen"),
+      all_processes<&counted_votes_exist>("promises_kept", "the votes that a leader counts were cast in its ballot"),
+      each_step<&promises_bind>("monotonic", "the promise and the chosen prefix never fall")};
+  static constexpr std::array kRanges{between("clients", 1, 3), among("operations", "[1, 2, 4, 20]"),
+                                      between("keys", 1, 2), among("max_batch", "[1, 2, 64]"),
+                                      among("window", "[1, 2, 1024]")};
   static constexpr bool kStandsLiars = false;
 
   static State initial(const Config& config, ProcessId self, const Durable& durable);

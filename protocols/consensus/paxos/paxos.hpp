@@ -106,6 +106,10 @@ struct State {
   std::optional<Value> decided;
 };
 
+bool promises_are_durable(const Config&, ProcessId, const State&, const Durable&);
+bool ballots_agree(const Config&, const State&, const State&);
+bool promises_bind(const Config&, const State& before, const State& after);
+
 struct Protocol {
   using Config = paxos::Config;
   using State = paxos::State;
@@ -117,6 +121,11 @@ struct Protocol {
   using Problem = problems::Consensus;
 
   static constexpr std::string_view kName = "paxos";
+  static constexpr std::array kInvariants{
+      each_process<&promises_are_durable>("votes_are_durable", "promise and vote are on disk, the vote no later"),
+      each_pair<&ballots_agree>("ballot_agreement", "all votes of one ballot are for one value"),
+      each_step<&promises_bind>("monotonic", "a promise never falls, and no vote is cast below it")};
+  static constexpr std::array kRanges{between("proposers", 1, 3), between("values", 2, 3)};
   static constexpr bool kStandsLiars = false;
 
   static State initial(const Config& config, ProcessId self, const Durable& durable);

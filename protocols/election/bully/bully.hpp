@@ -47,6 +47,11 @@ struct State {
 
 struct PhaseOver {};
 
+inline bool follows_a_greater_one(const Config&, ProcessId self, const State& state) {
+  if (state.phase == Phase::kLeading) return state.leader == self;
+  return state.phase != Phase::kFollowing || (state.leader && *state.leader > self);
+}
+
 struct Protocol {
   using Config = bully::Config;
   using State = bully::State;
@@ -58,6 +63,8 @@ struct Protocol {
   using Problem = problems::LeaderElection;
 
   static constexpr std::string_view kName = "bully";
+  static constexpr std::array kInvariants{
+      each_process<&follows_a_greater_one>("greater_leads", "a process leads, or follows one with a greater number")};
   static constexpr std::string_view kNoModel = no_model::kOfNames;
 
   static State initial(const Config&, ProcessId, const Durable&) { return {}; }

@@ -6,6 +6,7 @@
 // A process knows its number, for its neighbours' sake; Itai and Rodeh's candidates make no other use of it.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string_view>
@@ -54,6 +55,17 @@ struct State {
   bool is_over = false;       // the leader is known here
 };
 
+// Itai and Rodeh: a candidate that has lost stays passive.
+inline bool only_advances(const Config&, const State& before, const State& after) {
+  if (after.is_over) return true;
+  return !before.is_over && after.candidate.phase >= before.candidate.phase &&
+         (before.candidate.active || !after.candidate.active);
+}
+// The greatest token of the latest phase is never swallowed.
+inline bool has_a_candidate(const Config&, std::span<const State* const> states) {
+  return std::ranges::any_of(states, [](const State* state) { return state == nullptr || state->candidate.active; });
+}
+
 struct Protocol {
   using Config = ring_election::Config;
   using State = ring_election::State;
@@ -65,6 +77,10 @@ struct Protocol {
   using Problem = problems::LeaderElection;
 
   static constexpr std::string_view kName = "ring_election";
+  static constexpr std::array kInvariants{
+      all_processes<&has_a_candidate>("candidate_left", "some process is still a candidate, or knows the leader"),
+      each_step<&only_advances>("monotonic", "phases never fall, and a process that has lost does not run again")};
+  static constexpr std::array kRanges{between("n", 2, 8), among("names", R"(["ascending", "descending", "drawn"])")};
   static constexpr std::string_view kNoModel = no_model::kOfNames;
 
   static State initial(const Config&, ProcessId, const Durable&) { return {}; }

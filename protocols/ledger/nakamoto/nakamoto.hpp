@@ -151,6 +151,9 @@ struct State {
   std::uint64_t proved = 0;  // payments of a light client
 };
 
+bool blocks_are_linked(const Config&, const State&);
+bool work_grows(const Config&, const State& before, const State& after);
+
 struct Protocol {
   using Config = nakamoto::Config;
   using State = nakamoto::State;
@@ -163,6 +166,12 @@ struct Protocol {
   using Attack = std::variant<SelfishMining, Parasite, DoubleSpend, FalseProofs>;
 
   static constexpr std::string_view kName = "nakamoto";
+  static constexpr std::array kInvariants{
+      each_process<&blocks_are_linked>("linked_blocks", "a block is later than its parent, and signed by its miner"),
+      each_step<&work_grows>("monotonic", "the work of the longest chain never falls")};
+  static constexpr std::array kRanges{among("rule", R"(["longest", "ghost"])"), between("clients", 0, 1),
+                                      among("submit_rate", "[0, 50]"),          among("block_size", "[0, 4]"),
+                                      among("random_ties", "[false, true]"),    among("relay", "[false, true]")};
   static constexpr std::string_view kNoModel =
       "it promises likelihoods, which depend on rates; a threshold automaton has neither";
 
