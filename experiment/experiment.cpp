@@ -261,8 +261,7 @@ Experiment with_pins(Experiment experiment, const std::vector<std::string>& sett
     if (path == "n" || path == "t") pin.push_back(path);
     if (path == "parameters" && experiment.document.contains(path))
       for (const auto& member : experiment.document[path].items()) pin.push_back(member.key());
-    if (path.starts_with(kPrefix))
-      pin.push_back(path.substr(0, path.find('/', kPrefix.size())).substr(kPrefix.size()));
+    if (path.starts_with(kPrefix)) pin.push_back(path.substr(0, path.find('/', kPrefix.size())).substr(kPrefix.size()));
   }
   return experiment;
 }

@@ -50,6 +50,9 @@ struct AttackSection {
   std::vector<nlohmann::json> parameters;
   std::vector<std::string> properties;  // empty: the document's. What rests on fast messages is not promised here
   std::vector<std::string> pin;         // parameters that campaigns do not draw; "all" stands for every one
+  // Some runs have so many crafting processes, beyond the fault model; only these properties must survive them.
+  std::uint32_t hostile_faulty = 0;
+  std::vector<std::string> hostile_properties = {};
 };
 
 struct VerifySection {

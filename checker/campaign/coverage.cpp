@@ -34,6 +34,7 @@ void Coverage::merge(const Coverage& other) {
   unfinished_runs += other.unfinished_runs;
   failed_runs += other.failed_runs;
   abandoned_runs += other.abandoned_runs;
+  byzantine_steps += other.byzantine_steps;
   probed_steps += other.probed_steps;
   branches_taken += other.branches_taken;
   add(strategy_runs, other.strategy_runs);

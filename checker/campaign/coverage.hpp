@@ -38,6 +38,7 @@ struct Coverage {
   std::vector<std::uint64_t> violations;       // runs, by property
   std::uint64_t failed_runs = 0;               // in which a handler did not return
   std::uint64_t abandoned_runs = 0;            // in which that was a Byzantine process's own
+  std::uint64_t byzantine_steps = 0;
   std::uint64_t probed_steps = 0;
   std::uint64_t branches_taken = 0;  // in those steps
 

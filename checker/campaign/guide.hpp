@@ -1,6 +1,6 @@
 // Coverage guidance: runs that had a rare feature or came to new abstract states (protocols/core/outline.hpp) become
-// parents. A feature is a branch of a handler or a kind of message, with roughly how often a run had it. A child has its
-// parent's configuration, mix of faults and events up to a drawn step, and goes its own way from there.
+// parents. A feature is a branch of a handler or a kind of message, with roughly how often a run had it. A child has
+// its parent's configuration, mix of faults and events up to a drawn step, and goes its own way from there.
 //
 // The guide changes between generations of runs only, so that a campaign stays a function of its seed, whatever the
 // number of threads.
@@ -39,7 +39,8 @@ class Guide {
 
   // REQUIRES: times > 0.
   static std::uint32_t feature_of(std::size_t counter, std::uint64_t times) {
-    return static_cast<std::uint32_t>(kBuckets * counter + (times > 1 ? 1 : 0) + (times > 3 ? 1 : 0) + (times > 15 ? 1 : 0));
+    return static_cast<std::uint32_t>(kBuckets * counter + (times > 1 ? 1 : 0) + (times > 3 ? 1 : 0) +
+                                      (times > 15 ? 1 : 0));
   }
   bool is_rare(std::uint32_t feature) const { return feature >= seen_.size() || seen_[feature] < rare_below_; }
   // By counter: whether any run had it.

@@ -36,7 +36,7 @@ class InstanceRunner final : public Runner {
     collect_features(coverage, probes);
     if (!failure) return violated;
     // A Byzantine process may stop at any time, also because its own lies confused its handlers.
-    violated = !runner->is_in_a_liars_step() || failure->leaves_damage();
+    violated = !runner->is_in_a_liars_step();
     ++(violated ? coverage.failed_runs : coverage.abandoned_runs);
     discard(runner, *failure);
     return violated;
@@ -89,8 +89,10 @@ std::vector<CampaignInstance> instances_of(const CampaignOptions& options, const
     const ErasedConfig& other = *variant.config;
     own.faulty = variant.faulty;
     own.ends_when_served = variant.is_drawn;
+    own.strategies = variant.hostile ? std::vector{std::string(Craft::kName)} : options.strategies;
     const PropertySet unpromised = Erased::problem(other, ProcessSet::first(process_count(other))).unpromised();
-    instances.push_back({other, swarm_space<Erased>(own, other), {judged.bits & ~unpromised.bits}});
+    const PropertySet promised{variant.hostile.value_or(judged).bits & ~unpromised.bits};
+    instances.push_back({other, swarm_space<Erased>(own, other), {judged.bits & promised.bits}});
   }
   return instances;
 }
@@ -100,6 +102,9 @@ std::size_t instance_of(const CampaignOptions& options, const Lineage& lineage) 
   const auto drawn = static_cast<std::size_t>(std::ranges::count(options.variants, true, &Variant::is_drawn));
   const std::size_t given = 1 + options.variants.size() - drawn;
   Rng rng = Rng::stream(options.seed ^ kInstanceSalt, lineage.front().stream);
+  const auto hostile = static_cast<std::size_t>(
+      std::ranges::count_if(options.variants, [](const Variant& variant) { return variant.hostile.has_value(); }));
+  if (hostile > 0 && rng.below(8) == 0) return given + drawn - 1 - rng.below(hostile);
   // Few drawn configurations get no more than their share.
   const bool is_given = drawn == 0 || rng.below(4) >= std::min<std::size_t>(drawn, 3);
   return is_given ? rng.below(given) : given + rng.below(drawn);

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "faults/plan.hpp"
+#include "protocols/core/property.hpp"
 
 namespace parley {
 struct ErasedConfig;
@@ -26,6 +27,8 @@ struct Variant {
   std::shared_ptr<const ErasedConfig> config;
   std::uint32_t faulty = 0;
   bool is_drawn = false;
+  // Given: the faulty processes craft messages, whatever the fault model, and only these properties must survive.
+  std::optional<PropertySet> hostile = {};
 };
 
 // Faults of the network during the first phase. Without `loss` what does not get through is only held back until the
@@ -71,7 +74,7 @@ struct CampaignOptions {
   // Budgets beside `runs`; 0: none. A campaign that uses one up is complete.
   double effort = 0;  // see effort.hpp
   double planned_seconds = 0;
-  std::vector<Variant> variants = {};  // they share the runs; the drawn ones come last
+  std::vector<Variant> variants = {};  // they share the runs; drawn ones come late, hostile ones last
   bool ends_when_served = false;       // a long workload is left unfinished once every client makes progress
   Probe* probe = nullptr;              // measures the handlers' coverage
   explore::Peers* peers = nullptr;     // share the runs, and all get the same result

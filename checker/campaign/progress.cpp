@@ -16,6 +16,7 @@ void ClientProgress::note(ProcessId who, bool is_answer) {
   client.open -= client.open > 0 ? 1 : 0;
   ++client.served;
   ++now_.answers;
+  answered_at_ = now_.steps;
   has_answered_ = true;
 }
 
@@ -31,6 +32,10 @@ void ClientProgress::heal(std::uint64_t tick) {
 bool ClientProgress::end_round(std::uint64_t steps, std::uint64_t tick) {
   now_ = {steps, tick, now_.answers};
   return std::exchange(has_answered_, false);
+}
+
+bool ClientProgress::is_advancing(std::uint64_t enough) const {
+  return now_.answers > 0 && now_.steps - answered_at_ < enough && standing(enough) != Standing::kOneStarves;
 }
 
 ClientProgress::Standing ClientProgress::standing(std::uint64_t enough) const {

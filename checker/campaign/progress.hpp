@@ -31,6 +31,8 @@ class ClientProgress {
   bool end_round(std::uint64_t steps, std::uint64_t tick);
   // A client starves once it has waited for `enough` steps, for many answers to others, and for many timeouts.
   Standing standing(std::uint64_t enough) const;
+  // Whether operations were still being answered, and nobody was seen to starve.
+  bool is_advancing(std::uint64_t enough) const;
 
  private:
   struct Moment {
@@ -47,6 +49,7 @@ class ClientProgress {
 
   std::vector<Client> clients_;
   Moment now_;
+  std::uint64_t answered_at_ = 0;  // in steps
   bool has_answered_ = false;
   std::uint64_t longest_timer_ = 0;
 };

@@ -74,8 +74,8 @@ class Reenactment {
     }
     if (goal_.kind == PropertyKind::kAlways) return std::nullopt;
     const std::size_t prefix = done_.size();
-    complete(losses);
-    if (standing_ == ClientProgress::Standing::kAllServed) return std::nullopt;
+    const bool is_quiet = complete(losses);
+    if (!is_quiet && progress_.is_advancing(goal_.completion_steps)) return std::nullopt;
     if (is_cut_ || breaks_what_was_intact() || !world_.monitor().unfulfilled().contains(goal_.property))
       return std::nullopt;
     return found(losses, prefix);
@@ -193,7 +193,8 @@ class Reenactment {
 
   // --- completion: rounds of a synchronous network, as in CampaignRun::healthy_phase ------------------------------
 
-  void complete(const std::vector<LostItem>& losses) {
+  // Returns whether nothing more can happen.
+  bool complete(const std::vector<LostItem>& losses) {
     for (std::uint32_t id = 0; id < world_.size(); ++id)
       if (!world_.local(ProcessId{id}).up && !never_up_.contains(ProcessId{id}))
         attempt({was_up(ProcessId{id}) ? world::EventKind::kRestart : world::EventKind::kStart, ProcessId{id}});
@@ -204,16 +205,17 @@ class Reenactment {
     while (!is_over(limit)) {
       const bool delivered = deliver_round(losses, limit);
       if (progress_.end_round(share_.steps(), now_)) limit.note_answer(share_.steps());
-      standing_ = progress_.standing(goal_.completion_steps);
+      const ClientProgress::Standing standing = progress_.standing(goal_.completion_steps);
       if (goal_.kind == PropertyKind::kEventually &&
-          (standing_ != ClientProgress::Standing::kOpen || world_.monitor().unfulfilled().empty()))
-        return;
+          (standing != ClientProgress::Standing::kOpen || world_.monitor().unfulfilled().empty()))
+        return false;
       ++now_;
       const bool fired = fire_due(limit);
       if (delivered || fired) continue;
-      if (due_.empty() || world_.monitor().unfulfilled().bits == 0) return;
+      if (due_.empty() || world_.monitor().unfulfilled().bits == 0) return true;
       now_ = std::max(now_, std::min_element(due_.begin(), due_.end(), sooner)->tick - 1);
     }
+    return false;
   }
 
   bool was_up(ProcessId id) const {
@@ -285,7 +287,6 @@ class Reenactment {
   HealthyShare share_;
   world::InvariantWatch<M> watch_;
   ClientProgress progress_;
-  ClientProgress::Standing standing_ = ClientProgress::Standing::kOpen;
   Choices choices_;  // of the latest step
   std::uint32_t begun_ = 0;
   std::vector<Item> done_;

@@ -231,7 +231,7 @@ class CampaignRun : public RunSteps<P> {
   Outcome judge() {
     Outcome outcome{broken() | watch_.broken(), {}, monitor_.witnessed()};
     // A workload that is still being served was too long for the run, which is no violation.
-    const bool is_under_way = is_unfinished_ && standing() == ClientProgress::Standing::kAllServed;
+    const bool is_under_way = is_unfinished_ && progress_.is_advancing(space_.healthy_steps());
     if (outcome.broken.empty() && !is_under_way) outcome.unfulfilled = open();
     look_around();
     coverage_->longest_run = std::max<std::uint64_t>(coverage_->longest_run, step_);

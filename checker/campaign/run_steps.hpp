@@ -163,6 +163,7 @@ class RunSteps : public Runner {
     if (recording_ != nullptr) record_choices();
     if (std::exchange(inspects_, false)) watch_.inspect(self, locals_, correct_);
     ++coverage_->steps;
+    coverage_->byzantine_steps += config_.liars.contains(self) ? 1U : 0U;
     last_step_ = {self, last_step_.kind, false};
     if (++step_ % kLookEvery == 0) look_around();
     for (Effect<Q>& effect : effects) {

@@ -16,12 +16,13 @@ VerbResult attack(const Experiment& experiment, const VerbOptions& verb) {
   Configure configure;
   if constexpr (!ErasedProcess<P>)
     configure = [](const Experiment& instance) { return erase_config<P>(honest_config<P>(instance)); };
-  return attack_with(experiment, verb, facts_of<P>(config.honest).properties,
-                     [hot](const Experiment& instance, const faults::CampaignOptions& options) {
-                       return faults::run_campaign(options, erase_config<P>(honest_config<P>(instance)),
-                                                   hot == nullptr ? nullptr : hot->make_runner);
-                     },
-                     configure);
+  return attack_with(
+      experiment, verb, facts_of<P>(config.honest).properties,
+      [hot](const Experiment& instance, const faults::CampaignOptions& options) {
+        return faults::run_campaign(options, erase_config<P>(honest_config<P>(instance)),
+                                    hot == nullptr ? nullptr : hot->make_runner);
+      },
+      configure);
 }
 
 }  // namespace parley::cli

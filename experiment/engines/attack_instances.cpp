@@ -66,7 +66,14 @@ Experiment draw_instance(const Experiment& given, std::span<const ParameterRange
   nlohmann::json drawn{{"n", given.n + (grows ? 1 : 0)}, {"t", given.t}};
   for (const ParameterRange& range : ranges)
     if (rng.below(4) != 0 && !is_pinned(given, range.name)) drawn[std::string(range.name)] = draw_value(range, rng);
-  Experiment instance = resized(given, drawn["n"], drawn["t"]);
+  // Where all but one may be faulty, t shrinks with n, and the number of faulty processes only if it must.
+  const std::uint32_t n = drawn["n"];
+  const bool follows_n = drawn["t"] == given.t && given.t + 1 == given.n && n > 0;
+  Experiment instance = resized(given, n, follows_n ? n - 1 : drawn["t"].get<std::uint32_t>());
+  if (follows_n) {
+    instance.attack.faulty = std::min(given.attack.faulty.value_or(given.t), instance.t);
+    instance.document["attack"]["faulty"] = *instance.attack.faulty;
+  }
   for (const auto& [name, value] : drawn.items())
     if (name != "n" && name != "t") instance.document["parameters"][name] = value;
   return instance;

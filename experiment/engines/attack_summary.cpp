@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/campaign/campaign_core.hpp"
 #include "checker/campaign/coverage.hpp"
 #include "checker/campaign/effort.hpp"
 #include "checker/campaign/swarm.hpp"
@@ -67,6 +68,7 @@ void add_coverage(const faults::CampaignResult& found, VerbResult& result) {
     if (kind.starts_with("Signed_")) result.metrics["delivered_Signed"] += number(coverage.delivered_kinds[index]);
   }
   result.metrics["effort"] = faults::effort_of(coverage);
+  result.metrics["byzantine_steps"] = number(coverage.byzantine_steps);
   result.metrics["abandoned_runs"] = number(coverage.abandoned_runs);
 }
 
@@ -179,6 +181,15 @@ Experiment shrink_instance(const RunCampaign& run_campaign, const Experiment& ex
   return experiment;
 }
 
+PropertySet hostile_properties(const Experiment& experiment, std::span<const PropertyInfo> properties) {
+  const std::vector<std::string>& names = experiment.attack.hostile_properties;
+  std::vector<std::string> known;
+  for (const PropertyInfo& property : properties) known.emplace_back(property.name);
+  for (std::size_t index = 0; index < names.size(); ++index)
+    instance_detail::check_name(experiment, fmt::format("/attack/hostile/properties/{}", index), names[index], known);
+  return names.empty() ? PropertySet{} : faults::judged_properties(properties, names);
+}
+
 // Adds the drawn instances to the given ones, and returns all but the first.
 std::vector<faults::Variant> add_variants(std::vector<Experiment>& instances, const Configure& configure,
                                           std::uint64_t seed) {
@@ -188,8 +199,9 @@ std::vector<faults::Variant> add_variants(std::vector<Experiment>& instances, co
         {std::make_shared<ErasedConfig>(configure(instance)), instance.attack.faulty.value_or(instance.t), is_drawn});
   };
   for (const Experiment& instance : instances) add(instance, false);
-  const std::span<const ParameterRange> ranges = variants.front().config->table().facts.ranges;
-  for (Experiment& instance : drawn_instances(instances, ranges, seed, [&](const Experiment& drawn) {
+  const ProtocolFacts& facts = variants.front().config->table().facts;
+  const std::size_t given = instances.size();
+  for (Experiment& instance : drawn_instances(instances, facts.ranges, seed, [&](const Experiment& drawn) {
          try {
            return add(drawn, true), true;
          } catch (const InputError&) {
@@ -197,6 +209,11 @@ std::vector<faults::Variant> add_variants(std::vector<Experiment>& instances, co
          }
        }))
     instances.push_back(std::move(instance));
+  for (std::size_t index = 0; index < given && instances[index].attack.hostile_faulty > 0; ++index) {
+    variants.push_back({variants[index].config, instances[index].attack.hostile_faulty, true,
+                        hostile_properties(instances[index], facts.properties)});
+    instances.push_back(Experiment(instances[index]));
+  }
   variants.erase(variants.begin());
   return variants;
 }
@@ -211,9 +228,8 @@ VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, st
   const FoundProbe probe = configure ? FoundProbe{nullptr, "the protocol is no module"} : probe_of(experiment.protocol);
   options.probe = probe.probe;
   faults::CampaignResult found = run_campaign(instances.front(), options);
-  const Experiment least = found.finding
-                               ? shrink_instance(run_campaign, instances[found.finding->instance], options, *found.finding)
-                               : instances.front();
+  Experiment least = instances[found.finding ? found.finding->instance : 0];
+  if (found.finding) least = shrink_instance(run_campaign, least, options, *found.finding);
   VerbResult result = summarise(instances.front(), verb, properties, std::move(found), least, probe);
   result.metrics["configurations"] = static_cast<double>(instances.size());
   return result;

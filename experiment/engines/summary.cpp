@@ -88,7 +88,8 @@ void RunTally::add(const sim::RunResult& run) {
     ++seen.violations;
     if (!seen.violated_in) seen.violated_in = runs_;
     const bool is_invariant = invariants_.contains(index);
-    if ((!violation_ || (violation_->is_invariant && !is_invariant)) && is_wanted(*experiment_, properties_[index].name))
+    if ((!violation_ || (violation_->is_invariant && !is_invariant)) &&
+        is_wanted(*experiment_, properties_[index].name))
       violation_ = Violation{runs_, std::string(properties_[index].name), is_invariant};
   }
   if (failure_.empty() && !run.failure.empty()) {

@@ -90,7 +90,7 @@ std::vector<std::string> read_names(const Place& place) {
 
 AttackSection read_attack(const Place& place, std::uint32_t n) {
   place.only({"faulty", "strategies", "crashes", "loss", "duplication", "max_steps", "scenes", "narrow_links",
-              "clock_drift", "twins_scenes", "parameters", "properties", "pin"});
+              "clock_drift", "twins_scenes", "parameters", "properties", "pin", "hostile"});
   AttackSection section;
   if (const auto faulty = place.find("faulty")) section.faulty = whole32(*faulty, 0, n);
   if (const auto strategies = place.find("strategies")) {
@@ -118,6 +118,11 @@ AttackSection read_attack(const Place& place, std::uint32_t n) {
   if (const auto parameters = place.find("parameters")) section.parameters = read_objects(*parameters);
   if (const auto properties = place.find("properties")) section.properties = read_names(*properties);
   if (const auto pin = place.find("pin")) section.pin = read_names(*pin);
+  if (const auto hostile = place.find("hostile")) {
+    hostile->only({"faulty", "properties"});
+    section.hostile_faulty = whole32(hostile->require("faulty"), 1, n);
+    if (const auto properties = hostile->find("properties")) section.hostile_properties = read_names(*properties);
+  }
   return section;
 }
 

@@ -57,8 +57,8 @@ constexpr Counters operator-(const Counters& a, const Counters& b) {
 
 struct RunResult {
   Ending ending = Ending::kQuiet;
-  Counters counters = {};                                // of the whole run
-  Counters warm_up = {};                                 // of the part before Options::warm_up_ticks
+  Counters counters = {};                                     // of the whole run
+  Counters warm_up = {};                                      // of the part before Options::warm_up_ticks
   std::vector<std::pair<std::string, double>> measures = {};  // what the monitor measures
   PropertySet broken = {};
   PropertySet witnessed = {};

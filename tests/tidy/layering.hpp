@@ -73,7 +73,7 @@ inline bool may_include(std::string_view from, std::string_view to) {
   const std::string target = part_of(to);
   if (part_of(from) == target || target == "support") return true;
   for (const std::string_view right : find_part(from)->may_include)
-    if (target == right || inside(target, right)) return true;
+    if (target == right || to == right || inside(target, right)) return true;
   return false;
 }
 

@@ -42,7 +42,7 @@ inline const std::vector<Ban> kBans{
      "time is ticks in a run; measure durations with steady_clock",
      {},
      {"bench/measurement.hpp", "net/tcp/clock_watch",
-      "net/http/server.cpp",      // the Date field
+      "net/http/server.cpp",          // the Date field
       "tests/net/tcp/clock_watch"}},  // other processes' time; that it jumps
     {"any clock", word(R"(\bstd::chrono\b)"), "a protocol has no clock: ticks come as timers", {"protocols/"}, {}},
     {"sleep",

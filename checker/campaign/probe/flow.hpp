@@ -1,5 +1,5 @@
 // Turns the counters of one function into the counts of all its arcs. GCC counts only the arcs outside a spanning
-// tree; what enters a block leaves it, which gives the others (Knuth and Stevenson, BIT 13, 1973).
+// tree; what enters a block leaves it, which gives the others.
 #pragma once
 
 #include <cstdint>

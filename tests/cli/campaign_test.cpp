@@ -1,0 +1,87 @@
+// `parley attack` on the shipped examples: drawn configurations, budgets, coverage reports and per-client progress.
+#include "tests/cli/verb_fixture.hpp"
+#include "tests/source_dir.hpp"
+
+namespace parley::cli {
+namespace {
+
+class Campaigns : public VerbFixture {
+ protected:
+  // A word with `=` is a setting.
+  Finished attack(const std::string& example, const Words& given) {
+    Words words{"attack", source_dir() + "/examples/" + example + ".json"};
+    for (const std::string& word : given) {
+      if (word.find('=') != std::string::npos) words.emplace_back("--set");
+      words.push_back(word);
+    }
+    return run(words);
+  }
+  double metric(const std::string& name) const { return result().at("metrics").at(name); }
+};
+
+TEST_F(Campaigns, DrawnConfigurationsExposeFigureEightOfTheRaftPaper) {
+  ASSERT_EQ(attack("raft", {"parameters/commit_earlier_terms=true", "--effort", "20"}).status, 1);
+  EXPECT_FALSE(result().at("configuration").empty());
+  EXPECT_EQ(run({"replay", path("out/attack-counterexample.trace.jsonl")}).status, 1);
+}
+
+TEST_F(Campaigns, PinnedParametersLeaveLinesAndKindsUnreachedAndSaySo) {
+  const Finished pinned = attack("hotstuff", {"parameters/checkpoint_interval=0", "--budget", "200"});
+  ASSERT_EQ(pinned.status, 0);
+  EXPECT_NE(pinned.out.find("never reached: checkpoint.cpp:"), std::string::npos) << pinned.out;
+  const double reached = metric("handler_lines_reached");
+  ASSERT_EQ(attack("hotstuff", {"--budget", "800"}).status, 0);
+  EXPECT_GT(metric("handler_lines_reached"), std::max(reached, 0.95 * metric("handler_lines")));
+  EXPECT_EQ(result().at("undelivered_kinds"), nlohmann::json::array());
+  ASSERT_EQ(attack("raft", {R"(attack/pin=["all"])", "parameters/snapshot_entries=0", "--budget", "50"}).status, 0);
+  EXPECT_EQ(metric("configurations"), 1);
+  EXPECT_EQ(result().at("undelivered_kinds"), nlohmann::json::array({"InstallSnapshot"}));
+}
+
+TEST_F(Campaigns, EffortGivesTheSameRunsOnAnyNumberOfThreads) {
+  ASSERT_EQ(attack("bracha", {"--effort", "0.5", "--threads", "1"}).status, 0);
+  const double steps = metric("steps");
+  ASSERT_EQ(attack("bracha", {"--effort", "0.5", "--threads", "3"}).status, 0);
+  EXPECT_EQ(metric("steps"), steps);
+}
+
+TEST_F(Campaigns, ShrinkingKeepsAByzantineProcess) {
+  ASSERT_EQ(attack("pbft", {"attack/faulty=2", "--budget", "2000"}).status, 1);
+  std::ifstream trace(path("out/attack-counterexample.trace.jsonl"));
+  nlohmann::json header;
+  trace >> header;
+  EXPECT_EQ(header.at("experiment").at("t"), 1);
+  EXPECT_FALSE(header.at("faulty").empty());
+}
+
+// Without status periods, replicas time no single request.
+TEST_F(Campaigns, APbftPrimaryCannotStarveOneClient) {
+  Words given{R"(attack={"strategies": ["censor"], "pin": ["all"], "max_steps": 20})",
+              R"(parameters={"clients": 2, "operations": 100000, "request_ticks": 10, "retry_ticks": 10})",
+              R"(properties=["answers"])", "--budget", "40"};
+  given.emplace_back("parameters/status_ticks=10");
+  EXPECT_EQ(attack("pbft", given).status, 0);
+  given.back() = "parameters/status_ticks=0";
+  EXPECT_EQ(attack("pbft", given).status, 1);
+}
+
+TEST_F(Campaigns, HostileRunsCheckOnlyWhatTheyName) {
+  EXPECT_EQ(attack("ring_election", {R"(attack/hostile={"faulty": 1})", "--budget", "2000"}).status, 0);
+  EXPECT_GT(metric("runs_with_craft"), 0);
+  const std::string named = R"(attack/hostile={"faulty": 1, "properties": ["agreement"]})";
+  EXPECT_EQ(attack("ring_election", {named, "--budget", "20000"}).status, 1);
+}
+
+TEST_F(Campaigns, UnknownNamesAreRefused) {
+  for (const auto& [setting, place] :
+       {std::pair{R"(attack/pin=["bogus"])", "/attack/pin"},
+        {R"(attack/hostile={"faulty": 1, "properties": ["bogus"]})", "/attack/hostile/properties/0"},
+        {R"(attack/hostile={})", "/attack/hostile"}}) {
+    const Finished refused = attack("raft", {setting});
+    EXPECT_EQ(refused.status, 2);
+    EXPECT_NE(refused.err.find(place), std::string::npos) << refused.err;
+  }
+}
+
+}  // namespace
+}  // namespace parley::cli
