@@ -32,6 +32,15 @@ std::optional<Bytes32> x25519(const Bytes32& secret, const Bytes32& point) {
   return shared;
 }
 
+Bytes32 hmac_sha256(const std::string& key, const std::string& message) {
+  crypto_auth_hmacsha256_state state;
+  crypto_auth_hmacsha256_init(&state, raw(key), key.size());
+  crypto_auth_hmacsha256_update(&state, raw(message), message.size());
+  Bytes32 tag{};
+  crypto_auth_hmacsha256_final(&state, tag.data());
+  return tag;
+}
+
 std::string seal(const Bytes32& key, const Nonce& nonce, std::string_view associated, std::string_view plain) {
   std::string sealed(plain.size() + crypto_aead_chacha20poly1305_ietf_ABYTES, '\0');
   crypto_aead_chacha20poly1305_ietf_encrypt(reinterpret_cast<std::uint8_t*>(sealed.data()), nullptr, raw(plain),

@@ -16,6 +16,9 @@ namespace parley::gpu {
 Bytes32 x25519_public(const Bytes32& secret);
 std::optional<Bytes32> x25519(const Bytes32& secret, const Bytes32& point);
 
+// HMAC-SHA-256 (RFC 2104).
+Bytes32 hmac_sha256(const std::string& key, const std::string& message);
+
 // ChaCha20-Poly1305 (RFC 8439): the ciphertext with its tag behind it. REQUIRES: no nonce twice under one key.
 using Nonce = std::array<std::uint8_t, 12>;
 std::string seal(const Bytes32& key, const Nonce& nonce, std::string_view associated, std::string_view plain);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocols/core/authentication.hpp"
 #include "protocols/core/crypto.hpp"
 
 namespace parley::keytree {
@@ -28,21 +29,9 @@ Digest sha256(std::string_view text) {
 }
 
 Digest hmac_sha256(std::span<const std::uint8_t> key, std::initializer_list<std::span<const std::uint8_t>> parts) {
-  std::array<std::uint8_t, 64> inner{};
-  if (key.size() > 64) {
-    const Digest hashed = sha256(key);
-    std::copy(hashed.begin(), hashed.end(), inner.begin());
-  } else {
-    std::copy(key.begin(), key.end(), inner.begin());
-  }
-  std::array<std::uint8_t, 64> outer = inner;
-  for (std::uint8_t& byte : inner) byte ^= 0x36;
-  for (std::uint8_t& byte : outer) byte ^= 0x5c;
-  Sha256 hash;
-  hash.add(inner);
-  for (const std::span<const std::uint8_t> part : parts) hash.add(part);
-  const Digest digest = hash.finish();
-  return Sha256().add(outer).add(digest).finish();
+  std::string message;
+  for (const std::span<const std::uint8_t> part : parts) message += chars_of(part);
+  return crypto::hmac_sha256(std::string(chars_of(key)), message).bytes;
 }
 
 Bytes hkdf_sha256(std::span<const std::uint8_t> ikm, std::span<const std::uint8_t> salt,

@@ -1,5 +1,5 @@
-// SHA-256 (FIPS 180-4) in parts, HMAC (RFC 2104) and HKDF (RFC 5869), small and plain. Held against the vectors of
-// those documents in tests/studies/keytree. Not hardened against timing: it serves experiments.
+// SHA-256 (FIPS 180-4) in parts, libsodium's HMAC (RFC 2104), and HKDF (RFC 5869) over it. Tested against the vectors
+// of those documents in tests/studies/keytree.
 #pragma once
 
 #include <array>
@@ -35,6 +35,10 @@ Bytes hkdf_sha256(std::span<const std::uint8_t> ikm, std::span<const std::uint8_
 
 inline std::span<const std::uint8_t> bytes_of(std::string_view text) {
   return {reinterpret_cast<const std::uint8_t*>(text.data()), text.size()};
+}
+
+inline std::string_view chars_of(std::span<const std::uint8_t> bytes) {
+  return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
 }
 
 }  // namespace parley::keytree

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <string>
 
+#include "protocols/core/authentication.hpp"
+
 namespace parley::keytree {
 
 namespace {
@@ -13,32 +15,37 @@ std::array<std::uint8_t, 8> word_bytes(std::uint64_t word) {
   return bytes;
 }
 
+std::string associated_data(std::uint64_t index) {
+  return "safecloud.chunk:" + std::to_string(index);
+}
+
+crypto::AeadKey aead_key(const Digest& leaf) {
+  crypto::AeadKey key{KeyTree::chunk_key(leaf), {}};
+  std::copy_n(KeyTree::derive(leaf, "safecloud.chunk.iv.0").begin(), key.nonce.size(), key.nonce.begin());
+  return key;
+}
+
+// Of Cipher::hmac_stream.
 struct ChunkKeys {
   Digest cipher = {};
   Digest tag = {};
-  Digest iv = {};  // its first 12 bytes
+  std::array<std::uint8_t, 12> iv = {};
 };
 
-ChunkKeys keys_of(const Digest& leaf) {
-  const Digest key = KeyTree::chunk_key(leaf);
-  return {hmac_sha256(key, {bytes_of("cipher")}), hmac_sha256(key, {bytes_of("tag")}),
-          KeyTree::derive(leaf, "safecloud.chunk.iv.0")};
-}
-
-std::span<const std::uint8_t> iv_of(const ChunkKeys& keys) {
-  return std::span<const std::uint8_t>(keys.iv).first(12);
+ChunkKeys keys_of(const crypto::AeadKey& key) {
+  return {hmac_sha256(key.key, {bytes_of("cipher")}), hmac_sha256(key.key, {bytes_of("tag")}), key.nonce};
 }
 
 void apply_keystream(const ChunkKeys& keys, Bytes& bytes) {
   for (std::size_t at = 0; at < bytes.size(); at += 32) {
-    const Digest stream = hmac_sha256(keys.cipher, {iv_of(keys), word_bytes(at / 32)});
+    const Digest stream = hmac_sha256(keys.cipher, {keys.iv, word_bytes(at / 32)});
     for (std::size_t i = 0; i < 32 && at + i < bytes.size(); ++i) bytes[at + i] ^= stream[i];
   }
 }
 
 Digest tag_of(const ChunkKeys& keys, std::uint64_t index, std::span<const std::uint8_t> ciphertext) {
-  const std::string aad = "safecloud.chunk:" + std::to_string(index);
-  return hmac_sha256(keys.tag, {iv_of(keys), word_bytes(aad.size()), bytes_of(aad), ciphertext});
+  const std::string aad = associated_data(index);
+  return hmac_sha256(keys.tag, {keys.iv, word_bytes(aad.size()), bytes_of(aad), ciphertext});
 }
 
 Digest leaf_digest(const Digest& cid) {
@@ -51,8 +58,13 @@ Digest parent_digest(const Digest& left, const Digest& right) {
 
 }  // namespace
 
-Bytes seal_chunk(const Digest& leaf, std::uint64_t index, std::span<const std::uint8_t> text) {
-  const ChunkKeys keys = keys_of(leaf);
+Bytes seal_chunk(const Digest& leaf, std::uint64_t index, std::span<const std::uint8_t> text, Cipher cipher) {
+  const crypto::AeadKey key = aead_key(leaf);
+  if (cipher == Cipher::chacha20_poly1305) {
+    const std::string sealed = crypto::aead_encrypt(key, associated_data(index), chars_of(text));
+    return {sealed.begin(), sealed.end()};
+  }
+  const ChunkKeys keys = keys_of(key);
   Bytes sealed(text.begin(), text.end());
   apply_keystream(keys, sealed);
   const Digest tag = tag_of(keys, index, sealed);
@@ -62,7 +74,10 @@ Bytes seal_chunk(const Digest& leaf, std::uint64_t index, std::span<const std::u
 
 std::optional<Bytes> open_chunk(const Digest& leaf, std::uint64_t index, std::span<const std::uint8_t> sealed) {
   if (sealed.size() < kTagBytes) return std::nullopt;
-  const ChunkKeys keys = keys_of(leaf);
+  const crypto::AeadKey key = aead_key(leaf);
+  if (const auto text = crypto::aead_decrypt(key, associated_data(index), chars_of(sealed)))
+    return Bytes(text->begin(), text->end());
+  const ChunkKeys keys = keys_of(key);
   const auto ciphertext = sealed.first(sealed.size() - kTagBytes);
   const Digest tag = tag_of(keys, index, ciphertext);
   if (!std::equal(tag.begin(), tag.begin() + kTagBytes, sealed.end() - kTagBytes)) return std::nullopt;

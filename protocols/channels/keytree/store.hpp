@@ -1,7 +1,6 @@
 // Chunks as Drops keep them: sealed, named by their content, proved by a Merkle path, and challenged.
-// Sealing is a stand-in for AES-256-GCM: a keystream HMAC(key, iv | counter), and a tag HMAC(key', iv | aad |
-// ciphertext) under a second key, cut to 16 bytes. What matters here it shares with GCM: deterministic in (key, iv),
-// authentic, and two texts under one (key, iv) give away their difference.
+// Sealing is libsodium's ChaCha20-Poly1305 where the paper has AES-256-GCM, which libsodium offers only on processors
+// with AES instructions. Both are deterministic, and two texts under one (key, iv) reveal their difference.
 #pragma once
 
 #include <cstdint>
@@ -18,8 +17,14 @@ inline constexpr std::size_t kTagBytes = 16;
 inline constexpr std::size_t kPrefixBytes = 32;  // that the paper's challenge covers
 inline constexpr std::size_t kBlockBytes = 64;   // of a proof of a random block
 
+// hmac_stream is the format of release 0.1.0, kept so that its chunks open and its traces replay: a keystream
+// HMAC(key, iv | counter) and a tag HMAC(key', iv | aad | ciphertext), cut to 16 bytes.
+enum class Cipher : std::uint8_t { chacha20_poly1305, hmac_stream };
+
 // "safecloud.chunk.key.0", "safecloud.chunk.iv.0" of the leaf; the index in the file is authenticated.
-Bytes seal_chunk(const Digest& leaf, std::uint64_t index, std::span<const std::uint8_t> text);
+Bytes seal_chunk(const Digest& leaf, std::uint64_t index, std::span<const std::uint8_t> text,
+                 Cipher cipher = Cipher::chacha20_poly1305);
+// Opens chunks of either cipher.
 std::optional<Bytes> open_chunk(const Digest& leaf, std::uint64_t index, std::span<const std::uint8_t> sealed);
 
 // The content id: SHA-256 over ciphertext and tag; what CIDv1 writes in base32.

@@ -29,7 +29,7 @@ File seal_file(const Config& config) {
   std::vector<keytree::Digest> ids;
   for (std::uint32_t index = 0; index < config.chunks; ++index) {
     const keytree::Digest leaf = keys.node(kTree, kTrack, {keys.shape().depth(), index});
-    file.chunks.push_back({keytree::seal_chunk(leaf, index, text_of(config, index)), {}});
+    file.chunks.push_back({keytree::seal_chunk(leaf, index, text_of(config, index), config.cipher), {}});
     ids.push_back(keytree::cid_of(file.chunks.back().bytes));
   }
   const keytree::MerkleTree tree(ids);

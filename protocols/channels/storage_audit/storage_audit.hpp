@@ -57,6 +57,8 @@ struct Config {
   keytree::Flaw flaw = keytree::Flaw::none;  // keys are derived or granted otherwise
   bool fresh_nonces = true;                  // false: each copy is asked the same again
   bool checks_signer = true;                 // false: a proof counts for who delivers it, whoever signed it
+  // Traces hold sealed chunks, and those of release 0.1.0 name no cipher, so its cipher is the default.
+  keytree::Cipher cipher = keytree::Cipher::hmac_stream;
 };
 
 // A sealed chunk with its way to the file's Merkle root.

@@ -1,5 +1,6 @@
 // SHA-256, HMAC and HKDF against the vectors of their documents; sealing, Merkle paths, challenges.
 #include <gtest/gtest.h>
+#include <sodium.h>
 #include <string>
 
 #include "protocols/channels/keytree/sha256.hpp"
@@ -74,6 +75,30 @@ TEST(Sealing, OpensOnlyWithTheSameKeyIndexAndBytes) {
   EXPECT_FALSE(open_chunk(sha256("other"), 3, sealed).has_value());
   EXPECT_FALSE(open_chunk(leaf, 3, std::span(sealed).first(kTagBytes - 1)).has_value());
   EXPECT_EQ(seal_chunk(leaf, 3, text), sealed) << "convergent: same text, same place, same bytes";
+}
+
+TEST(Sealing, IsChaCha20Poly1305UnderTheDerivedKeyAndIv) {
+  const Digest leaf = sha256("leaf");
+  const Digest key = KeyTree::chunk_key(leaf);
+  const Digest iv = KeyTree::derive(leaf, "safecloud.chunk.iv.0");
+  const Bytes text(100, 7);
+  const auto aad = bytes_of("safecloud.chunk:3");
+  Bytes expected(text.size() + kTagBytes);
+  crypto_aead_chacha20poly1305_ietf_encrypt(expected.data(), nullptr, text.data(), text.size(), aad.data(), aad.size(),
+                                            nullptr, iv.data(), key.data());
+  EXPECT_EQ(seal_chunk(leaf, 3, text), expected);
+}
+
+// Traces of storage_audit hold such chunks.
+TEST(Sealing, KeepsTheFormatOfTheFirstRelease) {
+  const Digest leaf = sha256("leaf");
+  const Bytes text(40, 7);
+  const Bytes sealed = seal_chunk(leaf, 3, text, Cipher::hmac_stream);
+  EXPECT_EQ(hex(sealed),
+            "fab2f63ebb19acd084ad2b2bb4ab8ca91575c40d3490552a1872faf69a9b5275e194b9a2279e3a3b"
+            "817eb1e8512f144d325ef33ec0155109");
+  EXPECT_EQ(open_chunk(leaf, 3, sealed), text);
+  EXPECT_FALSE(open_chunk(leaf, 4, sealed).has_value());
 }
 
 TEST(MerklePaths, ProveTheirOwnLeafOnly) {
