@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <map>
 #include <utility>
 #include <vector>
 
@@ -167,6 +168,22 @@ struct BlockTree {
     if (first != nullptr)
       result.difficulty = 100 * static_cast<double>(last->work - before->work) / static_cast<double>(first->work);
     return result;
+  }
+
+  // One entry for each branch that leaves the main chain: the number of blocks on its longest path.
+  Depths fork_depths(const std::vector<std::uint64_t>& chain) const {
+    Depths depths;
+    std::map<std::uint64_t, std::uint32_t> above;  // by block: the longest path that starts at one of its children
+    for (std::size_t height = levels.size(); height-- > 1;) {
+      std::map<std::uint64_t, std::uint32_t> here;
+      for (const Node& node : levels[height]) {
+        const std::uint32_t depth = above[node.id] + 1;
+        here[node.parent] = std::max(here[node.parent], depth);
+        if (height < chain.size() && node.parent == chain[height - 1] && node.id != chain[height]) depths.add(depth);
+      }
+      above = std::move(here);
+    }
+    return depths;
   }
 
  private:

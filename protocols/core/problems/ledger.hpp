@@ -98,7 +98,9 @@ struct Ledger {
   //   common_root, _faulty    height of the highest block that all correct processes have, and the blocks of faulty
   //   ones on
   //                           the way to it
-  std::array<std::pair<std::string_view, double>, 18> measures() const {
+  //   fork_depth_mean, _99, _max   length of the branches that leave the main chain
+  std::array<std::pair<std::string_view, double>, 21> measures() const {
+    const BlockTree::Depths forks = tree.fork_depths(chain);
     const BlockTree::Stretch main = tree.stretch(chain, correct);
     const BlockTree::Root root = tree.common_root(correct.size(), correct);
     return {{{"mined", tree.mined()},
@@ -118,7 +120,10 @@ struct Ledger {
              {"tie_share", tree.tie_share()},
              {"proved", static_cast<double>(proved)},
              {"common_root", root.height},
-             {"common_root_faulty", root.faulty}}};
+             {"common_root_faulty", root.faulty},
+             {"fork_depth_mean", forks.mean()},
+             {"fork_depth_99", forks.quantile(99)},
+             {"fork_depth_max", forks.quantile(100)}}};
   }
 
  private:
