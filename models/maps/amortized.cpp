@@ -1,5 +1,6 @@
 #include "models/maps/amortized.hpp"
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <string>
@@ -37,12 +38,18 @@ std::string chain_location(const Chain& chain, Height height, const Digest& name
   return start + (chain.delivered >= height ? "_delivered" : "_ready");
 }
 
-std::map<std::string, std::int64_t> evidence_of(const Chain& chain, Height height, const Digest& name) {
+std::map<std::string, std::int64_t> evidence_of(const amortized::Config& config, const Chain& chain, Height height,
+                                                const Digest& name) {
   std::int64_t echoes = holds_at(chain.accepted, height, name) ? 1 : 0;
   std::int64_t readies = holds_at(chain.readied, height, name) ? 1 : 0;
   for (const amortized::Voter& voter : chain.voters) {
     echoes += voter.echoed >= height && holds_at(chain.accepted, height, name) ? 1 : 0;
     readies += amortized::supports(chain, voter, height, name) ? 1 : 0;
+  }
+  if (holds_at(chain.readied, height, name)) {
+    const std::int64_t signers = amortized::certificate_quorum(config);
+    if (chain.shared >= height) echoes = std::max(echoes, signers);
+    if (chain.certified >= height) readies = std::max(readies, signers);
   }
   return {{"nr_echo", echoes}, {"nr_ready", readies}};
 }
@@ -66,7 +73,8 @@ Projection project_block(const amortized::Config& config, const ProcessSet& corr
     std::string to = chain_location(chain->second, height, name, echoing.contains(ProcessId{view.process}));
     if (at[view.process] == to) continue;
     at[view.process] = to;
-    projection.moves.push_back({view.step, view.process, std::move(to), evidence_of(chain->second, height, name)});
+    projection.moves.push_back(
+        {view.step, view.process, std::move(to), evidence_of(config, chain->second, height, name)});
   }
   return projection;
 }

@@ -10,8 +10,9 @@
 //   nr_echo, as evidence           processes that are known to have echoed v or a block after it, itself included
 //   nr_ready, as evidence          processes that are known to be ready for v or a block after it, itself included
 //
-// Certificates of the optimistic path are no votes, and the model does not know them: runs with `optimistic` are not
-// covered.
+// On the optimistic path a certificate is evidence of as many echoes or readies as it needs signers. A process applied
+// an echo certificate up to chain.shared, and a ready certificate up to chain.certified. The model's own counters still
+// require that enough correct processes really echoed or were ready.
 #pragma once
 
 #include <string_view>
