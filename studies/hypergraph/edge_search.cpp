@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "studies/common/state_search.hpp"
 #include "studies/hypergraph/edge_moves.hpp"
-#include "studies/hypergraph/key_set.hpp"
 
 namespace parley::hypergraph {
 
@@ -40,83 +40,48 @@ bool has_split_epoch(const EdgeCase& edge, const EdgeState& state) {
   return false;
 }
 
-class Search {
- public:
-  Search(const EdgeCase& edge, std::uint64_t most_states, const StudyConditions& conditions)
-      : edge_(edge), most_states_(most_states), conditions_(conditions) {}
-
-  EdgeSearch operator()() {
-    reached_.insert(pack(EdgeState{}));
-    parents_.push_back(0);
-    for (std::uint64_t at = 0; at < reached_.size(); ++at) {
-      if (at % 64 == 0 && conditions_.is_stopped()) return finish();
-      if (look(at)) return finish();
-      if (reached_.size() > most_states_) {
-        found_.out_of_room = true;
-        return finish();
-      }
-    }
-    found_.complete = true;
-    return finish();
+// The violation at the end of a run, with the steps that lead to it.
+EdgeViolation violation_of(const EdgeCase& edge, const std::vector<EdgeKey>& run) {
+  std::string opening = "opening balances:";
+  for (std::uint32_t party = 0; party < edge.parties; ++party)
+    opening += " " + party_name(edge, party) + " " + std::to_string(edge.opening[party]);
+  std::vector<std::string> lines{opening + " (A, B, C honest; X, Y, Z cheat)"};
+  for (std::size_t at = 1; at < run.size(); ++at) {
+    std::vector<EdgeStep> steps;
+    append_steps(edge, unpack(run[at - 1]), steps);
+    const auto leads_there = [&](const EdgeStep& step) { return pack(canonical(step.after)) == run[at]; };
+    lines.push_back(step_text(edge, *std::ranges::find_if(steps, leads_there)));
   }
-
- private:
-  EdgeSearch finish() {
-    found_.states = reached_.size();
-    return std::move(found_);
-  }
-
-  // Whether the state at this position violates something; else its successors are reached.
-  bool look(std::uint64_t at) {
-    const EdgeState state = unpack(reached_[at]);
-    found_.forked += has_cheaters_fork(edge_, state) ? 1U : 0U;
-    found_.withheld += has_withheld_certificate(edge_, state) ? 1U : 0U;
-    found_.split += has_split_epoch(edge_, state) ? 1U : 0U;
-    if (auto violation = check_state(edge_, state, found_.closings)) {
-      std::vector<std::string> lines = run_to(at);
-      lines.insert(lines.end(), violation->lines.begin(), violation->lines.end());
-      found_.violation = EdgeViolation{violation->property, std::move(lines)};
-      return true;
-    }
-    steps_.clear();
-    append_steps(edge_, state, steps_);
-    found_.steps += steps_.size();
-    for (const EdgeStep& step : steps_)
-      if (reached_.insert(pack(canonical(step.after))).second) parents_.push_back(static_cast<std::uint32_t>(at));
-    return false;
-  }
-
-  std::vector<std::string> run_to(std::uint64_t at) const {
-    std::vector<std::string> lines;
-    for (; at != 0; at = parents_[at]) {
-      std::vector<EdgeStep> steps;
-      append_steps(edge_, unpack(reached_[parents_[at]]), steps);
-      const auto taken = std::find_if(steps.begin(), steps.end(), [&](const EdgeStep& step) {
-        return pack(canonical(step.after)) == reached_[at];
-      });
-      lines.push_back(step_text(edge_, *taken));
-    }
-    std::string opening = "opening balances:";
-    for (std::uint32_t party = 0; party < edge_.parties; ++party)
-      opening += " " + party_name(edge_, party) + " " + std::to_string(edge_.opening[party]);
-    lines.push_back(opening + " (A, B, C honest; X, Y, Z cheat)");
-    std::reverse(lines.begin(), lines.end());
-    return lines;
-  }
-
-  const EdgeCase& edge_;
-  std::uint64_t most_states_;
-  const StudyConditions& conditions_;
-  KeySet<EdgeKey> reached_;
-  std::vector<std::uint32_t> parents_;
-  std::vector<EdgeStep> steps_;
-  EdgeSearch found_;
-};
+  ClosingCounts uncounted;
+  EdgeViolation violation = check_state(edge, unpack(run.back()), uncounted).value();
+  violation.lines.insert(violation.lines.begin(), lines.begin(), lines.end());
+  return violation;
+}
 
 }  // namespace
 
 EdgeSearch search_edge(const EdgeCase& edge, std::uint64_t most_states, const StudyConditions& conditions) {
-  return Search(edge, most_states, conditions)();
+  EdgeSearch found;
+  std::vector<EdgeStep> steps;
+  const auto expand = [&](const EdgeKey& key, std::vector<EdgeKey>& next) {
+    steps.clear();
+    append_steps(edge, unpack(key), steps);
+    found.steps += steps.size();
+    for (const EdgeStep& step : steps) next.push_back(pack(canonical(step.after)));
+  };
+  const auto violates = [&](const EdgeKey& key) {
+    const EdgeState state = unpack(key);
+    found.forked += has_cheaters_fork(edge, state) ? 1U : 0U;
+    found.withheld += has_withheld_certificate(edge, state) ? 1U : 0U;
+    found.split += has_split_epoch(edge, state) ? 1U : 0U;
+    return check_state(edge, state, found.closings).has_value();
+  };
+  const auto search = studies::search_states(pack(EdgeState{}), expand, violates, most_states, conditions);
+  found.states = search.states;
+  found.complete = search.outcome == explore::Outcome::kExhausted;
+  found.out_of_room = search.outcome == explore::Outcome::kMaxStates || search.outcome == explore::Outcome::kMemory;
+  if (!search.run.empty()) found.violation = violation_of(edge, search.run);
+  return found;
 }
 
 }  // namespace parley::hypergraph

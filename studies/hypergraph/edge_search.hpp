@@ -24,7 +24,7 @@ struct EdgeSearch {
   std::optional<EdgeViolation> violation = {};  // the nearest; `lines` tell the whole run
 };
 
-// Room: 48 bytes a state. Stops at the first violation, at `most_states` and when `conditions` say so.
+// Stops at the first violation, soon after `most_states` and when `conditions` say so.
 EdgeSearch search_edge(const EdgeCase& edge, std::uint64_t most_states, const StudyConditions& conditions);
 
 }  // namespace parley::hypergraph

@@ -2,27 +2,23 @@
 
 #include <algorithm>
 
-#include "studies/hypergraph/key_set.hpp"
+#include "studies/common/state_search.hpp"
 #include "studies/hypergraph/pair_state.hpp"
 
 namespace parley::hypergraph {
 
 namespace {
 
-std::vector<std::string> run_of(const PairCase& pair, const KeySet<std::uint64_t>& reached,
-                                const std::vector<std::uint32_t>& parents, std::uint64_t at) {
-  std::vector<std::string> lines;
-  for (; at != 0; at = parents[at]) {
+std::vector<std::string> run_of(const PairCase& pair, const std::vector<std::uint64_t>& run) {
+  std::vector<std::string> lines{"A is to pay X in the first hyperedge (window " + std::to_string(pair.first_window) +
+                                 "), X to pay B in the second (window " + std::to_string(pair.second_window) +
+                                 "); cheaters: " + cheaters_text(pair.cheaters)};
+  for (std::size_t at = 1; at < run.size(); ++at) {
     std::vector<PairStep> steps;
-    append_steps(pair, unpack(reached[parents[at]]), steps);
-    const auto taken =
-        std::find_if(steps.begin(), steps.end(), [&](const PairStep& step) { return pack(step.after) == reached[at]; });
-    lines.push_back(taken->text);
+    append_steps(pair, unpack(run[at - 1]), steps);
+    lines.push_back(std::ranges::find(steps, run[at], [](const PairStep& step) { return pack(step.after); })->text);
   }
-  lines.push_back("A is to pay X in the first hyperedge (window " + std::to_string(pair.first_window) +
-                  "), X to pay B in the second (window " + std::to_string(pair.second_window) +
-                  "); cheaters: " + cheaters_text(pair.cheaters));
-  std::reverse(lines.begin(), lines.end());
+  lines.push_back(loser(pair, unpack(run.back())));
   return lines;
 }
 
@@ -40,29 +36,21 @@ void count(const PairCase& pair, const PairState& state, PairSearch& found) {
 
 PairSearch search_pair(const PairCase& pair, const StudyConditions& conditions) {
   PairSearch found;
-  KeySet<std::uint64_t> reached;
-  std::vector<std::uint32_t> parents{0};
-  std::vector<PairStep> steps;
-  reached.insert(pack(PairState{}));
-  for (std::uint64_t at = 0; at < reached.size(); ++at) {
-    if (at % 256 == 0 && conditions.is_stopped()) break;
-    const PairState state = unpack(reached[at]);
-    if (state.edges[0].settled && state.edges[1].settled) {
-      count(pair, state, found);
-      const std::string lost = loser(pair, state);
-      if (!lost.empty()) {
-        found.violation = run_of(pair, reached, parents, at);
-        found.violation.push_back(lost);
-        break;
-      }
-    }
-    steps.clear();
-    append_steps(pair, state, steps);
-    for (const PairStep& step : steps)
-      if (reached.insert(pack(step.after)).second) parents.push_back(static_cast<std::uint32_t>(at));
-    found.complete = at + 1 == reached.size();
-  }
-  found.states = reached.size();
+  const auto expand = [&](std::uint64_t key, std::vector<std::uint64_t>& next) {
+    std::vector<PairStep> steps;
+    append_steps(pair, unpack(key), steps);
+    for (const PairStep& step : steps) next.push_back(pack(step.after));
+  };
+  const auto has_loser = [&](std::uint64_t key) {
+    const PairState state = unpack(key);
+    if (!state.edges[0].settled || !state.edges[1].settled) return false;
+    count(pair, state, found);
+    return !loser(pair, state).empty();
+  };
+  const auto search = studies::search_states(pack(PairState{}), expand, has_loser, 0, conditions);
+  found.states = search.states;
+  found.complete = search.outcome == explore::Outcome::kExhausted;
+  if (!search.run.empty()) found.violation = run_of(pair, search.run);
   return found;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "studies/common/state_search.hpp"
 #include "studies/population/configurations.hpp"
 #include "support/strong_components.hpp"
 
@@ -96,23 +97,16 @@ std::vector<std::vector<State>> shortest_run(const Moves& moves, const std::vect
                                              const StudyConditions& conditions) {
   const Packing packing(moves.states(), initial.size());
   const Successors successors(moves, packing);
-  Numbering numbering;
-  std::vector<std::uint32_t> from{0};
-  numbering.number(packing.pack(initial));
   const Packed goal = packing.pack(target);
-  for (std::uint32_t node = 0; node < numbering.size() && numbering.size() <= most; ++node) {
-    if (node % 1024 == 0 && conditions.is_stopped()) break;
-    if (numbering[node] == goal) {
-      std::vector<std::vector<State>> run{packing.unpack(goal)};
-      for (std::uint32_t at = node; at != 0; at = from[at]) run.push_back(packing.unpack(numbering[from[at]]));
-      std::reverse(run.begin(), run.end());
-      return run;
-    }
+  const auto expand = [&](Packed from, std::vector<Packed>& next) {
     Successors::Cursor cursor{};
-    for (Packed to = 0; successors.next(numbering[node], cursor, to);)
-      if (numbering.number(to).second) from.push_back(node);
-  }
-  return {};
+    for (Packed to = 0; successors.next(from, cursor, to);) next.push_back(to);
+  };
+  const auto is_goal = [&](Packed packed) { return packed == goal; };
+  std::vector<std::vector<State>> run;
+  for (const Packed packed : studies::search_states(packing.pack(initial), expand, is_goal, most, conditions).run)
+    run.push_back(packing.unpack(packed));
+  return run;
 }
 
 }  // namespace parley::population
