@@ -1,5 +1,5 @@
-// What a process does with a token that comes to it on a ring, in three elections: pure functions, which the protocol
-// ring_election and the study shared_randomness (in lockstep, to count messages) both go by.
+// What a process does with a token that comes to it on a ring, in three elections: pure functions of the protocol
+// ring_election.
 //   E. Chang, R. Roberts, "An improved algorithm for decentralized extrema-finding in circular configurations of
 //   processes", 1979: names travel one way until a greater one swallows them.
 //   D. Hirschberg, J. Sinclair, "Decentralized extrema-finding in circular configurations of processors", 1980: in

@@ -1,134 +1,73 @@
 #include "studies/shared_randomness/ring_election.hpp"
 
+#include <algorithm>
 #include <bit>
-#include <deque>
-#include <utility>
+#include <variant>
 
-#include "protocols/election/ring_rules.hpp"
+#include "protocols/election/ring_election/ring_election.hpp"
+#include "studies/common/driver.hpp"
 
 namespace parley::shared_randomness {
 namespace {
 
-using ring_election::Candidate;
-using ring_election::Fate;
-using ring_election::kNoReach;
-using ring_election::meet_drawn;
-using ring_election::meet_probe;
-using ring_election::Token;
+using RingDriver = studies::Driver<ring_election::Protocol>;
 
-std::vector<Role> all_but(std::size_t n, std::size_t leader) {
-  std::vector<Role> roles(n, Role::kDefeated);
-  roles[leader] = Role::kElected;
-  return roles;
-}
-
-std::uint32_t bits_for(std::uint32_t n) {
-  return static_cast<std::uint32_t>(std::bit_width(n - 1));
-}
-
-struct Probe {
-  std::size_t at = 0;  // where it arrives next
-  Token token = {};
-  bool right = true;
-  bool reply = false;
+struct RingRun {
+  Election election;
+  std::uint64_t launches = 0;  // probes on their first hop
 };
+
+// Runs the handlers in synchronous rounds. The leader's announcement counts as neither messages nor rounds.
+RingRun run_ring(RingDriver& driver) {
+  RingRun run;
+  Election& election = run.election;
+  for (auto round = driver.take_sent(); !round.empty(); round = driver.take_sent()) {
+    if (driver.outputs().empty()) ++election.rounds;
+    for (const studies::Packet& packet : round) {
+      if (!std::holds_alternative<ring_election::Announcement>(driver.message(packet))) ++election.messages;
+      if (const auto* probe = std::get_if<ring_election::Probe>(&driver.message(packet))) {
+        election.phases = std::max(election.phases, probe->token.phase);
+        run.launches += probe->token.hops == 1 ? 1U : 0U;
+      }
+      driver.deliver(packet);
+    }
+  }
+  election.roles.assign(driver.world().size(), Role::kUndecided);
+  for (const auto& [process, learned] : driver.outputs())
+    election.roles[process.value] = learned.leads ? Role::kElected : Role::kDefeated;
+  election.unfinished = driver.outputs().empty();
+  return run;
+}
+
+Election elect_by_names(ring_election::Algorithm algorithm, const std::vector<std::uint32_t>& names) {
+  const ring_election::Config config{
+      .n = static_cast<std::uint32_t>(names.size()), .algorithm = algorithm, .names = ring_election::Names::kDrawn};
+  Rng unused(0);
+  RingDriver driver(config, unused);
+  for (std::uint32_t v = 0; v < config.n; ++v) driver.start(ProcessId{v}, {names[v]});
+  Election election = run_ring(driver).election;
+  ++election.phases;  // these algorithms count phases from 0
+  return election;
+}
 
 }  // namespace
 
 Election elect_itai_rodeh(std::uint32_t n, Rng& rng, std::uint32_t most_phases) {
-  Election election{.roles = std::vector<Role>(n, Role::kUndecided)};
-  std::vector<Candidate> nodes(n);
-  std::vector<std::deque<Token>> to_right(n);  // from node v to v + 1
-  const auto begin_phase = [&](std::uint32_t v) {
-    nodes[v].name = 1 + rng.below(n);
-    ++nodes[v].phase;
-    election.random_bits += bits_for(n);
-    election.phases = std::max(election.phases, nodes[v].phase);
-    to_right[v].push_back({nodes[v].phase, nodes[v].name, 1, true});
-  };
-  for (std::uint32_t v = 0; v < n; ++v) begin_phase(v);
-  while (election.phases <= most_phases) {
-    ++election.rounds;
-    std::vector<std::pair<std::uint32_t, Token>> arriving;
-    for (std::uint32_t v = 0; v < n; ++v) {
-      if (to_right[v].empty()) continue;
-      arriving.emplace_back((v + 1) % n, to_right[v].front());
-      to_right[v].pop_front();
-    }
-    if (arriving.empty()) break;
-    for (auto& [v, token] : arriving) {
-      ++election.messages;
-      const Fate fate = meet_drawn(nodes[v], token, n);
-      if (fate == Fate::kElected) {
-        election.roles = all_but(n, v);
-        return election;
-      }
-      if (fate == Fate::kAgain) begin_phase(v);
-      if (fate != Fate::kPassed) continue;
-      ++token.hops;
-      to_right[v].push_back(token);
-    }
-  }
-  election.unfinished = true;
-  return election;
+  const ring_election::Config config{
+      .n = n, .algorithm = ring_election::Algorithm::kItaiRodeh, .most_phases = std::max(most_phases, 1U)};
+  RingDriver driver(config, rng);
+  driver.start_all();
+  RingRun run = run_ring(driver);
+  run.election.random_bits = run.launches * static_cast<std::uint64_t>(std::bit_width(n - 1));
+  return run.election;
 }
 
 Election elect_chang_roberts(const std::vector<std::uint32_t>& names) {
-  const std::size_t n = names.size();
-  Election election{.phases = 1};
-  std::size_t leader = 0;
-  for (std::size_t start = 0; start < n; ++start)
-    for (std::size_t hop = 1; hop <= n; ++hop) {
-      ++election.messages;
-      const std::size_t at = (start + hop) % n;
-      const Fate fate = meet_probe(names[at], {.name = names[start]}, kNoReach);
-      if (fate == Fate::kSwallowed) break;
-      if (fate == Fate::kElected) leader = start;
-    }
-  election.rounds = n;
-  election.roles = all_but(n, leader);
-  return election;
+  return elect_by_names(ring_election::Algorithm::kChangRoberts, names);
 }
 
 Election elect_hirschberg_sinclair(const std::vector<std::uint32_t>& names) {
-  const std::size_t n = names.size();
-  Election election{};
-  std::vector<std::uint32_t> replies(n, 0);
-  std::vector<Probe> moving;
-  const auto launch = [&](std::size_t v, std::uint32_t phase) {
-    election.phases = std::max(election.phases, phase + 1);
-    replies[v] = 0;
-    const Token token{phase, names[v], 1, true};
-    moving.push_back({(v + 1) % n, token, true, false});
-    moving.push_back({(v + n - 1) % n, token, false, false});
-  };
-  for (std::size_t v = 0; v < n; ++v) launch(v, 0);
-  while (!moving.empty()) {
-    ++election.rounds;
-    std::vector<Probe> arriving = std::exchange(moving, {});
-    for (Probe& probe : arriving) {
-      ++election.messages;
-      const std::size_t v = probe.at;
-      const std::size_t ahead = probe.right ? (v + 1) % n : (v + n - 1) % n;
-      const std::size_t back = probe.right ? (v + n - 1) % n : (v + 1) % n;
-      if (probe.reply) {
-        if (names[v] != probe.token.name)
-          moving.push_back({ahead, probe.token, probe.right, true});
-        else if (++replies[v] == 2)
-          launch(v, probe.token.phase + 1);
-        continue;
-      }
-      const Fate fate = meet_probe(names[v], probe.token, std::uint32_t{1} << probe.token.phase);
-      if (fate == Fate::kElected) election.roles = all_but(n, v);
-      if (fate == Fate::kPassed) {
-        ++probe.token.hops;
-        moving.push_back({ahead, probe.token, probe.right, false});
-      }
-      if (fate == Fate::kAnswered) moving.push_back({back, probe.token, !probe.right, true});
-    }
-    if (!election.roles.empty()) break;
-  }
-  return election;
+  return elect_by_names(ring_election::Algorithm::kHirschbergSinclair, names);
 }
 
 }  // namespace parley::shared_randomness

@@ -1,8 +1,8 @@
 // Elections on rings to measure against: A. Itai, M. Rodeh, "Symmetry breaking in distributed networks" (1981,
 // anonymous, size known, private bits); E. Chang, R. Roberts, "An improved algorithm for decentralized extrema-finding
 // in circular configurations of processes" (1979, names); D. Hirschberg, J. Sinclair, "Decentralized extrema-finding in
-// circular configurations of processors" (1980, names, both directions). All FIFO and in lockstep, which changes no
-// message of the latter two.
+// circular configurations of processors" (1980, names, both directions). These functions run the handlers of the
+// protocol ring_election in lockstep.
 #pragma once
 
 #include <cstdint>
