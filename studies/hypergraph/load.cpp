@@ -4,6 +4,8 @@
 #include <cmath>
 #include <numeric>
 
+#include "studies/hypergraph/certified_balances.hpp"
+
 namespace parley::hypergraph {
 
 namespace {
@@ -69,7 +71,20 @@ double skew_of(const std::vector<std::uint64_t>& balances) {
 }
 
 LoadResult run_hyperedge(const Load& load, Rng rng, const StudyConditions& conditions) {
-  return run_faults(load, {}, rng, conditions).load;
+  LoadResult result;
+  CertifiedBalances edge(load.users, load.deposit);
+  for (std::uint32_t batch = 0; batch < load.batches && !conditions.is_stopped(); ++batch) {
+    BatchResult counted{.tried = load.payments};
+    for (std::uint32_t index = 0; index < load.payments; ++index)
+      counted.paid += edge.pay(draw_payment(load, rng)) ? 1U : 0U;
+    edge.certify();
+    counted.skew = skew_of(edge.balances());
+    result.messages += 2 * counted.tried + counted.paid * load.users;
+    result.batches.push_back(counted);
+  }
+  result.messages += std::uint64_t{2} * load.users * edge.roots();
+  result.is_conserved = holds_all(edge.balances(), load);
+  return result;
 }
 
 LoadResult run_leader(const Load& load, double crash, std::uint32_t takeover, Rng rng,

@@ -45,8 +45,8 @@ struct LoadResult {
 
 double skew_of(const std::vector<std::uint64_t>& balances);
 
-// Messages (card b, section 7): 3 point to point and n-1 of broadcast a payment, 2n a root, one root a batch. A refused
-// payment costs 2: proposal and refusal.
+// By the protocol's payment rule (certified_balances.hpp). Messages: 3 point to point and n-1 of broadcast a payment,
+// and 2n a root, as with aggregated signatures. A refused payment costs 2: proposal and refusal.
 LoadResult run_hyperedge(const Load& load, Rng rng, const StudyConditions& conditions);
 
 // Leader-based: 2 messages to and from the leader and n-1 of broadcast a payment. In each batch the leader crashes with

@@ -1,5 +1,7 @@
 #include <algorithm>
 #include <array>
+#include <cmath>
+#include <fmt/format.h>
 #include <string>
 #include <utility>
 
@@ -15,6 +17,11 @@ namespace {
 using Findings = StudyFindings<Parameters>;
 
 constexpr double kPublishedSuccess = 0.9469;  // v1, over 100 batches of 1000 payments
+constexpr double kPublishedWorstBatch = 0.908;
+// Three standard deviations of the difference between two runs' worst batches, at the published size.
+constexpr double kWorstBatchTolerance = 0.02;
+constexpr double kBandLow = 0.85;  // v2, with 15,000 users
+constexpr double kBandHigh = 0.95;
 constexpr std::array<std::string_view, 6> kSystems{"hyperedge",    "leader",        "shortest path",
                                                    "with retries", "balance aware", "max flow"};
 
@@ -95,15 +102,10 @@ void tell_skew(const Parameters& p, const Loads& loads, Findings& findings) {
 
 void judge_loads(const Parameters& p, const Loads& loads, bool stopped, Findings& findings) {
   StudyVerdict against{"no_worse_than_channels", Verdict::kHolds, "at every load"};
-  StudyVerdict published{"published_load", Verdict::kUnknown, "at no load asked for; others may show it"};
   for (std::size_t scale = 0; scale < p.amount_scales.size(); ++scale) {
     const double own = loads.at(scale, 0).success();
     const std::string at = "a = " + std::to_string(p.amount_scales[scale]);
     if (!is_whole(p, loads.at(scale, 0))) continue;
-    if (own >= 0.94 && own <= 0.95) {
-      published.verdict = Verdict::kHolds;
-      published.note = at + ": " + std::to_string(percent(own)) + " %";
-    }
     for (std::size_t system = 2; system < kSystems.size(); ++system) {
       const LoadResult& other = loads.at(scale, system);
       if (!is_whole(p, other) || other.success() <= own || against.verdict == Verdict::kViolated) continue;
@@ -114,9 +116,27 @@ void judge_loads(const Parameters& p, const Loads& loads, bool stopped, Findings
     }
   }
   if (stopped && against.verdict == Verdict::kHolds) against = {against.property, Verdict::kUnknown, "stopped"};
-  if (stopped && published.verdict != Verdict::kHolds) published.note = "stopped";
   findings.verdicts.push_back(std::move(against));
-  findings.verdicts.push_back(std::move(published));
+}
+
+// The load is fitted to the published success rate, so the test is the second published figure, the worst batch.
+void judge_published_load(const Parameters& p, const Loads& loads, bool stopped, Findings& findings) {
+  StudyVerdict verdict{"published_load", Verdict::kUnknown, "no load given has a success rate of 94 to 95 %"};
+  for (std::size_t scale = 0; scale < p.amount_scales.size() && verdict.verdict != Verdict::kViolated; ++scale) {
+    const LoadResult& run = loads.at(scale, 0);
+    if (!is_whole(p, run) || run.success() < 0.94 || run.success() > 0.95) continue;
+    const bool matches = std::abs(run.worst_batch() - kPublishedWorstBatch) <= kWorstBatchTolerance;
+    verdict.verdict = matches ? Verdict::kHolds : Verdict::kViolated;
+    verdict.note = fmt::format("a = {}: success {:.2f} %, worst batch {:.1f} % against the published {:.1f} %",
+                               p.amount_scales[scale], percent(run.success()), percent(run.worst_batch()),
+                               percent(kPublishedWorstBatch));
+    if (matches) continue;
+    Parameters narrowed = p;
+    narrowed.amount_scales = {p.amount_scales[scale]};
+    findings.counterexamples.push_back({verdict.property, narrowed, {verdict.note}});
+  }
+  if (stopped && verdict.verdict != Verdict::kViolated) verdict = {verdict.property, Verdict::kUnknown, "stopped"};
+  findings.verdicts.push_back(std::move(verdict));
 }
 
 bool simulate_loads(const Parameters& p, const StudyConditions& conditions, Findings& findings) {
@@ -130,6 +150,7 @@ bool simulate_loads(const Parameters& p, const StudyConditions& conditions, Find
   tell_loads(p, loads, findings);
   tell_skew(p, loads, findings);
   judge_loads(p, loads, conditions.is_stopped(), findings);
+  judge_published_load(p, loads, conditions.is_stopped(), findings);
   return std::all_of(loads.results.begin(), loads.results.end(),
                      [](const LoadResult& one) { return one.is_conserved; });
 }
@@ -148,6 +169,30 @@ std::vector<Setting> settings_of(const Parameters& p) {
   return settings;
 }
 
+// Some load puts any one network into the band, so the test is whether the band is wide enough for all shapes at once.
+void judge_band(const Parameters& p, const std::vector<Setting>& settings, const std::vector<NetworkResult>& results,
+                bool stopped, Findings& findings) {
+  StudyVerdict verdict{"network_band", Verdict::kUnknown, "no load given has several shapes and one in 85 to 95 %"};
+  for (const double scale : p.network_scales) {
+    std::vector<double> rates;
+    for (std::size_t at = 0; at < settings.size(); ++at)
+      if (settings[at].scale == scale && is_whole(p, results[at].load)) rates.push_back(results[at].load.success());
+    const auto is_in_band = [](double rate) { return rate >= kBandLow && rate <= kBandHigh; };
+    if (stopped || rates.size() < 2 || std::ranges::none_of(rates, is_in_band)) continue;
+    const auto [least, greatest] = std::ranges::minmax(rates);
+    verdict.verdict = greatest - least <= kBandHigh - kBandLow ? Verdict::kHolds : Verdict::kViolated;
+    verdict.note = fmt::format("a = {}: {} shapes succeed in {:.2f} to {:.2f} %", scale, rates.size(), percent(least),
+                               percent(greatest));
+    if (verdict.verdict == Verdict::kHolds) continue;
+    Parameters narrowed = p;
+    narrowed.network_scales = {scale};
+    findings.counterexamples.push_back({verdict.property, narrowed, {verdict.note}});
+    break;
+  }
+  if (stopped) verdict.note = "stopped";
+  findings.verdicts.push_back(std::move(verdict));
+}
+
 bool simulate_networks(const Parameters& p, const StudyConditions& conditions, Findings& findings) {
   const std::vector<Setting> settings = settings_of(p);
   if (settings.empty()) return true;
@@ -159,10 +204,6 @@ bool simulate_networks(const Parameters& p, const StudyConditions& conditions, F
   StudyTable table{"network",
                    std::to_string(p.network_users) + " users in hyperedges that share members",
                    {"a", "size", "overlap", "inter share", "hyperedges", "success %", "worst batch %", "hops"}};
-  // Settings outside the band say nothing of others.
-  const std::string none = "in none of " + std::to_string(settings.size()) + " settings; others may show it";
-  StudyVerdict band{"network_band", Verdict::kUnknown, conditions.is_stopped() ? "stopped" : none};
-  std::uint64_t within = 0;
   bool conserved = true;
   for (std::size_t at = 0; at < settings.size(); ++at) {
     const NetworkResult& one = results[at];
@@ -171,13 +212,9 @@ bool simulate_networks(const Parameters& p, const StudyConditions& conditions, F
     table.rows.push_back({settings[at].scale, std::uint64_t{settings[at].shape.size},
                           std::uint64_t{settings[at].shape.overlap}, settings[at].shape.inter_share,
                           std::uint64_t{one.edges}, percent(success), percent(one.load.worst_batch()), one.mean_hops});
-    within += success >= 0.85 && success <= 0.95 ? 1U : 0U;
     conserved = conserved && one.load.is_conserved;
   }
-  if (within > 0)
-    band = {band.property, Verdict::kHolds,
-            std::to_string(within) + " of " + std::to_string(settings.size()) + " settings"};
-  findings.verdicts.push_back(std::move(band));
+  judge_band(p, settings, results, conditions.is_stopped(), findings);
   table.rows_are_whole = true;
   findings.tables.push_back(std::move(table));
   return conserved;

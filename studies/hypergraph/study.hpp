@@ -7,7 +7,7 @@
 //              routers; 15,000 users in many hyperedges; silent, forking and divided users
 //   attack     what cheaters can do within their bound, and one step beyond it
 //
-// Cost: explore grows with about 20^leaves parties^leaves states, cut off at most_states (48 bytes each); simulate is
+// Cost: explore grows with about 20^leaves parties^leaves states, cut off at most_states; simulate is
 // O(batches payments) times the cost of a payment (channel_network.hpp, edge_network.hpp).
 #pragma once
 
@@ -104,8 +104,10 @@ struct Study {
       {"capital_is_constant", PropertyKind::kAlways, "all deposits are there after all payments"},
       {"no_worse_than_channels", PropertyKind::kAlways,
        "at no load does a router over channels with the same capital succeed more often"},
-      {"published_load", PropertyKind::kSometimes, "at some load 94 to 95 % of the hyperedge's payments succeed"},
-      {"network_band", PropertyKind::kSometimes, "some setting of the network lands in 85 to 95 %"},
+      {"published_load", PropertyKind::kAlways,
+       "a load with the published success of 94 to 95 % has the published worst batch, 90.8 %, within 2 points"},
+      {"network_band", PropertyKind::kAlways,
+       "at a load that puts one network shape in 85 to 95 %, all shapes lie within 10 points of each other"},
       {"attacks_within_bound_fail", PropertyKind::kAlways, "no honest party loses to cheaters within the bound"},
       {"attacks_beyond_bound_succeed", PropertyKind::kSometimes, "each attack beyond the bound robs an honest party"},
   }};

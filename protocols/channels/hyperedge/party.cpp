@@ -18,7 +18,7 @@ void pay(const Config& config, Party& party, Context<Protocol>& context) {
   const channels::PaymentPlan plan{config.n, config.amount, config.most_amount};
   for (; party.ended < config.payments; ++party.ended) {
     const channels::PlannedPayment payment = plan_payment(plan, self.value, party.ended, config.second_payee, context);
-    if (payment.amount <= party.root.balances[self]) {
+    if (is_funded(party.root, self, payment.amount)) {
       party.offered = Leaf{party.root.covered[self] + 1, ProcessId{payment.payee}, payment.amount};
       context.set_timer(Unanswered{}, Ticks{config.answer_ticks});
       return context.send(party.offered->to, Offer{*party.offered});
@@ -34,9 +34,8 @@ void consent(Party& party, Context<Protocol>& context) {
     std::optional<Leaf>& offer = party.offers[payer];
     if (offer && offer->number <= party.root.covered[payer]) offer.reset();
     if (!offer) continue;
-    const bool is_funded =
-        offer->number == party.root.covered[payer] + 1 && offer->amount <= party.root.balances[payer];
-    if (!is_funded || party.forked.contains(payer)) continue;
+    const bool is_next = offer->number == party.root.covered[payer] + 1;
+    if (!is_next || !is_funded(party.root, payer, offer->amount) || party.forked.contains(payer)) continue;
     party.consented[payer] = offer->number;
     context.send(payer, Agreement{context.sign(Consent{payer, *offer})});
     offer.reset();
@@ -74,7 +73,7 @@ PerProcess<std::optional<Leaf>> funded(const Party& party) {
   PerProcess<std::optional<Leaf>> leaves = party.leaves;
   for (std::uint32_t id = 0; id < leaves.size(); ++id) {
     std::optional<Leaf>& leaf = leaves[ProcessId{id}];
-    if (leaf && leaf->amount > party.root.balances[ProcessId{id}]) leaf.reset();
+    if (leaf && !is_funded(party.root, ProcessId{id}, leaf->amount)) leaf.reset();
   }
   return leaves;
 }

@@ -13,7 +13,7 @@ std::optional<Root> following(const Root& before, const PerProcess<std::optional
   for (std::uint32_t id = 0; id < leaves.size(); ++id) {
     const std::optional<Leaf>& leaf = leaves[ProcessId{id}];
     if (!leaf) continue;
-    if (leaf->amount > before.balances[ProcessId{id}]) return std::nullopt;
+    if (!is_funded(before, ProcessId{id}, leaf->amount)) return std::nullopt;
     ++root.covered[ProcessId{id}];
     root.balances[ProcessId{id}] -= leaf->amount;
     root.balances[leaf->to] += leaf->amount;

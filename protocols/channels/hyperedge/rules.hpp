@@ -12,6 +12,11 @@ constexpr std::uint32_t quorum(const Config& config) {
 // Epoch 0: everybody has its deposit.
 Root opening(const Config& config);
 
+// A payer spends only what the newest certificate gives it.
+inline bool is_funded(const Root& root, ProcessId payer, std::uint64_t amount) {
+  return amount <= root.balances[payer];
+}
+
 // The root after `before` that covers these leaves, at most one of a payer; none if it would overdraw somebody.
 std::optional<Root> following(const Root& before, const PerProcess<std::optional<Leaf>>& leaves);
 

@@ -64,6 +64,31 @@ TEST(HypergraphStudy, OneSettingOutsideTheBandRefutesNothing) {
   EXPECT_EQ(verdict_on(findings, "network_band").verdict, Verdict::kUnknown);
 }
 
+TEST(HypergraphStudy, ThePublishedSuccessPredictsTheWorstBatch) {
+  Parameters p;
+  p.amount_scales = {0.13};
+  p.degree = 2;
+  p.network_scales = {};
+  p.silent = {};
+  EXPECT_EQ(verdict_on(Study::simulate(p, {}), "published_load").verdict, Verdict::kHolds);
+  p.batches = 1000;  // the same payments in batches that vary more
+  p.payments = 100;
+  const Findings findings = Study::simulate(p, {});
+  EXPECT_EQ(verdict_on(findings, "published_load").verdict, Verdict::kViolated);
+  EXPECT_EQ(findings.counterexamples.size(), 1U);
+}
+
+TEST(HypergraphStudy, TheBandMustBeWideEnoughForAllShapes) {
+  Parameters p = small();
+  p.amount_scales = {};
+  p.network_scales = {0.55};
+  p.overlaps = {2};
+  p.inter_shares = {0.2};
+  EXPECT_EQ(verdict_on(Study::simulate(p, {}), "network_band").verdict, Verdict::kHolds);
+  p.overlaps = {2, 8};  // eight deposits are each too small for most payments
+  EXPECT_EQ(verdict_on(Study::simulate(p, {}), "network_band").verdict, Verdict::kViolated);
+}
+
 TEST(HypergraphStudy, MutantsLeaveCounterexamplesThatAreFoundAgain) {
   for (const Rule rule : Parameters{}.mutants) {
     Parameters p = small();
