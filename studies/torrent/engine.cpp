@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "protocols/overlay/torrent_swarm/warm_up.hpp"
+
 namespace parley::torrent {
 namespace {
 
@@ -35,8 +37,8 @@ bool Engine::own_eligible(std::uint32_t u) const {
 bool Engine::own_offered(std::uint32_t u) const {
   const Peer& peer = swarm.peers[u];
   const bool late = round.slots >= peer.lag || settings.mutant == Mutant::kIgnoresLag;
-  const bool covered = peer.foreign >= settings.cover || settings.mutant == Mutant::kIgnoresCover;
-  return !warm || (late && covered);
+  const std::uint32_t cover = settings.mutant == Mutant::kIgnoresCover ? 0 : settings.cover;
+  return !warm || torrent_swarm::may_send_own(late, peer.foreign, cover);
 }
 
 std::uint64_t Engine::offered(std::uint32_t u, std::uint32_t word, bool foreign, bool own) const {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "protocols/overlay/torrent_swarm/warm_up.hpp"
 #include "studies/torrent/engine.hpp"
 
 namespace parley::torrent {
@@ -28,8 +29,9 @@ std::optional<std::uint32_t> pick_chunk(Engine& engine, std::uint32_t u, std::ui
   }
   if (engine.settings.pick == Pick::kUniform) return engine.uniform(u, v, true, own);
   if (engine.settings.pick == Pick::kRarest) return engine.rarest(u, v, true, own);
-  if (const auto chunk = engine.rarest(u, v, true, false)) return chunk;
-  return own ? engine.uniform(u, v, false, true) : std::nullopt;
+  const std::optional<std::uint32_t> foreign = engine.rarest(u, v, true, false);
+  const bool sends_own = torrent_swarm::origin_to_send(foreign.has_value(), own) == torrent_swarm::Origin::kOwn;
+  return sends_own ? engine.uniform(u, v, false, true) : foreign;
 }
 
 // The place in `open` of the receiver to serve next. REQUIRES: `open` is not empty.

@@ -1,6 +1,7 @@
 #include "protocols/overlay/torrent_swarm/torrent_swarm.hpp"
 
 #include "protocols/overlay/torrent_swarm/chunks.hpp"
+#include "protocols/overlay/torrent_swarm/warm_up.hpp"
 
 namespace parley::torrent_swarm {
 
@@ -37,9 +38,9 @@ Places offered_to(const Config& config, const State& state, const Places& held) 
   const bool is_warm = config.warm_up && (state.held.size() < config.target || held.size() < config.target);
   if (!is_warm) return lacking;
   const Places others = lacking.without(state.own);
-  if (others.size() > 0) return others;
-  const bool has_cover = config.ignores_cover || state.held.size() - state.own.size() >= config.cover;
-  return state.offers_own && has_cover ? lacking : others;
+  const bool may_own =
+      may_send_own(state.offers_own, state.held.size() - state.own.size(), config.ignores_cover ? 0 : config.cover);
+  return origin_to_send(others.size() > 0, may_own) == Origin::kOwn ? lacking : others;
 }
 
 void answer(const Config& config, const State& state, ProcessId from, const Ask& ask, Context<Protocol>& context) {
