@@ -8,6 +8,7 @@
 #include <numeric>
 #include <utility>
 
+#include "protocols/aggregation/gradient_coding/message.hpp"
 #include "protocols/core/random.hpp"
 
 namespace parley::gradient_coding {
@@ -83,19 +84,6 @@ Answers first_answers(const Training& training, const Code& code, Rng& rng) {
   return answers;
 }
 
-// z_i = sum over chunks and blocks of B_i(j,t) g_j^(t)
-Vector message_of(const Code& code, const Pass& pass, std::size_t worker, std::size_t length) {
-  Vector message(length, 0);
-  for (std::size_t at = 0; at < code.rows[worker].size(); ++at) {
-    const double factor = code.rows[worker][at];
-    if (factor == 0) continue;
-    const Vector& gradient = pass.gradients[at / code.parts];
-    const std::size_t begin = at % code.parts * length;
-    for (std::size_t place = 0; place < length; ++place) message[place] += factor * gradient[begin + place];
-  }
-  return message;
-}
-
 struct CachedDecoder {
   std::vector<Vector> weights = {};
   double scale = 1;
@@ -110,18 +98,25 @@ CachedDecoder cached(const Code& code, Workers answered) {
 
 void descend(const Training& training, const Code& code, const Pass& pass, Workers answered,
              const CachedDecoder& decoder, Vector& model) {
-  const std::size_t length = model.size() / code.parts;
-  for (std::size_t worker = 0; worker < code.rows.size(); ++worker) {
-    if (((answered >> worker) & 1) == 0) continue;
-    const Vector message = message_of(code, pass, worker, length);
-    for (std::size_t part = 0; part < code.parts; ++part) {
-      const double factor = training.step * decoder.scale * decoder.weights[worker][part];
-      for (std::size_t place = 0; place < length; ++place) model[part * length + place] -= factor * message[place];
-    }
-  }
+  const Vector gradient = decoded_gradient(code, pass.gradients, answered, decoder.weights);
+  for (std::size_t at = 0; at < model.size(); ++at) model[at] -= training.step * decoder.scale * gradient[at];
 }
 
 }  // namespace
+
+Vector decoded_gradient(const Code& code, const std::vector<Vector>& gradients, Workers answered,
+                        const std::vector<Vector>& decoder) {
+  Vector sum(gradients[0].size(), 0);
+  const std::size_t length = sum.size() / code.parts;
+  for (std::size_t worker = 0; worker < code.rows.size(); ++worker) {
+    if (((answered >> worker) & 1) == 0) continue;
+    const Vector message = coded_message<double>(
+        code, worker, length, [&](std::uint32_t chunk) -> const Vector& { return gradients[chunk]; });
+    for (std::size_t part = 0; part < code.parts; ++part)
+      for (std::size_t at = 0; at < length; ++at) sum[part * length + at] += decoder[worker][part] * message[at];
+  }
+  return sum;
+}
 
 double Trained::time_after(std::size_t steps, double link) const {
   const double transfer = 8 * static_cast<double>(bytes) / (link * 1e6);

@@ -38,6 +38,11 @@ struct Trained {
   double time_after(std::size_t steps, double link) const;
 };
 
+// The server's estimate of the sum of `gradients` (one for each chunk) from the messages of the workers that answered.
+// REQUIRES: the length of a gradient is a multiple of l.
+std::vector<double> decoded_gradient(const Code& code, const std::vector<std::vector<double>>& gradients,
+                                     Workers answered, const std::vector<std::vector<double>>& decoder);
+
 // The decoded gradient is divided by 1 - err(F). Stops early when stopped.
 Trained train(const Training& training, const Code& code, const StudyConditions& conditions);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "protocols/aggregation/gradient_coding/message.hpp"
 #include "support/check.hpp"
 
 namespace parley::coded_gradient {
@@ -63,17 +64,9 @@ bool is_coded(const Config& config, const Gradient& coded) {
 }
 
 Gradient encode(const Config& config, ProcessId worker, std::uint64_t round, const Model& model) {
-  const gradient_coding::Code code = code_of(config);
-  const std::vector<double>& row = code.rows[worker.value - 1];
-  const std::size_t length = coded_length(config);
-  Gradient coded(length, 0);
-  for (std::uint32_t chunk = 0; chunk < workers_of(config); ++chunk) {
-    if (((code.design.holdings[worker.value - 1] >> chunk) & 1) == 0) continue;
-    const Gradient partial = partial_gradient(config, chunk, round, model);
-    for (std::size_t at = 0; at < partial.size(); ++at)
-      coded[at % length] += std::llround(row[chunk * config.parts + at / length]) * partial[at];
-  }
-  return coded;
+  return gradient_coding::coded_message<std::int64_t>(
+      code_of(config), worker.value - 1, coded_length(config),
+      [&](std::uint32_t chunk) { return partial_gradient(config, chunk, round, model); });
 }
 
 Gradient decode(const Config& config, const std::map<ProcessId, Gradient>& answers) {
