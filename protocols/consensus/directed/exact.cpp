@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "protocols/consensus/directed/acceptance.hpp"
 #include "protocols/consensus/directed/conditions.hpp"
 #include "protocols/consensus/directed/vote.hpp"
 
@@ -98,8 +99,8 @@ class ExactRun {
       ExactNode& node = nodes_[to];
       node.received = mixed_in(node.received, (std::uint64_t{chain.signers()} << 32) | (chain.pair() << 16) |
                                                   (stage_.round << 8) | (from << 4) | (chain.length() - 1));
-      // In round r: exactly r distinct signers, the origin first.
-      const bool in_time = chain.length() == stage_.round || setting_.mutant == Mutant::any_chain_length;
+      const bool in_time =
+          has_enough_signers(chain.length(), stage_.round) || setting_.mutant == Mutant::any_chain_length;
       const Pairs pair = Pairs{1} << chain.pair();
       if (!in_time || (node.ballots.own & pair) != 0) continue;
       node.ballots.own |= pair;

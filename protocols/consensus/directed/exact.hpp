@@ -2,7 +2,7 @@
 // RECON: reconstructed from the condition (see conditions.hpp), not the text of arXiv 2605.11309.
 //
 // Phase 1, rounds 1..n: every origin floods (origin, value) with a chain of signatures as in Dolev and Strong 1983: in
-// round r a pair is accepted only with exactly r distinct signers, the origin first; at the first acceptance a node
+// round r a pair is accepted only with r or more distinct signers, the origin first; at the first acceptance a node
 // adds its signature and forwards to its out-neighbours. X_p: the pairs that p has accepted. Phase 2, rounds n+1..2n:
 // every p floods signed <p, X_p>. Of each signer a node keeps and forwards the first it sees: a correct signer signs
 // one. Decision: F is consistent with X if every member of S_F supplied X. The inclusion-smallest consistent X of any

@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "protocols/consensus/directed/acceptance.hpp"
 #include "protocols/consensus/directed/exact.hpp"
 #include "protocols/consensus/directed/vote.hpp"
 #include "protocols/consensus/directed_consensus/algorithms.hpp"
@@ -94,7 +95,8 @@ std::optional<Endorsement> endorsed(const Config& config, const Chain& chain, st
     const bool agrees = one.origin == first.origin && one.value == first.value;
     if (!agrees || signature.signer().value >= config.n || !signers.insert(signature.signer())) return std::nullopt;
   }
-  if (first.value > 1 || !signers.contains(first.origin) || signers.size() < least) return std::nullopt;
+  if (first.value > 1 || !signers.contains(first.origin) || !directed::has_enough_signers(signers.size(), least))
+    return std::nullopt;
   return first;
 }
 
