@@ -1,0 +1,132 @@
+#include "experiment/explain/cycle.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <map>
+#include <set>
+
+#include "experiment/explain/causality.hpp"
+
+namespace parley::explain {
+namespace {
+
+constexpr std::size_t kMinRepeats = 3;
+
+// What a step does, without its process and its values.
+std::string action_of(const world::TraceStep& step) {
+  std::string action(world::name_of(step.kind));
+  if (step.kind == world::EventKind::kStart && !step.text.empty()) action = step.text;  // of a plain model
+  if (step.kind == world::EventKind::kTimer) action = fmt::format("timer {} fires", kind_of(step.text));
+  if (step.kind == world::EventKind::kDeliver || step.kind == world::EventKind::kInject)
+    action = fmt::format("receives {}", kind_of(step.text));
+  std::set<std::string_view> sent;
+  std::set<std::string_view> emitted;
+  for (const world::TraceSend& send : step.sends) sent.insert(kind_of(send.text));
+  for (const std::string& output : step.outputs) emitted.insert(kind_of(output));
+  if (!sent.empty()) action += fmt::format(", sends {}", fmt::join(sent, " and "));
+  if (!emitted.empty()) action += fmt::format(", outputs {}", fmt::join(emitted, " and "));
+  return action;
+}
+
+// `kinds` numbers each step by its process and action. Those of the last `tail` steps are the ones that recur.
+std::optional<Cycle> cycle_in_tail(const std::vector<std::size_t>& kinds, std::size_t tail) {
+  std::map<std::size_t, std::size_t> counts;
+  std::size_t from = kinds.size();
+  while (from > 0 && (kinds.size() - from < tail || counts.contains(kinds[from - 1]))) ++counts[kinds[--from]];
+  std::erase_if(counts, [](const auto& count) { return count.second < kMinRepeats; });
+  std::size_t rare = from;
+  for (std::size_t at = from; at < kinds.size(); ++at)
+    if (!counts.contains(kinds[at])) rare = at + 1;
+  // Rare steps that end early enough still belong to the prefix.
+  if (kinds.size() - rare >= tail / 2) from = rare;
+  std::size_t until = from;
+  std::erase_if(counts, [&](const auto& count) {
+    return std::find(kinds.begin() + static_cast<std::ptrdiff_t>(from), kinds.end(), count.first) == kinds.end();
+  });
+  while (!counts.empty()) counts.erase(kinds[until++]);
+  if (until == from || (until - from) * 2 > kinds.size() - from) return std::nullopt;
+  return Cycle{from, until};
+}
+
+std::vector<Fact> recurring_actions(const world::Trace& trace, std::size_t from) {
+  struct Action {
+    std::size_t first = 0;
+    std::size_t count = 0;
+    std::set<std::uint32_t> processes = {};
+  };
+  std::map<std::string, Action> actions;
+  for (std::size_t at = from; at < trace.steps.size(); ++at) {
+    Action& action = actions.try_emplace(action_of(trace.steps[at]), Action{at}).first->second;
+    ++action.count;
+    action.processes.insert(trace.steps[at].process);
+  }
+  std::vector<Fact> facts;
+  for (const auto& [text, action] : actions) {
+    const std::string who = process_names({action.processes.begin(), action.processes.end()});
+    const std::string times = action.count > 1 ? fmt::format(" ({} times)", action.count) : "";
+    facts.push_back(
+        {action.first, is_of_plain_model(trace) ? text + times : fmt::format("{}: {}{}", who, text, times)});
+  }
+  std::ranges::sort(facts, {}, &Fact::step);
+  return facts;
+}
+
+// What the repetitions change at all, such as a view number.
+std::vector<Fact> drift_after(const world::Trace& trace, std::size_t from) {
+  constexpr std::size_t kMaxProcesses = 2;
+  std::map<std::uint32_t, std::pair<const std::string*, const std::string*>> states;
+  for (std::size_t at = from; at < trace.steps.size(); ++at)
+    if (const world::TraceStep& step = trace.steps[at]; !step.state_text.empty())
+      states.try_emplace(step.process, &step.state_text, nullptr).first->second.second = &step.state_text;
+  std::vector<Fact> facts;
+  std::vector<std::uint32_t> unchanged;
+  std::vector<std::uint32_t> others;
+  ValueTable values;
+  for (const auto& [process, ends] : states) {
+    const ValueId first = values.add_state(*ends.first);
+    const ValueId last = values.add_state(*ends.second);
+    if (first == last || facts.size() == kMaxProcesses) {
+      (first == last ? unchanged : others).push_back(process);
+      continue;
+    }
+    facts.push_back({std::nullopt, fmt::format("meanwhile p{} changes", process), "",
+                     values.compare(first, last, kValueWidth / 2)});
+  }
+  if (!others.empty()) facts.push_back({std::nullopt, "also changed: " + process_names(others)});
+  if (!unchanged.empty()) facts.push_back({std::nullopt, "in the same state at the end: " + process_names(unchanged)});
+  return facts;
+}
+
+}  // namespace
+
+std::optional<Cycle> find_cycle(const world::Trace& trace) {
+  const std::size_t size = trace.steps.size();
+  if (trace.loop_from && *trace.loop_from < size) return Cycle{*trace.loop_from, size, true};
+  constexpr std::size_t kMinTail = 24;
+  std::map<std::pair<std::uint32_t, std::string>, std::size_t> numbers;
+  std::vector<std::size_t> kinds;
+  kinds.reserve(size);
+  for (const world::TraceStep& step : trace.steps)
+    kinds.push_back(numbers.try_emplace({step.process, action_of(step)}, numbers.size()).first->second);
+  for (std::size_t tail = size / 2; tail >= kMinTail; tail /= 2)
+    if (const std::optional<Cycle> cycle = cycle_in_tail(kinds, tail)) return cycle;
+  return std::nullopt;
+}
+
+Section describe_cycle(const world::Trace& trace, const Cycle& cycle) {
+  constexpr std::size_t kMaxActions = 8;
+  Section section{cycle.is_exact ? fmt::format("After {} steps, a cycle of {} repeats forever", cycle.from,
+                                               cycle.until - cycle.from)
+                                 : fmt::format("After {} steps, the remaining {} repeat these kinds of steps",
+                                               cycle.from, trace.steps.size() - cycle.from),
+                  recurring_actions(trace, cycle.from)};
+  if (const std::size_t all = section.facts.size(); all > kMaxActions) {
+    section.facts.resize(kMaxActions);
+    section.facts.push_back({std::nullopt, fmt::format("and {} more kinds", all - kMaxActions)});
+  }
+  if (!cycle.is_exact) std::ranges::move(drift_after(trace, cycle.from), std::back_inserter(section.facts));
+  return section;
+}
+
+}  // namespace parley::explain

@@ -1,0 +1,133 @@
+#include "experiment/explain/explanation.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "experiment/engines/explore_plain.hpp"
+#include "experiment/engines/read_traces.hpp"
+#include "experiment/explain/cycle.hpp"
+#include "experiment/explain/faults.hpp"
+#include "experiment/explain/safety.hpp"
+#include "experiment/explain/waiting.hpp"
+#include "support/error.hpp"
+
+namespace parley::explain {
+namespace {
+
+class Explainer {
+ public:
+  Explainer(const world::Trace& trace, const std::string& property) : trace_(trace), causality_(trace) {
+    result_.property = property;
+    result_.configuration = configuration_of(trace);
+    result_.faulty = faulty_in(trace);
+  }
+
+  // Throws InputError and EnvironmentError, before it changes anything.
+  void use_protocol() {
+    const cli::Experiment experiment = cli::experiment_of(trace_, "the trace");
+    if (experiment.is_plain) return use_plain_model(*cli::walk_plain(experiment));
+    const Rerun rerun = rerun_trace(experiment, trace_, result_.property);
+    if (!rerun.is_complete) return note_recorded_only("its steps could not all be executed");
+    result_.tamperings = rerun.tamperings;
+    if (!rerun.property) return;
+    const std::size_t index = *rerun.property;
+    result_.sentence = rerun.facts->properties[index].formula;
+    if (rerun.invariant) return explain_states(trace_, causality_, *rerun.invariant, result_);
+    if (rerun.facts->properties[index].kind != PropertyKind::kEventually) return explain_outputs(rerun, index, result_);
+    is_liveness_ = true;
+    result_.cycle = find_cycle(trace_);
+    explain_waiting(trace_, rerun, index, result_);
+  }
+
+  void note_recorded_only(const std::string& why) { why_recorded_only_ = why; }
+
+  Explanation finish() {
+    if (result_.property.empty()) return std::move(result_);
+    if (trace_.failure && result_.property == kHandlersReturn.name) add_failure(*trace_.failure);
+    if (result_.sections.empty()) add_last_outputs();
+    if (!result_.cycle && trace_.loop_from) result_.cycle = find_cycle(trace_);
+    if (result_.cycle) result_.sections.push_back(describe_cycle(trace_, *result_.cycle));
+    std::vector<std::size_t>& keys = result_.key_steps;
+    if (keys.empty() && !trace_.steps.empty()) keys.push_back(trace_.steps.size() - 1);
+    std::ranges::sort(keys);
+    keys.erase(std::unique(keys.begin(), keys.end()), keys.end());
+    // Progress can be blocked by a fault that no waiting process ever hears of.
+    const std::vector<bool> past =
+        is_liveness_ ? std::vector<bool>(step_count(trace_), true) : causality_.past_of(keys);
+    if (Section faults = describe_faults(trace_, causality_, result_.tamperings, past); !faults.facts.empty())
+      result_.sections.push_back(std::move(faults));
+    if (!why_recorded_only_.empty())
+      result_.sections.push_back({"Explained from the recorded texts alone", {{std::nullopt, why_recorded_only_}}});
+    return std::move(result_);
+  }
+
+ private:
+  void use_plain_model(const explore::Walk& model) {
+    const auto property = std::ranges::find(model.properties(), result_.property, &PropertyInfo::name);
+    if (property == model.properties().end() || trace_.steps.empty()) return;
+    result_.sentence = property->formula;
+    const std::size_t last = trace_.steps.size() - 1;
+    if (property->kind == PropertyKind::kAlways) return explain_states(trace_, causality_, {last}, result_);
+    result_.sections.push_back({trace_.loop_from ? "The state that recurs" : "The state in which nothing can happen",
+                                {{last, "the model reaches", trace_.steps[last].state_text}}});
+  }
+
+  void add_failure(const world::FailedStep& failure) {
+    const std::size_t at = trace_.steps.size();
+    const world::TraceStep& step = failure.step;
+    result_.sentence = kHandlersReturn.formula;
+    Section section{"The failing handler", {{at, fmt::format("the handler of p{} {}", step.process, failure.what)}}};
+    if (step.kind == world::EventKind::kDeliver || step.kind == world::EventKind::kInject) {
+      section.facts.push_back({causality_.sent_at(at), fmt::format("it handles, from p{},", step.from), step.text});
+    } else {
+      section.facts.push_back({std::nullopt, fmt::format("it handles the {}", world::name_of(step.kind)), step.text});
+    }
+    if (const std::optional<std::size_t> before = causality_.state_before(at)) {
+      ValueTable values;
+      const ValueId state = values.add_state(trace_.steps[*before].state_text);
+      section.facts.push_back({before, "its last state is", std::string(values.nodes()[state].text)});
+    }
+    result_.sections.push_back(std::move(section));
+    result_.key_steps.push_back(at);
+  }
+
+  void add_last_outputs() {
+    constexpr std::size_t kMaxOutputs = 4;
+    Section section{"The last outputs"};
+    for (std::size_t at = trace_.steps.size(); at-- > 0 && section.facts.size() < kMaxOutputs;) {
+      const world::TraceStep& step = trace_.steps[at];
+      if (std::ranges::count(trace_.faulty, step.process) > 0) continue;
+      for (auto text = step.outputs.rbegin(); text != step.outputs.rend() && section.facts.size() < kMaxOutputs; ++text)
+        section.facts.insert(section.facts.begin(), {at, fmt::format("p{} outputs", step.process), *text});
+    }
+    if (!section.facts.empty()) result_.sections.push_back(std::move(section));
+  }
+
+  const world::Trace& trace_;
+  Causality causality_;
+  Explanation result_;
+  std::string why_recorded_only_;
+  bool is_liveness_ = false;
+};
+
+}  // namespace
+
+Explanation explain_trace(const world::Trace& trace, const std::string& property) {
+  const bool has_faults = trace.experiment.is_object() && trace.experiment.contains("faults");
+  if (property.empty() && !has_faults) return explain_recorded(trace, property);
+  Explainer explainer(trace, property);
+  try {
+    explainer.use_protocol();
+  } catch (const InputError&) {
+    explainer.note_recorded_only("its experiment cannot be run here; a protocol of your own needs --source");
+  } catch (const EnvironmentError& error) {
+    explainer.note_recorded_only(error.what());
+  }
+  return explainer.finish();
+}
+
+Explanation explain_recorded(const world::Trace& trace, const std::string& property) {
+  return Explainer(trace, property).finish();
+}
+
+}  // namespace parley::explain

@@ -1,0 +1,123 @@
+#include "experiment/explain/faults.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <map>
+#include <set>
+
+#include "experiment/explain/tampering.hpp"
+#include "support/json_text.hpp"
+
+namespace parley::explain {
+namespace {
+
+using nlohmann::json;
+
+// The header of a trace may hold any JSON.
+const json& member(const json& object, const char* name) {
+  static const json absent;
+  return object.is_object() && object.contains(name) ? object[name] : absent;
+}
+
+std::string plain_text(const json& value) {
+  return value.is_string() ? value.get<std::string>() : brief(faults::write_json(value), kValueWidth / 4);
+}
+
+// By process, the names of its strategies. The explorer's adversary has none: it may send anything.
+std::map<std::uint32_t, std::string> strategies_in(const world::Trace& trace) {
+  std::map<std::uint32_t, std::string> strategies;
+  if (world::is_of_protocol_alone(trace)) {
+    for (const std::uint32_t id : trace.faulty) strategies[id] = "Byzantine";
+    return strategies;
+  }
+  for (const json& fault : member(member(trace.experiment, "faults"), "byzantine")) {
+    std::vector<std::string> names;
+    for (const json& strategy : member(fault, "strategies"))
+      names.push_back(plain_text(member(strategy, member(strategy, "attack").is_null() ? "type" : "attack")));
+    if (const json& id = member(fault, "process"); id.is_number_integer())
+      strategies[id.get<std::uint32_t>()] = names.empty() ? "no strategy" : fmt::format("{}", fmt::join(names, ", "));
+  }
+  for (const std::uint32_t id : trace.faulty) strategies.try_emplace(id, "not checked");
+  return strategies;
+}
+
+void add_withheld(const world::Trace& trace, const std::vector<Tampering>& tamperings, std::vector<Fact>& facts) {
+  struct Withheld {
+    std::size_t first = 0;
+    std::size_t copies = 0;
+    std::set<std::string_view> kinds = {};
+    std::set<std::uint32_t> from = {};
+  };
+  std::map<std::uint32_t, Withheld> by_process;
+  for (const Tampering& tampering : tamperings) {
+    if (!tampering.sent.empty()) continue;
+    Withheld& all = by_process.try_emplace(trace.steps[tampering.step].process, Withheld{tampering.step}).first->second;
+    all.copies += tampering.to.size();
+    all.kinds.insert(kind_of(tampering.honest));
+    all.from.insert(tampering.to.begin(), tampering.to.end());
+  }
+  for (const auto& [process, all] : by_process)
+    facts.push_back({all.first, fmt::format("p{} withholds {} from {} ({} in all)", process, fmt::join(all.kinds, ", "),
+                                            process_names({all.from.begin(), all.from.end()}), all.copies)});
+}
+
+}  // namespace
+
+std::string configuration_of(const world::Trace& trace) {
+  std::vector<std::string> settings{trace.protocol};
+  const json& n = member(trace.experiment, "n");
+  const json& t = member(trace.experiment, "t");
+  if (!n.is_null()) settings.push_back("n=" + plain_text(n));
+  if (!t.is_null()) settings.push_back("t=" + plain_text(t));
+  if (const json& parameters = member(trace.experiment, "parameters"); parameters.is_object())
+    for (const auto& [name, value] : parameters.items()) settings.push_back(name + "=" + plain_text(value));
+  std::string text = fmt::format("{}", fmt::join(settings, ", "));
+  std::map<std::string, std::vector<std::uint32_t>> by_strategies;
+  std::int64_t servers = 0;
+  for (const auto& [id, names] : strategies_in(trace)) {
+    by_strategies[names].push_back(id);
+    if (n.is_number_integer() && id < n.get<std::int64_t>()) ++servers;
+  }
+  for (const char* before = "; faulty: "; const auto& [names, ids] : by_strategies)
+    text += fmt::format("{}{} ({})", std::exchange(before, ", "), process_names(ids), names);
+  if (t.is_number_integer() && servers > t.get<std::int64_t>()) text += ", which is more than t";
+  return text;
+}
+
+std::vector<std::uint32_t> faulty_in(const world::Trace& trace) {
+  std::vector<std::uint32_t> faulty;
+  for (const auto& [id, names] : strategies_in(trace)) faulty.push_back(id);
+  return faulty;
+}
+
+Section describe_faults(const world::Trace& trace, const Causality& causality, const std::vector<Tampering>& tamperings,
+                        const std::vector<bool>& steps) {
+  constexpr std::size_t kMaxFaults = 6;
+  Section section{"Faults on the way"};
+  std::vector<Fact>& facts = section.facts;
+  std::set<const Tampering*> arrived;
+  for (std::size_t at = 0; at < steps.size(); ++at) {
+    const world::TraceStep& step = step_at(trace, at);
+    if (!steps[at]) continue;
+    if (step.kind == world::EventKind::kCrash) facts.push_back({at, fmt::format("p{} crashes", step.process)});
+    if (step.kind == world::EventKind::kInject && std::ranges::count(trace.faulty, step.from) > 0)
+      facts.push_back({at, fmt::format("p{} sends p{} a made-up", step.from, step.process), step.text});
+    const std::optional<std::size_t> sent_at = causality.sent_at(at);
+    const Tampering* lie = sent_at ? tampering_behind(tamperings, step, *sent_at) : nullptr;
+    if (lie == nullptr || !arrived.insert(lie).second) continue;
+    const bool is_altered = !lie->honest.empty();
+    facts.push_back({lie->step,
+                     fmt::format("p{} {}{}", step.from, describe(*lie), is_altered ? " (honest -> sent)" : ":"),
+                     is_altered ? "" : lie->sent, differences_of(*lie)});
+  }
+  add_withheld(trace, tamperings, facts);
+  std::ranges::stable_sort(facts, {}, &Fact::step);
+  if (const std::size_t all = facts.size(); all > kMaxFaults) {
+    facts.resize(kMaxFaults);
+    facts.push_back({std::nullopt, fmt::format("and {} more", all - kMaxFaults)});
+  }
+  return section;
+}
+
+}  // namespace parley::explain

@@ -1,0 +1,70 @@
+// Reads printed values, such as Vote{term: 3, from: {p0, p2}} or JSON, as trees. Traces hold values as text, so this
+// compares and abbreviates them without their protocol. Any text is accepted: what has no structure is a leaf.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <vector>
+
+namespace parley::explain {
+
+using ValueId = std::uint32_t;
+
+struct ValuePart {
+  std::string_view key;  // empty in a list or a set
+  ValueId value = 0;
+};
+
+struct ValueNode {
+  std::string_view text;
+  bool is_leaf = true;
+  std::string_view open = {};   // as in "Vote{"
+  std::string_view close = {};  // as in "} signed by p1"
+  std::vector<ValuePart> parts = {};
+  int height = 0;  // bounded, so that the tree can be walked by recursion
+};
+
+// `before` is empty for an added part, `after` for a removed one.
+struct Difference {
+  std::string path;
+  std::string before;
+  std::string after;
+
+  friend bool operator==(const Difference&, const Difference&) = default;
+};
+
+// Equal texts share a node, so consecutive states cost only what changed between them.
+class ValueTable {
+ public:
+  // `text` must outlive the table.
+  ValueId add(std::string_view text) { return add(text, 0); }
+  // A process's own state, without the fault wrapper around it.
+  ValueId add_state(std::string_view text);
+
+  const std::vector<ValueNode>& nodes() const { return nodes_; }
+
+  // Omits inner type names, and folds the deepest parts until about `width` bytes are left.
+  std::string brief(ValueId id, std::size_t width) const;
+
+  // The innermost parts that differ, each abbreviated to `width`. Empty only for equal values.
+  std::vector<Difference> compare(ValueId before, ValueId after, std::size_t width) const;
+
+ private:
+  ValueId add(std::string_view text, int depth);
+
+  std::vector<ValueNode> nodes_;
+  std::unordered_map<std::string_view, ValueId> ids_;
+};
+
+std::string brief(std::string_view text, std::size_t width);
+
+// The name of the value's type; of a JSON message, its "type".
+std::string_view kind_of(std::string_view text);
+
+// As in "log[3]: added Entry{term: 2}" and "term: 1 -> 2", or for a contrast "term: 1 vs 2".
+std::string to_line(const Difference& difference, bool is_contrast = false);
+
+}  // namespace parley::explain
