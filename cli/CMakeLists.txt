@@ -6,7 +6,14 @@ foreach(kind html css js)
 endforeach()
 set(assets ${CMAKE_CURRENT_BINARY_DIR}/generated/assets.cpp)
 configure_file(serve/assets.cpp.in ${assets} @ONLY)
-parley_part(assets cold SOURCES ${assets})
+# So is the trace viewer.
+foreach(name viewer.html viewer.css viewer_values.js viewer.js)
+  file(READ report/trace/${name} PARLEY_${name})
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS report/trace/${name})
+endforeach()
+set(viewer ${CMAKE_CURRENT_BINARY_DIR}/generated/viewer_assets.cpp)
+configure_file(report/trace/viewer_assets.cpp.in ${viewer} @ONLY)
+parley_part(assets cold SOURCES ${assets} ${viewer})
 parley_folder(cli cold WITHOUT main.cpp BY_PREFIX verbs/verb_ DEPS CLI11::CLI11
               APART report/plot.cpp report/live_table.cpp sweeps/quantas.cpp)
 

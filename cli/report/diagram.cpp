@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "cli/report/html.hpp"
+#include "experiment/explain/value_table.hpp"
 #include "support/check.hpp"
 #include "support/json_text.hpp"
 
@@ -18,9 +19,12 @@ using world::EventKind;
 using world::Trace;
 using world::TraceStep;
 
-constexpr int kColumn = 120;
+constexpr int kColumn = 66;
 constexpr int kRow = 22;
 constexpr int kTop = 40;
+constexpr std::size_t kLabelColumns = 64;
+constexpr int kLabelWidth = 6 * kLabelColumns + 16;  // in a monospace font of 10 pixels
+constexpr int kLabelLine = 12;
 
 struct SentAt {
   std::size_t row;
@@ -43,32 +47,9 @@ Sends sends_of(const Trace& trace, std::size_t rows) {
 int x_of(std::uint32_t process) {
   return kColumn / 2 + static_cast<int>(process) * kColumn;
 }
-int y_of(std::size_t row) {
-  return kTop + static_cast<int>(row) * kRow + kRow / 2;
-}
 
 bool is_faulty(const Trace& trace, std::uint32_t process) {
   return std::find(trace.faulty.begin(), trace.faulty.end(), process) != trace.faulty.end();
-}
-
-// For a terminal: messages may hold any bytes.
-std::string printable(const std::string& text) {
-  constexpr std::string_view kReplaced = "\xEF\xBF\xBD";  // U+FFFD
-  const bool is_utf8 = faults::write_json(text).find(kReplaced) == std::string::npos;
-  std::string shown;
-  for (const char byte : text) {
-    const auto code = static_cast<unsigned char>(byte);
-    if (code < 0x20 || code == 0x7f || (code > 0x7f && !is_utf8)) {
-      shown += fmt::format("\\x{:02x}", code);
-    } else {
-      shown += byte;
-    }
-  }
-  return shown;
-}
-
-std::string shorten(const std::string& text, std::size_t most) {
-  return text.size() <= most ? text : text.substr(0, most - 1) + "…";
 }
 
 std::string lifelines(const Trace& trace, std::uint32_t processes, int height) {
@@ -97,18 +78,42 @@ std::string label_of(const TraceStep& step) {
       label = "crash";
       break;
     case EventKind::kTimer:
-      label = "timer " + step.text;
+      label = "timer " + explain::brief(step.text, 2 * kLabelColumns);
       break;
     case EventKind::kDeliver:
     case EventKind::kInject:
-      label = step.text;
+      label = explain::brief(step.text, 2 * kLabelColumns);
       break;
   }
-  for (const std::string& output : step.outputs) label += " ⇒ " + output;
-  return label;
+  for (const std::string& output : step.outputs) label += " ⇒ " + explain::brief(output, 2 * kLabelColumns);
+  return fmt::format("p{}: {}", step.process, label);
 }
 
-std::string arrow(const TraceStep& step, std::size_t row, const Sends& sends) {
+// Labels stand in a column of their own, where no arrow crosses them, and a row is as high as its label.
+struct DiagramRow {
+  int y;
+  std::vector<std::string> lines;
+};
+using DiagramRows = std::vector<DiagramRow>;
+
+// With one more row, for the end.
+DiagramRows lay_out_rows(const Trace& trace, std::size_t count) {
+  DiagramRows rows{{kTop + kRow / 2, {}}};
+  for (std::size_t row = 0; row < count; ++row) {
+    std::vector<std::string>& lines = rows.back().lines;
+    for (std::string rest = label_of(trace.steps[row]); !rest.empty();) {
+      std::size_t end = rest.size() <= kLabelColumns ? rest.size() : rest.rfind(' ', kLabelColumns - 1) + 1;
+      if (end == 0) end = kLabelColumns;
+      while (end < rest.size() && (static_cast<unsigned char>(rest[end]) & 0xc0U) == 0x80) ++end;
+      lines.push_back(rest.substr(0, end));
+      rest.erase(0, end);
+    }
+    rows.push_back({rows.back().y + kRow + kLabelLine * std::max(static_cast<int>(lines.size()) - 1, 0), {}});
+  }
+  return rows;
+}
+
+std::string arrow(const TraceStep& step, std::size_t row, const Sends& sends, const DiagramRows& rows) {
   const bool injected = step.kind == EventKind::kInject;
   std::size_t from_row = row > 0 ? row - 1 : 0;
   if (!injected) {
@@ -117,25 +122,28 @@ std::string arrow(const TraceStep& step, std::size_t row, const Sends& sends) {
     from_row = sent->second.row;
   }
   return fmt::format(R"raw(<line x1="{}" y1="{}" x2="{}" y2="{}" class="{}" marker-end="url(#tip)"/>)raw",
-                     x_of(step.from), y_of(from_row), x_of(step.process), y_of(row),
+                     x_of(step.from), rows[from_row].y, x_of(step.process), rows[row].y,
                      injected ? "message badmessage" : "message");
 }
 
-std::string dot(const TraceStep& step, std::size_t row) {
-  const std::string full = escape_html(label_of(step) + "\n" + step.state_text);
-  return fmt::format(R"(<circle cx="{}" cy="{}" r="{}" class="{}" data-step="{}"><title>{}</title></circle>)"
-                     R"(<text x="{}" y="{}" class="label">{}</text>)",
-                     x_of(step.process), y_of(row), step.outputs.empty() ? 3 : 5, step.outputs.empty() ? "dot" : "out",
-                     row, full, x_of(step.process) + 7, y_of(row) + 4, escape_html(shorten(label_of(step), 34)));
+std::string dot(const TraceStep& step, std::size_t row, const DiagramRow& drawn, int label_x) {
+  const std::string full = escape_html(step.text + "\n" + step.state_text);
+  std::string svg = fmt::format(R"(<circle cx="{}" cy="{}" r="{}" class="{}" data-step="{}">)"
+                                "<title>{}</title></circle>",
+                                x_of(step.process), drawn.y, step.outputs.empty() ? 3 : 5,
+                                step.outputs.empty() ? "dot" : "out", row, full);
+  for (int y = drawn.y + 4 - kLabelLine; const std::string& line : drawn.lines)
+    svg += fmt::format(R"(<text x="{}" y="{}" class="label" font-family="monospace">{}</text>)", label_x,
+                       y += kLabelLine, escape_html(line));
+  return svg;
 }
 
 // Beside the steps that repeat.
-std::string loop_bracket(std::size_t from, std::size_t until) {
-  const int top = y_of(from) - kRow / 2;
-  const int bottom = y_of(until - 1) + kRow / 2;
-  return fmt::format(R"(<path d="M10 {}H4V{}H10" class="life" fill="none"/><text x="8" y="{}" class="label">)"
-                     "for ever</text>",
-                     top, bottom, top + kRow / 2 + 4);
+std::string loop_bracket(const DiagramRow& from, const DiagramRow& until) {
+  const int top = from.y - kRow / 2;
+  return fmt::format(R"(<path d="M20 {}H14V{}H20" class="life" fill="none"/>)"
+                     R"(<text x="6" y="{}" class="label" writing-mode="tb">for ever</text>)",
+                     top, until.y - kRow / 2, top);
 }
 
 std::string pad(std::string text, std::size_t width) {
@@ -163,6 +171,21 @@ std::string cause_of(const TraceStep& step) {
 
 }  // namespace
 
+std::string printable(const std::string& text) {
+  constexpr std::string_view kReplaced = "\xEF\xBF\xBD";  // U+FFFD
+  const bool is_utf8 = faults::write_json(text).find(kReplaced) == std::string::npos;
+  std::string shown;
+  for (const char byte : text) {
+    const auto code = static_cast<unsigned char>(byte);
+    if (code < 0x20 || code == 0x7f || (code > 0x7f && !is_utf8)) {
+      shown += fmt::format("\\x{:02x}", code);
+    } else {
+      shown += byte;
+    }
+  }
+  return shown;
+}
+
 std::uint64_t processes_in(const Trace& trace) {
   std::uint64_t most = 0;
   const auto count = [&most](std::uint32_t id) { most = std::max(most, std::uint64_t{id} + 1); };
@@ -180,8 +203,10 @@ std::string to_svg(const Trace& trace, const DiagramLimits& limits) {
   check(counted <= kMostDrawn, "a diagram has a column for each process");
   const auto processes = static_cast<std::uint32_t>(counted);
   const Sends sends = sends_of(trace, rows);
-  const int width = static_cast<int>(processes) * kColumn + 100;
-  const int height = y_of(rows) + kRow;
+  const DiagramRows drawn = lay_out_rows(trace, rows);
+  const int label_x = static_cast<int>(processes) * kColumn;
+  const int width = label_x + kLabelWidth;
+  const int height = drawn.back().y + kRow;
   std::string svg = fmt::format(
       R"(<svg viewBox="0 0 {} {}" role="img" aria-label="space-time diagram" xmlns="http://www.w3.org/2000/svg">)"
       R"(<defs><marker id="tip" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="6" markerHeight="6" orient="auto">)"
@@ -190,39 +215,48 @@ std::string to_svg(const Trace& trace, const DiagramLimits& limits) {
   svg += lifelines(trace, processes, height - kRow);
   for (std::size_t row = 0; row < rows; ++row) {
     const TraceStep& step = trace.steps[row];
-    if (step.kind == EventKind::kDeliver || step.kind == EventKind::kInject) svg += arrow(step, row, sends);
+    if (step.kind == EventKind::kDeliver || step.kind == EventKind::kInject) svg += arrow(step, row, sends, drawn);
   }
-  for (std::size_t row = 0; row < rows; ++row) svg += dot(trace.steps[row], row);
-  if (trace.loop_from && *trace.loop_from < rows) svg += loop_bracket(*trace.loop_from, rows);
+  for (std::size_t row = 0; row < rows; ++row) svg += dot(trace.steps[row], row, drawn[row], label_x);
+  if (trace.loop_from && *trace.loop_from < rows) svg += loop_bracket(drawn[*trace.loop_from], drawn.back());
   if (rows < trace.steps.size())
     svg += fmt::format(R"(<text x="10" y="{}" class="label">… and {} further steps</text>)", height - 4,
                        trace.steps.size() - rows);
   return svg + "</svg>";
 }
 
-std::string to_sequence_text(const Trace& trace, const DiagramLimits& limits) {
+std::string step_text(const Trace& trace, const TraceStep& step, std::size_t row) {
+  std::string text = trace.loop_from == row ? "      then for ever:\n" : "";
+  const std::string who = fmt::format("p{}{}", step.process, is_faulty(trace, step.process) ? "!" : "");
+  text += fmt::format("{:>4}  t={:<5} {} {}", row, step.tick, pad(who, 6), printable(cause_of(step)));
+  for (const world::TraceSend& send : step.sends) {
+    std::string to = "all";
+    if (send.to) to = send.to->empty() ? "nobody" : fmt::format("p{}", fmt::join(*send.to, ",p"));
+    text += fmt::format("\n{:>21}-> {} {}", "", to, printable(send.text));
+  }
+  for (const std::string& output : step.outputs) text += fmt::format("\n{:>21}=> {}", "", printable(output));
+  return text + '\n';
+}
+
+std::string list_steps(std::size_t steps, const DiagramLimits& limits,
+                       const std::function<std::string(std::size_t row)>& text_of) {
   std::string text;
   // Of a long run its beginning and its end, where the violation is.
-  const std::size_t left_out = trace.steps.size() - drawn_steps(trace, limits);
-  const std::size_t until = left_out == 0 ? trace.steps.size() : limits.steps / 2;
-  for (std::size_t row = 0; row < trace.steps.size(); ++row) {
+  const std::size_t left_out = steps - std::min(steps, limits.steps);
+  const std::size_t until = left_out == 0 ? steps : limits.steps / 2;
+  for (std::size_t row = 0; row < steps; ++row) {
     if (row == until) {
       text += fmt::format("      ... {} further steps ...\n", left_out);
       row += left_out;
     }
-    const TraceStep& step = trace.steps[row];
-    if (trace.loop_from == row) text += "      then for ever:\n";
-    const std::string who = fmt::format("p{}{}", step.process, is_faulty(trace, step.process) ? "!" : "");
-    text += fmt::format("{:>4}  t={:<5} {} {}", row, step.tick, pad(who, 6), printable(cause_of(step)));
-    for (const world::TraceSend& send : step.sends) {
-      std::string to = "all";
-      if (send.to) to = send.to->empty() ? "nobody" : fmt::format("p{}", fmt::join(*send.to, ",p"));
-      text += fmt::format("\n{:>21}-> {} {}", "", to, printable(send.text));
-    }
-    for (const std::string& output : step.outputs) text += fmt::format("\n{:>21}=> {}", "", printable(output));
-    text += '\n';
+    text += text_of(row);
   }
   return text;
+}
+
+std::string to_sequence_text(const Trace& trace, const DiagramLimits& limits) {
+  return list_steps(trace.steps.size(), limits,
+                    [&](std::size_t row) { return step_text(trace, trace.steps[row], row); });
 }
 
 }  // namespace parley::cli

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 
 #include "net/world/trace.hpp"
@@ -21,6 +22,14 @@ std::string to_svg(const world::Trace& trace, const DiagramLimits& limits = {});
 
 // For terminals: one line a step.
 std::string to_sequence_text(const world::Trace& trace, const DiagramLimits& limits = {});
+
+// The parts of that listing: the lines of one step, and those of `steps` steps, of which the middle may be left out.
+std::string step_text(const world::Trace& trace, const world::TraceStep& step, std::size_t row);
+std::string list_steps(std::size_t steps, const DiagramLimits& limits,
+                       const std::function<std::string(std::size_t row)>& text_of);
+
+// For a terminal: messages may hold any bytes.
+std::string printable(const std::string& text);
 
 // The number of processes that a trace speaks of: one more than the largest id, whatever the instance's size.
 std::uint64_t processes_in(const world::Trace& trace);

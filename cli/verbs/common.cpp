@@ -3,6 +3,7 @@
 
 #include "cli/command.hpp"
 #include "cli/output.hpp"
+#include "cli/report/trace/explained.hpp"
 #include "experiment/ranks.hpp"
 #include "support/error.hpp"
 
@@ -54,15 +55,8 @@ int status_after_storing(ExitStatus status, const std::function<void()>& store) 
 }
 
 int finish(const Command& command, const VerbResult& result) {
-  if (!command.quiet) {
-    for (const std::string& line : result.lines) say("{}\n", line);
-    say_text(to_lines(result));
-  }
-  if (ranks() != nullptr && ranks()->rank() > 0) return exit_status(result);
-  return status_after_storing(exit_status(result), [&] {
-    for (const std::filesystem::path& path : store(result, command.out, command.json))
-      if (!command.quiet) say("{}: {}\n", path.string().ends_with(".jsonl") ? "trace" : "file", path.string());
-  });
+  const bool is_first = ranks() == nullptr || ranks()->rank() == 0;
+  return finish_explained(command, result, is_first ? explain_counterexamples(command, result) : ExplainedTraces());
 }
 
 }  // namespace parley::cli

@@ -8,6 +8,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/report/trace/viewer.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/verbs/run_study.hpp"
 #include "experiment/ranks.hpp"
@@ -85,8 +86,11 @@ void remove_earlier_findings(const Command& command, const Experiment& experimen
   const std::vector<std::filesystem::path> earlier =
       verb == "simulate" ? simulations_in(command.out) : findings_in(command.out, experiment, verb);
   std::error_code error;
-  for (const std::filesystem::path& file : earlier)
-    if (!std::filesystem::equivalent(file, command.files.front(), error)) std::filesystem::remove(file, error);
+  for (const std::filesystem::path& file : earlier) {
+    if (std::filesystem::equivalent(file, command.files.front(), error)) continue;
+    std::filesystem::remove(file, error);
+    if (file.extension() == ".jsonl") std::filesystem::remove(command.out / viewer_name(file), error);
+  }
 }
 
 }  // namespace parley::cli

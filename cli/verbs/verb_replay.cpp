@@ -10,8 +10,8 @@
 
 #include "cli/command.hpp"
 #include "cli/output.hpp"
-#include "cli/report/diagram.hpp"
 #include "cli/report/page.hpp"
+#include "cli/report/trace/explained.hpp"
 #include "cli/verbs/conform_trace.hpp"
 #include "cli/verbs/first_order_run.hpp"
 #include "cli/verbs/run_study.hpp"
@@ -37,7 +37,9 @@ int finish_replay(const Command& command, const VerbResult& result, Page page, c
   });
 }
 
-constexpr std::size_t kMostDrawn = std::size_t{16} << 20;  // bytes: nobody reads more
+// Of texts and states. A trace that holds its states has paid for them already.
+constexpr std::size_t kMaxTerseBytes = std::size_t{16} << 20;
+constexpr std::size_t kMaxWholeBytes = std::size_t{256} << 20;
 
 // What carrying out a step cannot do without.
 world::TraceStep bare(const world::TraceStep& step) {
@@ -78,9 +80,10 @@ std::string difference(const std::string& happened, const std::string& said) {
 // Puts what happens when the run is carried out in the place of what the file says of it, which nothing else depends
 // on. Says where they differ; terse steps say nothing.
 std::string retell(const Experiment& experiment, world::Trace& trace) {
+  const std::size_t max_bytes = world::is_terse(trace) ? kMaxTerseBytes : kMaxWholeBytes;
   const std::vector<world::TraceStep> recorded = std::exchange(trace.steps, {});
   for (const world::TraceStep& step : recorded) trace.steps.push_back(bare(step));
-  find_protocol(experiment).complete(experiment, trace, kMostDrawn);
+  find_protocol(experiment).complete(experiment, trace, max_bytes);
   for (std::size_t at = 0; at < recorded.size() && !trace.steps[at].state_text.empty(); ++at) {
     if (recorded[at].state_text.empty()) continue;
     const std::vector<std::string> happened = said_by(trace.steps[at]);
@@ -94,6 +97,33 @@ std::string retell(const Experiment& experiment, world::Trace& trace) {
   return {};
 }
 
+// A handler that fails now, in a step that was recorded whole, ends the trace there.
+void end_at_failure(const VerbResult& result, world::Trace& trace) {
+  constexpr std::string_view kSubject = "the handler ";
+  const auto failed = std::ranges::find(result.verdicts, kHandlersReturn.name, &PropertyVerdict::property);
+  if (failed == result.verdicts.end()) return;
+  const auto step = static_cast<std::size_t>(result.metrics.at("steps"));
+  if (step < trace.steps.size()) {
+    trace.failure = {trace.steps[step], ""};
+    trace.steps.resize(step);
+  }
+  if (!trace.failure) return;
+  world::TraceStep event = bare(trace.failure->step);
+  event.text = trace.failure->step.text;
+  trace.failure = {std::move(event), failed->note.substr(failed->note.find(kSubject) + kSubject.size())};
+}
+
+// The recorded violation if it recurs, else any other. None if the replay diverges: the file is then no evidence.
+std::string replayed_violation(const VerbResult& result, const world::Trace& trace) {
+  std::string property;
+  for (const PropertyVerdict& verdict : result.verdicts) {
+    if (verdict.property == "replay") return "";
+    if (verdict.verdict == Verdict::kViolated && (property.empty() || verdict.property == trace.violation))
+      property = verdict.property;
+  }
+  return property;
+}
+
 int replay_trace(const Command& command) {
   const std::filesystem::path& file = command.files.front();
   FoundTrace found = read_traces(command.files);
@@ -103,6 +133,7 @@ int replay_trace(const Command& command) {
   VerbResult result =
       experiment.is_plain ? replay_plain(experiment, trace) : find_protocol(experiment).replay(experiment, trace);
   tell_what_is_left_out(found, result);
+  end_at_failure(result, trace);
   const bool agrees = std::none_of(result.verdicts.begin(), result.verdicts.end(),
                                    [](const PropertyVerdict& verdict) { return verdict.property == "replay"; });
   if (const std::string difference = experiment.is_plain ? "" : retell(experiment, trace);
@@ -110,11 +141,8 @@ int replay_trace(const Command& command) {
     result.verdicts.push_back({"replay", Verdict::kViolated, result.seconds, difference});
   result.file = file.string();
   result.seed = trace.seed;
-  if (!command.quiet) say_text(to_sequence_text(trace));
-  Page page;
-  page.experiment = trace.experiment;
-  page.traces.push_back({file.filename().string(), trace});
-  return finish_replay(command, result, std::move(page), file.stem().stem().string());
+  return finish_explained(command, result,
+                          {explain_file(command, trace, command.files, replayed_violation(result, trace))});
 }
 
 int replay_model_run(const Command& command) {

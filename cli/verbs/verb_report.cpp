@@ -6,6 +6,7 @@
 #include "cli/command.hpp"
 #include "cli/output.hpp"
 #include "cli/report/page.hpp"
+#include "cli/report/trace/explained.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/verbs/run_study.hpp"
 #include "support/error.hpp"
@@ -78,7 +79,8 @@ int run_report(const Command& command, const std::atomic<bool>& stop) {
   VerbResult result;
   result.verb = command.verb;
   result.file = folder.string();
-  const Page page = command.run ? run_parts(command, stop, result) : read_page(folder);
+  Page page = command.run ? run_parts(command, stop, result) : read_page(folder);
+  add_viewers(command, folder, file.parent_path(), page);
   write_text(file, to_html(page));
   if (!command.quiet) say("page: {}\n", file.string());
   result.metrics["results"] = static_cast<double>(command.run ? page.links.size() : page.results.size());

@@ -10,6 +10,7 @@
 #include "cli/command.hpp"
 #include "cli/output.hpp"
 #include "cli/report/page.hpp"
+#include "cli/report/trace/explained.hpp"
 #include "cli/verbs/conform_trace.hpp"
 #include "cli/verbs/earlier_findings.hpp"
 #include "cli/verbs/run_study.hpp"
@@ -214,6 +215,7 @@ class Tour {
       for (const KeptTrace& kept : result.traces) page.traces.push_back({kept.name, kept.trace});
     }
     const std::filesystem::path file = command_.out / "index.html";
+    add_viewers(command_, command_.out, command_.out, page);
     write_text(file, to_html(page));
     store(whole, command_.out, command_.json);
     if (!command_.quiet) say("\npage: {}\n", file.string());

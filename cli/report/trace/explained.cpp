@@ -1,0 +1,102 @@
+#include "cli/report/trace/explained.hpp"
+
+#include <algorithm>
+#include <cerrno>
+#include <unistd.h>
+
+#include "cli/output.hpp"
+#include "cli/report/trace/text.hpp"
+#include "cli/report/trace/viewer.hpp"
+#include "experiment/ranks.hpp"
+#include "support/json_text.hpp"
+
+namespace parley::cli {
+namespace {
+
+std::string as_shell_word(std::string path) {
+  constexpr std::string_view kPlain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+./";
+  if (path.starts_with('-')) path.insert(0, "./");
+  if (path.find_first_not_of(kPlain) == std::string::npos) return path;
+  std::string word = "'";
+  for (const char c : path) c == '\'' ? word += "'\\''" : word += c;
+  return word + "'";
+}
+
+bool prints_summary(const Command& command) {
+  const std::string& verb = command.verb;
+  return isatty(STDOUT_FILENO) != 0 &&
+         (verb == "attack" || verb == "explore" || verb == "simulate" || verb == "replay");
+}
+
+void print_explained(const Command& command, const VerbResult& result, const ExplainedTraces& traces) {
+  const bool is_replay = command.verb == "replay";
+  for (const ExplainedTrace& one : traces) {
+    if (!one.explanation.property.empty()) {
+      for (const std::string& line : explanation_lines(one.explanation, is_replay ? "" : one.replay)) say("{}\n", line);
+      say_text("\n");
+    }
+    if (is_replay) say_text(steps_text(*one.trace, one.explanation, prints_summary(command)));
+  }
+  for (const std::string& line : result.lines) say("{}\n", line);
+  say_text(prints_summary(command) ? summary_text(result) : to_lines(result));
+}
+
+void write_explained_json(const std::filesystem::path& file, const VerbResult& result, const ExplainedTraces& traces) {
+  nlohmann::json object = to_json(result);
+  for (const ExplainedTrace& one : traces) {
+    if (one.explanation.property.empty()) continue;
+    nlohmann::json& item = object["explanations"].emplace_back(explanation_to_json(one.explanation));
+    item["trace"] = one.file.string();
+    item["replay"] = one.replay;
+  }
+  write_text(file, faults::write_json(object, 2) + "\n");
+}
+
+}  // namespace
+
+ExplainedTrace explain_file(const Command& command, const world::Trace& trace,
+                            const std::vector<std::filesystem::path>& files, const std::string& property) {
+  std::string replay = as_shell_word(program_invocation_name) + " replay";
+  for (const std::filesystem::path& file : files) replay += " " + as_shell_word(file);
+  if (!command.source.empty()) replay += " --source " + as_shell_word(command.source);
+  return {&trace, files.front(), std::move(replay), explain::explain_trace(trace, property)};
+}
+
+ExplainedTraces explain_counterexamples(const Command& command, const VerbResult& result) {
+  ExplainedTraces traces;
+  for (const KeptTrace& kept : result.traces)
+    if (kept.counterexample && !world::is_terse(kept.trace))
+      traces.push_back(explain_file(command, kept.trace, {command.out / kept.name}, kept.trace.violation));
+  return traces;
+}
+
+int finish_explained(const Command& command, const VerbResult& result, const ExplainedTraces& traces) {
+  if (!command.quiet) print_explained(command, result, traces);
+  if (ranks() != nullptr && ranks()->rank() > 0) return exit_status(result);
+  return status_after_storing(exit_status(result), [&] {
+    const std::vector<std::filesystem::path> paths = store(result, command.out, std::nullopt);
+    if (command.json) write_explained_json(*command.json, result, traces);
+    for (const std::filesystem::path& path : paths)
+      if (!command.quiet) say("{}: {}\n", path.string().ends_with(".jsonl") ? "trace" : "file", path.string());
+    for (const ExplainedTrace& one : traces) {
+      const std::filesystem::path page = command.out / viewer_name(one.file);
+      write_text(page, viewer_html(*one.trace, one.explanation, one.replay, findings_to_json(result)));
+      if (!command.quiet) say("page: {}\n", page.string());
+    }
+  });
+}
+
+void add_viewers(const Command& command, const std::filesystem::path& folder, const std::filesystem::path& out,
+                 Page& page) {
+  for (const PageTrace& shown : page.traces) {
+    const std::string name = viewer_name(shown.name);
+    if (world::is_terse(shown.trace) || name == "index.html") continue;
+    const ExplainedTrace one = explain_file(command, shown.trace, {folder / shown.name}, shown.trace.violation);
+    write_text(out / name, viewer_html(shown.trace, one.explanation, one.replay, nullptr));
+    page.links.push_back({"Step through " + shown.name, name});
+    if (!one.explanation.property.empty())
+      page.stories.push_back({shown.name, explanation_lines(one.explanation, one.replay)});
+  }
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,145 @@
+#include "cli/report/trace/text.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
+
+#include "cli/report/diagram.hpp"
+#include "experiment/explain/causality.hpp"
+#include "experiment/explain/tampering.hpp"
+
+namespace parley::cli {
+namespace {
+
+constexpr std::size_t kTextColumns = 100;
+
+std::vector<std::string> difference_lines(const std::vector<explain::Difference>& differences, std::size_t max_lines,
+                                          bool is_contrast = false) {
+  std::vector<std::string> lines;
+  const std::size_t shown = differences.size() > max_lines ? max_lines - 1 : differences.size();
+  for (std::size_t at = 0; at < shown; ++at) lines.push_back(explain::to_line(differences[at], is_contrast));
+  if (shown < differences.size()) lines.push_back(fmt::format("and {} more", differences.size() - shown));
+  return lines;
+}
+
+std::string step_note(std::string_view mark, const std::string& text) {
+  return fmt::format("{:>21}{:<2} {}\n", "", mark, printable(text));
+}
+
+world::TraceStep abbreviated(world::TraceStep step) {
+  step.text = explain::brief(step.text, kTextColumns);
+  for (world::TraceSend& send : step.sends) send.text = explain::brief(send.text, kTextColumns);
+  for (std::string& output : step.outputs) output = explain::brief(output, kTextColumns);
+  return step;
+}
+
+// The items after a head, in lines that fit a terminal.
+std::string filled(const std::string& head, const std::vector<std::string>& items) {
+  constexpr std::size_t kIndent = 10;
+  std::string text;
+  std::string line = fmt::format("{:<{}}", head, kIndent);
+  for (const std::string& item : items) {
+    if (line.size() > kIndent && line.size() + item.size() + 2 > kTextColumns)
+      text += std::exchange(line, std::string(kIndent, ' ')) + ",\n";
+    line += (line.size() > kIndent ? ", " : "") + printable(item);
+  }
+  return items.empty() ? "" : text + line + "\n";
+}
+
+std::string verdict_summary(const VerbResult& result) {
+  std::string text;
+  for (const Verdict verdict : {Verdict::kViolated, Verdict::kUnknown, Verdict::kHolds}) {
+    std::map<std::string, std::vector<std::string>> by_note;
+    for (const PropertyVerdict& one : result.verdicts)
+      if (one.verdict == verdict) by_note[one.note].push_back(one.property);
+    for (auto& [note, properties] : by_note) {
+      if (!note.empty()) properties.back() += " (" + note + ")";
+      text += filled(std::string(to_string(verdict)), properties);
+    }
+  }
+  return text;
+}
+
+std::string summary_number(double value) {
+  return std::abs(value) >= 1000 ? fmt::format("{:.0f}", value) : fmt::format("{:.4g}", value);
+}
+
+// A search has many counters, of which a few say how far it came. Other results are made of their metrics.
+std::vector<std::string> key_metrics(const VerbResult& result) {
+  if (result.verb == "attack" && result.metrics.contains("deliveries"))
+    return {"runs", "steps", "configurations", "first_violation_run", "recorded_events", "shrunk_events"};
+  if (result.verb == "explore" && result.metrics.contains("transitions"))
+    return {"states", "transitions", "depth", "states_per_second", "bytes_per_state"};
+  std::vector<std::string> all;
+  all.reserve(result.metrics.size());
+  for (const auto& [name, value] : result.metrics) all.push_back(name);
+  return all;
+}
+
+}  // namespace
+
+std::vector<std::string> explanation_lines(const explain::Explanation& explanation, const std::string& replay) {
+  constexpr std::size_t kMaxDifferences = 5;
+  std::vector<std::string> lines{fmt::format("Property {} is violated.", explanation.property)};
+  if (!explanation.sentence.empty()) lines.back() += fmt::format(" It requires that {}.", explanation.sentence);
+  for (const explain::Section& section : explanation.sections) {
+    lines.push_back("  " + section.title + ":");
+    for (const explain::Fact& fact : section.facts) {
+      std::string line = fmt::format("    {:<10}{}", fact.step ? fmt::format("step {} ", *fact.step) : "", fact.text);
+      if (!fact.value.empty()) line += " " + explain::brief(fact.value, explain::kValueWidth);
+      lines.push_back(std::move(line));
+      for (const std::string& difference : difference_lines(fact.differences, kMaxDifferences, fact.is_contrast))
+        lines.push_back(fmt::format("{:16}{}", "", difference));
+    }
+  }
+  lines.push_back("  Configuration: " + explanation.configuration);
+  if (!replay.empty()) lines.push_back("  Replay: " + replay);
+  for (std::string& line : lines) line = printable(line);
+  return lines;
+}
+
+std::string steps_text(const world::Trace& trace, const explain::Explanation& explanation, bool is_short) {
+  const explain::Causality causality(trace);
+  const std::optional<explain::Cycle>& cycle = explanation.cycle;
+  const std::size_t count = explain::step_count(trace);
+  const std::size_t listed = is_short && cycle ? cycle->until : count;
+  const std::size_t max_lines = is_short ? 4 : 12;
+  explain::ValueTable values;
+  std::string text = list_steps(listed, is_short ? DiagramLimits{60} : DiagramLimits{}, [&](std::size_t at) {
+    const world::TraceStep& step = explain::step_at(trace, at);
+    std::string lines = cycle && !cycle->is_exact && cycle->from == at ? "      then again and again:\n" : "";
+    lines += step_text(trace, is_short ? abbreviated(step) : step, at);
+    for (const auto& lie : explain::tamperings_at(explanation.tamperings, at)) {
+      lines += step_note("!", explain::describe(lie));
+      for (const std::string& line : difference_lines(explain::differences_of(lie), max_lines))
+        lines += step_note("!", "  " + line);
+    }
+    for (const std::string& line : difference_lines(causality.state_changes(at, values, kTextColumns), max_lines))
+      lines += step_note("~", line);
+    if (trace.failure && at == trace.steps.size()) lines += step_note("!", "the handler " + trace.failure->what);
+    return lines;
+  });
+  if (listed < count) text += fmt::format("      ... {} further steps of these kinds ...\n", count - listed);
+  return text;
+}
+
+std::string summary_text(const VerbResult& result) {
+  std::vector<std::string> metrics;
+  for (const std::string& name : key_metrics(result))
+    if (const auto metric = result.metrics.find(name); metric != result.metrics.end())
+      metrics.push_back(name + " " + summary_number(metric->second));
+  if (metrics.size() < result.metrics.size())
+    metrics.push_back(fmt::format("{} more in --json or piped output", result.metrics.size() - metrics.size()));
+  std::vector<std::string> means;
+  for (const auto& [name, interval] : result.intervals)
+    if (interval.runs > 1)
+      means.push_back(
+          fmt::format("{} {} +- {}", name, summary_number(interval.mean), summary_number(interval.half_width)));
+  if (!means.empty()) means.back() += " (95 % intervals)";
+  std::string text = verdict_summary(result) + filled(fmt::format("{:.2f} s", result.seconds), metrics);
+  text += filled("per run", means);
+  for (const auto& [name, value] : result.facts) text += printable(fmt::format("{}: {}", name, value)) + "\n";
+  return text;
+}
+
+}  // namespace parley::cli

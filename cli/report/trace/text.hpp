@@ -1,0 +1,21 @@
+// An explanation, the steps of its trace, and the summary of a result, as text that is safe for a terminal.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "experiment/explain/explanation.hpp"
+#include "experiment/result.hpp"
+
+namespace parley::cli {
+
+// `replay` is the command that replays the trace, or empty.
+std::vector<std::string> explanation_lines(const explain::Explanation& explanation, const std::string& replay);
+
+// Each step with its state changes and its tampering. A short listing abbreviates values and stops after one cycle.
+std::string steps_text(const world::Trace& trace, const explain::Explanation& explanation, bool is_short);
+
+// In place of to_lines(), for a person: verdicts that say the same share a line, and so do metrics.
+std::string summary_text(const VerbResult& result);
+
+}  // namespace parley::cli

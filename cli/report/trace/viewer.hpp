@@ -1,0 +1,23 @@
+// The trace viewer: one self-contained page, made from a trace and its explanation without running the protocol.
+#pragma once
+
+#include <filesystem>
+#include <string>
+
+#include <nlohmann/json.hpp>
+
+#include "experiment/explain/explanation.hpp"
+
+namespace parley::cli {
+
+// `replay` is the command that replays the trace; `findings` is findings_to_json() of a result, or null.
+std::string viewer_html(const world::Trace& trace, const explain::Explanation& explanation, const std::string& replay,
+                        const nlohmann::json& findings);
+
+// As the JSON result and the page have it.
+nlohmann::json explanation_to_json(const explain::Explanation& explanation);
+
+// NAME.html, for NAME.trace.jsonl.
+std::string viewer_name(const std::filesystem::path& trace_file);
+
+}  // namespace parley::cli
