@@ -112,22 +112,28 @@ void Separator::prepare(Prefix& prefix, const Sample& target) const {
 }
 
 // Leaves the variables bound to an assignment under which the clause is false.
-bool Separator::falsify(Evaluator& evaluator, const Sample& sample, const Prefix& prefix, const Term& clause,
+bool Separator::falsify(Evaluator& evaluator, const Sample& sample, const Prefix& prefix, const Stages& clause,
                         std::size_t bound) {
-  const Value value = evaluator.evaluate(clause, sample.state);
-  if (value == 1 || bound == prefix.variables.size()) return value == 0;
+  for (const Term& literal : clause[bound])
+    if (evaluator.evaluate(literal, sample.state) != 0) return false;
+  if (bound == prefix.variables.size()) return true;
   const VariableId variable = prefix.variables[bound];
   const std::size_t elements = sample.universe[language_.vocabulary().variables[variable].sort];
   for (std::size_t i = 0; i < elements; ++i) {
     evaluator.bind(variable, static_cast<Value>((i + (cursor_ >> bound)) % elements));
     if (falsify(evaluator, sample, prefix, clause, bound + 1)) return true;
   }
-  evaluator.bind(variable, kUndefined);
   return false;
 }
 
 // Of a few rows that falsify the clause, keeps the one nearest to the target: it rules out the most.
-bool Separator::refute(Prefix& prefix, const Row& target, const Term& clause) {
+bool Separator::refute(Prefix& prefix, const Row& target, const std::vector<Term>& literals) {
+  Stages clause(prefix.variables.size() + 1);
+  for (const Term& literal : literals) {
+    std::size_t needed = prefix.variables.size();
+    while (needed > 0 && !mentions_variable(literal, prefix.variables[needed - 1])) --needed;
+    clause[needed].push_back(literal);
+  }
   Row nearest;
   int least = std::numeric_limits<int>::max();
   for (std::size_t i = 0, found = 0, end = samples_.size(); i < end && found < kRowsCompared; ++i) {
@@ -161,7 +167,7 @@ Term Separator::exclude(Prefix& prefix, const Row& target, std::size_t literals,
         if (bit_at(target, atom) == premise)
           disjuncts.push_back(premise ? negate(prefix.atoms[atom]) : prefix.atoms[atom]);
     const Term clause = make_term(Op::kOr, disjuncts);
-    if (!refute(prefix, target, clause)) return quantify(Op::kForall, prefix.variables, language_.expand(clause));
+    if (!refute(prefix, target, disjuncts)) return quantify(Op::kForall, prefix.variables, language_.expand(clause));
   }
   return nullptr;
 }

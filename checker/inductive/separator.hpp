@@ -25,6 +25,7 @@ class Separator {
 
  private:
   using Row = std::vector<std::uint64_t>;
+  using Stages = std::vector<std::vector<Term>>;  // literals, by how many variables of the prefix they need
   struct Sample {
     Universe universe;
     State state;
@@ -39,8 +40,9 @@ class Separator {
 
   void prepare(Prefix& prefix, const Sample& target) const;
   Term exclude(Prefix& prefix, const Row& target, std::size_t literals, const Resources& resources);
-  bool refute(Prefix& prefix, const Row& target, const Term& clause);
-  bool falsify(Evaluator& evaluator, const Sample& sample, const Prefix& prefix, const Term& clause, std::size_t bound);
+  bool refute(Prefix& prefix, const Row& target, const std::vector<Term>& literals);
+  bool falsify(Evaluator& evaluator, const Sample& sample, const Prefix& prefix, const Stages& clause,
+               std::size_t bound);
 
   const Language& language_;
   std::size_t max_literals_;
