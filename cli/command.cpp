@@ -101,6 +101,10 @@ void add_experiment_verbs(CLI::App& app, Command& command) {
   simulate.add_option("--runs", command.runs, "independent runs")->check(CLI::Range(1U, 1'000'000'000U));
   CLI::App& attack = add_experiment_verb(app, command, "attack", "fault campaigns that shrink and replay");
   attack.add_option("--budget", command.runs, "runs to try")->check(CLI::Range(1U, 1'000'000'000U));
+  CLI::Option* checks = attack.add_flag("--conform", command.conform, "check each run against a first-order model");
+  attack.add_option("--model", command.model, "that model (default: the protocol's own)")
+      ->check(path_name())
+      ->needs(checks);
   for (CLI::App* verb : {&attack, app.get_subcommand("tour")})
     verb->add_option("--effort", command.effort, "work for a campaign, in nominal CPU seconds (default 10)")
         ->check(seconds_within(0.01, 1e9))
@@ -164,7 +168,8 @@ void add_model_verbs(CLI::App& app, Command& command) {
   CLI::App& conform = *app.add_subcommand("conform", "is the run an instance of the model?");
   add_common(conform, command);
   add_files(conform, command, "TRACE");
-  conform.add_option("--model", command.model, "the threshold automaton")->check(path_name())->required();
+  conform.add_option("--model", command.model, "a threshold automaton, or a .pyv model (default: the protocol's own)")
+      ->check(path_name());
 }
 
 void add_other_verbs(CLI::App& app, Command& command) {

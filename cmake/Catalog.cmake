@@ -1,5 +1,6 @@
 # The built-in protocols and studies, one module each. They are found by their paths:
-#   protocols/<family>/<name>/<name>.hpp, with models/maps/<name>.hpp if it has a model
+#   protocols/<family>/<name>/<name>.hpp, with models/maps/<name>.hpp if it has a threshold automaton
+#     and models/refinements/<name>.cpp if it has a first-order model
 #   studies/<name>/study.hpp
 set_property(GLOBAL PROPERTY PARLEY_INCLUDE_DIR ${PROJECT_SOURCE_DIR})
 set_property(GLOBAL PROPERTY PARLEY_RELEASE ${PROJECT_VERSION})
@@ -51,6 +52,8 @@ list(REMOVE_DUPLICATES units)
 # its stamp is no older, and otherwise builds `target` (experiment/modules/installation.cpp).
 file(GLOB_RECURSE engine_headers CONFIGURE_DEPENDS support/*.hpp gpu/*.hpp faults/*.hpp net/*.hpp checker/*.hpp
      experiment/*.hpp)
+file(GLOB refinement_files CONFIGURE_DEPENDS models/refinements/*.[ch]pp)
+list(APPEND engine_headers ${refinement_files})
 file(CONFIGURE OUTPUT ${PARLEY_MODULE_DIR}/inputs CONTENT "${catalog_files} ${PARLEY_ONLY} ${PARLEY_HOT_LOOPS}")
 add_custom_command(OUTPUT ${PARLEY_MODULE_DIR}/epoch COMMAND ${CMAKE_COMMAND} -E touch ${PARLEY_MODULE_DIR}/epoch
                    DEPENDS ${catalog_files} ${engine_headers} ${PARLEY_MODULE_DIR}/inputs parley_library VERBATIM)
@@ -163,6 +166,9 @@ foreach(unit ${units})
       set(optimize ON)
     endif()
     parley_built_in_module(${name} protocol ${name} ${family} ${optimize} ${headers})
+    if(${PROJECT_SOURCE_DIR}/models/refinements/${name}.cpp IN_LIST refinement_files)
+      target_sources(parley_module_${name} PRIVATE models/refinements/${name}.cpp)
+    endif()
     parley_built_in_probe(${unit} ${name})
     list(APPEND PARLEY_PROTOCOLS ${name})
     string(APPEND CATALOG_PROTOCOLS "    summarize_protocol<parley::${name}::Protocol>(\"${family}\", \"${name}\"),\n")

@@ -72,7 +72,8 @@ install(FILES ${PROJECT_BINARY_DIR}/package/parley.json DESTINATION ${private_di
 install(FILES ${PROJECT_BINARY_DIR}/package/parley DESTINATION bin)
 install(DIRECTORY support gpu protocols models faults net checker experiment studies cli ${PROJECT_BINARY_DIR}/released/
         DESTINATION ${include_dir} FILES_MATCHING PATTERN *.hpp PATTERN *_module.cpp.in PATTERN tests EXCLUDE)
-install(DIRECTORY models DESTINATION share/parley REGEX "\\.[ch]pp$|/models/(automata|maps|readers)$" EXCLUDE)
+install(DIRECTORY models DESTINATION share/parley REGEX "\\.[ch]pp$|/models/(automata|maps|readers|refinements)$"
+        EXCLUDE)
 install(DIRECTORY examples DESTINATION share/parley PATTERN out EXCLUDE PATTERN build EXCLUDE)
 install(DIRECTORY docs DESTINATION share/doc/parley)
 install(FILES README.md LICENSE DESTINATION share/doc/parley)

@@ -1,4 +1,5 @@
-# parley_add_protocol(NAME [HEADER file] [MODEL_MAP file] [SOURCES file...] [TESTS file...] [OPTIMIZE] [NO_PROBE])
+# parley_add_protocol(NAME [HEADER file] [MODEL_MAP file] [REFINEMENT file] [SOURCES file...] [TESTS file...]
+#                     [OPTIMIZE] [NO_PROBE])
 #
 # HEADER (default: NAME.hpp) defines parley::NAME::Protocol. Creates
 #   NAME          a library of the handlers, for your own programs to link
@@ -6,7 +7,7 @@
 #   NAME_probe    NAME.probe.so, with which `attack` measures coverage; only with GCC, and not with NO_PROBE
 # and, for each file in TESTS, a program that links RapidCheck and is registered with CTest.
 function(parley_add_protocol name)
-  cmake_parse_arguments(PARSE_ARGV 1 ARG "OPTIMIZE;NO_PROBE" "HEADER;MODEL_MAP" "SOURCES;TESTS")
+  cmake_parse_arguments(PARSE_ARGV 1 ARG "OPTIMIZE;NO_PROBE" "HEADER;MODEL_MAP;REFINEMENT" "SOURCES;TESTS")
   if(ARG_UNPARSED_ARGUMENTS)
     message(FATAL_ERROR "parley_add_protocol: unknown arguments: ${ARG_UNPARSED_ARGUMENTS}")
   endif()
@@ -31,6 +32,7 @@ function(parley_add_protocol name)
   endforeach()
   _parley_module(${name}_module ${name} protocol ${name} user ${ARG_OPTIMIZE} ${headers})
   target_link_libraries(${name}_module PRIVATE ${name})
+  target_sources(${name}_module PRIVATE ${ARG_REFINEMENT})
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT ARG_NO_PROBE)
     _parley_probe(${name}_probe ${name} ${CMAKE_CURRENT_SOURCE_DIR} ${ARG_HEADER} ${ARG_SOURCES})
     target_link_libraries(${name}_probe PRIVATE ${name})
@@ -66,7 +68,8 @@ function(_parley_module target file kind NAME FAMILY optimize)
   set_target_properties(${target} PROPERTIES PREFIX "" OUTPUT_NAME ${file} DEFINE_SYMBOL "")
   # A module keeps its own copy of everything it defines, whatever the program or another module calls alike.
   set(exports ${CMAKE_CURRENT_BINARY_DIR}/generated/module.map)
-  file(CONFIGURE OUTPUT ${exports} CONTENT "{ global: parley_module; parley_probe; *RunLabel*; local: *; };\n")
+  file(CONFIGURE OUTPUT ${exports}
+       CONTENT "{ global: parley_module; parley_probe; parley_refinement; *RunLabel*; local: *; };\n")
   target_link_options(${target} PRIVATE "-Wl,--version-script=${exports}")
 endfunction()
 

@@ -22,13 +22,15 @@ mapfile -t typed < <(printf '%s\n' "$@" | grep -E '\.py$' | grep -v '^tests/')
 clang-format --dry-run --Werror "${code[@]}"
 
 # Nearly all of clang-tidy's time goes into library headers, so the files of a top-level folder are checked as one unit;
-# programs stay alone. The path-sensitive clang-analyzer checks skip included files, so they do not apply here.
+# programs and refinement mappings stay alone. The path-sensitive clang-analyzer checks skip included files, so they do
+# not apply here.
 units=$(mktemp -d)
 trap 'rm -rf "$units"' EXIT
 for file in "${code[@]}"; do
   unit=${file%%/*}
   [[ $unit != tests ]] || unit=$(cut -d / -f 1,2 <<<"$file")
-  if grep -qE '^int main\(|LLVMFuzzerTestOneInput' "$file" || [[ $file == tests/fuzz/* ]]; then unit=$file; fi
+  entry='^int main\(|LLVMFuzzerTestOneInput|^const .* parley_refinement ='
+  if grep -qE "$entry" "$file" || [[ $file == tests/fuzz/* ]]; then unit=$file; fi
   echo "#include \"$file\"  // NOLINT(bugprone-suspicious-include)" >>"$units/${unit//\//_}.cpp"
 done
 filter="(^|/)($(IFS='|' && echo "${code[*]}"))\$"

@@ -4,6 +4,7 @@
 #include <atomic>
 #include <string>
 
+#include "cli/command.hpp"
 #include "experiment/experiment.hpp"
 #include "experiment/modules/protocol_entry.hpp"
 #include "experiment/result.hpp"
@@ -20,5 +21,9 @@ void check_processes(const world::Trace& trace, const Experiment& experiment, co
 // set.
 VerbResult conform_trace(const world::Trace& trace, const std::string& file, const ThresholdAutomaton& model,
                          const std::atomic<bool>& stop);
+
+// The same for the first-order model that the command names, or else the protocol's own.
+VerbResult conform_first_order(const Command& command, const world::Trace& trace, const std::string& file,
+                               const std::atomic<bool>& stop);
 
 }  // namespace parley::cli

@@ -9,6 +9,7 @@
 #include "checker/conform/conform.hpp"
 #include "cli/command.hpp"
 #include "cli/verbs/conform_trace.hpp"
+#include "experiment/conformance/trace_conformance.hpp"
 #include "experiment/engines/read_traces.hpp"
 #include "models/readers/ta_reader.hpp"
 #include "support/error.hpp"
@@ -109,10 +110,22 @@ VerbResult conform_trace(const world::Trace& trace, const std::string& file, con
   return result;
 }
 
+VerbResult conform_first_order(const Command& command, const world::Trace& trace, const std::string& file,
+                               const std::atomic<bool>& stop) {
+  const Experiment experiment = experiment_of(trace, file);
+  const ProtocolEntry& entry = find_protocol(experiment);
+  if (command.model.empty() && refinement_of(entry.name) == nullptr)
+    throw InputError("command line", "--model", fmt::format("is required: {} has no first-order model", entry.name));
+  check_processes(trace, experiment, entry);
+  return conform_to_first_order(experiment, trace, read_mapped_model(entry.name, command.model, command.source), &stop);
+}
+
 int run_conform(const Command& command, const std::atomic<bool>& stop) {
   const std::filesystem::path& file = command.files.front();
   const FoundTrace found = read_traces(command.files);
-  VerbResult result = conform_trace(found.trace, file.string(), read_model_file(command.model), stop);
+  const bool is_first_order = command.model.empty() || command.model.extension() == ".pyv";
+  VerbResult result = is_first_order ? conform_first_order(command, found.trace, file.string(), stop)
+                                     : conform_trace(found.trace, file.string(), read_model_file(command.model), stop);
   tell_what_is_left_out(found, result);
   return finish(command, result);
 }

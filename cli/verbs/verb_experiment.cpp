@@ -5,6 +5,7 @@
 #include "cli/serve/serve.hpp"
 #include "cli/verbs/earlier_findings.hpp"
 #include "cli/verbs/run_study.hpp"
+#include "experiment/conformance/campaign/campaign_conformance.hpp"
 #include "experiment/engines/explore_plain.hpp"
 #include "experiment/engines/faulty_sets.hpp"
 #include "experiment/machine.hpp"
@@ -43,12 +44,16 @@ int run_engine(const Command& command, const std::atomic<bool>& stop, StudyVerb 
     remove_earlier_findings(command, experiment, command.verb);
     return finish(command, explore_plain(experiment, verb_options(command, experiment, stop)));
   }
+  if (experiment.is_study && command.conform) throw InputError("--conform", "", "expected a protocol, found a study");
   if (experiment.is_study)
     return finish_study(command, experiment, study_verb, verb_options(command, experiment, stop));
   const ProtocolEntry& entry = find_protocol(experiment);
   remove_earlier_findings(command, experiment, command.verb);
   return with_file_in_refusals(experiment.file, [&] {
     const VerbOptions options = verb_options(command, experiment, stop);
+    if (command.conform)
+      return finish(command, attack_with_conformance(experiment, options,
+                                                     read_mapped_model(entry.name, command.model, command.source)));
     return finish(command,
                   explores ? explore_faulty_sets(entry, experiment, options) : entry.attack(experiment, options));
   });

@@ -6,6 +6,7 @@
 #include "cli/output.hpp"
 #include "cli/verbs/kernels.hpp"
 #include "cli/verbs/run_study.hpp"
+#include "experiment/conformance/proof.hpp"
 #include "experiment/modules/catalog.hpp"
 
 namespace parley::cli {
@@ -17,18 +18,28 @@ struct Cell {
   std::string reason;  // of an empty cell, or a remark
 };
 
-std::vector<std::pair<std::string, Cell>> row_of(const ProtocolSummary& entry) {
-  const bool mapped = !entry.models.empty();
-  const std::string models = mapped ? fmt::format("{}", fmt::join(entry.models, ", ")) : std::string(entry.no_model);
-  return {{"verify", {mapped, models}},
+std::vector<std::pair<std::string, Cell>> row_of(const ProtocolSummary& entry, const Command& command) {
+  const bool is_users = entry.file.empty();
+  const std::optional<Proof> proof =
+      entry.name.empty() ? std::nullopt : proof_of(entry.name, is_users ? command.source : "");
+  std::vector<std::string> names(entry.models.begin(), entry.models.end());
+  const auto cell = [&] {
+    return Cell{!names.empty(),
+                names.empty() ? std::string(entry.no_model) : fmt::format("{}", fmt::join(names, ", "))};
+  };
+  const Cell of_automata = cell();
+  if (proof) names.push_back(proof->file.filename().string());
+  const Cell mapped = proof && is_users && refinement_of(entry.name) == nullptr ? of_automata : cell();
+  if (proof && !proof->scope.empty()) names.back() += " (" + proof->scope + ")";
+  return {{"verify", cell()},
           {"explore", {true, ""}},
           {"simulate", {true, ""}},
           {"attack", {true, ""}},
           {"up", {true, ""}},
-          {"conform", {mapped, models}}};
+          {"conform", mapped}};
 }
 
-std::vector<std::pair<std::string, Cell>> row_of(const StudySummary& entry) {
+std::vector<std::pair<std::string, Cell>> row_of(const StudySummary& entry, const Command&) {
   const std::string computed = "a study: it is computed, and no process runs";
   const std::string unanswered = "the study has no answer for it";
   std::vector<std::pair<std::string, Cell>> row{{"verify", {false, computed}}};
@@ -42,11 +53,12 @@ std::vector<std::pair<std::string, Cell>> row_of(const StudySummary& entry) {
 
 // Protocols or studies: a line each, its number of full cells, and the reasons of the others.
 template <class Entries>
-void add_rows(const Entries& entries, std::string& text, std::string& reasons, VerbResult& result) {
+void add_rows(const Entries& entries, const Command& command, std::string& text, std::string& reasons,
+              VerbResult& result) {
   for (const auto& entry : entries) {
     text += fmt::format("{:<22} {:<11}", entry.name, entry.family);
     double cells = 0;
-    for (const auto& [verb, cell] : row_of(entry)) {
+    for (const auto& [verb, cell] : row_of(entry, command)) {
       text += fmt::format(" {:<9}", cell.applies ? "yes" : "-");
       cells += cell.applies ? 1 : 0;
       if (!cell.applies) result.facts[fmt::format("{}.{}", entry.name, verb)] = cell.reason;
@@ -74,11 +86,11 @@ int run_list(const Command& command, const std::atomic<bool>& stop) {
   VerbResult result;
   result.verb = "list";
   std::string text = fmt::format("{:<22} {:<11}", "protocol", "family");
-  for (const auto& [verb, cell] : row_of(ProtocolSummary{})) text += fmt::format(" {:<9}", verb);
+  for (const auto& [verb, cell] : row_of(ProtocolSummary{}, command)) text += fmt::format(" {:<9}", verb);
   text += '\n';
   std::string reasons;
-  add_rows(protocol_summaries(), text, reasons, result);
-  add_rows(study_summaries(), text, reasons, result);
+  add_rows(protocol_summaries(), command, text, reasons, result);
+  add_rows(study_summaries(), command, text, reasons, result);
   if (!command.quiet) say("{}\n{}", text, reasons);
   store(result, command.out, command.json);
   return kExitHolds;

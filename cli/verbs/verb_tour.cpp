@@ -14,6 +14,7 @@
 #include "cli/verbs/earlier_findings.hpp"
 #include "cli/verbs/run_study.hpp"
 #include "cli/verbs/up.hpp"
+#include "experiment/conformance/prove.hpp"
 #include "experiment/engines/faulty_sets.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/verify/verify_models.hpp"
@@ -59,7 +60,8 @@ class Tour {
     entry.validate(experiment_);
     refuse_missing_links(entry, experiment_);
     const bool has_model = !experiment_.verify.models.empty();
-    has_model ? take("verify", [this] { return verify(); }) : leave_out("verify", "no model under /verify");
+    proof_ = proof_of(entry.name, command_.source);
+    has_model || proof_ ? take("verify", [this] { return verify(); }) : leave_out("verify", "no model under /verify");
     take("explore", [&] { return explore(entry); });
     take("simulate", [&] { return entry.simulate(experiment_, options_); });
     take("attack", [&] { return attack(entry); });
@@ -67,8 +69,9 @@ class Tour {
       return run_cluster(experiment_, entry, options_, command_.out / "up",
                          static_cast<double>(experiment_.deploy.seconds));
     });
-    const bool mapped = has_model && entry.project != nullptr;
-    mapped ? conform_all(entry) : leave_out("conform", has_model ? "no map to a model" : "no model under /verify");
+    const bool mapped = (has_model && entry.project != nullptr) || (proof_ && refinement_of(entry.name) != nullptr);
+    mapped ? conform_all(entry)
+           : leave_out("conform", has_model || proof_ ? "no map to a model" : "no model under /verify");
   }
 
   void take(std::string_view verb, const std::function<VerbResult()>& run) {
@@ -144,6 +147,7 @@ class Tour {
       for (const SpecResult& spec : model.specs) store_counterexample(model, spec, command_.out);
     store_schedules(models, command_.out, options);
     VerbResult result = to_verb_result(models, experiment_.file.string());
+    if (proof_) add_proof(*proof_, {deadline_after(options.timeout_seconds), relay.token(), command_.threads}, result);
     result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
     return result;
   }
@@ -174,15 +178,27 @@ class Tour {
     for (const std::filesystem::path& file : experiment_.verify.models) {
       const ThresholdAutomaton model = read_model_file(file);
       if (std::find(entry.models.begin(), entry.models.end(), model.name) == entry.models.end()) continue;
-      const VerbResult one = conform_trace(kept.trace, kept.name, model, *options_.stop);
-      for (PropertyVerdict verdict : one.verdicts) {
-        verdict.property = fmt::format("{} run of {}", verb == "up" ? "real" : "simulated", model.name);
-        all.verdicts.push_back(std::move(verdict));
-      }
-      all.seconds += one.seconds;
-      all.metrics["steps"] += one.metrics.at("steps");
-      all.metrics["moves"] += one.metrics.at("moves");
+      add_conformance(conform_trace(kept.trace, kept.name, model, *options_.stop), verb, model.name, all);
     }
+    if (!proof_ || refinement_of(entry.name) == nullptr) return;
+    const VerbResult one = conform_first_order(command_, kept.trace, kept.name, *options_.stop);
+    const std::string name = proof_->file.filename().string();
+    if (one.facts.contains("out_of_scope")) {
+      all.facts["not_applicable"] = fmt::format("out of the scope of {}: {}", name, one.facts.at("out_of_scope"));
+    } else {
+      add_conformance(one, verb, name, all);
+    }
+  }
+
+  static void add_conformance(const VerbResult& one, const std::string& verb, const std::string& model,
+                              VerbResult& all) {
+    for (PropertyVerdict verdict : one.verdicts) {
+      verdict.property = fmt::format("{} run of {}", verb == "up" ? "real" : "simulated", model);
+      all.verdicts.push_back(std::move(verdict));
+    }
+    all.seconds += one.seconds;
+    all.metrics["steps"] += one.metrics.at("steps");
+    all.metrics["moves"] += one.metrics.at("moves");
   }
 
   void print_table() const {
@@ -232,6 +248,7 @@ class Tour {
   const Command& command_;
   Experiment experiment_;
   VerbOptions options_;
+  std::optional<Proof> proof_;
   std::vector<VerbResult> results_;
   std::string unstored_;  // why, where a result could not be stored
 };

@@ -61,7 +61,8 @@ class ModuleBuild {
  private:
   fs::path write_entry_point() const {
     std::string includes = include_line(folder_.protocol);
-    for (const fs::path& file : is_probe_ ? folder_.sources : folder_.model_maps) includes += include_line(file);
+    for (const fs::path& file : is_probe_ ? folder_.sources : folder_.model_maps)
+      if (file != folder_.refinement) includes += include_line(file);
     if (optimize_) includes += include_line("experiment/modules/hot_loops.hpp");
     std::string text = faults::read_file(installation().includes.front() / "experiment/modules" /
                                          (is_probe_ ? "probe_module.cpp.in" : "protocol_module.cpp.in"));

@@ -46,6 +46,14 @@ Part open_module(const std::filesystem::path& file, Part ModuleExport::*part) {
   return exported->*part;
 }
 
+// A refinement mapping is a separate source file of the module, so that it compiles without the protocol's table.
+ProtocolModule open_protocol(const std::filesystem::path& file) {
+  ProtocolModule described = *open_module(file, &ModuleExport::protocol);
+  void* handle = dlopen(std::filesystem::absolute(file).c_str(), RTLD_NOW | RTLD_NOLOAD);
+  described.refinement = static_cast<const Refinement*>(dlsym(handle, "parley_refinement"));
+  return described;
+}
+
 const LoadedProtocol& keep_protocol(const ProtocolModule& described, const std::filesystem::path& file, bool is_users) {
   const std::lock_guard lock(modules_mutex);
   return *loaded_protocols.insert(is_users ? loaded_protocols.begin() : loaded_protocols.end(),
@@ -66,7 +74,7 @@ const Catalog& built_in_catalog() {
 
 void load_built_in(std::string_view name) {
   const std::filesystem::path file = built_in_module(std::string(name));
-  const LoadedProtocol& loaded = keep_protocol(*open_module(file, &ModuleExport::protocol), file, false);
+  const LoadedProtocol& loaded = keep_protocol(open_protocol(file), file, false);
   offer_probe(*loaded.described.table, [name = std::string(name)] { return built_in_probe(name); });
 }
 
@@ -84,8 +92,7 @@ const StudyEntry& load_study(const std::string& name) {
 }  // namespace
 
 void load_user_module(const std::filesystem::path& file, const std::filesystem::path& source) {
-  const LoadedProtocol& loaded =
-      keep_protocol(*open_module(file, &ModuleExport::protocol), std::filesystem::absolute(file), true);
+  const LoadedProtocol& loaded = keep_protocol(open_protocol(file), std::filesystem::absolute(file), true);
   offer_probe(*loaded.described.table, [from = source.empty() ? file : source] { return probe_of_source(from); });
 }
 

@@ -80,6 +80,7 @@ SourceScan scan_source(std::string_view text) {
     scan.defines_protocol |= before[1] == "Protocol" && (is_class || before[0] == "using") &&
                              (token == "{" || token == ":" || token == "final" || token == "=");
     scan.defines_model_map |= before[1] == "ModelMap" && token == "<";
+    scan.defines_refinement |= before[0] == "Refinement" && before[1] == "parley_refinement";
     scan.defines_main |= before[0] == "int" && before[1] == "main" && token == "(";
     if (before[0] == "#" && before[1] == "include" && token.size() > 2 && token[0] == '"')
       scan.includes.emplace_back(token.substr(1, token.size() - 2));
@@ -101,6 +102,7 @@ SourceFolder read_source_folder(const fs::path& folder, const std::vector<fs::pa
     included.insert(scan.includes.begin(), scan.includes.end());
     const bool is_header = file.extension().string().starts_with(".h");
     (is_header ? found.headers : found.sources).push_back(file);
+    if (!is_header && scan.defines_refinement) found.refinement = file;
     if (is_header && scan.defines_model_map) found.model_maps.push_back(file);
     if (is_header && scan.defines_protocol) protocols.push_back(file);
   }

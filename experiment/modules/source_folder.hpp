@@ -14,6 +14,7 @@ struct SourceScan {
   bool defines_protocol = false;
   bool defines_model_map = false;
   bool defines_main = false;
+  bool defines_refinement = false;
   std::vector<std::string> includes;  // those in quotes
 };
 
@@ -26,6 +27,7 @@ struct SourceFolder {
   std::vector<std::filesystem::path> model_maps;
   std::vector<std::filesystem::path> headers;
   std::vector<std::filesystem::path> sources;
+  std::filesystem::path refinement;  // the source that defines parley_refinement; may be empty
   // A protocol that was written in Parley's tree includes its own headers by their paths there.
   std::map<std::string, std::filesystem::path> aliases;
 };

@@ -8,7 +8,8 @@ namespace {
 
 class Printer {
  public:
-  explicit Printer(const Model& model) : model_(model), names_(model.variables.size()) {
+  explicit Printer(const Model& model) : model_(model) {
+    for (const Variable& variable : model.variables) names_.push_back(variable.name);
     for (const Symbol& symbol : model.symbols) taken_.push_back(symbol.name);
   }
 

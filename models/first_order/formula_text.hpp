@@ -7,7 +7,7 @@
 
 namespace parley::first_order {
 
-// Reads back as an equivalent formula in either dialect. REQUIRES: the formula is closed and reads one state.
+// A closed formula reads back as an equivalent one in either dialect. REQUIRES: it reads one state.
 std::string to_pyv(const Model& model, const Term& formula);
 
 }  // namespace parley::first_order

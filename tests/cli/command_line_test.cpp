@@ -86,7 +86,7 @@ TEST_F(CommandLine, BadOptions) {
   expect_refused({"simulate", good, "--timeout", "nan"}, {usage, "--timeout"});
   expect_refused({"explore", good, "--engine", "ids"}, {usage, "--engine"});
   expect_refused({"explore", good, "--symmetry=maybe"}, {usage, "--symmetry"});
-  expect_refused({"conform", good}, {usage, "--model"});
+  expect_refused({"attack", good, "--model", good}, {usage, "--conform"});
   expect_refused({"node", "--id", "0"}, {usage, "--cluster"});
 }
 

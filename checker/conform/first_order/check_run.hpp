@@ -1,0 +1,27 @@
+// Executes the transitions that a refinement mapping recorded, and finds the first that the model does not allow.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "checker/conform/first_order/recorded_run.hpp"
+
+namespace parley::conform {
+
+struct RunVerdict {
+  enum class Kind : std::uint8_t { kConforms, kRejected, kOutOfScope, kUndecided };
+
+  Kind kind = Kind::kConforms;
+  std::size_t step = 0;  // of the trace, unless the run conforms
+  std::string reason = {};
+  std::vector<std::uint64_t> taken = {};  // by transition
+};
+
+// A run that breaks an axiom is out of scope. `stop` may be null. Throws InputError if the mapping leaves an immutable
+// function undefined.
+RunVerdict check_run(const ExecutableModel& model, const RecordedRun& run, const std::atomic<bool>* stop);
+
+}  // namespace parley::conform
