@@ -23,7 +23,6 @@ void add_proof(const Proof& proof, const first_order::Resources& resources, Verb
     verdict.note = fmt::format("{}: {}; see parley verify {}", finding.property, finding.note, proof.file.string());
   }
   verdict.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
-  result.verb = "verify";
   result.verdicts.push_back(std::move(verdict));
 }
 

@@ -4,7 +4,6 @@
 #include <concepts>
 #include <cstdint>
 #include <initializer_list>
-#include <limits>
 #include <string_view>
 
 #include "protocols/core/ids.hpp"
@@ -18,11 +17,16 @@ struct Element {
   constexpr Element(ProcessId process) : value(process.value) {}                  // NOLINT(google-explicit-constructor)
 
   std::int64_t value;
+  bool is_open = false;
 };
 using Elements = std::initializer_list<Element>;
 
 // As the argument of a transition: the checker picks an element that enables it.
-inline constexpr Element kAnyElement = std::numeric_limits<std::int64_t>::min();
+inline constexpr Element kAnyElement = [] {
+  Element any = 0;
+  any.is_open = true;
+  return any;
+}();
 
 // Calls are recorded and checked when the run has ended, because only then are the sorts known. Unknown names and wrong
 // numbers of arguments throw InputError.

@@ -16,7 +16,8 @@ class Ranking {
  public:
   Ranking(const first_order::Model& model, const RecordedRun& run) : model_(model), numbers_(model.sorts.size()) {
     for (const Action& action : run.actions()) {
-      for (std::size_t at = 0; at < arity(action); ++at) add(sort_of(action, at), action.arguments[at]);
+      for (std::size_t at = 0; at < arity(action); ++at)
+        if (!action.is_open[at]) add(sort_of(action, at), action.arguments[at]);
       if (action.kind != Action::Kind::kTake) add(model.symbols[action.id].range, action.value);
     }
     for (std::vector<Value>& numbers : numbers_)
@@ -35,7 +36,7 @@ class Ranking {
   std::size_t size(SortId sort) const { return numbers_[sort].size(); }
 
   Value rank(SortId sort, Value number) const {
-    if (sort == first_order::kIntSort || number == kAnyElement.value) return number;
+    if (sort == first_order::kIntSort) return number;
     if (sort == first_order::kBoolSort) return number != 0 ? 1 : 0;
     return std::lower_bound(numbers_[sort].begin(), numbers_[sort].end(), number) - numbers_[sort].begin();
   }
@@ -55,7 +56,7 @@ class Ranking {
 
  private:
   void add(SortId sort, Value number) {
-    if (sort < first_order::kFirstDeclaredSort || number == kAnyElement.value) return;
+    if (sort < first_order::kFirstDeclaredSort) return;
     std::vector<Value>& numbers = numbers_[sort];
     const auto place = std::lower_bound(numbers.begin(), numbers.end(), number);
     if (place == numbers.end() || *place != number) numbers.insert(place, number);
@@ -120,7 +121,7 @@ class Execution {
     if (at == transition.slots.size()) return first_false(transition.guards);
     Value& parameter = state_.slot(transition.slots[at]);
     parameter = arguments[at];
-    if (parameter != kAnyElement.value) return enable(action, arguments, at + 1);
+    if (!action.is_open[at]) return enable(action, arguments, at + 1);
     const SortId sort = ranking_.sort_of(action, at);
     if (sort == first_order::kIntSort)
       throw InputError(compiled_.file, model_.transitions[action.id].name, "the mapping must give integer arguments");
@@ -169,7 +170,8 @@ class Execution {
     for (std::size_t at = 0; at < ranking_.arity(action); ++at) {
       const std::string label =
           is_transition ? model_.variables[model_.transitions[action.id].parameters[at]].name + " = " : "";
-      arguments.push_back(label + run_.text_of(ranking_.sort_of(action, at), action.arguments[at]));
+      arguments.push_back(
+          label + (action.is_open[at] ? "*" : run_.text_of(ranking_.sort_of(action, at), action.arguments[at])));
     }
     return fmt::format("{}({})", is_transition ? model_.transitions[action.id].name : model_.symbols[action.id].name,
                        fmt::join(arguments, ", "));

@@ -83,14 +83,16 @@ BoundTerm Planner::compile(const Term& term, const Slots& slots) {
   }
   Slots outer = slots;
   for (const VariableId variable : term->bound) outer.erase(variable);
-  compiled.search.push_back(plan({{term->operands[0], term->op == Op::kExists}}, std::move(outer), {}));
+  compiled.search =
+      std::make_shared<const Plan>(plan({{term->operands[0], term->op == Op::kExists}}, std::move(outer), {}));
   return compiled;
 }
 
 Plan Planner::plan(const std::vector<Literal>& literals, Slots slots, const std::vector<VariableId>& outputs) {
   Goal goal{{}, std::move(slots), outputs};
   for (const Literal& literal : literals) add_literal(literal, goal.slots, goal.literals);
-  std::ranges::stable_partition(goal.literals, [](const Literal& it) { return !it.formula->has_quantifier; });
+  std::stable_partition(goal.literals.begin(), goal.literals.end(),
+                        [](const Literal& it) { return !it.formula->has_quantifier; });
   return solve(std::move(goal));
 }
 
@@ -162,7 +164,8 @@ bool Planner::try_scan(Goal& goal, Plan& step) {
   std::vector<ColumnOrder>& indexes = schema_.indexes[atom->id];
   ColumnOrder columns = indexes.front();
   const Slots known = goal.slots;
-  std::ranges::stable_partition(columns, [&](std::size_t column) { return is_bound(atom->operands[column], known); });
+  std::stable_partition(columns.begin(), columns.end(),
+                        [&](std::size_t column) { return is_bound(atom->operands[column], known); });
   step = {.kind = Plan::Kind::kScan, .id = atom->id};
   for (const std::size_t column : columns) {
     const Term& argument = atom->operands[column];

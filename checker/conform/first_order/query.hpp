@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <vector>
 
 #include "models/first_order/model.hpp"
@@ -22,7 +23,7 @@ struct BoundTerm {
   Value value = 0;
   std::size_t id = 0;  // a variable's slot, or a symbol
   std::vector<BoundTerm> operands = {};
-  std::vector<Plan> search = {};  // of a quantifier: one plan, which finds a witness or a counterexample
+  std::shared_ptr<const Plan> search = {};  // of a quantifier: finds a witness or a counterexample
 };
 
 // Finds the assignments that satisfy a conjunction.

@@ -22,7 +22,7 @@ Action RecordedRun::symbol_action(Action::Kind kind, std::string_view name, Elem
     refuse(name, fmt::format("expects a symbol of this name with {} arguments", arguments.size()));
   Action action{kind, static_cast<std::size_t>(symbol - symbols.begin()), root_.step_, {}, value.value};
   std::ranges::transform(arguments, action.arguments.begin(), &Element::value);
-  if (value.value == kAnyElement.value || std::ranges::count(action.arguments, kAnyElement.value) > 0)
+  if (value.is_open || std::ranges::any_of(arguments, &Element::is_open))
     refuse(name, "may leave only the arguments of transitions open");
   return action;
 }
@@ -34,6 +34,7 @@ Action RecordedRun::transition_action(std::string_view name, Elements arguments)
     refuse(name, fmt::format("expects a transition of this name with {} parameters", arguments.size()));
   Action action{Action::Kind::kTake, static_cast<std::size_t>(transition - declared.begin()), root_.step_};
   std::ranges::transform(arguments, action.arguments.begin(), &Element::value);
+  std::ranges::transform(arguments, action.is_open.begin(), &Element::is_open);
   return action;
 }
 
@@ -78,7 +79,8 @@ void RecordedRun::take(std::string_view transition, Elements arguments) {
 
 void RecordedRun::take_once(std::string_view transition, Elements arguments) {
   const Action action = transition_action(transition, arguments);
-  if (!root_.objection_ && taken_.emplace(action.id, action.arguments).second) actions_.push_back(action);
+  if (!root_.objection_ && taken_.emplace(action.id, action.arguments, action.is_open).second)
+    actions_.push_back(action);
 }
 
 void RecordedRun::expect(std::string_view symbol, Elements arguments, Element value) {
@@ -90,7 +92,6 @@ void RecordedRun::object(bool is_out_of_scope, std::string_view reason) {
 }
 
 std::string RecordedRun::text_of(SortId sort, Value element) const {
-  if (element == kAnyElement.value) return "*";
   if (sort == first_order::kBoolSort) return element != 0 ? "true" : "false";
   for (const auto& [ids, number] : quorums_)
     if (sort == quorum_sort_ && number == element) return fmt::format("{{{}}}", fmt::join(ids, ", "));

@@ -7,6 +7,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "checker/conform/first_order/executable_model.hpp"
@@ -26,6 +27,7 @@ struct Action {
   std::size_t step = 0;
   Arguments arguments = {};
   Value value = 0;
+  std::array<bool, kMaxArity> is_open = {};  // by argument
 };
 
 struct Objection {
@@ -72,7 +74,7 @@ class RecordedRun final : public AbstractRun {
   RecordedRun& root_;
   std::size_t step_ = 0;
   std::vector<Action> actions_;
-  std::set<std::pair<std::size_t, Arguments>> taken_;
+  std::set<std::tuple<std::size_t, Arguments, std::array<bool, kMaxArity>>> taken_;
   std::list<RecordedRun> instances_;
   std::optional<Objection> objection_;
   std::string member_;

@@ -121,7 +121,7 @@ Value Structure::evaluate(const BoundTerm& term) {
       return evaluate(term.operands[evaluate(term.operands[0]) == 1 ? 1 : 2]);
     case Op::kForall:
     case Op::kExists:
-      return run(term.search.front(), nullptr) == (term.op == Op::kExists) ? 1 : 0;
+      return run(*term.search, nullptr) == (term.op == Op::kExists) ? 1 : 0;
     default:
       return calculate(term);
   }
