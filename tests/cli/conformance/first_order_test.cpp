@@ -105,8 +105,8 @@ TEST_F(FirstOrderConformance, RefusesWhatItCannotCheck) {
   const std::string trace = path("out/simulate.trace.jsonl");
   EXPECT_EQ(run({"conform", trace, "--model", source_dir() + "/models/first_order/pbft.pyv"}).status, 2);
   std::string text = read_text(trace);
-  const std::string interval = "\"snapshot_entries\":";
-  text.at(text.find(interval) + interval.size()) = '2';
+  const std::string interval = "\"snapshot_entries\":8";
+  text.at(text.find(interval) + interval.size() - 1) = '2';
   const Finished altered = run({"conform", folder_.write("altered.jsonl", text)});
   EXPECT_EQ(altered.status, 2);
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "expected a step that replays", altered.err);
