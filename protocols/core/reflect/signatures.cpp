@@ -5,8 +5,9 @@
 namespace parley::reflect {
 namespace {
 
-// Saves a visit of each number in a digest or a vector.
+// Saves a visit of each number in a digest or a vector, and of each entry of a store.
 bool holds_only_leaves(const Type& type) {
+  if (type.kind == Kind::kOrdered) return type.parts.front()->is_leaf() && type.parts.back()->is_leaf();
   return type.is_leaf() || (type.parts.size() == 1 && type.parts[0]->is_leaf());
 }
 
