@@ -17,25 +17,52 @@ namespace {
 using faults::Place;
 using nlohmann::json;
 
-VerifyKey read_key(const Place& process) {
-  const Place place = process.require("public_key");
+VerifyKey read_key(const Place& place) {
   const auto key = parse_public_key(place.text());
   if (!key) place.fail("expected 64 hexadecimal digits, as `parley keygen` prints them");
   if (!channel_key(*key)) place.fail("expected an Ed25519 public key, as `parley keygen` prints them");
   return *key;
 }
 
+// Former keys count too: whoever holds one could sign for two processes, or use a key that was given up.
+VerifyKey read_unused_key(const Cluster& cluster, const Place& place) {
+  const VerifyKey key = read_key(place);
+  const auto has_key = [&](const std::vector<VerifyKey>& keys) { return std::ranges::count(keys, key) > 0; };
+  const auto had_key = [&](const auto& of) { return has_key(of.second.retired) || has_key(of.second.revoked); };
+  if (has_key(cluster.keys) || std::ranges::any_of(cluster.former_keys, had_key))
+    place.fail("expected a key of its own for every process; this one occurs twice");
+  return key;
+}
+
+void read_former_keys(Cluster& cluster, const Place& process) {
+  const auto read = [&](std::string_view member, std::vector<VerifyKey> FormerKeys::*list) {
+    const std::optional<Place> keys = process.find(member);
+    if (!keys) return;
+    for (const Place& place : keys->elements()) {
+      const VerifyKey key = read_unused_key(cluster, place);
+      (cluster.former_keys[static_cast<PeerIndex>(cluster.size() - 1)].*list).push_back(key);
+    }
+  };
+  read("retired_keys", &FormerKeys::retired);
+  read("revoked_keys", &FormerKeys::revoked);
+}
+
+const VerifyKey& first_key(const Cluster& cluster, std::size_t process) {
+  const auto former = cluster.former_keys.find(static_cast<PeerIndex>(process));
+  if (former == cluster.former_keys.end()) return cluster.keys[process];
+  if (!former->second.revoked.empty()) return former->second.revoked.front();
+  return former->second.retired.empty() ? cluster.keys[process] : former->second.retired.front();
+}
+
 void add_process(Cluster& cluster, const Place& process, Address address) {
-  const VerifyKey key = read_key(process);
-  if (std::find(cluster.keys.begin(), cluster.keys.end(), key) != cluster.keys.end()) {
-    process.fail_at("public_key", "expected a key of its own for every process; this one occurs twice");
-  }
+  const VerifyKey key = read_unused_key(cluster, process.require("public_key"));
   const auto same = [&](const Address& other) { return other.host == address.host && other.port == address.port; };
   if (!address.host.empty() && std::any_of(cluster.addresses.begin(), cluster.addresses.end(), same)) {
     process.fail_at("address", "expected an address of its own for every node; this one occurs twice");
   }
   cluster.keys.push_back(key);
   cluster.addresses.push_back(std::move(address));
+  read_former_keys(cluster, process);
 }
 
 void read_processes(Cluster& cluster, const Place& document) {
@@ -43,7 +70,7 @@ void read_processes(Cluster& cluster, const Place& document) {
   const std::vector<Place> nodes = list.elements();
   if (nodes.empty()) list.fail("expected at least one node");
   for (const Place& node : nodes) {
-    node.only({"address", "public_key"});
+    node.only({"address", "public_key", "retired_keys", "revoked_keys"});
     const Place address = node.require("address");
     add_process(cluster, node, parse_address(address.text(), cluster.file, address.path()));
   }
@@ -51,7 +78,7 @@ void read_processes(Cluster& cluster, const Place& document) {
   const std::optional<Place> clients = document.find("clients");
   if (!clients) return;
   for (const Place& client : clients->elements()) {
-    client.only({"public_key"});
+    client.only({"public_key", "retired_keys", "revoked_keys"});
     add_process(cluster, client, {});
   }
 }
@@ -63,9 +90,10 @@ void read_groups(Cluster& cluster, const Place& list) {
   if (nodes != cluster.node_count) list.fail("expected sizes that add up to the number of nodes");
 }
 
-void read_limits(TransportConfig& limits, const Place& place) {
-  place.only(
-      {"queue_bytes", "max_frame", "bytes_per_second", "handshakes_per_second", "idle_timeout_ms", "ping_interval_ms"});
+void read_limits(Cluster& cluster, const Place& place) {
+  place.only({"queue_bytes", "max_frame", "bytes_per_second", "handshakes_per_second", "idle_timeout_ms",
+              "ping_interval_ms", "max_state"});
+  TransportConfig& limits = cluster.limits;
   constexpr std::uint64_t kGiga = std::uint64_t{1} << 30;
   const auto whole = [&](std::string_view member, std::uint64_t least, std::uint64_t most, std::uint64_t otherwise) {
     const std::optional<Place> found = place.find(member);
@@ -76,6 +104,7 @@ void read_limits(TransportConfig& limits, const Place& place) {
   };
   limits.queue_bytes = whole("queue_bytes", 1024, kGiga, limits.queue_bytes);
   limits.max_frame = whole("max_frame", 1024, kGiga, limits.max_frame);
+  cluster.max_state = whole("max_state", 1024, kGiga * 1024, cluster.max_state);
   const auto rate = static_cast<std::uint64_t>(limits.bytes_per_second);
   limits.bytes_per_second = static_cast<double>(whole("bytes_per_second", 0, kGiga * 1024, rate));
   const auto handshakes = static_cast<std::uint64_t>(limits.handshakes_per_second);
@@ -142,7 +171,7 @@ PeerIndex Cluster::index_of(const VerifyKey& key) const {
 std::string Cluster::terms() const {
   json agreed{{"protocol", protocol},    {"parameters", parameters},      {"topology", topology},
               {"tick_ms", tick.count()}, {"max_frame", limits.max_frame}, {"keys", json::array()}};
-  for (std::size_t node = 0; node < node_count; ++node) agreed["keys"].push_back(to_text(keys[node]));
+  for (std::size_t node = 0; node < node_count; ++node) agreed["keys"].push_back(to_text(first_key(*this, node)));
   return faults::write_json(agreed);
 }
 
@@ -186,7 +215,9 @@ Cluster parse_cluster(std::string_view text, const std::string& file) {
   if (const auto network = root.find("network")) cluster.network = network->json();
   const auto tick = root.find("tick_ms");
   cluster.tick = std::chrono::milliseconds(tick ? tick->whole(1, 60000) : 10);
-  if (const auto limits = root.find("limits")) read_limits(cluster.limits, *limits);
+  // A Byzantine peer can make a node hold max_state bytes, so only stores have that by default.
+  if (cluster.parameters.value("text_bytes", json(0)) == 0) cluster.max_state = 0;
+  if (const auto limits = root.find("limits")) read_limits(cluster, *limits);
   return cluster;
 }
 
@@ -204,8 +235,14 @@ json to_json(const Cluster& cluster) {
   for (std::size_t i = 0; i < cluster.size(); ++i) {
     json process{{"public_key", to_text(cluster.keys[i])}};
     if (i < cluster.node_count) process["address"] = to_text(cluster.addresses[i]);
+    if (const auto former = cluster.former_keys.find(static_cast<PeerIndex>(i)); former != cluster.former_keys.end()) {
+      for (const VerifyKey& key : former->second.retired) process["retired_keys"].push_back(to_text(key));
+      for (const VerifyKey& key : former->second.revoked) process["revoked_keys"].push_back(to_text(key));
+    }
     document[i < cluster.node_count ? "nodes" : "clients"].push_back(std::move(process));
   }
+  if (cluster.max_state != 0 && cluster.max_state != Cluster::kDefaultMaxState)
+    document["limits"]["max_state"] = cluster.max_state;
   if (!cluster.groups.empty()) document["groups"] = cluster.groups;
   if (cluster.beyond_resilience) document["beyond_resilience"] = true;
   if (!cluster.topology.is_null()) document["topology"] = cluster.topology;

@@ -12,13 +12,14 @@
 //     "groups": [16, 16, 8],                                      optional; nodes per process, see shared_transport.hpp
 //     "tick_ms": 10,                                              one logical tick in milliseconds
 //     "limits": { "queue_bytes": ..., "max_frame": ..., "bytes_per_second": ..., "handshakes_per_second": ...,
-//                 "idle_timeout_ms": ..., "ping_interval_ms": ... } }   optional, as is each of them
+//                 "idle_timeout_ms": ..., "ping_interval_ms": ..., "max_state": ... } }   optional, as is each of them
 //
 // An address is host:port, with an IPv6 address in brackets ([::1]:7001). Process i is the i-th of nodes followed by
-// clients.
+// clients. A process whose key was replaced also has "retired_keys", and later "revoked_keys": lists, oldest first.
 #pragma once
 
 #include <chrono>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -29,7 +30,15 @@
 
 namespace parley::tcp {
 
+// Keys that a process had before. None of them opens a connection.
+struct FormerKeys {
+  std::vector<VerifyKey> retired;  // their signatures still count: stored certificates hold some
+  std::vector<VerifyKey> revoked;
+};
+
 struct Cluster {
+  static constexpr std::uint64_t kDefaultMaxState = std::uint64_t{2} << 30;
+
   std::string file;  // for messages
   std::string id;
   std::vector<Address> addresses;  // by process; those of clients are empty
@@ -45,6 +54,8 @@ struct Cluster {
   TransportConfig limits;  // its limits only
   // The sizes of consecutive groups of nodes that share a process; empty: each node has its own.
   std::vector<std::uint32_t> groups;
+  std::map<PeerIndex, FormerKeys> former_keys = {};
+  std::uint64_t max_state = kDefaultMaxState;  // memory for the pages of one state transfer
 
   std::size_t size() const { return keys.size(); }
 
@@ -59,6 +70,7 @@ struct Cluster {
   Keyring keyring(const Identity& identity, PeerIndex own) const { return {file, identity, id, own, keys, terms()}; }
 
   // What all processes must have alike, as text: protocol, parameters, topology, tick, longest frame, the nodes' keys.
+  // A node counts with the first key it ever had, so that a new key can be rolled out one process at a time.
   // Addresses may differ, as one node can be reached at several, and what else is in the file is of one process alone.
   std::string terms() const;
 };

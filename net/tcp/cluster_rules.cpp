@@ -54,7 +54,8 @@ std::size_t quorum_of(const Cluster& cluster) {
   const std::size_t n = cluster.node_count;
   const std::size_t t = std::min(n - 1, cluster.parameters.value("t", std::size_t{0}));
   const std::string& name = cluster.protocol;
-  if (name == "raft" || name == "paxos" || name == "multi_paxos") return n / 2 + 1;
+  if (name == "raft") return (n - std::min(n, cluster.parameters.value("spares", std::size_t{0}))) / 2 + 1;
+  if (name == "paxos" || name == "multi_paxos") return n / 2 + 1;
   if (name == "pbft" || name == "hotstuff") return (n + t) / 2 + 1;
   return name == "two_phase_commit" ? n : n - t;
 }

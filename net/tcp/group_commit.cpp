@@ -77,7 +77,7 @@ void GroupCommit::hand_over() {
 bool GroupCommit::write_here(const WalBatch& batch) {
   // Waking the thread and being woken takes some 50 us, a tenth of this. What a node sends waits for the disk anyway.
   constexpr std::chrono::microseconds kQuickDisk{500};
-  if (batch.replaces || usual_time_ > kQuickDisk) return false;
+  if (batch.replaces || !batch.maps.empty() || usual_time_ > kQuickDisk) return false;
   const auto start = std::chrono::steady_clock::now();
   {
     const std::lock_guard lock(mutex_);

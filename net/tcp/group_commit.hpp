@@ -44,6 +44,9 @@ class GroupCommit {
   // gathered, or in the end.
   std::uint64_t append_idly(ByteView payload);
   void write_soon();
+  // The record that was added last refers to this map.
+  void refer_to(PagedMap map) { encoder_.refer_to(std::move(map)); }
+  bool take_snapshot_request() { return file_.pages().take_snapshot_request(); }
 
   std::uint64_t bytes_since_snapshot() const { return encoder_.bytes_since_snapshot(); }
   // `full` counts the attempts that found no space since the last one that did: 0 as long as the disk has room.

@@ -129,6 +129,10 @@ class Node : private NodeHandler {
   using Released = std::span<const Effect<P>>;
   void release(Released effects, std::uint64_t log_sequence);
   void send(NodeCore::HeldStep* held, const std::optional<ProcessSet>& to, const typename P::Message& message);
+  template <class T>
+  LargeMaps detach_maps(T& value) {
+    return core_.maps().has_large(reflect::const_ref(value)) ? core_.maps().detach(reflect::ref(value)) : LargeMaps();
+  }
   void output(const typename P::Output& value);
 
   typename P::Config config_;

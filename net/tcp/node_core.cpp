@@ -7,6 +7,7 @@
 #include <boost/asio/post.hpp>
 
 #include "net/tcp/group_commit.hpp"
+#include "net/tcp/pages/page_transfer.hpp"
 #include "net/tcp/shaper.hpp"
 #include "net/tcp/shared_transport.hpp"
 #include "net/tcp/signature_checker.hpp"
@@ -42,6 +43,7 @@ NodeCore::NodeCore(boost::asio::io_context& io, const Cluster& cluster, const Id
                    std::string_view protocol, NodeOptions options, NodeCallbacks callbacks, NodeHandler& handler)
     : io_(io),
       keys_(cluster.keys),
+      former_keys_(cluster.former_keys),
       identity_(identity),
       self_{own},
       servers_(static_cast<std::uint32_t>(cluster.node_count)),
@@ -56,7 +58,10 @@ NodeCore::NodeCore(boost::asio::io_context& io, const Cluster& cluster, const Id
                                                    transport_config(cluster, own, options_),
                                                    static_cast<TransportHandler&>(*this))),
       boot_alarm_(io, [this] { boot(); }),
-      stop_alarm_(io, [this] { finish_stop(); }) {
+      stop_alarm_(io, [this] { finish_stop(); }),
+      max_state_(cluster.max_state),
+      transfer_codec_(wire::protocol_id(protocol), {.max_payload = options_.limits.max_bytes}),
+      transfer_alarm_(io, [this] { tick_transfer(); }) {
   if (!transport_) options_.shared_transport->attach(own, *this);
   if (options_.shape)
     shaper_ = std::make_unique<Shaper>(io_, options_.shape, options_.max_held,
@@ -80,10 +85,11 @@ void NodeCore::open_log(const Cluster& cluster, std::string_view protocol) {
   WalRecovery recovery;
   WalFile file(folder, identity, recovery);
   if (recovery.snapshot) {
-    handler_.recover_state(*recovery.snapshot);
+    handler_.recover_state(load_maps(file.pages(), *recovery.snapshot));
     snapshot_size_ = recovery.snapshot->size();
   }
-  for (const Bytes& entry : recovery.entries) handler_.recover_step(entry);
+  for (const Bytes& entry : recovery.entries) handler_.recover_step(load_maps(file.pages(), entry));
+  file.pages().end_recovery();
   durable_sequence_ = recovery.next_sequence - 1;
   recovery.entries.clear();
   file.suffer(DiskFaults(options_.disk_faults));
@@ -153,6 +159,7 @@ void NodeCore::on_writable(PeerIndex peer) {
 
 void NodeCore::on_peer_down(PeerIndex peer, Refusal) {
   on_writable(peer);
+  if (transfer_) post([this, peer] { transfer_->on_peer_down(ProcessId{peer}); });
   callbacks_.on_peer(peer, false);
 }
 
@@ -190,11 +197,19 @@ void NodeCore::on_frame(PeerIndex from, ByteView frame) {
 void NodeCore::take(PeerIndex from, ByteView frame) {
   wire::Envelope envelope;
   if (codec_.decode_envelope(frame, envelope) != wire::Reject::kNone) return refuse(from);
-  handler_.on_payload({ProcessId{from}, static_cast<std::uint32_t>(envelope.step)}, envelope.payload);
+  const world::MessageKey key{ProcessId{from}, static_cast<std::uint32_t>(envelope.step)};
+  // Only among servers: a client must not be able to make a node hold max_state bytes.
+  if (has_page_tag(envelope.payload) && std::max(from, self_.value) < servers_)
+    return transfer().receive(key, envelope.payload);
+  handler_.on_payload(key, envelope.payload);
 }
 
 void NodeCore::add_signature(ProcessId signer, ByteView statement, std::span<const std::uint8_t> signature) {
-  if (!signatures_) signatures_ = std::make_unique<SignatureChecker>(keys_, servers_);
+  if (!signatures_) {
+    signatures_ = std::make_unique<SignatureChecker>(keys_, servers_);
+    for (const auto& [process, former] : former_keys_)
+      for (const VerifyKey& key : former.retired) signatures_->accept_retired(ProcessId{process}, key);
+  }
   signatures_->add(signer, statement, signature);
 }
 
@@ -215,17 +230,25 @@ SigningKey NodeCore::signing_key() const {
 }
 
 // What a client notes when it is answered is needed by its next request alone; keep() sees to what is waited for.
-std::uint64_t NodeCore::log(ByteView entry) {
+std::uint64_t NodeCore::log(ByteView entry, const LargeMaps& maps) {
+  if (!maps.empty()) {
+    const std::uint64_t sequence = log_->append(encode_reference(maps, entry));
+    refer_to(maps);
+    return sequence;
+  }
   return self_.value >= servers_ ? log_->append_idly(entry) : log_->append(entry);
 }
 
 bool NodeCore::wants_snapshot() const {
-  return log_->bytes_since_snapshot() > std::max(options_.snapshot_bytes, snapshot_size_);
+  return log_->take_snapshot_request() ||
+         log_->bytes_since_snapshot() > std::max(options_.snapshot_bytes, snapshot_size_);
 }
 
-std::uint64_t NodeCore::log_snapshot(ByteView state) {
+std::uint64_t NodeCore::log_snapshot(ByteView state, const LargeMaps& maps) {
   snapshot_size_ = state.size();
-  return log_->snapshot(state);
+  const std::uint64_t sequence = maps.empty() ? log_->snapshot(state) : log_->snapshot(encode_reference(maps, state));
+  refer_to(maps);
+  return sequence;
 }
 
 NodeCore::HeldStep* NodeCore::hold(std::uint64_t log_sequence) {
@@ -241,7 +264,7 @@ void NodeCore::keep(const HeldStep& held) {
   if (held.log_sequence == 0) held_.pop_back();
 }
 
-void NodeCore::send(HeldStep* held, const std::optional<ProcessSet>& to, ByteView payload) {
+void NodeCore::send_payload(HeldStep* held, const std::optional<ProcessSet>& to, ByteView payload) {
   frame_.clear();
   ++metrics_.sent;
   if (!codec_.encode_envelope(next_payload_++, wire::Kind::kMessage, payload, frame_)) {

@@ -20,6 +20,7 @@
 #include "net/tcp/disk_faults.hpp"
 #include "net/tcp/guard.hpp"
 #include "net/tcp/node_metrics.hpp"
+#include "net/tcp/pages/large_maps.hpp"
 #include "net/tcp/shape.hpp"
 #include "net/tcp/trace_file.hpp"
 #include "net/wire/envelope.hpp"
@@ -30,6 +31,8 @@
 namespace parley::tcp {
 
 class GroupCommit;
+class PageFiles;
+class PageTransfer;
 class Shaper;
 class SharedTransport;
 class SignatureChecker;
@@ -112,15 +115,23 @@ class NodeCore : private TransportHandler {
   void receive(PeerIndex from, ByteView frame) { on_frame(from, frame); }
 
   // The sequence number of the entry; the step that it is of is held back until it is durable.
-  std::uint64_t log(ByteView entry);
+  std::uint64_t log(ByteView entry, const LargeMaps& maps = {});
   bool wants_snapshot() const;
-  std::uint64_t log_snapshot(ByteView state);
+  std::uint64_t log_snapshot(ByteView state, const LargeMaps& maps = {});
+
+  // Large maps are detached from a value before it is encoded, and passed beside its bytes (pages/large_maps.hpp).
+  MapFinder& maps() { return map_finder_; }
+  bool reaches_only_servers(const std::optional<ProcessSet>& to) const;
+  // Puts back those of the bytes that the handler is being given; false if the value has no place for them.
+  bool attach_maps(reflect::Ref value) {
+    return incoming_maps_.empty() || map_finder_.attach(value, std::exchange(incoming_maps_, {}));
+  }
 
   // Null when nothing holds back what a step with this entry in the log (0: none) releases. Else what is to be
   // released goes there, and then to keep().
   HeldStep* hold(std::uint64_t log_sequence);
   void keep(const HeldStep& held);
-  void send(HeldStep* held, const std::optional<ProcessSet>& to, ByteView payload);
+  void send(HeldStep* held, const std::optional<ProcessSet>& to, ByteView payload, const LargeMaps& maps = {});
 
   // Signatures are verified together. The first call says which.
   void add_signature(ProcessId signer, ByteView statement, std::span<const std::uint8_t> signature);
@@ -153,6 +164,12 @@ class NodeCore : private TransportHandler {
   bool takes_input() const;
   void take(PeerIndex from, ByteView frame);
   void take_waiting();
+  void send_payload(HeldStep* held, const std::optional<ProcessSet>& to, ByteView payload);
+  ByteView load_maps(PageFiles& files, ByteView record);
+  void refer_to(const LargeMaps& maps);
+  PageTransfer& transfer();
+  void send_transfer_payload(ProcessId to, ByteView payload);
+  void tick_transfer();
   void take_waiting_soon();
   void transmit(const std::optional<ProcessSet>& to, ByteView frame);
   void transmit_one(ProcessId to, ByteView frame);
@@ -164,6 +181,7 @@ class NodeCore : private TransportHandler {
   boost::asio::io_context& io_;
   std::vector<VerifyKey> keys_;
   std::unique_ptr<SignatureChecker> signatures_;  // since the first message with one
+  std::map<PeerIndex, FormerKeys> former_keys_;
   Identity identity_;
   ProcessId self_;
   std::uint32_t servers_;
@@ -193,6 +211,12 @@ class NodeCore : private TransportHandler {
   std::chrono::milliseconds stop_limit_{0};
   std::function<void()> stopped_;
   Alarm stop_alarm_;
+  MapFinder map_finder_;
+  LargeMaps incoming_maps_;
+  std::uint64_t max_state_;
+  std::unique_ptr<PageTransfer> transfer_;  // since the first large map
+  wire::EnvelopeCodec transfer_codec_;      // apart, as its payloads are no messages of the protocol
+  Alarm transfer_alarm_;
   LifeGuard guard_;
 };
 

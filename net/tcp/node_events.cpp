@@ -138,6 +138,9 @@ std::vector<NodeEvent> events_between(const NodeMetrics& before, const NodeMetri
   add_peers(before.transport, now.transport, own, events);
   add_rejections(before, now, events);
   add_too_long(before, now, events);
+  events.count(EventLevel::kError, "state_too_large",
+               {{"do", "raise max_state under limits in this node's cluster file, and start it again"}},
+               before.oversized_states, now.oversized_states);
   add_refusals(before.transport, now.transport, events);
   add_disk(before, now, events);
   add_state(before, now, events);

@@ -12,12 +12,12 @@ namespace node_detail {
 
 // A log holds one durable value however large; only what peers send is limited tightly.
 template <class T>
-T decode_logged(ByteView bytes, const std::string& folder, const reflect::ValueOps* erased) {
+T decode_logged(ByteView bytes, NodeCore& core, const reflect::ValueOps* erased) {
   constexpr CodecLimits kLimits{
       .max_bytes = kMaxWalPayload, .max_elements = kMaxWalPayload, .max_memory = std::size_t{1} << 36};
   Decoded<T> decoded = decode<T>(bytes, kLimits, erased);
-  if (!decoded.value)
-    throw InputError(folder, "wal.log",
+  if (!decoded.value || !core.attach_maps(reflect::ref(*decoded.value)))
+    throw InputError(core.options().data_folder, "wal.log",
                      "expected records of this protocol and release; start the release that wrote them");
   return std::move(*decoded.value);
 }
@@ -47,8 +47,7 @@ Node<P>::Node(boost::asio::io_context& io, typename P::Config config, const Clus
 template <Process P>
 void Node<P>::recover_state(ByteView snapshot) {
   if constexpr (kDurable) {
-    auto state =
-        node_detail::decode_logged<LoggedState<P>>(snapshot, core_.options().data_folder, value_ops_of<P>(config_));
+    auto state = node_detail::decode_logged<LoggedState<P>>(snapshot, core_, value_ops_of<P>(config_));
     local_.durable = std::move(state.durable);
     durable_line_ = state.trace_line;
   }
@@ -57,8 +56,7 @@ void Node<P>::recover_state(ByteView snapshot) {
 template <Process P>
 void Node<P>::recover_step(ByteView entry) {
   if constexpr (kDurable) {
-    const auto step =
-        node_detail::decode_logged<LoggedStep<P>>(entry, core_.options().data_folder, value_ops_of<P>(config_));
+    const auto step = node_detail::decode_logged<LoggedStep<P>>(entry, core_, value_ops_of<P>(config_));
     for (const auto& record : step.records) apply(local_.durable, record);
     durable_line_ = step.trace_line;
   }
@@ -90,7 +88,7 @@ template <Process P>
 void Node<P>::on_payload(world::MessageKey key, ByteView payload) {
   Decoded<typename P::Message> message =
       decode<typename P::Message>(payload, core_.options().limits, value_ops_of<P>(config_));
-  if (!message.value) {
+  if (!message.value || !core_.attach_maps(reflect::ref(*message.value))) {
     ++core_.counters().bad_messages;
     return core_.refuse(key.from.value);
   }
@@ -162,7 +160,8 @@ std::uint64_t Node<P>::trace_step(world::Event<P>& event, const Effects<P>& effe
   event.choices = choices_.taken();
   if (core_.options().trace_detail == world::TraceDetail::kTerse) {
     const Clock::time_point begin = Clock::now();
-    const bool with_digest = trace.lines() % kStepsADigest == 0 && begin >= next_digest_;
+    const bool with_digest = trace.lines() % kStepsADigest == 0 && begin >= next_digest_ &&
+                             !core_.maps().has_large(reflect::const_ref(local_.state));  // it would stall the node
     const world::TraceStep step = world::describe_tersely(NodeCore::tick_now(), event, local_, effects, with_digest);
     if (with_digest) next_digest_ = Clock::now() + kLeastPause * (Clock::now() - begin);
     return trace.append(step, persists);
@@ -192,8 +191,12 @@ std::uint64_t Node<P>::persist(const Effects<P>& effects, std::uint64_t trace_li
     for (const Effect<P>& effect : effects) {
       if (const auto* record = std::get_if<Persist<P>>(&effect)) step.records.push_back(record->record);
     }
-    const std::uint64_t sequence = core_.log(encode(step));
-    return core_.wants_snapshot() ? core_.log_snapshot(encode(LoggedState<P>{trace_line, local_.durable})) : sequence;
+    LargeMaps maps = detach_maps(step);
+    const std::uint64_t sequence = core_.log(encode(step), maps);
+    if (!core_.wants_snapshot()) return sequence;
+    LoggedState<P> state{trace_line, local_.durable};
+    maps = detach_maps(state);
+    return core_.log_snapshot(encode(state), maps);
   } else {
     return 0;
   }
@@ -226,6 +229,12 @@ void Node<P>::release(Released effects, std::uint64_t log_sequence) {
 template <Process P>
 void Node<P>::send(NodeCore::HeldStep* held, const std::optional<ProcessSet>& to, const typename P::Message& message) {
   payload_.clear();
+  if (core_.maps().has_large(reflect::const_ref(message)) && core_.reaches_only_servers(to)) {
+    typename P::Message rest = message;
+    const LargeMaps maps = detach_maps(rest);
+    encode_to(rest, payload_);
+    return core_.send(held, to, payload_, maps);
+  }
   encode_to(message, payload_);
   core_.send(held, to, payload_);
 }

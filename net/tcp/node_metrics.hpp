@@ -41,6 +41,7 @@ struct NodeMetrics {
   ShaperMetrics shaper;
   TransportMetrics transport;
   bool trace_failed = false;
+  std::uint64_t oversized_states = 0;  // transfers that exceeded max_state
 };
 
 }  // namespace parley::tcp

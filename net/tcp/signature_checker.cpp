@@ -28,6 +28,11 @@ SignatureChecker::SignatureChecker(const std::vector<VerifyKey>& keys, std::size
   is_registered_.resize(keys_.size(), false);
 }
 
+void SignatureChecker::accept_retired(ProcessId signer, const VerifyKey& key) {
+  gpu::Bytes32& bytes = retired_.emplace_back(signer.value, gpu::Bytes32{}).second;
+  std::copy_n(raw(key.data()), bytes.size(), bytes.begin());
+}
+
 SignatureChecker::Name SignatureChecker::name_of(ProcessId signer, ByteView statement,
                                                  std::span<const std::uint8_t> signature) const {
   Name name{};
@@ -73,7 +78,23 @@ bool SignatureChecker::verify(const Waiting& waiting, bool registered) {
     const gpu::VerifyBatch batch{gpu::Rule::kZip215, keys, waiting.signatures, messages, verdicts};
     check(gpu::compute(*backend_, batch), "the inline backend never fails");
   }
-  return std::all_of(verdicts.begin(), verdicts.end(), [](std::uint8_t verdict) { return verdict == 1; });
+  for (std::size_t index = 0; index < verdicts.size(); ++index)
+    if (verdicts[index] != 1 && !is_by_retired_key(waiting, index)) return false;
+  return true;
+}
+
+bool SignatureChecker::is_by_retired_key(const Waiting& waiting, std::size_t index) {
+  const std::size_t begin = index == 0 ? 0 : waiting.ends[index - 1];
+  const std::array<std::size_t, 1> end{waiting.ends[index] - begin};
+  const gpu::MessageBatch message{std::span(waiting.bytes).subspan(begin, end[0]), end};
+  return std::ranges::any_of(retired_, [&](const auto& retired) {
+    if (retired.first != waiting.signers[index]) return false;
+    std::array<std::uint8_t, 1> verdict{};
+    const gpu::VerifyBatch batch{gpu::Rule::kZip215, std::span(&retired.second, 1),
+                                 std::span(&waiting.signatures[index], 1), message, verdict};
+    check(gpu::compute(*backend_, batch), "the inline backend never fails");
+    return verdict[0] == 1;
+  });
 }
 
 // The vectors keep their memory.

@@ -26,6 +26,9 @@ class SignatureChecker {
   // `keys` by process, the first `nodes` of them those of nodes.
   SignatureChecker(const std::vector<VerifyKey>& keys, std::size_t nodes);
 
+  // Signatures under this earlier key of `signer` count as well.
+  void accept_retired(ProcessId signer, const VerifyKey& key);
+
   // One more for all_valid(). The statement is copied.
   void add(ProcessId signer, ByteView statement, std::span<const std::uint8_t> signature);
 
@@ -53,10 +56,12 @@ class SignatureChecker {
 
   Name name_of(ProcessId signer, ByteView statement, std::span<const std::uint8_t> signature) const;
   bool verify(const Waiting& waiting, bool registered);
+  bool is_by_retired_key(const Waiting& waiting, std::size_t index);
   bool settle(Waiting& waiting, bool registered);
   void remember(const std::vector<Name>& names);
 
   std::vector<gpu::Bytes32> keys_;
+  std::vector<std::pair<std::uint32_t, gpu::Bytes32>> retired_;  // signer and key
   Secret<32> naming_key_;
   std::unique_ptr<gpu::Backend> backend_;
   gpu::KeyRegistry registry_;

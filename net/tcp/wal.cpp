@@ -50,6 +50,7 @@ std::uint64_t WalEncoder::add(WalKind kind, ByteView payload) {
   if (batch_.empty() || kind == WalKind::kSnapshot) batch_first_ = next_sequence_;
   if (kind == WalKind::kSnapshot) {
     batch_.bytes.clear();  // what waits is part of the snapshot
+    batch_.maps.clear();
     batch_.replaces = true;
     salt_ = new_salt();
     append_wal_header({identity_, salt_, next_sequence_}, batch_.bytes);
@@ -86,6 +87,7 @@ WalFile::WalFile(const std::string& folder, const WalIdentity& identity, WalReco
   if (!file_.is_open() && errno == ENOENT) create(identity);
   if (!file_.is_open()) refuse(path_, "cannot open the log");
   recover(identity, recovery);
+  pages_ = std::make_unique<PageFiles>(folder);
 }
 
 WalFile::~WalFile() {
@@ -130,8 +132,14 @@ void WalFile::recover(const WalIdentity& identity, WalRecovery& recovery) {
 WalStatus WalFile::write(const WalBatch& batch) {
   if (failed_) return WalStatus::kFailed;
   if (batch.empty()) return WalStatus::kOk;
-  if (const std::optional<DiskFaultKind> fault = faults_.now()) return suffer(*fault, batch);
-  return batch.replaces ? replace(batch.bytes) : append(batch.bytes);
+  const std::optional<DiskFaultKind> fault = faults_.now();
+  if (fault == DiskFaultKind::kFull) return suffer(*fault, batch);
+  if (const int error = pages_->write(batch.maps, batch.replaces); error != 0) return give_up(error);
+  if (fault) return suffer(*fault, batch);
+  if (!batch.replaces) return append(batch.bytes);
+  const WalStatus status = replace(batch.bytes);
+  if (status == WalStatus::kOk) pages_->drop_garbage();
+  return status;
 }
 
 WalStatus WalFile::suffer(DiskFaultKind kind, const WalBatch& batch) {

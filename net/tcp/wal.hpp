@@ -12,6 +12,7 @@
 
 #include "net/tcp/disk_faults.hpp"
 #include "net/tcp/file.hpp"
+#include "net/tcp/pages/page_files.hpp"
 #include "net/tcp/wal_format.hpp"
 
 namespace parley::tcp {
@@ -38,6 +39,7 @@ struct WalBatch {
   bool replaces = false;  // a whole new file, header first, instead of an appendix
   Bytes bytes;
   std::uint64_t last_sequence = 0;  // durable once the batch is
+  std::vector<PagedMap> maps = {};  // that its records refer to
   bool empty() const { return bytes.empty(); }
 };
 
@@ -50,6 +52,9 @@ class WalEncoder {
 
   // From here on the log starts with `payload`, which stands for everything appended so far.
   std::uint64_t snapshot(ByteView payload);
+
+  // The record that was added last refers to this map.
+  void refer_to(PagedMap map) { batch_.maps.push_back(std::move(map)); }
 
   // What was added since the last take().
   WalBatch take();
@@ -82,6 +87,8 @@ class WalFile {
   // Faults to suffer from now on, as if the disk had them.
   void suffer(DiskFaults faults) { faults_ = std::move(faults); }
 
+  PageFiles& pages() { return *pages_; }
+
   // Returns once the batch is durable, or with the reason why it is not.
   [[nodiscard]] WalStatus write(const WalBatch& batch);
 
@@ -98,6 +105,7 @@ class WalFile {
   std::string path_;
   File lock_;
   File file_;
+  std::unique_ptr<PageFiles> pages_;
   std::uint64_t size_ = 0;
   std::uint64_t reserved_ = 0;  // of the file; zeros from `size_` on
   bool failed_ = false;
