@@ -2,6 +2,7 @@
 // fetching of branches that a replica missed.
 #include <algorithm>
 
+#include "protocols/consensus/bulk.hpp"
 #include "protocols/consensus/hotstuff/handlers.hpp"
 #include "protocols/consensus/hotstuff/rules.hpp"
 
@@ -115,9 +116,13 @@ void follow(const Step& step, const Certificate& certificate) {
 void on_fetch_block(const Step& step, ProcessId from, const FetchBlock& fetch) {
   const auto& blocks = step.replica.blocks;
   Blocks found;
+  std::size_t bulk = 0;
   for (auto at = blocks.find(fetch.block); at != blocks.end() && at->second.view > 0 && found.blocks.size() < kFetched;
-       at = blocks.find(at->second.parent))
+       at = blocks.find(at->second.parent)) {
     found.blocks.push_back(at->second);
+    bulk += consensus::bulk_of(at->second.requests);
+    if (bulk >= consensus::kBulkPerCheckpoint) break;
+  }
   if (!found.blocks.empty()) step.context.send(from, std::move(found));
 }
 

@@ -1,8 +1,10 @@
 // Stable checkpoints: what the paper leaves out, after section 4.3 of Castro and Liskov, OSDI '99.
 #include <algorithm>
 
+#include "protocols/consensus/bulk.hpp"
 #include "protocols/consensus/hotstuff/handlers.hpp"
 #include "protocols/consensus/hotstuff/rules.hpp"
+#include "protocols/consensus/raft/machine_digest.hpp"
 
 namespace parley::hotstuff {
 
@@ -67,15 +69,28 @@ void take_state(const Step& step, const Stable& stable, const Certificate& highe
   step.context.persist(Certified{highest});
 }
 
+// Long requests bring a checkpoint forward, by a rule that depends only on the decided chain: a state transfer carries
+// all blocks since the last one.
+bool has_bulk_for_checkpoint(const Replica& replica, const Digest& block) {
+  auto at = replica.blocks.find(block);
+  if (consensus::bulk_of(at->second.requests) == 0) return false;
+  std::size_t bytes = 0;
+  for (; at != replica.blocks.end() && at->second.view > replica.latest.block.view;
+       at = replica.blocks.find(at->second.parent))
+    bytes += consensus::bulk_of(at->second.requests);
+  return bytes >= consensus::kBulkPerCheckpoint;
+}
+
 }  // namespace
 
 void checkpoint_after(const Step& step, std::uint64_t before, const Digest& block) {
   Replica& replica = step.replica;
   const std::uint64_t interval = step.config.checkpoint_interval;
-  if (interval == 0 || before / interval == replica.height / interval) return;
+  if (interval == 0) return;
+  if (before / interval == replica.height / interval && !has_bulk_for_checkpoint(replica, block)) return;
   replica.latest = {replica.height, replica.blocks.at(block), replica.machine};
   const Signed<StateClaim> claim =
-      step.context.sign(StateClaim{replica.height, block, consensus::digest_of(replica.machine)});
+      step.context.sign(StateClaim{replica.height, block, raft::machine_digest(replica.machine)});
   step.context.broadcast(Checkpoint{claim});
   count_claim(step, claim);
 }

@@ -4,6 +4,7 @@
 
 #include "protocols/consensus/endorsement.hpp"
 #include "protocols/consensus/hotstuff/rules.hpp"
+#include "protocols/consensus/raft/machine_digest.hpp"
 #include "protocols/core/equal.hpp"
 
 namespace parley::hotstuff {
@@ -26,7 +27,9 @@ bool is_sound(const Config& config, const Certificate& certificate) {
 bool is_sound(const Config& config, const Stable& stable) {
   const Snapshot& snapshot = stable.snapshot;
   if (snapshot.height == 0) return true;
-  const StateClaim claim{snapshot.height, digest_of(snapshot.block), consensus::digest_of(snapshot.machine)};
+  if (stable.claims.empty() || !raft::has_digest(snapshot.machine, stable.claims.front().statement().state))
+    return false;
+  const StateClaim claim{snapshot.height, digest_of(snapshot.block), stable.claims.front().statement().state};
   return consensus::endorsers(config.n, stable.claims, claim).size() >= quorum(config);
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "protocols/consensus/raft/machine_digest.hpp"
+
 namespace parley::hotstuff {
 
 namespace {
@@ -69,8 +71,10 @@ bool valid_proposal(const Config& config, const Proposal& proposal) {
 
 bool valid_stable(const Config& config, const Stable& stable) {
   const Snapshot& snapshot = stable.snapshot;
-  const StateClaim claim{snapshot.height, digest_of(snapshot.block), consensus::digest_of(snapshot.machine)};
-  return endorsed(config, stable.claims, [&](const StateClaim& other) { return other == claim; });
+  if (stable.claims.empty()) return false;
+  const StateClaim claim{snapshot.height, digest_of(snapshot.block), stable.claims.front().statement().state};
+  return endorsed(config, stable.claims, [&](const StateClaim& other) { return other == claim; }) &&
+         raft::has_digest(snapshot.machine, claim.state);
 }
 
 bool cut_chain(std::map<Digest, Block>& blocks, const Digest& root, std::initializer_list<Digest> needed) {

@@ -3,6 +3,7 @@
 
 #include "protocols/consensus/pbft/handlers.hpp"
 #include "protocols/consensus/pbft/rules.hpp"
+#include "protocols/consensus/raft/machine_digest.hpp"
 #include "protocols/core/equal.hpp"
 
 namespace parley::pbft {
@@ -46,7 +47,7 @@ void make_room(Replica& replica, ProcessId signer, Sequence sequence) {
 void count_claim(const Step& step, const Signed<StateClaim>& claim) {
   Replica& replica = step.replica;
   const Sequence sequence = claim.statement().sequence;
-  if (sequence <= replica.stable || !is_checkpoint(step.config, sequence)) return;
+  if (sequence <= replica.stable || !may_be_checkpoint(step.config, sequence)) return;
   if (!in_window(step.config, replica.stable, sequence)) make_room(replica, claim.signer(), sequence);
   Claims& claims = replica.claims[sequence];
   if (!claims.from.insert(claim.signer())) return;
@@ -58,11 +59,22 @@ void count_claim(const Step& step, const Signed<StateClaim>& claim) {
 
 }  // namespace
 
+bool is_checkpoint_due(const Step& step) {
+  const Replica& replica = step.replica;
+  if (is_checkpoint(step.config, replica.executed)) return true;
+  if (!consensus::allows_bulk(step.config) || consensus::bulk_of(replica.committed.at(replica.executed)) == 0)
+    return false;
+  std::size_t bytes = 0;
+  for (Sequence sequence = replica.snapshots.rbegin()->first + 1; sequence <= replica.executed; ++sequence)
+    bytes += consensus::bulk_of(replica.committed.at(sequence));
+  return bytes >= consensus::kBulkPerCheckpoint;
+}
+
 void take_checkpoint(const Step& step) {
   Replica& replica = step.replica;
   replica.snapshots[replica.executed] = replica.machine;
   const Signed<StateClaim> claim =
-      step.context.sign(StateClaim{replica.executed, consensus::digest_of(replica.machine)});
+      step.context.sign(StateClaim{replica.executed, raft::machine_digest(replica.machine)});
   step.context.broadcast(Checkpoint{claim});
   count_claim(step, claim);
 }
@@ -73,7 +85,7 @@ void on_checkpoint(const Step& step, const Checkpoint& message) {
 
 void learn_stable(const Step& step, Sequence sequence, const StableProof& proof) {
   Replica& replica = step.replica;
-  if (sequence > replica.stable && sequence <= replica.executed) move_window(step, sequence, proof);
+  if (sequence > replica.stable && replica.snapshots.contains(sequence)) move_window(step, sequence, proof);
 }
 
 // The state is checked against the digest that a quorum claimed, so it does not matter who sent it.
@@ -81,7 +93,7 @@ void on_state_transfer(const Step& step, const StateTransfer& transfer) {
   Replica& replica = step.replica;
   if (transfer.sequence <= replica.stable || !valid_proof(step.config, transfer.sequence, transfer.proof)) return;
   if (transfer.sequence <= replica.executed) return learn_stable(step, transfer.sequence, transfer.proof);
-  if (consensus::digest_of(transfer.machine) != transfer.proof.front().statement().state) return;
+  if (!raft::has_digest(transfer.machine, transfer.proof.front().statement().state)) return;
   const bool has_served = !equal(replica.machine.sessions, transfer.machine.sessions);
   replica.machine = transfer.machine;
   replica.executed = transfer.sequence;

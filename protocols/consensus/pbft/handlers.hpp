@@ -38,6 +38,7 @@ void propose_pending(const Step& step);
 void accept(const Step& step, PrePrepare proposal);
 
 // checkpoint.cpp: section 4.3, and the transfer of states
+bool is_checkpoint_due(const Step& step);  // after the number that was executed last
 void take_checkpoint(const Step& step);
 void on_checkpoint(const Step& step, const Checkpoint& message);
 void on_state_transfer(const Step& step, const StateTransfer& transfer);

@@ -30,7 +30,10 @@ Ticks patience(const Step& step) {
 
 void send_view(const Step& step, ProcessId to) {
   if (!step.replica.active) {
-    step.context.send(to, ViewChange{make_report(step)});
+    const auto own = step.replica.reports.find(step.self());  // to sign it again would hash all its requests
+    const bool is_current = own != step.replica.reports.end() && own->second.statement().view == step.replica.view &&
+                            own->second.statement().stable == step.replica.stable;
+    step.context.send(to, ViewChange{is_current ? own->second : make_report(step)});
   } else if (step.replica.opening) {
     step.context.send(to, NewView{*step.replica.opening});
   }
@@ -52,11 +55,13 @@ void send_votes(const Step& step, ProcessId to, const Slot& slot) {
 // A replica that missed what others have discarded needs their state, or at least the proof that its own is stable: it
 // takes part in nothing beyond its window. t+1 of them answer, in the order of identities
 // behind its own, so that one of them is correct.
-void offer_state(const Step& step, ProcessId to) {
+void offer_state(const Step& step, ProcessId to, Sequence executed) {
   const Replica& replica = step.replica;
   const std::uint32_t behind = (step.self().value + step.config.n - to.value) % step.config.n;
   if (behind > weak_quorum(step.config)) return;
-  step.context.send(to, StateTransfer{replica.stable, replica.proof, replica.snapshots.at(replica.stable)});
+  const Machine& state = replica.snapshots.at(replica.stable);
+  const bool proof_suffices = executed >= replica.stable && state.texts.is_large();
+  step.context.send(to, StateTransfer{replica.stable, replica.proof, proof_suffices ? Machine{} : state});
 }
 
 // Its own claims of checkpoints that are not stable for `to`: were they lost, all would stand at the end of the window.
@@ -108,7 +113,7 @@ void on_status_due(const Step& step) {
 void on_status(const Step& step, ProcessId from, const Status& status) {
   const Replica& replica = step.replica;
   if (status.view < replica.view || (status.view == replica.view && !status.active)) send_view(step, from);
-  if (status.stable < replica.stable) offer_state(step, from);
+  if (status.stable < replica.stable) offer_state(step, from, status.executed);
   send_claims(step, from, status.stable);
   for (auto known = replica.committed.upper_bound(status.executed);
        known != replica.committed.end() && known->first <= replica.executed; ++known)

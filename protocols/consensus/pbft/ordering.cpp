@@ -112,6 +112,16 @@ void order(const Step& step, Requests requests) {
   accept(step, std::move(proposal));
 }
 
+// Further long requests wait, or they would fill the queues that votes need.
+bool has_much_bulk_in_flight(const Step& step) {
+  if (!consensus::allows_bulk(step.config)) return false;
+  const Replica& replica = step.replica;
+  std::size_t bytes = 0;
+  for (std::size_t at = replica.executed - replica.stable; at < replica.slots.size(); ++at)
+    if (replica.slots[at].proposal) bytes += consensus::bulk_of(replica.slots[at].proposal->requests);
+  return bytes > consensus::kBulkPerBatch;
+}
+
 bool is_executed(const Replica& replica, const Signed<Request>& request) {
   return request.statement().request <= raft::session_of(replica.machine, request.signer()).request;
 }
@@ -137,7 +147,7 @@ void execute_committed(const Step& step) {
        next = replica.committed.find(replica.executed + 1)) {
     for (const Signed<Request>& request : next->second) has_served = has_served || !is_executed(replica, request);
     execute(step, next->second);
-    if (is_checkpoint(step.config, replica.executed)) take_checkpoint(step);
+    if (is_checkpoint_due(step)) take_checkpoint(step);
   }
   if (replica.executed == before) return;
   if (has_served) replica.attempts = 0;
@@ -160,11 +170,12 @@ void propose_pending(const Step& step) {
   if (!replica.active || !is_primary(step)) return;
   const auto may_order = [&] {
     const bool has_room = step.config.pipeline == 0 || replica.next <= replica.executed + step.config.pipeline;
-    return has_room && in_window(step.config, replica.stable, replica.next);
+    return has_room && in_window(step.config, replica.stable, replica.next) && !has_much_bulk_in_flight(step);
   };
   while (may_order()) {
     Requests requests = next_requests(step);
     if (requests.empty()) return;
+    consensus::limit_bulk(requests, replica.next);
     order(step, std::move(requests));  // what is ordered may be executed at once
   }
 }

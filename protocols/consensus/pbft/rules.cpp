@@ -97,7 +97,7 @@ std::optional<StableProof> stable_proof(const Config& config, const StableProof&
 
 bool valid_proof(const Config& config, Sequence sequence, const StableProof& proof) {
   if (sequence == 0) return proof.empty();
-  if (proof.size() < quorum(config) || !is_checkpoint(config, sequence) || !ascending(proof)) return false;
+  if (proof.size() < quorum(config) || !may_be_checkpoint(config, sequence) || !ascending(proof)) return false;
   return std::all_of(proof.begin(), proof.end(), [&](const Signed<StateClaim>& claim) {
     return claim.signer().value < config.n && claim.statement().sequence == sequence &&
            claim.statement() == proof.front().statement();

@@ -7,6 +7,7 @@
 #include <optional>
 #include <vector>
 
+#include "protocols/consensus/bulk.hpp"
 #include "protocols/consensus/pbft/pbft.hpp"
 
 namespace parley::pbft {
@@ -38,6 +39,12 @@ constexpr bool in_window(const Config& config, Sequence stable, Sequence sequenc
 
 constexpr bool is_checkpoint(const Config& config, Sequence sequence) {
   return sequence % config.checkpoint_interval == 0;
+}
+
+// Long requests bring a checkpoint forward, by a rule that depends only on what was executed: a view change carries
+// all requests since the last one.
+constexpr bool may_be_checkpoint(const Config& config, Sequence sequence) {
+  return is_checkpoint(config, sequence) || consensus::allows_bulk(config);
 }
 
 // D(m), of all that has one number. The null request has a digest that nothing else has.

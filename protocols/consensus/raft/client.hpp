@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <variant>
 
+#include "protocols/consensus/raft/membership.hpp"
 #include "protocols/consensus/raft/raft.hpp"
 #include "protocols/consensus/register_settings.hpp"
 
@@ -30,7 +31,9 @@ void rest([[maybe_unused]] const C& config, [[maybe_unused]] Context<P>& context
 
 template <class C, class P>
 void invoke(const C& config, Client& client, Context<P>& context) {
-  client.pending.operation = consensus::draw_operation(config, context);
+  std::optional<MemberChange> change;
+  if constexpr (std::is_same_v<C, Config>) change = scripted_change(config, context.self(), client.pending.request);
+  client.pending.operation = change ? operation_of(*change) : consensus::draw_operation(config, context);
   context.persist(client.pending);
   context.emit(problems::Invoked{client.pending.request, client.pending.operation});
   ask(config, client, context);

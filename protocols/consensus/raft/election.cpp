@@ -3,22 +3,20 @@
 #include <limits>
 
 #include "protocols/consensus/raft/handlers.hpp"
+#include "protocols/consensus/raft/membership.hpp"
 #include "protocols/consensus/raft/safety.hpp"
 
 namespace parley::raft {
 
 namespace {
 
-void become_follower(const Config& config, Server& server, RaftContext& context) {
-  if (server.role == Role::kLeader) {
-    context.cancel_timer(HeartbeatDue{});
-    arm_election_timer(config, context);
-  }
-  server.role = Role::kFollower;
-  server.leader.reset();
-  server.votes = {};
-  server.progress = {};
-  server.ahead = 0;
+template <class Message>
+void ask_voters(const Config& config, const Server& server, const Message& message, RaftContext& context) {
+  if (config.n == 1) return;
+  if (!server.members) return context.broadcast(message);
+  ProcessSet others = server.members->voters;
+  others.erase(context.self());
+  if (!others.empty()) context.multicast(std::move(others), message);
 }
 
 bool may_stand(const Config& config, const Server& server) {
@@ -47,8 +45,9 @@ bool adopt_newer_term(const Config& config, Server& server, Term term, RaftConte
 void stand(const Config& config, Server& server, RaftContext& context);
 
 void count_vote(const Config& config, Server& server, ProcessId from, RaftContext& context) {
+  if (!is_voter(server, from)) return;
   server.votes.insert(from);
-  if (server.votes.size() < vote_quorum(config)) return;
+  if (server.votes.size() < vote_quorum(config, server)) return;
   server.role == Role::kCandidate ? begin_leadership(config, server, context) : stand(config, server, context);
 }
 
@@ -67,11 +66,23 @@ void stand(const Config& config, Server& server, RaftContext& context) {
   save_term_and_vote(server, context);
   tell_vote(server, context);
   campaign(config, server, Role::kCandidate, context);
-  if (config.n > 1) context.broadcast(RequestVote{server.term, server.log.last_index(), server.log.last_term()});
+  ask_voters(config, server, RequestVote{server.term, server.log.last_index(), server.log.last_term()}, context);
   count_vote(config, server, context.self(), context);
 }
 
 }  // namespace
+
+void become_follower(const Config& config, Server& server, RaftContext& context) {
+  if (server.role == Role::kLeader) {
+    context.cancel_timer(HeartbeatDue{});
+    arm_election_timer(config, context);
+  }
+  server.role = Role::kFollower;
+  server.leader.reset();
+  server.votes = {};
+  server.progress = {};
+  server.ahead = 0;
+}
 
 void arm_election_timer(const Config& config, RaftContext& context) {
   context.set_timer(ElectionTimeout{}, TickRange{{config.election_ticks_min}, {config.election_ticks_max}});
@@ -84,17 +95,22 @@ void join_newer_term(const Config& config, Server& server, Term term, RaftContex
 }
 
 void on_election_timeout(const Config& config, Server& server, RaftContext& context) {
+  // A voter that is being removed may be the only one whose log has the change, so it still stands (thesis, 4.2.2).
+  if (!is_voter(server, context.self()) && !server.members->leaving.contains(context.self()))
+    return become_follower(config, server, context);
   if (!may_stand(config, server)) return;
   if (!config.pre_vote) return stand(config, server, context);
   campaign(config, server, Role::kPreCandidate, context);
   const RequestVote vote{server.term + 1, server.log.last_index(), server.log.last_term()};
-  if (config.n > 1) context.broadcast(PreVote{vote});
+  ask_voters(config, server, PreVote{vote}, context);
   count_vote(config, server, context.self(), context);
 }
 
 // Refuses aloud only where the candidate can learn a newer term; another refusal would tell it nothing.
 void on_request_vote(const Config& config, Server& server, ProcessId from, const RequestVote& request,
                      RaftContext& context) {
+  // A removed server may never learn of it, and must not depose a live leader (thesis, 4.2.3).
+  if (server.leader && !is_voter(server, from)) return;
   const bool newer = adopt_newer_term(config, server, request.term, context);
   const bool granted = may_vote(server, from, request);
   const bool fresh = granted && !server.voted_for;
@@ -106,6 +122,7 @@ void on_request_vote(const Config& config, Server& server, ProcessId from, const
 }
 
 void on_vote(const Config& config, Server& server, ProcessId from, const Vote& vote, RaftContext& context) {
+  if (!is_voter(server, from)) return;
   join_newer_term(config, server, vote.term, context);
   if (server.role != Role::kCandidate || vote.term != server.term || !vote.granted) return;
   count_vote(config, server, from, context);

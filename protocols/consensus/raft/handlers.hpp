@@ -12,6 +12,7 @@ void arm_election_timer(const Config& config, RaftContext& context);
 // "If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower" (figure 2, all
 // servers). Durable when it returns.
 void join_newer_term(const Config& config, Server& server, Term term, RaftContext& context);
+void become_follower(const Config& config, Server& server, RaftContext& context);
 void on_election_timeout(const Config& config, Server& server, RaftContext& context);
 void on_request_vote(const Config& config, Server& server, ProcessId from, const RequestVote& request,
                      RaftContext& context);

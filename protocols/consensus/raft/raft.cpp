@@ -66,6 +66,7 @@ State Protocol::initial(const Config& config, ProcessId self, const Durable& dur
   server.log = durable.log;
   server.commit = server.snapshot = durable.snapshot.index;
   server.machine = durable.snapshot.machine;
+  update_members(config, server);
   return {std::move(server)};
 }
 
@@ -99,11 +100,13 @@ void Protocol::on_timer(const Config& config, State& state, const Timer& timer, 
 std::vector<Gauge> Protocol::gauges(const State& state) {
   const auto* server = std::get_if<Server>(&state.part);
   if (server == nullptr) return {};
-  return {{"term", server->term},
-          {"commit_index", server->commit},
-          {"last_index", server->log.last_index()},
-          {"snapshot_index", server->snapshot},
-          {"leads", server->role == Role::kLeader ? 1U : 0U}};
+  std::vector<Gauge> all{{"term", server->term},
+                         {"commit_index", server->commit},
+                         {"last_index", server->log.last_index()},
+                         {"snapshot_index", server->snapshot},
+                         {"leads", server->role == Role::kLeader ? 1U : 0U}};
+  if (server->members) all.push_back({"voters", server->members->voters.size()});
+  return all;
 }
 
 std::optional<ConfigProblem> Protocol::validate(const Config& config) {
@@ -111,11 +114,12 @@ std::optional<ConfigProblem> Protocol::validate(const Config& config) {
   if (auto problem = validate_ticks(config)) return problem;
   if (auto problem = consensus::validate_register(config)) return problem;
   if (config.max_batch == 0) return ConfigProblem{"max_batch", "must be at least 1"};
+  if (auto problem = validate_membership(config)) return problem;
   return check_resilience(config.n, config.t, 2);
 }
 
 Protocol::Problem Protocol::problem(const Config& config, const ProcessSet& correct) {
-  return Problem::of_voters(config.n, config.clients, config.operations, correct);
+  return Problem::of_voters(config.n, config.clients, config.operations, expected_to_finish(config, correct));
 }
 
 static_assert(Process<Protocol>);

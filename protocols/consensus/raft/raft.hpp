@@ -6,7 +6,7 @@
 // Remote procedure calls become pairs of messages. A leader has at most one message with entries under way to a
 // follower; the heartbeat sends again what was lost. Committed entries are applied in the step that commits them, so
 // the paper's lastApplied always equals commitIndex between steps. Logs are compacted by snapshots (section 7 of the
-// extended version), each sent in one message. Membership changes are left out.
+// extended version), each sent in one message. Membership changes: membership.hpp.
 #pragma once
 
 #include <cstdint>
@@ -49,6 +49,9 @@ struct Config {
   std::uint32_t commit_quorum = 0;
   bool commit_earlier_terms = false;
   std::uint64_t max_term = 0;  // no server stands for election beyond it; 0: no bound (for exploration)
+  std::uint32_t spares = 0;    // the last servers, which start outside the cluster
+  // The first clients use no registers: client i takes server n-1-i through the roles learner, voter, none, in a cycle.
+  std::uint32_t operators = 0;
 };
 
 // --- messages ---
@@ -166,6 +169,14 @@ struct Progress {
   bool waiting = false;  // entries from `next` on are under way
 };
 
+// The latest configuration in a server's log.
+struct Membership {
+  ProcessSet voters;
+  ProcessSet learners;
+  ProcessSet leaving;     // voters whose removal is not known to be committed
+  Index uncommitted = 0;  // the entry of the latest change; 0 once it is committed
+};
+
 // Invariants: (1) `term`, `voted_for` and `log` equal what is durable; (2) commit <= log.last_index(), and `machine` is
 // the outcome of the entries up to `commit`; (3) `votes` is empty but in candidates and pre-candidates, `progress` but
 // in leaders (the leader's own entry is unused); (4) `ahead` is the number of those in `progress` that match beyond
@@ -181,6 +192,7 @@ struct Server {
   PerProcess<Progress> progress;
   std::uint32_t ahead = 0;  // so that most replies are known to commit nothing without a look at all followers
   Machine machine;
+  Added<Membership> members;  // none: all n servers vote
   Index snapshot = 0;  // that of the last one, which is durable
 };
 

@@ -2,14 +2,16 @@
 #include <algorithm>
 #include <utility>
 
+#include "protocols/consensus/bulk.hpp"
 #include "protocols/consensus/raft/handlers.hpp"
+#include "protocols/consensus/raft/membership.hpp"
 #include "protocols/consensus/raft/safety.hpp"
 
 namespace parley::raft {
 
 namespace {
 
-void apply_up_to(Server& server, Index commit, RaftContext& context) {
+void apply_up_to(const Config& config, Server& server, Index commit, RaftContext& context) {
   while (server.commit < commit) {
     const Entry& entry = server.log.at(++server.commit);
     context.emit(problems::Applied{server.commit, entry.term, entry.command});
@@ -19,31 +21,63 @@ void apply_up_to(Server& server, Index commit, RaftContext& context) {
     if (server.role == Role::kLeader && answers(session, entry.command->request, entry.command->operation))
       context.send(entry.command->client, Reply{session.request, session.result});
   }
+  if (server.members && server.members->uncommitted != 0 && server.members->uncommitted <= server.commit)
+    update_members(config, server);
+}
+
+std::size_t bulk_committed_after(const Server& server, Index after) {
+  std::size_t bytes = 0;
+  for (Index index = after + 1; index <= server.commit; ++index)
+    if (const auto& command = server.log.at(index).command) bytes += consensus::bulk_of(command->operation);
+  return bytes;
+}
+
+// `before` is the commit index before this step.
+bool is_snapshot_due(const Config& config, const Server& server, Index before) {
+  if (config.snapshot_entries == 0) return false;
+  if (server.commit - server.snapshot >= config.snapshot_entries) return true;
+  return consensus::allows_bulk(config) && bulk_committed_after(server, before) > 0 &&
+         bulk_committed_after(server, server.snapshot) >= 2 * consensus::kBulkPerCheckpoint;
+}
+
+void count_ahead(Server& leader) {
+  leader.ahead = static_cast<std::uint32_t>(
+      std::count_if(leader.progress.begin(), leader.progress.end(),
+                    [&](const Progress& follower) { return follower.match > leader.commit; }));
+}
+
+void reset_progress(Server& leader, ProcessId follower, Index next) {
+  leader.progress[follower] = {next, 0, false};
+  count_ahead(leader);
 }
 
 // The log keeps what follows the snapshot before, so that a follower that is a little behind needs no snapshot.
-void compact(const Config& config, Server& server, RaftContext& context) {
-  if (config.snapshot_entries == 0 || server.commit - server.snapshot < config.snapshot_entries) return;
+void compact(const Config& config, Server& server, Index before, RaftContext& context) {
+  if (!is_snapshot_due(config, server, before)) return;
   const Term term = server.log.term_at(server.commit);
   context.persist(Compaction{{server.commit, term, server.machine}, server.snapshot});
   discard(server.log, server.snapshot, server.commit, term);
   server.snapshot = server.commit;
 }
 
+// A leader that is no voter steps down once that is committed (thesis, 4.2.2).
 void advance_commit(const Config& config, Server& leader, RaftContext& context) {
   const std::uint32_t own = leader.log.last_index() > leader.commit ? 1 : 0;
-  if (leader.ahead + own < commit_quorum(config)) return;
+  const std::uint32_t quorum = commit_quorum(config, leader);
+  if (leader.ahead + own < quorum) return;
   MatchIndexes matches;
   matches.reserve(config.n);
   for (const Progress& progress : leader.progress) matches.push_back(progress.match);
   matches[context.self().value] = leader.log.last_index();
-  const Index replicated = replicated_index(matches, commit_quorum(config));
+  for (ProcessId id{0}; leader.members && id.value < config.n; ++id.value)
+    if (!is_voter(leader, id)) matches[id.value] = 0;
+  const Index replicated = replicated_index(matches, quorum);
   if (!may_commit(config, leader, replicated)) return;
-  apply_up_to(leader, replicated, context);
-  leader.ahead = static_cast<std::uint32_t>(
-      std::count_if(leader.progress.begin(), leader.progress.end(),
-                    [&](const Progress& follower) { return follower.match > leader.commit; }));
-  compact(config, leader, context);
+  const Index before = leader.commit;
+  apply_up_to(config, leader, replicated, context);
+  count_ahead(leader);
+  compact(config, leader, before, context);
+  if (!is_voter(leader, context.self()) && leader.members->uncommitted == 0) become_follower(config, leader, context);
 }
 
 // What the leader has applied by now: newer than the snapshot it keeps, and at hand.
@@ -102,8 +136,9 @@ void append_to_own_log(Server& leader, Entry entry, RaftContext& context) {
   leader.log.entries.push_back(std::move(entry));
 }
 
-ProcessSet followers(const Config& config, ProcessId self) {
-  ProcessSet others = ProcessSet::first(config.n);
+ProcessSet followers(const Config& config, const Server& leader, ProcessId self) {
+  ProcessSet others = leader.members ? leader.members->voters : ProcessSet::first(config.n);
+  if (leader.members) leader.members->learners.for_each([&](ProcessId id) { others.insert(id); });
   others.erase(self);
   return others;
 }
@@ -115,6 +150,19 @@ bool is_under_way(const Server& leader, ProcessId client, std::uint32_t request)
   return std::any_of(first, leader.log.entries.end(), [&](const Entry& entry) {
     return entry.command && entry.command->client == client && entry.command->request == request;
   });
+}
+
+// The registers of the membership are written by changes alone.
+bool is_register_operation(const Config& config, const problems::RegisterOperation& operation) {
+  if (names_member(operation) && operation.call != problems::RegisterCall::kGet) return false;
+  return consensus::is_valid_operation(config, operation);
+}
+
+// Of the change that the leader has just appended. A server that joins or leaves may have lost its log.
+void adopt_change(const Config& config, Server& leader, const MemberChange& change, ProcessId self) {
+  const bool stays = is_member(leader, change.server) && change.role != MemberRole::kNone;
+  update_members(config, leader);
+  if (!stays && change.server != self) reset_progress(leader, change.server, leader.log.last_index());
 }
 
 // Steps 3 to 5 of AppendEntries (figure 2): drop what conflicts, append what is missing, follow the leader's commit.
@@ -129,10 +177,13 @@ void take_entries(const Config& config, Server& server, ProcessId from, const Ap
     const auto missing = std::span(append.entries).subspan(held);
     context.persist(LogChange{after, {missing.begin(), missing.end()}});
     replace_after(server.log, after, missing);
+    if ((server.members && server.members->uncommitted > after) || has_member_entry(missing))
+      update_members(config, server);
   }
   context.send(from, Accepted{server.term, last});
-  apply_up_to(server, std::min(append.commit, last), context);
-  compact(config, server, context);
+  const Index before = server.commit;
+  apply_up_to(config, server, std::min(append.commit, last), context);
+  compact(config, server, before, context);
 }
 
 // The same without the entries that this log has discarded: they are committed, so the leader has the same ones (Leader
@@ -178,7 +229,7 @@ void begin_leadership(const Config& config, Server& server, RaftContext& context
 void on_heartbeat_due(const Config& config, Server& server, RaftContext& context) {
   if (server.role != Role::kLeader) return;
   context.set_timer(HeartbeatDue{}, Ticks{config.heartbeat_ticks});
-  replicate(config, server, followers(config, context.self()), context);
+  replicate(config, server, followers(config, server, context.self()), context);
 }
 
 void on_append_entries(const Config& config, Server& server, ProcessId from, const AppendEntries& append,
@@ -203,6 +254,7 @@ void on_install_snapshot(const Config& config, Server& server, ProcessId from, c
     discard(server.log, snapshot.index, snapshot.index, snapshot.term);
     server.machine = snapshot.machine;
     server.commit = server.snapshot = snapshot.index;
+    update_members(config, server);
     context.emit(problems::Restored{snapshot.index});
   }
   context.send(from, Accepted{server.term, snapshot.index});
@@ -210,6 +262,7 @@ void on_install_snapshot(const Config& config, Server& server, ProcessId from, c
 
 // Only news counts: a repeated reply must not set off another message, or duplicates would breed.
 void on_accepted(const Config& config, Server& server, ProcessId from, const Accepted& accepted, RaftContext& context) {
+  if (!is_member(server, from)) return;
   join_newer_term(config, server, accepted.term, context);
   if (server.role != Role::kLeader || accepted.term != server.term) return;
   Progress& progress = server.progress[from];
@@ -217,11 +270,13 @@ void on_accepted(const Config& config, Server& server, ProcessId from, const Acc
   if (progress.match <= server.commit && accepted.index > server.commit) ++server.ahead;
   progress = {std::max(progress.next, accepted.index + 1), accepted.index, false};
   if (accepted.index > server.commit) advance_commit(config, server, context);
+  if (server.role != Role::kLeader) return;
   if (progress.next <= server.log.last_index()) replicate(config, server, ProcessSet{from}, context);
 }
 
 // "If AppendEntries fails because of log inconsistency: decrement nextIndex and retry" (figure 2, leaders).
 void on_refused(const Config& config, Server& server, ProcessId from, const Refused& refused, RaftContext& context) {
+  if (!is_member(server, from)) return;
   join_newer_term(config, server, refused.term, context);
   if (server.role != Role::kLeader || refused.term != server.term) return;
   Progress& progress = server.progress[from];
@@ -229,14 +284,20 @@ void on_refused(const Config& config, Server& server, ProcessId from, const Refu
     progress.waiting = false;  // the next heartbeat brings the snapshot: one, however many refusals have queued up
     return;
   }
-  if (refused.prev_index + 1 != progress.next || progress.next == progress.match + 1) return;
+  if (refused.prev_index + 1 != progress.next) return;
+  if (progress.next == progress.match + 1) {
+    // It has lost its log, or this refusal is late. Counting less is safe either way; the next heartbeat starts over.
+    if (refused.hint == 0 && progress.match > 0) reset_progress(server, from, 1);
+    return;
+  }
   progress.next = std::max(progress.match, std::min(refused.prev_index - 1, refused.hint)) + 1;
   progress.waiting = false;
   replicate(config, server, ProcessSet{from}, context);
 }
 
 void on_request(const Config& config, Server& server, ProcessId from, const Request& request, RaftContext& context) {
-  if (!consensus::is_valid_operation(config, request.operation)) return;
+  const std::optional<MemberChange> change = change_of(request.operation, config.n);
+  if (!change && !is_register_operation(config, request.operation)) return;
   if (server.role != Role::kLeader) {
     if (server.leader) context.send(from, Redirect{request.request, *server.leader});
     return;
@@ -245,9 +306,11 @@ void on_request(const Config& config, Server& server, ProcessId from, const Requ
   if (auto result = reply_to_used(server.machine, session, request.request, request.operation))
     context.send(from, Reply{request.request, *std::move(result)});
   if (request.request <= session.request || is_under_way(server, from, request.request)) return;
+  if (change && !may_change(config, server, *change)) return;  // the client asks again
   const Index before = server.log.last_index();
   server.log.entries.push_back({server.term, Command{from, request.request, request.operation}});
-  ProcessSet idle = followers(config, context.self());
+  if (change) adopt_change(config, server, *change, context.self());
+  ProcessSet idle = followers(config, server, context.self());
   for (std::uint32_t id = 0; id < config.n; ++id) {
     const Progress& progress = server.progress[ProcessId{id}];
     if (progress.waiting || progress.next <= server.log.base) idle.erase(ProcessId{id});

@@ -20,6 +20,14 @@ constexpr std::uint32_t commit_quorum(const Config& config) {
   return config.commit_quorum != 0 ? config.commit_quorum : majority(config.n);
 }
 
+// Both count the voters of the server's latest configuration.
+inline std::uint32_t vote_quorum(const Config& config, const Server& server) {
+  return server.members && config.vote_quorum == 0 ? majority(server.members->voters.size()) : vote_quorum(config);
+}
+inline std::uint32_t commit_quorum(const Config& config, const Server& server) {
+  return server.members && config.commit_quorum == 0 ? majority(server.members->voters.size()) : commit_quorum(config);
+}
+
 // Election restriction (section 5.4.1): (lastTerm, lastIndex) of the candidate >= that of the voter, in lexicographic
 // order. "If the logs have last entries with different terms, then the log with the later term is more up-to-date."
 inline bool at_least_as_up_to_date(Term last_term, Index last_index, const Log& voter) {

@@ -26,14 +26,16 @@ void write(Machine& machine, std::uint32_t key, std::uint64_t value) {
 }
 
 RegisterResult perform(Machine& machine, RegisterCall call, const problems::TextOperation& operation) {
-  const auto place = machine.texts.find(operation.name);
-  const std::string before = place == machine.texts.end() ? std::string() : place->second;
-  if (call == RegisterCall::kGet) return {true, 0, before};
-  if (call == RegisterCall::kCompareAndSet && before != operation.expected) return {false, 0, before};
+  if (call != RegisterCall::kPut) {
+    const auto place = machine.texts.find(operation.name);
+    std::string before = place == machine.texts.end() ? std::string() : place->second;
+    if (call == RegisterCall::kGet) return {true, 0, std::move(before)};
+    if (before != operation.expected) return {false, 0, std::move(before)};
+  }
   if (operation.value.empty()) {
     machine.texts.erase(operation.name);
   } else {
-    machine.texts[operation.name] = operation.value;
+    machine.texts.insert_or_assign(operation.name, operation.value);
   }
   return {true, 0, operation.value};
 }

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "protocols/core/pages/paged_map.hpp"
 #include "protocols/core/problems/replicated_log.hpp"
 
 namespace parley::raft {
@@ -20,7 +21,7 @@ struct Session {
 // Registers that hold 0, and named ones that hold the empty text, are absent.
 struct Machine {
   std::map<std::uint32_t, std::uint64_t> registers;
-  std::map<std::string, std::string> texts;
+  PagedMap texts;
   std::map<ProcessId, Session> sessions;
 };
 
