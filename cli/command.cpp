@@ -13,6 +13,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "cli/member/member.hpp"
 #include "cli/option_checks.hpp"
 #include "cli/output.hpp"
 #include "cli/store_options.hpp"
@@ -125,6 +126,10 @@ void add_store_verbs(CLI::App& app, Command& command) {
   add_common(check, command);
   add_files(check, command, "HISTORY");
   add_check_options(check, command);
+  CLI::App& member = *app.add_subcommand("member", "change the members of a running Raft cluster, or replace a key");
+  add_common(member, command);
+  add_files(member, command, "ACTION");
+  add_member_options(member, command);
 }
 
 void add_synthesize(CLI::App& app, Command& command) {
@@ -234,6 +239,7 @@ int dispatch(Command& command) {
   if (command.verb == "node") return run_node(command, stop);
   if (command.verb == "gateway") return run_gateway(command, stop);
   if (command.verb == "load") return run_load(command, stop);
+  if (command.verb == "member") return run_member(command, stop);
   if (command.verb == "check") return run_check(command, stop);
   if (command.verb == "conform") return run_conform(command, stop);
   if (command.verb == "replay") return run_replay(command, stop);
@@ -336,7 +342,7 @@ void check_words(const CLI::App& verb, const Command& command) {
     throw CLI::ValidationError(name, "expected a name, found an empty one");
   // The store of these two may be given by an option instead.
   if (command.files.empty() && (!command.cluster.empty() || !command.store.judge.empty())) return;
-  const bool many = verb.get_name() == "verify" || name == "TRACE" || name == "HISTORY";
+  const bool many = verb.get_name() == "verify" || name == "TRACE" || name == "HISTORY" || name == "ACTION";
   if (!command.files.empty() && (many || command.files.size() == 1)) return;
   std::vector<std::string> found;
   for (const std::filesystem::path& file : command.files) found.push_back(file.string());

@@ -47,6 +47,14 @@ void add_load_options(CLI::App& verb, Command& command) {
       ->check(path_name());
 }
 
+void add_member_options(CLI::App& verb, Command& command) {
+  verb.get_option("ACTION")->description(
+      "list, add SERVER, promote SERVER, remove SERVER, replace-key PROCESS PUBLIC_KEY or revoke-keys PROCESS");
+  verb.add_option("--cluster", command.cluster, "the cluster file")->check(path_name())->required();
+  verb.add_option("--id", command.store.first, "the client process to act as; no gateway may be using it")
+      ->check(whole_number());
+}
+
 void add_check_options(CLI::App& verb, Command& command) {
   verb.add_option("--initial", command.initial, "the value that every key starts with, or any (default: empty)");
   verb.add_option("--max-memory", command.max_memory_mib, "limit the search of one key to N MiB (default: 1024)")

@@ -9,6 +9,7 @@ namespace parley::cli {
 
 void add_gateway_options(CLI::App& verb, Command& command);
 void add_load_options(CLI::App& verb, Command& command);
+void add_member_options(CLI::App& verb, Command& command);
 void add_check_options(CLI::App& verb, Command& command);
 
 }  // namespace parley::cli

@@ -1,0 +1,177 @@
+#include "cli/member/member.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <cstdlib>
+#include <fmt/format.h>
+#include <map>
+
+#include "cli/output.hpp"
+#include "cli/verbs/store_cluster.hpp"
+#include "protocols/consensus/raft/member_registers.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+namespace {
+
+using raft::MemberRole;
+
+// An unanswered change must not be sent again by a later run, so the session's log does not outlive this one.
+class SessionFolder {
+ public:
+  SessionFolder() : path_(std::filesystem::temp_directory_path() / "parley-member-XXXXXX") {
+    if (::mkdtemp(path_.data()) == nullptr) throw EnvironmentError("cannot make " + path_ + "; set TMPDIR");
+  }
+  ~SessionFolder() {
+    std::error_code ignored;
+    std::filesystem::remove_all(path_, ignored);
+  }
+  SessionFolder(const SessionFolder&) = delete;
+  SessionFolder& operator=(const SessionFolder&) = delete;
+
+  const std::string& path() const { return path_; }
+
+ private:
+  std::string path_;
+};
+
+// Reads the role of every server, then asks for the change if there is one.
+class MemberRequests {
+ public:
+  MemberRequests(StoreCluster& store, std::optional<raft::MemberChange> change) : store_(store), change_(change) {
+    read_next();
+  }
+
+  const std::vector<MemberRole>& roles() const { return roles_; }
+  const std::string& refusal() const { return refusal_; }
+  bool has_roles() const { return roles_.size() == store_.cluster().node_count; }
+  bool is_done() const { return has_roles() && !change_; }
+
+ private:
+  void read_next() {
+    if (has_roles()) return ask_for_change();
+    const ProcessId server{static_cast<std::uint32_t>(roles_.size())};
+    store_.pool().submit({store::Call::kGet, {raft::member_register(server), {}, {}}},
+                         [this, server](const store::Answer& answer) {
+                           const tcp::Cluster& cluster = store_.cluster();
+                           const MemberRole first = raft::initial_role(static_cast<std::uint32_t>(cluster.node_count),
+                                                                       cluster.parameters.value("spares", 0U), server);
+                           roles_.push_back(raft::parse_member_role(answer.text).value_or(first));
+                           read_next();
+                         });
+  }
+
+  void ask_for_change() {
+    // Repeating a command succeeds, as its first run may have timed out after taking effect.
+    if (change_ && roles_[change_->server.value] == change_->role) change_.reset();
+    if (change_) refusal_ = refusal_of(*change_);
+    if (!change_ || !refusal_.empty()) return store_.end();
+    store_.pool().submit({store::Call::kPut, *raft::operation_of(*change_).text}, [this](const store::Answer&) {
+      roles_[change_->server.value] = change_->role;
+      change_.reset();
+      store_.end();
+    });
+  }
+
+  std::string refusal_of(const raft::MemberChange& change) const {
+    const MemberRole now = roles_[change.server.value];
+    const std::string server = fmt::format("server {}", change.server.value);
+    if (now == MemberRole::kNone)
+      return change.role == MemberRole::kVoter ? server + " is no member; add it first" : "";
+    if (now == MemberRole::kLearner) return {};
+    if (change.role == MemberRole::kLearner) return server + " is a voter already";
+    return std::ranges::count(roles_, MemberRole::kVoter) == 1 ? server + " is the last voter" : "";
+  }
+
+  StoreCluster& store_;
+  std::optional<raft::MemberChange> change_;
+  std::vector<MemberRole> roles_;
+  std::string refusal_;
+};
+
+void require_membership(const Command& command, const tcp::Cluster& cluster) {
+  if (cluster.protocol != "raft")
+    throw InputError(cluster.file, "/protocol", "expected raft; other protocols have fixed members, see replace-key");
+  if (!command.store.first)
+    throw InputError("command line", "--id", "expected the client process to act as; no gateway may be using it");
+}
+
+VerbResult change_members(Command command, const tcp::Cluster& cluster, std::optional<raft::MemberChange> change,
+                          const std::atomic<bool>& stop) {
+  constexpr double kDefaultSeconds = 60;
+  require_membership(command, cluster);
+  const SessionFolder folder;
+  command.files.clear();
+  command.out = folder.path();
+  command.store.sessions = 1;
+  StoreCluster store(command, stop);
+  const std::size_t longest = raft::member_register({static_cast<std::uint32_t>(cluster.node_count - 1)}).size();
+  if (store.text_bytes() < longest)
+    throw InputError(cluster.file, "/parameters/text_bytes", fmt::format("expected at least {}", longest));
+  MemberRequests requests(store, change);
+  store.run(command.timeout_seconds > 0 ? 0 : kDefaultSeconds);
+  if (!store.failure().empty()) throw EnvironmentError(store.failure());
+  if (!requests.refusal().empty()) throw InputError("command line", "member", requests.refusal());
+  VerbResult result;
+  if (!requests.is_done()) {
+    const char* const note = requests.has_roles()
+                                 ? "not confirmed, and it may yet take effect; a change needs a majority "
+                                   "of the new voters, and a new voter must have caught up"
+                                 : "no answer; check that a majority of the voters runs";
+    result.verdicts.push_back({"answers", Verdict::kUnknown, 0, note});
+    return result;
+  }
+  for (std::size_t server = 0; server < cluster.node_count; ++server) {
+    const std::string_view role = raft::name_of(requests.roles()[server]);
+    result.facts[fmt::format("server_{}", server)] = role;
+    if (!command.quiet) say("{} {} {}\n", server, tcp::to_text(cluster.addresses[server]), role);
+  }
+  return result;
+}
+
+std::uint32_t read_process(const std::string& word, std::size_t count, const std::string& action) {
+  std::uint32_t process = 0;
+  const auto [end, error] = std::from_chars(word.data(), word.data() + word.size(), process);
+  if (error != std::errc() || end != word.data() + word.size() || process >= count)
+    throw InputError("command line", action, fmt::format("expected a number from 0 to {}, found {}", count - 1, word));
+  return process;
+}
+
+VerbResult run_action(const Command& command, const std::atomic<bool>& stop) {
+  const std::vector<std::string> words(command.files.begin(), command.files.end());
+  const auto is = [&](std::string_view action, std::size_t arguments) {
+    return words.size() == arguments + 1 && words.front() == action;
+  };
+  const tcp::Cluster cluster = tcp::read_cluster(command.cluster.string());
+  if (is("list", 0)) return change_members(command, cluster, std::nullopt, stop);
+  for (const auto& [action, role] : std::map<std::string, MemberRole>{
+           {"add", MemberRole::kLearner}, {"promote", MemberRole::kVoter}, {"remove", MemberRole::kNone}}) {
+    if (!is(action, 1)) continue;
+    const ProcessId server{read_process(words[1], cluster.node_count, action)};
+    return change_members(command, cluster, raft::MemberChange{server, role}, stop);
+  }
+  if (is("replace-key", 2)) {
+    replace_key(command.cluster, read_process(words[1], cluster.size(), words[0]), words[2]);
+  } else if (is("revoke-keys", 1)) {
+    revoke_keys(command.cluster, read_process(words[1], cluster.size(), words[0]));
+  } else {
+    throw InputError("command line", "member",
+                     "expected list, add SERVER, promote SERVER, remove SERVER, replace-key PROCESS PUBLIC_KEY or "
+                     "revoke-keys PROCESS");
+  }
+  if (!command.quiet) say("copy {} to every host, and restart the processes one at a time\n", cluster.file);
+  return {};
+}
+
+}  // namespace
+
+int run_member(const Command& command, const std::atomic<bool>& stop) {
+  VerbResult result = run_action(command, stop);
+  result.verb = command.verb;
+  result.file = command.cluster.string();
+  if (!result.verdicts.empty()) return finish(command, result);
+  store(result, command.out, command.json);
+  return kExitHolds;
+}
+
+}  // namespace parley::cli

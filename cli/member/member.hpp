@@ -1,0 +1,19 @@
+// `member`: the membership of a running Raft cluster, and the keys in a cluster file.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <filesystem>
+#include <string>
+
+#include "cli/command.hpp"
+
+namespace parley::cli {
+
+int run_member(const Command& command, const std::atomic<bool>& stop);
+
+// Both rewrite the cluster file, and throw InputError if the result would be invalid. REQUIRES: it has that process.
+void replace_key(const std::filesystem::path& cluster, std::uint32_t process, const std::string& public_key);
+void revoke_keys(const std::filesystem::path& cluster, std::uint32_t process);
+
+}  // namespace parley::cli
