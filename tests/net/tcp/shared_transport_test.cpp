@@ -4,6 +4,8 @@
 #include <array>
 #include <gtest/gtest.h>
 
+#include "experiment/cluster/cluster_folder.hpp"
+#include "net/tcp/listen.hpp"
 #include "support/error.hpp"
 #include "tests/net/tcp/fleet.hpp"
 
@@ -16,20 +18,16 @@ struct SenderLog : TransportHandler {
 };
 
 // Nodes 0 and 1 in one group, 2 and 3 in another.
-FleetKeys two_groups(boost::asio::io_context& io) {
-  using Tcp = boost::asio::ip::tcp;
+FleetKeys two_groups() {
   FleetKeys keys = make_keys(4, 0, std::chrono::milliseconds(1));
   keys.cluster.groups = {2, 2};
-  std::vector<Tcp::acceptor> free_ports;
-  for (Address& address : keys.cluster.addresses)
-    address.port =
-        free_ports.emplace_back(io, Tcp::endpoint(boost::asio::ip::address_v4::loopback(), 0)).local_endpoint().port();
+  keys.cluster.addresses = cli::loopback_addresses(4);
   return keys;
 }
 
 TEST(SharedTransport, RoutesInOrderAndDropsFramesInAnotherGroupsName) {
   boost::asio::io_context io;
-  const FleetKeys keys = two_groups(io);
+  const FleetKeys keys = two_groups();
   std::array<SenderLog, 4> logs;
   SharedTransport low(io, keys.cluster, keys.identities[0], 0);
   SharedTransport high(io, keys.cluster, keys.identities[2], 2);
@@ -47,13 +45,27 @@ TEST(SharedTransport, RoutesInOrderAndDropsFramesInAnotherGroupsName) {
 
 TEST(SharedTransport, GroupsCoverAllNodesAndStartAtTheirFirst) {
   boost::asio::io_context io;
-  const FleetKeys keys = two_groups(io);
+  const FleetKeys keys = two_groups();
   EXPECT_THROW(SharedTransport(io, keys.cluster, keys.identities[1], 1), InputError);
   nlohmann::json file = to_json(keys.cluster);
   file.erase("limits");
   EXPECT_EQ(parse_cluster(file.dump(), "cluster.json").groups, keys.cluster.groups);
   file["groups"] = {2, 1};
   EXPECT_THROW(parse_cluster(file.dump(), "cluster.json"), InputError);
+}
+
+// The kernel picks only ports that it could bind without SO_REUSEADDR.
+TEST(LoopbackAddresses, StayReservedUntilTheirListenersStart) {
+  using Tcp = boost::asio::ip::tcp;
+  boost::asio::io_context io;
+  for (const Address& address : cli::loopback_addresses(8)) {
+    Tcp::acceptor stranger(io, Tcp::v4());
+    boost::system::error_code error;
+    stranger.bind({boost::asio::ip::address_v4::loopback(), address.port}, error);
+    EXPECT_EQ(error, boost::asio::error::address_in_use);
+    Tcp::acceptor listener(io);
+    EXPECT_NO_THROW(open_listener(listener, address));
+  }
 }
 
 }  // namespace
