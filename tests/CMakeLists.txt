@@ -68,6 +68,8 @@ add_test(NAME property_test COMMAND property_test)
 # The distribution's interpreter comes first: it is the one that has python3-jsonschema.
 find_program(PARLEY_PYTHON python3 HINTS /usr/bin)
 add_test(NAME cli/schema COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/schema_test.py $<TARGET_FILE:parley>)
+add_test(NAME cli/replacement
+         COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/replacement_test.py $<TARGET_FILE:parley>)
 add_subdirectory(compile_fail)
 if(NOT PARLEY_FUZZ AND EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/CMakeLists.txt)
   add_subdirectory(fuzz)

@@ -1,0 +1,216 @@
+"""Replacing servers and keys, and large stores, on real processes: replacement_test.py PROGRAM [unittest options]."""
+
+import json
+import random
+import signal
+import sys
+import tempfile
+import threading
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "bench"))
+import catch_up
+from store_cluster import PROGRESS, SESSIONS, StoreCluster, wait_until
+
+PROGRAM = Path(sys.argv.pop(1)).resolve()
+MIB = 1 << 20
+
+
+class ClusterTest(unittest.TestCase):
+    def cluster(self, protocol, servers=None, **parameters):
+        stack = ExitStack()
+        self.addCleanup(stack.close)
+        folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+        servers = servers or (3 if protocol == "raft" else 4)
+        return stack.enter_context(StoreCluster(PROGRAM, folder, protocol, servers, **parameters))
+
+    def expect(self, finished, status=0, text=""):
+        self.assertEqual(finished.returncode, status, finished.stdout + finished.stderr)
+        self.assertIn(text, finished.stdout + finished.stderr)
+
+    @staticmethod
+    def set_limits(store, **limits):
+        store.file.write_text(json.dumps(json.loads(store.file.read_text()) | {"limits": limits}))
+
+
+class RaftMembers(ClusterTest):
+    def replace_each_under_load(self, spares):
+        store = self.cluster("raft", 3 + spares, spares=spares, snapshot_entries=50, retry_ticks=60)
+        store.start(0, 1, 2, store.gateway)
+        store.spawn(store.loader, "load", "--sessions", SESSIONS, "--rate=50", "--seconds=600", "--json=load.json")
+        rng, stop, acknowledged = random.Random(spares), threading.Event(), []
+
+        def write():
+            for key in range(10**6):
+                if stop.wait(0.02):
+                    return
+                if store.try_put(f"w{key}", str(key)):
+                    acknowledged.append(key)
+
+        def change(action, server):
+            command = pool.submit(store.member, action, server)
+            stop.wait(rng.uniform(0, 0.4))
+            victim = rng.choice([process for process in store.running if process < store.servers])
+            store.kill(victim)
+            store.start(victim)
+            self.expect(command.result())
+
+        def retire(server):
+            change("remove", server)
+            store.kill(server)
+            store.wipe(server)
+            for other in [process for process in store.running if process < store.servers]:
+                store.wait_for_catch_up(other)  # all know of the removal before its id is used again
+
+        with ThreadPoolExecutor(2) as pool:
+            writer = pool.submit(write)
+            try:
+                for old in range(3):
+                    new = (old + 3) % store.servers
+                    if new == old:
+                        retire(old)
+                    store.start(new)
+                    change("add", new)
+                    change("promote", new)
+                    if new != old:
+                        retire(old)
+            finally:
+                stop.set()
+        writer.result()
+        store.running[store.loader].send_signal(signal.SIGINT)
+        store.running[store.loader].wait(120)
+        load = json.loads((store.folder / "load.json").read_text())
+        self.assertIn(("linearizability", "holds"), [(each["property"], each["verdict"]) for each in load["verdicts"]])
+        self.assertGreater(load["metrics"]["operations"], 0)
+        self.assertGreater(len(acknowledged), 0)
+        self.assertEqual([key for key in acknowledged if store.get(f"w{key}") != str(key)], [])
+        return store.member("list").stdout.split()[2::3]
+
+    def test_each_server_is_replaced_in_place(self):
+        self.assertEqual(self.replace_each_under_load(spares=0), ["voter"] * 3)
+
+    def test_each_server_is_replaced_through_a_spare(self):
+        self.assertEqual(self.replace_each_under_load(spares=1), ["voter", "voter", "none", "voter"])
+
+    def test_a_wiped_follower_catches_up_under_the_sitting_leader(self):
+        store = self.cluster("raft", first_stands=True, election_ticks_min=5000, election_ticks_max=6000)
+        store.start(1, 2)
+        store.start(0, store.gateway)
+        store.put("a", "1")
+        store.wait_for_catch_up(2)
+        store.kill(2)
+        store.wipe(2)
+        store.start(2)
+        store.wait_for_catch_up(2)
+        self.assertEqual((store.gauge(0, "term"), store.gauge(0, "leads")), (1, 1))
+
+    def test_impossible_changes_are_refused(self):
+        store = self.cluster("raft", 2, t=0, spares=1, retry_ticks=60)
+        store.start(0)
+        self.expect(store.member("remove", 0), 2, "last voter")
+        self.expect(store.member("add", 0), 2, "a voter already")
+        self.expect(store.member("promote", 1), 2, "add it first")
+        self.expect(store.member("add", 2), 2, "from 0 to 1")
+        self.expect(store.member("add"), 2, "expected list, add SERVER")
+        self.expect(store.run("member", "list", "--cluster", store.file), 2, "--id")
+        self.expect(store.member("add", 1), 0, "learner")
+        self.expect(store.member("promote", 1, "--timeout=1"), 3, "answers")
+        self.expect(store.member("list"), 0, "learner")
+        self.expect(self.cluster("pbft").member("list"), 2, "/protocol")
+
+
+class Keys(ClusterTest):
+    def replace_a_key(self, protocol):
+        store = self.cluster(protocol, checkpoint_interval=4, retry_ticks=200)
+        store.start(0, 1, 2, store.gateway)
+        for key in range(9):
+            store.put(f"k{key}", "old")  # every certificate has a signature by the old key of 1
+
+        def restart(*processes):
+            for process in processes:
+                store.kill(process)
+                store.start(process)
+
+        store.kill(1)
+        store.wipe(1)
+        self.expect(store.member("replace-key", 1, store.new_key(1)))
+        restart(0, 2, store.gateway)
+        store.start(1)
+        store.wait_for_catch_up(1)
+        for key in range(9):
+            store.put(f"k{key}", "new")  # 3 is down, so the new key signs
+        self.expect(store.member("revoke-keys", 1))
+        restart(1)
+        store.put("k0", "revoked by one")
+        restart(0, 2)
+        store.start(3)
+        store.kill(2)
+        store.put("k0", "revoked by all")
+        self.assertEqual([store.get("k0"), store.get("k8")], ["revoked by all", "new"])
+
+    def test_pbft(self):
+        self.replace_a_key("pbft")
+
+    def test_hotstuff(self):
+        self.replace_a_key("hotstuff")
+
+    def test_a_bad_key_leaves_the_file_alone(self):
+        store = self.cluster("pbft")
+        old = json.loads(store.file.read_text())["nodes"][0]["public_key"]
+        self.expect(store.member("replace-key", 0, store.new_key(0)))
+        before = store.file.read_text()
+        self.expect(store.member("replace-key", 1, old), 2, "occurs twice")
+        self.expect(store.member("replace-key", 1, "12"), 2, "64 hexadecimal digits")
+        self.expect(store.member("revoke-keys", 1), 2, "expected retired keys")
+        self.assertEqual(store.file.read_text(), before)
+
+
+class LargeStores(ClusterTest):
+    def catch_up_and_restart(self, protocol):
+        store = self.cluster(protocol)
+        self.set_limits(store, max_frame=8 * MIB)
+        store.start(0)
+        empty_mib = store.peak_bytes(0) / MIB
+        store.kill(0)
+        result = catch_up.measure(store, 16 * MIB, MIB // 8)
+        if "san.so" not in Path(f"/proc/{store.running[1].pid}/maps").read_text():  # sanitizers keep freed memory
+            self.assertLess(result["receiver_peak_mib"] - empty_mib, 2.5 * 16 + 100, "with 100 MiB for log and queues")
+        survivors = range(1, store.servers)
+        store.kill(*survivors)
+        store.start(*survivors)
+        self.assertEqual(store.get("k1"), catch_up.value_of(1, MIB // 8))
+
+    def test_a_store_beyond_the_frame_limit_is_transferred(self):
+        for protocol in PROGRESS:
+            with self.subTest(protocol):
+                self.catch_up_and_restart(protocol)
+                self.doCleanups()
+
+    def test_the_longest_values_commit_across_the_loss_of_a_server(self):
+        for protocol in PROGRESS:
+            with self.subTest(protocol):
+                store = self.cluster(protocol, **({"first_stands": True} if protocol == "raft" else {}))
+                store.start(*range(store.servers), store.gateway)
+                for key in range(10):
+                    if key == 2:
+                        store.kill(0)
+                    store.put(f"k{key}", catch_up.value_of(key, MIB))
+                self.assertEqual(store.get("k1"), catch_up.value_of(1, MIB))
+                self.doCleanups()
+
+    def test_a_state_beyond_max_state_is_reported(self):
+        store = self.cluster("raft", snapshot_entries=2)
+        self.set_limits(store, max_state=MIB)
+        store.start(0, 1, store.gateway)
+        for key in range(8):
+            store.put(f"k{key}", "v" * MIB)
+        store.start(2)
+        wait_until(lambda: "state_too_large" in (store.folder / "2.log").read_text(), "the event")
+
+
+if __name__ == "__main__":
+    unittest.main()
