@@ -69,8 +69,10 @@ void add_experiment_verbs(CLI::App& app, Command& command) {
       .add_option("--engine", command.engine,
                   "bfs (shortest counterexample), dfs (least memory), deepening (fewest faults) or random (walks)")
       ->check(CLI::IsMember({"bfs", "dfs", "deepening", "random"}));
-  explore.add_option("--walks", command.walks, "runs of the random engine (default: 1000)")
-      ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1'000'000'000'000}));
+  explore
+      .add_option("--walks", command.walks,
+                  "random walks beside the search (default: no limit; 0: off), or of --engine random (default: 1000)")
+      ->check(CLI::Range(std::uint64_t{0}, std::uint64_t{1'000'000'000'000}));
   explore
       .add_option(
           "--liveness", command.liveness,

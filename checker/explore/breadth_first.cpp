@@ -28,8 +28,8 @@ constexpr std::uint64_t kMostStates = 0xffffff00;  // numbers of states take 32 
 
 class BreadthFirst {
  public:
-  BreadthFirst(System& system, const Limits& limits, unsigned threads, PropertySet stop_at)
-      : limits_(limits), shared_(system, limits, stop_at), width_(system.width()) {
+  BreadthFirst(System& system, const Limits& limits, unsigned threads, PropertySet stop_at, const Rival& rival)
+      : limits_(limits), shared_(system, limits, stop_at, rival), width_(system.width()) {
     for (unsigned index = 0; index < std::max(threads, 1U); ++index) workers_.emplace_back(shared_);
   }
 
@@ -372,14 +372,15 @@ class BreadthFirst {
 
 }  // namespace
 
-SearchResult breadth_first(System& system, const Limits& limits, unsigned threads, PropertySet stop_at) {
-  if (limits.spill && DiskFolder(*limits.spill).has_search()) return disk_search(system, limits, stop_at, true);
+SearchResult breadth_first(System& system, const Limits& limits, unsigned threads, PropertySet stop_at,
+                           const Rival& rival) {
+  if (limits.spill && DiskFolder(*limits.spill).has_search()) return disk_search(system, limits, stop_at, true, rival);
   {
-    BreadthFirst in_memory(system, limits, threads, stop_at);
+    BreadthFirst in_memory(system, limits, threads, stop_at, rival);
     SearchResult found = in_memory.run();
     if (!in_memory.spilled()) return found;
   }
-  return disk_search(system, limits, stop_at, false);
+  return disk_search(system, limits, stop_at, false, rival);
 }
 
 }  // namespace parley::explore

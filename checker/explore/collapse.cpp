@@ -21,6 +21,8 @@ struct Collapse::Expansion {
   bool cut = false;
 
   bool run() {
+    cut = self.has_failed(rest());
+    if (cut) return true;
     const std::size_t before = out.size();
     bool alone = false;
     if (self.may_reorder(rest()) && !take_alone(alone)) return false;
@@ -289,6 +291,7 @@ Collapse::Collapse(Machine& machine, const CollapseOptions& options)
   }
   if (!options.alike.empty()) prepare_symmetry();
   if (options.partial_order) order_ = std::make_unique<PartialOrder>(*this);
+  prepare_invariants();
 }
 
 // Asked again, it has hardly anything to find out, and whoever rebuilds a run needs the answer whatever the time is.
@@ -304,12 +307,18 @@ void Collapse::initial(StateList& out) {
     std::vector<std::vector<std::uint32_t>> grown;
     std::vector<Beginning> beginnings;
     for (std::size_t at = 0; at < states.size(); ++at) {
+      if (has_failed(states[at][rest_at()])) {
+        grown.push_back(states[at]);
+        beginnings.push_back(beginnings_[at]);
+        continue;
+      }
       const std::uint32_t first = reaction(slot, states[at][slot], machine_.start_input(slot));
       for (std::uint32_t outcome = 0;; ++outcome) {
         const Reaction reaction = slots_[slot].reactions[first + outcome];
         std::vector<std::uint32_t>& next = grown.emplace_back(states[at]);
         next[slot] = reaction.local;
         release(reaction.effect, next.data());
+        if (slot + 1 < slots_.size()) judge_partial_start(next.data());
         for (std::uint32_t to = 0; minimizer_ != nullptr && to < slots_.size(); ++to)
           next[slots_.size() + to] = learn_trimmed(to, next[to], next[slots_.size() + to]);
         beginnings.emplace_back(beginnings_[at]).outcomes.push_back(outcome);
@@ -360,26 +369,6 @@ Ending Collapse::expand_recorded(const std::uint32_t* state, StateList& out, std
   Expansion<true, Collapse> expansion{*this, state, out, &records, keep_equal};
   expansion.run();
   return expansion.ending();
-}
-
-void Collapse::expand_fairly(const std::uint32_t* state, StateList& out, Fairness& fairness) {
-  records_.clear();
-  expand_recorded(state, out, records_, true);
-  const bool quiet = messages_to_take(state) <= losses(state);
-  for (const StepRecord& record : records_) {
-    const EventKind kind = machine_.inputs(record.slot)[record.input].kind;
-    const bool fair = kind == EventKind::kStart || kind == EventKind::kDeliver || kind == EventKind::kTimer;
-    fairness.taken.push_back(fair ? pair_key(record.slot, record.input) : Fairness::kNone);
-    fairness.hasty.push_back(kind == EventKind::kTimer && !quiet);
-  }
-  find_due(state, fairness.due);
-}
-
-std::uint32_t Collapse::messages_to_take(const std::uint32_t* state) const {
-  std::uint32_t messages = 0;
-  for (std::uint32_t slot = 0; slot < slots_.size(); ++slot)
-    if (slots_[slot].locals[state[slot]].up) messages += slots_[slot].inboxes[state[slots_.size() + slot]].messages;
-  return messages;
 }
 
 }  // namespace parley::explore

@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/explore/invariants/joint_invariants.hpp"
 #include "checker/explore/machine.hpp"
 #include "checker/explore/minimize.hpp"
 #include "checker/explore/partial_order.hpp"
@@ -47,13 +48,14 @@ class Collapse final : public System {
   Collapse(Machine& machine, const CollapseOptions& options);
 
   std::size_t width() const override { return 2 * slots_.size() + 1; }
-  std::span<const PropertyInfo> properties() const override { return machine_.properties(); }
+  // The machine's, then handlers_return.
+  std::span<const PropertyInfo> properties() const override { return properties_; }
   void initial(StateList& out) override;
   Ending expand(const std::uint32_t* state, StateList& out) override;
   bool try_expand(const std::uint32_t* state, StateList& out, Ending& ending) const override;
   void expand_fairly(const std::uint32_t* state, StateList& out, Fairness& fairness) override;
   std::uint32_t losses(const std::uint32_t* state) const override { return losses_left(state[rest_at()]); }
-  Judgement judge(const std::uint32_t* state) const override { return rest_[state[rest_at()]].judgement; }
+  Judgement judge(const std::uint32_t* state) const override;
   PropertySet unfulfilled(const std::uint32_t* state) const override;
   std::size_t table_bytes() const override;
 
@@ -68,6 +70,10 @@ class Collapse final : public System {
   // Whether what the last search found counts; if not, it must be made again, unless it was interrupted.
   bool finish_search() { return order_ == nullptr || order_->finish_search(); }
   bool reorders() const { return order_ != nullptr; }
+  // Whether states are left out in which an each_pair or all_processes invariant could be violated.
+  bool skips_states() const { return minimized() || (reorders() && options_.losses == 0); }
+  // Local values outside the protocol's bounds at which a process was stopped.
+  std::uint64_t out_of_bounds() const { return out_of_bounds_; }
   // Whether the answers known after an exhaustive search show that no run goes on for ever (termination.cpp). It takes
   // no graph of the states, so it is cheap; `false` says nothing.
   bool always_ends();
@@ -132,6 +138,7 @@ class Collapse final : public System {
     std::uint32_t knowledge = 0;
     std::uint32_t spent = 0;  // budgets, a byte each
     Judgement judgement;
+    PropertySet broken = {};  // by the steps so far (Effect::broken)
   };
 
   template <bool kLearn, class Self>
@@ -152,8 +159,10 @@ class Collapse final : public System {
     return spent(rest, kCrashes) + spent(rest, kRestarts) + spent(rest, kDuplications);
   }
 
+  // No step follows one whose handler did not return.
+  bool has_failed(std::uint32_t rest) const { return (rest_[rest].broken.bits & failure_.bits) != 0; }
   bool may_reorder(std::uint32_t rest) const {
-    return order_ != nullptr && options_.losses == 0 && !left(rest, kDuplications);
+    return order_ != nullptr && options_.losses == 0 && !left(rest, kDuplications) && !has_failed(rest);
   }
 
   // The first of the reactions, and the rest after an emission, known or not.
@@ -189,6 +198,8 @@ class Collapse final : public System {
   std::uint32_t learn_rest(const Rest& rest);
   std::uint32_t learn_observed(std::uint32_t rest, std::uint32_t effect, bool checked = false);
   std::uint32_t learn_spent(std::uint32_t rest, Budget budget);
+  void prepare_invariants();
+  void judge_partial_start(std::uint32_t* state);
   void add_steps(std::uint32_t slot, std::uint32_t local, std::uint32_t input, std::vector<OwnStep>& steps);
 
   // --- symmetry (collapse_symmetry.cpp) ---
@@ -232,6 +243,10 @@ class Collapse final : public System {
   std::uint32_t limits_[3];
   std::unique_ptr<Minimizer> minimizer_;
   std::unique_ptr<PartialOrder> order_;
+  std::unique_ptr<JointInvariants> joint_;  // null: none are checked
+  std::vector<PropertyInfo> properties_;
+  PropertySet failure_;
+  std::uint64_t out_of_bounds_ = 0;
   std::vector<Slot> slots_;
   Interner<std::uint32_t> rest_ids_;
   std::vector<Rest> rest_;

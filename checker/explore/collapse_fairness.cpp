@@ -7,6 +7,26 @@
 
 namespace parley::explore {
 
+void Collapse::expand_fairly(const std::uint32_t* state, StateList& out, Fairness& fairness) {
+  records_.clear();
+  expand_recorded(state, out, records_, true);
+  const bool quiet = messages_to_take(state) <= losses(state);
+  for (const StepRecord& record : records_) {
+    const EventKind kind = machine_.inputs(record.slot)[record.input].kind;
+    const bool fair = kind == EventKind::kStart || kind == EventKind::kDeliver || kind == EventKind::kTimer;
+    fairness.taken.push_back(fair ? pair_key(record.slot, record.input) : Fairness::kNone);
+    fairness.hasty.push_back(kind == EventKind::kTimer && !quiet);
+  }
+  find_due(state, fairness.due);
+}
+
+std::uint32_t Collapse::messages_to_take(const std::uint32_t* state) const {
+  std::uint32_t messages = 0;
+  for (std::uint32_t slot = 0; slot < slots_.size(); ++slot)
+    if (slots_[slot].locals[state[slot]].up) messages += slots_[slot].inboxes[state[slots_.size() + slot]].messages;
+  return messages;
+}
+
 void Collapse::find_due(const std::uint32_t* state, std::vector<Fairness::Due>& due) const {
   const auto before = static_cast<std::ptrdiff_t>(due.size());
   for (std::uint32_t slot = 0; slot < slots_.size(); ++slot) {

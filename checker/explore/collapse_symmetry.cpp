@@ -75,6 +75,13 @@ bool Collapse::make_least(Self& self, std::uint32_t* words, std::uint32_t& renam
     renaming = index;
   }
   std::memcpy(words, least.data(), bytes);
+  if (self.joint_ == nullptr || renaming == 0) return true;
+  // judge() reads all renamings of the local values, which are known once their colours are.
+  for (std::uint32_t slot = 0; slot < self.slots_.size(); ++slot) {
+    if (self.local_colours_[slot].find(words[slot]) != 0) continue;
+    if constexpr (!kLearn) return false;
+    if constexpr (kLearn) self.learn_local_colour(slot, words[slot]);
+  }
   return true;
 }
 
@@ -264,7 +271,12 @@ void Collapse::check_reactions(std::uint32_t slot, std::uint32_t local, std::uin
       found.emplace_back(representative(target, reaction.local), reaction.effect);
     std::sort(expected.begin(), expected.end());
     std::sort(found.begin(), found.end());
-    if (expected != found) asymmetric("a handler");
+    const auto is_inspected = [&](const auto& outcome) {
+      const Effect& effect = machine_.effects()[outcome.second];
+      return !effect.broken.empty() || effect.leaves_bounds;
+    };
+    const bool inspects = std::ranges::any_of(expected, is_inspected) || std::ranges::any_of(found, is_inspected);
+    if (expected != found) asymmetric(inspects ? "a handler, an invariant or within_bounds" : "a handler");
   }
 }
 

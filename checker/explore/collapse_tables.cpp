@@ -24,6 +24,7 @@ const Collapse::Local& Collapse::learn_local(std::uint32_t slot, std::uint32_t l
   Local entry;
   entry.known = true;
   entry.up = facts.up;
+  if (facts.out_of_bounds) ++out_of_bounds_;
   entry.pending = !facts.pending.empty();
   entry.down_or_blocked = facts.blocked || (!facts.up && facts.pending.empty());
   for (const std::uint32_t input : facts.pending) add_steps(slot, local, input, entry.steps);
@@ -125,16 +126,18 @@ std::uint32_t Collapse::learn_trimmed(std::uint32_t slot, std::uint32_t local, s
 }
 
 std::uint32_t Collapse::learn_rest(const Rest& rest) {
-  const std::uint32_t words[] = {rest.monitor, rest.knowledge, rest.spent};
+  const std::uint32_t words[] = {rest.monitor, rest.knowledge, rest.spent, rest.broken.bits};
   const auto place = rest_ids_.intern(words);
   if (!place.fresh) return place.id;
   rest_.push_back(rest);
   rest_.back().judgement = machine_.judge(rest.monitor);
+  rest_.back().judgement.broken.bits |= rest.broken.bits;
   return place.id;
 }
 
 std::uint32_t Collapse::without_faults(std::uint32_t rest) {
-  return rest_[rest].spent == 0 ? rest : learn_rest({rest_[rest].monitor, rest_[rest].knowledge, 0, {}});
+  if (rest_[rest].spent == 0) return rest;
+  return learn_rest({rest_[rest].monitor, rest_[rest].knowledge, 0, {}, rest_[rest].broken});
 }
 
 std::uint32_t Collapse::learn_observed(std::uint32_t rest, std::uint32_t effect, bool checked) {
@@ -143,6 +146,7 @@ std::uint32_t Collapse::learn_observed(std::uint32_t rest, std::uint32_t effect,
   Rest after = rest_[rest];
   if (!what.outputs.empty()) after.monitor = machine_.observe(after.monitor, what.outputs);
   if (!what.learned.empty()) after.knowledge = machine_.learn(after.knowledge, what.learned);
+  after.broken = after.broken | what.broken;
   const std::uint32_t id = learn_rest(after);
   observed_.insert(pair_key(rest, effect), id);
   if (group_.size() > 1 && !checked) check_observed(rest, effect, id);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -18,11 +19,84 @@
 
 namespace parley::explore {
 
+// Carries the inputs of a machine out in a World.
 template <Process P>
-class Reconstruction {
+class WorldRun {
+ public:
+  explicit WorldRun(ProtocolMachine<P>& machine) : machine_(machine), world_(machine.config(), machine.correct_set()) {
+    for (std::uint32_t slot = 0; slot < machine.slots(); ++slot) actual_.push_back(machine.unborn(slot));
+  }
+
+  const std::vector<world::Event<P>>& events() const { return events_; }
+  const world::World<P>& world() const { return world_; }
+  const std::vector<world::TraceStep>& steps() const { return steps_; }
+  std::vector<world::TraceStep> take_steps() { return std::move(steps_); }
+  const std::optional<world::FailedStep>& failure() const { return failure_; }  // follows the last step
+
+  // REQUIRES: the input is possible, and no handler has failed.
+  void carry_out_input(std::uint32_t slot, std::uint32_t input, std::uint32_t outcome) {
+    const Input what = machine_.inputs(slot)[input];
+    std::vector<Reaction> reactions;
+    machine_.react(slot, actual_[slot], input, reactions);
+    world::Event<P> event;
+    event.kind = what.kind;
+    event.process = machine_.identity(slot);
+    if (what.kind != EventKind::kCrash) event.choices = machine_.choices_of(slot, actual_[slot], input, outcome);
+    if (what.kind == EventKind::kDeliver) event.key = find_key(event.process, ProcessId{what.from}, what.content);
+    if (what.kind == EventKind::kInject) {
+      event.key.from = ProcessId{what.from};
+      event.message = machine_.payload(what.content);
+    }
+    if (what.kind == EventKind::kTimer) event.timer = machine_.timer(what.content);
+    record(std::move(event), machine_.failure_of(slot, actual_[slot], input, outcome));
+    actual_[slot] = reactions[outcome].local;
+  }
+
+ protected:
+  ProtocolMachine<P>& machine_;
+  world::World<P> world_;
+  std::vector<std::uint32_t> actual_;  // the world's local values, by slot
+  std::vector<world::TraceStep> steps_;
+
+ private:
+  // The first such message not delivered yet; when all are, it is a duplicate.
+  world::MessageKey find_key(ProcessId to, ProcessId from, std::uint32_t payload) const {
+    const auto& sent = world_.sent(from);
+    std::size_t found = sent.size();
+    for (std::size_t at = 0; at < sent.size(); ++at) {
+      if (!sent[at].addresses(from, to, machine_.config().n) || !equal(sent[at].message, machine_.payload(payload)))
+        continue;
+      if (!sent[at].delivered.contains(to)) return {from, static_cast<std::uint32_t>(at)};
+      if (found == sent.size()) found = at;
+    }
+    check(found < sent.size(), "a delivered message was never sent");
+    return {from, static_cast<std::uint32_t>(found)};
+  }
+
+  // A step that fails is described but not carried out.
+  void record(world::Event<P> event, const FailedReaction* failed) {
+    const auto first = static_cast<std::uint32_t>(world_.sent(event.process).size());
+    world::Event<P> described = event;
+    if (event.kind == EventKind::kDeliver) described.message = world_.sent(event.key.from)[event.key.sequence].message;
+    if (failed != nullptr) {
+      failure_ =
+          world::describe_failure<P>(steps_.size(), described, world_.local(event.process), failed->failure.text);
+      return;
+    }
+    const Effects<P>& effects = world_.apply(event);
+    steps_.push_back(world::describe_step<P>(steps_.size(), described, world_.local(event.process), effects, first));
+    events_.push_back(std::move(event));
+  }
+
+  std::vector<world::Event<P>> events_;
+  std::optional<world::FailedStep> failure_;
+};
+
+template <Process P>
+class Reconstruction : public WorldRun<P> {
  public:
   Reconstruction(ProtocolMachine<P>& machine, Collapse& system)
-      : machine_(machine), system_(system), world_(machine.config(), machine.correct_set()), current_(system.width()) {}
+      : WorldRun<P>(machine), system_(system), current_(system.width()) {}
 
   // REQUIRES: `path` is one of `system`.
   void follow(const Path& path) {
@@ -63,17 +137,17 @@ class Reconstruction {
     return stem;
   }
 
-  const std::vector<world::Event<P>>& events() const { return events_; }
-  const world::World<P>& world() const { return world_; }
   const std::uint32_t* state() const { return current_[0]; }  // of the search
-  const std::vector<world::TraceStep>& steps() const { return steps_; }
-  std::vector<world::TraceStep> take_steps() { return std::move(steps_); }
 
  private:
   using Local = typename ProtocolMachine<P>::Local;
+  using WorldRun<P>::actual_;
+  using WorldRun<P>::carry_out_input;
+  using WorldRun<P>::machine_;
+  using WorldRun<P>::steps_;
+  using WorldRun<P>::world_;
 
   void start_all(std::uint32_t initial) {
-    for (std::uint32_t slot = 0; slot < machine_.slots(); ++slot) actual_.push_back(machine_.unborn(slot));
     const Collapse::Beginning beginning = system_.beginnings()[initial];
     for (std::uint32_t slot = 0; slot < beginning.outcomes.size(); ++slot)
       carry_out_input(slot, machine_.start_input(slot), beginning.outcomes[slot]);
@@ -102,47 +176,6 @@ class Reconstruction {
     return machine_.slot_of(renaming[machine_.identity(slot).value]);
   }
 
-  void carry_out_input(std::uint32_t slot, std::uint32_t input, std::uint32_t outcome) {
-    const Input what = machine_.inputs(slot)[input];
-    world::Event<P> event;
-    event.kind = what.kind;
-    event.process = machine_.identity(slot);
-    if (what.kind != EventKind::kCrash) event.choices = machine_.choices_of(slot, actual_[slot], input, outcome);
-    if (what.kind == EventKind::kDeliver) event.key = find_key(event.process, ProcessId{what.from}, what.content);
-    if (what.kind == EventKind::kInject) {
-      event.key.from = ProcessId{what.from};
-      event.message = machine_.payload(what.content);
-    }
-    if (what.kind == EventKind::kTimer) event.timer = machine_.timer(what.content);
-    record(std::move(event));
-    std::vector<Reaction> reactions;
-    machine_.react(slot, actual_[slot], input, reactions);
-    actual_[slot] = reactions[outcome].local;
-  }
-
-  // The first such message not delivered yet; when all are, it is a duplicate.
-  world::MessageKey find_key(ProcessId to, ProcessId from, std::uint32_t payload) const {
-    const auto& sent = world_.sent(from);
-    std::size_t found = sent.size();
-    for (std::size_t at = 0; at < sent.size(); ++at) {
-      if (!sent[at].addresses(from, to, machine_.config().n) || !equal(sent[at].message, machine_.payload(payload)))
-        continue;
-      if (!sent[at].delivered.contains(to)) return {from, static_cast<std::uint32_t>(at)};
-      if (found == sent.size()) found = at;
-    }
-    check(found < sent.size(), "a delivered message was never sent");
-    return {from, static_cast<std::uint32_t>(found)};
-  }
-
-  void record(world::Event<P> event) {
-    const auto first = static_cast<std::uint32_t>(world_.sent(event.process).size());
-    const Effects<P>& effects = world_.apply(event);
-    world::Event<P> described = event;
-    if (event.kind == EventKind::kDeliver) described.message = world_.sent(event.key.from)[event.key.sequence].message;
-    steps_.push_back(world::describe_step<P>(steps_.size(), described, world_.local(event.process), effects, first));
-    events_.push_back(std::move(event));
-  }
-
   // The world is where the handlers led, and the search has what stands for it.
   bool agrees(const std::uint32_t* state) {
     for (std::uint32_t slot = 0; slot < machine_.slots(); ++slot) {
@@ -161,14 +194,9 @@ class Reconstruction {
     return true;
   }
 
-  ProtocolMachine<P>& machine_;
   Collapse& system_;
-  world::World<P> world_;
-  StateList current_;                  // one state, of the search
-  std::vector<std::uint32_t> actual_;  // the world's local values, by slot
-  std::uint32_t renaming_ = 0;         // from the world's state to that of the search
-  std::vector<world::Event<P>> events_;
-  std::vector<world::TraceStep> steps_;
+  StateList current_;           // one state, of the search
+  std::uint32_t renaming_ = 0;  // from the world's state to that of the search
 };
 
 // `violation` names the violated property, empty for the witness of a `sometimes`.

@@ -21,11 +21,11 @@ struct Frame {
 
 class DepthFirst {
  public:
-  DepthFirst(System& system, const Limits& limits, PropertySet stop_at)
+  DepthFirst(System& system, const Limits& limits, PropertySet stop_at, const Rival& rival)
       : system_(system),
         limits_(limits),
         judge_(system, stop_at),
-        watch_(limits),
+        watch_(limits, rival),
         pending_(system.width()),
         current_(system.width()) {}
 
@@ -148,8 +148,8 @@ class DepthFirst {
 
 }  // namespace
 
-SearchResult depth_first(System& system, const Limits& limits, PropertySet stop_at) {
-  return DepthFirst(system, limits, stop_at).run();
+SearchResult depth_first(System& system, const Limits& limits, PropertySet stop_at, const Rival& rival) {
+  return DepthFirst(system, limits, stop_at, rival).run();
 }
 
 }  // namespace parley::explore

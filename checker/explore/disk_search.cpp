@@ -52,12 +52,12 @@ class MergedRuns {
 
 class DiskSearch {
  public:
-  DiskSearch(System& system, const Limits& limits, PropertySet stop_at)
+  DiskSearch(System& system, const Limits& limits, PropertySet stop_at, const Rival& rival)
       : system_(system),
         limits_(limits),
         folder_(*limits.spill),
         judge_(system, stop_at),
-        watch_(limits),
+        watch_(limits, rival),
         journal_(system.width()),
         successors_(system.width()) {}
 
@@ -352,8 +352,8 @@ DiskFolder::Contents DiskFolder::load() const {
   return contents;
 }
 
-SearchResult disk_search(System& system, const Limits& limits, PropertySet stop_at, bool fresh) {
-  return DiskSearch(system, limits, stop_at).run(fresh);
+SearchResult disk_search(System& system, const Limits& limits, PropertySet stop_at, bool fresh, const Rival& rival) {
+  return DiskSearch(system, limits, stop_at, rival).run(fresh);
 }
 
 }  // namespace parley::explore

@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-#include "checker/explore/search.hpp"
+#include "checker/explore/findings.hpp"
 #include "checker/explore/seen_set.hpp"
 
 namespace parley::explore {
@@ -64,6 +64,7 @@ class DiskFolder {
 
 // Goes on with the search that stands in the folder of limits.spill. `fresh`: the system has not seen any of it.
 // REQUIRES: the folder has a search.
-SearchResult disk_search(System& system, const Limits& limits, PropertySet stop_at, bool fresh);
+SearchResult disk_search(System& system, const Limits& limits, PropertySet stop_at, bool fresh,
+                         const Rival& rival = {});
 
 }  // namespace parley::explore

@@ -1,23 +1,43 @@
 #include "checker/explore/explore.hpp"
 
+#include "checker/explore/deep/race.hpp"
+#include "checker/explore/findings.hpp"
 #include "checker/explore/protocol_walk.hpp"
+#include "net/world/invariant_watch.hpp"
 
 namespace parley::explore {
 namespace {
 
 using explore_detail::collapse_options;
 
+// Whether the search was ended by its rival. All ranks agree on it, though only the first has a rival.
+bool is_overtaken(const Collapse& system, const SearchResult& found, PropertySet stop_at) {
+  const std::span<const PropertyInfo> properties = system.properties();
+  for (std::size_t index = 0; index < properties.size(); ++index)
+    if (found.paths[index] && stop_at.contains(index) && properties[index].kind != PropertyKind::kSometimes)
+      return false;
+  return found.outcome == Outcome::kViolation;
+}
+
+SearchResult search_once(Collapse& system, const ExploreOptions& options, Race& race) {
+  const bool is_first_rank = options.limits.peers == nullptr || options.limits.peers->rank() == 0;
+  if (options.engine == Engine::kRandom || options.race.max_walks == 0 || !is_first_rank)
+    return search(system, options.engine, options.limits, options.threads, options.stop_at, options.walks);
+  return search_beside([&race](const Progress& so_far) { return race.keep_up(so_far); }, system, options.engine,
+                       options.limits, options.threads, options.stop_at);
+}
+
 // Searches until no step was left out on grounds that turned out wrong; a search that ran into a limit is not repeated,
 // and its runs are worth nothing then, nor are they when there was no time to look at the grounds.
-SearchResult search_reduced(Collapse& system, const ExploreOptions& options, std::uint32_t& searches) {
+SearchResult search_reduced(Collapse& system, const ExploreOptions& options, Race& race, std::uint32_t& searches) {
   double seconds = 0;
   for (;; ++searches) {
-    SearchResult found =
-        search(system, options.engine, options.limits, options.threads, options.stop_at, options.walks);
+    SearchResult found = search_once(system, options, race);
     found.seconds += seconds;
     seconds = found.seconds;
     if (system.finish_search()) return found;
-    if (found.outcome == Outcome::kExhausted || found.outcome == Outcome::kViolation) {
+    const bool is_finished = found.outcome == Outcome::kExhausted || found.outcome == Outcome::kViolation;
+    if (is_finished && !is_overtaken(system, found, options.stop_at)) {
       if (!options.limits.interrupted()) continue;
       found.outcome = Outcome::kStopped;
     }
@@ -26,13 +46,78 @@ SearchResult search_reduced(Collapse& system, const ExploreOptions& options, std
   }
 }
 
-void keep_run(Exploration<Erased>& exploration, std::size_t index, Reconstruction<Erased>& run,
-              const ProcessSet& byzantine) {
+// Whether the reference interpreter sees the run violate that invariant. One that does not return is violated.
+bool violates_invariant(const WorldRun<Erased>& run, std::size_t index) {
+  world::World<Erased> world(run.world().config(), run.world().correct());
+  world::InvariantWatch<Erased> watch(world.config(), PropertySet::of(index));
+  for (const world::Event<Erased>& event : run.events()) {
+    Choices choices(event.choices);
+    if (contain_protocol([&] { watch.apply(world, event, choices); })) return true;
+  }
+  return !watch.broken().empty();
+}
+
+void keep_run(Exploration<Erased>& exploration, std::size_t index, WorldRun<Erased>& run, const ProcessSet& byzantine) {
+  if (run.world().config().table().facts.invariants().contains(index) && !violates_invariant(run, index)) {
+    // Only a renaming of the last state violates it.
+    check(exploration.result.renamings > 1, "the explorer and the world disagree on an invariant");
+    throw Asymmetry("an invariant treats processes differently that were taken to be alike");
+  }
   PropertyReport& report = exploration.result.properties[index];
   const bool violation = report.property.kind != PropertyKind::kSometimes;
   report.trace = trace_of<Erased>(violation ? report.property.name : std::string_view{}, run.take_steps(), byzantine,
                                   run.world().config().table().facts.name);
+  report.trace->failure = run.failure();
   exploration.events[index] = run.events();
+}
+
+// `machine` is that of the race. A counterexample of the exhaustive search is shorter, and stays.
+void keep_walk(Exploration<Erased>& exploration, const Run& walk, ProtocolMachine<Erased>& machine) {
+  for (std::size_t index = 0; index < exploration.result.properties.size(); ++index) {
+    if (!walk.violated.contains(index) || exploration.result.properties[index].trace) continue;
+    WorldRun<Erased> run(machine);
+    for (const Move& move : walk.moves) run.carry_out_input(move.slot, move.input, move.outcome);
+    keep_run(exploration, index, run, machine.byzantine());
+    exploration.result.properties[index].verdict = Verdict::kViolated;
+    exploration.result.outcome = Outcome::kViolation;
+  }
+}
+
+// Withdraws the verdicts that rest on states which the search left out.
+void note_gaps(const Machine& machine, const Collapse& system, PropertySet unselected, ExploreResult& result) {
+  result.out_of_bounds = system.out_of_bounds();
+  for (std::size_t index = 0; index < result.properties.size(); ++index) {
+    PropertyReport& report = result.properties[index];
+    if (report.trace) continue;
+    if (report.property.kind != PropertyKind::kAlways && result.out_of_bounds > 0) report.verdict = Verdict::kUnknown;
+    if (unselected.contains(index)) result.unchecked.push_back({report.property, {}});
+    if (report.verdict != Verdict::kHolds || !machine.invariants().joint().contains(index) || !system.skips_states())
+      continue;
+    result.unchecked.push_back({report.property, system.minimized()
+                                                     ? "--reduction merges the local states that it compares"
+                                                     : "--partial-order skips states in which it could be violated"});
+  }
+}
+
+// Removes the reports that are not to be read as verdicts.
+void drop_unreported(Exploration<Erased>& exploration) {
+  ExploreResult& result = exploration.result;
+  const auto is_shown = [&](const UncheckedInvariant& unchecked) {  // by a search with fewer faults
+    return std::ranges::any_of(result.properties, [&](const PropertyReport& report) {
+      return report.property.name == unchecked.property.name && report.trace;
+    });
+  };
+  std::erase_if(result.unchecked, is_shown);
+  for (std::size_t index = result.properties.size(); index-- > 0;) {
+    const PropertyReport& report = result.properties[index];
+    const auto is_it = [&](const UncheckedInvariant& one) { return one.property.name == report.property.name; };
+    const bool is_implicit = report.property.formula == kHandlersReturn.formula;
+    if (report.trace || (!is_implicit && std::ranges::none_of(result.unchecked, is_it))) continue;
+    const auto at = static_cast<std::ptrdiff_t>(index);
+    result.properties.erase(result.properties.begin() + at);
+    std::move(exploration.events.begin() + at + 1, exploration.events.end(), exploration.events.begin() + at);
+    exploration.events.back().reset();
+  }
 }
 
 // In a system without reductions: a cycle of reduced states need not be one of states.
@@ -78,7 +163,9 @@ Exploration<Erased> run_once(const ErasedConfig& config, const ExploreOptions& o
   Collapse system(machine, collapse);
   Exploration<Erased> exploration;
   std::uint32_t searches = 1;
-  const SearchResult found = search_reduced(system, options, searches);
+  std::optional<ProtocolMachine<Erased>> walked;
+  Race race([&]() -> Machine& { return walked.emplace(config, options); }, machine, options);
+  const SearchResult found = search_reduced(system, options, race, searches);
   exploration.result = summarize(system.properties(), found);
   exploration.result.searches = searches;
   exploration.result.renamings = std::max<std::uint64_t>(system.group().size(), 1);
@@ -91,7 +178,10 @@ Exploration<Erased> run_once(const ErasedConfig& config, const ExploreOptions& o
     reconstruction.follow(*found.paths[index]);
     keep_run(exploration, index, reconstruction, options.byzantine);
   }
+  if (const std::optional<Run> walk = race.counterexample()) keep_walk(exploration, *walk, *walked);
+  exploration.result.race = race.report();
   judge_endless_runs(machine, system, options, exploration);
+  note_gaps(machine, system, {config.table().facts.invariants().bits & ~options.invariants.bits}, exploration.result);
   return exploration;
 }
 
@@ -149,7 +239,12 @@ Exploration<Erased> deepen(const ErasedConfig& config, ExploreOptions options) {
 }  // namespace
 
 Exploration<Erased> explore_erased(const ErasedConfig& config, const ExploreOptions& options) {
-  return options.engine == Engine::kDeepening ? deepen(config, options) : run_with_symmetry(config, options);
+  ExploreOptions stopping = options;  // at a handler that does not return, too
+  if (const std::size_t count = config.table().facts.properties.size(); count < 32) stopping.stop_at.insert(count);
+  Exploration<Erased> found =
+      options.engine == Engine::kDeepening ? deepen(config, stopping) : run_with_symmetry(config, stopping);
+  drop_unreported(found);
+  return found;
 }
 
 std::unique_ptr<Walk> walk_erased(const ErasedConfig& config, const ExploreOptions& options) {

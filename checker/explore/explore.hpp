@@ -21,7 +21,7 @@ namespace parley::explore {
 template <Process P>
 struct Exploration {
   ExploreResult result;
-  // By property: the events that violate or witness it, to be carried out in a World of the same correct processes.
+  // As result.properties: the events that violate or witness each, for a World of the same correct processes.
   std::array<std::optional<std::vector<world::Event<P>>>, 32> events;
 };
 

@@ -3,6 +3,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <optional>
 
 #include "checker/explore/search.hpp"
@@ -36,10 +37,15 @@ class Judge {
   PropertySet last_;  // the properties whose finding is a violation that ends the search
 };
 
+// Another search that is given time whenever the limits are checked, on that thread. Returns whether it has found a
+// violation, which ends this search with Outcome::kViolation and without a path.
+using Rival = std::function<bool(const Progress&)>;
+
 // Holds the clock, the stop flag and the progress callback.
 class Watch {
  public:
-  explicit Watch(const Limits& limits) : limits_(&limits), start_(std::chrono::steady_clock::now()), last_(start_) {}
+  explicit Watch(const Limits& limits, Rival rival = {})
+      : limits_(&limits), rival_(std::move(rival)), start_(std::chrono::steady_clock::now()), last_(start_) {}
 
   // Counts time that was spent before a checkpoint.
   void add_seconds(double before) {
@@ -60,6 +66,7 @@ class Watch {
 
  private:
   const Limits* limits_;
+  Rival rival_;
   std::chrono::steady_clock::time_point start_;
   std::chrono::steady_clock::time_point last_;
   std::chrono::steady_clock::time_point paced_ = start_;  // when it was last due
@@ -67,10 +74,15 @@ class Watch {
   std::uint32_t passed_ = 0;                              // of them
 };
 
-SearchResult breadth_first(System& system, const Limits& limits, unsigned threads, PropertySet stop_at);
+// As search(). REQUIRES: an exhaustive engine.
+SearchResult search_beside(const Rival& rival, System& system, Engine engine, const Limits& limits, unsigned threads,
+                           PropertySet stop_at);
+
+SearchResult breadth_first(System& system, const Limits& limits, unsigned threads, PropertySet stop_at,
+                           const Rival& rival = {});
 // REQUIRES: limits.peers.
-SearchResult shared_search(System& system, const Limits& limits, PropertySet stop_at);
-SearchResult depth_first(System& system, const Limits& limits, PropertySet stop_at);
+SearchResult shared_search(System& system, const Limits& limits, PropertySet stop_at, const Rival& rival = {});
+SearchResult depth_first(System& system, const Limits& limits, PropertySet stop_at, const Rival& rival = {});
 SearchResult random_walks(System& system, const Limits& limits, const Walks& walks, PropertySet stop_at);
 
 }  // namespace parley::explore

@@ -81,8 +81,8 @@ struct Shared {
   alignas(kLine) std::atomic<std::size_t> next{0};     // the first state of the level that nobody has taken
   alignas(kLine) std::atomic<std::uint64_t> taken{0};  // places of the seen-set: in use, or promised to a worker
 
-  Shared(System& of, const Limits& limits, PropertySet stop_at)
-      : system(of), judge(of, stop_at), watch(limits), pool(of.width()) {
+  Shared(System& of, const Limits& limits, PropertySet stop_at, const Rival& rival = {})
+      : system(of), judge(of, stop_at), watch(limits, rival), pool(of.width()) {
     if (limits.checkpoint || limits.spill) journal.emplace(of.width());
   }
 

@@ -100,7 +100,7 @@ bool Minimizer::answer(std::uint32_t slot, std::uint32_t local) {
     for (std::size_t index = first; index < answers.reactions.size(); ++index) {
       answers.reactions[index].last = index + 1 == answers.reactions.size();
       const Effect effect = machine_.effects()[answers.reactions[index].effect];
-      if (!effect.learned.empty()) return false;
+      if (!effect.learned.empty() || machine_.has_failed()) return false;
       for (const Effect::Sent& sent : effect.sent) add_input(sent.slot, sent.input);
     }
   }

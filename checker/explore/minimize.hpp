@@ -19,7 +19,8 @@ namespace parley::explore {
 class Minimizer {
  public:
   // `reactions` bounds the handler runs. Leaves the minimizer empty when there are more, when the adversary learns by
-  // what is sent, so that inputs cannot be known beforehand, or when `interrupted`, asked now and then, says so.
+  // what is sent, so that inputs cannot be known beforehand, when a handler does not return, or when `interrupted`,
+  // asked now and then, says so.
   Minimizer(Machine& machine, std::size_t reactions, const std::function<bool()>& interrupted);
 
   bool empty() const { return classes_.empty(); }

@@ -14,6 +14,13 @@
 
 namespace parley::explore {
 
+// Of the random walks that race beside an exhaustive search of a protocol (deep/race.hpp).
+struct RaceOptions {
+  std::uint64_t max_walks = 0;  // 0: no race
+  // Work (Machine::work) that the exhaustive search does alone, so that small instances keep shortest counterexamples.
+  std::uint64_t head_start = 250'000'000;
+};
+
 struct ExploreOptions {
   ProcessSet byzantine;                     // may send any message of the alphabet to anybody at any time
   std::vector<std::uint64_t> values{0, 1};  // in play: the integers of the adversary's messages
@@ -52,10 +59,12 @@ struct ExploreOptions {
   Synchrony synchrony = Synchrony::kNever;  // of those runs
 
   Engine engine = Engine::kBreadthFirst;
-  Walks walks;  // of the random engine
+  Walks walks;  // of the random engine; the race takes its seed
+  RaceOptions race;
   unsigned threads = 1;
   PropertySet stop_at = kAnyProperty;  // end at the first violation of one of these
   Limits limits;
+  PropertySet invariants = kAnyProperty;  // of the protocol's invariants, those that are checked
 };
 
 struct PropertyReport {
@@ -76,9 +85,23 @@ struct LivenessReport {
   double seconds = 0;
 };
 
+// An invariant that a search could not decide although it was exhausted, or was not asked to.
+struct UncheckedInvariant {
+  PropertyInfo property;
+  std::string reason;  // empty: it is not among ExploreOptions::invariants
+};
+
+struct RaceReport {
+  std::uint64_t walks = 0;
+  std::uint64_t steps = 0;
+  std::size_t found_steps = 0;  // of the walk that violated a property, before it was shortened; 0: none did
+};
+
 struct ExploreResult {
   Outcome outcome = Outcome::kExhausted;
+  // The problem's by their numbers, the invariants that are not in `unchecked`, and handlers_return if it is violated.
   std::vector<PropertyReport> properties;
+  std::vector<UncheckedInvariant> unchecked;
 
   std::uint64_t states = 0;
   std::uint64_t transitions = 0;
@@ -104,6 +127,8 @@ struct ExploreResult {
   std::uint64_t resumed_at = 0;    // states when the search was taken up from a checkpoint; 0: it was not
   std::string checkpoint_failure;  // why the last checkpoint, or a file of a search on the disk, could not be written
   bool on_disk = false;            // memory ended, and the search went on in files
+  std::uint64_t out_of_bounds = 0;  // local values at which the protocol's within_bounds stopped a process
+  RaceReport race;
 };
 
 // What a search says of each property, given that it `exhausted` the states or not.

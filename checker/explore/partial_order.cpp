@@ -170,13 +170,14 @@ bool PartialOrder::same_effects(std::uint32_t index, const std::uint32_t (&early
       append_to(sums[order].sent, effects[id].sent);
       append_to(sums[order].outputs, effects[id].outputs);
       append_to(sums[order].learned, effects[id].learned);
+      sums[order].broken = sums[order].broken | effects[id].broken;
       emissions[order] += effects.is_global(id) ? 1 : 0;
     }
     std::sort(sums[order].sent.begin(), sums[order].sent.end());
   }
   if (sums[0].sent != sums[1].sent || sums[0].outputs != sums[1].outputs || sums[0].learned != sums[1].learned)
     return false;
-  if (emissions[0] > 1 || emissions[1] > 1) return false;
+  if (sums[0].broken != sums[1].broken || emissions[0] > 1 || emissions[1] > 1) return false;
   for (const std::uint32_t id : early_first)
     if (effects.is_global(id)) may_be_late(id, index);
   return true;

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <optional>
+#include <memory>
 #include <span>
 #include <utility>
 #include <variant>
@@ -15,6 +15,7 @@
 #include "checker/explore/options.hpp"
 #include "net/world/step.hpp"
 #include "protocols/core/alphabet.hpp"
+#include "protocols/core/erased.hpp"
 #include "support/error.hpp"
 
 namespace parley::explore {
@@ -46,7 +47,8 @@ class ProtocolMachine final : public Machine {
     inputs_.resize(identities_.size());
     locals_.resize(identities_.size());
     local_ids_.resize(identities_.size());
-    injections_.resize(identities_.size());
+    invariants_ = {address_of(config), invariants_of<P>(config), facts_of<P>(config).first_invariant,
+                   options.invariants};
     knowledge_.intern({});
   }
 
@@ -63,7 +65,13 @@ class ProtocolMachine final : public Machine {
     return static_cast<std::uint32_t>(locals_[slot].size());
   }
 
+  LocalView view(std::uint32_t slot, std::uint32_t id) const override {
+    const world::LocalState<P>& at = locals_[slot][id].at;
+    return {at.up ? address_of(at.state) : nullptr, address_of(at.durable)};
+  }
+
   LocalFacts facts(std::uint32_t slot, std::uint32_t id) override {
+    if (is_out_of_bounds(slot, id)) return {false, true, {}, {}, true};
     const Local& local = locals_[slot][id];
     LocalFacts facts;
     facts.up = local.at.up;
@@ -87,38 +95,31 @@ class ProtocolMachine final : public Machine {
     Choices choices;
     const std::size_t before = out.size();
     do {
-      if (out.size() - before == kMostOutcomes) refuse_outcomes(slot);
+      const auto outcome = static_cast<std::uint32_t>(out.size() - before);
+      if (outcome == kMostOutcomes) refuse_outcomes(slot);
       Local next = locals_[slot][id];
       effect_.clear();
       if (what.kind == EventKind::kCrash) {
         world::Stepper<P>::crash(next.at);
         next.armed.clear();
       } else {
-        release(slot, next, step(slot, next, what, choices));
+        const Effects<P>* effects = nullptr;
+        const auto handler = [&] { effects = &step(slot, next, what, choices); };
+        if (const Failure* failure = run_handler({slot, id, input}, outcome, choices, handler))
+          return out.push_back({id, fail(*failure, next), true});
+        release(slot, next, *effects);
       }
       const std::uint32_t after = intern_local(slot, std::move(next));
+      inspect({slot, id, input}, after, effect_);
       out.push_back({after, effects_.intern(effect_), true});
     } while (choices.next_combination());
   }
 
-  const std::vector<std::uint32_t>& injections(std::uint32_t slot, std::uint32_t knowledge) override {
-    // Those that are asked for alone: an adversary learns in thousands of ways, and a search must end when it is told
-    // to.
-    auto& lists = injections_[slot];
-    if (lists.size() <= knowledge) lists.resize(knowledge + 1);
-    if (!lists[0]) lists[0] = make_injections(slot, 0);
-    if (!lists[knowledge]) lists[knowledge] = make_injections(slot, knowledge);
-    return *lists[knowledge];
+  std::size_t kind_of([[maybe_unused]] std::uint32_t id) const override {
+    if constexpr (requires(const Message& message) { std::size_t{message.index()}; }) return payloads_[id].index();
+    return 0;
   }
-
-  std::uint32_t learn(std::uint32_t knowledge, std::span<const std::uint32_t> learned) override {
-    const std::span<const std::uint32_t> known = knowledge_[knowledge];
-    std::vector<std::uint32_t> all(known.begin(), known.end());
-    all.insert(all.end(), learned.begin(), learned.end());
-    std::sort(all.begin(), all.end());
-    all.erase(std::unique(all.begin(), all.end()), all.end());
-    return knowledge_.intern(all).id;
-  }
+  const ProcessSet& byzantine() const override { return options_.byzantine; }
 
   std::uint32_t first_monitor() override { return intern_monitor(problem_); }
   std::uint32_t observe(std::uint32_t monitor, std::span<const std::uint32_t> outputs) override {
@@ -190,7 +191,7 @@ class ProtocolMachine final : public Machine {
   std::uint32_t slot_of(ProcessId id) const override { return slot_of_[id.value]; }
 
   std::size_t bytes() const override {
-    std::size_t sum = payload_ids_.bytes() + monitor_ids_.bytes() + knowledge_.bytes();
+    std::size_t sum = payload_ids_.bytes() + monitor_ids_.bytes() + knowledge_.bytes() + shared_bytes();
     for (std::size_t slot = 0; slot < locals_.size(); ++slot)
       sum += inputs_[slot].bytes() + local_ids_[slot].bytes() * 2 + locals_[slot].capacity() * sizeof(Local);
     if constexpr (ErasedProcess<P>) {
@@ -206,7 +207,6 @@ class ProtocolMachine final : public Machine {
   const Timer& timer(std::uint32_t id) const { return timers_[id]; }
   const Local& local(std::uint32_t slot, std::uint32_t id) const { return locals_[slot][id]; }
   const Problem& monitor(std::uint32_t id) const { return monitors_[id]; }
-  std::size_t alphabet_size() const { return alphabet_size_; }
 
   // Those that follow the protocol.
   ProcessSet correct_set() const {
@@ -218,6 +218,7 @@ class ProtocolMachine final : public Machine {
   // The choices of the `outcome`-th reaction.
   std::vector<std::uint64_t> choices_of(std::uint32_t slot, std::uint32_t id, std::uint32_t input,
                                         std::uint32_t outcome) {
+    if (const FailedReaction* failed = failure_of(slot, id, input, outcome)) return failed->choices;
     Choices choices;
     do {
       Local next = locals_[slot][id];
@@ -244,6 +245,28 @@ class ProtocolMachine final : public Machine {
 
   static ProcessId target(const Renaming& renaming, ProcessId id) {
     return id.value < renaming.size() ? renaming[id.value] : id;
+  }
+
+  template <class T>
+  static const void* address_of(const T& value) {
+    if constexpr (std::is_same_v<T, ErasedConfig>) return value.value.get();
+    if constexpr (walk_detail::IsErased<T>) return value.data();
+    return &value;
+  }
+
+  bool within_bounds([[maybe_unused]] std::uint32_t slot, [[maybe_unused]] std::uint32_t id) const override {
+    if constexpr (requires(const typename P::State& state) { P::within_bounds(*config_, state); })
+      return P::within_bounds(*config_, locals_[slot][id].at.state);
+    return true;
+  }
+
+  // Gives up what a failed handler worked on, and returns the effect of its step.
+  std::uint32_t fail(const Failure& failure, Local& local) {
+    auto touched = std::make_unique<std::pair<Local, world::Stepper<P>>>(std::move(local), std::move(stepper_));
+    discard(touched, failure);
+    stepper_ = world::Stepper<P>(*config_);
+    effect_.broken = failure_property();
+    return effects_.intern(effect_);
   }
 
   const Effects<P>& step(std::uint32_t slot, Local& local, const Input& what, Choices& choices) {
@@ -301,9 +324,7 @@ class ProtocolMachine final : public Machine {
         {receiver, inputs_[receiver].intern({EventKind::kDeliver, identities_[slot].value, payload})});
   }
 
-  std::vector<std::uint32_t> make_injections(std::uint32_t slot, std::uint32_t knowledge) {
-    std::vector<std::uint32_t> result;
-    if (options_.byzantine.empty()) return result;
+  std::vector<std::uint32_t> make_alphabet(std::uint32_t knowledge) override {
     std::vector<KnownStatement> known;
     for (const std::uint32_t id : knowledge_[knowledge]) known.push_back(statements_[id].known);
     Domain domain;
@@ -312,18 +333,9 @@ class ProtocolMachine final : public Machine {
     domain.signers = options_.byzantine;
     domain.known = known;
     domain.max_sequence = options_.max_sequence;
-    const std::vector<Message> alphabet = alphabet_of<P>(*config_, domain);
-    if (knowledge == 0) alphabet_size_ = alphabet.size();
-    std::vector<std::uint32_t> before = injections_[slot][0].value_or(result);
-    std::sort(before.begin(), before.end());
-    for (const Message& message : alphabet) {
-      const std::uint32_t payload = intern_payload(message);
-      options_.byzantine.for_each([&](ProcessId from) {
-        const std::uint32_t input = inputs_[slot].intern({EventKind::kInject, from.value, payload});
-        if (!std::binary_search(before.begin(), before.end(), input)) result.push_back(input);
-      });
-    }
-    return result;
+    std::vector<std::uint32_t> payloads;
+    for (const Message& message : alphabet_of<P>(*config_, domain)) payloads.push_back(intern_payload(message));
+    return payloads;
   }
 
   template <class T>
@@ -336,6 +348,7 @@ class ProtocolMachine final : public Machine {
   template <class T, class Value>
   std::uint32_t keep(Interner<std::byte>& ids, std::vector<T>& values, Value&& value) {
     const auto place = ids.intern(bytes_of(value, scratch_));
+    count_encoding(scratch_.size());
     if (place.fresh) values.push_back(std::forward<Value>(value));
     return place.id;
   }
@@ -371,9 +384,6 @@ class ProtocolMachine final : public Machine {
   std::vector<Problem> monitors_;
   std::vector<std::pair<ProcessId, Output>> outputs_;
   std::vector<Statement> statements_;
-  Interner<std::uint32_t> knowledge_;                                               // sorted numbers of statements
-  std::vector<std::vector<std::optional<std::vector<std::uint32_t>>>> injections_;  // by slot and knowledge
-  std::size_t alphabet_size_ = 0;
   Effect effect_;
   Bytes scratch_;
 };

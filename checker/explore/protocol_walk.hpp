@@ -23,13 +23,18 @@ class ProtocolWalk final : public Walk {
         system_(machine_, explore_detail::collapse_options(options_)),
         out_(system_.width()) {}
 
-  std::span<const PropertyInfo> properties() const override { return machine_.properties(); }
+  // With handlers_return from the first failure on.
+  std::span<const PropertyInfo> properties() const override {
+    return machine_.has_failed() ? system_.properties() : machine_.properties();
+  }
 
   std::optional<WalkView> at(const Path& path) override {
     if (path.empty()) return beginnings();
     if (!go_to(path)) return std::nullopt;
     WalkView view;
     view.trace = trace_of<P>({}, run_->steps(), options_.byzantine, facts_of<P>(config_).name);
+    view.trace.failure = run_->failure();
+    if (view.trace.failure) view.trace.violation = kHandlersReturn.name;
     const Judgement now = system_.judge(run_->state());
     view.broken = now.broken;
     view.witnessed = now.witnessed;
@@ -56,6 +61,8 @@ class ProtocolWalk final : public Walk {
       }
       ++followed.steps;
     }
+    if (const auto ordinal = trace.failure ? find_step(followed.path, trace.failure->step) : std::nullopt)
+      followed.path.push_back(*ordinal);
     return followed;
   }
 

@@ -17,6 +17,7 @@ Judge::Judge(const System& system, PropertySet stop_at) : system_(&system) {
 
 std::optional<Outcome> Watch::over(const Progress& so_far) {
   if (limits_->stop != nullptr && limits_->stop->load(std::memory_order_relaxed)) return Outcome::kStopped;
+  if (rival_ && rival_(so_far)) return Outcome::kViolation;
   if (limits_->max_states != 0 && so_far.states >= limits_->max_states) return Outcome::kMaxStates;
   if (limits_->max_bytes != 0 && so_far.bytes > limits_->max_bytes) return Outcome::kMemory;
   const auto now = std::chrono::steady_clock::now();
@@ -43,17 +44,15 @@ bool Watch::is_due() {
 
 SearchResult search(System& system, Engine engine, const Limits& limits, unsigned threads, PropertySet stop_at,
                     const Walks& walks) {
-  switch (engine) {
-    case Engine::kDepthFirst:
-      return depth_first(system, limits, stop_at);
-    case Engine::kRandom:
-      return random_walks(system, limits, walks, stop_at);
-    case Engine::kBreadthFirst:
-    case Engine::kDeepening:
-      break;
-  }
-  if (limits.peers != nullptr) return shared_search(system, limits, stop_at);
-  return breadth_first(system, limits, threads, stop_at);
+  if (engine == Engine::kRandom) return random_walks(system, limits, walks, stop_at);
+  return search_beside({}, system, engine, limits, threads, stop_at);
+}
+
+SearchResult search_beside(const Rival& rival, System& system, Engine engine, const Limits& limits, unsigned threads,
+                           PropertySet stop_at) {
+  if (engine == Engine::kDepthFirst) return depth_first(system, limits, stop_at, rival);
+  if (limits.peers != nullptr) return shared_search(system, limits, stop_at, rival);
+  return breadth_first(system, limits, threads, stop_at, rival);
 }
 
 }  // namespace parley::explore

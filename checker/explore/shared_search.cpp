@@ -71,12 +71,12 @@ T get(std::string_view& bytes) {
 
 class SharedSearch {
  public:
-  SharedSearch(System& system, const Limits& limits, PropertySet stop_at)
+  SharedSearch(System& system, const Limits& limits, PropertySet stop_at, const Rival& rival)
       : system_(system),
         limits_(limits),
         peers_(*limits.peers),
         judge_(system, stop_at),
-        watch_(limits),
+        watch_(limits, rival),
         level_(system.width()),
         next_(system.width()),
         successors_(system.width()),
@@ -356,8 +356,8 @@ class SharedSearch {
 
 }  // namespace
 
-SearchResult shared_search(System& system, const Limits& limits, PropertySet stop_at) {
-  return SharedSearch(system, limits, stop_at).run();
+SearchResult shared_search(System& system, const Limits& limits, PropertySet stop_at, const Rival& rival) {
+  return SharedSearch(system, limits, stop_at, rival).run();
 }
 
 }  // namespace parley::explore

@@ -174,11 +174,12 @@ HttpAnswer WalkSite::view(const Path& path) {
   const std::optional<WalkView> view = walk_->at(taken);
   if (!view) return refuse(404, "the path leaves the states of this experiment");
   const std::span<const PropertyInfo> properties = walk_->properties();
+  const std::size_t events = view->trace.steps.size() + (view->trace.failure ? 1U : 0U);
   json told{{"name", experiment_.protocol},
             {"about", about(experiment_)},
             {"path", taken},
             {"least", beginnings_ == 1 ? 1 : 0},
-            {"first", view->trace.steps.size() + 1 - std::max<std::size_t>(taken.size(), 1)},
+            {"first", events + 1 - std::max<std::size_t>(taken.size(), 1)},
             {"processes", processes_of(*view)},
             {"steps", steps_of(*view, properties)},
             {"properties", properties_of(*view, properties)},

@@ -24,6 +24,8 @@ namespace parley::cli {
 
 namespace {
 
+constexpr std::string_view kNotChecked = "not checked: ";
+
 // What a search may take unless told otherwise: half of the machine's memory, so that it ends with a verdict of
 // `unknown` before the machine ends it.
 std::uint64_t half_of_memory_mib() {
@@ -58,6 +60,9 @@ void add_metrics(const explore::ExploreResult& found, VerbResult& result) {
   result.metrics["local_states"] = static_cast<double>(found.locals);
   result.metrics["alphabet"] = static_cast<double>(found.alphabet);
   result.metrics["collision_probability"] = found.collision_probability;
+  if (found.out_of_bounds > 0) result.metrics["out_of_bounds"] = static_cast<double>(found.out_of_bounds);
+  if (found.race.walks > 0) result.metrics["walks"] = static_cast<double>(found.race.walks);
+  if (found.race.walks > 0) result.metrics["walk_steps"] = static_cast<double>(found.race.steps);
   if (found.liveness.states == 0) return;
   result.metrics["liveness_states"] = static_cast<double>(found.liveness.states);
   result.metrics["liveness_cycles"] = static_cast<double>(found.liveness.cycles);
@@ -114,9 +119,11 @@ void check_partial_order(const VerbOptions& verb) {
     throw InputError("command line", "--partial-order", fmt::format("expected no {} beside it", other));
 }
 
-explore::Engine engine_of(const VerbOptions& verb) {
-  if (verb.walks && verb.engine != "random")
-    throw InputError("command line", "--walks", "expected the engine random; the others take no walks");
+explore::Engine engine_of(const Experiment& experiment, const VerbOptions& verb) {
+  if (verb.walks == 0U && verb.engine == "random")
+    throw InputError("command line", "--walks", "expected at least 1 for the engine random");
+  if (verb.walks > 0U && verb.engine != "random" && experiment.is_plain)
+    throw InputError("command line", "--walks", "expected the engine random; no walks race beside an abstract model");
   if (verb.engine == "dfs") return explore::Engine::kDepthFirst;
   if (verb.engine == "random") return explore::Engine::kRandom;
   return verb.engine == "deepening" ? explore::Engine::kDeepening : explore::Engine::kBreadthFirst;
@@ -143,6 +150,8 @@ std::uint32_t max_depth(const Experiment& experiment, const VerbOptions& verb) {
 std::string gap_of(const explore::ExploreResult& found, const explore::PropertyReport& report) {
   const bool endless = report.property.kind == PropertyKind::kEventually;
   if (found.outcome != explore::Outcome::kExhausted) return {};
+  if (found.out_of_bounds > 0)
+    return report.verdict == Verdict::kHolds ? ", within the protocol's bounds" : ", but within_bounds cut some runs";
   if (report.verdict == Verdict::kHolds && report.property.kind == PropertyKind::kAlways && found.cuts > 0)
     return ", within the budgets";
   if (report.verdict != Verdict::kUnknown) return {};
@@ -159,12 +168,24 @@ std::string note_of(const explore::ExploreResult& found, const explore::Property
   if (report.trace && report.trace->loop_from) {
     note += fmt::format(", {} steps, of which {} go on for ever", report.trace->steps.size(),
                         report.trace->steps.size() - *report.trace->loop_from);
+  } else if (report.trace && report.trace->failure) {
+    note += fmt::format(", after {} steps a handler of process {} {}", report.trace->steps.size(),
+                        report.trace->failure->step.process, report.trace->failure->what);
   } else if (report.trace) {
     note += fmt::format(", {} steps", report.trace->steps.size());
   } else {
     note += gap_of(found, report);
   }
   return note;
+}
+
+void add_search_lines(const explore::ExploreResult& found, VerbResult& result) {
+  if (found.out_of_bounds > 0)
+    result.lines.push_back(fmt::format("within_bounds cut the search at {} local states", found.out_of_bounds));
+  if (found.race.found_steps > 0)
+    result.lines.push_back(fmt::format(
+        "random walk {} found a violation in {} steps; it was shortened, but --walks 0 searches for the shortest",
+        found.race.walks, found.race.found_steps));
 }
 
 }  // namespace
@@ -187,12 +208,13 @@ explore::ExploreOptions explore_options(const Experiment& experiment, const Verb
   options.losses = section.losses;
   options.duplications = section.duplications;
   options.timer_firings = section.timer_firings;
-  options.engine = engine_of(verb);
+  options.engine = engine_of(experiment, verb);
   options.walks = {verb.seed, verb.walks.value_or(options.walks.count)};
+  options.race.max_walks = verb.walks.value_or(UINT64_MAX);
   options.liveness_states = liveness_states(verb);
   options.synchrony = synchrony_of(experiment);
   options.threads = verb.threads;
-  options.stop_at = wanted_of(experiment, properties);
+  options.stop_at = options.invariants = wanted_of(experiment, properties);
   options.symmetry = verb.symmetry;
   options.reduction = verb.reduction;
   options.partial_order = verb.partial_order;
@@ -201,6 +223,8 @@ explore::ExploreOptions explore_options(const Experiment& experiment, const Verb
   options.limits.max_bytes = static_cast<std::size_t>(verb.max_memory_mib.value_or(half_of_memory_mib())) << 20;
   if (!verb.checkpoint.empty()) options.limits.checkpoint = checkpoint_plan(experiment, verb);
   if (!verb.spill.empty()) options.limits.spill = spill_plan(experiment, verb);
+  for (const auto* plan : {&options.limits.checkpoint, &options.limits.spill})
+    if (*plan && (*plan)->key != checkpoint_key(experiment, verb)) options.invariants = {};  // adopted
   options.limits.stop = verb.stop;
   if (verb.ranks != nullptr) {
     if (verb.engine != "bfs" || !verb.checkpoint.empty() || !verb.spill.empty())
@@ -223,13 +247,20 @@ VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, expl
   result.seed = verb.seed;
   result.seconds = found.seconds + found.liveness.seconds;
   for (const explore::PropertyReport& report : found.properties) {
-    if (!is_wanted(experiment, report.property.name)) continue;
+    if (!is_wanted(experiment, report.property.name) && report.property.name != kHandlersReturn.name) continue;
     const bool endless = report.property.kind == PropertyKind::kEventually;
     result.verdicts.push_back({std::string(report.property.name), report.verdict,
                                found.seconds + (endless ? found.liveness.seconds : 0), note_of(found, report)});
     keep(experiment, report, result);
   }
+  for (const auto& [property, reason] : found.unchecked) {
+    if (!is_wanted(experiment, property.name)) continue;
+    const std::string why = reason.empty() ? "the build that began the adopted search may not have had it" : reason;
+    result.verdicts.push_back(
+        {std::string(property.name), Verdict::kUnknown, found.seconds, std::string(kNotChecked) + why});
+  }
   add_metrics(found, result);
+  add_search_lines(found, result);
   if (verb.engine == "deepening") result.metrics["faults"] = found.faults;
   if (found.on_disk) result.metrics["on_disk"] = 1;
   if (!verb.checkpoint.empty() || !verb.spill.empty())
@@ -240,6 +271,20 @@ VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, expl
   if (!found.asymmetry.empty()) result.lines.push_back("without symmetry: " + found.asymmetry);
   if (!found.checkpoint_failure.empty()) result.lines.push_back("checkpoint: " + found.checkpoint_failure);
   return result;
+}
+
+bool is_unchecked(const PropertyVerdict& verdict) {
+  return verdict.note.starts_with(kNotChecked);
+}
+
+void set_aside_unchecked(const Experiment& experiment, VerbResult& result) {
+  if (experiment.document.contains("properties")) return;
+  for (const PropertyVerdict& verdict : result.verdicts) {
+    if (!is_unchecked(verdict)) continue;
+    result.lines.push_back(fmt::format("invariant {} {}", verdict.property, verdict.note));
+    result.details["not_checked"][verdict.property] = verdict.note.substr(kNotChecked.size());
+  }
+  std::erase_if(result.verdicts, is_unchecked);
 }
 
 }  // namespace parley::cli

@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 #include <utility>
 
+#include "experiment/engines/explore_summary.hpp"
 #include "faults/plan_writer.hpp"
 #include "support/error.hpp"
 
@@ -44,19 +45,25 @@ Experiment with_liars(Experiment experiment, const FaultySet& set) {
 // A `sometimes` holds if it does with any set, the others if they do with all.
 Verdict deciding_verdict(const ProtocolEntry& entry, const std::string& property) {
   const auto info = std::ranges::find(entry.properties, std::string_view(property), &PropertyInfo::name);
+  if (info == entry.properties.end()) return Verdict::kViolated;  // handlers_return
   return info->kind == PropertyKind::kSometimes ? Verdict::kHolds : Verdict::kViolated;
 }
 
 void add_search(const ProtocolEntry& entry, VerbResult one, VerbResult& all) {
-  constexpr std::array<std::string_view, 8> kSummed{
-      "states",          "transitions",     "ends", "cuts", "collision_probability", "liveness_states",
-      "liveness_cycles", "liveness_seconds"};
-  for (std::size_t index = 0; index < all.verdicts.size(); ++index) {
-    PropertyVerdict& known = all.verdicts[index];
-    PropertyVerdict& next = one.verdicts[index];
+  constexpr std::array<std::string_view, 11> kSummed{
+      "states",          "transitions",      "ends",          "cuts",  "collision_probability", "liveness_states",
+      "liveness_cycles", "liveness_seconds", "out_of_bounds", "walks", "walk_steps"};
+  for (PropertyVerdict& next : one.verdicts) {
+    const auto place = std::ranges::find(all.verdicts, next.property, &PropertyVerdict::property);
+    if (place == all.verdicts.end()) {  // handlers_return
+      all.verdicts.push_back(next);
+      continue;
+    }
+    PropertyVerdict& known = *place;
     const Verdict deciding = deciding_verdict(entry, known.property);
     next.seconds = known.seconds += next.seconds;
-    if (known.verdict != deciding && (next.verdict == deciding || next.verdict == Verdict::kUnknown)) known = next;
+    const bool opens = next.verdict == Verdict::kUnknown && !(known.verdict == next.verdict && is_unchecked(next));
+    if (known.verdict != deciding && (next.verdict == deciding || opens)) known = next;
   }
   for (const auto& [name, value] : one.metrics) {
     double& total = all.metrics[name];
@@ -77,9 +84,7 @@ void leave_undecided(const ProtocolEntry& entry, VerbResult& all) {
   }
 }
 
-}  // namespace
-
-VerbResult explore_faulty_sets(const ProtocolEntry& entry, const Experiment& experiment, const VerbOptions& verb) {
+VerbResult search_faulty_sets(const ProtocolEntry& entry, const Experiment& experiment, const VerbOptions& verb) {
   if (!experiment.explore.faulty) return entry.explore(experiment, verb);
   if (!verb.checkpoint.empty() || !verb.spill.empty() || verb.ranks != nullptr)
     throw InputError(experiment.file.string(), "/explore/faulty",
@@ -99,6 +104,14 @@ VerbResult explore_faulty_sets(const ProtocolEntry& entry, const Experiment& exp
   if (searched < sets.size()) leave_undecided(entry, all);
   all.metrics["faulty_sets"] = static_cast<double>(searched);
   return all;
+}
+
+}  // namespace
+
+VerbResult explore_faulty_sets(const ProtocolEntry& entry, const Experiment& experiment, const VerbOptions& verb) {
+  VerbResult result = search_faulty_sets(entry, experiment, verb);
+  set_aside_unchecked(experiment, result);
+  return result;
 }
 
 }  // namespace parley::cli

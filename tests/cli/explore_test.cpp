@@ -112,6 +112,20 @@ TEST_F(ExploreVerb, RandomWalksFindAWeakQuorum) {
   EXPECT_EQ(run({"explore", example("paxos"), "--engine", "random", "--walks", "20"}).status, 3);
 }
 
+// A view change and two executions are far beyond the depth that the exhaustive search reaches.
+TEST_F(ExploreVerb, WalksRaceBesideTheSearchUnlessTurnedOff) {
+  Words words{"explore", source_dir() + "/examples/pbft.json", "--threads", "1"};
+  for (const char* setting :
+       {"explore/parameters/ignore_prepared=true", "explore/parameters/clients=2", "explore/timer_firings=2"})
+    words.insert(words.end(), {"--set", setting});
+  ASSERT_EQ(run(words).status, 1);
+  const json metrics = result().at("metrics");
+  EXPECT_GT(metrics.at("walks"), 0);
+  words.insert(words.end(), {"--walks", "0", "--max-states", std::to_string(metrics.at("states").get<int>())});
+  EXPECT_EQ(run(words).status, 3);
+  EXPECT_FALSE(result().at("metrics").contains("walks"));
+}
+
 TEST_F(ExploreVerb, DeepeningAllowsOneFaultAtATime) {
   json document = small_document();
   document["explore"]["duplications"] = 1;
@@ -137,7 +151,7 @@ TEST_F(ExploreVerb, OptionsThatDoNotFitAreRefused) {
        {Words{"--walks", "5"}, Words{"--engine", "deepening"}, Words{"--liveness", "maybe"},
         Words{"--engine", "random", "--checkpoint", path("c")}, Words{"--checkpoint", path("no_such_folder/c")},
         Words{"--partial-order", "--checkpoint", path("c")}, Words{"--partial-order", "--spill", path("s")},
-        Words{"--partial-order", "--engine", "random"}}) {
+        Words{"--partial-order", "--engine", "random"}, Words{"--engine", "random", "--walks", "0"}}) {
     Words words{"explore", example("paxos")};
     words.insert(words.end(), more.begin(), more.end());
     const Finished finished = run(words);

@@ -1,5 +1,6 @@
 // Reductions change how many states are visited and nothing else: verdicts, lengths of shortest runs and what is
 // possible at all are the same with and without.
+#include <algorithm>
 #include <atomic>
 #include <gtest/gtest.h>
 
@@ -29,9 +30,10 @@ void expect_same_verdicts(const typename P::Config& config, ExploreOptions optio
     SCOPED_TRACE(mix);
     EXPECT_EQ(reduced.outcome, Outcome::kExhausted);
     EXPECT_LE(reduced.states, plain.states);
-    for (std::size_t index = 0; index < plain.properties.size(); ++index) {
-      const PropertyReport& before = plain.properties[index];
-      const PropertyReport& after = reduced.properties[index];
+    EXPECT_EQ(reduced.properties.size() + reduced.unchecked.size(), plain.properties.size());
+    for (const PropertyReport& after : reduced.properties) {
+      const PropertyReport& before = *std::ranges::find(plain.properties, after.property.name,
+                                                        [](const PropertyReport& one) { return one.property.name; });
       EXPECT_EQ(after.verdict, before.verdict) << before.property.name;
       ASSERT_EQ(after.trace.has_value(), before.trace.has_value()) << before.property.name;
       if (!before.trace || options.engine != Engine::kBreadthFirst || options.partial_order) continue;

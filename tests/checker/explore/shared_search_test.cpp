@@ -1,7 +1,5 @@
 // Several processes that share a search find what one finds: here threads with an exchange among themselves.
-#include <barrier>
 #include <gtest/gtest.h>
-#include <thread>
 
 #include "checker/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
@@ -9,51 +7,10 @@
 #include "checker/explore/plain/two_phase_commit.hpp"
 #include "protocols/broadcast/bracha/bracha.hpp"
 #include "protocols/consensus/paxos/paxos.hpp"
+#include "tests/checker/explore/thread_peers.hpp"
 
 namespace parley::explore {
 namespace {
-
-// What every rank has to say to every other one.
-struct Mailboxes {
-  explicit Mailboxes(unsigned size) : said(size), together(size) {}
-  std::vector<std::vector<std::string>> said;  // by sender
-  std::barrier<> together;
-};
-
-class ThreadPeers final : public Peers {
- public:
-  ThreadPeers(Mailboxes& table, unsigned rank) : table_(table), rank_(rank) {}
-  unsigned rank() const override { return rank_; }
-  unsigned size() const override { return static_cast<unsigned>(table_.said.size()); }
-  std::vector<std::string> exchange(const std::vector<std::string>& outgoing) override {
-    table_.said[rank_] = outgoing;
-    table_.together.arrive_and_wait();
-    std::vector<std::string> incoming;
-    for (const std::vector<std::string>& from : table_.said) incoming.push_back(from[rank_]);
-    table_.together.arrive_and_wait();
-    return incoming;
-  }
-
- private:
-  Mailboxes& table_;
-  unsigned rank_;
-};
-
-// `search(peers)` on `size` ranks; what each found.
-template <class Search>
-auto share(unsigned size, const Search& search) {
-  Mailboxes table(size);
-  std::vector<decltype(search(std::declval<Peers*>()))> found(size);
-  {
-    std::vector<std::jthread> ranks;
-    for (unsigned rank = 0; rank < size; ++rank)
-      ranks.emplace_back([&, rank] {
-        ThreadPeers peers(table, rank);
-        found[rank] = search(&peers);
-      });
-  }
-  return found;
-}
 
 template <Process P>
 void expect_same(const typename P::Config& config, const ExploreOptions& options) {

@@ -68,6 +68,7 @@ TEST(PaxosReductions, KeepVerdicts) {
 std::size_t shortest_disagreement(const Config& config) {
   ExploreOptions options = with(Engine::kBreadthFirst, 0, 0);
   options.reduction = true;
+  options.invariants = {};  // which would end the search before agreement is violated
   const ExploreResult result = explore::explore<Protocol>(config, options);
   const explore::PropertyReport& report = result.properties[Consensus::kAgreement];
   return report.verdict == Verdict::kViolated ? report.trace->steps.size() : 0;

@@ -77,6 +77,7 @@ TEST(RaftSnapshots, AreSentAndTakenInSomeSchedule) {
   options.symmetry = true;
   options.partial_order = true;
   expect_safe(explore::explore<Protocol>(config, options), 33'562, 109'078);
+  options.invariants = {};  // which would end the search before the property is violated
   const auto wrong = explore::explore<Forgetful>(config, options);
   EXPECT_EQ(wrong.properties[ReplicatedLog::kInOrder].verdict, Verdict::kViolated);
 }
@@ -86,7 +87,8 @@ INSTANTIATE_TEST_SUITE_P(Engines, RaftExploration, ::testing::Values(Engine::kBr
 // The `always` property that fails first, and the steps of the shortest way there (first steps of all processes
 // included).
 template <class P>
-std::pair<std::string, std::size_t> shortest_failure(const Config& config, const ExploreOptions& options) {
+std::pair<std::string, std::size_t> shortest_failure(const Config& config, ExploreOptions options) {
+  options.invariants = {};
   const auto result = explore::explore<P>(config, options);
   for (const explore::PropertyReport& report : result.properties) {
     if (report.property.kind != PropertyKind::kAlways) continue;

@@ -1,0 +1,65 @@
+// Checks the invariants that read several processes (each_pair, all_processes) on the local values of a state. Many
+// states share these values, so combinations that passed are cached.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <functional>
+#include <span>
+#include <vector>
+
+#include "checker/explore/machine.hpp"
+
+namespace parley::explore {
+
+// A direct-mapped cache of 64-bit fingerprints. A lookup errs with probability 2^-64. Safe from any thread.
+class PassedCache {
+ public:
+  using Key = std::span<const std::uint32_t>;
+
+  bool contains(Key key) const;
+  void insert(Key key);
+
+ private:
+  static constexpr int kBits = 16;
+
+  static std::size_t place_of(Key key);
+
+  std::vector<std::atomic<std::uint64_t>> prints_ = std::vector<std::atomic<std::uint64_t>>(std::size_t{1} << kBits);
+};
+
+// Safe from several threads as long as the machine does not learn.
+class JointInvariants {
+ public:
+  struct Placed {
+    std::uint32_t slot;
+    std::uint32_t local;
+  };
+  using Rename = std::function<Placed(std::uint32_t renaming, Placed)>;
+
+  // Under symmetry a state stands for all its renamings, so each is checked. Renaming 0 is the identity.
+  explicit JointInvariants(const Machine& machine, std::size_t renamings = 1, Rename rename = {});
+
+  // `locals` is by slot.
+  PropertySet violated(const std::uint32_t* locals) const;
+  // Of the all_processes invariants, without renaming.
+  PropertySet violated_by_all(const std::uint32_t* locals) const { return check_all(locals, 0); }
+
+ private:
+  Placed renamed(std::uint32_t renaming, Placed placed) const {
+    return renaming == 0 ? placed : rename_(renaming, placed);
+  }
+  const void* state_of(Placed placed) const { return machine_.view(placed.slot, placed.local).state; }
+  PropertySet check_pair(Placed one, Placed other) const;
+  PropertySet check_all(const std::uint32_t* locals, std::uint32_t renaming) const;
+
+  const Machine& machine_;
+  const InvariantSet& invariants_;
+  std::uint32_t slots_;
+  std::size_t renamings_;
+  Rename rename_;
+  mutable PassedCache pairs_;
+  mutable PassedCache tuples_;
+};
+
+}  // namespace parley::explore
