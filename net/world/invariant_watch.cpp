@@ -1,11 +1,16 @@
 #include "net/world/invariant_watch.hpp"
 
+#include <algorithm>
+
 namespace parley::world {
 namespace {
 
 bool invariant_holds(const Invariant& invariant, const Inspection& at) {
   const void* state = at.states[at.self.value];
-  if (state == nullptr) return true;
+  // A crash may violate an invariant over all processes, as long as one is up.
+  const auto is_up = [](const void* other) { return other != nullptr; };
+  if (state == nullptr && (invariant.scope != InvariantScope::kAll || std::ranges::none_of(at.states, is_up)))
+    return true;
   switch (invariant.scope) {
     case InvariantScope::kProcess:
       return invariant.holds({at.config, state, at.durable, at.self});
