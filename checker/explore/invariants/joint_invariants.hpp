@@ -5,27 +5,26 @@
 #include <atomic>
 #include <cstdint>
 #include <functional>
-#include <span>
 #include <vector>
 
 #include "checker/explore/machine.hpp"
 
 namespace parley::explore {
 
-// A direct-mapped cache of 64-bit fingerprints. A lookup errs with probability 2^-64. Safe from any thread.
+// A direct-mapped cache of tags, which must not be 0. `hash` chooses the place. Safe from any thread.
 class PassedCache {
  public:
-  using Key = std::span<const std::uint32_t>;
-
-  bool contains(Key key) const;
-  void insert(Key key);
+  bool contains(std::uint64_t hash, std::uint64_t tag) const {
+    return tags_[place_of(hash)].load(std::memory_order_relaxed) == tag;
+  }
+  void insert(std::uint64_t hash, std::uint64_t tag) { tags_[place_of(hash)].store(tag, std::memory_order_relaxed); }
 
  private:
   static constexpr int kBits = 16;
 
-  static std::size_t place_of(Key key);
+  static std::size_t place_of(std::uint64_t hash) { return hash & ((std::size_t{1} << kBits) - 1); }
 
-  std::vector<std::atomic<std::uint64_t>> prints_ = std::vector<std::atomic<std::uint64_t>>(std::size_t{1} << kBits);
+  std::vector<std::atomic<std::uint64_t>> tags_ = std::vector<std::atomic<std::uint64_t>>(std::size_t{1} << kBits);
 };
 
 // Safe from several threads as long as the machine does not learn.
@@ -50,6 +49,7 @@ class JointInvariants {
     return renaming == 0 ? placed : rename_(renaming, placed);
   }
   const void* state_of(Placed placed) const { return machine_.view(placed.slot, placed.local).state; }
+  PropertySet check_pairs(const std::uint32_t* locals) const;
   PropertySet check_pair(Placed one, Placed other) const;
   PropertySet check_all(const std::uint32_t* locals, std::uint32_t renaming) const;
 
