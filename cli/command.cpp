@@ -13,6 +13,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "cli/foreign_options.hpp"
 #include "cli/option_checks.hpp"
 #include "cli/output.hpp"
 #include "cli/store_options.hpp"
@@ -209,7 +210,7 @@ void add_other_verbs(CLI::App& app, Command& command) {
   list.add_flag("--kernels", command.kernels, "the batch kernels, their backends and measured rates");
 }
 
-int dispatch(Command& command) {
+int dispatch(Command& command, const ForeignCommand& foreign) {
   on_all_ranks([&] { return check_outputs(command), true; });
   const std::atomic<bool>& stop = stop_flag();
   const Deadline deadline(command.timeout_seconds);
@@ -225,6 +226,7 @@ int dispatch(Command& command) {
         [&] { return load_user_module(module_of_source(command.source, command.optimize), command.source), true; });
   if (command.threads == 0)
     command.threads = std::max(1U, std::thread::hardware_concurrency() / (ranks() == nullptr ? 1 : ranks()->here()));
+  if (const std::optional<int> status = run_foreign(command, foreign, stop)) return *status;
   if (command.verb == "verify") return run_verify(command, stop);
   if (command.verb == "synthesize") return run_synthesize(command, stop);
   if (command.verb == "explore") return run_explore(command, stop);
@@ -334,6 +336,7 @@ void check_words(const CLI::App& verb, const Command& command) {
   const std::string name = positionals.front()->get_name();
   if (std::find(command.files.begin(), command.files.end(), "") != command.files.end())
     throw CLI::ValidationError(name, "expected a name, found an empty one");
+  if (verb.get_name() == "attack" && verb.count("--bin") > 0) return;
   // The store of these two may be given by an option instead.
   if (command.files.empty() && (!command.cluster.empty() || !command.store.judge.empty())) return;
   const bool many = verb.get_name() == "verify" || name == "TRACE" || name == "HISTORY";
@@ -356,6 +359,8 @@ int run_command(int argc, char** argv) {
   add_model_verbs(app, command);
   add_store_verbs(app, command);
   add_other_verbs(app, command);
+  ForeignCommand foreign;
+  add_foreign_options(app, foreign);
   try {
     app.parse(prepare_words(argc, argv, app));
     check_words(*app.get_subcommands().front(), command);
@@ -367,7 +372,7 @@ int run_command(int argc, char** argv) {
   command.verb = verb->get_name();
   command.out_given = verb->get_option_no_throw("--out") != nullptr && verb->count("--out") > 0;
   if (command.quiet && command.verb == "node" && verb->count("--log-level") == 0) command.log.level = "error";
-  const int status = guarded([&command] { return dispatch(command); });
+  const int status = guarded([&] { return dispatch(command, foreign); });
   const int written = guarded([] {
     finish_output();
     return static_cast<int>(kExitHolds);

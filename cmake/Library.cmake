@@ -48,8 +48,9 @@ parley_folder(models/first_order cold)
 parley_folder(checker/conform cold)
 parley_folder(checker/concretize cold)
 parley_folder(net/cluster cold)
+parley_folder(net/foreign warm)
 parley_folder(experiment cold WITHOUT engines/generic.cpp DEPS spdlog::spdlog
-              APART ranks.cpp engines/entry.cpp readers/topology_reader.cpp)
+              APART ranks.cpp engines/entry.cpp foreign/protocol.cpp readers/topology_reader.cpp)
 if(PARLEY_MPI_FOUND)
   target_link_libraries(parley_library PRIVATE MPI::MPI_CXX)
   set_source_files_properties(experiment/ranks.cpp PROPERTIES

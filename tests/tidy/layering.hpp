@@ -31,6 +31,7 @@ inline const std::vector<Part>& parts() {
       {"net/sim", {"protocols/core", "faults", "net/world"}},
       {"net/wire", {"protocols/core", "net/world"}},
       {"net/cluster", {"net/tcp"}},
+      {"net/foreign", {"protocols/core"}},
       {"net/tcp", {"protocols/core", "faults", "net/world", "net/wire", "gpu"}},
       {"net/http", {"protocols/core", "net/tcp"}},
       {"net/store", {"protocols", "faults", "net/world", "net/wire", "net/tcp", "net/http"}},

@@ -1,0 +1,170 @@
+#include "cli/foreign/verbs.hpp"
+
+#include <charconv>
+#include <fstream>
+
+#include "cli/output.hpp"
+#include "cli/verbs/earlier_findings.hpp"
+#include "experiment/engines/read_traces.hpp"
+#include "experiment/foreign/real_time/verdicts.hpp"
+#include "experiment/foreign/virtual_time/campaign.hpp"
+#include "experiment/modules/installation.hpp"
+#include "experiment/ranks.hpp"
+#include "net/foreign/json_scan.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+namespace {
+
+std::uint32_t concurrency_of(const ForeignCommand& given, bool deterministic) {
+  if (given.concurrency.empty()) return given.nodes * (deterministic ? 1 : 2);
+  const bool per_node = given.concurrency.ends_with('n');
+  const char* const end = given.concurrency.data() + given.concurrency.size() - (per_node ? 1 : 0);
+  std::uint16_t count = 0;
+  const auto [stop, error] = std::from_chars(given.concurrency.data(), end, count);
+  if (error != std::errc() || stop != end)
+    throw InputError("command line", "--concurrency",
+                     "expected a number up to 1000, or clients per node such as 2n; found " + given.concurrency);
+  return count * (per_node ? given.nodes : 1);
+}
+
+// Throws InputError at the option that is wrong.
+foreign::Instance instance_from(const ForeignCommand& given, bool deterministic) {
+  const foreign::Settings settings{given.workload,
+                                   concurrency_of(given, deterministic),
+                                   given.topology,
+                                   given.nemesis,
+                                   given.latency.value_or(deterministic ? 20 : 5),
+                                   given.rate,
+                                   given.time_limit,
+                                   given.nemesis_interval.value_or(given.time_limit / 4),
+                                   given.recovery_time,
+                                   deterministic};
+  if (const auto problem = foreign::check_settings(settings, given.nodes)) {
+    std::string option = problem->parameter == "n" ? "--node-count" : "--" + problem->parameter;
+    std::replace(option.begin(), option.end(), '_', '-');
+    throw InputError("command line", option, problem->expectation);
+  }
+  return foreign::instance_of(settings, given.nodes);
+}
+
+Experiment experiment_from(const ForeignCommand& given, bool deterministic) {
+  const foreign::Instance instance = instance_from(given, deterministic);
+  const foreign::Settings& settings = instance.settings;
+  nlohmann::json document{{"protocol", foreign::kProtocolName}, {"n", given.nodes}, {"t", 0}};
+  document["parameters"] = {{"workload", settings.workload},
+                            {"concurrency", settings.concurrency},
+                            {"topology", settings.topology},
+                            {"nemesis", settings.nemesis},
+                            {"latency", settings.latency},
+                            {"rate", settings.rate},
+                            {"time_limit", settings.time_limit},
+                            {"nemesis_interval", settings.nemesis_interval},
+                            {"recovery_time", settings.recovery_time},
+                            {"deterministic", deterministic}};
+  if (deterministic)
+    document["attack"] = {{"loss", instance.has_fault("loss") || instance.has_fault("partition")},
+                          {"duplication", instance.has_fault("duplicate")},
+                          {"crashes", instance.has_fault("kill") ? 4 : 0},
+                          {"max_steps", 20 * given.nodes * given.nodes + 70 * settings.concurrency},
+                          {"pin", nlohmann::json::array({"all"})}};
+  Experiment experiment = parse_experiment(std::move(document), given.bin);
+  find_protocol(experiment).validate(experiment);
+  return experiment;
+}
+
+// Empties the logs of an earlier command.
+foreign::Program program_from(const Command& command, const ForeignCommand& given, const foreign::Roster& roster) {
+  const std::filesystem::path logs = command.out / "nodes";
+  std::filesystem::create_directories(logs);
+  std::filesystem::remove(logs / "n0-twin.log");
+  for (std::uint32_t id = 0; id < roster.nodes; ++id) std::filesystem::remove(logs / (roster.name_of({id}) + ".log"));
+  // A name without a slash is looked up in PATH, unless it is a file here.
+  const bool is_here = !given.bin.has_parent_path() && std::filesystem::is_regular_file(given.bin);
+  return {is_here ? "." / given.bin : given.bin, given.arguments, installation().data / "python", logs};
+}
+
+int finish_with_logs(const Command& command, const foreign::Program& program, const VerbResult& result) {
+  const int status = finish(command, result);
+  if (!command.quiet) say("standard error of the nodes: {}\n", program.logs.string());
+  return status;
+}
+
+int attack_program(Command command, const ForeignCommand& given, const std::atomic<bool>& stop) {
+  if (!command.files.empty() || !command.settings.empty())
+    throw InputError("command line", "--bin", "expected no experiment and no --set; the options describe the test");
+  command.files = {given.bin};
+  const Experiment real = experiment_from(given, false);
+  remove_earlier_findings(command, real, command.verb);
+  const foreign::Program program = program_from(command, given, foreign::instance_of(real).roster);
+  const VerbOptions options = verb_options(command, real, stop);
+  if (const auto result = foreign::attack_in_real_time(real, options, program, given.reruns))
+    return finish_with_logs(command, program, *result);
+  const Experiment experiment = experiment_from(given, true);
+  foreign::Attachment attachment(program, foreign::instance_of(experiment).roster);
+  return finish_with_logs(command, program, foreign::attack_in_virtual_time(experiment, options, attachment));
+}
+
+int replay_program(const Command& command, const ForeignCommand& given, const std::atomic<bool>& stop) {
+  const std::filesystem::path& file = command.files.front();
+  const world::Trace trace = read_traces(command.files).trace;
+  const Experiment experiment = experiment_of(trace, file);
+  if (experiment.protocol != foreign::kProtocolName || trace.violation.empty())
+    throw InputError(file.string(), "line 1", "expected a counterexample of attack --bin");
+  const foreign::Instance instance = foreign::instance_of(experiment);
+  const foreign::Program program = program_from(command, given, instance.roster);
+  if (!instance.settings.deterministic)
+    return finish_with_logs(command, program, foreign::rerun_trace(experiment, trace, program, given.reruns, stop));
+  foreign::Attachment attachment(program, instance.roster);
+  const int status = run_replay(command, stop);
+  for (const std::string& line : foreign::explain_trace(experiment, trace, attachment))
+    if (!command.quiet) say("{}\n", line);
+  return status;
+}
+
+bool is_foreign_trace(const std::filesystem::path& file) {
+  std::string header(std::size_t{1} << 16, '\0');
+  if (std::filesystem::is_regular_file(file))
+    std::ifstream(file).getline(header.data(), static_cast<std::streamsize>(header.size()));
+  header.resize(header.find('\0'));
+  return foreign::string_of(foreign::member_of(header, "protocol")) == foreign::kProtocolName;
+}
+
+int write_python_starter(const Command& command) {
+  const std::filesystem::path& folder = command.files.front();
+  const std::filesystem::path& data = installation().data;
+  const std::map<std::filesystem::path, std::string> files{
+      {folder / "node.py", read_file(data / "examples/python/broadcast.py")},
+      {folder / "parley_node.py", read_file(data / "python/parley_node.py")}};
+  for (const auto& [file, text] : files)
+    if (std::filesystem::exists(std::filesystem::symlink_status(file)))
+      throw InputError(file.string(), "", "exists already; nothing was written. Choose another folder");
+  for (const auto& [file, text] : files) {
+    write_text(file, text);
+    if (!command.quiet) say("wrote {}\n", file.string());
+  }
+  using std::filesystem::perms;
+  permissions(folder / "node.py", perms::owner_exec | perms::group_exec | perms::others_exec,
+              std::filesystem::perm_options::add);
+  if (!command.quiet)
+    say("\nIn that folder, test the node with:\n"
+        "  parley attack --bin ./node.py --workload broadcast --nemesis partition,kill\n");
+  return kExitHolds;
+}
+
+}  // namespace
+
+std::optional<int> run_foreign(const Command& command, const ForeignCommand& given, const std::atomic<bool>& stop) {
+  if (given.language == "python") return write_python_starter(command);
+  if (given.bin.empty()) {
+    if (command.verb == "replay" && command.source.empty() && is_foreign_trace(command.files.front()))
+      throw InputError(command.files.front().string(), "",
+                       "a trace never names a program to run; add --bin PROGRAM, or view it with parley report DIR");
+    return std::nullopt;
+  }
+  if (ranks() != nullptr) throw InputError("command line", "--bin", "expected one process, not several MPI ranks");
+  foreign::register_protocol();
+  return command.verb == "attack" ? attack_program(command, given, stop) : replay_program(command, given, stop);
+}
+
+}  // namespace parley::cli

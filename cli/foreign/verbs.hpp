@@ -1,0 +1,28 @@
+// `attack --bin`, `replay --bin` and `new --language python`: nodes that are other programs.
+#pragma once
+
+#include "cli/command.hpp"
+
+namespace parley::cli {
+
+struct ForeignCommand {
+  std::filesystem::path bin;  // empty: none
+  std::vector<std::string> arguments;
+  std::string workload;
+  std::uint32_t nodes = 3;
+  std::string concurrency;  // a number, or a multiple of the nodes such as 2n; empty: the default
+  std::string topology = "grid";
+  std::vector<std::string> nemesis;
+  std::optional<double> latency;
+  double rate = 50;
+  double time_limit = 10;
+  std::optional<double> nemesis_interval;
+  double recovery_time = 15;
+  std::uint32_t reruns = 3;
+  std::string language = "c++";
+};
+
+// The exit status; none if the command has nothing to do with a foreign program.
+std::optional<int> run_foreign(const Command& command, const ForeignCommand& given, const std::atomic<bool>& stop);
+
+}  // namespace parley::cli

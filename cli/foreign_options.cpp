@@ -1,0 +1,48 @@
+#include "cli/foreign_options.hpp"
+
+#include "cli/option_checks.hpp"
+
+namespace parley::cli {
+namespace {
+
+CLI::Option* add_program_options(CLI::App& verb, ForeignCommand& given, std::uint32_t least_reruns) {
+  CLI::Option* bin = verb.add_option("--bin", given.bin, "run this program as each node, by Maelstrom's protocol");
+  bin->check(path_name())->excludes("--source");
+  verb.add_option("--arg", given.arguments, "an argument for the program; may be repeated")
+      ->allow_extra_args(false)
+      ->needs(bin);
+  verb.add_option("--reruns", given.reruns, "how often to rerun a finding made in real time (default: 3)")
+      ->check(CLI::Range(least_reruns, 1000U))
+      ->needs(bin);
+  return bin;
+}
+
+}  // namespace
+
+void add_foreign_options(CLI::App& app, ForeignCommand& given) {
+  CLI::App& attack = *app.get_subcommand("attack");
+  CLI::Option* bin = add_program_options(attack, given, 0);
+  const auto add = [&](const char* name, auto& value, const char* help) {
+    return attack.add_option(name, value, help)->needs(bin);
+  };
+  bin->needs(
+      add("-w,--workload", given.workload, "echo, unique-ids, broadcast, g-set, g-counter, pn-counter or lin-kv"));
+  add("--node-count", given.nodes, "number of nodes (default: 3)")->check(CLI::Range(1U, 100U));
+  add("--concurrency", given.concurrency, "number of clients, or clients per node such as 2n");
+  add("--time-limit", given.time_limit, "seconds of requests, or of the campaign in virtual time (default: 10)");
+  add("--rate", given.rate, "requests per second (default: 50)");
+  add("--latency", given.latency, "mean message delay in ms (default: 5, or 20 in virtual time)");
+  add("--topology", given.topology, "for broadcast: grid (default), line, total, tree2, tree3 or tree4");
+  add("--nemesis", given.nemesis,
+      "faults, separated by commas: delay, loss, duplicate, partition, pause, kill, twins, mutate")
+      ->delimiter(',')
+      ->allow_extra_args(false);
+  add("--nemesis-interval", given.nemesis_interval, "mean seconds of a fault (default: a quarter of the time limit)");
+  add("--recovery-time", given.recovery_time, "seconds that nodes get to recover after the faults (default: 15)");
+  add_program_options(*app.get_subcommand("replay"), given, 1);
+  app.get_subcommand("new")
+      ->add_option("--language", given.language, "c++ (default) or python")
+      ->check(CLI::IsMember({"c++", "python"}));
+}
+
+}  // namespace parley::cli

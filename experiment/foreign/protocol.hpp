@@ -1,0 +1,38 @@
+// A deterministic foreign program as a protocol, so that the common campaign, shrinker and replay run it. A node's
+// state is a hash of its inputs; its handlers forward each event to a process of the NodePool. Clients and services
+// are ordinary processes.
+#pragma once
+
+#include <functional>
+
+#include "experiment/experiment.hpp"
+#include "experiment/foreign/workloads/monitor.hpp"
+#include "faults/plan.hpp"
+#include "net/foreign/node_pool.hpp"
+
+namespace parley::foreign {
+
+inline constexpr std::string_view kProtocolName = "foreign";
+
+// Makes the protocol known to find_protocol.
+void register_protocol();
+
+// Throws InputError.
+Instance instance_of(const cli::Experiment& experiment);
+
+// What the faults twins and mutate make of n0; none without them.
+std::optional<faults::FaultPlan> byzantine_plan(const Instance& instance);
+
+// While one lives, the protocol's handlers use its pool. A protocol table has no other way to reach the command line.
+class Attachment {
+ public:
+  Attachment(const Program& program, const Roster& roster);
+  ~Attachment();
+  Attachment(const Attachment&) = delete;
+  Attachment& operator=(const Attachment&) = delete;
+
+  NodePool pool;
+  std::function<void(ProcessId, const Output&)> observer;  // optional; for single runs
+};
+
+}  // namespace parley::foreign

@@ -1,0 +1,243 @@
+#include "experiment/foreign/real_time/router.hpp"
+
+#include <algorithm>
+#include <csignal>
+#include <fmt/format.h>
+
+#include "net/foreign/json_scan.hpp"
+#include "support/error.hpp"
+
+namespace parley::foreign {
+namespace {
+
+constexpr std::size_t kMaxQueuedMib = 64;  // in flight, and unread by each node
+constexpr double kLinkFaultChance = 0.1;
+constexpr Microseconds kSlowLinkDelay = 500'000;
+constexpr Microseconds kLongestWait = 50'000;
+// Deliveries that are due within this time share one wake-up, which costs more than a message does.
+constexpr Microseconds kDeliveryGrain = 1000;
+
+}  // namespace
+
+Router::Router(const Program& program, const Instance& instance, Rng rng, Journal& journal)
+    : program_(program),
+      instance_(instance),
+      roster_(instance.roster),
+      rng_(rng),
+      choices_(rng_),
+      journal_(journal),
+      sent_bytes_(roster_.nodes) {
+  for (std::uint32_t id = 0; id < roster_.nodes; ++id) replicas_.push_back({{id}, roster_.name_of({id})});
+  if (instance.has_fault("twins")) replicas_.push_back({{0}, "n0-twin"});
+  for (std::uint32_t id = 0; id <= roster_.services().value; ++id) journal_.note(0, {id}, world::EventKind::kStart);
+  std::string folder = std::filesystem::absolute(program.logs / "data-XXXXXX");
+  if (mkdtemp(folder.data()) == nullptr) throw EnvironmentError("cannot make a folder in " + program.logs.string());
+  data_.path = folder;
+  for (Replica& replica : replicas_) launch(replica);
+}
+
+Router::Scratch::~Scratch() {
+  std::error_code ignored;
+  if (!path.empty()) std::filesystem::remove_all(path, ignored);
+}
+
+void Router::launch(Replica& replica) {
+  std::filesystem::create_directory(data_.path / replica.name);
+  replica.process = std::make_unique<NodeProcess>(program_, roster_, replica.name, program_.log_of(replica.name),
+                                                  data_.path / replica.name);
+  replica.started = now_;
+  replica.setup_replies = 0;
+  replica.is_paused = false;
+  append_line(replica.process->input(), init_message(roster_, replica.id), "id", next_serial_++);
+}
+
+bool Router::is_ready(const Replica& replica) const {
+  return replica.setup_replies == (instance_.workload == Workload::kBroadcast ? 2 : 1);
+}
+
+bool Router::is_ready() const {
+  return std::ranges::all_of(replicas_, [this](const Replica& replica) { return is_ready(replica); });
+}
+
+bool Router::is_later(const Flight& a, const Flight& b) {
+  return std::tie(a.due, a.serial) > std::tie(b.due, b.serial);
+}
+
+void Router::wait(Microseconds until) {
+  polled_.clear();
+  for (Replica& replica : replicas_) {
+    if (replica.process == nullptr) continue;
+    replica.process->flush();
+    for (const pollfd& descriptor : replica.process->descriptors()) polled_.push_back(descriptor);
+  }
+  if (!flights_.empty()) until = std::min(until, flights_.front().due);
+  const Microseconds left = until <= now_ ? 0 : std::clamp(until - now_, kDeliveryGrain, kLongestWait);
+  poll(polled_.data(), polled_.size(), static_cast<int>(left / 1000));
+  now_ = microseconds_of(std::chrono::duration<double>(std::chrono::steady_clock::now() - begin_).count());
+}
+
+void Router::exchange(Microseconds until, Receive receive) {
+  const auto deliver_due = [&] {
+    while (!flights_.empty() && flights_.front().due <= now_) {
+      std::pop_heap(flights_.begin(), flights_.end(), &is_later);
+      const Flight flight = std::move(flights_.back());
+      flights_.pop_back();
+      flight_bytes_ -= sizeof flight + flight.message.body.size();
+      deliver(flight, receive);
+    }
+  };
+  deliver_due();
+  wait(until);
+  std::span<const pollfd> polled = polled_;
+  for (Replica& replica : replicas_) {
+    if (replica.process == nullptr) continue;
+    if (!replica.process->read(polled, [&](Message& message) { take(replica, message); })) note_end(replica);
+    polled = polled.subspan(std::tuple_size_v<NodeProcess::Descriptors>);
+    if (replica.is_paused) replica.started = now_;
+    if (replica.process == nullptr || is_ready(replica)) continue;
+    if (std::chrono::microseconds(now_ - replica.started) < kNodePatience) continue;
+    replica.setup_replies == 0 ? replica.process->fail_to_start() : replica.process->fail("did not answer topology");
+  }
+  deliver_due();
+}
+
+void Router::note_end(Replica& replica) {
+  const std::string end = replica.process->describe_end();
+  if (replica.setup_replies == 0 && !replica.has_restarted)
+    throw EnvironmentError(fmt::format("node {} before it answered init; {}", end, replica.process->last_words()));
+  // A Byzantine node may stop at any time.
+  if (exit_.empty() && replica.id.value >= instance_.first_correct) exit_ = end + "; " + replica.process->last_words();
+  journal_.note(now_, replica.id, world::EventKind::kCrash);
+  replica.process.reset();
+}
+
+void Router::take_setup_reply(Replica& replica, const Message& message) {
+  const std::optional<std::string> type = string_of(member_of(message.body, "type"));
+  if (is_ready(replica)) return;
+  if (replica.setup_replies++ > 0) {
+    if (type != "topology_ok") replica.process->fail("answered topology with " + excerpt(message.body));
+    return;
+  }
+  if (type != "init_ok") replica.process->fail_to_start(message.body);
+  wants_extension_ = wants_extension_ || !extension_of(message.body).empty();
+  if (!is_ready(replica) && !wants_extension_)
+    append_line(replica.process->input(), topology_message(instance_, replica.id), "id", next_serial_++);
+}
+
+void Router::take(Replica& replica, Message& message) {
+  replica.last_output = now_;
+  if (message.dest == kSetupClient) return take_setup_reply(replica, message);
+  const std::optional<ProcessId> to = roster_.id_of(message.dest);
+  if (!to && wants_extension_) return;
+  if (!to) replica.process->fail("sent a message to parley without asking for the extension in init_ok");
+  sent_bytes_[replica.id.value] += message.body.size();
+  if (replica.id.value < instance_.first_correct) {
+    if (twin_side_.contains(*to) != is_second_twin(replica)) return;
+    choices_.begin_step();
+    if (mutates_ && roster_.is_node(*to) && rng_.chance(kLinkFaultChance)) mutate_body(message.body, choices_);
+  }
+  send(replica.id, *to, std::move(message));
+}
+
+// As in Maelstrom, links to clients are instant: latency there would hide anomalies.
+void Router::send(ProcessId from, ProcessId to, Message message) {
+  ++counts_.messages;
+  const std::size_t record = journal_.send(now_, from, to, message);
+  Flight flight{now_, 0, from, to, record, std::move(message)};
+  if (roster_.is_node(from) && roster_.is_node(to)) {
+    ++counts_.between_nodes;
+    if (loses_ && rng_.chance(kLinkFaultChance)) return void(++counts_.dropped);
+    if (slow_node_ == from || slow_node_ == to) flight.due += rng_.below(2 * kSlowLinkDelay);
+    if (duplicates_ && rng_.chance(kLinkFaultChance)) {
+      Flight copy = flight;
+      copy.due += rng_.below(kSlowLinkDelay);
+      schedule(std::move(copy));
+    }
+  }
+  schedule(std::move(flight));
+}
+
+void Router::schedule(Flight flight) {
+  if (!roster_.is_client(flight.from) && !roster_.is_client(flight.to))
+    flight.due += rng_.below(2 * microseconds_of(instance_.settings.latency / 1000) + 1);
+  flight.serial = next_serial_++;
+  flight_bytes_ += sizeof flight + flight.message.body.size();
+  flights_.push_back(std::move(flight));
+  std::push_heap(flights_.begin(), flights_.end(), &is_later);
+  if (flight_bytes_ > kMaxQueuedMib << 20) fail_busiest(fmt::format("more than {} MiB are in flight", kMaxQueuedMib));
+}
+
+void Router::fail_busiest(const std::string& symptom) {
+  Replica& busiest = replicas_[static_cast<std::size_t>(std::ranges::max_element(sent_bytes_) - sent_bytes_.begin())];
+  const std::string what = "floods the network: " + symptom;
+  if (busiest.process != nullptr) busiest.process->fail(what);
+  throw EnvironmentError("node " + busiest.name + " " + what);
+}
+
+void Router::deliver(const Flight& flight, Receive receive) {
+  if (roster_.is_node(flight.to)) return deliver_to_node(flight);
+  journal_.deliver(now_, flight.record);
+  if (roster_.is_client(flight.to)) return receive(flight.to, flight.message);
+  choices_.begin_step();
+  Message reply = serve(services_, flight.message, choices_);
+  const ProcessId to = roster_.id_of(reply.dest).value_or(flight.from);
+  if (to != flight.to) send(flight.to, to, std::move(reply));
+}
+
+void Router::deliver_to_node(const Flight& flight) {
+  const bool to_twin = flight.to.value == 0 && twin_side_.contains(flight.from);
+  Replica& replica = to_twin ? replicas_.back() : replicas_[flight.to.value];
+  const bool is_cut =
+      roster_.is_node(flight.from) && partition_.contains(flight.from) != partition_.contains(flight.to);
+  // A restarting node hears only the services, which it may need before it can answer init.
+  const bool is_restarting = replica.has_restarted && !is_ready(replica) && flight.from != roster_.services();
+  if (is_cut || is_restarting || replica.process == nullptr) return void(++counts_.dropped);
+  std::string& input = replica.process->input();
+  if (input.size() > kMaxQueuedMib << 20) {
+    if (replica.is_paused) return void(++counts_.dropped);
+    fail_busiest(fmt::format("more than {} MiB wait for {} to read them", kMaxQueuedMib, replica.name));
+  }
+  journal_.deliver(now_, flight.record);
+  append_line(input, flight.message, "id", flight.serial);
+  if (roster_.is_client(flight.from) && replica.last_request <= replica.last_output) replica.last_request = now_ + 1;
+}
+
+void Router::apply(const FaultEvent& event) {
+  counts_.faults += event.begins ? 1 : 0;
+  Replica& replica = replicas_[event.node.value];
+  if (event.kind == FaultKind::kKill) {
+    journal_.note(now_, replica.id, event.begins ? world::EventKind::kCrash : world::EventKind::kRestart);
+    replica.has_restarted = true;
+    replica.process.reset();
+    if (!event.begins) launch(replica);
+    return;
+  }
+  journal_.note(now_, event.kind == FaultKind::kPause ? replica.id : roster_.services(), world::EventKind::kTimer,
+                describe(event));
+  if (event.kind == FaultKind::kPartition) partition_ = event.begins ? event.side : ProcessSet();
+  if (event.kind == FaultKind::kTwins) twin_side_ = event.begins ? event.side : ProcessSet();
+  if (event.kind == FaultKind::kDelay) slow_node_ = event.begins ? std::optional(event.node) : std::nullopt;
+  if (event.kind == FaultKind::kPause && replica.process != nullptr) {
+    replica.is_paused = event.begins;
+    replica.process->send_signal(event.begins ? SIGSTOP : SIGCONT);
+  }
+}
+
+void Router::set_link_faults(bool on) {
+  loses_ = on && instance_.has_fault("loss");
+  duplicates_ = on && instance_.has_fault("duplicate");
+  mutates_ = on && instance_.has_fault("mutate");
+}
+
+std::vector<std::string> Router::silent_nodes(Microseconds patience) {
+  std::vector<std::string> lines;
+  for (Replica& replica : replicas_) {
+    if (replica.process == nullptr || replica.last_request <= replica.last_output) continue;
+    if (now_ < replica.last_request + patience) continue;
+    lines.push_back(fmt::format("node {} has printed nothing for {:.1f} s since a request; {}", replica.name,
+                                static_cast<double>(now_ - replica.last_request) / 1e6, replica.process->last_words()));
+  }
+  return lines;
+}
+
+}  // namespace parley::foreign

@@ -1,0 +1,30 @@
+// One run of a workload in real time: requests under faults until the time limit, then final requests without faults.
+#pragma once
+
+#include <atomic>
+
+#include "experiment/foreign/real_time/router.hpp"
+#include "experiment/foreign/workloads/monitor.hpp"
+
+namespace parley::foreign {
+
+struct RealTimeRun {
+  WorkloadMonitor monitor;
+  Journal journal = {};
+  RouterCounts counts = {};
+  std::uint64_t requests = 0;
+  bool wants_extension = false;  // then nothing was run
+  bool is_complete = false;      // it ended neither at a violation of safety nor by the stop flag
+  std::string exit = {};
+  std::vector<std::string> silent_nodes = {};
+  double startup_seconds = 0;
+  double cpu_seconds = 0;  // Parley's own, from the first request on
+
+  PropertySet violated() const { return is_complete ? monitor.broken() | monitor.unfulfilled() : monitor.broken(); }
+};
+
+// Throws EnvironmentError.
+RealTimeRun run_in_real_time(const Program& program, const Instance& instance, std::uint64_t seed,
+                             const std::atomic<bool>& stop);
+
+}  // namespace parley::foreign

@@ -1,0 +1,94 @@
+#include "experiment/foreign/virtual_time/campaign.hpp"
+
+#include <fmt/format.h>
+
+#include "checker/campaign/campaign.hpp"
+#include "experiment/engines/attack_summary.hpp"
+#include "experiment/engines/instance.hpp"
+#include "experiment/engines/read_traces.hpp"
+
+namespace parley::foreign {
+namespace {
+
+// A step of another program costs about a hundred times as much as a handler, so there are fewer of them.
+void adapt(faults::CampaignOptions& options, const Instance& instance, const cli::VerbOptions& verb) {
+  options.plan = byzantine_plan(instance);
+  options.effort = 0;
+  options.planned_seconds = verb.runs ? 0 : instance.settings.time_limit;
+  options.shrink_budget = 1500;
+  options.healthy_steps = 2 * options.max_steps;
+}
+
+// Makes the first runs twice, in different processes, so that the pool compares all their steps.
+void check_determinism(faults::CampaignOptions options, const ErasedConfig& config, NodePool& pool) {
+  options.runs = 4;
+  options.threads = 1;
+  options.shrink_budget = 0;
+  for (const bool keep_logs : {true, false}) {
+    pool.renew(keep_logs);
+    faults::run_campaign(options, config);
+  }
+}
+
+void correct_verdicts(const faults::Coverage& coverage, cli::VerbResult& result) {
+  const auto is = [](const cli::PropertyVerdict& verdict, std::size_t index) {
+    return verdict.property == WorkloadMonitor::kProperties[index].name;
+  };
+  const std::uint64_t undecided = coverage.witnessed[property::kUndecided];
+  for (cli::PropertyVerdict& verdict : result.verdicts)
+    if (undecided > 0 && is(verdict, property::kLinearizability) && verdict.verdict == Verdict::kHolds)
+      verdict = {verdict.property, Verdict::kUnknown, verdict.seconds,
+                 fmt::format("the search reached its limit in {} runs", undecided)};
+  if (coverage.witnessed[property::kClaimed] == 0)
+    std::erase_if(result.verdicts, [&](const auto& verdict) { return is(verdict, property::kAgreement); });
+  std::erase_if(result.metrics,
+                [](const auto& metric) { return metric.first.starts_with("runs_with_") && metric.second == 0; });
+  result.metrics.erase("effort");
+}
+
+}  // namespace
+
+cli::VerbResult attack_in_virtual_time(const cli::Experiment& experiment, const cli::VerbOptions& verb,
+                                       Attachment& attachment) {
+  const Instance instance = instance_of(experiment);
+  const ErasedConfig config = cli::honest_config<Erased>(experiment);
+  faults::Coverage coverage;
+  const auto run = [&](const cli::Experiment& asked, faults::CampaignOptions options) {
+    // The pool's processes know the number of nodes, so a finding is not sought again with fewer.
+    if (asked.n != experiment.n) return faults::CampaignResult{};
+    adapt(options, instance, verb);
+    check_determinism(options, config, attachment.pool);
+    faults::CampaignResult found = faults::run_campaign(options, config);
+    coverage = found.coverage;
+    return found;
+  };
+  cli::VerbResult result =
+      cli::attack_with(experiment, verb, WorkloadMonitor::kProperties, run, &cli::honest_config<Erased>);
+  correct_verdicts(coverage, result);
+  for (const cli::KeptTrace& kept : result.traces) {
+    const std::vector<std::string> lines =
+        explain_trace(cli::experiment_of(kept.trace, experiment.file), kept.trace, attachment);
+    result.lines.insert(result.lines.end(), lines.begin(), lines.end());
+  }
+  result.metrics["steps_compared"] = static_cast<double>(attachment.pool.compared_steps());
+  result.facts["time"] = "virtual";
+  return result;
+}
+
+std::vector<std::string> explain_trace(const cli::Experiment& experiment, const world::Trace& trace,
+                                       Attachment& attachment) {
+  const Instance instance = instance_of(experiment);
+  WorkloadMonitor monitor = WorkloadMonitor::of(instance);
+  attachment.pool.renew(true);
+  attachment.observer = [&](ProcessId who, const Output& output) {
+    if (who.value >= instance.first_correct) monitor.observe(who, output);
+  };
+  cli::find_protocol(experiment).replay(experiment, trace);
+  attachment.observer = nullptr;
+  if (!attachment.pool.last_exit().empty()) return {"node " + attachment.pool.last_exit()};
+  for (std::size_t index = 0; index < WorkloadMonitor::kProperties.size(); ++index)
+    if (WorkloadMonitor::kProperties[index].name == trace.violation) return monitor.explain(index);
+  return {};
+}
+
+}  // namespace parley::foreign

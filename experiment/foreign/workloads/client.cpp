@@ -1,0 +1,95 @@
+#include "experiment/foreign/workloads/client.hpp"
+
+#include <fmt/format.h>
+
+#include "net/foreign/json_scan.hpp"
+
+namespace parley::foreign {
+namespace {
+
+Function draw_function(const Instance& instance, bool is_final, Choices& choices) {
+  constexpr std::array kOnRegisters{Function::write, Function::read, Function::read, Function::write, Function::cas};
+  if (instance.workload == Workload::kEcho) return Function::echo;
+  if (instance.workload == Workload::kUniqueIds) return Function::generate;
+  if (instance.workload == Workload::kLinKv) return kOnRegisters[choices.choose(kOnRegisters.size())];
+  return is_final || choices.choose(2) == 1 ? Function::read : Function::add;
+}
+
+}  // namespace
+
+std::string_view type_of(Workload workload, Function function) {
+  constexpr std::array<std::string_view, 6> kTypes{"echo", "generate", "add", "read", "write", "cas"};
+  if (workload == Workload::kBroadcast && function == Function::add) return "broadcast";
+  return kTypes[static_cast<std::size_t>(function)];
+}
+
+std::string_view result_name(Workload workload) {
+  if (workload == Workload::kEcho) return "echo";
+  if (workload == Workload::kUniqueIds) return "id";
+  return workload == Workload::kBroadcast ? "messages" : "value";
+}
+
+std::string echo_text(const Request& request) {
+  return "Please echo " + std::to_string(request.id);
+}
+
+std::string body_of(Workload workload, const Request& request) {
+  std::string body = fmt::format(R"({{"type":"{}","msg_id":{})", type_of(workload, request.function), request.id);
+  const auto add = [&](std::string_view name, std::int64_t value) { body += fmt::format(",\"{}\":{}", name, value); };
+  if (request.function == Function::echo) body += ",\"echo\":" + json_string(echo_text(request));
+  if (workload == Workload::kLinKv) add("key", request.key);
+  if (request.function == Function::write) add("value", request.id);
+  if (request.function == Function::cas) {
+    add("from", request.operand);
+    add("to", request.id);
+  }
+  if (request.function == Function::add) {
+    const bool is_set = workload == Workload::kBroadcast || workload == Workload::kGSet;
+    const std::string_view element = workload == Workload::kBroadcast ? "message" : "element";
+    add(is_set ? element : "delta", is_set ? request.id : request.operand);
+  }
+  return body += '}';
+}
+
+Reply read_reply(Workload workload, std::string_view body) {
+  Reply reply;
+  for_each_member(body, [&](std::string_view name, std::string_view value) {
+    if (name == "type") reply.type = value;
+    if (name == "in_reply_to") reply.in_reply_to = integer_of(value);
+    if (name == "code") reply.code = value;
+    if (name == result_name(workload)) reply.result = value;
+  });
+  return reply;
+}
+
+Request Client::next(const Instance& instance, std::int64_t first_key, bool is_final, Choices& choices) {
+  const std::uint32_t targets = instance.roster.nodes - instance.first_correct;
+  const bool asks_all = is_final && instance.workload != Workload::kLinKv;
+  if (issued == 0) {
+    node = index;
+  } else if (asks_all || !is_served || choices.choose(4) == 3) {
+    node += asks_all || targets < 3 ? 1 : 1 + static_cast<std::uint32_t>(choices.choose(targets - 1));
+  }
+  node %= targets;
+  is_served = false;
+  awaited = issued++ * instance.roster.clients + index + 1;
+  Request request{draw_function(instance, is_final, choices), awaited, instance.first_correct + node, 0, 0, is_final};
+  if (instance.workload == Workload::kLinKv) request.key = first_key + (choices.choose(4) == 3 ? 1 : 0);
+  if (request.function == Function::cas) request.operand = last_value;
+  if (request.function == Function::write) last_value = request.id;
+  if (request.function == Function::add && instance.has_counter()) {
+    request.operand = static_cast<std::int64_t>(1 + choices.choose(5));
+    if (instance.workload == Workload::kPnCounter && choices.choose(2) == 1) request.operand = -request.operand;
+  }
+  return request;
+}
+
+bool Client::accept(const Reply& reply) {
+  if (awaited == 0 || reply.in_reply_to != awaited) return false;
+  awaited = 0;
+  is_served = reply.code.empty() || reply.code == "20" || reply.code == "22";
+  last_value = integer_of(reply.result).value_or(last_value);
+  return true;
+}
+
+}  // namespace parley::foreign

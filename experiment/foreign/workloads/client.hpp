@@ -1,0 +1,50 @@
+// The requests of Maelstrom's workloads (its doc/workloads.md), and the clients that draw them.
+#pragma once
+
+#include "experiment/foreign/workloads/settings.hpp"
+
+namespace parley::foreign {
+
+enum class Function : std::uint8_t { echo, generate, add, read, write, cas };  // NOLINT(*-identifier-naming): printed
+
+// Ids are unique in a run. They are also what is written or added to a set, so that each read names its source.
+struct Request {
+  Function function = Function::read;
+  std::int64_t id = 0;
+  std::uint32_t node = 0;
+  std::int64_t key = 0;
+  std::int64_t operand = 0;  // a counter's delta, or the value that a cas expects
+  bool is_final = false;     // made after the faults, or after the updates, have ended
+};
+
+// The members of a reply that clients read, as JSON values.
+struct Reply {
+  std::string_view type;
+  std::optional<std::int64_t> in_reply_to;
+  std::string_view code;
+  std::string_view result;  // echo, id, messages or value
+};
+
+std::string_view type_of(Workload workload, Function function);
+std::string_view result_name(Workload workload);
+std::string echo_text(const Request& request);
+std::string body_of(Workload workload, const Request& request);
+// The result points into `body`.
+Reply read_reply(Workload workload, std::string_view body);
+
+// Has one request open at a time. It mostly stays with a node that answers, as a stale leader does.
+struct Client {
+  std::uint32_t index = 0;
+  std::int64_t issued = 0;
+  std::int64_t awaited = 0;  // the id of the open request; 0: none
+  std::uint32_t node = 0;    // counted from the first correct one
+  bool is_served = true;
+  std::int64_t last_value = 0;
+
+  // Gives up the open request, if any. lin-kv uses the keys `first_key` and `first_key + 1`.
+  Request next(const Instance& instance, std::int64_t first_key, bool is_final, Choices& choices);
+  // Whether this is the reply to the open request.
+  bool accept(const Reply& reply);
+};
+
+}  // namespace parley::foreign

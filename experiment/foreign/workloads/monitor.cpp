@@ -1,0 +1,275 @@
+#include "experiment/foreign/workloads/monitor.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <boost/dynamic_bitset.hpp>
+
+#include "experiment/foreign/workloads/registers.hpp"
+#include "net/foreign/json_scan.hpp"
+
+namespace parley::foreign {
+namespace {
+
+// Maelstrom's doc/protocol.md: after these errors the operation has not happened and never will.
+constexpr std::array<std::int64_t, 9> kDefiniteErrors{1, 10, 11, 12, 14, 20, 21, 22, 30};
+
+bool is_of_sets(const WorkloadMonitor& monitor) {
+  return monitor.workload == Workload::kBroadcast || monitor.workload == Workload::kGSet;
+}
+bool is_of_counter(const WorkloadMonitor& monitor) {
+  return monitor.workload == Workload::kGCounter || monitor.workload == Workload::kPnCounter;
+}
+
+void violate(WorkloadMonitor& monitor, std::size_t index, std::string reason) {
+  if (monitor.violated.empty()) monitor.reason = std::move(reason);
+  monitor.violated.insert(index);
+}
+
+// One request with its reply.
+struct Exchange {  // NOLINT(cppcoreguidelines-pro-type-member-init): references have no default
+  WorkloadMonitor& monitor;
+  OpenRequest call;
+  const Reply& reply;
+  std::string_view body;
+
+  bool reject(std::size_t index, std::string_view why) const {
+    violate(monitor, index,
+            fmt::format("the request {} to n{} got the reply {}: {}", body_of(monitor.workload, call.request),
+                        call.request.node, excerpt(body), why));
+    return false;
+  }
+};
+
+// Whether `value` is the sum of the acknowledged deltas and some of the open ones.
+bool is_final_sum(const WorkloadMonitor& monitor, std::int64_t value) {
+  std::int64_t least = monitor.acknowledged_sum;
+  boost::dynamic_bitset<> reachable(1, 1);  // bit i stands for least + i
+  for (const auto& [id, call] : monitor.open) {
+    const auto size = static_cast<std::size_t>(std::abs(call.request.operand));
+    if (size == 0) continue;
+    least += std::min<std::int64_t>(call.request.operand, 0);
+    reachable.resize(reachable.size() + size);
+    reachable |= reachable << size;
+  }
+  const auto offset = static_cast<std::size_t>(value - least);
+  return value >= least && offset < reachable.size() && reachable[offset];
+}
+
+void note_update(WorkloadMonitor& monitor) {
+  monitor.last_update = monitor.time;
+  monitor.final_reads.clear();
+  monitor.has_converged = false;
+}
+
+void note_read(WorkloadMonitor& monitor, const OpenRequest& call, const std::vector<std::int64_t>& values) {
+  if (call.request.is_final && call.invoked > monitor.last_update) monitor.final_reads[call.request.node] = values;
+  const auto& reads = monitor.final_reads;
+  monitor.has_converged = false;
+  if (reads.size() < monitor.nodes - monitor.first_node) return;
+  const std::vector<std::int64_t>& first = reads.begin()->second;
+  if (std::ranges::any_of(reads, [&](const auto& read) { return read.second != first; })) return;
+  monitor.has_converged =
+      is_of_sets(monitor) ? first.size() == monitor.elements.size() : is_final_sum(monitor, first.front());
+}
+
+bool check_set_read(const Exchange& exchange) {
+  WorkloadMonitor& monitor = exchange.monitor;
+  std::vector<std::int64_t> values;
+  std::string_view invented;
+  // Go prints an empty slice as null, and Maelstrom's schemas accept that.
+  const bool is_list =
+      exchange.reply.result == "null" || for_each_element(exchange.reply.result, [&](std::string_view element) {
+        values.push_back(integer_of(element).value_or(0));
+        if (monitor.elements.contains(values.back())) return;
+        const auto add = monitor.open.find(values.back());
+        if (add == monitor.open.end() || add->second.request.function != Function::add) invented = element;
+        monitor.elements.insert(values.back());
+      });
+  if (!is_list) return exchange.reject(property::kWellFormed, "expected a list");
+  if (!invented.empty())
+    return exchange.reject(property::kValidity, excerpt(invented, 40) + " was never added, or its add was refused");
+  std::sort(values.begin(), values.end());
+  values.erase(std::unique(values.begin(), values.end()), values.end());
+  note_read(monitor, exchange.call, values);
+  return true;
+}
+
+bool check_counter_read(const Exchange& exchange) {
+  WorkloadMonitor& monitor = exchange.monitor;
+  const std::optional<std::int64_t> value = integer_of(exchange.reply.result);
+  if (!value) return exchange.reject(property::kWellFormed, "expected an integer");
+  if (*value < monitor.least_sum || *value > monitor.greatest_sum)
+    return exchange.reject(property::kValidity, fmt::format("the deltas so far allow only {} to {}", monitor.least_sum,
+                                                            monitor.greatest_sum));
+  note_read(monitor, exchange.call, {*value});
+  return true;
+}
+
+bool check_success(const Exchange& exchange) {
+  WorkloadMonitor& monitor = exchange.monitor;
+  const Request& request = exchange.call.request;
+  const std::string_view result = exchange.reply.result;
+  if (request.function == Function::add) {
+    if (is_of_sets(monitor)) monitor.elements.insert(request.id);
+    monitor.acknowledged_sum += request.operand;
+    note_update(monitor);
+    return true;
+  }
+  if (request.function == Function::write || request.function == Function::cas) return true;
+  if (result.empty())
+    return exchange.reject(property::kWellFormed, fmt::format("expected the field {}", result_name(monitor.workload)));
+  if (request.function == Function::echo)
+    return string_of(result) == echo_text(request) || exchange.reject(property::kEcho, "the text differs");
+  if (request.function == Function::generate) {
+    const auto [earlier, is_fresh] = monitor.ids.try_emplace(canonical(result), request.id);
+    return is_fresh || exchange.reject(property::kUniqueness, fmt::format("request {} got that id", earlier->second));
+  }
+  if (is_of_sets(monitor)) return check_set_read(exchange);
+  return !is_of_counter(monitor) || check_counter_read(exchange);
+}
+
+void note_refusal(const Exchange& exchange) {
+  WorkloadMonitor& monitor = exchange.monitor;
+  const Request& request = exchange.call.request;
+  if (request.function != Function::add) return;
+  if (monitor.elements.contains(request.id))
+    exchange.reject(property::kValidity, "the error is definite, but a read has returned the element");
+  (request.operand < 0 ? monitor.least_sum : monitor.greatest_sum) -= request.operand;
+  note_update(monitor);
+}
+
+std::uint64_t needed_final_successes(const WorkloadMonitor& monitor) {
+  return 2 * std::uint64_t{monitor.nodes};
+}
+
+// A lin-kv follower may refuse all requests; nodes of the other workloads have no leader.
+bool is_available(const WorkloadMonitor& monitor) {
+  if (monitor.workload == Workload::kLinKv) return monitor.final_successes >= needed_final_successes(monitor);
+  return monitor.available.size() == monitor.nodes - monitor.first_node;
+}
+
+std::string explain_final_read(const WorkloadMonitor& monitor, std::uint32_t node) {
+  constexpr std::size_t kShown = 10;
+  const auto read = monitor.final_reads.find(node);
+  if (read == monitor.final_reads.end()) return fmt::format("n{} answered no read after the last update", node);
+  if (is_of_counter(monitor))
+    return fmt::format("n{} reads {}; the acknowledged deltas add up to {}", node, read->second.front(),
+                       monitor.acknowledged_sum);
+  std::vector<std::int64_t> missing;
+  std::ranges::set_difference(monitor.elements, read->second, std::back_inserter(missing));
+  if (missing.empty()) return fmt::format("n{} reads all {} elements", node, monitor.elements.size());
+  return fmt::format("n{} lacks {} of {} elements: {}{}", node, missing.size(), monitor.elements.size(),
+                     fmt::join(std::span(missing).first(std::min(missing.size(), kShown)), ", "),
+                     missing.size() > kShown ? ", ..." : "");
+}
+
+}  // namespace
+
+WorkloadMonitor WorkloadMonitor::of(const Instance& instance) {
+  return {instance.workload, instance.first_correct, instance.roster.nodes, instance.settings.deterministic};
+}
+
+void WorkloadMonitor::observe(ProcessId who, const Output& output) {
+  if (const auto* request = std::get_if<Request>(&output)) return invoke(who, *request);
+  if (const auto* response = std::get_if<Response>(&output)) {
+    complete(who, read_reply(workload, response->body), response->body);
+    return check_registers();
+  }
+  const auto& claim = std::get<Claim>(output);
+  seen.insert(property::kClaimed);
+  const std::string& first = claims.try_emplace(claim.key, claim.value).first->second;
+  if (first != claim.value)
+    violate(*this, property::kAgreement,
+            fmt::format("n{} claims that \"{}\" is {}, but an earlier claim says {}", who.value, excerpt(claim.key),
+                        excerpt(claim.value), excerpt(first)));
+}
+
+void WorkloadMonitor::invoke(ProcessId client, const Request& request) {
+  OpenRequest& call = open[request.id] = {client, request, ++time};
+  if (workload == Workload::kLinKv) {
+    history::KvHistory& operations = registers[request.key];
+    call.place = operations.size();
+    operations.push_back(invocation_of(request, client.value - nodes + 1, time));
+  }
+  if (request.function != Function::add) return;
+  (request.operand < 0 ? least_sum : greatest_sum) += request.operand;
+  note_update(*this);
+}
+
+// A reply counts however late it is, so a timeout hides nothing.
+void WorkloadMonitor::complete(ProcessId client, const Reply& reply, std::string_view body) {
+  const auto found = open.find(reply.in_reply_to.value_or(0));
+  if (found == open.end() || found->second.client != client) return void(++stray_replies);
+  ++time;
+  const Exchange exchange{*this, found->second, reply, body};
+  const Request& request = exchange.call.request;
+  const std::string type = string_of(reply.type).value_or("");
+  const std::string success = std::string(type_of(workload, request.function)) + "_ok";
+  const std::optional<std::int64_t> error = type == "error" ? integer_of(reply.code) : std::nullopt;
+  if (type != success && !error)
+    return void(exchange.reject(property::kWellFormed, "expected " + success + ", or an error with an integer code"));
+  if (error) last_error = body;
+  if (error && std::ranges::count(kDefiniteErrors, *error) == 0) return;
+  open.erase(found);
+  if (error) note_refusal(exchange);
+  bool is_answer = !error && check_success(exchange);
+  if (workload == Workload::kLinKv && (error || is_answer)) {
+    is_answer = record_response(registers[request.key][exchange.call.place], error, reply.result, time);
+    unchecked_keys.insert(request.key);
+  }
+  if (!is_answer) return;
+  ++successes;
+  if (!error && request.function != Function::read) seen.insert(property::kProgress);
+  if (!request.is_final) return;
+  ++final_successes;
+  available.insert(request.node);
+}
+
+void WorkloadMonitor::check_registers() {
+  for (const std::int64_t key : std::exchange(unchecked_keys, {})) {
+    const Verdict verdict = check_register(registers[key]);
+    if (verdict == Verdict::kUnknown) seen.insert(property::kUndecided);
+    if (verdict == Verdict::kViolated) violate(*this, property::kLinearizability, {});
+  }
+}
+
+PropertySet WorkloadMonitor::unfulfilled() const {
+  PropertySet waiting;
+  if (!is_available(*this)) waiting.insert(property::kAvailability);
+  if ((is_of_sets(*this) || is_of_counter(*this)) && !has_converged) waiting.insert(property::kConvergence);
+  return waiting;
+}
+
+PropertySet WorkloadMonitor::unpromised() const {
+  PropertySet others = PropertySet::of(property::kClaimed) | PropertySet::of(property::kUndecided);
+  if (workload != Workload::kEcho) others.insert(property::kEcho);
+  if (workload != Workload::kUniqueIds) others.insert(property::kUniqueness);
+  if (workload != Workload::kLinKv) others.insert(property::kLinearizability);
+  if (!is_deterministic) others.insert(property::kAgreement);
+  if (is_of_sets(*this) || is_of_counter(*this)) return others;
+  return others | PropertySet::of(property::kValidity) | PropertySet::of(property::kConvergence);
+}
+
+std::vector<std::string> WorkloadMonitor::explain(std::size_t index) const {
+  if (!(violated | unfulfilled()).contains(index)) return {};
+  if (index == property::kLinearizability) return explain_registers(registers);
+  if (kProperties[index].kind == PropertyKind::kAlways) return {reason};
+  std::vector<std::string> lines;
+  if (index == property::kAvailability && !last_error.empty())
+    lines.push_back("the last error: " + excerpt(last_error));
+  if (workload == Workload::kLinKv) {
+    lines.push_back(
+        fmt::format("{} of the final requests succeeded, expected {}", final_successes, needed_final_successes(*this)));
+    return lines;
+  }
+  for (std::uint32_t node = first_node; node < nodes; ++node) {
+    if (index == property::kConvergence) lines.push_back(explain_final_read(*this, node));
+    if (index == property::kAvailability && !available.contains(node))
+      lines.push_back(fmt::format("no final request to n{} succeeded", node));
+  }
+  return lines;
+}
+
+}  // namespace parley::foreign

@@ -1,0 +1,108 @@
+// The properties of Maelstrom's workloads, as a monitor (protocols/core/property.hpp) of requests and replies.
+#pragma once
+
+#include <map>
+#include <set>
+#include <variant>
+
+#include "checker/history/kv_history.hpp"
+#include "experiment/foreign/workloads/client.hpp"
+
+namespace parley::foreign {
+
+struct Response {
+  std::string body;
+};
+// A deterministic node's assertion that `key` has this value, and no other, at every node and time.
+struct Claim {
+  std::string key;
+  std::string value;
+};
+using Output = std::variant<Request, Response, Claim>;
+
+// Indexes into WorkloadMonitor::kProperties.
+namespace property {
+enum : std::uint8_t {
+  kWellFormed,
+  kEcho,
+  kUniqueness,
+  kValidity,
+  kLinearizability,
+  kAgreement,
+  kAvailability,
+  kConvergence,
+  kProgress,
+  kClaimed,
+  kUndecided
+};
+}
+
+struct OpenRequest {
+  ProcessId client;
+  Request request;
+  std::uint64_t invoked = 0;
+  std::size_t place = 0;  // in the history of its key
+};
+
+struct WorkloadMonitor {
+  static constexpr std::array<PropertyInfo, 11> kProperties{{
+      {"well_formed", PropertyKind::kAlways, "each reply has the type and the fields that its request calls for"},
+      {"echo", PropertyKind::kAlways, "a reply repeats its request's text"},
+      {"uniqueness", PropertyKind::kAlways, "no id is generated twice"},
+      {"validity", PropertyKind::kAlways, "a read reflects only updates that were requested and not refused"},
+      {"linearizability", PropertyKind::kAlways, "each key is a linearizable register"},
+      {"agreement", PropertyKind::kAlways, "all claims about a key have the same value"},
+      {"availability", PropertyKind::kEventually, "requests succeed once the faults have ended"},
+      {"convergence", PropertyKind::kEventually, "all nodes read the same, including every acknowledged update"},
+      {"progress", PropertyKind::kSometimes, "a request other than a read succeeds"},
+      {"claimed", PropertyKind::kSometimes, "a node makes a claim"},
+      {"undecided", PropertyKind::kSometimes, "the search for a linearization reaches its limit"},
+  }};
+
+  Workload workload = Workload::kEcho;
+  std::uint32_t first_node = 0;
+  std::uint32_t nodes = 0;
+  bool is_deterministic = false;
+
+  PropertySet violated = {};
+  PropertySet seen = {};
+  std::string reason = {};  // of the first violation
+  std::string last_error = {};
+  std::uint64_t time = 0;
+  std::map<std::int64_t, OpenRequest> open = {};  // those without a reply, or with an indefinite error
+  std::uint64_t successes = 0;
+  std::uint64_t stray_replies = 0;
+  std::uint64_t final_successes = 0;
+  std::set<std::uint32_t> available = {};
+  std::map<std::string, std::string> claims = {};
+  std::map<std::string, std::int64_t> ids = {};  // with the request that got each
+
+  std::set<std::int64_t> elements = {};  // acknowledged, or seen by a read
+  std::int64_t acknowledged_sum = 0;
+  std::int64_t least_sum = 0;
+  std::int64_t greatest_sum = 0;
+  std::uint64_t last_update = 0;
+  std::map<std::uint32_t, std::vector<std::int64_t>> final_reads = {};  // by node, since the last update; sorted
+  bool has_converged = false;
+
+  std::map<std::int64_t, history::KvHistory> registers = {};
+  std::set<std::int64_t> unchecked_keys = {};
+
+  static WorkloadMonitor of(const Instance& instance);
+
+  void observe(ProcessId who, const Output& output);
+  PropertySet broken() const { return violated; }
+  PropertySet witnessed() const { return seen; }
+  PropertySet unfulfilled() const;
+  PropertySet unpromised() const;
+
+  // observe() in parts. complete() leaves linearizability to check_registers().
+  void invoke(ProcessId client, const Request& request);
+  void complete(ProcessId client, const Reply& reply, std::string_view body);
+  void check_registers();
+
+  // Why a property is broken or unfulfilled, in lines for people.
+  std::vector<std::string> explain(std::size_t index) const;
+};
+
+}  // namespace parley::foreign

@@ -1,0 +1,91 @@
+#include "experiment/foreign/workloads/settings.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "net/foreign/json_scan.hpp"
+
+namespace parley::foreign {
+namespace {
+
+using Names = std::span<const std::string_view>;
+
+// In the order of Workload.
+constexpr std::array<std::string_view, 7> kWorkloads{"echo",      "unique-ids", "broadcast", "g-set",
+                                                     "g-counter", "pn-counter", "lin-kv"};
+constexpr std::array<std::string_view, 3> kRefusedWorkloads{"kafka", "txn-list-append", "txn-rw-register"};
+constexpr std::array<std::string_view, 7> kTopologies{"grid", "line", "total", "tree", "tree2", "tree3", "tree4"};
+constexpr std::array<std::string_view, 9> kFaults{"delay", "reorder", "loss",  "duplicate", "partition",
+                                                  "pause", "kill",    "twins", "mutate"};
+
+std::optional<ConfigProblem> check_name(const char* setting, const std::string& name, Names known) {
+  if (std::ranges::count(known, name) > 0) return std::nullopt;
+  return ConfigProblem{setting, fmt::format("expected one of {}, found \"{}\"", fmt::join(known, ", "), excerpt(name))};
+}
+
+std::optional<ConfigProblem> check_range(const char* setting, double value, double least, double most) {
+  if (value >= least && value <= most) return std::nullopt;
+  return ConfigProblem{setting, fmt::format("expected a number from {} to {}, found {}", least, most, value)};
+}
+
+// REQUIRES: a < b.
+bool are_neighbours(const Instance& instance, std::uint32_t a, std::uint32_t b) {
+  const std::string& topology = instance.settings.topology;
+  if (topology == "total") return true;
+  if (topology == "line") return b == a + 1;
+  if (topology.starts_with("tree"))
+    return a == (b - 1) / (topology == "tree" ? 2 : static_cast<std::uint32_t>(topology.back() - '0'));
+  const auto side = static_cast<std::uint32_t>(std::ceil(std::sqrt(instance.roster.nodes)));
+  return b == a + side || (b == a + 1 && b % side != 0);
+}
+
+}  // namespace
+
+std::optional<ConfigProblem> check_settings(const Settings& settings, std::uint32_t nodes) {
+  if (std::ranges::count(kRefusedWorkloads, settings.workload) > 0)
+    return ConfigProblem{"workload", fmt::format("{} is not supported, as Parley has no checker for it; use one of {}",
+                                                 settings.workload, fmt::join(kWorkloads, ", "))};
+  for (const std::string& fault : settings.nemesis)
+    if (auto problem = check_name("nemesis", fault, kFaults)) return problem;
+  for (const auto& problem :
+       {check_name("workload", settings.workload, kWorkloads), check_name("topology", settings.topology, kTopologies),
+        check_range("n", nodes, 1, 100), check_range("concurrency", settings.concurrency, 1, 1000),
+        check_range("latency", settings.latency, 0, 60'000), check_range("rate", settings.rate, 0.01, 1e6),
+        check_range("time_limit", settings.time_limit, 0.01, 86'400),
+        check_range("nemesis_interval", settings.nemesis_interval, 0.001, 86'400),
+        check_range("recovery_time", settings.recovery_time, 0.1, 86'400)})
+    if (problem) return problem;
+  if (instance_of(settings, nodes).first_correct < nodes) return std::nullopt;
+  return ConfigProblem{"n", "expected at least 2 nodes, because twins and mutate make n0 Byzantine"};
+}
+
+bool Instance::has_fault(std::string_view name) const {
+  return std::ranges::count(settings.nemesis, name) > 0;
+}
+
+Instance instance_of(Settings settings, std::uint32_t nodes) {
+  Instance instance;
+  instance.workload = static_cast<Workload>(std::ranges::find(kWorkloads, settings.workload) - kWorkloads.begin());
+  instance.roster = {nodes, settings.concurrency};
+  instance.settings = std::move(settings);
+  instance.first_correct = instance.has_fault("twins") || instance.has_fault("mutate") ? 1 : 0;
+  return instance;
+}
+
+Message topology_message(const Instance& instance, ProcessId node) {
+  const Roster& roster = instance.roster;
+  std::vector<std::string> rows;
+  for (std::uint32_t a = 0; a < roster.nodes; ++a) {
+    std::vector<std::string> neighbours;
+    for (std::uint32_t b = 0; b < roster.nodes; ++b)
+      if (a != b && are_neighbours(instance, std::min(a, b), std::max(a, b)))
+        neighbours.push_back(json_string(roster.name_of({b})));
+    rows.push_back(fmt::format("\"{}\":[{}]", roster.name_of({a}), fmt::join(neighbours, ",")));
+  }
+  return {fmt::format(R"({{"type":"topology","msg_id":2,"topology":{{{}}}}})", fmt::join(rows, ",")),
+          std::string(kSetupClient), roster.name_of(node)};
+}
+
+}  // namespace parley::foreign

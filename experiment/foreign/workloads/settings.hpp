@@ -1,0 +1,50 @@
+// What a test of a foreign program does. A trace holds these settings as its experiment's parameters; it never holds
+// the program.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "net/foreign/message.hpp"
+#include "protocols/core/process.hpp"
+
+namespace parley::foreign {
+
+enum class Workload : std::uint8_t { kEcho, kUniqueIds, kBroadcast, kGSet, kGCounter, kPnCounter, kLinKv };
+
+struct Settings {
+  std::string workload;
+  std::uint32_t concurrency = 1;
+  std::string topology = "grid";
+  std::vector<std::string> nemesis;
+  double latency = 0;  // mean, in milliseconds
+  double rate = 1;     // requests per second, of all clients together
+  double time_limit = 1;
+  double nemesis_interval = 1;
+  double recovery_time = 1;
+  bool deterministic = false;
+};
+
+// Names the setting that is wrong, or "n".
+std::optional<ConfigProblem> check_settings(const Settings& settings, std::uint32_t nodes);
+
+// Settings with what follows from them.
+struct Instance {
+  Settings settings;
+  Workload workload = Workload::kEcho;
+  Roster roster;
+  std::uint32_t first_correct = 0;  // nodes below are Byzantine, and clients avoid them
+
+  bool has_fault(std::string_view name) const;
+  bool has_sets() const { return workload == Workload::kBroadcast || workload == Workload::kGSet; }
+  bool has_counter() const { return workload == Workload::kGCounter || workload == Workload::kPnCounter; }
+  bool converges() const { return has_sets() || has_counter(); }
+};
+
+Instance instance_of(Settings settings, std::uint32_t nodes);
+
+// What a node of the broadcast workload is sent after init.
+Message topology_message(const Instance& instance, ProcessId node);
+
+}  // namespace parley::foreign
