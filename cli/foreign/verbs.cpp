@@ -73,12 +73,9 @@ Experiment experiment_from(const ForeignCommand& given, bool deterministic) {
   return experiment;
 }
 
-// Empties the logs of an earlier command.
-foreign::Program program_from(const Command& command, const ForeignCommand& given, const foreign::Roster& roster) {
+foreign::Program program_from(const Command& command, const ForeignCommand& given) {
   const std::filesystem::path logs = command.out / "nodes";
   std::filesystem::create_directories(logs);
-  std::filesystem::remove(logs / "n0-twin.log");
-  for (std::uint32_t id = 0; id < roster.nodes; ++id) std::filesystem::remove(logs / (roster.name_of({id}) + ".log"));
   // A name without a slash is looked up in PATH, unless it is a file here.
   const bool is_here = !given.bin.has_parent_path() && std::filesystem::is_regular_file(given.bin);
   return {is_here ? "." / given.bin : given.bin, given.arguments, installation().data / "python", logs};
@@ -96,7 +93,8 @@ int attack_program(Command command, const ForeignCommand& given, const std::atom
   command.files = {given.bin};
   const Experiment real = experiment_from(given, false);
   remove_earlier_findings(command, real, command.verb);
-  const foreign::Program program = program_from(command, given, foreign::instance_of(real).roster);
+  const foreign::Program program = program_from(command, given);
+  program.remove_logs(foreign::instance_of(real).roster);
   const VerbOptions options = verb_options(command, real, stop);
   if (const auto result = foreign::attack_in_real_time(real, options, program, given.reruns))
     return finish_with_logs(command, program, *result);
@@ -112,7 +110,8 @@ int replay_program(const Command& command, const ForeignCommand& given, const st
   if (experiment.protocol != foreign::kProtocolName || trace.violation.empty())
     throw InputError(file.string(), "line 1", "expected a counterexample of attack --bin");
   const foreign::Instance instance = foreign::instance_of(experiment);
-  const foreign::Program program = program_from(command, given, instance.roster);
+  const foreign::Program program = program_from(command, given);
+  program.remove_logs(instance.roster);
   if (!instance.settings.deterministic)
     return finish_with_logs(command, program, foreign::rerun_trace(experiment, trace, program, given.reruns, stop));
   foreign::Attachment attachment(program, instance.roster);

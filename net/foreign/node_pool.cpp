@@ -91,7 +91,8 @@ StepOutput NodePool::step(ProcessId node, std::uint32_t face, std::uint64_t& his
   if (wait == Wait::kTimedOut)
     process.fail(fmt::format("did not end its step within {} s of {}", kNodePatience.count(), excerpt(input.body)));
   const std::string end = wait == Wait::kEnded ? process.describe_end() : "";
-  compare(process, history, input, end.empty() ? std::move(printed) : end);
+  if (!end.empty()) printed = end;
+  compare(process, history, input, std::move(printed));
   if (!end.empty()) {
     const std::unique_ptr<NodeProcess> ended = std::move(slot.process);
     const std::lock_guard lock(mutex_);
@@ -128,6 +129,7 @@ void NodePool::compare(NodeProcess& process, std::uint64_t history, const Messag
 
 void NodePool::renew(bool keep_logs) {
   crews_.clear();
+  if (keep_logs) program_.remove_logs(roster_);
   keep_logs_ = keep_logs;
   last_exit_.clear();
 }

@@ -23,12 +23,13 @@ constexpr std::size_t kErrorTailBytes = 4096;
 
 std::vector<std::string> environment_for(const Program& program, const std::filesystem::path& data) {
   std::vector<std::string> variables{"PYTHONPATH=" + program.python_modules.string(), "PYTHONDONTWRITEBYTECODE=1"};
-  if (!data.empty()) variables.push_back("PARLEY_DATA=" + data.string());
+  // Python's sets of strings iterate in an order that depends on this seed.
+  variables.push_back(data.empty() ? "PYTHONHASHSEED=0" : "PARLEY_DATA=" + data.string());
   for (char** entry = environ; *entry != nullptr; ++entry) {
     const std::string variable = *entry;
     if (variable.starts_with("PYTHONPATH=")) {
       if (!variable.ends_with('=')) variables.front() = variable + ":" + program.python_modules.string();
-    } else if (!variable.starts_with("PARLEY_DATA=")) {
+    } else if (!variable.starts_with(data.empty() ? "PYTHONHASHSEED=" : "PARLEY_DATA=")) {
       variables.push_back(variable);
     }
   }
@@ -51,6 +52,11 @@ std::string spawn_advice(int error, const std::filesystem::path& path) {
 }
 
 }  // namespace
+
+void Program::remove_logs(const Roster& roster) const {
+  std::filesystem::remove(log_of("n0-twin"));
+  for (std::uint32_t id = 0; id < roster.nodes; ++id) std::filesystem::remove(log_of(roster.name_of({id})));
+}
 
 NodeProcess::NodeProcess(const Program& program, const Roster& roster, std::string name,
                          const std::filesystem::path& log, const std::filesystem::path& data)

@@ -29,13 +29,15 @@ struct Program {
   Reaper reaper = {};
 
   std::filesystem::path log_of(std::string_view node) const { return logs / (std::string(node) + ".log"); }
+  void remove_logs(const Roster& roster) const;
 };
 
 class NodeProcess {
  public:
   using Descriptors = std::array<pollfd, 3>;
 
-  // Standard error is appended to `log`, if given. `data` is the node's PARLEY_DATA. Throws EnvironmentError.
+  // Standard error is appended to `log`, if given. `data` is the node's PARLEY_DATA; deterministic nodes have none.
+  // Throws EnvironmentError.
   NodeProcess(const Program& program, const Roster& roster, std::string name, const std::filesystem::path& log,
               const std::filesystem::path& data = {});
   ~NodeProcess();

@@ -103,8 +103,10 @@ void Router::exchange(Microseconds until, Receive receive) {
 
 void Router::note_end(Replica& replica) {
   const std::string end = replica.process->describe_end();
-  if (replica.setup_replies == 0 && !replica.has_restarted)
-    throw EnvironmentError(fmt::format("node {} before it answered init; {}", end, replica.process->last_words()));
+  if (!is_ready(replica) && !replica.has_restarted)
+    throw EnvironmentError(fmt::format("node {} before it answered {}; {}", end,
+                                       replica.setup_replies == 0 ? "init" : "topology",
+                                       replica.process->last_words()));
   // A Byzantine node may stop at any time.
   if (exit_.empty() && replica.id.value >= instance_.first_correct) exit_ = end + "; " + replica.process->last_words();
   journal_.note(now_, replica.id, world::EventKind::kCrash);

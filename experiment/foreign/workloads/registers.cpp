@@ -53,7 +53,7 @@ bool record_response(KvOperation& operation, std::optional<std::int64_t> error, 
   if (!error && reads) operation.observed = result == "null" ? "" : canonical(result);
   if (error == kNoKey && (reads || compares)) operation.observed = "";
   if (error == kNoKey && reads) operation.outcome = history::Outcome::kOk;
-  if (compares && (error == kNoKey || error == kPreconditionFailed)) operation.outcome = history::Outcome::kMismatch;
+  if (compares && (operation.observed || error == kPreconditionFailed)) operation.outcome = history::Outcome::kMismatch;
   return operation.outcome != history::Outcome::kFailed;
 }
 

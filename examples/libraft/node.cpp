@@ -1,0 +1,143 @@
+// Canonical's libraft 0.15.0, unchanged, as a deterministic node for the lin-kv workload. Every request, reads
+// included, goes through the log. See docs/foreign.md for the command.
+#include <iostream>
+#include <limits>
+#include <map>
+#include <memory>
+#include <stdexcept>
+
+#include "parley_io.hpp"
+
+namespace libraft_node {
+namespace {
+
+json error_body(int code) {
+  return {{"type", "error"}, {"code", code}};
+}
+
+class Server {
+ public:
+  explicit Server(const json& start) : io_(start), name_(start["node_id"]), names_(start["node_ids"]) {}
+
+  // Returns the lines to print.
+  std::string step(const json& message) {
+    const json& body = message["body"];
+    const std::string src = message["src"];
+    io_.now = message["now"];
+    io_.done = {{"type", "done"}};
+    if (src == "parley") {
+      body["type"] == "start" ? start() : io_.on_timer(body["name"]);
+    } else {
+      src.starts_with('c') ? request(src, body) : io_.on_message(src, body);
+    }
+    io_.complete_sends();
+    if (raft_state(&raft_) == RAFT_UNAVAILABLE) throw std::runtime_error("libraft has shut down");
+    if (raft_state(&raft_) == RAFT_LEADER) claim("leader of term " + std::to_string(raft_.current_term), name_);
+    io_.done["state"] = {{"role", std::array{"", "follower", "candidate", "leader"}.at(raft_.state)},
+                         {"term", raft_.current_term},
+                         {"uncommitted", raft_last_index(&raft_) - raft_.commit_index},
+                         {"disk_requests", io_.disk_requests()}};
+    io_.outbox.emplace_back("parley", std::move(io_.done));
+    std::string lines;
+    for (auto& [dest, sent] : std::exchange(io_.outbox, {}))
+      lines += json{{"src", name_}, {"dest", dest}, {"body", std::move(sent)}}.dump() + "\n";
+    return lines;
+  }
+
+ private:
+  struct Call {
+    struct raft_apply apply;
+    Server* server;
+    std::string client;
+    json id;
+  };
+
+  void require_success(int status) {
+    if (status != 0) throw std::runtime_error(std::string(raft_strerror(status)) + ": " + raft_errmsg(&raft_));
+  }
+
+  void start() {
+    machine_.version = 1;
+    machine_.data = this;
+    machine_.apply = [](raft_fsm* machine, const raft_buffer* buffer, void** result) {
+      const auto* text = static_cast<const char*>(buffer->base);
+      *result = &static_cast<Server*>(machine->data)->apply(json::parse(text, text + buffer->len));
+      return 0;
+    };
+    require_success(raft_init(&raft_, &io_.table, &machine_, id_of(name_), name_.c_str()));
+    raft_set_heartbeat_timeout(&raft_, 60);
+    raft_set_election_timeout(&raft_, 120);
+    raft_set_snapshot_threshold(&raft_, std::numeric_limits<unsigned>::max());
+    raft_configuration configuration{};
+    for (const std::string& name : names_)
+      require_success(raft_configuration_add(&configuration, id_of(name), name.c_str(), RAFT_VOTER));
+    if (const int status = raft_bootstrap(&raft_, &configuration); status != RAFT_CANTBOOTSTRAP)
+      require_success(status);
+    require_success(raft_start(&raft_));
+  }
+
+  void claim(const std::string& key, const json& value) { io_.done["claims"][key] = value; }
+
+  void reply(const Call& call, json body) {
+    body["in_reply_to"] = call.id;
+    io_.outbox.emplace_back(call.client, std::move(body));
+  }
+
+  void request(const std::string& client, const json& body) {
+    constexpr int kUnavailable = 11;
+    constexpr int kIndefinite = 13;
+    Call& call = calls_.emplace_back(Call{{}, this, client, body["msg_id"]});
+    call.apply.data = &call;
+    const raft_buffer command = buffer_of(body.dump());
+    const int refusal =
+        raft_apply(&raft_, &call.apply, &command, 1, [](struct raft_apply* applied, int status, void* result) {
+          const Call& finished = *static_cast<Call*>(applied->data);
+          finished.server->reply(finished, status == 0 ? *static_cast<json*>(result) : error_body(kIndefinite));
+        });
+    if (refusal != 0) reply(call, error_body(refusal == RAFT_NOTLEADER ? kUnavailable : kIndefinite));
+  }
+
+  json& apply(const json& command) {
+    constexpr int kNoKey = 20;
+    constexpr int kPreconditionFailed = 22;
+    claim("entry " + std::to_string(raft_last_applied(&raft_) + 1), command);
+    const std::string type = command["type"];
+    json& value = values_[command["key"].dump()];
+    if (type != "write" && value.is_null()) return result_ = error_body(kNoKey);
+    if (type == "cas" && value != command["from"]) return result_ = error_body(kPreconditionFailed);
+    result_ = {{"type", type + "_ok"}};
+    if (type == "read") result_["value"] = value;
+    if (type != "read") value = command[type == "cas" ? "to" : "value"];
+    return result_;
+  }
+
+  Arena arena_;
+  ParleyIo io_;
+  std::string name_;
+  std::vector<std::string> names_;
+  raft_fsm machine_{};
+  raft raft_{};
+  std::deque<Call> calls_;
+  std::map<std::string, json> values_;
+  json result_;
+};
+
+}  // namespace
+}  // namespace libraft_node
+
+int main() {
+  using libraft_node::json;
+  std::ios::sync_with_stdio(false);
+  std::unique_ptr<libraft_node::Server> server;
+  for (std::string line; std::getline(std::cin, line);) {
+    const json message = json::parse(line);
+    const json& body = message["body"];
+    if (body["type"] == "init") {
+      const json answer{{"type", "init_ok"}, {"in_reply_to", body["msg_id"]}, {"parley", 1}};
+      std::cout << json{{"src", message["dest"]}, {"dest", message["src"]}, {"body", answer}} << std::endl;
+      continue;
+    }
+    if (body["type"] == "start") server = std::make_unique<libraft_node::Server>(body);
+    std::cout << server->step(message) << std::flush;
+  }
+}

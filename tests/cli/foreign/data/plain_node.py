@@ -1,0 +1,71 @@
+#!/usr/bin/env python3
+"""A correct Maelstrom node for every workload (the argument), without the extension. Tests break copies of it."""
+
+import json
+import os
+import sys
+
+workload = sys.argv[1]
+me, peers = None, []
+updates = {}  # by the client's message id: an element or a delta
+forwarded = {}
+generated = 0
+LOG = os.environ["PARLEY_DATA"] + "/updates"
+
+
+def send(dest, **body):
+    print(json.dumps({"src": me, "dest": dest, "body": body}), flush=True)
+
+
+def reply(request, **fields):
+    body = request["body"]
+    send(request["src"], **{"type": body["type"] + "_ok", **fields, "in_reply_to": body["msg_id"]})
+
+
+def learn(news):
+    with open(LOG, "a") as log:
+        log.write(json.dumps(news) + "\n")
+    updates.update(news)
+
+
+def gossip():
+    for peer in peers:
+        send(peer, type="gossip", updates=updates)
+
+
+if os.path.exists(LOG):
+    with open(LOG) as saved:
+        for line in saved.read().split("\n")[:-1]:
+            updates.update(json.loads(line))
+
+for line in sys.stdin:
+    message = json.loads(line)
+    body = message["body"]
+    kind = body["type"]
+    if kind == "init":
+        me = body["node_id"]
+        peers = [node for node in body["node_ids"] if node != me]
+        print(me, "is ready", file=sys.stderr, flush=True)
+        reply(message)
+    elif kind == "topology":
+        reply(message)
+    elif kind == "echo":
+        reply(message, echo=body["echo"])
+    elif kind == "generate":
+        generated += 1
+        reply(message, id=[me, generated])
+    elif "in_reply_to" in body:
+        reply(forwarded.pop(body["in_reply_to"]), **body)
+    elif workload == "lin-kv":
+        forwarded[body["msg_id"]] = message
+        send("lin-kv", **body)
+    elif kind == "gossip":
+        learn({key: value for key, value in body["updates"].items() if key not in updates})
+    elif kind == "read":
+        gossip()
+        values = list(updates.values())
+        field = "messages" if workload == "broadcast" else "value"
+        reply(message, **{field: sum(values) if workload.endswith("counter") else values})
+    else:
+        learn({str(body["msg_id"]): body.get("message", body.get("element", body.get("delta")))})
+        reply(message)

@@ -1,0 +1,137 @@
+// Unchanged Maelstrom nodes: a correct and a broken one for each workload, and nodes that misbehave.
+#include "tests/cli/foreign/fixture.hpp"
+
+namespace parley::cli {
+namespace {
+
+class RealTime : public ForeignTest {
+ protected:
+  static constexpr const char* kNode = "tests/cli/foreign/data/plain_node.py";
+
+  Finished test(const std::string& bin, const std::string& workload, const std::string& more = "") const {
+    return attack(bin, "--node-count 2 --time-limit 0.5 --rate 200 -w " + workload + " --arg " + workload + " " + more);
+  }
+
+  // Answers init, then runs `rest`.
+  std::string shell_node(const std::string& rest) const {
+    return script(R"(#!/bin/sh
+read -r init
+echo 'last words' >&2
+echo '{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}'
+)" + rest + "\n");
+  }
+};
+
+TEST_F(RealTime, CorrectNodesPassEveryWorkload) {
+  for (const char* workload : {"echo", "unique-ids", "broadcast", "g-set", "g-counter", "pn-counter", "lin-kv"}) {
+    expect(test(patched(kNode), workload, "--nemesis partition,loss,duplicate,pause"), 0);
+    EXPECT_GT(metric("successes"), 0) << workload;
+    EXPECT_GT(metric("faults"), 0) << workload;
+  }
+  EXPECT_EQ(read_text(path("out/nodes/n1.log")), "n1 is ready\n");
+}
+
+TEST_F(RealTime, EachWorkloadFindsABrokenNode) {
+  const std::vector<std::array<std::string, 4>> cases{
+      {"echo", R"(echo=body["echo"])", R"(echo=body["echo"][:13])", "echo"},
+      {"echo", R"(echo=body["echo"])", R"(text=body["echo"])", "well_formed"},
+      {"echo", R"(echo=body["echo"])", R"(echo=body["echo"], type="echo_ok" if me == "n0" else "error", code=11)",
+       "availability"},
+      {"unique-ids", "[me, generated]", R"({"a": generated, "b": 0} if me == "n0" else {"b": 0.0, "a": generated})",
+       "uniqueness"},
+      {"broadcast", "        gossip()\n", "", "convergence"},
+      {"g-set", "else values", "else values + [-1]", "validity"},
+      {"g-set", "))})\n        reply(message)", "))})\n        reply(message, type='error', code=11)", "validity"},
+      {"g-counter", "sum(values)", "sum(set(values))", "convergence"},
+      {"pn-counter", "sum(values)", "sum(map(abs, values))", "validity"},
+      {"lin-kv", R"(send("lin-kv")", R"(send("seq-kv")", "linearizability"},
+  };
+  for (const auto& [workload, old, fresh, property] : cases) {
+    expect(test(patched(kNode, old, fresh), workload, "--reruns 0 --recovery-time 0.5"), 1);
+    EXPECT_EQ(verdict(property), "violated") << workload << ": " << fresh;
+  }
+}
+
+TEST_F(RealTime, KillKeepsOnlyTheDataFolder) {
+  expect(test(patched(kNode), "g-set", "--nemesis kill"), 0);
+  EXPECT_GT(metric("faults"), 0);
+  expect(
+      attack(
+          patched(kNode, "os.path.exists(LOG)", "False"),
+          "-w g-set --arg g-set --node-count 1 --rate 500 --time-limit 1 --nemesis kill --recovery-time 2 --reruns 0"),
+      1, "n0 lacks");
+}
+
+TEST_F(RealTime, AMutatingNodeBreaksGossipThatTrustsIt) {
+  expect(attack(patched(kNode),
+                "-w g-set --arg g-set --rate 500 --time-limit 20 --nemesis mutate,twins --reruns 0 "
+                "--nemesis-interval 0.2 --latency 50"),
+         1, "was never added");
+  EXPECT_EQ(read_text(path("out/nodes/n0-twin.log")), "n0 is ready\n");
+}
+
+TEST_F(RealTime, AFindingIsRerunAndShownButNeverCalledExact) {
+  const std::string broken = patched(kNode, "[me, generated]", "0");
+  expect(test(broken, "unique-ids", "--reruns 2"), 1, "reproduced in 2 of 2 reruns");
+  EXPECT_EQ(read_text(trace()).find(broken), std::string::npos);
+  expect(run({"report", path("out")}), 0);
+  EXPECT_NE(read_text(path("out/index.html")).find("generate_ok"), std::string::npos);
+  expect(run({"replay", trace()}), 2, "--bin");
+  expect(replay(broken, "--arg unique-ids --reruns 1"), 1, "not exact");
+  expect(replay(patched(kNode), "--arg unique-ids --reruns 1"), 3, "reproduced in 0 of 1");
+}
+
+TEST_F(RealTime, ANodeThatMisbehavesIsNamedWithItsLastWords) {
+  const std::string options = "-w echo --node-count 1 --reruns 0";
+  const std::vector<std::pair<std::string, std::string>> cases{
+      {"echo hello; cat >/dev/null", "node n0 printed a line that is not a JSON object"},
+      {R"(echo '{"src":"n0","dest":"n7","body":{}}'; cat >/dev/null)", "has an unknown dest"},
+      {"cat /dev/zero", "without a line break"},
+      {R"(yes '{"src":"n0","dest":"c1","body":{}}')", "node n0 floods"},
+      {R"(yes '{"src":"n0","dest":"n0","body":{"a":")" + std::string(9000, 'a') + "\"}}'", "node n0 floods"},
+  };
+  for (const auto& [rest, text] : cases) {
+    const Finished finished = attack(shell_node(rest), options + " --time-limit 100");
+    expect(finished, 2, text);
+    expect(finished, 2, "last words");
+  }
+  expect(attack(shell_node("read -r request; exit 7"), options), 1,
+         "node n0 exited with status 7; its standard error ends: last words");
+  expect(attack(shell_node("cat >/dev/null"), options + " --time-limit 0.1 --recovery-time 0.3"), 1,
+         "node n0 has printed nothing");
+  EXPECT_EQ(verdict("echo"), "unknown");
+  expect(attack(script("#!/bin/sh\necho no module >&2; exit 3"), options), 2, "before it answered init");
+  expect(attack(path("absent"), options), 2, "node n0 cannot start");
+  expect(attack(folder_.write("text", ""), options), 2, "chmod +x");
+}
+
+TEST_F(RealTime, NoProcessOutlivesAKilledParley) {
+  const std::string file = path("pid");
+  const std::string bin = shell_node("sleep 100 & echo $! >" + file + ".new; mv " + file + ".new " + file + "; wait");
+  Program parley(folder_.path(), command({"attack", "--bin", bin}, "-w echo --node-count 1 --time-limit 100"));
+  ASSERT_TRUE(parley.wait_for_file(file));
+  pollfd grandchild{static_cast<int>(syscall(SYS_pidfd_open, std::stoi(read_text(file)), 0)), POLLIN, 0};
+  ASSERT_EQ(poll(&grandchild, 1, 0), 0);
+  parley.send_signal(SIGKILL);
+  EXPECT_EQ(poll(&grandchild, 1, 50'000), 1);
+  close(grandchild.fd);
+}
+
+TEST_F(RealTime, WrongOptionsAreRefusedByName) {
+  const std::vector<std::pair<std::string, std::string>> cases{
+      {"-w kafka", "kafka is not supported"},
+      {"-w txn-list-append", "txn-list-append is not supported"},
+      {"-w gset", "expected one of echo"},
+      {"", "--workload"},
+      {"-w echo --nemesis partition,flood", "found \"flood\""},
+      {"-w echo --concurrency 2x", "--concurrency"},
+      {"-w echo --rate nan", "--rate"},
+      {"-w echo --time-limit 0", "--time-limit"},
+      {"-w echo --node-count 1 --nemesis twins", "--node-count"},
+      {"-w echo experiment.json", "expected no experiment"},
+  };
+  for (const auto& [options, text] : cases) expect(attack(path("absent"), options), 2, text);
+}
+
+}  // namespace
+}  // namespace parley::cli

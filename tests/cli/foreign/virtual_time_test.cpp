@@ -1,0 +1,70 @@
+// Nodes that use the deterministic extension, through the Python module and the examples.
+#include "tests/cli/foreign/fixture.hpp"
+
+namespace parley::cli {
+namespace {
+
+class VirtualTime : public ForeignTest {
+ protected:
+  static constexpr const char* kGossip = "examples/python/broadcast.py";
+  static constexpr const char* kRaft = "examples/python/raft.py";
+
+  void expect_exact_replay(const std::string& bin, const std::string& property) const {
+    EXPECT_EQ(verdict(property), "violated");
+    EXPECT_LT(metric("shrunk_events"), metric("recorded_events"));
+    expect(replay(bin), 1);
+    EXPECT_EQ(verdict(property), "violated");
+    EXPECT_EQ(verdict("replay"), "absent");
+  }
+};
+
+TEST_F(VirtualTime, TheStarterHolds) {
+  expect(run({"new", path("mine"), "--language", "python"}), 0, "--bin ./node.py");
+  expect(attack(path("mine/node.py"), "-w broadcast --nemesis partition,duplicate,kill --budget 20"), 0);
+  EXPECT_EQ(verdict("convergence"), "holds");
+  EXPECT_EQ(verdict("agreement"), "absent");
+  EXPECT_GT(metric("restarts"), 0);
+  EXPECT_GT(metric("steps_compared"), 0);
+  expect(run({"new", path("mine"), "--language", "python"}), 2, "exists already");
+}
+
+TEST_F(VirtualTime, RaftHolds) {
+  expect(attack(patched(kRaft), "-w lin-kv --nemesis partition,duplicate,kill --budget 40"), 0);
+  EXPECT_EQ(verdict("agreement"), "holds");
+  EXPECT_EQ(verdict("linearizability"), "holds");
+}
+
+TEST_F(VirtualTime, ARaftBugIsShrunkAndReplayed) {
+  const std::string bin = patched(kRaft, " and is_up_to_date:", ":");
+  expect(attack(bin, "-w lin-kv --nemesis partition --budget 2000"), 1, "but an earlier claim says");
+  expect_exact_replay(bin, "agreement");
+  expect(replay(patched(kRaft)), 1, "diverges");
+}
+
+TEST_F(VirtualTime, AnExceptionIsAFinding) {
+  const std::string bin = patched(kGossip, "self.messages.update(messages)",
+                                  "assert len(self.messages) < 1; self.messages.update(messages)");
+  expect(attack(bin, "-w broadcast --node-count 1 --budget 50"), 1, "AssertionError");
+  expect_exact_replay(bin, "handlers_return");
+}
+
+TEST_F(VirtualTime, AByzantineNodeLiesInWellFormedMessages) {
+  const std::string bin = patched(kGossip);
+  expect(attack(bin, "-w broadcast --nemesis twins,mutate --budget 200"), 1, "was never added");
+  expect_exact_replay(bin, "validity");
+}
+
+TEST_F(VirtualTime, NondeterminismIsReported) {
+  for (const char* source : {"__import__('time').time_ns()", "__import__('os').getpid()"})
+    expect(attack(patched(kGossip, R"("type": "gossip",)", std::string(R"("type": "gossip", "at": )") + source + ","),
+                  "-w broadcast --node-count 2 --budget 5"),
+           2, "is not deterministic");
+}
+
+TEST_F(VirtualTime, AWrongEndOfStepIsReported) {
+  expect(attack(patched(kGossip, "RETRY_MS = 200", "RETRY_MS = -1"), "-w broadcast --node-count 1"), 2,
+         "node n0 ended a step with");
+}
+
+}  // namespace
+}  // namespace parley::cli
