@@ -115,7 +115,8 @@ inline raft_id id_of(const std::string& node) {
 
 class ParleyIo {
  public:
-  explicit ParleyIo(const json& start) : storage_(start["storage"]), seed_(start["seed"]) {
+  explicit ParleyIo(const json& start)
+      : storage_(start["storage"]), seed_(start["seed"]), servers_(start["node_ids"].size()) {
     while (storage_.contains(log_key(log_length_ + 1))) ++log_length_;
     table.version = 1;
     table.impl = this;
@@ -227,11 +228,13 @@ class ParleyIo {
   }
 
   void send(const raft_message& message) {
+    // After a change of term, libraft may address a result to a leader that it does not know.
+    if (message.server_id == 0 || message.server_id > servers_) return;
     json body{{"type", kMessageTypes.at(message.type)}};
     for_each_field(message, [&](const char* name, const auto& member) { body[name] = member; });
     if (message.type == RAFT_IO_APPEND_ENTRIES)
       body["entries"] = encode(message.append_entries.entries, message.append_entries.n_entries);
-    outbox.emplace_back(message.server_address, std::move(body));
+    outbox.emplace_back("n" + std::to_string(message.server_id - 1), std::move(body));
   }
 
   void wait_for_disk() { done["timers"]["disk"] = json::array({1, 100}); }
@@ -253,6 +256,7 @@ class ParleyIo {
 
   json storage_;
   std::uint64_t seed_;
+  std::size_t servers_;
   raft_index log_length_ = 0;
   unsigned tick_ms_ = 0;
   raft_io_tick_cb tick_ = nullptr;

@@ -54,6 +54,14 @@ TEST_F(VirtualTime, AByzantineNodeLiesInWellFormedMessages) {
   expect_exact_replay(bin, "validity");
 }
 
+TEST_F(VirtualTime, LibraftServesRequests) {
+  const std::filesystem::path bin = std::filesystem::path(PARLEY_PROGRAM).replace_filename("libraft_node");
+  if (!exists(bin)) GTEST_SKIP() << "needs libraft 0.15.0";
+  const Finished finished = attack(bin, "-w lin-kv --nemesis partition,kill --budget 1");
+  expect(finished, 0);
+  EXPECT_EQ(verdict("agreement"), "holds");
+}
+
 TEST_F(VirtualTime, NondeterminismIsReported) {
   for (const char* source : {"__import__('time').time_ns()", "__import__('os').getpid()"})
     expect(attack(patched(kGossip, R"("type": "gossip",)", std::string(R"("type": "gossip", "at": )") + source + ","),
