@@ -21,6 +21,7 @@ KEY_DOES_NOT_EXIST = 20
 PRECONDITION_FAILED = 22
 
 _encode = json.JSONEncoder(separators=(",", ":"), check_circular=False, allow_nan=False).encode
+_decode = json.JSONDecoder().raw_decode
 
 
 class Message(NamedTuple):
@@ -41,7 +42,8 @@ class Node:
         self.now = 0
         """Milliseconds on this node's own clock, which advances when its timers fire."""
         self._lines: list[str] = []
-        self._done: dict[str, dict[str, str]] = {}
+        self._writes: dict[str, str] = {}
+        self._done: Body = {}
 
     def start(self) -> None:
         """The first step, also after a crash."""
@@ -60,24 +62,20 @@ class Node:
 
     def set_timer(self, name: str, least_ms: int, most_ms: int | None = None) -> None:
         """Replaces a timer of the same name. Parley chooses the delay within the range."""
-        self._note("timers", name, [least_ms, least_ms if most_ms is None else most_ms])
+        self._done.setdefault("timers", {})[name] = least_ms if most_ms is None else [least_ms, most_ms]
 
     def cancel_timer(self, name: str) -> None:
-        self._note("timers", name, None)
+        self._done.setdefault("timers", {})[name] = None
 
     def persist(self, key: str, value: Any) -> None:
         """Makes a value durable before this step's messages leave. None deletes the key."""
-        self._note("writes", key, value)
+        self._writes[key] = _encode(value)
 
     def claim(self, key: str, value: Any) -> None:
         """Asserts that no node ever claims another value for this key, such as another leader for a term."""
-        earlier = self._done.get("claims", {}).get(key)
-        self._note("claims", key, value)
-        if earlier is not None and json.loads(earlier) != json.loads(self._done["claims"][key]):
-            raise AssertionError(f"one step claims both {earlier} and {value!r} for {key}")
-
-    def _note(self, section: str, key: str, value: Any) -> None:
-        self._done.setdefault(section, {})[key] = _encode(value)
+        earlier = self._done.setdefault("claims", {}).setdefault(key, value)
+        if earlier != value:
+            raise AssertionError(f"one step claims both {earlier!r} and {value!r} for {key}")
 
     def _step(self, src: str, body: Body) -> str:
         kind = body["type"]
@@ -87,11 +85,12 @@ class Node:
             getattr(self, f"on_{body['name']}_timer")()
         else:
             self.start()
-        done = f'"type":"done","state":{_encode(self.describe())}'
-        for section, members in self._done.items():
-            done += f',"{section}":{{' + ",".join(f"{_encode(key)}:{text}" for key, text in members.items()) + "}"
-        output = "".join(self._lines) + f'{{"src":"{self.id}","dest":"parley","body":{{{done}}}}}\n'
-        self._lines, self._done = [], {}
+        done = _encode({"type": "done", "state": self.describe(), **self._done})
+        if self._writes:
+            writes = ",".join([f"{_encode(key)}:{text}" for key, text in self._writes.items()])
+            done = f'{done[:-1]},"writes":{{{writes}}}}}'
+        output = "".join(self._lines) + f'{{"src":"{self.id}","dest":"parley","body":{done}}}\n'
+        self._lines, self._writes, self._done = [], {}, {}
         return output
 
 
@@ -99,7 +98,7 @@ def run(node_class: type[Node]) -> None:
     """Serves standard input. print() goes to standard error from here on."""
     output, sys.stdout = sys.stdout, sys.stderr
     for line in sys.stdin:
-        message = json.loads(line)
+        message = _decode(line)[0]
         src, body = message["src"], message["body"]
         if src == "c0" and body["type"] == "init":
             answer = {"type": "init_ok", "in_reply_to": body["msg_id"], "parley": 1}

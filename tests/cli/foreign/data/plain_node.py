@@ -60,7 +60,9 @@ for line in sys.stdin:
         forwarded[body["msg_id"]] = message
         send("lin-kv", **body)
     elif kind == "gossip":
-        learn({key: value for key, value in body["updates"].items() if key not in updates})
+        if news := {key: value for key, value in body["updates"].items() if key not in updates}:
+            learn(news)
+            gossip()
     elif kind == "read":
         gossip()
         values = list(updates.values())
