@@ -28,6 +28,7 @@ BUGS = {
             return self.reply(request, **self.execute(request.body))
         self.append([self.term, request.src, request.body])""",
     ),
+    "truncates_matching_entries": (" and self.log[index][0] != entry[0]:", ":"),
     "commits_old_terms": ("if self.log[index][0] == self.term:", "if True:"),
 }
 

@@ -72,7 +72,7 @@ add_test(NAME cli/schema COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cl
 pkg_check_modules(libraft QUIET IMPORTED_TARGET raft=0.15.0)
 if(libraft_FOUND)
   add_executable(libraft_node ${PROJECT_SOURCE_DIR}/examples/libraft/node.cpp)
-  parley_compile_as(libraft_node test)
+  parley_compile_as(libraft_node cold)
   target_link_libraries(libraft_node PRIVATE PkgConfig::libraft)
   add_dependencies(test_foreign libraft_node)
 endif()

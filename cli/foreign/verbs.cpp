@@ -48,7 +48,7 @@ foreign::Instance instance_from(const ForeignCommand& given, bool deterministic)
   return foreign::instance_of(settings, given.nodes);
 }
 
-Experiment experiment_from(const ForeignCommand& given, bool deterministic) {
+Experiment experiment_from(const Command& command, const ForeignCommand& given, bool deterministic) {
   const foreign::Instance instance = instance_from(given, deterministic);
   const foreign::Settings& settings = instance.settings;
   nlohmann::json document{{"protocol", foreign::kProtocolName}, {"n", given.nodes}, {"t", 0}};
@@ -65,10 +65,11 @@ Experiment experiment_from(const ForeignCommand& given, bool deterministic) {
   if (deterministic)
     document["attack"] = {{"loss", instance.has_fault("loss") || instance.has_fault("partition")},
                           {"duplication", instance.has_fault("duplicate")},
-                          {"crashes", instance.has_fault("kill") ? 4 : 0},
-                          {"max_steps", 20 * given.nodes * given.nodes + 70 * settings.concurrency},
+                          {"crashes", instance.has_fault("kill") ? 6 : 0},
+                          {"scenes", false},  // a scene ends at each timer, so periodic timers use them up at once
+                          {"max_steps", 20 * given.nodes * given.nodes + 100 * settings.concurrency},
                           {"pin", nlohmann::json::array({"all"})}};
-  Experiment experiment = parse_experiment(std::move(document), given.bin);
+  Experiment experiment = parse_experiment_text(document.dump(), given.bin, command.settings);
   find_protocol(experiment).validate(experiment);
   return experiment;
 }
@@ -88,17 +89,20 @@ int finish_with_logs(const Command& command, const foreign::Program& program, co
 }
 
 int attack_program(Command command, const ForeignCommand& given, const std::atomic<bool>& stop) {
-  if (!command.files.empty() || !command.settings.empty())
-    throw InputError("command line", "--bin", "expected no experiment and no --set; the options describe the test");
+  if (!command.files.empty())
+    throw InputError("command line", "--bin", "expected no experiment; give the program's arguments with --arg");
+  for (const std::string& setting : command.settings)
+    if (!setting.starts_with("attack/max_steps=") && !setting.starts_with("attack/crashes="))
+      throw InputError("--set", setting, "expected attack/max_steps or attack/crashes with --bin");
   command.files = {given.bin};
-  const Experiment real = experiment_from(given, false);
+  const Experiment real = experiment_from(command, given, false);
   remove_earlier_findings(command, real, command.verb);
   const foreign::Program program = program_from(command, given);
   program.remove_logs(foreign::instance_of(real).roster);
   const VerbOptions options = verb_options(command, real, stop);
   if (const auto result = foreign::attack_in_real_time(real, options, program, given.reruns))
     return finish_with_logs(command, program, *result);
-  const Experiment experiment = experiment_from(given, true);
+  const Experiment experiment = experiment_from(command, given, true);
   foreign::Attachment attachment(program, foreign::instance_of(experiment).roster);
   return finish_with_logs(command, program, foreign::attack_in_virtual_time(experiment, options, attachment));
 }

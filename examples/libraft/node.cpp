@@ -17,7 +17,8 @@ json error_body(int code) {
 
 class Server {
  public:
-  explicit Server(const json& start) : io_(start), name_(start["node_id"]), names_(start["node_ids"]) {}
+  Server(const json& start, bool checks_acks)
+      : io_(start), name_(start["node_id"]), names_(start["node_ids"]), checks_acks_(checks_acks) {}
 
   // Returns the lines to print.
   std::string step(const json& message) {
@@ -33,6 +34,8 @@ class Server {
     io_.complete_sends();
     if (raft_state(&raft_) == RAFT_UNAVAILABLE) throw std::runtime_error("libraft has shut down");
     if (raft_state(&raft_) == RAFT_LEADER) claim("leader of term " + std::to_string(raft_.current_term), name_);
+    if (checks_acks_)
+      for (const auto& [dest, sent] : io_.outbox) claim_replicated(sent);
     io_.done["state"] = {{"role", std::array{"", "follower", "candidate", "leader"}.at(raft_.state)},
                          {"term", raft_.current_term},
                          {"uncommitted", raft_last_index(&raft_) - raft_.commit_index},
@@ -78,6 +81,20 @@ class Server {
 
   void claim(const std::string& key, const json& value) { io_.done["claims"][key] = value; }
 
+  // A leader commits by counting acknowledgements, so one for an index must be about the leader's entry there
+  // (matchIndex in Figure 2 of the Raft paper). This fails long before a client sees the harm.
+  void claim_replicated(const json& body) {
+    const auto key = [&](raft_index index) {
+      return "entry " + std::to_string(index) + " in term " + body["term"].dump();
+    };
+    if (body["type"] == "append_entries") {
+      raft_index index = body["prev_log_index"];
+      for (const json& entry : body["entries"]) claim(key(++index), entry);
+    }
+    if (body["type"] == "append_entries_result" && body["rejected"] == 0 && body["last_log_index"] > 0)
+      claim(key(body["last_log_index"]), io_.stored_entry(body["last_log_index"]));
+  }
+
   void reply(const Call& call, json body) {
     body["in_reply_to"] = call.id;
     io_.outbox.emplace_back(call.client, std::move(body));
@@ -115,6 +132,7 @@ class Server {
   ParleyIo io_;
   std::string name_;
   std::vector<std::string> names_;
+  bool checks_acks_;
   raft_fsm machine_{};
   raft raft_{};
   std::deque<Call> calls_;
@@ -125,8 +143,13 @@ class Server {
 }  // namespace
 }  // namespace libraft_node
 
-int main() {
+int main(int argc, char** argv) {
   using libraft_node::json;
+  const bool checks_acks = argc == 2 && std::string(argv[1]) == "acks";
+  if (argc > 1 && !checks_acks) {
+    std::cerr << "usage: libraft_node [acks]\n";
+    return 2;
+  }
   std::ios::sync_with_stdio(false);
   std::unique_ptr<libraft_node::Server> server;
   for (std::string line; std::getline(std::cin, line);) {
@@ -137,7 +160,7 @@ int main() {
       std::cout << json{{"src", message["dest"]}, {"dest", message["src"]}, {"body", answer}} << std::endl;
       continue;
     }
-    if (body["type"] == "start") server = std::make_unique<libraft_node::Server>(body);
+    if (body["type"] == "start") server = std::make_unique<libraft_node::Server>(body, checks_acks);
     std::cout << server->step(message) << std::flush;
   }
 }

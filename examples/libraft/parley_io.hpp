@@ -164,6 +164,8 @@ class ParleyIo {
   }
 
   std::size_t disk_requests() const { return disk_.size(); }
+  // Null if the disk has no such entry.
+  json stored_entry(raft_index index) const { return storage_.value(log_key(index), json()); }
 
   raft_io table{};
   std::uint64_t now = 0;

@@ -10,7 +10,7 @@ namespace parley::foreign {
 namespace {
 
 constexpr std::int64_t kRequestsBeforeFinal = 6;  // of each client
-constexpr Ticks kRequestTimeout{16};
+constexpr Ticks kRequestTimeout{10};
 constexpr std::uint64_t kMillisecondsPerStart = 1'000'000'000;  // so that a restart does not turn a clock back
 constexpr std::int64_t kMaxTimerMilliseconds = 86'400'000;
 

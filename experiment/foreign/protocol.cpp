@@ -46,9 +46,9 @@ Instance instance_of(const cli::Experiment& experiment) {
   return typed_config<Protocol>(cli::honest_config<Erased>(experiment)).instance;
 }
 
-std::optional<faults::FaultPlan> byzantine_plan(const Instance& instance) {
-  if (instance.first_correct == 0) return std::nullopt;
+faults::FaultPlan byzantine_plan(const Instance& instance) {
   faults::FaultPlan plan;
+  if (instance.first_correct == 0) return plan;
   std::vector<faults::StrategySpec>& strategies = plan.byzantine.emplace_back().strategies;
   if (instance.has_fault("mutate")) strategies.emplace_back(faults::ProtocolAttack{std::string(MutateJson::kName), {}});
   if (instance.has_fault("twins")) strategies.emplace_back(faults::Twins{8, faults::SecondFace::kConfig});

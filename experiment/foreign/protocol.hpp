@@ -20,8 +20,8 @@ void register_protocol();
 // Throws InputError.
 Instance instance_of(const cli::Experiment& experiment);
 
-// What the faults twins and mutate make of n0; none without them.
-std::optional<faults::FaultPlan> byzantine_plan(const Instance& instance);
+// What the faults twins and mutate make of n0; empty without them.
+faults::FaultPlan byzantine_plan(const Instance& instance);
 
 // While one lives, the protocol's handlers use its pool. A protocol table has no other way to reach the command line.
 class Attachment {

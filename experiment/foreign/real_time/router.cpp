@@ -13,6 +13,7 @@ namespace {
 constexpr std::size_t kMaxQueuedMib = 64;  // in flight, and unread by each node
 constexpr double kLinkFaultChance = 0.1;
 constexpr Microseconds kSlowLinkDelay = 500'000;
+constexpr Microseconds kStartupHold = 5'000'000;
 constexpr Microseconds kLongestWait = 50'000;
 // Deliveries that are due within this time share one wake-up, which costs more than a message does.
 constexpr Microseconds kDeliveryGrain = 1000;
@@ -189,6 +190,10 @@ void Router::deliver(const Flight& flight, Receive receive) {
 void Router::deliver_to_node(const Flight& flight) {
   const bool to_twin = flight.to.value == 0 && twin_side_.contains(flight.from);
   Replica& replica = to_twin ? replicas_.back() : replicas_[flight.to.value];
+  // Nodes start at different speeds, and few expect a peer before init. Those that wait for one get it later.
+  const bool is_starting = !replica.has_restarted && !is_ready(replica) && now_ < kStartupHold;
+  if (is_starting && roster_.is_node(flight.from))
+    return schedule({now_ + kLongestWait, 0, flight.from, flight.to, flight.record, flight.message});
   const bool is_cut =
       roster_.is_node(flight.from) && partition_.contains(flight.from) != partition_.contains(flight.to);
   // A restarting node hears only the services, which it may need before it can answer init.

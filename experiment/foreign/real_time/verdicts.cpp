@@ -64,6 +64,7 @@ void count_run(const RealTimeRun& run, std::map<std::string, double>& metrics) {
 std::optional<RealTimeRun> rerun(const Instance& instance, const world::Trace& trace, const Program& program,
                                  std::uint32_t reruns, const std::atomic<bool>& stop, cli::VerbResult& result) {
   std::optional<RealTimeRun> first;
+  if (reruns == 0) return first;
   double& made = result.metrics["reruns"];
   double& reproduced = result.metrics["reproduced"];
   while (made < reruns && !stop) {

@@ -12,6 +12,7 @@ namespace {
 
 // A step of another program costs about a hundred times as much as a handler, so there are fewer of them.
 void adapt(faults::CampaignOptions& options, const Instance& instance, const cli::VerbOptions& verb) {
+  // With a given plan, faults spread over the whole run instead of its beginning. Clients keep these runs busy.
   options.plan = byzantine_plan(instance);
   options.effort = 0;
   options.planned_seconds = verb.runs ? 0 : instance.settings.time_limit;
@@ -44,6 +45,7 @@ void correct_verdicts(const faults::Coverage& coverage, cli::VerbResult& result)
   std::erase_if(result.metrics,
                 [](const auto& metric) { return metric.first.starts_with("runs_with_") && metric.second == 0; });
   result.metrics.erase("effort");
+  std::erase_if(result.lines, [](const std::string& line) { return line.starts_with("line coverage"); });
 }
 
 }  // namespace

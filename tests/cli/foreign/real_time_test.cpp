@@ -39,7 +39,7 @@ TEST_F(RealTime, EachWorkloadFindsABrokenNode) {
        "availability"},
       {"unique-ids", "[me, generated]", R"({"a": generated, "b": 0} if me == "n0" else {"b": 0.0, "a": generated})",
        "uniqueness"},
-      {"broadcast", "        gossip()\n", "", "convergence"},
+      {"broadcast", "for peer in peers", "for peer in []", "convergence"},
       {"g-set", "else values", "else values + [-1]", "validity"},
       {"g-set", "))})\n        reply(message)", "))})\n        reply(message, type='error', code=11)", "validity"},
       {"g-counter", "sum(values)", "sum(set(values))", "convergence"},
@@ -63,8 +63,8 @@ TEST_F(RealTime, KillKeepsOnlyTheDataFolder) {
 }
 
 TEST_F(RealTime, AMutatingNodeBreaksGossipThatTrustsIt) {
-  expect(attack(patched(kNode),
-                "-w g-set --arg g-set --rate 500 --time-limit 20 --nemesis mutate,twins --reruns 0 "
+  expect(attack(patched(kNode, "key not in updates", "updates.get(key) != value"),
+                "-w g-set --arg g-set --rate 100 --time-limit 20 --nemesis mutate,twins --reruns 0 "
                 "--nemesis-interval 0.2 --latency 50"),
          1, "was never added");
   EXPECT_EQ(read_text(path("out/nodes/n0-twin.log")), "n0 is ready\n");

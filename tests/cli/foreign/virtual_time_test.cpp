@@ -50,7 +50,8 @@ TEST_F(VirtualTime, AnExceptionIsAFinding) {
 
 TEST_F(VirtualTime, AByzantineNodeLiesInWellFormedMessages) {
   const std::string bin = patched(kGossip);
-  expect(attack(bin, "-w broadcast --nemesis twins,mutate --budget 200"), 1, "was never added");
+  expect(attack(bin, "-w broadcast --nemesis twins,mutate --concurrency 1 --rate 10 --budget 200"), 1,
+         "was never added");
   expect_exact_replay(bin, "validity");
 }
 
