@@ -74,7 +74,8 @@ install(DIRECTORY support gpu protocols models faults net checker experiment stu
         DESTINATION ${include_dir} FILES_MATCHING PATTERN *.hpp PATTERN *_module.cpp.in PATTERN tests EXCLUDE)
 install(DIRECTORY models DESTINATION share/parley REGEX "\\.[ch]pp$|/models/(automata|maps|readers|refinements)$"
         EXCLUDE)
-install(DIRECTORY examples DESTINATION share/parley PATTERN out EXCLUDE PATTERN build EXCLUDE)
+install(DIRECTORY examples DESTINATION share/parley USE_SOURCE_PERMISSIONS PATTERN out EXCLUDE PATTERN build EXCLUDE)
+install(FILES python/parley_node.py DESTINATION share/parley/python)
 install(DIRECTORY docs DESTINATION share/doc/parley)
 install(FILES README.md LICENSE DESTINATION share/doc/parley)
 install(FILES tools/completion.sh DESTINATION share/bash-completion/completions RENAME parley)
