@@ -68,7 +68,7 @@ add_test(NAME property_test COMMAND property_test)
 # The distribution's interpreter comes first: it is the one that has python3-jsonschema.
 find_program(PARLEY_PYTHON python3 HINTS /usr/bin)
 add_test(NAME cli/schema COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/schema_test.py $<TARGET_FILE:parley>)
-# Later releases of libraft changed its interface, and fixed what the example finds.
+# Later releases of libraft changed its interface.
 pkg_check_modules(libraft QUIET IMPORTED_TARGET raft=0.15.0)
 if(libraft_FOUND)
   add_executable(libraft_node ${PROJECT_SOURCE_DIR}/examples/libraft/node.cpp)
