@@ -43,6 +43,7 @@ struct Command {
   bool quiet = false;
   std::filesystem::path source;  // the user's protocol; empty: none
   bool optimize = false;
+  std::vector<std::string> program;  // the words --bin and --arg with their values, for a replay command
 
   std::optional<std::uint64_t> runs;  // simulate --runs, attack --budget
   std::optional<double> effort;       // attack and tour --effort

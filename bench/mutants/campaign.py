@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
+PROGRAM = os.environ.get("PARLEY", str(ROOT / "build/parley"))
 
 
 @dataclass(frozen=True)
@@ -36,7 +37,7 @@ def attack(source: Path, arguments: list[str], environment: dict[str, str]) -> O
     out = source.parent / "out"
     result = out / "result.json"
     out.mkdir(exist_ok=True)
-    command = [str(ROOT / "build/parley"), "attack", str(ROOT / "examples" / f"{source.name}.json"), "--quiet"]
+    command = [PROGRAM, "attack", str(ROOT / "examples" / f"{source.name}.json"), "--quiet"]
     command += ["--source", str(source), "--threads", "1", "--out", str(out), "--json", str(result), *arguments]
     before = resource.getrusage(resource.RUSAGE_CHILDREN)
     status = subprocess.run(command, env={**os.environ, **environment}, check=False).returncode

@@ -15,6 +15,7 @@ FIXES = {
     "c995347": "anonymous_election",
     "11e2e79": "masked_sum",
 }
+REVISED = {"e660ce7"}
 
 
 def git(*arguments: str) -> str:
@@ -22,12 +23,12 @@ def git(*arguments: str) -> str:
 
 
 def undo(commit: str, source: Path) -> None:
-    """Merges the fix backwards; where later changes conflict, the text from before the fix wins."""
+    """Merges the fix backwards. Later changes win a conflict, unless they revised the fix itself."""
     for path in git("show", "--format=", "--name-only", commit, "--", f"protocols/*/{source.name}/*").split():
-        fixed, broken = source.parent / "fixed", source.parent / "broken"
-        fixed.write_text(git("show", f"{commit}:{path}"))
-        broken.write_text(git("show", f"{commit}^:{path}"))
-        git("merge-file", "--theirs", str(source / Path(path).name), str(fixed), str(broken))
+        fixed, broken = str(source.parent / "fixed"), str(source.parent / "broken")
+        Path(fixed).write_text(git("show", f"{commit}:{path}"))
+        Path(broken).write_text(git("show", f"{commit}^:{path}"))
+        git("merge-file", "--theirs" if commit in REVISED else "--ours", str(source / Path(path).name), fixed, broken)
 
 
 def main() -> None:

@@ -2,7 +2,7 @@
 
 namespace parley::faults {
 
-// The weights are fitted to the shipped examples on a 2 GHz Xeon. Time in libraries, such as cryptography, is not seen.
+// The weights are rough, for a 2 GHz Xeon. Time in libraries, such as cryptography, is not seen.
 double effort_of(const Coverage& coverage) {
   constexpr double kPerRun = 8e-6;
   constexpr double kPerStep = 5e-7;

@@ -6,10 +6,24 @@
 namespace parley::faults {
 namespace {
 
-// A probed run takes about twice as long. The first ones all are, so that shallow memory errors meet a bounds check.
+// A probed run is slower. The first ones all are, so that shallow memory errors meet a bounds check.
 bool is_probed(const Lineage& lineage) {
   constexpr std::uint64_t kFirstRuns = 512;
   return lineage.back().stream < kFirstRuns || lineage.back().stream % 3 == 0;
+}
+
+// The parts of a value with one element in each list. The depth is bounded because types may contain themselves.
+std::uint64_t parts_of(const reflect::Type& type, std::uint32_t depth = 16) {
+  std::uint64_t parts = 1;
+  if (depth == 0) return parts;
+  for (const reflect::Type* part : type.parts) parts += parts_of(*part, parts > 1000 ? 0 : depth - 1);
+  return parts;
+}
+
+// Strategies are not instrumented. They walk and copy messages, so their work is estimated from the message type.
+std::uint64_t branches_per_byzantine_step(const ErasedConfig& config) {
+  constexpr std::uint64_t kBranchesPerPart = 4;
+  return kBranchesPerPart * std::min<std::uint64_t>(1000, parts_of(*config.table().values[value_slot::kMessage].type));
 }
 
 class InstanceRunner final : public Runner {
@@ -19,7 +33,8 @@ class InstanceRunner final : public Runner {
         instances_(instances),
         make_runner_(make_runner),
         probe_(options.probe == nullptr ? nullptr : options.probe->lease()),
-        runners_(2 * instances.size()) {}
+        runners_(2 * instances.size()),
+        strategy_branches_(branches_per_byzantine_step(instances.front().config)) {}
 
   bool violates(std::uint64_t seed, const Lineage& lineage, Coverage& coverage) override {
     const bool probes = probe_ != nullptr && is_probed(lineage);
@@ -27,6 +42,7 @@ class InstanceRunner final : public Runner {
     runner->look_for_news(probe_ == nullptr || lineage.back().stream % 8 == 0 ? guide_ : nullptr);
     runner->give_up_at(cutoff_);
     delivered_ = coverage.delivered_kinds;
+    const std::uint64_t byzantine_steps = coverage.byzantine_steps;
     bool violated = false;
     const std::optional<Failure> failure =
         contain([&] { violated = runner->violates(seed, lineage, coverage); }, runner->steps());
@@ -34,6 +50,7 @@ class InstanceRunner final : public Runner {
     faulty_steps_ = runner->faulty_steps();
     news_ = runner->news();
     collect_features(coverage, probes);
+    if (probes) coverage.branches_taken += strategy_branches_ * (coverage.byzantine_steps - byzantine_steps);
     if (!failure) return violated;
     // A Byzantine process may stop at any time, also because its own lies confused its handlers.
     violated = !runner->is_in_a_liars_step();
@@ -75,6 +92,7 @@ class InstanceRunner final : public Runner {
   MakeRunner make_runner_;
   std::shared_ptr<ProbeCopy> probe_;
   std::vector<std::unique_ptr<Runner>> runners_;
+  std::uint64_t strategy_branches_;
   std::vector<std::uint64_t> delivered_;  // before this run
 };
 

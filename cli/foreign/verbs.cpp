@@ -82,6 +82,12 @@ foreign::Program program_from(const Command& command, const ForeignCommand& give
   return {is_here ? "." / given.bin : given.bin, given.arguments, installation().data / "python", logs};
 }
 
+std::vector<std::string> program_words(const ForeignCommand& given) {
+  std::vector<std::string> words{"--bin", given.bin.string()};
+  for (const std::string& argument : given.arguments) words.push_back("--arg=" + argument);
+  return words;
+}
+
 int finish_with_logs(const Command& command, const foreign::Program& program, const VerbResult& result) {
   const int status = finish(command, result);
   if (!command.quiet) say("standard error of the nodes: {}\n", program.logs.string());
@@ -94,7 +100,10 @@ int attack_program(Command command, const ForeignCommand& given, const std::atom
   for (const std::string& setting : command.settings)
     if (!setting.starts_with("attack/max_steps=") && !setting.starts_with("attack/crashes="))
       throw InputError("--set", setting, "expected attack/max_steps or attack/crashes with --bin");
+  if (command.conform || (command.effort && secure_getenv("PARLEY_EFFORT") == nullptr))
+    throw InputError("command line", "--bin", "expected no --conform or --effort; use --time-limit or --budget");
   command.files = {given.bin};
+  command.program = program_words(given);
   const Experiment real = experiment_from(command, given, false);
   remove_earlier_findings(command, real, command.verb);
   const foreign::Program program = program_from(command, given);
@@ -107,7 +116,8 @@ int attack_program(Command command, const ForeignCommand& given, const std::atom
   return finish_with_logs(command, program, foreign::attack_in_virtual_time(experiment, options, attachment));
 }
 
-int replay_program(const Command& command, const ForeignCommand& given, const std::atomic<bool>& stop) {
+int replay_program(Command command, const ForeignCommand& given, const std::atomic<bool>& stop) {
+  command.program = program_words(given);
   const std::filesystem::path& file = command.files.front();
   const world::Trace trace = read_traces(command.files).trace;
   const Experiment experiment = experiment_of(trace, file);

@@ -46,6 +46,7 @@ std::vector<char*> pointers_to(std::vector<std::string>& words) {
 
 std::string spawn_advice(int error, const std::filesystem::path& path) {
   if (error == EACCES) return "; it must be an executable file (chmod +x)";
+  if (std::filesystem::is_directory(path)) return "; it is a folder, not a program";
   if (error == ENOEXEC) return "; a script must begin with a line such as #!/usr/bin/env python3";
   if (error == ENOENT && std::filesystem::exists(path)) return "; check the interpreter in its #! line";
   return {};

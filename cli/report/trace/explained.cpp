@@ -8,18 +8,14 @@
 #include "cli/report/trace/text.hpp"
 #include "cli/report/trace/viewer.hpp"
 #include "experiment/ranks.hpp"
+#include "net/cluster/shell_words.hpp"
 #include "support/json_text.hpp"
 
 namespace parley::cli {
 namespace {
 
-std::string as_shell_word(std::string path) {
-  constexpr std::string_view kPlain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+./";
-  if (path.starts_with('-')) path.insert(0, "./");
-  if (path.find_first_not_of(kPlain) == std::string::npos) return path;
-  std::string word = "'";
-  for (const char c : path) c == '\'' ? word += "'\\''" : word += c;
-  return word + "'";
+std::string as_shell_word(const std::string& path) {
+  return shell_line({path.starts_with('-') ? "./" + path : path});
 }
 
 bool prints_summary(const Command& command) {
@@ -59,6 +55,7 @@ ExplainedTrace explain_file(const Command& command, const world::Trace& trace,
   std::string replay = as_shell_word(program_invocation_name) + " replay";
   for (const std::filesystem::path& file : files) replay += " " + as_shell_word(file);
   if (!command.source.empty()) replay += " --source " + as_shell_word(command.source);
+  if (!command.program.empty()) replay += " " + shell_line(command.program);
   return {&trace, files.front(), std::move(replay), explain::explain_trace(trace, property)};
 }
 
