@@ -5,6 +5,7 @@ All mutants of a file go into one text, each behind `MUTANT(number)`, so that a 
 
 import re
 from dataclasses import dataclass, field
+from itertools import pairwise
 
 OPENING = "([{"
 CLOSING = ")]}"
@@ -96,7 +97,7 @@ def split_outside_brackets(text: str, joint: str) -> list[str]:
     if "?" in outer or (joint == "&&" and "||" in outer):
         return [text]
     cuts = [-2] + [found.start() for found in re.finditer(re.escape(joint), outer)] + [len(text)]
-    return [text[begin + 2 : end].strip(" ") for begin, end in zip(cuts, cuts[1:])]
+    return [text[begin + 2 : end].strip(" ") for begin, end in pairwise(cuts)]
 
 
 def is_plain(condition: str) -> bool:

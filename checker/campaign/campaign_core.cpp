@@ -63,6 +63,12 @@ class Search {
   bool has_used_its_time() const {
     return options_.planned_seconds > 0 && seconds_since(begin_) > options_.planned_seconds;
   }
+  // Guidance halves the share of fresh runs, which find shallow bugs best. A large budget of runs starts without it.
+  bool is_guided(std::uint64_t run) const {
+    constexpr std::uint64_t kFreshRuns = 1'000;
+    const bool counts_runs = options_.effort == 0 && options_.planned_seconds == 0;
+    return options_.guided && !(counts_runs && options_.runs >= 4 * kFreshRuns && run < kFreshRuns);
+  }
   bool has_found() const { return options_.stop_at_first && !all_.violation.empty(); }
   bool is_done() const {
     return next_run_ >= options_.runs || all_.was_cut || all_.is_last || has_found() ||
@@ -101,7 +107,7 @@ class Search {
     block.coverage = empty_coverage(target_.space, target_.properties);
     for (std::uint64_t index = first; index < std::min(first + length, options_.runs); ++index) {
       if ((options_.stop_at_first && index > violating_run_.load()) || cutoff.ask()) return;
-      const Lineage lineage = options_.guided ? guide_.choose(options_.seed, index) : Lineage{{index, 0}};
+      const Lineage lineage = is_guided(index) ? guide_.choose(options_.seed, index) : Lineage{{index, 0}};
       if (runner.violates(options_.seed, lineage, block.coverage) && block.violation.empty()) {
         block.violation = lineage;
         violating_run_.store(std::min(index, violating_run_.load()));

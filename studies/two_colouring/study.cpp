@@ -124,22 +124,27 @@ Measured measure(const Parameters& parameters, const StudyConditions& conditions
                  std::uint64_t stream) {
   constexpr std::uint64_t kRingsAPart = 4;
   const NodeRule rule(*named.rule);
-  std::vector<Measured> parts((parameters.rings + kRingsAPart - 1) / kRingsAPart);
-  conditions.for_each(parts.size(), [&](std::uint64_t part) {
+  const auto measure_part = [&](std::uint64_t part) {
     Rng rng = Rng::stream(Rng::stream(conditions.seed, stream).next(), part);
     std::vector<std::uint64_t> drawn;
+    Measured sum;
     const std::uint64_t rings = std::min(kRingsAPart, parameters.rings - part * kRingsAPart);
     for (std::uint64_t ring = 0; ring < rings && !conditions.is_stopped(); ++ring) {
       const std::uint64_t alike = monochromatic_edges(rule, parameters.n, rng, drawn);
       const double off = static_cast<double>(alike) / parameters.n - exact;
-      parts[part] = {parts[part].rings + 1, parts[part].alike + alike, parts[part].squares + off * off};
+      sum = {sum.rings + 1, sum.alike + alike, sum.squares + off * off};
     }
-  });
+    return sum;
+  };
+  // In batches, because one slot for each part of a billion rings would take 6 GB before the first is measured.
+  constexpr std::uint64_t kBatch = 1 << 16;
+  const std::uint64_t count = (parameters.rings + kRingsAPart - 1) / kRingsAPart;
   Measured all;
-  for (const Measured& part : parts) {
-    all.rings += part.rings;
-    all.alike += part.alike;
-    all.squares += part.squares;
+  for (std::uint64_t first = 0; first < count && !conditions.is_stopped(); first += kBatch) {
+    std::vector<Measured> parts(std::min(kBatch, count - first));
+    conditions.for_each(parts.size(), [&](std::uint64_t index) { parts[index] = measure_part(first + index); });
+    for (const Measured& part : parts)
+      all = {all.rings + part.rings, all.alike + part.alike, all.squares + part.squares};
   }
   return all;
 }

@@ -12,7 +12,7 @@ namespace parley::faults {
 struct SourceLine {
   std::string file;
   std::uint32_t line = 0;
-  friend auto operator<=>(const SourceLine&, const SourceLine&) = default;
+  friend auto operator<=>(const SourceLine&, const SourceLine&) = default;  // NOLINT(modernize-use-nullptr)
 };
 
 struct FlowArc {
