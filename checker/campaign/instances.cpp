@@ -38,6 +38,7 @@ class InstanceRunner final : public Runner {
 
   bool violates(std::uint64_t seed, const Lineage& lineage, Coverage& coverage) override {
     const bool probes = probe_ != nullptr && is_probed(lineage);
+    if (probes && !std::exchange(is_warm_, true)) warm_up(seed, coverage);
     std::unique_ptr<Runner>& runner = runner_for(instance_of(options_, lineage), probes);
     runner->look_for_news(probe_ == nullptr || lineage.back().stream % 8 == 0 ? guide_ : nullptr);
     runner->give_up_at(cutoff_);
@@ -60,6 +61,9 @@ class InstanceRunner final : public Runner {
   }
 
  private:
+  // Local statics are initialised once in each copy of the probe. No run that counts may be credited with that.
+  void warm_up(std::uint64_t seed, Coverage ignored) { violates(seed, {{0, 0}}, ignored); }
+
   std::unique_ptr<Runner>& runner_for(std::size_t index, bool probes) {
     std::unique_ptr<Runner>& runner = runners_[2 * index + (probes ? 1 : 0)];
     if (runner != nullptr) return runner;
@@ -93,6 +97,7 @@ class InstanceRunner final : public Runner {
   std::shared_ptr<ProbeCopy> probe_;
   std::vector<std::unique_ptr<Runner>> runners_;
   std::uint64_t strategy_branches_;
+  bool is_warm_ = false;
   std::vector<std::uint64_t> delivered_;  // before this run
 };
 

@@ -1,5 +1,6 @@
 #include "checker/campaign/probe/notes.hpp"
 
+#include <algorithm>
 #include <cstring>
 
 namespace parley::faults {
@@ -46,6 +47,42 @@ void read_arcs(NotesCursor& record, FlowGraph& graph) {
   }
 }
 
+// Empty for a file outside the folder.
+std::string_view own_file(std::string_view path, const std::string& prefix) {
+  const std::size_t at = path.find(prefix);
+  return at == std::string_view::npos ? std::string_view() : path.substr(at + prefix.size());
+}
+
+struct FunctionBody {
+  std::string_view file;
+  std::uint32_t first = 0;
+  std::uint32_t last = 0;
+};
+
+// The rest of a function's record, after its id.
+void read_body(NotesCursor& record, const std::string& prefix, std::vector<FunctionBody>& bodies) {
+  record.take(2 * sizeof(std::uint32_t));  // checksums
+  record.text();                           // name
+  const bool is_implicit = record.word() != 0;
+  FunctionBody body{own_file(record.text(), prefix)};
+  body.first = record.word();
+  record.word();  // column
+  body.last = record.word();
+  if (!is_implicit && !body.file.empty()) bodies.push_back(body);
+}
+
+// Implicit constructors and destructors have the line of their struct. They also run when a reused buffer is cleared or
+// grows, which depends on earlier runs, so counting them would make a campaign depend on its threads.
+void keep_written_lines(const std::vector<FunctionBody>& bodies, std::vector<FlowGraph>& graphs) {
+  const auto is_outside = [&](const SourceLine& place) {
+    return std::ranges::none_of(bodies, [&](const FunctionBody& body) {
+      return body.first <= place.line && place.line <= body.last && body.file == place.file;
+    });
+  };
+  for (FlowGraph& graph : graphs)
+    for (std::vector<SourceLine>& lines : graph.lines) std::erase_if(lines, is_outside);
+}
+
 // A 0 in place of a line announces the name of a file.
 void read_lines(NotesCursor& record, const std::string& prefix, FlowGraph& graph) {
   std::string_view file;
@@ -53,9 +90,7 @@ void read_lines(NotesCursor& record, const std::string& prefix, FlowGraph& graph
     if (const std::uint32_t line = record.word(); line != 0) {
       if (!file.empty()) graph.lines[block].push_back({std::string(file), line});
     } else {
-      file = record.text();
-      const std::size_t at = file.find(prefix);
-      file = at == std::string_view::npos ? std::string_view() : file.substr(at + prefix.size());
+      file = own_file(record.text(), prefix);
     }
   }
 }
@@ -70,11 +105,15 @@ std::optional<std::vector<FlowGraph>> parse_notes(std::string_view bytes, std::s
   in.word();
   const std::string prefix = std::string(folder) + '/';
   std::vector<FlowGraph> graphs;
+  std::vector<FunctionBody> bodies;
   std::size_t blocks = 0;
   while (in.has_more()) {
     const std::uint32_t tag = in.word();
     NotesCursor record{in.take(in.word())};
-    if (tag == kFunctionRecord) graphs.push_back({record.word()});
+    if (tag == kFunctionRecord) {
+      graphs.push_back({record.word()});
+      read_body(record, prefix, bodies);
+    }
     if (graphs.empty()) return std::nullopt;
     if (tag == kBlocksRecord) {
       const std::uint32_t count = record.word();
@@ -87,6 +126,7 @@ std::optional<std::vector<FlowGraph>> parse_notes(std::string_view bytes, std::s
     in.failed |= record.failed;
   }
   if (in.failed) return std::nullopt;
+  keep_written_lines(bodies, graphs);
   return graphs;
 }
 

@@ -6,7 +6,7 @@
 #include "tests/checker/explore/deep_search/two_rounds.hpp"
 #include "tests/checker/explore/thread_peers.hpp"
 
-namespace parley::explore {
+namespace parley::explore::deep_search {
 namespace {
 
 using two_rounds::Protocol;
@@ -91,4 +91,4 @@ TEST(Race, DoesNotBeginInSmallSearches) {
 }
 
 }  // namespace
-}  // namespace parley::explore
+}  // namespace parley::explore::deep_search

@@ -8,7 +8,7 @@
 #include "tests/checker/explore/thread_peers.hpp"
 #include "tests/cli/temp_folder.hpp"
 
-namespace parley::explore {
+namespace parley::explore::inspection {
 namespace {
 
 using roll_call::Config;
@@ -229,4 +229,4 @@ TEST(Stepping, EndsAtAHandlerThatFails) {
 }
 
 }  // namespace
-}  // namespace parley::explore
+}  // namespace parley::explore::inspection
