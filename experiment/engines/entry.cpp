@@ -33,6 +33,40 @@ void validate_instance(Experiment& experiment) {
   check_kills(experiment, type_names(*config.table().values[value_slot::kOutput].type));
 }
 
+// A broken invariant ends a search before the fault reaches an output. As in campaigns, a bounded second search without
+// invariants then looks for the harm, unless the experiment names its properties or the search is kept on disk.
+VerbResult explore_to_consequence(const Experiment& experiment, const VerbOptions& verb) {
+  constexpr std::uint64_t kMostFurtherStates = 3'000'000;
+  VerbResult first = explore<Erased>(experiment, verb);
+  if (experiment.document.contains("properties") || !verb.checkpoint.empty() || !verb.spill.empty() ||
+      verb.ranks != nullptr || std::ranges::count(first.verdicts, Verdict::kViolated, &PropertyVerdict::verdict) == 0)
+    return first;
+  const ProtocolFacts& facts = loaded_module(experiment.protocol).table->facts;
+  Experiment of_outputs = experiment;
+  of_outputs.properties.clear();
+  std::vector<PropertyVerdict> of_invariants;
+  for (const PropertyVerdict& verdict : first.verdicts) {
+    const std::optional<std::size_t> index = world::find_property(facts.properties, verdict.property);
+    if (index && facts.invariants().contains(*index)) {
+      of_invariants.push_back(verdict);
+    } else if (verdict.verdict == Verdict::kViolated) {
+      return first;
+    } else {
+      of_outputs.properties.push_back(verdict.property);
+    }
+  }
+  VerbOptions bounded = verb;
+  const std::uint64_t given = verb.max_states.value_or(experiment.explore.max_states);
+  bounded.max_states = given == 0 ? kMostFurtherStates : std::min(given, kMostFurtherStates);
+  VerbResult second = explore<Erased>(of_outputs, bounded);
+  if (std::ranges::none_of(second.traces, &KeptTrace::counterexample)) return first;
+  second.seconds += first.seconds;
+  second.verdicts.insert(second.verdicts.end(), of_invariants.begin(), of_invariants.end());
+  for (KeptTrace& trace : first.traces)
+    if (trace.counterexample) second.traces.push_back(std::move(trace));
+  return second;
+}
+
 }  // namespace
 
 ProtocolEntry entry_of(const ProtocolModule& described) {
@@ -49,7 +83,7 @@ ProtocolEntry entry_of(const ProtocolModule& described) {
   entry.run_bytes = &run_bytes<Erased>;
   entry.processes = [](const Experiment& experiment) { return process_count(honest_config<Erased>(experiment)); };
   entry.simulate = &simulate<Erased>;
-  entry.explore = &explore<Erased>;
+  entry.explore = &explore_to_consequence;
   entry.walk = &walk<Erased>;
   entry.attack = &attack<Erased>;
   entry.replay = &replay<Erased>;

@@ -104,7 +104,7 @@ Prey<Protocol> avid_prey() {
   }
   faults::CampaignOptions campaign;
   campaign.faulty = 1;
-  campaign.runs = 2'000;
+  campaign.runs = 8'000;
   Config config;
   config.senders = 2;
   prey.attack.push_back({config, campaign});
