@@ -116,6 +116,7 @@ Prey<Protocol> paxos_prey() {
   prey.explore.push_back(instance);
   AttackInstance<Protocol> attack;
   attack.config.proposers = 2;
+  attack.options.runs = 50'000;
   attack.options.faulty = 1;
   attack.options.strategies = {"crash", "power_loss"};
   attack.options.restarts = 2;
