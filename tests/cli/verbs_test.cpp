@@ -39,12 +39,11 @@ std::set<std::string> names_of(const json& object) {
   return names;
 }
 
-// The fields that every verb writes; `note` says why a verdict is what it is, and two more come with simulate.
+// The fields that every verb writes; `note` says why a verdict is what it is, and simulate and attack add two each.
 void expect_well_formed(const json& object, const std::string& verb, const std::string& file, std::uint64_t seed) {
   std::set<std::string> names = names_of(object);
   for (const char* name : {"trace_hash", "intervals"}) EXPECT_EQ(names.erase(name), verb == "simulate" ? 1U : 0U);
-  for (const char* name : {"unreached_lines", "undelivered_kinds"})
-    EXPECT_EQ(names.erase(name), verb == "attack" ? 1U : 0U);
+  EXPECT_EQ(names.erase("unreached_lines") + names.erase("undelivered_kinds"), verb == "attack" ? 2U : 0U);
   EXPECT_EQ(names, (std::set<std::string>{"verb", "version", "file", "seed", "verdicts", "metrics", "seconds",
                                           "peak_rss_bytes"}));
   EXPECT_EQ(object.at("verb"), verb);
