@@ -70,6 +70,8 @@ find_program(PARLEY_PYTHON python3 HINTS /usr/bin)
 add_test(NAME cli/schema COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/schema_test.py $<TARGET_FILE:parley>)
 add_test(NAME cli/replacement
          COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/replacement_test.py $<TARGET_FILE:parley>)
+# These run clusters against the clock, and fall ever further behind when other tests take the cores.
+set_tests_properties(net/store cli/replacement cli/foreign PROPERTIES RUN_SERIAL TRUE)
 # Later releases of libraft changed its interface.
 pkg_check_modules(libraft QUIET IMPORTED_TARGET raft=0.15.0)
 if(libraft_FOUND)
