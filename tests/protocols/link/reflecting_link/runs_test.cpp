@@ -18,6 +18,7 @@ using problems::Transfer;
 faults::CampaignResult campaign(const Config& config, std::uint64_t runs) {
   faults::CampaignOptions options;
   options.runs = runs;
+  options.guided = false;  // guidance favours rare runs, and a test below counts ordinary ones
   options.restarts = 2;
   options.max_steps = 1'500;  // some runs crash again and again
   options.network.loss = true;
