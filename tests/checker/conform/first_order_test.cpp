@@ -52,7 +52,7 @@ bool is_enabled(const first_order::Model& model, const first_order::Run& run, co
   });
 }
 
-class ExecutedModel : public testing::TestWithParam<const char*> {};
+class ExecutedModel : public ::testing::TestWithParam<const char*> {};
 
 // A random run of the model leads to the evaluator's states, and a further random step is allowed just when it says so.
 TEST_P(ExecutedModel, AgreesWithTheEvaluator) {
@@ -92,10 +92,10 @@ TEST_P(ExecutedModel, AgreesWithTheEvaluator) {
 }
 
 INSTANTIATE_TEST_SUITE_P(All, ExecutedModel,
-                         testing::Values("hotstuff.pyv", "htlc.pyv", "multi_paxos.pyv", "pbft.pyv", "raft.pyv",
-                                         "ring_election.pyv"));
+                         ::testing::Values("hotstuff.pyv", "htlc.pyv", "multi_paxos.pyv", "pbft.pyv", "raft.pyv",
+                                           "ring_election.pyv"));
 
-class TicketModel : public testing::Test {
+class TicketModel : public ::testing::Test {
  protected:
   RunVerdict verdict() const { return check_run(model_, run_, nullptr); }
 
