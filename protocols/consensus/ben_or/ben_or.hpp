@@ -82,6 +82,27 @@ struct State {
 
 struct NextRound {};
 
+// The two lemmas that agreement rests on (thresholds.hpp).
+inline bool proposals_agree(const Config&, std::span<const State* const> states) {
+  const auto has_proposed = [&](std::uint32_t id, std::uint64_t round, ProcessSet Tally::*value) {
+    if (states[id] == nullptr) return false;
+    const auto tally = states[id]->tallies.find(round);
+    return tally != states[id]->tallies.end() && (tally->second.proposals.*value).contains(ProcessId{id});
+  };
+  for (std::uint32_t first = 0; first < states.size(); ++first) {
+    if (states[first] == nullptr || !has_proposed(first, states[first]->round, &Tally::zeros)) continue;
+    for (std::uint32_t second = 0; second < states.size(); ++second)
+      if (has_proposed(second, states[first]->round, &Tally::ones)) return false;
+  }
+  return true;
+}
+inline bool decision_is_adopted(const Config&, const State& first, const State& second) {
+  if (!first.decided) return true;
+  const std::uint64_t round = first.stage == Stage::kDecided ? first.round : first.round - 1;
+  const bool has_ended_it = second.round > round || (second.round == round && second.stage > Stage::kProposed);
+  return !has_ended_it || second.value == *first.decided;
+}
+
 struct Protocol {
   using Config = ben_or::Config;
   using State = ben_or::State;
@@ -94,6 +115,10 @@ struct Protocol {
   using Attack = std::variant<SplitVoter>;
 
   static constexpr std::string_view kName = "ben_or";
+  static constexpr std::array kInvariants{
+      all_processes<&proposals_agree>("one_proposal", "correct processes propose at most one value in a round"),
+      each_pair<&decision_is_adopted>("decision_adopted", "after a round with a decision, all hold the decided value")};
+  static constexpr std::array kRanges{between("ones", 0, 6), among("swapped", "[false, true]")};
 
   static State initial(const Config& config, ProcessId self, const Durable& durable);
   static void on_start(const Config& config, State& state, Context<Protocol>& context);

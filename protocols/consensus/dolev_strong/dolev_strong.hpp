@@ -68,6 +68,17 @@ struct State {
 
 struct RoundOver {};
 
+// With its own signature, such a chain counts in the next round (rules.hpp).
+inline bool relays_are_endorsed(const Config& config, const State& state) {
+  for (const Chain& chain : state.fresh) {
+    ProcessSet signers;
+    for (const Signed<Endorsement>& signature : chain.signatures)
+      if (signature.statement().value == chain.value) signers.insert(signature.signer());
+    if (!signers.contains(config.sender) || signers.size() < state.round) return false;
+  }
+  return true;
+}
+
 struct Protocol {
   using Config = dolev_strong::Config;
   using State = dolev_strong::State;
@@ -80,6 +91,9 @@ struct Protocol {
   using Attack = std::variant<EquivocatingSender, LateRelay, ForgedValue>;
 
   static constexpr std::string_view kName = "dolev_strong";
+  static constexpr std::array kInvariants{each_process<&relays_are_endorsed>(
+      "endorsed_relays", "a value accepted in round r has r signatures, the sender's among them")};
+  static constexpr std::array kRanges{between("sender", 0, 3), among("explicit_silence", "[false, true]")};
   static constexpr bool kSynchronous = true;
   static constexpr std::string_view kNoModel =
       "it counts the signers of one message; a threshold automaton counts who has sent something";

@@ -63,6 +63,12 @@ struct State {
 
 struct RoundOver {};
 
+// Two quorums of n - t share a correct process (rules.hpp).
+inline bool held_bits_agree(const Config&, const State& first, const State& second) {
+  return first.round != second.round || first.round % 3 != 1 || first.value != Value::kZero ||
+         second.value != Value::kOne;
+}
+
 struct Protocol {
   using Config = phase_king::Config;
   using State = phase_king::State;
@@ -75,6 +81,9 @@ struct Protocol {
   using Attack = std::variant<EquivocatingKing, SilentKing, SplitVoter>;
 
   static constexpr std::string_view kName = "phase_king";
+  static constexpr std::array kInvariants{each_pair<&held_bits_agree>(
+      "one_held_bit", "after the first round of a phase, no two correct processes hold different bits")};
+  static constexpr std::array kRanges{between("ones", 0, 4), among("swapped", "[false, true]")};
   static constexpr bool kSynchronous = true;
   static constexpr std::string_view kNoModel =
       "models/phase_king_phase.ta is proved, but a process may end two rounds in one step, and its state does not "

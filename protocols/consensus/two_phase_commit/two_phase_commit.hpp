@@ -64,6 +64,11 @@ struct State {
   ProcessSet yes;  // of the coordinator: who has voted so, itself included
 };
 
+inline bool state_is_durable(const Config&, ProcessId, const State& state, const Durable& durable) {
+  const Durable& known = state.known;
+  return known.begun == durable.begun && known.vote == durable.vote && known.decision == durable.decision;
+}
+
 struct Protocol {
   using Config = two_phase_commit::Config;
   using State = two_phase_commit::State;
@@ -75,6 +80,9 @@ struct Protocol {
   using Problem = problems::AtomicCommit;
 
   static constexpr std::string_view kName = "two_phase_commit";
+  static constexpr std::array kInvariants{
+      each_process<&state_is_durable>("state_is_durable", "a participant's vote and decision are on its disk")};
+  static constexpr std::array kRanges{between("coordinator", 0, 2), among("refusal_odds", "[0, 2, 8]")};
 
   static State initial(const Config&, ProcessId, const Durable& durable) { return {durable, {}}; }
   static void on_start(const Config& config, State& state, Context<Protocol>& context);

@@ -89,6 +89,11 @@ struct State {
   Enumeration enumeration;
 };
 
+inline bool only_advances(const Config&, const State& before, const State& after) {
+  return after.phase >= before.phase && after.enumeration.number >= before.enumeration.number &&
+         (after.is_over || !before.is_over);
+}
+
 struct Protocol {
   using Config = anonymous_election::Config;
   using State = anonymous_election::State;
@@ -100,6 +105,8 @@ struct Protocol {
   using Problem = problems::LeaderElection;
 
   static constexpr std::string_view kName = "anonymous_election";
+  static constexpr std::array kInvariants{
+      each_step<&only_advances>("monotonic", "phases and numbers never fall, and an election that is over stays so")};
   static constexpr std::string_view kNoModel = no_model::kOfNames;
 
   static State initial(const Config& config, ProcessId self, const Durable& durable);
