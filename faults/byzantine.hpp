@@ -144,15 +144,18 @@ class ByzantineStep {
   // lie.
   void mislead(ProcessId from, const typename P::Message& message) {
     const ProcessId source = from.value < scene_.n ? from : ProcessId{(scene_.self.value + 1) % scene_.n};
-    for (std::size_t index = 0; index < state_.layers.size(); ++index) {
-      const auto* craft = std::get_if<Craft>(&role_.fault.strategies[index]);
-      const auto lie =
-          craft == nullptr ? std::nullopt : craft->template mislead<P>(scene_, state_.layers[index], message);
-      if (!lie) continue;
-      run_face(0, [&](const typename P::Config& config, typename P::State& state, Context<P>& context) {
-        P::on_message(config, state, source, *lie, context);
-      });
-    }
+    for_each_layer([&](const auto& strategy, const Layer<P>& layer) {
+      if constexpr (requires { strategy.template mislead<P>(scene_, layer, message); }) {
+        const std::optional<typename P::Message> lie = strategy.template mislead<P>(scene_, layer, message);
+        if (lie) hand_to_first_face(source, *lie);
+      }
+    });
+  }
+
+  void hand_to_first_face(ProcessId from, const typename P::Message& message) {
+    run_face(0, [&](const typename P::Config& config, typename P::State& state, Context<P>& context) {
+      P::on_message(config, state, from, message, context);
+    });
   }
 
   // Visits the protocol's own attacks, each with the layer that is its memory.

@@ -1,7 +1,7 @@
 #include "faults/crafting.hpp"
 
+#include "faults/site_editor.hpp"
 #include "faults/strategies/craft.hpp"
-#include "faults/value_editor.hpp"
 #include "protocols/core/reflect/access.hpp"
 
 namespace parley::faults {
@@ -9,12 +9,12 @@ namespace {
 
 constexpr std::uint64_t kCraftSeeds = std::uint64_t{1} << 32;
 
-template <class Void>
-reflect::BasicRef<Void> unerased(reflect::BasicRef<Void> value) {
-  return value.type->kind == reflect::Kind::kErased ? reflect::as<reflect::Value>(value).ref() : value;
+reflect::Ref content_of(reflect::Ref message) {
+  return message.type->kind == reflect::Kind::kErased ? reflect::as<reflect::Value>(message).ref() : message;
 }
 
-void apply_edits(const Craft& craft, Rng& rng, ValueEditor& editor, reflect::Ref message) {
+template <class Editor>
+void apply_edits(const Craft& craft, Rng& rng, Editor&& editor, reflect::Ref message) {
   for (std::uint32_t made = 0; made < craft.changes && (made == 0 || rng.below(3) == 0); ++made) editor.edit(message);
 }
 
@@ -35,31 +35,59 @@ std::size_t draw_kind(const Craft& craft, const ProtocolFacts& facts, Rng& rng) 
 
 }  // namespace
 
-ProcessSet edit_message(const Craft& craft, const Scene& scene, KnownMessages known, reflect::Ref message,
-                        ProcessSet& truthful) {
-  for (reflect::ConstRef& one : known) one = unerased(one);
-  Rng rng(craft.habit != 0 ? craft.habit : scene.choices.choose(kCraftSeeds));
+reflect::ConstRef unerased(reflect::ConstRef message) {
+  return message.type->kind == reflect::Kind::kErased ? reflect::as<reflect::Value>(message).ref() : message;
+}
+
+std::uint32_t count_chances(std::uint32_t variants, std::size_t kind, std::vector<std::uint32_t>& counts) {
+  counts.resize(std::max(counts.size(), kind + 1));
+  counts[kind] = std::min(counts[kind] + 1, std::max(variants, 1U));
+  return std::max(variants / counts[kind], 1U);
+}
+
+// With variants, one choice decides both, so that shrinking one lie away leaves the choices of the others in place.
+std::optional<std::uint64_t> draw_lie(const Craft& craft, Chance chance, std::uint32_t habit, Choices& choices) {
+  if (craft.variants == 0 || habit != 0) {
+    if (!chance.happens(choices)) return std::nullopt;
+    return habit != 0 ? habit : choices.choose(kCraftSeeds);
+  }
+  const std::uint64_t seed = chance.permille == 0 ? 0 : choices.choose(kCraftSeeds);
+  return seed != 0 && seed % 1000 < chance.permille ? std::optional(seed) : std::nullopt;
+}
+
+ProcessSet edit_message(const Craft& craft, const Scene& scene, const KnownMessages& known, std::uint64_t seed,
+                        reflect::Ref message, ProcessSet& truthful) {
+  Rng rng(seed);
   const bool tells_all = rng.below(2) == 0;
-  const bool tells_both = rng.below(4) == 0;
+  const bool tells_both = rng.below(craft.variants == 0 ? 4 : 2) == 0;
   Rng audience(rng.next());
-  ValueEditor editor(scene, {known.data(), known.size()}, rng);
-  apply_edits(craft, rng, editor, unerased(message));
+  const std::span donors(known.all.data(), known.all.size());
+  if (craft.variants == 0) {
+    apply_edits(craft, rng, ValueEditor(scene, donors, rng), content_of(message));
+  } else {
+    apply_edits(craft, rng, SiteEditor(scene, donors, rng), content_of(message));
+  }
   ProcessSet deceived = tells_all ? truthful : some_of(truthful, audience);
   if (!tells_both) deceived.for_each([&](ProcessId id) { truthful.erase(id); });
   return deceived;
 }
 
-ProcessSet invent_message(const Craft& craft, const Scene& scene, KnownMessages known, reflect::Ref message) {
-  for (reflect::ConstRef& one : known) one = unerased(one);
-  Rng rng(scene.choices.choose(kCraftSeeds));
-  ValueEditor editor(scene, {known.data(), known.size()}, rng);
-  reflect::Ref content = unerased(message);
+ProcessSet invent_message(const Craft& craft, const Scene& scene, const KnownMessages& known, std::uint64_t seed,
+                          reflect::Ref message) {
+  Rng rng(seed);
+  reflect::Ref content = content_of(message);
   if (content.type->kind == reflect::Kind::kVariant) {
     content.type->reset(content.data, draw_kind(craft, *scene.facts, rng));
     content = reflect::active_alternative(content);
   }
-  editor.fill(content);
-  if (rng.below(4) != 0) apply_edits(craft, rng, editor, content);
+  const std::span donors(known.all.data(), known.all.size());
+  if (craft.variants == 0) {
+    ValueEditor editor(scene, donors, rng);
+    editor.fill(content);
+    if (rng.below(4) != 0) apply_edits(craft, rng, editor, content);
+  } else {
+    SiteEditor(scene, donors, rng).invent(content, known.latest);
+  }
   ProcessSet others = ProcessSet::first(rng.below(3) == 0 ? scene.processes : scene.n);
   others.erase(scene.self);
   return rng.below(2) == 0 ? others : some_of(others, rng);

@@ -151,14 +151,15 @@ StrategySpec read_fabricate(const Fault& fault) {
 }
 
 StrategySpec read_craft(const Fault& fault) {
-  fault.only({"type", "memory", "changes", "probability", "extra", "inward", "habit", "messages"});
+  fault.only({"type", "memory", "changes", "probability", "extra", "inward", "habit", "messages", "variants"});
   return Craft{fault.whole32("memory", 1, kMostMemory, 4),
                fault.whole32("changes", 0, kMostChanges, 2),
                fault.chance(250),
                fault.chance(100, "extra"),
                fault.chance(0, "inward"),
                fault.whole32("habit", 0, kMost32, 0),
-               fault.texts("messages")};
+               fault.texts("messages"),
+               fault.whole32("variants", 0, kMostChanges, 0)};
 }
 
 StrategySpec read_censor(const Fault& fault) {

@@ -60,6 +60,7 @@ struct Writer {
     object["extra"] = probability(craft.extra);
     if (craft.inward.permille != 0) object["inward"] = probability(craft.inward);
     if (craft.habit != 0) object["habit"] = craft.habit;
+    if (craft.variants != 0) object["variants"] = craft.variants;
     add_list(object, "messages", craft.messages);
   }
   void operator()(const Censor& censor) const { object["victim"] = censor.victim.value; }

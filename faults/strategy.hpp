@@ -26,6 +26,7 @@
 #include <variant>
 #include <vector>
 
+#include "protocols/core/added.hpp"
 #include "protocols/core/choices.hpp"
 #include "protocols/core/effects.hpp"
 #include "protocols/core/facts.hpp"
@@ -77,9 +78,18 @@ struct Held {
   Outgoing<P> payload;
 };
 
+// The messages that `craft` has seen.
+struct Traffic {
+  std::vector<std::uint32_t> sent;  // by kind
+  std::vector<std::uint32_t> received;
+  std::optional<std::uint32_t> latest;  // the index in `held` of the last one received
+  std::uint32_t answers = 1;            // chances that this step has to invent a message
+};
+
 // What a strategy remembers, as part of the state of its process.
 template <class P>
 struct Layer {
+  Added<Traffic> traffic = {};
   std::uint32_t count = 0;  // steps seen, tickets given: one meaning a strategy
   std::vector<Held<P>> held;
   ProcessSet side;

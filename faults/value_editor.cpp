@@ -2,8 +2,8 @@
 
 #include <boost/unordered/unordered_flat_map.hpp>
 
+#include "faults/value_parts.hpp"
 #include "protocols/core/mutate.hpp"
-#include "protocols/core/reflect/access.hpp"
 #include "protocols/core/scratch.hpp"
 
 namespace parley::faults {
@@ -15,28 +15,6 @@ using reflect::Ref;
 using reflect::Type;
 
 constexpr std::size_t kLongestCraftedList = 64;
-
-// A digest or a key: only equality matters, so it is replaced whole.
-bool is_opaque(const Type& type) {
-  return type.kind == Kind::kArray && type.parts[0]->kind == Kind::kInteger && type.size >= 16;
-}
-
-bool is_atom(const Type& type) {
-  return type.is_leaf() || is_opaque(type);
-}
-
-// Visits each direct part with the name of the innermost field that holds it.
-template <class Void, class Visit>
-void for_each_named(reflect::BasicRef<Void> value, std::string_view field, const Visit& visit) {
-  if (is_atom(*value.type)) return;
-  if (value.type->kind == Kind::kSigned) return visit(reflect::Fields(value)[0], field);
-  std::size_t index = 0;
-  reflect::for_each_part(value, [&](reflect::BasicRef<Void> part) {
-    visit(part, value.type->kind == Kind::kStruct ? value.type->names[index++] : field);
-  });
-}
-
-using Donors = InlineVector<ConstRef, 16>;
 
 // Whether a value of type `outer` can hold one of type `inner`. Types are static, so the answers are kept.
 bool can_hold(const Type* outer, const Type* inner) {
@@ -56,19 +34,6 @@ void collect_donors(ConstRef value, std::string_view field, const Type* type, st
     if (part.type == type || (!part.type->is_leaf() && can_hold(part.type, type)))
       collect_donors(part, name, type, wanted, found);
   });
-}
-
-Bytes encoding(Ref value) {
-  return reflect::bytes_of(reflect::to_const(value));
-}
-
-std::size_t count_of(Ref value) {
-  return value.type->count(value.data);
-}
-
-// An empty struct has only one value.
-bool has_choice(const Type& type) {
-  return type.is_leaf() || !type.parts.empty();
 }
 
 }  // namespace
@@ -112,6 +77,12 @@ bool ValueEditor::splice(Ref value, std::string_view field) {
     }
     if (is_known || wanted.empty()) return is_known;
   }
+}
+
+Donors ValueEditor::known_values(const Type* type) const {
+  Donors donors;
+  for (const ConstRef message : known_) collect_donors(message, {}, type, {}, donors);
+  return donors;
 }
 
 void ValueEditor::build(Ref value, std::string_view field) {
@@ -291,16 +262,17 @@ void ValueEditor::splice_keeping_numbers(Ref value, std::string_view field) {
   visit(visit, value, true);
 }
 
-// Keeps a lie consistent. Statements of correct processes stay as they are.
+// Keeps a lie consistent.
 bool ValueEditor::replace_everywhere(Ref value, std::string_view field, const Replacement& replacement) {
+  if (value.type == replacement.except.type && value.data == replacement.except.data) return false;
   if (value.type == replacement.type) {
-    if ((!replacement.field.empty() && field != replacement.field) || encoding(value) != replacement.before)
-      return false;
+    if (!replacement.field.empty() && field != replacement.field) return false;
+    if (!replacement.before.empty() && encoding(value) != replacement.before) return false;
     reflect::assign_bytes(value, replacement.after);
     return true;
   }
   const bool is_signed = value.type->kind == Kind::kSigned;
-  if (is_signed && !is_ours(value)) return false;
+  if (is_signed && !replacement.takes_over && !is_ours(value)) return false;
   bool changed = false;
   for_each_named(value, field,
                  [&](Ref part, std::string_view name) { changed |= replace_everywhere(part, name, replacement); });

@@ -14,6 +14,18 @@
 
 namespace parley::faults {
 
+using Donors = InlineVector<reflect::ConstRef, 16>;
+
+// Of one atom by another, throughout a message.
+struct Replacement {
+  const reflect::Type* type = nullptr;
+  std::string_view field;  // empty: in any
+  Bytes before;            // empty: of any value
+  Bytes after;
+  reflect::Ref except = {};  // a part that stays as it is
+  bool takes_over = false;   // statements of correct processes change too, and become a liar's
+};
+
 class ValueEditor {
  public:
   ValueEditor(const Scene& scene, std::span<const reflect::ConstRef> known, Rng& rng);
@@ -23,30 +35,29 @@ class ValueEditor {
   // Overwrites `value` with a known value of its type, or builds one from known parts.
   void fill(reflect::Ref value, std::string_view field = {});
 
- private:
-  struct Replacement {
-    const reflect::Type* type = nullptr;
-    std::string_view field;
-    Bytes before;
-    Bytes after;
-  };
-
-  bool one_in(std::uint64_t times) { return rng_.below(times) == 0; }
+  // The single operations. Whoever changes a part of a signed statement must sign() that again.
   bool splice(reflect::Ref value, std::string_view field);
   void build(reflect::Ref value, std::string_view field);
   void change(reflect::Ref value, std::string_view field);
-  void change_part(reflect::Ref value, std::string_view field);
   void change_leaf(reflect::Ref value, std::string_view field);
-  void change_integer(reflect::Ref value, std::string_view field);
   void change_list(reflect::Ref list, std::string_view field);
-  void change_entries(reflect::Ref container, std::string_view field);
   void change_alternative(reflect::Ref variant);
   void splice_keeping_numbers(reflect::Ref value, std::string_view field);
   bool replace_everywhere(reflect::Ref value, std::string_view field, const Replacement& replacement);
-  void cosign(reflect::Ref list);
-  bool is_ours(reflect::Ref value) const;
+  // REQUIRES: `signer` is one of liars().
   void sign(reflect::Ref value, std::optional<ProcessId> signer = std::nullopt);
+
+  Donors known_values(const reflect::Type* type) const;
+  bool is_ours(reflect::Ref value) const;
+  const InlineVector<ProcessId, 4>& liars() const { return liars_; }
   ProcessId some_liar();
+
+ private:
+  bool one_in(std::uint64_t times) { return rng_.below(times) == 0; }
+  void change_part(reflect::Ref value, std::string_view field);
+  void change_integer(reflect::Ref value, std::string_view field);
+  void change_entries(reflect::Ref container, std::string_view field);
+  void cosign(reflect::Ref list);
 
   const Scene& scene_;
   std::span<const reflect::ConstRef> known_;

@@ -42,6 +42,7 @@ std::optional<Finding> explain(const CampaignOptions& options, const CampaignIns
   // Each candidate that fails in this way leaks its world.
   const std::uint32_t most = failure && failure->leaves_damage() ? 300 : options.shrink_budget;
   Shrinker<Erased> shrinker(config, goal, std::min(most, options.shrink_budget), &cutoff);
+  if (options.shrink_steps != 0) shrinker.limit_steps(options.shrink_steps);
   std::optional<Case> found = shrinker.adopt(plan, recording);
   check(found.has_value(), "a violation of the campaign does not happen in the world: its queues are wrong");
   const Case least = shrinker.shrink(*std::move(found));
@@ -85,7 +86,8 @@ CampaignResult search(const CampaignOptions& options, const ErasedConfig& config
   return run_campaign(options, target);
 }
 
-// A broken invariant shows a fault early. A further search without invariants may show what harm it does.
+// A broken invariant shows a fault early. A further search without invariants may show what harm it does to safety.
+// A liveness failure would explain less than the invariant.
 void seek_consequence(CampaignOptions options, const ErasedConfig& config, MakeRunner make_runner,
                       CampaignResult& result) {
   const ProtocolFacts& facts = config.table().facts;
@@ -93,7 +95,8 @@ void seek_consequence(CampaignOptions options, const ErasedConfig& config, MakeR
   const PropertySet judged = judged_properties(facts.properties, std::exchange(options.properties, {}));
   if ((found.bits & facts.invariants().bits) == 0) return;
   for (std::size_t index = 0; index < facts.first_invariant; ++index)
-    if (judged.contains(index)) options.properties.emplace_back(facts.properties[index].name);
+    if (judged.contains(index) && facts.properties[index].kind == PropertyKind::kAlways)
+      options.properties.emplace_back(facts.properties[index].name);
   if (options.properties.empty()) return;
   if (options.effort > 0 || options.planned_seconds > 0) options.effort = 1;
   CampaignResult further = search(options, config, make_runner);

@@ -16,6 +16,7 @@ struct LastStep {
   ProcessId self;
   std::optional<std::uint32_t> kind;  // of the message that it was at
   bool has_told = false;              // it sent something: nobody relies on what was kept to oneself
+  Milestones reached = {};
 
   // Whether a crash after a step can be one after this; it then names the process. REQUIRES: crash.after_a_step.
   bool is_met_by(Crashing& crash, std::uint32_t n) const {

@@ -78,6 +78,9 @@ struct CampaignOptions {
   bool ends_when_served = false;       // a long workload is left unfinished once every client makes progress
   Probe* probe = nullptr;              // measures the handlers' coverage
   explore::Peers* peers = nullptr;     // share the runs, and all get the same result
+  // Some runs have ambushes (ambush.hpp), some are longer, and most end their first phase once all work is done.
+  bool adaptive = false;
+  std::uint64_t shrink_steps = 0;  // of all candidates together; 0: ShrinkerCore::kMostSteps
 };
 
 }  // namespace parley::faults

@@ -105,7 +105,9 @@ class CampaignRun : public RunSteps<P> {
       if (!crash.after_power_loss && (crash.restart_step == 0 || restarts_are_faults)) write_off(crash, mix_.plan);
     this->reset(coverage, recording);
     stages_.reset(mix_.schedule.crashes);
-    is_unfinished_ = false;
+    ambushes_.reset(mix_.schedule.ambushes);
+    is_unfinished_ = had_work_ = false;
+    next_work_check_ = 0;
     count_mix(mix_, lineage_.size() > 1, coverage);
   }
 
@@ -124,8 +126,10 @@ class CampaignRun : public RunSteps<P> {
   }
 
   void first_phase() {
-    while (step_ < mix_.schedule.steps && broken().empty() && !is_given_up()) {
+    while (step_ < mix_.schedule.steps && broken().empty() && !is_given_up() && !is_done()) {
       follow_lineage();
+      if (last_step_.self.value < config_.n)
+        if (const Ambush* ambush = ambushes_.triggered_by(std::exchange(last_step_.reached, {}))) strike(*ambush);
       if (!mix_.schedule.crashes.empty()) crash_and_restart();
       if (!armed_.empty() && fires_timer()) continue;
       if (queue_.empty()) {
@@ -139,6 +143,25 @@ class CampaignRun : public RunSteps<P> {
       coverage_->duplicated += duplicated ? 1U : 0U;
       deliver(flight);
     }
+  }
+
+  // After that, timers would only repeat themselves.
+  bool is_done() {
+    constexpr std::uint32_t kCheckEvery = 32;  // steps
+    if (!mix_.schedule.ends_when_done || step_ < next_work_check_) return false;
+    next_work_check_ = step_ + kCheckEvery;
+    const bool has_work = !monitor_.unfulfilled().empty();
+    return std::exchange(had_work_, has_work) && !has_work;
+  }
+
+  void strike(const Ambush& ambush) {
+    const ProcessId culprit = last_step_.self;
+    queue_.strike(ambush, culprit, step_, rng_);
+    draw_victims(rng_, ambush, culprit, config_.n).for_each([&](ProcessId victim) {
+      if (!locals_[victim.value].up || !broken().empty()) return;
+      this->take_down(victim);
+      this->start(victim, world::EventKind::kRestart);
+    });
   }
 
   // Whoever else waits as long times out together with the first.
@@ -245,7 +268,10 @@ class CampaignRun : public RunSteps<P> {
   std::vector<Flight> batch_;
   std::vector<std::uint32_t> order_;
   CrashStages stages_;
+  Ambushes ambushes_;
   bool is_unfinished_ = false;
+  bool had_work_ = false;
+  std::uint32_t next_work_check_ = 0;
   std::uint64_t seed_ = 0;
   Lineage lineage_;
   std::size_t segment_ = 0;  // of the lineage, from which is drawn

@@ -164,7 +164,7 @@ class RunSteps : public Runner {
     if (std::exchange(inspects_, false)) watch_.inspect(self, locals_, correct_);
     ++coverage_->steps;
     coverage_->byzantine_steps += config_.liars.contains(self) ? 1U : 0U;
-    last_step_ = {self, last_step_.kind, false};
+    last_step_ = {self, last_step_.kind, false, {}};
     if (++step_ % kLookEvery == 0) look_around();
     for (Effect<Q>& effect : effects) {
       if (auto* broadcast = std::get_if<Broadcast<Q>>(&effect)) {
@@ -177,6 +177,7 @@ class RunSteps : public Runner {
         const std::uint32_t payload = store(self, std::move(multicast->message));
         multicast->to.for_each([&](ProcessId to) { put_in_flight(payload, self, to.value); });
       } else if (const auto* emit = std::get_if<Emit<Q>>(&effect)) {
+        last_step_.reached.output |= Milestones::bit_of(kind_index(emit->output));
         if (!correct_.contains(self)) continue;
         monitor_.observe(self, emit->output);
         progress_.observe<typename P::Problem>(self, emit->output);
@@ -204,6 +205,7 @@ class RunSteps : public Runner {
     last_step_.has_told = true;
     if (to >= locals_.size()) return;
     const auto kind = static_cast<std::uint32_t>(kind_index(payloads_[payload].message));
+    last_step_.reached.sent |= Milestones::bit_of(kind);
     if (queue_.add({0, payload, kind, from.value, to}, step_, rng_)) ++coverage_->withheld;
   }
 

@@ -78,6 +78,8 @@ void draw_schedule(Rng& rng, std::uint32_t processes, const NetworkFaults& netwo
   schedule.scenes.clear();
   schedule.clocks.clear();
   schedule.twin.reset();
+  schedule.ambushes.clear();
+  schedule.ends_when_done = false;
   if (!network.withholding && !network.loss) return;
   if (network.reordering && rng.below(2) == 0) schedule.overdue_permille = kOverdue[rng.below(kOverdue.size())];
   const std::uint64_t how = rng.below(4);
@@ -166,6 +168,17 @@ Flight FlightQueue::take(std::uint32_t step, Rng& rng, bool& duplicated) {
   duplicated = permille(rng, schedule_->duplicate_permille);
   if (duplicated) add(flight, step, rng);
   return flight;
+}
+
+void FlightQueue::strike(const Ambush& ambush, ProcessId culprit, std::uint32_t step, Rng& rng) {
+  if (ambush.isolation > 0) partitions_.push_back({step, step + ambush.isolation, ProcessSet{culprit}});
+  std::erase_if(flights_, [&](const Flight& flight) {
+    const bool is_cut = ambush.isolation > 0 && flight.from == culprit.value;
+    if (!is_cut && !permille(rng, ambush.withhold_permille)) return false;
+    withheld_.push_back(flight);
+    return true;
+  });
+  if (heap_) std::make_heap(flights_.begin(), flights_.end(), Later{});
 }
 
 void FlightQueue::heal(bool lose_withheld) {

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "checker/campaign/options.hpp"
+#include "checker/campaign/ambush.hpp"
 #include "protocols/core/ids.hpp"
 #include "protocols/core/random.hpp"
 
@@ -92,6 +93,8 @@ struct Schedule {
   std::vector<ProcessSet> sides;      // by scene: those whom the twin's second copy hears and speaks to
   std::uint32_t gap = 0;              // kNarrowLinks
   std::vector<std::uint32_t> clocks;  // by process: hundredths of a tick that one of its own ticks takes; empty: 100
+  std::vector<Ambush> ambushes;
+  bool ends_when_done = false;  // the first phase ends once every `eventually` property is fulfilled
 
   // So many of its own ticks, at least one where it waits at all.
   std::uint64_t ticks_of(ProcessId process, std::uint64_t ticks) const {
@@ -129,6 +132,9 @@ class FlightQueue {
 
   // The next message of the first phase. `duplicated` tells whether a copy stays in flight. REQUIRES: !empty().
   Flight take(std::uint32_t step, Rng& rng, bool& duplicated);
+
+  // What `ambush` does to the network.
+  void strike(const Ambush& ambush, ProcessId culprit, std::uint32_t step, Rng& rng);
 
   // kScenes, when nothing is left to deliver: the next scene begins.
   void next_scene() { ++scene_; }

@@ -31,7 +31,7 @@ Case ShrinkerCore::shrink(Case best) {
 
 // Asked for in every loop over candidates: making one of a long run costs much, even if it is not tried.
 bool ShrinkerCore::is_spent() {
-  if (steps_ >= kMostSteps || (cutoff_ != nullptr && cutoff_->ask())) left_ = 0;
+  if (steps_ >= most_steps_ || (cutoff_ != nullptr && cutoff_->ask())) left_ = 0;
   return left_ == 0;
 }
 

@@ -25,6 +25,7 @@ class ShrinkerCore {
   virtual ~ShrinkerCore() = default;
 
   Case shrink(Case best);
+  void limit_steps(std::uint64_t steps) { most_steps_ = steps; }
   std::uint32_t tried() const { return tried_; }
 
  protected:
@@ -58,6 +59,7 @@ class ShrinkerCore {
   std::uint32_t left_;
   std::uint32_t tried_ = 0;
   std::uint64_t steps_ = 0;
+  std::uint64_t most_steps_ = kMostSteps;
   Case best_;
 };
 

@@ -117,6 +117,10 @@ struct SpecDrawer {
     craft.habit = !craft.messages.empty() && rng.below(3) == 0 ? 1 + below32(rng, 1U << 30) : 0;
     if (craft.habit != 0) craft.extra = {0};
     craft.inward = {craft.habit == 0 && coin(rng) ? kPermille[1 + rng.below(3)] : 0};
+    if (!space.options.adaptive) return;
+    constexpr std::array<std::uint32_t, 6> kVariants{0, 1, 4, 8, 16, 32};
+    craft.variants = kVariants[rng.below(kVariants.size())];
+    if (rng.below(3) == 0) craft.memory = 3 * space.n;  // the votes of a few rounds
   }
   void operator()(Censor& censor) const {
     const std::uint32_t first = space.processes > space.n && rng.below(4) != 0 ? space.n : 0;
@@ -210,7 +214,7 @@ std::uint64_t draw_crash_after_step(Rng& rng, const SwarmSpace& space, std::uint
   return crash.relapses = 1 + below32(rng, most);
 }
 
-void draw_crashes(Rng& rng, const SwarmSpace& space, Mix& mix) {
+void draw_crashes(Rng& rng, const SwarmSpace& space, std::uint32_t restarts, Mix& mix) {
   std::vector<Crashing>& crashes = mix.schedule.crashes;
   for (const CrashFault& crash : mix.plan.crashes) {
     const std::uint64_t restart = crash.restart_at_tick ? crash.restart_at_tick->count * space.n : 0;
@@ -219,8 +223,8 @@ void draw_crashes(Rng& rng, const SwarmSpace& space, Mix& mix) {
   }
   if (!space.durable) return;
   draw_disk_restarts(rng, mix.plan, mix.schedule);
-  if (space.options.restarts == 0) return;
-  for (std::uint64_t left = rng.below(std::uint64_t{space.options.restarts} + 1); left > 0; --left) {
+  if (restarts == 0) return;
+  for (std::uint64_t left = rng.below(std::uint64_t{restarts} + 1); left > 0; --left) {
     const std::uint32_t at = 1 + below32(rng, mix.schedule.steps);
     if (coin(rng)) {
       left -= draw_crash_after_step(rng, space, at, left - 1, crashes.emplace_back());
@@ -294,8 +298,12 @@ void draw_mix(Rng& rng, const SwarmSpace& space, Mix& mix) {
   } else {
     draw_plan(rng, space, mix.plan);
   }
-  draw_schedule(rng, space.processes, space.options.network, space.max_steps(), mix.schedule);
-  draw_crashes(rng, space, mix);
+  // Snapshots and checkpoints come late, so some runs are long.
+  const bool adapts = space.options.adaptive && space.has_timers && space.options.max_steps == 0;
+  const bool is_long = adapts && rng.below(6) == 0;
+  draw_schedule(rng, space.processes, space.options.network, (is_long ? 4 : 1) * space.max_steps(), mix.schedule);
+  mix.schedule.ends_when_done = is_long || (adapts && rng.below(4) != 0);
+  draw_crashes(rng, space, draw_ambushes(rng, space, mix.schedule), mix);
   if (!space.options.plan) bring_forward(rng, mix.schedule);
   draw_conditions(rng, space, mix.schedule);
   if (space.is_synchronous()) mix.schedule.timer_permille = 0;

@@ -118,7 +118,8 @@ faults::CampaignOptions attack_options(const Experiment& experiment, const VerbO
   options.network.duplication = section.duplication;
   options.properties = experiment.properties;
   options.max_steps = section.max_steps;
-  options.scenes = section.scenes;
+  options.scenes = options.adaptive = section.scenes;
+  options.shrink_steps = 1'000'000;  // a few seconds
   options.narrow_links = section.narrow_links;
   options.clock_drift = section.clock_drift;
   options.twins_scenes = section.twins_scenes;

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "faults/crafting.hpp"
@@ -23,10 +24,17 @@ struct Craft {
   Chance inward{0};                        // that its own handlers first get an edited copy of what arrives
   std::uint32_t habit = 0;                 // not 0: the seed of every edit, so that the same lie is kept up
   std::vector<std::string> messages = {};  // kinds that are edited and added
+  // Not 0: edits reach any depth, and the k-th message of a kind has variants / k chances to be edited. A rare message
+  // costs a whole run to reach, and another lie about it only a few steps.
+  std::uint32_t variants = 0;
 
   template <class P>
   bool receive(const Scene&, Layer<P>& layer, ProcessId, const typename P::Message& message) const {
-    keep(layer, message);
+    const std::uint32_t place = keep(layer, message);
+    if (variants == 0) return true;
+    Traffic& traffic = traffic_of(layer);
+    traffic.latest = place;
+    traffic.answers = count_chances(variants / 4, kind_index(message), traffic.received);
     return true;
   }
 
@@ -34,10 +42,11 @@ struct Craft {
   template <class P>
   std::optional<typename P::Message> mislead(const Scene& scene, const Layer<P>& layer,
                                              const typename P::Message& message) const {
-    if (!inward.happens(scene.choices)) return std::nullopt;
+    const std::optional<std::uint64_t> seed = draw_lie(*this, inward, habit, scene.choices);
+    if (!seed) return std::nullopt;
     std::optional<typename P::Message> lie = message;
     ProcessSet nobody;
-    edit_message(*this, scene, known(layer), reflect::ref(*lie), nobody);
+    edit_message(*this, scene, known(layer), *seed, reflect::ref(*lie), nobody);
     return lie;
   }
 
@@ -46,41 +55,72 @@ struct Craft {
     const std::size_t wanted = outbox.sends.size();
     for (std::size_t index = 0; index < wanted; ++index) {
       keep(layer, outbox.sends[index].message);
-      if (!selects(messages, outbox.sends[index].message) || !probability.happens(scene.choices)) continue;
-      ProcessSet truthful = receivers(scene, outbox.sends[index]);
-      Outgoing<P> lie = outbox.sends[index];
-      lie.to = edit_message(*this, scene, known(layer), reflect::ref(lie.message), truthful);
-      outbox.sends[index].to = std::move(truthful);
-      keep(layer, lie.message);
-      outbox.sends.push_back(std::move(lie));
-      std::swap(outbox.sends[index], outbox.sends.back());
+      if (selects(messages, outbox.sends[index].message)) lie_about(index, scene, layer, outbox.sends);
     }
-    if (!layer.held.empty() && extra.happens(scene.choices)) {
+    for (std::uint32_t left = layer.traffic ? std::exchange(layer.traffic->answers, 1) : 1; left > 0; --left) {
+      const auto seed = layer.held.empty() ? std::nullopt : draw_lie(*this, extra, 0, scene.choices);
+      if (!seed) continue;
       Outgoing<P> lie = layer.held.front().payload;
-      lie.to = invent_message(*this, scene, known(layer), reflect::ref(lie.message));
+      lie.to = invent_message(*this, scene, known(layer), *seed, reflect::ref(lie.message));
       outbox.sends.push_back(std::move(lie));
     }
     std::erase_if(outbox.sends, [](const Outgoing<P>& payload) { return payload.to && payload.to->empty(); });
   }
 
  private:
-  // Place k of a kind is overwritten a third as often as place k - 1, so both fresh and stale messages are at hand.
+  // The lies leave before the truth. The first decides who is told the truth too, and is remembered.
   template <class P>
-  void keep(Layer<P>& layer, const typename P::Message& message) const {
+  void lie_about(std::size_t truth, const Scene& scene, Layer<P>& layer, std::vector<Outgoing<P>>& sends) const {
+    const std::size_t kind = kind_index(sends[truth].message);
+    std::optional<ProcessSet> intended;
+    for (std::uint32_t left = variants == 0 || habit != 0 ? 1 : count_chances(variants, kind, traffic_of(layer).sent);
+         left > 0; --left) {
+      const std::optional<std::uint64_t> seed = draw_lie(*this, probability, habit, scene.choices);
+      if (!seed) continue;
+      const bool is_first = !intended;
+      if (is_first) intended = receivers(scene, sends[truth]);
+      ProcessSet truthful = *intended;
+      Outgoing<P> lie = sends[truth];
+      lie.to = edit_message(*this, scene, known(layer), *seed, reflect::ref(lie.message), truthful);
+      if (is_first) sends[truth].to = std::move(truthful);
+      if (is_first) keep(layer, lie.message);
+      sends.push_back(std::move(lie));
+      std::swap(sends[std::exchange(truth, sends.size() - 1)], sends.back());
+    }
+  }
+
+  // Place k of a kind is overwritten a third as often as place k - 1, so both fresh and stale messages are at hand.
+  // Returns the message's index in `layer.held`.
+  template <class P>
+  std::uint32_t keep(Layer<P>& layer, const typename P::Message& message) const {
     const auto kind = static_cast<std::uint32_t>(kind_index(message));
-    InlineVector<Held<P>*, 8> places;
-    for (Held<P>& held : layer.held)
-      if (held.ticket == kind) places.push_back(&held);
-    if (places.size() < memory) return layer.held.push_back({kind, {0, std::nullopt, message}});
+    InlineVector<std::uint32_t, 16> places;
+    for (std::uint32_t place = 0; place < layer.held.size(); ++place) {
+      if (layer.held[place].ticket != kind) continue;
+      const reflect::ConstRef held = reflect::const_ref(layer.held[place].payload.message);
+      if (variants != 0 && reflect::equal_values(unerased(held), unerased(reflect::const_ref(message)))) return place;
+      places.push_back(place);
+    }
+    if (places.size() < memory) {
+      layer.held.push_back({kind, {0, std::nullopt, message}});
+      return static_cast<std::uint32_t>(layer.held.size() - 1);
+    }
     for (std::uint32_t count = ++layer.count; count % 3 == 0 && places.size() > 1; count /= 3) places.pop_back();
-    places.back()->payload.message = message;
+    layer.held[places.back()].payload.message = message;
+    return places.back();
+  }
+
+  template <class P>
+  static Traffic& traffic_of(Layer<P>& layer) {
+    return layer.traffic ? *layer.traffic : layer.traffic.emplace();
   }
 
   template <class P>
   static KnownMessages known(const Layer<P>& layer) {
-    KnownMessages all;
-    for (const Held<P>& held : layer.held) all.push_back(reflect::const_ref(held.payload.message));
-    return all;
+    KnownMessages known;
+    for (const Held<P>& held : layer.held) known.all.push_back(unerased(reflect::const_ref(held.payload.message)));
+    if (layer.traffic && layer.traffic->latest) known.latest = known.all[*layer.traffic->latest];
+    return known;
   }
 };
 

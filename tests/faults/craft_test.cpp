@@ -40,6 +40,7 @@ class Adversary {
  public:
   const std::vector<Message> heard{ballot_of(0, 1),
                                    sign_as(ProcessId{1}, Report{6, {ballot_of(0, 5), ballot_of(1, 5)}})};
+  std::uint32_t variants = 0;
 
   Message say(std::uint64_t seed) const {
     Rng rng(seed);
@@ -49,12 +50,13 @@ class Adversary {
     facts.message_kinds = facts_detail::Kinds<Message>::kNames;
     const Scene scene{kSelf, 4, choices, 4, {}, &facts, &liars};
     KnownMessages known;
-    for (const Message& message : heard) known.push_back(reflect::const_ref(message));
+    for (const Message& message : heard) known.all.push_back(reflect::const_ref(message));
+    known.latest = known.all.back();
     Message said = sign_as(kSelf, Report{6, {ballot_of(0, 5), ballot_of(3, 5)}});
     ProcessSet receivers = ProcessSet::first(3);
-    const Craft craft{.changes = 4};
-    seed % 2 == 0 ? edit_message(craft, scene, known, reflect::ref(said), receivers)
-                  : invent_message(craft, scene, known, reflect::ref(said));
+    const Craft craft{.changes = 4, .variants = variants};
+    seed % 2 == 0 ? edit_message(craft, scene, known, seed, reflect::ref(said), receivers)
+                  : invent_message(craft, scene, known, seed, reflect::ref(said));
     return said;
   }
 };
@@ -67,9 +69,9 @@ std::set<Bytes> statements_of_the_correct(const Message& message) {
   return statements;
 }
 
-RC_GTEST_PROP(Craft, never_forges_a_statement_of_a_correct_process, (std::uint32_t batch)) {
+RC_GTEST_PROP(Craft, never_forges_a_statement_of_a_correct_process, (std::uint32_t batch, bool is_deep)) {
   constexpr std::uint64_t kBatch = 200;
-  const Adversary adversary;
+  const Adversary adversary{.variants = is_deep ? 1U : 0U};
   std::set<Bytes> genuine;
   for (const Message& message : adversary.heard) genuine.merge(statements_of_the_correct(message));
   for (std::uint64_t seed = batch * kBatch; seed < batch * kBatch + kBatch; ++seed)
@@ -94,6 +96,33 @@ TEST(Craft, ReachesEachKindOfLie) {
     }
   }
   EXPECT_EQ(lies.size(), 6U) << ::testing::PrintToString(lies);
+}
+
+TEST(Craft, AssemblesACertificateFromVotesAndMakesTheMessageFit) {
+  const Adversary adversary{.variants = 1};
+  std::map<std::string, int> lies;
+  for (std::uint64_t seed = 0; seed < 2'000; ++seed) {
+    const Message said = adversary.say(seed);
+    const auto* report = std::get_if<Signed<Report>>(&said);
+    if (report == nullptr) continue;
+    const std::vector<Signed<Ballot>>& votes = report->statement().certificate;
+    const auto fits = [&](const Signed<Ballot>& vote) { return vote.statement().view == report->statement().view; };
+    if (votes.size() < 3 || !std::ranges::all_of(votes, fits)) continue;
+    ProcessSet signers;
+    for (const Signed<Ballot>& vote : votes) signers.insert(vote.signer());
+    if (signers.size() < votes.size()) ++lies["padded with one signer"];
+    if (signers == ProcessSet{ProcessId{0}, kAccomplice, kSelf} && report->statement().view == 1)
+      ++lies["a quorum for a vote that came alone"];
+  }
+  EXPECT_GT(lies["padded with one signer"], 10);
+  EXPECT_GT(lies["a quorum for a vote that came alone"], 2);
+}
+
+TEST(Craft, LiesMostAboutTheFirstMessagesOfAKind) {
+  std::vector<std::uint32_t> counts;
+  std::vector<std::uint32_t> chances;
+  for (const std::size_t kind : {2U, 2U, 0U, 2U, 2U, 2U}) chances.push_back(count_chances(8, kind, counts));
+  EXPECT_EQ(chances, (std::vector<std::uint32_t>{8, 4, 8, 2, 2, 1}));
 }
 
 TEST(MessageKinds, SeveralSignedAlternativesAreToldApart) {

@@ -51,17 +51,26 @@ bool proofs_are_sound(const Config& config, const State& state) {
                                 is_sound(config, replica->stable));
 }
 
-// Two proposals, the one voted for and the certified one; each power loss before a vote may leave one more.
-bool memory_is_bounded(const Config& config, const State& state) {
-  constexpr std::size_t kMostOfOneView = 6;
+// Beside two blocks of a view, a replica stores only the one it votes for, and those that it fetches or is transferred.
+bool memory_is_bounded(const Config& config, const State& before, const State& after) {
+  const Replica* old = replica_in(before);
+  const Replica* now = replica_in(after);
+  if (old == nullptr || config.max_view != 0 || old->search.wanted || now->height != old->height) return true;
+  return std::ranges::all_of(now->blocks, [&](const auto& stored) {
+    const auto is_rival = [&](const auto& known) { return known.second.view == stored.second.view; };
+    return stored.first == now->ballot || old->blocks.contains(stored.first) ||
+           std::ranges::count_if(old->blocks, is_rival) < 2;
+  });
+}
+
+bool decides_by_three_chain(const Config& config, const State& state) {
   const Replica* replica = replica_in(state);
-  if (replica == nullptr || config.max_view != 0) return true;
-  std::vector<View> views;
-  for (const auto& [digest, block] : replica->blocks) views.push_back(block.view);
-  std::ranges::sort(views);
-  for (std::size_t index = kMostOfOneView; index < views.size(); ++index)
-    if (views[index] == views[index - kMostOfOneView]) return false;
-  return true;
+  if (replica == nullptr || config.chain != 0) return true;
+  // After a state transfer, `decisive` is the transferred certificate, which need not have decided anything.
+  if (replica->decisive.view == 0 || replica->height == replica->stable.snapshot.height) return true;
+  const Block* third = block_in(*replica, replica->decisive.block);
+  const Block* second = third == nullptr ? nullptr : block_in(*replica, third->parent);
+  return second == nullptr || (second->view + 1 == third->view && second->parent_view + 1 == second->view);
 }
 
 bool certificates_agree(const Config&, const State& first, const State& second) {

@@ -15,7 +15,8 @@ struct Durable;
 
 bool votes_are_durable(const Config&, ProcessId, const State&, const Durable&);
 bool proofs_are_sound(const Config&, const State&);
-bool memory_is_bounded(const Config&, const State&);
+bool memory_is_bounded(const Config&, const State& before, const State& after);
+bool decides_by_three_chain(const Config&, const State&);
 bool certificates_agree(const Config&, const State&, const State&);
 bool machines_match(const Config&, const State&, const State&);
 bool vote_respects_lock(const Config&, const State& before, const State& after);
@@ -24,7 +25,8 @@ bool only_advances(const Config&, const State& before, const State& after);
 inline constexpr std::array kStateInvariants{
     each_process<&votes_are_durable>("votes_are_durable", "a replica's vote, lock and blocks are on its disk"),
     each_process<&proofs_are_sound>("sound_proofs", "a quorum signed each certificate and checkpoint that it keeps"),
-    each_process<&memory_is_bounded>("bounded_memory", "a replica keeps only a few blocks of one view"),
+    each_step<&memory_is_bounded>("bounded_memory", "a replica keeps only a few blocks of one view"),
+    each_process<&decides_by_three_chain>("three_chain", "only three certificates of consecutive views commit a block"),
     each_pair<&certificates_agree>("certified_agreement",
                                    "a view certifies one block, and later certified blocks extend a committed one"),
     each_pair<&machines_match>("same_state", "replicas at the same height hold the same state"),

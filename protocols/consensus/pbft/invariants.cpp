@@ -43,13 +43,16 @@ bool is_sound(const Config& config, Sequence stable, const StableProof& proof) {
   return consensus::endorsers(config.n, proof, claim).size() >= quorum(config);
 }
 
+bool is_sound(const Config& config, const ViewReport& report) {
+  const auto is_proved = [&](const Certificate& certificate) { return is_sound(config, certificate); };
+  return is_sound(config, report.stable, report.proof) && std::ranges::all_of(report.prepared, is_proved);
+}
+
 bool is_sound(const Config& config, View view, const Signed<ViewOpening>& opening) {
   ProcessSet signers;
   for (const Signed<ViewReport>& report : opening.statement().reports) {
-    const ViewReport& known = report.statement();
-    if (report.signer().value < config.n && known.view == view) signers.insert(report.signer());
-    const auto is_proved = [&](const Certificate& certificate) { return is_sound(config, certificate); };
-    if (!is_sound(config, known.stable, known.proof) || !std::ranges::all_of(known.prepared, is_proved)) return false;
+    if (report.signer().value < config.n && report.statement().view == view) signers.insert(report.signer());
+    if (!is_sound(config, report.statement())) return false;
   }
   return opening.signer() == primary_of(config, view) && signers.size() >= quorum(config);
 }
@@ -64,6 +67,18 @@ bool continues(const ViewOpening& opening, const Ordering& ordering) {
         if (latest == nullptr || latest->view < earlier.view) latest = &earlier;
   }
   return latest == nullptr || latest->digest == ordering.digest;
+}
+
+// Section 4.4: O has an ordering for each number that a report has prepared above the latest checkpoint.
+bool reissues_all(const ViewOpening& opening) {
+  Sequence stable = 0;
+  Sequence last = 0;
+  for (const Signed<ViewReport>& report : opening.reports) {
+    stable = std::max(stable, report.statement().stable);
+    for (const Certificate& certificate : report.statement().prepared)
+      last = std::max(last, ordering_in(certificate.proposal).sequence);
+  }
+  return last <= stable || opening.orderings.size() >= last - stable;
 }
 
 }  // namespace
@@ -92,6 +107,8 @@ bool proofs_are_sound(const Config& config, const State& state) {
       return false;
   for (const auto& [sequence, certificate] : replica->prepared)
     if (!is_sound(config, certificate)) return false;
+  for (const auto& [signer, report] : replica->reports)
+    if (!is_sound(config, report.statement())) return false;
   return is_sound(config, replica->stable, replica->proof) &&
          (!replica->opening || is_sound(config, replica->view, *replica->opening));
 }
@@ -99,6 +116,7 @@ bool proofs_are_sound(const Config& config, const State& state) {
 bool view_continues_earlier_ones(const Config&, const State& state) {
   const Replica* replica = replica_in(state);
   if (replica == nullptr || !replica->opening) return true;
+  if (!reissues_all(replica->opening->statement())) return false;
   return std::ranges::all_of(replica->slots, [&](const Slot& slot) {
     return !slot.proposal || continues(replica->opening->statement(), ordering_in(*slot.proposal));
   });

@@ -30,7 +30,10 @@ inline constexpr std::array kStateInvariants{
     all_processes<&promises_are_kept>("promises_kept", "the votes and entries that a server counts on exist"),
     each_step<&only_advances>("monotonic", "term and commit index never fall, and a leader only appends")};
 
-inline constexpr std::array kSafeRanges{between("clients", 1, 3),
+inline constexpr std::array kSafeRanges{between("n", 3, 5),
+                                        among("spares", "[0, 0, 0, 1]"),
+                                        among("operators", "[0, 0, 1, 2]"),
+                                        between("clients", 1, 3),
                                         among("operations", "[1, 2, 4, 20]"),
                                         between("keys", 1, 2),
                                         between("calls", 1, 3),

@@ -1,0 +1,56 @@
+#include "checker/campaign/ambush.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "checker/campaign/swarm.hpp"
+
+namespace parley::faults {
+namespace {
+
+std::uint32_t less_than(Rng& rng, std::uint64_t bound) {
+  return static_cast<std::uint32_t>(rng.below(bound));
+}
+
+// An output is the likeliest point of no return, so the last ambush mostly waits for one.
+Milestones draw_trigger(Rng& rng, const SwarmSpace& space, bool is_last) {
+  if (rng.below(4) >= (is_last ? 3U : 1U)) return {Milestones::bit_of(rng.below(space.kinds.size())), 0};
+  return {0, rng.below(2) == 0 ? ~std::uint32_t{0} : static_cast<std::uint32_t>(rng.next())};
+}
+
+Ambush draw_ambush(Rng& rng, const SwarmSpace& space, std::uint32_t steps, bool is_last) {
+  const std::array<std::uint32_t, 4> passes{0, 0, less_than(rng, space.n), less_than(rng, std::uint64_t{8} * space.n)};
+  constexpr std::array<std::uint32_t, 4> kWithheld{1000, 1000, 500, 0};
+  const std::array<std::uint32_t, 4> isolations{0, 1 + less_than(rng, steps / 4 + 1), 1 + less_than(rng, steps), steps};
+  return {draw_trigger(rng, space, is_last), passes[rng.below(passes.size())], kWithheld[rng.below(kWithheld.size())],
+          isolations[is_last && rng.below(2) == 0 ? 3 : rng.below(isolations.size())], 0};
+}
+
+}  // namespace
+
+std::uint32_t draw_ambushes(Rng& rng, const SwarmSpace& space, Schedule& schedule) {
+  const CampaignOptions& options = space.options;
+  std::uint32_t restarts = space.durable ? options.restarts : 0;
+  if (!options.adaptive || !options.network.withholding || rng.below(5) >= 2) return restarts;
+  for (std::uint64_t left = 1 + rng.below(1 + rng.below(4)); left > 0; --left) {
+    Ambush& ambush = schedule.ambushes.emplace_back(draw_ambush(rng, space, schedule.steps, left == 1));
+    if (restarts > 0 && rng.below(2) == 0) ambush.restarts = 1 + less_than(rng, std::min(restarts, space.n));
+    restarts -= ambush.restarts;
+  }
+  if (rng.below(3) == 0) return restarts;
+  // Other faults would keep the run from its milestones, and overdue messages would tell the others after all.
+  schedule.partitions.clear();
+  schedule.withhold_permille = schedule.overdue_permille = 0;
+  return 0;
+}
+
+ProcessSet draw_victims(Rng& rng, const Ambush& ambush, ProcessId culprit, std::uint32_t servers) {
+  ProcessSet victims;
+  const bool spares_culprit = ambush.isolation > 0;
+  if (ambush.restarts > 0 && !spares_culprit) victims.insert(culprit);
+  while (victims.size() < std::min(ambush.restarts, servers - (spares_culprit ? 1 : 0)))
+    if (const ProcessId victim{less_than(rng, servers)}; victim != culprit) victims.insert(victim);
+  return victims;
+}
+
+}  // namespace parley::faults
