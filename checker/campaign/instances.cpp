@@ -43,6 +43,7 @@ class InstanceRunner final : public Runner {
     runner->look_for_news(probe_ == nullptr || lineage.back().stream % 8 == 0 ? guide_ : nullptr);
     runner->give_up_at(cutoff_);
     delivered_ = coverage.delivered_kinds;
+    const std::uint64_t steps = coverage.steps;
     const std::uint64_t byzantine_steps = coverage.byzantine_steps;
     bool violated = false;
     const std::optional<Failure> failure =
@@ -50,7 +51,7 @@ class InstanceRunner final : public Runner {
     step_ = runner->steps();
     faulty_steps_ = runner->faulty_steps();
     news_ = runner->news();
-    collect_features(coverage, probes);
+    collect_features(coverage, coverage.steps - steps, probes);
     if (probes) coverage.branches_taken += strategy_branches_ * (coverage.byzantine_steps - byzantine_steps);
     if (!failure) return violated;
     // A Byzantine process may stop at any time, also because its own lies confused its handlers.
@@ -75,16 +76,18 @@ class InstanceRunner final : public Runner {
   }
 
   // Counters 0 .. kinds-1 are deliveries; the probe's branches follow.
-  void collect_features(Coverage& coverage, bool probed) {
+  void collect_features(Coverage& coverage, std::uint64_t steps, bool probed) {
     features_.clear();
-    const auto add = [this](std::size_t counter, std::uint64_t times) {
-      const std::uint32_t feature = Guide::feature_of(counter, times);
+    // A long run must not look new by its length alone, or the guide would spend its effort on the slowest runs.
+    const std::uint64_t length = options_.adaptive ? 1 + steps / instances_.front().space.max_steps() : 1;
+    const auto add = [&](std::size_t counter, std::uint64_t times) {
+      const std::uint32_t feature = Guide::feature_of(counter, std::max<std::uint64_t>(1, times / length));
       if (guide_ != nullptr && guide_->is_rare(feature)) features_.push_back(feature);
     };
     for (std::size_t kind = 0; kind < delivered_.size(); ++kind)
       if (const std::uint64_t times = coverage.delivered_kinds[kind] - delivered_[kind]; times > 0) add(kind, times);
     if (!probed) return;
-    coverage.probed_steps += step_;
+    coverage.probed_steps += steps;
     probe_->drain([&](std::uint32_t branch, std::uint64_t times) {
       coverage.branches_taken += times;
       add(delivered_.size() + branch, times);

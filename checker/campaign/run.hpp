@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -108,6 +109,7 @@ class CampaignRun : public RunSteps<P> {
     ambushes_.reset(mix_.schedule.ambushes);
     is_unfinished_ = had_work_ = false;
     next_work_check_ = 0;
+    stall_ = {};
     count_mix(mix_, lineage_.size() > 1, coverage);
   }
 
@@ -128,6 +130,7 @@ class CampaignRun : public RunSteps<P> {
   void first_phase() {
     while (step_ < mix_.schedule.steps && broken().empty() && !is_given_up() && !is_done()) {
       follow_lineage();
+      if (is_stalled()) skip_ahead();
       if (last_step_.self.value < config_.n)
         if (const Ambush* ambush = ambushes_.triggered_by(std::exchange(last_step_.reached, {}))) strike(*ambush);
       if (!mix_.schedule.crashes.empty()) crash_and_restart();
@@ -154,9 +157,31 @@ class CampaignRun : public RunSteps<P> {
     return std::exchange(had_work_, has_work) && !has_work;
   }
 
+  // Whether every armed timer has gone off since the last look, and no correct process has changed.
+  bool is_stalled() {
+    if (!mix_.schedule.ends_when_done || now_ <= stall_.tick || step_ < stall_.step || armed_.empty()) return false;
+    std::uint64_t states = 0;
+    correct_.for_each([&](ProcessId id) {
+      if (locals_[id.value].up) states = hash64(std::pair(states, hash64(locals_[id.value].state.honest)));
+    });
+    return std::exchange(stall_, {states, armed_.latest_due(), step_ + 4 * config_.n}).states == states;
+  }
+
+  // Retransmissions get through again, or else the schedule moves on to its later partitions and crashes.
+  void skip_ahead() {
+    if (this->censored_.empty()) step_ += mix_.schedule.steps / 4;
+    this->censored_.clear();
+  }
+
   void strike(const Ambush& ambush) {
     const ProcessId culprit = last_step_.self;
+    const std::size_t withheld = queue_.withheld().size();
     queue_.strike(ambush, culprit, step_, rng_);
+    if (space_.options.network.loss && rng_.below(4) != 0) {  // or retransmissions would undo it
+      for (const Flight& flight : std::span(queue_.withheld()).subspan(withheld))
+        this->censored_.push_back(this->content_key(flight.payload, flight.to));
+      std::ranges::sort(this->censored_);
+    }
     draw_victims(rng_, ambush, culprit, config_.n).for_each([&](ProcessId victim) {
       if (!locals_[victim.value].up || !broken().empty()) return;
       this->take_down(victim);
@@ -201,6 +226,7 @@ class CampaignRun : public RunSteps<P> {
   // when nothing is in flight and, where timers never end, nothing is left to be fulfilled, be it judged or not: until
   // then processes go on, and what is judged can still break.
   void healthy_phase() {
+    this->censored_.clear();
     stages_.restart_all([&](ProcessId who) { this->start(who, world::EventKind::kRestart); });
     if (space_.options.network.loss) record_losses();
     queue_.heal(space_.options.network.loss);
@@ -272,6 +298,11 @@ class CampaignRun : public RunSteps<P> {
   bool is_unfinished_ = false;
   bool had_work_ = false;
   std::uint32_t next_work_check_ = 0;
+  struct {
+    std::uint64_t states = 0;  // their hash at the last look
+    std::uint64_t tick = 0;    // the next look is after this tick and step
+    std::uint32_t step = 0;
+  } stall_;
   std::uint64_t seed_ = 0;
   Lineage lineage_;
   std::size_t segment_ = 0;  // of the lineage, from which is drawn

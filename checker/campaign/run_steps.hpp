@@ -66,6 +66,7 @@ class RunSteps : public Runner {
     recording_ = recording;
     queue_.reset(mix_.schedule);
     payloads_.clear();
+    censored_.clear();
     armed_.clear();
     std::fill(sent_.begin(), sent_.end(), 0U);
     for (world::LocalState<M>& local : locals_) {
@@ -201,11 +202,18 @@ class RunSteps : public Runner {
     return static_cast<std::uint32_t>(payloads_.size() - 1);
   }
 
+  // Equal for a message and its retransmissions.
+  std::uint64_t content_key(std::uint32_t payload, std::uint32_t to) const {
+    return hash64(std::pair(hash64(payloads_[payload].message), std::pair(payloads_[payload].key.from.value, to)));
+  }
+
   void put_in_flight(std::uint32_t payload, ProcessId from, std::uint32_t to) {
     last_step_.has_told = true;
     if (to >= locals_.size()) return;
     const auto kind = static_cast<std::uint32_t>(kind_index(payloads_[payload].message));
     last_step_.reached.sent |= Milestones::bit_of(kind);
+    if (!censored_.empty() && std::ranges::binary_search(censored_, content_key(payload, to)))
+      return lose(payloads_[payload].key, ProcessId{to});
     if (queue_.add({0, payload, kind, from.value, to}, step_, rng_)) ++coverage_->withheld;
   }
 
@@ -223,6 +231,7 @@ class RunSteps : public Runner {
   std::vector<std::uint32_t> sent_;  // payloads sent so far, by process
   std::vector<Payload> payloads_;
   FlightQueue queue_;
+  std::vector<std::uint64_t> censored_;  // content keys of messages that are lost whenever they are sent; ascending
   ArmedTimers<typename M::Timer> armed_;
   ClientProgress progress_;
   std::vector<std::uint32_t> events_of_kind_;  // the last kind is that of timers

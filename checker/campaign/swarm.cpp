@@ -300,7 +300,7 @@ void draw_mix(Rng& rng, const SwarmSpace& space, Mix& mix) {
   }
   // Snapshots and checkpoints come late, so some runs are long.
   const bool adapts = space.options.adaptive && space.has_timers && space.options.max_steps == 0;
-  const bool is_long = adapts && rng.below(6) == 0;
+  const bool is_long = adapts && rng.below(8) == 0;
   draw_schedule(rng, space.processes, space.options.network, (is_long ? 4 : 1) * space.max_steps(), mix.schedule);
   mix.schedule.ends_when_done = is_long || (adapts && rng.below(4) != 0);
   draw_crashes(rng, space, draw_ambushes(rng, space, mix.schedule), mix);
