@@ -50,7 +50,7 @@ class Mutator:
         for match in re.finditer(r"\bif \(|\breturn |[\w.]*context\.persist\(", code):
             begin = match.end()
             function = enclosing_function(code, begin)
-            if (edits and begin < edits[-1][1]) or re.search(r"constexpr|validate|gauges", function):
+            if (edits and begin < edits[-1][1]) or re.search(r"constexpr|validate|gauges|problem|expected_to_finish", function):
                 continue
             line = code.count("\n", 0, begin) + 1
             if match.group() == "return ":

@@ -78,7 +78,8 @@ class Explainer {
     result_.sentence = kHandlersReturn.formula;
     Section section{"The failing handler", {{at, fmt::format("the handler of p{} {}", step.process, failure.what)}}};
     if (step.kind == world::EventKind::kDeliver || step.kind == world::EventKind::kInject) {
-      section.facts.push_back({causality_.sent_at(at), fmt::format("it handles, from p{},", step.from), step.text});
+      const std::string sender = fmt::format("p{} had sent it", step.from);
+      section.facts.push_back({causality_.sent_at(at), sender, step.text});
     } else {
       section.facts.push_back({std::nullopt, fmt::format("it handles the {}", world::name_of(step.kind)), step.text});
     }

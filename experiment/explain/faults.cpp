@@ -62,6 +62,13 @@ void add_withheld(const world::Trace& trace, const std::vector<Tampering>& tampe
                                             process_names({all.from.begin(), all.from.end()}), all.copies)});
 }
 
+bool restarts(const world::Trace& trace, std::size_t crash) {
+  for (std::size_t at = crash + 1; at < step_count(trace); ++at)
+    if (const world::TraceStep& step = step_at(trace, at); step.kind == world::EventKind::kRestart)
+      if (step.process == step_at(trace, crash).process) return true;
+  return false;
+}
+
 }  // namespace
 
 std::string configuration_of(const world::Trace& trace) {
@@ -100,7 +107,8 @@ Section describe_faults(const world::Trace& trace, const Causality& causality, c
   for (std::size_t at = 0; at < steps.size(); ++at) {
     const world::TraceStep& step = step_at(trace, at);
     if (!steps[at]) continue;
-    if (step.kind == world::EventKind::kCrash) facts.push_back({at, fmt::format("p{} crashes", step.process)});
+    if (step.kind == world::EventKind::kCrash)
+      facts.push_back({at, fmt::format("p{} crashes{}", step.process, restarts(trace, at) ? " and restarts" : "")});
     if (step.kind == world::EventKind::kInject && std::ranges::count(trace.faulty, step.from) > 0)
       facts.push_back({at, fmt::format("p{} sends p{} a made-up", step.from, step.process), step.text});
     const std::optional<std::size_t> sent_at = causality.sent_at(at);
