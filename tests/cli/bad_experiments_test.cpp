@@ -247,8 +247,8 @@ TEST(BadExperiments, TheProjectsOwnExamplesAreGood) {
   std::size_t seen = 0;
   const std::filesystem::path examples = std::filesystem::path(source_dir()) / "examples";
   for (auto it = std::filesystem::recursive_directory_iterator(examples); it != std::filesystem::end(it); ++it) {
-    // The starter's protocol needs --source.
-    if (it->is_directory() && it->path().filename() == "starter") it.disable_recursion_pending();
+    // These protocols need --source.
+    if (it->path().filename() == "starter" || it->path().filename() == "dht") it.disable_recursion_pending();
     if (it->is_directory() && it->path().filename() == "quantas") it.disable_recursion_pending();  // quantas_test.cpp
     if (it->path().extension() != ".json") continue;
     const auto error = refusal_of_points(it->path());
