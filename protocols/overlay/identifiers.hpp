@@ -30,7 +30,7 @@ constexpr std::uint64_t key_identifier(std::uint32_t salt, std::uint64_t index) 
 inline std::vector<ProcessId> all_but(ProcessId bootstrap, std::uint32_t n) {
   std::vector<ProcessId> others;
   for (std::uint32_t id = 0; id < n; ++id)
-    if (id != bootstrap.value) others.emplace_back(id);
+    if (id != bootstrap.value) others.push_back(ProcessId{id});
   return others;
 }
 
