@@ -32,15 +32,15 @@ namespace parley::cli {
 namespace {
 
 void add_common(CLI::App& app, Command& command) {
-  app.add_option("--seed", command.seed, "seed of everything random (default: the experiment's, else 1)")
-      ->check(whole_number());
+  app.add_option("--seed", command.seed, "random seed (default: the experiment's, or 1)")->check(whole_number());
   app.add_option("--threads", command.threads, "threads to use (default: all cores)")->check(CLI::Range(1U, 1024U));
   app.add_option("--json", command.json, "write the result as one JSON object to this file")->check(path_name());
   app.add_option("--out", command.out, "folder for traces, counterexamples and pages")
       ->check(path_name())
       ->capture_default_str();
-  app.add_option("--timeout", command.timeout_seconds, "stop after so many seconds")->check(seconds_within(1e-6, 1e9));
-  app.add_flag("--quiet", command.quiet, "print nothing but errors");
+  app.add_option("--timeout", command.timeout_seconds, "stop after this many seconds")
+      ->check(seconds_within(1e-6, 1e9));
+  app.add_flag("--quiet", command.quiet, "print only errors");
   CLI::Option* source =
       app.add_option("--source", command.source, "compile and use the protocol in this folder, or use this module")
           ->check(path_name());
@@ -58,15 +58,15 @@ CLI::App& add_experiment_verb(CLI::App& app, Command& command, const std::string
   CLI::App& verb = *app.add_subcommand(name, help);
   add_common(verb, command);
   add_files(verb, command, "EXPERIMENT");
-  verb.add_option("--set", command.settings, "change the document first: path=value, such as n=7")
+  verb.add_option("--set", command.settings, "override a value of the experiment: PATH=VALUE, such as n=7")
       ->expected(1)
       ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
   return verb;
 }
 
 void add_experiment_verbs(CLI::App& app, Command& command) {
-  add_experiment_verb(app, command, "tour", "all verbs that apply, one table, one page");
-  CLI::App& explore = add_experiment_verb(app, command, "explore", "every schedule of a small instance");
+  add_experiment_verb(app, command, "tour", "run every engine that applies and write one report");
+  CLI::App& explore = add_experiment_verb(app, command, "explore", "model-check every schedule of a small instance");
   explore
       .add_option("--engine", command.engine,
                   "bfs (shortest counterexample), dfs (least memory), deepening (fewest faults) or random (walks)")
@@ -76,34 +76,33 @@ void add_experiment_verbs(CLI::App& app, Command& command) {
                   "random walks beside the search (default: no limit; 0: off), or of --engine random (default: 1000)")
       ->check(CLI::Range(std::uint64_t{0}, std::uint64_t{1'000'000'000'000}));
   explore
-      .add_option(
-          "--liveness", command.liveness,
-          "look for runs that go on for ever: on, off or auto (default: when there are at most 2 million states)")
+      .add_option("--liveness", command.liveness,
+                  "search for fair cycles: on, off or auto (default: auto, up to 2 million states)")
       ->check(CLI::IsMember({"on", "off", "auto"}));
-  explore.add_option("--max-states", command.max_states, "stop after so many states")->check(whole_number());
-  explore
-      .add_option("--max-memory", command.max_memory_mib,
-                  "stop when states take more than so many MiB (default: half of memory)")
+  explore.add_option("--max-states", command.max_states, "stop after this many states")->check(whole_number());
+  explore.add_option("--max-memory", command.max_memory_mib, "memory limit in MiB (default: half of the machine's)")
       ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1} << 24));
-  explore.add_option("--checkpoint", command.checkpoint, "keep the search in this file; go on where it stands there")
+  explore.add_option("--checkpoint", command.checkpoint, "save the search to this file; resume any search saved there")
       ->check(path_name());
   explore
       .add_option("--spill", command.spill,
-                  "when memory ends, go on in files in this folder; go on from there if it has any")
+                  "spill states to this folder at the memory limit; resume any search saved there")
       ->check(path_name());
   explore.add_flag("--adopt-checkpoint", command.adopt_checkpoint,
                    "resume another build's checkpoint; you vouch that protocol, experiment and options are the same");
-  explore.add_flag("--symmetry", command.symmetry, "explore one of each set of renamed states: on or off (default)");
-  explore.add_flag("--reduction", command.reduction, "merge local states that behave alike: on or off (default)");
-  explore.add_flag("--partial-order", command.partial_order,
-                   "explore one order of deliveries that commute: on or off (default)");
-  CLI::Option* serve = explore.add_flag("--serve", command.serve, "a page to walk the states by hand, on this machine");
-  explore.add_option("--port", command.port, "its port (default: any that is free)")
+  explore.add_flag("--symmetry", command.symmetry, "symmetry reduction: on or off (default)");
+  explore.add_flag("--reduction", command.reduction, "merge equivalent local states: on or off (default)");
+  explore.add_flag("--partial-order", command.partial_order, "partial-order reduction: on or off (default)");
+  CLI::Option* serve =
+      explore.add_flag("--serve", command.serve, "serve a page on localhost for stepping through the states");
+  explore.add_option("--port", command.port, "port of that page (default: any free port)")
       ->check(CLI::Range(1, 65535))
       ->needs(serve);
-  CLI::App& simulate = add_experiment_verb(app, command, "simulate", "rounds, latency, loss and crashes, at scale");
+  CLI::App& simulate =
+      add_experiment_verb(app, command, "simulate", "simulate seeded runs with latency, loss and crashes");
   simulate.add_option("--runs", command.runs, "independent runs")->check(CLI::Range(1U, 1'000'000'000U));
-  CLI::App& attack = add_experiment_verb(app, command, "attack", "fault campaigns that shrink and replay");
+  CLI::App& attack =
+      add_experiment_verb(app, command, "attack", "search for violations under faults, and shrink the first one");
   attack.add_option("--budget", command.runs, "runs to try")->check(CLI::Range(1U, 1'000'000'000U));
   CLI::Option* checks = attack.add_flag("--conform", command.conform, "check each run against a first-order model");
   attack.add_option("--model", command.model, "that model (default: the protocol's own)")
@@ -113,22 +112,25 @@ void add_experiment_verbs(CLI::App& app, Command& command) {
     verb->add_option("--effort", command.effort, "work for a campaign, in nominal CPU seconds (default 10)")
         ->check(seconds_within(0.01, 1e9))
         ->envname("PARLEY_EFFORT");
-  CLI::App& up = add_experiment_verb(app, command, "up", "real processes on this machine");
-  up.add_option("--seconds", command.seconds, "stop the cluster after so long")->check(seconds_within(0.1, 86400));
-  up.add_option("--metrics", command.metrics, "answer /metrics and /healthz at HOST:PORT, process i at PORT + i");
+  CLI::App& up = add_experiment_verb(app, command, "up", "run a cluster of real processes and check its trace");
+  up.add_option("--seconds", command.seconds, "stop the cluster after this many seconds")
+      ->check(seconds_within(0.1, 86400));
+  up.add_option("--metrics", command.metrics, "serve /metrics and /healthz at HOST:PORT, process i at PORT + i");
   up.add_option("--runs", command.runs, "tests per experiment of a QUANTAS document")
       ->check(CLI::Range(1U, 1'000'000U));
   for (CLI::App* verb : {&simulate, &up})
     verb->add_option("--only", command.only, "run only the sweep points whose label contains TEXT; may be repeated")
         ->allow_extra_args(false);
-  up.add_flag("--netns", command.netns, "each process in a network namespace of its own (needs root)");
-  up.add_flag("--ssh", command.ssh, "write the cluster file and keys for /deploy/hosts, print what to run there");
+  up.add_flag("--netns", command.netns, "run each process in its own network namespace (needs root)");
+  up.add_flag("--ssh", command.ssh, "write the cluster file and keys for /deploy/hosts, and print each host's command");
 }
 
 void add_store_verbs(CLI::App& app, Command& command) {
-  add_gateway_options(add_experiment_verb(app, command, "gateway", "a replicated store for programs outside"), command);
-  add_load_options(
-      add_experiment_verb(app, command, "load", "load on a replicated store: rate, latency, linearizability"), command);
+  add_gateway_options(
+      add_experiment_verb(app, command, "gateway", "serve a replicated key-value store over HTTP or a line protocol"),
+      command);
+  add_load_options(add_experiment_verb(app, command, "load", "benchmark a replicated store and check linearizability"),
+                   command);
   CLI::App& check = *app.add_subcommand("check", "check recorded histories for linearizability");
   add_common(check, command);
   add_files(check, command, "HISTORY");
@@ -140,17 +142,17 @@ void add_store_verbs(CLI::App& app, Command& command) {
 }
 
 void add_synthesize(CLI::App& app, Command& command) {
-  CLI::App& synthesize = *app.add_subcommand("synthesize", "values of a model's unknowns under which it is correct");
+  CLI::App& synthesize = *app.add_subcommand("synthesize", "find values of a model's unknowns that make it correct");
   add_common(synthesize, command);
   add_files(synthesize, command, "MODEL");
-  synthesize.add_option("--spec", command.specs, "only this specification; may be repeated");
+  synthesize.add_option("--spec", command.specs, "check only this specification; may be repeated");
   synthesize.add_option("--engine", command.engine, "auto, or an engine by name");
   synthesize.add_option("--range", command.ranges, "NAME=LOW..HIGH for an unknown (default: the model's bounds)")
       ->expected(1)
       ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
   synthesize
       .add_option("--threshold", command.thresholds,
-                  "take another expression for a definition, with unknowns: NAME=EXPRESSION")
+                  "replace a definition with an expression over unknowns: NAME=EXPRESSION")
       ->expected(1)
       ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
 }
@@ -159,7 +161,7 @@ void add_model_verbs(CLI::App& app, Command& command) {
   CLI::App& verify = *app.add_subcommand("verify", "prove a threshold automaton or a .pyv model for every size");
   add_common(verify, command);
   add_files(verify, command, "MODEL");
-  verify.add_option("--spec", command.specs, "only this specification; may be repeated");
+  verify.add_option("--spec", command.specs, "check only this specification; may be repeated");
   verify.add_option("--engine", command.engine, "auto, or an engine by name");
   verify.add_option("--resilience", command.resilience, "replace the resilience condition, such as \"n > 2*t\"")
       ->check(not_empty("a condition"));
@@ -167,13 +169,13 @@ void add_model_verbs(CLI::App& app, Command& command) {
       .add_option("--certificate", command.certificate,
                   "write the proofs as SMT-LIB 2 to this folder, or to this file if it ends in .smt2")
       ->check(path_name());
-  verify.add_flag("--tightest", command.tightest, "how far the resilience condition can be weakened");
-  verify.add_flag("--vacuity", command.vacuity, "tell premises that no run satisfies, locations that none reaches");
+  verify.add_flag("--tightest", command.tightest, "report how far the resilience condition can be weakened");
+  verify.add_flag("--vacuity", command.vacuity, "report unsatisfiable premises and unreachable locations");
   verify.add_flag("--infer", command.infer, "search for the missing invariants of a .pyv model");
   verify.add_option("--depth", command.depth, "steps of bounded search for a violation of a .pyv model (default 12)")
       ->check(CLI::Range(0, 200));
   add_synthesize(app, command);
-  CLI::App& conform = *app.add_subcommand("conform", "is the run an instance of the model?");
+  CLI::App& conform = *app.add_subcommand("conform", "check a recorded run against a model");
   add_common(conform, command);
   add_files(conform, command, "TRACE");
   conform.add_option("--model", command.model, "a threshold automaton, or a .pyv model (default: the protocol's own)")
@@ -181,45 +183,45 @@ void add_model_verbs(CLI::App& app, Command& command) {
 }
 
 void add_other_verbs(CLI::App& app, Command& command) {
-  CLI::App& replay = *app.add_subcommand("replay", "run a trace again, step by step, and draw it");
+  CLI::App& replay = *app.add_subcommand("replay", "re-execute a trace step by step and draw it");
   add_common(replay, command);
   add_files(replay, command, "TRACE");
-  CLI::App& node = *app.add_subcommand("node", "one process of a cluster");
+  CLI::App& node = *app.add_subcommand("node", "run one node of a cluster");
   add_common(node, command);
   node.add_option("--cluster", command.cluster, "the cluster file")->check(path_name())->required();
-  node.add_option("--id", command.id, "which process of it")->check(whole_number())->required();
+  node.add_option("--id", command.id, "this node's process id")->check(whole_number())->required();
   node.add_option("--key", command.key, "its key file (default: keys/<id>.key beside the cluster file)");
-  node.add_option("--seconds", command.seconds, "stop after so long")->check(seconds_within(0.1, 86400));
-  node.add_option("--metrics", command.metrics, "answer /metrics and /healthz at HOST:PORT");
-  node.add_option("--trace-mib", command.trace_mib, "end the trace, not the node, at so many MiB")
+  node.add_option("--seconds", command.seconds, "stop after this many seconds")->check(seconds_within(0.1, 86400));
+  node.add_option("--metrics", command.metrics, "serve /metrics and /healthz at HOST:PORT");
+  node.add_option("--trace-mib", command.trace_mib, "stop tracing at this many MiB; the node keeps running")
       ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1} << 20))
       ->capture_default_str();
   node.add_option("--disk-fault", command.disk_faults,
-                  "let the log suffer full, sync_error or torn_write: KIND:FROM:UNTIL, in ms from the start")
+                  "inject a disk fault (full, sync_error or torn_write): KIND:FROM:UNTIL, in ms from the start")
       ->expected(1)
       ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-  node.add_flag("--no-trace", command.no_trace, "write no trace: nothing to replay, and room for long runs");
+  node.add_flag("--no-trace", command.no_trace, "write no trace; the run cannot be replayed");
   node.add_option("--log-level", command.log.level,
-                  "least level of events on standard error (default: warning, with --quiet error)")
+                  "minimum level of events on standard error (default: warning, with --quiet error)")
       ->check(CLI::IsMember({"debug", "info", "warning", "error", "off"}));
-  node.add_option("--log-format", command.log.format, "text or json, a line an event")
+  node.add_option("--log-format", command.log.format, "text or json, one line per event")
       ->check(CLI::IsMember({"text", "json"}));
-  node.add_flag("--status", command.status, "tell how it stands, on standard output, twice a second");
-  node.add_option("--with-parent", command.parent, "end when this process, which started it, ends")
+  node.add_flag("--status", command.status, "print the node's status to standard output every 500 ms");
+  node.add_option("--with-parent", command.parent, "exit when the parent with this process id exits")
       ->check(whole_number());
-  CLI::App& keygen = *app.add_subcommand("keygen", "make an identity, or read one: an Ed25519 key, for its owner only");
+  CLI::App& keygen = *app.add_subcommand("keygen", "create an Ed25519 secret key if missing, and print its public key");
   add_common(keygen, command);
   add_files(keygen, command, "FILE");
   CLI::App& create = *app.add_subcommand("new", "write a small working protocol to start from");
   add_files(create, command, "DIR");
-  create.add_flag("--quiet", command.quiet, "print nothing but errors");
-  CLI::App& report = *app.add_subcommand("report", "the page of a folder of results");
+  create.add_flag("--quiet", command.quiet, "print only errors");
+  CLI::App& report = *app.add_subcommand("report", "build an HTML report from a folder of results");
   add_common(report, command);
   add_files(report, command, "DIR");
-  report.add_flag("--run", command.run, "DIR holds experiments, or is one: carry them out, each to a page of its own");
-  CLI::App& list = *app.add_subcommand("list", "which verb applies to which protocol, and why not");
+  report.add_flag("--run", command.run, "run the experiment DIR, or each one in it, and write a page for each");
+  CLI::App& list = *app.add_subcommand("list", "list protocols and studies, and the verbs that apply to them");
   add_common(list, command);
-  list.add_flag("--kernels", command.kernels, "the batch kernels, their backends and measured rates");
+  list.add_flag("--kernels", command.kernels, "list the batch kernels with their backends and measured rates");
 }
 
 int dispatch(Command& command, const ForeignCommand& foreign) {
@@ -364,7 +366,8 @@ void check_words(const CLI::App& verb, const Command& command) {
 
 int run_command(int argc, char** argv) {
   open_streams();
-  CLI::App app{"Parley: one protocol source, proved, explored, simulated, attacked, deployed and checked.", "parley"};
+  CLI::App app{"Parley: model-check, simulate, attack and deploy distributed protocols, and prove their models.",
+               "parley"};
   app.set_version_flag("--version", PARLEY_VERSION);
   app.require_subcommand(1);
   Command command;

@@ -107,7 +107,7 @@ VerbResult to_result(const Experiment& experiment, const StudyEntry& entry, Stud
 void refuse_run_options(StudyVerb verb, const VerbOptions& options) {
   const auto refuse = [](const char* option, bool given) {
     if (given)
-      throw InputError("command line", option, "expected no such option: a study's parameters say how far it goes");
+      throw InputError("command line", option, "expected no such option for a study; set its parameters instead");
   };
   refuse(verb == StudyVerb::kAttack ? "--budget" : "--runs", options.runs.has_value());
   refuse("--engine", options.engine != VerbOptions{}.engine);
@@ -169,7 +169,7 @@ VerbResult replay_study(const Place& root, const VerbOptions& options) {
   const auto other = [&](const PropertyVerdict& verdict) { return verdict.property != property; };
   std::erase_if(result.verdicts, other);
   if (result.verdicts.empty())
-    root.require("property").fail(fmt::format("expected a property that {} judges", experiment.protocol));
+    root.require("property").fail(fmt::format("expected a property that {} checks", experiment.protocol));
   result.verb = "replay";
   result.files.clear();  // it lies there already
   return result;

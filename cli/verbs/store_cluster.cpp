@@ -61,7 +61,7 @@ MemoryFolder::~MemoryFolder() {
 StoreCluster::StoreCluster(const Command& command, const std::atomic<bool>& stop)
     : stop_(stop), outlives_servers_(command.verb == "gateway"), traces_(command.store.traces) {
   if (!command.cluster.empty() && !command.files.empty())
-    throw InputError("command line", "--cluster", "expected an experiment or a cluster that runs, not both");
+    throw InputError("command line", "--cluster", "expected an experiment or --cluster, not both");
   if (command.cluster.empty()) {
     start_cluster(command);
     open_sessions(command);

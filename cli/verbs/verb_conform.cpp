@@ -102,7 +102,7 @@ VerbResult conform_trace(const world::Trace& trace, const std::string& file, con
     result.metrics["first_rejected_step"] = static_cast<double>(found.step);
   } else if (found.moves == 0) {
     verdict.verdict = Verdict::kUnknown;
-    verdict.note = stopped ? "stopped before all was judged" : "the trace holds no move that the model speaks of";
+    verdict.note = stopped ? "stopped before the check finished" : "the trace contains no transition of the model";
   }
   result.verdicts.push_back(std::move(verdict));
   result.metrics["steps"] = static_cast<double>(trace.steps.size());

@@ -63,7 +63,7 @@ int run_engine(const Command& command, const std::atomic<bool>& stop, StudyVerb 
 
 int run_explore(const Command& command, const std::atomic<bool>& stop) {
   if (command.serve && ranks() != nullptr)
-    throw InputError("command line", "--serve", "expected one process: a page has one address");
+    throw InputError("command line", "--serve", "expected one process; --serve does not support MPI ranks");
   if (command.serve) return with_file_in_refusals(command.files.front(), [&] { return serve_walk(command, stop); });
   const int status = run_engine(command, stop, StudyVerb::kExplore);
   if (ranks() == nullptr) return status;

@@ -116,7 +116,7 @@ void judge(const Command& command, const history::KvHistory& operations, const s
   if (found.verdict == Verdict::kViolated) keep_load_violation(command, found.operations, options, result);
   if (found.verdict == Verdict::kHolds && foreign > 0) {
     verdict.verdict = Verdict::kUnknown;
-    verdict.note = fmt::format("others write to {} of the keys as well; ask for keys that nobody else uses", foreign);
+    verdict.note = fmt::format("others write to {} of the keys as well; use keys that no other client writes", foreign);
   }
   verdict.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
   result.verdicts.push_back(std::move(verdict));
@@ -131,7 +131,7 @@ int judge_file(const Command& command, const std::atomic<bool>& stop) {
     if (file->other_lines > 0) result.metrics["ignored_lines"] = static_cast<double>(file->other_lines);
     judge(command, file->operations, stop, result);
   } else {
-    result.verdicts.push_back({"linearizability", Verdict::kUnknown, 0, "stopped before all was judged"});
+    result.verdicts.push_back({"linearizability", Verdict::kUnknown, 0, "stopped before the check finished"});
   }
   return finish(command, result);
 }

@@ -59,8 +59,8 @@ void require_log(const NodeOptions& options) {
     const std::string name = fmt::format("node-{}.{}", options.id, rest);
     if (std::filesystem::exists(options.folder / name))
       throw InputError(log.string(), "",
-                       fmt::format("expected the log of a process that ran before and left {}: put it back; "
-                                   "docs/deploy.md, \"A lost log\", says who may start without",
+                       fmt::format("expected the log of a process that ran before and left {}: put it back, or see "
+                                   "docs/deploy.md, \"A lost log\"",
                                    name));
   }
 }
@@ -69,7 +69,7 @@ void tell_of_plans(const Experiment& experiment, const NodeOptions& options) {
   if (experiment.faults.crashes.empty() && experiment.faults.pauses.empty()) return;
   EventLog(options.log, options.id)
       .write(tcp::EventLevel::kWarning, "plan_ignored",
-             {{"reason", "crashes and pauses under faults are carried out by parley up"},
+             {{"reason", "only parley up injects the crashes and pauses in /faults"},
               {"do", "kill, stop and start the process yourself, or give --disk-fault"}});
 }
 
@@ -134,7 +134,7 @@ int run_keygen(const Command& command) {
   const bool found = std::filesystem::exists(file);
   const tcp::Identity identity = found ? tcp::Identity::load(file) : tcp::Identity::generate();
   if (!found) identity.save(file);
-  if (found && !command.quiet) fmt::print(stderr, "parley: {} is there already; this is its public half\n", file);
+  if (found && !command.quiet) fmt::print(stderr, "parley: {} exists already; this is its public key\n", file);
   VerbResult result;
   result.verb = command.verb;
   result.file = file;

@@ -80,7 +80,7 @@ class Tour {
     if (options_.stop->load()) {
       result.verb = verb;
       result.seed = options_.seed;
-      result.verdicts.push_back({"all", Verdict::kUnknown, 0, "not begun: the tour was over before"});
+      result.verdicts.push_back({"all", Verdict::kUnknown, 0, "not started: the tour was stopped"});
       return keep(std::move(result));
     }
     remove_earlier_findings(command_, experiment_, verb);

@@ -166,10 +166,9 @@ VerbResult run_cluster(const Experiment& experiment, const ProtocolEntry& entry,
   if (cluster.failure().empty() && !unfinished.empty())
     result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, end + ": " + unfinished});
   if (merged.unsent > 0)
-    result.verdicts.push_back({"trace", Verdict::kUnknown, 0,
-                               fmt::format("ends at its limit after {} steps: what came later was not judged; see "
-                                           "/deploy/trace_mib",
-                                           steps)});
+    result.verdicts.push_back(
+        {"trace", Verdict::kUnknown, 0,
+         fmt::format("ends at its limit after {} steps: later steps were not checked; see /deploy/trace_mib", steps)});
   if (watched.length && steps > 0) active = static_cast<double>(merged.trace.steps.back().tick) / 1e6;
   add_metrics(cluster, active, result);
   if (watched.length && exit_status(result) != kExitViolated) return result;  // a sweep keeps counterexamples only
@@ -185,13 +184,13 @@ std::string why_too_large(const Experiment& experiment, const ProtocolEntry& ent
   const std::uint32_t most = 100 * std::max(1U, std::thread::hardware_concurrency());
   const std::size_t groups = process_groups(experiment).size();
   if (groups > 0 && experiment.n > kMaxGroupedNodes)
-    return fmt::format("expected at most {} peers on one machine, found {}; simulate takes a million", kMaxGroupedNodes,
-                       experiment.n);
+    return fmt::format("expected at most {} peers on one machine, found {}; simulate supports a million",
+                       kMaxGroupedNodes, experiment.n);
   const std::size_t processes = entry.processes(experiment) - (groups > 0 ? experiment.n - groups : 0);
   if (processes <= most) return "";
   return fmt::format(
       "expected at most {} processes on this machine, found {}; --ssh prints the commands for several hosts, and "
-      "simulate takes a million; or run more peers per process",
+      "simulate supports a million; or run more peers per process",
       most, processes);
 }
 

@@ -83,7 +83,7 @@ PropertyVerdict linearizability_verdict(const history::KvVerdict& found, const h
   if (found.verdict == Verdict::kViolated) {
     verdict.note = "no order explains the answers" + about;
   } else if (options.limits.is_stopped()) {
-    verdict.note = "stopped before all was judged";
+    verdict.note = "stopped before the check finished";
   } else {
     verdict.note = "the search" + about + " reached its memory limit; see parley check --max-memory";
   }

@@ -76,12 +76,12 @@ void add_coverage(const faults::CampaignResult& found, VerbResult& result) {
 void tell_untried(const AttackSection& section, const faults::CampaignResult& found, VerbResult& result) {
   if (found.finding || found.out_of_time) return;
   if (section.crashes > 0 && found.coverage.crashes == 0)
-    result.lines.push_back("no run had a restart: /attack/crashes is for protocols that keep something durable");
+    result.lines.push_back("no run had a restart: /attack/crashes applies to protocols with durable state");
   for (const std::string& strategy : section.strategies)
     if (const auto runs = result.metrics.find("runs_with_" + strategy);
         runs != result.metrics.end() && runs->second == 0)
       result.lines.push_back(
-          fmt::format("no run had the strategy {}: nobody was faulty, or it does not apply", strategy));
+          fmt::format("no run had the strategy {}: no process was faulty, or it does not apply", strategy));
 }
 
 void add_finding(const Experiment& experiment, faults::Finding finding, VerbResult& result) {

@@ -119,7 +119,7 @@ std::string loop_fault(plain::Instance& instance, const world::Trace& trace, exp
     case explore::LassoFault::kUnfair:
       return "a step is possible throughout the loop and never taken";
     case explore::LassoFault::kHasty:
-      return "a time-out of the loop does not wait for what is on its way";
+      return "a timer in the loop fires while messages are in flight";
     case explore::LassoFault::kFulfilled:
       return "the property is fulfilled within the loop";
   }
@@ -184,8 +184,7 @@ VerbResult explore_plain(const Experiment& experiment, const VerbOptions& verb) 
   const std::unique_ptr<plain::Instance> instance = make_instance(experiment, verb.symmetry);
   const explore::ExploreOptions options = explore_options(experiment, verb, instance->system().properties());
   if (options.engine == explore::Engine::kDeepening)
-    throw InputError("command line", "--engine",
-                     "expected bfs, dfs or random; a plain system has no budgets of faults");
+    throw InputError("command line", "--engine", "expected bfs, dfs or random; an abstract model has no fault budgets");
   explore::System& system = instance->system();
   const explore::SearchResult found =
       explore::search(system, options.engine, options.limits, options.threads, options.stop_at, options.walks);

@@ -89,7 +89,7 @@ explore::CheckpointPlan plan_at(const std::filesystem::path& file, const Experim
 
 explore::CheckpointPlan checkpoint_plan(const Experiment& experiment, const VerbOptions& verb) {
   if (verb.engine != "bfs")
-    throw InputError("command line", "--checkpoint", "expected the engine bfs; the others keep no levels");
+    throw InputError("command line", "--checkpoint", "expected the engine bfs; the others cannot save a search");
   const std::filesystem::path folder = std::filesystem::absolute(verb.checkpoint).parent_path();
   if (access(folder.c_str(), W_OK | X_OK) != 0)
     throw InputError(
@@ -100,7 +100,7 @@ explore::CheckpointPlan checkpoint_plan(const Experiment& experiment, const Verb
 
 explore::CheckpointPlan spill_plan(const Experiment& experiment, const VerbOptions& verb) {
   if (verb.engine != "bfs")
-    throw InputError("command line", "--spill", "expected the engine bfs; the others keep no levels");
+    throw InputError("command line", "--spill", "expected the engine bfs; the others cannot save a search");
   std::error_code error;
   std::filesystem::create_directories(verb.spill, error);
   if (!std::filesystem::is_directory(verb.spill, error))
@@ -155,10 +155,11 @@ std::string gap_of(const explore::ExploreResult& found, const explore::PropertyR
   if (report.verdict == Verdict::kHolds && report.property.kind == PropertyKind::kAlways && found.cuts > 0)
     return ", within the budgets";
   if (report.verdict != Verdict::kUnknown) return {};
-  if (found.cuts > 0) return ", but some runs end for want of a budget or with a process down (cuts)";
+  if (found.cuts > 0) return ", but some runs were truncated by a budget or end with a process down (cuts)";
   if (endless && !found.liveness.incomplete.empty())
-    return fmt::format(", runs that never end not looked at: {} (--liveness on)", found.liveness.incomplete);
-  if (endless && found.liveness.cut) return ", but some runs go on only for want of a budget or with a process down";
+    return fmt::format(", infinite runs not checked: {} (--liveness on)", found.liveness.incomplete);
+  if (endless && found.liveness.cut)
+    return ", but some cycles exist only because a budget is spent or a process is down";
   return {};
 }
 
@@ -232,7 +233,7 @@ explore::ExploreOptions explore_options(const Experiment& experiment, const Verb
                        !verb.checkpoint.empty() ? "--checkpoint"
                        : !verb.spill.empty()    ? "--spill"
                                                 : "--engine",
-                       "expected a search by one process: several share a breadth-first one in memory");
+                       "expected one process; MPI ranks support only breadth-first search in memory");
     options.limits.peers = verb.ranks;
   }
   if (verb.progress) options.limits.progress = print_progress;
@@ -267,7 +268,7 @@ VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, expl
     result.metrics["resumed_at"] = static_cast<double>(found.resumed_at);
   if (!experiment.is_plain && experiment.t > 0 && experiment.faults.byzantine.empty() &&
       experiment.explore.crashes == 0)
-    result.lines.push_back("nobody was faulty: /faults/byzantine names liars, /explore/crashes allows crashes");
+    result.lines.push_back("no process was faulty: name Byzantine ones in /faults/byzantine, or set /explore/crashes");
   if (!found.asymmetry.empty()) result.lines.push_back("without symmetry: " + found.asymmetry);
   if (!found.checkpoint_failure.empty()) result.lines.push_back("checkpoint: " + found.checkpoint_failure);
   return result;

@@ -24,7 +24,7 @@ std::vector<FaultySet> faulty_sets(const Experiment& experiment) {
   do {
     if (sets.size() == kMostSets)
       throw InputError(experiment.file.string(), "/explore/faulty",
-                       fmt::format("expected at most {} sets of so many; name one in /faults/byzantine", kMostSets));
+                       fmt::format("expected at most {} sets of this size; name one in /faults/byzantine", kMostSets));
     FaultySet& set = sets.emplace_back();
     for (std::uint32_t id = 0; id < experiment.n; ++id)
       if (chosen[id] == 1) set.push_back(id);

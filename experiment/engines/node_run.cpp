@@ -120,8 +120,8 @@ void NodeRun::observe(const tcp::Cluster& cluster, std::function<tcp::NodeMetric
   if (has_empty_log(options_))
     log_.write(tcp::EventLevel::kWarning, "empty_log",
                {{"do",
-                 "nothing if this process is new; if it ran before, stop it and put its log back, as it has forgotten "
-                 "what it promised: docs/deploy.md, A lost log"}});
+                 "no action is needed for a new process; if it ran before, it has lost its promises, so stop it and "
+                 "restore its log: docs/deploy.md, A lost log"}});
 }
 
 void NodeRun::look() {

@@ -102,11 +102,10 @@ Experiment experiment_of(const world::Trace& trace, const std::filesystem::path&
 
 void tell_what_is_left_out(const FoundTrace& found, VerbResult& result) {
   if (found.left_out == 0) return;
-  result.verdicts.push_back(
-      {"trace", Verdict::kUnknown, 0,
-       fmt::format("the trace of a node ends early (its disk was full, or see --trace-mib): {} steps "
-                   "were judged, {} could not be",
-                   found.trace.steps.size(), found.left_out)});
+  result.verdicts.push_back({"trace", Verdict::kUnknown, 0,
+                             fmt::format("the trace of a node ends early (its disk was full, or see --trace-mib): {} "
+                                         "steps were checked, {} could not be",
+                                         found.trace.steps.size(), found.left_out)});
 }
 
 void count_forgetful(const ProtocolEntry& entry, world::Trace& trace) {

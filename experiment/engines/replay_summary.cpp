@@ -31,7 +31,7 @@ void judge_clients(const world::Trace& trace, const history::RegisterHistory& se
   constexpr std::uint64_t kMostSteps = 1'000'000;
   if (clocks_differ(trace)) {
     result.verdicts.push_back({"clients_linearizable", Verdict::kUnknown, result.seconds,
-                               "the clocks of the hosts differ, so nobody knows which operation came first"});
+                               "the hosts' clocks differ, so the order of operations is unknown"});
     return;
   }
   const history::HistoryVerdict found = history::check_linearizability(history::Registers{}, seen, kMostSteps);

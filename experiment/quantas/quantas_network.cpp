@@ -75,8 +75,7 @@ json read_user_list(const Place& place, std::uint64_t peers, Notes& notes) {
       if (to != from) links.push_back({from, to});
     }
   }
-  if (is_own)
-    notes.emplace_back(list.path(), "lists peers as their own neighbours, who have no link to themselves here");
+  if (is_own) notes.emplace_back(list.path(), "lists peers as their own neighbours; these links are ignored");
   return {{"type", "list"}, {"links", std::move(links)}, {"directed", true}};
 }
 

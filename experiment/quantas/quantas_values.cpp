@@ -43,7 +43,7 @@ void note_unread(std::string_view reader, const Place& payload, Notes& notes) {
   const std::vector<std::string_view> known = read_by(reader);
   for (const auto& [name, member] : payload.members()) {
     if (std::find(known.begin(), known.end(), name) == known.end()) {
-      notes.emplace_back(member.path(), "is read by nobody here, and without effect");
+      notes.emplace_back(member.path(), "is not supported and has no effect");
     } else if (name == "parasiteFault") {
       note_unread(name, member, notes);
     }

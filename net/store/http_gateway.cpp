@@ -23,8 +23,8 @@ std::string metrics_page(const PoolMetrics& metrics) {
   add("answers_total", "counter", "Answers in time.", metrics.answered);
   add("given_up_total", "counter", "Requests without an answer in time.", metrics.given_up);
   add("sessions", "gauge", "Client processes behind this gateway.", metrics.sessions);
-  add("sessions_open", "gauge", "Those that the cluster has opened.", metrics.open);
-  add("sessions_busy", "gauge", "Those with a request under way.", metrics.busy);
+  add("sessions_open", "gauge", "Sessions that the cluster has opened.", metrics.open);
+  add("sessions_busy", "gauge", "Sessions with a request in flight.", metrics.busy);
   add("requests_waiting", "gauge", "Requests that wait for a session.", metrics.waiting);
   return page;
 }

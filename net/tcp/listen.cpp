@@ -16,7 +16,8 @@ std::string_view advice_on(const boost::system::error_code& error, bool resolved
   if (!resolved) return "expected the name or an address of this host";
   if (error == boost::asio::error::address_in_use) return "choose a free port of this host";
   if (error == boost::system::errc::address_not_available) return "this host has no such address";
-  if (error == boost::asio::error::access_denied) return "ports below 1024 are for who may use them: choose another";
+  if (error == boost::asio::error::access_denied)
+    return "ports below 1024 need root or CAP_NET_BIND_SERVICE; choose a higher port";
   return "expected a free port of this host";
 }
 

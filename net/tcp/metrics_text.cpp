@@ -63,10 +63,10 @@ void add_steps(Page& page, const NodeMetrics& metrics) {
   page.family("messages_delivered_total", "counter", "Messages given to the handler, by type.");
   for (const NamedCount& type : metrics.delivered_by_type) page.sample(type.count, "type", type.name);
   page.single("messages_sent_total", "counter", "Payloads sent; a broadcast is one.", metrics.sent);
-  page.single("outputs_total", "counter", "What the protocol told the outside.", metrics.outputs);
-  page.single("undeliverable_total", "counter", "Sends refused: queue full, too long, or to nobody.",
+  page.single("outputs_total", "counter", "Outputs of the protocol.", metrics.outputs);
+  page.single("undeliverable_total", "counter", "Sends refused: queue full, message too long, or unknown receiver.",
               metrics.undeliverable);
-  page.family("protocol_state", "gauge", "What the protocol says of its state.");
+  page.family("protocol_state", "gauge", "Gauges that the protocol exports.");
   for (const Gauge& gauge : metrics.gauges) page.sample(gauge.value, "name", gauge.name);
 }
 
@@ -122,7 +122,7 @@ void add_peers(Page& page, const NodeMetrics& metrics, PeerIndex own) {
 void add_disk(Page& page, const NodeMetrics& metrics) {
   page.single("log_entries_total", "counter", "Steps appended to the write-ahead log.", metrics.log.entries);
   page.single("log_bytes_total", "counter", "Bytes appended to it.", metrics.log.bytes);
-  page.summary("log_sync_seconds", "Time of fdatasync, one a batch.",
+  page.summary("log_sync_seconds", "Duration of fdatasync, once per batch.",
                std::chrono::duration<double>(metrics.log.sync_time).count(), metrics.log.syncs);
   page.single("log_waiting", "gauge", "Entries appended and not yet durable.", metrics.log.waiting);
   page.single("log_full", "gauge", "Attempts in a row that found no space; 0: the disk has room.", metrics.log.full);
@@ -132,8 +132,8 @@ void add_disk(Page& page, const NodeMetrics& metrics) {
 
 void add_shaper(Page& page, const ShaperMetrics& metrics) {
   page.single("shaped_lost_total", "counter", "Messages that the shaped network lost.", metrics.lost);
-  page.single("shaped_overflow_total", "counter", "Messages lost because too many were under way.", metrics.overflow);
-  page.single("shaped_in_flight", "gauge", "Messages under way in the shaped network.", metrics.held);
+  page.single("shaped_overflow_total", "counter", "Messages lost because too many were in flight.", metrics.overflow);
+  page.single("shaped_in_flight", "gauge", "Messages in flight in the shaped network.", metrics.held);
 }
 
 std::size_t server_count(const TransportMetrics& transport) {

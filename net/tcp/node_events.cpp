@@ -86,7 +86,7 @@ void add_too_long(const NodeMetrics& before, const NodeMetrics& now, Events& eve
   events.add(EventLevel::kError, "too_long",
              {{"count", count},
               {"do",
-               "whoever was away may not catch up: make the state smaller, or raise max_frame under limits in all "
+               "a lagging node may not catch up: make the state smaller, or raise max_frame under limits in all "
                "cluster files, and start all nodes again"}});
 }
 
@@ -108,7 +108,7 @@ void add_refusals(const TransportMetrics& before, const TransportMetrics& now, E
 void add_disk(const NodeMetrics& before, const NodeMetrics& now, Events& events) {
   if (now.log.full > 0 && before.log.full == 0)
     events.add(EventLevel::kError, "disk_full",
-               {{"waiting", now.log.waiting}, {"do", "make room; it goes on by itself"}});
+               {{"waiting", now.log.waiting}, {"do", "free disk space; the node resumes by itself"}});
   else if (before.log.full > 0 && now.log.full == 0)
     events.add(EventLevel::kInfo, "disk_has_room", nlohmann::ordered_json::object());
   if (now.trace_failed && !before.trace_failed)

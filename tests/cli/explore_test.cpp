@@ -66,7 +66,7 @@ TEST_F(ExploreVerb, WhatABudgetCutsShortIsSaid) {
   const json all = result();
   for (const json& verdict : all.at("verdicts"))
     if (verdict.at("verdict") == "unknown") {
-      EXPECT_NE(verdict.at("note").get<std::string>().find("for want of a budget"), std::string::npos) << verdict;
+      EXPECT_NE(verdict.at("note").get<std::string>().find("truncated by a budget"), std::string::npos) << verdict;
     }
 }
 

@@ -107,7 +107,7 @@ TEST_F(NodeVerb, LogsWhatHappensAsJsonLines) {
     events += event.at("event").get<std::string>() + event.value("reason", "") + " ";
   }
   EXPECT_TRUE(
-      events.starts_with("plan_ignoredcrashes and pauses under faults are carried out by parley up started empty_log "))
+      events.starts_with("plan_ignoredonly parley up injects the crashes and pauses in /faults started empty_log "))
       << events;
   ASSERT_TRUE(peer_down.is_object()) << events;
   EXPECT_EQ(peer_down.at("peer"), 1);

@@ -211,7 +211,7 @@ TEST_F(StoreVerbs, JudgingEndsWithTheTime) {
     }
   const Finished finished = run({"load", "--judge", file("history.jsonl", history), "--timeout", "0.1"});
   EXPECT_EQ(finished.status, 3);
-  EXPECT_NE(finished.out.find("stopped before all was judged"), std::string::npos) << finished.out;
+  EXPECT_NE(finished.out.find("stopped before the check finished"), std::string::npos) << finished.out;
 }
 
 TEST_F(StoreVerbs, WhatCannotServeIsRefusedInOneLine) {

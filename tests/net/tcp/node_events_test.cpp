@@ -80,7 +80,7 @@ TEST(NodeEvents, AMessageBeyondTheLimitIsToldEverMoreRarely) {
     now.envelopes.encoded += 2;
     events += told(before, now);
   }
-  EXPECT_TRUE(events.starts_with("too_long{\"count\":1,\"do\":\"whoever was away may not catch up")) << events;
+  EXPECT_TRUE(events.starts_with("too_long{\"count\":1,\"do\":\"a lagging node may not catch up")) << events;
   EXPECT_EQ(std::count(events.begin(), events.end(), '\n'), 7) << events;
 }
 
@@ -89,7 +89,7 @@ TEST(NodeEvents, AFullDiskSaysWhatToDo) {
   NodeMetrics full;
   full.log.full = 1;
   full.log.waiting = 2;
-  EXPECT_NE(told(before, full).find("make room"), std::string::npos);
+  EXPECT_NE(told(before, full).find("free disk space"), std::string::npos);
   NodeMetrics still = full;
   still.log.full = 6;
   EXPECT_EQ(told(full, still), "") << "once is enough";
