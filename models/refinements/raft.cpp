@@ -10,12 +10,6 @@
 namespace parley::raft {
 namespace {
 
-// The model's quorums are majorities of all n servers.
-constexpr bool has_own_membership(const auto& server) {
-  if constexpr (requires { server.members; }) return static_cast<bool>(server.members);
-  return false;
-}
-
 class RaftMapping final : public Mapping<Protocol> {
  public:
   RaftMapping(const Config& config, const ProcessSet& correct, AbstractRun& run)
@@ -32,7 +26,8 @@ class RaftMapping final : public Mapping<Protocol> {
 
   void observe(const ObservedStep& step) override {
     if (step.process.value >= config().n) return;
-    if (has_own_membership(server_of(step))) return run().out_of_scope("the membership changes");
+    // The model's quorums are majorities of all n servers.
+    if (server_of(step).members) return run().out_of_scope("a server is spare, or the membership changes");
     self_ = step.process;
     receive(step);
     acknowledge();

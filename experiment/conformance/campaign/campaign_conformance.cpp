@@ -5,6 +5,7 @@
 #include <numeric>
 
 #include "checker/campaign/instances.hpp"
+#include "experiment/conformance/campaign/shrink_rejection.hpp"
 #include "experiment/conformance/mapped_run.hpp"
 #include "experiment/conformance/trace_conformance.hpp"
 #include "experiment/engines/attack_summary.hpp"
@@ -27,50 +28,44 @@ enum ConformanceCounter : std::uint8_t { kConformingRuns, kRunsOutOfScope, kFirs
 class RunAudit {
  public:
   RunAudit(const faults::CampaignInstance& instance, const MappedModel& mapped)
-      : mapped_(mapped),
-        run_(instance.space, instance.config, instance.judged),
+      : instance_(instance),
+        mapped_(mapped),
         config_(instance.config),
         coverage_(faults::empty_coverage(instance.space, instance.config.table().facts.properties)) {}
 
   conform::RunVerdict check(const faults::CampaignOptions& options, const faults::Lineage& lineage) {
+    if (run_ == nullptr)
+      run_ = std::make_unique<faults::CampaignRun<Erased>>(instance_.space, instance_.config, instance_.judged);
     recording_ = {};
-    is_violated_ = !run_.execute(options.seed, lineage, coverage_, &recording_).violated().empty();
-    config_.set_plan(run_.mix().plan);
-    MappedRun<Faulty> mapped(mapped_, config_, run_.correct());
+    outcome_ = {};
+    const std::optional<Failure> failure =
+        contain([&] { outcome_ = run_->execute(options.seed, lineage, coverage_, &recording_); }, run_->steps());
+    config_.set_plan(run_->mix().plan);
+    if (failure) {
+      const bool is_abandoned = run_->is_in_a_liars_step() && !recording_.events.empty();
+      discard(run_, *failure);
+      if (!is_abandoned) return {RunKind::kUndecided, 0, "a handler " + failure->text};
+      // A Byzantine process's own handler has failed. The steps before are a run like any other.
+      recording_.events.pop_back();
+    }
+    MappedRun<Faulty> mapped(mapped_, config_, Faulty::correct(config_));
     for (const world::Event<Faulty>& event : recording_.events) mapped.apply(event);
     return mapped.check(options.stop);
   }
 
-  // Of the run checked last. It ends at the rejected step, unless it goes on to violate a property.
-  faults::Finding finding(std::size_t rejected_step) const {
-    faults::Finding found;
-    found.property = kConformance;
-    found.plan = config_.plan;
-    found.recorded_events = recording_.events.size();
-    found.events = is_violated_ ? found.recorded_events : std::min(found.recorded_events, rejected_step + 1);
-    found.trace.protocol = config_.table().facts.name;
-    found.trace.engine = "attack";
-    world::World<Faulty> world(config_, run_.correct());
-    for (std::uint32_t id = 0; id < world.size(); ++id)
-      if (!world.correct().contains(ProcessId{id})) found.trace.faulty.push_back(id);
-    for (world::Event<Faulty> event : std::span(recording_.events).first(found.events)) {
-      if (event.kind == world::EventKind::kDeliver)
-        event.message = world.sent(event.key.from)[event.key.sequence].message;
-      const auto sent = static_cast<std::uint32_t>(world.sent(event.process).size());
-      const Effects<Faulty>& effects = world.apply(event);
-      found.trace.steps.push_back(
-          world::describe_step<Faulty>(found.trace.steps.size(), event, world.local(event.process), effects, sent));
-    }
-    return found;
+  // The run checked last; valid until the next check.
+  RejectedRun rejected_for(std::string reason) const {
+    return {config_.plan, recording_.events, outcome_, std::move(reason)};
   }
 
  private:
+  const faults::CampaignInstance& instance_;
   const MappedModel& mapped_;
-  faults::CampaignRun<Erased> run_;
+  std::unique_ptr<faults::CampaignRun<Erased>> run_;
   faults::MixedConfig<Erased> config_;
   faults::Coverage coverage_;
   faults::Recording<Faulty> recording_;
-  bool is_violated_ = false;
+  faults::Outcome outcome_;
 };
 
 // What the threads of one campaign share.
@@ -80,6 +75,7 @@ struct AuditedCampaign {
   const MappedModel* mapped = nullptr;
   std::mutex mutex = {};
   std::string unchecked = {};  // why one of the runs was neither accepted nor rejected
+  bool is_harmful = false;     // the rejected run also violates a property
 
   std::size_t first_counter() const { return instances.front().config.table().facts.properties.size(); }
 };
@@ -94,7 +90,7 @@ class AuditingRunner final : public faults::Runner {
   bool violates(std::uint64_t seed, const faults::Lineage& lineage, faults::Coverage& coverage) override {
     inner_->look_for_news(guide_);
     inner_->give_up_at(cutoff_);
-    const auto completed = [&] { return coverage.runs - coverage.failed_runs - coverage.abandoned_runs; };
+    const auto completed = [&] { return coverage.runs - coverage.failed_runs; };
     const std::uint64_t before = completed();
     const bool is_violated = inner_->violates(seed, lineage, coverage);
     step_ = inner_->steps();
@@ -128,7 +124,7 @@ class AuditingRunner final : public faults::Runner {
 };
 
 // The finding has no property if the run violates one but conforms, or if a handler fails in it.
-faults::Finding explain_rejection(const AuditedCampaign& campaign, const faults::Lineage& lineage) {
+faults::Finding explain_rejection(AuditedCampaign& campaign, const faults::Lineage& lineage, faults::Cutoff& cutoff) {
   const std::size_t instance = faults::instance_of(campaign.options, lineage);
   faults::Coverage coverage = faults::empty_coverage(campaign.instances[instance].space,
                                                      campaign.instances[instance].config.table().facts.properties);
@@ -137,7 +133,16 @@ faults::Finding explain_rejection(const AuditedCampaign& campaign, const faults:
   RunAudit audit(campaign.instances[instance], *campaign.mapped);
   const conform::RunVerdict verdict = audit.check(campaign.options, lineage);
   if (verdict.kind != RunKind::kRejected) return {};
-  faults::Finding finding = audit.finding(verdict.step);
+  const RejectedRun run = audit.rejected_for(verdict.reason);
+  const faults::Case least =
+      shrink_rejection(run, *campaign.mapped, campaign.instances[instance], campaign.options, cutoff);
+  campaign.is_harmful = !run.outcome.violated().empty();
+  faults::Finding finding;
+  finding.property = kConformance;
+  finding.plan = least.plan;
+  finding.recorded_events = run.events.size();
+  finding.events = least.items.size();
+  finding.trace = faults::record_trace<Erased>(campaign.instances[instance].config, least);
   finding.run = lineage.back().stream;
   finding.instance = instance;
   finding.trace.seed = campaign.options.seed;
@@ -151,14 +156,16 @@ class ConformingAttack {
 
   // The first call is the campaign; later ones look for its finding among fewer processes.
   faults::CampaignResult run(const ErasedConfig& config, const faults::CampaignOptions& options) {
+    // Those judge no property, so their trace would not show the violation that is reported.
+    if (is_harmful_) return {};
     AuditedCampaign campaign{options, faults::instances_of(options, config), &mapped_};
     const std::span<const PropertyInfo> properties = config.table().facts.properties;
     std::vector<PropertyInfo> counted(properties.begin(), properties.end());
     counted.resize(counted.size() + kFirstTransition + mapped_.model.transitions.size());
     faults::CampaignTarget target{campaign.instances.front().space, counted, {}, {}};
     target.make_runner = [&] { return std::make_unique<AuditingRunner>(campaign, make_runner_); };
-    target.explain = [&](std::uint64_t, const faults::Lineage& lineage, faults::Cutoff&) {
-      return explain_rejection(campaign, lineage);
+    target.explain = [&](std::uint64_t, const faults::Lineage& lineage, faults::Cutoff& cutoff) {
+      return explain_rejection(campaign, lineage, cutoff);
     };
     faults::CampaignResult result = faults::run_campaign(options, target);
     if (counters_.empty()) {
@@ -167,6 +174,7 @@ class ConformingAttack {
       runs_ = result.runs;
       is_complete_ = !result.finding && !result.out_of_time;
       is_rejected_ = result.finding && result.finding->property == kConformance;
+      is_harmful_ = campaign.is_harmful;
       unchecked_ = campaign.unchecked;
     }
     // The plain campaign makes the same runs, and shrinks a violation.
@@ -208,6 +216,7 @@ class ConformingAttack {
   std::uint64_t runs_ = 0;
   bool is_complete_ = false;
   bool is_rejected_ = false;
+  bool is_harmful_ = false;
   std::string unchecked_;
 };
 

@@ -74,6 +74,28 @@ TEST_F(FirstOrderConformance, UnsafeRulesAreRejectedBeforeTheyDoHarm) {
   expect_early_rejection("multi_paxos", {"parameters/accept_quorum=1", "n=3"}, "a quorum has 2");
 }
 
+// One timeout makes a leader, so the shortest run is its start and that timeout.
+TEST_F(FirstOrderConformance, ARejectedRunIsShrunk) {
+  ASSERT_EQ(run_example("attack", "raft", {"parameters/vote_quorum=1"}, {"--conform", "--budget", "100"}).status, 1);
+  EXPECT_GT(result().at("metrics").at("recorded_events"), 2);
+  EXPECT_LE(result().at("metrics").at("shrunk_events"), 2);
+  EXPECT_EQ(run({"conform", path("out/attack-counterexample.trace.jsonl")}).status, 1);
+  expect_conformance("violated", "a quorum has 2");
+}
+
+TEST_F(FirstOrderConformance, AShrunkRunKeepsItsViolations) {
+  for (int seed = 1;; ++seed) {
+    ASSERT_LE(seed, 50) << "no rejected run went on to violate the property";
+    run_example("attack", "pbft", {"parameters/ignore_prepared=true"},
+                {"--conform", "--budget", "100", "--seed", std::to_string(seed)});
+    if (verdict("state_machine_safety").at("verdict") == "violated") break;
+  }
+  expect_conformance("violated", ": accept(");
+  EXPECT_LT(result().at("metrics").at("shrunk_events"), result().at("metrics").at("recorded_events"));
+  EXPECT_EQ(run({"replay", path("out/attack-counterexample.trace.jsonl")}).status, 1);
+  EXPECT_EQ(verdict("state_machine_safety").at("verdict"), "violated");
+}
+
 TEST_F(FirstOrderConformance, UnsafeChannelsAreRejectedWithoutACheater) {
   for (const auto& [name, setting, note] : {std::tuple{"htlc_network", R"(parameters/lock_times="equal")", "until != "},
                                             {"hyperedge", "parameters/watches=false", "settle() needs"},
@@ -89,6 +111,14 @@ TEST_F(FirstOrderConformance, AWipedDiskIsOutOfScope) {
   run_example("simulate", "raft", {"faults={}", wiped}, {"--runs", "1"});
   EXPECT_EQ(run({"conform", path("out/simulate.trace.jsonl")}).status, 3);
   expect_conformance("unknown", "loses its disk");
+}
+
+TEST_F(FirstOrderConformance, AChangeOfMembersIsOutOfScope) {
+  for (const char* spares : {"parameters/spares=0", "parameters/spares=1"}) {
+    ASSERT_EQ(run_example("simulate", "deploy/raft_members", {spares}, {"--runs", "1"}).status, 0);
+    EXPECT_EQ(run({"conform", path("out/simulate.trace.jsonl")}).status, 3);
+    expect_conformance("unknown", "the membership changes");
+  }
 }
 
 TEST_F(FirstOrderConformance, WhatAModelLeavesOutIsOutOfScope) {
@@ -127,11 +157,16 @@ using OwnModel = ScriptFixture;
 
 TEST_F(OwnModel, ComesWithTheProtocolsFolder) {
   expect_status(0, R"(parley new starter && cp "$SOURCE"/examples/refinement/* starter)");
+  // Only a Byzantine twin has the value 7. Its failure abandons the run, whose steps so far are still checked.
+  expect_status(0,
+                "sed -i 's/if (state.echoes.from.) return;/if (config.value == 7) throw 1;&/;"
+                " s/^ private:/static Config second_face(Config c) { c.value = 7; return c; }&/' starter/starter.hpp");
   const std::string tour = expect_status(0, "parley tour starter/experiment.json --source starter");
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "agreement, with Byzantine processes", tour);
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "real run of starter.pyv", tour);
   const std::string attack = "parley attack starter/experiment.json --source starter --conform --budget 500";
-  expect_output(0, attack, "500 of 500 runs conform");
+  expect_output(0, attack + " --json attack.json", "500 of 500 runs conform");
+  expect_status(0, R"(grep '"abandoned_runs": *[1-9]' attack.json)");
   expect_output(1,
                 "sed 's/!echoed(p, V)/!echoed(P, V)/' starter/starter.pyv >other.pyv; " + attack + " --model other.pyv",
                 "echo(p = ");

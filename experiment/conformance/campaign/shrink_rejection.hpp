@@ -1,0 +1,27 @@
+// Shrinks a campaign's run that conformance rejects, with the passes that shrink a violation.
+#pragma once
+
+#include <span>
+#include <string>
+
+#include "checker/campaign/case.hpp"
+#include "checker/campaign/cutoff.hpp"
+#include "checker/campaign/instances.hpp"
+#include "checker/campaign/recording.hpp"
+#include "experiment/conformance/proof.hpp"
+
+namespace parley::cli {
+
+struct RejectedRun {
+  faults::FaultPlan plan;
+  std::span<const world::Event<faults::Mixed<Erased>>> events;
+  faults::Outcome outcome;
+  std::string reason;
+};
+
+// The result is rejected by the same rule of the model, and still violates the properties that `run` violates.
+faults::Case shrink_rejection(const RejectedRun& run, const MappedModel& mapped,
+                              const faults::CampaignInstance& instance, const faults::CampaignOptions& options,
+                              faults::Cutoff& cutoff);
+
+}  // namespace parley::cli
