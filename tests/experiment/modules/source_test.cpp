@@ -47,6 +47,14 @@ TEST_F(OwnFolder, AnInstallationWorksAfterItWasMoved) {
       "cmake -G Ninja -S demo -B demo/build -DCMAKE_PREFIX_PATH=\"$PWD/moved\"; cmake --build demo/build;"
       " ctest --test-dir demo/build; moved/bin/parley simulate demo/experiment.json --source demo/build/demo.so",
       "100% tests passed");
+  expect_output(0,
+                "mapping=moved/share/parley/examples/refinement;"
+                " sed s/starter/demo/ $mapping/refinement.cpp >demo/refinement.cpp;"
+                " sed s/starter/demo/ $mapping/starter.pyv >demo/build/demo.pyv;"
+                " sed -i 's/ TESTS / REFINEMENT refinement.cpp&/' demo/CMakeLists.txt;"
+                " cmake --build demo/build --target demo_module;"
+                " moved/bin/parley attack demo/experiment.json --source demo/build/demo.so --conform --budget 100",
+                "100 of 100 runs conform");
 }
 
 TEST_F(OwnFolder, NewOverwritesNothingAndAvoidsTakenNames) {
