@@ -152,6 +152,13 @@ VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, std:
   return result;
 }
 
+void note_sampled(const ProtocolFacts& facts, VerbResult& result) {
+  for (const PropertyInfo& invariant : facts.properties.subspan(facts.first_invariant))
+    for (PropertyVerdict& verdict : result.verdicts)
+      if (verdict.property == invariant.name && verdict.verdict == Verdict::kHolds)
+        verdict.note += "; checked at sampled steps";
+}
+
 std::optional<faults::CampaignResult> run_if_valid(const RunCampaign& run_campaign, const Experiment& experiment,
                                                    const faults::CampaignOptions& options) {
   try {
@@ -225,13 +232,16 @@ VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, st
                        const RunCampaign& run_campaign, const Configure& configure) {
   std::vector<Experiment> instances = experiment.attacked();
   faults::CampaignOptions options = attack_options(instances.front(), verb);
-  options.variants = add_variants(instances, configure ? configure : Configure(&honest_config<Erased>), verb.seed);
+  const Configure make_config = configure ? configure : Configure(&honest_config<Erased>);
+  const ErasedConfig honest = make_config(instances.front());
+  options.variants = add_variants(instances, make_config, verb.seed);
   const FoundProbe probe = configure ? FoundProbe{nullptr, "the protocol is no module"} : probe_of(experiment.protocol);
   options.probe = probe.probe;
   faults::CampaignResult found = run_campaign(instances.front(), options);
   Experiment least = instances[found.finding ? found.finding->instance : 0];
   if (found.finding) least = shrink_instance(run_campaign, least, options, *found.finding);
   VerbResult result = summarise(instances.front(), verb, properties, std::move(found), least, probe);
+  note_sampled(honest.table().facts, result);
   result.metrics["configurations"] = static_cast<double>(instances.size());
   return result;
 }
