@@ -97,10 +97,12 @@ void NodeProcess::spawn(const std::filesystem::path& data) {
   std::vector<std::string> words{program_.path.string()};
   words.insert(words.end(), program_.arguments.begin(), program_.arguments.end());
   std::vector<std::string> variables = environment_for(program_, data);
+  const std::vector<char*> arguments = pointers_to(words);
+  const std::vector<char*> environment = pointers_to(variables);
   if (error == 0)
-    error = posix_spawnp(&pid_, program_.path.c_str(), &actions, &attributes, pointers_to(words).data(),
-                         pointers_to(variables).data());
-  if (error == 0) program_.reaper.watch(pid_);
+    error = keeper_.start([&](pid_t& node) {
+      return posix_spawnp(&node, program_.path.c_str(), &actions, &attributes, arguments.data(), environment.data());
+    });
   posix_spawnattr_destroy(&attributes);
   posix_spawn_file_actions_destroy(&actions);
   for (const int end : theirs) close(end);
@@ -111,10 +113,7 @@ void NodeProcess::spawn(const std::filesystem::path& data) {
 }
 
 NodeProcess::~NodeProcess() {
-  send_signal(SIGKILL);
-  kill(pid_, SIGKILL);  // it may have left its group
-  program_.reaper.forget(pid_);
-  TEMP_FAILURE_RETRY(waitpid(pid_, nullptr, 0));
+  keeper_.end();
   read_errors();
   if (logged_ > kMaxLogBytes) log_ << "\n[the log is full; its last bytes follow]\n" << error_tail_;
   close_pipes();
@@ -176,15 +175,10 @@ bool NodeProcess::read_errors() {
   return true;
 }
 
-void NodeProcess::send_signal(int signal) const {
-  kill(-pid_, signal);
-}
-
 std::string NodeProcess::describe_end() {
   const auto deadline = std::chrono::steady_clock::now() + kNodePatience / 2;
   while (std::chrono::steady_clock::now() < deadline) {
-    siginfo_t info{};
-    waitid(P_PID, static_cast<id_t>(pid_), &info, WEXITED | WNOHANG | WNOWAIT);
+    const siginfo_t info = keeper_.node_status();
     if (info.si_pid != 0 && info.si_code == CLD_EXITED)
       return fmt::format("{} exited with status {}", name_, info.si_status);
     if (info.si_pid != 0) {

@@ -12,8 +12,8 @@
 #include <string_view>
 #include <vector>
 
+#include "net/foreign/keeper.hpp"
 #include "net/foreign/message.hpp"
-#include "net/foreign/reaper.hpp"
 #include "support/function_ref.hpp"
 
 namespace parley::foreign {
@@ -26,7 +26,6 @@ struct Program {
   std::vector<std::string> arguments;
   std::filesystem::path python_modules;  // appended to PYTHONPATH
   std::filesystem::path logs;            // the folder for standard error
-  Reaper reaper = {};
 
   std::filesystem::path log_of(std::string_view node) const { return logs / (std::string(node) + ".log"); }
   void remove_logs(const Roster& roster) const;
@@ -53,7 +52,7 @@ class NodeProcess {
   // for a line that is no message.
   bool read(std::span<const pollfd> polled, FunctionRef<void(Message&)> receive);
 
-  void send_signal(int signal) const;
+  void send_signal(int signal) const { keeper_.signal_group(signal); }
 
   // After read() has returned false: for example "n1 exited with status 1".
   std::string describe_end();
@@ -73,7 +72,7 @@ class NodeProcess {
   const Program& program_;
   Roster roster_;
   std::string name_;
-  pid_t pid_ = -1;
+  Keeper keeper_;
   std::array<int, 3> pipes_{-1, -1, -1};  // our ends, by the child's descriptor
   std::string input_;
   std::string output_;
