@@ -8,6 +8,7 @@ from `now`, and draw from `random`. Everything a handler does takes effect toget
 from __future__ import annotations
 
 import json
+import os
 import random
 import sys
 from typing import Any, NamedTuple
@@ -20,8 +21,16 @@ CRASH = 13
 KEY_DOES_NOT_EXIST = 20
 PRECONDITION_FAILED = 22
 
-_encode = json.JSONEncoder(separators=(",", ":"), check_circular=False, allow_nan=False).encode
 _decode = json.JSONDecoder().raw_decode
+_encoder = json.JSONEncoder(separators=(",", ":"), check_circular=False, allow_nan=False)
+_chunks: Any = _encoder.iterencode
+# JSONEncoder builds this object for every value, which takes longer than encoding a message.
+if _make := getattr(json.encoder, "c_make_encoder", None):
+    _chunks = _make(None, _encoder.default, json.encoder.encode_basestring_ascii, None, ":", ",", False, False, False)
+
+
+def _encode(value: Any) -> str:
+    return "".join(_chunks(value, 0))
 
 
 class Message(NamedTuple):
@@ -96,16 +105,19 @@ class Node:
 
 def run(node_class: type[Node]) -> None:
     """Serves standard input. print() goes to standard error from here on."""
-    output, sys.stdout = sys.stdout, sys.stderr
-    for line in sys.stdin:
-        message = _decode(line)[0]
-        src, body = message["src"], message["body"]
-        if src == "c0" and body["type"] == "init":
-            answer = {"type": "init_ok", "in_reply_to": body["msg_id"], "parley": 1}
-            output.write(_encode({"src": message["dest"], "dest": src, "body": answer}) + "\n")
-        else:
+    output, sys.stdout = sys.stdout.buffer, sys.stderr
+    rest = b""
+    while received := os.read(0, 16384):
+        *lines, rest = (rest + received).split(b"\n")
+        for line in lines:
+            message = _decode(line.decode())[0]
+            src, body = message["src"], message["body"]
+            if src == "c0" and body["type"] == "init":
+                answer = {"type": "init_ok", "in_reply_to": body["msg_id"], "parley": 1}
+                output.write(_encode({"src": message["dest"], "dest": src, "body": answer}).encode() + b"\n")
+                continue
             if src == "parley" and body["type"] == "start":
                 node = node_class(body)
             node.now = message["now"]
-            output.write(node._step(src, body))
+            output.write(node._step(src, body).encode())
         output.flush()

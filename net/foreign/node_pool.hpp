@@ -1,5 +1,6 @@
 // Runs the steps of deterministic nodes. Each thread has its own processes, which are reused from run to run. A step is
 // identified by a hash of all inputs since the node's start; two different outputs for one hash prove nondeterminism.
+// A known step need not be run until its process has to make a new one, and is then cheaper as part of a batch.
 #pragma once
 
 #include <map>
@@ -29,15 +30,22 @@ class NodePool {
 
   // Ends all processes. Later ones keep their standard error if `keep_logs`. REQUIRES: no step is running.
   void renew(bool keep_logs);
+  // Until renew(), known steps return their known output. REQUIRES: no step is running.
+  void defer_known_steps() { defers_ = true; }
 
   // How the latest node to exit did so, with its last words; empty if none has since renew().
   const std::string& last_exit() const { return last_exit_; }
   std::uint64_t compared_steps() const { return compared_steps_; }
 
  private:
+  struct Deferred {
+    std::uint64_t history = 0;
+    std::string line;
+  };
   struct Slot {
     std::unique_ptr<NodeProcess> process;
     std::uint64_t history = 0;
+    std::vector<Deferred> deferred;
   };
   struct Crew {
     std::weak_ptr<const int> thread;  // expires with the thread that uses the crew
@@ -46,11 +54,15 @@ class NodePool {
 
   Crew& own_crew();
   std::unique_ptr<NodeProcess> launch(ProcessId node, std::uint32_t face);
-  void compare(NodeProcess& process, std::uint64_t history, const Message& input, std::string output);
+  std::optional<StepOutput> recall(std::uint64_t history);
+  void catch_up(Slot& slot);
+  StepOutput execute(Slot& slot, const std::string& line);
+  void compare(NodeProcess& process, std::uint64_t history, std::string_view line, std::string output);
 
   const Program& program_;
   Roster roster_;
   bool keep_logs_ = false;
+  bool defers_ = false;
   std::mutex mutex_;
   std::vector<std::unique_ptr<Crew>> crews_;
   std::array<std::unordered_map<std::uint64_t, std::string>, 2> outputs_;  // recent ones first

@@ -60,6 +60,7 @@ cli::VerbResult attack_in_virtual_time(const cli::Experiment& experiment, const 
     if (asked.n != experiment.n) return faults::CampaignResult{};
     adapt(options, instance, verb);
     check_determinism(options, config, attachment.pool);
+    attachment.pool.defer_known_steps();
     faults::CampaignResult found = faults::run_campaign(options, config);
     coverage = found.coverage;
     return found;
