@@ -1,5 +1,7 @@
 #include "cli/foreign_options.hpp"
 
+#include <algorithm>
+
 #include "cli/option_checks.hpp"
 
 namespace parley::cli {
@@ -17,6 +19,21 @@ CLI::Option* add_program_options(CLI::App& verb, ForeignCommand& given, std::uin
   return bin;
 }
 
+// So that Maelstrom's command lines work as they are.
+void add_maelstrom_options(CLI::App& attack, CLI::Option* bin, ForeignCommand& given) {
+  const auto count_names = [&given](const std::string& names) {
+    given.nodes = 1 + static_cast<std::uint32_t>(std::ranges::count(names, ','));
+  };
+  attack.add_option_function<std::string>("--nodes", count_names, "one node for each name in a list such as n1,n2")
+      ->needs(bin)
+      ->excludes("--node-count");
+  attack.add_option("--test-count", given.test_count, "the same as --budget")
+      ->check(CLI::Range(1U, 1'000'000'000U))
+      ->needs(bin)
+      ->excludes("--budget");
+  attack.add_flag("--log-stderr", given.log_stderr, "print the nodes' standard error at the end")->needs(bin);
+}
+
 }  // namespace
 
 void add_foreign_options(CLI::App& app, ForeignCommand& given) {
@@ -32,6 +49,8 @@ void add_foreign_options(CLI::App& app, ForeignCommand& given) {
   add("--time-limit", given.time_limit, "seconds of requests, or of the campaign in virtual time (default: 10)");
   add("--rate", given.rate, "requests per second (default: 50)");
   add("--latency", given.latency, "mean message delay in ms (default: 5, or 20 in virtual time)");
+  add("--latency-dist", given.latency_dist, "in real time: uniform (default), constant or exponential");
+  add("--availability", given.availability, "in real time: the share of requests that must succeed, or total");
   add("--topology", given.topology, "for broadcast: grid (default), line, total, tree2, tree3 or tree4");
   add("--nemesis", given.nemesis,
       "faults, separated by commas: delay, loss, duplicate, partition, pause, kill, twins, mutate")
@@ -39,6 +58,7 @@ void add_foreign_options(CLI::App& app, ForeignCommand& given) {
       ->allow_extra_args(false);
   add("--nemesis-interval", given.nemesis_interval, "mean seconds of a fault (default: a quarter of the time limit)");
   add("--recovery-time", given.recovery_time, "seconds that nodes get to recover after the faults (default: 15)");
+  add_maelstrom_options(attack, bin, given);
   add_program_options(*app.get_subcommand("replay"), given, 1);
   app.get_subcommand("new")
       ->add_option("--language", given.language, "c++ (default) or python")

@@ -28,6 +28,14 @@ std::uint32_t concurrency_of(const ForeignCommand& given, bool deterministic) {
   return count * (per_node ? given.nodes : 1);
 }
 
+double availability_of(const std::string& text) {
+  double share = 1;
+  const auto [stop, error] = std::from_chars(text.data(), text.data() + text.size(), share);
+  if (text != "total" && (error != std::errc() || stop != text.data() + text.size()))
+    throw InputError("command line", "--availability", "expected total or a number from 0 to 1; found " + text);
+  return share;
+}
+
 // Throws InputError at the option that is wrong.
 foreign::Instance instance_from(const ForeignCommand& given, bool deterministic) {
   const foreign::Settings settings{given.workload,
@@ -39,7 +47,10 @@ foreign::Instance instance_from(const ForeignCommand& given, bool deterministic)
                                    given.time_limit,
                                    given.nemesis_interval.value_or(given.time_limit / 4),
                                    given.recovery_time,
-                                   deterministic};
+                                   deterministic,
+                                   given.latency_dist,
+                                   availability_of(given.availability),
+                                   true};
   if (const auto problem = foreign::check_settings(settings, given.nodes)) {
     std::string option = problem->parameter == "n" ? "--node-count" : "--" + problem->parameter;
     std::replace(option.begin(), option.end(), '_', '-');
@@ -61,7 +72,10 @@ Experiment experiment_from(const Command& command, const ForeignCommand& given, 
                             {"time_limit", settings.time_limit},
                             {"nemesis_interval", settings.nemesis_interval},
                             {"recovery_time", settings.recovery_time},
-                            {"deterministic", deterministic}};
+                            {"deterministic", deterministic},
+                            {"latency_dist", settings.latency_dist},
+                            {"availability", settings.availability},
+                            {"ids_per_client", settings.ids_per_client}};
   if (deterministic)
     document["attack"] = {{"loss", instance.has_fault("loss") || instance.has_fault("partition")},
                           {"duplication", instance.has_fault("duplicate")},
@@ -88,6 +102,16 @@ std::vector<std::string> program_words(const ForeignCommand& given) {
   return words;
 }
 
+void print_logs(const foreign::Program& program, const foreign::Roster& roster) {
+  constexpr std::size_t kMaxLineBytes = 4096;
+  for (std::uint32_t id = 0; id < roster.nodes; ++id) {
+    const std::string name = roster.name_of({id});
+    std::ifstream log(program.log_of(name));
+    for (std::string line; std::getline(log, line);)
+      fmt::print(stderr, "{}: {}\n", name, foreign::excerpt(line, kMaxLineBytes));
+  }
+}
+
 int finish_with_logs(const Command& command, const foreign::Program& program, const VerbResult& result) {
   const int status = finish(command, result);
   if (!command.quiet) say("standard error of the nodes: {}\n", program.logs.string());
@@ -108,12 +132,17 @@ int attack_program(Command command, const ForeignCommand& given, const std::atom
   remove_earlier_findings(command, real, command.verb);
   const foreign::Program program = program_from(command, given);
   program.remove_logs(foreign::instance_of(real).roster);
-  const VerbOptions options = verb_options(command, real, stop);
-  if (const auto result = foreign::attack_in_real_time(real, options, program, given.reruns))
-    return finish_with_logs(command, program, *result);
-  const Experiment experiment = experiment_from(command, given, true);
-  foreign::Attachment attachment(program, foreign::instance_of(experiment).roster);
-  return finish_with_logs(command, program, foreign::attack_in_virtual_time(experiment, options, attachment));
+  VerbOptions options = verb_options(command, real, stop);
+  if (!options.runs) options.runs = given.test_count;
+  std::optional<VerbResult> result = foreign::attack_in_real_time(real, options, program, given.reruns);
+  std::optional<foreign::Attachment> attachment;  // the report replays a finding too
+  if (!result) {
+    const Experiment experiment = experiment_from(command, given, true);
+    attachment.emplace(program, foreign::instance_of(experiment).roster);
+    result = foreign::attack_in_virtual_time(experiment, options, *attachment);
+  }
+  if (given.log_stderr) print_logs(program, foreign::instance_of(real).roster);
+  return finish_with_logs(command, program, *result);
 }
 
 int replay_program(Command command, const ForeignCommand& given, const std::atomic<bool>& stop) {

@@ -14,11 +14,15 @@ struct ForeignCommand {
   std::string topology = "grid";
   std::vector<std::string> nemesis;
   std::optional<double> latency;
+  std::string latency_dist = "uniform";
+  std::string availability = "0";  // a share, or total
   double rate = 50;
   double time_limit = 10;
   std::optional<double> nemesis_interval;
   double recovery_time = 15;
   std::uint32_t reruns = 3;
+  std::optional<std::uint32_t> test_count;
+  bool log_stderr = false;
   std::string language = "c++";
 };
 

@@ -169,7 +169,7 @@ class Raft(Node):
         while self.commit < index:
             self.commit += 1
             term, client, request = self.log[self.commit]
-            self.claim(f"entry {self.commit}", [term, request["msg_id"]])
+            self.claim(f"entry {self.commit}", [term, client, request["msg_id"]])
             result = self.execute(request)
             if self.role == "leader":
                 self.reply(Message(client, request), **result)

@@ -35,6 +35,7 @@ class NodeStep {
       : config_(config), roster_(config.instance.roster), node_(node), context_(context) {}
 
   void run(const Message& input) {
+    if (!config_.instance.settings.deterministic) throw EnvironmentError("nodes that own their clocks have no steps");
     if (current_attachment == nullptr) throw EnvironmentError("name the nodes' program with --bin");
     StepOutput output = current_attachment->pool.step(context_.self(), config_.face, node_.inputs, input, node_.now,
                                                       [this](std::string_view done) { return finish(done); });
@@ -127,8 +128,8 @@ void send_request(const Config& config, Client& client, Context<Protocol>& conte
   const ProcessId node{request.node};
   context.persist(Requested{context.self().value, client.issued});
   publish(context, request);
-  context.send(node, Message{body_of(instance.workload, request), instance.roster.name_of(context.self()),
-                             instance.roster.name_of(node)});
+  context.send(node, Message{body_of(instance.workload, Numbering::of(instance), request),
+                             instance.roster.name_of(context.self()), instance.roster.name_of(node)});
   context.set_timer(Timer{"request"}, kRequestTimeout);
 }
 

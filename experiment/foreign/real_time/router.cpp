@@ -1,6 +1,7 @@
 #include "experiment/foreign/real_time/router.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <csignal>
 #include <fmt/format.h>
 
@@ -17,6 +18,14 @@ constexpr Microseconds kStartupHold = 5'000'000;
 constexpr Microseconds kLongestWait = 50'000;
 // Deliveries that are due within this time share one wake-up, which costs more than a message does.
 constexpr Microseconds kDeliveryGrain = 1000;
+
+Microseconds draw_latency(const Settings& settings, Rng& rng) {
+  constexpr std::uint64_t kSteps = 1 << 30;
+  const Microseconds mean = microseconds_of(settings.latency / 1000);
+  if (settings.latency_dist == "uniform") return rng.below(2 * mean + 1);
+  if (settings.latency_dist == "constant") return mean;
+  return microseconds_of(settings.latency / 1000 * std::log(kSteps / static_cast<double>(1 + rng.below(kSteps))));
+}
 
 }  // namespace
 
@@ -116,7 +125,8 @@ void Router::note_end(Replica& replica) {
 
 void Router::take_setup_reply(Replica& replica, const Message& message) {
   const std::optional<std::string> type = string_of(member_of(message.body, "type"));
-  if (is_ready(replica)) return;
+  // A handler and its client library may both answer init.
+  if (is_ready(replica) || (replica.setup_replies > 0 && type == "init_ok")) return;
   if (replica.setup_replies++ > 0) {
     if (type != "topology_ok") replica.process->fail("answered topology with " + excerpt(message.body));
     return;
@@ -162,7 +172,7 @@ void Router::send(ProcessId from, ProcessId to, Message message) {
 
 void Router::schedule(Flight flight) {
   if (!roster_.is_client(flight.from) && !roster_.is_client(flight.to))
-    flight.due += rng_.below(2 * microseconds_of(instance_.settings.latency / 1000) + 1);
+    flight.due += draw_latency(instance_.settings, rng_);
   flight.serial = next_serial_++;
   flight_bytes_ += sizeof flight + flight.message.body.size();
   flights_.push_back(std::move(flight));

@@ -1,5 +1,6 @@
 #include "experiment/foreign/real_time/run.hpp"
 
+#include <algorithm>
 #include <ctime>
 #include <fmt/format.h>
 
@@ -11,6 +12,7 @@ namespace {
 constexpr std::uint64_t kRequestsPerKey = 40;  // short histories keep linearizability cheap to decide
 constexpr Microseconds kCheckInterval = 250'000;
 constexpr Microseconds kSecond = 1'000'000;
+constexpr Microseconds kMaelstromTimeout = 5 * kSecond;  // applies where a timeout counts against the nodes
 
 class WorkloadRun {
  public:
@@ -22,7 +24,8 @@ class WorkloadRun {
         rng_(Rng::stream(seed, 1)),
         choices_(rng_),
         router_(program, instance, Rng::stream(seed, 2), run.journal),
-        timeout_(std::max(kSecond, 10 * microseconds_of(settings_.latency / 1000))) {
+        timeout_(std::max(settings_.availability > 0 ? kMaelstromTimeout : kSecond,
+                          10 * microseconds_of(settings_.latency / 1000))) {
     for (std::uint32_t index = 0; index < settings_.concurrency; ++index) {
       clients_.push_back({{index}});
       idle_.push_back(index);
@@ -42,9 +45,20 @@ class WorkloadRun {
     if (goes_on()) apply_faults();
     router_.set_link_faults(false);
     is_final_ = true;
+    const std::uint64_t requests = run_.requests;
+    const Microseconds recovery = microseconds_of(settings_.recovery_time);
+    const Microseconds end = router_.now() + recovery;
+    // As in Maelstrom, replicas must converge by themselves: reads could prod them, or outlast a stale view of seq-kv.
+    if (instance_.converges()) {
+      while (goes_on() && router_.now() < end - 2 * recovery / 3) exchange(end - 2 * recovery / 3);
+      run_.monitor.has_had_time = true;  // unless a late update resets it
+      while (goes_on() && router_.now() < end - recovery / 3) exchange(end - recovery / 3);
+    }
     next_request_ = router_.now();
-    const Microseconds end = router_.now() + microseconds_of(settings_.recovery_time);
     while (goes_on() && router_.now() < end && !has_settled()) advance(end);
+    if (requests > 0 && static_cast<double>(served_) / static_cast<double>(requests) < settings_.availability)
+      run_.shortfall = fmt::format("{} of {} requests succeeded within {} s; --availability demands a share of {}",
+                                   served_, requests, timeout_ / kSecond, settings_.availability);
     run_.monitor.check_registers();
     run_.is_complete = goes_on();
     run_.exit = router_.exit();
@@ -58,10 +72,14 @@ class WorkloadRun {
   struct Caller {
     Client client;
     Microseconds deadline = 0;
+    bool is_final = false;  // its latest request
   };
 
   // Agreement for an instant may be a coincidence, so it must last for a tenth of the time limit.
   bool has_settled() {
+    const auto counts = [](const Caller& caller) { return caller.client.awaited != 0 && !caller.is_final; };
+    if (settings_.availability > 0 && std::ranges::any_of(clients_, counts)) return false;
+    if (instance_.workload == Workload::kLinKv && !run_.monitor.unanswered_type().empty()) return false;
     if (!run_.monitor.unfulfilled().empty() || fulfilled_since_ == 0) fulfilled_since_ = router_.now();
     return router_.now() - fulfilled_since_ > microseconds_of(settings_.time_limit / 10);
   }
@@ -101,9 +119,11 @@ class WorkloadRun {
     const Roster& roster = instance_.roster;
     const ProcessId self{roster.nodes + caller.client.index};
     caller.deadline = router_.now() + timeout_;
+    caller.is_final = is_final_;
     run_.monitor.invoke(self, drawn);
     router_.send(self, {drawn.node},
-                 {body_of(instance_.workload, drawn), roster.name_of(self), roster.name_of({drawn.node})});
+                 {body_of(instance_.workload, run_.monitor.numbering, drawn), roster.name_of(self),
+                  roster.name_of({drawn.node})});
     const double rate = is_final_ ? std::max(settings_.rate, kFinalRatePerNode * roster.nodes) : settings_.rate;
     if (next_request_ + kMaxBacklog < router_.now()) next_request_ = router_.now() - kMaxBacklog;
     next_request_ += rng_.below(microseconds_of(2 / rate) + 1);
@@ -114,8 +134,10 @@ class WorkloadRun {
     router_.exchange(until, [&](ProcessId to, const Message& message) {
       const Reply reply = read_reply(instance_.workload, message.body);
       run_.monitor.complete(to, reply, message.body);
-      Client& client = clients_[to.value - instance_.roster.nodes].client;
-      if (client.accept(reply)) idle_.push_back(client.index);
+      Caller& caller = clients_[to.value - instance_.roster.nodes];
+      if (!caller.client.accept(reply)) return;
+      idle_.push_back(caller.client.index);
+      if (caller.client.is_served && !caller.is_final) ++served_;
     });
     if (run_.monitor.stray_replies > kMaxStrayReplies + 10 * run_.requests)
       router_.fail_busiest(fmt::format("{} messages to clients answer no request", run_.monitor.stray_replies));
@@ -133,6 +155,7 @@ class WorkloadRun {
   std::deque<std::uint32_t> idle_;
   std::size_t next_fault_ = 0;
   bool is_final_ = false;
+  std::uint64_t served_ = 0;  // in time, of the requests before the final ones
   Microseconds begin_ = 0;
   Microseconds next_request_ = 0;
   Microseconds next_check_ = 0;

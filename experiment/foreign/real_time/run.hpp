@@ -16,11 +16,15 @@ struct RealTimeRun {
   bool wants_extension = false;  // then nothing was run
   bool is_complete = false;      // it ended neither at a violation of safety nor by the stop flag
   std::string exit = {};
+  std::string shortfall = {};  // how the run missed the demanded availability
   std::vector<std::string> silent_nodes = {};
   double startup_seconds = 0;
   double cpu_seconds = 0;  // Parley's own, from the first request on
 
-  PropertySet violated() const { return is_complete ? monitor.broken() | monitor.unfulfilled() : monitor.broken(); }
+  PropertySet violated() const {
+    if (!is_complete) return monitor.broken();
+    return monitor.unfulfilled() | (shortfall.empty() ? PropertySet() : PropertySet::of(property::kAvailability));
+  }
 };
 
 // Throws EnvironmentError.

@@ -26,6 +26,7 @@ void explain_run(const RealTimeRun& run, std::vector<std::string>& lines) {
   for (std::size_t index = 0; index < WorkloadMonitor::kProperties.size(); ++index)
     if (run.violated().contains(index))
       for (std::string& line : run.monitor.explain(index)) lines.push_back(std::move(line));
+  if (run.is_complete && !run.shortfall.empty()) lines.push_back(run.shortfall);
   lines.insert(lines.end(), run.silent_nodes.begin(), run.silent_nodes.end());
 }
 
@@ -36,9 +37,11 @@ cli::PropertyVerdict judge_property(const RealTimeRun& run, std::size_t index, d
   };
   const PropertySet seen = run.monitor.witnessed();
   if (run.violated().contains(index)) return verdict(Verdict::kViolated, {});
-  if (info.kind == PropertyKind::kSometimes)
-    return seen.contains(index) ? verdict(Verdict::kHolds, {}) : verdict(Verdict::kUnknown, "no update succeeded");
+  const std::string_view unanswered = run.monitor.unanswered_type();
+  if (index == property::kProgress && seen.contains(index) && unanswered.empty()) return verdict(Verdict::kHolds, {});
   if (!run.is_complete) return verdict(Verdict::kUnknown, "the run ended early");
+  if (index == property::kProgress)
+    return verdict(Verdict::kUnknown, fmt::format("no {} succeeded", seen.contains(index) ? unanswered : "update"));
   if (run.monitor.successes == 0) return verdict(Verdict::kUnknown, "no request succeeded");
   if (index == property::kLinearizability && seen.contains(property::kUndecided))
     return verdict(Verdict::kUnknown, "the search reached its limit; lower --concurrency");

@@ -33,8 +33,9 @@ std::string echo_text(const Request& request) {
   return "Please echo " + std::to_string(request.id);
 }
 
-std::string body_of(Workload workload, const Request& request) {
-  std::string body = fmt::format(R"({{"type":"{}","msg_id":{})", type_of(workload, request.function), request.id);
+std::string body_of(Workload workload, Numbering numbering, const Request& request) {
+  std::string body =
+      fmt::format(R"({{"type":"{}","msg_id":{})", type_of(workload, request.function), numbering.msg_id(request.id));
   const auto add = [&](std::string_view name, std::int64_t value) { body += fmt::format(",\"{}\":{}", name, value); };
   if (request.function == Function::echo) body += ",\"echo\":" + json_string(echo_text(request));
   if (workload == Workload::kLinKv) add("key", request.key);
@@ -72,8 +73,13 @@ Request Client::next(const Instance& instance, std::int64_t first_key, bool is_f
   }
   node %= targets;
   is_served = false;
-  awaited = issued++ * instance.roster.clients + index + 1;
-  Request request{draw_function(instance, is_final, choices), awaited, instance.first_correct + node, 0, 0, is_final};
+  const Numbering numbering = Numbering::of(instance);
+  const std::int64_t id = numbering.nth_id(index, issued++);
+  awaited = numbering.msg_id(id);
+  Request request{draw_function(instance, is_final, choices), id, instance.first_correct + node, 0, 0, is_final};
+  // Nodes confuse 0 with no value, so it is always stored.
+  if (id == 0 && !is_final && instance.has_sets()) request.function = Function::add;
+  if (id == 0 && instance.workload == Workload::kLinKv) request.function = Function::write;
   if (instance.workload == Workload::kLinKv) request.key = first_key + (choices.choose(4) == 3 ? 1 : 0);
   if (request.function == Function::cas) request.operand = last_value;
   if (request.function == Function::write) last_value = request.id;

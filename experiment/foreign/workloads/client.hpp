@@ -17,6 +17,23 @@ struct Request {
   bool is_final = false;     // made after the faults, or after the updates, have ended
 };
 
+// How the id of a request relates to its client, counted from 0, and its msg_id.
+struct Numbering {
+  std::int64_t clients = 1;
+  bool is_per_client = false;  // otherwise the msg_id is the id
+
+  static Numbering of(const Instance& instance) { return {instance.roster.clients, instance.settings.ids_per_client}; }
+  std::int64_t nth_id(std::uint32_t client, std::int64_t nth) const {
+    return nth * clients + client + (is_per_client ? 0 : 1);
+  }
+  std::int64_t msg_id(std::int64_t id) const { return is_per_client ? id / clients + 1 : id; }
+  // Negative if no request can have this msg_id.
+  std::int64_t id(std::uint32_t client, std::int64_t message) const {
+    if (message < 1 || message > INT64_MAX / 2 / clients) return -1;
+    return is_per_client ? nth_id(client, message - 1) : message;
+  }
+};
+
 // The members of a reply that clients read, as JSON values.
 struct Reply {
   std::string_view type;
@@ -28,7 +45,7 @@ struct Reply {
 std::string_view type_of(Workload workload, Function function);
 std::string_view result_name(Workload workload);
 std::string echo_text(const Request& request);
-std::string body_of(Workload workload, const Request& request);
+std::string body_of(Workload workload, Numbering numbering, const Request& request);
 // The result points into `body`.
 Reply read_reply(Workload workload, std::string_view body);
 
@@ -36,7 +53,7 @@ Reply read_reply(Workload workload, std::string_view body);
 struct Client {
   std::uint32_t index = 0;
   std::int64_t issued = 0;
-  std::int64_t awaited = 0;  // the id of the open request; 0: none
+  std::int64_t awaited = 0;  // the msg_id of the open request; 0: none
   std::uint32_t node = 0;    // counted from the first correct one
   bool is_served = true;
   std::int64_t last_value = 0;

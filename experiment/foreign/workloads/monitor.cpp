@@ -35,9 +35,10 @@ struct Exchange {  // NOLINT(cppcoreguidelines-pro-type-member-init): references
   std::string_view body;
 
   bool reject(std::size_t index, std::string_view why) const {
-    violate(monitor, index,
-            fmt::format("the request {} to n{} got the reply {}: {}", body_of(monitor.workload, call.request),
-                        call.request.node, excerpt(body), why));
+    violate(
+        monitor, index,
+        fmt::format("c{}'s request {} to n{} got the reply {}: {}", call.client.value - monitor.nodes + 1,
+                    body_of(monitor.workload, monitor.numbering, call.request), call.request.node, excerpt(body), why));
     return false;
   }
 };
@@ -61,17 +62,41 @@ void note_update(WorkloadMonitor& monitor) {
   monitor.last_update = monitor.time;
   monitor.final_reads.clear();
   monitor.has_converged = false;
+  monitor.has_had_time = false;
+}
+
+std::string explain_final_read(const WorkloadMonitor& monitor, std::uint32_t node) {
+  constexpr std::size_t kShown = 10;
+  const auto read = monitor.final_reads.find(node);
+  if (read == monitor.final_reads.end()) return fmt::format("n{} answered no read after the last update", node);
+  if (is_of_counter(monitor))
+    return fmt::format("n{} reads {}; the acknowledged deltas add up to {}", node, read->second.front(),
+                       monitor.acknowledged_sum);
+  std::vector<std::int64_t> missing;
+  std::ranges::set_difference(monitor.elements, read->second, std::back_inserter(missing));
+  if (missing.empty()) return fmt::format("n{} reads all {} elements", node, monitor.elements.size());
+  return fmt::format("n{} lacks {} of {} elements: {}{}", node, missing.size(), monitor.elements.size(),
+                     fmt::join(std::span(missing).first(std::min(missing.size(), kShown)), ", "),
+                     missing.size() > kShown ? ", ..." : "");
+}
+
+bool is_complete_read(const WorkloadMonitor& monitor, const std::vector<std::int64_t>& values) {
+  return is_of_sets(monitor) ? values.size() == monitor.elements.size() : is_final_sum(monitor, values.front());
 }
 
 void note_read(WorkloadMonitor& monitor, const OpenRequest& call, const std::vector<std::int64_t>& values) {
-  if (call.request.is_final && call.invoked > monitor.last_update) monitor.final_reads[call.request.node] = values;
+  if (call.request.is_final && call.invoked > monitor.last_update) {
+    monitor.final_reads[call.request.node] = values;
+    if (monitor.has_had_time && !is_complete_read(monitor, values))
+      violate(monitor, property::kConvergence,
+              "after a recovery without faults or requests, " + explain_final_read(monitor, call.request.node));
+  }
   const auto& reads = monitor.final_reads;
   monitor.has_converged = false;
   if (reads.size() < monitor.nodes - monitor.first_node) return;
   const std::vector<std::int64_t>& first = reads.begin()->second;
   if (std::ranges::any_of(reads, [&](const auto& read) { return read.second != first; })) return;
-  monitor.has_converged =
-      is_of_sets(monitor) ? first.size() == monitor.elements.size() : is_final_sum(monitor, first.front());
+  monitor.has_converged = is_complete_read(monitor, first);
 }
 
 bool check_set_read(const Exchange& exchange) {
@@ -81,11 +106,12 @@ bool check_set_read(const Exchange& exchange) {
   // Go prints an empty slice as null, and Maelstrom's schemas accept that.
   const bool is_list =
       exchange.reply.result == "null" || for_each_element(exchange.reply.result, [&](std::string_view element) {
-        values.push_back(integer_of(element).value_or(0));
+        values.push_back(integer_of(element).value_or(-1));
         if (monitor.elements.contains(values.back())) return;
         const auto add = monitor.open.find(values.back());
         if (add == monitor.open.end() || add->second.request.function != Function::add) invented = element;
         monitor.elements.insert(values.back());
+        monitor.has_had_time = false;
       });
   if (!is_list) return exchange.reject(property::kWellFormed, "expected a list");
   if (!invented.empty())
@@ -123,8 +149,9 @@ bool check_success(const Exchange& exchange) {
   if (request.function == Function::echo)
     return string_of(result) == echo_text(request) || exchange.reject(property::kEcho, "the text differs");
   if (request.function == Function::generate) {
-    const auto [earlier, is_fresh] = monitor.ids.try_emplace(canonical(result), request.id);
-    return is_fresh || exchange.reject(property::kUniqueness, fmt::format("request {} got that id", earlier->second));
+    const auto [earlier, is_fresh] = monitor.ids.try_emplace(canonical(result), request.node);
+    return is_fresh ||
+           exchange.reject(property::kUniqueness, fmt::format("n{} has generated that id before", earlier->second));
   }
   if (is_of_sets(monitor)) return check_set_read(exchange);
   return !is_of_counter(monitor) || check_counter_read(exchange);
@@ -150,25 +177,11 @@ bool is_available(const WorkloadMonitor& monitor) {
   return monitor.available.size() == monitor.nodes - monitor.first_node;
 }
 
-std::string explain_final_read(const WorkloadMonitor& monitor, std::uint32_t node) {
-  constexpr std::size_t kShown = 10;
-  const auto read = monitor.final_reads.find(node);
-  if (read == monitor.final_reads.end()) return fmt::format("n{} answered no read after the last update", node);
-  if (is_of_counter(monitor))
-    return fmt::format("n{} reads {}; the acknowledged deltas add up to {}", node, read->second.front(),
-                       monitor.acknowledged_sum);
-  std::vector<std::int64_t> missing;
-  std::ranges::set_difference(monitor.elements, read->second, std::back_inserter(missing));
-  if (missing.empty()) return fmt::format("n{} reads all {} elements", node, monitor.elements.size());
-  return fmt::format("n{} lacks {} of {} elements: {}{}", node, missing.size(), monitor.elements.size(),
-                     fmt::join(std::span(missing).first(std::min(missing.size(), kShown)), ", "),
-                     missing.size() > kShown ? ", ..." : "");
-}
-
 }  // namespace
 
 WorkloadMonitor WorkloadMonitor::of(const Instance& instance) {
-  return {instance.workload, instance.first_correct, instance.roster.nodes, instance.settings.deterministic};
+  return {instance.workload, instance.first_correct, instance.roster.nodes, instance.settings.deterministic,
+          Numbering::of(instance)};
 }
 
 void WorkloadMonitor::observe(ProcessId who, const Output& output) {
@@ -200,8 +213,11 @@ void WorkloadMonitor::invoke(ProcessId client, const Request& request) {
 
 // A reply counts however late it is, so a timeout hides nothing.
 void WorkloadMonitor::complete(ProcessId client, const Reply& reply, std::string_view body) {
-  const auto found = open.find(reply.in_reply_to.value_or(0));
-  if (found == open.end() || found->second.client != client) return void(++stray_replies);
+  const auto found = open.find(numbering.id(client.value - nodes, reply.in_reply_to.value_or(0)));
+  if (found == open.end() || found->second.client != client) {
+    last_stray = excerpt(body);
+    return void(++stray_replies);
+  }
   ++time;
   const Exchange exchange{*this, found->second, reply, body};
   const Request& request = exchange.call.request;
@@ -221,6 +237,7 @@ void WorkloadMonitor::complete(ProcessId client, const Reply& reply, std::string
   }
   if (!is_answer) return;
   ++successes;
+  answered.insert(request.function);
   if (!error && request.function != Function::read) seen.insert(property::kProgress);
   if (!request.is_final) return;
   ++final_successes;
@@ -252,13 +269,25 @@ PropertySet WorkloadMonitor::unpromised() const {
   return others | PropertySet::of(property::kValidity) | PropertySet::of(property::kConvergence);
 }
 
+std::string_view WorkloadMonitor::unanswered_type() const {
+  std::vector functions{Function::read, Function::add};
+  if (workload == Workload::kLinKv) functions = {Function::read, Function::write, Function::cas};
+  if (workload == Workload::kEcho) functions = {Function::echo};
+  if (workload == Workload::kUniqueIds) functions = {Function::generate};
+  for (const Function function : functions)
+    if (!answered.contains(function)) return type_of(workload, function);
+  return {};
+}
+
 std::vector<std::string> WorkloadMonitor::explain(std::size_t index) const {
   if (!(violated | unfulfilled()).contains(index)) return {};
   if (index == property::kLinearizability) return explain_registers(registers);
-  if (kProperties[index].kind == PropertyKind::kAlways) return {reason};
+  if (violated.contains(index)) return {reason};
   std::vector<std::string> lines;
   if (index == property::kAvailability && !last_error.empty())
     lines.push_back("the last error: " + excerpt(last_error));
+  if (index == property::kAvailability && successes == 0 && stray_replies > 0)
+    lines.push_back("no request of its client has the in_reply_to of " + last_stray);
   if (workload == Workload::kLinKv) {
     lines.push_back(
         fmt::format("{} of the final requests succeeded, expected {}", final_successes, needed_final_successes(*this)));

@@ -63,19 +63,22 @@ struct WorkloadMonitor {
   std::uint32_t first_node = 0;
   std::uint32_t nodes = 0;
   bool is_deterministic = false;
+  Numbering numbering = {};
 
   PropertySet violated = {};
   PropertySet seen = {};
   std::string reason = {};  // of the first violation
   std::string last_error = {};
+  std::string last_stray = {};
   std::uint64_t time = 0;
   std::map<std::int64_t, OpenRequest> open = {};  // those without a reply, or with an indefinite error
   std::uint64_t successes = 0;
   std::uint64_t stray_replies = 0;
   std::uint64_t final_successes = 0;
   std::set<std::uint32_t> available = {};
+  std::set<Function> answered = {};
   std::map<std::string, std::string> claims = {};
-  std::map<std::string, std::int64_t> ids = {};  // with the request that got each
+  std::map<std::string, std::int64_t> ids = {};  // with the node that generated each
 
   std::set<std::int64_t> elements = {};  // acknowledged, or seen by a read
   std::int64_t acknowledged_sum = 0;
@@ -84,6 +87,7 @@ struct WorkloadMonitor {
   std::uint64_t last_update = 0;
   std::map<std::uint32_t, std::vector<std::int64_t>> final_reads = {};  // by node, since the last update; sorted
   bool has_converged = false;
+  bool has_had_time = false;  // since the last update, to converge: the next read must be complete
 
   std::map<std::int64_t, history::KvHistory> registers = {};
   std::set<std::int64_t> unchecked_keys = {};
@@ -100,6 +104,9 @@ struct WorkloadMonitor {
   void invoke(ProcessId client, const Request& request);
   void complete(ProcessId client, const Reply& reply, std::string_view body);
   void check_registers();
+
+  // The type of a request that has never got a result; empty if all have.
+  std::string_view unanswered_type() const;
 
   // Why a property is broken or unfulfilled, in lines for people.
   std::vector<std::string> explain(std::size_t index) const;

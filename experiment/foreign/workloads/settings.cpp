@@ -17,6 +17,7 @@ constexpr std::array<std::string_view, 7> kWorkloads{"echo",      "unique-ids", 
                                                      "g-counter", "pn-counter", "lin-kv"};
 constexpr std::array<std::string_view, 3> kRefusedWorkloads{"kafka", "txn-list-append", "txn-rw-register"};
 constexpr std::array<std::string_view, 7> kTopologies{"grid", "line", "total", "tree", "tree2", "tree3", "tree4"};
+constexpr std::array<std::string_view, 3> kLatencyDists{"constant", "uniform", "exponential"};
 constexpr std::array<std::string_view, 9> kFaults{"delay", "reorder", "loss",  "duplicate", "partition",
                                                   "pause", "kill",    "twins", "mutate"};
 
@@ -51,12 +52,15 @@ std::optional<ConfigProblem> check_settings(const Settings& settings, std::uint3
     if (auto problem = check_name("nemesis", fault, kFaults)) return problem;
   for (const auto& problem :
        {check_name("workload", settings.workload, kWorkloads), check_name("topology", settings.topology, kTopologies),
-        check_range("n", nodes, 1, 100), check_range("concurrency", settings.concurrency, 1, 1000),
-        check_range("latency", settings.latency, 0, 60'000), check_range("rate", settings.rate, 0.01, 1e6),
-        check_range("time_limit", settings.time_limit, 0.01, 86'400),
+        check_name("latency_dist", settings.latency_dist, kLatencyDists),
+        check_range("availability", settings.availability, 0, 1), check_range("n", nodes, 1, 100),
+        check_range("concurrency", settings.concurrency, 1, 1000), check_range("latency", settings.latency, 0, 60'000),
+        check_range("rate", settings.rate, 0.01, 1e6), check_range("time_limit", settings.time_limit, 0.01, 86'400),
         check_range("nemesis_interval", settings.nemesis_interval, 0.001, 86'400),
         check_range("recovery_time", settings.recovery_time, 0.1, 86'400)})
     if (problem) return problem;
+  if (settings.deterministic && settings.availability > 0)
+    return ConfigProblem{"availability", "applies only in real time, but the program uses the deterministic extension"};
   if (instance_of(settings, nodes).first_correct < nodes) return std::nullopt;
   return ConfigProblem{"n", "expected at least 2 nodes, because twins and mutate make n0 Byzantine"};
 }

@@ -24,6 +24,10 @@ struct Settings {
   double nemesis_interval = 1;
   double recovery_time = 1;
   bool deterministic = false;
+  std::string latency_dist = "uniform";
+  double availability = 0;  // the least share of requests that must succeed
+  // Each client counts its msg_ids from 1, and values begin at 0, as in Maelstrom. Earlier traces have it off.
+  bool ids_per_client = false;
 };
 
 // Names the setting that is wrong, or "n".

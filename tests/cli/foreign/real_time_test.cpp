@@ -24,7 +24,7 @@ echo '{"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}'
 
 TEST_F(RealTime, CorrectNodesPassEveryWorkload) {
   for (const char* workload : {"echo", "unique-ids", "broadcast", "g-set", "g-counter", "pn-counter", "lin-kv"}) {
-    expect(test(patched(kNode), workload, "--nemesis partition,loss,duplicate,pause"), 0);
+    expect(test(patched(kNode), workload, "--nemesis partition,loss,duplicate,pause --recovery-time 3"), 0);
     EXPECT_GT(metric("successes"), 0) << workload;
     EXPECT_GT(metric("faults"), 0) << workload;
   }
@@ -39,6 +39,8 @@ TEST_F(RealTime, EachWorkloadFindsABrokenNode) {
        "availability"},
       {"unique-ids", "[me, generated]", R"({"a": generated, "b": 0} if me == "n0" else {"b": 0.0, "a": generated})",
        "uniqueness"},
+      {"unique-ids", "[me, generated]", R"([me, body["msg_id"]])", "uniqueness"},
+      {"broadcast", "else values", "else [value for value in values if value]", "convergence"},
       {"broadcast", "for peer in peers", "for peer in []", "convergence"},
       {"g-set", "else values", "else values + [-1]", "validity"},
       {"g-set", "))})\n        reply(message)", "))})\n        reply(message, type='error', code=11)", "validity"},
@@ -52,8 +54,36 @@ TEST_F(RealTime, EachWorkloadFindsABrokenNode) {
   }
 }
 
+TEST_F(RealTime, ReplicasMustConvergeWithoutBeingRead) {
+  expect(test(patched(kNode, R"(kind == "tick")", R"(kind == "read")"), "g-set",
+              "--reruns 0 --recovery-time 0.6 --budget 20"),
+         1, "after a recovery without faults or requests");
+}
+
+TEST_F(RealTime, ARequestTypeThatNeverSucceedsIsNotPassed) {
+  expect(test(patched(kNode, R"("write", "cas"))", R"("write"))"), "lin-kv", "--recovery-time 2 --concurrency 100"), 3,
+         "no cas succeeded");
+}
+
+TEST_F(RealTime, MaelstromsCommandLinesAreAccepted) {
+  const std::string options = "-w broadcast --arg broadcast --nodes n1,n2 --time-limit 0.3 --recovery-time 3 ";
+  // Answers init twice.
+  const std::string node = patched(kNode, "flush=True)\n        reply(", "flush=True)\n        reply(message), reply(");
+  expect(attack(node, options + "--availability total --log-stderr --latency 3 --latency-dist exponential"), 0,
+         "n1: n1 is ready");
+}
+
+TEST_F(RealTime, TheDemandedAvailabilityIsChecked) {
+  const std::string node = patched(kNode, "id=[me, generated]",
+                                   R"(id=[me, generated], **({} if generated > 1 else dict(type="error", code=11)))");
+  expect(test(node, "unique-ids", "--availability 0.2 --test-count 2"), 0);
+  EXPECT_EQ(metric("runs"), 2);
+  expect(test(node, "unique-ids", "--availability total --reruns 0"), 1, "requests succeeded within 5 s");
+  EXPECT_EQ(verdict("availability"), "violated");
+}
+
 TEST_F(RealTime, KillKeepsOnlyTheDataFolder) {
-  expect(test(patched(kNode), "g-set", "--nemesis kill"), 0);
+  expect(test(patched(kNode), "g-set", "--nemesis kill --recovery-time 4.5"), 0);
   EXPECT_GT(metric("faults"), 0);
   expect(
       attack(
@@ -107,7 +137,8 @@ TEST_F(RealTime, ANodeThatMisbehavesIsNamedWithItsLastWords) {
 
 TEST_F(RealTime, NoProcessOutlivesAKilledParley) {
   const std::string file = path("pid");
-  const std::string bin = shell_node("sleep 100 & echo $! >" + file + ".new; mv " + file + ".new " + file + "; wait");
+  const std::string bin = shell_node("setsid -f sh -c 'echo $$ >" + file + ".new; mv " + file + ".new " + file +
+                                     "; exec sleep 100'; sleep 100");
   Program parley(folder_.path(), command({"attack", "--bin", bin}, "-w echo --node-count 1 --time-limit 100"));
   ASSERT_TRUE(parley.wait_for_file(file));
   pollfd grandchild{static_cast<int>(syscall(SYS_pidfd_open, std::stoi(read_text(file)), 0)), POLLIN, 0};
@@ -125,6 +156,9 @@ TEST_F(RealTime, WrongOptionsAreRefusedByName) {
       {"", "--workload"},
       {"-w echo --nemesis partition,flood", "found \"flood\""},
       {"-w echo --concurrency 2x", "--concurrency"},
+      {"-w echo --availability most", "--availability"},
+      {"-w echo --availability 2", "--availability"},
+      {"-w echo --latency-dist normal", "--latency-dist"},
       {"-w echo --rate nan", "--rate"},
       {"-w echo --time-limit 0", "--time-limit"},
       {"-w echo --node-count 1 --nemesis twins", "--node-count"},

@@ -41,6 +41,14 @@ TEST_F(VirtualTime, ARaftBugIsShrunkAndReplayed) {
   expect(replay(patched(kRaft)), 1, "diverges");
 }
 
+TEST_F(VirtualTime, ATraceWithRunWideMessageIdsStillReplays) {
+  const std::string file = source_dir() + "/tests/cli/foreign/data/run_wide_ids.trace.jsonl";
+  const std::string bin = patched(kGossip, "self.messages.update(messages)",
+                                  "assert len(self.messages) < 1; self.messages.update(messages)");
+  expect(run(command({"replay", file, "--bin", bin}, "")), 1, "AssertionError");
+  EXPECT_EQ(verdict("replay"), "absent");
+}
+
 TEST_F(VirtualTime, AnExceptionIsAFinding) {
   const std::string bin = patched(kGossip, "self.messages.update(messages)",
                                   "assert len(self.messages) < 1; self.messages.update(messages)");
