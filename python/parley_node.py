@@ -26,7 +26,8 @@ _encoder = json.JSONEncoder(separators=(",", ":"), check_circular=False, allow_n
 _chunks: Any = _encoder.iterencode
 # JSONEncoder builds this object for every value, which takes longer than encoding a message.
 if _make := getattr(json.encoder, "c_make_encoder", None):
-    _chunks = _make(None, _encoder.default, json.encoder.encode_basestring_ascii, None, ":", ",", False, False, False)
+    _quote = vars(json.encoder)["encode_basestring_ascii"]
+    _chunks = _make(None, _encoder.default, _quote, None, ":", ",", False, False, False)
 
 
 def _encode(value: Any) -> str:

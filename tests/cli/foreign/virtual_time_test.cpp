@@ -71,6 +71,16 @@ TEST_F(VirtualTime, LibraftServesRequests) {
   EXPECT_EQ(verdict("agreement"), "holds");
 }
 
+TEST_F(VirtualTime, LibraftAcknowledgesAnEntryThatItLacks) {
+  const std::filesystem::path bin = std::filesystem::path(PARLEY_PROGRAM).replace_filename("libraft_node");
+  if (!exists(bin)) GTEST_SKIP() << "needs libraft 0.15.0";
+  expect(attack(bin, "--arg acks -w lin-kv --nemesis partition,duplicate,kill --budget 1000"), 1, " in term ");
+  EXPECT_LT(metric("shrunk_events"), metric("recorded_events"));
+  expect(replay(bin, "--arg acks"), 1);
+  EXPECT_EQ(verdict("agreement"), "violated");
+  EXPECT_EQ(verdict("replay"), "absent");
+}
+
 TEST_F(VirtualTime, NondeterminismIsReported) {
   for (const char* source : {"__import__('time').time_ns()", "__import__('os').getpid()"})
     expect(attack(patched(kGossip, R"("type": "gossip",)", std::string(R"("type": "gossip", "at": )") + source + ","),
