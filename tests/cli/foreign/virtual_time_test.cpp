@@ -41,6 +41,14 @@ TEST_F(VirtualTime, ARaftBugIsShrunkAndReplayed) {
   expect(replay(patched(kRaft)), 1, "diverges");
 }
 
+TEST_F(VirtualTime, ATraceWithRunWideMessageIdsStillReplays) {
+  const std::string file = source_dir() + "/tests/cli/foreign/data/run_wide_ids.trace.jsonl";
+  const std::string bin = patched(kGossip, "self.messages.update(messages)",
+                                  "assert len(self.messages) < 1; self.messages.update(messages)");
+  expect(run(command({"replay", file, "--bin", bin}, "")), 1, "AssertionError");
+  EXPECT_EQ(verdict("replay"), "absent");
+}
+
 TEST_F(VirtualTime, AnExceptionIsAFinding) {
   const std::string bin = patched(kGossip, "self.messages.update(messages)",
                                   "assert len(self.messages) < 1; self.messages.update(messages)");
@@ -61,6 +69,16 @@ TEST_F(VirtualTime, LibraftServesRequests) {
   const Finished finished = attack(bin, "-w lin-kv --nemesis partition,kill --budget 1");
   expect(finished, 0);
   EXPECT_EQ(verdict("agreement"), "holds");
+}
+
+TEST_F(VirtualTime, LibraftAcknowledgesAnEntryThatItLacks) {
+  const std::filesystem::path bin = std::filesystem::path(PARLEY_PROGRAM).replace_filename("libraft_node");
+  if (!exists(bin)) GTEST_SKIP() << "needs libraft 0.15.0";
+  expect(attack(bin, "--arg acks -w lin-kv --nemesis partition,duplicate,kill --budget 1000"), 1, " in term ");
+  EXPECT_LT(metric("shrunk_events"), metric("recorded_events"));
+  expect(replay(bin, "--arg acks"), 1);
+  EXPECT_EQ(verdict("agreement"), "violated");
+  EXPECT_EQ(verdict("replay"), "absent");
 }
 
 TEST_F(VirtualTime, NondeterminismIsReported) {
