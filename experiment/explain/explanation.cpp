@@ -120,7 +120,8 @@ Explanation explain_trace(const world::Trace& trace, const std::string& property
   try {
     explainer.use_protocol();
   } catch (const InputError&) {
-    explainer.note_recorded_only("its experiment cannot be run here; a protocol of your own needs --source");
+    explainer.note_recorded_only(
+        "its experiment cannot be run here; a protocol of your own needs --source, and a node --bin");
   } catch (const EnvironmentError& error) {
     explainer.note_recorded_only(error.what());
   }
