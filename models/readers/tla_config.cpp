@@ -68,11 +68,22 @@ class ConfigParser {
 
   void read_constant() {
     const auto name = std::ranges::find(module_.constants, cursor_.peek().text, &Token::text);
-    if (name == module_.constants.end()) cursor_.fail_expected("a constant of the module");
+    if (name == module_.constants.end()) return skip_model_value();
     cursor_.take();
+    if (cursor_.at("<")) cursor_.fail(cursor_.peek(), "expected '=' and a value, found the substitution '<-'");
     cursor_.expect("=");
     if (name->text == kTlaProcesses) return config_.constants.push_back({kTlaProcessCount, set_size()});
     config_.constants.push_back({name->text, number()});
+  }
+
+  // "p1 = p1" only introduces a name, for use in the set of processes.
+  void skip_model_value() {
+    const std::string_view name = cursor_.peek().text;
+    const auto has_name = [&](const TlaDefinition& other) { return other.name.text == name; };
+    if (cursor_.peek(1).text != "=" || cursor_.peek(2).text != name ||
+        std::ranges::any_of(module_.definitions, has_name))
+      cursor_.fail_expected("a constant of the module");
+    for (int i = 0; i < 3; ++i) cursor_.take();
   }
 
   std::int64_t number() {

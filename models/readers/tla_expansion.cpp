@@ -13,6 +13,16 @@ TlaNode without_children(const TlaNode& node) {
   return {.kind = node.kind, .token = node.token, .children = {}, .expanded = true};
 }
 
+// The union of two enumerated sets is one, and so may declare locations or bound a quantifier.
+TlaNode with_union_enumerated(TlaNode node) {
+  if (!is_operator(node, "\\cup") || node.children[0].kind != TlaKind::kSet || node.children[1].kind != TlaKind::kSet)
+    return node;
+  TlaNode all = std::move(node.children[0]);
+  all.definition = nullptr;
+  for (TlaNode& member : node.children[1].children) all.children.push_back(std::move(member));
+  return all;
+}
+
 }  // namespace
 
 TlaExpander::TlaExpander(const TlaModule& module, std::string_view file_name)
@@ -61,7 +71,7 @@ TlaNode TlaExpander::expand(const TlaNode& node, Scope scope) {
       return expand(node.children[1], {&binding, scope.visible, scope.depth});
     }
     default:
-      return expand_children(node, scope);
+      return with_union_enumerated(expand_children(node, scope));
   }
 }
 

@@ -23,6 +23,10 @@ std::optional<Relation> relation_of(std::string_view text) {
   return std::nullopt;
 }
 
+bool combines_sets(const TlaNode& node) {
+  return is_operator(node, "\\cup") || is_operator(node, "\\cap") || is_operator(node, "\\");
+}
+
 }  // namespace
 
 TlaMeaning::TlaMeaning(const TlaModule& module, const ThresholdAutomaton& automaton, std::string_view file_name)
@@ -176,7 +180,7 @@ TlaNumber TlaMeaning::as_number(const TlaNode& node) {
     if (!scope_.shared && find_shared(node)) fail_expected(node, "no shared variable in " + std::string(scope_.where));
     return {symbol(node.token.text)};
   }
-  if ((node.kind != TlaKind::kPrefix && node.kind != TlaKind::kInfix) || node.token.text == "..")
+  if ((node.kind != TlaKind::kPrefix && node.kind != TlaKind::kInfix) || node.token.text == ".." || combines_sets(node))
     fail_expected(node, "a linear expression");
   const TlaNumber left = node.kind == TlaKind::kPrefix ? TlaNumber{} : as_number(node.children.front());
   const TlaNumber right = as_number(node.children.back());
@@ -249,6 +253,12 @@ Formula TlaMeaning::relate(const TlaNode& left, Relation relation, const TlaNode
 }
 
 Formula TlaMeaning::membership(const TlaNode& element, const TlaNode& set) {
+  if (combines_sets(set)) {
+    std::vector<Formula> sides;
+    for (const TlaNode& side : set.children) sides.push_back(membership(element, side));
+    if (set.token.text == "\\") sides.back() = fold_not(std::move(sides.back()));
+    return set.token.text == "\\cup" ? fold_or(std::move(sides)) : fold_and(std::move(sides));
+  }
   if (set.kind == TlaKind::kSet) {
     std::vector<Formula> equations;
     for (const TlaNode& member : set.children) equations.push_back(relate(element, Relation::kEqual, member));

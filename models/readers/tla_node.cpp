@@ -24,14 +24,15 @@ bool is_action(const TlaNode& node) {
 }
 
 bool is_boolean(const TlaNode& node) {
-  constexpr auto kNumeric = std::to_array<std::string_view>({"+", "-", "*", "/", "%", "\\div", "..", "Cardinality"});
+  constexpr auto kNumbersAndSets =
+      std::to_array<std::string_view>({"+", "-", "*", "/", "%", "\\div", "Cardinality", "..", "\\cup", "\\cap", "\\"});
   switch (node.kind) {
     case TlaKind::kName:
       return node.token.text == "TRUE" || node.token.text == "FALSE";
     case TlaKind::kApply:
     case TlaKind::kPrefix:
     case TlaKind::kInfix:
-      return std::ranges::count(kNumeric, node.token.text) == 0;
+      return std::ranges::count(kNumbersAndSets, node.token.text) == 0;
     case TlaKind::kIf:
       return is_boolean(node.children[1]);
     case TlaKind::kForAll:

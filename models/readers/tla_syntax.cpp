@@ -13,18 +13,29 @@ namespace {
 
 constexpr int kMaxDepth = 200;  // each level is six calls deep
 
-enum Precedence : int { kImplication = 1, kEquivalence, kJunction, kRelation, kRange, kSum, kProduct, kTightest };
+enum Precedence : int {
+  kImplication = 1,
+  kEquivalence,
+  kJunction,
+  kRelation,
+  kSetOperator,
+  kRange,
+  kSum,
+  kProduct,
+  kTightest
+};
 
 struct OperatorClass {
   int precedence;
   std::array<std::string_view, 12> texts;
 };
 
-constexpr std::array<OperatorClass, 7> kOperators = {{
+constexpr std::array<OperatorClass, 8> kOperators = {{
     {kImplication, {"=>"}},
     {kEquivalence, {"<=>", "~>", "\\equiv"}},
     {kJunction, {"/\\", "\\/", "\\land", "\\lor"}},
     {kRelation, {"=", "/=", "#", "<", "<=", "=<", "\\leq", ">", ">=", "\\geq", "\\in", "\\notin"}},
+    {kSetOperator, {"\\cup", "\\union", "\\cap", "\\intersect", "\\"}},
     {kRange, {".."}},
     {kSum, {"+", "-", "%"}},
     {kProduct, {"*", "/", "\\div"}},
@@ -80,7 +91,8 @@ class TlaParser {
       keyword.text = "THEOREM";
       module_.theorem_names.push_back(cursor_.peek(1).text == "==" ? cursor_.peek() : keyword);
       module_.theorems.push_back(named_expression());
-    } else if (cursor_.peek().kind == TokenKind::kIdentifier && !is_keyword(cursor_.peek())) {
+    } else if (cursor_.accept("LOCAL") ||
+               (cursor_.peek().kind == TokenKind::kIdentifier && !is_keyword(cursor_.peek()))) {
       module_.definitions.push_back(definition());
     } else {
       cursor_.fail_expected("a definition, CONSTANTS, VARIABLES, ASSUME or the row of '=' that ends the module");
@@ -157,6 +169,8 @@ class TlaParser {
     if (op == "=<" || op == "\\leq") return "<=";
     if (op == "\\geq") return ">=";
     if (op == "#") return "/=";
+    if (op == "\\union") return "\\cup";
+    if (op == "\\intersect") return "\\cap";
     if (op == "\\equiv") return "<=>";
     if (op == "\\lnot" || op == "\\neg") return "~";
     if (op == "\\forall") return "\\A";
@@ -326,7 +340,7 @@ class TlaParser {
     do {
       const std::vector<Token> variables = names();
       cursor_.expect("\\in");
-      const TlaNode domain = binary(kRange);
+      const TlaNode domain = binary(kSetOperator);
       if (variables.size() > 1 && (domain.height > 2 || variables.size() * domain.children.size() > kMaxTlaHeight))
         cursor_.fail(domain.token, "expected a name or a small set as the domain of several variables");
       for (const Token& variable : variables) bound.emplace_back(variable, domain);
