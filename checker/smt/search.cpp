@@ -31,6 +31,24 @@ std::vector<SegmentKind> proof_kinds(std::size_t prefix, std::size_t cuts) {
   return kinds;
 }
 
+// The most locations on a path; one that enters a cycle counts all locations of its component.
+std::size_t longest_path(const System& system) {
+  const std::vector<std::uint32_t> component = components(system);
+  std::vector<std::vector<std::uint32_t>> sources(component.size());
+  for (const GuardedRule& rule : system.rules) sources[component[rule.to]].push_back(component[rule.from]);
+  std::vector<std::size_t> length(component.size(), 0);
+  for (const std::uint32_t number : component) ++length[number];
+  std::size_t longest = 0;
+  for (std::size_t number = 0; number < length.size(); ++number) {
+    std::size_t before = 0;
+    for (const std::uint32_t source : sources[number])
+      if (source != number) before = std::max(before, length[source]);
+    length[number] += before;
+    longest = std::max(longest, length[number]);
+  }
+  return longest;
+}
+
 enum class Answer { kNone, kFound, kLater, kStop };
 
 // Z3 counts its own steps ("rlimit"), so that what is tried does not depend on the load of the machine. A million takes
@@ -41,6 +59,7 @@ constexpr unsigned kBudgetGrowth = 4;
 constexpr double kSecondsPerUnit = 400e-9;
 constexpr std::size_t kRandomSteps = 10'000;  // per instance, once a query has proved hard
 constexpr std::size_t kTriesARound = 3;       // queries that may run out of their budget before a round ends
+constexpr std::size_t kLongPath = 128;        // locations
 
 class Search {
  public:
@@ -62,6 +81,7 @@ class Search {
     gap_ = proof_gap(system_, raw_, target_);
     stays_ = binds_the_tail(target_) && comes_to_stay(system_, loop_atoms_);
     exact_ = !binds_the_tail(target_) || stays_;
+    has_long_path_ = longest_path(system_) >= kLongPath;
     plan();
     for (budget_ = kFirstBudget; !tasks_.empty();
          budget_ = std::min(budget_, kLargestBudget / kBudgetGrowth) * kBudgetGrowth)
@@ -137,8 +157,9 @@ class Search {
   }
 
   Answer try_instances(std::size_t random_steps) {
+    const std::size_t states = 400 + (has_long_path_ ? 2 * whole_.alive.size() : 0);  // enough to walk the path
     const Effort glance{
-        .instances = 8, .starts = 16, .first_states = 400, .most_states = 400, .random_steps = random_steps};
+        .instances = 8, .starts = 16, .first_states = states, .most_states = states, .random_steps = random_steps};
     std::optional<Counterexample> run;
     try {
       System separate = whole_;
@@ -186,9 +207,11 @@ class Search {
     return accept(encoding.run_of(reply.solver.get_model()));
   }
 
-  // First without preprocessing, which pays on most queries and on all small ones; then with it.
+  // First without preprocessing, which pays on most queries and on all small ones; then with it. Along a long path
+  // the simplex tableau fills in, unless preprocessing has eliminated the flow equations.
   Reply ask(SegmentEncoding& encoding, bool must_stay) {
     if (must_stay) encoding.demand_stay(loop_atoms_);
+    if (has_long_path_) return ask(encoding, z3::solver(context_, "QF_LIA"), budget_);
     Reply reply = ask(encoding, z3::solver(context_, z3::solver::simple()), budget_ / 4);
     if (reply.answer == z3::unknown && !limits_.reached())
       reply = ask(encoding, z3::solver(context_, "QF_LIA"), budget_);
@@ -271,6 +294,7 @@ class Search {
   unsigned budget_ = kFirstBudget;
   bool stays_ = false;  // every violating run comes to where it can stay
   bool exact_ = true;   // only runs that stay legitimately are asked for
+  bool has_long_path_ = false;
   z3::context context_;
   Watch watch_{context_, limits_};
   SpecResult result_;

@@ -35,6 +35,11 @@ TEST(LargeModels, AnExponentialGuardIsUnknown) {
   EXPECT_EQ(verify(chain(1, guard, "[](end == 0)"), {}).at(0).reason, "a guard has too many alternatives");
 }
 
+TEST(LargeModels, ALongPathIsDecided) {
+  EXPECT_EQ(verify(chain(600, "x >= n", "[](end == 0)"), {}).at(0).verdict, Verdict::kViolated);
+  EXPECT_EQ(verify(chain(600, "x >= n", "[](end == 0 || x > t)"), {}).at(0).verdict, Verdict::kHolds);
+}
+
 TEST(LargeModels, AStopRequestEndsPreprocessing) {
   const std::stop_source stop;
   stop.request_stop();
