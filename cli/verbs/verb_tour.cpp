@@ -9,6 +9,7 @@
 
 #include "cli/command.hpp"
 #include "cli/output.hpp"
+#include "cli/overrun_guard.hpp"
 #include "cli/report/page.hpp"
 #include "cli/report/trace/explained.hpp"
 #include "cli/verbs/conform_trace.hpp"
@@ -142,8 +143,16 @@ class Tour {
     const StopRelay relay(*options_.stop);
     options.stop = relay.token();
     const auto begin = std::chrono::steady_clock::now();
+    std::error_code absent;
+    std::filesystem::remove(command_.out / "index.html", absent);  // a forced stop must not leave an earlier page
+    OverrunGuard guard(command_, "tour", "all", relay.token());
     std::vector<ModelResult> models = read_verified_models(options);
-    verify_models(models, options);
+    verify_models(models, options, [&](const ModelResult& model, const SpecResult& spec) {
+      const std::string name = "verify." + (models.size() > 1 ? model.name + "." : "") + spec.spec;
+      guard.update([&](VerbResult& partial) {
+        partial.verdicts.push_back({name, spec.verdict, spec.seconds, spec.reason, spec.engine});
+      });
+    });
     for (ModelResult& model : models)
       for (const SpecResult& spec : model.specs) store_counterexample(model, spec, command_.out);
     store_schedules(models, command_.out, options);
