@@ -90,6 +90,8 @@ class EdgeListReader {
       width_ = std::max(width_, row.fields.size());
     }
     if (header_.empty() && width_ > 3) refuse_adjacency_lists();
+    if (header_.empty() && width_ == 3) check_third_column();
+    if (header_.empty() && !has_header) warn_of_counts();
     graph_.nodes = static_cast<std::uint32_t>(ids_.size());
     if (!renumber_numeric_ids()) {
       warn_of_similar_names();
@@ -194,6 +196,41 @@ class EdgeListReader {
       fail(line, "expected two nodes and at most a weight; if the rest are attributes, add a header source,target,...");
   }
 
+  // In "e 1 2", "0 -> 1" and "a pp b", one column is the same word throughout, and the third holds the other end.
+  void check_third_column() {
+    std::size_t line = 0;  // of the first row whose third field is a node
+    bool has_one_width = true;
+    bool has_attribute = false;
+    support::TableReader rows = rows_;
+    for (TableRow row; next_edge(rows, row);) {
+      has_one_width = has_one_width && row.fields.size() == 3;
+      if (row.fields.size() < 3 || row.fields[2].empty()) continue;
+      const bool is_node = indices_.contains(row.fields[2]);
+      has_attribute = has_attribute || !is_node;
+      if (is_node && line == 0) line = row.line;
+    }
+    if (line == 0) return;
+    const std::vector<Edge>& edges = graph_.edges;
+    for (const auto end : {&Edge::first, &Edge::second}) {
+      const std::uint32_t word = edges.front().*end;
+      if (!numeric_id(ids_[word]) && std::ranges::all_of(edges, [&](const Edge& edge) { return edge.*end == word; }))
+        fail(line, "expected two nodes first, found " + std::string(ids_[word]) +
+                       " in every row; add a header that names the columns source and target");
+    }
+    if (!has_one_width && !has_attribute) warn(line, "the third field is read as a weight, not as a second neighbour");
+  }
+
+  // Some files begin with their numbers of nodes and edges, which look like an edge.
+  void warn_of_counts() {
+    const std::vector<Edge>& edges = graph_.edges;
+    if (edges.size() < 3 || edges[0].first == edges[0].second) return;  // a loop is not used anyway
+    if (numeric_id(ids_[edges[0].second]) != static_cast<std::int64_t>(edges.size() - 1)) return;
+    std::vector<bool> below(ids_.size());
+    for (std::size_t at = 1; at < edges.size(); ++at) below[edges[at].first] = below[edges[at].second] = true;
+    if (numeric_id(ids_[edges[0].first]) == std::count(below.begin(), below.end(), true))
+      warn(first_lines_[0], "read as an edge; if it counts the nodes and edges, set \"header\": true");
+  }
+
   // False if the ids are names.
   bool renumber_numeric_ids() {
     std::vector<std::int64_t> numbers;
@@ -208,6 +245,7 @@ class EdgeListReader {
     std::vector<std::int64_t> sorted = numbers;
     std::sort(sorted.begin(), sorted.end());
     sorted.erase(std::unique(sorted.begin(), sorted.end()), sorted.end());
+    if (sorted.size() < numbers.size()) warn_of_equal_numbers(numbers);
     const std::int64_t base = sorted.back() < n_ ? 0 : 1;
     const bool fits = sorted.front() >= base && sorted.back() < n_ + base;
     for (std::int64_t& number : numbers)
@@ -216,6 +254,16 @@ class EdgeListReader {
       edge = {static_cast<std::uint32_t>(numbers[edge.first]), static_cast<std::uint32_t>(numbers[edge.second])};
     graph_.nodes = static_cast<std::uint32_t>(*std::max_element(numbers.begin(), numbers.end()) + 1);
     return true;
+  }
+
+  // 7 and 7.0 are surely one node, but 7 and 007 may be two codes.
+  void warn_of_equal_numbers(const std::vector<std::int64_t>& numbers) {
+    std::unordered_map<std::int64_t, std::string_view> seen;
+    for (std::size_t at = 0; at < ids_.size(); ++at) {
+      if (ids_[at].find_first_not_of("0123456789") != std::string_view::npos) continue;
+      if (const auto [first, is_new] = seen.emplace(numbers[at], ids_[at]); !is_new)
+        return warn(first_lines_[at], std::string(ids_[at]) + " and " + std::string(first->second) + " are one node");
+    }
   }
 
   void warn_of_similar_names() {

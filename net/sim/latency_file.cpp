@@ -85,6 +85,16 @@ class LatencyReader {
     return is_label_cell(top[0]) || has_diagonal || (top.size() > 2 && counts_up(rows_[0], 1));
   }
 
+  // pandas and R number the rows of a table whose columns have names.
+  bool has_row_numbers() const {
+    const double base = cell_number(rows_[0].fields[0]) == 0 ? 0 : 1;
+    for (std::size_t at = 0; at < rows_.size(); ++at)
+      if (rows_[at].fields.size() != rows_.size() + 1 ||
+          cell_number(rows_[at].fields[0]) != base + static_cast<double>(at))
+        return false;
+    return true;
+  }
+
   void take_header() {
     std::size_t count = 0;  // of the header and the titles above it
     for (std::size_t at = 0; at + 1 < rows_.size() && at <= kMaxTitleRows; ++at) {
@@ -103,7 +113,11 @@ class LatencyReader {
         fail(header_, "expected a matrix with one column per region, found a list of pairs");
     rows_.erase(rows_.begin(), rows_.begin() + static_cast<std::ptrdiff_t>(count));
     if (count > 1) result_.warnings.push_back("the rows above line " + std::to_string(header_.line) + " are ignored");
-    if (first_column_ == 1 && header_.fields.size() == rows_.size() + 1) header_.fields.erase(header_.fields.begin());
+    const bool has_index = first_column_ == 0 && has_row_numbers();
+    if (has_index)
+      for (support::TableRow& row : rows_) row.fields.erase(row.fields.begin());
+    if ((first_column_ == 1 || has_index) && header_.fields.size() == rows_.size() + 1)
+      header_.fields.erase(header_.fields.begin());
     if (header_.fields.size() != rows_.size())
       fail(header_, "expected one column for each of the " + std::to_string(rows_.size()) + " rows below");
   }

@@ -39,8 +39,25 @@ TEST(PublishedGraphs, DoubtfulRowsAreReported) {
   EXPECT_EQ(parse_edge_list(text, "g", 0, false).nodes, 5U);
   EXPECT_EQ(parse_edge_list(text, "g", 3).edges, kPathOfThree);
   EXPECT_EQ(parse_edge_list("0 1\n1 2x", "g", 0).warnings.size(), 1U);
+  EXPECT_EQ(parse_edge_list("7 1\n1 007", "g", 0).warnings.size(), 1U);
   EXPECT_EQ(parse_edge_list("a b\nb A", "g", 0).warnings.size(), 1U);
   EXPECT_THROW(parse_edge_list("0 1 1 0\n1 0 0 1\n1 0 0 1\n0 1 1 0", "g", 0), InputError) << "an adjacency matrix";
+}
+
+TEST(PublishedGraphs, AThirdColumnOfNodesIsNotLost) {
+  for (const char* text : {"e 1 2\ne 2 3", "0 -> 1\n1 -> 2", "a\tpp\tb\nb\tpp\tc"})
+    EXPECT_THROW(parse_edge_list(text, "g", 0), InputError) << text;
+  EXPECT_EQ(parse_edge_list("source kind target\na pp b\nb pp c", "g", 0).edges, kPathOfThree);
+  EXPECT_EQ(parse_edge_list("0 1\n1 2 3\n2 3", "g", 0).warnings.size(), 1U);
+  for (const char* star : {"0 1 1\n0 2 1", "hub a 1\nhub b 2"})
+    EXPECT_TRUE(parse_edge_list(star, "g", 0).warnings.empty()) << star;
+}
+
+TEST(PublishedGraphs, ALineOfCountsIsReported) {
+  const char* text = "3 2\n1 2\n2 3";
+  EXPECT_EQ(parse_edge_list(text, "g", 0).warnings.size(), 1U);
+  EXPECT_EQ(parse_edge_list(text, "g", 0, true).edges, kPathOfThree);
+  EXPECT_TRUE(parse_edge_list(text, "g", 0, false).warnings.empty());
 }
 
 TEST(PublishedGraphs, GraphmlWithPrefixesPortsGroupsAndMixedEdges) {
@@ -82,6 +99,10 @@ TEST(PublishedLatencies, FormsOfOneMatrix) {
                            "Ping times\nfrom/to,A,B\na,,80.5 ms\nb,79ms,-", "\tb\ta\na\t80.5\t0\nb\t0\t79",
                            ",0,1\n0,0,80.5\n1,79,0", "0,1\n0,80.5\n79,0", "\"a\" \"b\"\n\"a\" 0 80.5\n\"b\" 79 0"})
     EXPECT_EQ(parse_latency_matrix(text, "m").latency, expected) << text;
+  for (const char* text : {",a,b\n0,0,80.5\n1,79,0", "\"\",a,b\n\"1\",0,80.5\n\"2\",79,0", "a b\n1 0 80.5\n2 79 0"}) {
+    EXPECT_EQ(parse_latency_matrix(text, "m").latency, expected) << text;
+    EXPECT_EQ(parse_latency_matrix(text, "m").regions, (std::vector<std::string>{"a", "b"})) << text;
+  }
   for (const char* text : {",5\n5,", "0\n5,0", ",a,b\na,0,5\nb,,0"})
     EXPECT_EQ(parse_latency_matrix(text, "m").latency, (std::vector<std::vector<double>>{{0, 5}, {5, 0}})) << text;
 }
