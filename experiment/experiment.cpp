@@ -226,6 +226,7 @@ Experiment parse_experiment(json document, const std::filesystem::path& name) {
   const Place root = experiment.place();
   refuse_sweep(root);
   if (const auto description = root.find("description")) description->text();
+  list_funded_channels(experiment.document, name);
   if (!root.has("n") && !root.has("system"))
     if (const auto n = size_from_files(root, name.parent_path())) experiment.document["n"] = *n;
   if (root.has("system")) {

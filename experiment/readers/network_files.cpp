@@ -40,7 +40,11 @@ std::filesystem::path named_file(const Place& section, const std::filesystem::pa
 sim::GraphFile load_graph(const Place& place, std::uint32_t n, const std::filesystem::path& file) {
   enum Format : std::size_t { kEdgeList, kGraphml, kGml, kLnd };
   const std::size_t format = place.require("type").one_of({"edge_list", "graphml", "gml", "lnd"});
-  format == kEdgeList ? place.only({"type", "file", "directed", "header"}) : place.only({"type", "file"});
+  if (format == kEdgeList) place.only({"type", "file", "directed", "header"});
+  if (format == kGraphml || format == kGml) place.only({"type", "file"});
+  if (format == kLnd) place.only({"type", "file", "capacities"});
+  if (const auto capacities = place.find("capacities"); capacities && capacities->flag())
+    capacities->fail("expected false: only the study hypergraph uses capacities");
   const EndsAtOnce reading;
   const std::string text = support::read_text_file(file, kMaxNetworkFileMib);
   if (format == kGraphml) return sim::parse_graphml(text, file.string(), n);
@@ -145,6 +149,26 @@ Topology read_topology_file(const Place& place, std::uint32_t n, const std::file
     warn_about_file(file, fmt::format("isolated processes ({} of {}): {}{}", count, n, fmt::join(isolated, ", "),
                                       count > isolated.size() ? ", ..." : ""));
   return sim::graph_of(n, graph.edges, graph.directed);
+}
+
+void list_funded_channels(nlohmann::json& document, const std::filesystem::path& name) {
+  const Place root(document, name.string());
+  const auto topology = root.find("topology");
+  if (!root.has("study") || root.require("study").text() != "hypergraph" || !topology || !topology->has("capacities") ||
+      topology->require("type").text() != "lnd" || !topology->require("capacities").flag())
+    return;
+  if (const auto parameters = root.find("parameters"))
+    for (const auto& [key, given] : parameters->members())
+      if (key == "channels") given.fail("expected either channels or /topology/capacities, found both");
+  const std::filesystem::path file = named_file(*topology, name.parent_path());
+  const EndsAtOnce reading;
+  const sim::GraphFile graph =
+      sim::parse_lnd_channels(support::read_text_file(file, kMaxNetworkFileMib), file.string());
+  nlohmann::json& channels = document["parameters"]["channels"] = nlohmann::json::array();
+  for (std::size_t at = 0; at < graph.edges.size(); ++at)
+    channels.push_back(
+        {{"a", graph.edges[at].first}, {"b", graph.edges[at].second}, {"capacity", graph.capacities[at]}});
+  document["topology"].erase("capacities");
 }
 
 sim::Regions read_regions(const Place& place, std::uint32_t processes, const std::filesystem::path& folder) {

@@ -14,6 +14,9 @@ namespace parley::cli {
 // A "topology" section whose type is a file format.
 Topology read_topology_file(const Place& place, std::uint32_t n, const std::filesystem::path& folder);
 
+// For a study whose lnd topology has "capacities": true, replaces that key by the parameter "channels".
+void list_funded_channels(nlohmann::json& document, const std::filesystem::path& name);
+
 // A latency of type "regions", given as a matrix or as a file.
 sim::Regions read_regions(const Place& place, std::uint32_t processes, const std::filesystem::path& folder);
 

@@ -19,6 +19,7 @@ struct GraphFile {
   std::vector<Edge> edges;  // each from, to; of an undirected edge once
   bool directed = false;    // of an edge list false
   std::vector<std::string> warnings = {};
+  std::vector<std::uint64_t> capacities = {};  // by edge, in satoshis; only from parse_lnd_channels
 };
 
 // One edge per line. Ids that fit 0 .. n-1 are process numbers, and those that fit 1 .. n are shifted. Other numbers
@@ -35,5 +36,7 @@ GraphFile parse_gml(std::string_view text, std::string_view file);
 
 // The output of `lncli describegraph`: each channel is an undirected edge.
 GraphFile parse_lnd_graph(std::string_view text, std::string_view file);
+// The same, and every channel must have a capacity.
+GraphFile parse_lnd_channels(std::string_view text, std::string_view file);
 
 }  // namespace parley::sim

@@ -1,4 +1,5 @@
 // The Lightning channel graph as lnd describes it.
+#include <charconv>
 #include <unordered_set>
 
 #include "net/sim/declared_graph.hpp"
@@ -15,9 +16,19 @@ std::string_view public_key(const faults::Place& object, std::string_view name, 
   return key.json().get_ref<const std::string&>();
 }
 
-}  // namespace
+// Protobuf's JSON writes 64-bit integers as strings.
+std::uint64_t channel_capacity(const faults::Place& channel) {
+  const faults::Place capacity = channel.require("capacity");
+  if (!capacity.json().is_string()) return capacity.whole(0);
+  const std::string digits = capacity.text();
+  std::uint64_t value = 0;
+  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
+  if (error != std::errc() || end != digits.data() + digits.size())
+    capacity.fail("expected a whole number of satoshis, found \"" + digits + '"');
+  return value;
+}
 
-GraphFile parse_lnd_graph(std::string_view text, std::string_view file) {
+GraphFile read_lnd(std::string_view text, std::string_view file, bool with_capacities) {
   const nlohmann::json document = faults::parse_json(text, file);
   const faults::Place root(document, std::string(file));
   DeclaredGraph declared;
@@ -27,17 +38,30 @@ GraphFile parse_lnd_graph(std::string_view text, std::string_view file) {
     known.insert(declared.nodes.back().id);
   }
   const std::size_t listed = declared.nodes.size();
+  std::vector<std::uint64_t> capacities;
   for (const faults::Place& channel : root.require("edges").elements()) {
     const DeclaredGraph::Link link{public_key(channel, "node1_pub", "node1Pub"),
                                    public_key(channel, "node2_pub", "node2Pub")};
     declared.links.push_back(link);
+    if (with_capacities) capacities.push_back(channel_capacity(channel));
     for (const std::string_view end : {link.source, link.target})
       if (known.insert(end).second) declared.nodes.push_back({end});
   }
   GraphFile graph = number_nodes(declared, file, [](std::size_t index) { return "/nodes/" + std::to_string(index); });
   if (graph.nodes > listed)
     graph.warnings.push_back("added channel ends that /nodes does not list: " + std::to_string(graph.nodes - listed));
+  graph.capacities = std::move(capacities);
   return graph;
+}
+
+}  // namespace
+
+GraphFile parse_lnd_graph(std::string_view text, std::string_view file) {
+  return read_lnd(text, file, false);
+}
+
+GraphFile parse_lnd_channels(std::string_view text, std::string_view file) {
+  return read_lnd(text, file, true);
 }
 
 }  // namespace parley::sim

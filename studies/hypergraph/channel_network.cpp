@@ -37,6 +37,15 @@ ChannelNetwork::ChannelNetwork(std::uint32_t users, const Topology& graph, std::
   fund(deposit);
 }
 
+ChannelNetwork::ChannelNetwork(std::uint32_t users, const std::vector<FundedChannel>& channels)
+    : out_(users), pruned_(2 * channels.size(), false), reached_by_(users) {
+  for (const FundedChannel& channel : channels) {
+    open_channel(channel.a, channel.b);
+    arcs_.back().balance = channel.capacity / 2;
+    arcs_[arcs_.size() - 2].balance = channel.capacity - channel.capacity / 2;
+  }
+}
+
 void ChannelNetwork::open_channel(std::uint32_t a, std::uint32_t b) {
   for (const auto& [from, to] : {std::pair{a, b}, std::pair{b, a}}) {
     out_[from].push_back(static_cast<std::uint32_t>(arcs_.size()));
@@ -157,9 +166,14 @@ std::uint64_t ChannelNetwork::capital() const {
 
 LoadResult run_channels(const Load& load, double degree, Router router, std::uint32_t retries, Rng rng,
                         const StudyConditions& conditions, const Topology& graph) {
-  LoadResult result;
   ChannelNetwork network = graph.is_complete() ? ChannelNetwork(load.users, degree, load.deposit, rng)
                                                : ChannelNetwork(load.users, graph, load.deposit);
+  return run_channels(load, std::move(network), router, retries, rng, conditions);
+}
+
+LoadResult run_channels(const Load& load, ChannelNetwork network, Router router, std::uint32_t retries, Rng rng,
+                        const StudyConditions& conditions) {
+  LoadResult result;
   const std::uint64_t capital = network.capital();
   for (std::uint32_t batch = 0; batch < load.batches; ++batch) {
     BatchResult counted;

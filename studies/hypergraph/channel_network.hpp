@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "protocols/core/topology.hpp"
+#include "studies/hypergraph/funded_channel.hpp"
 #include "studies/hypergraph/load.hpp"
 
 namespace parley::hypergraph {
@@ -25,6 +26,7 @@ class ChannelNetwork {
   ChannelNetwork(std::uint32_t users, double degree, std::uint64_t deposit, Rng& rng);
   // One channel for each pair of users that `graph` links in either direction.
   ChannelNetwork(std::uint32_t users, const Topology& graph, std::uint64_t deposit);
+  ChannelNetwork(std::uint32_t users, const std::vector<FundedChannel>& channels);
 
   struct Outcome {
     bool paid = false;
@@ -61,5 +63,7 @@ class ChannelNetwork {
 // The channels are those of `graph`, or random if it is complete.
 LoadResult run_channels(const Load& load, double degree, Router router, std::uint32_t retries, Rng rng,
                         const StudyConditions& conditions, const Topology& graph = {});
+LoadResult run_channels(const Load& load, ChannelNetwork network, Router router, std::uint32_t retries, Rng rng,
+                        const StudyConditions& conditions);
 
 }  // namespace parley::hypergraph

@@ -45,10 +45,14 @@ bool is_whole(const Parameters& p, const LoadResult& result) {
 // All systems see the same payments: the stream of the scale. The channel graph is drawn from it first.
 LoadResult run_system(const Parameters& p, std::size_t system, double scale, Rng rng,
                       const StudyConditions& conditions) {
-  const Load load = load_of(p, users_of(p), scale);
+  Load load = load_of(p, users_of(p), scale);
+  if (!p.channels.empty()) load.deposit = ChannelNetwork(load.users, p.channels).capital() / load.users;
   if (system == 0) return run_hyperedge(load, rng, conditions);
   if (system == 1) return run_leader(load, p.leader_crash, p.takeover, rng, conditions);
-  return run_channels(load, p.degree, static_cast<Router>(system - 2), p.retries, rng, conditions, p.topology);
+  const auto router = static_cast<Router>(system - 2);
+  if (!p.channels.empty())
+    return run_channels(load, ChannelNetwork(load.users, p.channels), router, p.retries, rng, conditions);
+  return run_channels(load, p.degree, router, p.retries, rng, conditions, p.topology);
 }
 
 struct Loads {

@@ -19,6 +19,7 @@
 
 #include "protocols/core/study.hpp"
 #include "protocols/core/topology.hpp"
+#include "studies/hypergraph/funded_channel.hpp"
 #include "studies/hypergraph/rules.hpp"
 
 namespace parley::hypergraph {
@@ -89,6 +90,8 @@ struct Parameters {
   // simulate, on a given channel graph
   std::uint32_t n = 0;     // if not 0, replaces `users`
   Topology topology = {};  // unless complete, replaces the random channels of `degree`
+  // If any, these replace `topology`, and their capacity per user replaces `deposit` in the comparison.
+  std::vector<FundedChannel> channels = {};
 };
 
 struct Study {

@@ -87,6 +87,21 @@ Problem check_network(const Parameters& p) {
   return are_scales("network_scales", p.network_scales);
 }
 
+std::optional<ConfigProblem> check_channels(const Parameters& p) {
+  constexpr std::uint64_t kMaxDeposit = 1'000'000'000'000;
+  const std::uint64_t users = p.n == 0 ? p.users : p.n;
+  std::uint64_t capital = 0;
+  for (const FundedChannel& channel : p.channels) {
+    if (channel.a >= users || channel.b >= users || channel.a == channel.b)
+      return ConfigProblem{"channels", "must each join two different users"};
+    if (channel.capacity > users * kMaxDeposit - capital)
+      return ConfigProblem{"channels", "must hold at most 1000000000000 per user"};
+    capital += channel.capacity;
+  }
+  if (!p.channels.empty() && capital < users) return ConfigProblem{"channels", "must hold at least 1 per user"};
+  return std::nullopt;
+}
+
 }  // namespace
 
 std::optional<ConfigProblem> Study::validate(const Parameters& p) {
@@ -97,6 +112,7 @@ std::optional<ConfigProblem> Study::validate(const Parameters& p) {
                               in_range("network_users", p.network_users, 8, 1'000'000));
   if (sizes) return sizes;
   if (auto problem = in_range("n", p.n, 2, 100'000); problem && (p.n != 0 || !p.topology.is_complete())) return problem;
+  if (auto problem = check_channels(p)) return problem;
   if (std::uint64_t{p.batches} * p.payments > 10'000'000)
     return ConfigProblem{"payments", "must be at most 10000000 in all batches"};
   if (!std::isfinite(p.degree) || p.degree <= 0 || p.degree > 64)

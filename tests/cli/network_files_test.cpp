@@ -34,6 +34,18 @@ TEST_F(NetworkFiles, InlineFractionsAreRounded) {
   EXPECT_EQ(regions.latency.at(0).at(1).a, 81);
 }
 
+TEST_F(NetworkFiles, LndCapacitiesFundThePaymentStudy) {
+  folder_.write("g.json", R"({"nodes": [], "edges": [{"node1_pub": "a", "node2_pub": "b", "capacity": "500"},
+    {"node1_pub": "b", "node2_pub": "a", "capacity": 70}]})");
+  const std::string topology = R"("topology": {"type": "lnd", "file": "g.json", "capacities": true}})";
+  const Experiment study = read_experiment(folder_.write("e.json", R"({"study": "hypergraph", )" + topology));
+  EXPECT_EQ(parse_experiment(study.document, "counterexample").document.at("parameters").at("channels"),
+            nlohmann::json::parse(R"([{"a": 0, "b": 1, "capacity": 500}, {"a": 1, "b": 0, "capacity": 70}])"));
+  const Finished other = run({"simulate", folder_.write("p.json", R"({"protocol": "gossip", "t": 0, )" + topology)});
+  EXPECT_EQ(other.status, 2);
+  EXPECT_NE(other.err.find("/topology/capacities"), std::string::npos) << other.err;
+}
+
 TEST_F(NetworkFiles, IsolatedProcessesAreReportedOnce) {
   folder_.write("g.txt", "1 2\n2 3\n");
   const Finished finished = run({"simulate", folder_.write("e.json", R"({"protocol": "bracha", "n": 4, "t": 1,

@@ -15,6 +15,7 @@ std::vector<fuzz::Input> fuzz::fuzz_seeds() {
           input_of(R"(A<g:graph edgedefault="directed"><node id="a"><graph><node id="b"/></graph></node>
 <edge source="a" target="b" directed="0"/></g:graph>)"),
           input_of(R"(Bgraph [ directed 1 node [ id 1 x [ y "]" ] ] node [ id 2 ] edge [ source 1 target 2 ] ])"),
+          input_of(R"(G{"nodes":[],"edges":[{"node1_pub":"a","node2_pub":"b","capacity":"5"}]})"),
           input_of(R"(C{"nodes":[{"pub_key":"a"}],"edges":[{"node1_pub":"a","node2_pub":"b"}]})")};
 }
 
@@ -28,7 +29,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     if (format == 0) graph = sim::parse_edge_list(text, "g", n);
     if (format == 1) graph = sim::parse_graphml(text, "g", n);
     if (format == 2) graph = sim::parse_gml(text, "g");
-    if (format == 3) graph = sim::parse_lnd_graph(text, "g");
+    if (format == 3) graph = n == 0 ? sim::parse_lnd_graph(text, "g") : sim::parse_lnd_channels(text, "g");
   } catch (const InputError&) {
     return 0;
   }

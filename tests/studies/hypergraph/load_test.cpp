@@ -32,6 +32,14 @@ TEST(Load, ChannelsFollowAGivenGraph) {
   EXPECT_TRUE(network.pay(Router::shortest_path, 0, {0, 2, 50}).paid);
 }
 
+TEST(Load, EachEndHasHalfOfAPublishedCapacity) {
+  ChannelNetwork network(3, {{0, 1, 101}, {1, 2, 40}, {2, 1, 20}});
+  EXPECT_EQ(network.balances(), (std::vector<std::uint64_t>{51, 80, 30}));
+  EXPECT_FALSE(network.pay(Router::balance_aware, 0, {0, 2, 21}).paid);
+  EXPECT_FALSE(network.pay(Router::max_flow, 0, {0, 2, 31}).paid);
+  EXPECT_TRUE(network.pay(Router::max_flow, 0, {0, 2, 30}).paid);
+}
+
 TEST(Load, HyperedgeFollowsTheCard) {
   EXPECT_NEAR(run_hyperedge(load_at(0.05), Rng(2), {}).success(), 0.9895, 0.005);
   EXPECT_NEAR(run_hyperedge(load_at(0.30), Rng(2), {}).success(), 0.8653, 0.01);

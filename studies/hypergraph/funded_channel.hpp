@@ -1,0 +1,15 @@
+// A two-party channel of a published payment network.
+#pragma once
+
+#include <cstdint>
+
+namespace parley::hypergraph {
+
+// Networks publish capacities but not balances, so each end starts with half.
+struct FundedChannel {
+  std::uint32_t a = 0;
+  std::uint32_t b = 0;
+  std::uint64_t capacity = 0;
+};
+
+}  // namespace parley::hypergraph
