@@ -87,6 +87,7 @@ class LatencyReader {
 
   // pandas and R number the rows of a table whose columns have names.
   bool has_row_numbers() const {
+    if (cell_number(header_.fields[0])) return false;
     const double base = cell_number(rows_[0].fields[0]) == 0 ? 0 : 1;
     for (std::size_t at = 0; at < rows_.size(); ++at)
       if (rows_[at].fields.size() != rows_.size() + 1 ||
