@@ -13,17 +13,7 @@ namespace {
 
 constexpr int kMaxDepth = 200;  // each level is six calls deep
 
-enum Precedence : int {
-  kImplication = 1,
-  kEquivalence,
-  kJunction,
-  kRelation,
-  kSetOperator,
-  kRange,
-  kSum,
-  kProduct,
-  kTightest
-};
+enum Precedence : int { kImplication = 1, kEquivalence, kJunction, kRelation, kCup, kRange, kSum, kProduct, kTightest };
 
 struct OperatorClass {
   int precedence;
@@ -35,7 +25,7 @@ constexpr std::array<OperatorClass, 8> kOperators = {{
     {kEquivalence, {"<=>", "~>", "\\equiv"}},
     {kJunction, {"/\\", "\\/", "\\land", "\\lor"}},
     {kRelation, {"=", "/=", "#", "<", "<=", "=<", "\\leq", ">", ">=", "\\geq", "\\in", "\\notin"}},
-    {kSetOperator, {"\\cup", "\\union", "\\cap", "\\intersect", "\\"}},
+    {kCup, {"\\cup", "\\union", "\\cap", "\\intersect", "\\"}},
     {kRange, {".."}},
     {kSum, {"+", "-", "%"}},
     {kProduct, {"*", "/", "\\div"}},
@@ -340,7 +330,7 @@ class TlaParser {
     do {
       const std::vector<Token> variables = names();
       cursor_.expect("\\in");
-      const TlaNode domain = binary(kSetOperator);
+      const TlaNode domain = binary(kCup);
       if (variables.size() > 1 && (domain.height > 2 || variables.size() * domain.children.size() > kMaxTlaHeight))
         cursor_.fail(domain.token, "expected a name or a small set as the domain of several variables");
       for (const Token& variable : variables) bound.emplace_back(variable, domain);

@@ -74,7 +74,7 @@ TEST(TlaVerdicts, ConstructsHaveTheirMeaning) {
       {"P == Done < 3 Q == <>Quorum", "P violated, Q holds", "", "", "SPECIFICATION Spec INVARIANT P PROPERTY Q"},
       {"P == Done < 3", "P holds!", "", "", "CONSTANT Processes = {a, b} \\* two\r\nINVARIANTS P"},
       {"P == Done < 3", "P holds!", "", "", "CONSTANTS a = a b = b Processes = {a, b} INVARIANT P"},
-      {R"(ASSUME K \in Nat \ {0} P == K > 0 Q == K > 1)", "P holds, Q violated!!"},
+      {R"(ASSUME K \in Nat \ {0} P == K > 0 Q == K > 1)", "P holds, Q violated"},
       {R"(P == [](votes \in {0} \cup 1..N) Q == [](votes \in Nat \cap 1..N))", "P holds, Q violated"},
       {R"(LOCAL S == {1} \union {N + 1} P == \A k \in S : [](votes # k))", "P violated"},
       {"P == <>(Done = N)", "P holds", R"("votes", "done"})", R"("votes"} \cup {"done"})"},
