@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "protocols/consensus/raft/state_machine.hpp"
 #include "protocols/core/problems/register.hpp"
 #include "protocols/core/signed.hpp"
 
@@ -21,6 +22,12 @@ inline constexpr std::size_t kBulkPerBatch = std::size_t{1} << 20U;
 template <class Config>
 constexpr bool allows_bulk(const Config& config) {
   return std::size_t{3} * config.text_bytes >= kBulkRequestBytes;
+}
+
+// Whether the limits apply to a replica in that state.
+template <class Config>
+bool limits_bulk(const Config& config, const raft::Machine& machine) {
+  return allows_bulk(config) && raft::has_fence(machine);
 }
 
 inline std::size_t bulk_of(const problems::RegisterOperation& operation) {

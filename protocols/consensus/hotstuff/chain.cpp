@@ -121,7 +121,7 @@ void on_fetch_block(const Step& step, ProcessId from, const FetchBlock& fetch) {
        at = blocks.find(at->second.parent)) {
     found.blocks.push_back(at->second);
     bulk += consensus::bulk_of(at->second.requests);
-    if (bulk >= consensus::kBulkPerCheckpoint) break;
+    if (bulk >= consensus::kBulkPerCheckpoint && consensus::limits_bulk(step.config, step.replica.machine)) break;
   }
   if (!found.blocks.empty()) step.context.send(from, std::move(found));
 }

@@ -71,9 +71,9 @@ void take_state(const Step& step, const Stable& stable, const Certificate& highe
 
 // Long requests bring a checkpoint forward, by a rule that depends only on the decided chain: a state transfer carries
 // all blocks since the last one.
-bool has_bulk_for_checkpoint(const Replica& replica, const Digest& block) {
+bool has_bulk_for_checkpoint(const Config& config, const Replica& replica, const Digest& block) {
   auto at = replica.blocks.find(block);
-  if (consensus::bulk_of(at->second.requests) == 0) return false;
+  if (consensus::bulk_of(at->second.requests) == 0 || !consensus::limits_bulk(config, replica.machine)) return false;
   std::size_t bytes = 0;
   for (; at != replica.blocks.end() && at->second.view > replica.latest.block.view;
        at = replica.blocks.find(at->second.parent))
@@ -87,7 +87,7 @@ void checkpoint_after(const Step& step, std::uint64_t before, const Digest& bloc
   Replica& replica = step.replica;
   const std::uint64_t interval = step.config.checkpoint_interval;
   if (interval == 0) return;
-  if (before / interval == replica.height / interval && !has_bulk_for_checkpoint(replica, block)) return;
+  if (before / interval == replica.height / interval && !has_bulk_for_checkpoint(step.config, replica, block)) return;
   replica.latest = {replica.height, replica.blocks.at(block), replica.machine};
   const Signed<StateClaim> claim =
       step.context.sign(StateClaim{replica.height, block, raft::machine_digest(replica.machine)});

@@ -27,7 +27,7 @@ bool is_sound(const Config& config, const Certificate& certificate) {
 bool is_sound(const Config& config, const Stable& stable) {
   const Snapshot& snapshot = stable.snapshot;
   if (snapshot.height == 0) return true;
-  if (stable.claims.empty() || !raft::has_digest(snapshot.machine, stable.claims.front().statement().state))
+  if (stable.claims.empty() || raft::machine_digest(snapshot.machine) != stable.claims.front().statement().state)
     return false;
   const StateClaim claim{snapshot.height, digest_of(snapshot.block), stable.claims.front().statement().state};
   return consensus::endorsers(config.n, stable.claims, claim).size() >= quorum(config);

@@ -105,7 +105,8 @@ void propose_if_leader(const Step& step) {
   if (!may_propose(step) || !has_work(replica)) return;
   Proposal proposal;
   proposal.block = {replica.view, replica.highest.view, replica.highest.block, next_requests(step)};
-  consensus::limit_bulk(proposal.block.requests, replica.view);
+  if (consensus::limits_bulk(step.config, replica.machine))
+    consensus::limit_bulk(proposal.block.requests, replica.view);
   proposal.justify = replica.highest;
   if (replica.highest.view + 1 != replica.view) proposal.ended = replica.ended;
   if (replica.proposed == 0 || replica.proposed / step.config.tenure != replica.view / step.config.tenure)

@@ -47,7 +47,7 @@ void make_room(Replica& replica, ProcessId signer, Sequence sequence) {
 void count_claim(const Step& step, const Signed<StateClaim>& claim) {
   Replica& replica = step.replica;
   const Sequence sequence = claim.statement().sequence;
-  if (sequence <= replica.stable || !may_be_checkpoint(step.config, sequence)) return;
+  if (sequence <= replica.stable || !(is_checkpoint(step.config, sequence) || limits_bulk(step))) return;
   if (!in_window(step.config, replica.stable, sequence)) make_room(replica, claim.signer(), sequence);
   Claims& claims = replica.claims[sequence];
   if (!claims.from.insert(claim.signer())) return;
@@ -62,8 +62,7 @@ void count_claim(const Step& step, const Signed<StateClaim>& claim) {
 bool is_checkpoint_due(const Step& step) {
   const Replica& replica = step.replica;
   if (is_checkpoint(step.config, replica.executed)) return true;
-  if (!consensus::allows_bulk(step.config) || consensus::bulk_of(replica.committed.at(replica.executed)) == 0)
-    return false;
+  if (!limits_bulk(step) || consensus::bulk_of(replica.committed.at(replica.executed)) == 0) return false;
   std::size_t bytes = 0;
   for (Sequence sequence = replica.snapshots.rbegin()->first + 1; sequence <= replica.executed; ++sequence)
     bytes += consensus::bulk_of(replica.committed.at(sequence));

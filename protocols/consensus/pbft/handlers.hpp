@@ -18,6 +18,7 @@ struct Step {
 };
 
 bool is_primary(const Step& step);
+bool limits_bulk(const Step& step);
 // The slot of `sequence`, made where it is missing. REQUIRES: active, and in the window.
 Slot& slot_at(Replica& replica, Sequence sequence);
 

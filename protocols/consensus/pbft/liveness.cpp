@@ -41,15 +41,27 @@ void time_one_request(const Step& step) {
                          Ticks{step.config.request_ticks << (kDoublings - (is_primary(step) ? 1 : 0))});
 }
 
-void send_view(const Step& step, ProcessId to) {
+std::size_t bulk_of(const Signed<ViewReport>& report) {
+  std::size_t bytes = 0;
+  for (const Certificate& known : report.statement().prepared) bytes += consensus::bulk_of(known.proposal.requests);
+  return bytes;
+}
+
+// Returns the bytes of long requests that it sent, as does resend_requests.
+std::size_t send_view(const Step& step, ProcessId to) {
+  std::size_t bytes = 0;
   if (!step.replica.active) {
     const auto own = step.replica.reports.find(step.self());  // to sign it again would hash all its requests
     const bool is_current = own != step.replica.reports.end() && own->second.statement().view == step.replica.view &&
                             own->second.statement().stable == step.replica.stable;
-    step.context.send(to, ViewChange{is_current ? own->second : make_report(step)});
+    ViewChange message{is_current ? own->second : make_report(step)};
+    bytes = bulk_of(message.report);
+    step.context.send(to, std::move(message));
   } else if (step.replica.opening) {
+    for (const Signed<ViewReport>& report : step.replica.opening->statement().reports) bytes += bulk_of(report);
     step.context.send(to, NewView{*step.replica.opening});
   }
+  return bytes;
 }
 
 // Its own part in one number: pre-prepare or prepare, and commit. Repeated votes are the same votes.
@@ -73,7 +85,7 @@ void offer_state(const Step& step, ProcessId to, Sequence executed) {
   const std::uint32_t behind = (step.self().value + step.config.n - to.value) % step.config.n;
   if (behind > weak_quorum(step.config)) return;
   const Machine& state = replica.snapshots.at(replica.stable);
-  const bool proof_suffices = executed >= replica.stable && state.texts.is_large();
+  const bool proof_suffices = executed >= replica.stable && state.texts.is_large() && raft::has_fence(state);
   step.context.send(to, StateTransfer{replica.stable, replica.proof, proof_suffices ? Machine{} : state});
 }
 
@@ -83,6 +95,41 @@ void send_claims(const Step& step, ProcessId to, Sequence stable) {
   for (auto known = claims.upper_bound(stable); known != claims.end(); ++known)
     for (const Signed<StateClaim>& claim : known->second.claims)
       if (claim.signer() == step.self()) step.context.send(to, Checkpoint{claim});
+}
+
+std::size_t resend_requests(const Step& step, ProcessId to, const Status& status) {
+  const Replica& replica = step.replica;
+  std::size_t bytes = 0;
+  const bool needs_state_first = status.executed < replica.stable && limits_bulk(step);
+  for (auto known = replica.committed.upper_bound(status.executed);
+       !needs_state_first && known != replica.committed.end() && known->first <= replica.executed; ++known) {
+    step.context.send(to, Executed{known->first, known->second});
+    bytes += consensus::bulk_of(known->second);
+  }
+  if (!replica.active || status.view != replica.view || !status.active) return bytes;
+  for (std::size_t place = replica.executed - replica.stable; place < replica.slots.size(); ++place) {
+    const Slot& slot = replica.slots[place];
+    send_votes(step, to, slot);
+    if (slot.proposal && is_primary(step)) bytes += consensus::bulk_of(slot.proposal->requests);
+  }
+  return bytes;
+}
+
+// A slow replica keeps reporting that it lacks what is already in its queue. Answering every report with megabytes
+// would slow it down further, until no view change ends in time.
+void pause_after(const Step& step, ProcessId peer, std::size_t bulk) {
+  constexpr std::size_t kBulkPerStatus = std::size_t{256} << 10U;
+  constexpr std::size_t kMaxPause = 16;
+  if (bulk < kBulkPerStatus || !limits_bulk(step)) return;
+  if (!step.replica.paused) step.replica.paused.emplace();
+  (*step.replica.paused)[peer] = std::min(bulk / kBulkPerStatus, kMaxPause);
+}
+
+// Whether `peer` was paused.
+bool count_down_pause(Replica& replica, ProcessId peer) {
+  if (!replica.paused || !replica.paused->contains(peer)) return false;
+  if (--replica.paused->at(peer) == 0) replica.paused->erase(peer);
+  return true;
 }
 
 }  // namespace
@@ -135,15 +182,13 @@ void on_status_due(const Step& step) {
 
 void on_status(const Step& step, ProcessId from, const Status& status) {
   const Replica& replica = step.replica;
-  if (status.view < replica.view || (status.view == replica.view && !status.active)) send_view(step, from);
+  const bool resends = !count_down_pause(step.replica, from);
+  const bool lacks_view = status.view < replica.view || (status.view == replica.view && !status.active);
+  std::size_t bytes = resends && lacks_view ? send_view(step, from) : 0;
   if (status.stable < replica.stable) offer_state(step, from, status.executed);
   send_claims(step, from, status.stable);
-  for (auto known = replica.committed.upper_bound(status.executed);
-       known != replica.committed.end() && known->first <= replica.executed; ++known)
-    step.context.send(from, Executed{known->first, known->second});
-  if (!replica.active || status.view != replica.view || !status.active) return;
-  for (std::size_t place = 0; place < replica.slots.size(); ++place)
-    if (replica.stable + 1 + place > replica.executed) send_votes(step, from, replica.slots[place]);
+  if (resends) bytes += resend_requests(step, from, status);
+  pause_after(step, from, bytes);
 }
 
 }  // namespace parley::pbft

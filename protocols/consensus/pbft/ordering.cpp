@@ -116,7 +116,7 @@ void order(const Step& step, Requests requests) {
 
 // Further long requests wait, or they would fill the queues that votes need.
 bool has_much_bulk_in_flight(const Step& step) {
-  if (!consensus::allows_bulk(step.config)) return false;
+  if (!limits_bulk(step)) return false;
   const Replica& replica = step.replica;
   std::size_t bytes = 0;
   for (std::size_t at = replica.executed - replica.stable; at < replica.slots.size(); ++at)
@@ -161,6 +161,10 @@ bool is_primary(const Step& step) {
   return primary_of(step.config, step.replica.view) == step.self();
 }
 
+bool limits_bulk(const Step& step) {
+  return consensus::limits_bulk(step.config, step.replica.machine);
+}
+
 Slot& slot_at(Replica& replica, Sequence sequence) {
   const auto place = static_cast<std::size_t>(sequence - replica.stable - 1);
   if (place >= replica.slots.size()) replica.slots.resize(place + 1);
@@ -177,7 +181,7 @@ void propose_pending(const Step& step) {
   while (may_order()) {
     Requests requests = next_requests(step);
     if (requests.empty()) return;
-    consensus::limit_bulk(requests, replica.next);
+    if (limits_bulk(step)) consensus::limit_bulk(requests, replica.next);
     order(step, std::move(requests));  // what is ordered may be executed at once
   }
 }

@@ -260,6 +260,7 @@ struct Replica {
   std::map<Sequence, Machine> snapshots;
   std::map<Sequence, Claims> claims;
   PerProcess<Sequence> ahead;                       // the one checkpoint beyond the window that a process claims
+  Added<std::map<ProcessId, std::size_t>> paused;   // how many of a replica's next statuses get no retransmission
   std::map<ProcessId, Signed<Request>> pending;     // asked for and not executed, one a client
   std::map<ProcessId, Signed<ViewReport>> reports;  // the latest of each replica, for views not open here
   std::optional<Signed<ViewOpening>> opening;       // of `view`, while active

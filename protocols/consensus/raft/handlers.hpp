@@ -30,6 +30,7 @@ void on_install_snapshot(const Config& config, Server& server, ProcessId from, c
                          RaftContext& context);
 void on_accepted(const Config& config, Server& server, ProcessId from, const Accepted& accepted, RaftContext& context);
 void on_refused(const Config& config, Server& server, ProcessId from, const Refused& refused, RaftContext& context);
+void on_log_lost(Server& server, const LogLost& lost);
 void on_request(const Config& config, Server& server, ProcessId from, const Request& request, RaftContext& context);
 
 }  // namespace parley::raft

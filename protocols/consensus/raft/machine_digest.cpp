@@ -3,7 +3,7 @@
 namespace parley::raft {
 
 consensus::Digest machine_digest(const Machine& machine) {
-  if (!machine.texts.is_large()) return consensus::digest_of(machine);
+  if (!machine.texts.is_large() || !has_fence(machine)) return consensus::digest_of(machine);
   Bytes bytes(1, std::byte{0});  // no codec version, so no small store has these bytes
   encode_part(machine.registers, bytes);
   encode_part(machine.texts.root()->digest(), bytes);
@@ -12,10 +12,8 @@ consensus::Digest machine_digest(const Machine& machine) {
 }
 
 bool has_digest(const Machine& machine, const consensus::Digest& digest) {
-  constexpr std::size_t kMaxReleasedBytes = std::size_t{64} << 20U;  // what that release transferred by default
-  if (machine_digest(machine) == digest) return true;
-  return machine.texts.is_large() && machine.texts.bytes() <= kMaxReleasedBytes &&
-         consensus::digest_of(machine) == digest;
+  constexpr std::size_t kMaxEncodedBytes = std::size_t{64} << 20U;  // the default max_frame
+  return (has_fence(machine) || machine.texts.bytes() <= kMaxEncodedBytes) && machine_digest(machine) == digest;
 }
 
 }  // namespace parley::raft

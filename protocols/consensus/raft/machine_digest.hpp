@@ -1,5 +1,5 @@
-// The digest by which replicas certify a state of the registers. For a large store it covers the root of the store's
-// Merkle tree, so a checkpoint hashes only the pages that changed.
+// The digest by which replicas certify a state of the registers. For a large store with a fence it covers the root of
+// the store's Merkle tree, so a checkpoint hashes only the pages that changed.
 #pragma once
 
 #include "protocols/consensus/digest.hpp"
@@ -9,7 +9,7 @@ namespace parley::raft {
 
 consensus::Digest machine_digest(const Machine& machine);
 
-// Also accepts the digest that release 0.1.0 gave a large store: logs may hold a checkpoint certified with it.
+// For a state from a peer. Hashing one without a fence takes a copy of it, so its size is limited.
 bool has_digest(const Machine& machine, const consensus::Digest& digest);
 
 }  // namespace parley::raft

@@ -95,6 +95,7 @@ void Protocol::on_timer(const Config& config, State& state, const Timer& timer, 
   Server& server = std::get<Server>(state.part);
   if (std::holds_alternative<ElectionTimeout>(timer)) on_election_timeout(config, server, context);
   if (std::holds_alternative<HeartbeatDue>(timer)) on_heartbeat_due(config, server, context);
+  if (const auto* lost = std::get_if<LogLost>(&timer)) on_log_lost(server, *lost);
 }
 
 std::vector<Gauge> Protocol::gauges(const State& state) {

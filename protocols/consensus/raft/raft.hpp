@@ -119,6 +119,11 @@ struct PreVoteGranted {
 struct ElectionTimeout {};
 struct HeartbeatDue {};
 struct RetryDue {};
+// The follower refused with an empty log, though it had matched up to `match`.
+struct LogLost {
+  ProcessId follower;
+  Index match = 0;
+};
 
 // --- what survives a crash ---
 
@@ -215,7 +220,7 @@ struct Protocol {
   using Record = raft::Record;
   using Message = std::variant<RequestVote, Vote, AppendEntries, Accepted, Refused, Request, Reply, Redirect,
                                InstallSnapshot, PreVote, PreVoteGranted>;
-  using Timer = std::variant<ElectionTimeout, HeartbeatDue, RetryDue, consensus::AskDue>;
+  using Timer = std::variant<ElectionTimeout, HeartbeatDue, RetryDue, consensus::AskDue, LogLost>;
   using Output = problems::ReplicatedLogOutput;
   using Problem = problems::ReplicatedLog;
 

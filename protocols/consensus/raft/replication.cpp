@@ -36,7 +36,7 @@ std::size_t bulk_committed_after(const Server& server, Index after) {
 bool is_snapshot_due(const Config& config, const Server& server, Index before) {
   if (config.snapshot_entries == 0) return false;
   if (server.commit - server.snapshot >= config.snapshot_entries) return true;
-  return consensus::allows_bulk(config) && bulk_committed_after(server, before) > 0 &&
+  return consensus::limits_bulk(config, server.machine) && bulk_committed_after(server, before) > 0 &&
          bulk_committed_after(server, server.snapshot) >= 2 * consensus::kBulkPerCheckpoint;
 }
 
@@ -286,13 +286,20 @@ void on_refused(const Config& config, Server& server, ProcessId from, const Refu
   }
   if (refused.prev_index + 1 != progress.next) return;
   if (progress.next == progress.match + 1) {
-    // It has lost its log, or this refusal is late. Counting less is safe either way; the next heartbeat starts over.
-    if (refused.hint == 0 && progress.match > 0) reset_progress(server, from, 1);
+    // It has lost its log, or this refusal is late. A timer decides, which also keeps this step as old traces have it.
+    if (refused.hint == 0 && progress.match > 0)
+      context.set_timer(LogLost{from, progress.match}, Ticks{config.heartbeat_ticks / 2});
     return;
   }
   progress.next = std::max(progress.match, std::min(refused.prev_index - 1, refused.hint)) + 1;
   progress.waiting = false;
   replicate(config, server, ProcessSet{from}, context);
+}
+
+// Counting less is safe even if the log is intact. The next heartbeat starts over.
+void on_log_lost(Server& server, const LogLost& lost) {
+  if (server.role == Role::kLeader && server.progress[lost.follower].match == lost.match)
+    reset_progress(server, lost.follower, 1);
 }
 
 void on_request(const Config& config, Server& server, ProcessId from, const Request& request, RaftContext& context) {

@@ -68,13 +68,16 @@ bool answers(const Session& session, std::uint32_t request, const RegisterOperat
   return request == session.request && hash_of(operation) == session.operation;
 }
 
+bool has_fence(const Machine& machine) {
+  const auto reserved = machine.texts.find({});
+  return reserved != machine.texts.end() && consensus::is_fence_token(reserved->second);
+}
+
 std::optional<RegisterResult> reply_to_used(const Machine& machine, const Session& session, std::uint32_t request,
                                             const RegisterOperation& operation) {
   if (answers(session, request, operation)) return session.result;
   if (request > session.request || !operation.text) return std::nullopt;
-  const auto reserved = machine.texts.find({});
-  const bool has_fences = reserved != machine.texts.end() && consensus::is_fence_token(reserved->second);
-  if (!has_fences && !consensus::is_fence(operation.call, *operation.text)) return std::nullopt;
+  if (!has_fence(machine) && !consensus::is_fence(operation.call, *operation.text)) return std::nullopt;
   return consensus::make_refusal(session.request);
 }
 

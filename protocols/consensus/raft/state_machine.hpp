@@ -29,6 +29,10 @@ struct Machine {
 // must not be answered with what came of an old one.
 bool answers(const Session& session, std::uint32_t request, const problems::RegisterOperation& operation);
 
+// Whether a session was opened by a fence (session_fence.hpp). No client of release 0.1.0 sends one, so rules that
+// apply only from then on leave its traces unchanged, and all replicas adopt them at the same place in the log.
+bool has_fence(const Machine& machine);
+
 // The reply to a request whose number is used: its result if it is the session's last one, else a refusal
 // (session_fence.hpp). Nothing where clients send no fences: there such a request is only a late duplicate.
 std::optional<problems::RegisterResult> reply_to_used(const Machine& machine, const Session& session,

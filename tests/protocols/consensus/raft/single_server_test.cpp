@@ -108,8 +108,22 @@ TEST(RaftMembership, AFollowerThatLostItsLogIsSentItAgain) {
   node.win();
   accept_all(node, kP1);
   node.receive(kP1, Refused{1, 1, 0});
+  ASSERT_TRUE(node.sets(LogLost{}));
+  node.fire(LogLost{kP1, 1});
   node.fire(HeartbeatDue{});
   EXPECT_EQ(node.sent<AppendEntries>(kP1).at(0).prev_index, 0U);
+}
+
+TEST(RaftMembership, ALateRefusalCostsAnAdvancingFollowerNothing) {
+  Node node;
+  node.win();
+  accept_all(node, kP1);
+  node.receive(kP1, Refused{1, 1, 0});
+  EXPECT_EQ(node.server().progress[kP1].match, 1U);
+  node.receive(kP3, Request{1, {problems::RegisterCall::kPut, 0, 1, 0}});
+  accept_all(node, kP1);
+  node.fire(LogLost{kP1, 1});
+  EXPECT_EQ(node.server().progress[kP1].match, 2U);
 }
 
 struct Released {
