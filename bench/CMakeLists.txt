@@ -9,6 +9,10 @@ foreach(source ${sources})
   add_dependencies(benchmarks ${name})
 endforeach()
 
+add_executable(preload_store preload_store.cpp)
+target_link_libraries(preload_store PRIVATE parley_options parley_catalog)
+add_dependencies(benchmarks preload_store)
+
 # What Raft is measured beside, where it is installed.
 pkg_check_modules(canonical_raft IMPORTED_TARGET raft libuv)
 if(canonical_raft_FOUND)

@@ -4,6 +4,7 @@
 import argparse
 import itertools
 import json
+import subprocess
 import tempfile
 import threading
 import time
@@ -11,6 +12,8 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from store_cluster import PROGRESS, SESSIONS, StoreCluster
+
+WRITTEN_AFTER_PRELOAD = 64 << 20  # bytes: several checkpoints
 
 
 def value_of(key: int, size: int) -> str:
@@ -23,12 +26,15 @@ def write_until(store: StoreCluster, stop: threading.Event) -> int:
     return sum(store.try_put(f"k{count * 7919 % 1000}-load", value_of(count, 100)) for count in counter)
 
 
-def measure(store: StoreCluster, store_bytes: int, value_bytes: int) -> dict[str, float]:
+def measure(store: StoreCluster, store_bytes: int, value_bytes: int, preload: Path | None = None) -> dict[str, float]:
     late, keys = store.servers - 1, store_bytes // value_bytes
-    store.start(*range(late), store.gateway)
+    preloaded = max(0, store_bytes - WRITTEN_AFTER_PRELOAD) // value_bytes if preload else 0
+    if preloaded:
+        subprocess.run(list(map(str, (preload, store.file, late, preloaded, value_bytes))), check=True)
+    store.start(*range(late), store.gateway, seconds=900)
     begin = time.monotonic()
     with ThreadPoolExecutor(SESSIONS) as pool:
-        list(pool.map(lambda key: store.put(f"k{key}", value_of(key, value_bytes)), range(keys)))
+        list(pool.map(lambda key: store.put(f"k{key}", value_of(key, value_bytes)), range(preloaded, keys)))
         filled = time.monotonic()
         stop = threading.Event()
         load = pool.submit(write_until, store, stop)
@@ -62,13 +68,14 @@ def main() -> None:
     parser.add_argument("--protocol", choices=list(PROGRESS), action="append")
     parser.add_argument("--mib", type=int, default=1024)
     parser.add_argument("--value-bytes", type=int, default=1 << 18)
+    parser.add_argument("--preload", type=Path, help="build/preload_store: only the last 64 MiB go through the log")
     options = parser.parse_args()
     for protocol in options.protocol or PROGRESS:
         with (
             tempfile.TemporaryDirectory() as folder,
             StoreCluster(options.program.resolve(), Path(folder), protocol, 3 if protocol == "raft" else 4) as store,
         ):
-            result = measure(store, options.mib << 20, options.value_bytes)
+            result = measure(store, options.mib << 20, options.value_bytes, options.preload)
             print(json.dumps({"protocol": protocol, **result}), flush=True)
 
 

@@ -78,14 +78,14 @@ class StoreCluster(AbstractContextManager["StoreCluster"]):
         with (self.folder / f"{process}.log").open("ab") as log:
             self.running[process] = subprocess.Popen(list(map(str, command)), cwd=self.folder, stdout=log, stderr=log)
 
-    def start(self, *processes: int) -> None:
+    def start(self, *processes: int, seconds: float = 120) -> None:
         for process in processes:
             address = f"127.0.0.1:{self.http_ports[process]}"
             if process == self.gateway:
                 self.spawn(process, "gateway", "--sessions", SESSIONS, "--http", address)
             else:
                 self.spawn(process, "node", "--quiet", "--log-level=info", "--metrics", address, *self.node_options)
-        wait_until(lambda: all(self.ask(process, "GET", "/metrics")[0] for process in processes), "start")
+        wait_until(lambda: all(self.ask(process, "GET", "/metrics")[0] for process in processes), "start", seconds)
 
     def kill(self, *processes: int) -> None:
         for process in processes:
