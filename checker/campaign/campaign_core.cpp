@@ -47,7 +47,9 @@ class Search {
     CampaignResult result = describe();
     runners_.clear();
     if (all_.violation.empty()) return result;
-    Cutoff cutoff([this] { return is_cut(); });
+    // In a livelock, messages and states may grow until a step costs a hundred times as much as usual.
+    const std::clock_t last = std::clock() + kMostShrinkSeconds * CLOCKS_PER_SEC;
+    Cutoff cutoff([&] { return is_cut() || (options_.shrink_steps != 0 && std::clock() > last); });
     result.finding = target_.explain(all_.violation.back().stream, all_.violation, cutoff);
     result.shrink_seconds = seconds_since(begin_) - result.seconds;
     return result;
@@ -55,6 +57,7 @@ class Search {
 
  private:
   static constexpr std::uint64_t kBlocks = 64;  // of a generation
+  static constexpr std::clock_t kMostShrinkSeconds = 5;
 
   bool is_cut() const {
     return (options_.max_seconds > 0 && seconds_since(begin_) > options_.max_seconds) ||

@@ -119,7 +119,7 @@ faults::CampaignOptions attack_options(const Experiment& experiment, const VerbO
   options.properties = experiment.properties;
   options.max_steps = section.max_steps;
   options.scenes = options.adaptive = section.scenes;
-  options.shrink_steps = 1'000'000;  // a few seconds
+  options.shrink_steps = 600'000;  // a few seconds
   options.narrow_links = section.narrow_links;
   options.clock_drift = section.clock_drift;
   options.twins_scenes = section.twins_scenes;
@@ -174,6 +174,7 @@ Experiment shrink_instance(const RunCampaign& run_campaign, const Experiment& ex
                            faults::CampaignOptions options, faults::Finding& finding) {
   constexpr std::uint64_t kMostRuns = 1'000;
   options.runs = std::min(options.runs, kMostRuns);
+  options.effort = std::min(options.effort, 0.5);
   options.properties = {finding.property};
   options.variants.clear();
   options.peers = nullptr;

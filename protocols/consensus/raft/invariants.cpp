@@ -1,8 +1,9 @@
 #include "protocols/consensus/raft/invariants.hpp"
 
 #include <algorithm>
+#include <utility>
 
-#include "protocols/consensus/raft/raft.hpp"
+#include "protocols/consensus/raft/membership.hpp"
 #include "protocols/core/equal.hpp"
 
 namespace parley::raft {
@@ -25,6 +26,19 @@ bool keeps_promise(const Server& asker, ProcessId asker_id, const Server& other,
     return !asker.votes.contains(other_id) || (other.term == asker.term && other.voted_for == asker_id);
   const Index match = asker.progress.contains(other_id) ? asker.progress[other_id].match : 0;
   return match == 0 || (other.term == asker.term && has_entry_of(other.log, asker.log, match));
+}
+
+std::optional<MemberChange> change_at(const Config& config, const Log& log, Index index) {
+  const std::optional<Command>& command = log.at(index).command;
+  return command ? change_of(command->operation, config.n) : std::nullopt;
+}
+
+MemberRole latest_role(const Config& config, const Server& server, ProcessId id) {
+  for (Index index = server.log.last_index(); index > server.commit; --index)
+    if (const auto change = change_at(config, server.log, index); change && change->server == id) return change->role;
+  const MemberRole initial = initial_role(config.n, config.spares, id);
+  const auto stored = server.machine.texts.find(member_register(id));
+  return stored == server.machine.texts.end() ? initial : parse_member_role(stored->second).value_or(initial);
 }
 
 }  // namespace
@@ -76,6 +90,19 @@ bool promises_are_kept(const Config&, std::span<const State* const> states) {
       if (const Server* b = server_in(states[other]); b != nullptr && other != asker)
         if (!keeps_promise(*a, ProcessId{asker}, *b, ProcessId{other})) return false;
   }
+  return true;
+}
+
+// Ongaro's thesis, section 4.1.
+bool changes_one_server(const Config& config, const State& state) {
+  const Server* server = server_in(&state);
+  if (server == nullptr || config.spares + config.operators == 0) return true;
+  for (ProcessId id{0}; id.value < config.n; ++id.value)
+    if (is_voter(*server, id) != (latest_role(config, *server, id) == MemberRole::kVoter)) return false;
+  bool has_changed = false;
+  for (Index index = server->commit + 1; server->role == Role::kLeader && index <= server->log.last_index(); ++index)
+    if (change_at(config, server->log, index) && std::exchange(has_changed, true))
+      if (server->log.term_at(index) == server->term) return false;
   return true;
 }
 

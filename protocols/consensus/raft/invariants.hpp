@@ -19,6 +19,7 @@ bool logs_match(const Config&, const State&, const State&);
 bool leader_is_complete(const Config&, const State& leader, const State& other);
 bool machines_match(const Config&, const State&, const State&);
 bool promises_are_kept(const Config&, std::span<const State* const>);
+bool changes_one_server(const Config&, const State&);
 bool only_advances(const Config&, const State& before, const State& after);
 
 inline constexpr std::array kStateInvariants{
@@ -28,6 +29,8 @@ inline constexpr std::array kStateInvariants{
     each_pair<&leader_is_complete>("leader_completeness", "a leader holds every entry committed up to its term"),
     each_pair<&machines_match>("same_state", "servers that have applied equally many entries hold the same state"),
     all_processes<&promises_are_kept>("promises_kept", "the votes and entries that a server counts on exist"),
+    each_process<&changes_one_server>("one_change",
+                                      "a server uses its latest configuration, and a leader changes one at a time"),
     each_step<&only_advances>("monotonic", "term and commit index never fall, and a leader only appends")};
 
 inline constexpr std::array kSafeRanges{between("n", 3, 5),
