@@ -18,6 +18,11 @@ class Outcome:
     cpu_seconds: float
 
 
+def child_cpu_seconds() -> float:
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return usage.ru_utime + usage.ru_stime
+
+
 def copy_protocol(name: str, folder: Path) -> Path:
     copy = folder / name
     shutil.rmtree(copy, ignore_errors=True)
@@ -27,23 +32,50 @@ def copy_protocol(name: str, folder: Path) -> Path:
 
 def generic_strategies(name: str) -> list[str]:
     """Arguments that turn the protocol's own attacks off, unless the example lists its strategies anyway."""
-    if "strategies" in json.loads((ROOT / "examples" / f"{name}.json").read_text())["attack"]:
+    if (
+        "strategies"
+        in json.loads((ROOT / "examples" / f"{name}.json").read_text())["attack"]
+    ):
         return []
     names = "crash mute delay drop_to_some replay equivocate twins clock power_loss mutate fabricate craft censor"
-    return ["--set", "attack/strategies=" + json.dumps([*names.split(), "full_disk", "bit_rot", "wiped_disk"])]
+    return [
+        "--set",
+        "attack/strategies="
+        + json.dumps([*names.split(), "full_disk", "bit_rot", "wiped_disk"]),
+    ]
 
 
 def attack(source: Path, arguments: list[str], environment: dict[str, str]) -> Outcome:
     out = source.parent / "out"
     result = out / "result.json"
     out.mkdir(exist_ok=True)
-    command = [PROGRAM, "attack", str(ROOT / "examples" / f"{source.name}.json"), "--quiet"]
-    command += ["--source", str(source), "--threads", "1", "--out", str(out), "--json", str(result), *arguments]
-    before = resource.getrusage(resource.RUSAGE_CHILDREN)
-    status = subprocess.run(command, env={**os.environ, **environment}, check=False).returncode
-    after = resource.getrusage(resource.RUSAGE_CHILDREN)
+    command = [
+        PROGRAM,
+        "attack",
+        str(ROOT / "examples" / f"{source.name}.json"),
+        "--quiet",
+    ]
+    command += [
+        "--source",
+        str(source),
+        "--threads",
+        "1",
+        "--out",
+        str(out),
+        "--json",
+        str(result),
+        *arguments,
+    ]
+    before = child_cpu_seconds()
+    status = subprocess.run(
+        command, env={**os.environ, **environment}, check=False
+    ).returncode
     if status not in (0, 1, 3):
-        raise SystemExit(f"exit status {status} with {environment}: {' '.join(command)}")
+        raise SystemExit(
+            f"exit status {status} with {environment}: {' '.join(command)}"
+        )
     verdicts = json.loads(result.read_text())["verdicts"]
-    violated = [verdict["property"] for verdict in verdicts if verdict["verdict"] == "violated"]
-    return Outcome(violated, after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime)
+    violated = [
+        verdict["property"] for verdict in verdicts if verdict["verdict"] == "violated"
+    ]
+    return Outcome(violated, child_cpu_seconds() - before)

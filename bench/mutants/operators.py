@@ -41,7 +41,9 @@ class Mutator:
             body = f"static_cast<bool>({clause})"
             if weaker is not None:
                 body = f"({self.switch(file, line, f'{clause} -> {weaker}')} ? ({weaker}) : {body})"
-            clauses.append(f"(!{dropped} && {body})" if rejects else f"({dropped} || {body})")
+            clauses.append(
+                f"(!{dropped} && {body})" if rejects else f"({dropped} || {body})"
+            )
         return f" {joint} ".join(clauses)
 
     def mutate(self, file: str, text: str) -> str:
@@ -50,23 +52,46 @@ class Mutator:
         for match in re.finditer(r"\bif \(|\breturn |[\w.]*context\.persist\(", code):
             begin = match.end()
             function = enclosing_function(code, begin)
-            if (edits and begin < edits[-1][1]) or re.search(r"constexpr|validate|gauges|problem|expected_to_finish", function):
+            if (edits and begin < edits[-1][1]) or re.search(
+                r"constexpr|validate|gauges|problem|expected_to_finish", function
+            ):
                 continue
             line = code.count("\n", 0, begin) + 1
             if match.group() == "return ":
                 end = end_of(code, begin, ";")
-                is_predicate = re.match(r"(inline )?bool ", function) and not re.match(r"true|false", code[begin:])
+                is_predicate = re.match(r"(inline )?bool ", function) and not re.match(
+                    r"true|false", code[begin:]
+                )
                 if is_predicate and is_plain(code[begin:end]):
-                    edits.append((begin, end, self.condition(file, line, code[begin:end], False)))
+                    edits.append(
+                        (begin, end, self.condition(file, line, code[begin:end], False))
+                    )
             elif match.group() == "if (":
                 end = end_of(code, begin, ")")
-                rejects = re.match(r"\s*(return( false| std::nullopt| nullptr| \{\})?|continue|break);", code[end + 1 :])
+                rejects = re.match(
+                    r"\s*(return( false| std::nullopt| nullptr| \{\})?|continue|break);",
+                    code[end + 1 :],
+                )
                 if is_plain(code[begin:end]):
-                    edits.append((begin, end, self.condition(file, line, code[begin:end], rejects is not None)))
+                    edits.append(
+                        (
+                            begin,
+                            end,
+                            self.condition(
+                                file, line, code[begin:end], rejects is not None
+                            ),
+                        )
+                    )
             else:
                 end = end_of(code, begin, ")") + 1
                 call = code[match.start() : end]
-                edits.append((match.start(), end, f"({self.switch(file, line, f'drop {call}')} ? void() : {call})"))
+                edits.append(
+                    (
+                        match.start(),
+                        end,
+                        f"({self.switch(file, line, f'drop {call}')} ? void() : {call})",
+                    )
+                )
         for begin, end, replacement in reversed(edits):
             text = text[:begin] + replacement + text[end:]
         return text
@@ -96,7 +121,11 @@ def split_outside_brackets(text: str, joint: str) -> list[str]:
     outer = outside_brackets(text)
     if "?" in outer or (joint == "&&" and "||" in outer):
         return [text]
-    cuts = [-2] + [found.start() for found in re.finditer(re.escape(joint), outer)] + [len(text)]
+    cuts = (
+        [-2]
+        + [found.start() for found in re.finditer(re.escape(joint), outer)]
+        + [len(text)]
+    )
     return [text[begin + 2 : end].strip(" ") for begin, end in pairwise(cuts)]
 
 

@@ -19,16 +19,26 @@ REVISED = {"e660ce7"}
 
 
 def git(*arguments: str) -> str:
-    return subprocess.run(["git", "-C", str(ROOT), *arguments], check=True, capture_output=True, text=True).stdout
+    return subprocess.run(
+        ["git", "-C", str(ROOT), *arguments], check=True, capture_output=True, text=True
+    ).stdout
 
 
 def undo(commit: str, source: Path) -> None:
     """Merges the fix backwards. Later changes win a conflict, unless they revised the fix itself."""
-    for path in git("show", "--format=", "--name-only", commit, "--", f"protocols/*/{source.name}/*").split():
+    for path in git(
+        "show", "--format=", "--name-only", commit, "--", f"protocols/*/{source.name}/*"
+    ).split():
         fixed, broken = str(source.parent / "fixed"), str(source.parent / "broken")
         Path(fixed).write_text(git("show", f"{commit}:{path}"))
         Path(broken).write_text(git("show", f"{commit}^:{path}"))
-        git("merge-file", "--theirs" if commit in REVISED else "--ours", str(source / Path(path).name), fixed, broken)
+        git(
+            "merge-file",
+            "--theirs" if commit in REVISED else "--ours",
+            str(source / Path(path).name),
+            fixed,
+            broken,
+        )
 
 
 def main() -> None:
@@ -44,7 +54,10 @@ def main() -> None:
         for seed in range(1, options.seeds + 1):
             outcome = attack(source, ["--seed", str(seed)], {})
             found = " ".join(outcome.violated) or "not found"
-            print(f"{commit} {source.name} seed {seed}: {found}, {outcome.cpu_seconds:.1f} CPU seconds", flush=True)
+            print(
+                f"{commit} {source.name} seed {seed}: {found}, {outcome.cpu_seconds:.1f} CPU seconds",
+                flush=True,
+            )
 
 
 if __name__ == "__main__":

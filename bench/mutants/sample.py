@@ -53,11 +53,17 @@ def survivors_on_record() -> dict[tuple[str, str], dict[str, str]]:
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("protocols", nargs="*", default=PROTOCOLS)
-    parser.add_argument("--sample", type=int, default=38, help="mutants of each protocol")
+    parser.add_argument(
+        "--sample", type=int, default=38, help="mutants of each protocol"
+    )
     parser.add_argument("--only", nargs="+", help="these mutants instead of a sample")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--effort", default="10", help="as for parley attack")
-    parser.add_argument("--harmless-effort", default="0.5", help="for mutants that survivors.csv calls harmless")
+    parser.add_argument(
+        "--harmless-effort",
+        default="0.5",
+        help="for mutants that by survivors.csv can violate nothing",
+    )
     parser.add_argument("--out", type=Path, default=ROOT / "out/mutants")
     return parser.parse_args()
 
@@ -67,7 +73,9 @@ def main() -> None:
     on_record = survivors_on_record()
     tally: Counter[str] = Counter()
     rows = csv.writer(sys.stdout, lineterminator="\n")
-    rows.writerow(["protocol", "mutant", "place", "change", "result", "violated", "cpu_seconds"])
+    rows.writerow(
+        ["protocol", "mutant", "place", "change", "result", "violated", "cpu_seconds"]
+    )
     for protocol in options.protocols:
         source = copy_protocol(protocol, options.out)
         mutants = plant_mutants(source)
@@ -75,20 +83,41 @@ def main() -> None:
         arguments = [*generic_strategies(protocol), "--seed", str(options.seed)]
         if attack(source, [*arguments, "--effort", "0.5"], {"MUTANT": "0"}).violated:
             raise SystemExit(f"{protocol} has a violation without any mutant")
-        drawn = sorted(numbers, key=lambda name: random.Random(f"{options.seed} {name}").random())[: options.sample]
-        for name in sorted(numbers.keys() & (options.only or drawn), key=numbers.__getitem__):
+        drawn = sorted(
+            numbers, key=lambda name: random.Random(f"{options.seed} {name}").random()
+        )[: options.sample]
+        for name in sorted(
+            numbers.keys() & (options.only or drawn), key=numbers.__getitem__
+        ):
             mutant = mutants[numbers[name] - 1]
-            is_harmless = on_record.get((protocol, name), {}).get("harmful") == "no"
+            is_harmless = on_record.get((protocol, name), {}).get("harm") in (
+                "none",
+                "service",
+            )
             effort = options.harmless_effort if is_harmless else options.effort
-            outcome = attack(source, [*arguments, "--effort", effort], {"MUTANT": str(numbers[name])})
+            outcome = attack(
+                source, [*arguments, "--effort", effort], {"MUTANT": str(numbers[name])}
+            )
             result = "harmless" if is_harmless else "survived"
             if outcome.violated:
-                result = "found" if outcome.cpu_seconds <= MOST_CPU_SECONDS else "found late"
+                result = (
+                    "found" if outcome.cpu_seconds <= MOST_CPU_SECONDS else "found late"
+                )
             tally[result] += 1
-            row = [protocol, name, f"{mutant.file}:{mutant.line}", mutant.change, result, " ".join(outcome.violated)]
+            row = [
+                protocol,
+                name,
+                f"{mutant.file}:{mutant.line}",
+                mutant.change,
+                result,
+                " ".join(outcome.violated),
+            ]
             rows.writerow([*row, f"{outcome.cpu_seconds:.1f}"])
             sys.stdout.flush()
-    print(", ".join(f"{count} {result}" for result, count in tally.items()), file=sys.stderr)
+    print(
+        ", ".join(f"{count} {result}" for result, count in tally.items()),
+        file=sys.stderr,
+    )
 
 
 if __name__ == "__main__":
