@@ -77,7 +77,9 @@ TEST(BenOrExplorations, ARoundOfFourWithALiar) {
 TEST(BenOrExplorations, QuorumsThatDoNotMeetDisagree) {
   Config config = instance(3, 1, false, 2);
   config.propose_quorum = config.decide_quorum = 1;
-  const auto result = explore::explore<Protocol>(config, rounds(0, 0, false));
+  explore::ExploreOptions options = rounds(0, 0, false);
+  options.invariants = {};  // which would end the search before agreement is violated
+  const auto result = explore::explore<Protocol>(config, options);
   EXPECT_EQ(result.properties[Consensus::kAgreement].verdict, Verdict::kViolated);
 }
 
