@@ -9,6 +9,10 @@ foreach(source ${sources})
   add_dependencies(benchmarks ${name})
 endforeach()
 
+if(isal_FOUND)
+  target_link_libraries(gpu_bench PRIVATE PkgConfig::isal)
+endif()
+
 add_executable(preload_store preload_store.cpp)
 target_link_libraries(preload_store PRIVATE parley_options parley_catalog)
 add_dependencies(benchmarks preload_store)

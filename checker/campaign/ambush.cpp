@@ -3,14 +3,11 @@
 #include <algorithm>
 #include <array>
 
+#include "checker/campaign/draw.hpp"
 #include "checker/campaign/swarm.hpp"
 
 namespace parley::faults {
 namespace {
-
-std::uint32_t less_than(Rng& rng, std::uint64_t bound) {
-  return static_cast<std::uint32_t>(rng.below(bound));
-}
 
 // An output is the likeliest point of no return, so the last ambush mostly waits for one.
 Milestones draw_trigger(Rng& rng, const SwarmSpace& space, bool is_last) {
@@ -19,9 +16,9 @@ Milestones draw_trigger(Rng& rng, const SwarmSpace& space, bool is_last) {
 }
 
 Ambush draw_ambush(Rng& rng, const SwarmSpace& space, std::uint32_t steps, bool is_last) {
-  const std::array<std::uint32_t, 4> passes{0, 0, less_than(rng, space.n), less_than(rng, std::uint64_t{8} * space.n)};
+  const std::array<std::uint32_t, 4> passes{0, 0, below32(rng, space.n), below32(rng, std::uint64_t{8} * space.n)};
   constexpr std::array<std::uint32_t, 4> kWithheld{1000, 1000, 500, 0};
-  const std::array<std::uint32_t, 4> isolations{0, 1 + less_than(rng, steps / 4 + 1), 1 + less_than(rng, steps), steps};
+  const std::array<std::uint32_t, 4> isolations{0, 1 + below32(rng, steps / 4 + 1), 1 + below32(rng, steps), steps};
   return {draw_trigger(rng, space, is_last), passes[rng.below(passes.size())], kWithheld[rng.below(kWithheld.size())],
           isolations[is_last && rng.below(2) == 0 ? 3 : rng.below(isolations.size())], 0};
 }
@@ -34,7 +31,7 @@ std::uint32_t draw_ambushes(Rng& rng, const SwarmSpace& space, Schedule& schedul
   if (!options.adaptive || !options.network.withholding || rng.below(5) >= 2) return restarts;
   for (std::uint64_t left = 1 + rng.below(1 + rng.below(4)); left > 0; --left) {
     Ambush& ambush = schedule.ambushes.emplace_back(draw_ambush(rng, space, schedule.steps, left == 1));
-    if (restarts > 0 && rng.below(2) == 0) ambush.restarts = 1 + less_than(rng, std::min(restarts, space.n));
+    if (restarts > 0 && rng.below(2) == 0) ambush.restarts = 1 + below32(rng, std::min(restarts, space.n));
     restarts -= ambush.restarts;
   }
   if (rng.below(3) == 0) return restarts;
@@ -49,7 +46,7 @@ ProcessSet draw_victims(Rng& rng, const Ambush& ambush, ProcessId culprit, std::
   const bool spares_culprit = ambush.isolation > 0;
   if (ambush.restarts > 0 && !spares_culprit) victims.insert(culprit);
   while (victims.size() < std::min(ambush.restarts, servers - (spares_culprit ? 1 : 0)))
-    if (const ProcessId victim{less_than(rng, servers)}; victim != culprit) victims.insert(victim);
+    if (const ProcessId victim{below32(rng, servers)}; victim != culprit) victims.insert(victim);
   return victims;
 }
 

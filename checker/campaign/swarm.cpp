@@ -3,19 +3,12 @@
 #include <algorithm>
 #include <array>
 
+#include "checker/campaign/draw.hpp"
 #include "checker/campaign/scenes.hpp"
 
 namespace parley::faults {
 
 namespace {
-
-std::uint32_t below32(Rng& rng, std::uint64_t bound) {
-  return static_cast<std::uint32_t>(rng.below(bound));
-}
-
-bool coin(Rng& rng) {
-  return rng.below(2) == 0;
-}
 
 Chance draw_chance(Rng& rng) {
   constexpr std::array<std::uint32_t, 4> kPermille{100, 250, 500, 1000};
@@ -120,7 +113,8 @@ struct SpecDrawer {
     if (!space.options.adaptive) return;
     constexpr std::array<std::uint32_t, 6> kVariants{0, 1, 4, 8, 16, 32};
     craft.variants = kVariants[rng.below(kVariants.size())];
-    if (rng.below(3) == 0) craft.memory = 3 * space.n;  // the votes of a few rounds
+    // The votes of a few rounds, within what the reader of fault plans accepts.
+    if (rng.below(3) == 0) craft.memory = std::min(3 * space.n, 1024U);
   }
   void operator()(Censor& censor) const {
     const std::uint32_t first = space.processes > space.n && rng.below(4) != 0 ? space.n : 0;

@@ -4,6 +4,7 @@
 #include <atomic>
 #include <exception>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -42,6 +43,13 @@ class MappedRun {
       mapping_->observe({event.process, is_start, event.key.from, received(event), honest(local.state).data(),
                          local.durable.data(), effects_});
     });
+  }
+
+  // Why the model does not cover the run so far, if the mapping has said so.
+  std::optional<std::string> exclusion() const {
+    const std::optional<conform::Objection>& objection = run_.objection();
+    if (!objection || !objection->is_out_of_scope) return std::nullopt;
+    return objection->reason;
   }
 
   conform::RunVerdict check(const std::atomic<bool>* stop) {

@@ -201,18 +201,20 @@ PropertySet hostile_properties(const Experiment& experiment, std::span<const Pro
 
 // Adds the drawn instances to the given ones, and returns all but the first.
 std::vector<faults::Variant> add_variants(std::vector<Experiment>& instances, const Configure& configure,
-                                          std::uint64_t seed) {
+                                          const Admits& admits, std::uint64_t seed) {
   std::vector<faults::Variant> variants;
   const auto add = [&](const Experiment& instance, bool is_drawn) {
-    variants.push_back(
-        {std::make_shared<ErasedConfig>(configure(instance)), instance.attack.faulty.value_or(instance.t), is_drawn});
+    auto config = std::make_shared<ErasedConfig>(configure(instance));
+    if (is_drawn && admits && !admits(*config)) return false;
+    variants.push_back({std::move(config), instance.attack.faulty.value_or(instance.t), is_drawn});
+    return true;
   };
   for (const Experiment& instance : instances) add(instance, false);
   const ProtocolFacts& facts = variants.front().config->table().facts;
   const std::size_t given = instances.size();
   for (Experiment& instance : drawn_instances(instances, facts.ranges, seed, [&](const Experiment& drawn) {
          try {
-           return add(drawn, true), true;
+           return add(drawn, true);
          } catch (const InputError&) {
            return false;
          }
@@ -230,12 +232,12 @@ std::vector<faults::Variant> add_variants(std::vector<Experiment>& instances, co
 }  // namespace
 
 VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, std::span<const PropertyInfo> properties,
-                       const RunCampaign& run_campaign, const Configure& configure) {
+                       const RunCampaign& run_campaign, const Configure& configure, const Admits& admits) {
   std::vector<Experiment> instances = experiment.attacked();
   faults::CampaignOptions options = attack_options(instances.front(), verb);
   const Configure make_config = configure ? configure : Configure(&honest_config<Erased>);
   const ErasedConfig honest = make_config(instances.front());
-  options.variants = add_variants(instances, make_config, verb.seed);
+  options.variants = add_variants(instances, make_config, admits, verb.seed);
   const FoundProbe probe = configure ? FoundProbe{nullptr, "the protocol is no module"} : probe_of(experiment.protocol);
   options.probe = probe.probe;
   faults::CampaignResult found = run_campaign(instances.front(), options);

@@ -18,9 +18,12 @@ using RunCampaign = std::function<faults::CampaignResult(const Experiment&, cons
 // The same. Without one, the experiment's module makes the configuration.
 using Configure = std::function<ErasedConfig(const Experiment&)>;
 
+// Whether a drawn configuration is to be run. Without one, all are.
+using Admits = std::function<bool(const ErasedConfig&)>;
+
 // Shares the runs among the experiment's instances and drawn ones, and seeks a finding again with fewer processes.
 // Throws InputError.
 VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, std::span<const PropertyInfo> properties,
-                       const RunCampaign& run_campaign, const Configure& configure = {});
+                       const RunCampaign& run_campaign, const Configure& configure = {}, const Admits& admits = {});
 
 }  // namespace parley::cli

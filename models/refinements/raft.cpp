@@ -10,11 +10,15 @@
 namespace parley::raft {
 namespace {
 
+// The model's quorums are majorities of all n servers.
+constexpr std::string_view kOtherMembers = "a server is spare, or the membership changes";
+
 class RaftMapping final : public Mapping<Protocol> {
  public:
   RaftMapping(const Config& config, const ProcessSet& correct, AbstractRun& run)
       : Mapping(config, correct, run), servers_(config.n) {
     run.define_quorums("member", config.n, config.n / 2 + 1);
+    if (config.spares > 0 || config.operators > 0) run.out_of_scope(kOtherMembers);
     run.set("zero", {}, 0);
     run.set("origin", {}, 0);
     run.set("sent", {0, 0, 0});
@@ -26,8 +30,7 @@ class RaftMapping final : public Mapping<Protocol> {
 
   void observe(const ObservedStep& step) override {
     if (step.process.value >= config().n) return;
-    // The model's quorums are majorities of all n servers.
-    if (server_of(step).members) return run().out_of_scope("a server is spare, or the membership changes");
+    if (server_of(step).members) return run().out_of_scope(kOtherMembers);
     self_ = step.process;
     receive(step);
     acknowledge();

@@ -116,7 +116,8 @@ TEST_F(ExploreVerb, RandomWalksFindAWeakQuorum) {
 TEST_F(ExploreVerb, WalksRaceBesideTheSearchUnlessTurnedOff) {
   Words words{"explore", source_dir() + "/examples/pbft.json", "--threads", "1"};
   for (const char* setting :
-       {"explore/parameters/ignore_prepared=true", "explore/parameters/clients=2", "explore/timer_firings=2"})
+       {"explore/parameters/ignore_prepared=true", "explore/parameters/clients=2", "explore/timer_firings=2",
+        R"(properties=["state_machine_safety"])"})
     words.insert(words.end(), {"--set", setting});
   ASSERT_EQ(run(words).status, 1);
   const json metrics = result().at("metrics");

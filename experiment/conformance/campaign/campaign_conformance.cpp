@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <mutex>
 #include <numeric>
+#include <set>
 
 #include "checker/campaign/instances.hpp"
 #include "experiment/conformance/campaign/shrink_rejection.hpp"
@@ -225,10 +226,19 @@ class ConformingAttack {
 VerbResult attack_with_conformance(const Experiment& experiment, const VerbOptions& verb, const MappedModel& mapped) {
   const ProtocolModule& protocol = loaded_module(experiment.protocol);
   ConformingAttack attack(protocol, mapped);
-  VerbResult result = attack_with(experiment, verb, protocol.table->facts.properties,
-                                  [&](const Experiment& instance, const faults::CampaignOptions& options) {
-                                    return attack.run(honest_config<Erased>(instance), options);
-                                  });
+  const auto run = [&](const Experiment& instance, const faults::CampaignOptions& options) {
+    return attack.run(honest_config<Erased>(instance), options);
+  };
+  std::set<std::string> exclusions;
+  const auto is_in_scope = [&](const ErasedConfig& config) {
+    const std::optional<std::string> reason =
+        MappedRun<Erased>(mapped, config, ProcessSet::first(process_count(config))).exclusion();
+    if (reason) exclusions.insert(*reason);
+    return !reason;
+  };
+  VerbResult result = attack_with(experiment, verb, protocol.table->facts.properties, run, {}, is_in_scope);
+  for (const std::string& reason : exclusions)
+    result.lines.push_back("not drawn, because the model leaves them out: configurations in which " + reason);
   attack.report(result);
   return result;
 }

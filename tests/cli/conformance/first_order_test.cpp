@@ -74,9 +74,10 @@ TEST_F(FirstOrderConformance, UnsafeRulesAreRejectedBeforeTheyDoHarm) {
   expect_early_rejection("multi_paxos", {"parameters/accept_quorum=1", "n=3"}, "a quorum has 2");
 }
 
-// One timeout makes a leader, so the shortest run is its start and that timeout.
+// One timeout makes a leader, so the shortest run is its start and that timeout. A second leader is not looked for.
 TEST_F(FirstOrderConformance, ARejectedRunIsShrunk) {
-  ASSERT_EQ(run_example("attack", "raft", {"parameters/vote_quorum=1"}, {"--conform", "--budget", "100"}).status, 1);
+  const Words settings{"parameters/vote_quorum=1", R"(properties=["leader"])"};
+  ASSERT_EQ(run_example("attack", "raft", settings, {"--conform", "--budget", "100"}).status, 1);
   EXPECT_GT(result().at("metrics").at("recorded_events"), 2);
   EXPECT_LE(result().at("metrics").at("shrunk_events"), 2);
   EXPECT_EQ(run({"conform", path("out/attack-counterexample.trace.jsonl")}).status, 1);
@@ -119,6 +120,15 @@ TEST_F(FirstOrderConformance, AChangeOfMembersIsOutOfScope) {
     EXPECT_EQ(run({"conform", path("out/simulate.trace.jsonl")}).status, 3);
     expect_conformance("unknown", "the membership changes");
   }
+}
+
+TEST_F(FirstOrderConformance, OnlyConfigurationsInScopeAreDrawn) {
+  const Finished drawn = run_example("attack", "raft", {}, {"--conform", "--budget", "100"});
+  EXPECT_EQ(drawn.status, 0);
+  EXPECT_GT(result().at("metrics").at("configurations"), 100);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "configurations in which a server is spare", drawn.out);
+  EXPECT_EQ(run_example("attack", "raft", {"parameters/operators=1"}, {"--conform", "--budget", "100"}).status, 3);
+  expect_conformance("unknown", "100 are out of scope");
 }
 
 TEST_F(FirstOrderConformance, WhatAModelLeavesOutIsOutOfScope) {
