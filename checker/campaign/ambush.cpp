@@ -23,22 +23,46 @@ Ambush draw_ambush(Rng& rng, const SwarmSpace& space, std::uint32_t steps, bool 
           isolations[is_last && rng.below(2) == 0 ? 3 : rng.below(isolations.size())], 0};
 }
 
+// Returns how many of `restarts` are left.
+std::uint32_t add_ambushes(Rng& rng, const SwarmSpace& space, std::uint64_t count, std::uint32_t steps,
+                           std::uint32_t restarts, Schedule& schedule) {
+  for (; count > 0; --count) {
+    Ambush& ambush = schedule.ambushes.emplace_back(draw_ambush(rng, space, steps, count == 1));
+    if (restarts > 0 && coin(rng)) ambush.restarts = 1 + below32(rng, std::min(restarts, space.n));
+    restarts -= ambush.restarts;
+  }
+  return restarts;
+}
+
 }  // namespace
 
 std::uint32_t draw_ambushes(Rng& rng, const SwarmSpace& space, Schedule& schedule) {
   const CampaignOptions& options = space.options;
   std::uint32_t restarts = space.durable ? options.restarts : 0;
   if (!options.adaptive || !options.network.withholding || rng.below(5) >= 2) return restarts;
-  for (std::uint64_t left = 1 + rng.below(1 + rng.below(4)); left > 0; --left) {
-    Ambush& ambush = schedule.ambushes.emplace_back(draw_ambush(rng, space, schedule.steps, left == 1));
-    if (restarts > 0 && rng.below(2) == 0) ambush.restarts = 1 + below32(rng, std::min(restarts, space.n));
-    restarts -= ambush.restarts;
-  }
+  restarts = add_ambushes(rng, space, 1 + rng.below(1 + rng.below(4)), schedule.steps, restarts, schedule);
   if (rng.below(3) == 0) return restarts;
   // Other faults would keep the run from its milestones, and overdue messages would tell the others after all.
   schedule.partitions.clear();
   schedule.withhold_permille = schedule.overdue_permille = 0;
   return 0;
+}
+
+void draw_turn(Rng& rng, const SwarmSpace& space, std::uint32_t step, std::uint32_t restarts, Schedule& schedule) {
+  const std::uint32_t room = space.max_steps() / 4 + 1;
+  Schedule fresh;
+  draw_schedule(rng, space.processes, space.options.network, room, fresh);
+  const bool is_calm = coin(rng);
+  schedule.steps = space.options.max_steps == 0 ? step + room : std::min(step + room, space.options.max_steps);
+  schedule.ends_when_done = space.has_timers && space.options.max_steps == 0;
+  if (schedule.kind != ScheduleKind::kScenes) schedule.timer_permille = fresh.timer_permille;
+  schedule.withhold_permille = is_calm ? 0 : fresh.withhold_permille;
+  schedule.overdue_permille = is_calm ? 0 : fresh.overdue_permille;
+  schedule.ambushes.clear();
+  add_ambushes(rng, space, 1 + rng.below(2), room, restarts, schedule);
+  if (coin(rng)) return;
+  schedule.ambushes.front().trigger = {};
+  schedule.ambushes.front().passes = 0;
 }
 
 ProcessSet draw_victims(Rng& rng, const Ambush& ambush, ProcessId culprit, std::uint32_t servers) {

@@ -34,6 +34,10 @@ struct Ambush {
 // Adds ambushes to a part of the schedules. Returns how many of the run's restarts are left for other crashes.
 std::uint32_t draw_ambushes(Rng& rng, const SwarmSpace& space, Schedule& schedule);
 
+// New faults of the network for the rest of a run that has come to `step`, with at most `restarts` restarts. The first
+// ambush, if it has no trigger, strikes at once.
+void draw_turn(Rng& rng, const SwarmSpace& space, std::uint32_t step, std::uint32_t restarts, Schedule& schedule);
+
 // The servers that `ambush` restarts when `culprit` has triggered it.
 ProcessSet draw_victims(Rng& rng, const Ambush& ambush, ProcessId culprit, std::uint32_t servers);
 
@@ -50,7 +54,8 @@ class Ambushes {
   const Ambush* triggered_by(Milestones reached) {
     if (next_ == ambushes_->size()) return nullptr;
     const Ambush& ambush = (*ambushes_)[next_];
-    if (!ambush.trigger.meet(reached) || passed_++ < ambush.passes) return nullptr;
+    const bool waits = ambush.trigger.sent != 0 || ambush.trigger.output != 0;
+    if ((waits && !ambush.trigger.meet(reached)) || passed_++ < ambush.passes) return nullptr;
     passed_ = 0;
     ++next_;
     return &ambush;

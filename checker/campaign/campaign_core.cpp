@@ -117,8 +117,11 @@ class Search {
         if (options_.stop_at_first) return;
       }
       const std::uint32_t steps = runner.faulty_steps() != 0 ? runner.faulty_steps() : runner.steps();
-      if (!runner.news().empty() || !runner.features().empty())
-        block.news.push_back({lineage, runner.news(), steps, runner.features()});
+      std::vector<Sighting> rare;
+      std::ranges::copy_if(runner.sightings(), std::back_inserter(rare),
+                           [&](Sighting sighting) { return guide_.is_rare(sighting); });
+      if (!runner.news().empty() || !runner.features().empty() || !rare.empty())
+        block.news.push_back({lineage, runner.news(), steps, runner.features(), std::move(rare)});
     }
   }
 

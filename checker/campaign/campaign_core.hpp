@@ -34,6 +34,7 @@ class Runner {
   void look_for_news(const Guide* guide) { guide_ = guide; }
   const std::vector<std::uint64_t>& news() const { return news_; }
   const std::vector<std::uint32_t>& features() const { return features_; }
+  const std::vector<Sighting>& sightings() const { return sightings_; }
   const std::uint32_t& steps() const { return step_; }
   // Those in which other draws would have made a difference; 0: all.
   std::uint32_t faulty_steps() const { return faulty_steps_; }
@@ -47,6 +48,7 @@ class Runner {
   Cutoff* cutoff_ = nullptr;
   std::vector<std::uint64_t> news_;
   std::vector<std::uint32_t> features_;  // those that the guide calls rare
+  std::vector<Sighting> sightings_;
   std::uint32_t step_ = 0;
   std::uint32_t faulty_steps_ = 0;
 };

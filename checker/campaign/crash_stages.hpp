@@ -63,6 +63,15 @@ class CrashStages {
     }
   }
 
+  // No further crash happens, except at a write.
+  void call_off() {
+    for (std::size_t index = 0; index < stages_.size(); ++index) {
+      Crashing& crash = (*crashes_)[index];
+      crash.relapses = 0;
+      if (stages_[index] == Stage::kWaiting && !crash.after_power_loss) stages_[index] = Stage::kOver;
+    }
+  }
+
   // All who are down and come back at all.
   template <class Restart>
   void restart_all(Restart restart) {

@@ -4,8 +4,8 @@ namespace parley::faults {
 
 // The weights are rough, for a 2 GHz Xeon. Time in libraries, such as cryptography, is not seen.
 double effort_of(const Coverage& coverage) {
-  constexpr double kPerRun = 8e-6;
-  constexpr double kPerStep = 5e-7;
+  constexpr double kPerRun = 1.5e-5;
+  constexpr double kPerStep = 8e-7;
   constexpr double kPerBranch = 1e-8;
   constexpr double kUsualBranches = 40;  // per step, where there is no probe
   const double branches = coverage.probed_steps == 0 ? kUsualBranches

@@ -1,6 +1,7 @@
 // Coverage guidance: runs that had a rare feature or came to new abstract states (protocols/core/outline.hpp) become
 // parents. A feature is a branch of a handler or a kind of message, with roughly how often a run had it. A child has
 // its parent's configuration, mix of faults and events up to a drawn step, and goes its own way from there.
+// Most children start at a landmark: the step at which their parent reached a rare contrast (contrasts.hpp).
 //
 // The guide changes between generations of runs only, so that a campaign stays a function of its seed, whatever the
 // number of threads.
@@ -8,9 +9,12 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <utility>
 #include <vector>
 
+#include "checker/campaign/contrasts.hpp"
 #include "checker/campaign/hash_set.hpp"
+#include "protocols/core/random.hpp"
 
 namespace parley::faults {
 
@@ -28,6 +32,7 @@ struct Novelty {
   std::vector<std::uint64_t> states;
   std::uint32_t steps = 0;
   std::vector<std::uint32_t> features = {};
+  std::vector<Sighting> sightings = {};
 };
 
 class Guide {
@@ -43,6 +48,7 @@ class Guide {
                                       (times > 15 ? 1 : 0));
   }
   bool is_rare(std::uint32_t feature) const { return feature >= seen_.size() || seen_[feature] < rare_below_; }
+  bool is_rare(Sighting sighting) const;
   // By counter: whether any run had it.
   std::vector<bool> counted() const;
 
@@ -58,6 +64,15 @@ class Guide {
     std::size_t weight = 0;  // new states
   };
 
+  // Where a run had a contrast.
+  struct Landmark {
+    std::uint64_t runs = 0;  // that had it, counted while it is rare
+    std::uint32_t step = 0;
+    Lineage lineage;
+  };
+
+  Lineage return_to_landmark(Rng& rng, std::uint64_t run) const;
+  void learn_sightings(const std::vector<Novelty>& found, std::uint64_t runs);
   const Parent& draw_parent(std::uint64_t first, std::uint64_t second) const;
   void learn_features(const std::vector<Novelty>& found, std::uint64_t runs);
 
@@ -65,6 +80,9 @@ class Guide {
   std::vector<Parent> latest_;       // by feature
   std::vector<std::uint32_t> rare_;  // the rarest first
   std::uint64_t rare_below_ = 1;
+  std::vector<Landmark> landmarks_;                         // by contrast
+  std::vector<std::pair<double, std::uint32_t>> weighted_;  // rare contrasts, each with the sum of weights up to it
+  std::uint64_t common_from_ = 1;                           // runs
   HashSet known_;
   std::vector<Parent> parents_;
   std::size_t oldest_ = 0;  // of the parents, once there are as many as are kept

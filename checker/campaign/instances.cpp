@@ -51,6 +51,7 @@ class InstanceRunner final : public Runner {
     step_ = runner->steps();
     faulty_steps_ = runner->faulty_steps();
     news_ = runner->news();
+    sightings_ = runner->sightings();
     collect_features(coverage, coverage.steps - steps, probes);
     if (probes) coverage.branches_taken += strategy_branches_ * (coverage.byzantine_steps - byzantine_steps);
     if (!failure) return violated;

@@ -78,6 +78,7 @@ class CampaignRun : public RunSteps<P> {
     prepare(coverage, recording);
     start_all();
     first_phase();
+    this->compares_ = false;
     if (is_given_up()) return give_up();
     if (recording_ != nullptr) recording_->healthy_from = recording_->events.size();
     if (config_.liars.empty() && !space_.is_synchronous()) faulty_steps_ = step_;
@@ -123,8 +124,17 @@ class CampaignRun : public RunSteps<P> {
   }
 
   void follow_lineage() {
-    if (segment_ + 1 < lineage_.size() && step_ >= lineage_[segment_ + 1].from_step)
-      rng_ = Rng::stream(seed_, lineage_[++segment_].stream);
+    if (segment_ + 1 >= lineage_.size() || step_ < lineage_[segment_ + 1].from_step) return;
+    rng_ = Rng::stream(seed_, lineage_[++segment_].stream);
+    if (this->compares_ && rng_.below(4) != 0) take_turn();
+  }
+
+  void take_turn() {
+    const std::uint32_t restarts = space_.durable ? space_.options.restarts : 0;
+    draw_turn(rng_, space_, step_, restarts - std::min(restarts, this->crashes_), mix_.schedule);
+    queue_.turn(step_, rng_);
+    stages_.call_off();
+    ambushes_.reset(mix_.schedule.ambushes);
   }
 
   void first_phase() {

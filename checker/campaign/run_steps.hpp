@@ -79,6 +79,10 @@ class RunSteps : public Runner {
     step_ = faulty_steps_ = 0;
     now_ = 0;
     news_.clear();
+    sightings_.clear();
+    compares_ = space_.takes_turns();
+    if (compares_) contrasts_.reset(config_.n);
+    crashes_ = 0;
     inspects_ = false;
   }
 
@@ -98,6 +102,19 @@ class RunSteps : public Runner {
     for (const world::LocalState<M>& local : locals_)
       if (local.up) sum += outline(local.state.honest);
     if (!guide_->knows(sum) && std::find(news_.begin(), news_.end(), sum) == news_.end()) news_.push_back(sum);
+  }
+
+  // After steps that bind a server: those that output or persist, or send if nothing is durable.
+  template <class Q>
+  void compare(ProcessId self, const Effects<Q>& effects) {
+    const auto binds = [&](const Effect<Q>& effect) {
+      if (std::holds_alternative<Emit<Q>>(effect) || std::holds_alternative<Persist<Q>>(effect)) return true;
+      return !space_.durable && !std::holds_alternative<SetTimer<Q>>(effect) &&
+             !std::holds_alternative<CancelTimer<Q>>(effect);
+    };
+    if (self.value >= config_.n || config_.liars.contains(self) || std::ranges::none_of(effects, binds)) return;
+    const world::LocalState<M>& local = locals_[self.value];
+    contrasts_.look(self, reflect::const_ref(local.state.honest), reflect::const_ref(local.durable), step_, sightings_);
   }
 
   void start(ProcessId self, world::EventKind kind) {
@@ -145,6 +162,7 @@ class RunSteps : public Runner {
 
   void take_down(ProcessId self) {
     ++coverage_->crashes;
+    ++crashes_;
     world::Stepper<M>::crash(locals_[self.value]);
     armed_.disarm_all(self);
     if (recording_ != nullptr) recording_->events.push_back({world::EventKind::kCrash, self, {}, {}, {}, {}});
@@ -167,6 +185,7 @@ class RunSteps : public Runner {
     coverage_->byzantine_steps += config_.liars.contains(self) ? 1U : 0U;
     last_step_ = {self, last_step_.kind, false, {}};
     if (++step_ % kLookEvery == 0) look_around();
+    if (compares_) compare(self, effects);
     for (Effect<Q>& effect : effects) {
       if (auto* broadcast = std::get_if<Broadcast<Q>>(&effect)) {
         const std::uint32_t payload = store(self, std::move(broadcast->message));
@@ -236,6 +255,9 @@ class RunSteps : public Runner {
   ClientProgress progress_;
   std::vector<std::uint32_t> events_of_kind_;  // the last kind is that of timers
   bool inspects_ = false;                      // after the present step
+  Contrasts contrasts_;
+  bool compares_ = false;
+  std::uint32_t crashes_ = 0;  // of this run
   ProcessId stepping_ = {};
   LastStep last_step_;
   std::uint64_t now_ = 0;

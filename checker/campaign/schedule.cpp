@@ -179,6 +179,14 @@ void FlightQueue::strike(const Ambush& ambush, ProcessId culprit, std::uint32_t 
   if (heap_) std::make_heap(flights_.begin(), flights_.end(), Later{});
 }
 
+void FlightQueue::turn(std::uint32_t step, Rng& rng) {
+  std::erase_if(partitions_, [&](const Partition& cut) { return step < cut.from_step || step >= cut.until_step; });
+  if (coin(rng)) partitions_.clear();
+  if (coin(rng))
+    for (Partition& partition : partitions_) partition.until_step = schedule_->steps;
+  if (coin(rng)) scene_ = schedule_->scenes.size();
+}
+
 void FlightQueue::heal(bool lose_withheld) {
   healed_ = true;
   if (!lose_withheld) flights_.insert(flights_.end(), withheld_.begin(), withheld_.end());

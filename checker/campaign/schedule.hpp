@@ -136,6 +136,9 @@ class FlightQueue {
   // What `ambush` does to the network.
   void strike(const Ambush& ambush, ProcessId culprit, std::uint32_t step, Rng& rng);
 
+  // Partitions that have not begun never do. Those in force may end now, or last to the end of the phase.
+  void turn(std::uint32_t step, Rng& rng);
+
   // kScenes, when nothing is left to deliver: the next scene begins.
   void next_scene() { ++scene_; }
   std::size_t scene() const { return scene_; }

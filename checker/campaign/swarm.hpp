@@ -38,6 +38,10 @@ struct SwarmSpace {
   std::uint32_t max_steps() const { return options.max_steps != 0 ? options.max_steps : 200 + 20 * n * n; }
   // Whether the first phase is too short for a message to be late: so are experiments with synchronous rounds made.
   bool is_synchronous() const { return options.max_steps != 0 && options.max_steps <= 5; }
+  // Whether a guided run draws new faults where it leaves its parent.
+  bool takes_turns() const {
+    return options.adaptive && options.guided && options.network.withholding && !options.plan && !is_synchronous();
+  }
   std::uint32_t healthy_steps() const { return options.healthy_steps != 0 ? options.healthy_steps : 5 * max_steps(); }
 };
 

@@ -97,6 +97,7 @@ class AuditingRunner final : public faults::Runner {
     step_ = inner_->steps();
     faulty_steps_ = inner_->faulty_steps();
     news_ = inner_->news();
+    sightings_ = inner_->sightings();
     features_ = inner_->features();
     return (completed() > before && is_rejected(lineage, coverage)) || is_violated;
   }

@@ -59,4 +59,26 @@ TEST(Ambushes, StayWithinTheFaultModel) {
   EXPECT_EQ(most_restarts, 2U);
 }
 
+TEST(Ambushes, ATurnKeepsToTheRestartsAndStepsThatAreLeft) {
+  SwarmSpace space;
+  space.n = space.processes = 4;
+  space.kinds = {"Vote"};
+  space.options.max_steps = 100;
+  std::size_t at_once = 0;
+  for (std::uint32_t seed = 0; seed < 300; ++seed) {
+    Rng rng(seed);
+    Schedule schedule;
+    draw_turn(rng, space, 90, seed % 3, schedule);
+    EXPECT_EQ(schedule.steps, 100U);
+    std::uint32_t restarts = 0;
+    for (const Ambush& ambush : schedule.ambushes) restarts += ambush.restarts;
+    EXPECT_LE(restarts, seed % 3);
+    Ambushes ambushes;
+    ambushes.reset(schedule.ambushes);
+    at_once += ambushes.triggered_by({}) != nullptr ? 1U : 0U;
+  }
+  EXPECT_GT(at_once, 100U);
+  EXPECT_LT(at_once, 200U);
+}
+
 }  // namespace parley::faults::ambushes
