@@ -115,7 +115,7 @@ void add_experiment_verbs(CLI::App& app, Command& command) {
   CLI::App& up = add_experiment_verb(app, command, "up", "run a cluster of real processes and check its trace");
   up.add_option("--seconds", command.seconds, "stop the cluster after this many seconds")
       ->check(seconds_within(0.1, 86400));
-  up.add_option("--metrics", command.metrics, "serve /metrics and /healthz at HOST:PORT, process i at PORT + i");
+  up.add_option("--metrics", command.metrics, "serve /metrics, /healthz and /readyz at HOST:PORT + process id");
   up.add_option("--runs", command.runs, "tests per experiment of a QUANTAS document")
       ->check(CLI::Range(1U, 1'000'000U));
   for (CLI::App* verb : {&simulate, &up})
@@ -192,7 +192,7 @@ void add_other_verbs(CLI::App& app, Command& command) {
   node.add_option("--id", command.id, "this node's process id")->check(whole_number())->required();
   node.add_option("--key", command.key, "its key file (default: keys/<id>.key beside the cluster file)");
   node.add_option("--seconds", command.seconds, "stop after this many seconds")->check(seconds_within(0.1, 86400));
-  node.add_option("--metrics", command.metrics, "serve /metrics and /healthz at HOST:PORT");
+  node.add_option("--metrics", command.metrics, "serve /metrics, /healthz and /readyz at HOST:PORT");
   node.add_option("--trace-mib", command.trace_mib, "stop tracing at this many MiB; the node keeps running")
       ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1} << 20))
       ->capture_default_str();

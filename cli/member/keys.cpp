@@ -34,6 +34,7 @@ void replace_key(const std::filesystem::path& cluster, std::uint32_t process, co
     throw InputError("command line", "replace-key", "expected 64 hexadecimal digits, as `parley keygen` prints them");
   edit_process(cluster, process, [&](ClusterDocument& entry) {
     const std::string old_key = entry.at("public_key");
+    if (tcp::parse_public_key(old_key) == tcp::parse_public_key(public_key)) return;  // a repeated command
     entry["retired_keys"].push_back(old_key);
     entry["public_key"] = public_key;
   });

@@ -154,6 +154,9 @@ VerbResult run_action(const Command& command, const std::atomic<bool>& stop) {
     replace_key(command.cluster, read_process(words[1], cluster.size(), words[0]), words[2]);
   } else if (is("revoke-keys", 1)) {
     revoke_keys(command.cluster, read_process(words[1], cluster.size(), words[0]));
+    if (!command.quiet)
+      say("first check that every replica has passed a checkpoint since the key was replaced; otherwise the store "
+          "stops until the earlier file is restored\n");
   } else {
     throw InputError("command line", "member",
                      "expected list, add SERVER, promote SERVER, remove SERVER, replace-key PROCESS PUBLIC_KEY or "

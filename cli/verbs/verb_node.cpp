@@ -41,6 +41,10 @@ std::string place_in_cluster(const std::string& place) {
 void check_key(const tcp::Cluster& cluster, std::uint32_t id, const std::filesystem::path& key) {
   const tcp::VerifyKey found = tcp::Identity::load(key.string()).public_key();
   if (cluster.keys[id] == found) return;
+  if (const auto former = cluster.former_keys.find(id);
+      former != cluster.former_keys.end() &&
+      std::ranges::count(former->second.retired, found) + std::ranges::count(former->second.revoked, found) > 0)
+    throw InputError(key.string(), "", fmt::format("expected the new key of process {}, found a replaced one", id));
   const auto owner = std::find(cluster.keys.begin(), cluster.keys.end(), found);
   const std::string whose = owner == cluster.keys.end() ? "a process that the cluster does not have"
                                                         : fmt::format("process {}", owner - cluster.keys.begin());

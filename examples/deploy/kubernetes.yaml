@@ -37,7 +37,7 @@
                 "image": "parley:latest",
                 "imagePullPolicy": "IfNotPresent",
                 "env": [{"name": "NODE_ID", "valueFrom": {"fieldRef": {"fieldPath": "metadata.labels['apps.kubernetes.io/pod-index']"}}}],
-                "command": ["sh", "-c", "exec parley node --cluster /etc/parley/cluster.json --id $NODE_ID --key /etc/parley-key/node.key --out /var/lib/parley --metrics 0.0.0.0:9100"],
+                "command": ["sh", "-c", "exec parley node --cluster /etc/parley/cluster.json --id $NODE_ID --key /etc/parley-key/node.key --out /var/lib/parley --metrics 0.0.0.0:9100 --quiet --log-level info"],
                 "ports": [{"name": "peers", "containerPort": 7000}, {"name": "metrics", "containerPort": 9100}],
                 "startupProbe": {"httpGet": {"path": "/metrics", "port": "metrics"}, "periodSeconds": 2, "failureThreshold": 60},
                 "readinessProbe": {"httpGet": {"path": "/readyz", "port": "metrics"}, "periodSeconds": 2},

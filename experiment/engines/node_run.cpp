@@ -60,6 +60,12 @@ bool has_empty_log(const NodeOptions& options) {
   return std::filesystem::file_size(log, none) == tcp::kWalHeaderSize;
 }
 
+// The store's reserved keys begin with a byte that UTF-8 never has.
+std::string printable(std::string text) {
+  for (std::size_t at = 0; (at = text.find('\xff', at)) != std::string::npos;) text.replace(at, 1, "\\xff");
+  return text;
+}
+
 // For whoever watches a cluster: numbers by name, those of the protocol under "state".
 std::string status_line(const tcp::NodeMetrics& metrics, std::size_t operations) {
   std::uint64_t up = 0;
@@ -102,7 +108,7 @@ NodeRun::~NodeRun() = default;
 
 void NodeRun::report_output(const std::string& text) {
   log_.write_output(text);
-  if (!options_.quiet) say("output {}\n", text);  // poll() flushes: a system call for each would be felt
+  if (!options_.quiet) say("output {}\n", printable(text));  // poll() flushes: a system call for each would be felt
 }
 
 void NodeRun::observe(const tcp::Cluster& cluster, std::function<tcp::NodeMetrics()> metrics) {
@@ -120,7 +126,7 @@ void NodeRun::observe(const tcp::Cluster& cluster, std::function<tcp::NodeMetric
   if (has_empty_log(options_))
     log_.write(tcp::EventLevel::kWarning, "empty_log",
                {{"do",
-                 "no action is needed for a new process; if it ran before, it has lost its promises, so stop it and "
+                 "no action is needed for a new or removed process; otherwise it has lost its promises, so stop it and "
                  "restore its log: docs/deploy.md, A lost log"}});
 }
 
@@ -156,7 +162,9 @@ void NodeRun::serve_metrics(const tcp::Cluster& cluster) {
   if (options_.metrics.host.empty()) return;
   const tcp::MetricsLabels labels{cluster.id, cluster.protocol, options_.id};
   const std::string overrides = tcp::overrides_to_prometheus(tcp::unsafe_overrides(cluster).size(), labels);
-  const std::size_t quorum = tcp::quorum_of(cluster);
+  // A Raft server names its voters unless all servers vote, former spares too.
+  const bool is_raft_server = cluster.protocol == "raft" && options_.id < cluster.node_count;
+  const std::size_t quorum = is_raft_server ? cluster.node_count / 2 + 1 : tcp::quorum_of(cluster);
   const auto respond = [this, labels, clocks, overrides, quorum](const tcp::HttpRequest& request) -> tcp::HttpAnswer {
     if (request.path == "/metrics") {
       const tcp::ClockMetrics times{std::chrono::steady_clock::now() - begin_, clocks->jumps()};

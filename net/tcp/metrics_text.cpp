@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <fmt/format.h>
 #include <functional>
 #include <string_view>
@@ -181,8 +182,16 @@ std::size_t servers_up(const TransportMetrics& transport) {
 }
 
 Readiness readiness_of(const NodeMetrics& metrics, PeerIndex node, std::size_t quorum) {
-  const std::size_t up = servers_up(metrics.transport) + (node < server_count(metrics.transport) ? 1 : 0);
-  const bool ready = is_healthy(metrics) && up >= quorum;
+  const std::size_t servers = server_count(metrics.transport);
+  // Where members change, the protocol names its voters, and a majority of them is a quorum.
+  const auto voters = std::ranges::find(metrics.gauges, std::string_view("voter_bits"), &Gauge::name);
+  const bool has_voters = voters != metrics.gauges.end() && servers <= 64;
+  const auto votes = [&](std::size_t server) { return !has_voters || ((voters->value >> server) & 1) != 0; };
+  if (has_voters) quorum = static_cast<std::size_t>(std::popcount(voters->value)) / 2 + 1;
+  std::size_t up = 0;
+  for (std::size_t server = 0; server < servers; ++server)
+    up += votes(server) && (server == node || metrics.transport.peers[server].up) ? 1U : 0U;
+  const bool ready = is_healthy(metrics) && up >= quorum && (node >= servers || votes(node));
   return {ready, fmt::format("{{\"status\": \"{}\", \"disk\": \"{}\", \"servers_up\": {}, \"quorum\": {}}}\n",
                              ready ? "ready" : "not_ready", is_healthy(metrics) ? "ok" : "full", up, quorum)};
 }

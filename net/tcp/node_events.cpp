@@ -70,7 +70,9 @@ void add_rejections(const NodeMetrics& before, const NodeMetrics& now, Events& e
     events.count(EventLevel::kWarning, "rejected", {{"reason", reason}}, then, after);
   };
   count("codec", before.bad_messages, now.bad_messages);
-  count("signature", before.bad_signatures, now.bad_signatures);
+  events.count(EventLevel::kWarning, "rejected",
+               {{"reason", "signature"}, {"do", "if keys were revoked and nothing commits, restore the cluster file"}},
+               before.bad_signatures, now.bad_signatures);
   count("disk_behind", before.dropped_held, now.dropped_held);
   for (std::size_t at = 1; at < wire::kRejectCount; ++at)
     count(fmt::format("envelope_{}", wire::to_string(static_cast<wire::Reject>(at))), before.envelopes.rejected[at],

@@ -96,6 +96,22 @@ class RaftMembers(ClusterTest):
     def test_each_server_is_replaced_through_a_spare(self):
         self.assertEqual(self.replace_each_under_load(spares=1), ["voter", "voter", "none", "voter"])
 
+    def test_readiness_counts_the_current_voters(self):
+        store = self.cluster("raft", 4, spares=1)
+
+        def expect_readiness(server, status):
+            wait_until(lambda: store.ask(server, "GET", "/readyz")[0] == status, f"{status} at {server}", 30)
+
+        store.start(0, 1, 2, 3)
+        expect_readiness(0, 200)
+        expect_readiness(3, 503)
+        for action, server in (("add", 3), ("promote", 3), ("remove", 0)):
+            self.expect(store.member(action, server))
+        store.wait_for_catch_up(3)
+        expect_readiness(3, 200)
+        store.kill(1, 2)
+        expect_readiness(3, 503)  # although it is connected to 0
+
     def test_a_wiped_follower_catches_up_under_the_sitting_leader(self):
         store = self.cluster("raft", first_stands=True, election_ticks_min=5000, election_ticks_max=6000)
         store.start(1, 2)
@@ -161,8 +177,10 @@ class Keys(ClusterTest):
     def test_a_bad_key_leaves_the_file_alone(self):
         store = self.cluster("pbft")
         old = json.loads(store.file.read_text())["nodes"][0]["public_key"]
-        self.expect(store.member("replace-key", 0, store.new_key(0)))
+        new = store.new_key(0)
+        self.expect(store.member("replace-key", 0, new))
         before = store.file.read_text()
+        self.expect(store.member("replace-key", 0, new))
         self.expect(store.member("replace-key", 1, old), 2, "occurs twice")
         self.expect(store.member("replace-key", 1, "12"), 2, "64 hexadecimal digits")
         self.expect(store.member("revoke-keys", 1), 2, "expected retired keys")

@@ -106,7 +106,12 @@ std::vector<Gauge> Protocol::gauges(const State& state) {
                          {"last_index", server->log.last_index()},
                          {"snapshot_index", server->snapshot},
                          {"leads", server->role == Role::kLeader ? 1U : 0U}};
-  if (server->members) all.push_back({"voters", server->members->voters.size()});
+  if (!server->members) return all;
+  all.push_back({"voters", server->members->voters.size()});
+  // A node's readiness counts connections to these.
+  std::uint64_t bits = 0;
+  server->members->voters.for_each([&](ProcessId id) { bits |= id.value < 64 ? std::uint64_t{1} << id.value : 0; });
+  all.push_back({"voter_bits", bits});
   return all;
 }
 
