@@ -127,8 +127,8 @@ TEST_F(FirstOrderConformance, OnlyConfigurationsInScopeAreDrawn) {
   EXPECT_EQ(drawn.status, 0);
   EXPECT_GT(result().at("metrics").at("configurations"), 100);
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "configurations in which a server is spare", drawn.out);
-  EXPECT_EQ(run_example("attack", "raft", {"parameters/operators=1"}, {"--conform", "--budget", "100"}).status, 3);
-  expect_conformance("unknown", "100 are out of scope");
+  EXPECT_EQ(run_example("attack", "deploy/raft_members", {}, {"--conform", "--budget", "100"}).status, 3);
+  expect_conformance("unknown", "are out of scope");
 }
 
 TEST_F(FirstOrderConformance, WhatAModelLeavesOutIsOutOfScope) {

@@ -38,7 +38,8 @@ TEST(NodeEvents, CountWhatHappenedSince) {
       told(before, now),
       "dropped{\"peer\":1,\"count\":4}\n"
       "peer_up{\"peer\":2}\n"
-      "rejected{\"reason\":\"signature\",\"count\":1000}\n"
+      "rejected{\"reason\":\"signature\",\"do\":\"if keys were revoked and nothing commits, restore the cluster "
+      "file\",\"count\":1000}\n"
       "rejected{\"reason\":\"envelope_version\",\"count\":3}\n"
       "refused{\"reason\":\"wrong_key\",\"count\":5,\"claims_to_be\":[1],\"do\":\"compare its key and number with "
       "the cluster file of this node\"}\n"
