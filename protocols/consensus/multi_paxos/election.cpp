@@ -71,7 +71,12 @@ void on_election_timeout(const Config& config, Server& server, PaxosContext& con
 // message of bounded size. Whoever knows most is refused by nobody for this.
 void on_prepare(const Config& config, Server& server, ProcessId from, const Prepare& prepare, PaxosContext& context) {
   if (prepare.ballot < server.promised) return context.send(from, Refused{server.promised});
-  if (!may_join(server, prepare.ballot) || server.chosen > prepare.chosen + config.window) return;
+  if (!may_join(server, prepare.ballot)) return;
+  if (server.chosen > prepare.chosen + config.window) {
+    // This server must outbid that candidate, which could otherwise stay one round ahead for ever.
+    server.highest_round = std::max(server.highest_round, prepare.ballot.round);
+    return;
+  }
   server.promised = prepare.ballot;
   become_follower(config, server, std::nullopt, context);
   save_promise(config, server, context);

@@ -7,6 +7,7 @@
 // stands at again (0: it applies everything anew), and goes on from there.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <map>
@@ -165,14 +166,26 @@ struct ReplicatedLog {
     for (std::uint32_t at = 0; at < clients.size(); ++at)
       if (correct.contains(ProcessId{applied.size() + at}) && is_waiting(clients[at])) open.insert(kAnswers);
     // Engines ask once a tick: the first server behind is enough.
+    const std::uint64_t needed = entries_to_apply();
     for (std::uint32_t id = 0; id < applied.size() && !open.contains(kConvergence); ++id)
-      if (applied[ProcessId{id}] < log.size() && correct.contains(ProcessId{id})) open.insert(kConvergence);
+      if (applied[ProcessId{id}] < needed && correct.contains(ProcessId{id})) open.insert(kConvergence);
     return open;
   }
 
  private:
   void expect(bool holds, std::size_t property) {
     if (!holds) violations.insert(property);
+  }
+
+  // Every command that any server applied, and whatever a correct one did. Empty entries that only a faulty server
+  // applied oblige nobody: an idle HotStuff always has some that its last leader alone may have seen committed.
+  std::uint64_t entries_to_apply() const {
+    std::uint64_t needed = 0;
+    for (std::uint32_t id = 0; id < applied.size() && needed < log.size(); ++id)
+      if (correct.contains(ProcessId{id})) needed = std::max(needed, applied[ProcessId{id}]);
+    std::uint64_t last = log.size();
+    while (last > needed && !log[last - 1].command) --last;
+    return last;
   }
 
   bool is_waiting(const Client& client) const {

@@ -182,6 +182,16 @@ TEST(MultiPaxosSteps, WhoLacksTooMuchDoesNotLead) {
   EXPECT_EQ(sent<Promise>(acceptor.receive(kP1, Prepare{ballot(3, kP1), 1})).size(), 1U);
 }
 
+TEST(MultiPaxosSteps, ACandidateThatLacksTooMuchIsOutbid) {
+  Lone<Protocol> acceptor(five(), kP4);
+  for (Slot slot = 1; slot <= 5; ++slot)
+    acceptor.receive(kP0, Propose{ballot(1, kP0), slot - 1, {put(static_cast<std::uint32_t>(slot))}, slot - 1});
+  acceptor.receive(kP0, Heartbeat{ballot(1, kP0), 5});
+  EXPECT_TRUE(acceptor.receive(kP1, Prepare{ballot(9, kP1), 0}).empty());
+  acceptor.fire(ElectionTimeout{});
+  EXPECT_EQ(server(acceptor).promised, ballot(10, kP4));
+}
+
 TEST(MultiPaxosSteps, AttemptsInVainWaitLongerAndLongerUntilALeaderIsHeard) {
   Lone<Protocol> rival(five(), kP0);
   const auto wait = [](const Effects<Protocol>& effects) {

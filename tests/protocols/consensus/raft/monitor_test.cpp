@@ -29,6 +29,19 @@ ReplicatedLog after_put() {
   return monitor;
 }
 
+TEST(ReplicatedLogProblem, EmptyEntriesOfAFaultyServerObligeNobody) {
+  ReplicatedLog monitor = ReplicatedLog::of(3, 1, 1, ProcessSet{ProcessId{1}, ProcessId{2}});
+  const auto converges = [&] { return !monitor.unfulfilled().contains(ReplicatedLog::kConvergence); };
+  monitor.observe(kP0, Applied{1, 1, std::nullopt});
+  EXPECT_TRUE(converges());
+  monitor.observe(kP1, Applied{1, 1, std::nullopt});
+  EXPECT_FALSE(converges()) << "a correct server has applied it";
+  monitor.observe(ProcessId{2}, Applied{1, 1, std::nullopt});
+  EXPECT_TRUE(converges());
+  monitor.observe(kP0, Applied{2, 1, command(ProcessId{3}, 1, kPut5)});
+  EXPECT_FALSE(converges()) << "a command counts, whoever applied it";
+}
+
 TEST(ReplicatedLogProblem, AGoodRunFulfilsAll) {
   ReplicatedLog monitor = fresh();
   EXPECT_TRUE(monitor.unfulfilled().contains(ReplicatedLog::kAnswers));
