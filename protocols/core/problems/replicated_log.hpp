@@ -181,8 +181,12 @@ struct ReplicatedLog {
   // applied oblige nobody: an idle HotStuff always has some that its last leader alone may have seen committed.
   std::uint64_t entries_to_apply() const {
     std::uint64_t needed = 0;
-    for (std::uint32_t id = 0; id < applied.size() && needed < log.size(); ++id)
+    bool has_faulty = false;
+    for (std::uint32_t id = 0; id < applied.size() && needed < log.size(); ++id) {
+      has_faulty |= !correct.contains(ProcessId{id});
       if (correct.contains(ProcessId{id})) needed = std::max(needed, applied[ProcessId{id}]);
+    }
+    if (!has_faulty) return log.size();  // also what a server applied before it restarted
     std::uint64_t last = log.size();
     while (last > needed && !log[last - 1].command) --last;
     return last;
