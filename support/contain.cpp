@@ -20,6 +20,7 @@ namespace {
 
 constexpr long kWatchdogNanoseconds = 10'000'000;
 constexpr int kWatchdogSignal = SIGVTALRM;
+constexpr int kHeapDeadline = 1;  // a value of that signal; the watchdog's is 0
 
 struct Containment {
   sigjmp_buf landing{};
@@ -64,9 +65,40 @@ bool has_stalled(Containment& contained) {
   return contained.stalled > contained.patience;
 }
 
-void on_contained_signal(int signal, siginfo_t*, void* context) {
+[[noreturn]] void exit_with_locked_heap() {
+  constexpr std::string_view kText =
+      "parley: handlers_return is violated: a handler corrupted the heap, so no trace can be written; "
+      "build the protocol with AddressSanitizer to find the place\n";
+  [[maybe_unused]] const ssize_t written = write(STDERR_FILENO, kText.data(), kText.size());
+  _exit(1);
+}
+
+// A timer that signals the calling thread.
+bool create_timer(clockid_t clock, int value, timer_t& timer) {
+  sigevent event{};
+  event.sigev_notify = SIGEV_THREAD_ID;
+  event.sigev_signo = kWatchdogSignal;
+  event.sigev_value.sival_int = value;
+  event._sigev_un._tid = gettid();
+  return timer_create(clock, &event, &timer) == 0;
+}
+
+// A crash inside the allocator leaves it locked, and the next allocation would wait for ever.
+void require_usable_heap() {
+  constexpr std::size_t kUncachedBytes = 4096;
+  timer_t timer{};
+  if (!create_timer(CLOCK_MONOTONIC, kHeapDeadline, timer)) return;
+  const itimerspec deadline{{0, 0}, {5, 0}};
+  timer_settime(timer, 0, &deadline, nullptr);
+  void* const volatile block = ::operator new(kUncachedBytes);
+  ::operator delete(block);
+  timer_delete(timer);
+}
+
+void on_contained_signal(int signal, siginfo_t* info, void* context) {
   Containment* contained = innermost_containment;
   if (signal == kWatchdogSignal) {
+    if (info->si_code == SI_TIMER && info->si_value.sival_int == kHeapDeadline) exit_with_locked_heap();
     if (contained == nullptr || !has_stalled(*contained) || interrupts_libc(*static_cast<ucontext_t*>(context))) return;
   } else if (contained == nullptr) {
     sigaction(signal, &earlier_actions[static_cast<std::size_t>(signal)], nullptr);
@@ -93,12 +125,8 @@ class Watchdog {
     [[maybe_unused]] static const bool installed = (install_containment(), true);
     const stack_t own{stack_.data(), 0, stack_.size()};
     sigaltstack(&own, &earlier_stack_);
-    sigevent event{};
-    event.sigev_notify = SIGEV_THREAD_ID;
-    event.sigev_signo = kWatchdogSignal;
-    event._sigev_un._tid = gettid();
     const itimerspec period{{0, kWatchdogNanoseconds}, {0, kWatchdogNanoseconds}};
-    has_timer_ = timer_create(CLOCK_THREAD_CPUTIME_ID, &event, &timer_) == 0;
+    has_timer_ = create_timer(CLOCK_THREAD_CPUTIME_ID, 0, timer_);
     if (has_timer_) timer_settime(timer_, 0, &period, nullptr);
   }
   ~Watchdog() {
@@ -153,6 +181,7 @@ std::optional<Failure> contain(FunctionRef<void()> work, const std::uint32_t& pr
   }
   if (contained.signal == 0) return Failure{Failure::Kind::kCheck, "failed a check " + contained.failed_check};
   if (contained.signal == kWatchdogSignal) return Failure{Failure::Kind::kHang, "did not return"};
+  require_usable_heap();
   return Failure{Failure::Kind::kSignal, std::string("crashed with SIG") + sigabbrev_np(contained.signal)};
 }
 
