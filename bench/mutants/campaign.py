@@ -49,6 +49,7 @@ def attack(source: Path, arguments: list[str], environment: dict[str, str]) -> O
     out = source.parent / "out"
     result = out / "result.json"
     out.mkdir(exist_ok=True)
+    result.unlink(missing_ok=True)
     command = [
         PROGRAM,
         "attack",
@@ -74,6 +75,8 @@ def attack(source: Path, arguments: list[str], environment: dict[str, str]) -> O
         raise SystemExit(
             f"exit status {status} with {environment}: {' '.join(command)}"
         )
+    if status == 1 and not result.exists():  # a corrupted heap leaves no result
+        return Outcome(["handlers_return"], child_cpu_seconds() - before)
     verdicts = json.loads(result.read_text())["verdicts"]
     violated = [
         verdict["property"] for verdict in verdicts if verdict["verdict"] == "violated"
