@@ -100,11 +100,14 @@ void on_checkpoint(const Step& step, const Checkpoint& message) {
     count_claim(step, message.claim);
 }
 
-// t+1 of the others answer, in the order of identities behind its own, so that one of them is correct.
+// t+1 of the others answer, in the order of identities behind its own, so that one of them is correct. It may have
+// missed the checkpoint's claims, so everybody answers once more than t+1 leaders in a row have certified nothing.
 void offer_state(const Step& step, ProcessId to) {
   const Replica& replica = step.replica;
   const std::uint32_t behind = (step.self().value + step.config.n - to.value) % step.config.n;
-  if (behind > weak_quorum(step.config)) return;
+  const View idle_views = replica.view - std::min(replica.view, replica.highest.view);
+  const bool is_stuck = idle_views / step.config.tenure > weak_quorum(step.config);
+  if (behind > weak_quorum(step.config) && !is_stuck) return;
   StateTransfer transfer{replica.stable, replica.highest, {}};
   const Digest root = digest_of(replica.stable.snapshot.block);
   for (auto at = replica.blocks.find(replica.highest.block); at != replica.blocks.end();
