@@ -59,14 +59,13 @@ struct SecureSum {
   static constexpr std::size_t kSums = 4;
   static constexpr std::size_t kCompletion = 5;
   static constexpr std::array kProperties{
-      PropertyInfo{"exact", PropertyKind::kAlways, "a sum that is learned is that of its members' inputs"},
+      PropertyInfo{"exact", PropertyKind::kAlways, "every learned sum equals the sum of its members' inputs"},
       PropertyInfo{"agreement", PropertyKind::kAlways, "no two correct processes learn different sums in a round"},
       PropertyInfo{"one_sum", PropertyKind::kAlways,
-                   "in a round correct users help to open one sum only, and none of too few inputs"},
+                   "correct users help to open at most one sum per round, and never one of too few inputs"},
       PropertyInfo{"fresh_keys", PropertyKind::kAlways, "no key hides two inputs"},
       PropertyInfo{"sums", PropertyKind::kSometimes, "some correct process learns a sum"},
-      PropertyInfo{"completion", PropertyKind::kEventually,
-                   "every correct process learns as many sums as there are to be"},
+      PropertyInfo{"completion", PropertyKind::kEventually, "every correct process learns the sum of every round"},
   };
 
   struct Round {

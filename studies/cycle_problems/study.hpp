@@ -49,7 +49,7 @@ struct Study {
 
   static constexpr std::array<PropertyInfo, 7> kProperties{{
       {"table", PropertyKind::kAlways, "every line of the table has the class that is known for it"},
-      {"optimum", PropertyKind::kAlways, "optima by walks are those found by trying all labellings"},
+      {"optimum", PropertyKind::kAlways, "optima computed from walks equal those found by trying all labellings"},
       {"within_alpha", PropertyKind::kAlways, "a synthesised algorithm labels every cycle within alpha of the optimum"},
       {"mean_within_alpha", PropertyKind::kAlways, "a randomised one does so on average"},
       {"shape", PropertyKind::kAlways, "rounds grow with n as the class says"},

@@ -74,7 +74,7 @@ struct Study {
       {"symmetric_unbiased", PropertyKind::kAlways, "least squares on a symmetric design weighs all chunks alike"},
       {"sampled_unbiased", PropertyKind::kAlways, "sampled weights lie within four standard errors of 1"},
       {"equal_useless", PropertyKind::kSometimes, "with equal coefficients at least (l-1)/l is lost"},
-      {"mutants_caught", PropertyKind::kAlways, "every mistake shows"},
+      {"mutants_caught", PropertyKind::kAlways, "every seeded bug is detected"},
       {"short_wins", PropertyKind::kSometimes, "on the slowest link some code with l > 1 is first at the target"},
   }};
 

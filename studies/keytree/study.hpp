@@ -79,7 +79,7 @@ struct Study {
       {"grants_are_logarithmic", PropertyKind::kAlways, "no grant of a random range exceeds the bound"},
       {"detection_follows_formula", PropertyKind::kAlways,
        "cheaters are found as often as the formula says, within five standard errors"},
-      {"protections_hold", PropertyKind::kAlways, "the attacks that must fail do"},
+      {"protections_hold", PropertyKind::kAlways, "the attacks that the design must resist fail"},
       {"weaknesses_show", PropertyKind::kSometimes, "the attacks on the design as written succeed"},
   }};
 

@@ -68,7 +68,7 @@ struct Study {
       {"one_bottom_component", PropertyKind::kAlways, "exactly one bottom component is reachable from each word"},
       {"oracles_agree", PropertyKind::kAlways, "automaton, FO2 formula and po2DFA agree on every word"},
       {"covers_exact", PropertyKind::kAlways, "random covers are complete, disjoint and unambiguous"},
-      {"outside_refused", PropertyKind::kAlways, "the languages listed as outside DA are"},
+      {"outside_refused", PropertyKind::kAlways, "the languages listed as outside DA are refused"},
       {"small_protocols_in_da", PropertyKind::kAlways,
        "what a small well-specified protocol of IO-PP[<] accepts is in DA"},
       {"baselines_stabilise", PropertyKind::kAlways, "majority, parity and leader election are right on every word"},

@@ -56,17 +56,17 @@ struct Study {
   using Parameters = secure_aggregation::Parameters;
   static constexpr std::string_view kName = "secure_aggregation";
   static constexpr std::array<PropertyInfo, 12> kProperties{{
-      {"no_leak", PropertyKind::kAlways, "a coalition as small as promised learns the sum and nothing else"},
+      {"no_leak", PropertyKind::kAlways, "a coalition within the threshold learns the sum and nothing else"},
       {"sum_right", PropertyKind::kAlways, "every user that decodes gets the sum of the inputs"},
       {"leaks_agree", PropertyKind::kAlways, "ranks and enumeration give the same leak"},
       {"keys_needed", PropertyKind::kAlways, "no key matrix with fewer than K-1 symbols is secure, some with K-1 is"},
       {"view_uniform", PropertyKind::kAlways, "what a user sees is uniform by a chi-square test"},
       {"model_equal", PropertyKind::kAlways, "the model is that of plain averaging, bit by bit"},
-      {"mutants_caught", PropertyKind::kAlways, "every mistake shows as a leak or a wrong sum"},
+      {"mutants_caught", PropertyKind::kAlways, "every seeded bug causes a leak or a wrong sum"},
       {"plain_leaks", PropertyKind::kSometimes, "without keys a single user learns inputs"},
       {"ring_leaks", PropertyKind::kSometimes, "two users of the ring learn the input between them"},
       {"shamir_leaks", PropertyKind::kSometimes, "one user more than the degree learns inputs"},
-      {"dealer_holds", PropertyKind::kAlways, "no coalition whatever its size learns from the dealer's scheme"},
+      {"dealer_holds", PropertyKind::kAlways, "the dealer's scheme leaks nothing to a coalition of any size"},
       {"dropout_survived", PropertyKind::kSometimes, "some scheme gives the sum of the others after a dropout"},
   }};
 

@@ -72,7 +72,7 @@ struct Study {
        "a graph elects, by A and B, iff it covers no smaller one that keeps the sources"},
       {"cliques_as_gcd", PropertyKind::kAlways,
        "some port numbering keeps a clique from electing iff the gcd of the sizes of its sources exceeds 1"},
-      {"one_leader", PropertyKind::kAlways, "whoever knows the size never elects two"},
+      {"one_leader", PropertyKind::kAlways, "a network of known size never elects two leaders"},
       {"belief_error_exact", PropertyKind::kAlways,
        "a ring of 2n taken for one of n elects two for exactly the bit strings of primitive period n"},
       {"baselines_elect", PropertyKind::kAlways, "elections on rings elect one, with as many messages as proved"},
@@ -83,12 +83,12 @@ struct Study {
        "if numbers are never given up, some primitive word does not elect"},
       {"bound_fools_las_vegas", PropertyKind::kSometimes, "with a bound on the size some bits make two leaders"},
       {"families_as_predicted", PropertyKind::kAlways,
-       "who knows bounds on a ring's size elects iff it covers no smaller network and, to be sure, cannot look like "
+       "with bounds on its size, a ring elects iff it covers no smaller network and, for certainty, cannot look like "
        "another"},
       {"size_unneeded", PropertyKind::kAlways,
        "if all but one share a source, a ring looks like no other for long, and elects without knowing its size"},
       {"unknown_size_fails", PropertyKind::kSometimes,
-       "if each has a source, whoever stops without knowing the size is one of two leaders of some ring"},
+       "with private sources and unknown size, any terminating algorithm elects two leaders on some ring"},
       {"async_luck", PropertyKind::kSometimes, "chance in the schedule elects where no algorithm could be sure to"},
   }};
 

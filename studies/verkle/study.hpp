@@ -36,7 +36,7 @@ struct Study {
   using Parameters = verkle::Parameters;
   static constexpr std::string_view kName = "verkle";
   static constexpr std::array<PropertyInfo, 6> kProperties{{
-      {"complete", PropertyKind::kAlways, "proofs of data that are there verify, alone and bundled"},
+      {"complete", PropertyKind::kAlways, "proofs of stored data verify, alone and bundled"},
       {"counted_size", PropertyKind::kAlways, "proofs have exactly as many bytes as the table of sizes says"},
       {"update_rebuilds", PropertyKind::kAlways, "an update gives the root of the tree built anew"},
       {"fewer_bytes", PropertyKind::kAlways,

@@ -40,7 +40,7 @@ struct BenOr {
   static constexpr std::array kProperties{
       PropertyInfo{"agreement", PropertyKind::kAlways, "no two correct processes decide differently"},
       PropertyInfo{"validity", PropertyKind::kAlways,
-                   "what all correct processes begin with is decided if anything is"},
+                   "if all correct processes have the same input, no other value is decided"},
       PropertyInfo{"decides", PropertyKind::kSometimes, "all correct processes decide"},
   };
 

@@ -35,12 +35,14 @@ struct Descent {
   static constexpr std::size_t kCompletion = 4;
   static constexpr std::array kProperties{
       PropertyInfo{"bounded", PropertyKind::kAlways,
-                   "a decoded gradient is as near to the true one as the code promises for those who answered, of whom "
-                   "there are at least n - 1 - t"},
-      PropertyInfo{"best", PropertyKind::kAlways, "it is the least-squares estimate from their answers"},
-      PropertyInfo{"exact", PropertyKind::kAlways, "it is the true one, bit by bit, where those who answered tell it"},
+                   "at least n - 1 - t workers answer, and the decoded gradient is within the code's error bound for "
+                   "them"},
+      PropertyInfo{"best", PropertyKind::kAlways,
+                   "the decoded gradient is the least-squares estimate from the answers"},
+      PropertyInfo{"exact", PropertyKind::kAlways,
+                   "the decoded gradient is bit-exact whenever the answers determine it"},
       PropertyInfo{"steps", PropertyKind::kSometimes, "the server takes a step"},
-      PropertyInfo{"completion", PropertyKind::kEventually, "the server takes as many steps as there are to be"},
+      PropertyInfo{"completion", PropertyKind::kEventually, "the server completes all steps"},
   };
 
   Config config;

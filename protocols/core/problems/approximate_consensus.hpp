@@ -24,7 +24,8 @@ struct ApproximateConsensus {
   static constexpr std::array kProperties{
       PropertyInfo{"agreement", PropertyKind::kAlways,
                    "no two correct processes decide values further apart than allowed, and none decides twice"},
-      PropertyInfo{"validity", PropertyKind::kAlways, "what is decided is in the range of correct processes' inputs"},
+      PropertyInfo{"validity", PropertyKind::kAlways,
+                   "every decision lies in the range of the correct processes' inputs"},
       PropertyInfo{"decision", PropertyKind::kSometimes, "some correct process decides"},
       PropertyInfo{"termination", PropertyKind::kEventually, "every correct process decides"},
   };

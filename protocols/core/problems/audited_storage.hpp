@@ -46,11 +46,11 @@ struct AuditedStorage {
   static constexpr std::size_t kCompleteness = 5;
   static constexpr std::size_t kAvailability = 6;
   static constexpr std::array kProperties{
-      PropertyInfo{"integrity", PropertyKind::kAlways, "what a reader reads is what a correct owner wrote there"},
+      PropertyInfo{"integrity", PropertyKind::kAlways, "a read returns what the correct owner wrote"},
       PropertyInfo{"containment", PropertyKind::kAlways,
-                   "a reader reads no chunk but those that a correct owner granted it"},
+                   "a reader reads only the chunks that a correct owner granted it"},
       PropertyInfo{"soundness", PropertyKind::kAlways, "no store passes the audit of a chunk that it has dropped"},
-      PropertyInfo{"accuracy", PropertyKind::kAlways, "no correct store is convicted that keeps its chunks"},
+      PropertyInfo{"accuracy", PropertyKind::kAlways, "a correct store that keeps its chunks is never convicted"},
       PropertyInfo{"reading", PropertyKind::kSometimes, "a reader reads a chunk"},
       PropertyInfo{"completeness", PropertyKind::kEventually,
                    "a correct store that keeps its chunks passes all audits of a correct owner"},

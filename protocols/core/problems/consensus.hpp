@@ -25,8 +25,9 @@ struct Consensus {
   static constexpr std::size_t kDecision = 2;
   static constexpr std::size_t kTermination = 3;
   static constexpr std::array kProperties{
-      PropertyInfo{"agreement", PropertyKind::kAlways, "no two decisions differ, of one process or of two"},
-      PropertyInfo{"validity", PropertyKind::kAlways, "what is decided was proposed"},
+      PropertyInfo{"agreement", PropertyKind::kAlways,
+                   "all decisions are equal, including repeated decisions of one process"},
+      PropertyInfo{"validity", PropertyKind::kAlways, "every decided value was proposed"},
       PropertyInfo{"decision", PropertyKind::kSometimes, "some process decides"},
       PropertyInfo{"termination", PropertyKind::kEventually, "every correct process decides"},
   };

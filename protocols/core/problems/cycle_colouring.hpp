@@ -24,8 +24,7 @@ struct CycleColouring {
   static constexpr std::size_t kTermination = 2;
   static constexpr std::array kProperties{
       PropertyInfo{"proper", PropertyKind::kAlways,
-                   "no two correct neighbours take one colour, and none is `colours` or more; the first is not asked "
-                   "where it cannot be had"},
+                   "every colour is below `colours`, and correct neighbours differ if the ring allows it"},
       PropertyInfo{"colour", PropertyKind::kSometimes, "some correct process takes a colour"},
       PropertyInfo{"termination", PropertyKind::kEventually, "every correct process takes a colour"},
   };

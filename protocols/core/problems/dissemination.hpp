@@ -36,10 +36,10 @@ struct Dissemination {
   static constexpr std::size_t kCompleteness = 3;
   static constexpr std::array kProperties{
       PropertyInfo{"integrity", PropertyKind::kAlways,
-                   "a correct process takes a chunk at most once, and only as its owner has it"},
+                   "a correct process accepts a chunk at most once, and only with its owner's content"},
       PropertyInfo{"reserve", PropertyKind::kAlways,
-                   "nobody takes a chunk early from its owner, if that is correct and holds less than `cover` others"},
-      PropertyInfo{"spread", PropertyKind::kSometimes, "some correct process takes a chunk"},
+                   "no chunk is accepted early from a correct owner that holds fewer than `cover` other chunks"},
+      PropertyInfo{"spread", PropertyKind::kSometimes, "some correct process accepts a chunk"},
       PropertyInfo{"completeness", PropertyKind::kEventually, "every correct process has every chunk"},
   };
 

@@ -35,11 +35,11 @@ struct FailureDetector {
   static constexpr std::size_t kAccuracy = 3;
   static constexpr std::array kProperties{
       PropertyInfo{"consistency", PropertyKind::kAlways,
-                   "a process judges others alone, and suspects, or releases, only whom it has come to trust"},
+                   "a process never judges itself, and suspects or releases only processes that it has trusted"},
       PropertyInfo{"trust", PropertyKind::kSometimes, "some process trusts another"},
       PropertyInfo{"completeness", PropertyKind::kEventually,
-                   "the watch of every correct process ends: who crashed is suspected"},
-      PropertyInfo{"accuracy", PropertyKind::kEventually, "no correct process is suspected by another in the end"},
+                   "in the end, every correct process suspects or releases each one that it trusted"},
+      PropertyInfo{"accuracy", PropertyKind::kEventually, "eventually no correct process suspects another correct one"},
   };
 
   enum class Opinion : std::uint8_t { kTrusts, kSuspects };

@@ -24,10 +24,8 @@ struct LeaderElection {
   static constexpr std::size_t kTermination = 3;
   static constexpr std::array kProperties{
       PropertyInfo{"one_leader", PropertyKind::kAlways, "no two correct processes lead at a time"},
-      PropertyInfo{
-          "agreement", PropertyKind::kAlways,
-          "no two correct processes learn of different leaders, and none learns twice; not asked where leaders "
-          "are replaced"},
+      PropertyInfo{"agreement", PropertyKind::kAlways,
+                   "unless leaders can be replaced, correct processes learn the same leader, at most once each"},
       PropertyInfo{"election", PropertyKind::kSometimes, "some correct process leads"},
       PropertyInfo{"termination", PropertyKind::kEventually, "a correct process leads, and all correct ones know it"},
   };

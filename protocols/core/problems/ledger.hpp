@@ -41,14 +41,14 @@ struct Ledger {
   static constexpr std::size_t kInclusion = 4;
   static constexpr std::array kProperties{
       PropertyInfo{"validity", PropertyKind::kAlways,
-                   "every block that a correct process takes is one step above a known one: height, time, work"},
+                   "every block that a correct process accepts extends a known one in height, time and work"},
       PropertyInfo{"common_prefix", PropertyKind::kAlways,
                    "all blocks that correct processes ever confirm lie on one chain"},
       PropertyInfo{"confirmation", PropertyKind::kSometimes, "some correct process confirms a block"},
       PropertyInfo{"growth", PropertyKind::kEventually,
                    "every correct process confirms a block of the target's height"},
       PropertyInfo{"inclusion", PropertyKind::kAlways,
-                   "a payment that is proved to a light client is in the block that it is told of"},
+                   "a payment proved to a light client is in the block that the proof names"},
   };
 
   ProcessSet correct;

@@ -37,8 +37,8 @@ struct LookupNeighbours {
   static constexpr std::size_t kRepair = 4;
   static constexpr std::array kProperties{
       PropertyInfo{"owner", PropertyKind::kAlways,
-                   "a lookup that begins when all neighbours are right finds the process nearest to its key"},
-      PropertyInfo{"stable", PropertyKind::kAlways, "where nobody may fall, neighbours that are all right stay right"},
+                   "a lookup that starts with all neighbour lists correct finds the process nearest to its key"},
+      PropertyInfo{"stable", PropertyKind::kAlways, "without crashes, neighbour lists stay correct once they all are"},
       PropertyInfo{"found", PropertyKind::kSometimes, "some lookup finds an owner"},
       PropertyInfo{"answers", PropertyKind::kEventually, "every lookup of every correct process ends"},
       PropertyInfo{"repair", PropertyKind::kEventually, "every correct process knows its neighbours on both sides"},

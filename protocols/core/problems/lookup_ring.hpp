@@ -41,8 +41,8 @@ struct LookupRing {
   static constexpr std::array kProperties{
       PropertyInfo{"owner", PropertyKind::kAlways, "a lookup that begins in a perfect ring finds the key's successor"},
       PropertyInfo{"ring", PropertyKind::kAlways,
-                   "where nobody may fall, first successors form one ordered ring to which all members lead"},
-      PropertyInfo{"stable", PropertyKind::kAlways, "where nobody may fall, a perfect ring stays perfect"},
+                   "without crashes, first successors form one ordered ring that every member reaches"},
+      PropertyInfo{"stable", PropertyKind::kAlways, "without crashes, a perfect ring stays perfect"},
       PropertyInfo{"found", PropertyKind::kSometimes, "some lookup finds an owner"},
       PropertyInfo{"answers", PropertyKind::kEventually, "every lookup of every correct process ends"},
       PropertyInfo{"repair", PropertyKind::kEventually, "every correct process has the next one as its successor"},

@@ -41,14 +41,15 @@ struct PaymentChannel {
   static constexpr std::size_t kPaymentsEnd = 3;
   static constexpr std::size_t kSettlement = 4;
   static constexpr std::array kProperties{
-      PropertyInfo{"conservation", PropertyKind::kAlways, "the chain pays out once, and the sum of all deposits"},
+      PropertyInfo{"conservation", PropertyKind::kAlways,
+                   "the chain pays out once, and exactly the sum of all deposits"},
       PropertyInfo{"no_honest_loss", PropertyKind::kAlways,
-                   "a correct party is paid its deposit - all that it signed away + all that it accepted, or more"},
+                   "a correct party is paid at least its deposit, minus what it signed away, plus what it accepted"},
       PropertyInfo{"payment", PropertyKind::kSometimes, "some correct party accepts a payment"},
       PropertyInfo{"payments_end", PropertyKind::kEventually,
-                   "every payment that a correct party was to make is signed away or given up"},
+                   "every payment of a correct party is signed or abandoned"},
       PropertyInfo{"settlement", PropertyKind::kEventually,
-                   "the channels are settled, if all parties are correct after all payments"},
+                   "the channels settle; if all parties are correct, only after all payments"},
   };
 
   ProcessSet correct;               // parties, without the chain

@@ -83,17 +83,19 @@ struct ReplicatedLog {
       PropertyInfo{"election_safety", PropertyKind::kAlways, "at most one leader is elected in a term"},
       PropertyInfo{"state_machine_safety", PropertyKind::kAlways, "no two servers apply different entries at an index"},
       PropertyInfo{"in_order", PropertyKind::kAlways, "a server applies one index after the other, without gaps"},
-      PropertyInfo{"integrity", PropertyKind::kAlways, "only what a client asked is applied, and only that answered"},
-      PropertyInfo{"durability", PropertyKind::kAlways, "an answered operation was applied, and its entry stays"},
-      PropertyInfo{
-          "linearizability", PropertyKind::kAlways,
-          "an operation asked after another was answered has a larger index, and answers are those of the log"},
+      PropertyInfo{"integrity", PropertyKind::kAlways,
+                   "only operations that a client requested are applied or answered"},
+      PropertyInfo{"durability", PropertyKind::kAlways,
+                   "an answered operation was applied, and its entry is never replaced"},
+      PropertyInfo{"linearizability", PropertyKind::kAlways,
+                   "answers match the log, and an operation that starts after another one ends has a larger index"},
       PropertyInfo{"leader", PropertyKind::kSometimes, "some leader is elected"},
       PropertyInfo{"application", PropertyKind::kSometimes, "some client's command is applied"},
       PropertyInfo{"response", PropertyKind::kSometimes, "some operation is answered"},
       PropertyInfo{"answers", PropertyKind::kEventually, "every operation of every correct client is answered"},
       PropertyInfo{"convergence", PropertyKind::kEventually, "all correct servers apply the same entries"},
-      PropertyInfo{"one_vote", PropertyKind::kAlways, "a server votes once in a term, and in no earlier one later"},
+      PropertyInfo{"one_vote", PropertyKind::kAlways,
+                   "a server votes at most once per term, and never returns to an earlier term"},
   };
 
   struct Slot {
@@ -177,8 +179,9 @@ struct ReplicatedLog {
     if (!holds) violations.insert(property);
   }
 
-  // Every command that any server applied, and whatever a correct one did. Empty entries that only a faulty server
-  // applied oblige nobody: an idle HotStuff always has some that its last leader alone may have seen committed.
+  // Every command that any server applied, and whatever a correct one has applied since it last started. With a faulty
+  // server, later empty entries oblige nobody: an idle HotStuff always has some that its last leader alone may have
+  // seen committed.
   std::uint64_t entries_to_apply() const {
     std::uint64_t needed = 0;
     bool has_faulty = false;

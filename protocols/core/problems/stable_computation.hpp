@@ -43,8 +43,9 @@ struct StableComputation {
   static constexpr std::size_t kStabilisation = 3;
   static constexpr std::array kProperties{
       PropertyInfo{"atomicity", PropertyKind::kAlways,
-                   "agents come to a meeting as their last one left them: meetings happen one after the other"},
-      PropertyInfo{"conservation", PropertyKind::kAlways, "what no meeting changes stays as it was at the start"},
+                   "meetings are atomic: an agent enters each in the state that its previous one left"},
+      PropertyInfo{"conservation", PropertyKind::kAlways,
+                   "the quantity that meetings conserve keeps its initial value"},
       PropertyInfo{"meeting", PropertyKind::kSometimes, "agents meet"},
       PropertyInfo{"stabilisation", PropertyKind::kEventually,
                    "the outputs of all correct agents are right, and have been for `steady` meetings"},

@@ -70,7 +70,7 @@ struct Transfer {
       PropertyInfo{"completion", PropertyKind::kAlways, "what the initiator reports complete has been applied"},
       PropertyInfo{"at_most_once", PropertyKind::kAlways, "no transfer is applied twice"},
       PropertyInfo{"integrity", PropertyKind::kAlways, "the value applied is the value offered"},
-      PropertyInfo{"one_owner", PropertyKind::kAlways, "a value is applied only after the initiator let go of it"},
+      PropertyInfo{"one_owner", PropertyKind::kAlways, "a value is applied only after the initiator has released it"},
       PropertyInfo{"transferred", PropertyKind::kSometimes, "a transfer is applied and reported complete"},
       PropertyInfo{"resolution", PropertyKind::kEventually, "the initiator learns how every transfer ended"},
       PropertyInfo{"doubt_flagged", PropertyKind::kEventually,
