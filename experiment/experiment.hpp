@@ -53,6 +53,7 @@ struct AttackSection {
   // Some runs have so many crafting processes, beyond the fault model; only these properties must survive them.
   std::uint32_t hostile_faulty = 0;
   std::vector<std::string> hostile_properties = {};
+  std::uint32_t faulty_clients = 0;  // how many clients may be faulty, in addition to `faulty` servers
 };
 
 struct VerifySection {

@@ -81,6 +81,8 @@ struct CampaignOptions {
   // Some runs have ambushes (ambush.hpp), some are longer, and most end their first phase once all work is done.
   bool adaptive = false;
   std::uint64_t shrink_steps = 0;  // of all candidates together; 0: ShrinkerCore::kMostSteps
+  // In some runs, up to this many of the processes from n on are faulty too. They do not count towards `faulty`.
+  std::uint32_t faulty_clients = 0;
 };
 
 }  // namespace parley::faults

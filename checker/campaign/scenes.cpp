@@ -2,6 +2,8 @@
 
 #include <array>
 
+#include "checker/campaign/draw.hpp"
+
 namespace parley::faults {
 
 namespace {
@@ -11,12 +13,12 @@ constexpr std::uint64_t kMostScenes = 12;
 ProcessSet draw_some(Rng& rng, std::uint32_t n) {
   ProcessSet some;
   for (std::uint32_t id = 0; id < n; ++id)
-    if (rng.below(2) == 0) some.insert(ProcessId{id});
+    if (coin(rng)) some.insert(ProcessId{id});
   return some;
 }
 
 ProcessSet draw_one(Rng& rng, std::uint32_t n) {
-  return ProcessSet{ProcessId{static_cast<std::uint32_t>(rng.below(n))}};
+  return ProcessSet{ProcessId{below32(rng, n)}};
 }
 
 ProcessSet without(ProcessSet all, const ProcessSet& some) {
@@ -74,7 +76,7 @@ void draw_conditions(Rng& rng, const SwarmSpace& space, Schedule& schedule) {
   if (options.scenes && withholds && rng.below(3) == 0) draw_scenes(rng, space, schedule);
   if (options.narrow_links && schedule.kind != ScheduleKind::kScenes && rng.below(8) == 0) {
     schedule.kind = ScheduleKind::kNarrowLinks;
-    schedule.gap = static_cast<std::uint32_t>(1 + rng.below(8));
+    schedule.gap = 1 + below32(rng, 8);
   }
   if (options.clock_drift && rng.below(4) == 0)
     for (std::uint32_t id = 0; id < space.processes; ++id)

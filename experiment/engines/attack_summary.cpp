@@ -112,6 +112,7 @@ faults::CampaignOptions attack_options(const Experiment& experiment, const VerbO
   options.threads = verb.threads;
   options.guided = section.twins_scenes == 0;
   options.faulty = section.faulty.value_or(experiment.t);
+  options.faulty_clients = section.faulty_clients;
   options.strategies = section.strategies;
   options.restarts = section.crashes;
   options.network.loss = section.loss;
@@ -245,6 +246,8 @@ VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, st
   if (found.finding) least = shrink_instance(run_campaign, least, options, *found.finding);
   VerbResult result = summarise(instances.front(), verb, properties, std::move(found), least, probe);
   note_sampled(honest.table().facts, result);
+  if (options.faulty_clients > 0 && process_count(honest) == honest.n)
+    result.lines.push_back("/attack/faulty_clients has no effect: the experiment has no clients");
   result.metrics["configurations"] = static_cast<double>(instances.size());
   return result;
 }

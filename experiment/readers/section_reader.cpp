@@ -90,9 +90,10 @@ std::vector<std::string> read_names(const Place& place) {
 
 AttackSection read_attack(const Place& place, std::uint32_t n) {
   place.only({"faulty", "strategies", "crashes", "loss", "duplication", "max_steps", "scenes", "narrow_links",
-              "clock_drift", "twins_scenes", "parameters", "properties", "pin", "hostile"});
+              "clock_drift", "twins_scenes", "parameters", "properties", "pin", "hostile", "faulty_clients"});
   AttackSection section;
   if (const auto faulty = place.find("faulty")) section.faulty = whole32(*faulty, 0, n);
+  if (const auto clients = place.find("faulty_clients")) section.faulty_clients = whole32(*clients, 0);
   if (const auto strategies = place.find("strategies")) {
     section.strategies = read_names(*strategies);
     if (section.strategies.empty()) strategies->fail("expected at least one strategy; leave it out to try all");
