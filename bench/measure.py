@@ -48,8 +48,8 @@ COMMANDS = {
         + settings('n=1000000 t=0 topology={"type":"complete"} faults={} network={}'),
     },
     "campaigns": {
-        "Bracha, n = 7": "attack examples/bracha.json --threads 2 --budget 1000000"
-        + settings('n=7 t=2 parameters={} attack={"faulty":2}'),
+        name: f"attack examples/{name}.json --threads 1 --effort 2"
+        for name in ("bracha", "paxos", "raft", "htlc_network", "pbft", "hotstuff")
     },
 }
 BENCHMARKS = {"simulator": "sim_bench", "sockets": "tcp_bench", "consensus": "consensus_bench", "core": "core_bench"}
@@ -71,8 +71,11 @@ def run_command(program: Path, arguments: str) -> dict[str, float]:
             raise SystemExit(f"parley {arguments}: exit status {status}")
         result = json.loads(Path(out, "result.json").read_text())
     counts = {name: result["metrics"][name] for name in ("states", "runs") if name in result["metrics"]}
+    seconds = child_cpu_seconds() - before
+    if "steps" in result["metrics"]:
+        counts["million steps per CPU second"] = result["metrics"]["steps"] / seconds / 1e6
     return counts | {
-        "CPU seconds": child_cpu_seconds() - before,
+        "CPU seconds": seconds,
         "wall seconds": result["seconds"],
         "peak MB": result["peak_rss_bytes"] / 1e6,
     }

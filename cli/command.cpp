@@ -231,7 +231,7 @@ int dispatch(Command& command, const ForeignCommand& foreign) {
   if (Ranks* const shared = ranks()) {
     if (command.verb != "simulate" && command.verb != "explore" && command.verb != "attack")
       throw EnvironmentError(
-          fmt::format("several ranks share the work of simulate, explore and attack, not of {}", command.verb));
+          fmt::format("MPI supports simulate, explore and attack, not {}", command.verb));
     command.quiet = command.quiet || shared->rank() > 0;
   }
   if (command.quiet) silence_build_notes();

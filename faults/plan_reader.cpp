@@ -236,7 +236,7 @@ ByzantineFault read_byzantine(const Fault& fault) {
   for (const Place& place : fault.place().require("strategies").elements()) {
     read.strategies.push_back(read_strategy(fault.at(place)));
     if (is_two_faced(read.strategies.back()) && ++faces > 1)
-      place.fail("expected no such strategy: a process has two faces at most");
+      place.fail("expected at most one equivocate or twins strategy per process");
   }
   return read;
 }

@@ -50,7 +50,7 @@ std::optional<ConfigProblem> validate_fault(const ProtocolFacts& facts, const By
     const std::string place = path + "/strategies/" + std::to_string(index);
     const StrategySpec& spec = fault.strategies[index];
     if (is_two_faced(spec) && ++faces > 1)
-      return ConfigProblem{place, "must be absent: a process has two faces at most"};
+      return ConfigProblem{place, "must be absent: at most one equivocate or twins per process"};
     std::optional<ConfigProblem> problem =
         std::visit([&](const auto& strategy) { return validate_strategy(facts, strategy, place); }, spec);
     if (problem) return problem;

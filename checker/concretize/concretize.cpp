@@ -55,7 +55,7 @@ class Search {
       outcome_.reason.clear();
       outcome_.violation = steering_.violation(ends_);
     } else if (outcome_.reason.empty()) {
-      outcome_.reason = fmt::format("{} of its {} moves were carried out", outcome_.moves, total_);
+      outcome_.reason = fmt::format("{} of its {} moves were reproduced", outcome_.moves, total_);
     }
     return outcome_;
   }
@@ -288,7 +288,7 @@ class Search {
       for (const std::size_t rule : fired.positions) seen.steps.push_back({static_cast<std::uint32_t>(rule), 1});
     outcome_.projection = projection.label;
     const auto refuted = refute_counterexample(run_.automaton, run_.specification, seen);
-    if (refuted) outcome_.reason = fmt::format("its moves were carried out, but {}", *refuted);
+    if (refuted) outcome_.reason = fmt::format("its moves were reproduced, but {}", *refuted);
     return !refuted;
   }
 

@@ -77,7 +77,7 @@ class MemberRequests {
     const MemberRole now = roles_[change.server.value];
     const std::string server = fmt::format("server {}", change.server.value);
     if (now == MemberRole::kNone)
-      return change.role == MemberRole::kVoter ? server + " is no member; add it first" : "";
+      return change.role == MemberRole::kVoter ? server + " is not a member; add it first" : "";
     if (now == MemberRole::kLearner) return {};
     if (change.role == MemberRole::kLearner) return server + " is a voter already";
     return std::ranges::count(roles_, MemberRole::kVoter) == 1 ? server + " is the last voter" : "";

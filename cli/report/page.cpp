@@ -174,7 +174,7 @@ Page read_page(const std::filesystem::path& folder) {
   if (page.results.empty() && page.traces.empty() && page.model_runs.empty() && page.stories.empty())
     throw InputError(folder.string(), "",
                      "expected at least one result (*.json, as --json leaves it) or trace (*.trace.jsonl); "
-                     "experiments are carried out with --run");
+                     "use --run to run experiments");
   for (const PageTrace& trace : page.traces)
     if (page.experiment.is_null()) page.experiment = trace.trace.experiment;
   constexpr std::array<std::string_view, 6> order{"verify", "explore", "simulate", "attack", "up", "conform"};

@@ -77,7 +77,7 @@ VerbResult conform_trace(const world::Trace& trace, const std::string& file, con
   const ProtocolEntry& entry = find_protocol(experiment);
   if (entry.project == nullptr)
     throw InputError(file, "line 1, /protocol",
-                     fmt::format("expected a protocol with a model map; {} has none", entry.name));
+                     fmt::format("expected a protocol with a ModelMap; {} has none", entry.name));
   if (std::find(entry.models.begin(), entry.models.end(), model.name) == entry.models.end())
     throw InputError(
         "--model", model.name,

@@ -239,7 +239,7 @@ VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, st
   const Configure make_config = configure ? configure : Configure(&honest_config<Erased>);
   const ErasedConfig honest = make_config(instances.front());
   options.variants = add_variants(instances, make_config, admits, verb.seed);
-  const FoundProbe probe = configure ? FoundProbe{nullptr, "the protocol is no module"} : probe_of(experiment.protocol);
+  const FoundProbe probe = configure ? FoundProbe{nullptr, "it is not a module"} : probe_of(experiment.protocol);
   options.probe = probe.probe;
   faults::CampaignResult found = run_campaign(instances.front(), options);
   Experiment least = instances[found.finding ? found.finding->instance : 0];

@@ -45,7 +45,7 @@ HttpRequest read_call(std::string_view method, bool cas, std::string key, std::s
     const auto texts = read_texts<2>(body, {"expected", "value"});
     if (!texts)
       return http_error(400,
-                        "expected {\"expected\": \"old\", \"value\": \"new\"}, neither empty; null stands for nothing");
+                        "expected {\"expected\": \"old\", \"value\": \"new\"}, neither empty; null means absent");
     return Request{Call::kCompareAndSet, {std::move(key), (*texts)[1], (*texts)[0]}};
   }
   if (method == "GET" || method == "HEAD") return Request{Call::kGet, {std::move(key), {}, {}}};

@@ -21,8 +21,8 @@ void PatientRequest::ask(Request request, Done done) {
     const Done call = std::exchange(*owned, nullptr);
     if (error || !call) return;
     const bool never = pool_.give_up(ticket);
-    const char* const fate = never ? "it was not carried out" : "it may have been carried out, or may yet be";
-    call(std::nullopt, fmt::format("no answer of the cluster within {} ms; {}", patience_.count(), fate));
+    const char* const fate = never ? "it was not executed" : "it may have been executed, or may be later";
+    call(std::nullopt, fmt::format("no answer from the cluster within {} ms; {}", patience_.count(), fate));
   });
 }
 

@@ -132,7 +132,7 @@ class Replayer {
     result_.starved = loop_->starved_messages();
     result_.unfulfilled = loop_->unfulfilled();
     if (!loop_->is_closed(world_)) return diverge(Divergence::kLoop, "the loop does not lead back to where it began");
-    if (loop_->starves_a_timer()) diverge(Divergence::kLoop, "a timer is armed throughout the loop and never goes off");
+    if (loop_->starves_a_timer()) diverge(Divergence::kLoop, "a timer is armed throughout the loop and never fires");
   }
 
   void judge() {

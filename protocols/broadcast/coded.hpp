@@ -12,7 +12,7 @@ namespace parley::broadcast {
 template <class Config>
 std::optional<ConfigProblem> check_coded_payloads(const Config& config) {
   if (config.n == 0 || config.n > 65'536)
-    return ConfigProblem{"n", "must be from 1 to 65,536, as many as the code can tell"};
+    return ConfigProblem{"n", "must be from 1 to 65,536, the erasure code's limit"};
   if (config.t >= config.n) return ConfigProblem{"t", "must be below n = " + std::to_string(config.n)};
   return check_payloads(config);
 }

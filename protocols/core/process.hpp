@@ -52,7 +52,7 @@ namespace no_model {
 inline constexpr std::string_view kOfTwoEnds =
     "it is about the order of frames between two ends: there is nobody to count";
 inline constexpr std::string_view kOfNames =
-    "who is next to whom goes by identifiers, and the processes of a threshold automaton have no names";
+    "neighbours depend on identifiers, and the processes of a threshold automaton are anonymous";
 inline constexpr std::string_view kOfSums =
     "it is about numbers and who learns them; a threshold automaton counts messages";
 }  // namespace no_model

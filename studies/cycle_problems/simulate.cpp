@@ -121,7 +121,7 @@ bool run_seeds(const Parameters& parameters, const StudyConditions& conditions, 
 
 // How slowly log* grows: cycles to 2^20 nodes do not show it.
 StudyTable colouring_rounds() {
-  StudyTable table{"cole-vishkin", "rounds until identifiers of so many bits are 6 colours", {"bits", "rounds"}};
+  StudyTable table{"cole-vishkin", "rounds to reduce identifiers of N bits to 6 colours", {"bits", "rounds"}};
   for (const std::uint32_t bits : {3U, 4U, 5U, 8U, 9U, 16U, 64U, 256U, 257U, 1U << 16, 1U << 20, 1U << 30})
     table.rows.push_back({std::uint64_t{bits}, std::uint64_t{cole_vishkin_rounds(bits)}});
   return table;

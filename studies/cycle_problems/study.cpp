@@ -36,7 +36,7 @@ std::optional<ConfigProblem> check_brute_force(const Parameters& parameters) {
     double labellings = 1;
     for (std::uint32_t node = 0; node < parameters.brute_force_nodes; ++node) labellings *= line.task.problem.alphabet;
     if (labellings > 1e6)
-      return ConfigProblem{"brute_force_nodes", "must leave at most 1000000 labellings of so many nodes"};
+      return ConfigProblem{"brute_force_nodes", "must leave at most 1000000 labellings of that many nodes"};
   }
   return std::nullopt;
 }

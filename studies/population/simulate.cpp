@@ -217,7 +217,7 @@ void simulate_at_scale(const Parameters& parameters, const StudyConditions& cond
   Rng rng = Rng::stream(conditions.seed, kScaleStream);
   constexpr std::uint64_t kRows = 10;
   StudyTable table{.name = "at-scale",
-                   .caption = "agents by state, after so many interactions",
+                   .caption = "agents by state, after N interactions",
                    .columns = {"interactions"},
                    .drawn_over = "interactions"};
   for (const std::string& name : protocol.names) {

@@ -165,7 +165,7 @@ void explore_minimality(const Parameters& parameters, const StudyConditions& con
   const std::vector<std::vector<Graph>> graphs(connected.begin(), connected.begin() + parameters.minimality_nodes + 1);
   const std::vector<MinimalityRow> rows = all_one_hop_verifiers(graphs, 2, [&] { return conditions.is_stopped(); });
   StudyTable table{"one-hop-verifiers",
-                   "verifiers with two labels and one hop: right on all graphs to so many nodes",
+                   "verifiers with two labels and one hop: right on all graphs of up to N nodes",
                    {"nodes", "trees", "with cycle", "sound", "complete", "both"}};
   for (const MinimalityRow& row : rows)
     table.rows.push_back({std::uint64_t{row.nodes}, row.trees, row.graphs, row.sound, row.complete, row.both});

@@ -83,7 +83,7 @@ StudyCounterexample<Parameters> few_keys_found(const SearchSize& size, const Key
   const std::string users = std::to_string(size.users);
   if (tally.secure_alone == 0)
     found.story.push_back("No matrix of " + users + " keys from " + std::to_string(tally.key_symbols) +
-                          " symbols modulo " + std::to_string(size.field) + " is secure, though so many should do.");
+                          " symbols modulo " + std::to_string(size.field) + " is secure, though that should suffice.");
   else
     found.story.push_back("Keys of " + users + " users made of only " + std::to_string(tally.key_symbols) +
                           " symbols modulo " + std::to_string(size.field) + " add up to 0 and hide all but the sum: " +

@@ -125,7 +125,7 @@ void add_cuts(const Parameters& parameters, Findings& findings) {
     if ((mask & ~3U) == 0 || (mask & ~12U) == 0 || (mask & ~48U) == 0) one_link.push_back(mask);
   }
   StudyTable table{"cuts",
-                   "One cut after so many frames of a transfer (offer, reflection, confirmation, done), by what dies",
+                   "One cut after N frames of a transfer (offer, reflection, confirmation, done), by what dies",
                    {"nodes", "dying", "after", "committed", "aborted", "in doubt", "inconsistent"}};
   const auto add_rows = [&](bool triangle, const std::string& dying, const std::vector<std::uint32_t>& patterns) {
     for (std::uint32_t after = 0; after <= kDeliveries; ++after) {

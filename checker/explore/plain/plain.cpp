@@ -119,7 +119,7 @@ std::unique_ptr<Instance> make_duel(std::span<const std::uint32_t> values, bool 
 
 constexpr std::array kEntries{
     Entry{"ben_or", "Byzantine agreement with coins after Ben-Or, protocol B", kBenOrParameters, make_ben_or},
-    Entry{"duel", "Paxos with proposers that stand up against each other, of finitely many states", kDuelParameters,
+    Entry{"duel", "finite-state Paxos with competing proposers", kDuelParameters,
           make_duel},
     Entry{"fast_agreement", "view changes of Zyzzyva (rule 0), FaB (1) and their repair (2)", kFastParameters,
           make_fast},

@@ -84,7 +84,7 @@ bool is_open(const Config& config, const State& state, std::uint64_t round, bool
 }
 
 std::optional<ConfigProblem> validate_quorums(const Config& config) {
-  const std::string expectation = "must be at most n = " + std::to_string(config.n) + "; 0 stands for the formula";
+  const std::string expectation = "must be at most n = " + std::to_string(config.n) + "; 0 selects the default";
   if (config.propose_quorum > config.n) return ConfigProblem{"propose_quorum", expectation};
   if (config.adopt_support > config.n) return ConfigProblem{"adopt_support", expectation};
   if (config.decide_quorum > config.n) return ConfigProblem{"decide_quorum", expectation};

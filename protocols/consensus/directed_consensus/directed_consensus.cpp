@@ -23,7 +23,7 @@ std::optional<ConfigProblem> check_graph(const Config& config) {
   directed::Checker checker(config.n, std::min(config.t, config.n), false);
   const directed::Digraph graph = graph_of(config);
   if (checker.holds(condition, graph)) return std::nullopt;
-  std::string why = "is more than the topology stands: " + std::string(directed::to_string(condition)) + " fails";
+  std::string why = "exceeds what the topology tolerates: " + std::string(directed::to_string(condition)) + " fails";
   if (const auto found = checker.smallest_violation(condition, graph)) {
     const directed::Nodes removed = found->shared_faults | found->u_faults | found->v_faults;
     why += removed == 0 ? ", even with no process removed" : " without " + directed::to_string_of(removed);

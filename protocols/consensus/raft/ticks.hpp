@@ -17,7 +17,7 @@ std::optional<ConfigProblem> validate_ticks(const C& config) {
   if (config.election_ticks_min <= config.heartbeat_ticks)
     return ConfigProblem{"election_ticks_min",
                          "must be greater than heartbeat_ticks = " + std::to_string(config.heartbeat_ticks) +
-                             ", or followers stand for election under a healthy leader"};
+                             ", or followers start elections under a healthy leader"};
   if (config.election_ticks_max < config.election_ticks_min || config.election_ticks_max > kMost)
     return ConfigProblem{"election_ticks_max",
                          "must be from election_ticks_min = " + std::to_string(config.election_ticks_min) + " to 2^40"};

@@ -107,8 +107,8 @@ void Protocol::on_message(const Config& config, State& state, ProcessId from, co
 
 std::optional<ConfigProblem> Protocol::validate(const Config& config) {
   if (config.n < 2) return ConfigProblem{"n", "must be at least 2"};
-  if (config.draws > kManyNames) return ConfigProblem{"draws", "must be at most 2^32; 0 stands for a fit number"};
-  if (config.t != 0) return ConfigProblem{"t", "must be 0: a ring stands no faulty process", true};
+  if (config.draws > kManyNames) return ConfigProblem{"draws", "must be at most 2^32; 0 selects the default"};
+  if (config.t != 0) return ConfigProblem{"t", "must be 0: a ring tolerates no faults", true};
   return std::nullopt;
 }
 

@@ -304,7 +304,7 @@ std::optional<ConfigProblem> Protocol::validate(const Config& config) {
   if (config.tickets < 1 || config.tickets > std::uint64_t{1} << 32)
     return ConfigProblem{"tickets", "must be from 1 to 2^32"};
   if (config.shares.size() > config.n) return ConfigProblem{"shares", "must have at most n elements"};
-  if (total_share(config) == 0) return ConfigProblem{"shares", "must leave somebody who mines"};
+  if (total_share(config) == 0) return ConfigProblem{"shares", "must leave at least one miner"};
   const auto is_nobody = [&config](ProcessId id) { return id.value >= config.n; };
   if (std::any_of(config.accomplices.begin(), config.accomplices.end(), is_nobody))
     return ConfigProblem{"accomplices", "must be processes below n = " + std::to_string(config.n)};

@@ -58,7 +58,7 @@ struct Protocol {
   using Problem = problems::FailureDetector;
 
   static constexpr std::string_view kName = "heartbeat";
-  static constexpr std::string_view kNoModel = "who is silent is told by time, and a threshold automaton has none";
+  static constexpr std::string_view kNoModel = "threshold automata cannot express timeouts";
 
   static State initial(const Config&, ProcessId, const Durable&) { return {}; }
   static void on_start(const Config& config, State& state, Context<Protocol>& context);

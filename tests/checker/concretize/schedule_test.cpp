@@ -126,12 +126,12 @@ TEST(Schedule, ProcessesThatNeverMoveCountToo) {
   const Found late = find({"gossip.ta", "one_source", "", "[](source < 2 || informed == 0)", ""});
   ASSERT_TRUE(late.schedule);
   EXPECT_FALSE(late.schedule->outcome.found);
-  EXPECT_NE(late.schedule->outcome.reason.find("its moves were carried out, but"), std::string::npos)
+  EXPECT_NE(late.schedule->outcome.reason.find("its moves were reproduced, but"), std::string::npos)
       << late.schedule->outcome.reason;
   const Found still = find({"gossip.ta", "one_source", "", "[](source < 2)", ""});
   ASSERT_TRUE(still.schedule);
   EXPECT_FALSE(still.schedule->outcome.found);
-  EXPECT_NE(still.schedule->outcome.reason.find("its moves were carried out, but"), std::string::npos)
+  EXPECT_NE(still.schedule->outcome.reason.find("its moves were reproduced, but"), std::string::npos)
       << still.schedule->outcome.reason;
 }
 
@@ -159,7 +159,7 @@ TEST(Schedule, WhatTheImplementationDoesNotDoIsNotFound) {
   const auto schedule = find_schedule({automaton, specification, *result.counterexample}, {});
   ASSERT_TRUE(schedule);
   EXPECT_FALSE(schedule->outcome.found);
-  EXPECT_NE(schedule->outcome.reason.find("moves were carried out"), std::string::npos) << schedule->outcome.reason;
+  EXPECT_NE(schedule->outcome.reason.find("moves were reproduced"), std::string::npos) << schedule->outcome.reason;
 }
 
 TEST(Schedule, TheSameSeedFindsTheSameRun) {

@@ -90,7 +90,7 @@ TEST_F(LineServerTest, SaysWhenTheClusterIsSilent) {
   answers = false;
   Socket socket = connect();
   EXPECT_EQ(line(socket, "SET colour red"),
-            "ERROR no answer of the cluster within 30 ms; it may have been carried out, or may yet be\n");
+            "ERROR no answer from the cluster within 30 ms; it may have been executed, or may be later\n");
   answers = true;
   EXPECT_EQ(line(socket, "GET colour"), "VALUE red\n");
 }
