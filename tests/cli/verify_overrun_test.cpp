@@ -1,0 +1,37 @@
+// The forced stop of verify and tour, for work that never looks at the stop flag.
+#include <gtest/gtest.h>
+#include <unistd.h>
+
+#include "cli/overrun_guard.hpp"
+#include "tests/cli/verb_fixture.hpp"
+
+namespace parley::cli::overrun {
+
+class ForcedStop : public VerbFixture {
+ protected:
+  void hang_after(Verdict found) const {
+    Command command;
+    command.files = {"experiment.json"};
+    command.out = path("out");
+    command.json = path("result.json");
+    command.quiet = true;
+    std::stop_source stop;
+    OverrunGuard guard(command, "tour", "all", stop.get_token());
+    guard.update([&](VerbResult& partial) { partial.verdicts.push_back({.property = "first", .verdict = found}); });
+    stop.request_stop();
+    ::sleep(60);
+  }
+};
+
+TEST_F(ForcedStop, IsUndecidedThoughAllThatWasCheckedHolds) {
+  EXPECT_EXIT(hang_after(Verdict::kHolds), testing::ExitedWithCode(3), "");
+  EXPECT_EQ(result().at("verdicts").at(0).at("verdict"), "unknown");
+  EXPECT_EQ(result().at("verdicts").at(1).at("verdict"), "holds");
+}
+
+TEST_F(ForcedStop, KeepsAViolation) {
+  EXPECT_EXIT(hang_after(Verdict::kViolated), testing::ExitedWithCode(1), "");
+  EXPECT_EQ(result().at("verdicts").at(1).at("verdict"), "violated");
+}
+
+}  // namespace parley::cli::overrun
