@@ -34,7 +34,9 @@ KvOperation read_json_operation(const faults::Place& line) {
   if (operation.function != Function::kRead) operation.value = line.require("value").text();
   if (operation.function == Function::kCas) operation.expected = line.require("expected").text();
   operation.invoked = line.require("asked").whole(0);
-  const bool has_result = line.has("done") ? line.require("done").flag() : line.has("holds");
+  // A writer may give an unanswered request the default values, false and "".
+  const bool has_value = line.has("holds") && (!line.has("done") || !line.require("holds").text().empty());
+  const bool has_result = has_value || (line.has("done") && line.require("done").flag());
   if (line.has("answered") || has_result) read_response(line, operation);
   return operation;
 }

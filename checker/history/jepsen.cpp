@@ -20,6 +20,7 @@ struct JepsenEvent {
   Edn function = {};
   Edn value = {};
   Edn key = {};
+  Edn index = {};
 };
 
 bool is_event_type(std::string_view word) {
@@ -176,11 +177,12 @@ JepsenEvent read_event_map(EdnReader& reader) {
   Edn value = reader.read();
   Edn& map = value.kind == Edn::Kind::kTagged ? value.items.front() : value;  // #jepsen.history.Op{...}
   if (map.kind != Edn::Kind::kMap) reader.fail("expected an event such as {:process 0, :type :invoke, :f :read}");
-  std::array<std::pair<std::string_view, Edn*>, 5> fields{{{":process", &event.process},
+  std::array<std::pair<std::string_view, Edn*>, 6> fields{{{":process", &event.process},
                                                            {":type", &event.type},
                                                            {":f", &event.function},
                                                            {":value", &event.value},
-                                                           {":key", &event.key}}};
+                                                           {":key", &event.key},
+                                                           {":index", &event.index}}};
   for (std::size_t at = 0; at < map.items.size(); at += 2)
     for (auto& [name, unset] : fields) {
       if (!map.items[at].is(name)) continue;
@@ -215,16 +217,52 @@ std::string_view event_in(std::string_view line) {
   return {};
 }
 
-// An event that was logged as a map: the whole message after the logger's " - ". The analysis quotes events too, but
-// inside other maps.
+// The map's own keys and values, without the contents of strings and of inner maps.
+std::string outermost_text(std::string_view map) {
+  std::string text;
+  int depth = 0;
+  bool in_string = false;
+  for (std::size_t at = 0; at < map.size(); ++at) {
+    if (map[at] == '\\') {
+      ++at;
+    } else if (map[at] == '"') {
+      in_string = !in_string;
+    } else if (!in_string) {
+      depth += static_cast<int>(map[at] == '{') - static_cast<int>(map[at] == '}');
+      if (depth == 1) text += map[at];
+    }
+  }
+  return text;
+}
+
+// An event that was logged as a map, which may be tagged: the whole message after a separator or the logger's dotted
+// name. The analysis and error messages quote events too, but inside other maps or after a sentence.
 std::string_view event_map_in(std::string_view line) {
-  const std::size_t dash = line.find(" - {:");
-  if (dash == std::string_view::npos) return {};
-  const std::string_view map = line.substr(dash + 3);
-  const std::string_view outermost = map.substr(0, map.find('{', 1));
+  const std::size_t brace = line.find('{');
+  const std::size_t space = line.find_last_of(" \t", brace);
+  if (brace == std::string_view::npos || space == std::string_view::npos) return {};
+  if (space + 1 != brace && line[space + 1] != '#') return {};
+  const std::string_view before = support::trim(line.substr(0, space));
+  const std::string_view word = before.substr(before.find_last_of(" \t") + 1);
+  if (word.starts_with(':') || (word != "-" && word.find('.') == std::string_view::npos)) return {};
+  const std::string outermost = outermost_text(line.substr(brace));
   for (const char* key : {":process ", ":type ", ":f "})
-    if (outermost.find(key) == std::string_view::npos) return {};
-  return map;
+    if (outermost.find(key) == std::string::npos) return {};
+  return line.substr(space + 1);
+}
+
+// Events are taken in file order, so a history that was merged or sorted otherwise would be misjudged.
+void require_file_order(const std::vector<JepsenEvent>& events, std::string_view file) {
+  std::uint64_t last = 0;
+  for (const JepsenEvent& event : events) {
+    const std::string& text = event.index.text;
+    std::uint64_t index = 0;
+    if (std::from_chars(text.data(), text.data() + text.size(), index).ec != std::errc()) continue;
+    if (index < last)
+      throw InputError(file, "line " + std::to_string(event.line),
+                       "expected events sorted by :index, found " + text + " after " + std::to_string(last));
+    last = index;
+  }
 }
 
 }  // namespace
@@ -236,6 +274,7 @@ HistoryFile parse_jepsen_edn(std::string_view text, std::string_view file) {
   const bool is_enclosed = is_vector || reader.take('(');
   while (is_enclosed ? !reader.take(is_vector ? ']' : ')') : !reader.at_end()) events.push_back(read_event_map(reader));
   if (!reader.at_end()) reader.fail("expected nothing after the history's closing bracket");
+  require_file_order(events, file);
   return EventPairing(file).pair(std::move(events));
 }
 

@@ -36,6 +36,8 @@ TEST(HistoryFile, AllFormatsGiveTheSameOperations) {
       invoke + ok,
       "; comment\n(" + invoke + "{:process :nemesis :type :info :f :kill}" + ok + ")",
       "[#jepsen.history.Op" + invoke + ok + "]",
+      "INFO jepsen.util - " + invoke + "\nINFO [worker 7] jepsen.util #jepsen.history.Op" + ok,
+      "INFO util - " + invoke + "\nINFO util - {:x {:y \"}\"}, " + ok.substr(1) + "\n :op " + ok + "\nWARN after " + ok,
       "7\t:invoke\t:cas\t[nil 1]\r7\t:ok\t:cas\t[nil 1]",
       ("[10:00] INFO jepsen.util - 7 :invoke :cas [nil 1]\nINFO jepsen.util - :nemesis :info :start \"\n"
        "INFO [worker 2] jepsen.print: 7 :ok :cas [nil 1]\n{:valid? true,\n :type :ok}")};
@@ -90,6 +92,9 @@ TEST(HistoryFile, ErrorsNameTheLine) {
       {logged(":cas 1"), "line 1: expected [old new]"},
       {logged(":append 1"), "line 1: expected string values"},
       {"{:process 0 :type :invoke :f :write :val 1}", "line 1: expected a :value"},
+      {"{:index 2 :process 0 :type :invoke :f :read}\n{:index 1 :process 1 :type :invoke :f :read}",
+       "line 2: expected events sorted by :index"},
+      {R"({"client":0,"call":"get","key":"k","asked":1,"done":false,"holds":"a"})", "line 1: /answered"},
       {"{:process 0 :process 1}", "line 1: expected :process once"},
       {"[{:process 0 :type :invoke :f :read}\n", "line 2: expected a value"},
       {std::string(1000, '{'), "64 levels"},
