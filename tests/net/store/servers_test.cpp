@@ -218,6 +218,7 @@ TEST_F(ConditionalRequests, WriteOnlyIfTheConditionHolds) {
   EXPECT_EQ(status("DELETE /kv/a", "If-Match: \"tag\""), "412");
   EXPECT_EQ(status("POST /kv/a/cas", "If-Match: *", R"({"expected": "0", "value": "3"})"), "409");
   EXPECT_EQ(status("PUT /kv/a", "Content-Range: bytes 0-13/99", R"({"value": "4"})"), "400");
+  EXPECT_EQ(status("PUT /kv/a", "If-None-Match: \"x\"\r\nIf-None-Match: *", R"({"value": "2"})"), "412");
   EXPECT_EQ(status("GET /kv/a", "If-None-Match: *"), "304");
   EXPECT_EQ(store.texts["a"], "1");
   EXPECT_EQ(status("DELETE /kv/a", "If-Match: *"), "200");
