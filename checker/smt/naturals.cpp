@@ -18,9 +18,15 @@ namespace {
       "expected natural numbers, found that '" + name + "' can be negative (supported TLA+ subset: docs/models.md)");
 }
 
-}  // namespace
+struct NegativeStart {
+  z3::check_result answer = z3::unknown;
+  std::string name = {};  // if sat
+};
 
-bool starts_natural(const ThresholdAutomaton& automaton, const Limits& limits) {
+// Whether an initial state gives a negative value to a shared variable, or to a parameter that `may_be_negative` names.
+template <class Predicate>
+NegativeStart find_negative_start(const ThresholdAutomaton& automaton, Predicate may_be_negative,
+                                  const Limits& limits) {
   z3::context context;
   z3::solver solver(context, z3::solver::simple());
   const Watch watch(context, limits);
@@ -36,8 +42,7 @@ bool starts_natural(const ThresholdAutomaton& automaton, const Limits& limits) {
   };
   SymbolicConfiguration start;
   for (std::size_t i = 0; i < automaton.parameters.size(); ++i)
-    start.parameters.push_back(
-        declare(automaton.parameters[i], std::ranges::count(automaton.source.signed_parameters, i) > 0));
+    start.parameters.push_back(declare(automaton.parameters[i], may_be_negative(i)));
   for (const std::string& name : automaton.shared) start.shared.push_back(declare(name, true));
   for (const std::string& name : automaton.locations) start.counters.emplace_back(declare(name, false));
   for (const Formula& assumption : automaton.assumptions) solver.add(integer_term_of(context, assumption, start));
@@ -46,8 +51,27 @@ bool starts_natural(const ThresholdAutomaton& automaton, const Limits& limits) {
   const z3::check_result answer = solver.check();
   for (const z3::expr& claim : negative)
     if (answer == z3::sat && solver.get_model().eval(claim, true).is_true())
-      refuse_negative(automaton, "ASSUME and Init", claim.arg(0).decl().name().str());
-  return answer == z3::unsat;
+      return {answer, claim.arg(0).decl().name().str()};
+  return {answer};
+}
+
+}  // namespace
+
+bool starts_natural(const ThresholdAutomaton& automaton, const Limits& limits) {
+  const auto is_signed = [&](std::size_t i) { return std::ranges::count(automaton.source.signed_parameters, i) > 0; };
+  const NegativeStart found = find_negative_start(automaton, is_signed, limits);
+  if (found.answer == z3::sat) refuse_negative(automaton, "ASSUME and Init", found.name);
+  return found.answer == z3::unsat;
+}
+
+std::string natural_by_convention(const ThresholdAutomaton& automaton, const Limits& limits) {
+  const auto any = [](std::size_t /*parameter*/) { return true; };
+  try {
+    return find_negative_start(automaton, any, limits).name;
+  } catch (const z3::exception&) {
+    if (!limits.reached()) throw;
+    return {};
+  }
 }
 
 // The first step below 0 would start in a configuration that the automaton reaches too.

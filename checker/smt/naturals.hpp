@@ -11,4 +11,7 @@ bool starts_natural(const ThresholdAutomaton& automaton, const Limits& limits);
 // REQUIRES: find_implications.
 bool stays_natural(const System& system, const Limits& limits);
 
+// A name that the assumptions allow to be negative, although verdicts cover natural numbers only; empty if none.
+std::string natural_by_convention(const ThresholdAutomaton& automaton, const Limits& limits);
+
 }  // namespace parley

@@ -7,6 +7,7 @@
 #include <system_error>
 #include <utility>
 
+#include "checker/smt/naturals.hpp"
 #include "experiment/verify/model_run.hpp"
 #include "experiment/verify/model_schedule.hpp"
 #include "models/readers/ta_reader.hpp"
@@ -79,6 +80,14 @@ const Specification& specification_of(const ThresholdAutomaton& automaton, const
   return automaton.specifications[*find_specification(automaton, spec.spec)];
 }
 
+void warn_about_signs(const ThresholdAutomaton& automaton, const VerifyOptions& options) {
+  const std::string name =
+      natural_by_convention(automaton, Limits{options.end, options.stop}.within(options.timeout_seconds));
+  if (!name.empty())
+    complain(fmt::format("warning: {}: the assumptions allow '{}' to be negative; verdicts cover natural numbers only",
+                         automaton.source.file, name));
+}
+
 constexpr double kMostForOneSchedule = 5;  // seconds
 constexpr double kMostForSchedules = 15;
 
@@ -124,6 +133,7 @@ std::vector<ModelResult> read_models(const std::vector<std::filesystem::path>& f
     print_warnings(automaton.source);
     demand_specifications(automaton, options.specs);
     if (options.resilience) automaton = with_resilience(std::move(automaton), *options.resilience);
+    if (automaton.source.has_integers) warn_about_signs(automaton, options);
     names.push_back(automaton.name);
   }
   const std::vector<bool> again = repeated(names);

@@ -47,6 +47,8 @@ Big == [](N >= 5)
   expect_status(0, verify("N - 5 = K /\\ K >= 0"));
   for (const char* computed : {"N - 5 = K", "K \\in {N - 5, N - 6}", "(IF N > 9 THEN K = 1 ELSE K = N - 5)"})
     expect_status(2, verify(computed));
+  expect_output(0, verify("N >= 5 /\\ K < 1"), "allow 'K' to be negative");
+  EXPECT_EQ(expect_status(0, verify("N >= 5 /\\ K \\in Nat")).find("negative"), std::string::npos);
 }
 
 TEST_F(AmbiguousInput, NoPartOfALoggedEventIsDropped) {
