@@ -11,12 +11,21 @@
 #include "cli/verbs/conform_trace.hpp"
 #include "experiment/conformance/trace_conformance.hpp"
 #include "experiment/engines/read_traces.hpp"
+#include "experiment/interrupt.hpp"
+#include "experiment/verify/verify_models.hpp"
 #include "models/readers/ta_reader.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli {
 
 namespace {
+
+ThresholdAutomaton read_automaton(const std::filesystem::path& file) {
+  const EndsAtOnce interruptible;
+  ThresholdAutomaton model = read_model_file(file);
+  print_warnings(model.source);
+  return model;
+}
 
 // The processes that are faulty in a run of the experiment. Those of a run that a counterexample of a model was turned
 // into are chosen with the run.
@@ -125,7 +134,7 @@ int run_conform(const Command& command, const std::atomic<bool>& stop) {
   const FoundTrace found = read_traces(command.files);
   const bool is_first_order = command.model.empty() || command.model.extension() == ".pyv";
   VerbResult result = is_first_order ? conform_first_order(command, found.trace, file.string(), stop)
-                                     : conform_trace(found.trace, file.string(), read_model_file(command.model), stop);
+                                     : conform_trace(found.trace, file.string(), read_automaton(command.model), stop);
   tell_what_is_left_out(found, result);
   return finish(command, result);
 }
