@@ -29,6 +29,8 @@ endfunction()
 
 file(GLOB_RECURSE catalog_files CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR}
      protocols/*.[ch]pp models/maps/*.[ch]pp studies/*.[ch]pp)
+# Their includes decide what each module links.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${catalog_files})
 set(units)
 foreach(file ${catalog_files})
   parley_unit_of(unit ${file})
