@@ -26,6 +26,12 @@ std::string include_line(const fs::path& header) {
   return "#include \"" + header.string() + "\"\n";
 }
 
+#ifdef __clang__
+constexpr bool kIsBuiltWithGcc = false;
+#else
+constexpr bool kIsBuiltWithGcc = true;
+#endif
+
 enum class BuildKind : std::uint8_t { kQuick, kOptimized, kProbe };
 
 class ModuleBuild {
@@ -35,7 +41,9 @@ class ModuleBuild {
         folder_(read_source_folder(source, installation().includes)),
         optimize_(kind == BuildKind::kOptimized),
         is_probe_(kind == BuildKind::kProbe) {
-    if (const char* program = secure_getenv("PARLEY_CXX")) compiler_.front() = program;
+    const char* program = secure_getenv("PARLEY_CXX");
+    if (program != nullptr) compiler_.front() = program;
+    precompiles_ = kIsBuiltWithGcc && program == nullptr && kind == BuildKind::kQuick;
   }
 
   fs::path run() const {
@@ -75,17 +83,43 @@ class ModuleBuild {
     return cache_.write(digest_of({text}) + ".cpp", text);
   }
 
+  Words common_flags() const {
+    Words flags = compiler_ + Words{optimize_ ? "-O3" : "-O1", "-fPIC", "-fvisibility=hidden"};
+    for (const fs::path& include : installation().includes) flags.push_back("-I" + include.string());
+    return flags;
+  }
+
+  // Parsing Parley's headers is half the work of a build after an edit. GCC reads the header itself if it cannot use
+  // the precompiled one beside it.
+  Words precompiled_header() const {
+    const std::string text = include_line("experiment/modules/module.hpp");
+    const std::string key = digest_of(common_flags() + Words{text, file_identity(compiler_.front())});
+    fs::path compiled = cache_.find_object(key).file;
+    if (compiled.empty()) {
+      note_build("precompiling Parley's headers");
+      const fs::path source = cache_.write(key + ".hpp", text);
+      const fs::file_time_type started = cache_.now();
+      run_tools({common_flags() + Words{"-MD", "-MT", "object", "-MF", cache_.draft(key + ".d"), "-x", "c++-header",
+                                        source, "-o", cache_.draft(key + ".o")}},
+                source_ + ": Parley's headers do not compile");
+      compiled = cache_.keep_object(key, started).file;
+    }
+    if (compiled.empty()) return {};
+    const fs::path header = cache_.write(compiled.stem().string() + ".hpp", text);
+    std::error_code exists_or_unsupported;
+    fs::create_symlink(compiled.filename(), header.string() + ".gch", exists_or_unsupported);
+    return {"-include", header};
+  }
+
   Words compile_flags() const {
     // A new header can hide one that was included before, so the list of headers is part of every key.
     Words layout(folder_.headers.begin(), folder_.headers.end());
     for (const auto& [path, header] : folder_.aliases) layout = layout + Words{path, header};
     const fs::path aliases = digest_of(layout);
     for (const auto& [path, header] : folder_.aliases) cache_.write(aliases / path, include_line(header));
-    Words flags = compiler_ + Words{optimize_ ? "-O3" : "-O1", "-fPIC",          "-fvisibility=hidden",
-                                    "-Werror=return-type",     "-fmax-errors=3", "-iquote",
-                                    cache_.entry(aliases),     "-iquote",        folder_.root};
-    for (const fs::path& include : installation().includes) flags.push_back("-I" + include.string());
-    if (!is_probe_) return flags;
+    const Words flags = common_flags() + Words{"-Werror=return-type", "-fmax-errors=3"} +
+                        Words{"-iquote", cache_.entry(aliases), "-iquote", folder_.root};
+    if (!is_probe_) return flags + (precompiles_ ? precompiled_header() : Words{});
     // As in cmake/ParleyAddProtocol.cmake.
     return flags + Words{"-w",
                          "--coverage",
@@ -147,6 +181,7 @@ class ModuleBuild {
   SourceFolder folder_;
   bool optimize_;
   bool is_probe_;
+  bool precompiles_ = false;
   Words compiler_ = installation().compiler;
   BuildCache cache_;
 };
