@@ -132,13 +132,6 @@ void select_alternative(StrategySpec& spec, std::size_t wanted, std::index_seque
   ((Index == wanted ? static_cast<void>(spec.emplace<Index>()) : static_cast<void>(0)), ...);
 }
 
-// `craft` has far more to try than the others, so it is preferred in `times` draws out of `of`.
-std::size_t draw_alternative(Rng& rng, const SwarmSpace& space, std::uint64_t times, std::uint64_t of) {
-  const std::size_t craft = StrategySpec(std::in_place_type<Craft>).index();
-  const bool crafts = std::ranges::count(space.strategies, craft) > 0 && rng.below(of) < times;
-  return crafts ? craft : space.strategies[rng.below(space.strategies.size())];
-}
-
 // The protocol's own attacks are aimed, and mostly miss when something else is done beside them.
 void draw_strategies(Rng& rng, const SwarmSpace& space, std::vector<StrategySpec>& strategies) {
   strategies.clear();
@@ -148,7 +141,11 @@ void draw_strategies(Rng& rng, const SwarmSpace& space, std::vector<StrategySpec
   }
   std::uint64_t wanted = rng.below(2) == 0 ? 1 : 1 + rng.below(3);
   for (; wanted > 0; --wanted) {
-    StrategySpec spec = draw_strategy(rng, space, draw_alternative(rng, space, 1, 3));
+    // `craft` has far more to try than the others.
+    const std::size_t craft = StrategySpec(std::in_place_type<Craft>).index();
+    const bool crafts = std::ranges::count(space.strategies, craft) > 0 && rng.below(3) == 0;
+    StrategySpec spec =
+        draw_strategy(rng, space, crafts ? craft : space.strategies[rng.below(space.strategies.size())]);
     if (is_two_faced(spec) && std::any_of(strategies.begin(), strategies.end(), is_two_faced)) continue;
     strategies.push_back(std::move(spec));
   }
@@ -173,15 +170,17 @@ void draw_faulty(Rng& rng, const SwarmSpace& space, std::vector<ByzantineFault>&
   drawn.for_each([&](ProcessId index) { byzantine[--left].process = given.empty() ? index : given[index.value]; });
 }
 
-// In few runs only: nobody owes a faulty client an answer, so these runs check less of liveness.
+// In few runs only: nobody owes a Byzantine client an answer, so these runs check less of liveness. Clients get no
+// disk faults, after which any client may report an answer twice.
 void draw_faulty_clients(Rng& rng, const SwarmSpace& space, std::vector<ByzantineFault>& byzantine) {
   const std::uint32_t clients = space.processes - space.n;
-  if (space.options.faulty_clients == 0 || clients == 0 || space.strategies.empty() || rng.below(8) != 0) return;
+  if (space.options.faulty_clients == 0 || clients == 0 || rng.below(8) != 0) return;
+  const std::size_t craft = StrategySpec(std::in_place_type<Craft>).index();
   const std::uint32_t first = below32(rng, clients);
   for (std::uint32_t left = 1 + below32(rng, std::min(space.options.faulty_clients, clients)); left > 0; --left) {
     const ProcessId client{space.n + (first + left) % clients};
     if (std::ranges::count(byzantine, client, &ByzantineFault::process) == 0)
-      byzantine.push_back({client, {draw_strategy(rng, space, draw_alternative(rng, space, 3, 4))}});
+      byzantine.push_back({client, {draw_strategy(rng, space, craft)}});
   }
 }
 
@@ -194,6 +193,8 @@ void draw_plan(Rng& rng, const SwarmSpace& space, FaultPlan& plan) {
       plan.byzantine[index].strategies = plan.byzantine.front().strategies;
     } else if (!space.strategies.empty()) {
       draw_strategies(rng, space, plan.byzantine[index].strategies);
+    } else {
+      plan.byzantine[index].strategies.clear();  // the entry may have been a client's in the previous run
     }
   }
   draw_faulty_clients(rng, space, plan.byzantine);

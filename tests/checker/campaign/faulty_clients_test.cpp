@@ -71,6 +71,23 @@ TEST(FaultyClients, ExposeAMissingCheckOfTheVoter) {
   EXPECT_FALSE(attack(2, true).finding);
 }
 
+// The outputs of a client that only loses power would count, and it may report an answer again after its restart.
+TEST(FaultyClients, AlwaysCraft) {
+  CampaignOptions options;
+  options.faulty_clients = 2;
+  const SwarmSpace space = swarm_space<Ballot>(options, {});
+  Rng rng(1);
+  Mix mix;
+  std::size_t drawn = 0;
+  for (int run = 0; run < 400; ++run) {
+    draw_mix(rng, space, mix);
+    drawn += mix.plan.byzantine.size();
+    for (const ByzantineFault& fault : mix.plan.byzantine)
+      EXPECT_TRUE(fault.strategies.size() == 1 && std::holds_alternative<Craft>(fault.strategies.front()));
+  }
+  EXPECT_GT(drawn, 0U);
+}
+
 TEST(FaultyClients, AreNotDrawnByDefault) {
   EXPECT_FALSE(attack(0, false).finding);
 }
