@@ -144,7 +144,10 @@ State Protocol::initial(const Config& config, ProcessId self, const Durable& dur
     replica.next = std::max<Sequence>(replica.next, reissued.min + reissued.requests.size() + 1);
   }
   replica.ahead = PerProcess<Sequence>(config.n);
+  const Sequence after_opening = replica.next;
   restore_slots(durable, replica);
+  // A primary has signed all of O (section 4.4), also the numbers that it has no slot for.
+  if (primary_of(config, durable.view) == self) replica.next = std::max(replica.next, after_opening);
   return {std::move(replica)};
 }
 
