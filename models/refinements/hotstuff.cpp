@@ -91,7 +91,10 @@ class HotstuffMapping final : public Mapping<Protocol> {
     run().set("extends", {number, kGenesis});
   }
 
-  void count(const Signed<Ballot>& ballot) { own().signers[ballot.statement().block].insert(ballot.signer()); }
+  // A Byzantine client's vote must not make lock() prefer a child that has no quorum.
+  void count(const Signed<Ballot>& ballot) {
+    if (ballot.signer().value < config().n) own().signers[ballot.statement().block].insert(ballot.signer());
+  }
   void count(const Certificate& certificate) {
     for (const Signed<Ballot>& ballot : certificate.votes) count(ballot);
   }
