@@ -50,6 +50,11 @@ class FirstOrderConformance : public VerbFixture {
 const Words kChangRoberts{R"(parameters/algorithm="chang_roberts")", R"(attack/parameters=[{"names":"drawn"}])",
                           R"(attack/pin=["algorithm"])"};
 
+// The client votes for the uncertified one of two sibling blocks.
+TEST_F(FirstOrderConformance, AByzantineClientsVoteCountsForNoBlock) {
+  EXPECT_EQ(run({"conform", source_dir() + "/tests/cli/conformance/data/hotstuff_client_vote.trace.jsonl"}).status, 0);
+}
+
 TEST_F(FirstOrderConformance, FaultyRunsConform) {
   for (const auto& [name, last] : {std::pair{"raft", "apply"},
                                    {"pbft", "decide"},
