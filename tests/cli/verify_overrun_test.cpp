@@ -1,6 +1,7 @@
 // The forced stop of verify and tour, for work that never looks at the stop flag.
+#include <chrono>
 #include <gtest/gtest.h>
-#include <unistd.h>
+#include <thread>
 
 #include "cli/overrun_guard.hpp"
 #include "tests/cli/verb_fixture.hpp"
@@ -19,7 +20,7 @@ class ForcedStop : public VerbFixture {
     OverrunGuard guard(command, "tour", "all", stop.get_token());
     guard.update([&](VerbResult& partial) { partial.verdicts.push_back({.property = "first", .verdict = found}); });
     stop.request_stop();
-    ::sleep(60);
+    std::this_thread::sleep_for(std::chrono::minutes(1));
   }
 };
 
