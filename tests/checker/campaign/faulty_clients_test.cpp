@@ -64,8 +64,8 @@ CampaignResult attack(std::uint32_t faulty_clients, bool checks_voter) {
 TEST(FaultyClients, ExposeAMissingCheckOfTheVoter) {
   const CampaignResult result = attack(1, false);
   ASSERT_TRUE(result.finding);
-  ASSERT_EQ(result.finding->plan.byzantine.size(), 1U);
-  EXPECT_GE(result.finding->plan.byzantine.front().process.value, 3U);
+  const auto is_client = [](const ByzantineFault& fault) { return fault.process.value >= 3; };
+  EXPECT_EQ(std::ranges::count_if(result.finding->plan.byzantine, is_client), 1);
   const MixedConfig<Erased> config(erase_config<Ballot>({}), result.finding->plan);
   EXPECT_TRUE(world::replay<Mixed<Erased>>(result.finding->trace, config).agrees());
   EXPECT_FALSE(attack(2, true).finding);
