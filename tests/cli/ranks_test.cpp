@@ -103,7 +103,7 @@ TEST_P(RanksTest, RefuseWhatTheyDoNotShare) {
   const std::string command = ranks() + " " + PARLEY_PROGRAM + " list > " + output().string() + " 2>&1";
   EXPECT_NE(std::system(command.c_str()), 0);
   const std::string said = read_text(output());
-  EXPECT_TRUE(said.find("share the work of simulate") != std::string::npos ||
+  EXPECT_TRUE(said.find("MPI supports simulate") != std::string::npos ||
               said.find("built without MPI") != std::string::npos)
       << said;
 }
