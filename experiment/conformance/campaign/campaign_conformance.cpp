@@ -160,28 +160,21 @@ class ConformingAttack {
   faults::CampaignResult run(const ErasedConfig& config, const faults::CampaignOptions& options) {
     // Those judge no property, so their trace would not show the violation that is reported.
     if (is_harmful_) return {};
-    AuditedCampaign campaign{options, faults::instances_of(options, config), &mapped_};
-    const std::span<const PropertyInfo> properties = config.table().facts.properties;
-    std::vector<PropertyInfo> counted(properties.begin(), properties.end());
-    counted.resize(counted.size() + kFirstTransition + mapped_.model.transitions.size());
-    faults::CampaignTarget target{campaign.instances.front().space, counted, {}, {}};
-    target.make_runner = [&] { return std::make_unique<AuditingRunner>(campaign, make_runner_); };
-    target.explain = [&](std::uint64_t, const faults::Lineage& lineage, faults::Cutoff& cutoff) {
-      return explain_rejection(campaign, lineage, cutoff);
-    };
-    faults::CampaignResult result = faults::run_campaign(options, target);
+    Audit audit = search(config, options);
+    if (audit.result.finding && !audit.is_rejected()) seek_rejection(config, options, audit);
+    faults::CampaignResult& result = audit.result;
     if (counters_.empty()) {
-      const std::span counters = std::span(result.coverage.witnessed).subspan(campaign.first_counter());
+      const std::span counters = std::span(result.coverage.witnessed).subspan(config.table().facts.properties.size());
       counters_.assign(counters.begin(), counters.end());
       runs_ = result.runs;
       is_complete_ = !result.finding && !result.out_of_time;
-      is_rejected_ = result.finding && result.finding->property == kConformance;
-      is_harmful_ = campaign.is_harmful;
-      unchecked_ = campaign.unchecked;
+      is_rejected_ = audit.is_rejected();
+      is_harmful_ = audit.is_harmful;
+      unchecked_ = audit.unchecked;
     }
     // The plain campaign makes the same runs, and shrinks a violation.
     if (result.finding && result.finding->property.empty()) return faults::run_campaign(options, config, make_runner_);
-    return result;
+    return std::move(result);
   }
 
   void report(VerbResult& result) const {
@@ -194,6 +187,46 @@ class ConformingAttack {
   }
 
  private:
+  struct Audit {
+    faults::CampaignResult result;
+    bool is_harmful = false;
+    std::string unchecked;
+
+    bool is_rejected() const { return result.finding && result.finding->property == kConformance; }
+  };
+
+  Audit search(const ErasedConfig& config, const faults::CampaignOptions& options) const {
+    AuditedCampaign campaign{options, faults::instances_of(options, config), &mapped_};
+    const std::span<const PropertyInfo> properties = config.table().facts.properties;
+    std::vector<PropertyInfo> counted(properties.begin(), properties.end());
+    counted.resize(counted.size() + kFirstTransition + mapped_.model.transitions.size());
+    faults::CampaignTarget target{campaign.instances.front().space, counted, {}, {}};
+    target.make_runner = [&] { return std::make_unique<AuditingRunner>(campaign, make_runner_); };
+    target.explain = [&](std::uint64_t, const faults::Lineage& lineage, faults::Cutoff& cutoff) {
+      return explain_rejection(campaign, lineage, cutoff);
+    };
+    faults::CampaignResult result = faults::run_campaign(options, target);
+    return {std::move(result), campaign.is_harmful, campaign.unchecked};
+  }
+
+  // An invariant may break before any step leaves the model. A short search without invariants may find such a step.
+  void seek_rejection(const ErasedConfig& config, faults::CampaignOptions options, Audit& audit) const {
+    const ProtocolFacts& facts = config.table().facts;
+    const std::vector<std::uint64_t>& violations = audit.result.coverage.violations;
+    const PropertySet judged = faults::judged_properties(facts.properties, std::exchange(options.properties, {}));
+    for (std::size_t index = 0; index < facts.first_invariant; ++index) {
+      if (violations[index] > 0) return;
+      if (judged.contains(index)) options.properties.emplace_back(facts.properties[index].name);
+    }
+    if (options.properties.empty() || audit.result.coverage.failed_runs > 0) return;
+    if (options.effort > 0 || options.planned_seconds > 0) options.effort = 1;
+    Audit further = search(config, options);
+    if (!further.is_rejected()) return;
+    for (std::size_t index = facts.first_invariant; index < facts.properties.size(); ++index)
+      further.result.coverage.violations[index] = violations[index];
+    audit = std::move(further);
+  }
+
   PropertyVerdict rejection_in(VerbResult& result) const {
     const KeptTrace& kept = result.traces.back();
     const VerbResult again = conform_to_first_order(experiment_of(kept.trace, kept.name), kept.trace, mapped_, nullptr);
