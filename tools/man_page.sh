@@ -20,7 +20,7 @@ literal() {
     "$program" "$verb" --help | literal
   done
   printf '%s\n' '.SH ENVIRONMENT' \
-    .TP PARLEY_CACHE 'The folder for compiled protocols (default: ~/.cache/parley).' \
+    .TP PARLEY_CACHE 'The folder for compiled protocols (default: parley in XDG_CACHE_HOME or ~/.cache).' \
     .TP PARLEY_CXX 'The compiler for \-\-source (default: the one that built Parley).' \
     '.SH EXIT STATUS' \
     .TP 0 'Every property holds.' .TP 1 'A property is violated.' \
