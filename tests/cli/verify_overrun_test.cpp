@@ -1,7 +1,7 @@
 // The forced stop of verify and tour, for work that never looks at the stop flag.
 #include <chrono>
+#include <future>
 #include <gtest/gtest.h>
-#include <thread>
 
 #include "cli/overrun_guard.hpp"
 #include "tests/cli/verb_fixture.hpp"
@@ -20,7 +20,8 @@ class ForcedStop : public VerbFixture {
     OverrunGuard guard(command, "tour", "all", stop.get_token());
     guard.update([&](VerbResult& partial) { partial.verdicts.push_back({.property = "first", .verdict = found}); });
     stop.request_stop();
-    std::this_thread::sleep_for(std::chrono::minutes(1));
+    std::promise<void> never;
+    never.get_future().wait_for(std::chrono::minutes(1));
   }
 };
 
