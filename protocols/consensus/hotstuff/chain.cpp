@@ -1,6 +1,7 @@
 // Blocks and what follows from certificates for them: locks and decisions (algorithm 4, update and onCommit), and the
 // fetching of branches that a replica missed.
 #include <algorithm>
+#include <span>
 
 #include "protocols/consensus/bulk.hpp"
 #include "protocols/consensus/hotstuff/handlers.hpp"
@@ -72,6 +73,14 @@ void connect(const Step& step, ProcessId from) {
   if (search.proposal) on_proposal(step, leader_of(step.config, search.proposal->block.view), *search.proposal);
 }
 
+// A Byzantine replica may answer first with only the start of the branch. A later answer then counts from where that
+// one ended.
+std::span<const Block> beyond_fetched(const Search& search, std::span<const Block> answer) {
+  if (search.branch.empty()) return answer;
+  const auto child = std::ranges::find(answer, search.branch.back().parent, &Block::parent);
+  return child == answer.end() || child + 1 == answer.end() ? answer : std::span(child + 1, answer.end());
+}
+
 }  // namespace
 
 bool store(const Step& step, ProcessId from, const Block& block) {
@@ -129,7 +138,7 @@ void on_fetch_block(const Step& step, ProcessId from, const FetchBlock& fetch) {
 // Only what is asked for by its digest is taken, so it does not matter who sent it.
 void on_blocks(const Step& step, ProcessId from, const Blocks& message) {
   Search& search = step.replica.search;
-  for (const Block& block : message.blocks) {
+  for (const Block& block : beyond_fetched(search, message.blocks)) {
     if (!search.wanted || digest_of(block) != *search.wanted || block.parent_view >= block.view) return;
     search.branch.push_back(block);
     if (step.replica.blocks.contains(block.parent)) return connect(step, from);

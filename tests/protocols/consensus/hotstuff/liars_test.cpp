@@ -21,6 +21,16 @@ TEST(Fetching, IsNotBegunAnewByEveryCertificate) {
   EXPECT_EQ(std::get<Replica>(behind.state().part).highest.view, 2U);
 }
 
+TEST(Fetching, AShortAnswerDoesNotSpoilAWholeOne) {
+  LoneReplica behind({}, kP3);
+  const Block first{1, 0, first_digest(), {}};
+  const Block second{2, 1, digest_of(first), {}};
+  behind.receive(kP1, Advance{certify({}, 2, digest_of(second))});
+  behind.receive(kP0, Blocks{{second}});
+  behind.receive(kP1, Blocks{{second, first}});
+  EXPECT_EQ(std::get<Replica>(behind.state().part).highest.view, 2U);
+}
+
 TEST(LyingLeader, HasTwoBlocksOfAViewKeptAtMost) {
   LoneReplica replica({}, kP3);
   for (std::uint32_t number = 1; number <= 50; ++number) {
