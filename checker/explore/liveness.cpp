@@ -180,7 +180,11 @@ void search_property(System& system, const StateGraph& graph, std::size_t proper
                      Synchrony synchrony, LivenessResult& result) {
   std::optional<Component> best;
   Due best_starved;
-  const auto inside = [&](std::uint32_t state) { return system.unfulfilled(graph[state]).contains(property); };
+  // Asked once per state here, since the search asks once per edge.
+  std::vector<bool> is_unfulfilled(graph.size());
+  for (std::uint32_t state = 0; state < graph.size(); ++state)
+    is_unfulfilled[state] = system.unfulfilled(graph[state]).contains(property);
+  const auto inside = [&](std::uint32_t state) -> bool { return is_unfulfilled[state]; };
   const auto takes = [&](std::uint32_t state, std::uint32_t ordinal) {
     return synchrony == Synchrony::kNever || !graph.is_hasty(state, ordinal);
   };
