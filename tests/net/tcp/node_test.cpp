@@ -15,6 +15,7 @@
 #include "protocols/consensus/dolev_strong/dolev_strong.hpp"
 #include "protocols/consensus/pbft/pbft.hpp"
 #include "protocols/consensus/raft/raft.hpp"
+#include "protocols/core/erase.hpp"
 #include "support/error.hpp"
 #include "tests/net/tcp/fleet.hpp"
 
@@ -141,9 +142,10 @@ TEST(Node, SignedMessagesAreVerifiedAndTheTraceReplaysWithoutKeys) {
   expect_replays<pbft::Protocol>(fleet.merged(), config);
 }
 
-TEST(Node, AMessageSignedWithAnotherKeyIsRefused) {
-  const pbft::Config config;
-  Fleet<pbft::Protocol> fleet(config, ProcessSet::first(process_count(config)));
+// P is PBFT, typed or erased.
+template <Process P>
+void expect_forgery_refused(const typename P::Config& config) {
+  Fleet<P> fleet(config, ProcessSet::first(process_count(config)));
   fleet.start(0);
   ASSERT_TRUE(run_until(fleet.io, [&] { return fleet.node(0).local().up; }));
   const ProcessId client{config.n};
@@ -158,6 +160,11 @@ TEST(Node, AMessageSignedWithAnotherKeyIsRefused) {
   fleet.node(0).receive(client, frame);
   EXPECT_TRUE(run_until(fleet.io, [&] { return fleet.node(0).metrics().bad_signatures == 1; }));
   EXPECT_EQ(fleet.node(0).metrics().delivered, 0U);
+}
+
+TEST(Node, AMessageSignedWithAnotherKeyIsRefused) {
+  expect_forgery_refused<pbft::Protocol>({});
+  expect_forgery_refused<Erased>(erase_config<pbft::Protocol>({}));
 }
 
 TEST(Node, OnlyMessageTypesWithoutSignaturesSkipTheSearchForThem) {
