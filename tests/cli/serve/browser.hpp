@@ -92,11 +92,9 @@ class Browser {
     argv.push_back(nullptr);
     posix_spawn_file_actions_t actions;
     posix_spawn_file_actions_init(&actions);
-    // First out of the way of 3 and 4, which the program reads and writes.
-    posix_spawn_file_actions_adddup2(&actions, commands, 13);
-    posix_spawn_file_actions_adddup2(&actions, answers, 14);
-    posix_spawn_file_actions_adddup2(&actions, 13, 3);
-    posix_spawn_file_actions_adddup2(&actions, 14, 4);
+    // The program reads 3 and writes 4. `answers` is the last of four new descriptors, so it is neither of them.
+    posix_spawn_file_actions_adddup2(&actions, commands, 3);
+    posix_spawn_file_actions_adddup2(&actions, answers, 4);
     for (const int stream : {STDOUT_FILENO, STDERR_FILENO})
       posix_spawn_file_actions_addopen(&actions, stream, "/dev/null", O_WRONLY, 0);
     const int error = posix_spawn(&pid_, program.c_str(), &actions, nullptr, argv.data(), environ);
