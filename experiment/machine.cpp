@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <cstdlib>
 #include <fstream>
 #include <new>
 #include <sys/resource.h>
 #include <unistd.h>
 
 #include "experiment/result.hpp"
+#include "support/contained_step.hpp"
 
 namespace parley::cli {
 
@@ -18,6 +20,24 @@ std::uint64_t mapped_bytes() {
   std::uint64_t size = 0, resident = 0, shared = 0, text = 0, library = 0, data = 0;
   std::ifstream("/proc/self/statm") >> size >> resident >> shared >> text >> library >> data;
   return data * static_cast<std::uint64_t>(sysconf(_SC_PAGESIZE));
+}
+
+[[noreturn]] void exit_out_of_memory() {
+  std::fputs(
+      "parley: out of memory, which states and messages in flight have filled; use fewer processes (/n), shorter "
+      "latencies or fewer threads (--threads), each of which makes a run\n",
+      stderr);
+  _exit(kExitUndecided);
+}
+
+// If so, a refused request was for three times all memory in use, which no container that doubles asks for.
+bool is_memory_mostly_free() {
+  rlimit limit{};
+  if (getrlimit(RLIMIT_DATA, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY) return false;
+  void* const volatile block = std::malloc(limit.rlim_cur / 4 * 3);  // never touched
+  const bool is_free = block != nullptr;
+  std::free(block);
+  return is_free;
 }
 
 }  // namespace
@@ -41,12 +61,13 @@ void end_when_memory_is_full() {
     limit.rlim_cur = std::min<rlim_t>(limit.rlim_cur, bytes);
     setrlimit(RLIMIT_DATA, &limit);
   }
+  std::set_new_handler(&exit_out_of_memory);
+}
+
+void fail_steps_that_overallocate() {
   std::set_new_handler([] {
-    std::fputs(
-        "parley: out of memory, which states and messages in flight have filled; use fewer processes (/n), shorter "
-        "latencies or fewer threads (--threads), each of which makes a run\n",
-        stderr);
-    _exit(kExitUndecided);
+    if (is_in_contained_step() && is_memory_mostly_free()) throw std::bad_alloc();
+    exit_out_of_memory();
   });
 }
 

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "support/check.hpp"
+#include "support/contained_step.hpp"
 #include "support/error.hpp"
 
 namespace parley {
@@ -183,6 +184,10 @@ std::optional<Failure> contain(FunctionRef<void()> work, const std::uint32_t& pr
   if (contained.signal == kWatchdogSignal) return Failure{Failure::Kind::kHang, "did not return"};
   require_usable_heap();
   return Failure{Failure::Kind::kSignal, std::string("crashed with SIG") + sigabbrev_np(contained.signal)};
+}
+
+bool is_in_contained_step() {
+  return innermost_containment != nullptr && *innermost_containment->progress != 0;
 }
 
 void leave_contained_code(std::string_view what, const char* file, int line) {

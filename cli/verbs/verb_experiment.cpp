@@ -72,6 +72,7 @@ int run_explore(const Command& command, const std::atomic<bool>& stop) {
 
 int run_attack(const Command& command, const std::atomic<bool>& stop) {
   end_when_memory_is_full();
+  fail_steps_that_overallocate();
   return run_engine(command, stop, StudyVerb::kAttack);
 }
 

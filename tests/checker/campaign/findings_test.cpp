@@ -2,12 +2,24 @@
 #include <csignal>
 #include <stdexcept>
 
+#include "experiment/machine.hpp"
 #include "experiment/modules/hot_loops.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"
 
 namespace parley::faults::findings {
 
-enum class Defect : std::uint8_t { kNone, kThrow, kCheck, kSignal, kHang, kTooLarge, kFalls, kDiverges, kInflates };
+enum class Defect : std::uint8_t {
+  kNone,
+  kThrow,
+  kCheck,
+  kSignal,
+  kHang,
+  kOverallocates,
+  kTooLarge,
+  kFalls,
+  kDiverges,
+  kInflates
+};
 
 struct Config {
   std::uint32_t n = 3;
@@ -70,6 +82,10 @@ struct Greeter {
     if (config.defect == Defect::kSignal) static_cast<void>(std::raise(SIGSEGV));
     for (const volatile Defect defect = config.defect; defect == Defect::kHang;) {
     }
+    if (config.defect == Defect::kOverallocates) {
+      void* const volatile block = ::operator new(std::size_t{1} << 50);
+      ::operator delete(block);
+    }
     if (config.defect == Defect::kTooLarge) state.greetings = config.n;
     if (config.defect == Defect::kFalls) state.greetings = 0;
     if (config.defect == Defect::kDiverges) ++state.colour;
@@ -118,6 +134,20 @@ TEST(Findings, AFailingHandlerLeavesAShrunkTraceThatFailsAgain) {
     EXPECT_NE(replayed.failure->text.find(text), std::string::npos) << replayed.failure->text;
     EXPECT_FALSE(replay(*result.finding, Defect::kNone).agrees()) << "a repaired handler does not fail";
   }
+}
+
+TEST(Findings, AnImpossibleAllocationIsTheHandlersFailure) {
+#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+  GTEST_SKIP() << "a sanitizer ends the program at such a request";
+#endif
+  const auto run = [] {
+    cli::end_when_memory_is_full();
+    cli::fail_steps_that_overallocate();
+    const CampaignResult result = attack(Defect::kOverallocates);
+    const bool is_found = result.finding && replay(*result.finding, Defect::kOverallocates).failure;
+    _exit(is_found ? 0 : 1);
+  };
+  EXPECT_EXIT(run(), ::testing::ExitedWithCode(0), "");
 }
 
 TEST(Findings, TheSimulatorContainsAFailure) {

@@ -1,0 +1,9 @@
+// For process-wide hooks that act differently while code under test runs (contain.hpp).
+#pragma once
+
+namespace parley {
+
+// Whether this thread is inside contain(), past the set-up: its `progress` is not zero.
+bool is_in_contained_step();
+
+}  // namespace parley
