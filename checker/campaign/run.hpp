@@ -90,7 +90,7 @@ class CampaignRun : public RunSteps<P> {
   }
 
   void inspect_all() {
-    for (std::uint32_t id = 0; id < locals_.size() && !watch_.is_idle(); ++id)
+    for (std::uint32_t id = 0; id < locals_.size() && !watch_.is_idle() && !is_given_up(); ++id)
       watch_.inspect(ProcessId{id}, locals_, correct_);
   }
 
@@ -121,7 +121,8 @@ class CampaignRun : public RunSteps<P> {
     for (std::uint32_t id = 0; id < order_.size(); ++id) order_[id] = id;
     for (std::size_t left = order_.size(); left > 1; --left)
       std::swap(order_[left - 1], order_[static_cast<std::size_t>(rng_.below(left))]);
-    for (const std::uint32_t id : order_) start(ProcessId{id}, world::EventKind::kStart);
+    for (std::size_t at = 0; at < order_.size() && !is_given_up(); ++at)
+      start(ProcessId{order_[at]}, world::EventKind::kStart);
   }
 
   void follow_lineage() {
@@ -278,7 +279,7 @@ class CampaignRun : public RunSteps<P> {
   PropertySet open() const { return PropertySet{monitor_.unfulfilled().bits & judged_.bits}; }
 
   void fire_due(HealthyShare& share, const HealthyLimit& limit) {
-    while (!armed_.empty() && !limit.over(share.steps(), now_) && broken().empty()) {
+    while (!armed_.empty() && !limit.over(share.steps(), now_) && broken().empty() && !is_given_up()) {
       const std::size_t next = armed_.earliest();
       if (armed_.due(next) > now_) return;
       if (share.grants(armed_.process(next), std::nullopt)) {

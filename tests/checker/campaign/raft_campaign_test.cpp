@@ -73,6 +73,19 @@ TEST(RaftCampaign, a_run_is_given_up_within) {
   EXPECT_EQ(coverage.runs, whole);
 }
 
+TEST(RaftCampaign, a_run_is_given_up_while_processes_start) {
+  const raft::Config config;
+  const SwarmSpace space = swarm_space<Protocol>(crash_options(1), config);
+  Coverage coverage;
+  coverage.resize(space.kinds.size(), std::size(Protocol::Problem::kProperties));
+  CampaignRun<Protocol> run(space, config, PropertySet{~std::uint32_t{0}});
+  Cutoff cutoff([] { return true; });
+  ASSERT_TRUE(cutoff.ask());
+  run.give_up_at(&cutoff);
+  run.execute(1, 0, coverage);
+  EXPECT_EQ(run.steps(), 0U);
+}
+
 TEST(RaftCampaign, every_run_equals_the_world) {
   expect_equals_world<Protocol>(crash_options(0), raft::Config{}, 40);
 }
