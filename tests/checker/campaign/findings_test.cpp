@@ -83,7 +83,8 @@ struct Greeter {
     for (const volatile Defect defect = config.defect; defect == Defect::kHang;) {
     }
     if (config.defect == Defect::kOverallocates) {
-      void* const volatile block = ::operator new(std::size_t{1} << 50);
+      constexpr std::size_t kPetabyte = std::size_t{1} << 50;
+      void* const volatile block = ::operator new(kPetabyte);
       ::operator delete(block);
     }
     if (config.defect == Defect::kTooLarge) state.greetings = config.n;
