@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <cstdlib>
 #include <fstream>
 #include <new>
+#include <sys/mman.h>
 #include <sys/resource.h>
 #include <unistd.h>
 
@@ -34,10 +34,9 @@ std::uint64_t mapped_bytes() {
 bool is_memory_mostly_free() {
   rlimit limit{};
   if (getrlimit(RLIMIT_DATA, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY) return false;
-  void* const volatile block = std::malloc(limit.rlim_cur / 4 * 3);  // never touched
-  const bool is_free = block != nullptr;
-  std::free(block);
-  return is_free;
+  const std::size_t bytes = limit.rlim_cur / 4 * 3;
+  void* const block = mmap(nullptr, bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+  return block != MAP_FAILED && munmap(block, bytes) == 0;
 }
 
 }  // namespace
