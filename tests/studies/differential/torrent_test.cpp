@@ -1,5 +1,5 @@
 // The study `torrent` against the handlers of `torrent_swarm`: in every state of a sender and a receiver, both may
-// send the same chunks during the warm-up.
+// send the same chunks during the warm-up, and they end it in the same states.
 #include <gtest/gtest.h>
 #include <set>
 
@@ -19,6 +19,7 @@ struct Situation {
   std::uint32_t receiver_holds = 0;
   std::uint32_t cover = 0;
   bool is_lag_over = false;
+  std::uint32_t target = kAllChunks + 1;
 };
 
 ChunkSet chunk_set(std::uint32_t mask) {
@@ -28,16 +29,28 @@ ChunkSet chunk_set(std::uint32_t mask) {
   return set;
 }
 
+Swarm swarm_in(const Situation& situation) {
+  const ChunkSet has = chunk_set(situation.sender_holds);
+  const ChunkSet other = chunk_set(situation.receiver_holds);
+  const Peer sender{1, 0, situation.is_lag_over ? 0U : 1U, {1}, chunk_set(kSendersOwn), has, has, has.size() - 2};
+  const Peer receiver{0, 1, 0, {0}, chunk_set(0), other, other, other.size()};
+  return {{sender, receiver}, std::vector<std::uint32_t>(kAllChunks, 1)};  // no chunk is rarer than another
+}
+
+bool model_warms_up(const Situation& situation) {
+  const Settings settings{.peers = 2, .chunks = 2, .target = situation.target};
+  Swarm swarm = swarm_in(situation);
+  Choices choices = Choices::enumerated();
+  std::uint32_t slots = 0;
+  return run_round(settings, swarm, choices, [&] { return ++slots > 1; }).warm_slots > 0;
+}
+
 std::set<std::uint32_t> sent_by_model(const Situation& situation) {
   const Settings settings{.peers = 2, .chunks = 2, .cover = situation.cover};
   std::set<std::uint32_t> sent;
   Choices choices = Choices::enumerated();
   do {
-    const ChunkSet has = chunk_set(situation.sender_holds);
-    const ChunkSet other = chunk_set(situation.receiver_holds);
-    const Peer sender{1, 0, situation.is_lag_over ? 0U : 1U, {1}, chunk_set(kSendersOwn), has, has, has.size() - 2};
-    const Peer receiver{0, 1, 0, {0}, chunk_set(0), other, other, other.size()};
-    Swarm swarm{{sender, receiver}, std::vector<std::uint32_t>(kAllChunks, 1)};  // no chunk is rarer than another
+    Swarm swarm = swarm_in(situation);
     Engine engine{settings, swarm, choices};
     engine.begin_slot();
     warm_up_slot(engine);
@@ -48,7 +61,7 @@ std::set<std::uint32_t> sent_by_model(const Situation& situation) {
 
 std::set<std::uint32_t> sent_by_handlers(const Situation& situation) {
   using Protocol = torrent_swarm::Protocol;
-  const torrent_swarm::Config config{.n = 3, .chunks = 2, .cover = situation.cover, .target = kAllChunks + 1};
+  const torrent_swarm::Config config{.n = 3, .chunks = 2, .cover = situation.cover, .target = situation.target};
   world::Stepper<Protocol> stepper(config);
   world::LocalState<Protocol> sender;
   sender.state.contents.resize(kAllChunks);
@@ -77,6 +90,20 @@ TEST(TorrentDifferential, ModelAndHandlersOfferTheSameChunks) {
           own_offers += sent.contains(0) ? 1U : 0U;
         }
   EXPECT_GT(own_offers, 100U);
+}
+
+// The receiver lacks the sender's own chunks, which during the warm-up wait for the lag.
+TEST(TorrentDifferential, ModelAndHandlersEndTheWarmUpTogether) {
+  std::set<bool> phases;
+  for (std::uint32_t holds = kSendersOwn; holds < 1U << kAllChunks; holds += 4)
+    for (std::uint32_t other = 0; other < 1U << kAllChunks; other += 4)
+      for (std::uint32_t target = 1; target <= kAllChunks; ++target) {
+        const Situation situation{.sender_holds = holds, .receiver_holds = other, .target = target};
+        const bool warms_up = !sent_by_handlers(situation).contains(0);
+        ASSERT_EQ(warms_up, model_warms_up(situation)) << holds << " to " << other << ", target " << target;
+        phases.insert(warms_up);
+      }
+  EXPECT_EQ(phases.size(), 2U);
 }
 
 }  // namespace
