@@ -71,19 +71,7 @@ TEST(RaftCampaign, a_run_is_given_up_within) {
   EXPECT_LT(whole, 100U);
   EXPECT_TRUE(run.execute(1, 0, coverage).violated().empty());
   EXPECT_EQ(coverage.runs, whole);
-}
-
-TEST(RaftCampaign, a_run_is_given_up_while_processes_start) {
-  const raft::Config config;
-  const SwarmSpace space = swarm_space<Protocol>(crash_options(1), config);
-  Coverage coverage;
-  coverage.resize(space.kinds.size(), std::size(Protocol::Problem::kProperties));
-  CampaignRun<Protocol> run(space, config, PropertySet{~std::uint32_t{0}});
-  Cutoff cutoff([] { return true; });
-  ASSERT_TRUE(cutoff.ask());
-  run.give_up_at(&cutoff);
-  run.execute(1, 0, coverage);
-  EXPECT_EQ(run.steps(), 0U);
+  EXPECT_EQ(run.steps(), 0U) << "no process starts after the cutoff";
 }
 
 TEST(RaftCampaign, every_run_equals_the_world) {
