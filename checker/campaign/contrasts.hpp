@@ -3,6 +3,8 @@
 // does not tell apart. A contrast is one difference, or two that hold between the same two states.
 #pragma once
 
+#include <array>
+#include <bitset>
 #include <cstdint>
 #include <vector>
 
@@ -29,31 +31,41 @@ class Contrasts {
             std::vector<Sighting>& sightings);
 
  private:
+  static constexpr std::uint32_t kMostReadings = 48;
+
   // A node of the state's type. All elements of a list share one.
   struct Field {
     std::uint32_t name = 0;        // a hash of its path, the same in every thread
     std::uint32_t first_part = 0;  // index of the first field inside it; 0 until one is needed
+    std::uint32_t offset = 0;      // in the enclosing struct, if there is one
   };
   struct Place {
     std::uint32_t field = 0;
-    std::uint32_t first_sibling = 0;  // index of the first reading of the enclosing struct
-    std::uint32_t depth = 0;
+    std::uint16_t first_sibling = 0;  // index of the first reading of the enclosing struct
+    std::uint16_t depth = 0;
   };
   struct Reading {
-    Place place;
+    std::uint64_t value = 0;  // plus one
+    std::uint32_t field = 0;
+    std::uint16_t first_sibling = 0;
     bool is_ordered = true;  // ids and digests are only equal or not
-    std::uint64_t value = 0;
   };
   using Values = std::vector<std::uint64_t>;  // by field, plus one; 0 where the state lacks the field
 
+  void note(Place place, std::uint64_t value, bool is_ordered);
   void read(reflect::ConstRef value, Place place);
+  void read_composite(reflect::ConstRef value, Place place);
+  void read_struct(reflect::ConstRef value, Place place);
   void read_part(reflect::ConstRef part, Place whole, std::size_t parts, std::size_t index);
+  void add_parts(std::uint32_t whole, std::size_t parts);
   void compare(const Values& other, bool is_own, std::uint32_t step, std::vector<Sighting>& sightings);
 
   std::vector<Field> fields_{Field{}};
-  std::vector<Reading> readings_;  // of the state that is being looked at
-  std::vector<Values> values_;     // by server
-  std::vector<bool> is_sighted_;   // by contrast
+  std::array<Reading, kMostReadings> readings_;  // of the state that is being looked at
+  std::uint32_t reading_count_ = 0;
+  std::vector<Values> values_;  // by server
+  std::bitset<kContrasts> is_sighted_;
+  std::array<std::uint64_t, 256> paired_{};  // hashes of lists of differences whose contrasts are all sighted
 };
 
 }  // namespace parley::faults
