@@ -48,8 +48,11 @@ void decide(const Step& step, const Digest& decided) {
   for (auto at = branch.rbegin(); at != branch.rend(); ++at) execute(step, *at);
 }
 
-void look_for(const Step& step, ProcessId from, const Digest& block) {
+// `view` is that of `block`, which has a certificate.
+void look_for(const Step& step, ProcessId from, const Digest& block, View view) {
   Search& search = step.replica.search;
+  // All are asked, since a Byzantine replica may have begun the search.
+  if (keeps_search(step.replica, view)) return step.context.broadcast(FetchBlock{*search.wanted});
   // To begin at the tip with every proposal would never close a long gap. Without checkpoints some correct replica has
   // the rest of the branch; with them it may be forgotten, and a snapshot closes the gap.
   if (step.config.checkpoint_interval == 0 && search.wanted && !search.branch.empty())
@@ -83,8 +86,18 @@ std::span<const Block> beyond_fetched(const Search& search, std::span<const Bloc
 
 }  // namespace
 
+// A Byzantine replica could divert the search for ever with old certificates. So once a view has timed out, only a
+// later block takes it over.
+bool keeps_search(const Replica& replica, View view) {
+  const Search& search = replica.search;
+  if (!search.wanted || replica.attempts == 0) return false;
+  if (!search.branch.empty()) return view <= search.branch.front().view;
+  if (search.certificate && search.certificate->block == *search.wanted) return view < search.certificate->view;
+  return search.proposal && view < search.proposal->block.parent_view;
+}
+
 bool store(const Step& step, ProcessId from, const Block& block) {
-  if (!step.replica.blocks.contains(block.parent)) return look_for(step, from, block.parent), false;
+  if (!step.replica.blocks.contains(block.parent)) return look_for(step, from, block.parent, block.parent_view), false;
   keep(step, digest_of(block), block);
   return true;
 }
@@ -94,8 +107,9 @@ void learn(const Step& step, ProcessId from, const Certificate& certificate) {
   if (certificate.view == 0) return;
   if (!replica.blocks.contains(certificate.block)) {
     if (certificate.view <= replica.stable.snapshot.block.view) return;  // forgotten
-    look_for(step, from, certificate.block);
-    replica.search.certificate = certificate;
+    const bool waits = !keeps_search(replica, certificate.view);
+    look_for(step, from, certificate.block, certificate.view);
+    if (waits) replica.search.certificate = certificate;
     return;
   }
   // It may have decided something that the highest one, of another branch, does not tell.

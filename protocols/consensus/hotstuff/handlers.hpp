@@ -18,6 +18,8 @@ struct Step {
 };
 
 // chain.cpp: blocks, certificates, commitment
+// Whether the present search goes before one for a certified block of `view`.
+bool keeps_search(const Replica& replica, View view);
 // Takes a block whose digest is right; returns whether its ancestors are known, and asks `from` for them if not.
 bool store(const Step& step, ProcessId from, const Block& block);
 // Takes a valid certificate: highest, lock, decisions. Nothing happens while its block is not known.

@@ -121,8 +121,9 @@ void on_proposal(const Step& step, ProcessId from, const Proposal& proposal) {
   const Block block = proposal.block;  // `proposal` may be the one that waits in `search`
   if (from != leader_of(step.config, block.view) || block.view < replica.view) return;
   if (!valid_proposal(step.config, proposal) || has_equivocated(replica, block)) return;
+  const bool waits = !keeps_search(replica, block.parent_view);
   if (!store(step, from, block)) {
-    replica.search.proposal = proposal;
+    if (waits) replica.search.proposal = proposal;
     return;
   }
   if (!proposal.ended.empty()) replica.ended = proposal.ended;
