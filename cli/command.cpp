@@ -5,14 +5,12 @@
 #include <exception>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <functional>
-#include <new>
-#include <system_error>
 #include <thread>
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
 
+#include "cli/errors.hpp"
 #include "cli/foreign_options.hpp"
 #include "cli/member/member.hpp"
 #include "cli/option_checks.hpp"
@@ -261,40 +259,6 @@ int dispatch(Command& command, const ForeignCommand& foreign) {
   return run_list(command, stop);
 }
 
-// As what() has it, but whole where a value in it holds a NUL.
-std::string text_of(const InputError& error) {
-  return error.file() + (error.place().empty() ? "" : ": " + error.place()) + ": " + error.expectation();
-}
-
-// All ranks have the same errors of these kinds (on_all_ranks).
-int refuse(const std::string& text) {
-  if (is_first_rank()) complain(text);
-  return kExitUnusable;
-}
-
-// Errors are one line each, whatever went wrong.
-int guarded(const std::function<int()>& body) {
-  try {
-    return body();
-  } catch (const InputError& error) {
-    return refuse(text_of(error));
-  } catch (const EnvironmentError& error) {
-    return refuse(error.what());
-  } catch (const std::filesystem::filesystem_error& error) {
-    complain(fmt::format("cannot use {}: {}", error.path1().string(), error.code().message()));
-    return kExitUnusable;
-  } catch (const std::system_error& error) {  // no thread, no file: from the library, where nobody asked first
-    complain(error.what());
-    return kExitUnusable;
-  } catch (const BuildInterrupted& error) {
-    complain(error.what());
-    return kExitUndecided;
-  } catch (const std::bad_alloc&) {
-    complain("out of memory; use a smaller instance or set a limit");
-    return kExitUndecided;
-  }
-}
-
 // "--symmetry off" as "--symmetry=off": a flag with an optional value must not swallow the file behind it.
 void join_flag_values(std::vector<std::string>& words) {
   const auto is_switch = [](const std::string& word) {
@@ -388,8 +352,8 @@ int run_command(int argc, char** argv) {
   command.verb = verb->get_name();
   command.out_given = verb->get_option_no_throw("--out") != nullptr && verb->count("--out") > 0;
   if (command.quiet && command.verb == "node" && verb->count("--log-level") == 0) command.log.level = "error";
-  const int status = guarded([&] { return dispatch(command, foreign); });
-  const int written = guarded([] {
+  const int status = guarded(command, [&] { return dispatch(command, foreign); });
+  const int written = guarded(command, [] {
     finish_output();
     return static_cast<int>(kExitHolds);
   });

@@ -172,8 +172,8 @@ const ProtocolEntry& find_protocol(const Experiment& experiment) {
   for (const ProtocolSummary& summary : protocol_summaries()) known.push_back(summary.name);
   experiment.place()
       .require("protocol")
-      .fail(fmt::format("expected one of {}, found \"{}\"; for your own protocol, add --source DIR",
-                        fmt::join(known, ", "), experiment.protocol));
+      .fail(fmt::format(R"(found "{}"; for your own protocol, add --source DIR; otherwise expected one of {})",
+                        experiment.protocol, fmt::join(known, ", ")));
 }
 
 const std::vector<StudyEntry>& study_registry() {

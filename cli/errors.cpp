@@ -1,0 +1,61 @@
+#include "cli/errors.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <new>
+#include <system_error>
+
+#include "experiment/modules/tool.hpp"
+#include "experiment/ranks.hpp"
+#include "support/error.hpp"
+#include "support/streams.hpp"
+
+namespace parley::cli {
+namespace {
+
+// As what() has it, but whole where a value in it holds a NUL.
+std::string text_of(const InputError& error) {
+  return error.file() + (error.place().empty() ? "" : ": " + error.place()) + ": " + error.expectation();
+}
+
+// Names the --set that put the offending value into the experiment, where the user would look for it in vain.
+std::string origin_of(const InputError& error, const Command& command) {
+  if (std::ranges::count(command.files, std::filesystem::path(error.file())) == 0) return "";
+  for (const std::string& setting : command.settings) {
+    const std::string path = setting.substr(0, setting.find('='));
+    if ((error.place() + "/").starts_with((path.starts_with('/') ? path : "/" + path) + "/"))
+      return " (from --set " + path + ")";
+  }
+  return "";
+}
+
+}  // namespace
+
+int refuse(const std::string& text) {
+  if (is_first_rank()) complain(text);
+  return kExitUnusable;
+}
+
+int guarded(const Command& command, const std::function<int()>& body) {
+  try {
+    return body();
+  } catch (const InputError& error) {
+    return refuse(text_of(error) + origin_of(error, command));
+  } catch (const EnvironmentError& error) {
+    return refuse(error.what());
+  } catch (const std::filesystem::filesystem_error& error) {
+    complain(fmt::format("cannot use {}: {}", error.path1().string(), error.code().message()));
+    return kExitUnusable;
+  } catch (const std::system_error& error) {  // no thread, no file: from the library, where nobody asked first
+    complain(error.what());
+    return kExitUnusable;
+  } catch (const BuildInterrupted& error) {
+    complain(error.what());
+    return kExitUndecided;
+  } catch (const std::bad_alloc&) {
+    complain("out of memory; use a smaller instance or set a limit");
+    return kExitUndecided;
+  }
+}
+
+}  // namespace parley::cli
