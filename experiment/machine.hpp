@@ -13,8 +13,8 @@ std::uint64_t memory_bytes();
 // is in flight depends on what handlers send.
 void end_when_memory_is_full();
 
-// After end_when_memory_is_full(): a step of code under test that asks for most of the memory at once, as with a length
-// that a Byzantine process chose, gets std::bad_alloc instead, and so becomes a finding.
+// After end_when_memory_is_full(): a step of code under test whose request is refused while most memory is free, as
+// with a length that a Byzantine process chose, gets std::bad_alloc instead, and so becomes a finding.
 void fail_steps_that_overallocate();
 
 }  // namespace parley::cli

@@ -8,6 +8,8 @@
 #include <ctime>
 #include <link.h>
 #include <mutex>
+#include <new>
+#include <stdexcept>
 #include <ucontext.h>
 #include <unistd.h>
 #include <vector>
@@ -175,6 +177,10 @@ std::optional<Failure> contain(FunctionRef<void()> work, const std::uint32_t& pr
     throw;
   } catch (const EnvironmentError&) {
     throw;
+  } catch (const std::bad_alloc&) {
+    return Failure{Failure::Kind::kException, "asked for more memory than is available (std::bad_alloc)"};
+  } catch (const std::length_error& error) {  // its text names only a function, such as vector::reserve
+    return Failure{Failure::Kind::kException, std::string("threw ") + error.what() + " (a size is too large)"};
   } catch (const std::exception& error) {
     return Failure{Failure::Kind::kException, std::string("threw ") + error.what()};
   } catch (...) {

@@ -114,7 +114,6 @@ class Search {
       if (runner.violates(options_.seed, lineage, block.coverage) && block.violation.empty()) {
         block.violation = lineage;
         violating_run_.store(std::min(index, violating_run_.load()));
-        if (options_.stop_at_first) return;
       }
       const std::uint32_t steps = runner.faulty_steps() != 0 ? runner.faulty_steps() : runner.steps();
       std::vector<Sighting> rare;

@@ -40,6 +40,8 @@ class Runner {
   std::uint32_t faulty_steps() const { return faulty_steps_; }
   // Asked after a handler has failed.
   virtual bool is_in_a_liars_step() const { return false; }
+  // A run counts itself when it ends. One that a failing handler has ended is counted by whoever caught the failure.
+  virtual void count_run(Coverage& /*coverage*/) {}
   // Runs are given up, unjudged, once `cutoff` has passed. It must outlive this object.
   void give_up_at(Cutoff* cutoff) { cutoff_ = cutoff; }
 

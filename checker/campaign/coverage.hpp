@@ -48,6 +48,8 @@ struct Coverage {
     violations.resize(properties);
   }
   void merge(const Coverage& other);
+  // Those in which no handler failed, so that the properties were checked to the end.
+  std::uint64_t checked_runs() const { return runs - failed_runs - abandoned_runs; }
 };
 
 // One more run for each property of the set.

@@ -57,6 +57,7 @@ class InstanceRunner final : public Runner {
     if (!failure) return violated;
     // A Byzantine process may stop at any time, also because its own lies confused its handlers.
     violated = !runner->is_in_a_liars_step();
+    runner->count_run(coverage);
     ++(violated ? coverage.failed_runs : coverage.abandoned_runs);
     discard(runner, *failure);
     return violated;

@@ -68,6 +68,12 @@ class CampaignRun : public RunSteps<P> {
     return !execute(seed, lineage, coverage).violated().empty();
   }
 
+  void count_run(Coverage& coverage) final {
+    tally_.longest_run = step_;
+    tally_.latest_tick = now_;
+    coverage.merge(tally_);
+  }
+
  private:
   using Steps = RunSteps<P>;
   using Steps::armed_, Steps::config_, Steps::correct_, Steps::coverage_, Steps::cutoff_, Steps::faulty_steps_,
@@ -80,13 +86,13 @@ class CampaignRun : public RunSteps<P> {
     start_all();
     first_phase();
     this->compares_ = false;
-    if (is_given_up()) return give_up();
+    if (is_given_up()) return {};
     if (recording_ != nullptr) recording_->healthy_from = recording_->events.size();
     if (config_.liars.empty() && !space_.is_synchronous()) faulty_steps_ = step_;
     inspect_all();
     if (broken().empty()) healthy_phase();
     inspect_all();
-    return is_given_up() ? give_up() : judge();
+    return is_given_up() ? Outcome{} : judge();
   }
 
   void inspect_all() {
@@ -95,10 +101,6 @@ class CampaignRun : public RunSteps<P> {
   }
 
   bool is_given_up() { return cutoff_ != nullptr && cutoff_->has_passed(); }
-  Outcome give_up() {
-    --coverage_->runs;
-    return {};
-  }
 
   PropertySet broken() const { return PropertySet{monitor_.broken().bits & judged_.bits}; }
 
@@ -106,13 +108,14 @@ class CampaignRun : public RunSteps<P> {
     const bool restarts_are_faults = !space_.durable;
     for (const Crashing& crash : mix_.schedule.crashes)
       if (!crash.after_power_loss && (crash.restart_step == 0 || restarts_are_faults)) write_off(crash, mix_.plan);
+    tally_ = {};
+    count_mix(mix_, lineage_.size() > 1, tally_);
     this->reset(coverage, recording);
     stages_.reset(mix_.schedule.crashes);
     ambushes_.reset(mix_.schedule.ambushes);
     is_unfinished_ = had_work_ = false;
     next_work_check_ = 0;
     stall_ = {};
-    count_mix(mix_, lineage_.size() > 1, coverage);
   }
 
   // Everybody starts, in drawn order.
@@ -269,7 +272,7 @@ class CampaignRun : public RunSteps<P> {
       fire_due(share, limit);
     }
     is_unfinished_ = broken().empty();
-    coverage_->unfinished_runs += is_unfinished_ ? 1U : 0U;
+    tally_.unfinished_runs = is_unfinished_ ? 1U : 0U;
     if (recording_ == nullptr) return;
     const std::size_t events = recording_->events.size();
     recording_->surplus = events - standstill.kept(events, monitor_.unfulfilled());
@@ -302,14 +305,14 @@ class CampaignRun : public RunSteps<P> {
     const bool is_under_way = is_unfinished_ && progress_.is_advancing(space_.healthy_steps());
     if (outcome.broken.empty() && !is_under_way) outcome.unfulfilled = open();
     look_around();
-    coverage_->longest_run = std::max<std::uint64_t>(coverage_->longest_run, step_);
-    coverage_->latest_tick = std::max(coverage_->latest_tick, now_);
+    count_run(*coverage_);
     count_runs(outcome.witnessed, coverage_->witnessed);
     count_runs(outcome.violated(), coverage_->violations);
     return outcome;
   }
 
   PropertySet judged_;
+  Coverage tally_;  // what this run adds to the counts of runs, unless it is given up
   std::vector<Flight> batch_;
   std::vector<std::uint32_t> order_;
   CrashStages stages_;

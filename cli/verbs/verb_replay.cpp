@@ -92,11 +92,15 @@ std::string retell(const Experiment& experiment, world::Trace& trace) {
   return {};
 }
 
-// A handler that fails now, in a step that was recorded whole, ends the trace there.
+// A handler that fails now, in a step that was recorded whole, ends the trace there. A recorded failure that does not
+// recur is marked as such.
 void end_at_failure(const VerbResult& result, world::Trace& trace) {
   constexpr std::string_view kSubject = "the handler ";
   const auto failed = std::ranges::find(result.verdicts, kHandlersReturn.name, &PropertyVerdict::property);
-  if (failed == result.verdicts.end()) return;
+  if (failed == result.verdicts.end()) {
+    if (trace.failure) trace.failure->what += " in the recorded run, but not in this replay";
+    return;
+  }
   const auto step = static_cast<std::size_t>(result.metrics.at("steps"));
   if (step < trace.steps.size()) {
     trace.failure = {trace.steps[step], ""};

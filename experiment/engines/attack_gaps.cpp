@@ -45,10 +45,12 @@ void add_gaps(const faults::CampaignResult& found, const FoundProbe& probe, Verb
   result.details["undelivered_kinds"] = kinds;
   if (!kinds.empty()) lines.push_back(fmt::format("never delivered: {}", fmt::join(kinds, ", ")));
   if (found.coverage.abandoned_runs > 0)
-    lines.push_back(fmt::format("{} runs were abandoned because a Byzantine process's own handler failed",
-                                found.coverage.abandoned_runs));
-  // A campaign ends at its finding, so its gaps say nothing.
-  if (!found.finding) result.lines.insert(result.lines.end(), lines.begin(), lines.end());
+    lines.push_back(
+        fmt::format("{} of {} runs were abandoned because a Byzantine process's own handler failed. That is no "
+                    "violation, since it may stop at any time, but those runs do not count towards the verdicts",
+                    found.coverage.abandoned_runs, found.runs));
+  // Gaps say nothing about a campaign that ended at its finding or within its first run.
+  if (!found.finding && found.runs > 0) result.lines.insert(result.lines.end(), lines.begin(), lines.end());
 }
 
 }  // namespace parley::cli

@@ -24,14 +24,18 @@ namespace {
 PropertyVerdict judge(const PropertyInfo& property, std::size_t index, const faults::CampaignResult& found) {
   const faults::Coverage& coverage = found.coverage;
   PropertyVerdict verdict{std::string(property.name), Verdict::kHolds, found.seconds, ""};
-  if (property.kind == PropertyKind::kSometimes) {
+  const std::uint64_t runs = coverage.checked_runs();
+  if (runs == 0) {
+    verdict.verdict = Verdict::kUnknown;
+    verdict.note = "no run was completed";
+  } else if (property.kind == PropertyKind::kSometimes) {
     verdict.verdict = coverage.witnessed[index] > 0 ? Verdict::kHolds : Verdict::kUnknown;
-    verdict.note = fmt::format("in {} of {} runs", coverage.witnessed[index], found.runs);
+    verdict.note = fmt::format("in {} of {} runs", coverage.witnessed[index], runs);
   } else if (coverage.violations[index] > 0) {
     verdict.verdict = Verdict::kViolated;
-    verdict.note = fmt::format("in {} of {} runs", coverage.violations[index], found.runs);
+    verdict.note = fmt::format("in {} of {} runs", coverage.violations[index], runs);
   } else {
-    verdict.note = fmt::format("not broken in {} runs", found.runs);
+    verdict.note = fmt::format("not broken in {} runs", runs);
     if (found.finding) verdict.note += "; the campaign ended at its finding";
     if (found.out_of_time) verdict.verdict = Verdict::kUnknown;
   }
@@ -74,7 +78,12 @@ void add_coverage(const faults::CampaignResult& found, VerbResult& result) {
 
 // What was asked for and did not happen, so that nobody takes it for withstood.
 void tell_untried(const AttackSection& section, const faults::CampaignResult& found, VerbResult& result) {
-  if (found.finding || found.out_of_time) return;
+  if (found.finding) return;
+  if (found.out_of_time) {
+    result.lines.push_back(fmt::format("stopped by --timeout or an interrupt {}; allow more time or use a smaller n",
+                                       found.runs == 0 ? "before the first run ended" : "before the budget was used"));
+    return;
+  }
   if (section.crashes > 0 && found.coverage.crashes == 0)
     result.lines.push_back("no run had a restart: /attack/crashes applies to protocols with durable state");
   for (const std::string& strategy : section.strategies)

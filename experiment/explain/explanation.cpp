@@ -76,18 +76,22 @@ class Explainer {
     const std::size_t at = trace_.steps.size();
     const world::TraceStep& step = failure.step;
     result_.sentence = kHandlersReturn.formula;
-    Section section{"The failing handler", {{at, fmt::format("the handler of p{} {}", step.process, failure.what)}}};
-    if (step.kind == world::EventKind::kDeliver || step.kind == world::EventKind::kInject) {
-      const std::string sender = fmt::format("p{} had sent it", step.from);
-      section.facts.push_back({causality_.sent_at(at), sender, step.text});
-    } else {
-      section.facts.push_back({std::nullopt, fmt::format("it handles the {}", world::name_of(step.kind)), step.text});
-    }
+    Section section{"The failing handler"};
     if (const std::optional<std::size_t> before = causality_.state_before(at)) {
       ValueTable values;
       const ValueId state = values.add_state(trace_.steps[*before].state_text);
-      section.facts.push_back({before, "its last state is", std::string(values.nodes()[state].text)});
+      section.facts.push_back(
+          {before, fmt::format("p{} reaches", step.process), std::string(values.nodes()[state].text)});
     }
+    if (step.kind == world::EventKind::kDeliver || step.kind == world::EventKind::kInject) {
+      section.facts.push_back(
+          {causality_.sent_at(at), fmt::format("p{} sends p{}", step.from, step.process), step.text});
+    } else {
+      section.facts.push_back(
+          {at, fmt::format("p{} handles the {}", step.process, world::name_of(step.kind)), step.text});
+    }
+    section.facts.push_back({at, fmt::format("the handler of p{} {}", step.process, failure.what)});
+    std::ranges::stable_sort(section.facts, {}, [at](const Fact& fact) { return fact.step.value_or(at); });
     result_.sections.push_back(std::move(section));
     result_.key_steps.push_back(at);
   }

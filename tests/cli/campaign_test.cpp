@@ -88,6 +88,25 @@ TEST_F(Campaigns, HostileRunsCheckOnlyWhatTheyName) {
   EXPECT_EQ(attack("ring_election", {named, "--budget", "20000"}).status, 1);
 }
 
+TEST_F(Campaigns, ATimeoutBeforeTheFirstRunEndsSaysSo) {
+  const Finished stopped = attack("gossip", {"n=100000", "--timeout", "2"});
+  ASSERT_EQ(stopped.status, 3);
+  EXPECT_NE(stopped.out.find("before the first run ended"), std::string::npos) << stopped.out;
+  EXPECT_EQ(stopped.out.find("never reached"), std::string::npos) << stopped.out;
+  const nlohmann::json metrics = result().at("metrics");
+  for (const auto& [name, value] : metrics.items()) EXPECT_TRUE(!name.starts_with("runs") || value == 0) << name;
+}
+
+TEST_F(Campaigns, ABadValueFromTheCommandLineIsNamedAsSuch) {
+  for (const auto& [setting, origin] : {std::pair{"n=many", "(from --set n)"},
+                                        {R"(/network={"loss": 2})", "(from --set /network)"},
+                                        {"parameters/keys=-1", "(from --set parameters/keys)"}})
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, origin, attack("raft", {setting, "runs=1"}).err);
+  const Finished refused = attack("bracha", {"t=3", "parameters/value=0"});
+  EXPECT_EQ(refused.status, 2);
+  EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "--set parameters", refused.err);
+}
+
 TEST_F(Campaigns, UnknownNamesAreRefused) {
   for (const auto& [setting, place] :
        {std::pair{R"(attack/pin=["bogus"])", "/attack/pin"},

@@ -1,6 +1,7 @@
 // Campaigns on Raft: crashes and restarts, a lossy network, clocks that drift. At
 // most one server crashes for good; what it answered before that counts.
 #include <gtest/gtest.h>
+#include <numeric>
 
 #include "checker/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
@@ -71,6 +72,7 @@ TEST(RaftCampaign, a_run_is_given_up_within) {
   EXPECT_LT(whole, 100U);
   EXPECT_TRUE(run.execute(1, 0, coverage).violated().empty());
   EXPECT_EQ(coverage.runs, whole);
+  EXPECT_EQ(std::reduce(coverage.schedule_runs.begin(), coverage.schedule_runs.end()), whole);
   EXPECT_EQ(run.steps(), 0U) << "no process starts after the cutoff";
 }
 

@@ -31,6 +31,19 @@ TEST_F(OwnFolder, TheCacheFollowsTheContent) {
   EXPECT_EQ(expect_status(0, "cp original" + header + "; " + attack).find("compiling"), std::string::npos);
 }
 
+TEST_F(OwnFolder, ARunWithAFailedHandlerProvesNothingElse) {
+  expect_status(0, "parley new demo && cp demo/demo.hpp original");
+  expect_status(0, "sed -i 's/state.delivered = true;/if (config.n > 0) throw std::bad_alloc();/' demo/demo.hpp");
+  const std::string found = expect_status(1, "parley attack demo/experiment.json --source demo --set attack/faulty=0");
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "asked for more memory than is available", found);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "no run was completed", found);
+  EXPECT_PRED_FORMAT2(testing::IsNotSubstring, " holds ", found);
+  for (const char* metric : {"longest_run              0", "handler_lines_reached    0", "runs                     0"})
+    EXPECT_PRED_FORMAT2(testing::IsNotSubstring, std::string("\n") + metric, found);
+  expect_output(1, "cp original demo/demo.hpp; parley replay out/attack-counterexample.trace.jsonl --source demo",
+                "(std::bad_alloc) in the recorded run, but not in this replay");
+}
+
 TEST_F(OwnFolder, AnInstallationWorksAfterItWasMoved) {
   expect_status(0, "cmake --install \"$BUILD\" --prefix \"$PWD/first\" && mv first moved");
   expect_status(1, "grep -rF \"$SOURCE/\" moved/lib/parley/parley.json moved/lib/cmake");
