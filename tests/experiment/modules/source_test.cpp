@@ -44,6 +44,17 @@ TEST_F(OwnFolder, ARunWithAFailedHandlerProvesNothingElse) {
                 "(std::bad_alloc) in the recorded run, but not in this replay");
 }
 
+TEST_F(OwnFolder, AnUncheckedFindIsAFinding) {
+  expect_status(0, R"(parley new demo && sed -i 's/^#include <optional>/#include <map>\n&/;
+      s/^  bool delivered = false;/&\n  std::map<ProcessId, Value> heard{};\n  std::array<Value, 4> copies{};/;
+      s/^    state.echoes.from. = value;/&\n    state.heard[from] = value;/;
+      s/^    state.delivered = true;/&\n    state.copies[0] = state.heard.find(config.sender)->second;/' demo/demo.hpp)");
+  const std::string text = "end() of a map or set is dereferenced";
+  expect_output(1, "parley attack demo/experiment.json --source demo", text);
+  expect_output(1, "parley replay out/attack-counterexample.trace.jsonl --source demo",
+                text + ", as after a find() that found nothing\n");
+}
+
 TEST_F(OwnFolder, AnInstallationWorksAfterItWasMoved) {
   expect_status(0, "cmake --install \"$BUILD\" --prefix \"$PWD/first\" && mv first moved");
   expect_status(1, "grep -rF \"$SOURCE/\" moved/lib/parley/parley.json moved/lib/cmake");
