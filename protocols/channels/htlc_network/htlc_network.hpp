@@ -216,6 +216,7 @@ struct NoForwarding {
 };
 
 bool ledgers_are_funded(const Config&, const State&);
+bool requests_are_bounded(const Config&, ProcessId self, const State&);
 bool forwarding_is_covered(const Config&, ProcessId self, const State&);
 bool amounts_agree(const Config&, const State&, const State&);
 bool ends_agree(const Config&, const State&, const State&);
@@ -240,7 +241,8 @@ struct Protocol {
                                            "a forwarded lock expires first, and only its payee's receipt counts"),
       each_pair<&amounts_agree>("end_to_end_amount", "a payment has the same amount at every hop"),
       each_pair<&ends_agree>("ends_agree", "the ends of a channel are at most one agreed change apart"),
-      each_step<&epochs_advance>("monotonic", "a channel changes by one epoch at a time, and not once it is closed")};
+      each_step<&epochs_advance>("monotonic", "a channel changes by one epoch at a time, and not once it is closed"),
+      each_process<&requests_are_bounded>("bounded_memory", "a node queues one request of its peer for each payment")};
   static constexpr std::array kRanges{between("n", 3, 8),        between("attachments", 1, 2),
                                       between("payments", 1, 4), among("amount", "[1, 2, 5, 10]"),
                                       between("retries", 0, 2),  between("margin", 1, 3),

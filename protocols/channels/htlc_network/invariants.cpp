@@ -47,6 +47,17 @@ bool forwarding_is_covered(const Config& config, ProcessId self, const State& st
          });
 }
 
+bool requests_are_bounded(const Config&, ProcessId self, const State& state) {
+  const auto* node = std::get_if<Node>(&state);
+  return node == nullptr || std::ranges::all_of(node->channels, [&](const Channel& channel) {
+           return std::ranges::all_of(channel.waiting, [&](const Wish& wish) {
+             return wish.of == self || std::ranges::count_if(channel.waiting, [&](const Wish& other) {
+                                         return other.of != self && payment_of(other.change) == payment_of(wish.change);
+                                       }) == 1;
+           });
+         });
+}
+
 bool amounts_agree(const Config&, const State& first, const State& second) {
   const auto* a = std::get_if<Node>(&first);
   const auto* b = std::get_if<Node>(&second);

@@ -47,8 +47,10 @@ bool votes_are_durable(const Config&, ProcessId, const State& state, const Durab
 
 bool proofs_are_sound(const Config& config, const State& state) {
   const Replica* replica = replica_in(state);
-  return replica == nullptr || (is_sound(config, replica->highest) && is_sound(config, replica->decisive) &&
-                                is_sound(config, replica->stable));
+  if (replica == nullptr) return true;
+  return is_sound(config, replica->highest) && is_sound(config, replica->decisive) &&
+         is_sound(config, replica->stable) &&
+         std::ranges::all_of(replica->given_up, [&](const auto& timeout) { return timeout.first.value < config.n; });
 }
 
 // Beside two blocks of a view, a replica stores only the one it votes for, and those that it fetches or is transferred.

@@ -24,7 +24,8 @@ bool only_advances(const Config&, const State& before, const State& after);
 
 inline constexpr std::array kStateInvariants{
     each_process<&votes_are_durable>("votes_are_durable", "a replica's vote, lock and blocks are on its disk"),
-    each_process<&proofs_are_sound>("sound_proofs", "a quorum signed each certificate and checkpoint that it keeps"),
+    each_process<&proofs_are_sound>(
+        "sound_proofs", "a quorum signed each certificate and checkpoint that it keeps, and a replica each timeout"),
     each_step<&memory_is_bounded>("bounded_memory", "a replica keeps only a few blocks of one view"),
     each_process<&decides_by_three_chain>("three_chain", "only three certificates of consecutive views commit a block"),
     each_pair<&certificates_agree>("certified_agreement",
