@@ -1,6 +1,7 @@
 // What one simulated run came to.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <iterator>
 #include <optional>
@@ -78,13 +79,14 @@ constexpr bool may_go_on_for_ever() {
 }
 
 // Whether a run with that monitor has shown all that it can show: nothing is missing, and every `sometimes` was seen.
+// Never with `always` properties alone, or the run would end before it began.
 template <class Monitor>
 bool fulfilled(const Monitor& monitor, std::span<const PropertyInfo> properties = Monitor::kProperties) {
   if (!monitor.unfulfilled().empty()) return false;
   const PropertySet witnessed = monitor.witnessed();
   for (std::size_t index = 0; index < properties.size(); ++index)
     if (properties[index].kind == PropertyKind::kSometimes && !witnessed.contains(index)) return false;
-  return true;
+  return std::ranges::any_of(properties, [](const PropertyInfo& info) { return info.kind != PropertyKind::kAlways; });
 }
 
 }  // namespace parley::sim
