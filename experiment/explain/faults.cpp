@@ -69,6 +69,22 @@ bool restarts(const world::Trace& trace, std::size_t crash) {
   return false;
 }
 
+bool changes_state(const world::Trace& trace, const Causality& causality, std::size_t at) {
+  const std::optional<std::size_t> before = causality.state_before(at);
+  return !before || trace.steps[*before].state_text != step_at(trace, at).state_text;
+}
+
+// Of too many facts, keeps the latest, which are nearest to the violation. Lies that changed no state go first.
+void abridge(std::vector<Fact>& facts, std::vector<Fact> ignored) {
+  constexpr std::size_t kMaxFaults = 6;
+  const std::size_t all = facts.size() + ignored.size();
+  std::ranges::stable_sort(facts, {}, &Fact::step);
+  facts.insert(facts.begin(), std::make_move_iterator(ignored.begin()), std::make_move_iterator(ignored.end()));
+  if (all > kMaxFaults) facts.erase(facts.begin(), facts.end() - kMaxFaults);
+  std::ranges::stable_sort(facts, {}, &Fact::step);
+  if (all > kMaxFaults) facts.push_back({std::nullopt, fmt::format("and {} more", all - kMaxFaults)});
+}
+
 }  // namespace
 
 std::string configuration_of(const world::Trace& trace) {
@@ -100,10 +116,9 @@ std::vector<std::uint32_t> faulty_in(const world::Trace& trace) {
 
 Section describe_faults(const world::Trace& trace, const Causality& causality, const std::vector<Tampering>& tamperings,
                         const std::vector<bool>& steps) {
-  constexpr std::size_t kMaxFaults = 6;
   Section section{"Faults on the way"};
   std::vector<Fact>& facts = section.facts;
-  std::set<const Tampering*> arrived;
+  std::map<const Tampering*, bool> arrived;  // whether it changed a state; all point into `tamperings`, in its order
   for (std::size_t at = 0; at < steps.size(); ++at) {
     const world::TraceStep& step = step_at(trace, at);
     if (!steps[at]) continue;
@@ -113,18 +128,18 @@ Section describe_faults(const world::Trace& trace, const Causality& causality, c
       facts.push_back({at, fmt::format("p{} sends p{} a made-up", step.from, step.process), step.text});
     const std::optional<std::size_t> sent_at = causality.sent_at(at);
     const Tampering* lie = sent_at ? tampering_behind(tamperings, step, *sent_at) : nullptr;
-    if (lie == nullptr || !arrived.insert(lie).second) continue;
+    if (lie != nullptr) arrived[lie] |= changes_state(trace, causality, at);
+  }
+  std::vector<Fact> ignored;
+  for (const auto& [lie, has_effect] : arrived) {
     const bool is_altered = !lie->honest.empty();
-    facts.push_back({lie->step,
-                     fmt::format("p{} {}{}", step.from, describe(*lie), is_altered ? " (honest -> sent)" : ":"),
-                     is_altered ? "" : lie->sent, differences_of(*lie)});
+    const std::uint32_t liar = trace.steps[lie->step].process;
+    (has_effect ? facts : ignored)
+        .push_back({lie->step, fmt::format("p{} {}{}", liar, describe(*lie), is_altered ? " (honest -> sent)" : ":"),
+                    is_altered ? "" : lie->sent, differences_of(*lie)});
   }
   add_withheld(trace, tamperings, facts);
-  std::ranges::stable_sort(facts, {}, &Fact::step);
-  if (const std::size_t all = facts.size(); all > kMaxFaults) {
-    facts.resize(kMaxFaults);
-    facts.push_back({std::nullopt, fmt::format("and {} more", all - kMaxFaults)});
-  }
+  abridge(facts, std::move(ignored));
   return section;
 }
 
