@@ -33,6 +33,21 @@ std::size_t draw_kind(const Craft& craft, const ProtocolFacts& facts, Rng& rng) 
   return kinds[rng.below(kinds.size())];
 }
 
+// Statements that are quoted, in a list or inside another statement, stay as they are.
+void adopt(ValueEditor& editor, ProcessId author, ProcessId self, reflect::Ref value, bool is_in_statement) {
+  const reflect::Kind kind = value.type->kind;
+  if (kind == reflect::Kind::kProcess) {
+    if (reflect::as<ProcessId>(value) == author) reflect::as<ProcessId>(value) = self;
+  } else if (kind == reflect::Kind::kStruct || kind == reflect::Kind::kVariant) {
+    reflect::for_each_part(value, [&](reflect::Ref part) { adopt(editor, author, self, part, is_in_statement); });
+  } else if (kind == reflect::Kind::kSigned && !is_in_statement) {
+    const reflect::Fields parts(value);
+    if (reflect::as<ProcessId>(parts[1]) != author) return;
+    adopt(editor, author, self, parts[0], true);
+    editor.sign(value, self);
+  }
+}
+
 }  // namespace
 
 reflect::ConstRef unerased(reflect::ConstRef message) {
@@ -91,6 +106,12 @@ ProcessSet invent_message(const Craft& craft, const Scene& scene, const KnownMes
   ProcessSet others = ProcessSet::first(rng.below(3) == 0 ? scene.processes : scene.n);
   others.erase(scene.self);
   return rng.below(2) == 0 ? others : some_of(others, rng);
+}
+
+void adopt_message(const Scene& scene, ProcessId author, reflect::Ref message) {
+  Rng unused(0);
+  ValueEditor editor(scene, {}, unused);
+  adopt(editor, author, scene.self, content_of(message), false);
 }
 
 bool quotes(reflect::ConstRef message, ProcessId signer) {

@@ -31,6 +31,10 @@ ProcessSet edit_message(const Craft& craft, const Scene& scene, const KnownMessa
 ProcessSet invent_message(const Craft& craft, const Scene& scene, const KnownMessages& known, std::uint64_t seed,
                           reflect::Ref message);
 
+// Makes a message of `author` the faulty process's own: it takes the author's place in the outermost statements, and
+// signs them.
+void adopt_message(const Scene& scene, ProcessId author, reflect::Ref message);
+
 // Whether `message` holds a statement that `signer` signed.
 bool quotes(reflect::ConstRef message, ProcessId signer);
 

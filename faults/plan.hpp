@@ -20,6 +20,7 @@
 #include "faults/strategies/equivocate.hpp"
 #include "faults/strategies/fabricate.hpp"
 #include "faults/strategies/full_disk.hpp"
+#include "faults/strategies/mirror.hpp"
 #include "faults/strategies/mutate.hpp"
 #include "faults/strategies/mute.hpp"
 #include "faults/strategies/power_loss.hpp"
@@ -37,7 +38,7 @@ struct ProtocolAttack {
 };
 
 using StrategySpec = std::variant<Crash, Mute, Delay, DropToSome, Clock, PowerLoss, FullDisk, BitRot, WipedDisk, Replay,
-                                  Equivocate, Twins, Mutate, Fabricate, ProtocolAttack, Craft, Censor>;
+                                  Equivocate, Twins, Mutate, Fabricate, ProtocolAttack, Craft, Censor, Mirror>;
 
 inline std::string_view name_of(const StrategySpec& spec) {
   return std::visit([](const auto& strategy) { return strategy.kName; }, spec);
@@ -68,7 +69,7 @@ inline bool may_lie(const StrategySpec& spec) {
   return is_two_faced(spec) || std::holds_alternative<WipedDisk>(spec) || std::holds_alternative<Replay>(spec) ||
          std::holds_alternative<Mutate>(spec) || std::holds_alternative<Fabricate>(spec) ||
          std::holds_alternative<ProtocolAttack>(spec) || std::holds_alternative<Craft>(spec) ||
-         std::holds_alternative<Censor>(spec);
+         std::holds_alternative<Censor>(spec) || std::holds_alternative<Mirror>(spec);
 }
 inline bool may_lie(const ByzantineFault& fault) {
   return std::any_of(fault.strategies.begin(), fault.strategies.end(),

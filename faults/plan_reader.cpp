@@ -162,6 +162,10 @@ StrategySpec read_craft(const Fault& fault) {
                fault.whole32("variants", 0, kMostChanges, 0)};
 }
 
+StrategySpec read_mirror(const Fault& fault) {
+  return Mirror{fault.only({"type", "messages"}).texts("messages")};
+}
+
 StrategySpec read_censor(const Fault& fault) {
   return Censor{fault.only({"type", "victim"}).process("victim")};
 }
@@ -216,6 +220,7 @@ constexpr StrategyReader kReaders[] = {
     {ProtocolAttack::kName, read_protocol_attack},
     {Craft::kName, read_craft},
     {Censor::kName, read_censor},
+    {Mirror::kName, read_mirror},
 };
 
 StrategySpec read_strategy(const Fault& fault) {

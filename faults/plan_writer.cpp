@@ -64,6 +64,7 @@ struct Writer {
     add_list(object, "messages", craft.messages);
   }
   void operator()(const Censor& censor) const { object["victim"] = censor.victim.value; }
+  void operator()(const Mirror& mirror) const { add_list(object, "messages", mirror.messages); }
   void operator()(const Replay& replay) const {
     object["memory"] = replay.memory;
     object["probability"] = probability(replay.probability);

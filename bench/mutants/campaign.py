@@ -41,7 +41,7 @@ def generic_strategies(name: str) -> list[str]:
     return [
         "--set",
         "attack/strategies="
-        + json.dumps([*names.split(), "full_disk", "bit_rot", "wiped_disk"]),
+        + json.dumps([*names.split(), "mirror", "full_disk", "bit_rot", "wiped_disk"]),
     ]
 
 

@@ -120,6 +120,7 @@ struct SpecDrawer {
     const std::uint32_t first = space.processes > space.n && rng.below(4) != 0 ? space.n : 0;
     censor.victim = ProcessId{first + below32(rng, space.processes - first)};
   }
+  void operator()(Mirror& mirror) const { mirror.messages = draw_kinds(rng, space); }
   void operator()(ProtocolAttack& attack) const { attack = draw_attack(rng, space); }
 
   SecondFace draw_second_face() const {
@@ -132,6 +133,22 @@ void select_alternative(StrategySpec& spec, std::size_t wanted, std::index_seque
   ((Index == wanted ? static_cast<void>(spec.emplace<Index>()) : static_cast<void>(0)), ...);
 }
 
+template <class Strategy>
+bool may_draw(const SwarmSpace& space) {
+  return std::ranges::count(space.strategies, StrategySpec(std::in_place_type<Strategy>).index()) > 0;
+}
+
+// A lie in one kind of message, such as a proposal, backed by a vote in all other kinds for whatever each server makes
+// of it.
+void draw_backed_lie(Rng& rng, const SwarmSpace& space, std::vector<StrategySpec>& strategies) {
+  Mirror mirror{space.kinds};
+  const auto kind = mirror.messages.begin() + static_cast<std::ptrdiff_t>(rng.below(space.kinds.size()));
+  Craft craft{.changes = 1, .probability = {coin(rng) ? 500U : 1000U}, .extra = {0}, .messages = {*kind}};
+  craft.variants = 8 * below32(rng, 3);
+  mirror.messages.erase(kind);
+  strategies = {std::move(mirror), std::move(craft)};
+}
+
 // The protocol's own attacks are aimed, and mostly miss when something else is done beside them.
 void draw_strategies(Rng& rng, const SwarmSpace& space, std::vector<StrategySpec>& strategies) {
   strategies.clear();
@@ -139,11 +156,13 @@ void draw_strategies(Rng& rng, const SwarmSpace& space, std::vector<StrategySpec
     strategies.push_back(draw_attack(rng, space));
     return;
   }
+  const bool may_back = space.options.adaptive && space.kinds.size() > 1 && may_draw<Mirror>(space);
+  if (may_back && may_draw<Craft>(space) && rng.below(5) == 0) return draw_backed_lie(rng, space, strategies);
   std::uint64_t wanted = rng.below(2) == 0 ? 1 : 1 + rng.below(3);
   for (; wanted > 0; --wanted) {
     // `craft` has far more to try than the others.
     const std::size_t craft = StrategySpec(std::in_place_type<Craft>).index();
-    const bool crafts = std::ranges::count(space.strategies, craft) > 0 && rng.below(3) == 0;
+    const bool crafts = may_draw<Craft>(space) && rng.below(3) == 0;
     StrategySpec spec =
         draw_strategy(rng, space, crafts ? craft : space.strategies[rng.below(space.strategies.size())]);
     if (is_two_faced(spec) && std::any_of(strategies.begin(), strategies.end(), is_two_faced)) continue;
@@ -284,6 +303,7 @@ void choose_strategies(SwarmSpace& space) {
   const std::vector<std::string>& asked = space.options.strategies;
   const auto is_wanted = [&](std::string_view name) {
     if (!asked.empty()) return std::find(asked.begin(), asked.end(), name) != asked.end();
+    if (name == Mirror::kName && !space.options.adaptive) return false;  // a seed of a plain campaign keeps its runs
     return space.stands_liars || name == Crash::kName || name == PowerLoss::kName;
   };
   for (std::size_t index = 0; index < names.size(); ++index) {

@@ -78,6 +78,17 @@ RC_GTEST_PROP(Craft, never_forges_a_statement_of_a_correct_process, (std::uint32
     RC_ASSERT(std::ranges::includes(genuine, statements_of_the_correct(adversary.say(seed))));
 }
 
+TEST(Mirror, SignsTheOutermostStatementAndKeepsItsQuotes) {
+  Choices choices;
+  const Scene scene{kSelf, 4, choices, 4};
+  const Report report{6, {ballot_of(0, 5), ballot_of(1, 5)}};
+  Message message = sign_as(ProcessId{1}, report);
+  adopt_message(scene, ProcessId{1}, reflect::ref(message));
+  const auto& adopted = std::get<Signed<Report>>(message);
+  EXPECT_EQ(adopted.signer(), kSelf);
+  EXPECT_EQ(hash64(adopted.statement()), hash64(report));
+}
+
 TEST(Craft, ReachesEachKindOfLie) {
   const Adversary adversary;
   std::set<std::string> lies;

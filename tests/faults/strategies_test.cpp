@@ -49,6 +49,15 @@ TEST(Strategies, mute_leaves_other_kinds_alone) {
   EXPECT_TRUE(rig.receive(0, Question{7}).empty());
 }
 
+TEST(Strategies, mirror_tells_each_what_it_said_instead_of_its_own_word) {
+  Rig rig({Mirror{{"Hello"}}});
+  EXPECT_EQ(rig.start(), (Said{"Greeting 10 of 2 -> 3"}));
+  EXPECT_EQ(rig.receive(0, Hello{7}), (Said{"Hello 7 -> 0"}));
+  EXPECT_EQ(rig.receive(1, Hello{8}), (Said{"Hello 8 -> 1"}));
+  EXPECT_EQ(rig.receive(0, Question{7}), (Said{"Answer 7 -> 0"}));
+  EXPECT_EQ(rig.state().honest.heard, 2U);
+}
+
 TEST(Strategies, delay_holds_back_until_its_timer) {
   Rig rig({Delay{5, {}, {"Hello"}}});
   EXPECT_EQ(rig.start(), (Said{"Greeting 10 of 2 -> 3"}));

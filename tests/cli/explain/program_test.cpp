@@ -1,5 +1,6 @@
 // What the verbs print and write for a counterexample.
 #include <nlohmann/json.hpp>
+#include <regex>
 
 #include "tests/cli/script_fixture.hpp"
 
@@ -27,8 +28,11 @@ TEST_F(Explaining, EveryEngineLeadsWithTheConflictAndACommandThatReplaysIt) {
   for (const char* verb : {"parley explore", "parley attack --budget 5000", "parley simulate"}) {
     const std::string output = expect_status(1, verb + arguments);
     EXPECT_TRUE(output.starts_with("Property agreement is violated. It requires that no two correct")) << output;
-    expect_all(output, {"outputs BroadcastDelivered{value: 0}", "outputs BroadcastDelivered{value: 1}",
-                        "delivery_quorum=1", "\nagreement                violated", "\npage: it's here/"});
+    std::smatch values;
+    const std::string delivery = R"(outputs BroadcastDelivered\{value: (\d+)\})";
+    ASSERT_TRUE(std::regex_search(output, values, std::regex(delivery + "\n.*" + delivery))) << output;
+    EXPECT_NE(values.str(1), values.str(2));
+    expect_all(output, {"delivery_quorum=1", "\nagreement                violated", "\npage: it's here/"});
     const nlohmann::json explanation = nlohmann::json::parse(read_text(folder_.path() / "r")).at("explanations").at(0);
     EXPECT_EQ(explanation.at("key_steps").size(), 2U);
     expect_all(expect_status(1, explanation.at("replay")), {"Property agreement", "~  delivered: none -> "});
