@@ -47,19 +47,20 @@ class Shrinker final : public ShrinkerCore {
       goal_.in_rounds = false;  // what was late or lost has a part in it
     }
     std::vector<LostItem> losses;
-    for (const Loss& loss : recording.losses)
-      losses.push_back({loss.key.from, loss.to, exact.identity(loss.key, loss.to)});
-    if (goal_.kind == PropertyKind::kEventually) {
-      items.resize(recording.healthy_from);
-    } else {
-      losses.clear();
+    const bool is_liveness = goal_.kind == PropertyKind::kEventually;
+    for (const Loss& loss : recording.losses)  // the events may have been cut before some of these were sent
+      if (is_liveness && loss.key.sequence < exact.world().sent(loss.key.from).size())
+        losses.push_back({loss.key.from, loss.to, exact.identity(loss.key, loss.to)});
+    // Nobody lies in a completion, so a lie of the healthy phase must become part of the prefix.
+    for (std::size_t extra = 0, length = 0; length < items.size() || extra == 0; extra = 2 * extra + 16) {
+      length = is_liveness ? std::min(recording.healthy_from + extra, items.size()) : items.size();
+      const std::vector<Item> prefix(items.begin(), items.begin() + static_cast<std::ptrdiff_t>(length));
+      if (std::optional<Case> found = attempt(plan, prefix, losses)) return found;
+      if (config.liars.empty()) break;
     }
-    std::optional<Case> found = attempt(plan, items, losses);
-    if (found) return found;
     const bool is_cut = cutoff_ != nullptr && cutoff_->ask();
     // Only the run's own healthy phase shows it.
-    const bool happened =
-        goal_.kind == PropertyKind::kEventually && exact.world().monitor().unfulfilled().contains(goal_.property);
+    const bool happened = is_liveness && exact.world().monitor().unfulfilled().contains(goal_.property);
     return is_cut || happened || goal_.failure ? std::optional(as_recorded(plan, recording)) : std::nullopt;
   }
 
