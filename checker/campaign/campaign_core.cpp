@@ -58,6 +58,7 @@ class Search {
  private:
   static constexpr std::uint64_t kBlocks = 64;  // of a generation
   static constexpr std::clock_t kMostShrinkSeconds = 5;
+  static constexpr double kGraceSeconds = 10;  // before an overrun ends a generation midway
 
   bool is_cut() const {
     return (options_.max_seconds > 0 && seconds_since(begin_) > options_.max_seconds) ||
@@ -65,6 +66,14 @@ class Search {
   }
   bool has_used_its_time() const {
     return options_.planned_seconds > 0 && seconds_since(begin_) > options_.planned_seconds;
+  }
+  // Counts miss the time that handlers spend in libraries. Such a campaign makes a prefix of its runs.
+  bool has_overrun(double grace_seconds) const {
+    constexpr double kMostOverrun = 3;
+    if (options_.effort == 0) return false;
+    const unsigned peers = options_.peers == nullptr ? 1 : options_.peers->size();
+    const double used = static_cast<double>(std::clock() - cpu_begin_) * peers / CLOCKS_PER_SEC;
+    return used > kMostOverrun * options_.effort + grace_seconds;
   }
   // Guidance halves the share of fresh runs, which find shallow bugs best. A large budget of runs starts without it.
   bool is_guided(std::uint64_t run) const {
@@ -81,6 +90,7 @@ class Search {
   void run_generation() {
     const std::uint64_t length = std::clamp<std::uint64_t>(next_run_ / (16 * kBlocks), 1, 1024);
     const unsigned peers = options_.peers == nullptr ? 1 : options_.peers->size();
+    generation_begin_ = WallClock::now();
     std::vector<Block> blocks(kBlocks);
     std::atomic<std::uint64_t> next{options_.peers == nullptr ? 0 : options_.peers->rank()};
     fork_join(options_.threads, [&](unsigned thread) {
@@ -88,10 +98,7 @@ class Search {
       for (std::uint64_t index = next.fetch_add(peers); index < kBlocks; index = next.fetch_add(peers))
         run_block(*runners_[thread], next_run_ + index * length, length, blocks[index]);
     });
-    // Counts miss the time that handlers spend in libraries. Such a campaign makes a prefix of its runs.
-    constexpr double kMostOverrun = 3;
-    const double used = static_cast<double>(std::clock() - cpu_begin_) * peers / CLOCKS_PER_SEC;
-    blocks.front().is_last |= options_.effort > 0 && used > kMostOverrun * options_.effort;
+    blocks.front().is_last |= has_overrun(0);
     if (peers > 1) exchange(blocks);
     next_run_ += kBlocks * length;
     for (Block& block : blocks)
@@ -101,7 +108,9 @@ class Search {
 
   void run_block(Runner& runner, std::uint64_t first, std::uint64_t length, Block& block) {
     Cutoff cutoff([&] {
-      block.is_last = has_used_its_time();
+      // The CPU clock costs a system call, and a generation rarely lasts that long.
+      const bool is_late = seconds_since(generation_begin_) > 1;
+      block.is_last = has_used_its_time() || (is_late && has_overrun(kGraceSeconds));
       block.was_cut = !block.is_last && is_cut();
       return block.is_last || block.was_cut;
     });
@@ -167,6 +176,7 @@ class Search {
   std::uint64_t next_run_ = 0;
   std::atomic<std::uint64_t> violating_run_{std::numeric_limits<std::uint64_t>::max()};  // later ones can be skipped
   WallClock::time_point begin_ = WallClock::now();
+  WallClock::time_point generation_begin_;
   std::clock_t cpu_begin_ = std::clock();
 };
 

@@ -159,7 +159,7 @@ class CampaignRun : public RunSteps<P> {
       bool duplicated = false;
       const Flight flight = queue_.take(step_, rng_, duplicated);
       coverage_->duplicated += duplicated ? 1U : 0U;
-      deliver(flight);
+      deliver(flight, payloads_[flight.payload]);
     }
   }
 
@@ -252,13 +252,16 @@ class CampaignRun : public RunSteps<P> {
     while (broken().empty() && !limit.over(share.steps(), now_) && !is_given_up()) {
       follow_lineage();
       queue_.take_all(batch_);
+      // Nothing else is in flight, so earlier messages are freed: this phase may be very long.
+      this->arriving_.swap(payloads_);
+      payloads_.clear();
       for (const Flight& flight : batch_) {
         if (!broken().empty() || is_given_up()) return;
-        const world::MessageKey key = payloads_[flight.payload].key;
-        if (share.grants(ProcessId{flight.to}, key.from)) {
-          deliver(flight);
+        const auto& payload = this->arriving_[flight.payload];
+        if (share.grants(ProcessId{flight.to}, payload.key.from)) {
+          deliver(flight, payload);
         } else {
-          lose(key, ProcessId{flight.to});
+          lose(payload.key, ProcessId{flight.to});
         }
       }
       if (queue_.empty() && (armed_.empty() || monitor_.unfulfilled().empty())) return;

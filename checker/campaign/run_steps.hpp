@@ -46,7 +46,8 @@ class RunSteps : public Runner {
     world::MessageKey key = {};
   };
 
-  static constexpr std::uint32_t kLookEvery = 16;  // steps; more often costs more than it tells
+  // In steps, a power of two; more often costs more than it tells. A look reads n states of about n entries each.
+  static std::uint64_t look_period(std::uint64_t n) { return std::bit_ceil(std::max<std::uint64_t>(16, n * n / 4)); }
 
   RunSteps(const SwarmSpace& space, const typename P::Config& config, PropertySet judged)
       : space_(space),
@@ -126,10 +127,9 @@ class RunSteps : public Runner {
     last_step_ = {};  // who has just come back does not fall again for that
   }
 
-  void deliver(const Flight& flight) {
+  void deliver(const Flight& flight, const Payload& payload) {
     const ProcessId to{flight.to};
     world::LocalState<M>& local = locals_[flight.to];
-    const Payload& payload = payloads_[flight.payload];
     if (!local.up) {
       ++step_;
       lose(payload.key, to);
@@ -184,7 +184,7 @@ class RunSteps : public Runner {
     ++coverage_->steps;
     coverage_->byzantine_steps += config_.liars.contains(self) ? 1U : 0U;
     last_step_ = {self, last_step_.kind, false, {}};
-    if (++step_ % kLookEvery == 0) look_around();
+    if ((++step_ & (look_period_ - 1)) == 0) look_around();
     if (compares_) compare(self, effects);
     for (Effect<Q>& effect : effects) {
       if (auto* broadcast = std::get_if<Broadcast<Q>>(&effect)) {
@@ -238,6 +238,7 @@ class RunSteps : public Runner {
 
   const SwarmSpace& space_;
   MixedConfig<P> config_;
+  std::uint64_t look_period_ = look_period(config_.n);
   world::Stepper<M> stepper_;
   world::InvariantWatch<M> watch_;
   Rng rng_{0};
@@ -249,6 +250,7 @@ class RunSteps : public Runner {
   std::vector<world::LocalState<M>> locals_;
   std::vector<std::uint32_t> sent_;  // payloads sent so far, by process
   std::vector<Payload> payloads_;
+  std::vector<Payload> arriving_;  // those of the present round of the healthy phase
   FlightQueue queue_;
   std::vector<std::uint64_t> censored_;  // content keys of messages that are lost whenever they are sent; ascending
   ArmedTimers<typename M::Timer> armed_;
