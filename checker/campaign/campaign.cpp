@@ -2,6 +2,8 @@
 
 #include "checker/campaign/instances.hpp"
 #include "checker/campaign/probe/probe.hpp"
+#include "net/world/replay.hpp"
+#include "support/error.hpp"
 
 namespace parley::faults {
 
@@ -60,6 +62,10 @@ std::optional<Finding> explain(const CampaignOptions& options, const CampaignIns
                   instance_of(options, lineage)};
   finding.trace.seed = options.seed;
   world::set_violation(finding.trace, finding.property, properties);
+  // Runs inspect only some steps, and only the invariants that are judged.
+  const MixedConfig<Erased> mixed(config, least.plan);
+  if (!failure)
+    finding.broken = {world::replay<Mixed<Erased>>(finding.trace, mixed).broken.bits & instance.promised.bits};
   return finding;
 }
 
@@ -74,7 +80,10 @@ Finding explain_run(const CampaignOptions& options, const CampaignInstance& inst
     finding = explain(options, instance, checked, lineage, cutoff);
   }
   if (!finding) finding = explain(options, instance, instance.config, lineage, cutoff);
-  check(finding.has_value(), "a violation does not happen again: a handler is not deterministic");
+  if (!finding)
+    throw EnvironmentError(
+        "a run failed but passes when it is repeated: either a handler is not deterministic (it uses a global, a clock "
+        "or its own random numbers), or the machine ran short of memory");
   return *std::move(finding);
 }
 

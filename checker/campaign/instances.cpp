@@ -119,8 +119,8 @@ std::vector<CampaignInstance> instances_of(const CampaignOptions& options, const
     own.ends_when_served = variant.is_drawn;
     own.strategies = variant.hostile ? std::vector{std::string(Craft::kName)} : options.strategies;
     const PropertySet unpromised = Erased::problem(other, ProcessSet::first(process_count(other))).unpromised();
-    const PropertySet promised{variant.hostile.value_or(judged).bits & ~unpromised.bits};
-    instances.push_back({other, swarm_space<Erased>(own, other), {judged.bits & promised.bits}});
+    const PropertySet promised{variant.hostile.value_or(instances.front().promised).bits & ~unpromised.bits};
+    instances.push_back({other, swarm_space<Erased>(own, other), {judged.bits & promised.bits}, promised});
   }
   return instances;
 }

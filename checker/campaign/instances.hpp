@@ -12,6 +12,7 @@ struct CampaignInstance {
   ErasedConfig config;
   SwarmSpace space;
   PropertySet judged = {};
+  PropertySet promised = {~std::uint32_t{0}};
 };
 
 // `config`, then options.variants.

@@ -25,6 +25,7 @@ struct Finding {
   std::uint32_t candidates_tried = 0;
   world::Trace trace;  // `experiment` is left to the caller
   std::size_t instance = 0;  // 0: the campaign's configuration; else variant number instance - 1
+  PropertySet broken = {};   // all that the trace breaks of what its instance promises, judged or not
 };
 
 struct CampaignResult {

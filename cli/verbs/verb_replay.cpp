@@ -98,7 +98,7 @@ void end_at_failure(const VerbResult& result, world::Trace& trace) {
   constexpr std::string_view kSubject = "the handler ";
   const auto failed = std::ranges::find(result.verdicts, kHandlersReturn.name, &PropertyVerdict::property);
   if (failed == result.verdicts.end()) {
-    if (trace.failure) trace.failure->what += " in the recorded run, but not in this replay";
+    if (trace.failure) trace.failure->what += " (in the recorded run, not in this replay)";
     return;
   }
   const auto step = static_cast<std::size_t>(result.metrics.at("steps"));
@@ -150,8 +150,12 @@ int replay_trace(const Command& command) {
       result.verdicts.push_back({"replay", Verdict::kViolated, result.seconds, difference});
     if (diverges(result)) withdraw_liveness(loaded_module(experiment.protocol).table->facts.properties, result);
   }
-  if (diverges(result))
-    result.lines.emplace_back("The trace does not match this code. After a bug fix, check the fix with a new search.");
+  if (diverges(result)) {
+    result.lines.emplace_back(
+        "The trace does not match this code, as expected after a bug fix; check the fix with a new search.");
+    for (PropertyVerdict& verdict : result.verdicts)
+      if (verdict.verdict == Verdict::kHolds && verdict.note.empty()) verdict.note = "in the steps that were replayed";
+  }
   result.file = file.string();
   result.seed = trace.seed;
   return finish_explained(command, result,

@@ -44,6 +44,9 @@ void add_gaps(const faults::CampaignResult& found, const FoundProbe& probe, Verb
     if (found.coverage.delivered_kinds[kind] == 0) kinds.push_back(found.message_kinds[kind]);
   result.details["undelivered_kinds"] = kinds;
   if (!kinds.empty()) lines.push_back(fmt::format("never delivered: {}", fmt::join(kinds, ", ")));
+  if (found.coverage.timers > 0)
+    lines.push_back(fmt::format("no run went beyond step {}; raise /attack/max_steps for bugs that take longer",
+                                found.coverage.longest_run));
   if (found.coverage.abandoned_runs > 0)
     lines.push_back(
         fmt::format("{} of {} runs were abandoned because a Byzantine process's own handler failed. That is no "

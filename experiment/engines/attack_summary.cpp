@@ -14,6 +14,7 @@
 #include "experiment/engines/attack_gaps.hpp"
 #include "experiment/engines/attack_instances.hpp"
 #include "experiment/engines/instance.hpp"
+#include "experiment/interrupt.hpp"
 #include "experiment/ranks.hpp"
 #include "faults/plan_writer.hpp"
 
@@ -34,6 +35,9 @@ PropertyVerdict judge(const PropertyInfo& property, std::size_t index, const fau
   } else if (coverage.violations[index] > 0) {
     verdict.verdict = Verdict::kViolated;
     verdict.note = fmt::format("in {} of {} runs", coverage.violations[index], runs);
+  } else if (found.finding && found.finding->broken.contains(index)) {
+    verdict.verdict = Verdict::kViolated;
+    verdict.note = "in the counterexample";
   } else {
     verdict.note = fmt::format("not broken in {} runs", runs);
     if (found.finding) verdict.note += "; the campaign ended at its finding";
@@ -80,12 +84,13 @@ void add_coverage(const faults::CampaignResult& found, VerbResult& result) {
 void tell_untried(const AttackSection& section, const faults::CampaignResult& found, VerbResult& result) {
   if (found.finding) return;
   if (found.out_of_time) {
-    result.lines.push_back(fmt::format("stopped by --timeout or an interrupt {}; allow more time or use a smaller n",
-                                       found.runs == 0 ? "before the first run ended" : "before the budget was used"));
+    result.lines.emplace_back(
+        found.runs == 0 ? "stopped before the first run ended; raise --timeout or --effort, or use a smaller n"
+                        : "stopped by --timeout or an interrupt before all planned runs were made");
     return;
   }
   if (section.crashes > 0 && found.coverage.crashes == 0)
-    result.lines.push_back("no run had a restart: /attack/crashes applies to protocols with durable state");
+    result.lines.push_back("no run had a restart: /attack/crashes needs durable state and enough runs");
   for (const std::string& strategy : section.strategies)
     if (const auto runs = result.metrics.find("runs_with_" + strategy);
         runs != result.metrics.end() && runs->second == 0)
@@ -113,7 +118,8 @@ faults::CampaignOptions attack_options(const Experiment& experiment, const VerbO
   options.seed = verb.seed;
   options.runs = verb.runs.value_or(UINT64_MAX / 2);
   if (!verb.runs && !verb.effort && verb.timeout_seconds > 0) {
-    options.planned_seconds = 0.9 * verb.timeout_seconds;  // the rest is for shrinking and for the report
+    // The rest is for shrinking and for the report.
+    options.planned_seconds = 0.9 * std::max(1e-3, seconds_left().value_or(verb.timeout_seconds));
   } else if (!verb.runs) {
     options.effort = verb.effort.value_or(kDefaultEffort);
   }
@@ -244,11 +250,12 @@ std::vector<faults::Variant> add_variants(std::vector<Experiment>& instances, co
 VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, std::span<const PropertyInfo> properties,
                        const RunCampaign& run_campaign, const Configure& configure, const Admits& admits) {
   std::vector<Experiment> instances = experiment.attacked();
-  faults::CampaignOptions options = attack_options(instances.front(), verb);
   const Configure make_config = configure ? configure : Configure(&honest_config<Erased>);
   const ErasedConfig honest = make_config(instances.front());
-  options.variants = add_variants(instances, make_config, admits, verb.seed);
+  std::vector<faults::Variant> variants = add_variants(instances, make_config, admits, verb.seed);
   const FoundProbe probe = configure ? FoundProbe{nullptr, "it is not a module"} : probe_of(experiment.protocol);
+  faults::CampaignOptions options = attack_options(instances.front(), verb);
+  options.variants = std::move(variants);
   options.probe = probe.probe;
   faults::CampaignResult found = run_campaign(instances.front(), options);
   Experiment least = instances[found.finding ? found.finding->instance : 0];

@@ -57,6 +57,7 @@ TEST_F(Campaigns, PinnedParametersLeaveLinesAndKindsUnreachedAndSaySo) {
 TEST_F(Campaigns, EffortGivesTheSameRunsOnAnyNumberOfThreads) {
   ASSERT_EQ(attack("bracha", {"--effort", "0.5", "--threads", "1"}).status, 0);
   const double steps = metric("steps");
+  EXPECT_GT(metric("runs_with_mirror"), 0);
   ASSERT_EQ(attack("bracha", {"--effort", "0.5", "--threads", "3"}).status, 0);
   EXPECT_EQ(metric("steps"), steps);
 }
@@ -68,6 +69,22 @@ TEST_F(Campaigns, ShrinkingKeepsAByzantineProcess) {
   trace >> header;
   EXPECT_EQ(header.at("experiment").at("t"), 1);
   EXPECT_FALSE(header.at("faulty").empty());
+}
+
+TEST_F(Campaigns, NothingHoldsThatTheCounterexampleBreaks) {
+  const auto violated = [&] {
+    std::set<std::string> names;
+    const nlohmann::json verdicts = result().at("verdicts");
+    for (const nlohmann::json& verdict : verdicts)
+      if (verdict.at("verdict") == "violated") names.insert(verdict.at("property").get<std::string>());
+    return names;
+  };
+  for (const char* faulty : {"attack/faulty=2", "attack/faulty=4"}) {
+    ASSERT_EQ(attack("pbft", {faulty, "--budget", "2000"}).status, 1);
+    const std::set<std::string> reported = violated();
+    ASSERT_EQ(run({"replay", path("out/attack-counterexample.trace.jsonl")}).status, 1);
+    EXPECT_TRUE(std::ranges::includes(reported, violated())) << testing::PrintToString(violated());
+  }
 }
 
 // Without status periods, replicas time no single request.

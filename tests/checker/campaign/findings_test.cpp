@@ -4,6 +4,8 @@
 
 #include "experiment/machine.hpp"
 #include "experiment/modules/hot_loops.hpp"
+#include "protocols/core/scratch.hpp"
+#include "support/error.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"
 
 namespace parley::faults::findings {
@@ -18,7 +20,9 @@ enum class Defect : std::uint8_t {
   kTooLarge,
   kFalls,
   kDiverges,
-  kInflates
+  kInflates,
+  kDivergesAndInflates,
+  kThrowsOnce
 };
 
 struct Config {
@@ -89,8 +93,11 @@ struct Greeter {
     }
     if (config.defect == Defect::kTooLarge) state.greetings = config.n;
     if (config.defect == Defect::kFalls) state.greetings = 0;
-    if (config.defect == Defect::kDiverges) ++state.colour;
-    if (config.defect == Defect::kInflates) ++state.coins;
+    const bool is_both = config.defect == Defect::kDivergesAndInflates;
+    if (config.defect == Defect::kDiverges || is_both) ++state.colour;
+    if (config.defect == Defect::kInflates || is_both) ++state.coins;
+    if (config.defect == Defect::kThrowsOnce && thread_scratch<State>().greetings++ == 0)
+      throw std::out_of_range("once");
   }
   static void on_timer(const Config& /*config*/, State& /*state*/, const Timer& /*timer*/,
                        Context<Greeter>& /*unused*/) {}
@@ -149,6 +156,17 @@ TEST(Findings, AnImpossibleAllocationIsTheHandlersFailure) {
     _exit(is_found ? 0 : 1);
   };
   EXPECT_EXIT(run(), ::testing::ExitedWithCode(0), "");
+}
+
+TEST(Findings, AFailureThatDoesNotRecurIsAnErrorAndNoCrash) {
+  EXPECT_THROW(attack(Defect::kThrowsOnce), EnvironmentError);
+}
+
+TEST(Findings, NameAllThatTheirTraceBreaks) {
+  CampaignOptions options;
+  options.properties = {"one_colour"};
+  const Finding finding = run_campaign<Greeter>(options, {.defect = Defect::kDivergesAndInflates}).finding.value();
+  EXPECT_EQ(finding.broken.bits, judged_properties(kFactsOf<Greeter>.properties, {"one_colour", "coins"}).bits);
 }
 
 TEST(Findings, TheSimulatorContainsAFailure) {

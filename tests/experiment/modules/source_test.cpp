@@ -41,14 +41,15 @@ TEST_F(OwnFolder, ARunWithAFailedHandlerProvesNothingElse) {
   for (const char* metric : {"longest_run              0", "handler_lines_reached    0", "runs                     0"})
     EXPECT_PRED_FORMAT2(testing::IsNotSubstring, std::string("\n") + metric, found);
   expect_output(1, "cp original demo/demo.hpp; parley replay out/attack-counterexample.trace.jsonl --source demo",
-                "(std::bad_alloc) in the recorded run, but not in this replay");
+                "(std::bad_alloc) (in the recorded run, not in this replay)");
 }
 
 TEST_F(OwnFolder, AnUncheckedFindIsAFinding) {
   expect_status(0, R"(parley new demo && sed -i 's/^#include <optional>/#include <map>\n&/;
       s/^  bool delivered = false;/&\n  std::map<ProcessId, Value> heard{};\n  std::array<Value, 4> copies{};/;
       s/^    state.echoes.from. = value;/&\n    state.heard[from] = value;/;
-      s/^    state.delivered = true;/&\n    state.copies[0] = state.heard.find(config.sender)->second;/' demo/demo.hpp)");
+      s/^    state.delivered = true;/&\n    state.copies[0] = state.heard.find(config.sender)->second;/
+      ' demo/demo.hpp)");
   const std::string text = "end() of a map or set is dereferenced";
   expect_output(1, "parley attack demo/experiment.json --source demo", text);
   expect_output(1, "parley replay out/attack-counterexample.trace.jsonl --source demo",
