@@ -119,9 +119,9 @@ void propose_if_leader(const Step& step) {
 void on_proposal(const Step& step, ProcessId from, const Proposal& proposal) {
   Replica& replica = step.replica;
   const Block block = proposal.block;  // `proposal` may be the one that waits in `search`
+  const bool waits = !keeps_search(replica, block.parent_view);
   if (from != leader_of(step.config, block.view) || block.view < replica.view) return;
   if (!valid_proposal(step.config, proposal) || has_equivocated(replica, block)) return;
-  const bool waits = !keeps_search(replica, block.parent_view);
   if (!store(step, from, block)) {
     if (waits) replica.search.proposal = proposal;
     return;
