@@ -142,8 +142,8 @@ TEST_F(Scripted, AFailedHandlerIsTheLastStep) {
   trace_.failure->step.text = "Append{term: 6}";
   trace_.steps.pop_back();
   expect_explained("handlers_return", {4},
-                   {"every handler returns", "step 4    the handler of p1 threw map::at",
-                    "p3 sends p1 Append{term: 6}", "step 3    p1 reaches State{length: 1, term: 6}"});
+                   {"every handler returns", "step 4    the handler of p1 threw map::at", "p3 sends p1 Append{term: 6}",
+                    "step 3    p1 reaches State{length: 1, term: 6}"});
 }
 
 TEST_F(Scripted, ReplayEndsAtAHandlerThatFailsNow) {

@@ -1,6 +1,7 @@
 // What the verbs print and write for a counterexample.
-#include <nlohmann/json.hpp>
 #include <regex>
+
+#include <nlohmann/json.hpp>
 
 #include "tests/cli/script_fixture.hpp"
 
@@ -25,12 +26,13 @@ const std::string kWeakBracha =
 
 TEST_F(Explaining, EveryEngineLeadsWithTheConflictAndACommandThatReplaysIt) {
   const std::string arguments = kWeakBracha + " --set parameters/echo_quorum=2 --out \"it's here\" --json r";
+  const std::string delivery = R"(outputs BroadcastDelivered\{value: (\d+)\})";
+  const std::regex conflict(delivery + "\n.*" + delivery);
   for (const char* verb : {"parley explore", "parley attack --budget 5000", "parley simulate"}) {
     const std::string output = expect_status(1, verb + arguments);
     EXPECT_TRUE(output.starts_with("Property agreement is violated. It requires that no two correct")) << output;
     std::smatch values;
-    const std::string delivery = R"(outputs BroadcastDelivered\{value: (\d+)\})";
-    ASSERT_TRUE(std::regex_search(output, values, std::regex(delivery + "\n.*" + delivery))) << output;
+    ASSERT_TRUE(std::regex_search(output, values, conflict)) << output;
     EXPECT_NE(values.str(1), values.str(2));
     expect_all(output, {"delivery_quorum=1", "\nagreement                violated", "\npage: it's here/"});
     const nlohmann::json explanation = nlohmann::json::parse(read_text(folder_.path() / "r")).at("explanations").at(0);
