@@ -68,14 +68,6 @@ bool has_stalled(Containment& contained) {
   return contained.stalled > contained.patience;
 }
 
-[[noreturn]] void exit_with_locked_heap() {
-  constexpr std::string_view kText =
-      "parley: handlers_return is violated: a handler corrupted the heap, so no trace can be written; "
-      "build the protocol with AddressSanitizer to find the place\n";
-  [[maybe_unused]] const ssize_t written = write(STDERR_FILENO, kText.data(), kText.size());
-  _exit(1);
-}
-
 // A timer that signals the calling thread.
 bool create_timer(clockid_t clock, int value, timer_t& timer) {
   sigevent event{};
@@ -101,7 +93,7 @@ void require_usable_heap() {
 void on_contained_signal(int signal, siginfo_t* info, void* context) {
   Containment* contained = innermost_containment;
   if (signal == kWatchdogSignal) {
-    if (info->si_code == SI_TIMER && info->si_value.sival_int == kHeapDeadline) exit_with_locked_heap();
+    if (info->si_code == SI_TIMER && info->si_value.sival_int == kHeapDeadline) exit_with_corrupted_heap();
     if (contained == nullptr || !has_stalled(*contained) || interrupts_libc(*static_cast<ucontext_t*>(context))) return;
   } else if (contained == nullptr) {
     sigaction(signal, &earlier_actions[static_cast<std::size_t>(signal)], nullptr);
@@ -190,6 +182,14 @@ std::optional<Failure> contain(FunctionRef<void()> work, const std::uint32_t& pr
   if (contained.signal == kWatchdogSignal) return Failure{Failure::Kind::kHang, "did not return"};
   require_usable_heap();
   return Failure{Failure::Kind::kSignal, std::string("crashed with SIG") + sigabbrev_np(contained.signal)};
+}
+
+void exit_with_corrupted_heap() {
+  constexpr std::string_view kText =
+      "parley: handlers_return is violated: a handler corrupted the heap, so no trace can be written; "
+      "build the protocol with AddressSanitizer to find the place\n";
+  [[maybe_unused]] const ssize_t written = write(STDERR_FILENO, kText.data(), kText.size());
+  _exit(1);
 }
 
 bool is_in_contained_step() {

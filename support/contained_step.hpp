@@ -6,4 +6,7 @@ namespace parley {
 // Whether this thread is inside contain(), past the set-up: its `progress` is not zero.
 bool is_in_contained_step();
 
+// Ends the program with the verdict that a handler has corrupted the heap. Allocates nothing.
+[[noreturn]] void exit_with_corrupted_heap();
+
 }  // namespace parley

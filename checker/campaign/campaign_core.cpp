@@ -14,6 +14,8 @@
 #include "checker/explore/peers.hpp"
 #include "protocols/core/codec.hpp"
 #include "support/check.hpp"
+#include "support/contain.hpp"
+#include "support/contained_step.hpp"
 #include "support/parallel.hpp"
 
 namespace parley::faults {
@@ -45,7 +47,7 @@ class Search {
   CampaignResult run() {
     while (!is_done()) run_generation();
     CampaignResult result = describe();
-    runners_.clear();
+    free_runners();
     if (all_.violation.empty()) return result;
     // In a livelock, messages and states may grow until a step costs a hundred times as much as usual.
     const std::clock_t last = std::clock() + kMostShrinkSeconds * CLOCKS_PER_SEC;
@@ -59,6 +61,13 @@ class Search {
   static constexpr std::uint64_t kBlocks = 64;  // of a generation
   static constexpr std::clock_t kMostShrinkSeconds = 5;
   static constexpr double kGraceSeconds = 10;  // before an overrun ends a generation midway
+
+  // The allocator may notice a handler's stray write only when the states are freed.
+  void free_runners() {
+    constexpr double kNoHangSeconds = 3600;
+    const std::uint32_t progress = 0;
+    if (contain([this] { runners_.clear(); }, progress, kNoHangSeconds)) exit_with_corrupted_heap();
+  }
 
   bool is_cut() const {
     return (options_.max_seconds > 0 && seconds_since(begin_) > options_.max_seconds) ||
