@@ -2,12 +2,15 @@
 
 #include "checker/campaign/instances.hpp"
 #include "checker/campaign/probe/probe.hpp"
+#include "checker/campaign/repeats.hpp"
 #include "net/world/replay.hpp"
 #include "support/error.hpp"
 
 namespace parley::faults {
 
 namespace {
+
+constexpr std::clock_t kCandidateSeconds = 5;
 
 Goal goal_of(const CampaignInstance& instance, const Outcome& outcome, const std::optional<Failure>& failure) {
   const ProtocolFacts& facts = instance.config.table().facts;
@@ -46,19 +49,25 @@ std::optional<Finding> explain(const CampaignOptions& options, const CampaignIns
   // Each candidate that fails in this way leaks its world.
   const std::uint32_t most = failure && failure->leaves_damage() ? 300 : options.shrink_budget;
   Shrinker<Erased> shrinker(config, goal, std::min(most, options.shrink_budget), &cutoff);
-  if (options.shrink_steps != 0) shrinker.limit_steps(options.shrink_steps);
+  if (options.shrink_steps != 0) {
+    shrinker.limit_steps(options.shrink_steps);
+    shrinker.limit_cpu_seconds(kCandidateSeconds);
+  }
   std::optional<Case> found = shrinker.adopt(plan, recording);
   check(found.has_value(), "a violation of the campaign does not happen in the world: its queues are wrong");
   const Case least = shrinker.shrink(*std::move(found));
+  world::Trace trace = record_trace<Erased>(config, least, failure);
+  trace.steps.resize(length_without_repeats(trace, least.completion_from));
+  const std::size_t events = trace.steps.size() + (trace.failure ? 1 : 0);
   Finding finding{lineage.back().stream,
                   std::string((failure ? kHandlersReturn : properties[goal.property]).name),
                   goal.kind,
                   least.plan,
                   recorded_events,
-                  least.items.size(),
-                  least.items.size() - least.completion_from,
+                  events,
+                  events - least.completion_from,
                   shrinker.tried(),
-                  record_trace<Erased>(config, least, failure),
+                  std::move(trace),
                   instance_of(options, lineage)};
   finding.trace.seed = options.seed;
   world::set_violation(finding.trace, finding.property, properties);

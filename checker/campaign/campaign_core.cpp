@@ -59,7 +59,7 @@ class Search {
 
  private:
   static constexpr std::uint64_t kBlocks = 64;  // of a generation
-  static constexpr std::clock_t kMostShrinkSeconds = 5;
+  static constexpr std::clock_t kMostShrinkSeconds = 15;
   static constexpr double kGraceSeconds = 10;  // before an overrun ends a generation midway
 
   // The allocator may notice a handler's stray write only when the states are freed.

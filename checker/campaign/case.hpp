@@ -45,6 +45,7 @@ struct Case {
   std::vector<Item> items;
   std::vector<LostItem> losses;
   std::size_t completion_from = 0;  // items from here on were added to complete the run
+  bool is_tentative = false;        // its completion did not wait for long timeouts, so it may show only a delay
 };
 
 struct Goal {
@@ -55,6 +56,7 @@ struct Goal {
   bool in_rounds = false;  // for protocols that count on synchronous rounds: a smaller run keeps them, see reenact.hpp
   bool may_lose = true;    // else only what is sent to liars and to those who crash is ever lost
   std::optional<Failure> failure = {};  // of a handler, in place of the property
+  bool is_hasty = false;                // a completion ends after `completion_steps` without an answer
 };
 
 }  // namespace parley::faults

@@ -150,7 +150,7 @@ class Reenactment {
   bool breaks_what_was_intact() const { return (world_.monitor().broken().bits & goal_.intact.bits) != 0; }
 
   Case found(const std::vector<LostItem>& losses, std::size_t prefix) {
-    return {config_.plan, std::move(done_), losses, prefix};
+    return {config_.plan, std::move(done_), losses, prefix, is_tentative_};
   }
 
   struct InFlight {
@@ -227,8 +227,12 @@ class Reenactment {
     return std::any_of(done_.begin(), done_.end(), [&](const Item& item) { return item.process == id; });
   }
 
+  // Once true, it stays so: the rest of that round's messages is gone.
   bool is_over(const HealthyLimit& limit) {
-    return is_cut() || (goal_.in_rounds && is_broken()) || limit.over(share_.steps(), now_);
+    if (is_over_) return true;
+    is_over_ = is_cut() || (goal_.in_rounds && is_broken()) || limit.over(share_.steps(), now_);
+    is_tentative_ = !is_over_ && goal_.is_hasty && limit.has_lasted(share_.steps());
+    return is_over_ = is_over_ || is_tentative_;
   }
 
   // What `from` has sent, beginning with number `first`, and has not arrived.
@@ -284,6 +288,8 @@ class Reenactment {
   Goal goal_;
   Cutoff* cutoff_;
   bool is_cut_ = false;
+  bool is_over_ = false;
+  bool is_tentative_ = false;
   world::World<M> world_;
   SentIndex<M> index_;
   ProcessSet never_up_;

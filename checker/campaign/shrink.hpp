@@ -51,13 +51,8 @@ class Shrinker final : public ShrinkerCore {
     for (const Loss& loss : recording.losses)  // the events may have been cut before some of these were sent
       if (is_liveness && loss.key.sequence < exact.world().sent(loss.key.from).size())
         losses.push_back({loss.key.from, loss.to, exact.identity(loss.key, loss.to)});
-    // Nobody lies in a completion, so a lie of the healthy phase must become part of the prefix.
-    for (std::size_t extra = 0, length = 0; length < items.size() || extra == 0; extra = 2 * extra + 16) {
-      length = is_liveness ? std::min(recording.healthy_from + extra, items.size()) : items.size();
-      const std::vector<Item> prefix(items.begin(), items.begin() + static_cast<std::ptrdiff_t>(length));
-      if (std::optional<Case> found = attempt(plan, prefix, losses)) return found;
-      if (config.liars.empty()) break;
-    }
+    const std::size_t least = is_liveness ? recording.healthy_from : items.size();
+    if (std::optional<Case> found = attempt_prefixes(plan, items, losses, least)) return found;
     const bool is_cut = cutoff_ != nullptr && cutoff_->ask();
     // Only the run's own healthy phase shows it.
     const bool happened = is_liveness && exact.world().monitor().unfulfilled().contains(goal_.property);
@@ -76,6 +71,7 @@ class Shrinker final : public ShrinkerCore {
   std::optional<Case> reenact(const FaultPlan& plan, const std::vector<Item>& items,
                               const std::vector<LostItem>& losses, std::uint64_t& steps) override {
     const MixedConfig<P> config(config_, plan);
+    goal_.is_hasty = is_hasty() && goal_.kind == PropertyKind::kEventually;
     auto reenactment = std::make_unique<Reenactment<P>>(config, goal_, cutoff_);
     // A handler that was seen to hang gets less time from then on.
     const bool hangs = goal_.failure && goal_.failure->kind == Failure::Kind::kHang;

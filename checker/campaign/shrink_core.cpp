@@ -10,11 +10,59 @@ namespace parley::faults {
 std::optional<Case> ShrinkerCore::attempt(const FaultPlan& plan, const std::vector<Item>& items,
                                           const std::vector<LostItem>& losses) {
   ++tried_;
-  return reenact(plan, items, losses, steps_);
+  const std::uint64_t before = steps_;
+  std::optional<Case> found = reenact(plan, items, losses, steps_);
+  latest_steps_ = steps_ - before;
+  return found;
+}
+
+// Nobody lies in a completion, so a lie of the healthy phase must become part of the prefix.
+std::optional<Case> ShrinkerCore::attempt_prefixes(const FaultPlan& plan, const std::vector<Item>& items,
+                                                   const std::vector<LostItem>& losses, std::size_t least) {
+  for (std::size_t extra = 0;; extra = 2 * extra + 16) {
+    const std::size_t length = std::min(least + extra, items.size());
+    const std::vector<Item> prefix(items.begin(), items.begin() + static_cast<std::ptrdiff_t>(length));
+    std::optional<Case> found = attempt(plan, prefix, losses);
+    if (found || length == items.size() || plan.byzantine.empty()) return found;
+  }
 }
 
 Case ShrinkerCore::shrink(Case best) {
+  constexpr std::uint64_t kFewestCandidates = 30;
   best_ = std::move(best);
+  steps_ = 0;
+  begin_ = std::clock();
+  // Waiting for long timeouts can make one candidate cost most of the budget.
+  if (latest_steps_ > most_steps_ / kFewestCandidates) {
+    Case sure = best_;
+    is_hasty_ = true;
+    reduce();
+    is_hasty_ = false;
+    if (!best_.is_tentative || confirm(std::move(sure))) return std::move(best_);
+  }
+  reduce();
+  return std::move(best_);
+}
+
+// Makes the latest accepted case that survives a whole completion the best, or else `sure`. Returns whether it is the
+// last one. Bisection assumes that once a candidate has lost the violation, no later one regains it.
+bool ShrinkerCore::confirm(Case sure) {
+  best_ = std::move(sure);
+  std::size_t low = 0;
+  std::size_t high = accepted_.size();
+  for (std::size_t next = high - 1; low < high; next = (low + high) / 2) {
+    const Case& tentative = accepted_[next];
+    if (std::optional<Case> found = attempt(tentative.plan, tentative.items, tentative.losses)) {
+      best_ = *std::move(found);
+      low = next + 1;
+    } else {
+      high = next;
+    }
+  }
+  return low == accepted_.size();
+}
+
+void ShrinkerCore::reduce() {
   std::uint64_t before = 0;
   do {
     if (is_spent()) break;
@@ -26,12 +74,12 @@ Case ShrinkerCore::shrink(Case best) {
     fewer_losses();
     smaller_choices();
   } while (weight() < before);
-  return std::move(best_);
 }
 
 // Asked for in every loop over candidates: making one of a long run costs much, even if it is not tried.
 bool ShrinkerCore::is_spent() {
-  if (steps_ >= most_steps_ || (cutoff_ != nullptr && cutoff_->ask())) left_ = 0;
+  const bool is_late = most_clocks_ != 0 && std::clock() - begin_ > most_clocks_;
+  if (steps_ >= most_steps_ || is_late || (cutoff_ != nullptr && cutoff_->ask())) left_ = 0;
   return left_ == 0;
 }
 
@@ -42,6 +90,7 @@ bool ShrinkerCore::accept(const FaultPlan& plan, const std::vector<Item>& items,
   std::optional<Case> smaller = attempt(plan, items, losses);
   if (!smaller) return false;
   best_ = *std::move(smaller);
+  if (is_hasty_) accepted_.push_back({best_.plan, prefix(), best_.losses});
   return true;
 }
 

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <ctime>
 #include <optional>
 #include <vector>
 
@@ -26,6 +27,8 @@ class ShrinkerCore {
 
   Case shrink(Case best);
   void limit_steps(std::uint64_t steps) { most_steps_ = steps; }
+  // No candidate is begun later. Unlike the cutoff, this leaves time to confirm a tentative result.
+  void limit_cpu_seconds(std::clock_t seconds) { most_clocks_ = seconds * CLOCKS_PER_SEC; }
   std::uint32_t tried() const { return tried_; }
 
  protected:
@@ -34,11 +37,18 @@ class ShrinkerCore {
                                       const std::vector<LostItem>& losses, std::uint64_t& steps) = 0;
   std::optional<Case> attempt(const FaultPlan& plan, const std::vector<Item>& items,
                               const std::vector<LostItem>& losses);
+  // The first `least` items, then ever more of them.
+  std::optional<Case> attempt_prefixes(const FaultPlan& plan, const std::vector<Item>& items,
+                                       const std::vector<LostItem>& losses, std::size_t least);
   void give_up() { left_ = 0; }
+  // Whether reenact() may save steps by returning a tentative case.
+  bool is_hasty() const { return is_hasty_; }
 
   Cutoff* cutoff_;
 
  private:
+  void reduce();
+  bool confirm(Case sure);
   bool is_spent();
   bool accept(const FaultPlan& plan, const std::vector<Item>& items, const std::vector<LostItem>& losses);
   std::vector<Item> prefix() const;
@@ -60,7 +70,12 @@ class ShrinkerCore {
   std::uint32_t tried_ = 0;
   std::uint64_t steps_ = 0;
   std::uint64_t most_steps_ = kMostSteps;
+  std::uint64_t latest_steps_ = 0;  // of the latest attempt
+  std::clock_t most_clocks_ = 0;    // 0: no limit
+  std::clock_t begin_ = 0;
+  bool is_hasty_ = false;
   Case best_;
+  std::vector<Case> accepted_;  // while hasty: in order, without their completions
 };
 
 }  // namespace parley::faults
