@@ -33,8 +33,10 @@ std::map<std::uint32_t, std::string> strategies_in(const world::Trace& trace) {
   }
   for (const json& fault : member(member(trace.experiment, "faults"), "byzantine")) {
     std::vector<std::string> names;
-    for (const json& strategy : member(fault, "strategies"))
-      names.push_back(plain_text(member(strategy, member(strategy, "attack").is_null() ? "type" : "attack")));
+    for (const json& strategy : member(fault, "strategies")) {
+      std::string name = plain_text(member(strategy, member(strategy, "attack").is_null() ? "type" : "attack"));
+      if (std::ranges::count(names, name) == 0) names.push_back(std::move(name));
+    }
     if (const json& id = member(fault, "process"); id.is_number_integer())
       strategies[id.get<std::uint32_t>()] = names.empty() ? "no strategy" : fmt::format("{}", fmt::join(names, ", "));
   }
