@@ -52,13 +52,17 @@ void add_files(CLI::App& app, Command& command, const std::string& name) {
   app.allow_extras();
 }
 
+void add_settings(CLI::App& verb, Command& command) {
+  verb.add_option("--set", command.settings, "override a value of the experiment: PATH=VALUE, such as n=7")
+      ->expected(1)
+      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+}
+
 CLI::App& add_experiment_verb(CLI::App& app, Command& command, const std::string& name, const std::string& help) {
   CLI::App& verb = *app.add_subcommand(name, help);
   add_common(verb, command);
   add_files(verb, command, "EXPERIMENT");
-  verb.add_option("--set", command.settings, "override a value of the experiment: PATH=VALUE, such as n=7")
-      ->expected(1)
-      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+  add_settings(verb, command);
   return verb;
 }
 
@@ -184,6 +188,7 @@ void add_other_verbs(CLI::App& app, Command& command) {
   CLI::App& replay = *app.add_subcommand("replay", "re-execute a trace step by step and draw it");
   add_common(replay, command);
   add_files(replay, command, "TRACE");
+  add_settings(replay, command);
   CLI::App& node = *app.add_subcommand("node", "run one node of a cluster");
   add_common(node, command);
   node.add_option("--cluster", command.cluster, "the cluster file")->check(path_name())->required();

@@ -5,8 +5,10 @@
 #include <new>
 #include <system_error>
 
+#include "experiment/engines/read_traces.hpp"
 #include "experiment/modules/tool.hpp"
 #include "experiment/ranks.hpp"
+#include "experiment/settings.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"
 
@@ -21,10 +23,11 @@ std::string text_of(const InputError& error) {
 // Names the --set that put the offending value into the experiment, where the user would look for it in vain.
 std::string origin_of(const InputError& error, const Command& command) {
   if (std::ranges::count(command.files, std::filesystem::path(error.file())) == 0) return "";
+  const std::string place = error.place() + "/";
   for (const std::string& setting : command.settings) {
-    const std::string path = setting.substr(0, setting.find('='));
-    if ((error.place() + "/").starts_with((path.starts_with('/') ? path : "/" + path) + "/"))
-      return " (from --set " + path + ")";
+    const std::string path = path_of_setting(setting);
+    if (place.starts_with("/" + path + "/") || place.starts_with(fmt::format("{}/{}/", kExperimentInTrace, path)))
+      return fmt::format(" (from --set {}{})", setting.starts_with('/') ? "/" : "", path);
   }
   return "";
 }

@@ -10,6 +10,7 @@
 #include "experiment/readers/network_files.hpp"
 #include "experiment/readers/network_reader.hpp"
 #include "experiment/readers/section_reader.hpp"
+#include "experiment/settings.hpp"
 #include "experiment/sweep.hpp"
 #include "faults/plan_reader.hpp"
 #include "net/world/trace.hpp"
@@ -23,41 +24,6 @@ namespace {
 using nlohmann::json;
 
 constexpr std::uint64_t kMostProcesses = 1'000'000;
-
-// Whether a list on the way of `pointer` would be filled up with nulls to reach an index behind its end.
-bool leaves_gap(const json& document, json::json_pointer pointer) {
-  for (; !pointer.empty(); pointer.pop_back()) {
-    const json::json_pointer parent = pointer.parent_pointer();
-    if (!document.contains(parent) || !document[parent].is_array() || pointer.back() == "-") continue;
-    const std::string& index = pointer.back();
-    const bool number = !index.empty() && index.find_first_not_of("0123456789") == std::string::npos;
-    if (!number || index.size() > 9 || std::stoul(index) > document[parent].size()) return true;
-  }
-  return false;
-}
-
-// "a/b/0=value": the value is JSON when it parses as such, a string otherwise.
-void apply_setting(json& document, const std::string& setting) {
-  const std::size_t equals = setting.find('=');
-  if (equals == std::string::npos || equals == 0)
-    throw InputError("--set", setting, "expected path=value, such as n=7 or network/loss=0.1");
-  const std::string text = setting.substr(equals + 1);
-  const auto refuse = [&setting] {
-    throw InputError("--set", setting, "expected a path to a member that is there or can be added");
-  };
-  const auto levels = std::count(setting.begin(), setting.begin() + static_cast<std::ptrdiff_t>(equals), '/');
-  if (levels > faults::kDeepestDocument || faults::nests_deeper_than(text, faults::kDeepestDocument)) refuse();
-  try {
-    static_cast<void>(json(setting).dump());  // throws where it is no UTF-8
-    json value = json::parse(text, nullptr, false);
-    if (value.is_discarded()) value = text;
-    const json::json_pointer pointer((setting.front() == '/' ? "" : "/") + setting.substr(0, equals));
-    if (leaves_gap(document, pointer)) refuse();
-    document[pointer] = std::move(value);
-  } catch (const json::exception&) {
-    refuse();
-  }
-}
 
 // Servers and, where the parameters ask for them, clients: read here, ahead of the protocol that knows for certain, as
 // the bound on their number must hold before any sum is made of it.
@@ -258,8 +224,7 @@ Experiment with_pins(Experiment experiment, const std::vector<std::string>& sett
   std::vector<std::string> names;
   bool sets_overrides = false;
   for (const std::string& setting : settings) {
-    std::string path = setting.substr(0, setting.find('='));
-    if (path.starts_with('/')) path.erase(0, 1);
+    const std::string path = path_of_setting(setting);
     sets_overrides |= path == "attack" || path.starts_with("attack/parameters");
     if (path == "n" || path == "t") names.push_back(path);
     if (path == "parameters" && experiment.document.contains(path))

@@ -146,6 +146,7 @@ int attack_program(Command command, const ForeignCommand& given, const std::atom
 }
 
 int replay_program(Command command, const ForeignCommand& given, const std::atomic<bool>& stop) {
+  if (!command.settings.empty()) throw InputError("command line", "--bin", "expected no --set with replay");
   command.program = program_words(given);
   const std::filesystem::path& file = command.files.front();
   const world::Trace trace = read_traces(command.files).trace;

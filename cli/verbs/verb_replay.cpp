@@ -18,6 +18,7 @@
 #include "experiment/engines/explore_plain.hpp"
 #include "experiment/engines/read_traces.hpp"
 #include "experiment/modules/module.hpp"
+#include "experiment/settings.hpp"
 #include "experiment/verify/model_run.hpp"
 #include "net/world/replay.hpp"
 #include "support/error.hpp"
@@ -117,8 +118,9 @@ bool diverges(const VerbResult& result) {
 }
 
 // What a diverging run leaves unfulfilled proves nothing: this code would not have ended the run there.
-void withdraw_liveness(std::span<const PropertyInfo> properties, VerbResult& result) {
+void qualify_verdicts(std::span<const PropertyInfo> properties, VerbResult& result) {
   for (PropertyVerdict& verdict : result.verdicts) {
+    if (verdict.verdict == Verdict::kHolds && verdict.note.empty()) verdict.note = "in the steps that were replayed";
     const std::optional<std::size_t> index = world::find_property(properties, verdict.property);
     if (index && properties[*index].kind == PropertyKind::kEventually && verdict.verdict == Verdict::kViolated)
       verdict = {verdict.property, Verdict::kUnknown, verdict.seconds, "the replay diverges"};
@@ -139,22 +141,24 @@ int replay_trace(const Command& command) {
   const std::filesystem::path& file = command.files.front();
   FoundTrace found = read_traces(command.files);
   world::Trace& trace = found.trace;
+  for (const std::string& setting : command.settings) apply_setting(trace.experiment, setting);
   const Experiment experiment = experiment_of(trace, file);
   if (!experiment.is_plain) check_processes(trace, experiment, find_protocol(experiment));
   VerbResult result =
       experiment.is_plain ? replay_plain(experiment, trace) : find_protocol(experiment).replay(experiment, trace);
   tell_what_is_left_out(found, result);
   end_at_failure(result, trace);
+  std::span<const PropertyInfo> properties;
   if (!experiment.is_plain) {
     if (const std::string difference = retell(experiment, trace); !difference.empty() && !diverges(result))
       result.verdicts.push_back({"replay", Verdict::kViolated, result.seconds, difference});
-    if (diverges(result)) withdraw_liveness(loaded_module(experiment.protocol).table->facts.properties, result);
+    properties = loaded_module(experiment.protocol).table->facts.properties;
   }
   if (diverges(result)) {
-    result.lines.emplace_back(
-        "The trace does not match this code, as expected after a bug fix; check the fix with a new search.");
-    for (PropertyVerdict& verdict : result.verdicts)
-      if (verdict.verdict == Verdict::kHolds && verdict.note.empty()) verdict.note = "in the steps that were replayed";
+    qualify_verdicts(properties, result);
+    result.lines.push_back(
+        fmt::format("The trace does not match {}, as expected after a bug fix; check the fix with a new search.",
+                    command.settings.empty() ? "this code" : "this code with these settings"));
   }
   result.file = file.string();
   result.seed = trace.seed;
@@ -204,9 +208,13 @@ int replay_study_case(const Command& command, const std::atomic<bool>& stop) {
 
 int run_replay(const Command& command, const std::atomic<bool>& stop) {
   const std::string name = command.files.front().filename().string();
+  const bool is_trace =
+      !name.ends_with(kFirstOrderRunSuffix) && !name.ends_with(kStudyCaseSuffix) && !name.ends_with(kModelRunSuffix);
+  if (is_trace) return replay_trace(command);
+  if (!command.settings.empty())
+    throw InputError(command.files.front().string(), "", "expected the trace of a protocol with --set");
   if (name.ends_with(kFirstOrderRunSuffix)) return replay_first_order_run(command);
-  if (name.ends_with(kStudyCaseSuffix)) return replay_study_case(command, stop);
-  return name.ends_with(kModelRunSuffix) ? replay_model_run(command) : replay_trace(command);
+  return name.ends_with(kStudyCaseSuffix) ? replay_study_case(command, stop) : replay_model_run(command);
 }
 
 }  // namespace parley::cli

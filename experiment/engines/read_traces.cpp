@@ -97,7 +97,7 @@ Experiment experiment_of(const world::Trace& trace, const std::filesystem::path&
   return experiment;
 } catch (const InputError& error) {
   if (!error.place().starts_with('/')) throw;
-  throw InputError(error.file(), "line 1, /experiment" + error.place(), error.expectation());
+  throw InputError(error.file(), std::string(kExperimentInTrace) + error.place(), error.expectation());
 }
 
 void tell_what_is_left_out(const FoundTrace& found, VerbResult& result) {

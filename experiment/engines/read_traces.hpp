@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <string_view>
 #include <vector>
 
 #include "experiment/modules/protocol_entry.hpp"
@@ -19,6 +20,9 @@ struct FoundTrace {
 // unreadable; files of different clusters; a node's trace without those of the nodes that it received messages from,
 // which says nothing by itself.
 FoundTrace read_traces(const std::vector<std::filesystem::path>& files);
+
+// The place of a trace's experiment, as errors name it.
+inline constexpr std::string_view kExperimentInTrace = "line 1, /experiment";
 
 // What the trace says it is of. Throws InputError, at the trace's first line.
 Experiment experiment_of(const world::Trace& trace, const std::filesystem::path& file);

@@ -54,6 +54,8 @@ ExplainedTrace explain_file(const Command& command, const world::Trace& trace,
                             const std::vector<std::filesystem::path>& files, const std::string& property) {
   std::string replay = as_shell_word(program_invocation_name) + " replay";
   for (const std::filesystem::path& file : files) replay += " " + as_shell_word(file);
+  if (command.verb == "replay")
+    for (const std::string& setting : command.settings) replay += " --set " + shell_line({setting});
   if (!command.source.empty()) replay += " --source " + as_shell_word(command.source);
   if (!command.program.empty()) replay += " " + shell_line(command.program);
   return {&trace, files.front(), std::move(replay), explain::explain_trace(trace, property)};

@@ -1,0 +1,15 @@
+// The "path=value" pairs of --set, such as "n=1000" or "network/loss=0.1".
+#pragma once
+
+#include <nlohmann/json.hpp>
+#include <string>
+
+namespace parley::cli {
+
+// Without a leading slash.
+std::string path_of_setting(const std::string& setting);
+
+// The value is JSON when it parses as such, and a string otherwise. Throws InputError.
+void apply_setting(nlohmann::json& document, const std::string& setting);
+
+}  // namespace parley::cli
