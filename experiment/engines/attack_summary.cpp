@@ -41,7 +41,7 @@ PropertyVerdict judge(const PropertyInfo& property, std::size_t index, const fau
   } else {
     verdict.note = fmt::format("not broken in {} runs", runs);
     if (found.finding) verdict.note += "; the campaign ended at its finding";
-    if (found.out_of_time) verdict.verdict = Verdict::kUnknown;
+    if (found.finding || found.out_of_time) verdict.verdict = Verdict::kUnknown;
   }
   return verdict;
 }
@@ -262,6 +262,8 @@ VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, st
   if (found.finding) least = shrink_instance(run_campaign, least, options, *found.finding);
   VerbResult result = summarise(instances.front(), verb, properties, std::move(found), least, probe);
   note_sampled(honest.table().facts, result);
+  if (experiment.attack.properties.empty() && experiment.document.contains("/attack/properties"_json_pointer))
+    result.lines.emplace_back("/attack/properties is empty, so the experiment's own properties were checked");
   if (options.faulty_clients > 0 && process_count(honest) == honest.n)
     result.lines.push_back("/attack/faulty_clients has no effect: the experiment has no clients");
   result.metrics["configurations"] = static_cast<double>(instances.size());

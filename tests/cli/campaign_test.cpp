@@ -87,6 +87,44 @@ TEST_F(Campaigns, NothingHoldsThatTheCounterexampleBreaks) {
   }
 }
 
+TEST_F(Campaigns, AFindingLeavesOtherPropertiesUndecided) {
+  ASSERT_EQ(attack("bracha", {"attack/faulty=2"}).status, 1);
+  std::map<std::string, std::vector<std::string>> by_verdict;
+  const nlohmann::json verdicts = result().at("verdicts");
+  for (const nlohmann::json& verdict : verdicts) by_verdict[verdict.at("verdict")].push_back(verdict.at("property"));
+  EXPECT_FALSE(by_verdict["unknown"].empty());
+  EXPECT_EQ(by_verdict["holds"], Words{"delivery"}) << "one run is enough only for a `sometimes` property";
+}
+
+TEST_F(Campaigns, ReplayTakesSettings) {
+  ASSERT_EQ(attack("bracha", {"parameters/delivery_quorum=1"}).status, 1);
+  const auto replay = [&](const std::string& setting) {
+    return run({"replay", path("out/attack-counterexample.trace.jsonl"), "--set", setting});
+  };
+  EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "diverges", replay("parameters/delivery_quorum=1").out);
+  const Finished fixed = replay("parameters/delivery_quorum=3");
+  EXPECT_EQ(fixed.status, 1);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "diverges at step", fixed.out);
+  EXPECT_FALSE(result().contains("explanations"));
+  const Finished refused = replay("parameters/delivery_quorum=many");
+  EXPECT_EQ(refused.status, 2);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "(from --set parameters/delivery_quorum)", refused.err);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "expected the trace of a protocol with --set",
+                      run({"replay", path("a.counterexample.json"), "--set", "n=4"}).err);
+}
+
+TEST_F(Campaigns, AnEmptyListOfPropertiesChecksTheExperimentsAndSaysSo) {
+  const Finished done = attack("bracha", {"attack/properties=[]", R"(properties=["agreement"])", "--budget", "10"});
+  ASSERT_EQ(done.status, 0);
+  EXPECT_EQ(result().at("verdicts").size(), 1U);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "/attack/properties is empty", done.out);
+}
+
+TEST_F(Campaigns, ATimeoutAloneIsABudgetAndDecides) {
+  EXPECT_EQ(attack("bracha", {"--timeout", "4", "--threads", "1"}).status, 0);
+  EXPECT_GT(metric("runs"), 0);
+}
+
 // Without status periods, replicas time no single request.
 TEST_F(Campaigns, APbftPrimaryCannotStarveOneClient) {
   Words given{R"(attack={"strategies": ["censor"], "pin": ["all"], "max_steps": 20})",
