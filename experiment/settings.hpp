@@ -1,8 +1,9 @@
 // The "path=value" pairs of --set, such as "n=1000" or "network/loss=0.1".
 #pragma once
 
-#include <nlohmann/json.hpp>
 #include <string>
+
+#include <nlohmann/json.hpp>
 
 namespace parley::cli {
 
