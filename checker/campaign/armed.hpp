@@ -56,6 +56,11 @@ class ArmedTimers {
     for (const Armed& armed : armed_) latest = std::max(latest, armed.due);
     return latest;
   }
+  std::vector<std::uint64_t*> dues() {
+    std::vector<std::uint64_t*> all;
+    for (Armed& armed : armed_) all.push_back(&armed.due);
+    return all;
+  }
   Armed take(std::size_t index) {
     Armed taken = std::move(armed_[index]);
     armed_.erase(armed_.begin() + static_cast<std::ptrdiff_t>(index));

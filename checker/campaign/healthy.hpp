@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "checker/campaign/overtime.hpp"
 #include "faults/plan.hpp"
 #include "protocols/core/ids.hpp"
 
@@ -52,7 +53,7 @@ class HealthyShare {
 // After `steps`, but not before those who backed off during the faults have waited to the end of it, and for the next
 // few doublings, since the leader that comes next may be down: a time-out that doubled in vain six times is 64 times as
 // long as the first, and while it runs, what protocols send at intervals uses steps up. Never after more than `kMost`
-// times as many steps. Steps are those of HealthyShare.
+// times as many steps, but for overtime. Steps are those of HealthyShare.
 class HealthyLimit {
  public:
   // `tick` is that at the beginning, `latest` the one at which the last of the armed timers goes off.
@@ -62,13 +63,24 @@ class HealthyLimit {
         waited_(std::max(drained_, tick + kLongest * (latest - std::min(tick, latest)))) {}
 
   bool over(std::uint64_t steps, std::uint64_t tick) const {
-    return steps >= kMost * enough_ || (has_lasted(steps) && tick > waited_);
+    return steps >= extended_to_ && (steps >= kMost * enough_ || (has_lasted(steps) && tick > waited_));
+  }
+  // Once it is over with a property unfulfilled: whether it gets a further period of overtime. A message storm that
+  // has overshot the limit gets none, as its next round would be larger still.
+  bool extend(std::uint64_t steps, std::uint64_t tick, const std::vector<std::uint64_t*>& dues) {
+    const std::uint64_t period = enough_ / 4 + 1;
+    if (steps >= kMost * enough_ + 2 * Overtime::kMostPeriods * period || !overtime_.goes_on(tick, dues)) return false;
+    extended_to_ = steps + period;
+    return true;
   }
   // Then only an unfulfilled property is a reason to wait for timeouts.
   bool has_lasted(std::uint64_t steps) const { return steps >= answered_at_ + enough_; }
 
   // An operation was answered after so many steps, and the count begins anew: a long workload is no livelock.
-  void note_answer(std::uint64_t steps) { answered_at_ = steps; }
+  void note_answer(std::uint64_t steps) {
+    answered_at_ = steps;
+    overtime_ = {};
+  }
   // The first rounds do not count either: they work off what the faulty phase held back, which may be any amount.
   void end_round(std::uint64_t steps, std::uint64_t tick, bool is_answered) {
     if (is_answered || tick <= drained_) note_answer(steps);
@@ -83,6 +95,8 @@ class HealthyLimit {
   std::uint64_t drained_;
   std::uint64_t waited_;
   std::uint64_t answered_at_ = 0;
+  std::uint64_t extended_to_ = 0;
+  Overtime overtime_;
 };
 
 // Whether an output ends an operation, in problems that have any.

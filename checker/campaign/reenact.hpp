@@ -228,11 +228,18 @@ class Reenactment {
   }
 
   // Once true, it stays so: the rest of that round's messages is gone.
-  bool is_over(const HealthyLimit& limit) {
+  bool is_over(HealthyLimit& limit) {
     if (is_over_) return true;
-    is_over_ = is_cut() || (goal_.in_rounds && is_broken()) || limit.over(share_.steps(), now_);
+    is_over_ = is_cut() || (goal_.in_rounds && is_broken()) || (limit.over(share_.steps(), now_) && !extend(limit));
     is_tentative_ = !is_over_ && goal_.is_hasty && limit.has_lasted(share_.steps());
     return is_over_ = is_over_ || is_tentative_;
+  }
+
+  bool extend(HealthyLimit& limit) {
+    if (goal_.in_rounds || progress_.is_advancing(goal_.completion_steps)) return false;
+    std::vector<std::uint64_t*> dues;
+    for (Due& due : due_) dues.push_back(&due.tick);
+    return limit.extend(share_.steps(), now_, dues);
   }
 
   // What `from` has sent, beginning with number `first`, and has not arrived.
@@ -258,7 +265,7 @@ class Reenactment {
     return latest;
   }
 
-  bool deliver_round(const std::vector<LostItem>& losses, const HealthyLimit& limit) {
+  bool deliver_round(const std::vector<LostItem>& losses, HealthyLimit& limit) {
     batch_.clear();
     std::swap(batch_, in_flight_);
     std::sort(batch_.begin(), batch_.end());
@@ -271,7 +278,7 @@ class Reenactment {
     return any;
   }
 
-  bool fire_due(const HealthyLimit& limit) {
+  bool fire_due(HealthyLimit& limit) {
     bool any = false;
     while (!due_.empty() && !is_over(limit)) {
       const auto first = std::min_element(due_.begin(), due_.end(), sooner);

@@ -249,7 +249,7 @@ class CampaignRun : public RunSteps<P> {
     HealthyLimit limit(space_.healthy_steps(), now_, armed_.latest_due());
     HealthyShare share(mix_.plan);
     Standstill standstill(space_.healthy_steps());
-    while (broken().empty() && !limit.over(share.steps(), now_) && !is_given_up()) {
+    while (broken().empty() && !is_over(share, limit) && !is_given_up()) {
       follow_lineage();
       queue_.take_all(batch_);
       // Nothing else is in flight, so earlier messages are freed: this phase may be very long.
@@ -283,6 +283,12 @@ class CampaignRun : public RunSteps<P> {
 
   ClientProgress::Standing standing() const { return progress_.standing(space_.healthy_steps()); }
   PropertySet open() const { return PropertySet{monitor_.unfulfilled().bits & judged_.bits}; }
+
+  bool is_over(const HealthyShare& share, HealthyLimit& limit) {
+    if (!limit.over(share.steps(), now_)) return false;
+    const bool is_stalled = !open().empty() && !progress_.is_advancing(space_.healthy_steps());
+    return !is_stalled || !limit.extend(share.steps(), now_, armed_.dues());
+  }
 
   void fire_due(HealthyShare& share, const HealthyLimit& limit) {
     while (!armed_.empty() && !limit.over(share.steps(), now_) && broken().empty() && !is_given_up()) {

@@ -10,10 +10,13 @@ struct Config {
   std::uint32_t t = 0;
   std::uint32_t alarm_ticks = 1;
   bool reports = true;
+  std::uint32_t reports_at_alarm = 0;  // 0: at none
 };
 struct Ball {};
 struct Alarm {};
-struct State {};
+struct State {
+  std::uint32_t alarms = 0;
+};
 
 // Everybody returns every ball for ever, and has a timer that is far off.
 struct Rally {
@@ -37,17 +40,18 @@ struct Rally {
   static constexpr std::string_view kName = "rally";
 
   static State initial(const Config& /*config*/, ProcessId /*self*/, const Durable& /*durable*/) { return {}; }
-  static void on_start(const Config& config, State& state, Context<Rally>& context) {
+  static void on_start(const Config& config, State& /*state*/, Context<Rally>& context) {
     context.broadcast({});
     if (config.reports) context.emit(0);
-    on_timer(config, state, {}, context);
+    context.set_timer({}, Ticks{config.alarm_ticks});
   }
   static void on_message(const Config& /*config*/, State& /*state*/, ProcessId from, const Message& ball,
                          Context<Rally>& context) {
     context.send(from, ball);
   }
-  static void on_timer(const Config& config, State& /*state*/, const Timer& alarm, Context<Rally>& context) {
-    context.set_timer(alarm, TickRange{{config.alarm_ticks}, {config.alarm_ticks}});
+  static void on_timer(const Config& config, State& state, const Timer& alarm, Context<Rally>& context) {
+    if (state.alarms < config.reports_at_alarm && ++state.alarms == config.reports_at_alarm) context.emit(0);
+    context.set_timer(alarm, Ticks{std::uint64_t{config.alarm_ticks} << state.alarms});
   }
   static std::optional<ConfigProblem> validate(const Config& /*config*/) { return std::nullopt; }
   static Problem problem(const Config& /*config*/, const ProcessSet& /*correct*/) { return {}; }
@@ -80,6 +84,15 @@ TEST(Storm, IsJudgedOnTheWholeRunAndTracedInPart) {
   EXPECT_GE(result.finding->trace.steps.size(), 2 * kHealthySteps);
   EXPECT_LT(result.finding->trace.steps.size(), 4 * kHealthySteps);
   expect_replays<Rally>(*result.finding, config);
+}
+
+TEST(Storm, IsNoStallWhileALongTimeoutWouldEndIt) {
+  CampaignOptions options = short_runs();
+  options.runs = 100;
+  for (const std::uint32_t ticks : {3U, 1'000U, 1'000'000'000U}) {
+    const Config config{.alarm_ticks = ticks, .reports = false, .reports_at_alarm = 4};
+    EXPECT_FALSE(run_campaign<Rally>(options, config).finding) << ticks;
+  }
 }
 
 TEST(Standstill, BeginsAtTheLastAnswerOrChange) {
