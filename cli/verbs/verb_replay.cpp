@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <fmt/format.h>
-#include <fmt/ranges.h>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -14,6 +14,7 @@
 #include "cli/report/trace/explained.hpp"
 #include "cli/verbs/conform_trace.hpp"
 #include "cli/verbs/first_order_run.hpp"
+#include "cli/verbs/retell.hpp"
 #include "cli/verbs/run_study.hpp"
 #include "experiment/engines/explore_plain.hpp"
 #include "experiment/engines/read_traces.hpp"
@@ -22,7 +23,6 @@
 #include "experiment/verify/model_run.hpp"
 #include "net/world/replay.hpp"
 #include "support/error.hpp"
-#include "support/json_text.hpp"
 
 namespace parley::cli {
 
@@ -40,90 +40,17 @@ int finish_replay(const Command& command, const VerbResult& result, Page page, c
   });
 }
 
-// Of texts and states. A trace that holds its states has paid for them already.
-constexpr std::size_t kMaxTerseBytes = std::size_t{16} << 20;
-constexpr std::size_t kMaxWholeBytes = std::size_t{256} << 20;
-
-// What carrying out a step cannot do without.
-world::TraceStep bare(const world::TraceStep& step) {
-  world::TraceStep bare;
-  bare.tick = step.tick;
-  bare.kind = step.kind;
-  bare.process = step.process;
-  bare.from = step.from;
-  bare.sequence = step.sequence;
-  bare.message = step.message;
-  bare.timer = step.timer;
-  bare.choices = step.choices;
-  bare.digest = step.digest;
-  return bare;
-}
-
-// What a step says for people, as a file has it: bytes that are no text are replaced there.
-std::vector<std::string> said_by(const world::TraceStep& step, bool with_timers) {
-  std::vector<std::string> said{faults::write_json(step.text)};
-  for (const world::TraceSend& send : step.sends)
-    said.push_back(fmt::format("message {} to {}: {}", send.sequence,
-                               send.to ? fmt::format("{}", fmt::join(*send.to, ", ")) : "all",
-                               faults::write_json(send.text)));
-  for (const std::string& output : step.outputs) said.push_back("output " + faults::write_json(output));
-  said.push_back(faults::write_json(step.state_text));
-  if (with_timers)
-    for (const std::string& timer : step.timers) said.push_back(faults::write_json(timer));
-  return said;
-}
-
-// Puts what happens when the run is carried out in the place of what the file says of it, which nothing else depends
-// on. Says where they differ; terse steps say nothing.
-std::string retell(const Experiment& experiment, world::Trace& trace) {
-  const std::size_t max_bytes = world::is_terse(trace) ? kMaxTerseBytes : kMaxWholeBytes;
-  const std::vector<world::TraceStep> recorded = std::exchange(trace.steps, {});
-  for (const world::TraceStep& step : recorded) trace.steps.push_back(bare(step));
-  find_protocol(experiment).complete(experiment, trace, max_bytes);
-  for (std::size_t at = 0; at < recorded.size() && !trace.steps[at].state_text.empty(); ++at) {
-    if (recorded[at].state_text.empty()) continue;
-    const std::vector<std::string> happened = said_by(trace.steps[at], trace.has_timers);
-    const std::vector<std::string> said = said_by(recorded[at], trace.has_timers);
-    const auto [made, found] = std::mismatch(happened.begin(), happened.end(), said.begin(), said.end());
-    if (made == happened.end() && found == said.end()) continue;
-    return fmt::format(
-        "diverges at step {}: expected {}", at,
-        world::contrast(made == happened.end() ? "nothing" : *made, found == said.end() ? "nothing" : *found));
-  }
-  return {};
-}
-
-// A handler that fails now, in a step that was recorded whole, ends the trace there. A recorded failure that does not
-// recur is marked as such.
-void end_at_failure(const VerbResult& result, world::Trace& trace) {
-  constexpr std::string_view kSubject = "the handler ";
-  const auto failed = std::ranges::find(result.verdicts, kHandlersReturn.name, &PropertyVerdict::property);
-  if (failed == result.verdicts.end()) {
-    if (trace.failure) trace.failure->what += " (in the recorded run, not in this replay)";
-    return;
-  }
-  const auto step = static_cast<std::size_t>(result.metrics.at("steps"));
-  if (step < trace.steps.size()) {
-    trace.failure = {trace.steps[step], ""};
-    trace.steps.resize(step);
-  }
-  if (!trace.failure) return;
-  world::TraceStep event = bare(trace.failure->step);
-  event.text = trace.failure->step.text;
-  trace.failure = {std::move(event), failed->note.substr(failed->note.find(kSubject) + kSubject.size())};
-}
-
 bool diverges(const VerbResult& result) {
   return std::ranges::count(result.verdicts, "replay", &PropertyVerdict::property) > 0;
 }
 
-// What a diverging run leaves unfulfilled proves nothing: this code would not have ended the run there.
-void qualify_verdicts(std::span<const PropertyInfo> properties, VerbResult& result) {
+// What a run leaves unfulfilled proves nothing where other code or settings would not have ended it there.
+void qualify_verdicts(std::span<const PropertyInfo> properties, const std::string& why, VerbResult& result) {
   for (PropertyVerdict& verdict : result.verdicts) {
     if (verdict.verdict == Verdict::kHolds && verdict.note.empty()) verdict.note = "in the steps that were replayed";
     const std::optional<std::size_t> index = world::find_property(properties, verdict.property);
     if (index && properties[*index].kind == PropertyKind::kEventually && verdict.verdict == Verdict::kViolated)
-      verdict = {verdict.property, Verdict::kUnknown, verdict.seconds, "the replay diverges"};
+      verdict = {verdict.property, Verdict::kUnknown, verdict.seconds, why};
   }
 }
 
@@ -141,6 +68,7 @@ int replay_trace(const Command& command) {
   const std::filesystem::path& file = command.files.front();
   FoundTrace found = read_traces(command.files);
   world::Trace& trace = found.trace;
+  const nlohmann::json recorded = trace.experiment;
   for (const std::string& setting : command.settings) apply_setting(trace.experiment, setting);
   const Experiment experiment = experiment_of(trace, file);
   if (!experiment.is_plain) check_processes(trace, experiment, find_protocol(experiment));
@@ -150,15 +78,16 @@ int replay_trace(const Command& command) {
   end_at_failure(result, trace);
   std::span<const PropertyInfo> properties;
   if (!experiment.is_plain) {
-    if (const std::string difference = retell(experiment, trace); !difference.empty() && !diverges(result))
-      result.verdicts.push_back({"replay", Verdict::kViolated, result.seconds, difference});
+    retell(experiment, trace, result);
     properties = loaded_module(experiment.protocol).table->facts.properties;
   }
   if (diverges(result)) {
-    qualify_verdicts(properties, result);
+    qualify_verdicts(properties, "the replay diverges", result);
     result.lines.push_back(
         fmt::format("The trace does not match {}, as expected after a bug fix; check the fix with a new search.",
                     command.settings.empty() ? "this code" : "this code with these settings"));
+  } else if (trace.experiment != recorded) {
+    qualify_verdicts(properties, "the run was recorded with other settings", result);
   }
   result.file = file.string();
   result.seed = trace.seed;

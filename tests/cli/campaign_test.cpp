@@ -113,6 +113,15 @@ TEST_F(Campaigns, ReplayTakesSettings) {
                       run({"replay", path("a.counterexample.json"), "--set", "n=4"}).err);
 }
 
+TEST_F(Campaigns, AStallIsNoEvidenceForOtherSettings) {
+  ASSERT_EQ(attack("bracha", {"parameters/delivery_quorum=4", R"(attack/pin=["all"])"}).status, 1);
+  const std::string trace = path("out/attack-counterexample.trace.jsonl");
+  EXPECT_EQ(run({"replay", trace, "--set", "parameters/delivery_quorum=4"}).status, 1);
+  const Finished other = run({"replay", trace, "--set", "max_ticks=77"});
+  EXPECT_EQ(other.status, 3);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "recorded with other settings", other.out);
+}
+
 TEST_F(Campaigns, AnEmptyListOfPropertiesChecksTheExperimentsAndSaysSo) {
   const Finished done = attack("bracha", {"attack/properties=[]", R"(properties=["agreement"])", "--budget", "10"});
   ASSERT_EQ(done.status, 0);

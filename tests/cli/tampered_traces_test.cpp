@@ -1,5 +1,6 @@
 // A trace is reported, never trusted: what it says is held against what happens when it is carried out.
 #include <gtest/gtest.h>
+#include <sstream>
 #include <string>
 
 #include "tests/cli/verb_fixture.hpp"
@@ -46,6 +47,21 @@ TEST_F(TamperedTraces, TextsThatDidNotHappenAreADivergence) {
     const std::string as_it_was = tampered(verb, name, "Ready", "Ready");
     EXPECT_EQ(run({"replay", as_it_was}).out.find("diverges"), std::string::npos);
   }
+}
+
+TEST_F(TamperedTraces, TheFirstDifferenceIsReportedAndEndsTheListing) {
+  std::istringstream lines(read_text(tampered({"explore"}, kExplored, "Ready", "Ready")));
+  std::vector<nlohmann::json> trace;
+  for (std::string line; std::getline(lines, line);) trace.push_back(nlohmann::json::parse(line));
+  ASSERT_GT(trace.size(), 3U);
+  trace[1]["outputs"] = {"Invented"};
+  trace.back()["choices"] = {0};
+  std::string text;
+  for (const nlohmann::json& line : trace) text += line.dump() + "\n";
+  const Finished replayed = run({"replay", folder_.write("twice.trace.jsonl", text).string()});
+  EXPECT_NE(replayed.out.find("diverges at step 0: expected nothing, recorded was output"), std::string::npos)
+      << replayed.out;
+  EXPECT_EQ(replayed.out.find("=> BroadcastDelivered"), std::string::npos) << replayed.out;
 }
 
 // One process less that counts, and the violation is gone.
