@@ -41,7 +41,7 @@ PropertyVerdict judge(const PropertyInfo& property, std::size_t index, const fau
   } else {
     verdict.note = fmt::format("not broken in {} runs", runs);
     if (found.finding) verdict.note += "; the campaign ended at its finding";
-    if (found.finding || found.out_of_time) verdict.verdict = Verdict::kUnknown;
+    if (found.out_of_time) verdict.verdict = Verdict::kUnknown;
   }
   return verdict;
 }

@@ -87,15 +87,6 @@ TEST_F(Campaigns, NothingHoldsThatTheCounterexampleBreaks) {
   }
 }
 
-TEST_F(Campaigns, AFindingLeavesOtherPropertiesUndecided) {
-  ASSERT_EQ(attack("bracha", {"attack/faulty=2"}).status, 1);
-  std::map<std::string, std::vector<std::string>> by_verdict;
-  const nlohmann::json verdicts = result().at("verdicts");
-  for (const nlohmann::json& verdict : verdicts) by_verdict[verdict.at("verdict")].push_back(verdict.at("property"));
-  EXPECT_FALSE(by_verdict["unknown"].empty());
-  EXPECT_EQ(by_verdict["holds"], Words{"delivery"}) << "one run is enough only for a `sometimes` property";
-}
-
 TEST_F(Campaigns, ReplayTakesSettings) {
   ASSERT_EQ(attack("bracha", {"parameters/delivery_quorum=1"}).status, 1);
   const auto replay = [&](const std::string& setting) {

@@ -47,6 +47,7 @@ std::string filled(const std::string& head, const std::vector<std::string>& item
 }
 
 std::string verdict_summary(const VerbResult& result) {
+  const bool has_finding = result.metrics.contains("first_violation_run");
   std::string text;
   for (const Verdict verdict : {Verdict::kViolated, Verdict::kUnknown, Verdict::kHolds}) {
     std::map<std::string, std::vector<std::string>> by_note;
@@ -54,7 +55,9 @@ std::string verdict_summary(const VerbResult& result) {
       if (one.verdict == verdict) by_note[one.note].push_back(one.property);
     for (auto& [note, properties] : by_note) {
       if (!note.empty()) properties.back() += " (" + note + ")";
-      text += filled(std::string(to_string(verdict)), properties);
+      // A campaign that a finding cut short keeps the verdict `holds` for programs only (docs/decisions/0022).
+      const bool is_cut_short = verdict == Verdict::kHolds && note.starts_with("not broken") && has_finding;
+      text += filled(is_cut_short ? "so far" : std::string(to_string(verdict)), properties);
     }
   }
   return text;
