@@ -60,12 +60,34 @@ const Emitted* open_operation(const Rerun& rerun, ProcessId process) {
   return open.empty() ? nullptr : open.begin()->second;
 }
 
-// An output of other processes that `process` lacks and could emit now without breaking anything: the most common one.
+// The output of `process` since which its own outputs alone leave the property unfulfilled, such as a request.
+const Emitted* unfulfilled_since(const Rerun& rerun, ProcessId process, std::size_t property) {
+  const Emitted* since = nullptr;
+  std::uint32_t progress = 0;
+  const auto search = [&] {
+    ProcessSet alone;
+    alone.insert(process);
+    ErasedProblem monitor = rerun.new_monitor(alone);
+    for (const Emitted& emitted : rerun.outputs) {
+      ++progress;
+      if (emitted.process != process) continue;
+      const bool was_fulfilled = !monitor.unfulfilled().contains(property);
+      monitor.observe(process, emitted.output);
+      if (was_fulfilled) since = &emitted;
+    }
+    if (!monitor.unfulfilled().contains(property)) since = nullptr;
+  };
+  return contain(search, progress) ? nullptr : since;
+}
+
+// An output of its peers that `process` lacks and could emit now without breaking anything: the most common one.
+// Servers and clients are no peers of each other.
 const Emitted* missing_output(const Rerun& rerun, ProcessId process) {
   constexpr std::size_t kMaxTried = 200;
   std::map<std::string, std::pair<const Emitted*, ProcessSet>> emitters;
   for (const Emitted& emitted : rerun.outputs)
-    emitters.try_emplace(emitted.text(), &emitted, ProcessSet{}).first->second.second.insert(emitted.process);
+    if ((emitted.process.value < rerun.servers) == (process.value < rerun.servers))
+      emitters.try_emplace(emitted.text(), &emitted, ProcessSet{}).first->second.second.insert(emitted.process);
   std::vector<std::pair<std::int64_t, const Emitted*>> candidates;
   for (const auto& [text, by] : emitters)
     if (!by.second.contains(process) && !ErasedProblem::operation_of(by.first->output))
@@ -92,8 +114,8 @@ std::optional<std::size_t> last_step_of(const world::Trace& trace, std::uint32_t
 }
 
 // Returns the step that shows it best.
-std::optional<std::size_t> tell_wait(const world::Trace& trace, const Rerun& rerun, std::uint32_t process,
-                                     Section& section) {
+std::optional<std::size_t> tell_wait(const world::Trace& trace, const Rerun& rerun, std::size_t property,
+                                     std::uint32_t process, Section& section) {
   std::optional<std::size_t> step = last_step_of(trace, process, trace.steps.size());
   const bool is_down = !step || trace.steps[*step].kind == world::EventKind::kCrash;
   std::set<std::string_view> timers;
@@ -103,6 +125,9 @@ std::optional<std::size_t> tell_wait(const world::Trace& trace, const Rerun& rer
   if (const Emitted* request = open_operation(rerun, ProcessId{process})) {
     step = request->step;
     section.facts.push_back({step, who + " waits for the answer to", request->text()});
+  } else if (const Emitted* since = unfulfilled_since(rerun, ProcessId{process}, property)) {
+    step = since->step;
+    section.facts.push_back({step, who + " has waited since its output", since->text()});
   } else if (const Emitted* missing = missing_output(rerun, ProcessId{process})) {
     section.facts.push_back(
         {step, fmt::format("{} never outputs what p{} does at step {}:", who, missing->process.value, missing->step),
@@ -153,7 +178,7 @@ void explain_waiting(const world::Trace& trace, const Rerun& rerun, std::size_t 
   Section section{cycle ? "Who waits for what"
                         : fmt::format("Who waits for what when the run ends after {} steps", size)};
   for (std::size_t at = 0; at < waiting.size() && at < kMaxWaiting; ++at) {
-    const std::optional<std::size_t> step = tell_wait(trace, rerun, waiting[at], section);
+    const std::optional<std::size_t> step = tell_wait(trace, rerun, property, waiting[at], section);
     // A later step of the cycle would show only the same again.
     const auto key = step && cycle && *step >= cycle->until ? last_step_of(trace, waiting[at], cycle->until) : step;
     if (!key) continue;
