@@ -7,6 +7,7 @@
 #include <set>
 
 #include "experiment/explain/causality.hpp"
+#include "experiment/explain/faults.hpp"
 
 namespace parley::explain {
 namespace {
@@ -55,8 +56,14 @@ std::vector<Fact> recurring_actions(const world::Trace& trace, std::size_t from)
     std::size_t count = 0;
     std::set<std::uint32_t> processes = {};
   };
+  // Messages still reach a process that the strategy `crash` has stopped, but it does nothing with them.
+  std::set<std::uint32_t> stopped = crash_only_in(trace);
+  for (std::size_t at = from; at < trace.steps.size(); ++at)
+    if (const world::TraceStep& step = trace.steps[at]; !step.sends.empty() || !step.outputs.empty())
+      stopped.erase(step.process);
   std::map<std::string, Action> actions;
   for (std::size_t at = from; at < trace.steps.size(); ++at) {
+    if (stopped.contains(trace.steps[at].process)) continue;
     Action& action = actions.try_emplace(action_of(trace.steps[at]), Action{at}).first->second;
     ++action.count;
     action.processes.insert(trace.steps[at].process);

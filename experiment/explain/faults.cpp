@@ -7,6 +7,7 @@
 #include <set>
 
 #include "experiment/explain/tampering.hpp"
+#include "faults/strategies/crash.hpp"
 #include "support/json_text.hpp"
 
 namespace parley::explain {
@@ -59,9 +60,14 @@ void add_withheld(const world::Trace& trace, const std::vector<Tampering>& tampe
     all.kinds.insert(kind_of(tampering.honest));
     all.from.insert(tampering.to.begin(), tampering.to.end());
   }
-  for (const auto& [process, all] : by_process)
-    facts.push_back({all.first, fmt::format("p{} withholds {} from {} ({} in all)", process, fmt::join(all.kinds, ", "),
-                                            process_names({all.from.begin(), all.from.end()}), all.copies)});
+  const std::set<std::uint32_t> crashing = crash_only_in(trace);
+  for (const auto& [process, all] : by_process) {
+    const std::string kinds = fmt::format("{}", fmt::join(all.kinds, ", "));
+    facts.push_back({all.first, crashing.contains(process)
+                                    ? fmt::format("p{} has crashed for good and no longer sends {}", process, kinds)
+                                    : fmt::format("p{} withholds {} from {} ({} in all)", process, kinds,
+                                                  process_names({all.from.begin(), all.from.end()}), all.copies)});
+  }
 }
 
 bool restarts(const world::Trace& trace, std::size_t crash) {
@@ -114,6 +120,13 @@ std::vector<std::uint32_t> faulty_in(const world::Trace& trace) {
   std::vector<std::uint32_t> faulty;
   for (const auto& [id, names] : strategies_in(trace)) faulty.push_back(id);
   return faulty;
+}
+
+std::set<std::uint32_t> crash_only_in(const world::Trace& trace) {
+  std::set<std::uint32_t> crashing;
+  for (const auto& [id, names] : strategies_in(trace))
+    if (names == faults::Crash::kName) crashing.insert(id);
+  return crashing;
 }
 
 Section describe_faults(const world::Trace& trace, const Causality& causality, const std::vector<Tampering>& tamperings,

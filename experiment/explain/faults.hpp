@@ -1,6 +1,7 @@
 // States the instance of a trace, and the faults that led to its violation.
 #pragma once
 
+#include <set>
 #include <string>
 
 #include "experiment/explain/causality.hpp"
@@ -10,6 +11,9 @@ namespace parley::explain {
 
 // Those that the header or the fault plan calls faulty, ascending.
 std::vector<std::uint32_t> faulty_in(const world::Trace& trace);
+
+// Those whose only strategy is `crash`.
+std::set<std::uint32_t> crash_only_in(const world::Trace& trace);
 
 // As in "bracha, n=4, t=1, sender=3; faulty: p3 (equivocate)".
 std::string configuration_of(const world::Trace& trace);

@@ -60,6 +60,15 @@ TEST_F(Explaining, ALongStallIsAPrefixAndACycle) {
   EXPECT_LT(3 * listed, result.at("metrics").at("shrunk_events").get<double>());
 }
 
+TEST_F(Explaining, ACrashedProcessNeitherWithholdsNorActs) {
+  const std::string output = expect_status(1, R"(parley attack "$SOURCE"/examples/pbft.json --budget 200 \
+      --set attack/faulty=2 --set 'attack/strategies=["crash"]' --set 'properties=["answers"]')");
+  std::smatch crashed;
+  ASSERT_TRUE(std::regex_search(output, crashed, std::regex(R"((p\d) has crashed for good)"))) << output;
+  expect_all(output, {"repeat these kinds of steps"});
+  EXPECT_FALSE(std::regex_search(output, std::regex("withholds|" + crashed.str(1) + "[p\\d, ]*: receives"))) << output;
+}
+
 TEST_F(Explaining, ATerminalGetsASummary) {
   const std::string attack = "parley attack $SOURCE/examples/bracha.json --budget 50";
   expect_output(0, attack, "\ndelivered_Echo ");
