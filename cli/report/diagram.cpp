@@ -239,16 +239,18 @@ std::string step_text(const Trace& trace, const TraceStep& step, std::size_t row
 }
 
 std::string list_steps(std::size_t steps, const DiagramLimits& limits,
-                       const std::function<std::string(std::size_t row)>& text_of) {
+                       const std::function<std::string(std::size_t row)>& text_of, const std::set<std::size_t>& kept) {
   std::string text;
   // Of a long run its beginning and its end, where the violation is.
   const std::size_t left_out = steps - std::min(steps, limits.steps);
   const std::size_t until = left_out == 0 ? steps : limits.steps / 2;
+  std::size_t skipped = 0;
   for (std::size_t row = 0; row < steps; ++row) {
-    if (row == until) {
-      text += fmt::format("      ... {} further steps ...\n", left_out);
-      row += left_out;
+    if (row >= until && row < until + left_out && !kept.contains(row)) {
+      ++skipped;
+      continue;
     }
+    if (skipped > 0) text += fmt::format("      ... {} further steps ...\n", std::exchange(skipped, 0));
     text += text_of(row);
   }
   return text;

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <set>
 #include <string>
 
 #include "net/world/trace.hpp"
@@ -23,10 +24,12 @@ std::string to_svg(const world::Trace& trace, const DiagramLimits& limits = {});
 // For terminals: one line a step.
 std::string to_sequence_text(const world::Trace& trace, const DiagramLimits& limits = {});
 
-// The parts of that listing: the lines of one step, and those of `steps` steps, of which the middle may be left out.
+// The parts of that listing: the lines of one step, and those of `steps` steps, of which the middle may be left out
+// except for the rows in `kept`.
 std::string step_text(const world::Trace& trace, const world::TraceStep& step, std::size_t row);
 std::string list_steps(std::size_t steps, const DiagramLimits& limits,
-                       const std::function<std::string(std::size_t row)>& text_of);
+                       const std::function<std::string(std::size_t row)>& text_of,
+                       const std::set<std::size_t>& kept = {});
 
 // For a terminal: messages may hold any bytes.
 std::string printable(const std::string& text);

@@ -32,7 +32,9 @@ class Explainer {
     if (!rerun.property) return;
     const std::size_t index = *rerun.property;
     result_.sentence = rerun.facts->properties[index].formula;
-    if (rerun.invariant) return explain_states(trace_, causality_, *rerun.invariant, result_);
+    if (rerun.invariant && rerun.invariant->property == index)
+      return explain_states(trace_, causality_, *rerun.invariant, result_);
+    if (rerun.invariant) note_invariant(rerun.facts->properties[rerun.invariant->property], *rerun.invariant);
     if (rerun.facts->properties[index].kind != PropertyKind::kEventually) return explain_outputs(rerun, index, result_);
     is_liveness_ = true;
     result_.cycle = find_cycle(trace_);
@@ -45,6 +47,7 @@ class Explainer {
     if (result_.property.empty()) return std::move(result_);
     if (trace_.failure && result_.property == kHandlersReturn.name) add_failure(*trace_.failure);
     if (result_.sections.empty()) add_last_outputs();
+    if (other_invariant_) result_.sections.push_back(*std::move(other_invariant_));
     if (!result_.cycle && trace_.loop_from) result_.cycle = find_cycle(trace_);
     if (result_.cycle) result_.sections.push_back(describe_cycle(trace_, *result_.cycle));
     std::vector<std::size_t>& keys = result_.key_steps;
@@ -62,6 +65,14 @@ class Explainer {
   }
 
  private:
+  // An invariant that breaks on the way is often nearer to the cause than the violation is.
+  void note_invariant(const PropertyInfo& invariant, const BrokenInvariant& broken) {
+    Explanation of_invariant;
+    explain_states(trace_, causality_, broken, of_invariant);
+    other_invariant_ = Section{fmt::format("Invariant {} ({}) is violated too", invariant.name, invariant.formula),
+                               std::move(of_invariant.sections.front().facts)};
+  }
+
   void use_plain_model(const explore::Walk& model) {
     const auto property = std::ranges::find(model.properties(), result_.property, &PropertyInfo::name);
     if (property == model.properties().end() || trace_.steps.empty()) return;
@@ -111,6 +122,7 @@ class Explainer {
   const world::Trace& trace_;
   Causality causality_;
   Explanation result_;
+  std::optional<Section> other_invariant_;
   std::string why_recorded_only_;
   bool is_liveness_ = false;
 };

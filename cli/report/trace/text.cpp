@@ -33,6 +33,19 @@ world::TraceStep abbreviated(world::TraceStep step) {
   return step;
 }
 
+// Short gaps between them are filled, so that the listing does not fall apart.
+std::set<std::size_t> mentioned_steps(const explain::Explanation& explanation) {
+  constexpr std::size_t kShortGap = 4;
+  std::set<std::size_t> steps(explanation.key_steps.begin(), explanation.key_steps.end());
+  if (explanation.cycle) steps.insert(explanation.cycle->from);
+  for (const explain::Section& section : explanation.sections)
+    for (const explain::Fact& fact : section.facts)
+      if (fact.step) steps.insert(*fact.step);
+  for (auto at = steps.begin(); at != steps.end(); ++at)
+    if (const auto next = std::next(at); next != steps.end() && *next - *at <= kShortGap) steps.insert(*at + 1);
+  return steps;
+}
+
 // The items after a head, in lines that fit a terminal.
 std::string filled(const std::string& head, const std::vector<std::string>& items) {
   constexpr std::size_t kIndent = 10;
@@ -108,7 +121,7 @@ std::string steps_text(const world::Trace& trace, const explain::Explanation& ex
   const std::size_t listed = is_short && cycle ? cycle->until : count;
   const std::size_t max_lines = is_short ? 4 : 12;
   explain::ValueTable values;
-  std::string text = list_steps(listed, is_short ? DiagramLimits{60} : DiagramLimits{}, [&](std::size_t at) {
+  const auto lines_of = [&](std::size_t at) {
     const world::TraceStep& step = explain::step_at(trace, at);
     std::string lines = cycle && !cycle->is_exact && cycle->from == at ? "      then again and again:\n" : "";
     lines += step_text(trace, is_short ? abbreviated(step) : step, at);
@@ -121,7 +134,9 @@ std::string steps_text(const world::Trace& trace, const explain::Explanation& ex
       lines += step_note("~", line);
     if (trace.failure && at == trace.steps.size()) lines += step_note("!", "the handler " + trace.failure->what);
     return lines;
-  });
+  };
+  std::string text =
+      list_steps(listed, is_short ? DiagramLimits{60} : DiagramLimits{}, lines_of, mentioned_steps(explanation));
   if (listed < count) text += fmt::format("      ... {} further steps of these kinds ...\n", count - listed);
   return text;
 }

@@ -1,6 +1,7 @@
 #include "experiment/explain/execution/rerun.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <memory>
 
 #include "experiment/engines/instance.hpp"
@@ -61,12 +62,8 @@ std::vector<world::TraceSend> honest_sends(const ErasedConfig& config, const wor
 template <Process P>
 class Rerunner {
  public:
-  Rerunner(const typename P::Config& config, const ErasedConfig& honest, Rerun& found)
-      : honest_(honest),
-        found_(found),
-        world_(config, found.correct),
-        watch_(config, found.property ? PropertySet::of(*found.property) : PropertySet{}),
-        tamperings_(honest.n) {}
+  Rerunner(const typename P::Config& config, const ErasedConfig& honest, PropertySet watched, Rerun& found)
+      : honest_(honest), found_(found), world_(config, found.correct), watch_(config, watched), tamperings_(honest.n) {}
 
   void run(const world::Trace& trace) {
     for (; step_ < trace.steps.size(); ++step_, ++progress_) {
@@ -104,7 +101,8 @@ class Rerunner {
     for (const Effect<P>& effect : effects)
       if (const auto* emit = std::get_if<Emit<P>>(&effect); emit != nullptr)
         (found_.correct.contains(self) ? found_.outputs : found_.faulty_outputs).push_back({step_, self, emit->output});
-    if (!found_.invariant && found_.property && !watch_.broken().empty()) note_invariant(self, *found_.property);
+    if (!found_.invariant && !watch_.broken().empty())
+      note_invariant(self, static_cast<std::size_t>(std::countr_zero(watch_.broken().bits)));
     if constexpr (kWraps) {
       if (before) compare_with_honest(*before, event, sends_among<P>(effects, sequence));
     }
@@ -136,7 +134,7 @@ class Rerunner {
     const std::span<const Invariant> invariants = honest_.table().invariants;
     const std::size_t first = found_.facts->first_invariant;
     const Invariant& invariant = invariants[property - first];
-    BrokenInvariant& broken = found_.invariant.emplace(BrokenInvariant{step_});
+    BrokenInvariant& broken = found_.invariant.emplace(BrokenInvariant{.step = step_, .property = property});
     if (!invariant.types.durable.empty()) broken.durable = to_text(world_.local(self).durable);
     if (invariant.scope != InvariantScope::kPair && invariant.scope != InvariantScope::kAll) return;
     std::vector<const void*> states(world_.size());
@@ -161,9 +159,10 @@ class Rerunner {
 };
 
 template <Process P>
-void rerun_in(const typename P::Config& config, const ErasedConfig& honest, const world::Trace& trace, Rerun& found) {
+void rerun_in(const typename P::Config& config, const ErasedConfig& honest, const world::Trace& trace,
+              PropertySet watched, Rerun& found) {
   found.new_monitor = [config](const ProcessSet& correct) { return P::problem(config, correct); };
-  auto rerunner = std::make_unique<Rerunner<P>>(config, honest, found);
+  auto rerunner = std::make_unique<Rerunner<P>>(config, honest, watched, found);
   if (const auto failure = contain([&] { rerunner->run(trace); }, rerunner->progress())) discard(rerunner, *failure);
 }
 
@@ -180,10 +179,14 @@ Rerun rerun_trace(const cli::Experiment& experiment, const world::Trace& trace, 
   found.property = world::find_property(found.facts->properties, property);
   found.servers = config.n;
   found.correct = world::correct_in(trace, process_count(config));
+  PropertySet watched;
+  if (found.property)
+    watched = found.facts->invariants().contains(*found.property) ? PropertySet::of(*found.property)
+                                                                  : cli::wanted_of(experiment, found.facts->properties);
   if (world::is_of_protocol_alone(trace)) {
-    rerun_in<Erased>(config.honest, config.honest, trace, found);
+    rerun_in<Erased>(config.honest, config.honest, trace, watched, found);
   } else {
-    rerun_in<Wrapped>(config, config.honest, trace, found);
+    rerun_in<Wrapped>(config, config.honest, trace, watched, found);
   }
   return found;
 }

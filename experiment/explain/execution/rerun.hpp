@@ -25,6 +25,7 @@ struct BrokenInvariant {
   std::size_t step = 0;
   std::vector<std::uint32_t> peers = {};  // whose states are needed too; none of them can be left out
   std::string durable = {};               // if the invariant reads it
+  std::size_t property = 0;
 };
 
 struct Rerun {
@@ -38,7 +39,7 @@ struct Rerun {
   std::vector<Emitted> outputs;
   std::vector<Emitted> faulty_outputs;  // which no monitor sees
   std::vector<Tampering> tamperings;
-  std::optional<BrokenInvariant> invariant;
+  std::optional<BrokenInvariant> invariant;      // the property if it is one, else the first that the run breaks
   std::vector<std::vector<std::string>> timers;  // armed at the end, by process
 };
 

@@ -129,6 +129,15 @@ TEST_F(Scripted, APairInvariantNamesOnlyTheProcessesConcerned) {
                    {"p2 reaches State{length: 1, term: 7}", "p1 and p2 differ in", "term: 8 vs 7"});
 }
 
+TEST_F(Scripted, AnInvariantThatBreaksOnTheWayIsShownToo) {
+  append(0, 5);
+  append(0, 4);
+  append(1, 6);
+  expect_explained(
+      "state_machine_safety", {3, 5},
+      {"term: 5 vs 6", "Invariant term_grows (terms never fall) is violated too:\n    step 4 ", "term: 5 -> 4"});
+}
+
 TEST_F(Scripted, ALaggardWaitsForItsNextOutput) {
   append(0, 1, 2);
   append(1, 1, 3);
@@ -208,6 +217,16 @@ TEST(Cycle, ARunThatKeepsDoingNewThingsHasNone) {
   std::string letters;
   for (char letter = 'a'; letter <= 'z'; ++letter) letters.append(4, letter);
   EXPECT_FALSE(find_cycle(timers_named(letters)));
+}
+
+TEST(Listing, OfALongRunKeepsTheStepsThatTheExplanationNames) {
+  Explanation explanation;
+  explanation.sections = {{"Faults", {{300, "a fault"}, {303, "another"}}}};
+  explanation.cycle = Cycle{500, 510};
+  const std::string text = cli::steps_text(timers_named(std::string(1000, 'a')), explanation, false);
+  for (const char* part : {"... 220 further steps ...\n 300 ", "... 196 further steps ...\n      then again",
+                           "... 419 further steps ...\n 920 "})
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, part, text);
 }
 
 TEST(Causality, FollowsMessagesAndProcessOrder) {
