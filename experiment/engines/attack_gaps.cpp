@@ -33,6 +33,17 @@ void add_line_gaps(const faults::CampaignResult& found, const faults::Probe& pro
     lines.push_back(fmt::format("never reached: {}:{}", file, fmt::join(list, ", ")));
 }
 
+void add_run_lengths(const faults::CampaignResult& found, std::vector<std::string>& lines) {
+  constexpr std::uint64_t kUsualSpread = 30;  // of the longest run over the mean
+  const std::uint64_t longest = found.coverage.longest_run;
+  const std::uint64_t mean = std::max<std::uint64_t>(1, found.coverage.steps / std::max<std::uint64_t>(1, found.runs));
+  lines.push_back(
+      fmt::format("no run went beyond step {}; raise /attack/max_steps for bugs that take longer", longest));
+  if (longest > kUsualSpread * mean)
+    lines.push_back(fmt::format(
+        "the longest run took {} times the mean; if timeouts back off, cap them to get more runs", longest / mean));
+}
+
 }  // namespace
 
 void add_gaps(const faults::CampaignResult& found, const FoundProbe& probe, VerbResult& result) {
@@ -44,9 +55,7 @@ void add_gaps(const faults::CampaignResult& found, const FoundProbe& probe, Verb
     if (found.coverage.delivered_kinds[kind] == 0) kinds.push_back(found.message_kinds[kind]);
   result.details["undelivered_kinds"] = kinds;
   if (!kinds.empty()) lines.push_back(fmt::format("never delivered: {}", fmt::join(kinds, ", ")));
-  if (found.coverage.timers > 0)
-    lines.push_back(fmt::format("no run went beyond step {}; raise /attack/max_steps for bugs that take longer",
-                                found.coverage.longest_run));
+  if (found.coverage.timers > 0) add_run_lengths(found, lines);
   if (found.coverage.abandoned_runs > 0)
     lines.push_back(
         fmt::format("{} of {} runs were abandoned because a Byzantine process's own handler failed. That is no "

@@ -48,10 +48,12 @@ VerbResult summarise(const Experiment& experiment, std::span<const PropertyInfo>
   VerbResult result;
   result.verb = "replay";
   result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
-  for (std::size_t index = 0; index < properties.size(); ++index)
-    if (is_wanted(experiment, properties[index].name))
-      result.verdicts.push_back({std::string(properties[index].name),
-                                 judge_replay(properties[index], index, found, trace), result.seconds, ""});
+  for (std::size_t index = 0; index < properties.size(); ++index) {
+    if (!is_wanted(experiment, properties[index].name)) continue;
+    const Verdict verdict = judge_replay(properties[index], index, found, trace);
+    result.verdicts.push_back({std::string(properties[index].name), verdict, result.seconds,
+                               verdict == Verdict::kUnknown ? "not yet fulfilled where the trace ends" : ""});
+  }
   if (found.failure)
     result.verdicts.push_back({std::string(kHandlersReturn.name), Verdict::kViolated, result.seconds,
                                fmt::format("at step {} the handler {}", found.step, found.failure->text)});

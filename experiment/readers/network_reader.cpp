@@ -16,6 +16,9 @@ namespace {
 constexpr std::uint64_t kMostTicks = 1'000'000'000;
 
 ProcessId read_process(const Place& place, std::uint32_t processes) {
+  if (place.json().is_number_integer() && place.json() >= processes)
+    place.fail(fmt::format("expected a process from 0 to {}, found {}; to name a client, set /parameters/clients",
+                           processes - 1, place.json().dump()));
   return ProcessId{static_cast<std::uint32_t>(place.whole(0, processes - 1))};
 }
 

@@ -139,7 +139,7 @@ constexpr Change kChanges[] = {
     {"PartitionBackwards", "/network/partitions/0/until_tick", "4", "", "more than from_tick = 5"},
     {"PartitionGroupsOverlap", "/network/partitions/0/groups/1", "[1, 2]", "", "process 1 twice"},
     {"PartitionOfOneGroup", "/network/partitions/0/groups", "[[0, 1]]", "", "at least two groups"},
-    {"PartitionOfNobody", "/network/partitions/0/groups/1/0", "4", "", "from 0 to 3, found 4"},
+    {"PartitionOfNobody", "/network/partitions/0/groups/1/0", "4", "", "from 0 to 3, found 4; to name a client"},
     {"LinkChangeWithoutLinks", "/network/link_changes", R"([{"at_tick": 1}])", "/network/link_changes/0",
      "links to add, to remove"},
     {"LinkChangesBackwards", "/network/link_changes",
