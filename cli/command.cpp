@@ -13,11 +13,13 @@
 #include "cli/errors.hpp"
 #include "cli/foreign_options.hpp"
 #include "cli/help.hpp"
+#include "cli/hosts_options.hpp"
 #include "cli/junit.hpp"
 #include "cli/member/member.hpp"
 #include "cli/option_checks.hpp"
 #include "cli/output.hpp"
 #include "cli/source_tools.hpp"
+#include "cli/spec_options.hpp"
 #include "cli/store_options.hpp"
 #include "cli/testing/verbs.hpp"
 #include "cli/testing_options.hpp"
@@ -133,7 +135,7 @@ void add_experiment_verbs(CLI::App& app, Command& command) {
   up.add_option("--seconds", command.seconds, "stop the cluster after this many seconds")
       ->check(seconds_within(0.1, 86400));
   up.add_option("--metrics", command.metrics, "serve /metrics, /healthz and /readyz at HOST:PORT + process id");
-  up.add_option("--runs", command.runs, "tests per experiment of a QUANTAS document")
+  up.add_option("--runs", command.runs, "runs per point of a sweep or a QUANTAS document")
       ->check(CLI::Range(1U, 1'000'000U));
   for (CLI::App* verb : {&simulate, &attack, &up})
     verb->add_option("--only", command.only, "run only the sweep points whose label contains TEXT; may be repeated")
@@ -192,6 +194,9 @@ void add_model_verbs(CLI::App& app, Command& command) {
   verify.add_option("--depth", command.depth, "steps of bounded search for a violation of a .pyv model (default 12)")
       ->check(CLI::Range(0, 200));
   add_synthesize(app, command);
+  CLI::App& exporter = *app.add_subcommand("export", "write a recorded run as structured data");
+  add_common(exporter, command);
+  add_files(exporter, command, "TRACE");
   CLI::App& conform = *app.add_subcommand("conform", "check a recorded run against a model");
   add_common(conform, command);
   add_files(conform, command, "TRACE");
@@ -246,7 +251,8 @@ void add_other_verbs(CLI::App& app, Command& command) {
   list.add_flag("--kernels", command.kernels, "list the batch kernels with their backends and measured rates");
 }
 
-int dispatch(Command& command, const ForeignCommand& foreign, const SourceCommand& source) {
+int dispatch(Command& command, const ForeignCommand& foreign, const SourceCommand& source, const SpecCommand& spec,
+             const HostsCommand& hosts) {
   on_all_ranks([&] { return check_outputs(command), true; });
   const std::atomic<bool>& stop = stop_flag();
   const Deadline deadline(command.timeout_seconds);
@@ -261,7 +267,10 @@ int dispatch(Command& command, const ForeignCommand& foreign, const SourceComman
   if (source.break_at) return replay_to_breakpoint(command, *source.break_at, source.argv);
   if (command.threads == 0)
     command.threads = std::max(1U, std::thread::hardware_concurrency() / (ranks() == nullptr ? 1 : ranks()->here()));
+  if (spec.applies_to(command)) return run_spec_verb(command, spec, foreign, stop);
   if (const std::optional<int> status = run_foreign(command, foreign, stop)) return *status;
+  if (needs_controller(command, hosts)) return run_controller(command, hosts, stop);
+  if (command.verb == "agent") return run_agent(command, hosts, stop);
   if (command.verb == "verify") return run_verify(command, stop);
   if (command.verb == "synthesize") return run_synthesize(command, stop);
   if (command.verb == "explore") return run_explore(command, stop);
@@ -343,6 +352,11 @@ int run_command(int argc, char** argv) {
   add_store_verbs(app, command);
   add_other_verbs(app, command);
   add_testing_options(app, command);
+  SpecCommand spec;
+  add_spec_options(app, command, spec);
+  HostsCommand hosts;
+  add_common(*app.add_subcommand("agent", "run the nodes of one host; up and load start it themselves"), command);
+  add_hosts_options(app, command, hosts);
   ForeignCommand foreign;
   add_foreign_options(app, foreign);
   simplify_help(app);
@@ -363,7 +377,7 @@ int run_command(int argc, char** argv) {
   const int status = guarded(command, [&] {
     prepare_source_tools(command, source);
     if (ranks() != nullptr) require_same_command(*verb, command);
-    return with_junit(command, [&] { return dispatch(command, foreign, source); });
+    return with_junit(command, [&] { return dispatch(command, foreign, source, spec, hosts); });
   });
   const int written = guarded(command, [] {
     finish_output();

@@ -4,8 +4,10 @@
 #include <fstream>
 
 #include "cli/foreign/verbs.hpp"
+#include "cli/hosts/verbs.hpp"
 #include "cli/member/member.hpp"
 #include "cli/serve/serve.hpp"
+#include "cli/specs/verbs.hpp"
 #include "cli/testing/verbs.hpp"
 #include "cli/verbs/first_order_run.hpp"
 #include "cli/verbs/kernels.hpp"
@@ -105,12 +107,29 @@ std::optional<int> cli::run_foreign(const Command& command, const ForeignCommand
   return may_apply ? from_part<run_foreign>("foreign")(command, given, stop) : std::nullopt;
 }
 
+int cli::with_nodes(Command command, const ForeignCommand& given, const VerbWithNodes& verb) {
+  return from_part<with_nodes>("foreign")(std::move(command), given, verb);
+}
+
+int cli::run_spec_verb(const Command& command, const SpecCommand& given, const ForeignCommand& program,
+                       const std::atomic<bool>& stop) {
+  return from_part<run_spec_verb>("specs")(command, given, program, stop);
+}
+
 int cli::run_gateway(const Command& command, const std::atomic<bool>& stop) {
   return from_part<run_gateway>("stores")(command, stop);
 }
 
 int cli::run_load(const Command& command, const std::atomic<bool>& stop) {
   return from_part<run_load>("stores")(command, stop);
+}
+
+int cli::run_controller(const Command& command, const HostsCommand& given, const std::atomic<bool>& stop) {
+  return from_part<run_controller>("hosts")(command, given, stop);
+}
+
+int cli::run_agent(const Command& command, const HostsCommand& given, const std::atomic<bool>& stop) {
+  return from_part<run_agent>("hosts")(command, given, stop);
 }
 
 int cli::run_member(const Command& command, const std::atomic<bool>& stop) {

@@ -94,7 +94,8 @@ void add_foreign_options(CLI::App& app, ForeignCommand& given) {
       ->needs(bin);
   add_maelstrom_options(attack, bin, given);
   add_program_options(*app.get_subcommand("replay"), given, 1);
-  add_program_options(*app.get_subcommand("test"), given, std::nullopt);
+  for (const char* verb : {"test", "export"}) add_program_options(*app.get_subcommand(verb), given, std::nullopt);
+  add_program_options(*app.get_subcommand("conform"), given, std::nullopt)->needs("--tla");
   app.get_subcommand("new")
       ->add_option("--language", given.language, "c++ (default), python or go")
       ->check(CLI::IsMember({"c++", "python", "go"}));

@@ -7,7 +7,7 @@
 
 namespace parley::cli {
 
-// REQUIRES: `app` has the verbs attack, check, replay and new.
+// REQUIRES: `app` has the verbs attack, check, conform, export, replay, test and new.
 void add_foreign_options(CLI::App& app, ForeignCommand& given);
 
 }  // namespace parley::cli

@@ -17,10 +17,12 @@ struct VerbHelp {
 
 const std::map<std::string, VerbHelp>& verb_help() {
   static const std::map<std::string, VerbHelp> table{
+      {"agent", {"--out work", "--seed --threads --json --optimize"}},
       {"attack", {"examples/raft.json --effort 30"}},
       {"check", {"examples/histories/stale_read.edn", "--seed --threads --source --optimize"}},
-      {"conform", {"out/simulate.trace.jsonl --model models/bracha.ta", "--seed --threads --optimize"}},
+      {"conform", {"out/simulate.trace.jsonl --model models/bracha.ta", "--optimize"}},
       {"explore", {"examples/bracha.json --set parameters/delivery_quorum=1"}},
+      {"export", {"out/simulate.trace.jsonl --format itf", "--seed --threads --optimize"}},
       {"gateway", {"examples/store.json --http 127.0.0.1:8080", "--threads"}},
       {"keygen", {"0.key", "--seed --threads --out --timeout --source --optimize"}},
       {"list", {"--kernels", "--seed --out --optimize"}},

@@ -89,9 +89,11 @@ if(PROJECT_IS_TOP_LEVEL)
     target_link_libraries(part_${name} PRIVATE parley_part_${name} parley_starter parley_options)
     parley_on_first_use(module_part_${name} part_${name} part_${name}.so)
   endforeach()
-  foreach(name foreign stores)
+  target_link_libraries(part_hosts PRIVATE parley_part_stores)
+  foreach(name foreign hosts stores)
     target_link_libraries(part_${name} PRIVATE parley_part_transactions)
   endforeach()
+  target_link_libraries(part_specs PRIVATE parley_part_scenarios)
 endif()
 
 # ./run builds Bracha's broadcast alone, which is quicker without precompiled headers.

@@ -59,6 +59,7 @@ parley_part(first_order warm DEFERRED models/first_order/ checker/inductive/ che
 parley_part(foreign warm DEFERRED net/foreign/ experiment/foreign/ cli/foreign/)
 parley_part(stores warm DEFERRED "net/store/(fenced|hist|http|line|load|patient|session_pool|workload)" cli/member/
             "cli/verbs/(store_cluster|verb_check|verb_gateway|verb_load)" cli/report/timeline cli/serve/)
+parley_part(hosts cold DEFERRED cli/hosts/)
 parley_part(transactions warm DEFERRED checker/history/transactions/ cli/transactions/)
 parley_part(scenarios cold DEFERRED checker/scenario/ "experiment/scenarios/(engines|keep_going|load|text)"
             cli/testing/)
@@ -66,6 +67,7 @@ parley_part(plain hot DEFERRED checker/explore/plain/ experiment/engines/explore
 parley_part(extras cold DEFERRED models/readers/tla_ "(experiment|cli)/.*quantas" "cli/verbs/(kernels|verb_synthesize)"
             "checker/smt/(candidates|generalize|synthesis|weaker)" models/automata/sketch_evaluator)
 parley_part(code warm DEFERRED experiment/explain/code/)
+parley_part(specs warm DEFERRED experiment/specs/ cli/specs/)
 parley_part(forwarders cold cli/deferred.cpp)
 
 parley_part(explorer hot protocols/core/ checker/explore/)

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "experiment/interrupt.hpp"
+#include "experiment/readers/load_reader.hpp"
 #include "experiment/readers/membership_reader.hpp"
 #include "experiment/readers/network_files.hpp"
 #include "experiment/readers/network_reader.hpp"
@@ -72,6 +73,8 @@ void read_sections(const Place& root, Experiment& experiment) {
     experiment.network.topology =
         read_topology(*topology, experiment.n, experiment.file.parent_path(), experiment.seed.value_or(1));
   if (const auto crypto = root.find("crypto")) experiment.crypto = read_crypto(*crypto);
+  if (const auto processing = root.find("processing")) experiment.processing = read_processing(*processing);
+  static_cast<void>(read_load(root));
   if (const auto faults = root.find("faults"))
     experiment.faults = faults::read_fault_plan(faults->json(), root.file(), faults->path(), processes);
   if (const auto churn = root.find("churn")) {
@@ -157,7 +160,7 @@ void read_instance(const Place& root, Experiment& experiment) {
   root.only({"protocol",         "n",     "t",         "parameters",    "topology",  "network", "crypto",
              "faults",           "churn", "joins",     "explore",       "attack",    "verify",  "deploy",
              "properties",       "runs",  "max_ticks", "warm_up_ticks", "precision", "seed",    "description",
-             "beyond_resilience", "$schema"});
+             "beyond_resilience", "$schema", "load", "processing"});
   read_seed(root, experiment);
   experiment.protocol = root.require("protocol").text();
   experiment.n = whole32(root.require("n"), 1, kMostProcesses);

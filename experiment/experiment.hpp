@@ -98,6 +98,7 @@ struct Experiment {
   bool beyond_resilience = false;  // n may be smaller than t asks for
   sim::Network network;            // with the topology
   std::optional<sim::CryptoCosts> crypto;
+  std::optional<sim::ProcessingCosts> processing;
   faults::FaultPlan faults;
   std::optional<sim::Churn> churn;
   std::vector<sim::Join> joins;

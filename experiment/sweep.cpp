@@ -202,7 +202,7 @@ void refuse_sweep(const Place& root) {
   find_sweeps(root.json(), json::json_pointer(), root.file(), swept);
   if (swept.empty()) return;
   Place(*swept.front().values, root.file(), swept.front().pointer.to_string())
-      .fail("expected one value; sweeps are for simulate and attack");
+      .fail("expected one value; sweeps are for simulate, attack, up and load");
 }
 
 bool is_quantas(const nlohmann::json& document) {

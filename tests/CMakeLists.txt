@@ -67,11 +67,14 @@ find_program(PARLEY_PYTHON python3 HINTS /usr/bin)
 add_test(NAME cli/schema COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/schema_test.py $<TARGET_FILE:parley>)
 add_test(NAME cli/replacement
          COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/replacement_test.py $<TARGET_FILE:parley>)
-set_tests_properties(cli/schema cli/replacement PROPERTIES LABELS parley_dist)
+add_test(NAME cli/hosts COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/hosts_test.py $<TARGET_FILE:parley>)
+add_test(NAME cli/specs COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/specs_test.py $<TARGET_FILE:parley>
+                                ${PROJECT_BINARY_DIR}/quint/node_modules/.bin/quint -v)
+set_tests_properties(cli/hosts cli/schema cli/replacement cli/specs PROPERTIES LABELS parley_dist)
 # The longest start first, so that no core idles at the end.
 set_tests_properties(cli checker/mutants experiment/modules PROPERTIES COST 1000)
 # These run clusters against the clock, and fall ever further behind when other tests take the cores.
-set_tests_properties(net/store cli/replacement cli/foreign PROPERTIES RUN_SERIAL TRUE)
+set_tests_properties(net/store cli/hosts cli/replacement cli/foreign PROPERTIES RUN_SERIAL TRUE)
 # Later releases of libraft changed its interface.
 pkg_check_modules(libraft QUIET IMPORTED_TARGET raft=0.15.0)
 if(libraft_FOUND)

@@ -11,8 +11,9 @@ parley_packages=(
 )
 
 # Tests that need these are skipped without them: a browser, for the page of explore --serve; the libraries
-# of docs/libraries.md; the runtimes of nodes in other languages; a debugger.
-parley_optional=(chromium gdb libraft-dev golang-etcd-server-dev golang-go ruby nodejs)
+# of docs/libraries.md; the runtimes of nodes in other languages; a debugger; an SSH server and ip, for hosts in
+# network namespaces.
+parley_optional=(chromium gdb libraft-dev golang-etcd-server-dev golang-go ruby nodejs openssh-server iproute2)
 
 parley_fail() {
   echo "parley: $*" >&2
@@ -87,6 +88,15 @@ parley_install() {
   boost=$(parley_missing_boost)  # the index may have been empty before
   # shellcheck disable=SC2086
   parley_apt "${missing[@]}" $boost
+}
+
+# The tests of docs/quint.md run Quint, which the distributions do not package.
+parley_install_quint() {
+  local version=0.35.0
+  grep -qsF "\"version\": \"$version\"" build/quint/node_modules/@informalsystems/quint/package.json && return
+  command -v npm >/dev/null || parley_install npm
+  npm install --prefix build/quint --ignore-scripts --no-audit --no-fund --save-exact \
+    "@informalsystems/quint@$version" || echo "parley: npm could not install Quint, so the test cli/specs fails" >&2
 }
 
 # On other systems CMake finds out about the libraries.

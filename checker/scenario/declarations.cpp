@@ -39,7 +39,7 @@ std::string unknown_name(const Step& step, const ProtocolTable& table) {
       if (std::ranges::count(known, step.text) > 0) return "";
       return fmt::format("expected one of the properties {}, found {}", fmt::join(known, ", "), step.text);
     case Action::kExpectState:
-      return in_slot(value_slot::kState);
+      return reports_json_state(table) ? "" : in_slot(value_slot::kState);
     case Action::kExpectOutput:
       return in_slot(value_slot::kOutput);
     case Action::kFire:  // strategies have timers of their own
@@ -60,7 +60,7 @@ std::string beyond_the_model(const Step& step, const faults::SwarmSpace& space, 
   for (const std::uint32_t id : step.from) {
     if (step.action == Action::kSend && !lies(id))
       return fmt::format("only a Byzantine process makes messages up; add the line: byzantine p{}", id);
-    if (step.action == Action::kDeliver && scripted.contains({id}))
+    if ((step.action == Action::kDeliver || step.action == Action::kReceive) && scripted.contains({id}))
       return fmt::format("p{} is Byzantine and does not run; use send", id);
   }
   for (const std::uint32_t id : step.to) {
@@ -69,7 +69,9 @@ std::string beyond_the_model(const Step& step, const faults::SwarmSpace& space, 
     if ((step.action == Action::kFire || step.action == Action::kExpectState) && scripted.contains({id}))
       return fmt::format("p{} is Byzantine and does not run", id);
   }
-  if (step.action == Action::kDuplicate && !space.options.network.duplication &&
+  if (step.action == Action::kReceive && (step.from.empty() || step.to.empty()))
+    return "expected a sender and a receiver, found *";
+  if ((step.action == Action::kDuplicate || step.action == Action::kReceive) && !space.options.network.duplication &&
       (step.to.empty() || !std::ranges::all_of(step.to, lies)))
     return "links do not duplicate; add the line: set attack/duplication=true";
   if (step.action == Action::kClock && (step.time == 0U || step.time > kSlowestClock))
@@ -89,6 +91,10 @@ void check_scenario(const Scenario& scenario, const faults::CampaignInstance& in
   for (const Step& step : scenario.steps) {
     require(step, unknown_name(step, instance.config.table()));
     require(step, beyond_the_model(step, instance.space, plan, scripted));
+    if (step.action != Action::kExpectProperty || !scenario.has(Action::kScripted)) continue;
+    for (const PropertyInfo& property : instance.config.table().facts.properties)
+      if (property.name == step.text && property.kind != PropertyKind::kAlways)
+        scenario.refuse(step, "expected a safety property, because a scripted run has no healthy phase");
   }
 }
 

@@ -42,6 +42,7 @@ Obstacle Player::play(const Step& step) {
   switch (step.action) {
     case Action::kDeliver:
     case Action::kDuplicate:
+    case Action::kReceive:
     case Action::kDrop:
       return step.from.empty() || step.to.empty() ? on_all_matches(step) : on_each_link(step);
     case Action::kHold:
@@ -125,6 +126,13 @@ Obstacle Player::on_each_link(const Step& step) {
 }
 
 Obstacle Player::on_link(const Step& step) {
+  if (step.action == Action::kReceive) {
+    const auto fits = [&](const Letter& letter) { return letter.fits(step); };
+    const bool repeats = std::ranges::none_of(traffic.in_flight, fits) && std::ranges::any_of(traffic.delivered, fits);
+    Step plain = step;
+    plain.action = repeats ? Action::kDuplicate : Action::kDeliver;
+    return on_link(plain);
+  }
   Letters& letters = step.action == Action::kDuplicate ? traffic.delivered : traffic.in_flight;
   std::uint32_t left = step.nth;
   for (auto letter = letters.begin(); letter != letters.end(); ++letter)

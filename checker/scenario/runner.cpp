@@ -12,6 +12,7 @@ namespace {
 
 // The fields of `value` that the pattern asks about.
 Term asked_of(const Term& pattern, const Term& value) {
+  if (pattern.is_exact()) return value;
   Term asked = pattern;
   for (std::size_t at = 0; at < pattern.keys.size(); ++at) {
     const Term* field = value.field(pattern.keys[at].text);
@@ -39,6 +40,7 @@ class ScenarioRun {
   void play(const faults::FaultPlan& plan) {
     played_.last_line = 1;
     bool has_crashes = false;
+    const bool is_scripted = scenario_.has(Action::kScripted);
     Player player(execution, scenario_, plan);
     for (const Step& step : scenario_.steps) {
       if (player.is_over() || played_.unmet) break;
@@ -47,12 +49,15 @@ class ScenarioRun {
       has_crashes |= step.action == Action::kCrash || step.cut != 0;
       // After a skipped crash, the receiver is up although the scenario meant it to be down.
       if (obstacle == kLinksAreReliable && (!has_crashes || played_.skipped.empty())) scenario_.refuse(step, obstacle);
-      if (!obstacle.empty() && !player.is_over()) played_.skipped.push_back({step, obstacle});
+      if (!obstacle.empty() && !player.is_over()) {
+        if (is_scripted) played_.unmet = {step, obstacle};
+        if (!is_scripted) played_.skipped.push_back({step, obstacle});
+      }
       if (step.action == Action::kExpectMessage) expect_messages(step, player.traffic);
       if (step.action == Action::kExpectState || step.action == Action::kExpectOutput) expect_of_processes(step);
     }
     played_.run.ending.outcome.broken = execution.broken();
-    if (player.is_over() || played_.unmet) return;
+    if (player.is_over() || played_.unmet || is_scripted) return;
     played_.last_line = 0;
     player.finish();
     // The healthy phase would start them, but they say only what the scenario says.
@@ -84,7 +89,7 @@ class ScenarioRun {
   std::pair<bool, std::string> look_at(const Step& step, ProcessId id) const {
     if (step.action == Action::kExpectState) {
       if (!execution.is_up(id)) return {false, fmt::format("p{} is down", id.value)};
-      const Term state = term_of(execution.world.locals[id.value].state.honest.ref());
+      const Term state = state_term(execution.world.locals[id.value].state.honest.ref(), execution.config().table());
       return {matches(step.term, state),
               fmt::format("p{} has {:.300}", id.value, format_term(asked_of(step.term, state)))};
     }

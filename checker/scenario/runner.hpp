@@ -14,7 +14,7 @@ struct Remark {
 struct Played {
   faults::campaign::RecordedRun run;
   std::vector<Remark> skipped;  // steps that the code does not allow
-  std::optional<Remark> unmet;  // the first expectation that fails, unless a property is violated
+  std::optional<Remark> unmet;  // the first expectation or scripted step that fails, unless a property is violated
   std::size_t last_line = 0;    // where the run ended; 0: in the healthy phase
   bool was_cut = false;         // by CampaignOptions::stop
 

@@ -23,10 +23,12 @@ enum class Action : std::uint8_t {
   kSever,
   kSilence,
   kSanitize,
+  kScripted,
   // Steps.
   kStart,
   kDeliver,
   kDuplicate,
+  kReceive,
   kFire,
   kSend,
   kRestart,

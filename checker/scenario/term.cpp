@@ -25,7 +25,9 @@ bool has_item(const Term& value, const Term* key, const Term& pattern) {
 }
 
 bool braces_match(const Term& pattern, const Term& value) {
-  if (!pattern.text.empty() && pattern.text != value.text) return false;
+  if (!pattern.text.empty() && pattern.text != value.text &&
+      (!pattern.is_exact() || pattern.items.size() != value.items.size()))
+    return false;
   if (pattern.items.empty()) return !value.text.empty() || value.items.empty();
   const bool is_set = pattern.keys.empty();
   if (is_set != value.keys.empty() || (is_set && pattern.items.size() != value.items.size())) return false;
@@ -85,10 +87,11 @@ std::string format_term(const Term& term) {
 
 bool matches(const Term& pattern, const Term& value) {
   if (!pattern.signers.empty() && pattern.signers != value.signers) return false;
-  if (pattern.shape <= Term::Shape::kString) return pattern.is_wildcard() || pattern.text == value.text;
-  if (pattern.shape != value.shape) return false;
-  return pattern.shape == Term::Shape::kList ? std::ranges::equal(pattern.items, value.items, matches)
-                                             : braces_match(pattern, value);
+  const bool is_leaf = value.shape <= Term::Shape::kString;
+  if (pattern.shape <= Term::Shape::kString)
+    return pattern.is_wildcard() || (pattern.text == value.text && (is_leaf || !value.text.empty()));
+  if (pattern.shape == Term::Shape::kBraces) return !is_leaf && braces_match(pattern, value);
+  return value.shape == Term::Shape::kList && std::ranges::equal(pattern.items, value.items, matches);
 }
 
 Term summary_of(const Term& value, std::size_t fields) {

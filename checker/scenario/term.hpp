@@ -8,6 +8,8 @@
 
 namespace parley::scenario {
 
+inline constexpr std::string_view kExactly = "exactly";
+
 struct Term {
   enum class Shape : std::uint8_t { kWord, kString, kList, kBraces };
 
@@ -20,6 +22,8 @@ struct Term {
   static Term word(std::string_view text) { return {Shape::kWord, std::string(text)}; }
   bool is_word(std::string_view wanted) const { return shape == Shape::kWord && text == wanted; }
   bool is_wildcard() const { return is_word("_"); }
+  // As in exactly{1: true}: a pattern that leaves out no entry.
+  bool is_exact() const { return shape == Shape::kBraces && text == kExactly; }
   const Term* field(std::string_view name) const;
 };
 
@@ -27,7 +31,8 @@ bool is_word_character(char character);
 
 std::string format_term(const Term& term);
 
-// A pattern may leave out fields, entries of a map, signers and the name of a struct.
+// A pattern may leave out fields, entries of a map, signers and the name of a struct. A set also matches a list of the
+// same elements, since JSON has no sets.
 bool matches(const Term& pattern, const Term& value);
 
 // A short pattern that matches `value`: its kind and up to `fields` small fields.

@@ -102,7 +102,7 @@ bool has_form(const Term& term, const Type& type) {
     return term.shape == Shape::kWord && bytes && has_room(bytes->size());
   }
   const bool has_keys = term.keys.size() == term.items.size();
-  const bool is_unnamed = term.shape == Shape::kBraces && term.text.empty();
+  const bool is_unnamed = term.shape == Shape::kBraces && (term.text.empty() || term.is_exact());
   if (type.kind == Kind::kStruct) return has_keys && (is_unnamed || term.text == type.name);
   if (type.kind == Kind::kOrdered || type.kind == Kind::kProcessSet)
     return is_unnamed && (type.parts.size() == 2 ? has_keys : term.keys.empty());
@@ -167,6 +167,12 @@ void build_items(const Term& term, reflect::Ref value, Quote quote) {
   }
 }
 
+bool has_string_field(const Type& type, std::string_view name) {
+  if (type.kind != Kind::kStruct) return false;
+  const std::size_t index = field_index(type, Term::word(name));
+  return index < type.parts.size() && type.parts[index]->kind == Kind::kString;
+}
+
 Term hex_term(reflect::ConstRef value) {
   std::vector<std::uint8_t> bytes;
   if (value.type->kind == Kind::kBytes) bytes = reflect::as<std::vector<std::uint8_t>>(value);
@@ -204,9 +210,19 @@ Term term_of(reflect::ConstRef value) {
 }
 
 bool may_have_json_body(const Type& message) {
-  if (message.kind != Kind::kStruct) return false;
-  const std::size_t index = field_index(message, Term::word("body"));
-  return index < message.parts.size() && message.parts[index]->kind == Kind::kString;
+  return has_string_field(message, "body");
+}
+
+bool reports_json_state(const ProtocolTable& table) {
+  const Type& state = *table.values[value_slot::kState].type;
+  return may_have_json_body(*table.values[value_slot::kMessage].type) && state.kind == Kind::kVariant &&
+         has_string_field(*state.parts[0], "state");
+}
+
+Term state_term(reflect::ConstRef state, const ProtocolTable& table) {
+  Term whole = term_of(state);
+  const Term* text = reports_json_state(table) ? whole.field("state") : nullptr;
+  return text == nullptr ? whole : parse_term(text->text).value_or(whole);
 }
 
 Term message_term(reflect::ConstRef message) {

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "checker/scenario/term.hpp"
-#include "protocols/core/reflect/type.hpp"
+#include "protocols/core/erased.hpp"
 
 namespace parley::scenario {
 
@@ -14,6 +14,10 @@ Term term_of(reflect::ConstRef value);
 // A message with a string `body` that holds {"type": "read", "key": 1} is read{key: 1}.
 Term message_term(reflect::ConstRef message);
 bool may_have_json_body(const reflect::Type& message);
+
+// Of another program, the state is the JSON that it reports.
+Term state_term(reflect::ConstRef state, const ProtocolTable& table);
+bool reports_json_state(const ProtocolTable& table);
 
 // Why no value of the type can match; empty if one can. A term that is to be built must name its signers.
 std::string misfit(const Term& term, const reflect::Type& type, bool is_built = false);

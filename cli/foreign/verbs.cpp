@@ -221,25 +221,6 @@ int replay_program(Command command, const ForeignCommand& given, const std::atom
   return status;
 }
 
-// `test` and `attack --from`. A scenario states its own workload, faults and mode.
-int follow_scenarios(Command command, const ForeignCommand& given, const std::atomic<bool>& stop) {
-  command.program = program_words(given);
-  std::optional<foreign::Attachment> attachment;
-  const AttachNodes attach = [&](const Experiment& experiment, const VerbOptions& verb) {
-    if (experiment.protocol != foreign::kProtocolName)
-      throw InputError(experiment.file.string(), "", "expected a scenario of attack --bin");
-    attachment.emplace(program_from(command, given), foreign::instance_of(experiment));
-    return [&attachment, experiment, verb](faults::CampaignOptions& options) {
-      foreign::adapt_scenario(options, experiment, verb, *attachment);
-    };
-  };
-  if (command.verb != "test") return run_attack_from(command, stop, attach);
-  return run_test(command, stop, attach, [&](VerbResult& result) {
-    for (const KeptTrace& kept : result.traces)
-      foreign::explain_trace(experiment_of(kept.trace, result.file), kept.trace, *attachment, result);
-  });
-}
-
 bool is_foreign_trace(const std::filesystem::path& file) {
   std::string header(std::size_t{1} << 16, '\0');
   if (std::filesystem::is_regular_file(file))
@@ -249,6 +230,24 @@ bool is_foreign_trace(const std::filesystem::path& file) {
 }
 
 }  // namespace
+
+int with_nodes(Command command, const ForeignCommand& given, const VerbWithNodes& verb) {
+  foreign::register_protocol();
+  command.program = program_words(given);
+  std::optional<foreign::Attachment> attachment;
+  const AttachNodes attach = [&](const Experiment& experiment, const VerbOptions& options) {
+    if (experiment.protocol != foreign::kProtocolName)
+      throw InputError(experiment.file.string(), "", "expected a scenario of attack --bin, whose protocol is foreign");
+    attachment.emplace(program_from(command, given), foreign::instance_of(experiment));
+    return [&attachment, experiment, options](faults::CampaignOptions& campaign) {
+      foreign::adapt_scenario(campaign, experiment, options, *attachment);
+    };
+  };
+  return verb(command, attach, [&](VerbResult& result) {
+    for (const KeptTrace& kept : result.traces)
+      foreign::explain_trace(experiment_of(kept.trace, result.file), kept.trace, *attachment, result);
+  });
+}
 
 std::optional<int> run_foreign(const Command& command, const ForeignCommand& given, const std::atomic<bool>& stop) {
   if (given.language != "c++") return write_node_starter(command, given.language);
@@ -260,8 +259,12 @@ std::optional<int> run_foreign(const Command& command, const ForeignCommand& giv
   }
   if (ranks() != nullptr) throw InputError("command line", "--bin", "expected one process, not several MPI ranks");
   if (!command.only.empty()) throw InputError("command line", "--bin", "expected no --only");
+  // A scenario states its own workload, faults and mode.
+  if (command.verb == "test" || !command.from.empty())
+    return with_nodes(command, given, [&](const Command& named, const auto& attach, const auto& explain) {
+      return named.verb == "test" ? run_test(named, stop, attach, explain) : run_attack_from(named, stop, attach);
+    });
   foreign::register_protocol();
-  if (command.verb == "test" || !command.from.empty()) return follow_scenarios(command, given, stop);
   return command.verb == "attack" ? attack_program(command, given, stop) : replay_program(command, given, stop);
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/command.hpp"
+#include "cli/testing/verbs.hpp"
 #include "cli/transactions/options.hpp"
 
 namespace parley::cli {
@@ -34,6 +35,11 @@ struct ForeignCommand {
   std::optional<std::uint32_t> max_txn_length;
   std::optional<std::uint32_t> max_writes_per_key;
 };
+
+using VerbWithNodes = std::function<int(const Command&, const AttachNodes&, const ExplainNodes&)>;
+
+// Runs a verb that attaches the nodes of --bin to an experiment which it reads itself.
+int with_nodes(Command command, const ForeignCommand& given, const VerbWithNodes& verb);
 
 // The exit status; none if the command has nothing to do with a foreign program.
 std::optional<int> run_foreign(const Command& command, const ForeignCommand& given, const std::atomic<bool>& stop);

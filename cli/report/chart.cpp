@@ -186,7 +186,79 @@ std::string colour_key(const Scale& scale, double y, const Quantity& quantity) {
          label(kRight, y + 14, "end", quantity.label());
 }
 
+constexpr double kCurveBottom = 300;
+
+// A logarithmic axis cannot show an interval that reaches 0, so its ends follow the means.
+Scale curve_scale(const Chart& chart) {
+  Scale means;
+  for (const Series& series : chart.series)
+    for (const Sample& sample : series.samples) means.include(sample.mean);
+  if (means.min > 0 && means.max > 30 * means.min) return {means.min / 2, means.max * 2, true};
+  return {0, std::min(value_scale(chart).max, 2 * means.max)};
+}
+
+std::vector<double> value_ticks(const Scale& scale) {
+  if (!scale.logarithmic) return round_ticks(scale);
+  std::vector<double> ticks;
+  for (auto power = static_cast<int>(std::floor(std::log10(scale.min))); power <= std::log10(scale.max); ++power)
+    for (const double tick : {std::pow(10, power), 3 * std::pow(10, power)})
+      if (tick >= scale.min && tick <= scale.max) ticks.push_back(tick);
+  return ticks;
+}
+
+// With its entry in the legend.
+std::string curve(const Series& series, std::size_t index, const Scale& horizontal, const Scale& vertical) {
+  constexpr std::size_t kMaxDots = 40;
+  const auto x = [&](double at) { return horizontal.at(std::clamp(at, 0.0, horizontal.max), kLeft, kRight); };
+  const auto y = [&](double at) { return vertical.at(std::clamp(at, vertical.min, vertical.max), kCurveBottom, kTop); };
+  const std::size_t shade = series.colour.value_or(index);
+  const std::string_view colour = kPalette.at(shade % kColours);
+  const std::string stroke = fmt::format(R"(fill="none" stroke="{}" stroke-width="1.5" stroke-dasharray="{} {}")",
+                                         colour, series.dashed ? 2 : 9, series.dashed ? 4 : 3 * (shade / kColours));
+  std::string svg;
+  std::string points;
+  for (const Sample& at : series.samples) {
+    points += fmt::format("{:.1f},{:.1f} ", x(at.x), y(at.mean));
+    if (series.samples.size() > kMaxDots) continue;
+    svg += segment(x(at.x), y(at.low), x(at.x), y(at.high), colour) +
+           segment(x(at.x - at.x_margin), y(at.mean), x(at.x + at.x_margin), y(at.mean), colour) +
+           dot(x(at.x), y(at.mean), series.dashed ? "none" : colour, fmt::format("{:.6g}: {:.6g}", at.x, at.mean));
+  }
+  svg += fmt::format(R"(<polyline points="{}" {}/>)", points, stroke);
+  if (series.name.empty()) return svg;
+  const double row = kCurveBottom + 22 + row_top(index);
+  return svg + fmt::format(R"(<path d="M{} {}h24" {}/>)", kLeft - 30, row, stroke) +
+         label(kLeft, row + 4, "start", series.name);
+}
+
 }  // namespace
+
+std::string curves(const Chart& chart) {
+  Scale horizontal{0, 0};
+  for (const Series& series : chart.series)
+    for (const Sample& sample : series.samples) horizontal.include(sample.x + std::min(sample.x_margin, sample.x / 4));
+  for (const Mark& mark : chart.marks) horizontal.include(mark.x);
+  Scale vertical = curve_scale(chart);
+  if (!(vertical.max > vertical.min)) vertical = {0, 1};
+  const auto x = [&](double value) { return horizontal.at(value, kLeft, kRight); };
+  std::string svg = label(4, 14, "start", chart.value.label() + (vertical.logarithmic ? ", log scale" : ""));
+  for (const double tick : value_ticks(vertical)) {
+    const double y = vertical.at(tick, kCurveBottom, kTop);
+    svg += grid_line(kLeft, y, kRight, y) + label(kLeft - 8, y + 4, "end", tick_text(tick));
+  }
+  svg += segment(kLeft, kCurveBottom, kRight, kCurveBottom, "#888") +
+         horizontal_axis(round_ticks(horizontal), x, kCurveBottom, chart.x);
+  for (std::size_t index = 0; index < chart.series.size(); ++index)
+    svg += curve(chart.series[index], index, horizontal, vertical);
+  for (std::size_t index = 0; index < chart.marks.size(); ++index) {
+    const double at = x(chart.marks[index].x);
+    const bool is_left = at < (kLeft + kRight) / 2;
+    svg += segment(at, kTop, at, kCurveBottom, kPalette[1]) +
+           label(at + (is_left ? 4 : -4), kTop + 12 * static_cast<double>(1 + index % 8), is_left ? "start" : "end",
+                 chart.marks[index].text, kPalette[1]);
+  }
+  return document(chart, kCurveBottom + 14 + row_top(chart.series.size()), svg);
+}
 
 std::string lines(const Chart& chart) {
   constexpr double kBottom = 250;

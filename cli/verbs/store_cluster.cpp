@@ -28,17 +28,15 @@ std::vector<std::string> store_settings(const nlohmann::json& document, const St
   return settings;
 }
 
-Experiment read_store_experiment(const Command& command) {
-  const std::filesystem::path& file = command.files.front();
-  const Experiment plain = read_experiment(file, command.settings);
-  if (plain.is_plain || plain.is_study || find_protocol(plain).open_session == nullptr)
-    throw InputError(file.string(), "/protocol", "expected a replicated store: raft, pbft or hotstuff");
-  std::vector<std::string> settings = store_settings(plain.document, command.store);
-  settings.insert(settings.end(), command.settings.begin(), command.settings.end());
-  return read_experiment(file, settings);
-}
-
 }  // namespace
+
+Experiment as_store(const Experiment& plain, const StoreCommand& command, const std::vector<std::string>& overrides) {
+  if (plain.is_plain || plain.is_study || find_protocol(plain).open_session == nullptr)
+    throw InputError(plain.file.string(), "/protocol", "expected a replicated store: raft, pbft or hotstuff");
+  std::vector<std::string> settings = store_settings(plain.document, command);
+  settings.insert(settings.end(), overrides.begin(), overrides.end());
+  return parse_experiment_text(plain.document.dump(), plain.file, settings);
+}
 
 MemoryFolder::MemoryFolder() {
   const std::filesystem::path memory = "/dev/shm";
@@ -84,7 +82,7 @@ void StoreCluster::use_cluster(const Command& command) {
 }
 
 void StoreCluster::start_cluster(const Command& command) {
-  experiment_ = read_store_experiment(command);
+  experiment_ = as_store(read_experiment(command.files.front(), command.settings), command.store, command.settings);
   const ProtocolEntry& entry = find_protocol(*experiment_);
   entry.validate(*experiment_);
   refuse_missing_links(entry, *experiment_);

@@ -19,6 +19,10 @@
 
 namespace parley::cli {
 
+// The experiment with the parameters by which its clients wait to be asked, and then with `overrides`, as of --set.
+// Throws InputError.
+Experiment as_store(const Experiment& plain, const StoreCommand& command, const std::vector<std::string>& overrides);
+
 // A folder in memory where the system has such a file system, gone with this object; elsewhere none. What programs left
 // there that were killed is removed as well.
 class MemoryFolder {

@@ -18,6 +18,25 @@ VerbResult run_cluster(const Experiment& experiment, const ProtocolEntry& entry,
                        const std::filesystem::path& folder, double seconds,
                        const LocalClusterOptions& cluster_options = {});
 
+// How a cluster ended, wherever it ran.
+struct FinishedRun {
+  RunFolder files;
+  bool has_length = false;      // it was to end by a RunLength; its trace is kept only as a counterexample
+  bool interrupted = false;     // by a signal
+  double seconds = 0;           // from tick 0 to the stop
+  double active_seconds = 0;    // to the last output
+  std::uint32_t kills = 0;      // carried out
+  std::string failure = {};     // of a process that ended by itself
+  std::string unfinished = {};  // what was still to happen
+};
+
+// The verdicts and metrics of `up`. Throws EnvironmentError after a failure that left no trace.
+VerbResult judge_run(const Experiment& experiment, const ProtocolEntry& entry, const FinishedRun& run,
+                     tcp::MergedTrace merged);
+
+// Whether clients wait for requests from outside, any number of them: nothing that they do by themselves is all.
+bool serves_outside(const Experiment& experiment, const ProtocolEntry& entry);
+
 // Empty if this machine can run the experiment as a cluster.
 std::string why_too_large(const Experiment& experiment, const ProtocolEntry& entry);
 

@@ -1,13 +1,12 @@
 // `up` for a QUANTAS document: every test of every experiment is a local cluster, and the results form a sweep.
 #include <fmt/format.h>
-#include <map>
+#include <utility>
 
 #include "cli/command.hpp"
 #include "cli/output.hpp"
+#include "cli/sweeps/repetitions.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/verbs/up.hpp"
-#include "experiment/engines/evidence.hpp"
-#include "experiment/engines/summary.hpp"
 #include "experiment/quantas/quantas.hpp"
 #include "protocols/core/random.hpp"
 #include "support/error.hpp"
@@ -15,26 +14,6 @@
 namespace parley::cli {
 
 namespace {
-
-// As in a simulation, counters are totals over the tests and the other metrics are means.
-void add_test_metrics(const std::vector<VerbResult>& tests, VerbResult& point) {
-  std::map<std::string, Moments> moments;
-  std::map<std::string, std::uint64_t> violations;
-  for (const VerbResult& test : tests) {
-    for (const auto& [name, value] : test.metrics) moments[name == "delivered" ? "messages" : name].add(value);
-    for (const PropertyVerdict& verdict : test.verdicts)
-      if (verdict.verdict == Verdict::kViolated) ++violations[verdict.property];
-  }
-  for (const auto& [property, count] : violations)
-    moments[std::string(kBrokenShare) + property] = Moments::of_share(count, tests.size());
-  for (const auto& [name, values] : moments) {
-    point.intervals[name] = values.interval();
-    point.metrics[name] = values.interval().mean;
-  }
-  for (const char* name : {"messages", "sent", "steps", "outputs", "operations"})
-    point.metrics[name] = std::round(point.metrics[name] * static_cast<double>(moments[name].count()));
-  point.metrics["runs"] = static_cast<double>(tests.size());
-}
 
 VerbResult run_tests(const Command& command, const SweepPoint& point, const std::atomic<bool>& stop) {
   const Experiment& experiment = point.experiment;
@@ -44,28 +23,22 @@ VerbResult run_tests(const Command& command, const SweepPoint& point, const std:
   cluster.log_level = point.log_level;
   cluster.length = point.length;
   if (command.seconds > 0) cluster.length->seconds = std::min(command.seconds, point.length.seconds);
-  VerbResult result;
-  result.seed = options.seed;
+  const std::uint64_t seed = options.seed;
   const std::string obstacle = why_too_large(experiment, entry);
   const std::uint64_t planned = command.runs.value_or(experiment.runs);
   std::vector<VerbResult> tests;
+  bool has_trace = false;
   while (obstacle.empty() && tests.size() < planned && !stop) {
-    VerbResult test = run_cluster(experiment, entry, options, command.out / "up", 0, cluster);
-    merge_verdicts(test, fmt::format("test = {}", tests.size()), result);
-    if (!test.details.is_null()) result.details.update(test.details);
-    if (result.traces.empty()) result.traces.swap(test.traces);
-    test.traces.clear();
-    result.seconds += test.seconds;
-    tests.push_back(std::move(test));
-    options.seed = Rng::stream(result.seed, tests.size()).next();
+    VerbResult& test = tests.emplace_back(run_cluster(experiment, entry, options, command.out / "up", 0, cluster));
+    if (std::exchange(has_trace, has_trace || !test.traces.empty())) test.traces.clear();
+    options.seed = Rng::stream(seed, tests.size()).next();
   }
-  for (PropertyVerdict& verdict : result.verdicts)
-    if (verdict.verdict == Verdict::kHolds) verdict.note = fmt::format("in {} runs", tests.size());
-  if (tests.size() < planned)
+  const bool is_complete = tests.size() == planned;
+  VerbResult result = summarise_repetitions(std::move(tests), "test");
+  result.seed = seed;
+  if (!is_complete)
     result.verdicts.push_back(
         {"all_tests_ran", Verdict::kUnknown, 0, obstacle.empty() ? "stopped before the last test" : obstacle});
-  forget_gaps_with_verdicts(result);
-  add_test_metrics(tests, result);
   return result;
 }
 

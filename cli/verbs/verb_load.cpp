@@ -1,4 +1,6 @@
 // `load`: how much a replicated store takes, how long its answers take, and whether they are right.
+#include "cli/verbs/verb_load.hpp"
+
 #include <charconv>
 #include <chrono>
 #include <fmt/format.h>
@@ -21,25 +23,6 @@ namespace {
 
 // Not UTF-8, so no key that is written through a gateway starts with it. Histories leave it out.
 constexpr std::string_view kLoadKeyPrefix = "\xff";
-
-store::Mix read_mix(const StoreCommand& command) {
-  store::Mix mix;
-  mix.keys = command.keys;
-  mix.skew = command.skew;
-  mix.value_bytes = command.value_bytes;
-  std::string_view rest = command.mix;
-  for (std::uint32_t* const share : {&mix.gets, &mix.puts, &mix.swaps}) {
-    const auto [end, error] = std::from_chars(rest.data(), rest.data() + rest.size(), *share);
-    const bool last = share == &mix.swaps;
-    const bool ends = end == rest.data() + rest.size();
-    if (error != std::errc() || *share > 1'000'000 || last != ends || (!ends && *end != ':'))
-      throw InputError("command line", "--mix", "expected shares GET:SET:CAS, such as 50:40:10, found " + command.mix);
-    rest.remove_prefix(std::min(rest.size(), static_cast<std::size_t>(end - rest.data()) + 1));
-  }
-  if (mix.gets + mix.puts + mix.swaps == 0)
-    throw InputError("command line", "--mix", "expected a share above 0, found " + command.mix);
-  return mix;
-}
 
 void add_latencies(const store::Histogram& latency, std::map<std::string, double>& metrics) {
   constexpr double kNanoseconds = 1e6;  // in a millisecond
@@ -139,6 +122,27 @@ int judge_file(const Command& command, const std::atomic<bool>& stop) {
   return finish(command, result);
 }
 
+}  // namespace
+
+store::Mix read_mix(const StoreCommand& command) {
+  store::Mix mix;
+  mix.keys = command.keys;
+  mix.skew = command.skew;
+  mix.value_bytes = command.value_bytes;
+  std::string_view rest = command.mix;
+  for (std::uint32_t* const share : {&mix.gets, &mix.puts, &mix.swaps}) {
+    const auto [end, error] = std::from_chars(rest.data(), rest.data() + rest.size(), *share);
+    const bool last = share == &mix.swaps;
+    const bool ends = end == rest.data() + rest.size();
+    if (error != std::errc() || *share > 1'000'000 || last != ends || (!ends && *end != ':'))
+      throw InputError("command line", "--mix", "expected shares GET:SET:CAS, such as 50:40:10, found " + command.mix);
+    rest.remove_prefix(std::min(rest.size(), static_cast<std::size_t>(end - rest.data()) + 1));
+  }
+  if (mix.gets + mix.puts + mix.swaps == 0)
+    throw InputError("command line", "--mix", "expected a share above 0, found " + command.mix);
+  return mix;
+}
+
 store::LoadOptions load_options(const Command& command, const StoreCluster& cluster, std::size_t sessions) {
   store::LoadOptions options;
   options.mix = read_mix(command.store);
@@ -155,7 +159,15 @@ store::LoadOptions load_options(const Command& command, const StoreCluster& clus
   return options;
 }
 
-}  // namespace
+void judge_load(const Command& command, const store::LoadReport& report, const std::string& failure,
+                const std::atomic<bool>& stop, VerbResult& result) {
+  result.seconds = report.seconds;
+  result.verdicts.push_back(judge_answers(command, report));
+  if (!failure.empty()) result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, failure});
+  const bool was_new = command.cluster.empty();  // started here
+  judge(command, to_kv_history(was_new ? with_empty_start(report.history) : report.history), stop, result);
+  add_metrics(report, result);
+}
 
 int run_load(const Command& command, const std::atomic<bool>& stop) {
   if (!command.store.judge.empty()) return judge_file(command, stop);
@@ -175,12 +187,7 @@ int run_load(const Command& command, const std::atomic<bool>& stop) {
   result.verb = command.verb;
   result.file = cluster.experiment().file.string();
   result.seed = command.seed.value_or(cluster.experiment().seed.value_or(1));
-  result.seconds = report.seconds;
-  result.verdicts.push_back(judge_answers(command, report));
-  if (!cluster.failure().empty()) result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, cluster.failure()});
-  const bool was_new = command.cluster.empty();  // started here
-  judge(command, to_kv_history(was_new ? with_empty_start(report.history) : report.history), stop, result);
-  add_metrics(report, result);
+  judge_load(command, report, cluster.failure(), stop, result);
   result.metrics["sessions"] = static_cast<double>(cluster.pool().size());
   const int status = finish(command, result);
   if (!command.store.history.empty()) write_history(report.history, command.store.history);

@@ -39,9 +39,9 @@ double percentile(const std::vector<std::uint64_t>& sorted, double share) {
   return static_cast<double>(sorted[index]) / 1000.0;
 }
 
-void add_metrics(const LocalCluster& cluster, double seconds, VerbResult& result) {
+void add_metrics(const FinishedRun& run, double seconds, VerbResult& result) {
   std::vector<std::uint64_t> latencies;
-  for (const NodeReport& report : cluster.reports()) {
+  for (const NodeReport& report : run.files.reports()) {
     latencies.insert(latencies.end(), report.latencies_us.begin(), report.latencies_us.end());
     for (const auto& [name, value] : report.metrics.items())
       if (value.is_number() && name != "steps") result.metrics[name] += value.get<double>();  // replay counted them
@@ -51,16 +51,16 @@ void add_metrics(const LocalCluster& cluster, double seconds, VerbResult& result
   result.metrics["operations_per_second"] = seconds > 0 ? static_cast<double>(latencies.size()) / seconds : 0;
   result.metrics["latency_ms_p50"] = percentile(latencies, 0.5);
   result.metrics["latency_ms_p99"] = percentile(latencies, 0.99);
-  result.metrics["kills"] = cluster.kills();
+  result.metrics["kills"] = run.kills;
 }
 
 // Traces that reach their limit together show no gap in each other, but the nodes count their steps.
-bool outran_traces(const LocalCluster& cluster, const Experiment& experiment, std::size_t traced_steps) {
+bool outran_traces(const RunFolder& files, const Experiment& experiment, std::size_t traced_steps) {
   const std::uint64_t limit = experiment.deploy.trace_mib << 20;
   double steps = 0;
-  for (const NodeReport& report : cluster.reports())
+  for (const NodeReport& report : files.reports())
     if (report.metrics.contains("steps")) steps += report.metrics["steps"].get<double>();
-  return limit > 0 && cluster.trace_bytes() >= limit && steps > static_cast<double>(traced_steps);
+  return limit > 0 && files.trace_bytes() >= limit && steps > static_cast<double>(traced_steps);
 }
 
 // Judging costs a replay of all so far. How long that takes is measured, so that there is time for it in the end.
@@ -70,7 +70,7 @@ class Judge {
       : cluster_(cluster), experiment_(experiment), entry_(entry) {}
 
   bool is_fulfilled() {
-    const std::uint64_t bytes = cluster_.trace_bytes();
+    const std::uint64_t bytes = cluster_.files().trace_bytes();
     const double before = cluster_.seconds();
     const bool fulfilled = all_hold(entry_.replay(experiment_, cluster_.merged().trace));
     last_seconds_ = cluster_.seconds() - before;
@@ -86,7 +86,7 @@ class Judge {
     if (!left) return false;
     constexpr double kMargin = 2;  // the machine may be busier then
     const double stopping = std::min(1.0, 0.1 * (*left + cluster_.seconds()));
-    return *left < stopping + kMargin * seconds_a_byte_ * static_cast<double>(cluster_.trace_bytes());
+    return *left < stopping + kMargin * seconds_a_byte_ * static_cast<double>(cluster_.files().trace_bytes());
   }
 
  private:
@@ -148,48 +148,60 @@ VerbResult run_cluster(const Experiment& experiment, const ProtocolEntry& entry,
   watched.status = options.progress || watched.length;
   LocalCluster cluster(experiment, entry.processes(experiment), folder, options.seed, watched);
   cluster.start();
-  double active = 0;
-  std::string unfinished;
+  FinishedRun run{.files = cluster.files(), .has_length = watched.length.has_value()};
   if (!watched.length) {
-    active = wait_for_fulfilment(cluster, experiment, entry, options, seconds, watched.whole_time);
-    if (cluster.has_plans()) unfinished = "a planned crash, kill or restart was still to come";
+    run.active_seconds = wait_for_fulfilment(cluster, experiment, entry, options, seconds, watched.whole_time);
+    if (cluster.has_plans()) run.unfinished = "a planned crash, kill or restart was still to come";
   } else if (!wait_for_length(cluster, Judge(cluster, experiment, entry), *watched.length, options)) {
-    unfinished = "the stop condition was not reached";
+    run.unfinished = "the stop condition was not reached";
   }
-  const bool interrupted = options.stop->load() && seconds_left().value_or(1) > 0;
-  const std::string end = interrupted ? "interrupted" : "not within the time";
-  const double lifetime = cluster.seconds();
+  run.interrupted = options.stop->load() && seconds_left().value_or(1) > 0;
+  run.seconds = cluster.seconds();
   cluster.stop();
-  tcp::MergedTrace merged = cluster.merged();
+  run.kills = cluster.kills();
+  run.failure = cluster.failure();
+  VerbResult result = judge_run(experiment, entry, run, cluster.merged());
+  result.seconds = cluster.seconds();
+  return result;
+}
+
+VerbResult judge_run(const Experiment& experiment, const ProtocolEntry& entry, const FinishedRun& run,
+                     tcp::MergedTrace merged) {
+  const std::string end = run.interrupted ? "interrupted" : "not within the time";
   const std::size_t steps = merged.trace.steps.size();
-  if (merged.trace.steps.empty() && !cluster.failure().empty()) throw EnvironmentError(cluster.failure());
+  if (merged.trace.steps.empty() && !run.failure.empty()) throw EnvironmentError(run.failure);
   count_forgetful(entry, merged.trace);
   VerbResult result = entry.replay(experiment, merged.trace);
   result.verb = "up";
   result.file = experiment.file.string();
-  result.seed = options.seed;
-  result.seconds = cluster.seconds();
+  result.seed = merged.trace.seed;
   const bool untraced = experiment.deploy.trace_mib == 0;
   for (PropertyVerdict& verdict : result.verdicts) {
     if (untraced) verdict.verdict = Verdict::kUnknown;
     if (verdict.verdict == Verdict::kUnknown && (untraced || !is_untested(verdict)))
       verdict.note = untraced ? "there is no trace" : end;
   }
-  if (!cluster.failure().empty()) result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, cluster.failure()});
-  if (cluster.failure().empty() && !unfinished.empty())
-    result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, end + ": " + unfinished});
-  if (merged.unsent > 0 || outran_traces(cluster, experiment, steps))
+  if (!run.failure.empty()) result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, run.failure});
+  if (run.failure.empty() && !run.unfinished.empty())
+    result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, end + ": " + run.unfinished});
+  if (merged.unsent > 0 || outran_traces(run.files, experiment, steps))
     result.verdicts.push_back(
         {"trace", Verdict::kUnknown, 0,
          fmt::format("ends at its limit after {} steps: later steps were not checked; see /deploy/trace_mib", steps)});
-  if (watched.length && steps > 0) active = static_cast<double>(merged.trace.steps.back().tick) / 1e6;
-  report_faults_missed_by_cluster(experiment, merged.trace, lifetime, result);
-  add_metrics(cluster, active, result);
-  if (watched.length && exit_status(result) != kExitViolated) return result;  // a sweep keeps counterexamples only
+  const double active =
+      run.has_length && steps > 0 ? static_cast<double>(merged.trace.steps.back().tick) / 1e6 : run.active_seconds;
+  report_faults_missed_by_cluster(experiment, merged.trace, run.seconds, result);
+  add_metrics(run, active, result);
+  if (run.has_length && exit_status(result) != kExitViolated) return result;  // a sweep keeps counterexamples only
   constexpr std::size_t kMostWritten = std::size_t{16} << 20;                 // bytes beyond the terse steps
   entry.complete(experiment, merged.trace, kMostWritten);
   result.traces.push_back({"up.trace.jsonl", std::move(merged.trace), exit_status(result) == kExitViolated});
   return result;
+}
+
+bool serves_outside(const Experiment& experiment, const ProtocolEntry& entry) {
+  const nlohmann::json parameters = experiment.document.value("parameters", nlohmann::json::object());
+  return entry.open_session != nullptr && parameters.contains("operations") && parameters["operations"] == 0;
 }
 
 // Each process has threads, a log and sockets to all others; the traces of all nodes are replayed in memory.
@@ -203,18 +215,12 @@ std::string why_too_large(const Experiment& experiment, const ProtocolEntry& ent
   const std::size_t processes = entry.processes(experiment) - (groups > 0 ? experiment.n - groups : 0);
   if (processes <= most) return "";
   return fmt::format(
-      "expected at most {} processes on this machine, found {}; --ssh prints the commands for several hosts, and "
+      "expected at most {} processes on this machine, found {}; --hosts uses several machines, and "
       "simulate supports a million; or run more peers per process",
       most, processes);
 }
 
 namespace {
-
-// Whether clients wait for requests from outside, any number of them: nothing that they do by themselves is all.
-bool serves_outside(const Experiment& experiment, const ProtocolEntry& entry) {
-  const nlohmann::json parameters = experiment.document.value("parameters", nlohmann::json::object());
-  return entry.open_session != nullptr && parameters.contains("operations") && parameters["operations"] == 0;
-}
 
 // At once, and not when the first node has ended for it.
 void require_free_ports(const tcp::Address& first, std::uint32_t processes) {
@@ -297,7 +303,8 @@ int run_up(const Command& command, const std::atomic<bool>& stop) {
   const nlohmann::json document = is_trace ? nlohmann::json() : read_document(read_file(file), file, command.settings);
   if (is_quantas(document)) return run_up_quantas(command, document, stop);
   if (command.runs || !command.only.empty())
-    throw InputError("command line", command.runs ? "--runs" : "--only", "`up` takes this for QUANTAS documents only");
+    throw InputError("command line", command.runs ? "--runs" : "--only",
+                     "`up` takes this for sweeps, QUANTAS documents and --hosts only");
   Experiment experiment = is_trace ? read_experiment(file, command.settings) : parse_experiment(document, file);
   const ProtocolEntry& entry = find_protocol(experiment);
   entry.validate(experiment);

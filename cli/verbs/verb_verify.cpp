@@ -42,6 +42,15 @@ std::chrono::steady_clock::time_point half_way(std::chrono::steady_clock::time_p
   return end <= now ? end : now + (end - now) / 2;
 }
 
+std::vector<ModelResult> read_or_point_to_tlc(const Command& command, const VerifyOptions& options) try {
+  return read_models(command.files, options);
+} catch (const InputError& error) {
+  if (!error.file().ends_with(".tla") || !error.place().starts_with("line ")) throw;
+  throw InputError(error.file(), error.place(),
+                   error.expectation() + "; verify reads a subset of TLA+, but conform --tla checks runs against any " +
+                       "module, with TLC");
+}
+
 // One unknown verdict for each specification to check, in the order of the results.
 std::vector<PropertyVerdict> pending_verdicts(const std::vector<ModelResult>& models, const VerifyOptions& options) {
   std::vector<PropertyVerdict> verdicts;
@@ -92,7 +101,7 @@ int run_verify(const Command& command, const std::atomic<bool>& stop) {
   VerifyExtras extras{.vacuity = command.vacuity, .tightest = command.tightest};
   if (!command.certificate.empty()) extras.certificate = command.certificate;
   OverrunGuard guard(command, "verify", "all_specifications", options.stop);
-  std::vector<ModelResult> models = read_models(command.files, options);
+  std::vector<ModelResult> models = read_or_point_to_tlc(command, options);
   check_extras(extras, models, options);
   guard.update([&](VerbResult& partial) { partial.verdicts = pending_verdicts(models, options); });
   std::size_t decided = 0;

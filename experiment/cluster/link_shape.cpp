@@ -1,6 +1,8 @@
 #include "experiment/cluster/link_shape.hpp"
 
 #include <algorithm>
+#include <charconv>
+#include <cstdlib>
 #include <memory>
 #include <utility>
 #include <vector>
@@ -10,6 +12,16 @@
 
 namespace parley::cli {
 namespace {
+
+constexpr const char* kTickZeroVariable = "PARLEY_TICK_ZERO_US";
+
+tcp::TimePoint given_tick_zero() {
+  const char* const given = std::getenv(kTickZeroVariable);
+  const std::string_view text = given == nullptr ? "" : given;
+  std::int64_t micros = 0;
+  if (std::from_chars(text.data(), text.data() + text.size(), micros).ec != std::errc()) return tcp::Clock::now();
+  return std::min(tcp::TimePoint(std::chrono::microseconds(micros)), tcp::Clock::now());
+}
 
 // The links refer to the network and the generator beside them, so it stays where it is.
 class LinkShape {
@@ -40,7 +52,7 @@ class LinkShape {
   sim::Links links_;
   ProcessId own_;
   std::chrono::milliseconds tick_;
-  tcp::TimePoint begin_ = tcp::Clock::now();
+  tcp::TimePoint begin_ = given_tick_zero();
 };
 
 }  // namespace
@@ -52,6 +64,13 @@ void check_shape(const Experiment& experiment) {
   if (experiment.network.reordering > 0)
     refuse("reordering", "expected none where real links are shaped: latencies that differ reorder");
   if (experiment.network.receive_cap) refuse("receive_cap", "expected none where real links are shaped");
+  if (experiment.network.bandwidth && experiment.network.bandwidth->in_bytes)
+    refuse("bandwidth", "expected messages, not bytes, where real links are shaped");
+}
+
+std::string tick_zero_setting(std::chrono::steady_clock::time_point tick_zero) {
+  const auto micros = std::chrono::duration_cast<std::chrono::microseconds>(tick_zero.time_since_epoch());
+  return std::string(kTickZeroVariable) + "=" + std::to_string(micros.count());
 }
 
 tcp::Shape make_shape(const Experiment& experiment, std::uint32_t processes, ProcessId own,

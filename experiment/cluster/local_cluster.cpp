@@ -5,12 +5,12 @@
 #include <fmt/format.h>
 #include <fstream>
 #include <poll.h>
-#include <sstream>
 #include <thread>
 #include <unistd.h>
 #include <utility>
 
 #include "experiment/cluster/cluster_folder.hpp"
+#include "experiment/cluster/link_shape.hpp"
 #include "experiment/cluster/process_groups.hpp"
 #include "experiment/modules/registry.hpp"
 #include "net/cluster/disk_fault_text.hpp"
@@ -19,21 +19,6 @@
 #include "support/error.hpp"
 
 namespace parley::cli {
-
-namespace {
-
-// All lines that are complete.
-std::string read_complete_lines(const std::filesystem::path& path) {
-  std::ifstream in(path, std::ios::binary);
-  std::ostringstream text;
-  text << in.rdbuf();
-  std::string lines = text.str();
-  const std::size_t end = lines.rfind('\n');
-  lines.resize(end == std::string::npos ? 0 : end + 1);
-  return lines;
-}
-
-}  // namespace
 
 PathLock lock_folder(const std::filesystem::path& folder) {
   std::error_code error;
@@ -56,7 +41,9 @@ LocalCluster::LocalCluster(const Experiment& experiment, std::uint32_t processes
     experiment.place().require("deploy").fail_at("peers_per_process", "expected 1: only `up` runs groups of nodes");
   raise_open_file_limit();
   if (options_.netns) namespaces_ = std::make_unique<Namespaces>(processes);
-  const tcp::Cluster cluster = make_cluster_folder(experiment_, processes, addresses(), folder_, seed_);
+  const tcp::Cluster cluster = options_.share
+                                   ? tcp::read_cluster((folder_ / "cluster.json").string())
+                                   : make_cluster_folder(experiment_, processes, addresses(), folder_, seed_);
   for (std::uint32_t id = 1; id < processes; ++id) processes_[id].is_hosted = id < cluster.group_end(id - 1);
 }
 
@@ -113,14 +100,20 @@ void LocalCluster::plan_churn() {
   }
 }
 
-void LocalCluster::start() {
-  begin_ = Clock::now();
+bool LocalCluster::is_here(std::uint32_t id) const {
+  return !options_.share || options_.share->contains(ProcessId{id});
+}
+
+void LocalCluster::start(Clock::time_point tick_zero) {
+  begin_ = tick_zero;
   plan_crashes();
+  std::erase_if(due_, [&](const Due& due) { return !is_here(due.process); });
+  std::erase_if(churn_, [&](const Due& due) { return !is_here(due.process); });
   ProcessSet later;
   for (const sim::Join& join : experiment_.joins) later.insert(join.process);
   const std::size_t own = options_.clients ? processes_.size() : experiment_.n;
   for (std::uint32_t id = 0; id < own; ++id)
-    if (!later.contains(ProcessId{id}) && !processes_[id].is_hosted) spawn(id);
+    if (!later.contains(ProcessId{id}) && !processes_[id].is_hosted && is_here(id)) spawn(id);
 }
 
 void LocalCluster::spawn(std::uint32_t id) {
@@ -153,8 +146,22 @@ void LocalCluster::spawn(std::uint32_t id) {
     words.insert(words.end(), {"--metrics", tcp::to_text(metrics)});
   }
   for (std::string& fault : disk_faults_of(id)) words.insert(words.end(), {"--disk-fault", std::move(fault)});
-  processes_[id].child.emplace(words, namespaces_ ? namespaces_->enter(id) : std::vector<std::string>{},
-                               folder_ / fmt::format("node-{}.err", id));
+  std::vector<std::string> runner = namespaces_ ? namespaces_->enter(id) : std::vector<std::string>{};
+  if (experiment_.deploy.shape) runner.insert(runner.end(), {"env", tick_zero_setting(begin_)});
+  processes_[id].child.emplace(words, runner, folder_ / fmt::format("node-{}.err", id));
+}
+
+// A node counts from its own start, so the usage of a process is the sum over its lives.
+void LocalCluster::retire(std::uint32_t id) {
+  Process& process = processes_[id];
+  if (!process.child) return;
+  process.child->end();
+  read_outputs(id);
+  process.usage["cpu_seconds"] += process.child->cpu_seconds();
+  for (const char* name : {"bytes_in", "bytes_out", "syncs", "sync_seconds"})
+    process.usage[name] += process.status.is_object() ? process.status.value(name, 0.0) : 0;
+  if (process.status.is_object()) process.status = {{"operations", process.status.value("operations", 0)}};
+  process.child.reset();
 }
 
 // Those that are still to come, or last: what ended a process is over when it comes back.
@@ -170,8 +177,9 @@ std::vector<std::string> LocalCluster::disk_faults_of(std::uint32_t id) const {
   return words;
 }
 
-void LocalCluster::pump(std::chrono::milliseconds limit) {
-  std::vector<pollfd> watched;
+void LocalCluster::pump(std::chrono::milliseconds limit, std::vector<pollfd> watched) {
+  for (const Due& due : due_)
+    limit = std::clamp(std::chrono::ceil<std::chrono::milliseconds>(due.at - Clock::now()), {}, limit);
   for (const Process& process : processes_)
     if (process.child && process.child->output() >= 0) watched.push_back({process.child->output(), POLLIN, 0});
   ::poll(watched.data(), watched.size(), static_cast<int>(limit.count()));
@@ -222,24 +230,39 @@ void LocalCluster::on_output(std::uint32_t id, const std::string& text) {
     const Kill& kill = experiment_.deploy.kills[index];
     if (!kill_armed_[index] || !text.starts_with(kill.on_output)) continue;
     kill_armed_[index] = false;
-    due_.push_back({Clock::now() + std::chrono::milliseconds(kill.after_ms), id, Act::kKill, kill.restart_after_ms});
+    const KillTrigger trigger{index, id, Clock::now()};
+    options_.share ? triggers_.push_back(trigger) : plan_kill(trigger);
   }
+}
+
+void LocalCluster::plan_kill(const KillTrigger& trigger) {
+  const Kill& kill = experiment_.deploy.kills.at(trigger.kill);
+  due_.push_back(
+      {trigger.at + std::chrono::milliseconds(kill.after_ms), trigger.process, Act::kKill, kill.restart_after_ms});
 }
 
 void LocalCluster::carry_out(const Due& due) {
   Process& process = processes_[due.process];
   const bool runs = process.child && process.child->running();
+  const auto record = [&](const char* kind) { injected_.push_back({kind, due.process, due.at, Clock::now()}); };
   if (due.act == Act::kRestart) {
     if (runs && !process.expected_down) return;
-    process.child.reset();  // a disk that nobody wrote to has ended nothing
+    if (runs && process.failing_since) record("crash");
+    record(process.child ? "restart" : "join");
+    process.failing_since.reset();
+    retire(due.process);  // a disk that nobody wrote to has ended nothing
     return spawn(due.process);
   }
   if (!runs) return;
+  if (due.act != Act::kExpectDown) record(due.act == Act::kStop ? "pause" : due.act == Act::kKill ? "crash" : "resume");
   if (due.act == Act::kStop) return process.child->send_signal(SIGSTOP);
   if (due.act == Act::kContinue) return process.child->send_signal(SIGCONT);
   process.expected_down = true;
   ++kills_done_;
-  if (due.act == Act::kExpectDown) return;
+  if (due.act == Act::kExpectDown) {
+    process.failing_since = due.at;
+    return;
+  }
   process.child->send_signal(SIGKILL);
   if (due.restart_after_ms)
     due_.push_back({Clock::now() + std::chrono::milliseconds(*due.restart_after_ms), due.process, Act::kRestart, {}});
@@ -261,6 +284,7 @@ void LocalCluster::watch_exits() {
     if (!failure_.empty()) return;  // one at a time
     if (!process.child || !process.child->running()) continue;
     const std::optional<int> status = process.child->poll_exit();
+    if (status && process.failing_since) injected_.push_back({"disk crash", id, *process.failing_since, Clock::now()});
     if (!status || process.expected_down) continue;
     failure_ = fmt::format("process {} ended by itself with status {}", id, *status);
     if (const std::string words = last_words(id); !words.empty()) failure_ += ": " + words;
@@ -278,6 +302,7 @@ void LocalCluster::stop() {
   std::fill(kill_armed_.begin(), kill_armed_.end(), false);
   for (Process& process : processes_) {
     process.expected_down = true;
+    process.failing_since.reset();
     if (!process.child) continue;
     process.child->send_signal(SIGTERM);
     process.child->send_signal(SIGCONT);  // it may be paused
@@ -288,7 +313,7 @@ void LocalCluster::stop() {
                        [](Process& process) { return process.child && !process.child->poll_exit(); });
   };
   while (any_running() && Clock::now() < limit) pump(std::chrono::milliseconds(10));
-  for (Process& process : processes_) process.child.reset();
+  for (std::uint32_t id = 0; id < processes_.size(); ++id) retire(id);
 }
 
 double LocalCluster::seconds() const {
@@ -296,48 +321,11 @@ double LocalCluster::seconds() const {
 }
 
 bool LocalCluster::has_plans() const {
-  return !due_.empty() || std::find(kill_armed_.begin(), kill_armed_.end(), true) != kill_armed_.end();
-}
-
-std::filesystem::path LocalCluster::trace_path(std::uint32_t id) const {
-  return folder_ / fmt::format("node-{}.trace.jsonl", id);
+  return !due_.empty() || (!options_.share && std::ranges::count(kill_armed_, true) > 0);
 }
 
 tcp::MergedTrace LocalCluster::merged() const {
-  std::vector<world::Trace> traces;
-  for (std::uint32_t id = 0; id < processes_.size(); ++id) {
-    std::istringstream lines(read_complete_lines(trace_path(id)));
-    if (lines.str().empty()) continue;
-    traces.push_back(world::parse_trace(lines, trace_path(id).string()));
-  }
-  tcp::MergedTrace merged = tcp::merge_traces(traces, tcp::Unsent::kEnd);
-  merged.trace.protocol = experiment_.protocol;
-  merged.trace.engine = "node";
-  merged.trace.seed = seed_;
-  merged.trace.experiment = experiment_.document;
-  return merged;
-}
-
-std::uint64_t LocalCluster::trace_bytes() const {
-  std::uint64_t bytes = 0;
-  for (std::uint32_t id = 0; id < processes_.size(); ++id) {
-    std::error_code none;  // not begun
-    const std::uintmax_t size = std::filesystem::file_size(trace_path(id), none);
-    if (!none) bytes += size;
-  }
-  return bytes;
-}
-
-std::vector<NodeReport> LocalCluster::reports() const {
-  std::vector<NodeReport> reports;
-  for (std::uint32_t id = 0; id < processes_.size(); ++id) {
-    std::ifstream in(folder_ / fmt::format("node-{}.result", id));
-    const nlohmann::json document = nlohmann::json::parse(in, nullptr, false);
-    if (!document.is_object()) continue;  // killed and not restarted
-    reports.push_back({id, document.value("latencies_us", std::vector<std::uint64_t>{}),
-                       document.value("metrics", nlohmann::json::object())});
-  }
-  return reports;
+  return merge_run(files().traces(), experiment_, seed_);
 }
 
 }  // namespace parley::cli

@@ -6,12 +6,15 @@
 #include <chrono>
 #include <cstdint>
 #include <filesystem>
+#include <map>
 #include <memory>
 #include <optional>
+#include <poll.h>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "experiment/cluster/run_folder.hpp"
 #include "experiment/cluster/run_length.hpp"
 #include "experiment/experiment.hpp"
 #include "net/cluster/child.hpp"
@@ -22,10 +25,18 @@
 
 namespace parley::cli {
 
-struct NodeReport {
-  std::uint32_t id = 0;
-  std::vector<std::uint64_t> latencies_us;
-  nlohmann::json metrics;
+struct InjectedFault {
+  std::string kind;  // crash, disk crash, restart, join, pause or resume
+  std::uint32_t process = 0;
+  std::chrono::steady_clock::time_point planned;
+  std::chrono::steady_clock::time_point happened;
+};
+
+// A process has emitted the output that an entry of deploy/kills waits for.
+struct KillTrigger {
+  std::size_t kill = 0;
+  std::uint32_t process = 0;
+  std::chrono::steady_clock::time_point at;
 };
 
 struct LocalClusterOptions {
@@ -37,6 +48,8 @@ struct LocalClusterOptions {
   bool whole_time = false;          // `up`: runs until the time is up, whatever is fulfilled before
   std::optional<RunLength> length;  // `up`: ends the run, instead of its properties
   std::string log_level;            // empty: the default of `node`
+  // This host's processes, of a cluster on several. The folder has the cluster file and their keys already.
+  std::optional<ProcessSet> share;
 };
 
 // Of a cluster's folder, made when missing.
@@ -48,9 +61,9 @@ class LocalCluster {
   LocalCluster(const Experiment& experiment, std::uint32_t processes, std::filesystem::path folder, std::uint64_t seed,
                const LocalClusterOptions& options = {});
 
-  void start();
-  // Waits up to `limit` for news of the children; carries out kills and restarts that are due.
-  void pump(std::chrono::milliseconds limit);
+  void start(std::chrono::steady_clock::time_point tick_zero = std::chrono::steady_clock::now());
+  // Waits up to `limit` for news of the children or of `watched`; carries out kills and restarts that are due.
+  void pump(std::chrono::milliseconds limit, std::vector<pollfd> watched = {});
   // SIGTERM, a grace period, SIGKILL. What was planned for later does not happen any more.
   void stop();
 
@@ -70,11 +83,17 @@ class LocalCluster {
   std::string take_failure() { return std::exchange(failure_, {}); }
   bool any_runs() const;
 
+  // With a share, only whoever hears from all hosts knows which trigger came first.
+  std::vector<KillTrigger> take_triggers() { return std::exchange(triggers_, {}); }
+  void plan_kill(const KillTrigger& trigger);
+  const std::vector<InjectedFault>& injected() const { return injected_; }
+  // CPU time, traffic and syncs by name, after stop(). Needs LocalClusterOptions::status.
+  const std::map<std::string, double>& usage(std::uint32_t id) const { return processes_[id].usage; }
+
   // The traces so far as one, as far as they fit together: nodes that still run, or whose traces are full, may lack
   // what others have.
   tcp::MergedTrace merged() const;
-  std::uint64_t trace_bytes() const;
-  std::vector<NodeReport> reports() const;
+  RunFolder files() const { return {folder_, static_cast<std::uint32_t>(processes_.size())}; }
 
  private:
   using Clock = std::chrono::steady_clock;
@@ -83,6 +102,8 @@ class LocalCluster {
     bool expected_down = false;
     bool is_hosted = false;  // runs in the process of an earlier node
     nlohmann::json status;
+    std::optional<Clock::time_point> failing_since;  // its disk is to end it
+    std::map<std::string, double> usage;
   };
   enum class Act : std::uint8_t {
     kKill,
@@ -109,14 +130,15 @@ class LocalCluster {
   void plan_crashes();
   void plan_pauses();
   void plan_churn();
+  bool is_here(std::uint32_t id) const;
   void spawn(std::uint32_t id);
+  void retire(std::uint32_t id);
   std::vector<std::string> disk_faults_of(std::uint32_t id) const;
   void read_outputs(std::uint32_t id);
   void on_output(std::uint32_t id, const std::string& text);
   void carry_out(const Due& due);
   void watch_exits();
   std::string last_words(std::uint32_t id) const;
-  std::filesystem::path trace_path(std::uint32_t id) const;
 
   const Experiment& experiment_;
   std::filesystem::path folder_;
@@ -131,6 +153,8 @@ class LocalCluster {
   std::vector<Due> churn_;  // in order of time
   std::size_t churned_ = 0;
   std::vector<bool> kill_armed_;  // by entry of the experiment's kills
+  std::vector<KillTrigger> triggers_;
+  std::vector<InjectedFault> injected_;
   std::size_t outputs_ = 0;
   std::uint32_t kills_done_ = 0;
   std::string failure_;

@@ -66,6 +66,12 @@ std::string printable(std::string text) {
   return text;
 }
 
+std::size_t completed_operations(const std::map<std::uint32_t, OperationLog>& logs) {
+  std::size_t completed = 0;
+  for (const auto& [position, log] : logs) completed += log.latencies_us().size();
+  return completed;
+}
+
 // For whoever watches a cluster: numbers by name, those of the protocol under "state".
 std::string status_line(const tcp::NodeMetrics& metrics, std::size_t operations) {
   std::uint64_t up = 0;
@@ -74,9 +80,13 @@ std::string status_line(const tcp::NodeMetrics& metrics, std::size_t operations)
   for (const Gauge& gauge : metrics.gauges) state[std::string(gauge.name)] = gauge.value;
   const std::uint64_t rejected =
       metrics.bad_messages + metrics.bad_signatures + metrics.dropped_held + metrics.envelopes.rejected_total();
-  const nlohmann::ordered_json status{
+  nlohmann::ordered_json status{
       {"outputs", metrics.outputs}, {"delivered", metrics.delivered}, {"peers_up", up},
       {"rejected", rejected},       {"operations", operations},       {"state", std::move(state)}};
+  const nlohmann::json totals = to_json(metrics);
+  for (const char* name : {"bytes_in", "bytes_out"}) status[name] = totals.at(name).get<std::uint64_t>();
+  status["syncs"] = metrics.log.syncs;
+  status["sync_seconds"] = std::chrono::duration<double>(metrics.log.sync_time).count();
   return status.dump();
 }
 
@@ -143,9 +153,7 @@ void NodeRun::look() {
     log_.write(event);
   }
   if (options_.status) {
-    std::size_t completed = 0;
-    for (const auto& [position, log] : operations_) completed += log.latencies_us().size();
-    say("status {}\n", status_line(metrics, completed));
+    say("status {}\n", status_line(metrics, completed_operations(operations_)));
     flush_output();
   }
   seen_ = std::move(metrics);
@@ -200,6 +208,7 @@ void NodeRun::poll() {
   const bool over =
       options_.stop->load() || !failure_.empty() || (options_.seconds > 0 && used.count() >= options_.seconds);
   if (!over) return next_poll_.set(std::chrono::steady_clock::now() + kPoll);
+  if (options_.status && metrics_) say("status {}\n", status_line(metrics_(), completed_operations(operations_)));
   log_.write(tcp::EventLevel::kInfo, "stopping", nlohmann::ordered_json::object());
   if (http_) http_->stop();
   stop_(kGrace, [this] { io_->stop(); });

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "checker/history/linearizability.hpp"
+#include "experiment/engines/client_clocks.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/missed_faults.hpp"
@@ -15,8 +16,7 @@ namespace parley::cli {
 
 namespace {
 
-// Whether some message arrived before it was sent: then the hosts of a cluster have clocks of their own, and which of
-// two operations was over before the other began is not known.
+// Whether some message arrived before it was sent: then the hosts of a cluster have clocks of their own.
 bool clocks_differ(const world::Trace& trace) {
   std::map<std::uint32_t, std::vector<std::uint64_t>> sent_at;  // ticks, by process and sequence
   for (const world::TraceStep& step : trace.steps) {
@@ -31,13 +31,15 @@ bool clocks_differ(const world::Trace& trace) {
 
 void judge_clients(const world::Trace& trace, const history::RegisterHistory& seen, VerbResult& result) {
   constexpr std::uint64_t kMostSteps = 1'000'000;
-  if (clocks_differ(trace)) {
+  const bool differ = trace.engine == "node" && clocks_differ(trace);
+  const Verdict verdict = differ ? check_across_clocks(trace, seen, kMostSteps)
+                                 : history::check_linearizability(history::Registers{}, seen, kMostSteps).verdict;
+  if (differ && verdict == Verdict::kUnknown) {
     result.verdicts.push_back({"clients_linearizable", Verdict::kUnknown, result.seconds,
-                               "the hosts' clocks differ, so the order of operations is unknown"});
+                               "the hosts' clocks differ, and the order of operations depends on by how much"});
     return;
   }
-  const history::HistoryVerdict found = history::check_linearizability(history::Registers{}, seen, kMostSteps);
-  result.verdicts.push_back({"clients_linearizable", found.verdict, result.seconds,
+  result.verdicts.push_back({"clients_linearizable", verdict, result.seconds,
                              fmt::format("{} operations as the clients saw them", seen.size())});
   require_evidence({"clients_linearizable", PropertyKind::kAlways, {}, "an answered operation"},
                    std::ranges::any_of(seen, [](const auto& operation) { return operation.result.has_value(); }),

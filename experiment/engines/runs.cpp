@@ -42,6 +42,7 @@ sim::Options run_options(const Experiment& experiment, const Runnable& runnable,
   options.seed = seed;
   options.network = experiment.network;
   options.crypto = experiment.crypto;
+  options.processing = experiment.processing;
   options.correct = runnable.correct;
   options.judged = wanted_of(experiment, runnable.properties);
   options.churn = experiment.churn;

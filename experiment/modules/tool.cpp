@@ -44,13 +44,13 @@ int spawn_tool(std::vector<std::string> words, int output, pid_t& pid) {
   return error;
 }
 
-std::string read_tool_output(int descriptor, pid_t group) {
+std::string read_tool_output(int descriptor, pid_t group, const std::atomic<bool>* stop) {
   constexpr int kPollMs = 50;
   constexpr std::size_t kMaxOutput = 1 << 20;
   std::string output;
   std::array<char, 4096> buffer{};
   for (pollfd waiting{descriptor, POLLIN, 0};;) {
-    if (was_signalled()) kill(-group, SIGTERM);
+    if (was_signalled() || (stop != nullptr && stop->load())) kill(-group, SIGTERM);
     if (poll(&waiting, 1, kPollMs) <= 0) continue;
     const ssize_t count = read(descriptor, buffer.data(), buffer.size());
     if (count <= 0) return output;
@@ -59,22 +59,10 @@ std::string read_tool_output(int descriptor, pid_t group) {
 }
 
 std::string run_tool(const std::vector<std::string>& words) {
-  std::array<int, 2> ends{};
-  if (pipe2(ends.data(), O_CLOEXEC) != 0) throw std::system_error(errno, std::generic_category(), "pipe");
-  pid_t pid = 0;
-  const int error = spawn_tool(words, ends[1], pid);
-  close(ends[1]);
-  std::string output = error == 0 ? read_tool_output(ends[0], pid) : "";
-  close(ends[0]);
-  if (error != 0)
-    throw EnvironmentError("cannot run " + words.front() + ": " + std::generic_category().message(error) +
-                           "; install it, or name another compiler in PARLEY_CXX");
-  int status = -1;
-  while (waitpid(pid, &status, 0) < 0 && errno == EINTR) {
-  }
+  ToolRun run = run_until_stopped(words, nullptr);
   if (was_signalled()) throw BuildInterrupted();
-  if (status != 0) throw ToolFailure{std::move(output)};
-  return output;
+  if (run.status != 0) throw ToolFailure{std::move(run.output)};
+  return std::move(run.output);
 }
 
 [[noreturn]] void report_tool_failure(const ToolFailure& failed, const std::string& failure) {
@@ -83,6 +71,22 @@ std::string run_tool(const std::vector<std::string>& words) {
 }
 
 }  // namespace
+
+ToolRun run_until_stopped(const std::vector<std::string>& command, const std::atomic<bool>* stop) {
+  std::array<int, 2> ends{};
+  if (pipe2(ends.data(), O_CLOEXEC) != 0) throw std::system_error(errno, std::generic_category(), "pipe");
+  pid_t pid = 0;
+  const int error = spawn_tool(command, ends[1], pid);
+  close(ends[1]);
+  ToolRun run{.output = error == 0 ? read_tool_output(ends[0], pid, stop) : ""};
+  close(ends[0]);
+  if (error != 0)
+    throw EnvironmentError("cannot run " + command.front() + ": " + std::generic_category().message(error) +
+                           "; install it, or name another compiler in PARLEY_CXX");
+  while (waitpid(pid, &run.status, 0) < 0 && errno == EINTR) {
+  }
+  return run;
+}
 
 void run_tools(const std::vector<std::vector<std::string>>& commands, const std::string& failure) {
   const DeadlinePause pause;

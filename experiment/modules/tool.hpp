@@ -1,6 +1,7 @@
 // Runs compilers and build tools, without a shell.
 #pragma once
 
+#include <atomic>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -19,5 +20,13 @@ void run_tools(const std::vector<std::vector<std::string>>& commands, const std:
 
 // The same for one command. Returns its standard output and standard error together.
 std::string tool_output(const std::vector<std::string>& command, const std::string& failure);
+
+struct ToolRun {
+  int status = -1;  // as waitpid() gives it
+  std::string output;
+};
+
+// For a tool that may fail, and whose time counts. It is ended once `stop` is set.
+ToolRun run_until_stopped(const std::vector<std::string>& command, const std::atomic<bool>* stop);
 
 }  // namespace parley::cli

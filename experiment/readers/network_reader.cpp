@@ -118,10 +118,20 @@ sim::LinkSetting read_link(const Place& place, std::uint32_t processes, bool tak
   return link;
 }
 
+std::uint64_t read_cost(const Place& place, std::string_view name) {
+  constexpr auto kTick = static_cast<double>(sim::CryptoCosts::kTick);
+  const auto ticks = place.find(name);
+  if (!ticks) return 0;
+  return static_cast<std::uint64_t>(std::llround(ticks->number(0, sim::CryptoCosts::kMost / kTick) * kTick));
+}
+
 sim::Bandwidth read_bandwidth(const Place& place) {
-  place.only({"messages", "ticks", "queue", "of"});
+  place.only({"messages", "bytes", "ticks", "queue", "of"});
   sim::Bandwidth bandwidth;
-  bandwidth.messages = place.require("messages").whole(1, 1'000'000);
+  const std::optional<Place> bytes = place.find("bytes");
+  bandwidth.in_bytes = bytes.has_value();
+  bandwidth.messages = bytes ? bytes->whole(1, 1'000'000'000'000) : place.require("messages").whole(1, 1'000'000);
+  if (bytes && place.has("messages")) bytes->fail("expected messages or bytes, not both");
   if (const auto ticks = place.find("ticks")) bandwidth.ticks = ticks->whole(1, 1'000'000);
   if (const auto queue = place.find("queue")) bandwidth.queue = queue->whole(0);
   if (const auto of = place.find("of")) bandwidth.each_link = of->one_of({"process", "link"}) == 1;
@@ -216,13 +226,17 @@ sim::Network read_network(const Place& place, std::uint32_t processes, const std
 
 sim::CryptoCosts read_crypto(const Place& place) {
   place.only({"sign", "verify", "byte"});
-  const auto cost = [&](std::string_view name) -> std::uint64_t {
-    constexpr auto kTick = static_cast<double>(sim::CryptoCosts::kTick);
-    const auto ticks = place.find(name);
-    if (!ticks) return 0;
-    return static_cast<std::uint64_t>(std::llround(ticks->number(0, sim::CryptoCosts::kMost / kTick) * kTick));
-  };
-  return {cost("sign"), cost("verify"), cost("byte")};
+  return {read_cost(place, "sign"), read_cost(place, "verify"), read_cost(place, "byte")};
+}
+
+sim::ProcessingCosts read_processing(const Place& place) {
+  place.only({"receive", "send", "wake", "sync", "cores", "clients_share_thread", "verify_once"});
+  sim::ProcessingCosts costs{read_cost(place, "receive"), read_cost(place, "send"), read_cost(place, "wake"),
+                             read_cost(place, "sync")};
+  if (const auto cores = place.find("cores")) costs.cores = cores->whole(1, 1024);
+  if (const auto shared = place.find("clients_share_thread")) costs.clients_share_thread = shared->flag();
+  if (const auto once = place.find("verify_once")) costs.verify_once = once->flag();
+  return costs;
 }
 
 }  // namespace parley::cli

@@ -21,5 +21,6 @@ Topology read_topology(const Place& place, std::uint32_t n, const std::filesyste
 
 // The section "crypto": costs in ticks, of which fractions count. Throws InputError.
 sim::CryptoCosts read_crypto(const Place& place);
+sim::ProcessingCosts read_processing(const Place& place);
 
 }  // namespace parley::cli

@@ -156,6 +156,8 @@ VerbResult test_scenario(const LoadedScenario& loaded, VerbOptions verb, bool st
   result.lines = staging.skipped_lines();
   result.metrics = {
       {"scenarios", 1}, {"skipped_lines", static_cast<double>(staging.played.skipped.size())}, {"runs", 0}};
+  result.details["last_line"] = staging.played.last_line;
+  if (staging.played.unmet) result.details["found"] = staging.played.unmet->text;
   PropertyVerdict verdict = judge_scenario(staging, strict, result);
   if (verdict.verdict != Verdict::kViolated && verb.stop != nullptr && verb.stop->load())
     verdict = {"", Verdict::kUnknown, 0, "stopped by --timeout or an interrupt"};
@@ -172,7 +174,9 @@ VerbResult test_scenario(const LoadedScenario& loaded, VerbOptions verb, bool st
 
 VerbResult attack_from(const LoadedScenario& loaded, const VerbOptions& verb, const AdaptCampaign& adapt) {
   LoadedScenario steps = loaded;
-  std::erase_if(steps.scenario.steps, [](const scenario::Step& step) { return step.is_expectation(); });
+  std::erase_if(steps.scenario.steps, [](const scenario::Step& step) {
+    return step.is_expectation() || step.action == scenario::Action::kScripted;
+  });
   const Staging staging(std::move(steps), verb, adapt, false);
   VerbResult result = without_untestable({loaded.experiment}, staging.search(scenario::Opening::kWhole));
   const std::vector<std::string> skipped = staging.skipped_lines();

@@ -11,7 +11,8 @@ namespace parley::cli {
 using AdaptCampaign = std::function<void(faults::CampaignOptions&)>;
 
 // The result has one verdict, named after the file. If the code does not allow a step, a `strict` test fails, and any
-// other searches around the scenario.
+// other searches around the scenario. `details` has the `last_line` that was played, and what was `found` there in
+// place of an expectation.
 VerbResult test_scenario(const LoadedScenario& loaded, VerbOptions verb, bool strict = false,
                          const AdaptCampaign& adapt = {});
 

@@ -70,12 +70,15 @@ LoadedScenario load_scenario(scenario::Scenario parsed, nlohmann::json base, con
 
 scenario::Scenario read_scenario(const std::filesystem::path& file) {
   constexpr std::size_t kMostMib = 16;
+  if (file.string().ends_with(".itf.json"))
+    throw InputError(file.string(), "", "expected --mapping FILE with the trace of a model");
   if (file.extension() == ".json" || file.extension() == ".jsonl")
     throw InputError(file.string(), "", "expected a .scenario file, such as the one beside a counterexample's trace");
   return scenario::parse_scenario(support::read_text_file(file, kMostMib), file.string());
 }
 
-std::vector<std::filesystem::path> scenario_files(const std::vector<std::filesystem::path>& paths) {
+std::vector<std::filesystem::path> scenario_files(const std::vector<std::filesystem::path>& paths,
+                                                  std::string_view ending) {
   std::vector<std::filesystem::path> files;
   for (const std::filesystem::path& path : paths) {
     if (!std::filesystem::is_directory(path)) {
@@ -84,10 +87,10 @@ std::vector<std::filesystem::path> scenario_files(const std::vector<std::filesys
     }
     const std::ptrdiff_t before = std::ssize(files);
     for (const auto& entry : std::filesystem::recursive_directory_iterator(path))
-      if (entry.path().extension() == scenario::kExtension && !entry.path().filename().string().starts_with('.'))
+      if (entry.path().string().ends_with(ending) && !entry.path().filename().string().starts_with('.'))
         files.push_back(entry.path());
     if (std::ssize(files) == before)
-      throw InputError(path.string(), "", "expected .scenario files in this folder, found none");
+      throw InputError(path.string(), "", "expected " + std::string(ending) + " files in this folder, found none");
     std::sort(files.begin() + before, files.end());
   }
   return files;

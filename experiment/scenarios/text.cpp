@@ -6,11 +6,10 @@
 #include "experiment/engines/instance.hpp"
 #include "experiment/modules/sanitizer.hpp"
 #include "experiment/scenarios/findings.hpp"
+#include "experiment/scenarios/load.hpp"
 
 namespace parley::cli {
-namespace {
 
-// Only what shapes the instance and its fault model.
 std::vector<scenario::Step> settings_for(nlohmann::json document, const faults::NetworkFaults& faults) {
   nlohmann::json& attack = document["attack"];
   if (faults.loss) attack["loss"] = true;
@@ -28,8 +27,6 @@ std::vector<scenario::Step> settings_for(nlohmann::json document, const faults::
           {.action = scenario::Action::kSet, .text = fmt::format("{}={}", name, value.dump(-1, ' ', true))});
   return steps;
 }
-
-}  // namespace
 
 std::string scenario_text(const world::Trace& trace, const ErasedConfig* config,
                           const faults::Circumstances* circumstances) {

@@ -6,6 +6,7 @@
 #include <cstring>
 #include <fcntl.h>
 #include <spawn.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <system_error>
 #include <unistd.h>
@@ -66,13 +67,11 @@ Child::Child(Child&& other) noexcept
     : pid_(std::exchange(other.pid_, -1)),
       output_(std::exchange(other.output_, -1)),
       partial_(std::move(other.partial_)),
-      status_(other.status_) {}
+      status_(other.status_),
+      cpu_seconds_(other.cpu_seconds_) {}
 
 Child::~Child() {
-  if (pid_ > 0 && !status_) {
-    kill(pid_, SIGKILL);
-    waitpid(pid_, nullptr, 0);
-  }
+  end();
   if (output_ >= 0) close(output_);
 }
 
@@ -91,10 +90,10 @@ std::vector<std::string> Child::read_lines() {
     }
     break;
   }
-  for (std::size_t end = partial_.find('\n'); end != std::string::npos; end = partial_.find('\n')) {
-    lines.push_back(partial_.substr(0, end));
-    partial_.erase(0, end + 1);
-  }
+  std::size_t from = 0;
+  for (std::size_t to = 0; (to = partial_.find('\n', from)) != std::string::npos; from = to + 1)
+    lines.push_back(partial_.substr(from, to - from));
+  partial_.erase(0, from);
   return lines;
 }
 
@@ -102,11 +101,23 @@ void Child::send_signal(int signal) const {
   if (pid_ > 0 && !status_) kill(pid_, signal);
 }
 
-std::optional<int> Child::poll_exit() {
-  if (status_ || pid_ <= 0) return status_;
+void Child::reap(int options) {
   int raw = 0;
-  if (waitpid(pid_, &raw, WNOHANG) == pid_) status_ = WIFSIGNALED(raw) ? 128 + WTERMSIG(raw) : WEXITSTATUS(raw);
+  rusage usage{};
+  if (status_ || pid_ <= 0 || wait4(pid_, &raw, options, &usage) != pid_) return;
+  status_ = WIFSIGNALED(raw) ? 128 + WTERMSIG(raw) : WEXITSTATUS(raw);
+  for (const timeval& time : {usage.ru_utime, usage.ru_stime})
+    cpu_seconds_ += static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
+}
+
+std::optional<int> Child::poll_exit() {
+  reap(WNOHANG);
   return status_;
+}
+
+void Child::end() {
+  send_signal(SIGKILL);
+  reap(0);
 }
 
 }  // namespace parley::cli

@@ -30,12 +30,18 @@ class Child {
   // The exit status once it has ended: 128 + signal when a signal ended it. Does not block.
   std::optional<int> poll_exit();
   bool running() const { return !status_; }
+  // Kills it if it still runs, and waits for that.
+  void end();
+  double cpu_seconds() const { return cpu_seconds_; }  // 0 until it has ended
 
  private:
+  void reap(int options);
+
   pid_t pid_ = -1;
   int output_ = -1;
   std::string partial_;
   std::optional<int> status_;
+  double cpu_seconds_ = 0;
 };
 
 }  // namespace parley::cli

@@ -79,7 +79,7 @@ std::optional<std::uint64_t> Links::transmit(ProcessId from, ProcessId to, std::
   const Wide begin = std::max(arrival, free);
   const Wide next_tick = arrival + limit.messages;  // what begins before it does not wait
   if (begin >= next_tick && (begin - next_tick) / limit.ticks >= limit.queue) return std::nullopt;
-  free = begin + limit.ticks;
+  free = begin + static_cast<Wide>(limit.ticks) * (limit.in_bytes ? std::max<std::size_t>(1, payload_bytes()) : 1);
   return static_cast<std::uint64_t>((free - 1) / limit.messages) - now;
 }
 

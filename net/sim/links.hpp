@@ -10,6 +10,7 @@
 
 #include "net/sim/due.hpp"
 #include "net/sim/options.hpp"
+#include "protocols/core/codec.hpp"
 
 namespace parley::sim {
 
@@ -29,6 +30,15 @@ class Links {
     const double loss = settings_.empty() ? network_->loss : loss_of(from, to);
     return rng_->chance(loss) ? Fate::kLost : Fate::kArrives;
   }
+
+  // Notes the size of what is sent next, if the network counts or limits bytes.
+  template <class Message>
+  void weigh(const Message& message) {
+    if (!weighs_) return;
+    encoded_.clear();
+    encode_to(message, encoded_);
+  }
+  std::size_t payload_bytes() const { return encoded_.size(); }
 
   // Ticks until it arrives; 0 when a queue had no room for it.
   std::uint64_t delay(ProcessId from, ProcessId to, std::uint64_t now) {
@@ -71,6 +81,8 @@ class Links {
   bool is_plain_;
   bool is_complete_;
   bool loses_nothing_;  // and every link exists, always
+  bool weighs_ = network_->count_bytes || (network_->bandwidth && network_->bandwidth->in_bytes);
+  Bytes encoded_;
   std::uint64_t common_delay_ = 0;
   std::unordered_map<std::uint64_t, const LinkSetting*> settings_;  // by link
   std::map<std::uint64_t, bool> changed_;                           // links that are other than in the topology

@@ -79,6 +79,7 @@ struct Bandwidth {
   std::uint64_t ticks = 1;     // 1 to 1,000,000
   std::uint64_t queue = kNoLimit;
   bool each_link = false;
+  bool in_bytes = false;  // `messages`, up to 10^12, and `queue` count the bytes of payloads
 };
 
 // A receiver takes so many messages a tick from each link; the others wait in order of arrival, and what finds `queue`
@@ -173,6 +174,23 @@ struct CryptoCosts {
   std::uint64_t byte = 0;    // of such a message, for what is hashed, coded or opened of it
 };
 
+// The rest of a process's work, in the same unit (processors.hpp).
+struct ProcessingCosts {
+  std::uint64_t receive = 0;  // a message
+  std::uint64_t send = 0;     // a message to one receiver
+  std::uint64_t wake = 0;     // an event that finds the process idle
+  std::uint64_t sync = 0;     // of a server's log; takes no core
+  std::uint64_t cores = 0;    // that all processes share; 0: each has its own
+  bool clients_share_thread = false;
+  bool verify_once = false;  // a process remembers the signatures that it has verified, as a real node does
+};
+
+// A run that measures a service: it lasts until max_ticks, whatever is fulfilled before.
+struct Measurement {
+  std::uint64_t timer_scale = 1;                    // ticks of the run for each tick of a timer
+  std::vector<std::uint64_t>* latencies = nullptr;  // gets those of the operations that end after the warm-up
+};
+
 struct Options {
   std::uint64_t seed = 1;
   Network network;
@@ -193,6 +211,10 @@ struct Options {
   // How often invariants are checked while the number of steps doubles, roughly; 0: never. They do not end a run.
   std::uint64_t inspections = 0;
   bool contains_failures = false;  // a handler's failure is a result (support/contain.hpp); only in cli::Simulator
+  std::optional<ProcessingCosts> processing = {};
+  Measurement measurement = {};  // none without `latencies`
+
+  bool takes_time() const { return crypto || processing; }
 
   // When what is due to `process` at `tick` happens.
   std::uint64_t awake_at(ProcessId process, std::uint64_t tick) const {

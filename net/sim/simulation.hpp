@@ -35,7 +35,7 @@ class Simulation {
   // `config` must outlive the simulation.
   Simulation(const typename P::Config& config, const Options& options)
       : options_(options),
-        may_hold_(!options.pauses.empty() || options.crypto),
+        may_hold_(!options.pauses.empty() || options.takes_time()),
         uniform_(options.network.uniform() && !may_hold_),
         stepper_(config),
         n_(config.n),
@@ -51,7 +51,7 @@ class Simulation {
         attendance_(options_, Rng::stream(options.seed, 2)),
         is_warm_(options.warm_up_ticks == 0),
         watch_(config, options_) {
-    if (options.crypto) stepper_.set_signing_key(processors_.emplace(*options.crypto, locals_.size()).key());
+    if (options.takes_time()) stepper_.set_signing_key(processors_.emplace(options, n_, locals_.size()).key());
     if (options.network.receive_cap) backlog_.emplace(*options.network.receive_cap);
   }
 
@@ -93,6 +93,7 @@ class Simulation {
   bool ended(Ending& ending) const {
     if ((monitor_.broken().bits & options_.judged.bits) != 0) return ending = Ending::kViolation, true;
     if (options_.is_stopped() || watch_.is_full()) return ending = Ending::kStopped, true;
+    if (options_.measurement.latencies != nullptr) return false;
     const ProtocolFacts& facts = facts_of<P>(stepper_.config());
     if (!facts.has_timers || !attendance_.settled() || !fulfilled(monitor_, facts.properties)) return false;
     return ending = Ending::kFulfilled, !tested_.empty();  // "if one delivers, all do" is fulfilled before it begins
@@ -226,7 +227,7 @@ class Simulation {
     step_hash_ = hash_detail::mix(step_hash_, (std::uint64_t{key.from.value} << 32) | key.sequence, 0xe7037ed1a0b428db);
     if (may_hold_) {
       const std::uint64_t awake = options_.awake_at(self, queue_.now());  // later only for one that starts paused
-      held_ = awake - queue_.now() + (processors_ ? processors_->finish(self, awake, message) : 0);
+      held_ = awake - queue_.now() + (processors_ ? processors_->finish(self, awake, message, effects) : 0);
     }
     for (Effect<Q>& effect : effects) release<Q>(self, effect);
   }
@@ -261,21 +262,20 @@ class Simulation {
     if (const auto ticks = operations_.observe<typename P::Problem>(self, output, leaving_at())) {
       ++counters_.operations;
       counters_.operation_ticks += *ticks;
+      if (is_warm_ && options_.measurement.latencies != nullptr) options_.measurement.latencies->push_back(*ticks);
     }
   }
 
   void arm(ProcessId self, const Timer& timer, TickRange after) {
-    alarms_.set(self, timer, options_.awake_at(self, leaving_at() + draw_ticks(after, network_rng_)));
+    const std::uint64_t ticks = draw_ticks(after, network_rng_) * options_.measurement.timer_scale;
+    alarms_.set(self, timer, options_.awake_at(self, leaving_at() + ticks));
   }
 
   // What the step under way does is seen then.
   std::uint64_t leaving_at() const { return queue_.now() + held_; }
 
   std::uint32_t add_payload(ProcessId from, Message&& message) {
-    if (options_.network.count_bytes) {
-      encoded_.clear();
-      encode_to(message, encoded_);
-    }
+    links_.weigh(message);
     return pool_.add(std::move(message), {from, sequences_[from.value]++});
   }
 
@@ -314,7 +314,7 @@ class Simulation {
   // Of the payload that was added last.
   void count_sent(std::uint64_t receivers) {
     counters_.sent += receivers;
-    counters_.bytes += receivers * encoded_.size();
+    counters_.bytes += receivers * links_.payload_bytes();
   }
 
   void send_to(ProcessId from, ProcessId to, std::uint32_t payload) {
@@ -386,7 +386,6 @@ class Simulation {
   std::optional<Backlog> backlog_;
   std::vector<Delivery> over_cap_;
   std::vector<ProcessId> added_;
-  Bytes encoded_;  // the payload that was added last, where bytes are counted
   OperationClock operations_;
   Effects<P> no_effects_;
   Counters counters_;

@@ -284,7 +284,7 @@ TEST(Sweep, UnusableOnesAreRefused) {
 TEST(Sweep, OtherVerbsTakeNone) {
   const TempFolder folder;
   const std::string file = folder.write("sweep.json", swept_document().dump()).string();
-  for (const std::string verb : {"explore", "up", "tour"}) {
+  for (const std::string verb : {"explore", "tour"}) {
     const Finished finished = Program(folder.path(), {verb, file}).wait();
     EXPECT_EQ(finished.status, 2) << verb;
     EXPECT_NE(finished.err.find("/n: expected one value"), std::string::npos) << finished.err;

@@ -154,6 +154,18 @@ TEST(Links, BandwidthIsOfSendersOrOfLinks) {
   EXPECT_EQ(of_link.delay(kA, kC, 5), 15U);
 }
 
+TEST(Links, BandwidthInBytesDelaysByTheSizeOfAPayload) {
+  Network network = events({LatencyKind::kConstant, 1, 0});
+  network.bandwidth = Bandwidth{10, 1, kNoLimit, false, true};
+  Rng rng(1);
+  Links links(network, 2, rng);
+  for (const std::size_t length : {std::size_t{5}, std::size_t{5000}}) {
+    const std::string payload(length, 'x');
+    links.weigh(payload);
+    EXPECT_EQ(links.delay(kA, kB, length), (encode(payload).size() - 1) / 10 + 1);
+  }
+}
+
 TEST(Links, AFullQueueLosesMessages) {
   Network network = events({LatencyKind::kConstant, 1, 0});
   network.bandwidth = Bandwidth{2, 1, 3, false};

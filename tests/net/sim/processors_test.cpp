@@ -58,6 +58,45 @@ RC_GTEST_PROP(Processors, AreServersWithAQueue, ()) {
   }
 }
 
+TEST(Processors, ChargeForMessagesAndForWakingAnIdleProcess) {
+  Processors processors({}, 1, {.receive = 2 * kTick, .send = 3 * kTick, .wake = 10 * kTick}, 1);
+  const Votes message;
+  EXPECT_EQ(processors.finish(ProcessId{0}, 0, &message, 4), 10U + 2 + 12);
+  EXPECT_EQ(processors.finish(ProcessId{0}, 20, &message), 4U + 2) << "it is awake";
+  EXPECT_EQ(processors.finish(ProcessId{0}, 100, &message), 10U + 2);
+}
+
+TEST(Processors, WaitForASharedCoreOrThread) {
+  const Votes message;
+  Processors cores({}, 3, {.receive = 5 * kTick, .cores = 2}, 3);
+  EXPECT_EQ(cores.finish(ProcessId{0}, 0, &message), 5U);
+  EXPECT_EQ(cores.finish(ProcessId{1}, 0, &message), 5U);
+  EXPECT_EQ(cores.finish(ProcessId{2}, 0, &message), 10U);
+  Processors clients({}, 3, {.receive = 5 * kTick, .clients_share_thread = true}, 1);
+  EXPECT_EQ(clients.finish(ProcessId{0}, 0, &message), 5U);
+  EXPECT_EQ(clients.finish(ProcessId{1}, 0, &message), 5U);
+  EXPECT_EQ(clients.finish(ProcessId{2}, 0, &message), 10U);
+}
+
+TEST(Processors, CommitInGroups) {
+  Processors processors({}, 2, {.sync = 10 * kTick}, 1);
+  const Votes message;
+  EXPECT_EQ(processors.finish(ProcessId{0}, 0, &message, 0, true), 10U);
+  EXPECT_EQ(processors.finish(ProcessId{0}, 2, &message, 0, true), 18U) << "too late for the sync under way";
+  EXPECT_EQ(processors.finish(ProcessId{0}, 5, &message, 0, true), 15U) << "it shares the next one";
+  EXPECT_EQ(processors.finish(ProcessId{0}, 6, &message), 14U) << "sends wait for earlier records";
+  EXPECT_EQ(processors.finish(ProcessId{1}, 6, &message, 0, true), 0U) << "a client";
+}
+
+TEST(Processors, MayVerifyEachSignatureOnce) {
+  Processors processors({0, kTick, 0}, 2, {.verify_once = true}, 2);
+  const Votes two = votes(2);
+  const Votes three = votes(3);
+  EXPECT_EQ(processors.finish(ProcessId{0}, 0, &two), 2U);
+  EXPECT_EQ(processors.finish(ProcessId{0}, 10, &three), 1U);
+  EXPECT_EQ(processors.finish(ProcessId{1}, 10, &three), 3U);
+}
+
 template <class P>
 RunResult run_of(const typename P::Config& config, const std::optional<CryptoCosts>& crypto, std::uint64_t seed) {
   Options options;

@@ -1,0 +1,118 @@
+#include "cli/hosts/bundle.hpp"
+
+#include <dlfcn.h>
+#include <fstream>
+#include <map>
+#include <sstream>
+
+#include "experiment/modules/build_cache.hpp"
+#include "experiment/modules/installation.hpp"
+#include "experiment/modules/module.hpp"
+#include "experiment/modules/registry.hpp"
+#include "net/cluster/shell_words.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli::hosts {
+namespace {
+
+constexpr const char* kUserModule = "protocol.so";
+
+// Arguments: the folder, then digest, size and name of each file, then "end" and the agent's arguments. Files are kept
+// under their digests and linked into a private folder, so hosts may share a home folder, and builds cannot mix. It is
+// one line, because the login shell may be csh.
+constexpr const char* kInstallScript =
+    R"sh(umask 077; cd; mkdir -p -- "$1/files" && cd -- "$1" && r=$(mktemp -d "$PWD/run-XXXXXX") || exit 2; )sh"
+    R"sh(trap 'rm -rf "$r"' EXIT; trap 'exit 2' HUP INT PIPE TERM; mkdir "$r/modules" || exit 2; shift; echo; )sh"
+    R"sh(until [ "$1" = end ]; do [ -f "files/$1" ] || { echo "{\"wants\":\"$1\"}"; head -c "$2" >"$r/part" && )sh"
+    R"sh([ $(wc -c <"$r/part") -eq "$2" ] && chmod 700 "$r/part" && mv -f "$r/part" "files/$1"; } || exit 2; )sh"
+    R"sh(ln "files/$1" "$r/$3" || exit 2; shift 3; done; shift; cd "$r" && )sh"
+    R"sh(LD_LIBRARY_PATH="$r${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}" ./parley agent --out "$r/work" "$@")sh";
+
+std::filesystem::path file_holding(const void* address) {
+  Dl_info found{};
+  if (dladdr(address, &found) == 0) throw EnvironmentError("cannot locate the code that the hosts need");
+  return std::filesystem::canonical(found.dli_fname);
+}
+
+BundleFile bundle_file(std::string name, std::string bytes) {
+  std::string digest = digest_of({bytes});
+  return {std::move(name), std::move(bytes), std::move(digest)};
+}
+
+// An installation that can build nothing.
+std::string agent_settings() {
+  const nlohmann::json none = nlohmann::json::array();
+  const nlohmann::json settings{{"data", "."},
+                                {"includes", none},
+                                {"compiler", none},
+                                {"build", none},
+                                {"builds_studies", false},
+                                {"protocols", installation().protocols},
+                                {"studies", none},
+                                {"libraries", nlohmann::json::object()}};
+  return settings.dump();
+}
+
+}  // namespace
+
+std::string read_bytes(const std::filesystem::path& file) {
+  const std::ifstream in(file, std::ios::binary);
+  if (!in) throw EnvironmentError("cannot read " + file.string());
+  std::ostringstream bytes;
+  bytes << in.rdbuf();
+  return std::move(bytes).str();
+}
+
+Bundle make_bundle(const std::vector<SweepPoint>& points) {
+  std::map<std::string, std::filesystem::path> files{{"parley", "/proc/self/exe"},
+                                                     {kLibraryName, installation().library}};
+  const auto add_module = [&](const std::filesystem::path& file) {
+    files["modules/" + file.filename().string()] = file;
+  };
+  if (const auto part = file_holding(kInstallScript); part != installation().library) add_module(part);
+  const std::vector<std::string> source = user_module_arguments();
+  if (!source.empty()) files[kUserModule] = source[1];
+  for (const SweepPoint& point : points) {
+    if (!source.empty()) break;
+    const std::filesystem::path file = file_holding(loaded_module(point.experiment.protocol).table);
+    add_module(file);
+    if (file.stem() != point.experiment.protocol) add_module(built_in_module("catalog"));
+  }
+  Bundle bundle{bundle_file("parley.json", agent_settings())};
+  for (const auto& [name, file] : files) bundle.push_back(bundle_file(name, read_bytes(file)));
+  return bundle;
+}
+
+std::vector<std::string> launch_command(const Host& host, const HostsCommand& given, const Bundle& bundle,
+                                        const std::filesystem::path& out) {
+  std::vector<std::string> source = user_module_arguments();
+  if (host.name.empty()) {
+    source.insert(source.begin(),
+                  {std::filesystem::read_symlink("/proc/self/exe"), "agent", "--out", out / ".parley-work"});
+    return source;
+  }
+  if (source.size() > 2) throw InputError("command line", "--sanitize", "cannot be used on other hosts");
+  std::vector<std::string> words{"sh", "-c", kInstallScript, "sh", given.folder};
+  for (const BundleFile& file : bundle)
+    words.insert(words.end(), {file.digest, std::to_string(file.bytes.size()), file.name});
+  words.emplace_back("end");
+  if (!source.empty()) words.insert(words.end(), {"--source", kUserModule});
+  if (given.launcher == "ssh")
+    return {"ssh",
+            "-T",
+            "-o",
+            "BatchMode=yes",
+            host.user.empty() ? host.name : host.user + "@" + host.name,
+            shell_line(words)};
+  if (!host.user.empty()) throw InputError("command line", "--launcher", "expected ssh for a host with a user name");
+  // Both would otherwise confine all nodes of the host to one core.
+  if (given.launcher == "mpirun") {
+    words.insert(words.begin(), {"mpirun", "--bind-to", "none", "-n", "1", "--host", host.name});
+  } else {
+    words.insert(words.begin(), {"srun", "--nodes=1", "--ntasks=1", "--overlap", "--cpu-bind=none", "--unbuffered",
+                                 "--nodelist=" + host.name});
+  }
+  return words;
+}
+
+}  // namespace parley::cli::hosts

@@ -1,0 +1,35 @@
+// The files that a host needs to run the experiment's nodes, and the command that installs them and starts the agent.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "cli/hosts/host_list.hpp"
+#include "cli/hosts/verbs.hpp"
+#include "experiment/sweep.hpp"
+
+namespace parley::cli::hosts {
+
+inline constexpr const char* kLibraryName = "libparley.so";
+
+struct BundleFile {
+  std::string name;  // in the agent's folder
+  std::string bytes;
+  std::string digest;
+};
+
+using Bundle = std::vector<BundleFile>;
+
+// Throws EnvironmentError.
+std::string read_bytes(const std::filesystem::path& file);
+
+// This very program, its library, and the modules of the points. The system's libraries are not included. Throws
+// EnvironmentError and InputError.
+Bundle make_bundle(const std::vector<SweepPoint>& points);
+
+// The command prints {"wants": DIGEST} for each file that the host lacks and reads its bytes. Then it is the agent.
+std::vector<std::string> launch_command(const Host& host, const HostsCommand& given, const Bundle& bundle,
+                                        const std::filesystem::path& out);
+
+}  // namespace parley::cli::hosts

@@ -1,0 +1,206 @@
+// The controller: runs every point on the fleet, keeps what is finished, and reports.
+#include <fmt/format.h>
+
+#include "cli/hosts/figures.hpp"
+#include "cli/hosts/journal.hpp"
+#include "cli/hosts/points.hpp"
+#include "cli/hosts/prediction.hpp"
+#include "cli/hosts/report.hpp"
+#include "cli/sweeps/repetitions.hpp"
+#include "cli/sweeps/run_sweep.hpp"
+#include "experiment/quantas/quantas.hpp"
+#include "support/error.hpp"
+#include "support/streams.hpp"
+
+namespace parley::cli {
+namespace hosts {
+namespace {
+
+std::vector<Host> read_hosts(const HostsCommand& given) {
+  if (!given.hosts_file.empty()) return parse_host_file(read_file(given.hosts_file), given.hosts_file.string());
+  std::vector<Host> all;
+  for (const std::string& text : given.hosts) all.push_back(parse_host(text, "command line", "--hosts"));
+  if (all.empty()) all.emplace_back();
+  return all;
+}
+
+std::string setting_of(const Command& command, const std::vector<Host>& all, const Bundle& bundle) {
+  std::string setting = command.verb;
+  for (const Host& host : all) setting += " " + host.name + "=" + host.address;
+  for (const BundleFile& file : bundle) setting += " " + file.digest;
+  return setting;
+}
+
+std::string run_line(const VerbResult& run) {
+  const ExitStatus status = exit_status(run);
+  std::string line = status == kExitHolds ? "all hold" : status == kExitViolated ? "violated" : "unknown";
+  if (run.metrics.contains("latency_ms_p50"))
+    line +=
+        fmt::format(", {:.0f} operations/s, median {:.3g} ms, p99 {:.3g} ms", run.metrics.at("operations_per_second"),
+                    run.metrics.at("latency_ms_p50"), run.metrics.at("latency_ms_p99"));
+  return line;
+}
+
+class Controller {
+ public:
+  Controller(const Command& command, const HostsCommand& given, const std::atomic<bool>& stop)
+      : command_(command),
+        given_(given),
+        stop_(stop),
+        hosts_(read_hosts(given)),
+        points_(read_points(command, given)),
+        bundle_(make_bundle(points_.all)),
+        lock_(lock_folder(command.out)),
+        journal_(command.out, setting_of(command, hosts_, bundle_)) {
+    if (given.predict && std::ranges::none_of(points_.all, is_predictable))
+      throw InputError("command line", "--predict", "expected an experiment with a point that has no faults");
+  }
+
+  int run() {
+    const Clock::time_point begin = Clock::now();
+    std::string failure;
+    try {
+      measure();
+    } catch (const EnvironmentError& error) {
+      if (results_.empty()) throw;
+      failure = error.what();
+    }
+    VerbResult sweep = summarise();
+    const bool is_complete = failure.empty() && !stop_;
+    if (!is_complete)
+      sweep.verdicts.push_back({"all_runs", Verdict::kUnknown, 0, "stopped early; the same command resumes"});
+    sweep.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
+    const int status = status_after_storing(static_cast<ExitStatus>(finish(command_, sweep)), [&] {
+      if (!results_.empty()) tell("page: " + write_report(points_.all, sweep, command_.out).string());
+      if (is_complete) journal_.close();
+    });
+    if (failure.empty()) return status;
+    complain(failure);
+    return status == kExitViolated ? kExitViolated : kExitUnusable;
+  }
+
+ private:
+  void tell(const std::string& line) const {
+    if (!command_.quiet) say("{}\n", line);
+    flush_output();
+  }
+
+  void measure() {
+    Fleet fleet;
+    const Clock::time_point begin = Clock::now();
+    if (!fleet.connect(hosts_, given_, bundle_, command_.out, stop_)) return;
+    std::size_t shipped = 0;
+    for (std::size_t host = 0; host < fleet.size(); ++host) shipped += fleet[host].shipped_bytes;
+    if (!hosts_.front().name.empty())
+      tell(fmt::format("{} hosts are ready after {:.1f} s; {:.1f} MB were shipped", fleet.size(),
+                       std::chrono::duration<double>(Clock::now() - begin).count(),
+                       static_cast<double>(shipped) / 1e6));
+    for (std::size_t at = 0; at < points_.all.size() && !stop_; ++at) measure_point(fleet, at);
+    if (!given_.predict || stop_) return;
+    calibrations_ = calibrate(fleet, points_.all, [&](const SweepPoint& point, const std::string& name) {
+      VerbResult run = stop_ ? VerbResult() : run_once(fleet, point, 0, name, name + ", " + series_of(point));
+      merge_verdicts(run, name, other_runs_);
+      if (!stop_ && !run.metrics.contains("latency_ms_p50")) throw EnvironmentError(name + ": no request was answered");
+      return run;
+    });
+  }
+
+  void measure_point(Fleet& fleet, std::size_t at) {
+    const SweepPoint& point = points_.all[at];
+    const std::uint64_t planned = runs_of(command_, points_, point);
+    std::vector<VerbResult> runs;
+    nlohmann::json records = nlohmann::json::array();
+    while (runs.size() < planned && !stop_) {
+      const std::string label = fmt::format("point {} of {}, run {} of {}, {}", at + 1, points_.all.size(),
+                                            runs.size() + 1, planned, point.label());
+      VerbResult run = run_once(fleet, point, runs.size(), fmt::format("{}-{}", at, runs.size()), label);
+      if (stop_) {  // its numbers are of a part of the time, but its verdicts count
+        merge_verdicts(run, point.label(), other_runs_);
+        other_runs_.traces = std::move(run.traces);
+        break;
+      }
+      records.push_back(std::move(run.details["run"]));
+      run.details.erase("run");
+      runs.push_back(std::move(run));
+    }
+    if (runs.empty()) return;
+    const std::uint64_t seed = runs.front().seed;
+    VerbResult& result = results_.emplace_back(summarise_repetitions(std::move(runs), "run"));
+    std::erase_if(result.metrics, [&](const auto& metric) {
+      return metric.first != "runs" && !result.intervals.contains(metric.first);
+    });
+    result.seed = seed;
+    result.details["runs"] = std::move(records);
+  }
+
+  // Only the first counterexample stays in memory, to be explained in the end.
+  VerbResult run_once(Fleet& fleet, const SweepPoint& point, std::uint64_t index, const std::string& name,
+                      const std::string& label) {
+    Job job = make_job(command_, points_, point, index);
+    job.folder = command_.out / "runs" / name;
+    std::optional<VerbResult> run = journal_.find(job);
+    const bool is_kept = run.has_value();
+    if (!is_kept) {
+      run = run_job(fleet, job, command_, stop_);
+      run->details["run"]["folder"] = "runs/" + name;
+      store(*run, job.folder, std::nullopt);
+      if (!stop_) journal_.keep(job, *run);
+    }
+    if (exit_status(*run) != kExitViolated || std::exchange(has_counterexample_, true)) run->traces.clear();
+    tell(fmt::format("{}: {}{}", label, run_line(*run), is_kept ? " (kept from before)" : ""));
+    for (const nlohmann::json& fault : run->details["run"]["faults"])
+      if (fault.contains("happened") && !point.experiment.churn)
+        tell(fmt::format("  {} at {:.3f} s", fault_text(fault), fault["happened"].get<double>()));
+    for (const std::string& line : run->lines) tell("  " + line);
+    return std::move(*run);
+  }
+
+  VerbResult summarise() {
+    const std::vector<SweepPoint> done(points_.all.begin(), points_.all.begin() + std::ssize(results_));
+    VerbResult sweep = done.empty() ? VerbResult() : summarise_sweep(done, results_, 0);
+    sweep.verb = command_.verb;
+    sweep.file = command_.files.front().string();
+    sweep.seed = make_job(command_, points_, points_.all.front(), 0).seed;
+    sweep.lines.clear();  // each run has had its own
+    sweep.metrics.erase("messages_per_second");
+    if (command_.verb == "load") sweep.metrics.erase("messages");
+    if (points_.is_quantas && !done.empty()) add_quantas_metrics(done, sweep);
+    if (points_.all.size() == 1 && !done.empty()) {
+      sweep.verdicts = results_.front().verdicts;
+      sweep.metrics.insert(results_.front().metrics.begin(), results_.front().metrics.end());
+      sweep.details = results_.front().details;
+      sweep.details.erase("runs");
+    }
+    std::erase_if(other_runs_.verdicts, [](const PropertyVerdict& one) { return one.verdict != Verdict::kViolated; });
+    merge_verdicts(other_runs_, "a run was not counted", sweep);
+    if (sweep.traces.empty()) sweep.traces = std::move(other_runs_.traces);
+    if (calibrations_.empty()) return sweep;
+    tell("simulating");
+    if (nlohmann::json found = predict(calibrations_, points_.all, results_, given_.predicted_sizes, stop_);
+        !found.is_null())
+      sweep.details["prediction"] = std::move(found);
+    return sweep;
+  }
+
+  const Command& command_;
+  const HostsCommand& given_;
+  const std::atomic<bool>& stop_;
+  std::vector<Host> hosts_;
+  Points points_;
+  Bundle bundle_;
+  PathLock lock_;
+  Journal journal_;
+  std::vector<VerbResult> results_;  // of the first points
+  VerbResult other_runs_;            // the verdicts of calibrations and of an interrupted run
+  std::vector<Calibration> calibrations_;
+  bool has_counterexample_ = false;
+};
+
+}  // namespace
+}  // namespace hosts
+
+int run_controller(const Command& command, const HostsCommand& given, const std::atomic<bool>& stop) {
+  return hosts::Controller(command, given, stop).run();
+}
+
+}  // namespace parley::cli

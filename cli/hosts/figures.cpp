@@ -1,0 +1,157 @@
+#include "cli/hosts/figures.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
+
+#include "cli/hosts/points.hpp"
+#include "cli/report/html.hpp"
+#include "cli/report/tables.hpp"
+
+namespace parley::cli::hosts {
+namespace {
+
+constexpr const char* kThroughput = "operations_per_second";
+
+chart::Series& series_named(chart::Chart& chart, const std::string& name) {
+  const auto found = std::ranges::find(chart.series, name, &chart::Series::name);
+  return found != chart.series.end() ? *found : chart.series.emplace_back(chart::Series{name, {}});
+}
+
+// In order of the offered load, in which a closed loop comes last.
+std::vector<std::size_t> by_offered_load(const std::vector<SweepPoint>& points, std::size_t count) {
+  std::vector<std::size_t> order;
+  for (std::size_t at = 0; at < count; ++at) order.push_back(at);
+  std::ranges::stable_sort(order, {}, [&](std::size_t at) {
+    const LoadSection load = read_load(points[at].experiment.place());
+    return std::tuple(load.rate == 0, load.rate, load.sessions);
+  });
+  return order;
+}
+
+void add_predictions(const nlohmann::json& rows, const std::string& metric, chart::Chart& chart) {
+  const std::vector<chart::Series> measured = chart.series;
+  std::size_t colours = measured.size();
+  for (const nlohmann::json& row : rows) {
+    const std::string name = row.at("series");
+    chart::Series& series = series_named(chart, name + " (simulated)");
+    const auto twin = std::ranges::find(measured, name, &chart::Series::name);
+    if (!series.colour)
+      series.colour = twin == measured.end() ? colours++ : static_cast<std::size_t>(twin - measured.begin());
+    series.dashed = true;
+    const double latency = row.at("predicted").at(metric);
+    series.samples.push_back({row.at("predicted").at(kThroughput), latency, latency, latency});
+    std::ranges::stable_sort(series.samples, {}, &chart::Sample::x);
+  }
+}
+
+std::string timeline_svg(const nlohmann::json& run, const char* member, const chart::Quantity& quantity) {
+  constexpr std::size_t kMaxMarks = 40;  // churn has no end of them; faults.csv has all
+  chart::Chart chart{quantity, {"time since the start", "s"}, {}, {{"", {}}}};
+  for (const nlohmann::json& row : run.at("timeline"))
+    if (const double value = row.value(member, -1.0); value >= 0)
+      chart.series[0].samples.push_back({row.at("seconds"), value, value, value});
+  if (run.contains("measured_from")) chart.marks.push_back({run["measured_from"], "end of warm-up"});
+  for (const nlohmann::json& fault : run.at("faults"))
+    if (chart.marks.size() < kMaxMarks)
+      chart.marks.push_back({fault.value("happened", fault.at("planned").get<double>()), fault_text(fault)});
+  return chart::curves(chart);
+}
+
+std::string nodes_svg(const nlohmann::json& run, const char* member, double factor, const chart::Quantity& quantity) {
+  chart::Chart chart{quantity, {"node"}};
+  for (const nlohmann::json& node : run.at("nodes")) {
+    const double value = node.value(member, 0.0) * factor / run.at("seconds").get<double>();
+    const std::string name = node.at("node").get<std::string>() + " on " + node.at("host").get<std::string>();
+    chart.series.push_back({name, {{0, value, value, value}}});
+  }
+  return chart::dot_plot(chart);
+}
+
+nlohmann::json cell_of(const nlohmann::json& row, const std::string& column) {
+  const nlohmann::json::json_pointer path("/" + column);
+  return row.contains(path) ? row.at(path) : nlohmann::json();
+}
+
+std::string cell_text(const nlohmann::json& cell) {
+  if (!cell.is_number_float()) return cell.is_string() ? cell.get<std::string>() : cell.is_null() ? "" : cell.dump();
+  const double value = cell;
+  return std::abs(value) >= 1000 ? fmt::format("{:.0f}", value) : fmt::format("{:.4g}", value);
+}
+
+}  // namespace
+
+chart::Chart latency_chart(const std::vector<SweepPoint>& points, const VerbResult& sweep, const std::string& metric,
+                           const std::string& name) {
+  chart::Chart chart{{name, "ms"}, {"throughput", "operations per second"}};
+  for (const std::size_t at : by_offered_load(points, sweep.points.size())) {
+    const nlohmann::json intervals = sweep.points[at].value("intervals", nlohmann::json::object());
+    if (!intervals.contains(metric) || !intervals.contains(kThroughput)) continue;
+    const double x = intervals[kThroughput].at("mean");
+    const double y = intervals[metric].at("mean");
+    series_named(chart, series_of(points[at]))
+        .samples.push_back({x, y, intervals[metric].value("low", y), intervals[metric].value("high", y),
+                            intervals[kThroughput].value("high", x) - x});
+  }
+  if (sweep.details.contains("prediction")) add_predictions(sweep.details["prediction"].at("points"), metric, chart);
+  return chart;
+}
+
+std::vector<KeptFile> run_charts(const nlohmann::json& run, bool is_load) {
+  std::vector<KeptFile> charts{
+      {"timeline.svg", timeline_svg(run, "per_second", {is_load ? "answers" : "steps", "per second"})},
+      {"cpu.svg", nodes_svg(run, "cpu_seconds", 100, {"CPU", "% of a core"})},
+      {"bytes_out.svg", nodes_svg(run, "bytes_out", 1e-3, {"sent", "kB per second"})},
+      {"bytes_in.svg", nodes_svg(run, "bytes_in", 1e-3, {"received", "kB per second"})}};
+  if (is_load)
+    charts.insert(charts.begin() + 1, {"timeline_latency.svg",
+                                       timeline_svg(run, "latency_ms_p50", {"median time from send to answer", "ms"})});
+  return charts;
+}
+
+std::string fault_text(const nlohmann::json& fault) {
+  const std::string kind = fault.at("kind");
+  return fault.at("process").is_null() ? kind : kind + " of " + fault["process"].dump();
+}
+
+std::string rows_to_csv(const nlohmann::json& rows, const std::vector<std::string>& columns) {
+  std::string text;
+  for (std::string column : columns) {
+    std::ranges::replace(column, '/', '_');
+    text += column + ",";
+  }
+  text.back() = '\n';
+  for (const nlohmann::json& row : rows) {
+    for (const std::string& column : columns) {
+      const nlohmann::json cell = cell_of(row, column);
+      text += (cell.is_number() ? cell.dump() : csv_field(cell_text(cell))) + ",";
+    }
+    text.back() = '\n';
+  }
+  return text;
+}
+
+std::string rows_to_html(const nlohmann::json& rows, const std::vector<std::string>& columns) {
+  std::string html = "<div class=scroll><table><thead><tr>";
+  for (std::string column : columns) {
+    std::ranges::replace(column, '/', ' ');
+    html += "<th style=\"white-space:normal\">" + escape_html(column) + "</th>";
+  }
+  html += "</tr></thead><tbody>\n";
+  for (const nlohmann::json& row : rows) {
+    html += "<tr>";
+    for (const std::string& column : columns) {
+      const nlohmann::json cell = cell_of(row, column);
+      const std::string text = escape_html(cell_text(cell));
+      const std::string style = column == "verdict" ? text
+                                : column == "note"  ? column
+                                : cell.is_number()  ? "number"
+                                                    : "";
+      html += fmt::format("<td class=\"{}\">{}</td>", style, text);
+    }
+    html += "</tr>\n";
+  }
+  return html + "</tbody></table></div>\n";
+}
+
+}  // namespace parley::cli::hosts

@@ -1,0 +1,27 @@
+// The charts and tables of real runs. A `run` is an element of a point's member `runs` (docs/hosts.md).
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "cli/report/chart.hpp"
+#include "experiment/result.hpp"
+#include "experiment/sweep.hpp"
+
+namespace parley::cli::hosts {
+
+// Throughput against `metric`, a latency: a curve for each series, and a dotted one for each prediction.
+chart::Chart latency_chart(const std::vector<SweepPoint>& points, const VerbResult& sweep, const std::string& metric,
+                           const std::string& name);
+
+// Of a run: the timelines with the faults marked, and CPU and bytes per node. Names end in .svg.
+std::vector<KeptFile> run_charts(const nlohmann::json& run, bool is_load);
+
+// "crash of 0"
+std::string fault_text(const nlohmann::json& fault);
+
+// Objects as rows. A column such as "predicted/latency_ms_p50" is a path in the object.
+std::string rows_to_csv(const nlohmann::json& rows, const std::vector<std::string>& columns);
+std::string rows_to_html(const nlohmann::json& rows, const std::vector<std::string>& columns);
+
+}  // namespace parley::cli::hosts

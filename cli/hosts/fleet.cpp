@@ -1,0 +1,232 @@
+#include "cli/hosts/fleet.hpp"
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <fstream>
+#include <spawn.h>
+#include <sys/wait.h>
+#include <system_error>
+#include <unistd.h>
+
+#include "experiment/cluster/process_groups.hpp"
+#include "experiment/result.hpp"
+#include "net/cluster/shell_words.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli::hosts {
+namespace {
+
+constexpr std::chrono::milliseconds kPingPause{100};
+
+// In a process group of its own, so that Ctrl-C leaves the connection open for an orderly end.
+void launch(std::vector<std::string> words, Fleet::Member& member) {
+  std::array<int, 2> to{};
+  std::array<int, 2> from{};
+  if (pipe2(to.data(), O_CLOEXEC) != 0 || pipe2(from.data(), O_CLOEXEC) != 0)
+    throw EnvironmentError("cannot open a pipe to each host; raise the limit on open files");
+  member.channel = std::make_unique<Channel>(from[0], to[1]);
+  std::vector<char*> argv(words.size() + 1, nullptr);
+  std::ranges::transform(words, argv.begin(), [](std::string& word) { return word.data(); });
+  posix_spawn_file_actions_t actions;
+  posix_spawn_file_actions_init(&actions);
+  posix_spawn_file_actions_adddup2(&actions, to[0], STDIN_FILENO);
+  posix_spawn_file_actions_adddup2(&actions, from[1], STDOUT_FILENO);
+  posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, member.errors.c_str(), O_WRONLY | O_APPEND, 0);
+  posix_spawnattr_t attributes;
+  posix_spawnattr_init(&attributes);
+  sigset_t none;
+  sigemptyset(&none);
+  posix_spawnattr_setsigmask(&attributes, &none);
+  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK);
+  const int error = posix_spawnp(&member.launcher, argv.front(), &actions, &attributes, argv.data(), environ);
+  posix_spawnattr_destroy(&attributes);
+  posix_spawn_file_actions_destroy(&actions);
+  close(to[0]);
+  close(from[1]);
+  if (error == 0) return;
+  member.launcher = -1;
+  throw EnvironmentError(fmt::format("cannot start {}: {}", words.front(), std::generic_category().message(error)));
+}
+
+// ssh and a shell say what went wrong last. mpirun adds a framed essay, whose first line is the cause only if there is
+// nothing before it.
+std::string complaint_in(const std::filesystem::path& errors) {
+  std::ifstream in(errors);
+  std::string last;
+  for (std::string line; std::getline(in, line);) {
+    if (line.ends_with('\r')) line.pop_back();
+    if (!line.starts_with("-----") && !line.empty()) last = line;
+    if (!line.starts_with("-----")) continue;
+    if (last.empty()) std::getline(in, last);
+    break;
+  }
+  return last;
+}
+
+bool is_loopback(const std::string& address) {
+  return address.starts_with("127.") || address == "::1" || address == "localhost";
+}
+
+}  // namespace
+
+Fleet::~Fleet() {
+  for (Member& member : members_) {
+    if (member.channel) member.channel->close_output();
+    if (member.launcher > 0 && !member.is_ready) kill(member.launcher, SIGTERM);
+  }
+  const Clock::time_point limit = Clock::now() + std::chrono::seconds(5);
+  for (Member& member : members_) {
+    if (member.launcher <= 0) continue;
+    while (waitpid(member.launcher, nullptr, WNOHANG) == 0) {
+      if (Clock::now() > limit) kill(member.launcher, SIGKILL);
+      std::vector<pollfd> watched;
+      member.channel->watch(watched);
+      poll(watched.data(), watched.size(), 5);
+      member.channel->exchange();
+    }
+  }
+}
+
+void Fleet::fail(std::size_t host, const std::string& why) const {
+  throw EnvironmentError(fmt::format("host {}: {}", members_[host].host.label(), why));
+}
+
+bool Fleet::connect(const std::vector<Host>& all, const HostsCommand& given, const Bundle& bundle,
+                    const std::filesystem::path& out, const std::atomic<bool>& stop) {
+  raise_open_file_limit();
+  bundle_ = &bundle;
+  for (const Host& host : all) {
+    const std::vector<std::string> words = launch_command(host, given, bundle, out);
+    const std::filesystem::path errors = out / "hosts" / fmt::format("{}-{}.err", members_.size(), host.label());
+    write_text(errors, "");
+    members_.push_back({host, errors});
+    launch(words, members_.back());
+  }
+  while (!std::ranges::all_of(members_, &Member::is_ready)) {
+    if (stop) return false;
+    pump();
+  }
+  bundle_ = nullptr;
+  check_code(bundle, given);
+  find_addresses(given);
+  return true;
+}
+
+void Fleet::check_code(const Bundle& bundle, const HostsCommand& given) {
+  nlohmann::json names = nlohmann::json::array();
+  for (const BundleFile& file : bundle)
+    if (!members_.front().host.name.empty()) names.push_back(file.name);
+  const std::vector<nlohmann::json> replies = ask_all({{"do", "describe"}, {"files", names}});
+  for (std::size_t host = 0; host < size(); ++host) {
+    members_[host].facts = replies[host];
+    for (std::size_t at = 0; at < names.size(); ++at)
+      if (replies[host].at("digests").at(at) != bundle[at].digest)
+        fail(host,
+             fmt::format("it runs another {} than this machine; remove {}/files there", bundle[at].name, given.folder));
+  }
+}
+
+// The address at which ssh arrived also serves behind an alias, a jump host or address translation.
+void Fleet::find_addresses(const HostsCommand& given) {
+  for (Member& member : members_) {
+    Host& host = member.host;
+    const std::string arrived = member.facts.value("ssh_address", "");
+    if (host.name.empty()) host.address = "127.0.0.1";
+    if (host.address.empty()) host.address = given.launcher == "ssh" && is_host_name(arrived) ? arrived : host.name;
+  }
+  for (std::size_t host = 0; host < size(); ++host)
+    for (const Member& other : members_)
+      if (is_loopback(members_[host].host.address) && other.facts["machine"] != members_[host].facts["machine"])
+        fail(host, "other hosts cannot reach it at " + members_[host].host.address + "; name it as HOST=ADDRESS");
+}
+
+std::vector<nlohmann::json> Fleet::ask(const std::vector<nlohmann::json>& requests) {
+  for (std::size_t host = 0; host < size(); ++host) {
+    members_[host].reply.reset();
+    if (requests[host].is_null()) members_[host].reply.emplace();
+    if (!requests[host].is_null()) members_[host].channel->send(requests[host]);
+  }
+  while (!std::ranges::all_of(members_, [](const Member& member) { return member.reply.has_value(); })) pump();
+  std::vector<nlohmann::json> replies;
+  for (Member& member : members_) replies.push_back(std::move(*member.reply));
+  return replies;
+}
+
+nlohmann::json Fleet::ask_one(std::size_t host, const nlohmann::json& request) {
+  std::vector<nlohmann::json> requests(size());
+  requests[host] = request;
+  return ask(requests)[host];
+}
+
+void Fleet::pump() {
+  const Clock::time_point now = Clock::now();
+  const bool was_away = now - last_pump_ > kMaxSilence / 10;
+  const bool pings = now >= next_ping_;
+  if (pings) next_ping_ = now + kPingPause;
+  last_pump_ = now;
+  std::vector<pollfd> watched;
+  for (Member& member : members_) {
+    if (was_away) member.channel->forgive_silence();
+    if (pings && member.is_ready && !std::exchange(member.is_pinged, true))
+      member.channel->send({{"ping", to_micros(Clock::now())}});
+    member.channel->watch(watched);
+  }
+  poll(watched.data(), watched.size(), static_cast<int>((next_ping_ - now) / std::chrono::milliseconds(1)) + 1);
+  for (std::size_t host = 0; host < size(); ++host) {
+    for (const nlohmann::json& message : members_[host].channel->exchange()) receive(host, message);
+    check_alive(host);
+  }
+}
+
+void Fleet::synchronise() {
+  constexpr int kRoundTrips = 4;
+  for (int round = 0; round <= kRoundTrips; ++round) {
+    next_ping_ = Clock::now();
+    do pump();
+    while (std::ranges::any_of(members_, &Member::is_pinged));
+    for (Member& member : members_)
+      if (round == 0) member.clock.clear();
+  }
+  triggers_.clear();
+}
+
+void Fleet::receive(std::size_t host, const nlohmann::json& message) {
+  Member& member = members_[host];
+  if (message.contains("wants") && bundle_ != nullptr) {
+    const auto file = std::ranges::find(*bundle_, message["wants"].get<std::string>(), &BundleFile::digest);
+    if (file == bundle_->end()) fail(host, "it asks for a file that is not of this program");
+    member.channel->send_bytes(file->bytes);
+    member.shipped_bytes += file->bytes.size();
+  }
+  member.is_ready = member.is_ready || message.contains("agent_ready");
+  if (!member.is_ready) return;
+  if (message.contains("error")) fail(host, message["error"].get<std::string>());
+  if (message.contains("trigger")) triggers_.emplace_back(host, message["trigger"]);
+  if (message.contains("reply")) member.reply = message["reply"];
+  if (message.contains("status")) member.status = message["status"];
+  if (message.contains("pong")) {
+    member.clock.add(message["pong"], message.at("clock"), to_micros(Clock::now()));
+    member.is_pinged = false;
+  }
+}
+
+void Fleet::check_alive(std::size_t host) const {
+  const Member& member = members_[host];
+  if (!member.channel->is_closed() && member.channel->silence() <= kMaxSilence) return;
+  if (!member.channel->is_closed()) fail(host, fmt::format("no answer for {} seconds", kMaxSilence.count()));
+  // The launcher may close its output before it has said why.
+  for (const Clock::time_point limit = Clock::now() + std::chrono::seconds(2); Clock::now() < limit;) {
+    siginfo_t ended{};
+    waitid(P_PID, static_cast<id_t>(member.launcher), &ended, WEXITED | WNOHANG | WNOWAIT);
+    if (ended.si_pid != 0) break;
+    poll(nullptr, 0, 5);
+  }
+  const std::string complaint = complaint_in(member.errors);
+  fail(host, fmt::format("{}{}{}", member.is_ready ? "the connection was lost" : "cannot start Parley there",
+                         complaint.empty() ? "" : ": ", complaint));
+}
+
+}  // namespace parley::cli::hosts

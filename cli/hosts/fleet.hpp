@@ -1,0 +1,75 @@
+// The controller's connections to the agents of all hosts. Whatever goes wrong on a host is an EnvironmentError that
+// names it. An agent stops its nodes when its connection ends, so nothing outlives a Fleet or a killed controller.
+#pragma once
+
+#include <atomic>
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string>
+#include <sys/types.h>
+#include <vector>
+
+#include "cli/hosts/bundle.hpp"
+#include "cli/hosts/channel.hpp"
+#include "cli/hosts/host_clock.hpp"
+
+namespace parley::cli::hosts {
+
+class Fleet {
+ public:
+  struct Member {
+    Host host;  // with its address, once connected
+    std::filesystem::path errors;
+    pid_t launcher = -1;
+    std::unique_ptr<Channel> channel = {};
+    bool is_ready = false;
+    std::size_t shipped_bytes = 0;
+    nlohmann::json facts = {};   // its answer to `describe`
+    nlohmann::json status = {};  // the last that it reported; null: none since forget()
+    HostClock clock = {};
+    bool is_pinged = false;
+    std::optional<nlohmann::json> reply = {};
+  };
+
+  Fleet() = default;
+  ~Fleet();
+  Fleet(const Fleet&) = delete;
+  Fleet& operator=(const Fleet&) = delete;
+
+  // Starts all agents at once, ships what they lack, and checks that they run the bundle's code. False if stopped.
+  bool connect(const std::vector<Host>& all, const HostsCommand& given, const Bundle& bundle,
+               const std::filesystem::path& out, const std::atomic<bool>& stop);
+
+  std::size_t size() const { return members_.size(); }
+  const Member& operator[](std::size_t host) const { return members_[host]; }
+
+  // A request is an object whose member "do" names it (agent.cpp). Returns the replies; null requests are left out.
+  std::vector<nlohmann::json> ask(const std::vector<nlohmann::json>& requests);
+  std::vector<nlohmann::json> ask_all(const nlohmann::json& request) { return ask({size(), request}); }
+  nlohmann::json ask_one(std::size_t host, const nlohmann::json& request);
+
+  // Waits briefly for news, and keeps statuses and clocks up to date.
+  void pump();
+  // Drops the statuses and clock samples of an earlier run, and takes fresh ones.
+  void synchronise();
+
+  // Pairs of a host and a KillTrigger, in order of arrival.
+  std::vector<std::pair<std::size_t, nlohmann::json>> take_triggers() { return std::exchange(triggers_, {}); }
+
+  [[noreturn]] void fail(std::size_t host, const std::string& why) const;
+
+ private:
+  void receive(std::size_t host, const nlohmann::json& message);
+  void check_alive(std::size_t host) const;
+  void check_code(const Bundle& bundle, const HostsCommand& given);
+  void find_addresses(const HostsCommand& given);
+
+  std::vector<Member> members_;
+  const Bundle* bundle_ = nullptr;  // while connecting
+  std::vector<std::pair<std::size_t, nlohmann::json>> triggers_;
+  Clock::time_point next_ping_;
+  Clock::time_point last_pump_ = Clock::now();
+};
+
+}  // namespace parley::cli::hosts

@@ -1,0 +1,89 @@
+#include "cli/hosts/host_facts.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <fmt/format.h>
+#include <fstream>
+#include <sched.h>
+#include <sstream>
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+
+#include "cli/hosts/bundle.hpp"
+#include "cli/hosts/channel.hpp"
+#include "experiment/modules/build_cache.hpp"
+#include "experiment/modules/installation.hpp"
+#include "net/tcp/listen.hpp"
+#include "net/tcp/signature_checker.hpp"
+#include "support/check.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli::hosts {
+
+nlohmann::json describe_host(const std::vector<std::string>& files) {
+  nlohmann::json facts{{"digests", nlohmann::json::array()}};
+  // The library that was really loaded, and the files that it finds beside itself.
+  const std::filesystem::path& library = installation().library;
+  for (const std::string& name : files)
+    facts["digests"].push_back(digest_of({read_bytes(name == kLibraryName ? library : library.parent_path() / name)}));
+  const char* const connection = std::getenv("SSH_CONNECTION");  // NOLINT(concurrency-mt-unsafe): nobody sets any
+  std::string word;
+  if (std::istringstream(connection == nullptr ? "" : connection) >> word >> word >> word) facts["ssh_address"] = word;
+  std::ifstream("/proc/sys/kernel/random/boot_id") >> word;
+  facts["machine"] = word;
+  cpu_set_t cores{};
+  sched_getaffinity(0, sizeof cores, &cores);
+  facts["cores"] = std::max(1, CPU_COUNT(&cores));
+  return facts;
+}
+
+std::vector<std::uint16_t> reserve_ports(const std::string& address, std::uint16_t first, std::size_t count) {
+  using Tcp = boost::asio::ip::tcp;
+  constexpr std::size_t kLastPort = 65'535;
+  if (first + count > kLastPort + 1) throw EnvironmentError(fmt::format("there are no {} ports from {}", count, first));
+  boost::asio::io_context io;
+  std::vector<std::uint16_t> ports;
+  for (std::size_t index = 0; index < count; ++index) {
+    Tcp::acceptor holder(io);
+    tcp::open_listener(holder, {address, static_cast<std::uint16_t>(first == 0 ? 0 : first + index)});
+    ports.push_back(holder.local_endpoint().port());
+    // A connection in TIME_WAIT keeps the kernel from giving the port away, as in loopback_addresses().
+    Tcp::socket caller(io);
+    caller.connect(holder.local_endpoint());
+    holder.accept().close();
+  }
+  return ports;
+}
+
+void require_disk_space(const std::filesystem::path& folder) {
+  constexpr std::uintmax_t kLeastBytes = std::uintmax_t{1} << 20;
+  if (std::filesystem::space(folder).available < kLeastBytes)
+    throw EnvironmentError("the disk of " + folder.string() + " is full; make room, or choose another --hosts-folder");
+}
+
+// The fastest of several batches, because other programs can only slow one down.
+nlohmann::json time_signatures() {
+  constexpr unsigned kBatches = 20;
+  constexpr unsigned kBatch = 8;
+  const tcp::Identity identity = tcp::Identity::generate();
+  tcp::SignatureChecker checker({identity.public_key()}, 1);
+  Clock::duration sign = Clock::duration::max();
+  Clock::duration verify = sign;
+  for (unsigned batch = 0; batch < kBatches; ++batch) {
+    const Clock::time_point begin = Clock::now();
+    for (unsigned index = 0; index < kBatch; ++index) {
+      const Bytes statement(100, static_cast<std::byte>(batch * kBatch + index));
+      const tcp::Signature signature = identity.sign(statement);
+      checker.add(ProcessId{0}, statement, {reinterpret_cast<const std::uint8_t*>(signature.data()), signature.size()});
+    }
+    const Clock::time_point signed_at = Clock::now();
+    check(checker.all_valid(), "own signatures are valid");
+    verify = std::min(verify, Clock::now() - signed_at);
+    sign = std::min(sign, signed_at - begin);
+  }
+  using Micros = std::chrono::duration<double, std::micro>;
+  return {{"sign", Micros(sign).count() / kBatch}, {"verify", Micros(verify).count() / kBatch}};
+}
+
+}  // namespace parley::cli::hosts

@@ -1,0 +1,171 @@
+#include "cli/hosts/job.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fstream>
+#include <future>
+#include <unistd.h>
+
+#include "cli/hosts/driver.hpp"
+#include "cli/hosts/remote_cluster.hpp"
+#include "cli/hosts/run_checks.hpp"
+#include "cli/hosts/stored_result.hpp"
+#include "cli/report/live_table.hpp"
+#include "experiment/engines/evidence.hpp"
+#include "experiment/engines/missed_faults.hpp"
+#include "experiment/interrupt.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli::hosts {
+namespace {
+
+// Waits for the end of a run.
+class Watcher {
+ public:
+  Watcher(RemoteCluster& cluster, const Job& job, const Command& command, const std::atomic<bool>& stop)
+      : cluster_(cluster), job_(job), stop_(stop), shows_(!command.quiet && isatty(STDERR_FILENO) != 0) {}
+
+  FinishedRun watch() {
+    FinishedRun run{.files = cluster_.files(), .has_length = job_.length.has_value()};
+    if (job_.load) {
+      await_load();
+    } else if (job_.length) {
+      if (!await_length(*job_.length)) run.unfinished = "the stop condition was not reached";
+    } else {
+      await_fulfilment();
+      if (cluster_.has_plans()) run.unfinished = "a planned crash, kill or restart was still to come";
+    }
+    run.interrupted = was_signalled();
+    run.seconds = cluster_.seconds();
+    run.active_seconds = last_output_;
+    run.kills = static_cast<std::uint32_t>(cluster_.total("kills"));
+    run.failure = cluster_.failure();
+    return run;
+  }
+
+ private:
+  // Whether the run can go on.
+  bool pump() {
+    cluster_.pump();
+    if (shows_)
+      table_.show(cluster_.statuses(), cluster_.seconds(), static_cast<std::uint32_t>(cluster_.total("kills")));
+    if (const double outputs = cluster_.total("outputs"); std::exchange(outputs_, outputs) != outputs)
+      last_output_ = cluster_.seconds();
+    return !stop_ && cluster_.failure().empty();
+  }
+
+  void await_load() {
+    for (bool is_ending = false; cluster_.total("load_ended") == 0;)
+      if (!pump() && !std::exchange(is_ending, true)) cluster_.end_load();
+  }
+
+  bool await_length(const RunLength& length) {
+    constexpr double kMaxStartSeconds = 60;
+    while (!cluster_.all_started())
+      if (!pump() || cluster_.seconds() > kMaxStartSeconds) return false;
+    const double end = cluster_.seconds() + length.seconds;
+    const auto wanted = static_cast<double>(length.operations);
+    while (cluster_.seconds() < end && (wanted == 0 || cluster_.total("operations") < wanted))
+      if (!pump()) return false;
+    return true;
+  }
+
+  // The replay has a thread of its own, because the agents must keep hearing from the controller.
+  bool is_fulfilled() {
+    cluster_.fetch(true);
+    std::future<bool> holds = std::async(std::launch::async, [this] {
+      const Experiment& experiment = job_.experiment();
+      const tcp::MergedTrace merged = merge_run(cluster_.files().traces(), experiment, job_.seed);
+      VerbResult result = find_protocol(experiment).replay(experiment, merged.trace);
+      // These traces are still on their hosts' clocks.
+      std::erase_if(result.verdicts, [](const auto& verdict) { return verdict.property == "clients_linearizable"; });
+      return exit_status(result) != kExitUndecided;
+    });
+    while (holds.wait_for(std::chrono::milliseconds(10)) != std::future_status::ready) pump();
+    return holds.get();
+  }
+
+  // Copying traces would delay a fault, so nothing is looked at while one is due.
+  void await_fulfilment() {
+    constexpr double kLastAnswers = 5;  // to clients that ask again and again
+    constexpr double kLeastPause = 0.3;
+    const bool is_endless = serves_outside(job_.experiment(), find_protocol(job_.experiment()));
+    const double limit = job_.seconds + (is_endless && job_.traces ? kLastAnswers : 0);
+    for (double next_look = is_endless ? job_.seconds : kLeastPause; cluster_.seconds() < limit && pump();) {
+      const double now = cluster_.seconds();
+      if (!job_.traces || now < next_look || cluster_.has_plans()) continue;
+      if (is_fulfilled()) return;
+      next_look = cluster_.seconds() + std::max(kLeastPause, 3 * (cluster_.seconds() - now));
+    }
+  }
+
+  RemoteCluster& cluster_;
+  const Job& job_;
+  const std::atomic<bool>& stop_;
+  bool shows_;
+  LiveTable table_;
+  double outputs_ = 0;
+  double last_output_ = 0;
+};
+
+VerbResult result_of_load(const Fleet& fleet, std::size_t host, const FinishedRun& run) {
+  const std::filesystem::path& folder = run.files.path;
+  if (!std::filesystem::exists(folder / kLoadResult)) {
+    if (!run.failure.empty()) throw EnvironmentError(run.failure);
+    std::ifstream errors(folder / kLoadErrors);
+    std::string last;
+    for (std::string line; std::getline(errors, line);) last = line;
+    fleet.fail(host, "the load generator failed: " + last);
+  }
+  VerbResult result = unpack_result(read_json_file(folder / kLoadResult));
+  if (!run.failure.empty() && result.metrics["operations"] == 0) throw EnvironmentError(run.failure);
+  std::erase_if(result.lines, [](const std::string& line) { return line.starts_with("counterexample: "); });
+  if (const std::filesystem::path file = folder / kLoadCounterexample; std::filesystem::exists(file))
+    result.lines.push_back(fmt::format("counterexample: {0}, again with parley load --judge {0}", file.string()));
+  return result;
+}
+
+void add_load(VerbResult load, nlohmann::json& details, VerbResult& result) {
+  result.verdicts.insert(result.verdicts.end(), load.verdicts.begin(), load.verdicts.end());
+  result.lines.insert(result.lines.end(), load.lines.begin(), load.lines.end());
+  result.metrics = std::move(load.metrics);
+  for (nlohmann::json& node : details["nodes"])
+    if (node.at("node") == "load") node.update(load.details.at("traffic"));
+  load.details.erase("traffic");
+  details.update(load.details);
+}
+
+}  // namespace
+
+VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const std::atomic<bool>& stop) {
+  const Experiment& experiment = job.experiment();
+  RemoteCluster cluster(fleet, job);
+  cluster.start();
+  const FinishedRun run = Watcher(cluster, job, command, stop).watch();
+  nlohmann::json details = cluster.stop();
+  cluster.fetch(false);
+  VerbResult result;
+  if (job.traces || !job.load) {
+    double begin = 0;
+    tcp::MergedTrace merged = cluster.merged(begin);
+    details["timeline"] = step_timeline(merged.trace, begin);
+    result = judge_run(experiment, find_protocol(experiment), run, std::move(merged));
+    if (job.traces && !result.traces.empty()) add_conformance(command, experiment, stop, result);
+  } else {
+    if (!run.failure.empty()) result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, run.failure});
+    report_faults_missed_by_cluster(experiment, {}, run.seconds, result);
+  }
+  if (job.load) add_load(result_of_load(fleet, cluster.client_host(), run), details, result);
+  for (const std::size_t kill : cluster.armed_kills())
+    add_missed_faults({fmt::format("the kill planned after {} did not happen: no process emitted that output",
+                                   experiment.deploy.kills[kill].on_output)},
+                      result);
+  add_faults_of_nodes(experiment, run.seconds, details["faults"]);
+  details["seconds"] = run.seconds;
+  result.details["run"] = std::move(details);
+  result.seed = job.seed;
+  result.seconds = cluster.seconds();
+  return result;
+}
+
+}  // namespace parley::cli::hosts

@@ -1,0 +1,33 @@
+// One run of one point, on the hosts of a fleet.
+#pragma once
+
+#include <atomic>
+#include <filesystem>
+#include <optional>
+
+#include "cli/hosts/fleet.hpp"
+#include "cli/verbs/up.hpp"
+#include "experiment/readers/load_reader.hpp"
+
+namespace parley::cli::hosts {
+
+struct Job {
+  const SweepPoint* point = nullptr;
+  std::optional<LoadSection> load = {};  // none: `up`
+  std::optional<RunLength> length = {};  // of a QUANTAS document
+  double seconds = 0;                    // limit of `up`
+  bool traces = true;
+  std::uint64_t seed = 1;
+  std::filesystem::path folder = {};  // for its logs and traces; emptied
+
+  const Experiment& experiment() const { return point->experiment; }
+};
+
+// Servers go round the hosts, and all clients to the next one. So clients share a clock, and the order of their
+// operations is known exactly.
+std::vector<std::size_t> place_processes(const Experiment& experiment, std::uint32_t processes, std::size_t hosts);
+
+// details["run"] has `faults`, `nodes`, `timeline` and `clocks` (docs/hosts.md). Throws EnvironmentError.
+VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const std::atomic<bool>& stop);
+
+}  // namespace parley::cli::hosts

@@ -1,0 +1,30 @@
+// The results of the finished runs of a command that has not finished. The same command takes them up again.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string>
+
+#include "cli/hosts/job.hpp"
+
+namespace parley::cli::hosts {
+
+class Journal {
+ public:
+  // `setting` is whatever else decides a result: the code, the hosts, the verb.
+  Journal(const std::filesystem::path& out, std::string setting)
+      : folder_(out / ".parley-unfinished"), setting_(std::move(setting)) {}
+
+  std::optional<VerbResult> find(const Job& job) const;
+  void keep(const Job& job, const VerbResult& result) const;
+  // The command has finished, so the next one measures anew.
+  void close() const { std::filesystem::remove_all(folder_); }
+
+ private:
+  std::filesystem::path file_of(const Job& job) const;
+
+  std::filesystem::path folder_;
+  std::string setting_;
+};
+
+}  // namespace parley::cli::hosts

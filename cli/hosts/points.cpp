@@ -1,0 +1,134 @@
+#include "cli/hosts/points.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "cli/hosts/driver.hpp"
+#include "cli/sweeps/run_sweep.hpp"
+#include "cli/verbs/verb_load.hpp"
+#include "experiment/cluster/link_shape.hpp"
+#include "experiment/cluster/process_groups.hpp"
+#include "experiment/quantas/quantas.hpp"
+#include "support/error.hpp"
+#include "support/streams.hpp"
+
+namespace parley::cli::hosts {
+namespace {
+
+// Parameters that are swept or set stay as they are when the experiment becomes that of a store.
+std::vector<std::string> chosen_parameters(const Command& command, const SweepPoint& point) {
+  std::vector<std::string> paths;
+  for (const std::string& setting : command.settings) paths.push_back(setting.substr(0, setting.find('=')));
+  for (const auto* swept : {&point.at, &point.with})
+    for (const auto& [path, value] : *swept) paths.push_back(path);
+  std::vector<std::string> settings;
+  for (const auto& [name, value] : point.experiment.parameters().json().items())
+    if (std::ranges::count(paths, "parameters/" + name) > 0)
+      settings.push_back("parameters/" + name + "=" + value.dump());
+  return settings;
+}
+
+void make_store(const Command& command, SweepPoint& point) {
+  const StoreCommand store = load_command(read_load(point.experiment.place())).store;
+  point.experiment = as_store(point.experiment, store, chosen_parameters(command, point));
+  const Experiment& experiment = point.experiment;
+  const Place root = experiment.place();
+  try {
+    static_cast<void>(read_mix(store));
+  } catch (const InputError& error) {
+    root.require("load").fail_at("mix", error.expectation());
+  }
+  if (experiment.parameters().json().value("text_bytes", std::uint64_t{0}) < store.value_bytes)
+    experiment.parameters().fail_at("text_bytes",
+                                    fmt::format("expected at least the {} bytes of a value", store.value_bytes));
+  if (!process_groups(experiment).empty())
+    root.require("deploy").fail_at("peers_per_process", "expected 1: only `up` runs groups of nodes");
+  const auto is_client = [&](const auto& fault) { return fault.process.value >= experiment.n; };
+  if (std::ranges::any_of(experiment.faults.crashes, is_client) ||
+      std::ranges::any_of(experiment.faults.pauses, is_client))
+    root.fail_at("faults", "expected crashes and pauses of servers only: the clients generate the load");
+}
+
+void check_point(const Command& command, bool is_local, SweepPoint& point) {
+  if (command.verb == "load") make_store(command, point);
+  Experiment& experiment = point.experiment;
+  const ProtocolEntry& entry = find_protocol(experiment);
+  entry.validate(experiment);
+  refuse_missing_links(entry, experiment);
+  if (experiment.deploy.shape) check_shape(experiment);
+  if (command.verb == "up" || command.store.traces) find_models(experiment);
+  if (const std::string obstacle = is_local && command.verb == "up" ? why_too_large(experiment, entry) : "";
+      !obstacle.empty())
+    throw InputError(experiment.file.string(), "/n", obstacle);
+}
+
+void refuse_options(const Command& command) {
+  const auto refuse = [](bool is_given, const char* option) {
+    if (is_given) throw InputError("command line", option, "expected a single run on this machine");
+  };
+  refuse(command.ssh, "--ssh");
+  refuse(command.netns, "--netns");
+  refuse(!command.metrics.empty(), "--metrics");
+  refuse(!command.store.history.empty(), "--history");
+  refuse(command.store.first.has_value(), "--id");
+}
+
+}  // namespace
+
+Points read_points(const Command& command, const HostsCommand& given) {
+  refuse_options(command);
+  const std::filesystem::path& file = command.files.front();
+  std::vector<std::string> settings = command.settings;
+  settings.insert(settings.end(), given.load_settings.begin(), given.load_settings.end());
+  const nlohmann::json document = read_document(read_file(file), file, settings);
+  Points points{{}, command.verb == "up" && is_quantas(document)};
+  points.all = points.is_quantas ? read_quantas(document, file, QuantasMode::kConcrete) : parse_sweep(document, file);
+  select_points(command.only, points.all);
+  for (SweepPoint& point : points.all) {
+    try {
+      check_point(command, given.hosts.empty() && given.hosts_file.empty(), point);
+    } catch (const InputError& error) {
+      if (point.at.empty()) throw;
+      throw InputError(error.file(), error.place(), fmt::format("{} (where {})", error.expectation(), point.label()));
+    }
+    if (point.at.empty()) point.at.emplace_back("protocol", point.experiment.protocol);
+    for (const std::string& note : point.notes)
+      if (!command.quiet) complain("warning: " + note);
+  }
+  if (!command.quiet && !points.all.front().experiment.deploy.hosts.empty())
+    complain(
+        "warning: /deploy/hosts is for --ssh and is not used; only --hosts and --hosts-file name hosts to log in to");
+  return points;
+}
+
+std::uint64_t runs_of(const Command& command, const Points& points, const SweepPoint& point) {
+  if (command.verb == "load") return command.runs.value_or(read_load(point.experiment.place()).runs);
+  return command.runs.value_or(points.is_quantas ? point.experiment.runs : 1);
+}
+
+Job make_job(const Command& command, const Points& points, const SweepPoint& point, std::uint64_t index) {
+  const Experiment& experiment = point.experiment;
+  Job job{.point = &point};
+  job.seed = command.seed.value_or(experiment.seed.value_or(1));
+  if (index > 0) job.seed = Rng::stream(job.seed, index).next();
+  job.traces = experiment.deploy.trace_mib > 0 && (command.verb == "up" || command.store.traces);
+  job.seconds = command.seconds > 0 ? command.seconds : static_cast<double>(experiment.deploy.seconds);
+  if (command.verb == "load") job.load = read_load(experiment.place());
+  if (points.is_quantas) job.length = point.length;
+  if (points.is_quantas && command.seconds > 0) job.length->seconds = std::min(command.seconds, point.length.seconds);
+  return job;
+}
+
+std::string series_of(const SweepPoint& point, bool without_n) {
+  std::string text;
+  for (const auto& [path, value] : point.at) {
+    const bool is_load =
+        path == "load" || path == "load/rate" || path == "load/sessions" || path == "parameters/clients";
+    if (is_load || (without_n && (path == "n" || path == "t"))) continue;
+    text += text.empty() ? "" : ", ";
+    text += value.is_string() ? value.get<std::string>() : fmt::format("{} = {}", path, value.dump());
+  }
+  return text.empty() ? point.experiment.protocol : text;
+}
+
+}  // namespace parley::cli::hosts

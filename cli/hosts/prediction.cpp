@@ -1,0 +1,147 @@
+#include "cli/hosts/prediction.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+
+#include "cli/hosts/points.hpp"
+
+namespace parley::cli::hosts {
+namespace {
+
+Performance performance_of(const VerbResult& result) {
+  const auto metric = [&](const char* name) { return result.metrics.contains(name) ? result.metrics.at(name) : 0; };
+  return {metric("operations_per_second"), metric("latency_ms_p50"), metric("latency_ms_p99")};
+}
+
+nlohmann::json performance_to_json(const Performance& performance) {
+  return {{"operations_per_second", performance.per_second},
+          {"latency_ms_p50", performance.p50_ms},
+          {"latency_ms_p99", performance.p99_ms}};
+}
+
+SweepPoint at_rate(SweepPoint point, double rate) {
+  constexpr double kMaxSeconds = 3;
+  point.experiment.document["load"].update(
+      {{"rate", rate}, {"seconds", std::min(kMaxSeconds, read_load(point.experiment.place()).seconds)}});
+  return point;
+}
+
+double micros_per_sync(const VerbResult& result) {
+  double seconds = 0;
+  double syncs = 0;
+  for (const nlohmann::json& node : result.details.at("run").at("nodes")) {
+    seconds += node.value("sync_seconds", 0.0);
+    syncs += node.value("syncs", 0.0);
+  }
+  return syncs > 0 ? 1e6 * seconds / syncs : 0;
+}
+
+// Hosts with one kernel share its cores. Otherwise each node is taken to have its own.
+std::uint64_t shared_cores(const Fleet& fleet) {
+  for (std::size_t host = 0; host < fleet.size(); ++host)
+    if (fleet[host].facts.at("machine") != fleet[0].facts.at("machine")) return 0;
+  return fleet[0].facts.at("cores");
+}
+
+// With as large a share of faulty servers.
+Experiment resized(const Experiment& experiment, std::uint32_t n) {
+  nlohmann::json document = experiment.document;
+  document["n"] = n;
+  document["t"] = std::uint64_t{n - 1} * experiment.t / std::max(1U, experiment.n - 1);
+  Experiment larger = parse_experiment(std::move(document), experiment.file);
+  find_protocol(larger).validate(larger);
+  return larger;
+}
+
+nlohmann::json predicted_row(const std::string& series, const Experiment& store, double rate, const Costs& costs,
+                             const Performance& peak, const std::atomic<bool>& stop) {
+  const bool is_saturated = rate == 0 || rate >= peak.per_second;
+  return {{"series", series},
+          {"n", store.n},
+          {"rate", rate},
+          {"saturated", is_saturated},
+          {"predicted", performance_to_json(is_saturated ? peak : simulate_load(store, costs, rate, stop))}};
+}
+
+nlohmann::json calibration_to_json(const Calibration& calibration, const Costs& costs) {
+  return {{"series", series_of(*calibration.point, true)},
+          {"n", calibration.point->experiment.n},
+          {"cores", costs.cores},
+          {"sign_us", costs.sign},
+          {"verify_us", costs.verify},
+          {"message_us", costs.message},
+          {"wake_us", costs.wake},
+          {"sync_us", costs.sync},
+          {"peak", performance_to_json(calibration.peak)},
+          {"light", performance_to_json(calibration.light)}};
+}
+
+}  // namespace
+
+bool is_predictable(const SweepPoint& point) {
+  const Experiment& experiment = point.experiment;
+  const faults::FaultPlan& plan = experiment.faults;
+  return plan.byzantine.empty() && plan.crashes.empty() && plan.pauses.empty() && experiment.deploy.kills.empty() &&
+         !experiment.churn && experiment.joins.empty() && experiment.network.partitions.empty() &&
+         experiment.network.changes.empty();
+}
+
+std::vector<Calibration> calibrate(Fleet& fleet, const std::vector<SweepPoint>& points, const Measure& measure) {
+  const auto rank = [](const SweepPoint& point) {
+    return std::pair(point.experiment.n, -point.experiment.parameters().json().value("clients", 0));
+  };
+  std::map<std::string, const SweepPoint*> smallest;
+  for (const SweepPoint& point : points) {
+    if (!is_predictable(point)) continue;
+    const SweepPoint*& known = smallest[series_of(point, true)];
+    if (known == nullptr || rank(point) < rank(*known)) known = &point;
+  }
+  const nlohmann::json signatures = fleet.ask_one(0, {{"do", "time_signatures"}});
+  std::vector<Calibration> all;
+  for (const auto& [series, point] : smallest) {
+    const Performance peak =
+        performance_of(measure(at_rate(*point, 0), fmt::format("calibration-{}-peak", all.size())));
+    if (peak.p50_ms <= 0) break;
+    const VerbResult light =
+        measure(at_rate(*point, peak.per_second / 5), fmt::format("calibration-{}-light", all.size()));
+    if (performance_of(light).p50_ms <= 0) break;
+    const Costs measured{signatures.at("sign"),  signatures.at("verify"), 0, 0,
+                         micros_per_sync(light), shared_cores(fleet)};
+    all.push_back({point, measured, peak, performance_of(light)});
+  }
+  return all;
+}
+
+nlohmann::json predict(const std::vector<Calibration>& calibrations, const std::vector<SweepPoint>& points,
+                       const std::vector<VerbResult>& results, const std::vector<std::uint32_t>& sizes,
+                       const std::atomic<bool>& stop) {
+  nlohmann::json all{{"calibrations", nlohmann::json::array()}, {"points", nlohmann::json::array()}};
+  for (const Calibration& calibration : calibrations) {
+    const Experiment& small = calibration.point->experiment;
+    const std::string family = series_of(*calibration.point, true);
+    const Costs costs = fit_costs(small, calibration.measured, calibration.peak, calibration.light, stop);
+    all["calibrations"].push_back(calibration_to_json(calibration, costs));
+    std::map<std::string, Performance> peaks;  // by instance
+    for (std::size_t at = 0; at < results.size(); ++at) {
+      const Experiment& store = points[at].experiment;
+      if (!is_predictable(points[at]) || series_of(points[at], true) != family) continue;
+      const auto [peak, is_new] = peaks.try_emplace(fmt::format("{} {}", store.n, store.parameters().json().dump()));
+      if (is_new) peak->second = simulate_load(store, costs, 0, stop);
+      nlohmann::json row =
+          predicted_row(series_of(points[at]), store, read_load(store.place()).rate, costs, peak->second, stop);
+      row["measured"] = performance_to_json(performance_of(results[at]));
+      all["points"].push_back(std::move(row));
+    }
+    for (const std::uint32_t n : sizes) {
+      const Experiment store = resized(small, n);
+      const Performance peak = simulate_load(store, costs, 0, stop);
+      for (const double share : {0.2, 0.5, 0.8, 0.0})
+        all["points"].push_back(predicted_row(fmt::format("{}, n = {}", family, n), store,
+                                              std::round(share * peak.per_second), costs, peak, stop));
+    }
+  }
+  return stop ? nlohmann::json() : all;
+}
+
+}  // namespace parley::cli::hosts

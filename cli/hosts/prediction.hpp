@@ -1,0 +1,33 @@
+// `load --predict`: calibrates the simulator on the smallest cluster of each series, and simulates all sizes with that.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "cli/hosts/cost_model.hpp"
+#include "cli/hosts/job.hpp"
+
+namespace parley::cli::hosts {
+
+// Whether the point is free of faults.
+bool is_predictable(const SweepPoint& point);
+
+// Two short real runs of a point: a closed loop, then a fifth of its throughput.
+struct Calibration {
+  const SweepPoint* point = nullptr;
+  Costs measured;  // signatures, syncs and cores
+  Performance peak;
+  Performance light;
+};
+
+// `measure` makes a real run of the experiment; the text names it. Stops early if a run has no latency.
+using Measure = std::function<VerbResult(const SweepPoint&, const std::string&)>;
+std::vector<Calibration> calibrate(Fleet& fleet, const std::vector<SweepPoint>& points, const Measure& measure);
+
+// {"calibrations": [...], "points": [...]}, see docs/hosts.md. `results` are those of the first points.
+nlohmann::json predict(const std::vector<Calibration>& calibrations, const std::vector<SweepPoint>& points,
+                       const std::vector<VerbResult>& results, const std::vector<std::uint32_t>& sizes,
+                       const std::atomic<bool>& stop);
+
+}  // namespace parley::cli::hosts

@@ -1,0 +1,226 @@
+#include "cli/hosts/remote_cluster.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "cli/hosts/driver.hpp"
+#include "experiment/cluster/cluster_folder.hpp"
+#include "experiment/cluster/process_groups.hpp"
+
+namespace parley::cli::hosts {
+namespace {
+
+// An agent needs the plan only. The rest may name files that its host does not have.
+nlohmann::json plan_of(const Experiment& experiment) {
+  nlohmann::json plan;
+  for (const char* key : {"protocol", "n", "t", "parameters", "faults", "churn", "joins", "deploy"})
+    if (experiment.document.contains(key)) plan[key] = experiment.document[key];
+  return plan;
+}
+
+}  // namespace
+
+std::vector<std::size_t> place_processes(const Experiment& experiment, std::uint32_t processes, std::size_t hosts) {
+  std::vector<std::uint32_t> groups = process_groups(experiment);
+  if (groups.empty()) groups.assign(experiment.n, 1);
+  std::vector<std::size_t> host_of;
+  for (std::size_t group = 0; group < groups.size(); ++group)
+    host_of.insert(host_of.end(), groups[group], group % hosts);
+  host_of.resize(processes, groups.size() % hosts);
+  return host_of;
+}
+
+RemoteCluster::RemoteCluster(Fleet& fleet, const Job& job)
+    : fleet_(fleet),
+      job_(job),
+      host_of_(
+          place_processes(job.experiment(), find_protocol(job.experiment()).processes(job.experiment()), fleet.size())),
+      client_host_(host_of_.back()),
+      is_armed_(job.experiment().deploy.kills.size(), true) {
+  make_cluster_folder(job.experiment(), files().processes, reserve_addresses(), job.folder, job.seed);
+  std::vector<nlohmann::json> requests;
+  for (std::size_t host = 0; host < fleet.size(); ++host) requests.push_back(preparation(host));
+  std::filesystem::remove_all(job.folder / "keys");
+  fleet.ask(requests);
+}
+
+std::vector<std::uint32_t> RemoteCluster::processes_on(std::size_t host) const {
+  std::vector<std::uint32_t> ids;
+  for (std::uint32_t id = 0; id < host_of_.size(); ++id)
+    if (host_of_[id] == host) ids.push_back(id);
+  return ids;
+}
+
+std::vector<tcp::Address> RemoteCluster::reserve_addresses() {
+  const std::uint32_t servers = job_.experiment().n;
+  std::vector<nlohmann::json> requests;
+  for (std::size_t host = 0; host < fleet_.size(); ++host)
+    requests.push_back({{"do", "reserve"},
+                        {"address", fleet_[host].host.address},
+                        {"port", fleet_[host].host.port},
+                        {"count", std::count(host_of_.begin(), host_of_.begin() + servers, host)}});
+  const std::vector<nlohmann::json> ports = fleet_.ask(requests);
+  std::vector<std::size_t> used(fleet_.size());
+  std::vector<tcp::Address> addresses;
+  for (std::uint32_t id = 0; id < servers; ++id) {
+    const std::size_t host = host_of_[id];
+    addresses.push_back({fleet_[host].host.address, ports[host].at(used[host]++).get<std::uint16_t>()});
+  }
+  return addresses;
+}
+
+nlohmann::json RemoteCluster::preparation(std::size_t host) const {
+  const Experiment& experiment = job_.experiment();
+  nlohmann::json request{{"do", "prepare"},
+                         {"experiment", plan_of(experiment)},
+                         {"cluster", read_bytes(job_.folder / "cluster.json")},
+                         {"processes", host_of_.size()},
+                         {"keys", nlohmann::json::array()},
+                         {"own", nlohmann::json::array()},
+                         {"seed", job_.seed},
+                         {"traces", job_.traces},
+                         {"counts_outputs", !job_.load && !job_.length},
+                         {"log_level", job_.point->log_level},
+                         {"load", nullptr}};
+  for (const std::uint32_t id : processes_on(host)) {
+    request["keys"].push_back(
+        {{"process", id}, {"text", read_bytes(job_.folder / "keys" / fmt::format("{}.key", id))}});
+    if (id < experiment.n || !job_.load) request["own"].push_back(id);
+  }
+  if (job_.load && host == client_host_)
+    request["load"] = {{"load", experiment.document.value("load", nlohmann::json::object())},
+                       {"seed", job_.seed},
+                       {"traces", job_.traces}};
+  return request;
+}
+
+void RemoteCluster::start() {
+  fleet_.synchronise();
+  tick_zero_ = Clock::now();
+  std::vector<nlohmann::json> requests;
+  for (std::size_t host = 0; host < fleet_.size(); ++host)
+    requests.push_back({{"do", "start"}, {"tick_zero", to_micros(tick_zero_) + fleet_[host].clock.latest().ahead}});
+  fleet_.ask(requests);
+}
+
+void RemoteCluster::pump() {
+  fleet_.pump();
+  for (auto& [host, trigger] : fleet_.take_triggers()) {
+    const std::size_t kill = trigger.at("kill");
+    if (!is_armed_.at(kill)) continue;
+    is_armed_[kill] = false;
+    trigger["do"] = "kill";
+    fleet_.ask_one(host, trigger);
+  }
+}
+
+void RemoteCluster::end_load() {
+  fleet_.ask_one(client_host_, {{"do", "end_load"}});
+}
+
+double RemoteCluster::seconds() const {
+  return std::chrono::duration<double>(Clock::now() - tick_zero_).count();
+}
+
+double RemoteCluster::total(const char* member) const {
+  double sum = 0;
+  for (std::size_t host = 0; host < fleet_.size(); ++host) {
+    const nlohmann::json& value = fleet_[host].status.at(member);
+    sum += value.is_boolean() ? static_cast<double>(value.get<bool>()) : value.get<double>();
+  }
+  return sum;
+}
+
+// Every host lists all processes, with null for those of others.
+std::vector<nlohmann::json> RemoteCluster::statuses() const {
+  std::vector<nlohmann::json> all(fleet_[0].status.at("nodes").size());
+  for (std::size_t host = 0; host < fleet_.size(); ++host)
+    for (std::size_t at = 0; at < all.size(); ++at)
+      if (const nlohmann::json& status = fleet_[host].status.at("nodes").at(at); !status.is_null()) all[at] = status;
+  if (job_.load) all.resize(job_.experiment().n);
+  return all;
+}
+
+std::vector<std::size_t> RemoteCluster::armed_kills() const {
+  std::vector<std::size_t> armed;
+  for (std::size_t kill = 0; kill < is_armed_.size(); ++kill)
+    if (is_armed_[kill]) armed.push_back(kill);
+  return armed;
+}
+
+bool RemoteCluster::has_plans() const {
+  return total("has_plans") > 0 || !armed_kills().empty();
+}
+
+std::string RemoteCluster::failure() const {
+  for (std::size_t host = 0; host < fleet_.size(); ++host)
+    if (const std::string what = fleet_[host].status.value("failure", ""); !what.empty())
+      return fmt::format("host {}: {}", fleet_[host].host.label(), what);
+  return "";
+}
+
+nlohmann::json RemoteCluster::timed_fault(std::size_t host, const nlohmann::json& fault) const {
+  const HostClock::Offset offset = fleet_[host].clock.at(fault.at("happened"));
+  const auto seconds_of = [&](const char* member) {
+    return static_cast<double>(fault.at(member).get<std::int64_t>() - offset.ahead - to_micros(tick_zero_)) / 1e6;
+  };
+  return {{"kind", fault.at("kind")},         {"process", fault.at("process")},     {"host", fleet_[host].host.label()},
+          {"planned", seconds_of("planned")}, {"happened", seconds_of("happened")}, {"error", offset.error / 1e6}};
+}
+
+nlohmann::json RemoteCluster::stop() {
+  const std::vector<nlohmann::json> reports = fleet_.ask_all({{"do", "stop"}});
+  const nlohmann::json none = nlohmann::json::array();
+  nlohmann::json details{{"faults", none}, {"nodes", none}, {"clocks", none}};
+  for (std::size_t host = 0; host < fleet_.size(); ++host) {
+    const std::string name = fleet_[host].host.label();
+    for (const nlohmann::json& fault : reports[host].at("faults"))
+      details["faults"].push_back(timed_fault(host, fault));
+    for (nlohmann::json usage : reports[host].at("usage")) {
+      usage["host"] = name;
+      details["nodes"].push_back(std::move(usage));
+    }
+    const HostClock::Offset offset = fleet_[host].clock.latest();
+    details["clocks"].push_back(
+        {{"host", name}, {"offset", static_cast<double>(offset.ahead) / 1e6}, {"error", offset.error / 1e6}});
+  }
+  return details;
+}
+
+void RemoteCluster::fetch(bool traces_only) {
+  std::vector<nlohmann::json> requests;
+  for (std::size_t host = 0; host < fleet_.size(); ++host) {
+    std::vector<std::string> names;
+    for (const std::uint32_t id : processes_on(host))
+      for (const std::string_view ending : {"trace.jsonl", "result", "err"})
+        if (!traces_only || ending == "trace.jsonl") names.push_back(fmt::format("node-{}.{}", id, ending));
+    if (job_.load && host == client_host_) names.insert(names.end(), {kLoadResult, kLoadErrors, kLoadCounterexample});
+    requests.push_back({{"do", "fetch"}, {"files", names}});
+  }
+  const std::vector<nlohmann::json> texts = fleet_.ask(requests);
+  for (std::size_t host = 0; host < fleet_.size(); ++host)
+    for (std::size_t at = 0; at < requests[host]["files"].size(); ++at)
+      if (const nlohmann::json& text = texts[host].at(at); !text.is_null())
+        write_text(job_.folder / requests[host]["files"][at].get<std::string>(), text);
+}
+
+tcp::MergedTrace RemoteCluster::merged(double& begin) const {
+  constexpr std::int64_t kLead = 1'000'000'000;  // keeps ticks positive, whatever the error of an offset
+  std::vector<std::int64_t> shifts;
+  for (std::size_t host = 0; host < fleet_.size(); ++host)
+    shifts.push_back(kLead - fleet_[host].clock.latest().ahead - to_micros(tick_zero_));
+  std::vector<world::Trace> traces = files().traces();
+  std::uint64_t first = ~std::uint64_t{0};
+  for (world::Trace& trace : traces) {
+    for (world::TraceStep& step : trace.steps) {
+      step.tick += static_cast<std::uint64_t>(shifts[host_of_.at(step.process)]);
+      first = std::min(first, step.tick);
+    }
+  }
+  tcp::MergedTrace all = merge_run(traces, job_.experiment(), job_.seed);
+  begin = all.trace.steps.empty() ? 0 : (static_cast<double>(first) - kLead) / 1e6;
+  align_steps(all.trace, [&](std::uint32_t id) { return host_of_[id] == client_host_; });
+  return all;
+}
+
+}  // namespace parley::cli::hosts

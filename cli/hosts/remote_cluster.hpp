@@ -1,0 +1,53 @@
+// A cluster on the hosts of a fleet, as LocalCluster is one on this machine.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "cli/hosts/job.hpp"
+
+namespace parley::cli::hosts {
+
+class RemoteCluster {
+ public:
+  // Gives each host the cluster file and the keys of its own processes. No key stays on the controller.
+  RemoteCluster(Fleet& fleet, const Job& job);
+
+  void start();
+  // Waits briefly, and lets the first process that triggers an entry of deploy/kills be killed.
+  void pump();
+  void end_load();
+  // Stops the nodes, and returns `faults`, `nodes` and `clocks` with times in seconds from tick 0.
+  nlohmann::json stop();
+
+  double seconds() const;
+  double total(const char* member) const;  // of the hosts' statuses; true counts 1
+  std::vector<nlohmann::json> statuses() const;
+  bool all_started() const { return total("started") >= static_cast<double>(fleet_.size()); }
+  bool has_plans() const;
+  // The entries of deploy/kills that nothing triggered.
+  std::vector<std::size_t> armed_kills() const;
+  std::string failure() const;  // with its host; empty: none
+  std::size_t client_host() const { return client_host_; }
+
+  // Copies the nodes' traces, or all their files, into the job's folder.
+  void fetch(bool traces_only);
+  RunFolder files() const { return {job_.folder, static_cast<std::uint32_t>(host_of_.size())}; }
+  // The fetched traces as one, on the clock of the clients' host. `begin` is set to the seconds of its first step.
+  tcp::MergedTrace merged(double& begin) const;
+
+ private:
+  std::vector<tcp::Address> reserve_addresses();
+  nlohmann::json preparation(std::size_t host) const;
+  std::vector<std::uint32_t> processes_on(std::size_t host) const;
+  nlohmann::json timed_fault(std::size_t host, const nlohmann::json& fault) const;
+
+  Fleet& fleet_;
+  const Job& job_;
+  std::vector<std::size_t> host_of_;  // by process
+  std::size_t client_host_;
+  std::vector<bool> is_armed_;  // by entry of deploy/kills
+  Clock::time_point tick_zero_;
+};
+
+}  // namespace parley::cli::hosts

@@ -1,0 +1,144 @@
+#include "cli/hosts/report.hpp"
+
+#include <fmt/format.h>
+
+#include "cli/hosts/figures.hpp"
+#include "cli/report/html.hpp"
+#include "cli/report/page_frame.hpp"
+#include "cli/report/plot.hpp"
+#include "cli/sweeps/run_sweep.hpp"
+#include "support/json_text.hpp"
+
+namespace parley::cli::hosts {
+namespace {
+
+class Report {
+ public:
+  Report(const std::vector<SweepPoint>& points, const VerbResult& sweep, std::filesystem::path out)
+      : points_(points), sweep_(sweep), object_(to_json(sweep)), out_(std::move(out)), is_load_(sweep.verb == "load") {}
+
+  std::filesystem::path write() {
+    write_text(out_ / kSweepObject, faults::write_json(object_, 2) + "\n");
+    write_text(out_ / kSweepTable, to_csv(sweep_));
+    write_table("timeline", {"point", "run", "seconds", "per_second", "latency_ms_p50"});
+    write_table("faults", {"point", "run", "kind", "process", "host", "planned", "happened", "error"});
+    write_table("nodes", {"point", "run", "node", "host", "run_seconds", "cpu_seconds", "bytes_out", "bytes_in",
+                          "syncs", "sync_seconds"});
+    html_ += "<h2>Verdicts</h2>" + rows_to_html(object_["verdicts"], {"verdict", "property", "note"});
+    add_latencies();
+    add_points();
+    add_prediction();
+    html_ += "<h2>Runs</h2>";
+    for (std::size_t at = 0; at < sweep_.points.size(); ++at) add_runs(at);
+    if (sweep_.points.size() > 1)
+      html_ += "<details><summary>All metrics</summary>" + sweep_section(object_) + "</details>";
+    html_ += "<p>As tables: ";
+    for (const char* name : {kSweepTable, "timeline.csv", "faults.csv", "nodes.csv"})
+      html_ += fmt::format("<a href={0}>{0}</a> ", name);
+    write_text(out_ / kSweepPage, page_html(fmt::format("Parley: {} {}", sweep_.verb, sweep_.file), html_ + "</p>"));
+    return out_ / kSweepPage;
+  }
+
+ private:
+  using Json = nlohmann::json;
+
+  // One list of every run, as one table.
+  void write_table(const std::string& member, const std::vector<std::string>& columns) const {
+    Json rows = Json::array();
+    for (std::size_t at = 0; at < sweep_.points.size(); ++at) {
+      const Json& runs = sweep_.points[at].at("runs");
+      for (std::size_t run = 0; run < runs.size(); ++run)
+        for (Json row : runs[run].at(member)) {
+          row.update({{"point", points_[at].label()}, {"run", run}, {"run_seconds", runs[run].at("seconds")}});
+          rows.push_back(std::move(row));
+        }
+    }
+    write_text(out_ / (member + ".csv"), rows_to_csv(rows, columns));
+  }
+
+  void add_latencies() {
+    if (is_load_)
+      html_ +=
+          "<h2>Throughput and latency</h2><p class=dim>Each curve follows the offered load. Bars are 95 % confidence "
+          "intervals over the runs of a point.</p>";
+    for (const auto& [share, name] :
+         {std::pair("p50", "median latency"), std::pair("p99", "99th percentile of latency")}) {
+      const std::string stem = std::string("latency_") + share;
+      std::filesystem::remove(out_ / (stem + ".svg"));
+      if (!is_load_) continue;
+      const std::string svg = chart::curves(latency_chart(points_, sweep_, std::string("latency_ms_") + share, name));
+      write_text(out_ / (stem + ".svg"), svg);
+      html_ += chart::figure(svg, stem);
+    }
+  }
+
+  void add_points() {
+    Json rows = Json::array();
+    for (std::size_t at = 0; at < sweep_.points.size(); ++at) {
+      Json row = sweep_.points[at].at("metrics");
+      row.update({{"point", points_[at].label()}, {"verdict", "holds"}});
+      for (const Json& verdict : sweep_.points[at].at("verdicts"))
+        if (verdict.at("verdict") != "holds" && row["verdict"] != "violated") row["verdict"] = verdict["verdict"];
+      rows.push_back(std::move(row));
+    }
+    html_ += "<h2>Points</h2>" + rows_to_html(rows, {"point", "verdict", "runs", "operations_per_second",
+                                                     "latency_ms_p50", "latency_ms_p99"});
+  }
+
+  void add_prediction() {
+    std::filesystem::remove(out_ / "prediction.csv");
+    if (!object_.contains("prediction")) return;
+    const Json& prediction = object_["prediction"];
+    std::vector<std::string> columns{"series", "n", "rate", "saturated"};
+    for (const char* metric : {"/operations_per_second", "/latency_ms_p50", "/latency_ms_p99"})
+      for (const std::string source : {"measured", "predicted"}) columns.push_back(source + metric);
+    write_text(out_ / "prediction.csv", rows_to_csv(prediction.at("points"), columns));
+    html_ +=
+        "<h2>Prediction</h2><p class=dim>Rate 0 is a closed loop. Beyond saturation, the predicted latency is that "
+        "of the closed loop. Points with faults are not predicted.</p>";
+    html_ += rows_to_html(prediction.at("calibrations"),
+                          {"series", "n", "cores", "sign_us", "verify_us", "message_us", "wake_us", "sync_us"});
+    html_ += rows_to_html(prediction.at("points"), columns) + "<p><a href=prediction.csv>prediction.csv</a></p>";
+  }
+
+  // The page has the charts of a point's first run; the others' are in their folders.
+  void add_runs(std::size_t at) {
+    const Json& point = sweep_.points[at];
+    html_ += fmt::format("<details{}><summary>{}</summary>", at == 0 ? " open" : "", escape_html(points_[at].label()));
+    for (const Json& missed : point.value("missed_faults", Json::array()))
+      html_ += "<p class=unknown>" + escape_html(missed.get<std::string>()) + "</p>";
+    const Json unchecked = point.value("not_checked", Json::object());
+    for (const auto& [property, why] : unchecked.items())
+      html_ += "<p class=dim>" + escape_html(property + " was not checked: " + why.get<std::string>()) + "</p>";
+    for (const Json& run : point.at("runs")) {
+      const std::string folder = run.at("folder");
+      html_ += fmt::format("<p>Logs and charts: <a href=\"{0}/\">{0}</a></p>", escape_html(folder));
+      if (!run.at("faults").empty())
+        html_ +=
+            rows_to_html(run["faults"], {"kind", "process", "host", "planned", "happened", "error"}) +
+            "<p class=dim>Seconds since the start. A fault without a measured time is injected by the node itself, "
+            "at the planned time.</p>";
+      for (const KeptFile& svg : run_charts(run, is_load_)) {
+        write_text(out_ / folder / svg.name, svg.text);
+        if (&run == &point["runs"].front()) html_ += "<div class=scroll>" + svg.text + "</div>\n";
+      }
+    }
+    html_ += "</details>\n";
+  }
+
+  const std::vector<SweepPoint>& points_;
+  const VerbResult& sweep_;
+  Json object_;
+  std::filesystem::path out_;
+  bool is_load_;
+  std::string html_;
+};
+
+}  // namespace
+
+std::filesystem::path write_report(const std::vector<SweepPoint>& points, const VerbResult& sweep,
+                                   const std::filesystem::path& out) {
+  return Report(points, sweep, out).write();
+}
+
+}  // namespace parley::cli::hosts

@@ -1,0 +1,21 @@
+// What the controller adds to the verdicts and metrics of a run.
+#pragma once
+
+#include <atomic>
+
+#include "cli/command.hpp"
+
+namespace parley::cli::hosts {
+
+// Checks the result's trace against the experiment's models, or else the protocol's own. A model that cannot be applied
+// goes to `not_checked`.
+void add_conformance(const Command& command, const Experiment& experiment, const std::atomic<bool>& stop,
+                     VerbResult& result);
+
+// Steps per second, by bucket. `begin`: seconds from tick 0 to the first step.
+nlohmann::json step_timeline(const world::Trace& trace, double begin);
+
+// Adds the faults that nodes inject themselves, by their clocks, within so many seconds; then sorts all by time.
+void add_faults_of_nodes(const Experiment& experiment, double seconds, nlohmann::json& list);
+
+}  // namespace parley::cli::hosts

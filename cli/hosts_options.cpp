@@ -1,0 +1,89 @@
+#include "cli/hosts_options.hpp"
+
+#include <algorithm>
+
+#include "cli/option_checks.hpp"
+#include "experiment/quantas/quantas.hpp"
+
+namespace parley::cli {
+namespace {
+
+void add_host_choice(CLI::App& verb, HostsCommand& given, const std::vector<std::string>& excluded) {
+  CLI::Option* hosts =
+      verb.add_option("--hosts", given.hosts, "run on these hosts: [USER@]HOST[=ADDRESS[:PORT]], separated by commas")
+          ->delimiter(',')
+          ->allow_extra_args(false)
+          ->check(not_empty("a host"));
+  CLI::Option* file = verb.add_option("--hosts-file", given.hosts_file, "read the hosts from this file, one per line")
+                          ->check(path_name())
+                          ->excludes(hosts);
+  for (const std::string& name : excluded) verb.get_option(name)->excludes(hosts)->excludes(file);
+  verb.add_option("--launcher", given.launcher, "how to start a program on a host")
+      ->check(CLI::IsMember({"ssh", "mpirun", "srun"}))
+      ->capture_default_str();
+  verb.add_option("--hosts-folder", given.folder, "folder on each host for the program and the nodes' logs")
+      ->check(path_name())
+      ->capture_default_str();
+}
+
+// Options override the experiment's section `load`, so it matters which of them were given.
+std::vector<std::string> given_load_settings(const CLI::App& load, const Command& command) {
+  const StoreCommand& store = command.store;
+  const nlohmann::json values{{"rate", store.rate},         {"sessions", store.sessions.value_or(0)},
+                              {"seconds", command.seconds}, {"warm_up", store.warm_up},
+                              {"mix", store.mix},           {"keys", store.keys},
+                              {"skew", store.skew},         {"value_bytes", store.value_bytes}};
+  std::vector<std::string> settings;
+  for (const auto& [name, value] : values.items()) {
+    std::string option = "--" + name;
+    std::ranges::replace(option, '_', '-');
+    if (load.count(option) > 0)
+      settings.push_back("load/" + name + "=" + value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
+  }
+  return settings;
+}
+
+bool contains_sweep(const nlohmann::json& value) {
+  if (!value.is_structured()) return false;
+  return value.contains("sweep") || std::any_of(value.begin(), value.end(), contains_sweep);
+}
+
+}  // namespace
+
+void add_hosts_options(CLI::App& app, Command& command, HostsCommand& given) {
+  add_host_choice(*app.get_subcommand("up"), given, {"--netns", "--ssh", "--metrics"});
+  CLI::App& load = *app.get_subcommand("load");
+  add_host_choice(load, given, {"--cluster", "--judge"});
+  load.add_option("--runs", command.runs, "runs per point (default: 1)")->check(CLI::Range(1U, 1'000'000U));
+  load.add_option("--only", command.only, "run only the sweep points whose label contains TEXT; may be repeated")
+      ->allow_extra_args(false);
+  CLI::Option* predict =
+      load.add_flag("--predict", given.predict, "calibrate the simulator, and draw its prediction for each point");
+  load.add_option("--predict-n", given.predicted_sizes, "also predict these numbers of servers, separated by commas")
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->check(CLI::Range(1U, 1000U))
+      ->needs(predict);
+  for (const char* name : {"--runs", "--only", "--predict"})
+    load.get_option(name)->excludes("--cluster")->excludes("--judge");
+  load.callback([&] { given.load_settings = given_load_settings(load, command); });
+  CLI::App& agent = *app.get_subcommand("agent");
+  agent.add_option("--drive", given.drive, "generate the load that this file describes")->check(path_name());
+  agent.add_option("--with-parent", command.parent, "exit when the parent with this process id exits")
+      ->check(whole_number());
+}
+
+bool needs_controller(const Command& command, const HostsCommand& given) {
+  const bool is_load = command.verb == "load";
+  if (!is_load && command.verb != "up") return false;
+  if (!given.hosts.empty() || !given.hosts_file.empty()) return true;
+  if (is_load && (command.runs || !command.only.empty() || given.predict)) return true;
+  if (command.files.empty() || !command.cluster.empty() || !command.store.judge.empty()) return false;
+  const std::filesystem::path& file = command.files.front();
+  // A pipe can be read only once.
+  if (!std::filesystem::is_regular_file(file) || file.string().ends_with(".trace.jsonl")) return false;
+  const nlohmann::json document = read_document(read_file(file), file, command.settings);
+  return !is_quantas(document) && (contains_sweep(document) || (is_load && document.contains("load")));
+}
+
+}  // namespace parley::cli

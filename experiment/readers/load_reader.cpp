@@ -1,0 +1,24 @@
+#include "experiment/readers/load_reader.hpp"
+
+#include "experiment/readers/section_reader.hpp"
+
+namespace parley::cli {
+
+LoadSection read_load(const Place& experiment) {
+  LoadSection section;
+  const std::optional<Place> load = experiment.find("load");
+  if (!load) return section;
+  load->only({"rate", "sessions", "seconds", "warm_up", "runs", "mix", "keys", "skew", "value_bytes"});
+  if (const auto rate = load->find("rate")) section.rate = rate->number(0, 1e7);
+  if (const auto sessions = load->find("sessions")) section.sessions = whole32(*sessions, 1, 10'000);
+  if (const auto seconds = load->find("seconds")) section.seconds = seconds->number(0.1, 86'400);
+  if (const auto warm_up = load->find("warm_up")) section.warm_up = warm_up->number(0, 86'400);
+  if (const auto runs = load->find("runs")) section.runs = runs->whole(1, 1'000'000);
+  if (const auto mix = load->find("mix")) section.mix = mix->text();
+  if (const auto keys = load->find("keys")) section.keys = whole32(*keys, 1, 10'000'000);
+  if (const auto skew = load->find("skew")) section.skew = skew->number(0, 10);
+  if (const auto bytes = load->find("value_bytes")) section.value_bytes = whole32(*bytes, 1, 1'000'000);
+  return section;
+}
+
+}  // namespace parley::cli

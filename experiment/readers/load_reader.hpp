@@ -1,0 +1,25 @@
+// The section `load` of an experiment: the options of the verb `load`, in a place where they can be swept.
+#pragma once
+
+#include <cstdint>
+
+#include "experiment/document.hpp"
+
+namespace parley::cli {
+
+struct LoadSection {
+  double rate = 0;             // requests per second; 0: a closed loop
+  std::uint32_t sessions = 0;  // 0: the experiment's clients, or 8
+  double seconds = 10;
+  double warm_up = 1;
+  std::uint64_t runs = 1;
+  std::string mix = "50:40:10";
+  std::uint32_t keys = 1000;
+  double skew = 0;
+  std::uint32_t value_bytes = 100;
+};
+
+// The defaults if `experiment`, a whole document, has no such section. Throws InputError.
+LoadSection read_load(const Place& experiment);
+
+}  // namespace parley::cli

@@ -1,0 +1,61 @@
+#include "experiment/specs/patterns.hpp"
+
+#include <stdexcept>
+
+#include "experiment/specs/mapping.hpp"
+
+namespace parley::specs {
+namespace {
+
+using scenario::Term;
+
+// Without quotes, a string can also stand for an enumerator, a kind of message or a process.
+Term name_pattern(const std::string& text) {
+  const bool is_word = is_identifier(text) && text != scenario::kExactly;
+  return {is_word ? Term::Shape::kWord : Term::Shape::kString, text};
+}
+
+Term renamed_or(const std::string& text, const Renamings& renamed, const Term& otherwise) {
+  const auto found = renamed.find(text);
+  return found == renamed.end() ? otherwise : found->second;
+}
+
+Term variant_pattern(const std::string& tag, const Value& payload, const Renamings& renamed) {
+  if (tag == "Some") return pattern_of(payload, renamed);
+  Term name = renamed_or(tag, renamed, tag == "None" ? Term::word("none") : name_pattern(tag));
+  const bool is_record = payload.kind == Value::Kind::kRecord && payload.tag() == nullptr;
+  if (payload.items.empty() && (is_record || payload.kind == Value::Kind::kTuple)) return name;
+  if (name.shape != Term::Shape::kWord) throw std::invalid_argument("expected a plain name for the variant " + tag);
+  Term inner = pattern_of(payload, renamed);
+  if (!is_record) return {Term::Shape::kBraces, name.text, {std::move(inner)}, {Term::word("value")}};
+  inner.text = name.text;
+  return inner;
+}
+
+}  // namespace
+
+Term pattern_of(const Value& value, const Renamings& renamed) {
+  using enum Value::Kind;
+  if (value.kind == kOpaque) throw std::invalid_argument("expected a value, but the trace has only " + value.text);
+  if (value.kind < kList)
+    return renamed_or(value.text, renamed, value.kind == kString ? name_pattern(value.text) : Term::word(value.text));
+  if (const std::string* tag = value.tag()) return variant_pattern(*tag, *value.field("value"), renamed);
+  Term term{value.kind == kList || value.kind == kTuple ? Term::Shape::kList : Term::Shape::kBraces};
+  if (value.kind == kMap && !value.items.empty()) term.text = scenario::kExactly;
+  for (const Value& key : value.keys)
+    term.keys.push_back(value.kind == kMap ? pattern_of(key, renamed) : name_pattern(key.text));
+  for (const Value& item : value.items) term.items.push_back(pattern_of(item, renamed));
+  return term;
+}
+
+Value as_processes(Value value) {
+  if (value.kind == Value::Kind::kInteger && !value.text.starts_with('-')) return Value::string("p" + value.text);
+  if (const std::string* tag = value.tag(); tag != nullptr && (*tag == "Some" || *tag == "None"))
+    return *tag == "Some" ? as_processes(*value.field("value")) : value;
+  if (value.kind < Value::Kind::kList || value.kind == Value::Kind::kRecord)
+    throw std::invalid_argument("expected the number of a process after p, found " + to_json_text(value));
+  for (Value& part : value.kind == Value::Kind::kMap ? value.keys : value.items) part = as_processes(std::move(part));
+  return value;
+}
+
+}  // namespace parley::specs

@@ -1,0 +1,20 @@
+// A model's values as the patterns of a scenario.
+#pragma once
+
+#include <map>
+
+#include "checker/scenario/term.hpp"
+#include "experiment/specs/value.hpp"
+
+namespace parley::specs {
+
+using Renamings = std::map<std::string, scenario::Term>;
+
+// A map matches only one with the same keys, but a record matches a struct with further fields. Throws
+// std::invalid_argument for a value that the model's tool could not write.
+scenario::Term pattern_of(const Value& value, const Renamings& renamed);
+
+// Turns an integer, the elements of a collection or the keys of a map into processes. Throws std::invalid_argument.
+Value as_processes(Value value);
+
+}  // namespace parley::specs

@@ -1,0 +1,36 @@
+// The TLA+ that Parley writes around a user's specification (docs/tla.md).
+#pragma once
+
+#include <cstddef>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace parley::specs {
+
+inline constexpr std::string_view kEventsFile = "events.jsonl";
+inline constexpr std::string_view kReachedFile = "reached.jsonl";
+
+// ParleyEvents, which a trace module extends.
+std::string events_module();
+
+// ParleyCheck, which follows each run as far as the trace module `mapping` allows, and writes one line per run to
+// kReachedFile. `starts` has the line of each run's header in kEventsFile, and then the line after the last.
+std::string check_module(std::string_view mapping, std::span<const std::size_t> starts);
+std::string check_config(std::string_view own_config);
+
+struct TlaOutline {
+  std::vector<std::string> constants;
+  std::vector<std::string> variables;
+  std::string init;  // the likely name of the initial predicate
+};
+
+// Only a help for the skeleton: it accepts any text, and does not follow EXTENDS.
+TlaOutline outline_of_module(std::string_view text);
+
+// A trace module `name` that maps no event to an action yet.
+std::string skeleton_module(std::string_view name, std::string_view spec, const TlaOutline& outline);
+std::string skeleton_config(const TlaOutline& outline);
+
+}  // namespace parley::specs

@@ -1,0 +1,258 @@
+"""`up` and `load` over sweeps and on several hosts: hosts_test.py PROGRAM [unittest options].
+
+The hosts are namespaces with a real sshd each. Those tests are skipped without root or without sshd.
+"""
+
+import csv
+import json
+import os
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+import unittest
+from contextlib import suppress
+from pathlib import Path
+from xml.etree import ElementTree
+
+sys.dont_write_bytecode = True
+ROOT = Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(ROOT / "bench"))
+import namespace_hosts
+from store_cluster import wait_until
+
+PROGRAM = Path(sys.argv.pop(1)).resolve()
+BRACHA = ROOT / "examples/bracha.json"
+STORE = {
+    "protocol": "raft",
+    "n": 3,
+    "t": 1,
+    "load": {"rate": 50, "sessions": 2, "warm_up": 0, "seconds": 0.5},
+    "deploy": {"tick_ms": 1},
+}
+
+
+def processes_in(folder):
+    """The ids and command lines of the nodes, agents and load generators that use this folder."""
+    found = {}
+    for file in Path("/proc").glob("[0-9]*/cmdline"):
+        with suppress(OSError):
+            words = file.read_text().split("\0")
+            if words[1:2] in (["node"], ["agent"]) and str(folder) in " ".join(words):
+                found[int(file.parent.name)] = words
+    return found
+
+
+def nodes_in(folder):
+    return [pid for pid, words in processes_in(folder).items() if words[1] == "node"]
+
+
+class ControllerTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.out = self.folder / "out"
+
+    def wrap(self, command):
+        return command
+
+    def start(self, verb, experiment, *options):
+        if isinstance(experiment, dict):
+            (self.folder / "experiment.json").write_text(json.dumps(experiment))
+            experiment = self.folder / "experiment.json"
+        command = self.wrap([PROGRAM, verb, experiment, "--out", self.out, *options])
+        process = self.enterContext(subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True))
+        self.addCleanup(process.kill)
+        return process
+
+    def finish(self, process, status=0):
+        out, err = process.communicate(timeout=900)  # a checkout may build a part first
+        self.assertEqual(process.returncode, status, out + err)
+        return out + err
+
+    def run_verb(self, *words, status=0):
+        return self.finish(self.start(*words), status)
+
+    def result(self):
+        return json.loads((self.out / "sweep.json").read_text())
+
+    def table(self, name):
+        return list(csv.DictReader((self.out / name).read_text().splitlines()))
+
+
+class OnThisMachine(ControllerTest):
+    def test_a_sweep_of_loads_is_drawn_with_intervals(self):
+        rates = {"sweep": [50, 200]}
+        named = {"sweep": [{"pre_vote": True}], "as": ["=<b>&"]}
+        self.run_verb("load", STORE | {"load": STORE["load"] | {"rate": rates, "runs": 2}, "parameters": named})
+        rows = self.table("sweep.csv")
+        self.assertEqual([(row["load/rate"], row["runs"]) for row in rows], [("50", "2"), ("200", "2")])
+        for row in rows:
+            self.assertEqual((row["linearizability"], row["parameters"]), ("holds", "'=<b>&"))
+            self.assertLess(float(row["latency_ms_p99_low"]), float(row["latency_ms_p99_high"]))
+        figure = ElementTree.parse(self.out / "latency_p99.svg")
+        self.assertEqual(len(figure.findall("{*}circle")), 2)
+        self.assertIn("=<b>&", [text.text for text in figure.findall("{*}text")])
+        self.assertNotIn("<b>", (self.out / "sweep.html").read_text())
+        nodes = self.table("nodes.csv")
+        self.assertEqual([row["node"] for row in nodes], ["0", "1", "2", "load"] * 4)
+        self.assertTrue(all(float(row["cpu_seconds"]) > 0 and float(row["bytes_in"]) > 0 for row in nodes))
+
+    def test_finished_runs_are_resumed_once(self):
+        sweep = STORE | {"load": STORE["load"] | {"seconds": {"sweep": [0.2, 2]}}}
+        for number in (signal.SIGINT, signal.SIGKILL):
+            process = self.start("load", sweep)
+            self.assertIn("point 1 of 2", process.stdout.readline())
+            wait_until(lambda: nodes_in(self.folder), "the second point starts")
+            process.send_signal(number)
+            self.finish(process, 3 if number == signal.SIGINT else -number)
+            wait_until(lambda: not processes_in(self.folder), "the nodes end")
+        self.assertEqual(len(self.result()["points"]), 1)
+        self.assertEqual(self.run_verb("load", sweep).count("kept from before"), 1)
+        self.assertNotIn("kept from before", self.run_verb("load", sweep, "--only", "0.2"))
+
+    def test_a_violation_leaves_a_counterexample(self):
+        experiment = json.loads(BRACHA.read_text())
+        del experiment["verify"]
+        experiment["parameters"] |= {"echo_quorum": 1, "delivery_quorum": {"sweep": [1]}}
+        experiment["network"] = {"partitions": [{"from_tick": 0, "until_tick": 10**6, "groups": [[0], [1], [2]]}]}
+        experiment["deploy"] = {"seconds": 60, "shape": True}
+        self.assertRegex(self.run_verb("up", experiment, status=1), "agreement +violated")
+        self.assertRegex(self.run_verb("replay", self.out / "up.trace.jsonl", status=1), "agreement +violated")
+
+    def test_the_prediction_covers_measured_and_larger_sizes(self):
+        self.run_verb("load", STORE, "--predict", "--predict-n", "9")
+        rows = self.table("prediction.csv")
+        self.assertEqual([row["n"] for row in rows], ["3", "9", "9", "9", "9"])
+        self.assertEqual([bool(row["measured_latency_ms_p50"]) for row in rows], [True] + [False] * 4)
+        self.assertTrue(all(float(row["predicted_operations_per_second"]) > 0 for row in rows))
+        self.assertIn("raft, n = 9 (simulated)", (self.out / "latency_p50.svg").read_text())
+
+    def test_bad_input_is_refused_before_any_login(self):
+        (self.folder / "hosts").write_text("# none\nlocalhost\nlocalhost; true\n")
+        for options, text in [
+            (["--hosts=-oProxyCommand=true"], "--hosts: expected [USER@]HOST"),
+            (["--hosts-file", self.folder / "hosts"], "hosts: line 3: expected"),
+            (["--set", "load/mix=0:0:0"], "/load/mix: expected a share above 0"),
+            (["--set", 'load/rate={"sweep": [1, -1]}'], "(where load/rate = -1)"),
+            (["--history", self.folder / "history"], "--history: expected a single run"),
+        ]:
+            self.assertIn(text, self.run_verb("load", STORE, *options, status=2))
+        self.assertFalse((self.out / "hosts").exists())
+
+    def test_hosts_of_an_experiment_are_not_logged_in_to(self):
+        hosts = json.dumps([f"127.0.0.1:{port}" for port in range(1, 5)])
+        said = self.run_verb("up", BRACHA, "--set", f"deploy/hosts={hosts}", "--set", 'seed={"sweep": [1]}')
+        self.assertIn("/deploy/hosts is for --ssh", said)
+        self.assertEqual([file.name for file in (self.out / "hosts").iterdir()], ["0-localhost.err"])
+
+
+@unittest.skipUnless(namespace_hosts.is_possible(), "needs root, namespaces, iproute2 and sshd")
+class OnHosts(ControllerTest):
+    @classmethod
+    def setUpClass(cls):
+        cls.rig = cls.enterClassContext(namespace_hosts.NamespaceHosts(4, hidden=PROGRAM.parent))
+        cls.hosts = "--hosts=" + ",".join(cls.rig.names)
+
+    def wrap(self, command):
+        return self.rig.beside(["env", "OMPI_ALLOW_RUN_AS_ROOT=1", "OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1", *command])
+
+    def refusal(self, *options):
+        lines = self.run_verb("up", BRACHA, "--quiet", *options, status=2).splitlines()
+        self.assertEqual(len(lines), 1, lines)
+        return lines[0]
+
+    def test_three_protocols_with_a_leader_crash(self):
+        experiment = json.loads((ROOT / "examples/deploy/compare.json").read_text())
+        experiment["load"] = {"rate": 50, "sessions": 2, "warm_up": 0, "seconds": 1.5}
+        experiment["deploy"]["kills"] = [{"on_output": "LeaderElected", "after_ms": 400, "restart_after_ms": 300}]
+        self.run_verb("load", experiment, self.hosts)
+        self.assertEqual([row["kind"] for row in self.table("faults.csv")], ["crash", "restart"] * 3)
+        for row in self.table("faults.csv"):
+            self.assertEqual(row["host"], "host" + row["process"])
+            self.assertGreaterEqual(float(row["happened"]), float(row["planned"]))
+        self.assertEqual(len(ElementTree.parse(self.out / "latency_p50.svg").findall("{*}polyline")), 3)
+        self.assertIn("crash of", (self.out / "runs/0-0/timeline.svg").read_text())
+        self.assertFalse(list(self.out.rglob("*.key")))
+
+    def test_the_whole_plan_is_injected_and_checked_across_clocks(self):
+        experiment = {
+            "protocol": "raft",
+            "n": 3,
+            "t": 1,
+            "parameters": {"clients": 2, "operations": 30},
+            "network": {"partitions": [{"from_tick": 0, "until_tick": 700, "groups": [[0], [1], [2]]}]},
+            "faults": {
+                "crashes": [{"process": 1, "at_tick": 800, "restart_at_tick": 1000}],
+                "pauses": [{"process": 2, "from_tick": 900, "until_tick": 1100}],
+            },
+            "deploy": {"tick_ms": 1, "seconds": 120, "shape": True},
+        }
+        self.run_verb("up", experiment, self.hosts)
+        result = self.result()
+        self.assertLessEqual({"clients_linearizable", "conforms to raft_election.ta"},
+                             {verdict["property"] for verdict in result["verdicts"]})  # fmt: skip
+        self.assertGreater(result["metrics"]["shaped_lost"], 0)
+        run = result["points"][0]["runs"][0]
+        self.assertCountEqual([fault["kind"] for fault in run["faults"]],
+                              ["partition", "partition healed", "crash", "restart", "pause", "resume"])  # fmt: skip
+        for index, clock in enumerate(run["clocks"]):
+            self.assertLessEqual(abs(clock["offset"] - namespace_hosts.uptime_offset(index)), clock["error"])
+
+    def test_a_quantas_document(self):
+        document = json.loads((ROOT / "examples/quantas/raft.json").read_text())
+        document["experiments"] = document["experiments"][:1]
+        self.run_verb("up", document, self.hosts, "--runs=1", "--seconds=2")
+        self.assertIn("quantas", self.result()["points"][0])
+
+    @unittest.skipUnless(shutil.which("mpirun"), "needs mpirun")
+    def test_through_mpirun(self):
+        said = self.run_verb("up", BRACHA, "--hosts=host0,host1", "--launcher=mpirun", "--hosts-folder=by mpirun")
+        self.assertNotIn(" 0.0 MB were shipped", said)
+        self.assertIn(" 0.0 MB were shipped", self.run_verb("up", BRACHA, "--hosts=host1", "--hosts-folder=by mpirun"))
+
+    def test_each_host_has_its_own_keys_and_nothing_outlives_the_controller(self):
+        for victim in ("controller", "connection"):
+            process = self.start("load", STORE, self.hosts, "--seconds=300")
+            wait_until(lambda: len(nodes_in(self.rig.folder)) == 3, "the nodes start", 900)
+            keys = [sorted(key.stem for key in self.rig.home(name).rglob("*.key")) for name in self.rig.names]
+            self.assertEqual(keys, [["0"], ["1"], ["2"], ["3", "4"]])
+            os.kill(nodes_in(self.rig.folder)[0], signal.SIGSTOP)
+            if victim == "controller":
+                process.kill()
+            else:
+                logins = Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split()
+                os.kill(int(logins[1]), signal.SIGKILL)
+                self.assertIn("host host1: the connection was lost", self.finish(process, 2))
+            wait_until(lambda: not processes_in(self.rig.folder), "the nodes end")
+            wait_until(lambda: not list(self.rig.folder.glob("host*/.cache/parley/hosts/run-*")), "their folders go")
+
+    def test_a_fault_of_a_host_is_one_line_with_its_name(self):
+        rig = self.rig
+        rig.shell("hub", "ip route add unreachable 10.78.0.200")
+        self.assertRegex(self.refusal("--hosts=10.78.0.200"), "host 10.78.0.200: cannot start .*No route to host")
+        self.assertRegex(self.refusal("--hosts=10.78.0.1"), "host 10.78.0.1: .*Host key verification failed")
+        rig.spawn([*rig.enter("host1"), sys.executable, "-uc", LISTEN])
+        self.assertRegex(self.refusal("--hosts=host0,host1=host1:7000"), "host host1: cannot listen on host1:7000")
+        small = rig.folder / "home/small"
+        rig.shell("host2", f"mkdir {small}; mount -t tmpfs -o size=64k small {small}")
+        self.assertRegex(self.refusal("--hosts=host2", "--hosts-folder=small"), "host host2: .*No space left")
+        libraries = subprocess.check_output(["ldd", PROGRAM], text=True).split()
+        sodium = Path(next(word for word in libraries if "/libsodium" in word)).resolve()
+        rig.shell("host3", f"mount --bind /dev/null {sodium}")
+        self.addCleanup(rig.shell, "host3", f"umount {sodium}")
+        self.assertRegex(self.refusal("--hosts=host3"), "host host3: .*libsodium")
+
+    def test_other_code_is_refused(self):
+        self.run_verb("up", BRACHA, "--hosts=host0", "--hosts-folder=altered")
+        module = (PROGRAM.parent / "modules/bracha.so").read_bytes()
+        for file in (self.rig.home("host0") / "altered/files").iterdir():
+            if file.read_bytes() == module:
+                file.write_bytes(module + b"\0")
+        self.assertIn("host0: it runs another modules/bracha.so", self.refusal("--hosts=host0", "--hosts-folder=altered"))
+
+
+LISTEN = "import socket; held = socket.create_server(('', 7000)); print(); input()"
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,318 @@
+"""export, test --mapping and conform --tla: specs_test.py PROGRAM QUINT [unittest options].
+
+The tests with TLC run if PARLEY_TLC has its class path. Those against Lamport's modules also need PARLEY_TLA_EXAMPLES,
+the folder `specifications` of tlaplus/Examples.
+"""
+
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+PROGRAM = Path(sys.argv.pop(1)).resolve()
+QUINT = Path(sys.argv.pop(1)).resolve()
+ROOT = Path(__file__).resolve().parents[2]
+EXAMPLES = ROOT / "examples"
+COMMIT = EXAMPLES / "two_phase_commit.json"
+NODE = EXAMPLES / "quint/commit_node.py"
+NONE = {"tag": "None", "value": []}
+
+
+def replaced(text, *pairs):
+    for old, new in pairs:
+        assert text.count(old) == 1, old
+        text = text.replace(old, new)
+    return text
+
+
+def lines_of(file):
+    return [json.loads(line) for line in file.read_text().splitlines()]
+
+
+class ProgramTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.folder)
+        self.out = self.folder / "out"
+
+    def write(self, name, text):
+        file = self.folder / name
+        file.parent.mkdir(exist_ok=True)
+        file.write_text(text)
+        return file
+
+    def parley(self, status, text, *words, **environment):
+        """Returns the JSON result."""
+        result = self.folder / "result.json"
+        result.unlink(missing_ok=True)
+        done = subprocess.run([PROGRAM, *map(str, words), "--json", result], cwd=self.folder, text=True, check=False,
+                              capture_output=True, env=os.environ | environment)
+        self.assertEqual(done.returncode, status, done.stdout + done.stderr)
+        self.assertIn(text, done.stdout + done.stderr)
+        return json.loads(result.read_text()) if result.exists() else None
+
+    def simulated(self):
+        self.parley(0, "", "simulate", COMMIT, "--runs", 20, "--set", "parameters/refusal_odds=0")
+        return self.out / "simulate.trace.jsonl"
+
+
+class Export(ProgramTest):
+    def test_events_agree_with_the_trace(self):
+        trace = self.simulated()
+        self.parley(0, "simulate.events.jsonl", "export", trace)
+        header, *events = lines_of(self.out / "simulate.events.jsonl")
+        steps = lines_of(trace)[1:]
+        self.assertEqual((header["kind"], header["version"], header["n"]), ("run", 1, 4))
+        self.assertEqual([(e["step"], e["process"]) for e in events], [(i, s["process"]) for i, s in enumerate(steps)])
+        first = events[0]
+        self.assertEqual(first["sent"], [{"to": [1, 2, 3], "message": {"tag": "VoteRequest", "value": {}}}])
+        self.assertEqual(first["outputs"], [{"tag": "VoteCast", "value": {"yes": True}}])
+        self.assertEqual([record["tag"] for record in first["records"]], ["Begun", "Voted"])
+        known = {"begun": True, "vote": {"tag": "Some", "value": True}, "decision": NONE}
+        self.assertEqual((first["state"], first["durable"]), ({"known": known, "yes": [0]}, known))
+        self.assertIn("crash", [event["kind"] for event in events])
+        for event, step in zip(events, steps):
+            self.assertEqual("state" in event, event["kind"] != "crash")
+            if event["kind"] == "deliver":
+                self.assertTrue(step["text"].startswith(event["message"]["tag"]))
+
+    def test_itf_has_the_state_of_each_process_that_is_up(self):
+        trace = self.simulated()
+        self.parley(0, "", "export", trace, "--format", "itf")
+        itf = json.loads((self.out / "simulate.itf.json").read_text())
+        self.assertEqual(len(itf["states"]), len(lines_of(trace)))
+        self.assertEqual(itf["states"][1]["states"]["#map"][0][1]["yes"], {"#set": [{"#bigint": "0"}]})
+        crashed = next(state for state in itf["states"] if state["event"]["kind"] == "crash")
+        self.assertEqual([key["#bigint"] for key, _ in crashed["states"]["#map"]], ["1", "2", "3"])
+        self.assertEqual(len(crashed["durable"]["#map"]), 4)
+
+    def test_a_run_of_the_explorer(self):
+        self.parley(1, "", "explore", EXAMPLES / "bracha.json", "--set", "parameters/delivery_quorum=1")
+        self.parley(0, "", "export", self.out / "explore-counterexample.trace.jsonl")
+        events = lines_of(self.out / "explore-counterexample.events.jsonl")
+        self.assertIn("inject", [event["kind"] for event in events])
+
+    def test_a_trace_of_other_code_is_refused(self):
+        trace = self.simulated()
+        trace.write_text(replaced(trace.read_text(), ('"refusal_odds":0', '"refusal_odds":1')))
+        self.parley(2, "diverges at step 0", "export", trace)
+        self.assertFalse((self.out / "simulate.events.jsonl").exists())
+
+
+class QuintTraces(ProgramTest):
+    MAPPING = EXAMPLES / "quint/commit.mapping"
+    NODE_MAPPING = EXAMPLES / "quint/commit_node.mapping"
+    COUNT = 60
+
+    @classmethod
+    def setUpClass(cls):
+        assert QUINT.exists(), f"{QUINT} is missing; ./test installs it"
+        cls.traces = Path(tempfile.mkdtemp())
+        cls.addClassCleanup(shutil.rmtree, cls.traces)
+        subprocess.run([QUINT, "run", EXAMPLES / "quint/commit.qnt", "--backend=typescript", "--mbt", "--seed=1",
+                        f"--max-samples={cls.COUNT}", f"--n-traces={cls.COUNT}", "--invariant=agreement",
+                        "--verbosity=0", "--out-itf", cls.traces / "{seq}.itf.json"], check=True)
+
+    def expect_followed(self, *words):
+        metrics = self.parley(0, f"follows {self.COUNT} of {self.COUNT}", "test", self.traces, *words)["metrics"]
+        for action in ("receive", "timeout", "crash", "restart"):
+            self.assertGreater(metrics["taken_" + action], 0)
+
+    def expect_departure(self, text, mapping, broken, correct):
+        result = self.parley(1, text, "test", self.traces, "--mapping", mapping, *broken)
+        self.assertEqual(result["verdicts"][0]["property"], "conformance")
+        self.assertIn("The first difference", (self.out / "test-departure.html").read_text())
+        self.parley(1, "", "test", self.out / "test-departure.scenario", *broken)
+        self.parley(0, "every step was made", "test", self.out / "test-departure.scenario", *correct)
+
+    def test_the_protocol_follows(self):
+        self.expect_followed("--mapping", self.MAPPING)
+
+    def test_the_python_node_follows(self):
+        self.expect_followed("--mapping", self.NODE_MAPPING, "--bin", NODE)
+
+    def test_departures_of_a_source_folder(self):
+        """One copy has all three, chosen by a parameter, since compiling takes longer than everything else."""
+        source = self.folder / "two_phase_commit"
+        shutil.copytree(ROOT / "protocols/consensus/two_phase_commit", source)
+        code = source / "two_phase_commit.cpp"
+        code.write_text(replaced(
+            code.read_text(),
+            ("context.persist(Voted{yes});", "if (config.timeout_ticks != 1) context.persist(Voted{yes});"),
+            ("vote.value_or(false)", "vote.value_or(config.timeout_ticks == 2)"),
+            ("state.yes.insert(from);", "state.yes.insert(config.timeout_ticks == 3 ? context.self() : from);")))
+        self.expect_followed("--mapping", self.MAPPING, "--source", source)
+        for bug, text in ((1, "vote: none"), (2, "Vote{yes: false}"), (3, "State{yes: {p0}}")):
+            broken = ["--source", source, "--set", f"parameters/timeout_ticks={bug}"]
+            self.expect_departure(text, self.MAPPING, broken, ["--source", source, "--set=parameters/timeout_ticks=9"])
+
+    def test_departures_of_the_python_node(self):
+        for change, text in ((('self.persist("vote", yes)', "pass"), "vote: null"),
+                             (("bool(self.vote)}", "self.vote is not False}"), "vote{yes: false}"),
+                             (("self.agreed.add(vote.src)", "self.agreed.add(self.id)"), "{agreed: [0]}")):
+            node = self.write("node.py", replaced(NODE.read_text(), change))
+            node.chmod(0o755)
+            self.expect_departure(text, self.NODE_MAPPING, ["--bin", node], ["--bin", NODE])
+        self.parley(2, "add --bin", "export", self.out / "test-departure.trace.jsonl")
+        self.parley(0, "", "export", self.out / "test-departure.trace.jsonl", "--bin", node)
+        first = lines_of(self.out / "test-departure.events.jsonl")[1]
+        self.assertEqual(first["state"], {"vote": True, "decision": NONE, "agreed": [0]})
+        self.assertEqual((first["sent"][0]["message"]["tag"], first["durable"]), ("vote_request", {"vote": True}))
+
+
+class Mappings(ProgramTest):
+    HEAD = "set protocol=two_phase_commit\nset n=3\nset t=1\nset parameters/refusal_odds=0\naction $last\n"
+    ASK = "on ask\n  deliver p0 -> p$node VoteRequest\n"
+    COMPARE = "compare\n  if $last is ask: expect state p$node {known: {vote: $vote}}\n"
+
+    def check(self, status, text, mapping, **variables):
+        """Runs two states, in the form that Apalache writes: without picks."""
+        start = {"last": "init", "m::node": {"#bigint": "1"}, "vote": True}
+        trace = self.write("t.itf.json", json.dumps({"states": [start, start | {"last": "ask"} | variables]}))
+        return self.parley(status, text, "test", trace, "--mapping", self.write("m.mapping", mapping))
+
+    def test_a_variable_names_the_action(self):
+        self.check(0, "follows 1 of 1", self.HEAD + self.ASK + self.COMPARE)
+        self.check(1, "p1 has State{known: Durable{vote: true}}", self.HEAD + self.ASK + self.COMPARE, vote=False)
+        self.check(0, "", self.HEAD + 'value "y e s" = true\n' + self.ASK + self.COMPARE, vote="y e s")
+
+    def test_an_impossible_step_is_a_departure(self):
+        self.check(1, "no such message from p0 to p1", self.HEAD + self.ASK + "  deliver p0 -> p1\n" + self.COMPARE)
+
+    def test_a_violated_property_is_reported_as_such(self):
+        steps = "on ask\n  fire p1\n  deliver p0 -> p2\n  deliver p2 -> p0\n"
+        result = self.check(1, "in state 1", self.HEAD + "set parameters/votes_needed=2\n" + steps)
+        self.assertNotEqual(result["verdicts"][0]["property"], "conformance")
+
+    def test_what_is_not_compared_is_told(self):
+        self.check(3, "nothing was compared", self.HEAD + self.ASK)
+        never = self.HEAD + self.ASK + "  expect state p0 {yes: {p0}}\non idle\ncompare\n  if $last is x: run\n"
+        for text in ("variables m::node, vote", "no trace takes the action idle", "m.mapping:11: this line never"):
+            self.check(0, text, never)
+
+    def test_a_map_matches_only_with_all_its_keys(self):
+        node = self.write("node.py", replaced(NODE.read_text(), ('"agreed": agreed', '"agreed": {"a": 1, "b": 2}')))
+        node.chmod(0o755)
+        head = (EXAMPLES / "quint/commit_node.mapping").read_text().split("value")[0]
+        mapping = self.write("m.mapping", head + "action $last\non init\n  expect state p0 {agreed: $map}")
+        for status, entries in ((0, [["b", 2], ["a", 1]]), (1, [["a", 1]]), (1, [])):
+            trace = self.write("t.itf.json", json.dumps({"states": [{"last": "init", "map": {"#map": entries}}]}))
+            self.parley(status, "", "test", trace, "--mapping", mapping, "--bin", node)
+
+    def test_bad_input_names_its_place(self):
+        for text, mapping, variables in (
+            ("t.itf.json: /states/1: expected a line `on other`", self.ASK, {"last": "other"}),
+            ("t.itf.json: /states/1/vote/#set", self.ASK, {"vote": {"#set": 1}}),
+            ("line 7: expected a pick or one of the variables", "on ask\n  crash p$nod\n", {}),
+            ("line 7: expected a process up to p2, found p7", self.ASK, {"m::node": 7}),
+            ("line 7: expected the number of a process", self.ASK, {"m::node": "1\ncrash p2"}),
+            ("line 9: in known: in vote: expected true or false", self.ASK + self.COMPARE, {"vote": "_"}),
+            ("line 7: expected a colon", "on ask\n  for n in $vote\n", {}),
+            ("line 7: expected this line before the first section", "on ask\n  set n=4\n", {}),
+            ("line 7: links do not duplicate", "on ask\n  receive p0 -> p1\n", {}),
+            ("line 6: expected a line `on ACTION`", "crash p0\n" + self.ASK, {}),
+            ("line 6: expected a safety property", "expect termination\n" + self.ASK, {}),
+        ):
+            with self.subTest(text):
+                self.check(2, text, self.HEAD + mapping, **variables)
+        self.parley(2, "expected --mapping", "test", self.folder / "t.itf.json")
+
+
+class TlaTest(ProgramTest):
+    SPEC = EXAMPLES / "tla/Commit.tla"
+    MAPPING = EXAMPLES / "tla/CommitTrace.tla"
+
+    def conform(self, status, text, *words, mapping=MAPPING, **environment):
+        return self.parley(status, text, "conform", *words, "--tla", self.SPEC, "--mapping", mapping, **environment)
+
+
+class WithoutTlc(TlaTest):
+    def test_the_skeleton_is_undecided_and_never_overwritten(self):
+        self.parley(3, "complete the trace module", "conform", COMMIT, "--tla", self.SPEC, "--runs", 3)
+        self.assertIn("TraceVars == <<vote, decision>>", (self.out / "CommitTrace.tla").read_text())
+        self.assertIn("CONSTANT Node <- TraceNode", (self.out / "CommitTrace.cfg").read_text())
+        self.assertEqual([event["kind"] for event in lines_of(self.out / "tlc/events.jsonl")].count("run"), 3)
+        self.write("out/CommitTrace.tla", "mine")
+        self.parley(3, "", "conform", COMMIT, "--tla", self.SPEC)
+        self.assertEqual((self.out / "CommitTrace.tla").read_text(), "mine")
+
+    def test_tlc_gets_no_number_that_it_would_cut_off(self):
+        self.parley(3, "", "conform", COMMIT, "--tla", self.SPEC, "--runs=1", f"--set=parameters/timeout_ticks={2**31}")
+        self.assertEqual(lines_of(self.out / "tlc/events.jsonl")[0]["parameters"]["timeout_ticks"], str(2**31))
+
+    def test_a_missing_tlc_is_an_error(self):
+        self.conform(2, "PARLEY_TLC", COMMIT, PARLEY_TLC="")
+        self.conform(2, "none.jar", COMMIT, "--tlc", "none.jar")
+
+    def test_a_tlc_that_reports_nothing_proves_nothing(self):
+        self.write("bin/java", "#!/bin/sh\necho 'No error has been found.'\n").chmod(0o755)
+        path = f"{self.folder / 'bin'}:{os.environ['PATH']}"
+        self.conform(3, "TLC failed", COMMIT, "--runs=1", "--tlc", self.folder, PATH=path)
+
+    def test_verify_points_here(self):
+        self.parley(2, "conform --tla", "verify", self.SPEC)
+
+
+@unittest.skipUnless(os.environ.get("PARLEY_TLC"), "TLC is absent: set PARLEY_TLC to its tla2tools.jar")
+class WithTlc(TlaTest):
+    def changed(self, *pairs):
+        shutil.copy(self.MAPPING.with_suffix(".cfg"), self.folder)
+        return self.write(self.MAPPING.name, replaced(self.MAPPING.read_text(), *pairs))
+
+    def rejected_event(self, result):
+        self.parley(0, "", "export", self.out / "conform-rejected.trace.jsonl")
+        last = lines_of(self.out / "conform-rejected.events.jsonl")[-1]
+        self.assertEqual(last["step"], result["metrics"]["first_rejected_step"])
+        return last
+
+    def test_faulty_runs_conform(self):
+        metrics = self.conform(0, "50 of 50 runs conform", COMMIT, "--runs", 50)["metrics"]
+        self.assertGreater(min(metrics["crashes"], metrics["actions"]), 0)
+
+    def test_a_bug_is_rejected_at_its_step(self):
+        result = self.conform(1, "is not enabled", COMMIT, "--runs", 50, "--set", "parameters/votes_needed=2")
+        self.assertIn({"tag": "Decided", "value": {"commit": True}}, self.rejected_event(result)["records"])
+        self.assertIn("The rejected step", (self.out / "conform-rejected.html").read_text())
+
+    def test_a_run_that_is_stuck_at_its_last_step_does_not_pass(self):
+        trace = self.simulated()
+        last = len(lines_of(trace)) - 2
+        mapping = self.changed(("TraceMatches(event) ==\n", f"TraceMatches(event) == event.step # {last} /\\\n"))
+        self.conform(1, f"at step {last} (line {last + 2})", trace, mapping=mapping)
+
+    def test_other_failures_are_unknown(self):
+        trace = self.simulated()
+        for text, change in (("nonexistent", ("event.records[i]]]", "event.nonexistent[i]]]")),
+                             ("no state satisfies TraceInit", ("TraceInit == Init", "TraceInit == Init /\\ FALSE")),
+                             ("maps no event", ("[i \\in DOMAIN event.records |->", "[i \\in {} |->"))):
+            with self.subTest(text):
+                mapping = self.changed(change, ("TraceMatches(event) ==\n", "TraceMatches(event) == TRUE \\/\n"))
+                self.conform(3, text, trace, mapping=mapping)
+
+    def test_the_skeleton_runs_but_does_not_pass(self):
+        self.parley(3, "", "conform", COMMIT, "--tla", self.SPEC, "--runs=1")
+        self.conform(3, "maps no event", COMMIT, "--runs=1", mapping=self.out / "CommitTrace.tla")
+
+    def test_a_mapping_to_another_specification_does_not_pass(self):
+        shutil.copy(self.SPEC, self.folder)
+        other = self.write("Other.tla", "---- MODULE Other ----\n====\n")
+        self.parley(3, "did not read", "conform", COMMIT, "--runs=1", "--tla", other, "--mapping", self.changed())
+
+    @unittest.skipUnless(os.environ.get("PARLEY_TLA_EXAMPLES"), "set PARLEY_TLA_EXAMPLES for Lamport's modules")
+    def test_lamports_modules(self):
+        folder = Path(os.environ["PARLEY_TLA_EXAMPLES"]).resolve()
+        for name, spec, bug, action in (("two_phase_commit", "transaction_commit/TwoPhase", "votes_needed=3", "commit"),
+                                        ("paxos", "Paxos/Paxos", "promise_quorum=1", "2a")):
+            mapping = EXAMPLES / "tla" / re.sub(r".*/(.*)", r"\1Trace.tla", spec)
+            words = ["conform", EXAMPLES / f"{name}.json", "--tla", folder / f"{spec}.tla", "--mapping", mapping]
+            self.parley(0, "30 of 30 runs conform", *words, "--runs=30")
+            self.parley(1, f'name |-> "{action}"', *words, "--runs=30", "--set", "parameters/" + bug)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,23 @@
+// Any text: hosts whose parts are harmless as words of a command, or an InputError.
+#include "cli/hosts/host_list.hpp"
+#include "net/cluster/shell_words.hpp"
+#include "support/error.hpp"
+#include "tests/fuzz/fuzz.hpp"
+
+std::vector<parley::fuzz::Input> parley::fuzz::fuzz_seeds() {
+  return {input_of("a\n  me@b.example=10.0.0.2:7000 # the second\n\nc=[::1]:80\nd=fe80::1%eth0\r\n")};
+}
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  using namespace parley;
+  try {
+    for (const cli::hosts::Host& host : cli::hosts::parse_host_file(fuzz::text_of(data, size), "fuzz")) {
+      check(cli::is_host_name(host.name), "a host has a name");
+      for (const std::string& part : {host.user, host.address})
+        check(part.empty() || cli::is_host_name(part), "no part is an option or has a meaning for a shell");
+    }
+  } catch (const InputError& error) {
+    check(error.file() == "fuzz" && !error.expectation().empty(), "the error names file and expectation");
+  }
+  return 0;
+}

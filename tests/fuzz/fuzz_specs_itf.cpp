@@ -1,0 +1,42 @@
+// Any text: an ITF trace whose values survive being written and read, or an InputError.
+#include <stdexcept>
+
+#include "checker/scenario/scenario.hpp"
+#include "experiment/specs/itf.hpp"
+#include "experiment/specs/patterns.hpp"
+#include "support/error.hpp"
+#include "tests/fuzz/fuzz.hpp"
+
+namespace parley::fuzz {
+
+std::vector<Input> fuzz_seeds() {
+  return {input_of(R"({"vars": ["a"], "states": [{"#meta": {}, "a": {"#map": [[{"#bigint": "-70"}, [true, "x y"]],)"
+                   R"( [3, {"#set": [{"#tup": [1, "p0"]}, {"#tup": []}]}]]}}, {"a": {"#unserializable": "Int"}}]})"),
+          input_of(R"({"states": [{"m": {"tag": "Vote", "value": {"yes": {"tag": "Some", "value": 1}}}}]})")};
+}
+
+void check_pattern(const specs::Value& value) try {
+  const std::string text = format_term(specs::pattern_of(value, {}));
+  const std::optional<scenario::Term> read = scenario::parse_term(text);
+  check(read.has_value() && format_term(*read) == text, "a value stays one pattern, whatever its strings hold");
+} catch (const std::invalid_argument&) {
+  // The value has no pattern, which a mapping that uses it reports.
+}
+
+}  // namespace parley::fuzz
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  using namespace parley;
+  try {
+    for (const specs::Value& state : specs::parse_itf(fuzz::text_of(data, size), "fuzz").states)
+      for (const specs::Value& value : state.items) {
+        const nlohmann::json written = nlohmann::json::parse(to_json_text(value, specs::Notation::kItf));
+        check(specs::read_itf_value({written, "written"}) == value, "a value survives its text");
+        check(nlohmann::json::accept(to_json_text(value, specs::Notation::kTlc)), "events are JSON");
+        fuzz::check_pattern(value);
+      }
+  } catch (const InputError& error) {
+    check(error.file() == "fuzz", "the error names the file");
+  }
+  return 0;
+}
