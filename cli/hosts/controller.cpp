@@ -86,9 +86,9 @@ class Controller {
   }
 
   void measure() {
-    Fleet fleet;
+    Fleet fleet(stop_);
     const Clock::time_point begin = Clock::now();
-    if (!fleet.connect(hosts_, given_, bundle_, command_.out, stop_)) return;
+    if (!fleet.connect(hosts_, given_, bundle_, command_.out)) return;
     std::size_t shipped = 0;
     for (std::size_t host = 0; host < fleet.size(); ++host) shipped += fleet[host].shipped_bytes;
     if (!hosts_.front().name.empty())

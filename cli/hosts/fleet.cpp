@@ -20,6 +20,7 @@ namespace parley::cli::hosts {
 namespace {
 
 constexpr std::chrono::milliseconds kPingPause{100};
+constexpr std::chrono::seconds kSilenceAfterStop{7};  // an agent gives its nodes five to end
 
 // In a process group of its own, so that Ctrl-C leaves the connection open for an orderly end.
 void launch(std::vector<std::string> words, Fleet::Member& member) {
@@ -95,7 +96,7 @@ void Fleet::fail(std::size_t host, const std::string& why) const {
 }
 
 bool Fleet::connect(const std::vector<Host>& all, const HostsCommand& given, const Bundle& bundle,
-                    const std::filesystem::path& out, const std::atomic<bool>& stop) {
+                    const std::filesystem::path& out) {
   raise_open_file_limit();
   bundle_ = &bundle;
   for (const Host& host : all) {
@@ -106,7 +107,7 @@ bool Fleet::connect(const std::vector<Host>& all, const HostsCommand& given, con
     launch(words, members_.back());
   }
   while (!std::ranges::all_of(members_, &Member::is_ready)) {
-    if (stop) return false;
+    if (stop_) return false;
     pump();
   }
   bundle_ = nullptr;
@@ -215,8 +216,9 @@ void Fleet::receive(std::size_t host, const nlohmann::json& message) {
 
 void Fleet::check_alive(std::size_t host) const {
   const Member& member = members_[host];
-  if (!member.channel->is_closed() && member.channel->silence() <= kMaxSilence) return;
-  if (!member.channel->is_closed()) fail(host, fmt::format("no answer for {} seconds", kMaxSilence.count()));
+  const std::chrono::seconds patience = stop_ ? kSilenceAfterStop : kMaxSilence;
+  if (!member.channel->is_closed() && member.channel->silence() <= patience) return;
+  if (!member.channel->is_closed()) fail(host, fmt::format("no answer for {} seconds", patience.count()));
   // The launcher may close its output before it has said why.
   for (const Clock::time_point limit = Clock::now() + std::chrono::seconds(2); Clock::now() < limit;) {
     siginfo_t ended{};

@@ -26,27 +26,28 @@ class Fleet {
     bool is_ready = false;
     std::size_t shipped_bytes = 0;
     nlohmann::json facts = {};   // its answer to `describe`
-    nlohmann::json status = {};  // the last that it reported; null: none since forget()
+    nlohmann::json status = {};  // the last that it reported
     HostClock clock = {};
     bool is_pinged = false;
     std::optional<nlohmann::json> reply = {};
   };
 
-  Fleet() = default;
+  // After a stop, requests are still answered, so that a run can be collected, but a silent host is given up sooner.
+  explicit Fleet(const std::atomic<bool>& stop) : stop_(stop) {}
   ~Fleet();
   Fleet(const Fleet&) = delete;
   Fleet& operator=(const Fleet&) = delete;
 
   // Starts all agents at once, ships what they lack, and checks that they run the bundle's code. False if stopped.
   bool connect(const std::vector<Host>& all, const HostsCommand& given, const Bundle& bundle,
-               const std::filesystem::path& out, const std::atomic<bool>& stop);
+               const std::filesystem::path& out);
 
   std::size_t size() const { return members_.size(); }
   const Member& operator[](std::size_t host) const { return members_[host]; }
 
   // A request is an object whose member "do" names it (agent.cpp). Returns the replies; null requests are left out.
   std::vector<nlohmann::json> ask(const std::vector<nlohmann::json>& requests);
-  std::vector<nlohmann::json> ask_all(const nlohmann::json& request) { return ask({size(), request}); }
+  std::vector<nlohmann::json> ask_all(const nlohmann::json& request) { return ask(std::vector(size(), request)); }
   nlohmann::json ask_one(std::size_t host, const nlohmann::json& request);
 
   // Waits briefly for news, and keeps statuses and clocks up to date.
@@ -65,6 +66,7 @@ class Fleet {
   void check_code(const Bundle& bundle, const HostsCommand& given);
   void find_addresses(const HostsCommand& given);
 
+  const std::atomic<bool>& stop_;
   std::vector<Member> members_;
   const Bundle* bundle_ = nullptr;  // while connecting
   std::vector<std::pair<std::size_t, nlohmann::json>> triggers_;
