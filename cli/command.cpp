@@ -234,6 +234,7 @@ void add_other_verbs(CLI::App& app, Command& command) {
   node.add_option("--log-format", command.log.format, "text or json, one line per event")
       ->check(CLI::IsMember({"text", "json"}));
   node.add_flag("--status", command.status, "print the node's status to standard output every 500 ms");
+  node.add_option("--print-output", command.printed_outputs, "with --quiet: print outputs that begin with TEXT");
   node.add_option("--with-parent", command.parent, "exit when the parent with this process id exits")
       ->check(whole_number());
   CLI::App& keygen = *app.add_subcommand("keygen", "create an Ed25519 secret key if missing, and print its public key");

@@ -80,6 +80,7 @@ struct Command {
   std::string metrics;                          // node, up; an address; empty: none
   bool no_trace = false;                        // node
   bool status = false;                          // node
+  std::vector<std::string> printed_outputs;     // node
   LogSettings log;                              // node
   std::string http;                             // gateway; an address; empty: none
   std::string lines;                            // gateway; the same

@@ -8,6 +8,7 @@
 
 #include "cli/hosts/bundle.hpp"
 #include "cli/hosts/channel.hpp"
+#include "cli/hosts/costs.hpp"
 #include "cli/hosts/driver.hpp"
 #include "cli/hosts/host_facts.hpp"
 #include "experiment/cluster/link_shape.hpp"
@@ -67,7 +68,7 @@ class Agent {
   Json carry_out(const Json& request) {
     const std::string action = request.at("do");
     if (action == "describe") return describe_host(request.at("files"));
-    if (action == "time_signatures") return time_signatures();
+    if (action == "measure_costs") return measure_costs(folder_.parent_path());
     if (action == "reserve") return reserve_ports(request.at("address"), request.at("port"), request.at("count"));
     if (action == "fetch") return fetch(request.at("files"));
     if (action == "prepare") return prepare(request), true;

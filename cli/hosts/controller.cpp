@@ -52,8 +52,7 @@ class Controller {
         bundle_(make_bundle(points_.all)),
         lock_(lock_folder(command.out)),
         journal_(command.out, setting_of(command, hosts_, bundle_)) {
-    if (given.predict && std::ranges::none_of(points_.all, is_predictable))
-      throw InputError("command line", "--predict", "expected an experiment with a point that has no faults");
+    if (given.predict) check_predictable(points_.all, given.predicted_sizes);
   }
 
   int run() {

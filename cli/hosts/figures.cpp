@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 #include <fmt/format.h>
+#include <map>
+#include <span>
 
 #include "cli/hosts/points.hpp"
 #include "cli/report/html.hpp"
@@ -13,9 +15,23 @@ namespace {
 
 constexpr const char* kThroughput = "operations_per_second";
 
-chart::Series& series_named(chart::Chart& chart, const std::string& name) {
-  const auto found = std::ranges::find(chart.series, name, &chart::Series::name);
-  return found != chart.series.end() ? *found : chart.series.emplace_back(chart::Series{name, {}});
+chart::Curve& curve_named(chart::CurveChart& chart, const std::string& name) {
+  const auto found = std::ranges::find(chart.curves, name, &chart::Curve::name);
+  return found != chart.curves.end() ? *found : chart.curves.emplace_back(chart::Curve{name});
+}
+
+// Curves of one protocol share a colour and differ in their dashes, unless there is only one protocol.
+void add_styled_curves(std::span<const SweepPoint> points, chart::CurveChart& chart) {
+  std::map<std::string, std::size_t> colours;
+  std::map<std::string, std::size_t> counts;
+  for (const SweepPoint& point : points) colours.emplace(point.experiment.protocol, colours.size());
+  for (const SweepPoint& point : points) {
+    if (std::ranges::count(chart.curves, series_of(point), &chart::Curve::name) > 0) continue;
+    const std::size_t index = counts[point.experiment.protocol]++;
+    chart.curves.push_back(colours.size() == 1
+                               ? chart::Curve{series_of(point), index, index / chart::kColours}
+                               : chart::Curve{series_of(point), colours[point.experiment.protocol], index});
+  }
 }
 
 // In order of the offered load, in which a closed loop comes last.
@@ -29,33 +45,18 @@ std::vector<std::size_t> by_offered_load(const std::vector<SweepPoint>& points, 
   return order;
 }
 
-void add_predictions(const nlohmann::json& rows, const std::string& metric, chart::Chart& chart) {
-  const std::vector<chart::Series> measured = chart.series;
-  std::size_t colours = measured.size();
-  for (const nlohmann::json& row : rows) {
-    const std::string name = row.at("series");
-    chart::Series& series = series_named(chart, name + " (simulated)");
-    const auto twin = std::ranges::find(measured, name, &chart::Series::name);
-    if (!series.colour)
-      series.colour = twin == measured.end() ? colours++ : static_cast<std::size_t>(twin - measured.begin());
-    series.dashed = true;
-    const double latency = row.at("predicted").at(metric);
-    series.samples.push_back({row.at("predicted").at(kThroughput), latency, latency, latency});
-    std::ranges::stable_sort(series.samples, {}, &chart::Sample::x);
-  }
-}
-
 std::string timeline_svg(const nlohmann::json& run, const char* member, const chart::Quantity& quantity) {
-  constexpr std::size_t kMaxMarks = 40;  // churn has no end of them; faults.csv has all
-  chart::Chart chart{quantity, {"time since the start", "s"}, {}, {{"", {}}}};
+  constexpr std::size_t kMaxMarks = 20;  // churn has no end of them; faults.csv has all
+  chart::CurveChart chart{quantity, {"Time since the start", "s"}, {chart::Curve()}, {}, true};
   for (const nlohmann::json& row : run.at("timeline"))
     if (const double value = row.value(member, -1.0); value >= 0)
-      chart.series[0].samples.push_back({row.at("seconds"), value, value, value});
+      chart.curves[0].points.push_back({{row.at("seconds"), value, value, value}});
   if (run.contains("measured_from")) chart.marks.push_back({run["measured_from"], "end of warm-up"});
   for (const nlohmann::json& fault : run.at("faults"))
     if (chart.marks.size() < kMaxMarks)
       chart.marks.push_back({fault.value("happened", fault.at("planned").get<double>()), fault_text(fault)});
-  return chart::curves(chart);
+  std::ranges::stable_sort(chart.marks, {}, &chart::Mark::x);
+  return chart::draw_curves(chart);
 }
 
 std::string nodes_svg(const nlohmann::json& run, const char* member, double factor, const chart::Quantity& quantity) {
@@ -81,31 +82,50 @@ std::string cell_text(const nlohmann::json& cell) {
 
 }  // namespace
 
-chart::Chart latency_chart(const std::vector<SweepPoint>& points, const VerbResult& sweep, const std::string& metric,
-                           const std::string& name) {
-  chart::Chart chart{{name, "ms"}, {"throughput", "operations per second"}};
+chart::CurveChart latency_chart(const std::vector<SweepPoint>& points, const VerbResult& sweep,
+                                const std::string& metric, const std::string& name) {
+  chart::CurveChart chart{{name, "ms"}, {"Throughput", "operations per second"}};
+  add_styled_curves(std::span(points).first(sweep.points.size()), chart);
   for (const std::size_t at : by_offered_load(points, sweep.points.size())) {
     const nlohmann::json intervals = sweep.points[at].value("intervals", nlohmann::json::object());
     if (!intervals.contains(metric) || !intervals.contains(kThroughput)) continue;
     const double x = intervals[kThroughput].at("mean");
     const double y = intervals[metric].at("mean");
-    series_named(chart, series_of(points[at]))
-        .samples.push_back({x, y, intervals[metric].value("low", y), intervals[metric].value("high", y),
-                            intervals[kThroughput].value("high", x) - x});
+    curve_named(chart, series_of(points[at]))
+        .points.push_back({{x, y, intervals[metric].value("low", y), intervals[metric].value("high", y)},
+                           intervals[kThroughput].value("high", x) - x});
   }
-  if (sweep.details.contains("prediction")) add_predictions(sweep.details["prediction"].at("points"), metric, chart);
+  return chart;
+}
+
+chart::CurveChart prediction_chart(const nlohmann::json& rows, const std::string& series) {
+  chart::CurveChart chart{{"Median latency", "ms"}, {"Throughput of " + series, "operations per second"}};
+  std::vector<nlohmann::json> sorted = rows;
+  std::ranges::stable_sort(sorted, {}, [](const nlohmann::json& row) {
+    return std::tuple(row.at("n").get<int>(), row.at("rate") == 0, row.at("rate").get<double>());
+  });
+  std::map<int, std::size_t> colours;
+  for (const std::string source : {"measured", "predicted"})
+    for (const nlohmann::json& row : sorted) {
+      if (row.at("series") != series || !row.contains(source) || row[source].at("latency_ms_p50") == 0) continue;
+      chart::Curve& curve = curve_named(chart, fmt::format("n = {}, {}", row["n"].dump(), source));
+      curve.colour = colours.emplace(row["n"].get<int>(), colours.size()).first->second;
+      curve.dashes = source == "measured" ? 0 : 1;
+      const double latency = row[source]["latency_ms_p50"];
+      curve.points.push_back({{row[source].at(kThroughput), latency, latency, latency}});
+    }
   return chart;
 }
 
 std::vector<KeptFile> run_charts(const nlohmann::json& run, bool is_load) {
   std::vector<KeptFile> charts{
-      {"timeline.svg", timeline_svg(run, "per_second", {is_load ? "answers" : "steps", "per second"})},
+      {"timeline.svg", timeline_svg(run, "per_second", {is_load ? "Answers per second" : "Steps per second"})},
       {"cpu.svg", nodes_svg(run, "cpu_seconds", 100, {"CPU", "% of a core"})},
       {"bytes_out.svg", nodes_svg(run, "bytes_out", 1e-3, {"sent", "kB per second"})},
       {"bytes_in.svg", nodes_svg(run, "bytes_in", 1e-3, {"received", "kB per second"})}};
   if (is_load)
-    charts.insert(charts.begin() + 1, {"timeline_latency.svg",
-                                       timeline_svg(run, "latency_ms_p50", {"median time from send to answer", "ms"})});
+    charts.insert(charts.begin() + 1,
+                  {"timeline_latency.svg", timeline_svg(run, "latency_ms_p50", {"Median service time", "ms"})});
   return charts;
 }
 
@@ -134,8 +154,11 @@ std::string rows_to_csv(const nlohmann::json& rows, const std::vector<std::strin
 std::string rows_to_html(const nlohmann::json& rows, const std::vector<std::string>& columns) {
   std::string html = "<div class=scroll><table><thead><tr>";
   for (std::string column : columns) {
-    std::ranges::replace(column, '/', ' ');
-    html += "<th style=\"white-space:normal\">" + escape_html(column) + "</th>";
+    const bool is_number = std::ranges::any_of(rows, [&](const auto& row) { return cell_of(row, column).is_number(); });
+    std::ranges::replace_if(
+        column, [](char c) { return c == '/' || c == '_'; }, ' ');
+    html += fmt::format(R"(<th style="white-space:normal;text-align:{}">{}</th>)", is_number ? "right" : "left",
+                        escape_html(column));
   }
   html += "</tr></thead><tbody>\n";
   for (const nlohmann::json& row : rows) {

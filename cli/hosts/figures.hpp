@@ -4,15 +4,18 @@
 #include <string>
 #include <vector>
 
-#include "cli/report/chart.hpp"
+#include "cli/hosts/curves.hpp"
 #include "experiment/result.hpp"
 #include "experiment/sweep.hpp"
 
 namespace parley::cli::hosts {
 
-// Throughput against `metric`, a latency: a curve for each series, and a dotted one for each prediction.
-chart::Chart latency_chart(const std::vector<SweepPoint>& points, const VerbResult& sweep, const std::string& metric,
-                           const std::string& name);
+// Throughput against `metric`, a latency, with a curve for each series.
+chart::CurveChart latency_chart(const std::vector<SweepPoint>& points, const VerbResult& sweep,
+                                const std::string& metric, const std::string& name);
+
+// Throughput against median latency for the predicted `rows` of a series: for each n, as measured and as simulated.
+chart::CurveChart prediction_chart(const nlohmann::json& rows, const std::string& series);
 
 // Of a run: the timelines with the faults marked, and CPU and bytes per node. Names end in .svg.
 std::vector<KeptFile> run_charts(const nlohmann::json& run, bool is_load);

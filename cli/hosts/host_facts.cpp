@@ -11,12 +11,9 @@
 #include <boost/asio/ip/tcp.hpp>
 
 #include "cli/hosts/bundle.hpp"
-#include "cli/hosts/channel.hpp"
 #include "experiment/modules/build_cache.hpp"
 #include "experiment/modules/installation.hpp"
 #include "net/tcp/listen.hpp"
-#include "net/tcp/signature_checker.hpp"
-#include "support/check.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli::hosts {
@@ -60,30 +57,6 @@ void require_disk_space(const std::filesystem::path& folder) {
   constexpr std::uintmax_t kLeastBytes = std::uintmax_t{1} << 20;
   if (std::filesystem::space(folder).available < kLeastBytes)
     throw EnvironmentError("the disk of " + folder.string() + " is full; make room, or choose another --hosts-folder");
-}
-
-// The fastest of several batches, because other programs can only slow one down.
-nlohmann::json time_signatures() {
-  constexpr unsigned kBatches = 20;
-  constexpr unsigned kBatch = 8;
-  const tcp::Identity identity = tcp::Identity::generate();
-  tcp::SignatureChecker checker({identity.public_key()}, 1);
-  Clock::duration sign = Clock::duration::max();
-  Clock::duration verify = sign;
-  for (unsigned batch = 0; batch < kBatches; ++batch) {
-    const Clock::time_point begin = Clock::now();
-    for (unsigned index = 0; index < kBatch; ++index) {
-      const Bytes statement(100, static_cast<std::byte>(batch * kBatch + index));
-      const tcp::Signature signature = identity.sign(statement);
-      checker.add(ProcessId{0}, statement, {reinterpret_cast<const std::uint8_t*>(signature.data()), signature.size()});
-    }
-    const Clock::time_point signed_at = Clock::now();
-    check(checker.all_valid(), "own signatures are valid");
-    verify = std::min(verify, Clock::now() - signed_at);
-    sign = std::min(sign, signed_at - begin);
-  }
-  using Micros = std::chrono::duration<double, std::micro>;
-  return {{"sign", Micros(sign).count() / kBatch}, {"verify", Micros(verify).count() / kBatch}};
 }
 
 }  // namespace parley::cli::hosts

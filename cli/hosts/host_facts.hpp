@@ -19,7 +19,4 @@ std::vector<std::uint16_t> reserve_ports(const std::string& address, std::uint16
 
 void require_disk_space(const std::filesystem::path& folder);
 
-// Microseconds to `sign` and to `verify`, as a node does it.
-nlohmann::json time_signatures();
-
 }  // namespace parley::cli::hosts

@@ -160,7 +160,7 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
     add_missed_faults({fmt::format("the kill planned after {} did not happen: no process emitted that output",
                                    experiment.deploy.kills[kill].on_output)},
                       result);
-  add_faults_of_nodes(experiment, run.seconds, details["faults"]);
+  add_faults_of_nodes(experiment, run.seconds, cluster.start_error(), details["faults"]);
   details["seconds"] = run.seconds;
   result.details["run"] = std::move(details);
   result.seed = job.seed;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "cli/hosts/driver.hpp"
 #include "cli/sweeps/run_sweep.hpp"
@@ -120,15 +121,15 @@ Job make_job(const Command& command, const Points& points, const SweepPoint& poi
 }
 
 std::string series_of(const SweepPoint& point, bool without_n) {
-  std::string text;
+  std::vector<std::string> words;
   for (const auto& [path, value] : point.at) {
     const bool is_load =
         path == "load" || path == "load/rate" || path == "load/sessions" || path == "parameters/clients";
     if (is_load || (without_n && (path == "n" || path == "t"))) continue;
-    text += text.empty() ? "" : ", ";
-    text += value.is_string() ? value.get<std::string>() : fmt::format("{} = {}", path, value.dump());
+    const std::string word = value.is_string() ? value.get<std::string>() : fmt::format("{} = {}", path, value.dump());
+    words.insert(path == "protocol" ? words.begin() : words.end(), word);
   }
-  return text.empty() ? point.experiment.protocol : text;
+  return words.empty() ? point.experiment.protocol : fmt::to_string(fmt::join(words, ", "));
 }
 
 }  // namespace parley::cli::hosts

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "cli/hosts/points.hpp"
+#include "support/error.hpp"
 
 namespace parley::cli::hosts {
 namespace {
@@ -27,18 +28,16 @@ SweepPoint at_rate(SweepPoint point, double rate) {
   return point;
 }
 
-double micros_per_sync(const VerbResult& result) {
-  double seconds = 0;
-  double syncs = 0;
-  for (const nlohmann::json& node : result.details.at("run").at("nodes")) {
-    seconds += node.value("sync_seconds", 0.0);
-    syncs += node.value("syncs", 0.0);
-  }
-  return syncs > 0 ? 1e6 * seconds / syncs : 0;
+bool is_predictable(const SweepPoint& point) {
+  const Experiment& experiment = point.experiment;
+  const faults::FaultPlan& plan = experiment.faults;
+  return plan.byzantine.empty() && plan.crashes.empty() && plan.pauses.empty() && experiment.deploy.kills.empty() &&
+         !experiment.churn && experiment.joins.empty() && experiment.network.partitions.empty() &&
+         experiment.network.changes.empty();
 }
 
 // Hosts with one kernel share its cores. Otherwise each node is taken to have its own.
-std::uint64_t shared_cores(const Fleet& fleet) {
+std::uint32_t shared_cores(const Fleet& fleet) {
   for (std::size_t host = 0; host < fleet.size(); ++host)
     if (fleet[host].facts.at("machine") != fleet[0].facts.at("machine")) return 0;
   return fleet[0].facts.at("cores");
@@ -67,24 +66,25 @@ nlohmann::json predicted_row(const std::string& series, const Experiment& store,
 nlohmann::json calibration_to_json(const Calibration& calibration, const Costs& costs) {
   return {{"series", series_of(*calibration.point, true)},
           {"n", calibration.point->experiment.n},
-          {"cores", costs.cores},
-          {"sign_us", costs.sign},
-          {"verify_us", costs.verify},
-          {"message_us", costs.message},
-          {"wake_us", costs.wake},
-          {"sync_us", costs.sync},
+          {"timed", calibration.timed},
+          {"costs", costs},
           {"peak", performance_to_json(calibration.peak)},
           {"light", performance_to_json(calibration.light)}};
 }
 
 }  // namespace
 
-bool is_predictable(const SweepPoint& point) {
-  const Experiment& experiment = point.experiment;
-  const faults::FaultPlan& plan = experiment.faults;
-  return plan.byzantine.empty() && plan.crashes.empty() && plan.pauses.empty() && experiment.deploy.kills.empty() &&
-         !experiment.churn && experiment.joins.empty() && experiment.network.partitions.empty() &&
-         experiment.network.changes.empty();
+void check_predictable(const std::vector<SweepPoint>& points, const std::vector<std::uint32_t>& sizes) {
+  if (std::ranges::none_of(points, is_predictable))
+    throw InputError("command line", "--predict", "expected an experiment with a point that has no faults");
+  for (const SweepPoint& point : points)
+    for (const std::uint32_t n : sizes) {
+      try {
+        if (is_predictable(point)) resized(point.experiment, n);
+      } catch (const InputError& error) {
+        throw InputError("command line", "--predict-n", fmt::format("with n = {}: {}", n, error.what()));
+      }
+    }
 }
 
 std::vector<Calibration> calibrate(Fleet& fleet, const std::vector<SweepPoint>& points, const Measure& measure) {
@@ -97,7 +97,8 @@ std::vector<Calibration> calibrate(Fleet& fleet, const std::vector<SweepPoint>& 
     const SweepPoint*& known = smallest[series_of(point, true)];
     if (known == nullptr || rank(point) < rank(*known)) known = &point;
   }
-  const nlohmann::json signatures = fleet.ask_one(0, {{"do", "time_signatures"}});
+  Costs timed = fleet.ask_one(0, {{"do", "measure_costs"}});
+  timed.cores = shared_cores(fleet);
   std::vector<Calibration> all;
   for (const auto& [series, point] : smallest) {
     const Performance peak =
@@ -106,9 +107,7 @@ std::vector<Calibration> calibrate(Fleet& fleet, const std::vector<SweepPoint>& 
     const VerbResult light =
         measure(at_rate(*point, peak.per_second / 5), fmt::format("calibration-{}-light", all.size()));
     if (performance_of(light).p50_ms <= 0) break;
-    const Costs measured{signatures.at("sign"),  signatures.at("verify"), 0, 0,
-                         micros_per_sync(light), shared_cores(fleet)};
-    all.push_back({point, measured, peak, performance_of(light)});
+    all.push_back({point, timed, peak, performance_of(light)});
   }
   return all;
 }
@@ -120,7 +119,7 @@ nlohmann::json predict(const std::vector<Calibration>& calibrations, const std::
   for (const Calibration& calibration : calibrations) {
     const Experiment& small = calibration.point->experiment;
     const std::string family = series_of(*calibration.point, true);
-    const Costs costs = fit_costs(small, calibration.measured, calibration.peak, calibration.light, stop);
+    const Costs costs = fit_costs(small, calibration.timed, calibration.peak, calibration.light, stop);
     all["calibrations"].push_back(calibration_to_json(calibration, costs));
     std::map<std::string, Performance> peaks;  // by instance
     for (std::size_t at = 0; at < results.size(); ++at) {
@@ -128,8 +127,7 @@ nlohmann::json predict(const std::vector<Calibration>& calibrations, const std::
       if (!is_predictable(points[at]) || series_of(points[at], true) != family) continue;
       const auto [peak, is_new] = peaks.try_emplace(fmt::format("{} {}", store.n, store.parameters().json().dump()));
       if (is_new) peak->second = simulate_load(store, costs, 0, stop);
-      nlohmann::json row =
-          predicted_row(series_of(points[at]), store, read_load(store.place()).rate, costs, peak->second, stop);
+      nlohmann::json row = predicted_row(family, store, read_load(store.place()).rate, costs, peak->second, stop);
       row["measured"] = performance_to_json(performance_of(results[at]));
       all["points"].push_back(std::move(row));
     }
@@ -137,8 +135,7 @@ nlohmann::json predict(const std::vector<Calibration>& calibrations, const std::
       const Experiment store = resized(small, n);
       const Performance peak = simulate_load(store, costs, 0, stop);
       for (const double share : {0.2, 0.5, 0.8, 0.0})
-        all["points"].push_back(predicted_row(fmt::format("{}, n = {}", family, n), store,
-                                              std::round(share * peak.per_second), costs, peak, stop));
+        all["points"].push_back(predicted_row(family, store, std::round(share * peak.per_second), costs, peak, stop));
     }
   }
   return stop ? nlohmann::json() : all;

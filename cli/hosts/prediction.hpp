@@ -5,18 +5,18 @@
 #include <string>
 #include <vector>
 
-#include "cli/hosts/cost_model.hpp"
+#include "cli/hosts/cost_fit.hpp"
 #include "cli/hosts/job.hpp"
 
 namespace parley::cli::hosts {
 
-// Whether the point is free of faults.
-bool is_predictable(const SweepPoint& point);
+// Throws InputError unless a point is free of faults, and such points can have these numbers of servers.
+void check_predictable(const std::vector<SweepPoint>& points, const std::vector<std::uint32_t>& sizes);
 
 // Two short real runs of a point: a closed loop, then a fifth of its throughput.
 struct Calibration {
   const SweepPoint* point = nullptr;
-  Costs measured;  // signatures, syncs and cores
+  Costs timed;
   Performance peak;
   Performance light;
 };
@@ -25,7 +25,7 @@ struct Calibration {
 using Measure = std::function<VerbResult(const SweepPoint&, const std::string&)>;
 std::vector<Calibration> calibrate(Fleet& fleet, const std::vector<SweepPoint>& points, const Measure& measure);
 
-// {"calibrations": [...], "points": [...]}, see docs/hosts.md. `results` are those of the first points.
+// {"calibrations": [...], "points": [...]}, see docs/prediction.md. `results` are those of the first points.
 nlohmann::json predict(const std::vector<Calibration>& calibrations, const std::vector<SweepPoint>& points,
                        const std::vector<VerbResult>& results, const std::vector<std::uint32_t>& sizes,
                        const std::atomic<bool>& stop);

@@ -98,8 +98,12 @@ void RemoteCluster::start() {
   fleet_.synchronise();
   tick_zero_ = Clock::now();
   std::vector<nlohmann::json> requests;
-  for (std::size_t host = 0; host < fleet_.size(); ++host)
-    requests.push_back({{"do", "start"}, {"tick_zero", to_micros(tick_zero_) + fleet_[host].clock.latest().ahead}});
+  for (std::size_t host = 0; host < fleet_.size(); ++host) {
+    const HostClock& clock = fleet_[host].clock;
+    const HostClock::Offset offset = clock.at(to_micros(tick_zero_) + clock.latest().ahead);
+    start_error_ = std::max(start_error_, offset.error / 1e6);
+    requests.push_back({{"do", "start"}, {"tick_zero", to_micros(tick_zero_) + offset.ahead}});
+  }
   fleet_.ask(requests);
 }
 

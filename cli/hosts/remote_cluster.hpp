@@ -21,7 +21,8 @@ class RemoteCluster {
   nlohmann::json stop();
 
   double seconds() const;
-  double total(const char* member) const;  // of the hosts' statuses; true counts 1
+  double start_error() const { return start_error_; }  // seconds by which a host's tick 0 may be off
+  double total(const char* member) const;              // of the hosts' statuses; true counts 1
   std::vector<nlohmann::json> statuses() const;
   bool all_started() const { return total("started") >= static_cast<double>(fleet_.size()); }
   bool has_plans() const;
@@ -48,6 +49,7 @@ class RemoteCluster {
   std::size_t client_host_;
   std::vector<bool> is_armed_;  // by entry of deploy/kills
   Clock::time_point tick_zero_;
+  double start_error_ = 0;
 };
 
 }  // namespace parley::cli::hosts

@@ -29,7 +29,10 @@ class Report {
     add_points();
     add_prediction();
     html_ += "<h2>Runs</h2>";
-    for (std::size_t at = 0; at < sweep_.points.size(); ++at) add_runs(at);
+    std::size_t shown = 0;  // the first point with faults, if any
+    for (std::size_t at = sweep_.points.size(); at-- > 0;)
+      if (!sweep_.points[at].at("runs").front().at("faults").empty()) shown = at;
+    for (std::size_t at = 0; at < sweep_.points.size(); ++at) add_runs(at, at == shown);
     if (sweep_.points.size() > 1)
       html_ += "<details><summary>All metrics</summary>" + sweep_section(object_) + "</details>";
     html_ += "<p>As tables: ";
@@ -62,14 +65,17 @@ class Report {
           "<h2>Throughput and latency</h2><p class=dim>Each curve follows the offered load. Bars are 95 % confidence "
           "intervals over the runs of a point.</p>";
     for (const auto& [share, name] :
-         {std::pair("p50", "median latency"), std::pair("p99", "99th percentile of latency")}) {
+         {std::pair("p50", "Median latency"), std::pair("p99", "99th percentile latency")}) {
       const std::string stem = std::string("latency_") + share;
       std::filesystem::remove(out_ / (stem + ".svg"));
-      if (!is_load_) continue;
-      const std::string svg = chart::curves(latency_chart(points_, sweep_, std::string("latency_ms_") + share, name));
-      write_text(out_ / (stem + ".svg"), svg);
-      html_ += chart::figure(svg, stem);
+      if (is_load_) add_figure(latency_chart(points_, sweep_, std::string("latency_ms_") + share, name), stem);
     }
+  }
+
+  void add_figure(const chart::CurveChart& curves, const std::string& stem) {
+    const std::string svg = chart::draw_curves(curves);
+    write_text(out_ / (stem + ".svg"), svg);
+    html_ += chart::figure(svg, stem);
   }
 
   void add_points() {
@@ -87,6 +93,7 @@ class Report {
 
   void add_prediction() {
     std::filesystem::remove(out_ / "prediction.csv");
+    for (int index = 0; std::filesystem::remove(out_ / fmt::format("prediction-{}.svg", index));) ++index;
     if (!object_.contains("prediction")) return;
     const Json& prediction = object_["prediction"];
     std::vector<std::string> columns{"series", "n", "rate", "saturated"};
@@ -96,15 +103,17 @@ class Report {
     html_ +=
         "<h2>Prediction</h2><p class=dim>Rate 0 is a closed loop. Beyond saturation, the predicted latency is that "
         "of the closed loop. Points with faults are not predicted.</p>";
-    html_ += rows_to_html(prediction.at("calibrations"),
-                          {"series", "n", "cores", "sign_us", "verify_us", "message_us", "wake_us", "sync_us"});
+    std::size_t index = 0;
+    for (const Json& calibration : prediction.at("calibrations"))
+      add_figure(prediction_chart(prediction["points"], calibration.at("series")),
+                 fmt::format("prediction-{}", index++));
     html_ += rows_to_html(prediction.at("points"), columns) + "<p><a href=prediction.csv>prediction.csv</a></p>";
   }
 
   // The page has the charts of a point's first run; the others' are in their folders.
-  void add_runs(std::size_t at) {
+  void add_runs(std::size_t at, bool is_open) {
     const Json& point = sweep_.points[at];
-    html_ += fmt::format("<details{}><summary>{}</summary>", at == 0 ? " open" : "", escape_html(points_[at].label()));
+    html_ += fmt::format("<details{}><summary>{}</summary>", is_open ? " open" : "", escape_html(points_[at].label()));
     for (const Json& missed : point.value("missed_faults", Json::array()))
       html_ += "<p class=unknown>" + escape_html(missed.get<std::string>()) + "</p>";
     const Json unchecked = point.value("not_checked", Json::object());

@@ -7,6 +7,7 @@
 #include "cli/verbs/conform_trace.hpp"
 #include "experiment/conformance/own_automaton.hpp"
 #include "experiment/conformance/proof.hpp"
+#include "experiment/engines/clock_bounds.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/verify/verify_models.hpp"
 #include "models/readers/ta_reader.hpp"
@@ -72,10 +73,13 @@ nlohmann::json step_timeline(const world::Trace& trace, double begin) {
   return timeline;
 }
 
-void add_faults_of_nodes(const Experiment& experiment, double seconds, nlohmann::json& list) {
+void add_faults_of_nodes(const Experiment& experiment, double seconds, double start_error, nlohmann::json& list) {
   const auto add = [&](const std::string& kind, const nlohmann::json& process, std::uint64_t tick) {
     const double planned = static_cast<double>(tick) * static_cast<double>(experiment.deploy.tick_ms) / 1000;
-    if (planned <= seconds) list.push_back({{"kind", kind}, {"process", process}, {"planned", planned}});
+    if (planned > seconds) return;
+    list.push_back({{"kind", kind}, {"process", process}, {"planned", planned}});
+    // A sender looks at its clock for each message, so only the clock can make a partition late.
+    if (process.is_null()) list.back().update({{"happened", planned}, {"error", start_error + kMaxDrift * planned}});
   };
   for (const faults::ByzantineFault& fault : experiment.faults.byzantine)
     for (const auto& strategy : fault.strategies)

@@ -16,6 +16,7 @@ void add_conformance(const Command& command, const Experiment& experiment, const
 nlohmann::json step_timeline(const world::Trace& trace, double begin);
 
 // Adds the faults that nodes inject themselves, by their clocks, within so many seconds; then sorts all by time.
-void add_faults_of_nodes(const Experiment& experiment, double seconds, nlohmann::json& list);
+// `start_error`: the seconds by which a host's tick 0 may be off.
+void add_faults_of_nodes(const Experiment& experiment, double seconds, double start_error, nlohmann::json& list);
 
 }  // namespace parley::cli::hosts

@@ -1,13 +1,12 @@
 #include "cli/report/chart.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cctype>
 #include <cmath>
 #include <fmt/format.h>
-#include <limits>
 #include <string_view>
 
+#include "cli/report/chart_parts.hpp"
 #include "cli/report/html.hpp"
 
 namespace parley::cli::chart {
@@ -22,53 +21,9 @@ constexpr double kRow = 20;
 constexpr double kGlyph = 7;  // a digit's width at the font size used; labels are spaced by it
 constexpr std::size_t kMaxRowLabel = 44;
 constexpr std::size_t kMaxCaption = 90;
-constexpr double kInfinity = std::numeric_limits<double>::infinity();
-constexpr std::array<std::string_view, kColours> kPalette{"#2f7ed8", "#d55e00", "#009e73", "#cc79a7",
-                                                          "#c99700", "#56b4e9", "#8a63d2", "#808080"};
-
-struct Scale {
-  double min = kInfinity;
-  double max = -kInfinity;
-  bool logarithmic = false;
-
-  void include(double value) {
-    min = std::min(min, value);
-    max = std::max(max, value);
-  }
-  double fraction(double value) const {
-    if (min >= max) return 0.5;
-    return logarithmic ? std::log(value / min) / std::log(max / min) : (value - min) / (max - min);
-  }
-  double at(double value, double from, double to) const { return std::lerp(from, to, fraction(value)); }
-};
-
-// Multiples of 1, 2 or 5 times a power of ten.
-std::vector<double> round_ticks(const Scale& scale) {
-  if (scale.min >= scale.max) return {scale.min};
-  const double rough = (scale.max - scale.min) / 5;
-  const double power = std::pow(10, std::floor(std::log10(rough)));
-  double step = 10 * power;
-  for (const double factor : {5.0, 2.0, 1.0})
-    if (rough < 1.6 * factor * power) step = factor * power;
-  std::vector<double> ticks;
-  for (int index = 0; index < 12; ++index) {
-    const double tick = (std::ceil(scale.min / step) + index) * step;
-    if (tick <= scale.max + step * 1e-9) ticks.push_back(tick);
-  }
-  return ticks;
-}
-
-std::string tick_text(double value) {
-  return fmt::format("{:.8g}", value);
-}
-
 std::string rounded_text(double value) {
   const double size = std::abs(value);
   return size >= 100 && size < 1e7 ? fmt::format("{:.0f}", value) : fmt::format("{:.3g}", value);
-}
-
-double width_of(std::string_view text) {
-  return kGlyph * static_cast<double>(text.size());
 }
 
 // Keeps the end, where names of a sweep differ, and never splits a UTF-8 sequence.
@@ -77,20 +32,6 @@ std::string shortened(const std::string& text, std::size_t limit) {
   std::size_t from = text.size() - limit + 3;
   while (from < text.size() && (static_cast<unsigned char>(text[from]) & 0xc0U) == 0x80U) ++from;
   return "..." + text.substr(from);
-}
-
-std::string label(double x, double y, std::string_view anchor, const std::string& text,
-                  std::string_view colour = "currentColor") {
-  return fmt::format(R"(<text x="{:.1f}" y="{:.1f}" text-anchor="{}" fill="{}">{}</text>)", x, y, anchor, colour,
-                     escape_html(shortened(text, kMaxCaption)));
-}
-
-std::string segment(double x1, double y1, double x2, double y2, std::string_view colour) {
-  return fmt::format(R"(<path d="M{:.1f} {:.1f}L{:.1f} {:.1f}" stroke="{}"/>)", x1, y1, x2, y2, colour);
-}
-
-std::string grid_line(double x1, double y1, double x2, double y2) {
-  return R"(<g opacity=".3">)" + segment(x1, y1, x2, y2, "#888") + "</g>";
 }
 
 std::string dot(double x, double y, std::string_view colour, const std::string& tooltip) {
@@ -186,78 +127,42 @@ std::string colour_key(const Scale& scale, double y, const Quantity& quantity) {
          label(kRight, y + 14, "end", quantity.label());
 }
 
-constexpr double kCurveBottom = 300;
+}  // namespace
 
-// A logarithmic axis cannot show an interval that reaches 0, so its ends follow the means.
-Scale curve_scale(const Chart& chart) {
-  Scale means;
-  for (const Series& series : chart.series)
-    for (const Sample& sample : series.samples) means.include(sample.mean);
-  if (means.min > 0 && means.max > 30 * means.min) return {means.min / 2, means.max * 2, true};
-  return {0, std::min(value_scale(chart).max, 2 * means.max)};
-}
-
-std::vector<double> value_ticks(const Scale& scale) {
-  if (!scale.logarithmic) return round_ticks(scale);
+std::vector<double> round_ticks(const Scale& scale) {
+  if (scale.min >= scale.max) return {scale.min};
+  const double rough = (scale.max - scale.min) / 5;
+  const double power = std::pow(10, std::floor(std::log10(rough)));
+  double step = 10 * power;
+  for (const double factor : {5.0, 2.0, 1.0})
+    if (rough < 1.6 * factor * power) step = factor * power;
   std::vector<double> ticks;
-  for (auto power = static_cast<int>(std::floor(std::log10(scale.min))); power <= std::log10(scale.max); ++power)
-    for (const double tick : {std::pow(10, power), 3 * std::pow(10, power)})
-      if (tick >= scale.min && tick <= scale.max) ticks.push_back(tick);
+  for (int index = 0; index < 12; ++index) {
+    const double tick = (std::ceil(scale.min / step) + index) * step;
+    if (tick <= scale.max + step * 1e-9) ticks.push_back(tick);
+  }
   return ticks;
 }
 
-// With its entry in the legend.
-std::string curve(const Series& series, std::size_t index, const Scale& horizontal, const Scale& vertical) {
-  constexpr std::size_t kMaxDots = 40;
-  const auto x = [&](double at) { return horizontal.at(std::clamp(at, 0.0, horizontal.max), kLeft, kRight); };
-  const auto y = [&](double at) { return vertical.at(std::clamp(at, vertical.min, vertical.max), kCurveBottom, kTop); };
-  const std::size_t shade = series.colour.value_or(index);
-  const std::string_view colour = kPalette.at(shade % kColours);
-  const std::string stroke = fmt::format(R"(fill="none" stroke="{}" stroke-width="1.5" stroke-dasharray="{} {}")",
-                                         colour, series.dashed ? 2 : 9, series.dashed ? 4 : 3 * (shade / kColours));
-  std::string svg;
-  std::string points;
-  for (const Sample& at : series.samples) {
-    points += fmt::format("{:.1f},{:.1f} ", x(at.x), y(at.mean));
-    if (series.samples.size() > kMaxDots) continue;
-    svg += segment(x(at.x), y(at.low), x(at.x), y(at.high), colour) +
-           segment(x(at.x - at.x_margin), y(at.mean), x(at.x + at.x_margin), y(at.mean), colour) +
-           dot(x(at.x), y(at.mean), series.dashed ? "none" : colour, fmt::format("{:.6g}: {:.6g}", at.x, at.mean));
-  }
-  svg += fmt::format(R"(<polyline points="{}" {}/>)", points, stroke);
-  if (series.name.empty()) return svg;
-  const double row = kCurveBottom + 22 + row_top(index);
-  return svg + fmt::format(R"(<path d="M{} {}h24" {}/>)", kLeft - 30, row, stroke) +
-         label(kLeft, row + 4, "start", series.name);
+std::string tick_text(double value) {
+  return fmt::format("{:.8g}", value);
 }
 
-}  // namespace
+double width_of(std::string_view text) {
+  return kGlyph * static_cast<double>(text.size());
+}
 
-std::string curves(const Chart& chart) {
-  Scale horizontal{0, 0};
-  for (const Series& series : chart.series)
-    for (const Sample& sample : series.samples) horizontal.include(sample.x + std::min(sample.x_margin, sample.x / 4));
-  for (const Mark& mark : chart.marks) horizontal.include(mark.x);
-  Scale vertical = curve_scale(chart);
-  if (!(vertical.max > vertical.min)) vertical = {0, 1};
-  const auto x = [&](double value) { return horizontal.at(value, kLeft, kRight); };
-  std::string svg = label(4, 14, "start", chart.value.label() + (vertical.logarithmic ? ", log scale" : ""));
-  for (const double tick : value_ticks(vertical)) {
-    const double y = vertical.at(tick, kCurveBottom, kTop);
-    svg += grid_line(kLeft, y, kRight, y) + label(kLeft - 8, y + 4, "end", tick_text(tick));
-  }
-  svg += segment(kLeft, kCurveBottom, kRight, kCurveBottom, "#888") +
-         horizontal_axis(round_ticks(horizontal), x, kCurveBottom, chart.x);
-  for (std::size_t index = 0; index < chart.series.size(); ++index)
-    svg += curve(chart.series[index], index, horizontal, vertical);
-  for (std::size_t index = 0; index < chart.marks.size(); ++index) {
-    const double at = x(chart.marks[index].x);
-    const bool is_left = at < (kLeft + kRight) / 2;
-    svg += segment(at, kTop, at, kCurveBottom, kPalette[1]) +
-           label(at + (is_left ? 4 : -4), kTop + 12 * static_cast<double>(1 + index % 8), is_left ? "start" : "end",
-                 chart.marks[index].text, kPalette[1]);
-  }
-  return document(chart, kCurveBottom + 14 + row_top(chart.series.size()), svg);
+std::string label(double x, double y, std::string_view anchor, const std::string& text, std::string_view colour) {
+  return fmt::format(R"(<text x="{:.1f}" y="{:.1f}" text-anchor="{}" fill="{}">{}</text>)", x, y, anchor, colour,
+                     escape_html(shortened(text, kMaxCaption)));
+}
+
+std::string segment(double x1, double y1, double x2, double y2, std::string_view colour) {
+  return fmt::format(R"(<path d="M{:.1f} {:.1f}L{:.1f} {:.1f}" stroke="{}"/>)", x1, y1, x2, y2, colour);
+}
+
+std::string grid_line(double x1, double y1, double x2, double y2) {
+  return R"(<g opacity=".3">)" + segment(x1, y1, x2, y2, "#888") + "</g>";
 }
 
 std::string lines(const Chart& chart) {

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstddef>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,21 +13,11 @@ struct Sample {
   double mean = 0;
   double low = 0;
   double high = 0;
-  double x_margin = 0;  // half of the interval of x, for curves()
 };
 
 struct Series {
   std::string name;
   std::vector<Sample> samples;
-  // For curves().
-  std::optional<std::size_t> colour = {};  // none: by its position
-  bool dashed = false;
-};
-
-// An event at some x.
-struct Mark {
-  double x = 0;
-  std::string text;
 };
 
 struct Quantity {
@@ -43,7 +32,6 @@ struct Chart {
   Quantity x = {};
   Quantity rows = {};  // what distinguishes the series, for a heat map
   std::vector<Series> series = {};
-  std::vector<Mark> marks = {};  // for curves()
 };
 
 // A line chart with more series than this repeats its colours.
@@ -51,10 +39,6 @@ inline constexpr std::size_t kColours = 8;
 
 // One line per series. The x axis is logarithmic when the x values grow geometrically.
 std::string lines(const Chart& chart);
-
-// Joins the samples of a series in their order, so a curve may turn back. The x axis is linear and starts at 0. The
-// value axis is logarithmic when the means span more than a factor of 30.
-std::string curves(const Chart& chart);
 
 // One row per series, one column per x value.
 std::string heat_map(const Chart& chart);

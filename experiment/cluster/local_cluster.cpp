@@ -135,8 +135,10 @@ void LocalCluster::spawn(std::uint32_t id) {
   } else {
     words.emplace_back("--no-trace");
   }
-  const bool counts_outputs = (options_.trace && !options_.length) || !experiment_.deploy.kills.empty();
+  const bool is_measured = options_.share || !options_.clients;  // nobody counts its outputs
+  const bool counts_outputs = (options_.trace && !options_.length) || (!is_measured && !kill_armed_.empty());
   if (!counts_outputs) words.emplace_back("--quiet");
+  for (const Kill& kill : experiment_.deploy.kills) words.insert(words.end(), {"--print-output", kill.on_output});
   if (!options_.log_level.empty()) words.insert(words.end(), {"--log-level", options_.log_level});
   for (std::string& word : user_module_arguments()) words.push_back(std::move(word));
   if (options_.status) words.emplace_back("--status");

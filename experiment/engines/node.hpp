@@ -42,7 +42,9 @@ int run_protocol_node(const Experiment& experiment, const NodeOptions& options) 
     typename tcp::Node<M>::Callbacks callbacks;
     callbacks.on_output = [&run, &operations = setup.operations](const typename M::Output& output) {
       node_detail::count_operation<typename P::Problem>(output, operations);
-      if (run.tells_outputs()) run.report_output(to_text(output));
+      if (run.tells_outputs()) return run.report_output(to_text(output));
+      if (const std::size_t kind = faults::kind_index(output); run.may_print(kind))
+        run.print_if_awaited(kind, to_text(output));
     };
     callbacks.on_failure = [&run](const std::string& why) { run.fail(why); };
     const auto node = std::make_shared<tcp::Node<M>>(run.io(), config, setup.cluster, setup.identity, setup.id,

@@ -1,5 +1,6 @@
 #include "experiment/engines/node_run.hpp"
 
+#include <algorithm>
 #include <cstdio>
 #include <filesystem>
 #include <fmt/format.h>
@@ -118,7 +119,16 @@ NodeRun::~NodeRun() = default;
 
 void NodeRun::report_output(const std::string& text) {
   log_.write_output(text);
-  if (!options_.quiet) say("output {}\n", printable(text));  // poll() flushes: a system call for each would be felt
+  const auto matches = [&](const std::string& start) { return text.starts_with(start); };
+  if (options_.quiet && std::ranges::none_of(options_.printed_outputs, matches)) return;
+  say("output {}\n", printable(text));  // poll() flushes: a system call for each would be felt
+}
+
+void NodeRun::print_if_awaited(std::size_t kind, const std::string& text) {
+  report_output(text);
+  const std::string name = text.substr(0, text.find('{'));
+  const auto may_match = [&](const std::string& start) { return name.starts_with(start) || start.starts_with(name); };
+  if (name != text && std::ranges::none_of(options_.printed_outputs, may_match)) unprinted_.insert(kind);
 }
 
 void NodeRun::observe(const tcp::Cluster& cluster, std::function<tcp::NodeMetrics()> metrics) {

@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -66,6 +67,9 @@ class NodeRun {
   bool tells_outputs() const { return !options_.quiet || log_.tells_outputs(); }
   // One line on stdout: the parent of a local cluster reads them.
   void report_output(const std::string& text);
+  // For NodeOptions::printed_outputs. Text is costly, so an alternative whose name cannot match is asked for only once.
+  bool may_print(std::size_t kind) const { return !options_.printed_outputs.empty() && !unprinted_.contains(kind); }
+  void print_if_awaited(std::size_t kind, const std::string& text);
   void fail(const std::string& why);
 
   // From now on tells what happens to the node: in the log, to a parent, and at /metrics and /healthz, each where the
@@ -92,6 +96,7 @@ class NodeRun {
   std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();
   std::map<std::uint32_t, OperationLog> operations_;
   EventLog log_;
+  std::set<std::size_t> unprinted_;
   std::function<tcp::NodeMetrics()> metrics_;
   std::vector<tcp::Address> addresses_;  // of the peers, for the log
   tcp::NodeMetrics seen_;                // when the log was last written

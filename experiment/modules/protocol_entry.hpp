@@ -82,6 +82,7 @@ struct NodeOptions {
   tcp::Address metrics;                 // where to answer /metrics and /healthz; no host: nowhere
   std::uint64_t trace_mib = kTraceMib;  // at most
   std::vector<tcp::DiskFault> disk_faults;
+  std::vector<std::string> printed_outputs = {};  // beginnings of those that a quiet node prints all the same
 };
 
 struct ProtocolEntry {

@@ -230,11 +230,8 @@ sim::CryptoCosts read_crypto(const Place& place) {
 }
 
 sim::ProcessingCosts read_processing(const Place& place) {
-  place.only({"receive", "send", "wake", "sync", "cores", "clients_share_thread", "verify_once"});
-  sim::ProcessingCosts costs{read_cost(place, "receive"), read_cost(place, "send"), read_cost(place, "wake"),
-                             read_cost(place, "sync")};
-  if (const auto cores = place.find("cores")) costs.cores = cores->whole(1, 1024);
-  if (const auto shared = place.find("clients_share_thread")) costs.clients_share_thread = shared->flag();
+  place.only({"receive", "send", "sync", "verify_once"});
+  sim::ProcessingCosts costs{read_cost(place, "receive"), read_cost(place, "send"), read_cost(place, "sync")};
   if (const auto once = place.find("verify_once")) costs.verify_once = once->flag();
   return costs;
 }

@@ -178,17 +178,8 @@ struct CryptoCosts {
 struct ProcessingCosts {
   std::uint64_t receive = 0;  // a message
   std::uint64_t send = 0;     // a message to one receiver
-  std::uint64_t wake = 0;     // an event that finds the process idle
-  std::uint64_t sync = 0;     // of a server's log; takes no core
-  std::uint64_t cores = 0;    // that all processes share; 0: each has its own
-  bool clients_share_thread = false;
-  bool verify_once = false;  // a process remembers the signatures that it has verified, as a real node does
-};
-
-// A run that measures a service: it lasts until max_ticks, whatever is fulfilled before.
-struct Measurement {
-  std::uint64_t timer_scale = 1;                    // ticks of the run for each tick of a timer
-  std::vector<std::uint64_t>* latencies = nullptr;  // gets those of the operations that end after the warm-up
+  std::uint64_t sync = 0;     // of a server's log; the server works on meanwhile
+  bool verify_once = false;   // a process remembers the signatures that it has verified, as a real node does
 };
 
 struct Options {
@@ -212,7 +203,6 @@ struct Options {
   std::uint64_t inspections = 0;
   bool contains_failures = false;  // a handler's failure is a result (support/contain.hpp); only in cli::Simulator
   std::optional<ProcessingCosts> processing = {};
-  Measurement measurement = {};  // none without `latencies`
 
   bool takes_time() const { return crypto || processing; }
 

@@ -1,7 +1,7 @@
 // When processes are done with the cryptography of their steps. A handler has its results at once, as they are pure
 // functions of bytes, and a state changes when its event happens; that it took time shows in when the effects leave.
 // Each process is a server with a queue in order of arrival: it begins with a step when it is done with the one before.
-// With ProcessingCosts a step also needs a core, and its effects wait until the process's log is durable.
+// With ProcessingCosts messages take time too, and effects wait until the process's log is durable.
 #pragma once
 
 #include <algorithm>
@@ -20,6 +20,12 @@
 
 namespace parley::sim {
 
+// Tells symbolic signatures apart.
+inline std::size_t signature_name(const reflect::SignedView& value) {
+  const Bytes covered = reflect::covered_bytes("", value);
+  return std::hash<std::string_view>()({reinterpret_cast<const char*>(covered.data()), covered.size()});
+}
+
 class Processors {
  public:
   Processors(const CryptoCosts& costs, std::size_t processes, const ProcessingCosts& processing = {},
@@ -28,8 +34,7 @@ class Processors {
         processing_(processing),
         servers_(servers),
         free_at_(processes, 0),
-        synced_at_(processing_.sync > 0 ? servers : 0, 0),
-        cores_(processing_.cores, 0) {}
+        synced_at_(processing_.sync > 0 ? servers : 0, 0) {}
   Processors(const Options& options, std::uint32_t servers, std::size_t processes)
       : Processors(options.crypto.value_or(CryptoCosts{}), processes, options.processing.value_or(ProcessingCosts{}),
                    servers) {}
@@ -46,10 +51,8 @@ class Processors {
                        bool persists = false) {
     std::uint64_t work = std::exchange(signer_.made, 0) * costs_.sign + sends * processing_.send;
     if (message != nullptr) work += processing_.receive + work_of(self, *message);
-    Wide& free_at = free_at_[processing_.clients_share_thread ? std::min(self.value, servers_) : self.value];
-    const Wide arrival = static_cast<Wide>(now) * CryptoCosts::kTick;
-    if (free_at <= arrival) work += processing_.wake;
-    free_at = run_on_core(std::max(free_at, arrival), work);
+    Wide& free_at = free_at_[self.value];
+    free_at = std::max(free_at, static_cast<Wide>(now) * CryptoCosts::kTick) + work;
     return static_cast<std::uint64_t>(durable_at(self, free_at, persists) / CryptoCosts::kTick) - now;
   }
 
@@ -83,14 +86,6 @@ class Processors {
     return std::holds_alternative<Send<Q>>(effect) ? 1 : 0;
   }
 
-  // When the work ends. Of the cores that are free in time, it takes the one that is left idle for the shortest while.
-  Wide run_on_core(Wide ready, std::uint64_t work) {
-    if (cores_.empty() || work == 0) return ready + work;
-    const auto rank = [ready](Wide free) { return free <= ready ? ready - free : free + ready; };
-    Wide& core = *std::ranges::min_element(cores_, {}, rank);
-    return core = std::max(core, ready) + work;
-  }
-
   // Group commit: one sync at a time, which covers all records that were written before it began.
   Wide durable_at(ProcessId self, Wide written, bool persists) {
     if (self.value >= synced_at_.size()) return written;
@@ -99,18 +94,13 @@ class Processors {
     return std::max(synced, written);
   }
 
-  bool is_new_to(ProcessId self, const reflect::SignedView& value) {
-    const Bytes covered = reflect::covered_bytes("", value);
-    const std::string_view text(reinterpret_cast<const char*>(covered.data()), covered.size());
-    return verified_.insert(std::hash<std::string_view>()(text) + self.value).second;
-  }
-
   template <class Message>
   std::uint64_t work_of(ProcessId self, const Message& message) {
     std::uint64_t work = 0;
     if (costs_.verify > 0)
       reflect::for_each_signed(reflect::const_ref(message), [&](const reflect::SignedView& value) {
-        if (!processing_.verify_once || is_new_to(self, value)) work += costs_.verify;
+        if (!processing_.verify_once || verified_.insert(signature_name(value) + self.value).second)
+          work += costs_.verify;
       });
     if (costs_.byte == 0) return work;
     encoded_.clear();
@@ -124,7 +114,6 @@ class Processors {
   Signer signer_;
   std::vector<Wide> free_at_;    // by process, in parts of a tick
   std::vector<Wide> synced_at_;  // by server: the end of its last planned sync
-  std::vector<Wide> cores_;      // when each is free
   std::unordered_set<std::size_t> verified_;
   Bytes encoded_;
 };

@@ -93,7 +93,6 @@ class Simulation {
   bool ended(Ending& ending) const {
     if ((monitor_.broken().bits & options_.judged.bits) != 0) return ending = Ending::kViolation, true;
     if (options_.is_stopped() || watch_.is_full()) return ending = Ending::kStopped, true;
-    if (options_.measurement.latencies != nullptr) return false;
     const ProtocolFacts& facts = facts_of<P>(stepper_.config());
     if (!facts.has_timers || !attendance_.settled() || !fulfilled(monitor_, facts.properties)) return false;
     return ending = Ending::kFulfilled, !tested_.empty();  // "if one delivers, all do" is fulfilled before it begins
@@ -262,13 +261,11 @@ class Simulation {
     if (const auto ticks = operations_.observe<typename P::Problem>(self, output, leaving_at())) {
       ++counters_.operations;
       counters_.operation_ticks += *ticks;
-      if (is_warm_ && options_.measurement.latencies != nullptr) options_.measurement.latencies->push_back(*ticks);
     }
   }
 
   void arm(ProcessId self, const Timer& timer, TickRange after) {
-    const std::uint64_t ticks = draw_ticks(after, network_rng_) * options_.measurement.timer_scale;
-    alarms_.set(self, timer, options_.awake_at(self, leaving_at() + ticks));
+    alarms_.set(self, timer, options_.awake_at(self, leaving_at() + draw_ticks(after, network_rng_)));
   }
 
   // What the step under way does is seen then.

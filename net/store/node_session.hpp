@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "faults/mixed.hpp"
+#include "net/store/ask_due.hpp"
 #include "net/store/has_sessions.hpp"
 #include "net/store/session.hpp"
 #include "net/tcp/node.hpp"
@@ -26,7 +27,7 @@ class NodeSession : public Session {
   NodeSession(boost::asio::io_context& io, const faults::MixedConfig<P>& config, const tcp::Cluster& cluster,
               const tcp::Identity& identity, tcp::PeerIndex own, tcp::NodeOptions options, Callbacks callbacks)
       : callbacks_(std::move(callbacks)),
-        ask_due_(ask_due(config)),
+        ask_due_(M::timer_of(ask_due<P>(config))),
         node_(io, config, cluster, identity, own, std::move(options), node_callbacks()) {}
 
   // The node posts its first step, which is thus over before what is posted here.
@@ -45,18 +46,6 @@ class NodeSession : public Session {
   tcp::NodeMetrics metrics() const override { return node_.metrics(); }
 
  private:
-  static Timer ask_due([[maybe_unused]] const faults::MixedConfig<P>& config) {
-    if constexpr (ErasedProcess<P>) {
-      auto timer = default_value<typename P::Timer>(config);
-      const reflect::Type& type = *timer.ops().type;
-      for (std::size_t index = 0; type.kind == reflect::Kind::kVariant && index < type.parts.size(); ++index)
-        if (type.parts[index]->name == names::type_name<consensus::AskDue>()) type.reset(timer.data(), index);
-      return M::timer_of(timer);
-    } else {
-      return M::timer_of(typename P::Timer(consensus::AskDue{}));
-    }
-  }
-
   typename tcp::Node<M>::Callbacks node_callbacks() {
     typename tcp::Node<M>::Callbacks callbacks;
     // Whoever hears an answer may ask at once, which must not happen within the step that gave it.

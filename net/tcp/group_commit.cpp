@@ -75,8 +75,6 @@ void GroupCommit::hand_over() {
 
 // False where the thread is to do it: always after an error, which it meets again and reports.
 bool GroupCommit::write_here(const WalBatch& batch) {
-  // Waking the thread and being woken takes some 50 us, a tenth of this. What a node sends waits for the disk anyway.
-  constexpr std::chrono::microseconds kQuickDisk{500};
   if (batch.replaces || !batch.maps.empty() || usual_time_ > kQuickDisk) return false;
   const auto start = std::chrono::steady_clock::now();
   {

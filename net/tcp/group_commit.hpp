@@ -22,6 +22,10 @@
 
 namespace parley::tcp {
 
+// Up to this time for a sync, the node's own thread makes it.
+// Waking the thread and being woken takes some 50 us, a tenth of this. What a node sends waits for the disk anyway.
+inline constexpr std::chrono::microseconds kQuickDisk{500};
+
 class GroupCommit {
  public:
   // Called on `io`'s thread after every attempt: with kOk everything up to `sequence` is durable; with kFull the batch

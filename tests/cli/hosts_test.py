@@ -91,7 +91,7 @@ class OnThisMachine(ControllerTest):
             self.assertEqual((row["linearizability"], row["parameters"]), ("holds", "'=<b>&"))
             self.assertLess(float(row["latency_ms_p99_low"]), float(row["latency_ms_p99_high"]))
         figure = ElementTree.parse(self.out / "latency_p99.svg")
-        self.assertEqual(len(figure.findall("{*}circle")), 2)
+        self.assertEqual(len(figure.find("{*}polyline").get("points").split()), 2)
         self.assertIn("=<b>&", [text.text for text in figure.findall("{*}text")])
         self.assertNotIn("<b>", (self.out / "sweep.html").read_text())
         nodes = self.table("nodes.csv")
@@ -126,7 +126,7 @@ class OnThisMachine(ControllerTest):
         self.assertEqual([row["n"] for row in rows], ["3", "9", "9", "9", "9"])
         self.assertEqual([bool(row["measured_latency_ms_p50"]) for row in rows], [True] + [False] * 4)
         self.assertTrue(all(float(row["predicted_operations_per_second"]) > 0 for row in rows))
-        self.assertIn("raft, n = 9 (simulated)", (self.out / "latency_p50.svg").read_text())
+        self.assertIn("n = 9, predicted", (self.out / "prediction-0.svg").read_text())
 
     def test_bad_input_is_refused_before_any_login(self):
         (self.folder / "hosts").write_text("# none\nlocalhost\nlocalhost; true\n")

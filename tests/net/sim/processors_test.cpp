@@ -58,24 +58,12 @@ RC_GTEST_PROP(Processors, AreServersWithAQueue, ()) {
   }
 }
 
-TEST(Processors, ChargeForMessagesAndForWakingAnIdleProcess) {
-  Processors processors({}, 1, {.receive = 2 * kTick, .send = 3 * kTick, .wake = 10 * kTick}, 1);
+TEST(Processors, ChargeForMessages) {
+  Processors processors({}, 1, {.receive = 2 * kTick, .send = 3 * kTick}, 1);
   const Votes message;
-  EXPECT_EQ(processors.finish(ProcessId{0}, 0, &message, 4), 10U + 2 + 12);
-  EXPECT_EQ(processors.finish(ProcessId{0}, 20, &message), 4U + 2) << "it is awake";
-  EXPECT_EQ(processors.finish(ProcessId{0}, 100, &message), 10U + 2);
-}
-
-TEST(Processors, WaitForASharedCoreOrThread) {
-  const Votes message;
-  Processors cores({}, 3, {.receive = 5 * kTick, .cores = 2}, 3);
-  EXPECT_EQ(cores.finish(ProcessId{0}, 0, &message), 5U);
-  EXPECT_EQ(cores.finish(ProcessId{1}, 0, &message), 5U);
-  EXPECT_EQ(cores.finish(ProcessId{2}, 0, &message), 10U);
-  Processors clients({}, 3, {.receive = 5 * kTick, .clients_share_thread = true}, 1);
-  EXPECT_EQ(clients.finish(ProcessId{0}, 0, &message), 5U);
-  EXPECT_EQ(clients.finish(ProcessId{1}, 0, &message), 5U);
-  EXPECT_EQ(clients.finish(ProcessId{2}, 0, &message), 10U);
+  EXPECT_EQ(processors.finish(ProcessId{0}, 0, &message, 4), 2U + 12);
+  EXPECT_EQ(processors.finish(ProcessId{0}, 10, &message), 4U + 2) << "it is still busy";
+  EXPECT_EQ(processors.finish(ProcessId{0}, 100, &message), 2U);
 }
 
 TEST(Processors, CommitInGroups) {

@@ -1,0 +1,338 @@
+#include "cli/hosts/cluster_model.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <memory>
+#include <set>
+#include <unordered_set>
+
+#include "cli/hosts/driver.hpp"
+#include "cli/hosts/machine_model.hpp"
+#include "cli/verbs/verb_load.hpp"
+#include "experiment/engines/instance.hpp"
+#include "net/sim/links.hpp"
+#include "net/sim/processors.hpp"
+#include "net/sim/timers.hpp"
+#include "net/store/ask_due.hpp"
+#include "net/tcp/group_commit.hpp"
+#include "net/world/step.hpp"
+#include "protocols/core/problems/replicated_log.hpp"
+
+namespace parley::cli::hosts {
+namespace {
+
+// A thread works in turns, as a node's event loop does. A turn reads all that has arrived, verifies its signatures
+// together, takes the steps, writes once to each connection, and starts one sync for all records.
+class ClusterModel {
+ public:
+  ClusterModel(const Experiment& store, const Costs& costs, double rate)
+      : config_(honest_config<Erased>(store)),
+        costs_(costs),
+        rate_(rate),
+        tick_(1000 * static_cast<double>(store.deploy.tick_ms)),
+        machine_(costs),
+        stepper_(config_),
+        ask_due_(store::ask_due<Erased>(config_)),
+        workload_(read_mix(load_command(read_load(store.place())).store), 1),
+        processes_(process_count(config_), {world::unstarted<Erased>(config_)}),
+        threads_(config_.n + 1),
+        clients_(processes_.size() - config_.n) {
+    if (store.deploy.shape) links_.emplace(store.network, process_count(config_), rng_);
+    stepper_.set_signing_key({this, &count_signature});
+  }
+
+  Performance run(const std::atomic<bool>& stop) {
+    for (ProcessId id{0}; id.value < processes_.size(); ++id.value) post({.kind = Input::Kind::kStart, .to = id});
+    while (!stop && !is_over() && machine_.advance()) continue;
+    if (answers_.size() < clients_ || machine_.now() <= answers_[answers_.size() / kWarmUpShare].at) return {};
+    const std::span measured = std::span(answers_).subspan(answers_.size() / kWarmUpShare);
+    const double seconds = (machine_.now() - measured.front().at) / 1e6;
+    std::ranges::sort(measured, {}, &Answer::latency);
+    return {static_cast<double>(measured.size()) / seconds, measured[measured.size() / 2].latency / 1000,
+            measured[measured.size() * 99 / 100].latency / 1000};
+  }
+
+ private:
+  static constexpr std::size_t kWarmUpShare = 8;  // one answer in so many
+
+  struct Payload {
+    Erased::Message message;
+    std::vector<std::pair<std::size_t, ProcessId>> signatures = {};  // names and signers
+  };
+  struct Input {
+    enum class Kind : std::uint8_t { kStart, kMessage, kAlarm, kRequest };
+    Kind kind = Kind::kMessage;
+    ProcessId to;
+    ProcessId from = {};
+    std::shared_ptr<const Payload> payload = {};
+    std::uint32_t alarm = 0;
+  };
+  struct Actor {
+    world::LocalState<Erased> local;
+    sim::Timers<Erased::Timer> timers = {};
+    std::unordered_set<std::size_t> verified = {};
+    bool is_open = false;  // a client has had its first answer, and so has found the leader
+    double due = 0;        // of a client's request
+  };
+  struct Thread {
+    std::vector<Input> inbox;
+    std::vector<Input> outbox;
+    std::optional<std::vector<Input>> in_sync;    // held for the sync under way
+    std::optional<std::vector<Input>> next_sync;  // held for records that are not yet being written
+    bool is_awake = false;
+  };
+  struct Answer {
+    double at = 0;
+    double latency = 0;
+  };
+
+  static std::vector<std::uint8_t> count_signature(const void* model, std::span<const std::byte>) {
+    ++static_cast<const ClusterModel*>(model)->signed_;
+    return {};
+  }
+
+  // Large clusters end with fewer answers.
+  bool is_over() const {
+    constexpr std::size_t kAnswers = 2000;
+    constexpr std::size_t kAnswersPerClient = 8;
+    constexpr std::uint64_t kSteps = 200'000;
+    constexpr double kStallTicks = 60'000;
+    const bool is_awaited = idle_.size() < clients_;
+    if (is_awaited && machine_.now() > last_request_ + kStallTicks * tick_) return true;
+    return answers_.size() >= kAnswersPerClient * clients_ && (answers_.size() >= kAnswers || steps_ >= kSteps);
+  }
+
+  bool is_server(ProcessId id) const { return id.value < config_.n; }
+  Thread& thread_of(ProcessId id) { return threads_[std::min(id.value, config_.n)]; }
+  std::uint64_t ticks() const { return static_cast<std::uint64_t>(time_ / tick_); }
+  void spend(double micros) { time_ += micros * pace_; }
+
+  void post(Input input) {
+    Thread& thread = thread_of(input.to);
+    thread.inbox.push_back(std::move(input));
+    wake(thread);
+  }
+
+  void wake(Thread& thread) {
+    const bool syncs_itself = std::chrono::duration<double, std::micro>(costs_.sync.first) < tcp::kQuickDisk;
+    const bool has_work = !thread.inbox.empty() || !thread.outbox.empty() || (thread.next_sync && !thread.in_sync);
+    if (thread.is_awake || !has_work || (thread.in_sync && syncs_itself)) return;
+    thread.is_awake = true;
+    machine_.acquire_core([this, &thread] { take_turn(thread); });
+  }
+
+  void take_turn(Thread& thread) {
+    time_ = machine_.now();
+    pace_ = 0.5 + rng_.unit();  // equal costs would keep the nodes in lockstep
+    spend(costs_.wake);
+    write(thread);
+    const std::vector<Input> inputs = std::exchange(thread.inbox, {});
+    read(inputs);
+    for (const Input& input : inputs) step(input);
+    write(thread);
+    const bool syncs = thread.next_sync && !thread.in_sync;
+    if (syncs) {
+      thread.in_sync.swap(thread.next_sync);
+      spend(costs_.sync_cpu);
+    }
+    machine_.at(time_, [this, &thread, syncs] {
+      if (syncs) machine_.sync([this, &thread] { end_sync(thread); });
+      machine_.release_core();
+      thread.is_awake = false;
+      wake(thread);
+    });
+  }
+
+  void end_sync(Thread& thread) {
+    thread.outbox = std::exchange(thread.in_sync, std::nullopt).value();
+    wake(thread);
+  }
+
+  void read(const std::vector<Input>& inputs) {
+    std::set<std::uint64_t> connections;
+    std::size_t of_servers = 0;
+    std::size_t of_clients = 0;
+    for (const Input& input : inputs) {
+      if (!input.payload) continue;
+      if (input.from != input.to && connections.insert(sim::link_key(input.from, input.to)).second)
+        spend(costs_.packet);
+      for (const auto& [name, signer] : input.payload->signatures)
+        if (processes_[input.to.value].verified.insert(name).second) ++(is_server(signer) ? of_servers : of_clients);
+    }
+    spend(costs_.verify_server.of(of_servers) + costs_.verify_client.of(of_clients));
+  }
+
+  void write(Thread& thread) {
+    std::map<std::uint64_t, double> written;  // when, by connection
+    for (Input& input : std::exchange(thread.outbox, {})) {
+      double arrival = time_;
+      if (input.from != input.to) {
+        const std::uint64_t link = sim::link_key(input.from, input.to);
+        if (!written.contains(link)) spend(costs_.packet);
+        const std::optional<double> delay = shaped_delay(input);
+        if (!delay) continue;
+        arrival = written.try_emplace(link, time_).first->second + costs_.flight + *delay;
+      }
+      machine_.at(arrival, [this, input = std::move(input)] { post(input); });
+    }
+  }
+
+  // None: lost.
+  std::optional<double> shaped_delay(const Input& input) {
+    if (!links_) return 0;
+    if (links_->fate(input.from, input.to, ticks()) != sim::Fate::kArrives) return std::nullopt;
+    const std::uint64_t delay = links_->delay(input.from, input.to, ticks());
+    return delay == 0 ? std::nullopt : std::optional(static_cast<double>(delay) * tick_);
+  }
+
+  void step(const Input& input) {
+    const ProcessId self = input.to;
+    Actor& actor = processes_[self.value];
+    Choices choices(rng_);
+    if (input.kind == Input::Kind::kRequest) {
+      const store::Request request = workload_.next();
+      choices = Choices::lenient(consensus::choices_of(request.call, request.text));
+    }
+    choices.set_clock(this, [](const void* model) { return static_cast<const ClusterModel*>(model)->ticks(); });
+    switch (input.kind) {
+      case Input::Kind::kStart:
+        return release(self, stepper_.start(self, actor.local, choices));
+      case Input::Kind::kMessage:
+        return release(self, stepper_.deliver(self, actor.local, input.from, input.payload->message, choices));
+      case Input::Kind::kRequest:
+        return release(self, stepper_.fire(self, actor.local, ask_due_, choices));
+      case Input::Kind::kAlarm:
+        if (auto* armed = due_timer(self, input.alarm))
+          release(self, stepper_.fire(self, actor.local, actor.timers.take(*armed), choices));
+    }
+  }
+
+  void release(ProcessId self, Effects<Erased>& effects) {
+    ++steps_;
+    spend(costs_.step + costs_.sign * static_cast<double>(std::exchange(signed_, 0)));
+    for (Effect<Erased>& effect : effects) {
+      if (const auto* set = std::get_if<SetTimer<Erased>>(&effect)) {
+        set_timer(self, *set);
+      } else if (const auto* cancel = std::get_if<CancelTimer<Erased>>(&effect)) {
+        processes_[self.value].timers.cancel(cancel->timer);
+      } else {
+        spend(costs_.step);
+        act(self, effect);
+      }
+    }
+  }
+
+  void act(ProcessId self, Effect<Erased>& effect) {
+    if (auto* one = std::get_if<Send<Erased>>(&effect)) {
+      send(self, ProcessSet{one->to}, std::move(one->message));
+    } else if (auto* some = std::get_if<Multicast<Erased>>(&effect)) {
+      send(self, some->to, std::move(some->message));
+    } else if (auto* all = std::get_if<Broadcast<Erased>>(&effect)) {
+      ProcessSet others = ProcessSet::first(config_.n);
+      others.erase(self);
+      send(self, others, std::move(all->message));
+    } else if (const auto* emit = std::get_if<Emit<Erased>>(&effect)) {
+      if (std::holds_alternative<problems::Responded>(typed<problems::ReplicatedLogOutput>(emit->output))) answer(self);
+    } else if (is_server(self) && !thread_of(self).next_sync) {  // a record; those of clients stay in memory
+      thread_of(self).next_sync.emplace();
+    }
+  }
+
+  void send(ProcessId self, const ProcessSet& to, Erased::Message message) {
+    const auto payload = std::make_shared<Payload>(Payload{std::move(message)});
+    reflect::for_each_signed(reflect::const_ref(payload->message), [&](const reflect::SignedView& value) {
+      payload->signatures.emplace_back(sim::signature_name(value), value.signer);
+    });
+    Thread& thread = thread_of(self);
+    std::vector<Input>& queue = thread.next_sync ? *thread.next_sync : thread.in_sync ? *thread.in_sync : thread.outbox;
+    to.for_each([&](ProcessId id) {
+      if (id.value < processes_.size()) queue.push_back({Input::Kind::kMessage, id, self, payload});
+    });
+  }
+
+  void set_timer(ProcessId self, const SetTimer<Erased>& set) {
+    if (equal(set.timer, ask_due_)) return rest(self);
+    const double due = time_ + static_cast<double>(sim::draw_ticks(set.after, rng_)) * tick_;
+    const auto whole = static_cast<std::uint64_t>(due);
+    if (const std::uint32_t alarm = processes_[self.value].timers.set(set.timer, whole, 0)) ring_at(whole, self, alarm);
+  }
+
+  void ring_at(std::uint64_t due, ProcessId self, std::uint32_t alarm) {
+    machine_.at(static_cast<double>(due), [this, self, alarm] {
+      if (due_timer(self, alarm) != nullptr) post({.kind = Input::Kind::kAlarm, .to = self, .alarm = alarm});
+    });
+  }
+
+  // Null if the timer was cancelled, or postponed: then its alarm is set again.
+  sim::Timers<Erased::Timer>::Armed* due_timer(ProcessId self, std::uint32_t alarm) {
+    auto* armed = processes_[self.value].timers.of_alarm(alarm);
+    if (armed == nullptr || static_cast<double>(armed->due) <= machine_.now()) return armed;
+    ring_at(armed->goes_off = armed->due, self, alarm);
+    return nullptr;
+  }
+
+  // The load begins when all sessions are open, as the real one does.
+  void answer(ProcessId client) {
+    Actor& actor = processes_[client.value];
+    if (std::exchange(actor.is_open, true)) {
+      answers_.push_back({time_, time_ - actor.due});
+      if (rate_ <= 0) backlog_.push_back(time_);
+    } else if (++open_ == clients_) {
+      rate_ > 0 ? plan_arrival(time_) : backlog_.assign(clients_, time_);
+    }
+    dispatch();
+  }
+
+  void plan_arrival(double after) {
+    machine_.at(after - std::log(1 - rng_.unit()) * 1e6 / rate_, [this] {
+      backlog_.push_back(machine_.now());
+      dispatch();
+      plan_arrival(machine_.now());
+    });
+  }
+
+  void rest(ProcessId client) {
+    if (!processes_[client.value].is_open) return post({.kind = Input::Kind::kRequest, .to = client});
+    idle_.push_back(client);
+    dispatch();
+  }
+
+  void dispatch() {
+    for (; !idle_.empty() && !backlog_.empty(); idle_.pop_back(), backlog_.pop_front()) {
+      processes_[idle_.back().value].due = backlog_.front();
+      last_request_ = machine_.now();
+      post({.kind = Input::Kind::kRequest, .to = idle_.back()});
+    }
+  }
+
+  ErasedConfig config_;
+  Costs costs_;
+  double rate_;
+  double tick_;  // microseconds, as all times here
+  Rng rng_{1};
+  MachineModel machine_;
+  std::optional<sim::Links> links_;
+  mutable std::uint64_t signed_ = 0;  // in the step under way; keys are lent as constants
+  world::Stepper<Erased> stepper_;
+  Erased::Timer ask_due_;
+  store::Workload workload_;
+  std::vector<Actor> processes_;
+  std::vector<Thread> threads_;  // one for each server, and the last for all clients
+  std::size_t clients_;
+  double time_ = 0;  // within the turn under way
+  double pace_ = 1;  // of that turn
+  std::uint64_t steps_ = 0;
+  std::size_t open_ = 0;
+  std::vector<ProcessId> idle_;
+  std::deque<double> backlog_;  // when the requests were due that wait for a client
+  double last_request_ = 0;
+  std::vector<Answer> answers_;
+};
+
+}  // namespace
+
+Performance simulate_load(const Experiment& store, const Costs& costs, double rate, const std::atomic<bool>& stop) {
+  return ClusterModel(store, costs, rate).run(stop);
+}
+
+}  // namespace parley::cli::hosts
