@@ -51,6 +51,8 @@ class TlaCheck {
     if (found.earliest) return reject(runs, found);
     std::string gap = found.error.empty() ? runs.gap : found.error;
     if (gap.empty() && found.actions == 0) gap = "TraceActions maps no event to an action";
+    if (gap.empty() && !found.has_moved) gap = "no action of TraceTake changes a variable";
+    if (gap.empty() && !found.compares) gap = "TraceMatches is TRUE, so nothing was compared";
     add_verdict(gap.empty() ? Verdict::kHolds : Verdict::kUnknown,
                 fmt::format("{} of {} runs conform{}{}", found.accepted, runs.count, gap.empty() ? "" : "; ", gap));
     return finish(context_.command, result);

@@ -25,6 +25,15 @@ std::string preamble_of(const LoadedScenario& loaded) {
   return format_scenario(whole);
 }
 
+// As `_`, `State` and `{view: _}` do.
+bool fits_every_state(const scenario::Term& pattern, bool is_whole = true) {
+  if (pattern.keys.empty())
+    return pattern.is_wildcard() || (is_whole && pattern.items.empty() &&
+                                     (pattern.shape == scenario::Term::Shape::kBraces || pattern.is_word("State")));
+  return !pattern.is_exact() &&
+         std::ranges::all_of(pattern.items, [](const scenario::Term& item) { return fits_every_state(item, false); });
+}
+
 struct Departure {
   std::string trace_file;
   specs::ScriptLine line;
@@ -58,11 +67,9 @@ class ModelTraceTest {
     }
     VerbResult result = context_.empty_result();
     result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
-    result.metrics = {{"traces", files.size()},
-                      {"followed_traces", followed_},
-                      {"departing_traces", departed_},
-                      {"states", states_},
-                      {"expectations", use_.expectations}};
+    result.metrics = {
+        {"traces", files.size()}, {"followed_traces", followed_}, {"departing_traces", departed_}, {"states", states_},
+        {"steps", steps_},        {"comparisons", comparisons_}};
     for (const auto& [action, lines] : mapping_.on)
       result.metrics["taken_" + action] = static_cast<double>(use_.actions[action]);
     if (departure_) return finish_with(*departure_, result);
@@ -111,6 +118,7 @@ class ModelTraceTest {
     const std::size_t played = last > preamble_lines_ ? last - preamble_lines_ : 0;
     if (one.verdicts.front().verdict == Verdict::kHolds && played == script.size()) {
       ++followed_;
+      count_checks(script);
     } else if (one.traces.empty()) {
       undecided_ = fmt::format("{} ended early: {}", trace.file, one.verdicts.front().note);
     } else {
@@ -119,6 +127,20 @@ class ModelTraceTest {
                       text_of(std::span(script).first(played)), std::move(one)};
       if (!departure_ || is_violation(found) || found.line.state < departure_->line.state)
         departure_ = std::move(found);
+    }
+  }
+
+  // A comparison counts only once an action of the model has driven the code.
+  void count_checks(std::span<const specs::ScriptLine> script) {
+    using scenario::Action;
+    const std::size_t steps_before = steps_;
+    for (const scenario::Step& step : loaded_.scenario.steps) {
+      if (step.line <= preamble_lines_) continue;
+      const specs::ScriptLine& line = script[step.line - preamble_lines_ - 1];
+      const bool drives = step.action <= Action::kStop || step.action == Action::kRun || step.action == Action::kAt;
+      if (drives && line.state > 0) ++steps_;
+      const bool can_fail = step.action != Action::kExpectState || !fits_every_state(step.term);
+      if (step.is_expectation() && can_fail && line.depends_on_model && steps_ > steps_before) ++comparisons_;
     }
   }
 
@@ -146,8 +168,10 @@ class ModelTraceTest {
                             fmt::format("the code follows {} of {} traces", followed_, traces)};
     if (followed_ < traces) {
       verdict.note += "; " + (context_.stop.load() ? "stopped by --timeout or an interrupt" : undecided_);
-    } else if (use_.expectations == 0) {
-      verdict.note += ", but nothing was compared; add expectations under `compare`";
+    } else if (steps_ == 0) {
+      verdict.note += ", but no action made it take a step; add steps under `on ACTION`";
+    } else if (comparisons_ == 0) {
+      verdict.note += ", but nothing was compared with the model; add expectations with $VARIABLE under `compare`";
     } else {
       verdict.verdict = Verdict::kHolds;
     }
@@ -188,6 +212,8 @@ class ModelTraceTest {
   AdaptCampaign adapt_;
   specs::MappingUse use_;
   std::size_t states_ = 0;
+  std::size_t steps_ = 0;
+  std::size_t comparisons_ = 0;
   std::size_t followed_ = 0;
   std::size_t departed_ = 0;
   std::string undecided_;

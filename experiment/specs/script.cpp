@@ -77,27 +77,29 @@ class ScriptWriter {
 
   std::string read_action() {
     line_ = &mapping_.action;
-    is_expectation_ = true;  // the variable that names the action needs no other comparison
+    referred_.clear();
     const Value* name = line_->number == 0 ? trace_.states[state_].field(kActionTaken) : &whole(line_->text, state_);
     if (name == nullptr)
       refuse_state("expected mbt::actionTaken; use quint run --mbt, or add to the mapping: action $VARIABLE");
     if (name->kind != Value::Kind::kString && name->tag() == nullptr)
       refuse_state("expected a string or a variant as the action");
+    use_.compared.insert(referred_.begin(), referred_.end());  // what names the action needs no other comparison
     return name->tag() != nullptr ? *name->tag() : name->text;
   }
 
   void write_line(const MappingLine& line) {
     line_ = &line;
-    is_expectation_ = line.text.starts_with("expect ");
+    referred_.clear();
     expand(line.qualifiers);
     derived_.clear();
   }
 
   void expand(std::span<const Qualifier> qualifiers) {
     if (qualifiers.empty()) {
-      script_.push_back({substitute(line_->text, mapping_.renamed), state_, action_, line_->number});
+      std::string text = substitute(line_->text, mapping_.renamed);
+      script_.push_back({std::move(text), state_, action_, line_->number, !referred_.empty()});
       use_.lines.insert(line_->number);
-      use_.expectations += is_expectation_ ? 1U : 0U;
+      if (line_->text.starts_with("expect ")) use_.compared.insert(referred_.begin(), referred_.end());
     } else if (qualifiers.front().kind <= Qualifier::Kind::kForNew) {
       repeat(qualifiers.front(), qualifiers.subspan(1));
     } else if (holds(qualifiers.front()) != qualifiers.front().is_negated) {
@@ -196,6 +198,7 @@ class ScriptWriter {
     const Value* pick = picks == nullptr ? nullptr : picks->field(name);
     if (pick == nullptr) return variable(name, state);
     if (pick->tag() == nullptr || *pick->tag() != "Some") expected(fmt::format("that {} picks {}", action_, name));
+    referred_.emplace(kPicks);
     return *pick->field("value");
   }
 
@@ -208,7 +211,7 @@ class ScriptWriter {
       if (is_whole ? key.text == name : key.text.ends_with("::" + name)) found.push_back(key.text);
     if (found.empty()) expected(fmt::format("a pick or one of the variables {}, found ${}", names_in(variables), name));
     if (found.size() > 1) expected(fmt::format("one of {} in place of ${}", fmt::join(found, ", "), name));
-    if (is_expectation_) use_.compared.insert(found.front());
+    referred_.insert(found.front());
     return *variables.field(found.front());
   }
 
@@ -236,7 +239,7 @@ class ScriptWriter {
   std::size_t state_ = 0;
   std::string action_;
   const MappingLine* line_ = nullptr;
-  bool is_expectation_ = false;
+  std::set<std::string> referred_;                           // the variables that this line has read
   std::vector<std::pair<std::string, const Value*>> scope_;  // the variables of loops
   std::deque<Value> derived_;                                // values that the trace does not hold
   std::size_t repetitions_ = 0;

@@ -13,6 +13,7 @@ struct ScriptLine {
   std::size_t state = 0;  // of the trace
   std::string action;     // that led to this state
   std::size_t mapping_line = 0;
+  bool depends_on_model = false;  // the line, or a `for` or `if` before it, has a reference
 };
 
 // What the traces so far have exercised.
@@ -21,7 +22,6 @@ struct MappingUse {
   std::set<std::size_t> lines;
   std::set<std::string> variables;  // of the model
   std::set<std::string> compared;   // those that an expectation refers to
-  std::size_t expectations = 0;
 };
 
 // Throws InputError at the mapping's line, or at the trace's state.

@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "experiment/specs/mapping.hpp"
+#include "support/error.hpp"
 
 namespace parley::specs {
 namespace {
@@ -19,6 +20,7 @@ LOCAL INSTANCE Json
 
 VARIABLE parley
 
+ParleyLog == ndJsonDeserialize("{events}")
 ParleyStarts == <<{starts}>>
 ParleyRuns == 1 .. Len(ParleyStarts) - 1
 ParleyEnd == ParleyStarts[parley.run + 1]
@@ -26,12 +28,14 @@ ParleyEnd == ParleyStarts[parley.run + 1]
 ParleyInit ==
   /\ TraceInit
   /\ \E parleyRun \in ParleyRuns :
-       parley = [run |-> parleyRun, line |-> ParleyStarts[parleyRun], todo |-> <<>>, taken |-> 0]
+       parley = [run |-> parleyRun, line |-> ParleyStarts[parleyRun], todo |-> <<>>, taken |-> 0, moved |-> FALSE]
 
+\* The texts are compared, because TLC refuses to compare values of different types.
 ParleyTake ==
   /\ Len(parley.todo) > 0
   /\ TraceTake(Head(parley.todo))
-  /\ parley' = [parley EXCEPT !.todo = Tail(@), !.taken = @ + 1]
+  /\ parley' = [parley EXCEPT !.todo = Tail(@), !.taken = @ + 1,
+                              !.moved = @ \/ ToString(TraceVars') # ToString(TraceVars)]
 
 ParleyAdvance ==
   /\ Len(parley.todo) = 0
@@ -44,7 +48,8 @@ ParleyAdvance ==
 
 ParleyNext == ParleyTake \/ ParleyAdvance
 
-ASSUME \A parleyRun \in ParleyRuns : TLCSet(parleyRun, <<[line |-> 0, todo |-> <<>>, taken |-> 0], <<>> >>)
+ASSUME \A parleyRun \in ParleyRuns :
+  TLCSet(parleyRun, <<[line |-> 0, todo |-> <<>>, taken |-> 0, moved |-> FALSE], <<>> >>)
 
 ParleyMark ==
   LET parleyBest == TLCGet(parley.run)[1]
@@ -56,6 +61,7 @@ ParleyReached(parleyRun) ==
   LET parleyBest == TLCGet(parleyRun)[1]
   IN [line |-> parleyBest.line,
       taken |-> parleyBest.taken,
+      moved |-> parleyBest.moved,
       action |-> IF Len(parleyBest.todo) = 0 THEN "" ELSE ToString(Head(parleyBest.todo)),
       state |-> IF parleyBest.line = ParleyStarts[parleyRun + 1] THEN "" ELSE ToString(TLCGet(parleyRun)[2])]
 
@@ -80,7 +86,7 @@ TraceActions(event) == << >>
 \*   CASE action.name = "Timeout" -> Timeout(action.process)
 TraceTake(action) == FALSE
 
-\* What holds after the event's actions. For example:
+\* What holds after the event's actions. TRUE leaves the verdict unknown. For example:
 \*   event.kind # "crash" => term[event.process] = event.state.term
 TraceMatches(event) == TRUE
 ====
@@ -129,23 +135,40 @@ std::string events_module() {
   return fmt::format(R"(---- MODULE ParleyEvents ----
 \* Written by Parley for each check.
 LOCAL INSTANCE Json
-ParleyLog == ndJsonDeserialize("{}")
 \* The header of the first run. All runs share it, except for the field faulty.
-TraceRun == ParleyLog[1]
+TraceRun == ndJsonDeserialize("{}")[1]
 ====
 )",
-                     kEventsFile);
+                     kHeaderFile);
 }
 
 std::string check_module(std::string_view mapping, std::span<const std::size_t> starts) {
-  return fmt::format(kCheckModule, fmt::arg("mapping", mapping),
+  return fmt::format(kCheckModule, fmt::arg("mapping", mapping), fmt::arg("events", kEventsFile),
                      fmt::arg("starts", fmt::format("{}", fmt::join(starts, ", "))), fmt::arg("reached", kReachedFile));
 }
 
-std::string check_config(std::string_view own_config) {
+std::string check_config(std::string_view own_config, const std::string& file) {
+  for (const std::string_view token : tla_tokens(own_config))
+    for (const std::string_view keyword :
+         {"INIT", "NEXT", "SPECIFICATION", "POSTCONDITION", "POSTCONDITIONS", "VIEW", "SYMMETRY", "CONSTRAINT",
+          "CONSTRAINTS", "ACTION_CONSTRAINT", "ACTION_CONSTRAINTS"})
+      if (token == keyword)
+        throw InputError(file, fmt::format("line {}", 1 + std::count(own_config.data(), token.data(), '\n')),
+                         fmt::format("expected no {}, because the runs determine what TLC searches", keyword));
   return fmt::format(
       "{}\nINIT ParleyInit\nNEXT ParleyNext\nINVARIANT ParleyMark\nPOSTCONDITION ParleyReport\nCHECK_DEADLOCK FALSE\n",
       own_config);
+}
+
+bool matches_everything(std::string_view mapping) {
+  const std::vector<std::string_view> tokens = tla_tokens(mapping);
+  const std::vector<std::string_view> definition{"TraceMatches", "(", "", ")", "=", "=", "TRUE", "", ""};
+  const auto found =
+      std::search(tokens.begin(), tokens.end(), definition.begin(), definition.end(),
+                  [](std::string_view token, std::string_view wanted) { return wanted.empty() || token == wanted; });
+  if (found == tokens.end()) return false;
+  const auto after = found + std::ssize(definition) - 2;
+  return is_identifier(after[0]) || after[0] == after[1];  // the next definition, or a line of ==== or ----
 }
 
 TlaOutline outline_of_module(std::string_view text) {

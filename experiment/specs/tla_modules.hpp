@@ -10,6 +10,8 @@
 namespace parley::specs {
 
 inline constexpr std::string_view kEventsFile = "events.jsonl";
+// The first event again. TLC reads a file anew for each constant that depends on it, so this one must be short.
+inline constexpr std::string_view kHeaderFile = "header.jsonl";
 inline constexpr std::string_view kReachedFile = "reached.jsonl";
 
 // ParleyEvents, which a trace module extends.
@@ -18,7 +20,11 @@ std::string events_module();
 // ParleyCheck, which follows each run as far as the trace module `mapping` allows, and writes one line per run to
 // kReachedFile. `starts` has the line of each run's header in kEventsFile, and then the line after the last.
 std::string check_module(std::string_view mapping, std::span<const std::size_t> starts);
-std::string check_config(std::string_view own_config);
+// Throws InputError if the user's configuration would replace or prune the search.
+std::string check_config(std::string_view own_config, const std::string& file);
+
+// Whether the trace module defines TraceMatches as TRUE, as the skeleton does.
+bool matches_everything(std::string_view mapping);
 
 struct TlaOutline {
   std::vector<std::string> constants;

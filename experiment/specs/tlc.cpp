@@ -35,7 +35,7 @@ std::string folder_entry(const fs::path& file) {
 // TLC reports statistics over the network unless a file in the home folder forbids it, so it gets a home of its own.
 std::vector<std::string> tlc_command(const TlcJob& job) {
   std::vector<std::string> classes;
-  std::vector<std::string> library{folder_entry(job.spec), folder_entry(job.mapping)};
+  std::vector<std::string> library{folder_entry(job.mapping), folder_entry(job.spec)};
   for (std::string_view rest = job.class_path; !rest.empty();) {
     const fs::path entry = rest.substr(0, rest.find(':'));
     rest.remove_prefix(std::min(entry.native().size() + 1, rest.size()));
@@ -48,6 +48,7 @@ std::vector<std::string> tlc_command(const TlcJob& job) {
   const std::string folder = fs::absolute(job.folder).string();
   cli::write_text(job.folder / ".tlaplus" / "esc.txt", "NO_STATISTICS\n");
   std::vector<std::string> command{"env", "-C", folder, "java", "-XX:+UseParallelGC", "-Duser.home=" + folder};
+  command.emplace_back("-XX:TieredStopAtLevel=1");  // a batch is too short to repay Java's optimising compiler
   command.push_back(fmt::format("-DTLA-Library={}", fmt::join(library, ":")));
   command.insert(command.end(), {"-cp", fmt::format("{}", fmt::join(classes, ":")), "tlc2.TLC", "-workers", "1"});
   command.insert(command.end(), {"-checkpoint", "0", "-metadir", "states", "-noGenerateSpecTE", "ParleyCheck"});
@@ -103,6 +104,7 @@ void add_reached(const TlcJob& job, std::size_t first, std::span<const std::size
     if (line == starts[run + 1]) {
       ++all.accepted;
       all.actions += reached.require("taken").whole(0);
+      all.has_moved = all.has_moved || reached.require("moved").json() == true;
       continue;
     }
     ++all.rejected;
@@ -129,6 +131,7 @@ std::vector<std::size_t> write_events(const TlcJob& job, std::size_t first, std:
       text += '\n';
       ++starts.back();
     });
+    if (run == first) cli::write_text(job.folder / kHeaderFile, text.substr(0, text.find('\n') + 1));
     out << text;
     bytes += text.size();
   }
@@ -137,12 +140,12 @@ std::vector<std::size_t> write_events(const TlcJob& job, std::size_t first, std:
 }
 
 Validation validate_runs(const TlcJob& job, std::size_t runs, RunSource source) {
-  support::read_text_file(job.mapping, kMostModuleMib);
+  Validation all;
+  all.compares = !matches_everything(support::read_text_file(job.mapping, kMostModuleMib));
   const fs::path config = fs::path(job.mapping).replace_extension(".cfg");
   const std::string own_config = fs::exists(config) ? support::read_text_file(config, kMostModuleMib) : "";
   const std::vector<std::string> command = tlc_command(job);
-  cli::write_text(job.folder / "ParleyCheck.cfg", check_config(own_config));
-  Validation all;
+  cli::write_text(job.folder / "ParleyCheck.cfg", check_config(own_config, config.string()));
   for (std::size_t first = 0; first < runs && all.rejected == 0; first = all.accepted) {
     const std::vector<std::size_t> starts = write_events(job, first, runs, source);
     cli::write_text(job.folder / "ParleyCheck.tla", check_module(job.mapping.stem().string(), starts));

@@ -28,6 +28,8 @@ struct Validation {
   std::size_t rejected = 0;
   std::size_t events = 0;
   std::size_t actions = 0;            // of the specification, in the accepted runs
+  bool has_moved = false;             // one of those actions changed a variable
+  bool compares = false;              // TraceMatches is more than TRUE
   std::optional<Rejection> earliest;  // the one at the lowest step
   std::string error;                  // why the other runs are undecided
 };

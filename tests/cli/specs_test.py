@@ -93,8 +93,8 @@ class Export(ProgramTest):
 
     def test_a_run_of_the_explorer(self):
         self.parley(1, "", "explore", EXAMPLES / "bracha.json", "--set", "parameters/delivery_quorum=1")
-        self.parley(0, "", "export", self.out / "explore-counterexample.trace.jsonl")
-        events = lines_of(self.out / "explore-counterexample.events.jsonl")
+        self.parley(0, "", "export", self.out / "explore-agreement-counterexample.trace.jsonl")
+        events = lines_of(self.out / "explore-agreement-counterexample.events.jsonl")
         self.assertIn("inject", [event["kind"] for event in events])
 
     def test_a_trace_of_other_code_is_refused(self):
@@ -147,9 +147,11 @@ class QuintTraces(ProgramTest):
             ("vote.value_or(false)", "vote.value_or(config.timeout_ticks == 2)"),
             ("state.yes.insert(from);", "state.yes.insert(config.timeout_ticks == 3 ? context.self() : from);")))
         self.expect_followed("--mapping", self.MAPPING, "--source", source)
+        # Without the protocol's own invariants, which would notice the first bug before the model does.
+        mapping = self.write("m.mapping", "expect agreement\n" + self.MAPPING.read_text())
         for bug, text in ((1, "vote: none"), (2, "Vote{yes: false}"), (3, "State{yes: {p0}}")):
             broken = ["--source", source, "--set", f"parameters/timeout_ticks={bug}"]
-            self.expect_departure(text, self.MAPPING, broken, ["--source", source, "--set=parameters/timeout_ticks=9"])
+            self.expect_departure(text, mapping, broken, ["--source", source, "--set=parameters/timeout_ticks=9"])
 
     def test_departures_of_the_python_node(self):
         for change, text in ((('self.persist("vote", yes)', "pass"), "vote: null"),
@@ -189,19 +191,38 @@ class Mappings(ProgramTest):
         result = self.check(1, "in state 1", self.HEAD + "set parameters/votes_needed=2\n" + steps)
         self.assertNotEqual(result["verdicts"][0]["property"], "conformance")
 
+    def test_a_mapping_that_compares_nothing_does_not_pass(self):
+        for line in ("", "expect state p0 {yes: {p0}}", "expect state p$node _", "expect state p$node {}",
+                     "expect state p$node {known: {vote: _}}", "if $last is init: expect state p$node {yes: {}}"):
+            with self.subTest(line):
+                self.check(3, "nothing was compared", self.HEAD + self.ASK + "compare\n" + line)
+
+    def test_a_mapping_that_skips_every_action_does_not_pass(self):
+        for line in ("", "heal", "if $vote is false: fire p1"):
+            self.check(3, "no action made it take a step",
+                       self.HEAD + "on ask\n" + line + "\ncompare\n  expect state p0 {known: {vote: $vote}}")
+
+    def test_no_traces_do_not_pass(self):
+        mapping = self.write("m.mapping", self.HEAD + self.ASK + self.COMPARE)
+        self.parley(2, ".itf.json", "test", self.folder, "--mapping", mapping)
+        for status, text, states in ((2, "at least one state", []), (3, "no action", [{"last": "init"}])):
+            self.write("t.itf.json", json.dumps({"states": states}))
+            self.parley(status, text, "test", self.folder, "--mapping", mapping)
+
     def test_what_is_not_compared_is_told(self):
-        self.check(3, "nothing was compared", self.HEAD + self.ASK)
-        never = self.HEAD + self.ASK + "  expect state p0 {yes: {p0}}\non idle\ncompare\n  if $last is x: run\n"
-        for text in ("variables m::node, vote", "no trace takes the action idle", "m.mapping:11: this line never"):
+        never = self.HEAD + self.ASK + "  expect state p$node {yes: {}}\non idle\ncompare\n"
+        never += "  if $vote is false: expect no output *\n"
+        for text in ("the variables vote\n", "no trace takes the action idle", "m.mapping:11: this line never"):
             self.check(0, text, never)
 
     def test_a_map_matches_only_with_all_its_keys(self):
         node = self.write("node.py", replaced(NODE.read_text(), ('"agreed": agreed', '"agreed": {"a": 1, "b": 2}')))
         node.chmod(0o755)
         head = (EXAMPLES / "quint/commit_node.mapping").read_text().split("value")[0]
-        mapping = self.write("m.mapping", head + "action $last\non init\n  expect state p0 {agreed: $map}")
+        mapping = self.write("m.mapping", head + "action $last\non go\n  fire p1\n  expect state p0 {agreed: $map}")
         for status, entries in ((0, [["b", 2], ["a", 1]]), (1, [["a", 1]]), (1, [])):
-            trace = self.write("t.itf.json", json.dumps({"states": [{"last": "init", "map": {"#map": entries}}]}))
+            states = [{"last": "init"}, {"last": "go", "map": {"#map": entries}}]
+            trace = self.write("t.itf.json", json.dumps({"states": states}))
             self.parley(status, "", "test", trace, "--mapping", mapping, "--bin", node)
 
     def test_bad_input_names_its_place(self):
@@ -254,6 +275,14 @@ class WithoutTlc(TlaTest):
         path = f"{self.folder / 'bin'}:{os.environ['PATH']}"
         self.conform(3, "TLC failed", COMMIT, "--runs=1", "--tlc", self.folder, PATH=path)
 
+    def test_a_configuration_may_not_prune_the_search(self):
+        self.write("CommitTrace.cfg", "\\* no INIT\nCONSTANT Node <- TraceNode\nCONSTRAINT Small\n")
+        self.conform(2, "CommitTrace.cfg: line 3: expected no CONSTRAINT", COMMIT, "--runs=1", "--tlc", self.folder,
+                     mapping=shutil.copy(self.MAPPING, self.folder))
+
+    def test_no_runs_do_not_pass(self):
+        self.conform(2, "--runs", COMMIT, "--runs=0")
+
     def test_verify_points_here(self):
         self.parley(2, "conform --tla", "verify", self.SPEC)
 
@@ -287,12 +316,15 @@ class WithTlc(TlaTest):
 
     def test_other_failures_are_unknown(self):
         trace = self.simulated()
+        blind = ("TraceMatches(event) ==", "TraceMatches(event) == TRUE\nIgnored(event) ==")
         for text, change in (("nonexistent", ("event.records[i]]]", "event.nonexistent[i]]]")),
                              ("no state satisfies TraceInit", ("TraceInit == Init", "TraceInit == Init /\\ FALSE")),
+                             ("changes a variable", ("TraceTake(action) ==",
+                                                     "TraceTake(action) == UNCHANGED TraceVars\nUnused(action) ==")),
                              ("maps no event", ("[i \\in DOMAIN event.records |->", "[i \\in {} |->"))):
             with self.subTest(text):
-                mapping = self.changed(change, ("TraceMatches(event) ==\n", "TraceMatches(event) == TRUE \\/\n"))
-                self.conform(3, text, trace, mapping=mapping)
+                self.conform(3, text, trace, mapping=self.changed(change, blind))
+        self.conform(3, "nothing was compared", trace, mapping=self.changed(blind))
 
     def test_the_skeleton_runs_but_does_not_pass(self):
         self.parley(3, "", "conform", COMMIT, "--tla", self.SPEC, "--runs=1")

@@ -28,10 +28,12 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::string skeleton = skeleton_module("MTrace", "M", specs::outline_of_module(text));
   check(skeleton.starts_with("---- MODULE MTrace") && skeleton.ends_with("====\n"), "a skeleton is a module");
   static const specs::ItfTrace trace = specs::parse_itf(fuzz::kTrace, "trace");
+  check(!specs::matches_everything(text) || text.find("TRUE") != std::string_view::npos, "only TRUE matches all");
   try {
     specs::MappingUse use;
     for (const specs::ScriptLine& line : script_of(specs::parse_mapping(text, "fuzz"), trace, use))
       check(line.text.find('\n') == std::string::npos && line.mapping_line > 0, "a value adds no line");
+    check(specs::check_config(text, "fuzz").starts_with(text), "a configuration is kept");
   } catch (const InputError& error) {
     check(error.file() == "fuzz" || error.file() == "trace", "the error names the file");
   }
