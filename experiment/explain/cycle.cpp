@@ -80,7 +80,7 @@ std::vector<Fact> recurring_actions(const world::Trace& trace, std::size_t from)
 }
 
 // What the repetitions change at all, such as a view number.
-std::vector<Fact> drift_after(const world::Trace& trace, std::size_t from) {
+std::vector<Fact> drift_after(const world::Trace& trace, std::size_t from, const TypedValues* typed) {
   constexpr std::size_t kMaxProcesses = 2;
   std::map<std::uint32_t, std::pair<const std::string*, const std::string*>> states;
   for (std::size_t at = from; at < trace.steps.size(); ++at)
@@ -89,7 +89,7 @@ std::vector<Fact> drift_after(const world::Trace& trace, std::size_t from) {
   std::vector<Fact> facts;
   std::vector<std::uint32_t> unchanged;
   std::vector<std::uint32_t> others;
-  ValueTable values;
+  ValueTable values(typed);
   for (const auto& [process, ends] : states) {
     const ValueId first = values.add_state(*ends.first);
     const ValueId last = values.add_state(*ends.second);
@@ -146,7 +146,7 @@ world::Trace with_one_turn(world::Trace trace, std::size_t healthy_from) {
   return trace;
 }
 
-Section describe_cycle(const world::Trace& trace, const Cycle& cycle) {
+Section describe_cycle(const world::Trace& trace, const Cycle& cycle, const TypedValues* typed) {
   constexpr std::size_t kMaxActions = 8;
   Section section{cycle.is_exact ? fmt::format("After {} steps, a cycle of {} repeats forever", cycle.from,
                                                cycle.until - cycle.from)
@@ -160,7 +160,7 @@ Section describe_cycle(const world::Trace& trace, const Cycle& cycle) {
     section.facts.resize(kMaxActions);
     section.facts.push_back({std::nullopt, fmt::format("and {} more kinds", all - kMaxActions)});
   }
-  if (!cycle.is_exact) std::ranges::move(drift_after(trace, cycle.from), std::back_inserter(section.facts));
+  if (!cycle.is_exact) std::ranges::move(drift_after(trace, cycle.from, typed), std::back_inserter(section.facts));
   return section;
 }
 

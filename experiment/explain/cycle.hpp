@@ -11,7 +11,7 @@ namespace parley::explain {
 // begins to repeat the same kinds of steps, and holds each frequent kind once.
 std::optional<Cycle> find_cycle(const world::Trace& trace);
 
-Section describe_cycle(const world::Trace& trace, const Cycle& cycle);
+Section describe_cycle(const world::Trace& trace, const Cycle& cycle, const TypedValues* typed = nullptr);
 
 // Ends the trace of a stall after one turn of its cycle, if it has one. Steps before `healthy_from` are not in it.
 world::Trace with_one_turn(world::Trace trace, std::size_t healthy_from);

@@ -33,6 +33,7 @@ class Explainer {
     const Rerun rerun = rerun_trace(experiment, trace_, result_.property);
     if (!rerun.is_complete) return note_recorded_only("its steps could not all be executed");
     result_.tamperings = rerun.tamperings;
+    result_.typed = rerun.typed;
     if (!rerun.property) return;
     const std::size_t index = *rerun.property;
     result_.sentence = rerun.facts->properties[index].formula;
@@ -53,7 +54,7 @@ class Explainer {
     if (result_.sections.empty()) add_last_outputs();
     if (other_invariant_) result_.sections.push_back(*std::move(other_invariant_));
     if (!result_.cycle && trace_.loop_from) result_.cycle = find_cycle(trace_);
-    if (result_.cycle) result_.sections.push_back(describe_cycle(trace_, *result_.cycle));
+    if (result_.cycle) result_.sections.push_back(describe_cycle(trace_, *result_.cycle, result_.typed.get()));
     std::vector<std::size_t>& keys = result_.key_steps;
     if (keys.empty() && !trace_.steps.empty()) keys.push_back(trace_.steps.size() - 1);
     std::ranges::sort(keys);
@@ -61,8 +62,8 @@ class Explainer {
     // Progress can be blocked by a fault that no waiting process ever hears of.
     const std::vector<bool> past =
         is_liveness_ ? std::vector<bool>(step_count(trace_), true) : causality_.past_of(keys);
-    if (Section faults = describe_faults(trace_, causality_, result_.tamperings, past); !faults.facts.empty())
-      result_.sections.push_back(std::move(faults));
+    Section faults = describe_faults(trace_, causality_, result_.tamperings, past, result_.typed.get());
+    if (!faults.facts.empty()) result_.sections.push_back(std::move(faults));
     if (!why_recorded_only_.empty())
       result_.sections.push_back({"Explained from the recorded texts alone", {{std::nullopt, why_recorded_only_}}});
     use_own_names(trace_, result_);
@@ -73,6 +74,7 @@ class Explainer {
   // An invariant that breaks on the way is often nearer to the cause than the violation is.
   void note_invariant(const PropertyInfo& invariant, const BrokenInvariant& broken) {
     Explanation of_invariant;
+    of_invariant.typed = result_.typed;
     explain_states(trace_, causality_, broken, of_invariant);
     other_invariant_ = Section{fmt::format("Invariant {} ({}) is violated too", invariant.name, invariant.formula),
                                std::move(of_invariant.sections.front().facts)};
@@ -94,7 +96,7 @@ class Explainer {
     result_.sentence = kHandlersReturn.formula;
     Section section{"The failing handler"};
     if (const std::optional<std::size_t> before = causality_.state_before(at)) {
-      ValueTable values;
+      ValueTable values(result_.typed.get());
       const ValueId state = values.add_state(trace_.steps[*before].state_text);
       section.facts.push_back(
           {before, fmt::format("p{} reaches", step.process), std::string(values.nodes()[state].text)});

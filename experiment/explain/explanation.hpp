@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -57,6 +58,7 @@ struct Explanation {
   std::vector<Tampering> tamperings;   // by step
   std::optional<Cycle> cycle;
   CodeReport code = {};
+  std::shared_ptr<const TypedValues> typed = {};  // null unless the trace was re-executed
 };
 
 // Re-executes the trace if its protocol is available, and otherwise says so and uses the recorded texts alone.
@@ -70,7 +72,7 @@ void add_code(const world::Trace& trace, Explanation& explanation);
 Explanation explain_recorded(const world::Trace& trace, const std::string& property);
 
 // Of a message that was altered.
-std::vector<Difference> differences_of(const Tampering& tampering);
+std::vector<Difference> differences_of(const Tampering& tampering, const TypedValues* typed = nullptr);
 
 // As in "sends p1, p2 an altered Vote".
 std::string describe(const Tampering& tampering);

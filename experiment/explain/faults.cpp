@@ -130,7 +130,7 @@ std::set<std::uint32_t> crash_only_in(const world::Trace& trace) {
 }
 
 Section describe_faults(const world::Trace& trace, const Causality& causality, const std::vector<Tampering>& tamperings,
-                        const std::vector<bool>& steps) {
+                        const std::vector<bool>& steps, const TypedValues* typed) {
   Section section{"Faults on the way"};
   std::vector<Fact>& facts = section.facts;
   std::map<const Tampering*, bool> arrived;  // whether it changed a state; all point into `tamperings`, in its order
@@ -151,7 +151,7 @@ Section describe_faults(const world::Trace& trace, const Causality& causality, c
     const std::uint32_t liar = trace.steps[lie->step].process;
     (has_effect ? facts : ignored)
         .push_back({lie->step, fmt::format("p{} {}{}", liar, describe(*lie), is_altered ? " (honest -> sent)" : ":"),
-                    is_altered ? "" : lie->sent, differences_of(*lie)});
+                    is_altered ? "" : lie->sent, differences_of(*lie, typed)});
   }
   add_withheld(trace, tamperings, facts);
   abridge(facts, std::move(ignored));

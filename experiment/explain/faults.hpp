@@ -20,6 +20,6 @@ std::string configuration_of(const world::Trace& trace);
 
 // The forged messages that arrive in `steps`, the crashes among them, and what was withheld.
 Section describe_faults(const world::Trace& trace, const Causality& causality, const std::vector<Tampering>& tamperings,
-                        const std::vector<bool>& steps);
+                        const std::vector<bool>& steps, const TypedValues* typed = nullptr);
 
 }  // namespace parley::explain

@@ -149,10 +149,10 @@ Fact output_fact(const Emitted& emitted) {
   return {emitted.step, fmt::format("p{} outputs", emitted.process.value), emitted.text()};
 }
 
-Fact contrast(const Emitted& rival, const Emitted& last) {
+Fact contrast(const Emitted& rival, const Emitted& last, const TypedValues* typed) {
   const std::string first = rival.text();
   const std::string second = last.text();
-  ValueTable values;
+  ValueTable values(typed);
   const ValueId before = values.add(first);
   return {std::nullopt, fmt::format("steps {} and {} differ in", rival.step, last.step), "",
           values.compare(before, values.add(second), kValueWidth), true};
@@ -164,8 +164,7 @@ std::string_view field_of(const Difference& difference) {
 
 // Where a peer's state differs from that of the process that stepped, in the fields that the step changed if any do.
 std::vector<Difference> peer_differences(const std::string& own, const std::string& peer,
-                                         const std::vector<Difference>& changes) {
-  ValueTable values;
+                                         const std::vector<Difference>& changes, ValueTable& values) {
   const ValueId before = values.add_state(own);
   const std::vector<Difference> all = values.compare(before, values.add_state(peer), kValueWidth);
   std::vector<Difference> related = all;
@@ -174,8 +173,7 @@ std::vector<Difference> peer_differences(const std::string& own, const std::stri
   return related.empty() ? all : related;
 }
 
-std::string own_state(const world::TraceStep& step) {
-  ValueTable values;
+std::string own_state(const world::TraceStep& step, ValueTable& values) {
   const ValueId id = values.add_state(step.state_text);
   return std::string(values.nodes()[id].text);
 }
@@ -204,7 +202,7 @@ void explain_outputs(const Rerun& rerun, std::size_t property, Explanation& expl
   section.facts.push_back(output_fact(last));
   for (const std::size_t index : shown) explanation.key_steps.push_back(outputs[index].step);
   explanation.key_steps.push_back(last.step);
-  if (rival) section.facts.push_back(contrast(outputs[*rival], last));
+  if (rival) section.facts.push_back(contrast(outputs[*rival], last, rerun.typed.get()));
   if (shown.size() < needed.size())
     section.facts.push_back(
         {std::nullopt, fmt::format("earlier outputs that lead up to these: {}", needed.size() - shown.size())});
@@ -225,19 +223,20 @@ void explain_outputs(const Rerun& rerun, std::size_t property, Explanation& expl
 void explain_states(const world::Trace& trace, const Causality& causality, const BrokenInvariant& broken,
                     Explanation& explanation) {
   const world::TraceStep& step = trace.steps[broken.step];
-  ValueTable values;
+  ValueTable values(explanation.typed.get());
   const std::vector<Difference> changes = causality.state_changes(broken.step, values, kValueWidth);
   Section section{broken.peers.empty() ? "The violating state" : "The conflicting states"};
   const std::string who = is_of_plain_model(trace) ? "the model" : fmt::format("p{}", step.process);
-  section.facts.push_back({broken.step, who + " reaches", own_state(step)});
+  section.facts.push_back({broken.step, who + " reaches", own_state(step, values)});
   if (!changes.empty()) section.facts.push_back({std::nullopt, "that step changes", "", changes});
   if (!broken.durable.empty()) section.facts.push_back({std::nullopt, "its durable state is", broken.durable});
   explanation.key_steps.push_back(broken.step);
   for (const std::uint32_t peer : broken.peers) {
     std::size_t at = broken.step;
     while (at > 0 && trace.steps[at].process != peer) --at;
-    section.facts.push_back({at, fmt::format("p{} reaches", peer), own_state(trace.steps[at])});
-    if (auto differences = peer_differences(step.state_text, trace.steps[at].state_text, changes); !differences.empty())
+    section.facts.push_back({at, fmt::format("p{} reaches", peer), own_state(trace.steps[at], values)});
+    auto differences = peer_differences(step.state_text, trace.steps[at].state_text, changes, values);
+    if (!differences.empty())
       section.facts.push_back(
           {std::nullopt, fmt::format("p{} and p{} differ in", step.process, peer), "", std::move(differences), true});
     explanation.key_steps.push_back(at);

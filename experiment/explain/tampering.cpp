@@ -79,9 +79,9 @@ const Tampering* tampering_behind(const std::vector<Tampering>& tamperings, cons
   return nullptr;
 }
 
-std::vector<Difference> differences_of(const Tampering& tampering) {
+std::vector<Difference> differences_of(const Tampering& tampering, const TypedValues* typed) {
   if (tampering.honest.empty() || tampering.sent.empty()) return {};
-  ValueTable values;
+  ValueTable values(typed);
   const ValueId honest = values.add(tampering.honest);
   return values.compare(honest, values.add(tampering.sent), kValueWidth);
 }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "experiment/explain/foreign_names.hpp"
+#include "experiment/explain/typed_values.hpp"
 
 namespace parley::explain {
 namespace {
@@ -66,6 +67,28 @@ std::vector<std::string_view> items_of(std::string_view text) {
   }
   items.push_back(trimmed(text.substr(from)));
   return items;
+}
+
+ValueLayout parse_layout(std::string_view text) {
+  const Outline outline = outline_of(text).value_or(Outline{});
+  ValueLayout layout{outline.separators.empty() && outline.open == kNone};
+  if (layout.is_leaf) return layout;
+  if (outline.separators.empty()) {
+    layout.open = text.substr(0, outline.open + 1);
+    layout.close = text.substr(outline.close);
+    text = text.substr(outline.open + 1, outline.close - outline.open - 1);
+  }
+  for (const std::string_view item : items_of(text)) {
+    const std::size_t colon = outline_of(item, true).value_or(Outline{}).colon;
+    const bool has_key = colon != kNone && colon > 0;
+    layout.parts.push_back({item.substr(0, has_key ? colon : 0), has_key ? trimmed(item.substr(colon + 1)) : item});
+  }
+  return layout;
+}
+
+ValueLayout find_layout(std::string_view text, const TypedValues* typed) {
+  const ValueLayout* known = typed == nullptr ? nullptr : typed->find(text);
+  return known != nullptr ? *known : parse_layout(text);
 }
 
 std::string_view unquoted(std::string_view text) {
@@ -252,19 +275,10 @@ class Comparison {
 
 ValueId ValueTable::add(std::string_view text, int depth) {
   if (const auto known = ids_.find(text); known != ids_.end()) return known->second;
-  ValueNode node{text};
-  const Outline outline = (depth < kMaxValueDepth ? outline_of(text) : std::nullopt).value_or(Outline{});
-  node.is_leaf = outline.separators.empty() && outline.open == kNone;
-  if (!node.is_leaf && outline.separators.empty()) {
-    node.open = text.substr(0, outline.open + 1);
-    node.close = text.substr(outline.close);
-  }
-  const std::string_view inside = text.substr(node.open.size(), text.size() - node.open.size() - node.close.size());
-  for (const std::string_view item : items_of(node.is_leaf ? std::string_view() : inside)) {
-    const std::size_t colon = outline_of(item, true).value_or(Outline{}).colon;
-    const bool has_key = colon != kNone && colon > 0;
-    node.parts.push_back({has_key ? item.substr(0, colon) : std::string_view(),
-                          add(has_key ? trimmed(item.substr(colon + 1)) : item, depth + 1)});
+  const ValueLayout layout = depth < kMaxValueDepth ? find_layout(text, typed_) : ValueLayout{};
+  ValueNode node{text, layout.is_leaf, layout.open, layout.close};
+  for (const ValueLayout::Part& part : layout.parts) {
+    node.parts.push_back({part.key, add(part.text, depth + 1)});
     node.height = std::max(node.height, nodes_[node.parts.back().value].height + 1);
   }
   if (node.height > kMaxValueDepth) node = {text};
@@ -275,10 +289,9 @@ ValueId ValueTable::add(std::string_view text, int depth) {
 }
 
 ValueId ValueTable::add_state(std::string_view text) {
-  constexpr std::string_view kWrapper = "MixedState{honest: ";
-  if (!text.starts_with(kWrapper) || !text.ends_with('}')) return add(text);
-  const std::vector<std::string_view> items = items_of(text.substr(kWrapper.size(), text.size() - kWrapper.size() - 1));
-  return add(items.empty() ? text : items.front());
+  if (!text.starts_with("MixedState{honest: ")) return add(text);
+  const ValueLayout wrapper = find_layout(text, typed_);
+  return add(wrapper.parts.empty() ? text : wrapper.parts.front().text);
 }
 
 std::string ValueTable::brief(ValueId id, std::size_t width) const {
@@ -291,8 +304,8 @@ std::vector<Difference> ValueTable::compare(ValueId before, ValueId after, std::
   return comparison.take();
 }
 
-std::string brief(std::string_view text, std::size_t width) {
-  ValueTable table;
+std::string brief(std::string_view text, std::size_t width, const TypedValues* typed) {
+  ValueTable table(typed);
   return table.brief(table.add(text), width);
 }
 

@@ -1,5 +1,5 @@
-// Reads printed values, such as Vote{term: 3, from: {p0, p2}} or JSON, as trees. Traces hold values as text, so this
-// compares and abbreviates them without their protocol. Any text is accepted: what has no structure is a leaf.
+// Compares and abbreviates values, such as Vote{term: 3, from: {p0, p2}}, as trees. Their structure comes from their
+// types. JSON, and the values of a trace that is not re-executed, are parsed instead: what has no structure is a leaf.
 #pragma once
 
 #include <cstddef>
@@ -10,6 +10,8 @@
 #include <vector>
 
 namespace parley::explain {
+
+class TypedValues;
 
 using ValueId = std::uint32_t;
 
@@ -39,6 +41,10 @@ struct Difference {
 // Equal texts share a node, so consecutive states cost only what changed between them.
 class ValueTable {
  public:
+  ValueTable() = default;
+  // `typed` may be null, and must outlive the table.
+  explicit ValueTable(const TypedValues* typed) : typed_(typed) {}
+
   // `text` must outlive the table.
   ValueId add(std::string_view text) { return add(text, 0); }
   // A process's own state, without the fault wrapper around it.
@@ -55,11 +61,12 @@ class ValueTable {
  private:
   ValueId add(std::string_view text, int depth);
 
+  const TypedValues* typed_ = nullptr;
   std::vector<ValueNode> nodes_;
   std::unordered_map<std::string_view, ValueId> ids_;
 };
 
-std::string brief(std::string_view text, std::size_t width);
+std::string brief(std::string_view text, std::size_t width, const TypedValues* typed = nullptr);
 
 // The name of the value's type; of a JSON message, its "type".
 std::string_view kind_of(std::string_view text);

@@ -135,7 +135,7 @@ std::optional<std::size_t> tell_wait(const world::Trace& trace, const Rerun& rer
   } else if (is_down) {
     section.facts.push_back({step, who});
   } else {
-    ValueTable values;
+    ValueTable values(rerun.typed.get());
     const ValueId state = values.add_state(trace.steps[*step].state_text);
     section.facts.push_back({step, who + " is left in", std::string(values.nodes()[state].text)});
   }

@@ -28,11 +28,11 @@ std::string step_note(std::string_view mark, const std::string& text) {
   return fmt::format("{:>21}{:<2} {}\n", "", mark, printable(text));
 }
 
-world::TraceStep abbreviated(world::TraceStep step) {
-  step.text = explain::brief(explain::with_body_type(step.text), kTextColumns);
+world::TraceStep abbreviated(world::TraceStep step, const explain::TypedValues* typed) {
+  step.text = explain::brief(explain::with_body_type(step.text), kTextColumns, typed);
   for (world::TraceSend& send : step.sends)
-    send.text = explain::brief(explain::with_body_type(send.text), kTextColumns);
-  for (std::string& output : step.outputs) output = explain::brief(output, kTextColumns);
+    send.text = explain::brief(explain::with_body_type(send.text), kTextColumns, typed);
+  for (std::string& output : step.outputs) output = explain::brief(output, kTextColumns, typed);
   return step;
 }
 
@@ -106,7 +106,7 @@ std::vector<std::string> explanation_lines(const explain::Explanation& explanati
     lines.push_back("  " + section.title + ":");
     for (const explain::Fact& fact : section.facts) {
       std::string line = fmt::format("    {:<10}{}", fact.step ? fmt::format("step {} ", *fact.step) : "", fact.text);
-      if (!fact.value.empty()) line += " " + explain::brief(fact.value, explain::kValueWidth);
+      if (!fact.value.empty()) line += " " + explain::brief(fact.value, explain::kValueWidth, explanation.typed.get());
       lines.push_back(std::move(line));
       for (const std::string& difference : difference_lines(fact.differences, kMaxDifferences, fact.is_contrast))
         lines.push_back(fmt::format("{:16}{}", "", difference));
@@ -125,14 +125,15 @@ std::string steps_text(const world::Trace& trace, const explain::Explanation& ex
   const std::size_t count = explain::step_count(trace);
   const std::size_t listed = is_short && cycle ? cycle->until : count;
   const std::size_t max_lines = is_short ? 4 : 12;
-  explain::ValueTable values;
+  const explain::TypedValues* typed = explanation.typed.get();
+  explain::ValueTable values(typed);
   const auto lines_of = [&](std::size_t at) {
     const world::TraceStep& step = explain::step_at(trace, at);
     std::string lines = cycle && !cycle->is_exact && cycle->from == at ? "      then again and again:\n" : "";
-    lines += step_text(trace, is_short ? abbreviated(step) : step, at);
+    lines += step_text(trace, is_short ? abbreviated(step, typed) : step, at);
     for (const auto& lie : explain::tamperings_at(explanation.tamperings, at)) {
       lines += step_note("!", explain::describe(lie));
-      for (const std::string& line : difference_lines(explain::differences_of(lie), max_lines))
+      for (const std::string& line : difference_lines(explain::differences_of(lie, typed), max_lines))
         lines += step_note("!", "  " + line);
     }
     for (const std::string& line : difference_lines(causality.state_changes(at, values, kTextColumns), max_lines))

@@ -98,7 +98,7 @@ class ViewerData {
 
   json tampering(const explain::Tampering& lie) {
     json item{{"text", explain::with_names(trace_, explain::describe(lie))},
-              {"differences", differences_to_json(explain::differences_of(lie))}};
+              {"differences", differences_to_json(explain::differences_of(lie, explanation_.typed.get()))}};
     if (!lie.honest.empty()) item["honest"] = labelled(lie.honest);
     if (!lie.sent.empty()) item["sent"] = labelled(lie.sent);
     return item;
@@ -122,7 +122,7 @@ class ViewerData {
   explain::Causality causality_;
   std::vector<bool> past_;
   std::unordered_set<std::string> texts_;  // which `values_` points into
-  explain::ValueTable values_;
+  explain::ValueTable values_{explanation_.typed.get()};
   json labels_ = json::object();
 };
 

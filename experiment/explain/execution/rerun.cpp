@@ -6,6 +6,7 @@
 
 #include "experiment/engines/instance.hpp"
 #include "experiment/explain/tampering.hpp"
+#include "experiment/explain/typed_values.hpp"
 #include "net/world/replay.hpp"
 
 namespace parley::explain {
@@ -30,29 +31,43 @@ std::vector<world::TraceSend> sends_among(const Effects<P>& effects, std::uint32
   return sends;
 }
 
+template <class P>
+void add_values(const Effects<P>& effects, TypedValues& typed) {
+  for (const Effect<P>& effect : effects) {
+    if (const auto* one = std::get_if<Send<P>>(&effect)) typed.add(reflect::const_ref(one->message));
+    if (const auto* all = std::get_if<Broadcast<P>>(&effect)) typed.add(reflect::const_ref(all->message));
+    if (const auto* some = std::get_if<Multicast<P>>(&effect)) typed.add(reflect::const_ref(some->message));
+    if (const auto* emit = std::get_if<Emit<P>>(&effect)) typed.add(reflect::const_ref(emit->output));
+  }
+}
+
 // The protocol's own handler, without the strategies around it. Their timers, and a second face's, run none.
 std::vector<world::TraceSend> step_honestly(const ErasedConfig& config, world::LocalState<Erased>& local,
-                                            const world::Event<Wrapped>& event, Choices& choices) {
+                                            const world::Event<Wrapped>& event, Choices& choices, TypedValues& typed) {
   world::Stepper<Erased> stepper(config);
-  if (event.message)
-    return sends_among<Erased>(stepper.deliver(event.process, local, event.key.from, *event.message, choices), 0);
-  if (!event.timer) return sends_among<Erased>(stepper.start(event.process, local, choices), 0);
+  const auto sends_of = [&](const Effects<Erased>& effects) {
+    add_values<Erased>(effects, typed);
+    return sends_among<Erased>(effects, 0);
+  };
+  if (event.message) return sends_of(stepper.deliver(event.process, local, event.key.from, *event.message, choices));
+  if (!event.timer) return sends_of(stepper.start(event.process, local, choices));
   const auto* own = std::get_if<faults::FaceTimer<Erased>>(&*event.timer);
   if (own == nullptr || own->face != 0) return {};
-  return sends_among<Erased>(stepper.fire(event.process, local, own->timer, choices), 0);
+  return sends_of(stepper.fire(event.process, local, own->timer, choices));
 }
 
 // Strategies draw from the step's tape too, some before the handler does. The handler's own choices are those that
 // lead it to the state that the process really reached.
 std::vector<world::TraceSend> honest_sends(const ErasedConfig& config, const world::LocalState<Erased>& before,
-                                           const Erased::State& after, const world::Event<Wrapped>& event) {
+                                           const Erased::State& after, const world::Event<Wrapped>& event,
+                                           TypedValues& typed) {
   constexpr std::ptrdiff_t kMaxSkipped = 64;
   const std::ptrdiff_t last = std::min(kMaxSkipped, std::ssize(event.choices));
   std::vector<world::TraceSend> first;
   for (std::ptrdiff_t skipped = 0; skipped <= last; ++skipped) {
     world::LocalState<Erased> local = before;
     Choices choices = Choices::lenient({event.choices.begin() + skipped, event.choices.end()});
-    std::vector<world::TraceSend> sends = step_honestly(config, local, event, choices);
+    std::vector<world::TraceSend> sends = step_honestly(config, local, event, choices, typed);
     if (choices.used() == 0 || equal(local.state, after)) return sends;
     if (skipped == 0) first = std::move(sends);
   }
@@ -98,6 +113,7 @@ class Rerunner {
     const auto sequence = static_cast<std::uint32_t>(world_.sent(self).size());
     Choices choices = Choices::lenient(event.choices);
     const Effects<P>& effects = watch_.apply(world_, event, choices);
+    note_values(event, effects);
     for (const Effect<P>& effect : effects)
       if (const auto* emit = std::get_if<Emit<P>>(&effect); emit != nullptr)
         (found_.correct.contains(self) ? found_.outputs : found_.faulty_outputs).push_back({step_, self, emit->output});
@@ -108,6 +124,14 @@ class Rerunner {
     }
   }
 
+  void note_values(const world::Event<P>& event, const Effects<P>& effects) {
+    TypedValues& typed = *found_.typed;
+    add_values<P>(effects, typed);
+    if (event.message) typed.add(reflect::const_ref(*event.message));
+    if (event.timer) typed.add(reflect::const_ref(*event.timer));
+    typed.add(reflect::const_ref(world_.local(event.process).state));
+  }
+
   void compare_with_honest(const world::LocalState<Erased>& before, world::Event<Wrapped>& event,
                            const std::vector<world::TraceSend>& sent) {
     if (event.kind == world::EventKind::kDeliver)
@@ -115,7 +139,7 @@ class Rerunner {
     std::vector<world::TraceSend> honest;
     const Erased::State& after = world_.local(event.process).state.honest;
     // A strategy may have kept from the handler what it cannot take. Then there is nothing to compare with.
-    if (!contain([&] { honest = honest_sends(honest_, before, after, event); }, progress_))
+    if (!contain([&] { honest = honest_sends(honest_, before, after, event, *found_.typed); }, progress_))
       tamperings_.compare(step_, event.process.value, honest, sent);
   }
 
@@ -135,6 +159,7 @@ class Rerunner {
     const std::size_t first = found_.facts->first_invariant;
     const Invariant& invariant = invariants[property - first];
     BrokenInvariant& broken = found_.invariant.emplace(BrokenInvariant{.step = step_, .property = property});
+    found_.typed->add(reflect::const_ref(world_.local(self).durable));
     if (!invariant.types.durable.empty()) broken.durable = to_text(world_.local(self).durable);
     if (invariant.scope != InvariantScope::kPair && invariant.scope != InvariantScope::kAll) return;
     std::vector<const void*> states(world_.size());
@@ -175,6 +200,7 @@ std::string Emitted::text() const {
 Rerun rerun_trace(const cli::Experiment& experiment, const world::Trace& trace, const std::string& property) {
   const Wrapped::Config config = cli::mixed_config<Erased>(experiment);
   Rerun found;
+  found.typed = std::make_shared<TypedValues>();
   found.facts = &config.table().facts;
   found.property = world::find_property(found.facts->properties, property);
   found.servers = config.n;

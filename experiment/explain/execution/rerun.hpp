@@ -41,6 +41,7 @@ struct Rerun {
   std::vector<Tampering> tamperings;
   std::optional<BrokenInvariant> invariant;      // the property if it is one, else the first that the run breaks
   std::vector<std::vector<std::string>> timers;  // armed at the end, by process
+  std::shared_ptr<TypedValues> typed;
 };
 
 // Leaves out the failing step of a trace. Throws InputError.

@@ -8,6 +8,7 @@
 #include "experiment/explain/causality.hpp"
 #include "experiment/explain/cycle.hpp"
 #include "experiment/explain/tampering.hpp"
+#include "experiment/explain/typed_values.hpp"
 #include "experiment/modules/module.hpp"
 #include "experiment/modules/protocol_entry.hpp"
 #include "experiment/modules/registry.hpp"
@@ -119,6 +120,20 @@ TEST_F(Scripted, AStepInvariantShowsTheChange) {
   append(0, 4);
   append(0, 3);
   expect_explained("term_grows", {4}, {"terms never fall", "p0 reaches State{length: 2, term: 4}", "term: 5 -> 4"});
+}
+
+TEST_F(Scripted, NoValueOfAReExecutedTraceNeedsParsing) {
+  append(0, 5);
+  append(0, 4);
+  complete();
+  const Explanation explanation = explain_trace(trace_, "term_grows");
+  const world::TraceStep& last = trace_.steps.back();
+  for (const auto& [text, key] :
+       {std::pair{last.text, "term"}, {last.state_text, "length"}, {last.outputs.at(0), "index"}}) {
+    const ValueLayout* layout = explanation.typed->find(text);
+    ASSERT_NE(layout, nullptr) << text;
+    EXPECT_EQ(layout->parts.at(0).key, key);
+  }
 }
 
 TEST_F(Scripted, APairInvariantNamesOnlyTheProcessesConcerned) {

@@ -4,6 +4,7 @@
 #include <map>
 #include <rapidcheck.h>
 
+#include "experiment/explain/typed_values.hpp"
 #include "protocols/core/print.hpp"
 
 namespace parley::explain {
@@ -33,6 +34,30 @@ TEST(ValueTable, NamesTheInnermostDifferences) {
   EXPECT_EQ(compared("M{v: V{n: 1, m: 1} signed by p1}", "M{v: V{n: 1, m: 1} signed by p2}"),
             Lines{"signed by p1 -> signed by p2"});
   EXPECT_EQ(compared("S{a: \"x, }\", b: 1}", "S{a: \"x, }\", b: 2}"), Lines{"b: 1 -> 2"});
+}
+
+struct Ledger {
+  std::map<std::string, std::string> notes;
+  std::pair<std::uint32_t, std::uint32_t> range;
+  std::optional<ProcessSet> voters;
+};
+
+Lines compared_by_type(const Ledger& before, const Ledger& after) {
+  TypedValues typed;
+  for (const Ledger* ledger : {&before, &after}) typed.add(reflect::const_ref(*ledger));
+  const std::string first = to_text(before);
+  const std::string second = to_text(after);
+  ValueTable values(&typed);
+  const ValueId old = values.add(first);
+  Lines lines;
+  for (const Difference& difference : values.compare(old, values.add(second), 80)) lines.push_back(to_line(difference));
+  return lines;
+}
+
+TEST(ValueTable, TypesGiveTheStructureThatTextHides) {
+  for (const std::string note : {R"(5" disk)", R"(x", "b": "y)", R"(C:\)", R"("}, range: [)"})
+    EXPECT_EQ(compared_by_type({{{"a", "old"}}, {1, 2}, {}}, {{{"a", note}}, {1, 3}, ProcessSet()}),
+              (Lines{R"(notes.a: "old" -> ")" + note + '"', "range: 1, 2 -> 1, 3", "voters: none -> {}"}));
 }
 
 TEST(ValueTable, IgnoresTheFaultWrapper) {
