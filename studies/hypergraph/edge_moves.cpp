@@ -20,12 +20,11 @@ void learn(EdgeState& state, std::uint32_t party, LeafSet set) {
       state.leaves[leaf].known_to = static_cast<std::uint8_t>(state.leaves[leaf].known_to | 1U << party);
 }
 
-// CONSENT: the receiver validates parent, seq, and balance as implied by the leaf's causal past, and signs.
+// A leaf's past is a certified root. Its receiver waits for that certificate, and checks sequence number and balance.
 bool would_consent(const EdgeCase& edge, const EdgeState& state, std::uint32_t leaf, std::uint32_t receiver) {
-  const LeafSet past = state.leaves[leaf].past;
-  if (!is_subset(past, final_leaves(state))) return false;
-  const LeafSet view = united(united(known_to(state, receiver), past), leaf_bit(leaf));
   const LeafSet root = newest_certificate(state, receiver);
+  if (!is_subset(state.leaves[leaf].past, root)) return false;
+  const LeafSet view = united(known_to(state, receiver), leaf_bit(leaf));
   return contains(counting_leaves(edge, state, view, root, nodes_check_balance(edge)), leaf);
 }
 
@@ -75,15 +74,12 @@ class Steps {
     steps_.push_back({{kind, static_cast<std::uint8_t>(who), static_cast<std::uint8_t>(leaf)}, after});
   }
 
-  // PROPOSE: one leaf at a time, upon all that counts, at most what is there:
-  // bal_p(root) + confirmed incoming - all own outgoing >= amt.
+  // The rule of the protocol `hyperedge`: a payer spends only certified funds, one leaf per root.
   void propose_honestly(std::uint32_t party) {
     if (state_.count == edge_.leaves) return;
-    const LeafSet known = known_to(state_, party);
-    const LeafSet past =
-        counting_leaves(edge_, state_, known, newest_certificate(state_, party), nodes_check_balance(edge_));
+    const LeafSet past = newest_certificate(state_, party);
     for (std::uint32_t leaf = 0; leaf < state_.count; ++leaf)
-      if (state_.leaves[leaf].proposer == party && !contains(past, leaf)) return;  // pending, or void with its past
+      if (state_.leaves[leaf].proposer == party && !contains(past, leaf)) return;
     const std::int32_t balance = balance_of(edge_, state_, party, past);
     for (std::int32_t amount = 1; amount <= std::min<std::int32_t>(balance, kMostOpening); ++amount)
       for (std::uint32_t to = 0; to < edge_.parties; ++to) {
@@ -98,14 +94,12 @@ class Steps {
       }
   }
 
-  // A cheater signs upon any closed set without a fork of its own, which nobody would take. An honest receiver gets the
-  // leaf when it consents.
+  // A cheater signs upon any root that can have a certificate. An honest receiver gets the leaf when it consents.
   void propose_anything(std::uint32_t party) {
     if (state_.count == edge_.leaves) return;
-    const LeafSet finals = final_leaves(state_);
     for (std::uint32_t past = 0; past < 1U << state_.count; ++past) {
       const LeafSet set = static_cast<LeafSet>(past);
-      if (!is_subset(set, finals) || !is_closed(state_, set) || has_own_fork(set, party)) continue;
+      if (!is_root(set)) continue;
       for (std::uint8_t amount = 1; amount <= largest_opening(edge_); ++amount)
         for (std::uint32_t to = 0; to < edge_.parties; ++to)
           if (to != party)
@@ -113,15 +107,10 @@ class Steps {
     }
   }
 
-  bool has_own_fork(LeafSet set, std::uint32_t party) const {
-    std::uint32_t seen = 0;
-    for (std::uint32_t leaf = 0; leaf < state_.count; ++leaf) {
-      if (!contains(set, leaf) || state_.leaves[leaf].proposer != party) continue;
-      const std::uint32_t bit = 1U << sequence_of(state_, leaf);
-      if ((seen & bit) != 0) return true;
-      seen |= bit;
-    }
-    return false;
+  bool is_root(LeafSet set) const {
+    for (std::uint32_t epoch = 0; epoch < edge_.epochs; ++epoch)
+      if (is_certifiable(edge_, state_, epoch, set)) return true;
+    return set == 0;
   }
 
   void offer(const Leaf& leaf) {
@@ -130,7 +119,7 @@ class Steps {
     const std::uint32_t index = state_.count;
     if (edge_.is_honest(leaf.to)) {
       if (!would_consent(edge_, after, index, leaf.to)) return;
-      learn(after, leaf.to, united(leaf.past, leaf_bit(index)));
+      learn(after, leaf.to, leaf_bit(index));
     }
     add(EdgeMove::Kind::propose, leaf.proposer, index, after);
   }
@@ -140,7 +129,7 @@ class Steps {
     if (one.is_final || !would_consent(edge_, state_, leaf, one.to)) return;
     EdgeState after = state_;
     after.leaves[leaf].is_final = true;
-    learn(after, one.to, united(one.past, leaf_bit(leaf)));
+    learn(after, one.to, leaf_bit(leaf));
     add(EdgeMove::Kind::consent, one.to, leaf, after);
   }
 

@@ -1,7 +1,10 @@
 // One hyperedge: states, what counts, and the search of all that cheaters can do.
 #include <gtest/gtest.h>
+#include <set>
 
+#include "protocols/channels/hyperedge/rules.hpp"
 #include "studies/hypergraph/edge_close.hpp"
+#include "studies/hypergraph/edge_moves.hpp"
 #include "studies/hypergraph/edge_search.hpp"
 #include "studies/hypergraph/edge_state.hpp"
 
@@ -90,11 +93,52 @@ TEST(HyperedgeSearch, FindsNothingWithinTheBound) {
   }
 }
 
+// The root that the protocol makes of `before` and the further leaves of `after`; none if a payer has two.
+std::optional<hyperedge::Root> protocol_root(const EdgeCase& edge, const EdgeState& state, LeafSet before,
+                                             LeafSet after) {
+  hyperedge::Root root = hyperedge::opening({.n = edge.parties});
+  for (ProcessId party; party.value < edge.parties; ++party.value)
+    root.balances[party] = static_cast<std::uint64_t>(balance_of(edge, state, party.value, before));
+  PerProcess<std::optional<hyperedge::Leaf>> leaves(edge.parties);
+  for (std::uint32_t index = 0; index < state.count; ++index) {
+    const Leaf& leaf = state.leaves[index];
+    if (!contains(after, index) || contains(before, index)) continue;
+    if (leaves[ProcessId{leaf.proposer}]) return std::nullopt;
+    leaves[ProcessId{leaf.proposer}] = hyperedge::Leaf{sequence_of(state, index), ProcessId{leaf.to}, leaf.amount};
+  }
+  return hyperedge::following(root, leaves);
+}
+
+TEST(HyperedgeSearch, SignsOnlyRootsThatTheProtocolWouldSign) {
+  std::uint64_t roots_that_spend_income = 0;
+  for (std::uint32_t cheaters = 0; cheaters < 3; ++cheaters) {
+    const EdgeCase edge = one_each(Rule::sound, 3, cheaters, 3);
+    std::set<EdgeKey> seen;
+    for (std::vector<EdgeState> open(1); !open.empty();) {
+      std::vector<EdgeStep> steps;
+      append_steps(edge, open.back(), steps);
+      open.pop_back();
+      for (const auto& [move, state] : steps) {
+        if (seen.insert(pack(canonical(state))).second) open.push_back(canonical(state));
+        if (move.kind != EdgeMove::Kind::sign_root) continue;
+        const LeafSet before = move.epoch == 0 ? LeafSet{0} : state.certificates[0][move.who];
+        const std::optional<hyperedge::Root> root = protocol_root(edge, state, before, move.root);
+        ASSERT_TRUE(root.has_value()) << set_text(edge, state, move.root);
+        for (std::uint32_t party = 0; party < edge.parties; ++party)
+          ASSERT_EQ(root->balances[ProcessId{party}], balance_of(edge, state, party, move.root));
+        for (std::uint32_t leaf = 0; leaf < state.count; ++leaf)
+          roots_that_spend_income += contains(move.root, leaf) && state.leaves[leaf].amount > 1 ? 1U : 0U;
+      }
+    }
+  }
+  EXPECT_GT(roots_that_spend_income, 0U);
+}
+
 // The counts are a fingerprint of the model: a change of a rule changes them.
 TEST(HyperedgeSearch, CountsStates) {
   const EdgeSearch found = search_edge(one_each(Rule::sound, 3, 1, 3), kRoom, {});
-  EXPECT_EQ(found.states, 81'007U);
-  EXPECT_EQ(found.closings.closings, 158'482U);
+  EXPECT_EQ(found.states, 20'559U);
+  EXPECT_EQ(found.closings.closings, 37'212U);
 }
 
 TEST(HyperedgeSearch, CatchesEachMutant) {
