@@ -3,11 +3,13 @@
 #include "protocols/channels/hyperedge/hyperedge.hpp"
 
 #include <algorithm>
+#include <map>
 #include <numeric>
 #include <utility>
 #include <vector>
 
 #include "models/refinements/refinement.hpp"
+#include "protocols/channels/hyperedge/rules.hpp"
 
 namespace parley::hyperedge {
 namespace {
@@ -34,12 +36,9 @@ class HyperedgeMapping final : public Mapping<Protocol> {
     if (const auto* chain = std::get_if<Chain>(&state_of(step))) return observe_chain(step, *chain);
     const ProcessId self = step.process;
     Shadow& party = parties_[self];
-    const auto learn = [&](const Final* final) {
-      if (final != nullptr) party.known.emplace_back(final->leaf.signer(), final->leaf.statement());
-    };
-    learn(received<Final>(step));
+    learn(party, received<Final>(step));
     for (const ObservedEffect& effect : step.effects) {
-      learn(sent<Final>(effect));
+      learn(party, sent<Final>(effect));
       if (const auto* payment = emitted<problems::PaymentSigned>(effect)) {
         run().take("pay", {self, payment->amount});
         party.leaves.push_back(payment->amount);
@@ -47,12 +46,7 @@ class HyperedgeMapping final : public Mapping<Protocol> {
       if (const auto* payment = emitted<problems::PaymentAccepted>(effect)) party.accepted += payment->amount;
       if (const auto* vouch = sent<Vouch>(effect)) sign(self, vouch->root.statement());
     }
-    const auto& state = std::get<Party>(state_of(step));
-    adopt(self, number_of(state.root));
-    party.known.clear();
-    for (const auto* leaves : {&state.leaves, &state.next})
-      for (ProcessId payer; payer.value < leaves->size(); ++payer.value)
-        if (const std::optional<Leaf>& leaf = (*leaves)[payer]) party.known.emplace_back(payer, *leaf);
+    adopt(self, number_of(std::get<Party>(state_of(step)).root));
     run().expect("accepted", {self}, party.accepted);
   }
 
@@ -69,14 +63,21 @@ class HyperedgeMapping final : public Mapping<Protocol> {
 
  private:
   struct Shadow {
-    std::vector<std::uint64_t> leaves;  // the amounts that it signed away
-    // With their payers: those that it held after its last step, and then those of this step. The state after a step
-    // may have dropped them already.
-    std::vector<std::pair<ProcessId, Leaf>> known;
+    std::vector<std::uint64_t> leaves;                              // the amounts that it signed away
+    std::map<std::pair<std::uint32_t, std::uint32_t>, Leaf> known;  // by payer and number
     std::uint64_t accepted = 0;
     std::size_t held = 0;
     std::size_t last_signed = 0;
   };
+
+  // A party keeps a payer's next two leaves, and of a fork at most the first that it sees.
+  void learn(Shadow& party, const Final* final) const {
+    if (final == nullptr || !is_final(config(), *final)) return;
+    const ProcessId payer = final->leaf.signer();
+    const Leaf& leaf = final->leaf.statement();
+    const std::uint32_t ahead = leaf.number - roots_[party.held].covered[payer];
+    if (ahead == 1 || ahead == 2) party.known.try_emplace({payer.value, leaf.number}, leaf);
+  }
 
   std::size_t number_of(const Root& root) {
     if (root.covered.size() != config().n || root.balances.size() != config().n) {
@@ -114,10 +115,9 @@ class HyperedgeMapping final : public Mapping<Protocol> {
   }
 
   void cover(ProcessId self, ProcessId payer, std::uint32_t number) {
-    for (const auto& [signer, leaf] : parties_[self].known)
-      if (signer == payer && leaf.number == number && leaf.to.value < config().n)
-        return run().take("cover", {self, payer, leaf.to, leaf.amount});
-    run().reject("the root covers a leaf that its signer does not hold");
+    const auto known = parties_[self].known.extract({payer.value, number});
+    if (known.empty()) return run().reject("the root covers a leaf that its signer does not hold");
+    run().take("cover", {self, payer, known.mapped().to, known.mapped().amount});
   }
 
   // A party's answer takes effect when the chain receives it; the party is idle in between.

@@ -189,5 +189,23 @@ TEST_F(OwnModel, ComesWithTheProtocolsFolder) {
   expect_output(2, "rm starter/starter.pyv; " + attack, "# Protocol: starter");
 }
 
+// One copy has both bugs, and the deposit selects one. Each only adds money, so no honest party loses any.
+TEST_F(OwnModel, AHyperedgeThatMakesMoneyIsRejected) {
+  expect_status(0, R"(cp -r "$SOURCE"/protocols/channels/hyperedge .
+cp "$SOURCE"/models/refinements/hyperedge.cpp hyperedge/refinement.cpp
+cp "$SOURCE"/models/first_order/hyperedge.pyv hyperedge
+cd hyperedge
+sed -i 's|protocols/channels/hyperedge/||' *pp
+sed -i 's/  ++root.epoch;/& if (root.balances[ProcessId{0}] == 100) ++root.balances[ProcessId{0}];/' rules.cpp
+sed -i 's/const Root& root = chain.dispute.newest;/Root root = chain.dispute.newest;\
+  if (root.balances[ProcessId{0}] > 500) root.balances[ProcessId{0}] = 1000000;/' chain.cpp)");
+  const std::string attack =
+      R"(parley attack "$SOURCE"/examples/hyperedge.json --source hyperedge --conform --budget 50 \
+    --set 'properties=["no_honest_loss"]' --set parameters/deposit=)";
+  expect_output(0, attack + "50", "50 of 50 runs conform");
+  expect_output(1, attack + "100", "+ moved(p, ");
+  expect_output(1, attack + "1000", "payout(0) is 1000000 in the code");
+}
+
 }  // namespace
 }  // namespace parley::cli
