@@ -240,7 +240,6 @@ void ValueEditor::change_alternative(Ref variant) {
 
 // Old content under the present round and sequence numbers. A digest then still fits the content beside it.
 void ValueEditor::splice_keeping_numbers(Ref value, std::string_view field) {
-  constexpr std::uint64_t kLeastHash = std::uint64_t{1} << 24;
   std::vector<std::uint64_t> numbers;
   std::size_t next = 0;
   const auto visit = [&](const auto& self, Ref part, bool restores) -> bool {

@@ -7,6 +7,9 @@
 
 namespace parley::faults {
 
+// Smaller integers are taken for counters.
+inline constexpr std::uint64_t kLeastHash = std::uint64_t{1} << 24;
+
 // A digest or a key: only equality matters, so it is replaced whole.
 inline bool is_opaque(const reflect::Type& type) {
   return type.kind == reflect::Kind::kArray && type.parts[0]->kind == reflect::Kind::kInteger && type.size >= 16;

@@ -40,6 +40,7 @@ void Coverage::merge(const Coverage& other) {
   ticks += other.ticks;
   excursions += other.excursions;
   undecided_runs += other.undecided_runs;
+  rehearsals += other.rehearsals;
   quorum_runs += other.quorum_runs;
   tested = tested | other.tested;
   undecided = undecided | other.undecided;

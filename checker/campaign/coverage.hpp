@@ -48,6 +48,7 @@ struct Coverage {
   PropertySet tested = {};           // by the outputs of any run
   PropertySet undecided = {};        // what those undecided runs left unfulfilled
   PropertySet fulfilled = {};        // at the end of any run
+  std::uint64_t rehearsals = 0;      // made-up messages that were tried on a copy of their receiver
 
   void resize(std::size_t kinds, std::size_t properties) {
     delivered_kinds.resize(kinds);

@@ -88,6 +88,7 @@ void add_coverage(const faults::CampaignResult& found, VerbResult& result) {
     if (kind.starts_with("Signed_")) result.metrics["delivered_Signed"] += number(coverage.delivered_kinds[index]);
   }
   result.metrics["excursions"] = number(coverage.excursions);
+  result.metrics["rehearsals"] = number(coverage.rehearsals);
   result.metrics["undecided_runs"] = number(coverage.undecided_runs);
   result.metrics["quorum_runs"] = number(coverage.quorum_runs);
   result.metrics["effort"] = faults::effort_of(coverage);

@@ -20,16 +20,15 @@ CampaignOptions gallery_options(std::uint32_t faulty, bool loses) {
 }
 
 template <Process P>
-void expect_told_apart(CampaignOptions options, const typename P::Config& flawed, const typename P::Config& corrected,
-                       std::uint64_t seeds = 3) {
+void expect_told_apart(CampaignOptions options, const typename P::Config& flawed, const typename P::Config& corrected) {
   std::uint64_t steps = 0;
-  for (options.seed = 1; options.seed <= seeds; ++options.seed) {
+  for (options.seed = 1; options.seed <= 3; ++options.seed) {
     const CampaignResult result = run_campaign<P>(options, flawed);
     ASSERT_TRUE(result.finding) << "seed " << options.seed;
     EXPECT_EQ(result.finding->property, options.properties.front());
     steps += result.coverage.steps;
   }
-  EXPECT_LT(steps, seeds * 1'000'000U);
+  EXPECT_LT(steps, 3'000'000U);
   options.runs = 1'500;
   EXPECT_FALSE(run_campaign<P>(options, corrected).finding);
 }
@@ -50,7 +49,7 @@ TEST(FlawSearch, Fab) {
   CampaignOptions options = gallery_options(1, false);
   options.properties = {"termination"};
   options.shrink_budget = 20;
-  expect_told_apart<fab::Protocol>(options, {}, {.fixed = true}, 10);  // its cost varies widely between seeds
+  expect_told_apart<fab::Protocol>(options, {}, {.fixed = true});
 }
 
 TEST(FlawSearch, DoesNotDependOnThreadsOrMemory) {

@@ -10,7 +10,8 @@ namespace parley::faults::campaign {
 Archive::Archive(std::uint64_t seed, std::vector<Feature> features)
     : rng_(seed), features_(std::move(features)), trends_(features_.size()), shelves_(1) {}
 
-// A rare cell among few is a surprise; among thousands it is not. Short ways leave the most room for faults.
+// A rare cell among few is a surprise; among thousands, or in a new projection, it is not. Short ways leave the most
+// room for faults.
 std::optional<CellId> Archive::choose(Rng& rng) const {
   if (projections_.empty()) return std::nullopt;
   const bool by_branch = !shelves_[kBranches].cells.empty() && rng.chance(odds::kByBranch);
@@ -19,10 +20,11 @@ std::optional<CellId> Archive::choose(Rng& rng) const {
   for (std::uint32_t round = 0; round < odds::kShelves; ++round) {
     const std::uint32_t shelf = by_branch ? kBranches : 1 + below32(rng, projections_.size());
     const std::vector<Cell>& cells = shelves_[shelf].cells;
-    const double size = odds::kSizeOffset + static_cast<double>(cells.size());
+    const double youth = 1 + odds::kYouth / static_cast<double>(1 + runs_ - shelves_[shelf].born);
+    const double size = youth * (odds::kSizeOffset + static_cast<double>(cells.size()));
     for (std::uint32_t drawn = 0; drawn < odds::kTournament && !cells.empty(); ++drawn) {
       const std::uint32_t index = below32(rng, cells.size());
-      const double wear = size * (1.0 + cells[index].visits) * (odds::kCostOffset + cells[index].cost);
+      const double wear = size * (odds::kVisitOffset + cells[index].visits) * (odds::kCostOffset + cells[index].cost);
       if (wear < least) std::tie(best, least) = std::pair(CellId{shelf, index}, wear);
     }
   }
@@ -71,11 +73,13 @@ void Archive::learn(std::span<const Trend> trends) {
 }
 
 void Archive::renew(std::uint64_t runs, FunctionRef<std::uint32_t(Rng&)> draw_servers) {
+  runs_ = runs;
   shelves_.resize(1 + odds::kProjections);
   for (std::size_t index = 0; index < odds::kProjections; ++index) {
     Shelf& shelf = shelves_[1 + index];
     if (runs < shelf.expires && shelf.cells.size() < odds::kMostCells) continue;
     shelf = {};
+    shelf.born = runs;
     shelf.expires = runs + rng_.below(std::uint64_t{2} * odds::kLifetime + runs / 4);
     Projection drawn(rng_, features_, trends_, draw_servers(rng_));
     if (index < projections_.size()) {

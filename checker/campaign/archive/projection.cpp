@@ -27,22 +27,47 @@ bool move_together(const Trend& first, const Trend& second) {
 // A large state has dozens of fields that are set once or twice, and only a few that count rounds and entries.
 std::vector<double> draw_weights(Rng& rng, std::span<const Feature> features, std::span<const Trend> trends) {
   const auto changing = std::ranges::count_if(trends, [](const Trend& trend) { return trend.rises > 0; });
-  double often = 1;
-  if (changing > odds::kManyFeatures && rng.chance(odds::kBusyFields))
-    often += odds::kBusyShare * static_cast<double>(std::ranges::max(trends, {}, &Trend::rises).rises);
+  const auto busiest = static_cast<double>(1 + std::ranges::max(trends, {}, &Trend::rises).rises);
+  const bool prefers_busy = changing > odds::kManyFeatures && rng.chance(odds::kBusyFields);
+  const bool prefers_slow = !prefers_busy && rng.chance(odds::kSlowFields);
+  const double often = 1 + (prefers_busy ? odds::kBusyShare * busiest : 0);
   std::vector<double> weights(features.size());
-  for (std::size_t index = 0; index < features.size(); ++index)
+  for (std::size_t index = 0; index < features.size(); ++index) {
     weights[index] = std::min(1.0, static_cast<double>(trends[index].rises) / often) *
                      (only_grows(features[index], trends[index]) ? odds::kMonotoneWeight : 1) *
                      std::pow(odds::kNestedWeight, features[index].nesting);
+    if (features[index].scale == Scale::kLabel && features[index].origin == Origin::kState)
+      weights[index] *= odds::kLabelWeight;
+    if (prefers_slow)
+      weights[index] /= odds::kSlowShare + static_cast<double>(trends[index].rises + trends[index].falls) / busiest;
+  }
   return weights;
+}
+
+// Leaves room for a comparison with each process.
+template <class Row>
+void append_marks(Row& hashes, const Row& marks) {
+  constexpr std::uint32_t kOddMultiplier = 0x9e3779b1;
+  for (std::size_t at = 0; at < kMostRead; ++at) hashes[at] = hashes[at] * kOddMultiplier + 2 * kMostRead * marks[at];
+}
+
+template <class Row>
+void add_comparison(Row& hashes, Scale scale, const Row& values, std::uint32_t other) {
+  if (scale == Scale::kName)
+    for (std::size_t at = 0; at < kMostRead; ++at) hashes[at] += other == values[at] ? 1U : 0U;
+  if (scale == Scale::kCounter)
+    for (std::size_t at = 0; at < kMostRead; ++at) hashes[at] += other < values[at] ? 1U : 0U;
 }
 
 }  // namespace
 
 Projection::Projection(Rng& rng, std::span<const Feature> features, std::span<const Trend> trends,
                        std::uint32_t servers)
-    : takes_any_plan_(rng.chance(odds::kAnyPlan)),
+    : view_(rng.chance(odds::kOfPairs)      ? View::kPairs
+            : rng.chance(odds::kOfDistinct) ? View::kDistinct
+                                            : View::kAll),
+      shows_absence_(view_ != View::kPairs || coin(rng)),
+      takes_any_plan_(rng.chance(odds::kAnyPlan)),
       shows_witnesses_(rng.chance(odds::kWithWitnesses)),
       servers_(servers) {
   const bool is_declared = std::ranges::count(features, Origin::kDeclared, &Feature::origin) > 0 && coin(rng);
@@ -55,7 +80,8 @@ Projection::Projection(Rng& rng, std::span<const Feature> features, std::span<co
     if (features[index].origin == Origin::kOutput) weights[index] *= shows_output ? kAlmostSurely : 0;
   }
   if (shows_falls && rng.chance(odds::kWithOrphans)) weights[kOrphanKinds] *= kAlmostSurely;
-  const std::uint32_t drawn = odds::kLeastFields + below32(rng, odds::kMostFields - odds::kLeastFields + 1);
+  const std::uint32_t drawn =
+      odds::kLeastFields + (view_ == View::kPairs ? 1U : 0U) + below32(rng, odds::kMostFields - odds::kLeastFields + 1);
   while (is_declared || columns_.size() < drawn) {
     std::vector<double> sums(weights.size());
     std::partial_sum(weights.begin(), weights.end(), sums.begin());
@@ -72,31 +98,59 @@ Projection::Projection(Rng& rng, std::span<const Feature> features, std::span<co
   }
 }
 
-std::uint64_t Projection::key(const FeatureReader& reader, const Execution& run) const {
-  const std::size_t processes = reader.processes();
-  std::array<std::uint64_t, kMostRead> hashes{};
-  for (const auto& [feature, scale, shows_fall] : columns_) {
-    // Of a fixed width, so that comparing a value with all is a few vector instructions.
-    std::array<std::uint32_t, kMostRead> values{};
-    std::array<std::uint32_t, kMostRead> codes{};
-    for (std::size_t process = 0; process < processes; ++process)
-      values[process] = reader.values()[reader.index_of(process, feature)];
-    for (const std::uint32_t value : std::span(values).first(processes)) {
-      if (scale == Scale::kName)
-        for (std::size_t at = 0; at < kMostRead; ++at) codes[at] += value == values[at] ? 1U : 0U;
-      if (scale == Scale::kCounter)
-        for (std::size_t at = 0; at < kMostRead; ++at) codes[at] += value < values[at] ? 1U : 0U;
-    }
-    for (std::size_t process = 0; process < processes; ++process) {
-      const std::uint32_t value = values[process];
-      const bool has_fallen = shows_fall && value < run.world.peaks[reader.index_of(process, feature)];
-      const std::uint32_t code = scale == Scale::kLabel ? value : codes[process];
-      hashes[process] = blend(hashes[process], 4 * code + (value == 0 ? 2U : 0U) + (has_fallen ? 1U : 0U));
-    }
+Projection::Reading Projection::read(const Column& column, const FeatureReader& reader, const Execution& run) const {
+  Reading reading;
+  for (std::size_t process = 0; process < reader.processes(); ++process) {
+    const std::size_t index = reader.index_of(process, column.feature);
+    const std::uint32_t value = reader.values()[index];
+    const bool is_label = column.scale == Scale::kLabel;
+    reading.values[process] = is_label ? 0 : value;
+    reading.marks[process] = (is_label ? 4 * value : 0) + (shows_absence_ && value == 0 ? 2U : 0U) +
+                             (column.shows_fall && value < run.world.peaks[index] ? 1U : 0U);
+  }
+  return reading;
+}
+
+std::uint64_t Projection::key_of_all(const FeatureReader& reader, const Execution& run) const {
+  const auto counts = [&](const Row& row, std::size_t process) {
+    return view_ == View::kAll || std::count(row.data(), &row[process], row[process]) == 0;
+  };
+  Row hashes{};
+  for (const Column& column : columns_) {
+    const Reading reading = read(column, reader, run);
+    append_marks(hashes, reading.marks);
+    for (std::size_t process = 0; process < reader.processes(); ++process)
+      if (column.scale == Scale::kName || counts(reading.values, process))
+        add_comparison(hashes, column.scale, reading.values, reading.values[process]);
   }
   std::uint64_t key = shows_witnesses_ ? run.world.monitor.witnessed().bits : 0;
-  for (std::size_t process = 0; process < processes; ++process) key += blend(hashes[process], 0);
+  for (std::size_t process = 0; process < reader.processes(); ++process)
+    key += counts(hashes, process) ? blend(blend(hashes[process], 0), 0) : 0;
   return key;
+}
+
+Keys Projection::keys_of_pairs(const FeatureReader& reader, const Execution& run) const {
+  std::array<Row, kMostRead> beside{};  // by process, how each other one looks beside it
+  for (const Column& column : columns_) {
+    const Reading reading = read(column, reader, run);
+    for (std::size_t process = 0; process < reader.processes(); ++process) {
+      append_marks(beside[process], reading.marks);
+      add_comparison(beside[process], column.scale, reading.values, reading.values[process]);
+    }
+  }
+  Keys keys;
+  for (std::size_t first = 0; first < reader.processes(); ++first) {
+    for (std::size_t second = 0; second < first; ++second) {
+      const auto [low, high] = std::minmax(beside[first][second], beside[second][first]);
+      const std::uint64_t key = std::uint64_t{high} << 32 | low;
+      if (std::ranges::count(keys, key) == 0) keys.push_back(key);
+    }
+  }
+  return keys;
+}
+
+Keys Projection::keys(const FeatureReader& reader, const Execution& run) const {
+  return view_ == View::kPairs ? keys_of_pairs(reader, run) : Keys{key_of_all(reader, run)};
 }
 
 }  // namespace parley::faults::campaign

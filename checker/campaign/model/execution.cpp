@@ -281,13 +281,41 @@ void Execution::deliver(const Packet& packet) {
                    [&](auto& effects) { this->end_step(to, effects); });
 }
 
-void Execution::inject(ProcessId from, ProcessId to, const std::shared_ptr<const Erased::Message>& message) {
+Effects<Faulty>& Execution::begin_injection(ProcessId from, ProcessId to, parley::world::LocalState<Faulty>& local,
+                                            const std::shared_ptr<const Erased::Message>& message) {
   if (log() != nullptr) {
-    record(EventKind::kInject, to, {from, 0}).forged = message;
+    Item& item = record(EventKind::kInject, to, {from, 0});
+    item.forged = message;
+    item.variety = static_cast<std::uint32_t>(message->index());
     log()->recording.events.back().message = *message;
   }
-  Choices& choices = begin_step(to, message->index());
-  end_step(to, stepper_.deliver(to, world.locals[to.value], from, *message, choices));
+  return stepper_.deliver(to, local, from, *message, begin_step(to, message->index()));
+}
+
+void Execution::inject(ProcessId from, ProcessId to, const std::shared_ptr<const Erased::Message>& message) {
+  ++coverage().deliveries;
+  ++coverage().delivered_kinds[message->index()];
+  end_step(to, begin_injection(from, to, world.locals[to.value], message));
+}
+
+Reaction Execution::rehearse(ProcessId from, ProcessId to, parley::world::LocalState<Faulty>& copy,
+                             const std::shared_ptr<const Erased::Message>& message) {
+  ++coverage().rehearsals;
+  Reaction reaction;
+  const auto note = [&](const auto& effect) {
+    if constexpr (requires { effect.message; }) reaction.answer += hash64(effect.message);
+    if constexpr (requires { effect.output; }) reaction.answer += hash64(effect.output);
+    if constexpr (requires { effect.record; }) reaction.changes_state = true;
+  };
+  for (const Effect<Faulty>& effect : begin_injection(from, to, copy, message)) std::visit(note, effect);
+  --world.events_of_kind[message->index()];
+  if (log() != nullptr) {
+    log()->items.pop_back();
+    log()->recording.events.pop_back();
+  }
+  reaction.changes_state |= !equal(copy.state.honest, world.locals[to.value].state.honest);
+  if (reaction.changes_state) copy = world.locals[to.value];
+  return reaction;
 }
 
 void Execution::lose(const Packet& packet) {

@@ -60,6 +60,12 @@ struct Baseline {
   std::uint64_t epochs = 0;
 };
 
+// What a process would do with a message.
+struct Reaction {
+  std::uint64_t answer = 0;  // the hash of its messages and outputs; 0: there are none
+  bool changes_state = false;
+};
+
 class Execution {
  public:
   // `space` must outlive this object. Only properties in `judged` can be violated.
@@ -80,7 +86,14 @@ class Execution {
   void deliver(const Packet& packet);
   // A message that a Byzantine process makes up arrives at once. REQUIRES: `to` is up.
   void inject(ProcessId from, ProcessId to, const std::shared_ptr<const Erased::Message>& message);
+  // Tries that on `copy`, which equals the receiver before and after. Only a handler that fails leaves an event.
+  Reaction rehearse(ProcessId from, ProcessId to, parley::world::LocalState<Faulty>& copy,
+                    const std::shared_ptr<const Erased::Message>& message);
   void lose(const Packet& packet);
+  template <class Predicate>
+  void lose_if(std::vector<Packet>& packets, const Predicate& is_lost) {
+    std::erase_if(packets, [&](const Packet& packet) { return is_lost(packet) && (lose(packet), true); });
+  }
   void fire(std::size_t timer);
   void fire_due_timers();
   void crash(ProcessId self);
@@ -125,6 +138,8 @@ class Execution {
  private:
   void adopt(const std::shared_ptr<const Setup>& setup);
   Item& record(parley::world::EventKind kind, ProcessId self, parley::world::MessageKey key = {});
+  Effects<Faulty>& begin_injection(ProcessId from, ProcessId to, parley::world::LocalState<Faulty>& local,
+                                   const std::shared_ptr<const Erased::Message>& message);
   Choices& begin_step(ProcessId self, std::optional<std::size_t> kind);
   template <class Q>
   void end_step(ProcessId self, Effects<Q>& effects);

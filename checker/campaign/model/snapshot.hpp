@@ -20,8 +20,8 @@ using Faulty = Mixed<Erased>;
 struct Setup {
   FaultPlan plan;
   std::vector<std::uint32_t> clocks = {};  // by process, the Time that one of its own ticks takes; empty: kTick
-  bool is_versatile = true;  // the plan forces no fault on the run that its moves could choose or leave out
-  bool rewinds = false;      // Byzantine processes may restart, and read old messages again
+  bool is_versatile = true;                // the plan neither forces nor rules out a fault that the moves could choose
+  bool rewinds = false;  // Byzantine processes may restart, read old messages again, and aim their lies
 };
 
 struct Payload {

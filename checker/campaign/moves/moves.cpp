@@ -53,6 +53,12 @@ Setup draw_setup(Rng& rng, const SwarmSpace& space) {
       if (setup.is_versatile && may_draw<Craft>(space) && fault.process.value < space.n)
         fault.strategies = versatile_strategies(rng, space);
   }
+  // Correct processes in the place of liars give more abstract states, and would crowd those out of the archive.
+  const std::size_t candidates =
+      space.options.faulty_processes.empty() ? space.n : space.options.faulty_processes.size();
+  if (!space.options.plan && may_draw<Craft>(space) &&
+      faults.size() < std::min<std::size_t>(space.options.faulty, candidates))
+    setup.is_versatile = false;
   if (space.options.clock_drift && rng.chance(space.options.timed ? odds::kTimedDrift : odds::kDrift))
     setup.clocks = draw_clocks(rng, space);
   return setup;
@@ -79,13 +85,30 @@ void Moves::draw_mood() {
            level(world_.setup->rewinds, odds::kRewind)};
   if (model_.holds && rng_.chance(odds::kAmbush)) mood_.ambush = below32(rng_, run_.space().kinds.size());
   mood_.gags_pioneer = model_.holds && rng_.chance(odds::kGag);
+  // Such a lie arrives at once, which no message of a timed run may.
+  if (world_.setup->rewinds && !model_.timed && run_.space().options.copies_worlds) {
+    mood_.replace = level(true, odds::kReplace);
+    mood_.add = level(true, odds::kAdd);
+    mood_.seconds = rng_.chance(odds::kSecond);
+    mood_.withholds_votes = rng_.chance(odds::kWithholdVotes);
+    if (rng_.chance(odds::kOnlyAimedLies)) mood_.lie = 0;
+  }
+  if (is_excursion_ && rng_.chance(odds::kCalm)) mood_.calm_in = 2 + below32(rng_, odds::kMostRoughMoves);
+  is_first_ |= is_excursion_;
   priorities_ = rng_.next();
   run_.controls.lie_seed = rng_.next();
+}
+
+// What a fault has prepared takes several good rounds to show. The partitions stay.
+void Moves::calm_down() {
+  mood_.bad_round = mood_.new_partition = mood_.early_timer = mood_.release = 0;
+  mood_.crash = mood_.lie = mood_.rewind = 0;
 }
 
 bool Moves::next() {
   if (run_.has_ended() || world_.steps >= model_.most_steps || world_.now >= kLastTime) return false;
   if (rng_.chance(odds::kNewMood)) draw_mood();
+  if (mood_.calm_in > 0 && --mood_.calm_in == 0) calm_down();
   run_.controls.lies = rng_.chance(mood_.lie) ? mood_.lies : Lies::kNone;
   run_.controls.cut = 0;
   if (mood_.ambush && world_.restarts < model_.restarts) ambush();
@@ -94,6 +117,9 @@ bool Moves::next() {
   if (world_.restarts < model_.restarts && rng_.chance(mood_.crash))
     run_.controls.cut = coin(rng_) ? 1 : 1 + below32(rng_, 3);
   if (world_.steps == 0) return run_.start_all(), true;
+  const bool has_replaced = !run_.has_ended() && rng_.chance(mood_.replace) && replace_message();
+  if (!has_replaced && !run_.has_ended() && rng_.chance(mood_.add)) add_message();
+  if (run_.has_ended()) return true;
   const bool is_quiet = world_.in_flight.empty();
   const bool is_stuck = is_quiet && world_.timers.empty();
   if (is_stuck && world_.held.empty()) return false;

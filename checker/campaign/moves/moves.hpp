@@ -42,9 +42,15 @@ class Moves {
     double rewind = 0;
     std::optional<std::uint32_t> ambush = {};  // a kind of message
     bool gags_pioneer = false;
+    double replace = 0;
+    double add = 0;
+    bool seconds = false;
+    bool withholds_votes = false;
+    std::uint32_t calm_in = 0;  // moves; 0: never
   };
 
   void draw_mood();
+  void calm_down();
   void fire_timers();
   void pass_time(bool waits);
 
@@ -61,6 +67,17 @@ class Moves {
   void hold(Packet packet);
   void hold_all(const Barrier& barrier);
   void thin_out_held();
+
+  // lie_moves.cpp
+  bool is_liar(std::uint32_t id) const { return run_.config().liars.contains({id}); }
+  Scene scene_of(ProcessId liar);
+  void tell(ProcessId liar, ProcessId to, const std::shared_ptr<const Erased::Message>& message);
+  void prepare_seconding(bool is_selective);
+  void second(const Packet& packet);
+  bool replace_message();
+  void add_message();
+  void edit(ProcessId liar, const Erased::Message& example, Erased::Message& message);
+  Barrier spread(ProcessId liar, ProcessId first, const std::shared_ptr<const Erased::Message>& lie);
 
   // lull.cpp
   void lull();
@@ -81,7 +98,11 @@ class Moves {
   Mood mood_;
   std::uint64_t priorities_ = 0;
   std::vector<Packet> batch_;
-  bool is_first_ = true;
+  std::vector<std::shared_ptr<const Payload>> overheard_;  // what correct servers tell a liar in this round
+  std::vector<std::uint64_t> seconded_;                    // by kind, the receivers that get no further vote in it
+  Choices no_choices_;
+  bool is_excursion_ = world_.steps > 0 && run_.space().options.copies_worlds;
+  bool is_first_ = true;  // of the leg, or of a mood in an excursion
   bool has_partitioned_ = false;
 };
 

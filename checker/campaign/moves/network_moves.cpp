@@ -2,38 +2,9 @@
 #include "checker/campaign/moves/draw.hpp"
 #include "checker/campaign/moves/moves.hpp"
 #include "checker/campaign/moves/odds.hpp"
+#include "checker/campaign/moves/packets.hpp"
 
 namespace parley::faults::campaign {
-namespace {
-
-template <class Predicate>
-void move_packets(std::vector<Packet>& from, std::vector<Packet>& to, const Predicate& is_wanted) {
-  std::size_t kept = 0;
-  for (std::size_t index = 0; index < from.size(); ++index) {
-    if (is_wanted(from[index])) {
-      to.push_back(std::move(from[index]));
-    } else {
-      from[kept++] = std::move(from[index]);
-    }
-  }
-  from.resize(kept);
-}
-
-// Every kind is equally likely, so that heartbeats do not hide the rare messages.
-template <class Predicate>
-const Packet* draw_by_kind(Rng& rng, const std::vector<Packet>& packets, const Predicate& is_wanted) {
-  const auto kind_of = [&](const Packet& packet) { return is_wanted(packet) ? Barrier::bit(packet.kind) : 0; };
-  std::uint64_t kinds = 0;
-  for (const Packet& packet : packets) kinds |= kind_of(packet);
-  if (kinds == 0) return nullptr;
-  for (std::uint64_t skip = rng.below(static_cast<std::uint64_t>(std::popcount(kinds))); skip > 0; --skip)
-    kinds &= kinds - 1;
-  const auto is_of_kind = [&](const Packet& packet) { return kind_of(packet) == (kinds & -kinds); };
-  std::uint64_t skip = rng.below(static_cast<std::uint64_t>(std::ranges::count_if(packets, is_of_kind)));
-  return &*std::ranges::find_if(packets, [&](const Packet& packet) { return is_of_kind(packet) && skip-- == 0; });
-}
-
-}  // namespace
 
 Barrier Moves::draw_barrier() {
   const SwarmSpace& space = run_.space();
@@ -115,6 +86,7 @@ void Moves::play_round() {
   const bool shares_fate = is_bad && rng_.chance(odds::kSharedFate);
   const Barrier fate = shares_fate ? draw_barrier() : Barrier{};
   take_batch();
+  prepare_seconding(mood_.seconds && rng_.chance(odds::kSecondSome));
   for (Packet& packet : batch_) {
     const bool is_stopped = shares_fate ? fate.stops(packet) : is_bad && coin(rng_);
     // A conflict needs others to go on without hearing of the first decision.
@@ -122,6 +94,7 @@ void Moves::play_round() {
     if (is_stopped || is_gagged || world_.partitions[0].stops(packet) || world_.partitions[1].stops(packet)) {
       hold(std::move(packet));
     } else {
+      if (mood_.seconds) second(packet);
       deliver(std::move(packet));
     }
   }
@@ -201,11 +174,9 @@ void Moves::thin_out_held() {
   std::array<std::uint32_t, 64> counts{};
   std::size_t kinds = 0;
   for (const Packet& packet : world_.held) kinds += counts[packet.kind % counts.size()]++ == 0 ? 1U : 0U;
-  batch_.clear();
-  move_packets(world_.held, batch_, [&](const Packet& packet) {
+  run_.lose_if(world_.held, [&](const Packet& packet) {
     return rng_.below(counts[packet.kind % counts.size()]) > 3 * most / (4 * kinds);
   });
-  for (const Packet& packet : batch_) run_.lose(packet);
 }
 
 }  // namespace parley::faults::campaign

@@ -18,6 +18,8 @@ inline constexpr Levels kDuplicate{0, 0, 0.05, 0.3};  // per delivery
 inline constexpr Levels kCrash{0, 0, 0.04, 0.2};
 inline constexpr Levels kLie{0, 0.25, 1, 1};
 inline constexpr Levels kRewind{0, 0.05, 0.15, 0.3};
+inline constexpr Levels kReplace{0, 0, 0.6, 0.6};
+inline constexpr Levels kAdd{0, 0, 0, 0.2};
 
 // Of a mood.
 inline constexpr double kNewMood = 0.05;     // per move
@@ -27,6 +29,21 @@ inline constexpr double kGag = 0.2;            // nobody hears the server whose 
 inline constexpr double kAmbush = 0.35;        // it restarts whoever sends one kind of message
 inline constexpr double kAmbushStrikes = 0.7;  // at each such message
 inline constexpr double kAmbushEnds = 0.4;     // after a strike
+inline constexpr double kCalm = 0.6;           // in an excursion, its faults end after a few moves
+inline constexpr std::uint32_t kMostRoughMoves = 4;
+
+// Of aimed lies.
+inline constexpr double kSecond = 0.7;  // these three are per mood
+inline constexpr double kWithholdVotes = 0.85;
+inline constexpr double kOnlyAimedLies = 0.5;
+inline constexpr double kSecondSome = 0.4;  // per round; else every receiver gets the votes
+inline constexpr double kReplaceVote = 0.2;
+inline constexpr std::uint32_t kReplacements = 12;  // that are rehearsed in one move
+inline constexpr std::uint32_t kAdditions = 6;
+inline constexpr double kEditAgain = 0.35;
+inline constexpr double kTellAll = 0.6;
+inline constexpr double kTellBoth = 0.25;  // the truth follows the lie
+inline constexpr double kCarryThrough = 0.7;
 
 // Of the network.
 inline constexpr double kOpeningFault = 0.75;    // the first move of an excursion changes the partitions
@@ -85,16 +102,22 @@ inline constexpr std::uint32_t kExcursions = 12;     // at most
 inline constexpr std::uint32_t kPerHealthyStep = 2;  // steps of excursions, while a liveness property is open
 inline constexpr double kSameWorld = 0.5;            // an excursion starts where the one before did
 inline constexpr std::uint32_t kLeastMoves = 4;
-inline constexpr std::uint32_t kMostMoves = 26;
+inline constexpr std::uint32_t kMostMoves = 44;
 inline constexpr double kLoseHeld = 0.75;  // when the network heals
 inline constexpr double kSilentLiars = 0.5;
+inline constexpr double kWithdraw = 0.75;  // what those have in flight
 inline constexpr double kOnlyQuorumHeals = 0.25;
 inline constexpr double kLinksStayCut = 0.5;
 inline constexpr double kLinger = 0.03;  // timers go on after all is fulfilled
 
 // Of a projection.
 inline constexpr std::uint32_t kLeastFields = 2;
-inline constexpr std::uint32_t kMostFields = 4;
+inline constexpr std::uint32_t kMostFields = 4;  // one more for pairs
+inline constexpr double kOfPairs = 0.5;
+inline constexpr double kOfDistinct = 0.6;  // if not of pairs
+inline constexpr double kLabelWeight = 0.2;
+inline constexpr double kSlowFields = 0.4;  // it prefers those that seldom change, as locks do
+inline constexpr double kSlowShare = 0.1;   // of the busiest one's changes, below which a field gains little more
 inline constexpr double kMonotoneWeight = 15;
 inline constexpr std::uint32_t kManyFeatures = 64;
 inline constexpr double kBusyFields = 0.75;  // among so many, it prefers those that change often
@@ -109,16 +132,18 @@ inline constexpr double kWithWitnesses = 0.25;  // the `sometimes` properties th
 inline constexpr double kAnyPlan = 0.15;        // it also takes worlds whose plan is not versatile
 
 // Of the archive.
-inline constexpr std::uint32_t kProjections = 24;
+inline constexpr std::uint32_t kProjections = 16;
 inline constexpr std::uint32_t kMostCells = 4096;  // of a projection
-inline constexpr std::uint32_t kLifetime = 4000;   // of a projection, in runs
-inline constexpr double kByBranch = 0.1;
+inline constexpr std::uint32_t kLifetime = 1000;   // of a projection, in runs
+inline constexpr double kByBranch = 0.05;
 inline constexpr std::uint32_t kShelves = 4;       // that one choice compares
 inline constexpr std::uint32_t kTournament = 24;   // cells that it draws from each
 inline constexpr std::uint32_t kStartWeight = 2;   // in visits, of an excursion from a cell
 inline constexpr std::uint32_t kCommon = 512;      // visits, after which no more are counted
 inline constexpr std::uint32_t kRestartCost = 10;  // in steps
-inline constexpr double kCostOffset = 60;
+inline constexpr double kCostOffset = 30;
+inline constexpr double kVisitOffset = 6;
+inline constexpr double kYouth = 100;  // in runs; the visits of a projection of this age count twice
 inline constexpr double kSizeOffset = 50;
 
 }  // namespace parley::faults::campaign::odds

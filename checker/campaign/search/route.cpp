@@ -13,11 +13,7 @@ namespace {
 // Even reliable links owe nothing to a Byzantine sender, which may have addressed only those whom it has reached.
 void withdraw_messages_of_liars(Execution& run) {
   for (std::vector<Packet>* packets : {&run.world.held, &run.world.in_flight})
-    std::erase_if(*packets, [&](const Packet& packet) {
-      const bool is_withdrawn = run.config().liars.contains(ProcessId{packet.from});
-      if (is_withdrawn) run.lose(packet);
-      return is_withdrawn;
-    });
+    run.lose_if(*packets, [&](const Packet& packet) { return run.config().liars.contains({packet.from}); });
 }
 
 }  // namespace
@@ -61,7 +57,7 @@ Healing prepare_healing(Execution& run, std::uint64_t number) {
   healing.ends_when_served = run.space().options.ends_when_served || healing.linger == 0;
   healing.silences_liars =
       may_draw<Mute>(run.space()) && !run.space().options.plan && run.rng.chance(odds::kSilentLiars);
-  if (healing.silences_liars && !is_scenario && run.rng.chance(odds::kLoseHeld)) withdraw_messages_of_liars(run);
+  if (healing.silences_liars && !is_scenario && run.rng.chance(odds::kWithdraw)) withdraw_messages_of_liars(run);
   healing.lies = is_scenario ? Lies::kNone : Lies::kFresh;
   return healing;
 }

@@ -150,7 +150,7 @@ void Worker::make_excursion(std::optional<CellId> from, Rng& rng) {
   const bool ends_when_done = rng.chance(odds::kEndWhenDone);
   bool had_work = false;
   Excursion excursion{from, instance_, leg_->seed};
-  keys_.assign(shared_.archive.projections().size(), 0);
+  keys_.assign(shared_.archive.projections().size(), {});
   Moves moves(run);
   order_ = moves.order();
   while (leg_->moves < most_moves && run.world.steps < last_step) {
@@ -171,11 +171,15 @@ void Worker::note_states(Excursion& excursion, const FeatureSet& changed) {
   const Execution& run = *execution();
   if (changed.none() || run.world.steps >= run.model.most_steps) return;
   const std::span<const Projection> projections = shared_.archive.projections();
+  const std::uint32_t cost = cost_of(run);
   for (std::uint32_t index = 0; index < projections.size(); ++index) {
     if (!projections[index].reads(changed) || !projections[index].admits(run)) continue;
-    const Visit visit{index + 1, leg_->moves, cost_of(run), projections[index].key(reader_, run)};
-    if (std::exchange(keys_[index], visit.key) != visit.key && shared_.archive.wants(visit))
-      excursion.visits.push_back(visit);
+    const Keys keys = projections[index].keys(reader_, run);
+    for (const std::uint64_t key : keys) {
+      const Visit visit{index + 1, leg_->moves, cost, key};
+      if (std::ranges::count(keys_[index], key) == 0 && shared_.archive.wants(visit)) excursion.visits.push_back(visit);
+    }
+    keys_[index] = keys;
   }
 }
 

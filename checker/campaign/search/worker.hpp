@@ -63,7 +63,7 @@ class Worker {
   std::shared_ptr<ProbeCopy> probe_;
   std::vector<std::unique_ptr<Execution>> executions_;  // by instance, without and with the probe
   FeatureReader reader_;
-  std::vector<std::uint64_t> keys_;  // by projection, at the last look
+  std::vector<Keys> keys_;  // by projection, at the last look
   std::uint32_t heartbeat_ = 0;
   bool is_warm_ = false;
 

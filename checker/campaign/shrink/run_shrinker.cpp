@@ -10,8 +10,12 @@ using world::EventKind;
 class Candidate {
  public:
   // If `is_loose`, an event whose message or timer has changed takes another of its kind and link.
-  Candidate(Execution& run, const std::vector<LostItem>& losses, bool is_loose)
-      : run_(run), world_(run.world), is_loose_(is_loose), inboxes_(run.space().processes) {
+  Candidate(Execution& run, const std::vector<LostItem>& losses, bool is_loose, Guesses& guesses)
+      : run_(run),
+        world_(run.world),
+        is_loose_(is_loose),
+        knowledge_(run.config().liars, guesses),
+        inboxes_(run.space().processes) {
     for (const LostItem& lost : losses)
       losses_.emplace(lost.from.value, lost.to.value, lost.message.content, lost.message.occurrence);
   }
@@ -108,24 +112,11 @@ class Candidate {
     } else if (item.kind == EventKind::kTimer) {
       fire(item);
     } else if (item.kind == EventKind::kInject) {
-      if (may_forge(item)) run_.inject(item.key.from, item.process, item.forged);
+      if (run_.config().liars.contains(item.key.from) && knowledge_.allows(*item.forged, inboxes_))
+        run_.inject(item.key.from, item.process, item.forged);
     } else {
       deliver(item);
     }
-  }
-
-  // A Byzantine process can quote only what correct ones have signed and sent.
-  bool may_forge(const Item& item) const {
-    std::set<std::pair<std::string_view, Bytes>> quoted;
-    reflect::for_each_signed(item.forged->ref(), [&](const reflect::SignedView& part) {
-      if (!run_.config().liars.contains(part.signer)) quoted.emplace(part.whole.type->statement, bytes_of(part.whole));
-    });
-    for (const std::vector<Packet>& inbox : inboxes_)
-      for (const Packet& packet : inbox)
-        reflect::for_each_signed(packet.payload->message.ref(), [&](const reflect::SignedView& part) {
-          if (!quoted.empty()) quoted.erase({part.whole.type->statement, bytes_of(part.whole)});
-        });
-    return quoted.empty() && run_.config().liars.contains(item.key.from);
   }
 
   void fire(const Item& item) {
@@ -165,6 +156,7 @@ class Candidate {
   Execution& run_;
   Snapshot& world_;
   bool is_loose_;
+  Knowledge knowledge_;
   std::vector<std::vector<Packet>> inboxes_;                   // all that was sent; what has arrived is a duplicate
   std::deque<std::pair<std::uint32_t, std::size_t>> pending_;  // places in those, by deadline
   std::set<std::tuple<std::uint32_t, std::uint32_t, std::uint64_t, std::uint32_t>> losses_;
@@ -220,7 +212,7 @@ std::optional<Case> RunShrinker::play(const FaultPlan& plan, const std::vector<I
     run_->observe({.log = &log, .cutoff = cutoff_, .inspection = Inspection::kEveryStep, .heartbeat = &heartbeat_});
     run_->rng = Rng(1);
     run_->reset({plan, recorded_.setup.clocks, true, recorded_.setup.rewinds});
-    Candidate candidate(*run_, losses, is_loose);
+    Candidate candidate(*run_, losses, is_loose, guesses_);
     has_skipped = candidate.play(items);
     candidate.finish();
     found.completion_from = log.items.size();

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "checker/campaign/search/route.hpp"
+#include "checker/campaign/shrink/knowledge.hpp"
 #include "checker/campaign/shrink/shrink_core.hpp"
 
 namespace parley::faults::campaign {
@@ -35,6 +36,7 @@ class RunShrinker final : public ShrinkerCore {
   const RecordedRun& recorded_;
   const Goal& goal_;
   std::unique_ptr<Execution> run_;
+  Guesses guesses_;
   std::uint32_t heartbeat_ = 0;
   std::size_t shortest_ = SIZE_MAX;  // of the accepted cases, without their completions
 };

@@ -1,0 +1,50 @@
+#include "checker/campaign/shrink/knowledge.hpp"
+
+#include "faults/value_parts.hpp"
+
+namespace parley::faults::campaign {
+namespace {
+
+// The values that are too long to guess.
+void for_each_secret(reflect::ConstRef value, FunctionRef<void(Bytes)> visit) {
+  using reflect::Kind;
+  const Kind kind = value.type->kind;
+  if (is_opaque(*value.type) || kind == Kind::kBytes || kind == Kind::kString ||
+      (kind == Kind::kInteger && reflect::load(value) >= kLeastHash))
+    visit(reflect::bytes_of(value));
+  for_each_named(value, {}, [&](reflect::ConstRef part, std::string_view) { for_each_secret(part, visit); });
+}
+
+}  // namespace
+
+void Knowledge::read(const std::vector<std::vector<Packet>>& inboxes) {
+  read_.resize(inboxes.size());
+  for (std::size_t to = 0; to < inboxes.size(); ++to) {
+    for (const Packet& packet : std::span(inboxes[to]).subspan(std::exchange(read_[to], inboxes[to].size()))) {
+      const reflect::ConstRef message = packet.payload->message.ref();
+      if (liars_.contains({packet.from}) || liars_.contains({packet.to}))
+        for_each_secret(message, [&](Bytes secret) { secrets_.insert(std::move(secret)); });
+      if (!payloads_.insert(packet.payload.get()).second) continue;
+      reflect::for_each_signed(message, [&](const reflect::SignedView& part) {
+        statements_.emplace(part.whole.type->statement, bytes_of(part.whole));
+      });
+    }
+  }
+}
+
+bool Knowledge::allows(const Erased::Message& message, const std::vector<std::vector<Packet>>& inboxes) {
+  bool is_forgery = false;
+  reflect::for_each_signed(message.ref(), [&](const reflect::SignedView& part) {
+    if (liars_.contains(part.signer)) return;
+    read(inboxes);
+    is_forgery |= !statements_.contains({part.whole.type->statement, bytes_of(part.whole)});
+  });
+  std::size_t guessed = 0;
+  for_each_secret(message.ref(), [&](const Bytes& secret) {
+    read(inboxes);
+    guessed += secrets_.contains(secret) ? 0U : 1U;
+  });
+  return !is_forgery && guessed <= guesses_.try_emplace(&message, guessed).first->second;
+}
+
+}  // namespace parley::faults::campaign
