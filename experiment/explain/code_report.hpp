@@ -30,6 +30,7 @@ struct Suspect {
   std::string condition = {};  // under which the line ran; may be empty
   std::uint32_t failing = 0;   // runs in which it ran under that condition; 0: the handler stopped at this line
   std::uint32_t passing = 0;
+  bool is_earlier_check = false;  // of the values that a failing handler used
 };
 
 // A key step, or that of the first suspect, with values that are not abbreviated.

@@ -55,8 +55,12 @@ class CodeFollower {
     if (!failure) return report_.path_of.size() == script.events.size();
     discard(run, *failure);
     if (counter_ != nullptr) report_.suspects = unfinished_calls(*counter_, report_.path_of.size());
-    if (failure->leaves_damage()) counter_ = nullptr;  // the counters of a block that was left halfway do not add up
     end_step();
+    add_earlier_check(report_);
+    if (failure->leaves_damage()) {  // the counters of a block that was left halfway do not add up
+      report_.path_of.back() = report_.paths.size();
+      report_.paths.emplace_back();
+    }
     return false;
   }
 

@@ -55,15 +55,13 @@ bool has_any(const std::set<std::string>& words, const std::set<std::string>& wa
 }
 
 double score_of(const Candidate& candidate, const ObservedRun& run) {
-  const auto& [head, all] = candidate.words;
+  const std::set<std::string>& head = candidate.words.head;
   double score = kSuspicionWeight * candidate.suspicion + kSharedWeight * std::log(candidate.events.size());
   score += kLatenessWeight * static_cast<double>(candidate.last_step) / static_cast<double>(run.steps.size());
   if (run.breaks_invariant && candidate.last_step + 1 == run.steps.size()) score += kBreaksInvariantWeight;
   if (has_any(head, candidate.events)) score += kTakesEventWeight;
   if (head.contains("void")) score += kProcedureWeight;
-  if (has_any(all, {"get_if", "visit", "holds_alternative"}) &&
-      !has_any(all, {"send", "broadcast", "multicast", "emit", "persist"}))
-    score += kDispatchWeight;
+  if (only_dispatches(candidate.words)) score += kDispatchWeight;
   return score;
 }
 
@@ -92,6 +90,11 @@ void weigh_site(const Spectrum& spectrum, const std::vector<NamedCondition>& con
 }
 
 }  // namespace
+
+bool only_dispatches(const FunctionWords& words) {
+  return has_any(words.all, {"get_if", "visit", "holds_alternative"}) &&
+         !has_any(words.all, {"send", "broadcast", "multicast", "emit", "persist"});
+}
 
 void rank_suspects(const Script& script, Symptom symptom, std::size_t budget, LineCounter& counter,
                    CodeReport& report) {
@@ -122,32 +125,6 @@ void rank_suspects(const Script& script, Symptom symptom, std::size_t budget, Li
   for (const auto& [function, candidate] : candidates) ranked.emplace(score_of(candidate, run), &candidate.shown);
   for (const auto& [score, suspect] : ranked)
     if (report.suspects.size() < kRankedSuspects) report.suspects.push_back(*suspect);
-}
-
-// The counters do not say who called whom. A function lies deeper than those that name it.
-std::vector<Suspect> unfinished_calls(LineCounter& counter, std::size_t step) {
-  std::map<std::size_t, std::uint32_t> lines;
-  for (const std::uint32_t id : counter.unfinished()) {
-    std::uint32_t& line = lines[counter.sites()[id].function];
-    line = std::max(line, counter.sites()[id].line);  // that of a lambda, rather than of its call
-  }
-  std::map<std::size_t, std::size_t> depths;
-  for (std::size_t round = 0; round < lines.size(); ++round) {
-    for (const auto& caller : lines) {
-      const FunctionWords words = words_of(counter.functions()[caller.first]);
-      for (const auto& callee : lines) {
-        const std::string& full = counter.functions()[callee.first].name;
-        if (const std::string name = full.substr(0, full.find('('));
-            words.all.contains(name) && !words.head.contains(name))
-          depths[callee.first] = std::max(depths[callee.first], depths[caller.first] + 1);
-      }
-    }
-  }
-  std::vector<Suspect> calls;
-  calls.reserve(lines.size());
-  for (const auto& [function, line] : lines) calls.push_back({function, line, step});
-  std::ranges::stable_sort(calls, std::greater(), [&](const Suspect& call) { return depths[call.function]; });
-  return calls;
 }
 
 }  // namespace parley::explain

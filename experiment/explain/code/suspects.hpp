@@ -2,6 +2,7 @@
 #pragma once
 
 #include "experiment/explain/code/neighbours.hpp"
+#include "experiment/explain/code/source_functions.hpp"
 
 namespace parley::explain {
 
@@ -10,5 +11,9 @@ void rank_suspects(const Script& script, Symptom symptom, std::size_t budget, Li
 
 // After the handler of `step` has failed: the functions that it was in, from the innermost one.
 std::vector<Suspect> unfinished_calls(LineCounter& counter, std::size_t step);
+// Adds to those a function that has let the offending value through.
+void add_earlier_check(CodeReport& report);
+
+bool only_dispatches(const FunctionWords& words);
 
 }  // namespace parley::explain

@@ -69,6 +69,17 @@ TEST_F(OwnCode, TheFirstSuspectIsTheTestOfAWeakQuorum) {
   EXPECT_PRED_FORMAT2(testing::IsSubstring, " failing and ", first.at("evidence").get<std::string>());
 }
 
+TEST_F(OwnCode, AFailingHandlerLeadsToTheCheckThatLetItsValueThrough) {
+  write_demo("if (is_allowed(config.n))\n  if (const auto slot = config.n; std::vector<int>(4).at(slot) != 0) return;");
+  expect_status(0,
+                "sed -i '0,/^namespace.*{/s//&\\n[[gnu::noipa]] inline bool is_allowed(unsigned slot) {"
+                "\\n  return slot <= 4;\\n}/' demo/demo.hpp");
+  expect_status(1, attack_);
+  const nlohmann::json suspects = explanation().at("suspects");
+  EXPECT_EQ(suspects.at(0).at("evidence"), "the handler failed at or near this line");
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "return slot <= 4;", suspects.at(1).dump() + suspects.at(2).dump());
+}
+
 TEST_F(OwnCode, TheSanitizerNamesTheLine) {
   write_demo(R"(std::vector<Value> seen(config.n, value);
     const Value& first = seen.front();
