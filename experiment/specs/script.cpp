@@ -192,8 +192,8 @@ class ScriptWriter {
   }
 
   const Value& named(const std::string& name, std::size_t state) {
-    for (auto bound = scope_.rbegin(); bound != scope_.rend(); ++bound)
-      if (bound->first == name) return *bound->second;
+    const auto bound = std::find_if(scope_.rbegin(), scope_.rend(), [&](const auto& one) { return one.first == name; });
+    if (bound != scope_.rend()) return *bound->second;
     const Value* picks = trace_.states[state_].field(kPicks);
     const Value* pick = picks == nullptr ? nullptr : picks->field(name);
     if (pick == nullptr) return variable(name, state);
