@@ -82,9 +82,9 @@ class CodeFollower {
   std::uint32_t progress_ = 0;
 };
 
-std::string event_text(const world::TraceStep& step) {
+std::string event_text(const world::TraceStep& step, const Explanation& explanation) {
   const std::string who = "p" + std::to_string(step.process);
-  const std::string value = brief(step.text, kWholeValue);
+  const std::string value = brief(step.text, kWholeValue, explanation.typed.get());
   if (step.kind == world::EventKind::kTimer) return who + " handles the timer " + value;
   if (step.kind == world::EventKind::kCrash) return who + " crashes";
   if (step.kind == world::EventKind::kStart) return who + " starts";
@@ -96,11 +96,13 @@ void show_steps(const world::Trace& trace, const Explanation& explanation, CodeR
   std::set<std::size_t> steps(explanation.key_steps.begin(), explanation.key_steps.end());
   if (!report.suspects.empty()) steps.insert(report.suspects.front().step);
   const Causality causality(trace);
-  ValueTable values;
+  ValueTable values(explanation.typed.get());
   for (const std::size_t at : steps) {
     const world::TraceStep& step = step_at(trace, at);
-    report.shown.push_back({at, event_text(step), causality.state_changes(at, values, kWholeValue), step.outputs});
-    for (std::string& output : report.shown.back().outputs) output = brief(output, kWholeValue);
+    report.shown.push_back(
+        {at, event_text(step, explanation), causality.state_changes(at, values, kWholeValue), step.outputs});
+    for (std::string& output : report.shown.back().outputs)
+      output = brief(output, kWholeValue, explanation.typed.get());
   }
 }
 
