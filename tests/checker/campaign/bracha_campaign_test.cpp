@@ -109,6 +109,7 @@ TEST(BrachaCampaign, a_delivery_quorum_too_small_loses_totality) {
   bracha::Config config;
   config.delivery_quorum = 1;
   CampaignOptions options = options_for(1, 20'000);
+  options.seed = 2;  // some seeds first find a longer attack, in which the sender equivocates
   options.properties = {"totality"};
   const CampaignResult result = run_campaign<Protocol>(options, config);
   ASSERT_TRUE(result.finding);
