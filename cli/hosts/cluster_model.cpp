@@ -21,6 +21,14 @@
 namespace parley::cli::hosts {
 namespace {
 
+// The longer a thread has slept, the more its next turn costs: real latencies are higher at 50 requests per second than
+// at 200. Both constants are empirical (docs/prediction.md).
+double coldness(double slept) {
+  constexpr double kMostExtra = 2.5;
+  constexpr double kCoolingMicros = 10'000;
+  return 1 + kMostExtra * (1 - std::exp(-slept / kCoolingMicros));
+}
+
 // A thread works in turns, as a node's event loop does. A turn reads all that has arrived, verifies its signatures
 // together, takes the steps, writes once to each connection, and starts one sync for all records.
 class ClusterModel {
@@ -80,6 +88,7 @@ class ClusterModel {
     std::optional<std::vector<Input>> in_sync;    // held for the sync under way
     std::optional<std::vector<Input>> next_sync;  // held for records that are not yet being written
     bool is_awake = false;
+    double ran_until = 0;
   };
   struct Answer {
     double at = 0;
@@ -124,7 +133,7 @@ class ClusterModel {
   void take_turn(Thread& thread) {
     time_ = machine_.now();
     pace_ = 0.5 + rng_.unit();  // equal costs would keep the nodes in lockstep
-    spend(costs_.wake);
+    spend(costs_.wake * coldness(time_ - thread.ran_until));
     write(thread);
     const std::vector<Input> inputs = std::exchange(thread.inbox, {});
     read(inputs);
@@ -139,6 +148,7 @@ class ClusterModel {
       if (syncs) machine_.sync([this, &thread] { end_sync(thread); });
       machine_.release_core();
       thread.is_awake = false;
+      thread.ran_until = machine_.now();
       wake(thread);
     });
   }
@@ -284,7 +294,7 @@ class ClusterModel {
   }
 
   void plan_arrival(double after) {
-    machine_.at(after - std::log(1 - rng_.unit()) * 1e6 / rate_, [this] {
+    machine_.at(after - std::log(1 - arrival_rng_.unit()) * 1e6 / rate_, [this] {
       backlog_.push_back(machine_.now());
       dispatch();
       plan_arrival(machine_.now());
@@ -310,6 +320,7 @@ class ClusterModel {
   double rate_;
   double tick_;  // microseconds, as all times here
   Rng rng_{1};
+  Rng arrival_rng_{2};  // apart, so that other costs meet the same arrivals
   MachineModel machine_;
   std::optional<sim::Links> links_;
   mutable std::uint64_t signed_ = 0;  // in the step under way; keys are lent as constants

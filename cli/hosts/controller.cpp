@@ -11,13 +11,15 @@
 #include "experiment/quantas/quantas.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"
+#include "support/text_file.hpp"
 
 namespace parley::cli {
 namespace hosts {
 namespace {
 
 std::vector<Host> read_hosts(const HostsCommand& given) {
-  if (!given.hosts_file.empty()) return parse_host_file(read_file(given.hosts_file), given.hosts_file.string());
+  if (!given.hosts_file.empty())
+    return parse_host_file(support::read_text_file(given.hosts_file, 1), given.hosts_file.string());
   std::vector<Host> all;
   for (const std::string& text : given.hosts) all.push_back(parse_host(text, "command line", "--hosts"));
   if (all.empty()) all.emplace_back();
@@ -36,9 +38,24 @@ std::string run_line(const VerbResult& run) {
   std::string line = status == kExitHolds ? "all hold" : status == kExitViolated ? "violated" : "unknown";
   if (run.metrics.contains("latency_ms_p50"))
     line +=
-        fmt::format(", {:.0f} operations/s, median {:.3g} ms, p99 {:.3g} ms", run.metrics.at("operations_per_second"),
+        fmt::format(", {:.0f} operations/s, median {:.2f} ms, p99 {:.2f} ms", run.metrics.at("operations_per_second"),
                     run.metrics.at("latency_ms_p50"), run.metrics.at("latency_ms_p99"));
   return line;
+}
+
+VerbResult summarise_point(std::vector<VerbResult> runs) {
+  nlohmann::json records = nlohmann::json::array();
+  for (VerbResult& run : runs) {
+    records.push_back(std::move(run.details["run"]));
+    run.details.erase("run");
+  }
+  const std::uint64_t seed = runs.front().seed;
+  VerbResult result = summarise_repetitions(std::move(runs), "run");
+  std::erase_if(result.metrics,
+                [&](const auto& metric) { return metric.first != "runs" && !result.intervals.contains(metric.first); });
+  result.seed = seed;
+  result.details["runs"] = std::move(records);
+  return result;
 }
 
 class Controller {
@@ -61,7 +78,8 @@ class Controller {
     try {
       measure();
     } catch (const EnvironmentError& error) {
-      if (results_.empty()) throw;
+      if (runs_.empty()) throw;
+      calibrations_.clear();
       failure = error.what();
     }
     VerbResult sweep = summarise();
@@ -91,45 +109,41 @@ class Controller {
     std::size_t shipped = 0;
     for (std::size_t host = 0; host < fleet.size(); ++host) shipped += fleet[host].shipped_bytes;
     if (!hosts_.front().name.empty())
-      tell(fmt::format("{} hosts are ready after {:.1f} s; {:.1f} MB were shipped", fleet.size(),
+      tell(fmt::format("{} {} ready after {:.1f} s; {:.1f} MB were shipped", fleet.size(),
+                       fleet.size() == 1 ? "host is" : "hosts are",
                        std::chrono::duration<double>(Clock::now() - begin).count(),
                        static_cast<double>(shipped) / 1e6));
-    for (std::size_t at = 0; at < points_.all.size() && !stop_; ++at) measure_point(fleet, at);
-    if (!given_.predict || stop_) return;
-    calibrations_ = calibrate(fleet, points_.all, [&](const SweepPoint& point, const std::string& name) {
-      VerbResult run = stop_ ? VerbResult() : run_once(fleet, point, 0, name, name + ", " + series_of(point));
-      merge_verdicts(run, name, other_runs_);
-      if (!stop_ && !run.metrics.contains("latency_ms_p50")) throw EnvironmentError(name + ": no request was answered");
-      return run;
-    });
+    if (given_.predict) calibrations_ = plan_calibrations(fleet, points_.all);
+    // Hosts change their speed over minutes. In rounds that meets all points alike, and shows in their intervals.
+    std::uint64_t rounds = 0;
+    for (const SweepPoint& point : points_.all) rounds = std::max(rounds, runs_of(command_, points_, point));
+    for (std::uint64_t round = 0; round < rounds && !stop_; ++round) {
+      for (std::size_t at = 0; at < points_.all.size() && !stop_; ++at) measure_point(fleet, at, round);
+      calibrate(calibrations_, [&](const SweepPoint& point, const std::string& name) {
+        VerbResult run = stop_ ? VerbResult() : run_once(fleet, point, round, name, name + ", " + series_of(point));
+        count_verdicts_only(run, name);
+        if (!stop_ && !run.metrics.contains("latency_ms_p50"))
+          throw EnvironmentError(name + ": no request was answered");
+        return run;
+      });
+    }
   }
 
-  void measure_point(Fleet& fleet, std::size_t at) {
+  void measure_point(Fleet& fleet, std::size_t at, std::uint64_t round) {
     const SweepPoint& point = points_.all[at];
     const std::uint64_t planned = runs_of(command_, points_, point);
-    std::vector<VerbResult> runs;
-    nlohmann::json records = nlohmann::json::array();
-    while (runs.size() < planned && !stop_) {
-      const std::string label = fmt::format("point {} of {}, run {} of {}, {}", at + 1, points_.all.size(),
-                                            runs.size() + 1, planned, point.label());
-      VerbResult run = run_once(fleet, point, runs.size(), fmt::format("{}-{}", at, runs.size()), label);
-      if (stop_) {  // its numbers are of a part of the time, but its verdicts count
-        merge_verdicts(run, point.label(), other_runs_);
-        other_runs_.traces = std::move(run.traces);
-        break;
-      }
-      records.push_back(std::move(run.details["run"]));
-      run.details.erase("run");
-      runs.push_back(std::move(run));
-    }
-    if (runs.empty()) return;
-    const std::uint64_t seed = runs.front().seed;
-    VerbResult& result = results_.emplace_back(summarise_repetitions(std::move(runs), "run"));
-    std::erase_if(result.metrics, [&](const auto& metric) {
-      return metric.first != "runs" && !result.intervals.contains(metric.first);
-    });
-    result.seed = seed;
-    result.details["runs"] = std::move(records);
+    if (round >= planned) return;
+    const std::string label =
+        fmt::format("point {} of {}, run {} of {}, {}", at + 1, points_.all.size(), round + 1, planned, point.label());
+    VerbResult run = run_once(fleet, point, round, fmt::format("{}-{}", at, round), label);
+    if (stop_) return count_verdicts_only(run, point.label());  // its numbers are of a part of the time
+    runs_.resize(std::max(runs_.size(), at + 1));
+    runs_[at].push_back(std::move(run));
+  }
+
+  void count_verdicts_only(VerbResult& run, const std::string& label) {
+    merge_verdicts(run, label, other_runs_);
+    if (other_runs_.traces.empty()) other_runs_.traces = std::exchange(run.traces, {});
   }
 
   // Only the first counterexample stays in memory, to be explained in the end.
@@ -146,7 +160,10 @@ class Controller {
       if (!stop_) journal_.keep(job, *run);
     }
     if (exit_status(*run) != kExitViolated || std::exchange(has_counterexample_, true)) run->traces.clear();
-    tell(fmt::format("{}: {}{}", label, run_line(*run), is_kept ? " (kept from before)" : ""));
+    tell(fmt::format("{}: {}{}", label, run_line(*run),
+                     is_kept ? " (kept from before)"
+                     : stop_ ? " (cut short, so not kept)"
+                             : ""));
     for (const nlohmann::json& fault : run->details["run"]["faults"])
       if (fault.contains("happened") && !point.experiment.churn)
         tell(fmt::format("  {} at {:.3f} s", fault_text(fault), fault["happened"].get<double>()));
@@ -155,6 +172,7 @@ class Controller {
   }
 
   VerbResult summarise() {
+    for (std::vector<VerbResult>& runs : runs_) results_.push_back(summarise_point(std::move(runs)));
     const std::vector<SweepPoint> done(points_.all.begin(), points_.all.begin() + std::ssize(results_));
     VerbResult sweep = done.empty() ? VerbResult() : summarise_sweep(done, results_, 0);
     sweep.verb = command_.verb;
@@ -173,7 +191,7 @@ class Controller {
     std::erase_if(other_runs_.verdicts, [](const PropertyVerdict& one) { return one.verdict != Verdict::kViolated; });
     merge_verdicts(other_runs_, "a run was not counted", sweep);
     if (sweep.traces.empty()) sweep.traces = std::move(other_runs_.traces);
-    if (calibrations_.empty()) return sweep;
+    if (calibrations_.empty() || stop_) return sweep;
     tell("simulating");
     if (nlohmann::json found = predict(calibrations_, points_.all, results_, given_.predicted_sizes, stop_);
         !found.is_null())
@@ -189,8 +207,9 @@ class Controller {
   Bundle bundle_;
   PathLock lock_;
   Journal journal_;
-  std::vector<VerbResult> results_;  // of the first points
-  VerbResult other_runs_;            // the verdicts of calibrations and of an interrupted run
+  std::vector<std::vector<VerbResult>> runs_;  // of the first points
+  std::vector<VerbResult> results_;            // their summaries
+  VerbResult other_runs_;                      // the verdicts of calibrations and of an interrupted run
   std::vector<Calibration> calibrations_;
   bool has_counterexample_ = false;
 };

@@ -82,7 +82,7 @@ Fleet::~Fleet() {
   for (Member& member : members_) {
     if (member.launcher <= 0) continue;
     while (waitpid(member.launcher, nullptr, WNOHANG) == 0) {
-      if (Clock::now() > limit) kill(member.launcher, SIGKILL);
+      if (Clock::now() > limit || member.is_silent) kill(member.launcher, SIGKILL);
       std::vector<pollfd> watched;
       member.channel->watch(watched);
       poll(watched.data(), watched.size(), 5);
@@ -152,6 +152,7 @@ std::vector<nlohmann::json> Fleet::ask(const std::vector<nlohmann::json>& reques
   }
   while (!std::ranges::all_of(members_, [](const Member& member) { return member.reply.has_value(); })) pump();
   std::vector<nlohmann::json> replies;
+  replies.reserve(size());
   for (Member& member : members_) replies.push_back(std::move(*member.reply));
   return replies;
 }
@@ -214,11 +215,12 @@ void Fleet::receive(std::size_t host, const nlohmann::json& message) {
   }
 }
 
-void Fleet::check_alive(std::size_t host) const {
-  const Member& member = members_[host];
+void Fleet::check_alive(std::size_t host) {
+  Member& member = members_[host];
   const std::chrono::seconds patience = stop_ ? kSilenceAfterStop : kMaxSilence;
-  if (!member.channel->is_closed() && member.channel->silence() <= patience) return;
-  if (!member.channel->is_closed()) fail(host, fmt::format("no answer for {} seconds", patience.count()));
+  member.is_silent = !member.channel->is_closed() && member.channel->silence() > patience;
+  if (member.is_silent) fail(host, fmt::format("no answer for {} seconds", patience.count()));
+  if (!member.channel->is_closed()) return;
   // The launcher may close its output before it has said why.
   for (const Clock::time_point limit = Clock::now() + std::chrono::seconds(2); Clock::now() < limit;) {
     siginfo_t ended{};

@@ -28,6 +28,7 @@ class Fleet {
     nlohmann::json facts = {};   // its answer to `describe`
     nlohmann::json status = {};  // the last that it reported
     HostClock clock = {};
+    bool is_silent = false;  // given up
     bool is_pinged = false;
     std::optional<nlohmann::json> reply = {};
   };
@@ -62,7 +63,7 @@ class Fleet {
 
  private:
   void receive(std::size_t host, const nlohmann::json& message);
-  void check_alive(std::size_t host) const;
+  void check_alive(std::size_t host);
   void check_code(const Bundle& bundle, const HostsCommand& given);
   void find_addresses(const HostsCommand& given);
 

@@ -1,12 +1,12 @@
 #include "cli/hosts/host_list.hpp"
 
-#include <algorithm>
 #include <fmt/format.h>
 
 #include "net/cluster/shell_words.hpp"
 #include "net/tcp/cluster.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
+#include "support/text_file.hpp"
 
 namespace parley::cli::hosts {
 
@@ -36,15 +36,11 @@ Host parse_host(std::string_view text, const std::string& file, const std::strin
 }
 
 std::vector<Host> parse_host_file(std::string_view text, const std::string& file) {
-  constexpr std::string_view kBlank = " \t\r";
   std::vector<Host> all;
   for (std::size_t number = 1; !text.empty(); ++number) {
-    std::string_view line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(text.size(), line.size() + 1));
-    line = line.substr(0, line.find('#'));
-    line = line.substr(0, line.find_last_not_of(kBlank) + 1);
-    if (line.empty()) continue;
-    all.push_back(parse_host(line.substr(line.find_first_not_of(kBlank)), file, fmt::format("line {}", number)));
+    const std::string_view line = support::take_line(text);
+    const std::string_view entry = support::trim(line.substr(0, line.find('#')));
+    if (!entry.empty()) all.push_back(parse_host(entry, file, fmt::format("line {}", number)));
   }
   if (all.empty()) throw InputError(file, "", "expected at least one host");
   return all;

@@ -133,6 +133,9 @@ void add_load(VerbResult load, nlohmann::json& details, VerbResult& result) {
     if (node.at("node") == "load") node.update(load.details.at("traffic"));
   load.details.erase("traffic");
   details.update(load.details);
+  const double from = details.at("measured_from");
+  if (std::ranges::any_of(details["faults"], [&](const nlohmann::json& fault) { return fault.at("happened") < from; }))
+    result.lines.push_back(fmt::format("note: a fault happened before the measurement began, at {:.3f} s", from));
 }
 
 }  // namespace

@@ -1,10 +1,13 @@
 #include "cli/hosts/prediction.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <fmt/format.h>
+#include <limits>
 #include <map>
 
 #include "cli/hosts/points.hpp"
+#include "experiment/engines/summary.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli::hosts {
@@ -34,6 +37,14 @@ bool is_predictable(const SweepPoint& point) {
   return plan.byzantine.empty() && plan.crashes.empty() && plan.pauses.empty() && experiment.deploy.kills.empty() &&
          !experiment.churn && experiment.joins.empty() && experiment.network.partitions.empty() &&
          experiment.network.changes.empty();
+}
+
+// The geometric mean of the offered rates; infinite if all loops are closed.
+double typical_rate(const std::vector<SweepPoint>& points) {
+  Moments logarithms;
+  for (const SweepPoint& point : points)
+    if (const double rate = read_load(point.experiment.place()).rate; rate > 0) logarithms.add(std::log(rate));
+  return logarithms.count() == 0 ? std::numeric_limits<double>::infinity() : std::exp(logarithms.interval().mean);
 }
 
 // Hosts with one kernel share its cores. Otherwise each node is taken to have its own.
@@ -87,7 +98,7 @@ void check_predictable(const std::vector<SweepPoint>& points, const std::vector<
     }
 }
 
-std::vector<Calibration> calibrate(Fleet& fleet, const std::vector<SweepPoint>& points, const Measure& measure) {
+std::vector<Calibration> plan_calibrations(Fleet& fleet, const std::vector<SweepPoint>& points) {
   const auto rank = [](const SweepPoint& point) {
     return std::pair(point.experiment.n, -point.experiment.parameters().json().value("clients", 0));
   };
@@ -100,16 +111,30 @@ std::vector<Calibration> calibrate(Fleet& fleet, const std::vector<SweepPoint>& 
   Costs timed = fleet.ask_one(0, {{"do", "measure_costs"}});
   timed.cores = shared_cores(fleet);
   std::vector<Calibration> all;
-  for (const auto& [series, point] : smallest) {
-    const Performance peak =
-        performance_of(measure(at_rate(*point, 0), fmt::format("calibration-{}-peak", all.size())));
-    if (peak.p50_ms <= 0) break;
-    const VerbResult light =
-        measure(at_rate(*point, peak.per_second / 5), fmt::format("calibration-{}-light", all.size()));
-    if (performance_of(light).p50_ms <= 0) break;
-    all.push_back({point, timed, peak, performance_of(light)});
-  }
+  for (const SweepPoint& point : points)
+    if (smallest[series_of(point, true)] == &point) all.push_back({&point, timed, typical_rate(points)});
   return all;
+}
+
+void calibrate(std::vector<Calibration>& calibrations, const Measure& measure) {
+  constexpr double kLightShare = 0.2;  // of the peak, at most
+  for (std::size_t at = 0; at < calibrations.size(); ++at) {
+    Calibration& one = calibrations[at];
+    const auto run = [&](double rate, const char* name) {
+      return performance_of(
+          measure(at_rate(*one.point, rate), fmt::format("calibration-{}-{}-{}", at, name, one.pairs)));
+    };
+    const Performance peak = run(0, "peak");
+    if (peak.p50_ms <= 0) return;
+    if (one.pairs == 0) one.light_rate = std::min(one.light_rate, kLightShare * peak.per_second);
+    const Performance light = run(one.light_rate, "light");
+    if (light.p50_ms <= 0) return;
+    const double weight = 1 / static_cast<double>(++one.pairs);
+    for (const auto metric : {&Performance::per_second, &Performance::p50_ms, &Performance::p99_ms}) {
+      one.peak.*metric = std::lerp(one.peak.*metric, peak.*metric, weight);
+      one.light.*metric = std::lerp(one.light.*metric, light.*metric, weight);
+    }
+  }
 }
 
 nlohmann::json predict(const std::vector<Calibration>& calibrations, const std::vector<SweepPoint>& points,
@@ -129,6 +154,9 @@ nlohmann::json predict(const std::vector<Calibration>& calibrations, const std::
       if (is_new) peak->second = simulate_load(store, costs, 0, stop);
       nlohmann::json row = predicted_row(family, store, read_load(store.place()).rate, costs, peak->second, stop);
       row["measured"] = performance_to_json(performance_of(results[at]));
+      const char* const metric = row["saturated"] == true ? "operations_per_second" : "latency_ms_p50";
+      if (const double measured = row["measured"][metric]; measured > 0)
+        row["error_percent"] = std::lround(100 * (row["predicted"][metric].get<double>() / measured - 1));
       all["points"].push_back(std::move(row));
     }
     for (const std::uint32_t n : sizes) {

@@ -13,17 +13,22 @@ namespace parley::cli::hosts {
 // Throws InputError unless a point is free of faults, and such points can have these numbers of servers.
 void check_predictable(const std::vector<SweepPoint>& points, const std::vector<std::uint32_t>& sizes);
 
-// Two short real runs of a point: a closed loop, then a fifth of its throughput.
+// Means of pairs of short real runs of a point: a closed loop, then a light load.
 struct Calibration {
   const SweepPoint* point = nullptr;
   Costs timed;
-  Performance peak;
-  Performance light;
+  double light_rate = 0;
+  std::size_t pairs = 0;
+  Performance peak = {};
+  Performance light = {};
 };
 
-// `measure` makes a real run of the experiment; the text names it. Stops early if a run has no latency.
+// One for each series, without runs. Times the first host.
+std::vector<Calibration> plan_calibrations(Fleet& fleet, const std::vector<SweepPoint>& points);
+
+// Adds a pair of runs to each. `measure` makes a real run; the text names it. Stops early if a run has no latency.
 using Measure = std::function<VerbResult(const SweepPoint&, const std::string&)>;
-std::vector<Calibration> calibrate(Fleet& fleet, const std::vector<SweepPoint>& points, const Measure& measure);
+void calibrate(std::vector<Calibration>& calibrations, const Measure& measure);
 
 // {"calibrations": [...], "points": [...]}, see docs/prediction.md. `results` are those of the first points.
 nlohmann::json predict(const std::vector<Calibration>& calibrations, const std::vector<SweepPoint>& points,

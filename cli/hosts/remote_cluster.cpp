@@ -188,6 +188,10 @@ nlohmann::json RemoteCluster::stop() {
     details["clocks"].push_back(
         {{"host", name}, {"offset", static_cast<double>(offset.ahead) / 1e6}, {"error", offset.error / 1e6}});
   }
+  std::ranges::sort(details["nodes"].get_ref<nlohmann::json::array_t&>(), {}, [](const nlohmann::json& usage) {
+    const std::string node = usage.at("node");
+    return std::tuple(node == "load", node.size(), node);
+  });
   return details;
 }
 

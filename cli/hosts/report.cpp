@@ -96,13 +96,14 @@ class Report {
     for (int index = 0; std::filesystem::remove(out_ / fmt::format("prediction-{}.svg", index));) ++index;
     if (!object_.contains("prediction")) return;
     const Json& prediction = object_["prediction"];
-    std::vector<std::string> columns{"series", "n", "rate", "saturated"};
+    std::vector<std::string> columns{"series", "n", "rate", "saturated", "error_percent"};
     for (const char* metric : {"/operations_per_second", "/latency_ms_p50", "/latency_ms_p99"})
       for (const std::string source : {"measured", "predicted"}) columns.push_back(source + metric);
     write_text(out_ / "prediction.csv", rows_to_csv(prediction.at("points"), columns));
     html_ +=
         "<h2>Prediction</h2><p class=dim>Rate 0 is a closed loop. Beyond saturation, the predicted latency is that "
-        "of the closed loop. Points with faults are not predicted.</p>";
+        "of the closed loop. The error is that of the throughput there, and of the median latency below. Points with "
+        "faults are not predicted.</p>";
     std::size_t index = 0;
     for (const Json& calibration : prediction.at("calibrations"))
       add_figure(prediction_chart(prediction["points"], calibration.at("series")),

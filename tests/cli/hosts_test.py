@@ -48,6 +48,11 @@ def nodes_in(folder):
     return [pid for pid, words in processes_in(folder).items() if words[1] == "node"]
 
 
+def children_of(process):
+    """In the order in which they were started."""
+    return [int(pid) for pid in Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split()]
+
+
 class ControllerTest(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -84,7 +89,8 @@ class OnThisMachine(ControllerTest):
     def test_a_sweep_of_loads_is_drawn_with_intervals(self):
         rates = {"sweep": [50, 200]}
         named = {"sweep": [{"pre_vote": True}], "as": ["=<b>&"]}
-        self.run_verb("load", STORE | {"load": STORE["load"] | {"rate": rates, "runs": 2}, "parameters": named})
+        said = self.run_verb("load", STORE | {"load": STORE["load"] | {"rate": rates, "runs": 2}, "parameters": named})
+        self.assertLess(said.index("point 2 of 2, run 1"), said.index("point 1 of 2, run 2"))
         rows = self.table("sweep.csv")
         self.assertEqual([(row["load/rate"], row["runs"]) for row in rows], [("50", "2"), ("200", "2")])
         for row in rows:
@@ -99,7 +105,7 @@ class OnThisMachine(ControllerTest):
         self.assertTrue(all(float(row["cpu_seconds"]) > 0 and float(row["bytes_in"]) > 0 for row in nodes))
 
     def test_finished_runs_are_resumed_once(self):
-        sweep = STORE | {"load": STORE["load"] | {"seconds": {"sweep": [0.2, 2]}}}
+        sweep = STORE | {"load": STORE["load"] | {"seconds": {"sweep": [0.2, 3]}}}
         for number in (signal.SIGINT, signal.SIGKILL):
             process = self.start("load", sweep)
             self.assertIn("point 1 of 2", process.stdout.readline())
@@ -110,6 +116,14 @@ class OnThisMachine(ControllerTest):
         self.assertEqual(len(self.result()["points"]), 1)
         self.assertEqual(self.run_verb("load", sweep).count("kept from before"), 1)
         self.assertNotIn("kept from before", self.run_verb("load", sweep, "--only", "0.2"))
+
+    def test_ctrl_c_gives_up_a_silent_host(self):
+        process = self.start("load", STORE, "--seconds=300")
+        wait_until(lambda: len(nodes_in(self.folder)) == 3, "the nodes start", 900)
+        os.kill(children_of(process)[0], signal.SIGSTOP)
+        process.send_signal(signal.SIGINT)
+        self.assertIn("host localhost: no answer for 7 seconds", self.finish(process, 2))
+        wait_until(lambda: not processes_in(self.folder), "the nodes end")
 
     def test_a_violation_leaves_a_counterexample(self):
         experiment = json.loads(BRACHA.read_text())
@@ -129,12 +143,13 @@ class OnThisMachine(ControllerTest):
         self.assertIn("n = 9, predicted", (self.out / "prediction-0.svg").read_text())
 
     def test_bad_input_is_refused_before_any_login(self):
-        (self.folder / "hosts").write_text("# none\nlocalhost\nlocalhost; true\n")
+        (self.folder / "hosts").write_bytes(b"\xef\xbb\xbf# none\rlocalhost \r\nlocalhost; true\n")
         for options, text in [
             (["--hosts=-oProxyCommand=true"], "--hosts: expected [USER@]HOST"),
             (["--hosts-file", self.folder / "hosts"], "hosts: line 3: expected"),
             (["--set", "load/mix=0:0:0"], "/load/mix: expected a share above 0"),
             (["--set", 'load/rate={"sweep": [1, -1]}'], "(where load/rate = -1)"),
+            (["--predict", "--predict-n=2", "--set", "parameters/vote_quorum=3"], "--predict-n: with n = 2"),
             (["--history", self.folder / "history"], "--history: expected a single run"),
         ]:
             self.assertIn(text, self.run_verb("load", STORE, *options, status=2))
@@ -164,7 +179,7 @@ class OnHosts(ControllerTest):
 
     def test_three_protocols_with_a_leader_crash(self):
         experiment = json.loads((ROOT / "examples/deploy/compare.json").read_text())
-        experiment["load"] = {"rate": 50, "sessions": 2, "warm_up": 0, "seconds": 1.5}
+        experiment["load"] = {"rate": 50, "sessions": 2, "warm_up": 0, "seconds": 2.5}
         experiment["deploy"]["kills"] = [{"on_output": "LeaderElected", "after_ms": 400, "restart_after_ms": 300}]
         self.run_verb("load", experiment, self.hosts)
         self.assertEqual([row["kind"] for row in self.table("faults.csv")], ["crash", "restart"] * 3)
@@ -172,6 +187,7 @@ class OnHosts(ControllerTest):
             self.assertEqual(row["host"], "host" + row["process"])
             self.assertGreaterEqual(float(row["happened"]), float(row["planned"]))
         self.assertEqual(len(ElementTree.parse(self.out / "latency_p50.svg").findall("{*}polyline")), 3)
+        self.assertEqual([row["node"] for row in self.table("nodes.csv")], ["0", "1", "2", "3", "load"] * 3)
         self.assertIn("crash of", (self.out / "runs/0-0/timeline.svg").read_text())
         self.assertFalse(list(self.out.rglob("*.key")))
 
@@ -196,8 +212,25 @@ class OnHosts(ControllerTest):
         run = result["points"][0]["runs"][0]
         self.assertCountEqual([fault["kind"] for fault in run["faults"]],
                               ["partition", "partition healed", "crash", "restart", "pause", "resume"])  # fmt: skip
+        self.assertTrue(all(fault["happened"] >= fault["planned"] and fault["error"] > 0 for fault in run["faults"]))
         for index, clock in enumerate(run["clocks"]):
             self.assertLessEqual(abs(clock["offset"] - namespace_hosts.uptime_offset(index)), clock["error"])
+
+    def test_a_byzantine_primary_behind_a_latency_matrix(self):
+        experiment = json.loads((ROOT / "examples/pbft.json").read_text())
+        del experiment["verify"]
+        (self.folder / "matrix.csv").write_text("1,30\n30,1\n")  # the hosts cannot read this folder
+        experiment["network"] = {"scheduler": "events", "latency": {"type": "regions", "file": "matrix.csv"}}
+        experiment["parameters"]["operations"] = 3
+        experiment["deploy"] = {"tick_ms": 1, "seconds": 120, "shape": True}
+        self.run_verb("up", experiment, self.hosts)
+        self.assertGreater(self.result()["metrics"]["latency_ms_p50"], 60)  # every quorum spans both regions
+        self.assertEqual([row["kind"] for row in self.table("faults.csv")], ["Byzantine (protocol)"])
+
+    def test_a_module_of_the_user_is_shipped(self):
+        shutil.copy(PROGRAM.parent / "modules/bracha.so", self.folder / "own.so")
+        self.run_verb("up", BRACHA, "--source", self.folder / "own.so", "--hosts=host0,host1")
+        self.assertEqual([row["host"] for row in self.table("nodes.csv")], ["host0", "host1"] * 2)
 
     def test_a_quantas_document(self):
         document = json.loads((ROOT / "examples/quantas/raft.json").read_text())
@@ -221,8 +254,7 @@ class OnHosts(ControllerTest):
             if victim == "controller":
                 process.kill()
             else:
-                logins = Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split()
-                os.kill(int(logins[1]), signal.SIGKILL)
+                os.kill(children_of(process)[1], signal.SIGKILL)
                 self.assertIn("host host1: the connection was lost", self.finish(process, 2))
             wait_until(lambda: not processes_in(self.rig.folder), "the nodes end")
             wait_until(lambda: not list(self.rig.folder.glob("host*/.cache/parley/hosts/run-*")), "their folders go")
@@ -255,4 +287,4 @@ class OnHosts(ControllerTest):
 LISTEN = "import socket; held = socket.create_server(('', 7000)); print(); input()"
 
 if __name__ == "__main__":
-    unittest.main()
+    unittest.main(verbosity=2)  # says why a test is skipped

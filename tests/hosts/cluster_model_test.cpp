@@ -1,0 +1,79 @@
+// The model of a cluster against latencies that follow from the protocols' message patterns.
+#include "cli/hosts/cluster_model.hpp"
+
+#include <gtest/gtest.h>
+
+#include "cli/hosts/cost_fit.hpp"
+#include "cli/verbs/store_cluster.hpp"
+
+namespace parley::cli::hosts {
+namespace {
+
+const std::atomic<bool> kNeverStopped{false};
+
+Experiment store_of(const std::string& protocol, std::uint32_t sessions, const char* patch = "{}") {
+  nlohmann::json document{{"protocol", protocol}, {"n", 4}, {"t", 1}, {"deploy", {{"tick_ms", 1}}}};
+  document.merge_patch(nlohmann::json::parse(patch));
+  StoreCommand command;
+  command.sessions = sessions;
+  return as_store(parse_experiment_text(document.dump(), "test", {}), command, {});
+}
+
+Performance simulated(const Experiment& store, const Costs& costs, double rate = 0) {
+  return simulate_load(store, costs, rate, kNeverStopped);
+}
+
+TEST(ClusterModel, CountsMessageDelays) {
+  const Performance raft = simulated(store_of("raft", 1), {.flight = 1000});
+  EXPECT_NEAR(raft.p50_ms, 4, 1e-6);
+  EXPECT_NEAR(raft.per_second, 250, 1);
+  EXPECT_NEAR(simulated(store_of("pbft", 1), {.flight = 1000}).p50_ms, 5, 1e-6);
+}
+
+TEST(ClusterModel, TakesDelaysAndLossesFromShapedLinks) {
+  const char* const slow = R"({"deploy": {"shape": true}, "network": {"scheduler": "events",
+                               "latency": {"type": "uniform", "min": 7, "max": 7}}})";
+  EXPECT_NEAR(simulated(store_of("raft", 1, slow), {}).p50_ms, 28, 1e-6);
+  EXPECT_EQ(simulated(store_of("raft", 1, R"({"deploy": {"shape": true}, "network": {"loss": 1}})"), {}).per_second, 0);
+}
+
+TEST(ClusterModel, LetsRaftsLeaderSyncBesideItsFollowers) {
+  for (const double sync : {300, 3000})
+    EXPECT_NEAR(simulated(store_of("raft", 1), {.sync = {sync}, .flight = 1000}).p50_ms, 4 + sync / 1000, 1e-6);
+}
+
+TEST(ClusterModel, CommitsInGroups) {
+  EXPECT_GT(simulated(store_of("raft", 32), {.sync = {1000}, .flight = 10}).per_second, 10'000);
+}
+
+TEST(ClusterModel, SharesCores) {
+  const Experiment pbft = store_of("pbft", 8);
+  // Each of the four servers verifies each request once.
+  EXPECT_NEAR(simulated(pbft, {.verify_client = {250, 250}, .cores = 1}).per_second, 1000, 50);
+  EXPECT_GT(simulated(pbft, {.verify_client = {250, 250}}).per_second, 1800);
+}
+
+TEST(ClusterModel, ChargesTheWaitForASession) {
+  const Performance busy = simulated(store_of("raft", 1), {.flight = 1000}, 200);
+  EXPECT_NEAR(busy.per_second, 200, 15);
+  EXPECT_GT(busy.p50_ms, 6);
+}
+
+TEST(CostFit, ReproducesBothMeasurements) {
+  const Experiment raft = store_of("raft", 16);
+  for (const std::uint32_t cores : {0U, 2U}) {
+    const Costs timed{.packet = 5, .sync_cpu = 30, .sync = {150, 20}, .cores = cores};
+    Costs real = timed;
+    real.step = 12;
+    real.wake = 40;
+    real.flight = cores == 0 ? 2000 : 0;
+    const Performance peak = simulated(raft, real);
+    const Performance light = simulated(raft, real, peak.per_second / 5);
+    const Costs fitted = fit_costs(raft, timed, peak, light, kNeverStopped);
+    EXPECT_NEAR(simulated(raft, fitted).per_second / peak.per_second, 1, 0.1) << cores;
+    EXPECT_NEAR(simulated(raft, fitted, light.per_second).p50_ms / light.p50_ms, 1, 0.1) << cores;
+  }
+}
+
+}  // namespace
+}  // namespace parley::cli::hosts
