@@ -1,74 +1,72 @@
 #include "checker/inductive/infer.hpp"
 
 #include <algorithm>
-#include <array>
+#include <map>
+#include <set>
 #include <utility>
 
 #include "checker/inductive/induction.hpp"
 #include "checker/inductive/separator.hpp"
+#include "checker/inductive/step_solver.hpp"
 #include "models/first_order/formula_text.hpp"
-#include "models/first_order/simulator.hpp"
 
 namespace parley::first_order {
 namespace {
 
-struct Level {
-  std::size_t variables;
-  std::size_t literals;
-  Existentials existentials;
-  std::size_t runs;             // sampled up to this level
-  std::size_t counterexamples;  // before the next level is tried
-};
+constexpr std::size_t kFirstCost = 10;
+constexpr std::size_t kLastCost = 26;
+constexpr std::size_t kMaxWalks = 8;  // for one counterexample
+constexpr std::size_t kFirstWalkWork = 125'000;
+constexpr std::size_t kWalkShare = 16;  // at least one part in so many of all work
+constexpr std::size_t kKeptStride = 6;  // of the batches of a walk that refute nothing
+constexpr std::size_t kSampledElements = 4;
+constexpr std::size_t kFailuresPerRefutation = 3;
+constexpr std::size_t kFirstRefutationDepth = 5;
+constexpr std::size_t kMaxRefutationDepth = 10;
+constexpr std::size_t kRefutationWork = 20'000'000;
+constexpr std::size_t kRefutationShare = 3;  // at most one part in so many of all work
+constexpr std::size_t kMaxSamples = 1000;
+constexpr std::size_t kMaxSampleBytes = std::size_t{160} << 20;
+constexpr std::size_t kMaxElements = 16;  // in a sort of a counterexample
+constexpr std::size_t kMaxPredicateEntries = 50'000;
 
-constexpr std::array<Level, 7> kLevels{{{4, 3, Existentials::kNone, 100, 100},
-                                        {4, 3, Existentials::kFromModel, 100, 100},
-                                        {5, 4, Existentials::kNone, 1000, 200},
-                                        {5, 4, Existentials::kEnumerated, 1500, 300},
-                                        {6, 5, Existentials::kNone, 2000, 1000},
-                                        {10, 6, Existentials::kNone, 3000, 3000},
-                                        {7, 6, Existentials::kEnumerated, 3000, 3000}}};
+enum class Progress { kSearching, kProved, kViolated, kStuck };
 
-constexpr std::size_t kMaxSampleBytes = std::size_t{512} << 20;
-constexpr std::size_t kSampledSteps = 40;
-constexpr std::size_t kMaxSampledEntries = 10'000'000;  // bounds the memory of the samples
-constexpr std::size_t kMaxElements = 16;                // in a counterexample
-
-bool false_somewhere(const Model& model, const Term& formula, const Run& run) {
-  Evaluator evaluator(model, run.universe);
-  return std::ranges::any_of(run.states, [&](const State& state) { return evaluator.evaluate(formula, state) == 0; });
-}
-
-// Strengthens the goals within one language. Each counterexample to induction is excluded by a lemma that holds in all
-// samples. If there is none, no invariant of the language excludes it, so its successors become samples.
+// Strengthens the goals within one dialect. Each counterexample to induction is excluded by a cheapest lemma that holds
+// in all samples. If there is none within the cost bound, no invariant of such lemmas excludes it, so its successors
+// become samples. If those violate a goal, they are forgotten and the bound rises.
 class Strengthening {
  public:
-  Strengthening(const Model& model, const Level& level, Simulator& simulator, const Resources& resources)
-      : model_(model),
+  Strengthening(const Model& model, const std::vector<Predicate>& predicates, Dialect dialect,
+                const Resources& resources)
+      : original_(model),
+        model_(model),
         goals_(model.invariants.size()),
-        level_(level),
         resources_(resources),
-        simulator_(simulator),
-        language_(model_, level.existentials),
-        separator_(language_, level.variables, level.literals),
+        separation_{predicates, dialect, kFirstCost, [this](const Cube& cube) { return acceptable(cube); }},
+        walker_(model, resources.seed),
         solver_(model_, resources) {
     while (obligations_.size() < goals_) add_obligations();
   }
 
-  Inference run(const std::vector<Run>& samples) {
-    for (const Run& sample : samples) {
-      if (resources_.exhausted() || separator_.sample_bytes() > kMaxSampleBytes / 2) break;
-      for (const State& state : sample.states) separator_.add_sample(sample.universe, state);
-    }
-    std::size_t counterexamples = 0;
-    while (Obligation* const obligation = next_obligation()) {
-      const std::optional<Run> counterexample = discharge(*obligation);
-      if (obligation->answer.satisfiable == Satisfiable::kNo) continue;
-      if (!counterexample || ++counterexamples > level_.counterexamples || !learn(*counterexample)) return {};
-    }
-    Inference inference{true};
+  std::size_t work() const { return work_ + refutation_work_ + walker_.work() + solver_.work(); }
+
+  // Works on one obligation.
+  Progress advance() {
+    Obligation* const obligation = next_obligation();
+    if (obligation == nullptr) return Progress::kProved;
+    discharge(*obligation);
+    if (obligation->answer.satisfiable == Satisfiable::kNo) return Progress::kSearching;
+    const std::optional<Run> run = obligation->answer.run;
+    if (!run || too_large(run->universe)) return abandon(obligation->invariant);
+    return learn(obligation->invariant, *run);
+  }
+
+  std::string text() const {
+    std::string text;
     for (const std::size_t lemma : needed_)
-      if (lemma >= goals_) inference.text += "invariant " + to_pyv(model_, model_.invariants[lemma].formula) + "\n";
-    return inference;
+      if (lemma >= goals_) text += "invariant " + to_pyv(model_, model_.invariants[lemma].formula) + "\n";
+    return text;
   }
 
  private:
@@ -82,7 +80,7 @@ class Strengthening {
 
   bool dropped(std::size_t lemma) const { return obligations_[lemma].empty(); }
 
-  // Only lemmas that the goals' proofs use need a proof. Breadth first, so a weak language fails early.
+  // Only lemmas that the goals' proofs use need a proof. Breadth first, so a low bound fails early.
   Obligation* next_obligation() {
     needed_.clear();
     while (needed_.size() < goals_) needed_.push_back(needed_.size());
@@ -98,72 +96,155 @@ class Strengthening {
     return nullptr;
   }
 
-  std::optional<Run> discharge(Obligation& obligation) {
+  void discharge(Obligation& obligation) {
     obligation.assumed.clear();
     for (std::size_t lemma = 0; obligation.transition && lemma < obligations_.size(); ++lemma)
       if (lemma != obligation.invariant && !dropped(lemma)) obligation.assumed.push_back(lemma);
-    Query query = query_of(model_, obligation);
-    query.attempts = kQuickAttempts;
-    query.bounds = uniform_universe(model_, 3);
-    obligation.answer = solver_.solve(query);
-    if (obligation.answer.run) return obligation.answer.run;
-    query.bounds.clear();
-    query.wants_core = true;
-    obligation.answer = solver_.solve(query);
-    if (obligation.answer.run) return solver_.minimize(query, *obligation.answer.run);
-    for (std::size_t& lemma : obligation.answer.core) lemma = obligation.assumed[lemma];
-    obligation.assumed = obligation.answer.core;
-    return std::nullopt;
+    Answer& answer = obligation.answer;
+    answer = solver_.solve(query_of(model_, obligation));
+    for (std::size_t& lemma : answer.core) lemma = obligation.assumed[lemma];
+    obligation.assumed = answer.core;
   }
 
-  // False if the language cannot prove the goals.
-  bool learn(Run run) {
-    if (std::ranges::max(run.universe) > kMaxElements || separator_.sample_bytes() > kMaxSampleBytes) return false;
-    if (const Term lemma = run.steps.empty() ? nullptr : separator_.separate(run.universe, run.states[0], resources_)) {
-      model_.invariants.push_back({"", lemma});
-      add_obligations();
-      return true;
+  bool too_large(const Universe& universe) const {
+    return std::ranges::max(universe) > kMaxElements ||
+           std::ranges::any_of(separation_.predicates, [&](const Predicate& predicate) {
+             return table_size(universe, predicate.domain) > kMaxPredicateEntries;
+           });
+  }
+
+  bool acceptable(const Cube& cube) {
+    return abandoned_.empty() ||
+           !abandoned_.contains(to_pyv(model_, lemma_against(cube, separation_.predicates, model_)));
+  }
+
+  // The solver failed on this lemma. For a goal, the largest lemma takes the blame.
+  Progress abandon(std::size_t lemma) {
+    const auto size = [&](std::size_t i) { return i < goals_ || dropped(i) ? 0 : model_.invariants[i].formula->size; };
+    if (lemma < goals_)
+      for (std::size_t other = goals_; other < obligations_.size(); ++other)
+        if (size(other) > size(lemma)) lemma = other;
+    if (lemma < goals_) return Progress::kStuck;
+    abandoned_.insert(to_pyv(model_, model_.invariants[lemma].formula));
+    obligations_[lemma].clear();
+    return Progress::kSearching;
+  }
+
+  // Drops the lemmas that the states violate. False, and without effect, if they violate a goal.
+  bool observe(std::vector<Batch> batches, bool reachable) {
+    std::list<Evidence> fresh;
+    for (Batch& batch : batches) fresh.push_front({{original_, separation_.predicates, std::move(batch)}, reachable});
+    for (const Evidence& item : fresh) {
+      for (const Invariant& goal : original_.invariants)
+        if (item.sample.violates(goal.formula)) return false;
+      if (reachable) break;  // a real violation only saves time, so the last batch will do
     }
-    simulator_.extend(run, kSampledSteps);
-    for (const State& state : run.states) separator_.add_sample(run.universe, state);
-    for (std::size_t lemma = 0; lemma < obligations_.size(); ++lemma) {
-      if (dropped(lemma) || !false_somewhere(model_, model_.invariants[lemma].formula, run)) continue;
-      if (lemma < goals_) return false;
-      obligations_[lemma].clear();
+    while (!fresh.empty()) {
+      bool useful = ++batches_ % kKeptStride == 0 || batches.size() == 1;
+      for (std::size_t lemma = goals_; lemma < obligations_.size(); ++lemma) {
+        if (dropped(lemma) || !matchers_[lemma - goals_].match(fresh.front().sample, work_)) continue;
+        obligations_[lemma].clear();
+        useful = true;
+      }
+      if (useful)
+        evidence_.splice(evidence_.begin(), fresh, fresh.begin());
+      else
+        fresh.pop_front();
     }
+    std::size_t bytes = 0;
+    std::size_t count = 0;
+    evidence_.remove_if([&](const Evidence& item) {
+      bytes += item.sample.bytes();
+      return ++count > kMaxSamples || bytes > kMaxSampleBytes;
+    });
     return true;
   }
 
+  bool sample_around(const Run& run) {
+    std::size_t left = kMaxWalks;
+    do {
+      if (!observe(walker_.anywhere(kSampledElements - ++walks_ % 2), true)) return false;
+    } while (--left > 0 && walker_.work() < kFirstWalkWork + work() / kWalkShare && !resources_.exhausted());
+    if (run.steps.empty()) return observe(walker_.onwards(run.universe, run.states[0]), true);
+    return observe(walker_.towards(run.universe, run.states[0]), true);
+  }
+
+  // A lemma that keeps failing may be false in a state that random runs seldom reach.
+  std::optional<Run> refutation(std::size_t lemma) {
+    const std::size_t failures = ++failures_[lemma];
+    if (lemma < goals_ || failures % kFailuresPerRefutation != 0 || kRefutationShare * refutation_work_ > work())
+      return {};
+    if (!unrolling_ || unrolling_->crowded()) unrolling_.emplace(model_, uniform_universe(model_, kSampledElements));
+    const std::size_t depth =
+        std::min(kMaxRefutationDepth, kFirstRefutationDepth + failures / kFailuresPerRefutation - 1);
+    return unrolling_
+        ->solve({violation_of(model_, model_.invariants[lemma].formula, depth)}, kRefutationWork, refutation_work_)
+        .run;
+  }
+
+  Progress learn(std::size_t lemma, const Run& run) {
+    if (!sample_around(run) || (run.steps.empty() && lemma < goals_)) return Progress::kViolated;
+    if (const std::optional<Run> real = dropped(lemma) ? std::nullopt : refutation(lemma)) {
+      if (!observe(walker_.onwards(real->universe, real->states.back()), true) ||
+          !observe(walker_.towards(real->universe, real->states.back()), true))
+        return Progress::kViolated;
+    }
+    if (dropped(lemma)) return Progress::kSearching;
+    Sample target(original_, separation_.predicates, walker_.batch_of(run.universe, {run.states[0]}));
+    for (; separation_.max_cost <= kLastCost && !resources_.exhausted(); separation_.max_cost += kAtomCost) {
+      if (const std::optional<Cube> cube = separate(target, evidence_, separation_, resources_, work_)) {
+        model_.invariants.push_back({"", lemma_against(*cube, separation_.predicates, model_)});
+        matchers_.emplace_back(*cube);
+        add_obligations();
+        // Samples count a predicate that they cannot evaluate as false.
+        const Value there = Evaluator(model_, run.universe).evaluate(model_.invariants.back().formula, run.states[0]);
+        return there == 0 ? Progress::kSearching : abandon(obligations_.size() - 1);
+      }
+      if (lemma >= goals_ && observe(walker_.onwards(run.universe, run.states.back()), false))
+        return dropped(lemma) ? Progress::kSearching : abandon(lemma);
+      evidence_.remove_if([](const Evidence& item) { return !item.reachable; });
+    }
+    return Progress::kStuck;
+  }
+
+  const Model& original_;
   Model model_;  // its invariants are the goals, then the lemmas
   std::size_t goals_;
-  const Level& level_;
   const Resources& resources_;
-  Simulator& simulator_;
-  Language language_;
-  Separator separator_;
-  Solver solver_;
+  Separation separation_;
+  Walker walker_;
+  StepSolver solver_;
+  std::list<Evidence> evidence_;                      // most recently useful first
   std::vector<std::vector<Obligation>> obligations_;  // by invariant
+  std::vector<Matcher> matchers_;                     // by lemma after the goals
   std::vector<std::size_t> needed_;
+  std::set<std::string> abandoned_;
+  std::map<std::size_t, std::size_t> failures_;  // by lemma
+  std::optional<Grounding> unrolling_;
+  std::size_t refutation_work_ = 0;
+  std::size_t walks_ = 0;
+  std::size_t batches_ = 0;
+  std::size_t work_ = 0;
 };
 
 }  // namespace
 
 Inference infer(const Model& model, const Resources& resources) {
-  Simulator simulator(model, resources.seed);
-  std::vector<Run> samples;
-  std::size_t entries = 0;
-  for (const Level& level : kLevels) {
-    for (std::size_t i = samples.size(); i < level.runs && entries < kMaxSampledEntries && !resources.exhausted();
-         ++i) {
-      Run& run = samples.emplace_back(simulator.start(i % 16 == 15 ? 4 : 3));
-      simulator.extend(run, kSampledSteps);
-      for (const Invariant& goal : model.invariants)
-        if (false_somewhere(model, goal.formula, run)) return {};
-      for (const Symbol& symbol : model.symbols) entries += run.states.size() * table_size(run.universe, symbol.domain);
-    }
-    if (resources.exhausted()) break;
-    Inference inference = Strengthening(model, level, simulator, resources).run(samples);
-    if (inference.found) return inference;
+  Model extended = model;
+  const std::vector<Predicate> predicates = predicates_of(extended);
+  std::list<Strengthening> searches;
+  std::set<std::vector<bool>> vocabularies;
+  for (const Dialect dialect : {Dialect::kUniversal, Dialect::kStratified, Dialect::kFull}) {
+    std::vector<bool> vocabulary(predicates.size());
+    for (std::size_t i = 0; i < predicates.size(); ++i) vocabulary[i] = predicates[i].belongs_to(dialect);
+    if (vocabularies.insert(vocabulary).second) searches.emplace_back(extended, predicates, dialect, resources);
+  }
+  while (!searches.empty() && !resources.exhausted()) {
+    const auto search = std::ranges::min_element(searches, {}, &Strengthening::work);
+    const Progress progress = search->advance();
+    if (progress == Progress::kProved) return {true, search->text()};
+    if (progress == Progress::kViolated) break;
+    if (progress == Progress::kStuck) searches.erase(search);
   }
   return {};
 }

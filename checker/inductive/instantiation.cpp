@@ -9,6 +9,8 @@ constexpr std::size_t kUnlimited = std::numeric_limits<std::size_t>::max();
 constexpr std::size_t kNoLemma = kUnlimited;
 constexpr std::size_t kInstancesPerClause = 32;  // in one round
 
+}  // namespace
+
 std::size_t work_of(const z3::solver& solver) {
   const z3::stats statistics = solver.statistics();
   for (unsigned i = 0; i < statistics.size(); ++i)
@@ -16,8 +18,6 @@ std::size_t work_of(const z3::solver& solver) {
       return statistics.is_uint(i) ? statistics.uint_value(i) : static_cast<std::size_t>(statistics.double_value(i));
   return 0;
 }
-
-}  // namespace
 
 z3::expr lemma_label(z3::context& context, std::size_t lemma) {
   return context.bool_const(("lemma!" + std::to_string(lemma)).c_str());
@@ -121,8 +121,9 @@ Answer Instantiation::solve(z3::solver& solver, std::size_t work, const Resource
   std::size_t spent = 0;
   for (std::size_t round = 0; !resources.exhausted(); ++round) {
     const z3::check_result result = solver.check(labels_);
+    spent_ = spent + (work_of(solver) - start) / 4;
     if (result == z3::unsat) return {Satisfiable::kNo, {}, core(solver), query_.wants_certificate ? certificate() : ""};
-    if (result == z3::unknown || spent + (work_of(solver) - start) / 4 > work) break;
+    if (result == z3::unknown || spent_ > work) break;
     // Most obligations are refuted in the first rounds, without the cost of translating any lemma.
     constexpr std::size_t kLemmaRound = 2;
     for (std::size_t lemma = 0; round == kLemmaRound && lemma < used_.size(); ++lemma)

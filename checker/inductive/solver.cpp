@@ -13,9 +13,8 @@
 namespace parley::first_order {
 namespace {
 
-constexpr std::size_t kFirstWork = 800'000;  // doubles with each attempt
-constexpr unsigned kMaxDoublings = 5;        // also bounds the memory of a diverging query
-constexpr unsigned kMaxSolvers = 8;          // each has a Z3 context, which costs time and memory
+constexpr unsigned kMaxDoublings = 5;  // also bounds the memory of a diverging query
+constexpr unsigned kMaxSolvers = 8;    // each has a Z3 context, which costs time and memory
 constexpr std::size_t kMaxSmallUniverse = 6;
 
 z3::solver make_solver(z3::context& context, std::size_t work, std::uint64_t seed) {
@@ -31,16 +30,18 @@ z3::solver make_solver(z3::context& context, std::size_t work, std::uint64_t see
 // Time on quantified queries is heavy-tailed, so three methods take turns with growing limits and changing seeds.
 class Portfolio {
  public:
-  Portfolio(z3::context& context, const Model& model, const Query& query, const Resources& resources)
+  Portfolio(z3::context& context, const Model& model, const Query& query, const Resources& resources,
+            std::size_t& spent)
       : context_(context),
         model_(model),
         query_(query),
         resources_(resources),
+        spent_(spent),
         encoding_(context, model, query.scenario) {}
 
   // `spare` keeps an empty solver between first attempts: making one costs more than an easy query.
   Answer attempt(unsigned number, std::unique_ptr<z3::solver>& spare) {
-    work_ = kFirstWork << std::min(number, kMaxDoublings);
+    work_ = query_.first_work << std::min(number, kMaxDoublings);
     seed_ = resources_.seed + number;
     std::unique_ptr<z3::solver> fresh;
     std::unique_ptr<z3::solver>& solver = number == 0 ? spare : fresh;
@@ -61,6 +62,7 @@ class Portfolio {
     Instantiation instantiation(encoding_, query_, bounds);
     Answer answer = instantiation.solve(*solver, work, resources_);
     supported_ = instantiation.supported();
+    spent_ += instantiation.spent();
     if (answer.satisfiable == Satisfiable::kUnknown) return {};
     solver->pop();
     spare = std::move(solver);
@@ -78,7 +80,9 @@ class Portfolio {
       labels.push_back(lemma_label(context_, labels.size()));
       solver.add(z3::implies(labels.back(), encoding_.encode(lemma)));
     }
+    const std::size_t start = work_of(solver);
     const z3::check_result result = solver.check(labels);
+    spent_ += work_of(solver) - start;
     if (result == z3::unknown) return {};
     if (result == z3::unsat) return refutation(labelled_core(solver));
     std::optional<Run> run = encoding_.decode(solver.get_model());
@@ -113,6 +117,7 @@ class Portfolio {
   const Model& model_;
   const Query& query_;
   const Resources& resources_;
+  std::size_t& spent_;
   Encoding encoding_;
   std::size_t work_ = 0;
   std::uint64_t seed_ = 0;
@@ -148,7 +153,7 @@ Answer Solver::solve(const Query& query) {
   std::optional<Portfolio> portfolio;
   for (unsigned attempt = 0; attempt < query.attempts && !resources_.exhausted(); ++attempt) {
     try {
-      if (!portfolio) portfolio.emplace(backend_->context, model_, query, resources_);
+      if (!portfolio) portfolio.emplace(backend_->context, model_, query, resources_, work_);
       Answer answer = portfolio->attempt(attempt, backend_->spare);
       if (answer.satisfiable != Satisfiable::kUnknown) return answer;
     } catch (const z3::exception&) {

@@ -33,6 +33,7 @@ struct Query {
   unsigned attempts = kAllAttempts;
   bool wants_core = false;
   bool wants_certificate = false;
+  std::size_t first_work = 800'000;  // doubles with each attempt; the same in all queries to one Solver
 
   // The scenario with all lemmas among its facts.
   Scenario whole() const;
@@ -56,12 +57,15 @@ class Solver {
   Answer solve(const Query& query);
   // A run of the query in which each sort in turn is as small as kQuickAttempts can make it.
   Run minimize(Query query, Run run);
+  // The counted work of all queries so far.
+  std::size_t work() const { return work_; }
 
  private:
   struct Backend;
   const Model& model_;
   Resources resources_;
   std::unique_ptr<Backend> backend_;
+  std::size_t work_ = 0;
 };
 
 // One solver per thread, created on first use.

@@ -8,7 +8,10 @@
 #include <rapidcheck.h>
 #include <sstream>
 
+#include "checker/inductive/grounding.hpp"
+#include "checker/inductive/infer.hpp"
 #include "checker/inductive/verify.hpp"
+#include "checker/inductive/walker.hpp"
 #include "models/first_order/reader.hpp"
 #include "protocols/core/random.hpp"
 
@@ -174,6 +177,69 @@ TEST(Inductive, AgreesWithBruteForce) {
   rc::detail::printResultMessage(result, message);
   ASSERT_TRUE(result.is<rc::detail::SuccessResult>()) << message.str();
   for (const Verdict verdict : {Verdict::kHolds, Verdict::kViolated, Verdict::kUnknown}) EXPECT_GT(seen[verdict], 20);
+}
+
+TEST(Grounding, FindsExactlyTheViolationsOfBruteForce) {
+  std::map<bool, int> seen;
+  for (std::uint64_t seed = 0; seed < 200; ++seed) {
+    const GeneratedModel generated(seed);
+    const std::size_t steps = StateGraph(generated).steps_to_break(1);
+    const Model model = read_pyv(generated.text, "generated");
+    Grounding grounding(model, uniform_universe(model, 3));
+    for (std::size_t depth = 0, work = 0; depth <= kBruteDepth; ++depth) {
+      const Query query{violation_of(model, model.invariants[0].formula, depth)};
+      const Answer answer = grounding.solve(query, 100'000'000, work);
+      ASSERT_EQ(answer.satisfiable, steps <= depth ? Satisfiable::kYes : Satisfiable::kNo) << generated.text;
+      ASSERT_TRUE(!answer.run || replay(model, query.scenario, *answer.run) == 1) << generated.text;
+      ++seen[steps <= depth];
+    }
+  }
+  EXPECT_GT(std::min(seen[false], seen[true]), 100);
+}
+
+TEST(Walker, VisitsTheReachableStatesAndNoOthers) {
+  std::size_t reachable = 0;
+  std::size_t visited = 0;
+  for (std::uint64_t seed = 0; seed < 100; ++seed) {
+    const GeneratedModel generated(seed);
+    const std::vector<std::size_t> distance = StateGraph(generated).distance;
+    const Model model = read_pyv(generated.text, "generated");
+    Walker walker(model, seed);
+    std::vector<Batch> batches = walker.towards(uniform_universe(model, 2), State(3, Table(2)));
+    for (int i = 0; i < 4; ++i) std::ranges::move(walker.anywhere(2), std::back_inserter(batches));
+    for (unsigned bits = 0; bits < kBruteStates; ++bits) {
+      const bool seen = std::ranges::any_of(batches, [&](const Batch& batch) {
+        if (batch.universe.back() != 2) return false;
+        const LaneState& s = batch.packed;
+        Lanes lanes = batch.used;
+        unsigned bit = 0;
+        for (const Lanes& set : {s[0][0], s[0][1], s[1][0], s[1][1], s[2][1], s[2][3]})
+          lanes &= ((bits >> bit++) & 1) != 0 ? set : ~set;
+        return static_cast<bool>(lanes);
+      });
+      const bool real = distance[distance.size() - kBruteStates + bits] != StateGraph::kUnreachable;
+      ASSERT_TRUE(real || !seen) << generated.text;
+      reachable += std::size_t{real};
+      visited += std::size_t{seen};
+    }
+  }
+  EXPECT_GT(visited, reachable * 9 / 10);
+}
+
+TEST(Inference, StrengthensOnlyTrueInvariants) {
+  int strengthened = 0;
+  for (std::uint64_t seed = 0; seed < 200; ++seed) {
+    const GeneratedModel generated(seed);
+    const StateGraph graph(generated);
+    if (graph.inductive(3) || std::ranges::min(graph.distance) > 0) continue;
+    const Inference inference = infer(read_pyv(generated.text, "generated"), {});
+    ASSERT_EQ(inference.found, graph.steps_to_break(3) == StateGraph::kUnreachable) << generated.text;
+    if (!inference.found) continue;
+    ++strengthened;
+    for (const Finding& finding : verify(read_pyv(generated.text + "\n" + inference.text, "m"), {}).findings)
+      EXPECT_EQ(finding.verdict, Verdict::kHolds) << generated.text << inference.text;
+  }
+  EXPECT_GT(strengthened, 5);
 }
 
 }  // namespace

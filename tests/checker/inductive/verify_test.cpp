@@ -3,6 +3,7 @@
 
 #include <fstream>
 #include <gtest/gtest.h>
+#include <sstream>
 
 #include "checker/inductive/infer.hpp"
 #include "models/first_order/reader.hpp"
@@ -132,6 +133,33 @@ TEST(Inference, FindsAQuorumInvariantThatThePlainCheckAccepts) {
   EXPECT_TRUE(inference.found);
   EXPECT_EQ(verdicts_of(kVoting + inference.text).find_first_not_of('h'), std::string::npos) << inference.text;
   EXPECT_FALSE(infer(read_pyv(std::string(kVoting) + "safety !chosen(V)", "m"), {}).found);
+}
+
+void expect_inferred(const std::string& text) {
+  const Inference inference = infer(read_pyv(text, "m"), {});
+  EXPECT_NE(inference.text, "");
+  EXPECT_EQ(verdicts_of(text + "\n" + inference.text).find_first_not_of('h'), std::string::npos) << inference.text;
+}
+
+TEST(Inference, ProvesMultiPaxosFromItsSafetyClaimAlone) {
+  std::istringstream lines(shipped_without("multi_paxos", nullptr));
+  std::string text;
+  bool helper = false;
+  for (std::string line; std::getline(lines, line);) {
+    if (!line.starts_with(' ')) helper = line.starts_with("invariant");
+    if (!helper) text += line + "\n";
+  }
+  expect_inferred(text);
+}
+
+TEST(Inference, HandlesIntegersBooleanArgumentsAndDerivedRelations) {
+  expect_inferred(R"(mutable constant a: int mutable constant b: int mutable relation bad init a = 0 & b = 0 & !bad
+      transition up(k) modifies a, b a' = a + k & b' = b + k
+      transition fail() modifies bad a != b & bad' safety !bad)");
+  expect_inferred(R"(sort s mutable relation said(s, bool) mutable relation bad init !said(X, B) & !bad
+      derived relation denied(s): denied(X) <-> said(X, false)
+      transition say(x) modifies said said'(X, B) <-> said(X, B) | X = x & B
+      transition fail(x) modifies bad denied(x) & bad' safety !bad)");
 }
 
 class ShippedModel : public testing::TestWithParam<const char*> {};
