@@ -5,8 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "checker/inductive/cube_search.hpp"
 #include "checker/inductive/induction.hpp"
-#include "checker/inductive/separator.hpp"
 #include "checker/inductive/step_solver.hpp"
 #include "models/first_order/formula_text.hpp"
 

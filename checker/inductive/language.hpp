@@ -1,49 +1,54 @@
-// The formulas that inference chooses from. A lemma says that no elements satisfy a cube: a conjunction of predicates
-// and their negations. Predicates may hold quantifiers.
+// The formulas that inference chooses from: universal clauses over the model's symbols and over existential
+// formulas, which are abbreviated as further relations.
+// For programs written against 0.2; infer() uses cubes.hpp.
 #pragma once
 
 #include <vector>
 
-#include "models/first_order/model.hpp"
+#include "models/first_order/run.hpp"
 
 namespace parley::first_order {
 
-// Each is searched on its own, since predicates that a proof does not need only lead the search astray.
-enum class Dialect {
-  kUniversal,   // no quantified predicates
-  kStratified,  // only symbols that influence the goals, and quantifiers that together keep queries decidable
-  kFull
+enum class Existentials {
+  kNone,
+  kFromModel,  // quantified parts of guards and invariants, and projections of relations
+  kEnumerated  // also one witness for up to three literals
 };
 
-// A cube costs the sum of its predicates' costs, and 1 for each variable.
-inline constexpr std::size_t kAtomCost = 2;
+class Language {
+ public:
+  // Adds the variables that it needs to the model.
+  Language(Model& model, Existentials existentials);
 
-struct Predicate {
-  Term formula;
-  std::vector<VariableId> parameters = {};
-  std::vector<SortId> domain = {};
-  std::size_t cost = kAtomCost;
-  bool negated_only = false;  // in cubes: a true equation or existential is expressed by variables
-  bool stratified = false;
+  // The model's symbols, then the abbreviations.
+  const Model& vocabulary() const { return vocabulary_; }
+  bool is_abbreviation(const Term& atom) const { return atom->op == Op::kApply && atom->id >= model_.symbols.size(); }
+  // Appends the tables of the abbreviations.
+  State extend(const Universe& universe, State state) const;
+  // Replaces abbreviations by what they stand for.
+  Term expand(const Term& formula) const;
 
-  bool belongs_to(Dialect dialect) const {
-    return dialect == Dialect::kFull || (dialect == Dialect::kStratified ? stratified : !formula->has_quantifier);
-  }
+  // The ways to choose `count` variables, up to renaming. Variables of one sort are adjacent.
+  std::vector<std::vector<VariableId>> prefixes(std::size_t count) const;
+  std::vector<Term> atoms(const std::vector<VariableId>& variables) const;
+
+ private:
+  struct Abbreviation {
+    std::vector<VariableId> parameters;
+    Term formula;
+  };
+
+  void abbreviate(const Term& formula, bool may_close_cycle = false);
+  void add_subformulas(const Term& formula);
+  void add_projections(const Term& atom);
+  void add_witnesses(const std::vector<Term>& atoms, VariableId witness);
+
+  const Model& model_;
+  Model vocabulary_;
+  std::vector<std::vector<VariableId>> universal_;  // by sort
+  std::vector<Abbreviation> abbreviations_;
+  std::vector<std::string> seen_;
+  bool stratified_ = false;
 };
-
-struct Literal {
-  std::size_t predicate = 0;
-  bool positive = true;
-  std::vector<std::size_t> arguments = {};  // variables of the cube
-};
-
-struct Cube {
-  std::vector<SortId> variables;  // some may be unused
-  std::vector<Literal> literals;
-};
-
-// Both add the variables that they need to the model.
-std::vector<Predicate> predicates_of(Model& model);
-Term lemma_against(const Cube& cube, const std::vector<Predicate>& predicates, Model& model);
 
 }  // namespace parley::first_order

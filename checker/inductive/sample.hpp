@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "checker/inductive/language.hpp"
+#include "checker/inductive/cubes.hpp"
 #include "checker/inductive/walker.hpp"
 
 namespace parley::first_order {
