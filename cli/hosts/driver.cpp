@@ -84,8 +84,8 @@ int drive_load(const std::filesystem::path& file, const std::atomic<bool>& stop)
   command.out = command.store.traces || memory.path().empty() ? folder : memory.path();
   StoreCluster cluster(command, stop);
   const store::LoadOptions options = load_options(command, cluster, cluster.pool().size());
-  store::Load load(cluster.io(), options, [&pool = cluster.pool()](store::Request request, auto done) {
-    pool.submit(std::move(request), std::move(done));
+  store::Load load(cluster.io(), options, [&pool = cluster.pool()](auto&& request, auto done) {
+    pool.submit(std::forward<decltype(request)>(request), std::move(done));
   });
   std::optional<Clock::time_point> begin;
   boost::asio::steady_timer timer(cluster.io());

@@ -99,9 +99,16 @@ TEST(ClockBounds, AligningKeepsTheReferenceAndCausality) {
   world::Trace after = before;
   align_steps(after, [](std::uint32_t id) { return id == 1; });
   EXPECT_TRUE(std::ranges::is_sorted(after.steps, {}, &world::TraceStep::tick));
-  for (std::size_t at = 0; at < after.steps.size(); ++at) {
-    EXPECT_EQ(after.steps[at].process, before.steps[at].process) << at;
-    EXPECT_TRUE(after.steps[at].process != 1 || after.steps[at].tick == before.steps[at].tick) << at;
+  // Concurrent steps may change places. Every step sends one message, so a sequence number counts its sender's steps.
+  std::array<std::vector<const world::TraceStep*>, 3> originals;
+  for (const world::TraceStep& step : before.steps) originals.at(step.process).push_back(&step);
+  std::array<std::uint32_t, 3> taken{};
+  ASSERT_EQ(after.steps.size(), before.steps.size());
+  for (const world::TraceStep& step : after.steps) {
+    const world::TraceStep& original = *originals.at(step.process).at(taken.at(step.process)++);
+    EXPECT_TRUE(step.kind == original.kind && step.from == original.from && step.sequence == original.sequence);
+    EXPECT_TRUE(step.process != 1 || step.tick == original.tick);
+    EXPECT_TRUE(step.kind != world::EventKind::kDeliver || step.sequence < taken.at(step.from));
   }
 }
 
