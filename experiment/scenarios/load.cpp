@@ -90,7 +90,9 @@ std::vector<std::filesystem::path> scenario_files(const std::vector<std::filesys
       if (entry.path().string().ends_with(ending) && !entry.path().filename().string().starts_with('.'))
         files.push_back(entry.path());
     if (std::ssize(files) == before)
-      throw InputError(path.string(), "", "expected " + std::string(ending) + " files in this folder, found none");
+      throw InputError(path.string(), "",
+                       "expected " + std::string(ending) + " files in this folder, found none" +
+                           (ending == ".scenario" ? "; the traces of a model need --mapping" : ""));
     std::sort(files.begin() + before, files.end());
   }
   return files;

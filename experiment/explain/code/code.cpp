@@ -95,12 +95,15 @@ std::string event_text(const world::TraceStep& step, const Explanation& explanat
 void show_steps(const world::Trace& trace, const Explanation& explanation, CodeReport& report) {
   std::set<std::size_t> steps(explanation.key_steps.begin(), explanation.key_steps.end());
   if (!report.suspects.empty()) steps.insert(report.suspects.front().step);
+  for (std::size_t at = 0; at < trace.steps.size(); ++at)
+    if (trace.steps[at].cut != 0) steps.insert(at);
   const Causality causality(trace);
   ValueTable values(explanation.typed.get());
   for (const std::size_t at : steps) {
     const world::TraceStep& step = step_at(trace, at);
     report.shown.push_back(
         {at, event_text(step, explanation), causality.state_changes(at, values, kWholeValue), step.outputs});
+    if (step.cut != 0) report.shown.back().event += ", and crashes before one of its writes";
     for (std::string& output : report.shown.back().outputs)
       output = brief(output, kWholeValue, explanation.typed.get());
   }
