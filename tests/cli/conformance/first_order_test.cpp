@@ -76,7 +76,7 @@ TEST_F(FirstOrderConformance, UnsafeRulesAreRejectedBeforeTheyDoHarm) {
   expect_early_rejection("raft", {"parameters/commit_earlier_terms=true"}, "needs e = t");
   expect_early_rejection("pbft", {"parameters/ignore_prepared=true"}, ": accept(");
   expect_early_rejection("hotstuff", {"parameters/ignore_lock=true"}, "needs extends(c, l)");
-  expect_early_rejection("hotstuff", {"parameters/chain=2", "attack/faulty_clients=0"}, "needs consecutive(");
+  expect_early_rejection("hotstuff", {"parameters/chain=2", "attack/faulty_clients=0", "seed=2"}, "needs consecutive(");
   expect_early_rejection("multi_paxos", {"parameters/accept_quorum=1", "n=3"}, "a quorum has 2");
 }
 
