@@ -30,9 +30,12 @@ Ticks patience(const Step& step) {
 }
 
 // No client waits for a null or repeated request, yet fewer than t + 1 replicas may have executed one. A report of that
-// and a prepared certificate, which one liar cannot make up, are then a reason to change the view.
+// and a prepared certificate, which one liar cannot make up, are then a reason to change the view. Those who
+// executed it may have restarted and report nothing, but t + 1 correct replicas have prepared it in this view.
 bool misses_entry(const Replica& replica) {
   const Sequence next = replica.executed + 1;
+  const std::size_t place = replica.executed - replica.stable;
+  if (replica.active && place < replica.slots.size() && replica.slots[place].prepared) return true;
   if (!replica.active || !replica.reported.contains(next)) return false;
   const auto is_of_next = [&](const Certificate& some) { return some.proposal.ordering.statement().sequence == next; };
   return replica.prepared.contains(next) || std::ranges::any_of(replica.reports, [&](const auto& known) {
