@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "checker/campaign/campaign.hpp"
-#include "tests/checker/search/locking.hpp"
+#include "tests/examples/locking.hpp"
 
 namespace parley::faults {
 namespace {
