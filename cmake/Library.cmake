@@ -60,7 +60,8 @@ parley_part(foreign warm DEFERRED net/foreign/ experiment/foreign/ cli/foreign/)
 parley_part(stores warm DEFERRED "net/store/(fenced|hist|http|line|load|patient|session_pool|workload)" cli/member/
             "cli/verbs/(store_cluster|verb_check|verb_gateway|verb_load)" cli/report/timeline cli/serve/)
 parley_part(hosts cold DEFERRED cli/hosts/)
-parley_part(transactions warm DEFERRED checker/history/transactions/ cli/transactions/)
+parley_part(histories warm DEFERRED "checker/history/(edn|history_file|jepsen|transactions/|violation)"
+            experiment/cluster/store_history cli/transactions/)
 parley_part(scenarios cold DEFERRED checker/scenario/ "experiment/scenarios/(engines|keep_going|load|text)"
             cli/testing/)
 parley_part(plain hot DEFERRED checker/explore/plain/ experiment/engines/explore_plain)
@@ -68,6 +69,7 @@ parley_part(extras cold DEFERRED models/readers/tla_ "(experiment|cli)/.*quantas
             "checker/smt/(candidates|generalize|synthesis|weaker)" models/automata/sketch_evaluator)
 parley_part(code warm DEFERRED experiment/explain/code/)
 parley_part(specs warm DEFERRED experiment/specs/ cli/specs/)
+parley_part(released warm DEFERRED checker/campaign/released/)
 parley_part(forwarders cold cli/deferred.cpp)
 
 parley_part(explorer hot protocols/core/ checker/explore/)
