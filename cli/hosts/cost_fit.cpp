@@ -30,7 +30,7 @@ Costs scaled(Costs costs, const Pair& unknowns, const Performance& light) {
     return costs;
   }
   for (double* cost : {&costs.wake, &costs.sync_cpu}) *cost *= wait;
-  // The disk was timed while it was slower than in the run.
+  // A few slow syncs raise their mean, but not the median latency.
   for (double* cost : {&costs.sync.first, &costs.sync.further}) *cost *= std::min(1.0, wait);
   return costs;
 }
@@ -49,6 +49,14 @@ Pair correction(const Pair& misfit, const Pair& by_work, const Pair& by_wait) {
 }
 
 }  // namespace
+
+Costs with_real_syncs(Costs timed, double micros, std::uint32_t servers) {
+  // Servers write at about the same time, so on a shared disk a sync finds half of the others under way.
+  const double expected = (timed.sync.of(1) + timed.sync.of(timed.cores == 0 ? 1 : servers)) / 2;
+  if (micros <= timed.sync_cpu || expected <= 0) return timed;
+  for (double* cost : {&timed.sync.first, &timed.sync.further}) *cost *= (micros - timed.sync_cpu) / expected;
+  return timed;
+}
 
 // The simulation is not smooth, so differences are wide, and the best step counts rather than the last.
 Costs fit_costs(const Experiment& store, const Costs& timed, const Performance& peak, const Performance& light,

@@ -18,6 +18,16 @@ Performance performance_of(const VerbResult& result) {
   return {metric("operations_per_second"), metric("latency_ms_p50"), metric("latency_ms_p99")};
 }
 
+double mean_sync_micros(const VerbResult& result) {
+  double seconds = 0;
+  double syncs = 0;
+  for (const nlohmann::json& node : result.details.at("run").at("nodes")) {
+    seconds += node.value("sync_seconds", 0.0);
+    syncs += node.value("syncs", 0.0);
+  }
+  return syncs > 0 ? 1e6 * seconds / syncs : 0;
+}
+
 nlohmann::json performance_to_json(const Performance& performance) {
   return {{"operations_per_second", performance.per_second},
           {"latency_ms_p50", performance.p50_ms},
@@ -121,15 +131,16 @@ void calibrate(std::vector<Calibration>& calibrations, const Measure& measure) {
   for (std::size_t at = 0; at < calibrations.size(); ++at) {
     Calibration& one = calibrations[at];
     const auto run = [&](double rate, const char* name) {
-      return performance_of(
-          measure(at_rate(*one.point, rate), fmt::format("calibration-{}-{}-{}", at, name, one.pairs)));
+      return measure(at_rate(*one.point, rate), fmt::format("calibration-{}-{}-{}", at, name, one.pairs));
     };
-    const Performance peak = run(0, "peak");
+    const Performance peak = performance_of(run(0, "peak"));
     if (peak.p50_ms <= 0) return;
     if (one.pairs == 0) one.light_rate = std::min(one.light_rate, kLightShare * peak.per_second);
-    const Performance light = run(one.light_rate, "light");
+    const VerbResult light_run = run(one.light_rate, "light");
+    const Performance light = performance_of(light_run);
     if (light.p50_ms <= 0) return;
     const double weight = 1 / static_cast<double>(++one.pairs);
+    one.sync_micros = std::lerp(one.sync_micros, mean_sync_micros(light_run), weight);
     for (const auto metric : {&Performance::per_second, &Performance::p50_ms, &Performance::p99_ms}) {
       one.peak.*metric = std::lerp(one.peak.*metric, peak.*metric, weight);
       one.light.*metric = std::lerp(one.light.*metric, light.*metric, weight);
@@ -144,7 +155,8 @@ nlohmann::json predict(const std::vector<Calibration>& calibrations, const std::
   for (const Calibration& calibration : calibrations) {
     const Experiment& small = calibration.point->experiment;
     const std::string family = series_of(*calibration.point, true);
-    const Costs costs = fit_costs(small, calibration.timed, calibration.peak, calibration.light, stop);
+    const Costs timed = with_real_syncs(calibration.timed, calibration.sync_micros, small.n);
+    const Costs costs = fit_costs(small, timed, calibration.peak, calibration.light, stop);
     all["calibrations"].push_back(calibration_to_json(calibration, costs));
     std::map<std::string, Performance> peaks;  // by instance
     for (std::size_t at = 0; at < results.size(); ++at) {

@@ -21,6 +21,7 @@ struct Calibration {
   std::size_t pairs = 0;
   Performance peak = {};
   Performance light = {};
+  double sync_micros = 0;  // under the light load
 };
 
 // One for each series, without runs. Times the first host.

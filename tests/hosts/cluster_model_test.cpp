@@ -59,6 +59,15 @@ TEST(ClusterModel, ChargesTheWaitForASession) {
   EXPECT_GT(busy.p50_ms, 6);
 }
 
+TEST(CostFit, TakesTheDiskFromTheRealRun) {
+  Costs timed{.sync_cpu = 40, .sync = {100, 40}};
+  EXPECT_DOUBLE_EQ(with_real_syncs(timed, 680, 4).sync.first, 640);
+  EXPECT_DOUBLE_EQ(with_real_syncs(timed, 0, 4).sync.first, 100) << "the protocol writes nothing";
+  timed.cores = 2;
+  const BatchCost shared = with_real_syncs(timed, 680, 4).sync;
+  EXPECT_DOUBLE_EQ((shared.of(1) + shared.of(2) + shared.of(3) + shared.of(4)) / 4, 640);
+}
+
 TEST(CostFit, ReproducesBothMeasurements) {
   const Experiment raft = store_of("raft", 16);
   for (const std::uint32_t cores : {0U, 2U}) {
