@@ -180,9 +180,14 @@ void ShrinkerCore::fewer_losses() {
                 [&](auto begin, auto end) { accept(best_.plan, prefix(), without_chunk(best_.losses, begin, end)); });
 }
 
-// 0 is the harmless choice of every strategy, and the first of an enumeration.
+// 0 is the harmless choice of every strategy, and the first of an enumeration. Without a cut, a step ends whole.
 void ShrinkerCore::smaller_choices() {
   for (std::size_t index = 0; index < best_.completion_from && !is_spent(); ++index) {
+    if (best_.items[index].cut != 0) {
+      std::vector<Item> items = prefix();
+      items[index].cut = 0;
+      if (accept(best_.plan, items, best_.losses) && index >= best_.completion_from) return;
+    }
     const std::vector<std::uint64_t>& choices = best_.items[index].choices;
     if (std::all_of(choices.begin(), choices.end(), [](std::uint64_t choice) { return choice == 0; })) continue;
     if (with_choices(index, std::vector<std::uint64_t>(choices.size(), 0))) continue;

@@ -124,6 +124,21 @@ TEST(OrderedLinks, NeverLetAMessageOvertake) {
   }
 }
 
+TEST(Crashes, AFindingKeepsNoCutThatItDoesNotNeed) {
+  Toy::Config config;  // any restart repeats the message
+  config.start = [](Step step) {
+    step.context.broadcast({0, 1});
+    step.context.persist({1});
+  };
+  config.receive = [](Step step, ProcessId, Note note) {
+    if (!step.state.seen.emplace(0, note.value).second) step.context.emit(Says::kBad);
+  };
+  CampaignOptions options = runs_of(500);
+  options.restarts = 1;
+  for (options.seed = 1; options.seed <= 30; ++options.seed)
+    EXPECT_FALSE(has_note(run_campaign<Toy>(options, config).finding.value(), "persist first")) << options.seed;
+}
+
 TEST(Crashes, CutAStepBetweenASendAndItsWrite) {
   Toy::Config config;  // numbers its starts; with size 1 it tells the number before it writes it
   config.start = [](Step step) {
