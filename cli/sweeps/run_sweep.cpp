@@ -200,7 +200,10 @@ VerbResult summarise_sweep(const std::vector<SweepPoint>& points, std::vector<Ve
         std::ranges::any_of(results, [](const VerbResult& one) { return one.metrics.at("runs") == 0; }))
       verdict.note = "at every point that ran";
   for (PropertyVerdict& verdict : all.verdicts) {
-    const auto skips = [&](const VerbResult& one) { return is_set_aside(one, verdict.property); };
+    const auto skips = [&](const VerbResult& one) {
+      return one.metrics.at("runs") > 0 &&
+             std::ranges::count(one.verdicts, verdict.property, &PropertyVerdict::property) == 0;
+    };
     if (verdict.verdict == Verdict::kHolds && std::ranges::any_of(results, skips))
       verdict.note = "at every point that tested it";
   }

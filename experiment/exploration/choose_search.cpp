@@ -36,6 +36,7 @@ class SearchChoice {
   VerbResult run() {
     VerbResult result = search();
     note_timer_budget(result);
+    note_short_lists(result);
     if (!options_.cuts_steps && options_.crashes > 0 && config_.table().facts.has_durable)
       result.lines.emplace_back("the adopted search has no crashes inside a step; start a new one to cover them");
     const auto is_untimely = [&](const KeptTrace& kept) {
@@ -56,6 +57,15 @@ class SearchChoice {
       if (is_untested(verdict) && result.metrics["cuts"] > 0)
         verdict.note += fmt::format("; explore/timer_firings={} {}", firings,
                                     firings == 0 ? "lets no timer fire" : "may be too few");
+  }
+
+  // A plain list of signatures may be a batch or a certificate, and only the user knows which.
+  void note_short_lists(VerbResult& result) const {
+    if (options_.byzantine.empty() || options_.max_sequence > 1 || exit_status(result) != kExitHolds) return;
+    const auto example = Erased::Message::default_of(config_.table());
+    if (config_.table().alphabet == nullptr && tcp::may_hold_signature_lists(example.ref()))
+      result.lines.emplace_back(
+          "the adversary sent no list of two or more signatures; raise explore/max_sequence to the size of a quorum");
   }
 
   VerbResult search() {

@@ -21,6 +21,10 @@ std::set<const reflect::Type*> types_within(reflect::ConstRef example) {
   return seen;
 }
 
+bool is_signature_list(const reflect::Type* type) {
+  return type->kind == reflect::Kind::kSequence && type->parts[0]->kind == reflect::Kind::kSigned;
+}
+
 }  // namespace
 
 // An erased part may be of any type.
@@ -32,9 +36,12 @@ bool may_hold_signatures(reflect::ConstRef example) {
 
 bool may_hold_certificates(reflect::ConstRef example) {
   return std::ranges::any_of(types_within(example), [](const reflect::Type* type) {
-    return type->name == names::type_name<CoinShares>() && type->parts.size() == 1 &&
-           type->parts[0]->kind == reflect::Kind::kSequence && type->parts[0]->parts[0]->kind == reflect::Kind::kSigned;
+    return type->name == names::type_name<CoinShares>() && type->parts.size() == 1 && is_signature_list(type->parts[0]);
   });
+}
+
+bool may_hold_signature_lists(reflect::ConstRef example) {
+  return std::ranges::any_of(types_within(example), is_signature_list);
 }
 
 bool may_hold_coin_shares(reflect::ConstRef example) {

@@ -109,6 +109,45 @@ TEST_F(Baselines, AUsersProtocolCombinesStakeCertificatesAndTheCoin) {
   expect_output(2, "parley simulate e.json --source certified --set parameters/stake=[40,40,10,10]", "2 of 4 weigh");
 }
 
+// A receiver counts signatures instead of signers.
+constexpr const char* kListed = R"(
+#include "protocols/core/problems/consensus.hpp"
+#include "protocols/core/process.hpp"
+namespace parley::listed {
+struct Vote {};
+struct Votes { std::vector<Signed<Vote>> all; };
+struct Protocol {
+  struct Config { std::uint32_t n, t; };
+  struct State {};
+  using Message = std::variant<Votes>;
+  using Durable = NoDurable; using Record = NoRecord; using Timer = NoTimer;
+  using Output = problems::ValueDecided; using Problem = problems::Consensus;
+  static constexpr std::string_view kName = "listed";
+  static State initial(const Config&, ProcessId, const Durable&) { return {}; }
+  static void on_start(const Config&, State&, Context<Protocol>& c) { c.emit({0}); }
+  static void on_timer(const Config&, State&, const Timer&, Context<Protocol>&) {}
+  static void on_message(const Config&, State&, ProcessId, const Message& m, Context<Protocol>& c) {
+    if (std::get<Votes>(m).all.size() > 1) c.emit({1});
+  }
+  static std::optional<ConfigProblem> validate(const Config&) { return {}; }
+  static Problem problem(const Config&, const ProcessSet& correct) { return {correct, {0, 1}, {}, {}, {}}; }
+};
+})";
+
+TEST_F(Baselines, TheExplorerSaysWhenItsListsOfSignaturesWereShort) {
+  expect_status(0, "mkdir listed");
+  folder_.write("listed/listed.hpp", kListed);
+  folder_.write("e.json", R"({"protocol": "listed", "n": 3, "t": 1, "properties": ["agreement"]})");
+  const std::string explore = "parley explore e.json --source listed --set explore/faulty=1";
+  expect_output(0, explore, "raise explore/max_sequence");
+  expect_output(1, explore + " --set explore/max_sequence=2", "agreement is violated");
+}
+
+TEST_F(Baselines, ASweepSaysThatOnlySomePointsTestedAProperty) {
+  const std::string sweep = R"(--set 'faults={}' --set 'load/simulated={"sweep": [true, false]}' --seconds 0.5)";
+  expect_output(0, command("load", "tendermint", sweep), "at every point that tested it");
+}
+
 // Only a Byzantine twin has the value 7.
 TEST_F(Baselines, AHangingLiarDoesNotUseUpTheEffort) {
   expect_status(0,
