@@ -22,8 +22,8 @@ void seek_shorter(const RunCampaign& run_campaign, const Experiment& experiment,
   constexpr double kMostEffort = 1;
   constexpr double kMostEffortForStall = 3;
   constexpr double kMostOverrun = 3;  // of CPU time over effort, as in a campaign
-  constexpr std::size_t kShortEnough = 32;
-  constexpr std::size_t kShortEnoughStall = 80;
+  constexpr std::size_t kShortEnough = 60;
+  constexpr std::size_t kShortEnoughStall = 100;
   constexpr std::size_t kLeastShareOfFaults = 10;  // one in so many steps; the others hardly depend on the search
   if (finding.circumstances == nullptr || finding.trace.failure) return;
   faults::CampaignOptions options = finding.circumstances->options;
