@@ -84,6 +84,10 @@ void Moves::draw_mood() {
   // Where deadlines count, so does the time for which a process stays down. Other programs have lulls for that.
   const CampaignOptions& options = run_.space().options;
   mood_.has_outages = options.timed && options.copies_worlds && model_.restarts > 0 && rng_.chance(odds::kOutages);
+  // Liars withhold votes, so with them a bare quorum only stalls the run. Under timing it gained nothing.
+  const bool has_liars = options.faulty > 0 && may_draw<Craft>(run_.space());
+  if (model_.holds && options.copies_worlds && !has_liars && !options.timed && rng_.chance(odds::kBareQuorums))
+    mood_.bare_quorums = rng_.next();
   // Such a lie arrives at once, which no message of a timed run may.
   if (world_.setup->rewinds && !model_.timed && run_.space().options.copies_worlds) {
     mood_.replace = level(true, odds::kReplace);

@@ -43,6 +43,7 @@ class Moves {
     std::optional<std::uint32_t> ambush = {};  // a kind of message
     bool has_outages = false;
     bool gags_pioneer = false;
+    std::optional<std::uint64_t> bare_quorums = {};  // their seed
     double replace = 0;
     double add = 0;
     bool seconds = false;
@@ -61,6 +62,7 @@ class Moves {
   void change_partitions();
   std::uint64_t rank_of(const Packet& packet) const;
   void take_batch();
+  void hold_beyond_quorums();
   void play_round();
   const Packet* draw_release(bool is_forced);
   void release(const Packet& example);

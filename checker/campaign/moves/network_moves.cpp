@@ -81,11 +81,29 @@ void Moves::take_batch() {
   std::erase_if(packets, [](const Packet& packet) { return packet.payload == nullptr; });
 }
 
+// Where two quorums share several servers, the others make up for what one has forgotten. So each sender and kind of
+// message gets its own least majority.
+void Moves::hold_beyond_quorums() {
+  const std::uint32_t servers = run_.space().n;
+  InlineVector<const Payload*, 32> payloads;
+  for (const Packet& packet : batch_) payloads.push_back(packet.payload.get());
+  std::sort(payloads.begin(), payloads.end(), std::less{});
+  const std::size_t before = world_.held.size();
+  move_packets(batch_, world_.held, [&](const Packet& packet) {
+    const auto [first, last] = std::equal_range(payloads.begin(), payloads.end(), packet.payload.get(), std::less{});
+    if (last - first == 1 || packet.to >= servers || run_.is_spared(packet)) return false;
+    const std::uint64_t offset = blend(blend(blend(*mood_.bare_quorums, packet.kind), packet.from), 0) % servers;
+    return (offset + packet.to) % servers < (servers - 1) / 2;
+  });
+  run_.coverage().withheld += world_.held.size() - before;
+}
+
 void Moves::play_round() {
   const bool is_bad = rng_.chance(mood_.bad_round);
   const bool shares_fate = is_bad && rng_.chance(odds::kSharedFate);
   const Barrier fate = shares_fate ? draw_barrier() : Barrier{};
   take_batch();
+  if (mood_.bare_quorums) hold_beyond_quorums();
   prepare_seconding(mood_.seconds && rng_.chance(odds::kSecondSome));
   for (Packet& packet : batch_) {
     const bool is_stopped = shares_fate ? fate.stops(packet) : is_bad && coin(rng_);

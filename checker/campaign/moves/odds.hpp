@@ -26,6 +26,7 @@ inline constexpr double kNewMood = 0.05;     // per move
 inline constexpr double kWholeRounds = 0.8;  // else messages are delivered a few at a time
 inline constexpr double kRepeatedLie = 0.4;
 inline constexpr double kGag = 0.2;            // nobody hears the server whose output has gone furthest
+inline constexpr double kBareQuorums = 0.4;    // each broadcast reaches only a majority
 inline constexpr double kAmbush = 0.35;        // it restarts whoever sends one kind of message
 inline constexpr double kAmbushStrikes = 0.7;  // at each such message
 inline constexpr double kAmbushEnds = 0.4;     // after a strike

@@ -124,6 +124,25 @@ TEST(OrderedLinks, NeverLetAMessageOvertake) {
   }
 }
 
+TEST(Moves, GiveEveryBroadcastABareMajority) {
+  Toy::Config config{.n = 9};  // each asks all, and tells process 0 if exactly five have answered
+  config.start = [](Step step) {
+    step.context.multicast(ProcessSet::first(9), {0, 0});
+    step.context.set_timer({}, Ticks{100});
+  };
+  config.receive = [](Step step, ProcessId from, Note note) {
+    if (note.topic == 0) step.context.send(from, {1, 0});
+    if (note.topic == 1) ++step.state.count;
+    if (note.topic == 2 && ++step.state.stored == 9) step.context.emit(Says::kBad);
+  };
+  config.time_out = [](Step step, Wait) {
+    if (step.state.count == 5) step.context.send({0}, {2, 0});
+  };
+  CampaignOptions options = runs_of(300);
+  options.guided = false;
+  EXPECT_EQ(violated(options, config), "good");
+}
+
 TEST(Crashes, AFindingKeepsNoCutThatItDoesNotNeed) {
   Toy::Config config;  // any restart repeats the message
   config.start = [](Step step) {
