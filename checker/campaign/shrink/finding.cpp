@@ -60,10 +60,9 @@ void note_steps(const CampaignInstance& instance, const ErasedConfig& config, co
 }
 
 std::optional<Finding> shrunk_finding(const CampaignOptions& options, const CampaignInstance& instance,
-                                      const ErasedConfig& config, const Route& route, Cutoff& cutoff) {
+                                      const ErasedConfig& config, const RecordedRun& recorded, Cutoff& cutoff) {
   constexpr std::clock_t kCandidateSeconds = 5;
   constexpr std::uint32_t kMostLeaks = 300;  // a candidate that crashes or hangs leaks its world
-  const RecordedRun recorded = record_route(instance, config, route);
   const std::optional<Failure>& failure = recorded.failure;
   if (failure ? recorded.is_abandoned : recorded.ending.outcome.violated().empty()) return std::nullopt;
   if (options.prune) return describe_case(instance, config, recorded, options.prune(instance, recorded, cutoff));
@@ -112,17 +111,20 @@ std::optional<Finding> describe_case(const CampaignInstance& instance, const Era
   return finding;
 }
 
-// The probe goes first: its bounds checks stop a memory error where it begins.
+// The probe goes first: its bounds checks stop a memory error where it begins. A stall has too many steps for it.
 Finding finding_of(const CampaignOptions& options, const CampaignInstance& instance, const Route& route,
                    Cutoff& cutoff) {
   std::optional<Finding> finding;
-  if (options.probe != nullptr) {
+  std::optional<RecordedRun> plain;
+  if (!route.has_failed) plain = record_route(instance, instance.config, route);
+  if (options.probe != nullptr && (!plain || plain->ending.stalled_epochs == 0)) {
     const std::shared_ptr<ProbeCopy> probe = options.probe->lease();
     ErasedConfig checked = instance.config;
     checked.protocol = &probe->table();
-    finding = shrunk_finding(options, instance, checked, route, cutoff);
+    finding = shrunk_finding(options, instance, checked, record_route(instance, checked, route), cutoff);
   }
-  if (!finding) finding = shrunk_finding(options, instance, instance.config, route, cutoff);
+  if (!finding && !plain) plain = record_route(instance, instance.config, route);
+  if (!finding) finding = shrunk_finding(options, instance, instance.config, *plain, cutoff);
   if (!finding)
     throw EnvironmentError(
         "a run failed but passes when it is repeated: either a handler is not deterministic (it uses a global, a clock "
