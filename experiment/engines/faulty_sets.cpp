@@ -138,10 +138,26 @@ VerbResult search_faulty_sets(const ProtocolEntry& entry, const Experiment& expe
   return all;
 }
 
+// The sets take turns, so a time limit could end a bounded search before the last set has completed any bound.
+VerbResult search_low_bounds_first(const ProtocolEntry& entry, const Experiment& experiment, const VerbOptions& verb) {
+  constexpr std::uint64_t kFewStates = 100'000;
+  VerbOptions quick = verb;
+  quick.max_states = kFewStates;
+  VerbResult first = search_faulty_sets(entry, experiment, quick);
+  if (std::ranges::any_of(first.traces, &KeptTrace::counterexample)) return first;
+  VerbResult all = search_faulty_sets(entry, experiment, verb);
+  all.seconds += first.seconds;
+  if (const auto bound = first.metrics.extract("departures"))
+    all.metrics["departures"] = std::max(all.metrics["departures"], bound.mapped());
+  return all;
+}
+
 }  // namespace
 
 VerbResult explore_faulty_sets(const ProtocolEntry& entry, const Experiment& experiment, const VerbOptions& verb) {
-  VerbResult result = search_faulty_sets(entry, experiment, verb);
+  const bool is_open_ended =
+      verb.engine == "bounded" && experiment.explore.faulty && !verb.max_states && experiment.explore.max_states == 0;
+  VerbResult result = (is_open_ended ? search_low_bounds_first : search_faulty_sets)(entry, experiment, verb);
   set_aside_unchecked(experiment, result);
   if (is_bounded_result(result)) note_completed_bound(result);
   add_deep_search(entry, experiment, verb, result);

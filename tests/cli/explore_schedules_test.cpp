@@ -1,6 +1,7 @@
 // How `explore` selects and reports bounded, timed and FIFO searches.
 #include <gtest/gtest.h>
 
+#include "experiment/engines/faulty_sets.hpp"
 #include "tests/cli/verb_fixture.hpp"
 #include "tests/source_dir.hpp"
 
@@ -45,6 +46,22 @@ TEST_F(ExploreSchedules, TooLargeAnAlphabetLeadsToABoundedSearchOfEveryFaultySet
   EXPECT_EQ(result().at("search"), "bounded");
   EXPECT_EQ(metric("faulty_sets"), 4);
   EXPECT_EQ(metric("departures"), 1);
+}
+
+TEST_F(ExploreSchedules, ATimeoutInTheFirstFaultySetLeavesABoundForAll) {
+  static std::atomic<bool> stop;
+  stop = false;
+  const Experiment pbft = read_experiment(source_dir() + "/examples/pbft.json", {"explore/faulty=1", "faults={}"});
+  ProtocolEntry entry = find_protocol(pbft);
+  entry.explore = [](const Experiment& experiment, const VerbOptions& verb) {
+    if (!verb.max_states) stop = true;
+    return find_protocol(experiment).explore(experiment, verb);
+  };
+  VerbOptions verb;
+  verb.engine = "bounded";
+  verb.stop = &stop;
+  EXPECT_GE(explore_faulty_sets(entry, pbft, verb).metrics["departures"], 1);
+  EXPECT_TRUE(stop);
 }
 
 TEST_F(ExploreSchedules, ALeaseNeedsAMarginOnlyWhenClocksDrift) {
