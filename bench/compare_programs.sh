@@ -2,6 +2,7 @@
 # Compares the speed of two builds of the program on the same work, in turns:
 #   bench/compare_programs.sh OLD NEW [PAIRS] [CHECKOUT]
 # Prints, per workload, the median over the pairs of OLD's CPU time divided by NEW's. Above 1, NEW is faster.
+# Campaigns make runs of different lengths, so their time is taken per step.
 # Both read the examples of CHECKOUT (default: this one). Give OLD's, since it may not know newer keys.
 set -euo pipefail
 old=$(realpath "$1") new=$(realpath "$2") pairs=${3:-5}
@@ -10,10 +11,11 @@ out=$(mktemp -d)
 trap 'rm -rf "$out"' EXIT
 
 cpu_seconds() {
-  local TIMEFORMAT='%U %S' status=0
-  { time "$@" --threads 1 --quiet --out "$out" 2>&3 || status=$?; } 3>&2 2>"$out/time"
+  local TIMEFORMAT='%U %S' status=0 steps=1
+  { time "$@" --threads 1 --quiet --out "$out" --json "$out/result" 2>&3 || status=$?; } 3>&2 2>"$out/time"
   ((status == 0 || status == 3)) || return "$status" # 3: stopped at --max-states
-  awk '{print $1 + $2}' "$out/time"
+  [[ $2 != attack ]] || steps=$(python3 -c 'import json; print(json.load(open(0))["metrics"]["steps"])' <"$out/result")
+  awk -v steps="$steps" '{print ($1 + $2) / steps}' "$out/time"
 }
 
 while read -r -a workload; do
@@ -28,7 +30,7 @@ simulate examples/bracha.json --runs 50000
 simulate examples/bracha.json --set n=1000 --set t=333 --set faults={} --runs 3
 simulate examples/raft.json --runs 2000
 simulate examples/pbft.json --runs 200
-attack examples/bracha.json --budget 50000
+attack examples/bracha.json --budget 10000
 attack examples/raft.json --budget 1500
 attack examples/pbft.json --budget 300
 explore examples/bracha.json --max-states 700000
