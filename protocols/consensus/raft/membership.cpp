@@ -4,6 +4,7 @@
 #include <string>
 
 #include "protocols/consensus/raft/joining.hpp"
+#include "protocols/consensus/raft/quorum.hpp"
 
 namespace parley::raft {
 namespace {
@@ -25,6 +26,18 @@ Membership committed_members(const Config& config, const Server& server) {
     if (const std::optional<MemberRole> role = parse_member_role(stored->second)) set_role(members, {id, *role});
   }
   return members;
+}
+
+// Whether a majority of the voters other than `leaver` has accepted entries from this leader.
+bool leaves_quorum(const Config& config, const Server& leader, ProcessId leaver) {
+  std::uint32_t voters = 0;
+  std::uint32_t active = 0;
+  for (ProcessId id{0}; id.value < config.n; ++id.value) {
+    if (id == leaver || !is_voter(leader, id)) continue;
+    ++voters;
+    if (id == leader.leader || leader.progress[id].match > 0) ++active;
+  }
+  return active >= majority(voters);
 }
 
 }  // namespace
@@ -54,7 +67,7 @@ bool may_change(const Config& config, const Server& leader, const MemberChange& 
   if (leader.members && leader.members->uncommitted != 0) return false;
   if (leader.log.term_at(leader.commit) != leader.term) return false;
   if (is_voter(leader, change.server))
-    return change.role == MemberRole::kVoter || (leader.members ? leader.members->voters.size() : config.n) > 1;
+    return change.role == MemberRole::kVoter || leaves_quorum(config, leader, change.server);
   const Index match = leader.progress[change.server].match;
   return change.role != MemberRole::kVoter || (match > 0 && match + config.max_batch >= leader.commit);
 }

@@ -25,8 +25,9 @@ bool has_member_entry(std::span<const Entry> entries);
 
 // Whether a leader may append `change` now. Majorities of configurations that differ by one server intersect, so at
 // most one change may be uncommitted. That must hold across terms too, so the leader has committed an entry of its own
-// term first; examples/explore/raft_membership.json shows the violation without it. For availability, a voter remains,
-// and a new voter is at most one batch behind.
+// term first; examples/explore/raft_membership.json shows the violation without it. For availability, a new voter is
+// at most one batch behind, and a voter leaves only if a majority of the others takes part: those that have yet to join
+// need such a majority to admit them.
 bool may_change(const Config& config, const Server& leader, const MemberChange& change);
 
 // An encoded MemberReport.

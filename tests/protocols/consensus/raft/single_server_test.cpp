@@ -55,10 +55,25 @@ TEST(RaftMembership, ALearnerCountsOnlyOnceItIsPromoted) {
   EXPECT_EQ(node.server().commit, 4U);
 }
 
+TEST(RaftMembership, AVoterLeavesOnlyIfAMajorityOfTheOthersTakesPart) {
+  for (const MemberRole role : {MemberRole::kNone, MemberRole::kLearner})
+    for (const ProcessId leaver : {kP0, kP1, kP2}) {
+      Node node(kOneSpare);
+      node.win();
+      accept_all(node, kP1);
+      node.receive(kOperator, change(1, leaver, role));
+      EXPECT_EQ(is_voter(node.server(), leaver), leaver != kP2) << "p2 may have yet to join";
+      accept_all(node, kP2);
+      node.receive(kOperator, change(1, leaver, role));
+      EXPECT_FALSE(is_voter(node.server(), leaver));
+    }
+}
+
 TEST(RaftMembership, ARemovedLeaderDoesNotCountItselfAndStepsDown) {
   Node node(kOneSpare);
   node.win();
   accept_all(node, kP1);
+  accept_all(node, kP2);
   node.receive(kOperator, change(1, kP0, MemberRole::kNone));
   accept_all(node, kP1);
   EXPECT_EQ(node.server().commit, 1U);
