@@ -3,6 +3,20 @@
 #include "checker/campaign/moves/odds.hpp"
 
 namespace parley::faults {
+namespace {
+
+// As the only strategy, lost_folder is applied whatever the protocol promises. That must not reach a drawn
+// configuration which withdraws a promise of the given one: its faulty servers only crash.
+std::vector<std::string> strategies_of(const Variant& variant, const SwarmSpace& given) {
+  if (variant.hostile) return {std::string(Craft::kName)};
+  std::vector<std::string> strategies = given.options.strategies;
+  if (variant.is_drawn && strategies == std::vector{std::string(LostFolder::kName)} &&
+      given.may_lose_folder.contains(ProcessId{0}) && !may_lose_folder<Erased>(*variant.config).contains(ProcessId{0}))
+    strategies.emplace_back(Crash::kName);
+  return strategies;
+}
+
+}  // namespace
 
 std::vector<CampaignInstance> instances_of(const CampaignOptions& options, const ErasedConfig& config) {
   const PropertySet judged = judged_properties(config.table().facts.properties, options.properties);
@@ -13,7 +27,7 @@ std::vector<CampaignInstance> instances_of(const CampaignOptions& options, const
     const ErasedConfig& other = *variant.config;
     own.faulty = variant.faulty;
     own.ends_when_served = variant.is_drawn;
-    own.strategies = variant.hostile ? std::vector{std::string(Craft::kName)} : options.strategies;
+    own.strategies = strategies_of(variant, instances.front().space);
     const PropertySet unpromised = Erased::problem(other, ProcessSet::first(process_count(other))).unpromised();
     const PropertySet promised{variant.hostile.value_or(instances.front().promised).bits & ~unpromised.bits};
     instances.push_back(
