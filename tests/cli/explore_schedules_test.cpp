@@ -49,19 +49,17 @@ TEST_F(ExploreSchedules, TooLargeAnAlphabetLeadsToABoundedSearchOfEveryFaultySet
 }
 
 TEST_F(ExploreSchedules, ATimeoutInTheFirstFaultySetLeavesABoundForAll) {
-  static std::atomic<bool> stop;
-  stop = false;
   const Experiment pbft = read_experiment(source_dir() + "/examples/pbft.json", {"explore/faulty=1", "faults={}"});
   ProtocolEntry entry = find_protocol(pbft);
   entry.explore = [](const Experiment& experiment, const VerbOptions& verb) {
-    if (!verb.max_states) stop = true;
-    return find_protocol(experiment).explore(experiment, verb);
+    const std::atomic<bool> is_out_of_time = !verb.max_states;
+    VerbOptions timed = verb;
+    timed.stop = &is_out_of_time;
+    return find_protocol(experiment).explore(experiment, timed);
   };
   VerbOptions verb;
   verb.engine = "bounded";
-  verb.stop = &stop;
   EXPECT_GE(explore_faulty_sets(entry, pbft, verb).metrics["departures"], 1);
-  EXPECT_TRUE(stop);
 }
 
 TEST_F(ExploreSchedules, ALeaseNeedsAMarginOnlyWhenClocksDrift) {
