@@ -49,17 +49,21 @@ TEST_F(ExploreSchedules, TooLargeAnAlphabetLeadsToABoundedSearchOfEveryFaultySet
 }
 
 TEST_F(ExploreSchedules, ATimeoutInTheFirstFaultySetLeavesABoundForAll) {
+  // An entry's functions capture nothing, so the flag carries the means to set it.
+  struct Flag : std::atomic<bool> {
+    std::atomic<bool>* writable = this;
+  } stop;
   const Experiment pbft = read_experiment(source_dir() + "/examples/pbft.json", {"explore/faulty=1", "faults={}"});
   ProtocolEntry entry = find_protocol(pbft);
   entry.explore = [](const Experiment& experiment, const VerbOptions& verb) {
-    const std::atomic<bool> is_out_of_time = !verb.max_states;
-    VerbOptions timed = verb;
-    timed.stop = &is_out_of_time;
-    return find_protocol(experiment).explore(experiment, timed);
+    if (!verb.max_states) *static_cast<const Flag*>(verb.stop)->writable = true;
+    return find_protocol(experiment).explore(experiment, verb);
   };
   VerbOptions verb;
   verb.engine = "bounded";
+  verb.stop = &stop;
   EXPECT_GE(explore_faulty_sets(entry, pbft, verb).metrics["departures"], 1);
+  EXPECT_TRUE(stop);
 }
 
 TEST_F(ExploreSchedules, ALeaseNeedsAMarginOnlyWhenClocksDrift) {
