@@ -22,13 +22,10 @@
 namespace parley::cli::hosts {
 namespace {
 
-// The longer a thread has slept, the more its next turn costs: real latencies are higher at 50 requests per second than
-// at 200. Both constants are empirical (docs/prediction.md).
-double coldness(double slept) {
-  constexpr double kMostExtra = 2.5;
-  constexpr double kCoolingMicros = 10'000;
-  return 1 + kMostExtra * (1 - std::exp(-slept / kCoolingMicros));
-}
+// The longer a thread has slept, the more its next turn costs, and the sync after it: real latencies are higher at 50
+// requests per second than at 200. Both constants are empirical (docs/prediction.md).
+constexpr double kCoolingMicros = 4000;
+constexpr double kColdSyncRatio = 2;
 
 // A thread works in turns, as a node's event loop does. A turn reads all that has arrived, verifies its signatures
 // together, takes the steps, writes once to each connection, and starts one sync for all records.
@@ -150,7 +147,8 @@ class ClusterModel {
   void take_turn(Thread& thread) {
     time_ = machine_.now();
     pace_ = 0.5 + rng_.unit();  // equal costs would keep the nodes in lockstep
-    spend(costs_.wake * coldness(time_ - thread.ran_until));
+    const double cold = costs_.cold * (1 - std::exp((thread.ran_until - time_) / kCoolingMicros));
+    spend(costs_.wake + cold);
     write(thread);
     const std::vector<Input> inputs = std::exchange(thread.inbox, {});
     read(inputs);
@@ -161,8 +159,8 @@ class ClusterModel {
       thread.in_sync.swap(thread.next_sync);
       spend(costs_.sync_cpu);
     }
-    machine_.at(time_, [this, &thread, syncs] {
-      if (syncs) machine_.sync([this, &thread] { end_sync(thread); });
+    machine_.at(time_, [this, &thread, syncs, cold] {
+      if (syncs) machine_.sync(kColdSyncRatio * cold, [this, &thread] { end_sync(thread); });
       machine_.release_core();
       thread.is_awake = false;
       thread.ran_until = machine_.now();

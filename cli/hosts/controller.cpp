@@ -89,6 +89,7 @@ class Controller {
     sweep.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
     const int status = status_after_storing(static_cast<ExitStatus>(finish(command_, sweep)), [&] {
       if (!results_.empty()) tell("page: " + write_report(points_.all, sweep, command_.out).string());
+      if (sweep.details.contains("prediction")) tell("prediction: " + (command_.out / "prediction.csv").string());
       if (is_complete) journal_.close();
     });
     if (failure.empty()) return status;
@@ -193,9 +194,10 @@ class Controller {
     if (sweep.traces.empty()) sweep.traces = std::move(other_runs_.traces);
     if (calibrations_.empty() || stop_) return sweep;
     tell("simulating");
-    if (nlohmann::json found = predict(calibrations_, points_.all, results_, given_.predicted_sizes, stop_);
-        !found.is_null())
-      sweep.details["prediction"] = std::move(found);
+    nlohmann::json found = predict(calibrations_, points_.all, results_, given_.predicted_sizes, stop_);
+    if (found.is_null()) return sweep;
+    sweep.lines = prediction_lines(found);
+    sweep.details["prediction"] = std::move(found);
     return sweep;
   }
 

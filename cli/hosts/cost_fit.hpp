@@ -5,13 +5,17 @@
 
 namespace parley::cli::hosts {
 
-// Scales the waits for the disk to `micros`, the mean time of a sync at `servers` real servers. A disk that is written
-// without a pause, as it is when it is timed alone, can be several times as quick.
-Costs with_real_syncs(Costs timed, double micros, std::uint32_t servers);
+struct CostFit {
+  Costs costs;
+  double peak_ratio = 0;   // of the simulated throughput to the measured one
+  double light_ratio = 0;  // the same for the median latency
 
-// Completes `timed`, so that simulate_load reproduces the throughput of a closed loop and the median latency at a light
-// load.
-Costs fit_costs(const Experiment& store, const Costs& timed, const Performance& peak, const Performance& light,
-                const std::atomic<bool>& stop);
+  bool is_poor() const;
+};
+
+// Completes `timed`, so that simulate_load comes close to the throughput of a closed loop and the median latency at a
+// light load.
+CostFit fit_costs(const Experiment& store, const Costs& timed, const Performance& peak, const Performance& light,
+                  const std::atomic<bool>& stop);
 
 }  // namespace parley::cli::hosts

@@ -25,12 +25,13 @@ struct Costs {
   BatchCost sync = {};      // the wait for the disk, by the number of syncs under way on it
   double step = 0;          // CPU time of each event, and of each message, record and output that it causes
   double wake = 0;          // CPU time to resume a thread that slept
+  double cold = 0;          // what a long sleep adds to that
   double flight = 0;        // of a packet
   std::uint32_t cores = 0;  // that all nodes share, with one disk; 0: each has its own of both
 };
 
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(BatchCost, first, further)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Costs, sign, verify_server, verify_client, packet, sync_cpu, sync, step, wake,
+NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Costs, sign, verify_server, verify_client, packet, sync_cpu, sync, step, wake, cold,
                                    flight, cores)
 
 // Times signatures, packets and syncs on this host, with files in `folder`. Throws if the system refuses either.

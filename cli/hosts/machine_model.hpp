@@ -41,9 +41,10 @@ class MachineModel {
     runnable_.pop_front();
   }
 
-  void sync(Action then) {
+  // `extra` adds to the wait.
+  void sync(double extra, Action then) {
     ++syncs_;
-    at(now_ + costs_.sync.of(costs_.cores > 0 ? syncs_ : 1), [this, then = std::move(then)] {
+    at(now_ + extra + costs_.sync.of(costs_.cores > 0 ? syncs_ : 1), [this, then = std::move(then)] {
       --syncs_;
       then();
     });

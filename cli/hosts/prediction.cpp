@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <limits>
 #include <map>
+#include <set>
 
 #include "cli/hosts/points.hpp"
 #include "experiment/engines/summary.hpp"
@@ -16,16 +17,6 @@ namespace {
 Performance performance_of(const VerbResult& result) {
   const auto metric = [&](const char* name) { return result.metrics.contains(name) ? result.metrics.at(name) : 0; };
   return {metric("operations_per_second"), metric("latency_ms_p50"), metric("latency_ms_p99")};
-}
-
-double mean_sync_micros(const VerbResult& result) {
-  double seconds = 0;
-  double syncs = 0;
-  for (const nlohmann::json& node : result.details.at("run").at("nodes")) {
-    seconds += node.value("sync_seconds", 0.0);
-    syncs += node.value("syncs", 0.0);
-  }
-  return syncs > 0 ? 1e6 * seconds / syncs : 0;
 }
 
 nlohmann::json performance_to_json(const Performance& performance) {
@@ -93,6 +84,41 @@ nlohmann::json calibration_to_json(const Calibration& calibration, const Costs& 
           {"light", performance_to_json(calibration.light)}};
 }
 
+// The sweep's rates and some that trace the curve, then the closed loop.
+std::vector<double> rates_up_to(const Performance& peak, std::set<double> rates) {
+  for (const double share : {0.2, 0.5, 0.8}) rates.insert(std::round(share * peak.per_second));
+  std::vector<double> all(rates.upper_bound(0), rates.end());
+  all.push_back(0);
+  return all;
+}
+
+const char* judged_metric(const nlohmann::json& row) {
+  return row.at("saturated") == true ? "operations_per_second" : "latency_ms_p50";
+}
+
+std::string poor_fit_note(const std::string& series, const CostFit& fit) {
+  return fmt::format(
+      "do not rely on the prediction for {}: the model misses its own calibration by {:+.0f}% in throughput and "
+      "{:+.0f}% in median latency; try idle hosts and more --runs",
+      series, 100 * (fit.peak_ratio - 1), 100 * (fit.light_ratio - 1));
+}
+
+std::string predicted_line(const nlohmann::json& row) {
+  const double rate = row.at("rate");
+  const auto figure = [&](const char* source) {
+    const double value = row.at(source).at(judged_metric(row));
+    if (value <= 0) return std::string("no answers");
+    return row["saturated"] == true ? fmt::format("{:.0f} operations/s", value)
+                                    : fmt::format("median {:.2f} ms", value);
+  };
+  std::string line =
+      fmt::format("{}, n = {}, {}: predicted {}", row.at("series").get<std::string>(), row.at("n").dump(),
+                  rate > 0 ? fmt::format("rate {}", rate) : "closed loop", figure("predicted"));
+  if (row.contains("measured")) line += ", measured " + figure("measured");
+  if (row.contains("error_percent")) line += fmt::format(" ({:+}%)", row["error_percent"].get<int>());
+  return line;
+}
+
 }  // namespace
 
 void check_predictable(const std::vector<SweepPoint>& points, const std::vector<std::uint32_t>& sizes) {
@@ -136,11 +162,9 @@ void calibrate(std::vector<Calibration>& calibrations, const Measure& measure) {
     const Performance peak = performance_of(run(0, "peak"));
     if (peak.p50_ms <= 0) return;
     if (one.pairs == 0) one.light_rate = std::min(one.light_rate, kLightShare * peak.per_second);
-    const VerbResult light_run = run(one.light_rate, "light");
-    const Performance light = performance_of(light_run);
+    const Performance light = performance_of(run(one.light_rate, "light"));
     if (light.p50_ms <= 0) return;
     const double weight = 1 / static_cast<double>(++one.pairs);
-    one.sync_micros = std::lerp(one.sync_micros, mean_sync_micros(light_run), weight);
     for (const auto metric : {&Performance::per_second, &Performance::p50_ms, &Performance::p99_ms}) {
       one.peak.*metric = std::lerp(one.peak.*metric, peak.*metric, weight);
       one.light.*metric = std::lerp(one.light.*metric, light.*metric, weight);
@@ -151,22 +175,30 @@ void calibrate(std::vector<Calibration>& calibrations, const Measure& measure) {
 nlohmann::json predict(const std::vector<Calibration>& calibrations, const std::vector<SweepPoint>& points,
                        const std::vector<VerbResult>& results, const std::vector<std::uint32_t>& sizes,
                        const std::atomic<bool>& stop) {
-  nlohmann::json all{{"calibrations", nlohmann::json::array()}, {"points", nlohmann::json::array()}};
+  nlohmann::json all{{"calibrations", nlohmann::json::array()},
+                     {"points", nlohmann::json::array()},
+                     {"notes", nlohmann::json::array()}};
+  if (const auto left_out = std::ranges::count_if(points, std::not_fn(is_predictable)); left_out > 0)
+    all["notes"].push_back(
+        fmt::format("points that have faults or are simulated are not predicted ({} of {})", left_out, points.size()));
   for (const Calibration& calibration : calibrations) {
     const Experiment& small = calibration.point->experiment;
     const std::string family = series_of(*calibration.point, true);
-    const Costs timed = with_real_syncs(calibration.timed, calibration.sync_micros, small.n);
-    const Costs costs = fit_costs(small, timed, calibration.peak, calibration.light, stop);
+    const CostFit fit = fit_costs(small, calibration.timed, calibration.peak, calibration.light, stop);
+    const Costs& costs = fit.costs;
+    if (fit.is_poor()) all["notes"].push_back(poor_fit_note(family, fit));
     all["calibrations"].push_back(calibration_to_json(calibration, costs));
     std::map<std::string, Performance> peaks;  // by instance
+    std::set<double> rates;
     for (std::size_t at = 0; at < results.size(); ++at) {
       const Experiment& store = points[at].experiment;
       if (!is_predictable(points[at]) || series_of(points[at], true) != family) continue;
       const auto [peak, is_new] = peaks.try_emplace(fmt::format("{} {}", store.n, store.parameters().json().dump()));
       if (is_new) peak->second = simulate_load(store, costs, 0, stop);
       nlohmann::json row = predicted_row(family, store, read_load(store.place()).rate, costs, peak->second, stop);
+      rates.insert(row["rate"].get<double>());
       row["measured"] = performance_to_json(performance_of(results[at]));
-      const char* const metric = row["saturated"] == true ? "operations_per_second" : "latency_ms_p50";
+      const char* const metric = judged_metric(row);
       if (const double measured = row["measured"][metric]; measured > 0)
         row["error_percent"] = std::lround(100 * (row["predicted"][metric].get<double>() / measured - 1));
       all["points"].push_back(std::move(row));
@@ -174,11 +206,18 @@ nlohmann::json predict(const std::vector<Calibration>& calibrations, const std::
     for (const std::uint32_t n : sizes) {
       const Experiment store = resized(small, n);
       const Performance peak = simulate_load(store, costs, 0, stop);
-      for (const double share : {0.2, 0.5, 0.8, 0.0})
-        all["points"].push_back(predicted_row(family, store, std::round(share * peak.per_second), costs, peak, stop));
+      for (const double rate : rates_up_to(peak, rates))
+        all["points"].push_back(predicted_row(family, store, rate, costs, peak, stop));
     }
   }
   return stop ? nlohmann::json() : all;
+}
+
+std::vector<std::string> prediction_lines(const nlohmann::json& prediction) {
+  std::vector<std::string> lines;
+  for (const nlohmann::json& row : prediction.at("points")) lines.push_back(predicted_line(row));
+  for (const nlohmann::json& note : prediction.at("notes")) lines.push_back("note: " + note.get<std::string>());
+  return lines;
 }
 
 }  // namespace parley::cli::hosts

@@ -21,7 +21,6 @@ struct Calibration {
   std::size_t pairs = 0;
   Performance peak = {};
   Performance light = {};
-  double sync_micros = 0;  // under the light load
 };
 
 // One for each series, without runs. Times the first host.
@@ -31,9 +30,13 @@ std::vector<Calibration> plan_calibrations(Fleet& fleet, const std::vector<Sweep
 using Measure = std::function<VerbResult(const SweepPoint&, const std::string&)>;
 void calibrate(std::vector<Calibration>& calibrations, const Measure& measure);
 
-// {"calibrations": [...], "points": [...]}, see docs/prediction.md. `results` are those of the first points.
+// {"calibrations": [...], "points": [...], "notes": [...]}, see docs/prediction.md. `results` are those of the first
+// points.
 nlohmann::json predict(const std::vector<Calibration>& calibrations, const std::vector<SweepPoint>& points,
                        const std::vector<VerbResult>& results, const std::vector<std::uint32_t>& sizes,
                        const std::atomic<bool>& stop);
+
+// The same for a terminal: a line for each point and note.
+std::vector<std::string> prediction_lines(const nlohmann::json& prediction);
 
 }  // namespace parley::cli::hosts

@@ -125,8 +125,9 @@ class Report {
     write_text(out_ / "prediction.csv", rows_to_csv(prediction.at("points"), columns));
     html_ +=
         "<h2>Prediction</h2><p class=dim>Rate 0 is a closed loop. Beyond saturation, the predicted latency is that "
-        "of the closed loop. The error is that of the throughput there, and of the median latency below. Points with "
-        "faults are not predicted.</p>";
+        "of the closed loop. The error is that of the throughput there, and of the median latency below.</p>";
+    for (const Json& note : prediction.at("notes"))
+      html_ += "<p class=unknown>Note: " + escape_html(note.get<std::string>()) + ".</p>";
     std::size_t index = 0;
     for (const Json& calibration : prediction.at("calibrations"))
       add_figure(prediction_chart(prediction["points"], calibration.at("series")),

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "cli/hosts/cost_fit.hpp"
+#include "cli/hosts/prediction.hpp"
 #include "cli/verbs/store_cluster.hpp"
 
 namespace parley::cli::hosts {
@@ -59,13 +60,37 @@ TEST(ClusterModel, ChargesTheWaitForASession) {
   EXPECT_GT(busy.p50_ms, 6);
 }
 
-TEST(CostFit, TakesTheDiskFromTheRealRun) {
-  Costs timed{.sync_cpu = 40, .sync = {100, 40}};
-  EXPECT_DOUBLE_EQ(with_real_syncs(timed, 680, 4).sync.first, 640);
-  EXPECT_DOUBLE_EQ(with_real_syncs(timed, 0, 4).sync.first, 100) << "the protocol writes nothing";
-  timed.cores = 2;
-  const BatchCost shared = with_real_syncs(timed, 680, 4).sync;
-  EXPECT_DOUBLE_EQ((shared.of(1) + shared.of(2) + shared.of(3) + shared.of(4)) / 4, 640);
+TEST(ClusterModel, ChargesSleepToALightLoad) {
+  const Experiment raft = store_of("raft", 8);
+  const Costs warm{.sync = {100}, .step = 5};
+  Costs cooling = warm;
+  cooling.cold = 100;
+  EXPECT_GT(simulated(raft, cooling, 20).p50_ms, simulated(raft, warm, 20).p50_ms + 0.3);
+  EXPECT_GT(simulated(raft, cooling).per_second, 0.85 * simulated(raft, warm).per_second);
+}
+
+// Measured on a virtual machine, where one request after a pause took longer than eight in a closed loop.
+TEST(CostFit, ReachesThePeakThoughALightLoadIsSlower) {
+  const Experiment raft = store_of("raft", 8, R"({"n": 3})");
+  for (const std::uint32_t cores : {0U, 2U}) {
+    const Costs timed{.packet = 5.4, .sync_cpu = 25, .sync = {57, 32}, .cores = cores};
+    const CostFit fit = fit_costs(raft, timed, {5637, 1.29}, {95, 1.48}, kNeverStopped);
+    EXPECT_FALSE(fit.is_poor()) << cores;
+    EXPECT_NEAR(simulated(raft, fit.costs).per_second / 5637, 1, 0.1) << cores;
+    EXPECT_NEAR(simulated(raft, fit.costs, 95).p50_ms / 1.48, 1, 0.1) << cores;
+  }
+}
+
+TEST(Prediction, WarnsOfMeasurementsThatNoCostsExplain) {
+  std::vector<SweepPoint> points(1);
+  points[0].experiment = store_of("raft", 1);
+  const auto said = [&](double light_ms) {
+    const Calibration calibration{
+        .point = points.data(), .timed = {.packet = 5, .cores = 2}, .peak = {1000}, .light = {100, light_ms}};
+    return prediction_lines(predict({calibration}, points, {}, {}, kNeverStopped));
+  };
+  EXPECT_EQ(said(1.2), std::vector<std::string>());
+  EXPECT_TRUE(said(0.1).at(0).starts_with("note: do not rely on the prediction for raft"));
 }
 
 TEST(CostFit, ReproducesBothMeasurements) {
@@ -78,7 +103,7 @@ TEST(CostFit, ReproducesBothMeasurements) {
     real.flight = cores == 0 ? 2000 : 0;
     const Performance peak = simulated(raft, real);
     const Performance light = simulated(raft, real, peak.per_second / 5);
-    const Costs fitted = fit_costs(raft, timed, peak, light, kNeverStopped);
+    const Costs fitted = fit_costs(raft, timed, peak, light, kNeverStopped).costs;
     EXPECT_NEAR(simulated(raft, fitted).per_second / peak.per_second, 1, 0.1) << cores;
     EXPECT_NEAR(simulated(raft, fitted, light.per_second).p50_ms / light.p50_ms, 1, 0.1) << cores;
   }
