@@ -135,7 +135,10 @@ void add_load(VerbResult load, nlohmann::json& details, VerbResult& result) {
   details.update(load.details);
   const double from = details.at("measured_from");
   if (std::ranges::any_of(details["faults"], [&](const nlohmann::json& fault) { return fault.at("happened") < from; }))
-    result.lines.push_back(fmt::format("note: a fault happened before the measurement began, at {:.3f} s", from));
+    result.lines.push_back(fmt::format(
+        "note: a fault happened before the measurement began; opening the sessions and warming up took {:.3f} s. "
+        "Plan the fault later, or lower load/warm_up or deploy/tick_ms",
+        from));
 }
 
 }  // namespace

@@ -135,10 +135,16 @@ class OnThisMachine(ControllerTest):
         self.assertRegex(self.run_verb("replay", self.out / "up.trace.jsonl", status=1), "agreement +violated")
 
     def test_the_prediction_covers_measured_and_larger_sizes(self):
-        self.run_verb("load", STORE, "--predict", "--predict-n", "9")
+        crashes = {"sweep": [[], [{"process": 0, "at_tick": 100}]], "as": ["calm", "crash"]}
+        said = self.run_verb("load", STORE | {"faults": {"crashes": crashes}}, "--predict", "--predict-n", "9")
+        self.assertRegex(said, r"calm, n = 3, rate 50: predicted .*, measured .* \([+-]\d+%\)")
+        for text in ("n = 9, rate 50: ", "n = 9, closed loop: ", "not predicted (1 of 2)", "prediction.csv"):
+            self.assertIn(text, said)
+        self.assertIn("not predicted (1 of 2)", (self.out / "sweep.html").read_text())
         rows = self.table("prediction.csv")
-        self.assertEqual([row["n"] for row in rows], ["3", "9", "9", "9", "9"])
-        self.assertEqual([bool(row["measured_latency_ms_p50"]) for row in rows], [True] + [False] * 4)
+        self.assertEqual([row["n"] for row in rows if row["measured_latency_ms_p50"]], ["3"])
+        self.assertEqual({row["n"] for row in rows[1:]}, {"9"})
+        self.assertGreaterEqual(len(rows), 5)
         self.assertTrue(all(float(row["predicted_operations_per_second"]) > 0 for row in rows))
         self.assertIn("n = 9, predicted", (self.out / "prediction-0.svg").read_text())
 
@@ -159,6 +165,7 @@ class OnThisMachine(ControllerTest):
         (self.folder / "hosts").write_bytes(b"\xef\xbb\xbf# none\rlocalhost \r\nlocalhost; true\n")
         for options, text in [
             (["--hosts=-oProxyCommand=true"], "--hosts: expected [USER@]HOST"),
+            (["--hosts=localhost=127.0.0.1:99999"], 'a port from 1 to 65535, found "127.0.0.1:99999"'),
             (["--hosts-file", self.folder / "hosts"], "hosts: line 3: expected"),
             (["--set", "load/mix=0:0:0"], "/load/mix: expected a share above 0"),
             (["--set", 'load/rate={"sweep": [1, -1]}'], "(where load/rate = -1)"),
