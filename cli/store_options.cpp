@@ -32,8 +32,8 @@ void add_gateway_options(CLI::App& verb, Command& command) {
 void add_load_options(CLI::App& verb, Command& command) {
   add_common_options(verb, command);
   StoreCommand& store = command.store;
-  verb.add_option("--rate", store.rate, "requests per second in an open loop (default: a closed loop)")
-      ->check(number_within(0.001, 1e7));
+  verb.add_option("--rate", store.rate, "requests per second in an open loop (default: 0, a closed loop)")
+      ->check(number_within(0, 1e7));
   verb.add_option("--warm-up", store.warm_up, "seconds before latencies count (default: 1)")
       ->check(seconds_within(0, 1e6));
   verb.add_option("--mix", store.mix, "shares of GET:SET:CAS (default: 50:40:10)");

@@ -47,6 +47,7 @@ VerbResult summarise_point(std::vector<VerbResult> runs) {
   nlohmann::json records = nlohmann::json::array();
   for (VerbResult& run : runs) {
     records.push_back(std::move(run.details["run"]));
+    records.back()["notes"] = run.lines;
     run.details.erase("run");
   }
   const std::uint64_t seed = runs.front().seed;
@@ -166,8 +167,9 @@ class Controller {
                      : stop_ ? " (cut short, so not kept)"
                              : ""));
     for (const nlohmann::json& fault : run->details["run"]["faults"])
-      if (fault.contains("happened") && !point.experiment.churn)
-        tell(fmt::format("  {} at {:.3f} s", fault_text(fault), fault["happened"].get<double>()));
+      if (!point.experiment.churn)
+        tell(fmt::format("  {} {} {:.3f} s", fault_text(fault), fault.contains("happened") ? "at" : "planned for",
+                         fault.value("happened", fault.at("planned").get<double>())));
     for (const std::string& line : run->lines) tell("  " + line);
     return std::move(*run);
   }
@@ -188,16 +190,18 @@ class Controller {
       sweep.metrics.insert(results_.front().metrics.begin(), results_.front().metrics.end());
       sweep.details = results_.front().details;
       sweep.details.erase("runs");
+      if (sweep.metrics.at("runs") > 1)
+        sweep.lines.emplace_back(
+            "messages, operations, outputs, sent and steps are totals; other figures are means per run");
     }
     std::erase_if(other_runs_.verdicts, [](const PropertyVerdict& one) { return one.verdict != Verdict::kViolated; });
     merge_verdicts(other_runs_, "a run was not counted", sweep);
     if (sweep.traces.empty()) sweep.traces = std::move(other_runs_.traces);
     if (calibrations_.empty() || stop_) return sweep;
     tell("simulating");
-    nlohmann::json found = predict(calibrations_, points_.all, results_, given_.predicted_sizes, stop_);
-    if (found.is_null()) return sweep;
-    sweep.lines = prediction_lines(found);
-    sweep.details["prediction"] = std::move(found);
+    const TellLine tell_line = [this](const std::string& line) { tell(line); };
+    nlohmann::json found = predict(calibrations_, points_.all, results_, given_.predicted_sizes, tell_line, stop_);
+    if (!found.at("points").empty()) sweep.details["prediction"] = std::move(found);
     return sweep;
   }
 

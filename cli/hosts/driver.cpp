@@ -13,12 +13,12 @@
 namespace parley::cli::hosts {
 namespace {
 
-// Answers per second and their median service time, by bucket. `begin`: seconds from tick 0 to the first request.
+// Answers per second and their median latency, by bucket. `begin`: seconds from tick 0 to the first request.
 nlohmann::json load_timeline(const store::LoadReport& report, double begin, double length) {
   std::vector<std::vector<std::uint64_t>> buckets(static_cast<std::size_t>(length / kBucketSeconds));
   for (const store::Exchange& exchange : report.history) {
     const auto bucket = static_cast<std::size_t>(static_cast<double>(exchange.answered) / 1e9 / kBucketSeconds);
-    if (exchange.answer && bucket < buckets.size()) buckets[bucket].push_back(exchange.answered - exchange.asked);
+    if (exchange.answer && bucket < buckets.size()) buckets[bucket].push_back(exchange.answered - exchange.due);
   }
   nlohmann::json timeline = nlohmann::json::array();
   for (std::vector<std::uint64_t>& times : buckets) {

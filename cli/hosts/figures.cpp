@@ -34,13 +34,18 @@ void add_styled_curves(std::span<const SweepPoint> points, chart::CurveChart& ch
   }
 }
 
-// In order of the offered load, in which a closed loop comes last.
-std::vector<std::size_t> by_offered_load(const std::vector<SweepPoint>& points, std::size_t count) {
+// A closed loop offers what the store can take, so it comes before the rates that overload the store.
+std::vector<std::size_t> by_offered_load(const std::vector<SweepPoint>& points, const VerbResult& sweep) {
   std::vector<std::size_t> order;
-  for (std::size_t at = 0; at < count; ++at) order.push_back(at);
+  std::map<std::string, double> peaks;
+  for (std::size_t at = 0; at < sweep.points.size(); ++at) {
+    order.push_back(at);
+    double& peak = peaks[series_of(points[at])];
+    peak = std::max(peak, sweep.points[at].at("metrics").value(kThroughput, 0.0));
+  }
   std::ranges::stable_sort(order, {}, [&](std::size_t at) {
     const LoadSection load = read_load(points[at].experiment.place());
-    return std::tuple(load.rate == 0, load.rate, load.sessions);
+    return std::pair(load.rate == 0 ? peaks.at(series_of(points[at])) : load.rate, load.sessions);
   });
   return order;
 }
@@ -86,7 +91,7 @@ chart::CurveChart latency_chart(const std::vector<SweepPoint>& points, const Ver
                                 const std::string& metric, const std::string& name) {
   chart::CurveChart chart{{name, "ms"}, {"Throughput", "operations per second"}};
   add_styled_curves(std::span(points).first(sweep.points.size()), chart);
-  for (const std::size_t at : by_offered_load(points, sweep.points.size())) {
+  for (const std::size_t at : by_offered_load(points, sweep)) {
     const nlohmann::json intervals = sweep.points[at].value("intervals", nlohmann::json::object());
     if (!intervals.contains(metric) || !intervals.contains(kThroughput)) continue;
     const double x = intervals[kThroughput].at("mean");
@@ -102,7 +107,8 @@ chart::CurveChart prediction_chart(const nlohmann::json& rows, const std::string
   chart::CurveChart chart{{"Median latency", "ms"}, {"Throughput of " + series, "operations per second"}};
   std::vector<nlohmann::json> sorted = rows;
   std::ranges::stable_sort(sorted, {}, [](const nlohmann::json& row) {
-    return std::tuple(row.at("n").get<int>(), row.at("rate") == 0, row.at("rate").get<double>());
+    return std::tuple(row.at("n").get<int>(), row.at("saturated").get<bool>(), row.at("rate").get<double>(),
+                      row.at("sessions").get<int>());
   });
   std::map<int, std::size_t> colours;
   for (const std::string source : {"measured", "predicted"})
@@ -125,7 +131,7 @@ std::vector<KeptFile> run_charts(const nlohmann::json& run, bool is_load) {
       {"bytes_in.svg", nodes_svg(run, "bytes_in", 1e-3, {"received", "kB per second"})}};
   if (is_load)
     charts.insert(charts.begin() + 1,
-                  {"timeline_latency.svg", timeline_svg(run, "latency_ms_p50", {"Median service time", "ms"})});
+                  {"timeline_latency.svg", timeline_svg(run, "latency_ms_p50", {"Median latency", "ms"})});
   return charts;
 }
 

@@ -3,56 +3,20 @@
 #include <algorithm>
 #include <cmath>
 #include <fmt/format.h>
-#include <limits>
 #include <map>
 #include <set>
 
+#include "cli/hosts/cost_fit.hpp"
 #include "cli/hosts/points.hpp"
-#include "experiment/engines/summary.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli::hosts {
 namespace {
 
-Performance performance_of(const VerbResult& result) {
-  const auto metric = [&](const char* name) { return result.metrics.contains(name) ? result.metrics.at(name) : 0; };
-  return {metric("operations_per_second"), metric("latency_ms_p50"), metric("latency_ms_p99")};
-}
-
 nlohmann::json performance_to_json(const Performance& performance) {
   return {{"operations_per_second", performance.per_second},
           {"latency_ms_p50", performance.p50_ms},
           {"latency_ms_p99", performance.p99_ms}};
-}
-
-SweepPoint at_rate(SweepPoint point, double rate) {
-  constexpr double kMaxSeconds = 3;
-  point.experiment.document["load"].update(
-      {{"rate", rate}, {"seconds", std::min(kMaxSeconds, read_load(point.experiment.place()).seconds)}});
-  return point;
-}
-
-bool is_predictable(const SweepPoint& point) {
-  const Experiment& experiment = point.experiment;
-  const faults::FaultPlan& plan = experiment.faults;
-  return plan.byzantine.empty() && plan.crashes.empty() && plan.pauses.empty() && experiment.deploy.kills.empty() &&
-         !experiment.churn && experiment.joins.empty() && experiment.network.partitions.empty() &&
-         experiment.network.changes.empty() && !read_load(experiment.place()).simulated;
-}
-
-// The geometric mean of the offered rates; infinite if all loops are closed.
-double typical_rate(const std::vector<SweepPoint>& points) {
-  Moments logarithms;
-  for (const SweepPoint& point : points)
-    if (const double rate = read_load(point.experiment.place()).rate; rate > 0) logarithms.add(std::log(rate));
-  return logarithms.count() == 0 ? std::numeric_limits<double>::infinity() : std::exp(logarithms.interval().mean);
-}
-
-// Hosts with one kernel share its cores. Otherwise each node is taken to have its own.
-std::uint32_t shared_cores(const Fleet& fleet) {
-  for (std::size_t host = 0; host < fleet.size(); ++host)
-    if (fleet[host].facts.at("machine") != fleet[0].facts.at("machine")) return 0;
-  return fleet[0].facts.at("cores");
 }
 
 // With as large a share of faulty servers.
@@ -70,6 +34,8 @@ nlohmann::json predicted_row(const std::string& series, const Experiment& store,
   const bool is_saturated = rate == 0 || rate >= peak.per_second;
   return {{"series", series},
           {"n", store.n},
+          {"t", store.t},
+          {"sessions", store.parameters().json().value("clients", 0)},
           {"rate", rate},
           {"saturated", is_saturated},
           {"predicted", performance_to_json(is_saturated ? peak : simulate_load(store, costs, rate, stop))}};
@@ -111,13 +77,83 @@ std::string predicted_line(const nlohmann::json& row) {
     return row["saturated"] == true ? fmt::format("{:.0f} operations/s", value)
                                     : fmt::format("median {:.2f} ms", value);
   };
-  std::string line =
-      fmt::format("{}, n = {}, {}: predicted {}", row.at("series").get<std::string>(), row.at("n").dump(),
-                  rate > 0 ? fmt::format("rate {}", rate) : "closed loop", figure("predicted"));
+  std::string line = row.at("series");
+  for (const char* name : {"n", "t", "sessions"}) line += fmt::format(", {} = {}", name, row.at(name).dump());
+  line +=
+      fmt::format(", {}: predicted {}", rate > 0 ? fmt::format("rate {}", rate) : "closed loop", figure("predicted"));
   if (row.contains("measured")) line += ", measured " + figure("measured");
   if (row.contains("error_percent")) line += fmt::format(" ({:+}%)", row["error_percent"].get<int>());
   return line;
 }
+
+// Collects the points and notes. What a stop cuts short is left out.
+class Predictor {
+ public:
+  Predictor(const TellLine& tell, const std::atomic<bool>& stop) : tell_(tell), stop_(stop) {
+    for (const char* list : {"calibrations", "points", "notes"}) all_[list] = nlohmann::json::array();
+  }
+
+  const nlohmann::json& result() const { return all_; }
+
+  void note(const std::string& text) {
+    all_["notes"].push_back(text);
+    tell_("note: " + text);
+  }
+
+  Costs fit(const Calibration& calibration) {
+    const SweepPoint& point = *calibration.point;
+    const CostFit found = fit_costs(point.experiment, calibration.timed, calibration.peak, calibration.light, stop_);
+    if (stop_) return {};
+    if (found.is_poor()) note(poor_fit_note(series_of(point, true), found));
+    all_["calibrations"].push_back(calibration_to_json(calibration, found.costs));
+    return found.costs;
+  }
+
+  void compare(const Calibration& calibration, const Costs& costs, const std::vector<SweepPoint>& points,
+               const std::vector<VerbResult>& results) {
+    constexpr int kMaxErrorPercent = 25;
+    const std::string series = series_of(*calibration.point, true);
+    std::map<std::string, Performance> peaks;  // by instance
+    int worst = 0;                             // at the calibrated size
+    for (std::size_t at = 0; at < results.size(); ++at) {
+      const Experiment& store = points[at].experiment;
+      if (!is_predictable(points[at]) || series_of(points[at], true) != series) continue;
+      const auto [peak, is_new] =
+          peaks.try_emplace(fmt::format("{} {} {}", store.n, store.t, store.parameters().json().dump()));
+      if (is_new) peak->second = simulate_load(store, costs, 0, stop_);
+      nlohmann::json row = predicted_row(series, store, read_load(store.place()).rate, costs, peak->second, stop_);
+      row["measured"] = performance_to_json(performance_of(results[at]));
+      const char* const metric = judged_metric(row);
+      if (const double measured = row["measured"][metric]; measured > 0)
+        row["error_percent"] = std::lround(100 * (row["predicted"][metric].get<double>() / measured - 1));
+      if (!add(row)) break;
+      if (store.n == calibration.point->experiment.n) worst = std::max(worst, std::abs(row.value("error_percent", 0)));
+    }
+    if (worst > kMaxErrorPercent)
+      note(fmt::format("the prediction for {} is off by {}% even at the calibrated size; try more --runs or --seconds",
+                       series, worst));
+  }
+
+  void extend(const Calibration& calibration, const Costs& costs, std::uint32_t n) {
+    if (stop_) return;
+    const Experiment store = resized(calibration.point->experiment, n);
+    const Performance peak = simulate_load(store, costs, 0, stop_);
+    for (const double rate : rates_up_to(peak, calibration.rates))
+      if (!add(predicted_row(series_of(*calibration.point, true), store, rate, costs, peak, stop_))) return;
+  }
+
+ private:
+  bool add(const nlohmann::json& row) {
+    if (stop_) return false;
+    all_["points"].push_back(row);
+    tell_(predicted_line(row));
+    return true;
+  }
+
+  const TellLine& tell_;
+  const std::atomic<bool>& stop_;
+  nlohmann::json all_;
+};
 
 }  // namespace
 
@@ -134,90 +170,22 @@ void check_predictable(const std::vector<SweepPoint>& points, const std::vector<
     }
 }
 
-std::vector<Calibration> plan_calibrations(Fleet& fleet, const std::vector<SweepPoint>& points) {
-  const auto rank = [](const SweepPoint& point) {
-    return std::pair(point.experiment.n, -point.experiment.parameters().json().value("clients", 0));
-  };
-  std::map<std::string, const SweepPoint*> smallest;
-  for (const SweepPoint& point : points) {
-    if (!is_predictable(point)) continue;
-    const SweepPoint*& known = smallest[series_of(point, true)];
-    if (known == nullptr || rank(point) < rank(*known)) known = &point;
-  }
-  Costs timed = fleet.ask_one(0, {{"do", "measure_costs"}});
-  timed.cores = shared_cores(fleet);
-  std::vector<Calibration> all;
-  for (const SweepPoint& point : points)
-    if (smallest[series_of(point, true)] == &point) all.push_back({&point, timed, typical_rate(points)});
-  return all;
-}
-
-void calibrate(std::vector<Calibration>& calibrations, const Measure& measure) {
-  constexpr double kLightShare = 0.2;  // of the peak, at most
-  for (std::size_t at = 0; at < calibrations.size(); ++at) {
-    Calibration& one = calibrations[at];
-    const auto run = [&](double rate, const char* name) {
-      return measure(at_rate(*one.point, rate), fmt::format("calibration-{}-{}-{}", at, name, one.pairs));
-    };
-    const Performance peak = performance_of(run(0, "peak"));
-    if (peak.p50_ms <= 0) return;
-    if (one.pairs == 0) one.light_rate = std::min(one.light_rate, kLightShare * peak.per_second);
-    const Performance light = performance_of(run(one.light_rate, "light"));
-    if (light.p50_ms <= 0) return;
-    const double weight = 1 / static_cast<double>(++one.pairs);
-    for (const auto metric : {&Performance::per_second, &Performance::p50_ms, &Performance::p99_ms}) {
-      one.peak.*metric = std::lerp(one.peak.*metric, peak.*metric, weight);
-      one.light.*metric = std::lerp(one.light.*metric, light.*metric, weight);
-    }
-  }
-}
-
 nlohmann::json predict(const std::vector<Calibration>& calibrations, const std::vector<SweepPoint>& points,
                        const std::vector<VerbResult>& results, const std::vector<std::uint32_t>& sizes,
-                       const std::atomic<bool>& stop) {
-  nlohmann::json all{{"calibrations", nlohmann::json::array()},
-                     {"points", nlohmann::json::array()},
-                     {"notes", nlohmann::json::array()}};
+                       const TellLine& tell, const std::atomic<bool>& stop) {
+  Predictor predictor(tell, stop);
   if (const auto left_out = std::ranges::count_if(points, std::not_fn(is_predictable)); left_out > 0)
-    all["notes"].push_back(
+    predictor.note(
         fmt::format("points that have faults or are simulated are not predicted ({} of {})", left_out, points.size()));
+  // The measured sizes of all series come first, because a large size can take minutes.
+  std::vector<Costs> costs;
   for (const Calibration& calibration : calibrations) {
-    const Experiment& small = calibration.point->experiment;
-    const std::string family = series_of(*calibration.point, true);
-    const CostFit fit = fit_costs(small, calibration.timed, calibration.peak, calibration.light, stop);
-    const Costs& costs = fit.costs;
-    if (fit.is_poor()) all["notes"].push_back(poor_fit_note(family, fit));
-    all["calibrations"].push_back(calibration_to_json(calibration, costs));
-    std::map<std::string, Performance> peaks;  // by instance
-    std::set<double> rates;
-    for (std::size_t at = 0; at < results.size(); ++at) {
-      const Experiment& store = points[at].experiment;
-      if (!is_predictable(points[at]) || series_of(points[at], true) != family) continue;
-      const auto [peak, is_new] = peaks.try_emplace(fmt::format("{} {}", store.n, store.parameters().json().dump()));
-      if (is_new) peak->second = simulate_load(store, costs, 0, stop);
-      nlohmann::json row = predicted_row(family, store, read_load(store.place()).rate, costs, peak->second, stop);
-      rates.insert(row["rate"].get<double>());
-      row["measured"] = performance_to_json(performance_of(results[at]));
-      const char* const metric = judged_metric(row);
-      if (const double measured = row["measured"][metric]; measured > 0)
-        row["error_percent"] = std::lround(100 * (row["predicted"][metric].get<double>() / measured - 1));
-      all["points"].push_back(std::move(row));
-    }
-    for (const std::uint32_t n : sizes) {
-      const Experiment store = resized(small, n);
-      const Performance peak = simulate_load(store, costs, 0, stop);
-      for (const double rate : rates_up_to(peak, rates))
-        all["points"].push_back(predicted_row(family, store, rate, costs, peak, stop));
-    }
+    costs.push_back(predictor.fit(calibration));
+    predictor.compare(calibration, costs.back(), points, results);
   }
-  return stop ? nlohmann::json() : all;
-}
-
-std::vector<std::string> prediction_lines(const nlohmann::json& prediction) {
-  std::vector<std::string> lines;
-  for (const nlohmann::json& row : prediction.at("points")) lines.push_back(predicted_line(row));
-  for (const nlohmann::json& note : prediction.at("notes")) lines.push_back("note: " + note.get<std::string>());
-  return lines;
+  for (const std::uint32_t n : sizes)
+    for (std::size_t at = 0; at < calibrations.size(); ++at) predictor.extend(calibrations[at], costs[at], n);
+  return predictor.result();
 }
 
 }  // namespace parley::cli::hosts

@@ -102,6 +102,7 @@ class Report {
   }
 
   void add_points() {
+    Json notes = Json::array();
     Json rows = Json::array();
     for (std::size_t at = 0; at < sweep_.points.size(); ++at) {
       Json row = sweep_.points[at].at("metrics");
@@ -109,9 +110,13 @@ class Report {
       for (const Json& verdict : sweep_.points[at].at("verdicts"))
         if (verdict.at("verdict") != "holds" && row["verdict"] != "violated") row["verdict"] = verdict["verdict"];
       rows.push_back(std::move(row));
+      for (const Json& run : sweep_.points[at].at("runs"))
+        for (const Json& note : run.at("notes"))
+          notes.push_back({{"point", points_[at].label()}, {"folder", run.at("folder")}, {"note", note}});
     }
     html_ += "<h2>Points</h2>" + rows_to_html(rows, {"point", "verdict", "runs", "operations_per_second",
                                                      "latency_ms_p50", "latency_ms_p99"});
+    if (!notes.empty()) html_ += "<h3>Notes</h3>" + rows_to_html(notes, {"point", "folder", "note"});
   }
 
   void add_prediction() {
@@ -122,6 +127,7 @@ class Report {
     std::vector<std::string> columns{"series", "n", "rate", "saturated", "error_percent"};
     for (const char* metric : {"/operations_per_second", "/latency_ms_p50", "/latency_ms_p99"})
       for (const std::string source : {"measured", "predicted"}) columns.push_back(source + metric);
+    columns.insert(columns.end(), {"t", "sessions"});
     write_text(out_ / "prediction.csv", rows_to_csv(prediction.at("points"), columns));
     html_ +=
         "<h2>Prediction</h2><p class=dim>Rate 0 is a closed loop. Beyond saturation, the predicted latency is that "

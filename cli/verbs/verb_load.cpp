@@ -32,15 +32,27 @@ void add_latencies(const store::Histogram& latency, std::map<std::string, double
   metrics["latency_ms_mean"] = latency.mean() / kNanoseconds;
 }
 
+// Whether over a tenth of the requests still waited for a session when the last one was due.
+bool ends_with_backlog(const std::vector<store::Exchange>& history) {
+  constexpr std::ptrdiff_t kBurst = 10;  // so many can wait by chance
+  const auto waited = [&](const store::Exchange& one) { return one.asked > history.back().due; };
+  return std::ranges::count_if(history, waited) > std::max(kBurst, std::ssize(history) / 10);
+}
+
 void add_metrics(const store::LoadReport& report, VerbResult& result) {
   result.metrics["operations"] = static_cast<double>(report.latency.count());
   result.metrics["operations_per_second"] =
       report.seconds > 0 ? static_cast<double>(report.served) / report.seconds : 0;
   result.metrics["unanswered"] = static_cast<double>(report.unanswered);
   result.metrics["turned_away"] = static_cast<double>(report.turned_away);
-  if (report.turned_away > 0)
+  if (report.turned_away > 0) {
     result.lines.push_back(
-        fmt::format("overloaded: {} requests were never sent, and the latencies leave them out", report.turned_away));
+        fmt::format("overloaded or unavailable: {} requests were never sent, and the latencies leave them out",
+                    report.turned_away));
+  } else if (ends_with_backlog(report.history)) {
+    result.lines.push_back(
+        "overloaded or unavailable: requests still queued at the end, so the latencies depend on the run's length");
+  }
   if (report.latency.count() > 0) return add_latencies(report.latency, result.metrics);
   result.lines.push_back("no latencies: no request of the measured time was answered");
 }

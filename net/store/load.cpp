@@ -42,7 +42,7 @@ void Load::start(std::function<void()> over) {
 
 void Load::ask(std::uint32_t client, std::uint64_t due) {
   const std::size_t index = report_.history.size();
-  report_.history.push_back({client, workload_.next(), std::nullopt, now(), 0});
+  report_.history.push_back({client, workload_.next(), std::nullopt, now(), 0, due});
   ++waiting_;
   submit_(report_.history.back().request,
           guard_([this, index, due](const Answer& answer) { on_answer(index, due, answer); }));

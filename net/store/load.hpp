@@ -47,6 +47,7 @@ struct Exchange {
   std::optional<Answer> answer;
   std::uint64_t asked = 0;
   std::uint64_t answered = 0;
+  std::uint64_t due = 0;  // latency counts from here, so it includes the wait for a free session
 };
 
 struct LoadReport {

@@ -104,6 +104,21 @@ class OnThisMachine(ControllerTest):
         self.assertEqual([row["node"] for row in nodes], ["0", "1", "2", "load"] * 4)
         self.assertTrue(all(float(row["cpu_seconds"]) > 0 and float(row["bytes_in"]) > 0 for row in nodes))
 
+    def test_overload_shows_in_the_notes_the_timeline_and_the_curve(self):
+        slow = STORE | {  # a request crosses four links, so two sessions complete at most 50 per second
+            "network": {"scheduler": "events", "latency": {"type": "uniform", "min": 10, "max": 10}},
+            "deploy": {"tick_ms": 1, "shape": True},
+        }
+        said = self.run_verb("load", slow, "--seconds=1", "--set", 'load/rate={"sweep": [150, 0]}')
+        for text in (said, (self.out / "sweep.html").read_text()):
+            self.assertEqual(text.count("overloaded or unavailable"), 1)
+        timeline = self.result()["points"][0]["runs"][0]["timeline"]
+        self.assertGreater(max(row.get("latency_ms_p50", 0) for row in timeline), 200)
+        curve = ElementTree.parse(self.out / "latency_p50.svg").find("{*}polyline").get("points").split()
+        closed, overloaded = (float(point.split(",")[1]) for point in curve)
+        self.assertLess(overloaded, closed, "the curve rises")
+        self.assertIn("are totals", self.run_verb("load", STORE, "--rate=0", "--runs=2"))
+
     def test_finished_runs_are_resumed_once(self):
         sweep = STORE | {"load": STORE["load"] | {"seconds": {"sweep": [0.2, 3]}}}
         for number in (signal.SIGINT, signal.SIGKILL):
@@ -137,8 +152,8 @@ class OnThisMachine(ControllerTest):
     def test_the_prediction_covers_measured_and_larger_sizes(self):
         crashes = {"sweep": [[], [{"process": 0, "at_tick": 100}]], "as": ["calm", "crash"]}
         said = self.run_verb("load", STORE | {"faults": {"crashes": crashes}}, "--predict", "--predict-n", "9")
-        self.assertRegex(said, r"calm, n = 3, rate 50: predicted .*, measured .* \([+-]\d+%\)")
-        for text in ("n = 9, rate 50: ", "n = 9, closed loop: ", "not predicted (1 of 2)", "prediction.csv"):
+        self.assertRegex(said, r"calm, n = 3, t = 1, sessions = 2, rate 50: predicted .*, measured .* \([+-]\d+%\)")
+        for text in ("t = 4, sessions = 2, rate 50: ", "closed loop: ", "not predicted (1 of 2)", "prediction.csv"):
             self.assertIn(text, said)
         self.assertIn("not predicted (1 of 2)", (self.out / "sweep.html").read_text())
         rows = self.table("prediction.csv")

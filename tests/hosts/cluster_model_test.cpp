@@ -4,7 +4,6 @@
 #include <gtest/gtest.h>
 
 #include "cli/hosts/cost_fit.hpp"
-#include "cli/hosts/prediction.hpp"
 #include "cli/verbs/store_cluster.hpp"
 
 namespace parley::cli::hosts {
@@ -79,18 +78,6 @@ TEST(CostFit, ReachesThePeakThoughALightLoadIsSlower) {
     EXPECT_NEAR(simulated(raft, fit.costs).per_second / 5637, 1, 0.1) << cores;
     EXPECT_NEAR(simulated(raft, fit.costs, 95).p50_ms / 1.48, 1, 0.1) << cores;
   }
-}
-
-TEST(Prediction, WarnsOfMeasurementsThatNoCostsExplain) {
-  std::vector<SweepPoint> points(1);
-  points[0].experiment = store_of("raft", 1);
-  const auto said = [&](double light_ms) {
-    const Calibration calibration{
-        .point = points.data(), .timed = {.packet = 5, .cores = 2}, .peak = {1000}, .light = {100, light_ms}};
-    return prediction_lines(predict({calibration}, points, {}, {}, kNeverStopped));
-  };
-  EXPECT_EQ(said(1.2), std::vector<std::string>());
-  EXPECT_TRUE(said(0.1).at(0).starts_with("note: do not rely on the prediction for raft"));
 }
 
 TEST(CostFit, ReproducesBothMeasurements) {

@@ -1,0 +1,67 @@
+// What a prediction reports, given the measurements of its calibration.
+#include "cli/hosts/prediction.hpp"
+
+#include <gtest/gtest.h>
+
+#include "cli/verbs/store_cluster.hpp"
+
+namespace parley::cli::hosts {
+namespace {
+
+VerbResult run_with(double per_second) {
+  VerbResult run;
+  run.metrics = {{"operations_per_second", per_second}, {"latency_ms_p50", 1}};
+  return run;
+}
+
+std::vector<SweepPoint> one_closed_loop() {
+  StoreCommand command;
+  command.sessions = 1;
+  std::vector<SweepPoint> points(1);
+  points[0].experiment =
+      as_store(parse_experiment_text(R"({"protocol": "raft", "n": 3, "t": 1})", "test", {}), command, {});
+  return points;
+}
+
+// Calibrated on a peak of 1,000 per second, extended to n = 5, and stopped after so many lines.
+nlohmann::json prediction_of(double light_ms, double measured_peak, int lines = 100) {
+  const std::vector<SweepPoint> points = one_closed_loop();
+  const Calibration calibration{
+      .point = points.data(), .timed = {.packet = 5, .cores = 2}, .peak = {1000}, .light = {100, light_ms}};
+  std::atomic<bool> stop{false};
+  const TellLine count = [&](const std::string&) { stop = --lines <= 0; };
+  return predict({calibration}, points, {run_with(measured_peak)}, {5}, count, stop);
+}
+
+TEST(Prediction, NamesTheInstanceOfEachPoint) {
+  const nlohmann::json found = prediction_of(1.2, 1000);
+  EXPECT_EQ(found.at("notes"), nlohmann::json::array());
+  EXPECT_EQ(found.at("points").size(), 5U);
+  EXPECT_EQ(found["points"].back().at("t"), 2);
+  EXPECT_EQ(found["points"].back().at("sessions"), 1);
+}
+
+TEST(Prediction, WarnsOfMeasurementsThatNoCostsExplain) {
+  const std::string note = prediction_of(0.1, 1000).at("notes").at(0);
+  EXPECT_TRUE(note.starts_with("do not rely on the prediction for raft")) << note;
+}
+
+TEST(Prediction, WarnsOfAnErrorAtTheCalibratedSize) {
+  const std::string note = prediction_of(1.2, 600).at("notes").at(0);
+  EXPECT_TRUE(note.starts_with("the prediction for raft is off by")) << note;
+}
+
+TEST(Prediction, KeepsWhatWasFinishedBeforeAStop) {
+  EXPECT_EQ(prediction_of(1.2, 1000, 2).at("points").size(), 2U);
+}
+
+TEST(Calibration, TakesItsLightLoadFromTheRatesBelowThePeak) {
+  const std::vector<SweepPoint> points = one_closed_loop();
+  std::vector<Calibration> all{{points.data(), {}, {0, 50, 200, 5000}}, {points.data(), {}, {0, 5000}}};
+  calibrate(all, [](const SweepPoint&, const std::string&) { return run_with(2000); });
+  EXPECT_NEAR(all[0].light_rate, 100, 1e-6);
+  EXPECT_NEAR(all[1].light_rate, 400, 1e-6);
+}
+
+}  // namespace
+}  // namespace parley::cli::hosts
