@@ -24,8 +24,8 @@ namespace {
 
 // The longer a thread has slept, the more its next turn costs, and the sync after it: real latencies are higher at 50
 // requests per second than at 200. Both constants are empirical (docs/prediction.md).
-constexpr double kCoolingMicros = 4000;
-constexpr double kColdSyncRatio = 2;
+constexpr double kCoolingMicros = 5000;
+constexpr double kColdSyncRatio = 1.5;
 
 // A thread works in turns, as a node's event loop does. A turn reads all that has arrived, verifies its signatures
 // together, takes the steps, writes once to each connection, and starts one sync for all records.

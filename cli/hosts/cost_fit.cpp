@@ -89,7 +89,9 @@ CostFit fit_costs(const Experiment& store, const Costs& timed, const Performance
     return CostFit{costs, reached / peak.per_second, simulate_load(store, costs, rate, stop).p50_ms / light.p50_ms};
   };
   Costs guess = timed;
-  guess.step = timed.packet / 2;
+  // These ratios are empirical (docs/prediction.md).
+  guess.step = timed.packet;
+  guess.sync_cpu = 2 * timed.sync_cpu;
   guess.wake = 4 * timed.packet;
   // Two measurements decide two factors, so the costs that cannot be timed are tried in turn, the likeliest first.
   CostFit best;
