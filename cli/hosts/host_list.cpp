@@ -9,19 +9,6 @@
 #include "support/text_file.hpp"
 
 namespace parley::cli::hosts {
-namespace {
-
-tcp::Address parse_endpoint(std::string_view text, const std::string& file, const std::string& place) {
-  try {
-    return tcp::parse_address(text, file, place);
-  } catch (const InputError&) {
-    throw InputError(
-        file, place,
-        "expected ADDRESS:PORT or [IPv6]:PORT with a port from 1 to 65535, found " + faults::write_json(text));
-  }
-}
-
-}  // namespace
 
 Host parse_host(std::string_view text, const std::string& file, const std::string& place) {
   const auto checked = [&](std::string_view part) {
@@ -41,7 +28,7 @@ Host parse_host(std::string_view text, const std::string& file, const std::strin
   if (is_host_name(address) || address.find(':') == std::string_view::npos) {
     host.address = checked(address);
   } else {
-    const tcp::Address whole = parse_endpoint(address, file, place);
+    const tcp::Address whole = tcp::parse_address(address, file, place);
     host.address = checked(whole.host);
     host.port = whole.port;
   }

@@ -128,7 +128,8 @@ json limits_to_json(const TransportConfig& limits) {
 
 Address parse_address(std::string_view text, const std::string& file, const std::string& place) {
   const auto refuse = [&] {
-    throw InputError(file, place, "must be host:port or [IPv6]:port with a port from 1 to 65535");
+    throw InputError(file, place,
+                     "must be host:port or [IPv6]:port with a port from 1 to 65535, found " + faults::write_json(text));
   };
   const std::size_t colon = text.rfind(':');
   if (colon == std::string_view::npos) refuse();
