@@ -6,6 +6,7 @@
 #include "cli/hosts/points.hpp"
 #include "cli/hosts/prediction.hpp"
 #include "cli/hosts/report.hpp"
+#include "cli/hosts/run_checks.hpp"
 #include "cli/sweeps/repetitions.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "experiment/quantas/quantas.hpp"
@@ -169,7 +170,7 @@ class Controller {
     for (const nlohmann::json& fault : run->details["run"]["faults"])
       if (!point.experiment.churn)
         tell(fmt::format("  {} {} {:.3f} s", fault_text(fault), fault.contains("happened") ? "at" : "planned for",
-                         fault.value("happened", fault.at("planned").get<double>())));
+                         fault_seconds(fault)));
     for (const std::string& line : run->lines) tell("  " + line);
     return std::move(*run);
   }

@@ -7,6 +7,7 @@
 #include <span>
 
 #include "cli/hosts/points.hpp"
+#include "cli/hosts/run_checks.hpp"
 #include "cli/report/html.hpp"
 #include "cli/report/tables.hpp"
 
@@ -58,8 +59,7 @@ std::string timeline_svg(const nlohmann::json& run, const char* member, const ch
       chart.curves[0].points.push_back({{row.at("seconds"), value, value, value}});
   if (run.contains("measured_from")) chart.marks.push_back({run["measured_from"], "end of warm-up"});
   for (const nlohmann::json& fault : run.at("faults"))
-    if (chart.marks.size() < kMaxMarks)
-      chart.marks.push_back({fault.value("happened", fault.at("planned").get<double>()), fault_text(fault)});
+    if (chart.marks.size() < kMaxMarks) chart.marks.push_back({fault_seconds(fault), fault_text(fault)});
   std::ranges::stable_sort(chart.marks, {}, &chart::Mark::x);
   return chart::draw_curves(chart);
 }

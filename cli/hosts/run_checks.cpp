@@ -73,6 +73,10 @@ nlohmann::json step_timeline(const world::Trace& trace, double begin) {
   return timeline;
 }
 
+double fault_seconds(const nlohmann::json& fault) {
+  return fault.value("happened", fault.at("planned").get<double>());
+}
+
 void add_faults_of_nodes(const Experiment& experiment, double seconds, double start_error, nlohmann::json& list) {
   const auto add = [&](const std::string& kind, const nlohmann::json& process, std::uint64_t tick) {
     const double planned = static_cast<double>(tick) * static_cast<double>(experiment.deploy.tick_ms) / 1000;
@@ -95,8 +99,7 @@ void add_faults_of_nodes(const Experiment& experiment, double seconds, double st
     add("partition healed", nullptr, partition.until_tick);
   }
   auto& all = list.get_ref<nlohmann::json::array_t&>();
-  std::ranges::stable_sort(
-      all, {}, [](const nlohmann::json& fault) { return fault.value("happened", fault.at("planned").get<double>()); });
+  std::ranges::stable_sort(all, {}, fault_seconds);
 }
 
 }  // namespace parley::cli::hosts

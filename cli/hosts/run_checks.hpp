@@ -15,6 +15,9 @@ void add_conformance(const Command& command, const Experiment& experiment, const
 // Steps per second, by bucket. `begin`: seconds from tick 0 to the first step.
 nlohmann::json step_timeline(const world::Trace& trace, double begin);
 
+// When it happened, or else when it was planned.
+double fault_seconds(const nlohmann::json& fault);
+
 // Adds the faults that nodes inject themselves, by their clocks, within so many seconds; then sorts all by time.
 // `start_error`: the seconds by which a host's tick 0 may be off.
 void add_faults_of_nodes(const Experiment& experiment, double seconds, double start_error, nlohmann::json& list);

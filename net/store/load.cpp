@@ -44,11 +44,10 @@ void Load::ask(std::uint32_t client, std::uint64_t due) {
   const std::size_t index = report_.history.size();
   report_.history.push_back({client, workload_.next(), std::nullopt, now(), 0, due});
   ++waiting_;
-  submit_(report_.history.back().request,
-          guard_([this, index, due](const Answer& answer) { on_answer(index, due, answer); }));
+  submit_(report_.history.back().request, guard_([this, index](const Answer& answer) { on_answer(index, answer); }));
 }
 
-void Load::on_answer(std::size_t index, std::uint64_t due, const Answer& answer) {
+void Load::on_answer(std::size_t index, const Answer& answer) {
   Exchange& exchange = report_.history[index];
   if (exchange.answer || !over_) return;
   exchange.answer = answer;
@@ -56,7 +55,7 @@ void Load::on_answer(std::size_t index, std::uint64_t due, const Answer& answer)
   --waiting_;
   ++report_.answered;
   if (exchange.answered >= warm_until_ && exchange.answered < until_) ++report_.served;
-  if (due >= warm_until_ && due < until_) report_.latency.record(exchange.answered - due);
+  if (exchange.due >= warm_until_ && exchange.due < until_) report_.latency.record(exchange.answered - exchange.due);
   workload_.learn(exchange.request.text.name, answer.text);
   const bool is_late = stopped_ || exchange.answered >= until_;
   if (options_.rate == 0 && !is_late) return ask(exchange.client, exchange.answered);

@@ -79,7 +79,7 @@ class Load {
  private:
   std::uint64_t now() const;
   void ask(std::uint32_t client, std::uint64_t due);
-  void on_answer(std::size_t index, std::uint64_t due, const Answer& answer);
+  void on_answer(std::size_t index, const Answer& answer);
   void arrive();
   void send_backlog();
   void await_last_answers();
