@@ -151,15 +151,15 @@ class OnThisMachine(ControllerTest):
 
     def test_the_prediction_covers_measured_and_larger_sizes(self):
         crashes = {"sweep": [[], [{"process": 0, "at_tick": 100}]], "as": ["calm", "crash"]}
-        said = self.run_verb("load", STORE | {"faults": {"crashes": crashes}}, "--predict", "--predict-n", "9")
-        self.assertRegex(said, r"calm, n = 3, t = 1, sessions = 2, rate 50: predicted .*, measured .* \([+-]\d+%\)")
-        for text in ("t = 4, sessions = 2, rate 50: ", "closed loop: ", "not predicted (1 of 2)", "prediction.csv"):
+        rate = "--rate=50.5"  # the rates that are added for n = 9 are whole, so none equals it
+        said = self.run_verb("load", STORE | {"faults": {"crashes": crashes}}, rate, "--predict", "--predict-n", "9")
+        self.assertRegex(said, r"calm, n = 3, t = 1, sessions = 2, rate 50\.5: predicted .*, measured .* \([+-]\d+%\)")
+        for text in ("t = 4, sessions = 2, rate 50.5: ", "closed loop: ", "not predicted (1 of 2)", "prediction.csv"):
             self.assertIn(text, said)
         self.assertIn("not predicted (1 of 2)", (self.out / "sweep.html").read_text())
         rows = self.table("prediction.csv")
-        self.assertEqual([row["n"] for row in rows if row["measured_latency_ms_p50"]], ["3"])
-        self.assertEqual({row["n"] for row in rows[1:]}, {"9"})
-        self.assertGreaterEqual(len(rows), 5)
+        self.assertEqual([row["n"] for row in rows], ["3", "9", "9", "9", "9", "9"])
+        self.assertEqual([bool(row["measured_latency_ms_p50"]) for row in rows], [True] + [False] * 5)
         self.assertTrue(all(float(row["predicted_operations_per_second"]) > 0 for row in rows))
         self.assertIn("n = 9, predicted", (self.out / "prediction-0.svg").read_text())
 
