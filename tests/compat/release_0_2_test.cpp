@@ -1,42 +1,13 @@
 // What release 0.2.0 wrote, and what was written against it, keeps working. Everything in compat/data/0.2.0 comes from
 // that release and must never be regenerated. The keys in stored.tar.xz are throwaway ones.
-#include <nlohmann/json.hpp>
-
-#include "experiment/cluster/cluster_folder.hpp"
-#include "tests/cli/script_fixture.hpp"
+#include "tests/compat/stored_release.hpp"
 
 namespace parley::cli {
 namespace {
 
-class SecondRelease : public ScriptFixture {
+class SecondRelease : public StoredRelease {
  protected:
-  void SetUp() override {
-    expect_status(0, R"(cp -r "$SOURCE"/tests/compat/data/0.2.0/* .
-                        cmake -E tar xf stored.tar.xz
-                        chmod 600 stores/*/keys/*)");
-  }
-
-  nlohmann::json json_in(const std::string& file) const {
-    return nlohmann::json::parse(read_text(folder_.path() / file));
-  }
-
-  // Runs `commands` beside the store's servers and gateway, on free ports. Descriptor 3 is the line protocol.
-  std::string with_store(const std::string& protocol, const std::string& commands) const {
-    const std::string file = "stores/" + protocol + "/cluster.json";
-    const std::vector<tcp::Address> addresses = loopback_addresses(5);
-    nlohmann::json cluster = json_in(file);
-    for (std::size_t node = 0; node < 4; ++node) cluster["nodes"][node]["address"] = tcp::to_text(addresses[node]);
-    folder_.write(file, cluster.dump());
-    return expect_status(0, "cd stores/" + protocol + "; port=" + std::to_string(addresses.back().port) + R"(
-        trap 'kill $(jobs -p); wait' EXIT
-        common='--cluster cluster.json --out . --seconds 120'
-        for id in 0 1 2 3; do parley node $common --id $id --no-trace --quiet & done
-        parley gateway $common --sessions 2 --lines 127.0.0.1:$port >gateway.log &
-        timeout 60 bash -c 'until grep -qs lines gateway.log; do sleep 0.05; done'
-        exec 3<>/dev/tcp/127.0.0.1/$port
-        until echo 'SET new value' >&3; read -r answer <&3; [ "$answer" = OK ]; do test $SECONDS -lt 90; done
-        )" + commands);
-  }
+  void SetUp() override { unpack("0.2.0"); }
 };
 
 // Each has session fences, and a snapshot in page files between the two short values.

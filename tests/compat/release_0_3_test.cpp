@@ -1,0 +1,118 @@
+// What release 0.3.0 wrote, and what was written against it, keeps working. Nothing in compat/data/0.3.0 may be
+// regenerated. The keys in stored.tar.xz are throwaway ones.
+#include "cli/hosts/stored_result.hpp"
+#include "tests/compat/stored_release.hpp"
+
+namespace parley::cli {
+namespace {
+
+class ThirdRelease : public StoredRelease {
+ protected:
+  void SetUp() override { unpack("0.3.0"); }
+
+  bool has_violated(const std::string& property) const {
+    return std::ranges::any_of(json_in("result.json").at("verdicts"), [&](const nlohmann::json& verdict) {
+      return verdict.at("property") == property && verdict.at("verdict") == "violated";
+    });
+  }
+
+  // The trace keeps all steps and its verdict. A counterexample's scenario shows the same violation.
+  void expect_same_run(const std::string& name, const std::string& options = "") const {
+    const std::string file = "traces/" + name + ".trace.jsonl";
+    const std::string text = read_text(folder_.path() / file);
+    const std::string violation = nlohmann::json::parse(text.substr(0, text.find('\n'))).value("violation", "");
+    expect_status(violation.empty() ? 0 : 1, "parley replay --quiet --json result.json " + file + options);
+    EXPECT_EQ(json_in("result.json").at("metrics").at("steps"), std::ranges::count(text, '\n') - 1) << name;
+    if (violation.empty()) return;
+    EXPECT_TRUE(has_violated(violation)) << name;
+    expect_output(1, "parley test scenarios/" + name + ".scenario" + options, violation + " is violated");
+  }
+
+  // Runs the nodes until each has made that output.
+  void expect_outputs(const std::string& name, const std::string& output, const std::string& options = "") const {
+    use_free_ports("clusters/" + name + "/cluster.json");
+    expect_status(0, "here=clusters/" + name + " output=" + output + " options='" + options + R"('
+        trap 'kill $(jobs -p); wait' EXIT
+        ids=$(ls $here/keys | cut -d . -f 1 | head -n 3)
+        for id in $ids; do parley node --cluster $here/cluster.json --id $id --out $here --seconds 90 $options >$id.log & done
+        for id in $ids; do until grep -qs $output $id.log; do sleep 0.05; test $SECONDS -lt 60; done; done)");
+  }
+};
+
+// All but Tendermint have a snapshot in page files between the two short values.
+TEST_F(ThirdRelease, StoresKeepTheirValues) {
+  for (const std::string protocol : {"raft", "pbft", "hotstuff", "tendermint", "bullshark"}) {
+    const std::string output =
+        with_store(protocol, R"(printf 'GET before\nGET after\nGET long7\n' >&3; head -n 3 <&3)");
+    EXPECT_NE(output.find("VALUE snapshot\nVALUE log\nVALUE " + std::string(500'000, '7') + "\n"), std::string::npos)
+        << protocol << output.substr(0, 500);
+  }
+}
+
+TEST_F(ThirdRelease, RaftKeepsItsMembersAndAdmitsAnEmptyServer) {
+  expect_status(0, "rm -r stores/raft/data-3");
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "none\nvoter\nvoter\nvoter\n", with_store("raft", R"(
+      until ls data-3/pages-*; do sleep 0.1; test $SECONDS -lt 90; done
+      parley member list --cluster cluster.json --id 6 | cut -d ' ' -f 3)"));
+}
+
+TEST_F(ThirdRelease, CoinKeysStillToss) {
+  expect_outputs("common_subset", "Subset");
+}
+
+TEST_F(ThirdRelease, TracesReplay) {
+  for (const char* name :
+       {"bullshark-simulate", "common_subset-simulate", "common_subset-up", "lightning-simulate", "lightning-up",
+        "raft-founding", "tendermint-simulate", "tendermint-up", "two_phase_commit-simulate"})
+    expect_same_run(name);
+}
+
+TEST_F(ThirdRelease, CounterexamplesAndTheirScenariosStillViolate) {
+  for (const char* name : {"bracha-attack", "bracha-explore", "lightning-timed", "raft-lost-folder", "raft-stall",
+                           "raft-timed-stall", "tendermint-fork", "tendermint-twins"})
+    expect_same_run(name);
+}
+
+// The notaries' logs hold signatures of templates, nested types and namesakes, which they send again.
+TEST_F(ThirdRelease, ProtocolsCompileUnchangedAndKeepTheirFindingsAndSignatures) {
+  expect_same_run("lease-drift", " --source lease");
+  for (const char* name : {"notary-cut-attack", "notary-cut-explore"}) expect_same_run(name, " --source notary");
+  expect_outputs("notary", "Accepted", "--source notary");
+  expect_status(0, "parley up notary/experiment.json --source notary");
+}
+
+TEST_F(ThirdRelease, ASearchResumes) {
+  expect_status(3, "parley explore search.json --checkpoint search.checkpoint --adopt-checkpoint --json result.json");
+  const nlohmann::json metrics = json_in("result.json").at("metrics");
+  EXPECT_GT(metrics.at("resumed_at"), 0);
+  EXPECT_EQ(metrics.at("states"), 20056);
+  EXPECT_EQ(metrics.at("transitions"), 64284);
+}
+
+TEST_F(ThirdRelease, ExportsStayTheSame) {
+  expect_status(0, R"(
+      parley export traces/lightning-simulate.trace.jsonl
+      parley export traces/two_phase_commit-simulate.trace.jsonl
+      parley export traces/two_phase_commit-simulate.trace.jsonl --format itf
+      for file in $(ls exports); do cmp exports/$file out/$file; done)");
+}
+
+TEST_F(ThirdRelease, AMappingAndAHistoryAreRead) {
+  expect_output(0, "parley test commit.itf.json --mapping commit.mapping", "holds");
+  expect_output(0, "parley check load.history.jsonl", "holds");
+}
+
+// A sweep resumes only with the build that began it, so no command would look these up.
+TEST_F(ThirdRelease, TheRunsOfASweepsJournalAreRead) {
+  int runs = 0;
+  for (const auto& file : std::filesystem::directory_iterator(folder_.path() / "journal")) {
+    const VerbResult run = hosts::unpack_result(json_in(file.path()));
+    EXPECT_EQ(run.verdicts.at(0).verdict, Verdict::kHolds);
+    EXPECT_GT(run.metrics.at("operations"), 0);
+    ++runs;
+  }
+  EXPECT_EQ(runs, 3);
+}
+
+}  // namespace
+}  // namespace parley::cli

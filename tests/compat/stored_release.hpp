@@ -1,0 +1,47 @@
+// A folder with what a release wrote.
+#pragma once
+
+#include <nlohmann/json.hpp>
+
+#include "experiment/cluster/cluster_folder.hpp"
+#include "tests/cli/script_fixture.hpp"
+
+namespace parley::cli {
+
+class StoredRelease : public ScriptFixture {
+ protected:
+  void unpack(const std::string& release) const {
+    expect_status(0, "cp -r \"$SOURCE\"/tests/compat/data/" + release +
+                         "/* .; cmake -E tar xf stored.tar.xz; chmod 600 */*/keys/*");
+  }
+
+  // The recorded ports may be taken by now. Returns one more free port.
+  std::string use_free_ports(const std::string& file) const {
+    nlohmann::json cluster = json_in(file);
+    const auto nodes = static_cast<std::uint32_t>(cluster["nodes"].size());
+    const std::vector<tcp::Address> addresses = loopback_addresses(nodes + 1);
+    for (std::size_t node = 0; node < nodes; ++node) cluster["nodes"][node]["address"] = tcp::to_text(addresses[node]);
+    folder_.write(file, cluster.dump());
+    return std::to_string(addresses.back().port);
+  }
+
+  nlohmann::json json_in(const std::string& file) const {
+    return nlohmann::json::parse(read_text(folder_.path() / file));
+  }
+
+  // Runs `commands` beside the store's servers and gateway, on free ports. Descriptor 3 is the line protocol.
+  std::string with_store(const std::string& protocol, const std::string& commands) const {
+    const std::string port = use_free_ports("stores/" + protocol + "/cluster.json");
+    return expect_status(0, "cd stores/" + protocol + "; port=" + port + R"(
+        trap 'kill $(jobs -p); wait' EXIT
+        common='--cluster cluster.json --out . --seconds 120'
+        for id in 0 1 2 3; do parley node $common --id $id --no-trace --quiet & done
+        parley gateway $common --sessions 2 --lines 127.0.0.1:$port >gateway.log &
+        timeout 60 bash -c 'until grep -qs lines gateway.log; do sleep 0.05; done'
+        exec 3<>/dev/tcp/127.0.0.1/$port
+        until echo 'SET new value' >&3; read -r answer <&3; [ "$answer" = OK ]; do test $SECONDS -lt 90; done
+        )" + commands);
+  }
+};
+
+}  // namespace parley::cli
