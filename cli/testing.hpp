@@ -1,6 +1,6 @@
 // Parley's searches and scenarios in your own tests (docs/testing.md). It needs no particular test framework:
-//   EXPECT_TRUE(parley::testbed<Protocol>("experiment.json").attack());
-//   RC_ASSERT(parley::testbed<Protocol>("experiment.json").with("n", n).attack(0.1));
+//   EXPECT_TRUE(parley::testbed<Protocol>("experiment.json").attack().holds());
+//   RC_ASSERT(parley::testbed<Protocol>("experiment.json").with("n", n).attack(0.1).holds());
 #pragma once
 
 #include <iosfwd>
@@ -11,22 +11,40 @@
 
 namespace parley {
 
-// True unless a violation was found. A failed assertion prints `report`.
+// A condition with the report that a failed assertion prints.
+struct CheckAssertion {
+  bool passed = false;
+  std::string report;
+
+  explicit operator bool() const { return passed; }
+
+  // To GoogleTest's AssertionResult.
+  template <class Assertion, class = decltype(&Assertion::failure_message)>
+  operator Assertion() const {  // NOLINT(google-explicit-constructor): EXPECT_TRUE converts implicitly
+    return Assertion(passed) << "\n" << report;
+  }
+};
+
+// Assert on holds() or violated(), which are both false for an undecided check. The result itself is true unless a
+// violation was found.
 struct CheckResult {
   int status = 0;        // as the program exits: 0 holds, 1 violated, 3 undecided
   std::string property;  // the violated one
   std::string scenario;  // that shows a search's finding
   std::string report;
 
+  [[nodiscard]] CheckAssertion holds() const { return {status == 0, report}; }
+  [[nodiscard]] CheckAssertion violated() const { return {status == 1, report}; }
+
   explicit operator bool() const { return status != 1; }
 
-  // To GoogleTest's AssertionResult.
   template <class Assertion, class = decltype(&Assertion::failure_message)>
-  operator Assertion() const {  // NOLINT(google-explicit-constructor): EXPECT_TRUE converts implicitly
-    return Assertion(status != 1) << "\n" << report;
+  operator Assertion() const {  // NOLINT(google-explicit-constructor): as above
+    return CheckAssertion{status != 1, report};
   }
 };
 
+std::ostream& operator<<(std::ostream& out, const CheckAssertion& assertion);
 std::ostream& operator<<(std::ostream& out, const CheckResult& result);
 
 // A protocol with an experiment. Its checks use one thread and write no files, and they throw InputError where the

@@ -9,7 +9,7 @@ int main() {
   const bool holds = rc::check("Bracha's broadcast keeps its promises whatever t processes do", [&] {
     const int n = *rc::gen::inRange(4, 8);
     const int seed = *rc::gen::inRange(1, 1'000'000);
-    RC_ASSERT(bracha.with("n", n).with("t", (n - 1) / 3).with("seed", seed).attack(0.02));
+    RC_ASSERT(bracha.with("n", n).with("t", (n - 1) / 3).with("seed", seed).attack(0.02).holds());
   });
   return holds ? 0 : 1;
 }

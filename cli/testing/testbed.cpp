@@ -78,6 +78,10 @@ CheckResult test_on(const std::string& experiment, const std::vector<std::string
 
 }  // namespace
 
+std::ostream& operator<<(std::ostream& out, const CheckAssertion& assertion) {
+  return out << assertion.report;
+}
+
 std::ostream& operator<<(std::ostream& out, const CheckResult& result) {
   return out << result.report;
 }

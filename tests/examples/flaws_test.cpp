@@ -140,7 +140,19 @@ TEST(Testbed, NobodyCanQuoteWhatWasNeverSigned) {
 TEST(Testbed, Explores) {
   const Testbed bed = testbed<craq::Protocol>(R"({"n": 3, "t": 0, "parameters": {"operations": 1}})");
   EXPECT_EQ(bed.play(bed.explore().scenario).property, "answers");
-  EXPECT_TRUE(bed.with("parameters/fixed", true).explore());
+  EXPECT_TRUE(bed.with("parameters/fixed", true).explore().holds());
+}
+
+TEST(Testbed, AnUndecidedSearchNeitherHoldsNorIsViolated) {
+  const Testbed bed = testbed<craq::Protocol>(R"({"n": 3, "t": 0, "parameters": {"operations": 1}})");
+  EXPECT_TRUE(bed.explore().violated());
+  EXPECT_FALSE(bed.explore().holds());
+  const CheckResult undecided = bed.with("parameters/fixed", true).explore(2);
+  EXPECT_TRUE(undecided);
+  EXPECT_FALSE(undecided.violated());
+  const ::testing::AssertionResult holds = undecided.holds();
+  EXPECT_FALSE(holds);
+  EXPECT_PRED_FORMAT2(::testing::IsSubstring, "unknown", holds.message());
 }
 
 }  // namespace
