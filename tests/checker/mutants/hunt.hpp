@@ -5,6 +5,8 @@
 #include <cctype>
 #include <cstddef>
 #include <cstdint>
+#include <cstdlib>
+#include <fstream>
 #include <gtest/gtest.h>
 #include <iostream>
 #include <optional>
@@ -16,6 +18,7 @@
 #include "checker/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "tests/checker/mutants/mutation.hpp"
+#include "tests/source_dir.hpp"
 
 namespace parley::mutants {
 
@@ -87,10 +90,27 @@ inline std::string table_row(std::string_view name, std::string_view defect, con
   return row.str();
 }
 
+inline bool is_known_miss(const std::string& row) {
+  std::ifstream table(source_dir() + "/tests/checker/mutants/known_misses.csv");
+  for (std::string line; std::getline(table, line);)
+    if (line == row) return true;
+  return false;
+}
+
+// Each engine that has an instance must find the mutant, except as known_misses.csv lists. A known miss would use up
+// its budget, so it is tried only with PARLEY_KNOWN_MISSES set.
 template <Process P>
 void expect_killed(const Prey<P>& prey, const Mutation<P>& mutation) {
-  const std::optional<Kill> explored = kill_by_explore<P>(prey, &mutation);
-  const std::optional<Kill> attacked = kill_by_attack<P>(prey, &mutation);
+  const auto hunt = [&](const std::string& engine, bool has_instance, auto kill_by) -> std::optional<Kill> {
+    const std::string row = engine + "," + std::string(P::kName) + "," + std::string(mutation.name);
+    const bool expected = has_instance && !is_known_miss(row);
+    if (!expected && std::getenv("PARLEY_KNOWN_MISSES") == nullptr) return std::nullopt;
+    const std::optional<Kill> kill = kill_by(prey, &mutation);
+    EXPECT_EQ(kill.has_value(), expected) << (expected ? "missed: " : "no longer a miss: ") << row;
+    return kill;
+  };
+  const std::optional<Kill> explored = hunt("explore", !prey.explore.empty(), kill_by_explore<P>);
+  const std::optional<Kill> attacked = hunt("attack", !prey.attack.empty(), kill_by_attack<P>);
   EXPECT_TRUE(explored || attacked) << "survives: " << mutation.name << ", " << mutation.defect;
   std::cout << table_row(mutation.name, mutation.defect, explored, attacked) << std::endl;
 }
