@@ -4,6 +4,7 @@
 #include <cctype>
 #include <filesystem>
 #include <gtest/gtest.h>
+#include <map>
 #include <regex>
 #include <string>
 #include <vector>
@@ -123,10 +124,33 @@ TEST(Docs, AnUndocumentedStatusFails) {
   for (const std::string& script : {violated + "  # exit 1: why", violated + " # slow, exit 1", undecided + " # slow"})
     EXPECT_EQ(Playground().failures_of(script), "") << script;
   for (const std::string& script : {violated, violated + " &", violated + " | cat", violated + " # slow", undecided,
-                                    undecided + " # exit 1", violated + " # exit 1\nfalse"})
+                                    undecided + " # exit 1", undecided + " # slow, exit 1",
+                                    violated + " # exit 1\nfalse"})
     EXPECT_NE(Playground().failures_of(script), "") << script;
   for (const char* script : {"true # exit 1", "no_such_program", "if"})
     EXPECT_NE(Playground().failures_of(script), "") << script;
+}
+
+// A console block needs other hosts or much time, so it is not run. Its verbs and options must still exist.
+TEST(Docs, ConsoleBlocksUseRealOptions) {
+  static const std::regex block("\n```console\n([^`]*)```");
+  static const std::regex call(R"((?:^|[\s/])parley ([a-z]+ (?:\\\n|[^\n#|&;])*))");
+  static const std::regex option(R"([\s,](--[a-z][a-z-]*))");
+  const TempFolder folder;
+  std::map<std::string, std::vector<std::string>> options_of;
+  for (const fs::path& file : documents())
+    for (const std::string& commands : matches(read_text(file), block))
+      for (const std::string& command : matches(commands, call)) {
+        const std::string verb = command.substr(0, command.find(' '));
+        if (!options_of.contains(verb)) {
+          const std::string help = Program(folder.path(), {verb, "--help"}).wait().out;
+          EXPECT_NE(help.find("parley " + verb), std::string::npos) << file << ": " << command;
+          options_of[verb] = matches(help, option);
+        }
+        for (const std::string& name : matches(command, option))
+          EXPECT_GT(std::ranges::count(options_of[verb], name), 0) << file << ": " << name << " in " << command;
+      }
+  EXPECT_GT(options_of.size(), 10U);
 }
 
 // Fixed ports are for people; tests run side by side.

@@ -2,7 +2,7 @@
 //
 // A command must exit 0 unless its last line ends in one of these comments:
 //   # exit N           it must exit N
-//   # slow[, exit N]   it gets a time limit, so it may also end undecided (3)
+//   # slow[, exit N]   it gets a time limit, so it may also end undecided (3); but a documented violation must be found
 //   # until Ctrl-C     the same, for a server
 #pragma once
 
@@ -28,7 +28,8 @@ inline std::string with_expected_statuses(const std::string& script) {
     if (line.ends_with('\\')) continue;
     if (std::smatch found; std::regex_search(line, found, marker)) {
       const std::string status = found.str(2) + found.str(3);
-      result << "expected=" << (status.empty() ? "0" : status) << " slow=" << (found[1].matched ? "yes" : "") << "\n"
+      const bool limited = found[1].matched && status != "1";
+      result << "expected=" << (status.empty() ? "0" : status) << " slow=" << (limited ? "yes" : "") << "\n"
              << command << "expect_status $? 'a marked command'\nexpected=0 slow=\n";
     } else {
       result << command;
