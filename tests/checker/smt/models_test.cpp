@@ -63,12 +63,11 @@ TEST(OwnModels, EverySpecificationIsInTheTable) {
   }
 }
 
-// Public models and their expected.csv (file,specification,kind,verdict,...): in PARLEY_BENCHMARKS, or beside the
-// checkout.
+// Public models and their expected.csv (file,specification,kind,verdict,...) are other projects' files.
 TEST(PublicModels, EveryKnownVerdictIsReached) {
   const char* named = std::getenv("PARLEY_BENCHMARKS");
-  const std::filesystem::path folder = named != nullptr ? named : source_dir() + "/../shared/benchmarks/ta";
-  if (named == nullptr && !std::filesystem::exists(folder)) GTEST_SKIP() << "no public models in " << folder;
+  if (named == nullptr) GTEST_SKIP() << "PARLEY_BENCHMARKS names no folder of public models (docs/verify.md)";
+  const std::filesystem::path folder = named;
   std::map<std::string, std::map<std::string, std::string>> expected;
   for (const Row& row : read_rows(folder / "expected.csv"))
     if (row.at(3) != "unknown") expected[row.at(0)][row.at(1)] = row.at(3);
