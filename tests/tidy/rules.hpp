@@ -1,7 +1,7 @@
 // Rules on single lines and files: what is not to be called, and what to call instead; width; openings.
 #pragma once
 
-#include <regex>
+#include <boost/regex.hpp>  // several times as fast as <regex> here
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,14 +14,14 @@ namespace parley::tidy {
 // (none: everywhere) and with none of `but`, the exceptions: that list may only shrink.
 struct Ban {
   std::string_view name;
-  std::regex pattern;
+  boost::regex pattern;
   std::string_view instead;
   std::vector<std::string_view> where;
   std::vector<std::string_view> but;
 };
 
-inline std::regex word(const char* pattern) {
-  return std::regex(pattern, std::regex::ECMAScript | std::regex::optimize);
+inline boost::regex word(const char* pattern) {
+  return boost::regex(pattern, boost::regex::ECMAScript | boost::regex::optimize);
 }
 
 inline const std::vector<Ban> kBans{
@@ -104,7 +104,7 @@ inline Findings check_bans(const Source& source) {
     if (!ban.where.empty() && !starts_with_any(source.path, ban.where)) continue;
     if (starts_with_any(source.path, ban.but)) continue;
     for (std::size_t line = 0; line < source.code.size(); ++line)
-      if (std::regex_search(source.code[line], ban.pattern))
+      if (boost::regex_search(source.code[line], ban.pattern))
         findings.push_back({source.path, line + 1, std::string(ban.name) + ": " + std::string(ban.instead)});
   }
   return findings;
@@ -144,10 +144,10 @@ inline Findings check_opening(const Source& source) {
 
 // Absolute paths into somebody's own folders mean nothing to a reader, and break on every other machine.
 inline Findings check_private_paths(const Source& source) {
-  static const std::regex pattern(R"((^|[\s"'(=`])/(home|root|work|mnt|Users)/\w)", std::regex::optimize);
+  static const boost::regex pattern(R"((^|[\s"'(=`])/(home|root|work|mnt|Users)/\w)", boost::regex::optimize);
   Findings findings;
   for (std::size_t line = 0; line < source.lines.size(); ++line)
-    if (source.lines[line].size() < 2000 && std::regex_search(source.lines[line], pattern))
+    if (source.lines[line].size() < 2000 && boost::regex_search(source.lines[line], pattern))
       findings.push_back({source.path, line + 1, "names a path of one machine: use a relative one"});
   return findings;
 }
