@@ -40,6 +40,16 @@ bool wait_until(Condition&& condition) {
   return true;
 }
 
+// Whether a module was built in advance depends on which tests were selected.
+inline std::string without_build_notes(const std::string& output) {
+  std::string kept;
+  std::istringstream lines(output);
+  for (std::string line; std::getline(lines, line);)
+    if (!line.starts_with("parley: building ") || !line.ends_with(" on first use"))
+      kept += lines.eof() ? line : line + '\n';
+  return kept;
+}
+
 class Program {
  public:
   // Its streams go to files in `folder`, so that no pipe can fill up.
@@ -89,7 +99,8 @@ class Program {
     if (!ends_within(kPatience)) throw std::runtime_error("the program hangs");
     int raw = 0;
     waitpid(std::exchange(pid_, -1), &raw, 0);
-    return {WIFSIGNALED(raw) ? 128 + WTERMSIG(raw) : WEXITSTATUS(raw), read_text(out_), read_text(err_)};
+    return {WIFSIGNALED(raw) ? 128 + WTERMSIG(raw) : WEXITSTATUS(raw), read_text(out_),
+            without_build_notes(read_text(err_))};
   }
 
  private:

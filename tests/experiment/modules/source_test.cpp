@@ -9,6 +9,7 @@ namespace {
 using OwnFolder = ScriptFixture;
 
 TEST_F(OwnFolder, TheCacheFollowsTheContent) {
+  use_empty_cache();
   const std::string attack = "parley attack 'a $b/demo/experiment.json' --source 'a $b/demo' --budget 2000";
   const std::string header = " 'a $b/demo/demo.hpp'";
   expect_status(0, "parley new 'a $b/demo' && cp -p" + header + " original");
@@ -57,6 +58,7 @@ TEST_F(OwnFolder, AnUncheckedFindIsAFinding) {
 }
 
 TEST_F(OwnFolder, AnInstallationWorksAfterItWasMoved) {
+  use_empty_cache();
   expect_status(0, "cmake --install \"$BUILD\" --prefix \"$PWD/first\" && mv first moved");
   expect_status(1, "grep -rF \"$SOURCE/\" moved/lib/parley/parley.json moved/lib/cmake");
   expect_output(0, "ldd moved/lib/parley/parley", "moved/lib/parley/libparley.so");
@@ -97,6 +99,7 @@ TEST_F(OwnFolder, NewOverwritesNothingAndAvoidsTakenNames) {
 }
 
 TEST_F(OwnFolder, UnusableSourcesAreRefused) {
+  use_empty_cache();
   expect_output(2, "parley list --source absent", "absent: --source expects");
   expect_output(2, "mkdir empty; parley list --source empty", "expected a header NAME.hpp");
   expect_output(2, "parley new two/one; parley new two/other; parley list --source two", "expected one protocol");
@@ -111,6 +114,7 @@ TEST_F(OwnFolder, UnusableSourcesAreRefused) {
 }
 
 TEST_F(OwnFolder, AnExperimentCannotNameCode) {
+  use_empty_cache();
   expect_status(0, "parley new demo");
   for (const std::string name : {"demo", "./demo", "../modules/bracha", "catalog"})
     expect_output(2, "parley simulate demo/experiment.json --set 'protocol=\"" + name + "\"'", "expected one of");
