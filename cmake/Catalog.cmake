@@ -60,11 +60,17 @@ list(REMOVE_DUPLICATES units)
 file(GLOB_RECURSE engine_headers CONFIGURE_DEPENDS support/*.hpp gpu/*.hpp faults/*.hpp net/*.hpp checker/*.hpp
      experiment/*.hpp models/*.hpp cli/*.hpp)
 file(GLOB refinement_files CONFIGURE_DEPENDS models/refinements/*.[ch]pp)
-list(APPEND engine_headers ${refinement_files} ${deferred_sources})
-file(CONFIGURE OUTPUT ${PARLEY_MODULE_DIR}/inputs CONTENT "${catalog_files} ${PARLEY_ONLY} ${PARLEY_HOT_LOOPS}")
+# The sources are in a depfile, since CMake would trace DEPENDS again for every module, which takes many seconds.
+set(inputs ${catalog_files} ${deferred_sources})
+list(TRANSFORM inputs PREPEND ${PROJECT_SOURCE_DIR}/)
+set(rule ${PARLEY_MODULE_DIR}/epoch: ${inputs} ${engine_headers} ${refinement_files})
+list(TRANSFORM rule REPLACE "[ #]" "\\\\\\0")
+list(JOIN rule " " rule)
+file(CONFIGURE OUTPUT ${PARLEY_MODULE_DIR}/epoch.d CONTENT "@rule@\n" @ONLY)
+file(CONFIGURE OUTPUT ${PARLEY_MODULE_DIR}/inputs CONTENT "${PARLEY_ONLY} ${PARLEY_HOT_LOOPS}")
 add_custom_command(OUTPUT ${PARLEY_MODULE_DIR}/epoch COMMAND ${CMAKE_COMMAND} -E touch ${PARLEY_MODULE_DIR}/epoch
-                   DEPENDS ${catalog_files} ${engine_headers} ${PARLEY_MODULE_DIR}/inputs ${PARLEY_PROGRAM_LIBRARY}
-                   VERBATIM)
+                   DEPENDS ${PARLEY_MODULE_DIR}/epoch.d ${PARLEY_MODULE_DIR}/inputs ${PARLEY_PROGRAM_LIBRARY}
+                   DEPFILE ${PARLEY_MODULE_DIR}/epoch.d VERBATIM)
 add_custom_target(parley_epoch DEPENDS ${PARLEY_MODULE_DIR}/epoch)
 add_custom_target(parley_modules)
 if(PROJECT_IS_TOP_LEVEL)
@@ -98,7 +104,7 @@ endif()
 
 # ./run builds Bracha's broadcast alone, which is quicker without precompiled headers.
 function(parley_compile_unit target level)
-  if(target MATCHES "(broadcast|maps|module|probe)_bracha$")
+  if(target MATCHES "(broadcast|maps|module|probe|table)_bracha$")
     list(APPEND level NO_PRECOMPILED)
   endif()
   parley_compile_as(${target} ${level})
@@ -160,6 +166,21 @@ function(parley_built_in_module file kind name family optimize)
   set_property(GLOBAL APPEND PROPERTY PARLEY_MODULES ${target})
 endfunction()
 
+# A protocol's table (protocols/core/erase.hpp) is compiled once, for its module and for the tests. `result` is the
+# header that keeps the module from instantiating it again.
+function(parley_built_in_table result unit name)
+  set(file ${PROJECT_BINARY_DIR}/generated/${name}_table)
+  set(instance "template struct parley::TableOf<parley::${name}::Protocol>")
+  file(CONFIGURE OUTPUT ${file}.hpp CONTENT "extern ${instance};\n")
+  file(CONFIGURE OUTPUT ${file}.cpp
+       CONTENT "#include \"protocols/core/erase.hpp\"\n#include \"${unit}/${name}.hpp\"\n${instance};\n")
+  add_library(parley_table_${name} STATIC EXCLUDE_FROM_ALL ${file}.cpp)
+  set_target_properties(parley_table_${name} PROPERTIES ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tables)
+  target_link_libraries(parley_table_${name} INTERFACE ${libraries_${unit}})
+  parley_compile_unit(parley_table_${name} warm)
+  set(${result} ${name}_table.hpp PARENT_SCOPE)
+endfunction()
+
 function(parley_built_in_probe unit name)
   if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     add_custom_target(probe_${name})
@@ -192,7 +213,9 @@ foreach(unit ${units})
     if(name MATCHES "^(${PARLEY_HOT_LOOPS})$")
       set(optimize ON)
     endif()
-    parley_built_in_module(${name} protocol ${name} ${family} ${optimize} ${headers})
+    parley_built_in_table(table ${unit} ${name})
+    parley_built_in_module(${name} protocol ${name} ${family} ${optimize} ${headers} ${table})
+    target_link_libraries(parley_module_${name} PRIVATE parley_table_${name})
     if(${PROJECT_SOURCE_DIR}/models/refinements/${name}.cpp IN_LIST refinement_files)
       target_sources(parley_module_${name} PRIVATE models/refinements/${name}.cpp)
     endif()

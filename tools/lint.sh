@@ -42,6 +42,6 @@ filter="(^|/)($(IFS='|' && echo "${code[*]}"))\$"
 lines="[$(printf '{"name":"%s"},' "${code[@]}")]"
 find "$units" -maxdepth 1 -name '*.cpp' -print0 | xargs -0 -P "${JOBS:-$(nproc)}" -I{} \
   clang-tidy --quiet --config-file=.clang-tidy --warnings-as-errors='*' --header-filter="$filter" \
-  --line-filter="$lines" {} -- -std=c++20 -w -fno-caret-diagnostics -I. -Iexamples/starter \
+  --line-filter="$lines" {} -- -std=c++20 -w -fno-caret-diagnostics -I. -Iexamples/starter -Ibuild/released \
   -DPARLEY_VERSION='"0"' -DPARLEY_PROGRAM='"parley"'
 echo "lint: ${#code[@]} C++ files and ${#scripts[@]} scripts pass"

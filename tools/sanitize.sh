@@ -22,7 +22,7 @@ sanitized() {
   shift 2
   cmake --preset "$preset" >/dev/null
   for test in "$@"; do
-    ninja -C "$folder" -j "$jobs" "$test"
+    ninja -C "$folder" -j "$jobs" "$test" parley_epoch
     filter='*'
     [[ $preset == tsan ]] && filter=${tsan_filter[$test]:-*}
     timeout 1800 "$folder/$test" --gtest_brief=1 --gtest_filter="$filter"

@@ -18,6 +18,9 @@ jobs:
       image: debian:12
       options: --init --shm-size=1g
     timeout-minutes: 90
+    env:
+      CCACHE_DIR: /var/cache/ccache
+      CCACHE_MAXSIZE: 2G
     steps:
       - name: Install git and ruff
         run: |
@@ -28,7 +31,22 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0 # tools/lint.sh compares with the first release
+      - uses: actions/cache/restore@v4
+        with:
+          path: ${{ env.CCACHE_DIR }}
+          key: ccache-${{ github.run_id }}-${{ github.run_attempt }}
+          restore-keys: ccache-
       - run: .ci/run
+      - uses: actions/cache/save@v4
+        if: ${{ !cancelled() }} # a failed test leaves good objects
+        with:
+          path: ${{ env.CCACHE_DIR }}
+          key: ccache-${{ github.run_id }}-${{ github.run_attempt }}
+      - uses: actions/upload-artifact@v4
+        if: ${{ !cancelled() }}
+        with:
+          name: test-times
+          path: build/test_times.txt
       - uses: actions/upload-artifact@v4
         with:
           name: packages

@@ -14,8 +14,8 @@ foreach(snippet ${snippets})
   if(NOT first MATCHES "^// expect: (.+)$")
     message(FATAL_ERROR "${snippet}: the first line must be '// expect: TEXT' or '// expect: ok'")
   endif()
-  add_test(NAME compile_fail/${name}
-           COMMAND ${CMAKE_COMMAND} -DCOMPILER=${CMAKE_CXX_COMPILER} -DROOT=${PROJECT_SOURCE_DIR} -DSNIPPET=${snippet}
-                   -DCOMMON=${common} "-DEXPECT=${CMAKE_MATCH_1}" -P ${CMAKE_CURRENT_SOURCE_DIR}/check.cmake)
-  set_tests_properties(compile_fail/${name} PROPERTIES LABELS compile_fail_header)
+  parley_add_test(compile_fail/${name} NEEDS compile_fail_header
+                  COMMAND ${CMAKE_COMMAND} -DCOMPILER=${CMAKE_CXX_COMPILER} -DROOT=${PROJECT_SOURCE_DIR}
+                          -DSNIPPET=${snippet} -DCOMMON=${common} "-DEXPECT=${CMAKE_MATCH_1}"
+                          -P ${CMAKE_CURRENT_SOURCE_DIR}/check.cmake)
 endforeach()

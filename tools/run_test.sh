@@ -1,0 +1,13 @@
+#!/usr/bin/env bash
+# How CTest runs each test: with the build's cache for --source and a fixed seed for RapidCheck. Appends the CPU seconds
+# of the command, with the children that it waited for, to BUILD/test_times.txt.
+#   tools/run_test.sh BUILD NAME COMMAND...
+build=$1 name=$2
+shift 2
+export PARLEY_CACHE=$build/cache RC_PARAMS="seed=1 ${RC_PARAMS:-}"
+TIMEFORMAT='%U %S'
+{ seconds=$({ time "$@" >&3 2>&4 3>&- 4>&-; } 2>&1); } 3>&1 4>&2
+status=$?
+((status <= 128)) || echo "$name: ended by signal $((status - 128))" >&2
+awk -v name="$name" 'END { printf "%7.1f %s\n", $1 + $2, name }' <<<"$seconds" >>"$build/test_times.txt"
+exit "$status"
