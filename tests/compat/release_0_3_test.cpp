@@ -34,7 +34,9 @@ class ThirdRelease : public StoredRelease {
     expect_status(0, "here=clusters/" + name + " output=" + output + " options='" + options + R"('
         trap 'kill $(jobs -p); wait' EXIT
         ids=$(ls $here/keys | cut -d . -f 1 | head -n 3)
-        for id in $ids; do parley node --cluster $here/cluster.json --id $id --out $here --seconds 90 $options >$id.log & done
+        for id in $ids; do
+          parley node --cluster $here/cluster.json --id $id --out $here --seconds 90 $options >$id.log &
+        done
         for id in $ids; do until grep -qs $output $id.log; do sleep 0.05; test $SECONDS -lt 60; done; done)");
   }
 };
