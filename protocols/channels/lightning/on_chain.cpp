@@ -43,6 +43,8 @@ void on_block(const Node& node, const Ledger& ledger) {
   channel.height = ledger.height;
   channel.is_closing |= ledger.holder || ledger.height >= node.config.close_height ||
                         has_overdue_htlc(node, channel.local) || has_overdue_htlc(node, channel.remote);
+  // A peer that withholds its revocation can publish either of two commitments.
+  channel.is_closing |= channel.awaited && has_overdue_htlc(node, *channel.awaited);
   // It must never revoke a commitment that it has published, not even after a restart.
   node.context.persist(channel);
   Submit submit{ledger.height, {}};
