@@ -71,7 +71,7 @@ struct Barrier {
 // Only `folder` is durable.
 struct Standing {
   Folder folder;
-  FolderIds empty_voters;   // while joining: those that answered so
+  FolderIds empty_voters;   // while joining: those that answered so, spares too
   Added<Audit> audit = {};  // of an index that this server has yet to commit
   bool has_waited = false;  // for the other voters
   ProcessSet verified;      // peers of this cluster

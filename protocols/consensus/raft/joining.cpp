@@ -65,7 +65,9 @@ void try_founding(const Config& config, Server& server, RaftContext& context) {
   Origin origin = configured_origin(config);
   origin.founders = standing.empty_voters;
   origin.founders[context.self()] = standing.folder.id;
-  if (origin.founders.size() < (standing.has_waited ? majority(origin.voters) : origin.voters)) return;
+  if (!standing.has_waited && origin.founders.size() < config.n) return;
+  std::erase_if(origin.founders, [&](const auto& empty) { return !is_voter(server, empty.first); });
+  if (origin.founders.size() < majority(origin.voters)) return;
   enter_cluster(config, server, origin, {}, context);
   for (const auto& [founder, folder] : origin.founders)
     if (founder != context.self()) context.send(founder, Admit{folder, origin, {}});
@@ -186,7 +188,7 @@ void on_join(const Config& config, Server& server, ProcessId from, const Join& j
 void on_join_reply(const Config& config, Server& server, ProcessId from, const JoinReply& reply, RaftContext& context) {
   if (!is_joining(server) || reply.folder != server.standing->folder.id) return;
   if (!reply.empty_folder) return note_cluster(server.standing->folder, context);
-  if (is_voter(server, from)) server.standing->empty_voters[from] = *reply.empty_folder;
+  server.standing->empty_voters[from] = *reply.empty_folder;
   try_founding(config, server, context);
 }
 

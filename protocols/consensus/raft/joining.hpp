@@ -13,8 +13,9 @@
 //  3. Candidates up to T lack the barrier, so they get no second vote.
 // This assumes that no vote outlives the folders of both its sender and its receiver. Nodes queue messages in memory.
 //
-// Founding. Voters found a cluster if all are empty, or after a wait if a majority is, unless one of them has heard of
-// a cluster. These folders are older than the cluster and have promised nothing, so any member admits them at once.
+// Founding. Voters found a cluster if all servers are empty, or after a wait if a majority of the voters is, unless one
+// of them has heard of a cluster. Spares are asked too, because they may have become the voters of one. The founders'
+// folders are older than the cluster and have promised nothing, so any member admits them at once.
 // A voter that starts later needs a leader's admission.
 //
 // Two mistakes cannot be told from normal operation. An empty majority that reaches no other server looks like a first

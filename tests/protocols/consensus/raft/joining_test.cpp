@@ -87,6 +87,25 @@ TEST(RaftJoining, AServerOfAnotherClusterIsIgnored) {
   }
 }
 
+// The spares may be the voters of a cluster that has grown.
+TEST(RaftJoining, TheFirstVotersAskTheSparesBeforeTheyFound) {
+  enum class Last : std::uint8_t { kEmpty, kSilent, kMember };
+  for (const std::uint32_t spares : {1U, 2U, 3U}) {
+    for (const Last last : {Last::kEmpty, Last::kSilent, Last::kMember}) {
+      Node node({.n = 4, .t = 0, .spares = spares, .guard_folders = true}, kP0, {});
+      const FolderId own = node.server().standing->folder.id;
+      for (const ProcessId other : {kP1, kP2}) node.receive(other, JoinReply{own, 7});
+      EXPECT_TRUE(is_joining(node.server()));
+      if (last == Last::kEmpty) node.receive(kP3, JoinReply{own, 8});
+      if (last == Last::kMember) node.receive(kP3, JoinReply{own, std::nullopt});
+      EXPECT_EQ(is_joining(node.server()), last != Last::kEmpty);
+      node.fire(FoundingDue{});
+      const std::optional<Origin>& origin = node.server().standing->folder.origin;
+      EXPECT_EQ(origin ? origin->founders.size() : 0, last == Last::kMember ? 0 : 4 - spares);
+    }
+  }
+}
+
 TEST(RaftJoining, TheVotersOfAnOldLogAreRecordedAndPrevail) {
   Durable old;
   old.term = 1;
