@@ -33,12 +33,14 @@ void on_status_due(const Node& node) {
 }
 
 void handle(const Node& node, ProcessId from, const Status& status) {
-  const std::vector<Commit>& chain = node.self.kept.chain;
+  const Durable& kept = node.self.kept;
   note_position(node, from, status.position);
   Height shared = status.position.height - 1;
-  if (shared > chain.size()) return;
-  if (shared > 0 && status.tip != decided_at(node.self, shared)) --shared;
-  const auto missing = std::span(chain).subspan(shared, std::min(kCommitsPerMessage, chain.size() - shared));
+  if (shared > kept.tip()) return;
+  if (shared < kept.pruned()) return node.context.send(from, kept.base->checkpoint);
+  if (shared > kept.pruned() && status.tip != decided_at(node.self, shared)) --shared;
+  const auto later = kept.commits_after(shared);
+  const auto missing = later.first(std::min(kCommitsPerMessage, later.size()));
   if (!missing.empty()) node.context.send(from, Commits{{missing.begin(), missing.end()}});
 }
 
@@ -48,8 +50,8 @@ void handle(const Node& node, ProcessId from, const Commits& message) {
   for (const Commit& commit : message.commits) {
     if (!commit.precommits.has_quorum(node.committee)) return;
     const Precommit& decided = commit.precommits.statement();
-    if (decided.height > 0 && decided.height < self.position.height)
-      handle(node, from, Fork{self.kept.chain[decided.height - 1].precommits, commit.precommits, {}});
+    if (decided.height > self.kept.pruned() && decided.height < self.position.height)
+      handle(node, from, Fork{self.kept.commits_after(decided.height - 1).front().precommits, commit.precommits, {}});
     if (decided.height == self.position.height && decided.block == id_of(commit.block) &&
         extends_chain(self, commit.block))
       decide(node, commit);

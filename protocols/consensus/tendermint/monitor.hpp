@@ -9,9 +9,14 @@
 
 namespace parley::tendermint {
 
+// A validator has deleted its commits and polkas up to that height.
+struct Pruned {
+  Height height = 0;
+};
+
 struct AccountableLog {
   using Log = problems::ReplicatedLog;
-  using Output = problems::LogOutputWith<Evidence>;
+  using Output = problems::LogOutputWith<Evidence, Pruned>;
 
   static constexpr std::size_t kNoFraming = Log::kProperties.size();
   static constexpr std::size_t kAccountability = kNoFraming + 1;
@@ -43,17 +48,19 @@ struct AccountableLog {
   void observe(ProcessId who, const Output& output) {
     // A validator that may crash for good can take its side of a fork with it.
     if (weights.contains(who) && !log.correct.contains(who)) is_promised = false;
-    std::visit(Overloaded{[&](const Evidence& evidence) {
-                            has_framed |= log.correct.contains(evidence.culprit);
-                            owed -= std::min(owed, std::exchange(weights[evidence.culprit], 0));
-                          },
-                          [&](const auto& event) { log.observe(who, event); }},
-               output);
+    std::visit(
+        Overloaded{[&](const Evidence& evidence) {
+                     has_framed |= log.correct.contains(evidence.culprit);
+                     owed -= std::min(owed, std::exchange(weights[evidence.culprit], 0));
+                   },
+                   [&](const Pruned&) { is_promised = false; }, [&](const auto& event) { log.observe(who, event); }},
+        output);
   }
 
   PropertySet tested_by(ProcessId who, const Output& output) const {
     return std::visit(
         Overloaded{[&](const Evidence&) { return is_promised ? untestable() : PropertySet::of(kNoFraming); },
+                   [](const Pruned&) { return PropertySet{}; },
                    [&](const auto& event) { return Log::tested_by(who, event); }},
         output);
   }

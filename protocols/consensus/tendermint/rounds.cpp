@@ -7,11 +7,6 @@ namespace {
 // Messages further ahead, in heights or in rounds, are dropped. That bounds what a Byzantine validator can have stored.
 constexpr std::uint64_t kLookahead = 16;
 
-void keep(const Node& node, Record record) {
-  tendermint::apply(node.self.kept, record);
-  node.context.persist(std::move(record));
-}
-
 ProcessId proposer(const Node& node, Height height, Round round) {
   return node.committee.leader((height - 1) + (round - 1));
 }
@@ -70,14 +65,6 @@ void prevote(const Node& node, const Digest& id, Round valid_round) {
 void precommit(const Node& node, const Digest& id) {
   node.context.cancel_timer(Timeout{Step::kPrevote});
   cast(node, Precommit{node.self.position.height, node.self.position.round, id});
-}
-
-// Lines 11 to 13.
-void start_round(const Node& node, Round round) {
-  for (const Step step : {Step::kPropose, Step::kPrevote, Step::kPrecommit}) node.context.cancel_timer(Timeout{step});
-  node.self.position = {node.self.kept.voted.height, round, Step::kPropose};
-  node.self.scheduled = {};
-  node.self.has_moved = true;
 }
 
 // Returns whether this is the first time in the round.
@@ -173,8 +160,23 @@ void skip_rounds(const Node& node) {
 
 }  // namespace
 
+void keep(const Node& node, Record record) {
+  tendermint::apply(node.self.kept, record);
+  node.context.persist(std::move(record));
+}
+
+// Lines 11 to 13.
+void start_round(const Node& node, Round round) {
+  for (const Step step : {Step::kPropose, Step::kPrevote, Step::kPrecommit}) node.context.cancel_timer(Timeout{step});
+  node.self.position = {node.self.kept.voted.height, round, Step::kPropose};
+  node.self.scheduled = {};
+  node.self.has_moved = true;
+}
+
 Digest decided_at(const Validator& self, Height height) {
-  return height == 0 ? kNil : self.kept.chain[height - 1].precommits.statement().block;
+  if (height == 0) return kNil;
+  if (height > self.kept.pruned()) return self.kept.commits_after(height - 1).front().precommits.statement().block;
+  return self.kept.chain.empty() ? self.kept.base->checkpoint.snapshot.block : self.kept.chain.front().block.parent;
 }
 
 bool extends_chain(const Validator& self, const Block& block) {
@@ -237,6 +239,7 @@ void decide(const Node& node, Commit commit) {
   node.self.log.erase(node.self.position.height);
   keep(node, std::move(commit));
   execute(node, node.self.kept.chain.back(), true);
+  if (take_snapshot_if_due(node, node.self.position.height)) claim_snapshot(node);
   start_round(node, 1);
 }
 

@@ -29,10 +29,11 @@ void apply(Durable& durable, const Record& record) {
                         },
                         [&](const Commit& commit) {
                           durable.chain.push_back(commit);
-                          durable.voted = {durable.chain.size() + 1};
+                          durable.voted = {durable.tip() + 1};
                           durable.locked_round = 0;
                           durable.valid = {};
                         },
+                        [&](const Checkpoint& checkpoint) { prune(durable, checkpoint); },
                         [&](const consensus::Pending& pending) { durable.pending = pending; }},
              record);
 }
@@ -50,8 +51,7 @@ Protocol::State Protocol::initial(const Config& config, ProcessId self, const Du
 void Protocol::on_start(const Config& config, State& state, Context<Protocol>& context) {
   if (auto* client = std::get_if<Client>(&state)) return ClientPart{config, *client, context}.start();
   const Node node{config, std::get<Validator>(state), context};
-  context.emit(problems::Restored{0});
-  for (const Commit& commit : node.self.kept.chain) execute(node, commit, false);
+  restore(node);
   on_status_due(node);
 }
 
@@ -86,6 +86,7 @@ void Protocol::on_timer(const Config& config, State& state, const Timer& timer, 
 
 std::optional<ConfigProblem> Protocol::validate(const Config& config) {
   if (auto problem = consensus::validate_store(config)) return problem;
+  if (config.checkpoint_heights == 0) return ConfigProblem{"checkpoint_heights", "must be at least 1"};
   return Committee(config).validate(config.t);
 }
 
@@ -96,7 +97,10 @@ AccountableLog Protocol::problem(const Config& config, const ProcessSet& correct
 std::vector<Gauge> Protocol::gauges(const State& state) {
   const auto* self = std::get_if<Validator>(&state);
   if (self == nullptr) return {};
-  return {{"height", self->position.height}, {"round", self->position.round}, {"accused", self->accused.size()}};
+  return {{"height", self->position.height},
+          {"round", self->position.round},
+          {"accused", self->accused.size()},
+          {"pruned", self->kept.pruned()}};
 }
 
 }  // namespace parley::tendermint

@@ -25,6 +25,7 @@ struct Config {
   std::uint32_t text_bytes = 0;
   std::uint64_t retry_ticks = 1600;
   std::uint64_t think_ticks = 0;
+  std::uint32_t checkpoint_heights = 1000;
 };
 
 enum class Step : std::uint8_t { kPropose, kPrevote, kPrecommit };
@@ -68,20 +69,52 @@ struct Commits {
   std::vector<Commit> commits;
 };
 
+// The registers after the block of that height.
+struct Snapshot {
+  Height height = 0;
+  Digest block;
+  std::uint64_t applied = 0;
+  raft::Machine machine;
+};
+struct Claim {
+  Height height = 0;
+  Digest block;
+  std::uint64_t applied = 0;
+  Digest machine;
+};
+struct Checkpoint {
+  Snapshot snapshot;
+  Certificate<Claim> claims;  // of a quorum
+};
+
 struct Timeout {
   Step step = Step::kPropose;
 };
 struct StatusDue {};
 
+struct Base {
+  Checkpoint checkpoint;  // the latest
+  Height pruned = 0;      // the last height whose commit is deleted; at most that of the checkpoint
+};
+
 struct Durable {
   Position voted;  // of the last vote, or the beginning of the height
   Round locked_round = 0;
   ValidBlock valid;
-  std::vector<Commit> chain;
+  Added<Base> base = {};
+  std::vector<Commit> chain;                    // after pruned()
   std::map<Height, std::vector<Polka>> polkas;  // all that it has acted on, for evidence
   consensus::Pending pending;                   // of a client
+
+  Height checkpoint_height() const { return base ? base->checkpoint.snapshot.height : 0; }
+  Height pruned() const { return base ? base->pruned : 0; }
+  Height tip() const { return pruned() + chain.size(); }
+  std::span<const Commit> commits_after(Height height) const {
+    check(pruned() <= height && height <= tip(), "the chain has that height");
+    return std::span(chain).subspan(height - pruned());
+  }
 };
-using Record = std::variant<Prevote, Precommit, ValidBlock, Commit, consensus::Pending>;
+using Record = std::variant<Prevote, Precommit, ValidBlock, Commit, consensus::Pending, Checkpoint>;
 void apply(Durable& durable, const Record& record);
 
 // The first vote of each validator, by statement.
@@ -100,6 +133,11 @@ struct RoundLog {
   Tally<Precommit> precommits;
 };
 
+struct NextCheckpoint {
+  Snapshot snapshot;                          // its own latest
+  std::map<ProcessId, Signed<Claim>> claims;  // the latest of each validator
+};
+
 struct Validator {
   Position position;
   Durable kept;  // a copy of what is durable
@@ -108,6 +146,7 @@ struct Validator {
   std::array<bool, 3> scheduled{};  // the timeouts of this round, by step
   bool has_moved = false;           // since the last StatusDue
   consensus::StoreReplica store;
+  Added<NextCheckpoint> next = {};
   std::optional<Fork> fork;  // the lowest known
   ProcessSet accused;
 };
@@ -120,16 +159,19 @@ struct Protocol {
   using Durable = tendermint::Durable;
   using Record = tendermint::Record;
   using Message = std::variant<consensus::ClientRequest, Proposal, Signed<Prevote>, Signed<Precommit>, consensus::Reply,
-                               ValidBlock, Status, Commits, Fork>;
+                               ValidBlock, Status, Commits, Fork, Signed<Claim>, Checkpoint>;
   using Timer = std::variant<Timeout, StatusDue, consensus::RetryDue, consensus::AskDue>;
   using Output = AccountableLog::Output;
   using Problem = AccountableLog;
 
   static constexpr std::string_view kName = "tendermint";
   static constexpr std::string_view kNoModel = "its quorums weigh stake, and a threshold automaton counts processes";
-  static constexpr std::array kRanges{between("clients", 1, 3), between("operations", 1, 3),
-                                      between("block_requests", 1, 2), among("think_ticks", "[0, 0, 0, 100]"),
-                                      among("text_bytes", "[0, 0, 0, 8]")};
+  static constexpr std::array kRanges{between("clients", 1, 3),
+                                      between("operations", 1, 3),
+                                      between("block_requests", 1, 2),
+                                      among("think_ticks", "[0, 0, 0, 100]"),
+                                      among("text_bytes", "[0, 0, 0, 8]"),
+                                      among("checkpoint_heights", "[1, 2, 1000, 1000]")};
 
   static State initial(const Config& config, ProcessId self, const Durable& durable);
   static void on_start(const Config& config, State& state, Context<Protocol>& context);

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "protocols/consensus/raft/machine_digest.hpp"
 #include "tests/lone.hpp"
 #include "tests/sign_as.hpp"
 
@@ -41,6 +42,38 @@ TEST(TendermintLock, OpensOnlyForALaterPolkaOfTheProposedBlock) {
   EXPECT_EQ(prevote_after_lock({kFull, {}}), kNil);
   EXPECT_FALSE(prevote_after_lock({kFull, votes_of({0, 1}, Prevote{1, 3, full, 0})}));
   EXPECT_FALSE(prevote_after_lock({kFull, votes_of({0, 1, 2}, Prevote{1, 3, kNil, 0})}));
+}
+
+TEST(TendermintCheckpoints, BoundTheChainByHeightsAndByBytes) {
+  for (const auto& [heights, bytes] : {std::pair{4U, 8U}, {1000U, 1U << 20U}}) {
+    parley::testing::Lone<Protocol> validator({.n = 1, .t = 0, .text_bytes = bytes, .checkpoint_heights = heights},
+                                              {0});
+    const Durable& kept = std::get<Validator>(validator.state()).kept;
+    for (std::uint32_t number = 1; number <= 14; ++number) {
+      consensus::Request request{number, {}};
+      request.operation.text.emplace().name = std::string(bytes, 'x');
+      validator.receive({1}, consensus::ClientRequest{sign_as<Protocol>({1}, request)});
+    }
+    EXPECT_EQ(kept.checkpoint_height(), 12U);
+    EXPECT_EQ(kept.chain.size(), 6U);
+    EXPECT_EQ(kept.polkas.size(), 6U);
+  }
+}
+
+TEST(TendermintCheckpoints, AreAdoptedOnlyWithAQuorumForThatState) {
+  const auto height_after = [](const Snapshot& snapshot, std::initializer_list<std::uint32_t> signers) {
+    parley::testing::Lone<Protocol> validator({}, {3});
+    validator.receive({0},
+                      Checkpoint{snapshot, votes_of(signers, Claim{5, id_of(kFull), 9, raft::machine_digest({})})});
+    return std::get<Validator>(validator.state()).position.height;
+  };
+  raft::Machine other;
+  other.sessions[{4}].request = 1;
+  EXPECT_EQ(height_after({5, id_of(kFull), 9, {}}, {0, 1, 2}), 6U);
+  EXPECT_EQ(height_after({5, id_of(kFull), 9, {}}, {0, 1}), 1U);
+  for (const Snapshot& forged : std::vector<Snapshot>{
+           {6, id_of(kFull), 9, {}}, {5, kNil, 9, {}}, {5, id_of(kFull), 8, {}}, {5, id_of(kFull), 9, other}})
+    EXPECT_EQ(height_after(forged, {0, 1, 2}), 1U);
 }
 
 // Validators 0 to 2 commit one block in round 2, and validators 1 to 3 another in `round`.
