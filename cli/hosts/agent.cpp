@@ -131,10 +131,11 @@ class Agent {
   Json status() {
     if (!cluster_) return Json::object();
     require_disk_space(folder_);
-    return {{"nodes", cluster_->statuses()},        {"started", cluster_->all_started()},
-            {"has_plans", cluster_->has_plans()},   {"outputs", cluster_->outputs()},
-            {"operations", cluster_->operations()}, {"kills", cluster_->kills()},
-            {"failure", cluster_->failure()},       {"load_ended", driver_ && driver_->poll_exit()}};
+    return {{"nodes", cluster_->statuses()},          {"started", cluster_->all_started()},
+            {"has_plans", cluster_->has_plans()},     {"outputs", cluster_->outputs()},
+            {"operations", cluster_->operations()},   {"kills", cluster_->kills()},
+            {"failure", cluster_->failure()},         {"load_ended", driver_ && driver_->poll_exit()},
+            {"recovering", cluster_->is_recovering()}};
   }
 
   Json stop_nodes() {

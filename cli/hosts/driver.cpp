@@ -111,6 +111,7 @@ int drive_load(const std::filesystem::path& file, const std::atomic<bool>& stop)
   result.details = {{"timeline", load_timeline(report, first, warm_up + report.seconds)},
                     {"measured_from", first + warm_up},
                     {"traffic", session_traffic(cluster.pool())}};
+  cluster.report_unreachable(result);
   write_text(folder / kLoadResult, faults::write_json(pack_result(result)));
   return kExitHolds;
 }

@@ -93,7 +93,7 @@ class Watcher {
     const double limit = job_.seconds + (is_endless && job_.traces ? kLastAnswers : 0);
     for (double next_look = is_endless ? job_.seconds : kLeastPause; cluster_.seconds() < limit && pump();) {
       const double now = cluster_.seconds();
-      if (!job_.traces || now < next_look || cluster_.has_plans()) continue;
+      if (!job_.traces || now < next_look || cluster_.has_plans() || cluster_.total("recovering") > 0) continue;
       if (is_fulfilled()) return;
       next_look = cluster_.seconds() + std::max(kLeastPause, 3 * (cluster_.seconds() - now));
     }
@@ -108,17 +108,20 @@ class Watcher {
   double last_output_ = 0;
 };
 
-VerbResult result_of_load(const Fleet& fleet, std::size_t host, const FinishedRun& run) {
+VerbResult result_of_load(const Fleet& fleet, const RemoteCluster& cluster, const FinishedRun& run) {
   const std::filesystem::path& folder = run.files.path;
   if (!std::filesystem::exists(folder / kLoadResult)) {
     if (!run.failure.empty()) throw EnvironmentError(run.failure);
     std::ifstream errors(folder / kLoadErrors);
     std::string last;
     for (std::string line; std::getline(errors, line);) last = line;
-    fleet.fail(host, "the load generator failed: " + last);
+    fleet.fail(cluster.client_host(), "the load generator failed: " + last);
   }
   VerbResult result = unpack_result(read_json_file(folder / kLoadResult));
   if (!run.failure.empty() && result.metrics["operations"] == 0) throw EnvironmentError(run.failure);
+  for (const std::uint32_t server : result.details.value("unreachable_servers", std::vector<std::uint32_t>{}))
+    if (const Host& host = fleet[cluster.host_of(server)].host; !host.name.empty())
+      result.lines.push_back(fmt::format("note: server {} is on host {}", server, host.label()));
   std::erase_if(result.lines, [](const std::string& line) { return line.starts_with("counterexample: "); });
   if (const std::filesystem::path file = folder / kLoadCounterexample; std::filesystem::exists(file))
     result.lines.push_back(fmt::format("counterexample: {0}, again with parley load --judge {0}", file.string()));
@@ -161,7 +164,7 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
     if (!run.failure.empty()) result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, run.failure});
     report_faults_missed_by_cluster(experiment, {}, run.seconds, result);
   }
-  if (job.load) add_load(result_of_load(fleet, cluster.client_host(), run), details, result);
+  if (job.load) add_load(result_of_load(fleet, cluster, run), details, result);
   for (const std::size_t kill : cluster.armed_kills())
     add_missed_faults({fmt::format("the kill planned after {} did not happen: no process emitted that output",
                                    experiment.deploy.kills[kill].on_output)},

@@ -29,6 +29,7 @@ class RemoteCluster {
   // The entries of deploy/kills that nothing triggered.
   std::vector<std::size_t> armed_kills() const;
   std::string failure() const;  // with its host; empty: none
+  std::size_t host_of(std::uint32_t process) const { return host_of_.at(process); }
   std::size_t client_host() const { return client_host_; }
 
   // Copies the nodes' traces, or all their files, into the job's folder.

@@ -147,6 +147,7 @@ void StoreCluster::run(double seconds, std::function<void()> on_end) {
 void StoreCluster::end() {
   if (std::exchange(ended_, true)) return;
   timer_.cancel();
+  note_links();
   on_end_();
   stop_sessions(std::chrono::steady_clock::now());
 }
@@ -193,6 +194,29 @@ void StoreCluster::watch_servers() {
   } else if (failure_.empty()) {
     failure_ = ended;
   }
+}
+
+void StoreCluster::note_links() {
+  for (std::size_t index = 0; index < pool_.size(); ++index) {
+    const tcp::TransportMetrics links = pool_.session(index).metrics().transport;
+    for (ProcessId server{0}; server.value < links.node_count; ++server.value) {
+      if (links.peers[server.value].connects > 0) reached_.insert(server);
+      if (links.peers[server.value].up) linked_.insert(server);
+    }
+  }
+}
+
+void StoreCluster::report_unreachable(VerbResult& result) const {
+  for (ProcessId server{0}; server.value < cluster_.node_count; ++server.value) {
+    if (linked_.contains(server)) continue;
+    result.details["unreachable_servers"].push_back(server.value);
+    result.lines.push_back(fmt::format("note: server {} at {} was unreachable {}", server.value,
+                                       tcp::to_text(cluster_.addresses[server.value]),
+                                       reached_.contains(server) ? "at the end" : "during the whole run"));
+  }
+  for (PropertyVerdict& verdict : result.verdicts)
+    if (verdict.property == "answers" && verdict.note.empty() && linked_.size() < cluster_.node_count)
+      verdict.note = fmt::format("with only {} of {} servers reachable", linked_.size(), cluster_.node_count);
 }
 
 std::optional<VerbResult> StoreCluster::judge_traces() {

@@ -59,6 +59,9 @@ class StoreCluster {
   // What went wrong; empty when nothing did.
   const std::string& failure() const { return failure_; }
 
+  // Names the servers to which no session had a link at the end: the figures are then those of a smaller cluster.
+  void report_unreachable(VerbResult& result) const;
+
   // What the traces of a cluster that was started here say; none where there are none.
   std::optional<VerbResult> judge_traces();
 
@@ -70,6 +73,7 @@ class StoreCluster {
   void watch_servers();
   void stop_sessions(std::chrono::steady_clock::time_point since);
   void watch_answers();
+  void note_links();
 
   const std::atomic<bool>& stop_;
   const bool outlives_servers_;         // serves on with those that are left: `load` would measure something else
@@ -87,6 +91,8 @@ class StoreCluster {
   std::function<void()> on_end_;
   std::chrono::steady_clock::time_point begin_;
   bool silent_ = false;  // as last reported
+  ProcessSet reached_;   // the servers to which a session ever had a link
+  ProcessSet linked_;    // and still had one at the end
   bool ended_ = false;
   std::string failure_;
 };

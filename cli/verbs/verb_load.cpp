@@ -201,6 +201,7 @@ int run_load(const Command& command, const std::atomic<bool>& stop) {
   result.seed = command.seed.value_or(cluster.experiment().seed.value_or(1));
   judge_load(command, report, cluster.failure(), stop, result);
   result.metrics["sessions"] = static_cast<double>(cluster.pool().size());
+  cluster.report_unreachable(result);
   const int status = finish(command, result);
   if (!command.store.history.empty()) write_history(report.history, command.store.history);
   return status;

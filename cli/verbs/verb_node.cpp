@@ -124,6 +124,7 @@ int run_node(const Command& command, const std::atomic<bool>& stop) {
   options.quiet = command.quiet;
   options.trace = !command.no_trace;
   options.status = command.status;
+  options.reports_start = command.parent > 0;
   options.printed_outputs = command.printed_outputs;
   options.log = command.log;
   options.stop = &stop;

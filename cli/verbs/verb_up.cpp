@@ -54,6 +54,17 @@ void add_metrics(const FinishedRun& run, double seconds, VerbResult& result) {
   result.metrics["kills"] = run.kills;
 }
 
+// The trace does not show these messages, so the run would pass for one with a lossy network.
+void report_refused_messages(const Experiment& experiment, VerbResult& result) {
+  if (!experiment.faults.byzantine.empty()) return;
+  for (const auto& [metric, what] : {std::pair{"bad_messages", "could not be decoded"},
+                                     {"bad_signatures", "had an invalid signature"},
+                                     {"oversized_messages", "were longer than a frame"}})
+    if (const auto count = result.metrics.find(metric); count != result.metrics.end() && count->second > 0)
+      return result.verdicts.push_back({"messages", Verdict::kUnknown, 0,
+                                        fmt::format("{:.0f} messages of correct processes {}", count->second, what)});
+}
+
 // Traces that reach their limit together show no gap in each other, but the nodes count their steps.
 bool outran_traces(const RunFolder& files, const Experiment& experiment, std::size_t traced_steps) {
   const std::uint64_t limit = experiment.deploy.trace_mib << 20;
@@ -117,7 +128,7 @@ double wait_for_fulfilment(LocalCluster& cluster, const Experiment& experiment, 
       quiet_since = cluster.seconds();
     }
     if (cluster.seconds() < next_look || experiment.deploy.trace_mib == 0) continue;
-    if (judge.is_fulfilled() && !cluster.has_plans() && cluster.seconds() >= least) break;
+    if (judge.is_fulfilled() && !cluster.has_plans() && !cluster.is_recovering() && cluster.seconds() >= least) break;
     next_look = cluster.seconds() + std::max(0.3, 5 * judge.last_seconds());
     if (cluster.seconds() < least) next_look = std::min(next_look, least);
   }
@@ -192,6 +203,7 @@ VerbResult judge_run(const Experiment& experiment, const ProtocolEntry& entry, c
       run.has_length && steps > 0 ? static_cast<double>(merged.trace.steps.back().tick) / 1e6 : run.active_seconds;
   report_faults_missed_by_cluster(experiment, merged.trace, run.seconds, result);
   add_metrics(run, active, result);
+  report_refused_messages(experiment, result);
   if (run.has_length && exit_status(result) != kExitViolated) return result;  // a sweep keeps counterexamples only
   constexpr std::size_t kMostWritten = std::size_t{16} << 20;                 // bytes beyond the terse steps
   entry.complete(experiment, merged.trace, kMostWritten);

@@ -119,6 +119,7 @@ void LocalCluster::start(Clock::time_point tick_zero) {
 void LocalCluster::spawn(std::uint32_t id) {
   const std::uint64_t seed = Rng::stream(seed_, id).next();
   processes_[id].expected_down = false;
+  processes_[id].stage = Stage::kSpawned;
   std::vector<std::string> words{"node",
                                  "--cluster",
                                  (folder_ / "cluster.json").string(),
@@ -181,24 +182,51 @@ std::vector<std::string> LocalCluster::disk_faults_of(std::uint32_t id) const {
 
 void LocalCluster::pump(std::chrono::milliseconds limit, std::vector<pollfd> watched) {
   for (const Due& due : due_)
-    limit = std::clamp(std::chrono::ceil<std::chrono::milliseconds>(due.at - Clock::now()), {}, limit);
+    if (!processes_[due.process].delayed_since)
+      limit = std::clamp(std::chrono::ceil<std::chrono::milliseconds>(due.at + due.delay - Clock::now()), {}, limit);
   for (const Process& process : processes_)
     if (process.child && process.child->output() >= 0) watched.push_back({process.child->output(), POLLIN, 0});
   ::poll(watched.data(), watched.size(), static_cast<int>(limit.count()));
   for (std::uint32_t id = 0; id < processes_.size(); ++id) read_outputs(id);
-  std::vector<Due> ready;
   const auto now = Clock::now();
-  std::copy_if(due_.begin(), due_.end(), std::back_inserter(ready), [&](const Due& due) { return due.at <= now; });
-  std::erase_if(due_, [&](const Due& due) { return due.at <= now; });
-  for (; churned_ < churn_.size() && churn_[churned_].at <= now; ++churned_) ready.push_back(churn_[churned_]);
-  for (const Due& due : ready) carry_out(due);
+  carry_out_due(now);
+  for (; churned_ < churn_.size() && churn_[churned_].at <= now; ++churned_) {
+    processes_[churn_[churned_].process].is_churned = true;
+    carry_out(churn_[churned_]);
+  }
   watch_exits();
+}
+
+// On a busy machine a kill could come before the first step of a process, and its restart would recover nothing. So
+// the kill waits for that step, and the later plans for the process wait as long.
+void LocalCluster::carry_out_due(Clock::time_point now) {
+  std::vector<Due> all = std::exchange(due_, {});
+  std::ranges::stable_sort(all, {}, &Due::at);
+  for (const Due& due : all) {
+    Process& process = processes_[due.process];
+    const bool is_due = due.at + due.delay <= now;
+    const bool is_early =
+        due.act == Act::kKill && due.at > begin_ && process.is_before(Stage::kStarted) && !process.is_paused;
+    if (is_due && is_early && !process.delayed_since) process.delayed_since = now;
+    if (!process.is_before(Stage::kStarted)) process.delayed_since.reset();
+    is_due && !process.delayed_since ? carry_out(due) : due_.push_back(due);
+  }
+}
+
+void LocalCluster::on_started(std::uint32_t id) {
+  processes_[id].stage = Stage::kStarted;
+  const auto since = std::exchange(processes_[id].delayed_since, std::nullopt);
+  for (Due& due : due_)
+    if (since && due.process == id) due.delay += Clock::now() - *since;
 }
 
 void LocalCluster::read_outputs(std::uint32_t id) {
   if (!processes_[id].child) return;
   for (const std::string& line : processes_[id].child->read_lines()) {
     if (line.starts_with("output ")) on_output(id, line.substr(7));
+    if (line == "started") on_started(id);
+    if (line == "connected") processes_[id].stage = Stage::kConnected;
+    if (line == "connected" && processes_[id].has_returned && !processes_[id].is_churned) last_return_ = Clock::now();
     if (line.starts_with("status ")) processes_[id].status = nlohmann::json::parse(line.substr(7), nullptr, false);
   }
 }
@@ -251,14 +279,19 @@ void LocalCluster::carry_out(const Due& due) {
     if (runs && !process.expected_down) return;
     if (runs && process.failing_since) record("crash");
     record(process.child ? "restart" : "join");
+    process.has_returned = true;
     process.failing_since.reset();
     retire(due.process);  // a disk that nobody wrote to has ended nothing
     return spawn(due.process);
   }
   if (!runs) return;
   if (due.act != Act::kExpectDown) record(due.act == Act::kStop ? "pause" : due.act == Act::kKill ? "crash" : "resume");
+  process.is_paused = due.act == Act::kStop;
   if (due.act == Act::kStop) return process.child->send_signal(SIGSTOP);
-  if (due.act == Act::kContinue) return process.child->send_signal(SIGCONT);
+  if (due.act == Act::kContinue) {
+    last_return_ = Clock::now();
+    return process.child->send_signal(SIGCONT);
+  }
   process.expected_down = true;
   ++kills_done_;
   if (due.act == Act::kExpectDown) {
@@ -323,7 +356,17 @@ double LocalCluster::seconds() const {
 }
 
 bool LocalCluster::has_plans() const {
-  return !due_.empty() || (!options_.share && std::ranges::count(kill_armed_, true) > 0);
+  const auto is_returning = [](const Process& one) { return one.has_returned && one.is_before(Stage::kStarted); };
+  return !due_.empty() || (!options_.share && std::ranges::count(kill_armed_, true) > 0) ||
+         std::ranges::any_of(processes_, is_returning);
+}
+
+bool LocalCluster::is_recovering() const {
+  constexpr std::chrono::milliseconds kFirstExchanges{300};
+  const auto is_starting = [](const Process& one) {
+    return one.is_before(one.has_returned ? Stage::kConnected : Stage::kStarted);
+  };
+  return Clock::now() < last_return_ + kFirstExchanges || std::ranges::any_of(processes_, is_starting);
 }
 
 tcp::MergedTrace LocalCluster::merged() const {

@@ -75,8 +75,10 @@ class LocalCluster {
   std::uint64_t operations() const;
   std::uint32_t kills() const { return kills_done_; }
   double seconds() const;
-  // Kills that are still to come, or processes that are down and will be back.
+  // Kills that are still to come, or processes that will be back and have made no step yet.
   bool has_plans() const;
+  // A process is starting, or has had no time to talk to the others since it came back.
+  bool is_recovering() const;
   // What a child that ended by itself left behind; empty when none did.
   const std::string& failure() const { return failure_; }
   // The same, for who goes on all the same: the next child that ends by itself is told of then.
@@ -97,13 +99,23 @@ class LocalCluster {
 
  private:
   using Clock = std::chrono::steady_clock;
+  enum class Stage : std::uint8_t { kSpawned, kStarted, kConnected };
   struct Process {
+    Stage stage = Stage::kSpawned;
+    bool has_returned = false;  // by a planned restart or join
+    bool is_paused = false;
+    bool is_churned = false;
+    std::optional<Clock::time_point> delayed_since;  // a kill waits for its first step
     std::optional<Child> child;
     bool expected_down = false;
     bool is_hosted = false;  // runs in the process of an earlier node
     nlohmann::json status;
     std::optional<Clock::time_point> failing_since;  // its disk is to end it
     std::map<std::string, double> usage;
+
+    bool is_before(Stage wanted) const {
+      return child && child->running() && !expected_down && !is_churned && stage < wanted;
+    }
   };
   enum class Act : std::uint8_t {
     kKill,
@@ -117,6 +129,7 @@ class LocalCluster {
     std::uint32_t process;
     Act act;
     std::optional<std::uint64_t> restart_after_ms;
+    Clock::duration delay = {};
   };
   struct PlannedDiskFault {
     std::uint32_t process;
@@ -137,6 +150,8 @@ class LocalCluster {
   void read_outputs(std::uint32_t id);
   void on_output(std::uint32_t id, const std::string& text);
   void carry_out(const Due& due);
+  void carry_out_due(Clock::time_point now);
+  void on_started(std::uint32_t id);
   void watch_exits();
   std::string last_words(std::uint32_t id) const;
 
@@ -147,6 +162,7 @@ class LocalCluster {
   LocalClusterOptions options_;
   std::unique_ptr<Namespaces> namespaces_;
   Clock::time_point begin_ = Clock::now();
+  Clock::time_point last_return_;
   std::vector<Process> processes_;
   std::vector<Due> due_;
   std::vector<PlannedDiskFault> disk_faults_;

@@ -14,8 +14,9 @@ namespace {
 
 void add_node_counters(const tcp::NodeMetrics& node, tcp::NodeMetrics& total) {
   using M = tcp::NodeMetrics;
-  for (const auto counter : {&M::steps, &M::delivered, &M::sent, &M::outputs, &M::held_steps, &M::held_bytes,
-                             &M::bad_messages, &M::bad_signatures, &M::dropped_held, &M::undeliverable})
+  for (const auto counter :
+       {&M::steps, &M::delivered, &M::sent, &M::outputs, &M::held_steps, &M::held_bytes, &M::bad_messages,
+        &M::bad_signatures, &M::dropped_held, &M::undeliverable, &M::oversized_messages})
     total.*counter += node.*counter;
   using L = tcp::GroupCommitMetrics;
   for (const auto counter : {&L::entries, &L::bytes, &L::syncs, &L::full, &L::waiting})

@@ -47,6 +47,7 @@ nlohmann::json to_json(const tcp::NodeMetrics& metrics) {
           {"bad_messages", metrics.bad_messages},
           {"bad_signatures", metrics.bad_signatures},
           {"undeliverable", metrics.undeliverable},
+          {"oversized_messages", metrics.oversized_messages},
           {"shaped_lost", metrics.shaper.lost + metrics.shaper.overflow},
           {"bytes_in", bytes_in},
           {"bytes_out", bytes_out},
@@ -169,6 +170,27 @@ void NodeRun::look() {
   seen_ = std::move(metrics);
 }
 
+// For the launcher: "started" once the first step is made and durable, and "connected" once all servers have a link,
+// or have had the time to dial again.
+void NodeRun::report_start() {
+  const tcp::NodeMetrics metrics = metrics_();
+  const auto now = std::chrono::steady_clock::now();
+  if (!started_) {
+    // A client syncs only what a message waits for.
+    const bool awaits_disk = options_.id < metrics.transport.node_count && metrics.log.waiting > 0 &&
+                             metrics.log.syncs == 0 && metrics.log.full == 0;
+    if (metrics.steps == 0 || awaits_disk) return;
+    started_ = now;
+    say("started\n");
+  }
+  bool lacks_link = false;
+  for (std::size_t peer = 0; peer < metrics.transport.node_count; ++peer)
+    lacks_link |= peer != options_.id && !metrics.transport.peers[peer].up;
+  const tcp::TransportConfig links;
+  is_connected_ = !lacks_link || now > *started_ + links.backoff_most + links.connect_deadline;
+  if (is_connected_) say("connected\n");
+}
+
 // Whoever asks for the metrics has a look at the clocks taken as well.
 void NodeRun::serve_metrics(const tcp::Cluster& cluster) {
   const auto clocks = std::make_shared<tcp::ClockWatch>();
@@ -212,6 +234,7 @@ void NodeRun::until_stopped(const Stop& stop) {
 }
 
 void NodeRun::poll() {
+  if (options_.reports_start && metrics_ && !is_connected_) report_start();
   std::fflush(stdout);
   look();
   const std::chrono::duration<double> used = std::chrono::steady_clock::now() - begin_;

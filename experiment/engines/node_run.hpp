@@ -6,6 +6,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -87,6 +88,7 @@ class NodeRun {
   void poll();
   void serve_metrics(const tcp::Cluster& cluster);
   void look();
+  void report_start();
 
   const NodeOptions& options_;
   std::unique_ptr<boost::asio::io_context> io_;
@@ -102,6 +104,8 @@ class NodeRun {
   tcp::NodeMetrics seen_;                // when the log was last written
   std::chrono::steady_clock::time_point next_look_ = begin_;
   std::string failure_;
+  std::optional<std::chrono::steady_clock::time_point> started_;
+  bool is_connected_ = false;
 };
 
 }  // namespace parley::cli

@@ -83,6 +83,7 @@ struct NodeOptions {
   std::uint64_t trace_mib = kTraceMib;  // at most
   std::vector<tcp::DiskFault> disk_faults;
   std::vector<std::string> printed_outputs = {};  // beginnings of those that a quiet node prints all the same
+  bool reports_start = false;                     // on standard output, for a parent that waits for it
 };
 
 struct ProtocolEntry {

@@ -281,6 +281,7 @@ void NodeCore::send_payload(HeldStep* held, const std::optional<ProcessSet>& to,
   ++metrics_.sent;
   if (!codec_.encode_envelope(next_payload_++, wire::Kind::kMessage, payload, frame_)) {
     ++metrics_.undeliverable;  // the protocol made a message beyond the limit that every receiver applies
+    ++metrics_.oversized_messages;
     return;
   }
   if (held == nullptr) return transmit(to, frame_);

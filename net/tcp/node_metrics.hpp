@@ -42,6 +42,7 @@ struct NodeMetrics {
   TransportMetrics transport;
   bool trace_failed = false;
   std::uint64_t oversized_states = 0;  // transfers that exceeded max_state
+  std::uint64_t oversized_messages = 0;  // its own, which exceeded max_frame
 };
 
 }  // namespace parley::tcp
