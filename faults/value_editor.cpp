@@ -306,7 +306,8 @@ void ValueEditor::sign(Ref value, std::optional<ProcessId> signer) {
   signature.clear();
   if (scene_.key.sign == nullptr) return;
   const reflect::SignedView view{reflect::to_const(value), reflect::to_const(parts[0]), named, signature};
-  signature = scene_.key.sign(scene_.key.key, reflect::covered_bytes(scene_.facts->name, view));
+  signature =
+      scene_.key.sign(scene_.key.key, reflect::covered_bytes(scene_.facts->name, view, scene_.key.signed_types));
 }
 
 ProcessId ValueEditor::some_liar() {

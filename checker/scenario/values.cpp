@@ -34,8 +34,8 @@ std::optional<std::uint64_t> scalar_in(const Term& term, const Type& type) {
   std::uint64_t value = term.text == "true" ? 1 : 0;
   std::from_chars(digits.data(), digits.data() + digits.size(), value);
   if (term.text.starts_with('-')) value = -value;
-  if (const auto name = std::ranges::find(type.names, term.text); name != type.names.end())
-    value = static_cast<std::uint64_t>(name - type.names.begin());
+  if (const auto name = std::ranges::find(type.names, term.text); type.kind == Kind::kEnum && name != type.names.end())
+    value = type.values[static_cast<std::size_t>(name - type.names.begin())];
   std::uint64_t storage = 0;
   reflect::store({&type, &storage}, value);
   return term.is_word(term_of({&type, &storage}).text) ? std::optional(value) : std::nullopt;

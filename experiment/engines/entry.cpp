@@ -4,6 +4,7 @@
 #include "experiment/engines/attack.hpp"
 #include "experiment/engines/concretize.hpp"
 #include "experiment/engines/explore.hpp"
+#include "experiment/engines/partial_enums.hpp"
 #include "experiment/engines/replay.hpp"
 #include "experiment/engines/untestable.hpp"
 #include "net/tcp/signed_types.hpp"
@@ -90,7 +91,8 @@ VerbResult explore_small_instance(const Experiment& experiment, const VerbOption
     if (std::ranges::count(experiment.attack.pin, name) > 0 && given.contains(name) && given[name] != value)
       complain(fmt::format("warning: explore uses {0}={1}, not {2}; set explore/parameters/{0} to change that", name,
                            value.dump(), given[name].dump()));
-  return without_untestable({experiment.explored()}, explore_to_consequence(experiment, verb));
+  return without_untestable({experiment.explored()}, require_whole_enums(experiment, AdversaryOf::kExplore,
+                                                                         explore_to_consequence(experiment, verb)));
 }
 
 }  // namespace
@@ -114,7 +116,8 @@ ProtocolEntry entry_of(const ProtocolModule& described) {
   entry.explore = &explore_small_instance;
   entry.walk = &walk<Erased>;
   entry.attack = [](const Experiment& experiment, const VerbOptions& verb) {
-    return without_untestable(experiment.attacked(), attack<Erased>(experiment, verb));
+    return without_untestable(experiment.attacked(),
+                              require_whole_enums(experiment, AdversaryOf::kAttack, attack<Erased>(experiment, verb)));
   };
   entry.replay = [](const Experiment& experiment, const world::Trace& trace) {
     return without_untestable({experiment}, replay<Erased>(experiment, trace), trace.faulty);

@@ -1,9 +1,12 @@
 #include "experiment/modules/compile.hpp"
 
 #include <cstdlib>
+#include <fstream>
 #include <set>
+#include <sstream>
 
 #include "experiment/modules/build_cache.hpp"
+#include "experiment/modules/enum_definitions.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/source_folder.hpp"
 #include "experiment/modules/tool.hpp"
@@ -66,7 +69,9 @@ class ModuleBuild {
   }
 
   fs::path run() const {
-    const std::vector<BuildCache::Object> objects = compile();
+    std::vector<BuildCache::Object> objects;
+    // Again if an enumeration was edited meanwhile.
+    for (fs::path used, found; (found = write_enum_definitions()) != used; used = found) objects = compile(found);
     Words command = compiler_ + Words{"-shared", "-Wl,--no-undefined", "-Wl,-Bsymbolic"};
     for (const BuildCache::Object& object : objects) command.push_back(object.file);
     Words identities = Words{file_identity(installation().library)} + dependency_digests();
@@ -192,9 +197,35 @@ class ModuleBuild {
                          "-D_GLIBCXX_ASSERTIONS"};
   }
 
-  std::vector<BuildCache::Object> compile() const {
+  // The cache keeps the header in place of the preprocessor's output.
+  fs::path write_enum_definitions() const {
+    Words command = compile_flags() + Words{"-w", "-E", write_entry_point()};
+    if (!precompiled_.file.empty()) command.emplace_back("-fpch-preprocess");
+    const std::string key = digest_of(command + Words{toolchain_.identity, enum_definitions_header({})});
+    const Words search_path = Words{folder_.root} + toolchain_.search_path;
+    fs::path kept = cache_.find_object(key, search_path).file;
+    for (int attempt = 0; kept.empty(); ++attempt) {
+      check_attempt(attempt);
+      const fs::path draft = cache_.draft(key + ".o");
+      const fs::file_time_type started = cache_.now();
+      run_tools({command + Words{"-MD", "-MT", "object", "-MF", cache_.draft(key + ".d"), "-o", draft}},
+                source_ + ": the protocol does not compile");
+      std::ostringstream preprocessed;
+      preprocessed << std::ifstream(draft).rdbuf();
+      write_text(draft, enum_definitions_header(find_enum_definitions(preprocessed.view())));
+      kept = cache_.keep_object(key, started, search_path).file;
+    }
+    const std::string text = faults::read_file(kept);
+    return cache_.write(digest_of({text}) + ".hpp", text);
+  }
+
+  void check_attempt(int attempt) const {
     constexpr int kAttempts = 3;
-    const Words flags = compile_flags();
+    if (attempt == kAttempts) throw InputError(source_, "", "the files keep changing while they are compiled");
+  }
+
+  std::vector<BuildCache::Object> compile(const fs::path& enum_definitions) const {
+    const Words flags = compile_flags() + Words{"-include", enum_definitions};
     Words sources{write_entry_point()};
     if (!is_probe_) sources.insert(sources.end(), folder_.sources.begin(), folder_.sources.end());
     if (options_.sanitize) sources.push_back(sanitizer_hooks());
@@ -213,7 +244,7 @@ class ModuleBuild {
                              Words{"-MD", "-MT", "object", "-MF", cache_.draft(keys[index] + ".d"), "-c",
                                    sources[index], "-o", cache_.draft(keys[index] + ".o")});
       if (commands.empty()) return objects;
-      if (attempt == kAttempts) throw InputError(source_, "", "the files keep changing while they are compiled");
+      check_attempt(attempt);
       note_build((is_probe_ ? "instrumenting " : "compiling ") + folder_.protocol.stem().string());
       const fs::file_time_type started = cache_.now();
       run_tools(commands, source_ + (is_probe_ ? ": GCC must be able to compile all its sources as one file"

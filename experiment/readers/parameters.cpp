@@ -57,10 +57,10 @@ void read_leaf(const Place& place, reflect::Ref value) {
     reflect::as<std::string>(value) = place.text();
   } else if (type.kind == reflect::Kind::kBool) {
     reflect::as<bool>(value) = place.flag();
-  } else if (type.kind == reflect::Kind::kEnum) {
+  } else if (type.kind == reflect::Kind::kEnum && !type.is_number()) {
     std::vector<std::string> words;
     for (const std::string_view name : type.names) words.push_back(enumerator_word(name));
-    reflect::store(value, read_word(place, words));
+    reflect::store(value, type.values[read_word(place, words)]);
   } else if (type.is_signed) {
     const auto max = static_cast<std::int64_t>(reflect::max_of(type));
     reflect::store(value, static_cast<std::uint64_t>(read_signed(place, -max - 1, max)));

@@ -37,7 +37,8 @@ Value scalar_value(ConstRef value) {
   if (type.kind == reflect::Kind::kBool) return Value::flag(raw != 0);
   std::string digits = type.is_signed ? std::to_string(static_cast<std::int64_t>(raw)) : std::to_string(raw);
   if (type.kind != reflect::Kind::kEnum) return {Value::Kind::kInteger, std::move(digits)};
-  return Value::string(raw < type.names.size() && !type.names[raw].empty() ? type.names[raw] : digits);
+  const std::string_view name = type.enumerator_name(raw);
+  return Value::string(name.empty() ? digits : name);
 }
 
 std::string_view tag_of(const reflect::Type& type) {

@@ -116,6 +116,7 @@ class Node : private NodeHandler {
   void disarm() override { timers_.clear(); }
 
   void on_timer(const typename P::Timer& timer);
+  bool is_authentic(const typename P::Message& message);
   bool collect_signatures(const typename P::Message& message);
   void deliver_arrivals();
   void deliver(Arrival arrival);
@@ -150,6 +151,7 @@ class Node : private NodeHandler {
   std::uint64_t durable_line_ = 0;               // of the recovered log
   std::chrono::steady_clock::time_point next_digest_{};
   Bytes payload_;
+  SignedTypes signed_types_;
   bool has_signed_messages_ = true;
   std::vector<NamedCount> delivered_by_type_;
   NodeCore core_;

@@ -42,7 +42,10 @@ Node<P>::Node(boost::asio::io_context& io, typename P::Config config, const Clus
   NodeCore::check_size(cluster, config_.n, process_count(config_));
   const auto example = default_value<typename P::Message>(config_);
   if (may_hold_coin_shares(reflect::const_ref(example))) core_.open_coin(cluster, coin_threshold(config_));
-  stepper_.set_signing_key(core_.signing_key());
+  signed_types_ = signed_types_within(reflect::const_ref(example));
+  SigningKey key = core_.signing_key();
+  key.signed_types = &signed_types_;
+  stepper_.set_signing_key(key);
   has_signed_messages_ = may_hold_signatures(reflect::const_ref(example));
   for (const std::string_view kind : facts().message_kinds) delivered_by_type_.push_back({kind, 0});
   if (facts().has_records) core_.open_log(cluster, facts().name);
@@ -114,8 +117,7 @@ void Node<P>::deliver_arrivals() {
   const bool all_valid = core_.all_signatures_valid();
   for (Arrival& arrival : std::exchange(arrivals_, {})) {
     if (core_.stopping() || !local_.up) return;
-    if (!all_valid) (void)collect_signatures(arrival.message);
-    if (!all_valid && !core_.all_signatures_valid()) {
+    if (!all_valid && !is_authentic(arrival.message)) {
       ++core_.counters().bad_signatures;
       core_.refuse(arrival.key.from.value);
     } else {
@@ -132,6 +134,22 @@ void Node<P>::deliver(Arrival arrival) {
   after_step({world::EventKind::kDeliver, self_, arrival.key, std::move(arrival.message), {}, {}}, effects);
 }
 
+// One signature at a time, since a stored one may have its type's other domain (protocols/core/signing.hpp).
+template <Process P>
+bool Node<P>::is_authentic(const typename P::Message& message) {
+  bool is_valid = true;
+  reflect::for_each_signed(reflect::const_ref(message), [&](const reflect::SignedView& value) {
+    if (!is_valid || (!core_.options().clients_sign && value.signer.value >= config_.n)) return;
+    const auto covers = [&](const std::optional<Bytes>& bytes) {
+      if (bytes) core_.add_signature(value.signer, *bytes, value.signature);
+      return bytes && core_.all_signatures_valid();
+    };
+    is_valid = covers(reflect::covered_bytes(facts().name, value, &signed_types_)) ||
+               covers(reflect::formerly_covered_bytes(facts().name, value, &signed_types_));
+  });
+  return is_valid;
+}
+
 // Whether there are any.
 template <Process P>
 bool Node<P>::collect_signatures(const typename P::Message& message) {
@@ -140,7 +158,7 @@ bool Node<P>::collect_signatures(const typename P::Message& message) {
   reflect::for_each_signed(reflect::const_ref(message), [&](const reflect::SignedView& value) {
     if (!core_.options().clients_sign && value.signer.value >= config_.n) return;
     any = true;
-    core_.add_signature(value.signer, reflect::covered_bytes(facts().name, value), value.signature);
+    core_.add_signature(value.signer, reflect::covered_bytes(facts().name, value, &signed_types_), value.signature);
   });
   return any;
 }

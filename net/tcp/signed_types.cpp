@@ -14,6 +14,12 @@ void add_types_within(const reflect::Type& type, std::set<const reflect::Type*>&
   for (const reflect::Type* part : type.parts) add_types_within(*part, seen);
 }
 
+bool is_signature_list(const reflect::Type* type) {
+  return type->kind == reflect::Kind::kSequence && type->parts[0]->kind == reflect::Kind::kSigned;
+}
+
+}  // namespace
+
 std::set<const reflect::Type*> types_within(reflect::ConstRef example) {
   const bool is_erased = example.type->kind == reflect::Kind::kErased;
   std::set<const reflect::Type*> seen;
@@ -21,11 +27,12 @@ std::set<const reflect::Type*> types_within(reflect::ConstRef example) {
   return seen;
 }
 
-bool is_signature_list(const reflect::Type* type) {
-  return type->kind == reflect::Kind::kSequence && type->parts[0]->kind == reflect::Kind::kSigned;
+std::vector<const reflect::Type*> signed_types_within(reflect::ConstRef example) {
+  std::vector<const reflect::Type*> found;
+  for (const reflect::Type* type : types_within(example))
+    if (type->kind == reflect::Kind::kSigned) found.push_back(type);
+  return found;
 }
-
-}  // namespace
 
 // An erased part may be of any type.
 bool may_hold_signatures(reflect::ConstRef example) {

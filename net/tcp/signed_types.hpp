@@ -1,9 +1,16 @@
 // Tells from a type's description whether its values need a search for signatures.
 #pragma once
 
+#include <set>
+#include <vector>
+
 #include "protocols/core/reflect/type.hpp"
 
 namespace parley::tcp {
+
+// The type of `example`, and all that its values can contain.
+std::set<const reflect::Type*> types_within(reflect::ConstRef example);
+std::vector<const reflect::Type*> signed_types_within(reflect::ConstRef example);
 
 // False only if no value of the type of `example` can contain a Signed<T>.
 bool may_hold_signatures(reflect::ConstRef example);

@@ -10,34 +10,12 @@
 
 #include "protocols/core/choices.hpp"
 #include "protocols/core/codec.hpp"
+#include "protocols/core/decodable.hpp"
 #include "protocols/core/effects.hpp"
-#include "protocols/core/signed.hpp"
+#include "protocols/core/signing.hpp"
 #include "protocols/core/step_log.hpp"
 
 namespace parley {
-
-// Signs the canonical bytes of a statement with the key of the process whose step it is. Without one, signatures are
-// symbolic (signed.hpp).
-struct SigningKey {
-  const void* key = nullptr;
-  std::vector<std::uint8_t> (*sign)(const void* key, std::span<const std::byte> statement) = nullptr;
-};
-
-namespace reflect {
-Bytes signature_prefix(std::string_view protocol, std::string_view statement_type, ProcessId signer);
-// signed_bytes of a described value.
-Bytes covered_bytes(std::string_view protocol, const SignedView& value);
-}  // namespace reflect
-
-// The bytes a signature covers: domain, protocol, type of the statement, signer, statement. Two protocols may have
-// statements of one name and shape, and a process may run both with one key.
-template <class T>
-Bytes signed_bytes(std::string_view protocol, const T& statement, ProcessId signer) {
-  constexpr std::string_view kType = names::type_name<T>();
-  Bytes bytes = reflect::signature_prefix(protocol, kType, signer);
-  encode_part(statement, bytes);
-  return bytes;
-}
 
 template <class P>
 class Context {
@@ -54,17 +32,17 @@ class Context {
   void send(ProcessId to, M&& message) {
     auto& effect = append<Send<P>>();
     effect.to = to;
-    effect.message = std::forward<M>(message);
+    check_decodable(effect.message = std::forward<M>(message));
   }
   template <class M = Message>
   void broadcast(M&& message) {
-    append<Broadcast<P>>().message = std::forward<M>(message);
+    check_decodable(append<Broadcast<P>>().message = std::forward<M>(message));
   }
   template <class M = Message>
   void multicast(ProcessSet to, M&& message) {
     auto& effect = append<Multicast<P>>();
     effect.to = std::move(to);
-    effect.message = std::forward<M>(message);
+    check_decodable(effect.message = std::forward<M>(message));
   }
   template <class T = Timer>
   void set_timer(T&& timer, TickRange after) {
@@ -106,7 +84,8 @@ class Context {
   template <class T>
   Signed<T> sign(T statement) const {
     std::vector<std::uint8_t> signature;
-    if (key_.sign != nullptr) signature = key_.sign(key_.key, signed_bytes(P::kName, statement, self_));
+    if (key_.sign != nullptr)
+      signature = key_.sign(key_.key, signed_bytes(P::kName, statement, self_, key_.signed_types));
     return SignatureAccess::make(std::move(statement), self_, std::move(signature));
   }
 

@@ -48,7 +48,7 @@ constexpr std::string_view after_last_colon(std::string_view text) {
     const char c = text[index - 1];
     if (c == '>') ++depth;
     if (c == '<') --depth;
-    if (c == ':' && depth == 0) return text.substr(index);
+    if ((c == ':' || c == '.') && depth == 0) return text.substr(index);  // Clang spells &instance.value.field
   }
   return text;
 }
@@ -78,36 +78,118 @@ constexpr std::string_view field_name() {
 #endif
 }
 
-// Enumerators with values 0..63 are known by name; others count as invalid input to the codec.
-inline constexpr std::size_t kEnumeratorLimit = 64;
+// C++20 cannot list an enumeration, but it can tell whether a value has a name. So many values are tried: all of a
+// byte. A wider enumeration is known whole only from its author's enumerators_of(E), or from its Definition.
+inline constexpr std::size_t kEnumeratorLimit = 256;
+
+// --source specialises this for the definitions that it finds (experiment/modules/enum_definitions.hpp).
+template <class E>
+struct Definition {};
 
 namespace detail {
 
-template <class E, std::size_t Value>
-consteval std::string_view enumerator() {
-  constexpr std::string_view text = argument_of(pretty_value<static_cast<E>(Value)>());
-  if (text.empty() || text.front() == '(' || (text.front() >= '0' && text.front() <= '9')) return {};
-  return after_last_colon(text);
-}
-
-template <class E, std::size_t... Values>
-consteval auto enumerators(std::index_sequence<Values...>) {
-  return std::array<std::string_view, sizeof...(Values)>{enumerator<E, Values>()...};
+// Where the last word of "... = Colour::kRed]" or "... = (Colour)-7]" begins. Cheap, since it runs for every value.
+template <auto Value>
+consteval const char* last_word() {
+  const char* word = __PRETTY_FUNCTION__ + sizeof(__PRETTY_FUNCTION__) - 2;
+  while (word[-1] != ':' && word[-1] != ')' && word[-1] != ' ') --word;
+  return word;
 }
 
 template <class E>
-inline constexpr auto kEnumerators = enumerators<E>(std::make_index_sequence<kEnumeratorLimit>{});
+concept HasList = requires(E value) {
+  enumerators_of(value);
+};
+template <class E>
+concept HasDefinition = requires {
+  Definition<E>::values().size();
+};
+
+// Sorted by value. Values are sign-extended, as the codec has them.
+template <std::size_t kCapacity>
+struct EnumeratorTable {
+  std::array<std::uint64_t, kCapacity> values{};
+  std::array<std::string_view, kCapacity> names{};
+  std::size_t size = 0;
+
+  constexpr void add(std::uint64_t value, const char* word) {
+    std::size_t at = size;
+    while (at > 0 && values[at - 1] > value) --at;
+    if (at > 0 && values[at - 1] == value) return;
+    for (std::size_t to = size++; to > at; --to) {
+      values[to] = values[to - 1];
+      names[to] = names[to - 1];
+    }
+    values[at] = value;
+    names[at] = word[0] == 'k' && word[1] >= 'A' && word[1] <= 'Z' ? word + 1 : word;
+    names[at].remove_suffix(1);
+  }
+};
+
+template <class E>
+consteval auto listed_values() {
+  if constexpr (HasList<E>) {
+    return enumerators_of(E{});
+  } else {
+    return std::array<E, 0>{};
+  }
+}
+
+template <class E>
+consteval auto defined_values() {
+  if constexpr (HasDefinition<E>) {
+    return Definition<E>::values();
+  } else {
+    return std::array<E, 0>{};
+  }
+}
+
+template <class E, std::size_t... Tried, std::size_t... Defined, std::size_t... Listed>
+consteval auto find_enumerators(std::index_sequence<Tried...>, std::index_sequence<Defined...>,
+                                std::index_sequence<Listed...>) {
+  using Raw = std::underlying_type_t<E>;
+  [[maybe_unused]] constexpr auto defined = defined_values<E>();
+  [[maybe_unused]] constexpr auto listed = listed_values<E>();
+  constexpr std::size_t count = sizeof...(Tried) + sizeof...(Defined) + sizeof...(Listed);
+  const E values[count + 1]{E{static_cast<Raw>(Tried)}..., defined[Defined]..., listed[Listed]...};
+  const char* const words[count + 1]{last_word<E{static_cast<Raw>(Tried)}>()..., last_word<defined[Defined]>()...,
+                                     last_word<listed[Listed]>()...};
+  EnumeratorTable<count> table;
+  // A listed value, such as a combination of flags, needs no name.
+  for (std::size_t at = 0; at != count; ++at)
+    if (at + 1 > sizeof...(Tried) || static_cast<unsigned char>(*words[at]) > '9')
+      table.add(static_cast<std::uint64_t>(values[at]), words[at]);
+  return table;
+}
+
+template <class E>
+consteval auto enumerators() {
+  constexpr std::size_t range = std::is_same_v<std::underlying_type_t<E>, bool> ? 2 : kEnumeratorLimit;
+  constexpr auto found = find_enumerators<E>(std::make_index_sequence<(HasDefinition<E> ? 0 : range)>{},
+                                             std::make_index_sequence<defined_values<E>().size()>{},
+                                             std::make_index_sequence<listed_values<E>().size()>{});
+  EnumeratorTable<found.size> fitted;
+  for (; fitted.size != found.size; ++fitted.size) {
+    fitted.values[fitted.size] = found.values[fitted.size];
+    fitted.names[fitted.size] = found.names[fitted.size];
+  }
+  return fitted;
+}
 
 }  // namespace detail
+
+template <class E>
+inline constexpr auto kEnumerators = detail::enumerators<E>();
+
+template <class E>
+inline constexpr bool kKnowsAllEnumerators = sizeof(E) == 1 || detail::HasList<E> || detail::HasDefinition<E>;
 
 // The enumerator's name without a leading k, empty when `value` names no enumerator.
 template <class E>
 constexpr std::string_view enumerator_name(E value) {
-  const auto index = static_cast<std::uint64_t>(static_cast<std::underlying_type_t<E>>(value));
-  if (index >= kEnumeratorLimit || detail::kEnumerators<E>[index].empty()) return {};
-  std::string_view name = detail::kEnumerators<E>[index];
-  if (name.size() > 1 && name[0] == 'k' && name[1] >= 'A' && name[1] <= 'Z') name.remove_prefix(1);
-  return name;
+  for (std::size_t at = 0; at != kEnumerators<E>.size; ++at)
+    if (kEnumerators<E>.values[at] == static_cast<std::uint64_t>(value)) return kEnumerators<E>.names[at];
+  return {};
 }
 
 }  // namespace parley::names

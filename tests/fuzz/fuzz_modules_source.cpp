@@ -2,11 +2,13 @@
 #include <string>
 
 #include "experiment/modules/build_cache.hpp"
+#include "experiment/modules/enum_definitions.hpp"
 #include "experiment/modules/source_folder.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 std::vector<parley::fuzz::Input> parley::fuzz::fuzz_seeds() {
   return {input_of("#include \"a.hpp\" // b\n/* c */ struct Protocol { const char* d = \"\\\"\"; };"),
+          input_of("# 1\nenum class A : int { b = f<1'0, c>(','), d }; R\"x(enum)x\""),
           input_of("object: a\\ b.cpp \\\n c$$.hpp\n")};
 }
 
@@ -17,5 +19,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     parley::check(text.find('"' + include) != std::string::npos, "an include is quoted in the text");
   for (const std::string& file : parley::cli::parse_dependencies(text))
     parley::check(!file.empty() && file.find('\n') == std::string::npos, "a prerequisite is part of one line");
+  for (const auto& definition : parley::cli::find_enum_definitions(text))
+    for (const std::string& word : definition.candidates)
+      parley::check(text.find(word) != std::string::npos && word.find_first_of(" \n\"{};") == std::string::npos,
+                    "an enumerator is one word of the text");
   return 0;
 }

@@ -12,6 +12,7 @@
 #include "experiment/conformance/trace_conformance.hpp"
 #include "experiment/engines/attack_summary.hpp"
 #include "experiment/engines/instance.hpp"
+#include "experiment/engines/partial_enums.hpp"
 #include "experiment/engines/read_traces.hpp"
 #include "experiment/engines/untestable.hpp"
 #include "experiment/modules/hot_loops.hpp"
@@ -225,7 +226,8 @@ VerbResult attack_with_conformance(const Experiment& experiment, const VerbOptio
   for (const std::string& reason : exclusions)
     result.lines.push_back("not drawn, because the model leaves them out: configurations in which " + reason);
   attack.report(result);
-  return without_untestable(experiment.attacked(), std::move(result));
+  return without_untestable(experiment.attacked(),
+                            require_whole_enums(experiment, AdversaryOf::kAttack, std::move(result)));
 }
 
 }  // namespace parley::cli

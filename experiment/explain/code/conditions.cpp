@@ -13,8 +13,8 @@ constexpr std::uint64_t kProcessUnit = 1;
 constexpr int kMaxFieldDepth = 6;
 constexpr std::size_t kMaxNumbers = 128;
 
-std::string_view enumerator_name(const reflect::Type& type, std::uint64_t value) {
-  return value < type.names.size() ? type.names[value] : "?";
+std::string_view enumerator_name(const reflect::Type& type, std::size_t index) {
+  return index < type.names.size() ? type.names[index] : "?";
 }
 
 }  // namespace
@@ -42,7 +42,8 @@ void Conditions::read(reflect::ConstRef value, std::uint32_t field, int depth) {
   const reflect::Type& type = *value.type;
   if (type.kind == Kind::kBool || type.kind == Kind::kEnum) {
     fields_[field].type = &type;
-    add(Test::kIs, field, reflect::load(value));
+    const std::uint64_t raw = reflect::load(value);
+    add(Test::kIs, field, type.kind == Kind::kEnum ? type.enumerator_index(raw) : raw);
   } else if (type.kind == Kind::kInteger || type.kind == Kind::kProcess) {
     if (type.kind == Kind::kProcess) fields_[field].unit = kProcessUnit;
     numbers_.push_back({field, static_cast<std::int64_t>(reflect::load(value))});
@@ -98,7 +99,8 @@ void Conditions::begin(reflect::ConstRef event, ProcessId from, ProcessId self, 
   if (event.type != nullptr) {
     if (event.type->kind == Kind::kVariant) event = reflect::active_alternative(event);
     name = (event.type->kind == Kind::kSigned ? event.type->parts[0] : event.type)->name;
-    if (event.type->kind == Kind::kEnum) name = enumerator_name(*event.type, reflect::load(event));
+    if (event.type->kind == Kind::kEnum)
+      name = enumerator_name(*event.type, event.type->enumerator_index(reflect::load(event)));
   }
   event_ = part_of(0, name);
   add(Test::kHolds, event_);

@@ -90,7 +90,7 @@ class Decoder {
     if (type.kind == Kind::kInteger && type.size == 1) return store(value, byte());
     std::uint64_t raw = number();
     if (type.kind == Kind::kEnum) {
-      if (!trusted_ && (raw >= type.names.size() || type.names[raw].empty())) fail(CodecReject::kBadEnumerator);
+      if (!trusted_ && !type.is_number() && type.enumerator_name(raw).empty()) fail(CodecReject::kBadEnumerator);
     } else if (type.is_signed) {
       raw = (raw >> 1) ^ (0 - (raw & 1));
     }

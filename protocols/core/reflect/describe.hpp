@@ -188,7 +188,9 @@ constexpr void describe_scalar(Type& type) {
   if constexpr (std::is_enum_v<T>) {
     type.kind = Kind::kEnum;
     type.is_signed = std::is_signed_v<std::underlying_type_t<T>>;
-    type.names = kEnumeratorNames<T>;
+    type.names = names::kEnumerators<T>.names;
+    type.values = names::kEnumerators<T>.values;
+    type.may_lack_values = !names::kKnowsAllEnumerators<T>;
   } else {
     type.kind = std::is_same_v<T, bool> ? Kind::kBool : Kind::kInteger;
     type.is_signed = std::is_signed_v<T>;
@@ -256,6 +258,7 @@ template <class Statement>
 constexpr void describe_signed(Type& type, std::type_identity<Signed<Statement>>) {
   type.kind = Kind::kSigned;
   type.statement = names::detail::argument_of(names::detail::pretty_type<Statement>());
+  type.statement_identity = &typeid(Statement);
   type.parts = kParts<Statement, ProcessId, std::vector<std::uint8_t>>;
   type.offsets = &Access<Signed<Statement>>::signed_parts;
   type.with_temporary = &Access<Signed<Statement>>::with_temporary;

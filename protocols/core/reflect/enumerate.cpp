@@ -55,12 +55,11 @@ class Enumerator {
     if (type.kind == Kind::kBool) return {encoding_of(false), encoding_of(true)};
     if (type.kind == Kind::kProcessSet) return process_sets();
     Encodings values;
-    if (type.kind == Kind::kEnum) {
-      for (std::uint64_t value = 0; value < type.names.size(); ++value)
-        if (!type.names[value].empty()) values.push_back(encoding_of(value));
+    if (type.kind == Kind::kEnum && !type.is_number()) {
+      for (const std::uint64_t value : type.values) values.push_back(encoding_of(value));
     } else if (type.kind == Kind::kProcess) {
       for (std::uint64_t id = 0; id < domain_.processes; ++id) values.push_back(encoding_of(id));
-    } else if (type.kind == Kind::kInteger) {
+    } else if (type.is_number()) {
       for (const std::uint64_t value : domain_.values) {
         std::uint64_t storage = 0;
         store({&type, &storage}, value);

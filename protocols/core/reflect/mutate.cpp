@@ -45,8 +45,8 @@ Candidates other_integers(Ref value, std::span<const std::uint64_t> in_play) {
 Candidates other_enumerators(Ref value) {
   const std::uint64_t now = load(to_const(value));
   Candidates others;
-  for (std::uint64_t other = 0; other < value.type->names.size(); ++other)
-    if (other != now && !value.type->names[other].empty()) others.push_back(other);
+  for (const std::uint64_t other : value.type->values)
+    if (other != now) others.push_back(other);
   return others;
 }
 
@@ -70,7 +70,7 @@ std::uint32_t other_processes(ProcessId id, const Palette& palette) {
 bool can_change(Ref value, const Palette& palette) {
   switch (value.type->kind) {
     case Kind::kEnum:
-      return !other_enumerators(value).empty();
+      return value.type->is_number() || !other_enumerators(value).empty();
     case Kind::kProcess:
       return other_processes(as<ProcessId>(value), palette) > 0;
     case Kind::kProcessSet:
@@ -94,7 +94,7 @@ void flip_last_bit(Blob& blob) {
 void change(Ref value, const Palette& palette, Choices& choices) {
   const Type& type = *value.type;
   const auto one_of = [&](const Candidates& candidates) { return candidates[choices.choose(candidates.size())]; };
-  switch (type.kind) {
+  switch (type.is_number() ? Kind::kInteger : type.kind) {
     case Kind::kBool:
       return store(value, one_of({load(to_const(value)) ^ 1}));
     case Kind::kInteger:

@@ -42,8 +42,9 @@ void print_scalar(ConstRef value, std::string& out) {
   const std::uint64_t raw = load(value);
   if (type.kind == Kind::kBool) {
     out += raw != 0 ? "true" : "false";
-  } else if (type.kind == Kind::kEnum) {
-    out += raw < type.names.size() && !type.names[raw].empty() ? type.names[raw] : "?";
+  } else if (type.kind == Kind::kEnum && !type.is_number()) {
+    const std::string_view name = type.enumerator_name(raw);
+    out += name.empty() ? "?" : name;
   } else {
     if (type.kind == Kind::kProcess) out += 'p';
     out += type.is_signed ? std::to_string(static_cast<std::int64_t>(raw)) : std::to_string(raw);

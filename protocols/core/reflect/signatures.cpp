@@ -1,6 +1,6 @@
-#include "protocols/core/context.hpp"
+#include "protocols/core/coin.hpp"
 #include "protocols/core/reflect/access.hpp"
-#include "protocols/core/signed.hpp"
+#include "protocols/core/signing.hpp"
 
 namespace parley::reflect {
 namespace {
@@ -9,6 +9,24 @@ namespace {
 bool holds_only_leaves(const Type& type) {
   if (type.kind == Kind::kOrdered) return type.parts.front()->is_leaf() && type.parts.back()->is_leaf();
   return type.is_leaf() || (type.parts.size() == 1 && type.parts[0]->is_leaf());
+}
+
+StatementType statement_type_of(const SignedView& value) {
+  return {value.statement.type->name, value.whole.type->statement, value.whole.type->statement_identity};
+}
+
+// Nodes recognise a share of the coin by its short domain (net/tcp/coin_keys.hpp).
+bool needs_exact_domain(const StatementType& type, const SignedTypes* all) {
+  if (*type.identity == typeid(CommonCoinName)) return false;
+  if (type.qualified_name.find('<') != std::string_view::npos) return true;
+  return all != nullptr && std::ranges::any_of(*all, [&](const Type* other) {
+           return other->parts[0]->name == type.name && other->statement != type.qualified_name;
+         });
+}
+
+// No short domain has a colon.
+std::string signature_domain(const StatementType& type, bool is_exact) {
+  return is_exact ? std::string(":").append(type.identity->name()) : std::string(type.name);
 }
 
 }  // namespace
@@ -30,11 +48,11 @@ void for_each_signed(ConstRef value, FunctionRef<void(const SignedView&)> visit)
   });
 }
 
-Bytes signature_prefix(std::string_view protocol, std::string_view statement_type, ProcessId signer) {
+Bytes signature_prefix(std::string_view protocol, std::string_view domain, ProcessId signer) {
   constexpr std::size_t kTypicalBytes = 192;
   Bytes bytes;
   bytes.reserve(kTypicalBytes);
-  for (const std::string_view part : {std::string_view("parley-signed-2"), protocol, statement_type}) {
+  for (const std::string_view part : {std::string_view("parley-signed-2"), protocol, domain}) {
     for (const char c : part) bytes.push_back(static_cast<std::byte>(c));
     bytes.push_back(std::byte{0});
   }
@@ -43,8 +61,20 @@ Bytes signature_prefix(std::string_view protocol, std::string_view statement_typ
   return bytes;
 }
 
-Bytes covered_bytes(std::string_view protocol, const SignedView& value) {
-  return bytes_of(value.statement, signature_prefix(protocol, value.statement.type->name, value.signer));
+Bytes signature_prefix(std::string_view protocol, const StatementType& type, ProcessId signer, const SignedTypes* all) {
+  return signature_prefix(protocol, signature_domain(type, needs_exact_domain(type, all)), signer);
+}
+
+Bytes covered_bytes(std::string_view protocol, const SignedView& value, const SignedTypes* all) {
+  return bytes_of(value.statement, signature_prefix(protocol, statement_type_of(value), value.signer, all));
+}
+
+std::optional<Bytes> formerly_covered_bytes(std::string_view protocol, const SignedView& value,
+                                            const SignedTypes* all) {
+  const StatementType type = statement_type_of(value);
+  if (type.name == names::type_name<CommonCoinName>()) return std::nullopt;  // only a share may pass as a share
+  const std::string domain = signature_domain(type, !needs_exact_domain(type, all));
+  return bytes_of(value.statement, signature_prefix(protocol, domain, value.signer));
 }
 
 }  // namespace parley::reflect

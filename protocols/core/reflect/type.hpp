@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <span>
 #include <string_view>
+#include <typeinfo>
 
 #include "support/function_ref.hpp"
 
@@ -42,13 +43,16 @@ struct Type {
   Kind kind = Kind::kStruct;
   bool is_signed = false;
   bool is_added = false;            // kOptional: an Added<T>
+  bool may_lack_values = false;     // kEnum: it may have enumerators beyond `values` (names.hpp)
   std::uint8_t slot = 0;            // kErased: which of a protocol's types it holds
   std::size_t size = 0;             // sizeof
   std::size_t capacity = SIZE_MAX;  // the length of an array, the bound of a static_vector
   std::string_view name;            // without namespace and template arguments
   std::string_view statement;       // kSigned: the qualified name of the statement's type
   std::span<const Type* const> parts;
-  std::span<const std::string_view> names;  // of fields, or of enumerators by value (empty: none has that value)
+  std::span<const std::string_view> names;             // of fields or enumerators
+  std::span<const std::uint64_t> values;               // of those enumerators, ascending
+  const std::type_info* statement_identity = nullptr;  // kSigned
 
   // The byte offset of each part; for a variant, of the active alternative.
   void (*offsets)(const void*, std::uint32_t* out) = nullptr;
@@ -70,6 +74,21 @@ struct Type {
   void (*with_temporary)(FunctionRef<void(void*)> use) = nullptr;
 
   constexpr bool is_leaf() const { return kind <= Kind::kBytes; }
+
+  // An integer, or an enumeration without enumerators, such as std::byte: every value that fits is valid.
+  constexpr bool is_number() const { return kind == Kind::kInteger || (kind == Kind::kEnum && values.empty()); }
+
+  // The index in `values` and `names`; their size if no enumerator has that value.
+  constexpr std::size_t enumerator_index(std::uint64_t value) const {
+    std::size_t index = 0;
+    while (index < values.size() && values[index] != value) ++index;
+    return index;
+  }
+  // Empty if no enumerator has that value.
+  constexpr std::string_view enumerator_name(std::uint64_t value) const {
+    const std::size_t index = enumerator_index(value);
+    return index < values.size() ? names[index] : std::string_view();
+  }
 };
 
 // A value with its description.
