@@ -89,8 +89,6 @@ void add_explore_verb(CLI::App& app, Command& command) {
                   "search for fair cycles: on, off or auto (default: auto, up to 2 million states)")
       ->check(CLI::IsMember({"on", "off", "auto"}));
   explore.add_option("--max-states", command.max_states, "stop after this many states")->check(whole_number());
-  explore.add_option("--max-memory", command.max_memory_mib, "memory limit in MiB (default: half of the machine's)")
-      ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1} << 24));
   explore.add_option("--checkpoint", command.checkpoint, "save the search to this file; resume any search saved there")
       ->check(path_name());
   explore
@@ -118,6 +116,9 @@ void add_experiment_verbs(CLI::App& app, Command& command) {
   CLI::App& attack =
       add_experiment_verb(app, command, "attack", "search for violations under faults, and shrink the first one");
   attack.add_option("--budget", command.runs, "runs to try")->check(CLI::Range(1U, 1'000'000'000U));
+  for (CLI::App* verb : {&attack, app.get_subcommand("explore")})
+    verb->add_option("--max-memory", command.max_memory_mib, "memory limit in MiB (default: half of the machine's)")
+        ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1} << 24));
   CLI::Option* checks = attack.add_flag("--conform", command.conform, "check each run against a first-order model");
   attack.add_option("--model", command.model, "that model (default: the protocol's own)")
       ->check(path_name())

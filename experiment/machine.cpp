@@ -50,6 +50,7 @@ std::uint64_t memory_bytes() {
     std::uint64_t allowed = 0;  // "max" reads as none
     if (std::ifstream(limit) >> allowed && allowed > 0) bytes = bytes == 0 ? allowed : std::min(bytes, allowed);
   }
+  if (rlimit limit{}; getrlimit(RLIMIT_AS, &limit) == 0) bytes = std::min<std::uint64_t>(bytes, limit.rlim_cur);
   return bytes;
 }
 

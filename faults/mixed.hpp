@@ -220,6 +220,8 @@ struct Mixed {
     ProcessSet correct = ProcessSet::first(process_count(config));
     const bool forgets = !facts_of<P>(config.honest).has_durable;
     discounted(config.plan, forgets).for_each([&](ProcessId id) { correct.erase(id); });
+    if (facts_of<P>(config.honest).is_uniform)
+      only_stopping(config.plan).for_each([&](ProcessId id) { correct.insert(id); });
     return correct;
   }
 

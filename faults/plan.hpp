@@ -123,4 +123,21 @@ inline ProcessSet discounted(const FaultPlan& plan, bool forgets) {
   return discounted;
 }
 
+// Whether the process follows the protocol until it stops for good.
+inline bool only_stops(const ByzantineFault& fault) {
+  return !fault.strategies.empty() && std::ranges::all_of(fault.strategies, [](const StrategySpec& spec) {
+    return std::holds_alternative<Crash>(spec);
+  });
+}
+
+inline ProcessSet only_stopping(const FaultPlan& plan) {
+  ProcessSet stopping;
+  for (const ByzantineFault& fault : plan.byzantine)
+    if (only_stops(fault)) stopping.insert(fault.process);
+  for (const CrashFault& crash : plan.crashes) stopping.insert(crash.process);
+  for (const CrashFault& crash : plan.crashes)
+    if (crash.restart_at_tick) stopping.erase(crash.process);
+  return stopping;
+}
+
 }  // namespace parley::faults

@@ -58,12 +58,13 @@ parley_test_program(protocols protocols/ LINKS ${starter})
 parley_test_program(studies studies/ LINKS ${starter})
 parley_test_program(mutants checker/mutants/ LINKS ${starter})
 parley_test_program(search checker/search/ LINKS ${starter})
+parley_test_program(oracle checker/oracle/ LINKS ${starter})
 parley_test_program(sim net/sim/ LINKS ${starter})
 parley_test_program(gpu gpu/ LINKS ${starter} cuda_for_tests)
 parley_test_program(explore checker/explore/ LINKS parley_library)
 parley_test_program(smt models/ "checker/(concretize|conform|history|inductive|smt)/" LINKS parley_library)
 parley_test_program(tcp "net/(pages|store|tcp|wire)/" LINKS parley_library next_envelope)
-parley_test_program(commands "cli/(docs|scenarios|smoke)_test" LINKS program_for_tests)
+parley_test_program(commands "cli/(docs|fault_model|scenarios|smoke)_test" LINKS program_for_tests)
 parley_test_program(cli cli/ compat/ experiment/ LINKS parley_library program_for_tests)
 parley_test_program(tidy tidy/ tools/)
 # Any other folder has a program of its own.
@@ -100,6 +101,8 @@ foreach(name hosts replacement schema specs)
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/${name}_test.py $<TARGET_FILE:parley>
                           ${arguments_${name}})
 endforeach()
+parley_add_test(examples/bounds NEEDS parley module_part_scenarios module_part_code
+                COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/examples/bounds_test.py $<TARGET_FILE:parley>)
 
 # The quick tier takes whole programs, so that the other tier compiles nothing again.
 parley_mark_tests("(tidy|tools|support|faults|protocols/core|protocols/consensus/raft|checker/search)/.*" LABELS quick)

@@ -42,6 +42,12 @@ void Coverage::merge(const Coverage& other) {
   undecided_runs += other.undecided_runs;
   rehearsals += other.rehearsals;
   quorum_runs += other.quorum_runs;
+  longest_delay = std::max(longest_delay, other.longest_delay);
+  longest_outage = std::max(longest_outage, other.longest_outage);
+  longest_timer = std::max(longest_timer, other.longest_timer);
+  skipping_runs += other.skipping_runs;
+  omitted += other.omitted;
+  why_undecided |= other.why_undecided;
   tested = tested | other.tested;
   undecided = undecided | other.undecided;
   fulfilled = fulfilled | other.fulfilled;

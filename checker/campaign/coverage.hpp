@@ -49,6 +49,12 @@ struct Coverage {
   PropertySet undecided = {};        // what those undecided runs left unfulfilled
   PropertySet fulfilled = {};        // at the end of any run
   std::uint64_t rehearsals = 0;      // made-up messages that were tried on a copy of their receiver
+  std::uint64_t longest_delay = 0;   // these two in hundredths of a tick
+  std::uint64_t longest_outage = 0;
+  std::uint64_t longest_timer = 0;   // in ticks, that a correct process set
+  std::uint64_t skipping_runs = 0;   // that fulfilled their properties only after idle time was skipped
+  std::uint64_t omitted = 0;         // messages of Byzantine processes, while the network was full
+  std::uint32_t why_undecided = 0;   // a bit for each value of campaign::Liveness
 
   void resize(std::size_t kinds, std::size_t properties) {
     delivered_kinds.resize(kinds);

@@ -57,7 +57,7 @@ struct CampaignOptions {
   std::vector<ProcessId> faulty_processes;  // who can be faulty; empty: any of 0 .. n-1
   std::optional<FaultPlan> plan;            // given: runs draw schedules only
   std::vector<std::string> strategies;      // names of Byzantine strategies to draw from; empty: all
-  std::uint32_t restarts = 0;               // crashes with restart a run, of correct processes with durable state
+  std::uint32_t restarts = 0;               // crashes with restart a run, of correct processes
   NetworkFaults network;
 
   // Conditions that a part of the runs have, each for itself.
@@ -113,6 +113,7 @@ struct CampaignOptions {
 
   // Given: it resets the world of each new run and makes the first steps. Thread-safe; it draws only from the run.
   std::function<void(campaign::Execution&)> opening = {};
+  std::uint64_t max_bytes = 0;  // of the whole program; a campaign that needs more is cut short. 0: no limit
 };
 
 }  // namespace parley::faults

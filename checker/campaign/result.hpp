@@ -9,6 +9,7 @@
 #include "checker/campaign/coverage.hpp"
 #include "checker/campaign/options.hpp"
 #include "faults/plan.hpp"
+#include "net/world/scope.hpp"
 #include "net/world/trace.hpp"
 #include "protocols/core/property.hpp"
 
@@ -44,6 +45,7 @@ struct CampaignResult {
   std::uint64_t scenarios = 0;              // of twins that there are, where they are tried one by one
   std::optional<Finding> finding;
   std::vector<bool> counted = {};  // for each kind of message, then each branch of the probe: whether any run had it
+  world::Scope scope = {};
 };
 
 }  // namespace parley::faults

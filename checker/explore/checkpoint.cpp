@@ -14,7 +14,8 @@ namespace parley::explore {
 
 namespace {
 
-constexpr std::array<char, 16> kMagic{"parley explore2"};
+constexpr std::array<char, 16> kMagic{"parley explore3"};
+constexpr std::array<char, 16> kSecondMagic{"parley explore2"};
 constexpr std::array<char, 16> kFirstMagic{"parley explore1"};
 constexpr std::size_t kBlock = std::size_t{1} << 20;  // bytes that are written and summed up at a time
 constexpr std::uint64_t kLeast = sizeof kMagic + 2 * sizeof(std::uint64_t);
@@ -22,6 +23,12 @@ constexpr std::uint64_t kLeast = sizeof kMagic + 2 * sizeof(std::uint64_t);
 std::uint64_t add_to_sum(std::uint64_t sum, std::span<const std::byte> block) {
   const std::uint64_t both[] = {sum, fingerprint_bytes(block)};
   return fingerprint_bytes(std::as_bytes(std::span(both)));
+}
+
+std::array<char, 16> magic_of(const std::filesystem::path& file) {
+  const checkpoint_detail::File in(std::fopen(file.c_str(), "rb"));
+  std::array<char, 16> magic{};
+  return in && std::fread(magic.data(), magic.size(), 1, in.get()) == 1 ? magic : kMagic;
 }
 
 }  // namespace
@@ -34,7 +41,8 @@ CheckpointWriter::CheckpointWriter(const CheckpointPlan& plan)
   }
   std::setvbuf(out_.get(), nullptr, _IONBF, 0);
   block_.reserve(kBlock);
-  put(std::as_bytes(std::span(has_first_format(file_) ? kFirstMagic : kMagic)));
+  const auto magic = has_old_format(file_) ? magic_of(file_) : kMagic;
+  put(std::as_bytes(std::span(magic)));
   value(plan.key);
 }
 
@@ -82,7 +90,7 @@ CheckpointReader::CheckpointReader(const CheckpointPlan& plan)
   verify();
   std::array<char, sizeof kMagic> magic{};
   get(std::as_writable_bytes(std::span(magic)));
-  if (magic != kMagic && magic != kFirstMagic)
+  if (magic != kMagic && magic != kSecondMagic && magic != kFirstMagic)
     fail("expected a checkpoint of this version; remove the file to search from the beginning");
   if (value<std::uint64_t>() != plan.key)
     fail(
@@ -99,9 +107,11 @@ std::optional<std::uint64_t> stored_key(const std::filesystem::path& file) {
 }
 
 bool has_first_format(const std::filesystem::path& file) {
-  const checkpoint_detail::File in(std::fopen(file.c_str(), "rb"));
-  std::array<char, sizeof kFirstMagic> magic{};
-  return in && std::fread(magic.data(), magic.size(), 1, in.get()) == 1 && magic == kFirstMagic;
+  return magic_of(file) == kFirstMagic;
+}
+
+bool has_old_format(const std::filesystem::path& file) {
+  return has_first_format(file) || magic_of(file) == kSecondMagic;
 }
 
 void CheckpointReader::fail(const char* expectation) const {

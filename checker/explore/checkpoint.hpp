@@ -27,6 +27,8 @@ std::optional<std::uint64_t> stored_key(const std::filesystem::path& file);
 // Whether the search in that file has crashes only between steps. It must go on that way, as its states are numbered in
 // the order of the steps that it met, so a writer that replaces the file keeps the format.
 bool has_first_format(const std::filesystem::path& file);
+// The same for that or the second format, whose crashes inside steps come only before writes.
+bool has_old_format(const std::filesystem::path& file);
 
 namespace checkpoint_detail {
 

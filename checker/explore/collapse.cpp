@@ -152,10 +152,11 @@ struct Collapse::Expansion {
     if (known == nullptr) return false;
     const Local& local = *known;
     pending = pending || local.pending;
-    cut = cut || local.down_or_blocked;
+    cut = cut || local.blocked;
+    if (local.crashed && !self.rest_[rest()].tolerates_stops) (self.awaits_restart(rest()) ? pending : cut) = true;
     for (const OwnStep& step : local.steps)
       if (!take_own(slot, step)) return false;
-    if (!local.up) return true;
+    if (!local.up) return !local.crashed || !self.awaits_restart(rest()) || deliver(slot, id);  // which loses them
     return inject_known(slot, id) && deliver(slot, id);
   }
 
@@ -193,7 +194,7 @@ struct Collapse::Expansion {
   bool deliver(std::uint32_t slot, std::uint32_t local) {
     auto& table = self.slots_[slot];
     const std::uint32_t inbox = state[self.slots_.size() + slot];
-    messages += table.inboxes[inbox].messages;
+    if (table.locals[local].up) messages += table.inboxes[inbox].messages;
     for (std::size_t at = 0; at < table.inboxes[inbox].takes.size(); ++at)
       if (!deliver_taken(slot, local, inbox, at)) return false;
     return true;
@@ -212,7 +213,7 @@ struct Collapse::Expansion {
     if (after == kNone || first == kNone) return false;
     if (!deliver_one(slot, input, first, after, rest())) return false;
     std::uint32_t spent = rest();
-    if (!self.left(spent, kDuplications)) return true;
+    if (!self.left(spent, kDuplications) || !table.locals[local].up) return true;
     return spend(kDuplications, spent) && deliver_one(slot, input, first, inbox, spent);
   }
 

@@ -31,6 +31,7 @@ struct CollapseOptions {
   std::size_t minimize = 0;                   // handler runs that minimization may take (minimize.hpp); 0: none
   std::vector<std::vector<ProcessId>> alike;  // classes of processes to be renamed among themselves; empty: none
   std::function<bool()> interrupted;          // asked by what may take long in one expansion; empty: no
+  bool loses_at_crashed = false;              // as ExploreOptions has it
 };
 
 // How a successor came about.
@@ -74,6 +75,7 @@ class Collapse final : public System {
   bool skips_states() const { return minimized() || (reorders() && options_.losses == 0); }
   // Local values outside the protocol's bounds at which a process was stopped.
   std::uint64_t out_of_bounds() const { return out_of_bounds_; }
+  bool has_blocked_timers() const { return has_blocked_timers_; }
   // Whether the answers known after an exhaustive search show that no run goes on for ever (termination.cpp). It takes
   // no graph of the states, so it is cheap; `false` says nothing.
   bool always_ends();
@@ -110,7 +112,8 @@ class Collapse final : public System {
   struct Local {
     bool known = false;
     bool up = false;
-    bool down_or_blocked = false;
+    bool crashed = false;
+    bool blocked = false;
     bool pending = false;
     std::vector<OwnStep> steps;
   };
@@ -139,6 +142,7 @@ class Collapse final : public System {
     std::uint32_t spent = 0;  // budgets, a byte each
     Judgement judgement;
     PropertySet broken = {};  // by the steps so far (Effect::broken)
+    bool tolerates_stops = false;
   };
 
   template <bool kLearn, class Self>
@@ -159,6 +163,8 @@ class Collapse final : public System {
     return spent(rest, kCrashes) + spent(rest, kRestarts) + spent(rest, kDuplications);
   }
 
+  // Of a crash that is not tolerated for ever. If its losses are left out, its runs must not count as searched.
+  bool awaits_restart(std::uint32_t rest) const { return options_.loses_at_crashed && left(rest, kRestarts); }
   // No step follows one whose handler did not return.
   bool has_failed(std::uint32_t rest) const { return (rest_[rest].broken.bits & failure_.bits) != 0; }
   bool may_reorder(std::uint32_t rest) const {
@@ -247,6 +253,7 @@ class Collapse final : public System {
   std::vector<PropertyInfo> properties_;
   PropertySet failure_;
   std::uint64_t out_of_bounds_ = 0;
+  bool has_blocked_timers_ = false;
   std::vector<Slot> slots_;
   Interner<std::uint32_t> rest_ids_;
   std::vector<Rest> rest_;

@@ -31,14 +31,17 @@ void Collapse::find_due(const std::uint32_t* state, std::vector<Fairness::Due>& 
   const auto before = static_cast<std::ptrdiff_t>(due.size());
   for (std::uint32_t slot = 0; slot < slots_.size(); ++slot) {
     const Local& local = slots_[slot].locals[state[slot]];
-    if (local.down_or_blocked) due.push_back({Fairness::kForbidden | slot, Fairness::kForever});
+    const bool must_restart = local.crashed && !rest_[state[rest_at()]].tolerates_stops;
+    const bool may_restart = awaits_restart(state[rest_at()]);
+    if (local.blocked || (must_restart && !may_restart)) due.push_back({Fairness::kForbidden | slot, Fairness::kForever});
     const auto add = [&](std::uint32_t input, std::uint32_t times) {
       const std::uint64_t action = pair_key(slot, input);
       if (due.empty() || due.back().action != action) return due.push_back({action, times});
       if (times != Fairness::kForever) due.back().times += times;
     };
     for (const OwnStep& step : local.steps)
-      if (step.kind == EventKind::kStart || step.kind == EventKind::kTimer) add(step.input, Fairness::kForever);
+      if (step.kind == EventKind::kStart || step.kind == EventKind::kTimer || (must_restart && may_restart))
+        add(step.input, Fairness::kForever);
     if (!local.up) continue;
     for (const std::uint32_t input : slots_[slot].inbox_ids[state[slots_.size() + slot]]) add(input, 1);
   }

@@ -26,7 +26,9 @@ const Collapse::Local& Collapse::learn_local(std::uint32_t slot, std::uint32_t l
   entry.up = facts.up;
   if (facts.out_of_bounds) ++out_of_bounds_;
   entry.pending = !facts.pending.empty();
-  entry.down_or_blocked = facts.blocked || (!facts.up && facts.pending.empty());
+  entry.blocked = facts.blocked;
+  entry.crashed = !facts.blocked && !facts.up && facts.pending.empty();
+  has_blocked_timers_ |= facts.blocked && facts.up;
   for (const std::uint32_t input : facts.pending) add_steps(slot, local, input, entry.steps);
   for (const std::uint32_t input : facts.faults) add_steps(slot, local, input, entry.steps);
   if (facts.up)
@@ -131,6 +133,7 @@ std::uint32_t Collapse::learn_rest(const Rest& rest) {
   if (!place.fresh) return place.id;
   rest_.push_back(rest);
   rest_.back().judgement = machine_.judge(rest.monitor);
+  rest_.back().tolerates_stops = machine_.tolerates_stops(rest.monitor);
   rest_.back().judgement.broken.bits |= rest.broken.bits;
   return place.id;
 }

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -32,6 +33,7 @@ class WorldRun {
   const std::vector<world::TraceStep>& steps() const { return steps_; }
   std::vector<world::TraceStep> take_steps() { return std::move(steps_); }
   const std::optional<world::FailedStep>& failure() const { return failure_; }  // follows the last step
+  ProcessSet stopped_for(std::size_t property) const { return machine_.monitors().stopped_for(monitor_, property); }
 
   // REQUIRES: the input is possible, and no handler has failed.
   void carry_out_input(std::uint32_t slot, std::uint32_t input, std::uint32_t outcome) {
@@ -41,14 +43,17 @@ class WorldRun {
     world::Event<P> event;
     event.kind = what.kind;
     event.process = machine_.identity(slot);
-    if (what.kind != EventKind::kCrash) event.choices = machine_.choices_of(slot, actual_[slot], input, outcome);
+    if (what.kind == EventKind::kDeliver && !world_.local(event.process).up)
+      return void(lost_.emplace(event.process, find_key(event.process, ProcessId{what.from}, what.content)));
+    monitor_ = machine_.observe(monitor_, machine_.effects()[reactions[outcome].effect].outputs);
+    if (what.kind != EventKind::kCrash)
+      event.choices = machine_.choices_of(slot, actual_[slot], input, outcome, &event.cut);
     if (what.kind == EventKind::kDeliver) event.key = find_key(event.process, ProcessId{what.from}, what.content);
     if (what.kind == EventKind::kInject) {
       event.key.from = ProcessId{what.from};
       event.message = machine_.payload(what.content);
     }
     if (what.kind == EventKind::kTimer) event.timer = machine_.timer(what.content);
-    event.cut = reactions[outcome].cut;
     record(std::move(event), machine_.failure_of(slot, actual_[slot], input, outcome));
     if (reactions[outcome].cut != 0) record({EventKind::kCrash, machine_.identity(slot), {}, {}, {}, {}}, nullptr);
     actual_[slot] = reactions[outcome].local;
@@ -68,7 +73,8 @@ class WorldRun {
     for (std::size_t at = 0; at < sent.size(); ++at) {
       if (!sent[at].addresses(from, to, machine_.config().n) || !equal(sent[at].message, machine_.payload(payload)))
         continue;
-      if (!sent[at].delivered.contains(to)) return {from, static_cast<std::uint32_t>(at)};
+      const world::MessageKey key{from, static_cast<std::uint32_t>(at)};
+      if (!sent[at].delivered.contains(to) && !lost_.contains({to, key})) return key;
       if (found == sent.size()) found = at;
     }
     check(found < sent.size(), "a delivered message was never sent");
@@ -92,6 +98,8 @@ class WorldRun {
 
   std::vector<world::Event<P>> events_;
   std::optional<world::FailedStep> failure_;
+  std::set<std::pair<ProcessId, world::MessageKey>> lost_;  // by receiver, which was down
+  std::uint32_t monitor_ = 0;
 };
 
 template <Process P>

@@ -1,5 +1,6 @@
 #include "checker/explore/explore.hpp"
 
+#include "checker/explore/coins/coin_search.hpp"
 #include "checker/explore/deep/race.hpp"
 #include "checker/explore/findings.hpp"
 #include "checker/explore/protocol_walk.hpp"
@@ -69,6 +70,7 @@ void keep_run(Exploration<Erased>& exploration, std::size_t index, WorldRun<Eras
   if (report.property.kind != PropertyKind::kSometimes)
     world::set_violation(*report.trace, report.property.name, facts.properties);
   report.trace->failure = run.failure();
+  report.trace->stopped = run.stopped_for(index);
   exploration.events[index] = run.events();
 }
 
@@ -87,6 +89,7 @@ void keep_walk(Exploration<Erased>& exploration, const Run& walk, ProtocolMachin
 // Withdraws the verdicts that rest on states which the search left out.
 void note_gaps(const Machine& machine, const Collapse& system, PropertySet unselected, ExploreResult& result) {
   result.out_of_bounds = system.out_of_bounds();
+  result.timers_blocked = system.has_blocked_timers();
   for (std::size_t index = 0; index < result.properties.size(); ++index) {
     PropertyReport& report = result.properties[index];
     if (report.trace) continue;
@@ -244,14 +247,22 @@ Exploration<Erased> deepen(const ErasedConfig& config, ExploreOptions options) {
 Exploration<Erased> explore_erased(const ErasedConfig& config, const ExploreOptions& options) {
   ExploreOptions stopping = options;  // at a handler that does not return, too
   if (const std::size_t count = config.table().facts.properties.size(); count < 32) stopping.stop_at.insert(count);
-  Exploration<Erased> found =
-      options.engine == Engine::kDeepening ? deepen(config, stopping) : run_with_symmetry(config, stopping);
+  Exploration<Erased> found;
+  found.result = search_each_coin(config.n, stopping, [&](const ExploreOptions& fixed) {
+    Exploration<Erased> one =
+        options.engine == Engine::kDeepening ? deepen(config, fixed) : run_with_symmetry(config, fixed);
+    for (std::size_t index = 0; index < one.events.size(); ++index)
+      if (!found.events[index]) found.events[index] = std::move(one.events[index]);
+    return std::move(one.result);
+  });
   drop_unreported(found);
   return found;
 }
 
 std::unique_ptr<Walk> walk_erased(const ErasedConfig& config, const ExploreOptions& options) {
-  return std::make_unique<ProtocolWalk<Erased>>(config, options);
+  ExploreOptions shown = options;
+  shown.loses_at_crashed = false;  // a trace has no step for that
+  return std::make_unique<ProtocolWalk<Erased>>(config, shown);
 }
 
 }  // namespace parley::explore

@@ -47,6 +47,7 @@ inline CollapseOptions collapse_options(const ExploreOptions& options) {
   collapse.losses = options.losses;
   collapse.duplications = options.duplications;
   collapse.explore_starts = options.explore_starts;
+  collapse.loses_at_crashed = options.loses_at_crashed && !options.has_old_crashes;
   collapse.interrupted = [&limits = options.limits] { return limits.interrupted(); };
   return collapse;
 }

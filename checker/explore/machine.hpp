@@ -89,7 +89,7 @@ struct Reaction {
   std::uint32_t local = 0;
   std::uint32_t effect = 0;
   bool last = true;  // of the outcomes of one input
-  std::uint16_t cut = 0;  // not 0: as Event::cut. The process is then down, and the step costs a crash
+  std::uint16_t cut = 0;  // not 0: the process is down afterwards, and the step costs a crash
 };
 
 struct LocalFacts {
@@ -149,6 +149,8 @@ class Machine {
   virtual std::uint32_t observe(std::uint32_t monitor, std::span<const std::uint32_t> outputs) = 0;
   virtual Judgement judge(std::uint32_t monitor) const = 0;
   virtual PropertySet unfulfilled(std::uint32_t monitor) const = 0;
+  // Whether some servers are down, and the protocol must tolerate that they stay so.
+  virtual bool tolerates_stops(std::uint32_t /*monitor*/) const { return false; }
 
   // The group action: numbers of what `renaming` makes of a value of `slot`, numbered at the slot that it goes to.
   virtual std::uint32_t renamed_local(std::uint32_t slot, std::uint32_t local, const Renaming& renaming) = 0;

@@ -66,6 +66,12 @@ struct ExploreOptions {
   Limits limits;
   PropertySet invariants = kAnyProperty;  // of the protocol's invariants, those that are checked
   bool cuts_steps = true;  // a server may also crash inside a step; not in a checkpoint of the first format
+  // In a checkpoint of the first two formats, steps are cut only before writes, and no crash is tolerated.
+  bool has_old_crashes = false;
+  // A message may arrive while its receiver is down, and is then lost. Unless links are ordered or delays bounded,
+  // only `eventually` properties can tell that from a delay.
+  bool loses_at_crashed = true;
+  CoinSource* coins = nullptr;  // set by the search (coins/coin_search.hpp)
 };
 
 struct PropertyReport {
@@ -96,6 +102,12 @@ struct RaceReport {
   std::uint64_t walks = 0;
   std::uint64_t steps = 0;
   std::size_t found_steps = 0;  // of the walk that violated a property, before it was shortened; 0: none did
+};
+
+struct CoinReport {
+  std::uint32_t values = 0;    // that each common coin was given; 0: none was tossed
+  std::uint64_t searches = 0;  // one for each combination of them
+  bool complete = true;
 };
 
 struct ExploreResult {
@@ -131,6 +143,8 @@ struct ExploreResult {
   bool on_disk = false;            // memory ended, and the search went on in files
   std::uint64_t out_of_bounds = 0;  // local values at which the protocol's within_bounds stopped a process
   RaceReport race;
+  bool timers_blocked = false;  // timer_firings kept some timer from firing
+  CoinReport coins;
 };
 
 // What a search says of each property, given that it `exhausted` the states or not.

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "checker/explore/crashes/cut_steps.hpp"
+#include "checker/explore/crashes/monitor_table.hpp"
 #include "checker/explore/fingerprint.hpp"
 #include "checker/explore/machine.hpp"
 #include "checker/explore/options.hpp"
@@ -39,7 +40,7 @@ class ProtocolMachine final : public Machine {
 
   // `config` must outlive the machine.
   ProtocolMachine(const typename P::Config& config, const ExploreOptions& options)
-      : config_(&config), options_(options), stepper_(config), problem_(P::problem(config, correct_set())) {
+      : config_(&config), options_(options), stepper_(config), monitors_(config, options) {
     slot_of_.assign(process_count(config), kNoSlot);
     correct_set().for_each([&](ProcessId id) {
       slot_of_[id.value] = static_cast<std::uint32_t>(identities_.size());
@@ -92,6 +93,7 @@ class ProtocolMachine final : public Machine {
 
   void react(std::uint32_t slot, std::uint32_t id, std::uint32_t input, std::vector<Reaction>& out) override {
     const Input what = inputs_[slot][input];
+    if (what.kind == EventKind::kDeliver && !locals_[slot][id].at.up) return out.push_back({id, 0, true});  // lost
     Choices choices;
     const std::size_t before = out.size();
     do {
@@ -100,27 +102,25 @@ class ProtocolMachine final : public Machine {
       Local next = locals_[slot][id];
       effect_.clear();
       if (what.kind == EventKind::kCrash) {
-        world::Stepper<P>::crash(next.at);
-        next.armed.clear();
+        crash(slot, next);
       } else {
         const Effects<P>* effects = nullptr;
         const auto handler = [&] { effects = &step(slot, next, what, choices); };
         if (const Failure* failure = run_handler({slot, id, input}, outcome, choices, handler))
           return out.push_back({id, fail(*failure, next), true});
-        release(slot, next, *effects);
+        release(slot, next, *effects, what);
       }
       const std::uint32_t after = intern_local(slot, std::move(next));
       inspect({slot, id, input}, after, effect_);
       out.push_back({after, effects_.intern(effect_), true});
     } while (choices.next_combination());
     const std::size_t uncut = out.size();
-    for_each_cut(slot, id, what, [&](std::uint16_t cut, const Choices&, Local& next, const Effects<P>& effects) {
+    for_each_cut(slot, id, what, [&](const world::Cut&, const Choices&, Local& next, const Effects<P>& effects) {
       limit_outcomes(slot, out.size() - uncut);
       effect_.clear();
-      release(slot, next, effects);
-      world::Stepper<P>::crash(next.at);
-      next.armed.clear();
-      out.push_back({intern_local(slot, std::move(next)), effects_.intern(effect_), true, cut});
+      release(slot, next, effects, what);
+      crash(slot, next);
+      out.push_back({intern_local(slot, std::move(next)), effects_.intern(effect_), true, 1});
     });
   }
 
@@ -130,17 +130,18 @@ class ProtocolMachine final : public Machine {
   }
   const ProcessSet& byzantine() const override { return options_.byzantine; }
 
-  std::uint32_t first_monitor() override { return intern_monitor(problem_); }
+  std::uint32_t first_monitor() override { return 0; }
+
   std::uint32_t observe(std::uint32_t monitor, std::span<const std::uint32_t> outputs) override {
-    Problem problem = monitors_[monitor];
-    for (const std::uint32_t output : outputs)
-      observe_output(problem, outputs_[output].first, outputs_[output].second, tested_);
-    return intern_monitor(problem);
+    const std::uint32_t next = monitors_.observe(monitor, outputs);
+    count_encoding(monitors_.last_encoded_bytes());
+    return next;
   }
-  PropertySet tested() const { return tested_; }  // by all outputs observed so far
-  Judgement judge(std::uint32_t monitor) const override {
-    return {monitors_[monitor].broken(), monitors_[monitor].witnessed()};
-  }
+
+  const MonitorTable<P>& monitors() const { return monitors_; }
+  PropertySet tested() const { return monitors_.tested(); }
+  Judgement judge(std::uint32_t monitor) const override { return monitors_.judge(monitor); }
+  bool tolerates_stops(std::uint32_t monitor) const override { return !monitors_.stopped(monitor).empty(); }
   PropertySet unfulfilled(std::uint32_t monitor) const override { return monitors_[monitor].unfulfilled(); }
 
   std::uint32_t renamed_local(std::uint32_t slot, std::uint32_t id, const Renaming& renaming) override {
@@ -170,9 +171,7 @@ class ProtocolMachine final : public Machine {
     return inputs_[slot_of(target(renaming, identities_[slot]))].intern(input);
   }
   std::uint32_t renamed_output(std::uint32_t id, const Renaming& renaming) override {
-    auto [who, output] = outputs_[id];
-    rename(output, renaming);
-    return intern_output(target(renaming, who), output);
+    return monitors_.renamed_output(id, renaming);
   }
   std::uint32_t renamed_statement(std::uint32_t id, const Renaming& renaming) override {
     const Statement& statement = statements_[id];
@@ -180,9 +179,7 @@ class ProtocolMachine final : public Machine {
                             statement.rename);
   }
   std::uint32_t renamed_monitor(std::uint32_t id, const Renaming& renaming) override {
-    Problem problem = monitors_[id];
-    rename(problem, renaming);
-    return intern_monitor(problem);
+    return monitors_.renamed(id, renaming);
   }
   std::uint64_t local_hash(std::uint32_t slot, std::uint32_t id) const override {
     return fingerprint_bytes(local_ids_[slot][id]);
@@ -190,7 +187,7 @@ class ProtocolMachine final : public Machine {
   std::uint32_t slot_of(ProcessId id) const override { return slot_of_[id.value]; }
 
   std::size_t bytes() const override {
-    std::size_t sum = payload_ids_.bytes() + monitor_ids_.bytes() + knowledge_.bytes() + shared_bytes();
+    std::size_t sum = payload_ids_.bytes() + monitors_.bytes() + knowledge_.bytes() + shared_bytes();
     for (std::size_t slot = 0; slot < locals_.size(); ++slot)
       sum += inputs_[slot].bytes() + local_ids_[slot].bytes() * 2 + locals_[slot].capacity() * sizeof(Local);
     if constexpr (ErasedProcess<P>) {
@@ -214,9 +211,9 @@ class ProtocolMachine final : public Machine {
     return correct;
   }
 
-  // The choices of the `outcome`-th reaction.
+  // The choices of the `outcome`-th reaction, and its cut.
   std::vector<std::uint64_t> choices_of(std::uint32_t slot, std::uint32_t id, std::uint32_t input,
-                                        std::uint32_t outcome) {
+                                        std::uint32_t outcome, world::Cut* cut = nullptr) {
     if (const FailedReaction* failed = failure_of(slot, id, input, outcome)) return failed->choices;
     Choices choices;
     do {
@@ -224,8 +221,10 @@ class ProtocolMachine final : public Machine {
       step(slot, next, inputs_[slot][input], choices);
       if (outcome-- == 0) return choices.taken();
     } while (choices.next_combination());
-    for_each_cut(slot, id, inputs_[slot][input], [&](std::uint16_t, const Choices& drawn, Local&, const Effects<P>&) {
-      if (outcome-- == 0) choices = Choices(drawn.taken());
+    for_each_cut(slot, id, inputs_[slot][input], [&](const world::Cut& made, const Choices& drawn, auto&, auto&) {
+      if (outcome-- != 0) return;
+      choices = Choices(drawn.taken());
+      if (cut != nullptr) *cut = made;
     });
     return choices.taken();
   }
@@ -265,6 +264,7 @@ class ProtocolMachine final : public Machine {
 
   const Effects<P>& step(std::uint32_t slot, Local& local, const Input& what, Choices& choices) {
     const ProcessId self = identities_[slot];
+    choices.set_coins(options_.coins);
     switch (what.kind) {
       case EventKind::kDeliver:
       case EventKind::kInject:
@@ -282,14 +282,22 @@ class ProtocolMachine final : public Machine {
   template <class Visit>
   void for_each_cut(std::uint32_t slot, std::uint32_t id, const Input& what, const Visit& visit) {
     if (!may_cut_step<P>(*config_, options_, identities_[slot], what.kind)) return;
-    try_cuts(stepper_, [&](std::uint16_t cut, Choices& choices) {
+    const auto make = [&](const world::Cut& cut, Choices& choices) {
       Local next = locals_[slot][id];
       const Effects<P>& effects = step(slot, next, what, choices);
       if (stepper_.was_cut()) visit(cut, choices, next, effects);
-    });
+    };
+    try_cuts(stepper_, make, what.kind == EventKind::kStart, options_.has_old_crashes);
   }
 
-  void release(std::uint32_t slot, Local& local, const Effects<P>& effects) {
+  void crash(std::uint32_t slot, Local& local) {
+    world::Stepper<P>::crash(local.at);
+    local.armed.clear();
+    monitors_.add_crash_or_restart(identities_[slot], effect_.outputs);
+  }
+
+  void release(std::uint32_t slot, Local& local, const Effects<P>& effects, const Input& what) {
+    if (what.kind == EventKind::kRestart) monitors_.add_crash_or_restart(identities_[slot], effect_.outputs);
     for (const parley::Effect<P>& effect : effects) {
       if (const auto* send = std::get_if<Send<P>>(&effect)) {
         address(slot, send->to, intern_payload(send->message));
@@ -307,7 +315,7 @@ class ProtocolMachine final : public Machine {
       } else if (const auto* cancel = std::get_if<CancelTimer<P>>(&effect)) {
         std::erase(local.armed, intern_timer(cancel->timer));
       } else if (const auto* emit = std::get_if<Emit<P>>(&effect)) {
-        effect_.outputs.push_back(intern_output(identities_[slot], emit->output));
+        effect_.outputs.push_back(monitors_.number_output(identities_[slot], emit->output));
       }
     }
   }
@@ -361,10 +369,6 @@ class ProtocolMachine final : public Machine {
   }
   std::uint32_t intern_payload(const Message& message) { return keep(payload_ids_, payloads_, message); }
   std::uint32_t intern_timer(const Timer& timer) { return keep(timer_ids_, timers_, timer); }
-  std::uint32_t intern_monitor(const Problem& problem) { return keep(monitor_ids_, monitors_, problem); }
-  std::uint32_t intern_output(ProcessId who, const Output& output) {
-    return keep(output_ids_, outputs_, std::pair{who, output});
-  }
   std::uint32_t intern_statement(KnownStatement statement, StatementRenaming rename_statement) {
     const auto place = statement_ids_.intern(
         bytes_of(std::pair{std::string(statement.type),
@@ -377,17 +381,14 @@ class ProtocolMachine final : public Machine {
   const typename P::Config* config_;
   const ExploreOptions& options_;
   world::Stepper<P> stepper_;
-  Problem problem_;
-  PropertySet tested_;
+  MonitorTable<P> monitors_;
   std::vector<std::uint32_t> slot_of_;  // by process; kNoSlot for Byzantine ones
   std::vector<ProcessId> identities_;   // by slot
   std::vector<Interner<std::byte>> local_ids_;
   std::vector<std::vector<Local>> locals_;  // by slot and number
-  Interner<std::byte> payload_ids_, timer_ids_, monitor_ids_, output_ids_, statement_ids_;
+  Interner<std::byte> payload_ids_, timer_ids_, statement_ids_;
   std::vector<Message> payloads_;
   std::vector<Timer> timers_;
-  std::vector<Problem> monitors_;
-  std::vector<std::pair<ProcessId, Output>> outputs_;
   std::vector<Statement> statements_;
   Effect effect_;
   Bytes scratch_;

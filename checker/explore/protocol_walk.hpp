@@ -98,12 +98,16 @@ class ProtocolWalk final : public Walk {
     return choices;
   }
 
-  static std::string cut_text(std::uint32_t process, std::uint32_t cut) {
-    return cut == 0 ? "" : " (p" + std::to_string(process) + " crashes at point " + std::to_string(cut) + ")";
+  static std::string cut_text(std::uint32_t process, const world::Cut& cut) {
+    const std::string where = cut.counts_writes ? "at point " + std::to_string(cut.point) : world::describe_cut(cut);
+    return cut == 0 ? "" : " (p" + std::to_string(process) + " crashes " + where + ")";
   }
 
   std::string cut_text(std::uint32_t slot, std::uint32_t local, std::uint32_t input, std::uint32_t outcome) {
-    return cut_text(machine_.identity(slot).value, system_.reaction_at(slot, local, input, outcome).cut);
+    world::Cut cut;
+    if (system_.reaction_at(slot, local, input, outcome).cut != 0)
+      machine_.choices_of(slot, local, input, outcome, &cut);
+    return cut_text(machine_.identity(slot).value, cut);
   }
 
   std::string first_cuts(std::uint32_t initial) {

@@ -22,6 +22,7 @@ std::string unknown_process(const Step& step, std::uint32_t processes) {
       named.push_back(id);
     }
   for (const Processes* list : {&step.from, &step.to}) named.insert(named.end(), list->begin(), list->end());
+  step.cut.reached.for_each([&](ProcessId id) { named.push_back(id.value); });
   add_signers(step.term, named);
   for (const std::uint32_t id : named)
     if (id >= processes) return fmt::format("expected a process up to p{}, found p{}", processes - 1, id);
@@ -76,6 +77,9 @@ std::string beyond_the_model(const Step& step, const faults::SwarmSpace& space, 
     return "links do not duplicate; add the line: set attack/duplication=true";
   if (step.action == Action::kClock && (step.time == 0U || step.time > kSlowestClock))
     return "expected a tick of 0.01 to 100";
+  if (step.action == Action::kLatency && step.time < faults::campaign::kTick) return "expected at least one tick";
+  if (step.action == Action::kLatency && !space.options.delta)
+    return "delays have no bound; add a line such as: set network/synchrony/delta=10";
   if (step.action == Action::kSever && step.groups.size() != 2) return "expected two groups, as in: sever p0 | p1,p2";
   return "";
 }
@@ -101,7 +105,7 @@ void check_scenario(const Scenario& scenario, const faults::CampaignInstance& in
 ProcessSet named_by(const Scenario& scenario, Action action) {
   ProcessSet named;
   for (const Step& step : scenario.steps)
-    if (step.action == action)
+    if (step.action == action || (action == Action::kCrash && step.cut != 0))
       for (const std::uint32_t id : step.to) named.insert({id});
   return named;
 }
@@ -125,14 +129,36 @@ faults::campaign::Setup setup_of(const Scenario& scenario, const faults::FaultPl
     });
   };
   count_as_faulty(Action::kStop, std::nullopt);
-  if (!space.durable) count_as_faulty(Action::kCrash, Ticks{1});  // it forgets its promises
+  if (!space.durable && space.options.restarts == 0)
+    count_as_faulty(Action::kCrash, Ticks{1});  // it forgets its promises
   named_by(scenario, Action::kExcuse).for_each([&](ProcessId id) { setup.plan.churned.insert(id); });
   for (const Step& step : scenario.steps) {
+    if (step.action == Action::kCoins) setup.coins.seed = step.numbers.at(0);
+    if (step.action == Action::kCoin)
+      setup.coins.listed.push_back(
+          {step.numbers.at(0), step.numbers.at(1), static_cast<std::uint32_t>(step.numbers.at(2))});
     if (step.action != Action::kClock) continue;
     setup.clocks.resize(space.processes, faults::campaign::kTick);
-    for (const std::uint32_t id : step.to) setup.clocks[id] = static_cast<std::uint32_t>(step.time.value_or(0));
+    for (const std::uint32_t id : step.to)
+      setup.clocks[id] = static_cast<double>(step.time.value_or(0) * kClockDecimals + step.decimals) / kClockDecimals;
   }
+  setup.has_flexible_timers = scenario.has(Action::kFlexible);
   return setup;
+}
+
+// A fix may lower the bound on delays, which then counts.
+std::vector<faults::campaign::Time> delays_of(const Scenario& scenario, const faults::SwarmSpace& space) {
+  std::vector<faults::campaign::Time> delays;
+  const Processes all = list_of(ProcessSet::first(space.processes));
+  const faults::campaign::Time bound = faults::campaign::fault_model_of(space).healthy_delay;
+  for (const Step& step : scenario.steps) {
+    if (step.action != Action::kLatency) continue;
+    delays.resize(all.size() * all.size(), faults::campaign::kTick);
+    for (const std::uint32_t from : step.from.empty() ? all : step.from)
+      for (const std::uint32_t to : step.to.empty() ? all : step.to)
+        delays[from * all.size() + to] = std::min(step.time.value_or(0), bound);
+  }
+  return delays;
 }
 
 faults::campaign::Healing healing_of(const Scenario& scenario) {

@@ -18,5 +18,6 @@ bool allows_any_message(const faults::SwarmSpace& space);
 faults::campaign::Setup setup_of(const Scenario& scenario, const faults::FaultPlan& plan,
                                  const faults::SwarmSpace& space);
 faults::campaign::Healing healing_of(const Scenario& scenario);
+std::vector<faults::campaign::Time> delays_of(const Scenario& scenario, const faults::SwarmSpace& space);
 
 }  // namespace parley::scenario

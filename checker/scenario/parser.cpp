@@ -117,16 +117,19 @@ class ScenarioParser {
     return list;
   }
 
-  std::uint64_t ticks() {
-    constexpr std::string_view kExpected = "a number of ticks, with at most two decimals";
+  void read_ticks(Step& made) {
     constexpr std::size_t kMostDigits = 16;
+    const bool is_clock = made.action == Action::kClock;
+    const std::string expected =
+        fmt::format("a number of ticks, with at most {} decimals", is_clock ? "twelve" : "two");
     const std::string_view word = next_word();
     const std::size_t point = std::min(word.find('.'), word.size());
-    const std::string_view decimals = word.substr(std::min(point + 1, word.size()));
-    if (point == 0 || point > kMostDigits || decimals.size() > 2) fail(kExpected);
-    const auto time = number_in<std::uint64_t>(fmt::format("{}{:0<2}", word.substr(0, point), decimals), kExpected);
+    const std::string_view given = word.substr(std::min(point + 1, word.size()));
+    if (point == 0 || point > kMostDigits || given.size() > (is_clock ? 12 : 2)) fail(expected);
+    const std::string decimals = fmt::format("{:0<12}", given);
+    made.time = number_in<std::uint64_t>(std::string(word.substr(0, point)) + decimals.substr(0, 2), expected);
+    made.decimals = number_in<std::uint64_t>(decimals.substr(2), expected);
     accept(word);
-    return time;
   }
 
   char string_character() {
@@ -211,8 +214,13 @@ class ScenarioParser {
       made.jitter = number<std::uint64_t>(0);
     } else if (accept("cut=")) {
       made.cut = number<std::uint32_t>(1);
+    } else if (accept("crash_at=")) {
+      constexpr std::uint32_t kMostProcesses = 1U << 24;
+      made.cut = {number<std::uint32_t>(1), {}};
+      for (const std::uint32_t id : accept("reaches=") ? processes(false) : Processes{})
+        made.cut.reached.insert({std::min(id, kMostProcesses)});
     } else {
-      fail(selects ? "nth=, choices=, jitter= or cut=" : "choices=, jitter= or cut=");
+      fail(fmt::format("{}choices=, jitter=, cut= or crash_at=", selects ? "nth=, " : ""));
     }
   }
 
@@ -221,8 +229,8 @@ class ScenarioParser {
     made.line = first_line_ = line_;
     read_action(made);
     const Syntax& syntax = syntax_table()[static_cast<std::size_t>(made.action)];
-    if (made.action == Action::kVersion && next_word() != kFormatVersion)
-      fail(fmt::format("format version {}", kFormatVersion));
+    if (made.action == Action::kVersion && next_word() != "1" && next_word() != kFormatVersion)
+      fail(fmt::format("format version 1 or {}", kFormatVersion));
     if (made.action == Action::kRun && accept_word("until")) {
       if (!accept_word("quiet")) fail("quiet");
       return made;
@@ -235,9 +243,12 @@ class ScenarioParser {
       if (!accept("->")) fail("-> between sender and receiver");
     }
     if (syntax.has(Syntax::kTo))
-      made.to = processes(!made.is_declaration() && made.action != Action::kStop && made.action != Action::kCrash);
+      made.to = processes((!made.is_declaration() || made.action == Action::kLatency) && made.action != Action::kStop &&
+                          made.action != Action::kCrash);
     if (syntax.has(Syntax::kTerm) && !is_at_end() && !is_at_option()) made.term = term();
-    if (syntax.has(Syntax::kTime)) made.time = ticks();
+    if (syntax.has(Syntax::kTime)) read_ticks(made);
+    while (syntax.has(Syntax::kNumbers) && made.numbers.size() < (made.action == Action::kCoin ? 3 : 1))
+      made.numbers.push_back(made.numbers.size() == 2 ? number<std::uint32_t>(0) : number<std::uint64_t>(0));
     while ((made.runs_handler() || made.action == Action::kDrop) && is_at_option()) read_option(made);
     return made;
   }
@@ -254,7 +265,11 @@ class ScenarioParser {
 Scenario parse_scenario(std::string_view text, const std::string& file) {
   std::string plain = support::normalize_text(std::string(text));
   replace_all(plain, "\u00a0", " ");  // text that was copied from a page
-  return {file, ScenarioParser(plain, file).steps()};
+  Scenario parsed{file, ScenarioParser(plain, file).steps()};
+  // Format 1 marks a finding by its first line.
+  if (plain.starts_with("# Found by parley") && !parsed.steps.empty() && parsed.steps.front().text == "1")
+    parsed.steps.insert(parsed.steps.begin() + 1, {Action::kFound});
+  return parsed;
 }
 
 std::optional<Term> parse_term(std::string_view text) try {

@@ -38,7 +38,9 @@ Player::Player(faults::campaign::Execution& run, const Scenario& scenario, const
 
 Obstacle Player::play(const Step& step) {
   if (step.is_declaration() || step.is_expectation() || is_over()) return {};
-  if (forces_due_events(run_) && step.action != Action::kStart && step.action != Action::kDrop) start_the_rest();
+  const bool may_precede_starts = step.action == Action::kStart || step.action == Action::kDrop ||
+                                  (step.action == Action::kStop && run_.is_gone({step.to.at(0)}));
+  if (forces_due_events(run_) && !world_.setup->has_flexible_timers && !may_precede_starts) start_the_rest();
   switch (step.action) {
     case Action::kDeliver:
     case Action::kDuplicate:
@@ -185,6 +187,7 @@ Obstacle Player::on_each_process(const Step& step) {
 Obstacle Player::on_process(const Step& step, ProcessId id) {
   if (scripted_.contains(id) || is_over()) return {};
   const bool starts = step.action == Action::kStart || step.action == Action::kRestart;
+  if (step.action == Action::kStop && !run_.is_up(id) && run_.is_gone(id)) return {};  // within its last step
   if (starts == run_.is_up(id)) return fmt::format("p{} is {}", id.value, starts ? "up already" : "down");
   if (step.action == Action::kFire) return fire(step, id);
   if (starts) {
@@ -212,12 +215,12 @@ std::optional<std::size_t> Player::find_timer(const Step& step, ProcessId id) co
 Obstacle Player::fire(const Step& step, ProcessId id) {
   std::optional<std::size_t> timer = find_timer(step, id);
   if (timer && forces_due_events(run_)) {
-    pass_time(world_.timers[*timer].due, false);
+    pass_time(world_.timers[*timer].earliest, false);
     // At one instant, messages that are due come before timers.
     for (auto next = next_arrival(false); next.second <= world_.now; next = next_arrival(false))
       settle(next.first, nullptr);
     timer = find_timer(step, id);
-    if (!timer || world_.timers[*timer].due > world_.now)
+    if (!timer || world_.timers[*timer].earliest > world_.now)
       return "the timer was cancelled or set again before it was due";
   }
   if (!timer) return fmt::format("p{} has set no such timer", id.value);

@@ -37,7 +37,7 @@ class ScenarioRun {
     execution.rng = Rng(instance.space.options.seed);
   }
 
-  void play(const faults::FaultPlan& plan) {
+  void play(const faults::FaultPlan& plan, bool doubts_stalls) {
     played_.last_line = 1;
     bool has_crashes = false;
     const bool is_scripted = scenario_.has(Action::kScripted);
@@ -63,6 +63,8 @@ class ScenarioRun {
     // The healthy phase would start them, but they say only what the scenario says.
     player.scripted().for_each([&](ProcessId id) { execution.world.locals[id.value].up = true; });
     played_.run.healing = healing_of(scenario_);
+    played_.run.healing.delays = delays_of(scenario_, execution.space());
+    if (!doubts_stalls) played_.run.healing.doubted_stalls = 0;
     played_.run.ending = heal(execution, played_.run.healing);
     if (!played_.violates()) expect_witnesses();
   }
@@ -133,12 +135,15 @@ class ScenarioRun {
 
 }  // namespace
 
-Played run_scenario(const Scenario& scenario, const faults::CampaignInstance& instance, const faults::FaultPlan& plan) {
+Played run_scenario(const Scenario& scenario, const faults::CampaignInstance& instance, const faults::FaultPlan& plan,
+                    bool doubts_stalls) {
   check_scenario(scenario, instance, plan);
   Played played;
   played.run.setup = setup_of(scenario, plan, instance.space);
   auto run = std::make_unique<ScenarioRun>(scenario, instance, played);
-  played.run.failure = contain([&] { run->play(plan); }, run->execution.world.steps);
+  played.run.failure = contain([&] { run->play(plan, doubts_stalls); }, run->execution.world.steps);
+  played.tested = run->execution.coverage().tested;
+  played.has_tossed = run->execution.coins().tosses > 0;
   played.was_cut = run->execution.is_cut_off();
   if (!played.run.failure) return played;
   if (played.run.log.items.empty()) throw EnvironmentError("before any step, the protocol " + played.run.failure->text);

@@ -17,6 +17,8 @@ struct Played {
   std::optional<Remark> unmet;  // the first expectation or scripted step that fails, unless a property is violated
   std::size_t last_line = 0;    // where the run ended; 0: in the healthy phase
   bool was_cut = false;         // by CampaignOptions::stop
+  PropertySet tested = {};
+  bool has_tossed = false;  // a common coin
 
   bool violates() const { return run.failure ? !run.is_abandoned : !run.ending.outcome.violated().empty(); }
 };
@@ -24,6 +26,6 @@ struct Played {
 // Checks the properties in `instance.judged`. `plan` has faults beside those that the scenario declares. Throws
 // InputError.
 Played run_scenario(const Scenario& scenario, const faults::CampaignInstance& instance,
-                    const faults::FaultPlan& plan = {});
+                    const faults::FaultPlan& plan = {}, bool doubts_stalls = true);
 
 }  // namespace parley::scenario

@@ -29,6 +29,11 @@ std::span<const Syntax> syntax_table() {
       {"silence"},
       {"sanitize"},
       {"scripted"},
+      {"found"},
+      {"flexible"},
+      {"latency", Syntax::kFrom | Syntax::kTo | Syntax::kTime},
+      {"coins", Syntax::kNumbers},
+      {"coin", Syntax::kNumbers},
       {"start", Syntax::kTo},
       {"deliver", kMessages},
       {"duplicate", kMessages},
@@ -54,6 +59,12 @@ std::span<const Syntax> syntax_table() {
   return kTable;
 }
 
+Processes list_of(const ProcessSet& set) {
+  Processes list;
+  set.for_each([&](ProcessId id) { list.push_back(id.value); });
+  return list;
+}
+
 bool Scenario::has(Action action) const {
   return std::ranges::count(steps, action, &Step::action) > 0;
 }
@@ -74,11 +85,16 @@ std::string format_step(const Step& step) {
   if (syntax.has(Syntax::kTo)) add(format_processes(step.to));
   if (const std::string term = format_term(step.term); term != "_") add(term);
   if (step.time)
-    add(std::to_string(*step.time / 100) + (*step.time % 100 == 0 ? "" : fmt::format(".{:02}", *step.time % 100)));
+    add(std::to_string(*step.time / 100) +
+        (*step.time % 100 + step.decimals == 0 ? "" : fmt::format(".{:02}", *step.time % 100)));
+  if (const std::string decimals = fmt::format("{:010}", step.decimals); step.decimals != 0)
+    out += decimals.substr(0, decimals.find_last_not_of('0') + 1);
+  for (const std::uint64_t number : step.numbers) add(std::to_string(number));
   if (step.nth != 1) add(fmt::format("nth={}", step.nth));
   if (!step.choices.empty()) add(fmt::format("choices={}", fmt::join(step.choices, ",")));
   if (step.jitter) add(fmt::format("jitter={}", *step.jitter));
-  if (step.cut != 0) add(fmt::format("cut={}", step.cut));
+  if (step.cut != 0) add(fmt::format("{}={}", step.cut.counts_writes ? "cut" : "crash_at", step.cut.point));
+  if (!step.cut.reached.empty()) add("reaches=" + format_processes(list_of(step.cut.reached)));
   return out;
 }
 

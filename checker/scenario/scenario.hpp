@@ -6,11 +6,13 @@
 #include <span>
 
 #include "checker/scenario/term.hpp"
+#include "net/world/crash.hpp"
 
 namespace parley::scenario {
 
 inline constexpr std::string_view kExtension = ".scenario";
-inline constexpr std::string_view kFormatVersion = "1";
+inline constexpr std::string_view kFormatVersion = "2";
+inline constexpr std::uint64_t kClockDecimals = 10'000'000'000;  // Step::decimals in one unit of Step::time
 
 enum class Action : std::uint8_t {
   // Declarations, which apply to the whole run.
@@ -24,6 +26,11 @@ enum class Action : std::uint8_t {
   kSilence,
   kSanitize,
   kScripted,
+  kFound,
+  kFlexible,
+  kLatency,
+  kCoins,
+  kCoin,
   // Steps.
   kStart,
   kDeliver,
@@ -49,6 +56,7 @@ enum class Action : std::uint8_t {
 };
 
 using Processes = std::vector<std::uint32_t>;  // empty: any
+Processes list_of(const ProcessSet& set);
 
 struct Step {
   Action action = Action::kRun;
@@ -62,9 +70,11 @@ struct Step {
   std::uint32_t nth = 1;  // among the matches, the oldest first
   std::vector<std::uint64_t> choices = {};
   std::optional<std::uint64_t> jitter = {};  // seeds the durations of the timers that the step sets
-  std::uint32_t cut = 0;                     // world::Event::cut
+  world::Cut cut = {};
   std::size_t line = 0;
   std::string comment = {};
+  std::vector<std::uint64_t> numbers = {};  // of coins
+  std::uint64_t decimals = 0;               // of a clock, the ten after those of `time`
 
   bool is_declaration() const { return action < Action::kStart; }
   bool is_expectation() const { return action >= Action::kExpectState; }
@@ -82,7 +92,16 @@ struct Scenario {
 
 // What follows an action's keyword, in this order.
 struct Syntax {
-  enum Part : std::uint8_t { kText = 1, kGroups = 2, kFrom = 4, kTo = 8, kTerm = 16, kTime = 32, kMayBeBare = 64 };
+  enum Part : std::uint8_t {
+    kText = 1,
+    kGroups = 2,
+    kFrom = 4,
+    kTo = 8,
+    kTerm = 16,
+    kTime = 32,
+    kMayBeBare = 64,
+    kNumbers = 128
+  };
 
   std::string_view keyword;
   int parts = 0;

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "checker/scenario/declarations.hpp"
+#include "checker/scenario/declaring.hpp"
 #include "checker/scenario/player.hpp"
 #include "checker/scenario/runner.hpp"
 #include "checker/scenario/values.hpp"
@@ -59,12 +60,6 @@ std::vector<TracedEvent> events_of(const world::Trace& trace, const ErasedConfig
   return events;
 }
 
-Processes list_of(const ProcessSet& set) {
-  Processes list;
-  set.for_each([&](ProcessId id) { list.push_back(id.value); });
-  return list;
-}
-
 Term with_short_quotes(Term term, const ProcessSet& liars) {
   if (!term.signers.empty() && !liars.contains({term.signers.back()})) {
     Term summary = summary_of(term);
@@ -112,6 +107,7 @@ class Draft {
   bool write() {
     Scenario declared = scenario;
     if (detail_ >= Detail::kStarts) declared.steps.push_back({Action::kStart});
+    if (!stopping_.empty()) declared.steps.push_back({Action::kStop, {}, list_of(stopping_)});
     player_ = std::make_unique<Player>(run, declared, plan);
     for (std::size_t at = 0; at < original_.events.size(); ++at) {
       // On reliable links a message is lost only while its receiver is down.
@@ -120,6 +116,8 @@ class Draft {
     }
     if (!original_.trace.failure) drop_losses();
     if (detail_ >= Detail::kStarts && !scenario.has(Action::kStart)) scenario.steps.push_back({Action::kStart});
+    for (const std::uint32_t id : list_of(world::without(stopping_, named_by(scenario, Action::kStop))))
+      scenario.steps.push_back({Action::kStop, {}, {id}});
     scenario.steps.push_back({.action = Action::kExpectProperty, .text = original_.trace.violation});
     return true;
   }
@@ -135,13 +133,23 @@ class Draft {
     std::erase_if(plan.byzantine,
                   [&](const faults::ByzantineFault& fault) { return scripted_.contains(fault.process); });
     const ProcessSet excused = std::exchange(plan.churned, {});
+    if (original_.trace.engine == "attack")
+      std::erase_if(plan.crashes, [&](const faults::CrashFault& crash) {
+        return !crash.restart_at_tick && stopping_.insert(crash.process);
+      });
+    for (std::size_t at = 0; at < original_.events.size() && least_.items.empty(); ++at)
+      if (original_.events[at].event.kind == EventKind::kCrash && is_for_good(at))
+        stopping_.insert(original_.events[at].event.process);
     if (!plan.byzantine.empty() || !plan.crashes.empty())
       steps.push_back({.action = Action::kSet, .text = "faults=" + faults::write_fault_plan(plan).dump()});
     if (!scripted_.empty()) steps.push_back({Action::kByzantine, {}, list_of(scripted_)});
     if (!excused.empty()) steps.push_back({Action::kExcuse, {}, list_of(excused)});
-    for (std::uint32_t id = 0; id < given.clocks.size() && detail_ == Detail::kTimes; ++id)
-      steps.push_back({.action = Action::kClock, .to = {id}, .time = given.clocks[id]});
+    declare_coins(original_.trace.coins, steps);
+    if (detail_ == Detail::kTimes) declare_clocks(given.clocks, steps);
+    if (run.model.timed && (original_.trace.engine != "attack" || given.has_flexible_timers))
+      steps.push_back({Action::kFlexible});
     if (least_.completion_from >= original_.trace.steps.size()) return;
+    declare_delays(given.healing.delays, run.space().processes, steps);
     for (const auto& [low, high] : given.healing.cut_links)
       steps.push_back({.action = Action::kSever, .groups = {{low}, {high}}});
     if (given.healing.silences_liars && !faults::discounted(plan, false).empty()) steps.push_back({Action::kSilence});
@@ -150,6 +158,10 @@ class Draft {
   bool add(Step step, bool is_played = true) {
     outputs_.clear();
     if (is_played && !player_->play(step).empty()) return false;
+    if (const auto toss = std::ranges::find(step.choices, run.coins().last_label);
+        run.coins().tosses > 0 && toss != step.choices.end())
+      step.choices.erase(toss,
+                         toss + std::min<std::ptrdiff_t>(2, step.choices.end() - toss));  // the declarations say it
     if (!outputs_.empty())
       step.comment = fmt::format("p{} outputs {}", outputs_.back().first.value,
                                  format_term(summary_of(term_of(to_const(outputs_.back().second.ref())))));
@@ -164,7 +176,8 @@ class Draft {
       return std::ranges::count(
                  least_.losses,
                  faults::LostItem{{packet.from}, {packet.to}, {packet.payload->content, packet.occurrence}}) > 0;
-    return (trace.has_timers || run.model.fifo) && std::ranges::none_of(trace.steps, [&](const world::TraceStep& step) {
+    return (trace.has_timers || run.model.fifo || run.model.delta) &&
+           std::ranges::none_of(trace.steps, [&](const world::TraceStep& step) {
              return step.kind == EventKind::kDeliver && step.process == packet.to && step.from == packet.from &&
                     step.sequence == packet.payload->key.sequence;
            });
@@ -174,7 +187,9 @@ class Draft {
     const Letters& letters = player_->traffic.in_flight;
     for (auto next = letters.begin(); next != letters.end();) {
       const faults::campaign::Packet& packet = (next++)->packet;
-      if (scripted_.contains({packet.to}) || !player_->may_drop(packet) || !is_lost(packet)) continue;
+      if (scripted_.contains({packet.to}) || (stopping_.contains({packet.to}) && !run.is_up({packet.to})) ||
+          !player_->may_drop(packet) || !is_lost(packet))
+        continue;
       Step step{Action::kDrop, {packet.from}, {packet.to}};
       if (name_letter(letters, packet.payload->key, step)) add(step);
     }
@@ -223,7 +238,8 @@ class Draft {
   // The healthy phase of a campaign restarts everybody; other engines do not.
   bool is_for_good(std::size_t crash) const {
     const std::span later = std::span(original_.trace.steps).subspan(crash);
-    return least_.items.empty() && original_.trace.has_timers &&
+    if (!least_.items.empty()) return stopping_.contains({later[0].process});
+    return (original_.trace.has_timers || !original_.trace.stopped.empty() || run.model.restarts == 0) &&
            std::ranges::count(later, later[0].process, &world::TraceStep::process) == 1;
   }
 
@@ -234,10 +250,12 @@ class Draft {
     while (!step.choices.empty() && step.choices.back() == 0) step.choices.pop_back();
     const bool returns = at < original_.trace.steps.size();
     if (event.kind == EventKind::kStart && detail_ == Detail::kSteps) return step.choices.empty() && step.cut == 0;
-    if (event.kind == EventKind::kCrash && !run.is_up(event.process)) return true;  // within its last step
+    if (event.kind == EventKind::kCrash && !run.is_up(event.process) && !is_for_good(at))
+      return true;  // within its last step
     if (detail_ == Detail::kTimes) {
-      const bool has_ticks = returns && original_.trace.engine == "simulate";
-      std::uint64_t time = has_ticks ? original_.trace.steps[at].tick * faults::campaign::kTick : 0;
+      const world::TraceStep& traced = returns ? original_.trace.steps[at] : original_.trace.failure.value().step;
+      std::uint64_t time =
+          original_.trace.engine == "simulate" ? traced.tick * faults::campaign::kTick : traced.hundredths;
       if (!least_.items.empty()) time = least_.items[at].time;
       if (!least_.items.empty() && original_.events[at].draws_duration) step.jitter = least_.items[at].jitter;
       if (time > run.world.now && !add({.action = Action::kAt, .time = time})) return false;
@@ -253,6 +271,7 @@ class Draft {
   const Original& original_;
   const faults::Case& least_;
   ProcessSet scripted_;
+  ProcessSet stopping_;
   Detail detail_;
   faults::campaign::RunLog log_;
   std::vector<std::pair<ProcessId, Erased::Output>> outputs_;
@@ -266,12 +285,19 @@ std::optional<Scenario> try_draft(const Original& original, const ProcessSet& sc
   if (const auto failure = contain([&] { is_written = draft->write(); }, draft->run.world.steps))
     discard(draft, *failure);
   if (!is_written) return std::nullopt;
-  if (original.trace.failure) return draft->scenario;
+  const auto drop_coins = [&] {
+    std::erase_if(draft->scenario.steps, [](const Step& step) { return step.action == Action::kCoins; });
+  };
+  if (const auto& failure = original.trace.failure) {
+    if (draft->run.coins().tosses == 0 && failure->step.choices.empty()) drop_coins();
+    return draft->scenario;
+  }
   const Played played =
-      run_scenario(parse_scenario(format_scenario(draft->scenario), ""), original.instance, draft->plan);
+      run_scenario(parse_scenario(format_scenario(draft->scenario), ""), original.instance, draft->plan, false);
   // Without time to confirm it, only the most exact draft will do.
   if (played.was_cut && scripted.empty() && detail == Detail::kTimes) return draft->scenario;
   if (!played.violates() || played.run.failure || !played.skipped.empty()) return std::nullopt;
+  if (!played.has_tossed) drop_coins();
   return draft->scenario;
 } catch (const InputError&) {
   return std::nullopt;

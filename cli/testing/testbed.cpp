@@ -5,6 +5,7 @@
 #include "cli/report/trace/text.hpp"
 #include "cli/testing.hpp"
 #include "experiment/engines/faulty_sets.hpp"
+#include "experiment/engines/scope.hpp"
 #include "experiment/modules/registry.hpp"
 #include "experiment/scenarios/engines.hpp"
 #include "experiment/scenarios/findings.hpp"
@@ -56,6 +57,7 @@ CheckResult as_check(cli::VerbResult found) {
     if (file != found.files.end()) result.scenario = file->text;
   }
   for (const std::string& line : found.lines) result.report += line + '\n';
+  for (const std::string& line : cli::scope_lines(found)) result.report += line + '\n';
   found.metrics.clear();
   result.report += cli::to_lines(found);
   if (!result.scenario.empty()) result.report += '\n' + result.scenario;

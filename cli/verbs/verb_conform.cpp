@@ -15,6 +15,7 @@
 #include "experiment/conformance/trace_conformance.hpp"
 #include "experiment/engines/read_traces.hpp"
 #include "experiment/interrupt.hpp"
+#include "experiment/modules/module.hpp"
 #include "experiment/verify/verify_models.hpp"
 #include "models/readers/ta_reader.hpp"
 #include "support/error.hpp"
@@ -41,6 +42,12 @@ std::optional<ProcessSet> faulty_in(const world::Trace& trace, const Experiment&
     return faulty;
   }
   faulty = faults::discounted(experiment.faults, !entry.has_durable);
+  // A uniform monitor sees those that only stop, but did not in a trace of release 0.3 or earlier.
+  faults::only_stopping(experiment.faults).for_each([&](ProcessId id) {
+    if (loaded_module(entry.name).table->facts.is_uniform && std::ranges::count(trace.faulty, id.value) == 0)
+      faulty.erase(id);
+  });
+  if (trace.engine == "attack" && experiment.attack.crashes > 0) return faulty;
   for (const world::TraceStep& step : trace.steps)
     if (!entry.has_durable && step.kind == world::EventKind::kRestart) faulty.insert(ProcessId{step.process});
   return faulty;

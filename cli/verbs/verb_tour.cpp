@@ -21,6 +21,7 @@
 #include "cli/verbs/up.hpp"
 #include "experiment/conformance/prove.hpp"
 #include "experiment/engines/evidence.hpp"
+#include "experiment/engines/scope.hpp"
 #include "experiment/exploration/tour_search.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/scenarios/findings.hpp"
@@ -215,6 +216,8 @@ class Tour {
     say("{}", matrix_text(verdict_matrix(results), std::getenv("NO_COLOR") == nullptr));
     for (const VerbResult& result : results_)
       for (const std::string& line : gap_lines(result)) say("{}: {}\n", result.verb, line);
+    for (const VerbResult& result : results_)
+      for (const std::string& line : scope_lines(result)) say("{}: {}\n", result.verb, line);
   }
 
   // Programs read the rows, and a study's findings are in their notes.
@@ -232,6 +235,7 @@ class Tour {
         say("{:<10} {:<28} {:<9} {:>9.3f}  {}\n", result.verb, verdict.property, to_string(verdict.verdict),
             verdict.seconds, verdict.note);
       for (const std::string& line : gap_lines(result)) say("{:<10} {}\n", result.verb, line);
+      for (const std::string& line : scope_lines(result)) say("{:<10} {}\n", "", line);
     }
   }
 

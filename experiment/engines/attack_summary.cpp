@@ -17,8 +17,10 @@
 #include "experiment/engines/attack_shorter.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
+#include "experiment/engines/scope.hpp"
 #include "experiment/explain/cycle.hpp"
 #include "experiment/interrupt.hpp"
+#include "experiment/machine.hpp"
 #include "experiment/ranks.hpp"
 #include "experiment/scenarios/findings.hpp"
 #include "faults/plan_writer.hpp"
@@ -44,13 +46,13 @@ PropertyVerdict judge(const PropertyInfo& property, std::size_t index, const fau
   } else if (found.finding && found.finding->broken.contains(index)) {
     verdict.verdict = Verdict::kViolated;
     verdict.note = "in the counterexample";
-  } else if (coverage.undecided.contains(index) && !coverage.fulfilled.contains(index)) {
+  } else if (coverage.undecided.contains(index)) {
+    const auto reason = static_cast<faults::campaign::Liveness>(std::countr_zero(coverage.why_undecided));
     verdict.verdict = Verdict::kUnknown;
-    verdict.note = "no run fulfilled it, but the states were still changing at the step limit; raise /attack/max_steps";
+    verdict.note = fmt::format("at the step limit of {} of {} runs, {}; raise /attack/max_steps",
+                               coverage.undecided_runs, runs, why_undecided(reason));
   } else {
     verdict.note = fmt::format("not broken in {} runs", runs);
-    if (coverage.undecided.contains(index))
-      verdict.note += fmt::format(", of which {} reached the step limit undecided", coverage.undecided_runs);
     if (found.finding) verdict.note += "; the campaign ended at its finding";
     if (found.out_of_time) verdict.verdict = Verdict::kUnknown;
     require_evidence(property, coverage.tested.contains(index), verdict);
@@ -99,14 +101,16 @@ void add_coverage(const faults::CampaignResult& found, VerbResult& result) {
 // What was asked for and did not happen, so that nobody takes it for withstood.
 void tell_untried(const AttackSection& section, const faults::CampaignResult& found, VerbResult& result) {
   if (found.finding) return;
+  if (std::ranges::count(found.scope.limits, "memory", &world::Scope::Item::name) > 0)
+    return result.lines.push_back("stopped near the memory limit; raise --max-memory, or use a smaller n");
   if (found.out_of_time) {
     result.lines.emplace_back(
         found.runs == 0 ? "stopped before the first run ended; raise --timeout or --effort, or use a smaller n"
                         : "stopped by --timeout or an interrupt before all planned runs were made");
     return;
   }
-  if (section.crashes > 0 && found.coverage.crashes == 0)
-    result.lines.push_back("no run had a restart: /attack/crashes needs durable state and enough runs");
+  if (section.crashes > 0 && found.coverage.restarts == 0)
+    result.lines.push_back("no run had a restart: /attack/crashes needs more runs");
   for (const std::string& strategy : section.strategies)
     if (const auto runs = result.metrics.find("runs_with_" + strategy);
         runs != result.metrics.end() && runs->second == 0)
@@ -181,6 +185,8 @@ faults::CampaignOptions attack_options(const Experiment& experiment, const VerbO
   options.twins_scenes = section.twins_scenes;
   options.max_seconds = verb.timeout_seconds;
   options.stop = verb.stop;
+  options.max_bytes = verb.max_memory_mib ? *verb.max_memory_mib << 20 : memory_bytes() / 2;
+  if (options.max_bytes != 0) options.world_bytes = std::min(options.world_bytes, options.max_bytes / 8);
   return options;
 }
 
@@ -199,6 +205,7 @@ VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, std:
     if (is_wanted(experiment, properties[index].name))
       result.verdicts.push_back(judge(properties[index], index, found));
   add_coverage(found, result);
+  add_scope(found.scope, result);
   tell_untried(experiment.attack, found, result);
   add_gaps(found, probe, result);
   if (!found.finding) return result;

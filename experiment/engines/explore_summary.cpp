@@ -153,6 +153,7 @@ std::uint32_t max_depth(const Experiment& experiment, const VerbOptions& verb) {
 std::string gap_of(const explore::ExploreResult& found, const explore::PropertyReport& report) {
   const bool endless = report.property.kind == PropertyKind::kEventually;
   if (found.outcome != explore::Outcome::kExhausted) return {};
+  if (!found.coins.complete) return ", but not for every value of the common coins";
   if (found.out_of_bounds > 0)
     return report.verdict == Verdict::kHolds ? ", within the protocol's bounds" : ", but within_bounds cut some runs";
   if (report.verdict == Verdict::kHolds && report.property.kind == PropertyKind::kAlways && found.cuts > 0)
@@ -219,6 +220,9 @@ explore::ExploreOptions explore_options(const Experiment& experiment, const Verb
   options.synchrony = synchrony_of(experiment);
   options.threads = verb.threads;
   options.stop_at = options.invariants = wanted_of(experiment, properties);
+  options.loses_at_crashed = std::ranges::any_of(properties, [&](const PropertyInfo& property) {
+    return property.kind == PropertyKind::kEventually && is_wanted(experiment, property.name);
+  });
   options.symmetry = verb.symmetry;
   options.reduction = verb.reduction;
   options.partial_order = verb.partial_order;
@@ -230,6 +234,7 @@ explore::ExploreOptions explore_options(const Experiment& experiment, const Verb
   for (const auto* plan : {&options.limits.checkpoint, &options.limits.spill}) {
     if (*plan && (*plan)->key != checkpoint_key(experiment, verb)) options.invariants = {};  // adopted
     if (*plan && explore::has_first_format((*plan)->file)) options.cuts_steps = false;
+    if (*plan && explore::has_old_format((*plan)->file)) options.has_old_crashes = true;
   }
   options.limits.stop = verb.stop;
   if (verb.ranks != nullptr) {

@@ -10,6 +10,7 @@
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/explore_summary.hpp"
 #include "experiment/engines/instance.hpp"
+#include "experiment/engines/scope.hpp"
 #include "experiment/exploration/choose_search.hpp"
 #include "experiment/exploration/deep_search.hpp"
 #include "faults/plan_writer.hpp"
@@ -81,6 +82,7 @@ void add_search(const ProtocolEntry& entry, VerbResult one, VerbResult& all) {
       "states",          "transitions",      "ends",          "cuts",  "collision_probability", "liveness_states",
       "liveness_cycles", "liveness_seconds", "out_of_bounds", "walks", "walk_steps"};
   keep_common_bound(one, all);
+  add_scope(scope_of(one), all);
   for (PropertyVerdict& next : one.verdicts) {
     const auto place = std::ranges::find(all.verdicts, next.property, &PropertyVerdict::property);
     if (place == all.verdicts.end()) {  // handlers_return

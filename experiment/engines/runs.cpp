@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "experiment/engines/instance.hpp"
+#include "experiment/engines/scope.hpp"
 #include "experiment/engines/share_runs.hpp"
 #include "experiment/engines/summary.hpp"
 #include "net/world/replay.hpp"
@@ -92,7 +93,7 @@ TracedRun traced_run(const Experiment& experiment, const Runnable& runnable, std
   world::Trace& trace = traced.trace;
   trace.protocol = experiment.protocol;
   trace.engine = "simulate";
-  trace.seed = seed;
+  trace.seed = trace.coins.seed = seed;
   trace.experiment = experiment.document;
   for (std::uint32_t id = 0; id < runnable.processes; ++id)
     if (!options.correct.contains(ProcessId{id})) trace.faulty.push_back(id);
@@ -152,6 +153,21 @@ AllRuns run_all(const Experiment& experiment, const Runnable& runnable, std::uin
   return all;
 }
 
+world::Scope simulation_scope(const Experiment& experiment, std::uint64_t runs) {
+  const faults::FaultPlan& plan = experiment.faults;
+  const sim::Network& network = experiment.network;
+  world::Scope scope;
+  scope.fault("byzantine", !plan.byzantine.empty(), "the strategies in /faults", "Byzantine servers");
+  scope.fault("crashes", !plan.crashes.empty() || !plan.churned.empty(), "the planned crashes", "crashes");
+  scope.fault("pauses", !plan.pauses.empty(), "the planned pauses", "pauses");
+  scope.fault("partitions", !network.partitions.empty(), "the planned partitions", "partitions");
+  if (network.links.empty() || network.loss > 0) scope.fault("loss", network.loss > 0, "random loss", "loss");
+  if (!network.links.empty()) scope.on.push_back({"links", "the settings of /network/links"});
+  scope.fault("duplication", network.duplication > 0, "random duplication", "duplication");
+  scope.limit("runs", true, std::to_string(runs) + " sampled runs, in which no adversary chooses the schedule");
+  return scope;
+}
+
 }  // namespace
 
 VerbResult make_runs(const Experiment& experiment, const VerbOptions& verb, const Runnable& runnable) {
@@ -163,6 +179,7 @@ VerbResult make_runs(const Experiment& experiment, const VerbOptions& verb, cons
 
   VerbResult result = tally.result(all.planned, seconds);
   result.seed = verb.seed;
+  add_scope(simulation_scope(experiment, tally.runs()), result);
   for (PropertyVerdict& verdict : result.verdicts) {
     const std::optional<std::size_t> index = world::find_property(runnable.properties, verdict.property);
     if (index && runnable.invariants.contains(*index) && samples_invariants(experiment))

@@ -6,7 +6,9 @@
 #include "checker/explore/schedules/schedules.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/explore_summary.hpp"
+#include "experiment/engines/scope.hpp"
 #include "experiment/exploration/schedule_settings.hpp"
+#include "experiment/exploration/search_scope.hpp"
 #include "net/tcp/signed_types.hpp"
 
 namespace parley::cli {
@@ -35,6 +37,7 @@ class SearchChoice {
 
   VerbResult run() {
     VerbResult result = search();
+    result.lines.insert(result.lines.end(), lines_.begin(), lines_.end());
     note_timer_budget(result);
     note_short_lists(result);
     if (!options_.cuts_steps && options_.crashes > 0 && config_.table().facts.has_durable)
@@ -72,7 +75,7 @@ class SearchChoice {
     if (verb_.engine == "bounded" || settings_.max_departures) return search_bounded();
     try {
       if (!assumptions_.fifo && !settings_.is_timed)
-        return summarise(experiment_, verb_, explore::explore_erased(config_, options_).result);
+        return with_scope(explore::explore_erased(config_, options_).result);
       return verb_.engine == "random" ? search_bounded() : search_all();
     } catch (const NotApplicable& refusal) {
       if (refusal.file() != "adversary" || !unsupported_option().empty()) throw;
@@ -83,9 +86,30 @@ class SearchChoice {
     }
   }
 
+  // A timer beyond its budget stops the clock, and the user has not asked for that. The small budget is tried first,
+  // because it reaches further into runs with few timeouts.
+  explore::ExploreResult without_stopping_the_clock(explore::ExploreResult found) {
+    constexpr std::uint64_t kDefaultStates = 1'000'000;
+    if (!found.timers_blocked || found.outcome != explore::Outcome::kExhausted) return found;
+    experiment_.document["explore"]["timer_firings"] = "unlimited";
+    const std::uint32_t budget = std::exchange(options_.timer_firings, explore::ExploreOptions::kUnlimited);
+    if (options_.limits.max_states == 0) options_.limits.max_states = kDefaultStates;
+    explore::ExploreResult whole = explore::schedules::search_all(config_, options_, assumptions_);
+    whole.seconds += found.seconds;
+    for (std::size_t index = 0; index < found.properties.size(); ++index)
+      if (found.properties[index].trace) whole.properties[index] = std::move(found.properties[index]);
+    if (whole.outcome != explore::Outcome::kExhausted && whole.outcome != explore::Outcome::kViolation)
+      lines_.push_back(
+          fmt::format("no run with up to {0} timeouts per process has a violation; set explore/timer_firings={0} for a "
+                      "verdict on those alone",
+                      budget));
+    return whole;
+  }
+
   VerbResult search_all() {
     prepare();
     explore::ExploreResult found = explore::schedules::search_all(config_, options_, assumptions_);
+    if (settings_.is_timed && !settings_.has_timer_budget) found = without_stopping_the_clock(std::move(found));
     const bool only_cycles_are_open = found.cyclic && found.cuts == 0;
     VerbResult result = report(std::move(found));
     if (only_cycles_are_open)
@@ -103,6 +127,7 @@ class SearchChoice {
     const explore::Outcome outcome = found.outcome;
     VerbResult result = report(std::move(found));
     result.facts["search"] = "bounded";
+    add_scope({{}, {}, {{"departures", "only runs close to the timely, honest one"}}}, result);
     for (PropertyVerdict& verdict : result.verdicts)
       if (verdict.verdict == Verdict::kHolds) verdict.note = "a run of the bounded search satisfies it";
     if (completed) result.metrics["departures"] = *completed;
@@ -132,18 +157,19 @@ class SearchChoice {
       experiment_.document["explore"]["timer_firings"] = options_.timer_firings = kDefaultFirings;
   }
 
-  VerbResult report(explore::ExploreResult found) const {
+  VerbResult with_scope(explore::ExploreResult found) const {
+    const world::Scope scope = search_scope(config_, options_, assumptions_, found);
     VerbResult result = summarise(experiment_, verb_, std::move(found));
+    add_scope(scope, result);
+    return result;
+  }
+
+  VerbResult report(explore::ExploreResult found) const {
+    VerbResult result = with_scope(std::move(found));
     result.metrics["timer_firings"] = options_.timer_firings;
     if (verb_.symmetry || verb_.reduction || verb_.partial_order)
       result.lines.emplace_back("reductions do not apply to a bounded, timed or fifo search");
-    if (!settings_.is_timed) return result;
-    const auto& synchrony = experiment_.network.synchrony;
-    result.facts["timing"] = "timed";
-    result.lines.push_back(fmt::format(
-        "timers keep their durations within a drift of {}; {}", settings_.clock_drift,
-        synchrony ? fmt::format("from tick {} on, messages take at most {} ticks", synchrony->gst, synchrony->delta)
-                  : "message delays are unbounded, as network/synchrony is not set"));
+    if (settings_.is_timed) result.facts["timing"] = "timed";
     return result;
   }
 
@@ -153,6 +179,7 @@ class SearchChoice {
   ScheduleSettings settings_;
   explore::ExploreOptions options_;
   explore::schedules::Assumptions assumptions_;
+  std::vector<std::string> lines_;
 };
 
 }  // namespace

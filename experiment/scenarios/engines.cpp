@@ -8,6 +8,7 @@
 #include "checker/scenario/opening.hpp"
 #include "checker/scenario/runner.hpp"
 #include "experiment/engines/attack_summary.hpp"
+#include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/untestable.hpp"
 #include "experiment/modules/probes.hpp"
@@ -82,6 +83,28 @@ class Staging {
     return {"", trace_of_finding(experiment_, instance_.config, *std::move(finding)), played.violates()};
   }
 
+  // Each expected property needs evidence. A scenario that expects nothing needs it for some property.
+  std::optional<PropertyVerdict> untested() const {
+    const bool names_them = scenario_.has(scenario::Action::kExpectProperty);
+    if (!names_them && (scenario_.has(scenario::Action::kScripted) ||
+                        std::ranges::any_of(scenario_.steps, &scenario::Step::is_expectation)))
+      return std::nullopt;
+    const ProtocolFacts& facts = instance_.config.table().facts;
+    std::optional<PropertyVerdict> first;
+    for (std::size_t index = 0; index < facts.first_invariant; ++index) {
+      const PropertyInfo& property = facts.properties[index];
+      if (!instance_.judged.contains(index) || property.kind == PropertyKind::kSometimes) continue;
+      if (names_them && std::ranges::count(scenario_.steps, property.name, &scenario::Step::text) == 0) continue;
+      PropertyVerdict verdict{std::string(property.name), Verdict::kHolds};
+      require_evidence(property, played.tested.contains(index), verdict);
+      if (!is_untested(verdict) && !names_them) return std::nullopt;
+      if (is_untested(verdict) && !first) first = verdict;
+    }
+    return first;
+  }
+
+  bool is_finding() const { return scenario_.has(scenario::Action::kFound); }
+
   scenario::Played played;
 
  private:
@@ -107,10 +130,20 @@ class Staging {
   bool expects_returns_ = false;
 };
 
+PropertyVerdict lacking_evidence(const PropertyVerdict& untested) {
+  return {"", Verdict::kUnknown, 0, untested.property + " was " + untested.note};
+}
+
+// Where a step is no longer possible, or a fix has taken a finding's outputs away.
 PropertyVerdict search_around(const Staging& staging, VerbResult& result) {
   VerbResult around = staging.search(scenario::Opening::kVaried);
-  const std::string cause = fmt::format("line {} is not possible", staging.played.skipped.front().step.line);
+  const std::vector<scenario::Remark>& skipped = staging.played.skipped;
+  const std::string cause =
+      skipped.empty() ? "every step was made" : fmt::format("line {} is not possible", skipped.front().step.line);
   const double runs = result.metrics["runs"] = around.metrics.at("runs");
+  if (const std::optional<PropertyVerdict> untested = staging.untested(); untested && around.traces.empty())
+    for (const PropertyVerdict& verdict : around.verdicts)
+      if (verdict.property == untested->property && is_untested(verdict)) return lacking_evidence(verdict);
   if (around.traces.empty())
     return {"", runs > 0 ? Verdict::kHolds : Verdict::kUnknown, 0,
             fmt::format("{}; no violation in {} runs around the scenario", cause, runs)};
@@ -133,13 +166,16 @@ PropertyVerdict judge_scenario(const Staging& staging, bool strict, VerbResult& 
             fmt::format("line {}: {}: {}", unmet->step.line, format_step(unmet->step), unmet->text)};
   if (!played.skipped.empty() && strict)
     return {"", Verdict::kViolated, 0, fmt::format("line {} is not possible", played.skipped.front().step.line)};
-  PropertyVerdict verdict = played.skipped.empty() ? PropertyVerdict{"", Verdict::kHolds, 0, "every step was made"}
-                                                   : search_around(staging, result);
+  const std::optional<PropertyVerdict> untested = staging.untested();
+  PropertyVerdict verdict =
+      untested ? lacking_evidence(*untested) : PropertyVerdict{"", Verdict::kHolds, 0, "every step was made"};
+  if (!played.skipped.empty() || (untested && staging.is_finding())) verdict = search_around(staging, result);
   if (verdict.verdict != Verdict::kHolds) return verdict;
   if (played.run.failure)
     return {"", Verdict::kUnknown, 0, "the handler of a Byzantine process " + played.run.failure->text};
   if (!played.run.ending.undecided.empty())
-    return {"", Verdict::kUnknown, 0, "the states were still changing at the step limit; raise attack/max_steps"};
+    return {"", Verdict::kUnknown, 0,
+            fmt::format("at the step limit, {}; raise attack/max_steps", why_undecided(played.run.ending.liveness))};
   return verdict;
 }
 

@@ -66,6 +66,7 @@ void add_campaign(const VerbResult& one, VerbResult& all) {
   }
   for (const char* name : {"runs", "steps", "effort"})
     if (one.metrics.contains(name)) all.metrics[name] += one.metrics.at(name);
+  if (one.details.contains("scope")) all.details["scope"] = one.details["scope"];
   ++all.metrics["campaigns"];
   all.seconds += one.seconds;
 }

@@ -4,6 +4,7 @@
 #include "checker/scenario/writer.hpp"
 #include "experiment/engines/attack_summary.hpp"
 #include "experiment/engines/instance.hpp"
+#include "experiment/exploration/schedule_settings.hpp"
 #include "experiment/modules/sanitizer.hpp"
 #include "experiment/scenarios/findings.hpp"
 #include "experiment/scenarios/load.hpp"
@@ -28,21 +29,44 @@ std::vector<scenario::Step> settings_for(nlohmann::json document, const faults::
   return steps;
 }
 
+// A scenario runs under the `attack` section, so that must say what the engine of the finding has assumed.
+static std::string scenario_of_other_engine(world::Trace trace, bool keeps_durations) {
+  const Experiment given = parse_experiment(trace.experiment, "the trace");
+  nlohmann::json attack = trace.experiment.value("attack", nlohmann::json::object());
+  if (keeps_durations || trace.engine == "explore")
+    for (const char* name : {"timing", "clock_drift", "max_steps"}) attack.erase(name);
+  if (keeps_durations) attack["timing"] = "timed";
+  if (trace.engine == "explore") {
+    if (const double drift = schedule_settings(given).clock_drift; keeps_durations && drift > 0)
+      attack["clock_drift"] = drift;
+    const std::uint32_t restarts = std::min(given.explore.crashes, given.explore.restarts);
+    if (restarts > given.attack.crashes) attack["crashes"] = restarts;
+  }
+  trace.experiment["attack"] = attack;
+  const Experiment experiment = parse_experiment(trace.experiment, "the trace");
+  faults::CampaignOptions options = attack_options(experiment, {});
+  const sim::Network& network = experiment.network;
+  options.network.loss |=
+      trace.engine == "simulate" ? network.loss > 0 || !network.partitions.empty() : experiment.explore.losses > 0;
+  const ErasedConfig honest = honest_config<Erased>(experiment);
+  const faults::Circumstances derived = scenario::circumstances_of(trace, std::move(options), experiment.faults);
+  return scenario_text(trace, &honest, &derived);
+}
+
 std::string scenario_text(const world::Trace& trace, const ErasedConfig* config,
                           const faults::Circumstances* circumstances) {
   if (circumstances == nullptr || config == nullptr) {
-    const Experiment experiment = parse_experiment(trace.experiment, "the trace");
-    faults::CampaignOptions options = attack_options(experiment, {});
-    const sim::Network& network = experiment.network;
-    options.network.loss |=
-        trace.engine == "simulate" ? network.loss > 0 || !network.partitions.empty() : experiment.explore.losses > 0;
-    const ErasedConfig honest = honest_config<Erased>(experiment);
-    const faults::Circumstances derived = scenario::circumstances_of(trace, std::move(options), experiment.faults);
-    return scenario_text(trace, &honest, &derived);
+    if (trace.engine != "simulate")
+      return scenario_of_other_engine(trace, trace.experiment.value("/explore/timing"_json_pointer, "") == "timed");
+    // Pauses and processing times make a simulation's timers late, which no timed run allows.
+    const bool has_timers = std::ranges::count(trace.steps, world::EventKind::kTimer, &world::TraceStep::kind) > 0;
+    const std::string text = scenario_of_other_engine(trace, has_timers);
+    return text.empty() && has_timers ? scenario_of_other_engine(trace, false) : text;
   }
   std::optional<scenario::Scenario> written = scenario::write_scenario(trace, *config, *circumstances);
   if (!written) return "";
   std::vector<scenario::Step> settings = settings_for(trace.experiment, circumstances->options.network);
+  settings.push_back({scenario::Action::kFound});
   if (trace.failure && is_sanitizing()) settings.push_back({scenario::Action::kSanitize});
   written->steps.insert(written->steps.begin(), settings.begin(), settings.end());
   return fmt::format("# Found by parley {}. `parley test` fails on this file while the run violates {}.\n{}",

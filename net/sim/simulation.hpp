@@ -26,6 +26,7 @@
 #include "net/sim/queue.hpp"
 #include "net/sim/run_result.hpp"
 #include "net/sim/step_watch.hpp"
+#include "protocols/core/coin_source.hpp"
 
 namespace parley::sim {
 
@@ -45,7 +46,8 @@ class Simulation {
         sequences_(process_count(config), 0),
         network_rng_(Rng::stream(options.seed, 0)),
         choice_rng_(Rng::stream(options.seed, 1)),
-        choices_(choice_rng_, &queue_),
+        coins_{options.seed},
+        choices_(choice_rng_, &queue_, &coins_),
         links_(options_.network, process_count(config), network_rng_),
         common_delay_(options.network.duplication <= 0 && options.pauses.empty() ? links_.common_delay() : 0),
         attendance_(options_, Rng::stream(options.seed, 2)),
@@ -372,6 +374,7 @@ class Simulation {
   std::vector<std::uint32_t> sequences_;  // payloads sent, by process
   Rng network_rng_;
   Rng choice_rng_;
+  CoinSource coins_;
   Choices choices_;
   Links links_;
   std::uint64_t common_delay_;  // ticks after which every message is delivered, once; 0: not so

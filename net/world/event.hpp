@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "net/world/crash.hpp"
 #include "protocols/core/process.hpp"
 
 namespace parley::world {
@@ -30,7 +31,7 @@ struct Event {
   std::optional<typename P::Message> message;
   std::optional<typename P::Timer> timer;
   std::vector<std::uint64_t> choices;
-  std::uint32_t cut = 0;  // not 0: a crash cuts the step short (Stepper::cut_at)
+  Cut cut = {};  // a kCrash follows a step that is cut
 };
 
 }  // namespace parley::world

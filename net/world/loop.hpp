@@ -21,7 +21,7 @@ class Loop {
   // At the state in which the loop begins.
   explicit Loop(const World<P>& world)
       : first_(situation(world)),
-        starved_(in_flight(world)),
+        starved_(in_flight(world, true)),
         waiting_(armed(world)),
         unfulfilled_(world.monitor().unfulfilled()) {}
 
@@ -71,14 +71,15 @@ class Loop {
   }
 
   // To those that follow the protocol and are up: nobody else will ever take a message.
-  static Flight in_flight(const World<P>& world) {
+  static Flight in_flight(const World<P>& world, bool only_owed = false) {
     Flight flight;
     for (std::uint32_t from = 0; from < world.size(); ++from)
       for (const typename World<P>::Payload& payload : world.sent(ProcessId{from}))
         for (std::uint32_t to = 0; to < world.size(); ++to)
           if (world.correct().contains(ProcessId{to}) && world.local(ProcessId{to}).up &&
               payload.addresses(ProcessId{from}, ProcessId{to}, world.server_count()) &&
-              !payload.delivered.contains(ProcessId{to}))
+              !payload.delivered.contains(ProcessId{to}) &&
+              !(only_owed && world.may_have_missed(ProcessId{to}, payload)))
             ++flight[key_of(ProcessId{to}, ProcessId{from}, payload.message)];
     return flight;
   }

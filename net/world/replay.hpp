@@ -61,7 +61,7 @@ template <Process P>
 class Replayer {
  public:
   Replayer(const Trace& trace, const typename P::Config& config)
-      : trace_(trace), world_(config, correct_in(trace, process_count(config))), watch_(config, {~0U}) {}
+      : trace_(trace), world_(config, correct_in(trace, process_count(config)), trace.stopped), watch_(config, {~0U}) {}
 
   ReplayResult run() {
     result_.failure = contain([this] { run_steps(); }, progress_);

@@ -1,14 +1,15 @@
 // The one transition function of a process, used by the simulator, the explorer, replay and the real node: runs a
 // handler, applies what it persists, and leaves sends, timers and outputs to the engine, in order.
 //
-// A step is atomic: its records are durable before the effects after them are released, so a crash between the handler
-// and the disk is the same as a crash before the event, with the event's message lost.
+// A step's records are durable before the effects after them are released. A crash may cut it short (crash.hpp).
 #pragma once
 
+#include <functional>
 #include <type_traits>
 #include <utility>
 #include <variant>
 
+#include "net/world/crash.hpp"
 #include "protocols/core/facts.hpp"
 #include "protocols/core/process.hpp"
 
@@ -72,12 +73,19 @@ class Stepper {
 
   void set_signing_key(SigningKey key) { key_ = key; }
 
-  // Until it is called with 0, steps lose power at their `write`-th record that follows a send, an output or a
-  // record: it and all later effects are dropped. If was_cut() after a step, the caller crashes the process.
-  void cut_at(std::uint32_t write) {
-    cut_ = write;
+  // Applies to every step until the next call. If was_cut() after a step, the caller crashes the process.
+  void cut_at(const Cut& cut) {
+    if (may_cut_ || cut != 0) cut_ = cut;
+    choose_cut_ = nullptr;
+    may_cut_ = cut != 0;
     was_cut_ = false;
   }
+  // The same with a cut that is chosen once the step's effects are known.
+  void cut_by(std::function<Cut(std::span<const CrashPoint>)> choose) {
+    choose_cut_ = std::move(choose);
+    may_cut_ = true;
+  }
+  const Cut& cut() const { return cut_; }
   bool was_cut() const { return was_cut_; }
 
   // The first step of `self`, or the first after a crash: everything but `durable` is forgotten.
@@ -130,9 +138,9 @@ class Stepper {
     choices.begin_step();
     Context<Q> context(self, effects, choices, key_);
     handler(context);
+    if (may_cut_) [[unlikely]]
+      cut_short(effects, self);
     if constexpr (!std::is_same_v<typename P::Record, NoRecord>) {
-      if (cut_ != 0) [[unlikely]]
-        cut_short(effects);
       for (const Effect<Q>& effect : effects)
         if (const auto* persist = std::get_if<Persist<Q>>(&effect)) apply(local.durable, persist->record);
     }
@@ -140,23 +148,18 @@ class Stepper {
   }
 
   template <class Q>
-  [[gnu::cold]] void cut_short(Effects<Q>& effects) {
-    bool has_acted = false;
-    std::size_t kept = 0;
-    for (std::uint32_t left = cut_; kept < effects.size(); ++kept) {
-      const Effect<Q>& effect = effects[kept];
-      if (std::holds_alternative<Persist<Q>>(effect)) {
-        if (std::exchange(has_acted, true) && --left == 0) break;
-      } else {
-        has_acted |= !std::holds_alternative<SetTimer<Q>>(effect) && !std::holds_alternative<CancelTimer<Q>>(effect);
-      }
-    }
-    was_cut_ = kept < effects.size();
-    while (effects.size() > kept) effects.pop_back();
+  [[gnu::cold, gnu::noinline]] void cut_short(Effects<Q>& effects, ProcessId self) {
+    const std::vector<CrashPoint> points = crash_points<Q>(effects, self, config_->n);
+    if (choose_cut_) cut_ = choose_cut_(points);
+    const CrashPoint* point = find_point(points, cut_);
+    was_cut_ = point != nullptr;
+    if (was_cut_) interrupt<Q>(effects, *point, cut_.reached);
   }
 
   const typename P::Config* config_;
-  std::uint32_t cut_ = 0;
+  Cut cut_;
+  std::function<Cut(std::span<const CrashPoint>)> choose_cut_;
+  bool may_cut_ = false;
   bool was_cut_ = false;
   SigningKey key_;
   Effects<P> effects_;

@@ -72,6 +72,16 @@ class LineReader {
     }
     return numbers;
   }
+  ProcessSet processes(std::string_view member) const {
+    constexpr std::uint32_t kMostProcesses = 1U << 24;
+    ProcessSet set;
+    for (const std::uint32_t id : numbers<std::uint32_t>(member)) {
+      if (id >= kMostProcesses) fail(member, "expected a list of processes");
+      set.insert(ProcessId{id});
+    }
+    return set;
+  }
+
   // The member, an empty list when it is absent.
   const json& list(std::string_view member) const {
     static const json kNone = json::array();
@@ -140,12 +150,13 @@ TraceStep read_step(const LineReader& reader) {
   step.state_text = reader.text("state_text", false);
   step.sent = reader.process("sent", false);
   step.cut = reader.process("cut", false);
+  if (const std::uint32_t point = reader.process("crash_at", false)) step.cut = {point, reader.processes("reaches")};
   step.digest = reader.number("digest", false, ~std::uint64_t{0});
   return step;
 }
 
 Trace read_header(const LineReader& reader) {
-  if (reader.number("parley_trace", true, 1) != 1) reader.fail("parley_trace", "expected trace version 1");
+  if (reader.number("parley_trace", true, 2) == 0) reader.fail("parley_trace", "expected trace version 1 or 2");
   Trace trace;
   trace.protocol = reader.text("protocol", true);
   trace.engine = reader.text("engine", true);
@@ -153,6 +164,7 @@ Trace read_header(const LineReader& reader) {
   if (const json* experiment = reader.find("experiment", false)) trace.experiment = *experiment;
   trace.violation = reader.text("violation", false);
   trace.faulty = reader.numbers<std::uint32_t>("faulty");
+  trace.stopped = reader.processes("stopped");
   if (const json* has_timers = reader.find("has_timers", false)) {
     if (!has_timers->is_boolean()) reader.fail("has_timers", "expected true or false");
     trace.has_timers = has_timers->get<bool>();
@@ -252,6 +264,10 @@ std::optional<Bytes> from_hex(std::string_view text) {
 json header_to_json(const Trace& trace) {
   json header{{"parley_trace", 1}, {"protocol", trace.protocol}, {"engine", trace.engine}, {"seed", trace.seed}};
   header["release"] = PARLEY_VERSION;
+  trace.stopped.for_each([&](ProcessId id) { header["stopped"].push_back(id.value); });
+  // A reader of version 1 would ignore these members, and replay another run.
+  const auto has_crash_at = [](const TraceStep& step) { return step.cut != 0 && !step.cut.counts_writes; };
+  if (!trace.stopped.empty() || std::ranges::any_of(trace.steps, has_crash_at)) header["parley_trace"] = 2;
   if (!trace.experiment.is_null()) header["experiment"] = trace.experiment;
   if (!trace.violation.empty()) header["violation"] = trace.violation;
   if (!trace.faulty.empty()) header["faulty"] = trace.faulty;
@@ -282,7 +298,8 @@ json step_to_json(const TraceStep& step) {
   if (!step.state.empty()) line["state"] = step.state;
   if (!step.state_text.empty()) line["state_text"] = step.state_text;
   if (step.sent != 0) line["sent"] = step.sent;
-  if (step.cut != 0) line["cut"] = step.cut;
+  if (step.cut != 0) line[step.cut.counts_writes ? "cut" : "crash_at"] = step.cut.point;
+  step.cut.reached.for_each([&](ProcessId id) { line["reaches"].push_back(id.value); });
   if (step.digest != 0) line["digest"] = step.digest;
   return line;
 }

@@ -19,6 +19,7 @@
 
 #include "net/world/event.hpp"
 #include "net/world/step.hpp"
+#include "protocols/core/coin_source.hpp"
 #include "protocols/core/hash.hpp"
 #include "protocols/core/print.hpp"
 #include "protocols/core/property.hpp"
@@ -54,7 +55,8 @@ struct TraceStep {
   std::uint64_t digest = 0;          // kTerse, of some steps: digest_of_state() after it; 0: not given
 
   std::vector<std::string> timers = {};  // those that the step sets and cancels, as text
-  std::uint32_t cut = 0;                 // Event::cut
+  Cut cut = {};
+  std::uint64_t hundredths = 0;  // of a timed exploration, and not in the file: the time, rounded up
 };
 
 // About as many as the step takes in memory, or in a file.
@@ -82,6 +84,8 @@ struct Trace {
   std::optional<FailedStep> failure = {};  // follows the last step
   bool has_timers = false;                 // whether the file holds TraceStep::timers
   std::optional<std::uint64_t> repeats_from = {};  // a stall went on with steps of the kinds from this one on
+  ProcessSet stopped = {};  // of an exploration: the servers that stay down, and of which nothing is expected
+  CoinSource coins = {};    // not in the file, whose steps have each toss among their choices
 };
 
 // Makes the trace a counterexample to `property`. Any schedule can refute safety, but a run refutes liveness only if it

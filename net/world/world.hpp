@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string_view>
 #include <utility>
@@ -39,6 +40,11 @@ constexpr std::string_view to_string(Refusal refusal) {
   return "possible";
 }
 
+inline ProcessSet without(ProcessSet all, const ProcessSet& some) {
+  some.for_each([&](ProcessId id) { all.erase(id); });
+  return all;
+}
+
 template <Process P>
 class World {
  public:
@@ -49,16 +55,18 @@ class World {
     std::optional<ProcessSet> to;  // none: every process 0 .. n-1 but the sender
     Message message;
     ProcessSet delivered;
+    std::uint64_t step = 0;  // in which it was sent
     bool addresses(ProcessId from, ProcessId id, std::uint32_t n) const {
       return to ? to->contains(id) : id != from && id.value < n;
     }
   };
 
-  // `config` must outlive the world. Only outputs of `correct` processes are observed.
-  World(const typename P::Config& config, const ProcessSet& correct)
+  // `config` must outlive the world. Only outputs of `correct` processes are observed. Nothing is expected of those
+  // among them that are `stopped` in the end.
+  World(const typename P::Config& config, const ProcessSet& correct, const ProcessSet& stopped = {})
       : stepper_(config),
-        correct_(correct),
-        monitor_(P::problem(config, correct)),
+        correct_(facts_of<P>(config).is_uniform ? correct : without(correct, stopped)),
+        monitor_(P::problem(config, without(correct, stopped))),
         locals_(all_unstarted<P>(config)),
         armed_(process_count(config)),
         sent_(process_count(config)) {}
@@ -73,6 +81,12 @@ class World {
   const typename P::Problem& monitor() const { return monitor_; }
   PropertySet tested() const { return tested_; }  // by the outputs so far
   const ProcessSet& correct() const { return correct_; }
+
+  // Whether the receiver has been down since the payload was sent. A message that arrives then is lost.
+  bool may_have_missed(ProcessId to, const Payload& payload) const {
+    const auto restart = restarted_at_.find(to);
+    return restart != restarted_at_.end() && payload.step < restart->second;
+  }
 
   Refusal refusal(const Event<P>& event) const {
     const bool up = locals_[event.process.value].up;
@@ -103,6 +117,8 @@ class World {
     check(refusal(event) == Refusal::kNone, to_string(refusal(event)));
     LocalState<P>& local = locals_[event.process.value];
     stepper_.cut_at(event.cut);
+    ++steps_;
+    if (event.kind == EventKind::kRestart) restarted_at_[event.process] = steps_;
     switch (event.kind) {
       case EventKind::kStart:
       case EventKind::kRestart:
@@ -165,11 +181,11 @@ class World {
 
   void release_one(ProcessId self, const Effect<P>& effect) {
     if (const auto* send = std::get_if<Send<P>>(&effect)) {
-      sent_[self.value].push_back({ProcessSet{send->to}, send->message, {}});
+      sent_[self.value].push_back({ProcessSet{send->to}, send->message, {}, steps_});
     } else if (const auto* broadcast = std::get_if<Broadcast<P>>(&effect)) {
-      sent_[self.value].push_back({std::nullopt, broadcast->message, {}});
+      sent_[self.value].push_back({std::nullopt, broadcast->message, {}, steps_});
     } else if (const auto* multicast = std::get_if<Multicast<P>>(&effect)) {
-      sent_[self.value].push_back({multicast->to, multicast->message, {}});
+      sent_[self.value].push_back({multicast->to, multicast->message, {}, steps_});
     } else if (const auto* set = std::get_if<SetTimer<P>>(&effect)) {
       if (find_timer(self, set->timer) == armed_[self.value].size()) armed_[self.value].push_back(set->timer);
     } else if (const auto* cancel = std::get_if<CancelTimer<P>>(&effect)) {
@@ -215,6 +231,8 @@ class World {
   std::vector<std::vector<Timer>> armed_;
   std::vector<std::vector<Payload>> sent_;
   Effects<P> nothing_;
+  std::uint64_t steps_ = 0;
+  std::map<ProcessId, std::uint64_t> restarted_at_;
 };
 
 }  // namespace parley::world

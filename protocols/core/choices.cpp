@@ -17,6 +17,7 @@ std::uint64_t Choices::read_clock() {
 }
 
 void Choices::note(std::uint64_t label, std::uint64_t value) {
+  if (recall(label)) return void(taken_[next_ - 1] = value);
   taken_.insert(taken_.begin() + static_cast<std::ptrdiff_t>(next_), {label, value});
   bounds_.resize(taken_.size());
   next_ += 2;

@@ -11,6 +11,8 @@
 
 namespace parley {
 
+struct CoinSource;
+
 class Choices {
  public:
   // Draws from `generator`, which must outlive this object.
@@ -18,7 +20,7 @@ class Choices {
 
   // The same with a clock, whose now() gives the time in ticks.
   template <class Clock>
-  Choices(Rng& generator, Clock* clock) : generator_(&generator) {
+  Choices(Rng& generator, Clock* clock, CoinSource* coins = nullptr) : generator_(&generator), coins_(coins) {
     set_clock(clock, [](const void* source) -> std::uint64_t { return static_cast<const Clock*>(source)->now(); });
   }
 
@@ -58,10 +60,14 @@ class Choices {
     read_clock_ = read;
   }
 
-  // Keeps a value that only a real node can compute among the step's choices. recall() returns it if the tape goes on
+  // Keeps a value that is not drawn, such as a coin, among the step's choices. recall() returns it if the tape goes on
   // with that label, and otherwise reads nothing.
   void note(std::uint64_t label, std::uint64_t value);
   std::optional<std::uint64_t> recall(std::uint64_t label);
+
+  // Null: a common coin is what the tape recalls. `source` must outlive this object.
+  void set_coins(CoinSource* source) { coins_ = source; }
+  CoinSource* coins() const { return coins_; }
 
   // The choices of the current step, in order.
   const std::vector<std::uint64_t>& taken() const { return taken_; }
@@ -97,6 +103,7 @@ class Choices {
   std::vector<std::uint64_t> bounds_;
   std::size_t next_ = 0;
   bool lenient_ = false;
+  CoinSource* coins_ = nullptr;
   const void* clock_ = nullptr;
   std::uint64_t (*read_clock_)(const void*) = nullptr;
 };

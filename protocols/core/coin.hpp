@@ -27,7 +27,7 @@ std::uint32_t value_of(std::span<const CoinShare> shares, std::uint64_t seed, Ch
 }
 
 // The coin of that name, or nothing unless `shares` has the threshold of its shares. Where shares are symbolic, the
-// value follows from the name and config.coin_seed.
+// value follows from the name, config.coin_seed and the run's CoinSource.
 template <class P>
 std::optional<std::uint32_t> toss_coin(const typename P::Config& config, const CommonCoinName& name,
                                        const CoinShares& shares, Context<P>& context) {

@@ -34,6 +34,7 @@ struct ProtocolFacts {
   bool has_second_face = false;
   bool is_synchronous = false;
   bool tolerates_byzantine = true;
+  bool is_uniform = false;  // the monitor also sees the outputs of servers that stop for good
 
   constexpr PropertySet invariants() const {
     PropertySet all;
@@ -118,6 +119,8 @@ constexpr ProtocolFacts derive() {
   facts.message_kinds = Kinds<typename P::Message>::kNames;
   facts.has_timers = !std::is_same_v<typename P::Timer, NoTimer>;
   facts.has_durable = !std::is_same_v<typename P::Durable, NoDurable>;
+  facts.is_uniform = facts.has_durable;
+  if constexpr (requires { P::Problem::kUniform; }) facts.is_uniform |= P::Problem::kUniform;
   facts.has_records = !std::is_same_v<typename P::Record, NoRecord>;
   if constexpr (requires(const typename P::Output& output) { P::Problem::operation_of(output); })
     facts.has_operations = true;

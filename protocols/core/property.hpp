@@ -79,6 +79,7 @@ struct Operation {
 //   broken()               the `always` properties violated so far: never shrinks
 //   witnessed()            the `sometimes` properties satisfied so far: never shrinks
 //   unfulfilled()          the `eventually` properties that do not hold if nothing more happens
+//   kUniform               optional, true: observe() also gets the outputs of servers that later stop for good
 //   unpromised()           optional: those that this instance does not promise, and nobody judges
 //   tested_by(who, output) optional: those that this output puts to the test, asked just before it is observed;
 //                          by default, all

@@ -2,30 +2,13 @@
 
 #include <bit>
 
+#include "checker/campaign/moves/draw_cut.hpp"
 #include "protocols/core/reflect/access.hpp"
 
 namespace parley::faults::campaign {
 namespace {
 
 using world::EventKind;
-
-std::uint32_t kind_of_timer(const Faulty::Timer& timer) {
-  const auto* own = std::get_if<FaceTimer<Erased>>(&timer);
-  if (own == nullptr) return 0;
-  const reflect::ConstRef value = own->timer.ref();
-  return 1 + static_cast<std::uint32_t>(value.type->kind == reflect::Kind::kEnum ? reflect::load(value)
-                                                                                 : own->timer.index());
-}
-
-// Timing bugs lie at the ends of a range, so a timed run takes them in half its draws.
-std::uint64_t wait_within(TickRange after, std::uint64_t seed, bool favours_ends) {
-  const std::uint64_t least = std::clamp<std::uint64_t>(after.least.count, 1, kLongestWait);
-  const std::uint64_t most = std::clamp(after.most.count, least, kLongestWait);
-  if (least == most) return least;
-  Rng rng(seed);
-  if (favours_ends && rng.below(2) == 0) return rng.below(2) == 0 ? least : most;
-  return least + rng.below(most - least + 1);
-}
 
 // Outputs usually begin with a position, such as an index or a term.
 std::uint32_t first_number(reflect::ConstRef value) {
@@ -65,6 +48,9 @@ void Execution::adopt(const std::shared_ptr<const Setup>& setup) {
   setup_ = setup;
   config_.set_plan(setup->plan);
   correct_ = Faulty::correct(config_);
+  coins_ = setup->coins;
+  faulty_ = {};
+  for (const ByzantineFault& fault : setup->plan.byzantine) faulty_.insert(fault.process);
 }
 
 void Execution::reset(Setup setup) {
@@ -79,7 +65,7 @@ void Execution::reset(Setup setup) {
   world.clients.reset(config_.plan, space_.processes);
   world.links.resize(model.fifo ? processes * processes : 0);
   world.events_of_kind.resize(space_.kinds.size() + 1);
-  world.planned.resize(config_.plan.crashes.size());
+  world.planned.resize(config_.plan.crashes.size(), setup_->times_crashes ? 0 : 2);
 }
 
 void Execution::restore(const Snapshot& saved) {
@@ -93,6 +79,13 @@ bool Execution::is_gone(ProcessId id) const {
          });
 }
 
+ProcessSet Execution::doomed() const {
+  ProcessSet doomed;
+  for (const CrashFault& crash : config_.plan.crashes)
+    if (!crash.restart_at_tick && (is_up(crash.process) || !is_gone(crash.process))) doomed.insert(crash.process);
+  return doomed;
+}
+
 bool Execution::must_wait(const Packet& packet) const {
   return (model.timed && packet.payload->sent + kTick > world.now) ||
          (model.fifo && !model.loses && packet.place > world.links[link_of(packet)].arrived);
@@ -102,10 +95,6 @@ bool Execution::must_wait(const Packet& packet) const {
 Time Execution::deadline(const Packet& packet) const {
   if (!model.delta || (!model.lockstep && config_.liars.contains(ProcessId{packet.from}))) return kNever;
   return std::max(packet.payload->sent, model.gst) + *model.delta;
-}
-
-std::size_t Execution::earliest_timer() const {
-  return static_cast<std::size_t>(std::ranges::min_element(world.timers, {}, &ArmedTimer::due) - world.timers.begin());
 }
 
 Item& Execution::record(EventKind kind, ProcessId self, parley::world::MessageKey key) {
@@ -119,9 +108,21 @@ void Execution::record_choices() {
   item.choices = choices_->taken();
   item.choices.resize(choices_->used());
   item.jitter = jitter_;
-  item.cut = stepper_.was_cut() ? controls.cut : 0;
+  item.cut = stepper_.was_cut() ? stepper_.cut() : parley::world::Cut{};
   log()->recording.events.back().choices = item.choices;
   log()->recording.events.back().cut = item.cut;
+}
+
+void Execution::prepare_cut(ProcessId self) {
+  static const parley::world::Cut kWhole;
+  const bool is_server = self.value < config_.n;
+  stepper_.cut_at(is_server ? controls.cut : kWhole);
+  if (!is_server || controls.restart_cut + controls.stop_cut == 0) return;
+  const bool stops = is_gone(self);
+  if (!rng.chance(stops ? controls.stop_cut : world.restarts < model.restarts ? controls.restart_cut : 0)) return;
+  stepper_.cut_by([this, stops](std::span<const parley::world::CrashPoint> points) {
+    return draw_cut(rng, points, !stops && controls.cuts_before_writes, doomed());
+  });
 }
 
 // An invariant costs many times a step. So the k-th event of a kind is inspected with a chance of about 1/k, and at
@@ -135,7 +136,7 @@ Choices& Execution::begin_step(ProcessId self, std::optional<std::size_t> kind) 
   inspects_ =
       !watch_.is_idle() && observers_.inspection >= (is_sampled ? Inspection::kSampled : Inspection::kEveryStep);
   if (inspects_) watch_.before(world.locals[self.value]);
-  stepper_.cut_at(self.value < config_.n ? controls.cut : 0);
+  prepare_cut(self);
   const Lies lies = is_in_a_liars_step() ? controls.lies : Lies::kFresh;
   if (controls.script != nullptr || lies == Lies::kNone) {
     taped_ = Choices::lenient(controls.script != nullptr ? controls.script->choices : std::vector<std::uint64_t>{});
@@ -146,8 +147,10 @@ Choices& Execution::begin_step(ProcessId self, std::optional<std::size_t> kind) 
   } else {
     choices_ = &drawn_;
   }
+  choices_->set_coins(&coins_);
   choices_->set_clock(this, [](const void* source) {
     const auto& run = *static_cast<const Execution*>(source);
+    run.has_read_clock_ = true;
     return run.clock_of(run.stepping_);
   });
   return *choices_;
@@ -161,6 +164,9 @@ void Execution::end_step(ProcessId self, Effects<Q>& effects) {
   ++coverage().steps;
   coverage().byzantine_steps += is_in_a_liars_step() ? 1U : 0U;
   world.activity[self.value].last_step = ++world.steps;
+  const bool has_read_clock = std::exchange(has_read_clock_, false);
+  world.activity[self.value].clock_readings += has_read_clock ? 1U : 0U;
+  world.draws += has_read_clock || (choices_->used() > 0 && choices_ != &taped_) ? 1U : 0U;
   last_step_ = {};
   for (Effect<Q>& effect : effects) {
     if (auto* one = std::get_if<Send<Q>>(&effect)) {
@@ -184,8 +190,10 @@ void Execution::end_step(ProcessId self, Effects<Q>& effects) {
   if (last_step_.output != 0 || world.steps == 1) broken_ = {world.monitor.broken().bits & judged_.bits};
   is_cut_off_ = observers_.cutoff != nullptr && observers_.cutoff->has_passed();
   if (!stepper_.was_cut()) return;
-  controls.cut = 0;
-  ++world.restarts;
+  controls.cut = {};
+  controls.restart_cut = 0;
+  if (controls.stop_cut > 0 && !rng.chance(odds::kCrashAnother)) controls.stop_cut = 0;
+  world.restarts += is_gone(self) ? 0U : 1U;
   crash(self);
 }
 
@@ -201,6 +209,12 @@ std::shared_ptr<const Payload> Execution::store(ProcessId self, Erased::Message&
 void Execution::send(const std::shared_ptr<const Payload>& payload, std::uint32_t to) {
   if (to >= space_.processes) return;
   const std::uint32_t from = payload->key.from.value;
+  // Byzantine processes that answer each other multiply their messages in every round. They may as well omit them.
+  constexpr std::size_t kMostPerLink = 16;
+  constexpr std::size_t kFewPackets = 4096;
+  const std::size_t most = kFewPackets + kMostPerLink * space_.processes * space_.processes;
+  if (world.in_flight.size() + world.held.size() > most && config_.liars.contains({from}))
+    return void(++coverage().omitted);
   world.in_flight.push_back({payload, from, to, world.activity[from].last_sent_kind - 1, world.packets++});
   Packet& packet = world.in_flight.back();
   if (model.fifo) packet.place = world.links[link_of(packet)].sent++;
@@ -221,30 +235,15 @@ void Execution::output(ProcessId self, const Erased::Output& value) {
   world.clients.observe<ErasedProblem>(self, value);
 }
 
-// Timers stay in the order of their arming, which decides between equal dues.
-void Execution::arm(ProcessId self, Faulty::Timer timer, TickRange after) {
-  disarm(self, timer);
-  world.clients.note_timer(after);
-  jitter_ = blend(jitter_, 0);
-  const std::uint64_t wait = wait_within(after, jitter_, model.timed);
-  const Time length = model.timed ? wait * tick_of(self) : std::max<Time>(1, wait * tick_of(self) / kTick) * kTick;
-  const std::uint32_t kind = kind_of_timer(timer);
-  world.timers.push_back({self, std::move(timer), kind, world.steps, world.now + length, clock_of(self) + wait});
-}
-
-void Execution::disarm(ProcessId self, const Faulty::Timer& timer) {
-  const std::uint32_t kind = kind_of_timer(timer);
-  const auto armed = std::ranges::find_if(world.timers, [&](const ArmedTimer& other) {
-    return other.process == self && other.kind == kind && equal(other.timer, timer);
-  });
-  if (armed != world.timers.end()) world.timers.erase(armed);
-}
-
 void Execution::start(ProcessId self) {
   const bool is_restart = world.activity[self.value].starts++ > 0;
   if (is_restart) world.activity[self.value].restarted_at = world.packets;
-  if (space_.options.reboots && world.activity[self.value].starts % 2 == 0)
+  if (space_.options.reboots && world.activity[self.value].starts % 2 == 0) {
+    world.activity[self.value].least_reading = 0;
     world.activity[self.value].lead -= clock_of(self);
+  }
+  if (is_restart)
+    coverage().longest_outage = std::max(coverage().longest_outage, world.now - world.activity[self.value].down_since);
   coverage().restarts += is_restart && !is_rewound(self) ? 1U : 0U;
   if (log() != nullptr) record(is_restart ? EventKind::kRestart : EventKind::kStart, self);
   Choices& choices = begin_step(self, std::nullopt);
@@ -270,6 +269,7 @@ void Execution::deliver(const Packet& packet) {
   ++coverage().delivered_kinds[packet.kind];
   coverage().duplicated += packet.is_duplicate && !is_reread(packet) ? 1U : 0U;
   const Payload& payload = *packet.payload;
+  coverage().longest_delay = std::max(coverage().longest_delay, world.now - payload.sent);
   if (log() != nullptr) {
     Item& item = record(EventKind::kDeliver, to, payload.key);
     item.message = {payload.content, packet.occurrence};
@@ -305,9 +305,14 @@ Reaction Execution::rehearse(ProcessId from, ProcessId to, parley::world::LocalS
   const auto note = [&](const auto& effect) {
     if constexpr (requires { effect.message; }) reaction.answer += hash64(effect.message);
     if constexpr (requires { effect.output; }) reaction.answer += hash64(effect.output);
-    if constexpr (requires { effect.record; }) reaction.changes_state = true;
+    if constexpr (
+        requires { effect.record; } || requires { effect.timer; })
+      reaction.changes_state = true;
   };
+  const Controls given = std::exchange(controls, {});  // no cut
   for (const Effect<Faulty>& effect : begin_injection(from, to, copy, message)) std::visit(note, effect);
+  controls = given;
+  has_read_clock_ = false;
   --world.events_of_kind[message->index()];
   if (log() != nullptr) {
     log()->items.pop_back();
@@ -331,7 +336,11 @@ void Execution::fire(std::size_t timer) {
   world.timers.erase(world.timers.begin() + static_cast<std::ptrdiff_t>(timer));
   const ProcessId self = armed.process;
   // By its own clock, no timer is early.
-  world.activity[self.value].lead += armed.local_due - std::min(armed.local_due, clock_of(self));
+  Activity& activity = world.activity[self.value];
+  if (armed.due > world.now || !model.timed)
+    activity.lead += armed.local_due - std::min(armed.local_due, clock_of(self));
+  activity.least_reading = std::max(activity.least_reading, armed.local_due);
+  activity.gained = std::min(kLastTime, activity.gained + armed.due - std::min(armed.due, world.now));
   ++coverage().timers;
   if (log() != nullptr) {
     Item& item = record(EventKind::kTimer, self);
@@ -340,7 +349,9 @@ void Execution::fire(std::size_t timer) {
     log()->recording.events.back().timer = armed.timer;
   }
   Choices& choices = begin_step(self, space_.kinds.size());
+  rest_ = armed.rest;
   end_step(self, stepper_.fire(self, world.locals[self.value], armed.timer, choices));
+  rest_ = 0;
 }
 
 void Execution::fire_due_timers() {
@@ -353,6 +364,7 @@ void Execution::fire_due_timers() {
 
 void Execution::crash(ProcessId self) {
   coverage().crashes += is_rewound(self) ? 0U : 1U;
+  world.activity[self.value].down_since = world.now;
   parley::world::Stepper<Faulty>::crash(world.locals[self.value]);
   std::erase_if(world.timers, [&](const ArmedTimer& armed) { return armed.process == self; });
   world.activity[self.value].last_step = ++world.steps;

@@ -40,8 +40,12 @@ enum class Inspection : std::uint8_t { kNone, kSampled, kEveryStep };
 struct Controls {
   Lies lies = Lies::kFresh;
   std::uint64_t lie_seed = 0;    // of kRepeated
-  std::uint32_t cut = 0;         // Stepper::cut_at, for servers; reset when it has crashed one
+  parley::world::Cut cut = {};   // of the next step of a server that has such a point
   const Item* script = nullptr;  // gives the choices and the jitter
+  // The chances that a step is cut at a drawn point, where the fault model allows that.
+  double restart_cut = 0;
+  double stop_cut = 0;
+  bool cuts_before_writes = false;  // restart_cut strikes only before a write that follows another effect
 };
 
 struct Observers {
@@ -58,6 +62,8 @@ struct Baseline {
   bool makes_progress = true;
   std::uint64_t rounds = 0;
   std::uint64_t epochs = 0;
+  std::uint64_t steps = 0;   // of the whole run
+  PropertySet settled = {};  // fulfilled throughout its second half
 };
 
 // What a process would do with a message.
@@ -115,6 +121,9 @@ class Execution {
   bool is_spared(ProcessId id) const { return space_.options.spares_clients && id.value >= space_.n; }
   bool is_spared(const Packet& packet) const { return is_spared(ProcessId{std::max(packet.from, packet.to)}); }
   bool is_gone(ProcessId id) const;
+  ProcessSet doomed() const;                                           // those that have yet to stop for good
+  bool is_faulty(ProcessId id) const { return faulty_.contains(id); }  // it has a strategy
+  const CoinSource& coins() const { return coins_; }
   bool is_cut_off() const { return is_cut_off_; }
   bool has_ended() const { return !broken_.empty() || is_cut_off_; }
   PropertySet broken() const { return broken_ | watch_.broken(); }
@@ -148,8 +157,9 @@ class Execution {
   void output(ProcessId self, const Erased::Output& value);
   void arm(ProcessId self, Faulty::Timer timer, TickRange after);
   void disarm(ProcessId self, const Faulty::Timer& timer);
-  Time tick_of(ProcessId id) const { return setup_->clocks.empty() ? kTick : setup_->clocks[id.value]; }
-  std::uint64_t clock_of(ProcessId id) const { return world.now / tick_of(id) + world.activity[id.value].lead; }
+  double tick_of(ProcessId id) const { return setup_->clocks.empty() ? kTick : setup_->clocks[id.value]; }
+  std::uint64_t clock_of(ProcessId id) const;
+  void prepare_cut(ProcessId self);
   std::size_t link_of(const Packet& packet) const { return packet.from * world.locals.size() + packet.to; }
 
   const SwarmSpace& space_;
@@ -157,6 +167,8 @@ class Execution {
   MixedConfig<Erased> config_;
   std::shared_ptr<const Setup> setup_;
   ProcessSet correct_;
+  ProcessSet faulty_;
+  CoinSource coins_;
   parley::world::Stepper<Faulty> stepper_;
   parley::world::InvariantWatch<Faulty> watch_;
   Observers observers_;
@@ -167,6 +179,8 @@ class Execution {
   Choices taped_;
   Choices* choices_ = &drawn_;
   std::uint64_t jitter_ = 0;
+  double rest_ = 0;  // of the timer that is firing
+  mutable bool has_read_clock_ = false;
   PropertySet broken_;
   Milestones last_step_;
   ProcessId stepping_ = {};

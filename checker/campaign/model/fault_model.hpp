@@ -1,4 +1,5 @@
-// What may happen in a run. Moves draw within it, and the shrinker keeps to it.
+// The settings of the fault model (docs/fault-model.md) for one campaign. Moves draw within it, and the shrinker keeps
+// to it.
 #pragma once
 
 #include <algorithm>
@@ -30,6 +31,9 @@ struct FaultModel {
   std::uint32_t usual_steps = 0;    // of a faulty phase
   std::uint32_t most_steps = 0;     // of a faulty phase
   std::uint32_t healthy_steps = 0;  // the unit of a healthy phase's limits
+  Time healthy_delay = kTick;       // the longest of a healthy phase
+  bool orders_ties = false;         // what is due at one instant happens in the order of its making
+  double drift = 0;
 };
 
 inline FaultModel fault_model_of(const SwarmSpace& space) {
@@ -44,11 +48,15 @@ inline FaultModel fault_model_of(const SwarmSpace& space) {
     model.delta = std::clamp<std::uint64_t>(*options.delta, 1, kLongestWait) * kTick;
     model.gst = std::min(options.gst, kLongestWait) * kTick;
   }
+  model.orders_ties = model.lockstep || !options.copies_worlds;
+  if (options.delta && !model.orders_ties)
+    model.healthy_delay = std::clamp<std::uint64_t>(*options.delta, 1, kLongestWait) * kTick;
+  model.drift = options.clock_drift ? options.drift : 0;
   model.loses = options.network.loss;
   model.holds = options.network.withholding || model.loses;
   model.duplicates = options.network.duplication;
   model.fifo = !options.network.reordering;
-  model.restarts = space.durable ? options.restarts : 0;
+  model.restarts = options.restarts;
   // In lockstep `max_steps` only selects the mode, and says nothing about the length of a run.
   SwarmSpace sized;
   sized.n = space.n;

@@ -10,6 +10,7 @@
 #include "faults/mixed.hpp"
 #include "net/world/event.hpp"
 #include "net/world/step.hpp"
+#include "protocols/core/coin_source.hpp"
 #include "protocols/core/erased.hpp"
 
 namespace parley::faults::campaign {
@@ -19,9 +20,12 @@ using Faulty = Mixed<Erased>;
 // What is drawn once, before a run's first step.
 struct Setup {
   FaultPlan plan;
-  std::vector<std::uint32_t> clocks = {};  // by process, the Time that one of its own ticks takes; empty: kTick
-  bool is_versatile = true;                // the plan neither forces nor rules out a fault that the moves could choose
-  bool rewinds = false;  // Byzantine processes may restart, read old messages again, and aim their lies
+  std::vector<double> clocks = {};  // by process, the Time that one of its own ticks takes; empty: kTick
+  bool is_versatile = true;         // the plan neither forces nor rules out a fault that the moves could choose
+  bool rewinds = false;             // Byzantine processes may restart, read old messages again, and aim their lies
+  CoinSource coins = {};
+  bool times_crashes = true;         // the plan says when its crashes happen; else the moves do
+  bool has_flexible_timers = false;  // each is due at the end of its window, and may fire from its beginning
 };
 
 struct Payload {
@@ -50,6 +54,8 @@ struct ArmedTimer {
   std::uint32_t armed_at = 0;  // the step
   Time due = 0;
   std::uint64_t local_due = 0;  // by its process's clock
+  Time earliest = 0;
+  double rest = 0;  // what `due` lacks to be exact
 };
 
 // Stops messages of some kinds between two sets of processes. Ids and kinds count modulo 64.
@@ -81,7 +87,14 @@ struct Activity {
   std::uint32_t outputs = 0;
   std::array<std::uint32_t, kOutputKinds> reached{};  // by kind of output, one more than its highest first number
   std::uint64_t lead = 0;                             // added to its clock, modulo 2^64
+  std::uint64_t least_reading = 0;                    // of its clock, which rounding must not set back
+  Time gained = 0;                                    // by timers that fired early
+  std::uint32_t clock_readings = 0;
+  Time down_since = 0;
 };
+
+// By kind of timer, modulo their number: the longest duration that was asked for, in ticks.
+using Timeouts = std::array<std::uint64_t, 8>;
 
 struct LinkOrder {
   std::uint32_t sent = 0;
@@ -109,6 +122,11 @@ struct Snapshot {
   std::uint32_t restarts = 0;             // those that count against the fault model
   ProcessId speaker = {};                 // the latest server to send or output
   std::optional<ProcessId> pioneer = {};  // the latest server whose output went further than any other's
+  std::uint32_t waited = 0;               // steps in which time only passed, and which do not shorten the faulty phase
+  std::uint32_t draws = 0;                // steps that depended on more than their process and event
+  Timeouts timeouts{};                    // of correct processes, since a monitor last cleared them
+
+  std::uint32_t active_steps() const { return steps - waited; }
 
   // Whether its sender has restarted since, and so may have forgotten it.
   bool is_orphan(const Packet& packet) const {

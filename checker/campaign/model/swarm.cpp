@@ -51,7 +51,7 @@ struct SpecDrawer {
   }
   void operator()(Mute& mute) const { mute.messages = draw_kinds(rng, space); }
   void operator()(Delay& delay) const {
-    delay.ticks = 1 + rng.below(20);
+    delay.ticks = any_magnitude(rng, std::clamp<std::uint64_t>(4 * space.options.delta.value_or(0), 32, 1'000'000));
     delay.probability = draw_chance(rng);
     delay.messages = draw_kinds(rng, space);
   }
@@ -305,7 +305,7 @@ FaultPlan draw_faults(Rng& rng, const SwarmSpace& space) {
 }
 
 void count_strategies(const FaultPlan& plan, Coverage& coverage) {
-  std::uint32_t seen = 0;
+  std::uint32_t seen = only_stopping(plan).empty() ? 0 : 1U << StrategySpec(Crash{}).index();
   for (const ByzantineFault& fault : plan.byzantine)
     for (const StrategySpec& spec : fault.strategies) seen |= std::uint32_t{1} << spec.index();
   for (std::size_t index = 0; index < coverage.strategy_runs.size(); ++index)

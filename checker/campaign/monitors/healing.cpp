@@ -1,23 +1,29 @@
 #include "checker/campaign/monitors/healing.hpp"
 
+#include "checker/campaign/monitors/healthy_network.hpp"
+#include "checker/campaign/monitors/side_run.hpp"
 #include "checker/campaign/monitors/stall.hpp"
 #include "checker/campaign/monitors/standstill.hpp"
 
 namespace parley::faults::campaign {
 namespace {
 
-// A stall is a violation after kManyTimeouts epochs that take kLeastPatience times FaultModel::healthy_steps, or after
-// kLeastEpochs that take kPatience times as many. Both counts of epochs grow with what a run without faults needs.
-constexpr std::uint64_t kManyTimeouts = 1024;
-constexpr std::uint64_t kLeastPatience = 32;
-constexpr std::uint64_t kLeastEpochs = 16;
+// Counts of epochs grow with what a run without faults needs. Steps count in units of FaultModel::healthy_steps.
+constexpr std::uint64_t kManyEpochs = 1024;
+constexpr std::uint64_t kFewEpochs = 16;
+constexpr std::uint64_t kLeastEpochs = 8;
 constexpr std::uint64_t kBaselineMargin = 4;
-constexpr std::uint64_t kPatience = 100;
-constexpr std::uint64_t kLimit = 400;                  // times healthy_steps; then the run is undecided
+constexpr std::uint64_t kManyUnits = 100;
+constexpr std::uint64_t kMostUnits = 400;
 constexpr std::uint64_t kMostHealthySteps = 1U << 30;  // steps are counted in 32 bits
 constexpr std::uint64_t kLeastPeriod = 32;             // rounds between two skips of idle time
 
-Baseline measure_baseline(const Execution& run);
+// Views that only grow meet once they outlast the lag that the faulty phase has left, and some rounds of messages.
+std::uint64_t long_enough_timeout(const Execution& run) {
+  constexpr std::uint64_t kRounds = 64;
+  const Time lag = run.world.now + std::ranges::max(run.world.activity, {}, &Activity::gained).gained;
+  return 2 * (lag / kTick) + kRounds * (run.model.healthy_delay / kTick);
+}
 
 // While links stay cut, a service is judged by what it owes its clients.
 PropertySet owed_after(const Execution& run, const Healing& healing) {
@@ -36,25 +42,23 @@ std::uint64_t unit_of(const Execution& run) {
   return sized.healthy_steps();
 }
 
+// `stalled_` are the properties that have been unfulfilled since `stall_` began. Each leaves by its own progress. Once
+// none is left, a new stall begins with those that are unfulfilled then.
 class HealthyPhase {
  public:
   HealthyPhase(Execution& run, const Healing& healing)
-      : run_(run), world_(run.world), healing_(healing), unit_(unit_of(run)), stall_(run.world) {}
+      : run_(run), world_(run.world), healing_(healing), network_(run, healing), stall_(run.world) {
+    world_.clients.heal(world_.now / kTick);
+  }
 
   Ending run() {
     Standstill standstill(unit_);
     std::size_t shown = SIZE_MAX;  // events that a trace needs
-    begin();
     while (!run_.has_ended() && goes_on()) {
-      play_round();
-      const bool is_answered = world_.clients.end_round(steps(), world_.now / kTick);
-      const PropertySet before = std::exchange(open_, world_.monitor.unfulfilled());
-      has_new_epoch_ = stall_.end_round(world_);
-      longest_ = {true, std::max(longest_.rounds, stall_.rounds()), std::max(longest_.epochs, stall_.epochs())};
-      if (is_answered || before != open_) stall_ = Stall(world_);
+      const bool is_new = play_round();
       if (run_.log() == nullptr) continue;
-      standstill.end_round(run_.log()->items.size(), is_answered, open_);
-      if (stall_.timeouts() <= kLeastEpochs) shown = run_.log()->items.size();
+      standstill.end_round(run_.log()->items.size(), is_new, stalled_);
+      if (stall_.epochs() <= kFewEpochs) shown = run_.log()->items.size();
     }
     run_.inspect_all();
     // Skipping time leaves a timed fault model, so what breaks afterwards is no violation.
@@ -62,163 +66,204 @@ class HealthyPhase {
     ending_.outcome.witnessed = world_.monitor.witnessed();
     if (!ending_.outcome.broken.empty()) ending_.outcome.unfulfilled = {};
     if (RunLog* log = run_.log(); log != nullptr && !ending_.is_quiet)
-      log->recording.surplus = log->items.size() - std::min(shown, standstill.kept(log->items.size(), open_));
+      log->recording.surplus = log->items.size() - std::min(shown, standstill.kept(log->items.size(), stalled_));
     return ending_;
   }
 
-  Baseline longest_wait() const { return longest_; }
+  Baseline as_baseline() const {
+    Baseline baseline = longest_;
+    baseline.steps = steps();
+    for (std::size_t index = 0; index < last_open_.size(); ++index)
+      if (2 * last_open_[index] <= steps()) baseline.settled.insert(index);
+    return baseline;
+  }
 
  private:
   std::uint64_t steps() const { return world_.steps - first_step_; }
   PropertySet judged_open() const { return {open_.bits & owed_.bits}; }
+  bool can_copy() const { return run_.space().options.copies_worlds; }
 
-  void begin() {
-    if (run_.log() != nullptr) run_.log()->recording.healthy_from = run_.log()->items.size();
-    run_.controls = {.lies = healing_.lies};
-    run_.inspect_all();
-    run_.start_all();
-    if (healing_.silences_liars)
-      std::erase_if(world_.timers,
-                    [&](const ArmedTimer& armed) { return run_.config().liars.contains(armed.process); });
-    std::ranges::move(std::exchange(world_.held, {}), std::back_inserter(world_.in_flight));
-    std::ranges::sort(world_.in_flight, {}, &Packet::serial);
-    world_.clients.heal(world_.now / kTick);
-    open_ = world_.monitor.unfulfilled();
-    allowance_ = world_.in_flight.size();
+  // Returns whether a new stall begins.
+  bool play_round() {
+    const bool was_stalled = !stalled_.empty();
+    network_.play_round(stalled_, recurrence_ ? &*recurrence_ : nullptr);
+    const bool is_answered = world_.clients.end_round(steps(), world_.now / kTick);
+    const PropertySet before = std::exchange(open_, world_.monitor.unfulfilled());
+    if (is_answered) stalled_.bits &= beside_workload_.bits;
+    for (std::size_t index = 0; healing_.is_baseline && index < last_open_.size(); ++index)
+      if (open_.contains(index)) last_open_[index] = steps();
+    const bool has_new_epoch = stall_.end_round(run_);
+    if (was_stalled)
+      longest_ = {true, std::max(longest_.rounds, stall_.rounds()), std::max(longest_.epochs, stall_.epochs())};
+    if (!stalled_.empty() && has_new_epoch) watch_recurrence();
+    // While nothing is owed, other progress keeps the run going, for the sake of safety.
+    const bool is_active = is_answered || (before != open_ && steps() < unit_);
+    if (!stalled_.empty() || (!was_stalled && judged_open().empty() && !is_active)) return false;
+    stalled_ = judged_open();
+    stall_ = Stall(world_);
+    stalls_ += was_stalled && !is_answered ? 1U : 0U;
+    own_steps_before_ = network_.own_steps();
+    recurrence_.reset();
+    is_refuted_ = false;
+    return true;
   }
 
-  // A Byzantine process that answers each message with several would flood the run. No network owes it anything, so
-  // it gets only a few messages per process and round.
-  void play_round() {
-    constexpr std::uint64_t kPerProcess = 4;
-    std::vector<Packet>& packets = world_.in_flight;
-    const Time arrival = packets.empty() ? kNever : packets.front().payload->sent + kTick;
-    world_.now = std::max(world_.now, std::min(arrival, run_.next_due()));
-    const auto late =
-        std::ranges::find_if(packets, [&](const Packet& packet) { return packet.payload->sent + kTick > world_.now; });
-    batch_.assign(std::make_move_iterator(packets.begin()), std::make_move_iterator(late));
-    packets.erase(packets.begin(), late);
-    const ProcessSet& liars = run_.config().liars;
-    allowance_ = std::max(allowance_, kPerProcess * run_.space().processes * liars.size());
-    if (healing_.silences_liars) allowance_ = 0;
-    for (const Packet& packet : batch_) {
-      if (run_.has_ended()) return;
-      const bool is_for_liar = liars.contains(ProcessId{packet.to});
-      const std::pair link(std::min(packet.from, packet.to), std::max(packet.from, packet.to));
-      if ((is_for_liar && allowance_ == 0) || std::ranges::binary_search(healing_.cut_links, link)) {
-        run_.lose(packet);
-      } else {
-        allowance_ -= is_for_liar ? 1U : 0U;
-        run_.deliver(packet);
-      }
-    }
-    run_.fire_due_timers();
-  }
-
-  bool violate() {
-    ending_.outcome.unfulfilled = judged_open();
-    return false;
+  // Most stalls end soon, and are not worth the hashing. The state of another program cannot be seen.
+  void watch_recurrence() {
+    if (recurrence_) return recurrence_->end_epoch();
+    if (can_copy() && (stall_.epochs() >= kFewEpochs || stall_.steps(world_) >= unit_ / 2))
+      recurrence_.emplace(run_, long_enough_);
   }
 
   bool goes_on() {
     ending_.is_quiet = world_.in_flight.empty() && (world_.timers.empty() || open_.empty());
-    if (world_.in_flight.empty() && world_.timers.empty()) return violate();
-    if (ending_.is_quiet) return steps() < healing_.linger && world_.now < kLastTime;
-    // Other programs and their clients may never be quiet, and their steps are dear.
-    if (!run_.space().options.copies_worlds && open_.empty() && stall_.rounds() >= kLeastEpochs &&
-        steps() >= healing_.linger)
+    const bool is_long = stall_.steps(world_) >= unit_ || stall_.epochs() >= kFewEpochs;
+    Liveness liveness = classify(progress(), patience(is_long && !stalled_.empty()));
+    if (liveness == Liveness::kSatisfied) return lingers();
+    if (liveness != Liveness::kDeadlock && is_long && !healing_.is_hasty && progresses_without_idle_time(liveness))
       return false;
-    const ClientProgress::Standing standing = world_.clients.standing(unit_);
-    if (standing == ClientProgress::Standing::kOneStarves) return violate();
-    if (standing == ClientProgress::Standing::kAllServed && healing_.ends_when_served) return false;
-    if (steps() >= kPatience * unit_ && world_.clients.is_advancing(unit_)) return false;
-    const bool is_long = stall_.steps(world_) >= unit_;
-    if (judged_open().empty()) {
-      if (is_long && stall_.rounds() >= kLeastEpochs && (stall_.epochs() == 0 || steps() >= healing_.linger))
-        return false;
-    } else if ((is_long || stall_.timeouts() >= kLeastEpochs) && !bears_stall()) {
-      return false;
-    }
-    if (steps() < std::min(kLimit * unit_, kMostHealthySteps) && world_.now < kLastTime) return true;
-    ending_.undecided = judged_open();
+    if (liveness == Liveness::kStall && !is_confirmed()) liveness = Liveness::kKeepRunning;
+    if (liveness == Liveness::kKeepRunning) return !is_out_of_budget() && !keeps_progressing();
+    ending_.liveness = liveness;
+    if (liveness == Liveness::kDeadlock) stalled_ = judged_open();
+    (is_violation(liveness) ? ending_.outcome.unfulfilled : ending_.undecided) = stalled_;
+    if (liveness == Liveness::kCycle && recurrence_) ending_.cycle_steps = recurrence_->cycle();
+    if (liveness == Liveness::kCycle || liveness == Liveness::kStall)
+      ending_.stalled_epochs = std::max<std::uint64_t>(1, stall_.epochs());
     return false;
   }
 
-  // A state that changes with each timeout may be counting towards a distant deadline. That is called a stall only if
-  // a run without faults shows how long progress takes, if a client is waiting for an answer, or if correct processes
-  // exchange messages in vain for the longest patience.
-  bool bears_stall() {
-    if (!run_.baseline) run_.baseline = measure_baseline(run_);
-    const Baseline& baseline = *run_.baseline;
-    const ProtocolFacts& facts = run_.config().table().facts;
-    const bool needs_cycle = !baseline.makes_progress && facts.has_timers && !facts.has_operations;
-    if (needs_cycle && has_new_epoch_) stall_.look_for_cycle(run_);
-    const std::uint64_t stalled = stall_.steps(world_);
-    const bool is_patient = stalled >= kPatience * unit_ || world_.now >= kLastTime;
-    const std::uint64_t period = kLeastPeriod + 2 * (run_.space().processes + baseline.rounds);
-    if ((run_.model.timed ? is_patient : stalled >= unit_) && stall_.skip_idle_time(world_, period) &&
-        run_.model.timed && !broken_in_time_)
-      broken_in_time_ = run_.broken();
-    const std::uint64_t margin = kBaselineMargin * baseline.epochs;
-    // Polling a clock or a counter makes short epochs. The steps of other programs are too dear for this wait.
-    const bool has_waited = !run_.space().options.copies_worlds || stalled >= kLeastPatience * unit_;
-    const bool is_fair = (has_waited && stall_.timeouts() >= kManyTimeouts + margin) ||
-                         (is_patient && stall_.epochs() >= kLeastEpochs + margin);
-    if (!is_fair && !healing_.is_hasty) return true;
-    const bool is_livelock =
-        (healing_.silences_liars || run_.config().liars.empty()) && world_.packets - first_packet_ >= stall_.timeouts();
-    if (!healing_.is_hasty && needs_cycle && !stall_.is_cyclic() && !(is_livelock && is_patient)) {
-      if (!is_patient && (healing_.is_baseline || is_livelock)) return true;
-      ending_.undecided = judged_open();
+  bool is_out_of_budget() const {
+    return steps() >= std::min(kMostUnits * unit_, kMostHealthySteps) || world_.now >= kLastTime;
+  }
+
+  ProgressSoFar progress() const {
+    const bool is_watched = recurrence_ && !healing_.is_hasty;
+    return {.is_open = !stalled_.empty(),
+            .is_quiet = network_.is_quiet(),
+            .is_cyclic = recurrence_ && recurrence_->cycle() != 0 && !ending_.has_skipped_time,
+            .client_starves = world_.clients.standing(unit_) == ClientProgress::Standing::kOneStarves,
+            .epochs = stall_.epochs(),
+            .steps = healing_.is_hasty ? stall_.steps(world_) : network_.own_steps() - own_steps_before_,
+            .is_counting = is_watched && recurrence_->is_counting(),
+            .is_backing_off = is_watched && recurrence_->is_backing_off(),
+            .is_out_of_budget = is_out_of_budget()};
+  }
+
+  // When time has run out, no more steps can be asked for.
+  Patience patience(bool needs_baseline) {
+    if (healing_.is_hasty) return {kFewEpochs, 0, unit_};
+    const std::uint64_t margin = needs_baseline ? kBaselineMargin * baseline_of(run_).epochs : 0;
+    return {kManyEpochs + margin, kLeastEpochs + run_.space().n + margin,
+            world_.now >= kLastTime ? 0 : kManyUnits * unit_};
+  }
+
+  // Nothing is owed, but a later step may still violate safety.
+  bool lingers() const {
+    if (network_.is_quiet() || is_out_of_budget()) return false;
+    if (steps() < healing_.linger) return true;
+    if (ending_.is_quiet || is_served()) return false;
+    // Other programs and their clients may never be quiet, and their steps are expensive.
+    const bool is_long = stall_.steps(world_) >= unit_ || (!can_copy() && open_.empty());
+    return !is_long || stall_.rounds() < kFewEpochs;
+  }
+
+  bool is_served() const {
+    if (healing_.ends_when_served && world_.clients.standing(unit_) == ClientProgress::Standing::kAllServed)
+      return true;
+    return steps() >= kManyUnits * unit_ && world_.clients.is_advancing(unit_);
+  }
+
+  // A long workload is left unfinished. But answers to clients are no progress for a property that does not wait for
+  // them.
+  bool keeps_progressing() {
+    const bool recurs =
+        stalls_ >= kFewEpochs && stall_.steps(world_) == 0 && steps() >= std::max(unit_, healing_.linger);
+    if (!is_served()) return recurs && !world_.clients.is_advancing(unit_);
+    beside_workload_ = baseline_of(run_).settled;
+    return (judged_open().bits & beside_workload_.bits) == 0;
+  }
+
+  // Frequent timers can use up any number of steps before a long timeout ends. A run that skips the time in between can
+  // show progress, but only the real one can show a stall. Another program cannot be copied, so it first gets all the
+  // patience that a stall needs.
+  bool progresses_without_idle_time(Liveness liveness) {
+    if (liveness == Liveness::kCycle || liveness == Liveness::kStarved || is_refuted_) return false;
+    const bool has_waited = stall_.steps(world_) >= kManyUnits * unit_;
+    if (healing_.skips_idle_time || (!can_copy() && has_waited)) {
+      const std::uint64_t period = kLeastPeriod + 2 * (run_.space().processes + baseline_of(run_).rounds);
+      ending_.has_skipped_time |= stall_.skip_idle_time(world_, period);
+      if (ending_.has_skipped_time && run_.model.timed && !broken_in_time_) broken_in_time_ = run_.broken();
       return false;
     }
-    ending_.stalled_epochs = std::max<std::uint64_t>(1, stall_.epochs());
-    return violate();
+    const bool is_idle = !run_.model.timed && stall_.epoch_steps(world_) >= unit_ && stall_.rounds() >= kLeastPeriod;
+    const bool is_slow = has_waited && stall_.epochs() < kManyEpochs;
+    if (!can_copy() || !(is_idle || is_slow) || std::exchange(has_looked_ahead_, true)) return false;
+    Healing hurried = healing_;
+    hurried.skips_idle_time = true;
+    hurried.linger = hurried.doubted_stalls = 0;
+    bool progresses = false;
+    with_side_run(run_, [&](Execution& side) {
+      const Ending ending = heal(side, hurried);
+      progresses = ending.liveness == Liveness::kSatisfied && ending.has_skipped_time;
+      run_.coverage().steps += side.coverage().steps;
+      run_.coverage().tested = run_.coverage().tested | PropertySet{side.coverage().tested.bits & side.judged().bits};
+    });
+    return ending_.has_skipped_time = progresses;
+  }
+
+  // A refuted stall goes on until its progress comes.
+  bool is_confirmed() {
+    if (is_refuted_) return false;
+    if (!can_copy() || ending_.refuted_stalls >= healing_.doubted_stalls) return true;
+    const PropertySet left = still_stalled(run_, healing_, stalled_);
+    is_refuted_ = left.empty() || (run_.cutoff() != nullptr && run_.cutoff()->has_passed());
+    ending_.refuted_stalls += left != stalled_ ? 1U : 0U;
+    if (!is_refuted_) stalled_ = left;
+    return !is_refuted_;
   }
 
   Execution& run_;
   Snapshot& world_;
   const Healing& healing_;
-  PropertySet owed_ = owed_after(run_, healing_);
-  std::uint64_t unit_;
   std::uint32_t first_step_ = world_.steps;
-  std::uint32_t first_packet_ = world_.packets;
+  std::uint64_t unit_ = unit_of(run_);
+  std::uint64_t long_enough_ = long_enough_timeout(run_);
+  HealthyNetwork network_;
+  PropertySet owed_ = owed_after(run_, healing_);
+  PropertySet open_ = world_.monitor.unfulfilled();
+  PropertySet stalled_ = judged_open();
+  PropertySet beside_workload_;
   Stall stall_;
-  bool has_new_epoch_ = false;
-  PropertySet open_;
+  std::uint64_t stalls_ = 0;  // that have ended because their properties were fulfilled
+  std::uint64_t own_steps_before_ = 0;
+  std::optional<Recurrence> recurrence_;
+  bool is_refuted_ = false;
+  bool has_looked_ahead_ = false;
   std::optional<PropertySet> broken_in_time_;
-  std::uint64_t allowance_ = 0;
-  std::vector<Packet> batch_;
   Baseline longest_;
+  std::array<std::uint64_t, 32> last_open_{};  // the step, by property
   Ending ending_;
 };
-
-Baseline measure_baseline(const Execution& run) {
-  if (!run.space().options.copies_worlds) return {};  // two runs cannot be under way at once
-  ErasedConfig config = run.config().honest;
-  config.protocol = config.table().values.front().protocol;  // not the probe's, whose counters belong to the run
-  PropertySet liveness;
-  for (std::size_t index = 0; index < config.table().facts.properties.size(); ++index)
-    if (config.table().facts.properties[index].kind == PropertyKind::kEventually) liveness.insert(index);
-  auto control = std::make_unique<Execution>(config, run.space(), PropertySet{liveness.bits & run.judged().bits});
-  control->baseline = Baseline{false};
-  control->observe({.cutoff = run.cutoff()});
-  Baseline baseline{false};
-  const auto measure = [&] {
-    control->reset({});
-    const Healing healing{.ends_when_served = true, .is_baseline = true};
-    HealthyPhase phase(*control, healing);
-    const Ending ending = phase.run();
-    if ((ending.outcome.unfulfilled | ending.undecided).empty()) baseline = phase.longest_wait();
-  };
-  if (const std::optional<Failure> failure = contain(measure, control->world.steps)) discard(control, *failure);
-  return baseline;
-}
 
 }  // namespace
 
 Ending heal(Execution& run, const Healing& healing) {
   return HealthyPhase(run, healing).run();
+}
+
+const Baseline& baseline_of(Execution& run) {
+  if (run.baseline) return *run.baseline;
+  Baseline& baseline = run.baseline.emplace(Baseline{false});
+  if (!run.space().options.copies_worlds) return baseline;  // two runs cannot be under way at once
+  with_side_run(run, [&](Execution& side) {
+    side.reset({});
+    side.rng = Rng(0);
+    const Healing healing{.ends_when_served = true, .is_baseline = true, .doubted_stalls = 0};
+    HealthyPhase phase(side, healing);
+    if (phase.run().liveness == Liveness::kSatisfied) baseline = phase.as_baseline();
+  });
+  return baseline;
 }
 
 CutLinks draw_cut_links(Execution& run) {
@@ -244,6 +289,8 @@ void count_ending(Execution& run, const Ending& ending) {
   coverage.unfinished_runs += ending.is_quiet || !ending.outcome.broken.empty() ? 0U : 1U;
   coverage.undecided_runs += ending.undecided.empty() ? 0U : 1U;
   coverage.undecided = coverage.undecided | ending.undecided;
+  coverage.why_undecided |= is_undecided(ending.liveness) ? 1U << static_cast<unsigned>(ending.liveness) : 0;
+  coverage.skipping_runs += ending.has_skipped_time ? 1U : 0U;
   coverage.fulfilled = coverage.fulfilled | PropertySet{~(ending.undecided | ending.outcome.unfulfilled).bits};
   count_runs(ending.outcome.witnessed, coverage.witnessed);
   count_runs(ending.outcome.violated(), coverage.violations);

@@ -1,11 +1,11 @@
-// The healthy phase of a run, and its verdict. Processes restart, every message takes one tick, and timers fire in
-// order. An `eventually` property is violated only if nothing more can happen, or in a fair stall (stall.hpp).
+// The healthy phase of a run (healthy_network.hpp), and its verdict (liveness_rule.hpp).
 #pragma once
 
 #include <utility>
 #include <vector>
 
 #include "checker/campaign/model/execution.hpp"
+#include "checker/campaign/monitors/liveness_rule.hpp"
 
 namespace parley::faults::campaign {
 
@@ -17,9 +17,12 @@ struct Healing {
   std::uint64_t linger = 0;       // steps for which timers go on although all is fulfilled
   bool ends_when_served = false;  // a long workload is left unfinished once every client makes progress
   bool is_hasty = false;          // a short stall counts; the shrinker confirms its result without this
-  bool is_baseline = false;       // it measures how long progress takes, and so waits longer
+  bool is_baseline = false;       // it measures how long progress takes
   bool silences_liars = false;    // Byzantine processes take no more steps
   Lies lies = Lies::kFresh;
+  std::vector<Time> delays = {};              // by sender and receiver, or one for all; none: a tick
+  std::uint32_t doubted_stalls = UINT32_MAX;  // so many must also survive a much longer run
+  bool skips_idle_time = false;               // which is unfair, and so can show progress but no violation
 };
 
 struct Ending {
@@ -27,9 +30,16 @@ struct Ending {
   PropertySet undecided = {};  // unfulfilled when the steps ran out
   bool is_quiet = true;
   std::uint64_t stalled_epochs = 0;  // not 0: `outcome.unfulfilled` rests on so many
+  Liveness liveness = Liveness::kSatisfied;
+  std::uint32_t cycle_steps = 0;
+  std::uint32_t refuted_stalls = 0;
+  bool has_skipped_time = false;
 };
 
 Ending heal(Execution& run, const Healing& healing);
+
+// Measured when it is first asked for.
+const Baseline& baseline_of(Execution& run);
 
 // Links whose loss leaves a quorum of correct servers connected. None unless the protocol promises progress then.
 CutLinks draw_cut_links(Execution& run);

@@ -5,9 +5,29 @@
 
 namespace parley::faults::campaign {
 
+// A write that follows another effect is rare, and often a mistake. So many crashes wait for one.
+void Moves::plan_cuts() {
+  Controls& controls = run_.controls;
+  controls.restart_cut = 0;
+  const bool strikes_starts = world_.steps == 0 && rng_.chance(odds::kCutAStart);  // no saved world precedes them
+  controls.stop_cut = mood_.stop;
+  if (world_.restarts >= model_.restarts || !(strikes_starts || rng_.chance(mood_.crash))) return;
+  controls.cuts_before_writes = run_.space().durable && rng_.chance(odds::kCutBeforeWrite);
+  controls.restart_cut = controls.cuts_before_writes && coin(rng_) ? 1 : odds::kCutThisStep;
+}
+
+bool Moves::is_anybody_down() const {
+  for (ProcessId id; id.value < run_.space().processes; ++id.value)
+    if (!run_.is_up(id) && !run_.is_gone(id)) return true;
+  return false;
+}
+
 void Moves::crash_and_restart() {
   follow_plan();
-  if (!run_.space().durable) return;
+  for (const CrashFault& crash : run_.config().plan.crashes)
+    if (run_.is_up(crash.process) && !run_.has_ended() && rng_.chance(mood_.stop * odds::kStopBetweenSteps))
+      run_.crash(crash.process);
+  if (!run_.space().durable && model_.restarts == 0) return;
   for (std::uint32_t id = 0; id < run_.space().processes; ++id)
     if (!run_.is_up(ProcessId{id}) && rng_.chance(mood_.has_outages ? odds::kEndOutage : odds::kComeBack))
       restart(ProcessId{id});

@@ -109,6 +109,32 @@ void Moves::add_message() {
   }
 }
 
+bool Moves::may_invent() const {
+  const CampaignOptions& options = run_.space().options;
+  return !run_.config().liars.empty() && !options.plan && options.copies_worlds && may_draw<Craft>(run_.space());
+}
+
+// Of any kind and at any moment. A strategy speaks only in its process's steps, and only once it has an example.
+void Moves::invent_messages() {
+  const std::vector<ByzantineFault>& faults = run_.config().plan.byzantine;
+  KnownMessages known;
+  for (const Packet& packet : world_.heard) known.all.push_back(packet.payload->message.ref());
+  do {
+    const ProcessId liar = faults[rng_.below(faults.size())].process;
+    const ProcessId to{below32(rng_, run_.space().processes)};
+    if (!is_liar(liar.value) || is_liar(to.value) || !run_.is_up(to) || run_.has_ended()) continue;
+    world::LocalState<Faulty> receiver = world_.locals[to.value];
+    for (std::uint32_t tried = 0; tried < odds::kAdditions; ++tried) {
+      const auto lie = std::make_shared<Erased::Message>(Erased::Message::default_of(run_.config().table()));
+      invent_message({.variants = below32(rng_, 2)}, scene_of(liar), known, rng_.next(), reflect::ref(*lie));
+      const Reaction reaction = run_.rehearse(liar, to, receiver, lie);
+      if (reaction.answer == 0 && !reaction.changes_state) continue;
+      tell(liar, to, lie);
+      break;
+    }
+  } while (rng_.chance(odds::kInventAnother));
+}
+
 void Moves::edit(ProcessId liar, const Erased::Message& example, Erased::Message& message) {
   Donors known{example.ref()};
   for (const Packet& packet : world_.heard) known.push_back(packet.payload->message.ref());

@@ -15,15 +15,13 @@ void Moves::lull() {
     for (std::uint32_t round = 0; round < length && world_.steps < last && !run_.has_ended(); ++round) {
       if (paused) hold_all({Barrier::kAll, Barrier::bit(paused->value)});
       if (world_.in_flight.empty() && world_.timers.empty()) break;
-      world_.now = world_.in_flight.empty() ? std::max(world_.now, run_.next_due()) : world_.now + kTick;
-      play_round();
-      run_.fire_due_timers();
+      play_timely_round();
     }
     mood_ = mood;
   };
   const bool pauses = model_.holds && rng_.chance(odds::kPause);
   if (pauses || rng_.chance(odds::kHealthyLull)) world_.partitions = {};
-  run_.controls.cut = 0;
+  run_.controls.restart_cut = run_.controls.stop_cut = 0;
   go_on(std::nullopt);
   if (!pauses) return;
   const ProcessId paused = draw_paused();

@@ -4,6 +4,7 @@
 
 #include "checker/campaign/moves/draw.hpp"
 #include "checker/campaign/moves/odds.hpp"
+#include "net/world/timing.hpp"
 
 namespace parley::faults::campaign {
 namespace {
@@ -21,13 +22,27 @@ std::vector<StrategySpec> versatile_strategies(Rng& rng, const SwarmSpace& space
   return strategies;
 }
 
-std::vector<std::uint32_t> draw_clocks(Rng& rng, const SwarmSpace& space) {
-  const auto fastest = static_cast<std::uint32_t>(std::ceil(kTick / (1 + space.options.drift)));
-  const auto slowest = static_cast<std::uint32_t>(kTick * (1 + space.options.drift));
-  std::vector<std::uint32_t> clocks(space.processes);
-  for (std::uint32_t& clock : clocks)
-    clock = std::array{fastest, slowest, fastest + below32(rng, slowest - fastest + 1)}[rng.below(3)];
+// With as many decimals as a scenario writes, and within the drift.
+std::vector<double> draw_clocks(Rng& rng, const SwarmSpace& space) {
+  constexpr long double kUnits = 1e12;
+  constexpr long double kError = 0.01;
+  const world::Duration tick = world::tick_duration(space.options.drift);
+  const auto fastest = static_cast<std::uint64_t>(std::ceil(tick.least * kUnits - kError));
+  const auto slowest = static_cast<std::uint64_t>(tick.most * kUnits + kError);
+  std::vector<double> clocks(space.processes);
+  for (double& clock : clocks) {
+    const std::uint64_t units = std::array{fastest, slowest, fastest + rng.below(slowest - fastest + 1)}[rng.below(3)];
+    clock = static_cast<double>(units) / static_cast<double>(kUnits / kTick);
+  }
   return clocks;
+}
+
+// A strategy could stop its process only between steps.
+void leave_stops_to_moves(Setup& setup) {
+  setup.times_crashes = false;
+  for (const ByzantineFault& fault : setup.plan.byzantine)
+    if (only_stops(fault)) setup.plan.crashes.push_back({fault.process, {}, std::nullopt});
+  std::erase_if(setup.plan.byzantine, only_stops);
 }
 
 ScheduleKind draw_order(Rng& rng, const CampaignOptions& options) {
@@ -45,7 +60,8 @@ Setup draw_setup(Rng& rng, const SwarmSpace& space) {
   const auto lies = [](const ByzantineFault& fault) { return may_lie(fault); };
   if (!space.options.plan && !faults.empty() && (may_draw<Craft>(space) || std::ranges::none_of(faults, lies))) {
     setup.is_versatile = rng.chance(odds::kVersatilePlan);
-    if (setup.is_versatile && !may_draw<Craft>(space) && !space.is_synchronous())
+    // Unless delays are bounded, a slow server can do all the harm of a crashed one.
+    if (setup.is_versatile && !may_draw<Craft>(space) && !fault_model_of(space).delta)
       std::erase_if(
           faults, [](const ByzantineFault& fault) { return !std::ranges::all_of(fault.strategies, shows_at_restart); });
     setup.rewinds = setup.is_versatile && may_draw<Craft>(space) && may_draw<Twins>(space);
@@ -57,6 +73,8 @@ Setup draw_setup(Rng& rng, const SwarmSpace& space) {
   if (!space.options.plan && may_draw<Craft>(space) && !corruptible(space, faults).empty()) setup.is_versatile = false;
   if (space.options.clock_drift && rng.chance(space.options.timed ? odds::kTimedDrift : odds::kDrift))
     setup.clocks = draw_clocks(rng, space);
+  if (!space.options.plan) leave_stops_to_moves(setup);
+  setup.coins.seed = rng.next();
   return setup;
 }
 
@@ -80,6 +98,8 @@ void Moves::draw_mood() {
            level(true, odds::kLie),
            level(world_.setup->rewinds, odds::kRewind)};
   if (model_.holds && rng_.chance(odds::kAmbush)) mood_.ambush = below32(rng_, run_.space().kinds.size());
+  mood_.stop = level(!world_.setup->times_crashes && !world_.planned.empty(), odds::kStop);
+  mood_.invent = level(may_invent(), odds::kInvent);
   mood_.gags_pioneer = model_.holds && rng_.chance(odds::kGag);
   // Where deadlines count, so does the time for which a process stays down. Other programs have lulls for that.
   const CampaignOptions& options = run_.space().options;
@@ -106,32 +126,43 @@ void Moves::draw_mood() {
 // What a fault has prepared takes several good rounds to show. The partitions stay.
 void Moves::calm_down() {
   mood_.bad_round = mood_.new_partition = mood_.early_timer = mood_.release = 0;
-  mood_.crash = mood_.lie = mood_.rewind = 0;
+  mood_.crash = mood_.stop = mood_.invent = mood_.lie = mood_.rewind = 0;
+}
+
+bool Moves::may_fail_at_rest() {
+  const bool may_fail = world_.restarts < model_.restarts || is_anybody_down() || may_invent();
+  if (!may_fail || !rng_.chance(odds::kFaultAtRest)) return false;
+  if (model_.timed) pass_time(true);
+  if (may_invent()) invent_messages();
+  return true;
 }
 
 bool Moves::next() {
-  if (run_.has_ended() || world_.steps >= model_.most_steps || world_.now >= kLastTime) return false;
+  if (run_.has_ended() || world_.active_steps() >= model_.most_steps || world_.now >= kLastTime) return false;
   if (rng_.chance(odds::kNewMood)) draw_mood();
   if (mood_.calm_in > 0 && --mood_.calm_in == 0) calm_down();
   run_.controls.lies = rng_.chance(mood_.lie) ? mood_.lies : Lies::kNone;
-  run_.controls.cut = 0;
+  plan_cuts();
   if (mood_.ambush && world_.restarts < model_.restarts) ambush();
   if (world_.steps > 0) crash_and_restart();
   if (world_.steps > 0 && rng_.chance(mood_.rewind)) rewind();
-  if (world_.restarts < model_.restarts && rng_.chance(mood_.crash))
-    run_.controls.cut = coin(rng_) ? 1 : 1 + below32(rng_, 3);
   if (world_.steps == 0) return run_.start_all(), true;
   const bool has_replaced = !run_.has_ended() && rng_.chance(mood_.replace) && replace_message();
   if (!has_replaced && !run_.has_ended() && rng_.chance(mood_.add)) add_message();
+  const bool has_just_started = world_.steps <= run_.space().processes && may_invent();
+  if (rng_.chance(has_just_started ? odds::kInventFirst : mood_.invent)) invent_messages();
   if (run_.has_ended()) return true;
   const bool is_quiet = world_.in_flight.empty();
   const bool is_stuck = is_quiet && world_.timers.empty();
-  if (is_stuck && world_.held.empty()) return false;
+  if (!model_.timed && rng_.chance(odds::kLeap)) leap();
+  if (is_stuck && world_.held.empty()) return may_fail_at_rest();
   const bool opens = std::exchange(is_first_, false) && model_.holds;
   if (rng_.chance(opens ? odds::kOpeningFault : mood_.new_partition)) change_partitions();
-  const bool waits = is_quiet || (!world_.timers.empty() && rng_.chance(mood_.early_timer));
+  const bool waits = is_quiet || ((model_.timed || !world_.timers.empty()) && rng_.chance(mood_.early_timer));
   if (run_.space().options.has_lulls && rng_.chance(odds::kLull)) {
     lull();
+  } else if (wants_to_wait()) {
+    wait();
   } else if (model_.timed) {
     pass_time(waits);
   } else if (const Packet* packet = draw_release(is_stuck)) {
@@ -145,54 +176,6 @@ bool Moves::next() {
   }
   thin_out_held();
   return true;
-}
-
-// Without timing any timer may fire: the next one, or those of one kind at one, some or all processes.
-void Moves::fire_timers() {
-  if (!rng_.chance(mood_.untimely_timer)) {
-    world_.now = std::max(world_.now, run_.next_due());
-    return run_.fire_due_timers();
-  }
-  const ArmedTimer& example = world_.timers[rng_.below(world_.timers.size())];
-  const std::uint32_t kind = example.kind;
-  const std::uint32_t step = world_.steps;
-  std::uint64_t left = std::array{std::uint64_t{0}, std::uint64_t{0}, rng_.next(), Barrier::kAll}[rng_.below(4)];
-  left &= ~Barrier::bit(example.process.value);
-  for (auto next = static_cast<std::size_t>(&example - world_.timers.data()); !run_.has_ended();) {
-    run_.fire(next);
-    const auto other = std::ranges::find_if(world_.timers, [&](const ArmedTimer& armed) {
-      return armed.kind == kind && armed.armed_at <= step && (left & Barrier::bit(armed.process.value)) != 0;
-    });
-    if (other == world_.timers.end()) return;
-    left &= ~Barrier::bit(other->process.value);
-    next = static_cast<std::size_t>(other - world_.timers.begin());
-  }
-}
-
-// Time never passes a timer or a deadline. So a message mostly takes one tick, or its longest delay, or arrives just
-// before or after a timer.
-void Moves::pass_time(bool waits) {
-  Time horizon = run_.next_due();
-  Time arrival = kNever;
-  for (const Packet& packet : world_.held) horizon = std::min(horizon, run_.deadline(packet));
-  for (const Packet& packet : world_.in_flight) {
-    horizon = std::min(horizon, run_.deadline(packet));
-    arrival = std::min(arrival, packet.payload->sent + kTick);
-  }
-  const Packet* released = draw_release(waits && horizon == kNever);
-  if (horizon == kNever) horizon = world_.now + kTick;
-  if (!waits) {
-    horizon = std::min(horizon, arrival);
-  } else if (released != nullptr && horizon > world_.now) {
-    const Time ticks = (horizon - world_.now) / kTick;
-    horizon -=
-        kTick * std::min(ticks, std::array{Time{0}, 1 + rng_.below(3), rng_.below(ticks + 1), ticks}[rng_.below(4)]);
-  }
-  world_.now = std::max(world_.now, horizon);
-  if (released != nullptr) release(*released);
-  if (!waits) play_round();
-  meet_deadlines();
-  run_.fire_due_timers();
 }
 
 }  // namespace parley::faults::campaign

@@ -50,12 +50,22 @@ class Moves {
     bool seconds_author = false;
     bool withholds_votes = false;
     std::uint32_t calm_in = 0;  // moves; 0: never
+    double stop = 0;
+    double invent = 0;
   };
 
   void draw_mood();
   void calm_down();
+  bool may_fail_at_rest();
+
+  // time_moves.cpp
   void fire_timers();
   void pass_time(bool waits);
+  void fire_tied_timers();
+  void leap();
+  bool wants_to_wait();
+  void wait();
+  void play_timely_round();
 
   // network_moves.cpp
   Barrier draw_barrier();
@@ -80,6 +90,8 @@ class Moves {
   void second(const Packet& packet, std::uint32_t to);
   bool replace_message();
   void add_message();
+  bool may_invent() const;
+  void invent_messages();
   void edit(ProcessId liar, const Erased::Message& example, Erased::Message& message);
   Barrier spread(ProcessId liar, ProcessId first, const std::shared_ptr<const Erased::Message>& lie);
 
@@ -89,6 +101,8 @@ class Moves {
   void read_backlog(ProcessId process);
 
   // crash_moves.cpp
+  void plan_cuts();
+  bool is_anybody_down() const;
   void crash_and_restart();
   void restart(ProcessId id);
   void ambush();

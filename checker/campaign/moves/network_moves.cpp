@@ -156,7 +156,9 @@ void Moves::meet_deadlines() {
   if (model_.loses && coin(rng_))
     for (const Packet& packet : std::exchange(batch_, {})) run_.lose(packet);
   move_packets(world_.in_flight, batch_, is_due);
-  std::ranges::sort(batch_, {}, &Packet::serial);
+  std::ranges::sort(batch_, {}, [&](const Packet& packet) {
+    return std::pair(model_.orders_ties ? 0 : rank_of(packet), packet.serial);
+  });
   for (const Packet& packet : batch_)
     if (!run_.has_ended()) run_.deliver(packet);
 }

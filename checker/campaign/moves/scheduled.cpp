@@ -116,7 +116,7 @@ class ScheduledPhase {
 void follow_schedule(Execution& run, Mix& mix, FunctionRef<void()> before_step) {
   for (const Crashing& crash : mix.schedule.crashes)
     if (!crash.after_power_loss && (crash.restart_step == 0 || !run.space().durable)) write_off(crash, mix.plan);
-  run.reset({mix.plan, mix.schedule.clocks});
+  run.reset({mix.plan, {mix.schedule.clocks.begin(), mix.schedule.clocks.end()}});
   ScheduledPhase(run, mix.schedule).run(before_step);
 }
 

@@ -2,6 +2,7 @@
 
 #include <bit>
 
+#include "checker/campaign/moves/draw.hpp"
 #include "checker/campaign/moves/moves.hpp"
 #include "checker/campaign/moves/odds.hpp"
 #include "checker/campaign/moves/scheduled.hpp"
@@ -14,6 +15,17 @@ namespace {
 void withdraw_messages_of_liars(Execution& run) {
   for (std::vector<Packet>* packets : {&run.world.held, &run.world.in_flight})
     run.lose_if(*packets, [&](const Packet& packet) { return run.config().liars.contains({packet.from}); });
+}
+
+// The bound on all links, one delay on all, or a mix of extremes and others.
+std::vector<Time> draw_delays(Execution& run) {
+  const Time most = run.model.healthy_delay;
+  const auto any = [&] { return kTick * (1 + run.rng.below(most / kTick)); };
+  if (coin(run.rng)) return {most};
+  if (coin(run.rng)) return {any()};
+  std::vector<Time> delays(std::size_t{run.space().processes} * run.space().processes);
+  for (Time& delay : delays) delay = std::array{kTick, most, any()}[run.rng.below(3)];
+  return delays;
 }
 
 }  // namespace
@@ -48,8 +60,10 @@ Healing prepare_healing(Execution& run, std::uint64_t number) {
   constexpr std::uint64_t kLingerPerRun = 16;
   const bool is_scenario = run.space().options.twins_scenes > 0;
   Healing healing;
-  if (!is_scenario && run.model.loses && run.rng.chance(odds::kLoseHeld))
-    for (const Packet& packet : std::exchange(run.world.held, {})) run.lose(packet);
+  if (!is_scenario && run.model.loses && run.rng.chance(odds::kLoseHeld)) {
+    const bool loses_all = !run.rng.chance(odds::kLoseSome);
+    run.lose_if(run.world.held, [&](const Packet&) { return loses_all || coin(run.rng); });
+  }
   if (!is_scenario && run.rng.chance(odds::kLinksStayCut)) healing.cut_links = draw_cut_links(run);
   if (run.rng.chance(odds::kLinger)) healing.linger = run.model.usual_steps;
   if (std::has_single_bit(number + 1))
@@ -59,6 +73,7 @@ Healing prepare_healing(Execution& run, std::uint64_t number) {
       may_draw<Mute>(run.space()) && !run.space().options.plan && run.rng.chance(odds::kSilentLiars);
   if (healing.silences_liars && !is_scenario && run.rng.chance(odds::kWithdraw)) withdraw_messages_of_liars(run);
   healing.lies = is_scenario ? Lies::kNone : Lies::kFresh;
+  if (run.model.healthy_delay > kTick && run.rng.chance(odds::kSlowHealing)) healing.delays = draw_delays(run);
   return healing;
 }
 
@@ -74,6 +89,7 @@ RecordedRun record_route(const CampaignInstance& instance, const ErasedConfig& c
       for (std::uint32_t made = 0; made < leg.moves; ++made) moves.next();
     }
     recorded.healing = prepare_healing(*run, route.run);
+    recorded.healing.doubted_stalls = route.doubted_stalls;
     recorded.ending = heal(*run, recorded.healing);
   };
   recorded.failure = contain(play, run->world.steps);

@@ -13,8 +13,9 @@ namespace parley::faults::campaign {
 struct Route {
   std::uint64_t run = 0;  // its number in the campaign
   std::uint32_t instance = 0;
-  std::vector<Leg> legs = {};  // none: the Twins scenario of that number
-  bool has_failed = false;     // a handler did not return, perhaps only with the probe
+  std::vector<Leg> legs = {};                 // none: the Twins scenario of that number
+  bool has_failed = false;                    // a handler did not return, perhaps only with the probe
+  std::uint32_t doubted_stalls = UINT32_MAX;  // the next one has been confirmed already
 };
 
 // Seeds `run` for a leg. The first leg of a route also starts a new world.

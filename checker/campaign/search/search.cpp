@@ -3,10 +3,14 @@
 #include <atomic>
 #include <chrono>
 #include <ctime>
+#include <fmt/format.h>
+#include <fstream>
+#include <unistd.h>
 
 #include "checker/campaign/moves/odds.hpp"
 #include "checker/campaign/schedules/twins_scenarios.hpp"
 #include "checker/campaign/search/effort.hpp"
+#include "checker/campaign/search/scope.hpp"
 #include "checker/campaign/search/worker.hpp"
 #include "checker/explore/peers.hpp"
 #include "support/contained_step.hpp"
@@ -25,6 +29,14 @@ class Deadlines {
     return (options_.max_seconds > 0 && seconds() > options_.max_seconds) ||
            (options_.stop != nullptr && options_.stop->load(std::memory_order_relaxed));
   }
+  // A list that doubles needs three times its size for a moment, hence the margin.
+  bool is_memory_full() {
+    std::uint64_t pages = 0;
+    if (options_.max_bytes != 0) std::ifstream("/proc/self/statm") >> pages >> pages;  // the resident ones
+    if (pages * static_cast<std::uint64_t>(getpagesize()) > options_.max_bytes / 3 * 2) was_memory_full_ = true;
+    return was_memory_full_;
+  }
+  bool was_memory_full() const { return was_memory_full_; }
   bool has_used_its_time() const { return options_.planned_seconds > 0 && seconds() > options_.planned_seconds; }
   // Effort is counted, and so misses the time that handlers spend in libraries.
   bool has_overrun(double grace_seconds) const {
@@ -39,6 +51,7 @@ class Deadlines {
   const CampaignOptions& options_;
   std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();
   std::clock_t cpu_begin_ = std::clock();
+  std::atomic<bool> was_memory_full_ = false;
 };
 
 // Threads and peers share the blocks of a generation, whose reports are added up in order.
@@ -112,12 +125,13 @@ class Generations {
   void run_block(Worker& worker, std::uint64_t begin, std::uint64_t length, Report& report) {
     constexpr double kGraceSeconds = 10;  // before an overrun ends a generation midway
     bool must_finish = false;
+    std::uint64_t asked = begin;
     Cutoff cutoff([&] {
       // The CPU clock costs a system call, and a generation rarely lasts that long.
       const bool is_late = deadlines_.seconds() > generation_begin_ + 1;
       report.is_last =
           (!must_finish && deadlines_.has_used_its_time()) || (is_late && deadlines_.has_overrun(kGraceSeconds));
-      report.was_cut = !report.is_last && deadlines_.is_cut();
+      report.was_cut = !report.is_last && (deadlines_.is_cut() || (++asked % 32 == 0 && deadlines_.is_memory_full()));
       return report.is_last || report.was_cut;
     });
     for (std::uint64_t number = begin; number < std::min(begin + length, options_.runs); ++number) {
@@ -157,6 +171,20 @@ class Generations {
     all_.is_last |= report.is_last;
   }
 
+  world::Scope::Item last_limit() const {
+    const auto after = [&](const std::string& name, const std::string& text) {
+      return world::Scope::Item{name, fmt::format("{} sampled runs, ended by {}", all_.coverage.runs, text)};
+    };
+    if (has_found()) return after("finding", "the finding");
+    if (deadlines_.was_memory_full()) return after("memory", fmt::format("--max-memory {}", options_.max_bytes >> 20));
+    if (all_.was_cut) return after("interrupt", "--timeout or an interrupt");
+    if (next_run_ >= options_.runs && !all_.is_last) return after("budget", "--budget");
+    if (options_.effort == 0) return after("time", "the time limit");
+    const double share = effort_of(all_.coverage) / options_.effort;
+    if (share >= 1) return after("effort", fmt::format("--effort {}", options_.effort));
+    return after("cpu", fmt::format("the cap on CPU time, at {:.0f} % of --effort {}", 100 * share, options_.effort));
+  }
+
   CampaignResult describe() const {
     CampaignResult result;
     result.coverage = all_.coverage;
@@ -167,6 +195,8 @@ class Generations {
     result.out_of_time = all_.was_cut || (all_.is_last && result.runs == 0);
     result.seconds = deadlines_.seconds();
     if (options_.twins_scenes > 0) result.scenarios = TwinsScenarios(first().space).count();
+    result.scope = scope_of(first(), result.coverage);
+    result.scope.limits.insert(result.scope.limits.begin(), last_limit());
     result.message_kinds = first().space.kinds;
     result.strategy_names.assign(strategy_names().begin(), strategy_names().end());
     for (const PropertyInfo& info : first().config.table().facts.properties) result.properties.emplace_back(info.name);

@@ -13,7 +13,12 @@ constexpr std::uint64_t kAlwaysProbed = 64;
 
 // A world that has used up a fault can do less than one that has not.
 std::uint32_t cost_of(const Execution& run) {
-  const auto crippled = static_cast<std::uint32_t>(run.config().plan.byzantine.size()) - run.config().liars.size();
+  const FaultPlan& plan = run.config().plan;
+  // Only where delays are bounded can a server that may still stop do more than a slow one.
+  const std::size_t stopped = run.model.delta ? std::min(run.space().options.faulty, run.space().n) -
+                                                    std::min(run.space().options.faulty, run.doomed().size())
+                                              : plan.crashes.size();
+  const auto crippled = static_cast<std::uint32_t>(plan.byzantine.size() + stopped) - run.config().liars.size();
   return run.world.steps + odds::kRestartCost * (run.world.restarts + crippled);
 }
 
@@ -51,6 +56,7 @@ void Worker::run(std::uint64_t number, Report& report, Cutoff& cutoff) {
   report_ = &report;
   observers_ = {.coverage = &coverage, .cutoff = &cutoff, .heartbeat = &heartbeat_};
   number_ = number;
+  refuted_stalls_ = UINT32_MAX;
   probes_ = (rng.chance(odds::kProbed) || number < kAlwaysProbed) && probe_ != nullptr;
   const std::uint64_t steps = coverage.steps;
   bool is_violated = false;
@@ -102,6 +108,7 @@ bool Worker::violates(Rng& rng) {
   const Healing healing = prepare_healing(run, number_);
   const std::uint32_t faulty_steps = run.world.steps;
   Ending ending = heal(run, healing);
+  if (ending.liveness == Liveness::kStall) refuted_stalls_ = ending.refuted_stalls;
   ending.outcome.witnessed = ending.outcome.witnessed | witnessed;
   report_->healthy_steps += run.world.steps - faulty_steps;
   if (run.is_cut_off()) return false;
@@ -147,7 +154,8 @@ void Worker::make_excursion(std::optional<CellId> from, Rng& rng) {
   // Beyond the fault model any state is reachable, so such worlds would fill the archive.
   const bool is_guided = shared_.options.guided && !shared_.target.instances[instance_].is_hostile;
   const bool is_short = from && shared_.options.copies_worlds;
-  const std::uint32_t last_step = is_short ? run.model.most_steps : run.world.steps + draw_fresh_steps(rng, run.model);
+  const std::uint32_t last_step =
+      is_short ? run.model.most_steps : run.world.active_steps() + draw_fresh_steps(rng, run.model);
   const std::uint32_t most_moves =
       is_short ? odds::kLeastMoves + below32(rng, odds::kMostMoves - odds::kLeastMoves + 1) : 2 * last_step;
   const bool ends_when_done = rng.chance(odds::kEndWhenDone);
@@ -156,7 +164,7 @@ void Worker::make_excursion(std::optional<CellId> from, Rng& rng) {
   keys_.assign(shared_.archive.projections().size(), {});
   Moves moves(run);
   order_ = moves.order();
-  while (leg_->moves < most_moves && run.world.steps < last_step) {
+  while (leg_->moves < most_moves && run.world.active_steps() < last_step) {
     ++leg_->moves;
     if (!moves.next() || run.has_ended()) break;
     if (is_guided && run.broken().empty()) note_states(excursion, reader_.update(run, &report_->trends));
@@ -172,7 +180,7 @@ void Worker::make_excursion(std::optional<CellId> from, Rng& rng) {
 
 void Worker::note_states(Excursion& excursion, const FeatureSet& changed) {
   const Execution& run = *execution();
-  if (changed.none() || run.world.steps >= run.model.most_steps) return;
+  if (changed.none() || run.world.active_steps() >= run.model.most_steps) return;
   const std::span<const Projection> projections = shared_.archive.projections();
   const std::uint32_t cost = cost_of(run);
   for (std::uint32_t index = 0; index < projections.size(); ++index) {
@@ -210,7 +218,7 @@ void Worker::count_run() {
 }
 
 Route Worker::route() const {
-  Route route{number_, instance_, legs_to(origin_)};
+  Route route{number_, instance_, legs_to(origin_), false, refuted_stalls_};
   if (leg_) route.legs.push_back(*leg_);
   return route;
 }

@@ -77,6 +77,7 @@ class Worker {
   std::optional<Leg> leg_;
   ScheduleKind order_ = ScheduleKind::kScenes;
   bool has_partitioned_ = false;
+  std::uint32_t refuted_stalls_ = 0;
 };
 
 }  // namespace parley::faults::campaign

@@ -31,7 +31,7 @@ struct Item {
   std::vector<std::uint64_t> choices{};
   bool again = false;  // kDeliver: a duplicate
   std::uint32_t variety = 0;  // the kind of the message or timer
-  std::uint32_t cut = 0;      // world::Event::cut
+  world::Cut cut = {};
   std::uint64_t time = 0;     // in hundredths of a tick
   std::uint64_t jitter = 0;   // seeds the durations of the timers that the step sets
   std::shared_ptr<const Erased::Message> forged = {};  // kInject

@@ -1,5 +1,7 @@
 #include "checker/campaign/shrink/finding.hpp"
 
+#include <fmt/format.h>
+
 #include "checker/campaign/probe/probe.hpp"
 #include "checker/campaign/shrink/early_timer.hpp"
 #include "checker/campaign/shrink/record_trace.hpp"
@@ -27,17 +29,22 @@ void note_liveness(const RecordedRun& recorded, Finding& finding) {
   for (const auto& [low, high] : recorded.healing.cut_links)
     links += (links.empty() ? "p" : ", p") + std::to_string(low) + "-p" + std::to_string(high);
   if (!links.empty()) finding.notes.push_back("a quorum is connected, but these links never heal: " + links);
-  if (recorded.ending.stalled_epochs > 0)
+  if (const std::vector<Time>& delays = recorded.healing.delays; !delays.empty())
+    finding.notes.push_back(fmt::format("messages go on taking {}{} ticks, as network/synchrony allows",
+                                        delays.size() > 1 ? "up to " : "", std::ranges::max(delays) / kTick));
+  if (recorded.ending.liveness == Liveness::kCycle)
+    finding.notes.emplace_back("the run is fair and returns to an earlier state, so it repeats for ever");
+  if (recorded.ending.liveness == Liveness::kStall)
     finding.notes.push_back("the run is fair: " + std::to_string(recorded.ending.stalled_epochs) +
                             " times in a row, every message arrived and every timer ran out or was set again, "
-                            "without progress");
+                            "without progress; its state does not repeat exactly, so this is no proof");
 }
 
 // Under timing, they can be the whole cause.
-void note_clocks(std::span<const std::uint32_t> clocks, Finding& finding) {
+void note_clocks(std::span<const double> clocks, Finding& finding) {
   std::string list;
   for (std::size_t id = 0; id < clocks.size(); ++id)
-    list += (id == 0 ? "" : ", ") + std::to_string(clocks[id]) + " at p" + std::to_string(id);
+    list += fmt::format("{}{:.10g} at p{}", id == 0 ? "" : ", ", clocks[id], id);
   if (!list.empty())
     finding.notes.push_back("the clocks drift: a timer of " + std::to_string(kTick) + " ticks takes " + list);
 }
@@ -45,9 +52,10 @@ void note_clocks(std::span<const std::uint32_t> clocks, Finding& finding) {
 void note_steps(const CampaignInstance& instance, const ErasedConfig& config, const Case& least, Finding& finding) {
   std::vector<world::TraceStep>& steps = finding.trace.steps;
   for (std::size_t at = 0; at < steps.size(); ++at)
-    if (steps[at].cut != 0)
-      finding.notes.push_back("p" + std::to_string(steps[at].process) + " crashes within step " + std::to_string(at) +
-                              ", before one of its writes; persist first, and put what belongs together in one record");
+    if (const world::Cut& cut = least.items[at].cut; cut != 0)
+      finding.notes.push_back(
+          fmt::format("p{} crashes within step {}, {}{}", steps[at].process, at, describe_cut(cut),
+                      cut.counts_writes ? "; persist first, and put what belongs together in one record" : ""));
   if (fault_model_of(instance.space).timed) {
     for (std::size_t at = 0; at < steps.size(); ++at) steps[at].tick = least.items[at].time / kTick;
     return;
@@ -86,14 +94,15 @@ std::optional<Finding> describe_case(const CampaignInstance& instance, const Era
   const Goal goal = goal_of(instance, recorded);
   const std::span<const PropertyInfo> properties = config.table().facts.properties;
   Finding finding;
-  finding.circumstances = std::make_shared<Circumstances>(
-      Circumstances{instance.space.options, least, recorded.setup.clocks, recorded.healing});
+  finding.circumstances = std::make_shared<Circumstances>(Circumstances{
+      instance.space.options, least, recorded.setup.clocks, recorded.healing, recorded.setup.has_flexible_timers});
   finding.property = (failure ? kHandlersReturn : properties[goal.property]).name;
   finding.kind = goal.kind;
   finding.plan = least.plan;
   finding.trace = record_trace<Erased>(config, least, failure);
   finding.trace.steps.resize(length_without_repeats(finding.trace, least.completion_from));
   finding.trace.seed = instance.space.options.seed;
+  finding.trace.coins = recorded.setup.coins;
   finding.recorded_events = recorded.log.items.size();
   finding.events = finding.trace.steps.size() + (failure ? 1 : 0);
   finding.completing_events = finding.events - least.completion_from;

@@ -8,8 +8,9 @@
 struct parley::faults::Circumstances {
   CampaignOptions options;
   Case least;
-  std::vector<std::uint32_t> clocks = {};
+  std::vector<double> clocks = {};
   campaign::Healing healing = {};
+  bool has_flexible_timers = false;
 };
 
 namespace parley::faults::campaign {

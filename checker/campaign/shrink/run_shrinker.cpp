@@ -26,7 +26,8 @@ class Candidate {
       if (run_.model.timed) catch_up(item);
       if (is_over()) break;
       world_.now = std::max(world_.now, item.time);
-      run_.controls = {.cut = world_.restarts < run_.model.restarts ? item.cut : 0, .script = &item};
+      run_.controls = {.script = &item};
+      if (item.cut != 0 && may_crash(item.process)) run_.controls.cut = item.cut;
       attempt(item);
       run_.controls = {.lies = Lies::kNone};
       collect();
@@ -60,9 +61,12 @@ class Candidate {
   bool may_repeat(const Packet& packet) const {
     return run_.is_reread(packet) || (run_.model.duplicates && run_.deadline(packet) >= world_.now);
   }
+  bool may_crash(ProcessId id) const { return is_faulty(id) || world_.restarts < run_.model.restarts; }
+  bool is_faulty(ProcessId id) const { return discounted(run_.config().plan, true).contains(id); }
+
   void crash(ProcessId id) {
-    const bool is_faulty = discounted(run_.config().plan, true).contains(id);
-    if (!is_faulty && world_.restarts++ >= run_.model.restarts) return;
+    if (!may_crash(id)) return;
+    world_.restarts += is_faulty(id) ? 0U : 1U;
     run_.crash(id);
   }
 
@@ -82,7 +86,8 @@ class Candidate {
   // Everybody starts at once, and nothing that is due before `item` is left out. At one instant, messages that are
   // due come before timers.
   void catch_up(const Item& item) {
-    if (item.kind != EventKind::kStart && !std::exchange(have_all_started_, true))
+    const bool is_first_instant = item.kind == EventKind::kStart || (item.kind == EventKind::kCrash && item.time == 0);
+    if (!is_first_instant && !std::exchange(have_all_started_, true))
       for (std::uint32_t id = 0; id < inboxes_.size() && !is_over(); ++id)
         if (world_.activity[id].starts == 0) run_.start(ProcessId{id});
     for (collect(); !is_over(); collect()) {
@@ -126,7 +131,7 @@ class Candidate {
       if (armed.process != item.process || (run_.model.timed && armed.due > world_.now)) continue;
       if (hash64(armed.timer) == item.timer) return run_.fire(index);
       if (armed.kind == item.variety) similar = index;
-      if (run_.model.timed) break;
+      if (run_.model.timed && run_.model.orders_ties) break;
     }
     has_skipped_ |= similar.has_value();
     if (similar && is_loose_) run_.fire(*similar);
@@ -179,8 +184,15 @@ Case RunShrinker::least() {
   std::vector<LostItem> losses;
   if (is_liveness || model.delta || model.fifo) losses = log.losses;
   const std::size_t prefix = is_liveness ? log.recording.healthy_from : items.size();
-  if (std::optional<Case> found = attempt_prefixes(recorded_.setup.plan, items, losses, prefix))
-    return shrink(*std::move(found));
+  if (std::optional<Case> found = attempt_prefixes(recorded_.setup.plan, items, losses, prefix)) {
+    Case least = shrink(*std::move(found));
+    if (!least.is_endless) return least;
+    // A smaller run may have turned a stall into a long wait.
+    confirms_ = true;
+    const auto end = least.items.begin() + static_cast<std::ptrdiff_t>(least.completion_from);
+    if (attempt(least.plan, {least.items.begin(), end}, least.losses) || (cutoff_ != nullptr && cutoff_->ask()))
+      return least;
+  }
   return {recorded_.setup.plan, items, losses, items.size()};
 }
 
@@ -211,7 +223,9 @@ std::optional<Case> RunShrinker::play(const FaultPlan& plan, const std::vector<I
   const auto work = [&] {
     run_->observe({.log = &log, .cutoff = cutoff_, .inspection = Inspection::kEveryStep, .heartbeat = &heartbeat_});
     run_->rng = Rng(1);
-    run_->reset({plan, recorded_.setup.clocks, true, recorded_.setup.rewinds});
+    Setup setup = recorded_.setup;
+    setup.plan = plan;
+    run_->reset(std::move(setup));
     Candidate candidate(*run_, losses, is_loose, guesses_);
     has_skipped = candidate.play(items);
     candidate.finish();
@@ -223,9 +237,11 @@ std::optional<Case> RunShrinker::play(const FaultPlan& plan, const std::vector<I
                                        .ends_when_served = true,
                                        .is_hasty = is_hasty(),
                                        .silences_liars = recorded_.healing.silences_liars,
-                                       .lies = Lies::kNone});
+                                       .lies = Lies::kNone,
+                                       .delays = recorded_.healing.delays,
+                                       .doubted_stalls = confirms_ ? UINT32_MAX : 0});
     violated = ending.outcome.violated();
-    found.is_tentative = is_hasty() && ending.stalled_epochs > 0;
+    found.is_tentative = is_hasty() && ending.liveness == Liveness::kStall;
     found.is_endless = !ending.is_quiet;
   };
   // A handler that was seen to hang gets less time from then on.

@@ -38,6 +38,7 @@ class RunShrinker final : public ShrinkerCore {
   std::unique_ptr<Execution> run_;
   Guesses guesses_;
   std::uint32_t heartbeat_ = 0;
+  bool confirms_ = false;
   std::size_t shortest_ = SIZE_MAX;  // of the accepted cases, without their completions
 };
 

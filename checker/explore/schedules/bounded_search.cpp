@@ -6,6 +6,7 @@
 #include "checker/explore/schedules/moves.hpp"
 #include "checker/explore/schedules/search_log.hpp"
 #include "checker/explore/seen_set.hpp"
+#include "protocols/core/coin_source.hpp"
 
 namespace parley::explore::schedules {
 namespace {
@@ -116,8 +117,14 @@ class BoundedSearch {
 
 BoundedResult search_bounded(const ErasedConfig& config, const ExploreOptions& options, const Assumptions& assumptions,
                              std::uint8_t max_departures) {
-  Instance instance(config, options, assumptions, true);
-  return BoundedSearch(instance).run(max_departures);
+  // A constant coin may keep the timely run from ending, so this search has one sequence of random coins.
+  CoinSource coins;
+  ExploreOptions fixed = options;
+  fixed.coins = &coins;
+  Instance instance(config, fixed, assumptions, true);
+  BoundedResult result = BoundedSearch(instance).run(max_departures);
+  if (coins.tosses > 0) result.found.coins = {1, 1, false};
+  return result;
 }
 
 }  // namespace parley::explore::schedules

@@ -3,6 +3,7 @@
 #include <cstring>
 #include <deque>
 
+#include "checker/explore/coins/coin_search.hpp"
 #include "checker/explore/schedules/moves.hpp"
 #include "checker/explore/schedules/search_log.hpp"
 
@@ -61,10 +62,13 @@ class FullSearch {
     ExploreResult result = log_.result();
     result.collision_probability = 0;  // states are compared whole
     if (result.outcome != Outcome::kExhausted) return result;
-    result.cyclic = has_cycle();
-    for (PropertyReport& report : result.properties)
-      if (result.cyclic && report.property.kind == PropertyKind::kEventually && !report.trace)
-        report.verdict = Verdict::kUnknown;
+    for (std::size_t index = 0; index < result.properties.size(); ++index) {
+      PropertyReport& report = result.properties[index];
+      if (report.property.kind != PropertyKind::kEventually || report.trace) continue;
+      const bool may_stall = has_unfulfilled_cycle(index);
+      result.cyclic |= may_stall;
+      report.verdict = may_stall || result.cuts > 0 ? Verdict::kUnknown : Verdict::kHolds;
+    }
     return result;
   }
 
@@ -131,17 +135,27 @@ class FullSearch {
     return moves;
   }
 
-  // Every run follows the edges, so without a cycle every run ends.
-  bool has_cycle() const {
-    std::vector<std::uint32_t> incoming(nodes_.size());
-    for (const std::uint32_t target : edges_) ++incoming[target];
-    std::vector<std::uint32_t> sorted;
-    if (incoming[0] == 0) sorted.push_back(0);
-    for (std::size_t next = 0; next < sorted.size(); ++next) {
-      const std::uint32_t id = sorted[next];
-      for (std::size_t edge = id == 0 ? 0 : nodes_[id - 1].edges_end; edge < nodes_[id].edges_end; ++edge)
-        if (--incoming[edges_[edge]] == 0) sorted.push_back(edges_[edge]);
+  // Every run follows the edges. Without such a cycle, it ends or fulfils the property again and again.
+  bool has_unfulfilled_cycle(std::size_t property) {
+    std::vector<bool> is_open;
+    for (const Node& node : nodes_) {
+      unpack(packed_[node.packed], state_);
+      is_open.push_back(instance_.steps().monitor(state_.monitor).unfulfilled().contains(property));
     }
+    const auto for_each_successor = [&](std::uint32_t id, const auto& visit) {
+      for (std::size_t edge = id == 0 ? 0 : nodes_[id - 1].edges_end; edge < nodes_[id].edges_end; ++edge)
+        if (is_open[id]) visit(edges_[edge]);
+    };
+    std::vector<std::uint32_t> incoming(nodes_.size());
+    for (std::uint32_t id = 0; id < nodes_.size(); ++id)
+      for_each_successor(id, [&](std::uint32_t to) { ++incoming[to]; });
+    std::vector<std::uint32_t> sorted;
+    for (std::uint32_t id = 0; id < nodes_.size(); ++id)
+      if (incoming[id] == 0) sorted.push_back(id);
+    for (std::size_t next = 0; next < sorted.size(); ++next)  // NOLINT(modernize-loop-convert): it grows
+      for_each_successor(sorted[next], [&](std::uint32_t to) {
+        if (--incoming[to] == 0) sorted.push_back(to);
+      });
     return sorted.size() < nodes_.size();
   }
 
@@ -161,8 +175,10 @@ class FullSearch {
 }  // namespace
 
 ExploreResult search_all(const ErasedConfig& config, const ExploreOptions& options, const Assumptions& assumptions) {
-  Instance instance(config, options, assumptions, false);
-  return FullSearch(instance).run();
+  return search_each_coin(config.n, options, [&](const ExploreOptions& fixed) {
+    Instance instance(config, fixed, assumptions, false);
+    return FullSearch(instance).run();
+  });
 }
 
 }  // namespace parley::explore::schedules

@@ -23,9 +23,19 @@ State Instance::initial() {
     state.firings.push_back(0);
     if (runs) add(state, {Pending::Kind::kStart, process, process}, {0, options_.explore_starts ? kForever : 0});
   }
-  const Time gst = static_cast<Time>(timing_.gst) * kTick;
+  const Time gst = time_of(timing_.gst);
   if (has_deadlines() && gst > 0) add(state, {Pending::Kind::kStabilization}, {gst, gst});
   return state;
+}
+
+bool Instance::may_restart(const State& state) const {
+  return state.restarts < options_.restarts &&
+         state.crashes + state.restarts + state.losses + state.duplications < options_.faults;
+}
+
+// A message that arrives while its receiver is down is lost. That step is left out where nothing could notice it.
+bool Instance::loses_at_crashed(const State& state) const {
+  return has_deadlines() || (may_restart(state) && (assumptions_.fifo || options_.loses_at_crashed));
 }
 
 bool Instance::can_happen(const State& state, std::uint32_t index) {
@@ -34,8 +44,7 @@ bool Instance::can_happen(const State& state, std::uint32_t index) {
   const bool is_timer = event.kind == Pending::Kind::kTimer;
   if (is_timer && (state.firings[event.to] >= options_.timer_firings || !steps_.is_running(local))) return false;
   if (event.kind == Pending::Kind::kMessage) {
-    // A message with a deadline cannot wait for a restart: as in the simulator, it arrives and is lost.
-    if (!steps_.is_running(local) && !(has_deadlines() && has_crashed(state, event.to))) return false;
+    if (!steps_.is_running(local) && !(loses_at_crashed(state) && has_crashed(state, event.to))) return false;
     const auto shares_link = [&](const Pending& other) {
       return other.kind == event.kind && other.to == event.to && other.from == event.from;
     };
@@ -64,18 +73,25 @@ bool Instance::has_crashed(const State& state, std::uint32_t process) const {
 }
 
 bool Instance::is_terminal(const State& state) const {
+  const ProcessSet& stopped = steps_.monitors().stopped(state.monitor);
+  const auto must_run = [&](std::uint32_t process) { return !is_byzantine(process) && !stopped.contains({process}); };
   for (const Pending& event : state.pending)
-    if (event.kind <= Pending::Kind::kTimer && !is_byzantine(event.to) && !is_byzantine(event.from)) return false;
+    if (event.kind <= Pending::Kind::kTimer && must_run(event.to) && !is_byzantine(event.from)) return false;
   for (std::uint32_t process = 0; process < state.locals.size(); ++process)
-    if (!is_byzantine(process) && !steps_.is_running(state.locals[process])) return false;
+    if (must_run(process) && !steps_.is_running(state.locals[process])) return false;
   return true;
 }
 
 bool Instance::is_truncated(const State& state) const {
+  const bool may_be_down = may_restart(state) || !steps_.monitors().stopped(state.monitor).empty();
   for (std::uint32_t process = 0; process < state.locals.size(); ++process) {
     if (is_byzantine(process) || steps_.is_running(state.locals[process])) continue;
-    if (steps_.is_up(state.locals[process]) || has_crashed(state, process)) return true;
+    if (steps_.is_up(state.locals[process]) || (!may_be_down && has_crashed(state, process))) return true;
   }
+  return has_blocked_timer(state);
+}
+
+bool Instance::has_blocked_timer(const State& state) const {
   return std::ranges::any_of(state.pending, [&](const Pending& event) {
     return event.kind == Pending::Kind::kTimer && !is_byzantine(event.to) &&
            state.firings[event.to] >= options_.timer_firings;
@@ -188,8 +204,7 @@ void Instance::send(State& state, Pending message) {
   if (state.locals[message.to] == kNone) return;
   if (!timing_.delta) return add(state, message, {kTick, kForever});
   const auto gst = std::ranges::find(state.pending, Pending::Kind::kStabilization, &Pending::kind);
-  add(state, message, {kTick, static_cast<Time>(timing_.delta.value_or(0)) * kTick},
-      gst == state.pending.end() ? 0 : gst->variable);
+  add(state, message, {kTick, time_of(timing_.delta.value_or(0))}, gst == state.pending.end() ? 0 : gst->variable);
 }
 
 void Instance::add(State& state, Pending event, Window window, std::uint32_t anchor) const {

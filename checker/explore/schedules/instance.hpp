@@ -30,9 +30,11 @@ class Instance {
   State initial();
   bool can_happen(const State& state, std::uint32_t index);
   bool has_crashed(const State& state, std::uint32_t process) const;
-  // Whether a run may end here: all correct processes run, and owe nothing to each other.
+  // Whether a run may end here: all correct processes run or may stay down, and owe nothing to each other.
   bool is_terminal(const State& state) const;
-  // Whether a correct process has crashed, is out of bounds, or has a timer that its budget does not let fire.
+  // Whether a correct process has a timer that its budget does not let fire.
+  bool has_blocked_timer(const State& state) const;
+  // That, or it is out of bounds, or it must restart and its budget does not let it.
   bool is_truncated(const State& state) const;
 
   // None if the move runs no handler.
@@ -42,6 +44,8 @@ class Instance {
 
  private:
   bool has_deadlines() const { return timing_.delta.has_value(); }
+  bool may_restart(const State& state) const;
+  bool loses_at_crashed(const State& state) const;
   std::span<const Zone::Later> later_events(const State& state, bool after_timer);
   void pass_time(State& state, const Move& move);
   void consume(State& state, const Move& move) const;

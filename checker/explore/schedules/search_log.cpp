@@ -45,7 +45,9 @@ void SearchLog::add_state(const State& state, std::size_t depth) {
   ++counts_.states;
   counts_.depth = std::max(counts_.depth, static_cast<std::uint32_t>(depth));
   if (instance_.is_terminal(state)) ++counts_.ends;
-  if (instance_.is_truncated(state)) ++counts_.cuts;
+  if (!instance_.is_truncated(state)) return;
+  ++counts_.cuts;
+  has_blocked_timers_ = has_blocked_timers_ || instance_.has_blocked_timer(state);
 }
 
 bool SearchLog::may_extend(std::size_t depth) {
@@ -75,6 +77,7 @@ ExploreResult SearchLog::result() {
     if (!instance_.options().invariants.contains(index)) result.properties[index].verdict = Verdict::kUnknown;
   for (std::size_t index = 0; index < facts.first_invariant; ++index)
     if (!instance_.steps().tested().contains(index)) result.untested.push_back(properties[index].name);
+  result.timers_blocked = has_blocked_timers_;
   result.locals = instance_.steps().local_count();
   result.out_of_bounds = instance_.steps().out_of_bounds();
   result.alphabet = instance_.adversary().largest_alphabet();

@@ -37,6 +37,7 @@ class SearchLog {
   PropertySet decided_;
   std::map<std::size_t, std::vector<Move>> paths_;  // by property
   bool has_reached_depth_limit_ = false;
+  bool has_blocked_timers_ = false;
 };
 
 }  // namespace parley::explore::schedules

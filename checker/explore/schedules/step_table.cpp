@@ -24,7 +24,6 @@ StepTable::StepTable(const ErasedConfig& config, const ExploreOptions& options)
       invariants_(config.value.get(), config.table().invariants, config.table().facts.first_invariant,
                   options.invariants) {
   options.byzantine.for_each([&](ProcessId id) { correct_.erase(id); });
-  monitors_.number(Erased::problem(config, correct_));
   outcomes_.emplace_back(1);
 }
 
@@ -76,8 +75,7 @@ Step StepTable::run(std::uint32_t local, const Input& input, Choices& choices) {
   if (const auto failure = contain_protocol([&] { effects = call_handler(input, choices); }, hang_seconds_))
     return fail(self, *failure, choices);
   Step step;
-  if (effects != nullptr)
-    for (const parley::Effect<Erased>& effect : *effects) add_actions(self, effect, step.actions);
+  add_effects(self, input, effects, step);
   const std::uint32_t after = workspace_->id = number(workspace_->local);
   if (after != local) step.local = after;
   step.broken = facts_[after].broken | broken_by_step(local, after);
@@ -90,23 +88,25 @@ void StepTable::add_cut_steps(std::uint32_t local, const Input& input, std::vect
   if (!may_cut_step<Erased>(config_, options_, self, input.kind)) return;
   const std::size_t uncut = steps.size();
   workspace_->id = kNone;
-  try_cuts(workspace_->stepper, [&](std::uint16_t cut, Choices& choices) {
+  const auto make = [&](const world::Cut& cut, Choices& choices) {
     workspace_->local = locals_[local];
     const Effects<Erased>* effects = call_handler(input, choices);
     if (effects == nullptr || !workspace_->stepper.was_cut()) return;
     limit_step_outcomes(steps.size() - uncut);
     Step& step = steps.emplace_back();
-    for (const parley::Effect<Erased>& effect : *effects) add_actions(self, effect, step.actions);
+    step.cut = cut;
+    add_effects(self, input, effects, step);
     world::Stepper<Erased>::crash(workspace_->local.at);
     step.local = number(workspace_->local);
     step.choices = choices.taken();
-    step.cut = cut;
-  });
+  };
+  try_cuts(workspace_->stepper, make, input.kind == EventKind::kStart, options_.has_old_crashes);
 }
 
 const Effects<Erased>* StepTable::call_handler(const Input& input, Choices& choices) {
   world::Stepper<Erased>& stepper = workspace_->stepper;
   auto& [self, at] = workspace_->local;
+  choices.set_coins(options_.coins);
   switch (input.kind) {
     case EventKind::kDeliver:
     case EventKind::kInject:
@@ -139,6 +139,19 @@ Step StepTable::fail(ProcessId self, const Failure& failure, const Choices& choi
   return step;
 }
 
+void StepTable::add_effects(ProcessId self, const Input& input, const Effects<Erased>* effects, Step& step) {
+  std::vector<std::uint32_t> outputs;
+  if (input.kind == EventKind::kRestart) monitors_.add_crash_or_restart(self, outputs);
+  for (const parley::Effect<Erased>& effect :
+       effects != nullptr ? *effects : std::span<const parley::Effect<Erased>>()) {
+    add_actions(self, effect, step.actions);
+    if (const auto* emit = std::get_if<Emit<Erased>>(&effect); emit != nullptr && correct_.contains(self))
+      outputs.push_back(monitors_.number_output(self, emit->output));
+  }
+  if (input.kind == EventKind::kCrash || step.cut != 0) monitors_.add_crash_or_restart(self, outputs);
+  if (!outputs.empty()) step.actions.push_back({Action::Kind::kEmit, outputs_.intern(outputs).id});
+}
+
 void StepTable::add_actions(ProcessId self, const parley::Effect<Erased>& effect, std::vector<Action>& actions) {
   const auto send_to = [&](const ProcessSet& receivers, const Erased::Message& message) {
     const std::uint32_t content = messages_.number(message);
@@ -158,8 +171,6 @@ void StepTable::add_actions(ProcessId self, const parley::Effect<Erased>& effect
     actions.push_back({Action::Kind::kSetTimer, timers_.number(set->timer), self.value, set->after});
   } else if (const auto* cancel = std::get_if<CancelTimer<Erased>>(&effect)) {
     actions.push_back({Action::Kind::kCancelTimer, timers_.number(cancel->timer), self.value});
-  } else if (const auto* emit = std::get_if<Emit<Erased>>(&effect); emit != nullptr && correct_.contains(self)) {
-    actions.push_back({Action::Kind::kEmit, outputs_.number({self, emit->output})});
   }
 }
 
@@ -201,13 +212,9 @@ PropertySet StepTable::broken_jointly(std::span<const std::uint32_t> locals, std
   return broken;
 }
 
-std::uint32_t StepTable::observe(std::uint32_t monitor, std::uint32_t output) {
-  const std::uint64_t key = pair_key(monitor, output);
-  if (observed_.find(key) == kNone) {
-    ErasedProblem problem = monitors_[monitor];
-    observe_output(problem, outputs_[output].first, outputs_[output].second, tested_);
-    observed_.insert(key, monitors_.number(problem));
-  }
+std::uint32_t StepTable::observe(std::uint32_t monitor, std::uint32_t outputs) {
+  const std::uint64_t key = pair_key(monitor, outputs);
+  if (observed_.find(key) == kNone) observed_.insert(key, monitors_.observe(monitor, outputs_[outputs]));
   return observed_.find(key);
 }
 

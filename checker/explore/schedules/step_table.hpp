@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "checker/explore/crashes/monitor_table.hpp"
 #include "checker/explore/invariants/joint_invariants.hpp"
 #include "checker/explore/schedules/schedules.hpp"
 
@@ -45,7 +46,7 @@ class Numbered {
 struct Action {
   enum class Kind : std::uint8_t { kSend, kSetTimer, kCancelTimer, kEmit };
   Kind kind = Kind::kSend;
-  std::uint32_t content = 0;  // the number of the message, timer or output
+  std::uint32_t content = 0;  // the number of the message, the timer, or all outputs of the step
   std::uint32_t to = 0;
   TickRange after = {};
 };
@@ -56,8 +57,8 @@ struct Step {
   PropertySet broken;           // invariants of one process or step, and handlers_return
   std::vector<Action> actions;
   std::vector<std::uint64_t> choices;
-  std::string failure;    // empty if the handler returned
-  std::uint16_t cut = 0;  // not 0: as Event::cut. The process is then down, and the step costs a crash
+  std::string failure;  // empty if the handler returned
+  world::Cut cut = {};  // if there is one, the process is down afterwards, and the step costs a crash
 
   bool is_idle() const { return local == kNone && actions.empty() && broken.empty(); }
 };
@@ -77,9 +78,10 @@ class StepTable {
   PropertySet broken_jointly(std::span<const std::uint32_t> locals, std::uint32_t process);
 
   // Monitor 0 has observed nothing.
-  std::uint32_t observe(std::uint32_t monitor, std::uint32_t output);
+  std::uint32_t observe(std::uint32_t monitor, std::uint32_t outputs);
   const ErasedProblem& monitor(std::uint32_t id) const { return monitors_[id]; }
-  PropertySet tested() const { return tested_; }  // by all outputs observed so far
+  const MonitorTable<Erased>& monitors() const { return monitors_; }
+  PropertySet tested() const { return monitors_.tested(); }
 
   Numbered<Erased::Message>& messages() { return messages_; }
   const Erased::Timer& timer(std::uint32_t id) const { return timers_[id]; }
@@ -112,6 +114,7 @@ class StepTable {
   void add_cut_steps(std::uint32_t local, const Input& input, std::vector<Step>& steps);
   const Effects<Erased>* call_handler(const Input& input, Choices& choices);
   Step fail(ProcessId self, const Failure& failure, const Choices& choices);
+  void add_effects(ProcessId self, const Input& input, const Effects<Erased>* effects, Step& step);
   void add_actions(ProcessId self, const parley::Effect<Erased>& effect, std::vector<Action>& actions);
   PropertySet broken_by_step(std::uint32_t before, std::uint32_t after);
 
@@ -124,9 +127,8 @@ class StepTable {
   std::vector<Facts> facts_;  // by local value
   Numbered<Erased::Message> messages_;
   Numbered<Erased::Timer> timers_;
-  Numbered<std::pair<ProcessId, Erased::Output>> outputs_;
-  Numbered<ErasedProblem> monitors_;
-  PropertySet tested_;
+  Interner<std::uint32_t> outputs_;
+  MonitorTable<Erased> monitors_{config_, options_};
   InputTable inputs_;
   FlatMap known_;                           // indexes into outcomes_, by (local value, input)
   std::deque<std::vector<Step>> outcomes_;  // all inputs that are ignored share the first

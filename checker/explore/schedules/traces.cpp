@@ -29,16 +29,23 @@ class TraceWriter {
     if (trace_.steps.size() > before + 1) remember_time();  // of the crash that cut the step short
   }
 
-  world::Trace finish() {
-    check(encode(world_.monitor()) == encode(instance_.steps().monitor(state_.monitor)),
+  world::Trace finish(std::size_t property) {
+    const MonitorTable<Erased>& monitors = instance_.steps().monitors();
+    trace_.stopped = monitors.stopped_for(state_.monitor, property);
+    check(encode(world_.monitor()) == encode(monitors.without_stops(state_.monitor)),
           "the explorer and the world disagree on the outputs");
     if (!instance_.is_timed()) return std::move(trace_);
     // The lower bounds of a tight zone are one of its solutions.
     const std::uint32_t start = std::ranges::find(state_.pending, Pending::Kind::kPast, &Pending::kind)->variable;
     std::uint32_t variable = start;
-    const auto next_tick = [&] { return static_cast<std::uint64_t>(-state_.zone.bound(start, ++variable) / kTick); };
-    for (world::TraceStep& step : trace_.steps) step.tick = next_tick();
-    if (trace_.failure) trace_.failure->step.tick = next_tick();
+    const auto date = [&](world::TraceStep& step) {
+      constexpr Time kHundredth = kTick / 100;
+      const Time time = -state_.zone.bound(start, ++variable);
+      step.tick = static_cast<std::uint64_t>(time / kTick);
+      step.hundredths = static_cast<std::uint64_t>((time + kHundredth - 1) / kHundredth);
+    };
+    std::ranges::for_each(trace_.steps, date);
+    if (trace_.failure) date(trace_.failure->step);
     return std::move(trace_);
   }
 
@@ -141,7 +148,7 @@ class TimerSchedule {
 world::Trace trace_of_path(Instance& instance, std::span<const Move> path, std::size_t property) {
   TraceWriter writer(instance);
   for (const Move& move : path) writer.take(move);
-  world::Trace trace = writer.finish();
+  world::Trace trace = writer.finish(property);
   const std::span<const PropertyInfo> properties = instance.config().table().facts.properties;
   const PropertyInfo& shown = property < properties.size() ? properties[property] : kHandlersReturn;
   if (shown.kind != PropertyKind::kSometimes) world::set_violation(trace, shown.name, properties);

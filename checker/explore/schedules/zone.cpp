@@ -3,8 +3,12 @@
 #include <algorithm>
 #include <cmath>
 
+#include "net/world/timing.hpp"
+
 namespace parley::explore::schedules {
 namespace {
+
+constexpr long double kLongestTicks = 1e12;  // a longer timer may fire at any time after that
 
 Time sum_of(Time one, Time other) {
   return one == kForever || other == kForever ? kForever : one + other;
@@ -12,12 +16,13 @@ Time sum_of(Time one, Time other) {
 
 }  // namespace
 
+Time time_of(long double ticks) {
+  return std::llround(std::min(ticks, kLongestTicks) * kTick);
+}
+
 Window timer_window(TickRange after, double drift) {
-  constexpr double kLongest = 1e15;  // exact in a double; a longer timer may fire at any time after that
-  const auto exact = [](Ticks ticks) { return static_cast<double>(std::max<std::uint64_t>(ticks.count, 1)) * kTick; };
-  const double least = exact(after.least) / (1 + drift);
-  const double most = std::max(least, exact(after.most) * (1 + drift));
-  return {std::llround(std::min(least, kLongest)), most > kLongest ? kForever : std::llround(most)};
+  const world::Duration duration = world::timer_duration(after, drift);
+  return {time_of(duration.least), duration.most > kLongestTicks ? kForever : time_of(duration.most)};
 }
 
 std::uint32_t Zone::add_copy(std::uint32_t original) {

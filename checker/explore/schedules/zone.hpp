@@ -12,7 +12,7 @@
 namespace parley::explore::schedules {
 
 using Time = std::int64_t;
-inline constexpr Time kTick = 1000;
+inline constexpr Time kTick = 1'000'000;
 inline constexpr Time kForever = INT64_MAX / 4;
 
 struct Window {
@@ -20,7 +20,7 @@ struct Window {
   Time most = kForever;
 };
 
-// As in the simulator, a timer is set for at least one tick.
+Time time_of(long double ticks);
 Window timer_window(TickRange after, double drift);
 
 // Variable 0 is the time of the last step. Every bound is kept tight, so zones can be compared bound by bound.

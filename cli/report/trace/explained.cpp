@@ -8,6 +8,7 @@
 #include "cli/output.hpp"
 #include "cli/report/trace/text.hpp"
 #include "cli/report/trace/viewer.hpp"
+#include "experiment/engines/scope.hpp"
 #include "experiment/modules/sanitizer.hpp"
 #include "experiment/ranks.hpp"
 #include "net/cluster/shell_words.hpp"
@@ -41,6 +42,7 @@ void print_explained(const Command& command, const VerbResult& result, const Exp
     if (is_replay) say_text(steps_text(*one.trace, one.explanation, prints_summary(command)));
   }
   for (const std::string& line : result.lines) say("{}\n", line);
+  for (const std::string& line : scope_lines(result)) say("{}\n", line);
   say_text(prints_summary(command) ? summary_text(result) : to_lines(result));
 }
 

@@ -103,7 +103,7 @@ void show_steps(const world::Trace& trace, const Explanation& explanation, CodeR
     const world::TraceStep& step = step_at(trace, at);
     report.shown.push_back(
         {at, event_text(step, explanation), causality.state_changes(at, values, kWholeValue), step.outputs});
-    if (step.cut != 0) report.shown.back().event += ", and crashes before one of its writes";
+    if (step.cut != 0) report.shown.back().event += ", and crashes " + world::describe_cut(step.cut);
     for (std::string& output : report.shown.back().outputs)
       output = brief(output, kWholeValue, explanation.typed.get());
   }

@@ -27,6 +27,8 @@ Script script_of(const cli::Experiment& experiment, const world::Trace& trace) {
   if (is_alone) script.config.set_plan({});
   const std::uint32_t processes = process_count(script.config);
   script.correct = world::correct_in(trace, processes);
+  trace.stopped.for_each([&](ProcessId id) { script.config.plan.crashes.push_back({id, {}, std::nullopt}); });
+  if (!script.config.table().facts.is_uniform) script.correct = world::without(script.correct, trace.stopped);
   const reflect::ValueOps* values = value_ops_of<Erased>(script.config.honest);
   for (std::size_t at = 0; at < step_count(trace); ++at) {
     const world::TraceStep& step = step_at(trace, at);

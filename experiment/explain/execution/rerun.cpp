@@ -77,8 +77,15 @@ std::vector<world::TraceSend> honest_sends(const ErasedConfig& config, const wor
 template <Process P>
 class Rerunner {
  public:
-  Rerunner(const typename P::Config& config, const ErasedConfig& honest, PropertySet watched, Rerun& found)
-      : honest_(honest), found_(found), world_(config, found.correct), watch_(config, watched), tamperings_(honest.n) {}
+  Rerunner(const typename P::Config& config, const ErasedConfig& honest, PropertySet watched, Rerun& found,
+           const ProcessSet& stopped)
+      : honest_(honest),
+        found_(found),
+        world_(config, found.correct, stopped),
+        watch_(config, watched),
+        tamperings_(honest.n) {
+    found.correct = world_.correct();
+  }
 
   void run(const world::Trace& trace) {
     for (; step_ < trace.steps.size(); ++step_, ++progress_) {
@@ -186,8 +193,10 @@ class Rerunner {
 template <Process P>
 void rerun_in(const typename P::Config& config, const ErasedConfig& honest, const world::Trace& trace,
               PropertySet watched, Rerun& found) {
-  found.new_monitor = [config](const ProcessSet& correct) { return P::problem(config, correct); };
-  auto rerunner = std::make_unique<Rerunner<P>>(config, honest, watched, found);
+  found.new_monitor = [config, stopped = trace.stopped](const ProcessSet& correct) {
+    return P::problem(config, world::without(correct, stopped));
+  };
+  auto rerunner = std::make_unique<Rerunner<P>>(config, honest, watched, found, trace.stopped);
   if (const auto failure = contain([&] { rerunner->run(trace); }, rerunner->progress())) discard(rerunner, *failure);
 }
 

@@ -23,6 +23,7 @@ struct TransactionDecided {
 using AtomicCommitOutput = std::variant<VoteCast, TransactionDecided>;
 
 struct AtomicCommit {
+  static constexpr bool kUniform = true;
   static constexpr std::size_t kAgreement = 0;
   static constexpr std::size_t kStability = 1;
   static constexpr std::size_t kCommitValidity = 2;

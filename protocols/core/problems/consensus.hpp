@@ -20,6 +20,7 @@ struct ValueDecided {
 };
 
 struct Consensus {
+  static constexpr bool kUniform = true;
   static constexpr std::size_t kAgreement = 0;
   static constexpr std::size_t kValidity = 1;
   static constexpr std::size_t kDecision = 2;

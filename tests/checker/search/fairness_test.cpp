@@ -59,11 +59,93 @@ Toy::Config greeter(std::uint64_t size) {
   return config;
 }
 
-TEST(Fairness, AStallThatFaultsCauseIsAViolationThoughItsStateGrows) {
-  CampaignOptions options = runs_of(100);
-  EXPECT_EQ(violated(options, greeter(0)), "");
+CampaignResult with_loss(void (*time_out)(Step, Wait), std::uint64_t runs = 100) {
+  Toy::Config config = greeter(0);
+  config.time_out = time_out;
+  CampaignOptions options = runs_of(runs);
+  EXPECT_EQ(violated(options, config), "");
   options.network.loss = true;
-  EXPECT_TRUE(has_note(run_campaign<Toy>(options, greeter(0)).finding.value(), "the run is fair"));
+  return run_campaign<Toy>(options, config);
+}
+
+TEST(Fairness, AStateThatReturnsProvesAStall) {
+  const auto waits = [](Step step, Wait timer) {
+    step.state.count = (step.state.count + 1) % 7;
+    step.context.set_timer(timer, Ticks{10});
+  };
+  EXPECT_TRUE(has_note(with_loss(waits).finding.value(), "repeats for ever"));
+}
+
+TEST(Fairness, EverNewAttemptsInVainAreAStall) {
+  const auto tries = [](Step step, Wait timer) {
+    step.context.send(step.context.self(), {1, ++step.state.count});
+    step.context.set_timer(timer, Ticks{10});
+  };
+  Toy::Config config{.awaited = 1, .start = greeter(0).start, .time_out = tries};
+  EXPECT_TRUE(has_note(run_campaign<Toy>(runs_of(1), config).finding.value(), "the run is fair"));
+  config.receive = [](Step step, ProcessId, Note note) {
+    if (note.value == 60'000) step.context.emit(Says::kDone);
+  };
+  EXPECT_EQ(violated(runs_of(1), config), "") << "a much longer run refutes it";
+}
+
+TEST(Fairness, AProcessThatStillCountsIsUndecided) {
+  const std::array<void (*)(Step, Wait), 3> counters{
+      greeter(0).time_out, [](Step step, Wait timer) { step.context.set_timer({timer.id + 1}, Ticks{10}); },
+      [](Step step, Wait timer) {
+        step.context.now().count > UINT64_MAX / 2 ? step.context.emit(Says::kDone)
+                                                  : step.context.set_timer(timer, Ticks{10});
+      }};
+  for (const auto counter : counters) {
+    const CampaignResult result = with_loss(counter, 40);
+    EXPECT_FALSE(result.finding);
+    EXPECT_GT(result.coverage.undecided_runs, 0U);
+  }
+}
+
+TEST(Fairness, BadLuckIsNoCycle) {
+  const auto gambles = [](Step step, Wait timer) {
+    step.context.choose(5'000) == 1 ? step.context.emit(Says::kDone) : step.context.set_timer(timer, Ticks{10});
+  };
+  EXPECT_FALSE(with_loss(gambles).finding);
+}
+
+TEST(Fairness, ALongTimeoutNeverInterruptsWorkThatItOutlasts) {
+  Toy::Config config{.awaited = 1};  // each timeout starts an exchange of 200 notes again, beside a heartbeat
+  config.start = [](Step step) {
+    step.context.set_timer({0}, Ticks{10});
+    if (step.context.self().value == 0) step.context.set_timer({1}, Ticks{30'000});
+  };
+  config.time_out = [](Step step, Wait timer) {
+    if (timer.id == 1) step.context.send({1}, {++step.state.count, 0});
+    step.context.set_timer(timer, Ticks{timer.id == 0 ? 10U : 30'000U});
+  };
+  config.receive = [](Step step, ProcessId from, Note note) {
+    if (from.value == 1 && note.topic != step.state.count) return;
+    note.value > 200 ? step.context.emit(Says::kDone) : step.context.send(from, {note.topic, note.value + 1});
+  };
+  const CampaignResult result = run_campaign<Toy>(runs_of(8), config);
+  EXPECT_FALSE(result.finding);
+  EXPECT_EQ(result.coverage.undecided_runs, 0U);
+}
+
+TEST(Fairness, ATimeoutThatIsStillGrowingTowardsTheDelayIsNoStall) {
+  Toy::Config config{.awaited = 1};  // each attempt waits `size` ticks longer
+  config.start = [](Step step) { step.context.set_timer({}, Ticks{10}); };
+  config.time_out = [](Step step, Wait timer) {
+    step.context.send(step.context.self(), {0, ++step.state.count});
+    step.context.set_timer(timer, Ticks{4'000'000 + step.size * step.state.count});
+  };
+  config.receive = [](Step step, ProcessId, Note note) {
+    if (note.value == step.state.count) step.context.emit(Says::kDone);
+  };
+  CampaignOptions options = runs_of(100);
+  options.delta = 5'000'000;
+  EXPECT_TRUE(has_note(run_campaign<Toy>(options, config).finding.value(), "network/synchrony"));
+  config.size = 1;
+  const CampaignResult growing = run_campaign<Toy>(options, config);
+  EXPECT_FALSE(growing.finding);
+  EXPECT_GT(growing.coverage.undecided_runs, 0U);
 }
 
 TEST(Fairness, ASlowWayRoundAFaultIsNoStall) {

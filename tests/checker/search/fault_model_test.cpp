@@ -64,6 +64,47 @@ TEST(Timing, ClocksReachTheirDriftExactly) {
   EXPECT_TRUE(has_note(finding, "80 at p"));
 }
 
+TEST(Timing, ManyShortTimersDriftAsFarAsALongOne) {
+  Toy::Config config;  // process 0 counts 2,000 ticks one by one, and its note must come within `size` ticks
+  config.start = [](Step step) { step.context.set_timer({}, Ticks{step.context.self().value == 0 ? 1 : step.size}); };
+  config.receive = impatient(0).receive;
+  config.time_out = [](Step step, Wait timer) {
+    if (step.context.self().value == 1) return step.context.emit(Says::kBad);
+    ++step.state.count == 2'000 ? step.context.broadcast({}) : step.context.set_timer(timer, Ticks{1});
+  };
+  CampaignOptions options = timed(1);
+  options.runs = 20'000;
+  options.shrink_budget = 10;
+  options.clock_drift = true;
+  options.drift = 0.001;
+  config.size = 2'004;
+  EXPECT_EQ(violated(options, config), "good");
+  config.size = 2'006;
+  options.runs = 2'000;
+  EXPECT_EQ(violated(options, config), "");
+}
+
+TEST(Timing, DelaysAndOutagesHaveEveryMagnitude) {
+  Toy::Config config;  // bad if a note takes from `size` ticks to twice as many
+  config.start = [](Step step) { step.context.broadcast({}); };
+  config.receive = [](Step step, ProcessId, Note) {
+    if (step.context.now().count / step.size == 1) step.context.emit(Says::kBad);
+  };
+  Toy::Config restarting;
+  restarting.start = [](Step step) {
+    if (step.context.now().count / step.size == 1) step.context.emit(Says::kBad);
+  };
+  for (CampaignOptions options : {runs_of(0), timed()})
+    for (config.size = 10; config.size <= 10'000'000'000; config.size *= 1'000) {
+      options.runs = 50'000;
+      options.restarts = 1;
+      options.reboots = false;
+      restarting.size = config.size;
+      EXPECT_EQ(violated(options, config), "good") << config.size;
+      EXPECT_EQ(violated(options, restarting), "good") << config.size;
+    }
+}
+
 TEST(LocalClock, ShowsATimersDurationInCampaignsSimulationsAndReplays) {
   Toy::Config config{.size = 30};
   config.start = [](Step step) {
@@ -194,6 +235,17 @@ TEST(Crashes, FallBetweenTwoWritesOfAStep) {
   options.restarts = 1;
   EXPECT_EQ(violated(options, config), "");
   config.size = 1;
+  EXPECT_EQ(violated(options, config), "good");
+}
+
+TEST(Crashes, FallBeforeAnyOfManyWrites) {
+  Toy::Config config;
+  config.start = [](Step step) {
+    if (step.state.stored == 37) step.context.emit(Says::kBad);
+    for (std::uint64_t value = 1; value <= 40; ++value) step.context.persist({value});
+  };
+  CampaignOptions options = runs_of(50'000);
+  options.restarts = 1;
   EXPECT_EQ(violated(options, config), "good");
 }
 

@@ -1,0 +1,67 @@
+#include "checker/campaign/monitors/healthy_network.hpp"
+
+#include "checker/campaign/moves/packets.hpp"
+
+namespace parley::faults::campaign {
+
+HealthyNetwork::HealthyNetwork(Execution& run, const Healing& healing)
+    : run_(run), world_(run.world), healing_(healing) {
+  if (run.log() != nullptr) run.log()->recording.healthy_from = run.log()->items.size();
+  run.controls = {.lies = healing.lies};
+  run.inspect_all();
+  run.start_all();
+  // The monitor has been told that they stop, and may expect the others to notice.
+  for (const CrashFault& crash : run.config().plan.crashes)
+    if (!crash.restart_at_tick && run.is_up(crash.process) && !run.has_ended()) run.crash(crash.process);
+  if (healing.silences_liars)
+    std::erase_if(world_.timers, [&](const ArmedTimer& armed) { return run.config().liars.contains(armed.process); });
+  std::ranges::move(std::exchange(world_.held, {}), std::back_inserter(world_.in_flight));
+  std::ranges::sort(world_.in_flight, {}, &Packet::serial);
+  allowance_ = world_.in_flight.size();
+}
+
+Time HealthyNetwork::arrival_of(const Packet& packet) const {
+  const std::vector<Time>& delays = healing_.delays;
+  if (delays.empty()) return packet.payload->sent + kTick;
+  return packet.payload->sent + delays[delays.size() == 1 ? 0 : packet.from * world_.locals.size() + packet.to];
+}
+
+void HealthyNetwork::count_step(std::uint32_t cause, std::uint32_t process, PropertySet& unfulfilled) {
+  own_steps_ += run_.is_faulty({cause}) || run_.is_faulty({process}) || !run_.is_up({process}) ? 0U : 1U;
+  if (run_.last_step().output != 0 && !unfulfilled.empty()) unfulfilled.bits &= world_.monitor.unfulfilled().bits;
+}
+
+// A Byzantine process that answers each message with several would flood the run. No network owes it anything, so it
+// gets only a few messages per process and round.
+void HealthyNetwork::play_round(PropertySet& unfulfilled, Recurrence* recurrence) {
+  constexpr std::uint64_t kPerProcess = 4;
+  Time next = run_.next_due();
+  for (const Packet& packet : world_.in_flight) next = std::min(next, arrival_of(packet));
+  world_.now = std::max(world_.now, next);
+  batch_.clear();
+  move_packets(world_.in_flight, batch_, [&](const Packet& packet) { return arrival_of(packet) <= world_.now; });
+  const ProcessSet& liars = run_.config().liars;
+  allowance_ = healing_.silences_liars ? 0 : std::max(allowance_, kPerProcess * run_.space().processes * liars.size());
+  for (const Packet& packet : batch_) {
+    if (run_.has_ended()) return;
+    if (recurrence != nullptr) recurrence->see(packet);
+    const bool is_for_liar = liars.contains(ProcessId{packet.to});
+    const std::pair link(std::min(packet.from, packet.to), std::max(packet.from, packet.to));
+    if ((is_for_liar && allowance_ == 0) || std::ranges::binary_search(healing_.cut_links, link)) {
+      run_.lose(packet);
+      continue;
+    }
+    allowance_ -= is_for_liar ? 1U : 0U;
+    run_.deliver(packet);
+    count_step(packet.from, packet.to, unfulfilled);
+  }
+  while (!world_.timers.empty() && !run_.has_ended()) {
+    const std::size_t timer = run_.earliest_timer();
+    if (world_.timers[timer].due > world_.now) return;
+    const std::uint32_t process = world_.timers[timer].process.value;
+    run_.fire(timer);
+    count_step(process, process, unfulfilled);
+  }
+}
+
+}  // namespace parley::faults::campaign

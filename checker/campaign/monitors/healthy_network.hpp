@@ -1,0 +1,34 @@
+// The steps of a healthy phase: crashed processes restart, each link has one fixed delay, and timers fire when they are
+// due.
+#pragma once
+
+#include "checker/campaign/monitors/healing.hpp"
+#include "checker/campaign/monitors/recurrence.hpp"
+
+namespace parley::faults::campaign {
+
+class HealthyNetwork {
+ public:
+  // Ends the faults.
+  HealthyNetwork(Execution& run, const Healing& healing);
+
+  // Everything that happens at the next instant. Removes from `unfulfilled` what any of these steps fulfils.
+  void play_round(PropertySet& unfulfilled, Recurrence* recurrence);
+
+  bool is_quiet() const { return world_.in_flight.empty() && world_.timers.empty(); }
+  // Those that no faulty process made or caused.
+  std::uint64_t own_steps() const { return own_steps_; }
+
+ private:
+  Time arrival_of(const Packet& packet) const;
+  void count_step(std::uint32_t cause, std::uint32_t process, PropertySet& unfulfilled);
+
+  Execution& run_;
+  Snapshot& world_;
+  const Healing& healing_;
+  std::uint64_t allowance_ = 0;  // messages for Byzantine processes
+  std::uint64_t own_steps_ = 0;
+  std::vector<Packet> batch_;
+};
+
+}  // namespace parley::faults::campaign

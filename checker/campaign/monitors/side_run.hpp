@@ -1,0 +1,16 @@
+// Runs beside the present one, which answer a question about it. They check no safety and leave no trace.
+#pragma once
+
+#include "checker/campaign/monitors/healing.hpp"
+
+namespace parley::faults::campaign {
+
+// Calls `work` with a copy of `run`. Returns false if a handler failed. REQUIRES: the world can be copied.
+bool with_side_run(const Execution& run, FunctionRef<void(Execution&)> work);
+
+inline constexpr std::uint32_t kConfirmingSteps = 1'000'000;
+
+// Those of `stalled` that stay unfulfilled if the healthy phase goes on for so many steps, or for two CPU seconds.
+PropertySet still_stalled(const Execution& run, const Healing& healing, PropertySet stalled);
+
+}  // namespace parley::faults::campaign

@@ -1,0 +1,115 @@
+// The passing of time. No duration here has a scale of its own.
+#include "checker/campaign/monitors/healing.hpp"
+#include "checker/campaign/moves/draw.hpp"
+#include "checker/campaign/moves/moves.hpp"
+#include "checker/campaign/moves/odds.hpp"
+
+namespace parley::faults::campaign {
+
+// Without timing any timer may fire: the next one, or those of one kind at one, some or all processes.
+void Moves::fire_timers() {
+  if (!rng_.chance(mood_.untimely_timer)) {
+    world_.now = std::max(world_.now, run_.next_due());
+    return run_.fire_due_timers();
+  }
+  const ArmedTimer& example = world_.timers[rng_.below(world_.timers.size())];
+  const std::uint32_t kind = example.kind;
+  const std::uint32_t step = world_.steps;
+  std::uint64_t left = std::array{std::uint64_t{0}, std::uint64_t{0}, rng_.next(), Barrier::kAll}[rng_.below(4)];
+  left &= ~Barrier::bit(example.process.value);
+  for (auto next = static_cast<std::size_t>(&example - world_.timers.data()); !run_.has_ended();) {
+    run_.fire(next);
+    const auto other = std::ranges::find_if(world_.timers, [&](const ArmedTimer& armed) {
+      return armed.kind == kind && armed.armed_at <= step && (left & Barrier::bit(armed.process.value)) != 0;
+    });
+    if (other == world_.timers.end()) return;
+    left &= ~Barrier::bit(other->process.value);
+    next = static_cast<std::size_t>(other - world_.timers.begin());
+  }
+}
+
+// Time never passes a timer or a deadline. So a message mostly takes one tick, or its longest delay, or arrives just
+// before or after a timer.
+void Moves::pass_time(bool waits) {
+  Time horizon = run_.next_due();
+  Time arrival = kNever;
+  if (model_.delta)
+    for (const Packet& packet : world_.held) horizon = std::min(horizon, run_.deadline(packet));
+  for (const Packet& packet : world_.in_flight) {
+    horizon = std::min(horizon, run_.deadline(packet));
+    arrival = std::min(arrival, packet.payload->sent + kTick);
+  }
+  const Packet* released = draw_release(waits && horizon == kNever && world_.in_flight.empty());
+  if (horizon == kNever)
+    horizon = world_.now + kTick * (model_.orders_ties || coin(rng_) ? 1 : any_magnitude(rng_, odds::kLongestLeap));
+  if (!waits) {
+    horizon = std::min(horizon, arrival);
+  } else if (horizon > world_.now && (released != nullptr || (!model_.orders_ties && rng_.chance(odds::kStopShort)))) {
+    const Time ticks = (horizon - world_.now) / kTick;
+    const Time some = any_magnitude(rng_, ticks + 1) - 1;
+    const std::array early{Time{0}, 1 + rng_.below(3), rng_.below(ticks + 1), ticks, coin(rng_) ? some : ticks - some};
+    horizon -= kTick * std::min(ticks, early[rng_.below(early.size())]);
+  }
+  world_.now = std::max(world_.now, horizon);
+  if (released != nullptr) release(*released);
+  if (!waits) play_round();
+  meet_deadlines();
+  fire_tied_timers();
+}
+
+// Timers of one instant fire in any order, and other moves may come between them.
+void Moves::fire_tied_timers() {
+  if (model_.orders_ties || !rng_.chance(mood_.untimely_timer)) return run_.fire_due_timers();
+  InlineVector<std::size_t, 16> due;
+  do {
+    due.clear();
+    for (std::size_t at = 0; at < world_.timers.size(); ++at)
+      if (world_.timers[at].due <= world_.now) due.push_back(at);
+    if (due.empty() || run_.has_ended()) return;
+    run_.fire(due[rng_.below(due.size())]);
+  } while (!rng_.chance(mood_.early_timer));
+}
+
+// Without timing, only a handler that reads its clock can tell how long a step took.
+void Moves::leap() {
+  const auto reads_clock = [](const Activity& activity) { return activity.clock_readings > 0; };
+  if (!model_.orders_ties && (world_.timers.empty() || std::ranges::any_of(world_.activity, reads_clock)))
+    world_.now += kTick * any_magnitude(rng_, odds::kLongestLeap);
+}
+
+bool Moves::wants_to_wait() {
+  if (world_.timers.empty() || run_.space().options.has_lulls || world_.waited >= odds::kMostWaitedSteps) return false;
+  return rng_.chance(!model_.timed ? odds::kUntimedWait : is_anybody_down() ? odds::kWaitInOutage : odds::kWait);
+}
+
+// The present faults last, and no others come. Frequent timers would otherwise use up the faulty phase long before a
+// distant deadline. A wait is mostly shorter than a run without faults, and each greater length gets its share of
+// steps.
+void Moves::wait() {
+  std::uint64_t most = std::max<std::uint64_t>(model_.usual_steps, model_.timed ? baseline_of(run_).steps : 0);
+  while (most < odds::kMostWaitedSteps && rng_.chance(odds::kDoubleWait)) most *= 2;
+  most = std::min<std::uint64_t>(most, odds::kMostWaitedSteps);
+  const std::uint64_t length = coin(rng_) ? any_magnitude(rng_, most) : rng_.below(most);
+  const std::uint32_t first = world_.steps;
+  const Mood mood = std::exchange(mood_, {});
+  run_.controls.restart_cut = run_.controls.stop_cut = 0;
+  if (coin(rng_)) world_.partitions = {};
+  while (world_.steps - first < length && !world_.timers.empty() && !run_.has_ended() && world_.now < kLastTime) {
+    if (model_.timed) {
+      pass_time(world_.in_flight.empty());
+    } else {
+      play_timely_round();
+    }
+    thin_out_held();
+  }
+  mood_ = mood;
+  world_.waited += world_.steps - first;
+}
+
+void Moves::play_timely_round() {
+  world_.now = world_.in_flight.empty() ? std::max(world_.now, run_.next_due()) : world_.now + kTick;
+  play_round();
+  run_.fire_due_timers();
+}
+
+}  // namespace parley::faults::campaign

@@ -1,0 +1,84 @@
+#include "checker/campaign/search/scope.hpp"
+
+#include <fmt/format.h>
+
+#include "checker/campaign/moves/moves.hpp"
+
+namespace parley::faults::campaign {
+namespace {
+
+void add_process_faults(const CampaignInstance& instance, world::Scope& scope) {
+  const SwarmSpace& space = instance.space;
+  const CampaignOptions& options = space.options;
+  std::vector<std::string_view> strategies;
+  for (const std::size_t index : space.strategies) strategies.push_back(strategy_names()[index]);
+  if (std::ranges::count(options.strategies, LostFolder::kName) > 0) strategies.push_back(LostFolder::kName);
+  const bool stops = std::erase(strategies, Crash::kName) > 0;
+  const bool is_any = options.strategies.empty() && space.stands_liars;
+  const std::uint32_t faulty = options.plan ? 0 : options.faulty;
+  const std::string servers =
+      fmt::format("up to {} of {}", faulty, space.stake.empty() ? fmt::format("{} servers", space.n) : "the stake");
+  if (options.plan && !discounted(*options.plan, true).empty()) {
+    scope.on.push_back({"plan", "the given faulty processes"});
+  } else if (faulty > 0 && !is_any && !strategies.empty()) {
+    scope.on.push_back({"strategies", fmt::format("{} at {}", fmt::join(strategies, ", "), servers)});
+    scope.off.push_back({"byzantine", "other Byzantine behaviour"});
+  } else {
+    scope.fault("byzantine", faulty > 0 && is_any, servers + " Byzantine", "Byzantine servers");
+  }
+  const bool ignores = !is_any && !instance.config.table().facts.is_uniform;
+  scope.fault("stops", faulty > 0 && stops,
+              is_any ? "crashes for good"
+                     : fmt::format("crashes for good of {}{}", servers, ignores ? ", whose outputs are ignored" : ""),
+              "crashes for good");
+  scope.fault("restarts", options.restarts > 0, fmt::format("restarts, up to {} per run", options.restarts),
+              "restarts");
+  if (space.processes > space.n)
+    scope.fault("byzantine_clients", options.faulty_clients > 0, "Byzantine clients", "Byzantine clients");
+}
+
+void add_network_faults(const SwarmSpace& space, const FaultModel& model, world::Scope& scope) {
+  const std::string from = model.gst == 0 ? "" : fmt::format(" from tick {} on", model.gst / kTick);
+  scope.fault("delays", !model.lockstep,
+              model.delta ? fmt::format("delays of up to {} ticks{}", *model.delta / kTick, from) : "unbounded delays",
+              "delays (max_steps selects lockstep rounds)");
+  scope.fault("reordering", !model.fifo && !model.lockstep, "reordering", "reordering");
+  scope.fault("loss", model.loses, "loss", "loss");
+  scope.fault("duplication", model.duplicates, "duplication", "duplication");
+  if (space.has_timers) scope.fault("early_timers", !model.timed, "timers at any time", "early and late timers");
+  if (model.timed || model.drift > 0)
+    scope.fault("drift", model.drift > 0, fmt::format("steady clock drift of {}", model.drift), "clock drift");
+  if (model.timed) scope.off.push_back({"late_starts", "late starts"});
+}
+
+}  // namespace
+
+world::Scope scope_of(const CampaignInstance& instance, const Coverage& coverage) {
+  constexpr std::uint32_t kDistinctIds = 64;  // Barrier
+  const SwarmSpace& space = instance.space;
+  const FaultModel model = fault_model_of(space);
+  world::Scope scope;
+  add_process_faults(instance, scope);
+  add_network_faults(space, model, scope);
+  const bool has_timers = coverage.timers > 0;
+  scope.limit(
+      "steps", has_timers || coverage.longest_run >= model.most_steps,
+      fmt::format("faults in the first {} steps, and runs of up to {}", model.most_steps, coverage.longest_run));
+  scope.limit("delay", model.timed && has_timers && !model.delta && coverage.deliveries > 0,
+              fmt::format("delays reached {} ticks", coverage.longest_delay / kTick));
+  scope.limit("outage", model.timed && has_timers && coverage.restarts > 0,
+              fmt::format("outages reached {} ticks", coverage.longest_outage / kTick));
+  scope.limit("ticks", model.timed && coverage.longest_timer > coverage.latest_tick,
+              fmt::format("no run lasted as long as a timer of {} ticks", coverage.longest_timer));
+  const bool has_liveness = always_among(instance.config.table().facts.properties, instance.judged) != instance.judged;
+  scope.limit("healthy_delay", has_liveness && has_timers && !space.options.delta && !model.lockstep,
+              "healthy messages take one tick without network/synchrony");
+  scope.limit("skipped_time", coverage.skipping_runs > 0,
+              fmt::format("{} runs skipped idle time", coverage.skipping_runs));
+  scope.limit("undecided", coverage.undecided_runs > 0, fmt::format("{} runs undecided", coverage.undecided_runs));
+  scope.limit("flood", coverage.omitted > 0, "floods of Byzantine messages were cut short");
+  scope.limit("partitions", space.processes > kDistinctIds, "partitions treat ids alike modulo 64");
+  return scope;
+}
+
+}  // namespace parley::faults::campaign

@@ -1,0 +1,14 @@
+// A result's scope, as the JSON member `scope` and as lines for people.
+#pragma once
+
+#include "experiment/result.hpp"
+#include "net/world/scope.hpp"
+
+namespace parley::cli {
+
+// An item that the result has already stays as it is.
+void add_scope(const world::Scope& scope, VerbResult& result);
+world::Scope scope_of(const VerbResult& result);
+std::vector<std::string> scope_lines(const VerbResult& result);
+
+}  // namespace parley::cli
