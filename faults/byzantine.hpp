@@ -94,10 +94,10 @@ class ByzantineStep {
     leave_from(0);
   }
 
-  void face_timer(std::uint8_t face, const typename P::Timer& timer) {
+  void face_timer(std::uint8_t face, const TimerType<P>& timer) {
     if (silent() || face > state_.second.size()) return;
     run_face(face, [&](const typename P::Config& config, typename P::State& state, Context<P>& context) {
-      P::on_timer(config, state, timer, context);
+      call_on_timer<P>(config, state, timer, context);
     });
     leave_from(0);
   }

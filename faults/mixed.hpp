@@ -30,7 +30,7 @@ namespace parley::faults {
 template <class P>
 struct FaceTimer {
   std::uint8_t face = 0;
-  typename P::Timer timer{};
+  TimerType<P> timer{};
 };
 // A strategy's alarm.
 struct ReleaseTimer {
@@ -120,8 +120,8 @@ struct Mixed {
   using Message = typename P::Message;
   using Timer = std::variant<FaceTimer<P>, ReleaseTimer>;
   using Output = typename P::Output;
-  using Durable = typename P::Durable;
-  using Record = typename P::Record;
+  using Durable = DurableType<P>;
+  using Record = RecordType<P>;
   using Problem = typename P::Problem;
 
   using State = MixedState<P>;
@@ -141,7 +141,7 @@ struct Mixed {
   static State initial(const Config& config, ProcessId self, const Durable& durable) {
     for (std::uint32_t index = 0; index < config.plan.byzantine.size(); ++index)
       if (config.plan.byzantine[index].process == self) return initial_byzantine(config, index, self, durable);
-    return {P::initial(config.honest, self, durable), {}};
+    return {initial_state<P>(config.honest, self, durable), {}};
   }
 
   static void on_start(const Config& config, State& state, Context<Mixed>& context) {
@@ -165,7 +165,7 @@ struct Mixed {
     const auto* face = std::get_if<FaceTimer<P>>(&timer);
     if (state.byzantine.empty()) [[likely]] {
       if (face == nullptr) return;
-      honestly(context, [&](Context<P>& inner) { P::on_timer(config.honest, state.honest, face->timer, inner); });
+      honestly(context, [&](Context<P>& inner) { call_on_timer<P>(config.honest, state.honest, face->timer, inner); });
     } else if (face != nullptr) {
       byzantinely(config, state, context, [&](ByzantineStep<P>& step) { step.face_timer(face->face, face->timer); });
     } else {
@@ -177,7 +177,7 @@ struct Mixed {
   // For engines that let a correct process step by P's handlers alone (world::Stepper): its state, null when it is
   // Byzantine, and a timer of its own as this protocol has it.
   static typename P::State* correct_state(State& state) { return state.byzantine.empty() ? &state.honest : nullptr; }
-  static Timer timer_of(const typename P::Timer& timer) {
+  static Timer timer_of(const TimerType<P>& timer) {
     Timer wrapped(std::in_place_type<FaceTimer<P>>);  // filled in where it lies, as effects are (context.hpp)
     std::get_if<FaceTimer<P>>(&wrapped)->timer = timer;
     return wrapped;
@@ -197,7 +197,7 @@ struct Mixed {
   { return P::gauges(state.honest); }
 
   static std::optional<ConfigProblem> validate(const Config& config) {
-    std::optional<ConfigProblem> problem = P::validate(config.honest);
+    std::optional<ConfigProblem> problem = validate_config<P>(config.honest);
     if (problem && !problem->beyond_resilience) return problem;
     if (auto of_plan = validate_plan(facts_of<P>(config.honest), config.plan, process_count(config))) return of_plan;
     return problem;
@@ -210,7 +210,7 @@ struct Mixed {
     for (const CrashFault& crash : config.plan.crashes)
       if (!crash.restart_at_tick) faultless.erase(crash.process);
     config.plan.churned.for_each([&](ProcessId process) { faultless.erase(process); });
-    return P::problem(config.honest, faultless);
+    return initial_monitor<P>(config.honest, faultless);
   }
 
   // The processes whose outputs count: everybody, clients too, but those that are discounted (plan.hpp). What a process
@@ -250,11 +250,11 @@ struct Mixed {
     const bool wiped = std::any_of(strategies.begin(), strategies.end(),
                                    [](const StrategySpec& spec) { return std::holds_alternative<WipedDisk>(spec); });
     const Durable durable = wiped ? default_value<Durable>(config) : written;
-    State state{P::initial(config.honest, self, durable), {}};
+    State state{initial_state<P>(config.honest, self, durable), {}};
     ByzantineState<P>& byzantine = state.byzantine.emplace_back();
     byzantine.role = index;
     byzantine.layers.resize(strategies.size());
-    if (role.two_faced()) byzantine.second.push_back(P::initial(role.second_config, self, durable));
+    if (role.two_faced()) byzantine.second.push_back(initial_state<P>(role.second_config, self, durable));
     if (equal(written, default_value<Durable>(config))) return state;
     for (std::size_t layer = 0; layer < strategies.size(); ++layer)
       std::visit(

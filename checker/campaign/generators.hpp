@@ -42,7 +42,7 @@ rc::Gen<typename P::Config> instance(typename P::Config config, std::uint32_t mo
                              sized.t = *rc::gen::inRange<std::uint32_t>(0, sized.n);
                              return sized;
                            }),
-                           [](const typename P::Config& sized) { return !P::validate(sized); });
+                           [](const typename P::Config& sized) { return !validate_config<P>(sized); });
 }
 
 inline rc::Gen<StrategySpec> strategy(const SwarmSpace& space) {

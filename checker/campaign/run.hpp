@@ -105,7 +105,7 @@ class CampaignRun : public ScheduledRun {
       recording_->events.push_back({event.kind, event.process, event.key, {}, {}, event.choices});
       if (!event.timer) continue;
       if (const auto* face = std::get_if<FaceTimer<Erased>>(&*event.timer)) {
-        recording_->events.back().timer = FaceTimer<P>{face->face, own<typename P::Timer>(face->timer)};
+        recording_->events.back().timer = FaceTimer<P>{face->face, own<TimerType<P>>(face->timer)};
       } else {
         recording_->events.back().timer = std::get<ReleaseTimer>(*event.timer);
       }

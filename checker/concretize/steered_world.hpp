@@ -79,7 +79,7 @@ class SteeredWorld final : public Steering {
 
   std::string violation(bool ends) const override {
     const auto& monitor = worlds_.back().monitor();
-    const PropertySet broken = ends ? monitor.broken() | monitor.unfulfilled() : monitor.broken();
+    const PropertySet broken = ends ? monitor.broken() | unfulfilled_in(monitor) : monitor.broken();
     const std::span<const PropertyInfo> properties = facts_of<P>(config_).properties;
     for (std::size_t i = 0; i < properties.size(); ++i)
       if (broken.contains(i)) return std::string(properties[i].name);

@@ -67,7 +67,7 @@ Exploration<P> explore_with_events(const typename P::Config& config, const Explo
     for (const world::Event<Erased>& event : *erased.events[index]) {
       events.push_back({event.kind, event.process, event.key, {}, {}, event.choices, event.cut});
       if (event.message) events.back().message = typed<typename P::Message>(*event.message);
-      if (event.timer) events.back().timer = typed<typename P::Timer>(*event.timer);
+      if (event.timer) events.back().timer = typed<TimerType<P>>(*event.timer);
     }
   }
   return found;

@@ -26,7 +26,7 @@ template <Process P>
 class ProtocolMachine final : public Machine {
  public:
   using Message = typename P::Message;
-  using Timer = typename P::Timer;
+  using Timer = TimerType<P>;
   using Output = typename P::Output;
   using Problem = typename P::Problem;
 
@@ -142,7 +142,7 @@ class ProtocolMachine final : public Machine {
   PropertySet tested() const { return monitors_.tested(); }
   Judgement judge(std::uint32_t monitor) const override { return monitors_.judge(monitor); }
   bool tolerates_stops(std::uint32_t monitor) const override { return !monitors_.stopped(monitor).empty(); }
-  PropertySet unfulfilled(std::uint32_t monitor) const override { return monitors_[monitor].unfulfilled(); }
+  PropertySet unfulfilled(std::uint32_t monitor) const override { return unfulfilled_in(monitors_[monitor]); }
 
   std::uint32_t renamed_local(std::uint32_t slot, std::uint32_t id, const Renaming& renaming) override {
     Local local = locals_[slot][id];

@@ -199,7 +199,7 @@ class ProtocolWalk final : public Walk {
     process.up = local.up;
     process.state = to_text(symbolic(local.state));
     if (facts_of<P>(config_).has_durable) process.durable = to_text(symbolic(local.durable));
-    for (const typename P::Timer& timer : run_->world().armed(id)) process.timers.push_back(to_text(symbolic(timer)));
+    for (const TimerType<P>& timer : run_->world().armed(id)) process.timers.push_back(to_text(symbolic(timer)));
     for (std::uint32_t from = 0; from < run_->world().size(); ++from)
       for (const auto& payload : run_->world().sent(ProcessId{from}))
         if (payload.addresses(ProcessId{from}, id, config_.n) && !payload.delivered.contains(id))

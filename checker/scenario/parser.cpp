@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "checker/scenario/scenario.hpp"
+#include "protocols/core/print.hpp"
 #include "support/error.hpp"
 #include "support/replace.hpp"
 #include "support/text_file.hpp"
@@ -29,7 +30,11 @@ class ScenarioParser {
 
   Term term() {
     Term made;
-    if (accept("\"")) {
+    is_in_value_ = true;
+    skip_blanks();
+    if (is_at_digest()) {
+      made.text = read_digest();
+    } else if (accept("\"")) {
       made = {Term::Shape::kString, rest_of_string()};
     } else if (accept("[")) {
       read_items(Term::Shape::kList, "]", made);
@@ -38,6 +43,7 @@ class ScenarioParser {
       if (accept("{")) read_items(Term::Shape::kBraces, "}", made);
       if (made.is_word("")) fail("a value, such as Vote{view: 1}");
     }
+    is_in_value_ = depth_ > 0;
     while (accept_word("signed")) {
       if (!accept_word("by")) fail("by");
       made.signers.push_back(process());
@@ -51,11 +57,28 @@ class ScenarioParser {
   }
 
  private:
+  // As in #1f2e3d4c, which stands for a long value in an explanation.
+  bool is_at_digest() const {
+    constexpr std::size_t kLength = 9;
+    return rest_.starts_with('#') && std::min(rest_.find_first_not_of("0123456789abcdef", 1), rest_.size()) == kLength;
+  }
+
+  std::string read_digest() {
+    accept("#");
+    std::string digest = "#" + std::string(next_word());
+    accept(next_word());
+    if (!accept("(")) return digest;
+    number<std::uint64_t>(1);
+    if (!accept("bytes)")) fail("bytes)");
+    return digest;
+  }
+
   // Inside brackets, a value may go on in the next line.
   void skip_blanks() {
     while (!rest_.empty()) {
       const char next = rest_.front();
       if (next != ' ' && next != '\t' && next != '#' && (next != '\n' || depth_ == 0)) return;
+      if (next == '#' && is_in_value_ && is_at_digest()) return;
       line_ += next == '\n' ? 1U : 0U;
       rest_.remove_prefix(next == '#' ? std::min(rest_.find('\n'), rest_.size()) : 1);
     }
@@ -138,6 +161,8 @@ class ScenarioParser {
   }
 
   std::string rest_of_string() {
+    if (const std::size_t size = reflect::json_object_length(rest_); rest_.substr(size).starts_with('"'))
+      return std::string(std::exchange(rest_, rest_.substr(size + 1)).substr(0, size));
     std::string text;
     for (char next = string_character(); next != '"'; next = string_character()) {
       if (next == '\\') {
@@ -258,6 +283,7 @@ class ScenarioParser {
   std::size_t line_ = 1;
   std::size_t first_line_ = 1;  // of the present step
   int depth_ = 0;
+  bool is_in_value_ = false;
 };
 
 }  // namespace

@@ -87,6 +87,9 @@ std::string format_term(const Term& term) {
 
 bool matches(const Term& pattern, const Term& value) {
   if (!pattern.signers.empty() && pattern.signers != value.signers) return false;
+  if (!value.printed.empty() &&
+      format_term({pattern.shape, pattern.text, pattern.items, pattern.keys}) == value.printed)
+    return true;
   const bool is_leaf = value.shape <= Term::Shape::kString;
   if (pattern.shape <= Term::Shape::kString)
     return pattern.is_wildcard() || (pattern.text == value.text && (is_leaf || !value.text.empty()));

@@ -24,7 +24,19 @@ bool is_hex(const Type& type) {
 }
 
 std::optional<Bytes> hex_in(const Term& term) {
-  return term.text.starts_with("0x") ? world::from_hex(term.text.substr(2)) : std::nullopt;
+  if (term.shape != Shape::kWord) return std::nullopt;
+  return term.text == "empty" ? Bytes{} : world::from_hex(term.text.substr(term.text.starts_with("0x") ? 2 : 0));
+}
+
+// Whether the term gives all the bytes in one word.
+bool is_hex(const Term& term, const Type& type) {
+  return type.kind == Kind::kBytes || ((is_hex(type) || reflect::is_byte_table(type)) && term.shape == Shape::kWord);
+}
+
+// Whether explanations may print the value otherwise than term_of() does.
+bool is_abbreviated(const Type& type) {
+  return type.kind == Kind::kString || type.kind == Kind::kBytes || type.kind == Kind::kArray ||
+         reflect::is_byte_table(type);
 }
 
 // Only the spelling that term_of() gives, as patterns are compared by their text.
@@ -92,12 +104,12 @@ std::string wrong_form(const Term& term, const Type& type) {
 
 bool has_form(const Term& term, const Type& type) {
   const auto has_room = [&](std::size_t size) {
-    if (type.kind == Kind::kPair) return size == 2;
+    if (type.kind == Kind::kPair) return size == type.parts.size();
     return type.kind == Kind::kArray ? size == type.capacity : size <= type.capacity;
   };
   if (type.kind <= Kind::kProcess) return scalar_in(term, type).has_value();
   if (type.kind == Kind::kString) return term.shape <= Shape::kString;
-  if (is_hex(type)) {
+  if (is_hex(term, type)) {
     const std::optional<Bytes> bytes = hex_in(term);
     return term.shape == Shape::kWord && bytes && has_room(bytes->size());
   }
@@ -142,6 +154,7 @@ void build_bytes(const Bytes& bytes, reflect::Ref value) {
   std::vector<std::uint8_t> numbers;
   for (const std::byte byte : bytes) numbers.push_back(static_cast<std::uint8_t>(byte));
   if (value.type->kind == Kind::kBytes) return reflect::as<std::vector<std::uint8_t>>(value).swap(numbers);
+  if (value.type->kind == Kind::kPerProcess) value.type->reset(value.data, numbers.size());
   for (std::size_t at = 0; at < numbers.size(); ++at) reflect::store(reflect::Elements(value)[at], numbers[at]);
 }
 
@@ -180,9 +193,7 @@ Term hex_term(reflect::ConstRef value) {
   return Term::word(fmt::format("0x{:02x}", fmt::join(bytes, "")));
 }
 
-}  // namespace
-
-Term term_of(reflect::ConstRef value) {
+Term full_term(reflect::ConstRef value) {
   const Type& type = *value.type;
   if (type.kind <= Kind::kProcess) {
     const std::string text = reflect::text_of(value);
@@ -206,6 +217,17 @@ Term term_of(reflect::ConstRef value) {
     for (const std::string_view name : type.names) term.keys.push_back(Term::word(name));
   }
   if (type.elements != nullptr || type.kind == Kind::kPair) term.shape = Shape::kList;
+  return term;
+}
+
+}  // namespace
+
+Term term_of(reflect::ConstRef value) {
+  Term term = full_term(value);
+  if (!is_abbreviated(*value.type)) return term;
+  const std::string text = reflect::text_of(value);
+  if (is_hex(*value.type) || (!text.starts_with('"') && !text.starts_with('[')))
+    term.printed = text.substr(0, text.find(" ("));
   return term;
 }
 
@@ -252,6 +274,8 @@ std::string misfit(const Term& term, const Type& type, bool is_built) {
       return fmt::format("expected a signer, as in {:.60} signed by p0", format_term(term));
     return misfit(without_signer(term), *type.parts[0], is_built);
   }
+  if (term.shape == Shape::kWord && term.text.starts_with('#') && is_abbreviated(type))
+    return is_built ? term.text + " only abbreviates a value; to send it, write it in full" : "";
   if (!has_form(term, type)) return wrong_form(term, type);
   if (!term.signers.empty()) return fmt::format("{} is not signed here", type.name);
   for (std::size_t at = 0; at < term.items.size(); ++at)
@@ -263,7 +287,7 @@ void build_value(const Term& term, reflect::Ref value, Quote quote) {
   const Type& type = *value.type;
   if (term.is_wildcard() && term.signers.empty()) return;
   if (type.kind <= Kind::kProcess) return reflect::store(value, scalar_in(term, type).value_or(0));
-  if (is_hex(type)) return build_bytes(hex_in(term).value_or(Bytes{}), value);
+  if (is_hex(term, type)) return build_bytes(hex_in(term).value_or(Bytes{}), value);
   if (type.kind == Kind::kString) {
     reflect::as<std::string>(value) = term.text;
   } else if (type.kind == Kind::kOptional) {

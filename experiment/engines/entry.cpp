@@ -7,6 +7,7 @@
 #include "experiment/engines/partial_enums.hpp"
 #include "experiment/engines/replay.hpp"
 #include "experiment/engines/untestable.hpp"
+#include "experiment/modules/field_lists.hpp"
 #include "net/tcp/signed_types.hpp"
 #include "protocols/core/coin_threshold.hpp"
 #include "support/streams.hpp"
@@ -98,6 +99,7 @@ VerbResult explore_small_instance(const Experiment& experiment, const VerbOption
 }  // namespace
 
 ProtocolEntry entry_of(const ProtocolModule& described) {
+  check_field_lists(*described.table);
   const ProtocolFacts& facts = described.table->facts;
   ProtocolEntry entry{};
   entry.name = facts.name;

@@ -46,7 +46,7 @@ typename P::Config honest_config(const Experiment& experiment) {
     config = configure<P>(source);
   }
   instance_detail::refuse(experiment, check_weights(server_weights(config), config.n));
-  instance_detail::refuse(experiment, P::validate(config));
+  instance_detail::refuse(experiment, validate_config<P>(config));
   instance_detail::check_property_names(experiment, facts_of<P>(config).properties);
   return config;
 }

@@ -19,7 +19,7 @@ void check_precision(const Experiment& experiment) {
   if (facts_of<P>(config).has_operations) known.insert(known.end(), kOperationMetrics.begin(), kOperationMetrics.end());
   if (experiment.network.count_bytes) known.emplace_back("bytes");
   if constexpr (requires(const Problem& problem) { problem.measures(); }) {
-    const Problem problem = P::problem(config, ProcessSet{});
+    const Problem problem = initial_monitor<P>(config, ProcessSet{});
     for (const auto& [name, value] : problem.measures()) known.emplace_back(name);
   }
   instance_detail::check_name(experiment, "/precision/metric", experiment.precision->metric, known);

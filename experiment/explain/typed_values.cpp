@@ -43,8 +43,6 @@ ValueLayout TypedValues::layout_of(reflect::ConstRef value, std::string_view tex
       layout.close = text.substr(size - layout.close.size());
       return layout;
     }
-    case reflect::Kind::kPair:
-      return {false, {}, {}, parts_of(value, text)};
     default:
       break;
   }

@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "experiment/modules/build_cache.hpp"
+#include "experiment/modules/diagnostics.hpp"
 #include "experiment/modules/enum_definitions.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/source_folder.hpp"
@@ -247,8 +248,10 @@ class ModuleBuild {
       check_attempt(attempt);
       note_build((is_probe_ ? "instrumenting " : "compiling ") + folder_.protocol.stem().string());
       const fs::file_time_type started = cache_.now();
-      run_tools(commands, source_ + (is_probe_ ? ": GCC must be able to compile all its sources as one file"
-                                               : ": the protocol does not compile"));
+      run_tools(commands,
+                source_ + (is_probe_ ? ": GCC must be able to compile all its sources as one file"
+                                     : ": the protocol does not compile"),
+                [&](const std::string& output) { return shorten_diagnostics(output, folder_.headers); });
       // Cached objects are looked up again: an edit meanwhile must not mix two versions of a header.
       for (std::size_t index = 0; index < sources.size(); ++index)
         objects[index] = objects[index].file.empty() ? cache_.keep_object(keys[index], started, search_path)

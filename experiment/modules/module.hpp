@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "experiment/modules/export.hpp"
+#include "experiment/modules/missing_members.hpp"
 #include "experiment/readers/parameter_type.hpp"
 #include "models/maps/projection.hpp"
 #include "models/maps/state_view.hpp"

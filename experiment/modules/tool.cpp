@@ -89,12 +89,17 @@ ToolRun run_until_stopped(const std::vector<std::string>& command, const std::at
 }
 
 void run_tools(const std::vector<std::vector<std::string>>& commands, const std::string& failure) {
+  run_tools(commands, failure, [](const std::string& output) { return output; });
+}
+
+void run_tools(const std::vector<std::vector<std::string>>& commands, const std::string& failure,
+               FunctionRef<std::string(const std::string&)> shorten) {
   const DeadlinePause pause;
   try {
     parallel_for(commands.size(), std::thread::hardware_concurrency(),
                  [&](std::uint64_t index) { run_tool(commands[index]); });
   } catch (const ToolFailure& failed) {
-    report_tool_failure(failed, failure);
+    report_tool_failure({shorten(failed.output)}, failure);
   }
 }
 

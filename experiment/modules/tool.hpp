@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "support/function_ref.hpp"
+
 namespace parley::cli {
 
 // A signal arrived while a tool ran. Exit status 3.
@@ -17,6 +19,9 @@ class BuildInterrupted : public std::runtime_error {
 // Runs the commands, one per core at a time. If one fails, prints its output to standard error and throws
 // EnvironmentError with `failure`. The time does not count towards --timeout.
 void run_tools(const std::vector<std::vector<std::string>>& commands, const std::string& failure);
+// Prints what `shorten` makes of that output.
+void run_tools(const std::vector<std::vector<std::string>>& commands, const std::string& failure,
+               FunctionRef<std::string(const std::string&)> shorten);
 
 // The same for one command. Returns its standard output and standard error together.
 std::string tool_output(const std::vector<std::string>& command, const std::string& failure);

@@ -50,7 +50,8 @@ constexpr void describe_object(ParameterType& type, std::index_sequence<Index...
 template <class T>
 constexpr ParameterType describe() {
   ParameterType type;
-  if constexpr (walk_detail::kIsScalar<T> || std::is_same_v<T, ProcessId> || std::is_same_v<T, std::string>) {
+  if constexpr (walk_detail::kIsScalar<T> || ChronoDuration<T> || std::is_same_v<T, ProcessId> ||
+                std::is_same_v<T, std::string>) {
     type.leaf = &reflect::Description<T>::kType;
   } else if constexpr (std::is_same_v<T, Ticks>) {
     type.leaf = &reflect::Description<decltype(Ticks::count)>::kType;

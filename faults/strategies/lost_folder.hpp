@@ -19,7 +19,7 @@ struct LostFolder {
 
 // P::lose_folder, for any protocol.
 template <class P>
-bool empty_folder(const typename P::Config& config, ProcessId self, typename P::Durable& durable) {
+bool empty_folder(const typename P::Config& config, ProcessId self, DurableType<P>& durable) {
   if constexpr (requires { P::lose_folder(config, self, durable); }) return P::lose_folder(config, self, durable);
   reset_value(durable);
   return false;
@@ -28,7 +28,7 @@ bool empty_folder(const typename P::Config& config, ProcessId self, typename P::
 template <class P>
 ProcessSet may_lose_folder(const typename P::Config& config) {
   ProcessSet tolerated;
-  auto durable = default_value<typename P::Durable>(config);
+  auto durable = default_value<DurableType<P>>(config);
   for (ProcessId id{0}; id.value < process_count(config); ++id.value)
     if (empty_folder<P>(config, id, durable)) tolerated.insert(id);
   return tolerated;

@@ -61,8 +61,8 @@ class Mapping : public StepObserver {
   static const typename P::State& state_of(const ObservedStep& step) {
     return *static_cast<const typename P::State*>(step.state);
   }
-  static const typename P::Durable& durable_of(const ObservedStep& step) {
-    return *static_cast<const typename P::Durable*>(step.durable);
+  static const DurableType<P>& durable_of(const ObservedStep& step) {
+    return *static_cast<const DurableType<P>*>(step.durable);
   }
   template <class T>
   static const T* received(const ObservedStep& step) {
@@ -74,7 +74,7 @@ class Mapping : public StepObserver {
   }
   template <class T>
   static const T* persisted(const ObservedEffect& effect) {
-    return effect.kind == ObservedEffect::Kind::kPersist ? as<T, typename P::Record>(effect.value) : nullptr;
+    return effect.kind == ObservedEffect::Kind::kPersist ? as<T, RecordType<P>>(effect.value) : nullptr;
   }
   template <class T>
   static const T* emitted(const ObservedEffect& effect) {

@@ -84,8 +84,8 @@ constexpr bool may_go_on_for_ever() {
 // Never with `always` properties alone, or the run would end before it began.
 template <class Monitor>
 bool fulfilled(const Monitor& monitor, std::span<const PropertyInfo> properties = Monitor::kProperties) {
-  if (!monitor.unfulfilled().empty()) return false;
-  const PropertySet witnessed = monitor.witnessed();
+  if (!unfulfilled_in(monitor).empty()) return false;
+  const PropertySet witnessed = witnessed_in(monitor);
   for (std::size_t index = 0; index < properties.size(); ++index)
     if (properties[index].kind == PropertyKind::kSometimes && !witnessed.contains(index)) return false;
   return std::ranges::any_of(properties, [](const PropertyInfo& info) { return info.kind != PropertyKind::kAlways; });

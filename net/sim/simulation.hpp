@@ -40,7 +40,7 @@ class Simulation {
         uniform_(options.network.uniform() && !may_hold_),
         stepper_(config),
         n_(config.n),
-        monitor_(P::problem(config, options.correct)),
+        monitor_(initial_monitor<P>(config, options.correct)),
         locals_(world::all_unstarted<P>(config)),
         alarms_(kHasTimers ? process_count(config) : 0, queue_),
         sequences_(process_count(config), 0),
@@ -84,7 +84,7 @@ class Simulation {
 
  private:
   using Message = typename P::Message;
-  using Timer = typename P::Timer;
+  using Timer = TimerType<P>;
   static constexpr bool kHasTimers = !std::is_same_v<Timer, NoTimer>;
 
   void start_all() {
@@ -349,8 +349,8 @@ class Simulation {
     if constexpr (requires { monitor_.measures(); })
       for (const auto& [name, value] : monitor_.measures()) result.measures.emplace_back(name, value);
     result.broken = monitor_.broken() | watch_.finish(locals_);
-    result.witnessed = monitor_.witnessed();
-    result.unfulfilled = monitor_.unfulfilled();
+    result.witnessed = witnessed_in(monitor_);
+    result.unfulfilled = unfulfilled_in(monitor_);
     result.trace = watch_.take_trace();
     if (ending == Ending::kStopped) return result;  // the hashes are those of whole runs
     result.state_hash = hash128(monitor_);

@@ -7,9 +7,9 @@
 namespace parley::store {
 
 template <Process P, class Config>
-typename P::Timer ask_due([[maybe_unused]] const Config& config) {
+TimerType<P> ask_due([[maybe_unused]] const Config& config) {
   if constexpr (ErasedProcess<P>) {
-    auto timer = default_value<typename P::Timer>(config);
+    auto timer = default_value<TimerType<P>>(config);
     const reflect::Type& type = *timer.ops().type;
     for (std::size_t index = 0; type.kind == reflect::Kind::kVariant && index < type.parts.size(); ++index)
       if (type.parts[index]->name == names::type_name<consensus::AskDue>()) type.reset(timer.data(), index);

@@ -13,7 +13,7 @@
 namespace parley::store {
 
 template <class P>
-concept HasSessions = std::constructible_from<typename P::Timer, consensus::AskDue> &&
+concept HasSessions = std::constructible_from<TimerType<P>, consensus::AskDue> &&
     std::same_as<typename P::Output, problems::ReplicatedLogOutput>;
 
 }  // namespace parley::store

@@ -46,12 +46,12 @@ namespace parley::tcp {
 template <class P>
 struct LoggedStep {
   std::uint64_t trace_line = 0;  // 0: not traced
-  std::vector<typename P::Record> records;
+  std::vector<RecordType<P>> records;
 };
 template <class P>
 struct LoggedState {
   std::uint64_t trace_line = 0;
-  typename P::Durable durable{};
+  DurableType<P> durable{};
 };
 
 template <Process P>
@@ -60,7 +60,7 @@ class Node : private NodeHandler {
   struct Callbacks : NodeCallbacks {
     std::function<void(const typename P::Output&)> on_output = [](const typename P::Output&) {};
     // Timers that never go off by themselves, only by fire_now().
-    std::function<bool(const typename P::Timer&)> is_held = [](const typename P::Timer&) { return false; };
+    std::function<bool(const TimerType<P>&)> is_held = [](const TimerType<P>&) { return false; };
   };
 
   // Recovers from the log and the trace; nothing runs yet. Throws InputError (cluster or log does not fit),
@@ -78,7 +78,7 @@ class Node : private NodeHandler {
   // Lets `timer` go off now, with these for the step's choices: so come requests from outside of the run into it, and
   // into its trace. False when it is not armed, outputs of earlier steps are still to come, or nothing happens here any
   // more.
-  bool fire_now(const typename P::Timer& timer, std::vector<std::uint64_t> choices) {
+  bool fire_now(const TimerType<P>& timer, std::vector<std::uint64_t> choices) {
     if (core_.stopping() || !local_.up || !held_outputs_.empty() || !timers_.take(timer)) return false;
     choices_ = Choices::lenient(std::move(choices));
     choices_.set_clock(&core_, [](const void* core) { return static_cast<const NodeCore*>(core)->now(); });
@@ -99,7 +99,7 @@ class Node : private NodeHandler {
   NodeMetrics metrics() const;
 
  private:
-  static constexpr bool kDurable = !std::is_same_v<typename P::Record, NoRecord>;
+  static constexpr bool kDurable = !std::is_same_v<RecordType<P>, NoRecord>;
 
   struct Arrival {
     world::MessageKey key;
@@ -115,7 +115,7 @@ class Node : private NodeHandler {
   void output_held() override;
   void disarm() override { timers_.clear(); }
 
-  void on_timer(const typename P::Timer& timer);
+  void on_timer(const TimerType<P>& timer);
   bool is_authentic(const typename P::Message& message);
   bool collect_signatures(const typename P::Message& message);
   void deliver_arrivals();
@@ -123,7 +123,7 @@ class Node : private NodeHandler {
   void after_step(world::Event<P> event, Effects<P>& effects);
   std::uint64_t trace_step(world::Event<P>& event, const Effects<P>& effects, bool persists);
   void set_timers(const Effects<P>& effects);
-  TimePoint due_of(const typename P::Timer& timer, std::uint64_t ticks) const {
+  TimePoint due_of(const TimerType<P>& timer, std::uint64_t ticks) const {
     constexpr std::chrono::hours kNever{24 * 365 * 100};
     return Clock::now() + (is_held_(timer) ? Duration(kNever) : core_.tick() * static_cast<std::int64_t>(ticks));
   }
@@ -140,12 +140,12 @@ class Node : private NodeHandler {
   typename P::Config config_;
   ProcessId self_;
   std::function<void(const typename P::Output&)> on_output_;
-  std::function<bool(const typename P::Timer&)> is_held_;
+  std::function<bool(const TimerType<P>&)> is_held_;
   Rng rng_;
   Choices choices_;
   world::Stepper<P> stepper_;
   world::LocalState<P> local_;
-  NodeTimers<typename P::Timer> timers_;
+  NodeTimers<TimerType<P>> timers_;
   std::vector<Arrival> arrivals_;                // whose signatures are to be verified, and what came behind them
   std::deque<typename P::Output> held_outputs_;  // of the steps that the core holds back
   std::uint64_t durable_line_ = 0;               // of the recovered log

@@ -37,7 +37,7 @@ Node<P>::Node(boost::asio::io_context& io, typename P::Config config, const Clus
       choices_(rng_, &core_),
       stepper_(config_),
       local_(world::unstarted<P>(config_)),
-      timers_(io, [this](const typename P::Timer& timer) { on_timer(timer); }),
+      timers_(io, [this](const TimerType<P>& timer) { on_timer(timer); }),
       core_(io, cluster, identity, own, facts().name, std::move(options), std::move(callbacks), *this) {
   NodeCore::check_size(cluster, config_.n, process_count(config_));
   const auto example = default_value<typename P::Message>(config_);
@@ -90,7 +90,7 @@ void Node<P>::boot() {
 }
 
 template <Process P>
-void Node<P>::on_timer(const typename P::Timer& timer) {
+void Node<P>::on_timer(const TimerType<P>& timer) {
   if (core_.stopping()) return;
   Effects<P>& effects = stepper_.fire(self_, local_, timer, choices_);
   after_step({world::EventKind::kTimer, self_, {}, {}, timer, {}}, effects);

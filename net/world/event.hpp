@@ -29,7 +29,7 @@ struct Event {
   ProcessId process;
   MessageKey key;
   std::optional<typename P::Message> message;
-  std::optional<typename P::Timer> timer;
+  std::optional<TimerType<P>> timer;
   std::vector<std::uint64_t> choices;
   Cut cut = {};  // a kCrash follows a step that is cut
 };

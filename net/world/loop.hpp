@@ -23,7 +23,7 @@ class Loop {
       : first_(situation(world)),
         starved_(in_flight(world, true)),
         waiting_(armed(world)),
-        unfulfilled_(world.monitor().unfulfilled()) {}
+        unfulfilled_(unfulfilled_in(world.monitor())) {}
 
   // After each step of the loop.
   void observe(const World<P>& world, const Event<P>& event) {
@@ -42,7 +42,7 @@ class Loop {
     const std::vector<Key> still = armed(world);
     std::erase_if(waiting_, [&](const Key& timer) { return !std::binary_search(still.begin(), still.end(), timer); });
     if (event.kind == EventKind::kTimer) std::erase(waiting_, key_of(event.process, *event.timer));
-    unfulfilled_ = PropertySet{unfulfilled_.bits & world.monitor().unfulfilled().bits};
+    unfulfilled_ = PropertySet{unfulfilled_.bits & unfulfilled_in(world.monitor()).bits};
   }
 
   bool is_closed(const World<P>& world) const { return first_ == situation(world); }
@@ -87,7 +87,7 @@ class Loop {
   static std::vector<Key> armed(const World<P>& world) {
     std::vector<Key> timers;
     for (std::uint32_t id = 0; id < world.size(); ++id)
-      for (const typename P::Timer& timer : world.armed(ProcessId{id})) timers.push_back(key_of(ProcessId{id}, timer));
+      for (const TimerType<P>& timer : world.armed(ProcessId{id})) timers.push_back(key_of(ProcessId{id}, timer));
     std::sort(timers.begin(), timers.end());
     return timers;
   }

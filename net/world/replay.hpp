@@ -66,9 +66,9 @@ class Replayer {
   ReplayResult run() {
     result_.failure = contain([this] { run_steps(); }, progress_);
     result_.broken = world_.monitor().broken() | watch_.broken();
-    result_.witnessed = world_.monitor().witnessed();
+    result_.witnessed = witnessed_in(world_.monitor());
     result_.tested = world_.tested();
-    result_.unfulfilled = world_.monitor().unfulfilled();
+    result_.unfulfilled = unfulfilled_in(world_.monitor());
     if constexpr (requires { world_.monitor().measures(); })
       for (const auto& [name, value] : world_.monitor().measures()) result_.measures.emplace_back(name, value);
     if (result_.failure) return std::move(result_);

@@ -18,14 +18,14 @@ namespace parley::world {
 template <Process P>
 struct LocalState {
   typename P::State state{};
-  typename P::Durable durable{};
+  DurableType<P> durable{};
   bool up = false;
 };
 
 // A process that has never started.
 template <Process P>
 LocalState<P> unstarted(const typename P::Config& config) {
-  return {default_value<typename P::State>(config), default_value<typename P::Durable>(config), false};
+  return {default_value<typename P::State>(config), default_value<DurableType<P>>(config), false};
 }
 
 // All processes of an instance, before they start.
@@ -53,8 +53,8 @@ struct HonestOf<P> {
 
 // A timer in the effects of a correct process, as P has it.
 template <class P, class Timer>
-typename P::Timer timer_of(const Timer& timer) {
-  if constexpr (std::is_same_v<Timer, typename P::Timer>) {
+TimerType<P> timer_of(const Timer& timer) {
+  if constexpr (std::is_same_v<Timer, TimerType<P>>) {
     return timer;
   } else {
     return P::timer_of(timer);
@@ -92,7 +92,7 @@ class Stepper {
   Effects<P>& start(ProcessId self, LocalState<P>& local, Choices& choices) {
     if constexpr (requires { P::before_start(*config_, self, local.durable); })
       P::before_start(*config_, self, local.durable);
-    local.state = P::initial(*config_, self, std::as_const(local.durable));
+    local.state = initial_state<P>(*config_, self, std::as_const(local.durable));
     local.up = true;
     return run(effects_, self, local, choices,
                [&](Context<P>& context) { P::on_start(*config_, local.state, context); });
@@ -104,9 +104,9 @@ class Stepper {
                [&](Context<P>& context) { P::on_message(*config_, local.state, from, message, context); });
   }
 
-  Effects<P>& fire(ProcessId self, LocalState<P>& local, const typename P::Timer& timer, Choices& choices) {
+  Effects<P>& fire(ProcessId self, LocalState<P>& local, const TimerType<P>& timer, Choices& choices) {
     return run(effects_, self, local, choices,
-               [&](Context<P>& context) { P::on_timer(*config_, local.state, timer, context); });
+               [&](Context<P>& context) { call_on_timer<P>(*config_, local.state, timer, context); });
   }
 
   // The same for engines in a hurry: a correct process of a wrapper steps without it, and `take` is given the effects
@@ -140,7 +140,7 @@ class Stepper {
     handler(context);
     if (may_cut_) [[unlikely]]
       cut_short(effects, self);
-    if constexpr (!std::is_same_v<typename P::Record, NoRecord>) {
+    if constexpr (!std::is_same_v<RecordType<P>, NoRecord>) {
       for (const Effect<Q>& effect : effects)
         if (const auto* persist = std::get_if<Persist<Q>>(&effect)) apply(local.durable, persist->record);
     }

@@ -147,7 +147,7 @@ TraceStep describe_step(std::uint64_t tick, const Event<P>& event, const LocalSt
     step.text = to_text(message);
   }
   if (event.timer) {
-    const typename P::Timer timer = symbolic(*event.timer);
+    const TimerType<P> timer = symbolic(*event.timer);
     step.timer = to_hex(encode(timer));
     step.text = text_of<P>(timer);
   }
@@ -227,7 +227,7 @@ std::optional<Event<P>> event_of(const TraceStep& step, const reflect::ValueOps*
   if (step.kind == EventKind::kTimer) {
     const std::optional<Bytes> bytes = from_hex(step.timer);
     if (!bytes) return std::nullopt;
-    event.timer = decode<typename P::Timer>(*bytes, {}, erased).value;
+    event.timer = decode<TimerType<P>>(*bytes, {}, erased).value;
     if (!event.timer) return std::nullopt;
   }
   return event;

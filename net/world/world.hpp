@@ -49,7 +49,7 @@ template <Process P>
 class World {
  public:
   using Message = typename P::Message;
-  using Timer = typename P::Timer;
+  using Timer = TimerType<P>;
 
   struct Payload {
     std::optional<ProcessSet> to;  // none: every process 0 .. n-1 but the sender
@@ -66,7 +66,7 @@ class World {
   World(const typename P::Config& config, const ProcessSet& correct, const ProcessSet& stopped = {})
       : stepper_(config),
         correct_(facts_of<P>(config).is_uniform ? correct : without(correct, stopped)),
-        monitor_(P::problem(config, without(correct, stopped))),
+        monitor_(initial_monitor<P>(config, without(correct, stopped))),
         locals_(all_unstarted<P>(config)),
         armed_(process_count(config)),
         sent_(process_count(config)) {}

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <ratio>
 #include <span>
 #include <utility>
 #include <variant>
@@ -21,7 +22,7 @@ template <class P>
 class Context {
  public:
   using Message = typename P::Message;
-  using Timer = typename P::Timer;
+  using Timer = TimerType<P>;
 
   Context(ProcessId self, Effects<P>& effects, Choices& choices, SigningKey key = {})
       : self_(self), effects_(effects), choices_(choices), key_(key) {}
@@ -54,11 +55,19 @@ class Context {
   void set_timer(T&& timer, Ticks after) {
     set_timer(std::forward<T>(timer), TickRange{after, after});
   }
+  // One tick for each millisecond, rounded up.
+  template <class T = Timer, ChronoDuration D>
+  void set_timer(T&& timer, D after) {
+    using Unit = std::ratio_divide<typename D::period, std::milli>;
+    static_assert(std::is_integral_v<typename D::rep>, "Parley: a timeout must count in integers");
+    const std::uint64_t count = after.count() > 0 ? static_cast<std::uint64_t>(after.count()) : 0;
+    set_timer(std::forward<T>(timer), Ticks{(count * Unit::num + Unit::den - 1) / Unit::den});
+  }
   template <class T = Timer>
   void cancel_timer(T&& timer) {
     append<CancelTimer<P>>().timer = std::forward<T>(timer);
   }
-  template <class R = typename P::Record>
+  template <class R = RecordType<P>>
   void persist(R&& record) {
     append<Persist<P>>().record = std::forward<R>(record);
   }

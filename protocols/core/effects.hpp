@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "protocols/core/ids.hpp"
+#include "protocols/core/optional_members.hpp"
 
 namespace parley {
 
@@ -39,17 +40,17 @@ struct Multicast {
 // Arms `timer`, replacing an armed one that is equal.
 template <class P>
 struct SetTimer {
-  typename P::Timer timer;
+  TimerType<P> timer;
   TickRange after;
 };
 template <class P>
 struct CancelTimer {
-  typename P::Timer timer;
+  TimerType<P> timer;
 };
 // Applies `record` to the durable value.
 template <class P>
 struct Persist {
-  typename P::Record record;
+  RecordType<P> record;
 };
 // The only thing that properties observe.
 template <class P>

@@ -28,7 +28,12 @@ constexpr bool equal_elements(const T& a, const T& b) {
 
 template <class T, std::size_t... Index>
 constexpr bool equal_fields(const T& a, const T& b, std::index_sequence<Index...>) {
-  return (equal(boost::pfr::get<Index>(a), boost::pfr::get<Index>(b)) && ...);
+  return (equal(walk_detail::field_at<Index>(a), walk_detail::field_at<Index>(b)) && ...);
+}
+
+template <class T, std::size_t... Index>
+constexpr bool equal_parts(const T& a, const T& b, std::index_sequence<Index...>) {
+  return (equal(std::get<Index>(a), std::get<Index>(b)) && ...);
 }
 
 // REQUIRES: both hold the same alternative.
@@ -43,7 +48,8 @@ template <class T>
 constexpr bool equal(const T& a, const T& b) {
   using namespace walk_detail;
   using namespace equal_detail;
-  if constexpr (kIsScalar<T> || std::is_same_v<T, ProcessId> || std::is_same_v<T, ProcessSet> || kIsBlob<T>) {
+  if constexpr (kIsScalar<T> || std::is_same_v<T, ProcessId> || std::is_same_v<T, ProcessSet> || kIsBlob<T> ||
+                ChronoDuration<T>) {
     return a == b;
   } else if constexpr (IsErased<T>) {
     return reflect::equal_values(a.ref(), b.ref());
@@ -58,9 +64,9 @@ constexpr bool equal(const T& a, const T& b) {
   } else if constexpr (kIsVariant<T>) {
     return a.index() == b.index() && equal_alternatives(a, b, std::make_index_sequence<std::variant_size_v<T>>{});
   } else if constexpr (kIsPair<T>) {
-    return equal(a.first, b.first) && equal(a.second, b.second);
-  } else if constexpr (is_plain_aggregate<T>() && !std::is_empty_v<T>) {
-    return equal_fields(a, b, std::make_index_sequence<boost::pfr::tuple_size_v<T>>{});
+    return equal_parts(a, b, std::make_index_sequence<std::tuple_size_v<T>>{});
+  } else if constexpr (has_fields<T>() && !std::is_empty_v<T>) {
+    return equal_fields(a, b, std::make_index_sequence<count_fields<T>()>{});
   } else {
     return true;
   }

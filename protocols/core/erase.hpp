@@ -118,11 +118,11 @@ struct TypedStep {
       case 2:
         return context.multicast(std::move(*view.receivers), std::move(as<typename P::Message>(view.value)));
       case 3:
-        return context.set_timer(std::move(as<typename P::Timer>(view.value)), view.after);
+        return context.set_timer(std::move(as<TimerType<P>>(view.value)), view.after);
       case 4:
-        return context.cancel_timer(std::move(as<typename P::Timer>(view.value)));
+        return context.cancel_timer(std::move(as<TimerType<P>>(view.value)));
       case 5:
-        return context.persist(std::move(as<typename P::Record>(view.value)));
+        return context.persist(std::move(as<RecordType<P>>(view.value)));
       default:
         return context.emit(std::move(as<typename P::Output>(view.value)));
     }
@@ -175,16 +175,16 @@ template <class P>
 struct TableBuilder {
   using Config = typename P::Config;
   using State = typename P::State;
-  using Durable = typename P::Durable;
-  using Record = typename P::Record;
+  using Durable = DurableType<P>;
+  using Record = RecordType<P>;
   using Message = typename P::Message;
-  using Timer = typename P::Timer;
+  using Timer = TimerType<P>;
   using Output = typename P::Output;
   using Problem = typename P::Problem;
 
   static constexpr void add_handlers(ProtocolTable& table) {
     table.initial = [](const void* config, ProcessId self, const void* durable, const reflect::ValueOps& ops) {
-      State state = P::initial(as<Config>(config), self, as<Durable>(durable));
+      State state = initial_state<P>(as<Config>(config), self, as<Durable>(durable));
       return reflect::Value(ops, &state);
     };
     table.on_start = [](const void* config, void* state, EffectSink& sink) {
@@ -199,7 +199,7 @@ struct TableBuilder {
     };
     table.on_timer = [](const void* config, void* state, const void* timer, EffectSink& sink) {
       TypedStep<P> step(sink);
-      P::on_timer(as<Config>(config), as<State>(state), as<Timer>(timer), step.context);
+      call_on_timer<P>(as<Config>(config), as<State>(state), as<Timer>(timer), step.context);
       step.flush(sink);
     };
     table.apply = [](void* durable, const void* record) { apply(as<Durable>(durable), as<Record>(record)); };
@@ -212,21 +212,21 @@ struct TableBuilder {
         return P::within_bounds(as<Config>(config), as<State>(state));
       };
     table.outline = [](const void* state) { return faults::outline(as<State>(state)); };
-    table.validate = [](const void* config) { return P::validate(as<Config>(config)); };
+    table.validate = [](const void* config) { return validate_config<P>(as<Config>(config)); };
     table.named_processes = [](const void* config) { return named_processes(as<Config>(config)); };
   }
 
   static constexpr void add_monitor(ProtocolTable& table) {
     table.problem = [](const void* config, const ProcessSet& correct) {
-      Problem problem = P::problem(as<Config>(config), correct);
+      Problem problem = initial_monitor<P>(as<Config>(config), correct);
       return reflect::Value(TableOf<P>::kTable.values[value_slot::kProblem], &problem);
     };
     table.observe = [](void* problem, ProcessId who, const void* output) {
       as<Problem>(problem).observe(who, as<Output>(output));
     };
     table.broken = [](const void* problem) { return as<Problem>(problem).broken(); };
-    table.witnessed = [](const void* problem) { return as<Problem>(problem).witnessed(); };
-    table.unfulfilled = [](const void* problem) { return as<Problem>(problem).unfulfilled(); };
+    table.witnessed = [](const void* problem) { return witnessed_in(as<Problem>(problem)); };
+    table.unfulfilled = [](const void* problem) { return unfulfilled_in(as<Problem>(problem)); };
     if constexpr (requires(const Problem& problem) { problem.unpromised(); })
       table.unpromised = [](const void* problem) -> PropertySet { return as<Problem>(problem).unpromised(); };
     if constexpr (requires(const Problem& problem) { problem.untestable(); })
@@ -251,9 +251,9 @@ struct TableBuilder {
       table.second_face = [](const void* config) { return erase_config<P>(P::second_face(as<Config>(config))); };
     if constexpr (requires(const Config& config) { P::fallible(config); })
       table.fallible = [](const void* config) -> std::vector<ProcessId> { return P::fallible(as<Config>(config)); };
-    if constexpr (requires(const Config& config, typename P::Durable& kept) { P::lose_folder(config, {}, kept); })
+    if constexpr (requires(const Config& config, DurableType<P>& kept) { P::lose_folder(config, {}, kept); })
       table.lose_folder = [](const void* config, ProcessId self, void* durable) -> bool {
-        return P::lose_folder(as<Config>(config), self, *static_cast<typename P::Durable*>(durable));
+        return P::lose_folder(as<Config>(config), self, *static_cast<DurableType<P>*>(durable));
       };
     if constexpr (requires(const Config& config, const Domain& domain) { P::alphabet(config, domain); })
       table.alphabet = [](const void* config, const Domain& domain, FunctionRef<void(void*)> add) {

@@ -117,11 +117,11 @@ constexpr ProtocolFacts derive() {
   if constexpr (HasInvariants<P>) facts.properties = kWithInvariants<P>;
   if constexpr (requires { P::kRanges; }) facts.ranges = P::kRanges;
   facts.message_kinds = Kinds<typename P::Message>::kNames;
-  facts.has_timers = !std::is_same_v<typename P::Timer, NoTimer>;
-  facts.has_durable = !std::is_same_v<typename P::Durable, NoDurable>;
+  facts.has_timers = !std::is_same_v<TimerType<P>, NoTimer>;
+  facts.has_durable = !std::is_same_v<DurableType<P>, NoDurable>;
   facts.is_uniform = facts.has_durable;
   if constexpr (requires { P::Problem::kUniform; }) facts.is_uniform |= P::Problem::kUniform;
-  facts.has_records = !std::is_same_v<typename P::Record, NoRecord>;
+  facts.has_records = !std::is_same_v<RecordType<P>, NoRecord>;
   if constexpr (requires(const typename P::Output& output) { P::Problem::operation_of(output); })
     facts.has_operations = true;
   if constexpr (requires(const typename P::Config& config) { P::second_face(config); }) facts.has_second_face = true;

@@ -25,6 +25,14 @@ struct Ticks {
   friend constexpr auto operator<=>(Ticks, Ticks) = default;
 };
 
+// A std::chrono::duration, recognised without <chrono>, which is slow to compile.
+template <class T>
+concept ChronoDuration = requires {
+  T::period::den;
+  T::zero().count();
+  requires sizeof(T) == sizeof(typename T::rep);
+};
+
 // A set of processes as a bit set: one word inline, further words on the heap only for ids of 64 and above.
 // Invariants: (1) `high_` ends in a word that is not zero, so equal sets have equal representations;
 //             (2) `size_` is the number of bits set.

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "protocols/core/names.hpp"
+#include "protocols/core/optional_members.hpp"
 #include "protocols/core/property.hpp"
 
 namespace parley {
@@ -46,7 +47,7 @@ struct Invariant {
   template <class P>
   constexpr bool fits() const {
     return types.config == kTypeTag<typename P::Config> && types.state == kTypeTag<typename P::State> &&
-           (types.durable.empty() || types.durable == kTypeTag<typename P::Durable>);
+           (types.durable.empty() || types.durable == kTypeTag<DurableType<P>>);
   }
 };
 

@@ -12,7 +12,7 @@
 #include <type_traits>
 #include <utility>
 
-#include "protocols/core/reflect/aggregate.hpp"
+#include "protocols/core/reflect/fields.hpp"
 
 namespace parley::names {
 
@@ -65,6 +65,13 @@ template <class T>
 constexpr std::string_view type_name() {
   constexpr std::string_view whole = detail::argument_of(detail::pretty_type<T>());
   return detail::after_last_colon(whole.substr(0, whole.find('<')));
+}
+
+// Without the underscore that marks a private member.
+template <walk_detail::IsListed T, std::size_t Index>
+constexpr std::string_view field_name() {
+  constexpr std::string_view name = walk_detail::ListedField<T, Index>::name;
+  return name.substr(0, name.size() - (name.ends_with('_') ? 1 : 0));
 }
 
 template <class T, std::size_t Index>

@@ -17,7 +17,9 @@ namespace parley {
 
 namespace reflect {
 std::string text_of(ConstRef value);
-}
+// Of the JSON object that `text` begins with; else 0. A string that holds one is printed and read without escapes.
+std::size_t json_object_length(std::string_view text);
+}  // namespace reflect
 
 template <class T>
 std::string to_text(const T& value) {

@@ -14,6 +14,7 @@
 //   on_timer(config, state, timer, context)   an armed timer went off; it is armed no longer
 //   validate(config) -> optional<ConfigProblem>   why an instance makes no sense, naming the parameter
 //   problem(config, correct) -> Problem       the monitor for an instance whose correct processes are given
+// Timers, storage, initial, validate and problem may be left out where there is nothing to say (docs/api.md),
 // and, if it likes, for those who watch a real node:
 //   gauges(state) -> vector<Gauge>            numbers that tell how it stands: its term, its view, what is committed
 //   kUnsafe                                   the parameters that can void its guarantees (unsafe.hpp)
@@ -46,12 +47,6 @@
 #include "protocols/core/unsafe.hpp"
 
 namespace parley {
-
-// For protocols that keep nothing across a crash, or set no timer.
-struct NoDurable {};
-struct NoRecord {};
-inline void apply(NoDurable&, const NoRecord&) {}
-struct NoTimer {};
 
 // The processes of a threshold automaton have no names, count how many have sent something, and know no time.
 namespace no_model {
@@ -107,23 +102,86 @@ constexpr bool walks() {
 template <class T>
 concept Walkable = walks<T>() && std::default_initializable<T> && std::copyable<T>;
 
+namespace members_detail {
+
 template <class P>
-concept TypedProcess = Walkable<typename P::State> && Walkable<typename P::Durable> && Walkable<typename P::Record> &&
-    Walkable<typename P::Message> && Walkable<typename P::Timer> && Walkable<typename P::Output> &&
-    Walkable<typename P::Problem> && Monitor<typename P::Problem, typename P::Output> &&
-    requires(const typename P::Config& config, typename P::State& state, const typename P::Message& message,
-             const typename P::Timer& timer, typename P::Durable& durable, const typename P::Record& record,
-             const ProcessSet& correct, Context<P>& context, ProcessId id) {
-  { P::kName } -> std::convertible_to<std::string_view>;
-  { config.n } -> std::convertible_to<std::uint32_t>;
-  { P::initial(config, id, durable) } -> std::same_as<typename P::State>;
+concept HasName = std::convertible_to<decltype(P::kName), std::string_view>;
+template <class P>
+concept HasConfig = std::convertible_to<decltype(std::declval<typename P::Config>().n), std::uint32_t>;
+template <class P>
+concept HasOnStart = requires(const typename P::Config& config, typename P::State& state, Context<P>& context) {
   P::on_start(config, state, context);
-  P::on_message(config, state, id, message, context);
+};
+template <class P>
+concept HasOnMessage = requires(const typename P::Config& config, typename P::State& state, ProcessId from,
+                                const typename P::Message& message, Context<P>& context) {
+  P::on_message(config, state, from, message, context);
+};
+template <class P>
+concept HasOnTimer = requires(const typename P::Config& config, typename P::State& state, const TimerType<P>& timer,
+                              Context<P>& context) {
   P::on_timer(config, state, timer, context);
+}
+|| (OmitsOnTimer<P> && std::same_as<TimerType<P>, NoTimer>);
+template <class P>
+concept HasInitial = requires(const typename P::Config& config, ProcessId id, DurableType<P>& durable) {
+  { P::initial(config, id, durable) } -> std::same_as<typename P::State>;
+}
+|| (OmitsInitial<P> && std::same_as<DurableType<P>, NoDurable>);
+template <class P>
+concept HasValidate = requires(const typename P::Config& config) {
   { P::validate(config) } -> std::same_as<std::optional<ConfigProblem>>;
+}
+|| OmitsValidate<P>;
+// A monitor that expects progress must learn of whom.
+template <class P>
+concept HasProblem = requires(const typename P::Config& config, const ProcessSet& correct) {
   { P::problem(config, correct) } -> std::same_as<typename P::Problem>;
+}
+|| (OmitsProblem<P> && !has_property_of<typename P::Problem>(PropertyKind::kEventually) &&
+    !requires { &P::Problem::correct; });
+template <class P>
+concept HasApply = requires(DurableType<P>& durable, const RecordType<P>& record) {
   apply(durable, record);
 };
+
+}  // namespace members_detail
+
+template <class P>
+concept TypedProcess = Walkable<typename P::State> && Walkable<DurableType<P>> && Walkable<RecordType<P>> &&
+    Walkable<typename P::Message> && Walkable<TimerType<P>> && Walkable<typename P::Output> &&
+    Walkable<typename P::Problem> && Monitor<typename P::Problem, typename P::Output> && members_detail::HasName<P> &&
+    members_detail::HasConfig<P> && members_detail::HasOnStart<P> && members_detail::HasOnMessage<P> &&
+    members_detail::HasOnTimer<P> && members_detail::HasInitial<P> && members_detail::HasValidate<P> &&
+    members_detail::HasProblem<P> && members_detail::HasApply<P>;
+
+// The optional functions, with their defaults.
+template <class P>
+void call_on_timer(const typename P::Config& config, typename P::State& state, const TimerType<P>& timer,
+                   Context<P>& context) {
+  if constexpr (!members_detail::OmitsOnTimer<P>) P::on_timer(config, state, timer, context);
+}
+template <class P, class Durable>
+typename P::State initial_state(const typename P::Config& config, ProcessId self, Durable&& durable) {
+  if constexpr (members_detail::OmitsInitial<P>) {
+    return {};
+  } else {
+    return P::initial(config, self, durable);
+  }
+}
+template <class P>
+std::optional<ConfigProblem> validate_config(const typename P::Config& config) {
+  if constexpr (!members_detail::OmitsValidate<P>) return P::validate(config);
+  return std::nullopt;
+}
+template <class P>
+typename P::Problem initial_monitor(const typename P::Config& config, const ProcessSet& correct) {
+  if constexpr (members_detail::OmitsProblem<P>) {
+    return {};
+  } else {
+    return P::problem(config, correct);
+  }
+}
 
 // An erased protocol (erased.hpp) was checked when its table was built.
 template <class P>

@@ -73,6 +73,13 @@ struct Operation {
   bool ends = false;
 };
 
+template <class M>
+constexpr bool has_property_of(PropertyKind kind) {
+  for (const PropertyInfo& property : M::kProperties)
+    if (property.kind == kind) return true;
+  return false;
+}
+
 // M is a monitor of outputs O.
 //   kProperties            an array of PropertyInfo, at most 32
 //   observe(who, output)   a correct process emitted; amortised constant time
@@ -90,9 +97,21 @@ concept Monitor = std::copyable<M> && requires(M& monitor, const M& seen, Proces
   {std::span<const PropertyInfo>(M::kProperties)};
   monitor.observe(who, output);
   { seen.broken() } -> std::same_as<PropertySet>;
-  { seen.witnessed() } -> std::same_as<PropertySet>;
-  { seen.unfulfilled() } -> std::same_as<PropertySet>;
+  requires std::same_as<decltype(seen.witnessed()), PropertySet> ||(!has_property_of<M>(PropertyKind::kSometimes));
+  requires std::same_as<decltype(seen.unfulfilled()), PropertySet> ||(!has_property_of<M>(PropertyKind::kEventually));
 };
+
+// A monitor without properties of the kind need not have the function.
+template <class M>
+constexpr PropertySet witnessed_in(const M& monitor) {
+  if constexpr (requires { monitor.witnessed(); }) return monitor.witnessed();
+  return {};
+}
+template <class M>
+constexpr PropertySet unfulfilled_in(const M& monitor) {
+  if constexpr (requires { monitor.unfulfilled(); }) return monitor.unfulfilled();
+  return {};
+}
 
 // Shows the monitor an output, and adds the properties that it puts to the test to `tested`. Engines keep that set
 // outside the monitor, where it would multiply the states of a search.

@@ -107,7 +107,8 @@ inline Findings check_foreign_includes(const Source& source) {
   for (std::size_t line = 0; line < source.code.size(); ++line) {
     const std::string file = included(source.code[line], '<', '>');
     const bool standard = file.find_first_of("/.") == std::string::npos;
-    if (!standard && !file.starts_with("boost/pfr/") && !file.starts_with("boost/container/"))
+    if (!standard && !file.starts_with("boost/pfr/") && !file.starts_with("boost/container/") &&
+        !file.starts_with("boost/describe/"))
       findings.push_back({source.path, line + 1, "protocols include the standard library and Boost only: " + file});
   }
   return findings;

@@ -52,7 +52,7 @@ class MonitorTable {
     const ProcessSet correct = world::without(ProcessSet::first(process_count(config)), options.byzantine);
     Monitors first;
     for (const ProcessSet& stopped : stops_)
-      first.by_stop.push_back(P::problem(config, world::without(correct, stopped)));
+      first.by_stop.push_back(initial_monitor<P>(config, world::without(correct, stopped)));
     number(std::move(first));
   }
 
@@ -90,16 +90,16 @@ class MonitorTable {
   const Problem& without_stops(std::uint32_t monitor) const { return monitors_[monitor].by_stop.front(); }
   Judgement judge(std::uint32_t monitor) const {
     const Monitors& all = monitors_[monitor];
-    return {all.earlier.broken | all.asked().broken(), all.earlier.witnessed | all.asked().witnessed()};
+    return {all.earlier.broken | all.asked().broken(), all.earlier.witnessed | witnessed_in(all.asked())};
   }
   // The servers that are down, if they may stay so. Otherwise none.
   const ProcessSet& stopped(std::uint32_t monitor) const { return stops_[monitors_[monitor].stop]; }
   // Trace::stopped of a run that ends with this monitor, and shows that property.
   ProcessSet stopped_for(std::uint32_t monitor, std::size_t property) const {
-    const auto shown = [](const Problem& problem) { return problem.broken() | problem.witnessed(); };
+    const auto shown = [](const Problem& problem) { return problem.broken() | witnessed_in(problem); };
     const Problem& asked = (*this)[monitor];
     const bool needs_them =
-        (shown(asked) | asked.unfulfilled()).contains(property) && !shown(without_stops(monitor)).contains(property);
+        (shown(asked) | unfulfilled_in(asked)).contains(property) && !shown(without_stops(monitor)).contains(property);
     return needs_them ? stopped(monitor) : ProcessSet{};
   }
   PropertySet tested() const { return tested_; }  // by all outputs observed so far
@@ -151,7 +151,7 @@ class MonitorTable {
   std::uint32_t number(Monitors&& all) {
     all.stop = index_of(all.down) % stops_.size();
     all.earlier.broken.bits &= ~all.asked().broken().bits;
-    all.earlier.witnessed.bits &= ~all.asked().witnessed().bits;
+    all.earlier.witnessed.bits &= ~witnessed_in(all.asked()).bits;
     scratch_.clear();
     for (const Problem& problem : all.by_stop) encode_part(problem, scratch_);
     if (stops_.size() > 1) encode_part(std::pair(all.down, all.earlier), scratch_);

@@ -77,7 +77,8 @@ class Fields {
 template <class Void>
 class Elements {
  public:
-  explicit Elements(BasicRef<Void> whole) : type_(whole.type->parts[0]), size_(whole.type->count(whole.data)) {
+  explicit Elements(BasicRef<Void> whole)
+      : whole_(whole), type_(whole.type->parts[0]), size_(whole.type->count(whole.data)) {
     if (size_ == 0) return;
     if constexpr (std::is_const_v<Void>) {
       first_ = whole.type->elements(whole.data);
@@ -86,9 +87,17 @@ class Elements {
     }
   }
   std::size_t size() const { return size_; }
-  BasicRef<Void> operator[](std::size_t index) const { return at_offset(type_, first_, index * type_->size); }
+  BasicRef<Void> operator[](std::size_t index) const {
+    if (whole_.type->element_at == nullptr) return at_offset(type_, first_, index * type_->size);
+    if constexpr (std::is_const_v<Void>) {
+      return {type_, whole_.type->element_at(whole_.data, index)};
+    } else {
+      return {type_, whole_.type->mutable_element_at(whole_.data, index)};
+    }
+  }
 
  private:
+  BasicRef<Void> whole_;
   const Type* type_;
   std::size_t size_;
   Void* first_ = nullptr;

@@ -1,6 +1,7 @@
 // Derives the description (type.hpp) of a walkable type, by the classification of the field walk.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -30,11 +31,7 @@ ConstRef const_ref(const T& value) {
 
 template <class T>
 constexpr std::size_t field_count() {
-  if constexpr (std::is_empty_v<T>) {
-    return 0;
-  } else {
-    return boost::pfr::tuple_size_v<T>;
-  }
+  return walk_detail::count_fields<T>();
 }
 
 template <class T, std::size_t... Index>
@@ -86,22 +83,46 @@ struct Access {
   }
 
   static void fields(const void* value, std::uint32_t* out) {
-    boost::pfr::for_each_field(of(value), OffsetWriter{value, out});
+    [&]<std::size_t... Index>(std::index_sequence<Index...>) {
+      ((out[Index] = offset_of(&walk_detail::field_at<Index>(of(value)), value)), ...);
+    }
+    (std::make_index_sequence<field_count<T>()>{});
   }
   static void pair(const void* value, std::uint32_t* out) {
-    out[0] = offset_of(&of(value).first, value);
-    out[1] = offset_of(&of(value).second, value);
+    std::apply([&](const auto&... part) { ((*out++ = offset_of(&part, value)), ...); }, of(value));
   }
-  static void signed_parts(const void* value, std::uint32_t* out) { of(value).for_each_part(OffsetWriter{value, out}); }
+  static void data_bytes(std::byte* mask, std::uint32_t* offsets) {
+    T value{};
+    fields(&value, offsets);
+#if __has_builtin(__builtin_clear_padding)
+    // The builtin takes any class only as a variable, so the variable's bytes are borrowed and given back.
+    auto* bytes = reinterpret_cast<std::byte*>(&value);
+    std::fill_n(mask, sizeof(T), std::byte{0xff});
+    std::swap_ranges(mask, mask + sizeof(T), bytes);
+    __builtin_clear_padding(&value);
+    std::swap_ranges(mask, mask + sizeof(T), bytes);
+#else
+    std::fill_n(mask, sizeof(T), std::byte{0});
+#endif
+  }
+  static void signed_parts(const void* value, std::uint32_t* out) {
+    of(value).for_each_part(OffsetWriter{value, out});
+  }
   static void with_temporary(FunctionRef<void(void*)> use) {
     T value;
     use(&value);
   }
 
-  static std::size_t size(const void* value) { return of(value).size(); }
+  static std::size_t size(const void* value) {
+    return of(value).size();
+  }
   template <class Void>
   static Void* elements(Void* value) {
-    return list(value).data();
+    return &*list(value).begin();
+  }
+  template <class Void>
+  static Void* element_at(Void* value, std::size_t index) {
+    return &of(value)[index];
   }
   // Constructing anew compiles to far less code than resize().
   static void resize(void* value, std::size_t count) {
@@ -111,16 +132,24 @@ struct Access {
   static void erase(void* value, std::size_t index) {
     of(value).erase(std::next(of(value).begin(), static_cast<std::ptrdiff_t>(index)));
   }
-  static void swap(void* value, std::size_t a, std::size_t b) { std::swap(list(value)[a], list(value)[b]); }
+  static void swap(void* value, std::size_t a, std::size_t b) {
+    std::swap(list(value)[a], list(value)[b]);
+  }
 
-  static std::size_t presence(const void* value) { return of(value).has_value() ? 1 : 0; }
+  static std::size_t presence(const void* value) {
+    return of(value).has_value() ? 1 : 0;
+  }
   template <class Void>
   static Void* content(Void* value) {
     return &*of(value);
   }
-  static void engage(void* value, std::size_t count) { count == 0 ? of(value).reset() : void(of(value).emplace()); }
+  static void engage(void* value, std::size_t count) {
+    count == 0 ? of(value).reset() : void(of(value).emplace());
+  }
 
-  static std::size_t index(const void* value) { return of(value).index(); }
+  static std::size_t index(const void* value) {
+    return of(value).index();
+  }
   template <std::size_t... Index>
   static void alternative(const void* value, std::uint32_t* out) {
     const void* active = nullptr;
@@ -215,6 +244,10 @@ constexpr void describe_list(Type& type) {
     type.reset = &Access<T>::resize;
     type.erase = &Access<T>::erase;
     if constexpr (walk_detail::kIsBounded<T>) type.capacity = T::static_capacity;
+    if constexpr (!requires(T & list) { list.data(); }) {
+      type.element_at = &Access<T>::template element_at<const void>;
+      type.mutable_element_at = &Access<T>::template element_at<void>;
+    }
   }
 }
 
@@ -264,18 +297,23 @@ constexpr void describe_signed(Type& type, std::type_identity<Signed<Statement>>
   type.with_temporary = &Access<Signed<Statement>>::with_temporary;
 }
 
+template <template <class...> class Tuple, class... Part>
+constexpr const auto& parts_of_tuple(std::type_identity<Tuple<Part...>>) {
+  return kParts<Part...>;
+}
+
 // See added.hpp.
 template <class T, std::size_t kIndex>
 constexpr bool is_unambiguous() {
   using namespace walk_detail;
-  if constexpr (!kIsAdded<boost::pfr::tuple_element_t<kIndex, T>>) {
+  if constexpr (!kIsAdded<FieldType<T, kIndex>>) {
     return true;
   } else if constexpr (kIndex + 1 == field_count<T>()) {
     return requires {
       T::kEndsWithAdded;
     };
   } else {
-    using Next = boost::pfr::tuple_element_t<kIndex + 1, T>;
+    using Next = FieldType<T, kIndex + 1>;
     return std::is_same_v<Next, bool> || std::is_enum_v<Next> || (std::is_integral_v<Next> && sizeof(Next) > 1) ||
            kIsSequence<Next> || kIsOrdered<Next> || kIsVariant<Next> || (kIsOptional<Next> && !kIsAdded<Next>);
   }
@@ -288,10 +326,11 @@ constexpr void describe_struct(Type& type, std::index_sequence<Index...>) {
                 "Parley: an Added field must be followed by a bool, a wider integer, an enumeration or a container");
   type.kind = std::is_same_v<T, ProcessId> ? Kind::kProcess : Kind::kStruct;
   if constexpr (sizeof...(Index) > 0) {
-    type.parts = kParts<boost::pfr::tuple_element_t<Index, T>...>;
+    type.parts = kParts<walk_detail::FieldType<T, Index>...>;
     type.names = kFieldNames<T>;
     type.offsets = &Access<T>::fields;
   }
+  if constexpr (walk_detail::IsListed<T> && !std::is_empty_v<T>) type.data_bytes = &Access<T>::data_bytes;
 }
 
 template <class T>
@@ -300,9 +339,12 @@ constexpr Type describe() {
   reject_unwalkable<T>();
   Type type;
   type.size = sizeof(T);
+  type.alignment = alignof(T);
   type.name = names::type_name<T>();
   if constexpr (kIsScalar<T>) {
     describe_scalar<T>(type);
+  } else if constexpr (ChronoDuration<T>) {
+    describe_scalar<typename T::rep>(type);
   } else if constexpr (std::is_same_v<T, ProcessSet>) {
     type.kind = Kind::kProcessSet;
   } else if constexpr (kIsBlob<T>) {
@@ -319,12 +361,12 @@ constexpr Type describe() {
     describe_signed(type, std::type_identity<T>{});
   } else if constexpr (kIsPair<T>) {
     type.kind = Kind::kPair;
-    type.parts = kParts<typename T::first_type, typename T::second_type>;
+    type.parts = parts_of_tuple(std::type_identity<T>{});
     type.offsets = &Access<T>::pair;
   } else if constexpr (IsErased<T>) {
     type.kind = Kind::kErased;
     type.slot = T::kErasedSlot;
-  } else if constexpr (is_plain_aggregate<T>()) {
+  } else if constexpr (has_fields<T>()) {
     describe_struct<T>(type, std::make_index_sequence<field_count<T>()>{});
   }
   return type;

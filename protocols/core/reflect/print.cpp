@@ -27,7 +27,10 @@ void print_blob(const Blob& blob, std::string& out) {
   const std::string bytes(blob.begin(), blob.end());
   const auto is_control = [](unsigned char byte) { return byte < ' ' || byte == 0x7f; };
   if (std::is_same_v<Blob, std::string> && std::none_of(bytes.begin(), bytes.end(), is_control)) {
-    out.append("\"").append(bytes).append("\"");
+    const bool is_verbatim = json_object_length(bytes) == bytes.size();
+    out += '"';
+    for (const char byte : bytes) out.append(!is_verbatim && (byte == '"' || byte == '\\') ? 1 : 0, '\\') += byte;
+    out += '"';
   } else if (bytes.size() > kMaxShownBytes) {
     print_digest(bytes, out);
     out.append(" (").append(std::to_string(bytes.size())).append(" bytes)");
@@ -95,6 +98,7 @@ void print(ConstRef value, std::string& out) {
       return with_blob(value, [&](const auto& blob) { print_blob(blob, out); });
     case Kind::kSequence:
     case Kind::kPerProcess:
+    case Kind::kPair:
       return print_parts(value, "[", "]", out);
     case Kind::kArray:
       return print_array(value, out);
@@ -115,6 +119,21 @@ void print(ConstRef value, std::string& out) {
 }
 
 }  // namespace
+
+std::size_t json_object_length(std::string_view text) {
+  const std::size_t key = text.find_first_not_of(' ', 1);
+  if (!text.starts_with('{') || key == std::string_view::npos || text[key] != '"') return 0;
+  const std::size_t key_end = text.find_first_of("\",:", key + 1);
+  if (key_end == std::string_view::npos || text[key_end] != '"') return 0;
+  std::size_t depth = 0;
+  bool is_quoted = false;
+  for (std::size_t at = 0; at < text.size() && text[at] != '\n'; at += text[at] == '\\' ? 2U : 1U) {
+    is_quoted ^= text[at] == '"';
+    if (!is_quoted && text[at] == '{') ++depth;
+    if (!is_quoted && text[at] == '}' && --depth == 0) return at + 1;
+  }
+  return 0;
+}
 
 std::string text_of(ConstRef value) {
   std::string out;

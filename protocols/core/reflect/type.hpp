@@ -26,7 +26,7 @@ enum class Kind : std::uint8_t {
   kOptional,    // parts: the value
   kVariant,     // parts: the alternatives
   kOrdered,     // parts: the key and, for a map, the mapped type
-  kPair,        // parts: first, second
+  kPair,        // parts: those of a pair or tuple
   kStruct,      // parts: the fields
   kSigned,      // parts: statement, signer, signature
   kErased,      // a reflect::Value, which carries its own description
@@ -42,9 +42,10 @@ using WriteEntry = FunctionRef<void(void* key, void* mapped)>;
 struct Type {
   Kind kind = Kind::kStruct;
   bool is_signed = false;
-  bool is_added = false;            // kOptional: an Added<T>
-  bool may_lack_values = false;     // kEnum: it may have enumerators beyond `values` (names.hpp)
-  std::uint8_t slot = 0;            // kErased: which of a protocol's types it holds
+  bool is_added = false;         // kOptional: an Added<T>
+  bool may_lack_values = false;  // kEnum: it may have enumerators beyond `values` (names.hpp)
+  std::uint8_t slot = 0;         // kErased: which of a protocol's types it holds
+  std::uint16_t alignment = 1;
   std::size_t size = 0;             // sizeof
   std::size_t capacity = SIZE_MAX;  // the length of an array, the bound of a static_vector
   std::string_view name;            // without namespace and template arguments
@@ -60,9 +61,12 @@ struct Type {
   std::size_t (*count)(const void*) = nullptr;
   // Makes count() equal `count`, with default elements. Maps and sets accept only 0.
   void (*reset)(void*, std::size_t count) = nullptr;
-  // The first of the contiguous elements. REQUIRES: count() > 0.
+  // The first of the elements. REQUIRES: count() > 0.
   const void* (*elements)(const void*) = nullptr;
   void* (*mutable_elements)(void*) = nullptr;
+  // Null if the elements are contiguous.
+  const void* (*element_at)(const void*, std::size_t index) = nullptr;
+  void* (*mutable_element_at)(void*, std::size_t index) = nullptr;
   void (*erase)(void*, std::size_t index) = nullptr;
   void (*swap)(void*, std::size_t, std::size_t) = nullptr;
   void (*read_entries)(const void*, ReadEntry) = nullptr;
@@ -70,6 +74,8 @@ struct Type {
   void (*rewrite_entries)(void*, WriteEntry) = nullptr;
   // Inserts the entry that `fill` writes. Returns whether its key is greater than all earlier keys.
   bool (*insert)(void*, WriteEntry fill) = nullptr;
+  // A class with a list of fields: their offsets, and a mask of `size` bytes that is 0 wherever there may be padding.
+  void (*data_bytes)(std::byte* mask, std::uint32_t* offsets) = nullptr;
   // kSigned: lends a default value to `use`.
   void (*with_temporary)(FunctionRef<void(void*)> use) = nullptr;
 

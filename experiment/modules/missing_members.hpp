@@ -1,0 +1,44 @@
+// Says in one line why a type is no protocol. The compiler's account of the concept Process takes pages.
+#pragma once
+
+#include "protocols/core/process.hpp"
+
+namespace parley::cli {
+
+template <class P>
+constexpr bool has_required_members() {
+  using namespace members_detail;
+  static_assert(HasConfig<P>, "Parley: Protocol needs a type Config with a field std::uint32_t n");
+  static_assert(
+      requires { typename P::State; }, "Parley: Protocol needs a type State");
+  static_assert(
+      requires { typename P::Message; }, "Parley: Protocol needs a type Message");
+  static_assert(
+      requires { typename P::Output; }, "Parley: Protocol needs a type Output");
+  static_assert(
+      requires { typename P::Problem; }, "Parley: Protocol needs a type Problem, which is its monitor");
+  static_assert(HasName<P>, "Parley: Protocol needs static constexpr std::string_view kName");
+  static_assert(HasOnStart<P>,
+                "Parley: Protocol needs static void on_start(const Config&, State&, Context<Protocol>&)");
+  static_assert(HasOnMessage<P>,
+                "Parley: Protocol needs static void on_message(const Config&, State&, ProcessId, const Message&, "
+                "Context<Protocol>&)");
+  static_assert(HasOnTimer<P>,
+                "Parley: timers need a type Timer and static void on_timer(const Config&, State&, const Timer&, "
+                "Context<Protocol>&)");
+  static_assert(
+      HasApply<P>,
+      "Parley: storage needs the types Durable and Record, and a free function void apply(Durable&, const Record&)");
+  static_assert(HasInitial<P>, "Parley: Protocol needs static State initial(const Config&, ProcessId, const Durable&)");
+  static_assert(HasValidate<P>,
+                "Parley: validate must be public: static std::optional<ConfigProblem> validate(const Config&)");
+  static_assert(
+      requires { requires Monitor<typename P::Problem, typename P::Output>; },
+      "Parley: the monitor needs kProperties, observe(ProcessId, const Output&) and broken() const; also witnessed() "
+      "const for a sometimes property, and unfulfilled() const for an eventually property");
+  static_assert(HasProblem<P>,
+                "Parley: Protocol needs static Problem problem(const Config&, const ProcessSet& correct)");
+  return true;
+}
+
+}  // namespace parley::cli
