@@ -31,7 +31,7 @@ target_link_libraries(parley_wire_proto PUBLIC protobuf::libprotobuf-lite)
 
 file(GLOB_RECURSE unclaimed CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} support/*.cpp gpu/*.cpp
      protocols/core/*.cpp protocols/crypto/*.cpp models/*.cpp faults/*.cpp net/*.cpp checker/*.cpp experiment/*.cpp
-     cli/*.cpp)
+     cli/*.cpp compat/*.cpp)
 parley_take(elsewhere unclaimed models/maps/ models/refinements/ cli/main.cpp "gpu/.*_(avx2|avx512|sha)[.]")
 parley_take(tracer_sources unclaimed net/foreign/tracer/)
 foreach(list parts_hot parts_warm parts_cold PARLEY_DEFERRED deferred_sources)
@@ -69,7 +69,7 @@ parley_part(extras cold DEFERRED models/readers/tla_ "(experiment|cli)/.*quantas
             "checker/smt/(candidates|generalize|synthesis|weaker)" models/automata/sketch_evaluator)
 parley_part(code warm DEFERRED experiment/explain/code/)
 parley_part(specs warm DEFERRED experiment/specs/ cli/specs/)
-parley_part(released warm DEFERRED checker/campaign/released/)
+parley_part(released warm DEFERRED "compat/campaign/[^r]" compat/inductive/)
 parley_part(forwarders cold cli/deferred.cpp)
 
 parley_part(explorer hot protocols/core/ checker/explore/)
@@ -79,7 +79,7 @@ parley_part(automata warm models/automata/ checker/smt/)
 parley_part(readers cold models/ "checker/(concretize|conform)/" "experiment/(readers/|verify/|[^/]+$)")
 parley_part(experiment cold experiment/ net/cluster/)
 parley_part(cli cold cli/)
-parley_part(search warm support/ faults/ net/ checker/)
+parley_part(search warm support/ faults/ net/ checker/ compat/)
 
 add_subdirectory(gpu)
 target_link_libraries(parley_part_network PRIVATE parley_wire_proto)

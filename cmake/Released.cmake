@@ -14,7 +14,7 @@ foreach(move ${moves})
   parley_forward(${move})
 endforeach()
 foreach(name ${PARLEY_PROTOCOLS})
-  parley_forward(cli/compiled/${name}.hpp checker/campaign/campaign.hpp checker/explore/explore.hpp
+  parley_forward(cli/compiled/${name}.hpp compat/campaign/campaign.hpp checker/explore/explore.hpp
                  ${header_of_${name}})
 endforeach()
 

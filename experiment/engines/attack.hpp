@@ -1,7 +1,7 @@
 // The verb `attack`: a campaign of seeded runs with drawn faults and schedules.
 #pragma once
 
-#include "checker/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "experiment/engines/attack_summary.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/modules/hot_loops.hpp"

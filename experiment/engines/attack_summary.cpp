@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "checker/campaign/released/campaign_core.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "checker/campaign/coverage.hpp"
 #include "checker/campaign/search/effort.hpp"
 #include "checker/campaign/model/swarm.hpp"

@@ -5,10 +5,14 @@
 #include <functional>
 #include <memory>
 
-#include "checker/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "faults/dormant.hpp"
 #include "net/sim/simulation.hpp"
 #include "support/contain.hpp"
+
+namespace parley::faults {
+class Runner;
+}
 
 namespace parley::cli {
 
@@ -16,7 +20,8 @@ using Simulator = std::function<sim::RunResult(const sim::Options&)>;
 
 struct HotLoops {
   Simulator (*make_simulator)(const ErasedConfig&, const faults::FaultPlan&) = nullptr;
-  faults::MakeRunner make_runner = nullptr;
+  // Ignored; released modules may set it.
+  std::unique_ptr<faults::Runner> (*make_runner)(const faults::SwarmSpace&, const ErasedConfig&, PropertySet) = nullptr;
 };
 
 template <Process P>

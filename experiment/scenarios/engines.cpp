@@ -3,7 +3,7 @@
 #include <chrono>
 #include <fmt/format.h>
 
-#include "checker/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "checker/campaign/shrink/finding.hpp"
 #include "checker/scenario/opening.hpp"
 #include "checker/scenario/runner.hpp"

@@ -46,7 +46,10 @@ inline const std::vector<Part>& parts() {
       {"experiment", {"protocols", "models", "faults", "net", "checker", "gpu"}},
       {"studies", {"protocols", "models", "faults", "net", "checker", "gpu", "experiment"}},
       {"cli", {"protocols", "models", "faults", "net", "checker", "gpu", "experiment"}},
-      {"tests", {"protocols", "models", "faults", "net", "checker", "gpu", "experiment", "studies", "cli"}},
+      {"compat", {"protocols", "models", "faults", "net", "checker"}},
+      {"parley", {"protocols", "models", "cli"}},
+      {"tests",
+       {"protocols", "models", "faults", "net", "checker", "gpu", "experiment", "studies", "cli", "compat", "parley"}},
       {"bench", {"protocols", "models", "faults", "net", "checker", "gpu", "experiment", "studies", "cli", "tests"}},
   };
   return table;

@@ -35,7 +35,7 @@ TEST(LayeringRule, FiresOnForbiddenIncludes) {
   EXPECT_EQ(layering_findings("protocols/consensus/a.hpp", "#include \"protocols/broadcast/b.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("protocols/consensus/a.hpp", "#include \"faults/plan.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("gpu/cpu/a.hpp", "#include \"protocols/core/ids.hpp\"\n"), 1U);
-  EXPECT_EQ(layering_findings("net/world/a.hpp", "#include \"checker/campaign/run.hpp\"\n"), 1U);
+  EXPECT_EQ(layering_findings("net/world/a.hpp", "#include \"compat/campaign/run.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("models/a.cpp", "#include \"checker/smt/verify.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("net/tcp/a.cpp", "#include \"cli/command.hpp\"\n"), 1U);
   EXPECT_EQ(layering_findings("support/a.cpp", "#include \"protocols/core/ids.hpp\"\n"), 1U);

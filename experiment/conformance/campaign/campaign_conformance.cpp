@@ -5,7 +5,7 @@
 #include <numeric>
 #include <set>
 
-#include "checker/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "checker/campaign/search/search.hpp"
 #include "experiment/conformance/campaign/shrink_rejection.hpp"
 #include "experiment/conformance/mapped_run.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "checker/campaign/model/recording.hpp"
-#include "checker/campaign/released/instances.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "checker/campaign/search/cutoff.hpp"
 #include "checker/campaign/search/route.hpp"
 #include "checker/campaign/shrink/case.hpp"

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "checker/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 #include "experiment/engines/attack_summary.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/read_traces.hpp"

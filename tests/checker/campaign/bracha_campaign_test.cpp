@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <gtest/gtest.h>
 
-#include "checker/campaign/campaign.hpp"
+#include "compat/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "faults/plan_reader.hpp"
 #include "faults/plan_writer.hpp"

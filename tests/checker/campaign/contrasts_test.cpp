@@ -1,12 +1,12 @@
 // Which differences between states count as the same contrast, and how the guide returns to them.
-#include "checker/campaign/released/contrasts.hpp"
+#include "compat/campaign/contrasts.hpp"
 
 #include <algorithm>
 #include <gtest/gtest.h>
 #include <optional>
 #include <set>
 
-#include "checker/campaign/released/guide.hpp"
+#include "compat/campaign/guide.hpp"
 #include "protocols/core/reflect/describe.hpp"
 
 namespace parley::faults::contrasting {

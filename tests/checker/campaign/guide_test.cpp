@@ -1,6 +1,6 @@
 // The guide of a campaign: which runs become parents, and what their children are made of; outlines of states; simpler
 // strategies.
-#include "checker/campaign/released/guide.hpp"
+#include "compat/campaign/guide.hpp"
 
 #include <gtest/gtest.h>
 

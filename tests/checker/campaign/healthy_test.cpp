@@ -1,5 +1,5 @@
 // The end of a healthy phase, what liars may do in it, and shrinking that is told to stop.
-#include "checker/campaign/released/healthy.hpp"
+#include "compat/campaign/healthy.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // Which timers a stalled run brings forward, and when it stops.
-#include "checker/campaign/released/overtime.hpp"
+#include "compat/campaign/overtime.hpp"
 
 #include <gtest/gtest.h>
 

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 #include <numeric>
 
-#include "checker/campaign/campaign.hpp"
+#include "compat/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "protocols/consensus/raft/raft.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"

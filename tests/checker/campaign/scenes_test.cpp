@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "checker/campaign/campaign.hpp"
+#include "compat/campaign/campaign.hpp"
 #include "checker/campaign/schedules/crash_stages.hpp"
 #include "checker/explore/explore.hpp"
 #include "protocols/consensus/raft/raft.hpp"

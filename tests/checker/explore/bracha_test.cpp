@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-#include "checker/campaign/campaign.hpp"
+#include "compat/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
 
 namespace parley::explore {

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 #include <sstream>
 
-#include "checker/campaign/campaign.hpp"
+#include "compat/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "net/world/replay.hpp"
 #include "protocols/broadcast/bracha/bracha.hpp"

@@ -1,7 +1,7 @@
 // The classes of inference that programs written against 0.2 may use.
 #include <gtest/gtest.h>
 
-#include "checker/inductive/separator.hpp"
+#include "compat/inductive/separator.hpp"
 #include "models/first_order/reader.hpp"
 
 namespace parley::first_order {

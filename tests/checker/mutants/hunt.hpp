@@ -15,7 +15,7 @@
 #include <string_view>
 #include <vector>
 
-#include "checker/campaign/campaign.hpp"
+#include "compat/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "tests/checker/mutants/mutation.hpp"
 #include "tests/source_dir.hpp"

@@ -2,7 +2,7 @@
 // read that is stale from one that is merely not in the log. The monitor, with the log for its witness, blames both.
 #include <gtest/gtest.h>
 
-#include "checker/campaign/run.hpp"
+#include "compat/campaign/run.hpp"
 #include "checker/history/clients.hpp"
 #include "checker/history/linearizability.hpp"
 #include "tests/checker/mutants/mutation.hpp"

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 #include <set>
 
-#include "checker/campaign/campaign.hpp"
+#include "compat/campaign/campaign.hpp"
 
 namespace parley::faults::toy {
 

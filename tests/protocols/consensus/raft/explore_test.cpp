@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "checker/campaign/campaign.hpp"
+#include "compat/campaign/campaign.hpp"
 #include "protocols/consensus/raft/raft.hpp"
 #include "tests/protocols/consensus/raft/forgetful.hpp"
 

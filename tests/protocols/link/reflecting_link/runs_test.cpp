@@ -3,7 +3,7 @@
 #include <rapidcheck.h>
 #include <string_view>
 
-#include "checker/campaign/campaign.hpp"
+#include "compat/campaign/campaign.hpp"
 #include "protocols/link/reflecting_link/reflecting_link.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"
 #include "tests/simulated.hpp"

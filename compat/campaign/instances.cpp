@@ -1,4 +1,4 @@
-#include "checker/campaign/released/instances.hpp"
+#include "compat/campaign/instances.hpp"
 
 #include "checker/campaign/probe/probe.hpp"
 #include "support/contain.hpp"

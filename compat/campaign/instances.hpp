@@ -4,7 +4,7 @@
 #include <memory>
 #include <vector>
 
-#include "checker/campaign/campaign.hpp"
+#include "compat/campaign/campaign.hpp"
 
 namespace parley::faults {
 

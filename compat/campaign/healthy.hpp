@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "checker/campaign/released/overtime.hpp"
+#include "compat/campaign/overtime.hpp"
 #include "faults/plan.hpp"
 #include "protocols/core/ids.hpp"
 

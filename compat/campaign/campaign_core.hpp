@@ -11,7 +11,7 @@
 
 #include "checker/campaign/coverage.hpp"
 #include "checker/campaign/search/cutoff.hpp"
-#include "checker/campaign/released/guide.hpp"
+#include "compat/campaign/guide.hpp"
 #include "checker/campaign/model/instance.hpp"
 #include "checker/campaign/options.hpp"
 #include "checker/campaign/result.hpp"

@@ -1,4 +1,4 @@
-#include "checker/campaign/released/contrasts.hpp"
+#include "compat/campaign/contrasts.hpp"
 
 #include <algorithm>
 #include <bit>

@@ -1,4 +1,4 @@
-#include "checker/inductive/language.hpp"
+#include "compat/inductive/language.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "checker/campaign/released/contrasts.hpp"
-#include "checker/campaign/released/hash_set.hpp"
+#include "compat/campaign/contrasts.hpp"
+#include "compat/campaign/hash_set.hpp"
 #include "protocols/core/random.hpp"
 
 namespace parley::faults {

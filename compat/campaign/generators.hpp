@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "checker/campaign/run.hpp"
+#include "compat/campaign/run.hpp"
 #include "checker/campaign/model/swarm.hpp"
 #include "faults/plan_writer.hpp"
 

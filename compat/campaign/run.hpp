@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "checker/campaign/released/campaign_core.hpp"
+#include "compat/campaign/campaign_core.hpp"
 #include "checker/campaign/schedules/crash_stages.hpp"
 #include "checker/campaign/model/recording.hpp"
 #include "checker/campaign/schedules/twins_scenarios.hpp"

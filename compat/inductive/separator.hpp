@@ -6,8 +6,8 @@
 #include <unordered_set>
 #include <vector>
 
-#include "checker/inductive/language.hpp"
 #include "checker/inductive/solver.hpp"
+#include "compat/inductive/language.hpp"
 #include "models/first_order/evaluator.hpp"
 
 namespace parley::first_order {

@@ -1,4 +1,4 @@
-#include "checker/campaign/run.hpp"
+#include "compat/campaign/run.hpp"
 
 #include "checker/campaign/monitors/healing.hpp"
 #include "checker/campaign/moves/scheduled.hpp"

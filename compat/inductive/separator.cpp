@@ -1,4 +1,4 @@
-#include "checker/inductive/separator.hpp"
+#include "compat/inductive/separator.hpp"
 
 #include <algorithm>
 #include <bit>

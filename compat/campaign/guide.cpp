@@ -1,4 +1,4 @@
-#include "checker/campaign/released/guide.hpp"
+#include "compat/campaign/guide.hpp"
 
 #include <algorithm>
 #include <utility>

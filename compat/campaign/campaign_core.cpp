@@ -1,4 +1,4 @@
-#include "checker/campaign/released/campaign_core.hpp"
+#include "compat/campaign/campaign_core.hpp"
 
 #include <algorithm>
 #include <atomic>

@@ -1,4 +1,4 @@
-#include "checker/campaign/released/overtime.hpp"
+#include "compat/campaign/overtime.hpp"
 
 #include <algorithm>
 

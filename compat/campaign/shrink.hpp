@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "checker/campaign/model/recording.hpp"
-#include "checker/campaign/released/reenact.hpp"
+#include "compat/campaign/reenact.hpp"
 #include "checker/campaign/shrink/shrink_core.hpp"
 #include "support/check.hpp"
 

@@ -1,4 +1,4 @@
-#include "checker/campaign/campaign.hpp"
+#include "checker/campaign/run_campaign.hpp"
 
 #include "checker/campaign/search/search.hpp"
 #include "checker/campaign/shrink/finding.hpp"
@@ -38,7 +38,7 @@ void seek_consequence(CampaignOptions options, const ErasedConfig& config, Campa
 
 }  // namespace
 
-CampaignResult run_campaign(const CampaignOptions& options, const ErasedConfig& config, MakeRunner /*unused*/) {
+CampaignResult run_campaign(const CampaignOptions& options, const ErasedConfig& config) {
   CampaignResult result = search_instances(options, config);
   if (result.finding) seek_consequence(options, config, result);
   return result;

@@ -1,0 +1,7 @@
+// Campaigns, searches and scenarios in your own tests.
+// The headers below are supported (docs/public-api.md).
+#pragma once
+
+#include "cli/testing.hpp"
+#include "parley/protocol.hpp"
+#include "support/error.hpp"
