@@ -6,15 +6,17 @@
 #include <fmt/format.h>
 #include <unistd.h>
 
-#include "cli/hosts/bundle.hpp"
-#include "cli/hosts/channel.hpp"
-#include "cli/hosts/costs.hpp"
 #include "cli/hosts/driver.hpp"
-#include "cli/hosts/host_facts.hpp"
+#include "cli/hosts/verbs.hpp"
 #include "experiment/cluster/link_shape.hpp"
 #include "experiment/cluster/local_cluster.hpp"
+#include "experiment/fleet/bundle.hpp"
+#include "experiment/fleet/channel.hpp"
+#include "experiment/fleet/host_facts.hpp"
+#include "experiment/fleet/requests.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/registry.hpp"
+#include "experiment/predict/costs.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli {
@@ -53,34 +55,36 @@ class Agent {
       cluster_->pump(kPause, watched);
       for (const KillTrigger& trigger : cluster_->take_triggers())
         channel_.send(
-            {{"trigger", {{"kill", trigger.kill}, {"process", trigger.process}, {"at", to_micros(trigger.at)}}}});
+            {{"trigger", request::write(request::Kill{trigger.kill, trigger.process, to_micros(trigger.at)})}});
     } else {
       poll(watched.data(), watched.size(), static_cast<int>(kPause.count()));
     }
-    for (const Json& request : channel_.exchange()) {
-      Json answer = request.contains("ping") ? Json{{"pong", request["ping"]}, {"clock", to_micros(Clock::now())}}
-                                             : Json{{"reply", carry_out(request)}};
+    const auto reply_to = [this](const auto& order) { return carry_out(order); };
+    for (const Json& message : channel_.exchange()) {
+      Json answer = message.contains("ping") ? Json{{"pong", message["ping"]}, {"clock", to_micros(Clock::now())}}
+                                             : Json{{"reply", std::visit(reply_to, request::read(message))}};
       answer["status"] = status();
       channel_.send(answer);
     }
   }
 
-  Json carry_out(const Json& request) {
-    const std::string action = request.at("do");
-    if (action == "describe") return describe_host(request.at("files"));
-    if (action == "measure_costs") return measure_costs(folder_.parent_path());
-    if (action == "reserve") return reserve_ports(request.at("address"), request.at("port"), request.at("count"));
-    if (action == "fetch") return fetch(request.at("files"));
-    if (action == "prepare") return prepare(request), true;
-    if (!cluster_) throw EnvironmentError("the controller has prepared no cluster for " + action);
-    if (action == "start") return start(from_micros(request.at("tick_zero"))), true;
-    if (action == "stop") return stop_nodes();
-    if (action == "kill") {
-      cluster_->plan_kill({request.at("kill"), request.at("process"), from_micros(request.at("at"))});
-    } else if (action == "end_load" && driver_) {
-      driver_->send_signal(SIGTERM);
-    }
-    return true;
+  LocalCluster& prepared() {
+    if (!cluster_) throw EnvironmentError("the controller has prepared no cluster");
+    return *cluster_;
+  }
+
+  static Json carry_out(const request::Describe& order) { return describe_host(order.files); }
+  Json carry_out(request::MeasureCosts) const { return measure_costs(folder_.parent_path()); }
+  static Json carry_out(const request::Reserve& order) { return reserve_ports(order.address, order.port, order.count); }
+
+  Json carry_out(const request::Kill& order) {
+    prepared().plan_kill({order.kill, order.process, from_micros(order.at)});
+    return {};
+  }
+
+  Json carry_out(request::EndLoad) {
+    if (driver_) driver_->send_signal(SIGTERM);
+    return {};
   }
 
   void clear() {
@@ -90,42 +94,44 @@ class Agent {
     if (std::exchange(has_folder_, false)) std::filesystem::remove_all(folder_, ignored);
   }
 
-  void prepare(const Json& request) {
+  Json carry_out(const request::Prepare& order) {
     clear();
     std::filesystem::remove_all(folder_);  // of an agent that was killed
     std::filesystem::create_directories(folder_ / "keys");
     has_folder_ = true;
     std::filesystem::permissions(folder_, std::filesystem::perms::owner_all);
     require_disk_space(folder_);
-    write_text(folder_ / "cluster.json", request.at("cluster"));
-    for (const Json& key : request.at("keys")) {
-      const auto file = folder_ / "keys" / fmt::format("{}.key", key.at("process").get<std::uint32_t>());
-      write_text(file, key.at("text"));
+    write_text(folder_ / "cluster.json", order.cluster);
+    for (const auto& [process, key] : order.keys) {
+      const auto file = folder_ / "keys" / fmt::format("{}.key", process);
+      write_text(file, key);
       std::filesystem::permissions(file, std::filesystem::perms::owner_read);
     }
-    experiment_ = parse_experiment(request.at("experiment"), "the controller's experiment");
-    request.at("own").get_to(own_);
-    load_ = request.at("load");
+    experiment_ = parse_experiment(order.experiment, "the controller's experiment");
+    own_ = order.own;
+    load_ = order.load;
     LocalClusterOptions options;
     options.share.emplace();
     for (const std::uint32_t id : own_) options.share->insert(ProcessId{id});
     options.status = true;
-    options.trace = request.at("traces");
-    options.log_level = request.at("log_level");
-    if (!request.at("counts_outputs").get<bool>()) options.length.emplace();
-    cluster_.emplace(experiment_, request.at("processes").get<std::uint32_t>(), folder_,
-                     request.at("seed").get<std::uint64_t>(), options);
+    options.trace = order.traces;
+    options.log_level = order.log_level;
+    if (!order.counts_outputs) options.length.emplace();
+    cluster_.emplace(experiment_, order.processes, folder_, order.seed, options);
+    return {};
   }
 
-  void start(Clock::time_point tick_zero) {
-    cluster_->start(tick_zero);
-    if (load_.is_null()) return;
+  Json carry_out(request::Start order) {
+    const Clock::time_point tick_zero = from_micros(order.tick_zero);
+    prepared().start(tick_zero);
+    if (load_.is_null()) return {};
     load_["tick_zero"] = to_micros(tick_zero);
     write_text(folder_ / "drive.json", load_.dump());
     std::vector<std::string> words = user_module_arguments();
     words.insert(words.begin(), {"agent", "--out", folder_, "--drive", folder_ / "drive.json", "--with-parent",
                                  std::to_string(getpid())});
     driver_.emplace(words, std::vector<std::string>{"env", tick_zero_setting(tick_zero)}, folder_ / kLoadErrors);
+    return {};
   }
 
   Json status() {
@@ -138,9 +144,9 @@ class Agent {
             {"recovering", cluster_->is_recovering()}};
   }
 
-  Json stop_nodes() {
+  Json carry_out(request::Stop) {
     if (driver_) driver_->end();
-    cluster_->stop();
+    prepared().stop();
     Json report{{"faults", Json::array()}, {"usage", Json::array()}, {"kills", cluster_->kills()}};
     for (const InjectedFault& fault : cluster_->injected())
       report["faults"].push_back({{"kind", fault.kind},
@@ -158,10 +164,9 @@ class Agent {
     return report;
   }
 
-  // Null for a file that does not exist.
-  Json fetch(const std::vector<std::string>& names) const {
+  Json carry_out(const request::Fetch& order) const {
     Json texts = Json::array();
-    for (const std::string& name : names)
+    for (const std::string& name : order.files)
       texts.push_back(std::filesystem::exists(folder_ / name) ? Json(read_bytes(folder_ / name)) : Json());
     return texts;
   }

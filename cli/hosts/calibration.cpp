@@ -61,7 +61,7 @@ std::vector<Calibration> plan_calibrations(Fleet& fleet, const std::vector<Sweep
     const SweepPoint*& known = smallest[series_of(point, true)];
     if (known == nullptr || rank(point) < rank(*known)) known = &point;
   }
-  Costs timed = fleet.ask_one(0, {{"do", "measure_costs"}});
+  Costs timed = fleet.ask_one(0, request::write(request::MeasureCosts{}));
   timed.cores = shared_cores(fleet);
   std::vector<Calibration> all;
   for (const SweepPoint& point : points)

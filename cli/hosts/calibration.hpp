@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/hosts/cluster_model.hpp"
 #include "cli/hosts/job.hpp"
+#include "experiment/predict/cluster_model.hpp"
 
 namespace parley::cli::hosts {
 

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-#include "cli/hosts/channel.hpp"
-#include "cli/hosts/stored_result.hpp"
 #include "cli/verbs/verb_load.hpp"
 #include "experiment/cluster/process_groups.hpp"
+#include "experiment/fleet/channel.hpp"
+#include "experiment/fleet/stored_result.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 

@@ -9,10 +9,10 @@
 #include "cli/hosts/driver.hpp"
 #include "cli/hosts/remote_cluster.hpp"
 #include "cli/hosts/run_checks.hpp"
-#include "cli/hosts/stored_result.hpp"
 #include "cli/report/live_table.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/missed_faults.hpp"
+#include "experiment/fleet/stored_result.hpp"
 #include "experiment/interrupt.hpp"
 #include "support/error.hpp"
 

@@ -5,8 +5,9 @@
 #include <filesystem>
 #include <optional>
 
-#include "cli/hosts/fleet.hpp"
+#include "cli/hosts/verbs.hpp"
 #include "cli/verbs/up.hpp"
+#include "experiment/fleet/fleet.hpp"
 #include "experiment/readers/load_reader.hpp"
 
 namespace parley::cli::hosts {

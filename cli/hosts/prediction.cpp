@@ -6,8 +6,8 @@
 #include <map>
 #include <set>
 
-#include "cli/hosts/cost_fit.hpp"
 #include "cli/hosts/points.hpp"
+#include "experiment/predict/cost_fit.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli::hosts {

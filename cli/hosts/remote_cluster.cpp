@@ -55,10 +55,9 @@ std::vector<tcp::Address> RemoteCluster::reserve_addresses() {
   const std::uint32_t servers = job_.experiment().n;
   std::vector<nlohmann::json> requests;
   for (std::size_t host = 0; host < fleet_.size(); ++host)
-    requests.push_back({{"do", "reserve"},
-                        {"address", fleet_[host].host.address},
-                        {"port", fleet_[host].host.port},
-                        {"count", std::count(host_of_.begin(), host_of_.begin() + servers, host)}});
+    requests.push_back(request::write(
+        request::Reserve{fleet_[host].host.address, fleet_[host].host.port,
+                         static_cast<std::size_t>(std::count(host_of_.begin(), host_of_.begin() + servers, host))}));
   const std::vector<nlohmann::json> ports = fleet_.ask(requests);
   std::vector<std::size_t> used(fleet_.size());
   std::vector<tcp::Address> addresses;
@@ -71,27 +70,22 @@ std::vector<tcp::Address> RemoteCluster::reserve_addresses() {
 
 nlohmann::json RemoteCluster::preparation(std::size_t host) const {
   const Experiment& experiment = job_.experiment();
-  nlohmann::json request{{"do", "prepare"},
-                         {"experiment", plan_of(experiment)},
-                         {"cluster", read_bytes(job_.folder / "cluster.json")},
-                         {"processes", host_of_.size()},
-                         {"keys", nlohmann::json::array()},
-                         {"own", nlohmann::json::array()},
-                         {"seed", job_.seed},
-                         {"traces", job_.traces},
-                         {"counts_outputs", !job_.load && !job_.length},
-                         {"log_level", job_.point->log_level},
-                         {"load", nullptr}};
+  request::Prepare order{.experiment = plan_of(experiment),
+                         .cluster = read_bytes(job_.folder / "cluster.json"),
+                         .processes = static_cast<std::uint32_t>(host_of_.size()),
+                         .seed = job_.seed,
+                         .traces = job_.traces,
+                         .counts_outputs = !job_.load && !job_.length,
+                         .log_level = job_.point->log_level};
   for (const std::uint32_t id : processes_on(host)) {
-    request["keys"].push_back(
-        {{"process", id}, {"text", read_bytes(job_.folder / "keys" / fmt::format("{}.key", id))}});
-    if (id < experiment.n || !job_.load) request["own"].push_back(id);
+    order.keys[id] = read_bytes(job_.folder / "keys" / fmt::format("{}.key", id));
+    if (id < experiment.n || !job_.load) order.own.push_back(id);
   }
   if (job_.load && host == client_host_)
-    request["load"] = {{"load", experiment.document.value("load", nlohmann::json::object())},
-                       {"seed", job_.seed},
-                       {"traces", job_.traces}};
-  return request;
+    order.load = {{"load", experiment.document.value("load", nlohmann::json::object())},
+                  {"seed", job_.seed},
+                  {"traces", job_.traces}};
+  return request::write(order);
 }
 
 void RemoteCluster::start() {
@@ -102,7 +96,7 @@ void RemoteCluster::start() {
     const HostClock& clock = fleet_[host].clock;
     const HostClock::Offset offset = clock.at(to_micros(tick_zero_) + clock.latest().ahead);
     start_error_ = std::max(start_error_, offset.error / 1e6);
-    requests.push_back({{"do", "start"}, {"tick_zero", to_micros(tick_zero_) + offset.ahead}});
+    requests.push_back(request::write(request::Start{to_micros(tick_zero_) + offset.ahead}));
   }
   fleet_.ask(requests);
 }
@@ -110,16 +104,15 @@ void RemoteCluster::start() {
 void RemoteCluster::pump() {
   fleet_.pump();
   for (auto& [host, trigger] : fleet_.take_triggers()) {
-    const std::size_t kill = trigger.at("kill");
+    const std::size_t kill = std::get<request::Kill>(request::read(trigger)).kill;
     if (!is_armed_.at(kill)) continue;
     is_armed_[kill] = false;
-    trigger["do"] = "kill";
     fleet_.ask_one(host, trigger);
   }
 }
 
 void RemoteCluster::end_load() {
-  fleet_.ask_one(client_host_, {{"do", "end_load"}});
+  fleet_.ask_one(client_host_, request::write(request::EndLoad{}));
 }
 
 double RemoteCluster::seconds() const {
@@ -173,7 +166,7 @@ nlohmann::json RemoteCluster::timed_fault(std::size_t host, const nlohmann::json
 }
 
 nlohmann::json RemoteCluster::stop() {
-  const std::vector<nlohmann::json> reports = fleet_.ask_all({{"do", "stop"}});
+  const std::vector<nlohmann::json> reports = fleet_.ask_all(request::write(request::Stop{}));
   const nlohmann::json none = nlohmann::json::array();
   nlohmann::json details{{"faults", none}, {"nodes", none}, {"clocks", none}};
   for (std::size_t host = 0; host < fleet_.size(); ++host) {
@@ -203,7 +196,7 @@ void RemoteCluster::fetch(bool traces_only) {
       for (const std::string_view ending : {"trace.jsonl", "result", "err"})
         if (!traces_only || ending == "trace.jsonl") names.push_back(fmt::format("node-{}.{}", id, ending));
     if (job_.load && host == client_host_) names.insert(names.end(), {kLoadResult, kLoadErrors, kLoadCounterexample});
-    requests.push_back({{"do", "fetch"}, {"files", names}});
+    requests.push_back(request::write(request::Fetch{names}));
   }
   const std::vector<nlohmann::json> texts = fleet_.ask(requests);
   for (std::size_t host = 0; host < fleet_.size(); ++host)

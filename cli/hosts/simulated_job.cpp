@@ -1,8 +1,8 @@
 // A point of a `load` sweep with load/simulated: the model of a cluster, at the costs that the experiment states.
-#include "cli/hosts/cluster_model.hpp"
 #include "cli/hosts/job.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
+#include "experiment/predict/cluster_model.hpp"
 
 namespace parley::cli::hosts {
 namespace {

@@ -8,19 +8,9 @@
 #include <vector>
 
 #include "cli/command.hpp"
+#include "experiment/fleet/options.hpp"
 
 namespace parley::cli {
-
-struct HostsCommand {
-  std::vector<std::string> hosts;
-  std::filesystem::path hosts_file;
-  std::string launcher = "ssh";
-  std::string folder = ".cache/parley/hosts";  // on each host; relative to the home folder
-  bool predict = false;
-  std::vector<std::uint32_t> predicted_sizes;
-  std::vector<std::string> load_settings;  // the options of `load` that were given, as for --set
-  std::filesystem::path drive;             // agent: generate the load that this file describes
-};
 
 int run_controller(const Command& command, const HostsCommand& given, const std::atomic<bool>& stop);
 int run_agent(const Command& command, const HostsCommand& given, const std::atomic<bool>& stop);

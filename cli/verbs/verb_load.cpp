@@ -14,6 +14,7 @@
 #include "cli/verbs/store_cluster.hpp"
 #include "cli/verbs/verb_check.hpp"
 #include "experiment/cluster/store_history.hpp"
+#include "experiment/readers/load_mix.hpp"
 #include "net/store/load.hpp"
 #include "net/tcp/random_seed.hpp"
 #include "support/error.hpp"
@@ -137,22 +138,8 @@ int judge_file(const Command& command, const std::atomic<bool>& stop) {
 }  // namespace
 
 store::Mix read_mix(const StoreCommand& command) {
-  store::Mix mix;
-  mix.keys = command.keys;
-  mix.skew = command.skew;
-  mix.value_bytes = command.value_bytes;
-  std::string_view rest = command.mix;
-  for (std::uint32_t* const share : {&mix.gets, &mix.puts, &mix.swaps}) {
-    const auto [end, error] = std::from_chars(rest.data(), rest.data() + rest.size(), *share);
-    const bool last = share == &mix.swaps;
-    const bool ends = end == rest.data() + rest.size();
-    if (error != std::errc() || *share > 1'000'000 || last != ends || (!ends && *end != ':'))
-      throw InputError("command line", "--mix", "expected shares GET:SET:CAS, such as 50:40:10, found " + command.mix);
-    rest.remove_prefix(std::min(rest.size(), static_cast<std::size_t>(end - rest.data()) + 1));
-  }
-  if (mix.gets + mix.puts + mix.swaps == 0)
-    throw InputError("command line", "--mix", "expected a share above 0, found " + command.mix);
-  return mix;
+  return read_mix(
+      LoadSection{.mix = command.mix, .keys = command.keys, .skew = command.skew, .value_bytes = command.value_bytes});
 }
 
 store::LoadOptions load_options(const Command& command, const StoreCluster& cluster, std::size_t sessions) {

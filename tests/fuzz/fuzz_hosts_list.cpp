@@ -1,5 +1,5 @@
 // Any text: hosts whose parts are harmless as words of a command, or an InputError.
-#include "cli/hosts/host_list.hpp"
+#include "experiment/fleet/host_list.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "support/error.hpp"
 #include "tests/fuzz/fuzz.hpp"

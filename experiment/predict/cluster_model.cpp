@@ -1,16 +1,16 @@
-#include "cli/hosts/cluster_model.hpp"
+#include "experiment/predict/cluster_model.hpp"
 
 #include <algorithm>
 #include <cmath>
+#include <deque>
 #include <memory>
 #include <set>
 
 #include <boost/unordered/unordered_flat_set.hpp>
 
-#include "cli/hosts/driver.hpp"
-#include "cli/hosts/machine_model.hpp"
-#include "cli/verbs/verb_load.hpp"
 #include "experiment/engines/instance.hpp"
+#include "experiment/predict/machine_model.hpp"
+#include "experiment/readers/load_mix.hpp"
 #include "net/sim/links.hpp"
 #include "net/sim/processors.hpp"
 #include "net/sim/timers.hpp"
@@ -41,7 +41,7 @@ class ClusterModel {
         machine_(costs),
         stepper_(config_),
         ask_due_(store::ask_due<Erased>(config_)),
-        workload_(read_mix(load_command(read_load(store.place())).store), seed),
+        workload_(read_mix(read_load(store.place())), seed),
         processes_(process_count(config_), {world::unstarted<Erased>(config_)}),
         threads_(read_load(store.place()).simulated ? processes_.size() : config_.n + 1),
         clients_(processes_.size() - config_.n) {

@@ -10,9 +10,10 @@
 #include <sys/types.h>
 #include <vector>
 
-#include "cli/hosts/bundle.hpp"
-#include "cli/hosts/channel.hpp"
-#include "cli/hosts/host_clock.hpp"
+#include "experiment/fleet/bundle.hpp"
+#include "experiment/fleet/channel.hpp"
+#include "experiment/fleet/host_clock.hpp"
+#include "experiment/fleet/requests.hpp"
 
 namespace parley::cli::hosts {
 
@@ -46,7 +47,7 @@ class Fleet {
   std::size_t size() const { return members_.size(); }
   const Member& operator[](std::size_t host) const { return members_[host]; }
 
-  // A request is an object whose member "do" names it (agent.cpp). Returns the replies; null requests are left out.
+  // Takes what request::write() makes. Returns the replies; null requests are left out.
   std::vector<nlohmann::json> ask(const std::vector<nlohmann::json>& requests);
   std::vector<nlohmann::json> ask_all(const nlohmann::json& request) { return ask(std::vector(size(), request)); }
   nlohmann::json ask_one(std::size_t host, const nlohmann::json& request);
@@ -56,7 +57,7 @@ class Fleet {
   // Drops the statuses and clock samples of an earlier run, and takes fresh ones.
   void synchronise();
 
-  // Pairs of a host and a KillTrigger, in order of arrival.
+  // Pairs of a host and a request::Kill, in order of arrival.
   std::vector<std::pair<std::size_t, nlohmann::json>> take_triggers() { return std::exchange(triggers_, {}); }
 
   [[noreturn]] void fail(std::size_t host, const std::string& why) const;

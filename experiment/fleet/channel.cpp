@@ -1,4 +1,4 @@
-#include "cli/hosts/channel.hpp"
+#include "experiment/fleet/channel.hpp"
 
 #include <array>
 #include <cerrno>

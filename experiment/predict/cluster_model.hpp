@@ -5,8 +5,8 @@
 
 #include <atomic>
 
-#include "cli/hosts/costs.hpp"
 #include "experiment/experiment.hpp"
+#include "experiment/predict/costs.hpp"
 #include "protocols/core/property.hpp"
 
 namespace parley::cli::hosts {

@@ -6,7 +6,7 @@
 #include <map>
 #include <utility>
 
-#include "cli/hosts/costs.hpp"
+#include "experiment/predict/costs.hpp"
 
 namespace parley::cli::hosts {
 

@@ -1,4 +1,4 @@
-#include "cli/hosts/host_facts.hpp"
+#include "experiment/fleet/host_facts.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -10,7 +10,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 
-#include "cli/hosts/bundle.hpp"
+#include "experiment/fleet/bundle.hpp"
 #include "experiment/modules/build_cache.hpp"
 #include "experiment/modules/installation.hpp"
 #include "net/tcp/listen.hpp"

@@ -1,4 +1,4 @@
-#include "cli/hosts/host_list.hpp"
+#include "experiment/fleet/host_list.hpp"
 
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-#include "cli/hosts/cost_fit.hpp"
+#include "experiment/predict/cost_fit.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "cli/hosts/costs.hpp"
+#include "experiment/predict/costs.hpp"
 
 #include <algorithm>
 #include <array>
@@ -9,7 +9,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 
-#include "cli/hosts/channel.hpp"
+#include "experiment/fleet/channel.hpp"
 #include "net/tcp/file.hpp"
 #include "net/tcp/signature_checker.hpp"
 #include "support/check.hpp"

@@ -1,4 +1,4 @@
-#include "cli/hosts/stored_result.hpp"
+#include "experiment/fleet/stored_result.hpp"
 
 namespace parley::cli::hosts {
 

@@ -1,4 +1,4 @@
-#include "cli/hosts/bundle.hpp"
+#include "experiment/fleet/bundle.hpp"
 
 #include <dlfcn.h>
 #include <fstream>

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "cli/hosts/host_list.hpp"
-#include "cli/hosts/verbs.hpp"
+#include "experiment/fleet/host_list.hpp"
+#include "experiment/fleet/options.hpp"
 #include "experiment/sweep.hpp"
 
 namespace parley::cli::hosts {

@@ -1,4 +1,4 @@
-#include "cli/hosts/fleet.hpp"
+#include "experiment/fleet/fleet.hpp"
 
 #include <algorithm>
 #include <array>
@@ -117,10 +117,10 @@ bool Fleet::connect(const std::vector<Host>& all, const HostsCommand& given, con
 }
 
 void Fleet::check_code(const Bundle& bundle, const HostsCommand& given) {
-  nlohmann::json names = nlohmann::json::array();
+  std::vector<std::string> names;
   for (const BundleFile& file : bundle)
     if (!members_.front().host.name.empty()) names.push_back(file.name);
-  const std::vector<nlohmann::json> replies = ask_all({{"do", "describe"}, {"files", names}});
+  const std::vector<nlohmann::json> replies = ask_all(request::write(request::Describe{names}));
   for (std::size_t host = 0; host < size(); ++host) {
     members_[host].facts = replies[host];
     for (std::size_t at = 0; at < names.size(); ++at)

@@ -1,7 +1,7 @@
 // The costs that cannot be timed on their own, from a store's measured performance.
 #pragma once
 
-#include "cli/hosts/cluster_model.hpp"
+#include "experiment/predict/cluster_model.hpp"
 
 namespace parley::cli::hosts {
 

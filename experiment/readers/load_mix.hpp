@@ -1,0 +1,12 @@
+// The operations that a load asks for.
+#pragma once
+
+#include "experiment/readers/load_reader.hpp"
+#include "net/store/workload.hpp"
+
+namespace parley::cli {
+
+// Throws InputError.
+store::Mix read_mix(const LoadSection& load);
+
+}  // namespace parley::cli
