@@ -6,7 +6,6 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <fstream>
-#include <spawn.h>
 #include <sys/wait.h>
 #include <system_error>
 #include <unistd.h>
@@ -15,6 +14,7 @@
 #include "experiment/result.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "support/error.hpp"
+#include "support/spawn.hpp"
 
 namespace parley::cli::hosts {
 namespace {
@@ -22,33 +22,16 @@ namespace {
 constexpr std::chrono::milliseconds kPingPause{100};
 constexpr std::chrono::seconds kSilenceAfterStop{7};  // an agent gives its nodes five to end
 
-// In a process group of its own, so that Ctrl-C leaves the connection open for an orderly end.
-void launch(std::vector<std::string> words, Fleet::Member& member) {
+void launch(const std::vector<std::string>& words, Fleet::Member& member) {
   std::array<int, 2> to{};
   std::array<int, 2> from{};
   if (pipe2(to.data(), O_CLOEXEC) != 0 || pipe2(from.data(), O_CLOEXEC) != 0)
     throw EnvironmentError("cannot open a pipe to each host; raise the limit on open files");
   member.channel = std::make_unique<Channel>(from[0], to[1]);
-  std::vector<char*> argv(words.size() + 1, nullptr);
-  std::ranges::transform(words, argv.begin(), [](std::string& word) { return word.data(); });
-  posix_spawn_file_actions_t actions;
-  posix_spawn_file_actions_init(&actions);
-  posix_spawn_file_actions_adddup2(&actions, to[0], STDIN_FILENO);
-  posix_spawn_file_actions_adddup2(&actions, from[1], STDOUT_FILENO);
-  posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, member.errors.c_str(), O_WRONLY | O_APPEND, 0);
-  posix_spawnattr_t attributes;
-  posix_spawnattr_init(&attributes);
-  sigset_t none;
-  sigemptyset(&none);
-  posix_spawnattr_setsigmask(&attributes, &none);
-  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK);
-  const int error = posix_spawnp(&member.launcher, argv.front(), &actions, &attributes, argv.data(), environ);
-  posix_spawnattr_destroy(&attributes);
-  posix_spawn_file_actions_destroy(&actions);
+  const int error = spawn_process(words, {to[0], from[1], member.errors.string()}, member.launcher);
   close(to[0]);
   close(from[1]);
   if (error == 0) return;
-  member.launcher = -1;
   throw EnvironmentError(fmt::format("cannot start {}: {}", words.front(), std::generic_category().message(error)));
 }
 

@@ -6,7 +6,6 @@
 #include <cstdio>
 #include <fcntl.h>
 #include <poll.h>
-#include <spawn.h>
 #include <sys/wait.h>
 #include <system_error>
 #include <thread>
@@ -15,6 +14,7 @@
 #include "experiment/interrupt.hpp"
 #include "support/error.hpp"
 #include "support/parallel.hpp"
+#include "support/spawn.hpp"
 
 namespace parley::cli {
 namespace {
@@ -22,27 +22,6 @@ namespace {
 struct ToolFailure {
   std::string output;
 };
-
-// Starts the tool in a process group of its own, so that it can be stopped with its children. Returns an errno.
-int spawn_tool(std::vector<std::string> words, int output, pid_t& pid) {
-  std::vector<char*> argv(words.size() + 1);
-  for (std::size_t index = 0; index < words.size(); ++index) argv[index] = words[index].data();
-  posix_spawn_file_actions_t actions;
-  posix_spawn_file_actions_init(&actions);
-  posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
-  posix_spawn_file_actions_adddup2(&actions, output, STDOUT_FILENO);
-  posix_spawn_file_actions_adddup2(&actions, output, STDERR_FILENO);
-  posix_spawnattr_t attributes;
-  posix_spawnattr_init(&attributes);
-  sigset_t none;
-  sigemptyset(&none);
-  posix_spawnattr_setsigmask(&attributes, &none);
-  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK);
-  const int error = posix_spawnp(&pid, words.front().c_str(), &actions, &attributes, argv.data(), environ);
-  posix_spawnattr_destroy(&attributes);
-  posix_spawn_file_actions_destroy(&actions);
-  return error;
-}
 
 std::string read_tool_output(int descriptor, pid_t group, const std::atomic<bool>* stop) {
   constexpr int kPollMs = 50;
@@ -76,7 +55,7 @@ ToolRun run_until_stopped(const std::vector<std::string>& command, const std::at
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC) != 0) throw std::system_error(errno, std::generic_category(), "pipe");
   pid_t pid = 0;
-  const int error = spawn_tool(command, ends[1], pid);
+  const int error = spawn_process(command, {"/dev/null", ends[1], ends[1]}, pid);
   close(ends[1]);
   ToolRun run{.output = error == 0 ? read_tool_output(ends[0], pid, stop) : ""};
   close(ends[0]);

@@ -5,7 +5,6 @@
 #include <csignal>
 #include <cstring>
 #include <fcntl.h>
-#include <spawn.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <system_error>
@@ -13,8 +12,7 @@
 #include <utility>
 
 #include "support/error.hpp"
-
-extern char** environ;
+#include "support/spawn.hpp"
 
 namespace parley::cli {
 
@@ -35,25 +33,8 @@ Child::Child(const std::vector<std::string>& arguments, const std::vector<std::s
   std::vector<std::string> words = runner;
   words.push_back(runner.empty() ? "parley" : self);
   words.insert(words.end(), arguments.begin(), arguments.end());
-  std::vector<char*> argv;
-  for (std::string& word : words) argv.push_back(word.data());
-  argv.push_back(nullptr);
-  posix_spawn_file_actions_t actions;
-  posix_spawn_file_actions_init(&actions);
-  posix_spawn_file_actions_adddup2(&actions, ends[1], STDOUT_FILENO);
-  if (!errors.empty())
-    posix_spawn_file_actions_addopen(&actions, STDERR_FILENO, errors.c_str(), O_WRONLY | O_CREAT | O_APPEND, 0644);
-  // A group of its own: Ctrl-C reaches the parent alone, which ends its children in order.
-  posix_spawnattr_t attributes;
-  posix_spawnattr_init(&attributes);
-  sigset_t none;  // blocked here, see interrupt.hpp, but not there
-  sigemptyset(&none);
-  posix_spawnattr_setsigmask(&attributes, &none);
-  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK);
   const char* program = runner.empty() ? "/proc/self/exe" : runner.front().c_str();
-  const int error = posix_spawnp(&pid_, program, &actions, &attributes, argv.data(), environ);
-  posix_spawnattr_destroy(&attributes);
-  posix_spawn_file_actions_destroy(&actions);
+  const int error = spawn_process(words, {.output = ends[1], .errors = errors.string(), .program = program}, pid_);
   close(ends[1]);
   if (error != 0) {
     close(ends[0]);

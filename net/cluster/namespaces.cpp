@@ -3,30 +3,19 @@
 #include <csignal>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "support/error.hpp"
-
-extern char** environ;
+#include "support/spawn.hpp"
 
 namespace parley::cli {
 namespace {
 
 // The exit status; 127 where the program does not exist. What it has to say goes to standard error.
 int run_program(const std::vector<std::string>& words) {
-  std::vector<std::string> copies = words;
-  std::vector<char*> argv;
-  for (std::string& word : copies) argv.push_back(word.data());
-  argv.push_back(nullptr);
-  posix_spawnattr_t attributes;  // in a group of its own, so that Ctrl-C does not stop it half-way
-  posix_spawnattr_init(&attributes);
-  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP);
   pid_t pid = -1;
-  const int error = posix_spawnp(&pid, argv.front(), nullptr, &attributes, argv.data(), environ);
-  posix_spawnattr_destroy(&attributes);
-  if (error != 0) return 127;
+  if (spawn_process(words, {}, pid) != 0) return 127;
   int status = 0;
   while (waitpid(pid, &status, 0) == -1 && errno == EINTR) {
   }
