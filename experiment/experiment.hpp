@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -14,6 +15,10 @@
 #include "experiment/document.hpp"
 #include "faults/plan.hpp"
 #include "net/sim/options.hpp"
+
+namespace parley::faults::campaign {
+struct Odds;
+}
 
 namespace parley::cli {
 
@@ -56,6 +61,7 @@ struct AttackSection {
   std::uint32_t faulty_clients = 0;  // how many clients may be faulty, in addition to `faulty` servers
   bool timed = false;                // timers keep their durations, and delays stay within network/synchrony
   double drift = 1;                  // with `clock_drift`: clocks run up to 1 + drift times too fast or too slow
+  std::shared_ptr<const faults::campaign::Odds> odds = {};
 };
 
 struct VerifySection {

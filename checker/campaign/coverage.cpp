@@ -48,6 +48,8 @@ void Coverage::merge(const Coverage& other) {
   skipping_runs += other.skipping_runs;
   omitted += other.omitted;
   why_undecided |= other.why_undecided;
+  altered_kinds |= other.altered_kinds;
+  accepted_kinds |= other.accepted_kinds;
   tested = tested | other.tested;
   undecided = undecided | other.undecided;
   fulfilled = fulfilled | other.fulfilled;

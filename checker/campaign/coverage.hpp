@@ -55,6 +55,9 @@ struct Coverage {
   std::uint64_t skipping_runs = 0;   // that fulfilled their properties only after idle time was skipped
   std::uint64_t omitted = 0;         // messages of Byzantine processes, while the network was full
   std::uint32_t why_undecided = 0;   // a bit for each value of campaign::Liveness
+  // A bit for each kind of message, modulo 64: a valid one was altered, and an altered one had an effect.
+  std::uint64_t altered_kinds = 0;
+  std::uint64_t accepted_kinds = 0;
 
   void resize(std::size_t kinds, std::size_t properties) {
     delivered_kinds.resize(kinds);

@@ -27,6 +27,7 @@ struct CampaignInstance;
 struct Case;
 namespace campaign {
 class Execution;
+struct Odds;
 struct RecordedRun;
 }  // namespace campaign
 
@@ -94,7 +95,7 @@ struct CampaignOptions {
 
   // For nodes that are other programs.
   bool spares_clients = false;  // processes from n on never crash, and their links have no faults
-  bool has_lulls = false;       // moves/lull.cpp
+  bool has_lulls = false;       // many stable periods (moves/stable_period.cpp)
   bool finishes_runs = false;   // `planned_seconds` cuts no run short
   // Kinds of message that the message type does not tell apart, and a message's index among them.
   std::vector<std::string> kinds = {};
@@ -114,6 +115,7 @@ struct CampaignOptions {
   // Given: it resets the world of each new run and makes the first steps. Thread-safe; it draws only from the run.
   std::function<void(campaign::Execution&)> opening = {};
   std::uint64_t max_bytes = 0;  // of the whole program; a campaign that needs more is cut short. 0: no limit
+  std::shared_ptr<const campaign::Odds> odds = {};  // null: the default ones
 };
 
 }  // namespace parley::faults

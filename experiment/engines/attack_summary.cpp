@@ -181,6 +181,7 @@ faults::CampaignOptions attack_options(const Experiment& experiment, const VerbO
     options.gst = synchrony->gst;
   }
   options.narrow_links = section.narrow_links;
+  options.odds = section.odds;
   options.clock_drift = section.clock_drift;
   options.twins_scenes = section.twins_scenes;
   options.max_seconds = verb.timeout_seconds;

@@ -8,6 +8,7 @@
 
 #include "checker/campaign/model/swarm.hpp"
 #include "experiment/exploration/schedule_settings.hpp"
+#include "experiment/readers/odds_reader.hpp"
 #include "net/tcp/cluster.hpp"
 #include "protocols/core/weights.hpp"
 
@@ -102,8 +103,10 @@ std::vector<std::string> read_names(const Place& place) {
 
 AttackSection read_attack(const Place& place, std::uint32_t n) {
   place.only({"faulty", "strategies", "crashes", "loss", "duplication", "max_steps", "scenes", "narrow_links",
-              "clock_drift", "twins_scenes", "parameters", "properties", "pin", "hostile", "faulty_clients", "timing"});
+              "clock_drift", "twins_scenes", "parameters", "properties", "pin", "hostile", "faulty_clients", "timing",
+              "odds", "without"});
   AttackSection section;
+  section.odds = read_odds(place);
   if (const auto faulty = place.find("faulty")) section.faulty = whole32(*faulty, 0, n);
   if (const auto clients = place.find("faulty_clients")) section.faulty_clients = whole32(*clients, 0);
   if (const auto strategies = place.find("strategies")) {

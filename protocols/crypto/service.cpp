@@ -6,6 +6,7 @@
 #include "gpu/merkle.hpp"
 #include "gpu/reed_solomon.hpp"
 #include "protocols/core/crypto.hpp"
+#include "protocols/core/hash_watch.hpp"
 #include "protocols/crypto/backend_for.hpp"
 
 namespace parley::crypto {
@@ -77,6 +78,18 @@ std::optional<std::string> payload_in(std::span<const std::uint8_t> data) {
   return text_of(data.first(length));
 }
 
+// These nodes are also the siblings in the paths of the other leaves.
+void report_way_to_root(std::uint64_t size, std::uint32_t index, std::string_view leaf, const MerklePath& path) {
+  gpu::Bytes32 node = gpu::merkle_leaf(gpu::Hash::kSha256, bytes_of(leaf));
+  report_hash(digest_of(node).bytes);
+  for (auto sibling = path.begin(); size > 1 && sibling != path.end(); size = (size + 1) / 2, index /= 2) {
+    if ((index ^ 1U) >= size) continue;
+    const gpu::Bytes32 other = bytes_of(*sibling++);
+    node = gpu::merkle_node(gpu::Hash::kSha256, index % 2 == 0 ? node : other, index % 2 == 0 ? other : node);
+    report_hash(digest_of(node).bytes);
+  }
+}
+
 }  // namespace
 
 Digest sha256(std::string_view bytes) {
@@ -84,6 +97,7 @@ Digest sha256(std::string_view bytes) {
   const std::array<std::size_t, 1> ends{data.size()};
   gpu::Bytes32 out{};
   gpu::compute(*gpu::make_inline_backend(), gpu::DigestBatch{gpu::Hash::kSha256, {data, ends}, out});
+  report_hash(digest_of(out).bytes);
   return digest_of(out);
 }
 
@@ -133,6 +147,7 @@ MerkleTree merkle_tree(std::span<const std::string> leaves) {
   const std::shared_ptr<gpu::Backend> backend = backend_for(hashes.size() * sizeof(gpu::Bytes32));
   const gpu::MerkleTree tree(*backend, gpu::Hash::kSha256, std::move(hashes));
   MerkleTree result{digest_of(tree.root()), {}};
+  report_hash(result.root.bytes);
   for (std::size_t index = 0; index < leaves.size(); ++index) {
     MerklePath& path = result.paths.emplace_back();
     for (const gpu::Bytes32& sibling : tree.prove(index)) path.push_back(digest_of(sibling));
@@ -143,6 +158,7 @@ MerkleTree merkle_tree(std::span<const std::string> leaves) {
 bool merkle_verify(const Digest& root, std::uint32_t size, std::uint32_t index, std::string_view leaf,
                    const MerklePath& path) {
   if (index >= size) return false;
+  if (is_watched()) report_way_to_root(size, index, leaf, path);
   gpu::MerklePath siblings;
   for (const Digest& digest : path) siblings.push_back(bytes_of(digest));
   return gpu::merkle_verify(gpu::Hash::kSha256, bytes_of(root), size, index,

@@ -42,7 +42,7 @@ class Archive {
   // A shelf holds the cells of one projection. This one has the branches, and projection k has shelf k + 1.
   static constexpr std::uint32_t kBranches = 0;
 
-  Archive(std::uint64_t seed, std::vector<Feature> features);
+  Archive(std::uint64_t seed, std::vector<Feature> features, const Odds& odds = kDefaultOdds);
 
   std::span<const Projection> projections() const { return projections_; }
   std::optional<CellId> choose(Rng& rng) const;
@@ -69,6 +69,7 @@ class Archive {
     std::uint64_t expires = 0;
   };
 
+  Odds odds_;
   Rng rng_;
   std::vector<Feature> features_;
   std::vector<Trend> trends_;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "checker/campaign/archive/features.hpp"
+#include "checker/campaign/model/odds.hpp"
 
 namespace parley::faults::campaign {
 
@@ -15,7 +16,8 @@ using Keys = InlineVector<std::uint64_t, kMostRead*(kMostRead - 1) / 2>;
 class Projection {
  public:
   // Prefers shallow counters that only grow, outputs, and the features that the protocol declares.
-  Projection(Rng& rng, std::span<const Feature> features, std::span<const Trend> trends, std::uint32_t servers);
+  Projection(Rng& rng, std::span<const Feature> features, std::span<const Trend> trends, std::uint32_t servers,
+             const Odds& odds = kDefaultOdds);
 
   // More processes and stranger faults give more abstract states, which must not crowd out the others.
   bool admits(const Execution& run) const {

@@ -2,6 +2,7 @@
 
 #include <bit>
 
+#include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/moves/draw_cut.hpp"
 #include "protocols/core/reflect/access.hpp"
 
@@ -21,7 +22,8 @@ std::uint32_t first_number(reflect::ConstRef value) {
 }  // namespace
 
 Execution::Execution(const ErasedConfig& config, const SwarmSpace& space, PropertySet judged)
-    : model(fault_model_of(space)),
+    : odds(odds_of(space.options)),
+      model(fault_model_of(space)),
       space_(space),
       judged_(judged),
       config_(config),
@@ -121,7 +123,7 @@ void Execution::prepare_cut(ProcessId self) {
   const bool stops = is_gone(self);
   if (!rng.chance(stops ? controls.stop_cut : world.restarts < model.restarts ? controls.restart_cut : 0)) return;
   stepper_.cut_by([this, stops](std::span<const parley::world::CrashPoint> points) {
-    return draw_cut(rng, points, !stops && controls.cuts_before_writes, doomed());
+    return draw_cut(rng, odds, points, !stops && controls.cuts_before_writes, doomed());
   });
 }
 
@@ -192,7 +194,7 @@ void Execution::end_step(ProcessId self, Effects<Q>& effects) {
   if (!stepper_.was_cut()) return;
   controls.cut = {};
   controls.restart_cut = 0;
-  if (controls.stop_cut > 0 && !rng.chance(odds::kCrashAnother)) controls.stop_cut = 0;
+  if (controls.stop_cut > 0 && !rng.chance(odds.crashes.crash_another)) controls.stop_cut = 0;
   world.restarts += is_gone(self) ? 0U : 1U;
   crash(self);
 }

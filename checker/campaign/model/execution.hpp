@@ -138,6 +138,7 @@ class Execution {
   RunLog* log() const { return observers_.log; }
   Cutoff* cutoff() const { return observers_.cutoff; }
 
+  const Odds& odds;
   FaultModel model;
   Snapshot world;
   Rng rng{0};

@@ -1,6 +1,6 @@
 #include "checker/campaign/model/instance.hpp"
 
-#include "checker/campaign/moves/odds.hpp"
+#include "checker/campaign/model/odds.hpp"
 
 namespace parley::faults {
 namespace {
@@ -41,9 +41,11 @@ std::size_t draw_instance(const CampaignOptions& options, Rng& rng) {
   const std::size_t given = 1 + options.variants.size() - drawn;
   const auto hostile = static_cast<std::size_t>(
       std::ranges::count_if(options.variants, [](const Variant& variant) { return variant.hostile.has_value(); }));
-  if (hostile > 0 && rng.chance(campaign::odds::kHostile)) return given + drawn - 1 - rng.below(hostile);
+  if (hostile > 0 && rng.chance(campaign::odds_of(options).instances.hostile))
+    return given + drawn - 1 - rng.below(hostile);
   const bool is_given =
-      !rng.chance(std::min(campaign::odds::kDrawn, campaign::odds::kPerDrawn * static_cast<double>(drawn)));
+      !rng.chance(std::min(campaign::odds_of(options).instances.drawn,
+                           campaign::odds_of(options).instances.per_drawn * static_cast<double>(drawn)));
   return is_given ? rng.below(given) : given + rng.below(drawn);
 }
 

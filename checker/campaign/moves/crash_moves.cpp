@@ -1,7 +1,7 @@
 // Crashes and restarts.
+#include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/moves/draw.hpp"
 #include "checker/campaign/moves/moves.hpp"
-#include "checker/campaign/moves/odds.hpp"
 
 namespace parley::faults::campaign {
 
@@ -9,11 +9,12 @@ namespace parley::faults::campaign {
 void Moves::plan_cuts() {
   Controls& controls = run_.controls;
   controls.restart_cut = 0;
-  const bool strikes_starts = world_.steps == 0 && rng_.chance(odds::kCutAStart);  // no saved world precedes them
-  controls.stop_cut = mood_.stop;
-  if (world_.restarts >= model_.restarts || !(strikes_starts || rng_.chance(mood_.crash))) return;
-  controls.cuts_before_writes = run_.space().durable && rng_.chance(odds::kCutBeforeWrite);
-  controls.restart_cut = controls.cuts_before_writes && coin(rng_) ? 1 : odds::kCutThisStep;
+  const bool strikes_starts =
+      world_.steps == 0 && rng_.chance(odds_.crashes.cut_a_start);  // no saved world precedes them
+  controls.stop_cut = profile_.stop;
+  if (world_.restarts >= model_.restarts || !(strikes_starts || rng_.chance(profile_.crash))) return;
+  controls.cuts_before_writes = run_.space().durable && rng_.chance(odds_.crashes.cut_before_write);
+  controls.restart_cut = controls.cuts_before_writes && coin(rng_) ? 1 : odds_.crashes.cut_this_step;
 }
 
 bool Moves::is_anybody_down() const {
@@ -25,30 +26,33 @@ bool Moves::is_anybody_down() const {
 void Moves::crash_and_restart() {
   follow_plan();
   for (const CrashFault& crash : run_.config().plan.crashes)
-    if (run_.is_up(crash.process) && !run_.has_ended() && rng_.chance(mood_.stop * odds::kStopBetweenSteps))
+    if (run_.is_up(crash.process) && !run_.has_ended() && rng_.chance(profile_.stop * odds_.crashes.stop_between_steps))
       run_.crash(crash.process);
   if (!run_.space().durable && model_.restarts == 0) return;
   for (std::uint32_t id = 0; id < run_.space().processes; ++id)
-    if (!run_.is_up(ProcessId{id}) && rng_.chance(mood_.has_outages ? odds::kEndOutage : odds::kComeBack))
+    if (!run_.is_up(ProcessId{id}) &&
+        rng_.chance(profile_.has_outages ? odds_.crashes.end_outage : odds_.crashes.come_back))
       restart(ProcessId{id});
   // A disk fault shows when its process starts again.
   for (const ByzantineFault& fault : run_.config().plan.byzantine) {
     if (!run_.is_up(fault.process) || run_.has_ended()) continue;
     const bool has_stopped = Faulty::has_stopped_at_write(run_.config(), world_.locals[fault.process.value].state);
     if (!has_stopped && std::ranges::none_of(fault.strategies, shows_at_restart)) continue;
-    if (!rng_.chance(has_stopped ? odds::kDiskRestart : mood_.crash)) continue;
+    if (!rng_.chance(has_stopped ? odds_.crashes.disk_restart : profile_.crash)) continue;
     run_.crash(fault.process);
     restart(fault.process);
   }
   // Others build on what a process has just said, so that is when forgetting does harm.
-  for (double chance = mood_.crash; world_.restarts < model_.restarts && rng_.chance(chance);) {
-    const bool is_aimed = std::exchange(chance, odds::kCrashAnother) == mood_.crash && rng_.chance(odds::kAimed);
+  for (double chance = profile_.crash; world_.restarts < model_.restarts && rng_.chance(chance);) {
+    const bool is_aimed =
+        std::exchange(chance, odds_.crashes.crash_another) == profile_.crash && rng_.chance(odds_.network.aimed);
     const ProcessId victim = is_aimed ? world_.speaker : ProcessId{below32(rng_, run_.space().processes)};
     if (!run_.is_up(victim) || run_.is_spared(victim) || run_.has_ended()) return;
     ++world_.restarts;
     run_.crash(victim);
-    if (model_.holds && rng_.chance(odds::kHoldLastWords)) hold_all({Barrier::bit(victim.value), Barrier::kAll});
-    if (!mood_.has_outages && !rng_.chance(odds::kStayDown)) restart(victim);
+    if (model_.holds && rng_.chance(odds_.crashes.hold_last_words))
+      hold_all({Barrier::bit(victim.value), Barrier::kAll});
+    if (!profile_.has_outages && !rng_.chance(odds_.crashes.stay_down)) restart(victim);
   }
 }
 
@@ -58,12 +62,12 @@ void Moves::restart(ProcessId id) {
 }
 
 // Whoever has just sent the awaited kind restarts before the others learn of it.
-void Moves::ambush() {
-  const auto packet = std::ranges::find(world_.in_flight, *mood_.ambush, &Packet::kind);
-  if (packet == world_.in_flight.end() || !rng_.chance(odds::kAmbushStrikes)) return;
+void Moves::crash_after_send() {
+  const auto packet = std::ranges::find(world_.in_flight, *profile_.fatal_kind, &Packet::kind);
+  if (packet == world_.in_flight.end() || !rng_.chance(odds_.profile.crash_at_that_send)) return;
   const ProcessId victim{packet->from};
   if (!run_.is_up(victim) || run_.is_spared(victim)) return;
-  if (rng_.chance(odds::kAmbushEnds)) mood_.ambush.reset();
+  if (rng_.chance(odds_.profile.end_of_such_crashes)) profile_.fatal_kind.reset();
   hold_all({Barrier::bit(victim.value), Barrier::kAll});
   ++world_.restarts;
   run_.crash(victim);

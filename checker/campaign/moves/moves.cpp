@@ -2,23 +2,24 @@
 
 #include <cmath>
 
+#include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/moves/draw.hpp"
-#include "checker/campaign/moves/odds.hpp"
 #include "net/world/timing.hpp"
 
 namespace parley::faults::campaign {
 namespace {
 
 // Honest at choice 0, so a saved world with these strategies can go on with any lie or with none.
-std::vector<StrategySpec> versatile_strategies(Rng& rng, const SwarmSpace& space) {
+std::vector<StrategySpec> unconstrained_strategies(Rng& rng, const SwarmSpace& space) {
+  const Odds& odds = odds_of(space.options);
   std::vector<StrategySpec> strategies;
-  if (space.second_face && may_draw<Twins>(space) && rng.chance(odds::kTwins))
+  if (space.second_face && may_draw<Twins>(space) && rng.chance(odds.setup.twins))
     strategies.emplace_back(Twins{0, SecondFace::kConfig});
   if (may_draw<WipedDisk>(space) && coin(rng)) strategies.emplace_back(WipedDisk{});
-  strategies.emplace_back(Craft{.probability = {odds::kEdit},
-                                .extra = {coin(rng) ? odds::kExtra : 3 * odds::kExtra},
-                                .inward = {coin(rng) ? 0U : odds::kInward},
-                                .variants = space.options.adaptive ? odds::kVariants * (1 + below32(rng, 2)) : 0});
+  strategies.emplace_back(Craft{.probability = {odds.setup.edit},
+                                .extra = {coin(rng) ? odds.setup.extra : 3 * odds.setup.extra},
+                                .inward = {coin(rng) ? 0U : odds.setup.inward},
+                                .variants = space.options.adaptive ? odds.setup.variants * (1 + below32(rng, 2)) : 0});
   return strategies;
 }
 
@@ -46,7 +47,7 @@ void leave_stops_to_moves(Setup& setup) {
 }
 
 ScheduleKind draw_order(Rng& rng, const CampaignOptions& options) {
-  if (rng.chance(odds::kWholeRounds))
+  if (rng.chance(odds_of(options).profile.whole_rounds))
     return options.scenes && coin(rng) ? ScheduleKind::kScenes : ScheduleKind::kRounds;
   const auto order = static_cast<ScheduleKind>(rng.below(kAlwaysDrawn));
   return order == ScheduleKind::kRounds && options.narrow_links ? ScheduleKind::kNarrowLinks : order;
@@ -55,11 +56,12 @@ ScheduleKind draw_order(Rng& rng, const CampaignOptions& options) {
 }  // namespace
 
 Setup draw_setup(Rng& rng, const SwarmSpace& space) {
+  const Odds& odds = odds_of(space.options);
   Setup setup{draw_faults(rng, space)};
   std::vector<ByzantineFault>& faults = setup.plan.byzantine;
   const auto lies = [](const ByzantineFault& fault) { return may_lie(fault); };
   if (!space.options.plan && !faults.empty() && (may_draw<Craft>(space) || std::ranges::none_of(faults, lies))) {
-    setup.is_versatile = rng.chance(odds::kVersatilePlan);
+    setup.is_versatile = rng.chance(odds.setup.unconstrained_plan);
     // Unless delays are bounded, a slow server can do all the harm of a crashed one.
     if (setup.is_versatile && !may_draw<Craft>(space) && !fault_model_of(space).delta)
       std::erase_if(
@@ -67,11 +69,11 @@ Setup draw_setup(Rng& rng, const SwarmSpace& space) {
     setup.rewinds = setup.is_versatile && may_draw<Craft>(space) && may_draw<Twins>(space);
     for (ByzantineFault& fault : faults)
       if (setup.is_versatile && may_draw<Craft>(space) && fault.process.value < space.n)
-        fault.strategies = versatile_strategies(rng, space);
+        fault.strategies = unconstrained_strategies(rng, space);
   }
   // Correct processes in the place of liars give more abstract states, and would crowd those out of the archive.
   if (!space.options.plan && may_draw<Craft>(space) && !corruptible(space, faults).empty()) setup.is_versatile = false;
-  if (space.options.clock_drift && rng.chance(space.options.timed ? odds::kTimedDrift : odds::kDrift))
+  if (space.options.clock_drift && rng.chance(space.options.timed ? odds.setup.timed_drift : odds.setup.drift))
     setup.clocks = draw_clocks(rng, space);
   if (!space.options.plan) leave_stops_to_moves(setup);
   setup.coins.seed = rng.next();
@@ -79,59 +81,63 @@ Setup draw_setup(Rng& rng, const SwarmSpace& space) {
 }
 
 Moves::Moves(Execution& run) : run_(run), world_(run.world), rng_(run.rng), model_(run.model) {
-  draw_mood();
+  draw_profile();
 }
 
-void Moves::draw_mood() {
-  const auto level = [&](bool is_possible, const odds::Levels& levels) {
+void Moves::draw_profile() {
+  const auto level = [&](bool is_possible, const Odds::Levels& levels) {
     return is_possible ? levels[rng_.below(levels.size())] : 0;
   };
-  mood_ = {model_.lockstep ? ScheduleKind::kScenes : draw_order(rng_, run_.space().options),
-           rng_.chance(odds::kRepeatedLie) ? Lies::kRepeated : Lies::kFresh,
-           level(model_.holds, odds::kBadRound),
-           level(model_.holds, odds::kNewPartition),
-           level(!model_.lockstep, odds::kEarlyTimer),
-           level(true, odds::kUntimelyTimer),
-           level(true, odds::kRelease),
-           level(model_.duplicates, odds::kDuplicate),
-           level(true, odds::kCrash),
-           level(true, odds::kLie),
-           level(world_.setup->rewinds, odds::kRewind)};
-  if (model_.holds && rng_.chance(odds::kAmbush)) mood_.ambush = below32(rng_, run_.space().kinds.size());
-  mood_.stop = level(!world_.setup->times_crashes && !world_.planned.empty(), odds::kStop);
-  mood_.invent = level(may_invent(), odds::kInvent);
-  mood_.gags_pioneer = model_.holds && rng_.chance(odds::kGag);
-  // Where deadlines count, so does the time for which a process stays down. Other programs have lulls for that.
+  profile_ = {model_.lockstep ? ScheduleKind::kScenes : draw_order(rng_, run_.space().options),
+              rng_.chance(odds_.profile.repeated_lie) ? Lies::kRepeated : Lies::kFresh,
+              level(model_.holds, odds_.levels.bad_round),
+              level(model_.holds, odds_.levels.new_partition),
+              level(!model_.lockstep, odds_.levels.early_timer),
+              level(true, odds_.levels.untimely_timer),
+              level(true, odds_.levels.release),
+              level(model_.duplicates, odds_.levels.duplicate),
+              level(true, odds_.levels.crash),
+              level(true, odds_.levels.lie),
+              level(world_.setup->rewinds, odds_.levels.rewind)};
+  if (model_.holds && rng_.chance(odds_.profile.crash_after_send))
+    profile_.fatal_kind = below32(rng_, run_.space().kinds.size());
+  profile_.stop = level(!world_.setup->times_crashes && !world_.planned.empty(), odds_.levels.stop);
+  profile_.invent = level(may_invent(), odds_.levels.invent);
+  profile_.isolates_most_advanced = model_.holds && rng_.chance(odds_.profile.isolate_most_advanced);
+  // Where deadlines count, so does the time for which a process stays down. Other programs have stable periods for
+  // that.
   const CampaignOptions& options = run_.space().options;
-  mood_.has_outages = options.timed && options.copies_worlds && model_.restarts > 0 && rng_.chance(odds::kOutages);
+  profile_.has_outages =
+      options.timed && options.copies_worlds && model_.restarts > 0 && rng_.chance(odds_.crashes.outages);
   // Liars withhold votes, so with them a bare quorum only stalls the run. Under timing it gained nothing.
   const bool has_liars = options.faulty > 0 && may_draw<Craft>(run_.space());
-  if (model_.holds && options.copies_worlds && !has_liars && !options.timed && rng_.chance(odds::kBareQuorums))
-    mood_.bare_quorums = rng_.next();
-  // Such a lie arrives at once, which no message of a timed run may.
-  if (world_.setup->rewinds && !model_.timed && run_.space().options.copies_worlds) {
-    mood_.replace = level(true, odds::kReplace);
-    mood_.add = level(true, odds::kAdd);
-    mood_.seconds = rng_.chance(odds::kSecond);
-    mood_.seconds_author = rng_.chance(odds::kSecondAuthor);
-    mood_.withholds_votes = rng_.chance(odds::kWithholdVotes);
-    if (rng_.chance(odds::kOnlyAimedLies)) mood_.lie = 0;
+  if (model_.holds && options.copies_worlds && !has_liars && !options.timed && rng_.chance(odds_.profile.bare_quorums))
+    profile_.bare_quorums = rng_.next();
+  if (world_.setup->rewinds && !model_.lockstep && run_.space().options.copies_worlds) {
+    profile_.replace = level(true, odds_.levels.replace);
+    profile_.add = level(true, odds_.levels.add);
+    profile_.echoes_votes = rng_.chance(odds_.lies.echo_votes);
+    profile_.echoes_to_author = rng_.chance(odds_.lies.echo_to_author);
+    profile_.withholds_votes = rng_.chance(odds_.lies.withhold_votes);
+    profile_.keeps_story = rng_.chance(odds_.lies.story);
+    if (rng_.chance(odds_.lies.only_aimed_lies)) profile_.lie = 0;
   }
-  if (is_excursion_ && rng_.chance(odds::kCalm)) mood_.calm_in = 2 + below32(rng_, odds::kMostRoughMoves);
-  is_first_ |= is_excursion_;
+  if (is_continuation_ && rng_.chance(odds_.profile.calm))
+    profile_.calm_in = 2 + below32(rng_, odds_.profile.most_rough_moves);
+  is_first_ |= is_continuation_;
   priorities_ = rng_.next();
   run_.controls.lie_seed = rng_.next();
 }
 
 // What a fault has prepared takes several good rounds to show. The partitions stay.
 void Moves::calm_down() {
-  mood_.bad_round = mood_.new_partition = mood_.early_timer = mood_.release = 0;
-  mood_.crash = mood_.stop = mood_.invent = mood_.lie = mood_.rewind = 0;
+  profile_.bad_round = profile_.new_partition = profile_.early_timer = profile_.release = 0;
+  profile_.crash = profile_.stop = profile_.invent = profile_.lie = profile_.rewind = 0;
 }
 
 bool Moves::may_fail_at_rest() {
   const bool may_fail = world_.restarts < model_.restarts || is_anybody_down() || may_invent();
-  if (!may_fail || !rng_.chance(odds::kFaultAtRest)) return false;
+  if (!may_fail || !rng_.chance(odds_.crashes.fault_at_rest)) return false;
   if (model_.timed) pass_time(true);
   if (may_invent()) invent_messages();
   return true;
@@ -139,28 +145,28 @@ bool Moves::may_fail_at_rest() {
 
 bool Moves::next() {
   if (run_.has_ended() || world_.active_steps() >= model_.most_steps || world_.now >= kLastTime) return false;
-  if (rng_.chance(odds::kNewMood)) draw_mood();
-  if (mood_.calm_in > 0 && --mood_.calm_in == 0) calm_down();
-  run_.controls.lies = rng_.chance(mood_.lie) ? mood_.lies : Lies::kNone;
+  if (rng_.chance(odds_.profile.renew)) draw_profile();
+  if (profile_.calm_in > 0 && --profile_.calm_in == 0) calm_down();
+  run_.controls.lies = rng_.chance(profile_.lie) ? profile_.lies : Lies::kNone;
   plan_cuts();
-  if (mood_.ambush && world_.restarts < model_.restarts) ambush();
+  if (profile_.fatal_kind && world_.restarts < model_.restarts) crash_after_send();
   if (world_.steps > 0) crash_and_restart();
-  if (world_.steps > 0 && rng_.chance(mood_.rewind)) rewind();
+  if (world_.steps > 0 && rng_.chance(profile_.rewind)) rewind();
   if (world_.steps == 0) return run_.start_all(), true;
-  const bool has_replaced = !run_.has_ended() && rng_.chance(mood_.replace) && replace_message();
-  if (!has_replaced && !run_.has_ended() && rng_.chance(mood_.add)) add_message();
+  const bool has_replaced = !run_.has_ended() && rng_.chance(profile_.replace) && replace_message();
+  if (!has_replaced && !run_.has_ended() && rng_.chance(profile_.add)) add_message();
   const bool has_just_started = world_.steps <= run_.space().processes && may_invent();
-  if (rng_.chance(has_just_started ? odds::kInventFirst : mood_.invent)) invent_messages();
+  if (rng_.chance(has_just_started ? odds_.lies.invent_first : profile_.invent)) invent_messages();
   if (run_.has_ended()) return true;
   const bool is_quiet = world_.in_flight.empty();
   const bool is_stuck = is_quiet && world_.timers.empty();
-  if (!model_.timed && rng_.chance(odds::kLeap)) leap();
+  if (!model_.timed && rng_.chance(odds_.time.leap)) leap();
   if (is_stuck && world_.held.empty()) return may_fail_at_rest();
   const bool opens = std::exchange(is_first_, false) && model_.holds;
-  if (rng_.chance(opens ? odds::kOpeningFault : mood_.new_partition)) change_partitions();
-  const bool waits = is_quiet || ((model_.timed || !world_.timers.empty()) && rng_.chance(mood_.early_timer));
-  if (run_.space().options.has_lulls && rng_.chance(odds::kLull)) {
-    lull();
+  if (rng_.chance(opens ? odds_.network.opening_fault : profile_.new_partition)) change_partitions();
+  const bool waits = is_quiet || ((model_.timed || !world_.timers.empty()) && rng_.chance(profile_.early_timer));
+  if (wants_stable_period()) {
+    stable_period();
   } else if (wants_to_wait()) {
     wait();
   } else if (model_.timed) {

@@ -23,12 +23,12 @@ class Moves {
 
   // Returns false, without a move, once the faulty phase cannot go on.
   bool next();
-  ScheduleKind order() const { return mood_.order; }
+  ScheduleKind order() const { return profile_.order; }
   bool has_partitioned() const { return has_partitioned_; }
 
  private:
   // The odds of the present stretch of moves (odds.hpp).
-  struct Mood {
+  struct FaultProfile {
     ScheduleKind order = ScheduleKind::kRounds;
     Lies lies = Lies::kFresh;
     double bad_round = 0;
@@ -40,21 +40,22 @@ class Moves {
     double crash = 0;
     double lie = 0;
     double rewind = 0;
-    std::optional<std::uint32_t> ambush = {};  // a kind of message
+    std::optional<std::uint32_t> fatal_kind = {};  // a kind of message
     bool has_outages = false;
-    bool gags_pioneer = false;
+    bool isolates_most_advanced = false;
     std::optional<std::uint64_t> bare_quorums = {};  // their seed
     double replace = 0;
     double add = 0;
-    bool seconds = false;
-    bool seconds_author = false;
+    bool echoes_votes = false;
+    bool echoes_to_author = false;
     bool withholds_votes = false;
     std::uint32_t calm_in = 0;  // moves; 0: never
     double stop = 0;
     double invent = 0;
+    bool keeps_story = false;
   };
 
-  void draw_mood();
+  void draw_profile();
   void calm_down();
   bool may_fail_at_rest();
 
@@ -83,20 +84,21 @@ class Moves {
   void thin_out_held();
 
   // lie_moves.cpp
-  bool is_liar(std::uint32_t id) const { return run_.config().liars.contains({id}); }
-  Scene scene_of(ProcessId liar);
+  bool is_byzantine(std::uint32_t id) const { return run_.config().liars.contains({id}); }
   void tell(ProcessId liar, ProcessId to, const std::shared_ptr<const Erased::Message>& message);
-  void prepare_seconding(bool is_selective);
-  void second(const Packet& packet, std::uint32_t to);
+  void prepare_echoes(bool is_selective);
+  void echo_vote(const Packet& packet, std::uint32_t to);
   bool replace_message();
   void add_message();
   bool may_invent() const;
   void invent_messages();
-  void edit(ProcessId liar, const Erased::Message& example, Erased::Message& message);
+  void plan_story();
+  bool retell(const Packet& packet);
   Barrier spread(ProcessId liar, ProcessId first, const std::shared_ptr<const Erased::Message>& lie);
 
-  // lull.cpp
-  void lull();
+  // stable_period.cpp
+  bool wants_stable_period();
+  void stable_period();
   ProcessId draw_paused();
   void read_backlog(ProcessId process);
 
@@ -105,7 +107,7 @@ class Moves {
   bool is_anybody_down() const;
   void crash_and_restart();
   void restart(ProcessId id);
-  void ambush();
+  void crash_after_send();
   void rewind();
   void follow_plan();
 
@@ -113,14 +115,14 @@ class Moves {
   Snapshot& world_;
   Rng& rng_;
   const FaultModel& model_;
-  Mood mood_;
+  const Odds& odds_ = run_.odds;
+  FaultProfile profile_;
   std::uint64_t priorities_ = 0;
   std::vector<Packet> batch_;
   std::vector<std::shared_ptr<const Payload>> overheard_;  // what correct servers tell a liar in this round
-  std::vector<std::uint64_t> seconded_;                    // by kind, the receivers that get no further vote in it
-  Choices no_choices_;
-  bool is_excursion_ = world_.steps > 0 && run_.space().options.copies_worlds;
-  bool is_first_ = true;  // of the leg, or of a mood in an excursion
+  std::vector<std::uint64_t> echoed_;                      // by kind, the receivers that get no further vote in it
+  bool is_continuation_ = world_.steps > 0 && run_.space().options.copies_worlds;
+  bool is_first_ = true;  // of the segment, or of a fault profile in a continuation
   bool has_partitioned_ = false;
 };
 

@@ -1,7 +1,7 @@
 // The fates of messages.
+#include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/moves/draw.hpp"
 #include "checker/campaign/moves/moves.hpp"
-#include "checker/campaign/moves/odds.hpp"
 #include "checker/campaign/moves/packets.hpp"
 
 namespace parley::faults::campaign {
@@ -13,7 +13,7 @@ Barrier Moves::draw_barrier() {
   std::uint64_t kind = Barrier::bit(below32(rng_, space.kinds.size()));
   const std::uint64_t other = Barrier::bit(below32(rng_, space.n));
   const std::uint64_t some = rng_.next();
-  if (rng_.chance(odds::kAimed)) {
+  if (rng_.chance(odds_.network.aimed)) {
     const Packet* packet = world_.in_flight.empty() ? nullptr : &world_.in_flight[rng_.below(world_.in_flight.size())];
     one = Barrier::bit(packet != nullptr ? packet->from : world_.speaker.value);
     if (packet != nullptr) kind = Barrier::bit(packet->kind);
@@ -32,19 +32,20 @@ Barrier Moves::draw_barrier() {
 }
 
 void Moves::change_partitions() {
-  if (mood_.new_partition == 0 || rng_.chance(odds::kMend)) {
+  if (profile_.new_partition == 0 || rng_.chance(odds_.network.mend)) {
     world_.partitions = {};
     return;
   }
   has_partitioned_ = true;
-  world_.partitions = {draw_barrier(), rng_.chance(odds::kSecondPartition) ? world_.partitions.front() : Barrier{}};
+  world_.partitions = {draw_barrier(),
+                       rng_.chance(odds_.network.second_partition) ? world_.partitions.front() : Barrier{}};
 }
 
 // Lower ranks go first, and equal ones in the order of sending.
 std::uint64_t Moves::rank_of(const Packet& packet) const {
   const auto priority = [&](std::uint64_t group) { return blend(blend(priorities_, group), 0); };
   const std::uint64_t link = (std::uint64_t{packet.from} << 32) | packet.to;
-  switch (mood_.order) {
+  switch (profile_.order) {
     case ScheduleKind::kUniform:
     case ScheduleKind::kRounds:
       return priority(blend(world_.steps, model_.fifo ? link : packet.serial));
@@ -63,17 +64,17 @@ std::uint64_t Moves::rank_of(const Packet& packet) const {
 // All that is in flight, the oldest message of each link, or the first few by rank.
 void Moves::take_batch() {
   constexpr std::size_t kShare = 4;
-  if (rng_.chance(odds::kNewPriorities)) priorities_ = rng_.next();
+  if (rng_.chance(odds_.network.new_priorities)) priorities_ = rng_.next();
   std::vector<Packet>& packets = world_.in_flight;
   InlineVector<std::tuple<std::uint64_t, std::uint32_t, std::uint32_t>, 32> order;
   for (std::uint32_t index = 0; index < packets.size(); ++index)
     if (!model_.timed || packets[index].payload->sent + kTick <= world_.now)
       order.emplace_back(rank_of(packets[index]), packets[index].serial, index);
   std::sort(order.begin(), order.end());
-  if (mood_.order == ScheduleKind::kNarrowLinks) {
+  if (profile_.order == ScheduleKind::kNarrowLinks) {
     const auto same_link = [](const auto& a, const auto& b) { return std::get<0>(a) == std::get<0>(b); };
     order.erase(std::unique(order.begin(), order.end(), same_link), order.end());
-  } else if (mood_.order < ScheduleKind::kRounds && !order.empty()) {
+  } else if (profile_.order < ScheduleKind::kRounds && !order.empty()) {
     order.resize(1 + order.size() / kShare);
   }
   batch_.clear();
@@ -92,38 +93,38 @@ void Moves::hold_beyond_quorums() {
   move_packets(batch_, world_.held, [&](const Packet& packet) {
     const auto [first, last] = std::equal_range(payloads.begin(), payloads.end(), packet.payload.get(), std::less{});
     if (last - first == 1 || packet.to >= servers || run_.is_spared(packet)) return false;
-    const std::uint64_t offset = blend(blend(blend(*mood_.bare_quorums, packet.kind), packet.from), 0) % servers;
+    const std::uint64_t offset = blend(blend(blend(*profile_.bare_quorums, packet.kind), packet.from), 0) % servers;
     return (offset + packet.to) % servers < (servers - 1) / 2;
   });
   run_.coverage().withheld += world_.held.size() - before;
 }
 
 void Moves::play_round() {
-  const bool is_bad = rng_.chance(mood_.bad_round);
-  const bool shares_fate = is_bad && rng_.chance(odds::kSharedFate);
+  const bool is_bad = rng_.chance(profile_.bad_round);
+  const bool shares_fate = is_bad && rng_.chance(odds_.network.shared_fate);
   const Barrier fate = shares_fate ? draw_barrier() : Barrier{};
   take_batch();
-  if (mood_.bare_quorums) hold_beyond_quorums();
-  prepare_seconding(mood_.seconds && rng_.chance(odds::kSecondSome));
+  if (profile_.bare_quorums) hold_beyond_quorums();
+  prepare_echoes(profile_.echoes_votes && rng_.chance(odds_.lies.echo_to_some));
   for (Packet& packet : batch_) {
     const bool is_stopped = shares_fate ? fate.stops(packet) : is_bad && coin(rng_);
     // A conflict needs others to go on without hearing of the first decision.
-    const bool is_gagged = mood_.gags_pioneer && world_.pioneer == ProcessId{packet.from};
+    const bool is_isolated = profile_.isolates_most_advanced && world_.pioneer == ProcessId{packet.from};
     // A server that is cut off from all correct ones may still reach a quorum with the liars.
-    if (mood_.seconds_author) second(packet, packet.from);
-    if (is_stopped || is_gagged || world_.partitions[0].stops(packet) || world_.partitions[1].stops(packet)) {
+    if (profile_.echoes_to_author) echo_vote(packet, packet.from);
+    if (is_stopped || is_isolated || world_.partitions[0].stops(packet) || world_.partitions[1].stops(packet)) {
       hold(std::move(packet));
     } else {
-      if (mood_.seconds) second(packet, packet.to);
+      if (profile_.echoes_votes) echo_vote(packet, packet.to);
       deliver(std::move(packet));
     }
   }
 }
 
 const Packet* Moves::draw_release(bool is_forced) {
-  if (is_forced || rng_.chance(mood_.release))
+  if (is_forced || rng_.chance(profile_.release))
     return draw_by_kind(rng_, world_.held, [](const Packet&) { return true; });
-  if (world_.restarts == 0 || !world_.in_flight.empty() || !rng_.chance(odds::kOrphanRelease)) return nullptr;
+  if (world_.restarts == 0 || !world_.in_flight.empty() || !rng_.chance(odds_.network.orphan_release)) return nullptr;
   return draw_by_kind(rng_, world_.held, [&](const Packet& packet) { return world_.is_orphan(packet); });
 }
 
@@ -165,13 +166,14 @@ void Moves::meet_deadlines() {
 
 void Moves::deliver(Packet packet) {
   if (run_.has_ended() || run_.must_wait(packet)) return world_.held.push_back(std::move(packet));
+  if (retell(packet)) return;
   run_.deliver(packet);
   if (!packet.is_duplicate && run_.is_rewound(ProcessId{packet.to})) {
-    if (world_.heard.size() == odds::kMostHeard)
-      world_.heard.erase(world_.heard.begin() + below32(rng_, odds::kMostHeard));
+    if (world_.heard.size() == odds_.setup.most_heard)
+      world_.heard.erase(world_.heard.begin() + below32(rng_, odds_.setup.most_heard));
     world_.heard.emplace_back(packet).is_duplicate = true;
   }
-  if (!rng_.chance(mood_.duplicate) || run_.is_spared(packet)) return;
+  if (!rng_.chance(profile_.duplicate) || run_.is_spared(packet)) return;
   packet.is_duplicate = true;
   (coin(rng_) ? world_.held : world_.in_flight).push_back(std::move(packet));
 }
@@ -191,7 +193,7 @@ void Moves::hold_all(const Barrier& barrier) {
 
 // Keeps saved worlds small. A few messages of each kind stay.
 void Moves::thin_out_held() {
-  const std::size_t most = std::size_t{odds::kMostHeld} * run_.space().processes;
+  const std::size_t most = std::size_t{odds_.network.most_held} * run_.space().processes;
   if (!model_.loses || world_.held.size() <= most) return;
   std::array<std::uint32_t, 64> counts{};
   std::size_t kinds = 0;

@@ -1,14 +1,14 @@
 // The passing of time. No duration here has a scale of its own.
+#include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/monitors/healing.hpp"
 #include "checker/campaign/moves/draw.hpp"
 #include "checker/campaign/moves/moves.hpp"
-#include "checker/campaign/moves/odds.hpp"
 
 namespace parley::faults::campaign {
 
 // Without timing any timer may fire: the next one, or those of one kind at one, some or all processes.
 void Moves::fire_timers() {
-  if (!rng_.chance(mood_.untimely_timer)) {
+  if (!rng_.chance(profile_.untimely_timer)) {
     world_.now = std::max(world_.now, run_.next_due());
     return run_.fire_due_timers();
   }
@@ -41,10 +41,12 @@ void Moves::pass_time(bool waits) {
   }
   const Packet* released = draw_release(waits && horizon == kNever && world_.in_flight.empty());
   if (horizon == kNever)
-    horizon = world_.now + kTick * (model_.orders_ties || coin(rng_) ? 1 : any_magnitude(rng_, odds::kLongestLeap));
+    horizon =
+        world_.now + kTick * (model_.orders_ties || coin(rng_) ? 1 : any_magnitude(rng_, odds_.time.longest_leap));
   if (!waits) {
     horizon = std::min(horizon, arrival);
-  } else if (horizon > world_.now && (released != nullptr || (!model_.orders_ties && rng_.chance(odds::kStopShort)))) {
+  } else if (horizon > world_.now &&
+             (released != nullptr || (!model_.orders_ties && rng_.chance(odds_.time.stop_short)))) {
     const Time ticks = (horizon - world_.now) / kTick;
     const Time some = any_magnitude(rng_, ticks + 1) - 1;
     const std::array early{Time{0}, 1 + rng_.below(3), rng_.below(ticks + 1), ticks, coin(rng_) ? some : ticks - some};
@@ -59,7 +61,7 @@ void Moves::pass_time(bool waits) {
 
 // Timers of one instant fire in any order, and other moves may come between them.
 void Moves::fire_tied_timers() {
-  if (model_.orders_ties || !rng_.chance(mood_.untimely_timer)) return run_.fire_due_timers();
+  if (model_.orders_ties || !rng_.chance(profile_.untimely_timer)) return run_.fire_due_timers();
   InlineVector<std::size_t, 16> due;
   do {
     due.clear();
@@ -67,19 +69,22 @@ void Moves::fire_tied_timers() {
       if (world_.timers[at].due <= world_.now) due.push_back(at);
     if (due.empty() || run_.has_ended()) return;
     run_.fire(due[rng_.below(due.size())]);
-  } while (!rng_.chance(mood_.early_timer));
+  } while (!rng_.chance(profile_.early_timer));
 }
 
 // Without timing, only a handler that reads its clock can tell how long a step took.
 void Moves::leap() {
   const auto reads_clock = [](const Activity& activity) { return activity.clock_readings > 0; };
   if (!model_.orders_ties && (world_.timers.empty() || std::ranges::any_of(world_.activity, reads_clock)))
-    world_.now += kTick * any_magnitude(rng_, odds::kLongestLeap);
+    world_.now += kTick * any_magnitude(rng_, odds_.time.longest_leap);
 }
 
 bool Moves::wants_to_wait() {
-  if (world_.timers.empty() || run_.space().options.has_lulls || world_.waited >= odds::kMostWaitedSteps) return false;
-  return rng_.chance(!model_.timed ? odds::kUntimedWait : is_anybody_down() ? odds::kWaitInOutage : odds::kWait);
+  if (world_.timers.empty() || run_.space().options.has_lulls || world_.waited >= odds_.time.most_waited_steps)
+    return false;
+  return rng_.chance(!model_.timed       ? odds_.time.untimed_wait
+                     : is_anybody_down() ? odds_.time.wait_in_outage
+                                         : odds_.time.wait);
 }
 
 // The present faults last, and no others come. Frequent timers would otherwise use up the faulty phase long before a
@@ -87,11 +92,11 @@ bool Moves::wants_to_wait() {
 // steps.
 void Moves::wait() {
   std::uint64_t most = std::max<std::uint64_t>(model_.usual_steps, model_.timed ? baseline_of(run_).steps : 0);
-  while (most < odds::kMostWaitedSteps && rng_.chance(odds::kDoubleWait)) most *= 2;
-  most = std::min<std::uint64_t>(most, odds::kMostWaitedSteps);
+  while (most < odds_.time.most_waited_steps && rng_.chance(odds_.time.double_wait)) most *= 2;
+  most = std::min<std::uint64_t>(most, odds_.time.most_waited_steps);
   const std::uint64_t length = coin(rng_) ? any_magnitude(rng_, most) : rng_.below(most);
   const std::uint32_t first = world_.steps;
-  const Mood mood = std::exchange(mood_, {});
+  const FaultProfile profile = std::exchange(profile_, {});
   run_.controls.restart_cut = run_.controls.stop_cut = 0;
   if (coin(rng_)) world_.partitions = {};
   while (world_.steps - first < length && !world_.timers.empty() && !run_.has_ended() && world_.now < kLastTime) {
@@ -102,7 +107,7 @@ void Moves::wait() {
     }
     thin_out_held();
   }
-  mood_ = mood;
+  profile_ = profile;
   world_.waited += world_.steps - first;
 }
 

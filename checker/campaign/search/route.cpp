@@ -2,9 +2,9 @@
 
 #include <bit>
 
+#include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/moves/draw.hpp"
 #include "checker/campaign/moves/moves.hpp"
-#include "checker/campaign/moves/odds.hpp"
 #include "checker/campaign/moves/scheduled.hpp"
 #include "checker/campaign/schedules/twins_scenarios.hpp"
 
@@ -35,7 +35,7 @@ void begin_leg(Execution& run, std::uint64_t seed, bool is_first) {
   if (!is_first) return;
   if (const auto& opening = run.space().options.opening) return opening(run);
   Setup setup = draw_setup(run.rng, run.space());
-  if (run.model.loses && is_live_with_quorum<Faulty>(run.config()) && run.rng.chance(odds::kOnlyQuorumHeals)) {
+  if (run.model.loses && is_live_with_quorum<Faulty>(run.config()) && run.rng.chance(run.odds.run.only_quorum_heals)) {
     // Servers outside the quorum may stay cut off. As of those that churn, no progress is expected of them.
     ProcessSet core = ProcessSet::first(run.space().n);
     discounted(setup.plan, true).for_each([&](ProcessId id) { core.erase(id); });
@@ -60,20 +60,20 @@ Healing prepare_healing(Execution& run, std::uint64_t number) {
   constexpr std::uint64_t kLingerPerRun = 16;
   const bool is_scenario = run.space().options.twins_scenes > 0;
   Healing healing;
-  if (!is_scenario && run.model.loses && run.rng.chance(odds::kLoseHeld)) {
-    const bool loses_all = !run.rng.chance(odds::kLoseSome);
+  if (!is_scenario && run.model.loses && run.rng.chance(run.odds.run.lose_held)) {
+    const bool loses_all = !run.rng.chance(run.odds.run.lose_some);
     run.lose_if(run.world.held, [&](const Packet&) { return loses_all || coin(run.rng); });
   }
-  if (!is_scenario && run.rng.chance(odds::kLinksStayCut)) healing.cut_links = draw_cut_links(run);
-  if (run.rng.chance(odds::kLinger)) healing.linger = run.model.usual_steps;
+  if (!is_scenario && run.rng.chance(run.odds.run.links_stay_cut)) healing.cut_links = draw_cut_links(run);
+  if (run.rng.chance(run.odds.run.linger)) healing.linger = run.model.usual_steps;
   if (std::has_single_bit(number + 1))
     healing.linger = run.model.usual_steps + std::min<std::uint64_t>(kLingerPerRun * number, 1U << 18);
   healing.ends_when_served = run.space().options.ends_when_served || healing.linger == 0;
   healing.silences_liars =
-      may_draw<Mute>(run.space()) && !run.space().options.plan && run.rng.chance(odds::kSilentLiars);
-  if (healing.silences_liars && !is_scenario && run.rng.chance(odds::kWithdraw)) withdraw_messages_of_liars(run);
+      may_draw<Mute>(run.space()) && !run.space().options.plan && run.rng.chance(run.odds.run.silent_byzantine);
+  if (healing.silences_liars && !is_scenario && run.rng.chance(run.odds.run.withdraw)) withdraw_messages_of_liars(run);
   healing.lies = is_scenario ? Lies::kNone : Lies::kFresh;
-  if (run.model.healthy_delay > kTick && run.rng.chance(odds::kSlowHealing)) healing.delays = draw_delays(run);
+  if (run.model.healthy_delay > kTick && run.rng.chance(run.odds.time.slow_healing)) healing.delays = draw_delays(run);
   return healing;
 }
 

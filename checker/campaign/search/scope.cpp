@@ -76,6 +76,7 @@ world::Scope scope_of(const CampaignInstance& instance, const Coverage& coverage
   scope.limit("skipped_time", coverage.skipping_runs > 0,
               fmt::format("{} runs skipped idle time", coverage.skipping_runs));
   scope.limit("undecided", coverage.undecided_runs > 0, fmt::format("{} runs undecided", coverage.undecided_runs));
+  scope.limit("odds", space.options.odds != nullptr, "attack/odds or attack/without has changed the search");
   scope.limit("flood", coverage.omitted > 0, "floods of Byzantine messages were cut short");
   scope.limit("partitions", space.processes > kDistinctIds, "partitions treat ids alike modulo 64");
   return scope;

@@ -7,9 +7,10 @@
 #include <fstream>
 #include <unistd.h>
 
-#include "checker/campaign/moves/odds.hpp"
+#include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/schedules/twins_scenarios.hpp"
 #include "checker/campaign/search/effort.hpp"
+#include "checker/campaign/search/rejections.hpp"
 #include "checker/campaign/search/scope.hpp"
 #include "checker/campaign/search/worker.hpp"
 #include "checker/explore/peers.hpp"
@@ -118,7 +119,8 @@ class Generations {
     shared_->archive.learn(std::exchange(all_.excursions, {}));
     if (options_.guided)
       shared_->archive.renew(next_run_, [&](Rng& rng) {
-        return target_.instances[rng.chance(odds::kGivenSize) ? 0 : draw_instance(options_, rng)].space.n;
+        return target_.instances[rng.chance(odds_of(options_).projection.given_size) ? 0 : draw_instance(options_, rng)]
+            .space.n;
       });
   }
 
@@ -197,6 +199,7 @@ class Generations {
     if (options_.twins_scenes > 0) result.scenarios = TwinsScenarios(first().space).count();
     result.scope = scope_of(first(), result.coverage);
     result.scope.limits.insert(result.scope.limits.begin(), last_limit());
+    if (!all_.violation && !result.out_of_time) add_rejections(first(), result.coverage, options_.probe, result.scope);
     result.message_kinds = first().space.kinds;
     result.strategy_names.assign(strategy_names().begin(), strategy_names().end());
     for (const PropertyInfo& info : first().config.table().facts.properties) result.properties.emplace_back(info.name);

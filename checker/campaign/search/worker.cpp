@@ -1,8 +1,8 @@
 #include "checker/campaign/search/worker.hpp"
 
+#include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/moves/draw.hpp"
 #include "checker/campaign/moves/moves.hpp"
-#include "checker/campaign/moves/odds.hpp"
 #include "checker/campaign/probe/probe.hpp"
 
 namespace parley::faults::campaign {
@@ -19,11 +19,11 @@ std::uint32_t cost_of(const Execution& run) {
                                                     std::min(run.space().options.faulty, run.doomed().size())
                                               : plan.crashes.size();
   const auto crippled = static_cast<std::uint32_t>(plan.byzantine.size() + stopped) - run.config().liars.size();
-  return run.world.steps + odds::kRestartCost * (run.world.restarts + crippled);
+  return run.world.steps + run.odds.archive.restart_cost * (run.world.restarts + crippled);
 }
 
-std::uint32_t draw_fresh_steps(Rng& rng, const FaultModel& model) {
-  if (rng.chance(odds::kLongRun)) return model.most_steps;
+std::uint32_t draw_fresh_steps(Rng& rng, const FaultModel& model, const Odds& odds) {
+  if (rng.chance(odds.run.long_run)) return model.most_steps;
   return coin(rng) ? model.usual_steps : 1 + below32(rng, 1 + rng.below(model.usual_steps));
 }
 
@@ -57,7 +57,7 @@ void Worker::run(std::uint64_t number, Report& report, Cutoff& cutoff) {
   observers_ = {.coverage = &coverage, .cutoff = &cutoff, .heartbeat = &heartbeat_};
   number_ = number;
   refuted_stalls_ = UINT32_MAX;
-  probes_ = (rng.chance(odds::kProbed) || number < kAlwaysProbed) && probe_ != nullptr;
+  probes_ = (rng.chance(odds_.run.probed) || number < kAlwaysProbed) && probe_ != nullptr;
   const std::uint64_t steps = coverage.steps;
   bool is_violated = false;
   const std::optional<Failure> failure = contain([&] { is_violated = violates(rng); }, heartbeat_);
@@ -82,7 +82,8 @@ void Worker::run(std::uint64_t number, Report& report, Cutoff& cutoff) {
 
 bool Worker::violates(Rng& rng) {
   const CampaignOptions& options = shared_.options;
-  std::optional<CellId> from = number_ == 0 || rng.chance(odds::kFreshRun) ? std::nullopt : shared_.archive.choose(rng);
+  std::optional<CellId> from =
+      number_ == 0 || rng.chance(odds_.run.fresh_run) ? std::nullopt : shared_.archive.choose(rng);
   PropertySet witnessed;
   if (options.twins_scenes > 0) {
     instance_ = static_cast<std::uint32_t>(draw_instance(options, rng));
@@ -91,17 +92,17 @@ bool Worker::violates(Rng& rng) {
   } else {
     const std::uint64_t steps = report_->coverage.steps;
     for (std::uint32_t made = 1;; ++made) {
-      make_excursion(from, rng);
+      play_segment(from, rng);
       const Execution& run = *execution();
       witnessed = witnessed | run.world.monitor.witnessed();
-      if (!from || !options.copies_worlds || made == odds::kExcursions || run.has_ended() || !run.broken().empty() ||
-          report_->coverage.steps - steps >= run.model.most_steps)
+      if (!from || !options.copies_worlds || made == odds_.run.continuations || run.has_ended() ||
+          !run.broken().empty() || report_->coverage.steps - steps >= run.model.most_steps)
         break;
       // Liveness gets its share of the steps, where there is something to wait for.
-      if (report_->coverage.steps - steps >= odds::kPerHealthyStep * shared_.healthy_steps &&
+      if (report_->coverage.steps - steps >= odds_.run.per_healthy_step * shared_.healthy_steps &&
           (run.world.monitor.unfulfilled().bits & run.judged().bits) != 0)
         break;
-      if (!rng.chance(odds::kSameWorld)) from = shared_.archive.choose(rng).value_or(*from);
+      if (!rng.chance(odds_.run.same_world)) from = shared_.archive.choose(rng).value_or(*from);
     }
   }
   Execution& run = *execution();
@@ -142,30 +143,30 @@ void Worker::return_to(const Waypoint& waypoint) {
   if (probes_) probe_->clear();
 }
 
-void Worker::make_excursion(std::optional<CellId> from, Rng& rng) {
+void Worker::play_segment(std::optional<CellId> from, Rng& rng) {
   origin_ = from ? &shared_.archive.way_to(*from) : nullptr;
   instance_ = from ? origin_->instance : static_cast<std::uint32_t>(draw_instance(shared_.options, rng));
-  leg_ = {rng.next(), 0};
+  segment_ = {rng.next(), 0};
   Execution& run = *execution();
   if (from) return_to(*origin_);
   run.observe(observers_);
-  begin_leg(run, leg_->seed, !from);
+  begin_leg(run, segment_->seed, !from);
   if (!from) reader_.begin(run);
   // Beyond the fault model any state is reachable, so such worlds would fill the archive.
   const bool is_guided = shared_.options.guided && !shared_.target.instances[instance_].is_hostile;
   const bool is_short = from && shared_.options.copies_worlds;
   const std::uint32_t last_step =
-      is_short ? run.model.most_steps : run.world.active_steps() + draw_fresh_steps(rng, run.model);
+      is_short ? run.model.most_steps : run.world.active_steps() + draw_fresh_steps(rng, run.model, odds_);
   const std::uint32_t most_moves =
-      is_short ? odds::kLeastMoves + below32(rng, odds::kMostMoves - odds::kLeastMoves + 1) : 2 * last_step;
-  const bool ends_when_done = rng.chance(odds::kEndWhenDone);
+      is_short ? odds_.run.least_moves + below32(rng, odds_.run.most_moves - odds_.run.least_moves + 1) : 2 * last_step;
+  const bool ends_when_done = rng.chance(odds_.run.end_when_done);
   bool had_work = false;
-  Excursion excursion{from, instance_, leg_->seed};
+  Excursion excursion{from, instance_, segment_->seed};
   keys_.assign(shared_.archive.projections().size(), {});
   Moves moves(run);
   order_ = moves.order();
-  while (leg_->moves < most_moves && run.world.active_steps() < last_step) {
-    ++leg_->moves;
+  while (segment_->moves < most_moves && run.world.active_steps() < last_step) {
+    ++segment_->moves;
     if (!moves.next() || run.has_ended()) break;
     if (is_guided && run.broken().empty()) note_states(excursion, reader_.update(run, &report_->trends));
     if (is_short || !ends_when_done) continue;
@@ -187,7 +188,7 @@ void Worker::note_states(Excursion& excursion, const FeatureSet& changed) {
     if (!projections[index].reads(changed) || !projections[index].admits(run)) continue;
     const Keys keys = projections[index].keys(reader_, run);
     for (const std::uint64_t key : keys) {
-      const Visit visit{index + 1, leg_->moves, cost, key};
+      const Visit visit{index + 1, segment_->moves, cost, key};
       if (std::ranges::count(keys_[index], key) == 0 && shared_.archive.wants(visit)) excursion.visits.push_back(visit);
     }
     keys_[index] = keys;
@@ -201,7 +202,7 @@ void Worker::note_branches(Excursion* excursion) {
     report_->coverage.branches_taken += times;
     if (branch >= shared_.taken.size() || !shared_.taken[branch]) report_->branches.push_back(branch);
     if (excursion == nullptr) return;
-    const Visit visit{Archive::kBranches, leg_->moves, cost, branch};
+    const Visit visit{Archive::kBranches, segment_->moves, cost, branch};
     if (shared_.archive.wants(visit)) excursion->visits.push_back(visit);
   });
 }
@@ -219,7 +220,7 @@ void Worker::count_run() {
 
 Route Worker::route() const {
   Route route{number_, instance_, legs_to(origin_), false, refuted_stalls_};
-  if (leg_) route.legs.push_back(*leg_);
+  if (segment_) route.legs.push_back(*segment_);
   return route;
 }
 

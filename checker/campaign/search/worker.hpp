@@ -1,5 +1,5 @@
-// Makes the runs of one thread. A run is either fresh, or makes a few excursions from saved worlds and ends the last of
-// them. Safety is checked at every step, and liveness at that end.
+// Makes the runs of one thread. A run is either fresh, or makes a few continuations from saved worlds and ends the last
+// of them. Safety is checked at every step, and liveness at that end.
 #pragma once
 
 #include <memory>
@@ -32,7 +32,7 @@ struct SharedSearch {
   SharedSearch(const CampaignOptions& given, const SearchTarget& sought)
       : options(given),
         target(sought),
-        archive(given.seed, FeatureReader(sought.instances.front().config.table()).features()),
+        archive(given.seed, FeatureReader(sought.instances.front().config.table()).features(), odds_of(given)),
         cache(given.copies_worlds ? given.world_bytes : 0) {}
 
   const CampaignOptions& options;
@@ -53,13 +53,14 @@ class Worker {
   std::unique_ptr<Execution>& execution();
   bool violates(Rng& rng);
   void return_to(const Waypoint& waypoint);
-  void make_excursion(std::optional<CellId> from, Rng& rng);
+  void play_segment(std::optional<CellId> from, Rng& rng);
   void note_states(Excursion& excursion, const FeatureSet& changed);
   void note_branches(Excursion* excursion);
   void count_run();
   Route route() const;
 
   SharedSearch& shared_;
+  const Odds& odds_ = odds_of(shared_.options);
   std::shared_ptr<ProbeCopy> probe_;
   std::vector<std::unique_ptr<Execution>> executions_;  // by instance, without and with the probe
   FeatureReader reader_;
@@ -74,7 +75,7 @@ class Worker {
   bool probes_ = false;
   std::uint32_t instance_ = 0;
   const Waypoint* origin_ = nullptr;
-  std::optional<Leg> leg_;
+  std::optional<Leg> segment_;
   ScheduleKind order_ = ScheduleKind::kScenes;
   bool has_partitioned_ = false;
   std::uint32_t refuted_stalls_ = 0;

@@ -1,26 +1,32 @@
-// A lull: the present faults last, and no others come. Programs that count ticks need many steps for one timeout, which
-// moods seldom grant them.
+// A stable period: the present faults last, and no others come. Programs that count ticks need many steps for one
+// timeout, which fault profiles seldom grant them.
+#include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/moves/draw.hpp"
 #include "checker/campaign/moves/moves.hpp"
-#include "checker/campaign/moves/odds.hpp"
 
 namespace parley::faults::campaign {
 
-// A pause follows a healthy lull, so that it hits a system at work.
-void Moves::lull() {
+// Its rounds keep no deadlines, so timed protocols wait() instead.
+bool Moves::wants_stable_period() {
+  if (run_.space().options.has_lulls) return rng_.chance(odds_.stable.begin);
+  return !model_.timed && !world_.timers.empty() && rng_.chance(odds_.stable.begin_if_copyable);
+}
+
+// A pause follows a healthy stable period, so that it hits a system at work.
+void Moves::stable_period() {
   const auto go_on = [&](std::optional<ProcessId> paused) {
     const std::uint32_t length = 1 + below32(rng_, 1 + (model_.usual_steps >> (1 + rng_.below(3))));
     const std::uint32_t last = std::min(world_.steps + length, model_.most_steps);
-    const Mood mood = std::exchange(mood_, {.duplicate = mood_.duplicate});
+    const FaultProfile profile = std::exchange(profile_, {.duplicate = profile_.duplicate});
     for (std::uint32_t round = 0; round < length && world_.steps < last && !run_.has_ended(); ++round) {
       if (paused) hold_all({Barrier::kAll, Barrier::bit(paused->value)});
       if (world_.in_flight.empty() && world_.timers.empty()) break;
       play_timely_round();
     }
-    mood_ = mood;
+    profile_ = profile;
   };
-  const bool pauses = model_.holds && rng_.chance(odds::kPause);
-  if (pauses || rng_.chance(odds::kHealthyLull)) world_.partitions = {};
+  const bool pauses = model_.holds && rng_.chance(odds_.stable.pause);
+  if (pauses || rng_.chance(odds_.stable.mend_first)) world_.partitions = {};
   run_.controls.restart_cut = run_.controls.stop_cut = 0;
   go_on(std::nullopt);
   if (!pauses) return;
@@ -43,7 +49,7 @@ ProcessId Moves::draw_paused() {
   std::vector<std::uint32_t> receivers;
   for (const Packet& packet : world_.in_flight)
     if (packet.from < servers && packet.to < servers) receivers.push_back(packet.to);
-  if (receivers.empty() || !rng_.chance(odds::kAimed)) return ProcessId{below32(rng_, servers)};
+  if (receivers.empty() || !rng_.chance(odds_.network.aimed)) return ProcessId{below32(rng_, servers)};
   return ProcessId{receivers[rng_.below(receivers.size())]};
 }
 
@@ -51,7 +57,7 @@ ProcessId Moves::draw_paused() {
 // its order, but some kinds and single messages stay behind.
 void Moves::read_backlog(ProcessId process) {
   const std::uint64_t late_kinds = coin(rng_) ? 0 : rng_.next() & rng_.next();
-  const double late_share = coin(rng_) ? 0 : odds::kLateInBacklog;
+  const double late_share = coin(rng_) ? 0 : odds_.stable.late_in_backlog;
   std::map<std::uint32_t, std::vector<Packet>> links;
   for (Packet& packet : std::exchange(world_.held, {})) {
     const bool stays =

@@ -1,5 +1,4 @@
-// The probabilities and sizes of the search. docs/decisions/0021-campaigns-return-to-rare-states.md says what its parts
-// are worth.
+// The odds of release 0.3. The search reads checker/campaign/model/odds.hpp.
 #pragma once
 
 #include <array>
@@ -16,12 +15,10 @@ inline constexpr Levels kUntimelyTimer{0, 0.3, 0.7, 1};  // any timer fires, not
 inline constexpr Levels kRelease{0, 0, 0.08, 0.3};
 inline constexpr Levels kDuplicate{0, 0, 0.05, 0.3};  // per delivery
 inline constexpr Levels kCrash{0, 0, 0.04, 0.2};
-inline constexpr Levels kStop{0.01, 0.1, 0.4, 0.8};  // per step of a server that is to stop for good
 inline constexpr Levels kLie{0, 0.25, 1, 1};
 inline constexpr Levels kRewind{0, 0.05, 0.15, 0.3};
 inline constexpr Levels kReplace{0, 0, 0.6, 0.6};
 inline constexpr Levels kAdd{0, 0, 0, 0.2};
-inline constexpr Levels kInvent{0, 0, 0, 0.05};
 
 // Of a mood.
 inline constexpr double kNewMood = 0.05;     // per move
@@ -44,8 +41,6 @@ inline constexpr double kSecondSome = 0.4;  // per round; else every receiver ge
 inline constexpr double kReplaceVote = 0.2;
 inline constexpr std::uint32_t kReplacements = 12;  // that are rehearsed in one move
 inline constexpr std::uint32_t kAdditions = 6;
-inline constexpr double kInventFirst = 0.1;  // before any other message arrives
-inline constexpr double kInventAnother = 0.4;
 inline constexpr double kEditAgain = 0.35;
 inline constexpr double kTellAll = 0.6;
 inline constexpr double kTellBoth = 0.25;  // the truth follows the lie
@@ -61,17 +56,6 @@ inline constexpr double kNewPriorities = 0.1;
 inline constexpr double kOrphanRelease = 0.35;  // in a quiet move, of a message from before its sender's crash
 inline constexpr std::uint32_t kMostHeld = 8;   // messages per process, where they may be lost
 
-// Of time.
-inline constexpr double kStopShort = 0.1;                              // time passes, but not until the next event
-inline constexpr double kLeap = 0.05;                                  // per untimed move, the clocks leap ahead
-inline constexpr std::uint64_t kLongestLeap = std::uint64_t{1} << 40;  // in ticks, if nothing is due before
-inline constexpr double kWait = 0.001;  // per timed move, the present faults last for many steps
-inline constexpr double kWaitInOutage = 0.02;
-inline constexpr double kUntimedWait = 0.0002;
-inline constexpr double kDoubleWait = 0.4;  // again and again
-inline constexpr std::uint32_t kMostWaitedSteps = 1U << 18;
-inline constexpr double kSlowHealing = 0.5;  // where delays have a bound; else they take one tick
-
 // Of lulls.
 inline constexpr double kLull = 0.08;  // per move
 inline constexpr double kPause = 0.4;  // one server takes no part
@@ -79,12 +63,6 @@ inline constexpr double kHealthyLull = 0.3;
 inline constexpr double kLateInBacklog = 0.3;
 
 // Of crashes.
-inline constexpr double kCutBeforeWrite = 0.6;  // else anywhere
-inline constexpr double kCutThisStep = 0.4;     // per step of a move in which a crash is to strike anywhere
-inline constexpr double kCutAStart = 0.15;
-inline constexpr double kStopBetweenSteps = 0.1;  // times kStop
-inline constexpr double kHandOn = 0.5;
-inline constexpr double kFaultAtRest = 0.8;    // per move, the faulty phase goes on although nothing is pending
 inline constexpr double kHoldLastWords = 0.5;  // what the process has in flight
 inline constexpr double kStayDown = 0.2;
 inline constexpr double kComeBack = 0.25;   // per move
@@ -129,7 +107,6 @@ inline constexpr double kSameWorld = 0.5;            // an excursion starts wher
 inline constexpr std::uint32_t kLeastMoves = 4;
 inline constexpr std::uint32_t kMostMoves = 44;
 inline constexpr double kLoseHeld = 0.75;  // when the network heals
-inline constexpr double kLoseSome = 0.25;  // else all of that
 inline constexpr double kSilentLiars = 0.5;
 inline constexpr double kWithdraw = 0.75;  // what those have in flight
 inline constexpr double kOnlyQuorumHeals = 0.25;

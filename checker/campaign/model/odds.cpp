@@ -1,0 +1,28 @@
+#include "checker/campaign/model/odds.hpp"
+
+namespace parley::faults::campaign {
+
+std::span<const MoveKind> move_kinds() {
+  static constexpr std::array kAll{
+      MoveKind{"bad_rounds", [](Odds& odds) { odds.levels.bad_round = {}; }},
+      MoveKind{"partitions", [](Odds& odds) { odds.levels.new_partition = {}; }},
+      MoveKind{"isolate_most_advanced", [](Odds& odds) { odds.profile.isolate_most_advanced = 0; }},
+      MoveKind{"bare_quorums", [](Odds& odds) { odds.profile.bare_quorums = 0; }},
+      MoveKind{"calm", [](Odds& odds) { odds.profile.calm = 0; }},
+      MoveKind{"pause", [](Odds& odds) { odds.stable.begin = odds.stable.begin_if_copyable = 0; }},
+      MoveKind{"wait", [](Odds& odds) { odds.time.wait = odds.time.wait_in_outage = odds.time.untimed_wait = 0; }},
+      MoveKind{"crash_after_send", [](Odds& odds) { odds.profile.crash_after_send = 0; }},
+      MoveKind{"outages", [](Odds& odds) { odds.crashes.outages = 0; }},
+      MoveKind{"replace", [](Odds& odds) { odds.levels.replace = {}; }},
+      MoveKind{"add", [](Odds& odds) { odds.levels.add = {}; }},
+      MoveKind{"invent", [](Odds& odds) { odds.levels.invent.fill(odds.lies.invent_first = 0); }},
+      MoveKind{"echo_votes", [](Odds& odds) { odds.lies.echo_votes = odds.lies.carry_through = 0; }},
+      MoveKind{"rewind", [](Odds& odds) { odds.levels.rewind = {}; }},
+      MoveKind{"fit_digests", [](Odds& odds) { odds.lies.fit_digests = 0; }},
+      MoveKind{"story", [](Odds& odds) { odds.lies.story = 0; }},
+      MoveKind{"continuations", [](Odds& odds) { odds.run.fresh_run = 1; }},
+  };
+  return kAll;
+}
+
+}  // namespace parley::faults::campaign

@@ -1,0 +1,227 @@
+// The probabilities and sizes of the search. An experiment sets them as attack/odds/GROUP/NAME (docs/adversary.md).
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+#include "checker/campaign/options.hpp"
+
+namespace parley::faults::campaign {
+
+struct Odds {
+  using Levels = std::array<double, 4>;
+
+  // A fault profile takes one value from each list (swarm testing; Groce et al., ISSTA 2012): a chance per move.
+  struct OfLevels {
+    Levels bad_round{0, 0.1, 0.25, 0.5};
+    Levels new_partition{0, 0.05, 0.1, 0.25};
+    Levels early_timer{0, 0, 0.05, 0.25};   // although messages are in flight
+    Levels untimely_timer{0, 0.3, 0.7, 1};  // any timer fires, not the next one
+    Levels release{0, 0, 0.08, 0.3};
+    Levels duplicate{0, 0, 0.05, 0.3};  // per delivery
+    Levels crash{0, 0, 0.04, 0.2};
+    Levels stop{0.01, 0.1, 0.4, 0.8};  // per step of a server that is to stop for good
+    Levels lie{0, 0.25, 1, 1};
+    Levels rewind{0, 0.05, 0.15, 0.3};
+    Levels replace{0, 0, 0.6, 0.6};
+    Levels add{0, 0, 0, 0.2};
+    Levels invent{0, 0, 0, 0.05};
+  } levels;
+
+  // Of a fault profile.
+  struct OfProfile {
+    double renew = 0.05;        // per move
+    double whole_rounds = 0.8;  // else messages are delivered a few at a time
+    double repeated_lie = 0.4;
+    double isolate_most_advanced = 0.2;  // nobody hears the server whose output has gone furthest
+    double bare_quorums = 0.4;           // each broadcast reaches only a majority
+    double crash_after_send = 0.35;      // it restarts whoever sends one kind of message
+    double crash_at_that_send = 0.7;     // at each such message
+    double end_of_such_crashes = 0.4;    // after a strike
+    double calm = 0.6;                   // in a continuation, its faults end after a few moves
+    std::uint32_t most_rough_moves = 4;
+  } profile;
+
+  // Of aimed lies.
+  struct OfLies {
+    double echo_votes = 0.7;  // these four are per fault profile
+    double echo_to_author = 0.5;
+    double withhold_votes = 0.85;
+    double only_aimed_lies = 0.5;
+    double echo_to_some = 0.4;  // per round; else every receiver gets the votes
+    double replace_vote = 0.2;
+    std::uint32_t replacements = 12;  // that get a dry run in one move
+    std::uint32_t additions = 6;
+    double invent_first = 0.1;  // before any other message arrives
+    double invent_another = 0.4;
+    double edit_again = 0.35;
+    double tell_all = 0.6;
+    double tell_both = 0.25;  // the truth follows the lie
+    double carry_through = 0.7;
+    double story = 0.6;        // per fault profile: later messages repeat what a lie has changed
+    double fit_digests = 0.9;  // per altered message
+    double take_over = 0.5;    // quoted statements change too, and are signed again by Byzantine processes
+    double shift = 0.3;        // per story about a number: other numbers may move by as much
+    double plan_ahead = 0.03;  // per replacement: the story is about a message that is yet to be sent
+  } lies;
+
+  // Of the network.
+  struct OfNetwork {
+    double opening_fault = 0.75;    // the first move of a continuation changes the partitions
+    double mend = 0.1;              // a change of partitions removes them
+    double second_partition = 0.2;  // one of the present partitions stays
+    double aimed = 0.75;            // a fault hits a process that is sending
+    double shared_fate = 0.9;       // in a bad round; else each message has its own
+    double new_priorities = 0.1;
+    double orphan_release = 0.35;  // in a quiet move, of a message from before its sender's crash
+    std::uint32_t most_held = 8;   // messages per process, where they may be lost
+  } network;
+
+  // Of time.
+  struct OfTime {
+    double stop_short = 0.1;                              // time passes, but not until the next event
+    double leap = 0.05;                                   // per untimed move, the clocks leap ahead
+    std::uint64_t longest_leap = std::uint64_t{1} << 40;  // in ticks, if nothing is due before
+    double wait = 0.001;                                  // per timed move, the present faults last for many steps
+    double wait_in_outage = 0.02;
+    double untimed_wait = 0.0002;
+    double double_wait = 0.4;  // again and again
+    std::uint32_t most_waited_steps = 1U << 18;
+    double slow_healing = 0.5;  // where delays have a bound; else they take one tick
+  } time;
+
+  // Of stable periods.
+  struct OfStable {
+    double begin = 0.08;  // per move
+    double pause = 0.4;   // one server takes no part
+    double mend_first = 0.3;
+    double late_in_backlog = 0.3;
+    double begin_if_copyable = 0.001;  // the same where saved worlds already reach far
+  } stable;
+
+  // Of crashes.
+  struct OfCrashes {
+    double cut_before_write = 0.6;  // else anywhere
+    double cut_this_step = 0.4;     // per step of a move in which a crash is to strike anywhere
+    double cut_a_start = 0.15;
+    double stop_between_steps = 0.1;  // times `stop`
+    double hand_on = 0.5;
+    double fault_at_rest = 0.8;    // per move, the faulty phase goes on although nothing is pending
+    double hold_last_words = 0.5;  // what the process has in flight
+    double stay_down = 0.2;
+    double come_back = 0.25;   // per move
+    double outages = 0.4;      // per timed fault profile: every crashed process stays down
+    double end_outage = 0.02;  // per move
+    double crash_another = 0.3;
+    double disk_restart = 0.1;  // per move, after a failed write
+  } crashes;
+
+  // Of a setup.
+  struct OfSetup {
+    double unconstrained_plan = 0.5;  // its plan leaves every fault to the moves
+    double twins = 0.3;               // in such a plan, if the protocol has a second face
+    std::uint32_t edit = 500;         // thousandths; these four are parameters of its `craft`
+    std::uint32_t extra = 100;
+    std::uint32_t inward = 100;
+    std::uint32_t variants = 4;
+    std::uint32_t most_heard = 32;  // messages that a rewind can read again
+    double drift = 0.25;
+    double timed_drift = 0.75;
+  } setup;
+
+  // Of the other plans.
+  struct OfPlans {
+    double fewer_faulty = 0.25;
+    double own_attack_alone = 0.25;
+    double backed_lie = 0.2;
+    double craft = 1.0 / 3;  // per strategy, beside its even share
+    double faulty_clients = 0.125;
+    double server_loses_folder = 1.0 / 3;
+    double client_loses_folder = 0.125;
+  } plans;
+
+  // Of the configuration of a fresh run.
+  struct OfInstances {
+    double hostile = 0.125;
+    double per_drawn = 0.25;  // for each drawn configuration, up to `drawn`
+    double drawn = 0.75;
+  } instances;
+
+  // Of a run.
+  struct OfRun {
+    double fresh_run = 0.125;
+    double long_run = 0.125;      // of the fresh ones
+    double end_when_done = 0.75;  // a fresh run heals once all is fulfilled
+    double probed = 0.25;
+    std::uint32_t continuations = 12;    // at most
+    std::uint32_t per_healthy_step = 2;  // steps of continuations, while a liveness property is open
+    double same_world = 0.5;             // a continuation starts where the one before did
+    std::uint32_t least_moves = 4;
+    std::uint32_t most_moves = 44;
+    double lose_held = 0.75;  // when the network heals
+    double lose_some = 0.25;  // else all of that
+    double silent_byzantine = 0.5;
+    double withdraw = 0.75;  // what those have in flight
+    double only_quorum_heals = 0.25;
+    double links_stay_cut = 0.5;
+    double linger = 0.03;  // timers go on after all is fulfilled
+  } run;
+
+  // Of a projection.
+  struct OfProjection {
+    std::uint32_t least_fields = 2;
+    std::uint32_t most_fields = 4;  // one more for pairs
+    double of_pairs = 0.5;
+    double of_distinct = 0.6;  // if not of pairs
+    double label_weight = 0.2;
+    double slow_fields = 0.4;  // it prefers those that seldom change, as locks do
+    double slow_share = 0.1;   // of the busiest one's changes, below which a field gains little more
+    double monotone_weight = 15;
+    std::uint32_t many_features = 64;
+    double busy_fields = 0.75;  // among so many, it prefers those that change often
+    double busy_share = 0.25;   // of the busiest one's rises, from which on a field has its full weight
+    double with_output = 0.3;
+    double given_size = 0.5;     // else its number of servers is that of a drawn configuration
+    double nested_weight = 0.7;  // for each list or map around a feature
+    double with_peaks = 0.85;    // where processes restart
+    double with_peaks_anyway = 0.25;
+    double with_orphans = 0.45;
+    double with_witnesses = 0.25;  // the `sometimes` properties that have held
+    double any_plan = 0.15;        // it also takes worlds whose plan is not unconstrained
+  } projection;
+
+  // Of the archive.
+  struct OfArchive {
+    std::uint32_t projections = 16;
+    std::uint32_t most_cells = 4096;  // of a projection
+    std::uint32_t lifetime = 1000;    // of a projection, in runs
+    double by_branch = 0.05;
+    std::uint32_t shelves = 4;        // that one choice compares
+    std::uint32_t tournament = 24;    // cells that it draws from each
+    std::uint32_t start_weight = 2;   // in visits, of a continuation from a cell
+    std::uint32_t common = 512;       // visits, after which no more are counted
+    std::uint32_t restart_cost = 10;  // in steps
+    double cost_offset = 30;
+    double visit_offset = 6;
+    double youth = 100;  // in runs; the visits of a projection of this age count twice
+    double size_offset = 50;
+  } archive;
+};
+
+inline constexpr Odds kDefaultOdds;
+
+inline const Odds& odds_of(const CampaignOptions& options) {
+  return options.odds != nullptr ? *options.odds : kDefaultOdds;
+}
+
+// A part of the search that attack/without can turn off.
+struct MoveKind {
+  std::string_view name;
+  void (*turn_off)(Odds&);
+};
+
+std::span<const MoveKind> move_kinds();
+
+}  // namespace parley::faults::campaign

@@ -1,0 +1,103 @@
+#include "checker/campaign/moves/forgery.hpp"
+
+#include "checker/campaign/model/odds.hpp"
+#include "faults/site_editor.hpp"
+#include "protocols/core/reflect/access.hpp"
+
+namespace parley::faults::campaign {
+
+Forger::Forger(Execution& run, ProcessId from, ProcessId to)
+    : run_(run), to_(to), scene_{from,
+                                 run.config().n,
+                                 no_choices_,
+                                 run.space().processes,
+                                 {},
+                                 &run.config().table().facts,
+                                 &run.config().liars} {}
+
+Forger::Draft Forger::adopted(const Erased::Message& message, ProcessId author) const {
+  Draft own = std::make_shared<Erased::Message>(message);
+  adopt_message(scene_, author, reflect::ref(*own));
+  return own;
+}
+
+DryRun Forger::dry_run(const std::shared_ptr<const Erased::Message>& message) {
+  if (!receiver_) receiver_ = run_.world.locals[to_.value];
+  crypto::start_watching();
+  const Reaction reaction = run_.rehearse(scene_.self, to_, *receiver_, message);
+  return {reaction, crypto::stop_watching()};
+}
+
+// The receiver computes its digests in the same order for both messages. Where the k-th has changed, the new one takes
+// the place of the old one. That may change a digest that covers it, as along a chain of blocks, so this repeats.
+DryRun Forger::fit_digests(const Draft& message, std::vector<crypto::HashValue> fitted, Story& story) {
+  ValueEditor editor(scene_, {}, run_.rng);
+  for (std::size_t round = 0;; ++round) {
+    DryRun tried = dry_run(message);
+    if (round == fitted.size()) return tried;
+    bool changed = false;
+    for (std::size_t at = 0; at < std::min(fitted.size(), tried.hashes.size()); ++at) {
+      if (fitted[at] == tried.hashes[at]) continue;
+      story.digests.push_back({std::exchange(fitted[at], tried.hashes[at]), tried.hashes[at]});
+      changed |= replace_digest(editor, message->ref(), story.digests.back(), story.takes_over);
+    }
+    if (!changed) return tried;
+  }
+}
+
+DryRun Forger::alter(const Draft& message, const DryRun& before, Story& story) {
+  const Erased::Message original = *message;
+  Donors known{original.ref()};
+  for (const Packet& packet : run_.world.heard) known.push_back(packet.payload->message.ref());
+  SiteEditor editor(scene_, {known.data(), known.size()}, run_.rng);
+  const reflect::Ref whole = message->ref();
+  do {
+    // A message of another kind is made from an example of that kind.
+    editor.edit(whole.type->kind == reflect::Kind::kVariant ? reflect::active_alternative(whole) : whole);
+  } while (run_.rng.chance(run_.odds.lies.edit_again));
+  story = {.takes_over = run_.rng.chance(run_.odds.lies.take_over)};
+  if (equal(*message, original)) return before;
+  if (before.hashes.empty() || !run_.rng.chance(run_.odds.lies.fit_digests)) return dry_run(message);
+  return fit_digests(message, before.hashes, story);
+}
+
+Forger::Draft Forger::substitute(const Packet& truth, Story& story) {
+  const Erased::Message& original = truth.payload->message;
+  const DryRun honest = dry_run({truth.payload, &original});
+  const std::uint64_t kind = Barrier::bit(truth.kind);
+  Draft lie = std::make_shared<Erased::Message>();
+  for (std::uint32_t tried = 0; tried < run_.odds.lies.replacements; ++tried) {
+    *lie = original;
+    const DryRun altered = alter(lie, honest, story);
+    if (equal(*lie, original)) continue;
+    run_.coverage().altered_kinds |= honest.has_effect() ? kind : 0;
+    run_.coverage().accepted_kinds |= altered.has_effect() ? kind : 0;
+    const std::uint64_t answer = altered.reaction.answer;
+    if (answer == 0 ? honest.reaction.answer != 0 || !altered.has_effect() : answer == honest.reaction.answer) continue;
+    story.add_differences(original.ref(), std::as_const(*lie).ref());
+    if (!run_.rng.chance(run_.odds.lies.shift)) story.shift = 0;
+    return lie;
+  }
+  return nullptr;
+}
+
+Forger::Draft Forger::retell(const Packet& truth, Story& story) {
+  const Erased::Message& original = truth.payload->message;
+  ValueEditor editor(scene_, {}, run_.rng);
+  Draft lie = std::make_shared<Erased::Message>(original);
+  if (story.apply(editor, lie->ref())) {
+    if (!story.digests.empty()) fit_digests(lie, dry_run({truth.payload, &original}).hashes, story);
+    return lie;
+  }
+  // Sums and balances that depend on the false number.
+  if (story.shift == 0 || dry_run(lie).has_effect()) return nullptr;
+  for (std::uint32_t tried = 0; tried < run_.odds.lies.additions; ++tried) {
+    *lie = original;
+    shift_numbers(editor, lie->ref(), story.shift, run_.rng);
+    if (dry_run(lie).has_effect()) return lie;
+  }
+  if (run_.rng.chance(run_.odds.lies.shift)) story.shift = 0;
+  return nullptr;
+}
+
+}  // namespace parley::faults::campaign

@@ -1,0 +1,47 @@
+// Makes messages from one Byzantine process to one correct process, and tries them on a copy of that receiver.
+//
+// A message uses only what was addressed to a Byzantine process.
+#pragma once
+
+#include "checker/campaign/model/execution.hpp"
+#include "faults/story.hpp"
+
+namespace parley::faults::campaign {
+
+struct DryRun {
+  Reaction reaction;
+  std::vector<crypto::HashValue> hashes;
+
+  bool has_effect() const { return reaction.answer != 0 || reaction.changes_state; }
+};
+
+class Forger {
+ public:
+  using Draft = std::shared_ptr<Erased::Message>;
+
+  // The world must not change while this object is in use.
+  Forger(Execution& run, ProcessId from, ProcessId to);
+
+  const Scene& scene() const { return scene_; }
+  // The message of `author` in the sender's own name.
+  Draft adopted(const Erased::Message& message, ProcessId author) const;
+  DryRun dry_run(const std::shared_ptr<const Erased::Message>& message);
+
+  // Changes a few places, and fits the digests to them. `before` is the dry run of the message as it was.
+  DryRun alter(const Draft& message, const DryRun& before, Story& story);
+  // An altered copy to which the receiver responds, but otherwise than to the original; null if none is found.
+  Draft substitute(const Packet& truth, Story& story);
+  // Null if the story does not concern the message.
+  Draft retell(const Packet& truth, Story& story);
+
+ private:
+  DryRun fit_digests(const Draft& message, std::vector<crypto::HashValue> fitted, Story& story);
+
+  Execution& run_;
+  ProcessId to_;
+  Choices no_choices_;
+  Scene scene_;
+  std::optional<world::LocalState<Faulty>> receiver_;
+};
+
+}  // namespace parley::faults::campaign

@@ -1,0 +1,12 @@
+// The members `odds` and `without` of the section `attack`.
+#pragma once
+
+#include "checker/campaign/options.hpp"
+#include "experiment/document.hpp"
+
+namespace parley::cli {
+
+// Null if it has neither. Throws InputError.
+std::shared_ptr<const faults::campaign::Odds> read_odds(const Place& attack);
+
+}  // namespace parley::cli

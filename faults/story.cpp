@@ -1,0 +1,101 @@
+#include "faults/story.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "faults/value_parts.hpp"
+
+namespace parley::faults {
+namespace {
+
+constexpr std::size_t kShortestDigest = 4;  // bytes; fewer would match by chance
+
+// A statement that changes is signed again.
+bool change_atoms(ValueEditor& editor, reflect::Ref value, bool takes_over, FunctionRef<bool(reflect::Ref)> change) {
+  const reflect::Type& type = *value.type;
+  if (type.is_leaf()) return change(value);
+  if (type.kind == reflect::Kind::kArray && type.parts[0]->is_number() && change(value)) return true;
+  const bool is_signed = type.kind == reflect::Kind::kSigned;
+  if (is_signed && !takes_over && !editor.is_ours(value)) return false;
+  bool changed = false;
+  for_each_named(value, {}, [&](reflect::Ref part, std::string_view) {
+    changed |= change_atoms(editor, part, takes_over, change);
+  });
+  if (changed && is_signed) editor.sign(value);
+  return changed;
+}
+
+bool replace_prefix(void* bytes, std::size_t size, const auto& before, const auto& after) {
+  if (size < kShortestDigest || size > before.size() || std::memcmp(bytes, before.data(), size) != 0) return false;
+  std::memcpy(bytes, after.data(), size);
+  return true;
+}
+
+crypto::HashValue with_reversed_words(crypto::HashValue value, std::size_t width) {
+  for (std::size_t at = 0; at < value.size(); at += width) std::ranges::reverse(std::span(value).subspan(at, width));
+  return value;
+}
+
+bool replace_in_atom(reflect::Ref atom, const DigestChange& change) {
+  const reflect::Type& type = *atom.type;
+  if (type.kind == reflect::Kind::kArray || type.kind == reflect::Kind::kInteger) {
+    const std::size_t width = type.is_leaf() ? type.size : type.parts[0]->size;
+    return replace_prefix(atom.data, type.size, change.before, change.after) ||
+           replace_prefix(atom.data, type.size, with_reversed_words(change.before, width),
+                          with_reversed_words(change.after, width));
+  }
+  if (type.kind != reflect::Kind::kString && type.kind != reflect::Kind::kBytes) return false;
+  const auto hex = [](const crypto::HashValue& value) { return fmt::format("{:02x}", fmt::join(value, "")); };
+  bool changed = false;
+  reflect::with_blob(atom, [&](auto& blob) {
+    const bool is_hex = blob.size() >= 2 * kShortestDigest &&
+                        std::ranges::all_of(blob, [](unsigned char digit) { return std::isxdigit(digit) != 0; });
+    changed = replace_prefix(blob.data(), blob.size(), change.before, change.after) ||
+              (is_hex && replace_prefix(blob.data(), blob.size(), hex(change.before), hex(change.after)));
+  });
+  return changed;
+}
+
+}  // namespace
+
+void Story::add_differences(reflect::ConstRef truth, reflect::ConstRef lie, std::string_view field) {
+  if (reflect::equal_values(truth, lie)) return;
+  const reflect::Type& type = *truth.type;
+  if (is_atom(type) || (type.count != nullptr && type.count(truth.data) != type.count(lie.data))) {
+    // A small number means something only under its name. A text or a digest is the same under any.
+    const bool is_distinctive =
+        is_opaque(type) || type.kind == reflect::Kind::kString || type.kind == reflect::Kind::kBytes;
+    values.push_back(
+        {&type, is_distinctive ? "" : field, reflect::bytes_of(truth), reflect::bytes_of(lie), {}, takes_over});
+    if (type.kind == reflect::Kind::kInteger) shift = reflect::load(lie) - reflect::load(truth);
+    return;
+  }
+  Donors false_parts;
+  for_each_named(lie, field, [&](reflect::ConstRef part, std::string_view) { false_parts.push_back(part); });
+  std::size_t next = 0;
+  for_each_named(truth, field, [&](reflect::ConstRef part, std::string_view name) {
+    add_differences(part, false_parts[next++], name);
+  });
+}
+
+bool Story::apply(ValueEditor& editor, reflect::Ref message) const {
+  bool changed = false;
+  for (const Replacement& value : values) changed |= editor.replace_everywhere(message, {}, value);
+  for (const DigestChange& change : digests) changed |= replace_digest(editor, message, change, takes_over);
+  return changed;
+}
+
+bool replace_digest(ValueEditor& editor, reflect::Ref message, const DigestChange& change, bool takes_over) {
+  return change_atoms(editor, message, takes_over, [&](reflect::Ref atom) { return replace_in_atom(atom, change); });
+}
+
+void shift_numbers(ValueEditor& editor, reflect::Ref message, std::uint64_t shift, Rng& rng) {
+  change_atoms(editor, message, false, [&](reflect::Ref atom) {
+    if (atom.type->kind != reflect::Kind::kInteger) return false;
+    reflect::store(atom, reflect::load(reflect::to_const(atom)) + shift * (rng.below(3) - 1));
+    return true;
+  });
+}
+
+}  // namespace parley::faults

@@ -1,0 +1,33 @@
+// What a lie has changed, in a form that can be applied to other messages: the same false value, and digests that fit.
+#pragma once
+
+#include "faults/value_editor.hpp"
+#include "protocols/core/hash_watch.hpp"
+
+namespace parley::faults {
+
+struct DigestChange {
+  crypto::HashValue before;
+  crypto::HashValue after;
+};
+
+struct Story {
+  std::vector<Replacement> values = {};
+  std::vector<DigestChange> digests = {};
+  std::uint64_t shift = 0;                     // by how much a number has changed, modulo 2^64
+  bool takes_over = false;                     // as in Replacement
+  std::uint64_t audience = ~std::uint64_t{0};  // a bit for each receiver, modulo 64
+
+  // Adds the smallest parts in which two values of one type differ.
+  void add_differences(reflect::ConstRef truth, reflect::ConstRef lie, std::string_view field = {});
+  // Returns whether the message has changed.
+  bool apply(ValueEditor& editor, reflect::Ref message) const;
+};
+
+// A message may hold a digest or its first bytes: as bytes, as words in either byte order, or in hexadecimal.
+bool replace_digest(ValueEditor& editor, reflect::Ref message, const DigestChange& change, bool takes_over);
+
+// Adds `shift` to some of the message's numbers, and subtracts it from others.
+void shift_numbers(ValueEditor& editor, reflect::Ref message, std::uint64_t shift, Rng& rng);
+
+}  // namespace parley::faults
