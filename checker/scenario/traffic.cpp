@@ -1,6 +1,7 @@
 #include "checker/scenario/traffic.hpp"
 
 #include "checker/scenario/values.hpp"
+#include "protocols/core/reflect/access.hpp"
 
 namespace parley::scenario {
 namespace {
@@ -16,6 +17,18 @@ std::optional<Bytes> find_statement(const Traffic& traffic, const Term& pattern,
         if (matches(pattern, statement) && (!found || format_term(pattern) == format_term(statement)))
           found = bytes_of(part.whole);
       });
+  return found;
+}
+
+// A field that the term leaves out may have a default that no real node would decode.
+std::string unset_enum(reflect::ConstRef value) {
+  const reflect::Type& type = *value.type;
+  if (type.kind == reflect::Kind::kEnum && !type.is_number() && type.enumerator_name(reflect::load(value)).empty())
+    return "the message needs a value for its " + std::string(type.name);
+  std::string found;
+  reflect::for_each_part(value, [&](reflect::ConstRef part) {
+    if (found.empty()) found = unset_enum(part);
+  });
   return found;
 }
 
@@ -63,6 +76,7 @@ Forgery Traffic::forge(const Term& term, const faults::MixedConfig<Erased>& conf
   reflect::for_each_signed(forgery.message->ref(), [&](const reflect::SignedView& part) {
     if (!config.liars.contains(part.signer)) quote(term_of(part.whole), *part.whole.type);
   });
+  if (forgery.obstacle.empty()) forgery.obstacle = unset_enum(forgery.message->ref());
   return forgery;
 }
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "protocols/core/property.hpp"
+#include "parley/protocol.hpp"
 
 namespace parley::starter {
 

@@ -9,7 +9,7 @@
 #include <variant>
 
 #include "properties.hpp"
-#include "protocols/core/process.hpp"
+#include "parley/protocol.hpp"
 
 namespace parley::starter {
 
@@ -45,13 +45,10 @@ struct Protocol {
   using Message = std::variant<Announce, Echo>;
   using Output = Delivered;
   using Problem = Properties;
-  using Timer = NoTimer;
-  using Durable = NoDurable;  // nothing survives a crash
-  using Record = NoRecord;
 
   static constexpr std::string_view kName = "starter";
 
-  static State initial(const Config& config, ProcessId, const Durable&) {
+  static State initial(const Config& config, ProcessId, NoDurable) {
     return {PerProcess<std::optional<Value>>(config.n), false};
   }
 
@@ -70,7 +67,6 @@ struct Protocol {
     }
   }
 
-  static void on_timer(const Config&, State&, const Timer&, Context<Protocol>&) {}
 
   static std::optional<ConfigProblem> validate(const Config& config) {
     if (config.sender.value >= config.n) return ConfigProblem{"sender", "must be below n"};

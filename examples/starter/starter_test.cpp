@@ -3,7 +3,7 @@
 
 #include <rapidcheck.h>
 
-#include "cli/testing.hpp"
+#include "parley/testing.hpp"
 
 int main() {
   const parley::Testbed testbed = parley::testbed<parley::starter::Protocol>();

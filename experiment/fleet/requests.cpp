@@ -19,7 +19,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Fetch, files)
 nlohmann::json write(const Any& request) {
   nlohmann::json message;
   const auto fill = [&]<class Request>(const Request& fields) {
-    if constexpr (!std::is_empty_v<Request>) message = fields;
+    if constexpr (!std::is_empty_v<Request>) to_json(message, fields);
     message["do"] = Request::kName;
   };
   std::visit(fill, request);
@@ -31,7 +31,7 @@ Any read(const nlohmann::json& message) {
   std::optional<Any> request;
   boost::mp11::mp_for_each<Any>([&]<class Request>(Request fields) {
     if (name != Request::kName) return;
-    if constexpr (!std::is_empty_v<Request>) message.get_to(fields);
+    if constexpr (!std::is_empty_v<Request>) from_json(message, fields);
     request.emplace(std::move(fields));
   });
   if (!request) throw EnvironmentError("the controller has sent the unknown request " + name);

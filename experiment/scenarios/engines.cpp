@@ -10,6 +10,7 @@
 #include "experiment/engines/attack_summary.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
+#include "experiment/engines/partial_enums.hpp"
 #include "experiment/engines/untestable.hpp"
 #include "experiment/modules/probes.hpp"
 #include "experiment/modules/sanitizer.hpp"
@@ -214,7 +215,9 @@ VerbResult attack_from(const LoadedScenario& loaded, const VerbOptions& verb, co
     return step.is_expectation() || step.action == scenario::Action::kScripted;
   });
   const Staging staging(std::move(steps), verb, adapt, false);
-  VerbResult result = without_untestable({loaded.experiment}, staging.search(scenario::Opening::kWhole));
+  VerbResult result = without_untestable(
+      {loaded.experiment},
+      require_whole_enums(loaded.experiment, AdversaryOf::kAttack, staging.search(scenario::Opening::kWhole)));
   const std::vector<std::string> skipped = staging.skipped_lines();
   result.lines.insert(result.lines.begin(), skipped.begin(), skipped.end());
   return result;

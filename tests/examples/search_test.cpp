@@ -2,9 +2,12 @@
 #include <gtest/gtest.h>
 
 #include "compat/campaign/campaign.hpp"
+#include "examples/flaws/bookkeeper/bookkeeper.hpp"
 #include "examples/flaws/chain/chain.hpp"
 #include "examples/flaws/fab/fab.hpp"
+#include "examples/flaws/qbft/qbft.hpp"
 #include "examples/flaws/raft_members/raft_members.hpp"
+#include "examples/flaws/ripple/ripple.hpp"
 #include "examples/flaws/zyzzyva/zyzzyva.hpp"
 
 namespace parley::faults {
@@ -50,6 +53,21 @@ TEST(FlawSearch, Fab) {
   options.properties = {"termination"};
   options.shrink_budget = 20;
   expect_told_apart<fab::Protocol>(options, {}, {.fixed = true});
+}
+
+TEST(FlawSearch, Qbft) {
+  expect_told_apart<qbft::Protocol>(gallery_options(1, false), {.flaw = qbft::Flaw::kRepeatedPrepares}, {});
+}
+
+TEST(FlawSearch, Ripple) {
+  expect_told_apart<ripple::Protocol>(gallery_options(1, false), {}, {.fixed = true});
+}
+
+TEST(FlawSearch, BookKeeper) {
+  CampaignOptions options = gallery_options(1, true);
+  options.properties = {"durability"};
+  options.network.reordering = false;
+  expect_told_apart<bookkeeper::Protocol>(options, {}, {.fixed = true});
 }
 
 TEST(FlawSearch, DoesNotDependOnThreadsOrMemory) {

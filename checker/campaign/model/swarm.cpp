@@ -174,7 +174,7 @@ void draw_strategies(Rng& rng, const SwarmSpace& space, std::vector<StrategySpec
 }
 
 // Usually as many as allowed: fewer find less.
-std::uint32_t draw_faulty_count(Rng& rng, std::uint32_t most) {
+std::uint32_t draw_faulty_count(Rng& rng, const SwarmSpace& space, std::uint32_t most) {
   return rng.chance(campaign::odds_of(space.options).plans.fewer_faulty) ? below32(rng, std::uint64_t{most} + 1) : most;
 }
 
@@ -182,14 +182,14 @@ void draw_faulty_stake(Rng& rng, const SwarmSpace& space, std::vector<ByzantineF
   byzantine.clear();
   for (auto left = corruptible(space, byzantine); !left.empty(); left = corruptible(space, byzantine))
     byzantine.push_back({left[rng.below(left.size())], {}});
-  byzantine.resize(draw_faulty_count(rng, static_cast<std::uint32_t>(byzantine.size())));
+  byzantine.resize(draw_faulty_count(rng, space, static_cast<std::uint32_t>(byzantine.size())));
 }
 
 void draw_faulty(Rng& rng, const SwarmSpace& space, std::vector<ByzantineFault>& byzantine) {
   if (!space.stake.empty()) return draw_faulty_stake(rng, space, byzantine);
   const std::vector<ProcessId>& given = space.options.faulty_processes;
   const auto candidates = given.empty() ? space.n : static_cast<std::uint32_t>(given.size());
-  std::uint32_t left = draw_faulty_count(rng, std::min(space.options.faulty, candidates));
+  std::uint32_t left = draw_faulty_count(rng, space, std::min(space.options.faulty, candidates));
   byzantine.resize(left);
   // Floyd's sampling: each set of `left` candidates is equally likely.
   ProcessSet drawn;

@@ -164,6 +164,10 @@ TEST(Fairness, OnlyAQuorumHealsWhereTheProtocolPromisesProgressThen) {
   CampaignOptions options = runs_of(2'000);
   options.network.loss = true;
   Toy::Config config = greeter(1);
+  config.time_out = [](Step step, Wait timer) {  // without the counter, which could be a deadline
+    step.context.broadcast({});
+    step.context.set_timer(timer, Ticks{10});
+  };
   EXPECT_EQ(violated(options, config), "");
   config.live_with_quorum = true;
   EXPECT_TRUE(has_note(run_campaign<Toy>(options, config).finding.value(), "never heal"));
