@@ -57,7 +57,7 @@ class ScenarioRun {
       if (step.action == Action::kExpectState || step.action == Action::kExpectOutput) expect_of_processes(step);
     }
     played_.run.ending.outcome.broken = execution.broken();
-    if (player.is_over() || played_.unmet || is_scripted) return;
+    if (player.is_over() || played_.unmet || is_scripted || is_livelocked()) return;
     played_.last_line = 0;
     player.finish();
     // The healthy phase would start them, but they say only what the scenario says.
@@ -72,6 +72,14 @@ class ScenarioRun {
   faults::campaign::Execution execution;
 
  private:
+  bool is_livelocked() {
+    const PropertySet open{execution.world.monitor.unfulfilled().bits & execution.judged().bits};
+    if (!scenario_.has(Action::kLivelock) || !played_.skipped.empty() || open.empty()) return false;
+    played_.run.ending.outcome.unfulfilled = open;
+    played_.run.ending.liveness = faults::campaign::Liveness::kLivelock;
+    return true;
+  }
+
   void expect(const Step& step, bool is_found, const std::string& instead) {
     if (is_found == step.is_negated && !played_.unmet) played_.unmet = {step, instead};
   }

@@ -31,6 +31,7 @@ std::span<const Syntax> syntax_table() {
       {"scripted"},
       {"found"},
       {"flexible"},
+      {"livelock"},
       {"latency", Syntax::kFrom | Syntax::kTo | Syntax::kTime},
       {"coins", Syntax::kNumbers},
       {"coin", Syntax::kNumbers},

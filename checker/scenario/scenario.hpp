@@ -28,6 +28,7 @@ enum class Action : std::uint8_t {
   kScripted,
   kFound,
   kFlexible,
+  kLivelock,
   kLatency,
   kCoins,
   kCoin,

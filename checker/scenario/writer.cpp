@@ -148,6 +148,7 @@ class Draft {
     if (detail_ == Detail::kTimes) declare_clocks(given.clocks, steps);
     if (run.model.timed && (original_.trace.engine != "attack" || given.has_flexible_timers))
       steps.push_back({Action::kFlexible});
+    if (given.is_livelock) steps.push_back({Action::kLivelock});
     if (least_.completion_from >= original_.trace.steps.size()) return;
     declare_delays(given.healing.delays, run.space().processes, steps);
     for (const auto& [low, high] : given.healing.cut_links)

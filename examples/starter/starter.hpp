@@ -8,8 +8,8 @@
 #include <string_view>
 #include <variant>
 
-#include "properties.hpp"
 #include "parley/protocol.hpp"
+#include "properties.hpp"
 
 namespace parley::starter {
 
@@ -66,7 +66,6 @@ struct Protocol {
       send_echo(config, state, std::get<Announce>(message).value, context);
     }
   }
-
 
   static std::optional<ConfigProblem> validate(const Config& config) {
     if (config.sender.value >= config.n) return ConfigProblem{"sender", "must be below n"};

@@ -5,6 +5,7 @@
 
 #include "checker/campaign/run_campaign.hpp"
 #include "checker/campaign/shrink/finding.hpp"
+#include "checker/campaign/shrink/record_trace.hpp"
 #include "checker/scenario/opening.hpp"
 #include "checker/scenario/runner.hpp"
 #include "experiment/engines/attack_summary.hpp"

@@ -59,7 +59,8 @@ TEST_F(OrdinaryProtocol, APrintedValueIsAPattern) {
       text=$(parley replay out/simulate.trace.jsonl --source note | grep -om1 'Message{.*}')
       printf 'experiment note/experiment.json\nexpect message p0 -> p1 %s\n' "$text" >pasted.scenario
       parley test pasted.scenario --source note)sh");
-  expect_status(1, "sed -i -E 's/lots: #.{8}/lots: #00000000/' pasted.scenario; parley test pasted.scenario --source note");
+  expect_status(
+      1, "sed -i -E 's/lots: #.{8}/lots: #00000000/' pasted.scenario; parley test pasted.scenario --source note");
 }
 
 TEST_F(OrdinaryProtocol, TheScopeNamesACheckThatRejectsEveryLie) {

@@ -8,6 +8,7 @@
 #include "examples/flaws/qbft/qbft.hpp"
 #include "examples/flaws/raft_members/raft_members.hpp"
 #include "examples/flaws/ripple/ripple.hpp"
+#include "examples/flaws/two_phase/two_phase.hpp"
 #include "examples/flaws/zyzzyva/zyzzyva.hpp"
 
 namespace parley::faults {
@@ -68,6 +69,17 @@ TEST(FlawSearch, BookKeeper) {
   options.properties = {"durability"};
   options.network.reordering = false;
   expect_told_apart<bookkeeper::Protocol>(options, {}, {.fixed = true});
+}
+
+TEST(FlawSearch, TwoPhaseLivelock) {
+  CampaignOptions options = gallery_options(1, false);
+  options.properties = {"termination"};
+  options.effort = 2;
+  const CampaignResult result = run_campaign<two_phase::Protocol>(options, {});
+  EXPECT_TRUE(result.finding.value().notes.at(0).starts_with("a livelock"));
+  two_phase::Protocol::Config corrected;
+  corrected.fixed = true;
+  EXPECT_FALSE(run_campaign<two_phase::Protocol>(options, corrected).finding);
 }
 
 TEST(FlawSearch, DoesNotDependOnThreadsOrMemory) {

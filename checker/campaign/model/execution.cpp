@@ -169,6 +169,7 @@ void Execution::end_step(ProcessId self, Effects<Q>& effects) {
   const bool has_read_clock = std::exchange(has_read_clock_, false);
   world.activity[self.value].clock_readings += has_read_clock ? 1U : 0U;
   world.draws += has_read_clock || (choices_->used() > 0 && choices_ != &taped_) ? 1U : 0U;
+  world.honest_draws += choices_->used() > 0 && !is_in_a_liars_step() ? 1U : 0U;
   last_step_ = {};
   for (Effect<Q>& effect : effects) {
     if (auto* one = std::get_if<Send<Q>>(&effect)) {

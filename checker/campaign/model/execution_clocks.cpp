@@ -75,6 +75,7 @@ void Execution::arm(ProcessId self, Faulty::Timer timer, TickRange after) {
     armed.local_due = clock_of(self) + after.least.count;
   } else if (after.least != after.most) {
     ++world.draws;
+    world.honest_draws += config_.liars.contains(self) ? 0U : 1U;
   }
   world.timers.push_back(std::move(armed));
   if (is_faulty(self)) return;

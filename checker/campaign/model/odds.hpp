@@ -64,7 +64,7 @@ struct Odds {
     double fit_digests = 0.9;  // per altered message
     double take_over = 0.5;    // quoted statements change too, and are signed again by Byzantine processes
     double shift = 0.3;        // per story about a number: other numbers may move by as much
-    double plan_ahead = 0.03;  // per replacement: the story is about a message that is yet to be sent
+    double plan_ahead = 0.15;  // per replacement: the story is about a message that is yet to be sent
   } lies;
 
   // Of the network.
@@ -208,6 +208,17 @@ struct Odds {
     double youth = 100;  // in runs; the visits of a projection of this age count twice
     double size_offset = 50;
   } archive;
+
+  // Of the search for livelocks.
+  struct OfLivelock {
+    double share = 0.15;           // of the campaign's effort, beyond which it goes on only while it gains epochs
+    double lie = 0.2;              // per epoch; else Byzantine processes only omit and delay
+    double forget = 0.3;           // per epoch: they restart
+    double step_back = 0.6;        // by one more epoch
+    double repeat = 0.3;           // a segment takes the seed of an earlier one that survived
+    std::uint32_t width = 16;      // worlds per epoch
+    std::uint32_t patience = 400;  // segments without a new epoch, for each one gained so far
+  } livelock;
 };
 
 inline constexpr Odds kDefaultOdds;

@@ -129,6 +129,7 @@ struct Snapshot {
   std::uint32_t waited = 0;               // steps in which time only passed, and which do not shorten the faulty phase
   std::uint32_t draws = 0;                // steps that depended on more than their process and event
   Timeouts timeouts{};                    // of correct processes, since a monitor last cleared them
+  std::uint32_t honest_draws = 0;         // those of `draws` that no Byzantine process made
   std::shared_ptr<const Story> story = {};  // to which the Byzantine processes keep
 
   std::uint32_t active_steps() const { return steps - waited; }

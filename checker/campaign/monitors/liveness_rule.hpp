@@ -13,6 +13,7 @@ enum class Liveness : std::uint8_t {
   kDeadlock,
   kCycle,
   kStall,
+  kLivelock,  // the adversary keeps it going (search/livelock.hpp)
   kStarved,
   // Undecided.
   kCounting,

@@ -7,6 +7,7 @@
 #include "checker/campaign/moves/forgery.hpp"
 #include "checker/campaign/moves/moves.hpp"
 #include "checker/campaign/moves/packets.hpp"
+#include "faults/value_parts.hpp"
 
 namespace parley::faults::campaign {
 namespace {
@@ -23,6 +24,31 @@ std::optional<Packet> draw_truth(Execution& run) {
            (common & Barrier::bit(packet.kind)) == 0;
   });
   return drawn == nullptr ? std::nullopt : std::optional(*drawn);
+}
+
+bool may_hold_digest(reflect::ConstRef value) {
+  constexpr std::size_t kLeastBytes = 5;  // of the encoding of a random 32-bit number
+  if (is_atom(*value.type)) return reflect::bytes_of(value).size() >= kLeastBytes;
+  bool found = false;
+  reflect::for_each_part(value, [&](reflect::ConstRef part) { found = found || may_hold_digest(part); });
+  return found;
+}
+
+// Of a change to a Byzantine message in flight that changes a digest at its receiver; else empty.
+Story story_with_digest(Execution& run) {
+  const std::optional<Packet> truth = draw_truth(run);
+  if (!truth) return {};
+  Forger forger(run, {truth->from}, {truth->to});
+  const Erased::Message& original = truth->payload->message;
+  const DryRun honest = forger.dry_run({truth->payload, &original});
+  for (std::uint32_t tried = 0; tried < run.odds.lies.replacements && !honest.hashes.empty(); ++tried) {
+    Story story;
+    const Forger::Draft lie = std::make_shared<Erased::Message>(original);
+    forger.alter(lie, honest, story);
+    story.add_differences(original.ref(), std::as_const(*lie).ref());
+    if (!story.digests.empty()) return story;
+  }
+  return {};
 }
 
 }  // namespace
@@ -63,7 +89,8 @@ void Moves::echo_vote(const Packet& packet, std::uint32_t to) {
 bool Moves::replace_message() {
   const std::optional<Packet> truth = draw_truth(run_);
   if (!truth) return false;
-  if (profile_.keeps_story && rng_.chance(odds_.lies.plan_ahead)) return plan_story(), true;
+  if (profile_.keeps_story && rng_.chance(odds_.lies.plan_ahead) && may_hold_digest(truth->payload->message.ref()))
+    return plan_story(), true;
   Story story;
   const Forger::Draft lie = Forger(run_, {truth->from}, {truth->to}).substitute(*truth, story);
   if (lie == nullptr) return true;
@@ -81,19 +108,16 @@ bool Moves::replace_message() {
 // which digest another value would have needed. Only numbers and texts are taken back from there, never a signature.
 void Moves::plan_story() {
   Story story;
-  const std::uint32_t rounds = 1 + below32(rng_, odds_.lies.additions);
+  constexpr std::uint32_t kMostRounds = 6;
   const bool has_ended_well = with_side_run(run_, [&](Execution& side) {
     const Healing healing{.lies = Lies::kNone};
     HealthyNetwork network(side, healing);
     PropertySet none;
-    for (std::uint32_t round = 0; round < rounds && !network.is_quiet(); ++round) network.play_round(none, nullptr);
-    run_.coverage().rehearsals += side.coverage().steps;
-    const std::optional<Packet> truth = draw_truth(side);
-    if (!truth) return;
-    Forger forger(side, {truth->from}, {truth->to});
-    const Forger::Draft lie = std::make_shared<Erased::Message>(truth->payload->message);
-    forger.alter(lie, forger.dry_run(lie), story);
-    story.add_differences(truth->payload->message.ref(), std::as_const(*lie).ref());
+    for (std::uint32_t round = 0; round < kMostRounds && story.digests.empty() && !network.is_quiet(); ++round) {
+      network.play_round(none, nullptr);
+      story = story_with_digest(side);
+    }
+    run_.coverage().rehearsals += side.coverage().steps + side.coverage().rehearsals;
   });
   if (!has_ended_well || story.digests.empty()) return;
   std::erase_if(story.values, [](const Replacement& value) { return !value.type->is_leaf(); });

@@ -10,6 +10,7 @@
 #include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/schedules/twins_scenarios.hpp"
 #include "checker/campaign/search/effort.hpp"
+#include "checker/campaign/search/livelock.hpp"
 #include "checker/campaign/search/rejections.hpp"
 #include "checker/campaign/search/scope.hpp"
 #include "checker/campaign/search/worker.hpp"
@@ -71,6 +72,11 @@ class Generations {
     while (!is_done()) run_generation();
     CampaignResult result = describe();
     free_worlds();
+    if (!all_.violation && !result.out_of_time && !target_.rejects) {
+      Cutoff cutoff([&] { return deadlines_.is_cut() || deadlines_.has_overrun(kMostShrinkSeconds); });
+      seek_livelock(first(), std::min(options_.effort, effort_of(all_.coverage)), cutoff, result);
+      result.seconds = deadlines_.seconds();
+    }
     if (!all_.violation) return result;
     // In a livelock, messages and states may grow until a step costs a hundred times as much as usual.
     const std::clock_t last = std::clock() + kMostShrinkSeconds * CLOCKS_PER_SEC;

@@ -34,6 +34,10 @@ void note_liveness(const RecordedRun& recorded, Finding& finding) {
                                         delays.size() > 1 ? "up to " : "", std::ranges::max(delays) / kTick));
   if (recorded.ending.liveness == Liveness::kCycle)
     finding.notes.emplace_back("the run is fair and returns to an earlier state, so it repeats for ever");
+  if (recorded.ending.liveness == Liveness::kLivelock)
+    finding.notes.emplace_back(
+        "a livelock: every message and timer is on time, but their order and the Byzantine processes keep preventing "
+        "progress; the run is long but finite, so this is no proof");
   if (recorded.ending.liveness == Liveness::kStall)
     finding.notes.push_back("the run is fair: " + std::to_string(recorded.ending.stalled_epochs) +
                             " times in a row, every message arrived and every timer ran out or was set again, "
@@ -67,6 +71,8 @@ void note_steps(const CampaignInstance& instance, const ErasedConfig& config, co
                             "use --set attack/timing=timed");
 }
 
+}  // namespace
+
 std::optional<Finding> shrunk_finding(const CampaignOptions& options, const CampaignInstance& instance,
                                       const ErasedConfig& config, const RecordedRun& recorded, Cutoff& cutoff) {
   constexpr std::clock_t kCandidateSeconds = 5;
@@ -86,16 +92,15 @@ std::optional<Finding> shrunk_finding(const CampaignOptions& options, const Camp
   return finding;
 }
 
-}  // namespace
-
 std::optional<Finding> describe_case(const CampaignInstance& instance, const ErasedConfig& config,
                                      const RecordedRun& recorded, const Case& least) {
   const std::optional<Failure>& failure = recorded.failure;
   const Goal goal = goal_of(instance, recorded);
   const std::span<const PropertyInfo> properties = config.table().facts.properties;
   Finding finding;
-  finding.circumstances = std::make_shared<Circumstances>(Circumstances{
-      instance.space.options, least, recorded.setup.clocks, recorded.healing, recorded.setup.has_flexible_timers});
+  finding.circumstances = std::make_shared<Circumstances>(
+      Circumstances{instance.space.options, least, recorded.setup.clocks, recorded.healing,
+                    recorded.setup.has_flexible_timers, recorded.ending.liveness == Liveness::kLivelock});
   finding.property = (failure ? kHandlersReturn : properties[goal.property]).name;
   finding.kind = goal.kind;
   finding.plan = least.plan;

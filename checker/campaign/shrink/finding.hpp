@@ -11,6 +11,7 @@ struct parley::faults::Circumstances {
   std::vector<double> clocks = {};
   campaign::Healing healing = {};
   bool has_flexible_timers = false;
+  bool is_livelock = false;
 };
 
 namespace parley::faults::campaign {
@@ -18,6 +19,10 @@ namespace parley::faults::campaign {
 // Of `least`, which shows the violation of `recorded`. None if the reference interpreter disagrees.
 std::optional<Finding> describe_case(const CampaignInstance& instance, const ErasedConfig& config,
                                      const RecordedRun& recorded, const Case& least);
+
+// The same of a shorter run; none also if `recorded` violates nothing.
+std::optional<Finding> shrunk_finding(const CampaignOptions& options, const CampaignInstance& instance,
+                                      const ErasedConfig& config, const RecordedRun& recorded, Cutoff& cutoff);
 
 // Throws EnvironmentError if the run passes when it is repeated.
 Finding finding_of(const CampaignOptions& options, const CampaignInstance& instance, const Route& route,

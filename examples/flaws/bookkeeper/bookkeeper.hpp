@@ -6,14 +6,31 @@
 
 namespace parley::bookkeeper {
 
-struct Add { std::uint32_t entry = 0; std::uint32_t confirmed = 0; bool recovery = false; };
-struct Added { std::uint32_t entry = 0; };
+struct Add {
+  std::uint32_t entry = 0;
+  std::uint32_t confirmed = 0;
+  bool recovery = false;
+};
+struct Added {
+  std::uint32_t entry = 0;
+};
 struct Fence {};
-struct Fenced { std::uint32_t confirmed = 0; };
-struct Read { std::uint32_t entry = 0; };
-struct Found { std::uint32_t entry = 0; bool exists = false; };
-struct Acknowledged { std::uint32_t entry = 0; };
-struct Closed { std::uint32_t last = 0; };
+struct Fenced {
+  std::uint32_t confirmed = 0;
+};
+struct Read {
+  std::uint32_t entry = 0;
+};
+struct Found {
+  std::uint32_t entry = 0;
+  bool exists = false;
+};
+struct Acknowledged {
+  std::uint32_t entry = 0;
+};
+struct Closed {
+  std::uint32_t last = 0;
+};
 using Event = std::variant<Acknowledged, Closed>;
 
 struct Properties {
@@ -23,8 +40,10 @@ struct Properties {
   std::uint32_t acknowledged = 0;
   std::optional<std::uint32_t> last;
   void observe(ProcessId, const Event& event) {
-    if (const auto* closed = std::get_if<Closed>(&event)) last = closed->last;
-    else acknowledged = std::get<Acknowledged>(event).entry;
+    if (const auto* closed = std::get_if<Closed>(&event))
+      last = closed->last;
+    else
+      acknowledged = std::get<Acknowledged>(event).entry;
   }
   PropertySet broken() const { return PropertySet::of_if(last && *last < acknowledged, 0); }
   PropertySet witnessed() const { return PropertySet::of_if(last > 0U, 1); }
@@ -78,7 +97,8 @@ struct Protocol {
     state.answers.insert(from);
     if (state.answers.size() <= config.t) return;
     ++state.confirmed;
-    if (context.self().value != config.n) return ask(config, state, Phase::kReading, Read{state.confirmed + 1}, context);
+    if (context.self().value != config.n)
+      return ask(config, state, Phase::kReading, Read{state.confirmed + 1}, context);
     context.emit(Acknowledged{state.confirmed});
     if (state.confirmed < config.entries) on_start(config, state, context);
   }
@@ -96,7 +116,8 @@ struct Protocol {
     if (state.phase != Phase::kFencing) return;
     state.confirmed = std::max(state.confirmed, fenced.confirmed);
     state.answers.insert(from);
-    if (state.answers.size() >= config.n - config.t) ask(config, state, Phase::kReading, Read{state.confirmed + 1}, context);
+    if (state.answers.size() >= config.n - config.t)
+      ask(config, state, Phase::kReading, Read{state.confirmed + 1}, context);
   }
 
   static void on_message(const Config& config, State& state, ProcessId from, const Message& message, Ctx& context) {
@@ -110,10 +131,13 @@ struct Protocol {
   }
 
   static void on_start(const Config& config, State& state, Ctx& context) {
-    if (context.self().value == config.n) ask(config, state, Phase::kWriting, Add{state.confirmed + 1, state.confirmed, false}, context);
+    if (context.self().value == config.n)
+      ask(config, state, Phase::kWriting, Add{state.confirmed + 1, state.confirmed, false}, context);
     if (context.self().value > config.n) context.set_timer(Timer{}, Ticks{5});
   }
-  static void on_timer(const Config& config, State& state, const Timer&, Ctx& context) { ask(config, state, Phase::kFencing, Fence{}, context); }
+  static void on_timer(const Config& config, State& state, const Timer&, Ctx& context) {
+    ask(config, state, Phase::kFencing, Fence{}, context);
+  }
   static Problem problem(const Config&, const ProcessSet&) { return {}; }
   static std::optional<ConfigProblem> validate(const Config& config) {
     if (config.clients != 2) return ConfigProblem{"clients", "must be 2"};

@@ -7,11 +7,24 @@
 
 namespace parley::dbft {
 
-struct Response { std::uint32_t view = 0; std::uint32_t block = 0; };
-struct Commit { std::uint32_t view = 0; std::uint32_t block = 0; };
-struct Request { std::uint32_t view = 0; std::uint32_t block = 0; };
-struct Recovery { Certificate<Response> votes; };
-struct Block { Certificate<Commit> votes; };
+struct Response {
+  std::uint32_t view = 0;
+  std::uint32_t block = 0;
+};
+struct Commit {
+  std::uint32_t view = 0;
+  std::uint32_t block = 0;
+};
+struct Request {
+  std::uint32_t view = 0;
+  std::uint32_t block = 0;
+};
+struct Recovery {
+  Certificate<Response> votes;
+};
+struct Block {
+  Certificate<Commit> votes;
+};
 
 struct Protocol {
   struct Config {
@@ -66,7 +79,8 @@ struct Protocol {
         context.multicast(all, context.sign(Response{state.view, block}));
       }
     }
-    if (state.prepared && state.prepared->view == state.view && (!state.committed || state.committed->view < state.view)) {
+    if (state.prepared && state.prepared->view == state.view &&
+        (!state.committed || state.committed->view < state.view)) {
       state.committed = state.prepared;
       context.multicast(all, context.sign(Commit{state.view, state.prepared->block}));
     }

@@ -1,6 +1,6 @@
 // MongoDB's reconfiguration outside the log, one member at a time. Its drafts lacked two rules. Without
-// `waits_for_log`, two changes leave a committed write on a minority. Without `config_terms`, configurations are ordered
-// by version alone, and two primaries can start diverging changes.
+// `waits_for_log`, two changes leave a committed write on a minority. Without `config_terms`, configurations are
+// ordered by version alone, and two primaries can start diverging changes.
 #pragma once
 
 #include "../log_properties.hpp"
@@ -12,13 +12,36 @@ struct Entry {
   ProcessId author{0};
   friend bool operator==(const Entry&, const Entry&) = default;
 };
-struct Members { std::uint32_t term = 0; std::uint32_t version = 0; ProcessSet voters; };
-struct Ask { std::uint32_t term = 0; Members members; std::uint32_t last_term = 0; std::uint32_t length = 0; };
-struct Vote { std::uint32_t term = 0; };
-struct Heartbeat { std::uint32_t term = 0; Members members; };
-struct Installed { std::uint32_t term = 0; Members members; };
-struct Oplog { std::uint32_t term = 0; std::vector<Entry> log; };
-struct Position { std::uint32_t term = 0; std::uint32_t length = 0; };
+struct Members {
+  std::uint32_t term = 0;
+  std::uint32_t version = 0;
+  ProcessSet voters;
+};
+struct Ask {
+  std::uint32_t term = 0;
+  Members members;
+  std::uint32_t last_term = 0;
+  std::uint32_t length = 0;
+};
+struct Vote {
+  std::uint32_t term = 0;
+};
+struct Heartbeat {
+  std::uint32_t term = 0;
+  Members members;
+};
+struct Installed {
+  std::uint32_t term = 0;
+  Members members;
+};
+struct Oplog {
+  std::uint32_t term = 0;
+  std::vector<Entry> log;
+};
+struct Position {
+  std::uint32_t term = 0;
+  std::uint32_t length = 0;
+};
 
 struct Protocol {
   struct Config {
@@ -85,7 +108,8 @@ struct Protocol {
 
   static void on_ask(const Config& config, State& state, ProcessId from, const Ask& ask, Ctx& context) {
     if (age(config, ask.members) < age(config, state.members)) return;
-    if (std::pair(ask.last_term, ask.length) >= std::pair(last_term(state), length(state))) context.send(from, Vote{state.term});
+    if (std::pair(ask.last_term, ask.length) >= std::pair(last_term(state), length(state)))
+      context.send(from, Vote{state.term});
   }
 
   static void on_vote(State& state, ProcessId from, Ctx& context) {

@@ -22,12 +22,32 @@ struct Block {
   }
 };
 
-struct Prepare { std::uint32_t round = 0; Hash digest; };
-struct Commit { std::uint32_t round = 0; Hash digest; };
-struct Claim { std::uint32_t round = 0; std::optional<Prepare> prepared; };
-struct RoundChange { Signed<Claim> claim; std::optional<Block> block; std::vector<Signed<Prepare>> prepares; };
-struct Proposal { std::uint32_t round = 0; Block block; std::vector<Signed<Claim>> claims; std::vector<Signed<Prepare>> prepares; };
-struct Sealed { Certificate<Commit> seals; };
+struct Prepare {
+  std::uint32_t round = 0;
+  Hash digest;
+};
+struct Commit {
+  std::uint32_t round = 0;
+  Hash digest;
+};
+struct Claim {
+  std::uint32_t round = 0;
+  std::optional<Prepare> prepared;
+};
+struct RoundChange {
+  Signed<Claim> claim;
+  std::optional<Block> block;
+  std::vector<Signed<Prepare>> prepares;
+};
+struct Proposal {
+  std::uint32_t round = 0;
+  Block block;
+  std::vector<Signed<Claim>> claims;
+  std::vector<Signed<Prepare>> prepares;
+};
+struct Sealed {
+  Certificate<Commit> seals;
+};
 
 enum class Flaw { kNone, kRepeatedPrepares };
 struct Genesis {
@@ -39,7 +59,8 @@ struct Genesis {
 };
 struct RoundExpiry {};
 
-inline bool proves_prepared(const Genesis& genesis, const Prepare& claimed, const std::vector<Signed<Prepare>>& prepares) {
+inline bool proves_prepared(const Genesis& genesis, const Prepare& claimed,
+                            const std::vector<Signed<Prepare>>& prepares) {
   std::set<ProcessId> authors;
   for (const auto& prepare : prepares) {
     if (prepare.statement().round != claimed.round || prepare.statement().digest != claimed.digest) return false;
@@ -54,7 +75,8 @@ inline bool is_justified(const Genesis& genesis, const Proposal& proposal) {
   std::optional<Prepare> best;
   for (const auto& claim : proposal.claims) {
     const auto& [round, prepared] = claim.statement();
-    if (round != proposal.round || (prepared && prepared->round >= round) || !authors.insert(claim.signer()).second) return false;
+    if (round != proposal.round || (prepared && prepared->round >= round) || !authors.insert(claim.signer()).second)
+      return false;
     if (prepared && (!best || prepared->round > best->round)) best = prepared;
   }
   if (authors.size() < genesis.quorum()) return false;
@@ -79,7 +101,8 @@ class Validator {
   }
 
   void handle(const Genesis& genesis, ProcessId from, const Proposal& proposal, auto& io) {
-    if (from != genesis.proposer(proposal.round) || proposal.round < round_ || (proposal.round == round_ && block_)) return;
+    if (from != genesis.proposer(proposal.round) || proposal.round < round_ || (proposal.round == round_ && block_))
+      return;
     if (!is_justified(genesis, proposal)) return;
     enter(proposal.round, io);
     block_ = proposal.block;
@@ -120,7 +143,9 @@ class Validator {
     }
     if (!changes_[round].emplace(from, change).second) return;
     if (round > round_ && changes_[round].size() > genesis.t) return change_round(genesis, round, io);
-    if (round == round_ && !block_ && changes_[round].size() >= genesis.quorum() && genesis.proposer(round) == io.self()) propose(genesis, io);
+    if (round == round_ && !block_ && changes_[round].size() >= genesis.quorum() &&
+        genesis.proposer(round) == io.self())
+      propose(genesis, io);
   }
 
  private:
@@ -149,7 +174,9 @@ class Validator {
     io.broadcast(message);
     handle(genesis, io.self(), message, io);
   }
-  static Block build(ProcessId self) { return {"validator-" + std::to_string(self.value), {"pay " + std::to_string(self.value)}}; }
+  static Block build(ProcessId self) {
+    return {"validator-" + std::to_string(self.value), {"pay " + std::to_string(self.value)}};
+  }
 
   std::uint32_t round_ = 0;
   std::optional<Block> block_;
@@ -160,7 +187,8 @@ class Validator {
   std::map<std::pair<std::uint32_t, Hash>, Certificate<Prepare>> prepares_;
   std::map<std::pair<std::uint32_t, Hash>, Certificate<Commit>> commits_;
   std::map<std::uint32_t, std::map<ProcessId, RoundChange>> changes_;
-  BOOST_DESCRIBE_CLASS(Validator, (), (), (), (round_, block_, committed_, imported_, prepared_block_, proof_, prepares_, commits_, changes_))
+  BOOST_DESCRIBE_CLASS(Validator, (), (), (),
+                       (round_, block_, committed_, imported_, prepared_block_, proof_, prepares_, commits_, changes_))
 };
 
 struct Protocol {
@@ -176,8 +204,10 @@ struct Protocol {
   static void on_timer(const Config& config, State& state, const Timer&, Context<Protocol>& context) {
     state.change_round(config, state.round() + 1, context);
   }
-  static void on_message(const Config& config, State& state, ProcessId from, const Message& message, Context<Protocol>& context) {
-    if (!state.has_imported()) std::visit([&](const auto& content) { state.handle(config, from, content, context); }, message);
+  static void on_message(const Config& config, State& state, ProcessId from, const Message& message,
+                         Context<Protocol>& context) {
+    if (!state.has_imported())
+      std::visit([&](const auto& content) { state.handle(config, from, content, context); }, message);
   }
   static Problem problem(const Config&, const ProcessSet&) { return {}; }
   static std::optional<ConfigProblem> validate(const Config& config) { return check_resilience(config.n, config.t, 3); }

@@ -8,9 +8,16 @@
 namespace parley::ripple {
 
 using Transactions = std::set<std::uint32_t>;
-struct Position { std::uint32_t round = 0; Transactions transactions; };
-struct Validation { Transactions ledger; };
-struct Validated { Transactions ledger; };
+struct Position {
+  std::uint32_t round = 0;
+  Transactions transactions;
+};
+struct Validation {
+  Transactions ledger;
+};
+struct Validated {
+  Transactions ledger;
+};
 
 struct Properties {
   static constexpr std::array kProperties{
@@ -67,7 +74,8 @@ struct Protocol {
     }
     Position next{own.round + 1, {}};
     for (const auto& [transaction, count] : support) {
-      if (100 * count > kPercent[std::min(own.round, 3U)] * state.positions.size()) next.transactions.insert(transaction);
+      if (100 * count > kPercent[std::min(own.round, 3U)] * state.positions.size())
+        next.transactions.insert(transaction);
     }
     if (next.transactions != own.transactions) context.broadcast(next);
     own = next;
@@ -77,7 +85,8 @@ struct Protocol {
   static void on_message(const Config& config, State& state, ProcessId from, const Message& message, Ctx& context) {
     if (!trusts(config, context.self(), from)) return;
     if (const auto* position = std::get_if<Position>(&message)) {
-      if (!state.positions.contains(from) || state.positions[from].round < position->round) state.positions[from] = *position;
+      if (!state.positions.contains(from) || state.positions[from].round < position->round)
+        state.positions[from] = *position;
       return;
     }
     const Transactions& ledger = state.validations.emplace(from, std::get<Validation>(message).ledger).first->second;

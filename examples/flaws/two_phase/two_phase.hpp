@@ -7,14 +7,35 @@
 
 namespace parley::two_phase {
 
-struct Prepare { std::uint32_t view = 0; std::uint32_t value = 0; };
-struct Commit { std::uint32_t view = 0; std::uint32_t value = 0; };
-struct Report { std::uint32_t view = 0; Certificate<Prepare> lock; };
-struct Propose { std::uint32_t view = 0; std::uint32_t value = 0; Certificate<Prepare> justify; };
-struct PrepareVote { Signed<Prepare> vote; };
-struct Lock { Certificate<Prepare> votes; };
-struct CommitVote { Signed<Commit> vote; };
-struct Decide { Certificate<Commit> votes; };
+struct Prepare {
+  std::uint32_t view = 0;
+  std::uint32_t value = 0;
+};
+struct Commit {
+  std::uint32_t view = 0;
+  std::uint32_t value = 0;
+};
+struct Report {
+  std::uint32_t view = 0;
+  Certificate<Prepare> lock;
+};
+struct Propose {
+  std::uint32_t view = 0;
+  std::uint32_t value = 0;
+  Certificate<Prepare> justify;
+};
+struct PrepareVote {
+  Signed<Prepare> vote;
+};
+struct Lock {
+  Certificate<Prepare> votes;
+};
+struct CommitVote {
+  Signed<Commit> vote;
+};
+struct Decide {
+  Certificate<Commit> votes;
+};
 
 struct Protocol {
   struct Config {
@@ -48,7 +69,9 @@ struct Protocol {
   static constexpr std::string_view kName = "two_phase";
 
   static ProcessId leader(const Config& config, std::uint32_t view) { return Committee(config).leader(view); }
-  static std::int64_t rank(const Certificate<Prepare>& votes) { return votes.empty() ? -1 : std::int64_t{votes.statement().view}; }
+  static std::int64_t rank(const Certificate<Prepare>& votes) {
+    return votes.empty() ? -1 : std::int64_t{votes.statement().view};
+  }
   static void tell(const Config& config, State& state, ProcessId to, const Message& message, Ctx& context) {
     if (to == context.self()) return on_message(config, state, to, message, context);
     context.send(to, message);
@@ -89,7 +112,9 @@ struct Protocol {
     const auto found = state.proposals.find(leader(config, state.view));
     if (state.voted || found == state.proposals.end() || found->second.view != state.view) return;
     const Propose& propose = found->second;
-    if (!state.lock.empty() && state.lock.statement().value != propose.value && rank(propose.justify) <= rank(state.lock)) return;
+    if (!state.lock.empty() && state.lock.statement().value != propose.value &&
+        rank(propose.justify) <= rank(state.lock))
+      return;
     state.voted = true;
     tell(config, state, found->first, PrepareVote{context.sign(Prepare{state.view, propose.value})}, context);
   }
@@ -111,18 +136,22 @@ struct Protocol {
       try_propose(config, state, context);
     } else if (const auto* propose = std::get_if<Propose>(&message)) {
       if (propose->view < state.view || rank(propose->justify) >= propose->view) return;
-      if (!propose->justify.empty() && !propose->justify.proves(config, Prepare{propose->justify.statement().view, propose->value})) return;
+      if (!propose->justify.empty() &&
+          !propose->justify.proves(config, Prepare{propose->justify.statement().view, propose->value}))
+        return;
       state.proposals[from] = *propose;
       try_vote(config, state, context);
     } else if (const auto* prepare = std::get_if<PrepareVote>(&message)) {
       const Prepare& said = prepare->vote.statement();
       if (said.view != state.view || said.value != state.proposed || state.prepares.has_quorum(config)) return;
-      if (state.prepares.add(config, prepare->vote) && state.prepares.has_quorum(config)) tell_all(config, state, Lock{state.prepares}, context);
+      if (state.prepares.add(config, prepare->vote) && state.prepares.has_quorum(config))
+        tell_all(config, state, Lock{state.prepares}, context);
     } else if (const auto* lock = std::get_if<Lock>(&message)) {
       if (!lock->votes.has_quorum(config) || rank(lock->votes) != state.view || rank(state.lock) == state.view) return;
       if (state.wishes.sent > state.view) return;
       state.lock = lock->votes;
-      tell(config, state, leader(config, state.view), CommitVote{context.sign(Commit{state.view, state.lock.statement().value})}, context);
+      tell(config, state, leader(config, state.view),
+           CommitVote{context.sign(Commit{state.view, state.lock.statement().value})}, context);
     } else if (const auto* commit = std::get_if<CommitVote>(&message)) {
       const Commit& said = commit->vote.statement();
       if (said.view != state.view || said.value != state.proposed) return;
@@ -147,7 +176,9 @@ struct Protocol {
   }
 
   static void on_start(const Config& config, State& state, Ctx& context) { enter(config, state, 0, context); }
-  static Problem problem(const Config& config, const ProcessSet& correct) { return {correct, config.deadline != 0, {}, false}; }
+  static Problem problem(const Config& config, const ProcessSet& correct) {
+    return {correct, config.deadline != 0, {}, false};
+  }
   static std::optional<ConfigProblem> validate(const Config& config) { return Committee(config).validate(config.t); }
 };
 static_assert(Process<Protocol>);

@@ -32,7 +32,8 @@ crypto::MerkleTree tree_of(std::uint64_t amount) {
 Seal seal_of(Check check, const Fee& fee) {
   if (check == Check::kBalance) return {.number = 777'000 - fee.amount};
   if (check == Check::kMerkle) return {tree_of(fee.amount).root};
-  const crypto::Digest digest = crypto::sha256(check == Check::kChain ? to_text(fee.parent) : std::to_string(fee.amount));
+  const crypto::Digest digest =
+      crypto::sha256(check == Check::kChain ? to_text(fee.parent) : std::to_string(fee.amount));
   if (check == Check::kHex) return {.hex = fmt::format("{:02x}", fmt::join(digest.bytes, ""))};
   if (check != Check::kShort) return {digest};
   Seal seal;
@@ -75,9 +76,11 @@ struct Fees {
     context.broadcast(fee);
   }
 
-  static void on_message(const Config& config, State& state, ProcessId from, const Message& message, Context<Fees>& context) {
+  static void on_message(const Config& config, State& state, ProcessId from, const Message& message,
+                         Context<Fees>& context) {
     const bool has_two_steps = config.check == Check::kCommitment || config.check == Check::kBalance;
-    if (from.value != 0) return context.send(from, config.check == Check::kBalance ? Message(seal_of(config.check, {2})) : Fee{2});
+    if (from.value != 0)
+      return context.send(from, config.check == Check::kBalance ? Message(seal_of(config.check, {2})) : Fee{2});
     State next = state;
     const auto* fee = std::get_if<Fee>(&message);
     const auto* seal = std::get_if<Seal>(&message);
@@ -86,7 +89,8 @@ struct Fees {
     if (seal != nullptr && !state.seal && has_two_steps) next.seal = *seal;
     if (equal(next, state)) return;
     if (next.fee && next.seal) {
-      if (fits(config.check, *next.fee, *next.seal) && (!config.fixed || next.fee->amount <= 3)) context.emit(next.fee->amount);
+      if (fits(config.check, *next.fee, *next.seal) && (!config.fixed || next.fee->amount <= 3))
+        context.emit(next.fee->amount);
     } else if (has_two_steps) {
       state = next;
       context.send(from, Ask{});
@@ -96,8 +100,9 @@ struct Fees {
 
 CampaignOptions against_sender(std::string_view without = "") {
   CampaignOptions options;
-  options.runs = without.empty() ? 30'000 : 500;
+  options.runs = without.empty() ? 30'000 : 2'000;
   options.faulty = 1;
+  options.max_steps = 30;
   options.faulty_processes = {{0}};
   const auto odds = std::make_shared<campaign::Odds>();
   for (const campaign::MoveKind& move : campaign::move_kinds())
@@ -108,7 +113,8 @@ CampaignOptions against_sender(std::string_view without = "") {
 
 TEST(Story, DerivedValuesFitALie) {
   ASSERT_TRUE(fits(Check::kMerkle, {2}, seal_of(Check::kMerkle, {2})));
-  for (const Check check : {Check::kDigest, Check::kHex, Check::kShort, Check::kChain, Check::kMerkle, Check::kCommitment, Check::kBalance}) {
+  for (const Check check : {Check::kDigest, Check::kHex, Check::kShort, Check::kChain, Check::kMerkle,
+                            Check::kCommitment, Check::kBalance}) {
     CampaignOptions options = against_sender();
     for (const bool timed : {false, true}) {
       options.timed = timed;

@@ -1,0 +1,31 @@
+// What the adversary does for one epoch of a timely run. It depends only on its seed and on kinds and links, so the
+// same seed has the same effect one leader rotation later.
+#pragma once
+
+#include "checker/campaign/model/execution.hpp"
+
+namespace parley::faults::campaign {
+
+class Tactic {
+ public:
+  // REQUIRES: the run is timed, and its delays are bounded.
+  Tactic(Execution& run, std::uint64_t seed);
+
+  // Everything that happens at the next instant. False if nothing is pending.
+  bool play_instant();
+
+ private:
+  enum class Question : std::uint8_t { kTiming, kAudience, kReceiver, kDeafness, kDelay, kOrder };
+
+  std::uint64_t answer(Question question, std::uint64_t subject) const;
+  bool is_controlled(std::uint32_t id) const { return run_.is_rewound({id}); }
+  bool is_omitted(const Packet& packet) const;
+  Time arrival_of(const Packet& packet) const;
+
+  Execution& run_;
+  std::uint64_t seed_;
+  bool is_by_link_;  // else delays and order depend only on the sender
+  std::vector<Packet> batch_;
+};
+
+}  // namespace parley::faults::campaign
