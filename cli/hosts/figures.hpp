@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/hosts/curves.hpp"
+#include "cli/report/curves.hpp"
 #include "experiment/result.hpp"
 #include "experiment/sweep.hpp"
 

@@ -31,14 +31,32 @@ struct Scale {
   double at(double value, double from, double to) const { return std::lerp(from, to, fraction(value)); }
 };
 
+struct Tick {
+  double value = 0;
+  std::string text;
+};
+
+struct Axis {
+  Scale scale;
+  std::vector<Tick> ticks;
+};
+
+// With ticks at `values`, or without any at round numbers.
+Axis axis_of(const Scale& scale, std::vector<double> values = {});
+
 // Multiples of 1, 2 or 5 times a power of ten.
 std::vector<double> round_ticks(const Scale& scale);
 std::string tick_text(double value);
 double width_of(std::string_view text);
+// Keeps the end, where names of a sweep differ, and never splits a UTF-8 sequence.
+std::string shortened(const std::string& text, std::size_t limit);
 
 std::string label(double x, double y, std::string_view anchor, const std::string& text,
                   std::string_view colour = "currentColor");
 std::string segment(double x1, double y1, double x2, double y2, std::string_view colour);
 std::string grid_line(double x1, double y1, double x2, double y2);
+// Ticks and caption below `y`. Omits a tick whose label would touch the one before it.
+std::string horizontal_axis(const Axis& axis, double left, double right, double y, const Quantity& quantity);
+std::string document(const Quantity& value, const Quantity& x, double width, double height, const std::string& body);
 
 }  // namespace parley::cli::chart

@@ -1,6 +1,8 @@
-#include "cli/hosts/curves.hpp"
+#include "cli/report/curves.hpp"
 
 #include <fmt/format.h>
+#include <map>
+#include <set>
 
 #include "cli/report/chart_parts.hpp"
 #include "cli/report/html.hpp"
@@ -9,7 +11,7 @@ namespace parley::cli::chart {
 namespace {
 
 // Of the means, with a margin. Wide intervals of few runs are cut off, so that they cannot flatten the curves.
-Scale axis_for(const Scale& means, bool may_be_logarithmic) {
+Scale scale_for(const Scale& means, bool may_be_logarithmic) {
   if (!(means.max > 0)) return {0, 1};
   if (!may_be_logarithmic) return {0, means.max * 1.02};
   if (means.min > 0 && means.max > 12 * means.min) {
@@ -17,18 +19,6 @@ Scale axis_for(const Scale& means, bool may_be_logarithmic) {
     return {means.min / margin, means.max * margin, true};
   }
   return {0, means.max * 1.15};
-}
-
-std::vector<double> axis_ticks(const Scale& scale) {
-  if (!scale.logarithmic) return round_ticks(scale);
-  const bool is_wide = scale.max > 2000 * scale.min;
-  std::vector<double> ticks;
-  for (auto power = static_cast<int>(std::floor(std::log10(scale.min))); power <= std::log10(scale.max); ++power)
-    for (const int digit : {1, 2, 5})
-      if (const double tick = digit * std::pow(10, power);
-          tick >= scale.min && tick <= scale.max && (digit == 1 || !is_wide))
-        ticks.push_back(tick);
-  return ticks;
 }
 
 std::string_view colour_of(const Curve& curve) {
@@ -52,56 +42,79 @@ std::string marker(const Curve& curve, double x, double y, const std::string& to
 class CurveDrawing {
  public:
   explicit CurveDrawing(const CurveChart& chart) : chart_(chart) {
+    Scale xs;
+    Scale means;
     for (const Curve& curve : chart.curves)
       for (const CurvePoint& point : curve.points) {
-        horizontal_.include(point.sample.x);
-        vertical_.include(point.sample.mean);
+        xs.include(point.sample.x);
+        means.include(point.sample.mean);
       }
-    for (const Mark& mark : chart.marks) horizontal_.include(mark.x);
-    horizontal_ = axis_for(horizontal_, !chart.is_timeline);
-    vertical_ = axis_for(vertical_, true);
+    for (const Mark& mark : chart.marks) xs.include(mark.x);
+    horizontal_ = chart.x_axis ? *chart.x_axis : axis_of(scale_for(xs, !chart.is_timeline));
+    vertical_ = chart.y_axis ? *chart.y_axis : axis_of(scale_for(means, true));
+    for (const Tick& tick : vertical_.ticks) left_ = std::max(left_, width_of(tick.text) + 24);
   }
 
   std::string draw() {
     add_legend();
     const std::vector<double> label_ends = add_mark_labels();
+    const std::map<std::string, double> lanes = add_lanes();
     bottom_ = top_ + (chart_.is_timeline ? 150 : 290);
+    for (const Span& span : chart_.spans) add_span(span, lanes.at(span.lane));
     add_axes();
     for (std::size_t at = 0; at < label_ends.size(); ++at)
       svg_ += fmt::format(R"(<path d="M{:.1f} {}V{}" stroke="{}" stroke-dasharray="4 2"/>)", x(chart_.marks[at].x),
                           label_ends[at], bottom_, kPalette[1]);
-    for (const Curve& curve : chart_.curves) add_curve(curve);
-    return fmt::format(
-        R"(<svg xmlns="http://www.w3.org/2000/svg" width="{0}" height="{1}" viewBox="0 0 {0} {1}" )"
-        R"(role="img" font-size="12" font-family="Helvetica, Arial, sans-serif" style="max-width:46rem">)"
-        R"(<title>{2} against {3}</title>{4}</svg>)",
-        kFigureWidth, bottom_ + 44, escape_html(chart_.value.name), escape_html(chart_.x.name), svg_);
+    for (const Curve& curve : chart_.curves) curve.is_scatter ? add_scatter(curve) : add_curve(curve);
+    return document(chart_.value, chart_.x, kFigureWidth, bottom_ + 44, svg_);
   }
 
  private:
-  static constexpr double kFigureWidth = 620;
-  static constexpr double kFrameLeft = 68;
-  static constexpr double kFrameRight = kFigureWidth - 18;
+  static constexpr double kFigureWidth = 644;
+  static constexpr double kFrameRight = kFigureWidth - 30;
   static constexpr double kLine = 17;
 
-  double x(double value) const {
-    return horizontal_.at(std::clamp(value, horizontal_.min, horizontal_.max), kFrameLeft, kFrameRight);
+  static double place(const Scale& scale, double value, double from, double to) {
+    return scale.at(std::clamp(value, scale.min, scale.max), from, to);
   }
-  double y(double value) const { return vertical_.at(std::clamp(value, vertical_.min, vertical_.max), bottom_, top_); }
+  double x(double value) const { return place(horizontal_.scale, value, left_, kFrameRight); }
+  double y(double value) const { return place(vertical_.scale, value, bottom_, top_); }
 
   void add_legend() {
-    if (chart_.is_timeline) return;
-    constexpr double kRoom = kFrameRight - kFrameLeft;
-    double widest = kRoom / 3;
-    for (const Curve& curve : chart_.curves) widest = std::max(widest, 0.9 * width_of(curve.name) + 36);
-    const auto columns = std::max<std::size_t>(1, static_cast<std::size_t>(kRoom / widest));
-    for (std::size_t at = 0; at < chart_.curves.size(); ++at) {
-      const Curve& curve = chart_.curves[at];
-      if (at % columns == 0) top_ += kLine;
-      const double left = kFrameLeft + widest * static_cast<double>(at % columns);
-      svg_ += fmt::format(R"(<path d="M{:.1f} {}h28" {}/>)", left, top_ - 14, stroke_of(curve)) +
-              marker(curve, left + 14, top_ - 14, curve.name) + label(left + 33, top_ - 10, "start", curve.name);
+    const double room = kFrameRight - left_;
+    double widest = room / 4;
+    for (const Curve& curve : chart_.curves) widest = std::max(widest, width_of(curve.name) + 36);
+    const auto columns = std::max<std::size_t>(1, static_cast<std::size_t>(room / widest));
+    std::size_t shown = 0;
+    for (const Curve& curve : chart_.curves) {
+      if (curve.name.empty()) continue;
+      if (shown % columns == 0) top_ += kLine;
+      const double left = (widest > room ? 0 : left_) + widest * static_cast<double>(shown++ % columns);
+      if (curve.is_scatter) {
+        add_dots(curve, fmt::format("M{:.1f} {}h0m6 0h0m6 0h0", left + 14, top_ - 14));
+      } else {
+        svg_ += fmt::format(R"(<path d="M{:.1f} {}h28" {}/>)", left, top_ - 14, stroke_of(curve));
+        if (!chart_.is_timeline) svg_ += marker(curve, left + 14, top_ - 14, curve.name);
+      }
+      svg_ += label(left + 33, top_ - 10, "start", curve.name);
     }
+  }
+
+  // Returns the top of each lane.
+  std::map<std::string, double> add_lanes() {
+    std::map<std::string, double> lanes;
+    for (const Span& span : chart_.spans) {
+      if (!lanes.try_emplace(span.lane, top_).second) continue;
+      svg_ += label(left_ - 6, top_ + 8, "end", span.lane);
+      top_ += kLine;
+    }
+    return lanes;
+  }
+
+  void add_span(const Span& span, double top) {
+    svg_ += fmt::format(R"(<g class="fault" fill="#888"><title>{0}</title><path d="M{1:.1f} {2}h{3:.1f}v7H{1:.1f}"/>)"
+                        R"(<path d="M{1:.1f} {2}h{3:.1f}V{4}H{1:.1f}" opacity=".16"/></g>)",
+                        escape_html(span.text), x(span.from), top, std::max(x(span.to) - x(span.from), 2.0), bottom_);
   }
 
   // Each in the first row above the frame that has room for it. Returns where their lines begin.
@@ -122,14 +135,12 @@ class CurveDrawing {
   }
 
   void add_axes() {
-    for (const double tick : axis_ticks(vertical_))
-      svg_ += grid_line(kFrameLeft, y(tick), kFrameRight, y(tick)) +
-              label(kFrameLeft - 6, y(tick) + 4, "end", tick_text(tick));
-    for (const double tick : axis_ticks(horizontal_))
-      svg_ += grid_line(x(tick), top_, x(tick), bottom_) + label(x(tick), bottom_ + 17, "middle", tick_text(tick));
-    svg_ += fmt::format(R"(<path d="M{0} {1}H{2}V{3}H{0}z" fill="none" stroke="currentColor"/>)", kFrameLeft, top_,
+    for (const auto& [value, text] : vertical_.ticks)
+      svg_ += grid_line(left_, y(value), kFrameRight, y(value)) + label(left_ - 6, y(value) + 4, "end", text);
+    for (const Tick& tick : horizontal_.ticks) svg_ += grid_line(x(tick.value), top_, x(tick.value), bottom_);
+    svg_ += fmt::format(R"(<path d="M{0} {1}H{2}V{3}H{0}z" fill="none" stroke="currentColor"/>)", left_, top_,
                         kFrameRight, bottom_);
-    svg_ += label((kFrameLeft + kFrameRight) / 2, bottom_ + 36, "middle", chart_.x.label());
+    svg_ += horizontal_axis(horizontal_, left_, kFrameRight, bottom_, chart_.x);
     svg_ += "<g transform=\"rotate(-90)\">" + label(-(top_ + bottom_) / 2, 15, "middle", chart_.value.label()) + "</g>";
   }
 
@@ -139,7 +150,7 @@ class CurveDrawing {
     svg_ += R"(<g opacity=".55">)" + segment(x(at.x), y(at.low), x(at.x), y(at.high), colour) +
             segment(x(at.x - point.x_margin), y(at.mean), x(at.x + point.x_margin), y(at.mean), colour);
     for (const double end : {at.low, at.high})
-      if (at.low < at.high && end > vertical_.min && end < vertical_.max)
+      if (at.low < at.high && end > vertical_.scale.min && end < vertical_.scale.max)
         svg_ += segment(x(at.x) - 3, y(end), x(at.x) + 3, y(end), colour);
     svg_ += "</g>";
   }
@@ -152,13 +163,28 @@ class CurveDrawing {
     for (const CurvePoint& point : curve.points) {
       const Sample& at = point.sample;
       add_intervals(point, colour_of(curve));
-      svg_ += marker(curve, x(at.x), y(at.mean), fmt::format("{:.6g}: {:.4g}", at.x, at.mean));
+      svg_ += marker(curve, x(at.x), y(at.mean), fmt::format("{:.8g}: {:.6g}", at.x, at.mean));
     }
   }
 
+  void add_dots(const Curve& curve, const std::string& path) {
+    svg_ += fmt::format(R"(<path d="{}" stroke="{}" stroke-width="3.5" stroke-linecap="round" opacity=".8"/>)", path,
+                        colour_of(curve));
+  }
+
+  // One dot per pixel bounds the size of a long run's page.
+  void add_scatter(const Curve& curve) {
+    std::set<std::pair<int, int>> pixels;
+    for (const auto& [at, margin] : curve.points) pixels.emplace(std::lround(x(at.x)), std::lround(y(at.mean)));
+    std::string path;
+    for (const auto& [column, row] : pixels) path += fmt::format("M{} {}h0", column, row);
+    add_dots(curve, path);
+  }
+
   const CurveChart& chart_;
-  Scale horizontal_;
-  Scale vertical_;
+  Axis horizontal_;
+  Axis vertical_;
+  double left_ = 80;
   double top_ = 8;
   double bottom_ = 0;
   std::string svg_;

@@ -1,10 +1,11 @@
-// Figures for print: framed axes, a marker shape for each colour, and a legend above. They read in grey too.
+// Draws every chart with two numeric axes: a frame, a marker shape for each colour, and a legend above.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
-#include "cli/report/chart.hpp"
+#include "cli/report/chart_parts.hpp"
 
 namespace parley::cli::chart {
 
@@ -19,11 +20,20 @@ struct Curve {
   std::size_t colour = 0;
   std::size_t dashes = 0;  // 0: a solid line with filled markers
   std::vector<CurvePoint> points = {};
+  bool is_scatter = false;  // small dots, not joined
 };
 
 // An event at some x.
 struct Mark {
   double x = 0;
+  std::string text;
+};
+
+// A shaded range of x, with a bar in its lane above the frame.
+struct Span {
+  double from = 0;
+  double to = 0;
+  std::string lane;
   std::string text;
 };
 
@@ -33,9 +43,12 @@ struct CurveChart {
   std::vector<Curve> curves = {};
   std::vector<Mark> marks = {};
   bool is_timeline = false;  // flat, without markers, and linear in x
+  std::vector<Span> spans = {};
+  std::optional<Axis> x_axis = {};
+  std::optional<Axis> y_axis = {};
 };
 
-// An axis starts at 0, or is logarithmic if its values span more than a factor of 12.
+// An axis that is not given starts at 0, or is logarithmic if its values span more than a factor of 12.
 std::string draw_curves(const CurveChart& chart);
 
 }  // namespace parley::cli::chart
