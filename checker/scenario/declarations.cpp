@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include "checker/campaign/moves/moves.hpp"
+#include "checker/scenario/effects.hpp"
 #include "checker/scenario/values.hpp"
 
 namespace parley::scenario {
@@ -29,6 +30,16 @@ std::string unknown_process(const Step& step, std::uint32_t processes) {
   return "";
 }
 
+std::string unfulfilled_misfit(const Term& names, const ProtocolTable& table) {
+  Term known{Term::Shape::kBraces};
+  for (const PropertyInfo& property : table.facts.properties)
+    if (property.kind == PropertyKind::kEventually) known.items.push_back(Term::word(property.name));
+  const auto is_known = [&](const Term& name) { return std::ranges::count(known.items, name.text, &Term::text) > 0; };
+  if (names.shape == Term::Shape::kBraces && names.keys.empty() && std::ranges::all_of(names.items, is_known))
+    return "";
+  return fmt::format("expected a subset of {}, found {:.60}", format_term(known), format_term(names));
+}
+
 std::string unknown_name(const Step& step, const ProtocolTable& table) {
   const auto in_slot = [&](std::size_t slot) {
     return misfit(step.term, *table.values[slot].type, step.action == Action::kSend);
@@ -43,6 +54,10 @@ std::string unknown_name(const Step& step, const ProtocolTable& table) {
       return reports_json_state(table) ? "" : in_slot(value_slot::kState);
     case Action::kExpectOutput:
       return in_slot(value_slot::kOutput);
+    case Action::kExpectEffects:
+      return effects_misfit(step.term, table);
+    case Action::kExpectUnfulfilled:
+      return unfulfilled_misfit(step.term, table);
     case Action::kFire:  // strategies have timers of their own
       return step.term.text == "FaceTimer" || step.term.text == "ReleaseTimer" ? "" : in_slot(value_slot::kTimer);
     case Action::kSend:
@@ -67,7 +82,9 @@ std::string beyond_the_model(const Step& step, const faults::SwarmSpace& space, 
   for (const std::uint32_t id : step.to) {
     if (step.action == Action::kByzantine && faults::discounted(plan, true).contains({id}))
       return fmt::format("p{} is in the fault plan already", id);
-    if ((step.action == Action::kFire || step.action == Action::kExpectState) && scripted.contains({id}))
+    if ((step.action == Action::kFire || step.action == Action::kExpectState ||
+         step.action == Action::kExpectEffects) &&
+        scripted.contains({id}))
       return fmt::format("p{} is Byzantine and does not run", id);
   }
   if (step.action == Action::kReceive && (step.from.empty() || step.to.empty()))

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "checker/scenario/declarations.hpp"
+#include "checker/scenario/effects.hpp"
 #include "checker/scenario/player.hpp"
 #include "checker/scenario/values.hpp"
 #include "support/error.hpp"
@@ -30,10 +31,7 @@ class ScenarioRun {
         scenario_(scenario),
         played_(played),
         cutoff_([stop = instance.space.options.stop] { return stop != nullptr && stop->load(); }) {
-    execution.observe({.log = &played.run.log,
-                       .cutoff = &cutoff_,
-                       .inspection = faults::campaign::Inspection::kEveryStep,
-                       .outputs = &outputs_});
+    observe(scenario.has(Action::kExpectEffects));
     execution.rng = Rng(instance.space.options.seed);
   }
 
@@ -45,6 +43,7 @@ class ScenarioRun {
     for (const Step& step : scenario_.steps) {
       if (player.is_over() || played_.unmet) break;
       played_.last_line = step.line;
+      if (!step.is_declaration() && !step.is_expectation()) effects_.clear();
       const Obstacle obstacle = player.play(step);
       has_crashes |= step.action == Action::kCrash || step.cut != 0;
       // After a skipped crash, the receiver is up although the scenario meant it to be down.
@@ -54,11 +53,15 @@ class ScenarioRun {
         if (!is_scripted) played_.skipped.push_back({step, obstacle});
       }
       if (step.action == Action::kExpectMessage) expect_messages(step, player.traffic);
-      if (step.action == Action::kExpectState || step.action == Action::kExpectOutput) expect_of_processes(step);
+      if (step.action == Action::kExpectState || step.action == Action::kExpectOutput ||
+          step.action == Action::kExpectEffects)
+        expect_of_processes(step);
+      if (step.action == Action::kExpectUnfulfilled) expect_unfulfilled(step);
     }
     played_.run.ending.outcome.broken = execution.broken();
     if (player.is_over() || played_.unmet || is_scripted) return;
     played_.last_line = 0;
+    observe(false);
     player.finish();
     // The healthy phase would start them, but they say only what the scenario says.
     player.scripted().for_each([&](ProcessId id) { execution.world.locals[id.value].up = true; });
@@ -72,6 +75,14 @@ class ScenarioRun {
   faults::campaign::Execution execution;
 
  private:
+  void observe(bool keeps_effects) {
+    execution.observe({.log = &played_.run.log,
+                       .cutoff = &cutoff_,
+                       .inspection = faults::campaign::Inspection::kEveryStep,
+                       .outputs = &outputs_,
+                       .effects = keeps_effects ? &effects_ : nullptr});
+  }
+
   void expect(const Step& step, bool is_found, const std::string& instead) {
     if (is_found == step.is_negated && !played_.unmet) played_.unmet = {step, instead};
   }
@@ -94,6 +105,12 @@ class ScenarioRun {
       const Term state = state_term(execution.world.locals[id.value].state.honest.ref(), execution.config().table());
       return {matches(step.term, state),
               fmt::format("p{} has {:.300}", id.value, format_term(asked_of(step.term, state)))};
+    }
+    if (step.action == Action::kExpectEffects) {
+      Term made{Term::Shape::kList};
+      for (const auto& [who, effect] : effects_)
+        if (who == id) made.items.push_back(effect_term(effect));
+      return {matches(step.term, made), fmt::format("the effects of p{} are {:.2000}", id.value, format_term(made))};
     }
     std::string last = "nothing";
     for (const auto& [who, output] : outputs_) {
@@ -119,6 +136,15 @@ class ScenarioRun {
     expect(step, seen.first, seen.second);
   }
 
+  void expect_unfulfilled(const Step& step) {
+    const std::span<const PropertyInfo> properties = execution.config().table().facts.properties;
+    const PropertySet unfulfilled = execution.world.monitor.unfulfilled();
+    Term names{Term::Shape::kBraces};
+    for (std::size_t index = 0; index < properties.size(); ++index)
+      if (unfulfilled.contains(index)) names.items.push_back(Term::word(properties[index].name));
+    expect(step, matches(step.term, names), "the unfulfilled properties are " + format_term(names));
+  }
+
   void expect_witnesses() {
     const std::span<const PropertyInfo> properties = execution.config().table().facts.properties;
     for (const Step& step : scenario_.steps)
@@ -131,6 +157,7 @@ class ScenarioRun {
   Played& played_;
   faults::Cutoff cutoff_;
   std::vector<std::pair<ProcessId, Erased::Output>> outputs_;
+  std::vector<std::pair<ProcessId, Effect<faults::campaign::Faulty>>> effects_;  // of the last line that is a step
 };
 
 }  // namespace

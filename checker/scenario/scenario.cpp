@@ -53,6 +53,8 @@ std::span<const Syntax> syntax_table() {
       {"state", Syntax::kTo | Syntax::kTerm},
       {"output", Syntax::kTo | Syntax::kTerm},
       {"message", kMessages},
+      {"effects", Syntax::kTo | Syntax::kTerm},
+      {"unfulfilled", Syntax::kTerm},
       {"", Syntax::kText},
   });
   static_assert(kTable.size() == static_cast<std::size_t>(Action::kExpectProperty) + 1);

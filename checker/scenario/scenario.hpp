@@ -52,6 +52,8 @@ enum class Action : std::uint8_t {
   kExpectState,
   kExpectOutput,
   kExpectMessage,
+  kExpectEffects,
+  kExpectUnfulfilled,
   kExpectProperty,
 };
 

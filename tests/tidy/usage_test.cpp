@@ -48,7 +48,7 @@ Findings check_targets(const Sources& sources) {
 Findings check_data(const Sources& sources) {
   Findings findings;
   for (const Source& source : sources) {
-    const bool scenario = source.path.starts_with("tests/scenarios/") && source.path.ends_with(".txt");
+    const bool scenario = source.path.starts_with("tests/scenarios/") && source.path.ends_with(".scenario");
     const bool data = source.path.starts_with("tests/") && source.path.find("/data/") != std::string::npos;
     if (source.path.starts_with("tests/compat/data/")) continue;  // a release's folder is used as a whole
     if (scenario && !mentioned_in_tests(sources, "\"" + folder_of(source.path).substr(6) + "\""))
@@ -74,15 +74,15 @@ TEST(UsageRule, FiresOnWhatNothingUses) {
                                     "run(\"scenarios/known\"); read(\"used.json\", b_test.cpp);\n"),
                         make_source("tests/core/helper.cpp", ""),
                         make_source("tests/data/b_test.cpp", ""),
-                        make_source("tests/scenarios/known/one.txt", ""),
-                        make_source("tests/scenarios/lost/two.txt", ""),
+                        make_source("tests/scenarios/known/one.scenario", ""),
+                        make_source("tests/scenarios/lost/two.scenario", ""),
                         make_source("tests/core/data/used.json", ""),
                         make_source("tests/core/data/lost.json", "")};
   ASSERT_EQ(check_targets(sources).size(), 2U);
   EXPECT_EQ(check_targets(sources)[0].path, "tests/core/helper.cpp");
   EXPECT_EQ(check_targets(sources)[1].path, "tests/data/b_test.cpp");
   ASSERT_EQ(check_data(sources).size(), 2U);
-  EXPECT_EQ(check_data(sources)[0].path, "tests/scenarios/lost/two.txt");
+  EXPECT_EQ(check_data(sources)[0].path, "tests/scenarios/lost/two.scenario");
   EXPECT_EQ(check_data(sources)[1].path, "tests/core/data/lost.json");
 }
 

@@ -169,6 +169,8 @@ void Execution::end_step(ProcessId self, Effects<Q>& effects) {
   world.draws += has_read_clock || (choices_->used() > 0 && choices_ != &taped_) ? 1U : 0U;
   last_step_ = {};
   for (Effect<Q>& effect : effects) {
+    if constexpr (std::is_same_v<Q, Faulty>)
+      if (observers_.effects != nullptr) observers_.effects->emplace_back(self, effect);
     if (auto* one = std::get_if<Send<Q>>(&effect)) {
       send(store(self, std::move(one->message)), one->to.value);
     } else if (auto* all = std::get_if<Broadcast<Q>>(&effect)) {
@@ -277,6 +279,8 @@ void Execution::deliver(const Packet& packet) {
     item.variety = packet.kind;
   }
   Choices& choices = begin_step(to, packet.kind);
+  if (observers_.effects != nullptr)  // the quick way below has another type of effects
+    return end_step(to, stepper_.deliver(to, world.locals[packet.to], payload.key.from, payload.message, choices));
   stepper_.deliver(to, world.locals[packet.to], payload.key.from, payload.message, choices,
                    [&](auto& effects) { this->end_step(to, effects); });
 }

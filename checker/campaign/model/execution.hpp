@@ -55,6 +55,7 @@ struct Observers {
   Inspection inspection = Inspection::kSampled;
   std::uint32_t* heartbeat = nullptr;  // counts steps, for contain()
   std::vector<std::pair<ProcessId, Erased::Output>>* outputs = nullptr;
+  std::vector<std::pair<ProcessId, Effect<Faulty>>>* effects = nullptr;
 };
 
 // The longest wait for progress in a run without faults (monitors/healing.hpp).
