@@ -118,6 +118,7 @@ function(parley_test_pages)
       set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${page})
       string(REGEX MATCH "^docs/[^/.]+" test ${page})
       get_filename_component(stem ${page} NAME_WE)
+      string(REPLACE - _ stem ${stem})  # as GoogleTest requires
       list(APPEND tests ${test})
       string(APPEND filter_${test} "*/${stem}:")
       string(APPEND taken "*/${stem}:")

@@ -176,8 +176,11 @@ std::vector<fs::path> documents_with_commands() {
   return files;
 }
 
-INSTANTIATE_TEST_SUITE_P(Docs, DocumentedCommands, testing::ValuesIn(documents_with_commands()),
-                         [](const auto& document) { return document.param.stem().string(); });
+std::string test_name(const testing::TestParamInfo<fs::path>& document) {
+  return std::regex_replace(document.param.stem().string(), std::regex("-"), "_");
+}
+
+INSTANTIATE_TEST_SUITE_P(Docs, DocumentedCommands, testing::ValuesIn(documents_with_commands()), test_name);
 
 }  // namespace
 }  // namespace parley::cli
