@@ -103,6 +103,7 @@ foreach(name hosts replacement schema specs)
 endforeach()
 parley_add_test(examples/bounds NEEDS parley module_part_scenarios module_part_code
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/examples/bounds_test.py $<TARGET_FILE:parley>)
+parley_add_test(site/checks NEEDS parley COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/tools/site_test.py)
 
 # The quick tier takes whole programs, so that the other tier compiles nothing again.
 parley_mark_tests("(tidy|tools|support|faults|protocols/core|protocols/consensus/raft|checker/search)/.*" LABELS quick)

@@ -1,4 +1,4 @@
-# Runs .ci/run, and attaches the Debian packages to the release of a tag such as v0.3.0.
+# Runs .ci/run, publishes the site from main, and attaches the Debian packages to the release of a tag such as v0.3.0.
 # This workflow passes actionlint but has not yet run on GitHub.
 name: CI
 
@@ -52,6 +52,24 @@ jobs:
           name: packages
           path: build/parley*.deb
           if-no-files-found: error
+      - uses: actions/upload-pages-artifact@v3
+        with:
+          path: build/site
+
+  site:
+    if: github.event_name == 'push' && github.ref == 'refs/heads/main'
+    needs: test
+    runs-on: ubuntu-24.04
+    concurrency: pages
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deploy.outputs.page_url }}
+    steps:
+      - id: deploy
+        uses: actions/deploy-pages@v4
 
   release:
     if: github.ref_type == 'tag'
