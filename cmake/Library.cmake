@@ -55,6 +55,7 @@ function(parley_part name level)
 endfunction()
 
 parley_part(first_order warm DEFERRED models/first_order/ checker/inductive/ checker/conform/first_order/
+            compat/inductive/
             "experiment/conformance/(campaign/|prove|trace_)" cli/verbs/.*first_order)
 parley_part(foreign warm DEFERRED net/foreign/ experiment/foreign/ cli/foreign/)
 parley_part(stores warm DEFERRED "net/store/(fenced|hist|http|line|load|patient|session_pool|workload)" cli/member/
@@ -69,7 +70,7 @@ parley_part(extras cold DEFERRED models/readers/tla_ "(experiment|cli)/.*quantas
             "checker/smt/(candidates|generalize|synthesis|weaker)" models/automata/sketch_evaluator)
 parley_part(code warm DEFERRED experiment/explain/code/)
 parley_part(specs warm DEFERRED experiment/specs/ cli/specs/)
-parley_part(released warm DEFERRED "compat/campaign/[^r]" compat/inductive/)
+parley_part(released warm DEFERRED "compat/campaign/[^r]")
 parley_part(forwarders cold cli/deferred.cpp)
 
 parley_part(explorer hot protocols/core/ checker/explore/)

@@ -33,7 +33,8 @@ void Collapse::find_due(const std::uint32_t* state, std::vector<Fairness::Due>& 
     const Local& local = slots_[slot].locals[state[slot]];
     const bool must_restart = local.crashed && !rest_[state[rest_at()]].tolerates_stops;
     const bool may_restart = awaits_restart(state[rest_at()]);
-    if (local.blocked || (must_restart && !may_restart)) due.push_back({Fairness::kForbidden | slot, Fairness::kForever});
+    if (local.blocked || (must_restart && !may_restart))
+      due.push_back({Fairness::kForbidden | slot, Fairness::kForever});
     const auto add = [&](std::uint32_t input, std::uint32_t times) {
       const std::uint64_t action = pair_key(slot, input);
       if (due.empty() || due.back().action != action) return due.push_back({action, times});

@@ -7,6 +7,7 @@
 
 #include "checker/campaign/run_campaign.hpp"
 #include "faults/dormant.hpp"
+#include "faults/mixed.hpp"
 #include "net/sim/simulation.hpp"
 #include "support/contain.hpp"
 

@@ -116,9 +116,9 @@ void Execution::record_choices() {
 }
 
 void Execution::prepare_cut(ProcessId self) {
-  static const parley::world::Cut kWhole;
+  static const parley::world::Cut whole;
   const bool is_server = self.value < config_.n;
-  stepper_.cut_at(is_server ? controls.cut : kWhole);
+  stepper_.cut_at(is_server ? controls.cut : whole);
   if (!is_server || controls.restart_cut + controls.stop_cut == 0) return;
   const bool stops = is_gone(self);
   if (!rng.chance(stops ? controls.stop_cut : world.restarts < model.restarts ? controls.restart_cut : 0)) return;

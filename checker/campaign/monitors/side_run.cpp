@@ -1,6 +1,6 @@
 #include "checker/campaign/monitors/side_run.hpp"
 
-#include <ctime>
+#include <sys/resource.h>
 
 #include "checker/campaign/model/instance.hpp"
 #include "checker/campaign/monitors/healthy_network.hpp"
@@ -9,9 +9,9 @@ namespace parley::faults::campaign {
 namespace {
 
 double thread_cpu_seconds() {
-  timespec now{};
-  clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
-  return static_cast<double>(now.tv_sec) + 1e-9 * static_cast<double>(now.tv_nsec);
+  rusage used{};
+  getrusage(RUSAGE_THREAD, &used);
+  return static_cast<double>(used.ru_utime.tv_sec) + 1e-6 * static_cast<double>(used.ru_utime.tv_usec);
 }
 
 }  // namespace

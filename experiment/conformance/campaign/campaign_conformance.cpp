@@ -7,6 +7,7 @@
 
 #include "checker/campaign/run_campaign.hpp"
 #include "checker/campaign/search/search.hpp"
+#include "checker/campaign/shrink/record_trace.hpp"
 #include "experiment/conformance/campaign/shrink_rejection.hpp"
 #include "experiment/conformance/mapped_run.hpp"
 #include "experiment/conformance/trace_conformance.hpp"

@@ -4,9 +4,10 @@
 #include <array>
 #include <cstdint>
 #include <functional>
-#include <random>
 #include <sstream>
 #include <vector>
+
+#include "protocols/core/random.hpp"
 
 namespace oracle {
 
@@ -134,7 +135,7 @@ class Generator {
   }
 
  private:
-  unsigned below(unsigned bound) { return static_cast<unsigned>(random_() % bound); }
+  unsigned below(unsigned bound) { return static_cast<unsigned>(random_.next() % bound); }
 
   Rule rule(const Program& program, unsigned count) {
     Rule made;
@@ -158,7 +159,7 @@ class Generator {
     return made;
   }
 
-  std::mt19937 random_;
+  parley::Rng random_;
   bool has_choice_ = false;
 };
 
