@@ -46,6 +46,7 @@ std::string unknown_name(const Step& step, const ProtocolTable& table) {
     case Action::kFire:  // strategies have timers of their own
       return step.term.text == "FaceTimer" || step.term.text == "ReleaseTimer" ? "" : in_slot(value_slot::kTimer);
     case Action::kSend:
+      if (is_json_body(step.term, table)) return "";
       return step.term.is_wildcard() ? "expected the message to send" : in_slot(value_slot::kMessage);
     default:
       return may_have_json_body(*table.values[value_slot::kMessage].type) ? "" : in_slot(value_slot::kMessage);

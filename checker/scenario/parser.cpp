@@ -5,6 +5,8 @@
 #include <fmt/ranges.h>
 #include <utility>
 
+#include <nlohmann/json.hpp>
+
 #include "checker/scenario/scenario.hpp"
 #include "support/error.hpp"
 #include "support/replace.hpp"
@@ -137,16 +139,33 @@ class ScenarioParser {
     return std::exchange(rest_, rest_.substr(1)).front();
   }
 
+  // After \u, as in JSON. Returns UTF-8.
+  std::string code_point() {
+    constexpr std::size_t kOneUnit = 4;
+    constexpr std::size_t kSurrogatePair = 10;
+    for (const std::size_t size : {kOneUnit, kSurrogatePair}) {
+      const auto decoded = nlohmann::json::parse(fmt::format(R"("\u{}")", rest_.substr(0, size)), nullptr, false);
+      if (!decoded.is_string()) continue;
+      rest_.remove_prefix(size);
+      return decoded.get<std::string>();
+    }
+    fail("the four hex digits of a character");
+  }
+
   std::string rest_of_string() {
     std::string text;
     for (char next = string_character(); next != '"'; next = string_character()) {
       if (next == '\\') {
         next = string_character();
+        if (next == 'u') {
+          text += code_point();
+          continue;
+        }
         if (next == 'x') {
           next = static_cast<char>(
               number_in<std::uint8_t>(std::string{string_character(), string_character()}, "two hex digits", 16));
-        } else if (next == 'n' || next == 't') {
-          next = next == 'n' ? '\n' : '\t';
+        } else if (const std::size_t at = std::string_view("ntrbf").find(next); at != std::string_view::npos) {
+          next = "\n\t\r\b\f"[at];
         }
       }
       text += next;

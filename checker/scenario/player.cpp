@@ -47,6 +47,8 @@ Obstacle Player::play(const Step& step) {
     case Action::kReceive:
     case Action::kDrop:
       return step.from.empty() || step.to.empty() ? on_all_matches(step) : on_each_link(step);
+    case Action::kAllow:
+      return {};
     case Action::kHold:
     case Action::kRelease:
       traffic.rules.push_back(step);
@@ -193,10 +195,13 @@ Obstacle Player::on_process(const Step& step, ProcessId id) {
   if (starts) {
     make(&step, id.value, [&] { run_.start(id); });
   } else if (step.action == Action::kSend) {
-    const Forgery forgery = traffic.forge(step.term, run_.config());
-    if (!forgery.obstacle.empty()) return forgery.obstacle;
-    for (const std::uint32_t from : step.from)
+    for (const std::uint32_t from : step.from) {
+      const bool is_body = is_json_body(step.term, run_.config().table());
+      const Forgery forgery =
+          traffic.forge(is_body ? json_message(step.term, {from}, id, run_.space().n) : step.term, run_.config());
+      if (!forgery.obstacle.empty()) return forgery.obstacle;
       if (run_.is_up(id)) make(&step, id.value, [&] { run_.inject({from}, id, forgery.message); });
+    }
   } else {
     world_.restarts += faults::discounted(run_.config().plan, true).contains(id) ? 0U : 1U;
     run_.crash(id);

@@ -1,6 +1,7 @@
 #include "checker/scenario/runner.hpp"
 
 #include <fmt/format.h>
+#include <set>
 
 #include "checker/scenario/declarations.hpp"
 #include "checker/scenario/player.hpp"
@@ -54,6 +55,9 @@ class ScenarioRun {
         if (!is_scripted) played_.skipped.push_back({step, obstacle});
       }
       if (step.action == Action::kExpectMessage) expect_messages(step, player.traffic);
+      if (step.action == Action::kAllow || (step.action == Action::kExpectMessage && !step.is_negated))
+        allowing_.push_back(&step);
+      if (step.action == Action::kExpectOther) expect_other(step, player.traffic);
       if (step.action == Action::kExpectState || step.action == Action::kExpectOutput) expect_of_processes(step);
     }
     played_.run.ending.outcome.broken = execution.broken();
@@ -86,6 +90,20 @@ class ScenarioRun {
         const auto fits = [&](const Letter& letter) { return letter.fits(one); };
         expect(step, std::ranges::any_of(traffic.in_flight, fits), traffic.describe_links(one));
       }
+  }
+
+  // Of all messages that have been sent, whether or not they are still in flight.
+  void expect_other(const Step& step, const Traffic& traffic) {
+    for (const Letters* letters : {&traffic.delivered, &traffic.lost, &traffic.in_flight})
+      for (const Letter& letter : *letters) {
+        if (allowed_.contains(&letter) || !letter.fits(step)) continue;
+        if (std::ranges::none_of(allowing_, [&](const Step* rule) { return letter.fits(*rule); }))
+          return expect(step, true,
+                        fmt::format("p{} has sent {:.300} to p{}", letter.packet.from, format_term(letter.term()),
+                                    letter.packet.to));
+        allowed_.insert(&letter);
+      }
+    expect(step, false, "every message was expected or allowed");
   }
 
   std::pair<bool, std::string> look_at(const Step& step, ProcessId id) const {
@@ -131,6 +149,8 @@ class ScenarioRun {
   Played& played_;
   faults::Cutoff cutoff_;
   std::vector<std::pair<ProcessId, Erased::Output>> outputs_;
+  std::vector<const Step*> allowing_;
+  std::set<const Letter*> allowed_;  // letters only move between lists
 };
 
 }  // namespace

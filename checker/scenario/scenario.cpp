@@ -44,6 +44,7 @@ std::span<const Syntax> syntax_table() {
       {"crash", Syntax::kTo},
       {"stop", Syntax::kTo},
       {"drop", kMessages},
+      {"allow", kMessages},
       {"hold", kMessages},
       {"release", kMessages | Syntax::kMayBeBare},
       {"partition", Syntax::kGroups},
@@ -53,6 +54,7 @@ std::span<const Syntax> syntax_table() {
       {"state", Syntax::kTo | Syntax::kTerm},
       {"output", Syntax::kTo | Syntax::kTerm},
       {"message", kMessages},
+      {"other", kMessages},
       {"", Syntax::kText},
   });
   static_assert(kTable.size() == static_cast<std::size_t>(Action::kExpectProperty) + 1);

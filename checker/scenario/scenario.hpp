@@ -42,6 +42,7 @@ enum class Action : std::uint8_t {
   kCrash,
   kStop,
   kDrop,
+  kAllow,
   kHold,
   kRelease,
   kPartition,
@@ -52,6 +53,7 @@ enum class Action : std::uint8_t {
   kExpectState,
   kExpectOutput,
   kExpectMessage,
+  kExpectOther,
   kExpectProperty,
 };
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cctype>
 
+#include "checker/scenario/json_terms.hpp"
+
 namespace parley::scenario {
 namespace {
 
@@ -18,9 +20,14 @@ std::string in_quotes(const std::string& text) {
   return out + '"';
 }
 
+// The keys of a JSON object are strings, whatever they stand for.
+bool key_matches(const Term& pattern, const Term& key) {
+  return matches(pattern, key) || (key.shape == Term::Shape::kString && pattern.is_word(key.text));
+}
+
 bool has_item(const Term& value, const Term* key, const Term& pattern) {
   for (std::size_t at = 0; at < value.items.size(); ++at)
-    if ((key == nullptr || matches(*key, value.keys[at])) && matches(pattern, value.items[at])) return true;
+    if ((key == nullptr || key_matches(*key, value.keys[at])) && matches(pattern, value.items[at])) return true;
   return false;
 }
 
@@ -34,6 +41,19 @@ bool braces_match(const Term& pattern, const Term& value) {
   for (std::size_t at = 0; at < pattern.items.size(); ++at)
     if (!has_item(value, is_set ? nullptr : &pattern.keys[at], pattern.items[at])) return false;
   return true;
+}
+
+bool leaf_matches(const Term& pattern, const Term& value) {
+  if (pattern.is_wildcard() || (pattern.is_word("none") && value.is_word("null"))) return true;
+  if (pattern.text != value.text) return false;
+  if (value.shape > Term::Shape::kString) return !value.text.empty();
+  return pattern.shape == value.shape || !is_literal(value.text);
+}
+
+bool matches_as_written(const Term& pattern, const Term& value) {
+  if (pattern.shape <= Term::Shape::kString) return leaf_matches(pattern, value);
+  if (pattern.shape == Term::Shape::kBraces) return value.shape > Term::Shape::kString && braces_match(pattern, value);
+  return value.shape == Term::Shape::kList && std::ranges::equal(pattern.items, value.items, matches);
 }
 
 // Longer words are digests, nonces or payloads, which say nothing to a reader and change with the code.
@@ -70,6 +90,12 @@ bool is_word_character(char character) {
          std::string_view("_.+-").find(character) != std::string_view::npos;
 }
 
+bool is_literal(std::string_view text) {
+  if (text == "true" || text == "false" || text == "null" || text == "none") return true;
+  if (text.starts_with('-')) text.remove_prefix(1);
+  return text.find_first_of("0123456789") == 0 && text.find_first_not_of("0123456789.eE+-") == std::string_view::npos;
+}
+
 std::string format_term(const Term& term) {
   std::string out = term.shape == Term::Shape::kString ? in_quotes(term.text) : term.text;
   if (term.shape >= Term::Shape::kList && (out.empty() || !term.items.empty())) {
@@ -87,11 +113,9 @@ std::string format_term(const Term& term) {
 
 bool matches(const Term& pattern, const Term& value) {
   if (!pattern.signers.empty() && pattern.signers != value.signers) return false;
-  const bool is_leaf = value.shape <= Term::Shape::kString;
-  if (pattern.shape <= Term::Shape::kString)
-    return pattern.is_wildcard() || (pattern.text == value.text && (is_leaf || !value.text.empty()));
-  if (pattern.shape == Term::Shape::kBraces) return !is_leaf && braces_match(pattern, value);
-  return value.shape == Term::Shape::kList && std::ranges::equal(pattern.items, value.items, matches);
+  if (matches_as_written(pattern, value)) return true;
+  const std::optional<Term> meant = itf_meaning(value);
+  return meant && matches(pattern, *meant);
 }
 
 Term summary_of(const Term& value, std::size_t fields) {

@@ -28,11 +28,13 @@ struct Term {
 };
 
 bool is_word_character(char character);
+// Whether the text, without quotes, is a number, a truth value or the absence of a value.
+bool is_literal(std::string_view text);
 
 std::string format_term(const Term& term);
 
 // A pattern may leave out fields, entries of a map, signers and the name of a struct. A set also matches a list of the
-// same elements, since JSON has no sets.
+// same elements, since JSON has no sets. A name needs no quotes, but a literal differs from the string that spells it.
 bool matches(const Term& pattern, const Term& value);
 
 // A short pattern that matches `value`: its kind and up to `fields` small fields.

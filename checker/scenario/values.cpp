@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "checker/scenario/json_terms.hpp"
 #include "checker/scenario/scenario.hpp"
 #include "net/world/trace.hpp"
 #include "protocols/core/reflect/access.hpp"
@@ -217,6 +218,24 @@ bool reports_json_state(const ProtocolTable& table) {
   const Type& state = *table.values[value_slot::kState].type;
   return may_have_json_body(*table.values[value_slot::kMessage].type) && state.kind == Kind::kVariant &&
          has_string_field(*state.parts[0], "state");
+}
+
+bool is_json_body(const Term& term, const ProtocolTable& table) {
+  return reports_json_state(table) && !term.text.empty() && !term.is_wildcard() && !term.is_exact() &&
+         term.signers.empty() && term.text != table.values[value_slot::kMessage].type->name;
+}
+
+Term json_message(Term body, ProcessId from, ProcessId to, std::uint32_t nodes) {
+  const auto name = [&](ProcessId id) {
+    return Term::word(id.value < nodes ? fmt::format("n{}", id.value) : fmt::format("c{}", id.value - nodes + 1));
+  };
+  body.shape = Shape::kBraces;
+  body.keys.insert(body.keys.begin(), Term::word("type"));
+  body.items.insert(body.items.begin(), Term{Shape::kString, std::exchange(body.text, "")});
+  return {Shape::kBraces,
+          "",
+          {Term{Shape::kString, json_of(body)}, name(from), name(to)},
+          {Term::word("body"), Term::word("src"), Term::word("dest")}};
 }
 
 Term state_term(reflect::ConstRef state, const ProtocolTable& table) {

@@ -14,6 +14,9 @@ Term term_of(reflect::ConstRef value);
 // A message with a string `body` that holds {"type": "read", "key": 1} is read{key: 1}.
 Term message_term(reflect::ConstRef message);
 bool may_have_json_body(const reflect::Type& message);
+// The other way round: whether the term is such a body for another program, and its whole message among `nodes` nodes.
+bool is_json_body(const Term& term, const ProtocolTable& table);
+Term json_message(Term body, ProcessId from, ProcessId to, std::uint32_t nodes);
 
 // Of another program, the state is the JSON that it reports.
 Term state_term(reflect::ConstRef state, const ProtocolTable& table);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "cli/specs/context.hpp"
+#include "experiment/engines/instance.hpp"
 #include "experiment/specs/mapping.hpp"
 #include "experiment/specs/sample.hpp"
 #include "experiment/specs/tla_modules.hpp"
@@ -19,7 +20,8 @@ struct RunsToCheck {
   std::size_t count = 0;
   specs::RunSource events;
   FunctionRef<world::Trace(std::size_t run)> trace;
-  std::string gap = {};  // why these are not all the runs that were asked for
+  FunctionRef<void(VerbResult&)> add_violations;  // of the protocol's own safety properties
+  std::string gap = {};                           // why these are not all the runs that were asked for
 };
 
 void check_module_name(const std::filesystem::path& file) {
@@ -48,7 +50,10 @@ class TlaCheck {
                            {"rejected_runs", found.rejected},
                            {"steps", found.events},
                            {"actions", found.actions}});
+    if (found.narrowed > 0)
+      result.lines.push_back(fmt::format("{} runs have stand-ins for integers beyond 32 bits", found.narrowed));
     if (found.earliest) return reject(runs, found);
+    runs.add_violations(result);
     std::string gap = found.error.empty() ? runs.gap : found.error;
     if (gap.empty() && found.actions == 0) gap = "TraceActions maps no event to an action";
     if (gap.empty() && !found.has_moved) gap = "no action of TraceTake changes a variable";
@@ -72,7 +77,7 @@ class TlaCheck {
     const std::string spec = job_.spec.stem().string();
     const std::filesystem::path module = context_.command.out / (spec + "Trace.tla");
     const specs::TlaOutline outline = specs::outline_of_module(spec_text_);
-    write_events(job_, 0, runs.count, runs.events);
+    write_events(job_, runs.count, runs.events);
     result.facts["events"] = (job_.folder / specs::kEventsFile).string();
     for (const KeptFile& file : {KeptFile{spec + "Trace.tla", skeleton_module(spec + "Trace", spec, outline)},
                                  KeptFile{spec + "Trace.cfg", skeleton_config(outline)}})
@@ -85,7 +90,9 @@ class TlaCheck {
   int reject(const RunsToCheck& runs, const specs::Validation& found) {
     const specs::Rejection& rejection = *found.earliest;
     if (!rejection.step) {
-      add_verdict(Verdict::kUnknown, "no state satisfies TraceInit");
+      runs.add_violations(result);
+      rejection.broken.empty() ? add_verdict(Verdict::kUnknown, "no state satisfies TraceInit")
+                               : add_verdict(Verdict::kViolated, "the initial state breaks " + rejection.broken);
       return finish(context_.command, result);
     }
     const std::size_t last = *rejection.step;
@@ -99,8 +106,9 @@ class TlaCheck {
     const world::TraceStep& step = trace.steps.back();
     const std::string event = fmt::format("p{} handles the {}", step.process,
                                           step.kind == world::EventKind::kDeliver ? "message" : name_of(step.kind));
-    const std::string why = rejection.action.empty() ? "TraceMatches is false after it"
-                                                     : fmt::format("the action {} is not enabled", rejection.action);
+    std::string why = rejection.action.empty() ? "TraceMatches is false after it"
+                                               : fmt::format("the action {} is not enabled", rejection.action);
+    if (!rejection.broken.empty()) why = "it breaks " + rejection.broken;
     explain::Section section{
         "The rejected step",
         {{{}, event, step.text}, {{}, why}, {{}, fmt::format("TraceVars is {:.2000}", rejection.state)}}};
@@ -129,8 +137,16 @@ int conform_recorded_run(const SpecContext& context) {
   const Experiment experiment = context.prepare(found.trace);
   check.result.seed = found.trace.seed;
   tell_what_is_left_out(found, check.result);
+  const auto add_violations = [&](VerbResult& result) {
+    const ErasedConfig config = honest_config<Erased>(experiment);
+    for (const PropertyVerdict& verdict : find_protocol(experiment).replay(experiment, found.trace).verdicts)
+      for (const PropertyInfo& property : config.table().facts.properties)
+        if (property.name == verdict.property && property.kind == PropertyKind::kAlways &&
+            verdict.verdict == Verdict::kViolated)
+          result.verdicts.push_back(verdict);
+  };
   return check.run({1, [&](std::size_t, specs::EventSink sink) { for_each_event(experiment, found.trace, sink); },
-                    [&](std::size_t) { return found.trace; },
+                    [&](std::size_t) { return found.trace; }, add_violations,
                     found.trace.failure ? "the handler of the last step did not return" : ""});
 }
 
@@ -152,13 +168,20 @@ int conform_sample(const SpecContext& context) {
       {"crashes", coverage.crashes}, {"withheld", coverage.withheld}, {"duplicated", coverage.duplicated}};
   if (instances.size() > 1)
     result.lines.push_back(fmt::format("only the first of {} instances in /attack/parameters ran", instances.size()));
-  if (sample.campaign().finding) result.lines.emplace_back("some runs violate a property; parley attack explains that");
+  const auto add_violations = [&](VerbResult& into) {
+    if (std::optional<world::Trace> trace = sample.counterexample()) {
+      into.verdicts.push_back({trace->violation, Verdict::kViolated, 0, "parley attack finds a shorter run"});
+      into.traces.push_back({"conform-counterexample.trace.jsonl", *std::move(trace), true});
+    } else if (sample.campaign().finding) {
+      into.lines.emplace_back("some runs stall or fail, which this check leaves to parley attack");
+    }
+  };
   std::string gap;
   if (sample.size() < options.runs)
     gap = coverage.failed_runs > 0 ? fmt::format("a handler did not return in {} others", coverage.failed_runs)
                                    : "the campaign ended early";
   return check.run({sample.size(), [&](std::size_t run, specs::EventSink sink) { sample.for_each_event(run, sink); },
-                    [&](std::size_t run) { return sample.trace(run); }, gap});
+                    [&](std::size_t run) { return sample.trace(run); }, add_violations, gap});
 }
 
 }  // namespace

@@ -39,23 +39,15 @@ struct Departure {
   specs::ScriptLine line;
   std::string scenario;  // up to that line
   VerbResult result;
+  Experiment experiment;
 };
 
 class ModelTraceTest {
  public:
   explicit ModelTraceTest(const SpecContext& context)
       : context_(context),
-        mapping_(specs::parse_mapping(support::read_text_file(context.given.mapping, 16), context.given.mapping)),
-        loaded_(load_scenario(mapping_.declarations, {}, context.command.settings)),
-        options_(verb_options(context.command, loaded_.experiment, context.stop)),
-        preamble_(preamble_of(loaded_)),
-        preamble_lines_(static_cast<std::size_t>(std::ranges::count(preamble_, '\n'))) {
-    refuse_missing_links(find_protocol(loaded_.experiment), loaded_.experiment);
-    options_.seed = context.command.seed.value_or(1);
-    adapt_ = context.prepare(loaded_.experiment);
-    // So that an error in a declaration names its own line.
-    loaded_.scenario.steps.push_back({scenario::Action::kScripted});
-    test_scenario(loaded_, options_, true, adapt_);
+        mapping_(specs::parse_mapping(support::read_text_file(context.given.mapping, 16), context.given.mapping)) {
+    declare(mapping_.declarations);
   }
 
   int run(const std::vector<std::filesystem::path>& files) {
@@ -80,6 +72,33 @@ class ModelTraceTest {
 
  private:
   static bool is_violation(const Departure& departure) { return departure.result.traces.front().counterexample; }
+
+  void declare(const scenario::Scenario& declarations) {
+    const std::string text = format_scenario(declarations);
+    if (std::exchange(declared_, text) == text) return;
+    loaded_ = load_scenario(declarations, {}, context_.command.settings);
+    options_ = verb_options(context_.command, loaded_.experiment, context_.stop);
+    options_.seed = context_.command.seed.value_or(1);
+    preamble_ = preamble_of(loaded_);
+    preamble_lines_ = static_cast<std::size_t>(std::ranges::count(preamble_, '\n'));
+    refuse_missing_links(find_protocol(loaded_.experiment), loaded_.experiment);
+    adapt_ = context_.prepare(loaded_.experiment);
+    // So that an error in a declaration names its own line.
+    loaded_.scenario.steps.push_back({scenario::Action::kScripted});
+    test_scenario(loaded_, options_, true, adapt_);
+  }
+
+  // The initial state may choose the instance. Takes such lines out of the script.
+  void declare_initial_state(std::vector<specs::ScriptLine>& script) {
+    scenario::Scenario all = mapping_.declarations;
+    std::erase_if(script, [&](const specs::ScriptLine& line) {
+      if (line.state > 0 || !(line.text.starts_with("set ") || line.text.starts_with("byzantine "))) return false;
+      const std::string in_its_line = std::string(line.mapping_line - 1, '\n') + line.text;
+      all.steps.push_back(scenario::parse_scenario(in_its_line, all.file).steps.front());
+      return true;
+    });
+    declare(all);
+  }
 
   std::string text_of(std::span<const specs::ScriptLine> script) const {
     std::string text = preamble_;
@@ -111,7 +130,8 @@ class ModelTraceTest {
   }
 
   void play(const specs::ItfTrace& trace) {
-    const std::vector<specs::ScriptLine> script = script_of(mapping_, trace, use_);
+    std::vector<specs::ScriptLine> script = script_of(mapping_, trace, use_);
+    declare_initial_state(script);
     states_ += trace.states.size();
     VerbResult one = test_script(trace, script);
     const std::size_t last = one.details.at("last_line");
@@ -124,7 +144,7 @@ class ModelTraceTest {
     } else {
       ++departed_;
       Departure found{trace.file, played == 0 ? specs::ScriptLine{} : script[played - 1],
-                      text_of(std::span(script).first(played)), std::move(one)};
+                      text_of(std::span(script).first(played)), std::move(one), loaded_.experiment};
       if (!departure_ || is_violation(found) || found.line.state < departure_->line.state)
         departure_ = std::move(found);
     }
@@ -139,6 +159,7 @@ class ModelTraceTest {
       const specs::ScriptLine& line = script[step.line - preamble_lines_ - 1];
       const bool drives = step.action <= Action::kStop || step.action == Action::kRun || step.action == Action::kAt;
       if (drives && line.state > 0) ++steps_;
+      forbids_others_ = forbids_others_ || step.action == Action::kExpectOther;
       const bool can_fail = step.action != Action::kExpectState || !fits_every_state(step.term);
       if (step.is_expectation() && can_fail && line.depends_on_model && steps_ > steps_before) ++comparisons_;
     }
@@ -155,10 +176,10 @@ class ModelTraceTest {
         if (!use_.lines.contains(line.number)) unused.insert(line.number);
     };
     look_at(mapping_.compare);
-    for (const auto& [action, section] : mapping_.on) {
-      if (use_.actions[action] == 0) result.lines.push_back("no trace takes the action " + action);
+    for (const auto& [action, section] : mapping_.on)
       if (use_.actions[action] > 0) look_at(section);
-    }
+    if (!forbids_others_)
+      result.lines.emplace_back("messages that only the code sends go unnoticed; add: expect no other * -> *");
     for (const std::size_t number : unused)
       result.lines.push_back(fmt::format("{}:{}: this line never applied", mapping_.declarations.file, number));
   }
@@ -166,12 +187,17 @@ class ModelTraceTest {
   PropertyVerdict summary(std::size_t traces, double seconds) const {
     PropertyVerdict verdict{std::string(kConformanceVerdict), Verdict::kUnknown, seconds,
                             fmt::format("the code follows {} of {} traces", followed_, traces)};
+    std::vector<std::string> untaken;
+    for (const auto& [action, count] : use_.actions)
+      if (count == 0) untaken.push_back(action);
     if (followed_ < traces) {
       verdict.note += "; " + (context_.stop.load() ? "stopped by --timeout or an interrupt" : undecided_);
     } else if (steps_ == 0) {
       verdict.note += ", but no action made it take a step; add steps under `on ACTION`";
     } else if (comparisons_ == 0) {
       verdict.note += ", but nothing was compared with the model; add expectations with $VARIABLE under `compare`";
+    } else if (!untaken.empty()) {
+      verdict.note += fmt::format(", but no trace takes the action {}", fmt::join(untaken, ", "));
     } else {
       verdict.verdict = Verdict::kHolds;
     }
@@ -181,6 +207,7 @@ class ModelTraceTest {
   int finish_with(Departure& departure, VerbResult& result) const {
     const specs::ScriptLine& line = departure.line;
     const std::string place = fmt::format("state {} ({}) of {}", line.state, name_of(line), departure.trace_file);
+    if (departure.experiment.document != loaded_.experiment.document) context_.prepare(departure.experiment);
     result.traces = std::move(departure.result.traces);
     result.files = {{std::string(scenario::kExtension), departure.scenario}};
     rename_finding(std::string(kDepartureName), result);
@@ -208,7 +235,9 @@ class ModelTraceTest {
   LoadedScenario loaded_;
   VerbOptions options_;
   std::string preamble_;
-  std::size_t preamble_lines_;
+  std::size_t preamble_lines_ = 0;
+  std::optional<std::string> declared_;
+  bool forbids_others_ = false;
   AdaptCampaign adapt_;
   specs::MappingUse use_;
   std::size_t states_ = 0;

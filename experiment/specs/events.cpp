@@ -61,6 +61,7 @@ class EventRecorder {
       event.add("message", tagged_value_of(reflect::const_ref(message)));
     }
     if (step.kind == world::EventKind::kTimer) event.add("timer", timer_value(*step.timer));
+    if (step.cut != 0) event.add("cut", Value::flag(true));
     const std::size_t first_payload = world_.sent(step.process).size();
     Choices choices = Choices::lenient(step.choices);
     const Effects<P>& effects = world_.apply(step, choices);
@@ -138,8 +139,8 @@ void for_each_event(const cli::Experiment& experiment, const ErasedConfig& confi
   const faults::MixedConfig<Erased> mixed(config, run.setup.plan);
   EventRecorder<WithFaults> recorder(mixed, WithFaults::correct(mixed));
   sink(recorder.header(experiment));
-  std::uint64_t tick = 0;
-  for (const world::Event<WithFaults>& step : run.log.recording.events) sink(recorder.apply(step, tick++));
+  for (std::size_t at = 0; at < run.log.recording.events.size(); ++at)
+    sink(recorder.apply(run.log.recording.events[at], run.log.items[at].time / faults::campaign::kTick));
 }
 
 }  // namespace parley::specs

@@ -32,6 +32,14 @@ ItfTrace parse_itf(std::string_view text, const std::string& file) {
       if (name != "#meta") variables.add(name, read_itf_value(value));
   }
   if (trace.states.empty()) states.fail("expected at least one state");
+  if (!document.contains("params")) return trace;
+  // Only the initial state has to give the parameters.
+  for (const faults::Place& name : root.require("params").elements()) {
+    const Value* given = trace.states.front().field(name.text());
+    if (given == nullptr) name.fail("expected a parameter that the first state has");
+    for (Value& state : trace.states)
+      if (state.field(name.text()) == nullptr) state.add(name.text(), *given);
+  }
   return trace;
 }
 

@@ -90,7 +90,7 @@ class MappingParser {
     const auto to = equals == kNowhere ? std::nullopt : scenario::parse_term(line.substr(equals + 1));
     if (!from || !to || from->shape > scenario::Term::Shape::kString)
       fail("a name or string of the model and its value in the code, as in: value Working = none");
-    if (!mapping_.renamed.emplace(from->text, *to).second) fail("one line for the value " + from->text);
+    if (!mapping_.renamed.emplace(renaming_key(*from), *to).second) fail("one line for the value " + from->text);
   }
 
   MappingLine read_template(std::string_view line) const {
@@ -138,6 +138,11 @@ ModelMapping parse_mapping(std::string_view text, const std::string& file) {
   std::string plain = support::normalize_text(std::string(text));
   for (const char* blank : {"\u00a0", "\t"}) replace_all(plain, blank, " ");
   return MappingParser(file).parse(plain);
+}
+
+std::string renaming_key(const scenario::Term& leaf) {
+  const bool needs_quotes = leaf.text != "none" && leaf.text != "null" && scenario::is_literal(leaf.text);
+  return needs_quotes ? format_term(leaf) : leaf.text;
 }
 
 std::size_t find_outside(std::string_view text, std::string_view wanted) {

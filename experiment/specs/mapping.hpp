@@ -34,6 +34,9 @@ struct ModelMapping {
 // References are checked only when they are applied to a trace. Throws InputError with the line.
 ModelMapping parse_mapping(std::string_view text, const std::string& file);
 
+// The key of a word or string in ModelMapping::renamed, which keeps 7 and "7" apart.
+std::string renaming_key(const scenario::Term& leaf);
+
 // The first place of `wanted` outside strings and brackets, or npos.
 std::size_t find_outside(std::string_view text, std::string_view wanted);
 

@@ -2,6 +2,7 @@
 
 #include <stdexcept>
 
+#include "checker/scenario/json_terms.hpp"
 #include "experiment/specs/mapping.hpp"
 
 namespace parley::specs {
@@ -11,7 +12,7 @@ using scenario::Term;
 
 // Without quotes, a string can also stand for an enumerator, a kind of message or a process.
 Term name_pattern(const std::string& text) {
-  const bool is_word = is_identifier(text) && text != scenario::kExactly;
+  const bool is_word = is_identifier(text) && text != scenario::kExactly && !scenario::is_literal(text);
   return {is_word ? Term::Shape::kWord : Term::Shape::kString, text};
 }
 
@@ -20,11 +21,20 @@ Term renamed_or(const std::string& text, const Renamings& renamed, const Term& o
   return found == renamed.end() ? otherwise : found->second;
 }
 
+// Quint's simulator writes an empty tuple. Apalache writes a string for TLA+, and a record for Quint.
+bool is_unit(const Value& value) {
+  if (value.items.empty())
+    return value.kind == Value::Kind::kRecord || value.kind == Value::Kind::kTuple ||
+           value == Value::string("U_OF_UNIT");
+  const Value* tag = value.field("tag");
+  return value.items.size() == 1 && tag != nullptr && *tag == Value::string("UNIT");
+}
+
 Term variant_pattern(const std::string& tag, const Value& payload, const Renamings& renamed) {
   if (tag == "Some") return pattern_of(payload, renamed);
   Term name = renamed_or(tag, renamed, tag == "None" ? Term::word("none") : name_pattern(tag));
   const bool is_record = payload.kind == Value::Kind::kRecord && payload.tag() == nullptr;
-  if (payload.items.empty() && (is_record || payload.kind == Value::Kind::kTuple)) return name;
+  if (is_unit(payload)) return name;
   if (name.shape != Term::Shape::kWord) throw std::invalid_argument("expected a plain name for the variant " + tag);
   Term inner = pattern_of(payload, renamed);
   if (!is_record) return {Term::Shape::kBraces, name.text, {std::move(inner)}, {Term::word("value")}};
@@ -37,8 +47,10 @@ Term variant_pattern(const std::string& tag, const Value& payload, const Renamin
 Term pattern_of(const Value& value, const Renamings& renamed) {
   using enum Value::Kind;
   if (value.kind == kOpaque) throw std::invalid_argument("expected a value, but the trace has only " + value.text);
-  if (value.kind < kList)
-    return renamed_or(value.text, renamed, value.kind == kString ? name_pattern(value.text) : Term::word(value.text));
+  if (value.kind < kList) {
+    const Term leaf = value.kind == kString ? name_pattern(value.text) : Term::word(value.text);
+    return renamed_or(renaming_key(leaf), renamed, leaf);
+  }
   if (const std::string* tag = value.tag()) return variant_pattern(*tag, *value.field("value"), renamed);
   Term term{value.kind == kList || value.kind == kTuple ? Term::Shape::kList : Term::Shape::kBraces};
   if (value.kind == kMap && !value.items.empty()) term.text = scenario::kExactly;
@@ -46,6 +58,10 @@ Term pattern_of(const Value& value, const Renamings& renamed) {
     term.keys.push_back(value.kind == kMap ? pattern_of(key, renamed) : name_pattern(key.text));
   for (const Value& item : value.items) term.items.push_back(pattern_of(item, renamed));
   return term;
+}
+
+std::string json_setting(const Value& value, const Renamings& renamed) {
+  return value.kind == Value::Kind::kSet && value.items.empty() ? "[]" : json_of(pattern_of(value, renamed));
 }
 
 Value as_processes(Value value) {

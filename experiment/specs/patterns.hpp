@@ -14,6 +14,9 @@ using Renamings = std::map<std::string, scenario::Term>;
 // std::invalid_argument for a value that the model's tool could not write.
 scenario::Term pattern_of(const Value& value, const Renamings& renamed);
 
+// The same value for a `set` line.
+std::string json_setting(const Value& value, const Renamings& renamed);
+
 // Turns an integer, the elements of a collection or the keys of a map into processes. Throws std::invalid_argument.
 Value as_processes(Value value);
 

@@ -3,6 +3,7 @@
 #include <mutex>
 
 #include "checker/campaign/search/search.hpp"
+#include "checker/campaign/shrink/finding.hpp"
 #include "checker/campaign/shrink/record_trace.hpp"
 #include "experiment/engines/attack_summary.hpp"
 #include "experiment/engines/instance.hpp"
@@ -49,7 +50,23 @@ world::Trace CampaignSample::trace(std::size_t run) const {
   finding.plan = recorded.setup.plan;
   finding.trace = faults::record_trace<Erased>(config, {finding.plan, recorded.log.items, {}});
   finding.trace.seed = instances_.front().space.options.seed;
+  finding.trace.coins = recorded.setup.coins;
+  for (std::size_t at = 0; at < finding.trace.steps.size(); ++at)
+    finding.trace.steps[at].tick = recorded.log.items[at].time / faults::campaign::kTick;
   return cli::trace_of_finding(experiment_, config, std::move(finding));
+}
+
+std::optional<world::Trace> CampaignSample::counterexample() const {
+  const faults::CampaignInstance& instance = instances_.front();
+  for (std::size_t run = 0; campaign_.finding && run < size(); ++run) {
+    const faults::campaign::RecordedRun recorded = record(run);
+    if (recorded.ending.outcome.broken.empty()) continue;
+    const faults::Case whole{recorded.setup.plan, recorded.log.items, {}, recorded.log.items.size()};
+    std::optional<faults::Finding> finding = describe_case(instance, instance.config, recorded, whole);
+    if (!finding) throw EnvironmentError("a run fails but passes when it is repeated: a handler is not deterministic");
+    return cli::trace_of_finding(experiment_, instance.config, *std::move(finding));
+  }
+  return std::nullopt;
 }
 
 }  // namespace parley::specs

@@ -18,6 +18,8 @@ class CampaignSample {
 
   void for_each_event(std::size_t run, EventSink sink) const;
   world::Trace trace(std::size_t run) const;
+  // Of the first run that violates a safety property of the protocol; not shrunk.
+  std::optional<world::Trace> counterexample() const;
 
  private:
   faults::campaign::RecordedRun record(std::size_t run) const;

@@ -60,7 +60,7 @@ class ScriptWriter {
 
  private:
   void write_state() {
-    action_ = read_action();
+    action_ = state_ == 0 ? initial_action() : read_action();
     const auto section = mapping_.on.find(action_);
     if (section != mapping_.on.end()) {
       ++use_.actions[action_];
@@ -73,6 +73,14 @@ class ScriptWriter {
 
   [[noreturn]] void refuse_state(const std::string& why) const {
     throw InputError(trace_.file, fmt::format("/states/{}", state_), why);
+  }
+
+  // The first state follows no step, but Quint's Rust backend may label it with a step's name.
+  std::string initial_action() {
+    if (mapping_.on.contains("init")) return "init";
+    const std::string label = read_action();
+    const bool says_so = label.find("init") != std::string::npos || label.find("Init") != std::string::npos;
+    return says_so || mapping_.action.number != 0 ? label : "init";
   }
 
   std::string read_action() {
@@ -99,7 +107,8 @@ class ScriptWriter {
       std::string text = substitute(line_->text, mapping_.renamed);
       script_.push_back({std::move(text), state_, action_, line_->number, !referred_.empty()});
       use_.lines.insert(line_->number);
-      if (line_->text.starts_with("expect ")) use_.compared.insert(referred_.begin(), referred_.end());
+      if (line_->text.starts_with("expect ") || line_->text.starts_with("allow "))
+        use_.compared.insert(referred_.begin(), referred_.end());
     } else if (qualifiers.front().kind <= Qualifier::Kind::kForNew) {
       repeat(qualifiers.front(), qualifiers.subspan(1));
     } else if (holds(qualifiers.front()) != qualifiers.front().is_negated) {
@@ -147,13 +156,16 @@ class ScriptWriter {
   }
 
   std::string substitute(std::string_view rest, const Renamings& renamed) {
+    const bool is_setting = rest.starts_with("set ");
     std::string out;
     for (bool is_quoted = false; !rest.empty();) {
       const bool is_process = rest.starts_with("p$") && (out.empty() || !is_name_character(out.back()));
       if (!is_quoted && (is_process || rest.front() == '$')) {
         rest.remove_prefix(is_process ? 1 : 0);
         const Value& value = take_reference(rest, state_);
-        out += format_term(is_process ? pattern_of(as_processes(value), renamed) : pattern_of(value, renamed));
+        out += is_setting
+                   ? json_setting(value, renamed)
+                   : format_term(is_process ? pattern_of(as_processes(value), renamed) : pattern_of(value, renamed));
         continue;
       }
       if (rest.front() == '"') is_quoted = !is_quoted;

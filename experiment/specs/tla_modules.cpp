@@ -12,60 +12,76 @@ namespace parley::specs {
 namespace {
 
 // Each run is a behaviour with an initial state of its own. A register per run keeps the furthest state of the search,
-// so a run passes only if some path takes all its events. Bound names begin with "parley", as TLA+ forbids shadowing.
+// so a run passes only if some path takes all its events, and its other paths then end. A state that breaks an
+// invariant has no successor: as TLC's own invariant, it would also condemn a choice that a later event rules out. TLA+
+// forbids shadowing, so all names begin with "Parley", and the standard modules are not extended.
 constexpr std::string_view kCheckModule = R"(---- MODULE ParleyCheck ----
 \* Written by Parley for each check.
-EXTENDS {mapping}, ParleyEvents, Naturals, Sequences, TLC
-LOCAL INSTANCE Json
+EXTENDS {mapping}, ParleyEvents, Naturals
+ParleyJson == INSTANCE Json
+ParleySeq == INSTANCE Sequences
+ParleyTlc == INSTANCE TLC
 
-VARIABLE parley
+VARIABLE ParleyAt
 
-ParleyLog == ndJsonDeserialize("{events}")
+ParleyLog == ParleyJson!ndJsonDeserialize("{events}")
 ParleyStarts == <<{starts}>>
-ParleyRuns == 1 .. Len(ParleyStarts) - 1
-ParleyEnd == ParleyStarts[parley.run + 1]
+ParleyRuns == 1 .. ParleySeq!Len(ParleyStarts) - 1
+ParleyEnd == ParleyStarts[ParleyAt.run + 1]
+ParleyLeft(ParleyPlace) == ParleySeq!Len(ParleyPlace.todo)
+ParleyBroken == {broken}""
+ParleyStart(ParleyRun, ParleyLine) ==
+  [run |-> ParleyRun, line |-> ParleyLine, todo |-> <<>>, taken |-> 0, moved |-> FALSE]
 
-ParleyInit ==
-  /\ TraceInit
-  /\ \E parleyRun \in ParleyRuns :
-       parley = [run |-> parleyRun, line |-> ParleyStarts[parleyRun], todo |-> <<>>, taken |-> 0, moved |-> FALSE]
+ParleyInit == TraceInit /\ \E ParleyRun \in ParleyRuns : ParleyAt = ParleyStart(ParleyRun, ParleyStarts[ParleyRun])
 
 \* The texts are compared, because TLC refuses to compare values of different types.
 ParleyTake ==
-  /\ Len(parley.todo) > 0
-  /\ TraceTake(Head(parley.todo))
-  /\ parley' = [parley EXCEPT !.todo = Tail(@), !.taken = @ + 1,
-                              !.moved = @ \/ ToString(TraceVars') # ToString(TraceVars)]
+  /\ TraceTake(ParleyAt.todo[1])
+  /\ ParleyAt' = [ParleyAt EXCEPT !.todo = ParleySeq!Tail(@), !.taken = @ + 1,
+                                  !.moved = @ \/ ParleyTlc!ToString(TraceVars') # ParleyTlc!ToString(TraceVars)]
 
 ParleyAdvance ==
-  /\ Len(parley.todo) = 0
-  /\ parley.line < ParleyEnd
-  /\ IF parley.line = ParleyStarts[parley.run] THEN TRUE ELSE TraceMatches(ParleyLog[parley.line]) = TRUE
-  /\ parley' = [parley EXCEPT
+  /\ IF ParleyAt.line = ParleyStarts[ParleyAt.run] THEN TRUE ELSE TraceMatches(ParleyLog[ParleyAt.line]) = TRUE
+  /\ ParleyAt' = [ParleyAt EXCEPT
        !.line = @ + 1,
-       !.todo = IF parley.line + 1 < ParleyEnd THEN TraceActions(ParleyLog[parley.line + 1]) ELSE <<>>]
+       !.todo = IF ParleyAt.line + 1 < ParleyEnd THEN TraceActions(ParleyLog[ParleyAt.line + 1]) ELSE <<>>]
   /\ UNCHANGED TraceVars
 
-ParleyNext == ParleyTake \/ ParleyAdvance
+ParleyNext ==
+  /\ ParleyAt.line < ParleyEnd
+  /\ ParleyTlc!TLCGet(ParleyAt.run).at.line < ParleyEnd
+  /\ ParleyBroken = ""
+  /\ IF ParleyLeft(ParleyAt) > 0 THEN ParleyTake ELSE ParleyAdvance
 
-ASSUME \A parleyRun \in ParleyRuns :
-  TLCSet(parleyRun, <<[line |-> 0, todo |-> <<>>, taken |-> 0, moved |-> FALSE], <<>> >>)
+ASSUME \A ParleyRun \in ParleyRuns \cup {{0}} :
+  ParleyTlc!TLCSet(ParleyRun, [at |-> ParleyStart(ParleyRun, 0), vars |-> <<>>, broken |-> "", states |-> 0])
+
+\* TLC evaluates a constraint before the properties, so register 0 has the state that breaks one.
+ParleyLatest == ParleyTlc!TLCSet(0, [at |-> ParleyAt, vars |-> TraceVars, broken |-> "", states |-> 0])
 
 ParleyMark ==
-  LET parleyBest == TLCGet(parley.run)[1]
-  IN IF parley.line > parleyBest.line \/ (parley.line = parleyBest.line /\ Len(parley.todo) < Len(parleyBest.todo))
-     THEN TLCSet(parley.run, <<parley, TraceVars>>)
-     ELSE TRUE
+  LET ParleyBest == [ParleyTlc!TLCGet(ParleyAt.run) EXCEPT !.states = @ + 1]
+  IN ParleyTlc!TLCSet(ParleyAt.run,
+       IF \/ ParleyAt.line > ParleyBest.at.line
+          \/ ParleyAt.line = ParleyBest.at.line /\ ParleyLeft(ParleyAt) < ParleyLeft(ParleyBest.at)
+       THEN [at |-> ParleyAt, vars |-> TraceVars, broken |-> ParleyBroken, states |-> ParleyBest.states]
+       ELSE ParleyBest)
 
-ParleyReached(parleyRun) ==
-  LET parleyBest == TLCGet(parleyRun)[1]
-  IN [line |-> parleyBest.line,
-      taken |-> parleyBest.taken,
-      moved |-> parleyBest.moved,
-      action |-> IF Len(parleyBest.todo) = 0 THEN "" ELSE ToString(Head(parleyBest.todo)),
-      state |-> IF parleyBest.line = ParleyStarts[parleyRun + 1] THEN "" ELSE ToString(TLCGet(parleyRun)[2])]
+ParleyReached(ParleyBest) ==
+  [run |-> ParleyBest.at.run,
+   line |-> ParleyBest.at.line,
+   taken |-> ParleyBest.at.taken,
+   moved |-> ParleyBest.at.moved,
+   broken |-> ParleyBest.broken,
+   states |-> ParleyBest.states,
+   action |-> IF ParleyLeft(ParleyBest.at) = 0 THEN "" ELSE ParleyTlc!ToString(ParleyBest.at.todo[1]),
+   state |-> IF ParleyBest.at.line = ParleyStarts[ParleyBest.at.run + 1] THEN ""
+             ELSE ParleyTlc!ToString(ParleyBest.vars)]
 
-ParleyReport == ndJsonSerialize("{reached}", [parleyRun \in ParleyRuns |-> ParleyReached(parleyRun)])
+ParleyReport ==
+  ParleyJson!ndJsonSerialize("{reached}",
+                             [ParleyRun \in DOMAIN ParleyStarts |-> ParleyReached(ParleyTlc!TLCGet(ParleyRun - 1))])
 ====
 )";
 
@@ -79,16 +95,16 @@ TraceVars == <<{variables}>>
 TraceInit == {init}
 
 \* The actions that an event stands for, as a sequence of any values. For example:
-\*   IF event.kind = "timer" THEN << [name |-> "Timeout", process |-> event.process] >> ELSE << >>
-TraceActions(event) == << >>
+\*   IF traceEvent.kind = "timer" THEN << [name |-> "Timeout", process |-> traceEvent.process] >> ELSE << >>
+TraceActions(traceEvent) == << >>
 
 \* The step of {spec} for one of those values. For example:
-\*   CASE action.name = "Timeout" -> Timeout(action.process)
-TraceTake(action) == FALSE
+\*   CASE traceAction.name = "Timeout" -> Timeout(traceAction.process)
+TraceTake(traceAction) == FALSE
 
 \* What holds after the event's actions. TRUE leaves the verdict unknown. For example:
-\*   event.kind # "crash" => term[event.process] = event.state.term
-TraceMatches(event) == TRUE
+\*   traceEvent.kind # "crash" => term[traceEvent.process] = traceEvent.state.term
+TraceMatches(traceEvent) == TRUE
 ====
 )";
 
@@ -121,12 +137,16 @@ std::vector<std::string_view> tla_tokens(std::string_view text) {
 
 // A constant operator keeps its parameters, as in Send(_,_).
 void add_declared(std::span<const std::string_view> tokens, std::vector<std::string>& names) {
-  for (std::size_t at = 0; at < tokens.size() && is_identifier(tokens[at]); ++at) {
+  for (std::size_t at = 0; at < tokens.size() && is_tla_letter(tokens[at].front()); ++at) {
     std::string& name = names.emplace_back(tokens[at++]);
     if (at < tokens.size() && tokens[at] == "(")
       while (at < tokens.size() && !name.ends_with(')')) name += tokens[at++];
     if (at == tokens.size() || tokens[at] != ",") return;
   }
+}
+
+bool is_among(std::string_view word, std::initializer_list<std::string_view> words) {
+  return std::ranges::count(words, word) > 0;
 }
 
 }  // namespace
@@ -135,29 +155,42 @@ std::string events_module() {
   return fmt::format(R"(---- MODULE ParleyEvents ----
 \* Written by Parley for each check.
 LOCAL INSTANCE Json
-\* The header of the first run. All runs share it, except for the field faulty.
+\* The header that the runs of this check share.
 TraceRun == ndJsonDeserialize("{}")[1]
 ====
 )",
                      kHeaderFile);
 }
 
-std::string check_module(std::string_view mapping, std::span<const std::size_t> starts) {
+std::string check_module(std::string_view mapping, std::span<const std::size_t> starts, const CheckConfig& config) {
+  std::string broken;
+  for (const std::string& name : config.invariants) broken += fmt::format("IF ~{0} THEN \"{0}\" ELSE ", name);
   return fmt::format(kCheckModule, fmt::arg("mapping", mapping), fmt::arg("events", kEventsFile),
-                     fmt::arg("starts", fmt::format("{}", fmt::join(starts, ", "))), fmt::arg("reached", kReachedFile));
+                     fmt::arg("starts", fmt::format("{}", fmt::join(starts, ", "))), fmt::arg("reached", kReachedFile),
+                     fmt::arg("broken", broken));
 }
 
-std::string check_config(std::string_view own_config, const std::string& file) {
-  for (const std::string_view token : tla_tokens(own_config))
-    for (const std::string_view keyword :
-         {"INIT", "NEXT", "SPECIFICATION", "POSTCONDITION", "POSTCONDITIONS", "VIEW", "SYMMETRY", "CONSTRAINT",
-          "CONSTRAINTS", "ACTION_CONSTRAINT", "ACTION_CONSTRAINTS"})
-      if (token == keyword)
-        throw InputError(file, fmt::format("line {}", 1 + std::count(own_config.data(), token.data(), '\n')),
-                         fmt::format("expected no {}, because the runs determine what TLC searches", keyword));
-  return fmt::format(
-      "{}\nINIT ParleyInit\nNEXT ParleyNext\nINVARIANT ParleyMark\nPOSTCONDITION ParleyReport\nCHECK_DEADLOCK FALSE\n",
-      own_config);
+CheckConfig check_config(std::string_view own_config, const std::string& file) {
+  CheckConfig config{std::string(own_config)};
+  std::vector<std::string>* section = nullptr;
+  for (const std::string_view token : tla_tokens(own_config)) {
+    if (is_among(token, {"INIT", "NEXT", "SPECIFICATION", "POSTCONDITION", "POSTCONDITIONS", "VIEW", "SYMMETRY",
+                         "CONSTRAINT", "CONSTRAINTS", "ACTION_CONSTRAINT", "ACTION_CONSTRAINTS"}))
+      throw InputError(file, fmt::format("line {}", 1 + std::count(own_config.data(), token.data(), '\n')),
+                       fmt::format("expected no {}, because the runs determine what TLC searches", token));
+    if (is_among(token, {"INVARIANT", "INVARIANTS", "PROPERTY", "PROPERTIES"})) {
+      section = token.front() == 'I' ? &config.invariants : &config.properties;
+    } else if (is_among(token, {"CONSTANT", "CONSTANTS", "ALIAS", "CHECK_DEADLOCK"})) {
+      section = nullptr;
+    } else if (section != nullptr) {
+      section->emplace_back(token);
+    }
+    if (section != nullptr) std::fill_n(config.text.begin() + (token.data() - own_config.data()), token.size(), ' ');
+  }
+  config.text +=
+      "\nINIT ParleyInit\nNEXT ParleyNext\nCONSTRAINT ParleyLatest\nINVARIANT ParleyMark\nPOSTCONDITION ParleyReport\n"
+      "CHECK_DEADLOCK FALSE\n";
+  return config;
 }
 
 bool matches_everything(std::string_view mapping) {
@@ -191,7 +224,8 @@ std::string skeleton_module(std::string_view name, std::string_view spec, const 
     const std::size_t open = std::min(constant.find('('), constant.size());
     constants += "Trace" + constant.substr(0, open);
     for (std::size_t at = open; at < constant.size(); ++at)
-      constants += constant[at] == '_' ? fmt::format("argument{}", (at - open + 1) / 2) : std::string{constant[at]};
+      constants +=
+          constant[at] == '_' ? fmt::format("traceArgument{}", (at - open + 1) / 2) : std::string{constant[at]};
     constants += " == {}\n";
   }
   return fmt::format(kSkeleton, fmt::arg("name", name), fmt::arg("spec", spec), fmt::arg("constants", constants),

@@ -17,11 +17,19 @@ inline constexpr std::string_view kReachedFile = "reached.jsonl";
 // ParleyEvents, which a trace module extends.
 std::string events_module();
 
-// ParleyCheck, which follows each run as far as the trace module `mapping` allows, and writes one line per run to
-// kReachedFile. `starts` has the line of each run's header in kEventsFile, and then the line after the last.
-std::string check_module(std::string_view mapping, std::span<const std::size_t> starts);
+struct CheckConfig {
+  std::string text;  // without the user's invariants and properties
+  std::vector<std::string> invariants = {};
+  std::vector<std::string> properties = {};
+};
+
 // Throws InputError if the user's configuration would replace or prune the search.
-std::string check_config(std::string_view own_config, const std::string& file);
+CheckConfig check_config(std::string_view own_config, const std::string& file);
+
+// ParleyCheck, which follows each run as far as the trace module `mapping` allows. It writes TLC's last state to
+// kReachedFile, and then one line per run. `starts` has the line of each run's header in kEventsFile, and then the line
+// after the last.
+std::string check_module(std::string_view mapping, std::span<const std::size_t> starts, const CheckConfig& config);
 
 // Whether the trace module defines TraceMatches as TRUE, as the skeleton does.
 bool matches_everything(std::string_view mapping);

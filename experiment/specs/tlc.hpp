@@ -18,14 +18,16 @@ struct TlcJob {
 
 struct Rejection {
   std::size_t run = 0;
-  std::optional<std::size_t> step;  // none: there is no initial state
+  std::optional<std::size_t> step;  // none: in the initial state
   std::string action;               // that is not enabled; empty: the states differ
   std::string state;                // of the specification
+  std::string broken = {};          // the invariant or property that this state breaks; it goes before `action`
 };
 
 struct Validation {
   std::size_t accepted = 0;
   std::size_t rejected = 0;
+  std::size_t narrowed = 0;  // runs with stand-ins for wide integers
   std::size_t events = 0;
   std::size_t actions = 0;            // of the specification, in the accepted runs
   bool has_moved = false;             // one of those actions changed a variable
@@ -36,9 +38,8 @@ struct Validation {
 
 using RunSource = FunctionRef<void(std::size_t run, EventSink)>;
 
-// Writes the events of runs from `first` on, as many as one start of TLC should get. Returns the line of each run's
-// header, and then the line after the last.
-std::vector<std::size_t> write_events(const TlcJob& job, std::size_t first, std::size_t runs, RunSource source);
+// Writes the events of the first runs as TLC would get them.
+void write_events(const TlcJob& job, std::size_t runs, RunSource source);
 
 // Throws InputError for unusable files, and EnvironmentError if TLC cannot be started.
 Validation validate_runs(const TlcJob& job, std::size_t runs, RunSource source);

@@ -1,7 +1,7 @@
 """export, test --mapping and conform --tla: specs_test.py PROGRAM QUINT [unittest options].
 
 The tests with TLC run if PARLEY_TLC has its class path. Those against Lamport's modules also need PARLEY_TLA_EXAMPLES,
-the folder `specifications` of tlaplus/Examples.
+the folder `specifications` of tlaplus/Examples, and the one against raft.tla needs that file in PARLEY_TLA_RAFT.
 """
 
 import json
@@ -153,6 +153,16 @@ class QuintTraces(ProgramTest):
             broken = ["--source", source, "--set", f"parameters/timeout_ticks={bug}"]
             self.expect_departure(text, mapping, broken, ["--source", source, "--set=parameters/timeout_ticks=9"])
 
+    def test_a_coordinator_that_sends_too_much(self):
+        announce = 'self.broadcast({"type": "decision", "commit": commit})'
+        count = "self.agreed.add(vote.src)"
+        for change, text in ((("== len(self.node_ids)", ">= 2"), "decision: true"),
+                             ((count, f"{count}; {announce.replace(': commit', ': True')}"), "has sent decision"),
+                             ((announce, f"{announce}; {announce.replace(': commit', ': not commit')}"), "has sent")):
+            node = self.write("node.py", replaced(NODE.read_text(), change))
+            node.chmod(0o755)
+            self.expect_departure(text, self.NODE_MAPPING, ["--bin", node], ["--bin", NODE])
+
     def test_departures_of_the_python_node(self):
         for change, text in ((('self.persist("vote", yes)', "pass"), "vote: null"),
                              (("bool(self.vote)}", "self.vote is not False}"), "vote{yes: false}"),
@@ -213,7 +223,7 @@ class Mappings(ProgramTest):
         never = self.HEAD + self.ASK + "  expect state p$node {yes: {}}\non idle\ncompare\n"
         never += "  if $vote is false: expect no output *\n"
         for text in ("the variables vote\n", "no trace takes the action idle", "m.mapping:11: this line never"):
-            self.check(0, text, never)
+            self.check(3, text, never)
 
     def test_a_map_matches_only_with_all_its_keys(self):
         node = self.write("node.py", replaced(NODE.read_text(), ('"agreed": agreed', '"agreed": {"a": 1, "b": 2}')))
@@ -224,6 +234,19 @@ class Mappings(ProgramTest):
             states = [{"last": "init"}, {"last": "go", "map": {"#map": entries}}]
             trace = self.write("t.itf.json", json.dumps({"states": states}))
             self.parley(status, "", "test", trace, "--mapping", mapping, "--bin", node)
+
+    def test_only_expected_and_allowed_messages_may_be_sent(self):
+        head = self.HEAD + "on init\n  allow p0 -> * VoteRequest\n" + self.ASK
+        tail = self.COMPARE + "  expect no other * -> *\n"
+        self.check(1, "p1 has sent Vote{yes: true} to p0", head + "  deliver p1 -> p0\n" + tail)
+        self.check(0, "", head + "  expect message p1 -> p0 Vote\n" + tail)
+
+    def test_each_initial_state_sets_its_own_parameters(self):
+        for value in (4, 5):
+            self.write(f"traces/{value}.itf.json", json.dumps({"states": [{"mbt::actionTaken": "go", "v": value}] * 2}))
+        mapping = self.write("m.mapping", "set protocol=bracha\nset n=4\nset t=1\non init\n  set parameters/value=$v\n"
+                                          "on go\n  deliver p0 -> p1 Initial\n  expect state p1 {echoed: $v}\n")
+        self.parley(0, "2 of 2", "test", "traces", "--mapping", mapping)
 
     def test_bad_input_names_its_place(self):
         for text, mapping, variables in (
@@ -242,6 +265,44 @@ class Mappings(ProgramTest):
             with self.subTest(text):
                 self.check(2, text, self.HEAD + mapping, **variables)
         self.parley(2, "expected --mapping", "test", self.folder / "t.itf.json")
+
+
+class TypedValues(ProgramTest):
+    CELL = """#!/usr/bin/env python3
+import json, sys
+from parley_node import Node, run
+class Cell(Node):
+    def start(self): self.value = json.loads(sys.argv[1])
+    def describe(self): return {"value": self.value}
+    def on_write(self, request): self.value = request.body.get("value", self.value)
+run(Cell)
+"""
+
+    def check(self, status, model, code, start=""):
+        self.write("cell.py", self.CELL).chmod(0o755)
+        states = [{"mbt::actionTaken": "go", "v": model}, {"mbt::actionTaken": "go"}]
+        trace = self.write("t.itf.json", json.dumps({"params": ["v"], "states": states}))
+        mapping = self.write("m.mapping", "set protocol=foreign\nset n=1\nset t=0\nbyzantine p1\n"
+                             'set parameters={"workload": "lin-kv", "deterministic": true}\n'
+                             + start + "\non go\n  send p1 -> p0 write\n  expect state p0 {value: $v}\n")
+        self.parley(status, "", "test", trace, "--mapping", mapping, "--bin=./cell.py", "--arg", " " + json.dumps(code))
+
+    def test_values_of_different_types_differ(self):
+        for model, code in ((7, "7"), ("7", 7), (True, "true"), ("true", True), ("null", None), ("\r", "r"),
+                            ({"tag": "Held", "value": 2}, {"tag": "Held", "value": 3})):
+            with self.subTest(model):
+                self.check(1, model, code)
+
+    def test_equal_values_match_and_reach_the_node(self):
+        held, text = {"tag": "Held", "value": {"by": [2]}}, "Z\u00fcrich \U0001f600\r"
+        for model, code in (({"#bigint": "-7"}, -7), ("7", "7"), (text, text), (held, held),
+                            ({"#map": [[1, True]]}, {"1": True}), ({"#set": [1, 2]}, {"#set": [2, {"#bigint": "1"}]}),
+                            ({"tag": "None", "value": {"#tup": []}}, None),
+                            ({"tag": "Idle", "value": "U_OF_UNIT"}, "Idle"),
+                            ({"tag": "Idle", "value": {"tag": "UNIT"}}, "Idle")):
+            with self.subTest(model):
+                self.check(0, model, code)
+                self.check(0, model, 0, "on init\n  send p1 -> p0 write{value: $v}")
 
 
 class TlaTest(ProgramTest):
@@ -264,7 +325,7 @@ class WithoutTlc(TlaTest):
 
     def test_tlc_gets_no_number_that_it_would_cut_off(self):
         self.parley(3, "", "conform", COMMIT, "--tla", self.SPEC, "--runs=1", f"--set=parameters/timeout_ticks={2**31}")
-        self.assertEqual(lines_of(self.out / "tlc/events.jsonl")[0]["parameters"]["timeout_ticks"], str(2**31))
+        self.assertEqual(lines_of(self.out / "tlc/events.jsonl")[0]["parameters"]["timeout_ticks"], 2_000_001_000)
 
     def test_a_missing_tlc_is_an_error(self):
         self.conform(2, "PARLEY_TLC", COMMIT, PARLEY_TLC="")
@@ -274,6 +335,16 @@ class WithoutTlc(TlaTest):
         self.write("bin/java", "#!/bin/sh\necho 'No error has been found.'\n").chmod(0o755)
         path = f"{self.folder / 'bin'}:{os.environ['PATH']}"
         self.conform(3, "TLC failed", COMMIT, "--runs=1", "--tlc", self.folder, PATH=path)
+
+    def test_an_old_tlc_is_named(self):
+        self.write("bin/java", "#!/bin/sh\necho 'TLC2 Version 2.19'\necho 'Error: unrecognized option'\n").chmod(0o755)
+        path = f"{self.folder / 'bin'}:{os.environ['PATH']}"
+        self.conform(2, "2.19 is too old", COMMIT, "--runs=1", "--tlc", self.folder, PATH=path)
+
+    def test_a_tick_is_a_time(self):
+        self.parley(3, "", "conform", COMMIT, "--tla", self.SPEC, "--runs=10", "--set=attack/timing=timed",
+                    "--set=parameters/timeout_ticks=5000")
+        self.assertGreater(min(e["tick"] for e in lines_of(self.out / "tlc/events.jsonl") if e["kind"] == "timer"), 1000)
 
     def test_a_configuration_may_not_prune_the_search(self):
         self.write("CommitTrace.cfg", "\\* no INIT\nCONSTANT Node <- TraceNode\nCONSTRAINT Small\n")
@@ -334,6 +405,67 @@ class WithTlc(TlaTest):
         shutil.copy(self.SPEC, self.folder)
         other = self.write("Other.tla", "---- MODULE Other ----\n====\n")
         self.parley(3, "did not read", "conform", COMMIT, "--runs=1", "--tla", other, "--mapping", self.changed())
+
+    def counted(self, status, text, *words, config="", take="Next", matches="parley = e.step + 1"):
+        """Against a linked module that counts steps, tosses a coin in each, and has awkward names."""
+        self.write("elsewhere/Count.tla", r"""---- MODULE Count ----
+            EXTENDS Naturals
+            VARIABLES parley, action
+            Init == parley = 0 /\ action = {}
+            Toss(heads) == parley' = parley + 1 /\ action' = IF heads THEN action \cup {parley} ELSE action
+            Next == \E heads \in BOOLEAN : Toss(heads)
+            Spec == Init /\ [][Next]_<<parley, action>> /\ WF_parley(Next)
+            Small == parley < 3
+            Tails == action = {}
+            Slow == [][parley' < 3]_parley
+            ====""")
+        (self.folder / "Count.tla").unlink(missing_ok=True)
+        (self.folder / "Count.tla").symlink_to("elsewhere/Count.tla")
+        self.write("M.cfg", config)
+        self.write("M.tla", "---- MODULE M ----\nEXTENDS Count, ParleyEvents\nTraceVars == <<parley, action>>\n"
+                   f"TraceInit == Init\nTraceActions(e) == <<1>>\nTraceTake(a) == {take}\n"
+                   f"TraceMatches(e) == {matches}\n====\n")
+        return self.parley(status, text, "conform", *words, "--tla=Count.tla", "--mapping=M.tla")
+
+    def test_one_behaviour_of_a_fair_specification_suffices(self):
+        self.counted(0, "", EXAMPLES / "bracha.json", "--runs=1", config="PROPERTY Spec")
+        self.counted(0, "", COMMIT, "--runs=1", config="INVARIANT Tails")
+
+    def test_a_broken_invariant_or_property_has_its_step(self):
+        for text, config, take in (("the invariant Small", "INVARIANTS Small", "Next"),
+                                   ("the property Slow", "PROPERTY Slow", "Toss(TRUE)")):
+            result = self.counted(1, "breaks " + text, COMMIT, "--runs=2", config=config, take=take)
+            self.assertEqual(self.rejected_event(result)["step"], 2)
+        self.counted(3, "one of several behaviours", COMMIT, "--runs=1", config="PROPERTY Slow")
+
+    def test_each_run_has_its_own_faulty_processes(self):
+        self.counted(0, "", EXAMPLES / "bracha.json", "--runs=12", take="Toss(FALSE)",
+                     matches='e.kind = "inject" => TraceRun.faulty = <<e.from>>')
+
+    def test_a_wide_integer_compares_but_convicts_nobody(self):
+        words = [EXAMPLES / "bracha.json", "--runs=1", f"--set=parameters/value={2**32}"]
+        self.counted(0, "stand-ins", *words, matches="TraceRun.parameters.value > 5")
+        self.counted(3, "perhaps over a stand-in", *words, matches="TraceRun.parameters.value % 1024 = 0")
+
+    def test_an_unsafe_run_fails_although_it_conforms(self):
+        self.counted(1, "60 of 60 runs conform", COMMIT, "--runs=60", "--set=parameters/votes_needed=2")
+        self.counted(1, "1 of 1 runs conform", shutil.copy(self.out / "conform-counterexample.trace.jsonl", self.folder))
+
+    @unittest.skipUnless(os.environ.get("PARLEY_TLA_EXAMPLES"), "set PARLEY_TLA_EXAMPLES for bcastByz")
+    def test_the_published_broadcast(self):
+        spec = Path(os.environ["PARLEY_TLA_EXAMPLES"]).resolve() / "bcastByz/bcastByz.tla"
+        words = ["conform", EXAMPLES / "bracha.json", "--tla", spec, "--mapping", EXAMPLES / "tla/bcastByzTrace.tla"]
+        self.parley(0, "100 of 100 runs conform", *words)
+        self.parley(1, '"accept"', *words, "--set=parameters/delivery_quorum=2")
+
+    @unittest.skipUnless(os.environ.get("PARLEY_TLA_RAFT"), "set PARLEY_TLA_RAFT for raft.tla")
+    def test_the_published_raft(self):
+        words = ["conform", EXAMPLES / "tla/python_raft.json", "--tla", Path(os.environ["PARLEY_TLA_RAFT"]).resolve(),
+                 "--mapping", EXAMPLES / "tla/raftTrace.tla", "--runs=10", "--bin"]
+        raft = EXAMPLES / "python/raft.py"
+        self.parley(0, "10 of 10 runs conform", *words, raft)
+        self.write("node.py", replaced(raft.read_text(), ('self.persist("vote", vote)', "pass"))).chmod(0o755)
+        self.parley(1, "are rejected", *words, "./node.py")
 
     @unittest.skipUnless(os.environ.get("PARLEY_TLA_EXAMPLES"), "set PARLEY_TLA_EXAMPLES for Lamport's modules")
     def test_lamports_modules(self):

@@ -32,7 +32,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       for (const specs::Value& value : state.items) {
         const nlohmann::json written = nlohmann::json::parse(to_json_text(value, specs::Notation::kItf));
         check(specs::read_itf_value({written, "written"}) == value, "a value survives its text");
-        check(nlohmann::json::accept(to_json_text(value, specs::Notation::kTlc)), "events are JSON");
+        check(nlohmann::json::accept(to_json_text(value)), "events are JSON");
         fuzz::check_pattern(value);
       }
   } catch (const InputError& error) {

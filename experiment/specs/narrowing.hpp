@@ -1,0 +1,15 @@
+// TLC's integers have 32 bits, and it cuts wider ones off silently.
+#pragma once
+
+#include <optional>
+#include <span>
+
+#include "experiment/specs/value.hpp"
+
+namespace parley::specs {
+
+// If the events of a run have a wider integer, replaces the largest ones with stand-ins that keep their signs, their
+// order and small differences. Returns the index of the first event that has one.
+std::optional<std::size_t> narrow_integers(std::span<Value> events);
+
+}  // namespace parley::specs
