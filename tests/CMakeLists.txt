@@ -95,7 +95,7 @@ parley_released_program(api_0_3 Parley::parley compat/api/release_0_3.cpp)
 # The distribution's interpreter comes first: it is the one that has python3-jsonschema.
 find_program(PARLEY_PYTHON python3 HINTS /usr/bin)
 set(arguments_specs ${PROJECT_BINARY_DIR}/quint/node_modules/.bin/quint -v)
-foreach(name hosts replacement schema specs)
+foreach(name hosts liveness replacement schema specs)
   parley_named_modules(modules tests/cli/${name}_test.py)
   parley_add_test(cli/${name} NEEDS parley ${PARLEY_PART_MODULES} ${modules}
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/${name}_test.py $<TARGET_FILE:parley>

@@ -227,9 +227,28 @@ class Strengthening {
   std::size_t work_ = 0;
 };
 
+// No clause can say what an existential part of the initial condition says, so those are tried as they stand.
+Inference infer_from_initial(Model model, Resources resources) {
+  constexpr double kSeconds = 2;
+  const std::size_t goals = model.invariants.size();
+  for (const Term& part : conjuncts(make_term(Op::kAnd, model.initial)))
+    if (any_node(part, [](const Node& node) { return node.op == Op::kExists; })) model.invariants.push_back({"", part});
+  if (model.invariants.size() == goals) return {};
+  resources.deadline = std::min(resources.deadline, deadline_after(kSeconds));
+  SolverPool pool(model, resources);
+  const Induction induction = check_induction(model, pool, false);
+  std::string text;
+  for (std::size_t i = 0; i < model.invariants.size(); ++i) {
+    if (i < goals && induction.failed[i]) return {};
+    if (i >= goals && !induction.failed[i]) text += "invariant " + to_pyv(model, model.invariants[i].formula) + "\n";
+  }
+  return {true, text};
+}
+
 }  // namespace
 
 Inference infer(const Model& model, const Resources& resources) {
+  if (Inference direct = infer_from_initial(model, resources); direct.found) return direct;
   Model extended = model;
   const std::vector<Predicate> predicates = predicates_of(extended);
   std::list<Strengthening> searches;

@@ -48,32 +48,6 @@ Term miniscope(const Term& formula) {
   });
 }
 
-std::vector<VariableId> free_variables(const Term& formula) {
-  std::vector<VariableId> seen;
-  std::vector<VariableId> found;
-  any_node(formula, [&](const Node& node) {
-    seen.insert(seen.end(), node.bound.begin(), node.bound.end());
-    if (node.op == Op::kVariable && std::ranges::count(seen, node.id) == 0) found.push_back(seen.emplace_back(node.id));
-    return false;
-  });
-  return found;
-}
-
-Term rewrite(const Term& term, const std::function<Term(const Term&)>& replacement) {
-  if (Term replaced = replacement(term)) return replaced;
-  Node node{term->op, term->value, term->id, term->next, term->bound};
-  for (const Term& operand : term->operands) node.operands.push_back(rewrite(operand, replacement));
-  return make_term(std::move(node));
-}
-
-Term substitute(const Term& formula, const std::vector<VariableId>& variables, const std::vector<Term>& terms) {
-  return rewrite(formula, [&](const Term& term) -> Term {
-    for (std::size_t i = 0; term->op == Op::kVariable && i < variables.size(); ++i)
-      if (term->id == variables[i]) return terms[i];
-    return nullptr;
-  });
-}
-
 bool mentions_symbol(const Term& term, SymbolId symbol) {
   return any_node(term, [&](const Node& node) { return node.op == Op::kApply && node.id == symbol; });
 }

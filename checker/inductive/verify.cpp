@@ -5,8 +5,10 @@
 
 #include "checker/inductive/derived_relations.hpp"
 #include "checker/inductive/induction.hpp"
+#include "checker/inductive/liveness/check.hpp"
 #include "checker/inductive/vacuous_transitions.hpp"
 #include "models/first_order/fragment.hpp"
+#include "models/first_order/lasso.hpp"
 #include "models/first_order/simulator.hpp"
 
 namespace parley::first_order {
@@ -68,6 +70,7 @@ class Verifier {
       use_reserve();
       minimize_counterexamples();
       search_violations();
+      check_temporal_properties();
       collect_certificates();
       warn_of_dead_transitions();
       if (has_initial_ == Satisfiable::kUnknown && reachable_.empty()) withhold_proofs();
@@ -130,13 +133,24 @@ class Verifier {
     }
   }
 
-  void warn_of_dead_transitions() {
-    if (model_.declared_transitions() == 0 && !model_.invariants.empty())
-      warnings_.emplace_back("the model has no transitions, so only its initial states are checked");
+  std::vector<Fact> proved_invariants() const {
     std::vector<Fact> proved;
     for (std::size_t i = 0; i < model_.invariants.size(); ++i)
       if (!induction_.failed[i]) proved.push_back({model_.invariants[i].formula});
-    for (const std::size_t dead : dead_transitions(model_, proved, reachable_, vacuity_share()))
+    return proved;
+  }
+
+  void check_temporal_properties() {
+    std::size_t index = findings_.size() - model_.liveness.size();
+    for (const Liveness& property : model_.liveness)
+      if (Finding& finding = findings_[index++]; selected(finding))
+        finding = check_liveness(model_, property, proved_invariants(), options_, certificates_);
+  }
+
+  void warn_of_dead_transitions() {
+    if (model_.declared_transitions() == 0 && !model_.invariants.empty())
+      warnings_.emplace_back("the model has no transitions, so only its initial states are checked");
+    for (const std::size_t dead : dead_transitions(model_, proved_invariants(), reachable_, vacuity_share()))
       warnings_.push_back("the transition " + model_.transitions[dead].name + " can never fire");
   }
 
@@ -324,6 +338,7 @@ std::vector<std::string> property_names(const Model& model) {
   for (const Invariant& invariant : model.invariants) names.push_back(invariant.name);
   for (const Claim& claim : model.claims) names.push_back(claim.name);
   for (const std::string& name : model.unchecked) names.push_back(name);
+  for (const Liveness& property : model.liveness) names.push_back(property.name);
   return names;
 }
 
@@ -334,6 +349,10 @@ bool violates(const Model& model, const std::string& property, const Run& run) {
   for (const Claim& claim : model.claims)
     if (claim.name == property)
       return !claim.satisfiable && claim.scenario.from_initial && replay(model, claim.scenario, run) == 1;
+  for (const Liveness& temporal : model.liveness)
+    if (temporal.name == property)
+      return is_lasso_of(
+          model, quantify(Op::kExists, temporal.parameters, temporal.with_assumptions(negate(temporal.formula))), run);
   return false;
 }
 

@@ -1,4 +1,4 @@
-// Decides the invariants, theorems and traces of a first-order model.
+// Decides the invariants, theorems, traces and temporal properties of a first-order model.
 #pragma once
 
 #include <optional>
@@ -31,6 +31,7 @@ struct Finding {
   double seconds = 0;
   // Confirmed by the evaluator. With kViolated it starts in an initial state; with kUnknown it need not.
   std::optional<Run> counterexample = {};
+  std::shared_ptr<const Model> extended = {};  // the counterexample's model, if a liveness proof has added symbols
 };
 
 struct Report {
@@ -39,10 +40,10 @@ struct Report {
   std::vector<std::string> warnings = {};  // the reader's, and what may make a proof vacuous
 };
 
-// Invariants, then theorems and traces, then `fbii` proofs: the order of the findings.
+// Invariants, then theorems and traces, then `fbii` proofs, then liveness: the order of the findings.
 std::vector<std::string> property_names(const Model& model);
 
-// Whether the run starts in an initial state and violates the named invariant or `unsat trace`. Uses no solver.
+// Whether the run starts in an initial state and violates the named property. Uses no solver.
 bool violates(const Model& model, const std::string& property, const Run& run);
 
 Report verify(const Model& model, const Options& options);

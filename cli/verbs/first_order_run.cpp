@@ -14,6 +14,7 @@ namespace parley::cli {
 namespace {
 
 constexpr std::string_view kFirstOrderRunFormat = "parley-pyv-run-2";
+constexpr std::string_view kFirstOrderLassoFormat = "parley-pyv-run-3";  // adds "loop"
 
 first_order::Table read_first_order_values(const faults::Place& list) {
   first_order::Table values;
@@ -36,6 +37,7 @@ first_order::Run read_first_order_run(const faults::Place& root) {
     step.only({"transition", "arguments"});
     run.steps.push_back({step.require("transition").whole(0), read_first_order_values(step.require("arguments"))});
   }
+  if (root.require("format").text() == kFirstOrderLassoFormat) run.loop = root.require("loop").whole(0);
   return run;
 }
 
@@ -45,8 +47,9 @@ std::string first_order_run_text(const std::string& model, const std::string& pr
   nlohmann::json steps = nlohmann::json::array();
   for (const first_order::Step& step : run.steps)
     steps.push_back({{"transition", step.transition}, {"arguments", step.arguments}});
-  const nlohmann::json document{{"format", kFirstOrderRunFormat}, {"model", model},       {"property", property},
-                                {"universe", run.universe},       {"states", run.states}, {"steps", steps}};
+  nlohmann::json document{{"format", kFirstOrderRunFormat}, {"model", model},       {"property", property},
+                          {"universe", run.universe},       {"states", run.states}, {"steps", steps}};
+  if (run.loop) document.update({{"format", kFirstOrderLassoFormat}, {"loop", *run.loop}});
   return faults::write_json(document) + "\n";
 }
 
@@ -58,9 +61,10 @@ int replay_first_order_run(const Command& command) {
   result.file = command.files.front().string();
   const nlohmann::json document = faults::read_json_file(result.file);
   const faults::Place root(document, result.file);
-  const bool is_run_1 = root.require("format").one_of({"parley-pyv-run-1", kFirstOrderRunFormat}) == 0;
+  const bool is_run_1 =
+      root.require("format").one_of({"parley-pyv-run-1", kFirstOrderRunFormat, kFirstOrderLassoFormat}) == 0;
   const auto read_model = is_run_1 ? first_order::read_pyv_of_run_1 : first_order::read_pyv;
-  root.only({"format", "model", "property", "universe", "states", "steps"});
+  root.only({"format", "model", "property", "universe", "states", "steps", "loop"});
   const first_order::Model model = read_model(root.require("model").text(), result.file + ": /model");
   const std::string property = root.require("property").text();
   const first_order::Run run = read_first_order_run(root);

@@ -78,7 +78,8 @@ VerbResult conform_and_prove(const Command& command, const world::Trace& trace, 
     return conform_to_automaton(command, trace, command.model, stop);
   const Experiment experiment = experiment_of(trace, command.files.front().string());
   const ProtocolEntry& entry = find_protocol(experiment);
-  if (command.model.empty() && refinement_of(entry.name) == nullptr)
+  if (command.model.empty() &&
+      (refinement_of(entry.name) == nullptr || (entry.project != nullptr && !proof_of(entry.name, command.source))))
     return conform_to_automaton(command, trace, own_automaton(entry, command.source), stop);
   check_processes(trace, experiment, entry);
   MappedModel mapped = read_mapped_model(entry.name, command.model, command.source);

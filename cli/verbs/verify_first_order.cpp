@@ -120,8 +120,9 @@ class PyvVerification {
     for (const std::string& stale : {drawing, evidence}) std::filesystem::remove(stale, ignored);
     if (!finding.counterexample) return;
     const first_order::Run& run = *finding.counterexample;
-    print(first_order::to_table(file.model, run));
-    if (write(drawing, first_order::to_svg(file.model, run))) print(fmt::format("drawing: {}\n", drawing));
+    const first_order::Model& model = finding.extended ? *finding.extended : file.model;
+    print(first_order::to_table(model, run));
+    if (write(drawing, first_order::to_svg(model, run))) print(fmt::format("drawing: {}\n", drawing));
     if (finding.verdict != Verdict::kViolated) return;
     if (!write(evidence, first_order_run_text(file.text, finding.property, run))) return;
     result_.verdicts.back().evidence = evidence;

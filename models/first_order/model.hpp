@@ -1,10 +1,11 @@
 // A first-order transition system and its claims, with names resolved, sorts checked and definitions expanded.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
-#include "models/first_order/term.hpp"
+#include "models/first_order/liveness.hpp"
 
 namespace parley::first_order {
 
@@ -76,12 +77,22 @@ struct Model {
   std::vector<Claim> claims;
   std::vector<std::string> unchecked;  // names of `fbii` proofs
   std::vector<std::string> warnings;   // "line 3, column 7: ..."
+  std::vector<Liveness> liveness;
+  std::set<SortId> finite = {kBoolSort};  // as only `liveness` assumes
+  std::set<SymbolId> well_founded;        // likewise: strict orders without an infinite descent
 
   std::size_t declared_transitions() const { return transitions.size() - 2; }
   // Changes nothing; one alternative of `any transition`.
   std::size_t stutter() const { return transitions.size() - 2; }
   // Changes anything mutable. Relates the states of a two-state theorem and is no step of the system.
   std::size_t havoc() const { return transitions.size() - 1; }
+
+  // Whether the term has one value throughout a run.
+  bool is_rigid(const Term& term) const {
+    return !any_node(term, [&](const Node& node) {
+      return node.op == Op::kTaken || (node.op == Op::kApply && symbols[node.id].mutability != Mutability::kImmutable);
+    });
+  }
 
   // A step that takes any declared transition, or none.
   std::vector<Call> any_step() const {

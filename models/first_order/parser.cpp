@@ -77,6 +77,8 @@ class Parser {
   }
 
   void declaration(Declaration& result) {
+    is_temporal_ = at("liveness") || at("assume") || at("finite") || at("wellfounded");
+    if (is_temporal_) return temporal_declaration(result);
     if (at("mutable") || at("immutable") || at("derived")) return symbol(result);
     if (at("zerostate") || at("axiom")) result.states = 0;
     if (at("twostate") || at("transition")) result.states = 2;
@@ -92,11 +94,90 @@ class Parser {
     }
     if (!(accept("axiom") || accept("init") || accept("safety") || accept("invariant") || accept("theorem")))
       reject(peek(), "a declaration");
-    if (accept("[")) {
-      result.name = name();
-      expect("]");
+    label(result);
+    result.body = expression();
+  }
+
+  void label(Declaration& result) {
+    if (!accept("[")) return;
+    result.name = name();
+    expect("]");
+  }
+
+  // The words of liveness are reserved only where they have a meaning, so other models may use them as names.
+  Expression keyword() {
+    Expression node{take()};
+    node.head.kind = Token::Kind::kReserved;
+    return node;
+  }
+
+  void temporal_declaration(Declaration& result) {
+    if (at("assume")) return member(result);
+    result.keyword = take();
+    if (result.keyword.text != "liveness") return list([&] { result.domain.push_back(name()); });
+    label(result);
+    optional_arguments([&] { result.parameters.push_back(sorted_binder()); });
+    expect("{");
+    while (!accept("}")) member(result.members.emplace_back());
+  }
+
+  Binder sorted_binder() {
+    const Token& variable = name("a variable");
+    expect(":");
+    return {variable, name("a declared sort")};
+  }
+
+  void member(Declaration& result) {
+    result.keyword = peek();
+    std::vector<Expression>& operands = result.body.operands;
+    if (accept("rank")) return list([&] { operands.push_back(rank()); });
+    if (accept("helpful")) {
+      operands.push_back(expression());
+      if (accept("if")) operands.push_back(expression());
+      return;
+    }
+    if (accept("witness")) {
+      result.parameters.push_back(sorted_binder());
+      expect(".");
+    } else if (accept("assume") || accept("invariant")) {
+      label(result);
+    } else if (!accept("show")) {
+      reject(peek(), "'assume', 'show', 'witness', 'invariant', 'rank', 'helpful' or '}'");
     }
     result.body = expression();
+  }
+
+  Expression rank() {
+    if (!at("each") && !at("lex") && !at("sum") && !at("when") && !at("timer") && !at("position")) return expression();
+    nest();
+    Expression node = keyword();
+    if (node.head.text == "each") {
+      list([&] { node.binders.push_back(binder()); });
+      for (const char* clause : {"by", "within"}) {
+        if (!at(clause)) continue;
+        Expression& added = node.operands.emplace_back(keyword());
+        added.operands.push_back(expression());
+      }
+      expect(".");
+      node.operands.push_back(rank());
+    } else {
+      const bool starts_with_rank = node.head.text == "lex" || node.head.text == "sum";
+      expect("(");
+      node.operands.push_back(starts_with_rank ? rank() : expression());
+      while (accept(",")) node.operands.push_back(rank());
+      expect(")");
+    }
+    --nesting_;
+    return node;
+  }
+
+  std::optional<Expression> temporal_operator() {
+    const bool takes_call = at("weak") || at("strong") || at("taken") || at("enabled");
+    if (!is_temporal_ || !(takes_call || at("always") || at("eventually"))) return std::nullopt;
+    Expression node = keyword();
+    if (takes_call && peek().kind != Token::Kind::kName) reject(peek(), "a transition");
+    node.operands.push_back(takes_call ? call() : expression(kNegation));
+    return node;
   }
 
   void symbol(Declaration& result) {
@@ -187,6 +268,7 @@ class Parser {
   }
 
   Expression primary() {
+    if (std::optional<Expression> temporal = temporal_operator()) return *std::move(temporal);
     Expression node{peek()};
     const auto operand = [&] { node.operands.push_back(expression()); };
     if (accept("&") || accept("|")) return expression(precedence_of(node.head.text) + 1);
@@ -227,6 +309,7 @@ class Parser {
   const std::vector<Token>& tokens_;
   std::size_t position_ = 0;
   std::size_t nesting_ = 0;
+  bool is_temporal_ = false;
 };
 
 }  // namespace

@@ -25,13 +25,14 @@ struct Declaration {
   Token keyword;  // sort, relation, axiom, transition, sat, ...
   Token name;     // empty text: anonymous
   Mutability mutability = Mutability::kMutable;
-  std::size_t states = 1;  // how many the body may read
-  std::vector<Token> domain;
+  std::size_t states = 1;     // how many the body may read
+  std::vector<Token> domain;  // also what `finite` and `wellfounded` name
   std::optional<Token> range;
   std::vector<Binder> parameters;
   std::vector<Token> modifies;
   // A trace has one operand per component: `init`, `assert` with a formula, `any`, or a list of alternative calls.
   Expression body;
+  std::vector<Declaration> members;  // of `liveness`
 };
 
 // Throws InputError with line and column.

@@ -38,6 +38,7 @@ class Reader {
       model_.transitions.push_back(std::move(builtin));
     }
     for (const Declaration& declaration : declarations_) add(declaration);
+    add_liveness();
     return std::move(model_);
   }
 
@@ -54,7 +55,7 @@ class Reader {
     const std::string_view keyword = declaration.keyword.text;
     if (keyword == "sat" || keyword == "unsat") return add_trace(declaration);
     if (keyword == "fbii") model_.unchecked.push_back(name_of(declaration, keyword));
-    if (keyword == "transition" || declaration.body.head.text.empty()) return;
+    if (keyword == "transition" || keyword == "assume" || declaration.body.head.text.empty()) return;
     std::vector<VariableId> parameters;
     const Term formula = resolver_.body(declaration, parameters);
     if (keyword == "axiom") model_.axioms.push_back(formula);
@@ -67,6 +68,21 @@ class Reader {
       refutation.facts.push_back({negate(formula)});
       if (declaration.states == 2) refutation.steps.push_back({Call{model_.havoc()}});
       model_.claims.push_back({name_of(declaration, keyword), std::move(refutation)});
+    }
+  }
+
+  void add_liveness() {
+    std::vector<NamedFormula> shared;
+    for (const Declaration& declaration : declarations_) {
+      const std::string_view keyword = declaration.keyword.text;
+      if (keyword == "assume" || keyword == "finite" || keyword == "wellfounded")
+        shared.push_back(resolver_.assumption(declaration));
+    }
+    for (const Declaration& declaration : declarations_) {
+      if (declaration.keyword.text != "liveness") continue;
+      Liveness& property = model_.liveness.emplace_back(resolver_.liveness(declaration));
+      property.name = name_of(declaration, "liveness");
+      property.assumptions.insert(property.assumptions.begin(), shared.begin(), shared.end());
     }
   }
 

@@ -57,7 +57,7 @@ void Resolver::declare(const Declaration& declaration) {
   const std::string_view keyword = declaration.keyword.text;
   const std::string_view name = declaration.name.text;
   if (keyword == "safety") definitions_[keyword].push_back(&declaration);
-  if (keyword == "sort" || name.empty()) return;
+  if (keyword == "sort" || keyword == "liveness" || keyword == "assume" || name.empty()) return;
   if (keyword != "relation" && !declaration.range) return definitions_[name].push_back(&declaration);
   if (!symbols_.emplace(name, model_.symbols.size()).second)
     reject(declaration.name, "a name that is not declared yet");
@@ -184,6 +184,8 @@ Resolver::Typed Resolver::dispatch(const Expression& expression, Scope& scope) {
   if (head == "true" || head == "false") return {make_boolean(head == "true")};
   if (head == "new" || (old_dialect_ && head == "old")) return other_state(expression, scope);
   if (expression.head.kind == Token::Kind::kName || head == "safety") return named(expression, scope);
+  for (const std::string_view word : {"always", "eventually", "weak", "strong", "taken", "enabled"})
+    if (head == word) return {temporal(expression, scope)};
   if (!expression.binders.empty()) return binding(expression, scope);
   if (head == "=" || head == "!=" || head == "~=" || head == "distinct") return equality(expression, scope);
   if (head != "if") return operation(expression, scope);
@@ -305,6 +307,10 @@ Resolver::Typed Resolver::apply(SymbolId id, const Expression& expression, Scope
     if (offset >= scope.states) reject(expression.head, "an expression over one state", "a prime");
     node.next = scope.first + offset == 1;
     if (node.next) named_next_.insert(id);
+    if (expression.primes > 0 && !applied.domain.empty() && !expanding_.empty() &&
+        !expanding_.back()->parameters.empty())
+      warn(expression.head, applied.name + " is read in the next state, but mypyvy ignores this prime inside " +
+                                std::string(expanding_.back()->name.text) + "; write new(...)");
   } else if (expression.primes > 0) {
     reject(expression.head, "a mutable symbol before a prime");
   }

@@ -28,6 +28,11 @@ class Resolver {
   // Adds a warning to the model, unless it has one with this text.
   void warn(const Token& at, const std::string& text);
 
+  // These are in temporal_resolver.cpp. REQUIRES: the model has its transitions.
+  // What `assume`, `finite` or `wellfounded` says of all runs; the last two also change the model.
+  NamedFormula assumption(const Declaration& declaration);
+  Liveness liveness(const Declaration& declaration);
+
  private:
   // A union-find cell. The first cells are the sorts themselves; then comes one per variable.
   using Cell = std::size_t;
@@ -70,6 +75,19 @@ class Resolver {
   Typed argument_in_next_state(const Local& parameter);
   Typed apply(SymbolId id, const Expression& expression, Scope& scope);
   Term expand(const Declaration& definition, const Expression& call, Scope& scope);
+
+  struct Action {
+    Term enabled;  // null unless it was asked for
+    Term taken;
+  };
+  Action action(const Expression& call, Scope& scope, bool needs_guard);
+  Term temporal(const Expression& expression, Scope& scope);
+  Term temporal_formula(const Expression& expression, Scope scope);
+  Term well_founded(const Token& name);
+  Order order(const Expression& name, Scope& scope, Cell sort);
+  Rank rank(const Expression& expression, Scope& scope);
+  Helpful helpful(const Declaration& declaration, Scope scope);
+  void add_proof(const Declaration& declaration, Scope scope, Liveness& property);
 
   Model& model_;
   bool substitutes_arguments_;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <limits>
+#include <optional>
 #include <vector>
 
 #include "models/first_order/model.hpp"
@@ -25,6 +26,7 @@ struct Run {
   Universe universe;
   std::vector<State> states = {};  // one more than steps
   std::vector<Step> steps = {};
+  std::optional<std::size_t> loop = {};  // of a lasso: the last state equals this one, and the steps between repeat
 };
 
 Universe uniform_universe(const Model& model, std::size_t elements);

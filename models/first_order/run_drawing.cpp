@@ -39,7 +39,7 @@ class Drawing {
   void panel(std::size_t state) {
     const std::string title =
         state == 0 ? "First state" : fmt::format("Step {}: {}", state, step_text(model_, run_.steps[state - 1]));
-    label(kCharacterWidth, title, "black");
+    label(kCharacterWidth, run_.loop && state > *run_.loop ? title + ", in the loop" : title, "black");
     y_ += kRowHeight;
     for (SortId sort = kFirstDeclaredSort; sort < columns_.size(); ++sort) {
       for (std::size_t i = 0; i < columns_[sort].size(); ++i) {

@@ -62,9 +62,11 @@ std::string to_table(const Model& model, const Run& run) {
   text += "\n";
   if (run.steps.empty()) return text + table_rows(model, run, 0);
   text += table_row("", "before", "after");
-  for (std::size_t i = 0; i < run.steps.size(); ++i)
+  for (std::size_t i = 0; i < run.steps.size(); ++i) {
+    if (run.loop == i) text += "  then for ever:\n";
     text +=
         "  step " + std::to_string(i + 1) + ": " + step_text(model, run.steps[i]) + "\n" + table_rows(model, run, i);
+  }
   return text;
 }
 

@@ -37,6 +37,10 @@ Term negate(const Term& formula) {
   return formula->op == Op::kNot ? formula->operands[0] : make_term(Op::kNot, {formula});
 }
 
+Term implies(const Term& premise, const Term& conclusion) {
+  return make_term(Op::kOr, {negate(premise), conclusion});
+}
+
 Term quantify(Op quantifier, std::vector<VariableId> variables, const Term& body) {
   std::erase_if(variables, [&](VariableId variable) { return !mentions_variable(body, variable); });
   if (variables.empty()) return body;
@@ -54,6 +58,32 @@ bool any_node(const Term& term, const std::function<bool(const Node&)>& predicat
 
 bool mentions_variable(const Term& term, VariableId variable) {
   return any_node(term, [&](const Node& node) { return node.op == Op::kVariable && node.id == variable; });
+}
+
+std::vector<VariableId> free_variables(const Term& formula) {
+  std::vector<VariableId> seen;
+  std::vector<VariableId> found;
+  any_node(formula, [&](const Node& node) {
+    seen.insert(seen.end(), node.bound.begin(), node.bound.end());
+    if (node.op == Op::kVariable && std::ranges::count(seen, node.id) == 0) found.push_back(seen.emplace_back(node.id));
+    return false;
+  });
+  return found;
+}
+
+Term rewrite(const Term& term, const std::function<Term(const Term&)>& replacement) {
+  if (Term replaced = replacement(term)) return replaced;
+  Node node{term->op, term->value, term->id, term->next, term->bound};
+  for (const Term& operand : term->operands) node.operands.push_back(rewrite(operand, replacement));
+  return make_term(std::move(node));
+}
+
+Term substitute(const Term& formula, const std::vector<VariableId>& variables, const std::vector<Term>& terms) {
+  return rewrite(formula, [&](const Term& term) -> Term {
+    for (std::size_t i = 0; term->op == Op::kVariable && i < variables.size(); ++i)
+      if (term->id == variables[i]) return terms[i];
+    return nullptr;
+  });
 }
 
 std::vector<Term> conjuncts(const Term& formula) {

@@ -32,7 +32,10 @@ enum class Op {
   kSubtract,
   kMultiply,
   kForall,
-  kExists
+  kExists,
+  // Only in liveness.hpp.
+  kEventually,  // its value is its line
+  kTaken        // the next step is the transition `id`, with the operands as arguments
 };
 
 struct Node;
@@ -58,11 +61,18 @@ Term make_term(Op op, std::vector<Term> operands);
 Term make_variable(VariableId variable);
 Term make_boolean(bool value);
 Term negate(const Term& formula);
+Term implies(const Term& premise, const Term& conclusion);
 // Binds those of `variables` that occur in the body. Sorts are never empty, so the others change nothing.
 Term quantify(Op quantifier, std::vector<VariableId> variables, const Term& body);
 
 bool any_node(const Term& term, const std::function<bool(const Node&)>& predicate);
 bool mentions_variable(const Term& term, VariableId variable);
+// In the order of their first occurrence.
+std::vector<VariableId> free_variables(const Term& formula);
+
+// Replaces the outermost subterms for which `replacement` is not null.
+Term rewrite(const Term& term, const std::function<Term(const Term&)>& replacement);
+Term substitute(const Term& formula, const std::vector<VariableId>& variables, const std::vector<Term>& terms);
 
 // Splits at conjunctions, also below universal quantifiers.
 std::vector<Term> conjuncts(const Term& formula);

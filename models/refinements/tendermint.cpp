@@ -41,14 +41,16 @@ class TendermintMapping final : public Mapping<Protocol> {
 
   template <class Vote, class... More>
   void cast(ProcessId self, const Vote& vote, std::string_view transition, More... more) {
-    if (vote.block == kNil) return model(vote.height).take("vote_nil", {self, vote.round});
+    if (vote.block == kNil) return model(vote.height).take(std::string(transition) + "_nil", {self, vote.round});
     model(vote.height).take(transition, {self, vote.round, number_of(vote.block), more...});
   }
 
   template <class Vote>
   void expect(std::string_view relation, const Signed<Vote>& vote) {
     const Vote& said = vote.statement();
-    if (said.block != kNil) model(said.height).expect(relation, {vote.signer(), said.round, number_of(said.block)});
+    if (said.block == kNil)
+      return model(said.height).expect(std::string(relation) + "_nil", {vote.signer(), said.round});
+    model(said.height).expect(relation, {vote.signer(), said.round, number_of(said.block)});
   }
 
   template <class Vote>

@@ -17,6 +17,12 @@ safety [low] n <= 4 -> ~distinct(X, f(X))
 twostate theorem low & t(X) -> safety'
 sat trace { assert init t(*) | t any transition assert d }
 )"),
+          input_of(R"(sort s immutable relation lt(s, s) mutable relation p(s)
+transition t(x: s) modifies p !p(x) & (p'(X) <-> p(X) | X = x)
+finite s wellfounded lt assume [fair] weak t(X) & strong t(*)
+liveness [all](a: s) { show always (enabled t(a) -> eventually taken t(a)) witness w: s. always p(w)
+invariant triggered | true rank each X by lt within true. lex(!p(X), 1), sum(when(p(a), timer(p(w))), position(a, lt))
+helpful weak t(X) if !p(X) })"),
           input_of("sort s mutable relation p(s) transition t(x: s) modifies p p(X) <-> old(p(x)) invariant p(X)")};
 }
 

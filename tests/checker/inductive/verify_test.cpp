@@ -34,10 +34,11 @@ std::string verdicts_of(const std::string& text, std::size_t depth = 3) {
   return letters;
 }
 
+// The safety part; tests/cli/liveness_test.py checks the rest.
 std::string shipped_without(const std::string& name, const char* marker) {
   std::ifstream file(source_dir() + "/models/first_order/" + name + ".pyv");
   std::string text;
-  for (std::string line; std::getline(file, line);)
+  for (std::string line; std::getline(file, line) && !line.starts_with("# Progress");)
     if (marker == nullptr || line.find(marker) == std::string::npos) text += line + "\n";
   return text;
 }
@@ -70,6 +71,23 @@ TEST(Inductive, SmallUniversesAreNoProof) {
 TEST(Inductive, AnUnderdeterminedDerivedRelationMayChange) {
   EXPECT_EQ(verdicts_of(std::string(kCounter) + "derived relation d: d <-> d init d safety d"), "v");
   EXPECT_EQ(verdicts_of(std::string(kCounter) + "derived relation d: d <-> n = 0 safety d"), "v");
+}
+
+TEST(Inductive, WarnsOfAPrimeThatMypyvyDrops) {
+  const std::string head =
+      "sort s mutable relation p(s) transition t(x: s) modifies p d(x) twostate definition d(x: s) = ";
+  EXPECT_EQ(read_pyv(head + "p'(x)", "m").warnings.size(), 1U);
+  EXPECT_TRUE(read_pyv(head + "new(p(x))", "m").warnings.empty());
+}
+
+TEST(Inductive, InfersAnInductiveInitialCondition) {
+  const std::string text = R"(sort host sort zone
+    immutable relation link(host, host) immutable relation inside(host, zone)
+    immutable constant vault: host mutable constant at: host
+    init exists Z. inside(at, Z) & !inside(vault, Z) & forall A, B. link(A, B) & inside(A, Z) -> inside(B, Z)
+    transition hop(h: host) modifies at link(at, h) & new(at) = h
+    safety at != vault )";
+  EXPECT_EQ(verdicts_of(text + infer(read_pyv(text, "m"), {}).text), "hh");
 }
 
 TEST(Inductive, TheoremsAndTraces) {
@@ -183,7 +201,7 @@ TEST_P(ShippedModel, IsUnsafeWithoutItsKeyRule) {
 }
 
 INSTANTIATE_TEST_SUITE_P(All, ShippedModel,
-                         testing::Values("hotstuff", "htlc", "hyperedge", "multi_paxos", "pbft", "raft",
+                         testing::Values("bracha", "hotstuff", "htlc", "hyperedge", "multi_paxos", "pbft", "raft",
                                          "ring_election", "tendermint"));
 
 }  // namespace

@@ -190,6 +190,15 @@ TEST_F(OwnModel, ComesWithTheProtocolsFolder) {
   expect_output(2, "rm starter/starter.pyv; " + attack, "# Protocol: starter");
 }
 
+TEST_F(OwnModel, ATendermintThatSignsABlockAndNilIsRejected) {
+  expect_status(0, R"(cp -r "$SOURCE"/protocols/consensus/tendermint .
+cp "$SOURCE"/models/refinements/tendermint.cpp tendermint/refinement.cpp
+cp "$SOURCE"/models/first_order/tendermint.pyv tendermint
+sed -i 's|protocols/consensus/tendermint/||; /cancel_timer(Timeout{Step::kPropose})/d' tendermint/*pp)");
+  expect_output(1, R"(parley attack "$SOURCE"/examples/tendermint.json --source tendermint --conform --budget 300)",
+                "prevote_nil(n = ");
+}
+
 // One copy has both bugs, and the deposit selects one. Each only adds money, so no honest party loses any.
 TEST_F(OwnModel, AHyperedgeThatMakesMoneyIsRejected) {
   expect_status(0, R"(cp -r "$SOURCE"/protocols/channels/hyperedge .

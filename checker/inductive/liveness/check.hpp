@@ -1,0 +1,12 @@
+// Decides a temporal property of a first-order model.
+#pragma once
+
+#include "checker/inductive/verify.hpp"
+
+namespace parley::first_order {
+
+// `proved` hold in all reachable states. Appends the certificates of a proof.
+Finding check_liveness(const Model& model, const Liveness& property, const std::vector<Fact>& proved,
+                       const Options& options, std::vector<Certificate>& certificates);
+
+}  // namespace parley::first_order

@@ -1,0 +1,183 @@
+"""Temporal properties of first-order models: liveness_test.py PROGRAM [unittest options].
+
+PARLEY_RANDOM_MODELS sets the number of generated models.
+"""
+
+import collections
+import json
+import os
+import random
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+from fair_cycles import Problem
+
+PROGRAM = Path(sys.argv.pop(1)).resolve()
+ROOT = Path(__file__).resolve().parents[2]
+MODELS = ROOT / "models/first_order"
+SHIPPED = [*sorted((ROOT / "examples/liveness").glob("*.pyv")),
+           *(MODELS / f"{name}.pyv" for name in ("bracha", "multi_paxos", "tendermint"))]
+MARKING = """sort s
+immutable relation lt(s, s)
+mutable relation p(s)
+init !p(X)
+transition mark(x: s) modifies p !p(x) & (p'(X) <-> p(X) | X = x)
+"""
+ALL_MARKED = "liveness [l] { assume weak mark(X) show eventually forall X. p(X) rank each X. !p(X) helpful weak mark(X) }"
+
+
+class LivenessTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.folder)
+
+    def parley(self, statuses, text, *words):
+        result = self.folder / "result.json"
+        done = subprocess.run([PROGRAM, *words, "--threads=1", "--json", result], cwd=self.folder, text=True,
+                              check=False, capture_output=True)
+        self.assertIn(done.returncode, statuses, done.stdout + done.stderr)
+        self.assertIn(text, done.stdout + done.stderr)
+        return None if done.returncode == 2 else json.loads(result.read_text())
+
+    def verify(self, statuses, text, model, *words):
+        (self.folder / "m.pyv").write_text(model)
+        return self.parley(statuses, text, "verify", "m.pyv", *words)
+
+
+class Shipped(LivenessTest):
+    def test_all_are_proved_and_cvc5_agrees(self):
+        self.parley([0], "assumes finite place, fair_clear, fair_borrow", "verify", *SHIPPED, "--certificate=proofs")
+        self.assertTrue((self.folder / "proofs/ticket-no_starvation-rank-stutter.smt2").exists())
+        if not shutil.which("cvc5"):
+            self.skipTest("cvc5 is not installed")
+        for file in (self.folder / "proofs").iterdir():
+            self.assertEqual(subprocess.check_output(["cvc5", "--rlimit=5000000", file], text=True), "unsat\n", file)
+
+    def test_each_fairness_assumption_is_needed(self):
+        for file in SHIPPED:
+            model = file.read_text()
+            for line in re.finditer(r"assume \[fair_.*", model):
+                before = model[:line.start()]
+                name = (re.findall(r"liveness \[(\w+)", before) or re.findall(r"liveness \[(\w+)", model))[-1]
+                with self.subTest(f"{file.name}: {line[0]}"):
+                    self.verify([1], "then for ever", before + model[line.end():], "--spec", name)
+
+    def test_a_tendermint_that_cannot_unlock_is_safe_but_stalls(self):
+        model = (MODELS / "tendermint.pyv").read_text().replace("B != b -> !earlier(valid, L)", "B != b -> false")
+        result = self.verify([1], "", model, "--spec=agreement", "--spec=good_round_decides")
+        self.assertEqual([verdict["verdict"] for verdict in result["verdicts"]], ["holds", "violated"])
+
+    def test_tendermint_signs_once_in_a_step(self):
+        model = (MODELS / "tendermint.pyv").read_text().split("# Progress")[0]
+        self.verify([1], "", model.replace(" & !prevoted(n, r, B)", "", 1), "--spec=nil_or_block")
+
+    def test_bracha_conforms_unless_a_threshold_is_lower(self):
+        words = ["attack", ROOT / "examples/bracha.json", "--conform", "--model", MODELS / "bracha.pyv", "--budget=500"]
+        self.assertGreater(self.parley([0], "", *words)["metrics"]["taken_amplify"], 0)
+        for setting, guard in (("echo_quorum=2", "echo_quorum"), ("ready_support=1", "support"),
+                               ("delivery_quorum=2", "delivery_quorum")):
+            self.parley([1], f"needs {guard}(g)", *words, "--set=parameters/" + setting)
+
+
+class Verdicts(LivenessTest):
+    def test_what_is_false_only_in_infinite_universes_is_not_proved(self):
+        for proof in (ALL_MARKED, ALL_MARKED.replace("each X.", "each X within false."),
+                      "liveness { assume eventually always p(X) show eventually forall X. p(X) }"):
+            self.verify([0], "", MARKING + "finite s " + proof)
+            self.verify([3], "not proved", MARKING + proof, "--depth=0")
+        flood = """sort s mutable relation p(s) mutable relation done init !p(X) & !done
+            transition flood modifies p, done !done & done' & p'(X)
+            transition take(x: s) modifies p p(x) & (p'(X) <-> p(X) & X != x)
+            liveness { show eventually always !taken take rank !done, each X. p(X) helpful taken take }"""
+        self.verify([3], "infinitely many elements on flood", flood, "--depth=0")
+
+    def test_an_order_must_be_well_founded(self):
+        model = """sort s immutable relation lt(s, s) mutable constant c: s
+            transition down(x: s) modifies c lt(x, c) & c' = x
+            liveness { show eventually always !taken down rank position(c, lt) helpful taken down } """
+        self.verify([0], "", model + "wellfounded lt")
+        self.verify([3], "may be reflexive", model + "finite s", "--depth=0")
+        self.verify([2], "declared 'wellfounded'", model)
+
+    def test_an_integer_falls_only_to_zero(self):
+        model = """mutable constant n: int transition down modifies n n > 0 & n' = n - 1
+            liveness { show eventually always !taken down rank n helpful taken down }"""
+        self.verify([0], "", model)
+        self.verify([3], "may not fall", model.replace("n > 0 & ", ""))
+
+    def test_a_moving_target_is_no_instance_of_an_assumption(self):
+        self.verify([1], "", """sort s mutable constant c: s mutable constant d: s
+            transition move(x: s, y: s) modifies c, d c' = x & d' = y
+            liveness { assume always eventually (d = X) show eventually (d = c) helpful d = c }""")
+
+    def test_a_witness_names_an_element(self):
+        self.verify([0], "", MARKING + """liveness { assume weak mark(X) show forall X. eventually p(X)
+            witness w: s. always !p(w) invariant always !p(w) helpful weak mark(w) }""")
+
+    def test_assumptions_that_no_run_meets_prove_nothing(self):
+        for claim in ("assume false show false", "assume always eventually taken mark show false",
+                      "show always eventually taken mark -> false"):
+            self.verify([3], "no run was found that meets",
+                        MARKING + f"finite s liveness {{ {claim} rank each X. !p(X) helpful taken mark }}")
+
+    def test_an_unproved_invariant_is_no_lemma(self):
+        self.verify([1], "", MARKING + "invariant p(X) liveness [l] { show eventually p(X) }", "--spec=l")
+
+    def test_a_failed_obligation_is_drawn(self):
+        self.verify([3], "the rank may rise on mark", MARKING + "finite s " + ALL_MARKED.replace("X. !p", "X. p"))
+        self.assertIn("Step 1: mark", (self.folder / "out/m-l.svg").read_text())
+
+    def test_a_lasso_replays_unless_it_is_unfair_or_open(self):
+        self.verify([1], "then for ever", MARKING + "liveness [l] { show always !p(X) }")
+        file = self.folder / "out/m-l.pyv-run.json"
+        self.parley([1], "then for ever", "replay", file)
+        run = json.loads(file.read_text())
+        for change in ({"loop": 0}, {"loop": 9}, {"model": run["model"] + " assume always eventually taken mark"}):
+            file.write_text(json.dumps(run | change))
+            self.parley([2], "expected a run of the model", "replay", file)
+
+    def test_plain_models_may_use_the_words(self):
+        self.verify([0], "", "sort finite mutable relation always(finite) mutable relation liveness mutable relation "
+                             "taken init always(X) & taken & liveness safety [assume] always(X) & taken & liveness")
+
+    def test_bad_input_names_its_place(self):
+        for text, rest in (("'show FORMULA'", "liveness { }"), ("a declared transition", "assume weak other"),
+                           ("1 argument(s)", "assume taken mark(X, Y)"), ("a declared sort", "finite t"),
+                           ("'each' binds", "liveness { show true rank p(X) }"),
+                           ("an immutable relation", "wellfounded p"), ("one state", "assume always p'(X)"),
+                           ("the integer N", "assume eventually (N > 0)"),
+                           ("a declared name", "liveness { witness w: s. true show p(w) }"),
+                           ("one definition", "transition t(x: s) modifies p p'(X) & !p'(x) assume weak t")):
+            with self.subTest(rest):
+                self.verify([2], text, MARKING + rest)
+                self.verify([2], "m.pyv: line 6, column", MARKING + rest)
+
+
+class Generated(LivenessTest):
+    def test_verdicts_agree_with_a_search_for_fair_cycles(self):
+        seen = collections.Counter()
+        for seed in range(int(os.environ.get("PARLEY_RANDOM_MODELS", "60"))):
+            problem = Problem(random.Random(seed))
+            is_false = problem.is_false([1, 2, 3])
+            model = problem.text(proofs=12)
+            verdicts = [one["verdict"] for one in self.verify([0, 3], "", model, "--depth=0")["verdicts"]]
+            if "holds" in verdicts:
+                self.assertFalse(is_false, model)
+                self.assertTrue(any(map(problem.has_fair_run, [1, 2, 3, 4])), model)
+            model = problem.text(proofs=1)
+            [found] = self.verify([1] if is_false else [0, 1, 3], "", model, f"--depth={12 if is_false else 3}")["verdicts"]
+            if found["verdict"] == "violated":
+                size = json.loads((self.folder / found["evidence"]).read_text())["universe"][2]
+                self.assertTrue(problem.is_false([size]), model)
+            seen["proved" if "holds" in verdicts else found["verdict"].replace("holds", "proved")] += 1
+        print(dict(seen))
+        self.assertGreater(min(seen["proved"], seen["violated"]), 3)
+
+
+if __name__ == "__main__":
+    unittest.main()
