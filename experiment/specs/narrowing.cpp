@@ -45,4 +45,11 @@ std::optional<std::size_t> narrow_integers(std::span<Value> events) {
   return exact_events;
 }
 
+void quote_wide_integers(std::span<Value> events) {
+  ByMagnitude large;
+  for (Value& event : events) collect_large(event, large);
+  for (auto wide = large.upper_bound(INT32_MAX); wide != large.end(); ++wide)
+    for (Value* place : wide->second) place->kind = Value::Kind::kString;
+}
+
 }  // namespace parley::specs

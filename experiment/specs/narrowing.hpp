@@ -12,4 +12,7 @@ namespace parley::specs {
 // order and small differences. Returns the index of the first event that has one.
 std::optional<std::size_t> narrow_integers(std::span<Value> events);
 
+// Replaces the wider integers with strings, on which TLC refuses to calculate.
+void quote_wide_integers(std::span<Value> events);
+
 }  // namespace parley::specs

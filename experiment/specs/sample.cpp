@@ -17,6 +17,7 @@ CampaignSample::CampaignSample(cli::Experiment experiment, const cli::VerbOption
   faults::CampaignOptions options = cli::attack_options(experiment_, verb);
   if (adapt) adapt(options);
   options.stop_at_first = false;
+  options.planned_seconds = 0;  // the number of runs counts, not a workload's time limit
   instances_ = faults::instances_of(options, cli::honest_config<Erased>(experiment_));
   std::mutex mutex;
   const auto keep = [&](const Route& route, faults::Coverage&) {

@@ -112,9 +112,10 @@ struct RunText {
   std::string header() const { return text.substr(0, text.find('\n') + 1); }
 };
 
-RunText text_of_run(std::size_t run, RunSource source) {
+RunText text_of_run(std::size_t run, RunSource source, bool quotes_wide = false) {
   std::vector<Value> events;
   source(run, [&](const Value& event) { events.push_back(event); });
+  if (quotes_wide) quote_wide_integers(events);
   RunText made{run, events.size(), narrow_integers(events)};
   for (const Value& event : events) {
     append_value(event, Notation::kJson, made.text);
@@ -197,6 +198,8 @@ class Validator {
         waiting.erase(largest);
       }
     }
+    if (doubted_ && all_.rejected == 0 && all_.error.empty())
+      check_without_stand_ins(text_of_run(*doubted_, source, true));
     if (all_.error.empty()) all_.error = doubt_;
     return std::move(all_);
   }
@@ -269,8 +272,18 @@ class Validator {
                          place.broken, place.step.value_or(0), run.run);
   }
 
+  // If TLC rejects the run with strings too, and without an error, it has not calculated with the wide integers.
+  void check_without_stand_ins(const RunText& run) {
+    Validation before = all_;
+    check_batch({&run, 1});
+    before.rejected = all_.rejected;
+    before.earliest = all_.earliest;
+    all_ = std::move(before);
+  }
+
   void reject(const RunText& run, Rejection rejection) {
     if (run.first_stand_in && rejection.step && *run.first_stand_in <= *rejection.step + 1) {
+      doubted_ = run.run;
       doubt_ = fmt::format("run {} is rejected at step {}, perhaps over a stand-in for an integer beyond 32 bits",
                            run.run, *rejection.step);
       return;
@@ -284,7 +297,8 @@ class Validator {
   std::vector<std::string> command_;
   CheckConfig config_;
   Validation all_;
-  std::string doubt_;  // why some run is undecided; the others are still checked
+  std::string doubt_;                   // why some run is undecided; the others are still checked
+  std::optional<std::size_t> doubted_;  // a run that was rejected after a stand-in
   std::string log_;
 };
 

@@ -442,10 +442,11 @@ class WithTlc(TlaTest):
         self.counted(0, "", EXAMPLES / "bracha.json", "--runs=12", take="Toss(FALSE)",
                      matches='e.kind = "inject" => TraceRun.faulty = <<e.from>>')
 
-    def test_a_wide_integer_compares_but_convicts_nobody(self):
+    def test_a_wide_integer_compares_but_causes_no_rejection(self):
         words = [EXAMPLES / "bracha.json", "--runs=1", f"--set=parameters/value={2**32}"]
         self.counted(0, "stand-ins", *words, matches="TraceRun.parameters.value > 5")
         self.counted(3, "perhaps over a stand-in", *words, matches="TraceRun.parameters.value % 1024 = 0")
+        self.counted(1, "at step 2", *words, matches="e.step < 2")
 
     def test_an_unsafe_run_fails_although_it_conforms(self):
         self.counted(1, "60 of 60 runs conform", COMMIT, "--runs=60", "--set=parameters/votes_needed=2")
