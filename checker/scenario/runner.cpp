@@ -1,6 +1,7 @@
 #include "checker/scenario/runner.hpp"
 
 #include <fmt/format.h>
+#include <set>
 
 #include "checker/scenario/declarations.hpp"
 #include "checker/scenario/effects.hpp"
@@ -57,6 +58,9 @@ class ScenarioRun {
           step.action == Action::kExpectEffects)
         expect_of_processes(step);
       if (step.action == Action::kExpectUnfulfilled) expect_unfulfilled(step);
+      if (step.action == Action::kAllow || (step.action == Action::kExpectMessage && !step.is_negated))
+        allowing_.push_back(&step);
+      if (step.action == Action::kExpectOther) expect_other(step, player.traffic);
     }
     played_.run.ending.outcome.broken = execution.broken();
     if (player.is_over() || played_.unmet || is_scripted || is_livelocked()) return;
@@ -105,6 +109,20 @@ class ScenarioRun {
         const auto fits = [&](const Letter& letter) { return letter.fits(one); };
         expect(step, std::ranges::any_of(traffic.in_flight, fits), traffic.describe_links(one));
       }
+  }
+
+  // Of all messages that have been sent, whether or not they are still in flight.
+  void expect_other(const Step& step, const Traffic& traffic) {
+    for (const Letters* letters : {&traffic.delivered, &traffic.lost, &traffic.in_flight})
+      for (const Letter& letter : *letters) {
+        if (allowed_.contains(&letter) || !letter.fits(step)) continue;
+        if (std::ranges::none_of(allowing_, [&](const Step* rule) { return letter.fits(*rule); }))
+          return expect(step, true,
+                        fmt::format("p{} has sent {:.300} to p{}", letter.packet.from, format_term(letter.term()),
+                                    letter.packet.to));
+        allowed_.insert(&letter);
+      }
+    expect(step, false, "every message was expected or allowed");
   }
 
   std::pair<bool, std::string> look_at(const Step& step, ProcessId id) const {
@@ -166,6 +184,8 @@ class ScenarioRun {
   faults::Cutoff cutoff_;
   std::vector<std::pair<ProcessId, Erased::Output>> outputs_;
   std::vector<std::pair<ProcessId, Effect<faults::campaign::Faulty>>> effects_;  // of the last line that is a step
+  std::vector<const Step*> allowing_;
+  std::set<const Letter*> allowed_;  // letters only move between lists
 };
 
 }  // namespace

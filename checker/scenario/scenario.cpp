@@ -45,6 +45,7 @@ std::span<const Syntax> syntax_table() {
       {"crash", Syntax::kTo},
       {"stop", Syntax::kTo},
       {"drop", kMessages},
+      {"allow", kMessages},
       {"hold", kMessages},
       {"release", kMessages | Syntax::kMayBeBare},
       {"partition", Syntax::kGroups},
@@ -56,6 +57,7 @@ std::span<const Syntax> syntax_table() {
       {"message", kMessages},
       {"effects", Syntax::kTo | Syntax::kTerm},
       {"unfulfilled", Syntax::kTerm},
+      {"other", kMessages},
       {"", Syntax::kText},
   });
   static_assert(kTable.size() == static_cast<std::size_t>(Action::kExpectProperty) + 1);

@@ -43,6 +43,7 @@ enum class Action : std::uint8_t {
   kCrash,
   kStop,
   kDrop,
+  kAllow,
   kHold,
   kRelease,
   kPartition,
@@ -55,6 +56,7 @@ enum class Action : std::uint8_t {
   kExpectMessage,
   kExpectEffects,
   kExpectUnfulfilled,
+  kExpectOther,
   kExpectProperty,
 };
 
