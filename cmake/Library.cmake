@@ -60,7 +60,7 @@ parley_part(foreign warm DEFERRED net/foreign/ experiment/foreign/ cli/foreign/)
 parley_part(stores warm DEFERRED "net/store/(fenced|hist|http|line|load|patient|session_pool|workload)" cli/member/
             "cli/verbs/(store_cluster|verb_check|verb_gateway|verb_load)" cli/report/timeline cli/serve/)
 parley_part(hosts cold DEFERRED cli/hosts/)
-parley_part(histories warm DEFERRED "checker/history/(edn|history_file|jepsen|transactions/|violation)"
+parley_part(histories warm DEFERRED "checker/history/(edn|history_file|jepsen|kafka/|transactions/|violation)"
             experiment/cluster/store_history cli/transactions/)
 parley_part(scenarios cold DEFERRED checker/scenario/ "experiment/scenarios/(engines|keep_going|load|text)"
             cli/testing/)

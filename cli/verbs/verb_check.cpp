@@ -9,6 +9,7 @@
 
 #include "checker/history/history_file.hpp"
 #include "checker/history/jepsen_event.hpp"
+#include "checker/history/kafka/history.hpp"
 #include "checker/history/transactions/anomaly_json.hpp"
 #include "checker/history/transactions/check.hpp"
 #include "checker/history/transactions/reader.hpp"
@@ -52,8 +53,10 @@ std::optional<File> read_until(File (*read)(const std::filesystem::path&), const
   return file.get();
 }
 
-std::variant<history::HistoryFile, txn::HistoryFile> read_any_history(const std::filesystem::path& path) {
+std::variant<history::HistoryFile, txn::HistoryFile, kafka::HistoryFile> read_any_history(
+    const std::filesystem::path& path) {
   const std::string text = support::read_text_file(path, history::kMaxHistoryMib);
+  if (std::optional<kafka::HistoryFile> file = kafka::parse_logs(text, path.string())) return *std::move(file);
   if (std::optional<txn::HistoryFile> file = txn::parse_transactions(text, path.string())) return *std::move(file);
   return history::parse_history(text, path.string());
 }
@@ -100,10 +103,25 @@ class HistoryChecks {
     std::visit([&](const auto& content) { this->check_content(path, content); }, *file);
   }
 
-  void check_content(const std::filesystem::path& path, const history::HistoryFile& file) {
+  void refuse_isolation_options(const std::filesystem::path& path) const {
     if (!isolation_.models.empty() || isolation_.ignores_unwritten_reads)
       throw InputError(path.string(), "",
                        "expected transactions; --consistency-models and --ignore-unwritten-reads apply only to them");
+  }
+
+  void check_content(const std::filesystem::path& path, const kafka::HistoryFile& file) {
+    refuse_isolation_options(path);
+    if (!command_.initial.empty())
+      throw InputError(path.string(), "", "expected registers with --initial; logs start empty");
+    std::string details = summarize({{"operations", file.operations},
+                                     {"nemesis_events", file.nemesis_events},
+                                     {"ignored_lines", file.other_lines}});
+    for (const kafka::Result& found : kafka::check_logs(file))
+      report(path, {found.property, found.verdict, 0, found.note}, std::exchange(details, {}));
+  }
+
+  void check_content(const std::filesystem::path& path, const history::HistoryFile& file) {
+    refuse_isolation_options(path);
     if (options_.initial) options_.initial = as_in_history(command_.initial, file.operations);
     const history::KvVerdict found = history::check_keys(history::split_by_key(file.operations), options_);
     PropertyVerdict verdict = linearizability_verdict(found, options_);

@@ -1,4 +1,5 @@
 // Any text is refused or yields transactions. What violates one model violates the stronger ones, and can be explained.
+#include "checker/history/kafka/history.hpp"
 #include "checker/history/transactions/check.hpp"
 #include "checker/history/transactions/reader.hpp"
 #include "support/check.hpp"
@@ -15,6 +16,7 @@ std::vector<fuzz::Input> fuzz::fuzz_seeds() {
           input_of("{:process 0 :type :invoke :value [[:append 1 1] [:append 1 2]] :time 2}"
                    "{:process 1 :type :invoke :value [[:append 1 3] [:r 1 nil]] :time 1}"
                    "{:process 1 :type :ok :value [[:append 1 3] [:r 1 [1 2 3]]] :time 3}"),
+          input_of("0 :ok :send [[:send 1 [0 5]]]\n1 :invoke :poll {1 0}\n1 :ok :poll {1 [[0 5]]}\n"),
           input_of(R"([{"process":0,"type":"invoke","f":"txn","value":[["r","x",null],["w","x",1]],"index":1},
 {"process":0,"type":"ok","f":"txn","value":[["r","x",0],["w","x",1]],"index":2}])")};
 }
@@ -22,6 +24,7 @@ std::vector<fuzz::Input> fuzz::fuzz_seeds() {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   std::optional<txn::HistoryFile> file;
   try {
+    if (const auto logs = kafka::parse_logs(fuzz::text_of(data, size), "h")) kafka::check_logs(*logs);
     file = txn::parse_transactions(fuzz::text_of(data, size), "h");
   } catch (const InputError&) {
     return 0;

@@ -61,6 +61,12 @@ Anomaly anomaly_of(std::vector<Cycle> cycles) {
   return {name + suffix, summary, {involved.begin(), involved.end()}, std::move(cycles)};
 }
 
+Anomaly as_cursor_anomaly(Anomaly anomaly) {
+  anomaly.name = "G-cursor";
+  anomaly.summary = "a key changed between a transaction's read of it and its own write";
+  return anomaly;
+}
+
 std::string_view label_of(const Reason& reason) {
   constexpr std::array<std::string_view, 7> kLabels{"", "ww", "wr", "rw", "ww", "process", "realtime"};
   return kLabels.at(static_cast<std::size_t>(reason.kind));

@@ -42,6 +42,8 @@ struct Anomaly {
 
 // Names the anomaly after the mildest of the cycles, which it puts first.
 Anomaly anomaly_of(std::vector<Cycle> cycles);
+// For cycles that arise only because no write may come between a read and its transaction's own write.
+Anomaly as_cursor_anomaly(Anomaly anomaly);
 
 // As in "rw".
 std::string_view label_of(const Reason& reason);

@@ -25,10 +25,15 @@ class Inference {
       if (!history_.has_lists && read.replacement != kNoId) add_overwrite(read.version, read.replacement);
     }
     if (model.level == Level::kAtomicView || model.level == Level::kReadAtomic) require_atomic_views(model.level);
-    if (model.level >= Level::kSnapshot || model.extra != Extra::kNone) find_lost_update();
+    if (model.level >= Level::kSnapshot || model.extra == Extra::kLostUpdate || model.extra == Extra::kGSingle)
+      find_lost_update();
     if (model.level >= Level::kSnapshot && seen_.result.anomalies.empty()) {
       link_versions();
       add_missed_writes(form_chains());
+    } else if (model.extra == Extra::kLostUpdate && seen_.result.anomalies.empty()) {
+      link_versions();
+      form_chains();
+      find_append_under_cursor();
     }
     return std::move(found_);
   }
@@ -131,6 +136,17 @@ class Inference {
     }
     for (const Read& read : seen_.reads)
       if (read.replacement != kNoId) link(state_of(read), read.replacement);
+  }
+
+  // Adya's G-cursor, where a list shows the append that came between a read and its transaction's own.
+  void find_append_under_cursor() {
+    for (const Read& read : seen_.reads) {
+      const Id between = next_[state_of(read)];
+      if (read.replacement == kNoId || between == kNoId || between == read.replacement) continue;
+      const Cycle cycle{{read.transaction, writer_of(between), {Kind::kReadWrite, false, read.version, between}},
+                        {writer_of(between), read.transaction, {Kind::kWriteWrite, false, between, read.replacement}}};
+      return seen_.result.anomalies.push_back(as_cursor_anomaly(anomaly_of({cycle})));
+    }
   }
 
   Id end_of_chain(Id state) const {

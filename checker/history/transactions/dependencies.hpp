@@ -19,7 +19,7 @@ struct Dependencies {
   // An end of history.size() + key is a junction. It stands for an edge from each of its sources to each of its
   // targets, which would be quadratically many.
   std::vector<Dependency> certain;
-  std::vector<Chain> chains;  // only from snapshot isolation upwards
+  std::vector<Chain> chains;  // only where lost updates are forbidden
 };
 
 // Adds lost updates and fractured reads to the anomalies of `seen`.

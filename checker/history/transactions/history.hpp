@@ -62,6 +62,7 @@ class History {
   Names keys;
   Names values;
   Names sessions;
+  bool has_invocations = true;  // otherwise the times only repeat the order of the file
 
   // A transaction's steps are added together, each followed by its values.
   void add_step(Transaction& transaction, bool writes, const std::string& key);

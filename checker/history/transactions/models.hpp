@@ -14,7 +14,7 @@ enum class Level : std::uint8_t { kUncommitted, kCommitted, kAtomicView, kReadAt
 enum class Order : std::uint8_t { kNone, kSession, kRealTime };
 
 // What a model forbids beyond its level.
-enum class Extra : std::uint8_t { kNone, kLostUpdate, kGSingle };
+enum class Extra : std::uint8_t { kNone, kLostUpdate, kGSingle, kMissedCause };
 
 struct Model {
   std::string_view name;
@@ -23,6 +23,11 @@ struct Model {
   Extra extra = Extra::kNone;
   // If given, the other members are only necessary, and this stronger model is sufficient.
   std::string_view implied_by = {};
+
+  // Whether a transaction must see all that the transactions which it sees have seen.
+  bool is_causal() const {
+    return level >= Level::kSnapshot || extra == Extra::kGSingle || extra == Extra::kMissedCause;
+  }
 };
 
 inline constexpr std::string_view kDefaultModel = "strict-serializable";

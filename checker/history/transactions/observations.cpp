@@ -8,10 +8,11 @@ namespace {
 
 class ReadTracer {
  public:
-  ReadTracer(const History& history, Level level, const Options& options)
+  ReadTracer(const History& history, Level level, const Options& options, Attribution attribution)
       : history_(history),
         level_(level),
         options_(options),
+        attribution_(attribution),
         views_(history.keys.size()),
         initial_(history.keys.size()),
         is_written_(history.keys.size()),
@@ -81,11 +82,33 @@ class ReadTracer {
     return false;
   }
 
+  bool is_written(Id item) const { return item != kNoId && found_.writes[item].transaction != kNoId; }
+
   bool is_initial_value(Id key, Id item) {
-    if (item != kNoId && found_.writes[item].transaction != kNoId) return false;
-    if (options_.initial) return item == kNoId || history_.values[history_.items[item].text] == *options_.initial;
-    if (!initial_[key]) initial_[key] = item;
-    return initial_[key] == item;
+    if (!options_.initial) return initial_[key].emplace(initial_[key].value_or(item)) == item;
+    if (item == kNoId) return true;
+    const std::string& text = history_.values[history_.items[item].text];
+    // A shell removes the quotes of a string.
+    return !options_.initial->empty() && (text == *options_.initial || text == '"' + *options_.initial + '"');
+  }
+
+  bool precedes_write(const Step& read, Id item) const {
+    const Write& write = found_.writes[item];
+    if (write.transaction == current_) return write.step > &read;
+    return history_.transactions[current_].completed < history_.transactions[write.transaction].invoked;
+  }
+
+  // An unknown initial value is taken to be a written one only if it is read before that write.
+  Attribution source_of(const Step& read, Id item) {
+    if (!is_written(item)) return is_initial_value(read.key, item) ? Attribution::kInitial : Attribution::kWrite;
+    const bool may_be_initial = options_.initial || initial_[read.key] || precedes_write(read, item);
+    if (attribution_ == Attribution::kWrite || view_of(read.key).written == item || !may_be_initial ||
+        !is_initial_value(read.key, item))
+      return Attribution::kWrite;
+    if (status_of(found_.writes[item].transaction) == Status::kAborted) return Attribution::kInitial;
+    found_.has_ambiguous_reads = true;
+    if (attribution_ != Attribution::kByTime) return attribution_;
+    return precedes_write(read, item) ? Attribution::kInitial : Attribution::kWrite;
   }
 
   bool has_valid_source(const Step& step, Id item) {
@@ -134,8 +157,11 @@ class ReadTracer {
     if (history_.has_lists) {
       if (!std::ranges::all_of(items, [&](Id item) { return has_valid_source(step, item); })) return;
       if (!extends_order(step)) return;
-    } else if (is_initial_value(step.key, last)) {
+    } else if (const Attribution source = source_of(step, last); source == Attribution::kInitial) {
       items = {};
+    } else if (source == Attribution::kIgnored) {
+      view_of(step.key).read = kNoId;
+      return;
     } else if (!has_valid_source(step, last)) {
       return;
     }
@@ -167,6 +193,7 @@ class ReadTracer {
   const History& history_;
   Level level_;
   const Options& options_;
+  Attribution attribution_;
   Observations found_;
   Id current_ = 0;
   std::vector<View> views_;  // these three by key
@@ -182,8 +209,8 @@ bool Observations::lacks(std::string_view name) const {
   return std::ranges::find(result.anomalies, name, &Anomaly::name) == result.anomalies.end();
 }
 
-Observations observe(const History& history, Level level, const Options& options) {
-  return ReadTracer(history, level, options).run();
+Observations observe(const History& history, Level level, const Options& options, Attribution attribution) {
+  return ReadTracer(history, level, options, attribution).run();
 }
 
 }  // namespace parley::txn

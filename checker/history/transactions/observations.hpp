@@ -35,12 +35,17 @@ struct Observations {
   // nothing depends on the others.
   std::vector<bool> committed;
   Result result;
+  bool has_ambiguous_reads = false;
 
   bool is_committed(Id item) const { return writes[item].transaction != kNoId && committed[writes[item].transaction]; }
   // Whether no anomaly has this name yet.
   bool lacks(std::string_view name) const;
 };
 
-Observations observe(const History& history, Level level, const Options& options);
+// The source of an ambiguous read, which returns an initial value that some transaction writes too.
+enum class Attribution : std::uint8_t { kByTime, kWrite, kInitial, kIgnored };
+
+Observations observe(const History& history, Level level, const Options& options,
+                     Attribution attribution = Attribution::kByTime);
 
 }  // namespace parley::txn

@@ -20,7 +20,7 @@ class TransactionReader {
     const std::size_t other_lines =
         history::scan_events(text, file_, [this](JepsenEvent& event) { return take(event); });
     if (history_.transactions.empty()) return std::nullopt;
-    set_times();
+    if (history_.has_invocations) set_times();
     require_unique_writes();
     return HistoryFile{std::move(history_), nemesis_events_, other_lines};
   }
@@ -45,6 +45,11 @@ class TransactionReader {
     if (!event.key.is("nil")) expected("keys only inside a transaction", event.key);
     const Id session = history_.sessions.id_of(canonical_text(event.process));
     open_.resize(history_.sessions.size(), kNoId);
+    if (times_.empty()) history_.has_invocations = event.type.is(":invoke");
+    if (!history_.has_invocations) {
+      if (event.type.is(":invoke")) fail("expected no :invoke, because the history begins with a completion");
+      invoke(event, session);
+    }
     event.type.is(":invoke") ? invoke(event, session) : complete(event, session);
     times_.push_back(event.time_by(session));
     return true;

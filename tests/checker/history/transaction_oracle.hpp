@@ -57,10 +57,23 @@ class ExecutionOracle {
     }
     if (oldest > order_.size()) return false;
     if (next.status != Status::kCommitted) return true;
+    if (model_.extra == Extra::kLostUpdate && !has_stable_cursors(history_.steps_of(next))) return false;
     if (model_.level < Level::kSnapshot) return reads_committed_states(history_.steps_of(next));
     for (std::size_t at = model_.level == Level::kSnapshot ? oldest : order_.size(); at <= order_.size(); ++at)
       if (runs_on_snapshot(next, states_[at])) return true;
     return false;
+  }
+
+  // The last read of a key before its first write must return what that write replaces.
+  bool has_stable_cursors(std::span<const Step> steps) const {
+    std::vector<bool> is_stale(history_.keys.size());
+    std::vector<bool> is_written(history_.keys.size());
+    for (const Step& step : steps) {
+      if (step.writes && is_stale[step.key]) return false;
+      if (step.writes) is_written[step.key] = true;
+      if (!is_written[step.key]) is_stale[step.key] = !returns(step, states_.back());
+    }
+    return true;
   }
 
   bool runs_on_snapshot(const Transaction& next, const State& snapshot) const {

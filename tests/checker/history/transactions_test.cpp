@@ -55,6 +55,9 @@ TEST(Transactions, EachAnomalySeparatesTwoModels) {
   expect("internal", "PL-2", "read-atomic", {"[:w x 1] [:r x nil]"});
   expect("lost-update", "read-atomic", "cursor-stability", {"[:r x nil] [:w x 1]", "[:r x nil] [:w x 2]"});
   expect("G-single", "read-atomic", "consistent-view", {"[:w x 1]", "[:r x 1] [:w y 1]", "[:r y 1] [:r x nil]"});
+  expect("G-single", "read-atomic", "causal-cerone", {"[:w x 1]", "[:r x 1] [:w y 1]", "[:r y 1] [:r x nil]"});
+  expect("G-cursor", "PL-2", "PL-CS", {"[:r x []] [:append x 1]", "[:append x 2]", "[:r x [2 1]]"});
+  expect("G-cursor", "PL-2", "PL-CS", {"[:r x nil] [:r y 2] [:w x 1]", "[:w x 2] [:w y 2]"});
   expect("G-nonadjacent", "read-atomic", "PL-SI",
          {"[:w x 1]", "[:w y 1]", "[:r x 1] [:r y nil]", "[:r x nil] [:r y 1]"});
   expect("G2-item", "PL-SI", "serializable", {"[:r x nil] [:w y 1]", "[:r y nil] [:w x 1]"});
@@ -84,6 +87,43 @@ TEST(Transactions, OptionsAndLimits) {
   EXPECT_EQ(anomalies_in(in_sequence({"![:w x 1]", "[:w x 1]", "![:w x 1]", "[:r x 1]"})), "");
 }
 
+TEST(Transactions, TheInitialValueMayBeWrittenAgain) {
+  const std::string text = in_sequence({"[:r x 0]", "[:w x 5]", "[:w x 0]", "[:r x 0]"});
+  EXPECT_EQ(anomalies_in(text, "PL-SS", {"0"}), "");
+  EXPECT_EQ(anomalies_in(text, "PL-SS", {std::nullopt}), "");
+  EXPECT_EQ(anomalies_in(text + in_sequence({"[:r x 5]"}), "PL-SS", {"0"}), "G-single-realtime");
+  EXPECT_EQ(anomalies_in(in_sequence({"![:w x 0]", "[:r x 0]"}), "PL-SS", {"0"}), "");
+  EXPECT_TRUE(
+      anomalies_in(in_sequence({"[:w x 5]", "[:r x 0]", "[:w x 0]"}), "PL-SS", {"0"}).ends_with("their source"));
+}
+
+TEST(Transactions, CompletionsAloneSayNothingOfRealTime) {
+  const std::string write = "0 :ok :txn [[:r y nil] [:w x 1]]\n";
+  EXPECT_EQ(anomalies_in(write + "1 :ok :txn [[:r x nil] [:w y 1]]"), "G2-item");
+  EXPECT_EQ(anomalies_in(write + "1 :ok :txn [[:r x nil]]", "serializable"), "");
+  EXPECT_TRUE(anomalies_in(write + "1 :ok :txn [[:r x nil]]").ends_with("no :invoke"));
+}
+
+TEST(Transactions, ASerialHistorySavedClientByClientIsSerializable) {
+  Rng random(3);
+  std::array<std::ostringstream, 12> logs;
+  std::vector<std::string> store(300, "nil");
+  for (int value = 0; value < 30'000;) {
+    const std::size_t client = random.below(logs.size());
+    logs[client] << client << " :ok :txn [";
+    for (std::size_t steps = 1 + random.below(5); steps > 0; --steps, ++value) {
+      const std::size_t key = random.below(store.size());
+      const bool writes = random.below(2) == 0;
+      if (writes) store[key] = std::to_string(value);
+      logs[client] << (writes ? "[:w " : "[:r ") << key << ' ' << store[key] << ']';
+    }
+    logs[client] << "]\n";
+  }
+  std::string joined;
+  for (const std::ostringstream& log : logs) joined += log.str();
+  EXPECT_EQ(anomalies_in(joined, "serializable"), "");
+}
+
 TEST(Transactions, JsonIsReadInOrderOfTime) {
   EXPECT_EQ(anomalies_in(R"([{"process":0,"type":"invoke","value":[["r","x",null]],"time":3},
     {"process":0,"type":"ok","value":[["r","\u0078",[]]],"time":4}, {"process":"nemesis","type":"info"},
@@ -99,7 +139,8 @@ TEST(Transactions, WhatCannotBeCheckedIsRefusedWithItsLine) {
       {in_sequence({"[:append x 1]", "[:r x #{1}]"}), "h: line 4: expected a step on a list"},
       {in_sequence({"[:w x nil]"}), "h: line 1: expected a write of a value"},
       {in_sequence({"[:poll]"}), "h: line 1: expected [:r key value]"},
-      {"0 :ok :txn []", "h: line 1: expected an :invoke"},
+      {"1 :invoke :txn []\n0 :ok :txn []", "h: line 2: expected an :invoke"},
+      {"0 :ok :txn []\n0 :invoke :txn []", "h: line 2: expected no :invoke"},
       {"0 :invoke :txn []\n1 :invoke :read nil", "h: line 2: expected a transaction"},
       {"0 :invoke :txn [[:w x 1]]\n0 :ok :txn [[:w x 2]]", "h: line 2: expected the steps"}};
   for (const auto& [text, error] : cases) EXPECT_TRUE(anomalies_in(text).starts_with(error)) << anomalies_in(text);
@@ -147,9 +188,10 @@ TEST(Transactions, SmallHistoriesAgreeWithExhaustiveExecution) {
   int searched = 0;
   for (int round = 0; round < kHistories; ++round) {
     const History history = random_transactions(random, round % 2 == 0);
-    for (const char* name : {"read-committed", "strong-read-committed", "monotonic-atomic-view", "read-atomic",
-                             "snapshot-isolation", "strong-session-snapshot-isolation", "strong-snapshot-isolation",
-                             "serializable", "strong-session-serializable", "strict-serializable"}) {
+    for (const char* name :
+         {"read-committed", "cursor-stability", "strong-read-committed", "monotonic-atomic-view", "read-atomic",
+          "snapshot-isolation", "strong-session-snapshot-isolation", "strong-snapshot-isolation", "serializable",
+          "strong-session-serializable", "strict-serializable"}) {
       const Result result = check_history(history, *find_model(name));
       const bool is_valid = ExecutionOracle(history, *find_model(name)).accepts();
       ASSERT_EQ(result.verdict, is_valid ? Verdict::kHolds : Verdict::kViolated) << name << ' ' << round << result.note;

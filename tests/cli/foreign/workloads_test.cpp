@@ -28,7 +28,10 @@ TEST_P(ForeignWorkloads, ACorrectNodePasses) {
   const std::string faults = is_real() ? "--nemesis majorities-ring,pause" : "--nemesis partition,kill --budget 8";
   for (const char* workload : {"kafka", "txn-list-append", "txn-rw-register"}) {
     expect(test("", "", faults + " -w " + workload), 0);
-    if (is_real()) expect(run({"check", path("out/history.edn")}), verdict("isolation") == "holds" ? 0 : 2);
+    if (!is_real()) continue;
+    // The last send may be acknowledged after the last poll.
+    const Finished checked = run(command({"check", path("out/history.edn")}, ""));
+    expect(checked, verdict("delivery") == "unknown" ? 3 : 0);
   }
 }
 
@@ -103,6 +106,9 @@ TEST_P(ForeignWorkloads, EachAnomalyOfLogsIsFound) {
     const bool is_overtaken = !is_real() && fresh == "0" && verdict("log_order") == "violated";
     expect(finished, 1, is_overtaken ? "goes back" : text);
     EXPECT_TRUE(is_overtaken || verdict(property) == "violated") << fresh;
+    if (property == "well_formed" || is_overtaken) continue;
+    expect(run(command({"check", path("out/history.edn")}, "")), 1);
+    EXPECT_EQ(verdict(property), "violated") << fresh;
   }
   // In real time, an overloaded machine turns this verdict into `unknown`.
   const Finished lost = test("[:3]", "[:0]", "-w kafka --node-count 1 --recovery-time 0.3");

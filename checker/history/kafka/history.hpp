@@ -1,0 +1,59 @@
+// Recorded operations on Kafka-style logs, and their properties (docs/histories.md).
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "protocols/core/verdict.hpp"
+
+namespace parley::kafka {
+
+struct Entry {
+  std::int64_t offset = 0;
+  std::string message;
+  std::size_t line = 0;
+};
+
+struct Poll {
+  std::optional<std::int64_t> from;  // none: the history does not say where the consumer stood
+  std::vector<Entry> entries;
+};
+
+struct Listing {
+  std::int64_t offset = 0;
+  std::int64_t committed = 0;  // the greatest offset that a client had asked to commit
+  std::size_t line = 0;
+};
+
+// All that concerns one key.
+struct Log {
+  std::map<std::string, int> sends;                        // by message: how many were not refused
+  std::map<std::string, std::vector<Entry>> acknowledged;  // by process
+  std::vector<Poll> polls;
+  std::vector<Listing> listings;
+  std::int64_t committed = -1;
+};
+
+struct HistoryFile {
+  std::map<std::string, Log> logs;
+  std::size_t operations = 0;
+  std::size_t nemesis_events = 0;
+  std::size_t other_lines = 0;
+};
+
+// Reads Jepsen's operations or those of `attack --bin`. None if the first is of another workload. Throws InputError.
+std::optional<HistoryFile> parse_logs(std::string_view text, std::string_view file);
+
+struct Result {
+  std::string property;
+  Verdict verdict = Verdict::kHolds;
+  std::string note = {};
+};
+
+std::vector<Result> check_logs(const HistoryFile& history);
+
+}  // namespace parley::kafka

@@ -1,0 +1,47 @@
+// Jepsen's histories of logs. tests/cli/foreign/workloads_test.cpp compares the checker with the monitor of a run.
+#include <gtest/gtest.h>
+
+#include "checker/history/kafka/history.hpp"
+#include "support/error.hpp"
+
+namespace parley::kafka {
+namespace {
+
+// The first property that does not hold after three sends and these events.
+std::string first_problem(const std::string& events) {
+  const std::string sends = "0 :ok :txn [[:send 7 [0 a]] [:send 7 [2 b]] [:send 7 [3 c]]]\n";
+  const std::optional<HistoryFile> file = parse_logs(sends + events, "h");
+  if (!file) return "no logs";
+  for (const Result& result : check_logs(*file))
+    if (result.verdict != Verdict::kHolds) return result.property + (result.verdict == Verdict::kUnknown ? "?" : "");
+  return "";
+}
+
+std::string polled(const std::string& entries) {
+  return "1 :invoke :poll [[:poll]]\n1 :ok :poll [[:poll {7 [" + entries + "]}]]\n";
+}
+
+TEST(KafkaHistories, EachAnomalyHasItsProperty) {
+  const std::string all = polled("[0 a] [2 b] [3 c]");
+  const std::string assign = "1 :ok :assign [7]\n";
+  EXPECT_EQ(first_problem(all + assign + all), "");
+  EXPECT_EQ(first_problem("1 :ok :subscribe [7]\n" + all + all), "");
+  EXPECT_EQ(first_problem(all + all), "log_order");
+  EXPECT_EQ(first_problem(polled("[0 a]") + polled("[3 c]")), "log_order");
+  EXPECT_EQ(first_problem(polled("[0 a]") + assign + polled("[3 c]")), "delivery");
+  EXPECT_EQ(first_problem(polled("[0 a]")), "delivery?");
+  EXPECT_EQ(first_problem(polled("[0 b]")), "unique_offsets");
+  EXPECT_EQ(first_problem(all + polled("[4 c]")), "unique_offsets");
+  EXPECT_EQ(first_problem(all + "2 :invoke :send [[:send 7 d]]\n2 :info :send\n" + polled("[4 d]")), "");
+  EXPECT_EQ(first_problem(all + "2 :invoke :send [[:send 7 d]]\n2 :fail :send\n" + polled("[4 d]")), "validity");
+  EXPECT_EQ(first_problem(""), "validity?");
+}
+
+TEST(KafkaHistories, OtherOperationsAreRefused) {
+  EXPECT_THROW(first_problem(polled("[x a]")), InputError);
+  EXPECT_THROW(first_problem("1 :invoke :read nil"), InputError);
+  EXPECT_FALSE(parse_logs("1 :invoke :read nil", "h"));
+}
+
+}  // namespace
+}  // namespace parley::kafka
