@@ -17,6 +17,10 @@ std::string_view body_type(std::string_view text);
 // As in read_ok{value: 3}.
 std::string with_body_type(std::string_view text);
 
+// The trace without Parley's own states, timers and outputs, and with a note for each message that does not arrive.
+// None for the trace of another protocol.
+std::optional<world::Trace> without_internals(const world::Trace& trace);
+
 void use_own_names(const world::Trace& trace, Explanation& explanation);
 
 }  // namespace parley::explain

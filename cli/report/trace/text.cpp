@@ -120,7 +120,9 @@ std::vector<std::string> explanation_lines(const explain::Explanation& explanati
 }
 
 std::string steps_text(const world::Trace& trace, const explain::Explanation& explanation, bool is_short) {
-  const explain::Causality causality(trace);
+  const std::optional<world::Trace> cleaned = explain::without_internals(trace);
+  const world::Trace& shown = cleaned ? *cleaned : trace;
+  const explain::Causality causality(shown);
   const std::optional<explain::Cycle>& cycle = explanation.cycle;
   const std::size_t count = explain::step_count(trace);
   const std::size_t listed = is_short && cycle ? cycle->until : count;
@@ -128,7 +130,7 @@ std::string steps_text(const world::Trace& trace, const explain::Explanation& ex
   const explain::TypedValues* typed = explanation.typed.get();
   explain::ValueTable values(typed);
   const auto lines_of = [&](std::size_t at) {
-    const world::TraceStep& step = explain::step_at(trace, at);
+    const world::TraceStep& step = explain::step_at(shown, at);
     std::string lines = cycle && !cycle->is_exact && cycle->from == at ? "      then again and again:\n" : "";
     lines += step_text(trace, is_short ? abbreviated(step, typed) : step, at);
     for (const auto& lie : explain::tamperings_at(explanation.tamperings, at)) {

@@ -160,7 +160,8 @@ json explanation_to_json(const explain::Explanation& explanation) {
 
 std::string viewer_html(const world::Trace& trace, const explain::Explanation& explanation, const std::string& replay,
                         const json& findings) {
-  json data = ViewerData(trace, explanation).build();
+  const std::optional<world::Trace> cleaned = explain::without_internals(trace);
+  json data = ViewerData(cleaned ? *cleaned : trace, explanation).build();
   data["origin"] = fmt::format("{} of {}, seed {}", trace.engine, trace.protocol, trace.seed);
   data["faulty"] = explanation.faulty;
   json& names = data["names"] = json::object();
