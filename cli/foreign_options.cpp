@@ -74,11 +74,11 @@ void add_foreign_options(CLI::App& app, ForeignCommand& given) {
   add("--rate", given.rate, "requests per second (default: 50, or 10 with --virtual-time)");
   add("--latency", given.latency, "mean message delay in ms (default: 5, or 20 in virtual time)");
   add("--latency-dist", given.latency_dist, "in real time: uniform (default), constant or exponential");
-  add("--availability", given.availability, "in real time: the share of requests that must succeed, or total");
+  add("--availability", given.availability, "the share of requests that must succeed, or total");
   add("--topology", given.topology, "for broadcast: grid (default), line, total, tree2, tree3 or tree4");
   add("--nemesis", given.nemesis,
       "faults, separated by commas: delay, loss, duplicate, partition, majorities-ring, "
-      "pause, kill, kill-one, twins, mutate")
+      "pause, kill, kill-one, power, twins, mutate")
       ->delimiter(',')
       ->allow_extra_args(false);
   add("--nemesis-interval", given.nemesis_interval, "mean seconds of a fault (default: a quarter of the time limit)");

@@ -79,7 +79,7 @@ install(TARGETS ${modules} ${PARLEY_PROTOCOL_LIBRARIES} DESTINATION ${private_di
 get_property(notes GLOBAL PROPERTY PARLEY_COVERAGE_NOTES)
 install(FILES ${notes} DESTINATION ${private_dir}/modules)
 if(TARGET parley_tracer)
-  install(TARGETS parley_tracer DESTINATION ${private_dir}/modules)
+  install(TARGETS parley_tracer parley_preload DESTINATION ${private_dir}/modules)
 endif()
 if(TARGET parley_cuda)
   install(TARGETS parley_cuda DESTINATION ${private_dir} OPTIONAL)

@@ -33,6 +33,7 @@ file(GLOB_RECURSE unclaimed CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} sup
      protocols/core/*.cpp protocols/crypto/*.cpp models/*.cpp faults/*.cpp net/*.cpp checker/*.cpp experiment/*.cpp
      cli/*.cpp)
 parley_take(elsewhere unclaimed models/maps/ models/refinements/ cli/main.cpp "gpu/.*_(avx2|avx512|sha)[.]")
+parley_take(preload_sources unclaimed net/foreign/tracer/preload/)
 parley_take(tracer_sources unclaimed net/foreign/tracer/)
 foreach(list parts_hot parts_warm parts_cold PARLEY_DEFERRED deferred_sources)
   set(${list} "")

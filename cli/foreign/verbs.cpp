@@ -21,7 +21,7 @@ namespace parley::cli {
 namespace {
 
 std::uint32_t concurrency_of(const ForeignCommand& given, bool deterministic) {
-  if (given.concurrency.empty()) return given.nodes * (deterministic ? 1 : 2);
+  if (given.concurrency.empty()) return given.nodes * (deterministic && !given.virtual_time ? 1 : 2);
   const bool per_node = given.concurrency.ends_with('n');
   const char* const end = given.concurrency.data() + given.concurrency.size() - (per_node ? 1 : 0);
   std::uint16_t count = 0;
@@ -58,6 +58,7 @@ foreign::Instance instance_from(const ForeignCommand& given, bool deterministic)
                              foreign::kClientVersion,
                              given.key_count.value_or(given.workload == "lin-kv" ? 2 : 4),
                              given.node_names};
+  settings.traced = given.virtual_time;
   if (!given.isolation.models.empty()) settings.consistency_models = given.isolation.models;
   settings.ignore_unwritten_reads = given.isolation.ignores_unwritten_reads;
   settings.max_txn_length = given.max_txn_length.value_or(settings.max_txn_length);
@@ -96,7 +97,7 @@ Experiment experiment_from(const Command& command, const ForeignCommand& given, 
                                    {"ignore_unwritten_reads", settings.ignore_unwritten_reads},
                                    {"max_txn_length", settings.max_txn_length}});
   if (given.max_writes_per_key) document["parameters"]["max_writes_per_key"] = settings.max_writes_per_key;
-  const int crashes = std::ranges::count(settings.nemesis, "kill") > 0 ? 6 : 1;
+  const int crashes = std::ranges::count(settings.nemesis, "kill") > 0 || instance.has_fault("power") ? 6 : 1;
   if (deterministic)
     document["attack"] = {{"loss", instance.has_fault("loss") || instance.has_fault("partition")},
                           {"duplication", instance.has_fault("duplicate")},
@@ -171,16 +172,16 @@ int attack_program(Command command, ForeignCommand given, const std::atomic<bool
     throw InputError("command line", "--bin", "expected no --conform or --effort; use --time-limit or --budget");
   command.files = {given.bin};
   command.program = program_words(given);
-  const Experiment real = experiment_from(command, given, false);
-  remove_earlier_findings(command, real, command.verb);
+  const Experiment first = experiment_from(command, given, given.virtual_time);
+  remove_earlier_findings(command, first, command.verb);
   if (std::filesystem::remove(command.out / "run.html")) std::filesystem::remove(command.out / "history.edn");
   const foreign::Program program = program_from(command, given);
-  program.remove_logs(foreign::instance_of(real).roster);
-  VerbOptions options = verb_options(command, real, stop);
+  program.remove_logs(foreign::instance_of(first).roster);
+  VerbOptions options = verb_options(command, first, stop);
   if (!options.runs) options.runs = given.test_count;
   foreign::RunRecord record;
   std::optional<VerbResult> result;
-  if (!given.virtual_time) result = foreign::attack_in_real_time(real, options, program, given.reruns, record);
+  if (!given.virtual_time) result = foreign::attack_in_real_time(first, options, program, given.reruns, record);
   std::optional<foreign::Attachment> attachment;  // the report replays a finding too
   if (result && command.keep_going) result->lines.emplace_back("--keep-going applies only in virtual time");
   if (!result) {
@@ -194,8 +195,8 @@ int attack_program(Command command, ForeignCommand given, const std::atomic<bool
       result->lines.emplace_back("--log-net-send and --log-net-recv apply only in real time");
   }
   note_unused_options(given, *result);
-  add_run_report(record, foreign::instance_of(real), *result);
-  if (given.log_stderr) print_logs(program, foreign::instance_of(real).roster);
+  add_run_report(record, foreign::instance_of(first), *result);
+  if (given.log_stderr) print_logs(program, foreign::instance_of(first).roster);
   return finish_with_logs(command, program, *result);
 }
 

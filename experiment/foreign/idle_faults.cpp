@@ -7,7 +7,7 @@ namespace parley::foreign {
 void report_idle_faults(const Instance& instance, const std::set<std::string_view>& struck, cli::VerbResult& result) {
   if (!result.traces.empty()) return;  // a finding ends the test early
   for (const std::string& fault : instance.settings.nemesis) {
-    const bool kills = fault.starts_with("kill");
+    const bool kills = fault.starts_with("kill") || fault == "power";
     if (struck.contains(kills ? std::string_view("kill") : fault)) continue;
     if (fault == "majorities-ring" && struck.contains("partition")) continue;
     result.lines.push_back(fmt::format("--nemesis {} never struck, so the verdicts do not cover it: it affected no {}",

@@ -3,35 +3,18 @@
 #include <cmath>
 #include <fmt/format.h>
 
+#include "experiment/foreign/virtual_time/clients.hpp"
 #include "net/foreign/json_scan.hpp"
 #include "support/error.hpp"
 
 namespace parley::foreign {
 namespace {
 
-constexpr std::int64_t kRequestsBeforeFinal = 6;  // of each client
-constexpr std::uint64_t kRequestTimeoutTicks = 10;
-constexpr std::uint32_t kMaxBackoff = 8;
-constexpr std::int64_t kColdKeys = 3;  // beside those in use
-constexpr std::uint64_t kColdWriteOneIn = 6;
-constexpr std::int64_t kRequestsPerReread = 4;
 constexpr std::uint64_t kMillisecondsPerStart = 1'000'000'000;  // so that a restart does not turn a clock back
 constexpr std::uint64_t kRestartMilliseconds = 20;              // the same for traced nodes
 constexpr std::int64_t kMaxTimerMilliseconds = 86'400'000;
 
 Attachment* current_attachment = nullptr;
-
-// A tick is one message delay.
-Ticks ticks_of(const Config& config, double milliseconds) {
-  const double ticks = std::ceil(milliseconds / std::max(config.instance.settings.latency, 1.0));
-  return {static_cast<std::uint64_t>(std::max(ticks, 1.0))};
-}
-
-void publish(Context<Protocol>& context, Output output) {
-  if (current_attachment != nullptr && current_attachment->observer)
-    current_attachment->observer(context.self(), output);
-  context.emit(std::move(output));
-}
 
 // Traced nodes share one clock. The extension's nodes have clocks of their own.
 void read_common_clock(const Config& config, Node& node, Context<Protocol>& context) {
@@ -40,21 +23,8 @@ void read_common_clock(const Config& config, Node& node, Context<Protocol>& cont
   node.now = std::max(node.now, static_cast<std::uint64_t>(now));
 }
 
-// Keeps `value` among the step's choices, like a reading of the clock. When the step is repeated, it returns the kept
-// value, so a request stays the same although earlier ones were left out.
-std::int64_t pinned(Choices& choices, std::int64_t value) {
-  if (choices.used() < choices.taken().size()) return static_cast<std::int64_t>(choices.choose(std::uint64_t{1} << 40));
-  choices.set_clock(&value, [](const void* kept) { return *static_cast<const std::uint64_t*>(kept); });
-  choices.read_clock();
-  choices.set_clock(nullptr, nullptr);
-  return value;
-}
-
-void pin_client(Client& client, Choices& choices) {
-  client.issued = std::max(client.issued, pinned(choices, client.issued));
-  client.node = static_cast<std::uint32_t>(pinned(choices, client.node));
-  client.is_served = pinned(choices, client.is_served ? 1 : 0) != 0;
-  client.last_value = pinned(choices, std::clamp<std::int64_t>(client.last_value, 0, INT32_MAX));
+std::string disk_key(const Config& config) {
+  return "disk" + std::to_string(config.face);
 }
 
 // One step of a node that is another program.
@@ -69,12 +39,24 @@ class NodeStep {
     read_common_clock(config_, node_, context_);
     StepOutput output = current_attachment->pool.step(context_.self(), config_.face, node_.inputs, input, node_.now,
                                                       [this](std::string_view done) { return finish(done); });
+    std::size_t sent = 0;
     for (Message& message : output.messages) {
+      persist_disk_events(sent++);
+      time_request(message.dest, message, "in_reply_to");
       if (message.dest == kSetupClient && config_.instance.is_thorough())
         if (const std::string problem = check_setup_reply(message.body, false); !problem.empty())
           throw EnvironmentError(fmt::format("node {} {}", roster_.name_of(context_.self()), problem));
       if (const std::optional<ProcessId> to = roster_.id_of(message.dest)) context_.send(*to, std::move(message));
     }
+    persist_disk_events(sent);
+  }
+
+  void time_request(std::string_view client, const Message& message, std::string_view member) {
+    const auto id = config_.instance.settings.availability > 0 ? roster_.id_of(client) : std::nullopt;
+    if (!id || !roster_.is_client(*id)) return;
+    read_common_clock(config_, node_, context_);
+    const std::int64_t number = integer_of(member_of(message.body, member)).value_or(0);
+    publish(context_, Timed{Numbering::of(config_.instance).id(id->value - roster_.nodes, number), node_.now});
   }
 
   void command(const std::string& members) {
@@ -82,6 +64,14 @@ class NodeStep {
   }
 
  private:
+  // The bytes stay in the tracer. Each event is a write of its number, so a crash can fall between any two of them and
+  // the messages.
+  void persist_disk_events(std::size_t before_message) {
+    if (before_message + 1 >= disk_events_.size()) return;
+    for (std::int64_t done = disk_events_[before_message]; done < disk_events_[before_message + 1];)
+      context_.persist(Write{disk_key(config_), std::to_string(++done)});
+  }
+
   // Returns what is wrong with the body.
   std::string finish(std::string_view done) {
     std::string type;
@@ -90,6 +80,9 @@ class NodeStep {
         type = string_of(value).value_or("");
       } else if (name == "state") {
         node_.state = value;
+      } else if (name == "disk" && config_.instance.has_disk()) {
+        disk_events_.clear();
+        for_each_element(value, [&](std::string_view count) { disk_events_.push_back(integer_of(count).value_or(0)); });
       } else if (name != "timers" && name != "writes" && name != "claims") {
         problem_ = "expected only type, timers, writes, claims and state";
       } else if (!for_each_member(value, [&](std::string_view key, std::string_view part) { add(name, key, part); })) {
@@ -130,7 +123,21 @@ class NodeStep {
   Context<Protocol>& context_;
   std::string problem_;
   std::vector<Claim> claims_;
+  std::vector<std::int64_t> disk_events_;
 };
+
+// What a crash has done to the disk is drawn at the restart. Choice 0 is a kill.
+void recover_disk(const Config& config, Node& node, Context<Protocol>& context) {
+  constexpr std::uint64_t kKillOneIn = 4;
+  const std::string members = '{' + node.start + '}';
+  const std::int64_t events = integer_of(member_of(member_of(members, "storage"), disk_key(config))).value_or(0);
+  const std::uint64_t power = config.instance.has_fault("power") ? context.choose(std::uint64_t{1} << 32) : 0;
+  const bool is_power_cut = events > 0 && power % kKillOneIn != 0;
+  if (is_power_cut) publish(context, PowerCut{});
+  node.start += fmt::format(R"(,"disk":{},"power":{})", events, is_power_cut ? power : 0);
+  if (events > 0 && current_attachment != nullptr)
+    node.inputs = current_attachment->pool.latest_history(context.self(), config.face);
+}
 
 void start_node(const Config& config, Node& node, Context<Protocol>& context) {
   // Seeds differ between nodes and starts even when shrinking has set every choice to 0.
@@ -138,6 +145,7 @@ void start_node(const Config& config, Node& node, Context<Protocol>& context) {
                                             node.now};
   context.persist(Started{});
   if (node.now > 0 && config.instance.is_thorough()) publish(context, Restarted{});
+  if (config.instance.has_disk()) recover_disk(config, node, context);
   if (config.instance.settings.traced) {
     const std::uint64_t earlier_starts = std::exchange(node.now, 0) / kMillisecondsPerStart;
     read_common_clock(config, node, context);
@@ -159,50 +167,26 @@ bool is_repeated_request(const Config& config, Node& node, ProcessId from, const
   return false;
 }
 
-void wait_for_next_request(const Config& config, Context<Protocol>& context) {
-  const Settings& settings = config.instance.settings;
-  const Ticks longest = ticks_of(config, 2 * 1000 * settings.concurrency / settings.rate);
-  context.set_timer(Timer{"request"}, TickRange{Ticks{1}, longest});
-}
-
-// These clients cannot see faults, so they read all keys in turn throughout the run. A few keys are seldom written,
-// which leaves time to notice that one is lost.
-void visit_all_keys(const Instance& instance, const Client& client, Request& request, Choices& choices) {
-  const std::int64_t in_use = instance.settings.key_count;
-  if (request.is_final && client.issued % kRequestsPerReread == 0) {
-    const std::int64_t keys = in_use + kColdKeys;
-    request.make_read_of((client.issued / kRequestsPerReread + keys * client.index / instance.roster.clients) % keys);
-  } else if (request.function == Function::write && choices.choose(kColdWriteOneIn) == kColdWriteOneIn - 1) {
-    request.key = in_use + static_cast<std::int64_t>(choices.choose(kColdKeys));
-  }
-}
-
-std::uint32_t backoff_of(const Client& client) {
-  return client.backoff ? *client.backoff : 0;
-}
-
-// A client that outpaces a slow node would bury it in requests. Silence may mean a loss, so only replies that come
-// after the next request has timed out too make the client wait longer.
-void adapt_timeout(Client& client, const Reply& reply) {
-  const std::uint32_t backoff = backoff_of(client);
-  if (reply.in_reply_to == client.awaited && backoff > 0) client.backoff = backoff - 1;
-  if (reply.in_reply_to && *reply.in_reply_to < client.awaited - 1) client.backoff = std::min(backoff + 1, kMaxBackoff);
-}
-
-void send_request(const Config& config, Client& client, Context<Protocol>& context) {
-  const Instance& instance = config.instance;
-  Request request = client.next(instance, 0, client.issued >= kRequestsBeforeFinal, context.choices());
-  if (instance.workload == Workload::kLinKv && instance.is_thorough())
-    visit_all_keys(instance, client, request, context.choices());
-  const ProcessId node{request.node};
-  context.persist(Requested{context.self().value, client.issued});
-  publish(context, request);
-  context.send(node, Message{body_of(instance.workload, Numbering::of(instance), request),
-                             instance.roster.name_of(context.self()), instance.roster.name_of(node)});
-  context.set_timer(Timer{"request"}, Ticks{kRequestTimeoutTicks << backoff_of(client)});
+// An input that is held reaches the node together with the next one, so that their handlers overlap.
+void deliver_to_node(const Config& config, Node& node, const Message& message, Context<Protocol>& context) {
+  NodeStep step(config, node, context);
+  const bool is_held = config.instance.has_disk() && context.choose(2) == 1;
+  step.time_request(message.src, message, "msg_id");
+  if (!is_held) return step.run(message);
+  step.command(fmt::format(R"("type":"hold","src":{},"body":{})", json_string(message.src), message.body));
 }
 
 }  // namespace
+
+Ticks ticks_of(const Config& config, double milliseconds) {
+  return {static_cast<std::uint64_t>(std::max(std::ceil(milliseconds / config.instance.tick_milliseconds()), 1.0))};
+}
+
+void publish(Context<Protocol>& context, Output output) {
+  if (current_attachment != nullptr && current_attachment->observer)
+    current_attachment->observer(context.self(), output);
+  context.emit(std::move(output));
+}
 
 Attachment::Attachment(const Program& program, const Roster& roster) : pool(program, roster) {
   check(current_attachment == nullptr, "two foreign programs are attached at once");
@@ -258,12 +242,9 @@ void Protocol::on_message(const Config& config, State& state, ProcessId from, co
                           Context<Protocol>& context) {
   const Instance& instance = config.instance;
   if (auto* node = std::get_if<Node>(&state)) {
-    if (!is_repeated_request(config, *node, from, message, context)) NodeStep(config, *node, context).run(message);
+    if (!is_repeated_request(config, *node, from, message, context)) deliver_to_node(config, *node, message, context);
   } else if (auto* client = std::get_if<Client>(&state)) {
-    publish(context, Response{message.body});
-    const Reply reply = read_reply(instance.workload, message.body);
-    if (instance.is_thorough()) adapt_timeout(*client, reply);
-    if (client->accept(reply)) wait_for_next_request(config, context);
+    on_reply(config, *client, message, context);
   } else {
     Message reply = serve(std::get<Services>(state), message, context.choices());
     if (instance.has_fault("kill")) context.persist(std::get<Services>(state));
@@ -274,10 +255,7 @@ void Protocol::on_message(const Config& config, State& state, ProcessId from, co
 
 // By a node's own clock no timer fires early, whatever the schedule.
 void Protocol::on_timer(const Config& config, State& state, const Timer& timer, Context<Protocol>& context) {
-  if (auto* client = std::get_if<Client>(&state)) {
-    if (config.instance.settings.traced) pin_client(*client, context.choices());
-    return send_request(config, *client, context);
-  }
+  if (auto* client = std::get_if<Client>(&state)) return on_client_timer(config, *client, context);
   Node& node = std::get<Node>(state);
   node.now = std::max(node.now, node.timers[timer.name]);
   node.timers.erase(timer.name);

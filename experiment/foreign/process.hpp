@@ -83,4 +83,9 @@ struct Protocol {
   static Config second_face(const Config& config);
 };
 
+// At least one.
+Ticks ticks_of(const Config& config, double milliseconds);
+// Emits the output, and shows it to the attachment's observer.
+void publish(Context<Protocol>& context, Output output);
+
 }  // namespace parley::foreign

@@ -4,9 +4,9 @@
 #include <fmt/format.h>
 
 #include "net/foreign/json_scan.hpp"
+#include "net/foreign/unmodelled.hpp"
 #include "protocols/core/hash.hpp"
 #include "protocols/core/scratch.hpp"
-#include "support/error.hpp"
 
 namespace parley::foreign {
 namespace {
@@ -47,6 +47,9 @@ bool note_output(NodeProcess& process, const Message& message, std::string& prin
   if (printed.size() > kMaxStepMib << 20) process.fail(fmt::format("sent more than {} MiB in one step", kMaxStepMib));
   if (message.dest == kRuntime && message.body.starts_with(R"({"type":"untraceable")"))
     process.fail(fmt::format("{}. {}", string_of(member_of(message.body, "text")).value_or(""), kUseRealTime));
+  if (message.dest == kRuntime && message.body.starts_with(R"({"type":"unmodelled")"))
+    throw Unmodelled(fmt::format("node {} uses {}, which is not modelled. {}", message.src,
+                                 excerpt(string_of(member_of(message.body, "text")).value_or("")), kUseRealTime));
   return message.dest == kRuntime;
 }
 
@@ -129,6 +132,10 @@ StepOutput NodePool::step(ProcessId node, std::uint32_t face, std::uint64_t& his
   if (const std::string problem = check_done(output->done); !problem.empty())
     slot.process->fail(fmt::format("ended a step with {}: {}", excerpt(output->done), problem));
   return *std::move(output);
+}
+
+std::uint64_t NodePool::latest_history(ProcessId node, std::uint32_t face) {
+  return own_crew().slots[{node.value, face}].history;
 }
 
 std::optional<StepOutput> NodePool::recall(std::uint64_t history) {

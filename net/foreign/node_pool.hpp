@@ -28,6 +28,9 @@ class NodePool {
   StepOutput step(ProcessId node, std::uint32_t face, std::uint64_t& history, const Message& input, std::uint64_t now,
                   FunctionRef<std::string(std::string_view)> check_done);
 
+  // That of the node's latest step on this thread. A start that inherits a disk from the process goes on from it.
+  std::uint64_t latest_history(ProcessId node, std::uint32_t face);
+
   // Ends all processes. Later ones keep their standard error if `keep_logs`. REQUIRES: no step is running.
   void renew(bool keep_logs);
   // Until renew(), known steps return their known output. REQUIRES: no step is running.

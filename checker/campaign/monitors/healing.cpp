@@ -164,7 +164,8 @@ class HealthyPhase {
     if (steps() < healing_.linger) return true;
     if (ending_.is_quiet || is_served()) return false;
     // Other programs and their clients may never be quiet, and their steps are expensive.
-    const bool is_long = stall_.steps(world_) >= unit_ || (!can_copy() && open_.empty());
+    const std::uint64_t units = run_.space().options.spares_clients ? kManyUnits : 1;  // for their final reads
+    const bool is_long = stall_.steps(world_) >= units * unit_ || (!can_copy() && open_.empty());
     return !is_long || stall_.rounds() < kFewEpochs;
   }
 

@@ -10,6 +10,7 @@ HealthyNetwork::HealthyNetwork(Execution& run, const Healing& healing)
   run.controls = {.lies = healing.lies};
   run.inspect_all();
   run.start_all();
+  if (run.space().options.has_lulls) tell_clients();
   // The monitor has been told that they stop, and may expect the others to notice.
   for (const CrashFault& crash : run.config().plan.crashes)
     if (!crash.restart_at_tick && run.is_up(crash.process) && !run.has_ended()) run.crash(crash.process);
@@ -18,6 +19,20 @@ HealthyNetwork::HealthyNetwork(Execution& run, const Healing& healing)
   std::ranges::move(std::exchange(world_.held, {}), std::back_inserter(world_.in_flight));
   std::ranges::sort(world_.in_flight, {}, &Packet::serial);
   allowance_ = world_.in_flight.size();
+}
+
+void HealthyNetwork::tell_clients() {
+  Item script;
+  script.choices = {kFaultsEnd, 1};
+  run_.controls.script = &script;
+  for (ProcessId client{run_.space().n}; client.value < run_.space().processes && !run_.has_ended(); ++client.value) {
+    const auto timer = std::ranges::find(world_.timers, client, &ArmedTimer::process);
+    if (timer == world_.timers.end()) continue;
+    timer->due = world_.now;
+    timer->local_due = 0;
+    run_.fire(static_cast<std::size_t>(timer - world_.timers.begin()));
+  }
+  run_.controls.script = nullptr;
 }
 
 Time HealthyNetwork::arrival_of(const Packet& packet) const {

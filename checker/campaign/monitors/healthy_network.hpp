@@ -7,6 +7,10 @@
 
 namespace parley::faults::campaign {
 
+// The clients of other programs are told when the faults end: their timers fire, and Choices::recall finds this label.
+// Traces hold it.
+inline constexpr std::uint64_t kFaultsEnd = 999'999'999'999;
+
 class HealthyNetwork {
  public:
   // Ends the faults.
@@ -20,6 +24,7 @@ class HealthyNetwork {
   std::uint64_t own_steps() const { return own_steps_; }
 
  private:
+  void tell_clients();
   Time arrival_of(const Packet& packet) const;
   void count_step(std::uint32_t cause, std::uint32_t process, PropertySet& unfulfilled);
 

@@ -31,6 +31,8 @@ void Moves::fire_timers() {
 // Time never passes a timer or a deadline. So a message mostly takes one tick, or its longest delay, or arrives just
 // before or after a timer.
 void Moves::pass_time(bool waits) {
+  if (waits && !model_.delta)
+    waits = std::ranges::none_of(world_.in_flight, [&](const Packet& packet) { return run_.is_spared(packet); });
   Time horizon = run_.next_due();
   Time arrival = kNever;
   if (model_.delta)

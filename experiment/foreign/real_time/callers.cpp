@@ -3,23 +3,6 @@
 #include <fmt/format.h>
 
 namespace parley::foreign {
-namespace {
-
-// After so many requests, a fresh key replaces the oldest. Short histories keep linearizability cheap to decide.
-std::int64_t requests_per_key(const Instance& instance) {
-  const std::int64_t writes = instance.settings.max_writes_per_key;
-  if (instance.has_transactions())
-    return std::max<std::int64_t>(4 * writes / (instance.settings.max_txn_length + 1), 1);
-  return instance.workload == Workload::kKafka ? 8 * writes / 3 : 40;
-}
-
-// Short, so that clients stay busy during faults, unless a timeout counts against the nodes.
-Microseconds least_timeout_of(const Settings& settings) {
-  return std::max(settings.availability > 0 ? kReplyPatience : microseconds_of(1),
-                  10 * microseconds_of(settings.latency / 1000));
-}
-
-}  // namespace
 
 Callers::Callers(const Instance& instance, Rng rng, Router& router, RealTimeRun& run)
     : instance_(instance),
@@ -27,7 +10,7 @@ Callers::Callers(const Instance& instance, Rng rng, Router& router, RealTimeRun&
       choices_(rng_),
       router_(router),
       run_(run),
-      least_timeout_(least_timeout_of(instance.settings)) {
+      least_timeout_(microseconds_of(least_timeout_milliseconds(instance.settings) / 1000)) {
   for (std::uint32_t index = 0; index < instance.settings.concurrency; ++index) {
     callers_.push_back({{index}});
     idle_.push_back(index);
@@ -44,14 +27,8 @@ Request Callers::as_reread(Request request) {
   const auto& unread = run_.monitor.unread;
   const auto above = unread.lower_bound(last_reread_);
   last_reread_ = std::prev(above == unread.begin() ? unread.end() : above)->first;
-  request.make_read_of(last_reread_);
-  if (instance_.has_transactions()) {
-    request.function = Function::txn;
-    request.argument = fmt::format(R"([["r",{},null]])", request.key);
-  } else if (instance_.workload == Workload::kKafka) {
-    request.function = Function::poll;
-    request.argument = fmt::format(R"({{"{}":{}}})", request.key, run_.monitor.logs[request.key].reread[request.node]);
-  }
+  const bool has_logs = instance_.workload == Workload::kKafka;
+  make_reread(instance_, last_reread_, has_logs ? run_.monitor.logs[last_reread_].reread[request.node] : 0, request);
   return request;
 }
 
@@ -112,6 +89,7 @@ void Callers::receive(ProcessId client, const Message& message) {
   slowest_ = std::max(latency, slowest_ - slowest_ / 16);
   if (answered.mapped().is_final) return;
   backlog_end_ = router_.now();
+  ++answered_;
   if (reply.is_served() && latency <= least_timeout_) ++served_;
 }
 
@@ -134,6 +112,10 @@ void Callers::end_faults() {
 
 bool Callers::expects_reply() const {
   return !unanswered_.empty() && router_.now() < last_activity_ + std::max(kReplyPatience, timeout());
+}
+
+bool Callers::lacks_replies() const {
+  return static_cast<double>(answered_) < instance_.settings.availability * static_cast<double>(asked_);
 }
 
 std::string Callers::shortfall() const {

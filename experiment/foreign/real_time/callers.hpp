@@ -5,8 +5,7 @@
 
 namespace parley::foreign {
 
-// How long Maelstrom's clients wait. No silence that is shorter counts against the nodes.
-inline constexpr Microseconds kReplyPatience = 5'000'000;
+inline constexpr auto kReplyPatience = static_cast<Microseconds>(1000 * kPatienceMilliseconds);
 
 class Callers {
  public:
@@ -37,6 +36,8 @@ class Callers {
   Microseconds backlog_end() const { return backlog_end_; }
   // How the requests of the faulty phase missed --availability; empty if they did not.
   std::string shortfall() const;
+  // Whether they would miss it even if every reply, however late, were a success.
+  bool lacks_replies() const;
 
  private:
   struct Caller {
@@ -70,6 +71,7 @@ class Callers {
   bool is_final_ = false;
   std::uint64_t asked_ = 0;   // in the faulty phase
   std::uint64_t served_ = 0;  // of those, in time
+  std::uint64_t answered_ = 0;
 };
 
 }  // namespace parley::foreign

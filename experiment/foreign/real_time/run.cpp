@@ -12,6 +12,7 @@ namespace {
 
 constexpr Microseconds kCheckInterval = 250'000;
 constexpr Microseconds kSecond = 1'000'000;
+constexpr std::chrono::seconds kEnoughCpuTime{3};
 constexpr double kOverloadedShare = 0.5;  // of a phase, spent waiting for a CPU
 
 class WorkloadRun {
@@ -41,7 +42,9 @@ class WorkloadRun {
       run_.excused = PropertySet::of(property::kAvailability) | PropertySet::of(property::kConvergence) |
                      PropertySet::of(property::kDelivery);
     run_.shortfall = callers_.shortfall();
-    if (was_overloaded && !monitor_.unfulfilled().contains(property::kAvailability))
+    // Load makes replies late. Those that are still missing after a calm recovery never come.
+    if (was_overloaded && !callers_.lacks_replies() && monitor_.owed.empty() &&
+        !monitor_.unfulfilled().contains(property::kAvailability))
       run_.excused.insert(property::kAvailability);
     monitor_.check_registers();
     monitor_.check_transactions();
@@ -63,8 +66,10 @@ class WorkloadRun {
     const CpuWaits before = CpuWaits::sample();
     const Microseconds stalled = router_.stalled();
     (this->*phase)();
-    return CpuWaits::sample().share_since(before, std::chrono::microseconds(router_.stalled() - stalled)) >
-           kOverloadedShare;
+    CpuWaits after = CpuWaits::sample();
+    // Threads that spin on a lock keep each other from the CPU, but their node has had time enough to answer.
+    if (!silent_nodes().empty()) after.forget_processes_that_ran(before, kEnoughCpuTime);
+    return after.share_since(before, std::chrono::microseconds(router_.stalled() - stalled)) > kOverloadedShare;
   }
 
   void await_nodes() {

@@ -9,8 +9,10 @@
 #include "experiment/foreign/figures/history_edn.hpp"
 #include "experiment/foreign/idle_faults.hpp"
 #include "experiment/foreign/reason.hpp"
+#include "experiment/foreign/virtual_time/clients.hpp"
 #include "experiment/foreign/virtual_time/pruning.hpp"
 #include "net/foreign/json_scan.hpp"
+#include "net/foreign/unmodelled.hpp"
 
 namespace parley::foreign {
 namespace {
@@ -85,7 +87,10 @@ void survey(faults::CampaignOptions& options, const ErasedConfig& config, const 
   if (instance.settings.traced) {
     constexpr double kLeastSteps = 100;
     constexpr double kMostSteps = 20'000;
-    const double faulty_seconds = instance.converges() ? 10 : 30;  // sets and counters get their updates early
+    constexpr double kMostRequests = 1000;
+    const double busy_ticks = kMostRequests / requests_per_tick(typed_config<Protocol>(config));
+    const double faulty_seconds =
+        std::min(instance.converges() ? 10.0 : 30.0, busy_ticks * virtual_seconds(instance, 1));
     const double pace = survey_traced(options, config, instance, pool);
     if (options.max_steps == 0)
       options.max_steps = static_cast<std::uint32_t>(std::clamp(faulty_seconds * pace, kLeastSteps, kMostSteps));
@@ -124,6 +129,28 @@ std::set<std::string_view> faults_that_struck(const faults::Coverage& coverage) 
   if (coverage.duplicated > 0) struck.insert("duplicate");
   if (coverage.byzantine_steps > 0) struck.insert({"twins", "mutate"});
   return struck;
+}
+
+void add_tracer_scope(const Instance& instance, world::Scope& scope) {
+  scope.fault("power", instance.has_fault("power"), "power cuts", "power cuts");
+  scope.limit("races", true,
+              "threads switch at system calls, pthread mutexes and drawn instructions of Go; other races on memory are "
+              "out of reach");
+}
+
+cli::VerbResult undecided_result(const cli::Experiment& experiment, const cli::VerbOptions& verb,
+                                 const std::string& why) {
+  cli::VerbResult result;
+  result.verb = "attack";
+  result.file = experiment.file.string();
+  result.seed = verb.seed;
+  result.facts["time"] = "virtual";
+  const PropertySet others =
+      WorkloadMonitor::of(instance_of(experiment)).unpromised() | PropertySet::of(property::kAgreement);
+  for (std::size_t index = 0; index < WorkloadMonitor::kProperties.size(); ++index)
+    if (!others.contains(index))
+      result.verdicts.push_back({std::string(WorkloadMonitor::kProperties[index].name), Verdict::kUnknown, 0, why});
+  return result;
 }
 
 // A step of another program costs about a hundred times as much as a handler, so there are fewer of them.
@@ -176,11 +203,16 @@ cli::VerbResult attack_in_virtual_time(const cli::Experiment& experiment, const 
     attachment.pool.defer_known_steps();
     faults::CampaignResult found = faults::run_campaign(options, config);
     merge_kinds(config, found);
+    if (instance.has_disk()) add_tracer_scope(instance, found.scope);
     coverage = found.coverage;
     return found;
   };
-  cli::VerbResult result =
-      cli::attack_with(experiment, verb, WorkloadMonitor::kProperties, run, &cli::honest_config<Erased>);
+  cli::VerbResult result;
+  try {
+    result = cli::attack_with(experiment, verb, WorkloadMonitor::kProperties, run, &cli::honest_config<Erased>);
+  } catch (const Unmodelled& gap) {
+    return undecided_result(experiment, verb, gap.what());
+  }
   correct_verdicts(coverage, result);
   report_idle_faults(instance, faults_that_struck(coverage), result);
   for (const cli::KeptTrace& kept : result.traces)

@@ -4,6 +4,7 @@
 
 #include "experiment/foreign/virtual_time/rehearsal.hpp"
 #include "experiment/foreign/workloads/monitor.hpp"
+#include "net/foreign/json_scan.hpp"
 #include "support/minimize.hpp"
 
 namespace parley::foreign {
@@ -31,6 +32,7 @@ class Pruner {
     if (!begin()) return unpruned();
     const Cues first = best_;
     for (std::size_t before = SIZE_MAX; best_.size() < std::exchange(before, best_.size());) {
+      unbatch();
       drop_effectless();
       drop_in_chunks([&](const Cue& cue) { return cue.item.kind == EventKind::kTimer && !is_at_node(cue); });
       drop_groups();
@@ -60,24 +62,44 @@ class Pruner {
     return recorded_prefix(recorded_.log.items.size() - (is_stall() ? recorded_.log.recording.surplus : 0));
   }
 
-  // A stall is cut where the nodes' reads show what they will show for ever.
+  // A stall is cut where it first shows.
   bool begin() {
     const std::size_t all = recorded_.log.items.size();
     if (!is_stall()) return accept(recorded_prefix(all));
-    const std::size_t faulty = recorded_.log.recording.healthy_from;
-    shows_reads_ = property_ == property::kConvergence;
-    for (std::size_t more = 64; shows_reads_ && faulty + more < all; more *= 4)
-      if (accept(recorded_prefix(faulty + more))) return true;
-    shows_reads_ = false;
-    return accept(recorded_prefix(std::min(all, faulty + 64)));
+    // Any node would miss a demanded share if its messages were left out.
+    if (property_ == property::kAvailability && settings_.availability > 0) return false;
+    for (std::size_t more = 64, length = 0; length < all; more *= 3) {
+      length = std::min(all, recorded_.log.recording.healthy_from + more);
+      if (accept(recorded_prefix(length))) return true;
+    }
+    return false;
+  }
+
+  static bool is_open(const WorkloadMonitor& monitor, const campaign::Packet& request) {
+    const std::string& body = static_cast<const Message*>(request.payload->message.data())->body;
+    return monitor.open.contains(
+        monitor.numbering.id(request.from - monitor.nodes, integer_of(member_of(body, "msg_id")).value_or(0)));
+  }
+
+  // The trace itself must hold what a mended node would do differently, since the healthy phase after it is not kept.
+  bool shows_stall(const WorkloadMonitor& before, const WorkloadMonitor& after,
+                   const std::vector<campaign::Packet>& requests) const {
+    if (property_ == property::kConvergence)
+      return !before.recovery.overdue_read.empty() ? before.recovery.overdue_read == after.recovery.overdue_read ||
+                                                         before.final_reads == after.final_reads
+                                                   : before.final_reads.size() == before.nodes - before.first_node &&
+                                                         before.final_reads == after.final_reads;
+    if (property_ == property::kDelivery && before.recovery.fruitless_polls > 0) return true;
+    if (before.recovery.final_errors > 0) return true;
+    return std::ranges::any_of(requests, [&](const campaign::Packet& request) { return is_open(after, request); });
   }
 
   // Candidates get the recovery time to heal. Only the result gets the campaign's whole patience.
   bool stalls(campaign::Execution& run, Rehearsal& rehearsal) {
-    const auto reads = monitor_in(run).final_reads;
-    if (run.has_ended() || !run.world.monitor.unfulfilled().contains(property_)) return false;
-    if (shows_reads_ && reads.size() < instance_.space.n - monitor_in(run).first_node) return false;
-    if (monitor_in(run).time == 0) return false;  // a trace without a request shows nothing
+    const WorkloadMonitor before = monitor_in(run);
+    const std::vector<campaign::Packet> requests = rehearsal.handled_requests();
+    if (run.has_ended() || !before.unfulfilled().contains(property_) || !shows_stall(before, before, requests))
+      return false;
     rehearsal.release_the_rest();
     const auto ticks = static_cast<campaign::Time>(1000 * settings_.recovery_time / std::max(settings_.latency, 1.0));
     const campaign::Time end = run.world.now + ticks * campaign::kTick;
@@ -86,7 +108,7 @@ class Pruner {
     const campaign::Ending ending = heal(run, {.ends_when_served = true, .lies = campaign::Lies::kNone});
     if (is_thorough_) return ending.outcome.unfulfilled.contains(property_);
     return run.broken().empty() && run.world.monitor.unfulfilled().contains(property_) &&
-           (!shows_reads_ || reads == monitor_in(run).final_reads);
+           shows_stall(before, monitor_in(run), requests);
   }
 
   // If the violation happens again, what has happened becomes the best run.
@@ -147,6 +169,18 @@ class Pruner {
     return tried_.insert(name).second && accept(cues);
   }
 
+  // Most findings need no overlap, and then no wake-ups for held messages.
+  void unbatch() {
+    Cues cues = best_;
+    bool has_batches = false;
+    for (Cue& cue : cues) {
+      if (!is_at_node(cue) || !is_held(cue.item)) continue;
+      cue.item.choices.front() = 0;
+      has_batches = true;
+    }
+    if (has_batches && !is_spent()) accept(cues);
+  }
+
   // Steps of which no client can have learnt, then wake-ups and requests whose messages never arrive.
   void drop_effectless() {
     CueIds sources;
@@ -202,7 +236,6 @@ class Pruner {
   Cues best_;
   std::vector<faults::LostItem> losses_;
   std::set<std::uint64_t> tried_;
-  bool shows_reads_ = false;
   bool is_thorough_ = false;
 };
 

@@ -2,6 +2,10 @@
 
 namespace parley::foreign {
 
+bool is_held(const faults::Item& item) {
+  return item.kind == world::EventKind::kDeliver && item.choices.size() > 1 && item.choices.front() == 1;
+}
+
 void Rehearsal::play(const Cues& cues) {
   using world::EventKind;
   for (const Cue& cue : cues) {
@@ -54,12 +58,29 @@ void Rehearsal::deliver(const Cue& cue) {
   }
   if (best == nullptr) return;
   played_.back().source = best->source;
+  best->delivery = played_.size() - 1;
   run_.deliver(best->packet);
   best->packet.is_duplicate = true;
 }
 
+std::vector<faults::campaign::Packet> Rehearsal::handled_requests() const {
+  std::vector<std::size_t> last_batch(run_.space().processes);
+  for (std::size_t at = 0; at < played_.size(); ++at) {
+    const faults::Item& item = played_[at].item;
+    if (!is_held(item)) last_batch[item.process.value] = at;
+  }
+  std::vector<faults::campaign::Packet> requests;
+  for (const auto& [packet, source, delivery] : sent_) {
+    const bool is_request = packet.from >= run_.space().n && packet.from + 1 < run_.space().processes;
+    if (is_request && packet.is_duplicate && delivery <= last_batch[packet.to] &&
+        packet.serial >= run_.world.activity[packet.to].restarted_at)
+      requests.push_back(packet);
+  }
+  return requests;
+}
+
 void Rehearsal::release_the_rest() {
-  for (const auto& [packet, source] : sent_) {
+  for (const auto& [packet, source, delivery] : sent_) {
     const faults::campaign::Activity& receiver = run_.world.activity[packet.to];
     const bool was_down =
         (receiver.starts > 0 && !run_.is_up(ProcessId{packet.to})) || packet.serial < receiver.restarted_at;

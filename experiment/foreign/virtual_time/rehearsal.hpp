@@ -13,6 +13,9 @@ struct Cue {
 };
 using Cues = std::vector<Cue>;
 
+// Of an event at a traced node: whether it is a message that waits for the next one.
+bool is_held(const faults::Item& item);
+
 class Rehearsal {
  public:
   // `run` must be reset, and have a log.
@@ -22,6 +25,8 @@ class Rehearsal {
   void play(const Cues& cues);
   // What has happened, also if the last handler has failed.
   Cues played() const;
+  // The messages that nodes have had from clients, but for those that are still held for a batch.
+  std::vector<faults::campaign::Packet> handled_requests() const;
   // For a healthy phase: what has not arrived is in flight again, unless the fault model can lose it.
   void release_the_rest();
 
@@ -29,6 +34,7 @@ class Rehearsal {
   struct Sent {
     faults::campaign::Packet packet;
     std::size_t source = 0;
+    std::size_t delivery = 0;  // its place among the played cues
   };
 
   void fire(const Cue& cue);

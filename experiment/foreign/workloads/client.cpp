@@ -151,6 +151,28 @@ std::string check_setup_reply(std::string_view body, bool is_init) {
   return fmt::format("answered {} with {}: {}", is_init ? "init" : "topology", excerpt(body), problem);
 }
 
+std::int64_t requests_per_key(const Instance& instance) {
+  const std::int64_t writes = instance.settings.max_writes_per_key;
+  if (instance.has_transactions())
+    return std::max<std::int64_t>(4 * writes / (instance.settings.max_txn_length + 1), 1);
+  return instance.workload == Workload::kKafka ? 8 * writes / 3 : 40;
+}
+
+void make_reread(const Instance& instance, std::int64_t key, std::int64_t offset, Request& request) {
+  request.make_read_of(key);
+  if (instance.has_transactions()) {
+    request.function = Function::txn;
+    request.argument = fmt::format(R"([["r",{},null]])", key);
+  } else if (instance.workload == Workload::kKafka) {
+    request.function = Function::poll;
+    request.argument = fmt::format(R"({{"{}":{}}})", key, offset);
+  }
+}
+
+double least_timeout_milliseconds(const Settings& settings) {
+  return std::max(settings.availability > 0 ? kPatienceMilliseconds : 1000, 10 * settings.latency);
+}
+
 Request Client::next(const Instance& instance, std::int64_t first_key, bool is_final, Choices& choices) {
   const std::uint32_t targets = instance.roster.nodes - instance.first_correct;
   const bool asks_all = is_final && !instance.has_keys();

@@ -87,11 +87,37 @@ Reply read_reply(Workload workload, std::string_view body);
 std::string check_members(const Reply& reply, bool has_result);
 std::string check_setup_reply(std::string_view body, bool is_init);
 
+// After so many requests, a fresh key replaces the oldest. Short histories keep linearizability cheap to decide.
+std::int64_t requests_per_key(const Instance& instance);
+// Makes it a read of one key. A log is polled from `offset` on.
+void make_reread(const Instance& instance, std::int64_t key, std::int64_t offset, Request& request);
+
+// How long Maelstrom's clients wait. No silence that is shorter counts against the nodes.
+inline constexpr double kPatienceMilliseconds = 5000;
+// Short, so that clients stay busy during faults, unless a timeout counts against the nodes.
+double least_timeout_milliseconds(const Settings& settings);
+
+// Sets and counters get no requests for two thirds of the recovery time. Other workloads skip those two phases.
+// NOLINTNEXTLINE(*-identifier-naming): printed
+enum class Phase : std::uint8_t { faults, recovery, quiet, final };
+
+// Where a client stands in a run in virtual time. In the final phase it rereads all keys, again and again.
+struct Course {
+  Phase phase = Phase::faults;
+  std::int64_t first_key = 0;
+  std::int64_t rereads = 0;    // that are complete
+  std::int64_t offset = 0;     // in the log that it is rereading
+  std::uint32_t node = 0;      // that it rereads from
+  std::uint32_t failures = 0;  // with this key
+  bool awaits_reread = false;
+};
+
 // Has one request open at a time. It mostly stays with a node that answers, as a stale leader does.
 struct Client {
   std::uint32_t index = 0;
   std::int64_t issued = 0;
-  std::int64_t awaited = 0;       // the msg_id of the open request; 0: none
+  std::int64_t awaited = 0;  // the msg_id of the open request; 0: none
+  Added<Course> course = {};
   std::uint32_t node = 0;         // counted from the first correct one
   Added<Offsets> positions = {};  // in kafka: where it goes on polling that node
   bool is_served = true;

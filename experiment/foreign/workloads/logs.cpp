@@ -109,7 +109,7 @@ class LogReply {
     if (last.acknowledged > 0 && last.acknowledged < call_.invoked && last.node == request_.node &&
         last.offset > *offset)
       breach(property::kLogOrder, fmt::format("the client's previous send got the greater offset {}", last.offset));
-    // Clients in virtual time never stop sending, so only their first messages are waited for.
+    // Clients in virtual time never stop sending, so a final message is waited for only if it is the first of its log.
     if (monitor_.is_deterministic && request_.is_final && monitor_.written_keys.contains(request_.key)) return;
     log.owed = std::max(log.owed, *offset);
     monitor_.written_keys.insert(request_.key);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <cmath>
 #include <fmt/format.h>
 
 #include <boost/dynamic_bitset.hpp>
@@ -62,9 +63,12 @@ bool is_complete_read(const WorkloadMonitor& monitor, const std::vector<std::int
 void note_read(WorkloadMonitor& monitor, const OpenRequest& call, const std::vector<std::int64_t>& values) {
   if (call.request.is_final && call.invoked > monitor.last_update) {
     monitor.final_reads[call.request.node] = values;
-    if (monitor.has_had_time && !is_complete_read(monitor, values))
-      violate(monitor, property::kConvergence,
-              "after a recovery without faults or requests, " + monitor.explain_final_read(call.request.node));
+    if (monitor.has_had_time && !is_complete_read(monitor, values) && monitor.recovery.overdue_read.empty()) {
+      monitor.recovery.overdue_read =
+          "after a recovery without faults or requests, " + monitor.explain_final_read(call.request.node);
+      // A shrunk run may leave out what the nodes needed, so in virtual time only the last recovery counts.
+      if (!monitor.recovery.has_phases) violate(monitor, property::kConvergence, monitor.recovery.overdue_read);
+    }
   }
   const auto& reads = monitor.final_reads;
   monitor.has_converged = false;
@@ -121,7 +125,18 @@ bool check_commit(const Exchange& exchange) {
 }
 
 bool check_logs(const Exchange& exchange, std::string_view result) {
-  const std::optional<Breach> breach = check_log_reply(exchange.monitor, exchange.call, result);
+  constexpr std::uint64_t kPollsPerProgress = 4;  // a run ends once it has made progress many times
+  WorkloadMonitor& monitor = exchange.monitor;
+  const Request& request = exchange.call.request;
+  const std::uint64_t before = monitor.rereads;
+  const std::optional<Breach> breach = check_log_reply(monitor, exchange.call, result);
+  monitor.recovery.has_polled_on =
+      monitor.recovery.has_phases && monitor.rereads / kPollsPerProgress != before / kPollsPerProgress;
+  if (request.is_final && request.function == Function::poll && monitor.is_due(request.key, exchange.call)) {
+    Offsets reached;
+    advance_positions(reached, result);
+    monitor.recovery.fruitless_polls += reached.contains(request.key) ? 0U : 1U;
+  }
   return !breach || exchange.reject(breach->property, breach->why);
 }
 
@@ -181,7 +196,7 @@ bool is_check_due(const WorkloadMonitor& monitor) {
 }
 
 // As in Maelstrom, every echo must come back, unless a fault can lose it. Clients in virtual time never stop, so only
-// their first requests are waited for.
+// their first requests, and those of the faulty phase, are waited for.
 std::int64_t owed_requests(const Instance& instance) {
   constexpr std::int64_t kOwedPerClient = 32;
   if (instance.workload != Workload::kEcho || !instance.is_thorough() || instance.settings.availability > 0) return 0;
@@ -197,6 +212,10 @@ WorkloadMonitor WorkloadMonitor::of(const Instance& instance) {
                           instance.settings.deterministic, Numbering::of(instance)};
   monitor.roster = instance.roster;
   monitor.is_thorough = instance.is_thorough();
+  monitor.recovery.has_phases = instance.has_phases();
+  if (instance.has_phases())
+    monitor.share = {static_cast<std::uint64_t>(std::round(instance.settings.availability * ServedShare::kWhole)),
+                     static_cast<std::uint64_t>(least_timeout_milliseconds(instance.settings))};
   monitor.owed_below = owed_requests(instance);
   monitor.transactions = {instance.workload == Workload::kListAppend, instance.settings.consistency_models,
                           instance.settings.ignore_unwritten_reads};
@@ -237,6 +256,13 @@ void WorkloadMonitor::note_fault_end() {
   demand_rereads();
 }
 
+void WorkloadMonitor::enter(Phase phase) {
+  if (phase == Phase::quiet) has_had_time = true;  // unless a late update resets it
+  if (phase != Phase::recovery) return;
+  recovery.overdue_read.clear();
+  note_fault_end();
+}
+
 void WorkloadMonitor::demand_rereads() {
   for (const std::int64_t key : written_keys) unread[key] = time;
   for (auto& [key, log] : logs) log.reread.clear();
@@ -257,6 +283,16 @@ void WorkloadMonitor::note_reread(std::int64_t key, const OpenRequest& call) {
 }
 
 void WorkloadMonitor::observe(ProcessId who, const Output& output) {
+  recovery.has_polled_on = false;
+  if (std::holds_alternative<PowerCut>(output)) return;
+  if (const auto* entered = std::get_if<Entered>(&output)) return enter(entered->phase);
+  if (const auto* timed = std::get_if<Timed>(&output)) {
+    if (!open.contains(timed->request)) return;
+    OpenRequest& call = open.at(timed->request);
+    if (!call.received) call.received = timed->milliseconds;
+    call.is_late = timed->milliseconds > *call.received + share.milliseconds;
+    return;
+  }
   if (const auto* request = std::get_if<Request>(&output)) return invoke(who, *request);
   if (const auto* response = std::get_if<Response>(&output)) {
     complete(who, read_reply(workload, response->body), response->body);
@@ -278,7 +314,8 @@ void WorkloadMonitor::observe(ProcessId who, const Output& output) {
 
 void WorkloadMonitor::invoke(ProcessId client, const Request& request) {
   OpenRequest& call = open[request.id] = {client, request, ++time};
-  if (request.id < owed_below) owed.insert(request.id);
+  if (request.id < owed_below || (recovery.has_phases && owed_below > 0 && !request.is_final)) owed.insert(request.id);
+  share.asked += request.is_final ? 0 : 1;
   if (request.function == Function::txn) call.place = transactions.invoke(roster, client, request, time);
   if (workload == Workload::kKafka) note_log_request(*this, request);
   if (workload == Workload::kLinKv) {
@@ -307,6 +344,7 @@ void WorkloadMonitor::complete(ProcessId client, const Reply& reply, std::string
   if (type != success && !error)
     return void(exchange.reject(property::kWellFormed, "expected " + success + ", or an error with an integer code"));
   if (error) last_error = body;
+  recovery.final_errors += error && request.is_final && !reply.is_served() ? 1U : 0U;
   if (error && !is_definite_error(*error)) return;
   open.erase(found);
   if (error) note_refusal(exchange);
@@ -317,6 +355,7 @@ void WorkloadMonitor::complete(ProcessId client, const Reply& reply, std::string
   }
   if (!is_answer) return;
   ++successes;
+  share.served += request.is_final || exchange.call.is_late ? 0 : 1;
   owed.erase(request.id);
   latest_success = std::max(latest_success, request.id);
   if (request.function == Function::read) note_reread(request.key, exchange.call);

@@ -21,7 +21,16 @@ struct Claim {
   std::string value;
 };
 struct Restarted {};
-using Output = std::variant<Request, Response, Claim, Restarted>;
+struct PowerCut {};  // was the cause of the restart
+struct Entered {
+  Phase phase = Phase::recovery;
+};
+// For --availability: a node has received or answered a request. Its own clock leaves out the clients' links.
+struct Timed {
+  std::int64_t request = 0;
+  std::uint64_t milliseconds = 0;
+};
+using Output = std::variant<Request, Response, Claim, Restarted, Entered, Timed, PowerCut>;
 
 // Indexes into WorkloadMonitor::kProperties.
 namespace property {
@@ -52,6 +61,32 @@ struct OpenRequest {
   Request request;
   std::uint64_t invoked = 0;
   std::size_t place = 0;  // in the history of its key, or of the transactions
+  std::optional<std::uint64_t> received = {};
+  bool is_late = false;
+};
+
+// What the final requests of a run in virtual time have shown.
+struct RecoveryWatch {
+  bool has_phases = false;
+  std::string overdue_read = {};      // why convergence has missed its deadline in this recovery
+  std::uint64_t fruitless_polls = 0;  // that got no further in a log that lacks messages
+  std::uint64_t final_errors = 0;
+  bool has_polled_on = false;  // with the latest output: delivery is unfinished, but does not stall
+};
+
+// --availability in virtual time, for the requests of the faulty phase.
+struct ServedShare {
+  static constexpr std::uint64_t kWhole = 1'000'000;
+
+  std::uint64_t demanded = 0;  // of kWhole
+  std::uint64_t milliseconds = 0;
+  std::uint64_t asked = 0;
+  std::uint64_t served = 0;
+
+  // A short run may fail as many requests as one of a hundred.
+  bool is_missed() const {
+    return (asked - served) * kWhole > (kWhole - demanded) * std::max<std::uint64_t>(asked, 100);
+  }
 };
 
 struct WorkloadMonitor {
@@ -131,6 +166,9 @@ struct WorkloadMonitor {
   std::set<std::int64_t> owed = {};  // those that have not yet
   std::int64_t latest_success = 0;   // the highest id
 
+  RecoveryWatch recovery = {};
+  ServedShare share = {};
+
   static WorkloadMonitor of(const Instance& instance);
 
   bool is_of_sets() const { return workload == Workload::kBroadcast || workload == Workload::kGSet; }
@@ -152,6 +190,7 @@ struct WorkloadMonitor {
 
   // A fault may have destroyed data, so earlier replies no longer show that the nodes have recovered.
   void note_fault_end();
+  void enter(Phase phase);
   void demand_rereads();
   void note_write(std::int64_t key);
   // Whether the key awaits a read as late as this one.

@@ -41,9 +41,11 @@ std::string WorkloadMonitor::explain_final_read(std::uint32_t node) const {
 
 PropertySet WorkloadMonitor::unfulfilled() const {
   PropertySet waiting;
-  if (!is_available(*this)) waiting.insert(property::kAvailability);
-  if ((is_of_sets() || is_of_counter()) && !has_converged) waiting.insert(property::kConvergence);
-  if (!unread.empty()) waiting.insert(workload == Workload::kKafka ? property::kDelivery : property::kReread);
+  if (!is_available(*this) || share.is_missed()) waiting.insert(property::kAvailability);
+  if ((is_of_sets() || is_of_counter()) && (!has_converged || !recovery.overdue_read.empty()))
+    waiting.insert(property::kConvergence);
+  if (!unread.empty())
+    waiting.insert(workload == Workload::kKafka && !recovery.has_polled_on ? property::kDelivery : property::kReread);
   if (transactions.unchecked > 0) waiting.insert(property::kReread);
   return waiting;
 }
@@ -77,7 +79,12 @@ std::vector<std::string> WorkloadMonitor::explain(std::size_t index) const {
   if (index == property::kIsolation) return transactions.explain();
   if (index == property::kDelivery) return explain_undelivered(*this);
   if (violated.contains(index)) return {reason};
+  if (index == property::kConvergence && !recovery.overdue_read.empty()) return {recovery.overdue_read};
   std::vector<std::string> lines;
+  if (index == property::kAvailability && share.is_missed())
+    lines.push_back(fmt::format("{} of {} requests succeeded within {} s; --availability demands a share of {}",
+                                share.served, share.asked, share.milliseconds / 1000,
+                                static_cast<double>(share.demanded) / ServedShare::kWhole));
   if (owes)
     lines.push_back(
         fmt::format("{} texts never came back, first \"{}\"", owed.size(), echo_text({Function::echo, *owed.begin()})));
@@ -86,6 +93,7 @@ std::vector<std::string> WorkloadMonitor::explain(std::size_t index) const {
   if (index == property::kAvailability && successes == 0 && stray_replies > 0)
     lines.push_back("no request of its client has the in_reply_to of " + last_stray);
   if (has_keys(workload)) {
+    if (is_available(*this)) return lines;
     lines.push_back(
         fmt::format("{} of the final requests succeeded, expected {}", final_successes, needed_final_successes(*this)));
     return lines;

@@ -20,8 +20,9 @@ constexpr std::array<std::string_view, 10> kWorkloads{
     "pn-counter", "lin-kv",     "kafka",     "txn-list-append", "txn-rw-register"};
 constexpr std::array<std::string_view, 7> kTopologies{"grid", "line", "total", "tree", "tree2", "tree3", "tree4"};
 constexpr std::array<std::string_view, 3> kLatencyDists{"constant", "uniform", "exponential"};
-constexpr std::array<std::string_view, 11> kFaults{"delay", "reorder",  "loss",  "duplicate", "partition",      "pause",
-                                                   "kill",  "kill-one", "twins", "mutate",    "majorities-ring"};
+constexpr std::array<std::string_view, 12> kFaults{"delay",           "reorder", "loss",     "duplicate", "partition",
+                                                   "pause",           "kill",    "kill-one", "twins",     "mutate",
+                                                   "majorities-ring", "power"};
 
 std::optional<ConfigProblem> check_name(const char* setting, const std::string& name, Names known) {
   if (std::ranges::count(known, name) > 0) return std::nullopt;
@@ -86,15 +87,17 @@ std::optional<ConfigProblem> check_settings(const Settings& settings, std::uint3
         check_range("nemesis_interval", settings.nemesis_interval, 0.001, 86'400),
         check_range("recovery_time", settings.recovery_time, 0.1, 86'400)})
     if (problem) return problem;
-  if (settings.deterministic && settings.availability > 0)
-    return ConfigProblem{"availability",
-                         "applies only in real time, not with --virtual-time or the deterministic extension"};
+  if (settings.deterministic && !settings.traced && settings.availability > 0)
+    return ConfigProblem{"availability", "needs true clocks, which nodes with the deterministic extension do not have"};
+  if (!settings.traced && std::ranges::count(settings.nemesis, "power") > 0)
+    return ConfigProblem{"nemesis", "expected --virtual-time with power, because only the tracer sees what is synced"};
   if (instance_of(settings, nodes).first_correct < nodes) return std::nullopt;
   return ConfigProblem{"n", "expected at least 2 nodes, because twins and mutate make n0 Byzantine"};
 }
 
 bool Instance::has_fault(std::string_view name) const {
-  return std::ranges::count(settings.nemesis, name) > 0 || (name == "kill" && has_fault("kill-one")) ||
+  return std::ranges::count(settings.nemesis, name) > 0 ||
+         (name == "kill" && (has_fault("kill-one") || has_fault("power"))) ||
          (name == "partition" && has_fault("majorities-ring"));
 }
 

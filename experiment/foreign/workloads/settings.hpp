@@ -2,6 +2,7 @@
 // the program.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <vector>
@@ -31,8 +32,9 @@ constexpr bool has_keys(Workload workload) {
   return workload == Workload::kLinKv || workload == Workload::kKafka || has_transactions(workload);
 }
 
-// Version 2 rereads keys, repeats values and checks reply schemas. Version 1 remains to replay its traces.
-inline constexpr std::uint32_t kClientVersion = 2;
+// Version 2 rereads keys, repeats values and checks reply schemas. Version 3 gives virtual time the phases of real
+// time, and traced nodes a disk and batches. Earlier ones remain to replay their traces.
+inline constexpr std::uint32_t kClientVersion = 3;
 
 struct Settings {
   std::string workload;
@@ -70,7 +72,11 @@ struct Instance {
   std::uint32_t first_correct = 0;  // nodes below are Byzantine, and clients avoid them
 
   bool is_thorough() const { return settings.client_version >= 2; }
-  // "kill" includes kill-one, and "partition" majorities-ring.
+  bool has_phases() const { return settings.deterministic && settings.client_version >= 3; }
+  bool has_disk() const { return settings.traced && has_phases(); }
+  // A tick of virtual time is one message delay.
+  double tick_milliseconds() const { return std::max(settings.latency, 1.0); }
+  // "kill" includes kill-one and power, and "partition" majorities-ring.
   bool has_fault(std::string_view name) const;
   bool has_sets() const { return workload == Workload::kBroadcast || workload == Workload::kGSet; }
   bool has_counter() const { return workload == Workload::kGCounter || workload == Workload::kPnCounter; }

@@ -7,6 +7,7 @@
 #include <sys/times.h>
 
 #include "net/foreign/tracer/machine.hpp"
+#include "net/foreign/tracer/preload/call.hpp"
 #include "net/foreign/tracer/processor.hpp"
 
 namespace parley::tracer {
@@ -28,25 +29,76 @@ const std::map<int, Machine::Handler>& Machine::handlers() {
     add(&Machine::on_poll, {SYS_poll, SYS_ppoll});
     add(&Machine::on_select, {SYS_select, SYS_pselect6});
     add(&Machine::on_epoll, {SYS_epoll_wait, SYS_epoll_pwait, SYS_epoll_pwait2});
-    add(&Machine::on_kill, {SYS_kill, SYS_tkill, SYS_tgkill});
+    add(&Machine::on_kill, {SYS_kill, SYS_tkill, SYS_tgkill, SYS_pidfd_send_signal});
     add(&Machine::on_signal_wait, {SYS_wait4, SYS_waitid, SYS_pause, SYS_rt_sigsuspend, SYS_rt_sigtimedwait});
     add(&Machine::on_interval_timer, {SYS_alarm, SYS_setitimer, SYS_getitimer});
     add(&Machine::on_timer_create, {SYS_timer_create, SYS_timerfd_create});
     add(&Machine::on_timer, {SYS_timer_settime, SYS_timer_gettime, SYS_timer_getoverrun, SYS_timer_delete,
                              SYS_timerfd_settime, SYS_timerfd_gettime});
+    add(&Machine::on_ids, {SYS_getpgid, SYS_setpgid, SYS_getpgrp, SYS_getsid, SYS_setsid, SYS_getpriority,
+                           SYS_setpriority, SYS_ioprio_get, SYS_ioprio_set, SYS_prlimit64, SYS_pidfd_open, SYS_kcmp,
+                           SYS_process_vm_readv, SYS_process_vm_writev});
+    add(&Machine::on_ids,
+        {SYS_sched_getparam, SYS_sched_setparam, SYS_sched_getscheduler, SYS_sched_setscheduler, SYS_sched_getattr,
+         SYS_sched_setattr, SYS_sched_rr_get_interval, SYS_rt_sigqueueinfo, SYS_rt_tgsigqueueinfo});
+    add(&Machine::on_path, {SYS_stat, SYS_lstat, SYS_newfstatat, SYS_statx, SYS_readlink, SYS_readlinkat, SYS_access,
+                            SYS_faccessat, SYS_faccessat2, SYS_chdir});
+    add(&Machine::on_open, {SYS_open, SYS_openat, SYS_openat2, SYS_creat});
+    add(&Machine::on_write, {SYS_write, SYS_sendto, SYS_writev, SYS_pwrite64, SYS_pwritev, SYS_pwritev2, SYS_sendfile,
+                             SYS_splice, SYS_copy_file_range, SYS_ftruncate, SYS_fallocate, SYS_ioctl});
+    add(&Machine::on_names, {SYS_rename, SYS_renameat, SYS_renameat2, SYS_link, SYS_linkat, SYS_symlink, SYS_symlinkat,
+                             SYS_unlink, SYS_unlinkat, SYS_mkdir, SYS_mkdirat, SYS_rmdir, SYS_mknod, SYS_mknodat});
+    add(&Machine::on_attributes, {SYS_chmod, SYS_fchmod, SYS_fchmodat, SYS_utimensat, SYS_utimes, SYS_truncate});
+    add(&Machine::on_map, {SYS_mmap});
+    add(&Machine::on_sync, {SYS_fsync, SYS_fdatasync, SYS_msync, SYS_sync, SYS_syncfs});
+    add(&Machine::on_lock, {kBeforeLock});
+    add(&Machine::on_unmodelled, {SYS_io_uring_setup, SYS_io_setup, SYS_futex_waitv, SYS_semtimedop, SYS_mq_timedsend,
+                                  SYS_mq_timedreceive, SYS_ptrace, SYS_signalfd, SYS_signalfd4});
     return all;
   }();
   return table;
 }
 
+// A thread is preempted before a call on files, or after one that is answered. Any other call may have to wait, and
+// nothing must happen between the decision that it need not and the call.
 void Machine::on_call(Thread& thread) {
   thread.load_registers();
-  const auto handler = handlers().find(static_cast<int>(thread.call()));
+  const auto found = handlers().find(static_cast<int>(thread.call()));
+  if (found == handlers().end()) return;
+  if (thread.transferred > 0)
+    thread.on_return.emplace_back([&thread, done = std::exchange(thread.transferred, 0)](long result) {
+      thread.registers.rax = result > 0 ? thread.registers.rax + done : done;
+      thread.registers.rsi -= done;
+      thread.registers.rdx += done;
+      thread.store_registers();
+    });
+  const bool is_retry = std::exchange(thread.is_retrying, false);
+  constexpr std::array kOnFiles{&Machine::on_write, &Machine::on_open, &Machine::on_names, &Machine::on_sync};
+  thread.owes_call = std::ranges::count(kOnFiles, found->second) > 0 && !is_retry && preempts(thread);
+  if (thread.owes_call) return;
+  handle_call(thread);
+  if (thread.call() < 0 && thread.awaited == Awaited::kTurn && favoured_ == 0) preempts(thread);
+}
+
+void Machine::handle_call(Thread& thread) {
   try {
-    if (handler != handlers().end()) (this->*handler->second)(thread);
-  } catch (const BadAddress&) {
-    thread.answer(-EFAULT);
+    (this->*handlers().at(static_cast<int>(thread.call())))(thread);
+  } catch (const BadAddress& bad) {
+    thread.answer(-bad.error);
   }
+}
+
+void Machine::on_unmodelled(Thread& thread) {
+  const long call = thread.call();
+  if (call == SYS_ptrace) throw Unmodelled("ptrace");
+  if (call == SYS_semtimedop && thread.argument(3) != 0) throw Unmodelled("semtimedop");
+  if (call == SYS_mq_timedsend && thread.argument(4) != 0) throw Unmodelled("mq_timedsend");
+  if (call == SYS_mq_timedreceive && thread.argument(4) != 0) throw Unmodelled("mq_timedreceive");
+  if (call == SYS_signalfd || call == SYS_signalfd4) signals_for_files_ |= thread.get<Word>(thread.argument(1));
+  if (call != SYS_io_uring_setup && call != SYS_io_setup && call != SYS_futex_waitv) return;
+  // These would bypass the tracer. Most programs do without them, as on older kernels.
+  doubtful_call_ = call == SYS_io_setup ? "io_setup" : call == SYS_futex_waitv ? "futex_waitv" : "io_uring_setup";
+  thread.answer(-ENOSYS);
 }
 
 void Machine::on_clock(Thread& thread) {
@@ -54,17 +106,24 @@ void Machine::on_clock(Thread& thread) {
   const Nanos date = now + clock_.origin_of(CLOCK_REALTIME);
   Nanos result = 0;
   if (thread.call() == SYS_clock_gettime) {
-    thread.put_time(thread.argument(1), now + clock_.origin_of(thread.argument(0)));
+    const clockid_t id = thread.int_argument(0);
+    if (id >= 0 && clock_getres(id, nullptr) != 0) return thread.answer(-EINVAL);
+    const bool is_of_cpu = id < 0 || id == CLOCK_PROCESS_CPUTIME_ID || id == CLOCK_THREAD_CPUTIME_ID;
+    thread.put_time(thread.argument(1), is_of_cpu ? clock_.cpu_time() : now + clock_.origin_of(thread.argument(0)));
   } else if (thread.call() == SYS_gettimeofday) {
     thread.put_time(thread.argument(0), date, kMicrosecond);
     thread.put(thread.argument(1), Word{0});
   } else if (thread.call() == SYS_time) {
     thread.put(thread.argument(0), result = date / kSecond);
   } else if (thread.call() == SYS_times) {
-    thread.put(thread.argument(0), tms{});
+    thread.put(thread.argument(0), tms{static_cast<clock_t>(clock_.cpu_time() / (10 * kMillisecond)), 0, 0, 0});
     result = now / (10 * kMillisecond);
   } else {
-    thread.put(thread.argument(1), rusage{});
+    constexpr long kResidentKib = 1 << 16;
+    rusage usage{};
+    usage.ru_maxrss = kResidentKib;
+    thread.put(thread.argument(1), usage);
+    thread.put_time(thread.argument(1), clock_.cpu_time(), kMicrosecond);
   }
   thread.answer(static_cast<long>(result));
   if (clock_.is_spun_on()) idle(thread, Awaited::kTime, static_cast<long>(result));
@@ -72,7 +131,7 @@ void Machine::on_clock(Thread& thread) {
 
 // Also for a read of /dev/urandom.
 void Machine::on_random(Thread& thread) {
-  constexpr Word kMostBytes = 1 << 20;
+  constexpr Word kMostBytes = (1 << 25) - 1;
   const std::size_t buffer = thread.call() == SYS_read ? 1 : 0;
   const Word size = std::min(thread.argument(buffer + 1), kMostBytes);
   thread.write(thread.argument(buffer), random_bytes(entropy_, size));

@@ -12,6 +12,11 @@ extern "C" const std::array<char, 128> kVdsoCode;
 asm(R"(
   .pushsection .rodata
 kVdsoCode:
+  cmp $7, %edi            # beyond CLOCK_BOOTTIME
+  ja 3f
+  lea -2(%rdi), %eax      # the two clocks of CPU time
+  cmp $1, %eax
+  jbe 3f
   lea kVdsoCode+2048(%rip), %rcx
   decq 16(%rcx)           # readings_left
   js 3f
@@ -56,7 +61,7 @@ struct Clock::Image {
   std::int64_t readings_left;
 };
 
-Clock::Clock(Nanos now, Nanos epoch) : file_(granted(memfd_create("clock", MFD_CLOEXEC), "memfd_create")) {
+Clock::Clock(Nanos now, Nanos epoch) : file_(granted(memfd_create("clock", MFD_CLOEXEC), "memfd_create")), slept_(now) {
   static_assert(sizeof(Image) == kImageBytes && offsetof(Image, now) - offsetof(Image, code) == 2048);
   granted(ftruncate(file_.get(), kImageBytes), "ftruncate");
   void* const memory = mmap(nullptr, kImageBytes, PROT_READ | PROT_WRITE, MAP_SHARED, file_.get(), 0);
@@ -104,11 +109,15 @@ Nanos Clock::now() const {
 }
 
 void Clock::advance_to(Nanos time) {
-  image_->now = std::max(image_->now, time);
+  if (time <= image_->now) return;
+  if (!is_busy_) slept_ += time - image_->now;
+  image_->now = time;
 }
 
 Nanos Clock::origin_of(std::uint64_t id) const {
-  return id == CLOCK_REALTIME || id == CLOCK_REALTIME_COARSE ? image_->epoch : 0;
+  return id == CLOCK_REALTIME || id == CLOCK_REALTIME_COARSE || id == CLOCK_REALTIME_ALARM || id == CLOCK_TAI
+             ? image_->epoch
+             : 0;
 }
 
 Nanos Clock::read() {

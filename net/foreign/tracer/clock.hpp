@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <ctime>
 
 #include "net/foreign/tracer/system.hpp"
 
@@ -27,6 +28,10 @@ class Clock {
   Clock& operator=(const Clock&) = delete;
 
   Nanos now() const;
+  Nanos date() const { return now() + origin_of(CLOCK_REALTIME); }
+  // The time that has passed in readings, and while a thread was busy polling.
+  Nanos cpu_time() const { return now() - slept_; }
+  void set_busy(bool is_busy) { is_busy_ = is_busy; }
   void advance_to(Nanos time);
   // What the POSIX clock `id` shows beyond now().
   Nanos origin_of(std::uint64_t id) const;
@@ -44,6 +49,8 @@ class Clock {
 
   Descriptor file_;
   Image* image_ = nullptr;
+  Nanos slept_;
+  bool is_busy_ = false;
 };
 
 }  // namespace parley::tracer

@@ -1,5 +1,7 @@
 // Keeps $PARLEY_DATA in the extension's storage, so that a node's files are part of the run. A key is "PATH/" for a
 // folder, "PATH/size" for the length of a file, or "PATH/N" for its Nth block, unless that is all zeros.
+//
+// Only for traces of release 0.3, whose states are hashes of that storage. New runs have a Disk.
 #pragma once
 
 #include <filesystem>

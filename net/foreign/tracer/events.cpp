@@ -14,16 +14,21 @@ namespace {
 constexpr long kRestartSys = -512;
 constexpr long kRestartNoHandler = -514;
 constexpr long kRestartBlock = -516;
+constexpr int kReturnStop = SIGTRAP | 0x80;
 
 }  // namespace
 
 void Machine::run(Thread& thread) {
-  constexpr std::uint64_t kMostStops = 300'000;
-  if (thread.awaited == Awaited::kOthers) {
+  constexpr std::uint64_t kMostStops = 600'000;
+  thread.is_retrying = thread.awaited == Awaited::kOthers && handlers().contains(static_cast<int>(thread.call()));
+  if (thread.awaited == Awaited::kOthers || thread.awaited == Awaited::kPreemption) {
     thread.end_wait();
+    if (thread.transferred > 0 && thread.is_signalled()) thread.transferred = 0;
+    if (thread.transferred > 0) thread.repeat_transfer();
+    if (std::exchange(thread.owes_call, false)) handle_call(thread);
   } else {
     ++progress_;
-    if (thread.awaited == Awaited::kFiles && thread.has_ready_file()) thread.end_wait();
+    if (thread.awaited == Awaited::kFiles && thread.has_ready_file()) release(thread);
     if (thread.awaited != Awaited::kTurn) expire(thread);
   }
   for (ends_turn_ = false; thread.awaited == Awaited::kTurn && !ends_turn_;) {
@@ -67,33 +72,50 @@ void Machine::look_after(Thread& thread, std::optional<double>& cpu_before) {
   if (read_output()) {
     *cpu_before -= kFullPipeSeconds;
   } else {
+    thread.is_interrupted = true;
     ptrace(PTRACE_INTERRUPT, thread.self.real, nullptr, nullptr);
   }
 }
 
 void Machine::on_stop(Thread& thread, int status) {
   const int event = status >> 16;
-  if (event == PTRACE_EVENT_STOP) return on_interrupt(thread);
-  ++progress_;
+  if (event == 0 && WSTOPSIG(status) == SIGTRAP && on_trap(thread)) return;
+  thread.steps_left = 0;
+  if (event == PTRACE_EVENT_STOP && WSTOPSIG(status) != SIGTRAP)
+    throw Unmodelled("kill with a signal that stops a process");
+  if (event == PTRACE_EVENT_STOP || WSTOPSIG(status) == kReturnStop) return on_interrupt(thread);
+  if (!thread.is_retrying) ++progress_;
   if (event == PTRACE_EVENT_SECCOMP) return on_call(thread);
   if (event == PTRACE_EVENT_EXEC) return on_exec(thread);
   if (event != 0) return on_clone(thread, event == PTRACE_EVENT_VFORK);
   if (WSTOPSIG(status) == SIGSEGV && emulate_instruction(thread, clock_)) return;
   thread.signal = WSTOPSIG(status);
+  siginfo_t info{};
+  ptrace(PTRACE_GETSIGINFO, thread.self.real, nullptr, &info);
+  show_sender(info);
+  ptrace(PTRACE_SETSIGINFO, thread.self.real, nullptr, &info);
 }
 
+// The call has returned, or was interrupted because it would block.
 void Machine::on_interrupt(Thread& thread) {
   thread.load_registers();
   const bool was_attempt = std::exchange(thread.is_attempting, false);
   const auto result = static_cast<long>(thread.registers.rax);
-  if (was_attempt && thread.call() == SYS_eventfd2) {  // see on_timer_create
-    thread.registers.rdi = thread.timer_clock;
-    thread.store_registers();
-    if (result >= 0)
-      alarms_[{thread.process.shown, AlarmKind::kFile, static_cast<int>(result)}] = {
-          .clock = thread.timer_clock, .file = thread.borrow(static_cast<int>(result))};
-    return;
+  for (const auto& hook : std::exchange(thread.on_return, {})) hook(result);
+  // An interrupted transfer returns the part that it has done, which no program need expect without a signal.
+  const auto done = static_cast<long>(thread.registers.rax);
+  if (std::exchange(thread.is_interrupted, false) && done > 0) {
+    const long call = thread.call();
+    if (call == SYS_writev || call == SYS_sendmsg || call == SYS_recvmsg)
+      short_transfer_ = "a blocking writev, sendmsg or recvmsg of more than fits its buffer";
+    if ((call == SYS_write || call == SYS_sendto || call == SYS_recvfrom) &&
+        thread.registers.rax < thread.argument(2)) {
+      thread.transferred = thread.registers.rax;
+      progress_ += result > 0 ? 1 : 0;
+      return block(thread, Awaited::kOthers, kForever);
+    }
   }
+  const Nanos earlier_due = std::exchange(thread.signal_due, kForever);
   const bool would_block =
       thread.call() >= 0 && (result == -EINTR || (result <= kRestartSys && result >= kRestartBlock));
   if (!would_block || thread.is_signalled()) return;
@@ -102,13 +124,13 @@ void Machine::on_interrupt(Thread& thread) {
     thread.store_registers();
   }
   const bool has_timeout = thread.call() == SYS_rt_sigtimedwait && thread.argument(2) != 0;
-  block(thread, was_attempt ? Awaited::kSignal : Awaited::kOthers,
-        has_timeout ? clock_.now() + thread.get_time(thread.argument(2)) : kForever, -EAGAIN);
+  if (has_timeout) thread.signal_due = std::min(earlier_due, clock_.now() + thread.get_time(thread.argument(2)));
+  block(thread, was_attempt ? Awaited::kSignal : Awaited::kOthers, thread.signal_due, -EAGAIN);
 }
 
 Thread& Machine::add_process(pid_t id) {
   processes_.insert(id);
-  const Identity identity{id, next_id_++};
+  const Identity identity = identify(id);
   const long pidfd = granted(syscall(SYS_pidfd_open, id, 0), "pidfd_open");
   return threads_.emplace_back(Thread{identity, identity, std::make_shared<Descriptor>(pidfd)});
 }
@@ -128,9 +150,10 @@ void Machine::on_clone(Thread& parent, bool is_vfork) {
   const auto child = static_cast<pid_t>(message);
   while (newborn_.erase(child) == 0) await_other();
   if (tgkill(parent.process.real, child, 0) == 0) {
-    threads_.push_back({{child, next_id_++}, parent.process, parent.pidfd, parent.parent});
+    threads_.push_back({identify(child), parent.process, parent.pidfd, parent.parent});
   } else {
     add_process(child).parent = parent.process.shown;
+    return_shown_id(parent);
   }
   if (threads_.size() > kMostThreads)
     throw EnvironmentError("has more than " + std::to_string(kMostThreads) + " threads and processes");
@@ -151,6 +174,7 @@ void Machine::on_exec(Thread& thread) {
   }
   thread.self = thread.process;
   release_vfork(thread.self.real);
+  if (disk_ != nullptr) find_breakpoints(thread);
   try {
     prepare_program(thread, clock_, entropy_);
   } catch (const BadAddress&) {
@@ -170,6 +194,8 @@ void Machine::on_other(pid_t id, int status) {
   }
   if (processes_.erase(id) == 0) return;
   if (id == node_.pid) exit_status_ = status;
+  for (Thread& orphan : threads_)
+    if (orphan.parent == shown_id(id)) orphan.parent = 1;
   release_vfork(id);
   note_signals();
 }

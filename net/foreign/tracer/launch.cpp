@@ -3,7 +3,9 @@
 #include <csignal>
 #include <fcntl.h>
 #include <iostream>
+#include <linux/fs.h>
 #include <seccomp.h>
+#include <sys/mman.h>
 #include <sys/personality.h>
 #include <sys/prctl.h>
 #include <sys/ptrace.h>
@@ -20,13 +22,15 @@ void install_filter(std::span<const int> trapped) {
     granted(result, "a seccomp filter");
   };
   require(seccomp_attr_set(filter, SCMP_FLTATR_API_SYSRAWRC, 1));
-  for (const int call : trapped) require(seccomp_rule_add(filter, SCMP_ACT_TRACE(0), call, 0));
-  // These would bypass the tracer. Programs do without them, as on older kernels.
-  for (const int call : {SYS_io_uring_setup, SYS_io_setup, SYS_rseq, SYS_futex_waitv})
-    require(seccomp_rule_add(filter, SCMP_ACT_ERRNO(ENOSYS), call, 0));
-  // A kill loses nothing that was written, so nobody need wait for the disk.
-  for (const int call : {SYS_fsync, SYS_fdatasync, SYS_sched_setaffinity})
-    require(seccomp_rule_add(filter, SCMP_ACT_ERRNO(0), call, 0));
+  for (const int call : trapped) {
+    // Of these two calls, only shared maps and cloned files concern the disk.
+    const scmp_arg_cmp only = call == SYS_mmap ? scmp_arg_cmp{3, SCMP_CMP_MASKED_EQ, MAP_SHARED, MAP_SHARED}
+                                               : scmp_arg_cmp{1, SCMP_CMP_EQ, FICLONE, 0};
+    require(
+        seccomp_rule_add_array(filter, SCMP_ACT_TRACE(0), call, call == SYS_mmap || call == SYS_ioctl ? 1 : 0, &only));
+  }
+  require(seccomp_rule_add(filter, SCMP_ACT_ERRNO(ENOSYS), SYS_rseq, 0));  // it would show the real core
+  require(seccomp_rule_add(filter, SCMP_ACT_ERRNO(0), SYS_sched_setaffinity, 0));
   require(seccomp_load(filter));
 }
 
@@ -67,7 +71,7 @@ Launched launch(char* const* command, std::span<const int> trapped, const Clock&
     become_node(command, trapped);
   }
   constexpr long kOptions = PTRACE_O_TRACESECCOMP | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK |
-                            PTRACE_O_TRACEEXEC | PTRACE_O_EXITKILL;
+                            PTRACE_O_TRACEEXEC | PTRACE_O_EXITKILL | PTRACE_O_TRACESYSGOOD;
   granted(ptrace(PTRACE_SEIZE, node.pid, nullptr, kOptions), "ptrace");
   granted(ptrace(PTRACE_INTERRUPT, node.pid, nullptr, nullptr), "ptrace");
   granted(TEMP_FAILURE_RETRY(waitpid(node.pid, nullptr, __WALL)), "waitpid");

@@ -9,6 +9,10 @@
 namespace parley::tracer {
 namespace {
 
+// The chances of a preemption. It costs time, so it is rare unless several inputs have arrived together.
+constexpr double kUsualPreemption = 0.02;
+constexpr std::array kPreemptionInBatches{0.1, 0.3, 0.6};
+
 // Nodes start in the same millisecond, and many seed their generators from the time.
 Nanos draw_epoch(Rng& rng) {
   constexpr Nanos kEpoch = 1'700'000'000 * kSecond;
@@ -40,15 +44,20 @@ class WatchdogTimer {
 
 }  // namespace
 
-Machine::Machine(char* const* command, std::uint64_t seed, Nanos now)
-    : seed_(seed), entropy_(seed), order_(~seed), clock_(now, draw_epoch(entropy_)), next_id_(draw_first_id(entropy_)) {
+Machine::Machine(char* const* command, std::uint64_t seed, Nanos now, Disk* disk)
+    : disk_(disk),
+      seed_(seed),
+      entropy_(seed),
+      order_(~seed),
+      clock_(now, draw_epoch(entropy_)),
+      next_id_(draw_first_id(entropy_)) {
   struct sigaction interrupts {};
   interrupts.sa_handler = [](int) {};
   sigaction(SIGALRM, &interrupts, nullptr);
   std::vector<int> trapped;
   for (const auto& [call, handler] : handlers()) trapped.push_back(call);
   node_ = launch(command, trapped, clock_);
-  const pid_t parent = next_id_++;
+  const pid_t parent = identify(getpid()).shown;
   add_process(node_.pid).parent = parent;
 }
 
@@ -77,14 +86,22 @@ void Machine::run_until(Nanos time) {
 void Machine::feed(std::string_view text) {
   input_ += text;
   write_input();
+  Rng rng = Rng::stream(~seed_, clock_.now() / kMillisecond);
+  if (std::ranges::count(text, '\n') > 1) {
+    preemption_ = kPreemptionInBatches[rng.below(kPreemptionInBatches.size())];
+    draw_breakpoint(rng);
+  }
   settle();
+  clear_breakpoint();
+  preemption_ = 0;
 }
 
 // Runtimes take short naps while they hand work between threads. These pass at once.
 void Machine::settle() {
   constexpr Nanos kNap = 200 * kMicrosecond;
   const WatchdogTimer timer;
-  const Nanos last = clock_.now() + kMillisecond;
+  Nanos last = clock_.now() + kMillisecond;
+  const Nanos latest = clock_.now() + 4 * kMillisecond;
   // Seeded anew, so that leaving out one input does not reorder the threads ever after.
   order_ = Rng::stream(seed_, clock_.now() / kMillisecond);
   stops_ = 0;
@@ -93,11 +110,35 @@ void Machine::settle() {
     if (Thread* next = pick()) {
       run(*next);
     } else if (!write_input() && !read_output()) {
-      if (next_due() > std::min(last, clock_.now() + kNap)) return;
+      clock_.set_busy(std::ranges::any_of(threads_, [](const Thread& thread) { return thread.idle_polls > 0; }));
+      if (std::ranges::count(threads_, Awaited::kPreemption, &Thread::awaited) > 0)
+        last = std::min(latest, clock_.now() + kMillisecond);
+      if (next_due() > std::min(last, clock_.now() + kNap)) break;
       clock_.advance_to(next_due());
     }
   }
-  read_output();
+  if (exit_status_) return void(read_output());
+  if (disk_ != nullptr) disk_->scan_maps();
+  doubtful_call_ = {};
+}
+
+// The thread takes a nap, so all others run until they wait.
+void Machine::preempt(Thread& thread, Nanos nap) {
+  thread.awaited = Awaited::kPreemption;
+  thread.due = clock_.now() + nap;
+}
+
+bool Machine::preempts(Thread& thread) {
+  constexpr Nanos kLongestNap = 150 * kMicrosecond;  // Go hands its processor on after some tens
+  if (disk_ == nullptr || threads_.size() == 1 || !order_.chance(std::max(preemption_, kUsualPreemption))) return false;
+  preempt(thread, order_.below(kLongestNap));
+  return true;
+}
+
+// The answer says how many locks the preloaded library takes before it asks again.
+void Machine::on_lock(Thread& thread) {
+  constexpr std::uint64_t kMostUnasked = 32;
+  thread.answer(preemption_ > 0 ? 0 : static_cast<long>(order_.below(kMostUnasked)));
 }
 
 bool Machine::can_run(Thread& thread) {
@@ -107,6 +148,7 @@ bool Machine::can_run(Thread& thread) {
 
 Thread* Machine::pick() {
   threads_.remove_if([](const Thread& thread) { return thread.awaited == Awaited::kNothing; });
+  if (Thread* favoured = find(std::exchange(favoured_, 0)); favoured != nullptr && can_run(*favoured)) return favoured;
   Thread* picked = nullptr;
   std::uint64_t candidates = 0;
   for (Thread& thread : threads_)
@@ -126,16 +168,24 @@ bool Machine::write_input() {
 }
 
 // One read empties a pipe, so a writer that wakes finds the same room in every run.
-bool Machine::read_output() {
+bool Machine::read_printed() {
   constexpr std::size_t kMostMib = 16;
   std::array<char, 1 << 16> buffer;  // NOLINT(*-member-init): written before it is read
   const ssize_t printed = read(node_.pipes[STDOUT_FILENO].get(), buffer.data(), buffer.size());
-  if (printed > 0) output_.append(buffer.data(), static_cast<std::size_t>(printed));
+  if (printed <= 0) return false;
+  output_.append(buffer.data(), static_cast<std::size_t>(printed));
+  const auto lines = static_cast<std::size_t>(std::count(buffer.data(), buffer.data() + printed, '\n'));
+  events_before_lines_.insert(events_before_lines_.end(), lines, disk_ == nullptr ? 0 : disk_->events());
   if (output_.size() > kMostMib << 20)
     throw EnvironmentError("printed more than " + std::to_string(kMostMib) + " MiB in one step");
+  return true;
+}
+
+bool Machine::read_output() {
+  std::array<char, 1 << 16> buffer;  // NOLINT(*-member-init): written before it is read
   const ssize_t logged = read(node_.pipes[STDERR_FILENO].get(), buffer.data(), buffer.size());
   if (logged > 0) std::cerr.write(buffer.data(), logged);
-  return printed > 0 || logged > 0;
+  return read_printed() || logged > 0;
 }
 
 }  // namespace parley::tracer

@@ -2,12 +2,14 @@
 // passes only while all wait. So the output depends on the seed, the inputs and their times alone.
 #pragma once
 
+#include <csignal>
 #include <list>
 #include <map>
 #include <optional>
 #include <set>
 #include <string_view>
 
+#include "net/foreign/tracer/disk.hpp"
 #include "net/foreign/tracer/launch.hpp"
 #include "net/foreign/tracer/thread.hpp"
 #include "protocols/core/random.hpp"
@@ -17,7 +19,8 @@ namespace parley::tracer {
 // It takes over the children and SIGALRM of its process, so only one can exist. Methods throw EnvironmentError.
 class Machine {
  public:
-  Machine(char* const* command, std::uint64_t seed, Nanos now);
+  // Without a disk it runs as in release 0.3: it follows no files, and preempts no thread.
+  Machine(char* const* command, std::uint64_t seed, Nanos now, Disk* disk = nullptr);
   ~Machine();
   Machine(const Machine&) = delete;
   Machine& operator=(const Machine&) = delete;
@@ -29,6 +32,11 @@ class Machine {
   Nanos next_due() const;
   // Standard output, until the caller removes it. Standard error is passed on.
   std::string& output() { return output_; }
+  // For each line of output(), the number of the disk's events before it. The caller removes them together.
+  std::deque<std::uint64_t>& events_before_lines() { return events_before_lines_; }
+  // A call that has just failed, or ever ended early only because of the tracer, and may be why the node exits; or
+  // empty.
+  std::string_view doubtful_call() const { return doubtful_call_.empty() ? short_transfer_ : doubtful_call_; }
   // As from waitpid, once the first process has ended.
   std::optional<int> exit_status() const { return exit_status_; }
 
@@ -44,9 +52,17 @@ class Machine {
     Descriptor file = Descriptor();  // an eventfd that stands for the timerfd
     Nanos due = kForever;
     Nanos period = 0;
+    Word overrun = 0;
+    std::optional<int> file_id = {};  // the kernel's, which all copies of a descriptor share
+  };
+  struct Breakpoints {
+    pid_t process = 0;
+    std::vector<Word> places = {};  // in its own functions: the entries, and where calls return
+    Word drawn = 0;
+    long code = 0;  // that was there
   };
   enum class AlarmKind : std::uint8_t { kInterval, kPosix, kFile };
-  using AlarmKey = std::tuple<pid_t, AlarmKind, int>;  // with the shown id of the process first
+  using AlarmKey = std::tuple<pid_t, AlarmKind, int>;  // with the shown id of the process first, or 0 for a file
 
   // machine.cpp: whose turn it is
   void settle();
@@ -54,6 +70,10 @@ class Machine {
   bool can_run(Thread& thread);
   bool write_input();
   bool read_output();
+  bool read_printed();
+  void preempt(Thread& thread, Nanos nap);
+  bool preempts(Thread& thread);
+  void on_lock(Thread& thread);
 
   // events.cpp: what ptrace reports
   void run(Thread& thread);
@@ -73,16 +93,45 @@ class Machine {
   // calls.cpp: clocks, randomness and identities
   static const std::map<int, Handler>& handlers();
   void on_call(Thread& thread);
+  void handle_call(Thread& thread);
+  void on_unmodelled(Thread& thread);
   void on_clock(Thread& thread);
   void on_random(Thread& thread);
   void on_identity(Thread& thread);
   void on_exit(Thread& thread);
   void on_network(Thread& thread);
 
+  // breakpoints.cpp
+  void find_breakpoints(const Thread& thread);
+  void draw_breakpoint(Rng& rng);
+  void clear_breakpoint();
+  bool on_trap(Thread& thread);
+
+  // identities.cpp
+  Identity identify(pid_t real);
+  pid_t real_id(pid_t id) const;
+  pid_t shown_id(pid_t id) const;
+  void use_real_id(Thread& thread, std::size_t index);
+  void return_shown_id(Thread& thread);
+  void show_sender(siginfo_t& info) const;
+  void on_ids(Thread& thread);
+  void on_path(Thread& thread);
+
+  // files.cpp
+  void order_effects();
+  void change_disk(Thread& thread, std::function<void(long)> on_success);
+  void on_write(Thread& thread);
+  void on_open(Thread& thread);
+  void on_names(Thread& thread);
+  void on_attributes(Thread& thread);
+  void on_map(Thread& thread);
+  void on_sync(Thread& thread);
+
   // waits.cpp
   void block(Thread& thread, Awaited awaited, Nanos due, long result_when_due = 0);
   void idle(Thread& thread, Awaited awaited, long result);
   void await_files(Thread& thread, Nanos timeout);
+  void release(Thread& thread);
   static void expire(Thread& thread);
   Nanos deadline(Nanos time, bool is_absolute, Word clock) const;
   long wake(const Thread& waker, long most, Word mask);
@@ -96,6 +145,7 @@ class Machine {
 
   // signals.cpp
   void note_signals();
+  bool is_open(const Alarm& timer) const;
   void ring_alarms();
   void exchange_alarm(Thread& thread, Alarm& alarm, Word fresh, Word old, bool is_absolute, Nanos unit);
   void on_kill(Thread& thread);
@@ -104,6 +154,7 @@ class Machine {
   void on_timer_create(Thread& thread);
   void on_timer(Thread& thread);
 
+  Disk* disk_;
   std::uint64_t seed_;
   Rng entropy_;
   Rng order_;
@@ -114,12 +165,23 @@ class Machine {
   std::set<pid_t> processes_;  // not yet reaped
   std::set<pid_t> newborn_;    // stopped before their parents reported them
   std::map<AlarmKey, Alarm> alarms_;
+  Breakpoints breakpoints_;
+  int timer_files_ = 0;
   std::string input_;
   std::string output_;
   std::optional<int> exit_status_;
   std::uint64_t progress_ = 0;  // counts what may end another thread's wait
   std::uint64_t stops_ = 0;     // since all threads last waited
   bool ends_turn_ = false;
+  double preemption_ = 0;           // its chance at each opportunity
+  pid_t favoured_ = 0;              // runs next, to take a signal
+  std::map<long, pid_t> real_ids_;  // these two outlast their threads
+  std::map<pid_t, pid_t> shown_ids_;
+  std::map<int, pid_t> senders_;  // by signal: the latest
+  Word signals_for_files_ = 0;    // the masks of all signalfds
+  std::deque<std::uint64_t> events_before_lines_;
+  std::string_view doubtful_call_;  // until all threads wait
+  std::string_view short_transfer_;
 };
 
 }  // namespace parley::tracer

@@ -1,9 +1,14 @@
 // `parley-tracer FOLDER PROGRAM [ARGUMENT...]` speaks the deterministic extension on behalf of an unchanged Maelstrom
 // node (docs/virtual-time.md). Each start is a new process, whose earliest deadline is the timer "wake".
+//
+// It adds to the extension. A start has "disk", the number of the disk's events that survive, and "power", the seed of
+// a power cut or 0. A message "hold" wraps an input that waits for the next one. The end of a step has "disk": the
+// numbers of events at its beginning, before each of its messages, and at its end.
 #include <algorithm>
 #include <csignal>
 #include <deque>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <iostream>
 #include <sched.h>
 #include <sys/prctl.h>
@@ -40,9 +45,24 @@ class CorePin {
   cpu_set_t allowed_{};
 };
 
+// NOLINTBEGIN(concurrency-mt-unsafe): one thread
+void add_to_variable(const char* name, const std::string& item) {
+  const std::string items = std::getenv(name) == nullptr ? "" : std::getenv(name);
+  setenv(name, (items.empty() ? item : items + ':' + item).c_str(), 1);
+}
+// NOLINTEND(concurrency-mt-unsafe)
+
+void preload_library() {
+  const auto library = std::filesystem::read_symlink("/proc/self/exe").replace_filename("parley-preload");
+  const bool has_space = library.string().find(' ') != std::string::npos;  // which separates items of LD_PRELOAD
+  add_to_variable("LD_PRELOAD", has_space ? library.filename() : library);
+  if (has_space) add_to_variable("LD_LIBRARY_PATH", library.parent_path());
+  add_to_variable("ASAN_OPTIONS", "verify_asan_link_order=0");
+}
+
 class StandIn {
  public:
-  StandIn(const char* folder, char* const* command) : command_(command), folder_(folder) {}
+  StandIn(const char* folder, char* const* command) : command_(command), root_(folder), folder_(folder) {}
 
   // Returns the lines to print.
   std::string step(const std::string& line) {
@@ -54,15 +74,17 @@ class StandIn {
     }
     now_ = kUptime + static_cast<Nanos>(integer_of(member_of(line, "now")).value_or(0)) * kMillisecond;
     const std::string_view src = member_of(line, "src");
-    if (src != "\"parley\"") {
-      // Strict decoders know Maelstrom's "id", but not "now".
-      inbox_.push_back(fmt::format(R"({{"id":{},"src":{},"dest":{},"body":{}}})", ++received_, src, name_, body));
-    } else if (member_of(body, "type") == "\"start\"") {
-      start(body);
-    }
+    const std::string_view command = src == "\"parley\"" ? member_of(body, "type") : "";
+    if (command == "\"start\"") start(body);
+    if (command.empty()) receive(line);
+    if (command == "\"hold\"") receive(body);
+    held_since_ = command == "\"hold\"" && held_since_ >= now_ ? now_ : kForever;
+    // The topology is part of the step that starts a node.
+    if (disk_ && src != "\"c0\"") disk_->checkpoint();
+    disk_events_ = {disk_ ? disk_->events() : 0};
     machine_->run_until(now_);
     do take_output();
-    while (feed_next());
+    while (held_since_ == kForever && feed_next());
     if (const std::optional<int> status = machine_->exit_status()) end_like_node(*status);
     const std::string done = envelope("parley", describe_step());
     return std::exchange(printed_, {}) + done;
@@ -73,13 +95,29 @@ class StandIn {
   }
 
  private:
+  // Strict decoders know Maelstrom's "id", but not "now".
+  void receive(std::string_view message) {
+    inbox_.push_back(fmt::format(R"({{"id":{},"src":{},"dest":{},"body":{}}})", ++received_, member_of(message, "src"),
+                                 name_, member_of(message, "body")));
+  }
+
+  void restore_files(std::string_view body) {
+    const std::optional<std::int64_t> events = integer_of(member_of(body, "disk"));
+    has_data_ = events ? *events > 0 : member_of(body, "storage") != "{}";
+    if (!events) return folder_.restore(member_of(body, "storage"));
+    if (!disk_) preload_library();
+    if (!disk_ || !has_data_) return void(disk_.emplace(root_));
+    const auto power = static_cast<std::uint64_t>(integer_of(member_of(body, "power")).value_or(0));
+    disk_->crash(static_cast<std::uint64_t>(*events), power == 0 ? std::nullopt : std::optional(power));
+  }
+
   void start(std::string_view body) {
     pin_.reset();
     machine_.reset();
-    folder_.restore(member_of(body, "storage"));
-    has_data_ = member_of(body, "storage") != "{}";
+    restore_files(body);
     pin_.emplace();
-    machine_.emplace(command_, static_cast<std::uint64_t>(integer_of(member_of(body, "seed")).value_or(0)), now_);
+    machine_.emplace(command_, static_cast<std::uint64_t>(integer_of(member_of(body, "seed")).value_or(0)), now_,
+                     disk_ ? &*disk_ : nullptr);
     inbox_ = {init_};
     unanswered_.clear();
     received_ = 0;
@@ -88,7 +126,7 @@ class StandIn {
   }
 
   // Maelstrom's clients begin when init and topology are answered. Until then a node may need services and peers.
-  bool feed_next() {
+  bool take_input(std::string& batch) {
     const auto next = std::ranges::find_if(inbox_, [&](const std::string& line) {
       const std::string_view src = member_of(line, "src");
       const bool is_client = src.starts_with("\"c") && integer_of(src.substr(2, src.size() - 3));
@@ -97,9 +135,16 @@ class StandIn {
     if (next == inbox_.end()) return false;
     if (member_of(*next, "src") == "\"c0\"")
       unanswered_ = foreign::string_of(member_of(member_of(*next, "body"), "type")).value_or("");
-    machine_->feed(*next + "\n");
+    batch.append(*next) += '\n';
     inbox_.erase(next);
     return true;
+  }
+
+  bool feed_next() {
+    std::string batch;
+    for (bool has_more = true; has_more;) has_more = take_input(batch) && disk_;
+    if (!batch.empty()) machine_->feed(batch);
+    return !batch.empty();
   }
 
   void take_output() {
@@ -107,6 +152,9 @@ class StandIn {
     std::size_t begin = 0;
     for (std::size_t end = 0; (end = output.find('\n', begin)) != std::string::npos; begin = end + 1) {
       const std::string_view line = std::string_view(output).substr(begin, end - begin);
+      const std::uint64_t events = machine_->events_before_lines().front();
+      machine_->events_before_lines().pop_front();
+      if (line.find_first_not_of(" \t\r") == std::string::npos) continue;
       const std::string_view dest = member_of(line, "dest");
       if (dest == "\"parley\"") throw EnvironmentError("sent a message to parley, which is no node, client or service");
       has_sent_ |= dest != "\"c0\"";
@@ -114,6 +162,7 @@ class StandIn {
         check_init_reply(member_of(line, "body"));
       } else {
         printed_.append(line).append("\n");
+        disk_events_.push_back(events);
       }
     }
     output.erase(0, begin);
@@ -130,14 +179,17 @@ class StandIn {
     const Nanos due = machine_->next_due();
     if (!unanswered_.empty() && !has_sent_ && printed_.empty() && due > started_at_ + kSetupPatience)
       throw EnvironmentError("did not answer " + unanswered_ + " (end each message with a line break, and flush)");
-    const Nanos wait = due - now_;
-    return fmt::format(R"("type":"done","timers":{{"wake":{}}},"writes":{{{}}})",
+    const Nanos wait = std::min(due, held_since_) - now_;
+    const std::string files = disk_ ? fmt::format(R"("disk":[{},{}])", fmt::join(disk_events_, ","), disk_->events())
+                                    : R"("writes":{)" + folder_.changes() + '}';
+    return fmt::format(R"("type":"done","timers":{{"wake":{}}},{})",
                        wait >= kLongestTimer ? "null" : std::to_string((wait + kMillisecond - 1) / kMillisecond),
-                       folder_.changes());
+                       files);
   }
 
   // A node that fails to recover from its own files has a bug. One that fails without any cannot start.
   [[noreturn]] void end_like_node(int status) {
+    if (const std::string_view call = machine_->doubtful_call(); !call.empty()) throw Unmodelled(std::string(call));
     machine_.reset();
     if (unanswered_ == "init" && !has_data_ && !has_sent_)
       throw EnvironmentError(WIFEXITED(status)
@@ -152,7 +204,11 @@ class StandIn {
   }
 
   char* const* command_;
+  std::filesystem::path root_;
   DataFolder folder_;
+  std::optional<Disk> disk_;
+  std::vector<std::uint64_t> disk_events_;  // of this step
+  Nanos held_since_ = kForever;
   std::string name_;  // as JSON
   std::string init_;
   std::optional<CorePin> pin_;
@@ -187,8 +243,9 @@ int main(int argc, char** argv) {
   try {
     for (std::string line; std::getline(std::cin, line);) parley::tracer::print(stand_in.step(line));
   } catch (const std::exception& error) {
-    parley::tracer::print(
-        stand_in.envelope("parley", R"("type":"untraceable","text":)" + parley::foreign::json_string(error.what())));
+    const char* const type = dynamic_cast<const parley::Unmodelled*>(&error) != nullptr ? "unmodelled" : "untraceable";
+    parley::tracer::print(stand_in.envelope(
+        "parley", fmt::format(R"("type":"{}","text":{})", type, parley::foreign::json_string(error.what()))));
     return 2;
   }
 }

@@ -13,7 +13,7 @@
 namespace parley::tracer {
 namespace {
 
-// Has the thread make a system call that is not trapped, and puts everything back.
+// Has the thread make a system call, and puts everything back.
 long inject_call(Thread& thread, Word call, const std::array<Word, 6>& arguments) {
   constexpr Word kCode = 0xcc'050f'00000000'b8;  // mov $0, %eax; syscall; int3
   const pid_t id = thread.self.real;
@@ -25,7 +25,7 @@ long inject_call(Thread& thread, Word call, const std::array<Word, 6>& arguments
   for (std::size_t index = 0; index < places.size(); ++index) *places[index] = arguments[index];
   thread.store_registers();
   for (siginfo_t stop{}; stop.si_status != SIGTRAP;) {
-    thread.signal = stop.si_status;
+    thread.signal = stop.si_status >> 8 == 0 ? stop.si_status : 0;  // an event of ptrace is no signal
     thread.resume();
     TEMP_FAILURE_RETRY(waitid(P_PID, static_cast<id_t>(id), &stop, WSTOPPED | WEXITED | WNOWAIT | __WALL));
     if (stop.si_code != CLD_TRAPPED) throw BadAddress{};

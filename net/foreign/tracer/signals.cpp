@@ -22,16 +22,36 @@ void interrupt_sleep(Thread& thread, Nanos left) {
   }
 }
 
+// A number in the kernel's description of an open file; negative if it has none of that name.
+int file_fact(const std::string& fdinfo, const std::string& name) {
+  const std::string text = contents_of(fdinfo);
+  const std::size_t at = text.find(name);
+  return at == std::string::npos ? -1 : std::stoi(text.substr(at + name.size()));
+}
+
+std::string fdinfo_of(const Thread& thread, long number) {
+  return thread.proc("fdinfo/" + std::to_string(number));
+}
+
 }  // namespace
 
-// Ends the waits that a signal, or the end of a child, has interrupted.
+// Ends the waits that a signal, or the end of a child, has interrupted. A signal for a process goes to its first thread
+// that does not block it, and the kernel gives it to whichever runs next.
 void Machine::note_signals() {
+  std::map<pid_t, Word> taken;
   for (Thread& thread : threads_) {
     if (thread.awaited == Awaited::kSignal) thread.end_wait();
+    const Thread::Pending pending = thread.pending_signals();
+    if ((pending.blocked & signals_for_files_) != 0) throw Unmodelled("signalfd");
+    if (thread.awaited == Awaited::kSiblings || thread.awaited == Awaited::kNothing) continue;
+    const Word shared = pending.shared & ~taken[thread.process.real];
+    taken[thread.process.real] |= shared;
     const bool is_held = thread.awaited >= Awaited::kTime && thread.awaited <= Awaited::kFiles;
-    if (!is_held || thread.idle_polls > 0 || !thread.is_signalled()) continue;
-    if (handlers().at(static_cast<int>(thread.call())) == &Machine::on_read) {
-      thread.end_wait();  // the kernel interrupts it, and heeds SA_RESTART
+    if (!is_held || thread.idle_polls > 0 || (pending.own | shared) == 0) continue;
+    if (shared != 0) favoured_ = thread.self.real;
+    ends_turn_ |= shared != 0;
+    if (thread.awaited == Awaited::kFiles || (thread.awaited == Awaited::kFutex && thread.due == kForever)) {
+      release(thread);  // the kernel interrupts it, and heeds SA_RESTART and the call's mask
     } else {
       interrupt_sleep(thread, thread.due - std::min(thread.due, clock_.now()));
     }
@@ -39,23 +59,38 @@ void Machine::note_signals() {
 }
 
 void Machine::on_signal_wait(Thread& thread) {
+  const long call = thread.call();
+  if (call == SYS_wait4 || call == SYS_waitid) on_ids(thread);
+  const Word address = call == SYS_waitid ? thread.argument(2) : call == SYS_rt_sigtimedwait ? thread.argument(1) : 0;
+  thread.on_return.emplace_back([this, &thread, address](long result) {
+    if (thread.call() == SYS_wait4 && result == 0) idle(thread, Awaited::kTime, 0);  // WNOHANG
+    if (address == 0 || result < 0) return;
+    auto info = thread.get<siginfo_t>(address);
+    show_sender(info);
+    thread.put(address, info);
+  });
   thread.attempt();
 }
 
 // The tracer sends the signal itself, to know when it is pending. Only the node's own processes can be reached.
 void Machine::on_kill(Thread& thread) {
   const std::size_t first = thread.call() == SYS_tgkill ? 1 : 0;
-  const pid_t id = thread.int_argument(first);
+  const bool has_file = thread.call() == SYS_pidfd_send_signal;
+  const pid_t id =
+      has_file ? file_fact(fdinfo_of(thread, thread.int_argument(0)), "Pid:") : real_id(thread.int_argument(first));
   const int signal = thread.int_argument(first + 1);
-  const bool is_for_process = thread.call() == SYS_kill;
+  const bool is_for_process = thread.call() == SYS_kill || has_file;
+  if (signal < 0 || signal >= NSIG) return thread.answer(-EINVAL);
+  senders_[signal] = thread.process.shown;
   std::vector<Thread*> targets;
   for (Thread& other : threads_) {
     const bool is_in_group = is_for_process && id <= 0 && other.self.real == other.process.real &&
                              getpgid(other.self.real) == (id == 0 ? getpgid(thread.self.real) : -id);
-    if (other.awaited != Awaited::kNothing && (is_in_group || other.self.real == id || other.self.shown == id))
-      targets.push_back(&other);
+    if (other.awaited != Awaited::kNothing && (is_in_group || other.self.real == id)) targets.push_back(&other);
   }
-  thread.answer(targets.empty() ? -ESRCH : 0);
+  // Its parent and its zombies exist, but no signal affects them.
+  const bool exists = !targets.empty() || id == 1 || (shown_ids_.contains(id) && kill(id, 0) == 0);
+  thread.answer(exists ? 0 : -ESRCH);
   for (const Thread* target : targets) {
     is_for_process ? kill(target->process.real, signal) : tgkill(target->process.real, target->self.real, signal);
     if (signal == SIGKILL) await_end_of(target->process.real);
@@ -63,7 +98,19 @@ void Machine::on_kill(Thread& thread) {
   note_signals();
 }
 
+// The tracer's own descriptor would keep a closed timerfd in the node's epoll sets.
+bool Machine::is_open(const Alarm& timer) const {
+  std::error_code error;
+  for (const pid_t process : processes_)
+    for (const auto& entry : std::filesystem::directory_iterator("/proc/" + std::to_string(process) + "/fdinfo", error))
+      if (file_fact(entry.path(), "eventfd-id:") == timer.file_id) return true;
+  return false;
+}
+
 void Machine::ring_alarms() {
+  std::erase_if(alarms_, [this](const auto& entry) {
+    return entry.second.due <= clock_.now() && entry.second.file.get() >= 0 && !is_open(entry.second);
+  });
   for (auto& [key, alarm] : alarms_) {
     if (alarm.due > clock_.now()) continue;
     const Word expirations = alarm.period == 0 ? 1 : 1 + (clock_.now() - alarm.due) / alarm.period;
@@ -72,6 +119,10 @@ void Machine::ring_alarms() {
     if (alarm.file.get() >= 0) eventfd_write(alarm.file.get(), expirations);
     const Thread* target = find(alarm.thread != 0 ? alarm.thread : std::get<0>(key));
     if (alarm.signal == 0 || target == nullptr) continue;
+    // A timer has one signal pending at most (timer_getoverrun(2)).
+    const bool is_pending = (target->pending_signals().blocked >> (alarm.signal - 1) & 1) != 0;
+    alarm.overrun = is_pending ? alarm.overrun + expirations : expirations - 1;
+    if (is_pending && alarm.period != 0) continue;
     siginfo_t info{};
     info.si_signo = alarm.signal;
     info.si_code = SI_TIMER;
@@ -103,7 +154,7 @@ void Machine::exchange_alarm(Thread& thread, Alarm& alarm, Word fresh, Word old,
   thread.answer(0);
 }
 
-// Timers of CPU time stay silent.
+// Timers of CPU time stay silent: computing takes no time.
 void Machine::on_interval_timer(Thread& thread) {
   const int which = thread.call() == SYS_alarm ? ITIMER_REAL : thread.int_argument(0);
   Alarm& alarm = alarms_[{thread.process.shown, AlarmKind::kInterval, which}];
@@ -119,11 +170,18 @@ void Machine::on_interval_timer(Thread& thread) {
 
 void Machine::on_timer_create(Thread& thread) {
   if (thread.call() == SYS_timerfd_create) {
-    // An eventfd has the same flags and is read in the same way. on_interrupt() learns its number.
-    thread.timer_clock = std::exchange(thread.registers.rdi, 0);
+    // An eventfd has the same flags and is read in the same way.
+    const Word clock = thread.argument(0);
     thread.registers.orig_rax = SYS_eventfd2;
-    thread.store_registers();
-    return thread.attempt();
+    thread.set_argument(0, 0);
+    thread.on_return.emplace_back([this, &thread, clock](long number) {
+      thread.set_argument(0, clock);
+      if (number < 0) return;
+      alarms_[{0, AlarmKind::kFile, timer_files_++}] = {.clock = clock,
+                                                        .file = thread.borrow(static_cast<int>(number)),
+                                                        .file_id = file_fact(fdinfo_of(thread, number), "eventfd-id:")};
+    });
+    return;
   }
   struct Notification {  // the beginning of a sigevent
     Word value = 0;
@@ -132,6 +190,7 @@ void Machine::on_timer_create(Thread& thread) {
     pid_t thread = 0;
   };
   const Notification asked = thread.argument(1) == 0 ? Notification{} : thread.get<Notification>(thread.argument(1));
+  if (asked.way != SIGEV_NONE && (asked.signal <= 0 || asked.signal >= NSIG)) return thread.answer(-EINVAL);
   int id = 0;
   while (alarms_.contains({thread.process.shown, AlarmKind::kPosix, id})) ++id;
   thread.put(thread.argument(2), id);
@@ -144,16 +203,18 @@ void Machine::on_timer_create(Thread& thread) {
 void Machine::on_timer(Thread& thread) {
   const long call = thread.call();
   const bool is_file = call == SYS_timerfd_settime || call == SYS_timerfd_gettime;
-  const auto alarm =
-      alarms_.find({thread.process.shown, is_file ? AlarmKind::kFile : AlarmKind::kPosix, thread.int_argument(0)});
-  if (alarm == alarms_.end() && is_file) throw EnvironmentError("uses a copy of a timerfd, which cannot be traced");
+  const int id = is_file ? file_fact(fdinfo_of(thread, thread.int_argument(0)), "eventfd-id:") : thread.int_argument(0);
+  const auto alarm = is_file
+                         ? std::ranges::find_if(alarms_, [id](const auto& entry) { return entry.second.file_id == id; })
+                         : alarms_.find({thread.process.shown, AlarmKind::kPosix, id});
   if (alarm == alarms_.end()) return thread.answer(-EINVAL);
   if (call == SYS_timer_settime || call == SYS_timerfd_settime)
     return exchange_alarm(thread, alarm->second, thread.argument(2), thread.argument(3),
                           (thread.argument(1) & TIMER_ABSTIME) != 0, 1);
   if (call == SYS_timer_gettime || is_file)
     return exchange_alarm(thread, alarm->second, 0, thread.argument(1), false, 1);
-  if (call == SYS_timer_delete) alarms_.erase(alarm);
+  if (call == SYS_timer_getoverrun) return thread.answer(static_cast<long>(alarm->second.overrun));
+  alarms_.erase(alarm);
   thread.answer(0);
 }
 

@@ -9,7 +9,7 @@
 #include <unistd.h>
 #include <utility>
 
-#include "support/error.hpp"
+#include "net/foreign/unmodelled.hpp"
 
 namespace parley::tracer {
 

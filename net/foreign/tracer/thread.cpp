@@ -4,16 +4,20 @@
 #include <array>
 #include <bit>
 #include <csignal>
+#include <fcntl.h>
 #include <sys/ptrace.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
 
+#include <climits>
+
 namespace parley::tracer {
 namespace {
 
-std::string proc_file(const Thread& thread, const char* name) {
-  return contents_of("/proc/" + std::to_string(thread.process.real) + "/task/" + std::to_string(thread.self.real) +
-                     "/" + name);
+std::string resolved(const Thread& thread, int folder, const std::string& path) {
+  constexpr std::string_view kSelf = "/proc/self/";
+  if (path.starts_with(kSelf)) return thread.proc(path.substr(kSelf.size()));
+  return path.starts_with('/') ? path : thread.path_of(folder) + (path.empty() ? "" : "/") + path;
 }
 
 void require_copied(ssize_t copied, std::size_t size, const char* call) {
@@ -26,6 +30,12 @@ void require_copied(ssize_t copied, std::size_t size, const char* call) {
 
 Word Thread::argument(std::size_t index) const {
   return std::array{registers.rdi, registers.rsi, registers.rdx, registers.r10, registers.r8, registers.r9}[index];
+}
+
+void Thread::set_argument(std::size_t index, Word value) {
+  *std::array{&registers.rdi, &registers.rsi, &registers.rdx, &registers.r10, &registers.r8, &registers.r9}[index] =
+      value;
+  store_registers();
 }
 
 // A request for a thread that was just killed fails. Its end is then the next thing that waitpid reports.
@@ -49,6 +59,15 @@ void Thread::attempt() {
   is_attempting = true;
 }
 
+void Thread::repeat_transfer() {
+  constexpr Word kSyscallBytes = 2;
+  registers.rip -= kSyscallBytes;
+  registers.rax = registers.orig_rax;
+  registers.rsi += transferred;
+  registers.rdx -= transferred;
+  store_registers();
+}
+
 void Thread::end_wait() {
   awaited = Awaited::kTurn;
   due = kForever;
@@ -57,7 +76,9 @@ void Thread::end_wait() {
 }
 
 void Thread::resume() {
-  ptrace(PTRACE_CONT, self.real, nullptr, long{std::exchange(signal, 0)});
+  if (steps_left > 0) return void(ptrace(PTRACE_SINGLESTEP, self.real, nullptr, nullptr));
+  ptrace(on_return.empty() || is_attempting ? PTRACE_CONT : PTRACE_SYSCALL, self.real, nullptr,
+         long{std::exchange(signal, 0)});
 }
 
 void Thread::read(Word address, void* to, std::size_t size) const {
@@ -76,12 +97,41 @@ void Thread::write(Word address, std::string bytes) const {
 Nanos Thread::get_time(Word address, Nanos unit) const {
   constexpr std::int64_t kMostSeconds = 4'000'000'000;  // so that no sum overflows
   const auto [seconds, parts] = get<std::array<std::int64_t, 2>>(address);
-  return static_cast<Nanos>(std::clamp<std::int64_t>(seconds, 0, kMostSeconds)) * kSecond +
-         std::min(static_cast<Nanos>(parts) * unit, kSecond);
+  const auto per_second = static_cast<std::int64_t>(kSecond / unit);
+  if (seconds < 0 || parts < 0 || (parts >= per_second && call() != SYS_select)) throw BadAddress{EINVAL};
+  return static_cast<Nanos>(std::min(seconds, kMostSeconds)) * kSecond +
+         static_cast<Nanos>(std::min(parts, kMostSeconds)) * unit;
 }
 
 void Thread::put_time(Word address, Nanos time, Nanos unit) const {
   put(address, std::array{time / kSecond, time % kSecond / unit});
+}
+
+std::string Thread::text(Word address) const {
+  std::array<char, 256> chunk{};  // aligned, so that none reaches into a page beyond the text
+  std::string found;
+  while (address != 0 && found.find('\0') == std::string::npos && found.size() < PATH_MAX) {
+    const std::size_t size = chunk.size() - (address + found.size()) % chunk.size();
+    read(address + found.size(), chunk.data(), size);
+    found.append(chunk.data(), size);
+  }
+  return found.substr(0, found.find('\0'));
+}
+
+std::string Thread::proc(const std::string& name) const {
+  return "/proc/" + std::to_string(process.real) + "/task/" + std::to_string(self.real) + "/" + name;
+}
+
+std::string Thread::path_of(int number) const {
+  return proc(number == AT_FDCWD ? "cwd" : "fd/" + std::to_string(number));
+}
+
+std::string Thread::path(std::size_t index) const {
+  return resolved(*this, AT_FDCWD, text(argument(index)));
+}
+
+std::string Thread::path_at(std::size_t index) const {
+  return resolved(*this, int_argument(index), text(argument(index + 1)));
 }
 
 Descriptor Thread::borrow(int number) const {
@@ -100,20 +150,38 @@ bool Thread::has_ready_file() {
          TEMP_FAILURE_RETRY(poll(files.data(), files.size(), 0)) > 0;
 }
 
+std::optional<Word> Thread::mask_of_call() const {
+  try {
+    Word address = call() == SYS_ppoll ? argument(3) : 0;
+    if (call() == SYS_epoll_pwait || call() == SYS_epoll_pwait2) address = argument(4);
+    if (call() == SYS_pselect6 && argument(5) != 0) address = get<Word>(argument(5));
+    return address == 0 ? std::nullopt : std::optional(get<Word>(address));
+  } catch (const BadAddress&) {
+    return std::nullopt;
+  }
+}
+
 bool Thread::is_signalled() const {
+  const Pending pending = pending_signals();
+  return (pending.own | pending.shared) != 0;
+}
+
+Thread::Pending Thread::pending_signals() const {
   constexpr Word kIgnoredByDefault = (1U << SIGCHLD | 1U << SIGCONT | 1U << SIGURG | 1U << SIGWINCH) >> 1;
-  const std::string status = proc_file(*this, "status");
+  const std::string status = contents_of(proc("status"));
   const auto set = [&](const std::string& name) -> Word {
     const std::size_t at = status.find(name);
     return at == std::string::npos ? 0 : std::strtoull(&status[at + name.size()], nullptr, 16);
   };
   const Word ignored = set("SigIgn:") | (kIgnoredByDefault & ~set("SigCgt:"));
-  return ((set("SigPnd:") | set("ShdPnd:")) & ~set("SigBlk:") & ~ignored) != 0;
+  const Word mask = mask_of_call().value_or(set("SigBlk:"));
+  return {set("SigPnd:") & ~mask & ~ignored, set("ShdPnd:") & ~mask & ~ignored,
+          (set("SigPnd:") | set("ShdPnd:")) & mask};
 }
 
 Thread::Standing Thread::standing() const {
   constexpr int kFieldsBeforeTimes = 10;
-  const std::string text = proc_file(*this, "stat");
+  const std::string text = contents_of(proc("stat"));
   std::istringstream fields(text.substr(text.rfind(')') + 1));
   Standing found;
   fields >> found.state;

@@ -1,7 +1,9 @@
 // A stopped thread of the node: its registers, memory and files, and what it waits for. x86-64 only.
 #pragma once
 
+#include <functional>
 #include <memory>
+#include <optional>
 #include <poll.h>
 #include <sys/user.h>
 #include <vector>
@@ -12,8 +14,10 @@ namespace parley::tracer {
 
 using Word = std::uint64_t;
 
-// The node has passed a pointer that the kernel would answer with EFAULT.
-struct BadAddress {};
+// The node has passed a pointer that the kernel would refuse, or one to a value that it would.
+struct BadAddress {
+  int error = EFAULT;
+};
 
 enum class Awaited : std::uint8_t {
   kTurn,  // nothing else
@@ -23,8 +27,9 @@ enum class Awaited : std::uint8_t {
   kSignal,  // or the end of a child. Its call was interrupted, and starts again when it resumes
   kOthers,  // the same for a call that is not modelled, such as a write to a full pipe
   kVfork,
-  kSiblings,  // to end, as it has
-  kNothing,   // it has ended
+  kPreemption,  // to end
+  kSiblings,    // to end, as it has
+  kNothing,     // it has ended
 };
 
 // Real ids differ from run to run, so the node is told others.
@@ -46,20 +51,29 @@ struct Thread {
   std::vector<pollfd> files = {};  // with the numbers of `borrowed`
   std::vector<Descriptor> borrowed = {};
   pid_t vfork_child = 0;
-  Word timer_clock = 0;     // of the timerfd that it is creating
   unsigned idle_polls = 0;  // in a row
   int signal = 0;           // to deliver when it resumes
   bool is_attempting = false;
+  bool is_interrupted = false;                                   // by the watchdog
+  Word transferred = 0;                                          // by the earlier parts of a call that was interrupted
+  std::uint64_t steps_left = 0;                                  // instructions until it is preempted
+  bool is_retrying = false;                                      // a call that was blocked in the kernel
+  bool owes_call = false;                                        // it was preempted before its call was handled
+  Nanos signal_due = kForever;                                   // of a sigtimedwait that starts again
+  std::vector<std::function<void(long result)>> on_return = {};  // of the present call
 
   long call() const { return static_cast<long>(registers.orig_rax); }
   Word argument(std::size_t index) const;
   int int_argument(std::size_t index) const { return static_cast<int>(argument(index)); }
+  void set_argument(std::size_t index, Word value);
   void load_registers();
   void store_registers() const;
   // Skips the system call before which it is stopped.
   void answer(long result);
   // Lets the call run, but has it interrupted in place of blocking.
   void attempt();
+  // Makes the rest of a read or write again, and reports it as one call.
+  void repeat_transfer();
   void end_wait();
   void resume();
 
@@ -80,6 +94,15 @@ struct Thread {
   Nanos get_time(Word address, Nanos unit = 1) const;
   void put_time(Word address, Nanos time, Nanos unit = 1) const;
 
+  std::string text(Word address) const;  // empty for address 0
+
+  // Paths by which the tracer reaches an entry of its /proc, an open file, the path in an argument, and the path that
+  // follows the descriptor of a folder.
+  std::string proc(const std::string& name) const;
+  std::string path_of(int number) const;
+  std::string path(std::size_t index) const;
+  std::string path_at(std::size_t index) const;
+
   // The tracer's own descriptor for an open file of this thread; negative if there is none.
   Descriptor borrow(int number) const;
   void watch(Descriptor file, short events);
@@ -87,6 +110,14 @@ struct Thread {
 
   // Whether a signal is pending that it neither blocks nor ignores.
   bool is_signalled() const;
+  // The mask that its call, such as ppoll, sets while it waits.
+  std::optional<Word> mask_of_call() const;
+  struct Pending {
+    Word own = 0;     // these two are neither blocked nor ignored
+    Word shared = 0;  // with the other threads of its process
+    Word blocked = 0;
+  };
+  Pending pending_signals() const;
   struct Standing {
     char state = 'Z';  // as in ps
     double cpu_seconds = 0;

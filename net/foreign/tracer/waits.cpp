@@ -63,16 +63,30 @@ void Machine::idle(Thread& thread, Awaited awaited, long result) {
 }
 
 void Machine::await_files(Thread& thread, Nanos timeout) {
+  if (thread.mask_of_call() && thread.is_signalled()) return thread.end_wait();
   if (timeout == 0 && !thread.has_ready_file()) return idle(thread, Awaited::kFiles, 0);
   block(thread, Awaited::kFiles, timeout == kForever ? kForever : clock_.now() + timeout);
 }
 
+// Lets a held call run. Linux's select reports the time that was left.
+void Machine::release(Thread& thread) {
+  if ((thread.call() == SYS_select || thread.call() == SYS_pselect6) && thread.argument(4) != 0)
+    thread.on_return.emplace_back([&thread, left = thread.due - std::min(thread.due, clock_.now())](long) {
+      try {
+        thread.put_time(thread.argument(4), left, thread.call() == SYS_select ? kMicrosecond : 1);
+      } catch (const BadAddress&) {  // the kernel too leaves a constant as it is
+      }
+    });
+  thread.end_wait();
+}
+
 void Machine::expire(Thread& thread) {
+  thread.signal_due = kForever;
   try {
     if (thread.call() == SYS_select || thread.call() == SYS_pselect6) {
       for (std::size_t set = 1; set <= 3; ++set)
         thread.write(thread.argument(set), std::string(select_bytes(thread), 0));
-      if (thread.call() == SYS_select) thread.put_time(thread.argument(4), 0);
+      if (timeout_at(thread, thread.argument(4)) != 0) thread.put_time(thread.argument(4), 0);
     } else if (thread.call() == SYS_poll || thread.call() == SYS_ppoll) {
       for (Word index = 0; index < thread.argument(1); ++index)
         thread.put(thread.argument(0) + index * sizeof(pollfd) + offsetof(pollfd, revents), short{0});
@@ -120,7 +134,9 @@ void Machine::on_futex(Thread& thread) {
   }
   // Waiters must expect spurious wake-ups (futex(2)), so waking all stands for a requeue.
   const bool requeues = operation == FUTEX_REQUEUE || operation == FUTEX_CMP_REQUEUE;
-  if (!requeues && operation != FUTEX_WAKE && operation != FUTEX_WAKE_BITSET) return thread.answer(-ENOSYS);
+  if (operation == FUTEX_UNLOCK_PI) return;  // nobody waits; the C library only asks whether the kernel has it
+  if (!requeues && operation != FUTEX_WAKE && operation != FUTEX_WAKE_BITSET)
+    throw Unmodelled(operation == FUTEX_WAKE_OP ? "futex with FUTEX_WAKE_OP" : "futex with priority inheritance");
   const long woken = wake(thread, requeues ? INT_MAX : thread.int_argument(2), futex_mask(thread));
   if ((thread.argument(1) & FUTEX_PRIVATE_FLAG) == 0) wake_changed_futexes();
   thread.answer(woken);
@@ -139,7 +155,8 @@ void Machine::on_sleep(Thread& thread) {
 void Machine::on_read(Thread& thread) {
   Descriptor file = thread.borrow(thread.int_argument(0));
   struct stat status {};
-  if (fstat(file.get(), &status) != 0) return;
+  if (fstat(file.get(), &status) != 0 || S_ISREG(status.st_mode)) return;
+  if (thread.call() == SYS_read && thread.argument(2) == 0) return;
   const bool is_random =
       S_ISCHR(status.st_mode) && (status.st_rdev == makedev(1, 8) || status.st_rdev == makedev(1, 9));
   if (is_random && thread.call() == SYS_read) return on_random(thread);
@@ -148,9 +165,14 @@ void Machine::on_read(Thread& thread) {
   if (thread.has_ready_file()) return thread.end_wait();
   const bool has_flags = thread.call() == SYS_recvfrom || thread.call() == SYS_recvmsg;
   const Word flags = has_flags ? thread.argument(thread.call() == SYS_recvfrom ? 3 : 2) : 0;
-  if ((fcntl(own, F_GETFL) & O_NONBLOCK) != 0 || (flags & MSG_DONTWAIT) != 0)
-    return idle(thread, Awaited::kFiles, -EAGAIN);
-  block(thread, Awaited::kFiles, kForever);
+  const int mode = fcntl(own, F_GETFL);
+  if ((mode & O_ACCMODE) == O_WRONLY) return thread.end_wait();
+  if ((mode & O_NONBLOCK) != 0 || (flags & MSG_DONTWAIT) != 0) return idle(thread, Awaited::kFiles, -EAGAIN);
+  timeval limit{};
+  socklen_t size = sizeof limit;
+  if (S_ISSOCK(status.st_mode)) getsockopt(own, SOL_SOCKET, SO_RCVTIMEO, &limit, &size);
+  const Nanos timeout = static_cast<Nanos>(limit.tv_sec) * kSecond + static_cast<Nanos>(limit.tv_usec) * kMicrosecond;
+  block(thread, Awaited::kFiles, timeout == 0 ? kForever : clock_.now() + timeout, -EAGAIN);
 }
 
 void Machine::on_poll(Thread& thread) {
@@ -177,6 +199,7 @@ void Machine::on_select(Thread& thread) {
 }
 
 void Machine::on_epoll(Thread& thread) {
+  if (thread.int_argument(2) <= 0) return thread.answer(-EINVAL);
   thread.watch(thread.borrow(thread.int_argument(0)), POLLIN);
   await_files(thread, thread.call() == SYS_epoll_pwait2 ? timeout_at(thread, thread.argument(3))
                                                         : timeout_in_milliseconds(thread.int_argument(3)));

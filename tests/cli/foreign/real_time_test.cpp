@@ -98,6 +98,21 @@ TEST_F(RealTime, AFrozenMachineProvesNoUnavailability) {
   expect(parley.wait(), 3, "the machine was overloaded");
 }
 
+// Parley stalls during the faulty phase, and the recovery is calm.
+TEST_F(RealTime, AnOverloadDoesNotExcuseAReplyThatNeverComes) {
+  const std::string file = path("asked");
+  const std::string answer = R"(reply(message, echo=body["echo"]))";
+  const std::string bin =
+      patched(kNode, answer, "open('" + file + "', 'w').write('yes'); body['msg_id'] == 1 or " + answer);
+  Program parley(folder_.path(), command({"attack", "--bin", bin},
+                                         "echo -w echo --node-count 1 --time-limit 1 --availability total --reruns 0"));
+  ASSERT_TRUE(parley.wait_for_file(file));
+  parley.send_signal(SIGSTOP);
+  poll(nullptr, 0, 2500);
+  parley.send_signal(SIGCONT);
+  expect(parley.wait(), 1, "--availability demands");
+}
+
 TEST_F(RealTime, TheDemandedAvailabilityIsChecked) {
   const std::string node = patched(kNode, "id=[me, generated]",
                                    R"(id=[me, generated], **({} if generated > 1 else dict(type="error", code=11)))");

@@ -15,6 +15,8 @@ class WithTools : public ForeignTest {
 class Traced : public WithTools {
  protected:
   static constexpr const char* kSet = "tests/cli/foreign/data/unchanged_node.py";
+  static constexpr const char* kStore = "tests/cli/foreign/data/storing_node.py";
+  static constexpr const char* kLone = "tests/cli/foreign/data/lone_node.py";
 
   void SetUp() override {
 #ifndef __x86_64__
@@ -72,6 +74,80 @@ TEST_F(Traced, EveryWayOfWaitingTakesItsTime) {
   EXPECT_GT(metric("virtual_seconds"), 10);
 }
 
+TEST_F(Traced, WhatWorksNativelyHoldsOrIsUnknown) {
+  const std::string bin = patched("tests/cli/foreign/data/probing_node.py");
+  for (const std::string call : {"", "signalfd", "futex", "io_setup", "kill"}) {
+    EXPECT_TRUE(shell("PARLEY_DATA=. ./node </dev/null " + call)) << call;
+    expect(traced(bin, call + " -w echo --node-count 1 --budget 1"), call.empty() ? 0 : 3, call);
+  }
+}
+
+TEST_F(Traced, APowerCutLosesWhatIsNotSyncedAndAKillNothing) {
+  const std::string options = " -w unique-ids --node-count 1 --rate 100 --set attack/max_steps=80 --nemesis ";
+  for (const std::string method : {"sqlite", "rename", "append", "mapped", "links"}) {
+    expect(traced(patched(kStore), method + options + "power --budget 12"), 0);
+    EXPECT_GT(metric("restarts"), 5);
+  }
+  const std::vector<std::array<std::string, 3>> omissions{
+      {"sqlite", "=FULL", "=OFF"},   {"rename", "os.fdatasync(file)", ""},  {"rename", "os.fsync(FOLDER)", ""},
+      {"append", "| os.O_SYNC", ""}, {"mapped", "flush(4096,", "flush(0,"}, {"links", "os.sync()", ""}};
+  for (const auto& [method, old, fresh] : omissions) {
+    const std::string bin = patched(kStore, old, fresh);
+    expect(traced(bin, method + options + "kill --budget 6"), 0);
+    expect(traced(bin, method + options + "power --budget 200"), 1);
+    expect(replay(bin, "--arg " + method), 1);
+    EXPECT_EQ(verdict("replay"), "absent");
+  }
+  expect(attack(patched(kStore), "--nemesis power"), 2, "expected --virtual-time");
+}
+
+TEST_F(Traced, AKillFallsBetweenAReplyAndALaterWrite) {
+  const std::string bin = patched(kStore, "next(ids)\n", R"(os.path.getsize("log") if os.path.exists("log") else 0
+        print(json.dumps({"src": "n0", "dest": message["src"], "body": reply}), flush=True)
+        next(ids)
+        continue
+)");
+  expect(traced(bin, "append -w unique-ids --node-count 1 --nemesis kill --budget 100"), 1, "crashes within step");
+}
+
+TEST_F(Traced, HandlersOverlapAndTheTraceOfADeadlockDependsOnTheNode) {
+  ASSERT_TRUE(shell("c++ -std=c++17 -pthread '" + source_dir() + "/tests/cli/foreign/data/locking_node.cc'"));
+  const std::string options = "-w unique-ids --node-count 1 --concurrency 4 --budget ";
+  expect(traced(path("a.out"), options + "5"), 0, "out of reach");
+  expect(traced(path("a.out"), options + "100 reversed"), 1);
+  EXPECT_EQ(verdict("availability"), "violated");
+  expect(replay(path("a.out")), 1, "diverges");
+  EXPECT_NE(verdict("availability"), "violated");
+}
+
+TEST_F(Traced, ClientsSendManyUpdatesAndThenFallQuiet) {
+  const std::string options = "-w g-set --node-count 1 --budget 20";
+  const std::string bin = patched(kSet, "] = sorted(elements)", "] = sorted(elements)[-15:]");
+  expect(traced(bin, options), 1, "n0 lacks");
+  const std::string shown = replay(bin).out;
+  for (const char* internal : {"Node{", "Client{", "Request{", "Timer{", "inputs", "client_version"})
+    EXPECT_EQ(shown.find(internal), std::string::npos) << shown;
+  // Each read shows what the one before it should have.
+  expect(traced(patched(kSet, R"(] = sorted(elements))", R"(], handle.old = getattr(handle, "old", []), [*elements])"),
+                options),
+         1, "after a recovery");
+}
+
+TEST_F(Traced, TheDemandedAvailabilityIsChecked) {
+  const std::string options = "real -w echo --node-count 1 --budget 2 --availability ";
+  const std::string pause = "time.sleep(DELAY_MS / 1000)";
+  expect(traced(patched(kLone), options + "total"), 0);
+  const std::string bin = patched(kLone, pause, "time.sleep(6 * (body.get('echo') == 'Please echo 0'))");
+  expect(traced(bin, options + "total"), 1, "--availability demands");
+  expect(traced(bin, options + "0.9"), 0);
+}
+
+TEST_F(Traced, ATraceWithTheFilesOfRelease03Replays) {
+  const std::string file = source_dir() + "/tests/cli/foreign/data/traced_0_3.trace.jsonl";
+  expect(run(command({"replay", file, "--bin", patched(kSet, "buffering=0", "buffering=8192")}, "")), 1, "n0 lacks");
+  EXPECT_EQ(verdict("replay"), "absent");
+}
+
 TEST_F(Traced, SeedsOrderThreadsDifferently) {
   const std::string race = "order = []\nfor i in 0, 1: __import__('_thread').start_new_thread(order.append, (i,))\n";
   std::string text = read_text(patched(kSet, "elements = set()", race + "time.sleep(0.01); elements = set()"));
@@ -110,6 +186,15 @@ TEST_F(Traced, StaticGo) {
   if (!shell("command -v go")) GTEST_SKIP() << "needs Go";
   ASSERT_TRUE(shell("go build '" + source_dir() + "/tests/cli/foreign/data/counter.go'"));
   expect_convergence(path("counter"), "-w g-counter --nemesis partition --budget 2");
+}
+
+TEST_F(Traced, GoroutinesRaceWithoutSystemCalls) {
+  if (!shell("command -v go")) GTEST_SKIP() << "needs Go";
+  ASSERT_TRUE(shell("go build '" + source_dir() + "/tests/cli/foreign/data/racing.go'"));
+  const std::string options = " -w unique-ids --node-count 1 --concurrency 4 --budget ";
+  expect(traced(path("racing"), "correct" + options + "3"), 0);
+  expect(traced(path("racing"), "unlocked" + options + "200"), 1);
+  expect(traced(path("racing"), "reversed" + options + "200"), 1, "no final request");
 }
 
 using GoPackage = WithTools;

@@ -106,13 +106,22 @@ TEST_P(ForeignWorkloads, EachAnomalyOfLogsIsFound) {
     const bool is_overtaken = !is_real() && fresh == "0" && verdict("log_order") == "violated";
     expect(finished, 1, is_overtaken ? "goes back" : text);
     EXPECT_TRUE(is_overtaken || verdict(property) == "violated") << fresh;
-    if (property == "well_formed" || is_overtaken) continue;
+    // A client that gives up on a request goes on as another process, so a history may not link its two sends.
+    if (property == "well_formed" || text == "previous send" || is_overtaken) continue;
     expect(run(command({"check", path("out/history.edn")}, "")), 1);
     EXPECT_EQ(verdict(property), "violated") << fresh;
   }
   // In real time, an overloaded machine turns this verdict into `unknown`.
   const Finished lost = test("[:3]", "[:0]", "-w kafka --node-count 1 --recovery-time 0.3");
   expect(lost, verdict("delivery") == "unknown" && is_real() ? 3 : 1, "no poll after the faults returned it");
+}
+
+TEST_P(ForeignWorkloads, APollOfUnwrittenLogsMayFail) {
+  const std::string poll = R"(return {"msgs")";
+  expect(
+      test(poll, R"(return ABORT if len(body["offsets"]) == 1 and not self.data.keys() & body["offsets"] else {"msgs")",
+           "-w kafka --node-count 1 --budget 4"),
+      0);
 }
 
 TEST_P(ForeignWorkloads, ANodeThatStoresNothingDoesNotPass) {

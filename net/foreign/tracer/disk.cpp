@@ -1,0 +1,224 @@
+#include "net/foreign/tracer/disk.hpp"
+
+#include <algorithm>
+#include <cstring>
+#include <fcntl.h>
+#include <sys/xattr.h>
+
+namespace parley::tracer {
+namespace {
+
+namespace fs = std::filesystem;
+
+template <class Result>
+Result on_disk(Result result) {
+  if (result >= 0) return result;
+  throw EnvironmentError("has a file in $PARLEY_DATA that cannot be read or restored: " +
+                         std::generic_category().message(errno));
+}
+
+Descriptor open_to_read(const fs::path& file) {
+  return Descriptor(on_disk(open(file.c_str(), O_RDONLY | O_CLOEXEC)));
+}
+
+// Holes are skipped, so a preallocated log costs nothing.
+DiskModel::Contents differences(int file, const DiskModel::Contents& known, std::uint64_t begin = 0,
+                                std::uint64_t end = DiskModel::kEnd) {
+  constexpr std::uint64_t kBytes = DiskModel::kPageBytes;
+  DiskModel::Contents change{static_cast<std::uint64_t>(on_disk(lseek(file, 0, SEEK_END)))};
+  for (std::uint64_t number = begin / kBytes; number * kBytes < std::min(end, change.size); ++number) {
+    DiskModel::Page page{};
+    on_disk(pread(file, page.data(), kBytes, static_cast<off_t>(number * kBytes)));
+    if (std::memcmp(page.data(), known.page(number).data(), kBytes) != 0) {
+      change.pages[number] = std::make_shared<DiskModel::Page>(page);
+    } else if (!known.pages.contains(number)) {
+      const off_t data = lseek(file, static_cast<off_t>((number + 1) * kBytes), SEEK_DATA);
+      const auto stored = known.pages.upper_bound(number);
+      number = (data < 0 ? DiskModel::kEnd : static_cast<std::uint64_t>(data)) / kBytes - 1;
+      if (stored != known.pages.end()) number = std::min(number, stored->first - 1);
+    }
+  }
+  return change;
+}
+
+// A socket ends with its process, so the model leaves it out.
+std::set<std::string> names_in(const fs::path& folder) {
+  std::set<std::string> names;
+  for (const auto& entry : fs::directory_iterator(folder))
+    if (!is_socket(entry.symlink_status())) names.insert(entry.path().filename());
+  return names;
+}
+
+void empty_folder(const fs::path& folder) {
+  permissions(folder, fs::perms::owner_all);
+  for (const auto& entry : fs::directory_iterator(folder)) {
+    if (is_directory(entry.symlink_status())) empty_folder(entry.path());
+    fs::remove(entry.path());
+  }
+}
+
+void set_modified(const fs::path& file, timespec time) {
+  on_disk(utimensat(AT_FDCWD, file.c_str(), std::array{time, time}.data(), 0));
+}
+
+bool has_user_attributes(const fs::path& path) {
+  std::string names(DiskModel::kPageBytes, '\0');
+  return llistxattr(path.c_str(), names.data(), names.size()) > 0 && names.find("user.") != std::string::npos;
+}
+
+}  // namespace
+
+Disk::Disk(Path root) : root_(std::move(root)) {
+  rewrite();
+}
+
+Disk::Id Disk::id_of(const Path& path) const {
+  struct stat status {};
+  if (stat(path.c_str(), &status) != 0) return DiskModel::kNone;
+  const auto found = ids_.find({status.st_dev, status.st_ino});
+  return found == ids_.end() ? DiskModel::kNone : found->second;
+}
+
+// Nobody has watched what comes from outside, so its contents count as synced.
+Disk::Id Disk::adopt(const Path& path) {
+  struct stat status {};
+  if (lstat(path.c_str(), &status) != 0 || S_ISSOCK(status.st_mode)) return DiskModel::kNone;
+  const auto [known, is_new] = ids_.try_emplace({status.st_dev, status.st_ino}, next_id_);
+  if (!is_new) return known->second;
+  ++next_id_;
+  DiskModel::Inode inode{{status.st_mode, status.st_mtim}};
+  if (S_ISREG(status.st_mode)) inode.cached.contents = differences(open_to_read(path).get(), {});
+  if (S_ISLNK(status.st_mode)) inode.target = read_symlink(path);
+  if (S_ISDIR(status.st_mode))
+    for (const std::string& name : names_in(path)) inode.cached.names[name] = adopt(path / name);
+  inode.durable = inode.cached;
+  record(DiskModel::Create{known->second, std::move(inode)});
+  return known->second;
+}
+
+void Disk::record(DiskModel::Change change) {
+  model_.apply(change);
+  event_.push_back(std::move(change));
+}
+
+void Disk::end_event() {
+  if (!event_.empty()) recent_.push_back(std::exchange(event_, {}));
+}
+
+void Disk::record_write(Id id, int file, std::uint64_t begin, std::uint64_t end) {
+  const DiskModel::Contents& known = model_.at(id).cached.contents;
+  DiskModel::Contents change = differences(file, known, begin, end);
+  if (!change.pages.empty() || change.size != known.size) record(DiskModel::Write{id, std::move(change)});
+}
+
+void Disk::note_write(const Path& file, std::uint64_t begin, std::uint64_t end, Nanos now) {
+  const Id id = id_of(file);
+  if (id == DiskModel::kNone || !S_ISREG(model_.at(id).attributes.mode)) return;
+  record_write(id, open_to_read(file).get(), begin, end);
+  if (event_.empty() && begin == end) return;
+  const timespec time{static_cast<time_t>(now / kSecond), static_cast<long>(now % kSecond)};
+  set_modified(file, time);
+  record(DiskModel::SetAttributes{id, {model_.at(id).attributes.mode, time}});
+}
+
+void Disk::note_names(const std::vector<Path>& names) {
+  DiskModel::SetNames change;
+  bool removes = false;
+  for (const Path& given : names) {
+    const Path path = given.has_filename() ? given : given.parent_path();
+    const Id folder = id_of(path.parent_path());
+    if (folder == DiskModel::kNone) continue;
+    const Id before = model_.find(folder, path.filename());
+    const Id after = adopt(path);
+    if (before != after) change.entries.push_back({folder, path.filename(), after});
+    removes |= before != after && before != DiskModel::kNone;
+  }
+  if (!change.entries.empty()) record(std::move(change));
+  if (!removes) return;
+  const std::set<Id> named = model_.named();  // the kernel reuses the numbers of the others
+  std::erase_if(ids_, [&](const auto& entry) { return !named.contains(entry.second); });
+  std::erase_if(mapped_, [&](const auto& entry) { return !named.contains(entry.first); });
+}
+
+void Disk::note_attributes(const Path& path) {
+  struct stat status {};
+  if (const Id id = id_of(path); id != DiskModel::kNone && stat(path.c_str(), &status) == 0)
+    record(DiskModel::SetAttributes{id, {status.st_mode, status.st_mtim}});
+}
+
+void Disk::note_sync(const Path& path, std::uint64_t begin, std::uint64_t end) {
+  if (const Id id = id_of(path); id != DiskModel::kNone) record(DiskModel::Sync{id, begin, end});
+}
+
+void Disk::note_map(const Path& file) {
+  if (const Id id = id_of(file); id != DiskModel::kNone) mapped_.insert_or_assign(id, open_to_read(file));
+}
+
+void Disk::scan_maps() {
+  for (const auto& [id, file] : mapped_) record_write(id, file.get(), 0, DiskModel::kEnd);
+  end_event();
+}
+
+void Disk::checkpoint() {
+  checkpoint_events_ = events();
+  for (const auto& event : std::exchange(recent_, {}))
+    for (const DiskModel::Change& change : event) checkpoint_.apply(change);
+}
+
+void Disk::crash(std::uint64_t events, std::optional<std::uint64_t> power_cut) {
+  verify(DiskModel::kRoot, root_);
+  recent_.resize(std::clamp(events, checkpoint_events_, this->events()) - checkpoint_events_);
+  checkpoint();
+  if (Rng rng(power_cut.value_or(0)); power_cut) checkpoint_.cut_power(rng);
+  model_ = checkpoint_;
+  rewrite();
+}
+
+// What the model has missed would look like a loss, for which the node would be blamed.
+void Disk::verify(Id id, const Path& path) const {
+  const DiskModel::Inode& inode = model_.at(id);
+  const std::string name = "$PARLEY_DATA/" + path.lexically_relative(root_).string();
+  if (has_user_attributes(path)) throw Unmodelled("setxattr on " + name);
+  struct stat status {};
+  bool is_same = lstat(path.c_str(), &status) == 0 && status.st_mode == inode.attributes.mode;
+  if (is_same && S_ISDIR(status.st_mode)) is_same = names_in(path).size() == inode.cached.names.size();
+  if (is_same && S_ISREG(status.st_mode)) {
+    const DiskModel::Contents change = differences(open_to_read(path).get(), inode.cached.contents);
+    is_same = change.pages.empty() && change.size == inode.cached.contents.size;
+  }
+  if (!is_same) throw Unmodelled("a call such as mprotect or ioctl to change " + name);
+  for (const auto& [child, child_id] : inode.cached.names) verify(child_id, path / child);
+}
+
+void Disk::rewrite() {
+  mapped_.clear();
+  ids_.clear();
+  create_directories(root_);
+  empty_folder(root_);
+  std::map<Id, Path> written;
+  write_out(DiskModel::kRoot, root_, written);
+}
+
+void Disk::write_out(Id id, const Path& path, std::map<Id, Path>& written) {
+  if (const auto [first, is_new] = written.try_emplace(id, path); !is_new) return create_hard_link(first->second, path);
+  const DiskModel::Inode& inode = model_.at(id);
+  const mode_t mode = inode.attributes.mode;
+  if (S_ISDIR(mode)) {
+    create_directory(path);
+    for (const auto& [name, child] : inode.cached.names) write_out(child, path / name, written);
+  } else if (S_ISREG(mode)) {
+    const Descriptor file(on_disk(open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRWXU)));
+    for (const auto& [number, page] : inode.cached.contents.pages)
+      on_disk(pwrite(file.get(), page->data(), page->size(), static_cast<off_t>(number * page->size())));
+    on_disk(ftruncate(file.get(), static_cast<off_t>(inode.cached.contents.size)));
+    set_modified(path, inode.attributes.modified);
+  } else {
+    on_disk(S_ISLNK(mode) ? symlink(inode.target.c_str(), path.c_str()) : mknod(path.c_str(), mode, 0));
+  }
+  if (!S_ISLNK(mode)) on_disk(chmod(path.c_str(), mode & ALLPERMS));
+  struct stat status {};
+  on_disk(lstat(path.c_str(), &status));
+  ids_[{status.st_dev, status.st_ino}] = id;
+}
+
+}  // namespace parley::tracer

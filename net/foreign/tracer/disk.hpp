@@ -1,0 +1,66 @@
+// A real folder whose changes a DiskModel follows. The kernel carries out each call; the tracer then says where to
+// look. Paths may be links under /proc, and those that lead out of the folder are ignored. Several disks can exist at
+// once.
+//
+// An event is what one call has changed. A crash may go back to any event since the last checkpoint, so a caller can
+// run a node on, and decide later where it was killed.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+
+#include "net/foreign/tracer/clock.hpp"
+#include "net/foreign/tracer/disk_model.hpp"
+
+namespace parley::tracer {
+
+class Disk {
+ public:
+  using Path = std::filesystem::path;
+
+  // Empties the folder. All methods throw EnvironmentError.
+  explicit Disk(Path root);
+
+  bool holds(const Path& path) const { return ids_.size() > 1 && id_of(path) != DiskModel::kNone; }
+  bool has_maps() const { return !mapped_.empty(); }
+
+  // These bytes and the size may have changed, at the calendar time `now`.
+  void note_write(const Path& file, std::uint64_t begin, std::uint64_t end, Nanos now);
+  void note_names(const std::vector<Path>& names);
+  void note_attributes(const Path& path);
+  void note_sync(const Path& path, std::uint64_t begin = 0, std::uint64_t end = DiskModel::kEnd);
+  void note_sync_of_all() { record(DiskModel::Sync{}); }
+  // A write through a shared map leaves no sign, so scan_maps() compares such files whole.
+  void note_map(const Path& file);
+  void scan_maps();
+  void end_event();
+
+  std::uint64_t events() const { return checkpoint_events_ + recent_.size(); }
+  void checkpoint();
+  // Rewrites the folder as it was after so many events, and then after a power cut with this seed, if any. Throws
+  // Unmodelled if the folder has changed unnoticed. REQUIRES: no process uses it.
+  void crash(std::uint64_t events, std::optional<std::uint64_t> power_cut);
+
+ private:
+  using Id = DiskModel::Id;
+
+  Id id_of(const Path& path) const;
+  Id adopt(const Path& path);
+  void record(DiskModel::Change change);
+  void record_write(Id id, int file, std::uint64_t begin, std::uint64_t end);
+  void verify(Id id, const Path& path) const;
+  void rewrite();
+  void write_out(Id id, const Path& path, std::map<Id, Path>& written);
+
+  Path root_;
+  DiskModel model_;
+  DiskModel checkpoint_;
+  std::uint64_t checkpoint_events_ = 0;
+  std::vector<std::vector<DiskModel::Change>> recent_;
+  std::vector<DiskModel::Change> event_;
+  std::map<std::pair<dev_t, ino_t>, Id> ids_;
+  std::map<Id, Descriptor> mapped_;
+  Id next_id_ = DiskModel::kRoot + 1;
+};
+
+}  // namespace parley::tracer

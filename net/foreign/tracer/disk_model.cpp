@@ -1,0 +1,153 @@
+#include "net/foreign/tracer/disk_model.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace parley::tracer {
+namespace {
+
+// A kernel writes old changes back unasked. Doing so bounds the model's memory.
+constexpr std::size_t kMostUnsyncedWrites = 4096;  // of one file
+constexpr std::size_t kMostUnsyncedNames = 256;
+
+// None and all are the likeliest to do harm.
+std::size_t draw_prefix(std::size_t length, Rng& rng) {
+  return std::array<std::size_t, 3>{0, length, rng.below(length + 1)}[rng.below(3)];
+}
+
+void tear(DiskModel::Contents& change, const DiskModel::Contents& durable, Rng& rng) {
+  const std::uint64_t unit = rng.below(2) == 0 ? DiskModel::kSectorBytes : DiskModel::kPageBytes;
+  for (auto& [number, page] : change.pages) {
+    DiskModel::Page torn = durable.page(number);
+    for (std::uint64_t at = 0; at < torn.size(); at += unit)
+      if (rng.below(2) == 0) std::copy_n(&(*page)[at], unit, &torn[at]);
+    page = std::make_shared<DiskModel::Page>(torn);
+  }
+}
+
+// The size is synced with any range. An unsynced truncation cannot be told from the writes around it, so they are too.
+void sync_file(DiskModel::Inode& file, std::uint64_t begin, std::uint64_t end) {
+  DiskModel::Contents& durable = file.durable.contents;
+  if (!file.unsynced.empty() && (file.unsynced.front().size < durable.size ||
+                                 !std::ranges::is_sorted(file.unsynced, {}, &DiskModel::Contents::size))) {
+    begin = 0;
+    end = DiskModel::kEnd;
+  }
+  for (DiskModel::Contents& change : file.unsynced) {
+    const auto first = change.pages.lower_bound(begin / DiskModel::kPageBytes);
+    const auto last = change.pages.lower_bound((end + DiskModel::kPageBytes - 1) / DiskModel::kPageBytes);
+    durable.update({std::exchange(change.size, file.cached.contents.size), {first, last}});
+    change.pages.erase(first, last);
+  }
+  std::erase_if(file.unsynced, [](const DiskModel::Contents& change) { return change.pages.empty(); });
+}
+
+}  // namespace
+
+const DiskModel::Page& DiskModel::Contents::page(std::uint64_t number) const {
+  static constexpr Page kZeros{};
+  const auto found = pages.find(number);
+  return found == pages.end() ? kZeros : *found->second;
+}
+
+void DiskModel::Contents::update(const Contents& change) {
+  for (const auto& [number, changed] : change.pages) pages[number] = changed;
+  if (std::exchange(size, change.size) <= change.size) return;
+  Page last{};
+  std::copy_n(page(size / kPageBytes).begin(), size % kPageBytes, last.begin());
+  pages.erase(pages.lower_bound(size / kPageBytes), pages.end());
+  if (size % kPageBytes != 0) pages[size / kPageBytes] = std::make_shared<Page>(last);
+}
+
+void DiskModel::apply(const Change& change) {
+  std::visit([this](const auto& one) { this->make(one); }, change);
+}
+
+DiskModel::Id DiskModel::find(Id folder, const std::string& name) const {
+  const auto& names = at(folder).cached.names;
+  return names.contains(name) ? names.at(name) : kNone;
+}
+
+void DiskModel::make(const Write& write) {
+  Inode& file = inodes_.at(write.id);
+  file.cached.contents.update(write.change);
+  file.unsynced.push_back(write.change);
+  if (file.unsynced.size() <= kMostUnsyncedWrites) return;
+  file.durable.contents.update(file.unsynced.front());
+  file.unsynced.pop_front();
+}
+
+void DiskModel::make(const SetNames& change) {
+  const bool is_local = std::ranges::all_of(change.entries, [&](const Entry& entry) {
+    const Id old = find(entry.folder, entry.name);
+    return entry.folder == change.entries.front().folder && (old == kNone || !S_ISDIR(at(old).attributes.mode));
+  });
+  set_names(change.entries, &Inode::cached);
+  unsynced_names_.push_back({change.entries, is_local});
+  if (unsynced_names_.size() > kMostUnsyncedNames) write_back_names(kMostUnsyncedNames / 2);
+}
+
+void DiskModel::make(const Sync& sync) {
+  if (sync.id == kNone) {
+    for (auto& [id, inode] : inodes_) sync_file(inode, 0, kEnd);
+    return write_back_names(unsynced_names_.size());
+  }
+  S_ISDIR(at(sync.id).attributes.mode) ? sync_folder(sync.id) : sync_file(inodes_.at(sync.id), sync.begin, sync.end);
+}
+
+void DiskModel::set_names(const std::vector<Entry>& entries, Version Inode::*version) {
+  for (const Entry& entry : entries) {
+    auto& names = (inodes_.at(entry.folder).*version).names;
+    names[entry.name] = entry.inode;
+    if (entry.inode == kNone) names.erase(entry.name);
+  }
+}
+
+// Then frees the inodes that no power cut can bring back.
+void DiskModel::write_back_names(std::size_t count) {
+  for (; count > 0; --count, unsynced_names_.pop_front()) set_names(unsynced_names_.front().entries, &Inode::durable);
+  std::vector<Id> roots{kRoot};
+  for (const UnsyncedNames& change : unsynced_names_)
+    for (const Entry& entry : change.entries) roots.insert(roots.end(), {entry.folder, entry.inode});
+  const std::set<Id> kept = reachable(std::move(roots), &Inode::durable);
+  std::erase_if(inodes_, [&](const auto& inode) { return !kept.contains(inode.first); });
+}
+
+// A change that reaches beyond the folder takes all earlier ones along, so that a moved file is always somewhere.
+void DiskModel::sync_folder(Id folder) {
+  const auto concerns = [folder](const UnsyncedNames& change) {
+    return std::ranges::count(change.entries, folder, &Entry::folder) > 0;
+  };
+  const auto last = std::find_if(unsynced_names_.rbegin(), unsynced_names_.rend(),
+                                 [&](const UnsyncedNames& change) { return concerns(change) && !change.is_local; });
+  const auto end = std::stable_partition(last.base(), unsynced_names_.end(), concerns);
+  write_back_names(static_cast<std::size_t>(end - unsynced_names_.begin()));
+}
+
+std::set<DiskModel::Id> DiskModel::reachable(std::vector<Id> open, Version Inode::*version) const {
+  std::set<Id> found;
+  for (std::size_t next = 0; next < open.size(); ++next)
+    if (open[next] != kNone && found.insert(open[next]).second)
+      for (const auto& [name, id] : (at(open[next]).*version).names) open.push_back(id);
+  return found;
+}
+
+std::set<DiskModel::Id> DiskModel::named() const {
+  return reachable({kRoot}, &Inode::cached);
+}
+
+void DiskModel::cut_power(Rng& rng) {
+  unsynced_names_.resize(draw_prefix(unsynced_names_.size(), rng));
+  write_back_names(unsynced_names_.size());
+  for (auto& [id, inode] : inodes_) {
+    const bool tears = rng.below(2) == 0;
+    inode.unsynced.resize(draw_prefix(inode.unsynced.size(), rng));
+    for (Contents& change : std::exchange(inode.unsynced, {})) {
+      if (tears) tear(change, inode.durable.contents, rng);
+      inode.durable.contents.update(change);
+    }
+    inode.cached = inode.durable;
+  }
+}
+
+}  // namespace parley::tracer

@@ -1,0 +1,143 @@
+// Calls that change or sync files. The kernel makes the changes, and the Disk is told of them.
+#include <fcntl.h>
+#include <sys/mman.h>
+#include <sys/syscall.h>
+#include <sys/uio.h>
+
+#include "net/foreign/tracer/machine.hpp"
+
+namespace parley::tracer {
+namespace {
+
+// A call without a position of its own may have changed any byte.
+std::pair<Word, Word> written_range(const Thread& thread, int file, Word count, bool appends) {
+  const long call = thread.call();
+  if (call == SYS_ftruncate) return {0, 0};
+  const bool has_offset = call == SYS_pwrite64 || call == SYS_pwritev || call == SYS_pwritev2;
+  if (!has_offset && call != SYS_write && call != SYS_writev && call != SYS_sendfile) return {0, DiskModel::kEnd};
+  if (has_offset && !appends && thread.argument(3) != ~Word{0}) return {thread.argument(3), thread.argument(3) + count};
+  struct stat status {};
+  fstat(file, &status);
+  const auto end = static_cast<Word>(appends ? status.st_size : lseek(file, 0, SEEK_CUR));
+  return {end - count, end};
+}
+
+std::vector<Disk::Path> changed_names(const Thread& thread) {
+  switch (thread.call()) {
+    case SYS_rename:
+      return {thread.path(0), thread.path(1)};
+    case SYS_renameat:
+    case SYS_renameat2:
+      return {thread.path_at(0), thread.path_at(2)};
+    case SYS_link:
+    case SYS_symlink:
+      return {thread.path(1)};
+    case SYS_linkat:
+      return {thread.path_at(2)};
+    case SYS_symlinkat:
+      return {thread.path_at(1)};
+    case SYS_mkdirat:
+    case SYS_mknodat:
+    case SYS_unlinkat:
+      return {thread.path_at(0)};
+    default:
+      return {thread.path(0)};
+  }
+}
+
+void sync_maps(const Thread& thread, Disk& disk) {
+  const Word first = thread.argument(0);
+  const Word last = first + thread.argument(1);
+  std::istringstream maps(contents_of(thread.proc("maps")));
+  for (std::string line; std::getline(maps, line);) {
+    auto [begin, end, offset] = std::array<Word, 3>{};
+    char dash = 0;
+    std::string rights;
+    std::istringstream(line) >> std::hex >> begin >> dash >> end >> rights >> offset;
+    if (begin < last && first < end && rights.ends_with('s') && line.find('/') != std::string::npos)
+      disk.note_sync(line.substr(line.find('/')), offset + std::max(first, begin) - begin,
+                     offset + std::min(last, end) - begin);
+  }
+}
+
+}  // namespace
+
+// Puts what was printed, and what was written through maps, before whatever comes next.
+void Machine::order_effects() {
+  read_printed();
+  disk_->scan_maps();
+}
+
+void Machine::change_disk(Thread& thread, std::function<void(long)> on_success) {
+  if (disk_ == nullptr) return;
+  order_effects();
+  thread.on_return.emplace_back([this, note = std::move(on_success)](long result) {
+    if (result >= 0) note(result);
+    disk_->end_event();
+  });
+}
+
+void Machine::on_write(Thread& thread) {
+  if (disk_ == nullptr) return;
+  const int number = thread.int_argument(thread.call() == SYS_copy_file_range || thread.call() == SYS_splice ? 2 : 0);
+  if (!disk_->holds(thread.path_of(number))) return disk_->has_maps() ? order_effects() : void();
+  change_disk(thread, [this, &thread, number](long count) {
+    const Descriptor file = thread.borrow(number);
+    const int flags = fcntl(file.get(), F_GETFL);
+    const int own = thread.call() == SYS_pwritev2 ? thread.int_argument(5) : 0;
+    const auto [begin, end] =
+        written_range(thread, file.get(), static_cast<Word>(count), (flags & O_APPEND) != 0 || (own & RWF_APPEND) != 0);
+    disk_->note_write(thread.path_of(number), begin, end, clock_.date());
+    if ((flags & O_DSYNC) == 0 && (own & (RWF_DSYNC | RWF_SYNC)) == 0) return;  // O_SYNC includes O_DSYNC
+    disk_->end_event();                                                         // the power can fail during the call
+    disk_->note_sync(thread.path_of(number), begin, end);
+  });
+}
+
+void Machine::on_open(Thread& thread) {
+  on_path(thread);
+  Word flags = thread.call() == SYS_creat ? O_CREAT : thread.argument(thread.call() == SYS_open ? 1 : 2);
+  if (thread.call() == SYS_openat2) flags = thread.get<Word>(flags);
+  if ((flags & (O_CREAT | O_TRUNC)) == 0) return;
+  change_disk(thread, [this, &thread](long number) {
+    const Disk::Path file = thread.path_of(static_cast<int>(number));
+    disk_->note_names({read_symlink(file)});
+    disk_->note_write(file, 0, 0, clock_.date());
+  });
+}
+
+void Machine::on_names(Thread& thread) {
+  change_disk(thread, [this, names = changed_names(thread)](long) { disk_->note_names(names); });
+}
+
+void Machine::on_attributes(Thread& thread) {
+  change_disk(thread, [this, &thread, call = thread.call()](long) {
+    if (call == SYS_truncate) return disk_->note_write(thread.path(0), 0, 0, clock_.date());
+    if (call == SYS_fchmod) return disk_->note_attributes(thread.path_of(thread.int_argument(0)));
+    disk_->note_attributes(call == SYS_fchmodat || call == SYS_utimensat ? thread.path_at(0) : thread.path(0));
+  });
+}
+
+// Only shared maps are trapped. A map without any rights is about to get some.
+void Machine::on_map(Thread& thread) {
+  if (thread.argument(2) == PROT_READ || (thread.argument(3) & MAP_ANONYMOUS) != 0) return;
+  change_disk(thread, [this, &thread](long) { disk_->note_map(thread.path_of(thread.int_argument(4))); });
+}
+
+void Machine::on_sync(Thread& thread) {
+  const long call = thread.call();
+  if (call == SYS_msync) {
+    if ((thread.argument(2) & MS_SYNC) != 0) change_disk(thread, [this, &thread](long) { sync_maps(thread, *disk_); });
+    return;
+  }
+  const Disk::Path file = thread.path_of(thread.int_argument(0));
+  std::error_code error;
+  if (call != SYS_sync && !is_regular_file(file, error) && !is_directory(file, error)) return;  // the kernel refuses
+  thread.answer(0);
+  if (disk_ == nullptr) return;
+  order_effects();
+  call == SYS_sync || call == SYS_syncfs ? disk_->note_sync_of_all() : disk_->note_sync(file);
+  disk_->end_event();
+}
+
+}  // namespace parley::tracer

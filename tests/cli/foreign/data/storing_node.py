@@ -1,0 +1,79 @@
+#!/usr/bin/python3 -S
+"""A lone node for unique-ids that keeps a counter on disk. The argument says how. Every sync in it is needed."""
+
+import json
+import mmap
+import os
+import sys
+
+os.chdir(os.environ["PARLEY_DATA"])
+FOLDER = os.open(".", os.O_RDONLY)
+
+
+def sqlite(mode="WAL"):
+    import sqlite3
+
+    db = sqlite3.connect("db", isolation_level=None)
+    db.executescript(f"""PRAGMA synchronous=FULL; PRAGMA journal_mode={mode}; PRAGMA wal_autocheckpoint=8;
+                         CREATE TABLE IF NOT EXISTS ids(id INTEGER PRIMARY KEY, pad)""")
+    assert db.execute("PRAGMA integrity_check").fetchall() == [("ok",)]
+    while True:
+        yield db.execute("INSERT INTO ids(pad) VALUES (randomblob(1500))").lastrowid
+
+
+def rename():
+    state = [0, "x" * 5000, 0]
+    if os.path.exists("state"):
+        with open("state") as file:
+            state = json.load(file)
+    assert state[0] == state[2], "torn"
+    while True:
+        state[0] = state[2] = state[0] + 1
+        with open("state.new", "w") as file:
+            print(json.dumps(state), file=file, flush=True)
+            os.fdatasync(file)
+        os.rename("state.new", "state")
+        os.fsync(FOLDER)
+        yield state[0]
+
+
+def append():
+    file = os.open("log", os.O_WRONLY | os.O_CREAT | os.O_APPEND | os.O_SYNC)
+    os.fsync(FOLDER)
+    while True:
+        os.write(file, b"x")
+        yield os.fstat(file).st_size
+
+
+def mapped():
+    file = os.open("map", os.O_RDWR | os.O_CREAT)
+    os.ftruncate(file, 100 << 20)
+    os.fsync(FOLDER)
+    memory = mmap.mmap(file, 8192, offset=80 << 20)
+    numbers = memoryview(memory).cast("q")
+    while True:
+        numbers[512] += 1
+        memory.flush(4096, 4096)
+        yield numbers[512]
+
+
+def links():
+    """Writes through a hard link, and reads through a symbolic one."""
+    for name, make in (("own", lambda: os.mkdir("own", 0o700)), ("own/count", lambda: os.mknod("own/count", 0o600)),
+                       ("hard", lambda: os.link("own/count", "hard")), ("soft", lambda: os.symlink("own", "soft"))):
+        if not os.path.lexists(name):
+            make()
+    assert [os.stat(name).st_mode & 0o777 for name in ("own", "hard")] == [0o700, 0o600]
+    while True:
+        os.truncate("hard", os.path.getsize("soft/count") + 1)
+        os.sync()
+        yield os.path.getsize("soft/count")
+
+
+ids = globals()[sys.argv[1]](*sys.argv[2:])
+for line in sys.stdin:
+    message = json.loads(line)
+    reply = {"type": message["body"]["type"] + "_ok", "in_reply_to": message["body"]["msg_id"]}
+    if reply["type"] == "generate_ok":
+        reply["id"] = next(ids)
+    print(json.dumps({"src": message["dest"], "dest": message["src"], "body": reply}), flush=True)
