@@ -33,6 +33,7 @@ file(GLOB_RECURSE unclaimed CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} sup
      protocols/core/*.cpp protocols/crypto/*.cpp models/*.cpp faults/*.cpp net/*.cpp checker/*.cpp experiment/*.cpp
      cli/*.cpp compat/*.cpp)
 parley_take(elsewhere unclaimed models/maps/ models/refinements/ cli/main.cpp "gpu/.*_(avx2|avx512|sha)[.]")
+parley_take(preload_sources unclaimed net/foreign/tracer/preload/)
 parley_take(tracer_sources unclaimed net/foreign/tracer/)
 foreach(list parts_hot parts_warm parts_cold PARLEY_DEFERRED deferred_sources)
   set(${list} "")
@@ -61,7 +62,7 @@ parley_part(foreign warm DEFERRED net/foreign/ experiment/foreign/ cli/foreign/)
 parley_part(stores warm DEFERRED "net/store/(fenced|hist|http|line|load|patient|session_pool|workload)" cli/member/
             "cli/verbs/(store_cluster|verb_check|verb_gateway|verb_load)" cli/report/timeline cli/serve/)
 parley_part(hosts cold DEFERRED cli/hosts/ experiment/fleet/ experiment/predict/)
-parley_part(histories warm DEFERRED "checker/history/(edn|history_file|jepsen|transactions/|violation)"
+parley_part(histories warm DEFERRED "checker/history/(edn|history_file|jepsen|kafka/|transactions/|violation)"
             experiment/cluster/store_history cli/transactions/)
 parley_part(scenarios cold DEFERRED checker/scenario/ "experiment/scenarios/(engines|keep_going|load|text)"
             cli/testing/)
