@@ -85,9 +85,15 @@ class Staging {
     return {"", trace_of_finding(experiment_, instance_.config, *std::move(finding)), played.violates()};
   }
 
-  // Each expected property needs evidence. A scenario that expects nothing needs it for some property.
+  // Each expected property needs evidence. A scenario that expects nothing needs it for some property. A script
+  // that checks states or messages has tested those, and may end before any output.
   std::optional<PropertyVerdict> untested() const {
     const bool names_them = scenario_.has(scenario::Action::kExpectProperty);
+    const auto checks_behaviour = [](const scenario::Step& step) {
+      return step.is_expectation() && step.action != scenario::Action::kExpectProperty;
+    };
+    if (scenario_.has(scenario::Action::kScripted) && std::ranges::any_of(scenario_.steps, checks_behaviour))
+      return std::nullopt;
     if (!names_them && (scenario_.has(scenario::Action::kScripted) ||
                         std::ranges::any_of(scenario_.steps, &scenario::Step::is_expectation)))
       return std::nullopt;

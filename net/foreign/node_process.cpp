@@ -6,13 +6,13 @@
 #include <cstring>
 #include <fcntl.h>
 #include <fmt/format.h>
-#include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
 #include <utility>
 
 #include "net/foreign/json_scan.hpp"
 #include "support/error.hpp"
+#include "support/spawn.hpp"
 #include "support/text_file.hpp"
 
 namespace parley::foreign {
@@ -49,14 +49,6 @@ void steady_environment(std::vector<std::string>& variables) {
   std::ranges::sort(variables);
 }
 
-std::vector<char*> pointers_to(std::vector<std::string>& words) {
-  std::vector<char*> pointers;
-  pointers.reserve(words.size() + 1);
-  for (std::string& word : words) pointers.push_back(word.data());
-  pointers.push_back(nullptr);
-  return pointers;
-}
-
 std::string spawn_advice(int error, const std::filesystem::path& path) {
   if (error == EACCES) return "; it must be an executable file (chmod +x)";
   if (std::filesystem::is_directory(path)) return "; it is a folder, not a program";
@@ -84,8 +76,6 @@ NodeProcess::NodeProcess(const Program& program, const Roster& roster, std::stri
 }
 
 void NodeProcess::spawn(const std::filesystem::path& data) {
-  posix_spawn_file_actions_t actions;
-  posix_spawn_file_actions_init(&actions);
   std::vector<int> theirs;
   int error = 0;
   for (std::size_t stream = 0; stream < pipes_.size(); ++stream) {
@@ -97,16 +87,7 @@ void NodeProcess::spawn(const std::filesystem::path& data) {
     pipes_[stream] = ends[stream == STDIN_FILENO ? 1 : 0];
     theirs.push_back(ends[stream == STDIN_FILENO ? 0 : 1]);
     fcntl(pipes_[stream], F_SETFL, O_NONBLOCK);
-    posix_spawn_file_actions_adddup2(&actions, theirs.back(), static_cast<int>(stream));
   }
-  posix_spawnattr_t attributes;
-  posix_spawnattr_init(&attributes);
-  sigset_t signals;
-  sigemptyset(&signals);
-  posix_spawnattr_setsigmask(&attributes, &signals);
-  sigaddset(&signals, SIGPIPE);
-  posix_spawnattr_setsigdefault(&attributes, &signals);
-  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
   std::vector<std::string> words{program_.path.string()};
   words.insert(words.end(), program_.arguments.begin(), program_.arguments.end());
   std::vector<std::string> variables = environment_for(program_, data);
@@ -114,14 +95,10 @@ void NodeProcess::spawn(const std::filesystem::path& data) {
     words.insert(words.begin(), {program_.tracer.string(), data.string()});
     steady_environment(variables);
   }
-  const std::vector<char*> arguments = pointers_to(words);
-  const std::vector<char*> environment = pointers_to(variables);
-  if (error == 0)
-    error = keeper_.start([&](pid_t& node) {
-      return posix_spawnp(&node, arguments.front(), &actions, &attributes, arguments.data(), environment.data());
-    });
-  posix_spawnattr_destroy(&attributes);
-  posix_spawn_file_actions_destroy(&actions);
+  if (error == 0) {
+    const SpawnOptions options{theirs[0], theirs[1], theirs[2], {}, variables, true};
+    error = keeper_.start([&](pid_t& node) { return spawn_process(words, options, node); });
+  }
   for (const int end : theirs) close(end);
   if (error == 0) return;
   close_pipes();
