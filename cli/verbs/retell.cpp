@@ -55,10 +55,18 @@ Said said_by(const world::TraceStep& step, bool with_timers) {
   return said;
 }
 
+// Before release 0.4, pairs had no brackets and strings no escapes.
+bool differs_only_in_notation(Said happened, Said said) {
+  for (Said* texts : {&happened, &said})
+    for (std::vector<std::string>& part : *texts)
+      for (std::string& text : part) std::erase_if(text, [](char c) { return c == '[' || c == ']' || c == '\\'; });
+  return happened == said;
+}
+
 // Empty if there is none.
-std::string first_difference(const Said& happened, const Said& said) {
+std::string first_difference(const Said& happened, const Said& said, bool is_old) {
   const auto [made_part, found_part] = std::ranges::mismatch(happened, said);
-  if (made_part == happened.end()) return "";
+  if (made_part == happened.end() || (is_old && differs_only_in_notation(happened, said))) return "";
   const auto [made, found] = std::ranges::mismatch(*made_part, *found_part);
   return world::contrast(made == made_part->end() ? "nothing" : *made, found == found_part->end() ? "nothing" : *found);
 }
@@ -70,7 +78,7 @@ struct Divergence {
 
 // Puts what happens when the run is carried out in the place of what the file says of it, which nothing else depends
 // on. Says where they differ; terse steps say nothing.
-std::optional<Divergence> carry_out_again(const Experiment& experiment, world::Trace& trace) {
+std::optional<Divergence> carry_out_again(const Experiment& experiment, world::Trace& trace, bool is_old) {
   const std::size_t max_bytes = world::is_terse(trace) ? kMaxTerseBytes : kMaxWholeBytes;
   const std::vector<world::TraceStep> recorded = std::exchange(trace.steps, {});
   for (const world::TraceStep& step : recorded) trace.steps.push_back(bare(step));
@@ -78,7 +86,7 @@ std::optional<Divergence> carry_out_again(const Experiment& experiment, world::T
   for (std::size_t at = 0; at < recorded.size() && !trace.steps[at].state_text.empty(); ++at) {
     if (recorded[at].state_text.empty()) continue;
     const std::string difference =
-        first_difference(said_by(trace.steps[at], trace.has_timers), said_by(recorded[at], trace.has_timers));
+        first_difference(said_by(trace.steps[at], trace.has_timers), said_by(recorded[at], trace.has_timers), is_old);
     if (!difference.empty()) return Divergence{at, fmt::format("diverges at step {}: expected {}", at, difference)};
   }
   return std::nullopt;
@@ -122,8 +130,8 @@ void end_at_failure(const VerbResult& result, world::Trace& trace) {
   trace.failure = {std::move(event), failed->note.substr(failed->note.find(kSubject) + kSubject.size())};
 }
 
-void retell(const Experiment& experiment, world::Trace& trace, VerbResult& result) {
-  end_at_divergence(carry_out_again(experiment, trace), result, trace);
+void retell(const Experiment& experiment, world::Trace& trace, VerbResult& result, bool is_old) {
+  end_at_divergence(carry_out_again(experiment, trace, is_old), result, trace);
 }
 
 }  // namespace parley::cli

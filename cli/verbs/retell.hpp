@@ -12,7 +12,7 @@ namespace parley::cli {
 void end_at_failure(const VerbResult& result, world::Trace& trace);
 
 // Rewrites the steps' texts, sends, outputs and states. The first difference from the file ends the trace and becomes
-// the verdict `replay`.
-void retell(const Experiment& experiment, world::Trace& trace, VerbResult& result);
+// the verdict `replay`. `is_old`: another release wrote the file.
+void retell(const Experiment& experiment, world::Trace& trace, VerbResult& result, bool is_old = false);
 
 }  // namespace parley::cli

@@ -81,7 +81,7 @@ int replay_trace(const Command& command) {
   std::span<const PropertyInfo> properties;
   if (!experiment.is_plain) {
     report_faults_missing_from(experiment, trace, result);
-    retell(experiment, trace, result);
+    retell(experiment, trace, result, is_of_other_release(command.files.front()));
     properties = loaded_module(experiment.protocol).table->facts.properties;
   }
   if (diverges(result)) {

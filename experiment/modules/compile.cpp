@@ -220,6 +220,22 @@ class ModuleBuild {
     return cache_.write(digest_of({text}) + ".hpp", text);
   }
 
+  // The compiler refuses each type only once, and only the field walk knows in which field it lies. So that walk is
+  // compiled again by itself.
+  std::string explain_errors(std::string output) const {
+    if (output.find("static assertion failed: Parley: ") != std::string::npos) {
+      const std::string text = include_line(folder_.protocol) +
+                               "bool walked = parley::Process<parley::" + folder_.protocol.stem().string() +
+                               "::Protocol>;\n";
+      const Words alone{"-fsyntax-only", "-ftemplate-backtrace-limit=0",
+                        cache_.write(digest_of({text}) + ".cpp", text)};
+      if (ToolRun run = run_until_stopped(compile_flags() + alone, nullptr);
+          run.output.find("kRefusedField") != std::string::npos)
+        output = std::move(run.output);
+    }
+    return shorten_diagnostics(output, folder_.headers);
+  }
+
   void check_attempt(int attempt) const {
     constexpr int kAttempts = 3;
     if (attempt == kAttempts) throw InputError(source_, "", "the files keep changing while they are compiled");
@@ -251,7 +267,7 @@ class ModuleBuild {
       run_tools(commands,
                 source_ + (is_probe_ ? ": GCC must be able to compile all its sources as one file"
                                      : ": the protocol does not compile"),
-                [&](const std::string& output) { return shorten_diagnostics(output, folder_.headers); });
+                [&](const std::string& output) { return explain_errors(output); });
       // Cached objects are looked up again: an edit meanwhile must not mix two versions of a header.
       for (std::size_t index = 0; index < sources.size(); ++index)
         objects[index] = objects[index].file.empty() ? cache_.keep_object(keys[index], started, search_path)

@@ -11,6 +11,7 @@
 #include <variant>
 
 #include "models/refinements/abstract_run.hpp"
+#include "protocols/core/optional_members.hpp"
 
 namespace parley {
 

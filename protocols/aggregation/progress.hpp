@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "protocols/aggregation/secure_sum.hpp"
 #include "protocols/aggregation/workload.hpp"
 #include "protocols/core/context.hpp"
 #include "protocols/core/ids.hpp"
@@ -63,6 +64,14 @@ template <class P, class What>
 void keep(Progress& progress, const What& what, Context<P>& context) {
   apply(progress, what);
   context.persist(what);
+}
+
+// A crash may have come between keeping the last outcome and telling of it.
+template <class P>
+void repeat_last_sum(const Progress& progress, Context<P>& context) {
+  if (progress.outcomes.empty() || progress.outcomes.back().members.empty()) return;
+  const Outcome& last = progress.outcomes.back();
+  context.emit(SumLearned{last.round, last.members, last.sum});
 }
 
 }  // namespace parley::aggregation

@@ -45,8 +45,9 @@ void SecureSum::on(ProcessId, const SumOpened& event) {
 }
 
 void SecureSum::on(ProcessId who, const SumLearned& event) {
-  if (correct.contains(who) && outstanding > 0) --outstanding;
-  ++learned;
+  const bool is_new = std::exchange(latest[who], event.round) != event.round;  // a restart repeats the last one
+  if (is_new && correct.contains(who) && outstanding > 0) --outstanding;
+  learned += is_new ? 1 : 0;
   if (!is_promised()) return;
   Round& round = rounds[event.round];
   const std::pair<ProcessSet, std::uint64_t> sum{event.members, fingerprint(event.sum)};

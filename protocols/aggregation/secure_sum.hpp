@@ -85,6 +85,7 @@ struct SecureSum {
   std::uint64_t outstanding = 0;                // sums that correct processes have still to learn
   LastSum last;                                 // where the inputs are models
   std::uint64_t learned = 0;
+  std::map<ProcessId, std::uint64_t> latest;  // the round of the last sum that each has learned
   PropertySet violations;
 
   static SecureSum of(SecureSumTask task, const ProcessSet& correct);

@@ -31,11 +31,11 @@ TEST_F(FaultModel, AScopeNamesTheFaultsAndOnlyTheLimitsThatCut) {
   const std::set<std::string> attack = scope(0, "parley attack --budget 200" + bracha);
   for (const char* name : {"faults_on:byzantine", "faults_off:loss", "faults_off:restarts", "limits:budget"})
     EXPECT_TRUE(attack.contains(name)) << name;
-  EXPECT_TRUE(scope(1, "parley attack --set attack/loss=true" + bracha).contains("faults_on:loss"));
+  EXPECT_TRUE(scope(1, "parley attack" + bracha + "--set attack/loss=true").contains("faults_on:loss"));
   EXPECT_TRUE(scope(0, "parley simulate" + bracha).contains("faults_off:loss"));
   EXPECT_FALSE(scope(0, "parley explore" + on("blocking")).contains("limits:timer_firings"));
   EXPECT_TRUE(
-      scope(3, "parley explore --set explore/timer_firings=0" + on("blocking")).contains("limits:timer_firings"));
+      scope(3, "parley explore" + on("blocking") + "--set explore/timer_firings=0").contains("limits:timer_firings"));
 }
 
 TEST_F(FaultModel, ACampaignEndsAtItsMemoryLimitAndOnSigterm) {
@@ -91,7 +91,7 @@ struct Protocol : bounds::Basics<> {
   static void on_message(const Config& config, State& s, ProcessId, const Message& share, Context<Protocol>& c) {
     s.shares.add(config, share);
     c.emit({config.side});
-    c.emit({*toss_coin(config, {}, s.shares, c) % 2});
+    if (const auto coin = toss_coin(config, {}, s.shares, c)) c.emit({*coin % 2});
   }
 };
 })");

@@ -54,7 +54,8 @@ TEST_F(OrdinaryProtocol, APrintedValueIsAPattern) {
       std::string quoted = "a\"b\\", json = "{\"k\": \"}\"}", control = "\1", many = std::string(40, '\2');
       std::vector<std::uint8_t> none, few{1, 255}, lots = std::vector<std::uint8_t>(99); crypto::Digest digest;
       std::array<std::uint8_t, 2> small{}; std::array<std::uint64_t, 30> words{}; Certificate<int> votes;
-      PerProcess<std::uint8_t> table = PerProcess<std::uint8_t>(2, 7); std::map<std::pair<int, int>, int> map{{{}, 1}};)");
+      PerProcess<std::uint8_t> table = PerProcess<std::uint8_t>(2, 7);
+      std::map<std::pair<int, int>, int> map{{{}, 1}};)");
   expect_status(0, R"sh(parley simulate note/experiment.json --source note --runs 1
       text=$(parley replay out/simulate.trace.jsonl --source note | grep -om1 'Message{.*}')
       printf 'experiment note/experiment.json\nexpect message p0 -> p1 %s\n' "$text" >pasted.scenario

@@ -94,7 +94,7 @@ TEST_F(Scenarios, MistakesAreRefusedWithTheirLine) {
       {"expect state p1 {echo: 1}", "State has no field echo"},
       {"set parameters/sendr=1", "/parameters/sendr"},
       {"experiment none.json", "cannot open"},
-      {"scenario 2", "expected format version 1"}};
+      {"scenario 3", "expected format version"}};
   for (const auto& [line, error] : mistakes) expect_bracha(2, line, "a.scenario: line 4: " + error);
   expect_output(2, "mkdir empty; parley test empty", "found none");
 }

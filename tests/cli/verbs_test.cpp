@@ -44,6 +44,7 @@ void expect_well_formed(const json& object, const std::string& verb, const std::
   std::set<std::string> names = names_of(object);
   for (const char* name : {"trace_hash", "intervals"}) EXPECT_EQ(names.erase(name), verb == "simulate" ? 1U : 0U);
   EXPECT_EQ(names.erase("unreached_lines") + names.erase("undelivered_kinds"), verb == "attack" ? 2U : 0U);
+  EXPECT_EQ(names.erase("scope"), verb == "attack" || verb == "explore" || verb == "simulate" ? 1U : 0U);
   EXPECT_EQ(names, (std::set<std::string>{"verb", "version", "file", "seed", "verdicts", "metrics", "seconds",
                                           "peak_rss_bytes"}));
   EXPECT_EQ(object.at("verb"), verb);

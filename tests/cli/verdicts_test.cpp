@@ -76,8 +76,8 @@ TEST_F(Verdicts, ALongWorkloadIsNoLivelock) {
 
 TEST_F(Verdicts, ACampaignSaysWhatItWasAskedForAndDidNotTry) {
   const Finished done =
-      on_example("attack", "bracha", {"attack/crashes=3", R"(attack/strategies=["power_loss"])", "--budget", "50"});
-  EXPECT_NE(done.out.find("no run had a restart"), std::string::npos) << done.out;
+      on_example("attack", "bracha", {R"(attack/strategies=["power_loss"])", "--budget", "50"});
+  EXPECT_EQ(on_example("attack", "bracha", {"attack/crashes=3", "--budget", "500"}).status, 1) << "a restart forgets";
   EXPECT_NE(done.out.find("no run had the strategy power_loss"), std::string::npos) << done.out;
 }
 

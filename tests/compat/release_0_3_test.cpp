@@ -100,7 +100,8 @@ TEST_F(ThirdRelease, ExportsStayTheSame) {
 }
 
 TEST_F(ThirdRelease, AMappingAndAHistoryAreRead) {
-  expect_output(0, "parley test commit.itf.json --mapping commit.mapping", "holds");
+  // The trace takes only one of the mapped actions.
+  expect_output(3, "parley test commit.itf.json --mapping commit.mapping", "the code follows 1 of 1 traces");
   expect_output(0, "parley check load.history.jsonl", "holds");
 }
 

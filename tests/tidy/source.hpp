@@ -113,7 +113,8 @@ inline std::vector<Source> read_tree(const std::filesystem::path& root) {
     sources.push_back(make_source(path.lexically_relative(root).generic_string(), std::move(text)));
   };
   for (const char* folder : {"protocols", "models", "checker", "net", "faults", "gpu", "cli", "tests", "bench", "docs",
-                             "examples", "tools", "cmake", ".ci", "support", "experiment", "studies", "compat", "parley"}) {
+                             "examples", "tools", "cmake", ".ci", "support", "experiment", "studies",
+                             "compat", "parley"}) {
     if (!std::filesystem::exists(root / folder)) continue;
     for (const auto& entry : std::filesystem::recursive_directory_iterator(root / folder))
       if (entry.is_regular_file()) add(entry.path());

@@ -76,6 +76,7 @@ struct Odds {
     double shared_fate = 0.9;       // in a bad round; else each message has its own
     double new_priorities = 0.1;
     double orphan_release = 0.35;  // in a quiet move, of a message from before its sender's crash
+    double give_up = 0.05;         // per move, the faulty phase ends where only held messages are left
     std::uint32_t most_held = 8;   // messages per process, where they may be lost
   } network;
 

@@ -10,6 +10,10 @@ namespace parley::faults {
 
 namespace {
 
+const campaign::Odds::OfPlans& plan_odds(const SwarmSpace& space) {
+  return campaign::odds_of(space.options).plans;
+}
+
 
 Chance draw_chance(Rng& rng) {
   constexpr std::array<std::uint32_t, 4> kPermille{100, 250, 500, 1000};
@@ -154,18 +158,18 @@ void draw_backed_lie(Rng& rng, const SwarmSpace& space, std::vector<StrategySpec
 // The protocol's own attacks are aimed, and mostly miss when something else is done beside them.
 void draw_strategies(Rng& rng, const SwarmSpace& space, std::vector<StrategySpec>& strategies) {
   strategies.clear();
-  if (space.attacks_alone && rng.chance(campaign::odds_of(space.options).plans.own_attack_alone)) {
+  if (space.attacks_alone && rng.chance(plan_odds(space).own_attack_alone)) {
     strategies.push_back(draw_attack(rng, space));
     return;
   }
   const bool may_back = space.options.adaptive && space.kinds.size() > 1 && may_draw<Mirror>(space);
-  if (may_back && may_draw<Craft>(space) && rng.chance(campaign::odds_of(space.options).plans.backed_lie))
+  if (may_back && may_draw<Craft>(space) && rng.chance(plan_odds(space).backed_lie))
     return draw_backed_lie(rng, space, strategies);
   std::uint64_t wanted = rng.below(2) == 0 ? 1 : 1 + rng.below(3);
   for (; wanted > 0; --wanted) {
     // `craft` has far more to try than the others.
     const std::size_t craft = StrategySpec(std::in_place_type<Craft>).index();
-    const bool crafts = may_draw<Craft>(space) && rng.chance(campaign::odds_of(space.options).plans.craft);
+    const bool crafts = may_draw<Craft>(space) && rng.chance(plan_odds(space).craft);
     StrategySpec spec =
         draw_strategy(rng, space, crafts ? craft : space.strategies[rng.below(space.strategies.size())]);
     if (is_two_faced(spec) && std::any_of(strategies.begin(), strategies.end(), is_two_faced)) continue;
@@ -175,7 +179,7 @@ void draw_strategies(Rng& rng, const SwarmSpace& space, std::vector<StrategySpec
 
 // Usually as many as allowed: fewer find less.
 std::uint32_t draw_faulty_count(Rng& rng, const SwarmSpace& space, std::uint32_t most) {
-  return rng.chance(campaign::odds_of(space.options).plans.fewer_faulty) ? below32(rng, std::uint64_t{most} + 1) : most;
+  return rng.chance(plan_odds(space).fewer_faulty) ? below32(rng, std::uint64_t{most} + 1) : most;
 }
 
 void draw_faulty_stake(Rng& rng, const SwarmSpace& space, std::vector<ByzantineFault>& byzantine) {
@@ -204,7 +208,7 @@ void draw_faulty(Rng& rng, const SwarmSpace& space, std::vector<ByzantineFault>&
 // disk faults, after which any client may report an answer twice.
 void draw_faulty_clients(Rng& rng, const SwarmSpace& space, std::vector<ByzantineFault>& byzantine) {
   const std::uint32_t clients = space.processes - space.n;
-  if (space.options.faulty_clients == 0 || clients == 0 || !rng.chance(campaign::odds_of(space.options).plans.faulty_clients)) return;
+  if (space.options.faulty_clients == 0 || clients == 0 || !rng.chance(plan_odds(space).faulty_clients)) return;
   const std::size_t craft = StrategySpec(std::in_place_type<Craft>).index();
   const std::uint32_t first = below32(rng, clients);
   for (std::uint32_t left = 1 + below32(rng, std::min(space.options.faulty_clients, clients)); left > 0; --left) {
@@ -220,10 +224,12 @@ void draw_lost_folders(Rng& rng, const SwarmSpace& space, std::vector<ByzantineF
   if (!space.durable || (!asked.empty() && std::ranges::count(asked, LostFolder::kName) == 0)) return;
   if (!byzantine.empty() && byzantine.front().process.value < space.n) {
     ByzantineFault& server = byzantine.front();
-    if (asked.size() == 1 || (space.may_lose_folder.contains(server.process) && rng.chance(campaign::odds_of(space.options).plans.server_loses_folder)))
+    if (asked.size() == 1 ||
+        (space.may_lose_folder.contains(server.process) && rng.chance(plan_odds(space).server_loses_folder)))
       server.strategies = {LostFolder{}};
   }
-  if (space.may_lose_folder.empty() || space.processes == space.n || !rng.chance(campaign::odds_of(space.options).plans.client_loses_folder)) return;
+  if (space.may_lose_folder.empty() || space.processes == space.n || !rng.chance(plan_odds(space).client_loses_folder))
+    return;
   const ProcessId client{space.n + below32(rng, space.processes - space.n)};
   if (space.may_lose_folder.contains(client) && std::ranges::count(byzantine, client, &ByzantineFault::process) == 0)
     byzantine.push_back({client, {LostFolder{}}});

@@ -71,7 +71,9 @@ Forger::Draft Forger::substitute(const Packet& truth, Story& story) {
     const DryRun altered = alter(lie, honest, story);
     if (equal(*lie, original)) continue;
     run_.coverage().altered_kinds |= honest.has_effect() ? kind : 0;
-    run_.coverage().accepted_kinds |= altered.has_effect() ? kind : 0;
+    const auto is_replay = [&](const Packet& heard) { return equal(*lie, heard.payload->message); };
+    if (honest.has_effect() && altered.has_effect() && std::ranges::none_of(run_.world.heard, is_replay))
+      run_.coverage().accepted_kinds |= kind;
     const std::uint64_t answer = altered.reaction.answer;
     if (answer == 0 ? honest.reaction.answer != 0 || !altered.has_effect() : answer == honest.reaction.answer) continue;
     story.add_differences(original.ref(), std::as_const(*lie).ref());

@@ -162,6 +162,7 @@ bool Moves::next() {
   const bool is_stuck = is_quiet && world_.timers.empty();
   if (!model_.timed && rng_.chance(odds_.time.leap)) leap();
   if (is_stuck && world_.held.empty()) return may_fail_at_rest();
+  if (is_stuck && model_.loses && rng_.chance(odds_.network.give_up)) return false;
   const bool opens = std::exchange(is_first_, false) && model_.holds;
   if (rng_.chance(opens ? odds_.network.opening_fault : profile_.new_partition)) change_partitions();
   const bool waits = is_quiet || ((model_.timed || !world_.timers.empty()) && rng_.chance(profile_.early_timer));

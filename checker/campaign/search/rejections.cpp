@@ -45,6 +45,8 @@ void count_rejections(const Probe& probe, ProbeCopy& copy, Execution& run, const
              next.line - line.line <= kNear;
     });
     if (last != accepted.end()) ++counts[*last];
+    // The optimizer may leave the check as the only line of a short handler.
+    if (rejected == accepted && !rejected.empty()) ++counts[*rejected.rbegin()];
   }
 }
 

@@ -55,7 +55,7 @@ struct Protocol {
   static bool enough(const Config& config, std::size_t count) { return 5 * count >= 4 * list_size(config); }
 
   static void on_start(const Config&, State& state, Ctx& context) {
-    context.broadcast(state.positions[context.self()] = Position{0, {context.choose(2)}});
+    context.broadcast(state.positions[context.self()] = Position{0, {static_cast<std::uint32_t>(context.choose(2))}});
     context.set_timer(Timer{}, Ticks{10});
   }
 

@@ -19,8 +19,8 @@ void take_step(const Config& config, State& state, Context<Protocol>& context) {
   state.answers.clear();
   state.durable.taken = step.round;
   state.durable.model = aggregation::descend(std::move(state.durable.model), step.gradient, workers_of(config));
+  context.emit(std::move(step));  // first, so that a crash repeats the step rather than hides it
   context.persist(state.durable);
-  context.emit(std::move(step));
   if (state.durable.taken < config.rounds) context.broadcast(task_of(state));
 }
 

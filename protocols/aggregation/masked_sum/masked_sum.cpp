@@ -12,6 +12,7 @@ Protocol::State Protocol::initial(const Config&, ProcessId, const Durable& durab
 }
 
 void Protocol::on_start(const Config& config, State& state, Context<Protocol>& context) {
+  aggregation::repeat_last_sum(state.progress, context);
   if (context.self() == kServer) return start_serving(config, state, context);
   if (state.user.round == 0) return enter_round(config, state, 1, context);
   context.send(kServer, Rejoin{state.progress.outcomes.size()});

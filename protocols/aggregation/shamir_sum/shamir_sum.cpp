@@ -216,6 +216,7 @@ Protocol::State Protocol::initial(const Config&, ProcessId, const Durable& durab
 }
 
 void Protocol::on_start(const Config& config, State& state, Context<Protocol>& context) {
+  aggregation::repeat_last_sum(state.progress, context);
   const Progress& progress = state.progress;
   if (progress.entered > 0) context.broadcast(Rejoin{progress.outcomes.size()});
   const bool in_round = progress.entered == progress.next_round();

@@ -88,7 +88,8 @@ void watch(const Step& step) {
 void on_view_timeout(const Step& step) {
   step.replica.timing = false;
   if (!has_work(step.replica)) return;
-  ++step.replica.attempts;
+  constexpr std::uint32_t kMostAttempts = 64;  // so that a replica that is stuck repeats its state
+  step.replica.attempts = std::min(step.replica.attempts + 1, kMostAttempts);
   give_up(step, last_of_tenure(step.config, step.replica.view));
   arm(step);
   check_end(step);

@@ -12,6 +12,14 @@
 namespace parley::explore {
 namespace {
 
+// A crash within a step is one step of the search, and two of its trace.
+std::size_t depth_of(const world::Trace& trace) {
+  std::size_t depth = 0;
+  for (std::size_t at = 0; at < trace.steps.size(); ++at)
+    depth += at > 0 && trace.steps[at - 1].cut != 0 && trace.steps[at].kind == world::EventKind::kCrash ? 0U : 1U;
+  return depth;
+}
+
 template <Process P>
 void expect_same(const typename P::Config& config, const ExploreOptions& options) {
   const ExploreResult alone = explore<P>(config, options);
@@ -29,7 +37,7 @@ void expect_same(const typename P::Config& config, const ExploreOptions& options
         ASSERT_EQ(result.properties[index].trace.has_value(), alone.properties[index].trace.has_value());
         // Of runs of as many steps of the search, one may hold more deliveries that were taken at once.
         if (!alone.properties[index].trace || options.partial_order) continue;
-        EXPECT_EQ(result.properties[index].trace->steps.size(), alone.properties[index].trace->steps.size());
+        EXPECT_EQ(depth_of(*result.properties[index].trace), depth_of(*alone.properties[index].trace));
       }
       if (alone.outcome != Outcome::kExhausted) continue;  // stopped somewhere within a level
       EXPECT_EQ(result.states, alone.states);

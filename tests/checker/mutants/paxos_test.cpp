@@ -113,6 +113,7 @@ Prey<Protocol> paxos_prey() {
   instance.options.limits.max_states = 200'000;
   prey.explore.push_back(instance);
   instance.options.crashes = instance.options.restarts = instance.options.duplications = 1;
+  instance.options.limits.max_states = 1'000'000;
   prey.explore.push_back(instance);
   AttackInstance<Protocol> attack;
   attack.config.proposers = 2;

@@ -65,7 +65,7 @@ TEST_F(Explaining, ACrashedProcessNeitherWithholdsNorActs) {
   const std::string output = expect_status(1, R"(parley attack "$SOURCE"/examples/pbft.json --budget 200 \
       --set attack/faulty=2 --set 'attack/strategies=["crash"]' --set 'properties=["answers"]')");
   std::smatch crashed;
-  ASSERT_TRUE(std::regex_search(output, crashed, std::regex(R"((p\d) has crashed for good)"))) << output;
+  ASSERT_TRUE(std::regex_search(output, crashed, std::regex(R"((p\d) crashes\n)"))) << output;
   expect_all(output, {"repeat these kinds of steps"});
   EXPECT_FALSE(std::regex_search(output, std::regex("withholds|" + crashed.str(1) + "[p\\d, ]*: receives"))) << output;
 }

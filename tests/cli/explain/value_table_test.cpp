@@ -57,7 +57,7 @@ Lines compared_by_type(const Ledger& before, const Ledger& after) {
 TEST(ValueTable, TypesGiveTheStructureThatTextHides) {
   for (const std::string note : {R"(5" disk)", R"(x", "b": "y)", R"(C:\)", R"("}, range: [)"})
     EXPECT_EQ(compared_by_type({{{"a", "old"}}, {1, 2}, {}}, {{{"a", note}}, {1, 3}, ProcessSet()}),
-              (Lines{R"(notes.a: "old" -> ")" + note + '"', "range: 1, 2 -> 1, 3", "voters: none -> {}"}));
+              (Lines{R"(notes.a: "old" -> )" + to_text(note), "range: [1, 2] -> [1, 3]", "voters: none -> {}"}));
 }
 
 TEST(ValueTable, IgnoresTheFaultWrapper) {

@@ -87,8 +87,8 @@ void expect_returns(const typename P::Config& config, std::uint64_t states) {
 }
 
 TEST(SumExploration, WhoCrashesAnywhereComesBack) {
-  expect_returns<masked_sum::Protocol>({.n = 4, .t = 0, .fixed_keys = true}, 30'174);
-  expect_returns<shamir_sum::Protocol>({.n = 3, .t = 1, .fixed_keys = true}, 3'494'452);
+  expect_returns<masked_sum::Protocol>({.n = 4, .t = 0, .fixed_keys = true}, 32'425);
+  expect_returns<shamir_sum::Protocol>({.n = 3, .t = 1, .fixed_keys = true}, 4'084'704);
 }
 
 TEST(KeyedSumExploration, TheSumComesInEverySchedule) {

@@ -44,7 +44,7 @@ TEST(Print, AWholeValue) {
       "colour: Red, level: Low, leader: p0, quorum: {}, table: [Leaf{number: 0, colour: Red}, "
       "Leaf{number: 0, colour: Red}], votes: [], vouched: Leaf{number: 0, colour: Red} signed by p0, name: \"\", "
       "blob: empty, leaves: [], path: [], few: [], triple: [0, 0, 0], maybe: none, pick: Nothing, by_process: {}, "
-      "by_name: {}, members: {}, quorums: {}, couple: p0, 0, tree: Tree{label: 0, children: "
+      "by_name: {}, members: {}, quorums: {}, couple: [p0, 0], tree: Tree{label: 0, children: "
       "[Tree{label: 1, children: []}, Tree{label: 2, children: []}]}, nothing: Nothing}");
 }
 

@@ -116,7 +116,9 @@ TEST(Invariants, AreCheckedAfterACrash) {
   options.crashes = 1;
   const ExploreResult result = explore<Protocol>(config, options);
   expect_violation(config, result, "in_company");
-  EXPECT_EQ(report_of(result, "in_company")->trace->steps.back().kind, EventKind::kCrash);
+  const auto& steps = report_of(result, "in_company")->trace->steps;
+  EXPECT_EQ(std::ranges::count(steps, EventKind::kCrash, &world::TraceStep::kind), 1);
+  EXPECT_EQ(std::ranges::count(steps, EventKind::kDeliver, &world::TraceStep::kind), 0);
 }
 
 // With six processes, the search is large enough to use threads and files.

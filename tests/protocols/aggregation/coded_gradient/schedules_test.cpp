@@ -16,11 +16,8 @@ TEST(CodedGradientExploration, EverySetOfAnswersInEveryOrder) {
   options.restarts = 1;
   const auto result = explore::explore<Protocol>({.rounds = 2}, options);
   EXPECT_EQ(result.outcome, explore::Outcome::kExhausted);
-  EXPECT_EQ(result.states, 78'465U);
-  // Nothing is said of runs that end with a process down: hence no verdict that `completion` holds.
-  for (std::size_t index = 0; index < result.properties.size(); ++index)
-    EXPECT_EQ(result.properties[index].verdict, index == Descent::kCompletion ? Verdict::kUnknown : Verdict::kHolds)
-        << result.properties[index].property.name;
+  EXPECT_EQ(result.states, 91'206U);
+  for (const auto& report : result.properties) EXPECT_EQ(report.verdict, Verdict::kHolds) << report.property.name;
 }
 
 faults::CampaignResult campaign(const Config& config, std::vector<std::string> strategies) {

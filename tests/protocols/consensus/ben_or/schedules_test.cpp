@@ -49,13 +49,13 @@ TEST_P(BenOrExploration, ARoundOfThreeWithACrash) {
   options.engine = GetParam();
   const auto result = explore::explore<Protocol>(instance(3, 1, false, 1), options);
   expect_safe(result);
-  EXPECT_EQ(result.states, 84'972U);
+  EXPECT_EQ(result.states, 92'013U);
 }
 
 TEST(BenOrExplorations, TwoRoundsOfThreeWithACrash) {
   const auto result = explore::explore<Protocol>(instance(3, 1, false, 1), rounds(1, 1, true));
   expect_safe(result);
-  EXPECT_EQ(result.states, 32'349U);
+  EXPECT_EQ(result.states, 46'430U);
   // All of one value: decided in the first round, whatever the schedule, so nobody tosses and every run ends.
   const auto unanimous = explore::explore<Protocol>(instance(3, 1, false, 0), rounds(1, 0, true));
   expect_safe(unanimous);

@@ -56,7 +56,7 @@ TEST_P(MultiPaxosExploration, OneOperationUnderOneLeader) {
 TEST_P(MultiPaxosExploration, ElectionsWithACrashAndARestart) {
   const ExploreResult result = explore::explore<Protocol>(small(0, 1), with(GetParam(), 1));
   expect_safe(result);
-  EXPECT_EQ(result.states, 182'101U);
+  EXPECT_EQ(result.states, 370'345U);
 }
 
 INSTANTIATE_TEST_SUITE_P(Engines, MultiPaxosExploration, ::testing::Values(Engine::kBreadthFirst, Engine::kDepthFirst));

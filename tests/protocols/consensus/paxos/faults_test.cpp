@@ -49,7 +49,7 @@ TEST_P(PaxosExploration, TwoRivals) {
 TEST_P(PaxosExploration, OneProposerACrashAndARestart) {
   const ExploreResult result = explore::explore<Protocol>(rivals(1, 1), with(GetParam(), 0, 1));
   expect_safe(result);
-  EXPECT_EQ(result.states, 6'811U);
+  EXPECT_EQ(result.states, 12'948U);
 }
 
 INSTANTIATE_TEST_SUITE_P(Engines, PaxosExploration, ::testing::Values(Engine::kBreadthFirst, Engine::kDepthFirst));

@@ -57,7 +57,7 @@ TEST_P(RaftExploration, ElectionsOverTwoTerms) {
 }
 
 TEST_P(RaftExploration, ElectionsWithACrashAndARestart) {
-  expect_safe(explore::explore<Protocol>(small(0, 1), with(GetParam(), 1)), 20'056, 64'284);
+  expect_safe(explore::explore<Protocol>(small(0, 1), with(GetParam(), 1)), 32'041, 104'319);
 }
 
 TEST_P(RaftExploration, ElectionsWithPreVote) {

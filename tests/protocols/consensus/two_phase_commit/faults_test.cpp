@@ -45,7 +45,7 @@ TEST_P(TwoPhaseCommitExploration, WithoutFaultsEverybodyDecides) {
 TEST_P(TwoPhaseCommitExploration, TimeOutsACrashAndARestart) {
   const ExploreResult result = explore::explore<Protocol>(Config{}, with(GetParam(), 1, 1));
   expect_safe(result);
-  EXPECT_EQ(result.states, 35'717U);
+  EXPECT_EQ(result.states, 52'948U);
 }
 
 INSTANTIATE_TEST_SUITE_P(Engines, TwoPhaseCommitExploration,

@@ -89,7 +89,7 @@ TEST(ReflectingLinkSchedules, ACrashOfEitherEndIsHarmless) {
   options.timer_firings = 3;
   const ExploreResult result = explore_all(pair_of(2), options);
   expect_safe(result);
-  EXPECT_EQ(result.states, 332'231U);
+  EXPECT_EQ(result.states, 418'891U);
 }
 
 TEST(ReflectingLinkSchedules, ASlowApplicationChangesNothing) {
@@ -126,7 +126,7 @@ TEST(ReflectingLinkSchedules, AChangedOfferAndACrashAreHarmless) {
   options.timer_firings = 8;
   const ExploreResult result = explore_all(config, options);
   expect_safe(result);
-  EXPECT_EQ(result.states, 28'862U);
+  EXPECT_EQ(result.states, 34'637U);
   config.application_ticks = 1;
   config.refusal_odds = 2;
   expect_safe(explore_all(config, budgets(0, 1, 1)));
@@ -182,7 +182,7 @@ TEST(TriangleSchedules, ACrashOfEitherEndIsHarmless) {
   options.timer_firings = 3;
   const ExploreResult result = explore_all(config, options);
   expect_safe(result);
-  EXPECT_EQ(result.states, 40'532U);
+  EXPECT_EQ(result.states, 51'720U);
 }
 
 // One way round is enough, if what is said goes round: 0 -> 1 -> 2 -> 0.
