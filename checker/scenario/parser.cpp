@@ -7,6 +7,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "checker/scenario/repetition.hpp"
 #include "checker/scenario/scenario.hpp"
 #include "protocols/core/print.hpp"
 #include "support/error.hpp"
@@ -18,7 +19,8 @@ namespace {
 
 class ScenarioParser {
  public:
-  ScenarioParser(std::string_view text, std::string_view file) : rest_(text), file_(file) {}
+  ScenarioParser(std::string_view text, std::string_view file, std::span<const std::size_t> lines = {})
+      : rest_(text), file_(file), lines_(lines) {}
 
   std::vector<Step> steps() {
     std::vector<Step> all;
@@ -59,6 +61,10 @@ class ScenarioParser {
   }
 
  private:
+  std::size_t in_file(std::size_t line) const {
+    return lines_.empty() ? line : lines_[std::min(line, lines_.size()) - 1];
+  }
+
   // As in #1f2e3d4c, which stands for a long value in an explanation.
   bool is_at_digest() const {
     constexpr std::size_t kLength = 9;
@@ -92,8 +98,9 @@ class ScenarioParser {
     if (!is_at_end())
       found = format_term(
           {Term::Shape::kString, std::string(rest_.substr(0, std::min(rest_.find_first_of(" \t\n"), kShown)))});
-    if (first_line_ != line_) found += fmt::format(" in a value that starts in line {}", first_line_);
-    throw InputError(file_, fmt::format("line {}", line_), fmt::format("expected {}, found {}", expected, found));
+    if (first_line_ != line_) found += fmt::format(" in a value that starts in line {}", in_file(first_line_));
+    throw InputError(file_, fmt::format("line {}", in_file(line_)),
+                     fmt::format("expected {}, found {}", expected, found));
   }
 
   bool accept(std::string_view text) {
@@ -270,7 +277,8 @@ class ScenarioParser {
 
   Step step() {
     Step made;
-    made.line = first_line_ = line_;
+    first_line_ = line_;
+    made.line = in_file(line_);
     read_action(made);
     const Syntax& syntax = syntax_table()[static_cast<std::size_t>(made.action)];
     if (made.action == Action::kVersion && next_word() != "1" && next_word() != kFormatVersion)
@@ -299,6 +307,7 @@ class ScenarioParser {
 
   std::string_view rest_;
   std::string_view file_;
+  std::span<const std::size_t> lines_;
   std::size_t line_ = 1;
   std::size_t first_line_ = 1;  // of the present step
   int depth_ = 0;
@@ -310,7 +319,8 @@ class ScenarioParser {
 Scenario parse_scenario(std::string_view text, const std::string& file) {
   std::string plain = support::normalize_text(std::string(text));
   replace_all(plain, "\u00a0", " ");  // text that was copied from a page
-  Scenario parsed{file, ScenarioParser(plain, file).steps()};
+  const UnrolledText unrolled = unroll(plain, file);
+  Scenario parsed{file, ScenarioParser(unrolled.text, file, unrolled.lines).steps()};
   // Format 1 marks a finding by its first line.
   if (plain.starts_with("# Found by parley") && !parsed.steps.empty() && parsed.steps.front().text == "1")
     parsed.steps.insert(parsed.steps.begin() + 1, {Action::kFound});

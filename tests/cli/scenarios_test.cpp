@@ -52,6 +52,21 @@ TEST_F(Scenarios, StepsSteerTheNetwork) {
   expect_bracha(1, "run\nexpect state p1 {delivered: 0}", "p1 has State{delivered: 1}");
 }
 
+TEST_F(Scenarios, BlocksRepeatWithTheirCounters) {
+  expect_passes(
+      "repeat 2\n run 1\nend\nexpect no output p1\nrepeat 0\nrun\nend\nexpect no output p1\nrun 1\nexpect output p1");
+  expect_passes(
+      "repeat 3 as i # $no\n deliver p0 -> p$(i + 1)\n repeat (i + 1) as j\n"
+      "  expect state p$(1 + j*5 % 4) {\n echoed: $(7/4)}\n end\nend\nexpect agreement");
+  expect_bracha(1, "repeat 3 as i\nrun 1\nexpect no output p$i\nend", "line 6");
+  expect_bracha(2, "repeat 3\nrun\nend\nwalk", "line 7: expected scenario,");
+  expect_bracha(2, "repeat 2\nrun", "line 4: expected an `end`");
+  expect_bracha(2, "run\nend", "line 5: expected `end` alone");
+  expect_bracha(2, "repeat 2 as i\nrun $j\nend", "line 5: expected a whole number, or the counter");
+  expect_bracha(2, "repeat 2 as i\nrun $(1/i)\nend", "line 5: expected a positive divisor");
+  expect_bracha(2, "repeat 99999999999\nend", "line 4: expected fewer repetitions");
+}
+
 TEST_F(Scenarios, AHeldMessageStillMeetsItsDeadline) {
   expect_passes(R"(set attack/timing=timed
       set network={"scheduler": "events", "synchrony": {"gst": 0, "delta": 5}}
