@@ -7,7 +7,7 @@ endforeach()
 set(assets ${CMAKE_CURRENT_BINARY_DIR}/generated/assets.cpp)
 configure_file(serve/assets.cpp.in ${assets} @ONLY)
 # So is the trace viewer.
-foreach(name viewer.html viewer.css viewer_values.js viewer_source.js viewer.js)
+foreach(name viewer.html viewer.css viewer_values.js viewer_source.js viewer_states.js viewer.js)
   file(READ report/trace/${name} PARLEY_${name})
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS report/trace/${name})
 endforeach()

@@ -41,6 +41,15 @@ struct ShownStep {
   std::vector<std::string> outputs;
 };
 
+// A stall ends if this change is undone.
+struct BlockingField {
+  std::size_t step = 0;
+  std::uint32_t process = 0;
+  std::string path = {};
+  std::string before = {};
+  std::string after = {};
+};
+
 struct CodeReport {
   std::vector<SourceFunction> functions;
   std::vector<CodePath> paths;       // each once
@@ -51,6 +60,7 @@ struct CodeReport {
   std::uint32_t failing = 0;      // runs that were compared
   std::uint32_t passing = 0;
   std::string note;  // why there are no lines
+  std::vector<BlockingField> blocking = {};
 };
 
 }  // namespace parley::explain

@@ -158,6 +158,13 @@ void add_code(const world::Trace& trace, Explanation& explanation) {
   if (is_of_plain_model(trace) || trace.protocol == foreign::kProtocolName) return;
   try {
     explanation.code = report_code(cli::experiment_of(trace, "the trace"), trace, explanation);
+    Section blocking{"Blocking fields (without any one of these changes, the run makes progress)"};
+    for (const BlockingField& field : explanation.code.blocking)
+      blocking.facts.push_back({field.step,
+                                fmt::format("p{} sets, and never changes again,", field.process),
+                                "",
+                                {{field.path, field.before, field.after}}});
+    if (!blocking.facts.empty()) explanation.sections.push_back(std::move(blocking));
   } catch (const InputError&) {
     explanation.code.note = "the protocol is not available";
   } catch (const EnvironmentError& error) {

@@ -76,6 +76,7 @@ class World {
   std::uint32_t server_count() const { return stepper_.config().n; }  // the others are clients
   const LocalState<P>& local(ProcessId id) const { return locals_[id.value]; }
   const std::vector<LocalState<P>>& locals() const { return locals_; }
+  typename P::State& state_to_alter(ProcessId id) { return locals_[id.value].state; }  // for asking "what if"
   const std::vector<Timer>& armed(ProcessId id) const { return armed_[id.value]; }
   const std::vector<Payload>& sent(ProcessId id) const { return sent_[id.value]; }
   const typename P::Problem& monitor() const { return monitor_; }

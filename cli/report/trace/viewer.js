@@ -248,6 +248,8 @@ function select(step, block) {
   byId('number').value = step.number;
   showStep(step);
   showSource(step);
+  showStates(step, filter.processes.size ? allProcesses.filter((id) => filter.processes.has(id)) : chooseLanes(),
+    processName);
   drawOverview();
   history.replaceState(null, '', `#${step.number}`);
 }
@@ -318,6 +320,7 @@ const actions = new Map(Object.entries({
   ArrowRight: () => moveInProcess(1), ArrowLeft: () => moveInProcess(-1),
   c: () => select(stepByNumber.get(selected.sent_at), 'center'), v: goToKeyStep, m: () => byId('compact').click(),
   p: () => keySteps.size && byId('past').click(), '/': () => byId('search').focus(), Escape: clearFilters,
+  s: () => byId('all-states').click(),
 }));
 
 function onKey(event) {
@@ -346,6 +349,7 @@ function connect() {
     byId('run').classList.toggle('compact', target.checked);
     applyFilters();
   };
+  byId('all-states').onchange = () => select(selected, 'center');
   byId('overview').onclick = ({ offsetX, target }) => {
     const step = steps[Math.floor(offsetX / target.clientWidth * steps.length)];
     if (step) select(shown[indexAt(step.number)], 'center');

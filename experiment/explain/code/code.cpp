@@ -4,6 +4,7 @@
 
 #include "experiment/engines/instance.hpp"
 #include "experiment/explain/causality.hpp"
+#include "experiment/explain/code/blocking_fields.hpp"
 #include "experiment/explain/code/suspects.hpp"
 #include "experiment/modules/probes.hpp"
 #include "experiment/modules/registry.hpp"
@@ -132,8 +133,12 @@ void compare_runs(const cli::Experiment& experiment, const world::Trace& trace, 
   } else {
     symptom.always = symptom.always | PropertySet::of(*property);
   }
-  if (explanation.cycle) script.events.resize(std::min(script.events.size(), explanation.cycle->until));
   const std::size_t budget = comparison_budget(trace);
+  const std::size_t settled = std::min(script.events.size(), explanation.cycle ? explanation.cycle->until : SIZE_MAX);
+  constexpr std::size_t kUnobservedSpeedup = 8;
+  if (!symptom.eventually.empty())
+    report.blocking = find_blocking_fields(script, symptom.eventually, settled, kUnobservedSpeedup * budget);
+  script.events.resize(settled);
   if (script.events.size() * kFewestRuns <= budget) rank_suspects(script, symptom, budget, counter, report);
 }
 

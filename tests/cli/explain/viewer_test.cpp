@@ -83,6 +83,18 @@ TEST_F(Viewer, StepsByKeyAndShowsTheStateChange) {
   EXPECT_LT(browser_->evaluate("document.querySelectorAll('.row').length"), 200);
 }
 
+TEST_F(Viewer, ShowsAllStatesSideBySide) {
+  const auto differing = [&] {
+    return browser_->evaluate("[...document.querySelectorAll('#states .differs > *')].map(c => c.textContent).join()");
+  };
+  press({"ArrowDown", "ArrowDown"});
+  EXPECT_EQ(differing(), "");
+  press({"s"});
+  EXPECT_EQ(differing(), "passes,2,1,");
+  press({"ArrowDown", "ArrowDown"});
+  EXPECT_EQ(differing(), "passes,2,3,");
+}
+
 TEST_F(Viewer, FiltersByProcessKindAndCausalPast) {
   EXPECT_EQ(browser_->evaluate("document.querySelector('.row:not(.past)').dataset.step"), "3");
   press({"p"});
