@@ -92,6 +92,7 @@ bool replace_digest(ValueEditor& editor, reflect::Ref message, const DigestChang
 
 void shift_numbers(ValueEditor& editor, reflect::Ref message, std::uint64_t shift, Rng& rng) {
   change_atoms(editor, message, false, [&](reflect::Ref atom) {
+    if (atom.type->kind == reflect::Kind::kArray) return atom.type->parts[0]->size == 1;  // a digest stays whole
     if (atom.type->kind != reflect::Kind::kInteger) return false;
     reflect::store(atom, reflect::load(reflect::to_const(atom)) + shift * (rng.below(3) - 1));
     return true;

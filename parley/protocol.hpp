@@ -32,6 +32,7 @@
 #include "protocols/core/range.hpp"
 #include "protocols/core/signed.hpp"
 #include "protocols/core/stake.hpp"
+#include "protocols/core/standard_invariants.hpp"
 #include "protocols/core/topology.hpp"
 #include "protocols/core/unsafe.hpp"
 #include "support/check.hpp"

@@ -59,7 +59,8 @@ def generic_strategies(name: str) -> list[str]:
 def without_invariants(source: Path, judged: list[str]) -> list[str]:
     """Arguments that leave only the end-to-end properties. `one_vote` is judged from outputs, but is as much a hint."""
     text = "".join(file.read_text() for file in source.glob("*.hpp"))
-    hints = {"one_vote", *re.findall(r'(?:each_\w+|all_processes)<[^>]+>\(\s*"(\w+)"', text)}
+    named = re.findall(r'(?:each_\w+|all_processes|signs_once)<[^>]+>\(\s*"(\w+)"', text)
+    hints = {"one_vote", "same_state", "bounded_memory", *named}
     return ["--set", "attack/properties=" + json.dumps([name for name in judged if name not in hints])]
 
 

@@ -47,6 +47,7 @@ void Coverage::merge(const Coverage& other) {
   longest_timer = std::max(longest_timer, other.longest_timer);
   skipping_runs += other.skipping_runs;
   omitted += other.omitted;
+  endless_floods += other.endless_floods;
   why_undecided |= other.why_undecided;
   altered_kinds |= other.altered_kinds;
   accepted_kinds |= other.accepted_kinds;

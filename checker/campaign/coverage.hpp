@@ -54,6 +54,7 @@ struct Coverage {
   std::uint64_t longest_timer = 0;   // in ticks, that a correct process set
   std::uint64_t skipping_runs = 0;   // that fulfilled their properties only after idle time was skipped
   std::uint64_t omitted = 0;         // messages of Byzantine processes, while the network was full
+  std::uint64_t endless_floods = 0;  // whose receiver was still storing messages at their end
   std::uint32_t why_undecided = 0;   // a bit for each value of campaign::Liveness
   // A bit for each kind of message, modulo 64: a valid one was altered, and an altered one had an effect.
   std::uint64_t altered_kinds = 0;

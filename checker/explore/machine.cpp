@@ -156,7 +156,7 @@ void Machine::inspect(const Question& question, std::uint32_t after, Effect& eff
   const std::uint32_t slot = question[0];
   const std::uint32_t before = question[1];
   Inspected& entry = inspected(slot, after);
-  effect.broken = entry.broken;
+  effect.broken = effect.broken | entry.broken;
   effect.leaves_bounds = entry.out_of_bounds;
   if (invariants_.of(InvariantScope::kStep).empty()) return;
   const auto violated = [&] {

@@ -13,9 +13,10 @@
 #include "checker/explore/crashes/cut_steps.hpp"
 #include "checker/explore/crashes/monitor_table.hpp"
 #include "checker/explore/fingerprint.hpp"
+#include "checker/explore/invariants/signature_history.hpp"
 #include "checker/explore/machine.hpp"
 #include "checker/explore/options.hpp"
-#include "net/world/step.hpp"
+#include "net/world/world.hpp"
 #include "protocols/core/alphabet.hpp"
 #include "protocols/core/erased.hpp"
 #include "support/error.hpp"
@@ -36,6 +37,8 @@ class ProtocolMachine final : public Machine {
     bool born = false;
     std::uint32_t firings = 0;         // of timers so far
     std::vector<std::uint32_t> armed;  // timers, ascending
+    SignatureHistory::Log signatures = {};
+    static constexpr bool kEndsWithAdded = true;
   };
 
   // `config` must outlive the machine.
@@ -148,11 +151,8 @@ class ProtocolMachine final : public Machine {
     Local local = locals_[slot][id];
     rename(local.at.state, renaming);
     rename(local.at.durable, renaming);
-    for (std::uint32_t& timer : local.armed) {
-      Timer value = timers_[timer];
-      rename(value, renaming);
-      timer = intern_timer(value);
-    }
+    local.signatures = signatures_.renamed(local.signatures, renaming, target(renaming, identities_[slot]));
+    for (std::uint32_t& timer : local.armed) timer = renamed_timer(timer, renaming);
     std::sort(local.armed.begin(), local.armed.end());
     return intern_local(slot_of(target(renaming, identities_[slot])), std::move(local));
   }
@@ -164,9 +164,7 @@ class ProtocolMachine final : public Machine {
       input.content = intern_payload(message);
       input.from = target(renaming, ProcessId{input.from}).value;
     } else if (input.kind == EventKind::kTimer) {
-      Timer timer = timers_[input.content];
-      rename(timer, renaming);
-      input.content = intern_timer(timer);
+      input.content = renamed_timer(input.content, renaming);
     }
     return inputs_[slot_of(target(renaming, identities_[slot]))].intern(input);
   }
@@ -206,9 +204,7 @@ class ProtocolMachine final : public Machine {
 
   // Those that follow the protocol.
   ProcessSet correct_set() const {
-    ProcessSet correct = ProcessSet::first(process_count(*config_));
-    options_.byzantine.for_each([&](ProcessId id) { correct.erase(id); });
-    return correct;
+    return world::without(ProcessSet::first(process_count(*config_)), options_.byzantine);
   }
 
   // The choices of the `outcome`-th reaction, and its cut.
@@ -297,6 +293,7 @@ class ProtocolMachine final : public Machine {
   }
 
   void release(std::uint32_t slot, Local& local, const Effects<P>& effects, const Input& what) {
+    effect_.broken = signatures_.add_sent<P>(identities_[slot], effects, local.signatures);
     if (what.kind == EventKind::kRestart) monitors_.add_crash_or_restart(identities_[slot], effect_.outputs);
     for (const parley::Effect<P>& effect : effects) {
       if (const auto* send = std::get_if<Send<P>>(&effect)) {
@@ -369,6 +366,11 @@ class ProtocolMachine final : public Machine {
   }
   std::uint32_t intern_payload(const Message& message) { return keep(payload_ids_, payloads_, message); }
   std::uint32_t intern_timer(const Timer& timer) { return keep(timer_ids_, timers_, timer); }
+  std::uint32_t renamed_timer(std::uint32_t id, const Renaming& renaming) {
+    Timer timer = timers_[id];
+    rename(timer, renaming);
+    return intern_timer(timer);
+  }
   std::uint32_t intern_statement(KnownStatement statement, StatementRenaming rename_statement) {
     const auto place = statement_ids_.intern(
         bytes_of(std::pair{std::string(statement.type),
@@ -390,6 +392,7 @@ class ProtocolMachine final : public Machine {
   std::vector<Message> payloads_;
   std::vector<Timer> timers_;
   std::vector<Statement> statements_;
+  SignatureHistory signatures_{invariants_.signature_rules()};
   Effect effect_;
   Bytes scratch_;
 };

@@ -27,7 +27,7 @@ void seek_shorter(const RunCampaign& run_campaign, const Experiment& experiment,
   constexpr std::size_t kLeastShareOfFaults = 10;  // one in so many steps; the others hardly depend on the search
   if (finding.circumstances == nullptr || finding.trace.failure) return;
   faults::CampaignOptions options = finding.circumstances->options;
-  if (!options.copies_worlds || options.opening || options.twins_scenes > 0) return;
+  if (options.runs_programs || options.opening || options.twins_scenes > 0) return;
   const auto model = faults::campaign::fault_model_of(faults::swarm_space<Erased>(options, config));
   const auto length_of = [&](const faults::Finding& one) {
     return trace_of_finding(experiment, config, one).steps.size();

@@ -142,7 +142,7 @@ world::Trace trace_of_finding(const Experiment& experiment, const ErasedConfig& 
   finding.trace.experiment["faults"] = faults::write_fault_plan(finding.plan);
   // The steps of other programs all look alike, so one turn would end before the reads that show what is missing.
   if (finding.circumstances != nullptr && finding.circumstances->least.is_endless &&
-      finding.circumstances->options.copies_worlds) {
+      !finding.circumstances->options.runs_programs) {
     world::Trace turn = explain::with_one_turn(finding.trace, finding.circumstances->least.completion_from);
     const faults::MixedConfig<Erased> mixed(config, finding.plan);
     if (turn.repeats_from && world::replay<faults::Mixed<Erased>>(turn, mixed).agrees()) return turn;

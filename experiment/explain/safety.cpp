@@ -223,6 +223,14 @@ void explain_outputs(const Rerun& rerun, std::size_t property, Explanation& expl
 void explain_states(const world::Trace& trace, const Causality& causality, const BrokenInvariant& broken,
                     Explanation& explanation) {
   const world::TraceStep& step = trace.steps[broken.step];
+  if (!broken.signatures.empty()) {
+    Section& conflict = explanation.sections.emplace_back(Section{"The conflicting signatures"});
+    for (const auto& [at, value] : broken.signatures) {
+      conflict.facts.push_back({at, fmt::format("p{} sends", step.process), value});
+      explanation.key_steps.push_back(at);
+    }
+    return;
+  }
   ValueTable values(explanation.typed.get());
   const std::vector<Difference> changes = causality.state_changes(broken.step, values, kValueWidth);
   Section section{broken.peers.empty() ? "The violating state" : "The conflicting states"};

@@ -222,6 +222,7 @@ class Simulation {
   void finish_step(world::EventKind kind, ProcessId self, world::MessageKey key, Effects<Q>& effects,
                    const Message* message) {
     if (is_watched()) watch_.after(counters_.steps, queue_.now(), choices_, locals_, effects, sequences_[self.value]);
+    watch_.note_sent(self, locals_[self.value], effects);
     progress_ = static_cast<std::uint32_t>(++counters_.steps);
     step_hash_ = hash_detail::mix(step_hash_, (queue_.now() << 8) ^ static_cast<std::uint64_t>(kind),
                                   0xa0761d6478bd642f ^ self.value);

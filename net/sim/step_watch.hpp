@@ -48,6 +48,15 @@ class StepWatch {
     plan_after(steps + 1);
   }
 
+  // After every step. A long run forgets its signatures now and then, so that its memory stays bounded.
+  template <class Q>
+  void note_sent(ProcessId self, const world::LocalState<P>& local, const Effects<Q>& effects) {
+    constexpr std::size_t kMostSignatures = std::size_t{1} << 14;
+    if (!invariants_.follows_signatures() || effects.empty()) return;
+    if (signatures_.size() > kMostSignatures) signatures_.clear();
+    invariants_.template note_sent<Q>(self, local, effects, options_.correct, signatures_);
+  }
+
   // Inspects a few final states, each against all others, and returns what any inspection found broken.
   PropertySet finish(std::span<const world::LocalState<P>> locals) {
     constexpr std::uint32_t kFinalStates = 4;
@@ -80,6 +89,7 @@ class StepWatch {
   std::uint64_t next_due_ = 0;
   std::uint64_t next_inspection_ = 0;
   world::InvariantWatch<P> invariants_;
+  world::SignatureLog signatures_;
   world::Event<P> event_;
   std::optional<world::Trace> trace_;
   std::uint64_t trace_bytes_ = 0;

@@ -18,6 +18,8 @@ bool invariant_holds(const Invariant& invariant, const Inspection& at) {
       return at.before == nullptr || invariant.holds({at.config, state, at.before});
     case InvariantScope::kAll:
       return invariant.holds({.config = at.config, .states = at.states});
+    case InvariantScope::kSignature:  // judged on what is sent
+      return true;
     case InvariantScope::kPair:
       break;
   }

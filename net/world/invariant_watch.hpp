@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "net/world/event.hpp"
+#include "net/world/signature_log.hpp"
 #include "net/world/step.hpp"
 #include "protocols/core/invariant.hpp"
 
@@ -44,6 +45,7 @@ class InvariantWatch {
   void reset() {
     broken_ = {};
     has_before_ = false;
+    signatures_.clear();
   }
 
   // Before a step at a message or a timer, which inspect() then judges too. May copy the state.
@@ -66,12 +68,23 @@ class InvariantWatch {
     broken_ = broken_ | failing_invariants(invariants_, first_, {wanted_.bits & ~broken_.bits}, inspection);
   }
 
+  bool follows_signatures() const { return !signature_rules_.empty(); }
+
+  // After every step, inspected or not. `log` belongs to the run.
+  template <class Q>
+  void note_sent(ProcessId self, const LocalState<P>& local, const Effects<Q>& effects, const ProcessSet& correct,
+                 SignatureLog& log) {
+    if (follows_signatures() && correct.contains(self) && state_of(local) != nullptr)
+      broken_ = broken_ | signature_rules_.add_sent<Q>(self, effects, log);
+  }
+
   // Carries out an event of a World and judges the step.
   template <class World>
-  const Effects<P>& apply(World& world, const Event<P>& event, Choices& choices) {
-    before(world.local(event.process));
+  const Effects<P>& apply(World& world, const Event<P>& event, Choices& choices, bool reads_states = true) {
+    if (reads_states) before(world.local(event.process));
     const Effects<P>& effects = world.apply(event, choices);
-    if (event.cut == 0) inspect(event.process, world.locals(), world.correct());
+    note_sent<P>(event.process, world.local(event.process), effects, world.correct(), signatures_);
+    if (reads_states && event.cut == 0) inspect(event.process, world.locals(), world.correct());
     return effects;
   }
 
@@ -111,6 +124,8 @@ class InvariantWatch {
   std::size_t first_;
   PropertySet wanted_;
   PropertySet broken_;
+  SignatureRules signature_rules_{invariants_, first_, wanted_};
+  SignatureLog signatures_;  // of apply()
   bool compares_steps_ = false;
   bool has_before_ = false;
   std::optional<typename Honest::State> before_;  // keeps its storage from step to step

@@ -106,8 +106,7 @@ class Replayer {
     if (refusal != Refusal::kNone) return diverge(Divergence::kImpossible, std::string(to_string(refusal)));
     Choices choices = Choices::lenient(recorded.choices);
     // Invariants cost as much as the state is large, so they are judged where the trace has paid that already.
-    recorded.state.empty() && recorded.digest == 0 ? world_.apply(*event, choices)
-                                                   : watch_.apply(world_, *event, choices);
+    watch_.apply(world_, *event, choices, !recorded.state.empty() || recorded.digest != 0);
     if (event->kind != EventKind::kCrash &&
         (choices.used() != recorded.choices.size() || choices.taken() != recorded.choices))
       return diverge(Divergence::kChoices, "recorded " + std::to_string(recorded.choices.size()) +

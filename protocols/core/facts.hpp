@@ -91,7 +91,7 @@ template <class P>
 concept HasInvariants = requires {
   P::kInvariants;
 }
-&&(P::kInvariants[0].template fits<P>() || !walk_detail::HasBase<P>);
+&&(std::ranges::all_of(P::kInvariants, &Invariant::fits<P>) || !walk_detail::HasBase<P>);
 
 template <class P>
 concept HasQuorum = std::is_integral_v<decltype(P::quorum(std::declval<const typename P::Config&>()))>;

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
@@ -17,7 +18,11 @@
 
 namespace parley {
 
-enum class InvariantScope : std::uint8_t { kProcess, kPair, kAll, kStep };
+enum class InvariantScope : std::uint8_t { kProcess, kPair, kAll, kStep, kSignature };
+
+namespace reflect {
+struct SignedView;
+}
 
 // Each scope reads only its own members.
 struct InvariantInput {
@@ -31,11 +36,16 @@ struct InvariantInput {
 template <class T>
 inline constexpr std::string_view kTypeTag = names::detail::pretty_type<T>();
 
-// What an invariant's function takes; `durable` may be empty.
+// What an invariant's function takes; empty for what it does not read.
 struct InvariantTypes {
   std::string_view config;
   std::string_view state;
   std::string_view durable = {};
+};
+
+struct StatementHashes {
+  std::uint64_t slot = 0;  // the signer, and what the statement is about
+  std::uint64_t content = 0;
 };
 
 struct Invariant {
@@ -43,11 +53,16 @@ struct Invariant {
   InvariantScope scope = InvariantScope::kProcess;
   InvariantTypes types = {};
   bool (*holds)(const InvariantInput&) = nullptr;
+  // kSignature, in place of `holds`: none for a statement of another type.
+  std::optional<StatementHashes> (*hash_statement)(const reflect::SignedView&) = nullptr;
+  // Of a bound on memory: the number that a flood of messages tries to raise.
+  std::uint64_t (*memory_of)(const void* state) = nullptr;
 
   template <class P>
   constexpr bool fits() const {
-    return types.config == kTypeTag<typename P::Config> && types.state == kTypeTag<typename P::State> &&
-           (types.durable.empty() || types.durable == kTypeTag<DurableType<P>>);
+    return (types.config.empty() || types.config == kTypeTag<typename P::Config>)&&(
+        types.state.empty() || types.state == kTypeTag<typename P::State>)&&(types.durable.empty() ||
+                                                                             types.durable == kTypeTag<DurableType<P>>);
   }
 };
 

@@ -163,6 +163,7 @@ template <class Q>
 void Execution::end_step(ProcessId self, Effects<Q>& effects) {
   if (log() != nullptr) record_choices();
   if (inspects_ && !stepper_.was_cut()) watch_.inspect(self, world.locals, correct_);
+  watch_.note_sent<Q>(self, world.locals[self.value], effects, correct_, world.signatures);
   ++coverage().steps;
   coverage().byzantine_steps += is_in_a_liars_step() ? 1U : 0U;
   world.activity[self.value].last_step = ++world.steps;

@@ -48,7 +48,7 @@ inline FaultModel fault_model_of(const SwarmSpace& space) {
     model.delta = std::clamp<std::uint64_t>(*options.delta, 1, kLongestWait) * kTick;
     model.gst = std::min(options.gst, kLongestWait) * kTick;
   }
-  model.orders_ties = model.lockstep || !options.copies_worlds;
+  model.orders_ties = model.lockstep || options.runs_programs;
   if (options.delta && !model.orders_ties)
     model.healthy_delay = std::clamp<std::uint64_t>(*options.delta, 1, kLongestWait) * kTick;
   model.drift = options.clock_drift ? options.drift : 0;

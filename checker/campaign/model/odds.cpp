@@ -20,6 +20,7 @@ std::span<const MoveKind> move_kinds() {
       MoveKind{"rewind", [](Odds& odds) { odds.levels.rewind = {}; }},
       MoveKind{"fit_digests", [](Odds& odds) { odds.lies.fit_digests = 0; }},
       MoveKind{"story", [](Odds& odds) { odds.lies.story = 0; }},
+      MoveKind{"flood", [](Odds& odds) { odds.lies.flood = 0; }},
       MoveKind{"livelocks", [](Odds& odds) { odds.livelock.share = 0; }},
       MoveKind{"continuations", [](Odds& odds) { odds.run.fresh_run = 1; }},
   };

@@ -60,11 +60,13 @@ struct Odds {
     double tell_all = 0.6;
     double tell_both = 0.25;  // the truth follows the lie
     double carry_through = 0.7;
-    double story = 0.6;        // per fault profile: later messages repeat what a lie has changed
-    double fit_digests = 0.9;  // per altered message
-    double take_over = 0.5;    // quoted statements change too, and are signed again by Byzantine processes
-    double shift = 0.3;        // per story about a number: other numbers may move by as much
-    double plan_ahead = 0.15;  // per replacement: the story is about a message that is yet to be sent
+    double story = 0.6;                  // per fault profile: later messages repeat what a lie has changed
+    double fit_digests = 0.9;            // per altered message
+    double take_over = 0.5;              // quoted statements change too, and are signed again by Byzantine processes
+    double shift = 0.3;                  // per story about a number: other numbers may move by as much
+    double plan_ahead = 0.15;            // per replacement: the story is about a message that is yet to be sent
+    double flood = 0.005;                // per move and bound on memory
+    std::uint32_t longest_flood = 2048;  // in messages
   } lies;
 
   // Of the network.
@@ -224,8 +226,15 @@ struct Odds {
 
 inline constexpr Odds kDefaultOdds;
 
+// For nodes that are other programs. They get few runs, so moves that mostly stall a run are left out.
+inline constexpr Odds kProgramOdds = [] {
+  Odds odds;
+  odds.crashes.outages = odds.profile.bare_quorums = 0;
+  return odds;
+}();
+
 inline const Odds& odds_of(const CampaignOptions& options) {
-  return options.odds != nullptr ? *options.odds : kDefaultOdds;
+  return options.odds != nullptr ? *options.odds : options.runs_programs ? kProgramOdds : kDefaultOdds;
 }
 
 // A part of the search that attack/without can turn off.

@@ -9,6 +9,7 @@
 #include "checker/campaign/monitors/progress.hpp"
 #include "faults/mixed.hpp"
 #include "net/world/event.hpp"
+#include "net/world/signature_log.hpp"
 #include "net/world/step.hpp"
 #include "protocols/core/coin_source.hpp"
 #include "protocols/core/erased.hpp"
@@ -131,6 +132,7 @@ struct Snapshot {
   Timeouts timeouts{};                    // of correct processes, since a monitor last cleared them
   std::uint32_t honest_draws = 0;         // those of `draws` that no Byzantine process made
   std::shared_ptr<const Story> story = {};  // to which the Byzantine processes keep
+  world::SignatureLog signatures = {};
 
   std::uint32_t active_steps() const { return steps - waited; }
 

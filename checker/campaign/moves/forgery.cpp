@@ -1,6 +1,7 @@
 #include "checker/campaign/moves/forgery.hpp"
 
 #include "checker/campaign/model/odds.hpp"
+#include "checker/campaign/moves/draw.hpp"
 #include "faults/site_editor.hpp"
 #include "protocols/core/reflect/access.hpp"
 
@@ -19,6 +20,24 @@ Forger::Draft Forger::adopted(const Erased::Message& message, ProcessId author) 
   Draft own = std::make_shared<Erased::Message>(message);
   adopt_message(scene_, author, reflect::ref(*own));
   return own;
+}
+
+Forger::Draft Forger::invented() const {
+  KnownMessages known;
+  for (const Packet& packet : run_.world.heard) known.all.push_back(packet.payload->message.ref());
+  Draft lie = std::make_shared<Erased::Message>(Erased::Message::default_of(run_.config().table()));
+  invent_message({.variants = below32(run_.rng, 2)}, scene_, known, run_.rng.next(), reflect::ref(*lie));
+  return lie;
+}
+
+Forger::Draft Forger::successor(const Erased::Message& message, std::uint64_t pattern,
+                                std::vector<crypto::HashValue>& hashes) {
+  Draft next = std::make_shared<Erased::Message>(message);
+  Rng same(pattern);
+  ValueEditor editor(scene_, {}, same);
+  shift_numbers(editor, next->ref(), 1, same);
+  if (Story story; !hashes.empty()) hashes = fit_digests(next, hashes, story).hashes;
+  return next;
 }
 
 DryRun Forger::dry_run(const std::shared_ptr<const Erased::Message>& message) {

@@ -25,6 +25,11 @@ class Forger {
   const Scene& scene() const { return scene_; }
   // The message of `author` in the sender's own name.
   Draft adopted(const Erased::Message& message, ProcessId author) const;
+  // Of any kind, from parts of what Byzantine processes have heard.
+  Draft invented() const;
+  // Counts some numbers of the message up or down, the same ones for the same `pattern`. `hashes` are those of its dry
+  // run, and become those of the result.
+  Draft successor(const Erased::Message& message, std::uint64_t pattern, std::vector<crypto::HashValue>& hashes);
   DryRun dry_run(const std::shared_ptr<const Erased::Message>& message);
 
   // Changes a few places, and fits the digests to them. `before` is the dry run of the message as it was.

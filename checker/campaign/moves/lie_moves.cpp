@@ -168,16 +168,13 @@ bool Moves::may_invent() const {
 // Of any kind and at any moment. A strategy speaks only in its process's steps, and only once it has an example.
 void Moves::invent_messages() {
   const std::vector<ByzantineFault>& faults = run_.config().plan.byzantine;
-  KnownMessages known;
-  for (const Packet& packet : world_.heard) known.all.push_back(packet.payload->message.ref());
   do {
     const ProcessId liar = faults[rng_.below(faults.size())].process;
     const ProcessId to{below32(rng_, run_.space().processes)};
     if (!is_byzantine(liar.value) || is_byzantine(to.value) || !run_.is_up(to) || run_.has_ended()) continue;
     Forger forger(run_, liar, to);
     for (std::uint32_t tried = 0; tried < odds_.lies.additions; ++tried) {
-      const auto lie = std::make_shared<Erased::Message>(Erased::Message::default_of(run_.config().table()));
-      invent_message({.variants = below32(rng_, 2)}, forger.scene(), known, rng_.next(), reflect::ref(*lie));
+      const Forger::Draft lie = forger.invented();
       if (!forger.dry_run(lie).has_effect()) continue;
       tell(liar, to, lie);
       break;

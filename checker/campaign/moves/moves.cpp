@@ -4,6 +4,7 @@
 
 #include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/moves/draw.hpp"
+#include "checker/campaign/moves/flood.hpp"
 #include "net/world/timing.hpp"
 
 namespace parley::faults::campaign {
@@ -107,11 +108,10 @@ void Moves::draw_profile() {
   // Where deadlines count, so does the time for which a process stays down. Other programs have stable periods for
   // that.
   const CampaignOptions& options = run_.space().options;
-  profile_.has_outages =
-      options.timed && options.copies_worlds && model_.restarts > 0 && rng_.chance(odds_.crashes.outages);
+  profile_.has_outages = options.timed && model_.restarts > 0 && rng_.chance(odds_.crashes.outages);
   // Liars withhold votes, so with them a bare quorum only stalls the run. Under timing it gained nothing.
   const bool has_liars = options.faulty > 0 && may_draw<Craft>(run_.space());
-  if (model_.holds && options.copies_worlds && !has_liars && !options.timed && rng_.chance(odds_.profile.bare_quorums))
+  if (model_.holds && !has_liars && !options.timed && rng_.chance(odds_.profile.bare_quorums))
     profile_.bare_quorums = rng_.next();
   if (world_.setup->rewinds && !model_.lockstep && run_.space().options.copies_worlds) {
     profile_.replace = level(true, odds_.levels.replace);
@@ -157,6 +157,7 @@ bool Moves::next() {
   if (!has_replaced && !run_.has_ended() && rng_.chance(profile_.add)) add_message();
   const bool has_just_started = world_.steps <= run_.space().processes && may_invent();
   if (rng_.chance(has_just_started ? odds_.lies.invent_first : profile_.invent)) invent_messages();
+  if (may_invent()) maybe_flood(run_);
   if (run_.has_ended()) return true;
   const bool is_quiet = world_.in_flight.empty();
   const bool is_stuck = is_quiet && world_.timers.empty();

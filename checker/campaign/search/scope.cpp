@@ -78,6 +78,8 @@ world::Scope scope_of(const CampaignInstance& instance, const Coverage& coverage
   scope.limit("undecided", coverage.undecided_runs > 0, fmt::format("{} runs undecided", coverage.undecided_runs));
   scope.limit("odds", space.options.odds != nullptr, "attack/odds or attack/without has changed the search");
   scope.limit("flood", coverage.omitted > 0, "floods of Byzantine messages were cut short");
+  scope.limit("longest_flood", coverage.endless_floods > 0,
+              "memory was still growing at the end of a flood (attack/odds/lies/longest_flood)");
   scope.limit("partitions", space.processes > kDistinctIds, "partitions treat ids alike modulo 64");
   return scope;
 }

@@ -23,7 +23,7 @@ std::optional<Failure> contain_protocol(FunctionRef<void()> work, double hang_se
 
 InvariantSet::InvariantSet(const void* config, std::span<const Invariant> invariants, std::size_t first,
                            PropertySet wanted)
-    : config_(config), invariants_(invariants), first_(first) {
+    : config_(config), invariants_(invariants), first_(first), signature_rules_(invariants, first, wanted) {
   for (std::size_t index = 0; index < invariants.size(); ++index)
     if (wanted.contains(first + index))
       by_scope_[static_cast<std::size_t>(invariants[index].scope)].insert(first + index);

@@ -5,6 +5,7 @@
 #include <optional>
 #include <span>
 
+#include "net/world/signature_log.hpp"
 #include "protocols/core/invariant.hpp"
 #include "support/contain.hpp"
 
@@ -24,6 +25,8 @@ class InvariantSet {
   // Those that read several processes.
   PropertySet joint() const { return of(InvariantScope::kPair) | of(InvariantScope::kAll); }
 
+  const world::SignatureRules& signature_rules() const { return signature_rules_; }
+
   // Fills in the configuration. An invariant that does not return is violated.
   PropertySet violated(InvariantScope scope, InvariantInput input) const;
 
@@ -31,7 +34,8 @@ class InvariantSet {
   const void* config_ = nullptr;
   std::span<const Invariant> invariants_;
   std::size_t first_ = 0;
-  std::array<PropertySet, 4> by_scope_{};
+  std::array<PropertySet, 5> by_scope_{};
+  world::SignatureRules signature_rules_;
 };
 
 }  // namespace parley::explore

@@ -78,7 +78,7 @@ Step StepTable::run(std::uint32_t local, const Input& input, Choices& choices) {
   add_effects(self, input, effects, step);
   const std::uint32_t after = workspace_->id = number(workspace_->local);
   if (after != local) step.local = after;
-  step.broken = facts_[after].broken | broken_by_step(local, after);
+  step.broken = step.broken | facts_[after].broken | broken_by_step(local, after);
   step.choices = choices.taken();
   return step;
 }
@@ -105,7 +105,7 @@ void StepTable::add_cut_steps(std::uint32_t local, const Input& input, std::vect
 
 const Effects<Erased>* StepTable::call_handler(const Input& input, Choices& choices) {
   world::Stepper<Erased>& stepper = workspace_->stepper;
-  auto& [self, at] = workspace_->local;
+  auto& [self, at, signatures] = workspace_->local;
   choices.set_coins(options_.coins);
   switch (input.kind) {
     case EventKind::kDeliver:
@@ -140,6 +140,8 @@ Step StepTable::fail(ProcessId self, const Failure& failure, const Choices& choi
 }
 
 void StepTable::add_effects(ProcessId self, const Input& input, const Effects<Erased>* effects, Step& step) {
+  if (effects != nullptr && correct_.contains(self))
+    step.broken = signatures_.add_sent<Erased>(self, *effects, workspace_->local.signatures);
   std::vector<std::uint32_t> outputs;
   if (input.kind == EventKind::kRestart) monitors_.add_crash_or_restart(self, outputs);
   for (const parley::Effect<Erased>& effect :

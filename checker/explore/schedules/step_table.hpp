@@ -9,6 +9,7 @@
 
 #include "checker/explore/crashes/monitor_table.hpp"
 #include "checker/explore/invariants/joint_invariants.hpp"
+#include "checker/explore/invariants/signature_history.hpp"
 #include "checker/explore/schedules/schedules.hpp"
 
 namespace parley::explore::schedules {
@@ -94,6 +95,8 @@ class StepTable {
   struct Local {
     ProcessId self;
     world::LocalState<Erased> at;
+    SignatureHistory::Log signatures = {};
+    static constexpr bool kEndsWithAdded = true;
   };
   struct Facts {
     const void* inspected = nullptr;  // the state, if the process is correct and up
@@ -122,6 +125,7 @@ class StepTable {
   const ExploreOptions& options_;
   ProcessSet correct_;
   InvariantSet invariants_;
+  SignatureHistory signatures_{invariants_.signature_rules()};
   std::unique_ptr<Workspace> workspace_;
   Numbered<Local> locals_;
   std::vector<Facts> facts_;  // by local value

@@ -161,6 +161,16 @@ class Rerunner {
     }
   }
 
+  void note_signatures(ProcessId self, const world::SignatureRules& rules, BrokenInvariant& broken) const {
+    std::map<std::uint64_t, std::pair<std::size_t, world::SentSignature>> earliest;
+    for (const auto& payload : world_.sent(self))
+      rules.for_each(self, reflect::const_ref(payload.message), [&](const world::SentSignature& sent) {
+        const auto& [step, first] = earliest.try_emplace(sent.slot, payload.step - 1, sent).first->second;
+        if (first.content != sent.content)
+          broken.signatures = {{step, reflect::text_of(first.value)}, {step_, reflect::text_of(sent.value)}};
+      });
+  }
+
   void note_invariant(ProcessId self, std::size_t property) {
     const std::span<const Invariant> invariants = honest_.table().invariants;
     const std::size_t first = found_.facts->first_invariant;
@@ -168,6 +178,8 @@ class Rerunner {
     BrokenInvariant& broken = found_.invariant.emplace(BrokenInvariant{.step = step_, .property = property});
     found_.typed->add(reflect::const_ref(world_.local(self).durable));
     if (!invariant.types.durable.empty()) broken.durable = to_text(world_.local(self).durable);
+    if (invariant.scope == InvariantScope::kSignature)
+      note_signatures(self, {invariants, first, PropertySet::of(property)}, broken);
     if (invariant.scope != InvariantScope::kPair && invariant.scope != InvariantScope::kAll) return;
     std::vector<const void*> states(world_.size());
     for (std::uint32_t id = 0; id < world_.size(); ++id) states[id] = inspected(ProcessId{id});

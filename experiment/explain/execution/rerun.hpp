@@ -26,6 +26,7 @@ struct BrokenInvariant {
   std::vector<std::uint32_t> peers = {};  // whose states are needed too; none of them can be left out
   std::string durable = {};               // if the invariant reads it
   std::size_t property = 0;
+  std::vector<std::pair<std::size_t, std::string>> signatures = {};  // that conflict, with their steps
 };
 
 struct Rerun {

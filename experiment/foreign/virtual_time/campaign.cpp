@@ -158,6 +158,7 @@ void adapt_campaign(faults::CampaignOptions& options, const Instance& instance, 
   // With a given plan, faults spread over the whole run instead of its beginning. Clients keep these runs busy.
   options.plan = byzantine_plan(instance);
   options.copies_worlds = false;
+  options.runs_programs = true;
   options.reboots = false;  // a node also takes the time of day from its clock
   options.has_lulls = true;
   std::erase(options.properties, WorkloadMonitor::kProperties[property::kReread].name);  // --keep-going lists all

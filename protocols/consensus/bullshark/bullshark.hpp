@@ -7,6 +7,7 @@
 #include "protocols/consensus/digest.hpp"
 #include "protocols/consensus/store_replica.hpp"
 #include "protocols/core/certificate.hpp"
+#include "protocols/core/standard_invariants.hpp"
 
 namespace parley::bullshark {
 
@@ -137,6 +138,9 @@ struct Protocol {
                                       among("checkpoint_rounds", "[2, 4, 8]"),
                                       among("think_ticks", "[0, 0, 0, 100]"),
                                       among("text_bytes", "[0, 0, 0, 8]")};
+  static constexpr std::array kInvariants{
+      signs_once<Ack, &Ack::round, &Ack::author>("one_ack"),
+      same_state_at<State, &consensus::StoreReplica::applied, &consensus::StoreReplica::machine>()};
 
   static State initial(const Config& config, ProcessId self, const Durable& durable);
   static void on_start(const Config& config, State& state, Context<Protocol>& context);

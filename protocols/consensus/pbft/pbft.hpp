@@ -21,6 +21,7 @@
 #include "protocols/consensus/raft/state_machine.hpp"
 #include "protocols/core/problems/replicated_log.hpp"
 #include "protocols/core/process.hpp"
+#include "protocols/core/standard_invariants.hpp"
 
 namespace parley {
 struct Domain;
@@ -290,7 +291,9 @@ struct Protocol {
                                       unsafe_unless("max_view", "0"), unsafe_if<&never_retransmits>("status_ticks")};
   static std::uint32_t quorum(const Config& config) { return (config.n + config.t) / 2 + 1; }
   static bool live_with_quorum(const Config& config) { return !never_retransmits(config) && config.max_view == 0; }
-  static constexpr auto kInvariants = kStateInvariants;
+  static constexpr auto kInvariants =
+      with_invariants(kStateInvariants, signs_once<Ordering, &Ordering::view, &Ordering::sequence>("one_pre_prepare"),
+                      signs_once<Acceptance, &Acceptance::view, &Acceptance::sequence>("one_prepare"));
   static constexpr auto kRanges = kSafeRanges;
 
   static State initial(const Config& config, ProcessId self, const Durable& durable);

@@ -13,7 +13,8 @@ ProcessId proposer(const Node& node, Height height, Round round) {
 
 RoundLog* log_of(const Node& node, Height height, Round round) {
   const Position& here = node.self.position;
-  if (height < here.height || height > here.height + kLookahead || round > here.round + kLookahead) return nullptr;
+  const Round reached = height == here.height ? here.round : 1;
+  if (height < here.height || height > here.height + kLookahead || round > reached + kLookahead) return nullptr;
   return &node.self.log[height][round];
 }
 
@@ -159,6 +160,16 @@ void skip_rounds(const Node& node) {
 }
 
 }  // namespace
+
+std::uint64_t logged_rounds(const Validator& self) {
+  std::uint64_t rounds = 0;
+  for (const auto& [height, of_height] : self.log) rounds += of_height.size();
+  return rounds;
+}
+
+std::uint64_t most_logged_rounds(const Config&, const Validator& self) {
+  return self.position.round + (kLookahead + 1) * (kLookahead + 2);
+}
 
 void keep(const Node& node, Record record) {
   tendermint::apply(node.self.kept, record);

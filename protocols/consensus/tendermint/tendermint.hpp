@@ -6,6 +6,7 @@
 
 #include "protocols/consensus/store_replica.hpp"
 #include "protocols/consensus/tendermint/monitor.hpp"
+#include "protocols/core/standard_invariants.hpp"
 
 namespace parley::tendermint {
 
@@ -152,6 +153,8 @@ struct Validator {
 };
 
 Digest id_of(const Block& block);
+std::uint64_t logged_rounds(const Validator& self);
+std::uint64_t most_logged_rounds(const Config& config, const Validator& self);
 
 struct Protocol {
   using Config = tendermint::Config;
@@ -172,6 +175,11 @@ struct Protocol {
                                       among("think_ticks", "[0, 0, 0, 100]"),
                                       among("text_bytes", "[0, 0, 0, 8]"),
                                       among("checkpoint_heights", "[1, 2, 1000, 1000]")};
+  static constexpr std::array kInvariants{
+      signs_once<Prevote, &Prevote::height, &Prevote::round>("one_prevote"),
+      signs_once<Precommit, &Precommit::height, &Precommit::round>("one_precommit"),
+      same_state_at<State, &consensus::StoreReplica::applied, &consensus::StoreReplica::machine>(),
+      bounded_memory<State, &logged_rounds, &most_logged_rounds>()};
 
   static State initial(const Config& config, ProcessId self, const Durable& durable);
   static void on_start(const Config& config, State& state, Context<Protocol>& context);
