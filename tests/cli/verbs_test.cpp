@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "tests/cli/result_shape.hpp"
 #include "tests/cli/verb_fixture.hpp"
 #include "tests/source_dir.hpp"
 
@@ -32,38 +33,6 @@ class Verbs : public VerbFixture {
     return "none";
   }
 };
-
-std::set<std::string> names_of(const json& object) {
-  std::set<std::string> names;
-  for (const auto& [name, value] : object.items()) names.insert(name);
-  return names;
-}
-
-// The fields that every verb writes; `note` says why a verdict is what it is, and simulate and attack add two each.
-void expect_well_formed(const json& object, const std::string& verb, const std::string& file, std::uint64_t seed) {
-  std::set<std::string> names = names_of(object);
-  for (const char* name : {"trace_hash", "intervals"}) EXPECT_EQ(names.erase(name), verb == "simulate" ? 1U : 0U);
-  EXPECT_EQ(names.erase("unreached_lines") + names.erase("undelivered_kinds"), verb == "attack" ? 2U : 0U);
-  EXPECT_EQ(names.erase("scope"), verb == "attack" || verb == "explore" || verb == "simulate" ? 1U : 0U);
-  EXPECT_EQ(names, (std::set<std::string>{"verb", "version", "file", "seed", "verdicts", "metrics", "seconds",
-                                          "peak_rss_bytes"}));
-  EXPECT_EQ(object.at("verb"), verb);
-  EXPECT_FALSE(object.at("version").get<std::string>().empty());
-  EXPECT_EQ(object.at("file"), file);
-  EXPECT_EQ(object.at("seed"), seed);
-  EXPECT_FALSE(object.at("verdicts").empty());
-  for (const json& verdict : object.at("verdicts")) {
-    std::set<std::string> members = names_of(verdict);
-    for (const char* name : {"note", "engine", "evidence"}) members.erase(name);
-    EXPECT_EQ(members, (std::set<std::string>{"property", "verdict", "seconds"}));
-    EXPECT_TRUE(verdict.at("verdict") == "holds" || verdict.at("verdict") == "violated" ||
-                verdict.at("verdict") == "unknown");
-    EXPECT_TRUE(verdict.at("seconds").is_number());
-  }
-  for (const auto& [name, value] : object.at("metrics").items()) EXPECT_TRUE(value.is_number()) << name;
-  EXPECT_TRUE(object.at("seconds").is_number());
-  EXPECT_GT(object.at("peak_rss_bytes").get<std::uint64_t>(), 1'000'000U);
-}
 
 void expect_self_contained(const std::string& page) {
   EXPECT_TRUE(page.starts_with("<!doctype html>"));
