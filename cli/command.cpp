@@ -254,7 +254,7 @@ void add_other_verbs(CLI::App& app, Command& command) {
 }
 
 int dispatch(Command& command, const ForeignCommand& foreign, const SourceCommand& source, const SpecCommand& spec,
-             const HostsCommand& hosts) {
+             const HostsCommand& hosts, const ServersCommand& servers) {
   on_all_ranks([&] { return check_outputs(command), true; });
   const std::atomic<bool>& stop = stop_flag();
   const Deadline deadline(command.timeout_seconds);
@@ -269,6 +269,7 @@ int dispatch(Command& command, const ForeignCommand& foreign, const SourceComman
   if (source.break_at) return replay_to_breakpoint(command, *source.break_at, source.argv);
   if (command.threads == 0)
     command.threads = std::max(1U, std::thread::hardware_concurrency() / (ranks() == nullptr ? 1 : ranks()->here()));
+  if (servers.applies()) return run_servers(command, servers, foreign, stop);
   if (spec.applies_to(command)) return run_spec_verb(command, spec, foreign, stop);
   if (const std::optional<int> status = run_foreign(command, foreign, stop)) return *status;
   if (needs_controller(command, hosts)) return run_controller(command, hosts, stop);
@@ -303,7 +304,11 @@ void check_words(const CLI::App& verb, const Command& command) {
   const std::string name = positionals.front()->get_name();
   if (std::find(command.files.begin(), command.files.end(), "") != command.files.end())
     throw CLI::ValidationError(name, "expected a name, found an empty one");
-  if (verb.get_name() == "attack" && verb.count("--bin") > 0) return;
+  if (verb.get_name() == "attack" && verb.count("--bin") + verb.count("--servers") > 0) return;
+  if (verb.get_option_no_throw("--servers") != nullptr && verb.count("--servers") == 0 && name != "EXPERIMENT")
+    for (const std::filesystem::path& file : command.files)
+      if (file.string().ends_with(".faults.json"))
+        throw CLI::ValidationError(file.string(), "a finding never names a program to run; add --servers FILE");
   if (command.files.empty() && !command.from.empty()) return;
   // The store of these two may be given by an option instead.
   if (command.files.empty() && (!command.cluster.empty() || !command.store.judge.empty())) return;
@@ -361,6 +366,8 @@ int run_command(int argc, char** argv) {
   add_hosts_options(app, command, hosts);
   ForeignCommand foreign;
   add_foreign_options(app, foreign);
+  ServersCommand servers;
+  add_servers_options(app, servers);
   simplify_help(app);
   SourceCommand source;
   source.argv = argv;
@@ -379,7 +386,7 @@ int run_command(int argc, char** argv) {
   const int status = guarded(command, [&] {
     prepare_source_tools(command, source);
     if (ranks() != nullptr) require_same_command(*verb, command);
-    return with_junit(command, [&] { return dispatch(command, foreign, source, spec, hosts); });
+    return with_junit(command, [&] { return dispatch(command, foreign, source, spec, hosts, servers); });
   });
   const int written = guarded(command, [] {
     finish_output();

@@ -7,6 +7,7 @@
 #include "cli/hosts/verbs.hpp"
 #include "cli/member/member.hpp"
 #include "cli/serve/serve.hpp"
+#include "cli/servers/verbs.hpp"
 #include "cli/specs/verbs.hpp"
 #include "cli/testing/verbs.hpp"
 #include "cli/verbs/first_order_run.hpp"
@@ -105,6 +106,11 @@ std::optional<int> cli::run_foreign(const Command& command, const ForeignCommand
   const bool may_apply = !given.bin.empty() || given.language != "c++" ||
                          (command.verb == "replay" && may_be_foreign_trace(command.files.front()));
   return may_apply ? from_part<run_foreign>("foreign")(command, given, stop) : std::nullopt;
+}
+
+int cli::run_servers(const Command& command, const ServersCommand& given, const ForeignCommand& shared,
+                     const std::atomic<bool>& stop) {
+  return from_part<run_servers>("servers")(command, given, shared, stop);
 }
 
 int cli::with_nodes(Command command, const ForeignCommand& given, const VerbWithNodes& verb) {

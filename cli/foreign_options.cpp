@@ -67,7 +67,7 @@ void add_foreign_options(CLI::App& app, ForeignCommand& given) {
   };
   add("-w,--workload", given.workload,
       "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv (default), kafka, "
-      "txn-list-append or txn-rw-register");
+      "txn-list-append or txn-rw-register; with --servers also set or lock");
   add("--node-count", given.nodes, "number of nodes (default: 3)")->check(CLI::Range(1U, 100U));
   add("--concurrency", given.concurrency, "number of clients, or clients per node such as 2n");
   add("--time-limit", given.time_limit, "seconds of requests, or of the campaign in virtual time (default: 10)");
@@ -78,7 +78,8 @@ void add_foreign_options(CLI::App& app, ForeignCommand& given) {
   add("--topology", given.topology, "for broadcast: grid (default), line, total, tree2, tree3 or tree4");
   add("--nemesis", given.nemesis,
       "faults, separated by commas: delay, loss, duplicate, partition, majorities-ring, "
-      "pause, kill, kill-one, power, twins, mutate")
+      "pause, kill, kill-one, power, twins, mutate; with --servers: partition, delay, reset, pause, freeze, kill, "
+      "power, boot, slow-disk, clock, an action's name, or none")
       ->delimiter(',')
       ->allow_extra_args(false);
   add("--nemesis-interval", given.nemesis_interval, "mean seconds of a fault (default: a quarter of the time limit)");
@@ -99,6 +100,33 @@ void add_foreign_options(CLI::App& app, ForeignCommand& given) {
   app.get_subcommand("new")
       ->add_option("--language", given.language, "c++ (default), python or go")
       ->check(CLI::IsMember({"c++", "python", "go"}));
+}
+
+void add_servers_options(CLI::App& app, ServersCommand& given) {
+  static constexpr std::array kShared{"--workload",   "--node-count",   "--concurrency",  "--rate",
+                                      "--latency",    "--nemesis",      "--virtual-time", "--consistency-models",
+                                      "--time-limit", "--recovery-time"};
+  for (const char* name : {"attack", "replay", "test"}) {
+    CLI::App& verb = *app.get_subcommand(name);
+    CLI::Option* servers =
+        verb.add_option("--servers", given.description, "run the unchanged TCP servers that this file describes");
+    servers->check(path_name());
+    for (const char* other : {"--bin", "--source", "--conform", "--from", "--only", "--strict"})
+      if (verb.get_option_no_throw(other) != nullptr) servers->excludes(other);
+  }
+  CLI::App& attack = *app.get_subcommand("attack");
+  for (const char* name : kShared)
+    attack.get_option(name)->group("Options with --bin or --servers")->remove_needs(attack.get_option("--bin"));
+  app.callback([&attack, &given] {
+    for (const char* name : kShared) {
+      if (attack.count(name) == 0) continue;
+      if (attack.count("--bin") + attack.count("--servers") == 0) throw CLI::RequiresError(name, "--bin or --servers");
+      given.shared_options.insert(name);
+    }
+  });
+  app.get_subcommand("new")
+      ->add_flag("--servers", given.writes_starter, "write a description of TCP servers, with its client")
+      ->excludes("--language");
 }
 
 }  // namespace parley::cli

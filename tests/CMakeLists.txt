@@ -101,6 +101,13 @@ foreach(name hosts liveness replacement schema specs)
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/${name}_test.py $<TARGET_FILE:parley>
                           ${arguments_${name}})
 endforeach()
+if(TARGET parley_tracer)
+  parley_add_test(cli/servers NEEDS parley module_part_servers module_part_stores
+                  COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/servers/servers_test.py $<TARGET_FILE:parley>
+                          ${PROJECT_BINARY_DIR}/etcd/usr/bin)
+endif()
+parley_add_test(cli/objects NEEDS parley module_part_stores
+                COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/objects_test.py $<TARGET_FILE:parley>)
 parley_add_test(examples/bounds NEEDS parley module_part_scenarios module_part_code
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/examples/bounds_test.py $<TARGET_FILE:parley>)
 parley_add_test(site/checks NEEDS parley COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/tools/site_test.py)

@@ -99,6 +99,18 @@ parley_install_quint() {
     "@informalsystems/quint@$version" || echo "parley: npm could not install Quint, so the test cli/specs fails" >&2
 }
 
+# The test cli/servers runs etcd. Its packages are only unpacked, because installing them would start a service.
+parley_unpack_etcd() {
+  [[ ! -x build/etcd/usr/bin/etcd ]] || return 0
+  local download=(apt-get download etcd-server etcd-client) package
+  mkdir -p build/etcd
+  (
+    cd build/etcd &&
+      { "${download[@]}" || { parley_update_index && "${download[@]}"; }; } &&
+      for package in ./*.deb; do dpkg-deb -x "$package" .; done
+  ) || echo "parley: could not download etcd, so the test cli/servers needs it in PATH" >&2
+}
+
 # On other systems CMake finds out about the libraries.
 parley_have_tools() {
   local tool

@@ -18,12 +18,8 @@ std::map<std::string, std::string> node_starter_files(bool is_go) {
           {"parley/go.mod", copy_of("go/src/parley/go.mod")}};
 }
 
-}  // namespace
-
-int write_node_starter(const Command& command, const std::string& language) {
+void write_starter_files(const Command& command, const std::map<std::string, std::string>& files) {
   const std::filesystem::path& folder = command.files.front();
-  const bool is_go = language == "go";
-  const std::map<std::string, std::string> files = node_starter_files(is_go);
   for (const auto& [name, text] : files)
     if (std::filesystem::exists(std::filesystem::symlink_status(folder / name)))
       throw InputError((folder / name).string(), "", "exists already; nothing was written. Choose another folder");
@@ -31,6 +27,24 @@ int write_node_starter(const Command& command, const std::string& language) {
     write_text(folder / name, text);
     if (!command.quiet) say("wrote {}\n", (folder / name).string());
   }
+}
+
+}  // namespace
+
+int write_servers_starter(const Command& command) {
+  std::map<std::string, std::string> files;
+  for (const char* name : {"servers.json", "server.py", "client.py"})
+    files[name] = read_file(installation().data / "examples/servers/starter" / name);
+  write_starter_files(command, files);
+  if (!command.quiet)
+    say("\nIn that folder, test the servers with:\n  parley attack --servers servers.json --virtual-time\n");
+  return kExitHolds;
+}
+
+int write_node_starter(const Command& command, const std::string& language) {
+  const std::filesystem::path& folder = command.files.front();
+  const bool is_go = language == "go";
+  write_starter_files(command, node_starter_files(is_go));
   using std::filesystem::perms;
   if (!is_go)
     permissions(folder / "node.py", perms::owner_exec | perms::group_exec | perms::others_exec,

@@ -3,6 +3,7 @@
 #include <charconv>
 #include <fstream>
 
+#include "cli/foreign/concurrency.hpp"
 #include "cli/foreign/run_report.hpp"
 #include "cli/foreign/starter.hpp"
 #include "cli/output.hpp"
@@ -22,14 +23,7 @@ namespace {
 
 std::uint32_t concurrency_of(const ForeignCommand& given, bool deterministic) {
   if (given.concurrency.empty()) return given.nodes * (deterministic && !given.virtual_time ? 1 : 2);
-  const bool per_node = given.concurrency.ends_with('n');
-  const char* const end = given.concurrency.data() + given.concurrency.size() - (per_node ? 1 : 0);
-  std::uint16_t count = 0;
-  const auto [stop, error] = std::from_chars(given.concurrency.data(), end, count);
-  if (error != std::errc() || stop != end)
-    throw InputError("command line", "--concurrency",
-                     "expected a number up to 1000, or clients per node such as 2n; found " + given.concurrency);
-  return count * (per_node ? given.nodes : 1);
+  return parse_concurrency(given.concurrency, given.nodes);
 }
 
 double availability_of(const std::string& text) {

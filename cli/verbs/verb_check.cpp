@@ -10,6 +10,7 @@
 #include "checker/history/history_file.hpp"
 #include "checker/history/jepsen_event.hpp"
 #include "checker/history/kafka/history.hpp"
+#include "checker/history/objects/objects.hpp"
 #include "checker/history/transactions/anomaly_json.hpp"
 #include "checker/history/transactions/check.hpp"
 #include "checker/history/transactions/reader.hpp"
@@ -53,11 +54,12 @@ std::optional<File> read_until(File (*read)(const std::filesystem::path&), const
   return file.get();
 }
 
-std::variant<history::HistoryFile, txn::HistoryFile, kafka::HistoryFile> read_any_history(
+std::variant<history::HistoryFile, txn::HistoryFile, kafka::HistoryFile, objects::HistoryFile> read_any_history(
     const std::filesystem::path& path) {
   const std::string text = support::read_text_file(path, history::kMaxHistoryMib);
   if (std::optional<kafka::HistoryFile> file = kafka::parse_logs(text, path.string())) return *std::move(file);
   if (std::optional<txn::HistoryFile> file = txn::parse_transactions(text, path.string())) return *std::move(file);
+  if (std::optional<objects::HistoryFile> file = objects::parse_objects(text, path.string())) return *std::move(file);
   return history::parse_history(text, path.string());
 }
 
@@ -117,6 +119,17 @@ class HistoryChecks {
                                      {"nemesis_events", file.nemesis_events},
                                      {"ignored_lines", file.other_lines}});
     for (const kafka::Result& found : kafka::check_logs(file))
+      report(path, {found.property, found.verdict, 0, found.note}, std::exchange(details, {}));
+  }
+
+  void check_content(const std::filesystem::path& path, const objects::HistoryFile& file) {
+    refuse_isolation_options(path);
+    if (!command_.initial.empty())
+      throw InputError(path.string(), "", "expected registers with --initial; a set starts empty, and a lock free");
+    std::string details = summarize({{"operations", file.operations.size()},
+                                     {"nemesis_events", file.nemesis_events},
+                                     {"ignored_lines", file.other_lines}});
+    for (const objects::Result& found : objects::check_object(file))
       report(path, {found.property, found.verdict, 0, found.note}, std::exchange(details, {}));
   }
 

@@ -1,5 +1,6 @@
 // Any text is refused or yields a history that can be checked, whose counterexample is a violation too.
 #include "checker/history/history_file.hpp"
+#include "checker/history/objects/objects.hpp"
 #include "checker/history/violation.hpp"
 #include "support/error.hpp"
 #include "support/text_file.hpp"
@@ -13,6 +14,8 @@ std::vector<fuzz::Input> fuzz::fuzz_seeds() {
   return {input_of(R"([{:process 0, :type :invoke, :f :append, :key "k", :value "a\u00e9"} ; comment
 #op{:process 1 :type :invoke :f :get :key "k" :x #{\a #_ 1}} {:process 1 :type :ok :f :get :value "a"}])"),
           input_of("INFO x - 0 :invoke :cas [1 [nil 2]]\n1 :invoke :read [1 nil]\n0 :info :cas\n1 :ok :read [1 2]\n"),
+          input_of("0 :invoke :add 1\n0 :ok :add 1\n1 :invoke :read nil\n1 :ok :read #{1 2}\n"),
+          input_of("0 :invoke :acquire nil\n0 :ok :acquire nil\n0 :invoke :release nil\n0 :info :release nil\n"),
           input_of("0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :cas [1 {2 3}]\n1 :ok :cas [1 {2 3}]\n"),
           input_of(R"({"client":0,"call":"put","key":"k","value":"a","asked":1}
 {"client":1,"call":"cas","key":"k","value":"b","expected":"","asked":2,"answered":3,"done":false}
@@ -22,6 +25,8 @@ std::vector<fuzz::Input> fuzz::fuzz_seeds() {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   history::KvHistory operations;
   try {
+    if (const auto object = objects::parse_objects(fuzz::text_of(data, size), "h"))
+      check(!objects::check_object(*object).empty(), "a set or a lock gets verdicts");
     operations =
         history::parse_history(support::normalize_text(std::string(fuzz::text_of(data, size))), "h").operations;
   } catch (const InputError&) {

@@ -4,6 +4,7 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
+#include <sys/sysinfo.h>
 #include <sys/times.h>
 
 #include "net/foreign/tracer/machine.hpp"
@@ -12,7 +13,7 @@
 
 namespace parley::tracer {
 
-const std::map<int, Machine::Handler>& Machine::handlers() {
+const std::map<int, Machine::Handler>& Machine::node_handlers() {
   static const std::map<int, Handler> table = [] {
     std::map<int, Handler> all;
     const auto add = [&](Handler handler, std::initializer_list<int> calls) {
@@ -57,6 +58,27 @@ const std::map<int, Machine::Handler>& Machine::handlers() {
     return all;
   }();
   return table;
+}
+
+// A host's PID namespace gives the same ids in every run, so they need no translation.
+const std::map<int, Machine::Handler>& Machine::handlers() const {
+  static const std::map<int, Handler> on_host = [] {
+    std::map<int, Handler> all = node_handlers();
+    std::erase_if(all, [](const auto& entry) {
+      const bool signals = entry.first == SYS_rt_sigqueueinfo || entry.first == SYS_rt_tgsigqueueinfo;
+      return entry.second == &Machine::on_path || (entry.second == &Machine::on_ids && !signals);
+    });
+    for (const int call : {SYS_getpid, SYS_gettid, SYS_getppid}) all.erase(call);
+    for (const int call : {SYS_bind, SYS_listen, SYS_connect, SYS_shutdown, SYS_getsockname, SYS_getpeername,
+                           SYS_getsockopt, SYS_setsockopt})
+      all[call] = &Machine::on_socket;
+    all[SYS_socket] = &Machine::on_new_socket;
+    all[SYS_sendmsg] = all[SYS_sendmmsg] = &Machine::on_write;
+    all[SYS_signalfd] = all[SYS_signalfd4] = &Machine::on_signal_file;
+    all[SYS_sysinfo] = &Machine::on_system_facts;
+    return all;
+  }();
+  return host_ == nullptr ? node_handlers() : on_host;
 }
 
 // A thread is preempted before a call on files, or after one that is answered. Any other call may have to wait, and
@@ -167,6 +189,15 @@ void Machine::on_exit(Thread& thread) {
   } else if (leader != nullptr && leader->awaited == Awaited::kSiblings && siblings == 1) {
     leader->end_wait();
   }
+}
+
+void Machine::on_system_facts(Thread& thread) {
+  struct sysinfo facts {};
+  facts.uptime = static_cast<long>(clock_.now() / kSecond);
+  facts.totalram = facts.freeram = kHostMemoryBytes;
+  facts.mem_unit = facts.procs = 1;
+  thread.put(thread.argument(0), facts);
+  thread.answer(0);
 }
 
 void Machine::on_network(Thread& thread) {

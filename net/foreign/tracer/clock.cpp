@@ -8,7 +8,7 @@
 #include <sys/mman.h>
 
 // Clock::read() plus Clock::origin_of(), as the vDSO's function. Its data begins 2048 bytes after its code.
-extern "C" const std::array<char, 128> kVdsoCode;
+extern "C" const std::array<char, 256> kVdsoCode;
 asm(R"(
   .pushsection .rodata
 kVdsoCode:
@@ -37,25 +37,50 @@ kVdsoCode:
 3:mov $228, %eax          # the system call
   syscall
   ret
-  .org kVdsoCode+128
+  .org kVdsoCode+128      # the time of day
+  test %rdi, %rdi
+  jz 5f
+  lea kVdsoCode+2048(%rip), %rcx
+  decq 16(%rcx)
+  js 5f
+  addq $1000, (%rcx)
+  mov (%rcx), %rax
+  add 8(%rcx), %rax
+  xor %edx, %edx
+  mov $1000, %ecx
+  div %rcx
+  xor %edx, %edx
+  mov $1000000, %ecx
+  div %rcx
+  mov %rax, (%rdi)
+  mov %rdx, 8(%rdi)
+  xor %eax, %eax
+  test %rsi, %rsi         # the time zone
+  jz 4f
+  mov %rax, (%rsi)
+4:ret
+5:mov $96, %eax
+  syscall
+  ret
+  .org kVdsoCode+256
   .popsection
 )");
 
 namespace parley::tracer {
 
-// A shared object with one symbol.
+// A shared object with two symbols.
 // NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): ELF and the code above fix the layout
 struct Clock::Image {
   Elf64_Ehdr header;
   std::array<Elf64_Phdr, 2> segments;
   std::array<Elf64_Dyn, 8> dynamic;
-  std::array<Elf64_Sym, 2> symbols;
-  std::array<Elf64_Word, 5> hash;
+  std::array<Elf64_Sym, 3> symbols;
+  std::array<Elf64_Word, 6> hash;
   Elf64_Verdef version;
   Elf64_Verdaux version_name;
-  std::array<Elf64_Versym, 2> symbol_versions;
-  std::array<char, 32> names;
-  alignas(2048) std::array<char, 128> code;
+  std::array<Elf64_Versym, 3> symbol_versions;
+  std::array<char, 56> names;
+  alignas(2048) std::array<char, 256> code;
   alignas(4096) Nanos now;
   Nanos epoch;
   std::int64_t readings_left;
@@ -87,17 +112,24 @@ Clock::Clock(Nanos now, Nanos epoch) : file_(granted(memfd_create("clock", MFD_C
                       {DT_VERSYM, {offsetof(Image, symbol_versions)}},
                       {DT_NULL, {0}}}};
   image_->symbols[1] = {
-      1, ELF64_ST_INFO(STB_GLOBAL, STT_FUNC), STV_DEFAULT, 1, offsetof(Image, code), sizeof kVdsoCode};
+      1, ELF64_ST_INFO(STB_GLOBAL, STT_FUNC), STV_DEFAULT, 1, offsetof(Image, code), sizeof kVdsoCode / 2};
   image_->hash = {1, 2, 1, 0, 0};  // one bucket, which holds symbol 1
-  image_->names = {"\0__vdso_clock_gettime\0LINUX_2.6"};
+  image_->names = {"\0__vdso_clock_gettime\0LINUX_2.6\0__vdso_gettimeofday"};
   constexpr Elf64_Word kVersionHash = 0x3ae75f6;  // the ELF hash of LINUX_2.6
   image_->version = {VER_DEF_CURRENT, 0, 2, 1, kVersionHash, sizeof(Elf64_Verdef), 0};
   image_->version_name = {sizeof "\0__vdso_clock_gettime", 0};
-  image_->symbol_versions = {0, 2};
+  image_->symbol_versions = {0, 2, 2};
   image_->code = kVdsoCode;
   image_->now = now;
   image_->epoch = epoch;
   note_wait();
+}
+
+void Clock::export_time_of_day() {
+  Elf64_Sym& symbol = image_->symbols[2] = image_->symbols[1];
+  symbol.st_name = sizeof "\0__vdso_clock_gettime\0LINUX_2.6";
+  symbol.st_value += symbol.st_size;
+  image_->hash = {1, 3, 1, 0, 2, 0};
 }
 
 Clock::~Clock() {
@@ -112,6 +144,10 @@ void Clock::advance_to(Nanos time) {
   if (time <= image_->now) return;
   if (!is_busy_) slept_ += time - image_->now;
   image_->now = time;
+}
+
+void Clock::shift_date(std::int64_t nanoseconds) {
+  image_->epoch += static_cast<Nanos>(nanoseconds);
 }
 
 Nanos Clock::origin_of(std::uint64_t id) const {

@@ -27,12 +27,16 @@ class Clock {
   Clock(const Clock&) = delete;
   Clock& operator=(const Clock&) = delete;
 
+  // Adds gettimeofday to the vDSO. Traces of `--bin` count on its being a system call, where threads may switch.
+  void export_time_of_day();
+
   Nanos now() const;
   Nanos date() const { return now() + origin_of(CLOCK_REALTIME); }
   // The time that has passed in readings, and while a thread was busy polling.
   Nanos cpu_time() const { return now() - slept_; }
   void set_busy(bool is_busy) { is_busy_ = is_busy; }
   void advance_to(Nanos time);
+  void shift_date(std::int64_t nanoseconds);
   // What the POSIX clock `id` shows beyond now().
   Nanos origin_of(std::uint64_t id) const;
   // Takes a microsecond, so that no two readings are equal.

@@ -21,26 +21,6 @@ Descriptor open_to_read(const fs::path& file) {
   return Descriptor(on_disk(open(file.c_str(), O_RDONLY | O_CLOEXEC)));
 }
 
-// Holes are skipped, so a preallocated log costs nothing.
-DiskModel::Contents differences(int file, const DiskModel::Contents& known, std::uint64_t begin = 0,
-                                std::uint64_t end = DiskModel::kEnd) {
-  constexpr std::uint64_t kBytes = DiskModel::kPageBytes;
-  DiskModel::Contents change{static_cast<std::uint64_t>(on_disk(lseek(file, 0, SEEK_END)))};
-  for (std::uint64_t number = begin / kBytes; number * kBytes < std::min(end, change.size); ++number) {
-    DiskModel::Page page{};
-    on_disk(pread(file, page.data(), kBytes, static_cast<off_t>(number * kBytes)));
-    if (std::memcmp(page.data(), known.page(number).data(), kBytes) != 0) {
-      change.pages[number] = std::make_shared<DiskModel::Page>(page);
-    } else if (!known.pages.contains(number)) {
-      const off_t data = lseek(file, static_cast<off_t>((number + 1) * kBytes), SEEK_DATA);
-      const auto stored = known.pages.upper_bound(number);
-      number = (data < 0 ? DiskModel::kEnd : static_cast<std::uint64_t>(data)) / kBytes - 1;
-      if (stored != known.pages.end()) number = std::min(number, stored->first - 1);
-    }
-  }
-  return change;
-}
-
 // A socket ends with its process, so the model leaves it out.
 std::set<std::string> names_in(const fs::path& folder) {
   std::set<std::string> names;
@@ -67,6 +47,31 @@ bool has_user_attributes(const fs::path& path) {
 }
 
 }  // namespace
+
+// Holes are skipped, so a preallocated log costs nothing.
+DiskModel::Contents differences(int file, const DiskModel::Contents& known, std::uint64_t begin, std::uint64_t end) {
+  constexpr std::uint64_t kBytes = DiskModel::kPageBytes;
+  DiskModel::Contents change{static_cast<std::uint64_t>(on_disk(lseek(file, 0, SEEK_END)))};
+  for (std::uint64_t number = begin / kBytes; number * kBytes < std::min(end, change.size); ++number) {
+    DiskModel::Page page{};
+    on_disk(pread(file, page.data(), kBytes, static_cast<off_t>(number * kBytes)));
+    if (std::memcmp(page.data(), known.page(number).data(), kBytes) != 0) {
+      change.pages[number] = std::make_shared<DiskModel::Page>(page);
+    } else if (!known.pages.contains(number)) {
+      const off_t data = lseek(file, static_cast<off_t>((number + 1) * kBytes), SEEK_DATA);
+      const auto stored = known.pages.upper_bound(number);
+      number = (data < 0 ? DiskModel::kEnd : static_cast<std::uint64_t>(data)) / kBytes - 1;
+      if (stored != known.pages.end()) number = std::min(number, stored->first - 1);
+    }
+  }
+  return change;
+}
+
+void write_contents(int file, const DiskModel::Contents& contents) {
+  for (const auto& [number, page] : contents.pages)
+    on_disk(pwrite(file, page->data(), page->size(), static_cast<off_t>(number * page->size())));
+  on_disk(ftruncate(file, static_cast<off_t>(contents.size)));
+}
 
 Disk::Disk(Path root) : root_(std::move(root)) {
   rewrite();
@@ -165,11 +170,11 @@ void Disk::checkpoint() {
     for (const DiskModel::Change& change : event) checkpoint_.apply(change);
 }
 
-void Disk::crash(std::uint64_t events, std::optional<std::uint64_t> power_cut) {
+void Disk::crash(std::uint64_t events, std::optional<std::uint64_t> power_cut, bool orders_appends) {
   verify(DiskModel::kRoot, root_);
   recent_.resize(std::clamp(events, checkpoint_events_, this->events()) - checkpoint_events_);
   checkpoint();
-  if (Rng rng(power_cut.value_or(0)); power_cut) checkpoint_.cut_power(rng);
+  if (Rng rng(power_cut.value_or(0)); power_cut) checkpoint_.cut_power(rng, orders_appends);
   model_ = checkpoint_;
   rewrite();
 }
@@ -208,9 +213,7 @@ void Disk::write_out(Id id, const Path& path, std::map<Id, Path>& written) {
     for (const auto& [name, child] : inode.cached.names) write_out(child, path / name, written);
   } else if (S_ISREG(mode)) {
     const Descriptor file(on_disk(open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRWXU)));
-    for (const auto& [number, page] : inode.cached.contents.pages)
-      on_disk(pwrite(file.get(), page->data(), page->size(), static_cast<off_t>(number * page->size())));
-    on_disk(ftruncate(file.get(), static_cast<off_t>(inode.cached.contents.size)));
+    write_contents(file.get(), inode.cached.contents);
     set_modified(path, inode.attributes.modified);
   } else {
     on_disk(S_ISLNK(mode) ? symlink(inode.target.c_str(), path.c_str()) : mknod(path.c_str(), mode, 0));

@@ -14,6 +14,12 @@
 
 namespace parley::tracer {
 
+// The pages of an open file that are not as `known`, and its size.
+DiskModel::Contents differences(int file, const DiskModel::Contents& known, std::uint64_t begin = 0,
+                                std::uint64_t end = DiskModel::kEnd);
+// REQUIRES: the file is empty.
+void write_contents(int file, const DiskModel::Contents& contents);
+
 class Disk {
  public:
   using Path = std::filesystem::path;
@@ -22,6 +28,7 @@ class Disk {
   explicit Disk(Path root);
 
   bool holds(const Path& path) const { return ids_.size() > 1 && id_of(path) != DiskModel::kNone; }
+  const DiskModel& model() const { return model_; }
   bool has_maps() const { return !mapped_.empty(); }
 
   // These bytes and the size may have changed, at the calendar time `now`.
@@ -30,6 +37,7 @@ class Disk {
   void note_attributes(const Path& path);
   void note_sync(const Path& path, std::uint64_t begin = 0, std::uint64_t end = DiskModel::kEnd);
   void note_sync_of_all() { record(DiskModel::Sync{}); }
+  void note_sync_of_names() { record(DiskModel::SyncNames{}); }
   // A write through a shared map leaves no sign, so scan_maps() compares such files whole.
   void note_map(const Path& file);
   void scan_maps();
@@ -39,7 +47,7 @@ class Disk {
   void checkpoint();
   // Rewrites the folder as it was after so many events, and then after a power cut with this seed, if any. Throws
   // Unmodelled if the folder has changed unnoticed. REQUIRES: no process uses it.
-  void crash(std::uint64_t events, std::optional<std::uint64_t> power_cut);
+  void crash(std::uint64_t events, std::optional<std::uint64_t> power_cut, bool orders_appends = false);
 
  private:
   using Id = DiskModel::Id;

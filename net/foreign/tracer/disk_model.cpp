@@ -136,15 +136,22 @@ std::set<DiskModel::Id> DiskModel::named() const {
   return reachable({kRoot}, &Inode::cached);
 }
 
-void DiskModel::cut_power(Rng& rng) {
+void DiskModel::cut_power(Rng& rng, bool orders_appends) {
   unsynced_names_.resize(draw_prefix(unsynced_names_.size(), rng));
   write_back_names(unsynced_names_.size());
   for (auto& [id, inode] : inodes_) {
     const bool tears = rng.below(2) == 0;
     inode.unsynced.resize(draw_prefix(inode.unsynced.size(), rng));
+    Contents& durable = inode.durable.contents;
+    std::uint64_t earlier_size = durable.size;
     for (Contents& change : std::exchange(inode.unsynced, {})) {
-      if (tears) tear(change, inode.durable.contents, rng);
-      inode.durable.contents.update(change);
+      earlier_size = durable.size;
+      if (tears && (!orders_appends || change.size <= earlier_size)) tear(change, durable, rng);
+      durable.update(change);
+    }
+    if (orders_appends && earlier_size < durable.size) {
+      const std::uint64_t end = earlier_size + rng.below(durable.size - earlier_size + kSectorBytes);
+      durable.update({std::clamp(end - end % kSectorBytes, earlier_size, durable.size)});
     }
     inode.cached = inode.durable;
   }

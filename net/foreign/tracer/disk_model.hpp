@@ -78,13 +78,15 @@ class DiskModel {
     std::uint64_t begin = 0;
     std::uint64_t end = kEnd;
   };
-  using Change = std::variant<Create, SetAttributes, Write, SetNames, Sync>;
+  struct SyncNames {};  // in all folders
+  using Change = std::variant<Create, SetAttributes, Write, SetNames, Sync, SyncNames>;
 
   DiskModel() { inodes_[kRoot]; }
 
   void apply(const Change& change);
   // Keeps a prefix of the unsynced changes of names, and for each file some sectors of a prefix of its unsynced writes.
-  void cut_power(Rng& rng);
+  // A file system that orders appends, such as ext4, never lets a file grow before its data: it only cuts the end off.
+  void cut_power(Rng& rng, bool orders_appends = false);
 
   const Inode& at(Id id) const { return inodes_.at(id); }
   Id find(Id folder, const std::string& name) const;
@@ -102,6 +104,9 @@ class DiskModel {
   void make(const Write& write);
   void make(const SetNames& change);
   void make(const Sync& sync);
+  void make(SyncNames /*change*/) {
+    if (!unsynced_names_.empty()) write_back_names(unsynced_names_.size());
+  }
   void set_names(const std::vector<Entry>& entries, Version Inode::*version);
   void write_back_names(std::size_t count);
   void sync_folder(Id folder);

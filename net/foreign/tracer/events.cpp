@@ -15,6 +15,7 @@ constexpr long kRestartSys = -512;
 constexpr long kRestartNoHandler = -514;
 constexpr long kRestartBlock = -516;
 constexpr int kReturnStop = SIGTRAP | 0x80;
+constexpr Nanos kSpinNap = 20 * kMillisecond;
 
 }  // namespace
 
@@ -42,9 +43,11 @@ void Machine::run(Thread& thread) {
 // None if the thread has ended.
 std::optional<int> Machine::await_stop(Thread& thread) {
   std::optional<double> cpu_before;
-  while (thread.awaited != Awaited::kNothing) {
+  // Waiting for any thread costs a walk over all of a cluster's, so that is left to the watchdog's next visit.
+  for (pid_t expected = host_ == nullptr ? -1 : thread.self.real; thread.awaited != Awaited::kNothing; expected = -1) {
     int status = 0;
-    const pid_t id = waitpid(-1, &status, __WALL);
+    const pid_t id = waitpid(expected, &status, __WALL);
+    if (id < 0 && expected > 0) continue;
     if (id < 0 && errno == EINTR) {
       look_after(thread, cpu_before);
     } else if (granted(id, "waitpid"); WIFSTOPPED(status) && (id == thread.self.real || id == thread.process.real)) {
@@ -64,6 +67,12 @@ void Machine::look_after(Thread& thread, std::optional<double>& cpu_before) {
   constexpr double kFullPipeSeconds = 0.01;  // so that endless logging ends too
   const Thread::Standing standing = thread.standing();
   if (!cpu_before) cpu_before = standing.cpu_seconds;
+  // Where in its loop a spinning thread is stopped hardly ever matters. If it does, the run is seen not to repeat.
+  constexpr int kMostSpins = 20;
+  if (host_ != nullptr && threads_.size() > 1 && standing.cpu_seconds - *cpu_before > 1 && spins_ < kMostSpins) {
+    thread.is_spinning = true;
+    return void(ptrace(PTRACE_INTERRUPT, thread.self.real, nullptr, nullptr));
+  }
   if (standing.cpu_seconds - *cpu_before > kMostCpuSeconds)
     throw EnvironmentError(
         "computed for " + std::to_string(kMostCpuSeconds) +
@@ -83,6 +92,8 @@ void Machine::on_stop(Thread& thread, int status) {
   thread.steps_left = 0;
   if (event == PTRACE_EVENT_STOP && WSTOPSIG(status) != SIGTRAP)
     throw Unmodelled("kill with a signal that stops a process");
+  if (std::exchange(thread.is_spinning, false) && event == PTRACE_EVENT_STOP && thread.on_return.empty())
+    return preempt(thread, static_cast<Nanos>(++spins_) * kSpinNap);
   if (event == PTRACE_EVENT_STOP || WSTOPSIG(status) == kReturnStop) return on_interrupt(thread);
   if (!thread.is_retrying) ++progress_;
   if (event == PTRACE_EVENT_SECCOMP) return on_call(thread);
@@ -130,6 +141,7 @@ void Machine::on_interrupt(Thread& thread) {
 
 Thread& Machine::add_process(pid_t id) {
   processes_.insert(id);
+  if (host_ != nullptr) host_->on_process(id);
   const Identity identity = identify(id);
   const long pidfd = granted(syscall(SYS_pidfd_open, id, 0), "pidfd_open");
   return threads_.emplace_back(Thread{identity, identity, std::make_shared<Descriptor>(pidfd)});
@@ -174,7 +186,7 @@ void Machine::on_exec(Thread& thread) {
   }
   thread.self = thread.process;
   release_vfork(thread.self.real);
-  if (disk_ != nullptr) find_breakpoints(thread);
+  if (disk_ != nullptr && host_ == nullptr) find_breakpoints(thread);
   try {
     prepare_program(thread, clock_, entropy_);
   } catch (const BadAddress&) {

@@ -64,6 +64,7 @@ void sync_maps(const Thread& thread, Disk& disk) {
 
 // Puts what was printed, and what was written through maps, before whatever comes next.
 void Machine::order_effects() {
+  if (host_ != nullptr) return;  // its disk is never taken back to an earlier event
   read_printed();
   disk_->scan_maps();
 }
@@ -77,9 +78,41 @@ void Machine::change_disk(Thread& thread, std::function<void(long)> on_success) 
   });
 }
 
+// Handles any other write.
+bool Machine::writes_file_of_host(Thread& thread, int number) {
+  Descriptor file = thread.borrow(number);
+  struct stat status {};
+  fstat(file.get(), &status);
+  may_have_printed_ |= S_ISFIFO(status.st_mode);
+  if (Socket* socket = socket_of(status)) return write_socket(thread, *socket, std::move(file)), false;
+  if (S_ISSOCK(status.st_mode)) bind_datagrams(thread, file.get());
+  if (!S_ISREG(status.st_mode)) return false;
+  if (thread.call() != SYS_fallocate || (thread.int_argument(1) & ~FALLOC_FL_KEEP_SIZE) != 0) return true;
+  // A hole reads the same as reserved space, and costs no memory.
+  const auto end = static_cast<off_t>(thread.argument(2) + thread.argument(3));
+  if (thread.int_argument(1) == 0 && end > status.st_size && ftruncate(file.get(), end) != 0) return true;
+  disk_->note_write(thread.path_of(number), 0, 0, clock_.date());
+  disk_->end_event();
+  thread.answer(0);
+  return false;
+}
+
+// Only the thread that syncs waits, and nothing is durable before its call returns. A journalling file system then
+// commits all earlier changes of names too.
+bool Machine::awaits_disk(Thread& thread) {
+  if (host_ == nullptr) return false;
+  const Nanos due = std::max(host_->disk_stalled_until, thread.is_syncing ? 0 : clock_.now() + host_->begin_sync());
+  thread.owes_call = thread.is_syncing = due > clock_.now();
+  if (thread.is_syncing) return block(thread, Awaited::kPreemption, due), true;
+  disk_->scan_maps();
+  disk_->note_sync_of_names();
+  return false;
+}
+
 void Machine::on_write(Thread& thread) {
   if (disk_ == nullptr) return;
   const int number = thread.int_argument(thread.call() == SYS_copy_file_range || thread.call() == SYS_splice ? 2 : 0);
+  if (host_ != nullptr && !writes_file_of_host(thread, number)) return;
   if (!disk_->holds(thread.path_of(number))) return disk_->has_maps() ? order_effects() : void();
   change_disk(thread, [this, &thread, number](long count) {
     const Descriptor file = thread.borrow(number);
@@ -90,12 +123,13 @@ void Machine::on_write(Thread& thread) {
     disk_->note_write(thread.path_of(number), begin, end, clock_.date());
     if ((flags & O_DSYNC) == 0 && (own & (RWF_DSYNC | RWF_SYNC)) == 0) return;  // O_SYNC includes O_DSYNC
     disk_->end_event();                                                         // the power can fail during the call
+    if (host_ != nullptr) disk_->note_sync_of_names();
     disk_->note_sync(thread.path_of(number), begin, end);
   });
 }
 
 void Machine::on_open(Thread& thread) {
-  on_path(thread);
+  if (host_ == nullptr) on_path(thread);
   Word flags = thread.call() == SYS_creat ? O_CREAT : thread.argument(thread.call() == SYS_open ? 1 : 2);
   if (thread.call() == SYS_openat2) flags = thread.get<Word>(flags);
   if ((flags & (O_CREAT | O_TRUNC)) == 0) return;
@@ -127,12 +161,14 @@ void Machine::on_map(Thread& thread) {
 void Machine::on_sync(Thread& thread) {
   const long call = thread.call();
   if (call == SYS_msync) {
-    if ((thread.argument(2) & MS_SYNC) != 0) change_disk(thread, [this, &thread](long) { sync_maps(thread, *disk_); });
+    if ((thread.argument(2) & MS_SYNC) != 0 && !awaits_disk(thread))
+      change_disk(thread, [this, &thread](long) { sync_maps(thread, *disk_); });
     return;
   }
   const Disk::Path file = thread.path_of(thread.int_argument(0));
   std::error_code error;
   if (call != SYS_sync && !is_regular_file(file, error) && !is_directory(file, error)) return;  // the kernel refuses
+  if (awaits_disk(thread)) return;
   thread.answer(0);
   if (disk_ == nullptr) return;
   order_effects();

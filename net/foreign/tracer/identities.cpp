@@ -19,6 +19,7 @@ pid_t Machine::shown_id(pid_t id) const {
 }
 
 Identity Machine::identify(pid_t real) {
+  if (host_ != nullptr) next_id_ = real;
   real_ids_[next_id_] = real;
   return {real, shown_ids_[real] = next_id_++};
 }

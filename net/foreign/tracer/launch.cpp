@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <iostream>
 #include <linux/fs.h>
+#include <optional>
 #include <seccomp.h>
 #include <sys/mman.h>
 #include <sys/personality.h>
@@ -15,7 +16,15 @@
 namespace parley::tracer {
 namespace {
 
-void install_filter(std::span<const int> trapped) {
+// Only shared maps and cloned files concern the disk. Go's polls without a timeout are a third of a server's calls.
+std::optional<scmp_arg_cmp> condition_of(int call, bool is_server) {
+  if (call == SYS_mmap) return scmp_arg_cmp{3, SCMP_CMP_MASKED_EQ, MAP_SHARED, MAP_SHARED};
+  if (call == SYS_ioctl) return scmp_arg_cmp{1, SCMP_CMP_EQ, FICLONE, 0};
+  if (call == SYS_epoll_pwait && is_server) return scmp_arg_cmp{3, SCMP_CMP_NE, 0, 0};
+  return std::nullopt;
+}
+
+void install_filter(std::span<const int> trapped, bool is_server) {
   scmp_filter_ctx filter = seccomp_init(SCMP_ACT_ALLOW);
   const auto require = [](int result) {
     errno = -result;
@@ -23,18 +32,15 @@ void install_filter(std::span<const int> trapped) {
   };
   require(seccomp_attr_set(filter, SCMP_FLTATR_API_SYSRAWRC, 1));
   for (const int call : trapped) {
-    // Of these two calls, only shared maps and cloned files concern the disk.
-    const scmp_arg_cmp only = call == SYS_mmap ? scmp_arg_cmp{3, SCMP_CMP_MASKED_EQ, MAP_SHARED, MAP_SHARED}
-                                               : scmp_arg_cmp{1, SCMP_CMP_EQ, FICLONE, 0};
-    require(
-        seccomp_rule_add_array(filter, SCMP_ACT_TRACE(0), call, call == SYS_mmap || call == SYS_ioctl ? 1 : 0, &only));
+    const std::optional<scmp_arg_cmp> only = condition_of(call, is_server);
+    require(seccomp_rule_add_array(filter, SCMP_ACT_TRACE(0), call, only ? 1 : 0, only ? &*only : nullptr));
   }
   require(seccomp_rule_add(filter, SCMP_ACT_ERRNO(ENOSYS), SYS_rseq, 0));  // it would show the real core
   require(seccomp_rule_add(filter, SCMP_ACT_ERRNO(0), SYS_sched_setaffinity, 0));
   require(seccomp_load(filter));
 }
 
-[[noreturn]] void become_node(char* const* command, std::span<const int> trapped) {
+[[noreturn]] void become_node(char* const* command, std::span<const int> trapped, bool is_server) {
   constexpr int kCannotExecute = 127;
   try {
     // The parent writes a byte once it traces this process.
@@ -42,7 +48,7 @@ void install_filter(std::span<const int> trapped) {
     std::signal(SIGPIPE, SIG_DFL);
     granted(personality(ADDR_NO_RANDOMIZE), "a fixed address layout");
     granted(prctl(PR_SET_TSC, PR_TSC_SIGSEGV), "PR_SET_TSC");
-    install_filter(trapped);
+    install_filter(trapped, is_server);
     execvp(command[0], command);
     std::cerr << "cannot start " << command[0] << ": " << std::generic_category().message(errno) << '\n';
   } catch (const EnvironmentError& error) {
@@ -53,22 +59,29 @@ void install_filter(std::span<const int> trapped) {
 
 }  // namespace
 
-Launched launch(char* const* command, std::span<const int> trapped, const Clock& clock) {
-  Launched node;
+std::array<Descriptor, 3> open_streams(std::array<Descriptor, 3>& ours) {
   std::array<Descriptor, 3> theirs;
   for (std::size_t stream = 0; stream < theirs.size(); ++stream) {
     std::array<int, 2> ends{};
     granted(pipe2(ends.data(), O_CLOEXEC), "a pipe");
-    node.pipes[stream] = Descriptor(ends[stream == STDIN_FILENO ? 1 : 0]);
+    ours[stream] = Descriptor(ends[stream == STDIN_FILENO ? 1 : 0]);
     theirs[stream] = Descriptor(ends[stream == STDIN_FILENO ? 0 : 1]);
-    fcntl(node.pipes[stream].get(), F_SETFL, O_NONBLOCK);
+    fcntl(ours[stream].get(), F_SETFL, O_NONBLOCK);
   }
+  return theirs;
+}
+
+Launched launch(char* const* command, std::span<const int> trapped, const Clock& clock,
+                const std::function<void()>& enter_host) {
+  Launched node;
+  const std::array<Descriptor, 3> theirs = open_streams(node.pipes);
   node.pid = granted(fork(), "fork");
   if (node.pid == 0) {
     for (std::size_t stream = 0; stream < theirs.size(); ++stream) dup2(theirs[stream].get(), static_cast<int>(stream));
+    if (enter_host) enter_host();
     dup2(clock.descriptor(), Clock::kInheritedAs);
     for (int other = STDERR_FILENO + 1; other < Clock::kInheritedAs; ++other) close(other);
-    become_node(command, trapped);
+    become_node(command, trapped, enter_host != nullptr);
   }
   constexpr long kOptions = PTRACE_O_TRACESECCOMP | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK |
                             PTRACE_O_TRACEEXEC | PTRACE_O_EXITKILL | PTRACE_O_TRACESYSGOOD;

@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <csignal>
 #include <iostream>
-#include <sys/time.h>
 #include <sys/wait.h>
+
+#include "net/foreign/tracer/scheduling.hpp"
 
 namespace parley::tracer {
 namespace {
@@ -25,27 +26,11 @@ pid_t draw_first_id(Rng& rng) {
   return kLeast + static_cast<pid_t>(rng.below(kLeast / 2));
 }
 
-// While one lives, waitpid is interrupted now and then, so that the watchdog can look at the running thread.
-class WatchdogTimer {
- public:
-  WatchdogTimer() { set(kPeriodMicroseconds); }
-  ~WatchdogTimer() { set(0); }
-  WatchdogTimer(const WatchdogTimer&) = delete;
-  WatchdogTimer& operator=(const WatchdogTimer&) = delete;
-
- private:
-  static constexpr long kPeriodMicroseconds = 10'000;
-
-  static void set(long microseconds) {
-    const itimerval timer{{0, microseconds}, {0, microseconds}};
-    setitimer(ITIMER_REAL, &timer, nullptr);
-  }
-};
-
 }  // namespace
 
-Machine::Machine(char* const* command, std::uint64_t seed, Nanos now, Disk* disk)
+Machine::Machine(char* const* command, std::uint64_t seed, Nanos now, Disk* disk, Host* host)
     : disk_(disk),
+      host_(host),
       seed_(seed),
       entropy_(seed),
       order_(~seed),
@@ -54,9 +39,10 @@ Machine::Machine(char* const* command, std::uint64_t seed, Nanos now, Disk* disk
   struct sigaction interrupts {};
   interrupts.sa_handler = [](int) {};
   sigaction(SIGALRM, &interrupts, nullptr);
+  if (host != nullptr) clock_.export_time_of_day();
   std::vector<int> trapped;
   for (const auto& [call, handler] : handlers()) trapped.push_back(call);
-  node_ = launch(command, trapped, clock_);
+  node_ = launch(command, trapped, clock_, host == nullptr ? nullptr : host->enter);
   const pid_t parent = identify(getpid()).shown;
   add_process(node_.pid).parent = parent;
 }
@@ -64,8 +50,11 @@ Machine::Machine(char* const* command, std::uint64_t seed, Nanos now, Disk* disk
 Machine::~Machine() {
   for (const pid_t process : processes_) kill(process, SIGKILL);
   int status = 0;
-  for (pid_t id = 0; (id = waitpid(-1, &status, __WALL)) > 0;)
-    if (WIFSTOPPED(status)) kill(id, SIGKILL);
+  while (host_ == nullptr || !processes_.empty()) {
+    const auto id = static_cast<pid_t>(TEMP_FAILURE_RETRY(waitpid(-1, &status, __WALL)));
+    if (id < 0) break;
+    WIFSTOPPED(status) ? void(kill(id, SIGKILL)) : void(processes_.erase(id));
+  }
 }
 
 Nanos Machine::next_due() const {
@@ -96,10 +85,21 @@ void Machine::feed(std::string_view text) {
   preemption_ = 0;
 }
 
+bool Machine::wake_at(Nanos time, std::string_view input) {
+  clock_.advance_to(time);
+  input_ += input;
+  write_input();
+  const std::uint64_t before = ++progress_;
+  settle();
+  events_before_lines_.clear();
+  return progress_ != before;
+}
+
 // Runtimes take short naps while they hand work between threads. These pass at once.
 void Machine::settle() {
   constexpr Nanos kNap = 200 * kMicrosecond;
-  const WatchdogTimer timer;
+  std::optional<WatchdogTimer> timer;
+  if (host_ == nullptr) timer.emplace();
   Nanos last = clock_.now() + kMillisecond;
   const Nanos latest = clock_.now() + 4 * kMillisecond;
   // Seeded anew, so that leaving out one input does not reorder the threads ever after.
@@ -118,7 +118,7 @@ void Machine::settle() {
     }
   }
   if (exit_status_) return void(read_output());
-  if (disk_ != nullptr) disk_->scan_maps();
+  if (disk_ != nullptr && host_ == nullptr) disk_->scan_maps();
   doubtful_call_ = {};
 }
 
@@ -130,6 +130,7 @@ void Machine::preempt(Thread& thread, Nanos nap) {
 
 bool Machine::preempts(Thread& thread) {
   constexpr Nanos kLongestNap = 150 * kMicrosecond;  // Go hands its processor on after some tens
+  if (host_ != nullptr) return false;
   if (disk_ == nullptr || threads_.size() == 1 || !order_.chance(std::max(preemption_, kUsualPreemption))) return false;
   preempt(thread, order_.below(kLongestNap));
   return true;
@@ -138,6 +139,8 @@ bool Machine::preempts(Thread& thread) {
 // The answer says how many locks the preloaded library takes before it asks again.
 void Machine::on_lock(Thread& thread) {
   constexpr std::uint64_t kMostUnasked = 32;
+  constexpr long kLocksOfSpin = 4000;  // a server that takes many without waiting may spin until another thread acts
+  if (host_ != nullptr) return idle(thread, Awaited::kTime, kLocksOfSpin);
   thread.answer(preemption_ > 0 ? 0 : static_cast<long>(order_.below(kMostUnasked)));
 }
 
@@ -182,10 +185,15 @@ bool Machine::read_printed() {
 }
 
 bool Machine::read_output() {
+  const bool has_sent = host_ != nullptr && host_->tcp->collect(clock_.now());
+  if (!may_have_printed_) return has_sent;
   std::array<char, 1 << 16> buffer;  // NOLINT(*-member-init): written before it is read
   const ssize_t logged = read(node_.pipes[STDERR_FILENO].get(), buffer.data(), buffer.size());
-  if (logged > 0) std::cerr.write(buffer.data(), logged);
-  return read_printed() || logged > 0;
+  if (logged > 0 && host_ == nullptr) std::cerr.write(buffer.data(), logged);
+  if (logged > 0 && host_ != nullptr) errors_.append(buffer.data(), static_cast<std::size_t>(logged));
+  const bool has_printed = read_printed() || logged > 0;
+  may_have_printed_ = has_printed || host_ == nullptr;
+  return has_printed || has_sent;
 }
 
 }  // namespace parley::tracer

@@ -10,17 +10,20 @@
 #include <string_view>
 
 #include "net/foreign/tracer/disk.hpp"
+#include "net/foreign/tracer/host.hpp"
 #include "net/foreign/tracer/launch.hpp"
 #include "net/foreign/tracer/thread.hpp"
 #include "protocols/core/random.hpp"
 
 namespace parley::tracer {
 
-// It takes over the children and SIGALRM of its process, so only one can exist. Methods throw EnvironmentError.
+// It takes over the children and SIGALRM of its process, so only one can exist, unless all have hosts. Methods throw
+// EnvironmentError.
 class Machine {
  public:
   // Without a disk it runs as in release 0.3: it follows no files, and preempts no thread.
-  Machine(char* const* command, std::uint64_t seed, Nanos now, Disk* disk = nullptr);
+  // With a host it has sockets, and its syncs take time. That REQUIRES a disk, a PID namespace and a WatchdogTimer.
+  Machine(char* const* command, std::uint64_t seed, Nanos now, Disk* disk = nullptr, Host* host = nullptr);
   ~Machine();
   Machine(const Machine&) = delete;
   Machine& operator=(const Machine&) = delete;
@@ -29,9 +32,13 @@ class Machine {
   void run_until(Nanos time);
   // Writes to standard input, and runs until all threads wait.
   void feed(std::string_view text);
+  // Skips to `time`, as after a pause, and runs until all threads wait. Returns whether any had something to do.
+  bool wake_at(Nanos time, std::string_view input);
+  void shift_date(std::int64_t nanoseconds) { clock_.shift_date(nanoseconds); }
   Nanos next_due() const;
-  // Standard output, until the caller removes it. Standard error is passed on.
+  // Standard output, until the caller removes it. Standard error is passed on, or with a host kept likewise.
   std::string& output() { return output_; }
+  std::string& errors() { return errors_; }
   // For each line of output(), the number of the disk's events before it. The caller removes them together.
   std::deque<std::uint64_t>& events_before_lines() { return events_before_lines_; }
   // A call that has just failed, or ever ended early only because of the tracer, and may be why the node exits; or
@@ -60,6 +67,11 @@ class Machine {
     std::vector<Word> places = {};  // in its own functions: the entries, and where calls return
     Word drawn = 0;
     long code = 0;  // that was there
+  };
+  struct SignalFile {
+    int number = 0;
+    int id = 0;
+    Word mask = 0;
   };
   enum class AlarmKind : std::uint8_t { kInterval, kPosix, kFile };
   using AlarmKey = std::tuple<pid_t, AlarmKind, int>;  // with the shown id of the process first, or 0 for a file
@@ -91,7 +103,8 @@ class Machine {
   Thread* find(pid_t real_or_shown);
 
   // calls.cpp: clocks, randomness and identities
-  static const std::map<int, Handler>& handlers();
+  static const std::map<int, Handler>& node_handlers();
+  const std::map<int, Handler>& handlers() const;
   void on_call(Thread& thread);
   void handle_call(Thread& thread);
   void on_unmodelled(Thread& thread);
@@ -100,6 +113,16 @@ class Machine {
   void on_identity(Thread& thread);
   void on_exit(Thread& thread);
   void on_network(Thread& thread);
+  void on_system_facts(Thread& thread);
+
+  // sockets.cpp
+  Socket* socket_of(const struct stat& status) const;
+  void on_new_socket(Thread& thread);
+  void on_socket(Thread& thread);
+  void bind_datagrams(Thread& thread, int file);
+  void connect_socket(Thread& thread, Socket& socket, Descriptor file);
+  bool read_socket(Thread& thread, Socket& socket, int file);
+  void write_socket(Thread& thread, Socket& socket, Descriptor file);
 
   // breakpoints.cpp
   void find_breakpoints(const Thread& thread);
@@ -126,6 +149,8 @@ class Machine {
   void on_attributes(Thread& thread);
   void on_map(Thread& thread);
   void on_sync(Thread& thread);
+  bool writes_file_of_host(Thread& thread, int number);
+  bool awaits_disk(Thread& thread);
 
   // waits.cpp
   void block(Thread& thread, Awaited awaited, Nanos due, long result_when_due = 0);
@@ -143,7 +168,14 @@ class Machine {
   void on_select(Thread& thread);
   void on_epoll(Thread& thread);
 
+  // signal_files.cpp
+  void on_signal_file(Thread& thread);
+  const SignalFile* signal_file_of(const Thread& thread) const;
+  void update_signal_file(const Thread& thread, Word pending) const;
+  bool read_signal_file(Thread& thread, int own);
+
   // signals.cpp
+  static int event_file_id(const Thread& thread, long number);
   void note_signals();
   bool is_open(const Alarm& timer) const;
   void ring_alarms();
@@ -155,6 +187,7 @@ class Machine {
   void on_timer(Thread& thread);
 
   Disk* disk_;
+  Host* host_;
   std::uint64_t seed_;
   Rng entropy_;
   Rng order_;
@@ -165,10 +198,14 @@ class Machine {
   std::set<pid_t> processes_;  // not yet reaped
   std::set<pid_t> newborn_;    // stopped before their parents reported them
   std::map<AlarmKey, Alarm> alarms_;
+  std::map<pid_t, SignalFile> signal_files_;  // by process
   Breakpoints breakpoints_;
+  int spins_ = 0;
   int timer_files_ = 0;
   std::string input_;
   std::string output_;
+  std::string errors_;
+  bool may_have_printed_ = true;
   std::optional<int> exit_status_;
   std::uint64_t progress_ = 0;  // counts what may end another thread's wait
   std::uint64_t stops_ = 0;     // since all threads last waited

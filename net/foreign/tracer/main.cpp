@@ -10,13 +10,14 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <iostream>
-#include <sched.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 
 #include "net/foreign/json_scan.hpp"
+#include "net/foreign/tracer/cluster/serve.hpp"
 #include "net/foreign/tracer/data_folder.hpp"
 #include "net/foreign/tracer/machine.hpp"
+#include "net/foreign/tracer/scheduling.hpp"
 
 namespace parley::tracer {
 namespace {
@@ -27,23 +28,6 @@ using foreign::member_of;
 constexpr Nanos kUptime = 1000 * kSecond;  // at the beginning of a run
 constexpr Nanos kLongestTimer = 86'400 * kSecond;
 constexpr Nanos kSetupPatience = 60 * kSecond;
-
-// A stop costs several times as much if it wakes another core. The kernel may choose a core anew for each life.
-class CorePin {
- public:
-  CorePin() {
-    sched_getaffinity(0, sizeof allowed_, &allowed_);
-    cpu_set_t one{};
-    CPU_SET(static_cast<std::size_t>(sched_getcpu()), &one);
-    sched_setaffinity(0, sizeof one, &one);
-  }
-  ~CorePin() { sched_setaffinity(0, sizeof allowed_, &allowed_); }
-  CorePin(const CorePin&) = delete;
-  CorePin& operator=(const CorePin&) = delete;
-
- private:
-  cpu_set_t allowed_{};
-};
 
 // NOLINTBEGIN(concurrency-mt-unsafe): one thread
 void add_to_variable(const char* name, const std::string& item) {
@@ -232,6 +216,8 @@ void print(const std::string& text) {
 }  // namespace parley::tracer
 
 int main(int argc, char** argv) {
+  if (argc > 1 && std::string_view(argv[1]) == "--cluster")
+    return parley::tracer::serve_cluster({argv + 2, argv + argc});
   // Each start empties the folder, so it must hold nothing of anybody's.
   if (std::error_code error; argc < 3 || !std::filesystem::is_empty(argv[1], error)) {
     std::cerr << "usage: parley-tracer EMPTY_FOLDER PROGRAM [ARGUMENT...]; parley attack --virtual-time runs this\n";

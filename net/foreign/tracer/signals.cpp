@@ -35,6 +35,10 @@ std::string fdinfo_of(const Thread& thread, long number) {
 
 }  // namespace
 
+int Machine::event_file_id(const Thread& thread, long number) {
+  return file_fact(fdinfo_of(thread, number), "eventfd-id:");
+}
+
 // Ends the waits that a signal, or the end of a child, has interrupted. A signal for a process goes to its first thread
 // that does not block it, and the kernel gives it to whichever runs next.
 void Machine::note_signals() {
@@ -44,6 +48,7 @@ void Machine::note_signals() {
     const Thread::Pending pending = thread.pending_signals();
     if ((pending.blocked & signals_for_files_) != 0) throw Unmodelled("signalfd");
     if (thread.awaited == Awaited::kSiblings || thread.awaited == Awaited::kNothing) continue;
+    update_signal_file(thread, pending.blocked);
     const Word shared = pending.shared & ~taken[thread.process.real];
     taken[thread.process.real] |= shared;
     const bool is_held = thread.awaited >= Awaited::kTime && thread.awaited <= Awaited::kFiles;
@@ -177,9 +182,8 @@ void Machine::on_timer_create(Thread& thread) {
     thread.on_return.emplace_back([this, &thread, clock](long number) {
       thread.set_argument(0, clock);
       if (number < 0) return;
-      alarms_[{0, AlarmKind::kFile, timer_files_++}] = {.clock = clock,
-                                                        .file = thread.borrow(static_cast<int>(number)),
-                                                        .file_id = file_fact(fdinfo_of(thread, number), "eventfd-id:")};
+      alarms_[{0, AlarmKind::kFile, timer_files_++}] = {
+          .clock = clock, .file = thread.borrow(static_cast<int>(number)), .file_id = event_file_id(thread, number)};
     });
     return;
   }
@@ -203,7 +207,7 @@ void Machine::on_timer_create(Thread& thread) {
 void Machine::on_timer(Thread& thread) {
   const long call = thread.call();
   const bool is_file = call == SYS_timerfd_settime || call == SYS_timerfd_gettime;
-  const int id = is_file ? file_fact(fdinfo_of(thread, thread.int_argument(0)), "eventfd-id:") : thread.int_argument(0);
+  const int id = is_file ? event_file_id(thread, thread.int_argument(0)) : thread.int_argument(0);
   const auto alarm = is_file
                          ? std::ranges::find_if(alarms_, [id](const auto& entry) { return entry.second.file_id == id; })
                          : alarms_.find({thread.process.shown, AlarmKind::kPosix, id});

@@ -40,6 +40,11 @@ class Descriptor {
   int number_;
 };
 
+template <class T>
+std::string bytes_of(const T& value) {
+  return {reinterpret_cast<const char*>(&value), sizeof value};
+}
+
 // Empty if it cannot be read.
 inline std::string contents_of(const std::string& path) {
   std::ostringstream text;

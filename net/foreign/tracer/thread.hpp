@@ -54,11 +54,13 @@ struct Thread {
   unsigned idle_polls = 0;  // in a row
   int signal = 0;           // to deliver when it resumes
   bool is_attempting = false;
-  bool is_interrupted = false;                                   // by the watchdog
-  Word transferred = 0;                                          // by the earlier parts of a call that was interrupted
-  std::uint64_t steps_left = 0;                                  // instructions until it is preempted
-  bool is_retrying = false;                                      // a call that was blocked in the kernel
-  bool owes_call = false;                                        // it was preempted before its call was handled
+  bool is_interrupted = false;   // by the watchdog
+  Word transferred = 0;          // by the earlier parts of a call that was interrupted
+  std::uint64_t steps_left = 0;  // instructions until it is preempted
+  bool is_retrying = false;      // a call that was blocked in the kernel
+  bool owes_call = false;        // it was preempted before its call was handled
+  bool is_spinning = false;
+  bool is_syncing = false;
   Nanos signal_due = kForever;                                   // of a sigtimedwait that starts again
   std::vector<std::function<void(long result)>> on_return = {};  // of the present call
 

@@ -149,6 +149,9 @@ void Machine::on_sleep(Thread& thread) {
   if (thread.call() == SYS_clock_nanosleep)
     due = deadline(thread.get_time(thread.argument(2)), (thread.argument(1) & TIMER_ABSTIME) != 0, thread.argument(0));
   if (due <= clock_.now()) return idle(thread, Awaited::kTime, 0);
+  // A sleep may always last longer. Go's monitor thread would otherwise cost more than the server itself.
+  constexpr Nanos kCoarseTick = 4 * kMillisecond;
+  if (host_ != nullptr && due < clock_.now() + kMillisecond) due = clock_.now() + kCoarseTick;
   block(thread, Awaited::kTime, due);
 }
 
@@ -161,6 +164,8 @@ void Machine::on_read(Thread& thread) {
       S_ISCHR(status.st_mode) && (status.st_rdev == makedev(1, 8) || status.st_rdev == makedev(1, 9));
   if (is_random && thread.call() == SYS_read) return on_random(thread);
   const int own = file.get();
+  if (!S_ISSOCK(status.st_mode) && read_signal_file(thread, own)) return;
+  if (Socket* socket = socket_of(status); socket != nullptr && !read_socket(thread, *socket, own)) return;
   thread.watch(std::move(file), POLLIN);
   if (thread.has_ready_file()) return thread.end_wait();
   const bool has_flags = thread.call() == SYS_recvfrom || thread.call() == SYS_recvmsg;

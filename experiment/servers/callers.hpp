@@ -1,0 +1,47 @@
+// Paces a workload's requests, and speaks Maelstrom's protocol with the client programs, one for each node.
+#pragma once
+
+#include "experiment/servers/run.hpp"
+#include "experiment/servers/workload.hpp"
+#include "protocols/core/random.hpp"
+
+namespace parley::servers {
+
+class Callers {
+ public:
+  Callers(const TestSettings& settings, std::uint64_t seed, Workload& workload, ClusterProcess& cluster,
+          std::function<void(Event)> record);
+
+  // The node's client program has been started.
+  void attach(std::uint32_t node, std::uint32_t program);
+  void act(Time now);
+  Time next_due() const;
+  // A line that the node's client has printed. Throws EnvironmentError if it is no reply.
+  void receive(std::uint32_t node, std::string_view line, Time now);
+
+  // A node that has served no request made at or after `time`.
+  std::optional<std::uint32_t> idle_node_since(Time time) const;
+  bool has_served_since(Time time) const { return std::ranges::max(served_) >= time; }
+  const std::string& last_error(std::uint32_t node) const { return last_errors_[node]; }
+
+ private:
+  struct Caller {
+    Time due = kNever;
+    std::int64_t awaited = 0;
+    std::map<std::int64_t, Time> open;  // when each was asked, by msg_id
+  };
+
+  Time draw_pause();
+
+  const TestSettings& settings_;
+  Rng rng_;
+  Workload& workload_;
+  ClusterProcess& cluster_;
+  std::function<void(Event)> record_;
+  std::vector<Caller> callers_;
+  std::vector<std::uint32_t> programs_;  // these three by node
+  std::vector<Time> served_;
+  std::vector<std::string> last_errors_;
+};
+
+}  // namespace parley::servers

@@ -1,0 +1,205 @@
+#include "experiment/servers/description.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <fstream>
+#include <sstream>
+#include <unistd.h>
+
+#include "checker/history/transactions/models.hpp"
+#include "experiment/servers/plan.hpp"
+#include "net/foreign/cluster_orders.hpp"
+#include "support/error.hpp"
+
+namespace parley::servers {
+namespace {
+
+using faults::Place;
+
+std::vector<std::pair<std::string, Place>> members_of(const Place& document, std::string_view name) {
+  return document.has(name) ? document.require(name).members() : std::vector<std::pair<std::string, Place>>();
+}
+
+std::vector<std::string> read_nemesis(const Place& list, const Place& document) {
+  std::vector<std::string> known(kFaultKinds.begin(), kFaultKinds.end());
+  for (const auto& [name, command] : members_of(document, "actions")) known.push_back(name);
+  std::vector<std::string> kinds;
+  for (const Place& kind : list.elements()) {
+    if (kind.text() == "none") continue;
+    if (std::ranges::count(known, kinds.emplace_back(kind.text())) == 0)
+      list.fail(fmt::format("expected {} or none, found {}", fmt::join(known, ", "), kind.text()));
+  }
+  return kinds;
+}
+
+void read_settings(const Place& from, const Place& document, TestSettings& settings) {
+  if (const auto given = from.find("node_count")) settings.nodes = static_cast<std::uint32_t>(given->whole(1, 15));
+  if (const auto given = from.find("concurrency"))
+    settings.concurrency = static_cast<std::uint32_t>(given->whole(1, 100));
+  if (const auto given = from.find("max_faults"))
+    settings.max_faults = static_cast<std::uint32_t>(given->whole(1, 100));
+  if (const auto given = from.find("rate")) settings.rate = given->number(0.1, 10'000);
+  if (const auto given = from.find("warm_up")) settings.warm_up = given->number(0, 3600);
+  if (const auto given = from.find("recovery_time")) settings.recovery_time = given->number(1, 3600);
+  if (const auto given = from.find("latency")) settings.latency = given->number(0, 1000);
+  if (const auto given = from.find("nemesis")) settings.nemesis = read_nemesis(*given, document);
+  if (const auto given = from.find("workload")) {
+    given->one_of({"lin-kv", "set", "lock", "unique-ids", "kafka", "txn-list-append", "txn-rw-register"});
+    settings.workload = given->text();
+  }
+  if (const auto given = from.find("consistency_models")) {
+    settings.consistency_models.clear();
+    for (const Place& model : given->elements())
+      if (txn::find_model(settings.consistency_models.emplace_back(model.text())) == nullptr)
+        given->fail(txn::check_model_name(model.text()));
+    if (settings.consistency_models.empty()) given->fail("expected at least one model");
+  }
+}
+
+std::map<std::string, std::string> read_variables(const Place& document, const std::vector<std::string>& assignments) {
+  std::map<std::string, std::string> variables;
+  std::vector<std::string> names;
+  for (const auto& [name, value] : members_of(document, "variables")) {
+    if (is_built_in_placeholder(name)) value.fail("expected a name that is not a placeholder already");
+    if (value.text().find('\0') != std::string::npos) value.fail("expected no zero byte");
+    variables[names.emplace_back(name)] = value.text();
+  }
+  for (const std::string& assignment : assignments) {
+    const std::size_t sign = assignment.find('=');
+    if (sign == std::string::npos || !variables.contains(assignment.substr(0, sign)))
+      throw InputError("--set", assignment,
+                       fmt::format("expected NAME=VALUE for one of the description's variables ({}{})",
+                                   fmt::join(names, ", "), names.empty() ? "it has none" : ""));
+    variables[assignment.substr(0, sign)] = assignment.substr(sign + 1);
+  }
+  return variables;
+}
+
+// A command runs in the node's folder, so a program's relative path is made one of the description's.
+Words read_command(const Place& command, const Scope& scope) {
+  Words words = expand_command(command, scope);
+  if (words.empty() || words[0].starts_with('/') || words[0].find('/') == std::string::npos) return words;
+  const std::filesystem::path path = std::filesystem::path(words[0]).lexically_normal();
+  words[0] = *path.begin() == ".." ? (std::filesystem::absolute(command.file()).parent_path() / path).lexically_normal()
+                                   : foreign::kDescriptionFolder / path;
+  return words;
+}
+
+std::vector<Words> read_commands(const std::optional<Place>& list, const Scope& scope) {
+  std::vector<Words> commands;
+  if (!list) return commands;
+  for (const Place& command : list->json().is_array() ? list->elements() : std::vector{*list})
+    if (Words words = read_command(command, scope); !words.empty()) commands.push_back(std::move(words));
+  return commands;
+}
+
+NodeDescription read_node(const Place& document, const Scope& scope) {
+  NodeDescription node{{},
+                       read_commands(document.find("setup"), scope),
+                       read_commands(document.require("start"), scope),
+                       read_command(document.require("client"), scope),
+                       {}};
+  if (node.start.empty() || node.client.empty())
+    document.fail_at(node.start.empty() ? "start" : "client", "expected a command for each node");
+  for (const auto& [name, text] : members_of(document, "files")) {
+    const std::filesystem::path path = std::filesystem::path(name).lexically_normal();
+    if (!path.has_filename() || path.is_absolute() || path == "." || *path.begin() == ".." ||
+        name.find('\0') != std::string::npos)
+      text.fail("expected the name of a file within the node's folder");
+    node.files[path] = expand_text(text, scope);
+  }
+  for (const auto& [name, command] : members_of(document, "actions")) {
+    if (name == "none" || std::ranges::count(kFaultKinds, name) > 0) command.fail("expected a name that no fault has");
+    if ((node.actions[name] = read_command(command, scope)).empty()) command.fail("expected a command for each node");
+  }
+  return node;
+}
+
+std::string outside_path(const Description& description, std::string path) {
+  if (path.starts_with(foreign::kDescriptionFolder))
+    path.replace(0, foreign::kDescriptionFolder.size(), description.folder());
+  return path;
+}
+
+std::string find_program(const Description& description, const std::string& name) {
+  std::istringstream folders(description.environment.at("PATH") + ":/");
+  for (std::string folder; std::getline(folders, folder, ':');) {
+    std::string path = outside_path(description, std::filesystem::path(folder) / name);
+    if (path.starts_with('/') && access(path.c_str(), X_OK) == 0 && std::filesystem::is_regular_file(path)) return path;
+  }
+  throw InputError(description.file.string(), "",
+                   fmt::format("cannot run {}: {}", outside_path(description, name),
+                               name.starts_with('/') ? "it is no executable file" : "it is not in PATH; install it"));
+}
+
+std::string digest_of(std::istream&& input) {
+  foreign::RunDigest digest;
+  for (std::string block(1 << 16, '\0'); input.read(block.data(), std::ssize(block)).gcount() > 0;)
+    digest.add({block.data(), static_cast<std::size_t>(input.gcount())});
+  return fmt::format("{:016x}", digest.value);
+}
+
+}  // namespace
+
+nlohmann::json TestSettings::to_json() const {
+  nlohmann::json object{{"node_count", nodes}, {"workload", workload}, {"concurrency", clients()},
+                        {"rate", rate},        {"warm_up", warm_up},   {"recovery_time", recovery_time}};
+  if (workload.starts_with("txn-")) object["consistency_models"] = consistency_models;
+  return object;
+}
+
+std::vector<Words> Description::commands() const {
+  std::vector<Words> all = prepare;
+  for (const NodeDescription& node : nodes) {
+    for (const auto* list : {&node.setup, &node.start}) all.insert(all.end(), list->begin(), list->end());
+    all.push_back(node.client);
+    for (const auto& [name, command] : node.actions) all.push_back(command);
+  }
+  return all;
+}
+
+Description parse_description(const Place& document, const Place& overrides,
+                              const std::vector<std::string>& assignments) {
+  document.only({"about",      "start",      "client",      "files",         "setup",
+                 "prepare",    "actions",    "variables",   "environment",   "supervised",
+                 "node_count", "workload",   "concurrency", "rate",          "latency",
+                 "nemesis",    "max_faults", "warm_up",     "recovery_time", "consistency_models"});
+  Description description;
+  description.file = document.file();
+  for (const Place& from : {document, overrides}) read_settings(from, document, description.settings);
+  if (description.settings.clients() < description.settings.nodes)
+    (overrides.has("concurrency") ? overrides : document)
+        .fail_at("concurrency", "expected at least one client for each node");
+  Scope scope{0, description.settings.nodes, read_variables(document, assignments)};
+  description.prepare = read_commands(document.find("prepare"), scope);
+  description.is_supervised = document.has("supervised") && document.require("supervised").flag();
+  description.environment["PATH"] = secure_getenv("PATH") == nullptr ? "/usr/bin:/bin" : secure_getenv("PATH");
+  for (const auto& [name, value] : members_of(document, "environment")) {
+    if (name.empty() || name.find_first_of(std::string_view("=\0", 2)) != std::string::npos)
+      value.fail("expected the name of a variable");
+    if ((description.environment[name] = expand_text(value, scope)) !=
+        expand_text(value, {1, scope.nodes, scope.variables}))
+      value.fail("expected the same value on each node; for others, begin the command with env NAME=VALUE");
+  }
+  for (; scope.node < scope.nodes; ++scope.node) description.nodes.push_back(read_node(document, scope));
+  return description;
+}
+
+std::map<std::string, std::string> fingerprints_of(const Description& description) {
+  std::map<std::string, std::string> digests;
+  for (const Words& command : description.commands())
+    for (const std::string& word : command) {
+      if (digests.contains(word) || (&word != command.data() && !word.starts_with('/'))) continue;
+      const std::string path =
+          &word == command.data() ? find_program(description, word) : outside_path(description, word);
+      if (std::error_code error; std::filesystem::is_regular_file(path, error))
+        digests[word] = digest_of(std::ifstream(path));
+    }
+  std::string text = fmt::format("{}", description.commands());
+  for (const NodeDescription& node : description.nodes) text += fmt::format("{}", node.files);
+  digests["the description"] = digest_of(std::istringstream(text));
+  digests[kEnvironmentFingerprint] = digest_of(std::istringstream(fmt::format("{}", description.environment)));
+  return digests;
+}
+
+}  // namespace parley::servers

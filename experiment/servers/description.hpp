@@ -1,0 +1,57 @@
+// How to run a cluster of unchanged servers, and its clients (docs/server-descriptions.md). Commands come from here
+// alone, never from a finding.
+#pragma once
+
+#include <filesystem>
+
+#include "experiment/servers/placeholders.hpp"
+
+namespace parley::servers {
+
+// What the command line or a finding may override.
+struct TestSettings {
+  std::uint32_t nodes = 3;
+  std::string workload = "lin-kv";
+  std::optional<std::uint32_t> concurrency;  // none: two clients for each node
+  double rate = 40;
+  double warm_up = 0;
+  double recovery_time = 30;
+  std::vector<std::string> consistency_models = {"strict-serializable"};
+  // These three only shape the plans that are drawn.
+  std::optional<double> latency;
+  std::optional<std::vector<std::string>> nemesis;
+  std::uint32_t max_faults = 3;
+
+  std::uint32_t clients() const { return concurrency.value_or(2 * nodes); }
+  nlohmann::json to_json() const;
+};
+
+struct NodeDescription {
+  std::map<std::string, std::string> files;
+  std::vector<Words> setup;
+  std::vector<Words> start;
+  Words client;
+  std::map<std::string, Words> actions;
+};
+
+struct Description {
+  std::filesystem::path file;
+  TestSettings settings;
+  std::vector<NodeDescription> nodes;
+  std::vector<Words> prepare;
+  std::map<std::string, std::string> environment;
+  bool is_supervised = false;  // a server that exits is started again
+
+  std::filesystem::path folder() const { return absolute(file).parent_path(); }
+  std::vector<Words> commands() const;
+};
+
+inline constexpr const char* kEnvironmentFingerprint = "the environment (PATH)";
+
+// `assignments` are NAME=VALUE for variables. Both throw InputError.
+Description parse_description(const faults::Place& document, const faults::Place& overrides,
+                              const std::vector<std::string>& assignments);
+// Digests of the description and of each program and file that its commands name. Also refuses a missing program.
+std::map<std::string, std::string> fingerprints_of(const Description& description);
+
+}  // namespace parley::servers

@@ -1,0 +1,143 @@
+// The clients and the monitor of `attack --bin`, for servers.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "experiment/foreign/figures/history_edn.hpp"
+#include "experiment/foreign/workloads/monitor.hpp"
+#include "experiment/servers/workload.hpp"
+#include "support/error.hpp"
+
+namespace parley::servers {
+namespace {
+
+namespace property = foreign::property;
+
+constexpr double kReadsOfSilentNode = 0.8;
+
+foreign::Instance instance_for(const TestSettings& given) {
+  foreign::Settings settings;
+  settings.workload = given.workload;
+  settings.concurrency = given.clients();
+  settings.ids_per_client = true;
+  settings.client_version = foreign::kClientVersion;
+  settings.key_count = given.workload == "lin-kv" ? 2 : 4;
+  settings.consistency_models = given.consistency_models;
+  return foreign::instance_of(settings, given.nodes);
+}
+
+class MaelstromWorkload : public Workload {
+ public:
+  MaelstromWorkload(const TestSettings& settings, const Plan& plan)
+      : instance_(instance_for(settings)),
+        monitor_(foreign::WorkloadMonitor::of(instance_)),
+        rng_(Rng::stream(plan.seed, 1)),
+        extra_reads_(plan.extra_reads),
+        recovery_(time_of(settings.recovery_time)) {
+    record_.has_registers = instance_.workload == foreign::Workload::kLinKv;
+    for (std::uint32_t index = 0; index < settings.clients(); ++index) clients_.push_back({index});
+  }
+
+  std::string ask(std::uint32_t client, Time now) override {
+    const bool is_unanswered = clients_[client].awaited != 0;
+    Choices choices(rng_);
+    foreign::Request request =
+        clients_[client].next(instance_, key_clock_++ / requests_per_key(instance_), faults_end_ <= now, choices);
+    request.node = clients_[client].node = client % instance_.roster.nodes;
+    // A node that is silent may be cut off, and the latest write is the one that it most likely lacks.
+    if (record_.has_registers && has_updated() && rng_.chance(is_unanswered ? kReadsOfSilentNode : extra_reads_))
+      request.make_read_of(last_written_);
+    if (!monitor_.unread.empty()) {
+      const std::int64_t key =
+          std::next(monitor_.unread.begin(), static_cast<long>(rng_.below(monitor_.unread.size())))->first;
+      const bool has_logs = instance_.workload == foreign::Workload::kKafka;
+      make_reread(instance_, key, has_logs ? monitor_.logs[key].reread[request.node] : 0, request);
+    }
+    record_.ask(static_cast<foreign::Microseconds>(now / 1000), client, request);
+    set_clock(now);
+    monitor_.invoke({instance_.roster.nodes + client}, request);
+    return body_of(instance_.workload, monitor_.numbering, request);
+  }
+
+  bool receive(std::uint32_t client, std::string_view body, Time now) override {
+    const foreign::Reply reply = read_reply(instance_.workload, body);
+    const ProcessId self{instance_.roster.nodes + client};
+    if (now < faults_end_ + recovery_ / 2) monitor_.recovery.fruitless_polls = 0;  // a replica may still lag
+    tested_ = tested_ | monitor_.tested_by_reply(self, reply);
+    const std::int64_t id = monitor_.numbering.id(client, reply.in_reply_to.value_or(0));
+    if (reply.type == "\"write_ok\"") last_written_ = monitor_.open.at(id).request.key;
+    set_clock(now);
+    monitor_.complete(self, reply, body);
+    if (monitor_.broken().contains(property::kWellFormed))
+      throw EnvironmentError("the client is at fault: " + monitor_.reason);
+    clients_[client].accept(reply);
+    record_.answer(static_cast<foreign::Microseconds>(now / 1000), id, reply);
+    return reply.is_served();
+  }
+
+  bool has_updated() const override { return monitor_.seen.contains(property::kProgress); }
+
+  // Fresh keys, so that no write covers up the loss of an earlier one.
+  void note_crash() override { key_clock_ += requests_per_key(instance_) * instance_.settings.key_count; }
+
+  void end_faults(Time now) override {
+    faults_end_ = now;
+    monitor_.note_fault_end();
+  }
+
+  bool has_final_replies() const override { return monitor_.unread.empty(); }
+
+  std::vector<cli::PropertyVerdict> verdicts(bool has_ended) override {
+    monitor_.check_registers();
+    if (has_ended || 2 * monitor_.transactions.unchecked > monitor_.transactions.all.size())
+      monitor_.check_transactions();
+    std::vector<cli::PropertyVerdict> all;
+    for (std::size_t index = property::kEcho; index < foreign::WorkloadMonitor::kProperties.size(); ++index)
+      if (!monitor_.unpromised().contains(index) && index != property::kAvailability && index != property::kProgress)
+        all.push_back(verdict_on(index, has_ended));
+    return all;
+  }
+
+  std::string history() const override { return history_edn(record_, instance_); }
+
+ private:
+  // The monitor counts events. Counting on from the run's microsecond lets a reader find its operations in the logs.
+  void set_clock(Time now) {
+    const auto before = static_cast<std::uint64_t>(std::max<Time>(now / 1000 - 1, 0));
+    if (record_.has_registers) monitor_.time = std::max(monitor_.time, before);
+  }
+
+  cli::PropertyVerdict verdict_on(std::size_t index, bool has_ended) const {
+    const PropertyInfo& info = foreign::WorkloadMonitor::kProperties[index];
+    const std::string name(info.name);
+    const bool is_lost =
+        index == property::kDelivery && has_ended && !has_final_replies() && monitor_.recovery.fruitless_polls > 0;
+    if (is_lost || monitor_.broken().contains(index))
+      return {name, Verdict::kViolated, 0, fmt::format("{}", fmt::join(monitor_.explain(index), "\n"))};
+    if (monitor_.seen.contains(property::kUndecided))
+      return {name, Verdict::kUnknown, 0, "the search reached its limit; lower --concurrency"};
+    if (!tested_.contains(index)) return {name, Verdict::kUnknown, 0, "never tested: no reply bore on it"};
+    if (has_final_replies()) return {name, Verdict::kHolds};
+    return {name, Verdict::kUnknown, 0,
+            fmt::format("no final read of key {} succeeded", monitor_.unread.begin()->first)};
+  }
+
+  foreign::Instance instance_;
+  foreign::WorkloadMonitor monitor_;
+  foreign::RunRecord record_;
+  std::vector<foreign::Client> clients_;
+  Rng rng_;
+  double extra_reads_;
+  Time recovery_;
+  PropertySet tested_ = {};
+  std::int64_t key_clock_ = 0;
+  std::int64_t last_written_ = 0;  // a key
+  Time faults_end_ = kNever;
+};
+
+}  // namespace
+
+std::unique_ptr<Workload> make_maelstrom_workload(const TestSettings& settings, const Plan& plan) {
+  return std::make_unique<MaelstromWorkload>(settings, plan);
+}
+
+}  // namespace parley::servers

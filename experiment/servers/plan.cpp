@@ -1,0 +1,164 @@
+#include "experiment/servers/plan.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "net/foreign/cluster_orders.hpp"
+#include "protocols/core/random.hpp"
+#include "support/error.hpp"
+
+namespace parley::servers {
+namespace {
+
+constexpr struct {
+  double one_kind = 0.6;  // in a run
+  double busiest = 0.7;   // which is mostly the leader
+  double all_crash = 0.4;
+  double larger_group = 0.3;
+  double one_link = 0.2;
+  double after_send = 0.6;
+  double in_sync = 0.6;
+  double disk_hangs = 0.6;  // while the node runs on, before a power cut
+  double overlap = 0.15;
+  double brief = 0.12;
+  double lengthy = 0.12;
+} kOdds;
+
+template <class T>
+T draw_one(Rng& rng, const std::vector<T>& choices) {
+  return choices[rng.below(choices.size())];
+}
+
+double draw_seconds(Rng& rng, double least, double most) {
+  return std::round(100 * (least + rng.unit() * (most - least))) / 100;
+}
+
+bool crashes(const Fault& fault) {
+  return fault.kind == "kill" || fault.kind == "power";
+}
+
+// Empty if the kind can work.
+std::string obstacle_to(const std::string& kind, const Description& description, bool is_virtual) {
+  if (kind == "clock" && !is_virtual) return "expected --virtual-time with clock";
+  if ((kind == "partition" || kind == "delay") && description.nodes.size() == 1)
+    return "expected at least two nodes with " + kind;
+  const bool is_known = std::ranges::count(kFaultKinds, kind) > 0 || description.nodes[0].actions.contains(kind);
+  return is_known ? "" : "expected a kind of fault, or an action of the description";
+}
+
+Fault draw_fault(const std::string& kind, std::uint32_t nodes, Rng& rng) {
+  const auto any_node = [&] { return foreign::host_name(static_cast<std::uint32_t>(rng.below(nodes)), nodes); };
+  Fault fault{kind, {nodes > 1 && rng.chance(kOdds.busiest) ? "busiest" : any_node()}};
+  if (nodes > 3 && rng.chance(kOdds.larger_group)) fault.nodes.push_back(any_node());
+  if (nodes > 1 && crashes(fault) && rng.chance(kOdds.all_crash)) fault.nodes = {"all"};
+  if (kind == "partition" && rng.chance(kOdds.one_link)) fault = {kind, {"busiest"}, {"quietest"}};
+  fault.wait = rng.chance(kOdds.overlap) ? draw_seconds(rng, -2, 0) : draw_seconds(rng, 0.5, 1.5);
+  // Most last a little longer than usual election timeouts.
+  fault.seconds = rng.chance(kOdds.lengthy) ? draw_seconds(rng, 5, 15) : draw_seconds(rng, 2, 4.5);
+  if (rng.chance(kOdds.brief) || fault.nodes[0] == "all" || (nodes == 1 && crashes(fault)))
+    fault.seconds = draw_seconds(rng, 0.1, 1);
+  if (kind == "reset" || std::ranges::count(kFaultKinds, kind) == 0) fault.seconds = 0;
+  if (nodes > 1 && rng.chance(kOdds.after_send)) fault.after = "send";
+  if (crashes(fault) && rng.chance(kOdds.in_sync)) fault.after = "sync";
+  if (kind == "power" && rng.chance(kOdds.disk_hangs)) fault.amount = draw_seconds(rng, 0.05, 0.5);
+  if (kind == "delay") fault.amount = draw_seconds(rng, 0.05, 1);
+  if (kind == "clock") fault.amount = draw_one<double>(rng, {-100, -10, -1, 1, 10, 100});
+  return fault;
+}
+
+std::vector<std::string> read_targets(const faults::Place& list, std::uint32_t nodes) {
+  std::vector<std::string> known{"busiest", "quietest", "all"};
+  for (std::uint32_t node = 0; node < nodes; ++node) known.push_back(foreign::host_name(node, nodes));
+  std::vector<std::string> names;
+  for (const faults::Place& name : list.elements())
+    if (std::ranges::count(known, names.emplace_back(name.text())) == 0)
+      name.fail("expected busiest, quietest, all or a node's name");
+  if (names.empty()) list.fail("expected at least one node");
+  return names;
+}
+
+Fault read_fault(const faults::Place& place, std::uint32_t nodes) {
+  constexpr double kHour = 3600;
+  place.only({"kind", "nodes", "from", "wait", "seconds", "amount", "after", "count", "at_boot"});
+  Fault fault{place.require("kind").text(), read_targets(place.require("nodes"), nodes)};
+  if (fault.kind == "boot") place.fail_at("kind", "expected power, with at_boot");
+  if (const auto given = place.find("from")) fault.from = read_targets(*given, nodes);
+  if (const auto given = place.find("wait")) fault.wait = given->number(-kHour, kHour);
+  if (const auto given = place.find("seconds")) fault.seconds = given->number(0, kHour);
+  if (const auto given = place.find("amount")) fault.amount = given->number(fault.kind == "clock" ? -kHour : 0, kHour);
+  if (const auto given = place.find("after")) fault.after = given->one_of({"send", "sync"}) == 0 ? "send" : "sync";
+  if (const auto given = place.find("count")) fault.count = static_cast<std::uint32_t>(given->whole(1, 1'000'000));
+  if (const auto given = place.find("at_boot")) fault.at_boot = given->flag();
+  return fault;
+}
+
+}  // namespace
+
+std::vector<std::string> fault_kinds_of(const Description& description, bool is_virtual) {
+  if (description.settings.nemesis) {
+    for (const std::string& kind : *description.settings.nemesis)
+      if (const std::string obstacle = obstacle_to(kind, description, is_virtual); !obstacle.empty())
+        throw InputError(description.file.string(), "nemesis", obstacle);
+    return *description.settings.nemesis;
+  }
+  std::vector<std::string> kinds(kFaultKinds.begin(), kFaultKinds.end());
+  for (const char* harsh : {"partition", "freeze", "power"}) kinds.insert(kinds.end(), 2, harsh);  // thrice as likely
+  kinds.emplace_back("boot");
+  for (const auto& [name, command] : description.nodes[0].actions) kinds.push_back(name);
+  std::erase_if(kinds, [&](const std::string& kind) { return !obstacle_to(kind, description, is_virtual).empty(); });
+  return kinds;
+}
+
+Plan draw_plan(const Description& description, bool is_virtual, std::uint64_t seed, std::uint64_t run) {
+  constexpr std::uint64_t kSyncsOfBoot = 8;
+  const TestSettings& settings = description.settings;
+  Rng rng = Rng::stream(seed, run);
+  Plan plan{rng.below(1'000'000'000), settings.latency.value_or(draw_one<double>(rng, {0.5, 5, 20, 20})),
+            draw_one<double>(rng, {0.5, 2, 10}), draw_one<double>(rng, {0, 0.4, 0.7})};
+  std::vector<std::string> kinds = fault_kinds_of(description, is_virtual);
+  if (kinds.empty()) return plan;
+  if (rng.chance(kOdds.one_kind)) kinds = {draw_one(rng, kinds)};
+  for (std::uint32_t drawn = 0; drawn < settings.max_faults; ++drawn) {
+    if (const std::string kind = draw_one(rng, kinds); kind != "boot") {
+      plan.faults.push_back(draw_fault(kind, settings.nodes, rng));
+      plan.faults[0].wait = std::abs(plan.faults[0].wait);
+    } else if (drawn == 0 && run > 0) {  // the first run shows whether the cluster starts at all
+      const auto sync = 1 + static_cast<std::uint32_t>(rng.below(1 + rng.below(kSyncsOfBoot)));
+      plan.faults.push_back({"power", {"n0"}, {}, 0, draw_seconds(rng, 0.1, 1), 0, "sync", sync, true});
+    }
+  }
+  return plan;
+}
+
+nlohmann::json plan_to_json(const Plan& plan) {
+  nlohmann::json faults = nlohmann::json::array();
+  for (const Fault& fault : plan.faults) {
+    nlohmann::json object{
+        {"kind", fault.kind}, {"nodes", fault.nodes}, {"wait", fault.wait}, {"seconds", fault.seconds}};
+    if (!fault.from.empty()) object["from"] = fault.from;
+    if (fault.amount != 0) object["amount"] = fault.amount;
+    if (!fault.after.empty()) object["after"] = fault.after;
+    if (fault.count != 1) object["count"] = fault.count;
+    if (fault.at_boot) object["at_boot"] = true;
+    faults.push_back(std::move(object));
+  }
+  return {{"seed", plan.seed},
+          {"latency", plan.latency},
+          {"sync_time", plan.sync_time},
+          {"extra_reads", plan.extra_reads},
+          {"faults", faults}};
+}
+
+Plan read_plan(const faults::Place& place, const Description& description, bool is_virtual) {
+  place.only({"seed", "latency", "sync_time", "extra_reads", "faults"});
+  Plan plan{place.require("seed").whole(0), place.require("latency").number(0, 1000),
+            place.require("sync_time").number(0, 10'000), place.require("extra_reads").probability()};
+  for (const faults::Place& element : place.require("faults").elements()) {
+    const Fault& fault = plan.faults.emplace_back(read_fault(element, description.settings.nodes));
+    if (const std::string obstacle = obstacle_to(fault.kind, description, is_virtual); !obstacle.empty())
+      element.fail_at("kind", obstacle);
+  }
+  return plan;
+}
+
+}  // namespace parley::servers

@@ -1,0 +1,44 @@
+// A run of servers is a seed, a few conditions and a list of faults. Faults name their nodes and moments by what is
+// observed, so that a list keeps its meaning under another seed.
+#pragma once
+
+#include <array>
+
+#include "experiment/servers/description.hpp"
+
+namespace parley::servers {
+
+// "boot" is only drawn: it becomes a power cut during a node's first start.
+inline constexpr std::array<std::string_view, 10> kFaultKinds{"partition", "delay", "reset",     "pause", "freeze",
+                                                              "kill",      "power", "slow-disk", "clock", "boot"};
+
+// Times are seconds.
+struct Fault {
+  std::string kind;                    // or an action's name
+  std::vector<std::string> nodes;      // names, or busiest, quietest or all
+  std::vector<std::string> from = {};  // the other side of a partition; empty: the rest
+  double wait = 0;                     // after the previous fault has ended; negative to overlap it
+  double seconds = 0;
+  double amount = 0;       // of a delay or a clock's jump; before a power cut, how long the disk hangs
+  std::string after = {};  // send or sync: it also waits for so many of its first node's
+  std::uint32_t count = 1;
+  bool at_boot = false;  // it does not wait until the cluster serves requests
+};
+
+struct Plan {
+  std::uint64_t seed = 0;
+  double latency = 0;      // mean, in milliseconds
+  double sync_time = 0;    // the same
+  double extra_reads = 0;  // the share of a register's requests that are made reads
+  std::vector<Fault> faults = {};
+};
+
+// The kinds that a campaign draws from. Throws InputError if one that was asked for cannot work.
+std::vector<std::string> fault_kinds_of(const Description& description, bool is_virtual);
+Plan draw_plan(const Description& description, bool is_virtual, std::uint64_t seed, std::uint64_t run);
+
+nlohmann::json plan_to_json(const Plan& plan);
+// Throws InputError.
+Plan read_plan(const faults::Place& place, const Description& description, bool is_virtual);
+
+}  // namespace parley::servers

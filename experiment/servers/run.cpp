@@ -1,0 +1,302 @@
+#include "experiment/servers/run.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "experiment/servers/callers.hpp"
+#include "net/foreign/json_scan.hpp"
+#include "support/error.hpp"
+
+namespace parley::servers {
+namespace {
+
+constexpr Time kCheckInterval = time_of(0.5);
+constexpr Time kRetryPause = time_of(1);
+
+// A server that ends with one of these errors may have met a limit of the sandbox. In real time, the kernel keeps the
+// connections of a host whose power was cut.
+bool blames_sandbox(std::string text, bool is_virtual) {
+  constexpr std::array kErrors{"read-only file system",  "no space left on device",  "too many open files",
+                               "cannot allocate memory", "function not implemented", "address family not supported",
+                               "protocol not supported"};
+  for (char& character : text) character = static_cast<char>(std::tolower(static_cast<unsigned char>(character)));
+  const auto is_said = [&](const char* error) { return text.find(error) != std::string::npos; };
+  return std::ranges::any_of(kErrors, is_said) || (!is_virtual && is_said("address already in use"));
+}
+
+class Runner {
+ public:
+  Runner(const Testbed& testbed, Run& run)
+      : testbed_(testbed),
+        description_(testbed.description),
+        settings_(description_.settings),
+        run_(run),
+        cluster_(description_, testbed.is_virtual, run.plan.seed),
+        workload_((settings_.workload == "set" || settings_.workload == "lock"
+                       ? make_object_workload
+                       : make_maelstrom_workload)(settings_, run.plan)),
+        callers_(settings_, run.plan.seed, *workload_, cluster_, [this](Event event) { record(std::move(event)); }),
+        nemesis_(run.plan, settings_.nodes, cluster_,
+                 {[this](std::uint32_t node) { note_crash(node); }, [this](std::uint32_t node) { start_servers(node); },
+                  [this](std::uint32_t node, const std::string& name) {
+                    start({Role::kAction, node, description_.nodes[node].actions.at(name)});
+                  }}),
+        patience_(time_of(std::max(settings_.recovery_time, 30.0))) {}
+
+  void execute() {
+    if (set_up() && boot() && inject_faults()) recover();
+    if (run_.gap.empty() && !run_.was_stopped)
+      for (const auto& report : cluster_.exchange(Order::kFinish, 0, *testbed_.stop)) digest_.add(report.text);
+    run_.metrics["cpu_seconds"] = cluster_.end();
+    run_.faults = nemesis_.struck();
+    run_.metrics["faults"] = static_cast<double>(run_.faults.size());
+    run_.metrics["cluster_seconds"] = seconds_of(now_);
+    run_.metrics["runs"] = 1;
+    run_.history = workload_->history();
+    run_.digest = fmt::format("{:016x}", digest_.value);
+  }
+
+ private:
+  enum class Role : std::uint8_t { kSetup, kServer, kAction, kPrepare, kClient };
+  struct Program {
+    Role role = Role::kServer;
+    std::uint32_t node = 0;
+    Words words;
+    int failed_starts = 0;  // in a row, before this one
+    Time started = 0;
+    std::optional<std::string> end = {};  // empty for success
+    std::string doubt = {};
+    std::deque<std::string> last_lines = {};
+
+    std::string name() const {
+      return fmt::format("{} of n{}", std::filesystem::path(words[0]).filename().string(), node);
+    }
+    std::string account() const {
+      const std::string how = !end ? "is still running" : end->empty() ? "exited with status 0" : *end;
+      return fmt::format("{} {}{}{}", name(), how, last_lines.empty() ? "" : "\n  ", fmt::join(last_lines, "\n  "));
+    }
+  };
+
+  bool goes_on() const { return run_.gap.empty() && !run_.was_stopped && run_.verdicts.empty(); }
+
+  bool fail_to_start(const std::string& why) {
+    if (!goes_on()) return false;
+    run_.gap = why;
+    run_.has_failed_to_start = nemesis_.struck().empty();
+    return false;
+  }
+
+  std::uint32_t start(Program program) {
+    const auto number = static_cast<std::uint32_t>(programs_.size());
+    program.started = now_;
+    cluster_.order(Order::kStart, program.role >= Role::kPrepare ? settings_.nodes : program.node, number,
+                   program.words);
+    record({now_, Event::Kind::kProcess, program.node, fmt::format("start {}", fmt::join(program.words, " "))});
+    programs_.push_back(std::move(program));
+    return number;
+  }
+
+  void start_servers(std::uint32_t node) {
+    for (const Words& command : description_.nodes[node].start) start({Role::kServer, node, command});
+  }
+
+  void note_crash(std::uint32_t node) {
+    workload_->note_crash();
+    std::erase_if(restarts_, [node](const auto& entry) { return entry.second.node == node; });
+  }
+
+  // A command that prepares the cluster is repeated, since the servers may not listen yet.
+  bool complete(const Program& task) {
+    for (const Time end = now_ + patience_;; run_for(kRetryPause)) {
+      const Program& program = programs_[start(task)];
+      if (run_for(patience_, [&] { return program.end.has_value(); }) && program.end->empty()) return true;
+      if (task.role == Role::kSetup || now_ >= end || !goes_on()) return fail_to_start(program.account());
+    }
+  }
+
+  bool set_up() {
+    cluster_.order(Order::kSetLatency, 0, time_of(run_.plan.latency / 1000));
+    for (std::uint32_t node = 0; node < settings_.nodes; ++node) {
+      for (const auto& [name, text] : description_.nodes[node].files)
+        cluster_.order(Order::kWriteFile, node, 0, {name, text});
+      cluster_.order(Order::kSyncDisk, node);
+      for (const Words& command : description_.nodes[node].setup)
+        if (!complete({Role::kSetup, node, command})) return false;
+      cluster_.order(Order::kSyncDisk, node);
+    }
+    cluster_.order(Order::kSetSyncTime, 0, time_of(run_.plan.sync_time / 1000));
+    return true;
+  }
+
+  bool boot() {
+    constexpr Time kStragglers = time_of(5);
+    has_booted_ = true;
+    nemesis_.act(now_);  // a fault at boot counts from the first sync
+    for (std::uint32_t node = 0; node < settings_.nodes; ++node)
+      if (!nemesis_.is_down(node) && !has_servers(node)) start_servers(node);
+    for (const Words& command : description_.prepare)
+      if (!complete({Role::kPrepare, 0, command})) return false;
+    run_for(time_of(settings_.warm_up));
+    for (std::uint32_t node = 0; node < settings_.nodes; ++node)
+      callers_.attach(node, start({Role::kClient, node, description_.nodes[node].client}));
+    if (!run_for(patience_, [this] { return workload_->has_updated(); }))
+      return fail_to_start(
+          fmt::format("no update succeeded within {} s; at n0, {}", seconds_of(patience_), callers_.last_error(0)));
+    all_nodes_serve_ = run_for(kStragglers, [this] { return !callers_.idle_node_since(0); });
+    // As if the cluster had been up for long enough that the kernel has written back its first files.
+    for (std::uint32_t node = 0; node < settings_.nodes; ++node) cluster_.order(Order::kSyncDisk, node);
+    return goes_on();
+  }
+
+  bool has_servers(std::uint32_t node) const {
+    return std::ranges::any_of(programs_,
+                               [node](const Program& one) { return one.role == Role::kServer && one.node == node; });
+  }
+
+  bool inject_faults() {
+    constexpr Time kAftermath = time_of(1);
+    constexpr Time kWithoutFaults = time_of(15);
+    nemesis_.begin(now_);
+    run_for(kNever, [this] { return nemesis_.is_done(); });
+    run_for(run_.plan.faults.empty() ? kWithoutFaults : kAftermath);
+    return goes_on();
+  }
+
+  // A node that stays silent may only be slow, or wait for a timeout of TCP that is not modelled. So it is not
+  // convicted.
+  void recover() {
+    const Time healed = now_;
+    workload_->end_faults(healed);
+    const auto serves = [&] {
+      return all_nodes_serve_ ? !callers_.idle_node_since(healed) : callers_.has_served_since(healed);
+    };
+    run_for(time_of(settings_.recovery_time),
+            [&] { return serves() && workload_->has_final_replies() && now_ >= settled_; });
+    if (!goes_on()) return;
+    run_.verdicts = workload_->verdicts(true);
+    run_.verdicts.push_back({kStaysUp, Verdict::kHolds});
+    if (serves()) return run_.verdicts.push_back({"recovery", Verdict::kHolds});
+    const std::uint32_t node = *callers_.idle_node_since(healed);
+    run_.verdicts.push_back({"recovery", Verdict::kUnknown, 0,
+                             fmt::format("n{} served nothing for {} s after the faults; {}", node,
+                                         settings_.recovery_time, callers_.last_error(node))});
+  }
+
+  // Returns whether the condition came true while the run went on.
+  bool run_for(
+      Time duration, const std::function<bool()>& is_reached = [] { return false; }) {
+    for (const Time end = now_ + duration; goes_on() && !is_reached() && now_ < end;) step(end);
+    return goes_on() && is_reached();
+  }
+
+  void step(Time until) {
+    until = std::min({until, next_check_, callers_.next_due(), has_booted_ ? nemesis_.next_due() : kNever,
+                      restarts_.empty() ? kNever : restarts_.begin()->first});
+    for (const auto& report : cluster_.exchange(Order::kRun, std::max(until, now_), *testbed_.stop)) take(report);
+    run_.was_stopped = *testbed_.stop;
+    if (now_ >= next_check_ && goes_on()) {
+      next_check_ = now_ + kCheckInterval;
+      run_.verdicts = workload_->verdicts(false);
+      std::erase_if(run_.verdicts, [](const auto& found) { return found.verdict != Verdict::kViolated; });
+    }
+    if (!goes_on()) return;
+    if (has_booted_) nemesis_.act(now_);
+    while (!restarts_.empty() && restarts_.begin()->first <= now_) start(restarts_.extract(restarts_.begin()).mapped());
+    callers_.act(now_);
+  }
+
+  void take(const foreign::Frame<Report>& report) {
+    constexpr std::size_t kLastLines = 12;
+    now_ = std::max(now_, report.value);
+    if (report.kind == Report::kStopped) return nemesis_.note_traffic(now_, report.text);
+    if (report.kind == Report::kSeen) return nemesis_.note_seen(now_);
+    if (report.kind == Report::kNote) return void(run_.notes.insert(report.text));
+    if (report.kind == Report::kUnmodelled) return void(run_.gap = report.text);
+    Program& program = programs_.at(report.subject);
+    if (report.kind == Report::kDoubt) return void(program.doubt = report.text);
+    if (report.kind == Report::kExit) return program.end = report.text, note_exit(program);
+    if (report.kind == Report::kOutput && program.role == Role::kClient)
+      return callers_.receive(program.node, report.text, now_);
+    // A stack would hide the reason for a crash. Java indents each frame, and Go the second of its two lines.
+    if (report.text.starts_with('\t') && report.text.find(".go:") != std::string::npos && !program.last_lines.empty())
+      program.last_lines.pop_back();
+    if (!report.text.empty() && !report.text.starts_with('\t'))
+      program.last_lines.push_back(foreign::excerpt(report.text, 300));
+    if (program.last_lines.size() > kLastLines) program.last_lines.pop_front();
+    record({now_, program.role >= Role::kPrepare ? Event::Kind::kClientLog : Event::Kind::kLog, program.node,
+            report.text});
+  }
+
+  void note_exit(const Program& program) {
+    constexpr int kMostFailedStarts = 5;
+    const std::string account = program.account();
+    record({now_, Event::Kind::kProcess, program.node, account.substr(0, account.find('\n'))});
+    if (program.role == Role::kAction) ++run_.metrics[program.end->empty() ? "actions" : "actions_failed"];
+    if (!goes_on() || (program.role != Role::kServer && program.role != Role::kClient)) return;
+    const bool is_calm = nemesis_.struck().empty() || nemesis_.is_done();
+    const int failures = is_calm ? program.failed_starts + 1 : 0;
+    if (!program.doubt.empty()) {
+      run_.gap = fmt::format("after {}, which virtual time does not model, {}", program.doubt, account);
+    } else if (program.role == Role::kClient) {
+      fail_to_start("the client " + account);
+    } else if (blames_sandbox(account, testbed_.is_virtual)) {
+      fail_to_start("perhaps at a limit of the sandbox, " + account);
+    } else if (description_.is_supervised && failures < kMostFailedStarts) {
+      settled_ = now_ + 4 * kRetryPause;
+      restarts_.emplace(now_ + kRetryPause, Program{Role::kServer, program.node, program.words, failures});
+    } else if (nemesis_.struck().empty() && (testbed_.is_virtual || !all_nodes_serve_)) {
+      fail_to_start((program.end->empty() ? "a server must stay in the foreground, but " : "before any fault, ") +
+                    account);
+    } else {
+      run_.verdicts.push_back(
+          {kStaysUp, Verdict::kViolated, 0,
+           fmt::format("{:.3f} s after it started, {}", seconds_of(now_ - program.started), account)});
+    }
+  }
+
+  void record(Event event) {
+    constexpr std::size_t kMostLogBytes = 32 << 20;
+    digest_.add(static_cast<std::uint64_t>(event.time));
+    digest_.add(event.text);
+    if (event.kind == Event::Kind::kRequest) ++run_.metrics["requests"];
+    if (event.kind == Event::Kind::kServed) ++run_.metrics["successes"];
+    if (event.kind <= Event::Kind::kClientLog && (log_bytes_ += sizeof event + event.text.size()) > kMostLogBytes)
+      return void(run_.notes.insert("only the first 32 MiB of a run's logs are kept"));
+    run_.events.push_back(std::move(event));
+  }
+
+  const Testbed& testbed_;
+  const Description& description_;
+  const TestSettings& settings_;
+  Run& run_;
+  ClusterProcess cluster_;
+  std::unique_ptr<Workload> workload_;
+  Callers callers_;
+  Nemesis nemesis_;
+  Time patience_;  // for each stage of the start
+  std::deque<Program> programs_;
+  std::multimap<Time, Program> restarts_;
+  foreign::RunDigest digest_;
+  Time now_ = 0;
+  Time next_check_ = 0;
+  Time settled_ = 0;  // from when the supervised servers count as staying up
+  std::size_t log_bytes_ = 0;
+  bool has_booted_ = false;
+  bool all_nodes_serve_ = false;  // otherwise followers may refuse all requests
+};
+
+}  // namespace
+
+const cli::PropertyVerdict* Run::violation(std::string_view property) const {
+  for (const cli::PropertyVerdict& found : verdicts)
+    if (found.verdict == Verdict::kViolated && (property.empty() || property == found.property)) return &found;
+  return nullptr;
+}
+
+Run run_plan(const Testbed& testbed, const Plan& plan) {
+  Run run{plan};
+  Runner(testbed, run).execute();
+  return run;
+}
+
+}  // namespace parley::servers

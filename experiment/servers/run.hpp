@@ -1,0 +1,49 @@
+// One run of a cluster of servers: it starts, gets requests under a plan's faults, and then must recover.
+#pragma once
+
+#include "experiment/result.hpp"
+#include "experiment/servers/nemesis.hpp"
+
+namespace parley::servers {
+
+inline constexpr const char* kStaysUp = "servers_stay_up";
+
+struct Event {
+  enum class Kind : std::uint8_t { kLog, kClientLog, kProcess, kRequest, kServed, kError };
+
+  Time time = 0;
+  Kind kind = Kind::kLog;
+  std::uint32_t node = 0;
+  std::string text;
+
+  bool operator==(const Event&) const = default;
+};
+
+struct Run {
+  Plan plan;
+  std::vector<cli::PropertyVerdict> verdicts = {};  // none after a gap
+  std::string gap = {};                             // why the run shows nothing about the servers
+  bool has_failed_to_start = false;                 // though no fault had struck
+  bool was_stopped = false;
+  std::vector<StruckFault> faults = {};
+  std::vector<Event> events = {};
+  std::set<std::string> notes = {};
+  std::string history = {};
+  std::string digest = {};  // of all events, all traffic with its times, and all files
+  std::map<std::string, double> metrics = {};
+
+  // Null if there is none; with a name, none of that property.
+  const cli::PropertyVerdict* violation(std::string_view property = {}) const;
+};
+
+struct Testbed {
+  Description description;
+  bool is_virtual = false;
+  unsigned threads = 1;
+  const std::atomic<bool>* stop = nullptr;
+};
+
+// Throws EnvironmentError.
+Run run_plan(const Testbed& testbed, const Plan& plan);
+
+}  // namespace parley::servers

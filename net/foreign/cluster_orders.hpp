@@ -1,0 +1,108 @@
+// What Parley and `parley-tracer --cluster` say to each other. Both are of one build, so nothing here is versioned.
+#pragma once
+
+#include <cstdint>
+#include <cstring>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace parley::foreign {
+
+// Hosts 0 to n - 1 run servers, and host n the clients. Times are nanoseconds since the cluster began.
+enum class Order : std::uint8_t {
+  kShow,         // text: a name in the temporary folder that hosts may see
+  kSetVariable,  // text: name and value
+  kWriteFile,    // host, text: name and contents
+  kStart,        // host, value: the program's number, text: its words
+  kFeed,         // value: a program, text: its input
+  kRun,          // value: a time. It stops early at anything but a log line, and answers with reports up to kStopped
+  kSetLatency,   // value
+  kSetSyncTime,  // value
+  kSever,        // host, value: another. Each of these four has an effect until it is undone as often
+  kJoin,
+  kPause,  // host
+  kResume,
+  kDeafen,      // host, value: 1, or -1 to undo it. Nothing arrives there
+  kAddDelay,    // host, value
+  kReset,       // host
+  kKill,        // host
+  kCutPower,    // host, value: a seed
+  kStallDisk,   // host, value: until when no sync ends
+  kSyncDisk,    // host
+  kShiftClock,  // host, value
+  kWatchSend,   // host, value: how many sends to other servers, or syncs, until kSeen; 0: none
+  kWatchSync,
+  kFinish  // ends all programs, and answers with kStopped, whose text is a digest of all traffic and files
+};
+
+enum class Report : std::uint8_t {
+  kOutput,      // subject: a program on the clients' host, text: a line of its standard output
+  kLog,         // subject: a program, text: any other line
+  kDoubt,       // subject: a program that is about to be reported ended, text: a call that may be why
+  kExit,        // subject: a program, text: how; empty for status 0
+  kSeen,        // subject: a host
+  kNote,        // text: a limit of this run
+  kStopped,     // text: for each host, 8 bytes that count what it has sent to servers
+  kUnmodelled,  // these two end the cluster
+  kRefused
+};
+
+template <class Kind>
+struct Frame {
+  Kind kind = {};
+  std::uint32_t subject = 0;
+  std::int64_t value = 0;  // of a report: its time
+  std::string text = {};   // several items each end with a zero byte
+
+  void append_to(std::string& bytes) const {
+    const Head head{static_cast<std::uint32_t>(kind), subject, value, text.size()};
+    bytes.append(reinterpret_cast<const char*>(&head), sizeof head) += text;
+  }
+
+  // None until `bytes` has a whole one.
+  static std::optional<Frame> take_from(std::string_view& bytes) {
+    Head head;
+    if (bytes.size() < sizeof head) return std::nullopt;
+    std::memcpy(&head, bytes.data(), sizeof head);
+    if (bytes.size() - sizeof head < head.size) return std::nullopt;
+    Frame frame{static_cast<Kind>(head.kind), head.subject, head.value,
+                std::string(bytes.substr(sizeof head, head.size))};
+    bytes.remove_prefix(sizeof head + head.size);
+    return frame;
+  }
+
+ private:
+  struct Head {
+    std::uint32_t kind = 0;
+    std::uint32_t subject = 0;
+    std::int64_t value = 0;
+    std::uint64_t size = 0;
+  };
+};
+
+// Paths and addresses inside a cluster are the same on every machine, since they affect a run.
+inline constexpr std::string_view kDescriptionFolder = "/run/parley/here";
+inline constexpr std::uint32_t kFirstHostAddress = 0x0a'4d'00'01;
+
+inline std::string host_address(std::uint32_t host) {
+  return "10.77.0." + std::to_string(host + 1);
+}
+inline std::string host_name(std::uint32_t host, std::uint32_t servers) {
+  return host < servers ? 'n' + std::to_string(host) : "clients";
+}
+inline std::string host_folder(std::uint32_t host) {
+  return "/run/parley/data" + std::to_string(host);
+}
+
+// FNV-1a. It tells runs and programs apart, and guards nothing.
+struct RunDigest {
+  std::uint64_t value = 0xcbf29ce484222325;
+
+  void add(std::uint64_t number) { value = (value ^ number) * 0x100000001b3; }
+  void add(std::string_view bytes) {
+    for (const char byte : bytes) add(static_cast<unsigned char>(byte));
+  }
+};
+
+}  // namespace parley::foreign

@@ -1,0 +1,22 @@
+// What a Machine that runs a server shares with the other programs of its host.
+#pragma once
+
+#include <functional>
+
+#include "net/foreign/tracer/tcp.hpp"
+
+namespace parley::tracer {
+
+inline constexpr std::uint64_t kHostMemoryBytes = std::uint64_t{4} << 30;  // as programs are told
+
+struct Host {
+  std::uint32_t index = 0;
+  Tcp* tcp = nullptr;
+  std::function<void()> enter = {};        // called in a new process
+  std::function<Nanos()> begin_sync = {};  // returns how long it takes
+  std::function<void(pid_t)> on_process = {};
+  Nanos disk_stalled_until = 0;
+  bool uses_udp = false;
+};
+
+}  // namespace parley::tracer

@@ -1,0 +1,133 @@
+"""Prints the results of generated sequences of socket calls on loopback, one sequence a line."""
+
+import errno
+import random
+import select
+import socket
+import struct
+import sys
+import threading
+import time
+import zlib
+
+SOL = socket.SOL_SOCKET
+
+
+class Sequence:
+    def __init__(self, seed):
+        self.rng = random.Random(seed)
+        self.ports = [2000 + 2 * seed, 2001 + 2 * seed]
+        self.listeners, self.ends = [], []
+
+    def fresh(self):
+        new = socket.socket()
+        new.setsockopt(SOL, socket.SO_REUSEADDR, 1)  # the model has no TIME_WAIT
+        new.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        new.setblocking(False)
+        return new
+
+    def port(self):
+        return self.ports[self.rng.random() < 0.15]
+
+    def listen(self):
+        new = self.fresh()
+        new.bind((self.rng.choice(["127.0.0.1", "0.0.0.0"]), self.port()))
+        new.listen()
+        self.listeners.append(new)
+        return new.getsockname(), new.getsockopt(SOL, socket.SO_ACCEPTCONN)
+
+    def connect(self):
+        new = self.fresh()
+        new.setblocking(self.rng.random() < 0.5)
+        result = new.connect_ex(("127.0.0.1", self.port()))
+        if result != errno.ECONNREFUSED:
+            self.ends.append(new)
+        new.setblocking(False)
+        return result
+
+    def accept(self):
+        new, address = self.rng.choice(self.listeners).accept()
+        new.setblocking(False)
+        self.ends.append(new)
+        return address[0], new.getsockname(), new.getsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY)
+
+    def unlisten(self):
+        self.listeners.pop().close()
+
+    def send(self, end):
+        return end.send(self.rng.randbytes(self.rng.choice([1, 10, 3000])))
+
+    def receive(self, end):
+        data, address = end.recvfrom(self.rng.choice([4, 9999]), self.rng.choice([0, 0, socket.MSG_PEEK]))
+        return len(data), zlib.crc32(data), address
+
+    def shutdown(self, end):
+        end.shutdown(self.rng.choice([socket.SHUT_WR, socket.SHUT_WR, socket.SHUT_RDWR]))
+
+    def close(self, end):
+        self.ends.remove(end)
+        end.close()
+
+    def abort(self, end):
+        end.setsockopt(SOL, socket.SO_LINGER, struct.pack("ii", 1, 0))
+        self.close(end)
+
+    def duplicate(self, end):
+        self.ends.append(end.dup())
+
+    def poll(self, end):
+        poller = select.poll()
+        poller.register(end, select.POLLIN | select.POLLOUT | select.POLLRDHUP)
+        return [events & ~select.POLLERR for _, events in poller.poll(0)]  # a reset is only a hang-up in the model
+
+    def error(self, end):
+        return end.getsockopt(SOL, socket.SO_ERROR)
+
+    def peer(self, end):
+        return end.getpeername()[0]
+
+    def step(self, name):
+        call = getattr(self, name)
+        try:
+            if call.__code__.co_argcount == 1:
+                return f"{name}={call()}"
+            end = self.rng.choice(self.ends)
+            name += str(self.ends.index(end))
+            return f"{name}={call(end)}"
+        except IndexError:
+            return "-"
+        except OSError as error:
+            return f"{name}={errno.errorcode[error.errno]}"
+        finally:
+            time.sleep(0.001)
+
+    def run(self):
+        weights = {"listen": 1, "connect": 2, "accept": 3, "unlisten": 0.5, "send": 6, "receive": 6, "shutdown": 1.5}
+        weights.update(close=1.5, abort=0.5, duplicate=0.5, poll=3, error=1, peer=1)
+        names = ["listen", "connect", "accept", *self.rng.choices(list(weights), list(weights.values()), k=27)]
+        return "; ".join(self.step(name) for name in names)
+
+
+def blocking_transfer():
+    """One write of more than all buffers hold, to a reader that begins late."""
+    listener = socket.create_server(("127.0.0.1", 0))
+    writer = socket.create_connection(listener.getsockname())
+    data = random.Random(0).randbytes(6 << 20)
+    threading.Thread(target=lambda: (writer.sendall(data), writer.close())).start()
+    time.sleep(0.05)
+    return listener.accept()[0].makefile("rb").read() == data
+
+
+def blocking_read_is_reset():
+    listener = socket.create_server(("127.0.0.1", 0))
+    reader = socket.create_connection(listener.getsockname())
+    threading.Timer(0.01, listener.close).start()
+    try:
+        return reader.recv(1)
+    except OSError as error:
+        return errno.errorcode[error.errno]
+
+
+for number in range(int(sys.argv[1])):
+    print("result", number, Sequence(number).run())
+print("result", blocking_transfer(), blocking_read_is_reset())

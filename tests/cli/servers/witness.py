@@ -1,0 +1,132 @@
+"""Runs beside a server, and logs what a program on its host can observe: `witness.py MODE HOST PEER`."""
+
+import ctypes
+import errno
+import mmap
+import os
+import select
+import signal
+import socket
+import sys
+import threading
+import time
+from pathlib import Path
+
+mode, host, peer = sys.argv[1:4]
+libc = ctypes.CDLL(None)
+is_restart = Path("born").exists()
+Path("born").touch()
+
+
+def say(*words):
+    os.write(1, (" ".join(map(str, ("saw", *words))) + "\n").encode())
+
+
+def repeat(name, step):
+    """Says when a step takes long."""
+
+    def loop():
+        while True:
+            began = time.monotonic()
+            step()
+            if time.monotonic() - began > 0.8:
+                say("slow", name)
+            time.sleep(0.05 * (name != "sleep"))
+
+    threading.Thread(target=loop, daemon=True).start()
+
+
+def faults():
+    listener = socket.create_server((host, 8000))
+    datagrams = socket.socket(type=socket.SOCK_DGRAM)
+    datagrams.bind((host, 8000))
+    while (sender := socket.socket()).connect_ex((peer, 8000)) != 0:
+        time.sleep(0.01)
+    receiver, file, epoch = listener.accept()[0], os.open("born", os.O_WRONLY), time.time() - time.monotonic()
+    threading.excepthook = lambda failure: say("reset" if failure.exc_type is ConnectionResetError else "error")
+    repeat("send", lambda: datagrams.sendto(b"x", (peer, 8000)))
+    repeat("send", lambda: sender.send(b"x"))
+    repeat("udp", lambda: datagrams.recv(9))
+    repeat("tcp", lambda: receiver.recv(999))
+    repeat("sync", lambda: os.fsync(file))
+    repeat("sleep", lambda: time.sleep(0.05))
+    repeat("date", lambda: abs(time.time() - time.monotonic() - epoch) > 1.5 and say("jump"))
+
+
+def disk():
+    names = ["fsync", "msync", "renamed", *(f"plain{number}" for number in range(12))]
+    if is_restart:
+        assert not any(b"\0" in file.read_bytes() for file in Path().glob("appended*"))
+        return say("lost", *{name[:5] for name in names if Path(name).read_bytes() != b"new"})
+    for name in names:
+        Path(name).write_bytes(b"old")
+    while not Path("go").exists():
+        time.sleep(0.02)
+    with mmap.mmap(os.open("msync", os.O_RDWR), 3) as memory:
+        memory[:] = b"new"
+        memory.flush()
+    for name in [*names[3:], "fsync", "temporary"]:
+        Path(name).write_bytes(b"new")
+    os.fdatasync(os.open("temporary", os.O_WRONLY))
+    Path("temporary").rename("renamed")
+    os.fsync(os.open("fsync", os.O_WRONLY))
+    for number in range(40):
+        with Path(f"appended{number % 20}").open("ab") as file:
+            file.write(b"x" * 5000)
+
+
+def sandbox():
+    say("connect", errno.errorcode[socket.socket().connect_ex(("127.0.0.1", int(sys.argv[4])))])
+    say("interfaces", *sorted(name for _, name in socket.if_nameindex()))
+    say("writable", os.access(sys.argv[5], os.W_OK), "name", socket.gethostbyname(socket.gethostname()) == host)
+    say("words", sys.argv[6:])
+
+
+def signalfd():
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGALRM])
+    file = libc.signalfd(-1, (1 << signal.SIGALRM - 1).to_bytes(128, "little"), 0)
+    signal.setitimer(signal.ITIMER_REAL, 0.01)
+    select.select([file], [], [])
+    say("signal", os.read(file, 1024)[0], select.select([file], [], [], 0)[0])
+
+
+def spin():
+    lock = ctypes.byref(ctypes.c_int())
+    libc.pthread_spin_init(lock, 0)
+    libc.pthread_spin_lock(lock)
+    threading.Timer(0.005, libc.pthread_spin_unlock, [lock]).start()
+    say("locked", libc.pthread_spin_lock(lock))
+
+
+def crash():
+    if is_restart:
+        sys.exit("cannot recover")
+
+
+def crash_once():
+    if is_restart and not Path("crashed").exists():
+        Path("crashed").touch()
+        crash()
+
+
+def unmodelled():
+    libc.syscall(206, 1, 0)  # io_setup
+    crash()
+
+
+def full():
+    if is_restart:
+        raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
+
+
+def uncontrolled():
+    say(Path("/proc/sys/kernel/random/uuid").read_text().strip())
+
+
+def daemon():
+    if os.fork() == 0:
+        os.setsid()
+
+
+globals()[mode]()
+time.sleep(1000)
