@@ -46,7 +46,9 @@ std::string shell_line(const std::vector<std::string>& words) {
       continue;
     }
     line += '\'';
-    for (const char c : word) line += c == '\'' ? std::string("'\\''") : std::string(1, c);
+    // Within single quotes, fish still reads a backslash, and csh an exclamation mark. Outside, all shells agree.
+    for (const char c : word)
+      line += c == '\'' || c == '\\' || c == '!' ? std::string{'\'', '\\', c, '\''} : std::string(1, c);
     line += '\'';
   }
   return line;
