@@ -11,6 +11,7 @@
 #include "experiment/readers/network_files.hpp"
 #include "experiment/readers/network_reader.hpp"
 #include "experiment/readers/section_reader.hpp"
+#include "experiment/readers/stake_file.hpp"
 #include "experiment/settings.hpp"
 #include "experiment/sweep.hpp"
 #include "faults/plan_reader.hpp"
@@ -164,7 +165,7 @@ void read_instance(const Place& root, Experiment& experiment) {
   read_seed(root, experiment);
   experiment.protocol = root.require("protocol").text();
   experiment.n = whole32(root.require("n"), 1, kMostProcesses);
-  experiment.t = whole32(root.require("t"), 0, kMostProcesses);
+  experiment.t = root.require("t").whole(0, std::max(kMostProcesses, total_weight(experiment)));
   if (const auto beyond = root.find("beyond_resilience")) experiment.beyond_resilience = beyond->flag();
   read_sections(root, experiment);
 }
@@ -197,6 +198,7 @@ Experiment parse_experiment(json document, const std::filesystem::path& name) {
   if (const auto description = root.find("description")) description->text();
   if (const auto schema = root.find("$schema")) schema->text();
   list_funded_channels(experiment.document, name);
+  list_stake(experiment.document, name);
   if (!root.has("n") && !root.has("system"))
     if (const auto n = size_from_files(root, name.parent_path())) experiment.document["n"] = *n;
   if (root.has("system")) {

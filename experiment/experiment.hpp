@@ -23,7 +23,7 @@ struct Odds;
 namespace parley::cli {
 
 struct ExploreSection {
-  std::optional<std::uint32_t> faulty;      // any so many servers are Byzantine; none: those of the fault plan
+  std::optional<std::uint64_t> faulty;      // any so many servers are Byzantine; none: those of the fault plan
   std::vector<std::uint64_t> values{0, 1};  // that Byzantine processes may use
   std::uint32_t max_sequence = 1;           // elements of a sequence in their messages
   std::uint32_t crashes = 0;                // budgets of one run
@@ -40,7 +40,7 @@ struct ExploreSection {
 };
 
 struct AttackSection {
-  std::optional<std::uint32_t> faulty;  // how many Byzantine processes a run may have; default t
+  std::optional<std::uint64_t> faulty;  // how many Byzantine processes a run may have; default t
   std::vector<std::string> strategies;  // empty: all
   std::uint32_t crashes = 0;            // crash-and-restart faults a run may have
   bool loss = false;                    // whether messages may be lost for good, not only held back
@@ -56,7 +56,7 @@ struct AttackSection {
   std::vector<std::string> properties;  // empty: the document's. What rests on fast messages is not promised here
   std::vector<std::string> pin;         // parameters that campaigns do not draw; "all" stands for every one
   // Some runs have so many crafting processes, beyond the fault model; only these properties must survive them.
-  std::uint32_t hostile_faulty = 0;
+  std::uint64_t hostile_faulty = 0;
   std::vector<std::string> hostile_properties = {};
   std::uint32_t faulty_clients = 0;  // how many clients may be faulty, in addition to `faulty` servers
   bool timed = false;                // timers keep their durations, and delays stay within network/synchrony
@@ -100,7 +100,7 @@ struct Experiment {
   bool is_study = false;    // {"study": ...}: a study (protocols/core/study.hpp), of which `protocol` is the name
   std::string protocol;
   std::uint32_t n = 0;
-  std::uint32_t t = 0;
+  std::uint64_t t = 0;
   bool beyond_resilience = false;  // n may be smaller than t asks for
   sim::Network network;            // with the topology
   std::optional<sim::CryptoCosts> crypto;

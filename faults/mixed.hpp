@@ -71,7 +71,7 @@ struct MixedConfig {
 
   typename P::Config honest{};
   std::uint32_t n = 0;
-  std::uint32_t t = 0;
+  std::uint64_t t = 0;
   std::uint32_t clients = 0;
   FaultPlan plan;
   ProcessSet liars;

@@ -34,7 +34,7 @@ struct RecordedRun;
 // Another configuration of the same protocol.
 struct Variant {
   std::shared_ptr<const ErasedConfig> config;
-  std::uint32_t faulty = 0;
+  std::uint64_t faulty = 0;
   bool is_drawn = false;
   // Given: the faulty processes craft messages, whatever the fault model, and only these properties must survive.
   std::optional<PropertySet> hostile = {};
@@ -54,7 +54,7 @@ struct CampaignOptions {
   std::uint64_t runs = 10'000;
   std::uint32_t threads = 1;
 
-  std::uint32_t faulty = 0;                 // at most so many faulty processes in a run
+  std::uint64_t faulty = 0;                 // at most so many faulty processes in a run
   std::vector<ProcessId> faulty_processes;  // who can be faulty; empty: any of 0 .. n-1
   std::optional<FaultPlan> plan;            // given: runs draw schedules only
   std::vector<std::string> strategies;      // names of Byzantine strategies to draw from; empty: all

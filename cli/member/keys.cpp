@@ -76,15 +76,19 @@ void revoke_keys(const std::filesystem::path& cluster, std::uint32_t process) {
 std::uint32_t deal_coin(const std::filesystem::path& cluster) {
   const tcp::Cluster read = tcp::read_cluster(cluster.string());
   const faults::Place parameters(read.parameters, read.file, "/parameters");
-  std::vector<std::uint32_t> weights;
+  std::vector<std::uint64_t> weights;
   if (const auto stake = parameters.find("stake"))
-    for (const faults::Place& weight : stake->elements()) weights.push_back(whole32(weight, 1));
-  const std::uint32_t threshold = coin_threshold(weights, whole32(parameters.require("t"), 0, kMaxTotalStake));
-  if (threshold > read.node_count) parameters.fail_at("t", "expected a bound that leaves a correct server");
+    for (const faults::Place& weight : stake->elements()) weights.push_back(weight.whole(1));
+  const auto servers = static_cast<std::uint32_t>(read.node_count);
+  if (check_weights(weights, servers))
+    parameters.fail_at("stake", "expected a weight for each server, at most 2^60 in all");
+  const CoinScheme scheme(weights, parameters.require("t").whole(0, weights.empty() ? INT32_MAX : kMaxTotalStake));
+  if (scheme.threshold > scheme.first(servers))
+    parameters.fail_at("t", "expected a bound that leaves a correct server");
   ClusterDocument document = ClusterDocument::parse(faults::read_file(cluster));
-  document["coin"] = tcp::deal_coin(read, threshold);
+  document["coin"] = tcp::deal_coin(read, scheme);
   replace_durably(std::filesystem::canonical(cluster), document.dump(2) + "\n");
-  return threshold;
+  return scheme.threshold;
 }
 
 }  // namespace parley::cli

@@ -108,7 +108,7 @@ VerbResult run_action(const Command& command, const std::atomic<bool>& stop) {
     const std::uint32_t threshold = deal_coin(command.cluster);
     if (!command.quiet)
       say("a coin needs {} of {} shares; copy {} to every host before any process starts\n", threshold,
-          cluster.node_count, cluster.file);
+          tcp::read_cluster(cluster.file).coin.size(), cluster.file);
     return {};
   }
   if (is("replace-key", 2)) {

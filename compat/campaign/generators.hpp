@@ -58,7 +58,7 @@ inline rc::Gen<FaultPlan> plan(const SwarmSpace& space) {
   return rc::gen::exec([space] {
     FaultPlan made;
     if (space.strategies.empty()) return made;
-    const auto faulty = *rc::gen::inRange<std::uint32_t>(0, std::min(space.options.faulty, space.n) + 1);
+    const auto faulty = *rc::gen::inRange<std::uint32_t>(0, space.faulty_of(space.n) + 1);
     const auto ids = *rc::gen::unique<std::vector<std::uint32_t>>(faulty, rc::gen::inRange<std::uint32_t>(0, space.n));
     for (const std::uint32_t id : ids) {
       if (!space.stake.empty() && std::ranges::count(corruptible(space, made.byzantine), ProcessId{id}) == 0) continue;

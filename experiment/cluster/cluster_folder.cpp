@@ -92,7 +92,7 @@ tcp::Cluster make_cluster_folder(const Experiment& experiment, std::uint32_t pro
     cluster.addresses.push_back(id < addresses.size() ? addresses[id] : tcp::Address{});
   }
   if (uses_coin(cluster.protocol))
-    cluster.coin = tcp::deal_coin(cluster, coin_threshold(honest_config<Erased>(experiment)));
+    cluster.coin = tcp::deal_coin(cluster, coin_scheme(honest_config<Erased>(experiment)));
   write_text(cluster.file, tcp::to_json(cluster).dump(2) + "\n");
   return cluster;
 }

@@ -14,9 +14,9 @@
 namespace parley::tcp {
 namespace {
 
-std::uint32_t fault_bound_of(const Cluster& cluster) {
+std::uint64_t fault_bound_of(const Cluster& cluster) {
   const std::size_t most = cluster.parameters.contains("stake") ? kMaxTotalStake : cluster.node_count - 1;
-  return static_cast<std::uint32_t>(std::min(most, cluster.parameters.value("t", std::size_t{0})));
+  return std::min(most, cluster.parameters.value("t", std::size_t{0}));
 }
 
 // None if the protocol has no module. Parameters that it lacks are refused where the cluster is started, not here.

@@ -12,11 +12,11 @@ namespace parley::cli {
 namespace {
 
 // What the document says of single processes does not fit another instance.
-Experiment resized(const Experiment& experiment, std::uint32_t n, std::uint32_t t) {
+Experiment resized(const Experiment& experiment, std::uint32_t n, std::uint64_t t) {
   Experiment instance = experiment;
   instance.n = n;
   instance.t = t;
-  const std::uint32_t faulty = experiment.attack.faulty.value_or(experiment.t);
+  const std::uint64_t faulty = experiment.attack.faulty.value_or(experiment.t);
   instance.attack.faulty = std::min(total_weight(instance), std::max(faulty + t, experiment.t) - experiment.t);
   instance.faults = {};
   instance.document["n"] = n;
@@ -70,7 +70,7 @@ Experiment draw_instance(const Experiment& given, std::span<const ParameterRange
   // Where all but one may be faulty, t shrinks with n, and the number of faulty processes only if it must.
   const std::uint32_t n = drawn["n"];
   const bool follows_n = drawn["t"] == given.t && given.t + 1 == given.n && n > 0;
-  Experiment instance = resized(given, n, follows_n ? n - 1 : drawn["t"].get<std::uint32_t>());
+  Experiment instance = resized(given, n, follows_n ? n - 1 : drawn["t"].get<std::uint64_t>());
   if (follows_n) {
     instance.attack.faulty = std::min(given.attack.faulty.value_or(given.t), instance.t);
     instance.document["attack"]["faulty"] = *instance.attack.faulty;
@@ -103,12 +103,13 @@ std::vector<Experiment> drawn_instances(std::span<const Experiment> given, std::
 
 std::vector<Experiment> smaller_instances(const Experiment& experiment) {
   std::vector<Experiment> smaller;
-  const std::uint32_t faulty = experiment.attack.faulty.value_or(experiment.t);
+  const std::uint64_t faulty = experiment.attack.faulty.value_or(experiment.t);
   if (!experiment.network.topology.is_complete()) return smaller;
+  if (total_weight(experiment) > experiment.n) return smaller;  // the weights fit this n only
   // With one process, or with t = 0, quorums degenerate, and the finding would no longer show the fault.
   for (std::uint32_t n = 2; n < experiment.n; ++n)
-    for (std::uint32_t t = std::min(experiment.t, 1U); t <= experiment.t; ++t) {
-      const std::uint32_t fewer = experiment.t - t;
+    for (std::uint64_t t = std::min<std::uint64_t>(experiment.t, 1); t <= experiment.t; ++t) {
+      const std::uint64_t fewer = experiment.t - t;
       const bool as_resilient = std::uint64_t{n} * experiment.t >= std::uint64_t{experiment.n} * t;
       if (as_resilient && faulty >= fewer && faulty - fewer <= n) smaller.push_back(resized(experiment, n, t));
     }

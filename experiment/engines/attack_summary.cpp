@@ -268,9 +268,9 @@ PropertySet hostile_properties(const Experiment& experiment, std::span<const Pro
 
 // Such a campaign would seem to test faulty servers, and have none.
 void check_faulty_stake(const Experiment& experiment, ServerWeights weights) {
-  const std::uint32_t budget = experiment.attack.faulty.value_or(experiment.t);
+  const std::uint64_t budget = experiment.attack.faulty.value_or(experiment.t);
   if (weights.empty() || (budget == 0 && experiment.attack.twins_scenes == 0)) return;
-  if (const std::uint32_t least = std::ranges::min(weights); least > budget)
+  if (const std::uint64_t least = std::ranges::min(weights); least > budget)
     throw InputError(experiment.file.string(), experiment.attack.faulty ? "/attack/faulty" : "/t",
                      fmt::format("expected at least {}, the stake of the lightest server; otherwise none can be faulty",
                                  least));

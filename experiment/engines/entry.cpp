@@ -31,16 +31,13 @@ bool has_sessions(const ProtocolModule& described) {
          std::ranges::count(type_names(*values[value_slot::kTimer].type), names::type_name<consensus::AskDue>()) > 0;
 }
 
-// Each server has one share, whatever it weighs.
 void check_coin_with_stake(const Experiment& experiment, const ErasedConfig& config) {
   const auto example = Erased::Message::default_of(config.table());
-  const std::uint32_t faulty = coin_threshold(config) - 1;
-  if (server_weights(config).empty() || 2 * faulty < config.n || !tcp::may_hold_coin_shares(example.ref())) return;
-  const std::string text = fmt::format(
-      "must let fewer than half the servers be faulty, since each has one share of "
-      "the common coin; {} of {} weigh at most t together",
-      faulty, config.n);
-  instance_detail::refuse(experiment, ConfigProblem{"stake", text, true});
+  if (server_weights(config).empty() || !tcp::may_hold_coin_shares(example.ref())) return;
+  if (const CoinScheme scheme = coin_scheme(config); 2 * (scheme.threshold - 1) < scheme.first(config.n)) return;
+  instance_detail::refuse(
+      experiment,
+      ConfigProblem{"t", "must be at most 15/32 of the stake, or faulty servers could withhold the coin", true});
 }
 
 void validate_instance(Experiment& experiment) {

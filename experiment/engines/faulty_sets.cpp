@@ -45,7 +45,7 @@ std::vector<FaultySet> faulty_sets(const Experiment& experiment) {
       throw InputError(experiment.file.string(), "/explore/faulty",
                        fmt::format("expected at most {} sets of this size; name one in /faults/byzantine", kMostSets));
   };
-  extend(extend, 0, *experiment.explore.faulty, UINT32_MAX, std::reduce(weights.begin(), weights.end()));
+  extend(extend, 0, *experiment.explore.faulty, 2 * kMaxTotalStake, std::reduce(weights.begin(), weights.end()));
   return sets;
 }
 

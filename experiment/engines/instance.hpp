@@ -45,6 +45,11 @@ typename P::Config honest_config(const Experiment& experiment) {
   } else {
     config = configure<P>(source);
   }
+  if constexpr (requires { config.t; })
+    if (!server_weights(config).empty() && static_cast<std::uint64_t>(config.t) != experiment.t &&
+        experiment.t > INT32_MAX)
+      instance_detail::refuse(experiment,
+                              ConfigProblem{"t", "must fit the protocol's Config::t; make that a std::uint64_t"});
   instance_detail::refuse(experiment, check_weights(server_weights(config), config.n));
   instance_detail::refuse(experiment, validate_config<P>(config));
   instance_detail::check_property_names(experiment, facts_of<P>(config).properties);

@@ -36,7 +36,7 @@ Experiment campaign_of_exploration(const Experiment& experiment, const std::vect
   const ScheduleSettings settings = schedule_settings(experiment);
   const ErasedConfig config = honest_config<Erased>(experiment.explored());
   const ServerWeights weights = server_weights(config);
-  std::uint32_t named = 0;
+  std::uint64_t named = 0;
   for (const faults::ByzantineFault& fault : experiment.faults.byzantine)
     if (fault.process.value < experiment.n) named += weights.empty() ? 1 : weights[fault.process.value];
   nlohmann::json document = experiment.explored().document;

@@ -30,7 +30,8 @@ ErasedConfig configure_foreign(const cli::ConfigSource& source) {
   Settings settings;
   source.read_parameters(cli::ParameterDescription<Settings>::kType, &settings);
   const std::uint32_t clients = settings.concurrency + 1;
-  return erase_config<Protocol>({source.n, source.t, clients, 0, instance_of(std::move(settings), source.n)});
+  return erase_config<Protocol>(
+      {source.n, static_cast<std::uint32_t>(source.t), clients, 0, instance_of(std::move(settings), source.n)});
 }
 
 Program with_tracer(Program program) {

@@ -31,7 +31,7 @@ concept HasModelMap = requires {
 // The parts of an experiment that make a Config.
 struct ConfigSource {  // NOLINT(cppcoreguidelines-pro-type-member-init): references have no default
   std::uint32_t n;
-  std::uint32_t t;
+  std::uint64_t t;
   const Topology& topology;
   FunctionRef<void(const ParameterType&, void* config)> read_parameters;
 };
@@ -59,7 +59,7 @@ template <Process P>
 typename P::Config configure(const ConfigSource& source) {
   typename P::Config config;
   config.n = source.n;
-  if constexpr (requires { config.t; }) config.t = source.t;
+  if constexpr (requires { config.t; }) config.t = static_cast<decltype(config.t)>(source.t);
   if constexpr (requires { config.topology; }) config.topology = source.topology;
   source.read_parameters(ParameterDescription<typename P::Config>::kType, &config);
   return config;

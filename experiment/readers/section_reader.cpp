@@ -48,21 +48,22 @@ std::uint32_t whole32(const Place& place, std::uint64_t least, std::uint64_t mos
   return static_cast<std::uint32_t>(place.whole(least, most));
 }
 
-std::uint32_t total_weight(const Experiment& experiment) {
+std::uint64_t total_weight(const Experiment& experiment) {
   std::uint64_t total = 0;
   if (const auto stake = experiment.parameters().find("stake"); stake && stake->json().is_array())
     for (const nlohmann::json& weight : stake->json())
-      total += weight.is_number_integer() ? weight.get<std::uint32_t>() : 0;  // the parameters' reader refuses others
-  return static_cast<std::uint32_t>(std::clamp<std::uint64_t>(total, experiment.n, kMaxTotalStake));
+      if (weight.is_number_integer())  // the parameters' reader refuses others, and larger sums
+        total = std::min(total + std::min(weight.get<std::uint64_t>(), kMaxTotalStake), kMaxTotalStake);
+  return std::max<std::uint64_t>(total, experiment.n);
 }
 
-ExploreSection read_explore(const Place& place, std::uint32_t n) {
+ExploreSection read_explore(const Place& place, std::uint64_t n) {
   place.only({"values", "crashes", "restarts", "losses", "duplications", "timer_firings", "eventually_synchronous",
               "max_depth", "max_states", "parameters", "faulty", "max_sequence", "explore_starts", "max_departures",
               "timing", "clock_drift"});
   static_cast<void>(read_schedule_settings(place));
   ExploreSection section;
-  if (const auto faulty = place.find("faulty")) section.faulty = whole32(*faulty, 0, n - 1);
+  if (const auto faulty = place.find("faulty")) section.faulty = faulty->whole(0, n - 1);
   if (const auto starts = place.find("explore_starts")) section.explore_starts = starts->flag();
   if (const auto parameters = place.find("parameters")) section.parameters = read_object(*parameters);
   if (const auto values = place.find("values")) {
@@ -101,13 +102,13 @@ std::vector<std::string> read_names(const Place& place) {
   return names;
 }
 
-AttackSection read_attack(const Place& place, std::uint32_t n) {
+AttackSection read_attack(const Place& place, std::uint64_t n) {
   place.only({"faulty", "strategies", "crashes", "loss", "duplication", "max_steps", "scenes", "narrow_links",
               "clock_drift", "twins_scenes", "parameters", "properties", "pin", "hostile", "faulty_clients", "timing",
               "odds", "without"});
   AttackSection section;
   section.odds = read_odds(place);
-  if (const auto faulty = place.find("faulty")) section.faulty = whole32(*faulty, 0, n);
+  if (const auto faulty = place.find("faulty")) section.faulty = faulty->whole(0, n);
   if (const auto clients = place.find("faulty_clients")) section.faulty_clients = whole32(*clients, 0);
   if (const auto strategies = place.find("strategies")) {
     section.strategies = read_names(*strategies);
@@ -141,7 +142,7 @@ AttackSection read_attack(const Place& place, std::uint32_t n) {
   if (const auto pin = place.find("pin")) section.pin = read_names(*pin);
   if (const auto hostile = place.find("hostile")) {
     hostile->only({"faulty", "properties"});
-    section.hostile_faulty = whole32(hostile->require("faulty"), 1, n);
+    section.hostile_faulty = hostile->require("faulty").whole(1, n);
     if (const auto properties = hostile->find("properties")) section.hostile_properties = read_names(*properties);
   }
   return section;

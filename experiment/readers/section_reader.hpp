@@ -6,9 +6,9 @@
 namespace parley::cli {
 
 // The sum of parameters/stake, or n without it. The next two take it as `n`, which limits their fault budgets.
-std::uint32_t total_weight(const Experiment& experiment);
-ExploreSection read_explore(const Place& place, std::uint32_t n);
-AttackSection read_attack(const Place& place, std::uint32_t n);
+std::uint64_t total_weight(const Experiment& experiment);
+ExploreSection read_explore(const Place& place, std::uint64_t n);
+AttackSection read_attack(const Place& place, std::uint64_t n);
 // `folder` is the experiment's.
 VerifySection read_verify(const Place& place, const std::filesystem::path& folder);
 DeploySection read_deploy(const Place& place);

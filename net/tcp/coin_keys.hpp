@@ -6,24 +6,26 @@
 
 #include "gpu/threshold_coin.hpp"
 #include "net/tcp/cluster.hpp"
+#include "protocols/core/coin_threshold.hpp"
 #include "protocols/core/context.hpp"
 
 namespace parley::tcp {
 
-// A new value for Cluster::coin. Any `threshold` shares give a coin.
-nlohmann::json deal_coin(const Cluster& cluster, std::uint32_t threshold);
+// A new value for Cluster::coin, with an entry for each share.
+nlohmann::json deal_coin(const Cluster& cluster, const CoinScheme& scheme);
 
 class CoinKeys {
  public:
   // `identity` must outlive this. Throws InputError unless the cluster has keys that fit the other arguments.
-  CoinKeys(const Cluster& cluster, const Identity& identity, PeerIndex own, std::uint32_t threshold);
+  CoinKeys(const Cluster& cluster, const Identity& identity, PeerIndex own, const CoinScheme& scheme);
   CoinKeys(const CoinKeys&) = delete;
   CoinKeys& operator=(const CoinKeys&) = delete;
   ~CoinKeys();
 
   // Makes a share of a coin's name, and signs any other statement with the identity.
   SigningKey signing_key() const;
-  // Whether `share` is valid; nothing if `covered`, the signed bytes, are not those of a coin's name.
+  // Whether `share` is valid; nothing if `covered`, the signed bytes, are not those of a coin's name, or
+  // if the signer is too light to hold a share: it signs the name like any statement.
   std::optional<bool> verify(ProcessId signer, ByteView covered, std::span<const std::uint8_t> share) const;
 
  private:
@@ -34,7 +36,9 @@ class CoinKeys {
   std::string protocol_;
   std::string cluster_id_;
   std::vector<gpu::coin::Point> keys_;
-  gpu::coin::Scalar secret_{};  // a client has none
+  CoinScheme scheme_;
+  std::size_t servers_;
+  std::vector<gpu::coin::Scalar> secrets_;  // a client has none
 };
 
 }  // namespace parley::tcp

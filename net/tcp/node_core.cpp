@@ -231,8 +231,8 @@ void NodeCore::refuse(PeerIndex from) {
   transport_->penalise(from, kFine);
 }
 
-void NodeCore::open_coin(const Cluster& cluster, std::uint32_t threshold) {
-  coin_ = std::make_unique<CoinKeys>(cluster, identity_, self_.value, threshold);
+void NodeCore::open_coin(const Cluster& cluster, const CoinScheme& scheme) {
+  coin_ = std::make_unique<CoinKeys>(cluster, identity_, self_.value, scheme);
 }
 
 SigningKey NodeCore::signing_key() const {

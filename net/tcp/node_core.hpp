@@ -26,6 +26,7 @@
 #include "net/wire/envelope.hpp"
 #include "net/world/trace.hpp"
 #include "protocols/core/codec.hpp"
+#include "protocols/core/coin_threshold.hpp"
 #include "protocols/core/context.hpp"
 
 namespace parley::tcp {
@@ -144,7 +145,7 @@ class NodeCore : private TransportHandler {
   static std::uint64_t tick_now();
 
   // For a protocol with a common coin, before signing_key(). Throws InputError.
-  void open_coin(const Cluster& cluster, std::uint32_t threshold);
+  void open_coin(const Cluster& cluster, const CoinScheme& scheme);
   SigningKey signing_key() const;  // none where this process does not sign
   const NodeOptions& options() const { return options_; }
   std::uint32_t servers() const { return servers_; }

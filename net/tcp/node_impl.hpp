@@ -41,7 +41,7 @@ Node<P>::Node(boost::asio::io_context& io, typename P::Config config, const Clus
       core_(io, cluster, identity, own, facts().name, std::move(options), std::move(callbacks), *this) {
   NodeCore::check_size(cluster, config_.n, process_count(config_));
   const auto example = default_value<typename P::Message>(config_);
-  if (may_hold_coin_shares(reflect::const_ref(example))) core_.open_coin(cluster, coin_threshold(config_));
+  if (may_hold_coin_shares(reflect::const_ref(example))) core_.open_coin(cluster, coin_scheme(config_));
   signed_types_ = signed_types_within(reflect::const_ref(example));
   SigningKey key = core_.signing_key();
   key.signed_types = &signed_types_;

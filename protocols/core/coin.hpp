@@ -23,7 +23,8 @@ using CoinShare = Signed<CommonCoinName>;
 using CoinShares = Certificate<CommonCoinName>;
 
 namespace coin_detail {
-std::uint32_t value_of(std::span<const CoinShare> shares, std::uint64_t seed, Choices& choices);
+std::optional<std::uint32_t> value_of(const CoinScheme& scheme, std::span<const CoinShare> shares, std::uint64_t seed,
+                                      Choices& choices);
 }
 
 // The coin of that name, or nothing unless `shares` has the threshold of its shares. Where shares are symbolic, the
@@ -31,9 +32,10 @@ std::uint32_t value_of(std::span<const CoinShare> shares, std::uint64_t seed, Ch
 template <class P>
 std::optional<std::uint32_t> toss_coin(const typename P::Config& config, const CommonCoinName& name,
                                        const CoinShares& shares, Context<P>& context) {
-  const std::uint32_t threshold = coin_threshold(config);
-  if (shares.votes.size() < threshold || !shares.is_about(name) || shares.weight(config) == 0) return std::nullopt;
-  return coin_detail::value_of(std::span(shares.votes).first(threshold), config.coin_seed, context.choices());
+  std::uint64_t faulty = 0;
+  if constexpr (requires { config.t; }) faulty = config.t;
+  if (!shares.is_about(name) || shares.weight(config) <= faulty) return std::nullopt;
+  return coin_detail::value_of(coin_scheme(config), shares.votes, config.coin_seed, context.choices());
 }
 
 }  // namespace parley

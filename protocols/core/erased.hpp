@@ -32,7 +32,7 @@ struct ErasedConfig {
   const ProtocolTable* protocol = nullptr;
   std::shared_ptr<const void> value;
   std::uint32_t n = 0;
-  std::uint32_t t = 0;
+  std::uint64_t t = 0;
   std::uint32_t clients = 0;
   ServerWeights erased_stake = {};  // lies in `value`
 

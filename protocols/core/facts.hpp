@@ -178,7 +178,7 @@ std::uint32_t declared_quorum(const typename P::Config& config) {
     }
     if constexpr (requires { config.t; }) {
       if (!server_weights(config).empty()) return servers_for_quorum(server_weights(config), config.t);
-      return config.t < config.n ? config.n - config.t : 1;
+      return config.t < config.n ? static_cast<std::uint32_t>(config.n - config.t) : 1;
     }
     return config.n;
   }

@@ -13,7 +13,7 @@ namespace parley {
 // A weight for each server. Without any, each has weight 1.
 class Stake {
  public:
-  using value_type = std::uint32_t;
+  using value_type = std::uint64_t;
 
   Stake() = default;
   Stake(std::initializer_list<value_type> weights) {
@@ -65,7 +65,7 @@ class Committee {
   ProcessId leader(std::uint64_t turn) const;
 
   // For the end of Protocol::validate: the weights must fit n, and t must be below a third of their sum.
-  std::optional<ConfigProblem> validate(std::uint32_t t) const;
+  std::optional<ConfigProblem> validate(std::uint64_t t) const;
 
  private:
   std::uint32_t n_;

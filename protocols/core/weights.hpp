@@ -9,9 +9,9 @@
 namespace parley {
 
 // By server; empty if each has weight 1.
-using ServerWeights = std::span<const std::uint32_t>;
+using ServerWeights = std::span<const std::uint64_t>;
 
-inline constexpr std::uint32_t kMaxTotalStake = 3'000'000;  // an experiment's t is at most a million
+inline constexpr std::uint64_t kMaxTotalStake = std::uint64_t{1} << 60;  // so that small multiples of it fit
 
 // Valid as long as `config` is, which may be erased.
 template <class Config>
@@ -24,6 +24,6 @@ ServerWeights server_weights([[maybe_unused]] const Config& config) {
 std::optional<ConfigProblem> check_weights(ServerWeights weights, std::uint32_t n);
 
 // So many servers, whichever they are, hold all the stake but t.
-std::uint32_t servers_for_quorum(ServerWeights weights, std::uint32_t t);
+std::uint32_t servers_for_quorum(ServerWeights weights, std::uint64_t t);
 
 }  // namespace parley

@@ -193,7 +193,7 @@ void draw_faulty(Rng& rng, const SwarmSpace& space, std::vector<ByzantineFault>&
   if (!space.stake.empty()) return draw_faulty_stake(rng, space, byzantine);
   const std::vector<ProcessId>& given = space.options.faulty_processes;
   const auto candidates = given.empty() ? space.n : static_cast<std::uint32_t>(given.size());
-  std::uint32_t left = draw_faulty_count(rng, space, std::min(space.options.faulty, candidates));
+  std::uint32_t left = draw_faulty_count(rng, space, space.faulty_of(candidates));
   byzantine.resize(left);
   // Floyd's sampling: each set of `left` candidates is equally likely.
   ProcessSet drawn;

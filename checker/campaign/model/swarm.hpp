@@ -35,9 +35,13 @@ struct SwarmSpace {
   bool attacks_alone = false;           // they are among the strategies that may be drawn
   std::vector<std::size_t> strategies;  // indexes into StrategySpec's alternatives
   CampaignOptions options;
-  std::vector<std::uint32_t> stake = {};  // by server; if there is any, options.faulty is an amount of it
+  std::vector<std::uint64_t> stake = {};  // by server; if there is any, options.faulty is an amount of it
 
-  std::uint32_t weight(ProcessId id) const { return id.value < stake.size() ? stake[id.value] : 1; }
+  // The budget as a number of processes, out of `most`.
+  std::uint32_t faulty_of(std::uint32_t most) const {
+    return options.faulty < most ? static_cast<std::uint32_t>(options.faulty) : most;
+  }
+  std::uint64_t weight(ProcessId id) const { return id.value < stake.size() ? stake[id.value] : 1; }
   std::uint32_t max_steps() const { return options.max_steps != 0 ? options.max_steps : 200 + 20 * n * n; }
   // Whether the first phase is too short for a message to be late: so are experiments with synchronous rounds made.
   bool is_synchronous() const { return options.max_steps != 0 && options.max_steps <= 5; }

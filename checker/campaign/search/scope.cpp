@@ -15,7 +15,7 @@ void add_process_faults(const CampaignInstance& instance, world::Scope& scope) {
   if (std::ranges::count(options.strategies, LostFolder::kName) > 0) strategies.push_back(LostFolder::kName);
   const bool stops = std::erase(strategies, Crash::kName) > 0;
   const bool is_any = options.strategies.empty() && space.stands_liars;
-  const std::uint32_t faulty = options.plan ? 0 : options.faulty;
+  const std::uint64_t faulty = options.plan ? 0 : options.faulty;
   const std::string servers =
       fmt::format("up to {} of {}", faulty, space.stake.empty() ? fmt::format("{} servers", space.n) : "the stake");
   if (options.plan && !discounted(*options.plan, true).empty()) {

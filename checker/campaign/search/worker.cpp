@@ -15,9 +15,9 @@ constexpr std::uint64_t kAlwaysProbed = 64;
 std::uint32_t cost_of(const Execution& run) {
   const FaultPlan& plan = run.config().plan;
   // Only where delays are bounded can a server that may still stop do more than a slow one.
-  const std::size_t stopped = run.model.delta ? std::min(run.space().options.faulty, run.space().n) -
-                                                    std::min(run.space().options.faulty, run.doomed().size())
-                                              : plan.crashes.size();
+  const std::size_t stopped = run.model.delta
+                                  ? run.space().faulty_of(run.space().n) - run.space().faulty_of(run.doomed().size())
+                                  : plan.crashes.size();
   const auto crippled = static_cast<std::uint32_t>(plan.byzantine.size() + stopped) - run.config().liars.size();
   return run.world.steps + run.odds.archive.restart_cost * (run.world.restarts + crippled);
 }

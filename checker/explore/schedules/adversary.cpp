@@ -34,7 +34,8 @@ const std::vector<std::uint32_t>& Adversary::messages(std::uint32_t knowledge) {
 }
 
 std::vector<std::uint32_t> Adversary::forge(std::uint32_t knowledge) {
-  Forger forger(domain_, config_.n, config_.t, !server_weights(config_).empty());
+  Forger forger(domain_, config_.n, static_cast<std::uint32_t>(std::min<std::uint64_t>(config_.t, INT32_MAX)),
+                !server_weights(config_).empty());
   for (const std::uint32_t message : knowledge_[knowledge]) forger.see(messages_[message].ref());
   std::vector<std::uint32_t> list;
   for (const Bytes& bytes : forger.values(*config_.table().values[value_slot::kMessage].type)) {

@@ -15,7 +15,7 @@ using Round = std::uint64_t;  // from 1; the even ones have anchors
 
 struct Config {
   std::uint32_t n = 4;
-  std::uint32_t t = 1;
+  std::uint64_t t = 1;
   Stake stake = {};
   std::uint32_t block_requests = 16;  // per vertex
   std::uint32_t timeout_ticks = 100;  // the wait for an anchor or its votes

@@ -18,13 +18,13 @@ Bits united(Bits first, Bits second) {
 // The bits of n - t votes that lie within bin_values; none while there are fewer.
 Bits gathered(const Config& config, const Votes<Bits>& votes, Bits bin_values) {
   Bits all = Bits::kNone;
-  std::uint32_t voters = 0;
+  std::uint64_t voters = 0;
   for (const auto& [bits, count] : votes.counts) {
     if (united(bits, bin_values) != bin_values) continue;
     all = united(all, bits);
     voters += count;
   }
-  if (voters < config.n - config.t) return {};
+  if (voters < Committee(config).total() - config.t) return {};
   return all;
 }
 
@@ -74,16 +74,17 @@ void handle(const Instance& at, ProcessId from, const BVal& vote) {
   RoundState& round = at.agreement.rounds[vote.round];
   ProcessSet& supporters = round.supporters[vote.bit ? 1 : 0];
   supporters.insert(from);
-  if (supporters.size() > at.config.t) support(at, vote.round, vote.bit);
-  if (supporters.size() > 2 * at.config.t) round.bin_values = united(round.bin_values, only(vote.bit));
+  const Committee committee = at.config;
+  if (committee.weight(supporters) > at.config.t) support(at, vote.round, vote.bit);
+  if (committee.weight(supporters) > 2 * at.config.t) round.bin_values = united(round.bin_values, only(vote.bit));
 }
 
 void handle(const Instance& at, ProcessId from, const Aux& aux) {
-  count(at.agreement.rounds[aux.round].aux, from, only(aux.bit));
+  count(at.config, at.agreement.rounds[aux.round].aux, from, only(aux.bit));
 }
 
 void handle(const Instance& at, ProcessId from, const Conf& conf) {
-  count(at.agreement.rounds[conf.round].conf, from, conf.bits);
+  count(at.config, at.agreement.rounds[conf.round].conf, from, conf.bits);
 }
 
 void handle(const Instance& at, ProcessId, const CoinShare& share) {
@@ -92,7 +93,7 @@ void handle(const Instance& at, ProcessId, const CoinShare& share) {
 
 // After 2t + 1 of these, t + 1 reach every correct process, so nobody needs another round.
 void handle(const Instance& at, ProcessId from, const Done& done) {
-  const std::uint32_t voters = count(at.agreement.done, from, done.bit);
+  const std::uint64_t voters = count(at.config, at.agreement.done, from, done.bit);
   if (voters > at.config.t) decide(at, done.bit);
   if (voters > 2 * at.config.t) at.agreement.is_over = true;
 }

@@ -17,8 +17,12 @@ void become_ready(const Instance& at, std::uint64_t value) {
 // Nobody votes against an input before n - t are in, so the set has at least that many. An agreement decides 1 only if
 // a correct process delivered that input, so all others will deliver it too.
 void combine(const Config& config, State& state, Context<Protocol>& context) {
-  const auto accepted = std::ranges::count(state.agreements, std::optional(true), &Agreement::decision);
-  if (state.has_output || accepted < config.n - config.t) return;
+  if (state.has_output) return;
+  const Committee committee = config;
+  std::uint64_t accepted = 0;
+  for (ProcessId id{0}; id.value < config.n; ++id.value)
+    if (state.agreements[id].decision.value_or(false)) accepted += committee.weight(id);
+  if (accepted < committee.total() - config.t) return;
   for (ProcessId id{0}; id.value < config.n; ++id.value) provide_input(instance_of(config, state, id, context), false);
   Subset subset;
   for (ProcessId id{0}; id.value < config.n; ++id.value) {
@@ -39,11 +43,12 @@ void handle(const Instance& at, ProcessId, const Initial& initial) {
 }
 
 void handle(const Instance& at, ProcessId from, const Echo& echo) {
-  if (count(at.broadcast.echoes, from, echo.value) > (at.config.n + at.config.t) / 2) become_ready(at, echo.value);
+  if (count(at.config, at.broadcast.echoes, from, echo.value) > (Committee(at.config).total() + at.config.t) / 2)
+    become_ready(at, echo.value);
 }
 
 void handle(const Instance& at, ProcessId from, const Ready& ready) {
-  const std::uint32_t voters = count(at.broadcast.readies, from, ready.value);
+  const std::uint64_t voters = count(at.config, at.broadcast.readies, from, ready.value);
   if (voters > at.config.t) become_ready(at, ready.value);
   if (voters <= 2 * at.config.t) return;
   at.broadcast.delivered = ready.value;
@@ -74,13 +79,16 @@ void Protocol::on_message(const Config& config, State& state, ProcessId from, co
 }
 
 std::optional<ConfigProblem> Protocol::validate(const Config& config) {
-  if (config.t >= config.n) return ConfigProblem{"t", "must be less than n"};
-  return check_resilience(config.n, config.t, 3);
+  const Committee committee = config;
+  if (config.t >= committee.total())
+    return ConfigProblem{"t", config.stake.total() == 0 ? "must be less than n" : "must be less than the total stake"};
+  return committee.validate(config.t);
 }
 
 CommonSubset Protocol::problem(const Config& config, const ProcessSet& correct) {
-  CommonSubset monitor{correct, config.n - config.t};
+  CommonSubset monitor{correct, Committee(config).total() - config.t};
   correct.for_each([&](ProcessId id) { monitor.proposed.inputs[id] = config.first_input + id.value; });
+  monitor.weights.assign(server_weights(config).begin(), server_weights(config).end());
   return monitor;
 }
 

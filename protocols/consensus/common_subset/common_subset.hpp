@@ -11,9 +11,10 @@ using Round = std::uint64_t;  // from 1
 
 struct Config {
   std::uint32_t n = 4;
-  std::uint32_t t = 1;
+  std::uint64_t t = 1;
   std::uint64_t first_input = 0;  // process i proposes first_input + i
   std::uint64_t coin_seed = 0;
+  Stake stake = {};
 };
 
 // Bracha's broadcast of one proposer's input.
@@ -51,11 +52,11 @@ struct Done {
   bool bit = false;
 };
 
-// The first vote of each process, counted by value.
+// The first vote of each process, weighed by value.
 template <class Value>
 struct Votes {
   ProcessSet voters;
-  std::map<Value, std::uint32_t> counts;
+  std::map<Value, std::uint64_t> counts;
 };
 
 struct Reliable {

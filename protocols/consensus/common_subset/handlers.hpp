@@ -35,11 +35,11 @@ void announce(const Instance& at, const Message& message) {
   handle(at, at.context.self(), message);
 }
 
-// Returns the votes for that value; 0 if `from` has voted before.
+// Returns the stake behind that value; 0 if `from` has voted before.
 template <class Value>
-std::uint32_t count(Votes<Value>& votes, ProcessId from, Value value) {
+std::uint64_t count(const Committee& committee, Votes<Value>& votes, ProcessId from, Value value) {
   if (!votes.voters.insert(from)) return {};
-  return ++votes.counts[value];
+  return votes.counts[value] += committee.weight(from);
 }
 
 }  // namespace parley::common_subset

@@ -22,17 +22,21 @@ struct CommonSubset {
       PropertyInfo{"totality", PropertyKind::kEventually, "every correct process outputs a set"}};
 
   ProcessSet waiting;
-  std::uint32_t least = 0;
+  std::uint64_t least = 0;
   Subset proposed = {};  // by correct processes
   std::optional<Subset> first = {};
   PropertySet violations = {};
+  std::vector<std::uint64_t> weights = {};  // by process; empty if each weighs 1
 
   void observe(ProcessId who, const Subset& subset) {
     if (!waiting.contains(who)) violations.insert(kIntegrity);
     waiting.erase(who);
     if (!first) first = subset;
     if (first->inputs != subset.inputs) violations.insert(kAgreement);
-    if (subset.inputs.size() < least) violations.insert(kValidity);
+    std::uint64_t weight = 0;
+    for (const auto& [proposer, value] : subset.inputs)
+      weight += proposer.value < weights.size() ? weights[proposer.value] : 1;
+    if (weight < least) violations.insert(kValidity);
     for (const auto& [proposer, value] : subset.inputs)
       if (proposed.inputs.contains(proposer) && proposed.inputs.at(proposer) != value) violations.insert(kValidity);
   }

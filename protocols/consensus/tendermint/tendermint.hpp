@@ -11,7 +11,7 @@ namespace parley::tendermint {
 
 struct Config {
   std::uint32_t n = 4;
-  std::uint32_t t = 1;
+  std::uint64_t t = 1;
   Stake stake = {};
   std::uint32_t block_requests = 16;
   std::uint32_t timeout_ticks = 100;  // of round 1

@@ -106,7 +106,10 @@ TEST_F(Baselines, AUsersProtocolCombinesStakeCertificatesAndTheCoin) {
   expect_output(1,
                 R"(parley explore e.json --source certified --set explore/faulty=33 --set 'properties=["agreement"]')",
                 "agreement is violated");
-  expect_output(2, "parley simulate e.json --source certified --set parameters/stake=[40,40,10,10]", "2 of 4 weigh");
+  expect_status(0, "parley up e.json --source certified --set parameters/stake=[50,40,9,1]");
+  expect_output(
+      2, "parley simulate e.json --source certified --set parameters/stake=[90000000000,1,1,1] --set t=4294967297",
+      "make that a std::uint64_t");
 }
 
 // A receiver counts signatures instead of signers.

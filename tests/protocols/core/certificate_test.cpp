@@ -24,6 +24,30 @@ Weighted drawn_stake() {
   return config;
 }
 
+RC_GTEST_PROP(CoinShares, NoFaultySetHasEnoughAndTheOthersAlwaysDo, ()) {
+  Weighted config{*rc::gen::resize(100, rc::gen::inRange(1U, 10U)), {}};
+  for (std::uint32_t id = 0; id < config.n; ++id)
+    config.stake.push_back(*rc::gen::inRange<std::uint64_t>(1, 30) << *rc::gen::element(0, 48, 50));
+  const Committee committee = config;
+  const std::uint64_t t = *rc::gen::element(committee.third() - 1, committee.total() / 32 * 15, committee.total() / 9);
+  const CoinScheme scheme(config.stake.server_weights(), t);
+  for (std::uint64_t bits = 0; bits >> config.n == 0; ++bits) {
+    ProcessSet set;
+    set.append_word(0, bits);
+    std::uint32_t held = 0;
+    set.for_each([&](ProcessId id) { held += scheme.held_by(id.value); });
+    if (committee.weight(set) <= t) RC_ASSERT(held < scheme.threshold);
+    if (committee.weight(set) >= committee.total() - t) RC_ASSERT(held >= scheme.threshold);
+  }
+}
+
+TEST(Stake, LeadersFollowWeightsOfSixtyBits) {
+  const Weighted config{2, {kMaxTotalStake / 4 * 3, kMaxTotalStake / 4 - 1}};
+  std::uint32_t turns = 0;
+  for (std::uint64_t turn = 0; turn < 1000; ++turn) turns += Committee(config).leader(turn).value;
+  EXPECT_NEAR(turns, 250, 5);
+}
+
 TEST(Certificates, WeighDistinctServersOfOneStatement) {
   const Weighted config;
   CoinShares votes;
