@@ -63,10 +63,16 @@ TEST_F(ThirdRelease, CoinKeysStillToss) {
 }
 
 TEST_F(ThirdRelease, TracesReplay) {
-  for (const char* name :
-       {"bullshark-simulate", "common_subset-simulate", "common_subset-up", "lightning-simulate", "lightning-up",
-        "raft-founding", "tendermint-simulate", "tendermint-up", "two_phase_commit-simulate"})
+  for (const char* name : {"common_subset-simulate", "common_subset-up", "lightning-simulate", "lightning-up",
+                           "raft-founding", "tendermint-simulate", "tendermint-up", "two_phase_commit-simulate"})
     expect_same_run(name);
+}
+
+// In that step, a validator acknowledged a vertex whose parents it lacked.
+TEST_F(ThirdRelease, ReplaySaysWhereTheCorrectedBullsharkDeparts) {
+  const std::string output = expect_status(1, "parley replay traces/bullshark-simulate.trace.jsonl");
+  for (const char* text : {"diverges at step 34", "all 489 steps are shown as recorded, with no violation"})
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, text, output);
 }
 
 TEST_F(ThirdRelease, CounterexamplesAndTheirScenariosStillViolate) {

@@ -40,7 +40,7 @@ struct Vertex {
   consensus::Batch requests;
 };
 
-// The signer acknowledges no other vertex of that round and author.
+// The signer holds the parents, and acknowledges no other vertex of that round and author.
 struct Ack {
   Round round = 0;
   ProcessId author;
@@ -73,6 +73,13 @@ struct Checkpoint {
 struct Status {
   Round checkpoint = 0;
   std::map<Round, ProcessSet> authors;
+};
+
+// Asks the sender of a vertex for the parents that are missing here.
+struct Fetch {
+  Round round = 0;
+  ProcessSet certificates;  // by author; the vertices are here
+  ProcessSet vertices;      // with their certificates
 };
 
 struct RoundTimeout {};
@@ -124,7 +131,7 @@ struct Protocol {
   using Durable = bullshark::Durable;
   using Record = bullshark::Record;
   using Message = std::variant<consensus::ClientRequest, Vertex, Signed<Ack>, Certificate<Ack>, consensus::Reply,
-                               Signed<Claim>, Status, CertifiedVertex, Checkpoint>;
+                               Signed<Claim>, Status, CertifiedVertex, Checkpoint, Fetch>;
   using Timer = std::variant<RoundTimeout, StatusDue, consensus::RetryDue, consensus::AskDue>;
   using Output = problems::ReplicatedLogOutput;
   using Problem = problems::ReplicatedLog;

@@ -25,12 +25,30 @@ bool is_well_formed(const Node& node, const Vertex& vertex) {
 
 bool is_ready(const Validator& self, const Arrival& arrival) {
   const auto& [vertex, acks] = arrival.parts;
-  if (acks.empty() || arrival.digest != acks.statement().vertex) return false;
-  if (vertex.round == self.kept.checkpoint.snapshot.round) return true;
-  const ProcessSet& present = layer_of(self, vertex.round - 1).authors;
-  bool has_parents = true;
-  vertex.parents.for_each([&](ProcessId parent) { has_parents &= present.contains(parent); });
-  return has_parents;
+  return !acks.empty() && arrival.digest == acks.statement().vertex && has_parents(self, vertex);
+}
+
+bool is_new(const Durable& kept, Round round, ProcessId author) {
+  return !kept.acked.contains(author) || kept.acked.at(author).round < round;
+}
+
+// Two quorums share a correct validator, and that one acknowledges a single vertex per round and author.
+void acknowledge(const Node& node, const Ack& ack) {
+  if (is_new(node.self.kept, ack.round, ack.author)) keep(node, ack);
+  if (!equal(node.self.kept.acked.at(ack.author), ack)) return;
+  const Signed<Ack> own = node.context.sign(ack);
+  ack.author == node.context.self() ? handle(node, ack.author, own) : node.context.send(ack.author, own);
+}
+
+// The vertices of that round that waited only for their parents.
+void acknowledge_waiting(const Node& node, Round round) {
+  const auto& arrivals = node.self.arrivals;
+  for (auto at = arrivals.lower_bound({round, {}}); at != arrivals.end() && at->first.first == round; ++at) {
+    const auto& [parts, digest] = at->second;
+    if (digest && parts.acks.empty() && has_parents(node.self, parts.vertex) &&
+        is_new(node.self.kept, round, parts.vertex.author))
+      acknowledge(node, {round, parts.vertex.author, *digest});
+  }
 }
 
 // One at a time, because a commit may make a checkpoint, which removes arrivals.
@@ -41,6 +59,7 @@ bool insert_one(const Node& node) {
   if (next == arrivals.end()) return false;
   const Round round = next->first.first;
   keep(node, std::move(arrivals.extract(next).mapped().parts));
+  acknowledge_waiting(node, round + 1);
   if (round % 2 == 1) try_to_commit(node, round - 1);
   return true;
 }
@@ -123,7 +142,6 @@ void publish(const Node& node) {
   handle(node, own.author, own);
 }
 
-// Two quorums share a correct validator, and that one acknowledges a single vertex per round and author.
 void handle(const Node& node, ProcessId from, const Vertex& vertex) {
   const Durable& kept = node.self.kept;
   if (vertex.author != from || vertex.round > kept.own.round + kLookahead || !is_well_formed(node, vertex)) return;
@@ -133,10 +151,7 @@ void handle(const Node& node, ProcessId from, const Vertex& vertex) {
     arrival->parts.vertex = vertex;
     arrival->digest = ack.vertex;
   }
-  if (!kept.acked.contains(ack.author) || kept.acked.at(ack.author).round < ack.round) keep(node, ack);
-  if (!equal(kept.acked.at(ack.author), ack)) return;
-  const Signed<Ack> own = node.context.sign(ack);
-  from == node.context.self() ? handle(node, from, own) : node.context.send(from, own);
+  has_parents(node.self, vertex) ? acknowledge(node, ack) : fetch_parents(node, from, vertex);
 }
 
 // The first acknowledgement is its own, and so fixes what the others must say.
@@ -149,15 +164,23 @@ void handle(const Node& node, ProcessId from, const Signed<Ack>& ack) {
   handle(node, from, acks);
 }
 
-void handle(const Node& node, ProcessId, const Certificate<Ack>& acks) {
+void handle(const Node& node, ProcessId from, const Certificate<Ack>& acks) {
   if (!acks.has_quorum(node.committee)) return;
-  if (Arrival* arrival = arrival_of(node, acks.statement().round, acks.statement().author)) arrival->parts.acks = acks;
+  const Ack& ack = acks.statement();
+  Arrival* arrival = arrival_of(node, ack.round, ack.author);
+  if (arrival == nullptr) return;
+  arrival->parts.acks = acks;
+  if (arrival->digest && arrival->digest != ack.vertex) node.context.send(from, Fetch{ack.round, {}, {ack.author}});
 }
 
-void handle(const Node& node, ProcessId, const CertifiedVertex& certified) {
+void handle(const Node& node, ProcessId from, const CertifiedVertex& certified) {
   const Ack ack{certified.vertex.round, certified.vertex.author, id_of(certified.vertex)};
   if (!certified.acks.proves(node.committee, ack)) return;
-  if (Arrival* arrival = arrival_of(node, ack.round, ack.author)) *arrival = {certified, ack.vertex};
+  Arrival* arrival = arrival_of(node, ack.round, ack.author);
+  if (arrival == nullptr) return;
+  const bool was_known = arrival->digest == ack.vertex;
+  *arrival = {certified, ack.vertex};
+  if (!was_known) fetch_parents(node, from, certified.vertex);
 }
 
 void advance(const Node& node) {

@@ -23,6 +23,11 @@ void publish(const Node& node);
 void keep(const Node& node, Record record);
 const Layer& layer_of(const Validator& self, Round round);
 
+// parents.cpp
+bool has_parents(const Validator& self, const Vertex& vertex);
+void fetch_parents(const Node& node, ProcessId holder, const Vertex& vertex);
+void handle(const Node& node, ProcessId from, const Fetch& fetch);
+
 // ordering.cpp
 ProcessId leader_of(const Node& node, Round round);
 // The authors of the next round whose vertices have an edge to the anchor of `round`.

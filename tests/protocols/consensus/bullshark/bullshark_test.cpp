@@ -71,12 +71,27 @@ TEST_F(BullsharkDag, ALeaderThatLagsStillProposesItsAnchor) {
 TEST_F(BullsharkDag, AVertexNeedsAQuorumOfAcknowledgementsAndOfParents) {
   add({1, {0}, {}, {}}, 2);
   EXPECT_TRUE(state().kept.dag.empty());
+  add_round();
   const auto acks = [&](const ProcessSet& parents) {
     return parley::testing::sent<Signed<Ack>, Protocol>(validator_.receive({0}, Vertex{2, {0}, parents, {}})).size();
   };
   EXPECT_EQ(acks({{0}, {1}, {4}}), 0U);
   EXPECT_EQ(acks(all_but(3)), 1U);
   EXPECT_EQ(acks(all_but(2)), 0U) << "a second vertex of that round";
+}
+
+TEST_F(BullsharkDag, AVertexIsAcknowledgedOnlyWithItsParentsWhichItsAuthorIsAskedFor) {
+  add({1, {0}, {}, {}});
+  validator_.receive({1}, Vertex{1, {1}, {}, {}});
+  const auto asked = parley::testing::sent<Fetch, Protocol>(validator_.receive({0}, Vertex{2, {0}, all_but(3), {}}));
+  EXPECT_EQ(asked.size(), 1U);
+  add({1, {1}, {}, {}});
+  EXPECT_FALSE(state().kept.acked.contains({0}));
+  add({1, {2}, {}, {}});
+  EXPECT_EQ(state().kept.acked.at({0}).round, 2U);
+  const auto answers = validator_.receive({0}, Fetch{1, {{1}, {3}}, {{2}}});
+  EXPECT_EQ((parley::testing::sent<Certificate<Ack>, Protocol>(answers).size()), 1U);
+  EXPECT_EQ((parley::testing::sent<CertifiedVertex, Protocol>(answers).size()), 1U);
 }
 
 TEST_F(BullsharkDag, RoundsAreDeletedOnceAnotherValidatorClaimsTheSameState) {
