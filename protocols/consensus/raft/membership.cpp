@@ -69,7 +69,7 @@ bool may_change(const Config& config, const Server& leader, const MemberChange& 
   if (is_voter(leader, change.server))
     return change.role == MemberRole::kVoter || leaves_quorum(config, leader, change.server);
   const Index match = leader.progress[change.server].match;
-  return change.role != MemberRole::kVoter || (match > 0 && match + config.max_batch >= leader.commit);
+  return change.role != MemberRole::kVoter || (match > 0 && match + batch_limit(config) >= leader.commit);
 }
 
 std::string member_report(const Config& config, const Server& leader, ProcessId self) {

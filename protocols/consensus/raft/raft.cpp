@@ -143,7 +143,6 @@ std::optional<ConfigProblem> Protocol::validate(const Config& config) {
   if (auto problem = validate_quorums(config)) return problem;
   if (auto problem = validate_ticks(config)) return problem;
   if (auto problem = consensus::validate_register(config)) return problem;
-  if (config.max_batch == 0) return ConfigProblem{"max_batch", "must be at least 1"};
   if (auto problem = validate_membership(config)) return problem;
   return check_resilience(config.n, config.t, 2);
 }

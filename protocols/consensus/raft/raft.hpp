@@ -42,7 +42,7 @@ struct Config {
   // number of them, for stores that serve the outside.
   std::uint64_t think_ticks = 0;
   std::uint32_t text_bytes = 0;  // the longest name and value of registers that hold text; 0: they hold numbers
-  std::uint32_t max_batch = 64;  // entries in one message
+  std::uint32_t max_batch = 0;   // entries in one message; 0: see batch_limit()
   // A server snapshots its registers after so many entries, and discards those before the snapshot before; 0: never.
   std::uint64_t snapshot_entries = 0;
   // What-if switches. 0 stands for a majority; true gives up the rule that figure 8 shows to be needed.
@@ -57,6 +57,11 @@ struct Config {
   // An empty folder may be a lost one, even at the first start. `parley node` sets it; other engines know what is new.
   bool guard_folders = false;
 };
+
+// One batch is in flight per follower, so a smaller one than the clients can fill would cap the rate on long links.
+inline std::uint32_t batch_limit(const Config& config) {
+  return config.max_batch != 0 ? config.max_batch : std::max(64U, config.clients);
+}
 
 // --- messages ---
 

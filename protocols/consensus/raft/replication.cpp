@@ -108,8 +108,8 @@ void send_snapshot(Server& leader, const ProcessSet& to, RaftContext& context) {
 
 // A name and two values an entry; a message of some megabytes at most, which any deployment's frames hold.
 std::size_t most_entries(const Config& config) {
-  if (config.text_bytes == 0) return config.max_batch;
-  return std::clamp<std::size_t>(config.checkpoint_bytes / 3 / config.text_bytes, 1, config.max_batch);
+  if (config.text_bytes == 0) return batch_limit(config);
+  return std::clamp<std::size_t>(config.checkpoint_bytes / 3 / config.text_bytes, 1, batch_limit(config));
 }
 
 // One payload for all of `to`, whose next index is `next`.

@@ -107,7 +107,9 @@ TEST(RaftConfig, EachMistakeIsNamed) {
   EXPECT_EQ(with([](Config& c) { c.keys = 0; }), "keys");
   EXPECT_EQ(with([](Config& c) { c.values = 0; }), "values");
   EXPECT_EQ(with([](Config& c) { c.calls = 4; }), "calls");
-  EXPECT_EQ(with([](Config& c) { c.max_batch = 0; }), "max_batch");
+  EXPECT_EQ(batch_limit({}), 64U);
+  EXPECT_EQ(batch_limit({.clients = 500}), 500U);
+  EXPECT_EQ(batch_limit({.clients = 500, .max_batch = 2}), 2U);
 }
 
 }  // namespace
