@@ -2,6 +2,8 @@
 // into a failed ticket.
 #pragma once
 
+#include <algorithm>
+#include <cstring>
 #include <cuda_runtime.h>
 #include <map>
 #include <memory>
@@ -26,6 +28,45 @@ inline void require(cudaError_t error) {
   if (error != cudaSuccess) throw CudaError(error);
 }
 
+// A block of page-locked host memory, lent from a pool because locking pages is slow. Only copies from and to such
+// memory run beside the kernels of other streams.
+class Pinned {
+ public:
+  static constexpr std::size_t kBytes = std::size_t{2} << 20;
+
+  Pinned() {
+    const std::lock_guard lock(pool_->mutex);
+    if (pool_->idle.empty()) {
+      require(cudaHostAlloc(&memory_, kBytes, cudaHostAllocDefault));
+    } else {
+      memory_ = pool_->idle.back();
+      pool_->idle.pop_back();
+    }
+  }
+  ~Pinned() {
+    const std::lock_guard lock(pool_->mutex);
+    pool_->idle.push_back(memory_);
+  }
+  Pinned(const Pinned&) = delete;
+  Pinned& operator=(const Pinned&) = delete;
+
+  void* get() const { return memory_; }
+
+ private:
+  struct Pool {
+    std::mutex mutex;
+    std::vector<void*> idle;
+  };
+  // Never destroyed: a backend may outlive this library's statics.
+  static Pool* shared_pool() {
+    static const std::unique_ptr<Pool, void (*)(Pool*)> pool(std::make_unique<Pool>().release(), [](Pool*) {});
+    return pool.get();
+  }
+
+  Pool* pool_ = shared_pool();
+  void* memory_ = nullptr;
+};
+
 // Values on the device. The destructor waits for nothing: memory is given back in the order of the stream.
 template <class Value>
 class Buffer {
@@ -43,16 +84,30 @@ class Buffer {
   Value* get() const { return static_cast<Value*>(memory_); }
   // To the buffer's beginning. REQUIRES: they fit.
   void write(std::span<const std::byte> bytes) const {
-    copy(memory_, bytes.data(), bytes.size(), cudaMemcpyHostToDevice);
+    for (std::size_t at = 0; at < bytes.size(); at += Pinned::kBytes) {
+      const std::size_t size = std::min(Pinned::kBytes, bytes.size() - at);
+      if (at > 0) require(cudaStreamSynchronize(cudaStreamPerThread));  // the last piece is still being read
+      std::memcpy(stage_.get(), bytes.data() + at, size);
+      require(cudaMemcpyAsync(byte_at(at), stage_.get(), size, cudaMemcpyHostToDevice, cudaStreamPerThread));
+    }
   }
+  // Waits for the stream, so that the blocks of the batch's inputs are free as well.
   void read(std::span<Value> values) const {
-    copy(values.data(), memory_, values.size_bytes(), cudaMemcpyDeviceToHost);
+    const std::span<std::byte> bytes = std::as_writable_bytes(values);
+    for (std::size_t at = 0; at < bytes.size(); at += Pinned::kBytes) {
+      const std::size_t size = std::min(Pinned::kBytes, bytes.size() - at);
+      require(cudaMemcpyAsync(stage_.get(), byte_at(at), size, cudaMemcpyDeviceToHost, cudaStreamPerThread));
+      require(cudaStreamSynchronize(cudaStreamPerThread));
+      std::memcpy(bytes.data() + at, stage_.get(), size);
+    }
   }
 
+ protected:
+  Pinned stage_;
+
  private:
-  static void copy(void* to, const void* from, std::size_t bytes, cudaMemcpyKind kind) {
-    if (bytes > 0) require(cudaMemcpyAsync(to, from, bytes, kind, cudaStreamPerThread));
-  }
+  std::byte* byte_at(std::size_t offset) const { return static_cast<std::byte*>(memory_) + offset; }
+
   void* memory_ = nullptr;
 };
 
@@ -62,6 +117,7 @@ class SecretBuffer : public Buffer<Value> {
  public:
   explicit SecretBuffer(std::span<const Value> values) : Buffer<Value>(values), bytes_(values.size_bytes()) {}
   ~SecretBuffer() {
+    explicit_bzero(this->stage_.get(), std::min(bytes_, Pinned::kBytes));
     if (bytes_ > 0) cudaMemsetAsync(this->get(), 0, bytes_, cudaStreamPerThread);
   }
 

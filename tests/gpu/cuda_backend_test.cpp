@@ -81,6 +81,13 @@ TEST_F(CudaBackend, ComputesAllVariantsAsTheCpuDoes) {
   }
 }
 
+TEST_F(CudaBackend, StagesABatchThatIsLargerThanAPinnedBlock) {
+  constexpr std::size_t kDigests = 70'001;  // 7 MB in, 2.2 MB out
+  const Workload workload(Operation::kDigest, kDigests);
+  ASSERT_TRUE(compute(*library_->make_backend(), workload.batch()));
+  EXPECT_EQ(workload.output(), expected(Operation::kDigest, kDigests));
+}
+
 TEST_F(CudaBackend, PassesItsSelfCheckUnlessACallFails) {
   const auto cuda = library_->make_backend();
   EXPECT_EQ(check_against_cpu(*cuda), "");

@@ -6,15 +6,18 @@
 
 #include <algorithm>
 #include <atomic>
+#include <cstdlib>
 #include <cstring>
 #include <cuda_runtime_api.h>
 #include <limits>
 #include <map>
 #include <memory>
+#include <mutex>
 #include <new>
 #include <string>
 #include <string_view>
 #include <typeinfo>
+#include <vector>
 
 #include "gpu/cuda/kernels.hpp"
 
@@ -38,11 +41,19 @@ Run find(std::string_view name) {
   return found;
 }
 
+// For a program that loads this library by itself: the call that fails.
+std::uint64_t failing_call() {
+  const char* const given = std::getenv("CUDA_ON_HOST_FAIL");
+  return given == nullptr ? std::numeric_limits<std::uint64_t>::max() : std::strtoull(given, nullptr, 10);
+}
+
 struct Runtime {
+  std::mutex mutex;
+  std::map<const void*, std::vector<std::byte>> pinned;
   std::map<const void*, Run> kernels;  // by the address that the compiler gave each on the host
   std::atomic<std::uint64_t> calls = 0;
   std::atomic<std::uint64_t> wiped = 0;
-  std::atomic<std::uint64_t> failing = std::numeric_limits<std::uint64_t>::max();
+  std::atomic<std::uint64_t> failing = failing_call();
   std::atomic<cudaError_t> last = cudaSuccess;
 };
 
@@ -160,7 +171,17 @@ cudaError_t cudaFreeAsync(void* memory, cudaStream_t) {
   ::operator delete(memory);
   return cudaSuccess;
 }
-cudaError_t cudaMemcpyAsync(void* to, const void* from, std::size_t size, cudaMemcpyKind, cudaStream_t) {
+cudaError_t cudaHostAlloc(void** memory, std::size_t size, unsigned) {
+  const std::lock_guard lock(runtime().mutex);
+  std::vector<std::byte> block(size);
+  *memory = block.data();
+  runtime().pinned[*memory] = std::move(block);
+  return counted();
+}
+// Stricter than CUDA, which would copy pageable memory slowly.
+cudaError_t cudaMemcpyAsync(void* to, const void* from, std::size_t size, cudaMemcpyKind kind, cudaStream_t) {
+  const std::lock_guard lock(runtime().mutex);
+  if (runtime().pinned[kind == cudaMemcpyHostToDevice ? from : to].size() < size) return cudaErrorInvalidValue;
   const cudaError_t status = counted();
   if (status == cudaSuccess) std::memcpy(to, from, size);
   return status;
