@@ -36,12 +36,12 @@ def is_possible() -> bool:
 class NamespaceHosts(AbstractContextManager["NamespaceHosts"]):
     """`hidden` is a folder that the hosts do not see, such as the build's."""
 
-    def __init__(self, count: int, hidden: Path | None = None) -> None:
+    def __init__(self, count: int, hidden: Path | None = None, sshd_config: str = "") -> None:
         self.names = [f"host{index}" for index in range(count)]
         self.pids: dict[str, int] = {}
         with ExitStack() as self.stack:
             self.folder = Path(self.stack.enter_context(tempfile.TemporaryDirectory(prefix="parley-hosts-")))
-            self.write_files()
+            self.write_files(sshd_config)
             self.add_machine("hub")
             self.shell("hub", "ip link add lan type bridge; ip addr add 10.78.255.254/16 dev lan; ip link set lan up")
             for index, name in enumerate(self.names):
@@ -68,7 +68,7 @@ class NamespaceHosts(AbstractContextManager["NamespaceHosts"]):
         """The command, on the hosts' network."""
         return [*self.enter("hub"), "env", f"PATH={self.folder / 'bin'}:{os.environ['PATH']}", *map(str, command)]
 
-    def write_files(self) -> None:
+    def write_files(self, sshd_config: str) -> None:
         folder = self.folder
         folder.chmod(0o755)
         for name in ("bin", "home"):
@@ -84,7 +84,7 @@ class NamespaceHosts(AbstractContextManager["NamespaceHosts"]):
             "ssh_config": f"User {USER}\nIdentityFile {folder}/user_key\nUserKnownHostsFile {folder}/known_hosts\n"
             "KexAlgorithms curve25519-sha256\n",
             "sshd_config": f"HostKey {folder}/host_key\nAuthorizedKeysFile {folder}/user_key.pub\nStrictModes no\n"
-            "PidFile none\nAddressFamily inet\nPasswordAuthentication no\n",
+            "PidFile none\nAddressFamily inet\nPasswordAuthentication no\n" + sshd_config,
             "bin/ssh": f'#!/bin/sh\nexec {shutil.which("ssh")} -F {shlex.quote(str(folder))}/ssh_config "$@"\n',
         }
         for name, text in files.items():

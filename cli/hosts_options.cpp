@@ -14,7 +14,8 @@ void add_host_choice(CLI::App& verb, HostsCommand& given, const std::vector<std:
           ->delimiter(',')
           ->allow_extra_args(false)
           ->check(not_empty("a host"));
-  CLI::Option* file = verb.add_option("--hosts-file", given.hosts_file, "read the hosts from this file, one per line")
+  CLI::Option* file = verb.add_option("--hosts-file", given.hosts_file,
+                                      "read the hosts from a list, an MPI host file or an Ansible inventory")
                           ->check(path_name())
                           ->excludes(hosts);
   for (const std::string& name : excluded) verb.get_option(name)->excludes(hosts)->excludes(file);
@@ -40,6 +41,9 @@ std::vector<std::string> given_load_settings(const CLI::App& load, const Command
     if (load.count(option) > 0)
       settings.push_back("load/" + name + "=" + value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
   }
+  if (load.count("--saturate") > 0)
+    settings.emplace_back(load["--saturate"]->as<bool>() ? "load/saturate=true" : "load/saturate=false");
+  if (load.count("--generators") > 0) settings.push_back("load/generators=" + load["--generators"]->as<std::string>());
   return settings;
 }
 
@@ -64,7 +68,11 @@ void add_hosts_options(CLI::App& app, Command& command, HostsCommand& given) {
       ->allow_extra_args(false)
       ->check(CLI::Range(1U, 1000U))
       ->needs(predict);
-  for (const char* name : {"--runs", "--only", "--predict"})
+  load.add_flag("--saturate")->description("raise the rate until the store is overloaded, and name the bottleneck");
+  load.add_option("--generators", "how many processes generate the load, on the hosts after the servers' (default: 1)")
+      ->type_name("UINT")
+      ->check(CLI::Range(1U, 1000U));
+  for (const char* name : {"--runs", "--only", "--predict", "--saturate", "--generators"})
     load.get_option(name)->excludes("--cluster")->excludes("--judge");
   load.callback([&] { given.load_settings = given_load_settings(load, command); });
   CLI::App& agent = *app.get_subcommand("agent");
@@ -76,7 +84,9 @@ void add_hosts_options(CLI::App& app, Command& command, HostsCommand& given) {
 bool needs_controller(const Command& command, const HostsCommand& given) {
   const bool is_load = command.verb == "load";
   if (!is_load && command.verb != "up") return false;
-  if (!given.hosts.empty() || !given.hosts_file.empty()) return true;
+  if (!given.hosts.empty() || !given.hosts_file.empty() || given.launcher != "ssh") return true;
+  for (const std::string& setting : given.load_settings)
+    if (setting.starts_with("load/saturate") || setting.starts_with("load/generators")) return true;
   if (is_load && (command.runs || !command.only.empty() || given.predict)) return true;
   if (command.files.empty() || !command.cluster.empty() || !command.store.judge.empty()) return false;
   const std::filesystem::path& file = command.files.front();

@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 
+#include "experiment/modules/registry.hpp"
 #include "experiment/quantas/quantas.hpp"
 #include "support/error.hpp"
 
@@ -171,6 +172,9 @@ std::vector<SweepPoint> parse_sweep(const json& document, const std::filesystem:
   const std::size_t count = count_points(groups, root);
   std::vector<SweepPoint> points;
   for (std::size_t number = 0; number < count; ++number) points.push_back(make_point(document, name, groups, number));
+  std::set<std::string> protocols;
+  for (const SweepPoint& point : points) protocols.insert(point.experiment.protocol);
+  compare_protocols({protocols.begin(), protocols.end()});
   return points;
 }
 

@@ -22,8 +22,10 @@ double seconds_of(Backend& backend, const Batch& batch) {
   return done ? seconds : std::numeric_limits<double>::infinity();
 }
 
+}  // namespace
+
 // Sizes double until one batch takes long enough on the CPU that fixed costs no longer matter.
-std::size_t measure_one(Backend& cpu, Backend& accelerator, Operation operation) {
+std::size_t measure_crossover(Backend& cpu, Backend& accelerator, Operation operation) {
   constexpr double kLongEnough = 0.02;
   std::vector<Comparison> comparisons;
   for (std::size_t size = 32; size <= (std::size_t{1} << 22); size *= 2) {
@@ -35,12 +37,10 @@ std::size_t measure_one(Backend& cpu, Backend& accelerator, Operation operation)
   return crossover_of(comparisons);
 }
 
-}  // namespace
-
 Crossover measure_crossover(Backend& cpu, Backend& accelerator) {
   Crossover crossover;
   for (std::size_t operation = 0; operation < kOperations; ++operation)
-    crossover.least[operation] = measure_one(cpu, accelerator, static_cast<Operation>(operation));
+    crossover.least[operation] = measure_crossover(cpu, accelerator, static_cast<Operation>(operation));
   return crossover;
 }
 
@@ -56,6 +56,11 @@ Dispatcher::Dispatcher(std::unique_ptr<Backend> cpu, std::unique_ptr<Backend> ac
 bool Dispatcher::accelerated() const {
   const std::lock_guard lock(mutex_);
   return alive_;
+}
+
+std::uint64_t Dispatcher::accelerated_items(Operation operation) const {
+  const std::lock_guard lock(mutex_);
+  return accelerated_items_[static_cast<std::size_t>(operation)];
 }
 
 Ticket Dispatcher::submit(const Batch& batch) {
@@ -91,7 +96,8 @@ Progress Dispatcher::settle(Ticket ticket, Progress (Backend::*ask)(Ticket)) {
     if (progress == Progress::kPending) return progress;
     if (progress == Progress::kDone) {
       const std::lock_guard lock(mutex_);
-      pending_.erase(ticket.number);
+      if (const auto done = pending_.extract(ticket.number); done && !done.mapped().on_cpu)
+        accelerated_items_[done.mapped().batch.index()] += size_of(done.mapped().batch);
       return progress;
     }
     redo_on_cpu(ticket);

@@ -40,6 +40,7 @@ std::size_t crossover_of(const std::vector<Comparison>& comparisons);
 
 // Times both on made-up batches of each operation, sizes doubling, for some tenths of a second.
 Crossover measure_crossover(Backend& cpu, Backend& accelerator);
+std::size_t measure_crossover(Backend& cpu, Backend& accelerator, Operation operation);
 
 class Dispatcher : public Backend {
  public:
@@ -53,6 +54,8 @@ class Dispatcher : public Backend {
 
   // Whether the accelerator has never failed (and was there).
   bool accelerated() const;
+  // The sizes of the batches that the accelerator has completed, summed.
+  std::uint64_t accelerated_items(Operation operation) const;
   Backend& cpu() { return *cpu_; }
 
  private:
@@ -71,6 +74,7 @@ class Dispatcher : public Backend {
   Capabilities capabilities_;
   mutable std::mutex mutex_;
   bool alive_;
+  std::array<std::uint64_t, kOperations> accelerated_items_{};
   std::uint64_t last_ = 0;
   std::map<std::uint64_t, Pending> pending_;
 };

@@ -95,7 +95,8 @@ parley_released_program(api_0_3 Parley::parley compat/api/release_0_3.cpp)
 # The distribution's interpreter comes first: it is the one that has python3-jsonschema.
 find_program(PARLEY_PYTHON python3 HINTS /usr/bin)
 set(arguments_specs ${PROJECT_BINARY_DIR}/quint/node_modules/.bin/quint -v)
-foreach(name hosts liveness replacement schema specs)
+set(arguments_kernels ${on_host})
+foreach(name hosts kernels liveness rented replacement schema specs stake)
   parley_named_modules(modules tests/cli/${name}_test.py)
   parley_add_test(cli/${name} NEEDS parley ${PARLEY_PART_MODULES} ${modules}
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/${name}_test.py $<TARGET_FILE:parley>
@@ -116,12 +117,12 @@ parley_mark_tests("docs/(applications|deploy)" LABELS module_raft)
 parley_mark_tests(docs/foreign LABELS module_part_foreign)
 parley_mark_tests(cli/smoke LABELS module_part_first_order module_part_plain)
 if(TARGET cuda_on_host)
-  parley_mark_tests("gpu/(backend|cuda_.*)" LABELS cuda_on_host)
+  parley_mark_tests("gpu/(backend|cuda_.*)|cli/kernels" LABELS cuda_on_host)
 endif()
 # The longest start first, so that no core idles at the end.
 parley_mark_tests("(checker/mutants|docs|experiment/modules)/.*" COST 1000)
 # These run clusters against the clock, and fall ever further behind when other tests take the cores.
-parley_mark_tests("(net/store|cli/foreign)/.*|cli/(hosts|replacement)" RUN_SERIAL TRUE)
+parley_mark_tests("(net/store|cli/foreign)/.*|cli/(hosts|kernels|rented|replacement)" RUN_SERIAL TRUE)
 
 # Later releases of libraft changed its interface.
 pkg_check_modules(libraft QUIET IMPORTED_TARGET raft=0.15.0)

@@ -13,6 +13,7 @@
 #include "experiment/fleet/bundle.hpp"
 #include "experiment/fleet/channel.hpp"
 #include "experiment/fleet/host_facts.hpp"
+#include "experiment/fleet/probe.hpp"
 #include "experiment/fleet/requests.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/registry.hpp"
@@ -73,9 +74,29 @@ class Agent {
     return *cluster_;
   }
 
-  static Json carry_out(const request::Describe& order) { return describe_host(order.files); }
+  Json carry_out(const request::Describe& order) const {
+    Json facts = describe_host(order.files);
+    facts["hardware"] = describe_hardware(folder_);
+    return facts;
+  }
+
   Json carry_out(request::MeasureCosts) const { return measure_costs(folder_.parent_path()); }
-  static Json carry_out(const request::Reserve& order) { return reserve_ports(order.address, order.port, order.count); }
+  static Json carry_out(const request::Probe& order) { return probe_hosts(order.targets); }
+
+  Json carry_out(const request::Listen& order) {
+    const std::string listen = order.listen.empty() ? listening_address(order.address) : order.listen;
+    return {{"listen", listen}, {"port", listener_.emplace(tcp::Address{listen, order.port}, order.token).port()}};
+  }
+
+  Json carry_out(const request::Reserve& order) {
+    listener_.reset();
+    return reserve_ports(order.address, order.port, order.count);
+  }
+
+  Json carry_out(request::BeginLoad) const {
+    write_text(folder_ / kLoadBegins, "");
+    return {};
+  }
 
   Json carry_out(const request::Kill& order) {
     prepared().plan_kill({order.kill, order.process, from_micros(order.at)});
@@ -83,12 +104,12 @@ class Agent {
   }
 
   Json carry_out(request::EndLoad) {
-    if (driver_) driver_->send_signal(SIGTERM);
+    for (const auto& [index, driver] : drivers_) driver.send_signal(SIGTERM);
     return {};
   }
 
   void clear() {
-    driver_.reset();
+    drivers_.clear();
     cluster_.reset();
     std::error_code ignored;
     if (std::exchange(has_folder_, false)) std::filesystem::remove_all(folder_, ignored);
@@ -124,28 +145,44 @@ class Agent {
   Json carry_out(request::Start order) {
     const Clock::time_point tick_zero = from_micros(order.tick_zero);
     prepared().start(tick_zero);
-    if (load_.is_null()) return {};
-    load_["tick_zero"] = to_micros(tick_zero);
-    write_text(folder_ / "drive.json", load_.dump());
-    std::vector<std::string> words = user_module_arguments();
-    words.insert(words.begin(), {"agent", "--out", folder_, "--drive", folder_ / "drive.json", "--with-parent",
-                                 std::to_string(getpid())});
-    driver_.emplace(words, std::vector<std::string>{"env", tick_zero_setting(tick_zero)}, folder_ / kLoadErrors);
+    for (Json& load : load_) {
+      const std::uint32_t index = load.at("generator");
+      const std::filesystem::path file = folder_ / generator_file(index, "drive.json");
+      load["tick_zero"] = to_micros(tick_zero);
+      write_text(file, load.dump());
+      std::vector<std::string> words = user_module_arguments(experiment_.protocol);
+      words.insert(words.begin(),
+                   {"agent", "--out", folder_, "--drive", file, "--with-parent", std::to_string(getpid())});
+      drivers_.try_emplace(index, words, std::vector<std::string>{"env", tick_zero_setting(tick_zero)},
+                           folder_ / generator_file(index, kLoadErrors));
+    }
     return {};
   }
 
   Json status() {
     if (!cluster_) return Json::object();
     require_disk_space(folder_);
-    return {{"nodes", cluster_->statuses()},          {"started", cluster_->all_started()},
-            {"has_plans", cluster_->has_plans()},     {"outputs", cluster_->outputs()},
-            {"operations", cluster_->operations()},   {"kills", cluster_->kills()},
-            {"failure", cluster_->failure()},         {"load_ended", driver_ && driver_->poll_exit()},
+    int ended = 0;
+    int ready = 0;
+    for (auto& [index, driver] : drivers_) {
+      ended += driver.poll_exit() ? 1 : 0;
+      ready += driver.poll_exit() || exists(folder_ / generator_file(index, kLoadReady)) ? 1 : 0;
+    }
+    return {{"nodes", cluster_->statuses()},
+            {"started", cluster_->all_started()},
+            {"has_plans", cluster_->has_plans()},
+            {"outputs", cluster_->outputs()},
+            {"operations", cluster_->operations()},
+            {"kills", cluster_->kills()},
+            {"failure", cluster_->failure()},
+            {"load_ended", ended},
+            {"load_ready", ready},
+            {"cpu", host_cpu_time()},
             {"recovering", cluster_->is_recovering()}};
   }
 
   Json carry_out(request::Stop) {
-    if (driver_) driver_->end();
+    for (auto& [index, driver] : drivers_) driver.end();
     prepared().stop();
     Json report{{"faults", Json::array()}, {"usage", Json::array()}, {"kills", cluster_->kills()}};
     for (const InjectedFault& fault : cluster_->injected())
@@ -158,8 +195,9 @@ class Agent {
       usage["node"] = std::to_string(id);
       if (usage.size() > 1) report["usage"].push_back(std::move(usage));
     }
-    if (driver_) report["usage"].push_back({{"node", "load"}, {"cpu_seconds", driver_->cpu_seconds()}});
-    driver_.reset();
+    for (const auto& [index, driver] : drivers_)
+      report["usage"].push_back({{"node", generator_name(index)}, {"cpu_seconds", driver.cpu_seconds()}});
+    drivers_.clear();
     cluster_.reset();
     return report;
   }
@@ -176,9 +214,10 @@ class Agent {
   bool has_folder_ = false;
   Experiment experiment_;
   std::vector<std::uint32_t> own_;
-  Json load_;  // what the driver is to do; null: there is none on this host
+  Json load_;  // what each driver is to do; null: there is none on this host
   std::optional<LocalCluster> cluster_;
-  std::optional<Child> driver_;
+  std::map<std::uint32_t, Child> drivers_;  // by generator
+  std::optional<ProbeListener> listener_;
 };
 
 }  // namespace

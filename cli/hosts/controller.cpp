@@ -1,5 +1,7 @@
 // The controller: runs every point on the fleet, keeps what is finished, and reports.
+#include <cstdlib>
 #include <fmt/format.h>
+#include <set>
 
 #include "cli/hosts/figures.hpp"
 #include "cli/hosts/journal.hpp"
@@ -7,10 +9,12 @@
 #include "cli/hosts/prediction.hpp"
 #include "cli/hosts/report.hpp"
 #include "cli/hosts/run_checks.hpp"
+#include "cli/hosts/saturation.hpp"
 #include "cli/sweeps/repetitions.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "experiment/quantas/quantas.hpp"
 #include "support/error.hpp"
+#include "support/json_text.hpp"
 #include "support/streams.hpp"
 #include "support/text_file.hpp"
 
@@ -19,12 +23,42 @@ namespace hosts {
 namespace {
 
 std::vector<Host> read_hosts(const HostsCommand& given) {
+  if (given.folder.find('\n') != std::string::npos)
+    throw InputError("command line", "--hosts-folder", "expected no line break");
   if (!given.hosts_file.empty())
     return parse_host_file(support::read_text_file(given.hosts_file, 1), given.hosts_file.string());
+  std::string list = fmt::to_string(fmt::join(given.hosts, ","));
+  const char* const allocation = std::getenv("SLURM_JOB_NODELIST");  // NOLINT(concurrency-mt-unsafe): nobody sets any
+  if (list.empty() && given.launcher == "srun" && allocation != nullptr) list = allocation;
+  if (list.empty() && given.launcher != "ssh")
+    throw InputError("command line", "--launcher", "expected --hosts or --hosts-file, or for srun an allocation");
+  if (list.empty()) return {Host()};
   std::vector<Host> all;
-  for (const std::string& text : given.hosts) all.push_back(parse_host(text, "command line", "--hosts"));
-  if (all.empty()) all.emplace_back();
+  for (const std::string& text : expand_hosts(list, "command line", "--hosts"))
+    all.push_back(parse_host(text, "command line", "--hosts"));
   return all;
+}
+
+nlohmann::json describe_fleet(const Fleet& fleet) {
+  nlohmann::json all;
+  for (std::size_t host = 0; host < fleet.size(); ++host) {
+    const Fleet::Member& member = fleet[host];
+    nlohmann::json& row = all.emplace_back(member.facts.at("hardware"));
+    row.update({{"host", member.host.label()},
+                {"address", member.host.address},
+                {"listen", member.host.listen},
+                {"cores", member.facts.at("cores")},
+                {"machine", member.facts.at("machine")}});
+  }
+  return all;
+}
+
+// No measure of a run is negative, though Student's interval of a few runs may be.
+void cut_intervals_at_zero(VerbResult& sweep) {
+  for (nlohmann::json& point : sweep.points)
+    if (point.contains("intervals"))
+      for (nlohmann::json& interval : point["intervals"])
+        if (interval.value("low", 0.0) < 0) interval["low"] = 0.0;
 }
 
 std::string setting_of(const Command& command, const std::vector<Host>& all, const Bundle& bundle) {
@@ -68,7 +102,7 @@ class Controller {
         stop_(stop),
         hosts_(read_hosts(given)),
         points_(read_points(command, given)),
-        bundle_(make_bundle(points_.all)),
+        bundle_(make_bundle(points_.all, !hosts_.front().name.empty())),
         lock_(lock_folder(command.out)),
         journal_(command.out, setting_of(command, hosts_, bundle_)) {
     if (given.predict) check_predictable(points_.all, given.predicted_sizes);
@@ -116,6 +150,7 @@ class Controller {
                        fleet.size() == 1 ? "host is" : "hosts are",
                        std::chrono::duration<double>(Clock::now() - begin).count(),
                        static_cast<double>(shipped) / 1e6));
+    survey(fleet);
     if (given_.predict) calibrations_ = plan_calibrations(fleet, points_.all);
     // Hosts change their speed over minutes. In rounds that meets all points alike, and shows in their intervals.
     std::uint64_t rounds = 0;
@@ -132,6 +167,43 @@ class Controller {
     }
   }
 
+  void survey(Fleet& fleet) {
+    std::uint32_t servers = 0;
+    for (const SweepPoint& point : points_.all)
+      if (command_.verb == "up" || !read_load(point.experiment.place()).simulated)
+        servers = std::max(servers, point.experiment.n);
+    fleet.survey(servers);
+    described_hosts_ = describe_fleet(fleet);
+    journal_.add_setting(
+        fmt::format(" {} {} {}", given_.launcher, given_.folder, faults::write_json(described_hosts_)));
+    std::set<double> between_hosts;
+    for (std::size_t host = 0; host < fleet.size(); ++host)
+      for (const auto& [to, milliseconds] : fleet[host].round_trips) {
+        described_hosts_[host]["round_trip_ms"][to] = milliseconds;
+        if (to != host) between_hosts.insert(milliseconds);
+      }
+    if (!between_hosts.empty())
+      tell(fmt::format("round trips between hosts: {:.2f} to {:.2f} ms", *between_hosts.begin(),
+                       *between_hosts.rbegin()));
+  }
+
+  // The first round chooses the rates; later ones repeat them.
+  void continue_search(std::size_t at, const VerbResult& run) {
+    const LoadSection load = read_load(points_.all[at].experiment.place());
+    if (!load.saturate || command_.verb != "load") return;
+    const bool is_overloaded = run.metrics.at("overloaded") > 0 || !run.metrics.contains("latency_ms_p50");
+    if (is_overloaded) bottleneck_ = run.details.at("run").value("bottleneck", nlohmann::json());
+    if (const auto rate = search_.next(load.rate, is_overloaded)) return insert_rate(command_, points_, at, *rate);
+    const std::string series = series_of(points_.all[at]);
+    tell(fmt::format("{} serves {} requests per second, and is overloaded at {}", series, search_.served,
+                     search_.overloaded));
+    saturations_.push_back({{"series", series},
+                            {"served", search_.served},
+                            {"overloaded", search_.overloaded},
+                            {"bottleneck", std::exchange(bottleneck_, {})}});
+    search_ = {};
+  }
+
   void measure_point(Fleet& fleet, std::size_t at, std::uint64_t round) {
     const SweepPoint& point = points_.all[at];
     const std::uint64_t planned = runs_of(command_, points_, point);
@@ -142,6 +214,7 @@ class Controller {
     if (stop_) return count_verdicts_only(run, point.label());  // its numbers are of a part of the time
     runs_.resize(std::max(runs_.size(), at + 1));
     runs_[at].push_back(std::move(run));
+    if (round == 0) continue_search(at, runs_[at].back());
   }
 
   void count_verdicts_only(VerbResult& run, const std::string& label) {
@@ -172,6 +245,8 @@ class Controller {
         tell(fmt::format("  {} {} {:.3f} s", fault_text(fault), fault.contains("happened") ? "at" : "planned for",
                          fault_seconds(fault)));
     for (const std::string& line : run->lines) tell("  " + line);
+    if (const nlohmann::json limit = run->details["run"].value("bottleneck", nlohmann::json()); !limit.is_null())
+      tell(fmt::format("  bottleneck: {} ({})", limit.value("kind", ""), limit.value("evidence", "")));
     return std::move(*run);
   }
 
@@ -195,6 +270,9 @@ class Controller {
         sweep.lines.emplace_back(
             "messages, operations, outputs, sent and steps are totals; other figures are means per run");
     }
+    cut_intervals_at_zero(sweep);
+    sweep.details["hosts"] = described_hosts_;
+    if (!saturations_.empty()) sweep.details["saturation"] = saturations_;
     std::erase_if(other_runs_.verdicts, [](const PropertyVerdict& one) { return one.verdict != Verdict::kViolated; });
     merge_verdicts(other_runs_, "a run was not counted", sweep);
     if (sweep.traces.empty()) sweep.traces = std::move(other_runs_.traces);
@@ -219,6 +297,10 @@ class Controller {
   VerbResult other_runs_;                      // the verdicts of calibrations and of an interrupted run
   std::vector<Calibration> calibrations_;
   bool has_counterexample_ = false;
+  nlohmann::json described_hosts_;
+  SaturationSearch search_;
+  nlohmann::json bottleneck_;  // at its lowest overload
+  nlohmann::json saturations_;
 };
 
 }  // namespace

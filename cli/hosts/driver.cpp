@@ -1,14 +1,18 @@
 #include "cli/hosts/driver.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <fmt/format.h>
 
 #include "cli/verbs/verb_load.hpp"
+#include "experiment/cluster/cluster_folder.hpp"
 #include "experiment/cluster/process_groups.hpp"
 #include "experiment/fleet/channel.hpp"
 #include "experiment/fleet/stored_result.hpp"
+#include "net/store/load_signs.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
+#include "support/thread_time.hpp"
 
 namespace parley::cli::hosts {
 namespace {
@@ -31,23 +35,23 @@ nlohmann::json load_timeline(const store::LoadReport& report, double begin, doub
   return timeline;
 }
 
-// Calls `then` once all sessions are open, or ends the cluster if that takes too long.
-void await_sessions(StoreCluster& cluster, boost::asio::steady_timer& timer, Clock::time_point limit,
-                    const std::function<void()>& then) {
-  if (cluster.pool().metrics().open == cluster.pool().size()) return then();
-  if (Clock::now() > limit) return cluster.end();
-  timer.expires_after(std::chrono::milliseconds(5));
-  timer.async_wait([&, limit, then](const boost::system::error_code& error) {
-    if (!error) await_sessions(cluster, timer, limit, then);
-  });
+// Pairs of nanoseconds and a count, finer than a Histogram.
+nlohmann::json latency_counts(const store::LoadReport& report, std::uint64_t from) {
+  std::map<std::uint64_t, std::uint64_t> counts;
+  for (const store::Exchange& exchange : report.history) {
+    if (!exchange.answer || exchange.due < from) continue;
+    const std::uint64_t latency = exchange.answered - exchange.due;
+    const auto dropped = std::bit_width(latency >> (store::Histogram::kBits + 3));
+    ++counts[latency >> dropped << dropped];
+  }
+  return counts;
 }
 
-nlohmann::json session_traffic(const store::SessionPool& pool) {
+nlohmann::json session_traffic(const StoreCluster& cluster) {
   std::uint64_t in = 0;
   std::uint64_t out = 0;
-  for (std::size_t index = 0; index < pool.size(); ++index) {
-    const tcp::NodeMetrics metrics = pool.session(index).metrics();
-    for (const tcp::LinkMetrics& link : metrics.transport.peers) {
+  for (const tcp::TransportMetrics& links : cluster.links()) {
+    for (const tcp::LinkMetrics& link : links.peers) {
       in += link.bytes_in;
       out += link.bytes_out;
     }
@@ -55,7 +59,127 @@ nlohmann::json session_traffic(const store::SessionPool& pool) {
   return {{"bytes_in", in}, {"bytes_out", out}};
 }
 
+Command generator_command(const Place& order, std::uint32_t index, std::uint32_t generators) {
+  Command command = load_command(read_load(order));
+  StoreCommand& store = command.store;
+  store.rate /= generators;
+  store.keys =
+      first_of_generator(store.keys, index + 1, generators) - first_of_generator(store.keys, index, generators);
+  store.first = order.require("first").json().get<std::uint32_t>();
+  store.sessions = order.require("sessions").json().get<std::uint32_t>();
+  store.traces = order.require("traces").flag();
+  command.seed = order.require("seed").json().get<std::uint64_t>() + index;
+  return command;
+}
+
+class Generator {
+ public:
+  Generator(const Place& order, const std::atomic<bool>& stop)
+      : stop_(stop),
+        index_(order.require("generator").json()),
+        generators_(read_load(order).generators),
+        tick_zero_(from_micros(order.require("tick_zero").json())),
+        folder_(std::filesystem::path(order.file()).parent_path()),
+        command_(generator_command(order, index_, generators_)) {
+    command_.out = folder_;
+    command_.cluster = (index_ == 0 ? folder_ : folder_.parent_path()) / "cluster.json";
+  }
+
+  VerbResult run() {
+    StoreCluster cluster(command_, stop_, true);
+    const std::string suffix = index_ == 0 ? "" : fmt::format("/{}", index_);
+    store::Load load(cluster.io(), load_options(command_, cluster, cluster.pool().size()),
+                     [&](store::Request request, auto done) {
+                       request.text.name += suffix;
+                       cluster.pool().submit(std::move(request), std::move(done));
+                     });
+    boost::asio::steady_timer timer(cluster.io());
+    cluster.await_sessions(kMaxSilence, [&](bool are_open) {
+      if (!are_open) return cluster.end();
+      time_lone_request(cluster.pool());
+      write_text(folder_ / kLoadReady, "");
+      begin(cluster, load, timer);
+    });
+    cluster.run(0, [&] {
+      timer.cancel();
+      if (begin_) load.stop();
+    });
+    if (!begin_ && !stop_ && cluster.failure().empty())
+      throw EnvironmentError(
+          fmt::format("no quorum answered within {} seconds; check the protocol's timeouts against the round trips",
+                      kMaxSilence.count()));
+    return judge(cluster, load.take());
+  }
+
+ private:
+  // A closed loop starts all sessions at once, so none of its requests shows the latency without a queue.
+  void time_lone_request(store::SessionPool& pool) {
+    if (command_.store.rate > 0) return;
+    const Clock::time_point sent = Clock::now();
+    not_before_ = sent + std::chrono::seconds(5);
+    pool.submit({store::Call::kGet, {"k", {}, {}}}, [this, sent](const store::Answer&) {
+      not_before_ = Clock::now();
+      lone_latency_ = static_cast<std::uint64_t>(std::chrono::nanoseconds(not_before_ - sent).count());
+    });
+  }
+
+  void begin(StoreCluster& cluster, store::Load& load, boost::asio::steady_timer& timer) {
+    if (Clock::now() < not_before_ || (generators_ > 1 && !exists(command_.cluster.parent_path() / kLoadBegins))) {
+      timer.expires_after(std::chrono::milliseconds(2));
+      return timer.async_wait([&](const boost::system::error_code& error) {
+        if (!error) begin(cluster, load, timer);
+      });
+    }
+    begin_ = Clock::now();
+    setup_seconds_ = support::thread_cpu_seconds();
+    load.start([this, &cluster] {
+      loop_share_ = (support::thread_cpu_seconds() - setup_seconds_) /
+                    std::chrono::duration<double>(Clock::now() - *begin_).count();
+      cluster.end();
+    });
+  }
+
+  VerbResult judge(StoreCluster& cluster, const store::LoadReport& report) {
+    command_.cluster.clear();  // the store is this run's own
+    VerbResult result;
+    judge_load(command_, report, cluster.failure(), stop_, result);
+    result.metrics["sessions"] = static_cast<double>(cluster.pool().size());
+    result.metrics["setup_cpu_seconds"] = setup_seconds_;
+    const double first = std::chrono::duration<double>(begin_.value_or(tick_zero_) - tick_zero_).count();
+    const double warm_up = begin_ ? command_.store.warm_up : 0;
+    const auto from = static_cast<std::uint64_t>(warm_up * 1e9);
+    result.details = {{"timeline", load_timeline(report, first, warm_up + report.seconds)},
+                      {"measured_from", first + warm_up},
+                      {"traffic", {{generator_name(index_), session_traffic(cluster)}}},
+                      {"generator_share", loop_share_},
+                      {"has_spare_capacity", store::has_spare_capacity(report.history, from, lone_latency_)}};
+    if (generators_ > 1) result.details["latencies"] = latency_counts(report, from);
+    cluster.report_unreachable(result);
+    return result;
+  }
+
+  const std::atomic<bool>& stop_;
+  std::uint32_t index_;
+  std::uint32_t generators_;
+  Clock::time_point tick_zero_;
+  std::filesystem::path folder_;
+  Command command_;
+  std::optional<Clock::time_point> begin_;
+  Clock::time_point not_before_;
+  std::uint64_t lone_latency_ = UINT64_MAX;
+  double setup_seconds_ = 0;  // of CPU
+  double loop_share_ = 0;     // of a core, while it generated load
+};
+
 }  // namespace
+
+std::string generator_name(std::uint32_t index) {
+  return index == 0 ? "load" : fmt::format("load-{}", index);
+}
+
+std::string generator_file(std::uint32_t index, const std::string& name) {
+  return index == 0 ? name : generator_name(index) + "/" + name;
+}
 
 Command load_command(const LoadSection& load) {
   Command command;
@@ -74,45 +198,8 @@ Command load_command(const LoadSection& load) {
 int drive_load(const std::filesystem::path& file, const std::atomic<bool>& stop) {
   raise_open_file_limit();
   const nlohmann::json order = read_json_file(file);
-  const Place root(order, file.string());
-  const std::filesystem::path folder = file.parent_path();
-  const MemoryFolder memory;  // to wait for the sessions' disk would be charged to the servers
-  Command command = load_command(read_load(root));
-  command.seed = root.require("seed").json().get<std::uint64_t>();
-  command.store.traces = root.require("traces").flag();
-  command.cluster = folder / "cluster.json";
-  command.out = command.store.traces || memory.path().empty() ? folder : memory.path();
-  StoreCluster cluster(command, stop);
-  const store::LoadOptions options = load_options(command, cluster, cluster.pool().size());
-  store::Load load(cluster.io(), options, [&pool = cluster.pool()](auto&& request, auto done) {
-    pool.submit(std::forward<decltype(request)>(request), std::move(done));
-  });
-  std::optional<Clock::time_point> begin;
-  boost::asio::steady_timer timer(cluster.io());
-  await_sessions(cluster, timer, Clock::now() + kMaxSilence, [&] {
-    begin = Clock::now();
-    load.start([&cluster] { cluster.end(); });
-  });
-  cluster.run(0, [&] { begin ? load.stop() : static_cast<void>(timer.cancel()); });
-  if (!begin && !stop && cluster.failure().empty())
-    throw EnvironmentError(
-        fmt::format("no quorum answered within {} seconds; check that the hosts reach each other at "
-                    "the addresses in cluster.json",
-                    kMaxSilence.count()));
-  const store::LoadReport report = load.take();
-  command.cluster.clear();  // the store is this run's own
-  command.out = folder;
-  VerbResult result;
-  judge_load(command, report, cluster.failure(), stop, result);
-  result.metrics["sessions"] = static_cast<double>(cluster.pool().size());
-  const Clock::time_point tick_zero = from_micros(root.require("tick_zero").json());
-  const double first = std::chrono::duration<double>(begin.value_or(tick_zero) - tick_zero).count();
-  const double warm_up = begin ? command.store.warm_up : 0;
-  result.details = {{"timeline", load_timeline(report, first, warm_up + report.seconds)},
-                    {"measured_from", first + warm_up},
-                    {"traffic", session_traffic(cluster.pool())}};
-  cluster.report_unreachable(result);
-  write_text(folder / kLoadResult, faults::write_json(pack_result(result)));
+  const VerbResult result = Generator(Place(order, file.string()), stop).run();
+  write_text(file.parent_path() / kLoadResult, faults::write_json(pack_result(result)));
   return kExitHolds;
 }
 

@@ -96,9 +96,13 @@ chart::CurveChart latency_chart(const std::vector<SweepPoint>& points, const Ver
     if (!intervals.contains(metric) || !intervals.contains(kThroughput)) continue;
     const double x = intervals[kThroughput].at("mean");
     const double y = intervals[metric].at("mean");
-    curve_named(chart, series_of(points[at]))
-        .points.push_back({{x, y, intervals[metric].value("low", y), intervals[metric].value("high", y)},
-                           intervals[kThroughput].value("high", x) - x});
+    chart::Curve& curve = curve_named(chart, series_of(points[at]));
+    if (sweep.points[at].at("metrics").value("overloaded", 0.0) > 0) {
+      curve.crossed.push_back(curve.points.size());
+      chart.cross_name = "overloaded: latency grows with the length of the run";
+    }
+    curve.points.push_back({{x, y, intervals[metric].value("low", y), intervals[metric].value("high", y)},
+                            intervals[kThroughput].value("high", x) - x});
   }
   return chart;
 }

@@ -2,11 +2,12 @@
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <fstream>
 #include <future>
 #include <unistd.h>
 
+#include "cli/hosts/bottleneck.hpp"
 #include "cli/hosts/driver.hpp"
+#include "cli/hosts/load_result.hpp"
 #include "cli/hosts/remote_cluster.hpp"
 #include "cli/hosts/run_checks.hpp"
 #include "cli/report/live_table.hpp"
@@ -25,10 +26,10 @@ class Watcher {
   Watcher(RemoteCluster& cluster, const Job& job, const Command& command, const std::atomic<bool>& stop)
       : cluster_(cluster), job_(job), stop_(stop), shows_(!command.quiet && isatty(STDERR_FILENO) != 0) {}
 
-  FinishedRun watch() {
+  FinishedRun watch(UsageLog& usage) {
     FinishedRun run{.files = cluster_.files(), .has_length = job_.length.has_value()};
     if (job_.load) {
-      await_load();
+      await_load(usage);
     } else if (job_.length) {
       if (!await_length(*job_.length)) run.unfinished = "the stop condition was not reached";
     } else {
@@ -54,8 +55,8 @@ class Watcher {
     return !stop_ && cluster_.failure().empty();
   }
 
-  void await_load() {
-    for (bool is_ending = false; cluster_.total("load_ended") == 0;)
+  void await_load(UsageLog& usage) {
+    for (bool is_ending = false; cluster_.total("load_ended") < cluster_.generators(); usage.sample())
       if (!pump() && !std::exchange(is_ending, true)) cluster_.end_load();
   }
 
@@ -108,24 +109,14 @@ class Watcher {
   double last_output_ = 0;
 };
 
-VerbResult result_of_load(const Fleet& fleet, const RemoteCluster& cluster, const FinishedRun& run) {
-  const std::filesystem::path& folder = run.files.path;
-  if (!std::filesystem::exists(folder / kLoadResult)) {
-    if (!run.failure.empty()) throw EnvironmentError(run.failure);
-    std::ifstream errors(folder / kLoadErrors);
-    std::string last;
-    for (std::string line; std::getline(errors, line);) last = line;
-    fleet.fail(cluster.client_host(), "the load generator failed: " + last);
-  }
-  VerbResult result = unpack_result(read_json_file(folder / kLoadResult));
-  if (!run.failure.empty() && result.metrics["operations"] == 0) throw EnvironmentError(run.failure);
-  for (const std::uint32_t server : result.details.value("unreachable_servers", std::vector<std::uint32_t>{}))
-    if (const Host& host = fleet[cluster.host_of(server)].host; !host.name.empty())
-      result.lines.push_back(fmt::format("note: server {} is on host {}", server, host.label()));
-  std::erase_if(result.lines, [](const std::string& line) { return line.starts_with("counterexample: "); });
-  if (const std::filesystem::path file = folder / kLoadCounterexample; std::filesystem::exists(file))
-    result.lines.push_back(fmt::format("counterexample: {0}, again with parley load --judge {0}", file.string()));
-  return result;
+void add_bottleneck(const UsageLog& usage, const LoadSection& load, VerbResult& result) {
+  nlohmann::json& details = result.details;
+  const double from = details.at("measured_from");
+  Utilisation used = usage.between(from, from + result.seconds);
+  used.generator = {details.at("generator_share"), "a load generator"};
+  used.has_spare_capacity = details.at("has_spare_capacity");
+  for (const char* name : {"generator_share", "has_spare_capacity"}) details.erase(name);
+  if (load.rate <= 0 || result.metrics["overloaded"] > 0) details["bottleneck"] = name_bottleneck(used);
 }
 
 void add_load(VerbResult load, nlohmann::json& details, VerbResult& result) {
@@ -133,7 +124,7 @@ void add_load(VerbResult load, nlohmann::json& details, VerbResult& result) {
   result.lines.insert(result.lines.end(), load.lines.begin(), load.lines.end());
   result.metrics = std::move(load.metrics);
   for (nlohmann::json& node : details["nodes"])
-    if (node.at("node") == "load") node.update(load.details.at("traffic"));
+    node.update(load.details.at("traffic").value(node.at("node").get<std::string>(), nlohmann::json::object()));
   load.details.erase("traffic");
   details.update(load.details);
   const double from = details.at("measured_from");
@@ -150,7 +141,8 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
   const Experiment& experiment = job.experiment();
   RemoteCluster cluster(fleet, job);
   cluster.start();
-  const FinishedRun run = Watcher(cluster, job, command, stop).watch();
+  UsageLog usage(fleet, cluster);
+  const FinishedRun run = Watcher(cluster, job, command, stop).watch(usage);
   nlohmann::json details = cluster.stop();
   cluster.fetch(false);
   VerbResult result;
@@ -164,7 +156,12 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
     if (!run.failure.empty()) result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, run.failure});
     report_faults_missed_by_cluster(experiment, {}, run.seconds, result);
   }
-  if (job.load) add_load(result_of_load(fleet, cluster, run), details, result);
+  if (job.load) {
+    VerbResult load = result_of_load(fleet, cluster, run);
+    add_bottleneck(usage, *job.load, load);
+    add_load(std::move(load), details, result);
+  }
+  add_signature_metrics(details["nodes"], result);
   for (const std::size_t kill : cluster.armed_kills())
     add_missed_faults({fmt::format("the kill planned after {} did not happen: no process emitted that output",
                                    experiment.deploy.kills[kill].on_output)},

@@ -15,6 +15,9 @@ class Journal {
   Journal(const std::filesystem::path& out, std::string setting)
       : folder_(out / ".parley-unfinished"), setting_(std::move(setting)) {}
 
+  // For what is known only once the hosts have answered.
+  void add_setting(const std::string& more) { setting_ += more; }
+
   std::optional<VerbResult> find(const Job& job) const;
   void keep(const Job& job, const VerbResult& result) const;
   // The command has finished, so the next one measures anew.

@@ -1,8 +1,10 @@
 #include "cli/hosts/points.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <set>
 
 #include "cli/hosts/driver.hpp"
 #include "cli/sweeps/run_sweep.hpp"
@@ -29,9 +31,48 @@ std::vector<std::string> chosen_parameters(const Command& command, const SweepPo
   return settings;
 }
 
-void make_store(const Command& command, SweepPoint& point) {
-  const StoreCommand store = load_command(read_load(point.experiment.place())).store;
+void set_rate(SweepPoint& point, double rate) {
+  const nlohmann::json value = rate > std::floor(rate) ? nlohmann::json(rate) : nlohmann::json(std::lround(rate));
+  point.experiment.document["load"]["rate"] = value;
+  for (auto* swept : {&point.at, &point.with})
+    std::erase_if(*swept, [](const auto& one) { return one.first == "load/rate"; });
+  if (point.at.empty()) point.at.emplace_back("protocol", point.experiment.protocol);
+  point.at.emplace_back("load/rate", value);
+}
+
+// A search adds points that differ in their rate, so all points get that column.
+void prepare_searches(const HostsCommand& given, std::vector<SweepPoint>& points) {
+  constexpr double kFirstRate = 100;
+  if (std::ranges::none_of(points,
+                           [](const SweepPoint& point) { return read_load(point.experiment.place()).saturate; }))
+    return;
+  if (given.predict) throw InputError("command line", "--predict", "expected given rates, not load/saturate");
+  std::set<std::string> searched;
+  for (SweepPoint& point : points) {
+    const LoadSection load = read_load(point.experiment.place());
+    if (load.saturate && !searched.insert(series_of(point)).second)
+      point.experiment.place().require("load").fail_at(
+          "saturate", "expected no sweep of rate or sessions beside it; --rate sets the first rate");
+    set_rate(point, load.saturate && load.rate <= 0 ? kFirstRate : load.rate);
+  }
+}
+
+void check_generators(const Command& command, const Experiment& store) {
+  const LoadSection load = read_load(store.place());
+  if (load.generators == 1) return;
+  const Place place = store.place().require("load").require("generators");
+  if (command.store.traces) place.fail("expected 1 with --traces, whose clients need one clock");
+  if (load.generators > std::min(load.keys, store.parameters().json().value("clients", 1U)))
+    place.fail("expected no more generators than sessions and keys");
+}
+
+// A prediction is calibrated with one number of sessions, so it does not have them `follow_rate`.
+void make_store(const Command& command, bool follow_rate, SweepPoint& point) {
+  StoreCommand store = load_command(read_load(point.experiment.place())).store;
+  store.traces = command.store.traces;
+  if (follow_rate) store = with_enough_sessions(point.experiment, store);
   point.experiment = as_store(point.experiment, store, chosen_parameters(command, point));
+  check_generators(command, point.experiment);
   const Experiment& experiment = point.experiment;
   const Place root = experiment.place();
   try {
@@ -50,8 +91,9 @@ void make_store(const Command& command, SweepPoint& point) {
     root.fail_at("faults", "expected crashes and pauses of servers only: the clients generate the load");
 }
 
-void check_point(const Command& command, bool is_local, SweepPoint& point) {
-  if (command.verb == "load") make_store(command, point);
+void check_point(const Command& command, const HostsCommand& given, SweepPoint& point) {
+  const bool is_local = given.hosts.empty() && given.hosts_file.empty() && given.launcher == "ssh";
+  if (command.verb == "load") make_store(command, !given.predict, point);
   Experiment& experiment = point.experiment;
   const ProtocolEntry& entry = find_protocol(experiment);
   entry.validate(experiment);
@@ -86,9 +128,11 @@ Points read_points(const Command& command, const HostsCommand& given) {
   Points points{{}, command.verb == "up" && is_quantas(document)};
   points.all = points.is_quantas ? read_quantas(document, file, QuantasMode::kConcrete) : parse_sweep(document, file);
   select_points(command.only, points.all);
+  if (command.verb == "load") prepare_searches(given, points.all);
+  points.plain = points.all;
   for (SweepPoint& point : points.all) {
     try {
-      check_point(command, given.hosts.empty() && given.hosts_file.empty(), point);
+      check_point(command, given, point);
     } catch (const InputError& error) {
       if (point.at.empty()) throw;
       throw InputError(error.file(), error.place(), fmt::format("{} (where {})", error.expectation(), point.label()));
@@ -101,6 +145,15 @@ Points read_points(const Command& command, const HostsCommand& given) {
     complain(
         "warning: /deploy/hosts is for --ssh and is not used; only --hosts and --hosts-file name hosts to log in to");
   return points;
+}
+
+void insert_rate(const Command& command, Points& points, std::size_t at, double rate) {
+  const auto behind = static_cast<std::ptrdiff_t>(at + 1);
+  SweepPoint point = points.plain[at];
+  set_rate(point, rate);
+  points.plain.insert(points.plain.begin() + behind, point);
+  check_point(command, {}, point);
+  points.all.insert(points.all.begin() + behind, std::move(point));
 }
 
 std::uint64_t runs_of(const Command& command, const Points& points, const SweepPoint& point) {

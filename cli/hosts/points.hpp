@@ -10,10 +10,14 @@ namespace parley::cli::hosts {
 struct Points {
   std::vector<SweepPoint> all;
   bool is_quantas = false;
+  std::vector<SweepPoint> plain = {};  // the same, before they became stores
 };
 
 // For `load`, the experiments are those of stores. Throws InputError.
 Points read_points(const Command& command, const HostsCommand& given);
+
+// Inserts a copy of point `at` behind it, with another offered load.
+void insert_rate(const Command& command, Points& points, std::size_t at, double rate);
 
 // How often each point runs.
 std::uint64_t runs_of(const Command& command, const Points& points, const SweepPoint& point);

@@ -37,11 +37,19 @@ RemoteCluster::RemoteCluster(Fleet& fleet, const Job& job)
           place_processes(job.experiment(), find_protocol(job.experiment()).processes(job.experiment()), fleet.size())),
       client_host_(host_of_.back()),
       is_armed_(job.experiment().deploy.kills.size(), true) {
-  make_cluster_folder(job.experiment(), files().processes, reserve_addresses(), job.folder, job.seed);
+  for (std::uint32_t index = 0; index < generators(); ++index)
+    std::fill(host_of_.begin() + first_client_of(index), host_of_.end(), generator_host(index));
+  const tcp::Cluster cluster =
+      make_cluster_folder(job.experiment(), files().processes, reserve_addresses(), job.folder, job.seed, generators());
   std::vector<nlohmann::json> requests;
-  for (std::size_t host = 0; host < fleet.size(); ++host) requests.push_back(preparation(host));
+  for (std::size_t host = 0; host < fleet.size(); ++host) requests.push_back(preparation(host, cluster));
   std::filesystem::remove_all(job.folder / "keys");
   fleet.ask(requests);
+}
+
+std::uint32_t RemoteCluster::first_client_of(std::uint32_t generator) const {
+  const std::uint32_t servers = job_.experiment().n;
+  return servers + first_of_generator(files().processes - servers, generator, generators());
 }
 
 std::vector<std::uint32_t> RemoteCluster::processes_on(std::size_t host) const {
@@ -56,7 +64,7 @@ std::vector<tcp::Address> RemoteCluster::reserve_addresses() {
   std::vector<nlohmann::json> requests;
   for (std::size_t host = 0; host < fleet_.size(); ++host)
     requests.push_back(request::write(
-        request::Reserve{fleet_[host].host.address, fleet_[host].host.port,
+        request::Reserve{fleet_[host].host.listen, fleet_[host].host.port,
                          static_cast<std::size_t>(std::count(host_of_.begin(), host_of_.begin() + servers, host))}));
   const std::vector<nlohmann::json> ports = fleet_.ask(requests);
   std::vector<std::size_t> used(fleet_.size());
@@ -68,10 +76,13 @@ std::vector<tcp::Address> RemoteCluster::reserve_addresses() {
   return addresses;
 }
 
-nlohmann::json RemoteCluster::preparation(std::size_t host) const {
+// A host knows its own nodes by where they listen. Behind address translation it may not reach its public address.
+nlohmann::json RemoteCluster::preparation(std::size_t host, tcp::Cluster cluster) const {
   const Experiment& experiment = job_.experiment();
+  for (std::uint32_t id = 0; id < experiment.n; ++id)
+    if (host_of_[id] == host) cluster.addresses[id].host = fleet_[host].host.listen;
   request::Prepare order{.experiment = plan_of(experiment),
-                         .cluster = read_bytes(job_.folder / "cluster.json"),
+                         .cluster = tcp::to_json(cluster).dump(),
                          .processes = static_cast<std::uint32_t>(host_of_.size()),
                          .seed = job_.seed,
                          .traces = job_.traces,
@@ -81,10 +92,14 @@ nlohmann::json RemoteCluster::preparation(std::size_t host) const {
     order.keys[id] = read_bytes(job_.folder / "keys" / fmt::format("{}.key", id));
     if (id < experiment.n || !job_.load) order.own.push_back(id);
   }
-  if (job_.load && host == client_host_)
-    order.load = {{"load", experiment.document.value("load", nlohmann::json::object())},
-                  {"seed", job_.seed},
-                  {"traces", job_.traces}};
+  for (std::uint32_t index = 0; index < generators(); ++index)
+    if (generator_host(index) == host)
+      order.load.push_back({{"load", experiment.document.value("load", nlohmann::json::object())},
+                            {"generator", index},
+                            {"first", first_client_of(index)},
+                            {"sessions", first_client_of(index + 1) - first_client_of(index)},
+                            {"seed", job_.seed},
+                            {"traces", job_.traces}});
   return request::write(order);
 }
 
@@ -103,6 +118,8 @@ void RemoteCluster::start() {
 
 void RemoteCluster::pump() {
   fleet_.pump();
+  if (generators() > 1 && total("load_ready") >= generators() && !std::exchange(has_load_begun_, true))
+    fleet_.ask_all(request::write(request::BeginLoad{}));
   for (auto& [host, trigger] : fleet_.take_triggers()) {
     const std::size_t kill = std::get<request::Kill>(request::read(trigger)).kill;
     if (!is_armed_.at(kill)) continue;
@@ -112,7 +129,7 @@ void RemoteCluster::pump() {
 }
 
 void RemoteCluster::end_load() {
-  fleet_.ask_one(client_host_, request::write(request::EndLoad{}));
+  fleet_.ask_all(request::write(request::EndLoad{}));
 }
 
 double RemoteCluster::seconds() const {
@@ -183,7 +200,7 @@ nlohmann::json RemoteCluster::stop() {
   }
   std::ranges::sort(details["nodes"].get_ref<nlohmann::json::array_t&>(), {}, [](const nlohmann::json& usage) {
     const std::string node = usage.at("node");
-    return std::tuple(node == "load", node.size(), node);
+    return std::tuple(node.starts_with("load"), node.size(), node);
   });
   return details;
 }
@@ -195,7 +212,9 @@ void RemoteCluster::fetch(bool traces_only) {
     for (const std::uint32_t id : processes_on(host))
       for (const std::string_view ending : {"trace.jsonl", "result", "err"})
         if (!traces_only || ending == "trace.jsonl") names.push_back(fmt::format("node-{}.{}", id, ending));
-    if (job_.load && host == client_host_) names.insert(names.end(), {kLoadResult, kLoadErrors, kLoadCounterexample});
+    for (std::uint32_t index = 0; index < generators(); ++index)
+      for (const char* name : {kLoadResult, kLoadErrors, kLoadCounterexample})
+        if (generator_host(index) == host) names.push_back(generator_file(index, name));
     requests.push_back(request::write(request::Fetch{names}));
   }
   const std::vector<nlohmann::json> texts = fleet_.ask(requests);

@@ -17,6 +17,8 @@ class RemoteCluster {
   // Waits briefly, and lets the first process that triggers an entry of deploy/kills be killed.
   void pump();
   void end_load();
+  std::uint32_t generators() const { return job_.load ? job_.load->generators : 0; }
+  std::size_t generator_host(std::uint32_t index) const { return (client_host_ + index) % fleet_.size(); }
   // Stops the nodes, and returns `faults`, `nodes` and `clocks` with times in seconds from tick 0.
   nlohmann::json stop();
 
@@ -40,7 +42,8 @@ class RemoteCluster {
 
  private:
   std::vector<tcp::Address> reserve_addresses();
-  nlohmann::json preparation(std::size_t host) const;
+  nlohmann::json preparation(std::size_t host, tcp::Cluster cluster) const;
+  std::uint32_t first_client_of(std::uint32_t generator) const;
   std::vector<std::uint32_t> processes_on(std::size_t host) const;
   nlohmann::json timed_fault(std::size_t host, const nlohmann::json& fault) const;
 
@@ -51,6 +54,7 @@ class RemoteCluster {
   std::vector<bool> is_armed_;  // by entry of deploy/kills
   Clock::time_point tick_zero_;
   double start_error_ = 0;
+  bool has_load_begun_ = false;
 };
 
 }  // namespace parley::cli::hosts

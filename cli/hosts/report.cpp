@@ -5,6 +5,7 @@
 #include <set>
 
 #include "cli/hosts/figures.hpp"
+#include "cli/hosts/setting.hpp"
 #include "cli/report/html.hpp"
 #include "cli/report/page_frame.hpp"
 #include "cli/report/plot.hpp"
@@ -25,11 +26,15 @@ class Report {
     write_table("timeline", {"point", "run", "seconds", "per_second", "latency_ms_p50"});
     write_table("faults", {"point", "run", "kind", "process", "host", "planned", "happened", "error"});
     write_table("nodes", {"point", "run", "node", "host", "run_seconds", "cpu_seconds", "bytes_out", "bytes_in",
-                          "syncs", "sync_seconds"});
+                          "syncs", "sync_seconds", "signatures", "signatures_off_loop", "signatures_on_cuda",
+                          "signature_batches", "signature_batch_max"});
     html_ += "<h2>Verdicts</h2>" + rows_to_html(object_["verdicts"], {"verdict", "property", "note"});
     add_latencies();
     add_sizes();
+    add_saturation();
+    html_ += setting_html(object_.value("hosts", Json()), points_, is_load_);
     add_points();
+    add_signatures();
     add_prediction();
     html_ += "<h2>Runs</h2>";
     std::size_t shown = 0;  // the first point with faults, if any
@@ -101,6 +106,29 @@ class Report {
     html_ += chart::figure(svg, stem);
   }
 
+  void add_saturation() {
+    Json rows = object_.value("saturation", Json::array());
+    for (Json& row : rows)
+      if (const Json limit = row.at("bottleneck"); limit.is_object())
+        row.update({{"bottleneck", limit.at("kind")}, {"note", limit.at("evidence")}});
+    if (rows.empty()) return;
+    html_ +=
+        "<h2>Saturation</h2><p class=dim>The highest offered rate that was served, and the lowest that was not, in "
+        "requests per second.</p>" +
+        rows_to_html(rows, {"series", "served", "overloaded", "bottleneck", "note"});
+  }
+
+  void add_signatures() {
+    Json rows;
+    for (std::size_t at = 0; at < sweep_.points.size(); ++at)
+      if (const Json& metrics = sweep_.points[at].at("metrics"); metrics.contains("signature_batch_mean"))
+        rows.emplace_back(metrics)["point"] = points_[at].label();
+    if (rows.empty()) return;
+    html_ += "<h3>Signatures</h3><p class=dim>Ed25519. The CPU backend verified all that CUDA did not.</p>" +
+             rows_to_html(
+                 rows, {"point", "signature_batch_mean", "signatures_off_loop_percent", "signatures_on_cuda_percent"});
+  }
+
   void add_points() {
     Json notes = Json::array();
     Json rows = Json::array();
@@ -109,13 +137,18 @@ class Report {
       row.update({{"point", points_[at].label()}, {"verdict", "holds"}});
       for (const Json& verdict : sweep_.points[at].at("verdicts"))
         if (verdict.at("verdict") != "holds" && row["verdict"] != "violated") row["verdict"] = verdict["verdict"];
+      row["overloaded"] = row.value("overloaded", 0.0) > 0 ? "yes" : "";
+      for (const Json& run : sweep_.points[at].at("runs"))
+        if (run.contains("bottleneck")) row["bottleneck"] = run["bottleneck"].at("kind");
       rows.push_back(std::move(row));
       for (const Json& run : sweep_.points[at].at("runs"))
         for (const Json& note : run.at("notes"))
           notes.push_back({{"point", points_[at].label()}, {"folder", run.at("folder")}, {"note", note}});
     }
-    html_ += "<h2>Points</h2>" + rows_to_html(rows, {"point", "verdict", "runs", "operations_per_second",
-                                                     "latency_ms_p50", "latency_ms_p99"});
+    std::vector<std::string> columns{"point",          "verdict",       "runs", "operations_per_second",
+                                     "latency_ms_p50", "latency_ms_p99"};
+    if (is_load_) columns.insert(columns.end(), {"overloaded", "bottleneck"});
+    html_ += "<h2>Points</h2>" + rows_to_html(rows, columns);
     if (!notes.empty()) html_ += "<h3>Notes</h3>" + rows_to_html(notes, {"point", "folder", "note"});
   }
 

@@ -1,4 +1,5 @@
 // A point of a `load` sweep with load/simulated: the model of a cluster, at the costs that the experiment states.
+#include "cli/hosts/bottleneck.hpp"
 #include "cli/hosts/job.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
@@ -62,6 +63,11 @@ VerbResult simulate_job(const Job& job, const std::atomic<bool>& stop) {
   result.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
   const nlohmann::json none = nlohmann::json::array();
   result.details["run"] = {{"seconds", run.seconds}, {"faults", none}, {"nodes", none}, {"timeline", none}};
+  const bool is_overloaded = run.performance.per_second < 0.9 * job.load->rate;
+  result.metrics["overloaded"] = is_overloaded ? 1 : 0;
+  if (run.performance.per_second > 0 && (is_overloaded || job.load->rate <= 0))
+    result.details["run"]["bottleneck"] = name_bottleneck(
+        {{}, {run.cpu_share, "a server"}, {}, {run.disk_share, "a log"}, run.bytes_per_second, run.has_spare_capacity});
   return result;
 }
 

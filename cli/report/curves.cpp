@@ -39,6 +39,12 @@ std::string marker(const Curve& curve, double x, double y, const std::string& to
                      colour_of(curve), escape_html(tooltip));
 }
 
+std::string cross(double x, double y, std::string_view colour, const std::string& tooltip) {
+  return fmt::format(
+      R"(<path d="M{:.1f} {:.1f}m-5-5l10 10m0-10l-10 10" stroke="{}" stroke-width="2"><title>{}</title></path>)", x, y,
+      colour, escape_html(tooltip));
+}
+
 class CurveDrawing {
  public:
   explicit CurveDrawing(const CurveChart& chart) : chart_(chart) {
@@ -98,6 +104,9 @@ class CurveDrawing {
       }
       svg_ += label(left + 33, top_ - 10, "start", curve.name);
     }
+    if (chart_.cross_name.empty()) return;
+    top_ += kLine;
+    svg_ += cross(left_ + 14, top_ - 14, "currentColor", "") + label(left_ + 33, top_ - 10, "start", chart_.cross_name);
   }
 
   // Returns the top of each lane.
@@ -163,7 +172,11 @@ class CurveDrawing {
     for (const CurvePoint& point : curve.points) {
       const Sample& at = point.sample;
       add_intervals(point, colour_of(curve));
-      svg_ += marker(curve, x(at.x), y(at.mean), fmt::format("{:.8g}: {:.6g}", at.x, at.mean));
+      const std::string tooltip = fmt::format("{:.8g}: {:.6g}", at.x, at.mean);
+      const bool is_crossed =
+          std::ranges::count(curve.crossed, static_cast<std::size_t>(&point - curve.points.data())) > 0;
+      svg_ += is_crossed ? cross(x(at.x), y(at.mean), colour_of(curve), tooltip)
+                         : marker(curve, x(at.x), y(at.mean), tooltip);
     }
   }
 

@@ -20,7 +20,8 @@ struct Curve {
   std::size_t colour = 0;
   std::size_t dashes = 0;  // 0: a solid line with filled markers
   std::vector<CurvePoint> points = {};
-  bool is_scatter = false;  // small dots, not joined
+  bool is_scatter = false;                // small dots, not joined
+  std::vector<std::size_t> crossed = {};  // the points that are drawn as a cross
 };
 
 // An event at some x.
@@ -46,6 +47,7 @@ struct CurveChart {
   std::vector<Span> spans = {};
   std::optional<Axis> x_axis = {};
   std::optional<Axis> y_axis = {};
+  std::string cross_name = {};  // what a cross means, for the legend
 };
 
 // An axis that is not given starts at 0, or is logarithmic if its values span more than a factor of 12.

@@ -38,6 +38,19 @@ Experiment as_store(const Experiment& plain, const StoreCommand& command, const 
   return parse_experiment_text(plain.document.dump(), plain.file, settings);
 }
 
+// A traced session has files and a thread of its own.
+StoreCommand with_enough_sessions(const Experiment& plain, StoreCommand command) {
+  constexpr double kLeast = 8;
+  constexpr double kMost = 10'000;
+  if (command.sessions || command.rate <= kLeast || command.traces) return command;
+  const Place parameters = plain.parameters();
+  if (parameters.has("clients") &&
+      (parameters.has("think_ticks") || std::ranges::count(plain.attack.pin, "clients") > 0))
+    return command;  // the experiment is a store already, or --set has named them
+  command.sessions = static_cast<std::uint32_t>(std::min(command.rate, kMost));
+  return command;
+}
+
 MemoryFolder::MemoryFolder() {
   const std::filesystem::path memory = "/dev/shm";
   std::error_code error;
@@ -56,8 +69,11 @@ MemoryFolder::~MemoryFolder() {
   if (!path_.empty()) std::filesystem::remove_all(path_, ignored);
 }
 
-StoreCluster::StoreCluster(const Command& command, const std::atomic<bool>& stop)
-    : stop_(stop), outlives_servers_(command.verb == "gateway"), traces_(command.store.traces) {
+StoreCluster::StoreCluster(const Command& command, const std::atomic<bool>& stop, bool is_transient)
+    : stop_(stop),
+      outlives_servers_(command.verb == "gateway"),
+      traces_(command.store.traces),
+      is_transient_(is_transient) {
   if (!command.cluster.empty() && !command.files.empty())
     throw InputError("command line", "--cluster", "expected an experiment or --cluster, not both");
   if (command.cluster.empty()) {
@@ -82,7 +98,8 @@ void StoreCluster::use_cluster(const Command& command) {
 }
 
 void StoreCluster::start_cluster(const Command& command) {
-  experiment_ = as_store(read_experiment(command.files.front(), command.settings), command.store, command.settings);
+  const Experiment plain = read_experiment(command.files.front(), command.settings);
+  experiment_ = as_store(plain, with_enough_sessions(plain, command.store), command.settings);
   const ProtocolEntry& entry = find_protocol(*experiment_);
   entry.validate(*experiment_);
   refuse_missing_links(entry, *experiment_);
@@ -91,10 +108,11 @@ void StoreCluster::start_cluster(const Command& command) {
   LocalClusterOptions options;
   options.clients = false;
   options.trace = traces_;
+  options.generators = is_transient_ ? 1 : 0;
   local_ = std::make_unique<LocalCluster>(*experiment_, entry.processes(*experiment_), folder_, seed_, options);
   cluster_ = tcp::read_cluster((folder_ / "cluster.json").string());
   // What these sessions keep need not outlast the program, and to wait for a disk would be charged to the servers.
-  if (!traces_) memory_.emplace();
+  if (!traces_ && !is_transient_) memory_.emplace();
 }
 
 void StoreCluster::open_sessions(const Command& command) {
@@ -107,16 +125,24 @@ void StoreCluster::open_sessions(const Command& command) {
                      fmt::format("expected clients from process {} on, {} of them; there are processes {} to {}", first,
                                  std::max(count, 1U), servers, size - 1));
   const ProtocolEntry& entry = find_protocol(*experiment_);
+  const auto shared_cluster = std::make_shared<const tcp::Cluster>(cluster_);
   for (std::uint32_t id = first; id < first + count; ++id) {
     NodeOptions options;
     options.cluster = cluster_.file;
     options.id = id;
     options.key = options.cluster.parent_path() / "keys" / fmt::format("{}.key", id);
     check_key(cluster_, id, options.key);
-    // Two programs with one identity take its connections from each other, and neither is served.
-    keys_.emplace_back(options.key, fmt::format("another gateway or load runs client {}: choose others with --id and "
-                                                "--sessions",
-                                                id));
+    if (transports_.empty() || id == transports_.back().end()) {
+      // Two programs with one identity take its connections from each other, and neither is served.
+      keys_.emplace_back(options.key, fmt::format("another gateway or load runs client {}: choose others with --id and "
+                                                  "--sessions",
+                                                  id));
+      if (cluster_.groups.empty() && !cluster_.client_groups.empty())
+        transports_.emplace_back(io_, cluster_, tcp::Identity::load(options.key.string()), id);
+    }
+    if (!transports_.empty()) options.shared_transport = &transports_.back();
+    options.shared_cluster = shared_cluster;
+    options.keeps_log = traces_ || !is_transient_;
     options.folder = memory_ && !memory_->path().empty() ? memory_->path() : folder_;
     options.seed = seed_ == 0 ? 0 : std::max<std::uint64_t>(1, Rng::stream(seed_, id).next());
     options.trace = traces_;
@@ -138,6 +164,7 @@ void StoreCluster::run(double seconds, std::function<void()> on_end) {
     fmt::print(stderr, "parley: warning: unsafe override {}; acknowledged writes may be lost, or the store may stall\n",
                setting);
   if (local_) local_->start();
+  for (tcp::SharedTransport& transport : transports_) transport.start();
   pool_.start();
   watch(seconds);
   io_.run();
@@ -147,6 +174,7 @@ void StoreCluster::run(double seconds, std::function<void()> on_end) {
 void StoreCluster::end() {
   if (std::exchange(ended_, true)) return;
   timer_.cancel();
+  opening_timer_.cancel();
   note_links();
   on_end_();
   stop_sessions(std::chrono::steady_clock::now());
@@ -157,9 +185,46 @@ void StoreCluster::stop_sessions(std::chrono::steady_clock::time_point since) {
   constexpr std::chrono::milliseconds kGrace{2000};
   const bool is_opening = traces_ && failure_.empty() && pool_.metrics().open < pool_.size();
   if (!is_opening || std::chrono::steady_clock::now() - since > 2 * kGrace)
-    return pool_.stop(kGrace, [this] { io_.stop(); });
+    return pool_.stop(kGrace, [this, kGrace] { stop_transports(kGrace); });
   timer_.expires_after(std::chrono::milliseconds(20));
   timer_.async_wait([this, since](const boost::system::error_code&) { stop_sessions(since); });
+}
+
+void StoreCluster::stop_transports(std::chrono::milliseconds limit) {
+  if (transports_.empty()) return io_.stop();
+  const auto left = std::make_shared<std::size_t>(transports_.size());
+  for (tcp::SharedTransport& transport : transports_)
+    transport.stop(limit, [this, left] {
+      if (--*left == 0) io_.stop();
+    });
+}
+
+void StoreCluster::await_sessions(std::chrono::seconds patience, std::function<void(bool)> then) {
+  opening_patience_ = patience;
+  on_open_ = std::move(then);
+  watch_opening(0, std::chrono::steady_clock::now());
+}
+
+void StoreCluster::watch_opening(std::size_t open, std::chrono::steady_clock::time_point since) {
+  const auto now = std::chrono::steady_clock::now();
+  if (std::exchange(open, pool_.metrics().open) != pool_.metrics().open) since = now;
+  if (open == pool_.size() || now > since + opening_patience_) return on_open_(open == pool_.size());
+  opening_timer_.expires_after(std::chrono::milliseconds(5));
+  opening_timer_.async_wait([this, open, since](const boost::system::error_code& error) {
+    if (!error && !ended_) watch_opening(open, since);
+  });
+}
+
+std::vector<tcp::TransportMetrics> StoreCluster::links() const {
+  std::vector<tcp::TransportMetrics> all;
+  const auto add = [&](tcp::TransportMetrics metrics) {
+    metrics.peers.resize(metrics.node_count);
+    all.push_back(metrics);  // a copy has no spare capacity
+  };
+  for (const tcp::SharedTransport& transport : transports_) add(transport.metrics());
+  for (std::size_t index = 0; transports_.empty() && index < pool_.size(); ++index)
+    add(pool_.session(index).metrics().transport);
+  return all;
 }
 
 void StoreCluster::watch(double seconds) {
@@ -197,8 +262,7 @@ void StoreCluster::watch_servers() {
 }
 
 void StoreCluster::note_links() {
-  for (std::size_t index = 0; index < pool_.size(); ++index) {
-    const tcp::TransportMetrics links = pool_.session(index).metrics().transport;
+  for (const tcp::TransportMetrics& links : this->links()) {
     for (ProcessId server{0}; server.value < links.node_count; ++server.value) {
       if (links.peers[server.value].connects > 0) reached_.insert(server);
       if (links.peers[server.value].up) linked_.insert(server);

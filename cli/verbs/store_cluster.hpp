@@ -16,12 +16,16 @@
 #include "experiment/cluster/local_cluster.hpp"
 #include "net/store/session_pool.hpp"
 #include "net/tcp/cluster.hpp"
+#include "net/tcp/shared_transport.hpp"
 
 namespace parley::cli {
 
 // The experiment with the parameters by which its clients wait to be asked, and then with `overrides`, as of --set.
 // Throws InputError.
 Experiment as_store(const Experiment& plain, const StoreCommand& command, const std::vector<std::string>& overrides);
+
+// Unless sessions are named, an open loop gets enough for a latency of one second. Throws InputError.
+StoreCommand with_enough_sessions(const Experiment& plain, StoreCommand command);
 
 // A folder in memory where the system has such a file system, gone with this object; elsewhere none. What programs left
 // there that were killed is removed as well.
@@ -42,7 +46,7 @@ class MemoryFolder {
 class StoreCluster {
  public:
   // Starts nothing yet. Throws InputError and EnvironmentError.
-  StoreCluster(const Command& command, const std::atomic<bool>& stop);
+  StoreCluster(const Command& command, const std::atomic<bool>& stop, bool is_transient = false);
 
   boost::asio::io_context& io() { return io_; }
   store::SessionPool& pool() { return pool_; }
@@ -55,6 +59,10 @@ class StoreCluster {
   void run(
       double seconds, std::function<void()> on_end = [] {});
   void end();
+  // Calls `then` once all sessions are open, or with false when none has opened for `patience`.
+  void await_sessions(std::chrono::seconds patience, std::function<void(bool)> then);
+  // Of each group of sessions that share their connections.
+  std::vector<tcp::TransportMetrics> links() const;
 
   // What went wrong; empty when nothing did.
   const std::string& failure() const { return failure_; }
@@ -69,6 +77,8 @@ class StoreCluster {
   void use_cluster(const Command& command);
   void start_cluster(const Command& command);
   void open_sessions(const Command& command);
+  void watch_opening(std::size_t open, std::chrono::steady_clock::time_point since);
+  void stop_transports(std::chrono::milliseconds limit);
   void watch(double seconds);
   void watch_servers();
   void stop_sessions(std::chrono::steady_clock::time_point since);
@@ -80,6 +90,8 @@ class StoreCluster {
   std::optional<MemoryFolder> memory_;  // of sessions that end with the cluster
   boost::asio::io_context io_;
   boost::asio::steady_timer timer_{io_};
+  boost::asio::steady_timer opening_timer_{io_};
+  std::list<tcp::SharedTransport> transports_;  // if the cluster has groups
   store::SessionPool pool_{[this](const std::string& why) { failure_ = why; }};
   std::optional<Experiment> experiment_;  // in place: the local cluster refers to it
   tcp::Cluster cluster_;
@@ -89,6 +101,9 @@ class StoreCluster {
   bool traces_ = false;
   std::unique_ptr<LocalCluster> local_;
   std::function<void()> on_end_;
+  std::function<void(bool)> on_open_;
+  std::chrono::seconds opening_patience_{};
+  bool is_transient_;  // the store ends with these sessions, so they need no logs
   std::chrono::steady_clock::time_point begin_;
   bool silent_ = false;  // as last reported
   ProcessSet reached_;   // the servers to which a session ever had a link

@@ -16,6 +16,7 @@
 #include "experiment/cluster/store_history.hpp"
 #include "experiment/readers/load_mix.hpp"
 #include "net/store/load.hpp"
+#include "net/store/load_signs.hpp"
 #include "net/tcp/random_seed.hpp"
 #include "support/error.hpp"
 
@@ -25,35 +26,25 @@ namespace {
 // Not UTF-8, so no key that is written through a gateway starts with it. Histories leave it out.
 constexpr std::string_view kLoadKeyPrefix = "\xff";
 
-void add_latencies(const store::Histogram& latency, std::map<std::string, double>& metrics) {
-  constexpr double kNanoseconds = 1e6;  // in a millisecond
-  for (const auto& [name, share] : {std::pair("p50", 0.5), std::pair("p90", 0.9), std::pair("p99", 0.99),
-                                    std::pair("p99_9", 0.999), std::pair("p99_99", 0.9999), std::pair("max", 1.0)})
-    metrics[fmt::format("latency_ms_{}", name)] = static_cast<double>(latency.quantile(share)) / kNanoseconds;
-  metrics["latency_ms_mean"] = latency.mean() / kNanoseconds;
-}
-
-// Whether over a tenth of the requests still waited for a session when the last one was due.
-bool ends_with_backlog(const std::vector<store::Exchange>& history) {
-  constexpr std::ptrdiff_t kBurst = 10;  // so many can wait by chance
-  const auto waited = [&](const store::Exchange& one) { return one.asked > history.back().due; };
-  return std::ranges::count_if(history, waited) > std::max(kBurst, std::ssize(history) / 10);
-}
-
-void add_metrics(const store::LoadReport& report, VerbResult& result) {
+void add_metrics(const StoreCommand& command, const store::LoadReport& report, VerbResult& result) {
   result.metrics["operations"] = static_cast<double>(report.latency.count());
   result.metrics["operations_per_second"] =
       report.seconds > 0 ? static_cast<double>(report.served) / report.seconds : 0;
   result.metrics["unanswered"] = static_cast<double>(report.unanswered);
   result.metrics["turned_away"] = static_cast<double>(report.turned_away);
+  const auto from = static_cast<std::uint64_t>(command.warm_up * 1e9);
+  const bool is_overloaded = command.rate > 0 && (report.turned_away > 0 || store::is_overloaded(report.history, from));
+  result.metrics["overloaded"] = is_overloaded ? 1 : 0;
   if (report.turned_away > 0) {
     result.lines.push_back(
         fmt::format("overloaded or unavailable: {} requests were never sent, and the latencies leave them out",
                     report.turned_away));
-  } else if (ends_with_backlog(report.history)) {
+  } else if (is_overloaded) {
     result.lines.push_back(
         "overloaded or unavailable: requests still queued at the end, so the latencies depend on the run's length");
   }
+  if (is_overloaded && report.unanswered == 0 && store::has_spare_capacity(report.history, from))
+    result.lines.emplace_back("the number of sessions limits the rate, not the store; raise --sessions");
   if (report.latency.count() > 0) return add_latencies(report.latency, result.metrics);
   result.lines.push_back("no latencies: no request of the measured time was answered");
 }
@@ -137,6 +128,14 @@ int judge_file(const Command& command, const std::atomic<bool>& stop) {
 
 }  // namespace
 
+void add_latencies(const store::Histogram& latency, std::map<std::string, double>& metrics) {
+  constexpr double kNanoseconds = 1e6;  // in a millisecond
+  for (const auto& [name, share] : {std::pair("p50", 0.5), std::pair("p90", 0.9), std::pair("p99", 0.99),
+                                    std::pair("p99_9", 0.999), std::pair("p99_99", 0.9999), std::pair("max", 1.0)})
+    metrics[fmt::format("latency_ms_{}", name)] = static_cast<double>(latency.quantile(share)) / kNanoseconds;
+  metrics["latency_ms_mean"] = latency.mean() / kNanoseconds;
+}
+
 store::Mix read_mix(const StoreCommand& command) {
   return read_mix(
       LoadSection{.mix = command.mix, .keys = command.keys, .skew = command.skew, .value_bytes = command.value_bytes});
@@ -165,20 +164,23 @@ void judge_load(const Command& command, const store::LoadReport& report, const s
   if (!failure.empty()) result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, failure});
   const bool was_new = command.cluster.empty();  // started here
   judge(command, to_kv_history(was_new ? with_empty_start(report.history) : report.history), stop, result);
-  add_metrics(report, result);
+  add_metrics(command.store, report, result);
 }
 
 int run_load(const Command& command, const std::atomic<bool>& stop) {
   if (!command.store.judge.empty()) return judge_file(command, stop);
   static_cast<void>(read_mix(command.store));  // before a cluster is started
   if (!command.store.history.empty()) require_writable(command.store.history);
-  StoreCluster cluster(command, stop);
+  StoreCluster cluster(command, stop, command.cluster.empty());
   store::Load load(cluster.io(), load_options(command, cluster, cluster.pool().size()),
                    [&pool = cluster.pool()](store::Request request, auto done) {
                      request.text.name.insert(0, kLoadKeyPrefix);
                      pool.submit(std::move(request), std::move(done));
                    });
-  load.start([&cluster] { cluster.end(); });
+  const auto start = [&](bool) { load.start([&cluster] { cluster.end(); }); };
+  // Several waves of sessions would outlast the warm-up.
+  cluster.pool().size() > store::SessionPool::kOpenAtOnce ? cluster.await_sessions(std::chrono::seconds(10), start)
+                                                          : start(true);
   cluster.run(0, [&load] { load.stop(); });
   if (!cluster.failure().empty() && load.answered() == 0) throw EnvironmentError(cluster.failure());
   const store::LoadReport report = load.take();

@@ -17,4 +17,7 @@ store::LoadOptions load_options(const Command& command, const StoreCluster& clus
 void judge_load(const Command& command, const store::LoadReport& report, const std::string& failure,
                 const std::atomic<bool>& stop, VerbResult& result);
 
+// Sets latency_ms_p50 and the like.
+void add_latencies(const store::Histogram& latency, std::map<std::string, double>& metrics);
+
 }  // namespace parley::cli

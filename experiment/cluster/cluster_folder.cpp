@@ -65,11 +65,22 @@ bool uses_coin(const std::string& protocol) {
   return tcp::may_hold_coin_shares(example.ref());
 }
 
+// A connection's queue must hold a request or an answer of each of its sessions.
+std::vector<std::uint32_t> client_groups(const tcp::Cluster& cluster, std::uint32_t clients, std::uint32_t generators) {
+  const std::size_t bytes = 3 * cluster.parameters.value("text_bytes", std::size_t{0}) + 256;
+  const auto most = static_cast<std::uint32_t>(std::max<std::size_t>(1, cluster.limits.queue_bytes / bytes));
+  std::vector<std::uint32_t> groups;
+  for (std::uint32_t index = 0, next = 0; index < generators; ++index)
+    for (const std::uint32_t end = first_of_generator(clients, index + 1, generators); next < end;)
+      next += groups.emplace_back(std::min(most, end - next));
+  return groups;
+}
+
 }  // namespace
 
 tcp::Cluster make_cluster_folder(const Experiment& experiment, std::uint32_t processes,
                                  const std::vector<tcp::Address>& addresses, const std::filesystem::path& folder,
-                                 std::uint64_t seed) {
+                                 std::uint64_t seed, std::uint32_t generators) {
   if (experiment.deploy.shape) check_shape(experiment);
   make_anew(folder);
   tcp::Cluster cluster;
@@ -85,9 +96,12 @@ tcp::Cluster make_cluster_folder(const Experiment& experiment, std::uint32_t pro
   cluster.tick = std::chrono::milliseconds(experiment.deploy.tick_ms);
   cluster.node_count = experiment.n;
   cluster.groups = process_groups(experiment);
+  cluster.client_groups = client_groups(cluster, processes - experiment.n, generators);
+  if (const auto deploy = experiment.place().find("deploy"); deploy && deploy->has("kernels"))
+    cluster.kernels = tcp::read_kernel_settings(deploy->require("kernels"));
   for (std::uint32_t id = 0; id < processes; ++id) {
     const tcp::Identity identity = tcp::Identity::generate();
-    identity.save((folder / "keys" / fmt::format("{}.key", id)).string());
+    identity.save((folder / "keys" / fmt::format("{}.key", id)).string(), generators == 0);
     cluster.keys.push_back(identity.public_key());
     cluster.addresses.push_back(id < addresses.size() ? addresses[id] : tcp::Address{});
   }

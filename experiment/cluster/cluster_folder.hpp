@@ -15,8 +15,14 @@ std::vector<tcp::Address> loopback_addresses(std::uint32_t nodes);
 
 // Empties `folder` and fills it, for `processes` with new keys; clients, those beyond `addresses`, have none. Throws
 // EnvironmentError, and InputError where deploy/shape asks for what links cannot do.
+// With load `generators`, the clients of each share their connections.
 tcp::Cluster make_cluster_folder(const Experiment& experiment, std::uint32_t processes,
                                  const std::vector<tcp::Address>& addresses, const std::filesystem::path& folder,
-                                 std::uint64_t seed);
+                                 std::uint64_t seed, std::uint32_t generators = 0);
+
+// The first of `total` things that falls to generator `index` of `generators`; `total` for the one after the last.
+constexpr std::uint32_t first_of_generator(std::uint32_t total, std::uint32_t index, std::uint32_t generators) {
+  return static_cast<std::uint32_t>(std::uint64_t{total} * index / generators);
+}
 
 }  // namespace parley::cli

@@ -41,9 +41,9 @@ LocalCluster::LocalCluster(const Experiment& experiment, std::uint32_t processes
     experiment.place().require("deploy").fail_at("peers_per_process", "expected 1: only `up` runs groups of nodes");
   raise_open_file_limit();
   if (options_.netns) namespaces_ = std::make_unique<Namespaces>(processes);
-  const tcp::Cluster cluster = options_.share
-                                   ? tcp::read_cluster((folder_ / "cluster.json").string())
-                                   : make_cluster_folder(experiment_, processes, addresses(), folder_, seed_);
+  const tcp::Cluster cluster =
+      options_.share ? tcp::read_cluster((folder_ / "cluster.json").string())
+                     : make_cluster_folder(experiment_, processes, addresses(), folder_, seed_, options_.generators);
   for (std::uint32_t id = 1; id < processes; ++id) processes_[id].is_hosted = id < cluster.group_end(id - 1);
 }
 
@@ -141,7 +141,7 @@ void LocalCluster::spawn(std::uint32_t id) {
   if (!counts_outputs) words.emplace_back("--quiet");
   for (const Kill& kill : experiment_.deploy.kills) words.insert(words.end(), {"--print-output", kill.on_output});
   if (!options_.log_level.empty()) words.insert(words.end(), {"--log-level", options_.log_level});
-  for (std::string& word : user_module_arguments()) words.push_back(std::move(word));
+  for (std::string& word : user_module_arguments(experiment_.protocol)) words.push_back(std::move(word));
   if (options_.status) words.emplace_back("--status");
   if (options_.metrics) {
     tcp::Address metrics = *options_.metrics;
@@ -161,8 +161,11 @@ void LocalCluster::retire(std::uint32_t id) {
   process.child->end();
   read_outputs(id);
   process.usage["cpu_seconds"] += process.child->cpu_seconds();
-  for (const char* name : {"bytes_in", "bytes_out", "syncs", "sync_seconds"})
+  for (const char* name : {"bytes_in", "bytes_out", "syncs", "sync_seconds", "signatures", "signatures_off_loop",
+                           "signatures_on_cuda", "signature_batches"})
     process.usage[name] += process.status.is_object() ? process.status.value(name, 0.0) : 0;
+  double& largest = process.usage["signature_batch_max"];
+  if (process.status.is_object()) largest = std::max(largest, process.status.value("signature_batch_max", 0.0));
   if (process.status.is_object()) process.status = {{"operations", process.status.value("operations", 0)}};
   process.child.reset();
 }

@@ -50,6 +50,7 @@ struct LocalClusterOptions {
   std::string log_level;            // empty: the default of `node`
   // This host's processes, of a cluster on several. The folder has the cluster file and their keys already.
   std::optional<ProcessSet> share;
+  std::uint32_t generators = 0;  // of load, see make_cluster_folder()
 };
 
 // Of a cluster's folder, made when missing.

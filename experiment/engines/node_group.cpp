@@ -22,6 +22,8 @@ void add_node_counters(const tcp::NodeMetrics& node, tcp::NodeMetrics& total) {
   for (const auto counter : {&L::entries, &L::bytes, &L::syncs, &L::full, &L::waiting})
     total.log.*counter += node.log.*counter;
   total.log.sync_time += node.log.sync_time;
+  total.signatures.verified += node.signatures.verified;
+  total.signatures.batches += node.signatures.batches;
   using S = tcp::ShaperMetrics;
   for (const auto counter : {&S::lost, &S::overflow, &S::held, &S::held_bytes})
     total.shaper.*counter += node.shaper.*counter;
@@ -41,7 +43,7 @@ int run_node_group(const Experiment& experiment, const NodeOptions& options, con
   const tcp::Cluster cluster = tcp::read_cluster(options.cluster.string());
   NodeRun run(options);
   std::optional<tcp::SharedTransport> shared;
-  if (!cluster.groups.empty()) {
+  if (cluster.has_groups()) {
     raise_open_file_limit();
     shared.emplace(run.io(), cluster, tcp::Identity::load(options.key.string()), options.id);
   }
@@ -52,6 +54,7 @@ int run_node_group(const Experiment& experiment, const NodeOptions& options, con
       shape_links(cluster, experiment, own);
     }
     tcp::NodeOptions links = transport_options(experiment, correct, processes, own);
+    links.uses_kernels = cluster.groups.empty() && own.id < cluster.node_count;
     if (shared) links.shared_transport = &*shared;
     nodes.push_back(make_node({run, run.operations(own.id - options.id), cluster, tcp::Identity::load(own.key.string()),
                                own.id, std::move(links)}));

@@ -17,6 +17,7 @@
 #include "net/tcp/wal_format.hpp"
 #include "support/json_text.hpp"
 #include "support/streams.hpp"
+#include "support/thread_time.hpp"
 
 namespace parley::cli {
 
@@ -46,6 +47,10 @@ nlohmann::json to_json(const tcp::NodeMetrics& metrics) {
           {"outputs", metrics.outputs},
           {"bad_messages", metrics.bad_messages},
           {"bad_signatures", metrics.bad_signatures},
+          {"signatures", metrics.signatures.verified},
+          {"signatures_off_loop", metrics.signatures.dispatched},
+          {"signatures_on_cuda", metrics.signatures.on_device},
+          {"signature_batches", metrics.signatures.batches},
           {"undeliverable", metrics.undeliverable},
           {"oversized_messages", metrics.oversized_messages},
           {"shaped_lost", metrics.shaper.lost + metrics.shaper.overflow},
@@ -86,9 +91,15 @@ std::string status_line(const tcp::NodeMetrics& metrics, std::size_t operations)
       {"outputs", metrics.outputs}, {"delivered", metrics.delivered}, {"peers_up", up},
       {"rejected", rejected},       {"operations", operations},       {"state", std::move(state)}};
   const nlohmann::json totals = to_json(metrics);
-  for (const char* name : {"bytes_in", "bytes_out"}) status[name] = totals.at(name).get<std::uint64_t>();
+  for (const char* name :
+       {"bytes_in", "bytes_out", "signatures", "signatures_off_loop", "signatures_on_cuda", "signature_batches"})
+    status[name] = totals.at(name).get<std::uint64_t>();
   status["syncs"] = metrics.log.syncs;
   status["sync_seconds"] = std::chrono::duration<double>(metrics.log.sync_time).count();
+  status["signature_batch_max"] = metrics.signatures.largest_batch;
+  status["loop_seconds"] = support::thread_cpu_seconds();
+  status["cpu_seconds"] = static_cast<double>(std::clock()) / CLOCKS_PER_SEC;
+  status["clock"] = static_cast<double>(tcp::NodeCore::tick_now()) / 1e6;
   return status.dump();
 }
 
@@ -105,7 +116,10 @@ tcp::NodeOptions transport_options(const Experiment& experiment, const ProcessSe
   node.experiment = experiment.document;
   node.seed = options.seed;
   node.shape = options.shape;
-  for (std::uint32_t id = 0; id < processes; ++id)
+  node.shared_cluster = options.shared_cluster;
+  node.shared_transport = options.shared_transport;
+  node.keeps_log = options.keeps_log;
+  for (std::uint32_t id = 0; id < processes && correct.size() < processes; ++id)
     if (!correct.contains(ProcessId{id})) node.faulty.push_back(id);
   return node;
 }

@@ -14,7 +14,9 @@ std::unique_ptr<store::Session> open_session(boost::asio::io_context& io, const 
                                              const NodeOptions& options, store::Session::Callbacks callbacks) {
   if constexpr (ErasedProcess<P> || store::HasSessions<P>) {
     const faults::MixedConfig<P> config = mixed_config<P>(experiment);
-    const tcp::Cluster cluster = tcp::read_cluster(options.cluster.string());
+    std::shared_ptr<const tcp::Cluster> read = options.shared_cluster;
+    if (!read) read = std::make_shared<tcp::Cluster>(tcp::read_cluster(options.cluster.string()));
+    const tcp::Cluster& cluster = *read;
     if constexpr (ErasedProcess<P>) {
       loaded_module(experiment.protocol).check_sessions(config.honest, cluster.file);
     } else {

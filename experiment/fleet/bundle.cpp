@@ -1,14 +1,18 @@
 #include "experiment/fleet/bundle.hpp"
 
+#include <algorithm>
 #include <dlfcn.h>
 #include <fstream>
 #include <map>
 #include <sstream>
+#include <sys/utsname.h>
 
+#include "experiment/fleet/runtime.hpp"
 #include "experiment/modules/build_cache.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/module.hpp"
 #include "experiment/modules/registry.hpp"
+#include "gpu/cuda/library.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "support/error.hpp"
 
@@ -17,16 +21,18 @@ namespace {
 
 constexpr const char* kUserModule = "protocol.so";
 
-// Arguments: the folder, then digest, size and name of each file, then "end" and the agent's arguments. Files are kept
-// under their digests and linked into a private folder, so hosts may share a home folder, and builds cannot mix. It is
-// one line, because the login shell may be csh.
+// Arguments: the architecture, then digest, size and name of each file, then "end" and the agent's arguments. Files are
+// kept under their digests and linked into a private folder, so hosts may share a home folder, and builds cannot mix.
+// It is one line, because the login shell may be csh. $ORIGIN keeps the libraries from the host's own programs.
 constexpr const char* kInstallScript =
-    R"sh(umask 077; cd; mkdir -p -- "$1/files" && cd -- "$1" && r=$(mktemp -d "$PWD/run-XXXXXX") || exit 2; )sh"
-    R"sh(trap 'rm -rf "$r"' EXIT; trap 'exit 2' HUP INT PIPE TERM; mkdir "$r/modules" || exit 2; shift; echo; )sh"
+    R"sh([ "$(uname -sm)" = "$1" ] || { echo "it is $(uname -sm), not $1" >&2; exit 2; }; )sh"
+    R"sh(echo; echo '{"logged_in":true}'; IFS= read -r f || exit 2; )sh"
+    R"sh(umask 077; cd; mkdir -p -- "$f/files" && cd -P -- "$f" && r=$(mktemp -d "$PWD/run-XXXXXX") || exit 2; )sh"
+    R"sh(trap 'rm -rf "$r"' EXIT; trap 'exit 2' HUP INT PIPE TERM; mkdir "$r/modules" || exit 2; shift; )sh"
     R"sh(until [ "$1" = end ]; do [ -f "files/$1" ] || { echo "{\"wants\":\"$1\"}"; head -c "$2" >"$r/part" && )sh"
     R"sh([ $(wc -c <"$r/part") -eq "$2" ] && chmod 700 "$r/part" && mv -f "$r/part" "files/$1"; } || exit 2; )sh"
     R"sh(ln "files/$1" "$r/$3" || exit 2; shift 3; done; shift; cd "$r" && )sh"
-    R"sh(LD_LIBRARY_PATH="$r${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}" ./parley agent --out "$r/work" "$@")sh";
+    R"sh(LD_LIBRARY_PATH='$ORIGIN'"${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}" ./parley agent --out "$r/work" "$@")sh";
 
 std::filesystem::path file_holding(const void* address) {
   Dl_info found{};
@@ -37,6 +43,20 @@ std::filesystem::path file_holding(const void* address) {
 BundleFile bundle_file(std::string name, std::string bytes) {
   std::string digest = digest_of({bytes});
   return {std::move(name), std::move(bytes), std::move(digest)};
+}
+
+// A device's driver is the host's. It may ask for parts of the C library that this program has not loaded.
+void add_libraries(std::map<std::string, std::filesystem::path>& files) {
+  for (const auto& library : loaded_libraries()) {
+    const auto is_it = [&](const auto& file) { return equivalent(file.second, library.second); };
+    if (std::ranges::none_of(files, is_it) && library.second.parent_path() != installation().modules)
+      files.insert(library);
+  }
+  const auto cuda = std::filesystem::read_symlink("/proc/self/exe").replace_filename(gpu::kCudaLibraryFile);
+  if (!exists(cuda) || !files.contains("libc.so.6")) return;
+  files[gpu::kCudaLibraryFile] = cuda;
+  for (const char* name : {"libdl.so.2", "libpthread.so.0", "librt.so.1"})
+    if (const auto part = files.at("libc.so.6").parent_path() / name; exists(part)) files[name] = part;
 }
 
 // An installation that can build nothing.
@@ -63,7 +83,7 @@ std::string read_bytes(const std::filesystem::path& file) {
   return std::move(bytes).str();
 }
 
-Bundle make_bundle(const std::vector<SweepPoint>& points) {
+Bundle make_bundle(const std::vector<SweepPoint>& points, bool is_shipped) {
   std::map<std::string, std::filesystem::path> files{{"parley", "/proc/self/exe"},
                                                      {kLibraryName, installation().library}};
   const auto add_module = [&](const std::filesystem::path& file) {
@@ -73,14 +93,25 @@ Bundle make_bundle(const std::vector<SweepPoint>& points) {
   const std::vector<std::string> source = user_module_arguments();
   if (!source.empty()) files[kUserModule] = source[1];
   for (const SweepPoint& point : points) {
-    if (!source.empty()) break;
+    if (!user_module_arguments(point.experiment.protocol).empty()) continue;
     const std::filesystem::path file = file_holding(loaded_module(point.experiment.protocol).table);
     add_module(file);
     if (file.stem() != point.experiment.protocol) add_module(built_in_module("catalog"));
   }
+  if (is_shipped) add_libraries(files);
   Bundle bundle{bundle_file("parley.json", agent_settings())};
-  for (const auto& [name, file] : files) bundle.push_back(bundle_file(name, read_bytes(file)));
+  for (const auto& [name, file] : files)
+    bundle.push_back(
+        bundle_file(name, is_shipped && name == "parley" ? with_own_loader(read_bytes(file)) : read_bytes(file)));
   return bundle;
+}
+
+std::vector<std::string> ssh_command(const Host& host) {
+  std::vector<std::string> words{"ssh", "-T", "-o", "BatchMode=yes"};
+  if (host.ssh_port != 0) words.insert(words.end(), {"-p", std::to_string(host.ssh_port)});
+  if (!host.identity_file.empty()) words.insert(words.end(), {"-i", host.identity_file});
+  words.push_back(host.user.empty() ? host.name : host.user + "@" + host.name);
+  return words;
 }
 
 std::vector<std::string> launch_command(const Host& host, const HostsCommand& given, const Bundle& bundle,
@@ -92,19 +123,21 @@ std::vector<std::string> launch_command(const Host& host, const HostsCommand& gi
     return source;
   }
   if (source.size() > 2) throw InputError("command line", "--sanitize", "cannot be used on other hosts");
-  std::vector<std::string> words{"sh", "-c", kInstallScript, "sh", given.folder};
+  utsname system{};
+  uname(&system);
+  std::vector<std::string> words{"sh", "-c", kInstallScript, "sh",
+                                 std::string(std::data(system.sysname)) + " " + std::data(system.machine)};
   for (const BundleFile& file : bundle)
     words.insert(words.end(), {file.digest, std::to_string(file.bytes.size()), file.name});
   words.emplace_back("end");
   if (!source.empty()) words.insert(words.end(), {"--source", kUserModule});
-  if (given.launcher == "ssh")
-    return {"ssh",
-            "-T",
-            "-o",
-            "BatchMode=yes",
-            host.user.empty() ? host.name : host.user + "@" + host.name,
-            shell_line(words)};
-  if (!host.user.empty()) throw InputError("command line", "--launcher", "expected ssh for a host with a user name");
+  if (given.launcher == "ssh") {
+    std::vector<std::string> login = ssh_command(host);
+    login.push_back(shell_line(words));
+    return login;
+  }
+  if (!host.user.empty() || host.ssh_port != 0 || !host.identity_file.empty())
+    throw InputError("command line", "--launcher", "expected ssh for a host with a user name, port or key");
   // Both would otherwise confine all nodes of the host to one core.
   if (given.launcher == "mpirun") {
     words.insert(words.begin(), {"mpirun", "--bind-to", "none", "-n", "1", "--host", host.name});

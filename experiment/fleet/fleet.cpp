@@ -37,21 +37,17 @@ void launch(const std::vector<std::string>& words, Fleet::Member& member) {
 
 // ssh and a shell say what went wrong last. mpirun adds a framed essay, whose first line is the cause only if there is
 // nothing before it.
-std::string complaint_in(const std::filesystem::path& errors) {
+std::string complaint_in(const std::filesystem::path& errors, bool has_essay) {
   std::ifstream in(errors);
   std::string last;
   for (std::string line; std::getline(in, line);) {
     if (line.ends_with('\r')) line.pop_back();
     if (!line.starts_with("-----") && !line.empty()) last = line;
-    if (!line.starts_with("-----")) continue;
+    if (!line.starts_with("-----") || !has_essay) continue;
     if (last.empty()) std::getline(in, last);
     break;
   }
   return last;
-}
-
-bool is_loopback(const std::string& address) {
-  return address.starts_with("127.") || address == "::1" || address == "localhost";
 }
 
 }  // namespace
@@ -82,20 +78,25 @@ bool Fleet::connect(const std::vector<Host>& all, const HostsCommand& given, con
                     const std::filesystem::path& out) {
   raise_open_file_limit();
   bundle_ = &bundle;
+  given_ = given;
   for (const Host& host : all) {
-    const std::vector<std::string> words = launch_command(host, given, bundle, out);
     const std::filesystem::path errors = out / "hosts" / fmt::format("{}-{}.err", members_.size(), host.label());
     write_text(errors, "");
     members_.push_back({host, errors});
-    launch(words, members_.back());
   }
   while (!std::ranges::all_of(members_, &Member::is_ready)) {
     if (stop_) return false;
+    auto under_way =
+        std::ranges::count_if(members_, [](const Member& one) { return one.channel && !one.is_logged_in; });
+    for (Member& member : members_)
+      if (!member.channel && Clock::now() >= next_login_ && under_way++ < logins_at_once_)
+        launch(launch_command(member.host, given, bundle, out), member);
     pump();
   }
   bundle_ = nullptr;
   check_code(bundle, given);
-  find_addresses(given);
+  for (Member& member : members_)
+    if (member.host.name.empty()) member.host.address = member.host.listen = "127.0.0.1";
   return true;
 }
 
@@ -113,18 +114,19 @@ void Fleet::check_code(const Bundle& bundle, const HostsCommand& given) {
   }
 }
 
-// The address at which ssh arrived also serves behind an alias, a jump host or address translation.
-void Fleet::find_addresses(const HostsCommand& given) {
-  for (Member& member : members_) {
-    Host& host = member.host;
-    const std::string arrived = member.facts.value("ssh_address", "");
-    if (host.name.empty()) host.address = "127.0.0.1";
-    if (host.address.empty()) host.address = given.launcher == "ssh" && is_host_name(arrived) ? arrived : host.name;
-  }
-  for (std::size_t host = 0; host < size(); ++host)
-    for (const Member& other : members_)
-      if (is_loopback(members_[host].host.address) && other.facts["machine"] != members_[host].facts["machine"])
-        fail(host, "other hosts cannot reach it at " + members_[host].host.address + "; name it as HOST=ADDRESS");
+// An sshd with too many logins under way closes the next before it has greeted.
+bool Fleet::retries_login(Member& member) {
+  constexpr int kMostRetries = 4;
+  if (member.is_logged_in || read_bytes(member.errors).find("exchange_identification") == std::string::npos ||
+      ++member.refused_logins > kMostRetries)
+    return false;
+  kill(member.launcher, SIGKILL);
+  waitpid(std::exchange(member.launcher, -1), nullptr, 0);
+  member.channel.reset();
+  write_text(member.errors, "");
+  logins_at_once_ = std::max<std::ptrdiff_t>(1, logins_at_once_ - member.refused_logins);
+  next_login_ = Clock::now() + member.refused_logins * 2 * kPingPause;
+  return true;
 }
 
 std::vector<nlohmann::json> Fleet::ask(const std::vector<nlohmann::json>& requests) {
@@ -154,6 +156,7 @@ void Fleet::pump() {
   last_pump_ = now;
   std::vector<pollfd> watched;
   for (Member& member : members_) {
+    if (!member.channel) continue;
     if (was_away) member.channel->forgive_silence();
     if (pings && member.is_ready && !std::exchange(member.is_pinged, true))
       member.channel->send({{"ping", to_micros(Clock::now())}});
@@ -161,6 +164,7 @@ void Fleet::pump() {
   }
   poll(watched.data(), watched.size(), static_cast<int>((next_ping_ - now) / std::chrono::milliseconds(1)) + 1);
   for (std::size_t host = 0; host < size(); ++host) {
+    if (!members_[host].channel) continue;
     for (const nlohmann::json& message : members_[host].channel->exchange()) receive(host, message);
     check_alive(host);
   }
@@ -180,6 +184,9 @@ void Fleet::synchronise() {
 
 void Fleet::receive(std::size_t host, const nlohmann::json& message) {
   Member& member = members_[host];
+  // As data, so that no shell reads it. The dot keeps `cd` from searching for it.
+  if (message.contains("logged_in") && !std::exchange(member.is_logged_in, true))
+    member.channel->send_bytes((std::filesystem::path(".") / given_.folder).string() + "\n");
   if (message.contains("wants") && bundle_ != nullptr) {
     const auto file = std::ranges::find(*bundle_, message["wants"].get<std::string>(), &BundleFile::digest);
     if (file == bundle_->end()) fail(host, "it asks for a file that is not of this program");
@@ -211,7 +218,8 @@ void Fleet::check_alive(std::size_t host) {
     if (ended.si_pid != 0) break;
     poll(nullptr, 0, 5);
   }
-  const std::string complaint = complaint_in(member.errors);
+  if (retries_login(member)) return;
+  const std::string complaint = complaint_in(member.errors, given_.launcher == "mpirun");
   fail(host, fmt::format("{}{}{}", member.is_ready ? "the connection was lost" : "cannot start Parley there",
                          complaint.empty() ? "" : ": ", complaint));
 }

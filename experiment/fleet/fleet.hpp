@@ -20,7 +20,7 @@ namespace parley::cli::hosts {
 class Fleet {
  public:
   struct Member {
-    Host host;  // with its address, once connected
+    Host host;  // with its address, once surveyed
     std::filesystem::path errors;
     pid_t launcher = -1;
     std::unique_ptr<Channel> channel = {};
@@ -32,6 +32,9 @@ class Fleet {
     bool is_silent = false;  // given up
     bool is_pinged = false;
     std::optional<nlohmann::json> reply = {};
+    bool is_logged_in = false;
+    int refused_logins = 0;
+    std::map<std::size_t, double> round_trips = {};  // milliseconds, by host
   };
 
   // After a stop, requests are still answered, so that a run can be collected, but a silent host is given up sooner.
@@ -40,9 +43,12 @@ class Fleet {
   Fleet(const Fleet&) = delete;
   Fleet& operator=(const Fleet&) = delete;
 
-  // Starts all agents at once, ships what they lack, and checks that they run the bundle's code. False if stopped.
+  // Starts all agents, ships what they lack, and checks that they run the bundle's code. False if stopped.
   bool connect(const std::vector<Host>& all, const HostsCommand& given, const Bundle& bundle,
                const std::filesystem::path& out);
+
+  // Finds an address of each of the first `listeners` hosts that all others reach, and measures the round trips.
+  void survey(std::size_t listeners);
 
   std::size_t size() const { return members_.size(); }
   const Member& operator[](std::size_t host) const { return members_[host]; }
@@ -66,10 +72,15 @@ class Fleet {
   void receive(std::size_t host, const nlohmann::json& message);
   void check_alive(std::size_t host);
   void check_code(const Bundle& bundle, const HostsCommand& given);
-  void find_addresses(const HostsCommand& given);
+  bool retries_login(Member& member);
+  std::vector<std::string> addresses_to_try(std::size_t host) const;
+  std::map<std::size_t, std::string> try_addresses(const std::map<std::size_t, std::string>& addresses);
 
   const std::atomic<bool>& stop_;
   std::vector<Member> members_;
+  HostsCommand given_;
+  std::ptrdiff_t logins_at_once_ = 8;  // sshd, also that of a jump host, drops some beyond ten by default
+  Clock::time_point next_login_;
   const Bundle* bundle_ = nullptr;  // while connecting
   std::vector<std::pair<std::size_t, nlohmann::json>> triggers_;
   Clock::time_point next_ping_;

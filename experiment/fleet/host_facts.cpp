@@ -1,20 +1,25 @@
 #include "experiment/fleet/host_facts.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <fmt/format.h>
 #include <fstream>
+#include <numeric>
 #include <sched.h>
 #include <sstream>
+#include <sys/utsname.h>
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 
 #include "experiment/fleet/bundle.hpp"
+#include "experiment/machine.hpp"
 #include "experiment/modules/build_cache.hpp"
 #include "experiment/modules/installation.hpp"
 #include "net/tcp/listen.hpp"
 #include "support/error.hpp"
+#include "support/text_file.hpp"
 
 namespace parley::cli::hosts {
 
@@ -24,15 +29,51 @@ nlohmann::json describe_host(const std::vector<std::string>& files) {
   const std::filesystem::path& library = installation().library;
   for (const std::string& name : files)
     facts["digests"].push_back(digest_of({read_bytes(name == kLibraryName ? library : library.parent_path() / name)}));
-  const char* const connection = std::getenv("SSH_CONNECTION");  // NOLINT(concurrency-mt-unsafe): nobody sets any
+  facts["ssh_address"] = ssh_address();
   std::string word;
-  if (std::istringstream(connection == nullptr ? "" : connection) >> word >> word >> word) facts["ssh_address"] = word;
   std::ifstream("/proc/sys/kernel/random/boot_id") >> word;
   facts["machine"] = word;
   cpu_set_t cores{};
   sched_getaffinity(0, sizeof cores, &cores);
   facts["cores"] = std::max(1, CPU_COUNT(&cores));
   return facts;
+}
+
+nlohmann::json describe_hardware(std::filesystem::path folder) {
+  utsname system{};
+  uname(&system);
+  nlohmann::json facts{{"hostname", std::data(system.nodename)},
+                       {"kernel", std::data(system.release)},
+                       {"cpu", std::data(system.machine)},
+                       {"memory_gib", static_cast<double>(memory_bytes() >> 20) / 1024}};
+  std::ifstream cpus("/proc/cpuinfo");
+  for (std::string line; std::getline(cpus, line) && !line.empty();)
+    if (line.starts_with("model name")) facts["cpu"] = support::trim(line.substr(line.find(':') + 1));
+  folder = std::filesystem::weakly_canonical(folder);
+  std::ifstream mounts("/proc/self/mounts");
+  std::size_t longest = 0;
+  for (std::string device, point, type, rest; std::getline(mounts >> device >> point >> type, rest);) {
+    if (point.size() < longest || (point != "/" && !(folder.string() + "/").starts_with(point + "/"))) continue;
+    longest = point.size();
+    facts["disk"] = fmt::format("{} on {}", type, device);
+  }
+  return facts;
+}
+
+std::string ssh_address() {
+  const char* const connection = std::getenv("SSH_CONNECTION");  // NOLINT(concurrency-mt-unsafe): nobody sets any
+  std::string word;
+  return std::istringstream(connection == nullptr ? "" : connection) >> word >> word >> word ? word : "";
+}
+
+nlohmann::json host_cpu_time() {
+  std::ifstream in("/proc/stat");
+  std::string label;
+  in >> label;
+  std::array<double, 8> times{};  // user, nice, system, idle, waiting for a disk, interrupts, soft ones, stolen
+  for (double& time : times) in >> time;
+  const double all = std::reduce(times.begin(), times.end());
+  return {{"busy", all - times[3] - times[4]}, {"clock", all}};
 }
 
 std::vector<std::uint16_t> reserve_ports(const std::string& address, std::uint16_t first, std::size_t count) {

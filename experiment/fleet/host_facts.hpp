@@ -14,6 +14,15 @@ namespace parley::cli::hosts {
 // kernel.
 nlohmann::json describe_host(const std::vector<std::string>& files);
 
+// `hostname`, `cpu`, `memory_gib`, `kernel`, and the `disk` that holds `folder`.
+nlohmann::json describe_hardware(std::filesystem::path folder);
+
+// Where this login arrived; empty if it was not by ssh.
+std::string ssh_address();
+
+// The time of all cores since the boot, in any unit: `busy` and `clock`.
+nlohmann::json host_cpu_time();
+
 // So many ports at which nodes can listen: from `first` on, or any if that is 0.
 std::vector<std::uint16_t> reserve_ports(const std::string& address, std::uint16_t first, std::size_t count);
 

@@ -1,14 +1,48 @@
 #include "experiment/fleet/host_list.hpp"
 
+#include <charconv>
 #include <fmt/format.h>
+#include <optional>
+#include <utility>
 
 #include "net/cluster/shell_words.hpp"
 #include "net/tcp/cluster.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
-#include "support/text_file.hpp"
 
 namespace parley::cli::hosts {
+namespace {
+
+constexpr std::size_t kMostHosts = 4096;
+
+// Of 01-04,7 or a:d. Numbers are as wide as the first of their range.
+std::optional<std::vector<std::string>> range_values(std::string_view ranges) {
+  const auto is_letter = [](char c) { return c >= 'a' && c <= 'z'; };
+  const auto read = [](std::string_view text, std::uint32_t& number) {
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    return error == std::errc() && end == text.data() + text.size();
+  };
+  std::vector<std::string> values;
+  for (std::size_t from = 0; from <= ranges.size() && values.size() <= kMostHosts;) {
+    const std::string_view range = ranges.substr(from, ranges.find(',', from) - from);
+    from += range.size() + 1;
+    const std::string_view first = range.substr(0, range.find_first_of("-:"));
+    const std::string_view last = first == range ? first : range.substr(first.size() + 1);
+    std::uint32_t low = 0;
+    std::uint32_t high = 0;
+    if (first.size() == 1 && last.size() == 1 && is_letter(first[0]) && is_letter(last[0]) && first[0] <= last[0]) {
+      for (char letter = first[0]; letter <= last[0]; ++letter) values.emplace_back(1, letter);
+    } else if (read(first, low) && read(last, high) && low <= high && high - low < kMostHosts) {
+      for (std::uint64_t number = low; number <= high; ++number)
+        values.push_back(fmt::format("{:0{}}", number, first.size()));
+    } else {
+      return std::nullopt;
+    }
+  }
+  return values;
+}
+
+}  // namespace
 
 Host parse_host(std::string_view text, const std::string& file, const std::string& place) {
   const auto checked = [&](std::string_view part) {
@@ -35,14 +69,28 @@ Host parse_host(std::string_view text, const std::string& file, const std::strin
   return host;
 }
 
-std::vector<Host> parse_host_file(std::string_view text, const std::string& file) {
-  std::vector<Host> all;
-  for (std::size_t number = 1; !text.empty(); ++number) {
-    const std::string_view line = support::take_line(text);
-    const std::string_view entry = support::trim(line.substr(0, line.find('#')));
-    if (!entry.empty()) all.push_back(parse_host(entry, file, fmt::format("line {}", number)));
+std::vector<std::string> expand_hosts(std::string_view list, const std::string& file, const std::string& place) {
+  std::vector<std::string> all;
+  std::vector<std::string> words(1);
+  for (std::size_t at = 0; at <= list.size(); ++at) {
+    if (at == list.size() || list[at] == ',') {
+      all.insert(all.end(), words.begin(), words.end());
+      words.assign(1, "");
+    } else if (list[at] != '[' || (at > 0 && list[at - 1] == '=')) {  // after '=', brackets hold an IPv6 address
+      for (std::string& word : words) word += list[at];
+    } else {
+      const std::size_t end = list.find(']', at);
+      const auto values =
+          end == std::string_view::npos ? std::nullopt : range_values(list.substr(at + 1, end - at - 1));
+      if (!values || all.size() + words.size() * values->size() > kMostHosts)
+        throw InputError(file, place,
+                         fmt::format("expected a range such as [01-04,7] or [a:d], and at most {} hosts, found {}",
+                                     kMostHosts, faults::write_json(list)));
+      for (const std::string& word : std::exchange(words, {}))
+        for (const std::string& value : *values) words.push_back(word + value);
+      at = end;
+    }
   }
-  if (all.empty()) throw InputError(file, "", "expected at least one host");
   return all;
 }
 

@@ -9,10 +9,13 @@
 namespace parley::cli::hosts {
 
 struct Host {
-  std::string user = {};     // empty: the launcher's default
-  std::string name = {};     // empty: this machine, without a launcher
-  std::string address = {};  // at which other nodes reach it; empty: found by logging in
-  std::uint16_t port = 0;    // of its first node, the others follow; 0: any free ones
+  std::string user = {};           // empty: the launcher's default
+  std::string name = {};           // empty: this machine, without a launcher
+  std::string address = {};        // at which other nodes reach it; empty: found by logging in
+  std::uint16_t port = 0;          // of its first node, the others follow; 0: any free ones
+  std::string listen = {};         // where its nodes listen; empty: at `address` if it has that, else where ssh arrived
+  std::uint16_t ssh_port = 0;      // 0: ssh's default
+  std::string identity_file = {};  // for ssh
 
   std::string label() const { return name.empty() ? "localhost" : name; }
 };
@@ -20,7 +23,11 @@ struct Host {
 // [USER@]HOST[=ADDRESS[:PORT]]. No part can be taken for an option or by a shell. Throws InputError at `place`.
 Host parse_host(std::string_view text, const std::string& file, const std::string& place);
 
-// One host per line; '#' begins a comment. Throws InputError, also if there is none.
+// The words of a list with commas and ranges, as Slurm and Ansible write them: n[01-03,7],m or n[01:03].
+std::vector<std::string> expand_hosts(std::string_view list, const std::string& file, const std::string& place);
+
+// Such lists, an MPI host file, or an Ansible inventory in INI form; '#' begins a comment. Throws InputError, also if
+// there is none.
 std::vector<Host> parse_host_file(std::string_view text, const std::string& file);
 
 }  // namespace parley::cli::hosts

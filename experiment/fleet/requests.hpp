@@ -19,6 +19,21 @@ struct MeasureCosts {
   static constexpr std::string_view kName = "measure_costs";
 };
 
+// Answers probes until the next Reserve. The reply has `listen` and `port`.
+struct Listen {
+  static constexpr std::string_view kName = "listen";
+  std::string address;  // at which the host is to be reached
+  std::string listen;   // empty: the agent chooses
+  std::uint16_t port = 0;
+  std::uint64_t token = 0;
+};
+
+// The reply is probe_hosts().
+struct Probe {
+  static constexpr std::string_view kName = "probe";
+  nlohmann::json targets;
+};
+
 // The reply lists the ports.
 struct Reserve {
   static constexpr std::string_view kName = "reserve";
@@ -39,7 +54,7 @@ struct Prepare {
   std::string log_level;
   std::map<std::uint32_t, std::string> keys = {};
   std::vector<std::uint32_t> own = {};
-  nlohmann::json load = {};
+  nlohmann::json load = {};  // an order for each of the host's generators
 };
 
 // Starts the nodes, and the load unless that was null.
@@ -54,6 +69,11 @@ struct Kill {
   std::size_t kill = 0;
   std::uint32_t process = 0;
   std::int64_t at = 0;
+};
+
+// Lets generators begin that wait for each other.
+struct BeginLoad {
+  static constexpr std::string_view kName = "begin_load";
 };
 
 // The nodes go on.
@@ -72,7 +92,8 @@ struct Fetch {
   std::vector<std::string> files;
 };
 
-using Any = std::variant<Describe, MeasureCosts, Reserve, Prepare, Start, Kill, EndLoad, Stop, Fetch>;
+using Any =
+    std::variant<Describe, MeasureCosts, Reserve, Prepare, Start, Kill, EndLoad, Stop, Fetch, Listen, Probe, BeginLoad>;
 
 nlohmann::json write(const Any& request);
 // Throws if the request is unknown or lacks a field.

@@ -30,6 +30,11 @@ namespace boost::asio {
 class io_context;
 }
 
+namespace parley::tcp {
+struct Cluster;
+class SharedTransport;
+}  // namespace parley::tcp
+
 namespace parley::cli {
 
 class Ranks;
@@ -84,6 +89,10 @@ struct NodeOptions {
   std::vector<tcp::DiskFault> disk_faults;
   std::vector<std::string> printed_outputs = {};  // beginnings of those that a quiet node prints all the same
   bool reports_start = false;                     // on standard output, for a parent that waits for it
+  // Of a session, as in tcp::NodeOptions.
+  std::shared_ptr<const tcp::Cluster> shared_cluster = {};
+  tcp::SharedTransport* shared_transport = nullptr;
+  bool keeps_log = true;
 };
 
 struct ProtocolEntry {

@@ -32,6 +32,7 @@ struct LoadedProtocol {
 std::recursive_mutex modules_mutex;
 std::list<LoadedProtocol> loaded_protocols;
 std::list<StudyEntry> loaded_studies;
+std::vector<std::string> compared_protocols;
 std::map<std::filesystem::path, std::string> user_source_identities;
 
 template <class Part>
@@ -152,6 +153,16 @@ std::vector<std::string> user_module_arguments() {
   return {};
 }
 
+std::vector<std::string> user_module_arguments(std::string_view protocol) {
+  const LoadedProtocol* loaded = find_loaded(protocol);
+  return loaded != nullptr && loaded->is_users ? user_module_arguments() : std::vector<std::string>();
+}
+
+void compare_protocols(std::vector<std::string> names) {
+  const std::lock_guard lock(modules_mutex);
+  compared_protocols = std::move(names);
+}
+
 std::string code_identity(std::string_view protocol) {
   const LoadedProtocol* loaded = find_loaded(protocol);
   const bool has_file = loaded != nullptr && !loaded->file.empty();
@@ -189,8 +200,10 @@ const ProtocolEntry& find_protocol(const Experiment& experiment) {
         "expected a protocol; a study is computed: it can be explored, simulated or attacked, see parley list");
   // Otherwise a verdict on a built-in protocol could be taken for one on the user's code.
   if (!user_module_arguments().empty()) {
+    const std::lock_guard lock(modules_mutex);
     const std::string_view own = loaded_protocols.front().entry.name;
-    if (own != experiment.protocol)
+    if (own != experiment.protocol &&
+        !(lists(compared_protocols, own) && lists(compared_protocols, experiment.protocol)))
       experiment.place()
           .require("protocol")
           .fail(fmt::format("expected {}, the protocol of --source, found \"{}\"", own, experiment.protocol));

@@ -29,6 +29,11 @@ const ProtocolEntry* protocol_named(std::string_view name);
 
 // The arguments that make a child process load the same user module.
 std::vector<std::string> user_module_arguments();
+// The same for a process that runs `protocol`: none if that is not the user's.
+std::vector<std::string> user_module_arguments(std::string_view protocol);
+
+// The protocols of a sweep. If the user's is one of them, find_protocol accepts the others beside it.
+void compare_protocols(std::vector<std::string> names);
 
 // Changes whenever the code that runs this protocol does.
 std::string code_identity(std::string_view protocol);

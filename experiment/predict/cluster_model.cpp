@@ -9,6 +9,7 @@
 #include <boost/unordered/unordered_flat_set.hpp>
 
 #include "experiment/engines/instance.hpp"
+#include "experiment/predict/load_tally.hpp"
 #include "experiment/predict/machine_model.hpp"
 #include "experiment/readers/load_mix.hpp"
 #include "net/sim/links.hpp"
@@ -59,21 +60,12 @@ class ClusterModel {
     for (std::size_t at = 0; at < facts.first_invariant; ++at)
       if (facts.properties[at].kind == PropertyKind::kAlways) judged.insert(at);
     judged.bits &= ~(monitor_.unpromised() | monitor_.untestable()).bits;
-    return {performance(), machine_.now() / 1e6, judged | monitor_.broken(), tested_, monitor_.broken()};
+    SimulatedLoad load{{}, machine_.now() / 1e6, judged | monitor_.broken(), tested_, monitor_.broken()};
+    if (is_over()) tally_.report(machine_.now(), config_.n, clients_, load);
+    return load;
   }
 
  private:
-  static constexpr std::size_t kWarmUpShare = 8;  // one answer in so many
-
-  Performance performance() {
-    if (!is_over() || machine_.now() <= answers_[answers_.size() / kWarmUpShare].at) return {};
-    const std::span measured = std::span(answers_).subspan(answers_.size() / kWarmUpShare);
-    const double seconds = (machine_.now() - measured.front().at) / 1e6;
-    std::ranges::sort(measured, {}, &Answer::latency);
-    return {static_cast<double>(measured.size()) / seconds, measured[measured.size() / 2].latency / 1000,
-            measured[measured.size() * 99 / 100].latency / 1000};
-  }
-
   struct Payload {
     Erased::Message message;
     std::vector<std::pair<std::size_t, ProcessId>> signatures = {};  // names and signers
@@ -93,6 +85,7 @@ class ClusterModel {
     boost::unordered_flat_set<std::size_t> verified = {};
     bool is_open = false;  // a client has had its first answer, and so has found the leader
     double due = 0;        // of a client's request
+    double sent = 0;
   };
   struct Thread {
     std::vector<Input> inbox;
@@ -102,11 +95,6 @@ class ClusterModel {
     bool is_awake = false;
     double ran_until = 0;
   };
-  struct Answer {
-    double at = 0;
-    double latency = 0;
-  };
-
   static std::vector<std::uint8_t> count_signature(const void* model, std::span<const std::byte>) {
     ++static_cast<const ClusterModel*>(model)->signed_;
     return {};
@@ -122,11 +110,20 @@ class ClusterModel {
     constexpr std::size_t kAnswers = 2000;
     constexpr std::size_t kAnswersPerClient = 8;
     constexpr std::uint64_t kSteps = 200'000;
-    return answers_.size() >= kAnswersPerClient * clients_ && (answers_.size() >= kAnswers || steps_ >= kSteps);
+    return tally_.answers.size() >= kAnswersPerClient * clients_ &&
+           (tally_.answers.size() >= kAnswers || steps_ >= kSteps);
   }
 
   bool is_server(ProcessId id) const { return id.value < config_.n; }
   Thread& thread_of(ProcessId id) { return threads_[std::min<std::size_t>(id.value, threads_.size() - 1)]; }
+  LoadTally::Spent& spent_by(const Thread& thread) {
+    return tally_.spent[static_cast<std::size_t>(&thread - threads_.data())];
+  }
+  // The clients of one thread share their connections.
+  std::uint64_t connection_of(const Input& input) const {
+    const ProcessId last{static_cast<std::uint32_t>(threads_.size() - 1)};
+    return sim::link_key(std::min(input.from, last), std::min(input.to, last));
+  }
   std::uint64_t ticks() const { return static_cast<std::uint64_t>(time_ / tick_); }
   void spend(double micros) { time_ += micros * pace_; }
 
@@ -158,7 +155,9 @@ class ClusterModel {
     if (syncs) {
       thread.in_sync.swap(thread.next_sync);
       spend(costs_.sync_cpu);
+      spent_by(thread).disk += costs_.sync.first;
     }
+    spent_by(thread).cpu += time_ - machine_.now();
     machine_.at(time_, [this, &thread, syncs, cold] {
       if (syncs) machine_.sync(kColdSyncRatio * cold, [this, &thread] { end_sync(thread); });
       machine_.release_core();
@@ -179,8 +178,7 @@ class ClusterModel {
     std::size_t of_clients = 0;
     for (const Input& input : inputs) {
       if (!input.payload) continue;
-      if (input.from != input.to && connections.insert(sim::link_key(input.from, input.to)).second)
-        spend(costs_.packet);
+      if (input.from != input.to && connections.insert(connection_of(input)).second) spend(costs_.packet);
       for (const auto& [name, signer] : input.payload->signatures)
         if (processes_[input.to.value].verified.insert(name).second) ++(is_server(signer) ? of_servers : of_clients);
     }
@@ -192,10 +190,11 @@ class ClusterModel {
     for (Input& input : std::exchange(thread.outbox, {})) {
       double arrival = time_;
       if (input.from != input.to) {
-        const std::uint64_t link = sim::link_key(input.from, input.to);
+        const std::uint64_t link = connection_of(input);
         if (!written.contains(link)) spend(costs_.packet);
         const std::optional<double> delay = shaped_delay(input);
         if (!delay) continue;
+        spent_by(thread).bytes += static_cast<double>(input.payload->bytes);
         arrival = written.try_emplace(link, time_).first->second + costs_.flight + *delay;
       }
       machine_.at(arrival, [this, input = std::move(input)] { post(input); });
@@ -303,13 +302,17 @@ class ClusterModel {
     return nullptr;
   }
 
-  // The load begins when all sessions are open, as the real one does.
+  // As a real load does, it begins when all sessions are open and one request has been timed alone.
   void answer(ProcessId client) {
     Actor& actor = processes_[client.value];
-    if (std::exchange(actor.is_open, true)) {
-      answers_.push_back({time_, time_ - actor.due});
+    if (!std::exchange(actor.is_open, true)) {
+      last_request_ = machine_.now();
+      if (++open_ == clients_) backlog_.push_back(time_);
+    } else if (std::exchange(has_begun_, true)) {
+      tally_.answers.push_back({time_, time_ - actor.due, time_ - actor.sent});
       if (rate_ <= 0) backlog_.push_back(time_);
-    } else if (++open_ == clients_) {
+    } else {
+      tally_ = {std::vector<LoadTally::Spent>(threads_.size()), time_, time_ - actor.sent};
       rate_ > 0 ? plan_arrival(time_) : backlog_.assign(clients_, time_);
     }
     dispatch();
@@ -332,7 +335,7 @@ class ClusterModel {
   void dispatch() {
     for (; !idle_.empty() && !backlog_.empty(); idle_.pop_back(), backlog_.pop_front()) {
       processes_[idle_.back().value].due = backlog_.front();
-      last_request_ = machine_.now();
+      last_request_ = processes_[idle_.back().value].sent = machine_.now();
       post({.kind = Input::Kind::kRequest, .to = idle_.back()});
     }
   }
@@ -359,7 +362,8 @@ class ClusterModel {
   std::vector<ProcessId> idle_;
   std::deque<double> backlog_;  // when the requests were due that wait for a client
   double last_request_ = 0;
-  std::vector<Answer> answers_;
+  LoadTally tally_{std::vector<LoadTally::Spent>(threads_.size())};
+  bool has_begun_ = false;
   bool aggregates_ = false;
   Erased::Problem monitor_ = Erased::problem(config_, ProcessSet::first(process_count(config_)));
   PropertySet tested_;

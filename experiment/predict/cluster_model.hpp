@@ -24,6 +24,11 @@ struct SimulatedLoad {
   PropertySet judged = {};  // the monitor's `always` properties that such a run can test
   PropertySet tested = {};
   PropertySet broken = {};
+  // While it was measured, of the server with the most.
+  double cpu_share = 0;
+  double disk_share = 0;
+  double bytes_per_second = 0;
+  bool has_spare_capacity = false;  // see net/store/load_signs.hpp
 };
 
 // At `rate` requests per second, or in a closed loop if that is 0. The same arguments give the same result.

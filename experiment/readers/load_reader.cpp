@@ -8,7 +8,8 @@ LoadSection read_load(const Place& experiment) {
   LoadSection section;
   const std::optional<Place> load = experiment.find("load");
   if (!load) return section;
-  load->only({"rate", "sessions", "seconds", "warm_up", "runs", "mix", "keys", "skew", "value_bytes", "simulated"});
+  load->only({"rate", "sessions", "seconds", "warm_up", "runs", "mix", "keys", "skew", "value_bytes", "simulated",
+              "generators", "saturate"});
   if (const auto rate = load->find("rate")) section.rate = rate->number(0, 1e7);
   if (const auto sessions = load->find("sessions")) section.sessions = whole32(*sessions, 1, 10'000);
   if (const auto seconds = load->find("seconds")) section.seconds = seconds->number(0.1, 86'400);
@@ -19,6 +20,8 @@ LoadSection read_load(const Place& experiment) {
   if (const auto skew = load->find("skew")) section.skew = skew->number(0, 10);
   if (const auto bytes = load->find("value_bytes")) section.value_bytes = whole32(*bytes, 1, 1'000'000);
   if (const auto simulated = load->find("simulated")) section.simulated = simulated->flag();
+  if (const auto generators = load->find("generators")) section.generators = whole32(*generators, 1, 1000);
+  if (const auto saturate = load->find("saturate")) section.saturate = saturate->flag();
   return section;
 }
 

@@ -9,7 +9,7 @@ namespace parley::cli {
 
 struct LoadSection {
   double rate = 0;             // requests per second; 0: a closed loop
-  std::uint32_t sessions = 0;  // 0: the experiment's clients, or 8
+  std::uint32_t sessions = 0;  // 0: the experiment's clients, or by the rate
   double seconds = 10;
   double warm_up = 1;
   std::uint64_t runs = 1;
@@ -17,7 +17,9 @@ struct LoadSection {
   std::uint32_t keys = 1000;
   double skew = 0;
   std::uint32_t value_bytes = 100;
-  bool simulated = false;  // no real node is started
+  bool simulated = false;        // no real node is started
+  std::uint32_t generators = 1;  // processes that share the rate, the sessions and the keys
+  bool saturate = false;         // the rate rises until the store is overloaded
 };
 
 // The defaults if `experiment`, a whole document, has no such section. Throws InputError.

@@ -10,6 +10,7 @@
 #include "experiment/exploration/schedule_settings.hpp"
 #include "experiment/readers/odds_reader.hpp"
 #include "net/tcp/cluster.hpp"
+#include "net/tcp/kernel_settings.hpp"
 #include "protocols/core/weights.hpp"
 
 namespace parley::cli {
@@ -157,7 +158,8 @@ VerifySection read_verify(const Place& place, const std::filesystem::path& folde
 }
 
 DeploySection read_deploy(const Place& place) {
-  place.only({"tick_ms", "seconds", "kills", "shape", "hosts", "trace_mib", "peers_per_process"});
+  place.only({"tick_ms", "seconds", "kills", "shape", "hosts", "trace_mib", "peers_per_process", "kernels"});
+  if (const auto kernels = place.find("kernels")) static_cast<void>(tcp::read_kernel_settings(*kernels));
   DeploySection section;
   if (const auto kills = place.find("kills"))
     for (const Place& kill : kills->elements()) section.kills.push_back(read_kill(kill));

@@ -128,6 +128,17 @@ void separate(const Context& context, const VerifyBatch& batch, std::size_t firs
   settle(batch.rule, candidates, batch.verdicts);
 }
 
+// The tables of many keys do not fit the cache, and each addition would wait for its entry.
+void prefetch_entries(const AffineCached<F>* table, const Scalar& scalar, std::size_t windows, std::size_t width) {
+  for (std::size_t window = 0; window < windows; ++window) {
+    const int digit = signed_digit(scalar, window, width);
+    const AffineCached<F>& entry = (table + (window << (width - 1)))[std::max({digit, -digit, 1}) - 1];
+    __builtin_prefetch(&entry.sum);
+    __builtin_prefetch(&entry.difference.limb[3]);
+    __builtin_prefetch(&entry.t2d.limb.back());
+  }
+}
+
 constexpr std::size_t kGroup = 256;
 constexpr std::size_t kWorthCombining = 4;
 
@@ -151,7 +162,9 @@ void run(const Context& context, const RegisteredVerifyBatch& batch, std::size_t
       const SignatureParts parts = split_signature(batch.signatures[i]);
       if (!parts.canonical) continue;
       const std::uint32_t key = batch.keys[i];
+      prefetch_entries(context.base().data(), parts.s, kBaseWindows, 8);
       const Scalar k = challenge_of(parts.r, batch.registry->key(key), message_at(batch.messages, i));
+      prefetch_entries(batch.registry->table(key), k, kKeyWindows, 4);
       const Point<F> point = combine_registered(parts.s, k, batch.registry->table(key), context.base().data());
       candidates.push_back({i, parts.r, point});
     }

@@ -15,7 +15,13 @@ void SessionPool::add(const Open& open) {
 }
 
 void SessionPool::start() {
-  for (Slot& slot : slots_) slot.session->start();
+  const std::size_t wave = std::max(kOpenAtOnce, slots_.size() / 8);
+  while (!stopping_ && started_ < std::min(slots_.size(), open_ + wave)) slots_[started_++].session->start();
+}
+
+void SessionPool::set_free(std::size_t index) {
+  if (std::exchange(slots_[index].busy, false)) free_.push(index);
+  dispatch();
 }
 
 SessionPool::Ticket SessionPool::submit(Request request, Done done) {
@@ -26,9 +32,9 @@ SessionPool::Ticket SessionPool::submit(Request request, Done done) {
 
 // A session that refuses has something under way from before a restart, and says when it is over.
 void SessionPool::dispatch() {
-  for (Slot& slot : slots_) {
-    if (queue_.empty() || stopping_) return;
-    if (slot.busy) continue;
+  while (!queue_.empty() && !free_.empty() && !stopping_) {
+    Slot& slot = slots_[free_.top()];
+    free_.pop();
     slot.busy = true;
     if (!slot.session->ask(queue_.front().request)) continue;
     slot.current = std::move(queue_.front());
@@ -39,16 +45,15 @@ void SessionPool::dispatch() {
 void SessionPool::on_ready(std::size_t index) {
   ++open_;
   unanswered_ = 0;  // opening took an answer from the cluster
-  slots_[index].busy = false;
-  dispatch();
+  set_free(index);
+  start();
 }
 
 void SessionPool::on_answer(std::size_t index, const Answer& answer) {
   Slot& slot = slots_[index];
   const Waiting over = std::exchange(slot.current, {});
   unanswered_ = 0;
-  slot.busy = false;
-  dispatch();
+  set_free(index);
   if (!over.done) return;
   ++answered_;
   over.done(answer);
@@ -65,6 +70,7 @@ bool SessionPool::give_up(Ticket ticket) {
 void SessionPool::stop(std::chrono::milliseconds limit, std::function<void()> done) {
   stopping_ = true;
   const auto left = std::make_shared<std::size_t>(slots_.size());
+  while (started_ > 0 && started_ < slots_.size()) slots_[started_++].session->start();  // only then can it stop
   for (Slot& slot : slots_)
     slot.session->stop(limit, [left, done] {
       if (--*left == 0) done();
@@ -72,9 +78,7 @@ void SessionPool::stop(std::chrono::milliseconds limit, std::function<void()> do
 }
 
 PoolMetrics SessionPool::metrics() const {
-  const auto busy = std::count_if(slots_.begin(), slots_.end(), [](const Slot& slot) { return slot.busy; });
-  return {last_,         answered_, given_up_, unanswered_, slots_.size(), static_cast<std::size_t>(busy),
-          queue_.size(), open_};
+  return {last_, answered_, given_up_, unanswered_, slots_.size(), slots_.size() - free_.size(), queue_.size(), open_};
 }
 
 }  // namespace parley::store

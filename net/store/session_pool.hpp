@@ -12,6 +12,7 @@
 #include <deque>
 #include <functional>
 #include <memory>
+#include <queue>
 #include <vector>
 
 #include "net/store/session.hpp"
@@ -39,6 +40,9 @@ class SessionPool {
 
   // `on_failure` is told what ends a session, its disk for instance.
   explicit SessionPool(std::function<void(const std::string&)> on_failure) : on_failure_(std::move(on_failure)) {}
+
+  // Opening takes a request. Beyond this number, sessions open in eight waves, so as not to overload the store.
+  static constexpr std::size_t kOpenAtOnce = 256;
 
   // REQUIRES: not started.
   void add(const Open& open);
@@ -70,10 +74,13 @@ class SessionPool {
 
   void on_ready(std::size_t index);
   void on_answer(std::size_t index, const Answer& answer);
+  void set_free(std::size_t index);
   void dispatch();
 
   std::function<void(const std::string&)> on_failure_;
   std::vector<Slot> slots_;
+  std::priority_queue<std::size_t, std::vector<std::size_t>, std::greater<>> free_;  // slots
+  std::size_t started_ = 0;
   std::deque<Waiting> queue_;
   Ticket last_ = 0;
   std::size_t open_ = 0;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <optional>
+#include <set>
 
 #include <boost/asio/ip/address.hpp>
 
@@ -25,21 +26,18 @@ VerifyKey read_key(const Place& place) {
 }
 
 // Former keys count too: whoever holds one could sign for two processes, or use a key that was given up.
-VerifyKey read_unused_key(const Cluster& cluster, const Place& place) {
+VerifyKey read_unused_key(std::set<VerifyKey>& used, const Place& place) {
   const VerifyKey key = read_key(place);
-  const auto has_key = [&](const std::vector<VerifyKey>& keys) { return std::ranges::count(keys, key) > 0; };
-  const auto had_key = [&](const auto& of) { return has_key(of.second.retired) || has_key(of.second.revoked); };
-  if (has_key(cluster.keys) || std::ranges::any_of(cluster.former_keys, had_key))
-    place.fail("expected a key of its own for every process; this one occurs twice");
+  if (!used.insert(key).second) place.fail("expected a key of its own for every process; this one occurs twice");
   return key;
 }
 
-void read_former_keys(Cluster& cluster, const Place& process) {
+void read_former_keys(Cluster& cluster, std::set<VerifyKey>& used, const Place& process) {
   const auto read = [&](std::string_view member, std::vector<VerifyKey> FormerKeys::*list) {
     const std::optional<Place> keys = process.find(member);
     if (!keys) return;
     for (const Place& place : keys->elements()) {
-      const VerifyKey key = read_unused_key(cluster, place);
+      const VerifyKey key = read_unused_key(used, place);
       (cluster.former_keys[static_cast<PeerIndex>(cluster.size() - 1)].*list).push_back(key);
     }
   };
@@ -54,40 +52,42 @@ const VerifyKey& first_key(const Cluster& cluster, std::size_t process) {
   return former->second.retired.empty() ? cluster.keys[process] : former->second.retired.front();
 }
 
-void add_process(Cluster& cluster, const Place& process, Address address) {
-  const VerifyKey key = read_unused_key(cluster, process.require("public_key"));
+void add_process(Cluster& cluster, std::set<VerifyKey>& used, const Place& process, Address address) {
+  const VerifyKey key = read_unused_key(used, process.require("public_key"));
   const auto same = [&](const Address& other) { return other.host == address.host && other.port == address.port; };
   if (!address.host.empty() && std::any_of(cluster.addresses.begin(), cluster.addresses.end(), same)) {
     process.fail_at("address", "expected an address of its own for every node; this one occurs twice");
   }
   cluster.keys.push_back(key);
   cluster.addresses.push_back(std::move(address));
-  read_former_keys(cluster, process);
+  read_former_keys(cluster, used, process);
 }
 
 void read_processes(Cluster& cluster, const Place& document) {
   const Place list = document.require("nodes");
   const std::vector<Place> nodes = list.elements();
   if (nodes.empty()) list.fail("expected at least one node");
+  std::set<VerifyKey> used;
   for (const Place& node : nodes) {
     node.only({"address", "public_key", "retired_keys", "revoked_keys"});
     const Place address = node.require("address");
-    add_process(cluster, node, parse_address(address.text(), cluster.file, address.path()));
+    add_process(cluster, used, node, parse_address(address.text(), cluster.file, address.path()));
   }
   cluster.node_count = nodes.size();
   const std::optional<Place> clients = document.find("clients");
   if (!clients) return;
   for (const Place& client : clients->elements()) {
     client.only({"public_key", "retired_keys", "revoked_keys"});
-    add_process(cluster, client, {});
+    add_process(cluster, used, client, {});
   }
 }
 
-void read_groups(Cluster& cluster, const Place& list) {
-  std::size_t nodes = 0;
-  for (const Place& size : list.elements())
-    nodes += cluster.groups.emplace_back(static_cast<std::uint32_t>(size.whole(1, cluster.node_count)));
-  if (nodes != cluster.node_count) list.fail("expected sizes that add up to the number of nodes");
+std::vector<std::uint32_t> read_groups(const Place& list, std::size_t total, const std::string& members) {
+  std::vector<std::uint32_t> sizes;
+  std::size_t sum = 0;
+  for (const Place& size : list.elements()) sum += sizes.emplace_back(static_cast<std::uint32_t>(size.whole(1, total)));
+  if (sum != total) list.fail("expected sizes that add up to the number of " + members);
+  return sizes;
 }
 
 void read_limits(Cluster& cluster, const Place& place) {
@@ -153,8 +153,8 @@ std::string to_text(const Address& address) {
 }
 
 PeerIndex Cluster::group_end(PeerIndex node) const {
-  PeerIndex end = 0;
-  for (const std::uint32_t count : groups) {
+  PeerIndex end = node < node_count ? 0 : static_cast<PeerIndex>(node_count);
+  for (const std::uint32_t count : node < node_count ? groups : client_groups) {
     end += count;
     if (node < end) return end;
   }
@@ -179,7 +179,7 @@ std::string Cluster::terms() const {
 
 // An own address may say "all of this host"; nobody can dial that, or a group.
 TransportConfig Cluster::transport_config(PeerIndex own) const {
-  if (!groups.empty()) throw InputError(file, "/groups", "only `parley node` can join a cluster that has groups");
+  if (has_groups()) throw InputError(file, "/groups", "only `parley node` can join a cluster that has groups");
   for (PeerIndex peer = 0; peer < node_count; ++peer) {
     boost::system::error_code is_name;
     const auto address = boost::asio::ip::make_address(addresses[peer].host, is_name);
@@ -198,14 +198,17 @@ Cluster parse_cluster(std::string_view text, const std::string& file) {
   const json document = faults::parse_json(text, file);
   const Place root(document, file);
   root.only({"cluster", "nodes", "clients", "protocol", "parameters", "beyond_resilience", "topology", "faults",
-             "network", "tick_ms", "groups", "limits", "coin"});
+             "network", "tick_ms", "groups", "limits", "coin", "client_groups", "kernels"});
   Cluster cluster;
   cluster.file = file;
   const Place id = root.require("cluster");
   cluster.id = id.text();
   if (cluster.id.empty() || cluster.id.size() > 200) id.fail("expected a name of 1 to 200 bytes");
   read_processes(cluster, root);
-  if (const auto groups = root.find("groups")) read_groups(cluster, *groups);
+  if (const auto groups = root.find("groups")) cluster.groups = read_groups(*groups, cluster.node_count, "nodes");
+  if (const auto groups = root.find("client_groups"))
+    cluster.client_groups = read_groups(*groups, cluster.size() - cluster.node_count, "clients");
+  if (const auto kernels = root.find("kernels")) cluster.kernels = read_kernel_settings(*kernels);
   cluster.protocol = root.require("protocol").text();
   if (const auto parameters = root.find("parameters")) {
     parameters->members();  // an object
@@ -247,6 +250,9 @@ json to_json(const Cluster& cluster) {
   if (cluster.max_state != 0 && cluster.max_state != Cluster::kDefaultMaxState)
     document["limits"]["max_state"] = cluster.max_state;
   if (!cluster.groups.empty()) document["groups"] = cluster.groups;
+  if (!cluster.client_groups.empty()) document["client_groups"] = cluster.client_groups;
+  if (cluster.kernels.threads) document["kernels"]["threads"] = *cluster.kernels.threads;
+  if (cluster.kernels.device_from) document["kernels"]["device_from"] = *cluster.kernels.device_from;
   if (cluster.beyond_resilience) document["beyond_resilience"] = true;
   if (!cluster.topology.is_null()) document["topology"] = cluster.topology;
   if (!cluster.coin.is_null()) document["coin"] = cluster.coin;

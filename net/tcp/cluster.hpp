@@ -10,6 +10,8 @@
 //     "faults": { ... },                                          optional; checked by the faults reader
 //     "network": { ... },                                         optional; what the links do besides, see shaper.hpp
 //     "groups": [16, 16, 8],                                      optional; nodes per process, see shared_transport.hpp
+//     "client_groups": [500, 500],                                optional; the same for clients
+//     "kernels": { "threads": 3, "device_from": 64 },             optional; see kernel_settings.hpp
 //     "tick_ms": 10,                                              one logical tick in milliseconds
 //     "limits": { "queue_bytes": ..., "max_frame": ..., "bytes_per_second": ..., "handshakes_per_second": ...,
 //                 "idle_timeout_ms": ..., "ping_interval_ms": ..., "max_state": ... } }   optional, as is each of them
@@ -26,6 +28,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "net/tcp/kernel_settings.hpp"
 #include "net/tcp/transport_types.hpp"
 
 namespace parley::tcp {
@@ -57,8 +60,11 @@ struct Cluster {
   std::map<PeerIndex, FormerKeys> former_keys = {};
   std::uint64_t max_state = kDefaultMaxState;  // memory for the pages of one state transfer
   nlohmann::json coin = {};                    // checked by coin_keys.hpp; null: none was dealt
+  std::vector<std::uint32_t> client_groups = {};  // as `groups`, of the clients
+  KernelSettings kernels = {};
 
   std::size_t size() const { return keys.size(); }
+  bool has_groups() const { return !groups.empty() || !client_groups.empty(); }
 
   // One past the last node that shares a process with `node`.
   PeerIndex group_end(PeerIndex node) const;
@@ -68,7 +74,9 @@ struct Cluster {
 
   // The transport's configuration for process `own`. A node listens at its own address.
   TransportConfig transport_config(PeerIndex own) const;
-  Keyring keyring(const Identity& identity, PeerIndex own) const { return {file, identity, id, own, keys, terms()}; }
+  Keyring keyring(const Identity& identity, PeerIndex own) const {
+    return {file, identity, id, own, keys, terms(), own < node_count ? size() : node_count};
+  }
 
   // What all processes must have alike, as text: protocol, parameters, topology, tick, longest frame, the nodes' keys.
   // A node counts with the first key it ever had, so that a new key can be rolled out one process at a time.

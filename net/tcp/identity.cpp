@@ -74,7 +74,7 @@ Identity Identity::load(const std::string& path) {
   return from_seed(seed);
 }
 
-void Identity::save(const std::string& path) const {
+void Identity::save(const std::string& path, bool is_durable) const {
   const File file(::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
   if (!file.is_open()) {
     if (errno == EEXIST) throw InputError(path, "", "exists already; expected a new file name for the secret key");
@@ -85,7 +85,7 @@ void Identity::save(const std::string& path) const {
   sodium_bin2hex(reinterpret_cast<char*>(hex.data()), hex.size(), seed_.data(), seed_.size());
   std::copy_n(hex.view().begin(), kHexLength, text.view().begin() + kTag.size());
   text.view()[kFileLength - 1] = std::byte{'\n'};
-  if (!file.write_at(0, text.view().first(kFileLength)) || !file.sync() || !sync_parent(path)) {
+  if (!file.write_at(0, text.view().first(kFileLength)) || (is_durable && (!file.sync() || !sync_parent(path)))) {
     const std::string reason = std::strerror(errno);
     ::unlink(path.c_str());
     throw EnvironmentError(path + ": cannot write the secret key: " + reason);

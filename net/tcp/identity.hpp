@@ -26,7 +26,7 @@ class Identity {
 
   // Creates the file with mode 0600 and makes it durable. Never overwrites: an existing file is an InputError, a
   // refusing environment an EnvironmentError.
-  void save(const std::string& path) const;
+  void save(const std::string& path, bool is_durable = true) const;
 
   const VerifyKey& public_key() const { return public_key_; }
   Signature sign(ByteView message) const;

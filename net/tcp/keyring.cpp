@@ -21,8 +21,8 @@ std::string key_place(std::size_t index) {
 }  // namespace
 
 Keyring::Keyring(const std::string& file, const Identity& identity, std::string cluster_id, PeerIndex own,
-                 const std::vector<VerifyKey>& peers, std::string_view terms)
-    : cluster_id_(std::move(cluster_id)), own_(own), own_keys_(identity.channel_keys()) {
+                 const std::vector<VerifyKey>& peers, std::string_view terms, std::size_t linked)
+    : cluster_id_(std::move(cluster_id)), own_(own), size_(peers.size()), own_keys_(identity.channel_keys()) {
   if (own >= peers.size() || peers[own] != identity.public_key()) {
     throw InputError(file, key_place(own), "does not match this process's secret key");
   }
@@ -31,7 +31,7 @@ Keyring::Keyring(const std::string& file, const Identity& identity, std::string 
   const noise::Hash agreed = noise::hash({as_bytes("parley cluster terms"), as_bytes(terms)});
   std::copy_n(name.view().begin(), kHalf, cluster_tag_.begin());
   std::copy_n(agreed.view().begin(), kHalf, cluster_tag_.begin() + kHalf);
-  for (std::size_t i = 0; i < peers.size(); ++i) {
+  for (std::size_t i = 0; i < std::min(linked, peers.size()); ++i) {
     const auto key = parley::tcp::channel_key(peers[i]);
     if (!key) throw InputError(file, key_place(i), "expected an Ed25519 public key");
     if (std::find(channel_keys_.begin(), channel_keys_.end(), *key) != channel_keys_.end()) {

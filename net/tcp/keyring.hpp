@@ -24,12 +24,13 @@ class Keyring {
  public:
   // `peers` are the keys of all processes, this one included at `own`. Throws InputError (naming `file`, with the path
   // /keys/<index>) for a key that is not Ed25519, and for one that occurs twice: a peer is its key.
-  // Processes with other `terms` are turned away.
+  // Processes with other `terms` are turned away. Only the first `linked` peers get keys: a client, which accepts no
+  // connections, needs none for other clients.
   Keyring(const std::string& file, const Identity& identity, std::string cluster_id, PeerIndex own,
-          const std::vector<VerifyKey>& peers, std::string_view terms = {});
+          const std::vector<VerifyKey>& peers, std::string_view terms = {}, std::size_t linked = SIZE_MAX);
 
   PeerIndex own() const { return own_; }
-  std::size_t size() const { return channel_keys_.size(); }
+  std::size_t size() const { return size_; }
   const noise::KeyPair& own_keys() const { return own_keys_; }
   const noise::PublicKey& channel_key(PeerIndex peer) const { return channel_keys_[peer]; }
   const PreCheckKey& pre_check_key(PeerIndex peer) const { return pre_check_keys_[peer]; }
@@ -39,6 +40,7 @@ class Keyring {
  private:
   std::string cluster_id_;
   PeerIndex own_;
+  std::size_t size_;
   noise::KeyPair own_keys_;
   std::vector<noise::PublicKey> channel_keys_;
   std::vector<PreCheckKey> pre_check_keys_;

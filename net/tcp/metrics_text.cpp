@@ -72,6 +72,9 @@ void add_steps(Page& page, const NodeMetrics& metrics) {
 }
 
 void add_refusals(Page& page, const NodeMetrics& metrics) {
+  page.family("signatures_verified_total", "counter", "Signatures that were verified, by backend.");
+  page.sample(metrics.signatures.verified - metrics.signatures.on_device, "backend", "cpu");
+  page.sample(metrics.signatures.on_device, "backend", "cuda");
   page.family("messages_rejected_total", "counter", "Input of authenticated peers that was dropped, by reason.");
   page.sample(metrics.bad_messages, "reason", "codec");
   page.sample(metrics.bad_signatures, "reason", "signature");

@@ -33,6 +33,7 @@
 #include <vector>
 
 #include "faults/strategy.hpp"
+#include "gpu/batcher.hpp"
 #include "net/tcp/message_counts.hpp"
 #include "net/tcp/node_core.hpp"
 #include "net/tcp/node_timers.hpp"
@@ -101,6 +102,11 @@ class Node : private NodeHandler {
  private:
   static constexpr bool kDurable = !std::is_same_v<RecordType<P>, NoRecord>;
 
+  // At any of these limits the event loop waits for the batch under way. It then reads no socket, which slows senders.
+  static constexpr std::size_t kMostArrivals = 4096;
+  static constexpr std::size_t kMostArrivalBytes = std::size_t{4} << 20;
+  static constexpr std::uint64_t kMostWaitMicros = 50'000;
+
   struct Arrival {
     world::MessageKey key;
     typename P::Message message;
@@ -117,8 +123,11 @@ class Node : private NodeHandler {
 
   void on_timer(const TimerType<P>& timer);
   bool is_authentic(const typename P::Message& message);
-  bool collect_signatures(const typename P::Message& message);
-  void deliver_arrivals();
+  bool is_checked(ProcessId signer) const { return core_.options().clients_sign || signer.value < config_.n; }
+  bool has_signatures(const typename P::Message& message) const;
+  void verify_soon();
+  void verify(std::vector<Arrival> batch);
+  void deliver_verified(bool all_valid);
   void deliver(Arrival arrival);
   void after_step(world::Event<P> event, Effects<P>& effects);
   std::uint64_t trace_step(world::Event<P>& event, const Effects<P>& effects, bool persists);
@@ -146,7 +155,9 @@ class Node : private NodeHandler {
   world::Stepper<P> stepper_;
   world::LocalState<P> local_;
   NodeTimers<TimerType<P>> timers_;
-  std::vector<Arrival> arrivals_;                // whose signatures are to be verified, and what came behind them
+  gpu::Batcher<Arrival> arrivals_{kMostArrivals, kMostWaitMicros};  // signed messages, and what came behind them
+  std::size_t arrival_bytes_ = 0;
+  std::vector<Arrival> verifying_;               // the batch under way
   std::deque<typename P::Output> held_outputs_;  // of the steps that the core holds back
   std::uint64_t durable_line_ = 0;               // of the recovered log
   std::chrono::steady_clock::time_point next_digest_{};

@@ -13,8 +13,8 @@
 #include "net/tcp/shaper.hpp"
 #include "net/tcp/shared_transport.hpp"
 #include "net/tcp/signature_checker.hpp"
-#include "net/tcp/signing_key.hpp"
 #include "net/tcp/transport.hpp"
+#include "net/tcp/verifier.hpp"
 #include "support/check.hpp"
 #include "support/error.hpp"
 
@@ -39,12 +39,17 @@ NodeOptions with_limits_of(const Cluster& cluster, NodeOptions options) {
   return options;
 }
 
+std::shared_ptr<const std::vector<VerifyKey>> keys_of(const Cluster& cluster, const NodeOptions& options) {
+  if (options.shared_cluster) return {options.shared_cluster, &options.shared_cluster->keys};
+  return std::make_shared<std::vector<VerifyKey>>(cluster.keys);
+}
+
 }  // namespace
 
 NodeCore::NodeCore(boost::asio::io_context& io, const Cluster& cluster, const Identity& identity, PeerIndex own,
                    std::string_view protocol, NodeOptions options, NodeCallbacks callbacks, NodeHandler& handler)
     : io_(io),
-      keys_(cluster.keys),
+      keys_(keys_of(cluster, options)),
       former_keys_(cluster.former_keys),
       identity_(identity),
       self_{own},
@@ -208,37 +213,11 @@ void NodeCore::take(PeerIndex from, ByteView frame) {
   handler_.on_payload(key, envelope.payload);
 }
 
-void NodeCore::add_signature(ProcessId signer, ByteView statement, std::span<const std::uint8_t> signature) {
-  if (!signatures_) {
-    signatures_ = std::make_unique<SignatureChecker>(keys_, servers_);
-    for (const auto& [process, former] : former_keys_)
-      for (const VerifyKey& key : former.retired) signatures_->accept_retired(ProcessId{process}, key);
-  }
-  const std::optional<bool> is_share = coin_ ? coin_->verify(signer, statement, signature) : std::nullopt;
-  if (!is_share) return signatures_->add(signer, statement, signature);
-  has_bad_share_ |= !*is_share;
-}
-
-bool NodeCore::all_signatures_valid() {
-  const bool are_valid = signatures_->all_valid();
-  return !std::exchange(has_bad_share_, false) && are_valid;
-}
-
 // A correct peer never gets here. Checking signatures in vain costs more than the bytes of a message pay for.
 void NodeCore::refuse(PeerIndex from) {
   constexpr std::size_t kFine = std::size_t{64} << 10;
   if (!transport_) return options_.shared_transport->penalise(from, kFine);
   transport_->penalise(from, kFine);
-}
-
-void NodeCore::open_coin(const Cluster& cluster, const CoinScheme& scheme) {
-  coin_ = std::make_unique<CoinKeys>(cluster, identity_, self_.value, scheme);
-}
-
-SigningKey NodeCore::signing_key() const {
-  if (coin_ && self_.value < servers_) return coin_->signing_key();
-  if (options_.clients_sign || self_.value < servers_) return signing_key_of(identity_);
-  return {};
 }
 
 // What a client notes when it is answered is needed by its next request alone; keep() sees to what is waited for.
@@ -309,14 +288,13 @@ void NodeCore::transmit_one(ProcessId to, ByteView frame) {
 }
 
 void NodeCore::hand_over(ProcessId to, ByteView frame) {
-  if (!transport_) {
-    if (!options_.shared_transport->send(self_.value, to.value, frame)) ++metrics_.undeliverable;
-    return;
-  }
-  const SendStatus status = transport_->send(to.value, frame);
+  SharedTransport* const shared = options_.shared_transport;
+  const SendStatus status =
+      transport_ ? transport_->send(to.value, frame) : shared->queue(self_.value, to.value, frame);
   if (status != SendStatus::kQueued && status != SendStatus::kBusy) ++metrics_.undeliverable;
+  if (!transport_ && !shared->has_lone_servers()) return;
   const bool fills = status == SendStatus::kBusy || status == SendStatus::kFull;
-  if (fills && to.value < servers_ && transport_->peer_up(to.value)) busy_.insert(to);
+  if (fills && to.value < servers_ && peer_up(to.value)) busy_.insert(to);
 }
 
 void NodeCore::on_durable(WalStatus status, std::uint64_t sequence) {

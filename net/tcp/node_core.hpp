@@ -39,6 +39,7 @@ class SharedTransport;
 class CoinKeys;
 class SignatureChecker;
 class Transport;
+class Verifier;
 enum class WalStatus : std::uint8_t;
 
 struct NodeOptions {
@@ -60,6 +61,9 @@ struct NodeOptions {
   CodecLimits limits;  // of messages; max_bytes follows from the cluster file's max_frame
   // Used instead of a transport of the node's own. Its owner starts and stops it.
   SharedTransport* shared_transport = nullptr;
+  std::shared_ptr<const Cluster> shared_cluster = {};  // if given, the node copies no keys from its cluster
+  bool keeps_log = true;                               // false for a process that never restarts
+  bool uses_kernels = false;  // as the cluster's `kernels` say; otherwise it verifies on its own thread
 };
 
 struct NodeCallbacks {
@@ -118,6 +122,7 @@ class NodeCore : private TransportHandler {
 
   // The sequence number of the entry; the step that it is of is held back until it is durable.
   std::uint64_t log(ByteView entry, const LargeMaps& maps = {});
+  bool has_log() const { return log_ != nullptr; }
   bool wants_snapshot() const;
   std::uint64_t log_snapshot(ByteView state, const LargeMaps& maps = {});
 
@@ -138,6 +143,12 @@ class NodeCore : private TransportHandler {
   // Signatures are verified together. The first call says which.
   void add_signature(ProcessId signer, ByteView statement, std::span<const std::uint8_t> signature);
   bool all_signatures_valid();
+  // The same, off the event loop if that pays. No signature may be added until `then` is called.
+  void verify_signatures(const std::function<void(bool)>& then);
+  // Blocks until that call has been made.
+  void await_signatures();
+  // For a protocol with signatures. Throws EnvironmentError.
+  void open_kernels(const Cluster& cluster);
   // The peer sent what no correct one does.
   void refuse(PeerIndex from);
 
@@ -164,6 +175,7 @@ class NodeCore : private TransportHandler {
   void on_peer_down(PeerIndex peer, Refusal) override;
   void on_writable(PeerIndex peer) override;
 
+  bool settle_signatures(bool are_valid);
   void boot();
   bool peer_up(PeerIndex peer) const;
   bool has_all_links() const;
@@ -185,8 +197,9 @@ class NodeCore : private TransportHandler {
   void finish_stop();
 
   boost::asio::io_context& io_;
-  std::vector<VerifyKey> keys_;
+  std::shared_ptr<const std::vector<VerifyKey>> keys_;
   std::unique_ptr<SignatureChecker> signatures_;  // since the first message with one
+  std::unique_ptr<Verifier> verifier_;            // after the checker, which its thread uses
   std::unique_ptr<CoinKeys> coin_;
   bool has_bad_share_ = false;
   std::map<PeerIndex, FormerKeys> former_keys_;

@@ -48,7 +48,8 @@ Node<P>::Node(boost::asio::io_context& io, typename P::Config config, const Clus
   stepper_.set_signing_key(key);
   has_signed_messages_ = may_hold_signatures(reflect::const_ref(example));
   for (const std::string_view kind : facts().message_kinds) delivered_by_type_.push_back({kind, 0});
-  if (facts().has_records) core_.open_log(cluster, facts().name);
+  if (has_signed_messages_) core_.open_kernels(cluster);
+  if (facts().has_records && core_.options().keeps_log) core_.open_log(cluster, facts().name);
   core_.open_trace(facts().name, durable_line_);
 }
 
@@ -83,7 +84,8 @@ void Node<P>::boot() {
   }
   if constexpr (kDurable && requires { P::before_start(config_, self_, local_.durable); }) {
     LoggedState<P> emptied{durable_line_, local_.durable};
-    if (P::before_start(config_, self_, emptied.durable)) (void)core_.log_snapshot(encode(emptied), {});
+    if (core_.has_log() && P::before_start(config_, self_, emptied.durable))
+      (void)core_.log_snapshot(encode(emptied), {});
   }
   Effects<P>& effects = stepper_.start(self_, local_, choices_);
   after_step(std::move(event), effects);
@@ -105,17 +107,39 @@ void Node<P>::on_payload(world::MessageKey key, ByteView payload) {
     return core_.refuse(key.from.value);
   }
   Arrival arrival{key, std::move(*message.value)};
-  if (!collect_signatures(arrival.message) && arrivals_.empty()) return deliver(std::move(arrival));
-  arrivals_.push_back(std::move(arrival));
-  if (arrivals_.size() == 1) post([this] { deliver_arrivals(); });
+  if (arrivals_.waiting() == 0 && verifying_.empty() && !has_signatures(arrival.message))
+    return deliver(std::move(arrival));
+  if (auto full = arrivals_.add(std::move(arrival), NodeCore::tick_now())) return verify(std::move(*full));
+  if ((arrival_bytes_ += payload.size()) > kMostArrivalBytes) return verify(arrivals_.take());
+  if (arrivals_.waiting() == 1) verify_soon();
 }
 
-// Signatures are verified together, those of all messages that came in this round of events. When one is bad, each
-// message is asked for its own.
+// After this round of events, so that the batch has the messages of all connections.
 template <Process P>
-void Node<P>::deliver_arrivals() {
-  const bool all_valid = core_.all_signatures_valid();
-  for (Arrival& arrival : std::exchange(arrivals_, {})) {
+void Node<P>::verify_soon() {
+  post([this] {
+    if (verifying_.empty() && arrivals_.waiting() > 0) verify(arrivals_.take());
+  });
+}
+
+template <Process P>
+void Node<P>::verify(std::vector<Arrival> batch) {
+  core_.await_signatures();
+  arrival_bytes_ = 0;
+  verifying_ = std::move(batch);
+  for (const Arrival& arrival : verifying_)
+    reflect::for_each_signed(reflect::const_ref(arrival.message), [&](const reflect::SignedView& value) {
+      if (is_checked(value.signer))
+        core_.add_signature(value.signer, reflect::covered_bytes(facts().name, value, &signed_types_), value.signature);
+    });
+  core_.verify_signatures([this](bool all_valid) { deliver_verified(all_valid); });
+}
+
+// When one signature of a batch is bad, each message is asked for its own.
+template <Process P>
+void Node<P>::deliver_verified(bool all_valid) {
+  if (arrivals_.waiting() > 0) verify_soon();
+  for (Arrival& arrival : std::exchange(verifying_, {})) {
     if (core_.stopping() || !local_.up) return;
     if (!all_valid && !is_authentic(arrival.message)) {
       ++core_.counters().bad_signatures;
@@ -139,7 +163,7 @@ template <Process P>
 bool Node<P>::is_authentic(const typename P::Message& message) {
   bool is_valid = true;
   reflect::for_each_signed(reflect::const_ref(message), [&](const reflect::SignedView& value) {
-    if (!is_valid || (!core_.options().clients_sign && value.signer.value >= config_.n)) return;
+    if (!is_valid || !is_checked(value.signer)) return;
     const auto covers = [&](const std::optional<Bytes>& bytes) {
       if (bytes) core_.add_signature(value.signer, *bytes, value.signature);
       return bytes && core_.all_signatures_valid();
@@ -150,16 +174,12 @@ bool Node<P>::is_authentic(const typename P::Message& message) {
   return is_valid;
 }
 
-// Whether there are any.
 template <Process P>
-bool Node<P>::collect_signatures(const typename P::Message& message) {
+bool Node<P>::has_signatures(const typename P::Message& message) const {
   if (!has_signed_messages_) return false;
   bool any = false;
-  reflect::for_each_signed(reflect::const_ref(message), [&](const reflect::SignedView& value) {
-    if (!core_.options().clients_sign && value.signer.value >= config_.n) return;
-    any = true;
-    core_.add_signature(value.signer, reflect::covered_bytes(facts().name, value, &signed_types_), value.signature);
-  });
+  reflect::for_each_signed(reflect::const_ref(message),
+                           [&](const reflect::SignedView& value) { any |= is_checked(value.signer); });
   return any;
 }
 
@@ -214,7 +234,7 @@ void Node<P>::set_timers(const Effects<P>& effects) {
 
 template <Process P>
 std::uint64_t Node<P>::persist(Effects<P>& effects, std::uint64_t trace_line) {
-  if (facts().has_records) {
+  if (core_.has_log()) {
     LoggedStep<P> step{trace_line, {}};
     for (Effect<P>& effect : effects) {
       if (auto* record = std::get_if<Persist<P>>(&effect)) step.records.push_back(std::move(record->record));

@@ -23,6 +23,15 @@ struct GroupCommitMetrics {
   std::uint64_t waiting = 0;  // entries appended and not yet durable
 };
 
+// A signature that is known to be valid is not verified or counted again.
+struct SignatureMetrics {
+  std::uint64_t verified = 0;
+  std::uint64_t dispatched = 0;  // of these, off the event loop
+  std::uint64_t on_device = 0;   // of these, by an accelerator
+  std::uint64_t batches = 0;
+  std::uint64_t largest_batch = 0;
+};
+
 struct NodeMetrics {
   std::uint64_t steps = 0;
   std::uint64_t delivered = 0;  // messages given to the handler
@@ -43,6 +52,7 @@ struct NodeMetrics {
   bool trace_failed = false;
   std::uint64_t oversized_states = 0;  // transfers that exceeded max_state
   std::uint64_t oversized_messages = 0;  // its own, which exceeded max_frame
+  SignatureMetrics signatures = {};
 };
 
 }  // namespace parley::tcp

@@ -15,8 +15,7 @@ constexpr std::size_t kRouteBytes = 2 * sizeof(std::uint32_t);
 
 std::vector<PeerIndex> group_starts(const Cluster& cluster) {
   std::vector<PeerIndex> starts{0};
-  for (const std::uint32_t size : cluster.groups) starts.push_back(starts.back() + size);
-  while (starts.back() < cluster.size()) starts.push_back(starts.back() + 1);
+  while (starts.back() < cluster.size()) starts.push_back(cluster.group_end(starts.back()));
   return starts;
 }
 
@@ -26,7 +25,8 @@ Cluster cluster_of_groups(const Cluster& cluster, const std::vector<PeerIndex>& 
   groups.file = cluster.file;
   groups.id = cluster.id;
   groups.parameters = {{"terms", cluster.terms()}, {"groups", cluster.groups}};
-  groups.node_count = cluster.groups.size();
+  if (!cluster.client_groups.empty()) groups.parameters["client_groups"] = cluster.client_groups;
+  groups.node_count = cluster.groups.empty() ? cluster.node_count : cluster.groups.size();
   groups.limits = cluster.limits;
   groups.limits.max_frame += kRouteBytes;
   for (std::size_t group = 0; group + 1 < starts.size(); ++group) {
@@ -74,19 +74,21 @@ void SharedTransport::stop(std::chrono::milliseconds limit, std::function<void()
 }
 
 bool SharedTransport::send(PeerIndex from, PeerIndex to, ByteView frame) {
+  const SendStatus status = queue(from, to, frame);
+  return status == SendStatus::kQueued || status == SendStatus::kBusy;
+}
+
+SendStatus SharedTransport::queue(PeerIndex from, PeerIndex to, ByteView frame) {
   frame_.clear();
   append_le<std::uint32_t>(frame_, from);
   append_le<std::uint32_t>(frame_, to);
   append(frame_, frame);
-  if (const PeerIndex group = group_of(to); group != group_) {
-    const SendStatus status = transport_->send(group, frame_);
-    return status == SendStatus::kQueued || status == SendStatus::kBusy;
-  }
-  if (local_bytes_ > max_local_bytes_) return false;
+  if (const PeerIndex group = group_of(to); group != group_) return transport_->send(group, frame_);
+  if (local_bytes_ > max_local_bytes_) return SendStatus::kFull;
   if (local_.empty()) local_alarm_.set(Clock::now());
   local_.push_back(frame_);
   local_bytes_ += frame_.size();
-  return true;
+  return SendStatus::kQueued;
 }
 
 // In batches, so that a busy group still serves its sockets and timers.
@@ -106,11 +108,22 @@ void SharedTransport::on_frame(PeerIndex group, ByteView frame) {
   const auto from = load_le<std::uint32_t>(frame.data());
   const auto to = load_le<std::uint32_t>(frame.subspan(sizeof(from)).data());
   if (group_of(from) != group || group_of(to) != group_) return transport_->penalise(group, kPenalty);
-  handlers_[to - starts_[group_]]->on_frame(from, frame.subspan(kRouteBytes));
+  if (TransportHandler* handler = handlers_[to - starts_[group_]]) handler->on_frame(from, frame.subspan(kRouteBytes));
 }
 
 void SharedTransport::on_peer_up(PeerIndex group) {
-  for (TransportHandler* handler : handlers_) handler->on_peer_up(starts_[group]);
+  for (TransportHandler* handler : handlers_)
+    if (handler != nullptr) handler->on_peer_up(starts_[group]);
+}
+
+void SharedTransport::on_peer_down(PeerIndex group, Refusal why) {
+  for (TransportHandler* handler : handlers_)
+    if (handler != nullptr) handler->on_peer_down(starts_[group], why);
+}
+
+void SharedTransport::on_writable(PeerIndex group) {
+  for (TransportHandler* handler : handlers_)
+    if (handler != nullptr) handler->on_writable(starts_[group]);
 }
 
 void SharedTransport::penalise(PeerIndex node, std::size_t bytes) {
@@ -126,7 +139,7 @@ TransportMetrics SharedTransport::metrics() const {
   TransportMetrics metrics = transport_->metrics();
   const std::vector<LinkMetrics> by_group = std::exchange(metrics.peers, std::vector<LinkMetrics>(starts_.back()));
   metrics.node_count = node_count_;
-  for (PeerIndex node = 0; node < starts_.back(); ++node) metrics.peers[node].up = peer_up(node);
+  for (PeerIndex node = 0; node < node_count_; ++node) metrics.peers[node].up = peer_up(node);
   for (std::size_t group = 0; group < by_group.size(); ++group) metrics.peers[starts_[group]] = by_group[group];
   return metrics;
 }

@@ -1,4 +1,4 @@
-// The links of a group of nodes that run in one operating-system process (Cluster::groups).
+// The links of a group of nodes that run in one operating-system process (Cluster::groups, client_groups).
 //
 // Each pair of groups shares one connection, authenticated with the keys of their first nodes. A frame on it is
 // `from u32 | to u32 | the node's frame`. A group can speak for its own nodes only; they trust each other, as they
@@ -34,13 +34,16 @@ class SharedTransport : private TransportHandler {
   // `handler` receives the frames for `node` and must live as long as the io_context runs.
   void attach(PeerIndex node, TransportHandler& handler);
 
-  // As those of Transport. REQUIRES: every node of the group is attached.
+  // As those of Transport. Frames for a node that is not attached are dropped.
   void start();
   void stop(std::chrono::milliseconds limit, std::function<void()> done);
 
   // False when the frame was dropped: the queue is full, or there is no such node.
   bool send(PeerIndex from, PeerIndex to, ByteView frame);
 
+  // The same with the queue's state. A handler hears on_writable for the first node of the receiving group.
+  SendStatus queue(PeerIndex from, PeerIndex to, ByteView frame);
+  bool has_lone_servers() const { return starts_.size() > node_count_ && starts_[node_count_] == node_count_; }
   void penalise(PeerIndex node, std::size_t bytes);
   bool peer_up(PeerIndex node) const;
 
@@ -50,10 +53,12 @@ class SharedTransport : private TransportHandler {
  private:
   void on_frame(PeerIndex group, ByteView frame) override;
   void on_peer_up(PeerIndex group) override;
+  void on_peer_down(PeerIndex group, Refusal why) override;
+  void on_writable(PeerIndex group) override;
   void deliver_local();
   PeerIndex group_of(PeerIndex node) const;  // beyond the last group for an unknown node
 
-  std::vector<PeerIndex> starts_;  // of each group, then the cluster's size; a client is a group of its own
+  std::vector<PeerIndex> starts_;  // of each group, then the cluster's size
   std::size_t node_count_;
   PeerIndex group_;
   std::vector<TransportHandler*> handlers_;

@@ -1,6 +1,7 @@
 #include "net/tcp/signature_checker.hpp"
 
 #include <algorithm>
+#include <cstring>
 #include <utility>
 
 #include "support/check.hpp"
@@ -8,7 +9,7 @@
 namespace parley::tcp {
 namespace {
 
-constexpr std::size_t kMostRegistered = 64;                // keys: a table takes 60 KB
+constexpr std::size_t kMostRegistered = 320;               // keys: a table takes 60 KB
 constexpr std::size_t kRemembered = std::size_t{1} << 15;  // signatures, in each of two sets
 
 }  // namespace
@@ -33,54 +34,67 @@ void SignatureChecker::accept_retired(ProcessId signer, const VerifyKey& key) {
   std::copy_n(raw(key.data()), bytes.size(), bytes.begin());
 }
 
-SignatureChecker::Name SignatureChecker::name_of(ProcessId signer, ByteView statement,
-                                                 std::span<const std::uint8_t> signature) const {
-  Name name{};
-  crypto_generichash_blake2b_state state;
-  crypto_generichash_blake2b_init(&state, naming_key_.data(), naming_key_.size(), sizeof name);
-  crypto_generichash_blake2b_update(&state, reinterpret_cast<const unsigned char*>(&signer.value), sizeof signer.value);
-  crypto_generichash_blake2b_update(&state, signature.data(), signature.size());
-  crypto_generichash_blake2b_update(&state, raw(statement.data()), statement.size());
-  crypto_generichash_blake2b_final(&state, reinterpret_cast<unsigned char*>(name.data()), sizeof name);
-  return name;
-}
-
 void SignatureChecker::add(ProcessId signer, ByteView statement, std::span<const std::uint8_t> signature) {
-  gpu::Bytes64 fixed{};
-  if (signer.value >= keys_.size() || signature.size() != fixed.size()) {
+  if (signer.value >= keys_.size() || signature.size() != sizeof(gpu::Bytes64)) {
     malformed_ = true;
     return;
   }
-  const Name name = name_of(signer, statement, signature);
-  if (recent_.contains(name) || older_.contains(name)) {
-    ++known_;
-    return;
-  }
-  std::copy(signature.begin(), signature.end(), fixed.begin());
-  Waiting& waiting = is_registered_[signer.value] ? of_nodes_ : of_others_;
-  waiting.signers.push_back(signer.value);
-  waiting.signatures.push_back(fixed);
-  waiting.bytes.insert(waiting.bytes.end(), raw(statement.data()), raw(statement.data()) + statement.size());
-  waiting.ends.push_back(waiting.bytes.size());
-  waiting.names.push_back(name);
+  const ByteView signer_bytes = std::as_bytes(std::span(&signer.value, 1));
+  for (const ByteView part : {ByteView(naming_key_.view()), signer_bytes, std::as_bytes(signature), statement})
+    added_.insert(added_.end(), raw(part.data()), raw(part.data()) + part.size());
+  added_ends_.push_back(added_.size());
 }
 
-bool SignatureChecker::verify(const Waiting& waiting, bool registered) {
+// A name is remembered at once, so that a batch holds no signature twice; verify() forgets those that fail.
+void SignatureChecker::sort_out(gpu::Backend& backend) {
+  const gpu::MessageBatch added{added_, added_ends_};
+  std::vector<std::uint8_t> digests(added.size() * sizeof(gpu::Bytes32));
+  check(gpu::compute(backend, gpu::DigestBatch{gpu::Hash::kSha256, added, digests}), "the backend never fails");
+  if (recent_.size() + added.size() > kRemembered) {
+    older_.swap(recent_);
+    recent_.clear();
+  }
+  for (std::size_t index = 0; index < added.size(); ++index) {
+    Name name{};
+    std::memcpy(name.data(), &digests[index * sizeof(gpu::Bytes32)], sizeof name);
+    if (older_.contains(name) || !recent_.insert(name).second) {
+      ++known_;
+      continue;
+    }
+    const std::span<const std::uint8_t> fields = added.message(index).subspan(naming_key_.size());
+    std::uint32_t signer = 0;
+    std::memcpy(&signer, fields.data(), sizeof signer);
+    Waiting& waiting = is_registered_[signer] ? of_nodes_ : of_others_;
+    waiting.signers.push_back(signer);
+    std::memcpy(waiting.signatures.emplace_back().data(), &fields[sizeof signer], sizeof(gpu::Bytes64));
+    waiting.bytes.insert(waiting.bytes.end(), fields.begin() + sizeof signer + sizeof(gpu::Bytes64), fields.end());
+    waiting.ends.push_back(waiting.bytes.size());
+    waiting.names.push_back(name);
+  }
+  added_.clear();
+  added_ends_.clear();
+}
+
+bool SignatureChecker::verify(gpu::Backend& backend, const Waiting& waiting, bool registered) {
   std::vector<std::uint8_t> verdicts(waiting.signers.size());
   const gpu::MessageBatch messages{waiting.bytes, waiting.ends};
   if (registered) {
     const gpu::RegisteredVerifyBatch batch{gpu::Rule::kZip215, &registry_, waiting.signers,
                                            waiting.signatures, messages,   verdicts};
-    check(gpu::compute(*backend_, batch), "the inline backend never fails");
+    check(gpu::compute(backend, batch), "the backend never fails");
   } else {
     std::vector<gpu::Bytes32> keys;
     for (const std::uint32_t signer : waiting.signers) keys.push_back(keys_[signer]);
     const gpu::VerifyBatch batch{gpu::Rule::kZip215, keys, waiting.signatures, messages, verdicts};
-    check(gpu::compute(*backend_, batch), "the inline backend never fails");
+    check(gpu::compute(backend, batch), "the backend never fails");
   }
-  for (std::size_t index = 0; index < verdicts.size(); ++index)
-    if (verdicts[index] != 1 && !is_by_retired_key(waiting, index)) return false;
-  return true;
+  bool are_valid = true;
+  for (std::size_t index = 0; index < verdicts.size(); ++index) {
+    if (verdicts[index] == 1 || is_by_retired_key(waiting, index)) continue;
+    recent_.erase(waiting.names[index]);
+    are_valid = false;
+  }
+  return are_valid;
 }
 
 bool SignatureChecker::is_by_retired_key(const Waiting& waiting, std::size_t index) {
@@ -98,10 +112,9 @@ bool SignatureChecker::is_by_retired_key(const Waiting& waiting, std::size_t ind
 }
 
 // The vectors keep their memory.
-bool SignatureChecker::settle(Waiting& waiting, bool registered) {
-  const bool valid = waiting.signers.empty() || verify(waiting, registered);
+bool SignatureChecker::settle(gpu::Backend& backend, Waiting& waiting, bool registered) {
+  const bool valid = waiting.signers.empty() || verify(backend, waiting, registered);
   verified_ += waiting.signers.size();
-  if (valid) remember(waiting.names);
   waiting.signers.clear();
   waiting.signatures.clear();
   waiting.bytes.clear();
@@ -110,14 +123,10 @@ bool SignatureChecker::settle(Waiting& waiting, bool registered) {
   return valid;
 }
 
-void SignatureChecker::remember(const std::vector<Name>& names) {
-  if (recent_.size() + names.size() > kRemembered) older_ = std::exchange(recent_, {});
-  recent_.insert(names.begin(), names.end());
-}
-
-bool SignatureChecker::all_valid() {
-  const bool of_nodes = settle(of_nodes_, true);
-  const bool of_others = settle(of_others_, false);
+bool SignatureChecker::all_valid(gpu::Backend& backend) {
+  sort_out(backend);
+  const bool of_nodes = settle(backend, of_nodes_, true);
+  const bool of_others = settle(backend, of_others_, false);
   return !std::exchange(malformed_, false) && of_nodes && of_others;
 }
 

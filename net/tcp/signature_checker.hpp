@@ -11,8 +11,9 @@
 #include <cstdint>
 #include <memory>
 #include <span>
-#include <unordered_set>
 #include <vector>
+
+#include <boost/unordered/unordered_flat_set.hpp>
 
 #include "gpu/backend.hpp"
 #include "gpu/ed25519/key_registry.hpp"
@@ -33,7 +34,10 @@ class SignatureChecker {
   void add(ProcessId signer, ByteView statement, std::span<const std::uint8_t> signature);
 
   // Whether all that were added since the last call are valid.
-  bool all_valid();
+  bool all_valid() { return all_valid(*backend_); }
+  // The same with all hashing and verifying on `backend`, which must not fail.
+  bool all_valid(gpu::Backend& backend);
+  std::size_t waiting() const { return added_ends_.size(); }
 
   std::uint64_t verified() const { return verified_; }  // signatures that were computed
   std::uint64_t known() const { return known_; }        // that were not, having been valid before
@@ -43,7 +47,7 @@ class SignatureChecker {
   struct NameHash {
     std::size_t operator()(const Name& name) const { return name[0]; }
   };
-  using Names = std::unordered_set<Name, NameHash>;
+  using Names = boost::unordered_flat_set<Name, NameHash>;
 
   // Those that are to be verified, in the form that batches have.
   struct Waiting {
@@ -54,18 +58,19 @@ class SignatureChecker {
     std::vector<Name> names;
   };
 
-  Name name_of(ProcessId signer, ByteView statement, std::span<const std::uint8_t> signature) const;
-  bool verify(const Waiting& waiting, bool registered);
+  void sort_out(gpu::Backend& backend);
+  bool verify(gpu::Backend& backend, const Waiting& waiting, bool registered);
   bool is_by_retired_key(const Waiting& waiting, std::size_t index);
-  bool settle(Waiting& waiting, bool registered);
-  void remember(const std::vector<Name>& names);
+  bool settle(gpu::Backend& backend, Waiting& waiting, bool registered);
 
   std::vector<gpu::Bytes32> keys_;
   std::vector<std::pair<std::uint32_t, gpu::Bytes32>> retired_;  // signer and key
-  Secret<32> naming_key_;
+  Secret<16> naming_key_;
   std::unique_ptr<gpu::Backend> backend_;
   gpu::KeyRegistry registry_;
   std::vector<bool> is_registered_;  // by process; its index in the registry is its own
+  std::vector<std::uint8_t> added_;  // of each: the naming key, signer, signature and statement
+  std::vector<std::size_t> added_ends_;
   Waiting of_nodes_;
   Waiting of_others_;
   bool malformed_ = false;

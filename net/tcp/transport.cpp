@@ -41,7 +41,9 @@ Transport::Transport(boost::asio::io_context& io, Keyring keyring, TransportConf
   const std::uint64_t session = random_seed();
   LinkOwner& self = *this;
   for (PeerIndex peer = 0; peer < keyring_.size(); ++peer) {
-    links_.push_back(peer == keyring_.own() ? nullptr : std::make_unique<Link>(peer, session, config_, self));
+    const bool are_clients = config_.listen.host.empty() && std::min(peer, keyring_.own()) >= config_.node_count;
+    links_.push_back(peer == keyring_.own() || are_clients ? nullptr
+                                                           : std::make_unique<Link>(peer, session, config_, self));
   }
 }
 

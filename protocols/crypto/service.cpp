@@ -96,7 +96,7 @@ Digest sha256(std::string_view bytes) {
   const std::span<const std::uint8_t> data = bytes_of(bytes);
   const std::array<std::size_t, 1> ends{data.size()};
   gpu::Bytes32 out{};
-  gpu::compute(*gpu::make_inline_backend(), gpu::DigestBatch{gpu::Hash::kSha256, {data, ends}, out});
+  gpu::compute(*backend_for(data.size()), gpu::DigestBatch{gpu::Hash::kSha256, {data, ends}, out});
   report_hash(digest_of(out).bytes);
   return digest_of(out);
 }
@@ -142,9 +142,17 @@ std::optional<std::string> correct(const Code& code, std::span<const Fragment> f
 }
 
 MerkleTree merkle_tree(std::span<const std::string> leaves) {
-  std::vector<gpu::Bytes32> hashes;
-  for (const std::string& leaf : leaves) hashes.push_back(gpu::merkle_leaf(gpu::Hash::kSha256, bytes_of(leaf)));
-  const std::shared_ptr<gpu::Backend> backend = backend_for(hashes.size() * sizeof(gpu::Bytes32));
+  std::vector<std::uint8_t> bytes;
+  std::vector<std::size_t> ends;
+  for (const std::string& leaf : leaves) {
+    bytes.push_back(0);  // marks a leaf, as in merkle_leaf()
+    bytes.insert(bytes.end(), bytes_of(leaf).begin(), bytes_of(leaf).end());
+    ends.push_back(bytes.size());
+  }
+  std::vector<gpu::Bytes32> hashes(leaves.size());
+  const std::span digests(reinterpret_cast<std::uint8_t*>(hashes.data()), hashes.size() * sizeof(gpu::Bytes32));
+  const std::shared_ptr<gpu::Backend> backend = backend_for(bytes.size() + digests.size());
+  gpu::compute(*backend, gpu::DigestBatch{gpu::Hash::kSha256, {bytes, ends}, digests});
   const gpu::MerkleTree tree(*backend, gpu::Hash::kSha256, std::move(hashes));
   MerkleTree result{digest_of(tree.root()), {}};
   report_hash(result.root.bytes);

@@ -95,6 +95,7 @@ class OnThisMachine(ControllerTest):
         self.assertEqual([(row["load/rate"], row["runs"]) for row in rows], [("50", "2"), ("200", "2")])
         for row in rows:
             self.assertEqual((row["linearizability"], row["parameters"]), ("holds", "'=<b>&"))
+            self.assertGreaterEqual(float(row["latency_ms_p99_low"]), 0)
             self.assertLess(float(row["latency_ms_p99_low"]), float(row["latency_ms_p99_high"]))
         figure = ElementTree.parse(self.out / "latency_p99.svg")
         self.assertEqual(len(figure.find("{*}polyline").get("points").split()), 2)
@@ -118,6 +119,35 @@ class OnThisMachine(ControllerTest):
         closed, overloaded = (float(point.split(",")[1]) for point in curve)
         self.assertLess(overloaded, closed, "the curve rises")
         self.assertIn("are totals", self.run_verb("load", STORE, "--rate=0", "--runs=2"))
+
+    def test_sessions_follow_the_rate_and_generators_share_it(self):
+        self.run_verb("load", STORE | {"load": {"rate": 900, "warm_up": 0, "seconds": 1}}, "--generators=3")
+        metrics = self.result()["metrics"]
+        self.assertEqual(metrics["sessions"], 900)
+        self.assertAlmostEqual(metrics["operations"], 900, delta=200)
+        self.assertEqual([row["node"] for row in self.table("nodes.csv")][3:], ["load", "load-1", "load-2"])
+
+    def test_saturation_is_found_and_its_cause_named(self):
+        store = STORE | {"protocol": "pbft", "n": 4, "load": {"simulated": True, "mix": "0:1:0", "value_bytes": 1000}}
+        store["parameters"] = {"request_ticks": 50000, "status_ticks": 50000, "retry_ticks": 50000}
+        store["parameters"]["checkpoint_interval"] = 1000  # so that no replica falls out of the window
+        links = {"scheduler": "events", "latency": 10}
+        for kind, most, more in [
+            ("link", 100, {"network": links | {"bandwidth": {"bytes": 400}}}),  # the primary sends a value four times
+            ("CPU", 100, {"network": links, "crypto": {"sign": 0, "verify": 2.5}}),  # a request and three votes
+            ("generator", 40, {"network": links, "load": store["load"] | {"sessions": 2}}),  # five links per request
+        ]:
+            self.run_verb("load", store | more, "--saturate", "--rate=30")
+            (found,) = self.result()["saturation"]
+            self.assertEqual(found["bottleneck"]["kind"], kind)
+            self.assertTrue(0.6 * most < found["served"] < 1.15 * most, found)
+            self.assertIn("overloaded", (self.out / "latency_p50.svg").read_text())
+
+    def test_a_module_of_the_user_runs_beside_built_in_ones(self):
+        own = ["--source", shutil.copy(PROGRAM.parent / "modules/raft.so", self.folder / "own.so")]
+        self.run_verb("load", STORE | {"protocol": {"sweep": ["raft", "pbft"]}, "n": 4}, *own)
+        others = STORE | {"protocol": {"sweep": ["hotstuff", "pbft"]}, "n": 4}
+        self.assertIn("the protocol of --source", self.run_verb("load", others, *own, status=2))
 
     def test_finished_runs_are_resumed_once(self):
         sweep = STORE | {"load": STORE["load"] | {"seconds": {"sweep": [0.2, 3]}}}
@@ -186,6 +216,10 @@ class OnThisMachine(ControllerTest):
             (["--set", 'load/rate={"sweep": [1, -1]}'], "(where load/rate = -1)"),
             (["--predict", "--predict-n=2", "--set", "parameters/vote_quorum=3"], "--predict-n: with n = 2"),
             (["--set", "load/simulated=true", "--set", "network/duplication=0.1"], "duplication: expected none"),
+            (["--hosts=n[3-1]"], "expected a range"),
+            (["--hosts-folder=a\nb"], "--hosts-folder: expected no line break"),
+            (["--launcher=mpirun"], "--launcher: expected --hosts"),
+            (["--generators=3"], "no more generators than sessions"),
             (["--history", self.folder / "history"], "--history: expected a single run"),
         ]:
             self.assertIn(text, self.run_verb("load", STORE, *options, status=2))
@@ -305,11 +339,9 @@ class OnHosts(ControllerTest):
         small = rig.folder / "home/small"
         rig.shell("host2", f"mkdir {small}; mount -t tmpfs -o size=64k small {small}")
         self.assertRegex(self.refusal("--hosts=host2", "--hosts-folder=small"), "host host2: .*No space left")
-        libraries = subprocess.check_output(["ldd", PROGRAM], text=True).split()
-        sodium = Path(next(word for word in libraries if "/libsodium" in word)).resolve()
-        rig.shell("host3", f"mount --bind /dev/null {sodium}")
-        self.addCleanup(rig.shell, "host3", f"umount {sodium}")
-        self.assertRegex(self.refusal("--hosts=host3"), "host host3: .*libsodium")
+        rig.shell("host3", "ip route add unreachable 10.78.0.1")
+        self.addCleanup(rig.shell, "host3", "ip route del unreachable 10.78.0.1")
+        self.assertRegex(self.refusal("--hosts=host0,host3"), "host host0: host3 cannot reach it at 10.78.0.1:")
 
     def test_other_code_is_refused(self):
         self.run_verb("up", BRACHA, "--hosts=host0", "--hosts-folder=altered")

@@ -5,7 +5,9 @@
 #include "tests/fuzz/fuzz.hpp"
 
 std::vector<parley::fuzz::Input> parley::fuzz::fuzz_seeds() {
-  return {input_of("a\n  me@b.example=10.0.0.2:7000 # the second\n\nc=[::1]:80\nd=fe80::1%eth0\r\n")};
+  return {input_of("a\n  me@b.example=10.0.0.2:7000 # the second\n\nc=[::1]:80\nd=fe80::1%eth0\r\n"),
+          input_of("n[01-03,7],m slots=2\nk:4\n"),
+          input_of("[a]\nw[a:c]:22 ansible_host='x' parley_listen=y\n[b:children]\na\n[b:vars]\nansible_user = u\n")};
 }
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
@@ -13,7 +15,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   try {
     for (const cli::hosts::Host& host : cli::hosts::parse_host_file(fuzz::text_of(data, size), "fuzz")) {
       check(cli::is_host_name(host.name), "a host has a name");
-      for (const std::string& part : {host.user, host.address})
+      for (const std::string& part : {host.user, host.address, host.listen})
         check(part.empty() || cli::is_host_name(part), "no part is an option or has a meaning for a shell");
     }
   } catch (const InputError& error) {

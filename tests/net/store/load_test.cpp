@@ -6,10 +6,32 @@
 #include <set>
 #include <string>
 
+#include "net/store/load_signs.hpp"
 #include "tests/net/store/fake_session.hpp"
 
 namespace parley::store {
 namespace {
+
+// A request is due every 100 ns. A server takes `service` for each, and its answer then travels for 20,000 ns.
+std::vector<Exchange> through_one_queue(std::uint64_t service) {
+  std::vector<Exchange> history;
+  for (std::uint64_t due = 0, free = 0; due < 100'000; due += 100) {
+    free = std::max(free, due) + service;
+    history.push_back({0, {}, Answer{}, due, free + 20'000, due});
+  }
+  return history;
+}
+
+TEST(LoadSigns, AGrowingQueueIsOverloadAndALongLinkIsNot) {
+  EXPECT_FALSE(is_overloaded(through_one_queue(99), 0));
+  EXPECT_TRUE(is_overloaded(through_one_queue(115), 0));
+  EXPECT_TRUE(has_spare_capacity(through_one_queue(99), 0));
+  EXPECT_FALSE(has_spare_capacity(through_one_queue(200), 0));
+  std::vector<Exchange> starved = through_one_queue(1);
+  for (std::size_t at = 0; at < starved.size(); at += 5) starved[at].answered = 130'000;
+  EXPECT_TRUE(is_overloaded(starved, 0));
+  EXPECT_FALSE(is_overloaded({}, 0));
+}
 
 TEST(Workload, FollowsItsMix) {
   Workload workload({.gets = 1, .puts = 2, .swaps = 1, .keys = 10, .value_bytes = 12}, 7);

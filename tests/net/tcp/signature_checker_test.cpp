@@ -7,6 +7,10 @@
 #include <gtest/gtest.h>
 #include <vector>
 
+#include <boost/asio/executor_work_guard.hpp>
+
+#include "net/tcp/verifier.hpp"
+
 namespace parley::tcp {
 namespace {
 
@@ -70,6 +74,35 @@ TEST_F(SignatureChecks, OneWrongSignatureIsEnough) {
     EXPECT_FALSE(all_valid(checker, all)) << wrong;
   }
   EXPECT_TRUE(all_valid(checker, certificate(kSigners))) << "refusals leave nothing behind";
+}
+
+TEST_F(SignatureChecks, AForgeryThatComesTwiceIsRefusedAndSpoilsNoOthers) {
+  SignatureChecker checker(keys(), kNodes);
+  Statement forged = sign(6, 1);
+  forged.text.back() ^= std::byte{1};
+  EXPECT_FALSE(all_valid(checker, {forged, sign(6, 1), forged, sign(6, 1)}));
+  EXPECT_TRUE(all_valid(checker, {sign(6, 1)}));
+  EXPECT_EQ(checker.verified(), 2U);
+  EXPECT_FALSE(all_valid(checker, {forged}));
+}
+
+TEST_F(SignatureChecks, EachVerdictFromAnotherThreadComesOnceWhetherAwaitedOrNot) {
+  boost::asio::io_context io;
+  const auto work = boost::asio::make_work_guard(io);
+  SignatureChecker checker(keys(), kNodes);
+  Verifier verifier(io, {3, {}});
+  std::vector<bool> verdicts;
+  for (std::uint8_t batch = 0; batch < 4; ++batch) {
+    std::vector<Statement> all = certificate(200, batch);
+    if (batch % 2 == 1) all[150].text.back() ^= std::byte{1};
+    for (const Statement& each : all)
+      checker.add(each.signer, each.text, {raw(each.signature.data()), each.signature.size()});
+    verifier.start(checker, [&](bool are_valid) { verdicts.push_back(are_valid); });
+    if (batch < 2) verifier.finish();
+    while (verdicts.size() == batch) io.run_one();
+  }
+  io.poll();
+  EXPECT_EQ(verdicts, (std::vector{true, false, true, false}));
 }
 
 TEST_F(SignatureChecks, AStrangerOrAShortSignatureIsRefused) {

@@ -1,0 +1,53 @@
+#include "net/store/load_signs.hpp"
+
+#include <algorithm>
+
+namespace parley::store {
+namespace {
+
+std::span<const Exchange> due_from(std::span<const Exchange> history, std::uint64_t from) {
+  return {std::ranges::lower_bound(history, from, {}, &Exchange::due), history.end()};
+}
+
+// The mean number of requests that were due and not yet answered, from the first to the last of `part` being due.
+double mean_outstanding(std::span<const Exchange> history, std::span<const Exchange> part) {
+  const std::uint64_t from = part.front().due;
+  const std::uint64_t to = part.back().due + 1;
+  double sum = 0;
+  for (const Exchange& one : history)
+    sum += static_cast<double>(std::clamp(one.answer ? one.answered : to, from, to) - std::clamp(one.due, from, to));
+  return sum / static_cast<double>(to - from);
+}
+
+}  // namespace
+
+// Compares the queue in the second quarter with that in the last. Counting answers would take the first round trips of
+// a long link for overload, and medians would miss it where a store serves some clients first.
+bool is_overloaded(std::span<const Exchange> history, std::uint64_t from) {
+  constexpr std::ptrdiff_t kBurst = 10;  // so many can wait by chance
+  constexpr double kExcess = 0.05;       // of the arrivals in between
+  constexpr double kBeyondJitter = 1.2;
+  const std::span<const Exchange> measured = due_from(history, from);
+  const auto waited = [&](const Exchange& one) { return one.asked > measured.back().due; };
+  if (std::ranges::count_if(measured, waited) > std::max(kBurst, std::ssize(measured) / 10)) return true;
+  if (std::ssize(measured) < 4 * kBurst) return false;
+  const std::size_t quarter = measured.size() / 4;
+  const double before = mean_outstanding(history, measured.subspan(quarter, quarter));
+  const double after = mean_outstanding(history, measured.last(quarter));
+  return after >= kBeyondJitter * before &&
+         after - before > std::max<double>(kBurst, kExcess * static_cast<double>(2 * quarter));
+}
+
+// The quickest may be of the warm-up, when no queue had formed yet.
+bool has_spare_capacity(std::span<const Exchange> history, std::uint64_t from, std::uint64_t quickest) {
+  const std::span<const Exchange> measured = due_from(history, from);
+  std::uint64_t sum = 0;
+  for (const Exchange& one : history) {
+    if (!one.answer) return false;
+    quickest = std::min(quickest, one.answered - one.asked);
+    if (one.due >= from) sum += one.answered - one.asked;
+  }
+  return !measured.empty() && sum / measured.size() < 2 * quickest;
+}
+
+}  // namespace parley::store

@@ -1,0 +1,98 @@
+"""Hosts as they are rented: rented_test.py PROGRAM [unittest options]. They are namespaces, as in hosts_test.py.
+
+Runs "bracha" and "raft".
+"""
+
+import shutil
+import signal
+import subprocess
+import sys
+import unittest
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+from hosts_test import BRACHA, PROGRAM, STORE, ControllerTest, namespace_hosts
+
+
+@unittest.skipUnless(namespace_hosts.is_possible(), "needs root, namespaces, iproute2 and sshd")
+class Rented(ControllerTest):
+    def rent(self, count, sshd_config="", ssh_config=""):
+        self.rig = self.enterContext(namespace_hosts.NamespaceHosts(count, PROGRAM.parent, sshd_config))
+        with (self.rig.folder / "ssh_config").open("a") as file:
+            file.write("HostKeyAlias host\n" + ssh_config)
+        return self.rig
+
+    def wrap(self, command):
+        return self.rig.beside(command)
+
+    def hosts(self, member):
+        return [host[member] for host in self.result()["hosts"]]
+
+    def test_a_host_needs_no_libraries(self):
+        rig = self.rent(1)
+        for word in subprocess.check_output(["ldd", PROGRAM], text=True).split():
+            if any(f"/lib{name}" in word for name in ("sodium", "z3", "mpi", "stdc++", "fmt", "protobuf")):
+                rig.shell("host0", f"mount --bind /dev/null {Path(word).resolve()}")
+        self.run_verb("load", STORE, "--hosts=host0")
+
+    @unittest.skipUnless(shutil.which("nft"), "needs nftables")
+    def test_behind_address_translation(self):
+        rig = self.rent(2)
+        rig.shell("hub", "echo 1 >/proc/sys/net/ipv4/ip_forward; nft add table n; ip route add 10.79.0.0/24 dev lan")
+        for hook in ("prerouting", "output", "postrouting"):
+            rules = "".join(f"ip daddr 10.79.0.{i} dnat to 10.78.0.{i};" for i in (1, 2))
+            rules = "masquerade;" if hook == "postrouting" else rules
+            rig.shell("hub", f"nft 'table n {{ chain {hook}_ {{ type nat hook {hook} priority 0; {rules} }}; }}'")
+        for name, other in (("host0", 2), ("host1", 1)):
+            rig.shell(name, f"ip route add 10.79.0.{other} via 10.78.255.254; ip route add unreachable 10.78.0.{other}")
+        self.run_verb("load", STORE, "--hosts=10.79.0.[1-2]", "--generators=2")
+        self.assertEqual(self.hosts("address"), ["10.79.0.1", "10.79.0.2"])
+        self.assertEqual(self.hosts("listen"), ["10.78.0.1", "10.78.0.2"])
+        self.assertEqual([len(row) for row in self.hosts("round_trip_ms")], [2, 2])
+        self.assertEqual([row["host"] for row in self.table("nodes.csv")][3:], ["10.79.0.2", "10.79.0.1"])
+
+    def test_a_folder_is_text_under_every_shell(self):
+        rig = self.rent(1)
+        passwd = (rig.folder / "passwd").read_text()
+        folder = "-a\\';touch marker;# $(touch marker) !! \"*:"
+        for shell in ("sh", "fish", "tcsh"):
+            with self.subTest(shell=shell):
+                path = shutil.which(shell) or self.skipTest(f"needs {shell}")
+                (rig.folder / "passwd").write_text(passwd.replace("home:/bin/sh", "home:" + path))
+                self.run_verb("up", BRACHA, "--hosts=host0", "--hosts-folder=" + folder)
+                self.assertEqual([file.name for file in rig.home("host0").glob("[!.]*")], [folder])
+
+    def test_the_host_files_of_other_tools(self):
+        self.rent(2, "Port 2200\n", "Host host*\nPort 2200\n")
+        file = self.folder / "list"
+        inventory = "[a]\nx ansible_host=10.78.0.1 note='a # b'\n10.78.0.[2:2]\n[b]\nx\n[c:children]\na\n"
+        inventory += "[all:vars]\nansible_port=22\n[c:vars]\nansible_port = 2200\n"
+        for text in ("host0 slots=2 max-slots=4\nhost1:2\n", "host[0-1]\n", inventory):
+            file.write_text(text)
+            self.run_verb("up", BRACHA, "--hosts-file", file)
+            self.assertEqual(self.hosts("hostname"), ["host0", "host1"])
+        for text in ("all:\n  hosts:\n", "host0 ansible_ssh_common_args='-J host1'", "host0 slot=1", "[a:b]"):
+            file.write_text(text)
+            self.assertIn("list: line 1: expected", self.run_verb("up", BRACHA, "--hosts-file", file, status=2))
+
+    def test_a_jump_host_with_a_banner_and_few_logins_at_once(self):
+        (self.folder / "banner").write_text("----------\nWelcome\n----------\n")
+        self.rent(2, f"MaxStartups 2\nBanner {self.folder}/banner\n", "Host n*\nHostName host1\nProxyJump host0\n")
+        self.assertIn("6 hosts are ready", self.run_verb("up", BRACHA, "--hosts=n[1-3,7-9]"))
+        self.assertIn("Permission denied", self.run_verb("up", BRACHA, "--hosts=stranger@host0", status=2))
+
+    def test_runs_are_resumed_only_in_their_setting(self):
+        config = self.rent(2).folder / "ssh_config"
+        before = config.read_text()
+        sweep = STORE | {"load": STORE["load"] | {"seconds": {"sweep": [0.1, 300]}}}
+        for host, folder, is_kept in ((0, "a", False), (0, "b", False), (1, "a", False), (0, "a", True)):
+            config.write_text(f"{before}HostName host{host}\n")
+            process = self.start("load", sweep, "--hosts=alias", "--hosts-folder", folder)
+            first = next(line for line in process.stdout if line.startswith("point 1"))
+            process.send_signal(signal.SIGINT)
+            self.finish(process, 3)
+            self.assertEqual("kept from before" in first, is_kept)
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)

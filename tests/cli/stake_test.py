@@ -1,0 +1,69 @@
+"""Validator sets of real size and shape: stake_test.py PROGRAM [unittest options]."""
+
+import json
+import sys
+import unittest
+
+sys.dont_write_bytecode = True
+from hosts_test import ControllerTest
+
+LONG_TAIL = [10**18 // (rank + 3) ** 2 + 1 for rank in range(100)]  # beyond the 53 bits of a double
+
+
+class Stake(ControllerTest):
+    def staked(self, protocol, text, **more):
+        (self.folder / "stake").write_text(text)
+        return {"protocol": protocol, "parameters": {"stake": {"file": "stake"} | more}}
+
+    def test_each_format_gives_the_same_weights(self):
+        weights = LONG_TAIL[:7]
+        validators = [{"name": "v", "power": str(weight)} for weight in weights]
+        for text, more in [
+            (json.dumps({"chain_id": "c", "validators": validators}), {}),
+            (json.dumps({"consensus": {"validators": validators}}), {}),
+            (json.dumps({"result": {"validators": [{"voting_power": str(w)} for w in weights], "total": "7"}}), {}),
+            ("name,Voting Power,rank\n" + "".join(f'"a, b",{weight},1\n' for weight in weights), {}),
+            ("bonded;power\n" + "".join(f"{weight};1\n" for weight in weights), {"column": "bonded"}),
+            ("\n".join(map(str, weights)), {}),
+        ]:
+            self.run_verb("simulate", self.staked("tendermint", text, **more))
+            read = json.loads(next(self.out.glob("*.trace.jsonl")).read_text().splitlines()[0])["experiment"]
+            self.assertEqual((read["n"], read["t"], read["parameters"]["stake"]), (7, (sum(weights) - 1) // 3, weights))
+
+    def test_bad_files_are_refused_with_their_place(self):
+        for text, error in [
+            ("power\n5\n0\n", "line 3: expected a whole voting power"),
+            ("name,power\na,1,000\n", "line 2: expected 2 fields"),
+            ("stake,power\n1,2\n", "line 1: expected exactly one column"),
+            (f"{2**60}\n" * 17, "add up to at most 2^60"),
+            ('{"validators": [{"power": 1.5}]}', "/validators/0/power: expected"),
+            ('{"validators": []}', "at least one validator"),
+            ('{"result": {"validators": [{"voting_power": "1"}], "total": "99"}}', "expected the whole set"),
+        ]:
+            self.assertIn(error, self.run_verb("simulate", self.staked("tendermint", text), status=2))
+
+    def test_a_hundred_validators(self):
+        self.run_verb("simulate", self.staked("tendermint", "\n".join(map(str, LONG_TAIL))))
+
+    def test_the_coin_falls_while_most_servers_are_silent(self):
+        experiment = self.staked("common_subset", "\n".join(str(w << 40) for w in (40, 30, 20, 5, 3, 1, 1)))
+        self.run_verb("attack", experiment, "--budget=50")
+        self.run_verb("up", experiment, "--seconds=60")
+        experiment["faults"] = {"byzantine": [{"process": i, "strategies": [{"type": "mute"}]} for i in range(2, 7)]}
+        self.run_verb("simulate", experiment)
+        self.run_verb("up", experiment, "--seconds=60")
+
+    def test_withheld_certificates_cost_bullshark_little_more_than_silence(self):
+        def latency(strategy):
+            experiment = {"protocol": "bullshark", "n": 10, "t": 3, "parameters": {"clients": 10, "operations": 10}}
+            experiment["network"] = {"scheduler": "events", "latency": {"type": "uniform", "min": 5, "max": 10}}
+            experiment["faults"] = {"byzantine": [{"process": 0, "strategies": [strategy]}]}
+            self.run_verb("simulate", experiment, "--json", self.folder / "result")
+            return json.loads((self.folder / "result").read_text())["metrics"]["latency"]
+
+        selective = {"type": "drop_to_some", "to": [5, 6, 7, 8, 9], "messages": ["Certificate"]}
+        self.assertLess(latency(selective), 2 * latency({"type": "mute"}))
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
