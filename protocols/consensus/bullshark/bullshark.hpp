@@ -16,7 +16,7 @@ using Round = std::uint64_t;  // from 1; the even ones have anchors
 
 struct Config {
   std::uint32_t n = 4;
-  std::uint32_t t = 1;
+  std::uint64_t t = 1;
   Stake stake = {};
   std::uint32_t block_requests = 16;  // per vertex
   std::uint32_t timeout_ticks = 100;  // the wait for an anchor or its votes
@@ -41,7 +41,7 @@ struct Vertex {
   consensus::Batch requests;
 };
 
-// The signer acknowledges no other vertex of that round and author.
+// The signer holds the parents, and acknowledges no other vertex of that round and author.
 struct Ack {
   Round round = 0;
   ProcessId author;
@@ -74,6 +74,13 @@ struct Checkpoint {
 struct Status {
   Round checkpoint = 0;
   std::map<Round, ProcessSet> authors;
+};
+
+// Asks the sender of a vertex for the parents that are missing here.
+struct Fetch {
+  Round round = 0;
+  ProcessSet certificates;  // by author; the vertices are here
+  ProcessSet vertices;      // with their certificates
 };
 
 struct RoundTimeout {};
@@ -125,7 +132,7 @@ struct Protocol {
   using Durable = bullshark::Durable;
   using Record = bullshark::Record;
   using Message = std::variant<consensus::ClientRequest, Vertex, Signed<Ack>, Certificate<Ack>, consensus::Reply,
-                               Signed<Claim>, Status, CertifiedVertex, Checkpoint>;
+                               Signed<Claim>, Status, CertifiedVertex, Checkpoint, Fetch>;
   using Timer = std::variant<RoundTimeout, StatusDue, consensus::RetryDue, consensus::AskDue>;
   using Output = problems::ReplicatedLogOutput;
   using Problem = problems::ReplicatedLog;
