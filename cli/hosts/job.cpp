@@ -156,7 +156,9 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
     if (!run.failure.empty()) result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, run.failure});
     report_faults_missed_by_cluster(experiment, {}, run.seconds, result);
   }
-  if (job.load) {
+  if (stop && !has_load_results(cluster, run)) {
+    result.verdicts.push_back({"answers", Verdict::kUnknown, 0, "interrupted before the load began"});
+  } else if (job.load) {
     VerbResult load = result_of_load(fleet, cluster, run);
     add_bottleneck(usage, *job.load, load);
     add_load(std::move(load), details, result);

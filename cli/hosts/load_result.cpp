@@ -57,6 +57,12 @@ void add_generator(const VerbResult& one, std::uint32_t index, VerbResult& all) 
 
 }  // namespace
 
+bool has_load_results(const RemoteCluster& cluster, const FinishedRun& run) {
+  for (std::uint32_t index = 0; index < cluster.generators(); ++index)
+    if (!std::filesystem::exists(run.files.path / generator_file(index, "") / kLoadResult)) return false;
+  return true;
+}
+
 VerbResult result_of_load(const Fleet& fleet, const RemoteCluster& cluster, const FinishedRun& run) {
   VerbResult all;
   store::Histogram latencies;

@@ -5,6 +5,9 @@
 
 namespace parley::cli::hosts {
 
+// A generator that is interrupted while it starts leaves none.
+bool has_load_results(const RemoteCluster& cluster, const FinishedRun& run);
+
 // After the cluster's files were fetched. Throws EnvironmentError if a generator failed.
 VerbResult result_of_load(const Fleet& fleet, const RemoteCluster& cluster, const FinishedRun& run);
 
