@@ -18,7 +18,7 @@ double growth_rate(const nlohmann::json& before, const nlohmann::json& after, co
 // what remains.
 nlohmann::json name_bottleneck(const Utilisation& used) {
   constexpr double kBusyCpu = 0.85;
-  constexpr double kBusyDisk = 0.6;  // a leader's and a follower's syncs take turns
+  constexpr double kBusyInTurns = 0.6;  // a leader and its followers wait for each other
   const auto named = [](const char* kind, const std::string& evidence) {
     return nlohmann::json{{"kind", kind}, {"evidence", evidence}};
   };
@@ -28,7 +28,8 @@ nlohmann::json name_bottleneck(const Utilisation& used) {
   if (used.thread.share >= kBusyCpu) return named("CPU", busy(used.thread));
   if (used.has_spare_capacity) return named("generator", "requests hardly queued in the store; raise --sessions");
   if (used.host.share >= kBusyCpu) return named("CPU", busy(used.host));
-  if (used.disk.share >= kBusyDisk) return named("disk", busy(used.disk));
+  if (used.thread.share >= std::max(kBusyInTurns, used.disk.share)) return named("CPU", busy(used.thread));
+  if (used.disk.share >= kBusyInTurns) return named("disk", busy(used.disk));
   if (const Busiest& cpu = used.host.share > used.thread.share ? used.host : used.thread;
       cpu.share + used.disk.share >= kBusyCpu)
     return named(cpu.share > used.disk.share ? "CPU" : "disk", busy(cpu) + ", in turns with syncs: " + busy(used.disk));
