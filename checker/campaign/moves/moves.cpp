@@ -113,7 +113,8 @@ void Moves::draw_profile() {
   const bool has_liars = options.faulty > 0 && may_draw<Craft>(run_.space());
   if (model_.holds && options.copies_worlds && !has_liars && !options.timed && rng_.chance(odds_.profile.bare_quorums))
     profile_.bare_quorums = rng_.next();
-  if (world_.setup->rewinds && !model_.lockstep && run_.space().options.copies_worlds) {
+  if (world_.setup->rewinds && !model_.lockstep && options.copies_worlds &&
+      (!model_.timed || rng_.chance(odds_.lies.if_timed))) {
     profile_.replace = level(true, odds_.levels.replace);
     profile_.add = level(true, odds_.levels.add);
     profile_.echoes_votes = rng_.chance(odds_.lies.echo_votes);
