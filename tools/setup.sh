@@ -13,7 +13,8 @@ parley_packages=(
 # Tests that need these are skipped without them: a browser, for the page of explore --serve; the libraries
 # of docs/libraries.md; the runtimes of nodes in other languages; a debugger; an SSH server and ip, for hosts in
 # network namespaces.
-parley_optional=(chromium gdb libraft-dev golang-etcd-server-dev golang-go ruby nodejs openssh-server iproute2)
+parley_optional=(chromium gdb libraft-dev golang-etcd-server-dev golang-go ruby nodejs openssh-server iproute2
+  nftables fish tcsh)
 
 parley_fail() {
   echo "parley: $*" >&2
