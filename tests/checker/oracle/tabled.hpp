@@ -66,7 +66,7 @@ struct Protocol {
     const auto draw = [&](oracle::If guard, unsigned coin) {
       if (guard == oracle::If::kChoice) return context.choose(2) == 1;
       const std::array shares{context.sign(CommonCoinName{0, coin})};
-      return coin_detail::value_of(shares, 0, context.choices()) % 2 == 1;
+      return coin_detail::value_of(1, shares, 0, context.choices()).value() % 2 == 1;
     };
     for (const oracle::Act& act : react(config.program, context.self().value, state, input, draw)) {
       const Topic topic{act.value >= 2, act.value % 2 == 1};
