@@ -18,9 +18,9 @@ def counterexample_page(name: str, entry: str, program: Path, checkout: Path) ->
         # The page quotes its command, so the paths are those that a reader would type.
         Path(folder, "examples").symlink_to(checkout / "examples")
         # The search samples, and its threads race, so one campaign may miss a deep flaw.
-        for seed in ([], ["--seed=2"], ["--seed=3"], ["--seed=4"]):
-            run = subprocess.run(["build/parley", *shlex.split(command[1], comments=True), *seed], executable=program,
-                                 cwd=folder, capture_output=True, text=True, check=False)
+        for seed in range(1, 5):
+            run = subprocess.run(["build/parley", *shlex.split(command[1], comments=True), f"--seed={seed}"],
+                                 executable=program, cwd=folder, capture_output=True, text=True, check=False)
             if run.returncode not in (0, 3):
                 break
         pages = sorted(Path(folder).glob("out/*.html"))
