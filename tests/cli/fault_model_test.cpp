@@ -48,7 +48,8 @@ TEST_F(FaultModel, ACampaignEndsAtItsMemoryLimitAndOnSigterm) {
 TEST_F(FaultModel, TheScenarioOfATimedFindingPassesOnceItIsFixed) {
   for (const std::string verb : {"explore", "attack", "simulate"}) {
     const std::string untimed = verb == "attack" ? "" : " --set attack={}";
-    expect_status(1, "parley " + verb + on("takeover") + "--set parameters/wait=99 --out " + verb + untimed);
+    std::string command = "parley " + verb + on("takeover");
+    expect_status(1, command.append("--set parameters/wait=99 --out ").append(verb).append(untimed));
     expect_status(1, "parley test " + verb + source("takeover"));
     expect_status(0, "parley test " + verb + source("takeover") + "--set parameters/wait=122");
   }

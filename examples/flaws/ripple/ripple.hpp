@@ -52,7 +52,9 @@ struct Protocol {
   static bool trusts(const Config& config, ProcessId self, ProcessId other) {
     return 2 * self.value < config.n ? other.value < list_size(config) : other.value >= config.n - list_size(config);
   }
-  static bool enough(const Config& config, std::size_t count) { return 5 * count >= 4 * list_size(config); }
+  static bool enough(const Config& config, std::size_t count) {
+    return 5 * count >= std::size_t{4} * list_size(config);
+  }
 
   static void on_start(const Config&, State& state, Ctx& context) {
     context.broadcast(state.positions[context.self()] = Position{0, {static_cast<std::uint32_t>(context.choose(2))}});
