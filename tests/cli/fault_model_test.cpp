@@ -57,6 +57,12 @@ TEST_F(FaultModel, TheScenarioOfATimedFindingPassesOnceItIsFixed) {
   expect_status(0, "parley test slow" + source("retry") + "--set parameters/timeout=20");
 }
 
+// In this design two validators lock on different values, and nothing releases them.
+TEST_F(FaultModel, AStallNamesTheLockThatBlocksIt) {
+  expect_output(1, "parley test $SOURCE/examples/flaws/ibft/attack.scenario --source $SOURCE/examples/flaws/ibft",
+                "never changes again,\n                lock: [] -> [Prepare{");
+}
+
 TEST_F(FaultModel, AScenarioWithoutEvidenceIsUnknown) {
   const std::string silent = "set protocol=bracha\nset n=4\nset t=1\nset parameters/sender=3\nbyzantine p3\nrun\n";
   for (const char* ending : {"", "expect agreement\n"}) {

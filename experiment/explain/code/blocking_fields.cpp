@@ -72,6 +72,7 @@ class UndoExperiments {
         if (undone != nullptr && undone->field.step == at) undo(run, *undone);
       }
       run.lose(losses_);
+      stop_byzantine(run);
       Rng rng(1);
       run.complete(kFurtherSteps, rng);
       is_fulfilled = !run.observed.fails;
@@ -84,6 +85,14 @@ class UndoExperiments {
  private:
   static reflect::Ref state_in(NeighbourRun& run, ProcessId id) {
     return run.script_world().state_to_alter(id).honest.ref();
+  }
+
+  // Beyond the script they would follow the protocol, and so end the stall themselves.
+  void stop_byzantine(NeighbourRun& run) const {
+    for (const faults::ByzantineFault& fault : script_.config.plan.byzantine) {
+      const ScriptEvent crash{world::EventKind::kCrash, fault.process, {}, {}, {}, {}};
+      run.follow({&crash}, false);
+    }
   }
 
   static void undo(NeighbourRun& run, FieldHistory& history) {
