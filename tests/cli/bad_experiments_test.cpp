@@ -247,8 +247,8 @@ TEST(BadExperiments, TheProjectsOwnExamplesAreGood) {
   std::size_t seen = 0;
   const std::filesystem::path examples = std::filesystem::path(source_dir()) / "examples";
   for (auto it = std::filesystem::recursive_directory_iterator(examples); it != std::filesystem::end(it); ++it) {
-    // These protocols need --source or --bin.
-    for (const char* folder : {"starter", "dht", "flaws", "bounds", "tla"})
+    // These need --source, --bin or --servers.
+    for (const char* folder : {"starter", "dht", "flaws", "bounds", "tla", "servers"})
       if (it->path().filename() == folder) it.disable_recursion_pending();
     if (it->is_directory() && it->path().filename() == "quantas") it.disable_recursion_pending();  // quantas_test.cpp
     if (it->path().extension() != ".json") continue;

@@ -119,7 +119,9 @@ class SchemaTest(unittest.TestCase):
         self.assertGreater(len(self.visited), 40)
 
     def test_examples_are_valid(self) -> None:
-        files = [file for file in (ROOT / "examples").rglob("*.json") if "quantas" not in file.relative_to(ROOT).parts]
+        other_formats = {"quantas", "servers"}
+        files = [file for file in (ROOT / "examples").rglob("*.json")
+                 if other_formats.isdisjoint(file.relative_to(ROOT).parts)]
         self.assertGreater(len(files), 50)
         for file in files:
             with self.subTest(file=file.name):
