@@ -46,7 +46,7 @@ struct Odds {
 
   // Of aimed lies.
   struct OfLies {
-    double if_timed = 0.15;   // per fault profile; a timed run has many moves per round, and each would try a lie
+    double if_timed = 0.15;   // per fault profile, where delays have a bound: each of its many moves would try a lie
     double echo_votes = 0.7;  // these four are per fault profile
     double echo_to_author = 0.5;
     double withhold_votes = 0.85;

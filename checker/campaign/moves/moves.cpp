@@ -114,7 +114,7 @@ void Moves::draw_profile() {
   if (model_.holds && !has_liars && !options.timed && rng_.chance(odds_.profile.bare_quorums))
     profile_.bare_quorums = rng_.next();
   if (world_.setup->rewinds && !model_.lockstep && options.copies_worlds &&
-      (!model_.timed || rng_.chance(odds_.lies.if_timed))) {
+      (!model_.delta || rng_.chance(odds_.lies.if_timed))) {
     profile_.replace = level(true, odds_.levels.replace);
     profile_.add = level(true, odds_.levels.add);
     profile_.echoes_votes = rng_.chance(odds_.lies.echo_votes);

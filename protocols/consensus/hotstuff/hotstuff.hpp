@@ -282,7 +282,8 @@ struct Protocol {
                                       unsafe_unless("ignore_lock", "false"), unsafe_unless("max_view", "0"),
                                       unsafe_if<&never_retransmits>("status_ticks")};
   static std::uint32_t quorum(const Config& config) { return (config.n + config.t) / 2 + 1; }
-  static constexpr auto kInvariants = with_invariants(kStateInvariants, signs_once<Ballot, &Ballot::view>("one_ballot"));
+  static constexpr auto kInvariants =
+      with_invariants(kStateInvariants, signs_once<Ballot, &Ballot::view>("one_ballot"));
   static constexpr auto kRanges = kSafeRanges;
 
   static State initial(const Config& config, ProcessId self, const Durable& durable);

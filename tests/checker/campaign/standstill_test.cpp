@@ -72,7 +72,7 @@ TEST(Storm, DoesNotProlongARunWhosePropertiesAreFulfilled) {
   const CampaignResult result = run_campaign<Rally>(short_runs(), {.alarm_ticks = 1'000'000});
   EXPECT_FALSE(result.finding);
   EXPECT_GE(result.coverage.longest_run, kHealthySteps);
-  EXPECT_LT(result.coverage.steps, 3 * kHealthySteps * result.runs);  // a few runs linger on purpose
+  EXPECT_LT(result.coverage.steps, result.runs * 3 * kHealthySteps);  // a few runs linger on purpose
 }
 
 TEST(Storm, IsJudgedOnTheWholeRunAndTracedInPart) {
