@@ -97,9 +97,10 @@ concept Monitor = std::copyable<M> && requires(M& monitor, const M& seen, Proces
   {std::span<const PropertyInfo>(M::kProperties)};
   monitor.observe(who, output);
   { seen.broken() } -> std::same_as<PropertySet>;
-  requires std::same_as<decltype(seen.witnessed()), PropertySet> ||(!has_property_of<M>(PropertyKind::kSometimes));
-  requires std::same_as<decltype(seen.unfulfilled()), PropertySet> ||(!has_property_of<M>(PropertyKind::kEventually));
-};
+} && (std::same_as<decltype(std::declval<const M&>().witnessed()), PropertySet> ||
+      (!has_property_of<M>(PropertyKind::kSometimes))) &&
+    (std::same_as<decltype(std::declval<const M&>().unfulfilled()), PropertySet> ||
+     (!has_property_of<M>(PropertyKind::kEventually)));
 
 // A monitor without properties of the kind need not have the function.
 template <class M>

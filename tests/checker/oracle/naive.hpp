@@ -48,7 +48,7 @@ class Naive {
     unsigned to = 0;
     unsigned topic = 0;
     unsigned age = 0;
-    auto operator<=>(const Message&) const = default;
+    auto operator<=>(const Message&) const = default;  // NOLINT(modernize-use-nullptr)
   };
   struct State {
     std::array<Process, 3> processes;

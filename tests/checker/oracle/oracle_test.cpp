@@ -44,13 +44,13 @@ Sample generate(unsigned seed) {
 }
 
 const std::vector<Sample>& samples() {
-  static const std::vector<Sample> kAll = [] {
-    const char* given = std::getenv("PARLEY_ORACLE_PROGRAMS");
+  static const std::vector<Sample> generated = [] {
+    const char* given = std::getenv("PARLEY_ORACLE_PROGRAMS");  // NOLINT(concurrency-mt-unsafe)
     std::vector<Sample> all(given != nullptr ? std::stoul(given) : 100);
     for (unsigned seed = 0; seed < all.size(); ++seed) all[seed] = generate(seed);
     return all;
   }();
-  return kAll;
+  return generated;
 }
 
 // In a timed run the shortest delay is a duration too, and stays one tick. So only untimed programs are scaled.

@@ -42,8 +42,8 @@ Seal seal_of(Check check, const Fee& fee) {
 }
 
 bool fits(Check check, const Fee& fee, const Seal& seal) {
-  static const crypto::MerklePath kPath = tree_of(0).paths[1];
-  if (check == Check::kMerkle) return crypto::merkle_verify(seal.digest, 3, 1, std::to_string(fee.amount), kPath);
+  static const crypto::MerklePath path = tree_of(0).paths[1];
+  if (check == Check::kMerkle) return crypto::merkle_verify(seal.digest, 3, 1, std::to_string(fee.amount), path);
   if (check == Check::kChain && fee.parent != DigestOf<std::uint64_t>::from(fee.amount)) return false;
   return equal(seal_of(check, fee), seal);
 }
