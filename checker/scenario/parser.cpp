@@ -36,7 +36,7 @@ class ScenarioParser {
     Term made;
     is_in_value_ = true;
     skip_blanks();
-    if (is_at_digest()) {
+    if (starts_with_digest(rest_)) {
       made.text = read_digest();
     } else if (accept("\"")) {
       made = {Term::Shape::kString, rest_of_string()};
@@ -65,12 +65,6 @@ class ScenarioParser {
     return lines_.empty() ? line : lines_[std::min(line, lines_.size()) - 1];
   }
 
-  // As in #1f2e3d4c, which stands for a long value in an explanation.
-  bool is_at_digest() const {
-    constexpr std::size_t kLength = 9;
-    return rest_.starts_with('#') && std::min(rest_.find_first_not_of("0123456789abcdef", 1), rest_.size()) == kLength;
-  }
-
   std::string read_digest() {
     accept("#");
     std::string digest = "#" + std::string(next_word());
@@ -86,7 +80,7 @@ class ScenarioParser {
     while (!rest_.empty()) {
       const char next = rest_.front();
       if (next != ' ' && next != '\t' && next != '#' && (next != '\n' || depth_ == 0)) return;
-      if (next == '#' && is_in_value_ && is_at_digest()) return;
+      if (next == '#' && is_in_value_ && starts_with_digest(rest_)) return;
       line_ += next == '\n' ? 1U : 0U;
       rest_.remove_prefix(next == '#' ? std::min(rest_.find('\n'), rest_.size()) : 1);
     }

@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "checker/scenario/term.hpp"
 #include "support/error.hpp"
 
 namespace parley::scenario {
@@ -19,9 +20,7 @@ constexpr std::size_t kMostRepeatedBytes = std::size_t{4} << 20;
 std::size_t find_in_code(std::string_view line, std::string_view wanted) {
   bool is_quoted = false;
   for (std::size_t at = 0; at < line.size(); ++at) {
-    const bool is_digest =
-        line[at] == '#' && std::min(line.find_first_not_of("0123456789abcdef", at + 1), line.size()) == at + 9;
-    if (!is_quoted && line[at] == '#' && !is_digest) break;
+    if (!is_quoted && line[at] == '#' && !starts_with_digest(line.substr(at))) break;
     if (!is_quoted && wanted.find(line[at]) != std::string_view::npos) return at;
     if (line[at] == '"') is_quoted = !is_quoted;
     if (is_quoted && line[at] == '\\') ++at;

@@ -90,6 +90,11 @@ bool is_word_character(char character) {
          std::string_view("_.+-").find(character) != std::string_view::npos;
 }
 
+bool starts_with_digest(std::string_view text) {
+  constexpr std::size_t kLength = 9;
+  return text.starts_with('#') && std::min(text.find_first_not_of("0123456789abcdef", 1), text.size()) == kLength;
+}
+
 bool is_literal(std::string_view text) {
   if (text == "true" || text == "false" || text == "null" || text == "none") return true;
   if (text.starts_with('-')) text.remove_prefix(1);

@@ -29,6 +29,8 @@ struct Term {
 };
 
 bool is_word_character(char character);
+// As in #1f2e3d4c, which stands for a long value in an explanation.
+bool starts_with_digest(std::string_view text);
 // Whether the text, without quotes, is a number, a truth value or the absence of a value.
 bool is_literal(std::string_view text);
 

@@ -29,8 +29,9 @@ void flood(Execution& run, const Invariant& bound, ProcessId from, ProcessId to)
     if (run.has_ended() || !run.is_up(to) ||
         !bound.holds({run.config().honest.value.get(), run.world.locals[to.value].state.honest.data()}))
       return run.inspect_all();
-    in_vain = memory() > most ? 0 : in_vain + 1;
-    most = std::max(most, memory());
+    const std::uint64_t used = memory();
+    in_vain = used > most ? 0 : in_vain + 1;
+    most = std::max(most, used);
   }
 }
 
