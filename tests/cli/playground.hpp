@@ -51,7 +51,8 @@ class Playground {
   echo "exit $1, documented $expected: $2" >>"$playground/failures.txt"
 )");
     // The wrapper also sees statuses that the shell drops: those of background jobs and of pipelines.
-    add_program("parley", "timeout 300 '" PARLEY_PROGRAM R"(' "$@" ${slow:+--timeout 2}
+    // The tests lower the default effort, but a documented violation is promised at the reader's.
+    add_program("parley", "[ $expected != 1 ] || unset PARLEY_EFFORT\ntimeout 300 '" PARLEY_PROGRAM R"(' "$@" ${slow:+--timeout 2}
 status=$?
 expect_status $status "parley $*"
 exit $status
