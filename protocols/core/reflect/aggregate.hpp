@@ -8,12 +8,16 @@
 namespace parley::walk_detail {
 
 // Stands for a field, or the base class, of any type in an unevaluated initialiser.
-// Not constexpr, which would make them inline: GCC then asks for definitions where a field is an optional aggregate.
+// Defined, because std::optional's constructor uses them, and Clang wants a body for a type without linkage.
 struct AnyField {
   template <class T>
-  operator T&() const& noexcept;  // NOLINT(google-explicit-constructor)
+  operator T&() const& noexcept {  // NOLINT(google-explicit-constructor)
+    __builtin_unreachable();
+  }
   template <class T>
-  operator T&() const&& noexcept;  // NOLINT(google-explicit-constructor)
+  operator T&() const&& noexcept {  // NOLINT(google-explicit-constructor)
+    __builtin_unreachable();
+  }
 };
 template <class T>
 struct AnyBase {
