@@ -86,12 +86,20 @@ inline constexpr auto kWithInvariants = [] {
   return all;
 }();
 
+// Whether the list is P's own. Only the compiler's spelling tells which class declares a static member.
+template <class P>
+consteval bool declares_invariants() {
+  constexpr std::string_view kList = names::detail::pretty_value<&P::kInvariants>();
+  const std::string_view owner = kList.substr(0, kList.rfind("::kInvariants"));
+  return owner.substr(owner.find_first_not_of("& ", owner.find('&'))) == names::detail::argument_of(kTypeTag<P>);
+}
+
 // A wrapper that derives from a protocol and replaces its types does not inherit its invariants.
 template <class P>
 concept HasInvariants = requires {
   P::kInvariants;
 }
-&&(std::ranges::all_of(P::kInvariants, &Invariant::fits<P>) || !walk_detail::HasBase<P>);
+&&(std::ranges::all_of(P::kInvariants, &Invariant::fits<P>) || !walk_detail::HasBase<P> || declares_invariants<P>());
 
 template <class P>
 concept HasQuorum = std::is_integral_v<decltype(P::quorum(std::declval<const typename P::Config&>()))>;
@@ -110,6 +118,9 @@ struct Attacks<std::variant<Attack...>> {
 
 template <class P>
 constexpr ProtocolFacts derive() {
+  static_assert(
+      members_detail::OmitsInvariants<P> || std::is_final_v<P> || requires { P::kInvariants; },
+      "Parley: kInvariants must be public, and must not come from two bases");
   ProtocolFacts facts;
   facts.name = P::kName;
   facts.properties = P::Problem::kProperties;

@@ -37,6 +37,7 @@ struct Types {
 // and is never taken for one that was left out.
 struct Names {
   int on_timer, initial, validate, problem;
+  static constexpr int kInvariants = 0;
 };
 template <class P>
 struct Probe : P, Names {};
@@ -60,6 +61,10 @@ concept OmitsValidate = requires {
 template <class P>
 concept OmitsProblem = requires {
   &Probe<P>::problem;
+};
+template <class P>
+concept OmitsInvariants = requires {
+  &Probe<P>::kInvariants;
 };
 
 }  // namespace members_detail
