@@ -9,6 +9,7 @@
 #include <type_traits>
 #include <utility>
 
+#include "protocols/core/reflect/field_marker.hpp"
 #include "protocols/core/reflect/type.hpp"
 #include "protocols/core/walk.hpp"
 
@@ -103,6 +104,9 @@ struct Access {
     std::swap_ranges(mask, mask + sizeof(T), bytes);
 #else
     std::fill_n(mask, sizeof(T), std::byte{0});
+#if __clang_major__ >= 15
+    __builtin_dump_struct(&value, FieldMarker{&value, {mask, sizeof(T)}});
+#endif
 #endif
   }
   static void signed_parts(const void* value, std::uint32_t* out) {

@@ -101,7 +101,7 @@ struct Forgetful : Owned {
 
 TEST(OrdinaryTypes, AFieldThatTheListLeavesOutIsRefused) {
   EXPECT_NO_THROW(cli::check_field_lists(TableOf<Least<Holder>>::kTable));
-#if __has_builtin(__builtin_clear_padding)
+#if __has_builtin(__builtin_clear_padding) || __clang_major__ >= 15
   EXPECT_THROW(cli::check_field_lists(TableOf<Least<std::vector<Forgetful>>>::kTable), InputError);
 #endif
 }
