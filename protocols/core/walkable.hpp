@@ -133,6 +133,12 @@ inline constexpr bool kHasFixedRange = !std::is_enum_v<T> || requires {
   T{0};
 };
 
+// Hashes and encodings would leave out the upper bits, or the comparator.
+template <class T>
+concept IsTooWide = kIsScalar<T> && sizeof(T) > sizeof(std::uint64_t);
+template <class T>
+concept HasStatefulOrder = kIsOrdered<T> && !std::is_empty_v<typename T::key_compare>;
+
 // Every message starts with "Parley:" so that it stands out in a compiler's output.
 template <class T>
 constexpr void reject_unwalkable() {
@@ -154,6 +160,8 @@ constexpr void reject_unwalkable() {
                 "Parley: an enumeration needs a fixed underlying type: use enum class, or enum NAME : TYPE");
   static_assert(!std::is_same_v<T, std::vector<bool>>,
                 "Parley: std::vector<bool> has no elements to refer to; use std::vector<std::uint8_t> or a ProcessSet");
+  static_assert(!IsTooWide<T>, "Parley: an integer or enumeration has at most 64 bits; use two fields");
+  static_assert(!HasStatefulOrder<T>, "Parley: the comparator of a map or set must be a class without fields");
 }
 
 // A built-in array of K elements takes K initialisers when its braces are left out, but one when it has its own.
@@ -212,7 +220,7 @@ constexpr bool has_fields() {
 template <class T>
 constexpr bool is_refused() {
   if constexpr (kIsScalar<T> || kIsBlob<T> || std::is_same_v<T, ProcessSet> || kIsSigned<T> || IsErased<T>) {
-    return !kHasFixedRange<T>;
+    return !kHasFixedRange<T> || IsTooWide<T>;
   } else if constexpr (ChronoDuration<T>) {
     return is_refused<typename T::rep>();
   } else if constexpr (kIsVariant<T> || kIsPair<T>) {
@@ -224,7 +232,7 @@ constexpr bool is_refused() {
   } else if constexpr (kIsSequence<T> || kIsArray<T> || kIsOptional<T>) {
     return is_refused<typename T::value_type>();
   } else if constexpr (kIsOrdered<T>) {
-    return is_refused<std::remove_cvref_t<decltype(*std::declval<const T&>().begin())>>();
+    return HasStatefulOrder<T> || is_refused<std::remove_cvref_t<decltype(*std::declval<const T&>().begin())>>();
   } else if constexpr (std::is_class_v<T>) {
     return IsListed<T> ? std::is_polymorphic_v<T> || !std::is_default_constructible_v<T>
                        : !std::is_aggregate_v<T> || HasBase<T>;
