@@ -67,11 +67,33 @@ constexpr std::string_view type_name() {
   return detail::after_last_colon(whole.substr(0, whole.find('<')));
 }
 
+namespace detail {
+
 // Without the underscore that marks a private member.
+constexpr std::string_view bare_name(std::string_view name) {
+  return name.substr(0, name.size() - (name.ends_with('_') ? 1 : 0));
+}
+
+// A class and its bases may use one name several times. Its repetitions become name_2, name_3 and so on.
+template <class T, std::size_t Index>
+inline constexpr auto kListedName = []<std::size_t... Earlier>(std::index_sequence<Earlier...>) {
+  constexpr std::string_view name = bare_name(walk_detail::ListedField<T, Index>::name);
+  const int number = (1 + ... + int{bare_name(walk_detail::ListedField<T, Earlier>::name) == name});
+  std::array<char, name.size() + sizeof "_200"> text{};
+  std::size_t end = name.copy(text.data(), name.size());
+  if (number == 1) return text;
+  text[end++] = '_';
+  for (int unit = 100; unit > 0; unit /= 10)
+    if (number >= unit) text[end++] = static_cast<char>('0' + number / unit % 10);
+  return text;
+}
+(std::make_index_sequence<Index>{});
+
+}  // namespace detail
+
 template <walk_detail::IsListed T, std::size_t Index>
 constexpr std::string_view field_name() {
-  constexpr std::string_view name = walk_detail::ListedField<T, Index>::name;
-  return name.substr(0, name.size() - (name.ends_with('_') ? 1 : 0));
+  return detail::kListedName<T, Index>.data();
 }
 
 template <class T, std::size_t Index>

@@ -73,6 +73,15 @@ TEST(OrdinaryTypes, ArePrintedWithTheirFieldNames) {
             "0], time: 5, bits: []}");
 }
 
+class Lent : Owned {
+  ProcessId owner_{1};
+  BOOST_DESCRIBE_CLASS(Lent, (Owned), (), (), (owner_))
+};
+
+TEST(OrdinaryTypes, ARepeatedFieldNameIsNumbered) {
+  EXPECT_EQ(to_text(Lent{}), "Lent{owner: p0, owner_2: p1}");
+}
+
 template <class Kept>
 struct Least {
   struct Config {
