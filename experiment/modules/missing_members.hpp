@@ -17,12 +17,21 @@ constexpr bool has_required_members() {
       requires { typename P::Output; }, "Parley: Protocol needs a type Output");
   static_assert(
       requires { typename P::Problem; }, "Parley: Protocol needs a type Problem, which is its monitor");
+  static_assert(
+      requires {
+        requires std::semiregular<typename P::State> && std::semiregular<typename P::Message> &&
+            std::semiregular<typename P::Output> && std::semiregular<typename P::Problem>;
+      },
+      "Parley: State, Message, Output and Problem each need a public default constructor and must be copyable, with no "
+      "constant or reference as a field");
   static_assert(HasName<P>, "Parley: Protocol needs static constexpr std::string_view kName");
   static_assert(HasOnStart<P>,
                 "Parley: Protocol needs static void on_start(const Config&, State&, Context<Protocol>&)");
   static_assert(HasOnMessage<P>,
                 "Parley: Protocol needs static void on_message(const Config&, State&, ProcessId, const Message&, "
                 "Context<Protocol>&)");
+  static_assert(!std::is_final_v<P> || (HasOnTimer<P> && HasInitial<P> && HasValidate<P> && HasProblem<P>),
+                "Parley: a Protocol that leaves out on_timer, initial, validate or problem must not be final");
   static_assert(HasOnTimer<P>,
                 "Parley: timers need a type Timer and static void on_timer(const Config&, State&, const Timer&, "
                 "Context<Protocol>&)");

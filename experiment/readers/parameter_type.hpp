@@ -61,8 +61,12 @@ constexpr ParameterType describe() {
     type.kind = ParameterType::Kind::kReal;
     type.max = std::numeric_limits<std::conditional_t<std::is_same_v<T, float>, float, double>>::max();
     type.set_real = [](void* value, double real) { *static_cast<T*>(value) = static_cast<T>(real); };
-  } else if constexpr (std::is_aggregate_v<T>) {
+  } else if constexpr (std::is_aggregate_v<T> && (std::is_empty_v<T> || !walk_detail::HasBase<T>)) {
     describe_object<T>(type, std::make_index_sequence<reflect::field_count<T>()>{});
+  } else if constexpr (!requires(T & list) { list.push_back(std::declval<typename T::value_type>()); }) {
+    static_assert(std::is_void_v<T>,
+                  "Parley: a Config holds numbers, enums, strings, durations, vectors and plain aggregates; it has no "
+                  "base, constructor or private member");
   } else {
     type.kind = ParameterType::Kind::kList;
     type.parts = kParts<typename T::value_type>;

@@ -205,12 +205,24 @@ constexpr bool is_plain_aggregate() {
 }
 
 template <class T>
+constexpr bool has_listed_bases() {
+  if constexpr (boost::describe::has_describe_bases<T>::value) {
+    return []<template <class...> class List, class... Base>(List<Base...>) {
+      return (has_listed_bases<typename Base::type>() && ...);
+    }(boost::describe::describe_bases<T, boost::describe::mod_any_access>{});
+  }
+  return false;
+}
+
+template <class T>
 constexpr bool has_fields() {
   if constexpr (IsListed<T>) {
+    constexpr bool is_complete = std::is_empty_v<T> || has_listed_bases<T>();
+    static_assert(is_complete, "Parley: each listed base needs a BOOST_DESCRIBE_CLASS line of its own");
     static_assert(!std::is_polymorphic_v<T>, "Parley: a value must not have virtual functions; use std::variant");
     static_assert(std::is_default_constructible_v<T> && std::is_copy_assignable_v<T>,
                   "Parley: a class must have a public default constructor and be assignable");
-    return true;
+    return is_complete;
   } else {
     return is_plain_aggregate<T>();
   }

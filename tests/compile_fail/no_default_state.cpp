@@ -1,0 +1,9 @@
+// expect: each need a public default constructor
+#include "experiment/modules/missing_members.hpp"
+#include "tests/compile_fail/protocol.hpp"
+
+struct Bad {
+  explicit Bad(int) {}
+};
+
+static_assert(parley::cli::has_required_members<snippet::Protocol<Bad, bool>>());

@@ -1,0 +1,5 @@
+// expect: Parley: a Config holds numbers
+#include "experiment/readers/parameter_type.hpp"
+#include "tests/compile_fail/protocol.hpp"
+
+template struct parley::cli::ParameterDescription<std::optional<int>>;
