@@ -19,6 +19,7 @@ struct Term {
   std::vector<Term> keys = {};              // one for each item, or none
   std::vector<std::uint32_t> signers = {};  // the innermost first
   std::string printed = {};                 // of bytes and digests: the word that explanations show instead
+  std::string alias = {};                   // of Vote_2, the second of a variant's namesakes: Vote
 
   static Term word(std::string_view text) { return {Shape::kWord, std::string(text)}; }
   bool is_word(std::string_view wanted) const { return shape == Shape::kWord && text == wanted; }

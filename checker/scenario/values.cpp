@@ -63,6 +63,26 @@ Term without_signer(Term term) {
   return term;
 }
 
+// Also if it is signed; empty for other types.
+std::string_view struct_name(const Type& type) {
+  if (type.kind == Kind::kSigned) return struct_name(*type.parts[0]);
+  return type.kind == Kind::kStruct ? type.name : "";
+}
+
+// Names lack template arguments and namespaces, so namesakes are numbered: Vote_1, Vote_2. Empty if there are none.
+std::string numbered_name(const Type& variant, std::size_t index) {
+  const std::string_view name = struct_name(*variant.parts[index]);
+  const auto is_namesake = [&](const Type* part) { return struct_name(*part) == name; };
+  if (name.empty() || std::ranges::count_if(variant.parts, is_namesake) == 1) return {};
+  return fmt::format("{}_{}", name, std::ranges::count_if(variant.parts.first(index + 1), is_namesake));
+}
+
+// Takes the number off the term's name if it is that of this alternative.
+Term as_alternative(Term term, const Type& variant, std::size_t index) {
+  if (!term.text.empty() && term.text == numbered_name(variant, index)) term.text = struct_name(*variant.parts[index]);
+  return term;
+}
+
 // What a value of the type looks like; several for a variant or an enumeration.
 std::vector<std::string> forms_of(const Type& type) {
   std::vector<std::string> forms;
@@ -87,7 +107,10 @@ std::vector<std::string> forms_of(const Type& type) {
         if (!name.empty()) forms.emplace_back(name);
       return forms;
     case Kind::kVariant:
-      for (const Type* part : type.parts) std::ranges::move(forms_of(*part), std::back_inserter(forms));
+      for (std::size_t index = 0; index < type.parts.size(); ++index) {
+        std::ranges::move(forms_of(*type.parts[index]), std::back_inserter(forms));
+        if (std::string name = numbered_name(type, index); !name.empty()) forms.back() = std::move(name);
+      }
       return forms;
     default:
       return {(is_hex(type) ? "bytes, as in 0x01ff" : "a list in brackets") +
@@ -143,10 +166,11 @@ std::string item_misfit(const Term& term, std::size_t at, const Type& type, bool
 
 std::string variant_misfit(const Term& term, const Type& type, bool is_built) {
   std::string nearest;
-  for (const Type* part : type.parts) {
-    std::string why = misfit(term, *part, is_built);
+  for (std::size_t index = 0; index < type.parts.size(); ++index) {
+    const Term plain = as_alternative(term, type, index);
+    std::string why = misfit(plain, *type.parts[index], is_built);
     if (why.empty()) return why;
-    if (std::ranges::count(forms_of(*part), term.text) > 0) nearest = std::move(why);
+    if (std::ranges::count(forms_of(*type.parts[index]), plain.text) > 0) nearest = std::move(why);
   }
   return nearest.empty() ? wrong_form(term, type) : nearest;
 }
@@ -211,6 +235,8 @@ Term full_term(reflect::ConstRef value) {
   });
   if (type.kind == Kind::kSigned)
     term.items[0].signers.push_back(reflect::as<ProcessId>(reflect::Fields(value)[1]).value);
+  if (std::string name = type.kind == Kind::kVariant ? numbered_name(type, type.count(value.data)) : ""; !name.empty())
+    term.items[0].alias = std::exchange(term.items[0].text, std::move(name));
   if (type.kind == Kind::kOptional || type.kind == Kind::kVariant || type.kind >= Kind::kSigned)
     return term.items.empty() ? Term::word("none") : std::move(term.items[0]);
   if (type.kind == Kind::kStruct) {
@@ -314,9 +340,9 @@ void build_value(const Term& term, reflect::Ref value, Quote quote) {
     reflect::for_each_part(value, [&](reflect::Ref part) { build_value(term, part, quote); });
   } else if (type.kind == Kind::kVariant) {
     std::size_t index = 0;
-    while (!misfit(term, *type.parts[index], true).empty()) ++index;
+    while (!misfit(as_alternative(term, type, index), *type.parts[index], true).empty()) ++index;
     type.reset(value.data, index);
-    build_value(term, reflect::active_alternative(value), quote);
+    build_value(as_alternative(term, type, index), reflect::active_alternative(value), quote);
   } else if (type.kind != Kind::kSigned) {
     build_items(term, value, quote);
   } else if (!quote(term, value)) {

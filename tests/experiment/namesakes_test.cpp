@@ -1,0 +1,33 @@
+// A scenario can name each of several alternatives that differ only in their template arguments.
+#include <gtest/gtest.h>
+
+#include "checker/scenario/values.hpp"
+#include "protocols/core/reflect/describe.hpp"
+
+namespace parley::scenario {
+namespace {
+
+template <int>
+struct Vote {
+  int value = 0;
+};
+struct Other {};
+using Message = std::variant<Vote<7>, Other, Vote<8>>;
+
+TEST(Namesakes, ANumberSelectsOneAndThePlainNameMatchesAll) {
+  const Message second = Vote<8>{3};
+  const Term term = term_of(reflect::const_ref(second));
+  EXPECT_EQ(format_term(term), "Vote_2{value: 3}");
+  EXPECT_TRUE(matches(Term::word("Vote"), term));
+  EXPECT_TRUE(matches(Term::word("Vote_2"), term));
+  EXPECT_FALSE(matches(Term::word("Vote_1"), term));
+
+  Message built;
+  build_value(term, reflect::ref(built), [](const Term&, reflect::Ref) { return false; });
+  EXPECT_EQ(std::get<2>(built).value, 3);
+  EXPECT_EQ(misfit(Term::word("Vote_3"), *reflect::ref(built).type, false),
+            "expected one of Vote_1, Other, Vote_2, found Vote_3");
+}
+
+}  // namespace
+}  // namespace parley::scenario
