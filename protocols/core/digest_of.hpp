@@ -10,6 +10,8 @@ namespace parley {
 // All zero: of no value, as for the parent of the first block. T may be incomplete, so it can hold its own digest type.
 template <class T>
 struct DigestOf {
+  using DigestedType = T;
+
   std::array<std::uint8_t, 32> bytes{};
 
   static DigestOf from(const T& value) {

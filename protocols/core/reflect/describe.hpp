@@ -335,6 +335,8 @@ constexpr void describe_struct(Type& type, std::index_sequence<Index...>) {
     type.offsets = &Access<T>::fields;
   }
   if constexpr (walk_detail::IsListed<T> && !std::is_empty_v<T>) type.data_bytes = &Access<T>::data_bytes;
+  if constexpr (requires { sizeof(typename T::DigestedType); })
+    type.digested = &Description<typename T::DigestedType>::kType;
 }
 
 template <class T>

@@ -54,6 +54,7 @@ struct Type {
   std::span<const std::string_view> names;             // of fields or enumerators
   std::span<const std::uint64_t> values;               // of those enumerators, ascending
   const std::type_info* statement_identity = nullptr;  // kSigned
+  const Type* digested = nullptr;                      // of a DigestOf<T>: T
 
   // The byte offset of each part; for a variant, of the active alternative.
   void (*offsets)(const void*, std::uint32_t* out) = nullptr;

@@ -4,6 +4,7 @@
 
 #include "experiment/modules/field_lists.hpp"
 #include "parley/protocol.hpp"
+#include "protocols/core/digest_of.hpp"
 #include "protocols/core/erase.hpp"
 #include "protocols/core/rename.hpp"
 #include "support/error.hpp"
@@ -108,10 +109,28 @@ struct Forgetful : Owned {
   BOOST_DESCRIBE_CLASS(Forgetful, (Owned), (listed, text), (), ())
 };
 
+class Padded {
+  std::uint64_t wide_ = 0;
+  bool narrow_ = false;
+  BOOST_DESCRIBE_CLASS(Padded, (), (), (), (wide_, narrow_))
+};
+class Overlapping {
+  [[no_unique_address]] Padded listed_;
+  [[maybe_unused]] bool forgotten_ = false;
+  BOOST_DESCRIBE_CLASS(Overlapping, (), (), (), (listed_))
+};
+class Nesting {
+  Padded first_;
+  bool second_ = false;
+  BOOST_DESCRIBE_CLASS(Nesting, (), (), (), (first_, second_))
+};
+
 TEST(OrdinaryTypes, AFieldThatTheListLeavesOutIsRefused) {
-  EXPECT_NO_THROW(cli::check_field_lists(TableOf<Least<Holder>>::kTable));
+  EXPECT_NO_THROW(cli::check_field_lists(TableOf<Least<std::pair<Holder, Nesting>>>::kTable));
 #if __has_builtin(__builtin_clear_padding) || __clang_major__ >= 15
   EXPECT_THROW(cli::check_field_lists(TableOf<Least<std::vector<Forgetful>>>::kTable), InputError);
+  EXPECT_THROW(cli::check_field_lists(TableOf<Least<DigestOf<Forgetful>>>::kTable), InputError);
+  EXPECT_THROW(cli::check_field_lists(TableOf<Least<Overlapping>>::kTable), InputError);
 #endif
 }
 
