@@ -20,6 +20,6 @@ std::array<Descriptor, 3> open_streams(std::array<Descriptor, 3>& ours);
 // The process is stopped before it executes `command`. It will stop again before each of the `trapped` calls.
 // A server has `enter_host`, which its process calls first.
 Launched launch(char* const* command, std::span<const int> trapped, const Clock& clock,
-                const std::function<void()>& enter_host);
+                const std::function<void()>& enter_host = {});
 
 }  // namespace parley::tracer

@@ -41,5 +41,10 @@ std::uint64_t count(const Committee& committee, Votes<Value>& votes, ProcessId f
   if (!votes.voters.insert(from)) return {};
   return votes.counts[value] += committee.weight(from);
 }
+// Without stake.
+template <class Value>
+std::uint32_t count(Votes<Value>& votes, ProcessId from, Value value) {
+  return votes.voters.insert(from) ? static_cast<std::uint32_t>(++votes.counts[value]) : 0;
+}
 
 }  // namespace parley::common_subset
