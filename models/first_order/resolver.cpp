@@ -27,6 +27,14 @@ void require_arguments(const Expression& call, std::size_t count) {
          std::to_string(call.operands.size()));
 }
 
+// `let` binds a value but is expanded by substitution. Below a temporal operator the two differ.
+bool is_read_later(const Term& value, const Term& body) {
+  return any_node(body, [&](const Node& node) {
+    return node.op == Op::kEventually &&
+           any_node(node.operands[0], [&](const Node& inner) { return &inner == value.get(); });
+  });
+}
+
 Term integer(const Token& token) {
   Value value = 0;
   if (std::from_chars(token.text.data(), token.text.data() + token.text.size(), value).ec != std::errc())
@@ -203,6 +211,9 @@ Resolver::Typed Resolver::binding(const Expression& expression, Scope& scope) {
     value.term = expect(expression.operands[0], scope, value.sort);
     scope.locals.push_back({expression.binders[0].name.text, value});
     result = resolve(expression.operands[1], scope);
+    if (!model_.is_rigid(value.term) && is_read_later(value.term, result.term))
+      reject(expression.head, "an immutable value in a 'let' around a temporal operator, or 'forall X. X = ... -> ...'",
+             "one that may change");
   } else {
     const std::vector<VariableId> variables = bind(expression.binders, scope);
     const Op quantifier = expression.head.text == "forall" ? Op::kForall : Op::kExists;

@@ -70,6 +70,22 @@ void check_rank(const Model& model, const Rank& rank, Token at) {
   for (const Rank& part : rank.parts) check_rank(model, part, at);
 }
 
+// A run in which this is false meets the formula vacuously. Only the text tells an implication from a disjunction.
+Term antecedent_of(const Expression& written, const Term& formula) {
+  const std::string_view head = written.head.kind == Token::Kind::kName ? "" : written.head.text;
+  if (head == "forall" || head == "let") return antecedent_of(written.operands.back(), formula);
+  const std::vector<Term>& operands = formula->operands;
+  if (formula->op == Op::kForall) return quantify(Op::kExists, formula->bound, antecedent_of(written, operands[0]));
+  if (head == "->") return make_term(Op::kAnd, {negate(operands[0]), antecedent_of(written.operands[1], operands[1])});
+  if (head == "always")
+    return make_term(Op::kEventually, {antecedent_of(written.operands[0], negate(operands[0]->operands[0]))});
+  if (head != "&") return make_boolean(true);
+  std::vector<Term> parts;
+  parts.reserve(operands.size());
+  for (std::size_t i = 0; i < operands.size(); ++i) parts.push_back(antecedent_of(written.operands[i], operands[i]));
+  return make_term(Op::kOr, parts);
+}
+
 }  // namespace
 
 Resolver::Action Resolver::action(const Expression& call, Scope& scope, bool needs_guard) {
@@ -270,10 +286,8 @@ Liveness Resolver::liveness(const Declaration& declaration) {
       property.assumptions.push_back({label_of(member), temporal_formula(member.body, scope)});
     if (member.keyword.text != "show") continue;
     if (property.formula) reject(member.keyword, "one 'show' in a property", "a second");
-    const Term& formula = property.formula = temporal_formula(member.body, scope);
-    if (member.body.head.text != "->") continue;
-    const Term& implication = formula->bound.empty() ? formula : formula->operands[0];
-    property.antecedent = quantify(Op::kExists, formula->bound, negate(implication->operands[0]));
+    property.formula = temporal_formula(member.body, scope);
+    property.antecedent = antecedent_of(member.body, property.formula);
   }
   if (!property.formula) reject(declaration.keyword, "a line 'show FORMULA' in this property", "none");
   add_proof(declaration, scope, property);

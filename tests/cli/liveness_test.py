@@ -121,9 +121,32 @@ class Verdicts(LivenessTest):
 
     def test_assumptions_that_no_run_meets_prove_nothing(self):
         for claim in ("assume false show false", "assume always eventually taken mark show false",
-                      "show always eventually taken mark -> false"):
+                      "show always eventually taken mark -> false",
+                      "show true -> always eventually taken mark -> false",
+                      "show forall X. always eventually taken mark & !p(X) -> false",
+                      "show (false -> false) & (let no = false in no -> false)",
+                      "assume always !p(X) show always ((exists X. p(X)) -> eventually false) invariant !triggered"):
             self.verify([3], "no run was found that meets",
                         MARKING + f"finite s liveness {{ {claim} rank each X. !p(X) helpful taken mark }}")
+
+    def test_a_fair_run_may_need_many_elements(self):
+        for keyword in ("axiom", "assume"):
+            five = f" {keyword} exists A: s, B, C, D, E. distinct(A, B, C, D, E)"
+            self.verify([0], "", MARKING + "finite s " + ALL_MARKED + five)
+
+    def test_let_does_not_follow_a_moving_value(self):
+        model = """sort s mutable constant c: s immutable constant d: s transition move(x: s) modifies c c' = x
+            liveness { show %s invariant !triggered }"""
+        self.verify([2], "an immutable value", model % "let first = c in always (c = first)")
+        self.verify([1], "", model % "forall X. X = c -> always (c = X)")
+        self.verify([0], "", model % "let first = d in always (let now = c in now = c & first = d)")
+
+    def test_a_derived_relation_hides_no_deadlock(self):
+        model = """mutable relation stuck mutable relation done init !stuck & !done
+            transition jam modifies stuck !done & stuck' transition finish modifies done !done & done'
+            liveness { assume weak finish show eventually done helpful weak finish } derived relation ok: """
+        self.verify([3], "may forbid a step", model + "ok & !(stuck & done)")
+        self.verify([0], "", model + "ok <-> !(stuck & done)")
 
     def test_an_unproved_invariant_is_no_lemma(self):
         self.verify([1], "", MARKING + "invariant p(X) liveness [l] { show eventually p(X) }", "--spec=l")

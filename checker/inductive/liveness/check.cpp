@@ -4,6 +4,7 @@
 #include <atomic>
 #include <fmt/format.h>
 
+#include "checker/inductive/derived_relations.hpp"
 #include "checker/inductive/liveness/goals.hpp"
 #include "checker/inductive/liveness/lasso_search.hpp"
 #include "checker/inductive/rewriting.hpp"
@@ -44,8 +45,8 @@ class LivenessCheck {
       failed = discharge(kAllAttempts);
     }
     if (failed != nullptr) return unproved(*failed);
-    if (!fair_lasso(property_.antecedent, std::max(options_.depth, Options().depth)))
-      return {property_.name, Verdict::kUnknown, "possibly vacuous: no run was found that meets the assumptions"};
+    if (const std::string doubt = vacuity(); !doubt.empty())
+      return {property_.name, Verdict::kUnknown, "possibly vacuous: " + doubt};
     if (options_.certificates) add_certificates(certificates);
     Finding finding{property_.name, Verdict::kHolds};
     for (const NamedFormula& assumption : property_.assumptions)
@@ -63,6 +64,32 @@ class LivenessCheck {
   std::optional<Run> fair_lasso(const Term& formula, std::size_t depth, const Universe& hint = {}) const {
     return find_lasso(model_, property_.parameters, property_.with_assumptions(formula), depth, hint,
                       options_.resources);
+  }
+
+  // Why the proof may say nothing; empty if there is no such reason.
+  std::string vacuity() const {
+    // Fairness would demand a step that the relation forbids, and so hide the deadlock.
+    if (!check_derived_relations(model_, options_.resources).empty())
+      return "a derived relation may forbid a step whose guards hold";
+    const std::size_t depth = std::max(options_.depth, Options().depth);
+    if (fair_lasso(property_.antecedent, depth)) return "";
+    if (const Universe least = least_universe(); !least.empty() && fair_lasso(property_.antecedent, depth, least))
+      return "";
+    if (options_.resources.exhausted()) return "stopped before a run was found that meets the assumptions";
+    return fmt::format("no run was found that meets the assumptions and premises within --depth {}", depth);
+  }
+
+  // Axioms and assumptions may need more elements than the search for lassos tries by itself.
+  Universe least_universe() const {
+    std::vector<Term> rigid = conjuncts(property_.with_assumptions(property_.antecedent));
+    std::erase_if(rigid, [&](const Term& part) {
+      return !model_.is_rigid(part) || any_node(part, [](const Node& node) { return node.op == Op::kEventually; });
+    });
+    const Term needs = quantify(Op::kExists, property_.parameters, make_term(Op::kAnd, rigid));
+    const Query query{.scenario = {.from_initial = true, .facts = {{needs}}}, .attempts = kQuickAttempts};
+    Solver solver(model_, options_.resources);
+    const Answer answer = solver.solve(query);
+    return answer.run ? solver.minimize(query, *answer.run).universe : Universe();
   }
 
   Query query_for(const Duty& duty) const {
