@@ -1,5 +1,6 @@
 #include "checker/scenario/json_terms.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -40,8 +41,12 @@ std::optional<Term> itf_meaning(const Term& object) {
   const bool is_record =
       !payload->keys.empty() && !payload->keys[0].text.starts_with('#') &&
       (payload->keys.size() != 2 || payload->field("tag") == nullptr || payload->field("value") == nullptr);
-  if (is_record) return Term{Term::Shape::kBraces, tag->text, payload->items, payload->keys};
-  return Term{Term::Shape::kBraces, tag->text, {*payload}, {Term::word("value")}};
+  Term variant{Term::Shape::kBraces, tag->text};
+  if (is_record) variant = {Term::Shape::kBraces, tag->text, payload->items, payload->keys};
+  // An object may also stand for a map, which a pattern has as the variant's `value`.
+  variant.keys.push_back(Term::word("value"));
+  variant.items.push_back(*payload);
+  return variant;
 }
 
 std::string json_of(const Term& term) {
@@ -53,13 +58,15 @@ std::string json_of(const Term& term) {
   for (const Term& item : term.items) parts.push_back(json_of(item));
   if (term.keys.empty() && (term.shape == Term::Shape::kList || !parts.empty()))
     return fmt::format("[{}]", fmt::join(parts, ","));
+  if (std::ranges::any_of(term.keys, [](const Term& key) { return key.shape > Term::Shape::kString; })) {
+    for (std::size_t at = 0; at < parts.size(); ++at)
+      parts[at] = fmt::format("[{},{}]", json_of(term.keys[at]), parts[at]);
+    return fmt::format(R"({{"#map":[{}]}})", fmt::join(parts, ","));
+  }
   const bool is_variant = !term.text.empty() && !term.is_exact();
   const bool is_wrapper = is_variant && parts.size() == 1 && term.keys[0].text == "value";
-  for (std::size_t at = 0; at < parts.size() && !is_wrapper; ++at) {
-    const Term& key = term.keys[at];
-    parts[at] =
-        fmt::format("{}:{}", json_quoted(key.shape <= Term::Shape::kString ? key.text : json_of(key)), parts[at]);
-  }
+  for (std::size_t at = 0; at < parts.size() && !is_wrapper; ++at)
+    parts[at] = fmt::format("{}:{}", json_quoted(term.keys[at].text), parts[at]);
   const std::string content = is_wrapper ? parts[0] : fmt::format("{{{}}}", fmt::join(parts, ","));
   return is_variant ? fmt::format(R"({{"tag":{},"value":{}}})", json_quoted(term.text), content) : content;
 }

@@ -11,7 +11,7 @@ namespace parley::scenario {
 // {"#set": [1]} is {1}. Nothing for any other term.
 std::optional<Term> itf_meaning(const Term& object);
 
-// A name becomes a string, a set an array, and Held{value: 2} a variant as above.
+// A name becomes a string, a set an array, and Held{value: 2} a variant as above. A map with compound keys is a #map.
 std::string json_of(const Term& term);
 
 }  // namespace parley::scenario
