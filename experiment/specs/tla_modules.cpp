@@ -26,7 +26,8 @@ VARIABLE ParleyAt
 
 ParleyLog == ParleyJson!ndJsonDeserialize("{events}")
 ParleyStarts == <<{starts}>>
-ParleyRuns == 1 .. ParleySeq!Len(ParleyStarts) - 1
+ParleyLastRegister == ParleySeq!Len(ParleyStarts)
+ParleyRuns == 1 .. ParleyLastRegister - 1
 ParleyEnd == ParleyStarts[ParleyAt.run + 1]
 ParleyLeft(ParleyPlace) == ParleySeq!Len(ParleyPlace.todo)
 ParleyBroken == {broken}""
@@ -48,17 +49,23 @@ ParleyAdvance ==
        !.todo = IF ParleyAt.line + 1 < ParleyEnd THEN TraceActions(ParleyLog[ParleyAt.line + 1]) ELSE <<>>]
   /\ UNCHANGED TraceVars
 
+ParleyKeep(ParleyRegister) ==
+  ParleyTlc!TLCSet(ParleyRegister, [at |-> ParleyAt, vars |-> TraceVars, broken |-> "", states |-> 0])
+
+\* TLC notices that a state breaks a temporal formula when it leaves that state, which the last register then has.
 ParleyNext ==
+  /\ ParleyKeep(ParleyLastRegister)
   /\ ParleyAt.line < ParleyEnd
   /\ ParleyTlc!TLCGet(ParleyAt.run).at.line < ParleyEnd
   /\ ParleyBroken = ""
   /\ IF ParleyLeft(ParleyAt) > 0 THEN ParleyTake ELSE ParleyAdvance
 
-ASSUME \A ParleyRun \in ParleyRuns \cup {{0}} :
-  ParleyTlc!TLCSet(ParleyRun, [at |-> ParleyStart(ParleyRun, 0), vars |-> <<>>, broken |-> "", states |-> 0])
+ASSUME \A ParleyRun \in 0 .. ParleyLastRegister :
+  ParleyTlc!TLCSet(ParleyRun,
+                   [at |-> ParleyStart(ParleyRun % ParleyLastRegister, 0), vars |-> <<>>, broken |-> "", states |-> 0])
 
 \* TLC evaluates a constraint before the properties, so register 0 has the state that breaks one.
-ParleyLatest == ParleyTlc!TLCSet(0, [at |-> ParleyAt, vars |-> TraceVars, broken |-> "", states |-> 0])
+ParleyLatest == ParleyKeep(0)
 
 ParleyMark ==
   LET ParleyBest == [ParleyTlc!TLCGet(ParleyAt.run) EXCEPT !.states = @ + 1]
@@ -81,7 +88,7 @@ ParleyReached(ParleyBest) ==
 
 ParleyReport ==
   ParleyJson!ndJsonSerialize("{reached}",
-                             [ParleyRun \in DOMAIN ParleyStarts |-> ParleyReached(ParleyTlc!TLCGet(ParleyRun - 1))])
+    [ParleyRun \in 1 .. ParleyLastRegister + 1 |-> ParleyReached(ParleyTlc!TLCGet(ParleyRun - 1))])
 ====
 )";
 
@@ -112,7 +119,22 @@ bool is_tla_letter(char character) {
   return std::isalnum(static_cast<unsigned char>(character)) != 0 || character == '_';
 }
 
-// Names and single signs, without comments and strings.
+// A constant operator keeps its parameters, as in Send(_,_).
+void add_declared(std::span<const std::string_view> tokens, std::vector<std::string>& names) {
+  for (std::size_t at = 0; at < tokens.size() && is_tla_letter(tokens[at].front()); ++at) {
+    std::string& name = names.emplace_back(tokens[at++]);
+    if (at < tokens.size() && tokens[at] == "(")
+      while (at < tokens.size() && !name.ends_with(')')) name += tokens[at++];
+    if (at == tokens.size() || tokens[at] != ",") return;
+  }
+}
+
+bool is_among(std::string_view word, std::initializer_list<std::string_view> words) {
+  return std::ranges::count(words, word) > 0;
+}
+
+}  // namespace
+
 std::vector<std::string_view> tla_tokens(std::string_view text) {
   std::vector<std::string_view> tokens;
   for (std::size_t depth = 0, size = 1; !text.empty(); text.remove_prefix(std::min(size, text.size()))) {
@@ -134,22 +156,6 @@ std::vector<std::string_view> tla_tokens(std::string_view text) {
   }
   return tokens;
 }
-
-// A constant operator keeps its parameters, as in Send(_,_).
-void add_declared(std::span<const std::string_view> tokens, std::vector<std::string>& names) {
-  for (std::size_t at = 0; at < tokens.size() && is_tla_letter(tokens[at].front()); ++at) {
-    std::string& name = names.emplace_back(tokens[at++]);
-    if (at < tokens.size() && tokens[at] == "(")
-      while (at < tokens.size() && !name.ends_with(')')) name += tokens[at++];
-    if (at == tokens.size() || tokens[at] != ",") return;
-  }
-}
-
-bool is_among(std::string_view word, std::initializer_list<std::string_view> words) {
-  return std::ranges::count(words, word) > 0;
-}
-
-}  // namespace
 
 std::string events_module() {
   return fmt::format(R"(---- MODULE ParleyEvents ----
@@ -212,6 +218,8 @@ TlaOutline outline_of_module(std::string_view text) {
     const std::span rest = std::span(tokens).subspan(at + 1);
     if (token == "CONSTANT" || token == "CONSTANTS") add_declared(rest, outline.constants);
     if (token == "VARIABLE" || token == "VARIABLES") add_declared(rest, outline.variables);
+    if (token == "EXTENDS") add_declared(rest, outline.extended);
+    if (token == "INSTANCE") add_declared(rest, outline.instantiated);
     const bool is_defined = rest.size() >= 2 && rest[0] == "=" && rest[1] == "=";
     if (is_defined && (token == "Init" || (outline.init.empty() && token.ends_with("Init")))) outline.init = token;
   }

@@ -14,6 +14,11 @@ inline constexpr std::string_view kEventsFile = "events.jsonl";
 inline constexpr std::string_view kHeaderFile = "header.jsonl";
 inline constexpr std::string_view kReachedFile = "reached.jsonl";
 
+inline constexpr std::size_t kMostModuleMib = 16;
+
+// Names and single signs, without comments and strings.
+std::vector<std::string_view> tla_tokens(std::string_view text);
+
 // ParleyEvents, which a trace module extends.
 std::string events_module();
 
@@ -27,8 +32,8 @@ struct CheckConfig {
 CheckConfig check_config(std::string_view own_config, const std::string& file);
 
 // ParleyCheck, which follows each run as far as the trace module `mapping` allows. It writes TLC's last state to
-// kReachedFile, and then one line per run. `starts` has the line of each run's header in kEventsFile, and then the line
-// after the last.
+// kReachedFile, one line per run, and the last state that TLC left. `starts` has the line of each run's header in
+// kEventsFile, and then the line after the last.
 std::string check_module(std::string_view mapping, std::span<const std::size_t> starts, const CheckConfig& config);
 
 // Whether the trace module defines TraceMatches as TRUE, as the skeleton does.
@@ -37,10 +42,12 @@ bool matches_everything(std::string_view mapping);
 struct TlaOutline {
   std::vector<std::string> constants;
   std::vector<std::string> variables;
+  std::vector<std::string> extended;
+  std::vector<std::string> instantiated;
   std::string init;  // the likely name of the initial predicate
 };
 
-// Only a help for the skeleton: it accepts any text, and does not follow EXTENDS.
+// Accepts any text, and does not follow EXTENDS.
 TlaOutline outline_of_module(std::string_view text);
 
 // A trace module `name` that maps no event to an action yet.

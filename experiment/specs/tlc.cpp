@@ -10,6 +10,7 @@
 #include "experiment/result.hpp"
 #include "experiment/specs/narrowing.hpp"
 #include "experiment/specs/tla_modules.hpp"
+#include "experiment/specs/tla_renaming.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/text_file.hpp"
@@ -20,7 +21,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::size_t kMostBatchBytes = std::size_t{32} << 20;  // TLC keeps all events in memory
-constexpr std::size_t kMostModuleMib = 16;
+constexpr std::string_view kRenamedFolder = "renamed";
 constexpr std::string_view kDepthFirstQueue = "StateDeque";
 
 // Java's lists of paths have no way to escape their separator.
@@ -34,11 +35,17 @@ std::string folder_entry(const fs::path& file) {
   return list_entry(fs::absolute(file).parent_path());
 }
 
+std::vector<std::string> module_folders(const TlcJob& job) {
+  std::vector<std::string> folders{folder_entry(job.mapping), folder_entry(job.spec)};
+  for (const fs::path* link : {&job.mapping, &job.spec}) folders.push_back(folder_entry(fs::weakly_canonical(*link)));
+  return folders;
+}
+
 // TLC reports statistics over the network unless a file in the home folder forbids it, so it gets a home of its own.
 std::vector<std::string> tlc_command(const TlcJob& job) {
   std::vector<std::string> classes;
-  std::vector<std::string> library{folder_entry(job.mapping), folder_entry(job.spec)};
-  for (const fs::path* link : {&job.mapping, &job.spec}) library.push_back(folder_entry(fs::weakly_canonical(*link)));
+  std::vector<std::string> library = module_folders(job);
+  library.insert(library.begin(), list_entry(job.folder / kRenamedFolder));
   for (std::string_view rest = job.class_path; !rest.empty();) {
     const fs::path entry = rest.substr(0, rest.find(':'));
     rest.remove_prefix(std::min(entry.native().size() + 1, rest.size()));
@@ -95,10 +102,12 @@ bool has_parsed(std::string_view output, const fs::path& file) {
 std::string broken_property(std::string_view output) {
   while (!output.empty()) {
     const std::string_view line = support::take_line(output);
-    const std::size_t end = line.find(" is violated");
-    for (const std::string_view start : {"Error: Action property ", "Error: Property ", "Error: Invariant "})
+    const std::size_t end =
+        std::min({line.find(" is violated"), line.find(" was violated"), line.find(" were violated")});
+    for (const std::string_view start : {"Error: Action property", "Error: Property", "Error: Invariant",
+                                         "Error: Temporal property", "Error: Temporal properties"})
       if (line.starts_with(start) && end != std::string_view::npos)
-        return fmt::format("the property {}", line.substr(start.size(), end - start.size()));
+        return fmt::format("the property{}", line.substr(start.size(), end - start.size()));
   }
   return "";
 }
@@ -152,7 +161,7 @@ std::vector<Reached> read_reached(const fs::path& file, std::span<const std::siz
   constexpr std::size_t kMostMib = 1024;
   const std::string text = support::read_text_file(file, kMostMib);
   std::string_view rest = text;
-  std::vector<Reached> all(starts.size());
+  std::vector<Reached> all(starts.size() + 1);
   for (Reached& reached : all) {
     const nlohmann::json object = faults::parse_json(support::take_line(rest), file.native());
     const faults::Place root(object, file.native());
@@ -177,6 +186,9 @@ class Validator {
     const fs::path file = fs::path(job.mapping).replace_extension(".cfg");
     command_ = tlc_command(job);
     config_ = check_config(fs::exists(file) ? support::read_text_file(file, kMostModuleMib) : "", file.string());
+    fs::remove_all(job.folder / kRenamedFolder);
+    for (const auto& [source, text] : rename_clashing_variables(job.mapping.stem().string(), module_folders(job)))
+      cli::write_text(copies_[fs::canonical(source)] = job.folder / kRenamedFolder / source.filename(), text);
   }
 
   // Constants may depend on the header, so each start of TLC gets runs that share theirs.
@@ -227,6 +239,8 @@ class Validator {
     all_.error = failure_of(run);
     if (!all_.error.empty()) return {};
     std::vector<Reached> reached = read_reached(job_.folder / kReachedFile, starts);
+    if (run.output.find("Error: Temporal propert") != std::string::npos) reached.front() = reached.back();
+    reached.pop_back();
     reached.front().place.broken = broken_property(run.output);
     return reached;
   }
@@ -236,7 +250,8 @@ class Validator {
     if ((run.status != 0 && broken_property(run.output).empty()) || !fs::exists(job_.folder / kReachedFile))
       return fmt::format("TLC failed: {} (see {})", error_in(run.output), (job_.folder / "tlc.log").string());
     for (const fs::path* file : {&job_.spec, &job_.mapping})
-      if (!has_parsed(run.output, *file))
+      if (const auto copy = copies_.find(fs::canonical(*file));
+          !has_parsed(run.output, copy == copies_.end() ? *file : copy->second))
         return fmt::format(
             "TLC did not read {}; the trace module must extend or instantiate the specification, and no "
             "other module may have either name",
@@ -296,6 +311,7 @@ class Validator {
   const TlcJob& job_;
   std::vector<std::string> command_;
   CheckConfig config_;
+  std::map<fs::path, fs::path> copies_;  // what TLC reads in place of a module
   Validation all_;
   std::string doubt_;                   // why some run is undecided; the others are still checked
   std::optional<std::size_t> doubted_;  // a run that was rejected after a stand-in

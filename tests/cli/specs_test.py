@@ -298,6 +298,8 @@ run(Cell)
         for model, code in (({"#bigint": "-7"}, -7), ("7", "7"), (text, text), (held, held),
                             ({"#map": [[1, True]]}, {"1": True}), ({"#set": [1, 2]}, {"#set": [2, {"#bigint": "1"}]}),
                             ({"tag": "None", "value": {"#tup": []}}, None),
+                            ({"#map": [[{"#tup": [1, 2]}, 3]]}, {"#map": [[[1, 2], 3]]}),
+                            ({"tag": "Held", "value": {"#map": [[1, 2]]}}, {"tag": "Held", "value": {"1": 2}}),
                             ({"tag": "Idle", "value": "U_OF_UNIT"}, "Idle"),
                             ({"tag": "Idle", "value": {"tag": "UNIT"}}, "Idle")):
             with self.subTest(model):
@@ -417,6 +419,7 @@ class WithTlc(TlaTest):
             Spec == Init /\ [][Next]_<<parley, action>> /\ WF_parley(Next)
             Small == parley < 3
             Tails == action = {}
+            Never == ~<>(parley = 3)
             Slow == [][parley' < 3]_parley
             ====""")
         (self.folder / "Count.tla").unlink(missing_ok=True)
@@ -433,10 +436,31 @@ class WithTlc(TlaTest):
 
     def test_a_broken_invariant_or_property_has_its_step(self):
         for text, config, take in (("the invariant Small", "INVARIANTS Small", "Next"),
+                                   ("the property Never", "PROPERTY Never", "Toss(TRUE)"),
                                    ("the property Slow", "PROPERTY Slow", "Toss(TRUE)")):
             result = self.counted(1, "breaks " + text, COMMIT, "--runs=2", config=config, take=take)
             self.assertEqual(self.rejected_event(result)["step"], 2)
         self.counted(3, "one of several behaviours", COMMIT, "--runs=1", config="PROPERTY Slow")
+
+    def test_variables_may_have_the_names_of_operators(self):
+        for name, text in (
+            ("Base", "EXTENDS Naturals\nVARIABLES Head, Print, ParleyAt"),
+            ("Lists", "LOCAL INSTANCE Sequences\nFirst(list) == Head(list)"),
+            ("Abstract", "EXTENDS Naturals\nVARIABLE Head\nGrows == [][Head' > Head]_Head"),
+            ("S", r"""EXTENDS Base, Lists
+                Init == Head = 0 /\ Print = [Head |-> 1] /\ ParleyAt = 0
+                Next == Head >= 0 /\ \/ Head' = Head + First(<<Print["Head"]>>) /\ UNCHANGED <<Print, ParleyAt>>
+                                     \/ FALSE
+                INSTANCE Abstract
+                Spec == Grows /\ WF_Head(Next)
+                Typed == Print \in [Head : 0 .. Head + Print.Head]"""),
+            ("M", ("EXTENDS S, ParleyEvents, Sequences\nTraceVars == <<Head, Print, ParleyAt>>\nTraceInit == Init\n"
+                   "TraceActions(e) == <<1>>\nTraceTake(a) == Next\nTraceMatches(e) == Head = e.step + 1")),
+        ):
+            self.write(f"{name}.tla", f"---- MODULE {name} ----\n{text}\n====\n")
+        self.write("M.cfg", "PROPERTY Spec INVARIANT Typed")
+        self.parley(0, "1 of 1 runs conform", "conform", COMMIT, "--runs=1", "--tla=S.tla", "--mapping=M.tla")
+        self.counted(1, "at step 2", COMMIT, "--runs=1", matches="parley < 3")  # no copy of the earlier M is left
 
     def test_each_run_has_its_own_faulty_processes(self):
         self.counted(0, "", EXAMPLES / "bracha.json", "--runs=12", take="Toss(FALSE)",
