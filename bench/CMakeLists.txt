@@ -25,4 +25,4 @@ endfunction()
 
 parley_benchmarks("")
 # CI only needs to know that they compile and link.
-parley_benchmarks(_unoptimized -Og)
+parley_benchmarks(_unoptimized -O0)

@@ -202,6 +202,7 @@ void ValueEditor::change_list(Ref list, std::string_view field) {
   } else {
     const auto first = any();
     const auto second = any();
+    // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): it may be erased
     const std::optional<Bytes> chosen = *first;
     if (how == 2 || how == 8) elements.erase(first);
     if (how == 3) elements.erase(one_in(2) ? elements.begin() : first, elements.end());

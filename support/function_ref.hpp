@@ -15,6 +15,7 @@ class FunctionRef<Result(Arguments...)> {
   // `callable` must outlive this reference.
   template <class Callable>
   FunctionRef(const Callable& callable)  // NOLINT(google-explicit-constructor): callers pass lambdas
+                                         // NOLINTNEXTLINE(performance-unnecessary-value-param): forwarded
       : callable_(&callable), call_([](const void* target, Arguments... arguments) -> Result {
           return (*static_cast<const Callable*>(target))(std::forward<Arguments>(arguments)...);
         }) {}

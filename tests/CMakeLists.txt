@@ -127,7 +127,8 @@ if(TARGET cuda_on_host)
   parley_mark_tests("gpu/(backend|cuda_.*)|cli/kernels" LABELS cuda_on_host)
 endif()
 # The longest start first, so that no core idles at the end.
-parley_mark_tests("(checker/mutants|docs|experiment/modules)/.*" COST 1000)
+parley_mark_tests("(checker/mutants|docs|examples|experiment/modules)/.*|cli/(liveness|servers|specs|conformance/.*)"
+                  COST 1000)
 # These run clusters against the clock, and fall ever further behind when other tests take the cores.
 parley_mark_tests("(net/store|cli/foreign)/.*|cli/(hosts|kernels|rented|replacement)" RUN_SERIAL TRUE)
 

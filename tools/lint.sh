@@ -22,7 +22,8 @@ mapfile -t typed < <(printf '%s\n' "$@" | grep -E '\.py$' | grep -v '^tests/')
 ((${#code[@]} > 0)) || exit 0
 clang-format --dry-run --Werror "${code[@]}"
 
-# Nearly all of clang-tidy's time goes into library headers, so the files of a top-level folder are checked as one unit;
+# Release 22 does not match its checks against system headers, which makes it about twice as fast as 14.
+# Most of clang-tidy's time still goes into parsing those, so the files of a top-level folder are checked as one unit;
 # programs and refinement mappings stay alone. The path-sensitive clang-analyzer checks skip included files, so they do
 # not apply here.
 units=$(mktemp -d)
@@ -41,7 +42,7 @@ done
 filter="(^|/)($(IFS='|' && echo "${code[*]}"))\$"
 lines="[$(printf '{"name":"%s"},' "${code[@]}")]"
 find "$units" -maxdepth 1 -name '*.cpp' -print0 | xargs -0 -P "${JOBS:-$(nproc)}" -I{} \
-  clang-tidy --quiet --config-file=.clang-tidy --warnings-as-errors='*' --header-filter="$filter" \
+  clang-tidy-22 --quiet --config-file=.clang-tidy --warnings-as-errors='*' --header-filter="$filter" \
   --line-filter="$lines" {} -- -std=c++20 -w -fno-caret-diagnostics -I. -Iexamples/starter -Ibuild/released \
   -DPARLEY_VERSION='"0"' -DPARLEY_PROGRAM='"parley"'
 echo "lint: ${#code[@]} C++ files and ${#scripts[@]} scripts pass"

@@ -17,6 +17,7 @@ namespace {
 std::string run_summary(const foreign::Instance& instance, const VerbResult& result) {
   const foreign::Settings& settings = instance.settings;
   std::vector<std::string> nodes;
+  nodes.reserve(instance.roster.nodes);
   for (std::uint32_t node = 0; node < instance.roster.nodes; ++node) nodes.push_back(instance.roster.node_name(node));
   std::string text =
       fmt::format("Nodes: {}. Faults: {}{}. Seed {}.", fmt::join(nodes, ", "), fmt::join(settings.nemesis, ", "),

@@ -21,6 +21,7 @@ namespace {
 // Parameters that are swept or set stay as they are when the experiment becomes that of a store.
 std::vector<std::string> chosen_parameters(const Command& command, const SweepPoint& point) {
   std::vector<std::string> paths;
+  paths.reserve(command.settings.size());
   for (const std::string& setting : command.settings) paths.push_back(setting.substr(0, setting.find('=')));
   for (const auto* swept : {&point.at, &point.with})
     for (const auto& [path, value] : *swept) paths.push_back(path);

@@ -42,6 +42,7 @@ RemoteCluster::RemoteCluster(Fleet& fleet, const Job& job)
   const tcp::Cluster cluster =
       make_cluster_folder(job.experiment(), files().processes, reserve_addresses(), job.folder, job.seed, generators());
   std::vector<nlohmann::json> requests;
+  requests.reserve(fleet.size());
   for (std::size_t host = 0; host < fleet.size(); ++host) requests.push_back(preparation(host, cluster));
   std::filesystem::remove_all(job.folder / "keys");
   fleet.ask(requests);
@@ -62,6 +63,7 @@ std::vector<std::uint32_t> RemoteCluster::processes_on(std::size_t host) const {
 std::vector<tcp::Address> RemoteCluster::reserve_addresses() {
   const std::uint32_t servers = job_.experiment().n;
   std::vector<nlohmann::json> requests;
+  requests.reserve(fleet_.size());
   for (std::size_t host = 0; host < fleet_.size(); ++host)
     requests.push_back(request::write(
         request::Reserve{fleet_[host].host.listen, fleet_[host].host.port,
@@ -227,6 +229,7 @@ void RemoteCluster::fetch(bool traces_only) {
 tcp::MergedTrace RemoteCluster::merged(double& begin) const {
   constexpr std::int64_t kLead = 1'000'000'000;  // keeps ticks positive, whatever the error of an offset
   std::vector<std::int64_t> shifts;
+  shifts.reserve(fleet_.size());
   for (std::size_t host = 0; host < fleet_.size(); ++host)
     shifts.push_back(kLead - fleet_[host].clock.latest().ahead - to_micros(tick_zero_));
   std::vector<world::Trace> traces = files().traces();

@@ -184,7 +184,7 @@ int main(int argc, char** argv) {
     const json& body = message["body"];
     if (body["type"] == "init") {
       const json answer{{"type", "init_ok"}, {"in_reply_to", body["msg_id"]}, {"parley", 1}};
-      std::cout << json{{"src", message["dest"]}, {"dest", message["src"]}, {"body", answer}} << std::endl;
+      std::cout << json{{"src", message["dest"]}, {"dest", message["src"]}, {"body", answer}} << '\n' << std::flush;
       continue;
     }
     if (body["type"] == "start") server = std::make_unique<libraft_node::Server>(body, arguments);

@@ -130,7 +130,7 @@ inline constexpr bool kIsScalar = std::is_integral_v<T> || std::is_enum_v<T>;
 // Any value of the underlying type is a value of such an enumeration, so that a reader may look at it before it knows.
 template <class T>
 inline constexpr bool kHasFixedRange = !std::is_enum_v<T> || requires {
-  T{0};
+  T{0};  // NOLINT(bugprone-string-constructor, modernize-use-nullptr): only asked of enumerations
 };
 
 // Hashes and encodings would leave out the upper bits, or the comparator.

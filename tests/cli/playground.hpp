@@ -52,7 +52,8 @@ class Playground {
 )");
     // The wrapper also sees statuses that the shell drops: those of background jobs and of pipelines.
     // The tests lower the default effort, but a documented violation is promised at the reader's.
-    add_program("parley", "[ $expected != 1 ] || unset PARLEY_EFFORT\ntimeout 300 '" PARLEY_PROGRAM R"(' "$@" ${slow:+--timeout 2}
+    add_program("parley",
+                "[ $expected != 1 ] || unset PARLEY_EFFORT\ntimeout 300 '" PARLEY_PROGRAM R"(' "$@" ${slow:+--timeout 2}
 status=$?
 expect_status $status "parley $*"
 exit $status

@@ -65,6 +65,7 @@ DryRun Forger::fit_digests(const Draft& message, std::vector<crypto::HashValue> 
 }
 
 DryRun Forger::alter(const Draft& message, const DryRun& before, Story& story) {
+  // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): the draft changes
   const Erased::Message original = *message;
   Donors known{original.ref()};
   for (const Packet& packet : run_.world.heard) known.push_back(packet.payload->message.ref());

@@ -11,6 +11,7 @@ void add_process_faults(const CampaignInstance& instance, world::Scope& scope) {
   const SwarmSpace& space = instance.space;
   const CampaignOptions& options = space.options;
   std::vector<std::string_view> strategies;
+  strategies.reserve(space.strategies.size());
   for (const std::size_t index : space.strategies) strategies.push_back(strategy_names()[index]);
   if (std::ranges::count(options.strategies, LostFolder::kName) > 0) strategies.push_back(LostFolder::kName);
   const bool stops = std::erase(strategies, Crash::kName) > 0;

@@ -19,6 +19,7 @@ std::vector<std::string> difference_lines(const std::vector<explain::Difference>
                                           bool is_contrast = false) {
   std::vector<std::string> lines;
   const std::size_t shown = differences.size() > max_lines ? max_lines - 1 : differences.size();
+  lines.reserve(shown + 1);
   for (std::size_t at = 0; at < shown; ++at) lines.push_back(explain::to_line(differences[at], is_contrast));
   if (shown < differences.size()) lines.push_back(fmt::format("and {} more", differences.size() - shown));
   return lines;

@@ -73,7 +73,7 @@ TEST(Storm, DoesNotProlongARunWhosePropertiesAreFulfilled) {
   EXPECT_FALSE(result.finding);
   EXPECT_GE(result.coverage.longest_run, kHealthySteps);
   EXPECT_LT(result.coverage.steps, result.runs * 3 * kHealthySteps);  // a few runs linger on purpose
-  EXPECT_LT(result.coverage.longest_run, 3 * kHealthySteps + 16 * result.runs) << "16 steps for each earlier run";
+  EXPECT_LT(result.coverage.longest_run, 3UL * kHealthySteps + 16 * result.runs) << "16 steps for each earlier run";
 }
 
 TEST(Storm, IsJudgedOnTheWholeRunAndTracedInPart) {

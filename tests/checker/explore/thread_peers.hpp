@@ -26,6 +26,7 @@ class ThreadPeers final : public Peers {
     table_.said[rank_] = outgoing;
     table_.together.arrive_and_wait();
     std::vector<std::string> incoming;
+    incoming.reserve(table_.said.size());
     for (const std::vector<std::string>& from : table_.said) incoming.push_back(from[rank_]);
     table_.together.arrive_and_wait();
     return incoming;
@@ -43,6 +44,7 @@ auto share(unsigned size, const Search& search) {
   std::vector<decltype(search(std::declval<Peers*>()))> found(size);
   {
     std::vector<std::jthread> ranks;
+    ranks.reserve(size);
     for (unsigned rank = 0; rank < size; ++rank)
       ranks.emplace_back([&, rank] {
         ThreadPeers peers(table, rank);

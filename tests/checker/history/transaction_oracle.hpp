@@ -102,7 +102,7 @@ class ExecutionOracle {
     std::vector<State> own{states_.back()};
     for (std::size_t at = 0; at < steps.size(); ++at) {
       const Step& step = steps[at];
-      apply(step, own.emplace_back(State(own.back())));
+      apply(step, own.emplace_back(own.back()));
       const auto fits = [&](const State& state) { return returns(step, state); };
       if (step.writes || fits(own.back()) || (!is_atomic && std::ranges::any_of(own, fits))) continue;
       if (is_atomic && own.back()[step.key] != own.front()[step.key]) return false;
