@@ -25,10 +25,30 @@ bool key_matches(const Term& pattern, const Term& key) {
   return matches(pattern, key) || (key.shape == Term::Shape::kString && pattern.is_word(key.text));
 }
 
-bool has_item(const Term& value, const Term* key, const Term& pattern) {
+bool has_entry(const Term& value, const Term& key, const Term& pattern) {
   for (std::size_t at = 0; at < value.items.size(); ++at)
-    if ((key == nullptr || key_matches(*key, value.keys[at])) && matches(pattern, value.items[at])) return true;
+    if (key_matches(key, value.keys[at]) && matches(pattern, value.items[at])) return true;
   return false;
+}
+
+// Gives the pattern an element of its own, along an augmenting path of a bipartite matching.
+bool claim_element(const Term& pattern, const Term& set, std::vector<const Term*>& owners, std::vector<bool>& tried) {
+  for (std::size_t at = 0; at < owners.size(); ++at) {
+    if (tried[at] || !matches(pattern, set.items[at])) continue;
+    tried[at] = true;
+    if (owners[at] != nullptr && !claim_element(*owners[at], set, owners, tried)) continue;
+    owners[at] = &pattern;
+    return true;
+  }
+  return false;
+}
+
+bool set_matches(const Term& pattern, const Term& set) {
+  std::vector<const Term*> owners(set.items.size());
+  return pattern.items.size() == owners.size() && std::ranges::all_of(pattern.items, [&](const Term& item) {
+           std::vector<bool> tried(owners.size());
+           return claim_element(item, set, owners, tried);
+         });
 }
 
 bool braces_match(const Term& pattern, const Term& value) {
@@ -36,10 +56,10 @@ bool braces_match(const Term& pattern, const Term& value) {
       (!pattern.is_exact() || pattern.items.size() != value.items.size()))
     return false;
   if (pattern.items.empty()) return !value.text.empty() || value.items.empty();
-  const bool is_set = pattern.keys.empty();
-  if (is_set != value.keys.empty() || (is_set && pattern.items.size() != value.items.size())) return false;
+  if (pattern.keys.empty() != value.keys.empty()) return false;
+  if (pattern.keys.empty()) return set_matches(pattern, value);
   for (std::size_t at = 0; at < pattern.items.size(); ++at)
-    if (!has_item(value, is_set ? nullptr : &pattern.keys[at], pattern.items[at])) return false;
+    if (!has_entry(value, pattern.keys[at], pattern.items[at])) return false;
   return true;
 }
 

@@ -1,6 +1,7 @@
-// A scenario can name each of several alternatives that differ only in their template arguments.
+// Which values the patterns of a scenario match.
 #include <gtest/gtest.h>
 
+#include "checker/scenario/scenario.hpp"
 #include "checker/scenario/values.hpp"
 #include "protocols/core/reflect/describe.hpp"
 
@@ -14,7 +15,7 @@ struct Vote {
 struct Other {};
 using Message = std::variant<Vote<7>, Other, Vote<8>>;
 
-TEST(Namesakes, ANumberSelectsOneAndThePlainNameMatchesAll) {
+TEST(Patterns, ANumberSelectsOneNamesakeAndThePlainNameMatchesAll) {
   const Message second = Vote<8>{3};
   const Term term = term_of(reflect::const_ref(second));
   EXPECT_EQ(format_term(term), "Vote_2{value: 3}");
@@ -27,6 +28,12 @@ TEST(Namesakes, ANumberSelectsOneAndThePlainNameMatchesAll) {
   EXPECT_EQ(std::get<2>(built).value, 3);
   EXPECT_EQ(misfit(Term::word("Vote_3"), *reflect::ref(built).type, false),
             "expected one of Vote_1, Other, Vote_2, found Vote_3");
+}
+
+TEST(Patterns, EachElementOfASetIsMatchedOnce) {
+  const Term pattern = parse_term("{{a: 1}, {a: 1, b: 2}}").value();
+  EXPECT_FALSE(matches(pattern, parse_term("{{a: 1, b: 2}, {a: 0, b: 0}}").value()));
+  EXPECT_TRUE(matches(pattern, parse_term("{{a: 1, b: 2}, {a: 1, b: 3}}").value()));
 }
 
 }  // namespace
