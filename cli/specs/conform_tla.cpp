@@ -50,16 +50,20 @@ class TlaCheck {
                            {"rejected_runs", found.rejected},
                            {"steps", found.events},
                            {"actions", found.actions}});
-    if (found.narrowed > 0)
-      result.lines.push_back(fmt::format("{} runs have stand-ins for integers beyond 32 bits", found.narrowed));
     if (found.earliest) return reject(runs, found);
     runs.add_violations(result);
     std::string gap = found.error.empty() ? runs.gap : found.error;
     if (gap.empty() && found.actions == 0) gap = "TraceActions maps no event to an action";
     if (gap.empty() && !found.has_moved) gap = "no action of TraceTake changes a variable";
     if (gap.empty() && !found.compares) gap = "TraceMatches is TRUE, so nothing was compared";
-    add_verdict(gap.empty() ? Verdict::kHolds : Verdict::kUnknown,
-                fmt::format("{} of {} runs conform{}{}", found.accepted, runs.count, gap.empty() ? "" : "; ", gap));
+    const std::string scope =
+        found.narrowed == 0
+            ? ""
+            : fmt::format(", {} with stand-ins for integers beyond 32 bits, whose arithmetic is not checked",
+                          found.narrowed);
+    add_verdict(
+        gap.empty() ? Verdict::kHolds : Verdict::kUnknown,
+        fmt::format("{} of {} runs conform{}{}{}", found.accepted, runs.count, scope, gap.empty() ? "" : "; ", gap));
     return finish(context_.command, result);
   }
 
@@ -77,7 +81,7 @@ class TlaCheck {
     const std::string spec = job_.spec.stem().string();
     const std::filesystem::path module = context_.command.out / (spec + "Trace.tla");
     const specs::TlaOutline outline = specs::outline_of_module(spec_text_);
-    write_events(job_, runs.count, runs.events);
+    write_events(job_, 0, runs.count, runs.events);
     result.facts["events"] = (job_.folder / specs::kEventsFile).string();
     for (const KeptFile& file : {KeptFile{spec + "Trace.tla", skeleton_module(spec + "Trace", spec, outline)},
                                  KeptFile{spec + "Trace.cfg", skeleton_config(outline)}})

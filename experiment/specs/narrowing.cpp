@@ -1,7 +1,10 @@
 #include "experiment/specs/narrowing.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <map>
+
+#include "experiment/specs/tla_modules.hpp"
 
 namespace parley::specs {
 namespace {
@@ -50,6 +53,14 @@ void quote_wide_integers(std::span<Value> events) {
   for (Value& event : events) collect_large(event, large);
   for (auto wide = large.upper_bound(INT32_MAX); wide != large.end(); ++wide)
     for (Value* place : wide->second) place->kind = Value::Kind::kString;
+}
+
+bool may_bound_stand_ins(std::string_view text) {
+  return std::ranges::any_of(tla_tokens(text), [](std::string_view token) {
+    std::uint64_t number = 0;
+    std::from_chars(token.data(), token.data() + token.size(), number);
+    return token == "^" || number > kLargestKept;
+  });
 }
 
 }  // namespace parley::specs

@@ -15,4 +15,7 @@ std::optional<std::size_t> narrow_integers(std::span<Value> events);
 // Replaces the wider integers with strings, on which TLC refuses to calculate.
 void quote_wide_integers(std::span<Value> events);
 
+// Whether this TLA+ text has a power, or a number as large as a stand-in. A stand-in may lie on the wrong side of it.
+bool may_bound_stand_ins(std::string_view text);
+
 }  // namespace parley::specs

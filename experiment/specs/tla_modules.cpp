@@ -176,7 +176,7 @@ std::string check_module(std::string_view mapping, std::span<const std::size_t> 
                      fmt::arg("broken", broken));
 }
 
-CheckConfig check_config(std::string_view own_config, const std::string& file) {
+CheckConfig split_config(std::string_view own_config, const std::string& file) {
   CheckConfig config{std::string(own_config)};
   std::vector<std::string>* section = nullptr;
   for (const std::string_view token : tla_tokens(own_config)) {
@@ -197,6 +197,10 @@ CheckConfig check_config(std::string_view own_config, const std::string& file) {
       "\nINIT ParleyInit\nNEXT ParleyNext\nCONSTRAINT ParleyLatest\nINVARIANT ParleyMark\nPOSTCONDITION ParleyReport\n"
       "CHECK_DEADLOCK FALSE\n";
   return config;
+}
+
+std::string check_config(std::string_view own_config, const std::string& file) {
+  return split_config(own_config, file).text.replace(0, own_config.size(), own_config);
 }
 
 bool matches_everything(std::string_view mapping) {

@@ -29,12 +29,14 @@ struct CheckConfig {
 };
 
 // Throws InputError if the user's configuration would replace or prune the search.
-CheckConfig check_config(std::string_view own_config, const std::string& file);
+CheckConfig split_config(std::string_view own_config, const std::string& file);
+// The same as one text, in which TLC checks the invariants itself.
+std::string check_config(std::string_view own_config, const std::string& file);
 
 // ParleyCheck, which follows each run as far as the trace module `mapping` allows. It writes TLC's last state to
 // kReachedFile, one line per run, and the last state that TLC left. `starts` has the line of each run's header in
 // kEventsFile, and then the line after the last.
-std::string check_module(std::string_view mapping, std::span<const std::size_t> starts, const CheckConfig& config);
+std::string check_module(std::string_view mapping, std::span<const std::size_t> starts, const CheckConfig& config = {});
 
 // Whether the trace module defines TraceMatches as TRUE, as the skeleton does.
 bool matches_everything(std::string_view mapping);

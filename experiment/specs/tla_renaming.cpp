@@ -1,10 +1,9 @@
 #include "experiment/specs/tla_renaming.hpp"
 
 #include <algorithm>
-#include <set>
 
 #include "experiment/specs/tla_modules.hpp"
-#include "support/text_file.hpp"
+#include "experiment/specs/tla_sources.hpp"
 
 namespace parley::specs {
 namespace {
@@ -17,30 +16,6 @@ constexpr std::string_view kLoadedOperators =
 
 bool is_taken_name(const std::string& name) {
   return name.starts_with("Parley") || kLoadedOperators.find(" " + name + " ") != std::string_view::npos;
-}
-
-struct SourceModule {
-  std::filesystem::path file;
-  std::string text;
-  std::set<std::string> variables;  // with those of the modules that it extends
-};
-using SourceModules = std::map<std::string, SourceModule>;
-
-// A module that is in none of the folders stays empty.
-const SourceModule& load_source(const std::string& name, std::span<const std::string> folders, SourceModules& all) {
-  const auto [entry, is_new] = all.try_emplace(name);
-  SourceModule& source = entry->second;
-  const auto file_in = [&](const std::string& folder) { return std::filesystem::path(folder) / (name + ".tla"); };
-  const auto folder = std::ranges::find_if(folders, [&](const std::string& one) { return exists(file_in(one)); });
-  if (!is_new || folder == folders.end()) return source;
-  source.file = file_in(*folder);
-  source.text = support::read_text_file(source.file, kMostModuleMib);
-  const TlaOutline outline = outline_of_module(source.text);
-  source.variables.insert(outline.variables.begin(), outline.variables.end());
-  for (const std::string& other : outline.extended)
-    source.variables.merge(std::set(load_source(other, folders, all).variables));
-  for (const std::string& other : outline.instantiated) load_source(other, folders, all);
-  return source;
 }
 
 // Of the same length. If none is free, the name stays and TLC reports it.

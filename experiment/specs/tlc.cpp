@@ -11,6 +11,7 @@
 #include "experiment/specs/narrowing.hpp"
 #include "experiment/specs/tla_modules.hpp"
 #include "experiment/specs/tla_renaming.hpp"
+#include "experiment/specs/tla_sources.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/text_file.hpp"
@@ -185,7 +186,7 @@ class Validator {
     all_.compares = !matches_everything(support::read_text_file(job.mapping, kMostModuleMib));
     const fs::path file = fs::path(job.mapping).replace_extension(".cfg");
     command_ = tlc_command(job);
-    config_ = check_config(fs::exists(file) ? support::read_text_file(file, kMostModuleMib) : "", file.string());
+    config_ = split_config(fs::exists(file) ? support::read_text_file(file, kMostModuleMib) : "", file.string());
     fs::remove_all(job.folder / kRenamedFolder);
     for (const auto& [source, text] : rename_clashing_variables(job.mapping.stem().string(), module_folders(job)))
       cli::write_text(copies_[fs::canonical(source)] = job.folder / kRenamedFolder / source.filename(), text);
@@ -212,12 +213,21 @@ class Validator {
     }
     if (doubted_ && all_.rejected == 0 && all_.error.empty())
       check_without_stand_ins(text_of_run(*doubted_, source, true));
+    if (doubt_.empty() && all_.narrowed > 0 && has_large_bound())
+      doubt_ = "the specification has large numbers, which a stand-in cannot be compared with";
     if (all_.error.empty()) all_.error = doubt_;
     return std::move(all_);
   }
 
  private:
   static constexpr std::string_view kStopped = "stopped by --timeout or an interrupt";
+
+  bool has_large_bound() const {
+    SourceModules sources;
+    load_source(job_.mapping.stem().string(), module_folders(job_), sources);
+    return may_bound_stand_ins(config_.text) ||
+           std::ranges::any_of(sources, [](const auto& one) { return may_bound_stand_ins(one.second.text); });
+  }
 
   // TLC's last state, and then the furthest of each run. Nothing after an error.
   std::vector<Reached> start_tlc(std::span<const RunText> batch, bool checks_properties) {
@@ -320,11 +330,11 @@ class Validator {
 
 }  // namespace
 
-void write_events(const TlcJob& job, std::size_t runs, RunSource source) {
+std::vector<std::size_t> write_events(const TlcJob& job, std::size_t first, std::size_t runs, RunSource source) {
   std::vector<RunText> batch;
-  for (std::size_t bytes = 0; batch.size() < runs && bytes < kMostBatchBytes && !job.stop->load();)
-    bytes += batch.emplace_back(text_of_run(batch.size(), source)).text.size();
-  write_batch(job, batch);
+  for (std::size_t run = first, bytes = 0; run < runs && bytes < kMostBatchBytes && !job.stop->load(); ++run)
+    bytes += batch.emplace_back(text_of_run(run, source)).text.size();
+  return write_batch(job, batch);
 }
 
 Validation validate_runs(const TlcJob& job, std::size_t runs, RunSource source) {

@@ -38,8 +38,9 @@ struct Validation {
 
 using RunSource = FunctionRef<void(std::size_t run, EventSink)>;
 
-// Writes the events of the first runs as TLC would get them.
-void write_events(const TlcJob& job, std::size_t runs, RunSource source);
+// Writes the events of runs from `first` on, as many as one start of TLC should get. Returns the line of each run's
+// header, and then the line after the last.
+std::vector<std::size_t> write_events(const TlcJob& job, std::size_t first, std::size_t runs, RunSource source);
 
 // Throws InputError for unusable files, and EnvironmentError if TLC cannot be started.
 Validation validate_runs(const TlcJob& job, std::size_t runs, RunSource source);

@@ -1,6 +1,7 @@
 #include "experiment/specs/value.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <numeric>
 #include <tuple>
 
@@ -69,8 +70,12 @@ void append_quoted(const std::string& text, std::string& out) {
 }
 
 void append_integer(const std::string& text, Notation notation, std::string& out) {
+  std::int32_t narrow = 0;
   if (notation == Notation::kItf) {
     out.append(R"({"#bigint":")").append(text).append("\"}");
+  } else if (notation == Notation::kTlc &&
+             std::from_chars(text.data(), text.data() + text.size(), narrow).ec != std::errc()) {
+    append_quoted(text, out);
   } else {
     out += text;
   }

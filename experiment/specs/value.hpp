@@ -44,6 +44,7 @@ Value value_of_json(const nlohmann::json& json);
 enum class Notation : std::uint8_t {
   kItf,
   kJson,  // sets and tuples are arrays, and a map is an array of pairs
+  kTlc,   // the same, but an integer beyond 32 bits is a string, because TLC would cut it off silently
 };
 
 void append_value(const Value& value, Notation notation, std::string& out);

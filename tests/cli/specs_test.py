@@ -470,6 +470,7 @@ class WithTlc(TlaTest):
         words = [EXAMPLES / "bracha.json", "--runs=1", f"--set=parameters/value={2**32}"]
         self.counted(0, "stand-ins", *words, matches="TraceRun.parameters.value > 5")
         self.counted(3, "perhaps over a stand-in", *words, matches="TraceRun.parameters.value % 1024 = 0")
+        self.counted(3, "large numbers", *words, matches="TraceRun.parameters.value <= 2147483647")
         self.counted(1, "at step 2", *words, matches="e.step < 2")
 
     def test_an_unsafe_run_fails_although_it_conforms(self):

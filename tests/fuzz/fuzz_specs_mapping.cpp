@@ -33,7 +33,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     specs::MappingUse use;
     for (const specs::ScriptLine& line : script_of(specs::parse_mapping(text, "fuzz"), trace, use))
       check(line.text.find('\n') == std::string::npos && line.mapping_line > 0, "a value adds no line");
-    const std::string kept = specs::check_config(text, "fuzz").text;
+    const std::string kept = specs::split_config(text, "fuzz").text;
     for (std::size_t at = 0; at < text.size(); ++at)
       check(kept.at(at) == text[at] || kept[at] == ' ', "a configuration is kept, but for blanked sections");
   } catch (const InputError& error) {
