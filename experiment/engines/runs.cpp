@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <atomic>
 #include <chrono>
+#include <fmt/format.h>
 #include <string>
 #include <thread>
 #include <utility>
@@ -12,6 +13,7 @@
 #include "experiment/engines/scope.hpp"
 #include "experiment/engines/share_runs.hpp"
 #include "experiment/engines/summary.hpp"
+#include "net/sim/step_watch.hpp"
 #include "net/world/replay.hpp"
 #include "protocols/core/random.hpp"
 #include "support/parallel.hpp"
@@ -153,7 +155,7 @@ AllRuns run_all(const Experiment& experiment, const Runnable& runnable, std::uin
   return all;
 }
 
-world::Scope simulation_scope(const Experiment& experiment, std::uint64_t runs) {
+world::Scope simulation_scope(const Experiment& experiment, const RunTally& tally, const VerbResult& result) {
   const faults::FaultPlan& plan = experiment.faults;
   const sim::Network& network = experiment.network;
   world::Scope scope;
@@ -164,7 +166,13 @@ world::Scope simulation_scope(const Experiment& experiment, std::uint64_t runs) 
   if (network.links.empty() || network.loss > 0) scope.fault("loss", network.loss > 0, "random loss", "loss");
   if (!network.links.empty()) scope.on.push_back({"links", "the settings of /network/links"});
   scope.fault("duplication", network.duplication > 0, "random duplication", "duplication");
-  scope.limit("runs", true, std::to_string(runs) + " sampled runs, in which no adversary chooses the schedule");
+  scope.limit("runs", true, fmt::format("{} sampled runs, in which no adversary chooses the schedule", tally.runs()));
+  const std::uint64_t fulfilled = tally.runs_ended_by(sim::Ending::kFulfilled);
+  const std::uint64_t late = tally.runs_ended_by(sim::Ending::kTime);
+  scope.limit("fulfilled", fulfilled > 0, fmt::format("{} ended as soon as the properties were fulfilled", fulfilled));
+  scope.limit("ticks", late > 0, fmt::format("{} ended at max_ticks={}", late, experiment.max_ticks));
+  scope.limit("signatures", result.metrics.contains(sim::kForgottenSignatures),
+              fmt::format("signs_once looked back only {} signatures", sim::kRecentSignatures));
   return scope;
 }
 
@@ -179,7 +187,7 @@ VerbResult make_runs(const Experiment& experiment, const VerbOptions& verb, cons
 
   VerbResult result = tally.result(all.planned, seconds);
   result.seed = verb.seed;
-  add_scope(simulation_scope(experiment, tally.runs()), result);
+  add_scope(simulation_scope(experiment, tally, result), result);
   for (PropertyVerdict& verdict : result.verdicts) {
     const std::optional<std::size_t> index = world::find_property(runnable.properties, verdict.property);
     if (index && runnable.invariants.contains(*index) && samples_invariants(experiment))

@@ -106,6 +106,7 @@ void RunTally::add(const sim::RunResult& run) {
   add_metrics(run);
   chain_ = combine(chain_, run.trace_hash);
   cut_runs_ += run.ending == sim::Ending::kStopped ? 1U : 0U;
+  ++endings_[run.ending];
   ++runs_;
 }
 

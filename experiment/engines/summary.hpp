@@ -50,6 +50,7 @@ class RunTally {
   void add(const sim::RunResult& run);
 
   std::uint64_t runs() const { return runs_; }
+  std::uint64_t runs_ended_by(sim::Ending ending) const { return endings_.contains(ending) ? endings_.at(ending) : 0; }
 
   // The first run, and of it the first property asked for, that is violated. A broken invariant gives way to a later
   // run that shows the harm.
@@ -95,6 +96,7 @@ class RunTally {
   std::array<Moments, kOperationMetrics.size()> operation_metrics_;  // the latency of runs that have any
   Moments byte_moments_;                                             // of runs that count them
   std::map<std::string, Moments> measures_;
+  std::map<sim::Ending, std::uint64_t> endings_;
   Hash128 chain_;
   std::uint64_t runs_ = 0;
   std::uint64_t cut_runs_ = 0;  // of these, stopped before their end

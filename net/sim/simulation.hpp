@@ -349,7 +349,7 @@ class Simulation {
     result.warm_up.ticks = std::min(options_.warm_up_ticks, counters_.ticks);
     if constexpr (requires { monitor_.measures(); })
       for (const auto& [name, value] : monitor_.measures()) result.measures.emplace_back(name, value);
-    result.broken = monitor_.broken() | watch_.finish(locals_);
+    result.broken = monitor_.broken() | watch_.finish(locals_, result);
     result.witnessed = witnessed_in(monitor_);
     result.unfulfilled = unfulfilled_in(monitor_);
     result.trace = watch_.take_trace();

@@ -8,10 +8,15 @@
 #include <utility>
 
 #include "net/sim/options.hpp"
+#include "net/sim/run_result.hpp"
 #include "net/world/invariant_watch.hpp"
 #include "net/world/trace.hpp"
 
 namespace parley::sim {
+
+// signs_once compares a signature with at least so many before it. A run that has forgotten others has this measure.
+inline constexpr std::size_t kRecentSignatures = std::size_t{1} << 14;
+inline constexpr const char* kForgottenSignatures = "forgotten_signatures";
 
 template <Process P>
 class StepWatch {
@@ -48,12 +53,11 @@ class StepWatch {
     plan_after(steps + 1);
   }
 
-  // After every step. A long run forgets its signatures now and then, so that its memory stays bounded.
+  // After every step. A long run forgets its older signatures, so that its memory stays bounded.
   template <class Q>
   void note_sent(ProcessId self, const world::LocalState<P>& local, const Effects<Q>& effects) {
-    constexpr std::size_t kMostSignatures = std::size_t{1} << 14;
     if (!invariants_.follows_signatures() || effects.empty()) return;
-    if (signatures_.size() > kMostSignatures) signatures_.clear();
+    if (signatures_.size() >= older_slots_.size() + kRecentSignatures) forget_older_signatures();
     invariants_.template note_sent<Q>(self, local, effects, options_.correct, signatures_);
   }
 
@@ -63,6 +67,11 @@ class StepWatch {
     for (std::uint32_t id = 0; id < std::min<std::size_t>(locals.size(), kFinalStates); ++id)
       invariants_.inspect(ProcessId{id}, locals, options_.correct);
     return invariants_.broken();
+  }
+
+  PropertySet finish(std::span<const world::LocalState<P>> locals, RunResult& result) {
+    if (forgotten_ > 0) result.measures.emplace_back(kForgottenSignatures, static_cast<double>(forgotten_));
+    return finish(locals);
   }
 
   bool is_full() const { return trace_bytes_ >= options_.most_trace_bytes; }
@@ -76,6 +85,11 @@ class StepWatch {
   }
 
  private:
+  void forget_older_signatures() {
+    for (const std::uint64_t slot : std::exchange(older_slots_, {})) forgotten_ += signatures_.erase(slot);
+    for (const auto& [slot, content] : signatures_) older_slots_.push_back(slot);
+  }
+
   // An inspection costs as much as the states are large, and they grow with the run, so the gaps grow too.
   void plan_after(std::uint64_t steps) {
     constexpr std::uint64_t kNever = ~std::uint64_t{0};
@@ -90,6 +104,8 @@ class StepWatch {
   std::uint64_t next_inspection_ = 0;
   world::InvariantWatch<P> invariants_;
   world::SignatureLog signatures_;
+  std::vector<std::uint64_t> older_slots_;
+  std::uint64_t forgotten_ = 0;
   world::Event<P> event_;
   std::optional<world::Trace> trace_;
   std::uint64_t trace_bytes_ = 0;
