@@ -10,6 +10,7 @@
 #include "experiment/exploration/schedule_settings.hpp"
 #include "experiment/exploration/search_scope.hpp"
 #include "net/tcp/signed_types.hpp"
+#include "protocols/core/print.hpp"
 
 namespace parley::cli {
 namespace {
@@ -158,7 +159,11 @@ class SearchChoice {
   }
 
   VerbResult with_scope(explore::ExploreResult found) const {
-    const world::Scope scope = search_scope(config_, options_, assumptions_, found);
+    world::Scope scope = search_scope(config_, options_, assumptions_, found);
+    scope.limit("fallible", !options_.byzantine.empty() && !experiment_.explore.faulty,
+                fmt::format("only {} Byzantine (explore/faulty tries every set)", to_text(options_.byzantine)));
+    scope.limit("eventually_synchronous", experiment_.explore.eventually_synchronous,
+                "messages eventually beat timeouts");
     VerbResult result = summarise(experiment_, verb_, std::move(found));
     add_scope(scope, result);
     return result;

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "net/tcp/signed_types.hpp"
+
 namespace parley::cli {
 namespace {
 
@@ -14,6 +16,10 @@ void add_search_faults(const ErasedConfig& config, const explore::ExploreOptions
   scope.fault("byzantine", !options.byzantine.empty(),
               fmt::format("{} of {} processes Byzantine", options.byzantine.size(), process_count(config)),
               "Byzantine servers");
+  bool has_byzantine_client = false;
+  options.byzantine.for_each([&](ProcessId id) { has_byzantine_client |= id.value >= config.n; });
+  if (process_count(config) > config.n)
+    scope.fault("byzantine_clients", has_byzantine_client, "Byzantine clients", "Byzantine clients");
   budget("stops", "crashes", options.crashes);
   if (options.crashes > 0 && config.t > 0 && !facts.is_uniform)
     scope.on.back().text += ", and a server that stays down is ignored";
@@ -32,6 +38,24 @@ void add_search_faults(const ErasedConfig& config, const explore::ExploreOptions
   scope.fault("late_starts", options.explore_starts, "late starts", "late starts");
 }
 
+// Each kind of value that protocols/core/enumerate.hpp covers only in part.
+std::string describe_alphabet(const ErasedConfig& config, const explore::ExploreOptions& options) {
+  using reflect::Kind;
+  constexpr std::uint32_t kMostForAllSubsets = 6;
+  if (config.table().alphabet != nullptr) return "Byzantine messages come from the protocol's own alphabet";
+  std::set<Kind> kinds;
+  for (const reflect::Type* type : tcp::types_within({config.table().values[value_slot::kMessage].type, nullptr}))
+    kinds.insert(type->kind);
+  std::string text = fmt::format("Byzantine messages have the integers {{{}}} and lists of up to {}",
+                                 fmt::join(options.values, ", "), options.max_sequence);
+  if (kinds.contains(Kind::kString) || kinds.contains(Kind::kBytes)) text += ", strings of at most one such integer";
+  if (kinds.contains(Kind::kProcess) || kinds.contains(Kind::kProcessSet)) text += ", only ids that exist";
+  if (kinds.contains(Kind::kProcessSet) && process_count(config) > kMostForAllSubsets)
+    text += ", sets of none, one or all processes";
+  if (kinds.contains(Kind::kPerProcess)) text += ", tables of the right length";
+  return text;
+}
+
 }  // namespace
 
 world::Scope search_scope(const ErasedConfig& config, const explore::ExploreOptions& options,
@@ -42,11 +66,7 @@ world::Scope search_scope(const ErasedConfig& config, const explore::ExploreOpti
   scope.limit("timer_firings", found.timers_blocked,
               fmt::format("explore/timer_firings={} {}", options.timer_firings,
                           assumptions.timing ? "stopped the clock in some runs" : "kept timers from firing"));
-  scope.limit("alphabet", !options.byzantine.empty(),
-              config.table().alphabet != nullptr
-                  ? "Byzantine messages come from the protocol's own alphabet"
-                  : fmt::format("Byzantine messages have the integers {{{}}} and lists of up to {}",
-                                fmt::join(options.values, ", "), options.max_sequence));
+  scope.limit("alphabet", !options.byzantine.empty(), describe_alphabet(config, options));
   scope.limit("within_bounds", found.out_of_bounds > 0, "within_bounds stopped processes");
   scope.limit("coins", found.coins.values > 0,
               found.coins.complete ? fmt::format("each common coin had {} values", found.coins.values)
