@@ -71,6 +71,8 @@ class ScenarioRun {
     player.scripted().for_each([&](ProcessId id) { execution.world.locals[id.value].up = true; });
     played_.run.healing = healing_of(scenario_);
     played_.run.healing.delays = delays_of(scenario_, execution.space());
+    // A timer may violate safety after all is fulfilled. The steps of other programs are too expensive for that.
+    if (!execution.space().options.runs_programs) played_.run.healing.linger = execution.model.usual_steps;
     if (!doubts_stalls) played_.run.healing.doubted_stalls = 0;
     played_.run.ending = heal(execution, played_.run.healing);
     if (!played_.violates()) expect_witnesses();
