@@ -46,6 +46,8 @@ void Coverage::merge(const Coverage& other) {
   longest_outage = std::max(longest_outage, other.longest_outage);
   longest_timer = std::max(longest_timer, other.longest_timer);
   skipping_runs += other.skipping_runs;
+  serving_runs += other.serving_runs;
+  clock_readings += other.clock_readings;
   omitted += other.omitted;
   endless_floods += other.endless_floods;
   why_undecided |= other.why_undecided;

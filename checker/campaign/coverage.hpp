@@ -59,6 +59,8 @@ struct Coverage {
   // A bit for each kind of message, modulo 64: a valid one was altered, and an altered one had an effect.
   std::uint64_t altered_kinds = 0;
   std::uint64_t accepted_kinds = 0;
+  std::uint64_t serving_runs = 0;  // that ended while clients were still being served
+  std::uint64_t clock_readings = 0;
 
   void resize(std::size_t kinds, std::size_t properties) {
     delivered_kinds.resize(kinds);

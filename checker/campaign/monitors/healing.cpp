@@ -49,6 +49,8 @@ class HealthyPhase {
   HealthyPhase(Execution& run, const Healing& healing)
       : run_(run), world_(run.world), healing_(healing), network_(run, healing), stall_(run.world) {
     world_.clients.heal(world_.now / kTick);
+    // A client behind a slow link is overtaken just like one that waits for a timeout.
+    for (const Time delay : healing.delays) world_.clients.note_timer({Ticks{delay / kTick}, Ticks{delay / kTick}});
   }
 
   Ending run() {
@@ -89,6 +91,8 @@ class HealthyPhase {
     network_.play_round(stalled_, recurrence_ ? &*recurrence_ : nullptr);
     const bool is_answered = world_.clients.end_round(steps(), world_.now / kTick);
     const PropertySet before = std::exchange(open_, world_.monitor.unfulfilled());
+    for (std::uint32_t opened = open_.bits & ~before.bits; opened != 0; opened &= opened - 1)
+      opened_at_[static_cast<std::size_t>(std::countr_zero(opened))] = steps();
     if (is_answered) stalled_.bits &= beside_workload_.bits;
     for (std::size_t index = 0; healing_.is_baseline && index < last_open_.size(); ++index)
       if (open_.contains(index)) last_open_[index] = steps();
@@ -123,14 +127,24 @@ class HealthyPhase {
     if (liveness != Liveness::kDeadlock && is_long && !healing_.is_hasty && progresses_without_idle_time(liveness))
       return false;
     if (liveness == Liveness::kStall && !is_confirmed()) liveness = Liveness::kKeepRunning;
+    if (liveness == Liveness::kStarved && !is_starvation_confirmed()) return goes_on();
     if (liveness == Liveness::kKeepRunning) return !is_out_of_budget() && !keeps_progressing();
     ending_.liveness = liveness;
     if (liveness == Liveness::kDeadlock) stalled_ = judged_open();
+    if (is_undecided(liveness)) stalled_ = stalled_ | long_unfulfilled();
     (is_violation(liveness) ? ending_.outcome.unfulfilled : ending_.undecided) = stalled_;
     if (liveness == Liveness::kCycle && recurrence_) ending_.cycle_steps = recurrence_->cycle();
     if (liveness == Liveness::kCycle || liveness == Liveness::kStall)
       ending_.stalled_epochs = std::max<std::uint64_t>(1, stall_.epochs());
     return false;
+  }
+
+  // Includes those that came due during the stall of others, and so never had a stall of their own.
+  PropertySet long_unfulfilled() const {
+    PropertySet waiting;
+    for (std::size_t index = 0; index < opened_at_.size(); ++index)
+      if (judged_open().contains(index) && steps() - opened_at_[index] >= unit_) waiting.insert(index);
+    return waiting;
   }
 
   bool is_out_of_budget() const {
@@ -182,7 +196,7 @@ class HealthyPhase {
         stalls_ >= kFewEpochs && stall_.steps(world_) == 0 && steps() >= std::max(unit_, healing_.linger);
     if (!is_served()) return recurs && !world_.clients.is_advancing(unit_);
     beside_workload_ = baseline_of(run_).settled;
-    return (judged_open().bits & beside_workload_.bits) == 0;
+    return ending_.leaves_workload = (judged_open().bits & beside_workload_.bits) == 0;
   }
 
   // Frequent timers can use up any number of steps before a long timeout ends. A run that skips the time in between can
@@ -216,12 +230,25 @@ class HealthyPhase {
   // A refuted stall goes on until its progress comes.
   bool is_confirmed() {
     if (is_refuted_) return false;
-    if (!can_copy() || ending_.refuted_stalls >= healing_.doubted_stalls) return true;
-    const PropertySet left = still_stalled(run_, healing_, stalled_);
-    is_refuted_ = left.empty() || (run_.cutoff() != nullptr && run_.cutoff()->has_passed());
-    ending_.refuted_stalls += left != stalled_ ? 1U : 0U;
-    if (!is_refuted_) stalled_ = left;
+    is_refuted_ = has_doubts() && !narrow_stall_to(still_stalled(run_, healing_, stalled_));
     return !is_refuted_;
+  }
+
+  bool is_starvation_confirmed() {
+    const std::optional<ProcessId> client = world_.clients.starving(unit_);
+    if (!client || !has_doubts() || narrow_stall_to(still_starved(run_, healing_, stalled_, *client))) return true;
+    world_.clients.excuse(*client);
+    return false;
+  }
+
+  bool has_doubts() const { return can_copy() && ending_.refuted_stalls < healing_.doubted_stalls; }
+
+  // Returns whether a longer run has confirmed any property.
+  bool narrow_stall_to(PropertySet left) {
+    ending_.refuted_stalls += left != stalled_ ? 1U : 0U;
+    if (left.empty() || (run_.cutoff() != nullptr && run_.cutoff()->has_passed())) return false;
+    stalled_ = left;
+    return true;
   }
 
   Execution& run_;
@@ -244,6 +271,7 @@ class HealthyPhase {
   std::optional<PropertySet> broken_in_time_;
   Baseline longest_;
   std::array<std::uint64_t, 32> last_open_{};  // the step, by property
+  std::array<std::uint64_t, 32> opened_at_{};
   Ending ending_;
 };
 
@@ -291,6 +319,8 @@ void count_ending(Execution& run, const Ending& ending) {
   coverage.undecided_runs += ending.undecided.empty() ? 0U : 1U;
   coverage.undecided = coverage.undecided | ending.undecided;
   coverage.why_undecided |= is_undecided(ending.liveness) ? 1U << static_cast<unsigned>(ending.liveness) : 0;
+  coverage.serving_runs += ending.leaves_workload ? 1U : 0U;
+  for (const Activity& activity : run.world.activity) coverage.clock_readings += activity.clock_readings;
   coverage.skipping_runs += ending.has_skipped_time ? 1U : 0U;
   coverage.fulfilled = coverage.fulfilled | PropertySet{~(ending.undecided | ending.outcome.unfulfilled).bits};
   count_runs(ending.outcome.witnessed, coverage.witnessed);

@@ -34,6 +34,7 @@ struct Ending {
   std::uint32_t cycle_steps = 0;
   std::uint32_t refuted_stalls = 0;
   bool has_skipped_time = false;
+  bool leaves_workload = false;  // clients were still being served
 };
 
 Ending heal(Execution& run, const Healing& healing);

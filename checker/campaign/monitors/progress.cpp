@@ -2,6 +2,8 @@
 
 namespace parley::faults {
 
+constexpr std::uint64_t kOvertakes = 64;
+
 void ClientProgress::reset(const FaultPlan& plan, std::uint32_t processes) {
   clients_.assign(processes, {});
   for (const ByzantineFault& fault : plan.byzantine) clients_[fault.process.value].is_faulty = true;
@@ -15,6 +17,7 @@ void ClientProgress::note(ProcessId who, bool is_answer) {
   if (!is_answer) return void(++client.open);
   client.open -= client.open > 0 ? 1 : 0;
   ++client.served;
+  client.is_excused = false;
   ++now_.answers;
   answered_at_ = now_.steps;
   has_answered_ = true;
@@ -38,19 +41,44 @@ bool ClientProgress::is_advancing(std::uint64_t enough) const {
   return now_.answers > 0 && now_.steps - answered_at_ < enough && standing(enough) != Standing::kOneStarves;
 }
 
-ClientProgress::Standing ClientProgress::standing(std::uint64_t enough) const {
-  constexpr std::uint64_t kOvertakes = 64;
+bool ClientProgress::covers_many_timeouts(std::uint64_t ticks) const {
   constexpr std::uint64_t kTimeouts = 16;
+  return ticks / kTimeouts > longest_timer_;
+}
+
+std::optional<ProcessId> ClientProgress::starving(std::uint64_t enough) const {
+  for (ProcessId id; id.value < clients_.size(); ++id.value) {
+    const Client& client = clients_[id.value];
+    if (client.open > 0 && !client.is_faulty && !client.is_excused && now_.steps - client.since.steps >= enough &&
+        now_.answers - client.since.answers >= kOvertakes && covers_many_timeouts(now_.tick - client.since.tick))
+      return id;
+  }
+  return std::nullopt;
+}
+
+ProcessSet ClientProgress::overtakers_of(ProcessId who) const {
+  const std::uint64_t midway = (clients_[who.value].since.answers + now_.answers) / 2;
+  ProcessSet overtakers;
+  for (ProcessId id; id.value < clients_.size(); ++id.value)
+    if (clients_[id.value].served > 0 && clients_[id.value].since.answers > midway) overtakers.insert(id);
+  return overtakers;
+}
+
+std::uint64_t ClientProgress::answers_to(const ProcessSet& clients) const {
+  std::uint64_t answers = 0;
+  clients.for_each([&](ProcessId id) { answers += clients_[id.value].served; });
+  return answers;
+}
+
+ClientProgress::Standing ClientProgress::standing(std::uint64_t enough) const {
   constexpr std::uint64_t kServings = 8;
   if (now_.steps < enough || now_.answers < kOvertakes) return Standing::kOpen;
+  if (starving(enough)) return Standing::kOneStarves;
   std::uint32_t waiting = 0;
   std::uint32_t served = 0;
   for (const Client& client : clients_) {
     if (client.is_faulty || client.open == 0) continue;
     const std::uint64_t waited = now_.steps - client.since.steps;
-    if (waited >= enough && now_.answers - client.since.answers >= kOvertakes &&
-        (now_.tick - client.since.tick) / kTimeouts > longest_timer_)
-      return Standing::kOneStarves;
     ++waiting;
     served += client.served >= kServings && waited < enough / 4 ? 1 : 0;
   }

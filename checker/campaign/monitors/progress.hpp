@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "faults/plan.hpp"
@@ -31,6 +32,13 @@ class ClientProgress {
   bool end_round(std::uint64_t steps, std::uint64_t tick);
   // A client starves once it has waited for `enough` steps, for many answers to others, and for many timeouts.
   Standing standing(std::uint64_t enough) const;
+  std::optional<ProcessId> starving(std::uint64_t enough) const;
+  // Its present wait is known to end.
+  void excuse(ProcessId who) { clients_[who.value].is_excused = true; }
+  // Those that have been answered in the second half of its wait.
+  ProcessSet overtakers_of(ProcessId who) const;
+  std::uint64_t answers_to(const ProcessSet& clients) const;
+  bool covers_many_timeouts(std::uint64_t ticks) const;
   // Whether operations were still being answered, and nobody was seen to starve.
   bool is_advancing(std::uint64_t enough) const;
 
@@ -42,6 +50,7 @@ class ClientProgress {
   };
   struct Client {
     bool is_faulty = false;
+    bool is_excused = false;
     std::uint64_t open = 0;
     std::uint64_t served = 0;  // in the healthy phase
     Moment since;

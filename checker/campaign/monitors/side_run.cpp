@@ -14,6 +14,19 @@ double thread_cpu_seconds() {
   return static_cast<double>(used.ru_utime.tv_sec) + 1e-6 * static_cast<double>(used.ru_utime.tv_usec);
 }
 
+// Continues a copy of the healthy phase for as long as `play_round` returns true.
+void play_further(const Execution& run, const Healing& healing,
+                  FunctionRef<bool(HealthyNetwork&, const Snapshot&)> play_round) {
+  constexpr double kMostSeconds = 2;  // states and messages may grow with every epoch
+  Cutoff late([last = thread_cpu_seconds() + kMostSeconds] { return thread_cpu_seconds() > last; });
+  with_side_run(run, [&](Execution& side) {
+    HealthyNetwork network(side, healing);
+    while (!network.is_quiet() && side.world.steps - run.world.steps < kConfirmingSteps && side.world.now < kLastTime &&
+           !side.has_ended() && !late.has_passed())
+      if (!play_round(network, side.world)) return;
+  });
+}
+
 }  // namespace
 
 bool with_side_run(const Execution& run, FunctionRef<void(Execution&)> work) {
@@ -31,13 +44,32 @@ bool with_side_run(const Execution& run, FunctionRef<void(Execution&)> work) {
 }
 
 PropertySet still_stalled(const Execution& run, const Healing& healing, PropertySet stalled) {
-  constexpr double kMostSeconds = 2;  // states and messages may grow with every epoch
-  Cutoff late([last = thread_cpu_seconds() + kMostSeconds] { return thread_cpu_seconds() > last; });
-  with_side_run(run, [&](Execution& side) {
-    HealthyNetwork network(side, healing);
-    while (!stalled.empty() && !network.is_quiet() && side.world.steps - run.world.steps < kConfirmingSteps &&
-           side.world.now < kLastTime && !side.has_ended() && !late.has_passed())
-      network.play_round(stalled, nullptr);
+  play_further(run, healing, [&](HealthyNetwork& network, const Snapshot&) {
+    network.play_round(stalled, nullptr);
+    return !stalled.empty();
+  });
+  return stalled;
+}
+
+PropertySet still_starved(const Execution& run, const Healing& healing, PropertySet stalled, ProcessId client) {
+  const ProcessSet starving{client};
+  const ProcessSet others = run.world.clients.overtakers_of(client);
+  Time overtaken_at = run.world.now;
+  bool is_answered = false;
+  play_further(run, healing, [&](HealthyNetwork& network, const Snapshot& world) {
+    const std::uint64_t before = world.clients.answers_to(others);
+    PropertySet left = stalled;
+    network.play_round(left, nullptr);
+    const bool others_go_on = world.clients.answers_to(others) > before;
+    if (others_go_on) overtaken_at = world.now;
+    const bool was_answered =
+        std::exchange(is_answered, world.clients.answers_to(starving) > run.world.clients.answers_to(starving));
+    if (!is_answered) {
+      stalled = left;
+    } else if (was_answered ? others_go_on : world.clients.covers_many_timeouts((world.now - overtaken_at) / kTick)) {
+      stalled = {};
+    }
+    return !stalled.empty();
   });
   return stalled;
 }

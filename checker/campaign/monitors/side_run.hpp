@@ -13,4 +13,8 @@ inline constexpr std::uint32_t kConfirmingSteps = 1'000'000;
 // Those of `stalled` that stay unfulfilled if the healthy phase goes on for so many steps, or for two CPU seconds.
 PropertySet still_stalled(const Execution& run, const Healing& healing, PropertySet stalled);
 
+// The same while `client` waits. None if it is answered, unless that takes the end of the others' workload, which
+// stands for an endless one.
+PropertySet still_starved(const Execution& run, const Healing& healing, PropertySet stalled, ProcessId client);
+
 }  // namespace parley::faults::campaign

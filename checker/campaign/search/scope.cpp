@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "checker/campaign/moves/moves.hpp"
+#include "protocols/core/print.hpp"
 
 namespace parley::faults::campaign {
 namespace {
@@ -15,10 +16,13 @@ void add_process_faults(const CampaignInstance& instance, world::Scope& scope) {
   if (std::ranges::count(options.strategies, LostFolder::kName) > 0) strategies.push_back(LostFolder::kName);
   const bool stops = std::erase(strategies, Crash::kName) > 0;
   const bool is_any = options.strategies.empty() && space.stands_liars;
-  const std::uint64_t faulty = options.plan ? 0 : options.faulty;
+  const std::uint64_t faulty = options.plan || options.opening ? 0 : options.faulty;
   const std::string servers =
       fmt::format("up to {} of {}", faulty, space.stake.empty() ? fmt::format("{} servers", space.n) : "the stake");
-  if (options.plan && !discounted(*options.plan, true).empty()) {
+  if (options.opening) {
+    scope.on.push_back({"plan", "the scenario's faulty processes, if any"});
+    scope.off.push_back({"byzantine", "other Byzantine processes"});
+  } else if (options.plan && !discounted(*options.plan, true).empty()) {
     scope.on.push_back({"plan", "the given faulty processes"});
   } else if (faulty > 0 && !is_any && !strategies.empty()) {
     scope.on.push_back({"strategies", fmt::format("{} at {}", fmt::join(strategies, ", "), servers)});
@@ -33,8 +37,33 @@ void add_process_faults(const CampaignInstance& instance, world::Scope& scope) {
               "crashes for good");
   scope.fault("restarts", options.restarts > 0, fmt::format("restarts, up to {} per run", options.restarts),
               "restarts");
-  if (space.processes > space.n)
+  if (space.processes > space.n && !options.opening)
     scope.fault("byzantine_clients", options.faulty_clients > 0, "Byzantine clients", "Byzantine clients");
+  ProcessSet trusted = ProcessSet::first(options.faulty_processes.empty() ? 0 : space.n);
+  for (const ProcessId id : options.faulty_processes) trusted.erase(id);
+  scope.limit("fallible", faulty > 0 && !trusted.empty(), fmt::format("{} cannot be faulty", to_text(trusted)));
+}
+
+// The enumeration draws none of the faults that the experiment allows.
+void add_twins(const CampaignOptions& options, world::Scope& scope) {
+  scope.on = {{"strategies", "twins at one server"},
+              {"delays", fmt::format("partitions in {} phases", options.twins_scenes)}};
+  scope.off = {{"byzantine", "other Byzantine behaviour"},
+               {"stops", "crashes for good"},
+               {"restarts", "restarts"},
+               {"duplication", "duplication"}};
+  scope.limit("twins", true, "only the schedules of attack/twins_scenes");
+}
+
+// What no number of runs would cover.
+void add_fixed_limits(const SwarmSpace& space, const Coverage& coverage, world::Scope& scope) {
+  scope.limit("opening", space.options.opening != nullptr, "every run begins with the scenario");
+  scope.limit("alphabet", coverage.strategy_runs[StrategySpec(Craft{}).index()] > 0,
+              "Byzantine values are small, extreme or close to true ones, and lists and strings grow little");
+  scope.limit("clocks", coverage.clock_readings > 0,
+              space.options.reboots && coverage.restarts > 0
+                  ? "all clocks start equal, and a process's odd restarts set its clock to 0"
+                  : "all clocks start equal");
 }
 
 void add_network_faults(const SwarmSpace& space, const FaultModel& model, world::Scope& scope) {
@@ -48,7 +77,7 @@ void add_network_faults(const SwarmSpace& space, const FaultModel& model, world:
   if (space.has_timers) scope.fault("early_timers", !model.timed, "timers at any time", "early and late timers");
   if (model.timed || model.drift > 0)
     scope.fault("drift", model.drift > 0, fmt::format("steady clock drift of {}", model.drift), "clock drift");
-  if (model.timed) scope.off.push_back({"late_starts", "late starts"});
+  scope.off.push_back({"late_starts", "late starts"});
 }
 
 }  // namespace
@@ -58,8 +87,13 @@ world::Scope scope_of(const CampaignInstance& instance, const Coverage& coverage
   const SwarmSpace& space = instance.space;
   const FaultModel model = fault_model_of(space);
   world::Scope scope;
-  add_process_faults(instance, scope);
-  add_network_faults(space, model, scope);
+  if (space.options.twins_scenes > 0) {
+    add_twins(space.options, scope);
+  } else {
+    add_process_faults(instance, scope);
+    add_network_faults(space, model, scope);
+  }
+  add_fixed_limits(space, coverage, scope);
   const bool has_timers = coverage.timers > 0;
   scope.limit(
       "steps", has_timers || coverage.longest_run >= model.most_steps,
@@ -75,6 +109,8 @@ world::Scope scope_of(const CampaignInstance& instance, const Coverage& coverage
               "healthy messages take one tick without network/synchrony");
   scope.limit("skipped_time", coverage.skipping_runs > 0,
               fmt::format("{} runs skipped idle time", coverage.skipping_runs));
+  scope.limit("workload", coverage.serving_runs > 0,
+              fmt::format("{} runs ended with operations unanswered", coverage.serving_runs));
   scope.limit("undecided", coverage.undecided_runs > 0, fmt::format("{} runs undecided", coverage.undecided_runs));
   scope.limit("odds", space.options.odds != nullptr, "attack/odds or attack/without has changed the search");
   scope.limit("flood", coverage.omitted > 0, "floods of Byzantine messages were cut short");

@@ -109,7 +109,8 @@ bool Worker::violates(Rng& rng) {
   const Healing healing = prepare_healing(run, number_);
   const std::uint32_t faulty_steps = run.world.steps;
   Ending ending = heal(run, healing);
-  if (ending.liveness == Liveness::kStall) refuted_stalls_ = ending.refuted_stalls;
+  if (ending.liveness == Liveness::kStall || ending.liveness == Liveness::kStarved)
+    refuted_stalls_ = ending.refuted_stalls;
   ending.outcome.witnessed = ending.outcome.witnessed | witnessed;
   report_->healthy_steps += run.world.steps - faulty_steps;
   if (run.is_cut_off()) return false;

@@ -38,6 +38,8 @@ void note_liveness(const RecordedRun& recorded, Finding& finding) {
     finding.notes.emplace_back(
         "a livelock: every message and timer is on time, but their order and the Byzantine processes keep preventing "
         "progress; the run is long but finite, so this is no proof");
+  if (recorded.ending.liveness == Liveness::kStarved)
+    finding.notes.emplace_back("a client starves while others are served; the run is finite, so this is no proof");
   if (recorded.ending.liveness == Liveness::kStall)
     finding.notes.push_back("the run is fair: " + std::to_string(recorded.ending.stalled_epochs) +
                             " times in a row, every message arrived and every timer ran out or was set again, "
