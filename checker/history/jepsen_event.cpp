@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <ctime>
 #include <numeric>
 #include <unordered_map>
 #include <utility>
@@ -12,12 +13,30 @@
 namespace parley::history {
 namespace {
 
-std::optional<double> timestamp_of(const Edn& value) {
+// Seconds since 1970, from a text such as 2024-01-31T12:00:00.25+01:00.
+std::optional<Timestamp> date_of(std::string text) {
+  std::ranges::replace(text, 'T', ' ');
+  std::tm date{};
+  const char* const rest = strptime(text.c_str(), "%Y-%m-%d %H:%M:", &date);
+  if (rest == nullptr || *rest < '0' || *rest > '9') return std::nullopt;
+  Timestamp seconds = 0;
+  std::tm zone{};
+  strptime(std::from_chars(rest, text.data() + text.size(), seconds).ptr, "%z", &zone);
+  return static_cast<Timestamp>(timegm(&date) - zone.tm_gmtoff) + seconds;
+}
+
+// Some writers of JSON put large integers in quotes.
+std::optional<Timestamp> timestamp_of(const Edn& value) {
+  if (value.kind == Edn::Kind::kTagged) return timestamp_of(value.items.front());  // #inst
   const std::string& text = value.text;
-  if (value.kind != Edn::Kind::kAtom || text.find_first_of("0123456789") > 1) return std::nullopt;
-  double time = 0;
-  if (std::from_chars(text.data(), text.data() + text.size(), time).ec != std::errc()) return std::nullopt;
-  return time;
+  if (text.find_first_of("0123456789") > 1) return std::nullopt;
+  const char* const end = text.data() + text.size();
+  if (std::int64_t whole = 0; std::from_chars(text.data(), end, whole) == std::from_chars_result{end, {}})
+    return static_cast<Timestamp>(whole);  // much faster
+  Timestamp time = 0;
+  const auto [stop, error] = std::from_chars(text.data(), end, time);
+  if (error != std::errc()) return std::nullopt;
+  return value.kind == Edn::Kind::kAtom || stop == end ? time : date_of(text);
 }
 
 bool is_collection(const Edn& value) {
@@ -30,7 +49,7 @@ bool stores_collection(const JepsenEvent& event) {
 }
 
 bool has_decreasing_time(const std::vector<EventTime>& events) {
-  std::optional<double> latest;
+  std::optional<Timestamp> latest;
   for (const EventTime& event : events) {
     if (!event.has_value || !event.time) continue;
     if (event.time < latest) return true;
@@ -41,14 +60,14 @@ bool has_decreasing_time(const std::vector<EventTime>& events) {
 
 // False if each completion just repeats the :time of its invocation, and so does not say when it happened.
 bool has_completion_times(const std::vector<EventTime>& events, std::string_view file) {
-  std::unordered_map<std::uint32_t, std::optional<double>> latest;
+  std::unordered_map<std::uint32_t, std::optional<Timestamp>> latest;
   bool has_duration = false;
   for (const EventTime& event : events) {
     if (!event.has_value) continue;
     if (!event.time)
       throw InputError(file, "line " + std::to_string(event.line),
                        "expected a :time, because the other events are not in order of :time");
-    const std::optional<double> previous = std::exchange(latest[event.process], event.time);
+    const std::optional<Timestamp> previous = std::exchange(latest[event.process], event.time);
     if (event.time < previous)
       throw InputError(file, "line " + std::to_string(event.line),
                        "expected a :time no earlier than that of this process's last event");
@@ -124,7 +143,7 @@ std::vector<std::uint64_t> moments_of(const std::vector<EventTime>& events, std:
   std::vector<std::uint64_t> moments(events.size());
   std::iota(moments.begin(), moments.end(), 1);
   if (!has_decreasing_time(events) || !has_completion_times(events, file)) return moments;
-  std::vector<double> times;
+  std::vector<Timestamp> times;
   times.reserve(events.size());
   for (const EventTime& event : events) times.push_back(event.time.value_or(0));
   std::ranges::sort(times);

@@ -10,10 +10,12 @@ namespace parley::history {
 
 inline constexpr std::size_t kMaxHistoryMib = 4095;  // lengths fit 32 bits
 
+using Timestamp = long double;  // a double cannot tell nanoseconds since 1970 apart
+
 // What it takes to put an event in order of time.
 struct EventTime {
   std::size_t line = 0;
-  std::optional<double> time = {};
+  std::optional<Timestamp> time = {};
   std::uint32_t process = 0;
   bool has_value = false;
   bool is_ok = false;
@@ -27,7 +29,7 @@ struct JepsenEvent {
   Edn value = {};
   Edn key = {};
   Edn index = {};
-  std::optional<double> time = {};
+  std::optional<Timestamp> time = {};
 
   bool is_read() const { return function.is(":read") || function.is(":get"); }
   // Whether it is an invocation or a success. Other events may carry an error in place of their value.

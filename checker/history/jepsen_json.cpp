@@ -1,5 +1,6 @@
 // Jepsen's events as JSON. Each is parsed alone, so that operations and errors have a line.
 #include <algorithm>
+#include <cmath>
 
 #include "checker/history/jepsen.hpp"
 #include "checker/history/jepsen_event.hpp"
@@ -26,6 +27,11 @@ std::string_view first_json_object(std::string_view text) {
 Edn edn_of(const nlohmann::json& value) {
   if (value.is_null()) return {};
   if (value.is_string()) return {Edn::Kind::kString, value.get<std::string>()};
+  if (value.is_number_float()) {  // JSON has one type of number, so 1.0 is 1
+    constexpr double kMostExact = 0x1p53;
+    const auto number = value.get<double>();
+    if (std::abs(number) <= kMostExact && number == std::trunc(number)) return edn_of(std::llround(number));
+  }
   if (value.is_primitive()) return {Edn::Kind::kAtom, faults::write_json(value)};
   Edn collection{value.is_array() ? Edn::Kind::kSequence : Edn::Kind::kMap, {}};
   for (auto item = value.begin(); item != value.end(); ++item) {

@@ -18,8 +18,9 @@ std::string entry_text(const Entry& entry) {
 
 class LogCheck {
  public:
-  LogCheck(std::string_view key, const Log& log, std::vector<Result>& results)
-      : key_(key), log_(log), results_(results) {}
+  LogCheck(std::string_view key, const Log& log, const std::vector<std::uint64_t>& moments,
+           std::vector<Result>& results)
+      : key_(key), log_(log), moments_(moments), results_(results) {}
 
   void run() {
     for (const auto& [process, entries] : log_.acknowledged)
@@ -28,10 +29,7 @@ class LogCheck {
       for (const Entry& entry : poll.entries) place(entry);
     for (const Poll& poll : log_.polls) check_poll(poll);
     for (const auto& [process, entries] : log_.acknowledged) check_sends(entries);
-    for (const Listing& listing : log_.listings)
-      if (const Entry* missed = first_within(listing.committed + 1, listing.offset))
-        report(kCommittedOffsets, fmt::format("line {} lists offset {} before any client has committed {}",
-                                              listing.line, listing.offset, entry_text(*missed)));
+    check_listings();
   }
 
  private:
@@ -48,7 +46,7 @@ class LogCheck {
   }
 
   void place(const Entry& entry) {
-    const int sends = log_.sends.contains(entry.message) ? log_.sends.at(entry.message) : 0;
+    const std::size_t sends = log_.sends.contains(entry.message) ? log_.sends.at(entry.message).size() : 0;
     if (sends == 0) report(kValidity, entry_text(entry) + " was never sent, or its send was refused");
     const auto [there, is_new] = by_offset_.try_emplace(entry.offset, &entry);
     if (there->second->message != entry.message)
@@ -56,13 +54,41 @@ class LogCheck {
     if (!is_new) return;
     std::vector<const Entry*>& copies = by_message_[entry.message];
     copies.push_back(&entry);
-    if (std::ssize(copies) > std::max(sends, 1))
+    if (copies.size() > std::max<std::size_t>(sends, 1))
       report(kUniqueOffsets, entry_text(entry) + " repeats " + entry_text(*copies.front()));
+  }
+
+  void check_listings() {
+    std::map<std::uint64_t, std::int64_t> committed{{0, -1}};  // by moment: the greatest offset so far
+    for (const auto& [invoked, offset] : log_.commits) {
+      std::int64_t& known = committed.try_emplace(moments_[invoked], offset).first->second;
+      known = std::max(known, offset);
+    }
+    for (std::int64_t greatest = -1; auto& [moment, offset] : committed) offset = greatest = std::max(greatest, offset);
+    for (const Listing& listing : log_.listings) {
+      const std::int64_t greatest = std::prev(committed.upper_bound(moments_[listing.returned]))->second;
+      if (const Entry* missed = first_within(greatest + 1, listing.offset))
+        report(kCommittedOffsets, fmt::format("line {} lists offset {} before any client has committed {}",
+                                              listing.line, listing.offset, entry_text(*missed)));
+    }
+  }
+
+  bool is_sent_by(const Entry& entry, Event returned) const {
+    const auto is_earlier = [&](Event invoked) { return moments_[invoked] <= moments_[returned]; };
+    return log_.sends.contains(entry.message) && std::ranges::any_of(log_.sends.at(entry.message), is_earlier);
+  }
+
+  // A consumer that asks for later offsets says nothing about earlier ones.
+  bool is_passed(std::int64_t offset) const {
+    return std::ranges::any_of(log_.polls, [offset](const Poll& poll) {
+      return poll.from.value_or(offset) <= offset && poll.entries.back().offset > offset;
+    });
   }
 
   void check_poll(const Poll& poll) {
     std::int64_t next = poll.from.value_or(poll.entries.front().offset);
     for (const Entry& entry : poll.entries) {
+      if (!is_sent_by(entry, poll.returned)) report(kValidity, entry_text(entry) + " is polled before it is sent");
       if (entry.offset < next) report(kLogOrder, "a poll goes back to " + entry_text(entry));
       if (const Entry* skipped = first_within(next, entry.offset))
         report(kLogOrder, fmt::format("the poll of line {} skips {}", entry.line, entry_text(*skipped)));
@@ -77,10 +103,10 @@ class LogCheck {
       const Entry& entry = entries[at];
       if (at > 0 && entry.offset < entries[at - 1].offset)
         report(kLogOrder, "one process sent " + entry_text(entries[at - 1]) + " and then " + entry_text(entry));
-      const auto reached = polled_.lower_bound(entry.offset);
-      if (reached == polled_.end()) {
+      if (polled_.contains(entry.offset)) continue;
+      if (polled_.upper_bound(entry.offset) == polled_.end() || !is_passed(entry.offset)) {
         report(kDelivery, "the history ends before a poll returns " + entry_text(entry), Verdict::kUnknown);
-      } else if (*reached != entry.offset) {
+      } else {
         report(kDelivery, "polls return later messages, but never " + entry_text(entry));
       }
     }
@@ -88,6 +114,7 @@ class LogCheck {
 
   std::string_view key_;
   const Log& log_;
+  const std::vector<std::uint64_t>& moments_;
   std::vector<Result>& results_;
   std::map<std::int64_t, const Entry*> by_offset_;
   std::map<std::string_view, std::vector<const Entry*>> by_message_;
@@ -101,7 +128,7 @@ std::vector<Result> check_logs(const HistoryFile& history) {
   bool has_polls = false;
   bool has_listings = false;
   for (const auto& [key, log] : history.logs) {
-    LogCheck(key, log, results).run();
+    LogCheck(key, log, history.moments, results).run();
     has_polls |= !log.polls.empty();
     has_listings |= !log.listings.empty();
   }

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,6 +12,9 @@
 #include "protocols/core/verdict.hpp"
 
 namespace parley::kafka {
+
+// Events are counted from 1. An operation without an invocation may have begun at any time, so it gets 0.
+using Event = std::size_t;
 
 struct Entry {
   std::int64_t offset = 0;
@@ -21,25 +25,27 @@ struct Entry {
 struct Poll {
   std::optional<std::int64_t> from;  // none: the history does not say where the consumer stood
   std::vector<Entry> entries;
+  Event returned = 0;
 };
 
 struct Listing {
   std::int64_t offset = 0;
-  std::int64_t committed = 0;  // the greatest offset that a client had asked to commit
+  Event returned = 0;
   std::size_t line = 0;
 };
 
 // All that concerns one key.
 struct Log {
-  std::map<std::string, int> sends;                        // by message: how many were not refused
+  std::map<std::string, std::multiset<Event>> sends;       // by message: the invocations that were not refused
   std::map<std::string, std::vector<Entry>> acknowledged;  // by process
   std::vector<Poll> polls;
   std::vector<Listing> listings;
-  std::int64_t committed = -1;
+  std::multimap<Event, std::int64_t> commits;  // offsets by invocation
 };
 
 struct HistoryFile {
   std::map<std::string, Log> logs;
+  std::vector<std::uint64_t> moments;  // by event; equal ones overlap
   std::size_t operations = 0;
   std::size_t nemesis_events = 0;
   std::size_t other_lines = 0;

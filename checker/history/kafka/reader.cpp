@@ -39,11 +39,16 @@ class LogReader {
 
   std::optional<HistoryFile> read(std::string_view text) {
     found_.other_lines = history::scan_events(text, file_, [this](JepsenEvent& event) { return take(event); });
+    found_.moments = history::moments_of(times_, file_);
+    found_.moments.insert(found_.moments.begin(), 0);
     return found_.operations == 0 ? std::nullopt : std::optional(std::move(found_));
   }
 
  private:
   struct Process {
+    std::uint32_t number = 0;
+    Event invoked = 0;
+    std::string function;
     std::optional<std::vector<std::pair<std::string, std::string>>> sending;  // keys and messages of its open operation
     std::map<std::string, std::int64_t> positions;
     bool is_subscribed = false;  // then a rebalance may move its positions
@@ -100,12 +105,15 @@ class LogReader {
     require(event.has_value() || event.type.is(":fail") || event.type.is(":info"),
             "the type :invoke, :ok, :fail or :info", event.type);
     Process& process = processes_[canonical_text(event.process)];
+    if (process.number == 0) process.number = static_cast<std::uint32_t>(processes_.size());
+    times_.push_back(event.time_by(process.number));
     require(!process.sending || !event.type.is(":invoke"), "this process to complete its operation", event.type);
     if (!process.sending) invoke(event, process);
     if (event.type.is(":invoke")) return true;
+    require(event.function.text == process.function, "the function of the invocation", event.function);
     event.type.is(":ok") ? succeed(event, process) : process.positions.clear();
     if (event.type.is(":fail") && process.sending)
-      for (const auto& [key, message] : *process.sending) --found_.logs[key].sends[message];
+      for (const auto& [key, message] : *process.sending) found_.logs[key].sends[message].extract(process.invoked);
     process.sending.reset();
     return true;
   }
@@ -114,13 +122,17 @@ class LogReader {
   void invoke(const JepsenEvent& event, Process& process) {
     require(is_on_logs(event), "an operation on logs, such as :send or :poll", event.function);
     ++found_.operations;
+    process.invoked = event.type.is(":invoke") ? times_.size() : 0;
+    process.function = event.function.text;
     auto& sending = process.sending.emplace();
     if (!has_steps(event.value)) process.positions.clear();
     if (event.function.is(":assign") || event.function.is(":subscribe"))
       process.is_subscribed = event.function.is(":subscribe");
     const auto send = [&](const std::string& key, const Edn& value) {
-      sending.emplace_back(key, canonical_text(value.is_pair() ? value.items[1] : value));
-      ++found_.logs[key].sends[sending.back().second];
+      // An invocation knows no offset, so any other pair in it is the message.
+      const bool has_offset = value.is_pair() && (!event.type.is(":invoke") || value.items[0].is("nil"));
+      sending.emplace_back(key, canonical_text(has_offset ? value.items[1] : value));
+      found_.logs[key].sends[sending.back().second].insert(process.invoked);
     };
     for_each_step(event, send, [&](const Edn& offsets) {
       if (!event.type.is(":invoke")) return;
@@ -129,11 +141,7 @@ class LogReader {
     });
     if (!event.function.is(":commit_offsets")) return;
     for_each_key(event.value, [&](const std::string& key, const Edn& offset) {
-      // Without its invocation, a commit may have begun before any listing.
-      Log& log = found_.logs[key];
-      log.committed = std::max(log.committed, offset_of(offset));
-      if (!event.type.is(":invoke"))
-        for (Listing& listing : log.listings) listing.committed = log.committed;
+      found_.logs[key].commits.emplace(process.invoked, offset_of(offset));
     });
   }
 
@@ -141,6 +149,7 @@ class LogReader {
     require(list.kind == Edn::Kind::kSequence || list.is("nil"), "a list of [offset message]", list);
     if (list.items.empty()) return;
     Poll& poll = found_.logs[key].polls.emplace_back();
+    poll.returned = times_.size();
     if (process.positions.contains(key) && !process.is_subscribed) poll.from = process.positions[key];
     for (const Edn& pair : list.items) poll.entries.push_back(entry_of(pair));
     process.positions[key] = poll.entries.back().offset + 1;
@@ -155,14 +164,14 @@ class LogReader {
     });
     if (!event.function.is(":list_committed_offsets")) return;
     for_each_key(event.value, [&](const std::string& key, const Edn& offset) {
-      Log& log = found_.logs[key];
-      log.listings.push_back({offset_of(offset), log.committed, line_});
+      found_.logs[key].listings.push_back({offset_of(offset), times_.size(), line_});
     });
   }
 
   std::string_view file_;
   std::size_t line_ = 0;
   HistoryFile found_;
+  std::vector<history::EventTime> times_;
   std::map<std::string, Process> processes_;
 };
 

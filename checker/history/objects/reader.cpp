@@ -77,6 +77,9 @@ class ObjectReader {
       event.fail(file_, "expected the type :invoke, :ok, :fail or :info");
     operation.returned = times_.size();
     operation.outcome = event.type.is(":ok") ? Operation::Outcome::kOk : Operation::Outcome::kFailed;
+    if (event.type.is(":ok") && operation.function == Operation::Function::kAdd && !event.value.is("nil") &&
+        !operation.elements.contains(canonical_text(event.value)))
+      event.fail(file_, "expected the value of the invocation on line " + std::to_string(operation.line));
     if (!event.type.is(":ok") || operation.function != Operation::Function::kRead) return;
     if (event.value.kind != Edn::Kind::kSequence && event.value.kind != Edn::Kind::kSet && !event.value.is("nil"))
       event.fail(file_, "expected a read of a set to return a collection; counters are not checked");

@@ -5,6 +5,7 @@
 
 #include "checker/history/edn.hpp"
 #include "checker/history/kv_check.hpp"
+#include "checker/history/objects/objects.hpp"
 #include "support/error.hpp"
 #include "support/text_file.hpp"
 
@@ -93,6 +94,38 @@ TEST(HistoryFile, TimeOverridesFileOrder) {
   EXPECT_EQ(checked(timed(read + "1", 5, 6) + write), "holds");
   EXPECT_EQ(checked(timed(read + "nil", 2, 6) + write), "holds") << "equal times overlap";
   EXPECT_NE(checked(timed(read + "1", 6, 5)).find("line 2: expected a :time"), std::string::npos);
+}
+
+TEST(HistoryFile, TimesMayBeLargeQuotedOrDates) {
+  const std::vector<std::vector<std::string>> increasing{
+      {"1700000000000000001", "1700000000000000002", "1700000000000000003", "1700000000000000004"},
+      {R"("8")", R"("9.5")", R"("10")", R"("11")"},
+      {R"("2024-02-01T00:59:59+01:00")", R"("2024-01-31T23:59:59.5Z")", R"("2024-02-01 00:00:00")",
+       R"(#inst "2024-01-31T23:00:01-01:00")"}};
+  for (const auto& times : increasing)
+    for (const std::string value : {"1", "nil"}) {
+      const auto timed = [&](const std::string& call, std::size_t first) {
+        return "{:type :invoke " + call + " :time " + times[first] + "}{:type :ok " + call + " :time " +
+               times[first + 1] + "}";
+      };
+      EXPECT_EQ(checked(timed(":process 1 :f :read :value " + value, 2) + timed(":process 0 :f :write :value 1", 0)),
+                value == "1" ? "holds" : "violated")
+          << times[0];
+    }
+}
+
+TEST(HistoryFile, JsonHasOneTypeOfNumber) {
+  const auto call = [](const std::string& function, const std::string& value) {
+    const std::string event = R"({"process":0,"f":")" + function + R"(","value":)" + value;
+    return event + R"(,"type":"invoke"})" + event + R"(,"type":"ok"})";
+  };
+  EXPECT_EQ(checked(call("write", "1") + call("read", "1.0")), "holds");
+  EXPECT_EQ(checked(call("write", "1") + call("read", "1.25")), "violated");
+}
+
+TEST(HistoryFile, AnAddCompletesWithItsOwnElement) {
+  EXPECT_TRUE(objects::parse_objects(logged(":add 5"), "h"));
+  EXPECT_THROW(objects::parse_objects("0 :invoke :add nil\n0 :ok :add 5", "h"), InputError);
 }
 
 TEST(HistoryFile, OtherWorkloadsAreNotTakenForRegisters) {
