@@ -187,6 +187,8 @@ int attack_program(Command command, ForeignCommand given, const std::atomic<bool
     result = command.keep_going ? keep_attacking(experiment, options, attack) : attack(experiment, options);
     if (given.log_sends || given.log_receipts)
       result->lines.emplace_back("--log-net-send and --log-net-recv apply only in real time");
+    if (given.latency_dist != ForeignCommand{}.latency_dist || given.nemesis_interval)
+      result->lines.emplace_back("--latency-dist and --nemesis-interval apply only in real time");
   }
   note_unused_options(given, *result);
   add_run_report(record, foreign::instance_of(first), *result);

@@ -24,9 +24,12 @@ const std::map<int, Machine::Handler>& Machine::node_handlers() {
     add(&Machine::on_identity, {SYS_getpid, SYS_gettid, SYS_getppid, SYS_getcpu, SYS_sched_getaffinity});
     add(&Machine::on_exit, {SYS_exit, SYS_exit_group});
     add(&Machine::on_network, {SYS_connect, SYS_listen});
+    add(&Machine::on_bind, {SYS_bind});
+    add(&Machine::on_socket_option, {SYS_setsockopt});
+    add(&Machine::on_owner, {SYS_fcntl, SYS_getsockopt, SYS_clock_getres});
     add(&Machine::on_futex, {SYS_futex});
     add(&Machine::on_sleep, {SYS_nanosleep, SYS_clock_nanosleep, SYS_sched_yield});
-    add(&Machine::on_read, {SYS_read, SYS_readv, SYS_recvfrom, SYS_recvmsg, SYS_accept, SYS_accept4});
+    add(&Machine::on_read, {SYS_read, SYS_readv, SYS_recvfrom, SYS_recvmsg, SYS_recvmmsg, SYS_accept, SYS_accept4});
     add(&Machine::on_poll, {SYS_poll, SYS_ppoll});
     add(&Machine::on_select, {SYS_select, SYS_pselect6});
     add(&Machine::on_epoll, {SYS_epoll_wait, SYS_epoll_pwait, SYS_epoll_pwait2});
@@ -45,8 +48,9 @@ const std::map<int, Machine::Handler>& Machine::node_handlers() {
     add(&Machine::on_path, {SYS_stat, SYS_lstat, SYS_newfstatat, SYS_statx, SYS_readlink, SYS_readlinkat, SYS_access,
                             SYS_faccessat, SYS_faccessat2, SYS_chdir});
     add(&Machine::on_open, {SYS_open, SYS_openat, SYS_openat2, SYS_creat});
-    add(&Machine::on_write, {SYS_write, SYS_sendto, SYS_writev, SYS_pwrite64, SYS_pwritev, SYS_pwritev2, SYS_sendfile,
-                             SYS_splice, SYS_copy_file_range, SYS_ftruncate, SYS_fallocate, SYS_ioctl});
+    add(&Machine::on_write,
+        {SYS_write, SYS_sendto, SYS_writev, SYS_pwrite64, SYS_pwritev, SYS_pwritev2, SYS_sendfile, SYS_splice,
+         SYS_copy_file_range, SYS_ftruncate, SYS_fallocate, SYS_ioctl, SYS_sendmsg, SYS_sendmmsg});
     add(&Machine::on_names, {SYS_rename, SYS_renameat, SYS_renameat2, SYS_link, SYS_linkat, SYS_symlink, SYS_symlinkat,
                              SYS_unlink, SYS_unlinkat, SYS_mkdir, SYS_mkdirat, SYS_rmdir, SYS_mknod, SYS_mknodat});
     add(&Machine::on_attributes, {SYS_chmod, SYS_fchmod, SYS_fchmodat, SYS_utimensat, SYS_utimes, SYS_truncate});
@@ -68,12 +72,11 @@ const std::map<int, Machine::Handler>& Machine::handlers() const {
       const bool signals = entry.first == SYS_rt_sigqueueinfo || entry.first == SYS_rt_tgsigqueueinfo;
       return entry.second == &Machine::on_path || (entry.second == &Machine::on_ids && !signals);
     });
-    for (const int call : {SYS_getpid, SYS_gettid, SYS_getppid}) all.erase(call);
+    for (const int call : {SYS_getpid, SYS_gettid, SYS_getppid, SYS_fcntl, SYS_clock_getres}) all.erase(call);
     for (const int call : {SYS_bind, SYS_listen, SYS_connect, SYS_shutdown, SYS_getsockname, SYS_getpeername,
                            SYS_getsockopt, SYS_setsockopt})
       all[call] = &Machine::on_socket;
     all[SYS_socket] = &Machine::on_new_socket;
-    all[SYS_sendmsg] = all[SYS_sendmmsg] = &Machine::on_write;
     all[SYS_signalfd] = all[SYS_signalfd4] = &Machine::on_signal_file;
     all[SYS_sysinfo] = &Machine::on_system_facts;
     return all;
@@ -129,8 +132,8 @@ void Machine::on_clock(Thread& thread) {
   Nanos result = 0;
   if (thread.call() == SYS_clock_gettime) {
     const clockid_t id = thread.int_argument(0);
-    if (id >= 0 && clock_getres(id, nullptr) != 0) return thread.answer(-EINVAL);
-    const bool is_of_cpu = id < 0 || id == CLOCK_PROCESS_CPUTIME_ID || id == CLOCK_THREAD_CPUTIME_ID;
+    if (id >= 0) require_accepted(clock_getres(id, nullptr));
+    const bool is_of_cpu = is_cpu_clock(thread.argument(0));
     thread.put_time(thread.argument(1), is_of_cpu ? clock_.cpu_time() : now + clock_.origin_of(thread.argument(0)));
   } else if (thread.call() == SYS_gettimeofday) {
     thread.put_time(thread.argument(0), date, kMicrosecond);
@@ -143,6 +146,8 @@ void Machine::on_clock(Thread& thread) {
   } else {
     constexpr long kResidentKib = 1 << 16;
     rusage usage{};
+    require_accepted(syscall(SYS_getrusage, thread.argument(0), &usage));
+    usage = {};
     usage.ru_maxrss = kResidentKib;
     thread.put(thread.argument(1), usage);
     thread.put_time(thread.argument(1), clock_.cpu_time(), kMicrosecond);
@@ -156,6 +161,8 @@ void Machine::on_random(Thread& thread) {
   constexpr Word kMostBytes = (1 << 25) - 1;
   const std::size_t buffer = thread.call() == SYS_read ? 1 : 0;
   const Word size = std::min(thread.argument(buffer + 1), kMostBytes);
+  if (thread.call() == SYS_getrandom) require_accepted(syscall(SYS_getrandom, nullptr, 0, thread.argument(2)));
+  if (thread.argument(buffer) == 0 && size > 0) return thread.answer(-EFAULT);
   thread.write(thread.argument(buffer), random_bytes(entropy_, size));
   thread.answer(static_cast<long>(size));
 }
@@ -201,6 +208,7 @@ void Machine::on_system_facts(Thread& thread) {
 }
 
 void Machine::on_network(Thread& thread) {
+  watch_send_timeout(thread, thread.int_argument(0));
   int domain = AF_UNIX;
   socklen_t size = sizeof domain;
   getsockopt(thread.borrow(thread.int_argument(0)).get(), SOL_SOCKET, SO_DOMAIN, &domain, &size);

@@ -16,6 +16,11 @@ inline constexpr Nanos kMillisecond = 1000 * kMicrosecond;
 inline constexpr Nanos kSecond = 1000 * kMillisecond;
 inline constexpr Nanos kForever = ~Nanos{0};
 
+// A negative id names the clock of a given process or thread.
+inline bool is_cpu_clock(std::uint64_t id) {
+  return static_cast<clockid_t>(id) < 0 || id == CLOCK_PROCESS_CPUTIME_ID || id == CLOCK_THREAD_CPUTIME_ID;
+}
+
 class Clock {
  public:
   static constexpr std::size_t kImageBytes = 8192;

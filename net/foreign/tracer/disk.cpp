@@ -21,11 +21,9 @@ Descriptor open_to_read(const fs::path& file) {
   return Descriptor(on_disk(open(file.c_str(), O_RDONLY | O_CLOEXEC)));
 }
 
-// A socket ends with its process, so the model leaves it out.
 std::set<std::string> names_in(const fs::path& folder) {
   std::set<std::string> names;
-  for (const auto& entry : fs::directory_iterator(folder))
-    if (!is_socket(entry.symlink_status())) names.insert(entry.path().filename());
+  for (const auto& entry : fs::directory_iterator(folder)) names.insert(entry.path().filename());
   return names;
 }
 
@@ -84,10 +82,16 @@ Disk::Id Disk::id_of(const Path& path) const {
   return found == ids_.end() ? DiskModel::kNone : found->second;
 }
 
-// Nobody has watched what comes from outside, so its contents count as synced.
+bool Disk::holds(const Path& path) const {
+  struct stat status {};
+  if ((ids_.size() == 1 && outside_.empty()) || stat(path.c_str(), &status) != 0) return false;
+  return ids_.contains({status.st_dev, status.st_ino}) || outside_.contains({status.st_dev, status.st_ino});
+}
+
+// What comes from outside counts as synced, except for what a new file has gained since its last sync.
 Disk::Id Disk::adopt(const Path& path) {
   struct stat status {};
-  if (lstat(path.c_str(), &status) != 0 || S_ISSOCK(status.st_mode)) return DiskModel::kNone;
+  if (lstat(path.c_str(), &status) != 0) return DiskModel::kNone;
   const auto [known, is_new] = ids_.try_emplace({status.st_dev, status.st_ino}, next_id_);
   if (!is_new) return known->second;
   ++next_id_;
@@ -97,6 +101,10 @@ Disk::Id Disk::adopt(const Path& path) {
   if (S_ISDIR(status.st_mode))
     for (const std::string& name : names_in(path)) inode.cached.names[name] = adopt(path / name);
   inode.durable = inode.cached;
+  if (const auto synced = outside_.extract(known->first); synced && synced.mapped() < inode.cached.contents.size) {
+    inode.durable.contents.update({synced.mapped()});
+    inode.unsynced = {inode.cached.contents};
+  }
   record(DiskModel::Create{known->second, std::move(inode)});
   return known->second;
 }
@@ -120,9 +128,20 @@ void Disk::note_write(const Path& file, std::uint64_t begin, std::uint64_t end, 
   const Id id = id_of(file);
   if (id == DiskModel::kNone || !S_ISREG(model_.at(id).attributes.mode)) return;
   record_write(id, open_to_read(file).get(), begin, end);
-  if (event_.empty() && begin == end) return;
+  if (!event_.empty() || begin != end) touch(file, now);
+}
+
+void Disk::note_creation(const Path& file) {
+  struct stat status {};
+  if (stat(file.c_str(), &status) != 0 || !S_ISREG(status.st_mode) || status.st_size > 0) return;
+  if (!ids_.contains({status.st_dev, status.st_ino})) outside_[{status.st_dev, status.st_ino}] = 0;
+}
+
+void Disk::touch(const Path& path, Nanos now) {
+  const Id id = id_of(path);
+  if (id == DiskModel::kNone) return;
   const timespec time{static_cast<time_t>(now / kSecond), static_cast<long>(now % kSecond)};
-  set_modified(file, time);
+  set_modified(path, time);
   record(DiskModel::SetAttributes{id, {model_.at(id).attributes.mode, time}});
 }
 
@@ -152,7 +171,22 @@ void Disk::note_attributes(const Path& path) {
 }
 
 void Disk::note_sync(const Path& path, std::uint64_t begin, std::uint64_t end) {
-  if (const Id id = id_of(path); id != DiskModel::kNone) record(DiskModel::Sync{id, begin, end});
+  if (const Id id = id_of(path); id != DiskModel::kNone) return record(DiskModel::Sync{id, begin, end});
+  struct stat status {};
+  if (stat(path.c_str(), &status) == 0 && outside_.contains({status.st_dev, status.st_ino}))
+    outside_[{status.st_dev, status.st_ino}] = static_cast<std::uint64_t>(status.st_size);
+}
+
+void Disk::note_map_sync(const Path& path, ino_t inode, std::uint64_t begin, std::uint64_t end) {
+  if (!path.native().ends_with(" (deleted)")) return note_sync(path, begin, end);
+  std::erase_if(outside_, [inode](const auto& entry) { return entry.first.second == inode; });
+  for (const auto& [key, id] : ids_)
+    if (key.second == inode) record(DiskModel::Sync{id, begin, end});
+}
+
+void Disk::note_sync_of_all() {
+  outside_.clear();
+  record(DiskModel::Sync{});
 }
 
 void Disk::note_map(const Path& file) {
@@ -198,6 +232,7 @@ void Disk::verify(Id id, const Path& path) const {
 void Disk::rewrite() {
   mapped_.clear();
   ids_.clear();
+  outside_.clear();
   create_directories(root_);
   empty_folder(root_);
   std::map<Id, Path> written;

@@ -27,16 +27,22 @@ class Disk {
   // Empties the folder. All methods throw EnvironmentError.
   explicit Disk(Path root);
 
-  bool holds(const Path& path) const { return ids_.size() > 1 && id_of(path) != DiskModel::kNone; }
+  // Whether writes to this file matter.
+  bool holds(const Path& path) const;
   const DiskModel& model() const { return model_; }
   bool has_maps() const { return !mapped_.empty(); }
 
   // These bytes and the size may have changed, at the calendar time `now`.
   void note_write(const Path& file, std::uint64_t begin, std::uint64_t end, Nanos now);
   void note_names(const std::vector<Path>& names);
+  // A new file elsewhere may be moved in later, with data that was never synced.
+  void note_creation(const Path& file);
+  void touch(const Path& path, Nanos now);
   void note_attributes(const Path& path);
   void note_sync(const Path& path, std::uint64_t begin = 0, std::uint64_t end = DiskModel::kEnd);
-  void note_sync_of_all() { record(DiskModel::Sync{}); }
+  // The file may have lost the name by which it was mapped.
+  void note_map_sync(const Path& path, ino_t inode, std::uint64_t begin, std::uint64_t end);
+  void note_sync_of_all();
   void note_sync_of_names() { record(DiskModel::SyncNames{}); }
   // A write through a shared map leaves no sign, so scan_maps() compares such files whole.
   void note_map(const Path& file);
@@ -67,6 +73,7 @@ class Disk {
   std::vector<std::vector<DiskModel::Change>> recent_;
   std::vector<DiskModel::Change> event_;
   std::map<std::pair<dev_t, ino_t>, Id> ids_;
+  std::map<std::pair<dev_t, ino_t>, std::uint64_t> outside_;  // new files elsewhere: their sizes when last synced
   std::map<Id, Descriptor> mapped_;
   Id next_id_ = DiskModel::kRoot + 1;
 };

@@ -101,6 +101,7 @@ void Machine::on_stop(Thread& thread, int status) {
   if (event != 0) return on_clone(thread, event == PTRACE_EVENT_VFORK);
   if (WSTOPSIG(status) == SIGSEGV && emulate_instruction(thread, clock_)) return;
   thread.signal = WSTOPSIG(status);
+  if (thread.signal != SIGCHLD) thread.fifo_ends.clear();  // its handler may give up the open
   siginfo_t info{};
   ptrace(PTRACE_GETSIGINFO, thread.self.real, nullptr, &info);
   show_sender(info);
@@ -123,17 +124,20 @@ void Machine::on_interrupt(Thread& thread) {
         thread.registers.rax < thread.argument(2)) {
       thread.transferred = thread.registers.rax;
       progress_ += result > 0 ? 1 : 0;
-      return block(thread, Awaited::kOthers, kForever);
+      block(thread, Awaited::kOthers, kForever);
+      if (call == SYS_recvfrom && result > 0) ++progress_;  // so that it starts again at once, under SO_RCVTIMEO
+      return;
     }
   }
   const Nanos earlier_due = std::exchange(thread.signal_due, kForever);
   const bool would_block =
       thread.call() >= 0 && (result == -EINTR || (result <= kRestartSys && result >= kRestartBlock));
-  if (!would_block || thread.is_signalled()) return;
+  if (!would_block || thread.is_signalled()) return thread.fifo_ends.clear();
   if (result == -EINTR) {
     thread.registers.rax = static_cast<Word>(kRestartNoHandler);
     thread.store_registers();
   }
+  await_fifo_writer(thread);
   const bool has_timeout = thread.call() == SYS_rt_sigtimedwait && thread.argument(2) != 0;
   if (has_timeout) thread.signal_due = std::min(earlier_due, clock_.now() + thread.get_time(thread.argument(2)));
   block(thread, was_attempt ? Awaited::kSignal : Awaited::kOthers, thread.signal_due, -EAGAIN);
@@ -185,6 +189,9 @@ void Machine::on_exec(Thread& thread) {
     leader->awaited = Awaited::kNothing;
   }
   thread.self = thread.process;
+  std::erase_if(alarms_, [&](const auto& entry) {  // execve(2) keeps the other kinds
+    return std::get<0>(entry.first) == thread.process.shown && std::get<1>(entry.first) == AlarmKind::kPosix;
+  });
   release_vfork(thread.self.real);
   if (disk_ != nullptr && host_ == nullptr) find_breakpoints(thread);
   try {

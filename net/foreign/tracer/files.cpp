@@ -1,8 +1,11 @@
 // Calls that change or sync files. The kernel makes the changes, and the Disk is told of them.
+#include <cstring>
 #include <fcntl.h>
 #include <sys/mman.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
+#include <sys/un.h>
 
 #include "net/foreign/tracer/machine.hpp"
 
@@ -48,16 +51,35 @@ std::vector<Disk::Path> changed_names(const Thread& thread) {
 void sync_maps(const Thread& thread, Disk& disk) {
   const Word first = thread.argument(0);
   const Word last = first + thread.argument(1);
-  std::istringstream maps(contents_of(thread.proc("maps")));
-  for (std::string line; std::getline(maps, line);) {
-    auto [begin, end, offset] = std::array<Word, 3>{};
-    char dash = 0;
-    std::string rights;
-    std::istringstream(line) >> std::hex >> begin >> dash >> end >> rights >> offset;
-    if (begin < last && first < end && rights.ends_with('s') && line.find('/') != std::string::npos)
-      disk.note_sync(line.substr(line.find('/')), offset + std::max(first, begin) - begin,
-                     offset + std::min(last, end) - begin);
-  }
+  for (const Thread::SharedMap& map : thread.shared_maps())
+    if (map.begin < last && first < map.end)
+      disk.note_map_sync(map.path, map.inode, map.offset + std::max(first, map.begin) - map.begin,
+                         map.offset + std::min(last, map.end) - map.begin);
+}
+
+Word open_flags(const Thread& thread) {
+  if (thread.call() == SYS_creat) return O_CREAT | O_WRONLY;
+  const Word flags = thread.argument(thread.call() == SYS_open ? 1 : 2);
+  return thread.call() == SYS_openat2 ? thread.get<Word>(flags) : flags;
+}
+
+void hold_fifo_end(Thread& thread, int access) {
+  const std::string path = thread.call() == SYS_open ? thread.path(0) : thread.path_at(0);
+  thread.fifo_ends.emplace_back(open(path.c_str(), access | O_NONBLOCK | O_CLOEXEC));
+}
+
+// A writer that has come and gone in the meantime ends the wait too.
+void retry_fifo(Thread& thread) {
+  pollfd reader{thread.fifo_ends.front().get(), POLLIN, 0};
+  if (TEMP_FAILURE_RETRY(poll(&reader, 1, 0)) > 0) hold_fifo_end(thread, O_WRONLY);
+  thread.on_return.emplace_back([](long) {});  // the stop at its return closes the ends
+}
+
+// Whether the call sets the time of modification to the present.
+bool touches(const Thread& thread) {
+  if (thread.call() == SYS_utimes) return thread.argument(1) == 0;
+  return thread.call() == SYS_utimensat &&
+         (thread.argument(2) == 0 || thread.get<timespec>(thread.argument(2) + sizeof(timespec)).tv_nsec == UTIME_NOW);
 }
 
 }  // namespace
@@ -112,6 +134,7 @@ bool Machine::awaits_disk(Thread& thread) {
 void Machine::on_write(Thread& thread) {
   if (disk_ == nullptr) return;
   const int number = thread.int_argument(thread.call() == SYS_copy_file_range || thread.call() == SYS_splice ? 2 : 0);
+  watch_send_timeout(thread, number);
   if (host_ != nullptr && !writes_file_of_host(thread, number)) return;
   if (!disk_->holds(thread.path_of(number))) return disk_->has_maps() ? order_effects() : void();
   change_disk(thread, [this, &thread, number](long count) {
@@ -130,14 +153,33 @@ void Machine::on_write(Thread& thread) {
 
 void Machine::on_open(Thread& thread) {
   if (host_ == nullptr) on_path(thread);
-  Word flags = thread.call() == SYS_creat ? O_CREAT : thread.argument(thread.call() == SYS_open ? 1 : 2);
-  if (thread.call() == SYS_openat2) flags = thread.get<Word>(flags);
-  if ((flags & (O_CREAT | O_TRUNC)) == 0) return;
+  if (!thread.fifo_ends.empty()) retry_fifo(thread);
+  const Word flags = open_flags(thread);
+  if ((flags & (O_CREAT | O_TRUNC)) == 0 && (flags & O_TMPFILE) != O_TMPFILE) return;
   change_disk(thread, [this, &thread](long number) {
     const Disk::Path file = thread.path_of(static_cast<int>(number));
     disk_->note_names({read_symlink(file)});
+    disk_->note_creation(file);
     disk_->note_write(file, 0, 0, clock_.date());
   });
+}
+
+// Each end of a FIFO waits in open for the other (fifo(7)), but only one thread at a time is in the kernel. So the
+// tracer stands in for a reader that waits.
+void Machine::await_fifo_writer(Thread& thread) {
+  const bool opens = thread.call() == SYS_open || thread.call() == SYS_openat || thread.call() == SYS_openat2;
+  if (!opens || !thread.fifo_ends.empty() || (open_flags(thread) & O_ACCMODE) != O_RDONLY) return;
+  hold_fifo_end(thread, O_RDONLY);
+  ++progress_;
+}
+
+// The name of a Unix socket stays until it is unlinked (unix(7)).
+void Machine::on_bind(Thread& thread) {
+  sockaddr_un address{};
+  thread.read(thread.argument(1), &address, std::min<Word>(static_cast<socklen_t>(thread.argument(2)), sizeof address));
+  const std::string name(address.sun_path, strnlen(address.sun_path, sizeof address.sun_path));
+  if (address.sun_family != AF_UNIX || name.empty()) return;
+  change_disk(thread, [this, path = thread.resolved(AT_FDCWD, name)](long) { disk_->note_names({path}); });
 }
 
 void Machine::on_names(Thread& thread) {
@@ -148,7 +190,8 @@ void Machine::on_attributes(Thread& thread) {
   change_disk(thread, [this, &thread, call = thread.call()](long) {
     if (call == SYS_truncate) return disk_->note_write(thread.path(0), 0, 0, clock_.date());
     if (call == SYS_fchmod) return disk_->note_attributes(thread.path_of(thread.int_argument(0)));
-    disk_->note_attributes(call == SYS_fchmodat || call == SYS_utimensat ? thread.path_at(0) : thread.path(0));
+    const Disk::Path path = call == SYS_fchmodat || call == SYS_utimensat ? thread.path_at(0) : thread.path(0);
+    touches(thread) ? disk_->touch(path, clock_.date()) : disk_->note_attributes(path);
   });
 }
 
@@ -168,6 +211,7 @@ void Machine::on_sync(Thread& thread) {
   const Disk::Path file = thread.path_of(thread.int_argument(0));
   std::error_code error;
   if (call != SYS_sync && !is_regular_file(file, error) && !is_directory(file, error)) return;  // the kernel refuses
+  if (call != SYS_sync && (fcntl(thread.borrow(thread.int_argument(0)).get(), F_GETFL) & O_PATH) != 0) return;
   if (awaits_disk(thread)) return;
   thread.answer(0);
   if (disk_ == nullptr) return;

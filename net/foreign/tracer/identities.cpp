@@ -1,7 +1,9 @@
 // Translates between the ids that a node is shown and the kernel's: in arguments, results, signals and paths.
 #include <algorithm>
 #include <charconv>
+#include <fcntl.h>
 #include <sys/ptrace.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
 
 #include "net/foreign/tracer/machine.hpp"
@@ -49,6 +51,25 @@ void Machine::on_ids(Thread& thread) {
   if (is_any({SYS_wait4, SYS_getpgid, SYS_getpgrp, SYS_getsid, SYS_setsid})) return_shown_id(thread);
   if (is_any({SYS_rt_sigqueueinfo, SYS_rt_tgsigqueueinfo}))
     thread.on_return.emplace_back([this](long) { note_signals(); });
+}
+
+// Calls that name the process behind a clock, a lock or a socket.
+void Machine::on_owner(Thread& thread) {
+  if (thread.call() == SYS_clock_getres) {
+    if (thread.int_argument(0) >= 0) return;
+    thread.put_time(thread.argument(1), 1);
+    return thread.answer(0);
+  }
+  const bool is_of_file = thread.call() == SYS_fcntl;
+  if (is_of_file && (thread.int_argument(1) == F_SETOWN || thread.int_argument(1) == F_SETOWN_EX))
+    throw Unmodelled("fcntl with F_SETOWN");  // the kernel would send signals unseen
+  if (!is_of_file && (thread.int_argument(1) != SOL_SOCKET || thread.int_argument(2) != SO_PEERCRED ||
+                      thread.get<socklen_t>(thread.argument(4)) < sizeof(pid_t)))
+    return;
+  const Word address = is_of_file ? thread.argument(2) + offsetof(struct flock, l_pid) : thread.argument(3);
+  thread.on_return.emplace_back([this, &thread, address](long result) {
+    if (result == 0) thread.put(address, shown_id(thread.get<pid_t>(address)));
+  });
 }
 
 // The C library ignores a request to cancel a thread unless its own process has sent it.

@@ -4,7 +4,6 @@
 #include <fcntl.h>
 #include <iostream>
 #include <linux/fs.h>
-#include <optional>
 #include <seccomp.h>
 #include <sys/mman.h>
 #include <sys/personality.h>
@@ -12,16 +11,22 @@
 #include <sys/ptrace.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
+#include <vector>
 
 namespace parley::tracer {
 namespace {
 
 // Only shared maps and cloned files concern the disk. Go's polls without a timeout are a third of a server's calls.
-std::optional<scmp_arg_cmp> condition_of(int call, bool is_server) {
-  if (call == SYS_mmap) return scmp_arg_cmp{3, SCMP_CMP_MASKED_EQ, MAP_SHARED, MAP_SHARED};
-  if (call == SYS_ioctl) return scmp_arg_cmp{1, SCMP_CMP_EQ, FICLONE, 0};
-  if (call == SYS_epoll_pwait && is_server) return scmp_arg_cmp{3, SCMP_CMP_NE, 0, 0};
-  return std::nullopt;
+// A call is trapped if it has no conditions, or meets one.
+std::vector<scmp_arg_cmp> conditions_of(int call, bool is_server) {
+  const auto is = [](unsigned argument, scmp_datum_t value) {
+    return scmp_arg_cmp{argument, SCMP_CMP_MASKED_EQ, UINT32_MAX, value};
+  };
+  if (call == SYS_fcntl) return {is(1, F_GETLK), is(1, F_OFD_GETLK), is(1, F_SETOWN), is(1, F_SETOWN_EX)};
+  if (call == SYS_mmap) return {{3, SCMP_CMP_MASKED_EQ, MAP_SHARED, MAP_SHARED}};
+  if (call == SYS_ioctl) return {is(1, FICLONE)};
+  if (call == SYS_epoll_pwait && is_server) return {{3, SCMP_CMP_NE, 0, 0}};
+  return {};
 }
 
 void install_filter(std::span<const int> trapped, bool is_server) {
@@ -32,8 +37,10 @@ void install_filter(std::span<const int> trapped, bool is_server) {
   };
   require(seccomp_attr_set(filter, SCMP_FLTATR_API_SYSRAWRC, 1));
   for (const int call : trapped) {
-    const std::optional<scmp_arg_cmp> only = condition_of(call, is_server);
-    require(seccomp_rule_add_array(filter, SCMP_ACT_TRACE(0), call, only ? 1 : 0, only ? &*only : nullptr));
+    const std::vector<scmp_arg_cmp> conditions = conditions_of(call, is_server);
+    if (conditions.empty()) require(seccomp_rule_add(filter, SCMP_ACT_TRACE(0), call, 0));
+    for (const scmp_arg_cmp& one : conditions)
+      require(seccomp_rule_add_array(filter, SCMP_ACT_TRACE(0), call, 1, &one));
   }
   require(seccomp_rule_add(filter, SCMP_ACT_ERRNO(ENOSYS), SYS_rseq, 0));  // it would show the real core
   require(seccomp_rule_add(filter, SCMP_ACT_ERRNO(0), SYS_sched_setaffinity, 0));

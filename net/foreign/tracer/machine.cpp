@@ -60,7 +60,8 @@ Machine::~Machine() {
 Nanos Machine::next_due() const {
   Nanos due = kForever;
   for (const Thread& thread : threads_) due = std::min(due, thread.due);
-  for (const auto& [key, alarm] : alarms_) due = std::min(due, alarm.due);
+  for (const auto& [key, alarm] : alarms_)
+    if (!is_cpu_clock(alarm.clock)) due = std::min(due, alarm.due);
   return due;
 }
 

@@ -119,6 +119,8 @@ class Machine {
   Socket* socket_of(const struct stat& status) const;
   void on_new_socket(Thread& thread);
   void on_socket(Thread& thread);
+  void on_socket_option(Thread& thread);
+  void watch_send_timeout(Thread& thread, int number) const;
   void bind_datagrams(Thread& thread, int file);
   void connect_socket(Thread& thread, Socket& socket, Descriptor file);
   bool read_socket(Thread& thread, Socket& socket, int file);
@@ -138,6 +140,7 @@ class Machine {
   void return_shown_id(Thread& thread);
   void show_sender(siginfo_t& info) const;
   void on_ids(Thread& thread);
+  void on_owner(Thread& thread);
   void on_path(Thread& thread);
 
   // files.cpp
@@ -145,6 +148,8 @@ class Machine {
   void change_disk(Thread& thread, std::function<void(long)> on_success);
   void on_write(Thread& thread);
   void on_open(Thread& thread);
+  void await_fifo_writer(Thread& thread);
+  void on_bind(Thread& thread);
   void on_names(Thread& thread);
   void on_attributes(Thread& thread);
   void on_map(Thread& thread);
@@ -156,6 +161,7 @@ class Machine {
   void block(Thread& thread, Awaited awaited, Nanos due, long result_when_due = 0);
   void idle(Thread& thread, Awaited awaited, long result);
   void await_files(Thread& thread, Nanos timeout);
+  void watch_file(Thread& thread, int number, short events) const;
   void release(Thread& thread);
   static void expire(Thread& thread);
   Nanos deadline(Nanos time, bool is_absolute, Word clock) const;
@@ -178,6 +184,7 @@ class Machine {
   static int event_file_id(const Thread& thread, long number);
   void note_signals();
   bool is_open(const Alarm& timer) const;
+  Nanos now_of(const Alarm& alarm) const { return is_cpu_clock(alarm.clock) ? clock_.cpu_time() : clock_.now(); }
   void ring_alarms();
   void exchange_alarm(Thread& thread, Alarm& alarm, Word fresh, Word old, bool is_absolute, Nanos unit);
   void on_kill(Thread& thread);
@@ -209,6 +216,7 @@ class Machine {
   std::optional<int> exit_status_;
   std::uint64_t progress_ = 0;  // counts what may end another thread's wait
   std::uint64_t stops_ = 0;     // since all threads last waited
+  bool has_send_timeouts_ = false;
   bool ends_turn_ = false;
   double preemption_ = 0;           // its chance at each opportunity
   pid_t favoured_ = 0;              // runs next, to take a signal

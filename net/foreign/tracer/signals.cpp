@@ -71,6 +71,7 @@ void Machine::on_signal_wait(Thread& thread) {
     if (thread.call() == SYS_wait4 && result == 0) idle(thread, Awaited::kTime, 0);  // WNOHANG
     if (address == 0 || result < 0) return;
     auto info = thread.get<siginfo_t>(address);
+    if (thread.call() == SYS_waitid && info.si_pid == 0) idle(thread, Awaited::kTime, 0);
     show_sender(info);
     thread.put(address, info);
   });
@@ -86,6 +87,7 @@ void Machine::on_kill(Thread& thread) {
   const int signal = thread.int_argument(first + 1);
   const bool is_for_process = thread.call() == SYS_kill || has_file;
   if (signal < 0 || signal >= NSIG) return thread.answer(-EINVAL);
+  if (thread.call() == SYS_tgkill) require_accepted(tgkill(real_id(thread.int_argument(0)), id, 0));
   senders_[signal] = thread.process.shown;
   std::vector<Thread*> targets;
   for (Thread& other : threads_) {
@@ -117,8 +119,8 @@ void Machine::ring_alarms() {
     return entry.second.due <= clock_.now() && entry.second.file.get() >= 0 && !is_open(entry.second);
   });
   for (auto& [key, alarm] : alarms_) {
-    if (alarm.due > clock_.now()) continue;
-    const Word expirations = alarm.period == 0 ? 1 : 1 + (clock_.now() - alarm.due) / alarm.period;
+    if (alarm.due > now_of(alarm)) continue;
+    const Word expirations = alarm.period == 0 ? 1 : 1 + (now_of(alarm) - alarm.due) / alarm.period;
     alarm.due = alarm.period == 0 ? kForever : alarm.due + expirations * alarm.period;
     ++progress_;
     if (alarm.file.get() >= 0) eventfd_write(alarm.file.get(), expirations);
@@ -144,11 +146,11 @@ void Machine::ring_alarms() {
 // `fresh` and `old` are the addresses, or 0, of a period followed by a first expiry.
 void Machine::exchange_alarm(Thread& thread, Alarm& alarm, Word fresh, Word old, bool is_absolute, Nanos unit) {
   const Nanos period = alarm.period;
-  const Nanos left = alarm.due == kForever ? 0 : alarm.due - std::min(alarm.due, clock_.now());
+  const Nanos left = alarm.due == kForever ? 0 : alarm.due - std::min(alarm.due, now_of(alarm));
   if (fresh != 0) {
     const Nanos first = thread.get_time(fresh + sizeof(timespec), unit);
     alarm.period = thread.get_time(fresh, unit);
-    alarm.due = first == 0 ? kForever : deadline(first, is_absolute, alarm.clock);
+    alarm.due = first == 0 ? kForever : is_absolute ? deadline(first, true, alarm.clock) : now_of(alarm) + first;
     pollfd file{alarm.file.get(), POLLIN, 0};
     if (eventfd_t unread = 0; poll(&file, 1, 0) > 0) eventfd_read(file.fd, &unread);
   }
@@ -159,11 +161,12 @@ void Machine::exchange_alarm(Thread& thread, Alarm& alarm, Word fresh, Word old,
   thread.answer(0);
 }
 
-// Timers of CPU time stay silent: computing takes no time.
 void Machine::on_interval_timer(Thread& thread) {
   const int which = thread.call() == SYS_alarm ? ITIMER_REAL : thread.int_argument(0);
+  if (which < ITIMER_REAL || which > ITIMER_PROF) return thread.answer(-EINVAL);
   Alarm& alarm = alarms_[{thread.process.shown, AlarmKind::kInterval, which}];
-  alarm.signal = which == ITIMER_REAL ? SIGALRM : 0;
+  alarm.signal = which == ITIMER_REAL ? SIGALRM : which == ITIMER_PROF ? SIGPROF : SIGVTALRM;
+  alarm.clock = which == ITIMER_REAL ? CLOCK_MONOTONIC : CLOCK_PROCESS_CPUTIME_ID;
   if (thread.call() == SYS_getitimer) return exchange_alarm(thread, alarm, 0, thread.argument(1), false, kMicrosecond);
   if (thread.call() == SYS_setitimer)
     return exchange_alarm(thread, alarm, thread.argument(1), thread.argument(2), false, kMicrosecond);
@@ -175,6 +178,7 @@ void Machine::on_interval_timer(Thread& thread) {
 
 void Machine::on_timer_create(Thread& thread) {
   if (thread.call() == SYS_timerfd_create) {
+    require_accepted(Descriptor(syscall(SYS_timerfd_create, thread.argument(0), thread.argument(1))).get());
     // An eventfd has the same flags and is read in the same way.
     const Word clock = thread.argument(0);
     thread.registers.orig_rax = SYS_eventfd2;
@@ -195,6 +199,7 @@ void Machine::on_timer_create(Thread& thread) {
   };
   const Notification asked = thread.argument(1) == 0 ? Notification{} : thread.get<Notification>(thread.argument(1));
   if (asked.way != SIGEV_NONE && (asked.signal <= 0 || asked.signal >= NSIG)) return thread.answer(-EINVAL);
+  if (thread.int_argument(0) >= 0) require_accepted(clock_getres(thread.int_argument(0), nullptr));
   int id = 0;
   while (alarms_.contains({thread.process.shown, AlarmKind::kPosix, id})) ++id;
   thread.put(thread.argument(2), id);
@@ -211,7 +216,8 @@ void Machine::on_timer(Thread& thread) {
   const auto alarm = is_file
                          ? std::ranges::find_if(alarms_, [id](const auto& entry) { return entry.second.file_id == id; })
                          : alarms_.find({thread.process.shown, AlarmKind::kPosix, id});
-  if (alarm == alarms_.end()) return thread.answer(-EINVAL);
+  if (alarm == alarms_.end())
+    return thread.answer(is_file && thread.borrow(thread.int_argument(0)).get() < 0 ? -EBADF : -EINVAL);
   if (call == SYS_timer_settime || call == SYS_timerfd_settime)
     return exchange_alarm(thread, alarm->second, thread.argument(2), thread.argument(3),
                           (thread.argument(1) & TIMER_ABSTIME) != 0, 1);

@@ -1,4 +1,4 @@
-// A server's calls on sockets. TCP goes to the model in tcp.hpp. UDP has no timers, so the kernel's own is used.
+// Calls on sockets. A server's TCP goes to the model in tcp.hpp. UDP has no timers, so the kernel's own is used.
 #include <fcntl.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -23,14 +23,8 @@ int take_error(Socket& socket, int file) {
   return std::exchange(socket.error, 0);
 }
 
-int message_flags(const Thread& thread) {
-  const long call = thread.call();
-  if (call == SYS_recvfrom || call == SYS_sendto) return thread.int_argument(3);
-  return call == SYS_recvmsg || call == SYS_sendmsg ? thread.int_argument(2) : 0;
-}
-
 bool may_block(const Thread& thread, int file) {
-  return (fcntl(file, F_GETFL) & O_NONBLOCK) == 0 && (message_flags(thread) & MSG_DONTWAIT) == 0;
+  return (fcntl(file, F_GETFL) & O_NONBLOCK) == 0 && (thread.message_flags() & MSG_DONTWAIT) == 0;
 }
 
 void change_result(Thread& thread, long result) {
@@ -132,6 +126,27 @@ void Machine::on_new_socket(Thread& thread) {
   });
 }
 
+void Machine::on_socket_option(Thread& thread) {
+  has_send_timeouts_ |= thread.int_argument(1) == SOL_SOCKET && thread.int_argument(2) == SO_SNDTIMEO;
+}
+
+// The kernel measures the timeout of a Unix socket in real time. That is harmless until its buffer is full.
+void Machine::watch_send_timeout(Thread& thread, int number) const {
+  if (!has_send_timeouts_) return;
+  const Descriptor file = thread.borrow(number);
+  timeval limit{};
+  socklen_t size = sizeof limit;
+  getsockopt(file.get(), SOL_SOCKET, SO_SNDTIMEO, &limit, &size);
+  if ((limit.tv_sec == 0 && limit.tv_usec == 0) || !may_block(thread, file.get())) return;
+  thread.on_return.emplace_back([&thread, number](long result) {
+    const Descriptor own = thread.borrow(number);
+    int queued = 0;
+    ioctl(own.get(), TIOCOUTQ, &queued);
+    if (result == -EAGAIN || result == -EINTR || queued >= kernel_option(own.get(), SO_SNDBUF))
+      throw Unmodelled("SO_SNDTIMEO on a full Unix socket");
+  });
+}
+
 // The kernel would draw the port at random.
 void Machine::bind_datagrams(Thread& thread, int file) {
   sockaddr_in local{};
@@ -149,6 +164,8 @@ void Machine::on_socket(Thread& thread) {
   fstat(file.get(), &status);
   Socket* const socket = socket_of(status);
   const long call = thread.call();
+  if (socket == nullptr && call == SYS_bind) on_bind(thread);
+  if (socket == nullptr && call == SYS_setsockopt) on_socket_option(thread);
   if (socket == nullptr) return call == SYS_bind || call == SYS_connect ? bind_datagrams(thread, file.get()) : void();
   if (call == SYS_connect) return connect_socket(thread, *socket, std::move(file));
   if (call == SYS_bind) return thread.answer(host_->tcp->bind(*socket, file.get(), get_endpoint(thread)));
@@ -195,7 +212,7 @@ bool Machine::read_socket(Thread& thread, Socket& socket, int file) {
     });
     return blocks && socket.state == Socket::State::kListening;
   }
-  if ((message_flags(thread) & MSG_ERRQUEUE) != 0) return thread.answer(-EAGAIN), false;
+  if ((thread.message_flags() & MSG_ERRQUEUE) != 0) return thread.answer(-EAGAIN), false;
   if (socket.state == Socket::State::kFresh || socket.state == Socket::State::kListening)
     return thread.answer(-ENOTCONN), false;
   const Word name_size = call == SYS_recvmsg ? thread.argument(1) + offsetof(msghdr, msg_namelen)
@@ -213,7 +230,7 @@ bool Machine::read_socket(Thread& thread, Socket& socket, int file) {
 
 void Machine::write_socket(Thread& thread, Socket& socket, Descriptor file) {
   constexpr unsigned kWritesPerBuffer = 32;  // each takes most of a KiB in a Unix socket, however short it is
-  if ((message_flags(thread) & (MSG_OOB | MSG_FASTOPEN)) != 0) throw Unmodelled("send with MSG_OOB or MSG_FASTOPEN");
+  if ((thread.message_flags() & (MSG_OOB | MSG_FASTOPEN)) != 0) throw Unmodelled("send with MSG_OOB or MSG_FASTOPEN");
   if (thread.call() == SYS_sendto && thread.argument(4) != 0) throw Unmodelled("sendto with an address on TCP");
   if (socket.error != 0) return thread.answer(-take_error(socket, file.get()));
   if (socket.state == Socket::State::kFresh || socket.state == Socket::State::kListening) return thread.answer(-EPIPE);

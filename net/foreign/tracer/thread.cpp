@@ -14,12 +14,6 @@
 namespace parley::tracer {
 namespace {
 
-std::string resolved(const Thread& thread, int folder, const std::string& path) {
-  constexpr std::string_view kSelf = "/proc/self/";
-  if (path.starts_with(kSelf)) return thread.proc(path.substr(kSelf.size()));
-  return path.starts_with('/') ? path : thread.path_of(folder) + (path.empty() ? "" : "/") + path;
-}
-
 void require_copied(ssize_t copied, std::size_t size, const char* call) {
   if (copied == static_cast<ssize_t>(size)) return;
   if (errno != EFAULT && errno != ESRCH) granted(copied, call);
@@ -126,12 +120,18 @@ std::string Thread::path_of(int number) const {
   return proc(number == AT_FDCWD ? "cwd" : "fd/" + std::to_string(number));
 }
 
+std::string Thread::resolved(int folder, const std::string& name) const {
+  constexpr std::string_view kSelf = "/proc/self/";
+  if (name.starts_with(kSelf)) return proc(name.substr(kSelf.size()));
+  return name.starts_with('/') ? name : path_of(folder) + (name.empty() ? "" : "/") + name;
+}
+
 std::string Thread::path(std::size_t index) const {
-  return resolved(*this, AT_FDCWD, text(argument(index)));
+  return resolved(AT_FDCWD, text(argument(index)));
 }
 
 std::string Thread::path_at(std::size_t index) const {
-  return resolved(*this, int_argument(index), text(argument(index + 1)));
+  return resolved(int_argument(index), text(argument(index + 1)));
 }
 
 Descriptor Thread::borrow(int number) const {
@@ -146,8 +146,35 @@ void Thread::watch(Descriptor file, short events) {
 
 // A closed descriptor is ready: the call fails at once.
 bool Thread::has_ready_file() {
-  return std::ranges::any_of(files, [](const pollfd& file) { return file.fd < 0; }) ||
-         TEMP_FAILURE_RETRY(poll(files.data(), files.size(), 0)) > 0;
+  if (std::ranges::any_of(files, [](const pollfd& file) { return file.fd < 0; })) return true;
+  if (TEMP_FAILURE_RETRY(poll(files.data(), files.size(), 0)) <= 0) return false;
+  if (call() != SYS_select && call() != SYS_pselect6) return true;
+  // select(2) reports a hangup only to readers, and an error only to readers and writers.
+  return std::ranges::any_of(files, [](const pollfd& file) {
+    const int ignored = file.events == POLLIN ? 0 : file.events == POLLOUT ? POLLHUP : POLLHUP | POLLERR;
+    return (file.revents & ~ignored) != 0;
+  });
+}
+
+int Thread::message_flags() const {
+  if (call() == SYS_recvmsg || call() == SYS_sendmsg) return int_argument(2);
+  constexpr std::array kOthers{SYS_recvfrom, SYS_sendto, SYS_recvmmsg, SYS_sendmmsg};
+  return std::ranges::count(kOthers, call()) > 0 ? int_argument(3) : 0;
+}
+
+std::vector<Thread::SharedMap> Thread::shared_maps() const {
+  std::vector<SharedMap> found;
+  std::istringstream maps(contents_of(proc("maps")));
+  for (std::string line; std::getline(maps, line);) {
+    SharedMap map;
+    char dash = 0;
+    std::string rights;
+    std::string device;
+    std::istringstream fields(line);
+    fields >> std::hex >> map.begin >> dash >> map.end >> rights >> map.offset >> device >> std::dec >> map.inode;
+    if (rights.ends_with('s') && std::getline(fields >> std::ws, map.path)) found.push_back(std::move(map));
+  }
+  return found;
 }
 
 std::optional<Word> Thread::mask_of_call() const {

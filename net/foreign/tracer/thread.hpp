@@ -19,6 +19,11 @@ struct BadAddress {
   int error = EFAULT;
 };
 
+// Takes the result of a harmless call by the tracer with the node's arguments, so that the kernel checks them.
+inline void require_accepted(long result) {
+  if (result < 0 && errno != EINTR) throw BadAddress{errno};
+}
+
 enum class Awaited : std::uint8_t {
   kTurn,  // nothing else
   kTime,  // this and the next two are stopped before their system call
@@ -50,6 +55,7 @@ struct Thread {
   std::uint64_t since = 0;         // Machine's count of progress when the wait began
   std::vector<pollfd> files = {};  // with the numbers of `borrowed`
   std::vector<Descriptor> borrowed = {};
+  std::vector<Descriptor> fifo_ends = {};  // while it waits in open
   pid_t vfork_child = 0;
   unsigned idle_polls = 0;  // in a row
   int signal = 0;           // to deliver when it resumes
@@ -104,11 +110,23 @@ struct Thread {
   std::string path_of(int number) const;
   std::string path(std::size_t index) const;
   std::string path_at(std::size_t index) const;
+  std::string resolved(int folder, const std::string& name) const;
 
   // The tracer's own descriptor for an open file of this thread; negative if there is none.
   Descriptor borrow(int number) const;
   void watch(Descriptor file, short events);
   bool has_ready_file();
+  // The MSG_ flags of its call.
+  int message_flags() const;
+
+  struct SharedMap {
+    Word begin = 0;
+    Word end = 0;
+    Word offset = 0;
+    Word inode = 0;
+    std::string path = {};
+  };
+  std::vector<SharedMap> shared_maps() const;
 
   // Whether a signal is pending that it neither blocks nor ignores.
   bool is_signalled() const;

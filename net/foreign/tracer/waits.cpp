@@ -3,6 +3,7 @@
 #include <ctime>
 #include <fcntl.h>
 #include <linux/futex.h>
+#include <sys/epoll.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -38,6 +39,34 @@ bool has_futex_changed(const Thread& thread) {
   }
 }
 
+// The inode and the offset, if other processes can have the same futex.
+std::optional<std::pair<Word, Word>> shared_futex(const Thread& thread) {
+  const Word address = thread.argument(0);
+  for (const Thread::SharedMap& map : thread.shared_maps())
+    if (map.begin <= address && address < map.end) return std::pair(map.inode, map.offset + address - map.begin);
+  return std::nullopt;
+}
+
+// Maps are slow to read, so a shared futex whose value has changed is left to wake_changed_futexes().
+bool reaches(const Thread& waker, const Thread& waiter) {
+  if (waker.process.real == waiter.process.real && waker.argument(0) == waiter.argument(0)) return true;
+  if (((waker.argument(1) | waiter.argument(1)) & FUTEX_PRIVATE_FLAG) != 0 ||
+      (waker.argument(0) - waiter.argument(0)) % DiskModel::kPageBytes != 0 || has_futex_changed(waiter))
+    return false;
+  const auto place = shared_futex(waker);
+  return place && place == shared_futex(waiter);
+}
+
+// Whether a read returns at once although its file does not poll as readable.
+bool returns_unready(const Thread& thread, int file, mode_t type, int access) {
+  if (access == O_WRONLY) return true;
+  if (thread.call() != SYS_read && thread.call() != SYS_readv) return type != S_IFSOCK;
+  if (type == 0) return thread.call() == SYS_read && thread.argument(2) < sizeof(Word);  // an eventfd or the like
+  char byte = 0;
+  const iovec room{&byte, 1};
+  return type == S_IFIFO && access == O_RDONLY && vmsplice(file, &room, 1, SPLICE_F_NONBLOCK) == 0;  // no writer yet
+}
+
 std::size_t select_bytes(const Thread& thread) {
   return static_cast<std::size_t>(std::clamp(thread.int_argument(0), 0, kMostDescriptors) + CHAR_BIT - 1) / CHAR_BIT;
 }
@@ -66,6 +95,15 @@ void Machine::await_files(Thread& thread, Nanos timeout) {
   if (thread.mask_of_call() && thread.is_signalled()) return thread.end_wait();
   if (timeout == 0 && !thread.has_ready_file()) return idle(thread, Awaited::kFiles, 0);
   block(thread, Awaited::kFiles, timeout == kForever ? kForever : clock_.now() + timeout);
+}
+
+// The eventfd that stands for a timerfd is always writable.
+void Machine::watch_file(Thread& thread, int number, short events) const {
+  thread.watch(thread.borrow(number), events);
+  if ((events & POLLOUT) == 0 || timer_files_ == 0) return;
+  const int id = event_file_id(thread, number);
+  if (std::ranges::any_of(alarms_, [id](const auto& entry) { return entry.second.file_id == id; }))
+    throw Unmodelled("poll or select to write to a timerfd");
 }
 
 // Lets a held call run. Linux's select reports the time that was left.
@@ -105,8 +143,7 @@ Nanos Machine::deadline(Nanos time, bool is_absolute, Word clock) const {
 long Machine::wake(const Thread& waker, long most, Word mask) {
   std::vector<Thread*> waiters;
   for (Thread& other : threads_)
-    if (other.awaited == Awaited::kFutex && other.process.real == waker.process.real &&
-        other.argument(0) == waker.argument(0) && (futex_mask(other) & mask) != 0)
+    if (other.awaited == Awaited::kFutex && reaches(waker, other) && (futex_mask(other) & mask) != 0)
       waiters.push_back(&other);
   std::ranges::sort(waiters, {}, &Thread::since);
   waiters.resize(std::min(waiters.size(), static_cast<std::size_t>(std::max(most, 1L))));
@@ -125,6 +162,9 @@ void Machine::wake_changed_futexes() {
 void Machine::on_futex(Thread& thread) {
   constexpr double kPreemption = 0.25;
   const int operation = thread.int_argument(1) & FUTEX_CMD_MASK;
+  if (thread.argument(0) % sizeof(int) != 0 || futex_mask(thread) == 0) return thread.answer(-EINVAL);
+  if (operation == FUTEX_CMP_REQUEUE && thread.get<int>(thread.argument(0)) != thread.int_argument(5))
+    return thread.answer(-EAGAIN);
   if (operation == FUTEX_WAIT || operation == FUTEX_WAIT_BITSET) {
     if (has_futex_changed(thread)) return thread.answer(-EAGAIN);
     const Word clock = (thread.argument(1) & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
@@ -146,8 +186,11 @@ void Machine::on_futex(Thread& thread) {
 void Machine::on_sleep(Thread& thread) {
   Nanos due = 0;
   if (thread.call() == SYS_nanosleep) due = clock_.now() + thread.get_time(thread.argument(0));
-  if (thread.call() == SYS_clock_nanosleep)
+  if (thread.call() == SYS_clock_nanosleep) {
+    if (is_cpu_clock(thread.argument(0))) throw Unmodelled("clock_nanosleep on a clock of CPU time");
+    require_accepted(clock_getres(thread.int_argument(0), nullptr));
     due = deadline(thread.get_time(thread.argument(2)), (thread.argument(1) & TIMER_ABSTIME) != 0, thread.argument(0));
+  }
   if (due <= clock_.now()) return idle(thread, Awaited::kTime, 0);
   // A sleep may always last longer. Go's monitor thread would otherwise cost more than the server itself.
   constexpr Nanos kCoarseTick = 4 * kMillisecond;
@@ -168,10 +211,9 @@ void Machine::on_read(Thread& thread) {
   if (Socket* socket = socket_of(status); socket != nullptr && !read_socket(thread, *socket, own)) return;
   thread.watch(std::move(file), POLLIN);
   if (thread.has_ready_file()) return thread.end_wait();
-  const bool has_flags = thread.call() == SYS_recvfrom || thread.call() == SYS_recvmsg;
-  const Word flags = has_flags ? thread.argument(thread.call() == SYS_recvfrom ? 3 : 2) : 0;
+  const int flags = thread.message_flags();
   const int mode = fcntl(own, F_GETFL);
-  if ((mode & O_ACCMODE) == O_WRONLY) return thread.end_wait();
+  if (returns_unready(thread, own, status.st_mode & S_IFMT, mode & O_ACCMODE)) return thread.end_wait();
   if ((mode & O_NONBLOCK) != 0 || (flags & MSG_DONTWAIT) != 0) return idle(thread, Awaited::kFiles, -EAGAIN);
   timeval limit{};
   socklen_t size = sizeof limit;
@@ -185,27 +227,32 @@ void Machine::on_poll(Thread& thread) {
   std::vector<pollfd> asked(thread.argument(1));
   thread.read(thread.argument(0), asked.data(), asked.size() * sizeof(pollfd));
   for (const pollfd& file : asked)
-    if (file.fd >= 0) thread.watch(thread.borrow(file.fd), file.events);
+    if (file.fd >= 0) watch_file(thread, file.fd, file.events);
   await_files(thread, thread.call() == SYS_poll ? timeout_in_milliseconds(thread.int_argument(2))
                                                 : timeout_at(thread, thread.argument(2)));
 }
 
 void Machine::on_select(Thread& thread) {
   constexpr std::array<short, 3> kEvents{POLLIN, POLLOUT, POLLPRI};
+  if (thread.int_argument(0) < 0) return thread.answer(-EINVAL);
+  const auto count = static_cast<std::size_t>(std::min(thread.int_argument(0), kMostDescriptors));
   std::vector<unsigned char> bits(select_bytes(thread));
   for (std::size_t set = 0; set < kEvents.size(); ++set) {
     if (thread.argument(set + 1) == 0) continue;
     thread.read(thread.argument(set + 1), bits.data(), bits.size());
-    for (std::size_t number = 0; number < bits.size() * CHAR_BIT; ++number)
+    for (std::size_t number = 0; number < count; ++number)
       if ((bits[number / CHAR_BIT] >> number % CHAR_BIT & 1) != 0)
-        thread.watch(thread.borrow(static_cast<int>(number)), kEvents[set]);
+        watch_file(thread, static_cast<int>(number), kEvents[set]);
   }
   await_files(thread, timeout_at(thread, thread.argument(4), thread.call() == SYS_select ? kMicrosecond : 1));
 }
 
 void Machine::on_epoll(Thread& thread) {
   if (thread.int_argument(2) <= 0) return thread.answer(-EINVAL);
-  thread.watch(thread.borrow(thread.int_argument(0)), POLLIN);
+  Descriptor file = thread.borrow(thread.int_argument(0));
+  // Removing a file of the tracer fails in another way unless this is an epoll instance.
+  if (epoll_ctl(file.get(), EPOLL_CTL_DEL, node_.pipes[STDIN_FILENO].get(), nullptr) != 0 && errno == EINVAL) return;
+  thread.watch(std::move(file), POLLIN);
   await_files(thread, thread.call() == SYS_epoll_pwait2 ? timeout_at(thread, thread.argument(3))
                                                         : timeout_in_milliseconds(thread.int_argument(3)));
 }

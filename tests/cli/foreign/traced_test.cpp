@@ -76,7 +76,8 @@ TEST_F(Traced, EveryWayOfWaitingTakesItsTime) {
 
 TEST_F(Traced, WhatWorksNativelyHoldsOrIsUnknown) {
   const std::string bin = patched("tests/cli/foreign/data/probing_node.py");
-  for (const std::string call : {"", "signalfd", "futex", "io_setup", "kill"}) {
+  for (const std::string call :
+       {"", "signalfd", "futex", "io_setup", "kill", "SO_SNDTIMEO", "F_SETOWN", "timerfd", "clock_nanosleep"}) {
     EXPECT_TRUE(shell("PARLEY_DATA=. ./node </dev/null " + call)) << call;
     expect(traced(bin, call + " -w echo --node-count 1 --budget 1"), call.empty() ? 0 : 3, call);
   }
@@ -99,6 +100,20 @@ TEST_F(Traced, APowerCutLosesWhatIsNotSyncedAndAKillNothing) {
     EXPECT_EQ(verdict("replay"), "absent");
   }
   expect(attack(patched(kStore), "--nemesis power"), 2, "expected --virtual-time");
+}
+
+TEST_F(Traced, AFileIsFollowedUnderAnyName) {
+  const std::string options =
+      " -w unique-ids --node-count 1 --rate 100 --set attack/max_steps=80 --nemesis power --budget ";
+  const std::vector<std::array<std::string, 2>> omissions{{"moved_in", "os.fdatasync(file)"},
+                                                          {"moved_in unnamed", "os.fdatasync(file)"},
+                                                          {"relinked", "memory.flush()"},
+                                                          {"bound", R"(os.unlink("socket"))"}};
+  for (const auto& [method, needed] : omissions) {
+    expect(traced(patched(kStore), method + options + "6"), 0);
+    EXPECT_GT(metric("restarts"), 0);
+    expect(traced(patched(kStore, needed, "pass"), method + options + "200"), 1);
+  }
 }
 
 TEST_F(Traced, AKillFallsBetweenAReplyAndALaterWrite) {
@@ -136,7 +151,7 @@ TEST_F(Traced, ClientsSendManyUpdatesAndThenFallQuiet) {
 TEST_F(Traced, TheDemandedAvailabilityIsChecked) {
   const std::string options = "real -w echo --node-count 1 --budget 2 --availability ";
   const std::string pause = "time.sleep(DELAY_MS / 1000)";
-  expect(traced(patched(kLone), options + "total"), 0);
+  expect(traced(patched(kLone), options + "total --latency-dist constant"), 0, "apply only in real time");
   const std::string bin = patched(kLone, pause, "time.sleep(6 * (body.get('echo') == 'Please echo 0'))");
   expect(traced(bin, options + "total"), 1, "--availability demands");
   expect(traced(bin, options + "0.9"), 0);

@@ -6,7 +6,9 @@ An argument names one probe. Without it, those that the tracer models are run.
 
 import ctypes
 import errno
+import fcntl
 import json
+import mmap
 import os
 import resource
 import select
@@ -125,6 +127,22 @@ def probe_errors():
     fails(libc.fsync(sink), errno.EINVAL)
     fails(libc.fsync(999), errno.EBADF)
     fails(libc.read(sink, longs(0), 1), errno.EBADF)
+    fails(libc.getrandom(longs(0), 8, 1 << 20), errno.EINVAL)
+    fails(libc.getrandom(None, 8, 0), errno.EFAULT)
+    fails(libc.getrusage(77, longs(*[0] * 18)), errno.EINVAL)
+    fails(libc.timerfd_create(99, 0), errno.EINVAL)
+    fails(libc.timerfd_gettime(999, longs(0, 0, 0, 0)), errno.EBADF)
+    fails(libc.timer_create(99, None, longs(0)), errno.EINVAL)
+    fails(libc.getitimer(9, longs(0, 0, 0, 0)), errno.EINVAL)
+    fails(libc.syscall(230, 99, 0, longs(0, 1), None), errno.EINVAL)  # clock_nanosleep
+    fails(libc.select(-1, None, None, None, longs(0, 1)), errno.EINVAL)
+    fails(libc.epoll_wait(source, longs(0, 0), 1, 1), errno.EINVAL)
+    fails(libc.recv(source, longs(0), 1, 0), errno.ENOTSOCK)
+    fails(libc.read(os.eventfd(0), longs(0), 1), errno.EINVAL)
+    fails(libc.fsync(os.open(".", os.O_PATH)), errno.EBADF)
+    fails(libc.tgkill(os.getppid(), threading.get_native_id(), 0), errno.ESRCH)
+    fails(libc.syscall(202, longs(0), 4, 1, 1, longs(0), 7), errno.EAGAIN)  # FUTEX_CMP_REQUEUE
+    fails(libc.syscall(202, longs(0), 10, 1, None, None, None), errno.EINVAL)  # FUTEX_WAKE_BITSET
     assert libc.read(source, longs(0), 0) == 0
 
 
@@ -132,6 +150,8 @@ def probe_timeouts():
     near, far = socket.socketpair()
     near.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, struct.pack("ll", 0, 20_000))
     fails(libc.recv(near.fileno(), longs(0), 1, 0), errno.EAGAIN)
+    far.send(b"x")
+    assert near.recv(2, socket.MSG_WAITALL) == b"x"
     left = longs(0, 1000)
     assert libc.select(0, None, None, None, left) == left[1] == 0
     far.close()
@@ -185,6 +205,138 @@ def probe_long_write():
     source, sink = os.pipe()
     threading.Timer(0.01, lambda: os.fdopen(source, "rb").read(200_000)).start()
     assert os.write(sink, bytes(200_000)) == 200_000
+
+
+def probe_cpu_timers_stand_still_in_a_sleep():
+    rung, timer = [], ctypes.c_void_p()
+    signal.signal(signal.SIGALRM, lambda *_: rung.append(1))
+    libc.timer_create(time.CLOCK_PROCESS_CPUTIME_ID, None, ctypes.byref(timer))
+    libc.timer_settime(timer, 0, longs(0, 0, 0, 50_000_000), None)
+    signal.setitimer(signal.ITIMER_PROF, 0.05)
+    time.sleep(0.1)
+    assert not rung and signal.setitimer(signal.ITIMER_PROF, 0)[0] > 0
+    libc.timer_delete(timer)
+
+
+def probe_cpu_timers_fire_in_a_busy_loop():
+    for which, number in (signal.ITIMER_VIRTUAL, signal.SIGVTALRM), (signal.ITIMER_PROF, signal.SIGPROF):
+        rung, end = [], time.process_time() + 5
+        signal.signal(number, lambda *_, rung=rung: rung.append(1))
+        signal.setitimer(which, 0.01)
+        while not rung:
+            assert time.process_time() < end
+
+
+def clock_nanosleep():
+    sleeper = threading.Thread(target=libc.clock_nanosleep, daemon=True,
+                               args=(time.CLOCK_PROCESS_CPUTIME_ID, 0, longs(0, 50_000_000), None))
+    sleeper.start()
+    time.sleep(0.1)
+    assert sleeper.is_alive()
+
+
+def SO_SNDTIMEO():
+    near, _far = socket.socketpair()
+    near.setsockopt(socket.SOL_SOCKET, socket.SO_SNDTIMEO, struct.pack("ll", 0, 100_000))
+    assert 0 < near.send(bytes(1 << 22)) < 1 << 22
+    fails(libc.write(near.fileno(), b"x", 1), errno.EAGAIN)
+
+
+def probe_recvmmsg():
+    near, _far = socket.socketpair()
+    near.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, struct.pack("ll", 0, 100_000))
+    fails(libc.recvmmsg(near.fileno(), longs(*[0] * 8), 1, 0, None), errno.EAGAIN)
+
+
+def probe_select_ignores_a_hangup():
+    source, sink = os.pipe()
+    os.close(sink)
+    before = time.monotonic()
+    assert select.select([], [], [source], 0.1) == ([], [], [])
+    assert time.monotonic() - before > 0.09
+
+
+def probe_select_ignores_higher_descriptors():
+    before = time.monotonic()
+    assert libc.select(1, None, longs(1 << 2), None, longs(0, 100_000)) == 0
+    assert time.monotonic() - before > 0.09
+
+
+def timerfd():
+    assert select.select([], [libc.timerfd_create(1, 0)], [], 0.01) == ([], [], [])
+
+
+def probe_exec_deletes_timers():
+    def work():
+        timer = ctypes.c_void_p()
+        libc.timer_create(time.CLOCK_MONOTONIC, None, ctypes.byref(timer))
+        libc.timer_settime(timer, 0, longs(0, 0, 0, 500_000_000), None)
+        os.execvp("sleep", ["sleep", "0.6"])
+
+    assert os.waitpid(in_child(work), 0)[1] == 0
+
+
+def probe_polling_with_waitid():
+    pid = in_child(lambda: time.sleep(0.01))
+    while os.waitid(os.P_PID, pid, os.WEXITED | os.WNOHANG) is None:
+        pass
+
+
+def probe_fifo_without_a_writer():
+    name = os.environ["PARLEY_DATA"] + "/fifo"
+    os.mkfifo(name)
+    assert os.read(os.open(name, os.O_RDONLY | os.O_NONBLOCK), 1) == b""
+    os.unlink(name)
+
+
+def probe_touch():
+    name = os.environ["PARLEY_DATA"] + "/touched"
+    open(name, "w").close()
+    os.utime(name, (5, 5))
+    assert os.stat(name).st_mtime == 5
+    os.utime(name)
+    assert abs(os.stat(name).st_mtime - time.time()) < 100
+
+
+def probe_cpu_clock_by_id():
+    assert libc.clock_getcpuclockid(os.getpid(), longs(0)) == 0
+
+
+def probe_lock_owner():
+    file = os.open(os.environ["PARLEY_DATA"] + "/lock", os.O_RDWR | os.O_CREAT)
+    fcntl.lockf(file, fcntl.LOCK_EX)
+    found = fcntl.fcntl(file, fcntl.F_OFD_GETLK, struct.pack("hhlli4x", fcntl.F_WRLCK, 0, 0, 0, 0))
+    assert struct.unpack("hhlli4x", found)[4] == os.getpid()
+
+
+def probe_peer():
+    near, _far = socket.socketpair()
+    assert near.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED) == os.getpid()
+
+
+def F_SETOWN():
+    source, sink = os.pipe()
+    signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGIO])
+    fcntl.fcntl(source, fcntl.F_SETOWN, os.getpid())
+    fcntl.fcntl(source, fcntl.F_SETFL, os.O_ASYNC)
+    os.write(sink, b"x")
+    signal.sigwait([signal.SIGIO])
+
+
+def probe_shared_futex():
+    word = ctypes.byref(ctypes.c_int.from_buffer(mmap.mmap(-1, 4096)))
+    pid = in_child(lambda: libc.syscall(202, word, 0, 0, None))
+    while libc.syscall(202, word, 1, 1) != 1:
+        time.sleep(0.01)
+    os.waitpid(pid, 0)
+
+
+def probe_fifo_open():
+    name = os.environ["PARLEY_DATA"] + "/meeting"
+    os.mkfifo(name)
+    pid = in_child(lambda: os.write(os.open(name, os.O_WRONLY), b"x"))
+    assert os.read(os.open(name, os.O_RDONLY), 1) == b"x"
+    os.waitpid(pid, 0)
 
 
 for name in sys.argv[1:] or [name for name in dir() if name.startswith("probe_")]:

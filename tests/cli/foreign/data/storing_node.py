@@ -70,6 +70,49 @@ def links():
         yield os.path.getsize("soft/count")
 
 
+def moved_in(way="outside"):
+    """Writes each state to a file that has no name, or none in this folder."""
+    count = int(os.read(os.open("state", os.O_RDONLY), 20)) if os.path.exists("state") else 0
+    while True:
+        count += 1
+        if way == "unnamed":
+            file = os.open(".", os.O_TMPFILE | os.O_WRONLY)
+        else:
+            file = os.open(name := os.getcwd() + ".new", os.O_CREAT | os.O_TRUNC | os.O_WRONLY)
+        os.write(file, b"%d" % count)
+        os.fdatasync(file)
+        if way == "unnamed":
+            os.link(f"/proc/self/fd/{file}", name := os.urandom(8).hex(), dst_dir_fd=FOLDER)
+        os.close(file)
+        os.rename(name, "state")
+        os.fsync(FOLDER)
+        yield count
+
+
+def relinked():
+    """Maps a file by a name that it then removes."""
+    os.ftruncate(os.open("map", os.O_RDWR | os.O_CREAT), 4096)
+    os.link("map", name := os.urandom(8).hex())
+    memory = mmap.mmap(os.open(name, os.O_RDWR), 4096)
+    os.unlink(name)
+    os.fsync(FOLDER)
+    numbers = memoryview(memory).cast("q")
+    while True:
+        numbers[0] += 1
+        memory.flush()
+        yield numbers[0]
+
+
+def bound():
+    """The name of a socket outlasts its process."""
+    import _socket
+
+    if os.path.exists("socket"):
+        os.unlink("socket")
+    _socket.socket(_socket.AF_UNIX).bind("socket")
+    yield from append()
+
+
 ids = globals()[sys.argv[1]](*sys.argv[2:])
 for line in sys.stdin:
     message = json.loads(line)
