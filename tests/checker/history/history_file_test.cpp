@@ -102,13 +102,14 @@ TEST(HistoryFile, TimesMayBeLargeQuotedOrDates) {
       {R"("8")", R"("9.5")", R"("10")", R"("11")"},
       {R"("2024-02-01T00:59:59+01:00")", R"("2024-01-31T23:59:59.5Z")", R"("2024-02-01 00:00:00")",
        R"(#inst "2024-01-31T23:00:01-01:00")"}};
+  const auto timed = [](const std::vector<std::string>& times, const std::string& call, std::size_t first) {
+    return "{:type :invoke " + call + " :time " + times[first] + "}{:type :ok " + call + " :time " + times[first + 1] +
+           "}";
+  };
   for (const auto& times : increasing)
     for (const std::string value : {"1", "nil"}) {
-      const auto timed = [&](const std::string& call, std::size_t first) {
-        return "{:type :invoke " + call + " :time " + times[first] + "}{:type :ok " + call + " :time " +
-               times[first + 1] + "}";
-      };
-      EXPECT_EQ(checked(timed(":process 1 :f :read :value " + value, 2) + timed(":process 0 :f :write :value 1", 0)),
+      EXPECT_EQ(checked(timed(times, ":process 1 :f :read :value " + value, 2) +
+                        timed(times, ":process 0 :f :write :value 1", 0)),
                 value == "1" ? "holds" : "violated")
           << times[0];
     }
