@@ -1,8 +1,8 @@
 #include "checker/campaign/monitors/healing.hpp"
 
+#include "checker/campaign/monitors/epochs.hpp"
 #include "checker/campaign/monitors/healthy_network.hpp"
 #include "checker/campaign/monitors/side_run.hpp"
-#include "checker/campaign/monitors/stall.hpp"
 #include "checker/campaign/monitors/standstill.hpp"
 
 namespace parley::faults::campaign {
@@ -104,7 +104,7 @@ class HealthyPhase {
     const bool is_active = is_answered || (before != open_ && steps() < unit_);
     if (!stalled_.empty() || (!was_stalled && judged_open().empty() && !is_active)) return false;
     stalled_ = judged_open();
-    stall_ = Stall(world_);
+    stall_ = Epochs(world_);
     stalls_ += was_stalled && !is_answered ? 1U : 0U;
     own_steps_before_ = network_.own_steps();
     recurrence_.reset();
@@ -262,7 +262,7 @@ class HealthyPhase {
   PropertySet open_ = world_.monitor.unfulfilled();
   PropertySet stalled_ = judged_open();
   PropertySet beside_workload_;
-  Stall stall_;
+  Epochs stall_;
   std::uint64_t stalls_ = 0;  // that have ended because their properties were fulfilled
   std::uint64_t own_steps_before_ = 0;
   std::optional<Recurrence> recurrence_;

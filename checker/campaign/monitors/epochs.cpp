@@ -1,8 +1,8 @@
-#include "checker/campaign/monitors/stall.hpp"
+#include "checker/campaign/monitors/epochs.hpp"
 
 namespace parley::faults::campaign {
 
-bool Stall::end_round(const Execution& run) {
+bool Epochs::end_round(const Execution& run) {
   const Snapshot& world = run.world;
   ++rounds_;
   // Timers are in the order of their arming.
@@ -16,7 +16,7 @@ bool Stall::end_round(const Execution& run) {
   return true;
 }
 
-bool Stall::skip_idle_time(Snapshot& world, std::uint64_t period) {
+bool Epochs::skip_idle_time(Snapshot& world, std::uint64_t period) {
   if (rounds_ % period == period / 2) period_begin_ = world.steps;
   if (rounds_ % period != 0) return false;
   Time first = kNever;

@@ -1,0 +1,35 @@
+// Measures a stretch of a healthy phase without progress in epochs, not steps. An epoch ends once every message that
+// was in flight at its start has arrived, and every timer of a correct process has fired, been set again or cancelled.
+// So no amount of traffic makes a run look stalled while a timeout is still to come.
+#pragma once
+
+#include "checker/campaign/model/execution.hpp"
+
+namespace parley::faults::campaign {
+
+class Epochs {
+ public:
+  explicit Epochs(const Snapshot& world) : begin_(world.steps), epoch_begin_(world.steps), period_begin_(world.steps) {}
+
+  // Returns whether an epoch has ended.
+  bool end_round(const Execution& run);
+  // Frequent polls can use up any number of steps before a long timeout ends. So once in `period` rounds, timers that
+  // nobody has set for half that time are brought forward together. Returns whether any was.
+  bool skip_idle_time(Snapshot& world, std::uint64_t period);
+
+  std::uint64_t steps(const Snapshot& world) const { return world.steps - begin_; }
+  std::uint64_t rounds() const { return rounds_; }
+  std::uint64_t epochs() const { return epochs_; }
+  // Of the present epoch.
+  std::uint64_t epoch_steps(const Snapshot& world) const { return world.steps - epoch_begin_; }
+
+ private:
+  std::uint32_t begin_;
+  std::uint32_t epoch_begin_;
+  std::uint32_t period_begin_;
+  Time epoch_time_ = 0;
+  std::uint64_t rounds_ = 0;
+  std::uint64_t epochs_ = 0;
+};
+
+}  // namespace parley::faults::campaign
