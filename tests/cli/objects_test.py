@@ -76,7 +76,7 @@ def set_oracle(events):
 def check(histories):
     with tempfile.TemporaryDirectory() as folder:
         for number, events in enumerate(histories):
-            objects = [dict(zip(("process", "type", "f", "value"), event, strict=True)) for event in events]
+            objects = [dict(zip(("process", "type", "f", "value", "time"), event, strict=False)) for event in events]
             Path(folder, str(number)).write_text("\n".join(map(json.dumps, objects)))
         words = [PARLEY, "check", *map(str, range(len(histories))), "--json", "result", "--quiet"]
         done = subprocess.run(words, cwd=folder, capture_output=True, text=True, check=False)
@@ -92,6 +92,13 @@ class Objects(unittest.TestCase):
             expected = [(n, *verdict) for n, events in enumerate(histories) for verdict in oracle(events).items()]
             self.assertEqual(check(histories), {f"{n}:{name}": verdict for n, name, verdict in expected})
             self.assertEqual(len({one[1:] for one in expected}), 3 * properties)
+
+    def test_final_reads_that_begin_together_are_all_judged(self):
+        for first, second, verdict in (([], [1], "violated"), ([1], [], "violated"), ([1], [1], "holds")):
+            events = [(0, "invoke", "add", 1, 1), (0, "ok", "add", 1, 2)]
+            for who, got in enumerate((first, second)):
+                events += [(who, "invoke", "read", None, 3), (who, "ok", "read", got, 4)]
+            self.assertEqual(check([events, events])["0:durability"], verdict)
 
     def test_other_workloads_are_refused(self):
         add = [(0, "invoke", "add", 1), (0, "ok", "add", 1)]

@@ -40,12 +40,8 @@ Result check_validity(const std::vector<Operation>& operations) {
   return result;
 }
 
-// Earlier reads may be stale.
-Result check_durability(const std::vector<Operation>& operations) {
+Result check_final_read(const std::vector<Operation>& operations, const Operation* last) {
   constexpr std::size_t kMostShown = 10;
-  const Operation* last = nullptr;
-  for (const Operation& read : operations)
-    if (is_done(read, Function::kRead) && (last == nullptr || read.invoked >= last->invoked)) last = &read;
   std::size_t due = 0;
   std::size_t later = 0;
   std::vector<std::string> lost;
@@ -63,6 +59,18 @@ Result check_durability(const std::vector<Operation>& operations) {
   return {"durability", Verdict::kViolated,
           fmt::format("the last read, of line {}, lacks {} of {} acknowledged elements: {}{}", last->line, count, due,
                       fmt::join(lost, ", "), count > kMostShown ? ", ..." : "")};
+}
+
+// Judges the reads that began last. Earlier ones may be stale.
+Result check_durability(const std::vector<Operation>& operations) {
+  std::uint64_t latest = 0;
+  for (const Operation& read : operations)
+    if (is_done(read, Function::kRead)) latest = std::max(latest, read.invoked);
+  Result result = check_final_read(operations, nullptr);
+  for (const Operation& read : operations)
+    if (is_done(read, Function::kRead) && read.invoked == latest && result.verdict != Verdict::kViolated)
+      result = check_final_read(operations, &read);
+  return result;
 }
 
 // A process surely holds the lock from the reply to its acquire until it first asks to release it.
