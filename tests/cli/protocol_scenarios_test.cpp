@@ -20,6 +20,10 @@ TEST_F(ProtocolScenarios, HappenAsWritten) {
   expect_output(0, test_of("scenarios/multi_paxos"), "every step was made");
 }
 
+TEST_F(ProtocolScenarios, BugsOfBuiltInProtocolsStayFixed) {
+  expect_output(0, "parley test --strict $SOURCE/tests/cli/regressions", "every step was made");
+}
+
 TEST_F(ProtocolScenarios, WeakQuorumsViolateOnlyAgreementAtTheLastStep) {
   expect_output(1, test_of("scenarios/unsafe") + R"( --set 'properties=["agreement"]')",
                 "agreement is violated in line 29");

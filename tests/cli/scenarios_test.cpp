@@ -33,10 +33,6 @@ TEST_F(Scenarios, AFindingOfAnyEngineFailsUntilItIsFixed) {
   }
 }
 
-TEST_F(Scenarios, BugsOfBuiltInProtocolsStayFixed) {
-  expect_output(0, "parley test --strict $SOURCE/tests/cli/regressions", "every step was made");
-}
-
 TEST_F(Scenarios, StepsSteerTheNetwork) {
   expect_passes(
       "partition p3\nrun\nexpect output p0,p1,p2\nexpect no output p3\nheal\nrun\nexpect output p3 {value: 1}");
