@@ -29,6 +29,7 @@ clang-format --dry-run --Werror "${code[@]}"
 units=$(mktemp -d)
 trap 'rm -rf "$units"' EXIT
 for file in "${code[@]}"; do
+  [[ $file != tests/compile_fail/* ]] || continue # clang-tidy needs code that compiles
   unit=${file%%/*}
   [[ $unit != tests ]] || unit=$(cut -d / -f 1,2 <<<"$file")
   entry='^int main\(|LLVMFuzzerTestOneInput|^const .* parley_refinement ='
