@@ -142,6 +142,7 @@ bool matches(const Term& pattern, const Term& value) {
       format_term({pattern.shape, pattern.text, pattern.items, pattern.keys}) == value.printed)
     return true;
   if (matches_as_written(pattern, value)) return true;
+  if (value.is_wrapper && matches(pattern, value.items[0])) return true;
   if (!value.alias.empty() && matches_as_written(pattern, {value.shape, value.alias, value.items, value.keys}))
     return true;
   const std::optional<Term> meant = itf_meaning(value);

@@ -20,6 +20,7 @@ struct Term {
   std::vector<std::uint32_t> signers = {};  // the innermost first
   std::string printed = {};                 // of bytes and digests: the word that explanations show instead
   std::string alias = {};                   // of Vote_2, the second of a variant's namesakes: Vote
+  bool is_wrapper = false;                  // an inner struct of one field, for which explanations may show that field
 
   static Term word(std::string_view text) { return {Shape::kWord, std::string(text)}; }
   bool is_word(std::string_view wanted) const { return shape == Shape::kWord && text == wanted; }

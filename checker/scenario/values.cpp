@@ -145,6 +145,20 @@ bool has_form(const Term& term, const Type& type) {
   return term.shape == Shape::kList && has_room(term.items.size());
 }
 
+// Null unless the type is a struct of one field, or an optional one.
+const Type* wrapper_in(const Type& type) {
+  if (type.kind == Kind::kOptional) return wrapper_in(*type.parts[0]);
+  return type.kind == Kind::kStruct && type.parts.size() == 1 ? &type : nullptr;
+}
+
+// Puts back the wrapper that an explanation has left out.
+Term rewrapped(const Term& item, const Type& type) {
+  const Type* wrapper = wrapper_in(type);
+  if (wrapper == nullptr || misfit(item, type, false).empty()) return item;
+  const Term whole{Shape::kBraces, "", {item}, {Term::word(wrapper->names[0])}};
+  return misfit(whole, type, false).empty() ? whole : item;
+}
+
 std::string item_misfit(const Term& term, std::size_t at, const Type& type, bool is_built) {
   constexpr std::uint64_t kMostMembers = 1 << 21;  // a set takes a bit for each lower id
   const Term& item = term.items[at];
@@ -153,14 +167,15 @@ std::string item_misfit(const Term& term, std::size_t at, const Type& type, bool
                                                                                  : wrong_form(item, process_type());
   if (type.kind != Kind::kStruct) {
     const std::string why = term.keys.empty() ? "" : misfit(term.keys[at], *type.parts[0], is_built);
-    return why.empty() ? misfit(item, type.kind == Kind::kPair ? *type.parts[at] : *type.parts.back(), is_built) : why;
+    const Type& part = type.kind == Kind::kPair ? *type.parts[at] : *type.parts.back();
+    return why.empty() ? misfit(rewrapped(item, part), part, is_built) : why;
   }
   const std::size_t index = field_index(type, term.keys[at]);
   if (index >= type.parts.size())
     return fmt::format("{} has no field {}; it has {}{}", type.name, format_term(term.keys[at]),
                        fmt::join(type.names, ", "), type.names.empty() ? "none" : "");
   if (term.field(type.names[index]) != &item) return fmt::format("the field {} is given twice", type.names[index]);
-  const std::string why = misfit(item, *type.parts[index], is_built);
+  const std::string why = misfit(rewrapped(item, *type.parts[index]), *type.parts[index], is_built);
   return why.empty() ? why : fmt::format("in {}: {}", type.names[index], why);
 }
 
@@ -185,6 +200,9 @@ void build_bytes(const Bytes& bytes, reflect::Ref value) {
 
 void build_items(const Term& term, reflect::Ref value, Quote quote) {
   const Type& type = *value.type;
+  const auto build = [&](const Term& item, reflect::Ref part) {
+    build_value(rewrapped(item, *part.type), part, quote);
+  };
   if (type.kind == Kind::kProcessSet) reflect::as<ProcessSet>(value) = {};
   if (type.kind == Kind::kOrdered) type.reset(value.data, 0);
   if (type.kind == Kind::kSequence || type.kind == Kind::kPerProcess) type.reset(value.data, term.items.size());
@@ -194,13 +212,13 @@ void build_items(const Term& term, reflect::Ref value, Quote quote) {
       reflect::as<ProcessSet>(value).insert({static_cast<std::uint32_t>(scalar_in(item, process_type()).value_or(0))});
     } else if (type.kind == Kind::kOrdered) {
       type.insert(value.data, [&](void* key, void* mapped) {
-        build_value(mapped == nullptr ? item : term.keys[at], {type.parts[0], key}, quote);
-        if (mapped != nullptr) build_value(item, {type.parts[1], mapped}, quote);
+        build(mapped == nullptr ? item : term.keys[at], {type.parts[0], key});
+        if (mapped != nullptr) build(item, {type.parts[1], mapped});
       });
     } else if (type.elements != nullptr) {
-      build_value(item, reflect::Elements(value)[at], quote);
+      build(item, reflect::Elements(value)[at]);
     } else {
-      build_value(item, reflect::Fields(value)[term.keys.empty() ? at : field_index(type, term.keys[at])], quote);
+      build(item, reflect::Fields(value)[term.keys.empty() ? at : field_index(type, term.keys[at])]);
     }
   }
 }
@@ -231,7 +249,9 @@ Term full_term(reflect::ConstRef value) {
     reflect::as<ProcessSet>(value).for_each([&](ProcessId id) { term.items.push_back(Term::word(to_text(id))); });
   const bool is_map = type.kind == Kind::kOrdered && type.parts.size() == 2;
   reflect::for_each_part(value, [&](reflect::ConstRef part) {
-    (is_map && term.keys.size() == term.items.size() ? term.keys : term.items).push_back(term_of(part));
+    Term& item = (is_map && term.keys.size() == term.items.size() ? term.keys : term.items).emplace_back(term_of(part));
+    item.is_wrapper = type.kind != Kind::kVariant && type.kind < Kind::kSigned && wrapper_in(*part.type) != nullptr &&
+                      item.items.size() == 1;
   });
   if (type.kind == Kind::kSigned)
     term.items[0].signers.push_back(reflect::as<ProcessId>(reflect::Fields(value)[1]).value);
