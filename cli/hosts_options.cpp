@@ -1,7 +1,6 @@
 #include "cli/hosts_options.hpp"
 
 #include <algorithm>
-#include <iostream>
 
 #include "cli/option_checks.hpp"
 #include "experiment/quantas/quantas.hpp"
@@ -85,8 +84,7 @@ void add_hosts_options(CLI::App& app, Command& command, HostsCommand& given) {
 bool needs_controller(const Command& command, const HostsCommand& given) {
   const bool is_load = command.verb == "load";
   if (!is_load && command.verb != "up") return false;
-  if (!given.is_local()) return true;
-  if (given.launcher != "ssh") std::cerr << "parley: --launcher has no hosts, so all nodes run on this machine\n";
+  if (!given.hosts.empty() || !given.hosts_file.empty() || given.launcher != "ssh") return true;
   for (const std::string& setting : given.load_settings)
     if (setting.starts_with("load/saturate") || setting.starts_with("load/generators")) return true;
   if (is_load && (command.runs || !command.only.empty() || given.predict)) return true;

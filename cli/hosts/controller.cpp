@@ -28,7 +28,10 @@ std::vector<Host> read_hosts(const HostsCommand& given) {
   if (!given.hosts_file.empty())
     return parse_host_file(support::read_text_file(given.hosts_file, 1), given.hosts_file.string());
   std::string list = fmt::to_string(fmt::join(given.hosts, ","));
-  if (list.empty()) list = given.allocation();
+  const char* const allocation = std::getenv("SLURM_JOB_NODELIST");  // NOLINT(concurrency-mt-unsafe): nobody sets any
+  if (list.empty() && given.launcher == "srun" && allocation != nullptr) list = allocation;
+  if (list.empty() && given.launcher != "ssh")
+    throw InputError("command line", "--launcher", "expected --hosts or --hosts-file, or for srun an allocation");
   if (list.empty()) return {Host()};
   std::vector<Host> all;
   for (const std::string& text : expand_hosts(list, "command line", "--hosts"))

@@ -93,7 +93,7 @@ void make_store(const Command& command, bool follow_rate, SweepPoint& point) {
 }
 
 void check_point(const Command& command, const HostsCommand& given, SweepPoint& point) {
-  const bool is_local = given.is_local();
+  const bool is_local = given.hosts.empty() && given.hosts_file.empty() && given.launcher == "ssh";
   if (command.verb == "load") make_store(command, !given.predict, point);
   Experiment& experiment = point.experiment;
   const ProtocolEntry& entry = find_protocol(experiment);

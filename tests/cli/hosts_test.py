@@ -218,6 +218,7 @@ class OnThisMachine(ControllerTest):
             (["--set", "load/simulated=true", "--set", "network/duplication=0.1"], "duplication: expected none"),
             (["--hosts=n[3-1]"], "expected a range"),
             (["--hosts-folder=a\nb"], "--hosts-folder: expected no line break"),
+            (["--launcher=mpirun"], "--launcher: expected --hosts"),
             (["--generators=3"], "no more generators than sessions"),
             (["--history", self.folder / "history"], "--history: expected a single run"),
         ]:
@@ -309,7 +310,6 @@ class OnHosts(ControllerTest):
 
     @unittest.skipUnless(shutil.which("mpirun"), "needs mpirun")
     def test_through_mpirun(self):
-        self.assertIn("--launcher has no hosts", self.run_verb("up", BRACHA, "--launcher=mpirun"))
         said = self.run_verb("up", BRACHA, "--hosts=host0,host1", "--launcher=mpirun", "--hosts-folder=by mpirun")
         self.assertNotIn(" 0.0 MB were shipped", said)
         self.assertIn(" 0.0 MB were shipped", self.run_verb("up", BRACHA, "--hosts=host1", "--hosts-folder=by mpirun"))
