@@ -3,26 +3,8 @@
 namespace parley::faults::campaign {
 
 bool Stall::end_round(const Snapshot& world) {
-  ++rounds_;
-  // Timers are in the order of their arming.
-  if (!world.timers.empty() && world.timers.front().armed_at <= epoch_begin_) return false;
-  if (!world.in_flight.empty() && world.in_flight.front().payload->sent < epoch_time_) return false;
-  epoch_begin_ = world.steps;
-  epoch_time_ = world.now + 1;
-  ++epochs_;
+  if (!Epochs::end_round(world, world.timers.empty() ? nullptr : &world.timers.front())) return false;
   timeouts_ += world.timers.empty() ? 0U : 1U;
-  return true;
-}
-
-bool Stall::skip_idle_time(Snapshot& world, std::uint64_t period) {
-  if (rounds_ % period == period / 2) period_begin_ = world.steps;
-  if (rounds_ % period != 0) return false;
-  Time first = kNever;
-  for (const ArmedTimer& armed : world.timers)
-    if (armed.armed_at <= period_begin_) first = std::min(first, armed.due);
-  if (first == kNever || first <= world.now) return false;
-  for (ArmedTimer& armed : world.timers)
-    if (armed.armed_at <= period_begin_) armed.due -= first - world.now;
   return true;
 }
 

@@ -23,6 +23,10 @@ class Epochs {
   // Of the present epoch.
   std::uint64_t epoch_steps(const Snapshot& world) const { return world.steps - epoch_begin_; }
 
+ protected:
+  // `oldest` is the first timer that an epoch must wait for; null if there is none.
+  bool end_round(const Snapshot& world, const ArmedTimer* oldest);
+
  private:
   std::uint32_t begin_;
   std::uint32_t epoch_begin_;
