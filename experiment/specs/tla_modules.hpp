@@ -44,9 +44,9 @@ bool matches_everything(std::string_view mapping);
 struct TlaOutline {
   std::vector<std::string> constants;
   std::vector<std::string> variables;
-  std::vector<std::string> extended;
-  std::vector<std::string> instantiated;
   std::string init;  // the likely name of the initial predicate
+  std::vector<std::string> extended = {};
+  std::vector<std::string> instantiated = {};
 };
 
 // Accepts any text, and does not follow EXTENDS.
