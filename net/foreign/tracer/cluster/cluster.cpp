@@ -29,7 +29,7 @@ void Cluster::obey(const foreign::Frame<Order>& order) {
     case Order::kShow:
       return show_temporary(text, servers_ + 1);
     case Order::kSetVariable:
-      return void(setenv(items_of(text)[0], items_of(text)[1], 1));  // NOLINT(concurrency-mt-unsafe): one thread
+      return set_variable(items_of(text)[0], items_of(text)[1]);
     case Order::kWriteFile: {
       const std::filesystem::path path = foreign::host_folder(host) + '/' + items_of(text)[0];
       create_directories(path.parent_path());
@@ -50,6 +50,10 @@ void Cluster::obey(const foreign::Frame<Order>& order) {
     default:
       change(order.kind, host, order.value);
       affect(order.kind, host, order.value);
+      if (order.kind != Order::kCutPower) return;
+      clear_shared_memory(host);
+      if (has_temporary_data(host))
+        report(Report::kNote, host, "power cuts spared a server's files in /tmp; only {data} loses unsynced writes");
   }
 }
 
@@ -92,7 +96,7 @@ void Cluster::finish() {
 void Cluster::report(Report kind, std::uint32_t subject, std::string text) {
   foreign::Frame<Report>{kind, subject, static_cast<std::int64_t>(now_ - kBeginning), std::move(text)}.append_to(
       reports_);
-  must_stop_ |= kind != Report::kLog;
+  must_stop_ |= kind != Report::kLog && kind != Report::kNote;
 }
 
 void Cluster::report_lines(Report kind, std::uint32_t program, std::string& printed, bool has_ended) {

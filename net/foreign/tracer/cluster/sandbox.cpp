@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <poll.h>
 #include <sched.h>
+#include <sys/ioctl.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -22,9 +23,21 @@ namespace fs = std::filesystem;
 
 constexpr int kUser = 1000;  // not root, so that a server has no capabilities
 constexpr const char* kTemporary = "/tmp";
+constexpr const char* kSharedMemory = "/dev/shm";
 
 fs::path temporary_of(std::uint32_t host) {
   return "/run/parley/temporary" + std::to_string(host);
+}
+
+fs::path shared_memory_of(std::uint32_t host) {
+  return fs::path(kSharedMemory) / std::to_string(host);
+}
+
+// Not by setsid: Linux may give each session its own share of the CPU, whatever its nice value (sched(7)).
+void leave_terminal() {
+  setpgid(0, 0);
+  const Descriptor terminal(open("/dev/tty", O_RDONLY | O_NONBLOCK | O_CLOEXEC));
+  ioctl(terminal.get(), TIOCNOTTY);
 }
 
 void write_whole(const std::string& path, const std::string& text) {
@@ -70,7 +83,7 @@ void mount_folders(const SandboxOptions& options) {
   mount_attr read_only{MOUNT_ATTR_RDONLY, 0, MS_PRIVATE, 0};
   permitted(mount_setattr(AT_FDCWD, "/", AT_RECURSIVE, &read_only, sizeof read_only), "mount_setattr (Linux 5.12)");
   permitted(mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr), "a mount of /proc");
-  for (const char* folder : {"/run", "/dev/shm"}) mount_memory(folder);
+  for (const char* folder : {"/run", kSharedMemory}) mount_memory(folder);
   fs::create_directories(kSocketFolder);
   for (std::size_t index = 0; index < shown.size(); ++index)
     bind_mount("/proc/self/fd/" + std::to_string(sources[index].get()), shown[index].second);
@@ -79,6 +92,7 @@ void mount_folders(const SandboxOptions& options) {
     hosts += foreign::host_address(host) + ' ' + foreign::host_name(host, options.servers) + '\n';
     for (const fs::path& folder : {temporary_of(host), fs::path(foreign::host_folder(host))})
       permitted(mkdir(folder.c_str(), S_IRWXU), folder);
+    if (fs::exists(kSharedMemory)) create_directory(shared_memory_of(host));
   }
   cover_file("/etc/hosts", hosts);
   cover_file("/etc/resolv.conf", "nameserver 127.0.0.1\n");
@@ -154,7 +168,7 @@ void enter_sandbox(const SandboxOptions& options) {
   write_whole("/proc/self/gid_map", group);
   if (const pid_t first = permitted(fork(), "fork"); first != 0) outlive(first);
   prctl(PR_SET_PDEATHSIG, SIGKILL);
-  setsid();
+  leave_terminal();
   fix_process(options.is_virtual);
   mount_folders(options);
   if (options.is_virtual) fix_machine_facts();
@@ -183,6 +197,29 @@ void show_temporary(const std::string& name, std::uint32_t hosts) {
   for (std::uint32_t host = 0; host < hosts; ++host) bind_mount(source, temporary_of(host) / name);
 }
 
+bool has_temporary_data(std::uint32_t host) {
+  std::error_code error;
+  for (fs::recursive_directory_iterator entry(temporary_of(host), error); entry != end(entry); entry.increment(error)) {
+    if (access(entry->path().c_str(), W_OK) != 0 && errno == EROFS) {  // one of the machine's
+      entry.disable_recursion_pending();
+    } else if (is_regular_file(entry->symlink_status(error)) && entry->file_size(error) > 0) {
+      return true;
+    }
+  }
+  return false;
+}
+
+void clear_shared_memory(std::uint32_t host) {
+  if (remove_all(shared_memory_of(host)) > 0) create_directory(shared_memory_of(host));
+}
+
+void set_variable(const std::string& name, std::string value) {
+  const bool is_list = name == "PYTHONPATH" || name == "LD_PRELOAD" || name == "ASAN_OPTIONS";
+  if (const char* own = secure_getenv(name.c_str()); is_list && own != nullptr)
+    value.append(value.empty() ? "" : ":") += own;
+  setenv(name.c_str(), value.c_str(), 1);  // NOLINT(concurrency-mt-unsafe): one thread
+}
+
 void enter_host(std::uint32_t host, std::uint32_t servers, int network) {
   constexpr int kCannotExecute = 127;
   try {
@@ -191,8 +228,9 @@ void enter_host(std::uint32_t host, std::uint32_t servers, int network) {
     const std::string name = foreign::host_name(host, servers);
     permitted(sethostname(name.data(), name.size()), "sethostname");
     bind_mount(temporary_of(host), kTemporary);
+    if (fs::exists(kSharedMemory)) bind_mount(shared_memory_of(host), kSharedMemory);
     permitted(chdir(foreign::host_folder(host).c_str()), "chdir");
-    setsid();
+    setpgid(0, 0);
   } catch (const std::exception& error) {
     fmt::print(stderr, "{}\n", error.what());
     _exit(kCannotExecute);

@@ -35,6 +35,14 @@ void enter_sandbox(const SandboxOptions& options);
 // Each host has a temporary folder of its own. This shows all of them an entry of the machine's.
 void show_temporary(const std::string& name, std::uint32_t hosts);
 
+// Whether the host has written to a file in its temporary folder.
+bool has_temporary_data(std::uint32_t host);
+
+void clear_shared_memory(std::uint32_t host);
+
+// For all programs. A list of which Parley needs an entry, such as PYTHONPATH, keeps that at its end.
+void set_variable(const std::string& name, std::string value);
+
 // Servers read their own CPU time and memory from /proc, and tell each other. This makes those files constant.
 void fix_process_facts(pid_t process);
 
