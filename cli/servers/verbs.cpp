@@ -82,6 +82,7 @@ class ServersVerb {
     const servers::Finding finding = load(command_.files[0]);
     const servers::Run run = run_plan(testbed_, finding.plan);
     VerbResult result = present(run, "replay", true);
+    result.lines.insert(result.lines.end(), run.notes.begin(), run.notes.end());
     result.metrics = run.metrics;
     result.verdicts = run.verdicts;
     for (PropertyVerdict& found : result.verdicts) found.note.clear();

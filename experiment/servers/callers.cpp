@@ -81,10 +81,11 @@ void Callers::receive(std::uint32_t node, std::string_view line, Time now) {
   record_({now, is_served ? Event::Kind::kServed : Event::Kind::kError, node, fmt::format("{} {}", dest, body)});
 }
 
-std::optional<std::uint32_t> Callers::idle_node_since(Time time) const {
+std::set<std::uint32_t> Callers::serving_since(Time time) const {
+  std::set<std::uint32_t> nodes;
   for (std::uint32_t node = 0; node < served_.size(); ++node)
-    if (served_[node] < time) return node;
-  return std::nullopt;
+    if (served_[node] >= time) nodes.insert(node);
+  return nodes;
 }
 
 }  // namespace parley::servers

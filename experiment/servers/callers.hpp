@@ -19,9 +19,8 @@ class Callers {
   // A line that the node's client has printed. Throws EnvironmentError if it is no reply.
   void receive(std::uint32_t node, std::string_view line, Time now);
 
-  // A node that has served no request made at or after `time`.
-  std::optional<std::uint32_t> idle_node_since(Time time) const;
-  bool has_served_since(Time time) const { return std::ranges::max(served_) >= time; }
+  // The nodes that have served a request made at or after `time`.
+  std::set<std::uint32_t> serving_since(Time time) const;
   const std::string& last_error(std::uint32_t node) const { return last_errors_[node]; }
 
  private:

@@ -6,6 +6,8 @@
 #include <sstream>
 #include <unistd.h>
 
+#include <climits>
+
 #include "checker/history/transactions/models.hpp"
 #include "experiment/servers/plan.hpp"
 #include "net/foreign/cluster_orders.hpp"
@@ -106,6 +108,11 @@ NodeDescription read_node(const Place& document, const Scope& scope) {
     if (!path.has_filename() || path.is_absolute() || path == "." || *path.begin() == ".." ||
         name.find('\0') != std::string::npos)
       text.fail("expected the name of a file within the node's folder");
+    for (const std::filesystem::path& part : path)
+      if (part.native().size() > NAME_MAX) text.fail(fmt::format("expected a name of at most {} bytes", NAME_MAX));
+    for (const auto& [other, contents] : node.files)
+      if ((other + '/').starts_with(path.native() + '/') || path.native().starts_with(other + '/'))
+        text.fail("expected a name that does not clash with the file " + other);
     node.files[path] = expand_text(text, scope);
   }
   for (const auto& [name, command] : members_of(document, "actions")) {

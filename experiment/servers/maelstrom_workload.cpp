@@ -25,6 +25,13 @@ foreign::Instance instance_for(const TestSettings& given) {
   return foreign::instance_of(settings, given.nodes);
 }
 
+bool is_update(const foreign::Request& request) {
+  using enum foreign::Function;
+  if (request.function != txn) return std::ranges::count(std::array{write, cas, send, generate}, request.function) > 0;
+  const auto has_step = [&](const char* name) { return request.argument->find(name) != std::string::npos; };
+  return has_step(R"("append")") || has_step(R"("w")");
+}
+
 class MaelstromWorkload : public Workload {
  public:
   MaelstromWorkload(const TestSettings& settings, const Plan& plan)
@@ -44,9 +51,10 @@ class MaelstromWorkload : public Workload {
         clients_[client].next(instance_, key_clock_++ / requests_per_key(instance_), faults_end_ <= now, choices);
     request.node = clients_[client].node = client % instance_.roster.nodes;
     // A node that is silent may be cut off, and the latest write is the one that it most likely lacks.
-    if (record_.has_registers && has_updated() && rng_.chance(is_unanswered ? kReadsOfSilentNode : extra_reads_))
+    if (prefers_reads_ && record_.has_registers && has_updated() &&
+        rng_.chance(is_unanswered ? kReadsOfSilentNode : extra_reads_))
       request.make_read_of(last_written_);
-    if (!monitor_.unread.empty()) {
+    if (prefers_reads_ && !monitor_.unread.empty()) {
       const std::int64_t key =
           std::next(monitor_.unread.begin(), static_cast<long>(rng_.below(monitor_.unread.size())))->first;
       const bool has_logs = instance_.workload == foreign::Workload::kKafka;
@@ -64,7 +72,9 @@ class MaelstromWorkload : public Workload {
     if (now < faults_end_ + recovery_ / 2) monitor_.recovery.fruitless_polls = 0;  // a replica may still lag
     tested_ = tested_ | monitor_.tested_by_reply(self, reply);
     const std::int64_t id = monitor_.numbering.id(client, reply.in_reply_to.value_or(0));
-    if (reply.type == "\"write_ok\"") last_written_ = monitor_.open.at(id).request.key;
+    const foreign::Request& request = monitor_.open.at(id).request;
+    if (reply.type == "\"write_ok\"") last_written_ = request.key;
+    has_updated_after_faults_ |= request.is_final && reply.code.empty() && is_update(request);
     set_clock(now);
     monitor_.complete(self, reply, body);
     if (monitor_.broken().contains(property::kWellFormed))
@@ -85,6 +95,8 @@ class MaelstromWorkload : public Workload {
   }
 
   bool has_final_replies() const override { return monitor_.unread.empty(); }
+  void end_final_reads() override { prefers_reads_ = false; }
+  bool has_updated_after_faults() const override { return has_updated_after_faults_; }
 
   std::vector<cli::PropertyVerdict> verdicts(bool has_ended) override {
     monitor_.check_registers();
@@ -132,6 +144,8 @@ class MaelstromWorkload : public Workload {
   std::int64_t key_clock_ = 0;
   std::int64_t last_written_ = 0;  // a key
   Time faults_end_ = kNever;
+  bool prefers_reads_ = true;
+  bool has_updated_after_faults_ = false;
 };
 
 }  // namespace

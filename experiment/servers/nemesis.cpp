@@ -101,7 +101,9 @@ std::set<std::uint32_t> Nemesis::resolve(const std::vector<std::string>& names) 
 void Nemesis::strike(const Fault& fault, Time now) {
   StruckFault& struck = struck_.emplace_back(StruckFault{{}, targets_, {}, now, now + time_of(fault.seconds)});
   if (fault.kind == "partition") struck.others = fault.from.empty() ? resolve({"all"}) : resolve(fault.from);
-  for (const std::uint32_t node : targets_) struck.others.erase(node);
+  // With nobody on the other side, the nodes are cut off from each other.
+  if (!std::ranges::includes(targets_, struck.others))
+    for (const std::uint32_t node : targets_) struck.others.erase(node);
   struck.text = describe_fault(fault, struck, has_seen_);
   for (const std::uint32_t node : targets_) apply(struck_.size() - 1, node, true);
   endings_.emplace(struck.until, struck_.size() - 1);
@@ -111,6 +113,7 @@ void Nemesis::apply(std::size_t index, std::uint32_t node, bool begins) {
   const std::string& kind = plan_.faults[index].kind;
   const int sign = begins ? 1 : -1;
   for (const std::uint32_t other : struck_[index].others) {
+    if (other == node) continue;
     cluster_.order(begins ? Order::kSever : Order::kJoin, node, other);
     cluster_.order(begins ? Order::kSever : Order::kJoin, other, node);
   }

@@ -22,11 +22,13 @@ class ObjectWorkload : public Workload {
     if (!is_ok && (type != "error" || !code)) refuse(body, call.function + "_ok, or an error with an integer code");
     const bool is_served = complete(client, call, is_ok ? std::nullopt : code, body, now);
     record(call, is_ok ? "ok" : foreign::is_definite_error(*code) ? "fail" : "info", now);
-    has_updated_ |= is_ok && call.function != "read";
+    if (is_ok && (call.function == "add" || call.function == "acquire"))
+      last_update_ = std::max(last_update_, call.asked);
     return is_served;
   }
 
-  bool has_updated() const override { return has_updated_; }
+  bool has_updated() const override { return last_update_ >= 0; }
+  bool has_updated_after_faults() const override { return last_update_ >= faults_end_; }
   void end_faults(Time now) override { faults_end_ = now; }
   std::string history() const override { return history_; }
 
@@ -73,7 +75,7 @@ class ObjectWorkload : public Workload {
 
   std::vector<Call> calls_;
   std::string history_;
-  bool has_updated_ = false;
+  Time last_update_ = -1;  // when it was asked
 };
 
 // After the faults, each node is read until it returns every acknowledged element.
@@ -85,7 +87,7 @@ class SetWorkload : public ObjectWorkload {
   std::string ask(std::uint32_t client, Time now) override {
     constexpr Time kReadsPerRecovery = 10;
     const auto node = static_cast<std::uint32_t>(client % next_reads_.size());
-    if (now < faults_end_)
+    if (now < faults_end_ || has_ended_reads_)
       return invoke({"add", next_id(), node, now, std::to_string(next_id())},
                     fmt::format(",\"element\":{}", next_id()));
     if (now < next_reads_[node]) return {};
@@ -94,6 +96,7 @@ class SetWorkload : public ObjectWorkload {
   }
 
   bool has_final_replies() const override { return std::ranges::min(next_reads_) == kNever; }
+  void end_final_reads() override { has_ended_reads_ = true; }
 
   std::vector<cli::PropertyVerdict> verdicts(bool has_ended) override {
     if (!has_ended) return {};
@@ -101,6 +104,11 @@ class SetWorkload : public ObjectWorkload {
     if (all.back().verdict == Verdict::kViolated && last_read_ < faults_end_ + recovery_ / 2)
       all.back() = {all.back().property, Verdict::kUnknown, 0,
                     "a read lacked elements, but no later one showed that they are lost"};
+    // The history's last read speaks only for its own node.
+    for (const std::uint32_t node : read_nodes_)
+      if (all.back().verdict == Verdict::kHolds && next_reads_[node] != kNever)
+        all.back() = {all.back().property, Verdict::kUnknown, 0,
+                      fmt::format("every read at n{} lacked acknowledged elements", node)};
     return all;
   }
 
@@ -117,6 +125,7 @@ class SetWorkload : public ObjectWorkload {
     };
     if (list != "null" && !foreign::for_each_element(list, take)) refuse(body, "a list as its value");
     call.value = fmt::format("[{}]", fmt::join(elements, " "));
+    read_nodes_.insert(call.node);
     last_read_ = std::max(last_read_, call.asked);
     if (std::ranges::includes(elements, acknowledged_)) next_reads_[call.node] = kNever;
     return true;
@@ -125,7 +134,9 @@ class SetWorkload : public ObjectWorkload {
   Time recovery_;
   std::vector<Time> next_reads_;  // by node
   std::set<std::int64_t> acknowledged_;
+  std::set<std::uint32_t> read_nodes_;
   Time last_read_ = 0;
+  bool has_ended_reads_ = false;
 };
 
 // Each attempt has a new owner. It releases whatever it may have got.
@@ -143,6 +154,8 @@ class LockWorkload : public ObjectWorkload {
   }
 
   bool has_final_replies() const override { return last_grant_ > faults_end_; }
+  // Owners may wait in a queue, so it does not matter when this one asked.
+  bool has_updated_after_faults() const override { return has_final_replies(); }
 
   std::vector<cli::PropertyVerdict> verdicts(bool has_ended) override {
     return std::exchange(is_unchecked_, false) || has_ended ? check_history(true) : std::vector<cli::PropertyVerdict>();

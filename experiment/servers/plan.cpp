@@ -124,7 +124,9 @@ Plan draw_plan(const Description& description, bool is_virtual, std::uint64_t se
       plan.faults[0].wait = std::abs(plan.faults[0].wait);
     } else if (drawn == 0 && run > 0) {  // the first run shows whether the cluster starts at all
       const auto sync = 1 + static_cast<std::uint32_t>(rng.below(1 + rng.below(kSyncsOfBoot)));
-      plan.faults.push_back({"power", {"n0"}, {}, 0, draw_seconds(rng, 0.1, 1), 0, "sync", sync, true});
+      const std::string node =
+          foreign::host_name(static_cast<std::uint32_t>(plan.seed % settings.nodes), settings.nodes);
+      plan.faults.push_back({"power", {node}, {}, 0, draw_seconds(rng, 0.1, 1), 0, "sync", sync, true});
     }
   }
   return plan;

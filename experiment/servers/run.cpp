@@ -129,7 +129,6 @@ class Runner {
   }
 
   bool boot() {
-    constexpr Time kStragglers = time_of(5);
     has_booted_ = true;
     nemesis_.act(now_);  // a fault at boot counts from the first sync
     for (std::uint32_t node = 0; node < settings_.nodes; ++node)
@@ -142,10 +141,27 @@ class Runner {
     if (!run_for(patience_, [this] { return workload_->has_updated(); }))
       return fail_to_start(
           fmt::format("no update succeeded within {} s; at n0, {}", seconds_of(patience_), callers_.last_error(0)));
-    all_nodes_serve_ = run_for(kStragglers, [this] { return !callers_.idle_node_since(0); });
+    find_serving_nodes();
     // As if the cluster had been up for long enough that the kernel has written back its first files.
     for (std::uint32_t node = 0; node < settings_.nodes; ++node) cluster_.order(Order::kSyncDisk, node);
     return goes_on();
+  }
+
+  // If only one of several serves, it may be a leader, whose part any node can take over.
+  void find_serving_nodes() {
+    constexpr Time kStragglers = time_of(5);
+    const bool all_serve = run_for(kStragglers, [this] { return callers_.serving_since(0).size() == settings_.nodes; });
+    if (!goes_on()) return;
+    has_started_ = true;
+    must_serve_ = callers_.serving_since(all_serve ? 0 : now_ - kStragglers / 2);
+    if (!all_serve && must_serve_.size() < 2) {
+      run_.notes.insert("where only one node served before the faults, recovery asked for only one");
+      return must_serve_.clear();
+    }
+    for (const StruckFault& fault : nemesis_.struck()) must_serve_.insert(fault.nodes.begin(), fault.nodes.end());
+    for (std::uint32_t node = 0; node < settings_.nodes; ++node)
+      if (!must_serve_.contains(node))
+        run_.notes.insert(fmt::format("where n{} did not serve before the faults, recovery left it out", node));
   }
 
   bool has_servers(std::uint32_t node) const {
@@ -162,24 +178,49 @@ class Runner {
     return goes_on();
   }
 
-  // A node that stays silent may only be slow, or wait for a timeout of TCP that is not modelled. So it is not
-  // convicted.
+  // A node that should have served a request made since then, and has not.
+  std::optional<std::uint32_t> idle_node_since(Time time) const {
+    const std::set<std::uint32_t> serving = callers_.serving_since(time);
+    for (const std::uint32_t node : must_serve_)
+      if (!serving.contains(node)) return node;
+    return serving.empty() ? std::optional(0U) : std::nullopt;
+  }
+
   void recover() {
     const Time healed = now_;
+    const Time limit = time_of(settings_.recovery_time);
     workload_->end_faults(healed);
-    const auto serves = [&] {
-      return all_nodes_serve_ ? !callers_.idle_node_since(healed) : callers_.has_served_since(healed);
-    };
-    run_for(time_of(settings_.recovery_time),
-            [&] { return serves() && workload_->has_final_replies() && now_ >= settled_; });
+    run_for(limit, [&] { return !idle_node_since(healed) && workload_->has_final_replies() && now_ >= settled_; });
     if (!goes_on()) return;
-    run_.verdicts = workload_->verdicts(true);
-    run_.verdicts.push_back({kStaysUp, Verdict::kHolds});
-    if (serves()) return run_.verdicts.push_back({"recovery", Verdict::kHolds});
-    const std::uint32_t node = *callers_.idle_node_since(healed);
-    run_.verdicts.push_back({"recovery", Verdict::kUnknown, 0,
-                             fmt::format("n{} served nothing for {} s after the faults; {}", node,
-                                         settings_.recovery_time, callers_.last_error(node))});
+    std::vector<cli::PropertyVerdict> verdicts = workload_->verdicts(true);
+    const bool is_violated = std::ranges::count(verdicts, Verdict::kViolated, &cli::PropertyVerdict::verdict) > 0;
+    // A cluster that only reads has not recovered. Updates come last, since they could cover up a loss.
+    const bool awaits_update = !idle_node_since(healed) && !workload_->has_updated_after_faults();
+    if (awaits_update && !is_violated) {
+      workload_->end_final_reads();
+      run_for(limit, [this] { return workload_->has_updated_after_faults() && now_ >= settled_; });
+      if (!goes_on()) return;
+      verdicts = workload_->verdicts(true);
+    }
+    run_.verdicts = std::move(verdicts);
+    conclude(kStaysUp, now_ >= settled_ ? "" : "a supervised server had just exited when the recovery time ended");
+    if (!is_violated || !awaits_update) conclude("recovery", lack_of_recovery(healed));
+  }
+
+  void conclude(const char* property, const std::string& doubt) {
+    run_.verdicts.push_back({property, doubt.empty() ? Verdict::kHolds : Verdict::kUnknown, 0, doubt});
+  }
+
+  // A node that stays silent may only be slow, or wait for a timeout of TCP that is not modelled. So it is not
+  // convicted.
+  std::string lack_of_recovery(Time healed) const {
+    if (const std::optional<std::uint32_t> node = idle_node_since(healed))
+      return fmt::format("n{} served nothing for {} s after the faults; {}", *node, settings_.recovery_time,
+                         callers_.last_error(*node));
+    if (workload_->has_updated_after_faults()) return {};
+    return fmt::format("no {} succeeded for {} s after the faults; at n0, {}",
+                       settings_.workload == "lock" ? "acquire" : "update", settings_.recovery_time,
+                       callers_.last_error(0));
   }
 
   // Returns whether the condition came true while the run went on.
@@ -234,7 +275,8 @@ class Runner {
     if (program.role == Role::kAction) ++run_.metrics[program.end->empty() ? "actions" : "actions_failed"];
     if (!goes_on() || (program.role != Role::kServer && program.role != Role::kClient)) return;
     const bool is_calm = nemesis_.struck().empty() || nemesis_.is_done();
-    const int failures = is_calm ? program.failed_starts + 1 : 0;
+    const bool predates_faults = !nemesis_.struck().empty() && program.started < nemesis_.struck()[0].from;
+    const int failures = is_calm ? (predates_faults ? 0 : program.failed_starts) + 1 : 0;
     if (!program.doubt.empty()) {
       run_.gap = fmt::format("after {}, which virtual time does not model, {}", program.doubt, account);
     } else if (program.role == Role::kClient) {
@@ -242,9 +284,10 @@ class Runner {
     } else if (blames_sandbox(account, testbed_.is_virtual)) {
       fail_to_start("perhaps at a limit of the sandbox, " + account);
     } else if (description_.is_supervised && failures < kMostFailedStarts) {
+      ++run_.metrics["supervised_exits"];
       settled_ = now_ + 4 * kRetryPause;
       restarts_.emplace(now_ + kRetryPause, Program{Role::kServer, program.node, program.words, failures});
-    } else if (nemesis_.struck().empty() && (testbed_.is_virtual || !all_nodes_serve_)) {
+    } else if (nemesis_.struck().empty() && (testbed_.is_virtual || !has_started_)) {
       fail_to_start((program.end->empty() ? "a server must stay in the foreground, but " : "before any fault, ") +
                     account);
     } else {
@@ -282,7 +325,8 @@ class Runner {
   Time settled_ = 0;  // from when the supervised servers count as staying up
   std::size_t log_bytes_ = 0;
   bool has_booted_ = false;
-  bool all_nodes_serve_ = false;  // otherwise followers may refuse all requests
+  bool has_started_ = false;            // to serve
+  std::set<std::uint32_t> must_serve_;  // after the faults
 };
 
 }  // namespace

@@ -22,6 +22,9 @@ class Workload {
   // From now on, requests find out what has survived.
   virtual void end_faults(Time now) = 0;
   virtual bool has_final_replies() const = 0;
+  // From now on, no final read takes the place of an update.
+  virtual void end_final_reads() {}
+  virtual bool has_updated_after_faults() const = 0;
 
   // Before the end, only violations mean anything. A note may have several lines.
   virtual std::vector<cli::PropertyVerdict> verdicts(bool has_ended) = 0;

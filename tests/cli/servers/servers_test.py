@@ -38,7 +38,7 @@ class Case(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         subprocess.run([PARLEY, "new", "--servers", self.folder, "--quiet"], check=True)
-        for name in ("witness.py", "socket_calls.py"):
+        for name in ("witness.py", "socket_calls.py", "ailing.py"):
             shutil.copy(HERE / name, self.folder)
         self.starter = json.loads(self.read("servers.json"))
 
@@ -75,6 +75,10 @@ class BadInput(Case):
             ({"client": "true 'a"}, "/client: expected a closing quote"),
             ({"start": "./missing"}, "cannot run"),
             ({"files": {"a/../../b": ""}}, "within the node's folder"),
+            ({"files": {"a": "", "a/b": ""}}, "clash with the file a"),
+            ({"files": {"./a/b": "", "a": ""}}, "clash with the file a/b"),
+            ({"files": {"./a": "", "a": ""}}, "clash with the file a"),
+            ({"files": {"a" * 256: ""}}, "at most 255 bytes"),
             ({"actions": {"kill": "true"}}, "/actions/kill"),
             ({"environment": {"A": "{host}"}}, "the same value on each node"),
         ):
@@ -137,6 +141,35 @@ class Model(Case):
         for mode in MODES:
             for kind, seen in (("power", "n0 lost plain"), ("kill", "n0 lost")):
                 self.assertEqual(self.play(0, mode, fault("go", 2), fault(kind)), {seen})
+
+    def test_a_partition_of_all_cuts_every_link(self):
+        self.describe(witness("faults"), warm_up=1)
+        self.assertIn("n1 slow tcp", self.play(0, "virtual", fault("partition", 2, nodes=["all"]), nodes=2))
+
+    def test_boot_strikes_any_node(self):
+        self.describe("{unless-first:" + witness("crash") + "}", node_count=2, rate=5)
+        self.parley(1, "attack --virtual-time --nemesis boot --budget 20 --threads 1")
+        self.assertIn("power n1", self.said)
+
+    def test_shared_memory_belongs_to_a_node_and_needs_power(self):
+        self.describe(witness("memory"))
+        for kind, seen in (("kill", "n0 again segment"), ("power", "n0 again")):
+            self.assertEqual(self.play(0, "virtual", fault(kind), nodes=2), {"n0 first", "n1 first", seen})
+
+    def test_files_that_a_power_cut_spares_are_mentioned(self):
+        for mode in ("temporary", "session"):
+            self.describe(witness(mode, self.folder))
+            self.play(0, "virtual", fault("power"))
+            self.assertEqual("files in /tmp" in self.said, mode == "temporary")
+
+    def test_servers_stay_in_our_session_so_that_nice_applies(self):
+        self.describe(witness("session"))
+        self.assertEqual(self.play(0, "virtual", fault("reset")), {"n0 session 0"})
+
+    def test_pythonpath_adds_to_ours(self):
+        files = {"lib/own.py": "import parley_client", "li": ""}
+        self.describe(files=files, environment={"PYTHONPATH": "lib"}, setup="/usr/bin/python3 -c 'import own'")
+        self.play(0, "virtual", fault("reset"))
 
     def test_a_spinning_thread_lets_others_run(self):
         self.describe(witness("spin"))
@@ -265,6 +298,13 @@ run(Client)"""
         self.describe(witness("crash_once"), supervised=True)
         self.play(0, "virtual", fault("kill"))
 
+    def test_only_exits_after_the_faults_count_against_a_supervised_server(self):
+        self.describe(witness("slow_start"), supervised=True, actions={"go": "touch go"})
+        self.play(0, "virtual", fault("go", 0), warm_up=6)
+        self.describe(witness("crash"), supervised=True)
+        self.play(3, "virtual", fault("kill"), recovery_time=1)
+        self.assertIn("had just exited", self.said)
+
     def test_gaps_are_not_blamed_on_the_server(self):
         for mode, reason in (("unmodelled", "io_setup"), ("full", "of the sandbox"), ("uncontrolled", "seed differ")):
             self.describe(witness(mode))
@@ -288,6 +328,40 @@ run(Client)"""
         self.parley(0, "attack --budget 1 --nemesis defragment", etcd)
         self.parley(1, line + "--budget 10 --nemesis partition --set reads=serializable", etcd)
         self.assertEqual(self.parley(1, f"replay {FINDING} --set reads=serializable", etcd)["replay"], "exact")
+
+
+@unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces")
+class Recovery(Case):
+    def ail(self, status, ailments, *faults, **settings):
+        start = f"/usr/bin/python3 -S {{here}}/ailing.py {{index}} {ailments}"
+        self.describe(start="sleep 1000", client=start)
+        faults = faults or [fault("kill", wait=8)]
+        self.play(status, "virtual", *faults, nodes=len(ailments.split()), rate=8, recovery_time=8, **settings)
+
+    def test_reads_alone_are_no_recovery(self):
+        for workload in ("lin-kv", "set", "lock", "txn-rw-register"):
+            self.ail(0, "well", workload=workload)
+            self.ail(3, "read-only", workload=workload)
+            self.assertRegex(self.said, "recovery: no (update|acquire) succeeded")
+
+    def test_a_node_that_never_serves_excuses_no_other(self):
+        self.ail(0, "well well absent", workload="set")
+        self.assertIn("n2 did not serve before the faults", self.said)
+        self.ail(3, "well silent absent", workload="set")
+        self.assertIn("n1 served nothing", self.said)
+
+    def test_a_node_must_serve_after_a_fault_at_boot(self):
+        self.ail(3, "absent well well", fault("power", at_boot=True), workload="set")
+        self.assertIn("n0 served nothing", self.said)
+
+    def test_another_leader_may_take_over(self):
+        self.ail(0, "silent late", workload="set")
+        self.assertIn("recovery asked for only one", self.said)
+
+    def test_a_whole_set_elsewhere_excuses_no_node(self):
+        self.ail(0, "well lagging", workload="set")
+        self.ail(3, "forgetful lagging", workload="set")
+        self.assertIn("every read at n0 lacked", self.said)
 
 
 unittest.main(verbosity=2)  # says why a test is skipped

@@ -82,6 +82,30 @@ def sandbox():
     say("words", sys.argv[6:])
 
 
+def memory():
+    time.sleep(0.05 * int(host[-1]))
+    say("again" if is_restart else "first", *(file.name for file in Path("/dev/shm").iterdir()))
+    Path("/dev/shm/segment").touch()
+
+
+def temporary():
+    Path("/tmp/log").write_text("data")
+
+
+def session():
+    say("session", os.getsid(0))
+
+
+def slow_start():
+    with Path("born").open("a") as file:
+        file.write("x")
+    starts = Path("born").stat().st_size
+    while starts == 5 and not Path("go").exists():
+        time.sleep(0.1)
+    if starts <= 5:
+        sys.exit("not yet")
+
+
 def signalfd():
     signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGALRM])
     file = libc.signalfd(-1, (1 << signal.SIGALRM - 1).to_bytes(128, "little"), 0)
