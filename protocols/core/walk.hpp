@@ -113,6 +113,7 @@ constexpr void walk(Visitor& visitor, T& value) {
   } else if constexpr (kIsBlob<Plain>) {
     visitor.blob(value);
   } else if constexpr (kIsOrdered<Plain>) {
+    if constexpr (HasStatefulOrder<Plain>) require_default_order(value);
     visitor.ordered(value);
   } else if constexpr (kIsPerProcess<Plain>) {
     visitor.per_process(value);

@@ -24,6 +24,7 @@
 
 #include "protocols/core/added.hpp"
 #include "protocols/core/boxed.hpp"
+#include "protocols/core/fixed_order.hpp"
 #include "protocols/core/ids.hpp"
 #include "protocols/core/names.hpp"
 #include "protocols/core/reflect/aggregate.hpp"
@@ -133,11 +134,13 @@ inline constexpr bool kHasFixedRange = !std::is_enum_v<T> || requires {
   T{0};  // NOLINT(bugprone-string-constructor, modernize-use-nullptr): only asked of enumerations
 };
 
-// Hashes and encodings would leave out the upper bits, or the comparator.
+// Hashes and encodings would leave out the upper bits.
 template <class T>
 concept IsTooWide = kIsScalar<T> && sizeof(T) > sizeof(std::uint64_t);
 template <class T>
 concept HasStatefulOrder = kIsOrdered<T> && !std::is_empty_v<typename T::key_compare>;
+template <class T>
+concept HasUncheckableOrder = HasStatefulOrder<T> && !IsCheckableOrder<typename T::key_compare>;
 
 // Every message starts with "Parley:" so that it stands out in a compiler's output.
 template <class T>
@@ -161,7 +164,9 @@ constexpr void reject_unwalkable() {
   static_assert(!std::is_same_v<T, std::vector<bool>>,
                 "Parley: std::vector<bool> has no elements to refer to; use std::vector<std::uint8_t> or a ProcessSet");
   static_assert(!IsTooWide<T>, "Parley: an integer or enumeration has at most 64 bits; use two fields");
-  static_assert(!HasStatefulOrder<T>, "Parley: the comparator of a map or set must be a class without fields");
+  static_assert(!HasUncheckableOrder<T>,
+                "Parley: the comparator of a map or set must be a class with a default constructor, and with "
+                "operator== if it has private fields");
 }
 
 // A built-in array of K elements takes K initialisers when its braces are left out, but one when it has its own.
@@ -244,7 +249,7 @@ constexpr bool is_refused() {
   } else if constexpr (kIsSequence<T> || kIsArray<T> || kIsOptional<T>) {
     return is_refused<typename T::value_type>();
   } else if constexpr (kIsOrdered<T>) {
-    return HasStatefulOrder<T> || is_refused<std::remove_cvref_t<decltype(*std::declval<const T&>().begin())>>();
+    return HasUncheckableOrder<T> || is_refused<std::remove_cvref_t<decltype(*std::declval<const T&>().begin())>>();
   } else if constexpr (std::is_class_v<T>) {
     return IsListed<T> ? std::is_polymorphic_v<T> || !std::is_default_constructible_v<T>
                        : !std::is_aggregate_v<T> || HasBase<T>;

@@ -1,4 +1,4 @@
-// expect: Parley: the comparator of a map or set must be a class without fields
+// expect: Parley: the comparator of a map or set must be a class with a default constructor
 #include "tests/compile_fail/protocol.hpp"
 
 using Bad = std::set<int, bool (*)(int, int)>;

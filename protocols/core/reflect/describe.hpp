@@ -176,6 +176,7 @@ struct OrderedAccess {
   static void clear(void* value, std::size_t) { static_cast<T*>(value)->clear(); }
 
   static void read(const void* value, ReadEntry visit) {
+    if constexpr (walk_detail::HasStatefulOrder<T>) walk_detail::require_default_order(*static_cast<const T*>(value));
     for (const auto& entry : *static_cast<const T*>(value)) {
       if constexpr (Map<T>) {
         visit(&entry.first, &entry.second);
