@@ -25,7 +25,9 @@ using CoinShares = Certificate<CommonCoinName>;
 namespace coin_detail {
 std::optional<std::uint32_t> value_of(const CoinScheme& scheme, std::span<const CoinShare> shares, std::uint64_t seed,
                                       Choices& choices);
-}
+// Of exactly as many shares as the coin needs, one for each server.
+std::uint32_t value_of(std::span<const CoinShare> shares, std::uint64_t seed, Choices& choices);
+}  // namespace coin_detail
 
 // The coin of that name, or nothing unless `shares` has the threshold of its shares. Where shares are symbolic, the
 // value follows from the name, config.coin_seed and the run's CoinSource.

@@ -72,4 +72,8 @@ std::optional<std::uint32_t> coin_detail::value_of(const CoinScheme& scheme, std
   return value;
 }
 
+std::uint32_t coin_detail::value_of(std::span<const CoinShare> shares, std::uint64_t seed, Choices& choices) {
+  return value_of(CoinScheme(static_cast<std::uint32_t>(shares.size())), shares, seed, choices).value_or(0);
+}
+
 }  // namespace parley
