@@ -5,6 +5,18 @@
 
 namespace parley::cli {
 
+// For protocol_module.cpp.in.
+struct NoMember {};
+template <class P>
+using FinalOrNone =
+    std::conditional_t<std::is_final_v<P> && std::is_empty_v<P> && std::is_trivially_copy_assignable_v<P>, P, NoMember>;
+template <class P, class Invariants>
+struct Shows {
+  static constexpr bool kIsPublic = requires { P::kInvariants; };
+  static_assert(kIsPublic || std::is_same_v<Invariants, const NoMember>, "Parley: kInvariants must be public");
+  using Type = P;
+};
+
 template <class P>
 constexpr bool has_required_members() {
   using namespace members_detail;
