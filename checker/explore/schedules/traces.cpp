@@ -41,8 +41,8 @@ class TraceWriter {
     const auto date = [&](world::TraceStep& step) {
       constexpr Time kHundredth = kTick / 100;
       const Time time = -state_.zone.bound(start, ++variable);
-      step.tick = static_cast<std::uint64_t>(time / kTick);
-      step.hundredths = static_cast<std::uint64_t>((time + kHundredth - 1) / kHundredth);
+      step.tick = static_cast<std::uint64_t>(std::min<Time>(time / kTick, UINT64_MAX));
+      step.hundredths = static_cast<std::uint64_t>(std::min<Time>((time + kHundredth - 1) / kHundredth, UINT64_MAX));
     };
     std::ranges::for_each(trace_.steps, date);
     if (trace_.failure) date(trace_.failure->step);

@@ -8,8 +8,6 @@
 namespace parley::explore::schedules {
 namespace {
 
-constexpr long double kLongestTicks = 1e12;  // a longer timer may fire at any time after that
-
 Time sum_of(Time one, Time other) {
   return one == kForever || other == kForever ? kForever : one + other;
 }
@@ -17,12 +15,13 @@ Time sum_of(Time one, Time other) {
 }  // namespace
 
 Time time_of(long double ticks) {
-  return std::llround(std::min(ticks, kLongestTicks) * kTick);
+  const long double whole = std::floor(ticks);
+  return static_cast<Time>(whole) * kTick + std::llround((ticks - whole) * static_cast<long double>(kTick));
 }
 
 Window timer_window(TickRange after, double drift) {
   const world::Duration duration = world::timer_duration(after, drift);
-  return {time_of(duration.least), duration.most > kLongestTicks ? kForever : time_of(duration.most)};
+  return {time_of(duration.least), time_of(duration.most)};
 }
 
 std::uint32_t Zone::add_copy(std::uint32_t original) {

@@ -11,9 +11,9 @@
 
 namespace parley::explore::schedules {
 
-using Time = std::int64_t;
+__extension__ using Time = __int128;  // a duration has 64 bits, and a tick 20 more
 inline constexpr Time kTick = 1'000'000;
-inline constexpr Time kForever = INT64_MAX / 4;
+inline constexpr Time kForever = Time{1} << 120;
 
 struct Window {
   Time least = 0;
