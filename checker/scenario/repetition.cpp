@@ -128,6 +128,7 @@ class Unroller {
 
   void write_block(std::size_t head, std::size_t end) {
     word();
+    accept("$");
     const std::int64_t count = operand(0);
     const bool has_counter = !is_at_end();
     const std::string_view name = has_counter && word() == "as" ? word() : "";

@@ -55,6 +55,7 @@ TEST_F(Scenarios, BlocksRepeatWithTheirCounters) {
       "repeat 3 as i # $no\n deliver p0 -> p$(i + 1)\n repeat (i + 1) as j\n"
       "  expect state p$(1 + j*5 % 4) {\n echoed: $(7/4)}\n end\nend\nexpect agreement");
   expect_bracha(1, "repeat 3 as i\nrun 1\nexpect no output p$i\nend", "line 6");
+  expect_bracha(1, "repeat 3 as i\nrepeat $i\nrun 1\nend\nend\nexpect no output p1", "line 9");
   expect_bracha(2, "repeat 3\nrun\nend\nwalk", "line 7: expected scenario,");
   expect_bracha(2, "repeat 2\nrun", "line 4: expected an `end`");
   expect_bracha(2, "run\nend", "line 5: expected `end` alone");
