@@ -32,6 +32,13 @@ bool replace_prefix(void* bytes, std::size_t size, const auto& before, const aut
   return true;
 }
 
+// A blob holds the beginning of the digest, or all of it among other bytes.
+bool replace_in_blob(auto& blob, const auto& before, const auto& after) {
+  if (blob.size() <= before.size()) return replace_prefix(blob.data(), blob.size(), before, after);
+  void* found = memmem(blob.data(), blob.size(), before.data(), before.size());
+  return found != nullptr && replace_prefix(found, before.size(), before, after);
+}
+
 crypto::HashValue with_reversed_words(crypto::HashValue value, std::size_t width) {
   for (std::size_t at = 0; at < value.size(); at += width) std::ranges::reverse(std::span(value).subspan(at, width));
   return value;
@@ -46,13 +53,14 @@ bool replace_in_atom(reflect::Ref atom, const DigestChange& change) {
                           with_reversed_words(change.after, width));
   }
   if (type.kind != reflect::Kind::kString && type.kind != reflect::Kind::kBytes) return false;
-  const auto hex = [](const crypto::HashValue& value) { return fmt::format("{:02x}", fmt::join(value, "")); };
+  const auto lower = [](const crypto::HashValue& value) { return fmt::format("{:02x}", fmt::join(value, "")); };
+  const auto upper = [](const crypto::HashValue& value) { return fmt::format("{:02X}", fmt::join(value, "")); };
   bool changed = false;
   reflect::with_blob(atom, [&](auto& blob) {
-    const bool is_hex = blob.size() >= 2 * kShortestDigest &&
-                        std::ranges::all_of(blob, [](unsigned char digit) { return std::isxdigit(digit) != 0; });
-    changed = replace_prefix(blob.data(), blob.size(), change.before, change.after) ||
-              (is_hex && replace_prefix(blob.data(), blob.size(), hex(change.before), hex(change.after)));
+    const auto digits = std::ranges::count_if(blob, [](unsigned char digit) { return std::isxdigit(digit) != 0; });
+    const auto in_hex = [&](const auto& hex) { return replace_in_blob(blob, hex(change.before), hex(change.after)); };
+    changed = replace_in_blob(blob, change.before, change.after) ||
+              (std::cmp_greater_equal(digits, 2 * kShortestDigest) && (in_hex(lower) || in_hex(upper)));
   });
   return changed;
 }
@@ -88,6 +96,16 @@ bool Story::apply(ValueEditor& editor, reflect::Ref message) const {
 
 bool replace_digest(ValueEditor& editor, reflect::Ref message, const DigestChange& change, bool takes_over) {
   return change_atoms(editor, message, takes_over, [&](reflect::Ref atom) { return replace_in_atom(atom, change); });
+}
+
+bool plant_digest(ValueEditor& editor, reflect::Ref message, const crypto::HashValue& digest, std::size_t place) {
+  return change_atoms(editor, message, false, [&](reflect::Ref atom) {
+    const std::size_t size = atom.type->size;
+    if (atom.type->kind != reflect::Kind::kArray || atom.type->parts[0]->kind != reflect::Kind::kInteger) return false;
+    if (size < kShortestDigest || size > digest.size() || place-- != 0) return false;
+    std::memcpy(atom.data, digest.data(), size);
+    return true;
+  });
 }
 
 void shift_numbers(ValueEditor& editor, reflect::Ref message, std::uint64_t shift, Rng& rng) {

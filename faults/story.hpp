@@ -24,8 +24,12 @@ struct Story {
   bool apply(ValueEditor& editor, reflect::Ref message) const;
 };
 
-// A message may hold a digest or its first bytes: as bytes, as words in either byte order, or in hexadecimal.
+// A message may hold a digest or its first bytes: as bytes, as words in either byte order, or in hexadecimal. A
+// whole digest may also be part of a longer string.
 bool replace_digest(ValueEditor& editor, reflect::Ref message, const DigestChange& change, bool takes_over);
+
+// Overwrites the array of 4 to 32 bytes that has this place among the message's. Returns false if there are too few.
+bool plant_digest(ValueEditor& editor, reflect::Ref message, const crypto::HashValue& digest, std::size_t place);
 
 // Adds `shift` to some of the message's numbers, and subtracts it from others.
 void shift_numbers(ValueEditor& editor, reflect::Ref message, std::uint64_t shift, Rng& rng);

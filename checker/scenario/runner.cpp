@@ -63,6 +63,7 @@ class ScenarioRun {
       if (step.action == Action::kExpectOther) expect_other(step, player.traffic);
     }
     played_.run.ending.outcome.broken = execution.broken();
+    doubt_shortened_timers(execution, played_.run.ending, false);
     if (player.is_over() || played_.unmet || is_scripted || is_livelocked()) return;
     played_.last_line = 0;
     observe(false);

@@ -51,6 +51,8 @@ PropertyVerdict judge(const PropertyInfo& property, std::size_t index, const fau
     verdict.verdict = Verdict::kUnknown;
     verdict.note = fmt::format("at the step limit of {} of {} runs, {}; raise /attack/max_steps",
                                coverage.undecided_runs, runs, why_undecided(reason));
+    if (!needs_more_steps(reason))
+      verdict.note = fmt::format("in {} of {} runs, {}", coverage.undecided_runs, runs, why_undecided(reason));
   } else {
     verdict.note = fmt::format("not broken in {} runs", runs);
     if (found.finding) verdict.note += "; the campaign ended at its finding";

@@ -181,6 +181,8 @@ PropertyVerdict judge_scenario(const Staging& staging, bool strict, VerbResult& 
   if (verdict.verdict != Verdict::kHolds) return verdict;
   if (played.run.failure)
     return {"", Verdict::kUnknown, 0, "the handler of a Byzantine process " + played.run.failure->text};
+  if (!played.run.ending.undecided.empty() && !needs_more_steps(played.run.ending.liveness))
+    return {"", Verdict::kUnknown, 0, std::string(why_undecided(played.run.ending.liveness))};
   if (!played.run.ending.undecided.empty())
     return {"", Verdict::kUnknown, 0,
             fmt::format("at the step limit, {}; raise attack/max_steps", why_undecided(played.run.ending.liveness))};

@@ -44,12 +44,18 @@ class Choices {
       bounds_[next_] = bound;
       return taken_[next_++];
     }
-    const std::uint64_t value = generator_ != nullptr ? generator_->below(bound) : 0;
+    std::uint64_t value = generator_ != nullptr ? generator_->below(bound) : 0;
+    if (skew_ != nullptr) [[unlikely]]
+      value = skew_(*generator_, value, bound);
     taken_.push_back(value);
     bounds_.push_back(bound);
     ++next_;
     return value;
   }
+
+  // `skew` replaces each drawn value by one below the same bound. REQUIRES: there is a generator.
+  using Skew = std::uint64_t (*)(Rng& generator, std::uint64_t drawn, std::uint64_t bound);
+  void set_skew(Skew skew) { skew_ = skew; }
 
   // The stepping process's clock. A reading is kept among the step's choices, so that a tape repeats it. Throws
   // EnvironmentError if there is neither a clock nor a recorded reading.
@@ -106,6 +112,7 @@ class Choices {
   CoinSource* coins_ = nullptr;
   const void* clock_ = nullptr;
   std::uint64_t (*read_clock_)(const void*) = nullptr;
+  Skew skew_ = nullptr;
 };
 
 }  // namespace parley

@@ -39,6 +39,23 @@ TEST_F(Edges, AnUndecidedPropertyHidesNoOther) {
   expect(3, attack + "0", "second_debt", {"answers +unknown", "payment +holds"});
 }
 
+TEST_F(Edges, LongTimersKeepTheirOrderOrLeaveItUndecided) {
+  const auto race = [](const std::string& verb, std::uint64_t first, std::uint64_t second) {
+    return verb + R"( e.json --set n=2 --set 'properties=["silence"]' --set network/synchrony/delta=2 --set )" + verb +
+           "/timing=timed --set " + verb + "/clock_drift=0 --set parameters/count=" + std::to_string(first) +
+           " --set parameters/again=" + std::to_string(second) + (verb == "attack" ? " --budget 200" : "");
+  };
+  for (const int bits : {45, 50, 63}) {
+    const std::uint64_t ticks = std::uint64_t{1} << bits;
+    expect(0, race("explore", ticks, ticks + 2), "race");
+    expect(1, race("explore", ticks, ticks + 1), "race");
+    expect(bits > 46 ? 3 : 0, race("attack", ticks, ticks + 2), "race");
+    expect(bits > 46 ? 3 : 1, race("attack", ticks, ticks + 1), "race");
+    expect(0, race("attack", 10, ticks), "race");
+    expect(1, race("attack", ticks, 10), "race");
+  }
+}
+
 TEST_F(Edges, TimersFireAfterAScenarioThatOwesNothing) {
   expect(1, "test e.scenario", "late_alarm", {"silence is violated after the last line"});
   expect(0, "test e.scenario", "idle");

@@ -49,6 +49,18 @@ TEST_F(OrdinaryProtocol, ARefusalNamesTheFieldOrTheMember) {
   expect_refusal({"note.hpp:3:", "needs static void on_message("});
 }
 
+TEST_F(OrdinaryProtocol, PrivateInvariantsOfAFinalClassAreNotDropped) {
+  write(R"(}; struct Timer {};
+      static void on_timer(const Config&, auto&, const Timer&, auto&) {}
+      static std::optional<ConfigProblem> validate(const Config&) { return {}; }
+      struct State; struct Problem;
+      static State initial(const Config&, ProcessId, const NoDurable&) { return {}; }
+      static Problem problem(const Config&, const ProcessSet&) { return {}; }
+      private: static constexpr std::array kInvariants{signs_once<Timer>("once")}; public: struct Last {)");
+  expect_status(0, "sed -i 's/struct Protocol/& final/' note/note.hpp");
+  expect_refusal({"kInvariants must be public"});
+}
+
 TEST_F(OrdinaryProtocol, APrintedValueIsAPattern) {
   write(R"(std::vector<std::pair<int, int>> pairs{{1, 2}, {3, -4}}; std::tuple<bool, int, int> three;
       std::string quoted = "a\"b\\", json = "{\"k\": \"}\"}", control = "\1", many = std::string(40, '\2');
@@ -66,6 +78,9 @@ TEST_F(OrdinaryProtocol, APrintedValueIsAPattern) {
 
 TEST_F(OrdinaryProtocol, TheScopeNamesACheckThatRejectsEveryLie) {
   write("std::uint64_t value = 1, sum = hash64(value);", "m.sum == hash64(m.value)");
+  // Counting a message is not accepting it.
+  expect_status(
+      0, "sed -i 's/State {}/State { unsigned seen = 0; }/; 8s/State&/& state/; 8s/$/ ++state.seen;/' note/note.hpp");
   expect_output(0, "parley attack note/experiment.json --source note --budget 500", "altered Message (note.hpp:9)");
   expect_output(2, "parley attack note/experiment.json --source note --set attack/odds/lies/story=2", "lies/story");
 }

@@ -43,6 +43,7 @@ TEST_F(StandardInvariants, AFloodExceedsALimitThatNothingEnforces) {
   const std::string attack = "attack --budget 3000 --set t=1";
   expect_voter(0, attack, "none", "bounded_memory");
   expect_voter(1, attack, "keeps_all", "bounded_memory is violated");
+  expect_voter(1, attack, "keeps_sealed", "bounded_memory is violated");
   expect_voter(0, attack + " --set attack/odds/lies/longest_flood=8", "keeps_all", "memory was still growing");
 }
 

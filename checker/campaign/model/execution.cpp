@@ -311,8 +311,14 @@ Reaction Execution::rehearse(ProcessId from, ProcessId to, parley::world::LocalS
   ++coverage().rehearsals;
   Reaction reaction;
   const auto note = [&](const auto& effect) {
-    if constexpr (requires { effect.message; }) reaction.answer += hash64(effect.message);
-    if constexpr (requires { effect.output; }) reaction.answer += hash64(effect.output);
+    if constexpr (requires { effect.message; }) {
+      reaction.answer += hash64(effect.message);
+      reaction.kinds.sent |= Milestones::bit_of(effect.message.index());
+    }
+    if constexpr (requires { effect.output; }) {
+      reaction.answer += hash64(effect.output);
+      reaction.kinds.output |= Milestones::bit_of(effect.output.index());
+    }
     if constexpr (
         requires { effect.record; } || requires { effect.timer; })
       reaction.changes_state = true;
@@ -350,6 +356,7 @@ void Execution::fire(std::size_t timer) {
   activity.least_reading = std::max(activity.least_reading, armed.local_due);
   activity.gained = std::min(kLastTime, activity.gained + armed.due - std::min(armed.due, world.now));
   ++coverage().timers;
+  world.has_fired_shortened |= armed.is_shortened && armed.due <= world.now && !config_.liars.contains(self);
   if (log() != nullptr) {
     Item& item = record(EventKind::kTimer, self);
     item.timer = hash64(armed.timer);

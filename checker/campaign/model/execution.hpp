@@ -71,6 +71,7 @@ struct Baseline {
 struct Reaction {
   std::uint64_t answer = 0;  // the hash of its messages and outputs; 0: there are none
   bool changes_state = false;
+  Milestones kinds = {};  // of the answer
 };
 
 class Execution {
@@ -85,6 +86,7 @@ class Execution {
   void reset(Setup setup);
   void restore(const Snapshot& saved);
   void observe(const Observers& observers);
+  void skew_draws(Choices::Skew skew) { drawn_.set_skew(skew); }
 
   void start(ProcessId self);
   // Everybody who is down and not gone for good, in drawn order.
@@ -125,6 +127,8 @@ class Execution {
   ProcessSet doomed() const;                                           // those that have yet to stop for good
   bool is_faulty(ProcessId id) const { return faulty_.contains(id); }  // it has a strategy
   const CoinSource& coins() const { return coins_; }
+  // What breaks from now on is no violation, because a timer has fired too early.
+  bool is_beyond_time() const { return model.timed && world.has_fired_shortened; }
   bool is_cut_off() const { return is_cut_off_; }
   bool has_ended() const { return !broken_.empty() || is_cut_off_; }
   PropertySet broken() const { return broken_ | watch_.broken(); }

@@ -68,6 +68,7 @@ void Execution::arm(ProcessId self, Faulty::Timer timer, TickRange after) {
     if (model.timed) armed.rest = static_cast<double>(exact - static_cast<long double>(length));
   }
   armed.earliest = armed.due;
+  armed.is_shortened = after.least.count > (setup_->has_flexible_timers ? kLastTime / kTick : kLongestWait);
   if (setup_->has_flexible_timers) {
     const parley::world::Duration window = parley::world::timer_duration(after, model.drift);
     armed.earliest = world.now + rounded_down(window.least * kTick);

@@ -17,6 +17,7 @@ std::span<const MoveKind> move_kinds() {
       MoveKind{"add", [](Odds& odds) { odds.levels.add = {}; }},
       MoveKind{"invent", [](Odds& odds) { odds.levels.invent.fill(odds.lies.invent_first = 0); }},
       MoveKind{"echo_votes", [](Odds& odds) { odds.lies.echo_votes = odds.lies.carry_through = 0; }},
+      MoveKind{"rush", [](Odds& odds) { odds.lies.rush = 0; }},
       MoveKind{"rewind", [](Odds& odds) { odds.levels.rewind = {}; }},
       MoveKind{"fit_digests", [](Odds& odds) { odds.lies.fit_digests = 0; }},
       MoveKind{"story", [](Odds& odds) { odds.lies.story = 0; }},

@@ -68,6 +68,8 @@ struct Odds {
     double plan_ahead = 0.15;            // per replacement: the story is about a message that is yet to be sent
     double flood = 0.005;                // per move and bound on memory
     std::uint32_t longest_flood = 2048;  // in messages
+    double rush = 0.4;       // per fault profile, where delays have a bound: Byzantine messages wait for their moment
+    double rush_now = 0.15;  // per correct message, one of those arrives just before it
   } lies;
 
   // Of the network.
@@ -170,7 +172,8 @@ struct Odds {
     double withdraw = 0.75;  // what those have in flight
     double only_quorum_heals = 0.25;
     double links_stay_cut = 0.5;
-    double linger = 0.03;  // timers go on after all is fulfilled
+    double linger = 0.03;                        // timers go on after all is fulfilled
+    std::uint32_t confirming_steps = 1'000'000;  // for which a stall must last further
   } run;
 
   // Of a projection.

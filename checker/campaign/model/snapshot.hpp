@@ -60,7 +60,8 @@ struct ArmedTimer {
   Time due = 0;
   std::uint64_t local_due = 0;  // by its process's clock
   Time earliest = 0;
-  double rest = 0;  // what `due` lacks to be exact
+  double rest = 0;            // what `due` lacks to be exact
+  bool is_shortened = false;  // to kLongestWait
 };
 
 // Stops messages of some kinds between two sets of processes. Ids and kinds count modulo 64.
@@ -133,6 +134,7 @@ struct Snapshot {
   std::uint32_t honest_draws = 0;         // those of `draws` that no Byzantine process made
   std::shared_ptr<const Story> story = {};  // to which the Byzantine processes keep
   world::SignatureLog signatures = {};
+  bool has_fired_shortened = false;  // a timer of a correct process
 
   std::uint32_t active_steps() const { return steps - waited; }
 

@@ -67,6 +67,7 @@ class HealthyPhase {
     ending_.outcome.broken = broken_in_time_.value_or(run_.broken());
     ending_.outcome.witnessed = world_.monitor.witnessed();
     if (!ending_.outcome.broken.empty()) ending_.outcome.unfulfilled = {};
+    doubt_shortened_timers(run_, ending_, epochs_in_time_ >= kFewEpochs);
     if (RunLog* log = run_.log(); log != nullptr && !ending_.is_quiet)
       log->recording.surplus = log->items.size() - std::min(shown, standstill.kept(log->items.size(), stalled_));
     return ending_;
@@ -97,6 +98,7 @@ class HealthyPhase {
     for (std::size_t index = 0; healing_.is_baseline && index < last_open_.size(); ++index)
       if (open_.contains(index)) last_open_[index] = steps();
     const bool has_new_epoch = stall_.end_round(run_);
+    if (!world_.has_fired_shortened) epochs_in_time_ = stall_.epochs();
     if (was_stalled)
       longest_ = {true, std::max(longest_.rounds, stall_.rounds()), std::max(longest_.epochs, stall_.epochs())};
     if (!stalled_.empty() && has_new_epoch) watch_recurrence();
@@ -105,6 +107,7 @@ class HealthyPhase {
     if (!stalled_.empty() || (!was_stalled && judged_open().empty() && !is_active)) return false;
     stalled_ = judged_open();
     stall_ = Epochs(world_);
+    epochs_in_time_ = 0;
     stalls_ += was_stalled && !is_answered ? 1U : 0U;
     own_steps_before_ = network_.own_steps();
     recurrence_.reset();
@@ -127,6 +130,8 @@ class HealthyPhase {
     if (liveness != Liveness::kDeadlock && is_long && !healing_.is_hasty && progresses_without_idle_time(liveness))
       return false;
     if (liveness == Liveness::kStall && !is_confirmed()) liveness = Liveness::kKeepRunning;
+    if (liveness == Liveness::kStall && has_doubts() && progresses_with_luck(run_, healing_, stalled_))
+      liveness = Liveness::kUnlucky;
     if (liveness == Liveness::kStarved && !is_starvation_confirmed()) return goes_on();
     if (liveness == Liveness::kKeepRunning) return !is_out_of_budget() && !keeps_progressing();
     ending_.liveness = liveness;
@@ -265,6 +270,7 @@ class HealthyPhase {
   Epochs stall_;
   std::uint64_t stalls_ = 0;  // that have ended because their properties were fulfilled
   std::uint64_t own_steps_before_ = 0;
+  std::uint64_t epochs_in_time_ = 0;  // of the stall, before a shortened timer fired
   std::optional<Recurrence> recurrence_;
   bool is_refuted_ = false;
   bool has_looked_ahead_ = false;
@@ -279,6 +285,16 @@ class HealthyPhase {
 
 Ending heal(Execution& run, const Healing& healing) {
   return HealthyPhase(run, healing).run();
+}
+
+void doubt_shortened_timers(const Execution& run, Ending& ending, bool had_stalled) {
+  if (!run.world.has_fired_shortened || ending.outcome.violated().empty()) return;
+  const bool is_final = !ending.outcome.broken.empty() || ending.liveness == Liveness::kDeadlock;
+  if (is_final ? !run.is_beyond_time() : had_stalled) return;
+  ending.undecided = ending.outcome.violated();
+  ending.outcome.broken = ending.outcome.unfulfilled = {};
+  ending.stalled_epochs = 0;
+  ending.liveness = Liveness::kBeyondTime;
 }
 
 const Baseline& baseline_of(Execution& run) {

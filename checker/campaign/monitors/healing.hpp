@@ -39,6 +39,10 @@ struct Ending {
 
 Ending heal(Execution& run, const Healing& healing);
 
+// Makes a violation undecided if it may come from a timer that was cut to kLongestWait. A timeout that doubles reaches
+// that length in every stall, so a stall stands if the run `had_stalled` long before.
+void doubt_shortened_timers(const Execution& run, Ending& ending, bool had_stalled);
+
 // Measured when it is first asked for.
 const Baseline& baseline_of(Execution& run);
 

@@ -19,6 +19,9 @@ enum class Liveness : std::uint8_t {
   kCounting,
   kBackingOff,
   kTooSlow,
+  kUnlucky,
+  kBeyondTime,
+  kPostponed,  // by the adversary of a livelock
 };
 
 // Of the stretch in which some properties have been unfulfilled all the time.
@@ -63,8 +66,16 @@ constexpr bool is_undecided(Liveness liveness) {
   return liveness >= Liveness::kCounting;
 }
 
+constexpr bool needs_more_steps(Liveness liveness) {
+  return liveness >= Liveness::kCounting && liveness <= Liveness::kTooSlow;
+}
+
 constexpr std::string_view why_undecided(Liveness liveness) {
   if (liveness == Liveness::kCounting) return "a process was still counting, perhaps towards a deadline";
+  if (liveness == Liveness::kUnlucky) return "progress came only with rare values of context.choose";
+  if (liveness == Liveness::kBeyondTime) return "a timer of over 2^46 ticks fired early; explore has no such limit";
+  if (liveness == Liveness::kPostponed)
+    return "the adversary kept preventing progress, but a process was still counting, perhaps towards a deadline";
   return liveness == Liveness::kBackingOff ? "a timeout was still growing" : "too few timeouts had run out";
 }
 

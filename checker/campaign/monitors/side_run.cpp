@@ -3,7 +3,9 @@
 #include <sys/resource.h>
 
 #include "checker/campaign/model/instance.hpp"
+#include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/monitors/healthy_network.hpp"
+#include "checker/campaign/moves/draw.hpp"
 
 namespace parley::faults::campaign {
 namespace {
@@ -14,14 +16,22 @@ double thread_cpu_seconds() {
   return static_cast<double>(used.ru_utime.tv_sec) + 1e-6 * static_cast<double>(used.ru_utime.tv_usec);
 }
 
+std::uint64_t near_an_end(Rng& rng, std::uint64_t drawn, std::uint64_t bound) {
+  constexpr std::uint64_t kFewValues = 1024;  // the epochs of a stall try them anyway
+  if (bound <= kFewValues) return drawn;
+  const std::uint64_t distance = any_magnitude(rng, kFewValues) - 1;
+  return coin(rng) ? distance : bound - 1 - distance;
+}
+
 // Continues a copy of the healthy phase for as long as `play_round` returns true.
 void play_further(const Execution& run, const Healing& healing,
                   FunctionRef<bool(HealthyNetwork&, const Snapshot&)> play_round) {
-  constexpr double kMostSeconds = 2;  // states and messages may grow with every epoch
-  Cutoff late([last = thread_cpu_seconds() + kMostSeconds] { return thread_cpu_seconds() > last; });
+  const std::uint32_t steps = run.odds.run.confirming_steps;
+  const double seconds = 2.0 * steps / kConfirmingSteps;  // states and messages may grow with every epoch
+  Cutoff late([last = thread_cpu_seconds() + seconds] { return thread_cpu_seconds() > last; });
   with_side_run(run, [&](Execution& side) {
     HealthyNetwork network(side, healing);
-    while (!network.is_quiet() && side.world.steps - run.world.steps < kConfirmingSteps && side.world.now < kLastTime &&
+    while (!network.is_quiet() && side.world.steps - run.world.steps < steps && side.world.now < kLastTime &&
            !side.has_ended() && !late.has_passed())
       if (!play_round(network, side.world)) return;
   });
@@ -49,6 +59,19 @@ PropertySet still_stalled(const Execution& run, const Healing& healing, Property
     return !stalled.empty();
   });
   return stalled;
+}
+
+bool progresses_with_luck(const Execution& run, const Healing& healing, PropertySet stalled) {
+  constexpr std::uint32_t kMostSteps = 20'000;
+  if (run.world.honest_draws == 0) return false;
+  with_side_run(run, [&](Execution& side) {
+    side.skew_draws(near_an_end);
+    HealthyNetwork network(side, healing);
+    while (!stalled.empty() && !network.is_quiet() && side.world.steps - run.world.steps < kMostSteps &&
+           side.world.now < kLastTime && !side.has_ended())
+      network.play_round(stalled, nullptr);
+  });
+  return stalled.empty();
 }
 
 PropertySet still_starved(const Execution& run, const Healing& healing, PropertySet stalled, ProcessId client) {

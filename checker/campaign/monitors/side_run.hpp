@@ -10,11 +10,16 @@ bool with_side_run(const Execution& run, FunctionRef<void(Execution&)> work);
 
 inline constexpr std::uint32_t kConfirmingSteps = 1'000'000;
 
-// Those of `stalled` that stay unfulfilled if the healthy phase goes on for so many steps, or for two CPU seconds.
+// Those of `stalled` that stay unfulfilled if the healthy phase goes on for Odds::OfRun::confirming_steps, or for two
+// CPU seconds per kConfirmingSteps.
 PropertySet still_stalled(const Execution& run, const Healing& healing, PropertySet stalled);
 
 // The same while `client` waits. None if it is answered, unless that takes the end of the others' workload, which
 // stands for an endless one.
 PropertySet still_starved(const Execution& run, const Healing& healing, PropertySet stalled, ProcessId client);
+
+// Whether all of `stalled` are fulfilled if draws from large ranges favour both ends. No number of plain steps rules
+// out a chance of one in a billion.
+bool progresses_with_luck(const Execution& run, const Healing& healing, PropertySet stalled);
 
 }  // namespace parley::faults::campaign

@@ -7,6 +7,12 @@
 
 namespace parley::faults::campaign {
 
+bool DryRun::is_taken_like(const DryRun& honest) const {
+  if (honest.reaction.answer == 0) return honest.has_effect() && has_effect();
+  return (reaction.kinds.sent & honest.reaction.kinds.sent) != 0 ||
+         (reaction.kinds.output & honest.reaction.kinds.output) != 0;
+}
+
 Forger::Forger(Execution& run, ProcessId from, ProcessId to)
     : run_(run), to_(to), scene_{from,
                                  run.config().n,
@@ -36,7 +42,8 @@ Forger::Draft Forger::successor(const Erased::Message& message, std::uint64_t pa
   Rng same(pattern);
   ValueEditor editor(scene_, {}, same);
   shift_numbers(editor, next->ref(), 1, same);
-  if (Story story; !hashes.empty()) hashes = fit_digests(next, hashes, story).hashes;
+  if (Story story; !hashes.empty()) fit_digests(next, hashes, story);
+  hashes = seal(next).hashes;
   return next;
 }
 
@@ -45,6 +52,19 @@ DryRun Forger::dry_run(const std::shared_ptr<const Erased::Message>& message) {
   crypto::start_watching();
   const Reaction reaction = run_.rehearse(scene_.self, to_, *receiver_, message);
   return {reaction, crypto::stop_watching()};
+}
+
+// A receiver stops at the first digest that does not fit, so the last one that it computed is the one that it wanted.
+DryRun Forger::seal(const Draft& message) {
+  DryRun plain = dry_run(message);
+  if (plain.has_effect() || plain.hashes.empty()) return plain;
+  ValueEditor editor(scene_, {}, run_.rng);
+  for (std::uint32_t place = 0; place < run_.odds.lies.additions; ++place) {
+    const Draft sealed = std::make_shared<Erased::Message>(*message);
+    if (!plant_digest(editor, sealed->ref(), plain.hashes.back(), place)) break;
+    if (DryRun tried = dry_run(sealed); tried.has_effect()) return *message = *sealed, tried;
+  }
+  return plain;
 }
 
 // The receiver computes its digests in the same order for both messages. Where the k-th has changed, the new one takes
@@ -92,7 +112,7 @@ Forger::Draft Forger::substitute(const Packet& truth, Story& story) {
     if (equal(*lie, original)) continue;
     run_.coverage().altered_kinds |= honest.has_effect() ? kind : 0;
     const auto is_replay = [&](const Packet& heard) { return equal(*lie, heard.payload->message); };
-    if (honest.has_effect() && altered.has_effect() && std::ranges::none_of(run_.world.heard, is_replay))
+    if (altered.is_taken_like(honest) && std::ranges::none_of(run_.world.heard, is_replay))
       run_.coverage().accepted_kinds |= kind;
     const std::uint64_t answer = altered.reaction.answer;
     if (answer == 0 ? honest.reaction.answer != 0 || !altered.has_effect() : answer == honest.reaction.answer) continue;

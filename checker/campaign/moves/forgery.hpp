@@ -13,6 +13,8 @@ struct DryRun {
   std::vector<crypto::HashValue> hashes;
 
   bool has_effect() const { return reaction.answer != 0 || reaction.changes_state; }
+  // A receiver may count or answer what it rejects, so an effect alone does not show acceptance.
+  bool is_taken_like(const DryRun& honest) const;
 };
 
 class Forger {
@@ -31,6 +33,8 @@ class Forger {
   // run, and become those of the result.
   Draft successor(const Erased::Message& message, std::uint64_t pattern, std::vector<crypto::HashValue>& hashes);
   DryRun dry_run(const std::shared_ptr<const Erased::Message>& message);
+  // The same, but a message that has no effect first gets a digest that its receiver computed, where that helps.
+  DryRun seal(const Draft& message);
 
   // Changes a few places, and fits the digests to them. `before` is the dry run of the message as it was.
   DryRun alter(const Draft& message, const DryRun& before, Story& story);

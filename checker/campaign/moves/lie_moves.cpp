@@ -175,7 +175,7 @@ void Moves::invent_messages() {
     Forger forger(run_, liar, to);
     for (std::uint32_t tried = 0; tried < odds_.lies.additions; ++tried) {
       const Forger::Draft lie = forger.invented();
-      if (!forger.dry_run(lie).has_effect()) continue;
+      if (!forger.seal(lie).has_effect()) continue;
       tell(liar, to, lie);
       break;
     }

@@ -123,6 +123,8 @@ void Moves::draw_profile() {
     profile_.keeps_story = rng_.chance(odds_.lies.story);
     if (rng_.chance(odds_.lies.only_aimed_lies)) profile_.lie = 0;
   }
+  profile_.rushes =
+      model_.delta && !model_.lockstep && model_.holds && !run_.config().liars.empty() && rng_.chance(odds_.lies.rush);
   if (is_continuation_ && rng_.chance(odds_.profile.calm))
     profile_.calm_in = 2 + below32(rng_, odds_.profile.most_rough_moves);
   is_first_ |= is_continuation_;

@@ -53,6 +53,7 @@ class Moves {
     double stop = 0;
     double invent = 0;
     bool keeps_story = false;
+    bool rushes = false;
   };
 
   void draw_profile();
@@ -78,6 +79,7 @@ class Moves {
   const Packet* draw_release(bool is_forced);
   void release(const Packet& example);
   void meet_deadlines();
+  void rush_ahead_of(const Packet& packet);
   void deliver(Packet packet);
   void hold(Packet packet);
   void hold_all(const Barrier& barrier);

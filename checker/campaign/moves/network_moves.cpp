@@ -112,10 +112,13 @@ void Moves::play_round() {
     const bool is_isolated = profile_.isolates_most_advanced && world_.pioneer == ProcessId{packet.from};
     // A server that is cut off from all correct ones may still reach a quorum with the liars.
     if (profile_.echoes_to_author) echo_vote(packet, packet.from);
-    if (is_stopped || is_isolated || world_.partitions[0].stops(packet) || world_.partitions[1].stops(packet)) {
+    const bool lies_in_wait = profile_.rushes && is_byzantine(packet.from) && !is_byzantine(packet.to);
+    if (is_stopped || is_isolated || lies_in_wait || world_.partitions[0].stops(packet) ||
+        world_.partitions[1].stops(packet)) {
       hold(std::move(packet));
     } else {
       if (profile_.echoes_votes) echo_vote(packet, packet.to);
+      rush_ahead_of(packet);
       deliver(std::move(packet));
     }
   }
@@ -160,8 +163,23 @@ void Moves::meet_deadlines() {
   std::ranges::sort(batch_, {}, [&](const Packet& packet) {
     return std::pair(model_.orders_ties ? 0 : rank_of(packet), packet.serial);
   });
-  for (const Packet& packet : batch_)
+  for (const Packet& packet : batch_) {
+    rush_ahead_of(packet);
     if (!run_.has_ended()) run_.deliver(packet);
+  }
+}
+
+// A rushing adversary sees a correct message first, and gets one of its own in just ahead. Where delays are bounded,
+// that window is too short for a release at a drawn moment.
+void Moves::rush_ahead_of(const Packet& packet) {
+  if (!profile_.rushes || is_byzantine(packet.from) || is_byzantine(packet.to) || !rng_.chance(odds_.lies.rush_now))
+    return;
+  const Packet* drawn = draw_by_kind(
+      rng_, world_.held, [&](const Packet& held) { return is_byzantine(held.from) && held.to == packet.to; });
+  if (drawn == nullptr) return;
+  Packet rushed = *drawn;
+  world_.held.erase(world_.held.begin() + (drawn - world_.held.data()));
+  deliver(std::move(rushed));
 }
 
 void Moves::deliver(Packet packet) {

@@ -55,10 +55,13 @@ class LivelockSearch {
            effort_of(run_.coverage()) < (levels_.size() > promising ? most_effort : usual_effort)) {
       if (++fruitless_ > odds_.patience * std::min(levels_.size(), 2 * promising)) levels_.clear();
       extend();
-      if (run_.has_ended()) return !run_.is_cut_off();
+      if (run_.has_ended()) return !run_.is_cut_off() && !run_.is_beyond_time();
       if (fruitless_ == 0 && levels_.size() == 2 * promising && !progresses_within(run_.world.now)) levels_.clear();
       if (levels_.size() <= kFurtherEpochs + shown) continue;
-      if (is_confirmed()) return seeds_.resize(seeds_.size() - kFurtherEpochs), true;
+      if (is_confirmed()) {
+        if (is_anybody_counting()) return postponed = open(), false;
+        return seeds_.resize(seeds_.size() - kFurtherEpochs), true;
+      }
       levels_.clear();
     }
     return false;
@@ -79,6 +82,7 @@ class LivelockSearch {
 
   std::uint32_t heartbeat = 0;
   std::size_t most_epochs = 0;
+  PropertySet postponed;  // by a livelock that a deadline may yet end
 
  private:
   struct Survivor {
@@ -105,6 +109,8 @@ class LivelockSearch {
     }
     while (world.steps - first < run_.model.usual_steps && world.now < kLastTime && tactic.play_instant()) {
       if (run_.has_ended() || open().empty()) return false;
+      for (const Packet& packet : world.in_flight)
+        if (recurrence_) recurrence_->see(packet);
       if (world.now >= arrived && std::ranges::none_of(world.timers, is_old)) return true;
     }
     return false;
@@ -166,6 +172,14 @@ class LivelockSearch {
     return needs_adversary && !run_.is_cut_off();
   }
 
+  bool is_anybody_counting() {
+    Recurrence& recurrence = recurrence_.emplace(run_, 0);
+    replay([&] { recurrence.end_epoch(); });
+    const bool is_counting = recurrence.is_counting();
+    recurrence_.reset();
+    return is_counting;
+  }
+
   bool progresses_within(Time length) {
     PropertySet left = open();
     with_side_run(run_, [&](Execution& side) {
@@ -185,6 +199,7 @@ class LivelockSearch {
   std::vector<std::vector<Survivor>> levels_;  // by the epochs that they have gone without progress
   std::vector<std::uint64_t> seeds_;           // of the present world
   std::size_t fruitless_ = 0;
+  std::optional<Recurrence> recurrence_;
 };
 
 bool may_livelock(const CampaignInstance& instance) {
@@ -219,6 +234,12 @@ void seek_livelock(const CampaignInstance& instance, double effort, Cutoff& cuto
                          ? "no search for livelocks without --effort"
                          : fmt::format("the search for livelocks delayed progress by up to {} epochs{}",
                                        search->most_epochs, failure ? ", until a handler " + failure->text : ""));
+  if (!search->postponed.empty()) {
+    result.coverage.runs = ++result.runs;
+    ++result.coverage.undecided_runs;
+    result.coverage.undecided = result.coverage.undecided | search->postponed;
+    result.coverage.why_undecided |= 1U << static_cast<unsigned>(Liveness::kPostponed);
+  }
   if (failure) discard(search, *failure);
   if (!recorded) return;
   const RunLog& log = recorded->log;

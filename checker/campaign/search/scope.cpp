@@ -105,6 +105,7 @@ world::Scope scope_of(const CampaignInstance& instance, const Coverage& coverage
               fmt::format("outages reached {} ticks", coverage.longest_outage / kTick));
   scope.limit("ticks", model.timed && coverage.longest_timer > coverage.latest_tick,
               fmt::format("no run lasted as long as a timer of {} ticks", coverage.longest_timer));
+  scope.limit("timer", model.timed && coverage.longest_timer > kLongestWait, "longer timers fire after 2^46 ticks");
   const bool has_liveness = always_among(instance.config.table().facts.properties, instance.judged) != instance.judged;
   scope.limit("healthy_delay", has_liveness && has_timers && !space.options.delta && !model.lockstep,
               "healthy messages take one tick without network/synchrony");

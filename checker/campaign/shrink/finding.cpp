@@ -43,7 +43,8 @@ void note_liveness(const RecordedRun& recorded, Finding& finding) {
   if (recorded.ending.liveness == Liveness::kStall)
     finding.notes.push_back("the run is fair: " + std::to_string(recorded.ending.stalled_epochs) +
                             " times in a row, every message arrived and every timer ran out or was set again, "
-                            "without progress; its state does not repeat exactly, so this is no proof");
+                            "without progress; its state does not repeat exactly, so this is no proof; if progress may "
+                            "need millions of steps, raise attack/odds/run/confirming_steps");
 }
 
 // Under timing, they can be the whole cause.

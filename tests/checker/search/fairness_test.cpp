@@ -1,4 +1,5 @@
 // A liveness violation needs a fair run, and running out of steps is none.
+#include "checker/campaign/model/odds.hpp"
 #include "tests/checker/search/toy.hpp"
 
 namespace parley::faults::toy {
@@ -87,6 +88,11 @@ TEST(Fairness, EverNewAttemptsInVainAreAStall) {
     if (note.value == 60'000) step.context.emit(Says::kDone);
   };
   EXPECT_EQ(violated(runs_of(1), config), "") << "a much longer run refutes it";
+  const auto odds = std::make_shared<campaign::Odds>();
+  odds->run.confirming_steps = 10'000;
+  CampaignOptions options = runs_of(1);
+  options.odds = odds;
+  EXPECT_TRUE(has_note(run_campaign<Toy>(options, config).finding.value(), "confirming_steps"));
 }
 
 TEST(Fairness, AProcessThatStillCountsIsUndecided) {
@@ -108,6 +114,54 @@ TEST(Fairness, BadLuckIsNoCycle) {
     step.context.choose(5'000) == 1 ? step.context.emit(Says::kDone) : step.context.set_timer(timer, Ticks{10});
   };
   EXPECT_FALSE(with_loss(gambles).finding);
+}
+
+TEST(Fairness, AChanceOfOneInABillionIsUndecidedAndNoChanceAStall) {
+  constexpr std::uint64_t kBound = 1'000'000'000;
+  Toy::Config config{.awaited = 1, .start = greeter(0).start};
+  config.time_out = [](Step step, Wait timer) {
+    step.context.choose(kBound) == step.size ? step.context.emit(Says::kDone)
+                                             : step.context.set_timer(timer, Ticks{10});
+  };
+  for (const std::uint64_t winner : {std::uint64_t{7}, kBound - 1, kBound}) {
+    config.size = winner;
+    const CampaignResult result = run_campaign<Toy>(runs_of(1), config);
+    EXPECT_EQ(result.finding.has_value(), winner == kBound);
+    EXPECT_EQ(result.coverage.undecided.empty(), winner == kBound);
+  }
+}
+
+TEST(Fairness, ATimeoutThatDoublesWithoutEndStillStalls) {
+  Toy::Config config{.awaited = 1, .start = greeter(0).start};
+  config.time_out = [](Step step, Wait timer) {
+    step.context.send(step.context.self(), {0, ++step.state.count});
+    step.context.set_timer(timer, Ticks{std::uint64_t{1} << std::min<std::uint64_t>(step.state.count, 62)});
+  };
+  EXPECT_EQ(violated(runs_of(50), config), "done");
+}
+
+TEST(Fairness, ALivelockThatADeadlineMayEndIsUndecided) {
+  Toy::Config config{.t = 1, .awaited = 1};  // each note makes p0 wait again, at most `size` times unless that is 0
+  config.start = [](Step step) {
+    step.context.self().value == 0 ? step.context.set_timer({}, Ticks{10}) : step.context.send({0}, {});
+  };
+  config.receive = [](Step step, ProcessId, Note) { step.state.stored = 1; };
+  config.time_out = [](Step step, Wait timer) {
+    const bool waits = std::exchange(step.state.stored, 0) == 1 && (step.size == 0 || ++step.state.count < step.size);
+    waits ? step.context.set_timer(timer, Ticks{10}) : step.context.emit(Says::kDone);
+  };
+  CampaignOptions options = runs_of(1'000'000);
+  options.faulty = 1;
+  options.faulty_processes = {{1}};
+  options.strategies = {"craft"};
+  options.effort = 0.2;
+  EXPECT_TRUE(has_note(run_campaign<Toy>(options, config).finding.value(), "a livelock"));
+  for (const std::uint64_t deadline : {20U, 5'000U}) {
+    config.size = deadline;
+    const CampaignResult result = run_campaign<Toy>(options, config);
+    EXPECT_FALSE(result.finding);
+    EXPECT_EQ(result.coverage.undecided.empty(), deadline == 20);
+  }
 }
 
 TEST(Fairness, ALongTimeoutNeverInterruptsWorkThatItOutlasts) {

@@ -10,6 +10,7 @@ enum class Edge : std::uint8_t {
   kLateAlarm,   // a timer violates safety when nothing is owed
   kSecondDebt,  // p0 counts for ever, and comes to owe `payment` at `count`
   kSignsAgain,  // after `count` rounds, p0 contradicts its vote of the round `again`
+  kRace,        // p0 writes after `count` ticks; p1 raises an alarm if it has heard nothing after `again`
   // The first client asks once, and the second `operations` times. The server answers the first:
   kAtOnce,
   kAfterCounting,
@@ -80,12 +81,16 @@ struct Protocol {
   static void on_start(const Config& config, State& state, Context<Protocol>& context) {
     context.emit(Event::kStarted);
     if (context.self().value >= config.n) return ask(context);
+    if (config.edge == Edge::kRace)
+      return context.set_timer({}, Ticks{context.self().value == 0 ? config.count : config.again});
     if (config.edge == Edge::kLateAlarm) state.count = context.now().count;
     if (config.edge == Edge::kSecondDebt || config.edge == Edge::kSignsAgain) context.emit(Event::kAsks);
     if (config.edge != Edge::kIdle && config.edge < Edge::kAtOnce) context.set_timer({}, Ticks{1});
   }
 
   static void on_timer(const Config& config, State& state, const Timer& timer, Context<Protocol>& context) {
+    if (config.edge == Edge::kRace)
+      return context.self().value == 0 ? context.send({1}, Ping{}) : context.emit(Event::kAlarm);
     const bool is_due = ++state.count == config.count;
     if (config.edge == Edge::kLateAlarm) return context.emit(Event::kAlarm);
     if (config.edge == Edge::kWhenIdle || (config.edge == Edge::kAfterCounting && is_due))
@@ -98,6 +103,7 @@ struct Protocol {
 
   static void on_message(const Config& config, State& state, ProcessId from, const Message& /*message*/,
                          Context<Protocol>& context) {
+    if (config.edge == Edge::kRace) context.cancel_timer({});
     if (config.edge < Edge::kAtOnce) return;
     if (context.self().value >= config.n) {
       context.emit(Event::kAnswered);

@@ -7,7 +7,7 @@
 
 namespace parley::voter {
 
-enum class Flaw : std::uint8_t { kNone, kForgets, kSendsFirst, kKeepsAll, kAppliesOwnId };
+enum class Flaw : std::uint8_t { kNone, kForgets, kSendsFirst, kKeepsAll, kKeepsSealed, kAppliesOwnId };
 
 struct Ask {
   std::uint32_t round = 0;
@@ -15,6 +15,11 @@ struct Ask {
 struct Vote {
   std::uint32_t round = 0;
   ProcessId candidate;
+};
+// No correct process sends one, so the adversary has no example of a digest that fits.
+struct SealedAsk {
+  Ask ask;
+  DigestOf<Ask> digest;
 };
 struct Voted {
   std::optional<ProcessId> candidate;
@@ -42,7 +47,7 @@ struct Protocol {
   };
   using Durable = Voted;
   using Record = Voted;
-  using Message = std::variant<Ask, Signed<Vote>>;
+  using Message = std::variant<Ask, Signed<Vote>, SealedAsk>;
   using Output = std::uint32_t;
   struct Problem {
     static constexpr std::array kProperties{PropertyInfo{"first_round", PropertyKind::kAlways, "votes are in round 0"}};
@@ -65,7 +70,10 @@ struct Protocol {
   static void on_message(const Config& config, State& state, ProcessId from, const Message& message,
                          Context<Protocol>& context) {
     const auto* ask = std::get_if<Ask>(&message);
-    if (ask == nullptr) {
+    if (const auto* sealed = std::get_if<SealedAsk>(&message)) {
+      if (config.flaw == Flaw::kKeepsSealed && sealed->digest == DigestOf<Ask>::from(sealed->ask))
+        state.later.insert(sealed->ask.round);
+    } else if (ask == nullptr) {
       state.store = {1, config.flaw == Flaw::kAppliesOwnId ? context.self().value : 7};
     } else if (ask->round > 0) {
       if (ask->round <= 200 || config.flaw == Flaw::kKeepsAll) state.later.insert(ask->round);
