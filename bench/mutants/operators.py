@@ -41,6 +41,7 @@ class Mutator:
             weaker = weakened(clause, STRICTER if rejects else LOOSER)
             body = f"static_cast<bool>({clause})"
             if weaker is not None:
+                weaker = weaker.replace("\n", " ")  # later lines keep their numbers
                 body = f"({self.switch(file, line, f'{clause} -> {weaker}')} ? ({weaker}) : {body})"
             clauses.append(
                 f"(!{dropped} && {body})" if rejects else f"({dropped} || {body})"

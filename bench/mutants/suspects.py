@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """Measures how often an explanation names the mutated function among its first three suspects.
 
-Each protocol is first compiled with all its mutants behind switches, to learn which ones `attack` finds. The sampled
-mutants are then compiled one by one, so that the ranking sees neither a switch nor the dropped code. Traces and
-sources stay in --out, and compiled code in Parley's cache, so a second run only replays.
+Each protocol is compiled once, with all its mutants behind switches. A #line directive makes the ranking read another
+text, which has only the chosen mutant, so it sees neither a switch nor the dropped code. Traces and sources stay in
+--out, and compiled code in Parley's cache, so a second run only replays.
 """
 
 import argparse
@@ -21,7 +21,7 @@ from dataclasses import dataclass
 from itertools import islice
 from pathlib import Path
 
-from campaign import PROGRAM, ROOT
+from campaign import PROGRAM, ROOT, join_sources
 from operators import (
     LOOSER,
     STRICTER,
@@ -34,10 +34,11 @@ from sample import NOT_HANDLERS, SWITCH
 
 # The ranking was developed on the first group. Report the rate of the second.
 GROUPS = {
-    "tuning": "paxos two_phase_commit multi_paxos raft_members chain zyzzyva",
-    "held-out": "bracha ben_or dolev_strong bully kafka vr_revisited fast_hotstuff fab",
+    "tuning": "raft pbft tendermint htlc_network multi_paxos",
+    "held-out": "hotstuff lightning bullshark common_subset",
 }
 TRACE = "attack-counterexample.trace.jsonl"
+SHOWN = ".shown"
 TOP = 3
 MOST_MEMORY = 2 << 30  # some mutants send without end
 
@@ -98,19 +99,24 @@ def experiment_of(protocol: str) -> list[str]:
     ]
 
 
-def write_source(protocol: str, folder: Path, mutator: Mutator) -> Path:
-    source = folder / protocol
-    source.mkdir(parents=True, exist_ok=True)
-    shutil.copy(ROOT / "examples/flaws/certificate.hpp", folder)
+def mutated_texts(protocol: str, mutator: Mutator) -> Iterator[tuple[str, str]]:
     for file in sorted(original_of(protocol).glob("*.[ch]pp")):
         text = file.read_text()
-        if file.stem not in NOT_HANDLERS:
-            text = mutator.mutate(file.name, text)
+        yield file.name, text if file.stem in NOT_HANDLERS else mutator.mutate(file.name, text)
+
+
+def write_source(protocol: str, source: Path) -> list[Mutant]:
+    source.mkdir(parents=True, exist_ok=True)
+    shutil.copy(ROOT / "examples/flaws/certificate.hpp", source.parent)
+    (source / "mutant.h").write_text(SWITCH)
+    mutator = Mutator()
+    for name, text in mutated_texts(protocol, mutator):
         if "MUTANT(" in text:
-            text = '#include "mutant.h"\n' + text
-            (source / "mutant.h").write_text(SWITCH)
-        (source / file.name).write_text(text)
-    return source
+            text = f'#include "mutant.h"\n#line 1 "{source.resolve() / name}{SHOWN}"\n{text}'
+        (source / name).write_text(text)
+    (source / "all.cpp").unlink(missing_ok=True)
+    join_sources(source)
+    return mutator.mutants
 
 
 def is_in_handler(protocol: str, mutant: Mutant) -> bool:
@@ -140,45 +146,47 @@ def violates(arguments: list[str], source: Path, out: Path, number: int = 0) -> 
     return status == 1
 
 
-def found_mutants(options: argparse.Namespace) -> Iterator[Found]:
-    """In random order, from all mutants of the protocols."""
-    pool = []
+def found_mutants(protocol: str, options: argparse.Namespace) -> Iterator[Found]:
+    """In random order."""
+    folder: Path = options.out / protocol
 
-    def is_found(protocol: str, number: int) -> bool:
-        out: Path = options.out / protocol / str(number)
+    def is_found(number: int) -> bool:
+        out = folder / str(number)
         if not (out / "attacked").exists():
             attack = ["attack", *experiment_of(protocol), f"--effort={options.effort}"]
-            violates(attack, out.parent / protocol, out, number)
+            violates(attack, folder / protocol, out, number)
             out.mkdir(exist_ok=True)
             (out / "attacked").touch()
         return (out / TRACE).exists()
 
-    for protocol in options.protocols or GROUPS[options.group].split():
-        mutator = Mutator()
-        write_source(protocol, options.out / protocol, mutator)
-        if is_found(protocol, 0):
-            raise SystemExit(f"{protocol} has a violation without any mutant")
-        pool += [
-            Found(protocol, number, mutant, options.out / protocol / str(number))
-            for number, mutant in enumerate(mutator.mutants, 1)
-            if is_in_handler(protocol, mutant)
-        ]
+    pool = [
+        Found(protocol, number, mutant, folder / str(number))
+        for number, mutant in enumerate(write_source(protocol, folder / protocol), 1)
+        if is_in_handler(protocol, mutant)
+    ]
+    if is_found(0):
+        raise SystemExit(f"{protocol} has a violation without any mutant")
     random.Random(options.seed).shuffle(pool)
-    return (one for one in pool if is_found(one.protocol, one.number))
+    return (one for one in pool if is_found(one.number))
+
+
+def sampled_mutants(options: argparse.Namespace) -> Iterator[Found]:
+    for protocol in options.protocols or GROUPS[options.group].split():
+        yield from islice(found_mutants(protocol, options), options.sample)
 
 
 def explain(found: Found) -> tuple[str, int, int]:
     """The violated property, the number of functions that ran, and the rank of the mutated one, or 0."""
-    source = write_source(
-        found.protocol, found.folder, SingleMutator(chosen=found.number)
-    )
-    violates(["replay", str(found.folder / TRACE)], source, found.folder)
+    source = found.folder.parent / found.protocol
+    for name, text in mutated_texts(found.protocol, SingleMutator(chosen=found.number)):
+        (source / (name + SHOWN)).write_text(text)
+    violates(["replay", str(found.folder / TRACE)], source, found.folder, found.number)
     result = json.loads((found.folder / "replay.json").read_text())
     explanation = result.get("explanations", [{}])[0]
     ranks = (
         rank
         for rank, suspect in enumerate(explanation.get("suspects", []), 1)
-        if suspect["file"] == found.mutant.file
+        if suspect["file"] == found.mutant.file + SHOWN
         and suspect["function_lines"][0]
         <= found.mutant.line
         <= suspect["function_lines"][1]
@@ -194,7 +202,7 @@ def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("protocols", nargs="*", help="instead of a group")
     parser.add_argument("--group", choices=GROUPS, default="held-out")
-    parser.add_argument("--sample", type=int, default=40)
+    parser.add_argument("--sample", type=int, default=15, help="found mutants of each protocol")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--effort", default="0.3", help="as for parley attack")
     parser.add_argument("--out", type=Path, default=ROOT / "out/suspects")
@@ -208,7 +216,7 @@ def main() -> None:
     rows.writerow(["protocol", "place", "change", "violated", "functions_run", "rank"])
     ranks = []
     by_chance = 0.0
-    for found in islice(found_mutants(options), options.sample):
+    for found in sampled_mutants(options):
         violated, functions, rank = explain(found)
         place = f"{found.mutant.file}:{found.mutant.line}"
         rows.writerow(
