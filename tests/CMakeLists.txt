@@ -112,6 +112,8 @@ parley_add_test(cli/objects NEEDS parley module_part_stores
 parley_add_test(examples/bounds NEEDS parley module_part_scenarios module_part_code
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/examples/bounds_test.py $<TARGET_FILE:parley>)
 parley_add_test(site/checks NEEDS parley COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/tools/site_test.py)
+parley_add_test(bench/reported_bugs NEEDS parley
+                COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/tools/reported_bugs_test.py)
 
 # The quick tier takes whole programs, so that the other tier compiles nothing again.
 parley_mark_tests("(tidy|tools|support|faults|protocols/core|protocols/consensus/raft|checker/search)/.*" LABELS quick)

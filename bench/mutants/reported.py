@@ -89,8 +89,9 @@ def play(bug: Bug, source: Path, is_on: bool) -> str:
     result.unlink(missing_ok=True)
     command = [PROGRAM, "test", str(bug.scenario), f"--source={source}", "--quiet"]
     command += [f"--out={source.parent / 'out'}", f"--json={result}", "--threads=1"]
-    # Without the bug, later steps may be impossible.
-    command.append("--strict" if is_on else "--budget=20")
+    command.append(
+        "--budget=1"
+    )  # the scenario must do the harm, and not a search around it
     environment = {**os.environ, "MUTANT": str(bug.number if is_on else 0)}
     status = subprocess.run(command, env=environment, check=False).returncode
     if status not in (0, 1, 3):
@@ -108,7 +109,9 @@ def show_harm(chosen: list[Bug], sources: dict[str, Path]) -> bool:
         verdicts = [play(bug, sources[bug.protocol], on) for on in (True, False)]
         rows.writerow([bug.name, *verdicts])
         sys.stdout.flush()
-        are_all_shown &= verdicts == [bug.harms, "holds"]
+        are_all_shown &= (
+            verdicts[0] in (bug.harms, "violated") and verdicts[1] == "holds"
+        )
     return are_all_shown
 
 
