@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "protocols/consensus/bulk.hpp"
+#include "protocols/consensus/client_turns.hpp"
 #include "protocols/consensus/hotstuff/handlers.hpp"
 #include "protocols/consensus/hotstuff/rules.hpp"
 
@@ -28,18 +29,11 @@ ProcessSet clients_under_way(const Replica& replica) {
 }
 
 std::vector<Signed<Request>> next_requests(const Step& step) {
-  const ProcessSet under_way = clients_under_way(step.replica);
-  std::vector<Signed<Request>> next;
-  const auto take = [&](const auto& pending) {
-    if (next.size() < step.config.block_requests && !under_way.contains(pending.first)) next.push_back(pending.second);
-  };
-  const auto& pending = step.replica.pending;
-  if (step.config.last_client_first) {
-    std::for_each(pending.rbegin(), pending.rend(), take);
-  } else {
-    std::for_each(pending.begin(), pending.end(), take);
-  }
-  return next;
+  const Replica& replica = step.replica;
+  consensus::BatchTurn turn{step.config.block_requests, replica.view};
+  if (const auto parent = replica.blocks.find(replica.highest.block); parent != replica.blocks.end())
+    turn.previous = parent->second.requests;
+  return consensus::requests_in_turn(step.config, replica.pending, clients_under_way(replica), turn);
 }
 
 // The view before must be over, for everybody to see.

@@ -1,6 +1,7 @@
 // Normal operation: requests are ordered in three phases and executed in order (sections 4.1 and 4.2).
 #include <algorithm>
 
+#include "protocols/consensus/client_turns.hpp"
 #include "protocols/consensus/pbft/handlers.hpp"
 #include "protocols/consensus/pbft/rules.hpp"
 
@@ -30,20 +31,13 @@ ProcessSet clients_under_way(const Replica& replica) {
 
 // What waits for a number, as much as may have one.
 Requests next_requests(const Step& step) {
-  ProcessSet under_way = clients_under_way(step.replica);
-  Requests next;
-  const auto take = [&](const auto& pending) {
-    if (next.size() < step.config.batch_requests && under_way.insert(pending.first)) next.push_back(pending.second);
-  };
-  const auto& pending = step.replica.pending;
-  if (const auto overdue = std::exchange(step.replica.overdue, {}); overdue && pending.contains(*overdue))
-    take(*pending.find(*overdue));
-  if (step.config.last_client_first) {
-    std::for_each(pending.rbegin(), pending.rend(), take);
-  } else {
-    std::for_each(pending.begin(), pending.end(), take);
-  }
-  return next;
+  Replica& replica = step.replica;
+  consensus::BatchTurn turn{step.config.batch_requests, replica.next};
+  const Sequence ordered = replica.next - 1 - replica.stable;
+  if (ordered > 0 && ordered <= replica.slots.size() && replica.slots[ordered - 1].proposal)
+    turn.previous = replica.slots[ordered - 1].proposal->requests;
+  if (const auto overdue = std::exchange(replica.overdue, {})) turn.urgent = *overdue;
+  return consensus::requests_in_turn(step.config, replica.pending, clients_under_way(replica), turn);
 }
 
 void reply(const Step& step, ProcessId client, const raft::Session& session) {
