@@ -1,9 +1,11 @@
 // Signatures in groups: keys of any sort by one random linear combination, registered ones by their tables; where
 // encodings are compared, a group shares one inversion. Not constant-time: keys, signatures and messages are public.
 #include <algorithm>
+#include <cstdlib>
 
 #include "gpu/arith/chacha20.hpp"
 #include "gpu/cpu/kernels.hpp"
+#include "gpu/cpu/point_sums.hpp"
 #include "gpu/ed25519/msm.hpp"
 
 namespace parley::gpu::cpu {
@@ -128,15 +130,88 @@ void separate(const Context& context, const VerifyBatch& batch, std::size_t firs
   settle(batch.rule, candidates, batch.verdicts);
 }
 
-// The tables of many keys do not fit the cache, and each addition would wait for its entry.
-void prefetch_entries(const AffineCached<F>* table, const Scalar& scalar, std::size_t windows, std::size_t width) {
-  for (std::size_t window = 0; window < windows; ++window) {
-    const int digit = signed_digit(scalar, window, width);
-    const AffineCached<F>& entry = (table + (window << (width - 1)))[std::max({digit, -digit, 1}) - 1];
-    __builtin_prefetch(&entry.sum);
-    __builtin_prefetch(&entry.difference.limb[3]);
-    __builtin_prefetch(&entry.t2d.limb.back());
+// Hashed side by side.
+std::vector<Scalar> challenges_of(const Context& context, const RegisteredVerifyBatch& batch,
+                                  const std::vector<Candidate>& candidates) {
+  std::vector<std::uint8_t> bytes;
+  std::vector<std::size_t> ends;
+  for (const Candidate& each : candidates) {
+    using Part = std::span<const std::uint8_t>;
+    const Bytes32& key = batch.registry->key(batch.keys[each.index]);
+    for (const Part part : {Part(each.r), Part(key), batch.messages.message(each.index)})
+      bytes.insert(bytes.end(), part.begin(), part.end());
+    ends.push_back(bytes.size());
   }
+  std::vector<std::uint8_t> digests(ends.size() * sizeof(Bytes64));
+  run(context, DigestBatch{Hash::kSha512, {bytes, ends}, digests}, 0, ends.size());
+  std::vector<Scalar> challenges(ends.size());
+  for (std::size_t i = 0; i < challenges.size(); ++i) {
+    Bytes64 digest{};
+    std::copy_n(&digests[i * digest.size()], digest.size(), digest.begin());
+    challenges[i] = scalar_from_wide(digest);
+  }
+  return challenges;
+}
+
+constexpr AffineCached<F> kNoTerm;
+
+// The entries that add up to a multiple. The tables of many keys do not fit the cache, so they are fetched ahead.
+template <std::size_t Width>
+void choose_terms(const AffineCached<F>* table, const Scalar& scalar, std::span<LaneTerms> terms, std::size_t lane) {
+  for (std::size_t window = 0; window < terms.size(); ++window) {
+    const int digit = signed_digit(scalar, window, Width);
+    const AffineCached<F>* entry = digit == 0 ? &kNoTerm : table + (window << (Width - 1)) + (std::abs(digit) - 1);
+    terms[window].entry[lane] = entry;
+    terms[window].minus[lane] = digit < 0;
+    __builtin_prefetch(&entry->sum);
+    __builtin_prefetch(&entry->difference.limb[3]);
+    __builtin_prefetch(&entry->t2d.limb.back());
+  }
+}
+
+// Of the first `lanes` lanes.
+std::array<Point<F>, kSumLanes> sum_terms([[maybe_unused]] const Features& features, std::span<LaneTerms> terms,
+                                          std::size_t lanes) {
+  std::array<Point<F>, kSumLanes> sums{};
+#if defined(__x86_64__)
+  if (features.avx2 && lanes > 1) {
+    for (std::size_t lane = lanes; lane < kSumLanes; ++lane)
+      for (LaneTerms& term : terms) term.entry[lane] = &kNoTerm;
+    sum_points_avx2(terms.data(), terms.size(), sums.data());
+    return sums;
+  }
+#endif
+  for (std::size_t lane = 0; lane < lanes; ++lane)
+    for (const LaneTerms& term : terms)
+      if (term.entry[lane] != &kNoTerm)
+        sums[lane] = to_point(add_signed(sums[lane], *term.entry[lane], term.minus[lane]));
+  return sums;
+}
+
+void by_tables(const Context& context, const RegisteredVerifyBatch& batch, std::size_t first, std::size_t last) {
+  std::vector<Candidate> candidates;
+  std::vector<Scalar> responses;
+  candidates.reserve(last - first);
+  for (std::size_t i = first; i < last; ++i) {
+    batch.verdicts[i] = 0;
+    const SignatureParts parts = split_signature(batch.signatures[i]);
+    if (!parts.canonical) continue;
+    candidates.push_back({i, parts.r, {}});
+    responses.push_back(parts.s);
+  }
+  const std::vector<Scalar> challenges = challenges_of(context, batch, candidates);
+  std::array<LaneTerms, kBaseWindows + kKeyWindows> terms{};
+  for (std::size_t at = 0; at < candidates.size(); at += kSumLanes) {
+    const std::size_t lanes = std::min(kSumLanes, candidates.size() - at);
+    for (std::size_t lane = 0; lane < lanes; ++lane) {
+      const AffineCached<F>* key = batch.registry->table(batch.keys[candidates[at + lane].index]);
+      choose_terms<8>(context.base().data(), responses[at + lane], std::span(terms).first(kBaseWindows), lane);
+      choose_terms<4>(key, challenges[at + lane], std::span(terms).last(kKeyWindows), lane);
+    }
+    const std::array<Point<F>, kSumLanes> sums = sum_terms(context.features, terms, lanes);
+    for (std::size_t lane = 0; lane < lanes; ++lane) candidates[at + lane].point = sums[lane];
+  }
+  settle(batch.rule, candidates, batch.verdicts);
 }
 
 constexpr std::size_t kGroup = 256;
@@ -153,23 +228,7 @@ void run(const Context& context, const VerifyBatch& batch, std::size_t first, st
 }
 
 void run(const Context& context, const RegisteredVerifyBatch& batch, std::size_t first, std::size_t last) {
-  for (; first < last; first += kGroup) {
-    const std::size_t end = std::min(last, first + kGroup);
-    std::vector<Candidate> candidates;
-    candidates.reserve(end - first);
-    for (std::size_t i = first; i < end; ++i) {
-      batch.verdicts[i] = 0;
-      const SignatureParts parts = split_signature(batch.signatures[i]);
-      if (!parts.canonical) continue;
-      const std::uint32_t key = batch.keys[i];
-      prefetch_entries(context.base().data(), parts.s, kBaseWindows, 8);
-      const Scalar k = challenge_of(parts.r, batch.registry->key(key), message_at(batch.messages, i));
-      prefetch_entries(batch.registry->table(key), k, kKeyWindows, 4);
-      const Point<F> point = combine_registered(parts.s, k, batch.registry->table(key), context.base().data());
-      candidates.push_back({i, parts.r, point});
-    }
-    settle(batch.rule, candidates, batch.verdicts);
-  }
+  for (; first < last; first += kGroup) by_tables(context, batch, first, std::min(last, first + kGroup));
 }
 
 }  // namespace parley::gpu::cpu

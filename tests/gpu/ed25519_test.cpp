@@ -6,6 +6,8 @@
 #include <sstream>
 
 #include "gpu/backend.hpp"
+#include "gpu/cpu/kernels.hpp"
+#include "gpu/cpu/point_sums.hpp"
 #include "gpu/ed25519/key_registry.hpp"
 #include "tests/gpu/oracle.hpp"
 #include "tests/gpu/samples.hpp"
@@ -261,6 +263,58 @@ TEST_F(Ed25519, RegisteredKeysGiveTheSameVerdicts) {
     EXPECT_GT(std::count(verdicts.begin(), verdicts.end(), 1), 0);
   }
 }
+
+// Batches of each small size leave each number of lanes empty.
+TEST_F(Ed25519, RegisteredKeysAgreeWithLibsodiumWithAndWithoutVectors) {
+  Samples samples(500);
+  Generator generator(samples);
+  std::vector<Case> cases = read_cases("ed25519_wycheproof.txt");
+  std::ranges::copy(read_cases("ed25519_speccheck.txt"), std::back_inserter(cases));
+  for (std::uint64_t i = 0; i < samples.count(); ++i) cases.push_back(generator.next());
+  std::erase_if(cases, [](const Case& each) { return check_key(each.key) != KeyError::kNone; });
+  const std::array contexts{cpu::Context({}), cpu::Context(cpu::detect_features())};
+  for (std::size_t first = 0, size = 1; first < cases.size(); first += size, size = size % 13 + 1) {
+    KeyRegistry registry;
+    Columns columns;
+    std::vector<std::uint32_t> indices;
+    std::vector<std::uint8_t> by_libsodium;
+    for (const Case& each : std::span(cases).subspan(first, std::min(size, cases.size() - first))) {
+      indices.push_back(registry.add(each.key).index);
+      columns.add(each.key, each.signature, each.message);
+      by_libsodium.push_back(libsodium(each) ? 1 : 0);
+    }
+    for (const cpu::Context& context : contexts)
+      for (const Rule rule : {Rule::kZip215, Rule::kLibsodium}) {
+        std::vector<std::uint8_t> verdicts(indices.size(), 7);
+        const MessageBatch messages{columns.bytes, columns.ends};
+        const RegisteredVerifyBatch batch{rule, &registry, indices, columns.signatures, messages, verdicts};
+        cpu::run(context, batch, 0, indices.size());
+        ASSERT_EQ(verdicts, rule == Rule::kLibsodium ? by_libsodium : columns.verdicts(*cpu_, rule)) << first;
+      }
+  }
+}
+
+#if defined(__x86_64__)
+// The formulas agree off the curve too, so the entries can have the largest limbs that a table may hold.
+TEST(PointSums, TheLargestLimbsDoNotOverflow) {
+  if (!cpu::detect_features().avx2) GTEST_SKIP() << "needs AVX2";
+  Field51 full;
+  full.limb.fill((std::uint64_t{1} << 51) - 1);
+  Field51 over;
+  over.limb.fill((std::uint64_t{1} << 51) + (1U << 15));
+  const AffineCached<Field51> a{full + full, full - Field51::zero(), full};
+  const AffineCached<Field51> b{over + over, over - Field51::zero(), over};
+  const std::vector terms(2000, cpu::LaneTerms{{&a, &a, &b, &b}, {false, true, false, true}});
+  std::array<Point<Field51>, cpu::kSumLanes> sums{};
+  cpu::sum_points_avx2(terms.data(), terms.size(), sums.data());
+  for (std::size_t lane = 0; lane < sums.size(); ++lane) {
+    Point<Field51> sum;
+    for (const cpu::LaneTerms& term : terms) sum = to_point(add_signed(sum, *term.entry[lane], term.minus[lane]));
+    EXPECT_FALSE(is_zero(sum.t));
+    EXPECT_TRUE(equal(sum.t, sums[lane].t) && equal(sum.z, sums[lane].z)) << lane;
+  }
+}
+#endif
 
 TEST(KeyRegistry, RefusesKeysThatAreNobodys) {
   KeyRegistry registry;
