@@ -21,7 +21,8 @@ SignatureChecker::SignatureChecker(const std::vector<VerifyKey>& keys, std::size
   for (const VerifyKey& key : keys) {
     gpu::Bytes32& bytes = keys_.emplace_back();
     std::copy_n(raw(key.data()), bytes.size(), bytes.begin());
-    if (is_registered_.size() >= std::min(nodes, kMostRegistered)) continue;
+  }
+  for (const gpu::Bytes32& bytes : std::span(keys_).first(std::min({nodes, kMostRegistered, keys_.size()}))) {
     const gpu::KeyRegistry::Added added = registry_.add(bytes);
     if (added.error != gpu::KeyError::kNone || added.index != is_registered_.size()) break;
     is_registered_.push_back(true);

@@ -60,6 +60,14 @@ TEST_F(SignatureChecks, CertificatesOfAnySizeAreValid) {
   for (const std::uint32_t size : {0U, 1U, 3U, 5U, 200U}) EXPECT_TRUE(all_valid(checker, certificate(size))) << size;
 }
 
+TEST_F(SignatureChecks, AKeyThatGetsNoTableLeavesLaterKeysValid) {
+  std::vector<VerifyKey> some = keys();
+  some[1] = {};
+  SignatureChecker checker(some, kSigners);
+  EXPECT_TRUE(all_valid(checker, {sign(0, 1), sign(2, 1), sign(6, 1)}));
+  EXPECT_FALSE(all_valid(checker, {sign(1, 1)}));
+}
+
 TEST_F(SignatureChecks, OneWrongSignatureIsEnough) {
   SignatureChecker checker(keys(), kNodes);
   for (std::size_t wrong = 0; wrong < kSigners; ++wrong) {
