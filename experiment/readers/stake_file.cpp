@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <fmt/format.h>
+#include <map>
 #include <numeric>
 #include <set>
 
@@ -24,6 +25,39 @@ std::uint64_t parse_power(std::string_view text, const std::string& file, const 
   throw InputError(file, place, "expected a whole voting power from 1 to 2^60, found " + faults::write_json(text));
 }
 
+// Pages that overlap, or a row that was pasted twice, would count a validator's power twice.
+class SeenValidators {
+ public:
+  explicit SeenValidators(const std::string& file) : file_(file) {}
+
+  void add(std::string_view kind, std::string_view identity, const std::string& place) {
+    if (identity.empty()) return;
+    const bool is_hex = identity.find_first_not_of("0123456789abcdefABCDEFx") == std::string_view::npos;
+    const std::string key = is_hex ? support::folded_label(identity) : std::string(identity);
+    if (const auto [first, is_new] = places_.emplace(std::pair(std::string(kind), key), place); !is_new)
+      throw InputError(file_, place,
+                       fmt::format("expected each validator once; {} has the same {}", first->second, kind));
+  }
+
+ private:
+  const std::string& file_;
+  std::map<std::pair<std::string, std::string>, std::string> places_;
+};
+
+void require_whole_set(const Place& holder, std::size_t count) {
+  // The Cosmos SDK has its total under "pagination", and 0 there if it did not count.
+  for (const Place& place : {holder, holder.find("pagination").value_or(holder)}) {
+    if (!place.json().is_object()) continue;
+    const nlohmann::json total = place.json().value("total", nlohmann::json(0));
+    const nlohmann::json next = place.json().value("next_key", nlohmann::json());
+    const std::string stated = total.is_string() ? total.get<std::string>() : total.dump();
+    const bool goes_on = next.is_string() && !next.get<std::string>().empty();
+    if (goes_on || (stated != "0" && stated != std::to_string(count)))
+      place.fail_at(goes_on ? "next_key" : "total",
+                    fmt::format("expected the whole set; this page has {} validators", count));
+  }
+}
+
 std::vector<std::uint64_t> powers_in_json(std::string_view text, const std::string& file) {
   const nlohmann::json document = faults::parse_json(text, file);
   Place holder(document, file);
@@ -33,10 +67,14 @@ std::vector<std::uint64_t> powers_in_json(std::string_view text, const std::stri
     return parse_power(place.json().is_string() ? place.text() : place.json().dump(), file, place.path());
   };
   std::vector<std::uint64_t> powers;
-  for (const Place& validator : holder.require("validators").elements())
+  SeenValidators seen(file);
+  for (const Place& validator : holder.require("validators").elements()) {
     powers.push_back(number_at(validator.require(validator.has("voting_power") ? "voting_power" : "power")));
-  if (const auto total = holder.find("total"); total && number_at(*total) != powers.size())
-    total->fail(fmt::format("expected the whole set; this page has only {} validators", powers.size()));
+    for (const char* kind : {"address", "pub_key"})
+      if (const auto id = validator.find(kind); id && !id->json().empty())
+        seen.add(kind, id->json().is_string() ? id->json().get<std::string>() : id->json().dump(), validator.path());
+  }
+  require_whole_set(holder, powers.size());
   return powers;
 }
 
@@ -55,22 +93,97 @@ std::optional<std::size_t> power_column(const support::TableRow& row, const std:
                                fmt::join(names, " or ")));
 }
 
-std::vector<std::uint64_t> powers_in_table(std::string_view text, const std::string& file, const std::string& column) {
-  std::vector<std::uint64_t> powers;
-  support::TableReader reader(text, file);
-  support::TableRow row;
-  if (!reader.next(row)) return powers;
-  const std::optional<std::size_t> headed = power_column(row, file, column);
-  const std::size_t width = row.fields.size();
-  const std::size_t at = headed.value_or(width - 1);
-  for (bool has_row = !headed || reader.next(row); has_row; has_row = reader.next(row)) {
-    const std::string place = fmt::format("line {}", row.line);
-    if (row.fields.size() <= at || row.fields.size() > width)
-      throw InputError(file, place, fmt::format("expected {} fields, found {}", width, row.fields.size()));
-    powers.push_back(parse_power(row.fields[at], file, place));
-  }
-  return powers;
+bool is_all_digits(std::string_view text) {
+  return !text.empty() && text.find_first_not_of("0123456789") == std::string_view::npos;
 }
+
+class StakeTable {
+ public:
+  StakeTable(std::string_view text, const std::string& file, const std::string& column) : file_(file), seen_(file) {
+    support::TableReader reader(text, file);
+    if (!reader.next(first_)) return;
+    const std::optional<std::size_t> headed = power_column(first_, file, column);
+    is_headed_ = headed.has_value();
+    column_ = headed.value_or(first_.fields.size() - 1);
+    if (!is_headed_) add(first_);
+    for (support::TableRow row; reader.next(row);) add(row);
+    refuse_hidden_rows(text);
+    if (looks_grouped_ && !is_numbered_)
+      fail(first_.line, "a heading, or powers without separators; each row may be one number or two");
+  }
+
+  const std::vector<std::uint64_t>& powers() const { return powers_; }
+
+ private:
+  [[noreturn]] void fail(std::size_t line, const std::string& expected) const {
+    throw InputError(file_, fmt::format("line {}", line), "expected " + expected);
+  }
+
+  void add(const support::TableRow& row) {
+    const std::vector<std::string_view>& fields = row.fields;
+    if (fields.size() <= column_ || fields.size() > first_.fields.size())
+      fail(row.line, fmt::format("{} fields, found {}", first_.fields.size(), fields.size()));
+    const std::string place = fmt::format("line {}", row.line);
+    const std::uint64_t power = parse_power(fields[column_], file_, place);
+    if (is_sum(row, power)) fail(row.line, "a validator, found the sum of the rows above; remove this row");
+    for (std::size_t at = 0; at < fields.size(); ++at)
+      if (at != column_) identify(row, at, place);
+    looks_grouped_ = looks_grouped_ && !is_headed_ && fields.size() == 2 && is_all_digits(fields[0]) &&
+                     fields[0].size() <= 3 && fields[1].size() == 3 && (row.delimiter == ',' || row.delimiter == ' ');
+    is_numbered_ = is_numbered_ && fields[0] == std::to_string(powers_.size() + (first_.fields[0] == "0" ? 0 : 1));
+    powers_.push_back(power);
+    sum_ += power;
+  }
+
+  // A validator may be called "Total", or have half of the power, but hardly both.
+  bool is_sum(const support::TableRow& row, std::uint64_t power) const {
+    const auto says_so = [](std::string_view field) {
+      const std::string label = support::folded_label(field);
+      return label.find("total") != std::string::npos || label.starts_with("sum");
+    };
+    const bool has_no_label = powers_.size() > 1 && row.fields.front().empty();
+    return power == sum_ && (has_no_label || std::ranges::any_of(row.fields, says_so));
+  }
+
+  // Anybody may take a name that is in use, so by its name only a whole row is a repetition.
+  void identify(const support::TableRow& row, std::size_t at, const std::string& place) {
+    static const std::set<std::string_view> unique{"address",          "operatoraddress", "validatoraddress", "id",
+                                                   "consensusaddress", "pubkey",          "publickey"};
+    static const std::set<std::string_view> names{"name", "moniker", "validator"};
+    std::string heading = is_headed_ ? support::folded_label(first_.fields[at]) : "name";
+    std::erase_if(heading, [](char c) { return c == ' ' || c == '_' || c == '-'; });
+    if (unique.contains(heading)) seen_.add(first_.fields[at], row.fields[at], place);
+    if (names.contains(heading) && !row.fields[at].empty())
+      seen_.add(heading + " and power", fmt::to_string(fmt::join(row.fields, "\n")), place);
+  }
+
+  // The reader takes the row of a validator called "#1" for a comment.
+  void refuse_hidden_rows(std::string_view text) const {
+    for (std::size_t line = 1; column_ > 0 && !text.empty(); ++line) {
+      const std::string_view rest = support::trim(support::take_line(text));
+      const std::size_t marks = rest.find_first_not_of("#%");
+      if (marks == 0 || marks == std::string_view::npos || rest[marks] == ' ') continue;
+      support::TableRow row;
+      try {
+        support::TableReader(rest.substr(marks), file_).next(row);
+      } catch (const InputError&) {
+        continue;  // a comment may have any quotes
+      }
+      if (row.delimiter == first_.delimiter && row.fields.size() > column_ && is_all_digits(row.fields[column_]))
+        fail(line, fmt::format("quotes around a name that begins with {}, or a blank after it in a comment", rest[0]));
+    }
+  }
+
+  const std::string& file_;
+  SeenValidators seen_;
+  support::TableRow first_;
+  bool is_headed_ = false;
+  std::size_t column_ = 0;
+  std::vector<std::uint64_t> powers_;
+  std::uint64_t sum_ = 0;
+  bool looks_grouped_ = true;  // all rows are like 12,345
+  bool is_numbered_ = true;    // the first column counts the rows
+};
 
 }  // namespace
 
@@ -78,7 +191,9 @@ std::vector<std::uint64_t> parse_stake(std::string_view text, const std::string&
   const std::size_t first = text.find_first_not_of(" \t\n");
   const bool is_json = first != std::string_view::npos && text[first] == '{';
   if (is_json && !column.empty()) throw InputError(file, "", "expected a table, since a column is named");
-  std::vector<std::uint64_t> powers = is_json ? powers_in_json(text, file) : powers_in_table(text, file, column);
+  // Block explorers head the rank with "#", which is no comment.
+  if (text.starts_with("#,") || text.starts_with("#;")) text.remove_prefix(1);
+  std::vector<std::uint64_t> powers = is_json ? powers_in_json(text, file) : StakeTable(text, file, column).powers();
   if (powers.empty()) throw InputError(file, "", "expected at least one validator");
   if (check_weights(powers, static_cast<std::uint32_t>(powers.size())))
     throw InputError(file, "", "expected voting powers that add up to at most 2^60");

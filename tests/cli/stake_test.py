@@ -30,6 +30,18 @@ class Stake(ControllerTest):
             read = json.loads(next(self.out.glob("*.trace.jsonl")).read_text().splitlines()[0])["experiment"]
             self.assertEqual((read["n"], read["t"], read["parameters"]["stake"]), (7, (sum(weights) - 1) // 3, weights))
 
+    def test_rows_that_only_resemble_mistakes_are_read(self):
+        for text in [
+            'name,power\nTotal,100\n"#1",100\n# gone,7\n"#1",200\n',
+            "#,name,power\n1,a,100\n2,a,100\n3,b,200\n",
+            "region,power\neu,100\neu,100\neu,200\n",
+            "1,100\n2,100\n3,200\n",
+            json.dumps({"validators": [{"address": "", "power": w} for w in (100, 100, 200)], "pagination": None}),
+        ]:
+            self.run_verb("simulate", self.staked("tendermint", text))
+            read = json.loads(next(self.out.glob("*.trace.jsonl")).read_text().splitlines()[0])["experiment"]
+            self.assertEqual(read["parameters"]["stake"], [100, 100, 200])
+
     def test_bad_files_are_refused_with_their_place(self):
         for text, error in [
             ("power\n5\n0\n", "line 3: expected a whole voting power"),
@@ -39,6 +51,16 @@ class Stake(ControllerTest):
             ('{"validators": [{"power": 1.5}]}', "/validators/0/power: expected"),
             ('{"validators": []}', "at least one validator"),
             ('{"result": {"validators": [{"voting_power": "1"}], "total": "99"}}', "expected the whole set"),
+            ('{"validators": [{"power": 1}], "pagination": {"total": "99"}}', "/pagination/total: expected the whole"),
+            ('{"validators": [{"power": 1}], "pagination": {"next_key": "AA"}}', "next_key: expected the whole"),
+            (json.dumps({"validators": [{"address": a, "power": 1} for a in ("AB", "ab")]}), "0 has the same address"),
+            (json.dumps({"validators": [{"pub_key": {"value": "k"}, "power": 1}] * 2}), "has the same pub_key"),
+            ("Operator Address,power\nv,1\nw,2\nv,3\n", "line 4: expected each validator once; line 2"),
+            ("a,5\nb,6\na,5\n", "line 3: expected each validator once"),
+            ("name,power\na,5\nb,6\nTotal,11\n", "line 4: expected a validator, found the sum"),
+            ("name,power\na,5\nb,6\n,11\n", "line 4: expected a validator, found the sum"),
+            ("name,power\n#1 Stake,5\nb,6\n", "line 2: expected quotes"),
+            ("12,345\n7,500\n", "line 1: expected a heading"),
         ]:
             self.assertIn(error, self.run_verb("simulate", self.staked("tendermint", text), status=2))
 
