@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::size_t kMostHosts = 4096;
 
-// Of 01-04,7 or a:d. Numbers are as wide as the first of their range.
+// Of 01-04,7 or a:d, or with a stride 1:9:2. Numbers are as wide as the first of their range.
 std::optional<std::vector<std::string>> range_values(std::string_view ranges) {
   const auto is_letter = [](char c) { return c >= 'a' && c <= 'z'; };
   const auto read = [](std::string_view text, std::uint32_t& number) {
@@ -24,16 +24,22 @@ std::optional<std::vector<std::string>> range_values(std::string_view ranges) {
   };
   std::vector<std::string> values;
   for (std::size_t from = 0; from <= ranges.size() && values.size() <= kMostHosts;) {
-    const std::string_view range = ranges.substr(from, ranges.find(',', from) - from);
+    std::string_view range = ranges.substr(from, ranges.find(',', from) - from);
     from += range.size() + 1;
+    std::uint32_t stride = 1;
+    if (const std::size_t colon = range.rfind(':'); colon != range.find(':')) {
+      if (!read(range.substr(colon + 1), stride) || stride == 0) return std::nullopt;
+      range = range.substr(0, colon);
+    }
     const std::string_view first = range.substr(0, range.find_first_of("-:"));
     const std::string_view last = first == range ? first : range.substr(first.size() + 1);
     std::uint32_t low = 0;
     std::uint32_t high = 0;
     if (first.size() == 1 && last.size() == 1 && is_letter(first[0]) && is_letter(last[0]) && first[0] <= last[0]) {
-      for (char letter = first[0]; letter <= last[0]; ++letter) values.emplace_back(1, letter);
+      for (std::int64_t offset = 0; offset <= last[0] - first[0]; offset += stride)
+        values.emplace_back(1, static_cast<char>(first[0] + offset));
     } else if (read(first, low) && read(last, high) && low <= high && high - low < kMostHosts) {
-      for (std::uint64_t number = low; number <= high; ++number)
+      for (std::uint64_t number = low; number <= high; number += stride)
         values.push_back(fmt::format("{:0{}}", number, first.size()));
     } else {
       return std::nullopt;
