@@ -14,24 +14,25 @@ double growth_rate(const nlohmann::json& before, const nlohmann::json& after, co
 
 }  // namespace
 
-// The disk comes late, because group commit keeps it busy under any load. The capacity of a link is unknown, so it is
-// what remains.
+// The disk comes late, because group commit keeps it busy under any load. The capacity of a real link is unknown, so
+// it is what remains.
 nlohmann::json name_bottleneck(const Utilisation& used) {
-  constexpr double kBusyCpu = 0.85;
+  constexpr double kFull = 0.85;
   constexpr double kBusyInTurns = 0.6;  // a leader and its followers wait for each other
   const auto named = [](const char* kind, const std::string& evidence) {
     return nlohmann::json{{"kind", kind}, {"evidence", evidence}};
   };
   const auto busy = [](const Busiest& part) { return fmt::format("{} was {:.0f}% busy", part.name, 100 * part.share); };
-  if (used.generator.share >= std::max(kBusyCpu, used.thread.share))
+  if (used.generator.share >= std::max(kFull, used.thread.share))
     return named("generator", busy(used.generator) + "; raise --generators");
-  if (used.thread.share >= kBusyCpu) return named("CPU", busy(used.thread));
+  if (used.thread.share >= kFull) return named("CPU", busy(used.thread));
+  if (used.link.share >= kFull) return named("link", busy(used.link));
   if (used.has_spare_capacity) return named("generator", "requests hardly queued in the store; raise --sessions");
-  if (used.host.share >= kBusyCpu) return named("CPU", busy(used.host));
+  if (used.host.share >= kFull) return named("CPU", busy(used.host));
   if (used.thread.share >= std::max(kBusyInTurns, used.disk.share)) return named("CPU", busy(used.thread));
   if (used.disk.share >= kBusyInTurns) return named("disk", busy(used.disk));
   if (const Busiest& cpu = used.host.share > used.thread.share ? used.host : used.thread;
-      cpu.share + used.disk.share >= kBusyCpu)
+      cpu.share + used.disk.share >= kFull)
     return named(cpu.share > used.disk.share ? "CPU" : "disk", busy(cpu) + ", in turns with syncs: " + busy(used.disk));
   if (!used.is_known) return named("unknown", "the run was too short to tell");
   const double megabits = used.bytes_per_second * 8 / 1e6;  // a simulation without bandwidth counts none
@@ -56,10 +57,8 @@ Utilisation UsageLog::between(double from, double to) const {
   const Sample& last = std::prev(samples_.upper_bound(to))->second;
   for (std::uint32_t id = 0; id < first.servers.size(); ++id) {
     const auto rate = [&](const char* counter) { return growth_rate(first.servers[id], last.servers[id], counter); };
-    const double spare_cores = std::max(1.0, fleet_[cluster_.host_of(id)].facts.value("cores", 1.0) - 1);
     used.thread.consider(rate("loop_seconds"), fmt::format("the event loop of server {}", id));
-    used.thread.consider((rate("cpu_seconds") - rate("loop_seconds")) / spare_cores,
-                         fmt::format("the verifier of server {}", id));
+    used.thread.consider(rate("verifier_seconds"), fmt::format("the verifier of server {}", id));
     used.is_known = used.is_known || rate("clock") > 0;
     used.disk.consider(rate("sync_seconds"), fmt::format("the log of server {}", id));
     used.bytes_per_second = std::max(used.bytes_per_second, rate("bytes_out"));

@@ -25,6 +25,7 @@ struct Utilisation {
   double bytes_per_second = 0;      // the most that a server sent
   bool has_spare_capacity = false;  // see net/store/load_signs.hpp
   bool is_known = true;             // whether any server reported twice
+  Busiest link = {};                // only a simulation knows its capacity
 };
 
 // `kind` is generator, CPU, disk, link or unknown; `evidence` is a phrase.

@@ -25,8 +25,13 @@ namespace {
 std::vector<Host> read_hosts(const HostsCommand& given) {
   if (given.folder.find('\n') != std::string::npos)
     throw InputError("command line", "--hosts-folder", "expected no line break");
-  if (!given.hosts_file.empty())
-    return parse_host_file(support::read_text_file(given.hosts_file, 1), given.hosts_file.string());
+  if (!given.hosts_file.empty()) {
+    const std::string text = support::read_text_file(given.hosts_file, 1);
+    for (const char* name : {"group_vars", "host_vars"})
+      if (const std::filesystem::path folder = given.hosts_file.parent_path() / name; is_directory(folder))
+        complain(fmt::format("warning: {} is not read; set users and ports in the host file", folder.string()));
+    return parse_host_file(text, given.hosts_file.string());
+  }
   std::string list = fmt::to_string(fmt::join(given.hosts, ","));
   const char* const allocation = std::getenv("SLURM_JOB_NODELIST");  // NOLINT(concurrency-mt-unsafe): nobody sets any
   if (list.empty() && given.launcher == "srun" && allocation != nullptr) list = allocation;
@@ -76,6 +81,16 @@ std::string run_line(const VerbResult& run) {
         fmt::format(", {:.0f} operations/s, median {:.2f} ms, p99 {:.2f} ms", run.metrics.at("operations_per_second"),
                     run.metrics.at("latency_ms_p50"), run.metrics.at("latency_ms_p99"));
   return line;
+}
+
+bool is_beyond_capacity(const VerbResult& run) {
+  return !run.metrics.contains("latency_ms_p50") || run.metrics.at("overloaded") > 0;
+}
+
+std::string saturation_line(const nlohmann::json& found) {
+  const double overloaded = found.at("overloaded");
+  return fmt::format("{} serves {} requests per second, and is overloaded at {}", found.value("series", ""),
+                     found.value("served", 0.0), overloaded > 0 ? fmt::to_string(overloaded) : "none of the rates");
 }
 
 VerbResult summarise_point(std::vector<VerbResult> runs) {
@@ -191,17 +206,29 @@ class Controller {
   void continue_search(std::size_t at, const VerbResult& run) {
     const LoadSection load = read_load(points_.all[at].experiment.place());
     if (!load.saturate || command_.verb != "load") return;
-    const bool is_overloaded = run.metrics.at("overloaded") > 0 || !run.metrics.contains("latency_ms_p50");
-    if (is_overloaded) bottleneck_ = run.details.at("run").value("bottleneck", nlohmann::json());
-    if (const auto rate = search_.next(load.rate, is_overloaded)) return insert_rate(command_, points_, at, *rate);
-    const std::string series = series_of(points_.all[at]);
-    tell(fmt::format("{} serves {} requests per second, and is overloaded at {}", series, search_.served,
-                     search_.overloaded));
-    saturations_.push_back({{"series", series},
-                            {"served", search_.served},
-                            {"overloaded", search_.overloaded},
-                            {"bottleneck", std::exchange(bottleneck_, {})}});
+    if (const auto rate = search_.next(load.rate, is_beyond_capacity(run)))
+      return insert_rate(command_, points_, at, *rate);
+    searched_.push_back(series_of(points_.all[at]));
     search_ = {};
+  }
+
+  // A rate is served only if all its runs served it, and all lower rates.
+  nlohmann::json saturation_of(const std::string& series) const {
+    std::map<double, const std::vector<VerbResult>*> by_rate;
+    for (std::size_t at = 0; at < runs_.size(); ++at)
+      if (const LoadSection load = read_load(points_.all[at].experiment.place());
+          load.saturate && series_of(points_.all[at]) == series)
+        by_rate[load.rate] = &runs_[at];
+    nlohmann::json found{{"series", series}, {"served", 0.0}, {"overloaded", 0.0}, {"bottleneck", nullptr}};
+    for (const auto& [rate, runs] : by_rate) {
+      if (const auto run = std::ranges::find_if(*runs, is_beyond_capacity); run != runs->end()) {
+        found["overloaded"] = rate;
+        found["bottleneck"] = run->details.at("run").value("bottleneck", nlohmann::json());
+        break;
+      }
+      found["served"] = rate;
+    }
+    return found;
   }
 
   void measure_point(Fleet& fleet, std::size_t at, std::uint64_t round) {
@@ -251,6 +278,8 @@ class Controller {
   }
 
   VerbResult summarise() {
+    nlohmann::json saturations;
+    for (const std::string& series : searched_) tell(saturation_line(saturations.emplace_back(saturation_of(series))));
     for (std::vector<VerbResult>& runs : runs_) results_.push_back(summarise_point(std::move(runs)));
     const std::vector<SweepPoint> done(points_.all.begin(), points_.all.begin() + std::ssize(results_));
     VerbResult sweep = done.empty() ? VerbResult() : summarise_sweep(done, results_, 0);
@@ -272,7 +301,7 @@ class Controller {
     }
     cut_intervals_at_zero(sweep);
     sweep.details["hosts"] = described_hosts_;
-    if (!saturations_.empty()) sweep.details["saturation"] = saturations_;
+    if (!saturations.empty()) sweep.details["saturation"] = saturations;
     std::erase_if(other_runs_.verdicts, [](const PropertyVerdict& one) { return one.verdict != Verdict::kViolated; });
     merge_verdicts(other_runs_, "a run was not counted", sweep);
     if (sweep.traces.empty()) sweep.traces = std::move(other_runs_.traces);
@@ -299,8 +328,7 @@ class Controller {
   bool has_counterexample_ = false;
   nlohmann::json described_hosts_;
   SaturationSearch search_;
-  nlohmann::json bottleneck_;  // at its lowest overload
-  nlohmann::json saturations_;
+  std::vector<std::string> searched_;  // the series whose search has ended
 };
 
 }  // namespace

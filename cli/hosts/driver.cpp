@@ -148,11 +148,14 @@ class Generator {
     const double first = std::chrono::duration<double>(begin_.value_or(tick_zero_) - tick_zero_).count();
     const double warm_up = begin_ ? command_.store.warm_up : 0;
     const auto from = static_cast<std::uint64_t>(warm_up * 1e9);
+    const bool has_spare_capacity = command_.store.rate > 0
+                                        ? store::lacks_sessions(report.history, from)
+                                        : store::has_spare_capacity(report.history, from, lone_latency_);
     result.details = {{"timeline", load_timeline(report, first, warm_up + report.seconds)},
                       {"measured_from", first + warm_up},
                       {"traffic", {{generator_name(index_), session_traffic(cluster)}}},
                       {"generator_share", loop_share_},
-                      {"has_spare_capacity", store::has_spare_capacity(report.history, from, lone_latency_)}};
+                      {"has_spare_capacity", has_spare_capacity}};
     if (generators_ > 1) result.details["latencies"] = latency_counts(report, from);
     cluster.report_unreachable(result);
     return result;

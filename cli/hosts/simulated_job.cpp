@@ -21,6 +21,18 @@ Costs stated_costs(const Experiment& store) {
           .sync = {micros(processing.sync), 0}};
 }
 
+Utilisation utilisation_of(const Experiment& store, const SimulatedLoad& run) {
+  Utilisation used{
+      {}, {run.cpu_share, "a server"}, {}, {run.disk_share, "a log"}, run.bytes_per_second, run.has_spare_capacity};
+  if (const auto& limit = store.network.bandwidth; limit && limit->in_bytes && !limit->each_link) {
+    const double seconds = static_cast<double>(limit->ticks * store.deploy.tick_ms) / 1000;
+    // Bytes count when they are queued, so they can exceed what the link carries.
+    used.link = {std::min(1.0, run.bytes_per_second * seconds / static_cast<double>(limit->messages)),
+                 "the link of a server"};
+  }
+  return used;
+}
+
 }  // namespace
 
 void check_simulated(const Experiment& store) {
@@ -63,11 +75,10 @@ VerbResult simulate_job(const Job& job, const std::atomic<bool>& stop) {
   result.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
   const nlohmann::json none = nlohmann::json::array();
   result.details["run"] = {{"seconds", run.seconds}, {"faults", none}, {"nodes", none}, {"timeline", none}};
-  const bool is_overloaded = run.performance.per_second < 0.9 * job.load->rate;
+  const bool is_overloaded = job.load->rate > 0 && (run.is_overloaded || run.performance.per_second <= 0);
   result.metrics["overloaded"] = is_overloaded ? 1 : 0;
   if (run.performance.per_second > 0 && (is_overloaded || job.load->rate <= 0))
-    result.details["run"]["bottleneck"] = name_bottleneck(
-        {{}, {run.cpu_share, "a server"}, {}, {run.disk_share, "a log"}, run.bytes_per_second, run.has_spare_capacity});
+    result.details["run"]["bottleneck"] = name_bottleneck(utilisation_of(store, run));
   return result;
 }
 

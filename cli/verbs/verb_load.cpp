@@ -43,8 +43,10 @@ void add_metrics(const StoreCommand& command, const store::LoadReport& report, V
     result.lines.push_back(
         "overloaded or unavailable: requests still queued at the end, so the latencies depend on the run's length");
   }
-  if (is_overloaded && report.unanswered == 0 && store::has_spare_capacity(report.history, from))
+  if (is_overloaded && report.unanswered == 0 && store::lacks_sessions(report.history, from))
     result.lines.emplace_back("the number of sessions limits the rate, not the store; raise --sessions");
+  if (report.unanswered > 0 && report.latency.count() > 0)
+    result.lines.emplace_back("the latencies leave out the requests that have no answer");
   if (report.latency.count() > 0) return add_latencies(report.latency, result.metrics);
   result.lines.push_back("no latencies: no request of the measured time was answered");
 }

@@ -14,6 +14,7 @@
 #include "net/http/http_server.hpp"
 #include "net/tcp/clock_watch.hpp"
 #include "net/tcp/metrics_text.hpp"
+#include "net/tcp/verifier.hpp"
 #include "net/tcp/wal_format.hpp"
 #include "support/json_text.hpp"
 #include "support/streams.hpp"
@@ -98,6 +99,7 @@ std::string status_line(const tcp::NodeMetrics& metrics, std::size_t operations)
   status["sync_seconds"] = std::chrono::duration<double>(metrics.log.sync_time).count();
   status["signature_batch_max"] = metrics.signatures.largest_batch;
   status["loop_seconds"] = support::thread_cpu_seconds();
+  status["verifier_seconds"] = tcp::Verifier::busy_seconds();
   status["cpu_seconds"] = static_cast<double>(std::clock()) / CLOCKS_PER_SEC;
   status["clock"] = static_cast<double>(tcp::NodeCore::tick_now()) / 1e6;
   return status.dump();

@@ -66,14 +66,23 @@ std::string ssh_address() {
   return std::istringstream(connection == nullptr ? "" : connection) >> word >> word >> word ? word : "";
 }
 
+// Only the cores that this process may use: an allocation is often a part of a machine.
 nlohmann::json host_cpu_time() {
+  cpu_set_t cores{};
+  const bool knows_cores = sched_getaffinity(0, sizeof cores, &cores) == 0;
+  double all = 0;
+  double idle = 0;
   std::ifstream in("/proc/stat");
-  std::string label;
-  in >> label;
-  std::array<double, 8> times{};  // user, nice, system, idle, waiting for a disk, interrupts, soft ones, stolen
-  for (double& time : times) in >> time;
-  const double all = std::reduce(times.begin(), times.end());
-  return {{"busy", all - times[3] - times[4]}, {"clock", all}};
+  for (std::string line; std::getline(in, line) && line.starts_with("cpu");) {
+    std::istringstream fields(line.substr(3));
+    std::size_t core = 0;
+    if (line.starts_with("cpu ") || !(fields >> core) || (knows_cores && !CPU_ISSET(core, &cores))) continue;
+    std::array<double, 8> times{};  // user, nice, system, idle, waiting for a disk, interrupts, soft ones, stolen
+    for (double& time : times) fields >> time;
+    all += std::reduce(times.begin(), times.end());
+    idle += times[3] + times[4];
+  }
+  return {{"busy", all - idle}, {"clock", all}};
 }
 
 std::vector<std::uint16_t> reserve_ports(const std::string& address, std::uint16_t first, std::size_t count) {

@@ -62,6 +62,7 @@ class ClusterModel {
     judged.bits &= ~(monitor_.unpromised() | monitor_.untestable()).bits;
     SimulatedLoad load{{}, machine_.now() / 1e6, judged | monitor_.broken(), tested_, monitor_.broken()};
     if (is_over()) tally_.report(machine_.now(), config_.n, clients_, load);
+    if (rate_ > 0 && backlog_.empty()) load.has_spare_capacity = false;  // no request waits for a session
     return load;
   }
 
@@ -321,6 +322,7 @@ class ClusterModel {
   void plan_arrival(double after) {
     machine_.at(after - std::log(1 - arrival_rng_.unit()) * 1e6 / rate_, [this] {
       backlog_.push_back(machine_.now());
+      tally_.arrivals.push_back(machine_.now());
       dispatch();
       plan_arrival(machine_.now());
     });

@@ -29,6 +29,7 @@ struct SimulatedLoad {
   double disk_share = 0;
   double bytes_per_second = 0;
   bool has_spare_capacity = false;  // see net/store/load_signs.hpp
+  bool is_overloaded = false;       // likewise
 };
 
 // At `rate` requests per second, or in a closed loop if that is 0. The same arguments give the same result.

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "experiment/predict/cluster_model.hpp"
+#include "net/store/load_signs.hpp"
 
 namespace parley::cli::hosts {
 
@@ -25,12 +26,29 @@ struct LoadTally {
   double begin = 0;
   double quickest = 0;  // of a request that was alone in the store
   std::vector<Answer> answers = {};
+  std::vector<double> arrivals = {};  // of an open loop
+
+  // The length of the queue does not depend on which request an answer is for.
+  bool is_overloaded() const {
+    std::vector<store::Exchange> history(arrivals.size());
+    for (std::size_t at = 0; at < history.size(); ++at) {
+      history[at].asked = history[at].due = static_cast<std::uint64_t>(1000 * arrivals[at]);
+      if (at >= answers.size()) continue;
+      history[at].answer.emplace();
+      history[at].answered = std::max(history[at].due, static_cast<std::uint64_t>(1000 * answers[at].at));
+    }
+    return store::is_overloaded(history, 0);
+  }
 
   void report(double end, std::size_t servers, std::size_t sessions, SimulatedLoad& load) {
     constexpr std::size_t kWarmUpShare = 8;  // one answer in so many
-    const std::span measured = std::span(answers).subspan(answers.size() / kWarmUpShare);
-    if (measured.empty() || end <= measured.front().at) return;
-    const double time = end - measured.front().at;
+    load.is_overloaded = is_overloaded();
+    // Answers come in bursts of up to one per session. So whole rounds count, from the answer before their first.
+    const std::size_t count = (answers.size() - answers.size() / kWarmUpShare) / sessions * sessions;
+    if (count == 0 || count == answers.size()) return;
+    const std::span measured = std::span(answers).last(count);
+    const double time = answers.back().at - answers[answers.size() - count - 1].at;
+    if (time <= 0) return;
     std::ranges::sort(measured, {}, &Answer::latency);
     load.performance = {1e6 * static_cast<double>(measured.size()) / time, measured[measured.size() / 2].latency / 1000,
                         measured[measured.size() * 99 / 100].latency / 1000};

@@ -50,4 +50,17 @@ bool has_spare_capacity(std::span<const Exchange> history, std::uint64_t from, s
   return !measured.empty() && sum / measured.size() < 2 * quickest;
 }
 
+bool lacks_sessions(std::span<const Exchange> history, std::uint64_t from) {
+  if (!has_spare_capacity(history, from)) return false;
+  std::uint64_t quickest = UINT64_MAX;
+  for (const Exchange& one : history) quickest = std::min(quickest, one.answered - one.asked);
+  std::uint64_t unsent = 0;
+  std::uint64_t queued = 0;
+  for (const Exchange& one : due_from(history, from)) {
+    unsent += one.asked - one.due;
+    queued += one.answered - one.asked - quickest;
+  }
+  return unsent > queued;
+}
+
 }  // namespace parley::store

@@ -14,4 +14,8 @@ bool is_overloaded(std::span<const Exchange> history, std::uint64_t from);
 // `quickest` is the time of a request that was alone, if the history has none.
 bool has_spare_capacity(std::span<const Exchange> history, std::uint64_t from, std::uint64_t quickest = UINT64_MAX);
 
+// Whether an open loop's requests waited longer to be sent than they queued in the store, which has spare capacity.
+// Spare capacity alone does not tell: on a long link, a growing queue stays below one round trip for a long time.
+bool lacks_sessions(std::span<const Exchange> history, std::uint64_t from);
+
 }  // namespace parley::store

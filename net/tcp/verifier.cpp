@@ -1,6 +1,8 @@
 #include "net/tcp/verifier.hpp"
 
 #include <algorithm>
+#include <atomic>
+#include <chrono>
 #include <sched.h>
 
 #include <boost/asio/post.hpp>
@@ -13,6 +15,8 @@ namespace {
 constexpr std::size_t kWorthAThread = 32;  // signatures; fewer take well under a millisecond
 constexpr std::array kNodeOperations{gpu::Operation::kDigest, gpu::Operation::kVerify,
                                      gpu::Operation::kVerifyRegistered};
+
+std::atomic<double> seconds_verifying{0};
 
 unsigned spare_cores() {
   constexpr int kMost = 16;  // a batch seldom splits into more parts
@@ -48,13 +52,19 @@ void Verifier::start(SignatureChecker& checker, std::function<void(bool)> then) 
     if (batch == started_) finish();
   });
   thread_.add([this, task, report] {
+    const auto begin = std::chrono::steady_clock::now();
     (*task)();
+    seconds_verifying += std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
     boost::asio::post(io_, report);
   });
 }
 
 void Verifier::finish() {
   if (then_) std::exchange(then_, nullptr)(verdict_.get());
+}
+
+double Verifier::busy_seconds() {
+  return seconds_verifying;
 }
 
 std::uint64_t Verifier::on_device() const {

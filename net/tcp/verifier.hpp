@@ -31,6 +31,8 @@ class Verifier {
   void finish();
 
   std::uint64_t on_device() const;
+  // How long this process has had a batch under way. CPU time would not tell: a small batch uses few of the threads.
+  static double busy_seconds();
 
  private:
   boost::asio::io_context& io_;

@@ -143,6 +143,46 @@ class OnThisMachine(ControllerTest):
             self.assertTrue(0.6 * most < found["served"] < 1.15 * most, found)
             self.assertIn("overloaded", (self.out / "latency_p50.svg").read_text())
 
+    def simulated(self, protocol, parameters, load, **more):
+        """The only point. Links take 10 ms, and nobody times out."""
+        timeout = {"pbft": "request_ticks", "hotstuff": "view_ticks"}.get(protocol, "timeout_ticks")
+        store = STORE | {"protocol": protocol, "n": 4, "load": {"simulated": True} | load}
+        store["parameters"] = dict.fromkeys((timeout, "status_ticks", "retry_ticks"), 10**6) | parameters
+        self.run_verb("load", store | {"network": {"scheduler": "events", "latency": 10}} | more)
+        return self.result()["points"][0]
+
+    def test_under_overload_all_clients_wait_alike(self):
+        long = {"block_requests": 8, "checkpoint_bytes": 512}  # a block holds one value
+        for protocol, parameters in [
+            ("pbft", {"batch_requests": 4, "pipeline": 1}),
+            ("pbft", {"batch_requests": 4, "pipeline": 2, "last_client_first": True}),
+            ("hotstuff", {"block_requests": 4}),
+            ("hotstuff", long),
+            ("tendermint", {"block_requests": 4}),
+        ]:
+            with self.subTest(protocol=protocol, **parameters):
+                metrics = self.simulated(protocol, parameters, {"sessions": 64, "value_bytes": 128})["metrics"]
+                fair = 1000 * 64 / metrics["operations_per_second"]  # by Little's law
+                self.assertAlmostEqual(metrics["latency_ms_p50"] / fair, 1, delta=0.15)
+                self.assertLess(metrics["latency_ms_p99"], 1.5 * fair)
+
+    def test_bursts_of_answers_do_not_raise_the_throughput(self):
+        metrics = self.simulated("pbft", {"checkpoint_interval": 1000}, {"sessions": 250})["metrics"]
+        self.assertAlmostEqual(metrics["operations_per_second"], 250 / 0.05, delta=25)  # five links per request
+
+    def test_a_simulated_store_serves_no_more_than_it_can(self):
+        for rate, overloaded in ((900, 0), (1100, 1)):  # 30 requests in 30 ms
+            point = self.simulated("pbft", {"batch_requests": 30, "pipeline": 1}, {"rate": rate, "sessions": 500})
+            self.assertEqual(point["metrics"]["overloaded"], overloaded)
+
+    def test_a_full_link_is_told_from_a_busy_disk(self):
+        load = {"sessions": 64, "mix": "0:1:0", "value_bytes": 1000}
+        for kind, width, pipeline in (("link", 400, 0), ("disk", 40000, 1)):
+            network = {"scheduler": "events", "latency": 1, "bandwidth": {"bytes": width}}
+            parameters = {"checkpoint_interval": 1000, "pipeline": pipeline}
+            point = self.simulated("pbft", parameters, load, network=network, processing={"sync": 40})
+            self.assertEqual(point["runs"][0]["bottleneck"]["kind"], kind)
+
     def test_a_module_of_the_user_runs_beside_built_in_ones(self):
         own = ["--source", shutil.copy(PROGRAM.parent / "modules/raft.so", self.folder / "own.so")]
         self.run_verb("load", STORE | {"protocol": {"sweep": ["raft", "pbft"]}, "n": 4}, *own)

@@ -33,6 +33,15 @@ TEST(LoadSigns, AGrowingQueueIsOverloadAndALongLinkIsNot) {
   EXPECT_FALSE(is_overloaded({}, 0));
 }
 
+TEST(LoadSigns, SessionsLackOnlyIfRequestsWaitForThem) {
+  std::vector<Exchange> history = through_one_queue(115);
+  EXPECT_TRUE(has_spare_capacity(history, 0)) << "the queue is still shorter than the link";
+  EXPECT_FALSE(lacks_sessions(history, 0));
+  for (Exchange& one : history) one.asked = one.answered - 20'000;
+  EXPECT_TRUE(lacks_sessions(history, 0));
+  EXPECT_FALSE(lacks_sessions({}, 0));
+}
+
 TEST(Workload, FollowsItsMix) {
   Workload workload({.gets = 1, .puts = 2, .swaps = 1, .keys = 10, .value_bytes = 12}, 7);
   std::map<Call, int> calls;
