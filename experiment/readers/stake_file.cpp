@@ -157,12 +157,14 @@ class StakeTable {
       seen_.add(heading + " and power", fmt::to_string(fmt::join(row.fields, "\n")), place);
   }
 
-  // The reader takes the row of a validator called "#1" for a comment.
+  // The reader takes the row of a validator called "#1" for a comment, and a failed formula too.
   void refuse_hidden_rows(std::string_view text) const {
-    for (std::size_t line = 1; column_ > 0 && !text.empty(); ++line) {
+    for (std::size_t line = 1; !text.empty(); ++line) {
       const std::string_view rest = support::trim(support::take_line(text));
+      for (const std::string_view error : {"#N/A", "#DIV/0!", "#REF!", "#VALUE!", "#NAME?", "#NUM!", "#NULL!"})
+        if (rest.starts_with(error)) fail(line, fmt::format("a validator, found a spreadsheet's {}", error));
       const std::size_t marks = rest.find_first_not_of("#%");
-      if (marks == 0 || marks == std::string_view::npos || rest[marks] == ' ') continue;
+      if (column_ == 0 || marks == 0 || marks == std::string_view::npos || rest[marks] == ' ') continue;
       support::TableRow row;
       try {
         support::TableReader(rest.substr(marks), file_).next(row);

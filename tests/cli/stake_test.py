@@ -60,6 +60,7 @@ class Stake(ControllerTest):
             ("name,power\na,5\nb,6\nTotal,11\n", "line 4: expected a validator, found the sum"),
             ("name,power\na,5\nb,6\n,11\n", "line 4: expected a validator, found the sum"),
             ("name,power\n#1 Stake,5\nb,6\n", "line 2: expected quotes"),
+            ("5\n#N/A\n6\n", "line 2: expected a validator, found a spreadsheet's #N/A"),
             ("12,345\n7,500\n", "line 1: expected a heading"),
         ]:
             self.assertIn(error, self.run_verb("simulate", self.staked("tendermint", text), status=2))
