@@ -28,6 +28,7 @@ class LogCheck {
     for (const Poll& poll : log_.polls)
       for (const Entry& entry : poll.entries) place(entry);
     for (const Poll& poll : log_.polls) check_poll(poll);
+    find_reach();
     for (const auto& [process, entries] : log_.acknowledged) check_sends(entries);
     check_listings();
   }
@@ -80,9 +81,15 @@ class LogCheck {
 
   // A consumer that asks for later offsets says nothing about earlier ones.
   bool is_passed(std::int64_t offset) const {
-    return std::ranges::any_of(log_.polls, [offset](const Poll& poll) {
-      return poll.from.value_or(offset) <= offset && poll.entries.back().offset > offset;
-    });
+    return std::prev(reach_.upper_bound(offset))->second > offset;
+  }
+
+  void find_reach() {
+    for (const Poll& poll : log_.polls) {
+      std::int64_t& last = reach_.try_emplace(poll.from.value_or(INT64_MIN), INT64_MIN).first->second;
+      last = std::max(last, poll.entries.back().offset);
+    }
+    for (std::int64_t greatest = INT64_MIN; auto& [from, last] : reach_) last = greatest = std::max(greatest, last);
   }
 
   void check_poll(const Poll& poll) {
@@ -104,7 +111,7 @@ class LogCheck {
       if (at > 0 && entry.offset < entries[at - 1].offset)
         report(kLogOrder, "one process sent " + entry_text(entries[at - 1]) + " and then " + entry_text(entry));
       if (polled_.contains(entry.offset)) continue;
-      if (polled_.upper_bound(entry.offset) == polled_.end() || !is_passed(entry.offset)) {
+      if (!is_passed(entry.offset)) {
         report(kDelivery, "the history ends before a poll returns " + entry_text(entry), Verdict::kUnknown);
       } else {
         report(kDelivery, "polls return later messages, but never " + entry_text(entry));
@@ -119,6 +126,7 @@ class LogCheck {
   std::map<std::int64_t, const Entry*> by_offset_;
   std::map<std::string_view, std::vector<const Entry*>> by_message_;
   std::set<std::int64_t> polled_;
+  std::map<std::int64_t, std::int64_t> reach_{{INT64_MIN, INT64_MIN}};  // how far polls from here or before have got
 };
 
 }  // namespace

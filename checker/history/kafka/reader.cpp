@@ -1,6 +1,7 @@
 // Reads histories of logs. Jepsen's operations are lists of steps; those of `attack --bin` are the requests themselves.
 #include <algorithm>
 #include <charconv>
+#include <utility>
 
 #include "checker/history/jepsen_event.hpp"
 #include "checker/history/kafka/history.hpp"
@@ -50,6 +51,7 @@ class LogReader {
     Event invoked = 0;
     std::string function;
     std::optional<std::vector<std::pair<std::string, std::string>>> sending;  // keys and messages of its open operation
+    std::vector<std::pair<std::string, decltype(Log::commits)::iterator>> committing;  // with their keys
     std::map<std::string, std::int64_t> positions;
     bool is_subscribed = false;  // then a rebalance may move its positions
   };
@@ -114,6 +116,8 @@ class LogReader {
     event.type.is(":ok") ? succeed(event, process) : process.positions.clear();
     if (event.type.is(":fail") && process.sending)
       for (const auto& [key, message] : *process.sending) found_.logs[key].sends[message].extract(process.invoked);
+    for (const auto& [key, commit] : std::exchange(process.committing, {}))
+      if (event.type.is(":fail")) found_.logs[key].commits.erase(commit);
     process.sending.reset();
     return true;
   }
@@ -141,7 +145,7 @@ class LogReader {
     });
     if (!event.function.is(":commit_offsets")) return;
     for_each_key(event.value, [&](const std::string& key, const Edn& offset) {
-      found_.logs[key].commits.emplace(process.invoked, offset_of(offset));
+      process.committing.emplace_back(key, found_.logs[key].commits.emplace(process.invoked, offset_of(offset)));
     });
   }
 

@@ -52,6 +52,23 @@ class LogReply {
     return breach_;
   }
 
+  // The offsets that were listed while the commit was open lose their excuse.
+  std::optional<Breach> withdraw_commit() {
+    for_each_log(*request_.argument, [this](std::int64_t key, std::string_view) {
+      Log& log = monitor_.logs[key];
+      log.mentions.erase(call_.invoked);
+      log.committed = -1;
+      for (const auto& [time, mention] : log.mentions) {
+        if (mention.is_commit) {
+          log.committed = std::max(log.committed, mention.offset);
+        } else if (time > call_.invoked) {
+          add_gap(key, {log.committed + 1, mention.offset - 1, mention.node, false});
+        }
+      }
+    });
+    return breach_;
+  }
+
  private:
   void breach(std::size_t index, std::string why) {
     if (!breach_) breach_ = {index, std::move(why)};
@@ -145,6 +162,7 @@ class LogReply {
   void check_listed(std::int64_t key, std::string_view value) {
     const std::optional<std::int64_t> offset = offset_of(value);
     if (!offset) return breach(property::kWellFormed, "expected an integer offset for each key");
+    monitor_.logs[key].mentions[monitor_.time] = {*offset, request_.node, false};
     add_gap(key, {monitor_.logs[key].committed + 1, *offset - 1, request_.node, false});
   }
 
@@ -190,14 +208,20 @@ void advance_positions(Offsets& positions, std::string_view result) {
 void note_log_request(WorkloadMonitor& monitor, const Request& request) {
   if (request.function == Function::send) monitor.logs[request.key].sent.insert(request.id);
   if (request.function != Function::commit_offsets) return;
-  for_each_log(*request.argument, [&](std::int64_t key, std::string_view offset) {
-    std::int64_t& committed = monitor.logs[key].committed;
-    committed = std::max(committed, offset_of(offset).value_or(0));
+  for_each_log(*request.argument, [&](std::int64_t key, std::string_view value) {
+    Log& log = monitor.logs[key];
+    const std::int64_t offset = offset_of(value).value_or(0);
+    log.mentions[monitor.time] = {offset, request.node};
+    log.committed = std::max(log.committed, offset);
   });
 }
 
 std::optional<Breach> check_log_reply(WorkloadMonitor& monitor, const OpenRequest& call, std::string_view result) {
   return LogReply(monitor, call).check(result);
+}
+
+std::optional<Breach> check_refused_commit(WorkloadMonitor& monitor, const OpenRequest& call) {
+  return LogReply(monitor, call).withdraw_commit();
 }
 
 std::vector<std::string> explain_undelivered(const WorkloadMonitor& monitor) {

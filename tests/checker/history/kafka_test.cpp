@@ -41,6 +41,17 @@ TEST(KafkaHistories, EachAnomalyHasItsProperty) {
   EXPECT_EQ(first_problem(all + polled("[4 d]") + "2 :ok :send [[:send 7 [4 d]]]"), "");
 }
 
+TEST(KafkaHistories, AFailedCommitExcusesNoListing) {
+  const std::string all = polled("[0 a] [2 b] [3 c]");
+  const std::string asked = all + "2 :invoke :commit_offsets {7 3}\n";
+  const std::string failed = "2 :fail :commit_offsets\n";
+  const std::string listed = "3 :ok :list_committed_offsets {7 3}\n";
+  EXPECT_EQ(first_problem(asked + failed + listed), "committed_offsets");
+  EXPECT_EQ(first_problem(asked + listed + failed), "committed_offsets");
+  EXPECT_EQ(first_problem(asked + "2 :info :commit_offsets\n" + listed), "");
+  EXPECT_EQ(first_problem(all + "2 :ok :commit_offsets {7 3}\n2 :fail :commit_offsets {7 3}\n" + listed), "");
+}
+
 TEST(KafkaHistories, TimeOverridesFileOrder) {
   const auto timed = [](int time, const std::string& function, const std::string& asked, const std::string& result) {
     const std::string event =

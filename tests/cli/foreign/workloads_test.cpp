@@ -7,6 +7,7 @@ namespace {
 class ForeignWorkloads : public ForeignTest, public testing::WithParamInterface<std::string> {
  protected:
   static constexpr const char* kCommit = R"(return {"txn": apply(self.data, steps)})";
+  static constexpr const char* kUpdate = R"(committed.update(body["offsets"]))";
 
   static bool is_real() { return GetParam() == "real"; }
 
@@ -99,6 +100,7 @@ TEST_P(ForeignWorkloads, EachAnomalyOfLogsIsFound) {
       {"validity", "never sent", R"([offset, body["msg"]])", "[offset, 'x']"},
       {"validity", "", R"(return {"offset": offset})", "return ABORT"},
       {"committed_offsets", "before any client", "committed[key] for", "committed[key] + 5 for"},
+      {"committed_offsets", "before any client", kUpdate, std::string(kUpdate) + "; return ABORT"},
       {"well_formed", "expected the field msgs", R"({"msgs")", R"({"offsets")"}};
   for (const auto& [property, text, old, fresh] : cases) {
     const Finished finished = broken(old, fresh, "-w kafka");
@@ -114,6 +116,14 @@ TEST_P(ForeignWorkloads, EachAnomalyOfLogsIsFound) {
   // In real time, an overloaded machine turns this verdict into `unknown`.
   const Finished lost = test("[:3]", "[:0]", "-w kafka --node-count 1 --recovery-time 0.3");
   expect(lost, verdict("delivery") == "unknown" && is_real() ? 3 : 1, "no poll after the faults returned it");
+}
+
+TEST_P(ForeignWorkloads, ACommitMayBeRefusedOrLeftInDoubt) {
+  const std::string fresh = "if body['msg_id'] % 3 == 0: return ABORT\n            " + std::string(kUpdate) +
+                            "\n            if body['msg_id'] % 3 == 1: return {'type': 'error', 'code': 13}";
+  test(kUpdate, fresh, "-w kafka --node-count 1 --budget 4");
+  EXPECT_EQ(verdict("log_order"), "holds");
+  EXPECT_NE(verdict("committed_offsets"), "violated");
 }
 
 TEST_P(ForeignWorkloads, APollOfUnwrittenLogsMayFail) {
