@@ -135,6 +135,7 @@ void recover_disk(const Config& config, Node& node, Context<Protocol>& context) 
   const bool is_power_cut = events > 0 && power % kKillOneIn != 0;
   if (is_power_cut) publish(context, PowerCut{});
   node.start += fmt::format(R"(,"disk":{},"power":{})", events, is_power_cut ? power : 0);
+  if (is_power_cut && config.instance.reorders_names()) node.start += R"(,"reorders":true)";
   if (events > 0 && current_attachment != nullptr)
     node.inputs = current_attachment->pool.latest_history(context.self(), config.face);
 }

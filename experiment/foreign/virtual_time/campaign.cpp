@@ -133,6 +133,8 @@ std::set<std::string_view> faults_that_struck(const faults::Coverage& coverage) 
 
 void add_tracer_scope(const Instance& instance, world::Scope& scope) {
   scope.fault("power", instance.has_fault("power"), "power cuts", "power cuts");
+  scope.limit("names", instance.reorders_names(),
+              "power cuts reorder unsynced changes of different names, but not those of one name or moves of folders");
   scope.limit("races", true,
               "threads switch at system calls, pthread mutexes and drawn instructions of Go; other races on memory are "
               "out of reach");

@@ -33,8 +33,9 @@ constexpr bool has_keys(Workload workload) {
 }
 
 // Version 2 rereads keys, repeats values and checks reply schemas. Version 3 gives virtual time the phases of real
-// time, and traced nodes a disk and batches. Earlier ones remain to replay their traces.
-inline constexpr std::uint32_t kClientVersion = 3;
+// time, and traced nodes a disk and batches. In version 4 a power cut reorders changes of names. Earlier ones remain
+// to replay their traces.
+inline constexpr std::uint32_t kClientVersion = 4;
 
 struct Settings {
   std::string workload;
@@ -74,6 +75,7 @@ struct Instance {
   bool is_thorough() const { return settings.client_version >= 2; }
   bool has_phases() const { return settings.deterministic && settings.client_version >= 3; }
   bool has_disk() const { return settings.traced && has_phases(); }
+  bool reorders_names() const { return has_fault("power") && settings.client_version >= 4; }
   // A tick of virtual time is one message delay.
   double tick_milliseconds() const { return std::max(settings.latency, 1.0); }
   // "kill" includes kill-one and power, and "partition" majorities-ring.

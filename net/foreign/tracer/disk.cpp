@@ -208,7 +208,10 @@ void Disk::crash(std::uint64_t events, std::optional<std::uint64_t> power_cut, b
   verify(DiskModel::kRoot, root_);
   recent_.resize(std::clamp(events, checkpoint_events_, this->events()) - checkpoint_events_);
   checkpoint();
-  if (Rng rng(power_cut.value_or(0)); power_cut) checkpoint_.cut_power(rng, orders_appends);
+  if (Rng rng(power_cut.value_or(0)); power_cut) {
+    if (reorders_names_ && rng.below(2) == 0) checkpoint_.scatter_names(rng);
+    checkpoint_.cut_power(rng, orders_appends);
+  }
   model_ = checkpoint_;
   rewrite();
 }

@@ -51,6 +51,8 @@ class Disk {
 
   std::uint64_t events() const { return checkpoint_events_ + recent_.size(); }
   void checkpoint();
+  // Otherwise a power cut keeps changes of names in order, as a journal does.
+  void set_reorders_names(bool reorders) { reorders_names_ = reorders; }
   // Rewrites the folder as it was after so many events, and then after a power cut with this seed, if any. Throws
   // Unmodelled if the folder has changed unnoticed. REQUIRES: no process uses it.
   void crash(std::uint64_t events, std::optional<std::uint64_t> power_cut, bool orders_appends = false);
@@ -76,6 +78,7 @@ class Disk {
   std::map<std::pair<dev_t, ino_t>, std::uint64_t> outside_;  // new files elsewhere: their sizes when last synced
   std::map<Id, Descriptor> mapped_;
   Id next_id_ = DiskModel::kRoot + 1;
+  bool reorders_names_ = false;
 };
 
 }  // namespace parley::tracer

@@ -78,12 +78,14 @@ void DiskModel::make(const Write& write) {
 }
 
 void DiskModel::make(const SetNames& change) {
-  const bool is_local = std::ranges::all_of(change.entries, [&](const Entry& entry) {
-    const Id old = find(entry.folder, entry.name);
-    return entry.folder == change.entries.front().folder && (old == kNone || !S_ISDIR(at(old).attributes.mode));
-  });
+  const auto is_folder = [this](Id id) { return id != kNone && S_ISDIR(at(id).attributes.mode); };
+  UnsyncedNames& unsynced = unsynced_names_.emplace_back(UnsyncedNames{change.entries});
+  for (const Entry& entry : change.entries) {
+    const bool was_folder = is_folder(find(entry.folder, entry.name));
+    unsynced.is_local &= entry.folder == change.entries.front().folder && !was_folder;
+    unsynced.is_of_folder |= was_folder || is_folder(entry.inode);
+  }
   set_names(change.entries, &Inode::cached);
-  unsynced_names_.push_back({change.entries, is_local});
   if (unsynced_names_.size() > kMostUnsyncedNames) write_back_names(kMostUnsyncedNames / 2);
 }
 
@@ -134,6 +136,35 @@ std::set<DiskModel::Id> DiskModel::reachable(std::vector<Id> open, Version Inode
 
 std::set<DiskModel::Id> DiskModel::named() const {
   return reachable({kRoot}, &Inode::cached);
+}
+
+// A move must leave a durable file in exactly one place. So the changes of one name keep their order, as do moves and
+// the changes of folders. Only the name of a temporary file is free again although its removal is lost.
+void DiskModel::scatter_names(Rng& rng) {
+  if (unsynced_names_.empty()) return;
+  const std::set<Id> durable = reachable({kRoot}, &Inode::durable);
+  const auto frees_temporary = [&](const Entry& entry) {
+    const auto& names = at(entry.folder).durable.names;
+    return entry.inode == kNone && names.contains(entry.name) && !durable.contains(names.at(entry.name));
+  };
+  std::set<std::pair<Id, std::string>> stuck;
+  const auto is_stuck = [&](const Entry& entry) { return stuck.contains({entry.folder, entry.name}); };
+  write_back_names(rng.below(unsynced_names_.size()));
+  const double later_loss = rng.below(2) == 0 ? 0 : 0.25;
+  bool has_lost_folder = false;
+  bool has_lost_move = false;
+  for (bool is_first = true; const UnsyncedNames& change : std::exchange(unsynced_names_, {})) {
+    const bool builds_on_loss = std::ranges::any_of(change.entries, is_stuck) ||
+                                (!change.is_local && (has_lost_folder || (change.is_of_folder && has_lost_move)));
+    if (!std::exchange(is_first, false) && !builds_on_loss && !rng.chance(later_loss)) {
+      set_names(change.entries, &Inode::durable);
+      continue;
+    }
+    has_lost_folder |= change.is_of_folder;
+    has_lost_move |= !change.is_local;
+    for (const Entry& entry : change.entries)
+      if (change.is_of_folder || !frees_temporary(entry)) stuck.emplace(entry.folder, entry.name);
+  }
 }
 
 void DiskModel::cut_power(Rng& rng, bool orders_appends) {

@@ -87,6 +87,8 @@ class DiskModel {
   // Keeps a prefix of the unsynced changes of names, and for each file some sectors of a prefix of its unsynced writes.
   // A file system that orders appends, such as ext4, never lets a file grow before its data: it only cuts the end off.
   void cut_power(Rng& rng, bool orders_appends = false);
+  // Before cut_power(): loses some unsynced changes of names, with those that build on them, and keeps the others.
+  void scatter_names(Rng& rng);
 
   const Inode& at(Id id) const { return inodes_.at(id); }
   Id find(Id folder, const std::string& name) const;
@@ -97,6 +99,7 @@ class DiskModel {
   struct UnsyncedNames {
     std::vector<Entry> entries;
     bool is_local = true;  // it concerns one folder, and neither moves nor removes another
+    bool is_of_folder = false;  // it makes, moves or removes one
   };
 
   void make(const Create& create) { inodes_[create.id] = create.inode; }

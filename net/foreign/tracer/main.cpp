@@ -2,8 +2,9 @@
 // node (docs/virtual-time.md). Each start is a new process, whose earliest deadline is the timer "wake".
 //
 // It adds to the extension. A start has "disk", the number of the disk's events that survive, and "power", the seed of
-// a power cut or 0. A message "hold" wraps an input that waits for the next one. The end of a step has "disk": the
-// numbers of events at its beginning, before each of its messages, and at its end.
+// a power cut or 0. With "reorders", that cut may reorder changes of names. A message "hold" wraps an input that waits
+// for the next one. The end of a step has "disk": the numbers of events at its beginning, before each of its messages,
+// and at its end.
 #include <algorithm>
 #include <csignal>
 #include <deque>
@@ -92,6 +93,7 @@ class StandIn {
     if (!disk_) preload_library();
     if (!disk_ || !has_data_) return void(disk_.emplace(root_));
     const auto power = static_cast<std::uint64_t>(integer_of(member_of(body, "power")).value_or(0));
+    disk_->set_reorders_names(member_of(body, "reorders") == "true");
     disk_->crash(static_cast<std::uint64_t>(*events), power == 0 ? std::nullopt : std::optional(power));
   }
 

@@ -116,6 +116,17 @@ TEST_F(Traced, AFileIsFollowedUnderAnyName) {
   }
 }
 
+TEST_F(Traced, APowerCutReordersRenamesButEachIsAtomic) {
+  const std::string options =
+      " -w unique-ids --node-count 1 --rate 100 --set attack/max_steps=80 --nemesis power --budget ";
+  for (const std::string method : {"two_renames", "two_renames shared", "wandering"})
+    expect(traced(patched(kStore), method + options + "12"), 0, "power cuts reorder");
+  const std::string bin = patched(kStore, "os.fsync(FOLDER)  # between the renames");
+  for (const std::string method : {"two_renames shared", "two_renames"})
+    expect(traced(bin, method + options + "400"), 1, "the index is ahead");
+  expect(replay(bin, "--arg two_renames"), 1, "the index is ahead");
+}
+
 TEST_F(Traced, AKillFallsBetweenAReplyAndALaterWrite) {
   const std::string bin = patched(kStore, "next(ids)\n", R"(os.path.getsize("log") if os.path.exists("log") else 0
         print(json.dumps({"src": "n0", "dest": message["src"], "body": reply}), flush=True)

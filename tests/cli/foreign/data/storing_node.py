@@ -1,5 +1,5 @@
 #!/usr/bin/python3 -S
-"""A lone node for unique-ids that keeps a counter on disk. The argument says how. Every sync in it is needed."""
+"""A lone node for unique-ids that keeps a counter on disk. The argument says how."""
 
 import json
 import mmap
@@ -35,6 +35,48 @@ def rename():
         os.rename("state.new", "state")
         os.fsync(FOLDER)
         yield state[0]
+
+
+def two_renames(temporary=""):
+    """An index must never be ahead of its data."""
+
+    def save(name, size):
+        with open(temporary or name + ".new", "wb") as file:
+            file.truncate(size)
+            os.fsync(file)
+        os.rename(file.name, name)
+
+    count, indexed = (os.path.getsize(name) if os.path.exists(name) else 0 for name in ("data", "index"))
+    assert indexed <= count, "the index is ahead"
+    while True:
+        os.fsync(FOLDER)
+        count += 1
+        save("data", count + 1)
+        os.fsync(FOLDER)  # between the renames
+        save("index", count + 1)
+        yield count - 1
+
+
+def wandering():
+    """A durable file is in exactly one place, whichever of its unsynced moves are lost."""
+    found = [f"{at}/{name}" for at, _, names in os.walk(".") for name in names if os.path.getsize(f"{at}/{name}")]
+    assert len(found) == 1 or not os.path.exists("ready"), found
+    place = found[0] if found else "first"
+    file = os.open(place, os.O_WRONLY | os.O_CREAT | os.O_APPEND | os.O_SYNC)
+    os.write(file, b"x")
+    os.sync()
+    open("ready", "w").close()
+    while True:
+        os.mkdir(folder := os.urandom(8).hex())
+        os.rename(place, folder + "/a")
+        os.rename(folder + "/a", folder + "/b")
+        os.mknod(folder + "/a")
+        os.rename(folder, moved := folder + ".moved")
+        os.rename(moved + "/b", place := folder + ".file")
+        os.unlink(moved + "/a")
+        os.rmdir(moved)
+        os.write(file, b"x")
+        yield os.fstat(file).st_size
 
 
 def append():
