@@ -80,9 +80,7 @@ class LogCheck {
   }
 
   // A consumer that asks for later offsets says nothing about earlier ones.
-  bool is_passed(std::int64_t offset) const {
-    return std::prev(reach_.upper_bound(offset))->second > offset;
-  }
+  bool is_passed(std::int64_t offset) const { return std::prev(reach_.upper_bound(offset))->second > offset; }
 
   void find_reach() {
     for (const Poll& poll : log_.polls) {

@@ -41,14 +41,14 @@ struct OffsetMention {
 };
 
 struct Log {
-  std::set<std::int64_t> sent;                   // and not refused
-  std::map<std::int64_t, LogEntry> entries;      // by offset
-  std::map<std::int64_t, std::int64_t> offsets;  // by message
-  std::map<std::int64_t, Gap> gaps;              // the longest for each first offset
-  std::map<std::uint32_t, LatestSend> sends;     // by client
-  std::int64_t committed = -1;                   // the greatest offset of a commit that was not refused
-  std::int64_t owed = INT64_MIN;                 // the offset that a poll must reach after the faults
-  std::map<std::uint32_t, std::int64_t> reread;  // by node: where such polls go on
+  std::set<std::int64_t> sent;                           // and not refused
+  std::map<std::int64_t, LogEntry> entries;              // by offset
+  std::map<std::int64_t, std::int64_t> offsets;          // by message
+  std::map<std::int64_t, Gap> gaps;                      // the longest for each first offset
+  std::map<std::uint32_t, LatestSend> sends;             // by client
+  std::int64_t committed = -1;                           // the greatest offset of a commit that was not refused
+  std::int64_t owed = INT64_MIN;                         // the offset that a poll must reach after the faults
+  std::map<std::uint32_t, std::int64_t> reread;          // by node: where such polls go on
   std::map<std::uint64_t, OffsetMention> mentions = {};  // by time
 };
 

@@ -180,7 +180,8 @@ void note_refusal(const Exchange& exchange) {
   if (request.function == Function::txn) monitor.transactions.abort(exchange.call.place);
   if (request.function == Function::send) check_logs(exchange, {});
   if (request.function == Function::commit_offsets)
-    if (const auto breach = check_refused_commit(monitor, exchange.call)) exchange.reject(breach->property, breach->why);
+    if (const auto breach = check_refused_commit(monitor, exchange.call))
+      exchange.reject(breach->property, breach->why);
   if (request.function != Function::add) return;
   if (monitor.elements.contains(request.id))
     exchange.reject(property::kValidity, "the error is definite, but a read has returned the element");

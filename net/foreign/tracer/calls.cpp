@@ -36,7 +36,9 @@ const std::map<int, Machine::Handler>& Machine::node_handlers() {
     add(&Machine::on_kill, {SYS_kill, SYS_tkill, SYS_tgkill, SYS_pidfd_send_signal});
     add(&Machine::on_signal_wait, {SYS_wait4, SYS_waitid, SYS_pause, SYS_rt_sigsuspend, SYS_rt_sigtimedwait});
     add(&Machine::on_interval_timer, {SYS_alarm, SYS_setitimer, SYS_getitimer});
-    add(&Machine::on_timer_create, {SYS_timer_create, SYS_timerfd_create});
+    add(&Machine::on_timer_create, {SYS_timer_create});
+    add(&Machine::on_event_file, {SYS_timerfd_create, SYS_eventfd, SYS_eventfd2});
+    add(&Machine::on_epoll_control, {SYS_epoll_ctl});
     add(&Machine::on_timer, {SYS_timer_settime, SYS_timer_gettime, SYS_timer_getoverrun, SYS_timer_delete,
                              SYS_timerfd_settime, SYS_timerfd_gettime});
     add(&Machine::on_ids, {SYS_getpgid, SYS_setpgid, SYS_getpgrp, SYS_getsid, SYS_setsid, SYS_getpriority,
@@ -45,8 +47,8 @@ const std::map<int, Machine::Handler>& Machine::node_handlers() {
     add(&Machine::on_ids,
         {SYS_sched_getparam, SYS_sched_setparam, SYS_sched_getscheduler, SYS_sched_setscheduler, SYS_sched_getattr,
          SYS_sched_setattr, SYS_sched_rr_get_interval, SYS_rt_sigqueueinfo, SYS_rt_tgsigqueueinfo});
-    add(&Machine::on_path, {SYS_stat, SYS_lstat, SYS_newfstatat, SYS_statx, SYS_readlink, SYS_readlinkat, SYS_access,
-                            SYS_faccessat, SYS_faccessat2, SYS_chdir});
+    add(&Machine::on_path, {SYS_readlink, SYS_readlinkat, SYS_access, SYS_faccessat, SYS_faccessat2, SYS_chdir});
+    add(&Machine::on_status, {SYS_stat, SYS_lstat, SYS_fstat, SYS_newfstatat, SYS_statx});
     add(&Machine::on_open, {SYS_open, SYS_openat, SYS_openat2, SYS_creat});
     add(&Machine::on_write,
         {SYS_write, SYS_sendto, SYS_writev, SYS_pwrite64, SYS_pwritev, SYS_pwritev2, SYS_sendfile, SYS_splice,
@@ -70,7 +72,8 @@ const std::map<int, Machine::Handler>& Machine::handlers() const {
     std::map<int, Handler> all = node_handlers();
     std::erase_if(all, [](const auto& entry) {
       const bool signals = entry.first == SYS_rt_sigqueueinfo || entry.first == SYS_rt_tgsigqueueinfo;
-      return entry.second == &Machine::on_path || (entry.second == &Machine::on_ids && !signals);
+      return entry.second == &Machine::on_path || entry.second == &Machine::on_status ||
+             entry.second == &Machine::on_epoll_control || (entry.second == &Machine::on_ids && !signals);
     });
     for (const int call : {SYS_getpid, SYS_gettid, SYS_getppid, SYS_fcntl, SYS_clock_getres}) all.erase(call);
     for (const int call : {SYS_bind, SYS_listen, SYS_connect, SYS_shutdown, SYS_getsockname, SYS_getpeername,
@@ -90,13 +93,7 @@ void Machine::on_call(Thread& thread) {
   thread.load_registers();
   const auto found = handlers().find(static_cast<int>(thread.call()));
   if (found == handlers().end()) return;
-  if (thread.transferred > 0)
-    thread.on_return.emplace_back([&thread, done = std::exchange(thread.transferred, 0)](long result) {
-      thread.registers.rax = result > 0 ? thread.registers.rax + done : done;
-      thread.registers.rsi -= done;
-      thread.registers.rdx += done;
-      thread.store_registers();
-    });
+  if (thread.transferred > 0) thread.join_transfer();
   const bool is_retry = std::exchange(thread.is_retrying, false);
   constexpr std::array kOnFiles{&Machine::on_write, &Machine::on_open, &Machine::on_names, &Machine::on_sync};
   thread.owes_call = std::ranges::count(kOnFiles, found->second) > 0 && !is_retry && preempts(thread);
@@ -129,19 +126,21 @@ void Machine::on_unmodelled(Thread& thread) {
 void Machine::on_clock(Thread& thread) {
   const Nanos now = clock_.read();
   const Nanos date = now + clock_.origin_of(CLOCK_REALTIME);
+  charge(thread);
   Nanos result = 0;
   if (thread.call() == SYS_clock_gettime) {
     const clockid_t id = thread.int_argument(0);
     if (id >= 0) require_accepted(clock_getres(id, nullptr));
-    const bool is_of_cpu = is_cpu_clock(thread.argument(0));
-    thread.put_time(thread.argument(1), is_of_cpu ? clock_.cpu_time() : now + clock_.origin_of(thread.argument(0)));
+    const Word clock = clock_of(thread, id);
+    thread.put_time(thread.argument(1), is_cpu_clock(clock) ? cpu_time(clock) : now + clock_.origin_of(clock));
   } else if (thread.call() == SYS_gettimeofday) {
     thread.put_time(thread.argument(0), date, kMicrosecond);
     thread.put(thread.argument(1), Word{0});
   } else if (thread.call() == SYS_time) {
     thread.put(thread.argument(0), result = date / kSecond);
   } else if (thread.call() == SYS_times) {
-    thread.put(thread.argument(0), tms{static_cast<clock_t>(clock_.cpu_time() / (10 * kMillisecond)), 0, 0, 0});
+    const auto ticks = [&](int who) { return static_cast<clock_t>(cpu_usage(thread, who) / (10 * kMillisecond)); };
+    thread.put(thread.argument(0), tms{ticks(RUSAGE_SELF), 0, ticks(RUSAGE_CHILDREN), 0});
     result = now / (10 * kMillisecond);
   } else {
     constexpr long kResidentKib = 1 << 16;
@@ -150,7 +149,7 @@ void Machine::on_clock(Thread& thread) {
     usage = {};
     usage.ru_maxrss = kResidentKib;
     thread.put(thread.argument(1), usage);
-    thread.put_time(thread.argument(1), clock_.cpu_time(), kMicrosecond);
+    thread.put_time(thread.argument(1), cpu_usage(thread, thread.int_argument(0)), kMicrosecond);
   }
   thread.answer(static_cast<long>(result));
   if (clock_.is_spun_on()) idle(thread, Awaited::kTime, static_cast<long>(result));

@@ -95,7 +95,7 @@ Disk::Id Disk::adopt(const Path& path) {
   const auto [known, is_new] = ids_.try_emplace({status.st_dev, status.st_ino}, next_id_);
   if (!is_new) return known->second;
   ++next_id_;
-  DiskModel::Inode inode{{status.st_mode, status.st_mtim}};
+  DiskModel::Inode inode{{status.st_mode, is_real(status.st_mtim) ? date_ : status.st_mtim, date_, date_}};
   if (S_ISREG(status.st_mode)) inode.cached.contents = differences(open_to_read(path).get(), {});
   if (S_ISLNK(status.st_mode)) inode.target = read_symlink(path);
   if (S_ISDIR(status.st_mode))
@@ -112,6 +112,39 @@ Disk::Id Disk::adopt(const Path& path) {
 void Disk::record(DiskModel::Change change) {
   model_.apply(change);
   event_.push_back(std::move(change));
+}
+
+void Disk::set_date(Nanos date) {
+  const bool is_first = date_.tv_sec == 0;
+  date_ = {static_cast<time_t>(date / kSecond), static_cast<long>(date % kSecond)};
+  if (!is_first) return;
+  // The root is there before any event.
+  const mode_t mode = model_.at(DiskModel::kRoot).attributes.mode;
+  for (DiskModel* model : {&model_, &checkpoint_})
+    model->apply(DiskModel::SetAttributes{DiskModel::kRoot, {mode, date_, date_, date_}});
+}
+
+// The virtual calendar is years behind the real one.
+bool Disk::is_real(timespec time) const {
+  return time.tv_sec >= began_ - 1 && time.tv_sec <= std::time(nullptr) + 1;
+}
+
+void Disk::stamp(Id id, bool is_modified) {
+  if (id == DiskModel::kNone) return;
+  DiskModel::Attributes attributes = model_.at(id).attributes;
+  attributes.changed = date_;
+  if (is_modified) attributes.modified = date_;
+  record(DiskModel::SetAttributes{id, attributes});
+}
+
+std::optional<timespec> Disk::show_times(struct stat& status) const {
+  const auto found = ids_.find({status.st_dev, status.st_ino});
+  if (found == ids_.end()) return std::nullopt;
+  const DiskModel::Attributes& attributes = model_.at(found->second).attributes;
+  if (is_real(status.st_mtim)) status.st_mtim = attributes.modified;
+  if (is_real(status.st_atim)) status.st_atim = status.st_mtim;
+  status.st_ctim = attributes.changed;
+  return attributes.born;
 }
 
 void Disk::end_event() {
@@ -140,9 +173,9 @@ void Disk::note_creation(const Path& file) {
 void Disk::touch(const Path& path, Nanos now) {
   const Id id = id_of(path);
   if (id == DiskModel::kNone) return;
-  const timespec time{static_cast<time_t>(now / kSecond), static_cast<long>(now % kSecond)};
-  set_modified(path, time);
-  record(DiskModel::SetAttributes{id, {model_.at(id).attributes.mode, time}});
+  set_date(now);
+  set_modified(path, date_);
+  stamp(id, true);
 }
 
 void Disk::note_names(const std::vector<Path>& names) {
@@ -154,8 +187,10 @@ void Disk::note_names(const std::vector<Path>& names) {
     if (folder == DiskModel::kNone) continue;
     const Id before = model_.find(folder, path.filename());
     const Id after = adopt(path);
-    if (before != after) change.entries.push_back({folder, path.filename(), after});
-    removes |= before != after && before != DiskModel::kNone;
+    if (before == after) continue;
+    change.entries.push_back({folder, path.filename(), after});
+    for (const Id id : {folder, before, after}) stamp(id, id == folder);
+    removes |= before != DiskModel::kNone;
   }
   if (!change.entries.empty()) record(std::move(change));
   if (!removes) return;
@@ -166,8 +201,10 @@ void Disk::note_names(const std::vector<Path>& names) {
 
 void Disk::note_attributes(const Path& path) {
   struct stat status {};
-  if (const Id id = id_of(path); id != DiskModel::kNone && stat(path.c_str(), &status) == 0)
-    record(DiskModel::SetAttributes{id, {status.st_mode, status.st_mtim}});
+  const Id id = id_of(path);
+  if (id == DiskModel::kNone || stat(path.c_str(), &status) != 0) return;
+  const timespec born = show_times(status).value_or(date_);
+  record(DiskModel::SetAttributes{id, {status.st_mode, status.st_mtim, date_, born}});
 }
 
 void Disk::note_sync(const Path& path, std::uint64_t begin, std::uint64_t end) {
@@ -194,7 +231,11 @@ void Disk::note_map(const Path& file) {
 }
 
 void Disk::scan_maps() {
-  for (const auto& [id, file] : mapped_) record_write(id, file.get(), 0, DiskModel::kEnd);
+  for (const auto& [id, file] : mapped_) {
+    const std::size_t before = event_.size();
+    record_write(id, file.get(), 0, DiskModel::kEnd);
+    if (event_.size() > before) stamp(id, true);
+  }
   end_event();
 }
 

@@ -32,6 +32,11 @@ class Disk {
   const DiskModel& model() const { return model_; }
   bool has_maps() const { return !mapped_.empty(); }
 
+  // The calendar time of the changes that follow.
+  void set_date(Nanos date);
+  // Replaces the times that the kernel took from the real clock. Returns the time of birth; none for a file elsewhere.
+  std::optional<timespec> show_times(struct stat& status) const;
+
   // These bytes and the size may have changed, at the calendar time `now`.
   void note_write(const Path& file, std::uint64_t begin, std::uint64_t end, Nanos now);
   void note_names(const std::vector<Path>& names);
@@ -63,6 +68,8 @@ class Disk {
   Id id_of(const Path& path) const;
   Id adopt(const Path& path);
   void record(DiskModel::Change change);
+  bool is_real(timespec time) const;
+  void stamp(Id id, bool is_modified);
   void record_write(Id id, int file, std::uint64_t begin, std::uint64_t end);
   void verify(Id id, const Path& path) const;
   void rewrite();
@@ -78,6 +85,8 @@ class Disk {
   std::map<std::pair<dev_t, ino_t>, std::uint64_t> outside_;  // new files elsewhere: their sizes when last synced
   std::map<Id, Descriptor> mapped_;
   Id next_id_ = DiskModel::kRoot + 1;
+  timespec date_ = {};
+  std::time_t began_ = std::time(nullptr);
   bool reorders_names_ = false;
 };
 

@@ -39,6 +39,8 @@ class DiskModel {
   struct Attributes {  // durable at once
     mode_t mode = S_IFDIR | S_IRWXU;
     timespec modified = {};
+    timespec changed = {};
+    timespec born = {};
   };
   struct Version {
     Contents contents = {};
@@ -98,7 +100,7 @@ class DiskModel {
  private:
   struct UnsyncedNames {
     std::vector<Entry> entries;
-    bool is_local = true;  // it concerns one folder, and neither moves nor removes another
+    bool is_local = true;       // it concerns one folder, and neither moves nor removes another
     bool is_of_folder = false;  // it makes, moves or removes one
   };
 

@@ -112,22 +112,18 @@ void Machine::on_stop(Thread& thread, int status) {
 void Machine::on_interrupt(Thread& thread) {
   thread.load_registers();
   const bool was_attempt = std::exchange(thread.is_attempting, false);
+  const bool was_blocked = thread.is_interrupted;
   const auto result = static_cast<long>(thread.registers.rax);
   for (const auto& hook : std::exchange(thread.on_return, {})) hook(result);
   // An interrupted transfer returns the part that it has done, which no program need expect without a signal.
   const auto done = static_cast<long>(thread.registers.rax);
-  if (std::exchange(thread.is_interrupted, false) && done > 0) {
-    const long call = thread.call();
-    if (call == SYS_writev || call == SYS_sendmsg || call == SYS_recvmsg)
-      short_transfer_ = "a blocking writev, sendmsg or recvmsg of more than fits its buffer";
-    if ((call == SYS_write || call == SYS_sendto || call == SYS_recvfrom) &&
-        thread.registers.rax < thread.argument(2)) {
-      thread.transferred = thread.registers.rax;
-      progress_ += result > 0 ? 1 : 0;
-      block(thread, Awaited::kOthers, kForever);
-      if (call == SYS_recvfrom && result > 0) ++progress_;  // so that it starts again at once, under SO_RCVTIMEO
-      return;
-    }
+  if (std::exchange(thread.is_interrupted, false) && done > 0 && thread.has_more_to_transfer(thread.registers.rax)) {
+    thread.transferred = thread.registers.rax;
+    progress_ += result > 0 ? 1 : 0;
+    block(thread, Awaited::kOthers, kForever);
+    // It starts again at once if it has only reached the end of a buffer, or must wait under SO_RCVTIMEO.
+    if (result > 0 && (!was_blocked || thread.call() == SYS_recvfrom || thread.call() == SYS_recvmsg)) ++progress_;
+    return;
   }
   const Nanos earlier_due = std::exchange(thread.signal_due, kForever);
   const bool would_block =
@@ -209,6 +205,7 @@ void Machine::on_other(pid_t id, int status) {
   if (Thread* thread = find(id)) {
     thread->end_wait();
     thread->awaited = Awaited::kNothing;
+    if (id == thread->process.real) charge_parent(*thread);
     std::erase_if(alarms_, [&](const auto& entry) { return std::get<0>(entry.first) == thread->self.shown; });
   }
   if (processes_.erase(id) == 0) return;

@@ -4,6 +4,7 @@
 #include <sys/mman.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
+#include <sys/sysmacros.h>
 #include <sys/uio.h>
 #include <sys/un.h>
 
@@ -82,10 +83,26 @@ bool touches(const Thread& thread) {
          (thread.argument(2) == 0 || thread.get<timespec>(thread.argument(2) + sizeof(timespec)).tv_nsec == UTIME_NOW);
 }
 
+void show_times(const Disk& disk, struct statx& extended) {
+  struct stat status {};
+  status.st_dev = makedev(extended.stx_dev_major, extended.stx_dev_minor);
+  status.st_ino = extended.stx_ino;
+  status.st_atim = {extended.stx_atime.tv_sec, extended.stx_atime.tv_nsec};
+  status.st_mtim = {extended.stx_mtime.tv_sec, extended.stx_mtime.tv_nsec};
+  const std::optional<timespec> born = disk.show_times(status);
+  if (!born) return;
+  const auto stamp = [](timespec time) { return statx_timestamp{time.tv_sec, static_cast<unsigned>(time.tv_nsec), 0}; };
+  extended.stx_atime = stamp(status.st_atim);
+  extended.stx_mtime = stamp(status.st_mtim);
+  extended.stx_ctime = stamp(status.st_ctim);
+  extended.stx_btime = stamp(*born);
+}
+
 }  // namespace
 
 // Puts what was printed, and what was written through maps, before whatever comes next.
 void Machine::order_effects() {
+  disk_->set_date(clock_.date());
   if (host_ != nullptr) return;  // its disk is never taken back to an earlier event
   read_printed();
   disk_->scan_maps();
@@ -134,6 +151,8 @@ bool Machine::awaits_disk(Thread& thread) {
 void Machine::on_write(Thread& thread) {
   if (disk_ == nullptr) return;
   const int number = thread.int_argument(thread.call() == SYS_copy_file_range || thread.call() == SYS_splice ? 2 : 0);
+  if (thread.call() == SYS_write && thread.argument(2) == sizeof(Word) && is_timer_file(thread, number))
+    return thread.answer(-EINVAL);
   watch_send_timeout(thread, number);
   if (host_ != nullptr && !writes_file_of_host(thread, number)) return;
   if (!disk_->holds(thread.path_of(number))) return disk_->has_maps() ? order_effects() : void();
@@ -192,6 +211,24 @@ void Machine::on_attributes(Thread& thread) {
     if (call == SYS_fchmod) return disk_->note_attributes(thread.path_of(thread.int_argument(0)));
     const Disk::Path path = call == SYS_fchmodat || call == SYS_utimensat ? thread.path_at(0) : thread.path(0);
     touches(thread) ? disk_->touch(path, clock_.date()) : disk_->note_attributes(path);
+  });
+}
+
+// No call can set a file's time of change, so the result is corrected instead.
+void Machine::on_status(Thread& thread) {
+  const long call = thread.call();
+  if (call != SYS_fstat) on_path(thread);
+  if (disk_ == nullptr) return;
+  const Word address = thread.argument(call == SYS_statx ? 4 : call == SYS_newfstatat ? 2 : 1);
+  thread.on_return.emplace_back([this, &thread, call, address](long result) {
+    if (result != 0) return;
+    if (call == SYS_statx) {
+      auto extended = thread.get<struct statx>(address);
+      show_times(*disk_, extended);
+      thread.put(address, extended);
+    } else if (auto status = thread.get<struct stat>(address); disk_->show_times(status)) {
+      thread.put(address, status);
+    }
   });
 }
 

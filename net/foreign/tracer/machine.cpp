@@ -106,10 +106,13 @@ void Machine::settle() {
   // Seeded anew, so that leaving out one input does not reorder the threads ever after.
   order_ = Rng::stream(seed_, clock_.now() / kMillisecond);
   stops_ = 0;
+  if (disk_ != nullptr) disk_->set_date(clock_.date());
   while (!exit_status_) {
+    charge_pollers();
     ring_alarms();
     if (Thread* next = pick()) {
       run(*next);
+      charge(*next);
     } else if (!write_input() && !read_output()) {
       clock_.set_busy(std::ranges::any_of(threads_, [](const Thread& thread) { return thread.idle_polls > 0; }));
       if (std::ranges::count(threads_, Awaited::kPreemption, &Thread::awaited) > 0)

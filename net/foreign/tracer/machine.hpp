@@ -41,9 +41,8 @@ class Machine {
   std::string& errors() { return errors_; }
   // For each line of output(), the number of the disk's events before it. The caller removes them together.
   std::deque<std::uint64_t>& events_before_lines() { return events_before_lines_; }
-  // A call that has just failed, or ever ended early only because of the tracer, and may be why the node exits; or
-  // empty.
-  std::string_view doubtful_call() const { return doubtful_call_.empty() ? short_transfer_ : doubtful_call_; }
+  // A call that has just failed only because of the tracer, and may be why the node exits; or empty.
+  std::string_view doubtful_call() const { return doubtful_call_; }
   // As from waitpid, once the first process has ended.
   std::optional<int> exit_status() const { return exit_status_; }
 
@@ -55,12 +54,17 @@ class Machine {
     Word clock = 0;
     int signal = 0;
     Word value = 0;
-    pid_t thread = 0;                // 0: any of the process
-    Descriptor file = Descriptor();  // an eventfd that stands for the timerfd
+    pid_t thread = 0;  // 0: any of the process
     Nanos due = kForever;
     Nanos period = 0;
     Word overrun = 0;
-    std::optional<int> file_id = {};  // the kernel's, which all copies of a descriptor share
+    std::optional<int> file_id = {};     // the kernel's, which all copies of a descriptor share
+    std::pair<pid_t, int> seen_at = {};  // a process and its descriptor for the file
+  };
+  struct CpuUse {
+    Nanos thread = 0;
+    Nanos process = 0;
+    Nanos children = 0;  // that have ended
   };
   struct Breakpoints {
     pid_t process = 0;
@@ -152,6 +156,7 @@ class Machine {
   void on_bind(Thread& thread);
   void on_names(Thread& thread);
   void on_attributes(Thread& thread);
+  void on_status(Thread& thread);
   void on_map(Thread& thread);
   void on_sync(Thread& thread);
   bool writes_file_of_host(Thread& thread, int number);
@@ -180,11 +185,25 @@ class Machine {
   void update_signal_file(const Thread& thread, Word pending) const;
   bool read_signal_file(Thread& thread, int own);
 
+  // cpu_time.cpp
+  void charge(const Thread& thread, Nanos sharers = 1);
+  void charge_pollers();
+  void charge_parent(const Thread& ended);
+  Word clock_of(const Thread& thread, clockid_t id);
+  Nanos cpu_time(Word clock) const;
+  Nanos cpu_usage(const Thread& thread, int who);
+
+  // timer_files.cpp
+  Descriptor borrow_timer(Alarm& timer);
+  void forget_closed_timers();
+  bool is_timer_file(const Thread& thread, int number) const;
+  void on_event_file(Thread& thread);
+  void on_epoll_control(Thread& thread);
+
   // signals.cpp
   static int event_file_id(const Thread& thread, long number);
   void note_signals();
-  bool is_open(const Alarm& timer) const;
-  Nanos now_of(const Alarm& alarm) const { return is_cpu_clock(alarm.clock) ? clock_.cpu_time() : clock_.now(); }
+  Nanos now_of(const Alarm& alarm) const { return is_cpu_clock(alarm.clock) ? cpu_time(alarm.clock) : clock_.now(); }
   void ring_alarms();
   void exchange_alarm(Thread& thread, Alarm& alarm, Word fresh, Word old, bool is_absolute, Nanos unit);
   void on_kill(Thread& thread);
@@ -225,8 +244,9 @@ class Machine {
   std::map<int, pid_t> senders_;  // by signal: the latest
   Word signals_for_files_ = 0;    // the masks of all signalfds
   std::deque<std::uint64_t> events_before_lines_;
-  std::string_view doubtful_call_;  // until all threads wait
-  std::string_view short_transfer_;
+  std::string_view doubtful_call_;    // until all threads wait
+  std::map<pid_t, CpuUse> cpu_uses_;  // by shown id
+  Nanos charged_ = 0;
 };
 
 }  // namespace parley::tracer

@@ -36,6 +36,7 @@ void substitute_call(Thread& thread, Word call, const std::array<Word, 4>& argum
 }  // namespace
 
 void Machine::on_signal_file(Thread& thread) {
+  forget_closed_timers();
   if (thread.int_argument(0) != -1 || signal_file_of(thread) != nullptr)
     throw Unmodelled("signalfd twice in one process");
   const auto mask = thread.get<Word>(thread.argument(1));

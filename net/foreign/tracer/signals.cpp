@@ -5,6 +5,7 @@
 #include <sys/eventfd.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
+#include <sys/timerfd.h>
 
 #include "net/foreign/tracer/machine.hpp"
 
@@ -20,6 +21,12 @@ void interrupt_sleep(Thread& thread, Nanos left) {
   } catch (const BadAddress&) {
     thread.answer(-EFAULT);
   }
+}
+
+// A timer may be overdue, since it rings only between the turns of threads.
+Nanos time_left(Nanos due, Nanos period, Nanos now) {
+  if (due > now) return due == kForever ? 0 : due - now;
+  return period == 0 ? 0 : period - (now - due) % period;
 }
 
 // A number in the kernel's description of an open file; negative if it has none of that name.
@@ -105,25 +112,13 @@ void Machine::on_kill(Thread& thread) {
   note_signals();
 }
 
-// The tracer's own descriptor would keep a closed timerfd in the node's epoll sets.
-bool Machine::is_open(const Alarm& timer) const {
-  std::error_code error;
-  for (const pid_t process : processes_)
-    for (const auto& entry : std::filesystem::directory_iterator("/proc/" + std::to_string(process) + "/fdinfo", error))
-      if (file_fact(entry.path(), "eventfd-id:") == timer.file_id) return true;
-  return false;
-}
-
 void Machine::ring_alarms() {
-  std::erase_if(alarms_, [this](const auto& entry) {
-    return entry.second.due <= clock_.now() && entry.second.file.get() >= 0 && !is_open(entry.second);
-  });
   for (auto& [key, alarm] : alarms_) {
     if (alarm.due > now_of(alarm)) continue;
     const Word expirations = alarm.period == 0 ? 1 : 1 + (now_of(alarm) - alarm.due) / alarm.period;
     alarm.due = alarm.period == 0 ? kForever : alarm.due + expirations * alarm.period;
     ++progress_;
-    if (alarm.file.get() >= 0) eventfd_write(alarm.file.get(), expirations);
+    if (alarm.file_id && eventfd_write(borrow_timer(alarm).get(), expirations) != 0) alarm.due = kForever;  // closed
     const Thread* target = find(alarm.thread != 0 ? alarm.thread : std::get<0>(key));
     if (alarm.signal == 0 || target == nullptr) continue;
     // A timer has one signal pending at most (timer_getoverrun(2)).
@@ -146,12 +141,14 @@ void Machine::ring_alarms() {
 // `fresh` and `old` are the addresses, or 0, of a period followed by a first expiry.
 void Machine::exchange_alarm(Thread& thread, Alarm& alarm, Word fresh, Word old, bool is_absolute, Nanos unit) {
   const Nanos period = alarm.period;
-  const Nanos left = alarm.due == kForever ? 0 : alarm.due - std::min(alarm.due, now_of(alarm));
+  charge(thread);
+  const Nanos left = time_left(alarm.due, period, now_of(alarm));
   if (fresh != 0) {
     const Nanos first = thread.get_time(fresh + sizeof(timespec), unit);
     alarm.period = thread.get_time(fresh, unit);
     alarm.due = first == 0 ? kForever : is_absolute ? deadline(first, true, alarm.clock) : now_of(alarm) + first;
-    pollfd file{alarm.file.get(), POLLIN, 0};
+    const Descriptor own = borrow_timer(alarm);
+    pollfd file{own.get(), POLLIN, 0};
     if (eventfd_t unread = 0; poll(&file, 1, 0) > 0) eventfd_read(file.fd, &unread);
   }
   if (old != 0) {
@@ -166,7 +163,7 @@ void Machine::on_interval_timer(Thread& thread) {
   if (which < ITIMER_REAL || which > ITIMER_PROF) return thread.answer(-EINVAL);
   Alarm& alarm = alarms_[{thread.process.shown, AlarmKind::kInterval, which}];
   alarm.signal = which == ITIMER_REAL ? SIGALRM : which == ITIMER_PROF ? SIGPROF : SIGVTALRM;
-  alarm.clock = which == ITIMER_REAL ? CLOCK_MONOTONIC : CLOCK_PROCESS_CPUTIME_ID;
+  alarm.clock = clock_of(thread, which == ITIMER_REAL ? CLOCK_MONOTONIC : CLOCK_PROCESS_CPUTIME_ID);
   if (thread.call() == SYS_getitimer) return exchange_alarm(thread, alarm, 0, thread.argument(1), false, kMicrosecond);
   if (thread.call() == SYS_setitimer)
     return exchange_alarm(thread, alarm, thread.argument(1), thread.argument(2), false, kMicrosecond);
@@ -177,20 +174,6 @@ void Machine::on_interval_timer(Thread& thread) {
 }
 
 void Machine::on_timer_create(Thread& thread) {
-  if (thread.call() == SYS_timerfd_create) {
-    require_accepted(Descriptor(syscall(SYS_timerfd_create, thread.argument(0), thread.argument(1))).get());
-    // An eventfd has the same flags and is read in the same way.
-    const Word clock = thread.argument(0);
-    thread.registers.orig_rax = SYS_eventfd2;
-    thread.set_argument(0, 0);
-    thread.on_return.emplace_back([this, &thread, clock](long number) {
-      thread.set_argument(0, clock);
-      if (number < 0) return;
-      alarms_[{0, AlarmKind::kFile, timer_files_++}] = {
-          .clock = clock, .file = thread.borrow(static_cast<int>(number)), .file_id = event_file_id(thread, number)};
-    });
-    return;
-  }
   struct Notification {  // the beginning of a sigevent
     Word value = 0;
     int signal = SIGALRM;
@@ -203,7 +186,7 @@ void Machine::on_timer_create(Thread& thread) {
   int id = 0;
   while (alarms_.contains({thread.process.shown, AlarmKind::kPosix, id})) ++id;
   thread.put(thread.argument(2), id);
-  alarms_[{thread.process.shown, AlarmKind::kPosix, id}] = {thread.argument(0),
+  alarms_[{thread.process.shown, AlarmKind::kPosix, id}] = {clock_of(thread, thread.int_argument(0)),
                                                             asked.way == SIGEV_NONE ? 0 : asked.signal, asked.value,
                                                             asked.way == SIGEV_THREAD_ID ? asked.thread : 0};
   thread.answer(0);
@@ -218,6 +201,9 @@ void Machine::on_timer(Thread& thread) {
                          : alarms_.find({thread.process.shown, AlarmKind::kPosix, id});
   if (alarm == alarms_.end())
     return thread.answer(is_file && thread.borrow(thread.int_argument(0)).get() < 0 ? -EBADF : -EINVAL);
+  if (call == SYS_timerfd_settime && (thread.int_argument(1) & ~(TFD_TIMER_ABSTIME | TFD_TIMER_CANCEL_ON_SET)) != 0)
+    return thread.answer(-EINVAL);
+  if (is_file && thread.argument(call == SYS_timerfd_settime ? 2 : 1) == 0) return thread.answer(-EFAULT);
   if (call == SYS_timer_settime || call == SYS_timerfd_settime)
     return exchange_alarm(thread, alarm->second, thread.argument(2), thread.argument(3),
                           (thread.argument(1) & TIMER_ABSTIME) != 0, 1);

@@ -53,15 +53,6 @@ void Thread::attempt() {
   is_attempting = true;
 }
 
-void Thread::repeat_transfer() {
-  constexpr Word kSyscallBytes = 2;
-  registers.rip -= kSyscallBytes;
-  registers.rax = registers.orig_rax;
-  registers.rsi += transferred;
-  registers.rdx -= transferred;
-  store_registers();
-}
-
 void Thread::end_wait() {
   awaited = Awaited::kTurn;
   due = kForever;

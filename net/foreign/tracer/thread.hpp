@@ -69,6 +69,8 @@ struct Thread {
   bool is_syncing = false;
   Nanos signal_due = kForever;                                   // of a sigtimedwait that starts again
   std::vector<std::function<void(long result)>> on_return = {};  // of the present call
+  Word timer_clock = 0;                                          // of the timerfd that it is creating
+  user_regs_struct whole_transfer = {};                          // the call of which it makes a part
 
   long call() const { return static_cast<long>(registers.orig_rax); }
   Word argument(std::size_t index) const;
@@ -80,8 +82,12 @@ struct Thread {
   void answer(long result);
   // Lets the call run, but has it interrupted in place of blocking.
   void attempt();
-  // Makes the rest of a read or write again, and reports it as one call.
+  // Whether its call is a read or write of more than `done` bytes. Throws Unmodelled if that cannot go on.
+  bool has_more_to_transfer(Word done) const;
+  // Makes the next part of a read or write as a call of its own.
   void repeat_transfer();
+  // Has that call return as the whole one.
+  void join_transfer();
   void end_wait();
   void resume();
 

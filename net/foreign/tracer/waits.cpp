@@ -100,9 +100,7 @@ void Machine::await_files(Thread& thread, Nanos timeout) {
 // The eventfd that stands for a timerfd is always writable.
 void Machine::watch_file(Thread& thread, int number, short events) const {
   thread.watch(thread.borrow(number), events);
-  if ((events & POLLOUT) == 0 || timer_files_ == 0) return;
-  const int id = event_file_id(thread, number);
-  if (std::ranges::any_of(alarms_, [id](const auto& entry) { return entry.second.file_id == id; }))
+  if ((events & POLLOUT) != 0 && is_timer_file(thread, number))
     throw Unmodelled("poll or select to write to a timerfd");
 }
 

@@ -76,8 +76,8 @@ TEST_F(Traced, EveryWayOfWaitingTakesItsTime) {
 
 TEST_F(Traced, WhatWorksNativelyHoldsOrIsUnknown) {
   const std::string bin = patched("tests/cli/foreign/data/probing_node.py");
-  for (const std::string call :
-       {"", "signalfd", "futex", "io_setup", "kill", "SO_SNDTIMEO", "F_SETOWN", "timerfd", "clock_nanosleep"}) {
+  for (const std::string call : {"", "signalfd", "futex", "io_setup", "kill", "SO_SNDTIMEO", "F_SETOWN", "timerfd",
+                                 "clock_nanosleep", "recvmmsg"}) {
     EXPECT_TRUE(shell("PARLEY_DATA=. ./node </dev/null " + call)) << call;
     expect(traced(bin, call + " -w echo --node-count 1 --budget 1"), call.empty() ? 0 : 3, call);
   }

@@ -339,6 +339,113 @@ def probe_fifo_open():
     os.waitpid(pid, 0)
 
 
+def probe_file_times():
+    folder = os.environ["PARLEY_DATA"] + "/times"
+    name = folder + "/file"
+    os.mkdir(folder)
+    file = os.open(name, os.O_RDWR | os.O_CREAT)
+
+    def times():
+        return [stamp for one in (os.fstat(file), os.stat(folder)) for stamp in (one.st_mtime, one.st_ctime)]
+
+    for change, moved in ((lambda: os.write(file, b"x"), [1, 1, 0, 0]), (lambda: os.chmod(name, 0o600), [0, 1, 0, 0]),
+                          (lambda: os.link(name, name + "2"), [0, 1, 1, 1]), (lambda: os.pread(file, 1, 0), [0] * 4),
+                          (lambda: os.unlink(name + "2"), [0, 1, 1, 1]), (lambda: os.chmod(folder, 0o700), [0, 0, 0, 1])):
+        before = times()
+        time.sleep(0.02)
+        change()
+        assert [new > old for old, new in zip(before, times(), strict=True)] == moved
+    plain, extended = longs(*[0] * 18), longs(*[0] * 32)
+    assert libc.syscall(5, file, plain) == libc.statx(-100, name.encode(), 0, 0xFFF, extended) == 0  # fstat
+    for stamp in *times(), *plain[9:15:2], *filter(None, extended[8:16:2]):
+        assert abs(stamp - time.time()) < 100
+
+
+def burn():
+    end = time.thread_time() + 0.05
+    while time.thread_time() < end:
+        time.sleep(0)
+
+
+def probe_cpu_time_of_threads():
+    own, seen, timer = time.pthread_getcpuclockid(threading.get_ident()), [], ctypes.c_void_p()
+    libc.timer_create(time.CLOCK_THREAD_CPUTIME_ID, None, ctypes.byref(timer))
+    libc.timer_settime(timer, 0, longs(0, 0, 1, 0), None)
+    before, total = time.thread_time(), time.process_time()
+    worker = threading.Thread(target=lambda: (burn(), seen.append(time.clock_gettime(own))))
+    worker.start()
+    worker.join()
+    assert before <= seen[0] <= time.thread_time() < before + 0.04 and time.process_time() >= total + 0.05
+    assert resource.getrusage(resource.RUSAGE_THREAD).ru_utime < before + 0.04
+    libc.timer_gettime(timer, left := longs(0, 0, 0, 0))
+    assert left[2] + left[3] / 1e9 > 0.96
+    libc.timer_delete(timer)
+
+
+def probe_cpu_time_of_children():
+    own, children = time.process_time(), sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
+    os.waitpid(in_child(burn), 0)
+    assert time.process_time() < own + 0.04
+    assert sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) > children + 0.04
+
+
+def probe_long_vectors():
+    parts = [os.urandom(size) for size in (7, 300_000, 0, 5, 200_000)]
+    whole, file = b"".join(parts), os.memfd_create("whole")
+    os.write(file, whole)
+    near, far = socket.socketpair()
+    for send in (lambda: os.writev(near.fileno(), parts), lambda: near.sendmsg(parts),
+                 lambda: os.sendfile(near.fileno(), file, 0, len(whole))):
+        rooms = [bytearray(size) for size in (250_000, 12, 250_000)]
+        reader = threading.Timer(0.01, far.recvmsg_into, (rooms, 0, socket.MSG_WAITALL))
+        reader.start()
+        assert send() == len(whole)
+        reader.join()
+        assert b"".join(rooms) == whole
+    source, sink = os.pipe()
+    threading.Timer(0.05, lambda: (os.read(source, 1), os.close(source))).start()
+    assert 0 < os.writev(sink, parts) < len(whole)
+
+
+def recvmmsg():
+    near, far = socket.socketpair(type=socket.SOCK_DGRAM)
+    far.send(b"x")
+    threading.Timer(0.01, far.send, [b"y"]).start()
+    assert libc.recvmmsg(near.fileno(), longs(*[0] * 16), 2, 0, None) == 2
+
+
+def probe_timer_file_errors():
+    timer = libc.timerfd_create(time.CLOCK_MONOTONIC, os.O_NONBLOCK)
+    fails(libc.timerfd_settime(timer, 4, longs(0, 0, 1, 0), None), errno.EINVAL)
+    fails(libc.timerfd_settime(timer, 0, longs(0, 10**9, 1, 0), None), errno.EINVAL)
+    fails(libc.timerfd_settime(timer, 0, None, None), errno.EFAULT)
+    fails(libc.timerfd_gettime(timer, None), errno.EFAULT)
+    fails(libc.write(timer, longs(1), 8), errno.EINVAL)
+    fails(libc.read(timer, longs(0), 8), errno.EAGAIN)
+    fails(libc.read(timer, longs(0), 7), errno.EINVAL)
+
+
+def probe_timer_file_periods():
+    timer, left = libc.timerfd_create(time.CLOCK_REALTIME, 0), longs(0, 0, 0, 0)
+    libc.timerfd_settime(timer, 1, longs(100, 0, int(time.time()) - 250, 0), None)
+    time.sleep(0.01)
+    assert libc.timerfd_gettime(timer, left) == 0 and left[0] == 100 and 0 < left[2] <= 50
+    assert os.waitpid(in_child(lambda: os._exit(os.read(timer, 8)[0])), 0)[1] == 3 << 8
+    os.close(timer)
+
+
+def probe_timer_file_events():
+    timer, poller = libc.timerfd_create(time.CLOCK_MONOTONIC, 0), select.epoll()
+    poller.register(timer, select.EPOLLIN | select.EPOLLOUT)
+    assert poller.poll(0.01) == []
+    libc.timerfd_settime(timer, 0, longs(0, 5_000_000, 0, 1000), None)
+    assert poller.poll() == [(timer, select.EPOLLIN)]
+    os.close(timer)
+    assert poller.poll(0) == []
+    poller.register(os.eventfd(0), select.EPOLLIN)
+    assert poller.poll(0.02) == []
+
+
 for name in sys.argv[1:] or [name for name in dir() if name.startswith("probe_")]:
     globals()[name]()
 
