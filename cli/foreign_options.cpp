@@ -71,7 +71,7 @@ void add_foreign_options(CLI::App& app, ForeignCommand& given) {
   add("--node-count", given.nodes, "number of nodes (default: 3)")->check(CLI::Range(1U, 100U));
   add("--concurrency", given.concurrency, "number of clients, or clients per node such as 2n");
   add("--time-limit", given.time_limit, "seconds of requests, or of the campaign in virtual time (default: 10)");
-  add("--rate", given.rate, "requests per second (default: 50, or 10 with --virtual-time)");
+  add("--rate", given.rate, "requests per second (default: 50; --bin in virtual time tries 10 first)");
   add("--latency", given.latency, "mean message delay in ms (default: 5, or 20 in virtual time)");
   add("--latency-dist", given.latency_dist, "in real time: uniform (default), constant or exponential");
   add("--availability", given.availability, "the share of requests that must succeed, or total");
@@ -87,7 +87,7 @@ void add_foreign_options(CLI::App& app, ForeignCommand& given) {
   add_isolation_options(*app.get_subcommand("check"), given.isolation);
   const auto use_virtual_time = [&given, &attack] {
     given.virtual_time = true;
-    if (attack.count("--rate") == 0) given.rate = 10;
+    if (attack.count("--rate") == 0) given.heavy_rate = std::exchange(given.rate, 10);
   };
   attack
       .add_flag_callback("--virtual-time", use_virtual_time,

@@ -102,6 +102,9 @@ Experiment experiment_from(const Command& command, const ForeignCommand& given, 
   if (deterministic && given.virtual_time) {
     document["parameters"]["traced"] = true;
     document["attack"].erase("max_steps");  // the campaign measures what the nodes need
+    if (given.heavy_rate)
+      for (const double rate : {given.rate, *given.heavy_rate})
+        document["attack"]["parameters"].push_back(nlohmann::json::object({{"rate", rate}}));
   }
   Experiment experiment = parse_experiment_text(document.dump(), given.bin, command.settings);
   find_protocol(experiment).validate(experiment);

@@ -34,6 +34,7 @@ struct ForeignCommand {
   IsolationOptions isolation;
   std::optional<std::uint32_t> max_txn_length;
   std::optional<std::uint32_t> max_writes_per_key;
+  std::optional<double> heavy_rate;  // of the last runs in virtual time
 };
 
 using VerbWithNodes = std::function<int(const Command&, const AttachNodes&, const ExplainNodes&)>;

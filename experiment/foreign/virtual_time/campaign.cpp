@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/run_campaign.hpp"
 #include "experiment/engines/attack_summary.hpp"
 #include "experiment/engines/instance.hpp"
@@ -80,17 +81,19 @@ double survey_traced(const faults::CampaignOptions& options, const ErasedConfig&
   return pace;
 }
 
-// Checks that the nodes are deterministic, and fits the options to what they do.
-void survey(faults::CampaignOptions& options, const ErasedConfig& config, const Instance& instance, NodePool& pool) {
+// Checks that the nodes are deterministic, and fits the options to what they do. Clients wait for their replies and so
+// fall short of a high rate; a heavy run lasts longer to make up for that.
+void survey(faults::CampaignOptions& options, const ErasedConfig& config, const Instance& instance, NodePool& pool,
+            bool is_heavy = false) {
   std::set<std::string> types;
   options.kind_of = [&types](const void* message) { return types.insert(type_of_message(message)), std::size_t{0}; };
   if (instance.settings.traced) {
     constexpr double kLeastSteps = 100;
     constexpr double kMostSteps = 20'000;
     constexpr double kMostRequests = 1000;
-    const double busy_ticks = kMostRequests / requests_per_tick(typed_config<Protocol>(config));
-    const double faulty_seconds =
-        std::min(instance.converges() ? 10.0 : 30.0, busy_ticks * virtual_seconds(instance, 1));
+    const double rate = requests_per_tick(typed_config<Protocol>(config)) / virtual_seconds(instance, 1);
+    const double stretch = is_heavy ? instance.settings.rate / rate : 1;
+    const double faulty_seconds = std::min((instance.converges() ? 10 : 30) * stretch, kMostRequests / rate);
     const double pace = survey_traced(options, config, instance, pool);
     if (options.max_steps == 0)
       options.max_steps = static_cast<std::uint32_t>(std::clamp(faulty_seconds * pace, kLeastSteps, kMostSteps));
@@ -181,6 +184,60 @@ void adapt_campaign(faults::CampaignOptions& options, const Instance& instance, 
   };
 }
 
+faults::CampaignResult run_load(faults::CampaignOptions options, const ErasedConfig& config, NodePool& pool,
+                                bool is_heavy) {
+  if (is_heavy) {  // there are few such runs, so each gets its full length
+    auto odds = std::make_shared<faults::campaign::Odds>(faults::campaign::odds_of(options));
+    odds->run.long_run = 1;
+    odds->run.end_when_done = 0;
+    options.odds = std::move(odds);
+  }
+  survey(options, config, typed_config<Protocol>(config).instance, pool, is_heavy);
+  pool.defer_known_steps();
+  return faults::run_campaign(options, config);
+}
+
+void add_heavy_runs(faults::CampaignResult heavy, faults::CampaignResult& all) {
+  all.finding = std::move(heavy.finding);
+  if (all.finding) {
+    all.finding->instance = 1;
+    all.finding->run += all.runs;
+  }
+  all.runs += heavy.runs;
+  all.seconds += heavy.seconds;
+  all.shrink_seconds += heavy.shrink_seconds;
+  all.out_of_time = heavy.out_of_time;
+  all.coverage.merge(heavy.coverage);
+  for (const world::Scope::Item& limit : heavy.scope.limits) {
+    const auto known = std::ranges::find(all.scope.limits, limit.name, &world::Scope::Item::name);
+    if (known == all.scope.limits.end()) {
+      all.scope.limit(limit.name, limit.name != "odds", limit.text);  // the user has not changed them
+    } else if (limit.name == "steps" && heavy.runs > 0) {
+      *known = limit;
+    }
+  }
+}
+
+// A variant has a higher rate, for bugs that need much data. Its runs need more steps, so they are a campaign of their
+// own. It comes last, because a light run costs less to make and to shrink.
+faults::CampaignResult run_loads(faults::CampaignOptions light, const ErasedConfig& config, NodePool& pool) {
+  const std::vector<faults::Variant> variants = std::exchange(light.variants, {});
+  if (variants.empty()) return run_load(light, config, pool, false);
+  faults::CampaignOptions heavy = light;
+  heavy.runs = light.runs / 5;
+  light.runs -= heavy.runs;
+  heavy.planned_seconds = light.planned_seconds / 3;
+  light.planned_seconds -= heavy.planned_seconds;
+  faults::CampaignResult found = run_load(light, config, pool, false);
+  const bool goes_on = !found.finding && !found.out_of_time && heavy.runs > 0;
+  const ErasedConfig& last = goes_on ? *variants.front().config : config;
+  if (heavy.max_seconds > 0) heavy.max_seconds = std::max(heavy.max_seconds - found.seconds, 1e-3);
+  if (goes_on) add_heavy_runs(run_load(heavy, last, pool, true), found);
+  found.scope.limit("rate", true,
+                    fmt::format("up to {} requests per second", typed_config<Protocol>(last).instance.settings.rate));
+  return found;
+}
+
 }  // namespace
 
 void adapt_scenario(faults::CampaignOptions& options, const cli::Experiment& experiment, const cli::VerbOptions& verb,
@@ -202,9 +259,7 @@ cli::VerbResult attack_in_virtual_time(const cli::Experiment& experiment, const 
     // The pool's processes know the number of nodes, so a finding is not sought again with fewer.
     if (asked.n != experiment.n) return faults::CampaignResult{};
     adapt_campaign(options, instance, verb);
-    survey(options, config, instance, attachment.pool);
-    attachment.pool.defer_known_steps();
-    faults::CampaignResult found = faults::run_campaign(options, config);
+    faults::CampaignResult found = run_loads(std::move(options), config, attachment.pool);
     merge_kinds(config, found);
     if (instance.has_disk()) add_tracer_scope(instance, found.scope);
     coverage = found.coverage;

@@ -159,6 +159,27 @@ TEST_F(Traced, ClientsSendManyUpdatesAndThenFallQuiet) {
          1, "after a recovery");
 }
 
+TEST_F(Traced, TheLastRunsHaveTheLoadOfRealTime) {
+  const std::string options = "-w g-set --node-count 1 --budget 5";
+  const std::string marks = "    result = {}; len(elements) > 128 and open('" + path("large") + "', 'w')";
+  expect(traced(patched(kSet, "    result = {}", marks), options + " --rate 10"), 0);
+  EXPECT_FALSE(std::filesystem::exists(path("large")));
+  expect(traced(path("node"), options), 0, "up to 50 requests per second");
+  EXPECT_TRUE(std::filesystem::exists(path("large")));
+  EXPECT_EQ(metric("runs"), 5);
+  const std::string bin = patched(kSet, "    result = {}", "    result = {}; assert max(elements, default=0) < 300");
+  expect(traced(bin, options), 1, "AssertionError");
+  expect(replay(bin), 1, "AssertionError");
+  expect(run(command({"test", path("out/attack-counterexample.scenario"), "--bin", bin}, "--budget 1")), 1);
+}
+
+TEST_F(Traced, APowerCutOfRelease04Replays) {
+  const std::string file = source_dir() + "/tests/cli/foreign/data/power_0_4.trace.jsonl";
+  expect(run(command({"replay", file, "--bin", patched(kStore, "os.fsync(FOLDER)")}, "--arg rename")), 1);
+  EXPECT_EQ(verdict("uniqueness"), "violated");
+  EXPECT_EQ(verdict("replay"), "absent");
+}
+
 TEST_F(Traced, TheDemandedAvailabilityIsChecked) {
   const std::string options = "real -w echo --node-count 1 --budget 2 --availability ";
   const std::string pause = "time.sleep(DELAY_MS / 1000)";
