@@ -52,6 +52,8 @@ class Runner {
     run_.metrics["faults"] = static_cast<double>(run_.faults.size());
     run_.metrics["cluster_seconds"] = seconds_of(now_);
     run_.metrics["runs"] = 1;
+    if (std::ranges::count(run_.plan.faults, "power", &Fault::kind) > 0)
+      run_.notes.insert("power cuts keep changes of names in order, so a missing sync of a folder may go unnoticed");
     run_.history = workload_->history();
     run_.digest = fmt::format("{:016x}", digest_.value);
   }
