@@ -56,7 +56,7 @@ void Thread::repeat_transfer() {
   registers.rip -= kSyscallBytes;
   registers.rax = static_cast<Word>(part.call);
   if (part.call != call()) {
-    registers.r10 = static_cast<Word>(message_flags());
+    registers.r10 = static_cast<unsigned>(message_flags());
     registers.r8 = registers.r9 = 0;
   }
   if (part.call == SYS_sendfile) {
