@@ -32,6 +32,11 @@ class Disk {
   const DiskModel& model() const { return model_; }
   bool has_maps() const { return !mapped_.empty(); }
 
+  // The calendar time of the changes that follow.
+  void set_date(Nanos date);
+  // Replaces the times that the kernel took from the real clock. Returns the time of birth; none for a file elsewhere.
+  std::optional<timespec> show_times(struct stat& status) const;
+
   // These bytes and the size may have changed, at the calendar time `now`.
   void note_write(const Path& file, std::uint64_t begin, std::uint64_t end, Nanos now);
   void note_names(const std::vector<Path>& names);
@@ -51,6 +56,8 @@ class Disk {
 
   std::uint64_t events() const { return checkpoint_events_ + recent_.size(); }
   void checkpoint();
+  // Otherwise a power cut keeps changes of names in order, as a journal does.
+  void set_reorders_names(bool reorders) { reorders_names_ = reorders; }
   // Rewrites the folder as it was after so many events, and then after a power cut with this seed, if any. Throws
   // Unmodelled if the folder has changed unnoticed. REQUIRES: no process uses it.
   void crash(std::uint64_t events, std::optional<std::uint64_t> power_cut, bool orders_appends = false);
@@ -61,6 +68,8 @@ class Disk {
   Id id_of(const Path& path) const;
   Id adopt(const Path& path);
   void record(DiskModel::Change change);
+  bool is_real(timespec time) const;
+  void stamp(Id id, bool is_modified);
   void record_write(Id id, int file, std::uint64_t begin, std::uint64_t end);
   void verify(Id id, const Path& path) const;
   void rewrite();
@@ -76,6 +85,9 @@ class Disk {
   std::map<std::pair<dev_t, ino_t>, std::uint64_t> outside_;  // new files elsewhere: their sizes when last synced
   std::map<Id, Descriptor> mapped_;
   Id next_id_ = DiskModel::kRoot + 1;
+  timespec date_ = {};
+  std::time_t began_ = std::time(nullptr);
+  bool reorders_names_ = false;
 };
 
 }  // namespace parley::tracer

@@ -76,8 +76,8 @@ TEST_F(Traced, EveryWayOfWaitingTakesItsTime) {
 
 TEST_F(Traced, WhatWorksNativelyHoldsOrIsUnknown) {
   const std::string bin = patched("tests/cli/foreign/data/probing_node.py");
-  for (const std::string call :
-       {"", "signalfd", "futex", "io_setup", "kill", "SO_SNDTIMEO", "F_SETOWN", "timerfd", "clock_nanosleep"}) {
+  for (const std::string call : {"", "signalfd", "futex", "io_setup", "kill", "SO_SNDTIMEO", "F_SETOWN", "timerfd",
+                                 "clock_nanosleep", "recvmmsg"}) {
     EXPECT_TRUE(shell("PARLEY_DATA=. ./node </dev/null " + call)) << call;
     expect(traced(bin, call + " -w echo --node-count 1 --budget 1"), call.empty() ? 0 : 3, call);
   }
@@ -116,6 +116,17 @@ TEST_F(Traced, AFileIsFollowedUnderAnyName) {
   }
 }
 
+TEST_F(Traced, APowerCutReordersRenamesButEachIsAtomic) {
+  const std::string options =
+      " -w unique-ids --node-count 1 --rate 100 --set attack/max_steps=80 --nemesis power --budget ";
+  for (const std::string method : {"two_renames", "two_renames shared", "wandering"})
+    expect(traced(patched(kStore), method + options + "12"), 0, "power cuts reorder");
+  const std::string bin = patched(kStore, "os.fsync(FOLDER)  # between the renames");
+  for (const std::string method : {"two_renames shared", "two_renames"})
+    expect(traced(bin, method + options + "400"), 1, "the index is ahead");
+  expect(replay(bin, "--arg two_renames"), 1, "the index is ahead");
+}
+
 TEST_F(Traced, AKillFallsBetweenAReplyAndALaterWrite) {
   const std::string bin = patched(kStore, "next(ids)\n", R"(os.path.getsize("log") if os.path.exists("log") else 0
         print(json.dumps({"src": "n0", "dest": message["src"], "body": reply}), flush=True)
@@ -146,6 +157,27 @@ TEST_F(Traced, ClientsSendManyUpdatesAndThenFallQuiet) {
   expect(traced(patched(kSet, R"(] = sorted(elements))", R"(], handle.old = getattr(handle, "old", []), [*elements])"),
                 options),
          1, "after a recovery");
+}
+
+TEST_F(Traced, TheLastRunsHaveTheLoadOfRealTime) {
+  const std::string options = "-w g-set --node-count 1 --budget 5";
+  const std::string marks = "    result = {}; len(elements) > 128 and open('" + path("large") + "', 'w')";
+  expect(traced(patched(kSet, "    result = {}", marks), options + " --rate 10"), 0);
+  EXPECT_FALSE(std::filesystem::exists(path("large")));
+  expect(traced(path("node"), options), 0, "up to 50 requests per second");
+  EXPECT_TRUE(std::filesystem::exists(path("large")));
+  EXPECT_EQ(metric("runs"), 5);
+  const std::string bin = patched(kSet, "    result = {}", "    result = {}; assert max(elements, default=0) < 300");
+  expect(traced(bin, options), 1, "AssertionError");
+  expect(replay(bin), 1, "AssertionError");
+  expect(run(command({"test", path("out/attack-counterexample.scenario"), "--bin", bin}, "--budget 1")), 1);
+}
+
+TEST_F(Traced, APowerCutOfRelease04Replays) {
+  const std::string file = source_dir() + "/tests/cli/foreign/data/power_0_4.trace.jsonl";
+  expect(run(command({"replay", file, "--bin", patched(kStore, "os.fsync(FOLDER)")}, "--arg rename")), 1);
+  EXPECT_EQ(verdict("uniqueness"), "violated");
+  EXPECT_EQ(verdict("replay"), "absent");
 }
 
 TEST_F(Traced, TheDemandedAvailabilityIsChecked) {
