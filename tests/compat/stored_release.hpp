@@ -29,6 +29,24 @@ class StoredRelease : public ScriptFixture {
     return nlohmann::json::parse(read_text(folder_.path() / file));
   }
 
+  bool has_violated(const std::string& property) const {
+    return std::ranges::any_of(json_in("result.json").at("verdicts"), [&](const nlohmann::json& verdict) {
+      return verdict.at("property") == property && verdict.at("verdict") == "violated";
+    });
+  }
+
+  // The trace keeps all steps and its verdict. A counterexample's scenario shows the same violation.
+  void expect_same_run(const std::string& name, const std::string& options = "") const {
+    const std::string file = "traces/" + name + ".trace.jsonl";
+    const std::string text = read_text(folder_.path() / file);
+    const std::string violation = nlohmann::json::parse(text.substr(0, text.find('\n'))).value("violation", "");
+    expect_status(violation.empty() ? 0 : 1, "parley replay --quiet --json result.json " + file + options);
+    EXPECT_EQ(json_in("result.json").at("metrics").at("steps"), std::ranges::count(text, '\n') - 1) << name;
+    if (violation.empty()) return;
+    EXPECT_TRUE(has_violated(violation)) << name;
+    expect_output(1, "parley test scenarios/" + name + ".scenario" + options, violation + " is violated");
+  }
+
   // Runs `commands` beside the store's servers and gateway, on free ports. Descriptor 3 is the line protocol.
   std::string with_store(const std::string& protocol, const std::string& commands) const {
     const std::string port = use_free_ports("stores/" + protocol + "/cluster.json");
