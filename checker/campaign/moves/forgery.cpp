@@ -57,7 +57,7 @@ DryRun Forger::dry_run(const std::shared_ptr<const Erased::Message>& message) {
 // A receiver stops at the first digest that does not fit, so the last one that it computed is the one that it wanted.
 DryRun Forger::seal(const Draft& message) {
   DryRun plain = dry_run(message);
-  if (plain.has_effect() || plain.hashes.empty()) return plain;
+  if (plain.has_effect() || plain.hashes.empty() || run_.odds.lies.fit_digests == 0) return plain;
   ValueEditor editor(scene_, {}, run_.rng);
   for (std::uint32_t place = 0; place < run_.odds.lies.additions; ++place) {
     const Draft sealed = std::make_shared<Erased::Message>(*message);

@@ -153,7 +153,6 @@ TEST(Fairness, ALivelockThatADeadlineMayEndIsUndecided) {
   CampaignOptions options = runs_of(1'000'000);
   options.faulty = 1;
   options.faulty_processes = {{1}};
-  options.strategies = {"craft"};
   options.effort = 0.2;
   EXPECT_TRUE(has_note(run_campaign<Toy>(options, config).finding.value(), "a livelock"));
   for (const std::uint64_t deadline : {20U, 5'000U}) {
