@@ -7,6 +7,7 @@ Exits 1 if a corrected twin raises an alarm, and 2 if no program could run some 
 import argparse
 import csv
 import json
+import re
 import shlex
 import shutil
 import statistics
@@ -21,6 +22,7 @@ from measure import ROOT, child_cpu_seconds
 
 GALLERY = ROOT / "examples" / "flaws"
 Row = dict[str, str]
+PROPOSALS = {"fab": "Propose", "hbft": "Prepare", "zyzzyva": "Order"}  # of the flaws that --hashed rewrites
 
 
 class CampaignError(Exception):
@@ -73,6 +75,20 @@ def attack(program: str, row: Row, version: str, arguments: list[str]) -> Findin
         raise CampaignError("a handler failed, which is not the flaw")
     searching = report["verdicts"][0]["seconds"] / elapsed
     return Finding(report["metrics"]["steps"], searching * seconds, seconds) if violated else None
+
+
+def with_hashed_blocks(row: Row, gallery: Path) -> Row:
+    """Rewrites the messages of a protocol in a copy of the gallery (examples/flaws/hashed_block.hpp)."""
+    name = row["name"]
+    header = gallery / name / f"{name}.hpp"
+    plain = r"\n  std::uint32_t value = 0;"
+    text = header.read_text().replace("#pragma once", '#pragma once\n#include "../hashed_block.hpp"')
+    text, proposals = re.subn(rf"(struct {PROPOSALS[name]} {{[^}}]*){plain}", r"\1\n  flaws::Block value;", text)
+    text, votes = re.subn(plain, r"\n  flaws::BlockName value;", text)
+    if proposals != 1 or votes == 0:
+        raise CampaignError(f"{name}: found no value in a proposal and a vote")
+    header.write_text(text)
+    return row | {"name": f"{name}, hashed", "folder": str(header.parent)}
 
 
 def score_row(row: Row, version: str, options: argparse.Namespace) -> list[Score]:
@@ -130,6 +146,7 @@ def parse_options(names: list[str]) -> argparse.Namespace:
     which = parser.add_mutually_exclusive_group()
     which.add_argument("--flaws", nargs="+", choices=names, metavar="NAME", help="only these: %(choices)s")
     which.add_argument("--held-out", action="store_true", help="also run the flaws that are kept out of tuning")
+    which.add_argument("--hashed", action="store_true", help="three flaws, as they are and with hashed blocks")
     parser.add_argument("--versions", nargs="+", choices=["flawed", "corrected"], default=["flawed"], help="(flawed)")
     parser.add_argument("--seeds", type=int, default=10, help="campaigns per flaw and program (10)")
     parser.add_argument("--first-seed", type=int, default=1, help="(1)")
@@ -143,10 +160,13 @@ def parse_options(names: list[str]) -> argparse.Namespace:
     return options
 
 
-def main() -> int:
+def main(scratch: Path) -> int:
     rows = list(csv.DictReader((GALLERY / "flaws.csv").read_text().splitlines()))
     options = parse_options([row["name"] for row in rows])
-    if options.flaws:
+    if options.hashed:
+        shutil.copytree(GALLERY, scratch, dirs_exist_ok=True)
+        rows = [each for row in rows if row["name"] in PROPOSALS for each in (row, with_hashed_blocks(row, scratch))]
+    elif options.flaws:
         rows = [row for row in rows if row["name"] in options.flaws]
     elif not options.held_out:
         rows = [row for row in rows if row["held_out"] == "false"]
@@ -164,4 +184,5 @@ def main() -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    with tempfile.TemporaryDirectory() as temporary:
+        sys.exit(main(Path(temporary)))
