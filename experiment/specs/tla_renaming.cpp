@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "experiment/specs/tla_modules.hpp"
-#include "experiment/specs/tla_sources.hpp"
 
 namespace parley::specs {
 namespace {
@@ -19,11 +18,11 @@ bool is_taken_name(const std::string& name) {
 }
 
 // Of the same length. If none is free, the name stays and TLC reports it.
-std::string unused_name(const std::string& name, const SourceModules& all) {
+std::string unused_name(const std::string& name, const SourceModules& original, const SourceModules& renamed) {
   for (const char last : std::string_view("_0123456789")) {
     std::string other = name.substr(0, name.size() - 1) + last;
-    if (std::ranges::all_of(all, [&](const auto& one) { return one.second.text.find(other) == std::string::npos; }))
-      return other;
+    const auto lacks_it = [&](const auto& one) { return one.second.text.find(other) == std::string::npos; };
+    if (std::ranges::all_of(original, lacks_it) && std::ranges::all_of(renamed, lacks_it)) return other;
   }
   return name;
 }
@@ -57,10 +56,17 @@ std::string with_variable_renamed(const SourceModule& source, const std::string&
 std::map<std::filesystem::path, std::string> rename_clashing_variables(const std::string& root,
                                                                        std::span<const std::string> folders) {
   SourceModules all;
+  load_source(root, folders, all);
+  return rename_loaded_variables(root, all);
+}
+
+std::map<std::filesystem::path, std::string> rename_loaded_variables(const std::string& root,
+                                                                     const SourceModules& loaded) {
+  SourceModules all = loaded;
   std::map<std::filesystem::path, std::string> changed;
-  for (const std::string& name : load_source(root, folders, all).variables) {
+  for (const std::string& name : loaded.at(root).variables) {
     if (!is_taken_name(name)) continue;
-    const std::string other = unused_name(name, all);
+    const std::string other = unused_name(name, loaded, all);
     for (auto& [module_name, source] : all)
       if (std::string text = with_variable_renamed(source, name, other); text != source.text)
         changed[source.file] = source.text = std::move(text);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <set>
 #include <span>
@@ -18,5 +19,9 @@ using SourceModules = std::map<std::string, SourceModule>;
 
 // A module that is in none of the folders stays empty.
 const SourceModule& load_source(const std::string& name, std::span<const std::string> folders, SourceModules& all);
+
+// The same for modules whose file and text `read` gives. It is called once for each name.
+using ReadModule = std::function<SourceModule(const std::string& name)>;
+const SourceModule& gather_source(const std::string& name, const ReadModule& read, SourceModules& all);
 
 }  // namespace parley::specs

@@ -188,7 +188,9 @@ class Validator {
     command_ = tlc_command(job);
     config_ = split_config(fs::exists(file) ? support::read_text_file(file, kMostModuleMib) : "", file.string());
     fs::remove_all(job.folder / kRenamedFolder);
-    for (const auto& [source, text] : rename_clashing_variables(job.mapping.stem().string(), module_folders(job)))
+    const std::string root = job.mapping.stem().string();
+    load_source(root, module_folders(job), sources_);
+    for (const auto& [source, text] : rename_loaded_variables(root, sources_))
       cli::write_text(copies_[fs::canonical(source)] = job.folder / kRenamedFolder / source.filename(), text);
   }
 
@@ -223,10 +225,8 @@ class Validator {
   static constexpr std::string_view kStopped = "stopped by --timeout or an interrupt";
 
   bool has_large_bound() const {
-    SourceModules sources;
-    load_source(job_.mapping.stem().string(), module_folders(job_), sources);
     return may_bound_stand_ins(config_.text) ||
-           std::ranges::any_of(sources, [](const auto& one) { return may_bound_stand_ins(one.second.text); });
+           std::ranges::any_of(sources_, [](const auto& one) { return may_bound_stand_ins(one.second.text); });
   }
 
   // TLC's last state, and then the furthest of each run. Nothing after an error.
@@ -321,6 +321,7 @@ class Validator {
   const TlcJob& job_;
   std::vector<std::string> command_;
   CheckConfig config_;
+  SourceModules sources_;
   std::map<fs::path, fs::path> copies_;  // what TLC reads in place of a module
   Validation all_;
   std::string doubt_;                   // why some run is undecided; the others are still checked
