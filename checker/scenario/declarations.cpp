@@ -5,6 +5,7 @@
 
 #include "checker/campaign/moves/moves.hpp"
 #include "checker/scenario/effects.hpp"
+#include "checker/scenario/typed.hpp"
 #include "checker/scenario/values.hpp"
 
 namespace parley::scenario {
@@ -41,8 +42,9 @@ std::string unfulfilled_misfit(const Term& names, const ProtocolTable& table) {
 }
 
 std::string unknown_name(const Step& step, const ProtocolTable& table) {
+  const Term term = lowered(step.term);
   const auto in_slot = [&](std::size_t slot) {
-    return misfit(step.term, *table.values[slot].type, step.action == Action::kSend);
+    return misfit(term, *table.values[slot].type, step.action == Action::kSend);
   };
   std::vector<std::string_view> known{kHandlersReturn.name};
   switch (step.action) {
@@ -55,14 +57,14 @@ std::string unknown_name(const Step& step, const ProtocolTable& table) {
     case Action::kExpectOutput:
       return in_slot(value_slot::kOutput);
     case Action::kExpectEffects:
-      return effects_misfit(step.term, table);
+      return effects_misfit(term, table);
     case Action::kExpectUnfulfilled:
-      return unfulfilled_misfit(step.term, table);
+      return unfulfilled_misfit(term, table);
     case Action::kFire:  // strategies have timers of their own
-      return step.term.text == "FaceTimer" || step.term.text == "ReleaseTimer" ? "" : in_slot(value_slot::kTimer);
+      return term.text == "FaceTimer" || term.text == "ReleaseTimer" ? "" : in_slot(value_slot::kTimer);
     case Action::kSend:
-      if (is_json_body(step.term, table)) return "";
-      return step.term.is_wildcard() ? "expected the message to send" : in_slot(value_slot::kMessage);
+      if (is_json_body(term, table)) return "";
+      return term.is_wildcard() ? "expected the message to send" : in_slot(value_slot::kMessage);
     default:
       return may_have_json_body(*table.values[value_slot::kMessage].type) ? "" : in_slot(value_slot::kMessage);
   }

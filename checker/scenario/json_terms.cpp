@@ -6,6 +6,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "checker/scenario/typed.hpp"
+
 namespace parley::scenario {
 namespace {
 
@@ -26,6 +28,13 @@ std::optional<Term> special_form(const std::string& name, const Term& inner) {
 
 std::string json_quoted(const std::string& text) {
   return nlohmann::json(text).dump(-1, ' ', true, nlohmann::json::error_handler_t::replace);
+}
+
+bool needs_map_form(const Term& term) {
+  return std::ranges::any_of(term.keys, [&](const Term& key) {
+    return key.shape > Term::Shape::kString || (key.is_none() && key.optionals > 0) ||
+           (term.sort == Term::Sort::kMap && key.text.starts_with('#'));
+  });
 }
 
 }  // namespace
@@ -49,22 +58,35 @@ std::optional<Term> itf_meaning(const Term& object) {
   return variant;
 }
 
+bool spells(const Term& key, const Term& pattern) {
+  if (key.shape != Term::Shape::kString) return false;
+  if (pattern.shape == Term::Shape::kTyped) return spells(key, lowered(pattern));
+  return pattern.is_word(key.text) && (pattern.optionals == 0 || !pattern.is_none());
+}
+
 std::string json_of(const Term& term) {
-  if (term.is_word("none")) return "null";
+  if (term.shape == Term::Shape::kTyped) return json_of(lowered(term));
+  if (term.is_none()) {
+    std::string text = "null";
+    for (std::size_t level = 0; level < term.optionals; ++level)
+      text = fmt::format(R"({{"tag":"Some","value":{}}})", text);
+    return text;
+  }
   if (term.shape == Term::Shape::kWord && nlohmann::json::accept(term.text)) return term.text;
   if (term.shape <= Term::Shape::kString) return json_quoted(term.text);
   std::vector<std::string> parts;
   parts.reserve(term.items.size());
   for (const Term& item : term.items) parts.push_back(json_of(item));
-  if (term.keys.empty() && (term.shape == Term::Shape::kList || !parts.empty()))
+  if (term.keys.empty() && (term.shape == Term::Shape::kList || term.sort == Term::Sort::kSet || !parts.empty()))
     return fmt::format("[{}]", fmt::join(parts, ","));
-  if (std::ranges::any_of(term.keys, [](const Term& key) { return key.shape > Term::Shape::kString; })) {
+  if (needs_map_form(term)) {
     for (std::size_t at = 0; at < parts.size(); ++at)
       parts[at] = fmt::format("[{},{}]", json_of(term.keys[at]), parts[at]);
     return fmt::format(R"({{"#map":[{}]}})", fmt::join(parts, ","));
   }
   const bool is_variant = !term.text.empty() && !term.is_exact();
-  const bool is_wrapper = is_variant && parts.size() == 1 && term.keys[0].text == "value";
+  const bool is_wrapper =
+      is_variant && term.sort != Term::Sort::kAlternative && parts.size() == 1 && term.keys[0].text == "value";
   for (std::size_t at = 0; at < parts.size() && !is_wrapper; ++at)
     parts[at] = fmt::format("{}:{}", json_quoted(term.keys[at].text), parts[at]);
   const std::string content = is_wrapper ? parts[0] : fmt::format("{{{}}}", fmt::join(parts, ","));

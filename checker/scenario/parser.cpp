@@ -9,6 +9,7 @@
 
 #include "checker/scenario/repetition.hpp"
 #include "checker/scenario/scenario.hpp"
+#include "checker/scenario/typed.hpp"
 #include "protocols/core/print.hpp"
 #include "support/error.hpp"
 #include "support/replace.hpp"
@@ -44,7 +45,11 @@ class ScenarioParser {
       read_items(Term::Shape::kList, "]", made);
     } else {
       accept(made.text = next_word());
-      if (accept("{")) read_items(Term::Shape::kBraces, "}", made);
+      if (!made.text.empty() && rest_.starts_with('(')) {
+        read_typed(made);
+      } else if (accept("{")) {
+        read_items(Term::Shape::kBraces, "}", made);
+      }
       if (made.is_word("")) fail("a value, such as Vote{view: 1}");
     }
     is_in_value_ = depth_ > 0;
@@ -205,16 +210,22 @@ class ScenarioParser {
     made.shape = shape;
     while (!accept(close)) {
       Term item = term();
-      const bool may_have_key = shape == Term::Shape::kBraces && made.keys.size() == made.items.size();
+      const bool may_have_key = shape != Term::Shape::kList && made.keys.size() == made.items.size();
       if (may_have_key && accept(":")) {
         made.keys.push_back(std::exchange(item, term()));
-      } else if (!made.keys.empty() || !made.text.empty()) {
+      } else if (!made.keys.empty() || (shape == Term::Shape::kBraces && !made.text.empty())) {
         fail("a colon after the field's name");
       }
       made.items.push_back(std::move(item));
       if (!accept(",") && !rest_.starts_with(close)) fail(fmt::format("a comma or {}", close));
     }
     --depth_;
+  }
+
+  void read_typed(Term& made) {
+    accept("(");
+    read_items(Term::Shape::kTyped, ")", made);
+    if (const std::string expected = expected_typed_form(made); !expected.empty()) fail(expected);
   }
 
   std::string rest_of_line() {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "checker/scenario/declarations.hpp"
+#include "checker/scenario/typed.hpp"
 #include "checker/scenario/values.hpp"
 
 namespace parley::scenario {
@@ -195,10 +196,11 @@ Obstacle Player::on_process(const Step& step, ProcessId id) {
   if (starts) {
     make(&step, id.value, [&] { run_.start(id); });
   } else if (step.action == Action::kSend) {
+    const Term term = lowered(step.term);
     for (const std::uint32_t from : step.from) {
-      const bool is_body = is_json_body(step.term, run_.config().table());
+      const bool is_body = is_json_body(term, run_.config().table());
       const Forgery forgery =
-          traffic.forge(is_body ? json_message(step.term, {from}, id, run_.space().n) : step.term, run_.config());
+          traffic.forge(is_body ? json_message(term, {from}, id, run_.space().n) : term, run_.config());
       if (!forgery.obstacle.empty()) return forgery.obstacle;
       if (run_.is_up(id)) make(&step, id.value, [&] { run_.inject({from}, id, forgery.message); });
     }

@@ -5,7 +5,9 @@
 
 #include "checker/scenario/declarations.hpp"
 #include "checker/scenario/effects.hpp"
+#include "checker/scenario/json_terms.hpp"
 #include "checker/scenario/player.hpp"
+#include "checker/scenario/typed.hpp"
 #include "checker/scenario/values.hpp"
 #include "support/error.hpp"
 
@@ -14,7 +16,10 @@ namespace {
 
 // The fields of `value` that the pattern asks about.
 Term asked_of(const Term& pattern, const Term& value) {
-  if (pattern.is_exact()) return value;
+  if (pattern.shape == Term::Shape::kTyped) return asked_of(lowered(pattern), value);
+  if (pattern.is_exact() || (value.sort == Term::Sort::kMap && pattern.sort == Term::Sort::kRecord) ||
+      itf_meaning(value))
+    return value;
   Term asked = pattern;
   for (std::size_t at = 0; at < pattern.keys.size(); ++at) {
     const Term* field = value.field(pattern.keys[at].text);
@@ -167,7 +172,7 @@ class ScenarioRun {
   void expect_unfulfilled(const Step& step) {
     const std::span<const PropertyInfo> properties = execution.config().table().facts.properties;
     const PropertySet unfulfilled = execution.world.monitor.unfulfilled();
-    Term names{Term::Shape::kBraces};
+    Term names{.shape = Term::Shape::kBraces, .sort = Term::Sort::kSet};
     for (std::size_t index = 0; index < properties.size(); ++index)
       if (unfulfilled.contains(index)) names.items.push_back(Term::word(properties[index].name));
     expect(step, matches(step.term, names), "the unfulfilled properties are " + format_term(names));

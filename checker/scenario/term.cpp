@@ -4,6 +4,8 @@
 #include <cctype>
 
 #include "checker/scenario/json_terms.hpp"
+#include "checker/scenario/pairing.hpp"
+#include "checker/scenario/typed.hpp"
 
 namespace parley::scenario {
 namespace {
@@ -20,9 +22,8 @@ std::string in_quotes(const std::string& text) {
   return out + '"';
 }
 
-// The keys of a JSON object are strings, whatever they stand for.
 bool key_matches(const Term& pattern, const Term& key) {
-  return matches(pattern, key) || (key.shape == Term::Shape::kString && pattern.is_word(key.text));
+  return matches(pattern, key) || spells(key, pattern);
 }
 
 bool has_entry(const Term& value, const Term& key, const Term& pattern) {
@@ -31,24 +32,10 @@ bool has_entry(const Term& value, const Term& key, const Term& pattern) {
   return false;
 }
 
-// Gives the pattern an element of its own, along an augmenting path of a bipartite matching.
-bool claim_element(const Term& pattern, const Term& set, std::vector<const Term*>& owners, std::vector<bool>& tried) {
-  for (std::size_t at = 0; at < owners.size(); ++at) {
-    if (tried[at] || !matches(pattern, set.items[at])) continue;
-    tried[at] = true;
-    if (owners[at] != nullptr && !claim_element(*owners[at], set, owners, tried)) continue;
-    owners[at] = &pattern;
-    return true;
-  }
-  return false;
-}
-
 bool set_matches(const Term& pattern, const Term& set) {
-  std::vector<const Term*> owners(set.items.size());
-  return pattern.items.size() == owners.size() && std::ranges::all_of(pattern.items, [&](const Term& item) {
-           std::vector<bool> tried(owners.size());
-           return claim_element(item, set, owners, tried);
-         });
+  return can_pair_off(pattern.items.size(), set.items.size(), [&](std::size_t one, std::size_t other) {
+    return matches(pattern.items[one], set.items[other]);
+  });
 }
 
 bool braces_match(const Term& pattern, const Term& value) {
@@ -123,20 +110,23 @@ bool is_literal(std::string_view text) {
 
 std::string format_term(const Term& term) {
   std::string out = term.shape == Term::Shape::kString ? in_quotes(term.text) : term.text;
-  if (term.shape >= Term::Shape::kList && (out.empty() || !term.items.empty())) {
-    out += term.shape == Term::Shape::kList ? '[' : '{';
+  for (std::size_t level = 0; level < term.optionals && term.is_none(); ++level) out.insert(0, "Some(").push_back(')');
+  if (term.shape == Term::Shape::kTyped || (term.shape >= Term::Shape::kList && (out.empty() || !term.items.empty()))) {
+    const char* brackets = term.shape == Term::Shape::kTyped ? "()" : term.shape == Term::Shape::kList ? "[]" : "{}";
+    out += brackets[0];
     for (std::size_t at = 0; at < term.items.size(); ++at) {
       if (at > 0) out += ", ";
       if (!term.keys.empty()) out += format_term(term.keys[at]) + ": ";
       out += format_term(term.items[at]);
     }
-    out += term.shape == Term::Shape::kList ? ']' : '}';
+    out += brackets[1];
   }
   for (const std::uint32_t signer : term.signers) out += " signed by p" + std::to_string(signer);
   return out;
 }
 
 bool matches(const Term& pattern, const Term& value) {
+  if (pattern.shape == Term::Shape::kTyped) return matches_typed(pattern, value);
   if (!pattern.signers.empty() && pattern.signers != value.signers) return false;
   if (!value.printed.empty() &&
       format_term({pattern.shape, pattern.text, pattern.items, pattern.keys}) == value.printed)

@@ -11,7 +11,18 @@ namespace parley::scenario {
 inline constexpr std::string_view kExactly = "exactly";
 
 struct Term {
-  enum class Shape : std::uint8_t { kWord, kString, kList, kBraces };
+  enum class Shape : std::uint8_t { kWord, kString, kList, kBraces, kTyped };  // the last has parentheses
+  // What the ordinary notation does not show, and only typed patterns ask about.
+  enum class Sort : std::uint8_t {
+    kUnknown,
+    kLeaf,
+    kSet,
+    kMap,
+    kRecord,
+    kAlternative,  // a struct in a variant; this and the following sorts have a tag
+    kBoxed,        // a variant whose payload stands in the field `value`
+    kBody,         // a JSON message
+  };
 
   Shape shape = Shape::kWord;
   std::string text = {};  // of braces: the name before them, if any
@@ -21,10 +32,13 @@ struct Term {
   std::string printed = {};                 // of bytes and digests: the word that explanations show instead
   std::string alias = {};                   // of Vote_2, the second of a variant's namesakes: Vote
   bool is_wrapper = false;                  // an inner struct of one field, for which explanations may show that field
+  Sort sort = Sort::kUnknown;
+  std::uint8_t optionals = 0;  // how many hold this value
 
   static Term word(std::string_view text) { return {Shape::kWord, std::string(text)}; }
   bool is_word(std::string_view wanted) const { return shape == Shape::kWord && text == wanted; }
   bool is_wildcard() const { return is_word("_"); }
+  bool is_none() const { return is_word("none") || is_word("null"); }
   // As in exactly{1: true}: a pattern that leaves out no entry.
   bool is_exact() const { return shape == Shape::kBraces && text == kExactly; }
   const Term* field(std::string_view name) const;

@@ -4,8 +4,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "checker/scenario/json_terms.hpp"
-#include "checker/scenario/scenario.hpp"
+#include "checker/scenario/typed.hpp"
 #include "net/world/trace.hpp"
 #include "protocols/core/reflect/access.hpp"
 
@@ -145,6 +144,21 @@ bool has_form(const Term& term, const Type& type) {
   return term.shape == Shape::kList && has_room(term.items.size());
 }
 
+// Whether only an ordinary pattern could match. What is built may leave out a payload.
+bool is_of_other_sort(const Term& term, const Type& type, bool is_built) {
+  using enum Term::Sort;
+  if (type.kind == Kind::kString) return term.sort == kLeaf && term.is_none();
+  if (type.kind != Kind::kStruct) return false;
+  return term.sort == kSet || (!is_built && term.sort != kUnknown && term.items.empty() && !type.parts.empty());
+}
+
+// What an optional holds; nothing if it is empty.
+std::optional<Term> content_of(Term term) {
+  if (term.is_word("none") && term.optionals == 0) return std::nullopt;
+  if (term.optionals > 0) --term.optionals;
+  return term;
+}
+
 // Null unless the type is a struct of one field, or an optional one.
 const Type* wrapper_in(const Type& type) {
   if (type.kind == Kind::kOptional) return wrapper_in(*type.parts[0]);
@@ -180,6 +194,8 @@ std::string item_misfit(const Term& term, std::size_t at, const Type& type, bool
 }
 
 std::string variant_misfit(const Term& term, const Type& type, bool is_built) {
+  if (term.sort == Term::Sort::kRecord && type.parts.size() > 1 && !is_built)
+    return wrong_form(term, type) + ", a record without a tag";
   std::string nearest;
   for (std::size_t index = 0; index < type.parts.size(); ++index) {
     const Term plain = as_alternative(term, type, index);
@@ -223,12 +239,6 @@ void build_items(const Term& term, reflect::Ref value, Quote quote) {
   }
 }
 
-bool has_string_field(const Type& type, std::string_view name) {
-  if (type.kind != Kind::kStruct) return false;
-  const std::size_t index = field_index(type, Term::word(name));
-  return index < type.parts.size() && type.parts[index]->kind == Kind::kString;
-}
-
 Term hex_term(reflect::ConstRef value) {
   std::vector<std::uint8_t> bytes;
   if (value.type->kind == Kind::kBytes) bytes = reflect::as<std::vector<std::uint8_t>>(value);
@@ -248,10 +258,15 @@ Term full_term(reflect::ConstRef value) {
   if (type.kind == Kind::kProcessSet)
     reflect::as<ProcessSet>(value).for_each([&](ProcessId id) { term.items.push_back(Term::word(to_text(id))); });
   const bool is_map = type.kind == Kind::kOrdered && type.parts.size() == 2;
+  if (type.kind == Kind::kOrdered || type.kind == Kind::kProcessSet)
+    term.sort = is_map ? Term::Sort::kMap : Term::Sort::kSet;
   reflect::for_each_part(value, [&](reflect::ConstRef part) {
     Term& item = (is_map && term.keys.size() == term.items.size() ? term.keys : term.items).emplace_back(term_of(part));
     item.is_wrapper = type.kind != Kind::kVariant && type.kind < Kind::kSigned && wrapper_in(*part.type) != nullptr &&
                       item.items.size() == 1;
+    if (type.kind == Kind::kOptional) ++item.optionals;
+    if (type.kind == Kind::kVariant && type.parts.size() > 1 && !struct_name(*part.type).empty())
+      item.sort = Term::Sort::kAlternative;
   });
   if (type.kind == Kind::kSigned)
     term.items[0].signers.push_back(reflect::as<ProcessId>(reflect::Fields(value)[1]).value);
@@ -278,61 +293,13 @@ Term term_of(reflect::ConstRef value) {
   return term;
 }
 
-bool may_have_json_body(const Type& message) {
-  return has_string_field(message, "body");
-}
-
-bool reports_json_state(const ProtocolTable& table) {
-  const Type& state = *table.values[value_slot::kState].type;
-  return may_have_json_body(*table.values[value_slot::kMessage].type) && state.kind == Kind::kVariant &&
-         has_string_field(*state.parts[0], "state");
-}
-
-bool is_json_body(const Term& term, const ProtocolTable& table) {
-  return reports_json_state(table) && !term.text.empty() && !term.is_wildcard() && !term.is_exact() &&
-         term.signers.empty() && term.text != table.values[value_slot::kMessage].type->name;
-}
-
-Term json_message(Term body, ProcessId from, ProcessId to, std::uint32_t nodes) {
-  const auto name = [&](ProcessId id) {
-    return Term::word(id.value < nodes ? fmt::format("n{}", id.value) : fmt::format("c{}", id.value - nodes + 1));
-  };
-  body.shape = Shape::kBraces;
-  body.keys.insert(body.keys.begin(), Term::word("type"));
-  body.items.insert(body.items.begin(), Term{Shape::kString, std::exchange(body.text, "")});
-  return {Shape::kBraces,
-          "",
-          {Term{Shape::kString, json_of(body)}, name(from), name(to)},
-          {Term::word("body"), Term::word("src"), Term::word("dest")}};
-}
-
-Term state_term(reflect::ConstRef state, const ProtocolTable& table) {
-  Term whole = term_of(state);
-  const Term* text = reports_json_state(table) ? whole.field("state") : nullptr;
-  return text == nullptr ? whole : parse_term(text->text).value_or(whole);
-}
-
-Term message_term(reflect::ConstRef message) {
-  const auto is_plain = [](const Term& name) {
-    return !name.text.empty() && std::ranges::all_of(name.text, is_word_character);
-  };
-  Term whole = term_of(message);
-  const Term* text = may_have_json_body(*message.type) ? whole.field("body") : nullptr;
-  const Term body = text == nullptr ? Term{} : parse_term(text->text).value_or(Term{});
-  const Term* kind = body.field("type");
-  if (kind == nullptr || !is_plain(*kind)) return whole;
-  Term named{Shape::kBraces, kind->text};
-  for (std::size_t at = 0; at < body.keys.size(); ++at) {
-    if (&body.items[at] == kind) continue;
-    named.keys.push_back(is_plain(body.keys[at]) ? Term::word(body.keys[at].text) : body.keys[at]);
-    named.items.push_back(body.items[at]);
-  }
-  return named;
-}
-
 std::string misfit(const Term& term, const Type& type, bool is_built) {
   if (term.is_wildcard() && term.signers.empty()) return "";
-  if (type.kind == Kind::kOptional) return term.is_word("none") ? "" : misfit(term, *type.parts[0], is_built);
+  if (term.shape == Shape::kTyped) return misfit(lowered(term), type, is_built);
+  if (type.kind == Kind::kOptional) {
+    const std::optional<Term> content = content_of(term);
+    return content ? misfit(*content, *type.parts[0], is_built) : "";
+  }
   if (type.kind == Kind::kVariant) return variant_misfit(term, type, is_built);
   if (type.kind == Kind::kSigned) {
     if (is_built && term.signers.empty())
@@ -342,6 +309,8 @@ std::string misfit(const Term& term, const Type& type, bool is_built) {
   if (term.shape == Shape::kWord && term.text.starts_with('#') && is_abbreviated(type))
     return is_built ? term.text + " only abbreviates a value; to send it, write it in full" : "";
   if (!has_form(term, type)) return wrong_form(term, type);
+  if (is_of_other_sort(term, type, is_built))
+    return wrong_form(term, type) + (type.parts.empty() ? "" : ", which has none of its fields");
   if (!term.signers.empty()) return fmt::format("{} is not signed here", type.name);
   for (std::size_t at = 0; at < term.items.size(); ++at)
     if (std::string why = item_misfit(term, at, type, is_built); !why.empty()) return why;
@@ -351,13 +320,15 @@ std::string misfit(const Term& term, const Type& type, bool is_built) {
 void build_value(const Term& term, reflect::Ref value, Quote quote) {
   const Type& type = *value.type;
   if (term.is_wildcard() && term.signers.empty()) return;
+  if (term.shape == Shape::kTyped) return build_value(lowered(term), value, quote);
   if (type.kind <= Kind::kProcess) return reflect::store(value, scalar_in(term, type).value_or(0));
   if (is_hex(term, type)) return build_bytes(hex_in(term).value_or(Bytes{}), value);
   if (type.kind == Kind::kString) {
     reflect::as<std::string>(value) = term.text;
   } else if (type.kind == Kind::kOptional) {
-    type.reset(value.data, term.is_word("none") ? 0 : 1);
-    reflect::for_each_part(value, [&](reflect::Ref part) { build_value(term, part, quote); });
+    const std::optional<Term> content = content_of(term);
+    type.reset(value.data, content ? 1 : 0);
+    reflect::for_each_part(value, [&](reflect::Ref part) { build_value(*content, part, quote); });
   } else if (type.kind == Kind::kVariant) {
     std::size_t index = 0;
     while (!misfit(as_alternative(term, type, index), *type.parts[index], true).empty()) ++index;

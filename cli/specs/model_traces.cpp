@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "checker/scenario/typed.hpp"
 #include "cli/specs/context.hpp"
 #include "experiment/specs/script.hpp"
 #include "support/error.hpp"
@@ -160,7 +161,7 @@ class ModelTraceTest {
       const bool drives = step.action <= Action::kStop || step.action == Action::kRun || step.action == Action::kAt;
       if (drives && line.state > 0) ++steps_;
       forbids_others_ = forbids_others_ || step.action == Action::kExpectOther;
-      const bool can_fail = step.action != Action::kExpectState || !fits_every_state(step.term);
+      const bool can_fail = step.action != Action::kExpectState || !fits_every_state(lowered(step.term));
       if (step.is_expectation() && can_fail && line.depends_on_model && steps_ > steps_before) ++comparisons_;
     }
   }

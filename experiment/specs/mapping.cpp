@@ -154,9 +154,9 @@ std::size_t find_outside(std::string_view text, std::string_view wanted) {
     if (next == '"') is_quoted = !is_quoted;
     if (is_quoted) {
       at += next == '\\' ? 1 : 0;
-    } else if (next == '[' || next == '{') {
+    } else if (next == '[' || next == '{' || next == '(') {
       ++depth;
-    } else if ((next == ']' || next == '}') && depth > 0) {
+    } else if ((next == ']' || next == '}' || next == ')') && depth > 0) {
       --depth;
     }
   }

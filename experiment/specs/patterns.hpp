@@ -10,8 +10,10 @@ namespace parley::specs {
 
 using Renamings = std::map<std::string, scenario::Term>;
 
-// A map matches only one with the same keys, but a record matches a struct with further fields. Throws
-// std::invalid_argument for a value that the model's tool could not write.
+// What stands inside itf.value(...). Throws std::invalid_argument for a value that the model's tool could not write.
+scenario::Term typed_content_of(const Value& value, const Renamings& renamed);
+
+// The same as an ordinary pattern, which also matches some values of other types.
 scenario::Term pattern_of(const Value& value, const Renamings& renamed);
 
 // The same value for a `set` line.

@@ -6,7 +6,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "experiment/specs/patterns.hpp"
+#include "checker/scenario/typed.hpp"
+#include "experiment/specs/splicing.hpp"
 #include "support/error.hpp"
 #include "support/text_file.hpp"
 
@@ -143,16 +144,22 @@ class ScriptWriter {
     const std::string plain = substitute(text, {});
     std::optional<scenario::Term> term = scenario::parse_term(plain);
     if (!term) expected("a value, found " + plain);
+    if (term->is_word("none")) return typed_form(scenario::kTypedValue, *term);  // it differs from Some(None)
     return *std::move(term);
   }
 
   bool holds(const Qualifier& condition) {
     const scenario::Term left = model_term(condition.left);
     const scenario::Term right = model_term(condition.right);
-    if (condition.kind == Qualifier::Kind::kIfIs) return matches(right, left);
-    if (right.shape < scenario::Term::Shape::kList) expected("a set, list or map after in, found " + right.text);
-    return std::ranges::any_of(right.keys.empty() ? right.items : right.keys,
-                               [&](const scenario::Term& member) { return matches(left, member); });
+    if (condition.kind == Qualifier::Kind::kIfIs) return matches(right, lowered(left));
+    const scenario::Term all = lowered(right);
+    if (all.shape < scenario::Term::Shape::kList) expected("a set, list or map after in, found " + all.text);
+    // A mapping's own {} may be a set.
+    const bool is_empty_set = left.text == scenario::kTypedSet && left.items.empty();
+    return std::ranges::any_of(all.keys.empty() ? all.items : all.keys, [&](const scenario::Term& member) {
+      return matches(left, member) ||
+             (is_empty_set && member.sort == scenario::Term::Sort::kUnknown && format_term(member) == "{}");
+    });
   }
 
   std::string substitute(std::string_view rest, const Renamings& renamed) {
@@ -163,9 +170,8 @@ class ScriptWriter {
       if (!is_quoted && (is_process || rest.front() == '$')) {
         rest.remove_prefix(is_process ? 1 : 0);
         const Value& value = take_reference(rest, state_);
-        out += is_setting
-                   ? json_setting(value, renamed)
-                   : format_term(is_process ? pattern_of(as_processes(value), renamed) : pattern_of(value, renamed));
+        out += is_setting ? json_setting(value, renamed)
+                          : spliced(is_process ? as_processes(value) : value, renamed, out, rest);
         continue;
       }
       if (rest.front() == '"') is_quoted = !is_quoted;
@@ -196,7 +202,7 @@ class ScriptWriter {
       const std::size_t close = find_outside(rest, "]");
       constexpr int kDeepest = 16;
       if (close == std::string_view::npos || ++depth_ > kDeepest) expected("a key and a closing ]");
-      value = &entry_of(*value, format_term(model_term(rest.substr(0, close))));
+      value = &entry_of(*value, format_term(lowered(model_term(rest.substr(0, close)))));
       --depth_;
       rest.remove_prefix(close + 1);
     }

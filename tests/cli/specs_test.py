@@ -30,6 +30,10 @@ def replaced(text, *pairs):
     return text
 
 
+def variant(tag, *payload):
+    return {"tag": tag, "value": payload[0] if payload else {"#tup": []}}
+
+
 def lines_of(file):
     return [json.loads(line) for line in file.read_text().splitlines()]
 
@@ -193,6 +197,34 @@ class Mappings(ProgramTest):
         self.check(1, "p1 has State{known: Durable{vote: true}}", self.HEAD + self.ASK + self.COMPARE, vote=False)
         self.check(0, "", self.HEAD + 'value "y e s" = true\n' + self.ASK + self.COMPARE, vote="y e s")
 
+    def test_a_message_is_compared_with_its_tag_and_payload(self):
+        for status, text, pattern, value in (
+            (0, "", "$v", variant("Vote", {"yes": True})), (1, "", "$v", variant("Vote", {"yes": False})),
+            (2, "none of its fields", "$v", variant("Vote")), (0, "", "$v{}", variant("Vote")), (0, "", "$v", "Vote"),
+            (2, "without a tag", "$v", {"yes": True}), (0, "", "Vote$v", {"yes": True}),
+            (1, "", "Vote $v", {"yes": False}), (2, "expected one of", "$v", {"#set": []}),
+        ):
+            for line in ("message p1 -> p0 %s", "effects p1 [_, _, {send: %s, to: p0}, _]"):
+                with self.subTest(line % pattern, value=value):
+                    self.check(status, text, self.HEAD + self.ASK + "expect " + line % pattern, v=value)
+
+    def test_a_state_is_compared_by_type(self):
+        for status, pattern, value in ((0, "{known: {decision: $v}}", variant("None")),
+                                       (2, "{known: {decision: $v}}", variant("Some", variant("None"))),
+                                       (2, "{known: $v}", {"#set": []}), (2, "{known: $v}", "Durable"),
+                                       (0, "{known: $v}", "Any"), (0, "$v", {"yes": {"#set": []}})):
+            with self.subTest(pattern, value=value):
+                self.check(status, "", f"{self.HEAD}value Any = Durable{{}}\n{self.ASK}expect state p1 {pattern}", v=value)
+
+    def test_conditions_and_keys_are_typed(self):
+        none, some = variant("None"), variant("Some", variant("None"))
+        true = ("$none is none", "$some is Some(none)", "$held is Held", "$held is $held", "$some in $map",
+                "$map[$some] is 2", "$map[none] is 1", "$empty in [{}]", "$held in {Held{value: 2}}", "n$node is n1")
+        false = ("$some is none", "$none is $some", "p$some is none", "$none in {$some}", "$held is $empty")
+        lines = "".join(f"if {wrong}: expect state p0 {{yes: {{}}}}\n" for wrong in (*false, *("not " + c for c in true)))
+        self.check(0, "", self.HEAD + self.ASK + lines + self.COMPARE, none=none, some=some, held=variant("Held", 2),
+                   empty={"#set": []}, map={"#map": [[none, 1], [some, 2]]})
+
     def test_an_impossible_step_is_a_departure(self):
         self.check(1, "no such message from p0 to p1", self.HEAD + self.ASK + "  deliver p0 -> p1\n" + self.COMPARE)
 
@@ -274,24 +306,38 @@ from parley_node import Node, run
 class Cell(Node):
     def start(self): self.value = json.loads(sys.argv[1])
     def describe(self): return {"value": self.value}
-    def on_write(self, request): self.value = request.body.get("value", self.value)
+    def on_write(self, request):
+        self.value = request.body.get("value", self.value)
+        self.send(request.src, {"type": "told", "value": self.value})
+        self.send(request.src, {"type": "done", "msg_id": 1})
 run(Cell)
 """
 
-    def check(self, status, model, code, start=""):
+    def check(self, status, model, code, start="", expect="state p0 {value: $v}"):
         self.write("cell.py", self.CELL).chmod(0o755)
         states = [{"mbt::actionTaken": "go", "v": model}, {"mbt::actionTaken": "go"}]
         trace = self.write("t.itf.json", json.dumps({"params": ["v"], "states": states}))
         mapping = self.write("m.mapping", "set protocol=foreign\nset n=1\nset t=0\nbyzantine p1\n"
                              'set parameters={"workload": "lin-kv", "deterministic": true}\n'
-                             + start + "\non go\n  send p1 -> p0 write\n  expect state p0 {value: $v}\n")
+                             + start + "\non go\n  send p1 -> p0 write\n  expect " + expect)
         self.parley(status, "", "test", trace, "--mapping", mapping, "--bin=./cell.py", "--arg", " " + json.dumps(code))
 
     def test_values_of_different_types_differ(self):
         for model, code in ((7, "7"), ("7", 7), (True, "true"), ("true", True), ("null", None), ("\r", "r"),
+                            (variant("Held"), variant("Held", 2)), ("Held", variant("Held", 2)),
+                            ({"#set": []}, variant("Held", 2)), ({"by": 2}, variant("Held", {"by": 2})),
+                            (variant("Some", variant("None")), None), (variant("None"), variant("Some", None)),
                             ({"tag": "Held", "value": 2}, {"tag": "Held", "value": 3})):
             with self.subTest(model):
                 self.check(1, model, code)
+
+    def test_effects_are_typed(self):
+        for status, model, effects in ((0, variant("told", variant("Held", 2)), "{send: $v}, _"),
+                                       (1, variant("told", variant("Held")), "{send: $v}, _"),
+                                       (1, variant("told"), "{send: $v}, _"), (1, {"#set": []}, "{send: $v}, _"),
+                                       (1, {"msg_id": 1}, "_, {send: $v}"), (0, variant("done"), "_, {send: $v}")):
+            with self.subTest(model):
+                self.check(status, model, variant("Held", 2), expect=f"effects p0 [{effects}]")
 
     def test_equal_values_match_and_reach_the_node(self):
         held, text = {"tag": "Held", "value": {"by": [2]}}, "Z\u00fcrich \U0001f600\r"
@@ -300,6 +346,8 @@ run(Cell)
                             ({"tag": "None", "value": {"#tup": []}}, None),
                             ({"#map": [[{"#tup": [1, 2]}, 3]]}, {"#map": [[[1, 2], 3]]}),
                             ({"tag": "Held", "value": {"#map": [[1, 2]]}}, {"tag": "Held", "value": {"1": 2}}),
+                            (variant("Some", variant("None")), variant("Some", None)), ({"#set": []}, []),
+                            (variant("Held", {"value": 2}), variant("Held", {"value": 2})),
                             ({"tag": "Idle", "value": "U_OF_UNIT"}, "Idle"),
                             ({"tag": "Idle", "value": {"tag": "UNIT"}}, "Idle")):
             with self.subTest(model):

@@ -30,6 +30,8 @@ std::vector<Input> fuzz_seeds() {
   return {
       input_of("scenario 1\nexperiment e.json # why\nset a={\"b\": \"#\"}\nbyzantine p0\nclock p1 0.5\nsever p0 | p1"),
       input_of("deliver p0,p1 -> p2 Vote{view: -1, colour: Red} nth=2 choices=1,2 jitter=3 cut=1\nrun 2\nat 3.25"),
+      input_of("send p0 -> p1 Vote({colour: Some(Red)}) signed by p0\nfire p0 itf.value([itf.like(A{b: _})])\n"
+               "send p0 -> p1 Mixture({seen: itf.set(1), names: itf.map([p1, true]: a)})"),
       input_of("hold * -> p1\nrelease\npartition p0 | p1,p2\nheal\nrun until quiet\nfire * _\nexpect no output p1 7"),
       input_of("send p0 -> * Mixture{votes: [{view: 1} signed by p1,\n_], names: {[p1, true]: \"a\\x00\\\"\"},\n"
                "seen: {2, 1}, who: {p0, p70}, digest: 0x01ff, bytes: 0x}\nexpect agreement")};
@@ -47,6 +49,7 @@ void check_building(const scenario::Term& term) {
   const scenario::Term whole = scenario::term_of(reflect::const_ref(message));
   const scenario::Term read = scenario::parse_term(format_term(whole)).value_or(scenario::Term{});
   check(matches(read, whole) && matches(summary_of(whole), whole), "a value matches its text and its summary");
+  matches(term, whole);  // must return for any pattern
   check(equal(built_from(read), message), "a value survives its text");
 }
 

@@ -1,7 +1,9 @@
 // Any text: an ITF trace whose values survive being written and read, or an InputError.
 #include <stdexcept>
 
+#include "checker/scenario/json_terms.hpp"
 #include "checker/scenario/scenario.hpp"
+#include "checker/scenario/typed.hpp"
 #include "experiment/specs/itf.hpp"
 #include "experiment/specs/patterns.hpp"
 #include "support/error.hpp"
@@ -19,6 +21,12 @@ void check_pattern(const specs::Value& value) try {
   const std::string text = format_term(specs::pattern_of(value, {}));
   const std::optional<scenario::Term> read = scenario::parse_term(text);
   check(read.has_value() && format_term(*read) == text, "a value stays one pattern, whatever its strings hold");
+  const auto typed =
+      scenario::parse_term(format_term(typed_form(scenario::kTypedValue, specs::typed_content_of(value, {}))));
+  check(typed.has_value() && matches(*typed, lowered(*typed)), "a typed pattern matches its own value");
+  for (const std::string& json : {to_json_text(value, specs::Notation::kItf), json_of(*typed)})
+    if (const auto reported = scenario::parse_term(json))
+      check(matches(*typed, *reported), "a node may report a value as ITF writes it, or as it was sent");
 } catch (const std::invalid_argument&) {
   // The value has no pattern, which a mapping that uses it reports.
 }
