@@ -214,14 +214,15 @@ class Mappings(ProgramTest):
                                        (2, "{known: $v}", {"#set": []}), (2, "{known: $v}", "Durable"),
                                        (0, "{known: $v}", "Any"), (0, "$v", {"yes": {"#set": []}})):
             with self.subTest(pattern, value=value):
-                self.check(status, "", f"{self.HEAD}value Any = Durable{{}}\n{self.ASK}expect state p1 {pattern}", v=value)
+                mapping = self.HEAD + "value Any = Durable{}\n" + self.ASK + "expect state p1 " + pattern
+                self.check(status, "", mapping, v=value)
 
     def test_conditions_and_keys_are_typed(self):
         none, some = variant("None"), variant("Some", variant("None"))
         true = ("$none is none", "$some is Some(none)", "$held is Held", "$held is $held", "$some in $map",
                 "$map[$some] is 2", "$map[none] is 1", "$empty in [{}]", "$held in {Held{value: 2}}", "n$node is n1")
         false = ("$some is none", "$none is $some", "p$some is none", "$none in {$some}", "$held is $empty")
-        lines = "".join(f"if {wrong}: expect state p0 {{yes: {{}}}}\n" for wrong in (*false, *("not " + c for c in true)))
+        lines = "".join(f"if {no}: expect state p0 {{yes: {{}}}}\n" for no in (*false, *("not " + c for c in true)))
         self.check(0, "", self.HEAD + self.ASK + lines + self.COMPARE, none=none, some=some, held=variant("Held", 2),
                    empty={"#set": []}, map={"#map": [[none, 1], [some, 2]]})
 
