@@ -204,7 +204,7 @@ class Mappings(ProgramTest):
             (2, "without a tag", "$v", {"yes": True}), (0, "", "Vote$v", {"yes": True}),
             (1, "", "Vote $v", {"yes": False}), (2, "expected one of", "$v", {"#set": []}),
         ):
-            for line in ("message p1 -> p0 %s", "effects p1 [_, _, {send: %s, to: p0}, _]"):
+            for line in ("message p1 -> p0 %s", "effects p1 [_, _, {send: %s, to: p0}]"):
                 with self.subTest(line % pattern, value=value):
                     self.check(status, text, self.HEAD + self.ASK + "expect " + line % pattern, v=value)
 
