@@ -208,6 +208,9 @@ void add_heavy_runs(faults::CampaignResult heavy, faults::CampaignResult& all) {
   all.shrink_seconds += heavy.shrink_seconds;
   all.out_of_time = heavy.out_of_time;
   all.coverage.merge(heavy.coverage);
+  // The first limit begins with the number of runs, and says what ended them.
+  world::Scope::Item& ending = all.scope.limits.front() = heavy.scope.limits.front();
+  ending.text.replace(0, ending.text.find(' '), std::to_string(all.coverage.runs));
   for (const world::Scope::Item& limit : heavy.scope.limits) {
     const auto known = std::ranges::find(all.scope.limits, limit.name, &world::Scope::Item::name);
     if (known == all.scope.limits.end()) {

@@ -164,9 +164,10 @@ TEST_F(Traced, TheLastRunsHaveTheLoadOfRealTime) {
   const std::string marks = "    result = {}; len(elements) > 128 and open('" + path("large") + "', 'w')";
   expect(traced(patched(kSet, "    result = {}", marks), options + " --rate 10"), 0);
   EXPECT_FALSE(std::filesystem::exists(path("large")));
-  expect(traced(path("node"), options), 0, "up to 50 requests per second");
+  const Finished mixed = traced(path("node"), options);
+  expect(mixed, 0, "limits: 5 sampled runs, ended by --budget");
+  expect(mixed, 0, "up to 50 requests per second");
   EXPECT_TRUE(std::filesystem::exists(path("large")));
-  EXPECT_EQ(metric("runs"), 5);
   const std::string bin = patched(kSet, "    result = {}", "    result = {}; assert max(elements, default=0) < 300");
   expect(traced(bin, options), 1, "AssertionError");
   expect(replay(bin), 1, "AssertionError");
