@@ -153,7 +153,7 @@ class QuintTraces(ProgramTest):
         self.expect_followed("--mapping", self.MAPPING, "--source", source)
         # Without the protocol's own invariants, which would notice the first bug before the model does.
         mapping = self.write("m.mapping", "expect agreement\n" + self.MAPPING.read_text())
-        for bug, text in ((1, "vote: none"), (2, "Vote{yes: false}"), (3, "State{yes: {p0}}")):
+        for bug, text in ((1, "vote: none"), (2, "Vote({yes: false})"), (3, "State{yes: {p0}}")):
             broken = ["--source", source, "--set", f"parameters/timeout_ticks={bug}"]
             self.expect_departure(text, mapping, broken, ["--source", source, "--set=parameters/timeout_ticks=9"])
 
@@ -169,7 +169,7 @@ class QuintTraces(ProgramTest):
 
     def test_departures_of_the_python_node(self):
         for change, text in ((('self.persist("vote", yes)', "pass"), "vote: null"),
-                             (("bool(self.vote)}", "self.vote is not False}"), "vote{yes: false}"),
+                             (("bool(self.vote)}", "self.vote is not False}"), "vote({yes: false})"),
                              (("self.agreed.add(vote.src)", "self.agreed.add(self.id)"), "{agreed: [0]}")):
             node = self.write("node.py", replaced(NODE.read_text(), change))
             node.chmod(0o755)
