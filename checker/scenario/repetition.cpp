@@ -74,8 +74,8 @@ class Unroller {
         ends_[begun.back()] = line;
         begun.pop_back();
       }
-      for (std::size_t at = 0; (at = find_in_code(rest_, "[]{}")) < rest_.size(); rest_.remove_prefix(at + 1))
-        brackets += rest_[at] == '[' || rest_[at] == '{' ? 1 : -1;
+      for (std::size_t at = 0; (at = find_in_code(rest_, "[]{}()")) < rest_.size(); rest_.remove_prefix(at + 1))
+        brackets += rest_[at] == '[' || rest_[at] == '{' || rest_[at] == '(' ? 1 : -1;
     }
     if (begun.empty()) return;
     open(begun.back());
