@@ -7,18 +7,27 @@
 namespace parley::explain {
 namespace {
 
-// Each field, and then those inside it. Lists, maps and signed values count as a whole.
+// Each field, and then those inside it. Lists, sets and signed values count as a whole.
 void for_each_field(reflect::Ref value, const std::string& path,
                     FunctionRef<void(const std::string&, reflect::Ref)> visit) {
   using reflect::Kind;
   if (value.type->kind == Kind::kVariant || value.type->kind == Kind::kOptional)
     return reflect::for_each_part(value, [&](reflect::Ref inner) { for_each_field(inner, path, visit); });
-  if (value.type->kind != Kind::kStruct) return;
-  const reflect::Fields fields(value);
-  for (std::size_t at = 0; at < fields.size(); ++at) {
-    const std::string inner = path + (path.empty() ? "" : ".") + std::string(value.type->names[at]);
-    visit(inner, fields[at]);
-    for_each_field(fields[at], inner, visit);
+  const auto enter = [&](const std::string& name, reflect::Ref inner) {
+    visit(path + name, inner);
+    for_each_field(inner, path + name, visit);
+  };
+  if (value.type->kind == Kind::kStruct) {
+    const reflect::Fields fields(value);
+    for (std::size_t at = 0; at < fields.size(); ++at)
+      enter((path.empty() ? "" : ".") + std::string(value.type->names[at]), fields[at]);
+  } else if (value.type->kind == Kind::kPerProcess) {
+    const reflect::Elements elements(value);
+    for (std::size_t at = 0; at < elements.size(); ++at) enter("[" + std::to_string(at) + "]", elements[at]);
+  } else if (value.type->kind == Kind::kOrdered && value.type->parts.size() == 2) {
+    value.type->rewrite_entries(value.data, [&](void* key, void* mapped) {
+      enter("[" + reflect::text_of({value.type->parts[0], key}) + "]", {value.type->parts[1], mapped});
+    });
   }
 }
 
@@ -27,44 +36,55 @@ struct FieldHistory {
   const reflect::Type* type = nullptr;
   Bytes now = {};
   std::optional<Bytes> before = {};  // its last change
+  std::size_t last_seen = 0;         // a step; the entry of a map may be erased
 };
+
+// Tables have more entries than the budget can try, so those come last, except for their flags. Otherwise the latest
+// change comes first, and of it the innermost field.
+auto priority_of(const FieldHistory& history) {
+  const std::string& path = history.field.path;
+  const bool is_flag = history.type->kind == reflect::Kind::kBool || history.type->kind == reflect::Kind::kEnum;
+  return std::tuple(is_flag || path.find('[') == std::string::npos, history.field.step, std::ranges::count(path, '.'));
+}
 
 class UndoExperiments {
  public:
   UndoExperiments(const Script& script, PropertySet unfulfilled, std::size_t settled)
       : script_(script), unfulfilled_(unfulfilled), settled_(std::min(settled, script.events.size())) {}
 
-  // The fields that keep their value once the run has settled; the latest change first, and of it the innermost field.
+  // The fields that keep their value once the run has settled.
   std::vector<FieldHistory> lasting_changes() {
     std::map<std::pair<ProcessId, std::string>, FieldHistory> histories;
+    std::map<ProcessId, std::size_t> last_steps;
     const bool is_whole = with_run([&](NeighbourRun& run) {
       for (const ScriptEvent& event : script_.events) {
         cues_.push_back(run.execute(event));
         if (!script_.correct.contains(event.process) || event.kind == world::EventKind::kCrash) continue;
+        const std::size_t step = last_steps[event.process] = cues_.size() - 1;
         for_each_field(state_in(run, event.process), "", [&](const std::string& path, reflect::Ref value) {
           FieldHistory& history = histories[{event.process, path}];
+          history.last_seen = step;
           Bytes now = reflect::bytes_of(reflect::to_const(value));
           if (history.type == value.type && history.now == now) return;
-          history = {{cues_.size() - 1, event.process.value, path},
+          history = {{step, event.process.value, path},
                      value.type,
                      std::move(now),
-                     history.type == value.type ? std::optional(history.now) : std::nullopt};
+                     history.type == value.type ? std::optional(history.now) : std::nullopt,
+                     step};
         });
       }
       losses_ = run.undelivered();
     });
     std::vector<FieldHistory> lasting;
     for (auto& [key, history] : histories)
-      if (is_whole && history.before && history.field.step < settled_) lasting.push_back(std::move(history));
-    std::ranges::stable_sort(lasting, std::greater(), [](const FieldHistory& history) {
-      return std::pair(history.field.step, std::ranges::count(history.field.path, '.'));
-    });
+      if (is_whole && history.before && history.field.step < settled_ && history.last_seen == last_steps[key.first])
+        lasting.push_back(std::move(history));
+    std::ranges::stable_sort(lasting, std::greater(), priority_of);
     return lasting;
   }
 
   // Fills in the values of the field. With none, this is the control.
   bool makes_progress(FieldHistory* undone) {
-    constexpr std::size_t kFurtherSteps = 400;
     bool is_fulfilled = false;
     with_run([&](NeighbourRun& run) {
       for (std::size_t at = 0; at < settled_; ++at) {
@@ -73,9 +93,7 @@ class UndoExperiments {
       }
       run.lose(losses_);
       stop_byzantine(run);
-      Rng rng(1);
-      run.complete(kFurtherSteps, rng);
-      is_fulfilled = !run.observed.fails;
+      is_fulfilled = completes(run);
     });
     return is_fulfilled;
   }
@@ -85,6 +103,20 @@ class UndoExperiments {
  private:
   static reflect::Ref state_in(NeighbourRun& run, ProcessId id) {
     return run.script_world().state_to_alter(id).honest.ref();
+  }
+
+  // The rest of a workload may be long, so the run goes on while its outputs change the monitor.
+  static bool completes(NeighbourRun& run) {
+    constexpr std::size_t kStretch = 400;  // steps
+    constexpr int kMostStretches = 16;
+    Rng rng(1);
+    for (int stretch = 0; stretch < kMostStretches; ++stretch) {
+      const std::uint64_t before = hash64(run.script_world().monitor());
+      run.complete(kStretch, rng);
+      if (!std::exchange(run.observed.fails, false)) return true;
+      if (hash64(run.script_world().monitor()) == before) break;
+    }
+    return false;
   }
 
   // Beyond the script they would follow the protocol, and so end the stall themselves.
@@ -137,10 +169,10 @@ std::vector<BlockingField> find_blocking_fields(const Script& script, PropertySe
   if (changes.empty() || experiments.makes_progress(nullptr)) return found;
   for (FieldHistory& change : changes) {
     if (found.size() == kMostShown || !experiments.may_go_on(budget)) break;
-    if (!found.empty() && found.back().step == change.field.step) continue;
+    if (std::ranges::count(found, change.field.step, &BlockingField::step) > 0) continue;
     if (experiments.makes_progress(&change)) found.push_back(change.field);
   }
-  std::ranges::reverse(found);
+  std::ranges::sort(found, {}, &BlockingField::step);
   return found;
 }
 
