@@ -11,11 +11,11 @@ import json
 import os
 import subprocess
 import sys
-import tomllib
 from collections import Counter
 from dataclasses import dataclass
 from pathlib import Path
 
+import tomllib
 from campaign import (
     PROGRAM,
     ROOT,

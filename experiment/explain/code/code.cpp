@@ -6,6 +6,7 @@
 #include "experiment/explain/causality.hpp"
 #include "experiment/explain/code/blocking_fields.hpp"
 #include "experiment/explain/code/suspects.hpp"
+#include "experiment/explain/tampering.hpp"
 #include "experiment/modules/probes.hpp"
 #include "experiment/modules/registry.hpp"
 #include "net/world/replay.hpp"
@@ -119,6 +120,18 @@ std::size_t comparison_budget(const world::Trace& trace) {
   return bytes == 0 ? 0 : kSteps * kSmallStep * trace.steps.size() / bytes;
 }
 
+std::set<std::size_t> steps_with_lies(const world::Trace& trace, const Explanation& explanation) {
+  const Causality causality(trace);
+  std::set<std::size_t> steps;
+  for (std::size_t at = 0; at < trace.steps.size(); ++at) {
+    const std::optional<std::size_t> sent = causality.sent_at(at);
+    const Tampering* tampering = sent ? tampering_behind(explanation.tamperings, trace.steps[at], *sent) : nullptr;
+    if (trace.steps[at].kind == world::EventKind::kInject || (tampering != nullptr && !tampering->is_late))
+      steps.insert(at);
+  }
+  return steps;
+}
+
 void compare_runs(const cli::Experiment& experiment, const world::Trace& trace, const Explanation& explanation,
                   Script& script, LineCounter& counter, CodeReport& report) {
   constexpr std::size_t kFewestRuns = 6;
@@ -139,7 +152,8 @@ void compare_runs(const cli::Experiment& experiment, const world::Trace& trace, 
   if (!symptom.eventually.empty())
     report.blocking = find_blocking_fields(script, symptom.eventually, settled, kUnobservedSpeedup * budget);
   script.events.resize(settled);
-  if (script.events.size() * kFewestRuns <= budget) rank_suspects(script, symptom, budget, counter, report);
+  if (script.events.size() * kFewestRuns <= budget)
+    rank_suspects(script, symptom, budget, counter, report, steps_with_lies(trace, explanation));
 }
 
 }  // namespace

@@ -51,8 +51,8 @@ std::vector<Suspect> unfinished_calls(LineCounter& counter, std::size_t step) {
   return calls;
 }
 
-// It is the test that shares most names with the failing line, where it last ran. It ranks after the two innermost
-// calls, or before a caller that only dispatches.
+// It is the test that shares most names with the failing line, where it last ran. A rule of an unfinished call has a
+// head start. It ranks after the two innermost calls, or before a caller that only dispatches.
 void add_earlier_check(CodeReport& report) {
   std::vector<Suspect>& calls = report.suspects;
   if (calls.empty()) return;
@@ -62,6 +62,9 @@ void add_earlier_check(CodeReport& report) {
       if (std::ranges::count(calls, function, &Suspect::function) == 0)
         for (const std::uint32_t line : lines) last_steps[{function, line}] = step;
   const std::map<std::string, double> weights = weigh_names(report, calls.front());
+  constexpr double kRuleBonus = 1;
+  FunctionWords callers;
+  for (const Suspect& call : calls) callers.rules.merge(words_of(report.functions[call.function]).rules);
   std::optional<Suspect> best;
   double most = 0;
   for (const auto& [place, step] : last_steps) {
@@ -70,6 +73,7 @@ void add_earlier_check(CodeReport& report) {
     if (!words.contains("if") && !(words.contains("return") && words_of(function).head.contains("bool"))) continue;
     double shared = 0;
     for (const auto& [name, weight] : weights) shared += words.contains(name) ? weight : 0;
+    if (shared > 0 && is_rule_of(callers, function)) shared += kRuleBonus;
     if (shared <= most) continue;
     most = shared;
     best = {.function = place.first, .line = place.second, .step = step, .is_earlier_check = true};

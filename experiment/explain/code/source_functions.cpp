@@ -121,6 +121,20 @@ std::string distinct_name(const Definition& one, const std::vector<Definition>& 
   return name;
 }
 
+void read_tests(CodeTokens body, FunctionWords& words) {
+  std::size_t tested_until = words.head.contains("bool") ? body.size() : 0;
+  for (std::size_t at = 1; at + 1 < body.size(); ++at) {
+    const std::string_view text = body[at].text;
+    const std::string_view next = body[at + 1].text;
+    if (text == "if" || ((text == "&" || text == "|") && next == text)) ++words.tests;
+    if (text == "if") {
+      tested_until = std::max(tested_until, closing_bracket(body, at + 1));
+    } else if (at < tested_until && next == "(" && is_name_character(text[0]) && body[at - 1].text != ".") {
+      words.rules.emplace(text);
+    }
+  }
+}
+
 }  // namespace
 
 std::vector<SourceFunction> functions_in(const std::string& file, std::string_view text) {
@@ -143,10 +157,12 @@ FunctionWords words_of(const SourceFunction& function) {
   std::string text;
   for (const std::string& line : function.lines) text.append(line).append("\n");
   FunctionWords words;
-  for (const CodeToken& token : code_tokens(text)) {
+  const std::vector<CodeToken> tokens = code_tokens(text);
+  for (const CodeToken& token : tokens) {
     if (token.text == "{" && words.head.empty()) words.head = words.all;
     words.all.emplace(token.text);
   }
+  read_tests({std::ranges::find(tokens, "{", &CodeToken::text), tokens.end()}, words);
   return words;
 }
 

@@ -16,6 +16,8 @@ std::vector<SourceFunction> functions_in(const std::string& file, std::string_vi
 struct FunctionWords {
   std::set<std::string> head;  // before the body
   std::set<std::string> all;
+  std::set<std::string> rules = {};  // what it calls in the condition of an `if`, or anywhere if it returns bool
+  std::size_t tests = 0;             // each `if`, `&&` and `||` of the body
 };
 FunctionWords words_of(const SourceFunction& function);
 

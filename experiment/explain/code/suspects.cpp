@@ -11,13 +11,15 @@ namespace {
 
 // All functions of one step tell the runs apart about equally well, so a function's role counts too. The weights are
 // fitted to the tuning group of bench/mutants/suspects.py.
-constexpr double kSuspicionWeight = 6.5;
-constexpr double kLatenessWeight = 1.9;
-constexpr double kBreaksInvariantWeight = 1.4;
-constexpr double kTakesEventWeight = 0.9;
-constexpr double kProcedureWeight = 1.0;
-constexpr double kSharedWeight = -0.6;  // times the logarithm of the kinds of events that reach it
-constexpr double kDispatchWeight = -1.3;
+constexpr double kSuspicionWeight = 7.8;
+constexpr double kLatenessWeight = 1.65;  // of its first step, and of its last
+constexpr double kBreaksInvariantWeight = 1.6;
+constexpr double kAdmitsLieWeight = 1.2;
+constexpr double kProcedureWeight = 0.3;
+constexpr double kRuleWeight = 0.2;
+constexpr double kTestsWeight = 0.8;    // times the logarithm of its tests
+constexpr double kSharedWeight = -0.4;  // times the logarithm of the kinds of events that reach it
+constexpr double kDispatchWeight = -0.7;
 
 // These only choose the line and the condition that are shown for a function.
 constexpr double kConditionCost = 0.02;
@@ -29,7 +31,10 @@ constexpr std::size_t kRankedSuspects = 5;
 struct Candidate {
   FunctionWords words;
   std::set<std::string> events = {};
+  std::size_t first_step = 0;
   std::size_t last_step = 0;
+  bool is_rule = false;
+  bool meets_lie = false;
   double suspicion = 0;
   double clarity = -1;  // of `shown`
   Suspect shown = {};
@@ -57,9 +62,13 @@ bool has_any(const std::set<std::string>& words, const std::set<std::string>& wa
 double score_of(const Candidate& candidate, const ObservedRun& run) {
   const std::set<std::string>& head = candidate.words.head;
   double score = kSuspicionWeight * candidate.suspicion + kSharedWeight * std::log(candidate.events.size());
-  score += kLatenessWeight * static_cast<double>(candidate.last_step) / static_cast<double>(run.steps.size());
+  score += kLatenessWeight * static_cast<double>(candidate.first_step + candidate.last_step) /
+           static_cast<double>(run.steps.size());
   if (run.breaks_invariant && candidate.last_step + 1 == run.steps.size()) score += kBreaksInvariantWeight;
-  if (has_any(head, candidate.events)) score += kTakesEventWeight;
+  // A lie that shrinking has kept got past the handler of its kind, and past every rule that this called.
+  if (candidate.meets_lie && (candidate.is_rule || has_any(head, candidate.events))) score += kAdmitsLieWeight;
+  if (candidate.is_rule) score += kRuleWeight;
+  score += kTestsWeight * std::log1p(candidate.words.tests + (candidate.is_rule ? 1 : 0));
   if (head.contains("void")) score += kProcedureWeight;
   if (only_dispatches(candidate.words)) score += kDispatchWeight;
   return score;
@@ -89,15 +98,42 @@ void weigh_site(const Spectrum& spectrum, const std::vector<NamedCondition>& con
   }
 }
 
+// The functions that ran, with their roles.
+std::map<std::size_t, Candidate> candidates_in(const ObservedRun& run, const LineCounter& counter,
+                                               const Conditions& conditions, const std::set<std::size_t>& lies) {
+  std::map<std::size_t, Candidate> candidates;
+  for (std::size_t at = 0; at < run.steps.size(); ++at) {
+    for (const std::uint32_t id : run.steps[at].sites) {
+      const auto [known, is_new] = candidates.try_emplace(counter.sites()[id].function);
+      Candidate& candidate = known->second;
+      if (is_new) candidate = {.words = words_of(counter.functions()[known->first]), .first_step = at};
+      candidate.events.insert(conditions.text_of(run.steps[at].conditions.front()));
+      candidate.last_step = at;
+      candidate.meets_lie |= lies.contains(at);
+    }
+  }
+  for (auto& [function, candidate] : candidates) {
+    if (candidate.words.head.contains("void")) continue;
+    candidate.is_rule = candidate.words.head.contains("bool");
+    for (const auto& caller : candidates)
+      candidate.is_rule |= is_rule_of(caller.second.words, counter.functions()[function]);
+  }
+  return candidates;
+}
+
 }  // namespace
+
+bool is_rule_of(const FunctionWords& caller, const SourceFunction& function) {
+  return caller.rules.contains(function.name.substr(0, function.name.find('(')));
+}
 
 bool only_dispatches(const FunctionWords& words) {
   return has_any(words.all, {"get_if", "visit", "holds_alternative"}) &&
          !has_any(words.all, {"send", "broadcast", "multicast", "emit", "persist"});
 }
 
-void rank_suspects(const Script& script, Symptom symptom, std::size_t budget, LineCounter& counter,
-                   CodeReport& report) {
+void rank_suspects(const Script& script, Symptom symptom, std::size_t budget, LineCounter& counter, CodeReport& report,
+                   const std::set<std::size_t>& lies) {
   Conditions conditions;
   Spectrum spectrum(counter.sites().size());
   observe_neighbours(script, symptom, budget, counter, conditions, [&](const ObservedRun& run) { spectrum.add(run); });
@@ -108,15 +144,7 @@ void rank_suspects(const Script& script, Symptom symptom, std::size_t budget, Li
     named.push_back(name_condition(id == 0 ? "" : conditions.text_of(id)));
 
   const ObservedRun& run = spectrum.counterexample();
-  std::map<std::size_t, Candidate> candidates;
-  for (std::size_t at = 0; at < run.steps.size(); ++at) {
-    for (const std::uint32_t id : run.steps[at].sites) {
-      const auto [known, is_new] = candidates.try_emplace(counter.sites()[id].function);
-      if (is_new) known->second.words = words_of(counter.functions()[known->first]);
-      known->second.events.insert(conditions.text_of(run.steps[at].conditions.front()));
-      known->second.last_step = at;
-    }
-  }
+  std::map<std::size_t, Candidate> candidates = candidates_in(run, counter, conditions, lies);
   for (std::size_t id = 0; id < counter.sites().size(); ++id)
     if (!spectrum.cells_of(id).empty())
       weigh_site(spectrum, named, counter, id, candidates.at(counter.sites()[id].function));

@@ -6,14 +6,17 @@
 
 namespace parley::explain {
 
-// Fills in the suspects and the numbers of runs.
-void rank_suspects(const Script& script, Symptom symptom, std::size_t budget, LineCounter& counter, CodeReport& report);
+// Fills in the suspects and the numbers of runs. `lies` are the steps that receive an altered or made-up message.
+void rank_suspects(const Script& script, Symptom symptom, std::size_t budget, LineCounter& counter, CodeReport& report,
+                   const std::set<std::size_t>& lies = {});
 
 // After the handler of `step` has failed: the functions that it was in, from the innermost one.
 std::vector<Suspect> unfinished_calls(LineCounter& counter, std::size_t step);
 // Adds to those a function that has let the offending value through.
 void add_earlier_check(CodeReport& report);
 
+// Whether `function` is a rule of `caller`: a test there depends on its result.
+bool is_rule_of(const FunctionWords& caller, const SourceFunction& function);
 bool only_dispatches(const FunctionWords& words);
 
 }  // namespace parley::explain

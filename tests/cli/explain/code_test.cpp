@@ -80,6 +80,28 @@ TEST_F(OwnCode, AFailingHandlerLeadsToTheCheckThatLetItsValueThrough) {
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "return slot <= 4;", suspects.at(1).dump() + suspects.at(2).dump());
 }
 
+TEST_F(OwnCode, ALieLeadsToItsRuleAndAStallToItsField) {
+  folder_.write("edits", R"(
+/^  bool delivered/a std::map<int, std::string> notes = {{0, ""}, {1, ""}};
+/^struct Protocol/i [[gnu::noipa]] inline bool is_sender(const Config& config, ProcessId from) {\
+  return from == config.sender || from.value < config.n;\
+}
+s/else if (from == config.sender)/else if (is_sender(config, from))/
+/echoes.from. = value/a state.notes[1] += 'x';\
+  if (config.n == 5 && from == context.self() && from.value == 1) state.notes[0].assign(3000, 'z');\
+  if (!state.notes[0].empty()) return;
+)");
+  expect_status(0, "parley new demo && sed -i -f edits demo/demo.hpp");
+  expect_output(1, attack_ + R"( --set 'properties=["integrity"]')", " in is_sender, step");
+
+  // The other entry of the map changes later, and blocks nothing.
+  expect_output(1, attack_ + " --set n=5 --set attack/faulty=0", R"(notes[0]: "" -> ")" + std::string(3000, 'z') + '"');
+  const nlohmann::json blocking = explanation().at("sections").back().at("facts");
+  ASSERT_EQ(blocking.size(), 1U);
+  const std::string line = std::to_string(blocking.at(0).at("step").get<int>() + 2);  // after the trace's header
+  expect_output(0, "sed -n " + line + "p out/attack-counterexample.trace.jsonl", R"("text":"Announce)");
+}
+
 TEST_F(OwnCode, TheSanitizerNamesTheLine) {
   write_demo(R"(std::vector<Value> seen(config.n, value);
     const Value& first = seen.front();
@@ -120,6 +142,21 @@ TEST_F(OwnCode, DependenciesReachTheCompilerTheLinkerAndTheEditor) {
   expect_output(0, command + "-E | grep 'too low'", "limit() < 2");
   folder_.write("demo/parley_build.json", R"({"include": []})");
   expect_output(2, attack_, "parley_build.json");
+}
+
+TEST(SourceFunctions, HaveTheCallsInTheirTestsAsRules) {
+  const std::vector<explain::SourceFunction> functions = explain::functions_in("", R"(
+    void receive(Vote&& vote) {
+      if (!is_valid(vote) ||
+          votes.size() < quorum()) return reject(vote);  // if (comment())
+    }
+    bool is_valid(const Vote& vote) { return is_signed(vote) && (vote.flags & 1) != 0; })");
+  const explain::FunctionWords handler = explain::words_of(functions.at(0));
+  EXPECT_EQ(handler.rules, (std::set<std::string>{"is_valid", "quorum"}));
+  EXPECT_EQ(handler.tests, 2U);
+  const explain::FunctionWords rule = explain::words_of(functions.at(1));
+  EXPECT_EQ(rule.rules, std::set<std::string>{"is_signed"});
+  EXPECT_EQ(rule.tests, 1U);
 }
 
 TEST(SourceFunctions, AreFoundAmongBracesThatOpenNone) {
