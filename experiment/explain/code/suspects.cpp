@@ -65,8 +65,8 @@ double score_of(const Candidate& candidate, const ObservedRun& run) {
   score += kLatenessWeight * static_cast<double>(candidate.first_step + candidate.last_step) /
            static_cast<double>(run.steps.size());
   if (run.breaks_invariant && candidate.last_step + 1 == run.steps.size()) score += kBreaksInvariantWeight;
-  // A lie that shrinking has kept got past the handler of its kind, and past every rule that this called.
-  if (candidate.meets_lie && (candidate.is_rule || has_any(head, candidate.events))) score += kAdmitsLieWeight;
+  // A lie that shrinking has kept got past the handler of its kind, and past every predicate that this called.
+  if (candidate.meets_lie && (head.contains("bool") || has_any(head, candidate.events))) score += kAdmitsLieWeight;
   if (candidate.is_rule) score += kRuleWeight;
   score += kTestsWeight * std::log1p(candidate.words.tests + (candidate.is_rule ? 1 : 0));
   if (head.contains("void")) score += kProcedureWeight;
