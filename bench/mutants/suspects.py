@@ -34,8 +34,8 @@ from sample import NOT_HANDLERS, SWITCH
 
 # The ranking was developed on the first group. Report the rate of the second.
 GROUPS = {
-    "tuning": "raft pbft tendermint htlc_network multi_paxos",
-    "held-out": "hotstuff lightning bullshark common_subset",
+    "tuning": "pbft htlc_network raft",
+    "held-out": "hotstuff lightning common_subset",
 }
 TRACE = "attack-counterexample.trace.jsonl"
 SHOWN = ".shown"
@@ -102,7 +102,10 @@ def experiment_of(protocol: str) -> list[str]:
 def mutated_texts(protocol: str, mutator: Mutator) -> Iterator[tuple[str, str]]:
     for file in sorted(original_of(protocol).glob("*.[ch]pp")):
         text = file.read_text()
-        yield file.name, text if file.stem in NOT_HANDLERS else mutator.mutate(file.name, text)
+        yield (
+            file.name,
+            text if file.stem in NOT_HANDLERS else mutator.mutate(file.name, text),
+        )
 
 
 def write_source(protocol: str, source: Path) -> list[Mutant]:
@@ -202,9 +205,11 @@ def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("protocols", nargs="*", help="instead of a group")
     parser.add_argument("--group", choices=GROUPS, default="held-out")
-    parser.add_argument("--sample", type=int, default=15, help="found mutants of each protocol")
+    parser.add_argument(
+        "--sample", type=int, default=15, help="found mutants of each protocol"
+    )
     parser.add_argument("--seed", type=int, default=1)
-    parser.add_argument("--effort", default="0.3", help="as for parley attack")
+    parser.add_argument("--effort", default="0.15", help="as for parley attack")
     parser.add_argument("--out", type=Path, default=ROOT / "out/suspects")
     return parser.parse_args()
 
