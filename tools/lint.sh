@@ -42,9 +42,11 @@ for file in "${code[@]}"; do
 done
 filter="(^|/)($(IFS='|' && echo "${code[*]}"))\$"
 lines="[$(printf '{"name":"%s"},' "${code[@]}")]"
+processor=()
+[[ $(uname -m) != x86_64 ]] || processor=(-mavx2) # for the vector kernels
 export GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # saves clang-tidy a fifth of its time
 find "$units" -maxdepth 1 -name '*.cpp' -print0 | xargs -0 -P "${JOBS:-$(nproc)}" -I{} \
   clang-tidy-22 --quiet --config-file=.clang-tidy --warnings-as-errors='*' --header-filter="$filter" \
   --line-filter="$lines" {} -- -std=c++20 -w -fno-caret-diagnostics -I. -Iexamples/starter -Ibuild/released \
-  -DPARLEY_VERSION='"0"' -DPARLEY_PROGRAM='"parley"'
+  -DPARLEY_VERSION='"0"' -DPARLEY_PROGRAM='"parley"' "${processor[@]}"
 echo "lint: ${#code[@]} C++ files and ${#scripts[@]} scripts pass"

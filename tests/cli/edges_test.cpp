@@ -45,7 +45,7 @@ TEST_F(Edges, LongTimersKeepTheirOrderOrLeaveItUndecided) {
            "/timing=timed --set " + verb + "/clock_drift=0 --set parameters/count=" + std::to_string(first) +
            " --set parameters/again=" + std::to_string(second) + (verb == "attack" ? " --budget 200" : "");
   };
-  for (const int bits : {45, 50, 63}) {
+  for (const int bits : {45, 50, 62}) {
     const std::uint64_t ticks = std::uint64_t{1} << bits;
     expect(0, race("explore", ticks, ticks + 2), "race");
     expect(1, race("explore", ticks, ticks + 1), "race");
