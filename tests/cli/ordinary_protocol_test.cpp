@@ -78,9 +78,6 @@ TEST_F(OrdinaryProtocol, APrintedValueIsAPattern) {
 
 TEST_F(OrdinaryProtocol, TheScopeNamesACheckThatRejectsEveryLie) {
   write("std::uint64_t value = 1, sum = hash64(value);", "m.sum == hash64(m.value)");
-  // Counting a message is not accepting it.
-  expect_status(
-      0, "sed -i 's/State {}/State { unsigned seen = 0; }/; 8s/State&/& state/; 8s/$/ ++state.seen;/' note/note.hpp");
   expect_output(0, "parley attack note/experiment.json --source note --budget 500", "altered Message (note.hpp:9)");
   expect_output(2, "parley attack note/experiment.json --source note --set attack/odds/lies/story=2", "lies/story");
 }

@@ -311,14 +311,8 @@ Reaction Execution::rehearse(ProcessId from, ProcessId to, parley::world::LocalS
   ++coverage().rehearsals;
   Reaction reaction;
   const auto note = [&](const auto& effect) {
-    if constexpr (requires { effect.message; }) {
-      reaction.answer += hash64(effect.message);
-      reaction.kinds.sent |= Milestones::bit_of(effect.message.index());
-    }
-    if constexpr (requires { effect.output; }) {
-      reaction.answer += hash64(effect.output);
-      reaction.kinds.output |= Milestones::bit_of(effect.output.index());
-    }
+    if constexpr (requires { effect.message; }) reaction.answer += hash64(effect.message);
+    if constexpr (requires { effect.output; }) reaction.answer += hash64(effect.output);
     if constexpr (
         requires { effect.record; } || requires { effect.timer; })
       reaction.changes_state = true;

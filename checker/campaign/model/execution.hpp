@@ -71,7 +71,6 @@ struct Baseline {
 struct Reaction {
   std::uint64_t answer = 0;  // the hash of its messages and outputs; 0: there are none
   bool changes_state = false;
-  Milestones kinds = {};  // of the answer
 };
 
 class Execution {

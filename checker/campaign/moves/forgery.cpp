@@ -7,12 +7,6 @@
 
 namespace parley::faults::campaign {
 
-bool DryRun::is_taken_like(const DryRun& honest) const {
-  if (honest.reaction.answer == 0) return honest.has_effect() && has_effect();
-  return (reaction.kinds.sent & honest.reaction.kinds.sent) != 0 ||
-         (reaction.kinds.output & honest.reaction.kinds.output) != 0;
-}
-
 Forger::Forger(Execution& run, ProcessId from, ProcessId to)
     : run_(run), to_(to), scene_{from,
                                  run.config().n,
@@ -112,7 +106,7 @@ Forger::Draft Forger::substitute(const Packet& truth, Story& story) {
     if (equal(*lie, original)) continue;
     run_.coverage().altered_kinds |= honest.has_effect() ? kind : 0;
     const auto is_replay = [&](const Packet& heard) { return equal(*lie, heard.payload->message); };
-    if (altered.is_taken_like(honest) && std::ranges::none_of(run_.world.heard, is_replay))
+    if (honest.has_effect() && altered.has_effect() && std::ranges::none_of(run_.world.heard, is_replay))
       run_.coverage().accepted_kinds |= kind;
     const std::uint64_t answer = altered.reaction.answer;
     if (answer == 0 ? honest.reaction.answer != 0 || !altered.has_effect() : answer == honest.reaction.answer) continue;

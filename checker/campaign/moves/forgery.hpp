@@ -13,8 +13,6 @@ struct DryRun {
   std::vector<crypto::HashValue> hashes;
 
   bool has_effect() const { return reaction.answer != 0 || reaction.changes_state; }
-  // A receiver may count or answer what it rejects, so an effect alone does not show acceptance.
-  bool is_taken_like(const DryRun& honest) const;
 };
 
 class Forger {

@@ -38,7 +38,7 @@ void count_rejections(const Probe& probe, ProbeCopy& copy, Execution& run, const
   for (std::uint32_t tried = 0; tried < kTries; ++tried) {
     Story story;
     *message = packet.payload->message;
-    if (forger.alter(message, honest, story).is_taken_like(honest)) continue;
+    if (forger.alter(message, honest, story).has_effect()) continue;
     const std::set<SourceLine> rejected = lines_run(probe, copy, forger, message);
     const auto last = std::adjacent_find(accepted.begin(), accepted.end(), [&](const auto& line, const auto& next) {
       return rejected.contains(line) && !rejected.contains(next) && line.file == next.file &&
