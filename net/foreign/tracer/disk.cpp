@@ -73,6 +73,9 @@ void write_contents(int file, const DiskModel::Contents& contents) {
 
 Disk::Disk(Path root) : root_(std::move(root)) {
   rewrite();
+  struct stat status {};
+  on_disk(stat(root_.c_str(), &status));
+  began_ = status.st_ctim.tv_sec;
 }
 
 Disk::Id Disk::id_of(const Path& path) const {
@@ -126,7 +129,8 @@ void Disk::set_date(Nanos date) {
 
 // The virtual calendar is years behind the real one.
 bool Disk::is_real(timespec time) const {
-  return time.tv_sec >= began_ - 1 && time.tv_sec <= std::time(nullptr) + 1;
+  constexpr std::time_t kLongestRun = std::time_t{7} * 24 * 3600;
+  return time.tv_sec >= began_ - 1 && time.tv_sec <= began_ + kLongestRun;
 }
 
 void Disk::stamp(Id id, bool is_modified) {

@@ -86,7 +86,7 @@ class Disk {
   std::map<Id, Descriptor> mapped_;
   Id next_id_ = DiskModel::kRoot + 1;
   timespec date_ = {};
-  std::time_t began_ = std::time(nullptr);
+  std::time_t began_ = 0;  // by the file system's clock
   bool reorders_names_ = false;
 };
 
