@@ -30,7 +30,10 @@ constexpr const char* kInstallScript =
     R"sh(umask 077; cd; mkdir -p -- "$f/files" && cd -P -- "$f" && r=$(mktemp -d "$PWD/run-XXXXXX") || exit 2; )sh"
     R"sh(trap 'rm -rf "$r"' EXIT; trap 'exit 2' HUP INT PIPE TERM; mkdir "$r/modules" || exit 2; shift; )sh"
     R"sh(until [ "$1" = end ]; do [ -f "files/$1" ] || { echo "{\"wants\":\"$1\"}"; head -c "$2" >"$r/part" && )sh"
-    R"sh([ $(wc -c <"$r/part") -eq "$2" ] && chmod 700 "$r/part" && mv -f "$r/part" "files/$1"; } || exit 2; )sh"
+    R"sh([ $(wc -c <"$r/part") -eq "$2" ] && chmod 700 "$r/part" && )sh"
+    // Hosts may share the folder, and a link to a file fails while another host replaces that file.
+    R"sh({ ln "$r/part" "files/$1" 2>/dev/null || [ -f "files/$1" ] || mv "$r/part" "files/$1"; } && )sh"
+    R"sh(rm -f "$r/part"; } || exit 2; )sh"
     R"sh(ln "files/$1" "$r/$3" || exit 2; shift 3; done; shift; cd "$r" && )sh"
     R"sh(LD_LIBRARY_PATH='$ORIGIN'"${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}" ./parley agent --out "$r/work" "$@")sh";
 
