@@ -31,7 +31,7 @@ TEST_F(Baselines, StoresTakeLoad) {
 
 TEST_F(Baselines, AThirdOfTheStakeForksTendermintAndIsNamed) {
   const std::string attack =
-      command("attack", "tendermint", "--effort 3 --set attack/faulty=3 --set attack/properties=");
+      command("attack", "tendermint", "--effort 6 --set attack/faulty=3 --set attack/properties=");
   expect_output(1, attack + R"('["state_machine_safety"]')", "state_machine_safety is violated");
   expect_status(0, attack + R"('["no_framing", "accountability"]')");
 }
