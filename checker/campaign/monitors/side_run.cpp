@@ -25,11 +25,12 @@ std::uint64_t near_an_end(Rng& rng, std::uint64_t drawn, std::uint64_t bound) {
 
 // Continues a copy of the healthy phase for as long as `play_round` returns true.
 void play_further(const Execution& run, const Healing& healing,
-                  FunctionRef<bool(HealthyNetwork&, const Snapshot&)> play_round) {
+                  FunctionRef<bool(HealthyNetwork&, const Snapshot&)> play_round, bool is_lucky = false) {
   const std::uint32_t steps = run.odds.run.confirming_steps;
   const double seconds = 2.0 * steps / kConfirmingSteps;  // states and messages may grow with every epoch
   Cutoff late([last = thread_cpu_seconds() + seconds] { return thread_cpu_seconds() > last; });
   with_side_run(run, [&](Execution& side) {
+    if (is_lucky) side.skew_draws(near_an_end);
     HealthyNetwork network(side, healing);
     while (!network.is_quiet() && side.world.steps - run.world.steps < steps && side.world.now < kLastTime &&
            !side.has_ended() && !late.has_passed())
@@ -64,13 +65,11 @@ PropertySet still_stalled(const Execution& run, const Healing& healing, Property
 bool progresses_with_luck(const Execution& run, const Healing& healing, PropertySet stalled) {
   constexpr std::uint32_t kMostSteps = 20'000;
   if (run.world.honest_draws == 0) return false;
-  with_side_run(run, [&](Execution& side) {
-    side.skew_draws(near_an_end);
-    HealthyNetwork network(side, healing);
-    while (!stalled.empty() && !network.is_quiet() && side.world.steps - run.world.steps < kMostSteps &&
-           side.world.now < kLastTime && !side.has_ended())
-      network.play_round(stalled, nullptr);
-  });
+  const auto play_round = [&](HealthyNetwork& network, const Snapshot& world) {
+    network.play_round(stalled, nullptr);
+    return !stalled.empty() && world.steps - run.world.steps < kMostSteps;
+  };
+  play_further(run, healing, play_round, /*is_lucky=*/true);
   return stalled.empty();
 }
 

@@ -186,7 +186,7 @@ class LivelockSearch {
       const Healing healing{.silences_liars = true};
       HealthyNetwork network(side, healing);
       while (!left.empty() && !network.is_quiet() && !side.has_ended() && side.world.now < run_.world.now + length &&
-             side.world.steps < run_.world.steps + kConfirmingSteps)
+             side.world.steps - run_.world.steps < run_.odds.run.confirming_steps)
         network.play_round(left, nullptr);
     });
     return left.empty();
