@@ -82,5 +82,14 @@ TEST_F(OrdinaryProtocol, TheScopeNamesACheckThatRejectsEveryLie) {
   expect_output(2, "parley attack note/experiment.json --source note --set attack/odds/lies/story=2", "lies/story");
 }
 
+TEST_F(OrdinaryProtocol, TheScopeNamesACheckThatCountsWhatItRejects) {
+  write("std::uint64_t value = 1, sum = hash64(value);", "config.n == 3 || m.sum == hash64(m.value)");
+  expect_status(0, R"(sed -i 's/State {}/State { unsigned seen = 0; }/; 8s/State&/& state/; 8s/Config&/& config/
+                              8s/$/ ++state.seen;/' note/note.hpp)");
+  const std::string attack = "parley attack note/experiment.json --source note --budget 500";
+  expect_output(0, attack, "alike to every altered Message (note.hpp:9)");
+  EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "every altered", expect_status(0, attack + " --set n=3"));
+}
+
 }  // namespace
 }  // namespace parley::cli

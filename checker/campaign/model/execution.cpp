@@ -307,7 +307,7 @@ void Execution::inject(ProcessId from, ProcessId to, const std::shared_ptr<const
 }
 
 Reaction Execution::rehearse(ProcessId from, ProcessId to, parley::world::LocalState<Faulty>& copy,
-                             const std::shared_ptr<const Erased::Message>& message) {
+                             const std::shared_ptr<const Erased::Message>& message, std::uint64_t* state_hash) {
   ++coverage().rehearsals;
   Reaction reaction;
   const auto note = [&](const auto& effect) {
@@ -327,6 +327,7 @@ Reaction Execution::rehearse(ProcessId from, ProcessId to, parley::world::LocalS
     log()->recording.events.pop_back();
   }
   reaction.changes_state |= !equal(copy.state.honest, world.locals[to.value].state.honest);
+  if (state_hash != nullptr) *state_hash = hash64(copy.state.honest);
   if (reaction.changes_state) copy = world.locals[to.value];
   return reaction;
 }

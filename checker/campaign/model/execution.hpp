@@ -96,7 +96,7 @@ class Execution {
   void inject(ProcessId from, ProcessId to, const std::shared_ptr<const Erased::Message>& message);
   // Tries that on `copy`, which equals the receiver before and after. Only a handler that fails leaves an event.
   Reaction rehearse(ProcessId from, ProcessId to, parley::world::LocalState<Faulty>& copy,
-                    const std::shared_ptr<const Erased::Message>& message);
+                    const std::shared_ptr<const Erased::Message>& message, std::uint64_t* state_hash = nullptr);
   void lose(const Packet& packet);
   template <class Predicate>
   void lose_if(std::vector<Packet>& packets, const Predicate& is_lost) {
