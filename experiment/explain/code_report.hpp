@@ -41,7 +41,7 @@ struct ShownStep {
   std::vector<std::string> outputs;
 };
 
-// A stall ends if this change is undone.
+// A stall ends, or an invariant holds, if this change is undone.
 struct BlockingField {
   std::size_t step = 0;
   std::uint32_t process = 0;
@@ -61,6 +61,7 @@ struct CodeReport {
   std::uint32_t passing = 0;
   std::string note;  // why there are no lines
   std::vector<BlockingField> blocking = {};
+  std::vector<BlockingField> breaking = {};
 };
 
 }  // namespace parley::explain

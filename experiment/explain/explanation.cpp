@@ -153,18 +153,23 @@ Explanation explain_trace(const world::Trace& trace, const std::string& property
   return explanation;
 }
 
+void add_fields(Section section, std::string_view does, const std::vector<BlockingField>& fields,
+                Explanation& explanation) {
+  for (const BlockingField& field : fields)
+    section.facts.push_back(
+        {field.step, fmt::format("p{} {}", field.process, does), "", {{field.path, field.before, field.after}}});
+  if (!fields.empty()) explanation.sections.push_back(std::move(section));
+}
+
 // Whatever goes wrong here, the finding is still reported.
 void add_code(const world::Trace& trace, Explanation& explanation) {
   if (is_of_plain_model(trace) || trace.protocol == foreign::kProtocolName) return;
   try {
     explanation.code = report_code(cli::experiment_of(trace, "the trace"), trace, explanation);
-    Section blocking{"Blocking fields (without any one of these changes, the run makes progress)"};
-    for (const BlockingField& field : explanation.code.blocking)
-      blocking.facts.push_back({field.step,
-                                fmt::format("p{} sets, and never changes again,", field.process),
-                                "",
-                                {{field.path, field.before, field.after}}});
-    if (!blocking.facts.empty()) explanation.sections.push_back(std::move(blocking));
+    add_fields({"Breaking fields (without any one of these changes, the first invariant to break holds)"}, "sets",
+               explanation.code.breaking, explanation);
+    add_fields({"Blocking fields (without any one of these changes, the run makes progress)"},
+               "sets, and never changes again,", explanation.code.blocking, explanation);
   } catch (const InputError&) {
     explanation.code.note = "the protocol is not available";
   } catch (const EnvironmentError& error) {

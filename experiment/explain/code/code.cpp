@@ -5,6 +5,7 @@
 #include "experiment/engines/instance.hpp"
 #include "experiment/explain/causality.hpp"
 #include "experiment/explain/code/blocking_fields.hpp"
+#include "experiment/explain/code/breaking_fields.hpp"
 #include "experiment/explain/code/suspects.hpp"
 #include "experiment/explain/tampering.hpp"
 #include "experiment/modules/probes.hpp"
@@ -152,6 +153,7 @@ void compare_runs(const cli::Experiment& experiment, const world::Trace& trace, 
   if (!symptom.eventually.empty())
     report.blocking = find_blocking_fields(script, symptom.eventually, settled, kUnobservedSpeedup * budget);
   script.events.resize(settled);
+  if (script.events.size() <= budget) report.breaking = find_breaking_fields(script, symptom.always);
   if (script.events.size() * kFewestRuns <= budget)
     rank_suspects(script, symptom, budget, counter, report, steps_with_lies(trace, explanation));
 }
