@@ -1,6 +1,7 @@
 #include "faults/story.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -44,8 +45,46 @@ crypto::HashValue with_reversed_words(crypto::HashValue value, std::size_t width
   return value;
 }
 
+std::string lower_hex(const crypto::HashValue& digest) {
+  return fmt::format("{:02x}", fmt::join(digest, ""));
+}
+
+std::string upper_hex(const crypto::HashValue& digest) {
+  return fmt::format("{:02X}", fmt::join(digest, ""));
+}
+
+std::uint64_t leading_number(const crypto::HashValue& digest, std::size_t bytes, std::endian order) {
+  std::uint64_t number = 0;
+  for (std::size_t at = 0; at < bytes; ++at)
+    number = number << 8 | digest[order == std::endian::big ? at : bytes - 1 - at];
+  return number;
+}
+
+// The integer may be wider than the part of the digest that it holds.
+bool replace_in_wide_integer(reflect::Ref atom, const DigestChange& change) {
+  for (std::size_t bytes = kShortestDigest; bytes < atom.type->size; ++bytes)
+    for (const std::endian order : {std::endian::little, std::endian::big})
+      if (reflect::load(reflect::to_const(atom)) == leading_number(change.before, bytes, order))
+        return reflect::store(atom, leading_number(change.after, bytes, order)), true;
+  return false;
+}
+
+// Calls `is_chosen` for each form in which an integer or a blob may hold the digest, and writes the chosen one.
+bool plant_in_leaf(reflect::Ref atom, const crypto::HashValue& digest, FunctionRef<bool()> is_chosen) {
+  const reflect::Type& type = *atom.type;
+  if (type.kind == reflect::Kind::kInteger)
+    for (std::size_t bytes = kShortestDigest; bytes <= type.size; bytes *= 2)
+      for (const std::endian order : {std::endian::little, std::endian::big})
+        if (is_chosen()) return reflect::store(atom, leading_number(digest, bytes, order)), true;
+  if (type.kind != reflect::Kind::kString && type.kind != reflect::Kind::kBytes) return false;
+  for (const std::string& form : {std::string(digest.begin(), digest.end()), lower_hex(digest), upper_hex(digest)})
+    if (is_chosen()) return reflect::with_blob(atom, [&](auto& blob) { blob.assign(form.begin(), form.end()); }), true;
+  return false;
+}
+
 bool replace_in_atom(reflect::Ref atom, const DigestChange& change) {
   const reflect::Type& type = *atom.type;
+  if (type.kind == reflect::Kind::kInteger && replace_in_wide_integer(atom, change)) return true;
   if (type.kind == reflect::Kind::kArray || type.kind == reflect::Kind::kInteger) {
     const std::size_t width = type.is_leaf() ? type.size : type.parts[0]->size;
     return replace_prefix(atom.data, type.size, change.before, change.after) ||
@@ -53,14 +92,12 @@ bool replace_in_atom(reflect::Ref atom, const DigestChange& change) {
                           with_reversed_words(change.after, width));
   }
   if (type.kind != reflect::Kind::kString && type.kind != reflect::Kind::kBytes) return false;
-  const auto lower = [](const crypto::HashValue& value) { return fmt::format("{:02x}", fmt::join(value, "")); };
-  const auto upper = [](const crypto::HashValue& value) { return fmt::format("{:02X}", fmt::join(value, "")); };
   bool changed = false;
   reflect::with_blob(atom, [&](auto& blob) {
     const auto digits = std::ranges::count_if(blob, [](unsigned char digit) { return std::isxdigit(digit) != 0; });
     const auto in_hex = [&](const auto& hex) { return replace_in_blob(blob, hex(change.before), hex(change.after)); };
     changed = replace_in_blob(blob, change.before, change.after) ||
-              (std::cmp_greater_equal(digits, 2 * kShortestDigest) && (in_hex(lower) || in_hex(upper)));
+              (std::cmp_greater_equal(digits, 2 * kShortestDigest) && (in_hex(lower_hex) || in_hex(upper_hex)));
   });
   return changed;
 }
@@ -99,13 +136,25 @@ bool replace_digest(ValueEditor& editor, reflect::Ref message, const DigestChang
 }
 
 bool plant_digest(ValueEditor& editor, reflect::Ref message, const crypto::HashValue& digest, std::size_t place) {
-  return change_atoms(editor, message, false, [&](reflect::Ref atom) {
+  std::size_t arrays = 0;
+  change_atoms(editor, message, false, [&](reflect::Ref atom) {
     const std::size_t size = atom.type->size;
     if (atom.type->kind != reflect::Kind::kArray || atom.type->parts[0]->kind != reflect::Kind::kInteger) return false;
-    if (size < kShortestDigest || size > digest.size() || place-- != 0) return false;
+    if (size < kShortestDigest || size > digest.size() || arrays++ != place) return false;
     std::memcpy(atom.data, digest.data(), size);
     return true;
   });
+  if (arrays > 0) return place < arrays;
+  std::size_t forms = 0;
+  const auto plant = [&](std::size_t chosen) {
+    forms = 0;
+    return change_atoms(editor, message, false, [&](reflect::Ref atom) {
+      return plant_in_leaf(atom, digest, [&] { return forms++ == chosen; });
+    });
+  };
+  plant(SIZE_MAX);
+  // A caller tries only a few places, so each digest begins with another.
+  return place < forms && plant((place + digest.front()) % forms);
 }
 
 void shift_numbers(ValueEditor& editor, reflect::Ref message, std::uint64_t shift, Rng& rng) {

@@ -29,6 +29,7 @@ struct Story {
 bool replace_digest(ValueEditor& editor, reflect::Ref message, const DigestChange& change, bool takes_over);
 
 // Overwrites the array of 4 to 32 bytes that has this place among the message's. Returns false if there are too few.
+// In a message without such an array, the places are its integers and strings, each in several forms.
 bool plant_digest(ValueEditor& editor, reflect::Ref message, const crypto::HashValue& digest, std::size_t place);
 
 // Adds `shift` to some of the message's numbers, and subtracts it from others.

@@ -91,5 +91,22 @@ TEST_F(OrdinaryProtocol, TheScopeNamesACheckThatCountsWhatItRejects) {
   EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "every altered", expect_status(0, attack + " --set n=3"));
 }
 
+TEST_F(OrdinaryProtocol, AnInventedMessageGetsADigestAsANumberOrAText) {
+  write("std::uint64_t value = 0, sum = 0; std::string text;", "fits(config.n, m)");
+  folder_.write("edits", R"(7d
+8s/Config&/& config/
+10s/true/false/
+s/are true"/&, kNeedsNoOutput/
+6a static void on_start(const Config&, State&, auto&) {}\
+static bool fits(unsigned n, const Message& m) {\
+  const auto bytes = crypto::sha256(std::to_string(m.value)).bytes;\
+  return n == 2 ? std::memcmp(&m.sum, &bytes, 8) == 0 : m.text == std::string(bytes.begin(), bytes.end());\
+}
+)");
+  expect_status(0, "sed -i -f edits note/note.hpp");
+  for (const std::string n : {"2", "3"})
+    expect_output(1, "parley attack note/experiment.json --source note --set n=" + n, "yes is violated");
+}
+
 }  // namespace
 }  // namespace parley::cli

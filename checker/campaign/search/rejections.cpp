@@ -30,11 +30,15 @@ constexpr std::uint32_t kAlterations = 24;  // of one message
 
 // Counts the line after which the altered message takes another path.
 void count_departure(const std::set<SourceLine>& accepted, const std::set<SourceLine>& rejected, LineCounts& counts) {
-  constexpr std::uint32_t kNear = 3;  // lines; what lies further off is another function
-  const auto last = std::adjacent_find(accepted.begin(), accepted.end(), [&](const auto& line, const auto& next) {
-    return rejected.contains(line) && !rejected.contains(next) && line.file == next.file &&
-           next.line - line.line <= kNear;
-  });
+  constexpr std::uint32_t kNear = 3;  // lines; what lies further off may be another function
+  const auto departure_within = [&](std::uint32_t distance) {
+    return std::ranges::adjacent_find(accepted, [&](const auto& line, const auto& next) {
+      return rejected.contains(line) && !rejected.contains(next) && line.file == next.file &&
+             next.line - line.line <= distance;
+    });
+  };
+  auto last = departure_within(kNear);
+  if (last == accepted.end()) last = departure_within(UINT32_MAX);
   if (last != accepted.end()) ++counts[*last];
   // The optimizer may leave the check as the only line of a short handler.
   if (rejected == accepted && !rejected.empty()) ++counts[*rejected.rbegin()];
@@ -43,10 +47,10 @@ void count_departure(const std::set<SourceLine>& accepted, const std::set<Source
 // Alters the messages of a few runs of the instrumented build.
 class RejectionSurvey {
  public:
-  RejectionSurvey(const CampaignInstance& instance, Probe& probe)
+  RejectionSurvey(const CampaignInstance& instance, const SwarmSpace& space, Probe& probe)
       : probe_(probe),
         copy_(probe.lease()),
-        run_(with_table(instance.config, copy_->table()), instance.space, instance.judged) {}
+        run_(with_table(instance.config, copy_->table()), space, instance.judged) {}
 
   // For kinds whose altered messages never had an effect.
   void locate_rejections(std::uint64_t kinds) {
@@ -168,16 +172,19 @@ void add_rejections(const CampaignInstance& instance, const Coverage& coverage, 
   const std::uint64_t rejected = coverage.altered_kinds & ~coverage.accepted_kinds;
   std::uint64_t alike = 0;
   RejectingLines lines;
-  if (probe != nullptr && coverage.altered_kinds != 0) {
-    auto survey = std::make_unique<RejectionSurvey>(instance, *probe);
-    const auto work = [&] {
-      survey->locate_rejections(rejected);
-      survey->find_treated_alike(coverage.accepted_kinds);
-      alike = survey->alike;
-    };
-    const std::optional<Failure> failure = contain(work, survey->heartbeat);
-    lines = survey->lines;
-    if (failure) discard(survey, *failure);
+  const auto survey_in = [&](const SwarmSpace& space, FunctionRef<void(RejectionSurvey&)> work) {
+    auto survey = std::make_unique<RejectionSurvey>(instance, space, *probe);
+    const std::optional<Failure> failure = contain([&] { work(*survey); }, survey->heartbeat);
+    lines.merge(survey->lines);
+    if (failure) return discard(survey, *failure);
+    alike |= survey->alike;
+  };
+  if (probe != nullptr && rejected != 0)
+    survey_in(instance.space, [&](RejectionSurvey& survey) { survey.locate_rejections(rejected); });
+  if (probe != nullptr && coverage.accepted_kinds != 0) {
+    SwarmSpace truthful = instance.space;
+    truthful.options.faulty = truthful.options.faulty_clients = 0;
+    survey_in(truthful, [&](RejectionSurvey& survey) { survey.find_treated_alike(coverage.accepted_kinds); });
   }
   scope.limit("rejected", rejected != 0,
               "receivers rejected every altered " + name_kinds(instance.space, rejected, lines));

@@ -11,7 +11,7 @@
 namespace parley::faults::fees {
 namespace {
 
-enum class Check : std::uint8_t { kDigest, kHex, kLabelled, kShort, kChain, kMerkle, kCommitment, kBalance };
+enum class Check : std::uint8_t { kDigest, kHex, kLabelled, kShort, kShorter, kChain, kMerkle, kCommitment, kBalance };
 
 struct Seal {
   crypto::Digest digest = {};
@@ -36,9 +36,10 @@ Seal seal_of(Check check, const Fee& fee) {
       crypto::sha256(check == Check::kChain ? to_text(fee.parent) : std::to_string(fee.amount));
   if (check == Check::kHex) return {.hex = fmt::format("{:02x}", fmt::join(digest.bytes, ""))};
   if (check == Check::kLabelled) return {.hex = fmt::format("sha256:{:02X}/1", fmt::join(digest.bytes, ""))};
-  if (check != Check::kShort) return {digest};
+  if (check != Check::kShort && check != Check::kShorter) return {digest};
   Seal seal;
-  for (std::size_t at = 0; at < sizeof seal.number; ++at) seal.number = seal.number << 8 | digest.bytes[at];
+  for (std::size_t at = 0; at < (check == Check::kShort ? 8U : 5U); ++at)
+    seal.number = seal.number << 8 | digest.bytes[at];
   return seal;
 }
 
@@ -114,8 +115,8 @@ CampaignOptions against_sender(std::string_view without = "") {
 
 TEST(Story, DerivedValuesFitALie) {
   ASSERT_TRUE(fits(Check::kMerkle, {2}, seal_of(Check::kMerkle, {2})));
-  for (const Check check : {Check::kDigest, Check::kHex, Check::kLabelled, Check::kShort, Check::kChain, Check::kMerkle,
-                            Check::kCommitment, Check::kBalance}) {
+  for (const Check check : {Check::kDigest, Check::kHex, Check::kLabelled, Check::kShort, Check::kShorter,
+                            Check::kChain, Check::kMerkle, Check::kCommitment, Check::kBalance}) {
     CampaignOptions options = against_sender();
     for (const bool timed : {false, true}) {
       options.timed = timed;
