@@ -82,7 +82,7 @@ void Execution::arm(ProcessId self, Faulty::Timer timer, TickRange after) {
   if (is_faulty(self)) return;
   std::uint64_t& longest = world.timeouts[kind % world.timeouts.size()];
   longest = std::max(longest, after.most.count);
-  coverage().longest_timer = std::max(coverage().longest_timer, after.least.count);
+  coverage().longest_timer = std::max(coverage().longest_timer, after.most.count);
 }
 
 void Execution::disarm(ProcessId self, const Faulty::Timer& timer) {

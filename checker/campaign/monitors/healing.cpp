@@ -99,6 +99,7 @@ class HealthyPhase {
       if (open_.contains(index)) last_open_[index] = steps();
     const bool has_new_epoch = stall_.end_round(run_);
     if (!world_.has_fired_shortened) epochs_in_time_ = stall_.epochs();
+    if (stall_.epochs() <= 2) has_room_in_time_ = world_.now < kLastTime / kManyEpochs;
     if (was_stalled)
       longest_ = {true, std::max(longest_.rounds, stall_.rounds()), std::max(longest_.epochs, stall_.epochs())};
     if (!stalled_.empty() && has_new_epoch) watch_recurrence();
@@ -129,6 +130,8 @@ class HealthyPhase {
     if (liveness == Liveness::kSatisfied) return lingers();
     if (liveness != Liveness::kDeadlock && is_long && !healing_.is_hasty && progresses_without_idle_time(liveness))
       return false;
+    if ((liveness == Liveness::kStall && is_short_of_time()) || (is_undecided(liveness) && world_.now >= kLastTime))
+      liveness = Liveness::kBeyondTime;
     if (liveness == Liveness::kStall && !is_confirmed()) liveness = Liveness::kKeepRunning;
     if (liveness == Liveness::kStall && has_doubts() && progresses_with_luck(run_, healing_, stalled_))
       liveness = Liveness::kUnlucky;
@@ -154,6 +157,11 @@ class HealthyPhase {
 
   bool is_out_of_budget() const {
     return steps() >= std::min(kMostUnits * unit_, kMostHealthySteps) || world_.now >= kLastTime;
+  }
+
+  // Timeouts that grow until time runs out show a stall. Those that were that long from the start do not.
+  bool is_short_of_time() const {
+    return !healing_.is_hasty && world_.now >= kLastTime && stall_.epochs() < kManyEpochs && !has_room_in_time_;
   }
 
   ProgressSoFar progress() const {
@@ -272,6 +280,7 @@ class HealthyPhase {
   std::uint64_t own_steps_before_ = 0;
   std::uint64_t epochs_in_time_ = 0;  // of the stall, before a shortened timer fired
   std::optional<Recurrence> recurrence_;
+  bool has_room_in_time_ = false;  // for many epochs, when the stall was young
   bool is_refuted_ = false;
   bool has_looked_ahead_ = false;
   std::optional<PropertySet> broken_in_time_;

@@ -73,7 +73,8 @@ constexpr bool needs_more_steps(Liveness liveness) {
 constexpr std::string_view why_undecided(Liveness liveness) {
   if (liveness == Liveness::kCounting) return "a process was still counting, perhaps towards a deadline";
   if (liveness == Liveness::kUnlucky) return "progress came only with rare values of context.choose";
-  if (liveness == Liveness::kBeyondTime) return "a timer of over 2^46 ticks fired early; explore has no such limit";
+  if (liveness == Liveness::kBeyondTime)
+    return "a timer of over 2^46 ticks fired early, or time ran out after 2^53; explore has no such limit";
   if (liveness == Liveness::kPostponed)
     return "the adversary kept preventing progress, but a process was still counting, perhaps towards a deadline";
   return liveness == Liveness::kBackingOff ? "a timeout was still growing" : "too few timeouts had run out";

@@ -17,9 +17,9 @@ double thread_cpu_seconds() {
 }
 
 std::uint64_t near_an_end(Rng& rng, std::uint64_t drawn, std::uint64_t bound) {
-  constexpr std::uint64_t kFewValues = 1024;  // the epochs of a stall try them anyway
-  if (bound <= kFewValues) return drawn;
-  const std::uint64_t distance = any_magnitude(rng, kFewValues) - 1;
+  constexpr std::uint64_t kNear = 1024;
+  if (bound <= 2) return drawn;
+  const std::uint64_t distance = any_magnitude(rng, std::min(bound, kNear)) - 1;
   return coin(rng) ? distance : bound - 1 - distance;
 }
 

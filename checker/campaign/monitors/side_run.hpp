@@ -18,7 +18,7 @@ PropertySet still_stalled(const Execution& run, const Healing& healing, Property
 // stands for an endless one.
 PropertySet still_starved(const Execution& run, const Healing& healing, PropertySet stalled, ProcessId client);
 
-// Whether all of `stalled` are fulfilled if draws from large ranges favour both ends. No number of plain steps rules
+// Whether all of `stalled` are fulfilled if draws favour both ends of their ranges. No number of plain steps rules
 // out a chance of one in a billion.
 bool progresses_with_luck(const Execution& run, const Healing& healing, PropertySet stalled);
 

@@ -54,8 +54,11 @@ bool Tactic::play_instant() {
   world.now = std::max(world.now, next);
   batch_.clear();
   move_packets(world.in_flight, batch_, [&](const Packet& packet) { return arrival_of(packet) <= world.now; });
+  const bool reorders_links = !run_.model.fifo && answer(Question::kReordering, 0) % 4 == 0;
   std::ranges::sort(batch_, {}, [&](const Packet& packet) {
-    return std::pair(answer(Question::kOrder, blend(packet.from, is_by_link_ ? packet.to : 0)), packet.serial);
+    return std::tuple(answer(Question::kOrder, blend(packet.from, is_by_link_ ? packet.to : 0)),
+                      reorders_links ? answer(Question::kPlaceInLink, packet.kind) : 0,
+                      reorders_links ? ~packet.serial : packet.serial);
   });
   for (const Packet& packet : batch_) {
     if (run_.has_ended()) break;

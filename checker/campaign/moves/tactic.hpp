@@ -15,7 +15,16 @@ class Tactic {
   bool play_instant();
 
  private:
-  enum class Question : std::uint8_t { kTiming, kAudience, kReceiver, kDeafness, kDelay, kOrder };
+  enum class Question : std::uint8_t {
+    kTiming,
+    kAudience,
+    kReceiver,
+    kDeafness,
+    kDelay,
+    kOrder,
+    kReordering,
+    kPlaceInLink
+  };
 
   std::uint64_t answer(Question question, std::uint64_t subject) const;
   bool is_controlled(std::uint32_t id) const { return run_.is_rewound({id}); }

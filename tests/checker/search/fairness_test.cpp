@@ -131,6 +131,49 @@ TEST(Fairness, AChanceOfOneInABillionIsUndecidedAndNoChanceAStall) {
   }
 }
 
+TEST(Fairness, SeveralSmallChancesAtOnceAreUndecided) {
+  Toy::Config config{.awaited = 1, .start = greeter(0).start};
+  config.time_out = [](Step step, Wait timer) {
+    const auto wins = [&] { return step.context.choose(1024) == 0; };
+    const std::array tries{wins(), wins(), wins()};
+    std::ranges::count(tries, true) == 3 ? step.context.emit(Says::kDone) : step.context.set_timer(timer, Ticks{10});
+  };
+  EXPECT_EQ(violated(runs_of(1), config), "");
+}
+
+TEST(Fairness, RunningOutOfTimeIsNoStall) {
+  Toy::Config config{.awaited = 1, .start = greeter(0).start};
+  config.time_out = [](Step step, Wait timer) {
+    if (step.size == 1) step.context.send(step.context.self(), {0, step.state.count});
+    ++step.state.count == 200 ? step.context.emit(Says::kDone)
+                              : step.context.set_timer(timer, Ticks{std::uint64_t{1} << 46});
+  };
+  for (config.size = 0; config.size < 2; ++config.size) {
+    const CampaignResult result = run_campaign<Toy>(runs_of(300), config);
+    EXPECT_FALSE(result.finding) << config.size;
+    EXPECT_GT(result.coverage.undecided_runs, 0U);
+  }
+}
+
+TEST(Fairness, ALivelockMayReorderOneLinkUnlessItIsFifo) {
+  Toy::Config config{.awaited = 1, .start = greeter(0).start};  // p0 is done unless note 2 overtakes note 1
+  config.time_out = [](Step step, Wait timer) {
+    if (step.context.self().value == 0) return;
+    for (const std::uint64_t topic : {1U, 2U}) step.context.send({0}, {topic, step.state.count});
+    step.state.count ^= 1;
+    step.context.set_timer(timer, Ticks{10});
+  };
+  config.receive = [](Step step, ProcessId, Note note) {
+    if (note.topic == 1 && !step.state.seen.contains({2, note.value})) step.context.emit(Says::kDone);
+    step.state.seen = {{note.topic, note.value}};
+  };
+  CampaignOptions options = runs_of(1'000'000);
+  options.effort = 0.2;
+  EXPECT_TRUE(has_note(run_campaign<Toy>(options, config).finding.value(), "a livelock"));
+  options.network.reordering = false;
+  EXPECT_EQ(violated(options, config), "");
+}
+
 TEST(Fairness, ATimeoutThatDoublesWithoutEndStillStalls) {
   Toy::Config config{.awaited = 1, .start = greeter(0).start};
   config.time_out = [](Step step, Wait timer) {
