@@ -166,7 +166,7 @@ void add_code(const world::Trace& trace, Explanation& explanation) {
   if (is_of_plain_model(trace) || trace.protocol == foreign::kProtocolName) return;
   try {
     explanation.code = report_code(cli::experiment_of(trace, "the trace"), trace, explanation);
-    add_fields({"Breaking fields (without any one of these changes, the first invariant to break holds)"}, "sets",
+    add_fields({"Breaking fields (without any one of these changes, an invariant that breaks there holds)"}, "sets",
                explanation.code.breaking, explanation);
     add_fields({"Blocking fields (without any one of these changes, the run makes progress)"},
                "sets, and never changes again,", explanation.code.blocking, explanation);

@@ -7,14 +7,19 @@
 namespace parley::explain {
 namespace {
 
-using FieldValues = std::map<std::string, std::pair<const reflect::Type*, Bytes>>;
+struct FieldValue {
+  const reflect::Type* type = nullptr;
+  Bytes bytes;
+  const reflect::Type* role = nullptr;  // of a variant at the top
+};
+using FieldValues = std::map<std::string, FieldValue>;
 
 FieldValues field_values(reflect::Ref state) {
   FieldValues values;
   for_each_field(state, "", [&](const std::string& path, reflect::Ref value) {
-    // A variant at the top is the whole of a role's state.
-    if (value.type->kind != reflect::Kind::kVariant || path.find('.') != std::string::npos)
-      values[path] = {value.type, reflect::bytes_of(reflect::to_const(value))};
+    const bool is_role = value.type->kind == reflect::Kind::kVariant && path.find('.') == std::string::npos;
+    values[path] = {value.type, reflect::bytes_of(reflect::to_const(value)),
+                    is_role ? reflect::active_alternative(value).type : nullptr};
   });
   return values;
 }
@@ -36,11 +41,12 @@ void undo_each_change(reflect::Ref before, reflect::Ref state, FunctionRef<bool(
   const FieldValues earlier = field_values(before);
   for (const auto& [path, value] : field_values(state)) {
     const auto old = earlier.find(path);
-    if (old == earlier.end() || old->second.first != value.first || old->second == value) continue;
+    if (old == earlier.end() || old->second.type != value.type || old->second.bytes == value.bytes) continue;
+    if (value.role != nullptr && value.role == old->second.role) continue;  // that would show the whole state
     field.path = path;
-    field.before = set_field(state, path, old->second.second);
+    field.before = set_field(state, path, old->second.bytes);
     const bool is_mended = holds();
-    field.after = set_field(state, path, value.second);
+    field.after = set_field(state, path, value.bytes);
     if (!is_mended) continue;
     std::erase_if(found, [&](const BlockingField& outer) {
       return field.path.starts_with(outer.path + '.') || field.path.starts_with(outer.path + '[');
@@ -67,7 +73,7 @@ std::vector<BlockingField> find_breaking_fields(const Script& script, PropertySe
         world::InvariantWatch<Scripted> again(script.config, watch.broken());
         again.before(before);
         again.inspect(event.process, run->locals(), run->correct());
-        return again.broken().empty();
+        return again.broken() != watch.broken();
       };
       // A rule on signatures is about messages, and holds in any state.
       if (before.up && !holds())

@@ -85,7 +85,9 @@ TEST_F(OwnCode, ALieLeadsToItsRuleAndAStallToItsField) {
 /^  bool delivered/a std::map<int, std::string> notes = {{0, ""}, {1, ""}};
 /^struct Protocol/i [[gnu::noipa]] inline bool is_sender(const Config& config, ProcessId from) {\
   return from == config.sender || from.value < config.n;\
-}
+}\
+inline bool is_brief(const Config& config, const State& state) { return config.n != 6 || state.notes.at(1) != "xx"; }
+/ kName = /a static constexpr std::array kInvariants{each_process<&is_brief>("brief", "the note is brief")};
 s/else if (from == config.sender)/else if (is_sender(config, from))/
 /echoes.from. = value/a state.notes[1] += 'x';\
   if (config.n == 5 && from == context.self() && from.value == 1) state.notes[0].assign(3000, 'z');\
@@ -100,6 +102,12 @@ s/else if (from == config.sender)/else if (is_sender(config, from))/
   ASSERT_EQ(blocking.size(), 1U);
   const std::string line = std::to_string(blocking.at(0).at("step").get<int>() + 2);  // after the trace's header
   expect_output(0, "sed -n " + line + "p out/attack-counterexample.trace.jsonl", R"("text":"Announce)");
+
+  // That step also changes `echoes`, which breaks nothing.
+  expect_output(1, attack_ + " --set n=6 --set attack/faulty=0", "Breaking fields");
+  const nlohmann::json breaking = explanation().at("sections").back().at("facts");
+  ASSERT_EQ(breaking.size(), 1U);
+  EXPECT_EQ(breaking.at(0).at("differences").at(0).at("path"), "notes[1]");
 }
 
 TEST_F(OwnCode, TheSanitizerNamesTheLine) {
