@@ -8,6 +8,7 @@
 #include "experiment/engines/replay.hpp"
 #include "experiment/engines/untestable.hpp"
 #include "experiment/modules/field_lists.hpp"
+#include "experiment/modules/signed_statements.hpp"
 #include "net/tcp/signed_types.hpp"
 #include "protocols/core/coin_threshold.hpp"
 #include "support/streams.hpp"
@@ -97,6 +98,7 @@ VerbResult explore_small_instance(const Experiment& experiment, const VerbOption
 
 ProtocolEntry entry_of(const ProtocolModule& described) {
   check_field_lists(*described.table);
+  check_signed_statements(*described.table);
   const ProtocolFacts& facts = described.table->facts;
   ProtocolEntry entry{};
   entry.name = facts.name;

@@ -11,13 +11,10 @@ bool is_searched(const reflect::Type& type) {
   return type.kind == Kind::kStruct || type.kind == Kind::kVariant || type.kind == Kind::kOptional;
 }
 
-const void* first_part(reflect::ConstRef value, const reflect::Type& wanted) {
-  const void* found = value.type == &wanted ? value.data : nullptr;
-  if (found != nullptr || !is_searched(*value.type)) return found;
-  reflect::for_each_part(value, [&](reflect::ConstRef part) {
-    if (found == nullptr) found = first_part(part, wanted);
-  });
-  return found;
+void collect_parts(reflect::ConstRef value, const reflect::Type& wanted, Parts& found) {
+  if (value.type == &wanted) return found.push_back(value.data);
+  if (is_searched(*value.type))
+    reflect::for_each_part(value, [&](reflect::ConstRef part) { collect_parts(part, wanted, found); });
 }
 
 bool may_hold_part(const reflect::Type& whole, const reflect::Type& wanted) {
@@ -32,9 +29,10 @@ bool may_hold_part(const reflect::Type& whole, const reflect::Type& wanted) {
 
 }  // namespace
 
-const void* find_part(reflect::ConstRef state, const reflect::Type& wanted) {
-  const void* found = first_part(state, wanted);
-  check(found != nullptr || (is_searched(*state.type) && may_hold_part(*state.type, wanted)),
+Parts find_parts(reflect::ConstRef state, const reflect::Type& wanted) {
+  Parts found;
+  collect_parts(state, wanted, found);
+  check(!found.empty() || (is_searched(*state.type) && may_hold_part(*state.type, wanted)),
         "an invariant names members of State, or of a class in its fields, variants or optionals");
   return found;
 }

@@ -19,14 +19,18 @@ Owner owner_of(Member Owner::*);
 template <class Result, class Owner>
 Owner owner_of(Result (*)(const Owner&));
 
-// The first value of type `wanted` in the fields, variants and optionals of `state`; null if it has none just now.
-// Fails a check if it can never have one, for the invariant would then hold without testing anything.
-const void* find_part(reflect::ConstRef state, const reflect::Type& wanted);
+using Parts = InlineVector<const void*, 2>;
+
+// The values of type `wanted` that the fields, variants and optionals of `state` have just now. Fails a check if it can
+// never have one, for the invariant would then hold without testing anything.
+Parts find_parts(reflect::ConstRef state, const reflect::Type& wanted);
+
+template <auto kAccessor>
+using OwnerOf = decltype(owner_of(kAccessor));
 
 template <class State, auto kAccessor>
-const auto* part_in(const void* state) {
-  using Part = decltype(owner_of(kAccessor));
-  return static_cast<const Part*>(find_part(reflect::const_ref(at<State>(state)), reflect::Description<Part>::kType));
+Parts parts_in(const void* state) {
+  return find_parts(reflect::const_ref(at<State>(state)), reflect::Description<OwnerOf<kAccessor>>::kType);
 }
 
 template <class Statement, auto... kFields>
@@ -37,24 +41,35 @@ std::optional<StatementHashes> hash_statement(const reflect::SignedView& value) 
                          hash64(statement)};
 }
 
+// Several parts of one class, such as shards, are compared in order.
 template <class State, auto kIndex, auto... kValues>
 bool states_match(const InvariantInput& in) {
-  const auto* one = part_in<State, kIndex>(in.state);
-  const auto* other = part_in<State, kIndex>(in.other);
-  if (one == nullptr || other == nullptr) return true;
-  const auto agree_on = [&](auto field) { return parley::equal(std::invoke(field, *one), std::invoke(field, *other)); };
-  return !agree_on(kIndex) || (agree_on(kValues) && ...);
+  const Parts ones = parts_in<State, kIndex>(in.state);
+  const Parts others = parts_in<State, kIndex>(in.other);
+  for (std::size_t part = 0; part < std::min(ones.size(), others.size()); ++part) {
+    const auto agree_on = [&](auto field) {
+      return parley::equal(std::invoke(field, at<OwnerOf<kIndex>>(ones[part])),
+                           std::invoke(field, at<OwnerOf<kIndex>>(others[part])));
+    };
+    if (agree_on(kIndex) && !(agree_on(kValues) && ...)) return false;
+  }
+  return true;
+}
+
+template <auto kMeasure>
+std::uint64_t memory_of_part(const void* part) {
+  if constexpr (requires { std::invoke(kMeasure, at<OwnerOf<kMeasure>>(part)).size(); }) {
+    return std::invoke(kMeasure, at<OwnerOf<kMeasure>>(part)).size();
+  } else {
+    return std::invoke(kMeasure, at<OwnerOf<kMeasure>>(part));
+  }
 }
 
 template <class State, auto kMeasure>
 std::uint64_t memory_of(const void* state) {
-  const auto* part = part_in<State, kMeasure>(state);
-  if (part == nullptr) return 0;
-  if constexpr (requires { std::invoke(kMeasure, *part).size(); }) {
-    return std::invoke(kMeasure, *part).size();
-  } else {
-    return std::invoke(kMeasure, *part);
-  }
+  std::uint64_t used = 0;
+  for (const void* part : parts_in<State, kMeasure>(state)) used += memory_of_part<kMeasure>(part);
+  return used;
 }
 
 template <class Result, class Config, class Part>
@@ -62,12 +77,14 @@ Config config_of(Result (*)(const Config&, const Part&));
 
 template <class State, auto kMeasure, auto kLimit>
 bool memory_is_within(const InvariantInput& in) {
-  const std::uint64_t used = memory_of<State, kMeasure>(in.state);
-  if constexpr (std::is_integral_v<decltype(kLimit)>) {
-    return used <= std::uint64_t{kLimit};
-  } else {
-    return used == 0 || used <= kLimit(at<decltype(config_of(kLimit))>(in.config), *part_in<State, kMeasure>(in.state));
-  }
+  return std::ranges::all_of(parts_in<State, kMeasure>(in.state), [&](const void* part) {
+    const std::uint64_t used = memory_of_part<kMeasure>(part);
+    if constexpr (std::is_integral_v<decltype(kLimit)>) {
+      return used <= std::uint64_t{kLimit};
+    } else {
+      return used == 0 || used <= kLimit(at<decltype(config_of(kLimit))>(in.config), at<OwnerOf<kMeasure>>(part));
+    }
+  });
 }
 
 }  // namespace invariant_detail
