@@ -78,9 +78,17 @@ void keep_common_bound(VerbResult& one, VerbResult& all) {
 }
 
 void add_search(const ProtocolEntry& entry, VerbResult one, VerbResult& all) {
-  constexpr std::array<std::string_view, 11> kSummed{
-      "states",          "transitions",      "ends",          "cuts",  "collision_probability", "liveness_states",
-      "liveness_cycles", "liveness_seconds", "out_of_bounds", "walks", "walk_steps"};
+  constexpr std::array<std::string_view, 11> kSummed{"states",
+                                                     "transitions",
+                                                     "ends",
+                                                     "cuts",
+                                                     "collision_probability",
+                                                     "liveness_states",
+                                                     "liveness_cycles",
+                                                     "liveness_seconds",
+                                                     "out_of_bounds",
+                                                     "walks",
+                                                     "walk_steps"};
   keep_common_bound(one, all);
   add_scope(scope_of(one), all);
   for (PropertyVerdict& next : one.verdicts) {
@@ -117,6 +125,29 @@ void leave_undecided(const ProtocolEntry& entry, VerbResult& all) {
   }
 }
 
+// A Byzantine process can imitate a correct one only within the alphabet, and its outputs are not checked. So the runs
+// without any can break more. They usually have many more states too, so they get only as many as the others had.
+void add_search_without_liars(const ProtocolEntry& entry, const Experiment& experiment, VerbOptions verb,
+                              VerbResult& all) {
+  constexpr std::uint64_t kLeastStates = 100'000;
+  const std::uint64_t states = std::max(kLeastStates, static_cast<std::uint64_t>(all.metrics.at("states")));
+  verb.max_states = std::min(states, verb.max_states.value_or(states));
+  VerbResult one = entry.explore(with_liars(experiment, {}), verb);
+  const double seen = one.metrics.at("states");
+  one.lines = {fmt::format("Byzantine {{}}: {} states", seen)};
+  if (std::ranges::any_of(one.traces, &KeptTrace::counterexample)) {
+    one.details.erase("scope");
+    return add_search(entry, std::move(one), all);
+  }
+  all.lines.push_back(one.lines.front());
+  all.seconds += one.seconds;
+  world::Scope scope;
+  scope.limit("without_byzantine", std::ranges::count(scope_of(one).limits, "outcome", &world::Scope::Item::name) > 0,
+              fmt::format("only {} states without Byzantine servers", seen));
+  scope.limit("smaller_sets", *experiment.explore.faulty > 1, "no set between the empty one and the largest ones");
+  add_scope(scope, all);
+}
+
 VerbResult search_faulty_sets(const ProtocolEntry& entry, const Experiment& experiment, const VerbOptions& verb) {
   if (!experiment.explore.faulty) return entry.explore(experiment, verb);
   if (!verb.checkpoint.empty() || !verb.spill.empty() || verb.ranks != nullptr)
@@ -135,6 +166,8 @@ VerbResult search_faulty_sets(const ProtocolEntry& entry, const Experiment& expe
   std::size_t searched = 1;
   for (; searched < sets.size() && !is_over(); ++searched) add_search(entry, search(sets[searched]), all);
   if (searched < sets.size()) leave_undecided(entry, all);
+  if (!is_over() && !sets.front().empty() && !is_bounded_result(all))
+    add_search_without_liars(entry, experiment, verb, all);
   forget_gaps_with_verdicts(all);
   all.metrics["faulty_sets"] = static_cast<double>(searched);
   return all;

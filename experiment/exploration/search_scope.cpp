@@ -69,7 +69,8 @@ world::Scope search_scope(const ErasedConfig& config, const explore::ExploreOpti
   scope.limit("alphabet", !options.byzantine.empty(), describe_alphabet(config, options));
   scope.limit("within_bounds", found.out_of_bounds > 0, "within_bounds stopped processes");
   scope.limit("coins", found.coins.values > 0,
-              found.coins.complete ? fmt::format("each common coin had {} values", found.coins.values)
+              found.coins.complete ? fmt::format("each common coin had {} values{}", found.coins.values,
+                                                 found.coins.values < config.n ? ", too few to elect every server" : "")
                                    : fmt::format("only {} of the combinations of common coins", found.coins.searches));
   scope.limit("liveness", !found.liveness.incomplete.empty(),
               "infinite runs not checked: " + found.liveness.incomplete);

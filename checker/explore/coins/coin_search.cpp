@@ -11,8 +11,10 @@ constexpr double kFewCoinSearches = 256;
 
 // Both outcomes of every bit and threshold. While the coins are few, also every server as `coin % n`.
 std::vector<std::uint32_t> coin_values(std::uint32_t servers, std::size_t coins) {
+  constexpr std::uint32_t kAlmostAllBits = UINT32_MAX - (1U << 16);  // for 3 or 5 servers, which divide all bits
+  if (std::pow(servers, coins) > kFewCoinSearches) return {0, UINT32_MAX % servers == 0 ? kAlmostAllBits : UINT32_MAX};
   std::vector<std::uint32_t> values{0, UINT32_MAX};
-  for (std::uint32_t value = 1; value < servers && std::pow(servers, coins) <= kFewCoinSearches; ++value)
+  for (std::uint32_t value = 1; value < servers; ++value)
     if (value != UINT32_MAX % servers) values.push_back(value);
   return values;
 }
