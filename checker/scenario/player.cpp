@@ -39,7 +39,10 @@ Player::Player(faults::campaign::Execution& run, const Scenario& scenario, const
 
 Obstacle Player::play(const Step& step) {
   if (step.is_declaration() || step.is_expectation() || is_over()) return {};
-  const bool may_precede_starts = step.action == Action::kStart || step.action == Action::kDrop ||
+  const auto has_started = [&](std::uint32_t id) { return world_.activity[id].starts > 0; };
+  const bool fails_at_once = (step.action == Action::kCrash || step.action == Action::kRestart) && !step.to.empty() &&
+                             std::ranges::all_of(step.to, has_started);
+  const bool may_precede_starts = step.action == Action::kStart || step.action == Action::kDrop || fails_at_once ||
                                   (step.action == Action::kStop && run_.is_gone({step.to.at(0)}));
   if (forces_due_events(run_) && !world_.setup->has_flexible_timers && !may_precede_starts) start_the_rest();
   switch (step.action) {

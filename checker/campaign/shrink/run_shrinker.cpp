@@ -1,5 +1,6 @@
 #include "checker/campaign/shrink/run_shrinker.hpp"
 
+#include <ranges>
 #include <set>
 
 namespace parley::faults::campaign {
@@ -15,7 +16,8 @@ class Candidate {
         world_(run.world),
         is_loose_(is_loose),
         knowledge_(run.config().liars, guesses),
-        inboxes_(run.space().processes) {
+        inboxes_(run.space().processes),
+        started_at_(run.space().processes) {
     for (const LostItem& lost : losses)
       losses_.emplace(lost.from.value, lost.to.value, lost.message.content, lost.message.occurrence);
   }
@@ -38,6 +40,7 @@ class Candidate {
   // What has neither arrived nor is lost is in flight again.
   void finish() {
     world_.now = run_.log()->items.empty() ? 0 : run_.log()->items.back().time;  // not that of a skipped event
+    if (run_.model.timed) await_losses();
     for (const std::vector<Packet>& inbox : inboxes_)
       for (const Packet& packet : inbox)
         if (!packet.is_duplicate) is_lost(packet) ? run_.lose(packet) : world_.held.push_back(packet);
@@ -46,15 +49,31 @@ class Candidate {
  private:
   bool is_over() const { return run_.has_ended() || !run_.broken().empty(); }
 
-  // Reliable links lose only what was sent before their receiver came back from a crash, and what a Byzantine process
-  // sends or is sent.
+  bool was_lost(const Packet& packet) const {
+    return losses_.contains({packet.from, packet.to, packet.payload->content, packet.occurrence});
+  }
+
+  // Reliable links lose only what can have arrived while its receiver was down, and what a Byzantine process sends or
+  // is sent.
   bool is_lost(const Packet& packet) const {
     const ProcessId to{packet.to};
-    const bool was_down = world_.activity[packet.to].starts > 0 && !run_.is_up(to);
+    const Activity& receiver = world_.activity[packet.to];
+    const Time arrival = run_.model.timed ? packet.payload->sent + kTick : 0;
+    const bool met_outage = run_.is_up(to) ? packet.serial < receiver.restarted_at && arrival <= started_at_[packet.to]
+                                           : receiver.starts > 0 && (arrival <= world_.now || run_.is_gone(to));
     const ProcessSet& liars = run_.config().liars;
-    const bool may_lose = run_.model.loses || liars.contains(to) || liars.contains({packet.from}) || was_down ||
-                          packet.serial < world_.activity[packet.to].restarted_at;
-    return may_lose && losses_.contains({packet.from, packet.to, packet.payload->content, packet.occurrence});
+    return (run_.model.loses || liars.contains(to) || liars.contains({packet.from}) || met_outage) && was_lost(packet);
+  }
+
+  // The healthy phase restarts everybody at once, which may be too early for a message to be lost.
+  void await_losses() {
+    const auto is_on_its_way = [&](const Packet& packet) {
+      return !packet.is_duplicate && !run_.is_up({packet.to}) && was_lost(packet) && !is_lost(packet);
+    };
+    if (is_over() || std::ranges::none_of(std::views::join(inboxes_), is_on_its_way)) return;
+    const Item next_tick{.kind = EventKind::kRestart, .process = {}, .time = world_.now + kTick};
+    catch_up(next_tick);
+    if (!is_over()) world_.now = next_tick.time;
   }
 
   // These two keep a process that is no longer Byzantine within the fault model.
@@ -111,6 +130,7 @@ class Candidate {
     const bool starts = item.kind == EventKind::kStart || item.kind == EventKind::kRestart;
     if (starts == run_.is_up(item.process)) return;
     if (starts) {
+      started_at_[item.process.value] = world_.now;
       run_.start(item.process);
     } else if (item.kind == EventKind::kCrash) {
       crash(item.process);
@@ -162,7 +182,8 @@ class Candidate {
   Snapshot& world_;
   bool is_loose_;
   Knowledge knowledge_;
-  std::vector<std::vector<Packet>> inboxes_;                   // all that was sent; what has arrived is a duplicate
+  std::vector<std::vector<Packet>> inboxes_;  // all that was sent; what has arrived is a duplicate
+  std::vector<Time> started_at_;
   std::deque<std::pair<std::uint32_t, std::size_t>> pending_;  // places in those, by deadline
   std::set<std::tuple<std::uint32_t, std::uint32_t, std::uint64_t, std::uint32_t>> losses_;
   bool have_all_started_ = false;
