@@ -166,4 +166,26 @@ void shift_numbers(ValueEditor& editor, reflect::Ref message, std::uint64_t shif
   });
 }
 
+void advance_names(ValueEditor& editor, reflect::Ref message, Rng& rng) {
+  // In the last places, and in digits, so that a text stays a text.
+  const auto count_up = [](auto&& name) {
+    for (auto digit = name.rbegin(); digit != name.rend(); ++digit) {
+      if (*digit >= '0' && *digit < '9') return void(++*digit);
+      if (std::exchange(*digit, '0') != '9') return;
+    }
+  };
+  change_atoms(editor, message, false, [&](reflect::Ref atom) {
+    const reflect::Kind kind = atom.type->kind;
+    const bool is_blob = kind == reflect::Kind::kString || kind == reflect::Kind::kBytes;
+    if ((!is_blob && !is_opaque(*atom.type)) || rng.below(3) != 0) return false;
+    if (!is_blob) return count_up(std::span(static_cast<std::uint8_t*>(atom.data), atom.type->size)), true;
+    constexpr std::size_t kLeastDigits = 8;
+    reflect::with_blob(atom, [&](auto& blob) {
+      blob.resize(std::max(blob.size(), kLeastDigits), '0');
+      count_up(blob);
+    });
+    return true;
+  });
+}
+
 }  // namespace parley::faults

@@ -35,4 +35,7 @@ bool plant_digest(ValueEditor& editor, reflect::Ref message, const crypto::HashV
 // Adds `shift` to some of the message's numbers, and subtracts it from others.
 void shift_numbers(ValueEditor& editor, reflect::Ref message, std::uint64_t shift, Rng& rng);
 
+// Counts up some of the message's digests and strings, so that a series of calls with equal draws never repeats one.
+void advance_names(ValueEditor& editor, reflect::Ref message, Rng& rng);
+
 }  // namespace parley::faults

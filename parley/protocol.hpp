@@ -18,6 +18,7 @@
 #include "protocols/core/heard.hpp"
 #include "protocols/core/ids.hpp"
 #include "protocols/core/invariant.hpp"
+#include "protocols/core/mac.hpp"
 #include "protocols/core/pages/paged_map.hpp"
 #include "protocols/core/print.hpp"
 #include "protocols/core/problems/atomic_commit.hpp"

@@ -4,7 +4,7 @@
 
 #include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/moves/draw_cut.hpp"
-#include "protocols/core/reflect/access.hpp"
+#include "faults/value_parts.hpp"
 
 namespace parley::faults::campaign {
 namespace {
@@ -17,6 +17,14 @@ std::uint32_t first_number(reflect::ConstRef value) {
   if (value.type->kind == Kind::kVariant) return first_number(reflect::active_alternative(value));
   if (value.type->kind == Kind::kStruct && !value.type->parts.empty()) return first_number(reflect::Fields(value)[0]);
   return value.type->kind == Kind::kInteger ? static_cast<std::uint32_t>(reflect::load(value)) : 0;
+}
+
+// Small ranges reach their ends by themselves, and those beyond 32 bits serve as unique names. With Byzantine processes
+// any range may be a secret, which an end would give away.
+std::uint64_t at_an_end(Rng& /*rng*/, std::uint64_t drawn, std::uint64_t bound) {
+  constexpr std::uint64_t kSmall = 64;
+  if (bound <= kSmall || bound > std::uint64_t{1} << 32) return drawn;
+  return drawn % 2 == 0 ? 0 : bound - 1;
 }
 
 }  // namespace
@@ -148,14 +156,29 @@ Choices& Execution::begin_step(ProcessId self, std::optional<std::size_t> kind) 
     choices_ = &repeated_;
   } else {
     choices_ = &drawn_;
+    drawn_.set_skew(world.steps == world.extreme_step && config_.liars.empty() ? at_an_end : skew_);
   }
   choices_->set_coins(&coins_);
+  tosses_ = coins_.tosses;
   choices_->set_clock(this, [](const void* source) {
     const auto& run = *static_cast<const Execution*>(source);
-    run.has_read_clock_ = true;
+    ++run.clock_reads_;
     return run.clock_of(run.stepping_);
   });
   return *choices_;
+}
+
+// The choices of a step also hold its readings of the clock, and its coins.
+void Execution::count_draws(ProcessId self) {
+  const std::uint32_t readings = std::exchange(clock_reads_, 0);
+  world.activity[self.value].clock_readings += readings > 0 ? 1U : 0U;
+  world.draws += readings > 0 || choices_ != &taped_ ? 1U : 0U;
+  if (choices_->used() == readings || is_in_a_liars_step()) return;
+  ++world.honest_draws;
+  if (config_.liars.empty() || !space_.options.copies_worlds || coins_.tosses != tosses_) return;
+  const auto is_large = [&](std::uint64_t drawn) { return drawn >= kLeastHash && drawn != clock_of(self); };
+  if (std::ranges::any_of(choices_->taken(), is_large))
+    world.secrets.add(std::as_const(world.locals[self.value].state.honest).ref());
 }
 
 // Takes the messages out of the effects.
@@ -167,10 +190,7 @@ void Execution::end_step(ProcessId self, Effects<Q>& effects) {
   ++coverage().steps;
   coverage().byzantine_steps += is_in_a_liars_step() ? 1U : 0U;
   world.activity[self.value].last_step = ++world.steps;
-  const bool has_read_clock = std::exchange(has_read_clock_, false);
-  world.activity[self.value].clock_readings += has_read_clock ? 1U : 0U;
-  world.draws += has_read_clock || (choices_->used() > 0 && choices_ != &taped_) ? 1U : 0U;
-  world.honest_draws += choices_->used() > 0 && !is_in_a_liars_step() ? 1U : 0U;
+  if (choices_->used() > 0) count_draws(self);
   last_step_ = {};
   for (Effect<Q>& effect : effects) {
     if constexpr (std::is_same_v<Q, Faulty>)
@@ -221,6 +241,7 @@ void Execution::send(const std::shared_ptr<const Payload>& payload, std::uint32_
   const std::size_t most = kFewPackets + kMostPerLink * space_.processes * space_.processes;
   if (world.in_flight.size() + world.held.size() > most && config_.liars.contains({from}))
     return void(++coverage().omitted);
+  if (!world.secrets.empty() && config_.liars.contains({to})) world.secrets.reveal(payload->message.ref());
   world.in_flight.push_back({payload, from, to, world.activity[from].last_sent_kind - 1, world.packets++});
   Packet& packet = world.in_flight.back();
   if (model.fifo) packet.place = world.links[link_of(packet)].sent++;
@@ -316,11 +337,12 @@ Reaction Execution::rehearse(ProcessId from, ProcessId to, parley::world::LocalS
     if constexpr (
         requires { effect.record; } || requires { effect.timer; })
       reaction.changes_state = true;
+    if constexpr (requires { effect.timer; }) reaction.changes_timers = true;
   };
   const Controls given = std::exchange(controls, {});  // no cut
   for (const Effect<Faulty>& effect : begin_injection(from, to, copy, message)) std::visit(note, effect);
   controls = given;
-  has_read_clock_ = false;
+  clock_reads_ = 0;
   --world.events_of_kind[message->index()];
   if (log() != nullptr) {
     log()->items.pop_back();

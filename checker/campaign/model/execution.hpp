@@ -71,6 +71,7 @@ struct Baseline {
 struct Reaction {
   std::uint64_t answer = 0;  // the hash of its messages and outputs; 0: there are none
   bool changes_state = false;
+  bool changes_timers = false;
 };
 
 class Execution {
@@ -85,7 +86,7 @@ class Execution {
   void reset(Setup setup);
   void restore(const Snapshot& saved);
   void observe(const Observers& observers);
-  void skew_draws(Choices::Skew skew) { drawn_.set_skew(skew); }
+  void skew_draws(Choices::Skew skew) { skew_ = skew; }
 
   void start(ProcessId self);
   // Everybody who is down and not gone for good, in drawn order.
@@ -125,6 +126,7 @@ class Execution {
   bool is_gone(ProcessId id) const;
   ProcessSet doomed() const;                                           // those that have yet to stop for good
   bool is_faulty(ProcessId id) const { return faulty_.contains(id); }  // it has a strategy
+  std::uint64_t clock_of(ProcessId id) const;
   const CoinSource& coins() const { return coins_; }
   // What breaks from now on is no violation, because a timer has fired too early.
   bool is_beyond_time() const { return model.timed && world.has_fired_shortened; }
@@ -163,7 +165,7 @@ class Execution {
   void arm(ProcessId self, Faulty::Timer timer, TickRange after);
   void disarm(ProcessId self, const Faulty::Timer& timer);
   double tick_of(ProcessId id) const { return setup_->clocks.empty() ? kTick : setup_->clocks[id.value]; }
-  std::uint64_t clock_of(ProcessId id) const;
+  void count_draws(ProcessId self);
   void prepare_cut(ProcessId self);
   std::size_t link_of(const Packet& packet) const { return packet.from * world.locals.size() + packet.to; }
 
@@ -183,9 +185,11 @@ class Execution {
   Choices repeated_{lie_rng_};
   Choices taped_;
   Choices* choices_ = &drawn_;
+  Choices::Skew skew_ = nullptr;
   std::uint64_t jitter_ = 0;
-  double rest_ = 0;  // of the timer that is firing
-  mutable bool has_read_clock_ = false;
+  double rest_ = 0;                        // of the timer that is firing
+  mutable std::uint32_t clock_reads_ = 0;  // in this step
+  std::uint64_t tosses_ = 0;               // of coins, before this step
   PropertySet broken_;
   Milestones last_step_;
   ProcessId stepping_ = {};

@@ -17,6 +17,7 @@ inline constexpr Time kNever = ~Time{0};
 // Longer waits are cut to this, and a run ends at kLastTime, so that no sum overflows.
 inline constexpr std::uint64_t kLongestWait = std::uint64_t{1} << 46;
 inline constexpr Time kLastTime = Time{1} << 60;
+inline constexpr Time kLastFault = kLastTime / 2;  // leaves the healthy phase room for the longest timers
 
 struct FaultModel {
   bool timed = false;         // timers keep their durations, and a message takes at least a tick

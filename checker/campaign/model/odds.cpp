@@ -11,6 +11,9 @@ std::span<const MoveKind> move_kinds() {
       MoveKind{"calm", [](Odds& odds) { odds.profile.calm = 0; }},
       MoveKind{"pause", [](Odds& odds) { odds.stable.begin = odds.stable.begin_if_copyable = 0; }},
       MoveKind{"wait", [](Odds& odds) { odds.time.wait = odds.time.wait_in_outage = odds.time.untimed_wait = 0; }},
+      MoveKind{"stragglers", [](Odds& odds) { odds.time.straggler = 0; }},
+      MoveKind{"extreme_draws", [](Odds& odds) { odds.profile.extreme_draw = 0; }},
+      MoveKind{"crash_loops", [](Odds& odds) { odds.crashes.crash_loop = 0; }},
       MoveKind{"crash_after_send", [](Odds& odds) { odds.profile.crash_after_send = 0; }},
       MoveKind{"outages", [](Odds& odds) { odds.crashes.outages = 0; }},
       MoveKind{"replace", [](Odds& odds) { odds.levels.replace = {}; }},
@@ -22,7 +25,7 @@ std::span<const MoveKind> move_kinds() {
       MoveKind{"fit_digests", [](Odds& odds) { odds.lies.fit_digests = 0; }},
       MoveKind{"story", [](Odds& odds) { odds.lies.story = 0; }},
       MoveKind{"flood", [](Odds& odds) { odds.lies.flood = 0; }},
-      MoveKind{"livelocks", [](Odds& odds) { odds.livelock.share = 0; }},
+      MoveKind{"livelocks", [](Odds& odds) { odds.livelock.share = odds.livelock.nagging_share = 0; }},
       MoveKind{"continuations", [](Odds& odds) { odds.run.fresh_run = 1; }},
   };
   return kAll;

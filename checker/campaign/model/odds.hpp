@@ -42,6 +42,7 @@ struct Odds {
     double end_of_such_crashes = 0.4;    // after a strike
     double calm = 0.6;                   // in a continuation, its faults end after a few moves
     std::uint32_t most_rough_moves = 4;
+    double extreme_draw = 0.05;  // one step of the run draws the ends of its ranges
   } profile;
 
   // Of aimed lies.
@@ -70,6 +71,7 @@ struct Odds {
     std::uint32_t longest_flood = 2048;  // in messages
     double rush = 0.4;       // per fault profile, where delays have a bound: Byzantine messages wait for their moment
     double rush_now = 0.15;  // per correct message, one of those arrives just before it
+    double await_timers = 0.1;  // per lie that is only stored: its receiver may verify it when a running timer fires
   } lies;
 
   // Of the network.
@@ -96,6 +98,10 @@ struct Odds {
     double double_wait = 0.4;  // again and again
     std::uint32_t most_waited_steps = 1U << 18;
     double slow_healing = 0.5;  // where delays have a bound; else they take one tick
+    double aimed_wait = 0.5;    // a timed wait lasts until a timer is due or a message must arrive
+    double aimed_length = 8;    // in usual faulty phases; a longer one is as much rarer
+    double strike_after = 0.5;  // per move after that, for a crash
+    double straggler = 0.002;   // per move with a held duplicate: it arrives again after every round of a wait
   } time;
 
   // Of stable periods.
@@ -122,6 +128,7 @@ struct Odds {
     double end_outage = 0.02;  // per move
     double crash_another = 0.3;
     double disk_restart = 0.1;  // per move, after a failed write
+    double crash_loop = 0.02;   // the victim crashes again and again
   } crashes;
 
   // Of a setup.
@@ -225,6 +232,8 @@ struct Odds {
     double repeat = 0.3;           // a segment takes the seed of an earlier one that survived
     std::uint32_t width = 16;      // worlds per epoch
     std::uint32_t patience = 400;  // segments without a new epoch, for each one gained so far
+    double nagging_share = 0.03;   // of the effort, for Byzantine messages that are made up to put off timeouts
+    std::uint32_t nags = 24;       // dry runs for each of those
   } livelock;
 };
 

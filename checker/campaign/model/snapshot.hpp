@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checker/campaign/model/fault_model.hpp"
+#include "checker/campaign/model/secrets.hpp"
 #include "checker/campaign/monitors/progress.hpp"
 #include "faults/mixed.hpp"
 #include "net/world/event.hpp"
@@ -134,7 +135,9 @@ struct Snapshot {
   std::uint32_t honest_draws = 0;         // those of `draws` that no Byzantine process made
   std::shared_ptr<const Story> story = {};  // to which the Byzantine processes keep
   world::SignatureLog signatures = {};
-  bool has_fired_shortened = false;  // a timer of a correct process
+  bool has_fired_shortened = false;                // a timer of a correct process
+  std::optional<std::uint32_t> extreme_step = {};  // its draws take an end of their range; two would collide
+  Secrets secrets = {};
 
   std::uint32_t active_steps() const { return steps - waited; }
 

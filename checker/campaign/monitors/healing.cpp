@@ -132,9 +132,7 @@ class HealthyPhase {
       return false;
     if ((liveness == Liveness::kStall && is_short_of_time()) || (is_undecided(liveness) && world_.now >= kLastTime))
       liveness = Liveness::kBeyondTime;
-    if (liveness == Liveness::kStall && !is_confirmed()) liveness = Liveness::kKeepRunning;
-    if (liveness == Liveness::kStall && has_doubts() && progresses_with_luck(run_, healing_, stalled_))
-      liveness = Liveness::kUnlucky;
+    if (liveness == Liveness::kStall) liveness = confirm_stall();
     if (liveness == Liveness::kStarved && !is_starvation_confirmed()) return goes_on();
     if (liveness == Liveness::kKeepRunning) return !is_out_of_budget() && !keeps_progressing();
     ending_.liveness = liveness;
@@ -241,10 +239,13 @@ class HealthyPhase {
   }
 
   // A refuted stall goes on until its progress comes.
-  bool is_confirmed() {
-    if (is_refuted_) return false;
-    is_refuted_ = has_doubts() && !narrow_stall_to(still_stalled(run_, healing_, stalled_));
-    return !is_refuted_;
+  Liveness confirm_stall() {
+    Counters counters;
+    is_refuted_ = is_refuted_ || (has_doubts() && !narrow_stall_to(still_stalled(run_, healing_, stalled_, counters)));
+    if (is_refuted_) return Liveness::kKeepRunning;
+    if (has_doubts() && !narrow_stall_to(stalled_past_deadlines(run_, healing_, stalled_, counters)))
+      return Liveness::kCounting;
+    return has_doubts() && progresses_with_luck(run_, healing_, stalled_) ? Liveness::kUnlucky : Liveness::kStall;
   }
 
   bool is_starvation_confirmed() {

@@ -17,8 +17,11 @@ bool Recurrence::is_new(std::uint64_t hash) {
 }
 
 void Recurrence::see(const Packet& packet) {
-  if (!is_looking() || run_.config().liars.contains({packet.from})) return;
-  if (is_new(hash64(packet.payload->message)))
+  if (!run_.config().liars.contains({packet.from})) see_any(packet);
+}
+
+void Recurrence::see_any(const Packet& packet) {
+  if (is_looking() && is_new(hash64(packet.payload->message)))
     windows_[packet.from].has_new_message = windows_[packet.to].has_new_message = true;
 }
 

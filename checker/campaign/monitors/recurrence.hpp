@@ -17,6 +17,8 @@ class Recurrence {
 
   // Of each message, when it arrives or is lost.
   void see(const Packet& packet);
+  // Also if it is Byzantine, which otherwise could hide any counting.
+  void see_any(const Packet& packet);
   void end_epoch();
 
   // The steps of one turn, once the run is certain to repeat them for ever; else 0.

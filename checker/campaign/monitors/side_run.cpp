@@ -23,18 +23,22 @@ std::uint64_t near_an_end(Rng& rng, std::uint64_t drawn, std::uint64_t bound) {
   return coin(rng) ? distance : bound - 1 - distance;
 }
 
-// Continues a copy of the healthy phase for as long as `play_round` returns true.
-void play_further(const Execution& run, const Healing& healing,
-                  FunctionRef<bool(HealthyNetwork&, const Snapshot&)> play_round, bool is_lucky = false) {
-  const std::uint32_t steps = run.odds.run.confirming_steps;
-  const double seconds = 2.0 * steps / kConfirmingSteps;  // states and messages may grow with every epoch
-  Cutoff late([last = thread_cpu_seconds() + seconds] { return thread_cpu_seconds() > last; });
-  with_side_run(run, [&](Execution& side) {
-    if (is_lucky) side.skew_draws(near_an_end);
+// States and messages may grow with every epoch.
+Cutoff confirming_time(const Execution& run) {
+  const double seconds = 2.0 * run.odds.run.confirming_steps / kConfirmingSteps;
+  return Cutoff([last = thread_cpu_seconds() + seconds] { return thread_cpu_seconds() > last; });
+}
+
+// Continues a copy of the healthy phase for as long as `play_round` returns true. Returns false if a handler failed.
+bool play_further(const Execution& run, const Healing& healing, FunctionRef<void(Execution&)> prepare,
+                  FunctionRef<bool(HealthyNetwork&, const Execution&)> play_round) {
+  Cutoff late = confirming_time(run);
+  return with_side_run(run, [&](Execution& side) {
+    prepare(side);
     HealthyNetwork network(side, healing);
-    while (!network.is_quiet() && side.world.steps - run.world.steps < steps && side.world.now < kLastTime &&
-           !side.has_ended() && !late.has_passed())
-      if (!play_round(network, side.world)) return;
+    while (!network.is_quiet() && side.world.steps - run.world.steps < run.odds.run.confirming_steps &&
+           side.world.now < kLastTime && !side.has_ended() && !late.has_passed())
+      if (!play_round(network, side)) return;
   });
 }
 
@@ -54,22 +58,51 @@ bool with_side_run(const Execution& run, FunctionRef<void(Execution&)> work) {
   return !failure;
 }
 
-PropertySet still_stalled(const Execution& run, const Healing& healing, PropertySet stalled) {
-  play_further(run, healing, [&](HealthyNetwork& network, const Snapshot&) {
+PropertySet still_stalled(const Execution& run, const Healing& healing, PropertySet stalled, Counters& counters) {
+  std::uint64_t next_reading = 256;  // steps
+  const auto play_round = [&](HealthyNetwork& network, const Execution& side) {
     network.play_round(stalled, nullptr);
+    if (const std::uint64_t steps = side.world.steps - run.world.steps; steps >= next_reading) {
+      counters.read(side);
+      next_reading = 2 * steps;
+    }
     return !stalled.empty();
-  });
+  };
+  const auto read = [&](const Execution& side) { counters.read(side); };
+  play_further(run, healing, read, play_round);
   return stalled;
+}
+
+PropertySet stalled_past_deadlines(const Execution& run, const Healing& healing, PropertySet stalled,
+                                   const Counters& counters) {
+  constexpr std::uint64_t kLeastSteps = 4096;
+  constexpr std::uint64_t kRounds = 16;
+  const std::uint64_t most = std::max(kLeastSteps, kRounds * run.space().processes * run.space().processes);
+  Cutoff late = confirming_time(run);
+  const PropertySet fulfilled = counters.fulfilled_by_leaps([&](Counters::Leap leap) -> std::optional<PropertySet> {
+    PropertySet left = stalled;
+    bool is_flooded = false;  // by a handler that makes up for all that it has missed
+    const auto play_round = [&](HealthyNetwork& network, const Execution& side) {
+      network.play_round(left, nullptr);
+      is_flooded = side.world.in_flight.size() > run.world.in_flight.size() + most;
+      return !left.empty() && !is_flooded && side.world.steps - run.world.steps < most;
+    };
+    const auto prepare = [&](Execution& side) { leap(side.world); };
+    if (late.ask() || !play_further(run, healing, prepare, play_round) || (is_flooded && left == stalled)) return {};
+    return PropertySet{stalled.bits & ~left.bits};
+  });
+  return {stalled.bits & ~fulfilled.bits};
 }
 
 bool progresses_with_luck(const Execution& run, const Healing& healing, PropertySet stalled) {
   constexpr std::uint32_t kMostSteps = 20'000;
   if (run.world.honest_draws == 0) return false;
-  const auto play_round = [&](HealthyNetwork& network, const Snapshot& world) {
+  const auto play_round = [&](HealthyNetwork& network, const Execution& side) {
     network.play_round(stalled, nullptr);
-    return !stalled.empty() && world.steps - run.world.steps < kMostSteps;
+    return !stalled.empty() && side.world.steps - run.world.steps < kMostSteps;
   };
-  play_further(run, healing, play_round, /*is_lucky=*/true);
+  const auto skew = [](Execution& side) { side.skew_draws(near_an_end); };
+  play_further(run, healing, skew, play_round);
   return stalled.empty();
 }
 
@@ -78,7 +111,9 @@ PropertySet still_starved(const Execution& run, const Healing& healing, Property
   const ProcessSet others = run.world.clients.overtakers_of(client);
   Time overtaken_at = run.world.now;
   bool is_answered = false;
-  play_further(run, healing, [&](HealthyNetwork& network, const Snapshot& world) {
+  const auto unchanged = [](const Execution&) {};
+  play_further(run, healing, unchanged, [&](HealthyNetwork& network, const Execution& side) {
+    const Snapshot& world = side.world;
     const std::uint64_t before = world.clients.answers_to(others);
     PropertySet left = stalled;
     network.play_round(left, nullptr);

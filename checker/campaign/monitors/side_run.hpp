@@ -1,6 +1,7 @@
 // Runs beside the present one, which answer a question about it. They check no safety and leave no trace.
 #pragma once
 
+#include "checker/campaign/monitors/counters.hpp"
 #include "checker/campaign/monitors/healing.hpp"
 
 namespace parley::faults::campaign {
@@ -11,8 +12,12 @@ bool with_side_run(const Execution& run, FunctionRef<void(Execution&)> work);
 inline constexpr std::uint32_t kConfirmingSteps = 1'000'000;
 
 // Those of `stalled` that stay unfulfilled if the healthy phase goes on for Odds::OfRun::confirming_steps, or for two
-// CPU seconds per kConfirmingSteps.
-PropertySet still_stalled(const Execution& run, const Healing& healing, PropertySet stalled);
+// CPU seconds per kConfirmingSteps. `counters` reads that run.
+PropertySet still_stalled(const Execution& run, const Healing& healing, PropertySet stalled, Counters& counters);
+
+// Those of `stalled` that stay unfulfilled however far one of `counters` leaps.
+PropertySet stalled_past_deadlines(const Execution& run, const Healing& healing, PropertySet stalled,
+                                   const Counters& counters);
 
 // The same while `client` waits. None if it is answered, unless that takes the end of the others' workload, which
 // stands for an endless one.

@@ -53,7 +53,21 @@ void Moves::crash_and_restart() {
     if (model_.holds && rng_.chance(odds_.crashes.hold_last_words))
       hold_all({Barrier::bit(victim.value), Barrier::kAll});
     if (!profile_.has_outages && !rng_.chance(odds_.crashes.stay_down)) restart(victim);
+    if (model_.restarts - world_.restarts > 2 && rng_.chance(odds_.crashes.crash_loop)) crash_loop(victim);
   }
+}
+
+// Epochs and incarnation numbers count restarts. Independent crashes would spread them over all processes.
+void Moves::crash_loop(ProcessId victim) {
+  const std::uint64_t most = std::min(model_.restarts - world_.restarts, odds_.time.most_waited_steps / 2 + 1);
+  const std::uint32_t first = world_.steps;
+  for (std::uint64_t left = coin(rng_) ? most : any_magnitude(rng_, most);
+       left > 0 && run_.is_up(victim) && world_.restarts < model_.restarts && !run_.has_ended(); --left) {
+    ++world_.restarts;
+    run_.crash(victim);
+    restart(victim);
+  }
+  world_.waited += world_.steps - first;
 }
 
 void Moves::restart(ProcessId id) {

@@ -9,8 +9,12 @@ namespace parley::faults::campaign {
 namespace {
 
 Forger::Draft first_of_flood(Execution& run, const Forger& forger) {
-  const Packet* example = draw_by_kind(run.rng, run.world.heard, [](const Packet&) { return true; });
-  if (example != nullptr && coin(run.rng)) return forger.adopted(example->payload->message, {example->from});
+  const auto is_known = [&](const Packet& packet) {
+    return run.config().liars.contains({packet.from}) || run.config().liars.contains({packet.to});
+  };
+  const bool has_heard = !run.world.heard.empty() && coin(run.rng);
+  const Packet* example = draw_by_kind(run.rng, has_heard ? run.world.heard : run.world.in_flight, is_known);
+  if (example != nullptr && run.rng.below(4) != 0) return forger.adopted(example->payload->message, {example->from});
   return forger.invented();
 }
 

@@ -2,10 +2,19 @@
 
 #include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/moves/draw.hpp"
+#include "checker/campaign/moves/foresight.hpp"
 #include "faults/site_editor.hpp"
-#include "protocols/core/reflect/access.hpp"
+#include "faults/value_parts.hpp"
 
 namespace parley::faults::campaign {
+
+bool may_hold_digest(reflect::ConstRef value) {
+  constexpr std::size_t kLeastBytes = 5;  // of the encoding of a random 32-bit number
+  if (is_atom(*value.type)) return reflect::bytes_of(value).size() >= kLeastBytes;
+  bool found = false;
+  reflect::for_each_part(value, [&](reflect::ConstRef part) { found = found || may_hold_digest(part); });
+  return found;
+}
 
 Forger::Forger(Execution& run, ProcessId from, ProcessId to)
     : run_(run), to_(to), scene_{from,
@@ -35,7 +44,9 @@ Forger::Draft Forger::successor(const Erased::Message& message, std::uint64_t pa
   Draft next = std::make_shared<Erased::Message>(message);
   Rng same(pattern);
   ValueEditor editor(scene_, {}, same);
-  shift_numbers(editor, next->ref(), 1, same);
+  constexpr std::uint64_t kRoundNumber = 1'008'000;  // a multiple of the usual lengths of epochs
+  shift_numbers(editor, next->ref(), same.below(4) == 0 ? kRoundNumber : 1, same);
+  advance_names(editor, next->ref(), same);
   if (Story story; !hashes.empty()) fit_digests(next, hashes, story);
   hashes = seal(next).hashes;
   return next;
@@ -45,7 +56,14 @@ DryRun Forger::dry_run(const std::shared_ptr<const Erased::Message>& message) {
   if (!receiver_) receiver_ = run_.world.locals[to_.value];
   crypto::start_watching();
   const Reaction reaction = run_.rehearse(scene_.self, to_, *receiver_, message);
-  return {reaction, crypto::stop_watching()};
+  DryRun tried{reaction, crypto::stop_watching()};
+  const bool is_stored = tried.hashes.empty() && reaction.changes_state && reaction.answer == 0;
+  if (is_stored && !awaits_timers_ && may_hold_digest(message->ref()))
+    awaits_timers_ = reaction.changes_timers || run_.rng.chance(run_.odds.lies.await_timers);
+  const bool fires_timers = is_stored && awaits_timers_.value_or(false);
+  if (fires_timers || (!tried.hashes.empty() && !run_.world.secrets.empty()))
+    tried.hashes = foreseen_hashes(run_, {scene_.self, to_, message.get()}, fires_timers);
+  return tried;
 }
 
 // A receiver stops at the first digest that does not fit, so the last one that it computed is the one that it wanted.

@@ -15,6 +15,8 @@ struct DryRun {
   bool has_effect() const { return reaction.answer != 0 || reaction.changes_state; }
 };
 
+bool may_hold_digest(reflect::ConstRef value);
+
 class Forger {
  public:
   using Draft = std::shared_ptr<Erased::Message>;
@@ -27,8 +29,8 @@ class Forger {
   Draft adopted(const Erased::Message& message, ProcessId author) const;
   // Of any kind, from parts of what Byzantine processes have heard.
   Draft invented() const;
-  // Counts some numbers of the message up or down, the same ones for the same `pattern`. `hashes` are those of its dry
-  // run, and become those of the result.
+  // Counts some numbers and names of the message up or down, the same ones for the same `pattern`. `hashes` are those
+  // of its dry run, and become those of the result.
   Draft successor(const Erased::Message& message, std::uint64_t pattern, std::vector<crypto::HashValue>& hashes);
   DryRun dry_run(const std::shared_ptr<const Erased::Message>& message);
   // The same, but a message that has no effect first gets a digest that its receiver computed, where that helps.
@@ -49,6 +51,7 @@ class Forger {
   Choices no_choices_;
   Scene scene_;
   std::optional<world::LocalState<Faulty>> receiver_;
+  std::optional<bool> awaits_timers_;  // for the digests of a message that is only stored
 };
 
 }  // namespace parley::faults::campaign

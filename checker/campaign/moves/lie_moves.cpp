@@ -26,12 +26,11 @@ std::optional<Packet> draw_truth(Execution& run) {
   return drawn == nullptr ? std::nullopt : std::optional(*drawn);
 }
 
-bool may_hold_digest(reflect::ConstRef value) {
-  constexpr std::size_t kLeastBytes = 5;  // of the encoding of a random 32-bit number
-  if (is_atom(*value.type)) return reflect::bytes_of(value).size() >= kLeastBytes;
-  bool found = false;
-  reflect::for_each_part(value, [&](reflect::ConstRef part) { found = found || may_hold_digest(part); });
-  return found;
+bool may_hold_signature(const reflect::Type& type, int depth = 0) {
+  constexpr int kDeepest = 8;  // a type may contain itself
+  return type.kind == reflect::Kind::kSigned || depth == kDeepest ||
+         std::ranges::any_of(type.parts,
+                             [&](const reflect::Type* part) { return may_hold_signature(*part, depth + 1); });
 }
 
 // Of a change to a Byzantine message in flight that changes a digest at its receiver; else empty.
@@ -90,7 +89,7 @@ bool Moves::replace_message() {
   const std::optional<Packet> truth = draw_truth(run_);
   if (!truth) return false;
   if (profile_.keeps_story && rng_.chance(odds_.lies.plan_ahead) && may_hold_digest(truth->payload->message.ref()))
-    return plan_story(), true;
+    return plan_story(*truth), true;
   Story story;
   const Forger::Draft lie = Forger(run_, {truth->from}, {truth->to}).substitute(*truth, story);
   if (lie == nullptr) return true;
@@ -105,11 +104,18 @@ bool Moves::replace_message() {
 }
 
 // A commitment comes before the value that it hides. So a copy of the run goes on until that value is sent, and shows
-// which digest another value would have needed. Only numbers and texts are taken back from there, never a signature.
-void Moves::plan_story() {
+// which digest another value would have needed. No signature is taken back from there.
+void Moves::plan_story(const Packet& commitment) {
   Story story;
   constexpr std::uint32_t kMostRounds = 6;
   const bool has_ended_well = with_side_run(run_, [&](Execution& side) {
+    // The value may already be on its way, just behind the commitment.
+    std::vector<Packet> first;
+    side.controls = {.lies = Lies::kNone};
+    move_packets(side.world.in_flight, first,
+                 [&](const Packet& packet) { return packet.payload == commitment.payload; });
+    for (const Packet& packet : first) side.deliver(packet);
+    story = story_with_digest(side);
     const Healing healing{.lies = Lies::kNone};
     HealthyNetwork network(side, healing);
     PropertySet none;
@@ -120,7 +126,7 @@ void Moves::plan_story() {
     run_.coverage().rehearsals += side.coverage().steps + side.coverage().rehearsals;
   });
   if (!has_ended_well || story.digests.empty()) return;
-  std::erase_if(story.values, [](const Replacement& value) { return !value.type->is_leaf(); });
+  std::erase_if(story.values, [](const Replacement& value) { return may_hold_signature(*value.type); });
   story.shift = 0;
   if (!rng_.chance(odds_.lies.tell_all)) story.audience = rng_.next();
   world_.story = std::make_shared<Story>(std::move(story));

@@ -130,6 +130,9 @@ void Moves::draw_profile() {
   is_first_ |= is_continuation_;
   priorities_ = rng_.next();
   run_.controls.lie_seed = rng_.next();
+  constexpr std::uint64_t kSoon = 256;  // steps
+  if (Rng own(priorities_); !world_.extreme_step && own.chance(odds_.profile.extreme_draw))
+    world_.extreme_step = world_.steps + static_cast<std::uint32_t>(any_magnitude(own, kSoon) - 1);
 }
 
 // What a fault has prepared takes several good rounds to show. The partitions stay.
@@ -147,7 +150,7 @@ bool Moves::may_fail_at_rest() {
 }
 
 bool Moves::next() {
-  if (run_.has_ended() || world_.active_steps() >= model_.most_steps || world_.now >= kLastTime) return false;
+  if (run_.has_ended() || world_.active_steps() >= model_.most_steps || world_.now >= kLastFault) return false;
   if (rng_.chance(odds_.profile.renew)) draw_profile();
   if (profile_.calm_in > 0 && --profile_.calm_in == 0) calm_down();
   run_.controls.lies = rng_.chance(profile_.lie) ? profile_.lies : Lies::kNone;
@@ -174,6 +177,8 @@ bool Moves::next() {
     stable_period();
   } else if (wants_to_wait()) {
     wait();
+  } else if (const Packet* straggler = draw_straggler()) {
+    repeat_straggler(*straggler);
   } else if (model_.timed) {
     pass_time(waits);
   } else if (const Packet* packet = draw_release(is_stuck)) {

@@ -66,7 +66,12 @@ class Moves {
   void fire_tied_timers();
   void leap();
   bool wants_to_wait();
+  std::uint64_t draw_wait_length();
+  std::optional<Time> draw_awaited_moment();
   void wait();
+  const Packet* draw_straggler();
+  void repeat_straggler(Packet straggler);
+  void pass_steps(std::uint64_t length, FunctionRef<bool()> goes_on);
   void play_timely_round();
 
   // network_moves.cpp
@@ -94,7 +99,7 @@ class Moves {
   void add_message();
   bool may_invent() const;
   void invent_messages();
-  void plan_story();
+  void plan_story(const Packet& commitment);
   bool retell(const Packet& packet);
   Barrier spread(ProcessId liar, ProcessId first, const std::shared_ptr<const Erased::Message>& lie);
 
@@ -109,6 +114,7 @@ class Moves {
   bool is_anybody_down() const;
   void crash_and_restart();
   void restart(ProcessId id);
+  void crash_loop(ProcessId victim);
   void crash_after_send();
   void rewind();
   void follow_plan();

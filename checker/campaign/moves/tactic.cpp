@@ -2,12 +2,14 @@
 
 #include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/moves/draw.hpp"
+#include "checker/campaign/moves/forgery.hpp"
 #include "checker/campaign/moves/packets.hpp"
 
 namespace parley::faults::campaign {
 
 // A Byzantine process that restarts forgets its locks, and so supports whatever it is shown next.
-Tactic::Tactic(Execution& run, std::uint64_t seed) : run_(run), seed_(seed), is_by_link_(coin(run.rng)) {
+Tactic::Tactic(Execution& run, std::uint64_t seed, bool nags)
+    : run_(run), seed_(seed), is_by_link_(coin(run.rng)), nags_(nags) {
   run.controls = {.lies = run.rng.chance(run.odds.livelock.lie) ? Lies::kRepeated : Lies::kNone, .lie_seed = seed};
   if (!run.rng.chance(run.odds.livelock.forget)) return;
   for (ProcessId id; id.value < run.space().n; ++id.value) {
@@ -39,11 +41,13 @@ Time Tactic::arrival_of(const Packet& packet) const {
     return is_slow ? packet.payload->sent + run_.model.delta.value_or(kTick) : soonest;
   }
   if (is_controlled(packet.to)) return soonest;
-  Time timeout = kNever;
+  // Any kind of timer may be the timeout, and the next one may be a mere heartbeat.
+  std::pair timeout(~std::uint64_t{0}, packet.payload->sent);
   if (answer(Question::kTiming, packet.kind) % 3 == 0)
     for (const ArmedTimer& armed : run_.world.timers)
-      if (armed.process.value == packet.to) timeout = std::min(timeout, armed.due);
-  return timeout == kNever ? packet.payload->sent : timeout;
+      if (armed.process.value == packet.to)
+        timeout = std::min(timeout, {answer(Question::kTimer, armed.kind), armed.due});
+  return timeout.second;
 }
 
 bool Tactic::play_instant() {
@@ -62,6 +66,7 @@ bool Tactic::play_instant() {
   });
   for (const Packet& packet : batch_) {
     if (run_.has_ended()) break;
+    if (nags_ && (is_controlled(packet.from) || is_controlled(packet.to))) remember(packet);
     const bool arrives = !is_omitted(packet) && run_.is_up({packet.to});
     if (arrives && (!is_controlled(packet.from) || is_controlled(packet.to))) {
       run_.deliver(packet);
@@ -70,8 +75,50 @@ bool Tactic::play_instant() {
     run_.lose(packet);
     if (arrives) run_.inject({packet.from}, {packet.to}, {packet.payload, &packet.payload->message});
   }
+  if (nags_) nag_before_timeouts();
   run_.fire_due_timers();
   return true;
+}
+
+// The latest message of each kind and sender.
+void Tactic::remember(Packet packet) {
+  std::erase_if(run_.world.heard,
+                [&](const Packet& old) { return old.kind == packet.kind && old.from == packet.from; });
+  run_.world.heard.push_back(std::move(packet));
+}
+
+void Tactic::nag_before_timeouts() {
+  std::vector<ProcessId> nagging;
+  for (ProcessId id; id.value < run_.space().n; ++id.value)
+    if (is_controlled(id.value) && run_.is_up(id)) nagging.push_back(id);
+  ProcessSet due;
+  for (const ArmedTimer& armed : run_.world.timers)
+    if (armed.due <= run_.world.now && !run_.is_faulty(armed.process)) due.insert(armed.process);
+  due.for_each([&](ProcessId to) {
+    if (!nagging.empty() && !run_.has_ended()) nag(nagging[run_.rng.below(nagging.size())], to);
+  });
+}
+
+// Mostly the last such message again, or its successor: the next view, term or sequence number.
+void Tactic::nag(ProcessId from, ProcessId to) {
+  const std::vector<Packet>& heard = run_.world.heard;
+  Forger forger(run_, from, to);
+  for (std::uint32_t tried = 0; tried < run_.odds.livelock.nags; ++tried) {
+    Forger::Draft lie;
+    if (heard.empty() || (tried > 0 && run_.rng.below(4) == 0)) {
+      lie = forger.invented();
+    } else {
+      const Packet& example = tried == 0 || coin(run_.rng) ? heard.back() : heard[run_.rng.below(heard.size())];
+      lie = forger.adopted(example.payload->message, {example.from});
+      std::vector<crypto::HashValue> hashes = forger.dry_run(lie).hashes;
+      if (tried > 0) lie = forger.successor(*lie, run_.rng.next(), hashes);
+    }
+    if (!forger.seal(lie).reaction.changes_timers) continue;
+    remember({std::make_shared<Payload>(Payload{*lie, {from, 0}}), from.value, to.value,
+              static_cast<std::uint32_t>(lie->index())});
+    made_up.push_back(heard.back());
+    return run_.inject(from, to, lie);
+  }
 }
 
 }  // namespace parley::faults::campaign

@@ -8,11 +8,14 @@ namespace parley::faults::campaign {
 
 class Tactic {
  public:
-  // REQUIRES: the run is timed, and its delays are bounded.
-  Tactic(Execution& run, std::uint64_t seed);
+  // REQUIRES: the run is timed, and its delays are bounded. If it `nags`, Byzantine processes also make up a message
+  // for each correct one that is about to time out.
+  Tactic(Execution& run, std::uint64_t seed, bool nags = false);
 
   // Everything that happens at the next instant. False if nothing is pending.
   bool play_instant();
+
+  std::vector<Packet> made_up;  // so far
 
  private:
   enum class Question : std::uint8_t {
@@ -23,17 +26,22 @@ class Tactic {
     kDelay,
     kOrder,
     kReordering,
-    kPlaceInLink
+    kPlaceInLink,
+    kTimer
   };
 
   std::uint64_t answer(Question question, std::uint64_t subject) const;
   bool is_controlled(std::uint32_t id) const { return run_.is_rewound({id}); }
   bool is_omitted(const Packet& packet) const;
   Time arrival_of(const Packet& packet) const;
+  void nag_before_timeouts();
+  void nag(ProcessId from, ProcessId to);
+  void remember(Packet packet);
 
   Execution& run_;
   std::uint64_t seed_;
   bool is_by_link_;  // else delays and order depend only on the sender
+  bool nags_;
   std::vector<Packet> batch_;
 };
 

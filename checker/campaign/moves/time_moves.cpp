@@ -89,19 +89,67 @@ bool Moves::wants_to_wait() {
                                          : odds_.time.wait);
 }
 
-// The present faults last, and no others come. Frequent timers would otherwise use up the faulty phase long before a
-// distant deadline. A wait is mostly shorter than a run without faults, and each greater length gets its share of
-// steps.
-void Moves::wait() {
+// Mostly shorter than a run without faults, and each greater length gets its share of steps.
+std::uint64_t Moves::draw_wait_length() {
   std::uint64_t most = std::max<std::uint64_t>(model_.usual_steps, model_.timed ? baseline_of(run_).steps : 0);
   while (most < odds_.time.most_waited_steps && rng_.chance(odds_.time.double_wait)) most *= 2;
   most = std::min<std::uint64_t>(most, odds_.time.most_waited_steps);
-  const std::uint64_t length = coin(rng_) ? any_magnitude(rng_, most) : rng_.below(most);
+  return coin(rng_) ? any_magnitude(rng_, most) : rng_.below(most);
+}
+
+// When the last timer of a drawn kind is due, or some time before a held message must arrive.
+std::optional<Time> Moves::draw_awaited_moment() {
+  if (!model_.timed || world_.now == 0 || !rng_.chance(odds_.time.aimed_wait)) return {};
+  std::map<std::uint32_t, Time> by_kind;
+  for (const ArmedTimer& armed : world_.timers) by_kind[armed.kind] = std::max(by_kind[armed.kind], armed.due);
+  Time moment = std::next(by_kind.begin(), below32(rng_, by_kind.size()))->second;
+  if (const Packet* held = coin(rng_) ? draw_release(true) : nullptr; held != nullptr && model_.delta)
+    if (const Time deadline = run_.deadline(*held); deadline != kNever && deadline > world_.now)
+      moment = deadline - rng_.below(deadline - world_.now);
+  const double steps =
+      static_cast<double>(moment - std::min(moment, world_.now)) * world_.steps / static_cast<double>(world_.now);
+  if (steps > odds_.time.most_waited_steps || !rng_.chance(odds_.time.aimed_length * model_.usual_steps / (1 + steps)))
+    return {};
+  return moment;
+}
+
+// The present faults last, and no others come. Frequent timers would otherwise use up the faulty phase long before a
+// distant deadline. What happens at that deadline is rare, so new faults meet it just before or after.
+void Moves::wait() {
+  const std::optional<Time> moment = draw_awaited_moment();
+  const bool stops_before = moment && coin(rng_);
+  pass_steps(moment ? odds_.time.most_waited_steps : draw_wait_length(), [&] {
+    return !world_.timers.empty() && (!moment || (stops_before ? run_.next_due() : world_.now) < *moment);
+  });
+  if (!moment) return;
+  draw_profile();
+  is_first_ = true;
+  if (coin(rng_)) profile_.crash = odds_.time.strike_after;
+  if (coin(rng_)) profile_.release = odds_.time.strike_after;
+}
+
+const Packet* Moves::draw_straggler() {
+  if (!model_.duplicates || model_.delta || model_.fifo || run_.space().options.has_lulls || world_.held.empty() ||
+      world_.waited >= odds_.time.most_waited_steps || !rng_.chance(odds_.time.straggler))
+    return nullptr;
+  return draw_by_kind(rng_, world_.held, [](const Packet& packet) { return packet.is_duplicate; });
+}
+
+// An old message passes for a new one only at the moment when a number has wrapped around.
+void Moves::repeat_straggler(Packet straggler) {  // NOLINT(performance-unnecessary-value-param): its list changes
+  pass_steps(draw_wait_length(), [&] {
+    if (world_.in_flight.empty() && world_.timers.empty()) return false;
+    run_.deliver(straggler);
+    return !run_.has_ended();
+  });
+}
+
+void Moves::pass_steps(std::uint64_t length, FunctionRef<bool()> goes_on) {
   const std::uint32_t first = world_.steps;
   const FaultProfile profile = std::exchange(profile_, {});
   run_.controls.restart_cut = run_.controls.stop_cut = 0;
   if (coin(rng_)) world_.partitions = {};
-  while (world_.steps - first < length && !world_.timers.empty() && !run_.has_ended() && world_.now < kLastTime) {
+  while (world_.steps - first < length && !run_.has_ended() && world_.now < kLastFault && goes_on()) {
     if (model_.timed) {
       pass_time(world_.in_flight.empty());
     } else {

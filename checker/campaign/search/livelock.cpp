@@ -1,10 +1,12 @@
 #include "checker/campaign/search/livelock.hpp"
 
 #include <fmt/format.h>
+#include <set>
 
 #include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/monitors/healthy_network.hpp"
 #include "checker/campaign/monitors/side_run.hpp"
+#include "checker/campaign/moves/moves.hpp"
 #include "checker/campaign/moves/tactic.hpp"
 #include "checker/campaign/search/effort.hpp"
 #include "checker/campaign/shrink/finding.hpp"
@@ -14,6 +16,7 @@ namespace {
 
 constexpr std::uint32_t kShownEpochs = 128;
 constexpr std::uint32_t kFurtherEpochs = 1024;  // as many as a stall needs
+constexpr std::uint32_t kMostEpochs = 8192;     // while a slow timer has yet to fire
 constexpr std::uint32_t kRotations = 16;        // of a leader that changes once per epoch
 constexpr std::uint32_t kSlowdown = 64;         // against the time that progress takes once the adversary gives up
 constexpr std::uint64_t kDelaysInTimeout = 64;  // a growing timeout may be too short until it covers so many
@@ -32,13 +35,6 @@ SwarmSpace timely_space(const CampaignInstance& instance) {
   return swarm_space<Erased>(std::move(options), instance.config);
 }
 
-// An epoch counts only if these stay the same: the search must neither pick lucky draws nor overlook slow progress.
-std::uint64_t outputs_and_draws(const Snapshot& world) {
-  std::uint64_t count = world.honest_draws;
-  for (const Activity& activity : world.activity) count += activity.outputs;
-  return count;
-}
-
 class LivelockSearch {
  public:
   LivelockSearch(const CampaignInstance& instance, Cutoff& cutoff, Coverage& coverage)
@@ -47,24 +43,19 @@ class LivelockSearch {
   }
 
   // Returns whether the last world shows a livelock or breaks a safety property.
-  bool run(double usual_effort, double most_effort) {
-    const std::size_t promising = 2 * std::size_t{space_.n};
-    const std::size_t shown = std::max(kShownEpochs, kRotations * space_.n);
-    // What has come that far is followed to its end, whatever the effort.
-    while (levels_.size() > shown ||
-           effort_of(run_.coverage()) < (levels_.size() > promising ? most_effort : usual_effort)) {
-      if (++fruitless_ > odds_.patience * std::min(levels_.size(), 2 * promising)) levels_.clear();
-      extend();
-      if (run_.has_ended()) return !run_.is_cut_off() && !run_.is_beyond_time();
-      if (fruitless_ == 0 && levels_.size() == 2 * promising && !progresses_within(run_.world.now)) levels_.clear();
-      if (levels_.size() <= kFurtherEpochs + shown) continue;
-      if (is_confirmed()) {
-        if (is_anybody_counting()) return postponed = open(), false;
-        return seeds_.resize(seeds_.size() - kFurtherEpochs), true;
-      }
+  bool run(double effort) {
+    const auto search_anew = [&](double usual_share, double most_share) {
       levels_.clear();
-    }
-    return false;
+      const double spent = effort_of(run_.coverage());
+      return postponed.empty() && !run_.has_ended() &&
+             search(spent + usual_share * effort, spent + most_share * effort);
+    };
+    if (search_anew(odds_.share, 1)) return true;
+    slow_kinds_ = find_slow_kinds();
+    if (!slow_kinds_.empty() && search_anew(odds_.share, 1)) return true;
+    slow_kinds_.clear();
+    nags_ = true;
+    return may_draw<Craft>(space_) && space_.options.faulty > 0 && search_anew(odds_.nagging_share, odds_.share);
   }
 
   RecordedRun record() {
@@ -82,7 +73,9 @@ class LivelockSearch {
 
   std::uint32_t heartbeat = 0;
   std::size_t most_epochs = 0;
-  PropertySet postponed;  // by a livelock that a deadline may yet end
+  std::uint64_t epochs = 0;          // that passed without progress
+  std::uint64_t drawing_epochs = 0;  // those of them in which a correct process drew
+  PropertySet postponed;             // by a livelock that a deadline may yet end
 
  private:
   struct Survivor {
@@ -90,27 +83,53 @@ class LivelockSearch {
     std::vector<std::uint64_t> seeds;  // of its segments
   };
 
-  PropertySet open() const { return {run_.world.monitor.unfulfilled().bits & run_.judged().bits}; }
+  static PropertySet open_in(const Execution& run) {
+    return {run.world.monitor.unfulfilled().bits & run.judged().bits};
+  }
+  PropertySet open() const { return open_in(run_); }
+
+  bool search(double usual_effort, double most_effort) {
+    const std::size_t promising = 2 * std::size_t{space_.n};
+    const std::size_t shown = std::max(kShownEpochs, kRotations * space_.n);
+    // What has come that far is followed to its end, whatever the effort.
+    while (levels_.size() > shown ||
+           effort_of(run_.coverage()) < (levels_.size() > promising ? most_effort : usual_effort)) {
+      if (++fruitless_ > odds_.patience * std::min(levels_.size(), 2 * promising)) levels_.clear();
+      extend();
+      if (run_.has_ended()) return !run_.is_cut_off() && !run_.is_beyond_time();
+      if (fruitless_ == 0 && levels_.size() == 2 * promising && !progresses_within(run_.world.now)) levels_.clear();
+      if (levels_.size() <= kFurtherEpochs + shown) continue;
+      if (levels_.size() <= kMostEpochs && (fruitless_ != 0 || awaits_slow_timer())) continue;
+      if (is_confirmed()) {
+        if (awaits_slow_timer() || is_anybody_counting() || ends_at_a_deadline()) return postponed = open(), false;
+        return seeds_.resize(seeds_.size() - levels_.size() + shown + 1), true;
+      }
+      levels_.clear();
+    }
+    return false;
+  }
 
   // Returns whether a whole epoch has passed with a property unfulfilled.
-  bool play_epoch(std::uint64_t seed, bool is_first) {
-    const Snapshot& world = run_.world;
-    begin_leg(run_, seed, is_first);
+  bool play_epoch(Execution& run, std::uint64_t seed, bool is_first) {
+    const Snapshot& world = run.world;
+    begin_leg(run, seed, is_first);
     const std::uint32_t first = world.steps;
-    const Time arrived = world.now + run_.model.delta.value_or(0);
+    const Time arrived = world.now + run.model.delta.value_or(0);
     const auto is_old = [&](const ArmedTimer& armed) {
-      return armed.armed_at <= first && !run_.is_faulty(armed.process);
+      return armed.armed_at <= first && !run.is_faulty(armed.process) && !slow_kinds_.contains(armed.kind);
     };
-    Tactic tactic(run_, seed);
+    Tactic tactic(run, seed, nags_);
     if (is_first) {
-      run_.start_all();
-      run_.doomed().for_each([&](ProcessId id) { run_.crash(id); });  // as the monitor has been told
+      run.start_all();
+      run.doomed().for_each([&](ProcessId id) { run.crash(id); });  // as the monitor has been told
       return true;
     }
-    while (world.steps - first < run_.model.usual_steps && world.now < kLastTime && tactic.play_instant()) {
-      if (run_.has_ended() || open().empty()) return false;
+    while (world.steps - first < run.model.usual_steps && world.now < kLastTime && tactic.play_instant()) {
+      if (run.has_ended() || open_in(run).empty()) return false;
       for (const Packet& packet : world.in_flight)
         if (recurrence_) recurrence_->see(packet);
+      for (const Packet& packet : std::exchange(tactic.made_up, {}))
+        if (recurrence_) recurrence_->see_any(packet);
       if (world.now >= arrived && std::ranges::none_of(world.timers, is_old)) return true;
     }
     return false;
@@ -118,7 +137,7 @@ class LivelockSearch {
 
   void replay(FunctionRef<void()> after_epoch) {
     for (const std::uint64_t& seed : seeds_) {
-      play_epoch(seed, &seed == seeds_.data());
+      play_epoch(run_, seed, &seed == seeds_.data());
       after_epoch();
     }
   }
@@ -133,11 +152,45 @@ class LivelockSearch {
       run_.restore(from.world);
       seeds_ = from.seeds;
     }
-    const std::uint64_t before = outputs_and_draws(run_.world);
+    // An epoch counts only if these stay the same: the search must neither pick lucky draws nor overlook slow progress.
+    const std::uint32_t draws = run_.world.honest_draws;
+    const std::uint64_t monitor = level == 0 ? 0 : hash64(run_.world.monitor);
     seeds_.push_back(level > space_.n && rng_.chance(odds_.repeat) ? seeds_[rng_.below(seeds_.size())] : rng_.next());
-    if (!play_epoch(seeds_.back(), level == 0)) return;
-    if (outputs_and_draws(run_.world) != before) level = 0;
+    for (const ArmedTimer& armed : run_.world.timers)
+      if (level == 1 && !run_.is_faulty(armed.process))
+        durations_[armed.kind] = std::max(durations_[armed.kind], armed.due - run_.world.now);
+    if (!play_epoch(run_, seeds_.back(), level == 0)) return;
+    if (level > 0) {
+      const bool has_drawn = run_.world.honest_draws != draws;
+      drawing_epochs += has_drawn ? 1U : 0U;
+      ++epochs;
+      if (has_drawn || hash64(run_.world.monitor) != monitor) level = 0;
+    }
     if (level > 0 || seeds_.size() < kShownEpochs) keep(level);
+  }
+
+  // The kinds above the last wide gap between durations. Such a timer for housekeeping would stretch every epoch over
+  // more views than one tactic can survive.
+  std::set<std::uint32_t> find_slow_kinds() const {
+    constexpr Time kGap = 32;
+    std::multimap<Time, std::uint32_t, std::greater<>> by_duration;
+    for (const auto& [kind, duration] : durations_) by_duration.emplace(duration, kind);
+    std::set<std::uint32_t> slow;
+    Time shortest = 0;
+    for (const auto& [duration, kind] : by_duration) {
+      if (!slow.empty() && shortest / kGap >= duration) return slow;
+      slow.insert(kind);
+      shortest = duration;
+    }
+    return {};
+  }
+
+  // One that has been running for most of the run.
+  bool awaits_slow_timer() const {
+    return std::ranges::any_of(run_.world.timers, [&](const ArmedTimer& armed) {
+      return slow_kinds_.contains(armed.kind) && !run_.is_faulty(armed.process) &&
+             armed.armed_at <= run_.world.steps / 2;
+    });
   }
 
   void keep(std::size_t level) {
@@ -180,6 +233,32 @@ class LivelockSearch {
     return is_counting;
   }
 
+  // Leaves the last world as it was.
+  bool ends_at_a_deadline() {
+    constexpr std::size_t kTriedEpochs = 64;
+    const std::size_t first = seeds_.size() - kFurtherEpochs;
+    Counters counters;
+    Snapshot start;
+    std::size_t played = 0;
+    replay([&] {
+      if (++played == first) start = run_.world;
+      if (played >= first && (played - first) % kShownEpochs == 0) counters.read(run_);
+    });
+    const PropertySet stalled = open();
+    const PropertySet fulfilled = counters.fulfilled_by_leaps([&](Counters::Leap leap) -> std::optional<PropertySet> {
+      PropertySet left = stalled;
+      const bool has_returned = with_side_run(run_, [&](Execution& side) {
+        side.restore(start);
+        leap(side.world);
+        for (std::size_t epoch = first; epoch < first + kTriedEpochs && play_epoch(side, seeds_[epoch], false);)
+          ++epoch;
+        left.bits &= side.world.monitor.unfulfilled().bits;
+      });
+      return has_returned ? std::optional(PropertySet{stalled.bits & ~left.bits}) : std::nullopt;
+    });
+    return fulfilled == stalled;
+  }
+
   bool progresses_within(Time length) {
     PropertySet left = open();
     with_side_run(run_, [&](Execution& side) {
@@ -200,6 +279,9 @@ class LivelockSearch {
   std::vector<std::uint64_t> seeds_;           // of the present world
   std::size_t fruitless_ = 0;
   std::optional<Recurrence> recurrence_;
+  bool nags_ = false;
+  std::set<std::uint32_t> slow_kinds_;       // of timers
+  std::map<std::uint32_t, Time> durations_;  // by kind of timer, at the start
 };
 
 bool may_livelock(const CampaignInstance& instance) {
@@ -225,7 +307,7 @@ void seek_livelock(const CampaignInstance& instance, double effort, Cutoff& cuto
   auto search = std::make_unique<LivelockSearch>(instance, cutoff, coverage);
   std::optional<RecordedRun> recorded;
   const auto work = [&] {
-    if (search->run(odds_of(options).livelock.share * effort, effort)) recorded = search->record();
+    if (search->run(effort)) recorded = search->record();
   };
   const std::optional<Failure> failure = contain(work, search->heartbeat);
   result.coverage.steps += coverage.steps;
@@ -234,6 +316,8 @@ void seek_livelock(const CampaignInstance& instance, double effort, Cutoff& cuto
                          ? "no search for livelocks without --effort"
                          : fmt::format("the search for livelocks delayed progress by up to {} epochs{}",
                                        search->most_epochs, failure ? ", until a handler " + failure->text : ""));
+  result.scope.limit("livelock_draws", !recorded && 2 * search->drawing_epochs > search->epochs,
+                     "random draws and timeouts kept that search from following a livelock");
   if (!search->postponed.empty()) {
     result.coverage.runs = ++result.runs;
     ++result.coverage.undecided_runs;

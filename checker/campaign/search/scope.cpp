@@ -99,8 +99,10 @@ world::Scope scope_of(const CampaignInstance& instance, const Coverage& coverage
   scope.limit(
       "steps", has_timers || coverage.longest_run >= model.most_steps,
       fmt::format("faults in the first {} steps, and runs of up to {}", model.most_steps, coverage.longest_run));
-  scope.limit("delay", model.timed && has_timers && !model.delta && coverage.deliveries > 0,
-              fmt::format("delays reached {} ticks", coverage.longest_delay / kTick));
+  scope.limit(
+      "delay",
+      model.timed && has_timers && coverage.deliveries > 0 && coverage.longest_delay < model.delta.value_or(kNever),
+      fmt::format("delays reached {} ticks", coverage.longest_delay / kTick));
   scope.limit("outage", model.timed && has_timers && coverage.restarts > 0,
               fmt::format("outages reached {} ticks", coverage.longest_outage / kTick));
   scope.limit("ticks", model.timed && coverage.longest_timer > coverage.latest_tick,

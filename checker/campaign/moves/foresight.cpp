@@ -1,0 +1,50 @@
+#include "checker/campaign/moves/foresight.hpp"
+
+namespace parley::faults::campaign {
+namespace {
+
+// Of one receiver, apart from the run, so that a failing handler damages nothing else.
+struct Rehearsal {
+  world::LocalState<Faulty> local;
+  world::Stepper<Faulty> stepper;
+  CoinSource coins;
+  Rng rng{0};
+  Choices choices{rng};
+};
+
+std::vector<crypto::HashValue> hashes_of(const Execution& run, const Arrival& arrival, bool fires_timers,
+                                         const world::LocalState<Faulty>& receiver) {
+  auto stage = std::make_unique<Rehearsal>(receiver, world::Stepper<Faulty>(run.config()), run.coins());
+  const std::uint64_t now = run.clock_of(arrival.to);
+  stage->choices.set_coins(&stage->coins);
+  stage->choices.set_clock(&now, [](const void* clock) { return *static_cast<const std::uint64_t*>(clock); });
+  std::vector<Faulty::Timer> timers;
+  for (const ArmedTimer& armed : run.world.timers)
+    if (armed.process == arrival.to) timers.push_back(armed.timer);
+  const auto work = [&] {
+    for (const Effect<Faulty>& effect :
+         stage->stepper.deliver(arrival.to, stage->local, arrival.from, *arrival.message, stage->choices))
+      if (const auto* set = std::get_if<SetTimer<Faulty>>(&effect)) timers.push_back(set->timer);
+    for (const Faulty::Timer& timer : timers)
+      if (fires_timers) stage->stepper.fire(arrival.to, stage->local, timer, stage->choices);
+  };
+  crypto::start_watching();
+  const std::uint32_t progress = 0;
+  if (const std::optional<Failure> failure = contain(work, progress)) discard(stage, *failure);
+  return crypto::stop_watching();
+}
+
+}  // namespace
+
+std::vector<crypto::HashValue> foreseen_hashes(Execution& run, const Arrival& arrival, bool fires_timers) {
+  ++run.coverage().rehearsals;
+  world::LocalState<Faulty> receiver = run.world.locals[arrival.to.value];
+  std::vector<crypto::HashValue> hashes = hashes_of(run, arrival, fires_timers, receiver);
+  if (hashes.empty() || !run.world.secrets.garble(receiver.state.honest.ref())) return hashes;
+  const std::vector<crypto::HashValue> garbled = hashes_of(run, arrival, fires_timers, receiver);
+  for (crypto::HashValue& hash : hashes)
+    if (std::ranges::count(garbled, hash) == 0) hash = {};
+  return hashes;
+}
+
+}  // namespace parley::faults::campaign

@@ -1,0 +1,20 @@
+// The digests that a receiver would compute for a message in circumstances other than those of a dry run. None of this
+// is a step of the run, so a handler that fails here only ends the attempt.
+#pragma once
+
+#include "checker/campaign/model/execution.hpp"
+#include "protocols/core/hash_watch.hpp"
+
+namespace parley::faults::campaign {
+
+struct Arrival {
+  ProcessId from;
+  ProcessId to;
+  const Erased::Message* message = nullptr;
+};
+
+// With `fires_timers`, each of the receiver's timers then fires once, as if it verified in batches. Digests that depend
+// on a secret (secrets.hpp) are all zero.
+std::vector<crypto::HashValue> foreseen_hashes(Execution& run, const Arrival& arrival, bool fires_timers);
+
+}  // namespace parley::faults::campaign

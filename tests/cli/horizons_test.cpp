@@ -1,0 +1,71 @@
+// Verdicts stay right when the deciding event is far away.
+#include "tests/cli/script_fixture.hpp"
+
+namespace parley::cli {
+namespace {
+
+class Horizons : public ScriptFixture {
+ protected:
+  void expect(int status, const std::string& command, const std::string& horizon, const std::string& property,
+              const std::string& text = "") const {
+    folder_.write("e.json", R"({"protocol": "horizons", "n": 2, "t": 0, "attack": {"pin": ["all"]}, "properties": [")" +
+                                property + R"("], "parameters": {"horizon": ")" + horizon + R"("}})");
+    expect_output(status, "parley " + command + " --threads 1 --source $SOURCE/tests/cli/horizons", text);
+  }
+};
+
+TEST_F(Horizons, NumberedHeartbeatsHideNoDeadline) {
+  for (const std::string horizon : {"by_clock", "by_count", "by_countdown"})
+    expect(3, "attack e.json --budget 1 --set attack/timing=timed --set parameters/far=1000000000", horizon, "finishes",
+           "towards a deadline");
+  expect(1, "attack e.json --budget 1", "never", "finishes");
+}
+
+TEST_F(Horizons, ALiarPutsOffTimeoutsForAsLongAsTheProtocolLetsIt) {
+  const std::string attack =
+      "attack e.json --effort 1 --set n=3 --set t=1 --set attack/timing=timed --set network/synchrony/delta=5 "
+      "--set parameters/far=";
+  expect(1, attack + "1", "by_higher_views", "finishes", "a livelock");
+  expect(1, "test out/attack-counterexample.scenario", "by_higher_views", "finishes");
+  expect(0, attack + "5", "so_many_times", "finishes");
+  expect(3, attack + "100000", "so_many_times", "finishes", "towards a deadline");
+}
+
+TEST_F(Horizons, FaultsLeaveTimeForExponentialBackOff) {
+  expect(0, "attack e.json --effort 1", "back_off", "finishes");
+}
+
+TEST_F(Horizons, AMessageIsLostOnlyIfItCanArriveDuringTheOutage) {
+  expect(1, "attack e.json --set attack/timing=timed --set attack/crashes=1", "late_message", "finishes");
+  expect(1, "test out/attack-counterexample.scenario", "late_message", "finishes");
+}
+
+TEST_F(Horizons, FaultsMeetADistantTimerBesideHeartbeats) {
+  for (const std::string far : {"1000", "30000"})
+    expect(1, "attack e.json --effort 10 --set attack/timing=timed --set attack/crashes=1 --set parameters/far=" + far,
+           "crash_in_window", "silence");
+}
+
+TEST_F(Horizons, OneProcessTakesAllRestarts) {
+  const std::string attack = "attack e.json --effort 1 --set parameters/far=256 --set attack/crashes=";
+  expect(1, attack + "256", "many_starts", "silence");
+  expect(0, attack + "255", "many_starts", "silence");
+}
+
+TEST_F(Horizons, ALargeDrawReachesItsEnd) {
+  expect(1, "attack e.json --effort 1 --set parameters/far=4294967296", "zero_drawn", "silence");
+}
+
+TEST_F(Horizons, ADuplicateWaitsUntilItsNumberWrapsAround) {
+  const std::string attack = "attack e.json --effort 1 --set parameters/far=256 --set attack/duplication=";
+  expect(1, attack + "true", "wrapped_number", "silence");
+  expect(0, attack + "false", "wrapped_number", "silence");
+}
+
+TEST_F(Horizons, AllowingALiarAlsoCoversRunsWithoutOne) {
+  expect(1, "explore e.json --set n=3 --set t=1 --set explore/faulty=1", "all_vote", "silence");
+  expect(1, "replay out/explore-silence-counterexample.trace.jsonl", "all_vote", "silence");
+}
+
+}  // namespace
+}  // namespace parley::cli
