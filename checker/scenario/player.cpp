@@ -72,6 +72,8 @@ Obstacle Player::play(const Step& step) {
 }
 
 void Player::finish() {
+  for (const auto& [id, until] : down_until_)
+    if (until > world_.now) pass_time(until, false);
   for (const Letter& letter : traffic.in_flight)
     (traffic.is_held(letter) ? world_.held : world_.in_flight).push_back(letter.packet);
   traffic = {};
@@ -106,10 +108,20 @@ void Player::start_the_rest() {
     if (world_.activity[id.value].starts == 0) on_process({Action::kStart}, id);
 }
 
-bool Player::may_drop(const Packet& packet) const {
+bool Player::is_unreliable(const Packet& packet) const {
   const ProcessSet& liars = run_.config().liars;
-  return run_.model.loses || liars.contains({packet.from}) || liars.contains({packet.to}) ||
-         (world_.activity[packet.to].starts > 0 && !run_.is_up({packet.to}));
+  return run_.model.loses || liars.contains({packet.from}) || liars.contains({packet.to});
+}
+
+bool Player::may_drop(const Packet& packet) const {
+  return is_unreliable(packet) || (world_.activity[packet.to].starts > 0 && !run_.is_up({packet.to}));
+}
+
+// Its receiver must stay down until it can have arrived.
+void Player::await_loss(const Packet& packet) {
+  if (!run_.model.timed || run_.is_gone({packet.to})) return;
+  Time& until = down_until_[packet.to];
+  until = std::max(until, packet.payload->sent + kTick);
 }
 
 // By a receiver that has not started, or by an earlier message on a reliable ordered link.
@@ -165,6 +177,7 @@ Obstacle Player::on_letter(const Step& step, Letters::iterator letter) {
   const Packet& packet = letter->packet;
   if (step.action == Action::kDrop) {
     if (!may_drop(packet)) return Obstacle(kLinksAreReliable);
+    if (!is_unreliable(packet)) await_loss(packet);
     run_.lose(packet);
     traffic.lost.splice(traffic.lost.end(), traffic.in_flight, letter);
     return {};
@@ -197,6 +210,8 @@ Obstacle Player::on_process(const Step& step, ProcessId id) {
   if (starts == run_.is_up(id)) return fmt::format("p{} is {}", id.value, starts ? "up already" : "down");
   if (step.action == Action::kFire) return fire(step, id);
   if (starts) {
+    if (const auto outage = down_until_.extract(id.value); outage && outage.mapped() > world_.now)
+      pass_time(outage.mapped(), false);
     make(&step, id.value, [&] { run_.start(id); });
   } else if (step.action == Action::kSend) {
     const Term term = lowered(step.term);

@@ -37,6 +37,8 @@ class Player {
   void make(const Step* step, std::uint32_t id, FunctionRef<void()> event);
   void settle(Letters::iterator letter, const Step* step);
   void start_the_rest();
+  bool is_unreliable(const faults::campaign::Packet& packet) const;
+  void await_loss(const faults::campaign::Packet& packet);
   Obstacle on_each_link(const Step& step);
   Obstacle on_link(const Step& step);
   Obstacle on_all_matches(const Step& step);
@@ -53,6 +55,7 @@ class Player {
   faults::campaign::Execution& run_;
   faults::campaign::Snapshot& world_;
   ProcessSet scripted_;
+  std::map<std::uint32_t, Time> down_until_;  // by process
 };
 
 }  // namespace parley::scenario

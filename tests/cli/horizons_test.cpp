@@ -38,6 +38,10 @@ TEST_F(Horizons, FaultsLeaveTimeForExponentialBackOff) {
 TEST_F(Horizons, AMessageIsLostOnlyIfItCanArriveDuringTheOutage) {
   expect(1, "attack e.json --set attack/timing=timed --set attack/crashes=1", "late_message", "finishes");
   expect(1, "test out/attack-counterexample.scenario", "late_message", "finishes");
+  folder_.write("early.scenario",
+                "experiment e.json\nset attack/timing=timed\nset attack/crashes=1\ncrash p1\nfire p0\ndrop p0 -> p1\n"
+                "restart p1\nat 1000.5\n");
+  expect(1, "test early.scenario --strict", "late_message", "finishes", "that time has passed");
 }
 
 TEST_F(Horizons, FaultsMeetADistantTimerBesideHeartbeats) {
