@@ -10,6 +10,7 @@
 #include "net/foreign/tracer/machine.hpp"
 #include "net/foreign/tracer/preload/call.hpp"
 #include "net/foreign/tracer/processor.hpp"
+#include "net/foreign/tracer/shortcuts.hpp"
 
 namespace parley::tracer {
 
@@ -93,6 +94,8 @@ void Machine::on_call(Thread& thread) {
   thread.load_registers();
   const auto found = handlers().find(static_cast<int>(thread.call()));
   if (found == handlers().end()) return;
+  if (thread.call() == SYS_read || thread.call() == SYS_write) look_for_go(thread);
+  if (host_ != nullptr && found->second != &Machine::on_open) thread.fifo_ends.clear();
   if (thread.transferred > 0) thread.join_transfer();
   const bool is_retry = std::exchange(thread.is_retrying, false);
   constexpr std::array kOnFiles{&Machine::on_write, &Machine::on_open, &Machine::on_names, &Machine::on_sync};
@@ -100,6 +103,12 @@ void Machine::on_call(Thread& thread) {
   if (thread.owes_call) return;
   handle_call(thread);
   if (thread.call() < 0 && thread.awaited == Awaited::kTurn && favoured_ == 0) preempts(thread);
+}
+
+void Machine::look_for_go(const Thread& thread) {
+  const auto image = images_.find(thread.process.real);
+  if (image != images_.end() && image->second.vdso != 0 && image->second.callers.insert(thread.registers.rip).second)
+    divert_go_calls(thread, image->second.vdso + Clock::kShortcutOffset);
 }
 
 void Machine::handle_call(Thread& thread) {

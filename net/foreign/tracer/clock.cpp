@@ -7,6 +7,8 @@
 #include <elf.h>
 #include <sys/mman.h>
 
+#include "net/foreign/tracer/shortcuts.hpp"
+
 // Clock::read() plus Clock::origin_of(), as the vDSO's function. Its data begins 2048 bytes after its code.
 extern "C" const std::array<char, 256> kVdsoCode;
 asm(R"(
@@ -81,9 +83,11 @@ struct Clock::Image {
   std::array<Elf64_Versym, 3> symbol_versions;
   std::array<char, 56> names;
   alignas(2048) std::array<char, 256> code;
+  alignas(1024) std::array<char, 1024> shortcut_code;
   alignas(4096) Nanos now;
   Nanos epoch;
   std::int64_t readings_left;
+  Shortcuts shortcuts;
 };
 
 Clock::Clock(Nanos now, Nanos epoch) : file_(granted(memfd_create("clock", MFD_CLOEXEC), "memfd_create")), slept_(now) {
@@ -125,11 +129,19 @@ Clock::Clock(Nanos now, Nanos epoch) : file_(granted(memfd_create("clock", MFD_C
   note_wait();
 }
 
-void Clock::export_time_of_day() {
+void Clock::export_for_servers() {
+  static_assert(offsetof(Image, shortcut_code) == kShortcutOffset &&
+                offsetof(Image, shortcuts) == kShortcutOffset + sizeof kShortcutCode + 24);
+  image_->shortcut_code = kShortcutCode;
+  image_->header.e_entry = kShortcutOffset;
   Elf64_Sym& symbol = image_->symbols[2] = image_->symbols[1];
   symbol.st_name = sizeof "\0__vdso_clock_gettime\0LINUX_2.6";
   symbol.st_value += symbol.st_size;
   image_->hash = {1, 3, 1, 0, 2, 0};
+}
+
+Shortcuts& Clock::shortcuts() {
+  return image_->shortcuts;
 }
 
 Clock::~Clock() {
@@ -167,7 +179,9 @@ bool Clock::is_spun_on() const {
 
 void Clock::note_wait() {
   constexpr std::int64_t kMostReadings = 500;
+  constexpr std::int64_t kMostShortcuts = 1000;
   image_->readings_left = kMostReadings;
+  image_->shortcuts.calls_left = kMostShortcuts;
 }
 
 }  // namespace parley::tracer

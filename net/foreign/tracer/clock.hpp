@@ -2,6 +2,7 @@
 // dynamic programs alike read it without stopping.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <ctime>
@@ -21,9 +22,18 @@ inline bool is_cpu_clock(std::uint64_t id) {
   return static_cast<clockid_t>(id) < 0 || id == CLOCK_PROCESS_CPUTIME_ID || id == CLOCK_THREAD_CPUTIME_ID;
 }
 
+// What the routine of shortcuts.hpp shares with the tracer.
+struct Shortcuts {
+  std::int64_t calls_left;      // until the next wait, so that a busy loop reaches the tracer
+  std::uint64_t socket_writes;  // these two since the tracer last took them
+  std::uint64_t pipe_writes;
+  std::array<char, 256> scratch;
+};
+
 class Clock {
  public:
   static constexpr std::size_t kImageBytes = 8192;
+  static constexpr std::size_t kShortcutOffset = 3072;
   static constexpr int kInheritedAs = 250;  // the node's descriptor of the image
 
   // `epoch` is the calendar time at which the monotonic clock shows 0.
@@ -32,8 +42,9 @@ class Clock {
   Clock(const Clock&) = delete;
   Clock& operator=(const Clock&) = delete;
 
-  // Adds gettimeofday to the vDSO. Traces of `--bin` count on its being a system call, where threads may switch.
-  void export_time_of_day();
+  // Adds gettimeofday and the shortcuts to the vDSO. Traces of `--bin` count on system calls, where threads may switch.
+  void export_for_servers();
+  Shortcuts& shortcuts();
 
   Nanos now() const;
   Nanos date() const { return now() + origin_of(CLOCK_REALTIME); }

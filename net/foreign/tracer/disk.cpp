@@ -85,9 +85,15 @@ Disk::Id Disk::id_of(const Path& path) const {
   return found == ids_.end() ? DiskModel::kNone : found->second;
 }
 
-bool Disk::holds(const Path& path) const {
+Disk::Id Disk::id_of(int file) const {
   struct stat status {};
-  if ((ids_.size() == 1 && outside_.empty()) || stat(path.c_str(), &status) != 0) return false;
+  const auto found = fstat(file, &status) == 0 ? ids_.find({status.st_dev, status.st_ino}) : ids_.end();
+  return found == ids_.end() ? DiskModel::kNone : found->second;
+}
+
+bool Disk::holds(int file) const {
+  struct stat status {};
+  if ((ids_.size() == 1 && outside_.empty()) || fstat(file, &status) != 0) return false;
   return ids_.contains({status.st_dev, status.st_ino}) || outside_.contains({status.st_dev, status.st_ino});
 }
 
@@ -162,10 +168,26 @@ void Disk::record_write(Id id, int file, std::uint64_t begin, std::uint64_t end)
 }
 
 void Disk::note_write(const Path& file, std::uint64_t begin, std::uint64_t end, Nanos now) {
+  note_write(Descriptor(open(file.c_str(), O_PATH | O_CLOEXEC)).get(), begin, end, now);
+}
+
+// The program's own descriptor may be unreadable, and has an offset that must not move.
+int Disk::reader_of(Id id, int file) {
+  constexpr std::size_t kMostReaders = 16;
+  if (readers_.contains(id)) return readers_.at(id).get();
+  if (readers_.size() == kMostReaders) readers_.clear();
+  return readers_.emplace(id, open_to_read("/proc/self/fd/" + std::to_string(file))).first->second.get();
+}
+
+void Disk::note_write(int file, std::uint64_t begin, std::uint64_t end, Nanos now) {
   const Id id = id_of(file);
   if (id == DiskModel::kNone || !S_ISREG(model_.at(id).attributes.mode)) return;
-  record_write(id, open_to_read(file).get(), begin, end);
-  if (!event_.empty() || begin != end) touch(file, now);
+  const int reader = reader_of(id, file);
+  record_write(id, reader, begin, end);
+  if (event_.empty() && begin == end) return;
+  set_date(now);
+  on_disk(futimens(reader, std::array{date_, date_}.data()));
+  stamp(id, true);
 }
 
 void Disk::note_creation(const Path& file) {
@@ -200,7 +222,8 @@ void Disk::note_names(const std::vector<Path>& names) {
   if (!removes) return;
   const std::set<Id> named = model_.named();  // the kernel reuses the numbers of the others
   std::erase_if(ids_, [&](const auto& entry) { return !named.contains(entry.second); });
-  std::erase_if(mapped_, [&](const auto& entry) { return !named.contains(entry.first); });
+  for (auto* files : {&mapped_, &readers_})
+    std::erase_if(*files, [&](const auto& entry) { return !named.contains(entry.first); });
 }
 
 void Disk::note_attributes(const Path& path) {
@@ -212,9 +235,13 @@ void Disk::note_attributes(const Path& path) {
 }
 
 void Disk::note_sync(const Path& path, std::uint64_t begin, std::uint64_t end) {
-  if (const Id id = id_of(path); id != DiskModel::kNone) return record(DiskModel::Sync{id, begin, end});
+  note_sync(Descriptor(open(path.c_str(), O_PATH | O_CLOEXEC)).get(), begin, end);
+}
+
+void Disk::note_sync(int file, std::uint64_t begin, std::uint64_t end) {
+  if (const Id id = id_of(file); id != DiskModel::kNone) return record(DiskModel::Sync{id, begin, end});
   struct stat status {};
-  if (stat(path.c_str(), &status) == 0 && outside_.contains({status.st_dev, status.st_ino}))
+  if (fstat(file, &status) == 0 && outside_.contains({status.st_dev, status.st_ino}))
     outside_[{status.st_dev, status.st_ino}] = static_cast<std::uint64_t>(status.st_size);
 }
 
@@ -279,6 +306,7 @@ void Disk::verify(Id id, const Path& path) const {
 
 void Disk::rewrite() {
   mapped_.clear();
+  readers_.clear();
   ids_.clear();
   outside_.clear();
   create_directories(root_);

@@ -27,8 +27,8 @@ class Disk {
   // Empties the folder. All methods throw EnvironmentError.
   explicit Disk(Path root);
 
-  // Whether writes to this file matter.
-  bool holds(const Path& path) const;
+  // Whether writes to this file matter. An int is the tracer's own descriptor, which is much quicker than a path.
+  bool holds(int file) const;
   const DiskModel& model() const { return model_; }
   bool has_maps() const { return !mapped_.empty(); }
 
@@ -39,12 +39,14 @@ class Disk {
 
   // These bytes and the size may have changed, at the calendar time `now`.
   void note_write(const Path& file, std::uint64_t begin, std::uint64_t end, Nanos now);
+  void note_write(int file, std::uint64_t begin, std::uint64_t end, Nanos now);
   void note_names(const std::vector<Path>& names);
   // A new file elsewhere may be moved in later, with data that was never synced.
   void note_creation(const Path& file);
   void touch(const Path& path, Nanos now);
   void note_attributes(const Path& path);
   void note_sync(const Path& path, std::uint64_t begin = 0, std::uint64_t end = DiskModel::kEnd);
+  void note_sync(int file, std::uint64_t begin = 0, std::uint64_t end = DiskModel::kEnd);
   // The file may have lost the name by which it was mapped.
   void note_map_sync(const Path& path, ino_t inode, std::uint64_t begin, std::uint64_t end);
   void note_sync_of_all();
@@ -66,10 +68,12 @@ class Disk {
   using Id = DiskModel::Id;
 
   Id id_of(const Path& path) const;
+  Id id_of(int file) const;
   Id adopt(const Path& path);
   void record(DiskModel::Change change);
   bool is_real(timespec time) const;
   void stamp(Id id, bool is_modified);
+  int reader_of(Id id, int file);
   void record_write(Id id, int file, std::uint64_t begin, std::uint64_t end);
   void verify(Id id, const Path& path) const;
   void rewrite();
@@ -84,6 +88,7 @@ class Disk {
   std::map<std::pair<dev_t, ino_t>, Id> ids_;
   std::map<std::pair<dev_t, ino_t>, std::uint64_t> outside_;  // new files elsewhere: their sizes when last synced
   std::map<Id, Descriptor> mapped_;
+  std::map<Id, Descriptor> readers_;  // of files that were written lately
   Id next_id_ = DiskModel::kRoot + 1;
   timespec date_ = {};
   std::time_t began_ = 0;  // by the file system's clock

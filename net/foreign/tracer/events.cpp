@@ -24,12 +24,13 @@ void Machine::run(Thread& thread) {
   thread.is_retrying = thread.awaited == Awaited::kOthers && handlers().contains(static_cast<int>(thread.call()));
   if (thread.awaited == Awaited::kOthers || thread.awaited == Awaited::kPreemption) {
     thread.end_wait();
+    if (host_ != nullptr && !thread.fifo_ends.empty()) retry_fifo(thread);  // its open is not trapped
     if (thread.transferred > 0 && thread.is_signalled()) thread.transferred = 0;
     if (thread.transferred > 0) thread.repeat_transfer();
     if (std::exchange(thread.owes_call, false)) handle_call(thread);
   } else {
     ++progress_;
-    if (thread.awaited == Awaited::kFiles && thread.has_ready_file()) release(thread);
+    if (thread.was_ready) release(thread);
     if (thread.awaited != Awaited::kTurn) expire(thread);
   }
   for (ends_turn_ = false; thread.awaited == Awaited::kTurn && !ends_turn_;) {
@@ -164,6 +165,7 @@ void Machine::on_clone(Thread& parent, bool is_vfork) {
   if (tgkill(parent.process.real, child, 0) == 0) {
     threads_.push_back({identify(child), parent.process, parent.pidfd, parent.parent});
   } else {
+    has_forked_ = true;
     add_process(child).parent = parent.process.shown;
     return_shown_id(parent);
   }
@@ -191,7 +193,8 @@ void Machine::on_exec(Thread& thread) {
   release_vfork(thread.self.real);
   if (disk_ != nullptr && host_ == nullptr) find_breakpoints(thread);
   try {
-    prepare_program(thread, clock_, entropy_);
+    const Word vdso = prepare_program(thread, clock_, entropy_);
+    if (host_ != nullptr) images_[thread.process.real] = {vdso};
   } catch (const BadAddress&) {
     kill(thread.process.real, SIGKILL);  // a signal has ended it already
     await_end_of(thread.process.real);
@@ -209,6 +212,7 @@ void Machine::on_other(pid_t id, int status) {
     std::erase_if(alarms_, [&](const auto& entry) { return std::get<0>(entry.first) == thread->self.shown; });
   }
   if (processes_.erase(id) == 0) return;
+  images_.erase(id);
   if (id == node_.pid) exit_status_ = status;
   for (Thread& orphan : threads_)
     if (orphan.parent == shown_id(id)) orphan.parent = 1;

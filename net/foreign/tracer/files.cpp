@@ -26,6 +26,19 @@ std::pair<Word, Word> written_range(const Thread& thread, int file, Word count, 
   return {end - count, end};
 }
 
+// Making a short write in the thread's place saves the stop at its return. None if the thread must make it itself.
+std::optional<long> write_for(const Thread& thread, int file) try {
+  constexpr Word kMostBytes = 1 << 15;
+  if ((thread.call() != SYS_write && thread.call() != SYS_pwrite64) || thread.argument(2) > kMostBytes)
+    return std::nullopt;
+  std::string bytes(thread.argument(2), '\0');
+  thread.read(thread.argument(1), bytes.data(), bytes.size());
+  const long count = syscall(thread.call(), file, bytes.data(), bytes.size(), thread.argument(3));
+  return count < 0 ? std::nullopt : std::optional(count);
+} catch (const BadAddress&) {
+  return std::nullopt;
+}
+
 std::vector<Disk::Path> changed_names(const Thread& thread) {
   switch (thread.call()) {
     case SYS_rename:
@@ -67,13 +80,6 @@ Word open_flags(const Thread& thread) {
 void hold_fifo_end(Thread& thread, int access) {
   const std::string path = thread.call() == SYS_open ? thread.path(0) : thread.path_at(0);
   thread.fifo_ends.emplace_back(open(path.c_str(), access | O_NONBLOCK | O_CLOEXEC));
-}
-
-// A writer that has come and gone in the meantime ends the wait too.
-void retry_fifo(Thread& thread) {
-  pollfd reader{thread.fifo_ends.front().get(), POLLIN, 0};
-  if (TEMP_FAILURE_RETRY(poll(&reader, 1, 0)) > 0) hold_fifo_end(thread, O_WRONLY);
-  thread.on_return.emplace_back([](long) {});  // the stop at its return closes the ends
 }
 
 // Whether the call sets the time of modification to the present.
@@ -118,8 +124,7 @@ void Machine::change_disk(Thread& thread, std::function<void(long)> on_success) 
 }
 
 // Handles any other write.
-bool Machine::writes_file_of_host(Thread& thread, int number) {
-  Descriptor file = thread.borrow(number);
+bool Machine::writes_file_of_host(Thread& thread, Descriptor& file) {
   struct stat status {};
   fstat(file.get(), &status);
   may_have_printed_ |= S_ISFIFO(status.st_mode);
@@ -130,7 +135,7 @@ bool Machine::writes_file_of_host(Thread& thread, int number) {
   // A hole reads the same as reserved space, and costs no memory.
   const auto end = static_cast<off_t>(thread.argument(2) + thread.argument(3));
   if (thread.int_argument(1) == 0 && end > status.st_size && ftruncate(file.get(), end) != 0) return true;
-  disk_->note_write(thread.path_of(number), 0, 0, clock_.date());
+  disk_->note_write(file.get(), 0, 0, clock_.date());
   disk_->end_event();
   thread.answer(0);
   return false;
@@ -154,25 +159,35 @@ void Machine::on_write(Thread& thread) {
   if (thread.call() == SYS_write && thread.argument(2) == sizeof(Word) && is_timer_file(thread, number))
     return thread.answer(-EINVAL);
   watch_send_timeout(thread, number);
-  if (host_ != nullptr && !writes_file_of_host(thread, number)) return;
-  if (!disk_->holds(thread.path_of(number))) return disk_->has_maps() ? order_effects() : void();
-  change_disk(thread, [this, &thread, number](long count) {
-    const Descriptor file = thread.borrow(number);
-    const int flags = fcntl(file.get(), F_GETFL);
-    const int own = thread.call() == SYS_pwritev2 ? thread.int_argument(5) : 0;
-    const auto [begin, end] =
-        written_range(thread, file.get(), static_cast<Word>(count), (flags & O_APPEND) != 0 || (own & RWF_APPEND) != 0);
-    disk_->note_write(thread.path_of(number), begin, end, clock_.date());
-    if ((flags & O_DSYNC) == 0 && (own & (RWF_DSYNC | RWF_SYNC)) == 0) return;  // O_SYNC includes O_DSYNC
-    disk_->end_event();                                                         // the power can fail during the call
-    if (host_ != nullptr) disk_->note_sync_of_names();
-    disk_->note_sync(thread.path_of(number), begin, end);
-  });
+  Descriptor file = thread.borrow(number);
+  if (host_ != nullptr && !writes_file_of_host(thread, file)) return;
+  if (!disk_->holds(file.get())) return disk_->has_maps() ? order_effects() : void();
+  if (const std::optional<long> count = host_ == nullptr ? std::nullopt : write_for(thread, file.get())) {
+    note_write(thread, file.get(), *count);
+    disk_->end_event();
+    return thread.answer(*count);
+  }
+  change_disk(thread, [this, &thread, number](long count) { note_write(thread, thread.borrow(number).get(), count); });
+}
+
+void Machine::note_write(const Thread& thread, int file, long count) {
+  const int flags = fcntl(file, F_GETFL);
+  const int own = thread.call() == SYS_pwritev2 ? thread.int_argument(5) : 0;
+  const auto [begin, end] =
+      written_range(thread, file, static_cast<Word>(count), (flags & O_APPEND) != 0 || (own & RWF_APPEND) != 0);
+  disk_->note_write(file, begin, end, clock_.date());
+  if ((flags & O_DSYNC) == 0 && (own & (RWF_DSYNC | RWF_SYNC)) == 0) return;  // O_SYNC includes O_DSYNC
+  disk_->end_event();                                                         // the power can fail during the call
+  if (host_ != nullptr) disk_->note_sync_of_names();
+  disk_->note_sync(file, begin, end);
 }
 
 void Machine::on_open(Thread& thread) {
   if (host_ == nullptr) on_path(thread);
-  if (!thread.fifo_ends.empty()) retry_fifo(thread);
+  if (!thread.fifo_ends.empty()) {
+    retry_fifo(thread);
+    thread.on_return.emplace_back([](long) {});  // the stop at its return closes the ends
+  }
   const Word flags = open_flags(thread);
   if ((flags & (O_CREAT | O_TRUNC)) == 0 && (flags & O_TMPFILE) != O_TMPFILE) return;
   change_disk(thread, [this, &thread](long number) {
@@ -190,6 +205,12 @@ void Machine::await_fifo_writer(Thread& thread) {
   if (!opens || !thread.fifo_ends.empty() || (open_flags(thread) & O_ACCMODE) != O_RDONLY) return;
   hold_fifo_end(thread, O_RDONLY);
   ++progress_;
+}
+
+// A writer that has come and gone in the meantime ends the wait too.
+void Machine::retry_fifo(Thread& thread) {
+  pollfd reader{thread.fifo_ends.front().get(), POLLIN, 0};
+  if (TEMP_FAILURE_RETRY(poll(&reader, 1, 0)) > 0) hold_fifo_end(thread, O_WRONLY);
 }
 
 // The name of a Unix socket stays until it is unlinked (unix(7)).
@@ -245,15 +266,16 @@ void Machine::on_sync(Thread& thread) {
       change_disk(thread, [this, &thread](long) { sync_maps(thread, *disk_); });
     return;
   }
-  const Disk::Path file = thread.path_of(thread.int_argument(0));
-  std::error_code error;
-  if (call != SYS_sync && !is_regular_file(file, error) && !is_directory(file, error)) return;  // the kernel refuses
-  if (call != SYS_sync && (fcntl(thread.borrow(thread.int_argument(0)).get(), F_GETFL) & O_PATH) != 0) return;
+  const Descriptor file = thread.borrow(thread.int_argument(0));
+  struct stat status {};
+  fstat(file.get(), &status);
+  if (call != SYS_sync && !S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode)) return;  // the kernel refuses
+  if (call != SYS_sync && (fcntl(file.get(), F_GETFL) & O_PATH) != 0) return;
   if (awaits_disk(thread)) return;
   thread.answer(0);
   if (disk_ == nullptr) return;
   order_effects();
-  call == SYS_sync || call == SYS_syncfs ? disk_->note_sync_of_all() : disk_->note_sync(file);
+  call == SYS_sync || call == SYS_syncfs ? disk_->note_sync_of_all() : disk_->note_sync(file.get());
   disk_->end_event();
 }
 

@@ -1,5 +1,6 @@
 #include "net/foreign/tracer/launch.hpp"
 
+#include <algorithm>
 #include <csignal>
 #include <fcntl.h>
 #include <iostream>
@@ -13,10 +14,13 @@
 #include <sys/wait.h>
 #include <vector>
 
+#include "net/foreign/tracer/shortcuts.hpp"
+
 namespace parley::tracer {
 namespace {
 
-// Only shared maps and cloned files concern the disk. Go's polls without a timeout are a third of a server's calls.
+// Only shared maps, cloned files and opens that change a file concern the disk.
+// Go's polls without a timeout are a third of a server's calls.
 // A call is trapped if it has no conditions, or meets one.
 std::vector<scmp_arg_cmp> conditions_of(int call, bool is_server) {
   const auto is = [](unsigned argument, scmp_datum_t value) {
@@ -26,6 +30,14 @@ std::vector<scmp_arg_cmp> conditions_of(int call, bool is_server) {
   if (call == SYS_mmap) return {{3, SCMP_CMP_MASKED_EQ, MAP_SHARED, MAP_SHARED}};
   if (call == SYS_ioctl) return {is(1, FICLONE)};
   if (call == SYS_epoll_pwait && is_server) return {{3, SCMP_CMP_NE, 0, 0}};
+  if ((call == SYS_open || call == SYS_openat) && is_server) {
+    const auto has = [&](scmp_datum_t flags) {
+      return scmp_arg_cmp{call == SYS_open ? 1U : 2U, SCMP_CMP_MASKED_EQ, flags, flags};
+    };
+    return {has(O_CREAT), has(O_TRUNC), has(O_TMPFILE)};
+  }
+  constexpr std::array kWithShortcuts{SYS_read, SYS_write, SYS_writev, SYS_recvfrom, SYS_sendto, SYS_poll, SYS_fstat};
+  if (is_server && std::ranges::count(kWithShortcuts, call) > 0) return {{5, SCMP_CMP_NE, kUntrappedMark, 0}};
   return {};
 }
 

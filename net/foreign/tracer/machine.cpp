@@ -39,7 +39,7 @@ Machine::Machine(char* const* command, std::uint64_t seed, Nanos now, Disk* disk
   struct sigaction interrupts {};
   interrupts.sa_handler = [](int) {};
   sigaction(SIGALRM, &interrupts, nullptr);
-  if (host != nullptr) clock_.export_time_of_day();
+  if (host != nullptr) clock_.export_for_servers();
   std::vector<int> trapped;
   for (const auto& [call, handler] : handlers()) trapped.push_back(call);
   node_ = launch(command, trapped, clock_, host == nullptr ? nullptr : host->enter);
@@ -149,8 +149,8 @@ void Machine::on_lock(Thread& thread) {
 }
 
 bool Machine::can_run(Thread& thread) {
-  return thread.awaited == Awaited::kTurn || thread.due <= clock_.now() ||
-         (thread.awaited == Awaited::kFiles && thread.has_ready_file());
+  thread.was_ready = thread.awaited == Awaited::kFiles && thread.has_ready_file();
+  return thread.awaited == Awaited::kTurn || thread.due <= clock_.now() || thread.was_ready;
 }
 
 Thread* Machine::pick() {
@@ -188,8 +188,13 @@ bool Machine::read_printed() {
   return true;
 }
 
+bool Machine::collect_sends() {
+  return host_->tcp->collect(clock_.now(), std::exchange(clock_.shortcuts().socket_writes, 0));
+}
+
 bool Machine::read_output() {
-  const bool has_sent = host_ != nullptr && host_->tcp->collect(clock_.now());
+  const bool has_sent = host_ != nullptr && collect_sends();
+  may_have_printed_ |= std::exchange(clock_.shortcuts().pipe_writes, 0) > 0;
   if (!may_have_printed_) return has_sent;
   std::array<char, 1 << 16> buffer;  // NOLINT(*-member-init): written before it is read
   const ssize_t logged = read(node_.pipes[STDERR_FILENO].get(), buffer.data(), buffer.size());

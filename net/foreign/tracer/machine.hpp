@@ -77,6 +77,10 @@ class Machine {
     int id = 0;
     Word mask = 0;
   };
+  struct ProgramImage {
+    Word vdso = 0;
+    std::set<Word> callers = {};  // the places from which it has called read or write
+  };
   enum class AlarmKind : std::uint8_t { kInterval, kPosix, kFile };
   using AlarmKey = std::tuple<pid_t, AlarmKind, int>;  // with the shown id of the process first, or 0 for a file
 
@@ -87,6 +91,7 @@ class Machine {
   bool write_input();
   bool read_output();
   bool read_printed();
+  bool collect_sends();
   void preempt(Thread& thread, Nanos nap);
   bool preempts(Thread& thread);
   void on_lock(Thread& thread);
@@ -111,6 +116,7 @@ class Machine {
   const std::map<int, Handler>& handlers() const;
   void on_call(Thread& thread);
   void handle_call(Thread& thread);
+  void look_for_go(const Thread& thread);
   void on_unmodelled(Thread& thread);
   void on_clock(Thread& thread);
   void on_random(Thread& thread);
@@ -153,13 +159,15 @@ class Machine {
   void on_write(Thread& thread);
   void on_open(Thread& thread);
   void await_fifo_writer(Thread& thread);
+  static void retry_fifo(Thread& thread);
   void on_bind(Thread& thread);
   void on_names(Thread& thread);
   void on_attributes(Thread& thread);
   void on_status(Thread& thread);
   void on_map(Thread& thread);
   void on_sync(Thread& thread);
-  bool writes_file_of_host(Thread& thread, int number);
+  bool writes_file_of_host(Thread& thread, Descriptor& file);
+  void note_write(const Thread& thread, int file, long count);
   bool awaits_disk(Thread& thread);
 
   // waits.cpp
@@ -225,6 +233,7 @@ class Machine {
   std::set<pid_t> newborn_;    // stopped before their parents reported them
   std::map<AlarmKey, Alarm> alarms_;
   std::map<pid_t, SignalFile> signal_files_;  // by process
+  std::map<pid_t, ProgramImage> images_;      // by process, of a server
   Breakpoints breakpoints_;
   int spins_ = 0;
   int timer_files_ = 0;
@@ -236,6 +245,7 @@ class Machine {
   std::uint64_t progress_ = 0;  // counts what may end another thread's wait
   std::uint64_t stops_ = 0;     // since all threads last waited
   bool has_send_timeouts_ = false;
+  bool has_forked_ = false;
   bool ends_turn_ = false;
   double preemption_ = 0;           // its chance at each opportunity
   pid_t favoured_ = 0;              // runs next, to take a signal

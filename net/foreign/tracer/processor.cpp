@@ -73,7 +73,7 @@ std::string random_bytes(Rng& rng, std::size_t size) {
   return bytes;
 }
 
-void prepare_program(Thread& thread, const Clock& clock, Rng& rng) {
+Word prepare_program(Thread& thread, const Clock& clock, Rng& rng) {
   constexpr Word kLongMode = 0x33;
   thread.load_registers();
   if (thread.registers.cs != kLongMode) throw EnvironmentError("is a 32-bit program, which cannot be traced");
@@ -84,7 +84,7 @@ void prepare_program(Thread& thread, const Clock& clock, Rng& rng) {
   while (thread.get<Word>(at) != 0) at += sizeof(Word);
   for (at += sizeof(Word);; at += 2 * sizeof(Word)) {
     const auto [key, value] = thread.get<std::array<Word, 2>>(at);
-    if (key == AT_NULL) return;
+    if (key == AT_NULL) return static_cast<Word>(std::max(vdso, 0L));
     if (key == AT_SYSINFO_EHDR) thread.put(at, std::array<long, 2>{vdso < 0 ? AT_IGNORE : AT_SYSINFO_EHDR, vdso});
     if (key == AT_RANDOM) thread.write(value, random_bytes(rng, 16));
   }

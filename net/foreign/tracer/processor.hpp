@@ -8,8 +8,8 @@ namespace parley::tracer {
 
 std::string random_bytes(Rng& rng, std::size_t size);
 
-// REQUIRES: the thread is stopped at the end of execve.
-void prepare_program(Thread& thread, const Clock& clock, Rng& rng);
+// Returns the address of its vDSO, or 0. REQUIRES: the thread is stopped at the end of execve.
+Word prepare_program(Thread& thread, const Clock& clock, Rng& rng);
 
 // For a thread stopped by SIGSEGV. Returns whether the cause was RDTSC, RDTSCP or CPUID, which is then carried out.
 bool emulate_instruction(Thread& thread, Clock& clock);

@@ -72,6 +72,7 @@ void Machine::note_signals() {
 
 void Machine::on_signal_wait(Thread& thread) {
   const long call = thread.call();
+  if (call == SYS_wait4 && host_ != nullptr && !has_forked_) return thread.answer(-ECHILD);
   if (call == SYS_wait4 || call == SYS_waitid) on_ids(thread);
   const Word address = call == SYS_waitid ? thread.argument(2) : call == SYS_rt_sigtimedwait ? thread.argument(1) : 0;
   thread.on_return.emplace_back([this, &thread, address](long result) {

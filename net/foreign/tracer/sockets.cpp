@@ -234,7 +234,7 @@ void Machine::write_socket(Thread& thread, Socket& socket, Descriptor file) {
   if (thread.call() == SYS_sendto && thread.argument(4) != 0) throw Unmodelled("sendto with an address on TCP");
   if (socket.error != 0) return thread.answer(-take_error(socket, file.get()));
   if (socket.state == Socket::State::kFresh || socket.state == Socket::State::kListening) return thread.answer(-EPIPE);
-  if (++socket.unread_writes > kWritesPerBuffer) host_->tcp->collect(clock_.now());
+  if (++socket.unread_writes + clock_.shortcuts().socket_writes > kWritesPerBuffer) collect_sends();
   if (socket.state != Socket::State::kConnecting && !socket.is_congested()) return;
   if (!may_block(thread, file.get())) return socket.is_congested() ? void() : thread.answer(-EAGAIN);
   thread.watch(std::move(file), POLLOUT);

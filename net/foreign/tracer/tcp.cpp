@@ -196,7 +196,7 @@ void Tcp::establish(Socket& socket) {
 }
 
 // Sorted, because processes that are killed together close their files in any order.
-bool Tcp::collect(Nanos now) {
+bool Tcp::collect(Nanos now, std::uint64_t unseen_writes) {
   constexpr int kBatch = 32;
   std::vector<std::size_t> numbers;
   std::array<epoll_event, kBatch> events{};
@@ -207,7 +207,10 @@ bool Tcp::collect(Nanos now) {
   }
   std::ranges::sort(numbers);
   bool has_made_room = false;
-  for (const std::size_t number : numbers) has_made_room |= drain(sockets_[number], now);
+  for (const std::size_t number : numbers) {
+    sockets_[number].unread_writes += unseen_writes;
+    has_made_room |= drain(sockets_[number], now);
+  }
   return has_made_room;
 }
 
@@ -217,8 +220,8 @@ bool Tcp::drain(Socket& socket, Nanos now) {
   pollfd relay{socket.relay.get(), POLLRDHUP, 0};
   TEMP_FAILURE_RETRY(poll(&relay, 1, 0));
   std::string bytes = take_written(socket, relay.revents != 0);
-  const bool has_data = !bytes.empty();
-  if (has_data) post(socket, Kind::kData, now, std::move(bytes));
+  const bool has_made_room = !bytes.empty() && socket.peeked_bytes == 0;
+  if (!bytes.empty()) post(socket, Kind::kData, now, std::move(bytes));
   if ((relay.revents & POLLERR) != 0 || ((relay.revents & POLLHUP) != 0 && resets_on_close(socket))) {
     socket.state = State::kClosed;
     socket.relay = Descriptor();
@@ -227,7 +230,7 @@ bool Tcp::drain(Socket& socket, Nanos now) {
     post(socket, Kind::kFin, now);
     close_if_finished(socket);
   }
-  return has_data;
+  return has_made_room || socket.state == State::kClosed;
 }
 
 void Tcp::post(Socket& socket, Kind kind, Nanos now, std::string bytes) {

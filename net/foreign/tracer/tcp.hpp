@@ -40,7 +40,7 @@ struct Socket {
   Socket* peer = nullptr;
   Descriptor relay = Descriptor();
   std::size_t peeked_bytes = 0;  // sent on, but still in the relay
-  unsigned unread_writes = 0;
+  std::uint64_t unread_writes = 0;
   std::deque<Segment> outgoing = {};
   std::size_t outgoing_bytes = 0;
   std::deque<Socket*> unaccepted = {};
@@ -64,7 +64,8 @@ class Tcp {
   std::uint16_t next_port(std::uint32_t host);
 
   // Sends what programs have written or closed. Returns whether a writer may have waited for that.
-  bool collect(Nanos now);
+  // `unseen_writes` were made to any of the sockets without being counted there.
+  bool collect(Nanos now, std::uint64_t unseen_writes = 0);
   Nanos next_due() const { return arrivals_.empty() ? kForever : arrivals_.begin()->first; }
   void deliver(Nanos now);
 

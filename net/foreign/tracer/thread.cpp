@@ -111,10 +111,11 @@ std::string Thread::path_of(int number) const {
   return proc(number == AT_FDCWD ? "cwd" : "fd/" + std::to_string(number));
 }
 
+// A server has mounts of its own, such as /tmp.
 std::string Thread::resolved(int folder, const std::string& name) const {
   constexpr std::string_view kSelf = "/proc/self/";
   if (name.starts_with(kSelf)) return proc(name.substr(kSelf.size()));
-  return name.starts_with('/') ? name : path_of(folder) + (name.empty() ? "" : "/") + name;
+  return name.starts_with('/') ? proc("root") + name : path_of(folder) + (name.empty() ? "" : "/") + name;
 }
 
 std::string Thread::path(std::size_t index) const {

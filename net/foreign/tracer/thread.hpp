@@ -59,6 +59,7 @@ struct Thread {
   pid_t vfork_child = 0;
   unsigned idle_polls = 0;  // in a row
   int signal = 0;           // to deliver when it resumes
+  bool was_ready = false;   // one of its files, when it was picked
   bool is_attempting = false;
   bool is_interrupted = false;   // by the watchdog
   Word transferred = 0;          // by the earlier parts of a call that was interrupted

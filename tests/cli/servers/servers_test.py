@@ -175,6 +175,11 @@ class Model(Case):
         self.describe(witness("spin"))
         self.assertEqual(self.play(0, "virtual", fault("reset")), {"n0 locked 0"})
 
+    def test_calls_that_bypass_the_tracer_still_let_others_run(self):
+        self.describe(witness("pipes"))
+        for mode in MODES:
+            self.assertEqual(self.play(0, mode, fault("reset", wait=1)), {"n0 read text", "n0 polled"})
+
     def test_signalfd(self):
         self.describe(witness("signalfd"))
         for mode in MODES:

@@ -1,6 +1,7 @@
 """Prints the results of generated sequences of socket calls on loopback, one sequence a line."""
 
 import errno
+import os
 import random
 import select
 import socket
@@ -61,6 +62,18 @@ class Sequence:
         data, address = end.recvfrom(self.rng.choice([4, 9999]), self.rng.choice([0, 0, socket.MSG_PEEK]))
         return len(data), zlib.crc32(data), address
 
+    def read(self, end):
+        """Unlike recvfrom, these can be made without the tracer."""
+        size = self.rng.choice([4, 9999])
+        data = os.read(end.fileno(), size) if self.rng.random() < 0.5 else end.recv(size)
+        return len(data), zlib.crc32(data)
+
+    def write(self, end):
+        return os.writev(end.fileno(), [b"a", self.rng.randbytes(self.rng.choice([10, 3000]))])
+
+    def misread(self):
+        return os.read(self.rng.choice(self.listeners).fileno(), 1)
+
     def shutdown(self, end):
         end.shutdown(self.rng.choice([socket.SHUT_WR, socket.SHUT_WR, socket.SHUT_RDWR]))
 
@@ -102,8 +115,8 @@ class Sequence:
             time.sleep(0.001)
 
     def run(self):
-        weights = {"listen": 1, "connect": 2, "accept": 3, "unlisten": 0.5, "send": 6, "receive": 6, "shutdown": 1.5}
-        weights.update(close=1.5, abort=0.5, duplicate=0.5, poll=3, error=1, peer=1)
+        weights = {"listen": 1, "connect": 2, "accept": 3, "unlisten": 0.5, "send": 4, "receive": 3, "shutdown": 1.5}
+        weights.update(close=1.5, abort=0.5, duplicate=0.5, poll=3, error=1, peer=1, read=3, write=2, misread=0.3)
         names = ["listen", "connect", "accept", *self.rng.choices(list(weights), list(weights.values()), k=27)]
         return "; ".join(self.step(name) for name in names)
 

@@ -122,6 +122,19 @@ def spin():
     say("locked", libc.pthread_spin_lock(lock))
 
 
+def pipes():
+    """A reader of a FIFO waits for a writer that leaves at once. Then a loop polls a socket until it has data."""
+    os.mkfifo("/tmp/fifo")
+    threading.Timer(0.01, Path("/tmp/fifo").write_text, ["text"]).start()
+    say("read", Path("/tmp/fifo").read_text())
+    reader, writer = socket.socketpair()
+    reader.setblocking(False)
+    threading.Timer(0.01, writer.send, [b"data"]).start()
+    while libc.read(reader.fileno(), ctypes.create_string_buffer(9), 9) < 0:
+        pass
+    say("polled")
+
+
 def crash():
     if is_restart:
         sys.exit("cannot recover")
