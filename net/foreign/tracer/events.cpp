@@ -1,4 +1,5 @@
 // Runs one thread, and follows what ptrace reports of it.
+#include <algorithm>
 #include <csignal>
 #include <sys/ptrace.h>
 #include <sys/syscall.h>
@@ -122,6 +123,7 @@ void Machine::on_interrupt(Thread& thread) {
     thread.transferred = thread.registers.rax;
     progress_ += result > 0 ? 1 : 0;
     block(thread, Awaited::kOthers, kForever);
+    if (was_blocked) await_room(thread);
     // It starts again at once if it has only reached the end of a buffer, or must wait under SO_RCVTIMEO.
     if (result > 0 && (!was_blocked || thread.call() == SYS_recvfrom || thread.call() == SYS_recvmsg)) ++progress_;
     return;
@@ -138,6 +140,14 @@ void Machine::on_interrupt(Thread& thread) {
   const bool has_timeout = thread.call() == SYS_rt_sigtimedwait && thread.argument(2) != 0;
   if (has_timeout) thread.signal_due = std::min(earlier_due, clock_.now() + thread.get_time(thread.argument(2)));
   block(thread, was_attempt ? Awaited::kSignal : Awaited::kOthers, thread.signal_due, -EAGAIN);
+  if (was_blocked) await_room(thread);
+}
+
+// Each attempt that blocks again costs a period of the watchdog. Linux wakes a writer when its file polls as writable.
+void Machine::await_room(Thread& thread) const {
+  constexpr std::array kWrites{SYS_write, SYS_writev, SYS_sendto, SYS_sendmsg};
+  if (host_ != nullptr && std::ranges::count(kWrites, thread.call()) > 0)
+    thread.watch(thread.borrow(thread.int_argument(0)), POLLOUT);
 }
 
 Thread& Machine::add_process(pid_t id) {

@@ -162,7 +162,9 @@ Thread* Machine::pick() {
     if (can_run(thread) && (++candidates == 1 || order_.below(candidates) == 0)) picked = &thread;
   if (picked != nullptr) return picked;
   for (Thread& thread : threads_)
-    if (thread.awaited == Awaited::kOthers && thread.since != progress_) return &thread;
+    if (thread.awaited == Awaited::kOthers && thread.since != progress_ &&
+        (thread.files.empty() || thread.has_ready_file()))
+      return &thread;
   return nullptr;
 }
 

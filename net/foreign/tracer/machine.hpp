@@ -102,6 +102,7 @@ class Machine {
   void look_after(Thread& thread, std::optional<double>& cpu_before);
   void on_stop(Thread& thread, int status);
   void on_interrupt(Thread& thread);
+  void await_room(Thread& thread) const;
   void on_clone(Thread& parent, bool is_vfork);
   void on_exec(Thread& thread);
   void on_other(pid_t id, int status);

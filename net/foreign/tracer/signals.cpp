@@ -52,6 +52,7 @@ void Machine::note_signals() {
   std::map<pid_t, Word> taken;
   for (Thread& thread : threads_) {
     if (thread.awaited == Awaited::kSignal) thread.end_wait();
+    if (thread.awaited == Awaited::kOthers) thread.files.clear();  // so that it tries again
     const Thread::Pending pending = thread.pending_signals();
     if ((pending.blocked & signals_for_files_) != 0) throw Unmodelled("signalfd");
     if (thread.awaited == Awaited::kSiblings || thread.awaited == Awaited::kNothing) continue;
