@@ -49,6 +49,24 @@ void confirm(const Testbed& testbed, Run& run) {
   run.verdicts.push_back({kRepeats, Verdict::kUnknown, 0, first_difference(run, again)});
 }
 
+// Nodes that never serve may be meant not to, or may wait for something that virtual time lacks. Which nodes get a lock
+// is left to chance.
+void compare_with_real_time(const Testbed& testbed, Run& run) {
+  const TestSettings& settings = testbed.description.settings;
+  const bool lacks_nodes = run.gap.empty() && run.violation() == nullptr && run.nodes_served < settings.nodes;
+  if (!run.has_failed_to_start && (!lacks_nodes || settings.workload == "lock")) return;
+  const Run real = start_only({testbed.description, false, 1, testbed.stop}, run.plan);
+  if (run.has_failed_to_start) {
+    run.has_failed_to_start = real.has_failed_to_start;
+    if (!run.has_failed_to_start && !*testbed.stop)
+      run.gap = "the cluster starts only in real time, so virtual time may lack something; " + run.gap;
+  } else if (real.nodes_served > run.nodes_served && !run.was_stopped) {
+    run.verdicts = {};
+    run.gap = fmt::format("{} nodes serve in real time but only {} here, so virtual time may lack something",
+                          real.nodes_served, run.nodes_served);
+  }
+}
+
 // Runs are chaotic: without one fault, all that follows differs. So each shorter list gets several seeds.
 std::optional<Run> with_fewer_faults(const Testbed& testbed, const Run& run) {
   const std::uint64_t seeds = testbed.is_virtual ? 3 : 1;
@@ -132,13 +150,7 @@ class Campaign {
 
   Run run_one(std::uint64_t index) const {
     Run run = run_plan(testbed_, options_.plan_of(index));
-    if (index == 0 && run.has_failed_to_start && testbed_.is_virtual) {
-      Plan calm = run.plan;
-      calm.faults = {};
-      run.has_failed_to_start = run_plan({testbed_.description, false, 1, testbed_.stop}, calm).has_failed_to_start;
-      if (!run.has_failed_to_start && !*testbed_.stop)
-        run.gap = "the cluster starts only in real time, so virtual time may lack something; " + run.gap;
-    }
+    if (index == 0 && testbed_.is_virtual) compare_with_real_time(testbed_, run);
     const bool is_new = run.violation() != nullptr && !violated_.contains(run.violation()->property);
     if (testbed_.is_virtual && run.gap.empty() && (index == 0 || is_new)) confirm(testbed_, run);
     if (!run.gap.empty()) run.verdicts.push_back({kCompletes, Verdict::kUnknown, 0, run.gap});

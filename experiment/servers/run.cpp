@@ -43,8 +43,9 @@ class Runner {
                   }}),
         patience_(time_of(std::max(settings_.recovery_time, 30.0))) {}
 
-  void execute() {
-    if (set_up() && boot() && inject_faults()) recover();
+  void execute(bool only_starts) {
+    if (set_up() && boot() && !only_starts && inject_faults()) recover();
+    run_.nodes_served = callers_.serving_since(0).size();
     if (run_.gap.empty() && !run_.was_stopped)
       for (const auto& report : cluster_.exchange(Order::kFinish, 0, *testbed_.stop)) digest_.add(report.text);
     run_.metrics["cpu_seconds"] = cluster_.end();
@@ -341,7 +342,14 @@ const cli::PropertyVerdict* Run::violation(std::string_view property) const {
 
 Run run_plan(const Testbed& testbed, const Plan& plan) {
   Run run{plan};
-  Runner(testbed, run).execute();
+  Runner(testbed, run).execute(/*only_starts=*/false);
+  return run;
+}
+
+Run start_only(const Testbed& testbed, Plan plan) {
+  plan.faults = {};
+  Run run{std::move(plan)};
+  Runner(testbed, run).execute(/*only_starts=*/true);
   return run;
 }
 

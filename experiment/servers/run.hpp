@@ -25,6 +25,7 @@ struct Run {
   std::string gap = {};                             // why the run shows nothing about the servers
   bool has_failed_to_start = false;                 // though no fault had struck
   bool was_stopped = false;
+  std::size_t nodes_served = 0;  // at any time
   std::vector<StruckFault> faults = {};
   std::vector<Event> events = {};
   std::set<std::string> notes = {};
@@ -45,5 +46,7 @@ struct Testbed {
 
 // Throws EnvironmentError.
 Run run_plan(const Testbed& testbed, const Plan& plan);
+// The same without faults, and only until they would begin.
+Run start_only(const Testbed& testbed, Plan plan);
 
 }  // namespace parley::servers

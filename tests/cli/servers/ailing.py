@@ -12,6 +12,8 @@ from parley_client import Refused, run
 ailment = sys.argv[2 + int(sys.argv[1])]
 onset = time.monotonic() + 7
 values = {}
+if ailment == "untraceable":
+    ailment = "absent" if "/run/parley/preload" in Path("/proc/self/maps").read_text() else "well"
 
 
 def admit(is_update):

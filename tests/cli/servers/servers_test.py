@@ -355,6 +355,12 @@ class Recovery(Case):
         self.ail(3, "well silent absent", workload="set")
         self.assertIn("n1 served nothing", self.said)
 
+    def test_a_node_that_serves_only_in_real_time_is_a_gap(self):
+        for status, ailment in ((0, "absent"), (3, "untraceable")):
+            self.describe(start="sleep 1000", client=f"/usr/bin/python3 -S {{here}}/ailing.py {{index}} well {ailment}")
+            self.parley(status, "attack --virtual-time --node-count 2 -w set --rate 8 --budget 1 --nemesis reset")
+        self.assertIn("2 nodes serve in real time but only 1 here", self.said)
+
     def test_a_node_must_serve_after_a_fault_at_boot(self):
         self.ail(3, "absent well well", fault("power", at_boot=True), workload="set")
         self.assertIn("n0 served nothing", self.said)
