@@ -9,12 +9,15 @@ namespace parley::tracer {
 
 inline constexpr std::uint64_t kHostMemoryBytes = std::uint64_t{4} << 30;  // as programs are told
 
+class Machine;
+
 struct Host {
   std::uint32_t index = 0;
   Tcp* tcp = nullptr;
   std::function<void()> enter = {};        // called in a new process
   std::function<Nanos()> begin_sync = {};  // returns how long it takes
   std::function<void(pid_t)> on_process = {};
+  std::vector<Machine*> machines = {};
   Nanos disk_stalled_until = 0;
   bool uses_udp = false;
 };

@@ -45,9 +45,11 @@ Machine::Machine(char* const* command, std::uint64_t seed, Nanos now, Disk* disk
   node_ = launch(command, trapped, clock_, host == nullptr ? nullptr : host->enter);
   const pid_t parent = identify(getpid()).shown;
   add_process(node_.pid).parent = parent;
+  if (host != nullptr) host->machines.push_back(this);
 }
 
 Machine::~Machine() {
+  if (host_ != nullptr) std::erase(host_->machines, this);
   for (const pid_t process : processes_) kill(process, SIGKILL);
   int status = 0;
   while (host_ == nullptr || !processes_.empty()) {

@@ -77,6 +77,12 @@ class Machine {
     int id = 0;
     Word mask = 0;
   };
+  struct SentSignal {
+    int signal = 0;
+    pid_t id = 0;  // real; negative for a group
+    bool is_for_process = false;
+    pid_t sender = 0;
+  };
   struct ProgramImage {
     Word vdso = 0;
     std::set<Word> callers = {};  // the places from which it has called read or write
@@ -216,6 +222,8 @@ class Machine {
   void ring_alarms();
   void exchange_alarm(Thread& thread, Alarm& alarm, Word fresh, Word old, bool is_absolute, Nanos unit);
   void on_kill(Thread& thread);
+  std::vector<Thread*> targets_of(const SentSignal& sent);
+  void take_signal(const SentSignal& sent);
   void on_signal_wait(Thread& thread);
   void on_interval_timer(Thread& thread);
   void on_timer_create(Thread& thread);

@@ -87,7 +87,8 @@ void Machine::on_signal_wait(Thread& thread) {
   thread.attempt();
 }
 
-// The tracer sends the signal itself, to know when it is pending. Only the node's own processes can be reached.
+// The tracer sends the signal itself, to know when it is pending. Only the node's own processes can be reached,
+// which for a server are those of all commands on its host.
 void Machine::on_kill(Thread& thread) {
   const std::size_t first = thread.call() == SYS_tgkill ? 1 : 0;
   const bool has_file = thread.call() == SYS_pidfd_send_signal;
@@ -97,19 +98,33 @@ void Machine::on_kill(Thread& thread) {
   const bool is_for_process = thread.call() == SYS_kill || has_file;
   if (signal < 0 || signal >= NSIG) return thread.answer(-EINVAL);
   if (thread.call() == SYS_tgkill) require_accepted(tgkill(real_id(thread.int_argument(0)), id, 0));
-  senders_[signal] = thread.process.shown;
+  const SentSignal sent{signal, id == 0 ? -getpgid(thread.self.real) : id, is_for_process, thread.process.shown};
+  const std::vector<Machine*> machines = host_ == nullptr ? std::vector{this} : host_->machines;
+  // Its parent and its zombies exist, but no signal affects them.
+  const auto has_target = [&](Machine* machine) {
+    return !machine->targets_of(sent).empty() || (machine->shown_ids_.contains(id) && kill(id, 0) == 0);
+  };
+  thread.answer(id == 1 || std::ranges::any_of(machines, has_target) ? 0 : -ESRCH);
+  for (Machine* machine : machines)
+    if (machine == this || !machine->targets_of(sent).empty()) machine->take_signal(sent);
+}
+
+std::vector<Thread*> Machine::targets_of(const SentSignal& sent) {
   std::vector<Thread*> targets;
   for (Thread& other : threads_) {
-    const bool is_in_group = is_for_process && id <= 0 && other.self.real == other.process.real &&
-                             getpgid(other.self.real) == (id == 0 ? getpgid(thread.self.real) : -id);
-    if (other.awaited != Awaited::kNothing && (is_in_group || other.self.real == id)) targets.push_back(&other);
+    const bool is_in_group = sent.is_for_process && sent.id <= 0 && other.self.real == other.process.real &&
+                             getpgid(other.self.real) == -sent.id;
+    if (other.awaited != Awaited::kNothing && (is_in_group || other.self.real == sent.id)) targets.push_back(&other);
   }
-  // Its parent and its zombies exist, but no signal affects them.
-  const bool exists = !targets.empty() || id == 1 || (shown_ids_.contains(id) && kill(id, 0) == 0);
-  thread.answer(exists ? 0 : -ESRCH);
-  for (const Thread* target : targets) {
-    is_for_process ? kill(target->process.real, signal) : tgkill(target->process.real, target->self.real, signal);
-    if (signal == SIGKILL) await_end_of(target->process.real);
+  return targets;
+}
+
+void Machine::take_signal(const SentSignal& sent) {
+  senders_[sent.signal] = sent.sender;
+  for (const Thread* target : targets_of(sent)) {
+    const pid_t process = target->process.real;
+    sent.is_for_process ? kill(process, sent.signal) : tgkill(process, target->self.real, sent.signal);
+    if (sent.signal == SIGKILL) await_end_of(process);
   }
   note_signals();
 }

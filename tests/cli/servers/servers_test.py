@@ -180,6 +180,11 @@ class Model(Case):
         for mode in MODES:
             self.assertEqual(self.play(0, mode, fault("reset", wait=1)), {"n0 read text", "n0 polled"})
 
+    def test_an_action_can_signal_its_server(self):
+        self.describe(witness("reload"), actions={"reload": "sh -c 'kill -HUP $(cat pid)'"}, warm_up=1)
+        for mode in MODES:
+            self.assertEqual(self.play(0, mode, fault("reload")), {"n0 hangup"})
+
     def test_signalfd(self):
         self.describe(witness("signalfd"))
         for mode in MODES:

@@ -114,6 +114,11 @@ def signalfd():
     say("signal", os.read(file, 1024)[0], select.select([file], [], [], 0)[0])
 
 
+def reload():
+    signal.signal(signal.SIGHUP, lambda *_: say("hangup"))
+    Path("pid").write_text(str(os.getpid()))
+
+
 def spin():
     lock = ctypes.byref(ctypes.c_int())
     libc.pthread_spin_init(lock, 0)

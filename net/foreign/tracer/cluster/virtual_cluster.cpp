@@ -69,7 +69,7 @@ class VirtualCluster : public Cluster {
     Machine& machine = *program.machine;
     Site& site = sites_[active_ = program.host];
     const bool has_run = machine.wake_at(now_, std::exchange(program.input, {}));
-    // The programs of a server's host may share pipes, locks and Unix sockets.
+    // The programs of a server's host may share pipes, locks and Unix sockets, and signal each other.
     for (auto& [other_number, other] : programs_)
       if (has_run && other.host == active_ && active_ != servers_)
         other.due = std::min(other.due, now_ + kNeighbourDelay);
