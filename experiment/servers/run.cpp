@@ -24,6 +24,15 @@ bool blames_sandbox(std::string text, bool is_virtual) {
   return std::ranges::any_of(kErrors, is_said) || (!is_virtual && is_said("address already in use"));
 }
 
+// Some servers colour their logs even on a pipe.
+std::string without_colours(std::string line) {
+  for (std::size_t at = 0; (at = line.find("\033[", at)) != std::string::npos;) {
+    const std::size_t end = line.find_first_not_of("0123456789;", at + 2);
+    end != std::string::npos && line[end] == 'm' ? void(line.erase(at, end + 1 - at)) : void(++at);
+  }
+  return line;
+}
+
 class Runner {
  public:
   Runner(const Testbed& testbed, Run& run)
@@ -261,14 +270,13 @@ class Runner {
     if (report.kind == Report::kExit) return program.end = report.text, note_exit(program);
     if (report.kind == Report::kOutput && program.role == Role::kClient)
       return callers_.receive(program.node, report.text, now_);
+    const std::string line = without_colours(report.text);
     // A stack would hide the reason for a crash. Java indents each frame, and Go the second of its two lines.
-    if (report.text.starts_with('\t') && report.text.find(".go:") != std::string::npos && !program.last_lines.empty())
+    if (line.starts_with('\t') && line.find(".go:") != std::string::npos && !program.last_lines.empty())
       program.last_lines.pop_back();
-    if (!report.text.empty() && !report.text.starts_with('\t'))
-      program.last_lines.push_back(foreign::excerpt(report.text, 300));
+    if (!line.empty() && !line.starts_with('\t')) program.last_lines.push_back(foreign::excerpt(line, 300));
     if (program.last_lines.size() > kLastLines) program.last_lines.pop_front();
-    record({now_, program.role >= Role::kPrepare ? Event::Kind::kClientLog : Event::Kind::kLog, program.node,
-            report.text});
+    record({now_, program.role >= Role::kPrepare ? Event::Kind::kClientLog : Event::Kind::kLog, program.node, line});
   }
 
   void note_exit(const Program& program) {

@@ -142,7 +142,7 @@ def pipes():
 
 def crash():
     if is_restart:
-        sys.exit("cannot recover")
+        sys.exit("\033[1;31mcannot\033[0m recover")
 
 
 def crash_once():
