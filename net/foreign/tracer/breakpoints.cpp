@@ -20,12 +20,6 @@ std::vector<T> read_table(std::ifstream& file, Word offset, Word bytes) {
   return table;
 }
 
-// SYSCALL, RDTSC, RDTSCP and CPUID have stops of their own.
-bool is_at_trapped_instruction(const Thread& thread) {
-  const long code = ptrace(PTRACE_PEEKTEXT, thread.self.real, thread.registers.rip, nullptr) & 0xffff;
-  return code == 0x050f || code == 0x310f || code == 0x010f || code == 0xa20f;
-}
-
 // Go has the symbols "main.f" and "module/package.f". Those of its standard library are told by their first word.
 bool is_own_function(std::string_view name) {
   constexpr std::array kStandard{"runtime",   "internal", "vendor", "encoding", "unicode", "sync", "math",
@@ -112,7 +106,7 @@ bool Machine::on_trap(Thread& thread) {
     thread.store_registers();
     thread.steps_left = 1 + order_.below(order_.below(2) == 0 ? kMostSteps : kMostSteps / 8);
   }
-  if (--thread.steps_left > 0 && !is_at_trapped_instruction(thread)) return true;
+  if (--thread.steps_left > 0 && !thread.is_at_trapped_instruction()) return true;
   thread.steps_left = 0;
   preempt(thread, kOverTwoTimeSlices);
   return true;

@@ -16,7 +16,6 @@ constexpr long kRestartSys = -512;
 constexpr long kRestartNoHandler = -514;
 constexpr long kRestartBlock = -516;
 constexpr int kReturnStop = SIGTRAP | 0x80;
-constexpr Nanos kSpinNap = 20 * kMillisecond;
 
 }  // namespace
 
@@ -69,12 +68,7 @@ void Machine::look_after(Thread& thread, std::optional<double>& cpu_before) {
   constexpr double kFullPipeSeconds = 0.01;  // so that endless logging ends too
   const Thread::Standing standing = thread.standing();
   if (!cpu_before) cpu_before = standing.cpu_seconds;
-  // Where in its loop a spinning thread is stopped hardly ever matters. If it does, the run is seen not to repeat.
-  constexpr int kMostSpins = 20;
-  if (host_ != nullptr && threads_.size() > 1 && standing.cpu_seconds - *cpu_before > 1 && spins_ < kMostSpins) {
-    thread.is_spinning = true;
-    return void(ptrace(PTRACE_INTERRUPT, thread.self.real, nullptr, nullptr));
-  }
+  if (standing.state == 'R' && interrupts_spin(thread, standing.cpu_seconds - *cpu_before)) return;
   if (standing.cpu_seconds - *cpu_before > kMostCpuSeconds)
     throw EnvironmentError(
         "computed for " + std::to_string(kMostCpuSeconds) +
@@ -90,12 +84,11 @@ void Machine::look_after(Thread& thread, std::optional<double>& cpu_before) {
 
 void Machine::on_stop(Thread& thread, int status) {
   const int event = status >> 16;
+  if (on_spin_stop(thread, status)) return;
   if (event == 0 && WSTOPSIG(status) == SIGTRAP && on_trap(thread)) return;
   thread.steps_left = 0;
   if (event == PTRACE_EVENT_STOP && WSTOPSIG(status) != SIGTRAP)
     throw Unmodelled("kill with a signal that stops a process");
-  if (std::exchange(thread.is_spinning, false) && event == PTRACE_EVENT_STOP && thread.on_return.empty())
-    return preempt(thread, static_cast<Nanos>(++spins_) * kSpinNap);
   if (event == PTRACE_EVENT_STOP || WSTOPSIG(status) == kReturnStop) return on_interrupt(thread);
   if (!thread.is_retrying) ++progress_;
   if (event == PTRACE_EVENT_SECCOMP) return on_call(thread);

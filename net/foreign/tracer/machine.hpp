@@ -149,6 +149,11 @@ class Machine {
   void clear_breakpoint();
   bool on_trap(Thread& thread);
 
+  // spins.cpp
+  bool interrupts_spin(Thread& thread, double cpu_seconds);
+  void follow_spin(Thread& thread);
+  bool on_spin_stop(Thread& thread, int status);
+
   // identities.cpp
   Identity identify(pid_t real);
   pid_t real_id(pid_t id) const;
@@ -244,6 +249,7 @@ class Machine {
   std::map<pid_t, SignalFile> signal_files_;  // by process
   std::map<pid_t, ProgramImage> images_;      // by process, of a server
   Breakpoints breakpoints_;
+  std::set<Word> pauses_;  // that have become breakpoints
   int spins_ = 0;
   int timer_files_ = 0;
   std::string input_;

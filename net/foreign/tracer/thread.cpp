@@ -66,6 +66,11 @@ void Thread::resume() {
          long{std::exchange(signal, 0)});
 }
 
+bool Thread::is_at_trapped_instruction() const {
+  const long code = ptrace(PTRACE_PEEKTEXT, self.real, registers.rip, nullptr) & 0xffff;
+  return code == 0x050f || code == 0x310f || code == 0x010f || code == 0xa20f;
+}
+
 void Thread::read(Word address, void* to, std::size_t size) const {
   const iovec ours{to, size};
   const iovec theirs{std::bit_cast<void*>(address), size};

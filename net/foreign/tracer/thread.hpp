@@ -44,6 +44,14 @@ struct Identity {
 };
 
 struct Thread {
+  // That it spins.
+  struct Suspicion {
+    bool is_overdue = false;
+    int steps = 0;
+    int rounds = 0;
+    user_regs_struct at_pause = {};
+  };
+
   Identity self;
   Identity process;
   std::shared_ptr<const Descriptor> pidfd = {};
@@ -66,7 +74,8 @@ struct Thread {
   std::uint64_t steps_left = 0;  // instructions until it is preempted
   bool is_retrying = false;      // a call that was blocked in the kernel
   bool owes_call = false;        // it was preempted before its call was handled
-  bool is_spinning = false;
+  std::optional<Suspicion> suspicion = {};
+  bool was_suspected = false;  // in vain, since its last stop
   bool is_syncing = false;
   Nanos signal_due = kForever;                                   // of a sigtimedwait that starts again
   std::vector<std::function<void(long result)>> on_return = {};  // of the present call
@@ -91,6 +100,8 @@ struct Thread {
   void join_transfer();
   void end_wait();
   void resume();
+  // SYSCALL, RDTSC, RDTSCP and CPUID have stops of their own.
+  bool is_at_trapped_instruction() const;
 
   // These throw BadAddress. Writes to address 0 are left out, as for the optional results of system calls.
   void read(Word address, void* to, std::size_t size) const;

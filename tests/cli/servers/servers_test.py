@@ -172,8 +172,9 @@ class Model(Case):
         self.play(0, "virtual", fault("reset"))
 
     def test_a_spinning_thread_lets_others_run(self):
-        self.describe(witness("spin"))
-        self.assertEqual(self.play(0, "virtual", fault("reset")), {"n0 locked 0"})
+        for mode, seen in (("spin", "n0 locked 0"), ("spin_without_pause", "n0 flag 1")):
+            self.describe(witness(mode))
+            self.assertEqual(self.play(0, "virtual", fault("reset", wait=1)), {seen})
 
     def test_calls_that_bypass_the_tracer_still_let_others_run(self):
         self.describe(witness("pipes"))

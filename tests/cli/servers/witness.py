@@ -123,8 +123,19 @@ def spin():
     lock = ctypes.byref(ctypes.c_int())
     libc.pthread_spin_init(lock, 0)
     libc.pthread_spin_lock(lock)
-    threading.Timer(0.005, libc.pthread_spin_unlock, [lock]).start()
-    say("locked", libc.pthread_spin_lock(lock))
+    for _ in range(50):
+        threading.Timer(0.005, libc.pthread_spin_unlock, [lock]).start()
+        result = libc.pthread_spin_lock(lock)
+    say("locked", result)
+
+
+def spin_without_pause():
+    code = mmap.mmap(-1, 4096, prot=mmap.PROT_READ | mmap.PROT_WRITE | mmap.PROT_EXEC)
+    code.write(bytes.fromhex("8b07 85c0 74fa c3"))  # returns the int at its argument, once that is not 0
+    flag = ctypes.c_int()
+    threading.Timer(0.005, setattr, [flag, "value", 1]).start()
+    loop = ctypes.CFUNCTYPE(ctypes.c_int, ctypes.c_void_p)(ctypes.addressof(ctypes.c_char.from_buffer(code)))
+    say("flag", loop(ctypes.byref(flag)))
 
 
 def pipes():
