@@ -28,7 +28,7 @@ bool blames_sandbox(std::string text, bool is_virtual) {
 std::string without_colours(std::string line) {
   for (std::size_t at = 0; (at = line.find("\033[", at)) != std::string::npos;) {
     const std::size_t end = line.find_first_not_of("0123456789;", at + 2);
-    end != std::string::npos && line[end] == 'm' ? void(line.erase(at, end + 1 - at)) : void(++at);
+    end != std::string::npos&& line[end] == 'm' ? void(line.erase(at, end + 1 - at)) : void(++at);
   }
   return line;
 }
@@ -122,7 +122,8 @@ class Runner {
     for (const Time end = now_ + patience_;; run_for(kRetryPause)) {
       const Program& program = programs_[start(task)];
       if (run_for(patience_, [&] { return program.end.has_value(); }) && program.end->empty()) return true;
-      if (task.role == Role::kSetup || now_ >= end || !goes_on()) return fail_to_start(program.account());
+      if (task.role == Role::kSetup || now_ >= end || !goes_on())
+        return fail_to_start((program.end ? "" : "raise --recovery-time, or make it exit; ") + program.account());
     }
   }
 

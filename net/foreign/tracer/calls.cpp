@@ -80,6 +80,9 @@ const std::map<int, Machine::Handler>& Machine::handlers() const {
     for (const int call : {SYS_bind, SYS_listen, SYS_connect, SYS_shutdown, SYS_getsockname, SYS_getpeername,
                            SYS_getsockopt, SYS_setsockopt})
       all[call] = &Machine::on_socket;
+    for (const int call :
+         {SYS_setxattr, SYS_lsetxattr, SYS_fsetxattr, SYS_removexattr, SYS_lremovexattr, SYS_fremovexattr})
+      all[call] = &Machine::on_extended_attributes;
     all[SYS_socket] = &Machine::on_new_socket;
     all[SYS_signalfd] = all[SYS_signalfd4] = &Machine::on_signal_file;
     all[SYS_sysinfo] = &Machine::on_system_facts;

@@ -39,9 +39,17 @@ void set_modified(const fs::path& file, timespec time) {
   on_disk(utimensat(AT_FDCWD, file.c_str(), std::array{time, time}.data(), 0));
 }
 
-bool has_user_attributes(const fs::path& path) {
-  std::string names(DiskModel::kPageBytes, '\0');
-  return llistxattr(path.c_str(), names.data(), names.size()) > 0 && names.find("user.") != std::string::npos;
+std::map<std::string, std::string> user_attributes(const fs::path& path) {
+  constexpr std::size_t kMostBytes = 1 << 16;  // xattr(7)
+  std::map<std::string, std::string> found;
+  std::string names(kMostBytes, '\0');
+  std::string value(kMostBytes, '\0');
+  names.resize(static_cast<std::size_t>(std::max(listxattr(path.c_str(), names.data(), kMostBytes), 0L)));
+  for (std::size_t at = 0; at < names.size(); at = names.find('\0', at) + 1)
+    if (const std::string name = &names[at]; name.starts_with("user."))
+      found[name].assign(value.data(), static_cast<std::size_t>(
+                                           on_disk(getxattr(path.c_str(), name.c_str(), value.data(), kMostBytes))));
+  return found;
 }
 
 }  // namespace
@@ -234,6 +242,14 @@ void Disk::note_attributes(const Path& path) {
   record(DiskModel::SetAttributes{id, {status.st_mode, status.st_mtim, date_, born}});
 }
 
+void Disk::note_extended_attributes(const Path& path) {
+  if (const Id id = id_of(path); id != DiskModel::kNone) extended_[id] = user_attributes(path);
+}
+
+Disk::Extended Disk::extended_of(Id id) const {
+  return extended_.contains(id) ? extended_.at(id) : Extended();
+}
+
 void Disk::note_sync(const Path& path, std::uint64_t begin, std::uint64_t end) {
   note_sync(Descriptor(open(path.c_str(), O_PATH | O_CLOEXEC)).get(), begin, end);
 }
@@ -292,7 +308,8 @@ void Disk::crash(std::uint64_t events, std::optional<std::uint64_t> power_cut, b
 void Disk::verify(Id id, const Path& path) const {
   const DiskModel::Inode& inode = model_.at(id);
   const std::string name = "$PARLEY_DATA/" + path.lexically_relative(root_).string();
-  if (has_user_attributes(path)) throw Unmodelled("setxattr on " + name);
+  if (!S_ISLNK(inode.attributes.mode) && user_attributes(path) != extended_of(id))
+    throw Unmodelled("setxattr on " + name);
   struct stat status {};
   bool is_same = lstat(path.c_str(), &status) == 0 && status.st_mode == inode.attributes.mode;
   if (is_same && S_ISDIR(status.st_mode)) is_same = names_in(path).size() == inode.cached.names.size();
@@ -329,6 +346,8 @@ void Disk::write_out(Id id, const Path& path, std::map<Id, Path>& written) {
   } else {
     on_disk(S_ISLNK(mode) ? symlink(inode.target.c_str(), path.c_str()) : mknod(path.c_str(), mode, 0));
   }
+  for (const auto& [name, value] : extended_of(id))
+    on_disk(setxattr(path.c_str(), name.c_str(), value.data(), value.size(), 0));
   if (!S_ISLNK(mode)) on_disk(chmod(path.c_str(), mode & ALLPERMS));
   struct stat status {};
   on_disk(lstat(path.c_str(), &status));

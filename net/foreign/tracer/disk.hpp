@@ -45,6 +45,8 @@ class Disk {
   void note_creation(const Path& file);
   void touch(const Path& path, Nanos now);
   void note_attributes(const Path& path);
+  // They are durable at once, and no crash goes back before them.
+  void note_extended_attributes(const Path& path);
   void note_sync(const Path& path, std::uint64_t begin = 0, std::uint64_t end = DiskModel::kEnd);
   void note_sync(int file, std::uint64_t begin = 0, std::uint64_t end = DiskModel::kEnd);
   // The file may have lost the name by which it was mapped.
@@ -66,9 +68,11 @@ class Disk {
 
  private:
   using Id = DiskModel::Id;
+  using Extended = std::map<std::string, std::string>;
 
   Id id_of(const Path& path) const;
   Id id_of(int file) const;
+  Extended extended_of(Id id) const;
   Id adopt(const Path& path);
   void record(DiskModel::Change change);
   bool is_real(timespec time) const;
@@ -89,6 +93,7 @@ class Disk {
   std::map<std::pair<dev_t, ino_t>, std::uint64_t> outside_;  // new files elsewhere: their sizes when last synced
   std::map<Id, Descriptor> mapped_;
   std::map<Id, Descriptor> readers_;  // of files that were written lately
+  std::map<Id, Extended> extended_;
   Id next_id_ = DiskModel::kRoot + 1;
   timespec date_ = {};
   std::time_t began_ = 0;  // by the file system's clock

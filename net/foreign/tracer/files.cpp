@@ -235,6 +235,13 @@ void Machine::on_attributes(Thread& thread) {
   });
 }
 
+void Machine::on_extended_attributes(Thread& thread) {
+  const bool has_file = thread.call() == SYS_fsetxattr || thread.call() == SYS_fremovexattr;
+  change_disk(thread, [this, path = has_file ? thread.path_of(thread.int_argument(0)) : thread.path(0)](long) {
+    disk_->note_extended_attributes(path);
+  });
+}
+
 // No call can set a file's time of change, so the result is corrected instead.
 void Machine::on_status(Thread& thread) {
   const long call = thread.call();

@@ -175,6 +175,7 @@ class Machine {
   void on_bind(Thread& thread);
   void on_names(Thread& thread);
   void on_attributes(Thread& thread);
+  void on_extended_attributes(Thread& thread);
   void on_status(Thread& thread);
   void on_map(Thread& thread);
   void on_sync(Thread& thread);

@@ -142,6 +142,12 @@ class Model(Case):
             for kind, seen in (("power", "n0 lost plain"), ("kill", "n0 lost")):
                 self.assertEqual(self.play(0, mode, fault("go", 2), fault(kind)), {seen})
 
+    @unittest.skipIf([*map(int, os.uname().release.split(".")[:2])] < [6, 6], "tmpfs has no user attributes")
+    def test_extended_attributes_survive_a_power_cut(self):
+        self.describe(witness("attributes"))
+        for mode in MODES:
+            self.assertEqual(self.play(0, mode, fault("power", wait=1)), {"n0 user.kept b'a\\x00b'"})
+
     def test_a_partition_of_all_cuts_every_link(self):
         self.describe(witness("faults"), warm_up=1)
         self.assertIn("n1 slow tcp", self.play(0, "virtual", fault("partition", 2, nodes=["all"]), nodes=2))

@@ -75,6 +75,14 @@ def disk():
             file.write(b"x" * 5000)
 
 
+def attributes():
+    if is_restart:
+        return say(*os.listxattr("born"), os.getxattr("born", "user.kept"))
+    for name in ("user.kept", "user.removed"):
+        os.setxattr("born", name, b"a\0b")
+    os.removexattr(os.open("born", os.O_RDONLY), "user.removed")
+
+
 def sandbox():
     say("connect", errno.errorcode[socket.socket().connect_ex(("127.0.0.1", int(sys.argv[4])))])
     say("interfaces", *sorted(name for _, name in socket.if_nameindex()))
