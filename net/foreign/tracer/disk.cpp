@@ -39,9 +39,17 @@ void set_modified(const fs::path& file, timespec time) {
   on_disk(utimensat(AT_FDCWD, file.c_str(), std::array{time, time}.data(), 0));
 }
 
-bool has_user_attributes(const fs::path& path) {
-  std::string names(DiskModel::kPageBytes, '\0');
-  return llistxattr(path.c_str(), names.data(), names.size()) > 0 && names.find("user.") != std::string::npos;
+std::map<std::string, std::string> user_attributes(const fs::path& path) {
+  constexpr std::size_t kMostBytes = 1 << 16;  // xattr(7)
+  std::map<std::string, std::string> found;
+  std::string names(kMostBytes, '\0');
+  std::string value(kMostBytes, '\0');
+  names.resize(static_cast<std::size_t>(std::max(listxattr(path.c_str(), names.data(), kMostBytes), 0L)));
+  for (std::size_t at = 0; at < names.size(); at = names.find('\0', at) + 1)
+    if (const std::string name = &names[at]; name.starts_with("user."))
+      found[name].assign(value.data(), static_cast<std::size_t>(
+                                           on_disk(getxattr(path.c_str(), name.c_str(), value.data(), kMostBytes))));
+  return found;
 }
 
 }  // namespace
@@ -85,9 +93,15 @@ Disk::Id Disk::id_of(const Path& path) const {
   return found == ids_.end() ? DiskModel::kNone : found->second;
 }
 
-bool Disk::holds(const Path& path) const {
+Disk::Id Disk::id_of(int file) const {
   struct stat status {};
-  if ((ids_.size() == 1 && outside_.empty()) || stat(path.c_str(), &status) != 0) return false;
+  const auto found = fstat(file, &status) == 0 ? ids_.find({status.st_dev, status.st_ino}) : ids_.end();
+  return found == ids_.end() ? DiskModel::kNone : found->second;
+}
+
+bool Disk::holds(int file) const {
+  struct stat status {};
+  if ((ids_.size() == 1 && outside_.empty()) || fstat(file, &status) != 0) return false;
   return ids_.contains({status.st_dev, status.st_ino}) || outside_.contains({status.st_dev, status.st_ino});
 }
 
@@ -162,10 +176,26 @@ void Disk::record_write(Id id, int file, std::uint64_t begin, std::uint64_t end)
 }
 
 void Disk::note_write(const Path& file, std::uint64_t begin, std::uint64_t end, Nanos now) {
+  note_write(Descriptor(open(file.c_str(), O_PATH | O_CLOEXEC)).get(), begin, end, now);
+}
+
+// The program's own descriptor may be unreadable, and has an offset that must not move.
+int Disk::reader_of(Id id, int file) {
+  constexpr std::size_t kMostReaders = 16;
+  if (readers_.contains(id)) return readers_.at(id).get();
+  if (readers_.size() == kMostReaders) readers_.clear();
+  return readers_.emplace(id, open_to_read("/proc/self/fd/" + std::to_string(file))).first->second.get();
+}
+
+void Disk::note_write(int file, std::uint64_t begin, std::uint64_t end, Nanos now) {
   const Id id = id_of(file);
   if (id == DiskModel::kNone || !S_ISREG(model_.at(id).attributes.mode)) return;
-  record_write(id, open_to_read(file).get(), begin, end);
-  if (!event_.empty() || begin != end) touch(file, now);
+  const int reader = reader_of(id, file);
+  record_write(id, reader, begin, end);
+  if (event_.empty() && begin == end) return;
+  set_date(now);
+  on_disk(futimens(reader, std::array{date_, date_}.data()));
+  stamp(id, true);
 }
 
 void Disk::note_creation(const Path& file) {
@@ -200,7 +230,8 @@ void Disk::note_names(const std::vector<Path>& names) {
   if (!removes) return;
   const std::set<Id> named = model_.named();  // the kernel reuses the numbers of the others
   std::erase_if(ids_, [&](const auto& entry) { return !named.contains(entry.second); });
-  std::erase_if(mapped_, [&](const auto& entry) { return !named.contains(entry.first); });
+  for (auto* files : {&mapped_, &readers_})
+    std::erase_if(*files, [&](const auto& entry) { return !named.contains(entry.first); });
 }
 
 void Disk::note_attributes(const Path& path) {
@@ -211,10 +242,22 @@ void Disk::note_attributes(const Path& path) {
   record(DiskModel::SetAttributes{id, {status.st_mode, status.st_mtim, date_, born}});
 }
 
+void Disk::note_extended_attributes(const Path& path) {
+  if (const Id id = id_of(path); id != DiskModel::kNone) extended_[id] = user_attributes(path);
+}
+
+Disk::Extended Disk::extended_of(Id id) const {
+  return extended_.contains(id) ? extended_.at(id) : Extended();
+}
+
 void Disk::note_sync(const Path& path, std::uint64_t begin, std::uint64_t end) {
-  if (const Id id = id_of(path); id != DiskModel::kNone) return record(DiskModel::Sync{id, begin, end});
+  note_sync(Descriptor(open(path.c_str(), O_PATH | O_CLOEXEC)).get(), begin, end);
+}
+
+void Disk::note_sync(int file, std::uint64_t begin, std::uint64_t end) {
+  if (const Id id = id_of(file); id != DiskModel::kNone) return record(DiskModel::Sync{id, begin, end});
   struct stat status {};
-  if (stat(path.c_str(), &status) == 0 && outside_.contains({status.st_dev, status.st_ino}))
+  if (fstat(file, &status) == 0 && outside_.contains({status.st_dev, status.st_ino}))
     outside_[{status.st_dev, status.st_ino}] = static_cast<std::uint64_t>(status.st_size);
 }
 
@@ -265,7 +308,8 @@ void Disk::crash(std::uint64_t events, std::optional<std::uint64_t> power_cut, b
 void Disk::verify(Id id, const Path& path) const {
   const DiskModel::Inode& inode = model_.at(id);
   const std::string name = "$PARLEY_DATA/" + path.lexically_relative(root_).string();
-  if (has_user_attributes(path)) throw Unmodelled("setxattr on " + name);
+  if (!S_ISLNK(inode.attributes.mode) && user_attributes(path) != extended_of(id))
+    throw Unmodelled("setxattr on " + name);
   struct stat status {};
   bool is_same = lstat(path.c_str(), &status) == 0 && status.st_mode == inode.attributes.mode;
   if (is_same && S_ISDIR(status.st_mode)) is_same = names_in(path).size() == inode.cached.names.size();
@@ -279,6 +323,7 @@ void Disk::verify(Id id, const Path& path) const {
 
 void Disk::rewrite() {
   mapped_.clear();
+  readers_.clear();
   ids_.clear();
   outside_.clear();
   create_directories(root_);
@@ -301,6 +346,8 @@ void Disk::write_out(Id id, const Path& path, std::map<Id, Path>& written) {
   } else {
     on_disk(S_ISLNK(mode) ? symlink(inode.target.c_str(), path.c_str()) : mknod(path.c_str(), mode, 0));
   }
+  for (const auto& [name, value] : extended_of(id))
+    on_disk(setxattr(path.c_str(), name.c_str(), value.data(), value.size(), 0));
   if (!S_ISLNK(mode)) on_disk(chmod(path.c_str(), mode & ALLPERMS));
   struct stat status {};
   on_disk(lstat(path.c_str(), &status));

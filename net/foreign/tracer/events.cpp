@@ -1,4 +1,5 @@
 // Runs one thread, and follows what ptrace reports of it.
+#include <algorithm>
 #include <csignal>
 #include <sys/ptrace.h>
 #include <sys/syscall.h>
@@ -15,7 +16,6 @@ constexpr long kRestartSys = -512;
 constexpr long kRestartNoHandler = -514;
 constexpr long kRestartBlock = -516;
 constexpr int kReturnStop = SIGTRAP | 0x80;
-constexpr Nanos kSpinNap = 20 * kMillisecond;
 
 }  // namespace
 
@@ -24,12 +24,13 @@ void Machine::run(Thread& thread) {
   thread.is_retrying = thread.awaited == Awaited::kOthers && handlers().contains(static_cast<int>(thread.call()));
   if (thread.awaited == Awaited::kOthers || thread.awaited == Awaited::kPreemption) {
     thread.end_wait();
+    if (host_ != nullptr && !thread.fifo_ends.empty()) retry_fifo(thread);  // its open is not trapped
     if (thread.transferred > 0 && thread.is_signalled()) thread.transferred = 0;
     if (thread.transferred > 0) thread.repeat_transfer();
     if (std::exchange(thread.owes_call, false)) handle_call(thread);
   } else {
     ++progress_;
-    if (thread.awaited == Awaited::kFiles && thread.has_ready_file()) release(thread);
+    if (thread.was_ready) release(thread);
     if (thread.awaited != Awaited::kTurn) expire(thread);
   }
   for (ends_turn_ = false; thread.awaited == Awaited::kTurn && !ends_turn_;) {
@@ -67,12 +68,7 @@ void Machine::look_after(Thread& thread, std::optional<double>& cpu_before) {
   constexpr double kFullPipeSeconds = 0.01;  // so that endless logging ends too
   const Thread::Standing standing = thread.standing();
   if (!cpu_before) cpu_before = standing.cpu_seconds;
-  // Where in its loop a spinning thread is stopped hardly ever matters. If it does, the run is seen not to repeat.
-  constexpr int kMostSpins = 20;
-  if (host_ != nullptr && threads_.size() > 1 && standing.cpu_seconds - *cpu_before > 1 && spins_ < kMostSpins) {
-    thread.is_spinning = true;
-    return void(ptrace(PTRACE_INTERRUPT, thread.self.real, nullptr, nullptr));
-  }
+  if (standing.state == 'R' && interrupts_spin(thread, standing.cpu_seconds - *cpu_before)) return;
   if (standing.cpu_seconds - *cpu_before > kMostCpuSeconds)
     throw EnvironmentError(
         "computed for " + std::to_string(kMostCpuSeconds) +
@@ -88,12 +84,11 @@ void Machine::look_after(Thread& thread, std::optional<double>& cpu_before) {
 
 void Machine::on_stop(Thread& thread, int status) {
   const int event = status >> 16;
+  if (on_spin_stop(thread, status)) return;
   if (event == 0 && WSTOPSIG(status) == SIGTRAP && on_trap(thread)) return;
   thread.steps_left = 0;
   if (event == PTRACE_EVENT_STOP && WSTOPSIG(status) != SIGTRAP)
     throw Unmodelled("kill with a signal that stops a process");
-  if (std::exchange(thread.is_spinning, false) && event == PTRACE_EVENT_STOP && thread.on_return.empty())
-    return preempt(thread, static_cast<Nanos>(++spins_) * kSpinNap);
   if (event == PTRACE_EVENT_STOP || WSTOPSIG(status) == kReturnStop) return on_interrupt(thread);
   if (!thread.is_retrying) ++progress_;
   if (event == PTRACE_EVENT_SECCOMP) return on_call(thread);
@@ -121,6 +116,7 @@ void Machine::on_interrupt(Thread& thread) {
     thread.transferred = thread.registers.rax;
     progress_ += result > 0 ? 1 : 0;
     block(thread, Awaited::kOthers, kForever);
+    if (was_blocked) await_room(thread);
     // It starts again at once if it has only reached the end of a buffer, or must wait under SO_RCVTIMEO.
     if (result > 0 && (!was_blocked || thread.call() == SYS_recvfrom || thread.call() == SYS_recvmsg)) ++progress_;
     return;
@@ -137,6 +133,14 @@ void Machine::on_interrupt(Thread& thread) {
   const bool has_timeout = thread.call() == SYS_rt_sigtimedwait && thread.argument(2) != 0;
   if (has_timeout) thread.signal_due = std::min(earlier_due, clock_.now() + thread.get_time(thread.argument(2)));
   block(thread, was_attempt ? Awaited::kSignal : Awaited::kOthers, thread.signal_due, -EAGAIN);
+  if (was_blocked) await_room(thread);
+}
+
+// Each attempt that blocks again costs a period of the watchdog. Linux wakes a writer when its file polls as writable.
+void Machine::await_room(Thread& thread) const {
+  constexpr std::array kWrites{SYS_write, SYS_writev, SYS_sendto, SYS_sendmsg};
+  if (host_ != nullptr && std::ranges::count(kWrites, thread.call()) > 0)
+    thread.watch(thread.borrow(thread.int_argument(0)), POLLOUT);
 }
 
 Thread& Machine::add_process(pid_t id) {
@@ -164,6 +168,7 @@ void Machine::on_clone(Thread& parent, bool is_vfork) {
   if (tgkill(parent.process.real, child, 0) == 0) {
     threads_.push_back({identify(child), parent.process, parent.pidfd, parent.parent});
   } else {
+    has_forked_ = true;
     add_process(child).parent = parent.process.shown;
     return_shown_id(parent);
   }
@@ -191,7 +196,8 @@ void Machine::on_exec(Thread& thread) {
   release_vfork(thread.self.real);
   if (disk_ != nullptr && host_ == nullptr) find_breakpoints(thread);
   try {
-    prepare_program(thread, clock_, entropy_);
+    const Word vdso = prepare_program(thread, clock_, entropy_);
+    if (host_ != nullptr) images_[thread.process.real] = {vdso};
   } catch (const BadAddress&) {
     kill(thread.process.real, SIGKILL);  // a signal has ended it already
     await_end_of(thread.process.real);
@@ -209,6 +215,7 @@ void Machine::on_other(pid_t id, int status) {
     std::erase_if(alarms_, [&](const auto& entry) { return std::get<0>(entry.first) == thread->self.shown; });
   }
   if (processes_.erase(id) == 0) return;
+  images_.erase(id);
   if (id == node_.pid) exit_status_ = status;
   for (Thread& orphan : threads_)
     if (orphan.parent == shown_id(id)) orphan.parent = 1;

@@ -39,15 +39,17 @@ Machine::Machine(char* const* command, std::uint64_t seed, Nanos now, Disk* disk
   struct sigaction interrupts {};
   interrupts.sa_handler = [](int) {};
   sigaction(SIGALRM, &interrupts, nullptr);
-  if (host != nullptr) clock_.export_time_of_day();
+  if (host != nullptr) clock_.export_for_servers();
   std::vector<int> trapped;
   for (const auto& [call, handler] : handlers()) trapped.push_back(call);
   node_ = launch(command, trapped, clock_, host == nullptr ? nullptr : host->enter);
   const pid_t parent = identify(getpid()).shown;
   add_process(node_.pid).parent = parent;
+  if (host != nullptr) host->machines.push_back(this);
 }
 
 Machine::~Machine() {
+  if (host_ != nullptr) std::erase(host_->machines, this);
   for (const pid_t process : processes_) kill(process, SIGKILL);
   int status = 0;
   while (host_ == nullptr || !processes_.empty()) {
@@ -149,8 +151,8 @@ void Machine::on_lock(Thread& thread) {
 }
 
 bool Machine::can_run(Thread& thread) {
-  return thread.awaited == Awaited::kTurn || thread.due <= clock_.now() ||
-         (thread.awaited == Awaited::kFiles && thread.has_ready_file());
+  thread.was_ready = thread.awaited == Awaited::kFiles && thread.has_ready_file();
+  return thread.awaited == Awaited::kTurn || thread.due <= clock_.now() || thread.was_ready;
 }
 
 Thread* Machine::pick() {
@@ -162,7 +164,9 @@ Thread* Machine::pick() {
     if (can_run(thread) && (++candidates == 1 || order_.below(candidates) == 0)) picked = &thread;
   if (picked != nullptr) return picked;
   for (Thread& thread : threads_)
-    if (thread.awaited == Awaited::kOthers && thread.since != progress_) return &thread;
+    if (thread.awaited == Awaited::kOthers && thread.since != progress_ &&
+        (thread.files.empty() || thread.has_ready_file()))
+      return &thread;
   return nullptr;
 }
 
@@ -188,8 +192,13 @@ bool Machine::read_printed() {
   return true;
 }
 
+bool Machine::collect_sends() {
+  return host_->tcp->collect(clock_.now(), std::exchange(clock_.shortcuts().socket_writes, 0));
+}
+
 bool Machine::read_output() {
-  const bool has_sent = host_ != nullptr && host_->tcp->collect(clock_.now());
+  const bool has_sent = host_ != nullptr && collect_sends();
+  may_have_printed_ |= std::exchange(clock_.shortcuts().pipe_writes, 0) > 0;
   if (!may_have_printed_) return has_sent;
   std::array<char, 1 << 16> buffer;  // NOLINT(*-member-init): written before it is read
   const ssize_t logged = read(node_.pipes[STDERR_FILENO].get(), buffer.data(), buffer.size());

@@ -77,6 +77,16 @@ class Machine {
     int id = 0;
     Word mask = 0;
   };
+  struct SentSignal {
+    int signal = 0;
+    pid_t id = 0;  // real; negative for a group
+    bool is_for_process = false;
+    pid_t sender = 0;
+  };
+  struct ProgramImage {
+    Word vdso = 0;
+    std::set<Word> callers = {};  // the places from which it has called read or write
+  };
   enum class AlarmKind : std::uint8_t { kInterval, kPosix, kFile };
   using AlarmKey = std::tuple<pid_t, AlarmKind, int>;  // with the shown id of the process first, or 0 for a file
 
@@ -87,6 +97,7 @@ class Machine {
   bool write_input();
   bool read_output();
   bool read_printed();
+  bool collect_sends();
   void preempt(Thread& thread, Nanos nap);
   bool preempts(Thread& thread);
   void on_lock(Thread& thread);
@@ -97,6 +108,7 @@ class Machine {
   void look_after(Thread& thread, std::optional<double>& cpu_before);
   void on_stop(Thread& thread, int status);
   void on_interrupt(Thread& thread);
+  void await_room(Thread& thread) const;
   void on_clone(Thread& parent, bool is_vfork);
   void on_exec(Thread& thread);
   void on_other(pid_t id, int status);
@@ -111,6 +123,7 @@ class Machine {
   const std::map<int, Handler>& handlers() const;
   void on_call(Thread& thread);
   void handle_call(Thread& thread);
+  void look_for_go(const Thread& thread);
   void on_unmodelled(Thread& thread);
   void on_clock(Thread& thread);
   void on_random(Thread& thread);
@@ -136,6 +149,11 @@ class Machine {
   void clear_breakpoint();
   bool on_trap(Thread& thread);
 
+  // spins.cpp
+  bool interrupts_spin(Thread& thread, double cpu_seconds);
+  void follow_spin(Thread& thread);
+  bool on_spin_stop(Thread& thread, int status);
+
   // identities.cpp
   Identity identify(pid_t real);
   pid_t real_id(pid_t id) const;
@@ -153,13 +171,16 @@ class Machine {
   void on_write(Thread& thread);
   void on_open(Thread& thread);
   void await_fifo_writer(Thread& thread);
+  static void retry_fifo(Thread& thread);
   void on_bind(Thread& thread);
   void on_names(Thread& thread);
   void on_attributes(Thread& thread);
+  void on_extended_attributes(Thread& thread);
   void on_status(Thread& thread);
   void on_map(Thread& thread);
   void on_sync(Thread& thread);
-  bool writes_file_of_host(Thread& thread, int number);
+  bool writes_file_of_host(Thread& thread, Descriptor& file);
+  void note_write(const Thread& thread, int file, long count);
   bool awaits_disk(Thread& thread);
 
   // waits.cpp
@@ -207,6 +228,8 @@ class Machine {
   void ring_alarms();
   void exchange_alarm(Thread& thread, Alarm& alarm, Word fresh, Word old, bool is_absolute, Nanos unit);
   void on_kill(Thread& thread);
+  std::vector<Thread*> targets_of(const SentSignal& sent);
+  void take_signal(const SentSignal& sent);
   void on_signal_wait(Thread& thread);
   void on_interval_timer(Thread& thread);
   void on_timer_create(Thread& thread);
@@ -225,7 +248,9 @@ class Machine {
   std::set<pid_t> newborn_;    // stopped before their parents reported them
   std::map<AlarmKey, Alarm> alarms_;
   std::map<pid_t, SignalFile> signal_files_;  // by process
+  std::map<pid_t, ProgramImage> images_;      // by process, of a server
   Breakpoints breakpoints_;
+  std::set<Word> pauses_;  // that have become breakpoints
   int spins_ = 0;
   int timer_files_ = 0;
   std::string input_;
@@ -236,6 +261,7 @@ class Machine {
   std::uint64_t progress_ = 0;  // counts what may end another thread's wait
   std::uint64_t stops_ = 0;     // since all threads last waited
   bool has_send_timeouts_ = false;
+  bool has_forked_ = false;
   bool ends_turn_ = false;
   double preemption_ = 0;           // its chance at each opportunity
   pid_t favoured_ = 0;              // runs next, to take a signal

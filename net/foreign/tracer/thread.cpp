@@ -66,6 +66,11 @@ void Thread::resume() {
          long{std::exchange(signal, 0)});
 }
 
+bool Thread::is_at_trapped_instruction() const {
+  const long code = ptrace(PTRACE_PEEKTEXT, self.real, registers.rip, nullptr) & 0xffff;
+  return code == 0x050f || code == 0x310f || code == 0x010f || code == 0xa20f;
+}
+
 void Thread::read(Word address, void* to, std::size_t size) const {
   const iovec ours{to, size};
   const iovec theirs{std::bit_cast<void*>(address), size};
@@ -111,10 +116,11 @@ std::string Thread::path_of(int number) const {
   return proc(number == AT_FDCWD ? "cwd" : "fd/" + std::to_string(number));
 }
 
+// A server has mounts of its own, such as /tmp.
 std::string Thread::resolved(int folder, const std::string& name) const {
   constexpr std::string_view kSelf = "/proc/self/";
   if (name.starts_with(kSelf)) return proc(name.substr(kSelf.size()));
-  return name.starts_with('/') ? name : path_of(folder) + (name.empty() ? "" : "/") + name;
+  return name.starts_with('/') ? proc("root") + name : path_of(folder) + (name.empty() ? "" : "/") + name;
 }
 
 std::string Thread::path(std::size_t index) const {

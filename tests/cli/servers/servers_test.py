@@ -142,6 +142,12 @@ class Model(Case):
             for kind, seen in (("power", "n0 lost plain"), ("kill", "n0 lost")):
                 self.assertEqual(self.play(0, mode, fault("go", 2), fault(kind)), {seen})
 
+    @unittest.skipIf([*map(int, os.uname().release.split(".")[:2])] < [6, 6], "tmpfs has no user attributes")
+    def test_extended_attributes_survive_a_power_cut(self):
+        self.describe(witness("attributes"))
+        for mode in MODES:
+            self.assertEqual(self.play(0, mode, fault("power", wait=1)), {"n0 user.kept b'a\\x00b'"})
+
     def test_a_partition_of_all_cuts_every_link(self):
         self.describe(witness("faults"), warm_up=1)
         self.assertIn("n1 slow tcp", self.play(0, "virtual", fault("partition", 2, nodes=["all"]), nodes=2))
@@ -172,8 +178,19 @@ class Model(Case):
         self.play(0, "virtual", fault("reset"))
 
     def test_a_spinning_thread_lets_others_run(self):
-        self.describe(witness("spin"))
-        self.assertEqual(self.play(0, "virtual", fault("reset")), {"n0 locked 0"})
+        for mode, seen in (("spin", "n0 locked 0"), ("spin_without_pause", "n0 flag 1")):
+            self.describe(witness(mode))
+            self.assertEqual(self.play(0, "virtual", fault("reset", wait=1)), {seen})
+
+    def test_calls_that_bypass_the_tracer_still_let_others_run(self):
+        self.describe(witness("pipes"))
+        for mode in MODES:
+            self.assertEqual(self.play(0, mode, fault("reset", wait=1)), {"n0 read text", "n0 polled"})
+
+    def test_an_action_can_signal_its_server(self):
+        self.describe(witness("reload"), actions={"reload": "sh -c 'kill -HUP $(cat pid)'"}, warm_up=1)
+        for mode in MODES:
+            self.assertEqual(self.play(0, mode, fault("reload")), {"n0 hangup"})
 
     def test_signalfd(self):
         self.describe(witness("signalfd"))
@@ -349,6 +366,12 @@ class Recovery(Case):
         self.assertIn("n2 did not serve before the faults", self.said)
         self.ail(3, "well silent absent", workload="set")
         self.assertIn("n1 served nothing", self.said)
+
+    def test_a_node_that_serves_only_in_real_time_is_a_gap(self):
+        for status, ailment in ((0, "absent"), (3, "untraceable")):
+            self.describe(start="sleep 1000", client=f"/usr/bin/python3 -S {{here}}/ailing.py {{index}} well {ailment}")
+            self.parley(status, "attack --virtual-time --node-count 2 -w set --rate 8 --budget 1 --nemesis reset")
+        self.assertIn("2 nodes serve in real time but only 1 here", self.said)
 
     def test_a_node_must_serve_after_a_fault_at_boot(self):
         self.ail(3, "absent well well", fault("power", at_boot=True), workload="set")

@@ -75,6 +75,14 @@ def disk():
             file.write(b"x" * 5000)
 
 
+def attributes():
+    if is_restart:
+        return say(*os.listxattr("born"), os.getxattr("born", "user.kept"))
+    for name in ("user.kept", "user.removed"):
+        os.setxattr("born", name, b"a\0b")
+    os.removexattr(os.open("born", os.O_RDONLY), "user.removed")
+
+
 def sandbox():
     say("connect", errno.errorcode[socket.socket().connect_ex(("127.0.0.1", int(sys.argv[4])))])
     say("interfaces", *sorted(name for _, name in socket.if_nameindex()))
@@ -114,17 +122,46 @@ def signalfd():
     say("signal", os.read(file, 1024)[0], select.select([file], [], [], 0)[0])
 
 
+def reload():
+    signal.signal(signal.SIGHUP, lambda *_: say("hangup"))
+    Path("pid").write_text(str(os.getpid()))
+
+
 def spin():
     lock = ctypes.byref(ctypes.c_int())
     libc.pthread_spin_init(lock, 0)
     libc.pthread_spin_lock(lock)
-    threading.Timer(0.005, libc.pthread_spin_unlock, [lock]).start()
-    say("locked", libc.pthread_spin_lock(lock))
+    for _ in range(50):
+        threading.Timer(0.005, libc.pthread_spin_unlock, [lock]).start()
+        result = libc.pthread_spin_lock(lock)
+    say("locked", result)
+
+
+def spin_without_pause():
+    code = mmap.mmap(-1, 4096, prot=mmap.PROT_READ | mmap.PROT_WRITE | mmap.PROT_EXEC)
+    code.write(bytes.fromhex("8b07 85c0 74fa c3"))  # returns the int at its argument, once that is not 0
+    flag = ctypes.c_int()
+    threading.Timer(0.005, setattr, [flag, "value", 1]).start()
+    loop = ctypes.CFUNCTYPE(ctypes.c_int, ctypes.c_void_p)(ctypes.addressof(ctypes.c_char.from_buffer(code)))
+    say("flag", loop(ctypes.byref(flag)))
+
+
+def pipes():
+    """A reader of a FIFO waits for a writer that leaves at once. Then a loop polls a socket until it has data."""
+    os.mkfifo("/tmp/fifo")
+    threading.Timer(0.01, Path("/tmp/fifo").write_text, ["text"]).start()
+    say("read", Path("/tmp/fifo").read_text())
+    reader, writer = socket.socketpair()
+    reader.setblocking(False)
+    threading.Timer(0.01, writer.send, [b"data"]).start()
+    while libc.read(reader.fileno(), ctypes.create_string_buffer(9), 9) < 0:
+        pass
+    say("polled")
 
 
 def crash():
     if is_restart:
-        sys.exit("cannot recover")
+        sys.exit("\033[1;31mcannot\033[0m recover")
 
 
 def crash_once():
