@@ -31,6 +31,7 @@ struct Suspect {
   std::uint32_t failing = 0;   // runs in which it ran under that condition; 0: the handler stopped at this line
   std::uint32_t passing = 0;
   bool is_earlier_check = false;  // of the values that a failing handler used
+  std::string clue = {};          // a sentence that says more than the numbers of runs; may be empty
 };
 
 // A key step, or that of the first suspect, with values that are not abbreviated.

@@ -13,6 +13,7 @@ std::string quoted_line(const explain::CodeReport& code, const explain::Suspect&
 }
 
 std::string evidence_against(const explain::CodeReport& code, const explain::Suspect& suspect) {
+  if (!suspect.clue.empty()) return suspect.clue;
   if (suspect.is_earlier_check) return "this test ran before the failure, and shares names with the failing line";
   if (suspect.failing == 0) return "the handler failed at or near this line";
   if (code.passing == 0) return fmt::format("a guess from its role: none of {} similar runs passes", code.failing);

@@ -69,8 +69,9 @@ class UndoExperiments {
         if (undone != nullptr && undone->field.step == at) undo(run, *undone);
       }
       run.lose(losses_);
-      stop_byzantine(run);
-      is_fulfilled = completes(run);
+      // Beyond the script they would follow the protocol, and so end the stall themselves.
+      for (const faults::ByzantineFault& fault : script_.config.plan.byzantine) run.crash(fault.process);
+      is_fulfilled = run.completes_workload();
     });
     return is_fulfilled;
   }
@@ -80,28 +81,6 @@ class UndoExperiments {
  private:
   static reflect::Ref state_in(NeighbourRun& run, ProcessId id) {
     return run.script_world().state_to_alter(id).honest.ref();
-  }
-
-  // The rest of a workload may be long, so the run goes on while its outputs change the monitor.
-  static bool completes(NeighbourRun& run) {
-    constexpr std::size_t kStretch = 400;  // steps
-    constexpr int kMostStretches = 16;
-    Rng rng(1);
-    for (int stretch = 0; stretch < kMostStretches; ++stretch) {
-      const std::uint64_t before = hash64(run.script_world().monitor());
-      run.complete(kStretch, rng);
-      if (!std::exchange(run.observed.fails, false)) return true;
-      if (hash64(run.script_world().monitor()) == before) break;
-    }
-    return false;
-  }
-
-  // Beyond the script they would follow the protocol, and so end the stall themselves.
-  void stop_byzantine(NeighbourRun& run) const {
-    for (const faults::ByzantineFault& fault : script_.config.plan.byzantine) {
-      const ScriptEvent crash{world::EventKind::kCrash, fault.process, {}, {}, {}, {}};
-      run.follow({&crash}, false);
-    }
   }
 
   static void undo(NeighbourRun& run, FieldHistory& history) {

@@ -7,7 +7,6 @@
 #include "experiment/explain/code/blocking_fields.hpp"
 #include "experiment/explain/code/breaking_fields.hpp"
 #include "experiment/explain/code/suspects.hpp"
-#include "experiment/explain/tampering.hpp"
 #include "experiment/modules/probes.hpp"
 #include "experiment/modules/registry.hpp"
 #include "net/world/replay.hpp"
@@ -121,21 +120,8 @@ std::size_t comparison_budget(const world::Trace& trace) {
   return bytes == 0 ? 0 : kSteps * kSmallStep * trace.steps.size() / bytes;
 }
 
-std::set<std::size_t> steps_with_lies(const world::Trace& trace, const Explanation& explanation) {
-  const Causality causality(trace);
-  std::set<std::size_t> steps;
-  for (std::size_t at = 0; at < trace.steps.size(); ++at) {
-    const std::optional<std::size_t> sent = causality.sent_at(at);
-    const Tampering* tampering = sent ? tampering_behind(explanation.tamperings, trace.steps[at], *sent) : nullptr;
-    if (trace.steps[at].kind == world::EventKind::kInject || (tampering != nullptr && !tampering->is_late))
-      steps.insert(at);
-  }
-  return steps;
-}
-
 void compare_runs(const cli::Experiment& experiment, const world::Trace& trace, const Explanation& explanation,
                   Script& script, LineCounter& counter, CodeReport& report) {
-  constexpr std::size_t kFewestRuns = 6;
   constexpr std::uint32_t kMostProcesses = 64;
   const ProtocolFacts& facts = script.config.table().facts;
   const std::optional<std::size_t> property = world::find_property(facts.properties, explanation.property);
@@ -149,13 +135,12 @@ void compare_runs(const cli::Experiment& experiment, const world::Trace& trace, 
   }
   const std::size_t budget = comparison_budget(trace);
   const std::size_t settled = std::min(script.events.size(), explanation.cycle ? explanation.cycle->until : SIZE_MAX);
-  constexpr std::size_t kUnobservedSpeedup = 8;
   if (!symptom.eventually.empty())
     report.blocking = find_blocking_fields(script, symptom.eventually, settled, kUnobservedSpeedup * budget);
   script.events.resize(settled);
-  if (script.events.size() <= budget) report.breaking = find_breaking_fields(script, symptom.always);
-  if (script.events.size() * kFewestRuns <= budget)
-    rank_suspects(script, symptom, budget, counter, report, steps_with_lies(trace, explanation));
+  if (script.events.size() > budget) return;
+  report.breaking = find_breaking_fields(script, symptom.always);
+  rank_suspects(script, record_run(script, trace, explanation), symptom, budget, counter, report);
 }
 
 }  // namespace

@@ -37,8 +37,7 @@ std::vector<Suspect> unfinished_calls(LineCounter& counter, std::size_t step) {
     for (const auto& caller : lines) {
       const FunctionWords words = words_of(counter.functions()[caller.first]);
       for (const auto& callee : lines) {
-        const std::string& full = counter.functions()[callee.first].name;
-        if (const std::string name = full.substr(0, full.find('('));
+        if (const std::string name = plain_name(counter.functions()[callee.first]);
             words.all.contains(name) && !words.head.contains(name))
           depths[callee.first] = std::max(depths[callee.first], depths[caller.first] + 1);
       }

@@ -69,6 +69,8 @@ class NeighbourRun {
 
   void start(ProcessId id) { step({EventKind::kStart, id, {}, {}, {}, {}}, false); }
 
+  void crash(ProcessId id) { step({EventKind::kCrash, id, {}, {}, {}, {}}, false); }
+
   bool deliver_oldest() {
     for (; oldest_ < posted_.size(); ++oldest_) {
       Posted& one = posted_[oldest_];
@@ -90,6 +92,20 @@ class NeighbourRun {
       step(alarm.mapped(), false);
     }
     observed.fails |= (world_.monitor().unfulfilled().bits & symptom_.eventually.bits) != 0;
+  }
+
+  // The rest of a workload may be long, so the run goes on while its outputs change the monitor.
+  bool completes_workload() {
+    constexpr std::size_t kStretch = 400;  // steps
+    constexpr int kMostStretches = 16;
+    Rng rng(1);
+    for (int stretch = 0; stretch < kMostStretches; ++stretch) {
+      const std::uint64_t before = hash64(world_.monitor());
+      complete(kStretch, rng);
+      if (!std::exchange(observed.fails, false)) return true;
+      if (hash64(world_.monitor()) == before) break;
+    }
+    return false;
   }
 
   // By sender, receiver and content.
@@ -137,7 +153,7 @@ class NeighbourRun {
     SiteIds sites = counter_ == nullptr ? SiteIds() : counter_->drain();
     observed.steps.emplace_back();
     if (counts) observed.steps.back() = {std::move(sites), conditions_.end(world_.local(self).state.honest.ref())};
-    observed.breaks_invariant = !watch_.broken().empty();
+    observed.broken_invariants = watch_.broken();
     observed.fails = ((world_.monitor().broken() | watch_.broken()).bits & symptom_.always.bits) != 0;
   }
 

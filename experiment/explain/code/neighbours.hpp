@@ -19,7 +19,7 @@ struct ObservedStep {
 struct ObservedRun {
   std::vector<ObservedStep> steps;  // up to the violation
   bool fails = false;
-  bool breaks_invariant = false;
+  PropertySet broken_invariants;
 };
 
 // A run fails if it breaks one of `always`, or leaves one of `eventually` unfulfilled.
@@ -27,6 +27,9 @@ struct Symptom {
   PropertySet always;
   PropertySet eventually;
 };
+
+// About how many steps cost as much as one whose lines and conditions are observed.
+inline constexpr std::size_t kUnobservedSpeedup = 8;
 
 // Gives `take` the script's own run and then its neighbours, of about `budget` steps in all. The script must use the
 // handlers of `counter`.

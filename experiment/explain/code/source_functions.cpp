@@ -135,6 +135,61 @@ void read_tests(CodeTokens body, FunctionWords& words) {
   }
 }
 
+// Reads one expression such as `a.b[i]->c`, and what the tokens around it do with it.
+class AccessReader {
+ public:
+  AccessReader(CodeTokens body, std::size_t first) : body_(body), first_(first), last_(first) {
+    names.emplace_back(body[first].text);
+    while (last_ + 3 < body.size()) {
+      const std::size_t name = after(1) == "." ? 2 : after(1) == "-" && after(2) == ">" ? 3 : 0;
+      if (name == 0 && after(1) != "[") break;
+      last_ = name == 0 ? closing_bracket(body, last_ + 1) : last_ + name;
+      if (name != 0) names.emplace_back(after(0));
+    }
+  }
+
+  bool is_member() const { return before(1) == "." || (before(2) == "-" && before(1) == ">"); }
+  bool is_call() const { return after(1) == "("; }
+  // As in `Channel& channel = node.channel;`, which neither reads nor writes.
+  bool only_renames() const { return binds_reference() && after(1) == ";" && after(0) != "]"; }
+
+  bool writes() const {
+    static const std::set<std::string> changing{"append",   "assign",    "clear",     "emplace", "emplace_back",
+                                                "erase",    "extract",   "insert",    "reset",   "insert_or_assign",
+                                                "pop_back", "pop_front", "push_back", "resize",  "try_emplace"};
+    const auto is_step = [](std::string_view a, std::string_view b) { return a == b && (a == "+" || a == "-"); };
+    const bool is_declared = !before(1).empty() && before(1) != "else" &&
+                             (is_name_character(before(1)[0]) || before(1) == "&" || before(1) == ">");
+    const bool is_operator = after(1).size() == 1 && std::string_view("+-*/|&^").find(after(1)) != std::string::npos;
+    if ((after(1) == "=" && after(2) != "=") || (is_operator && after(2) == "=")) return !is_declared;
+    return is_step(before(2), before(1)) || is_step(after(1), after(2)) || changing.contains(names.back()) ||
+           before(2) == "exchange" || before(2) == "erase_if" || (binds_reference() && before(5) != "const");
+  }
+
+  std::vector<std::string> names;
+
+ private:
+  std::string_view before(std::size_t count) const { return count <= first_ ? body_[first_ - count].text : ""; }
+  std::string_view after(std::size_t count) const {
+    return last_ + count < body_.size() ? body_[last_ + count].text : "";
+  }
+  bool binds_reference() const { return before(1) == "=" && before(3) == "&"; }
+
+  CodeTokens body_;
+  std::size_t first_;
+  std::size_t last_;
+};
+
+void read_accesses(CodeTokens body, std::uint32_t first_line, FunctionWords& words) {
+  for (std::size_t at = 1; at < body.size(); ++at) {
+    if (!is_name_character(body[at].text[0])) continue;
+    const AccessReader reader(body, at);
+    if (reader.is_member() || reader.only_renames()) continue;
+    if (reader.is_call()) words.calls.insert(reader.names.back());
+    words.accesses.push_back({reader.names, first_line + body[at].line - 1, reader.writes()});
+  }
+}
+
 }  // namespace
 
 std::vector<SourceFunction> functions_in(const std::string& file, std::string_view text) {
@@ -162,8 +217,26 @@ FunctionWords words_of(const SourceFunction& function) {
     if (token.text == "{" && words.head.empty()) words.head = words.all;
     words.all.emplace(token.text);
   }
-  read_tests({std::ranges::find(tokens, "{", &CodeToken::text), tokens.end()}, words);
+  const CodeTokens body{std::ranges::find(tokens, "{", &CodeToken::text), tokens.end()};
+  read_tests(body, words);
+  read_accesses(body, function.first, words);
   return words;
+}
+
+std::string plain_name(const SourceFunction& function) {
+  return function.name.substr(0, function.name.find('('));
+}
+
+bool has_statement(const SourceFunction& function, std::uint32_t line) {
+  return function.lines[line - function.first].find_first_not_of(" {});") != std::string::npos;
+}
+
+bool has_any(const std::set<std::string>& words, const std::set<std::string>& wanted) {
+  return std::ranges::any_of(wanted, [&](const std::string& word) { return words.contains(word); });
+}
+
+bool has_effects(const FunctionWords& words) {
+  return has_any(words.all, {"send", "broadcast", "multicast", "emit", "persist"});
 }
 
 }  // namespace parley::explain

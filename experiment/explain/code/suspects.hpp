@@ -1,14 +1,16 @@
-// Ranks the lines of a counterexample by how well they tell its failing neighbours from the passing ones.
+// Ranks the functions of a counterexample, by how well they tell its failing neighbours from the passing ones and by
+// the clues against them.
 #pragma once
 
 #include "experiment/explain/code/neighbours.hpp"
+#include "experiment/explain/code/run_record.hpp"
 #include "experiment/explain/code/source_functions.hpp"
 
 namespace parley::explain {
 
-// Fills in the suspects and the numbers of runs. `lies` are the steps that receive an altered or made-up message.
-void rank_suspects(const Script& script, Symptom symptom, std::size_t budget, LineCounter& counter, CodeReport& report,
-                   const std::set<std::size_t>& lies = {});
+// Fills in the suspects and the numbers of runs.
+void rank_suspects(Script script, RunRecord record, Symptom symptom, std::size_t budget, LineCounter& counter,
+                   CodeReport& report);
 
 // After the handler of `step` has failed: the functions that it was in, from the innermost one.
 std::vector<Suspect> unfinished_calls(LineCounter& counter, std::size_t step);

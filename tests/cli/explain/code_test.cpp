@@ -2,7 +2,9 @@
 // A compilation takes seconds, so each test checks several things.
 #include <nlohmann/json.hpp>
 
+#include "experiment/explain/code/field_tree.hpp"
 #include "experiment/explain/code/source_functions.hpp"
+#include "protocols/core/reflect/describe.hpp"
 #include "tests/cli/script_fixture.hpp"
 #include "tests/cli/serve/browser.hpp"
 
@@ -86,15 +88,19 @@ TEST_F(OwnCode, ALieLeadsToItsRuleAndAStallToItsField) {
 /^struct Protocol/i [[gnu::noipa]] inline bool is_sender(const Config& config, ProcessId from) {\
   return from == config.sender || from.value < config.n;\
 }\
+[[gnu::noipa]] inline bool is_plausible(const Echo& echo) { return echo.value != 12345; }\
 inline bool is_brief(const Config& config, const State& state) { return config.n != 6 || state.notes.at(1) != "xx"; }
 / kName = /a static constexpr std::array kInvariants{each_process<&is_brief>("brief", "the note is brief")};
 s/else if (from == config.sender)/else if (is_sender(config, from))/
+s/get_if<Echo>(&message)/&; echo \&\& (config.value != 9 || is_plausible(*echo))/
 /echoes.from. = value/a state.notes[1] += 'x';\
   if (config.n == 5 && from == context.self() && from.value == 1) state.notes[0].assign(3000, 'z');\
   if (!state.notes[0].empty()) return;
 )");
   expect_status(0, "parley new demo && sed -i -f edits demo/demo.hpp");
   expect_output(1, attack_ + R"( --set 'properties=["integrity"]')", " in is_sender, step");
+  expect_output(1, attack_ + R"( --set 'properties=["integrity"]' --set parameters/value=9)",
+                "echo.value != 12345; }\n       it lets an altered or made-up Echo through");
 
   // The other entry of the map changes later, and blocks nothing.
   expect_output(1, attack_ + " --set n=5 --set attack/faulty=0", R"(notes[0]: "" -> ")" + std::string(3000, 'z') + '"');
@@ -108,6 +114,29 @@ s/else if (from == config.sender)/else if (is_sender(config, from))/
   const nlohmann::json breaking = explanation().at("sections").back().at("facts");
   ASSERT_EQ(breaking.size(), 1U);
   EXPECT_EQ(breaking.at(0).at("differences").at(0).at("path"), "notes[1]");
+}
+
+TEST_F(OwnCode, SuspectsFollowUnsavedFieldsCallsAndStalls) {
+  folder_.write("edits", R"(
+s/^  context.persist(Voted/  if (config.retry_ticks_max != 301) context.persist(Voted/
+s/if (propose.proposal.ballot < state.known.promised/& || config.retry_ticks_max == 302/
+)");
+  expect_status(0, R"(cp -r "$SOURCE"/protocols/consensus/paxos . && sed -i -f edits paxos/paxos.cpp)");
+  const auto suspects = [&](const std::string& arguments) {
+    expect_status(1, R"(parley attack "$SOURCE"/examples/paxos.json --source paxos --threads 1 --json r \
+        --set parameters/retry_ticks_max=)" +
+                         arguments);
+    const nlohmann::json found = explanation().at("suspects");
+    std::string text;
+    for (std::size_t rank = 0; rank < 3; ++rank)
+      text += found.at(rank).at("function").get<std::string>() + ": " + found.at(rank).at("evidence").dump() + "\n";
+    return text;
+  };
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, R"(vote: "it sets known.voted without persisting it")", suspects("301"));
+  const std::string lost = suspects(R"(301 --set 'attack/properties=["agreement"]' --set attack/faulty=0)");
+  EXPECT_TRUE(lost.starts_with(R"(vote: "it sets known.voted without persisting it, and the crash in step)")) << lost;
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, R"(count_vote: "it calls decide, on which the violation)", lost);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, R"(on_propose: "it still handles or tests Propose)", suspects("302"));
 }
 
 TEST_F(OwnCode, TheSanitizerNamesTheLine) {
@@ -165,6 +194,46 @@ TEST(SourceFunctions, HaveTheCallsInTheirTestsAsRules) {
   const explain::FunctionWords rule = explain::words_of(functions.at(1));
   EXPECT_EQ(rule.rules, std::set<std::string>{"is_signed"});
   EXPECT_EQ(rule.tests, 1U);
+}
+
+TEST(SourceFunctions, TellWritesFromReads) {
+  const std::string text = R"(void handle() {
+    Channel& channel = node.channel;
+    const int view = state.view;
+    const Slot& old = state.slots[0];
+    Slot& slot = state.slots[view];
+    if (state.view == 1 || state.voted <= view) state.lock->view = view;
+    ++state.sent, state.height += 2, state.votes[from].insert(state.self);
+  })";
+  std::string written;
+  for (const explain::Access& access : explain::words_of(explain::functions_in("", text).at(0)).accesses)
+    if (access.writes) written += access.names.at(1) + " " + std::to_string(access.line) + ", ";
+  EXPECT_EQ(written, "slots 5, lock 6, sent 7, height 7, votes 7, ");
+}
+
+struct Slot {
+  int view = 0;
+  bool is_done = false;
+};
+struct Replica {
+  std::vector<Slot> slots;
+  int view = 0;
+};
+
+TEST(FieldTree, NamesChangesAsTheSourceDoes) {
+  explain::FieldTree tree;
+  const Replica before{{{1, false}}, 1};
+  const Replica after{{{1, false}, {2, false}}, 1};
+  const explain::FieldHashes hashes = tree.hash(reflect::const_ref(before));
+  const explain::FieldIds changed = explain::differing_fields(hashes, tree.hash(reflect::const_ref(after)));
+  const auto has_changed = [&](const std::vector<std::string>& names) {
+    const explain::FieldIds fields = tree.named_by(names);
+    return fields.size() == 1 && changed.contains(*fields.begin());
+  };
+  EXPECT_TRUE(has_changed({"replica", "slots", "resize"}));
+  EXPECT_TRUE(has_changed({"step", "replica", "slots", "view"}));
+  EXPECT_FALSE(has_changed({"replica", "view"}));
+  EXPECT_FALSE(has_changed({"slot", "is_done"}));
 }
 
 TEST(SourceFunctions, AreFoundAmongBracesThatOpenNone) {
