@@ -32,11 +32,18 @@ from operators import (
 )
 from sample import NOT_HANDLERS, SWITCH
 
-# The ranking was developed on the first group. Report the rate of the second.
-GROUPS = {
-    "tuning": "pbft htlc_network raft",
-    "held-out": "hotstuff lightning common_subset",
+# The ranking was developed on so many mutants of each protocol, the first in the order of seed 1. They are the tuning
+# group, and no held-out sample has one of them.
+TUNED = {
+    "hotstuff": 97,
+    "lightning": 59,
+    "pbft": 75,
+    "raft": 60,
+    "htlc_network": 64,
+    "common_subset": 30,
+    "multi_paxos": 49,
 }
+GROUPS = {"tuning": list(TUNED), "held-out": ["hotstuff", "lightning", "tendermint"]}
 TRACE = "attack-counterexample.trace.jsonl"
 SHOWN = ".shown"
 TOP = 3
@@ -169,12 +176,15 @@ def found_mutants(protocol: str, options: argparse.Namespace) -> Iterator[Found]
     ]
     if is_found(0):
         raise SystemExit(f"{protocol} has a violation without any mutant")
+    random.Random(1).shuffle(pool)
+    tuned = TUNED.get(protocol, 0)
+    pool = pool[:tuned] if options.group == "tuning" else pool[tuned:]
     random.Random(options.seed).shuffle(pool)
     return (one for one in pool if is_found(one.number))
 
 
 def sampled_mutants(options: argparse.Namespace) -> Iterator[Found]:
-    for protocol in options.protocols or GROUPS[options.group].split():
+    for protocol in options.protocols or GROUPS[options.group]:
         yield from islice(found_mutants(protocol, options), options.sample)
 
 
@@ -203,7 +213,7 @@ def explain(found: Found) -> tuple[str, int, int]:
 
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("protocols", nargs="*", help="instead of a group")
+    parser.add_argument("protocols", nargs="*", help="instead of those of the group")
     parser.add_argument("--group", choices=GROUPS, default="held-out")
     parser.add_argument(
         "--sample", type=int, default=15, help="found mutants of each protocol"
