@@ -191,7 +191,8 @@ class ParleyIo {
       if (of(io).storage_.contains("term")) return RAFT_CANTBOOTSTRAP;
       raft_entry first{1, RAFT_CHANGE, {}, nullptr};
       raft_configuration_encode(configuration, &first.buf);
-      of(io).write(log_key(++of(io).log_length_), encode_entry(first));
+      of(io).log_length_ = 1;  // a crash may have left this entry without a term
+      of(io).write(log_key(1), encode_entry(first));
       return io->set_term(io, 1);
     };
     table.load = [](raft_io* io, raft_term* term, raft_id* vote, raft_snapshot** snapshot, raft_index* start,
@@ -200,7 +201,7 @@ class ParleyIo {
       json log = json::array();
       for (raft_index index = 1; index <= of(io).log_length_; ++index) log.push_back(storage[log_key(index)]);
       *term = storage["term"];
-      *vote = storage["vote"];
+      *vote = storage.value("vote", raft_id{0});
       *snapshot = nullptr;
       *start = 1;
       *entries = decode_entries(log);
