@@ -28,7 +28,11 @@ bool blames_sandbox(std::string text, bool is_virtual) {
 std::string without_colours(std::string line) {
   for (std::size_t at = 0; (at = line.find("\033[", at)) != std::string::npos;) {
     const std::size_t end = line.find_first_not_of("0123456789;", at + 2);
-    end != std::string::npos&& line[end] == 'm' ? void(line.erase(at, end + 1 - at)) : void(++at);
+    if (end != std::string::npos && line[end] == 'm') {
+      line.erase(at, end + 1 - at);
+    } else {
+      ++at;
+    }
   }
   return line;
 }

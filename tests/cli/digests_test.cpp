@@ -31,8 +31,8 @@ TEST_F(Digests, FloodsFillPoolsWithAnyKindOfKey) {
 }
 
 TEST_F(Digests, AnInvariantAboutAnUnsignedTypeIsRefused) {
-  expect_output(2, R"(mkdir digests
-sed 's/kInvariants{/&signs_once<Key, \&Key::bits>("one_key"), /' $SOURCE/tests/cli/digests/digests.hpp >digests/digests.hpp
+  expect_output(2, R"(cp -r $SOURCE/tests/cli/digests .
+sed -i 's/kInvariants{/&signs_once<Key, \&Key::bits>("one_key"), /' digests/digests.hpp
 echo '{"protocol": "digests", "n": 3, "t": 1}' >e.json
 parley simulate e.json --source digests)",
                 "invariant one_key");

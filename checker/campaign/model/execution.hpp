@@ -165,6 +165,7 @@ class Execution {
   void arm(ProcessId self, Faulty::Timer timer, TickRange after);
   void disarm(ProcessId self, const Faulty::Timer& timer);
   double tick_of(ProcessId id) const { return setup_->clocks.empty() ? kTick : setup_->clocks[id.value]; }
+  Choices& prepare_choices();
   void count_draws(ProcessId self);
   void prepare_cut(ProcessId self);
   std::size_t link_of(const Packet& packet) const { return packet.from * world.locals.size() + packet.to; }

@@ -1,0 +1,53 @@
+// The random choices in the steps of an Execution.
+#include "checker/campaign/model/execution.hpp"
+#include "faults/value_parts.hpp"
+
+namespace parley::faults::campaign {
+namespace {
+
+// Small ranges reach their ends by themselves, and those beyond 32 bits serve as unique names. With Byzantine processes
+// any range may be a secret, which an end would give away.
+std::uint64_t at_an_end(Rng& /*rng*/, std::uint64_t drawn, std::uint64_t bound) {
+  constexpr std::uint64_t kSmall = 64;
+  if (bound <= kSmall || bound > std::uint64_t{1} << 32) return drawn;
+  return drawn % 2 == 0 ? 0 : bound - 1;
+}
+
+}  // namespace
+
+Choices& Execution::prepare_choices() {
+  const Lies lies = is_in_a_liars_step() ? controls.lies : Lies::kFresh;
+  if (controls.script != nullptr || lies == Lies::kNone) {
+    taped_ = Choices::lenient(controls.script != nullptr ? controls.script->choices : std::vector<std::uint64_t>{});
+    choices_ = &taped_;
+  } else if (lies == Lies::kRepeated) {
+    lie_rng_ = Rng(controls.lie_seed);
+    choices_ = &repeated_;
+  } else {
+    choices_ = &drawn_;
+    drawn_.set_skew(world.steps == world.extreme_step && config_.liars.empty() ? at_an_end : skew_);
+  }
+  choices_->set_coins(&coins_);
+  tosses_ = coins_.tosses;
+  choices_->set_clock(this, [](const void* source) {
+    const auto& run = *static_cast<const Execution*>(source);
+    ++run.clock_reads_;
+    return run.clock_of(run.stepping_);
+  });
+  return *choices_;
+}
+
+// The choices of a step also hold its readings of the clock, and its coins.
+void Execution::count_draws(ProcessId self) {
+  const std::uint32_t readings = std::exchange(clock_reads_, 0);
+  world.activity[self.value].clock_readings += readings > 0 ? 1U : 0U;
+  world.draws += readings > 0 || choices_ != &taped_ ? 1U : 0U;
+  if (choices_->used() == readings || is_in_a_liars_step()) return;
+  ++world.honest_draws;
+  if (config_.liars.empty() || !space_.options.copies_worlds || coins_.tosses != tosses_) return;
+  const auto is_large = [&](std::uint64_t drawn) { return drawn >= kLeastHash && drawn != clock_of(self); };
+  if (std::ranges::any_of(choices_->taken(), is_large))
+    world.secrets.add(std::as_const(world.locals[self.value].state.honest).ref());
+}
+
+}  // namespace parley::faults::campaign
