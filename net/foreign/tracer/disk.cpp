@@ -127,6 +127,8 @@ Disk::Id Disk::adopt(const Path& path) {
 }
 
 void Disk::record(DiskModel::Change change) {
+  if (const auto* sync = std::get_if<DiskModel::Sync>(&change); sync != nullptr && begun_)
+    return begun_->push_back({sync->id, sync->begin, sync->end, model_.writes()});
   model_.apply(change);
   event_.push_back(std::move(change));
 }
@@ -271,6 +273,19 @@ void Disk::note_map_sync(const Path& path, ino_t inode, std::uint64_t begin, std
 void Disk::note_sync_of_all() {
   outside_.clear();
   record(DiskModel::Sync{});
+}
+
+std::vector<DiskModel::Sync> Disk::begin_syncs(const std::function<void()>& note) {
+  std::vector<DiskModel::Sync>& syncs = begun_.emplace();
+  note();
+  std::vector<DiskModel::Sync> begun = std::move(syncs);
+  begun_.reset();
+  return begun;
+}
+
+void Disk::finish_syncs(const std::vector<DiskModel::Sync>& syncs) {
+  for (const DiskModel::Sync& sync : syncs) record(sync);
+  end_event();
 }
 
 void Disk::note_map(const Path& file) {

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <optional>
 
 #include "net/foreign/tracer/clock.hpp"
@@ -53,6 +54,9 @@ class Disk {
   void note_map_sync(const Path& path, ino_t inode, std::uint64_t begin, std::uint64_t end);
   void note_sync_of_all();
   void note_sync_of_names() { record(DiskModel::SyncNames{}); }
+  // For a sync that takes time: what `note` syncs is durable only at finish_syncs(), without the writes in between.
+  std::vector<DiskModel::Sync> begin_syncs(const std::function<void()>& note);
+  void finish_syncs(const std::vector<DiskModel::Sync>& syncs);
   // A write through a shared map leaves no sign, so scan_maps() compares such files whole.
   void note_map(const Path& file);
   void scan_maps();
@@ -94,6 +98,7 @@ class Disk {
   std::map<Id, Descriptor> mapped_;
   std::map<Id, Descriptor> readers_;  // of files that were written lately
   std::map<Id, Extended> extended_;
+  std::optional<std::vector<DiskModel::Sync>> begun_;  // within begin_syncs()
   Id next_id_ = DiskModel::kRoot + 1;
   timespec date_ = {};
   std::time_t began_ = 0;  // by the file system's clock

@@ -26,20 +26,24 @@ void tear(DiskModel::Contents& change, const DiskModel::Contents& durable, Rng& 
 }
 
 // The size is synced with any range. An unsynced truncation cannot be told from the writes around it, so they are too.
-void sync_file(DiskModel::Inode& file, std::uint64_t begin, std::uint64_t end) {
-  DiskModel::Contents& durable = file.durable.contents;
-  if (!file.unsynced.empty() && (file.unsynced.front().size < durable.size ||
-                                 !std::ranges::is_sorted(file.unsynced, {}, &DiskModel::Contents::size))) {
-    begin = 0;
-    end = DiskModel::kEnd;
+void sync_file(DiskModel::Inode& file, DiskModel::Sync sync) {
+  using Contents = DiskModel::Contents;
+  const auto is_covered = [&](const Contents& change) { return change.earlier_writes < sync.writes; };
+  const std::ranges::subrange covered(file.unsynced.begin(), std::ranges::find_if_not(file.unsynced, is_covered));
+  if (covered.empty()) return;
+  Contents& durable = file.durable.contents;
+  if (covered.front().size < durable.size || !std::ranges::is_sorted(covered, {}, &Contents::size)) {
+    sync.begin = 0;
+    sync.end = DiskModel::kEnd;
   }
-  for (DiskModel::Contents& change : file.unsynced) {
-    const auto first = change.pages.lower_bound(begin / DiskModel::kPageBytes);
-    const auto last = change.pages.lower_bound((end + DiskModel::kPageBytes - 1) / DiskModel::kPageBytes);
-    durable.update({std::exchange(change.size, file.cached.contents.size), {first, last}});
+  const std::uint64_t size = covered.back().size;
+  for (Contents& change : covered) {
+    const auto first = change.pages.lower_bound(sync.begin / DiskModel::kPageBytes);
+    const auto last = change.pages.lower_bound((sync.end + DiskModel::kPageBytes - 1) / DiskModel::kPageBytes);
+    durable.update({std::exchange(change.size, size), {first, last}});
     change.pages.erase(first, last);
   }
-  std::erase_if(file.unsynced, [](const DiskModel::Contents& change) { return change.pages.empty(); });
+  std::erase_if(file.unsynced, [&](const Contents& change) { return is_covered(change) && change.pages.empty(); });
 }
 
 }  // namespace
@@ -71,7 +75,7 @@ DiskModel::Id DiskModel::find(Id folder, const std::string& name) const {
 void DiskModel::make(const Write& write) {
   Inode& file = inodes_.at(write.id);
   file.cached.contents.update(write.change);
-  file.unsynced.push_back(write.change);
+  file.unsynced.emplace_back(write.change).earlier_writes = writes_++;
   if (file.unsynced.size() <= kMostUnsyncedWrites) return;
   file.durable.contents.update(file.unsynced.front());
   file.unsynced.pop_front();
@@ -91,10 +95,11 @@ void DiskModel::make(const SetNames& change) {
 
 void DiskModel::make(const Sync& sync) {
   if (sync.id == kNone) {
-    for (auto& [id, inode] : inodes_) sync_file(inode, 0, kEnd);
+    for (auto& [id, inode] : inodes_) sync_file(inode, {.writes = sync.writes});
     return write_back_names(unsynced_names_.size());
   }
-  S_ISDIR(at(sync.id).attributes.mode) ? sync_folder(sync.id) : sync_file(inodes_.at(sync.id), sync.begin, sync.end);
+  if (!inodes_.contains(sync.id)) return;  // it was removed while the sync went on
+  S_ISDIR(at(sync.id).attributes.mode) ? sync_folder(sync.id) : sync_file(inodes_.at(sync.id), sync);
 }
 
 void DiskModel::set_names(const std::vector<Entry>& entries, Version Inode::*version) {

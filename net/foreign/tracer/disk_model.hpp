@@ -32,6 +32,7 @@ class DiskModel {
   struct Contents {
     std::uint64_t size = 0;
     std::map<std::uint64_t, std::shared_ptr<const Page>> pages = {};
+    std::uint64_t earlier_writes = 0;  // of an unsynced change: to any file
 
     const Page& page(std::uint64_t number) const;  // zeros for a hole
     void update(const Contents& change);
@@ -79,6 +80,7 @@ class DiskModel {
     Id id = kNone;  // none: everything
     std::uint64_t begin = 0;
     std::uint64_t end = kEnd;
+    std::uint64_t writes = kEnd;  // when it began; it need not cover later ones
   };
   struct SyncNames {};  // in all folders
   using Change = std::variant<Create, SetAttributes, Write, SetNames, Sync, SyncNames>;
@@ -93,6 +95,7 @@ class DiskModel {
   void scatter_names(Rng& rng);
 
   const Inode& at(Id id) const { return inodes_.at(id); }
+  std::uint64_t writes() const { return writes_; }
   Id find(Id folder, const std::string& name) const;
   // The inodes that a program can reach.
   std::set<Id> named() const;
@@ -119,6 +122,7 @@ class DiskModel {
 
   std::map<Id, Inode> inodes_;
   std::deque<UnsyncedNames> unsynced_names_;
+  std::uint64_t writes_ = 0;
 };
 
 }  // namespace parley::tracer

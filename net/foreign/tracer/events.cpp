@@ -33,7 +33,7 @@ void Machine::run(Thread& thread) {
     if (thread.was_ready) release(thread);
     if (thread.awaited != Awaited::kTurn) expire(thread);
   }
-  for (ends_turn_ = false; thread.awaited == Awaited::kTurn && !ends_turn_;) {
+  for (ends_turn_ = false; thread.awaited == Awaited::kTurn && !awaits_disk(thread) && !ends_turn_;) {
     if (++stops_ > kMostStops)
       throw EnvironmentError("never waits: its threads made " + std::to_string(kMostStops) + " system calls in a row");
     thread.resume();

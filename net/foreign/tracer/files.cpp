@@ -141,15 +141,23 @@ bool Machine::writes_file_of_host(Thread& thread, Descriptor& file) {
   return false;
 }
 
+// On a host a sync takes time, and covers only what was written before it began (fsync(2)).
+void Machine::sync(Thread& thread, const std::function<void()>& note) {
+  if (host_ == nullptr) return note();
+  thread.syncs = disk_->begin_syncs(note);
+  thread.sync_due = clock_.now() + host_->begin_sync();
+  thread.is_syncing = true;
+}
+
 // Only the thread that syncs waits, and nothing is durable before its call returns. A journalling file system then
 // commits all earlier changes of names too.
 bool Machine::awaits_disk(Thread& thread) {
-  if (host_ == nullptr) return false;
-  const Nanos due = std::max(host_->disk_stalled_until, thread.is_syncing ? 0 : clock_.now() + host_->begin_sync());
-  thread.owes_call = thread.is_syncing = due > clock_.now();
+  if (!thread.is_syncing) return false;
+  const Nanos due = std::max(host_->disk_stalled_until, thread.sync_due);
+  thread.is_syncing = due > clock_.now();
   if (thread.is_syncing) return block(thread, Awaited::kPreemption, due), true;
-  disk_->scan_maps();
   disk_->note_sync_of_names();
+  disk_->finish_syncs(thread.syncs);
   return false;
 }
 
@@ -170,16 +178,15 @@ void Machine::on_write(Thread& thread) {
   change_disk(thread, [this, &thread, number](long count) { note_write(thread, thread.borrow(number).get(), count); });
 }
 
-void Machine::note_write(const Thread& thread, int file, long count) {
+void Machine::note_write(Thread& thread, int file, long count) {
   const int flags = fcntl(file, F_GETFL);
   const int own = thread.call() == SYS_pwritev2 ? thread.int_argument(5) : 0;
-  const auto [begin, end] =
+  const std::pair range =
       written_range(thread, file, static_cast<Word>(count), (flags & O_APPEND) != 0 || (own & RWF_APPEND) != 0);
-  disk_->note_write(file, begin, end, clock_.date());
+  disk_->note_write(file, range.first, range.second, clock_.date());
   if ((flags & O_DSYNC) == 0 && (own & (RWF_DSYNC | RWF_SYNC)) == 0) return;  // O_SYNC includes O_DSYNC
   disk_->end_event();                                                         // the power can fail during the call
-  if (host_ != nullptr) disk_->note_sync_of_names();
-  disk_->note_sync(file, begin, end);
+  sync(thread, [&] { disk_->note_sync(file, range.first, range.second); });
 }
 
 void Machine::on_open(Thread& thread) {
@@ -269,20 +276,21 @@ void Machine::on_map(Thread& thread) {
 void Machine::on_sync(Thread& thread) {
   const long call = thread.call();
   if (call == SYS_msync) {
-    if ((thread.argument(2) & MS_SYNC) != 0 && !awaits_disk(thread))
-      change_disk(thread, [this, &thread](long) { sync_maps(thread, *disk_); });
-    return;
+    if ((thread.argument(2) & MS_SYNC) == 0) return;
+    if (host_ != nullptr) disk_->scan_maps();
+    return change_disk(thread, [this, &thread](long) { sync(thread, [&] { sync_maps(thread, *disk_); }); });
   }
   const Descriptor file = thread.borrow(thread.int_argument(0));
   struct stat status {};
   fstat(file.get(), &status);
   if (call != SYS_sync && !S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode)) return;  // the kernel refuses
   if (call != SYS_sync && (fcntl(file.get(), F_GETFL) & O_PATH) != 0) return;
-  if (awaits_disk(thread)) return;
   thread.answer(0);
   if (disk_ == nullptr) return;
   order_effects();
-  call == SYS_sync || call == SYS_syncfs ? disk_->note_sync_of_all() : disk_->note_sync(file.get());
+  if (host_ != nullptr) disk_->scan_maps();
+  sync(thread,
+       [&] { call == SYS_sync || call == SYS_syncfs ? disk_->note_sync_of_all() : disk_->note_sync(file.get()); });
   disk_->end_event();
 }
 

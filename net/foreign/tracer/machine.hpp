@@ -180,7 +180,8 @@ class Machine {
   void on_map(Thread& thread);
   void on_sync(Thread& thread);
   bool writes_file_of_host(Thread& thread, Descriptor& file);
-  void note_write(const Thread& thread, int file, long count);
+  void note_write(Thread& thread, int file, long count);
+  void sync(Thread& thread, const std::function<void()>& note);
   bool awaits_disk(Thread& thread);
 
   // waits.cpp

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "net/foreign/tracer/clock.hpp"
+#include "net/foreign/tracer/disk_model.hpp"
 
 namespace parley::tracer {
 
@@ -77,6 +78,8 @@ struct Thread {
   std::optional<Suspicion> suspicion = {};
   bool was_suspected = false;  // in vain, since its last stop
   bool is_syncing = false;
+  Nanos sync_due = 0;  // unless the disk stalls
+  std::vector<DiskModel::Sync> syncs = {};
   Nanos signal_due = kForever;                                   // of a sigtimedwait that starts again
   std::vector<std::function<void(long result)>> on_return = {};  // of the present call
   Word timer_clock = 0;                                          // of the timerfd that it is creating

@@ -142,6 +142,16 @@ class Model(Case):
             for kind, seen in (("power", "n0 lost plain"), ("kill", "n0 lost")):
                 self.assertEqual(self.play(0, mode, fault("go", 2), fault(kind)), {seen})
 
+    def test_a_sync_does_not_cover_what_is_written_while_it_lasts(self):
+        self.describe(witness("overtaking"), actions={"go": "touch go"})
+        for mode in MODES:
+            faults = fault("go", 0), fault("slow-disk", 3, wait=0), fault("power", wait=1)
+            self.assertEqual(self.play(0, mode, *faults), {"n0 kept early"})
+
+    def test_a_write_with_o_dsync_waits_for_the_disk(self):
+        self.describe(witness("write_through"), warm_up=1)
+        self.assertEqual(self.play(0, "virtual", fault("slow-disk", 2)), {"n0 slow short", "n0 slow long"})
+
     @unittest.skipIf([*map(int, os.uname().release.split(".")[:2])] < [6, 6], "tmpfs has no user attributes")
     def test_extended_attributes_survive_a_power_cut(self):
         self.describe(witness("attributes"))

@@ -75,6 +75,27 @@ def disk():
             file.write(b"x" * 5000)
 
 
+def overtaking():
+    """Twelve files are written once before a sync and once while it is stalled. The disk is then idle."""
+    names = [f"log{number}" for number in range(12)]
+    if is_restart:
+        return say("kept", *sorted({Path(name).read_text() for name in names} - {"early late"}))
+    while not Path("go").exists():
+        time.sleep(0.02)
+    time.sleep(0.5)
+    for name in names:
+        file = os.open(name, os.O_WRONLY | os.O_CREAT)
+        os.write(file, b"early")
+        threading.Thread(target=os.fsync, args=[file]).start()
+        threading.Timer(0.5, os.write, [file, b" late"]).start()
+
+
+def write_through():
+    file = os.open("born", os.O_WRONLY | os.O_DSYNC)
+    repeat("short", lambda: os.pwrite(file, b"x", 0))
+    repeat("long", lambda: os.pwrite(file, b"x" * 50000, 0))
+
+
 def attributes():
     if is_restart:
         return say(*os.listxattr("born"), os.getxattr("born", "user.kept"))

@@ -70,6 +70,7 @@ class RealCluster : public Cluster {
   struct Sync {
     seccomp_notif call;
     Nanos due;
+    SyncedFiles::Copies copies;
   };
   struct Program {
     std::uint32_t host = 0;
@@ -176,9 +177,15 @@ class RealCluster : public Cluster {
   void take_notification(Program& program) {
     seccomp_notif call{};
     if (ioctl(program.listener.get(), SECCOMP_IOCTL_NOTIF_RECV, &call) != 0) return;
-    if (std::ranges::count(std::array{SYS_fsync, SYS_fdatasync, SYS_sync, SYS_syncfs, SYS_msync}, call.data.nr) > 0)
-      return program.syncs.push_back({call, now_ + begin_sync(program.host)});
-    sites_[program.host].may_sync_unseen = true;
+    Site& site = sites_[program.host];
+    const bool has_file = call.data.nr == SYS_fsync || call.data.nr == SYS_fdatasync;
+    if (has_file || std::ranges::count(std::array{SYS_sync, SYS_syncfs, SYS_msync}, call.data.nr) > 0) {
+      const std::string file =
+          "/proc/" + std::to_string(call.pid) + "/fd/" + std::to_string(static_cast<int>(call.data.args[0]));
+      return program.syncs.push_back(
+          {call, now_ + begin_sync(program.host), has_file ? site.files.copy(file) : site.files.copy_all()});
+    }
+    site.may_sync_unseen = true;
     let_run(program, call);
   }
 
@@ -186,12 +193,7 @@ class RealCluster : public Cluster {
     Site& site = sites_[program.host];
     std::erase_if(program.syncs, [&](const Sync& sync) {
       if (std::max(sync.due, site.stalled_until) > now_) return false;
-      if (sync.call.data.nr == SYS_fsync || sync.call.data.nr == SYS_fdatasync) {
-        site.files.sync("/proc/" + std::to_string(sync.call.pid) + "/fd/" +
-                        std::to_string(static_cast<int>(sync.call.data.args[0])));
-      } else {
-        site.files.sync_all();
-      }
+      site.files.keep(sync.copies);
       let_run(program, sync.call);
       return true;
     });

@@ -17,17 +17,26 @@ std::vector<std::filesystem::path> SyncedFiles::files() const {
   return found;
 }
 
-void SyncedFiles::sync(const std::filesystem::path& file) {
-  if (std::error_code error; !is_regular_file(file, error)) return;
+SyncedFiles::Copies SyncedFiles::copy(const std::filesystem::path& file) {
+  if (std::error_code error; !is_regular_file(file, error)) return {};
   const Descriptor opened(open(file.c_str(), O_RDONLY | O_CLOEXEC));
   struct stat status {};
-  if (fstat(opened.get(), &status) != 0) return;
-  DiskModel::Contents& copy = copies_[{status.st_dev, status.st_ino}];
-  copy.update(differences(opened.get(), copy));
+  if (fstat(opened.get(), &status) != 0) return {};
+  Copies one;
+  Copy& fresh = one[{status.st_dev, status.st_ino}] = {copies_[{status.st_dev, status.st_ino}].contents, ++taken_};
+  fresh.contents.update(differences(opened.get(), fresh.contents));
+  return one;
 }
 
-void SyncedFiles::sync_all() {
-  for (const std::filesystem::path& file : files()) sync(file);
+SyncedFiles::Copies SyncedFiles::copy_all() {
+  Copies all;
+  for (const std::filesystem::path& file : files()) all.merge(copy(file));
+  return all;
+}
+
+void SyncedFiles::keep(Copies copies) {
+  for (auto& [file, copy] : copies)
+    if (copy.number > copies_[file].number) copies_[file] = std::move(copy);
 }
 
 void SyncedFiles::cut_power() {
@@ -35,7 +44,7 @@ void SyncedFiles::cut_power() {
     const Descriptor opened(open(file.c_str(), O_WRONLY | O_TRUNC | O_CLOEXEC));
     struct stat status {};
     fstat(opened.get(), &status);
-    write_contents(opened.get(), copies_[{status.st_dev, status.st_ino}]);
+    write_contents(opened.get(), copies_[{status.st_dev, status.st_ino}].contents);
   }
 }
 

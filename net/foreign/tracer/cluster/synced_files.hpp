@@ -8,10 +8,19 @@ namespace parley::tracer {
 
 class SyncedFiles {
  public:
+  struct Copy {
+    DiskModel::Contents contents;
+    std::uint64_t number = 0;  // in the order of taking
+  };
+  using Copies = std::map<std::pair<dev_t, ino_t>, Copy>;  // a tmpfs does not reuse the numbers of inodes
+
   explicit SyncedFiles(std::filesystem::path root) : root_(std::move(root)) {}
 
-  void sync(const std::filesystem::path& file);
-  void sync_all();
+  // A sync takes copies when it begins, and keeps them when it ends.
+  Copies copy(const std::filesystem::path& file);
+  Copies copy_all();
+  void keep(Copies copies);
+  void sync_all() { keep(copy_all()); }
   // REQUIRES: no process uses the folder.
   void cut_power();
 
@@ -19,7 +28,8 @@ class SyncedFiles {
   std::vector<std::filesystem::path> files() const;
 
   std::filesystem::path root_;
-  std::map<std::pair<dev_t, ino_t>, DiskModel::Contents> copies_;  // a tmpfs does not reuse the numbers of inodes
+  Copies copies_;
+  std::uint64_t taken_ = 0;
 };
 
 }  // namespace parley::tracer
