@@ -104,9 +104,11 @@ foreach(name hosts kernels liveness rented replacement schema specs stake)
                           ${arguments_${name}})
 endforeach()
 if(TARGET parley_tracer)
-  parley_add_test(cli/servers NEEDS parley module_part_servers module_part_stores
-                  COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/servers/servers_test.py $<TARGET_FILE:parley>
-                          ${PROJECT_BINARY_DIR}/etcd/usr/bin)
+  foreach(name servers server_model)
+    parley_add_test(cli/${name} NEEDS parley module_part_servers module_part_stores
+                    COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/servers/${name}_test.py
+                            $<TARGET_FILE:parley> ${PROJECT_BINARY_DIR}/etcd/usr/bin)
+  endforeach()
 endif()
 parley_add_test(cli/objects NEEDS parley module_part_stores
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/objects_test.py $<TARGET_FILE:parley>)
@@ -130,7 +132,7 @@ if(TARGET cuda_on_host)
   parley_mark_tests("gpu/(backend|cuda_.*)|cli/kernels" LABELS cuda_on_host)
 endif()
 # The longest start first, so that no core idles at the end.
-parley_mark_tests("(checker/mutants|docs|examples|experiment/modules)/.*|cli/(liveness|servers|specs|conformance/.*)"
+parley_mark_tests("(checker/mutants|docs|examples|experiment/modules)/.*|cli/(liveness|server.*|specs|conformance/.*)"
                   COST 1000)
 # These run clusters against the clock, and fall ever further behind when other tests take the cores.
 parley_mark_tests("(net/store|cli/foreign)/.*|cli/(hosts|kernels|rented|replacement)" RUN_SERIAL TRUE)

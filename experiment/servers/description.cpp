@@ -170,7 +170,8 @@ Description parse_description(const Place& document, const Place& overrides,
   document.only({"about",      "start",      "client",      "files",         "setup",
                  "prepare",    "actions",    "variables",   "environment",   "supervised",
                  "node_count", "workload",   "concurrency", "rate",          "latency",
-                 "nemesis",    "max_faults", "warm_up",     "recovery_time", "consistency_models"});
+                 "nemesis",    "max_faults", "warm_up",     "recovery_time", "consistency_models",
+                 "file_system"});
   Description description;
   description.file = document.file();
   for (const Place& from : {document, overrides}) read_settings(from, document, description.settings);
@@ -180,6 +181,8 @@ Description parse_description(const Place& document, const Place& overrides,
   Scope scope{0, description.settings.nodes, read_variables(document, assignments)};
   description.prepare = read_commands(document.find("prepare"), scope);
   description.is_supervised = document.has("supervised") && document.require("supervised").flag();
+  if (const auto given = document.find("file_system"))
+    description.has_journal = given->one_of({"journalling", "posix"}) == 0;
   description.environment["PATH"] = secure_getenv("PATH") == nullptr ? "/usr/bin:/bin" : secure_getenv("PATH");
   for (const auto& [name, value] : members_of(document, "environment")) {
     if (name.empty() || name.find_first_of(std::string_view("=\0", 2)) != std::string::npos)
@@ -204,6 +207,7 @@ std::map<std::string, std::string> fingerprints_of(const Description& descriptio
     }
   std::string text = fmt::format("{}", description.commands());
   for (const NodeDescription& node : description.nodes) text += fmt::format("{}", node.files);
+  if (!description.has_journal) text += "posix";
   digests["the description"] = digest_of(std::istringstream(text));
   digests[kEnvironmentFingerprint] = digest_of(std::istringstream(fmt::format("{}", description.environment)));
   return digests;

@@ -41,6 +41,7 @@ struct Description {
   std::vector<Words> prepare;
   std::map<std::string, std::string> environment;
   bool is_supervised = false;  // a server that exits is started again
+  bool has_journal = true;     // otherwise a power cut may lose all that POSIX allows
 
   std::filesystem::path folder() const { return absolute(file).parent_path(); }
   std::vector<Words> commands() const;

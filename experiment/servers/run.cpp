@@ -66,8 +66,11 @@ class Runner {
     run_.metrics["faults"] = static_cast<double>(run_.faults.size());
     run_.metrics["cluster_seconds"] = seconds_of(now_);
     run_.metrics["runs"] = 1;
-    if (std::ranges::count(run_.plan.faults, "power", &Fault::kind) > 0)
-      run_.notes.insert("power cuts keep changes of names in order, so a missing sync of a folder may go unnoticed");
+    if (std::ranges::count(run_.plan.faults, "power", &Fault::kind) > 0 &&
+        (description_.has_journal || !testbed_.is_virtual))
+      run_.notes.insert(
+          "power cuts keep changes of names in order, so a missing sync of a folder may go unnoticed; "
+          "\"file_system\": \"posix\" finds it in virtual time");
     run_.history = workload_->history();
     run_.digest = fmt::format("{:016x}", digest_.value);
   }
@@ -134,6 +137,7 @@ class Runner {
   bool set_up() {
     cluster_.order(Order::kSetLatency, 0, time_of(run_.plan.latency / 1000));
     for (std::uint32_t node = 0; node < settings_.nodes; ++node) {
+      if (!description_.has_journal) cluster_.order(Order::kDropJournal, node);
       for (const auto& [name, text] : description_.nodes[node].files)
         cluster_.order(Order::kWriteFile, node, 0, {name, text});
       cluster_.order(Order::kSyncDisk, node);
@@ -160,7 +164,8 @@ class Runner {
           fmt::format("no update succeeded within {} s; at n0, {}", seconds_of(patience_), callers_.last_error(0)));
     find_serving_nodes();
     // As if the cluster had been up for long enough that the kernel has written back its first files.
-    for (std::uint32_t node = 0; node < settings_.nodes; ++node) cluster_.order(Order::kSyncDisk, node);
+    if (description_.has_journal)
+      for (std::uint32_t node = 0; node < settings_.nodes; ++node) cluster_.order(Order::kSyncDisk, node);
     return goes_on();
   }
 

@@ -156,7 +156,7 @@ bool Machine::awaits_disk(Thread& thread) {
   const Nanos due = std::max(host_->disk_stalled_until, thread.sync_due);
   thread.is_syncing = due > clock_.now();
   if (thread.is_syncing) return block(thread, Awaited::kPreemption, due), true;
-  disk_->note_sync_of_names();
+  if (host_->has_journal) disk_->note_sync_of_names();
   disk_->finish_syncs(thread.syncs);
   return false;
 }

@@ -20,6 +20,7 @@ struct Host {
   std::vector<Machine*> machines = {};
   Nanos disk_stalled_until = 0;
   bool uses_udp = false;
+  bool has_journal = true;
 };
 
 }  // namespace parley::tracer

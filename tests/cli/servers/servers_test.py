@@ -1,69 +1,13 @@
-"""`parley attack --servers`, as a user runs it. The arguments are the program, and a folder that has etcd.
-
-Runs of clusters are skipped where user namespaces are not allowed.
-"""
+"""The verdicts and errors of `parley attack --servers`, as a user runs it."""
 
 import json
-import os
 import shutil
-import signal
-import socket
-import subprocess
-import sys
-import tempfile
-import time
 import unittest
-from contextlib import suppress
-from pathlib import Path
 
-PARLEY = sys.argv.pop(1)
-os.environ["PATH"] = sys.argv.pop(1) + ":" + os.environ["PATH"]
-os.environ.pop("PARLEY_EFFORT", None)
-HERE = Path(__file__).resolve().parent
+from servers_case import HAS_NAMESPACES, HERE, Case, fault, witness
+
 EXAMPLES = HERE.parents[2] / "examples" / "servers"
-MODES = ("virtual", "real")
 FINDING = "out/servers-counterexample.faults.json"
-HAS_NAMESPACES = subprocess.run(["unshare", "-Urnpf", "--mount-proc", "true"], check=False).returncode == 0
-
-
-def fault(kind, seconds=0.1, **more):
-    return {"kind": kind, "nodes": ["n0"], "wait": 0.3, "seconds": seconds, **more}
-
-
-def witness(mode, words=""):
-    return f"/usr/bin/python3 {{here}}/witness.py {mode} {{host}} '{{peers:{{host}}}}' {words}"
-
-
-class Case(unittest.TestCase):
-    def setUp(self):
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        subprocess.run([PARLEY, "new", "--servers", self.folder, "--quiet"], check=True)
-        for name in ("witness.py", "socket_calls.py", "ailing.py"):
-            shutil.copy(HERE / name, self.folder)
-        self.starter = json.loads(self.read("servers.json"))
-
-    def read(self, name):
-        return (self.folder / name).read_text()
-
-    def describe(self, beside=None, **keys):
-        start = {"start": [self.starter["start"], beside]} if beside else {}
-        (self.folder / "servers.json").write_text(json.dumps(self.starter | start | keys))
-
-    def parley(self, status, line, servers="servers.json", launcher=()):
-        words = [*launcher, PARLEY, *line.split(), "--json", "result", *(["--servers", servers] if servers else [])]
-        done = subprocess.run(words, cwd=self.folder, capture_output=True, text=True, timeout=900, check=False)
-        self.said = done.stdout + done.stderr
-        self.assertEqual(done.returncode, status, self.said)
-        return None if status == 2 else json.loads(self.read("result"))
-
-    def play(self, status, mode, *faults, nodes=1, verb="replay", **settings):
-        """Returns what the witnesses saw."""
-        plan = {"seed": 1, "latency": 1, "sync_time": 1, "extra_reads": 0, "faults": faults}
-        file = {"parley_servers": 1, "time": mode, "settings": {"node_count": nodes, **settings}, "plan": plan}
-        (self.folder / "plan.faults.json").write_text(json.dumps(file))
-        self.parley(status, verb + " plan.faults.json")
-        lines = self.read("out/replay.log").splitlines() if status != 2 and verb == "replay" else []
-        return {line.split()[1] + line.split(" saw")[1] for line in lines if " saw " in line}
 
 
 class BadInput(Case):
@@ -79,6 +23,7 @@ class BadInput(Case):
             ({"files": {"./a/b": "", "a": ""}}, "clash with the file a/b"),
             ({"files": {"./a": "", "a": ""}}, "clash with the file a"),
             ({"files": {"a" * 256: ""}}, "at most 255 bytes"),
+            ({"file_system": "ext4"}, "/file_system"),
             ({"actions": {"kill": "true"}}, "/actions/kill"),
             ({"environment": {"A": "{host}"}}, "the same value on each node"),
         ):
@@ -108,142 +53,6 @@ class BadInput(Case):
 
 
 @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces")
-class Model(Case):
-    def test_socket_calls_give_the_results_of_real_tcp(self):
-        self.describe(setup="/usr/bin/python3 {here}/socket_calls.py 200")
-        results = []
-        for mode in MODES:
-            self.play(0, mode, fault("reset"), recovery_time=300)
-            results.append([line[23:] for line in self.read("out/replay.log").splitlines() if " result " in line])
-        self.assertEqual(*results)
-        self.assertEqual(results[0][200:], ["result True ECONNRESET"])
-        for error in ("EAGAIN", "EPIPE", "ENOTCONN", "ECONNREFUSED", "EADDRINUSE"):
-            self.assertIn(error, "".join(results[0]))
-
-    def test_each_fault_has_its_effect(self):
-        self.describe(witness("faults"), warm_up=1)
-        silence = {f"n{node} slow {way}" for node in (0, 1) for way in ("tcp", "udp")}
-        for kind, seen in (
-            ("partition", silence),
-            ("delay", silence),
-            ("reset", {"n0 reset", "n1 reset"}),
-            ("slow-disk", {"n0 slow sync"}),
-            ("clock", {"n0 jump"}),
-        ):
-            self.assertEqual(self.play(0, "virtual", fault(kind, 2, amount=2), nodes=2), seen)
-            if kind != "clock":  # a busy machine may add to it
-                self.assertLessEqual(seen, self.play(0, "real", fault(kind, 2, amount=2), fault("delay", 2), nodes=2))
-        for mode, kind in (("virtual", "pause"), ("virtual", "freeze"), ("real", "pause")):
-            self.assertLessEqual({"n0 slow sleep", "n1 slow udp"}, self.play(0, mode, fault(kind, 2), nodes=2))
-
-    def test_a_power_cut_loses_only_what_was_not_synced(self):
-        self.describe(witness("disk"), actions={"go": "touch go"})
-        for mode in MODES:
-            for kind, seen in (("power", "n0 lost plain"), ("kill", "n0 lost")):
-                self.assertEqual(self.play(0, mode, fault("go", 2), fault(kind)), {seen})
-
-    def test_a_sync_does_not_cover_what_is_written_while_it_lasts(self):
-        self.describe(witness("overtaking"), actions={"go": "touch go"})
-        for mode in MODES:
-            faults = fault("go", 0), fault("slow-disk", 3, wait=0), fault("power", wait=1)
-            self.assertEqual(self.play(0, mode, *faults), {"n0 kept early"})
-
-    def test_a_write_with_o_dsync_waits_for_the_disk(self):
-        self.describe(witness("write_through"), warm_up=1)
-        self.assertEqual(self.play(0, "virtual", fault("slow-disk", 2)), {"n0 slow short", "n0 slow long"})
-
-    @unittest.skipIf([*map(int, os.uname().release.split(".")[:2])] < [6, 6], "tmpfs has no user attributes")
-    def test_extended_attributes_survive_a_power_cut(self):
-        self.describe(witness("attributes"))
-        for mode in MODES:
-            self.assertEqual(self.play(0, mode, fault("power", wait=1)), {"n0 user.kept b'a\\x00b'"})
-
-    def test_a_partition_of_all_cuts_every_link(self):
-        self.describe(witness("faults"), warm_up=1)
-        self.assertIn("n1 slow tcp", self.play(0, "virtual", fault("partition", 2, nodes=["all"]), nodes=2))
-
-    def test_boot_strikes_any_node(self):
-        self.describe("{unless-first:" + witness("crash") + "}", node_count=2, rate=5)
-        self.parley(1, "attack --virtual-time --nemesis boot --budget 20 --threads 1")
-        self.assertIn("power n1", self.said)
-
-    def test_shared_memory_belongs_to_a_node_and_needs_power(self):
-        self.describe(witness("memory"))
-        for kind, seen in (("kill", "n0 again segment"), ("power", "n0 again")):
-            self.assertEqual(self.play(0, "virtual", fault(kind), nodes=2), {"n0 first", "n1 first", seen})
-
-    def test_files_that_a_power_cut_spares_are_mentioned(self):
-        for mode in ("temporary", "session"):
-            self.describe(witness(mode, self.folder))
-            self.play(0, "virtual", fault("power"))
-            self.assertEqual("files in /tmp" in self.said, mode == "temporary")
-
-    def test_servers_stay_in_our_session_so_that_nice_applies(self):
-        self.describe(witness("session"))
-        self.assertEqual(self.play(0, "virtual", fault("reset")), {"n0 session 0"})
-
-    def test_pythonpath_adds_to_ours(self):
-        files = {"lib/own.py": "import parley_client", "li": ""}
-        self.describe(files=files, environment={"PYTHONPATH": "lib"}, setup="/usr/bin/python3 -c 'import own'")
-        self.play(0, "virtual", fault("reset"))
-
-    def test_a_spinning_thread_lets_others_run(self):
-        for mode, seen in (("spin", "n0 locked 0"), ("spin_without_pause", "n0 flag 1")):
-            self.describe(witness(mode))
-            self.assertEqual(self.play(0, "virtual", fault("reset", wait=1)), {seen})
-
-    def test_calls_that_bypass_the_tracer_still_let_others_run(self):
-        self.describe(witness("pipes"))
-        for mode in MODES:
-            self.assertEqual(self.play(0, mode, fault("reset", wait=1)), {"n0 read text", "n0 polled"})
-
-    def test_an_action_can_signal_its_server(self):
-        self.describe(witness("reload"), actions={"reload": "sh -c 'kill -HUP $(cat pid)'"}, warm_up=1)
-        for mode in MODES:
-            self.assertEqual(self.play(0, mode, fault("reload")), {"n0 hangup"})
-
-    def test_signalfd(self):
-        self.describe(witness("signalfd"))
-        for mode in MODES:
-            self.assertEqual(self.play(0, mode, fault("reset")), {"n0 signal 14 []"})
-
-    def test_servers_are_confined_and_placeholders_stay_text(self):
-        port = self.enterContext(socket.create_server(("127.0.0.1", 0))).getsockname()[1]
-        text = "a b'; $(c) {host}"
-        words = f"{port} {self.folder} {{text}} {{{{id}} {{unless-first:x}} '{{each:{{id}} }}'"
-        self.describe(witness("sandbox", words), variables={"sync": "always", "text": text})
-        seen = {"n0 connect ECONNREFUSED", "n0 interfaces eth0 lo", "n0 writable False name True"}
-        for mode in MODES:
-            self.assertEqual(self.play(0, mode, fault("reset")), {*seen, f"n0 words {[text, '{id}', '1 ']}"})
-
-    def test_nothing_survives(self):
-        def await_count(is_right):
-            for _ in range(1200):
-                count = 0
-                for file in Path("/proc").glob("[0-9]*/cmdline"):
-                    with suppress(OSError):
-                        count += self.folder.name.encode() in file.read_bytes()
-                if is_right(count):
-                    return
-                time.sleep(0.05)
-            self.fail(f"{count} processes")
-
-        self.describe(witness("daemon", self.folder.name), nemesis=[])
-        for options in ([], ["--virtual-time"]):
-            for how in (signal.SIGINT, signal.SIGKILL):
-                words = [PARLEY, "attack", "--servers", "servers.json", "--threads", "1", "--quiet", *options]
-                with subprocess.Popen(words, cwd=self.folder) as process:
-                    await_count(lambda count: count >= 8)
-                    process.send_signal(how)
-                await_count(lambda count: count == 0)
-
-    def test_a_restriction_is_named(self):
-        limit = 'echo 0 >/proc/sys/user/max_user_namespaces && exec "$@"'  # of the new namespace only
-        self.parley(2, "attack", launcher=["unshare", "-Ur", "sh", "-c", limit, "sh"])
-        self.assertIn("sysctl user.max_user_namespaces", self.said)
-
-
-@unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces")
 class Verdicts(Case):
     def test_a_correct_server_holds_however_runs_are_spread(self):
         line = "attack --virtual-time --budget 5 --rate 15 --threads "
@@ -265,6 +74,19 @@ class Verdicts(Case):
         self.assertIn("the description has changed", self.said)
         self.parley(1, f"test {FINDING} --threads 2 --set sync=never")
         self.assertEqual(self.parley(0, f"test {FINDING} --budget 8")["metrics"]["runs"], 8)
+
+    def test_only_a_posix_file_system_needs_the_sync_of_a_folder(self):
+        line = "attack --virtual-time --node-count 1 --nemesis power --threads 1 --rate 15 --budget "
+        self.describe(file_system="posix")
+        self.parley(0, line + "8")
+        self.assertNotIn("sync of a folder", self.said)
+        server = self.folder / "server.py"
+        server.write_text(server.read_text().replace('os.fsync(os.open(".", os.O_RDONLY))', ""))
+        self.describe()
+        self.parley(0, line + "4")
+        self.assertIn("sync of a folder may go unnoticed", self.said)
+        self.describe(file_system="posix")
+        self.parley(1, line + "30")
 
     def test_sets_and_locks(self):
         methods = """

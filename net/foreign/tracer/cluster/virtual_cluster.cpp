@@ -91,6 +91,7 @@ class VirtualCluster : public Cluster {
     if (order == Order::kJoin || order == Order::kDeafen) tcp_.retransmit(now_);
     if (order == Order::kReset) tcp_.reset_connections(host, now_);
     if (order == Order::kStallDisk) site.host.disk_stalled_until = kBeginning + static_cast<Nanos>(value);
+    if (order == Order::kDropJournal) site.host.has_journal = false;
     if (order == Order::kShiftClock) {
       site.clock_shift += value;
       for (auto& [number, program] : programs_)
@@ -101,7 +102,8 @@ class VirtualCluster : public Cluster {
     if (order == Order::kKill) return void(tcp_.collect(now_));
     tcp_.cut_power(host, now_);
     site.disk.scan_maps();
-    site.disk.crash(site.disk.events(), static_cast<std::uint64_t>(value), /*orders_appends=*/true);
+    site.disk.set_reorders_names(!site.host.has_journal);
+    site.disk.crash(site.disk.events(), static_cast<std::uint64_t>(value), /*orders_appends=*/site.host.has_journal);
   }
 
   void sync_disk(std::uint32_t host) override {
