@@ -109,13 +109,15 @@ void Machine::settle() {
   order_ = Rng::stream(seed_, clock_.now() / kMillisecond);
   stops_ = 0;
   if (disk_ != nullptr) disk_->set_date(clock_.date());
-  while (!exit_status_) {
+  // Most steps of a server's program only find that nothing has come for it.
+  for (bool has_run = host_ == nullptr; !exit_status_;) {
     charge_pollers();
     ring_alarms();
     if (Thread* next = pick()) {
       run(*next);
       charge(*next);
-    } else if (!write_input() && !read_output()) {
+      has_run = true;
+    } else if (!write_input() && !(has_run && read_output())) {
       clock_.set_busy(std::ranges::any_of(threads_, [](const Thread& thread) { return thread.idle_polls > 0; }));
       if (std::ranges::count(threads_, Awaited::kPreemption, &Thread::awaited) > 0)
         last = std::min(latest, clock_.now() + kMillisecond);
@@ -150,13 +152,30 @@ void Machine::on_lock(Thread& thread) {
   thread.answer(preemption_ > 0 ? 0 : static_cast<long>(order_.below(kMostUnasked)));
 }
 
-bool Machine::can_run(Thread& thread) {
-  thread.was_ready = thread.awaited == Awaited::kFiles && thread.has_ready_file();
+// One call for all threads that wait for files.
+void Machine::poll_files() {
+  const auto is_asked = [](const Thread& thread) { return thread.awaited == Awaited::kFiles && !thread.was_ready; };
+  polled_.clear();
+  for (Thread& thread : threads_) {
+    thread.was_ready = thread.awaited == Awaited::kFiles && thread.watches_closed_file();
+    if (is_asked(thread)) polled_.insert(polled_.end(), thread.files.begin(), thread.files.end());
+  }
+  if (polled_.empty() || TEMP_FAILURE_RETRY(poll(polled_.data(), polled_.size(), 0)) <= 0) return;
+  auto next = polled_.begin();
+  for (Thread& thread : threads_) {
+    if (!is_asked(thread)) continue;
+    for (pollfd& file : thread.files) file = *next++;
+    thread.was_ready = thread.has_polled_ready();
+  }
+}
+
+bool Machine::can_run(const Thread& thread) const {
   return thread.awaited == Awaited::kTurn || thread.due <= clock_.now() || thread.was_ready;
 }
 
 Thread* Machine::pick() {
   threads_.remove_if([](const Thread& thread) { return thread.awaited == Awaited::kNothing; });
+  poll_files();
   if (Thread* favoured = find(std::exchange(favoured_, 0)); favoured != nullptr && can_run(*favoured)) return favoured;
   Thread* picked = nullptr;
   std::uint64_t candidates = 0;

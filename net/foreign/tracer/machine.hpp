@@ -93,7 +93,8 @@ class Machine {
   // machine.cpp: whose turn it is
   void settle();
   Thread* pick();
-  bool can_run(Thread& thread);
+  void poll_files();
+  bool can_run(const Thread& thread) const;
   bool write_input();
   bool read_output();
   bool read_printed();
@@ -254,6 +255,7 @@ class Machine {
   std::set<Word> pauses_;  // that have become breakpoints
   int spins_ = 0;
   int timer_files_ = 0;
+  std::vector<pollfd> polled_;
   std::string input_;
   std::string output_;
   std::string errors_;

@@ -5,6 +5,7 @@
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <poll.h>
+#include <span>
 #include <sys/epoll.h>
 #include <sys/ioctl.h>
 #include <sys/stat.h>
@@ -198,27 +199,27 @@ void Tcp::establish(Socket& socket) {
 // Sorted, because processes that are killed together close their files in any order.
 bool Tcp::collect(Nanos now, std::uint64_t unseen_writes) {
   constexpr int kBatch = 32;
-  std::vector<std::size_t> numbers;
+  std::map<std::size_t, unsigned> hangups;  // by socket
   std::array<epoll_event, kBatch> events{};
   for (int count = kBatch; count == kBatch;) {
     count = relayed(epoll_wait(relays_.get(), events.data(), kBatch, 0));
-    for (int index = 0; index < count; ++index)
-      numbers.push_back(std::size_t{events[static_cast<std::size_t>(index)].data.u64});
+    for (const epoll_event& event : std::span(events.data(), static_cast<std::size_t>(count)))
+      hangups[std::size_t{event.data.u64}] |= event.events & ~unsigned{EPOLLIN};
   }
-  std::ranges::sort(numbers);
   bool has_made_room = false;
-  for (const std::size_t number : numbers) {
+  for (const auto& [number, flags] : hangups) {
     sockets_[number].unread_writes += unseen_writes;
-    has_made_room |= drain(sockets_[number], now);
+    has_made_room |= drain(sockets_[number], now, flags);
   }
   return has_made_room;
 }
 
-// Closing with unread data resets a connection, which a Unix socket reports as an error too.
-bool Tcp::drain(Socket& socket, Nanos now) {
+// Closing with unread data resets a connection, which a Unix socket reports as an error too. `hangups` are the
+// relay's flags of poll(2), if they are known.
+bool Tcp::drain(Socket& socket, Nanos now, std::optional<unsigned> hangups) {
   if (socket.state != State::kConnected || socket.is_congested()) return false;
-  pollfd relay{socket.relay.get(), POLLRDHUP, 0};
-  TEMP_FAILURE_RETRY(poll(&relay, 1, 0));
+  pollfd relay{socket.relay.get(), POLLRDHUP, static_cast<short>(hangups.value_or(0))};
+  if (!hangups) TEMP_FAILURE_RETRY(poll(&relay, 1, 0));
   std::string bytes = take_written(socket, relay.revents != 0);
   const bool has_made_room = !bytes.empty() && socket.peeked_bytes == 0;
   if (!bytes.empty()) post(socket, Kind::kData, now, std::move(bytes));

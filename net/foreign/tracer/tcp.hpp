@@ -4,6 +4,7 @@
 
 #include <deque>
 #include <map>
+#include <optional>
 #include <sys/socket.h>
 #include <unordered_map>
 
@@ -83,7 +84,7 @@ class Tcp {
   std::vector<Socket*>& bound_to(std::uint32_t host, std::uint16_t port);
   bool is_in_use(const Socket& socket, Endpoint local);
   void establish(Socket& socket);
-  bool drain(Socket& socket, Nanos now);
+  bool drain(Socket& socket, Nanos now, std::optional<unsigned> hangups = {});
   void post(Socket& socket, Kind kind, Nanos now, std::string bytes = {});
   void schedule(Socket& socket, Nanos earliest);
   void arrive(Socket& from, Nanos now);

@@ -141,11 +141,18 @@ void Thread::watch(Descriptor file, short events) {
   borrowed.push_back(std::move(file));
 }
 
-// A closed descriptor is ready: the call fails at once.
 bool Thread::has_ready_file() {
-  if (std::ranges::any_of(files, [](const pollfd& file) { return file.fd < 0; })) return true;
-  if (TEMP_FAILURE_RETRY(poll(files.data(), files.size(), 0)) <= 0) return false;
-  if (call() != SYS_select && call() != SYS_pselect6) return true;
+  return watches_closed_file() || (TEMP_FAILURE_RETRY(poll(files.data(), files.size(), 0)) > 0 && has_polled_ready());
+}
+
+// The call then fails at once.
+bool Thread::watches_closed_file() const {
+  return std::ranges::any_of(files, [](const pollfd& file) { return file.fd < 0; });
+}
+
+bool Thread::has_polled_ready() const {
+  if (call() != SYS_select && call() != SYS_pselect6)
+    return std::ranges::any_of(files, [](const pollfd& file) { return file.revents != 0; });
   // select(2) reports a hangup only to readers, and an error only to readers and writers.
   return std::ranges::any_of(files, [](const pollfd& file) {
     const int ignored = file.events == POLLIN ? 0 : file.events == POLLOUT ? POLLHUP : POLLHUP | POLLERR;

@@ -137,6 +137,9 @@ struct Thread {
   Descriptor borrow(int number) const;
   void watch(Descriptor file, short events);
   bool has_ready_file();
+  // These two do not ask the kernel.
+  bool watches_closed_file() const;
+  bool has_polled_ready() const;
   // The MSG_ flags of its call.
   int message_flags() const;
 
