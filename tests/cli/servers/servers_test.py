@@ -75,6 +75,12 @@ class Verdicts(Case):
         self.parley(1, f"test {FINDING} --threads 2 --set sync=never")
         self.assertEqual(self.parley(0, f"test {FINDING} --budget 8")["metrics"]["runs"], 8)
 
+    def test_the_starter_and_a_finding_of_release_0_5_still_work(self):
+        shutil.unpack_archive(HERE.parents[1] / "compat/data/0.5.0/servers.tar.xz", self.folder)
+        self.parley(1, "test finding.faults.json --threads 1 --set sync=never")
+        self.assertIn("linearizability: ", self.said)
+        self.parley(0, "test finding.faults.json --threads 1 --budget 3")
+
     def test_only_a_posix_file_system_needs_the_sync_of_a_folder(self):
         line = "attack --virtual-time --node-count 1 --nemesis power --threads 1 --rate 15 --budget "
         self.describe(file_system="posix")
