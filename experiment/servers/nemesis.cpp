@@ -13,6 +13,7 @@ std::string describe_fault(const Fault& fault, const StruckFault& struck, bool h
   if (fault.kind == "delay" || fault.kind == "clock") text += fmt::format(" by {} s", fault.amount);
   if (fault.seconds > 0) text += fmt::format(" for {} s", fault.seconds);
   if (has_seen && fault.after == "send") text += ", just after a send";
+  if (has_seen && fault.after == "write") text += ", just before a write";
   if (has_seen && fault.after == "sync")
     text += fault.at_boot ? fmt::format(", in sync {} of its first start", fault.count) : ", during a sync";
   if (fault.kind == "power" && fault.amount > 0) text += fmt::format(", after the disk hung for {} s", fault.amount);
@@ -65,7 +66,9 @@ void Nemesis::act(Time now) {
 // A fault whose event does not come strikes all the same.
 void Nemesis::advance_stage(Time now) {
   const Fault& fault = plan_.faults[struck_.size()];
-  const Order watch = fault.after == "send" ? Order::kWatchSend : Order::kWatchSync;
+  const Order watch = fault.after == "send"    ? Order::kWatchSend
+                      : fault.after == "write" ? Order::kWatchWrite
+                                               : Order::kWatchSync;
   if (stage_ == Stage::kWaiting) {
     targets_ = resolve(fault.nodes);
     has_seen_ = false;

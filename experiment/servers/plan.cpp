@@ -18,7 +18,8 @@ constexpr struct {
   double one_link = 0.2;
   double after_send = 0.6;
   double in_sync = 0.6;
-  double disk_hangs = 0.6;  // while the node runs on, before a power cut
+  double disk_hangs = 0.6;      // while the node runs on, before a power cut
+  double between_writes = 0.5;  // of a kill or a pause
   double overlap = 0.15;
   double brief = 0.12;
   double lengthy = 0.12;
@@ -46,7 +47,8 @@ std::string obstacle_to(const std::string& kind, const Description& description,
   return is_known ? "" : "expected a kind of fault, or an action of the description";
 }
 
-Fault draw_fault(const std::string& kind, std::uint32_t nodes, Rng& rng) {
+Fault draw_fault(const std::string& kind, std::uint32_t nodes, bool is_virtual, Rng& rng) {
+  constexpr std::uint64_t kWritesOfRequests = 12;
   const auto any_node = [&] { return foreign::host_name(static_cast<std::uint32_t>(rng.below(nodes)), nodes); };
   Fault fault{kind, {nodes > 1 && rng.chance(kOdds.busiest) ? "busiest" : any_node()}};
   if (nodes > 3 && rng.chance(kOdds.larger_group)) fault.nodes.push_back(any_node());
@@ -60,6 +62,10 @@ Fault draw_fault(const std::string& kind, std::uint32_t nodes, Rng& rng) {
   if (kind == "reset" || std::ranges::count(kFaultKinds, kind) == 0) fault.seconds = 0;
   if (nodes > 1 && rng.chance(kOdds.after_send)) fault.after = "send";
   if (crashes(fault) && rng.chance(kOdds.in_sync)) fault.after = "sync";
+  if (is_virtual && (kind == "kill" || kind == "pause") && rng.chance(kOdds.between_writes)) {
+    fault.after = "write";
+    fault.count = 1 + static_cast<std::uint32_t>(rng.below(kWritesOfRequests));
+  }
   if (kind == "power" && rng.chance(kOdds.disk_hangs)) fault.amount = draw_seconds(rng, 0.05, 0.5);
   if (kind == "delay") fault.amount = draw_seconds(rng, 0.05, 1);
   if (kind == "clock") fault.amount = draw_one<double>(rng, {-100, -10, -1, 1, 10, 100});
@@ -86,7 +92,10 @@ Fault read_fault(const faults::Place& place, std::uint32_t nodes) {
   if (const auto given = place.find("wait")) fault.wait = given->number(-kHour, kHour);
   if (const auto given = place.find("seconds")) fault.seconds = given->number(0, kHour);
   if (const auto given = place.find("amount")) fault.amount = given->number(fault.kind == "clock" ? -kHour : 0, kHour);
-  if (const auto given = place.find("after")) fault.after = given->one_of({"send", "sync"}) == 0 ? "send" : "sync";
+  if (const auto given = place.find("after")) {
+    given->one_of({"send", "sync", "write"});
+    fault.after = given->text();
+  }
   if (const auto given = place.find("count")) fault.count = static_cast<std::uint32_t>(given->whole(1, 1'000'000));
   if (const auto given = place.find("at_boot")) fault.at_boot = given->flag();
   return fault;
@@ -120,7 +129,7 @@ Plan draw_plan(const Description& description, bool is_virtual, std::uint64_t se
   if (rng.chance(kOdds.one_kind)) kinds = {draw_one(rng, kinds)};
   for (std::uint32_t drawn = 0; drawn < settings.max_faults; ++drawn) {
     if (const std::string kind = draw_one(rng, kinds); kind != "boot") {
-      plan.faults.push_back(draw_fault(kind, settings.nodes, rng));
+      plan.faults.push_back(draw_fault(kind, settings.nodes, is_virtual, rng));
       plan.faults[0].wait = std::abs(plan.faults[0].wait);
     } else if (drawn == 0 && run > 0) {  // the first run shows whether the cluster starts at all
       const auto sync = 1 + static_cast<std::uint32_t>(rng.below(1 + rng.below(kSyncsOfBoot)));

@@ -20,7 +20,7 @@ struct Fault {
   double wait = 0;                     // after the previous fault has ended; negative to overlap it
   double seconds = 0;
   double amount = 0;       // of a delay or a clock's jump; before a power cut, how long the disk hangs
-  std::string after = {};  // send or sync: it also waits for so many of its first node's
+  std::string after = {};  // send, sync or write: it also waits for so many of its first node's
   std::uint32_t count = 1;
   bool at_boot = false;  // it does not wait until the cluster serves requests
 };

@@ -69,8 +69,9 @@ class Runner {
     if (std::ranges::count(run_.plan.faults, "power", &Fault::kind) > 0 &&
         (description_.has_journal || !testbed_.is_virtual))
       run_.notes.insert(
-          "power cuts keep changes of names in order, so a missing sync of a folder may go unnoticed; "
-          "\"file_system\": \"posix\" finds it in virtual time");
+          "power cuts keep changes of names in order and tear appends only at multiples of 512 bytes, so a missing "
+          "sync of a folder or a torn short record may go unnoticed; \"file_system\": \"posix\" is stricter in virtual "
+          "time");
     run_.history = workload_->history();
     run_.digest = fmt::format("{:016x}", digest_.value);
   }

@@ -33,8 +33,9 @@ enum class Order : std::uint8_t {
   kShiftClock,  // host, value
   kWatchSend,   // host, value: how many sends to other servers, or syncs, until kSeen; 0: none
   kWatchSync,
-  kFinish,      // ends all programs, and answers with kStopped, whose text is a digest of all traffic and files
-  kDropJournal  // host
+  kFinish,       // ends all programs, and answers with kStopped, whose text is a digest of all traffic and files
+  kDropJournal,  // host
+  kWatchWrite    // host, value: how many writes until kSeen. The last one is held back. Only in virtual time
 };
 
 enum class Report : std::uint8_t {

@@ -73,8 +73,8 @@ const std::map<int, Machine::Handler>& Machine::handlers() const {
     std::map<int, Handler> all = node_handlers();
     std::erase_if(all, [](const auto& entry) {
       const bool signals = entry.first == SYS_rt_sigqueueinfo || entry.first == SYS_rt_tgsigqueueinfo;
-      return entry.second == &Machine::on_path || entry.second == &Machine::on_status ||
-             entry.second == &Machine::on_epoll_control || (entry.second == &Machine::on_ids && !signals);
+      return entry.second == &Machine::on_path || entry.second == &Machine::on_epoll_control ||
+             (entry.second == &Machine::on_ids && !signals);
     });
     for (const int call : {SYS_getpid, SYS_gettid, SYS_getppid, SYS_fcntl, SYS_clock_getres}) all.erase(call);
     for (const int call : {SYS_bind, SYS_listen, SYS_connect, SYS_shutdown, SYS_getsockname, SYS_getpeername,
@@ -83,6 +83,7 @@ const std::map<int, Machine::Handler>& Machine::handlers() const {
     for (const int call :
          {SYS_setxattr, SYS_lsetxattr, SYS_fsetxattr, SYS_removexattr, SYS_lremovexattr, SYS_fremovexattr})
       all[call] = &Machine::on_extended_attributes;
+    all[SYS_ioctl] = &Machine::on_send_queue;
     all[SYS_socket] = &Machine::on_new_socket;
     all[SYS_signalfd] = all[SYS_signalfd4] = &Machine::on_signal_file;
     all[SYS_sysinfo] = &Machine::on_system_facts;
@@ -99,10 +100,12 @@ void Machine::on_call(Thread& thread) {
   if (found == handlers().end()) return;
   if (thread.call() == SYS_read || thread.call() == SYS_write) look_for_go(thread);
   if (host_ != nullptr && found->second != &Machine::on_open) thread.fifo_ends.clear();
-  if (thread.transferred > 0) thread.join_transfer();
+  thread.continues_transfer = thread.transferred > 0;
+  if (thread.continues_transfer) thread.join_transfer();
   const bool is_retry = std::exchange(thread.is_retrying, false);
   constexpr std::array kOnFiles{&Machine::on_write, &Machine::on_open, &Machine::on_names, &Machine::on_sync};
-  thread.owes_call = std::ranges::count(kOnFiles, found->second) > 0 && !is_retry && preempts(thread);
+  thread.owes_call = !is_retry && (naps_in_loop(thread, found->second) || awaits_fault(thread, found->second) ||
+                                   (std::ranges::count(kOnFiles, found->second) > 0 && preempts(thread)));
   if (thread.owes_call) return;
   handle_call(thread);
   if (thread.call() < 0 && thread.awaited == Awaited::kTurn && favoured_ == 0) preempts(thread);

@@ -179,7 +179,6 @@ bool Clock::is_spun_on() const {
 
 void Clock::note_wait() {
   constexpr std::int64_t kMostReadings = 500;
-  constexpr std::int64_t kMostShortcuts = 1000;
   image_->readings_left = kMostReadings;
   image_->shortcuts.calls_left = kMostShortcuts;
 }

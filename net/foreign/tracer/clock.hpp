@@ -28,13 +28,16 @@ struct Shortcuts {
   std::uint64_t socket_writes;  // these two since the tracer last took them
   std::uint64_t pipe_writes;
   std::array<char, 256> scratch;
+  std::uint64_t transfers;  // calls that have moved bytes; the tracer adds those that it sees
+  std::uint64_t polled_at;  // their number at the last poll
 };
 
 class Clock {
  public:
   static constexpr std::size_t kImageBytes = 8192;
   static constexpr std::size_t kShortcutOffset = 3072;
-  static constexpr int kInheritedAs = 250;  // the node's descriptor of the image
+  static constexpr std::int64_t kMostShortcuts = 1000;  // between two waits
+  static constexpr int kInheritedAs = 250;              // the node's descriptor of the image
 
   // `epoch` is the calendar time at which the monotonic clock shows 0.
   Clock(Nanos now, Nanos epoch);

@@ -42,6 +42,7 @@ void set_modified(const fs::path& file, timespec time) {
 std::map<std::string, std::string> user_attributes(const fs::path& path) {
   constexpr std::size_t kMostBytes = 1 << 16;  // xattr(7)
   std::map<std::string, std::string> found;
+  if (listxattr(path.c_str(), nullptr, 0) <= 0) return found;
   std::string names(kMostBytes, '\0');
   std::string value(kMostBytes, '\0');
   names.resize(static_cast<std::size_t>(std::max(listxattr(path.c_str(), names.data(), kMostBytes), 0L)));
@@ -118,6 +119,7 @@ Disk::Id Disk::adopt(const Path& path) {
   if (S_ISDIR(status.st_mode))
     for (const std::string& name : names_in(path)) inode.cached.names[name] = adopt(path / name);
   inode.durable = inode.cached;
+  if (!S_ISLNK(status.st_mode)) note_extended_attributes(path);
   if (const auto synced = outside_.extract(known->first); synced && synced.mapped() < inode.cached.contents.size) {
     inode.durable.contents.update({synced.mapped()});
     inode.unsynced = {inode.cached.contents};
@@ -159,12 +161,29 @@ void Disk::stamp(Id id, bool is_modified) {
 
 std::optional<timespec> Disk::show_times(struct stat& status) const {
   const auto found = ids_.find({status.st_dev, status.st_ino});
-  if (found == ids_.end()) return std::nullopt;
+  if (found == ids_.end()) return show_times_of_neighbour(status);
   const DiskModel::Attributes& attributes = model_.at(found->second).attributes;
   if (is_real(status.st_mtim)) status.st_mtim = attributes.modified;
   if (is_real(status.st_atim)) status.st_atim = status.st_mtim;
   status.st_ctim = attributes.changed;
   return attributes.born;
+}
+
+// Its changes are not followed, so each gets the date at which it is first seen.
+std::optional<timespec> Disk::show_times_of_neighbour(struct stat& status) const {
+  if (status.st_dev != own_device_) return std::nullopt;
+  auto& [real, shown] = neighbours_[status.st_ino];
+  if (real.tv_sec != status.st_ctim.tv_sec || real.tv_nsec != status.st_ctim.tv_nsec) shown = date_;
+  real = status.st_ctim;
+  for (timespec* time : {&status.st_atim, &status.st_mtim, &status.st_ctim})
+    if (is_real(*time)) *time = shown;
+  return shown;
+}
+
+void Disk::own_file_system() {
+  struct stat status {};
+  on_disk(stat(root_.c_str(), &status));
+  own_device_ = status.st_dev;
 }
 
 void Disk::end_event() {
@@ -245,7 +264,10 @@ void Disk::note_attributes(const Path& path) {
 }
 
 void Disk::note_extended_attributes(const Path& path) {
-  if (const Id id = id_of(path); id != DiskModel::kNone) extended_[id] = user_attributes(path);
+  const Id id = id_of(path);
+  if (id == DiskModel::kNone) return;
+  if (Extended found = user_attributes(path); !found.empty() || extended_.contains(id))
+    extended_[id] = std::move(found);
 }
 
 Disk::Extended Disk::extended_of(Id id) const {

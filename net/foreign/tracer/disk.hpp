@@ -37,6 +37,8 @@ class Disk {
   void set_date(Nanos date);
   // Replaces the times that the kernel took from the real clock. Returns the time of birth; none for a file elsewhere.
   std::optional<timespec> show_times(struct stat& status) const;
+  // The folder's file system was made for this run, so show_times() applies to its other files too.
+  void own_file_system();
 
   // These bytes and the size may have changed, at the calendar time `now`.
   void note_write(const Path& file, std::uint64_t begin, std::uint64_t end, Nanos now);
@@ -80,6 +82,7 @@ class Disk {
   Id adopt(const Path& path);
   void record(DiskModel::Change change);
   bool is_real(timespec time) const;
+  std::optional<timespec> show_times_of_neighbour(struct stat& status) const;
   void stamp(Id id, bool is_modified);
   int reader_of(Id id, int file);
   void record_write(Id id, int file, std::uint64_t begin, std::uint64_t end);
@@ -99,6 +102,8 @@ class Disk {
   std::map<Id, Descriptor> readers_;  // of files that were written lately
   std::map<Id, Extended> extended_;
   std::optional<std::vector<DiskModel::Sync>> begun_;  // within begin_syncs()
+  std::optional<dev_t> own_device_;
+  mutable std::map<ino_t, std::pair<timespec, timespec>> neighbours_;  // the real time of change, and the one shown
   Id next_id_ = DiskModel::kRoot + 1;
   timespec date_ = {};
   std::time_t began_ = 0;  // by the file system's clock

@@ -181,8 +181,8 @@ void DiskModel::cut_power(Rng& rng, bool orders_appends) {
     Contents& durable = inode.durable.contents;
     std::uint64_t earlier_size = durable.size;
     for (Contents& change : std::exchange(inode.unsynced, {})) {
-      earlier_size = durable.size;
-      if (tears && (!orders_appends || change.size <= earlier_size)) tear(change, durable, rng);
+      earlier_size = change.pages.empty() ? change.size : durable.size;  // a new size alone is atomic
+      if (tears && (!orders_appends || change.size <= durable.size)) tear(change, durable, rng);
       durable.update(change);
     }
     if (orders_appends && earlier_size < durable.size) {

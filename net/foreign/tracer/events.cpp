@@ -21,21 +21,26 @@ constexpr int kReturnStop = SIGTRAP | 0x80;
 
 void Machine::run(Thread& thread) {
   constexpr std::uint64_t kMostStops = 600'000;
+  const bool owes_call = std::exchange(thread.owes_call, false);
+  if (thread.awaited == Awaited::kOthers && thread.due <= clock_.now())  // SO_SNDTIMEO
+    thread.answer(thread.transferred > 0 ? static_cast<long>(std::exchange(thread.transferred, 0)) : -EAGAIN);
   thread.is_retrying = thread.awaited == Awaited::kOthers && handlers().contains(static_cast<int>(thread.call()));
   if (thread.awaited == Awaited::kOthers || thread.awaited == Awaited::kPreemption) {
     thread.end_wait();
     if (host_ != nullptr && !thread.fifo_ends.empty()) retry_fifo(thread);  // its open is not trapped
     if (thread.transferred > 0 && thread.is_signalled()) thread.transferred = 0;
     if (thread.transferred > 0) thread.repeat_transfer();
-    if (std::exchange(thread.owes_call, false)) handle_call(thread);
+    if (owes_call) handle_call(thread);
   } else {
     ++progress_;
     if (thread.was_ready) release(thread);
     if (thread.awaited != Awaited::kTurn) expire(thread);
+    if (thread.was_ready && owes_call) handle_call(thread);
   }
   for (ends_turn_ = false; thread.awaited == Awaited::kTurn && !awaits_disk(thread) && !ends_turn_;) {
     if (++stops_ > kMostStops)
       throw EnvironmentError("never waits: its threads made " + std::to_string(kMostStops) + " system calls in a row");
+    if (host_ != nullptr && host_->writes->left > 0) clock_.shortcuts().calls_left = 0;  // each must be counted
     thread.resume();
     if (const std::optional<int> status = await_stop(thread)) on_stop(thread, *status);
   }
@@ -134,13 +139,6 @@ void Machine::on_interrupt(Thread& thread) {
   if (has_timeout) thread.signal_due = std::min(earlier_due, clock_.now() + thread.get_time(thread.argument(2)));
   block(thread, was_attempt ? Awaited::kSignal : Awaited::kOthers, thread.signal_due, -EAGAIN);
   if (was_blocked) await_room(thread);
-}
-
-// Each attempt that blocks again costs a period of the watchdog. Linux wakes a writer when its file polls as writable.
-void Machine::await_room(Thread& thread) const {
-  constexpr std::array kWrites{SYS_write, SYS_writev, SYS_sendto, SYS_sendmsg};
-  if (host_ != nullptr && std::ranges::count(kWrites, thread.call()) > 0)
-    thread.watch(thread.borrow(thread.int_argument(0)), POLLOUT);
 }
 
 Thread& Machine::add_process(pid_t id) {

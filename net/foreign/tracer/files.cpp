@@ -26,6 +26,10 @@ std::pair<Word, Word> written_range(const Thread& thread, int file, Word count, 
   return {end - count, end};
 }
 
+int written_file(const Thread& thread) {
+  return thread.int_argument(thread.call() == SYS_copy_file_range || thread.call() == SYS_splice ? 2 : 0);
+}
+
 // Making a short write in the thread's place saves the stop at its return. None if the thread must make it itself.
 std::optional<long> write_for(const Thread& thread, int file) try {
   constexpr Word kMostBytes = 1 << 15;
@@ -95,6 +99,7 @@ void show_times(const Disk& disk, struct statx& extended) {
   status.st_ino = extended.stx_ino;
   status.st_atim = {extended.stx_atime.tv_sec, extended.stx_atime.tv_nsec};
   status.st_mtim = {extended.stx_mtime.tv_sec, extended.stx_mtime.tv_nsec};
+  status.st_ctim = {extended.stx_ctime.tv_sec, extended.stx_ctime.tv_nsec};
   const std::optional<timespec> born = disk.show_times(status);
   if (!born) return;
   const auto stamp = [](timespec time) { return statx_timestamp{time.tv_sec, static_cast<unsigned>(time.tv_nsec), 0}; };
@@ -161,9 +166,24 @@ bool Machine::awaits_disk(Thread& thread) {
   return false;
 }
 
+// A fault may be waiting to strike before a send or a change to the disk. The thread then outwaits this step.
+bool Machine::awaits_fault(Thread& thread, Handler handler) {
+  if (host_ == nullptr || host_->writes->left == 0) return false;
+  if (handler == &Machine::on_write) {
+    const Descriptor file = thread.borrow(written_file(thread));
+    struct stat status {};
+    if (fstat(file.get(), &status) != 0 || (!S_ISSOCK(status.st_mode) && !disk_->holds(file.get()))) return false;
+  } else if (handler != &Machine::on_open && handler != &Machine::on_names) {
+    return false;
+  }
+  host_->writes->note();
+  if (host_->writes->left == 0) preempt(thread, kLongestStep + kMillisecond);
+  return host_->writes->left == 0;
+}
+
 void Machine::on_write(Thread& thread) {
   if (disk_ == nullptr) return;
-  const int number = thread.int_argument(thread.call() == SYS_copy_file_range || thread.call() == SYS_splice ? 2 : 0);
+  const int number = written_file(thread);
   if (thread.call() == SYS_write && thread.argument(2) == sizeof(Word) && is_timer_file(thread, number))
     return thread.answer(-EINVAL);
   watch_send_timeout(thread, number);
@@ -252,7 +272,7 @@ void Machine::on_extended_attributes(Thread& thread) {
 // No call can set a file's time of change, so the result is corrected instead.
 void Machine::on_status(Thread& thread) {
   const long call = thread.call();
-  if (call != SYS_fstat) on_path(thread);
+  if (call != SYS_fstat && host_ == nullptr) on_path(thread);
   if (disk_ == nullptr) return;
   const Word address = thread.argument(call == SYS_statx ? 4 : call == SYS_newfstatat ? 2 : 1);
   thread.on_return.emplace_back([this, &thread, call, address](long result) {

@@ -21,6 +21,8 @@ struct Host {
   Nanos disk_stalled_until = 0;
   bool uses_udp = false;
   bool has_journal = true;
+  bool has_servers = true;
+  Watch* writes = nullptr;
 };
 
 }  // namespace parley::tracer

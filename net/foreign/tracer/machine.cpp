@@ -41,7 +41,8 @@ Machine::Machine(char* const* command, std::uint64_t seed, Nanos now, Disk* disk
   sigaction(SIGALRM, &interrupts, nullptr);
   if (host != nullptr) clock_.export_for_servers();
   std::vector<int> trapped;
-  for (const auto& [call, handler] : handlers()) trapped.push_back(call);
+  for (const auto& [call, handler] : handlers())  // the times of a client's files do not matter
+    if (host == nullptr || host->has_servers || handler != &Machine::on_status) trapped.push_back(call);
   node_ = launch(command, trapped, clock_, host == nullptr ? nullptr : host->enter);
   const pid_t parent = identify(getpid()).shown;
   add_process(node_.pid).parent = parent;
@@ -104,10 +105,12 @@ void Machine::settle() {
   std::optional<WatchdogTimer> timer;
   if (host_ == nullptr) timer.emplace();
   Nanos last = clock_.now() + kMillisecond;
-  const Nanos latest = clock_.now() + 4 * kMillisecond;
+  const Nanos latest = clock_.now() + kLongestStep;
   // Seeded anew, so that leaving out one input does not reorder the threads ever after.
   order_ = Rng::stream(seed_, clock_.now() / kMillisecond);
   stops_ = 0;
+  for (Thread& thread : threads_)
+    if (thread.awaited != Awaited::kPreemption) thread.vain_calls = 0;
   if (disk_ != nullptr) disk_->set_date(clock_.date());
   // Most steps of a server's program only find that nothing has come for it.
   for (bool has_run = host_ == nullptr; !exit_status_;) {

@@ -35,6 +35,8 @@ class Machine {
   // Skips to `time`, as after a pause, and runs until all threads wait. Returns whether any had something to do.
   bool wake_at(Nanos time, std::string_view input);
   void shift_date(std::int64_t nanoseconds) { clock_.shift_date(nanoseconds); }
+  // Fails the calls that a stop signal and SIGCONT would.
+  void interrupt_as_after_stop();
   Nanos next_due() const;
   // Standard output, until the caller removes it. Standard error is passed on, or with a host kept likewise.
   std::string& output() { return output_; }
@@ -48,6 +50,8 @@ class Machine {
 
  private:
   using Handler = void (Machine::*)(Thread&);
+
+  static constexpr Nanos kLongestStep = 4 * kMillisecond;
 
   // An interval timer, a POSIX timer or a timerfd.
   struct Alarm {
@@ -109,7 +113,6 @@ class Machine {
   void look_after(Thread& thread, std::optional<double>& cpu_before);
   void on_stop(Thread& thread, int status);
   void on_interrupt(Thread& thread);
-  void await_room(Thread& thread) const;
   void on_clone(Thread& parent, bool is_vfork);
   void on_exec(Thread& thread);
   void on_other(pid_t id, int status);
@@ -143,6 +146,8 @@ class Machine {
   void connect_socket(Thread& thread, Socket& socket, Descriptor file);
   bool read_socket(Thread& thread, Socket& socket, int file);
   void write_socket(Thread& thread, Socket& socket, Descriptor file);
+  void await_room(Thread& thread) const;
+  void on_send_queue(Thread& thread);
 
   // breakpoints.cpp
   void find_breakpoints(const Thread& thread);
@@ -184,6 +189,10 @@ class Machine {
   void note_write(Thread& thread, int file, long count);
   void sync(Thread& thread, const std::function<void()>& note);
   bool awaits_disk(Thread& thread);
+  bool awaits_fault(Thread& thread, Handler handler);
+
+  // busy_loops.cpp
+  bool naps_in_loop(Thread& thread, Handler handler);
 
   // waits.cpp
   void block(Thread& thread, Awaited awaited, Nanos due, long result_when_due = 0);

@@ -7,7 +7,7 @@
 //   - a read of a regular file;
 //   - a read of a socket or pipe that polls as readable and nothing else, or as nothing and does not block;
 //   - a write to one that polls as writable and nothing else, if it is short or does not block;
-//   - a poll of one that is ready.
+//   - a poll of one that is ready, if bytes have moved since the last such poll.
 // A modelled socket that is fresh, has failed or was closed by its peer polls as hung up, and one that is connecting
 // or congested as not writable. The layout of the data is that of Shortcuts in clock.hpp.
 asm(R"(
@@ -16,6 +16,8 @@ asm(R"(
   .set .Lsocket_writes, .Lcalls_left+8
   .set .Lpipe_writes, .Lcalls_left+16
   .set .Lscratch, .Lcalls_left+24
+  .set .Ltransfers, .Lscratch+256
+  .set .Lpolled_at, .Ltransfers+8
 kShortcutCode:              # long (int file, void* data, size_t size, int flags, long call); -ENOSYS declines
   push %rdx
   push %rsi
@@ -77,12 +79,19 @@ kShortcutCode:              # long (int file, void* data, size_t size, int flags
   mov %r8d, %eax
   xor %r8d, %r8d            # no address
   syscall
-  cmp $-22, %rax            # EINVAL has no effect, and is not what TCP says to a read of a listener
+  test %rax, %rax
+  jle 7f
+  incq .Ltransfers(%rip)
+7:cmp $-22, %rax            # EINVAL has no effect, and is not what TCP says to a read of a listener
   jne 5f
   mov $-38, %rax
 5:xor %r9d, %r9d            # the next call would pass too
   ret
 .Lpoll:
+  mov .Ltransfers(%rip), %rax
+  cmp %rax, .Lpolled_at(%rip)
+  je .Ldecline
+  mov %rax, .Lpolled_at(%rip)
   mov 8(%rsp), %rsi
   call .Lpoll_one
   cmp $1, %rax

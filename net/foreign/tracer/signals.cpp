@@ -71,6 +71,16 @@ void Machine::note_signals() {
   }
 }
 
+// signal(7): waits of epoll, and those on a socket with a timeout.
+void Machine::interrupt_as_after_stop() {
+  for (Thread& thread : threads_) {
+    if (thread.awaited != Awaited::kFiles || thread.idle_polls > 0) continue;
+    const Handler handler = handlers().at(static_cast<int>(thread.call()));
+    const bool is_timed = thread.due != kForever && (handler == &Machine::on_read || handler == &Machine::on_write);
+    if (handler == &Machine::on_epoll || is_timed) thread.answer(-EINTR);
+  }
+}
+
 void Machine::on_signal_wait(Thread& thread) {
   const long call = thread.call();
   if (call == SYS_wait4 && host_ != nullptr && !has_forked_) return thread.answer(-ECHILD);

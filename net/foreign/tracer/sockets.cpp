@@ -1,5 +1,7 @@
 // Calls on sockets. A server's TCP goes to the model in tcp.hpp. UDP has no timers, so the kernel's own is used.
+#include <algorithm>
 #include <fcntl.h>
+#include <linux/fs.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/ioctl.h>
@@ -30,6 +32,12 @@ bool may_block(const Thread& thread, int file) {
 void change_result(Thread& thread, long result) {
   thread.registers.rax = static_cast<Word>(result);
   thread.store_registers();
+}
+
+void fail_write(Thread& thread, int error) {
+  if (error == EPIPE && (thread.message_flags() & MSG_NOSIGNAL) == 0)
+    tgkill(thread.process.real, thread.self.real, SIGPIPE);  // send(2)
+  thread.answer(-error);
 }
 
 Endpoint get_endpoint(const Thread& thread) {
@@ -212,7 +220,10 @@ bool Machine::read_socket(Thread& thread, Socket& socket, int file) {
     });
     return blocks && socket.state == Socket::State::kListening;
   }
-  if ((thread.message_flags() & MSG_ERRQUEUE) != 0) return thread.answer(-EAGAIN), false;
+  const int flags = thread.message_flags();
+  if ((flags & MSG_TRUNC) != 0 || ((flags & MSG_PEEK) != 0 && (flags & MSG_WAITALL) != 0))
+    throw Unmodelled("recv on TCP with MSG_TRUNC, or with both MSG_PEEK and MSG_WAITALL");
+  if ((flags & MSG_ERRQUEUE) != 0) return thread.answer(-EAGAIN), false;
   if (socket.state == Socket::State::kFresh || socket.state == Socket::State::kListening)
     return thread.answer(-ENOTCONN), false;
   const Word name_size = call == SYS_recvmsg ? thread.argument(1) + offsetof(msghdr, msg_namelen)
@@ -232,13 +243,42 @@ void Machine::write_socket(Thread& thread, Socket& socket, Descriptor file) {
   constexpr unsigned kWritesPerBuffer = 32;  // each takes most of a KiB in a Unix socket, however short it is
   if ((thread.message_flags() & (MSG_OOB | MSG_FASTOPEN)) != 0) throw Unmodelled("send with MSG_OOB or MSG_FASTOPEN");
   if (thread.call() == SYS_sendto && thread.argument(4) != 0) throw Unmodelled("sendto with an address on TCP");
-  if (socket.error != 0) return thread.answer(-take_error(socket, file.get()));
-  if (socket.state == Socket::State::kFresh || socket.state == Socket::State::kListening) return thread.answer(-EPIPE);
+  // A write that has sent something returns that, and leaves the error to the next call.
+  if (socket.error != 0 && thread.continues_transfer) return thread.answer(0);
+  if (socket.error != 0) return fail_write(thread, take_error(socket, file.get()));
+  if (socket.state == Socket::State::kFresh || socket.state == Socket::State::kListening)
+    return fail_write(thread, EPIPE);
   if (++socket.unread_writes + clock_.shortcuts().socket_writes > kWritesPerBuffer) collect_sends();
   if (socket.state != Socket::State::kConnecting && !socket.is_congested()) return;
   if (!may_block(thread, file.get())) return socket.is_congested() ? void() : thread.answer(-EAGAIN);
   thread.watch(std::move(file), POLLOUT);
+  if (thread.has_ready_file()) return thread.end_wait();
   block(thread, Awaited::kFiles, send_deadline(socket, clock_.now()), -EAGAIN);
+  thread.owes_call = true;  // the connection may fail meanwhile
+}
+
+// Each attempt that blocks again costs a period of the watchdog. Linux wakes a writer when its file polls as writable.
+void Machine::await_room(Thread& thread) const {
+  constexpr std::array kWrites{SYS_write, SYS_writev, SYS_sendto, SYS_sendmsg};
+  if (host_ == nullptr || std::ranges::count(kWrites, thread.call()) == 0) return;
+  Descriptor file = thread.borrow(thread.int_argument(0));
+  struct stat status {};
+  fstat(file.get(), &status);
+  if (const Socket* socket = socket_of(status)) thread.due = send_deadline(*socket, clock_.now());
+  thread.watch(std::move(file), POLLOUT);
+}
+
+// SIOCOUTQ and SIOCOUTQNSD. Bytes count as acknowledged when they arrive.
+void Machine::on_send_queue(Thread& thread) {
+  if (thread.int_argument(1) == FICLONE) return on_write(thread);
+  struct stat status {};
+  fstat(thread.borrow(thread.int_argument(0)).get(), &status);
+  const Socket* const socket = socket_of(status);
+  if (socket == nullptr) return;
+  if (socket->state == Socket::State::kListening) return thread.answer(-EINVAL);
+  collect_sends();
+  thread.put(thread.argument(2), static_cast<int>(socket->outgoing_bytes));
+  thread.answer(0);
 }
 
 }  // namespace parley::tracer

@@ -1,6 +1,7 @@
 // A server's thread that spins until another acts makes no call at which the tracer could switch. The watchdog stops
 // it, and it is stepped for a while. If it keeps reaching a PAUSE with the same registers, the moment of that stop has
 // changed nothing, and the PAUSE becomes a breakpoint at which threads wait from then on.
+#include <algorithm>
 #include <cstring>
 #include <sys/ptrace.h>
 
@@ -12,6 +13,14 @@ namespace {
 constexpr long kPause = 0x90f3;
 constexpr long kInt3AndNop = 0x90cc;
 constexpr int kMostSpins = 20;  // without such a PAUSE
+
+bool repeats_at_pause(const Thread& thread, Thread::Suspicion& seen) {
+  constexpr int kRounds = 4;  // a counter in memory changes the parity flag within as many
+  const bool is_same = std::memcmp(&seen.at_pause, &thread.registers, sizeof thread.registers) == 0;
+  seen.rounds = is_same ? std::min(seen.rounds + 1, kRounds) : 0;
+  seen.at_pause = thread.registers;
+  return seen.rounds == kRounds;
+}
 
 }  // namespace
 
@@ -29,17 +38,11 @@ bool Machine::interrupts_spin(Thread& thread, double cpu_seconds) {
 // After the interrupt, and after each step.
 void Machine::follow_spin(Thread& thread) {
   constexpr int kMostSteps = 200;
-  constexpr int kRounds = 4;  // a counter in memory changes the parity flag within as many
   constexpr Nanos kSpinNap = 20 * kMillisecond;
   Thread::Suspicion& suspicion = *thread.suspicion;
   thread.load_registers();
   const long code = ptrace(PTRACE_PEEKTEXT, thread.self.real, thread.registers.rip, nullptr);
-  if ((code & 0xffff) == kPause) {
-    const bool is_same = std::memcmp(&suspicion.at_pause, &thread.registers, sizeof thread.registers) == 0;
-    suspicion.rounds = is_same ? suspicion.rounds + 1 : 0;
-    suspicion.at_pause = thread.registers;
-  }
-  if (suspicion.rounds == kRounds) {
+  if ((code & 0xffff) == kPause && repeats_at_pause(thread, suspicion)) {
     ptrace(PTRACE_POKETEXT, thread.self.real, thread.registers.rip, (code & ~0xffffL) | kInt3AndNop);
     pauses_.insert(thread.registers.rip);
   } else if (++suspicion.steps < kMostSteps && thread.call() < 0 && !thread.is_at_trapped_instruction()) {
@@ -66,7 +69,11 @@ bool Machine::on_spin_stop(Thread& thread, int status) {
   if (!is_trap || pauses_.empty()) return false;
   thread.load_registers();
   if (!pauses_.contains(thread.registers.rip - 1)) return false;
-  return idle(thread, Awaited::kPreemption, 0), true;
+  // Other callers may only pause a number of times, and then their registers change.
+  constexpr int kLongestDelay = 1024;
+  if (repeats_at_pause(thread, thread.pausing) || ++thread.pausing.steps % kLongestDelay == 0)
+    idle(thread, Awaited::kPreemption, 0);
+  return true;
 }
 
 }  // namespace parley::tracer

@@ -186,6 +186,8 @@ Socket& Tcp::accept(Socket& listener, int file) {
   fix_buffer(file);
   Socket* const socket = by_inode_[inode_of(file)] = listener.unaccepted.at(0);
   listener.unaccepted.pop_front();
+  if (const auto timeout = socket->options.find({SOL_SOCKET, SO_RCVTIMEO}); timeout != socket->options.end())
+    setsockopt(file, SOL_SOCKET, SO_RCVTIMEO, timeout->second.data(), static_cast<socklen_t>(timeout->second.size()));
   return *socket;
 }
 

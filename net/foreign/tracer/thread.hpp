@@ -77,6 +77,10 @@ struct Thread {
   bool owes_call = false;        // it was preempted before its call was handled
   std::optional<Suspicion> suspicion = {};
   bool was_suspected = false;  // in vain, since its last stop
+  Suspicion pausing = {};      // at a PAUSE that has become a breakpoint
+  unsigned vain_calls = 0;
+  std::uint64_t transfers = 0;  // of its program, at its last call
+  bool continues_transfer = false;
   bool is_syncing = false;
   Nanos sync_due = 0;  // unless the disk stalls
   std::vector<DiskModel::Sync> syncs = {};

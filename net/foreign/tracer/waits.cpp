@@ -79,6 +79,9 @@ void Machine::block(Thread& thread, Awaited awaited, Nanos due, long result_when
   thread.result_when_due = result_when_due;
   thread.since = progress_;
   thread.idle_polls = 0;
+  constexpr std::int64_t kShortcutsPerStop = 8;  // in cost, so that a program that never waits is noticed as soon
+  const std::int64_t shortcuts = Clock::kMostShortcuts - std::max(clock_.shortcuts().calls_left, 0L);
+  stops_ += static_cast<std::uint64_t>(shortcuts / kShortcutsPerStop);
   clock_.note_wait();
 }
 

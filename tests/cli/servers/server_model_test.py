@@ -21,8 +21,9 @@ class Model(Case):
             self.play(0, mode, fault("reset"), recovery_time=300)
             results.append([line[23:] for line in self.read("out/replay.log").splitlines() if " result " in line])
         self.assertEqual(*results)
-        self.assertEqual(results[0][200:], ["result True ECONNRESET"])
-        for error in ("EAGAIN", "EPIPE", "ENOTCONN", "ECONNREFUSED", "EADDRINUSE"):
+        self.assertEqual(results[0][200], "result True ECONNRESET")
+        self.assertEqual(results[0][201:], ["result True ECONNRESET EPIPE+SIGPIPE EAGAIN True True"])
+        for error in ("EAGAIN", "EPIPE;", "EPIPE+SIGPIPE", "ENOTCONN", "ECONNREFUSED", "EADDRINUSE"):
             self.assertIn(error, "".join(results[0]))
 
     def test_each_fault_has_its_effect(self):
@@ -61,7 +62,20 @@ class Model(Case):
     def test_extended_attributes_survive_a_power_cut(self):
         self.describe(witness("attributes"))
         for mode in MODES:
-            self.assertEqual(self.play(0, mode, fault("power", wait=1)), {"n0 user.kept b'a\\x00b'"})
+            self.assertEqual(self.play(0, mode, fault("power", wait=1)), {"n0 user.kept b'a\\x00b' b'c'"})
+
+    def test_a_power_cut_keeps_the_old_size_or_the_new(self):
+        self.describe(witness("resize"), actions={"go": "touch go"})
+        self.assertEqual(self.play(0, "virtual", fault("go", 1), fault("power")), {"n0 sizes 0 100000"})
+
+    def test_times_of_files_follow_the_clock(self):
+        self.describe(witness("ages"))
+        self.assertEqual(self.play(0, "virtual", fault("power", 3, wait=2)), {"n0 ages 0", "n0 ages 0 5"})
+
+    def test_a_pause_interrupts_the_calls_that_a_stop_signal_does(self):
+        self.describe(witness("interrupted"), warm_up=1)
+        for mode in MODES:
+            self.assertEqual(self.play(0, mode, fault("pause", 0.5)), {"n0 EINTR epoll", "n0 EINTR timed"})
 
     def test_a_partition_of_all_cuts_every_link(self):
         self.describe(witness("faults"), warm_up=1)
@@ -93,7 +107,7 @@ class Model(Case):
         self.play(0, "virtual", fault("reset"))
 
     def test_a_spinning_thread_lets_others_run(self):
-        for mode, seen in (("spin", "n0 locked 0"), ("spin_without_pause", "n0 flag 1")):
+        for mode, seen in (("spin", "n0 locked 0"), ("spin_without_pause", "n0 flag 1"), ("delay", "n0 brief True")):
             self.describe(witness(mode))
             self.assertEqual(self.play(0, "virtual", fault("reset", wait=1)), {seen})
 
@@ -101,6 +115,10 @@ class Model(Case):
         self.describe(witness("pipes"))
         for mode in MODES:
             self.assertEqual(self.play(0, mode, fault("reset", wait=1)), {"n0 read text", "n0 polled"})
+
+    def test_a_loop_on_a_socket_lets_time_pass(self):
+        self.describe(witness("loops"))
+        self.assertEqual(self.play(0, "virtual", fault("reset", wait=1)), {"n0 left poll", "n0 left recv", "n0 left end"})
 
     def test_an_action_can_signal_its_server(self):
         self.describe(witness("reload"), actions={"reload": "sh -c 'kill -HUP $(cat pid)'"}, warm_up=1)

@@ -90,9 +90,18 @@ class Verdicts(Case):
         server.write_text(server.read_text().replace('os.fsync(os.open(".", os.O_RDONLY))', ""))
         self.describe()
         self.parley(0, line + "4")
-        self.assertIn("sync of a folder may go unnoticed", self.said)
+        self.assertIn("sync of a folder", self.said)
         self.describe(file_system="posix")
         self.parley(1, line + "30")
+
+    def test_a_kill_falls_between_two_writes(self):
+        server, line = self.folder / "server.py", "attack --virtual-time --node-count 1 --nemesis kill --budget 12"
+        correct = server.read_text()
+        for second, status in (("log.write(line)", 0), ("log.truncate(0); log.write(whole)", 1)):
+            text = correct.replace("log.write(line)", f"whole += line; {second}")
+            server.write_text(text.replace("    key, *written =", "    global whole\n    key, *written ="))
+            self.parley(status, line)
+        self.assertIn("just before a write", self.said)
 
     def test_sets_and_locks(self):
         methods = """

@@ -1,17 +1,34 @@
 """Prints the results of generated sequences of socket calls on loopback, one sequence a line."""
 
 import errno
+import fcntl
 import os
 import random
 import select
+import signal
 import socket
 import struct
 import sys
+import termios
 import threading
 import time
 import zlib
 
 SOL = socket.SOL_SOCKET
+BRIEF = struct.pack("ll", 0, 50_000)
+signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGPIPE])
+
+
+def failure(error):
+    has_signal = signal.SIGPIPE in signal.sigpending() and signal.sigwait([signal.SIGPIPE])
+    return errno.errorcode[error.errno] + "+SIGPIPE" * bool(has_signal)
+
+
+def outcome(call, *arguments):
+    try:
+        return call(*arguments)
+    except OSError as error:
+        return failure(error)
 
 
 class Sequence:
@@ -56,7 +73,7 @@ class Sequence:
         self.listeners.pop().close()
 
     def send(self, end):
-        return end.send(self.rng.randbytes(self.rng.choice([1, 10, 3000])))
+        return end.send(self.rng.randbytes(self.rng.choice([1, 10, 3000])), self.rng.choice([0, socket.MSG_NOSIGNAL]))
 
     def receive(self, end):
         data, address = end.recvfrom(self.rng.choice([4, 9999]), self.rng.choice([0, 0, socket.MSG_PEEK]))
@@ -110,7 +127,7 @@ class Sequence:
         except IndexError:
             return "-"
         except OSError as error:
-            return f"{name}={errno.errorcode[error.errno]}"
+            return f"{name}={failure(error)}"
         finally:
             time.sleep(0.001)
 
@@ -135,12 +152,36 @@ def blocking_read_is_reset():
     listener = socket.create_server(("127.0.0.1", 0))
     reader = socket.create_connection(listener.getsockname())
     threading.Timer(0.01, listener.close).start()
-    try:
-        return reader.recv(1)
-    except OSError as error:
-        return errno.errorcode[error.errno]
+    return outcome(reader.recv, 1)
+
+
+def blocking_write_is_reset():
+    """The first write returns what it has sent, and the next one the error."""
+    listener = socket.create_server(("127.0.0.1", 0))
+    writer = socket.create_connection(listener.getsockname())
+    threading.Timer(0.5, listener.close).start()
+    return 0 < writer.send(bytes(64 << 20)) < 64 << 20, outcome(writer.send, b"x"), outcome(writer.send, b"x")
+
+
+def timeouts():
+    """An accepted socket has those of its listener."""
+    listener = socket.create_server(("127.0.0.1", 0))
+    for option in (socket.SO_RCVTIMEO, socket.SO_SNDTIMEO):
+        listener.setsockopt(SOL, option, BRIEF)
+    with socket.create_connection(listener.getsockname()):
+        end = listener.accept()[0]
+        return outcome(end.recv, 1), 0 < end.send(bytes(64 << 20)) < 64 << 20
+
+
+def send_queue_empties():
+    listener = socket.create_server(("127.0.0.1", 0))
+    writer = socket.create_connection(listener.getsockname())
+    writer.send(b"abc")
+    time.sleep(0.5)
+    return fcntl.ioctl(writer, termios.TIOCOUTQ, b"1234") == bytes(4)
 
 
 for number in range(int(sys.argv[1])):
     print("result", number, Sequence(number).run())
 print("result", blocking_transfer(), blocking_read_is_reset())
+print("result", *blocking_write_is_reset(), *timeouts(), send_queue_empties())

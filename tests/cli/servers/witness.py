@@ -13,7 +13,7 @@ import time
 from pathlib import Path
 
 mode, host, peer = sys.argv[1:4]
-libc = ctypes.CDLL(None)
+libc = ctypes.CDLL(None, use_errno=True)
 is_restart = Path("born").exists()
 Path("born").touch()
 
@@ -98,10 +98,54 @@ def write_through():
 
 def attributes():
     if is_restart:
-        return say(*os.listxattr("born"), os.getxattr("born", "user.kept"))
+        return say(*os.listxattr("born"), os.getxattr("born", "user.kept"), os.getxattr("linked", "user.early"))
     for name in ("user.kept", "user.removed"):
         os.setxattr("born", name, b"a\0b")
     os.removexattr(os.open("born", os.O_RDONLY), "user.removed")
+    unnamed = os.open(".", os.O_TMPFILE | os.O_WRONLY)
+    os.setxattr(unnamed, "user.early", b"c")
+    os.link(f"/proc/self/fd/{unnamed}", "linked", dst_dir_fd=os.open(".", os.O_RDONLY))
+    os.sync()
+
+
+def resize():
+    files = [Path(f"table{number}") for number in range(30)]
+    if is_restart:
+        return say("sizes", *sorted({file.stat().st_size for file in files}))
+    for file in files:
+        file.touch()
+    while not Path("go").exists():
+        time.sleep(0.02)
+    for file in files:
+        os.truncate(file, 100_000)
+
+
+def ages():
+    """Of two folders that the first life has made, and of a file that each life makes."""
+    Path("/tmp/file").write_text("")
+    Path("folder/inner").mkdir(parents=True, exist_ok=True)
+    found = [os.stat(name) for name in ("folder", "folder/inner", "/tmp/file")]
+    say("ages", *sorted({round(time.time() - at) for one in found for at in (one.st_mtime, one.st_ctime)}))
+
+
+def connected():
+    listener = socket.create_server((host, 0))
+    return socket.create_connection(listener.getsockname()), listener.accept()[0]
+
+
+def interrupted():
+    def wait(name, function, *arguments):
+        say("EINTR" if function(*arguments) < 0 and ctypes.get_errno() == errno.EINTR else "returned", name)
+
+    room, (timed, untimed) = ctypes.create_string_buffer(64), connected()
+    timed.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, (900).to_bytes(16, "little"))
+    for call in (
+        ("epoll", libc.epoll_wait, libc.epoll_create1(0), room, 1, -1),
+        ("poll", libc.poll, None, 0, 900_000),
+        ("timed", libc.read, timed.detach(), room, 1),
+        ("untimed", libc.read, untimed.detach(), room, 1),
+    ):
+        threading.Thread(target=wait, args=call).start()
 
 
 def sandbox():
@@ -158,13 +202,47 @@ def spin():
     say("locked", result)
 
 
-def spin_without_pause():
+def compiled(text):
+    """A function of one pointer, from its machine code."""
     code = mmap.mmap(-1, 4096, prot=mmap.PROT_READ | mmap.PROT_WRITE | mmap.PROT_EXEC)
-    code.write(bytes.fromhex("8b07 85c0 74fa c3"))  # returns the int at its argument, once that is not 0
+    code.write(bytes.fromhex(text))
+    function = ctypes.CFUNCTYPE(ctypes.c_int, ctypes.c_void_p)(ctypes.addressof(ctypes.c_char.from_buffer(code)))
+    function.code = code
+    return function
+
+
+def spin_without_pause():
+    loop = compiled("8b07 85c0 74fa c3")  # returns the int at its argument, once that is not 0
     flag = ctypes.c_int()
     threading.Timer(0.005, setattr, [flag, "value", 1]).start()
-    loop = ctypes.CFUNCTYPE(ctypes.c_int, ctypes.c_void_p)(ctypes.addressof(ctypes.c_char.from_buffer(code)))
     say("flag", loop(ctypes.byref(flag)))
+
+
+def delay():
+    """One PAUSE serves a spin, and then a delay of 1,000 rounds."""
+    loop = compiled("31c0 f390 0307 3de8030000 7cf5 c3")  # adds the int at its argument until the sum is 1,000
+    step = ctypes.c_int()
+    threading.Timer(0.005, setattr, [step, "value", 1000]).start()
+    loop(ctypes.byref(step))
+    began, step.value = time.monotonic(), 1
+    loop(ctypes.byref(step))
+    say("brief", time.monotonic() - began < 0.1)
+
+
+def loops():
+    (empty, _open), (ended, closed) = connected(), connected()
+    closed.close()
+    poller, room = select.poll(), ctypes.create_string_buffer(9)
+    poller.register(empty, select.POLLIN | select.POLLOUT)
+    for name, step in (
+        ("poll", poller.poll),
+        ("recv", lambda: libc.recv(empty.fileno(), room, 9, socket.MSG_DONTWAIT)),
+        ("end", lambda: ended.recv(9)),
+    ):
+        (timer := threading.Timer(0.05, list)).start()
+        while not timer.finished.is_set():
+            step()
+        say("left", name)
 
 
 def pipes():

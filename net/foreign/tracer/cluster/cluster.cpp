@@ -20,6 +20,7 @@ Cluster::Cluster(const SandboxOptions& options)
       links_(servers_ + 1, options.seed),
       packets_(links_),
       pauses_(servers_ + 1),
+      writes_(servers_ + 1),
       syncs_(servers_ + 1) {}
 
 void Cluster::obey(const foreign::Frame<Order>& order) {
@@ -69,6 +70,7 @@ void Cluster::change(Order order, std::uint32_t host, std::int64_t value) {
   if (order == Order::kCutPower) end.has_power = false;
   if (order == Order::kWatchSend) end.sends = {value};
   if (order == Order::kWatchSync) syncs_[host] = {value};
+  if (order == Order::kWatchWrite) writes_[host] = {value};
 }
 
 void Cluster::run(Nanos until) {
@@ -76,7 +78,7 @@ void Cluster::run(Nanos until) {
   do {
     advance(until);
     for (std::uint32_t host = 0; host < servers_; ++host)
-      for (Watch* watch : {&links_.ends[host].sends, &syncs_[host]})
+      for (Watch* watch : {&links_.ends[host].sends, &syncs_[host], &writes_[host]})
         if (std::exchange(watch->has_seen, false)) report(Report::kSeen, host);
   } while (!must_stop_ && now_ < until && reports_.size() < kMostReportBytes);
   std::string sent;

@@ -49,6 +49,7 @@ class Cluster {
   Links links_;
   PacketSwitch packets_;
   std::vector<int> pauses_;  // by host
+  std::vector<Watch> writes_;
   Nanos now_ = kBeginning;
   std::uint32_t active_ = 0;
 

@@ -14,10 +14,14 @@ class VirtualCluster : public Cluster {
     struct sigaction interrupts {};
     interrupts.sa_handler = [](int) {};
     sigaction(SIGALRM, &interrupts, nullptr);
-    for (std::uint32_t host = 0; host <= servers_; ++host)
+    for (std::uint32_t host = 0; host <= servers_; ++host) {
       sites_.push_back(
           {{host, &tcp_, [this, host] { enter(host); }, [this, host] { return begin_sync(host); }, &fix_process_facts},
            Disk(foreign::host_folder(host))});
+      sites_.back().host.has_servers = host < servers_;
+      sites_.back().host.writes = &writes_[host];
+      sites_.back().disk.own_file_system();
+    }
   }
 
  private:
@@ -91,6 +95,10 @@ class VirtualCluster : public Cluster {
     if (order == Order::kJoin || order == Order::kDeafen) tcp_.retransmit(now_);
     if (order == Order::kReset) tcp_.reset_connections(host, now_);
     if (order == Order::kStallDisk) site.host.disk_stalled_until = kBeginning + static_cast<Nanos>(value);
+    if (order == Order::kResume && pauses_[host] == 0) {
+      for (Machine* machine : site.host.machines) machine->interrupt_as_after_stop();
+      links_.ends[host].is_stirred = true;
+    }
     if (order == Order::kDropJournal) site.host.has_journal = false;
     if (order == Order::kShiftClock) {
       site.clock_shift += value;
