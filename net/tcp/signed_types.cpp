@@ -3,15 +3,16 @@
 #include <algorithm>
 #include <set>
 
+#include "faults/contained_types.hpp"
 #include "protocols/core/coin.hpp"
 #include "protocols/core/reflect/access.hpp"
 
 namespace parley::tcp {
 namespace {
 
-void add_types_within(const reflect::Type& type, std::set<const reflect::Type*>& seen) {
-  if (!seen.insert(&type).second) return;
-  for (const reflect::Type* part : type.parts) add_types_within(*part, seen);
+const reflect::Type& unerased_type(reflect::ConstRef example) {
+  return example.type->kind == reflect::Kind::kErased ? *reflect::as<reflect::Value>(example).ref().type
+                                                      : *example.type;
 }
 
 bool is_signature_list(const reflect::Type* type) {
@@ -21,10 +22,7 @@ bool is_signature_list(const reflect::Type* type) {
 }  // namespace
 
 std::set<const reflect::Type*> types_within(reflect::ConstRef example) {
-  const bool is_erased = example.type->kind == reflect::Kind::kErased;
-  std::set<const reflect::Type*> seen;
-  add_types_within(is_erased ? *reflect::as<reflect::Value>(example).ref().type : *example.type, seen);
-  return seen;
+  return faults::contained_types(unerased_type(example));
 }
 
 std::vector<const reflect::Type*> signed_types_within(reflect::ConstRef example) {
@@ -34,11 +32,8 @@ std::vector<const reflect::Type*> signed_types_within(reflect::ConstRef example)
   return found;
 }
 
-// An erased part may be of any type.
 bool may_hold_signatures(reflect::ConstRef example) {
-  return std::ranges::any_of(types_within(example), [](const reflect::Type* type) {
-    return type->kind == reflect::Kind::kSigned || type->kind == reflect::Kind::kErased;
-  });
+  return faults::may_hold_signatures(unerased_type(example));
 }
 
 bool may_hold_certificates(reflect::ConstRef example) {

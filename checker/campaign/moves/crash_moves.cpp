@@ -48,8 +48,7 @@ void Moves::crash_and_restart() {
         std::exchange(chance, odds_.crashes.crash_another) == profile_.crash && rng_.chance(odds_.network.aimed);
     const ProcessId victim = is_aimed ? world_.speaker : ProcessId{below32(rng_, run_.space().processes)};
     if (!run_.is_up(victim) || run_.is_spared(victim) || run_.has_ended()) return;
-    ++world_.restarts;
-    run_.crash(victim);
+    crash_counted(victim);
     if (model_.holds && rng_.chance(odds_.crashes.hold_last_words))
       hold_all({Barrier::bit(victim.value), Barrier::kAll});
     if (!profile_.has_outages && !rng_.chance(odds_.crashes.stay_down)) restart(victim);
@@ -63,11 +62,16 @@ void Moves::crash_loop(ProcessId victim) {
   const std::uint32_t first = world_.steps;
   for (std::uint64_t left = coin(rng_) ? most : any_magnitude(rng_, most);
        left > 0 && run_.is_up(victim) && world_.restarts < model_.restarts && !run_.has_ended(); --left) {
-    ++world_.restarts;
-    run_.crash(victim);
+    crash_counted(victim);
     restart(victim);
   }
   world_.waited += world_.steps - first;
+}
+
+// It uses up one of the run's restarts, however long the process stays down.
+void Moves::crash_counted(ProcessId victim) {
+  ++world_.restarts;
+  run_.crash(victim);
 }
 
 void Moves::restart(ProcessId id) {
@@ -83,8 +87,7 @@ void Moves::crash_after_send() {
   if (!run_.is_up(victim) || run_.is_spared(victim)) return;
   if (rng_.chance(odds_.profile.end_of_such_crashes)) profile_.fatal_kind.reset();
   hold_all({Barrier::bit(victim.value), Barrier::kAll});
-  ++world_.restarts;
-  run_.crash(victim);
+  crash_counted(victim);
   restart(victim);
 }
 

@@ -36,10 +36,11 @@ std::vector<crypto::HashValue> hashes_of(const Execution& run, const Arrival& ar
 
 }  // namespace
 
-std::vector<crypto::HashValue> foreseen_hashes(Execution& run, const Arrival& arrival, bool fires_timers) {
+std::vector<crypto::HashValue> foreseen_hashes(Execution& run, const Arrival& arrival, bool fires_timers,
+                                               std::vector<crypto::HashValue> hashes) {
   ++run.coverage().rehearsals;
   world::LocalState<Faulty> receiver = run.world.locals[arrival.to.value];
-  std::vector<crypto::HashValue> hashes = hashes_of(run, arrival, fires_timers, receiver);
+  if (fires_timers) hashes = hashes_of(run, arrival, fires_timers, receiver);
   if (hashes.empty() || !run.world.secrets.garble(receiver.state.honest.ref())) return hashes;
   const std::vector<crypto::HashValue> garbled = hashes_of(run, arrival, fires_timers, receiver);
   for (crypto::HashValue& hash : hashes)

@@ -13,8 +13,9 @@ struct Arrival {
   const Erased::Message* message = nullptr;
 };
 
-// With `fires_timers`, each of the receiver's timers then fires once, as if it verified in batches. Digests that depend
-// on a secret (secrets.hpp) are all zero.
-std::vector<crypto::HashValue> foreseen_hashes(Execution& run, const Arrival& arrival, bool fires_timers);
+// `hashes` are those of the message's dry run. With `fires_timers`, each of the receiver's timers then fires once, as
+// if it verified in batches. Digests that depend on a secret (secrets.hpp) are all zero.
+std::vector<crypto::HashValue> foreseen_hashes(Execution& run, const Arrival& arrival, bool fires_timers,
+                                               std::vector<crypto::HashValue> hashes);
 
 }  // namespace parley::faults::campaign

@@ -62,7 +62,7 @@ DryRun Forger::dry_run(const std::shared_ptr<const Erased::Message>& message) {
     awaits_timers_ = reaction.changes_timers || run_.rng.chance(run_.odds.lies.await_timers);
   const bool fires_timers = is_stored && awaits_timers_.value_or(false);
   if (fires_timers || (!tried.hashes.empty() && !run_.world.secrets.empty()))
-    tried.hashes = foreseen_hashes(run_, {scene_.self, to_, message.get()}, fires_timers);
+    tried.hashes = foreseen_hashes(run_, {scene_.self, to_, message.get()}, fires_timers, std::move(tried.hashes));
   return tried;
 }
 

@@ -7,6 +7,7 @@
 #include "checker/campaign/moves/forgery.hpp"
 #include "checker/campaign/moves/moves.hpp"
 #include "checker/campaign/moves/packets.hpp"
+#include "faults/contained_types.hpp"
 #include "faults/value_parts.hpp"
 
 namespace parley::faults::campaign {
@@ -24,13 +25,6 @@ std::optional<Packet> draw_truth(Execution& run) {
            (common & Barrier::bit(packet.kind)) == 0;
   });
   return drawn == nullptr ? std::nullopt : std::optional(*drawn);
-}
-
-bool may_hold_signature(const reflect::Type& type, int depth = 0) {
-  constexpr int kDeepest = 8;  // a type may contain itself
-  return type.kind == reflect::Kind::kSigned || depth == kDeepest ||
-         std::ranges::any_of(type.parts,
-                             [&](const reflect::Type* part) { return may_hold_signature(*part, depth + 1); });
 }
 
 // Of a change to a Byzantine message in flight that changes a digest at its receiver; else empty.
@@ -126,7 +120,7 @@ void Moves::plan_story(const Packet& commitment) {
     run_.coverage().rehearsals += side.coverage().steps + side.coverage().rehearsals;
   });
   if (!has_ended_well || story.digests.empty()) return;
-  std::erase_if(story.values, [](const Replacement& value) { return may_hold_signature(*value.type); });
+  std::erase_if(story.values, [](const Replacement& value) { return may_hold_signatures(*value.type); });
   story.shift = 0;
   if (!rng_.chance(odds_.lies.tell_all)) story.audience = rng_.next();
   world_.story = std::make_shared<Story>(std::move(story));

@@ -113,6 +113,7 @@ class Moves {
   void plan_cuts();
   bool is_anybody_down() const;
   void crash_and_restart();
+  void crash_counted(ProcessId victim);
   void restart(ProcessId id);
   void crash_loop(ProcessId victim);
   void crash_after_send();

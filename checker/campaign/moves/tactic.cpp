@@ -110,8 +110,10 @@ void Tactic::nag(ProcessId from, ProcessId to) {
     } else {
       const Packet& example = tried == 0 || coin(run_.rng) ? heard.back() : heard[run_.rng.below(heard.size())];
       lie = forger.adopted(example.payload->message, {example.from});
-      std::vector<crypto::HashValue> hashes = forger.dry_run(lie).hashes;
-      if (tried > 0) lie = forger.successor(*lie, run_.rng.next(), hashes);
+      if (tried > 0) {
+        std::vector<crypto::HashValue> hashes = forger.dry_run(lie).hashes;
+        lie = forger.successor(*lie, run_.rng.next(), hashes);
+      }
     }
     if (!forger.seal(lie).reaction.changes_timers) continue;
     remember({std::make_shared<Payload>(Payload{*lie, {from, 0}}), from.value, to.value,
