@@ -197,6 +197,7 @@ class ParleyIo {
     };
     table.load = [](raft_io* io, raft_term* term, raft_id* vote, raft_snapshot** snapshot, raft_index* start,
                     raft_entry** entries, std::size_t* count) {
+      of(io).delete_stale_tail();
       const json& storage = of(io).storage_;
       json log = json::array();
       for (raft_index index = 1; index <= of(io).log_length_; ++index) log.push_back(storage[log_key(index)]);
@@ -213,6 +214,16 @@ class ParleyIo {
       return of(io).submit({encode(entries, count), 0, request, callback});
     };
     table.truncate = [](raft_io* io, raft_index index) { return of(io).submit({json::array(), index}); };
+  }
+
+  // A crash between the writes of a truncation or an append can leave entries behind a gap. Once the gap was filled
+  // again, the next start would take them for part of the log.
+  void delete_stale_tail() {
+    std::vector<std::string> stale;
+    for (const auto& entry : storage_.items())
+      if (entry.key().starts_with("log/") && std::stoull(entry.key().substr(4)) > log_length_)
+        stale.push_back(entry.key());
+    for (const std::string& key : stale) write(key, nullptr);
   }
 
   static json encode(const raft_entry* entries, unsigned count) {

@@ -1,4 +1,6 @@
 // Nodes that use the deterministic extension, through the Python module and the examples.
+#include <fmt/format.h>
+
 #include "tests/cli/foreign/fixture.hpp"
 
 namespace parley::cli {
@@ -85,6 +87,22 @@ TEST_F(VirtualTime, LibraftCommitsAnEntryOfAnEarlierTerm) {
   const std::filesystem::path bin = std::filesystem::path(PARLEY_PROGRAM).replace_filename("libraft_node");
   if (!exists(bin)) GTEST_SKIP() << "needs libraft 0.15.0";
   expect(attack(bin, "--arg mend --arg commits --nemesis partition --budget 1000"), 1, "what the leader of term");
+}
+
+TEST_F(VirtualTime, TheLibraftAdapterDeletesEntriesBehindAGap) {
+  const std::filesystem::path bin = std::filesystem::path(PARLEY_PROGRAM).replace_filename("libraft_node");
+  if (!exists(bin)) GTEST_SKIP() << "needs libraft 0.15.0";
+  const auto writes_of_start = [&](const nlohmann::json& storage) {
+    const nlohmann::json start{
+        {"type", "start"}, {"node_id", "n0"}, {"node_ids", {"n0", "n1", "n2"}}, {"seed", 1}, {"storage", storage}};
+    folder_.write("in", nlohmann::json{{"src", "parley"}, {"now", 0}, {"body", start}}.dump() + "\n");
+    const std::string line = fmt::format("'{}' <'{}' >'{}'", bin.string(), path("in"), path("done"));
+    EXPECT_EQ(std::system(line.c_str()), 0);  // NOLINT(concurrency-mt-unsafe): tests run one at a time
+    return nlohmann::json::parse(read_text(path("done")))["body"]["writes"];
+  };
+  nlohmann::json storage = writes_of_start(nlohmann::json::object());
+  storage["log/2"] = storage["log/4"] = storage["log/10"] = storage["log/1"];
+  EXPECT_EQ(writes_of_start(storage), nlohmann::json::parse(R"({"log/4": null, "log/10": null})"));
 }
 
 // The Python module prints a step's claims before its writes.
