@@ -65,8 +65,8 @@ parley_part(stores warm DEFERRED "net/store/(fenced|hist|http|line|load|patient|
 parley_part(hosts cold DEFERRED cli/hosts/ experiment/fleet/ experiment/predict/)
 parley_part(histories warm DEFERRED "checker/history/(edn|history_file|jepsen|kafka/|objects/|transactions/|violation)"
             experiment/cluster/store_history cli/transactions/)
-parley_part(scenarios cold DEFERRED checker/scenario/ "experiment/scenarios/(engines|keep_going|load|text)"
-            cli/testing/)
+parley_part(scenarios cold DEFERRED checker/scenario/ cli/testing/
+            "experiment/scenarios/(engines|keep_going|load|scenario_scope|text)")
 parley_part(plain hot DEFERRED checker/explore/plain/ experiment/engines/explore_plain)
 parley_part(extras cold DEFERRED models/readers/tla_ "(experiment|cli)/.*quantas" "cli/verbs/(kernels|verb_synthesize)"
             "checker/smt/(candidates|generalize|synthesis|weaker)" models/automata/sketch_evaluator)

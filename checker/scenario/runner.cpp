@@ -69,7 +69,10 @@ class ScenarioRun {
     }
     played_.run.ending.outcome.broken = execution.broken();
     doubt_shortened_timers(execution, played_.run.ending, false);
-    if (player.is_over() || played_.unmet || is_scripted || is_livelocked()) return;
+    if (player.is_over() || played_.unmet || is_scripted || is_livelocked()) {
+      played_.has_pending_events = !player.traffic.in_flight.empty();
+      return;
+    }
     played_.last_line = 0;
     observe(false);
     player.finish();
@@ -207,6 +210,8 @@ Played run_scenario(const Scenario& scenario, const faults::CampaignInstance& in
   played.run.failure = contain([&] { run->play(plan, doubts_stalls); }, run->execution.world.steps);
   played.tested = run->execution.coverage().tested;
   played.has_tossed = run->execution.coins().tosses > 0;
+  const faults::campaign::Snapshot& world = run->execution.world;
+  played.has_pending_events |= !world.timers.empty() || !world.in_flight.empty() || !world.held.empty();
   played.was_cut = run->execution.is_cut_off();
   if (!played.run.failure) return played;
   if (played.run.log.items.empty()) throw EnvironmentError("before any step, the protocol " + played.run.failure->text);

@@ -18,7 +18,8 @@ struct Played {
   std::size_t last_line = 0;    // where the run ended; 0: in the healthy phase
   bool was_cut = false;         // by CampaignOptions::stop
   PropertySet tested = {};
-  bool has_tossed = false;  // a common coin
+  bool has_tossed = false;          // a common coin
+  bool has_pending_events = false;  // timers or messages, at the end
 
   bool violates() const { return run.failure ? !run.is_abandoned : !run.ending.outcome.violated().empty(); }
 };

@@ -6,12 +6,14 @@
 #include "cli/output.hpp"
 #include "cli/report/trace/explained.hpp"
 #include "cli/verbs/earlier_findings.hpp"
+#include "experiment/engines/scope.hpp"
 #include "experiment/machine.hpp"
 #include "experiment/ranks.hpp"
 #include "experiment/same_job.hpp"
 #include "experiment/scenarios/engines.hpp"
 #include "experiment/scenarios/findings.hpp"
 #include "experiment/scenarios/keep_going.hpp"
+#include "experiment/scenarios/scenario_scope.hpp"
 
 namespace parley::cli {
 namespace {
@@ -45,6 +47,7 @@ int run_test(const Command& command, const std::atomic<bool>& stop, const Attach
   std::list<VerbResult> results;  // the explanations point into them
   ExplainedTraces explained;
   std::set<std::string> names;
+  std::vector<world::Scope> scopes;
   for (const LoadedScenario& loaded : scenarios) {
     VerbOptions options = verb_options(command, loaded.experiment, stop);
     options.seed = all.seed;
@@ -58,7 +61,9 @@ int run_test(const Command& command, const std::atomic<bool>& stop, const Attach
     if (!one.traces.empty()) one.verdicts.front().evidence = (command.out / one.traces.front().name).string();
     std::ranges::move(explain_counterexamples(command, one), std::back_inserter(explained));
     add_test(one, all);
+    scopes.push_back(scope_of(one));
   }
+  add_scope(joint_scenario_scope(scopes), all);
   return finish_explained(command, all, explained);
 }
 

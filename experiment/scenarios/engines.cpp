@@ -12,9 +12,11 @@
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/partial_enums.hpp"
+#include "experiment/engines/scope.hpp"
 #include "experiment/engines/untestable.hpp"
 #include "experiment/modules/probes.hpp"
 #include "experiment/modules/sanitizer.hpp"
+#include "experiment/scenarios/scenario_scope.hpp"
 
 namespace parley::cli {
 namespace {
@@ -211,6 +213,7 @@ VerbResult test_scenario(const LoadedScenario& loaded, VerbOptions verb, bool st
     verdict = {"", Verdict::kUnknown, 0, "a sanitizer found its error; add --sanitize"};
   if (verdict.verdict == Verdict::kHolds && !result.lines.empty())
     result.lines.push_back(result.file + ": with --strict, a step that is not possible fails the test");
+  add_scope(scenario_scope(loaded.scenario, staging.played, result.metrics["runs"] > 0), result);
   verdict.property = result.file;
   verdict.seconds = result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
   result.verdicts = {std::move(verdict)};

@@ -33,6 +33,19 @@ TEST_F(Scenarios, AFindingOfAnyEngineFailsUntilItIsFixed) {
   }
 }
 
+TEST_F(Scenarios, ATestStatesItsScope) {
+  expect_bracha(0, "run", "faults off: all others\nlimits: one run, with one order of events and one seed; healthy");
+  const std::string head = "set protocol=bracha\nset n=4\nset t=1\n";
+  folder_.write("a.scenario", head + "scripted\nexpect no output *\n");
+  folder_.write("b.scenario", head + "fire p0\nexpect agreement\n");
+  expect_output(0, "parley test a.scenario", "no check of liveness; the run ended with timers armed or messages in");
+  expect_output(0, "parley test a.scenario b.scenario --budget 20 --json r.json",
+                "only the expected properties (1 of 2 scenarios)");
+  const nlohmann::json scope = result()["scope"];
+  EXPECT_EQ(scope["faults_on"][0]["text"], "those that the scenario states");
+  EXPECT_EQ(scope["faults_on"][1]["name"], "experiment");
+}
+
 TEST_F(Scenarios, StepsSteerTheNetwork) {
   expect_passes(
       "partition p3\nrun\nexpect output p0,p1,p2\nexpect no output p3\nheal\nrun\nexpect output p3 {value: 1}");
