@@ -21,6 +21,21 @@ TEST_F(Horizons, NumberedHeartbeatsHideNoDeadline) {
   expect(1, "attack e.json --budget 1", "never", "finishes");
 }
 
+TEST_F(Horizons, ADeadlineMayBeTestedForEquality) {
+  const std::string attack = "attack e.json --budget 1 --set attack/timing=timed --set parameters/far=";
+  for (const std::string horizon : {"at_count", "at_stored_end"})
+    expect(3, attack + "123456789", horizon, "finishes", "towards a deadline");
+  for (const std::string horizon : {"at_number", "at_elapsed", "at_clock"})
+    expect(3, attack + "86400000", horizon, "finishes", "towards a deadline");
+  expect(1, attack + "86400005", "at_elapsed", "finishes");  // it steps over that value
+  expect(1, attack + "86400000", "never_but_hears", "finishes");
+}
+
+TEST_F(Horizons, ATimerMayCarryTheCount) {
+  folder_.write("e.json", R"({"protocol": "counting_timer", "n": 2, "t": 0, "attack": {"pin": ["all"]}})");
+  expect_output(3, "parley attack e.json --budget 1 --source $SOURCE/tests/cli/counting_timer", "towards a deadline");
+}
+
 TEST_F(Horizons, ALiarPutsOffTimeoutsForAsLongAsTheProtocolLetsIt) {
   const std::string attack =
       "attack e.json --effort 1 --set n=3 --set t=1 --set attack/timing=timed --set network/synchrony/delta=5 "
@@ -29,6 +44,7 @@ TEST_F(Horizons, ALiarPutsOffTimeoutsForAsLongAsTheProtocolLetsIt) {
   expect(1, "test out/attack-counterexample.scenario", "by_higher_views", "finishes");
   expect(0, attack + "5", "so_many_times", "finishes");
   expect(3, attack + "100000", "so_many_times", "finishes", "towards a deadline");
+  expect(3, attack + "100000", "until_number", "finishes", "towards a deadline");
 }
 
 TEST_F(Horizons, FaultsLeaveTimeForExponentialBackOff) {

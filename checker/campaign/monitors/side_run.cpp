@@ -4,6 +4,7 @@
 
 #include "checker/campaign/model/instance.hpp"
 #include "checker/campaign/model/odds.hpp"
+#include "checker/campaign/monitors/deadlines.hpp"
 #include "checker/campaign/monitors/healthy_network.hpp"
 #include "checker/campaign/moves/draw.hpp"
 
@@ -23,12 +24,6 @@ std::uint64_t near_an_end(Rng& rng, std::uint64_t drawn, std::uint64_t bound) {
   return coin(rng) ? distance : bound - 1 - distance;
 }
 
-// States and messages may grow with every epoch.
-Cutoff confirming_time(const Execution& run) {
-  const double seconds = 2.0 * run.odds.run.confirming_steps / kConfirmingSteps;
-  return Cutoff([last = thread_cpu_seconds() + seconds] { return thread_cpu_seconds() > last; });
-}
-
 // Continues a copy of the healthy phase for as long as `play_round` returns true. Returns false if a handler failed.
 bool play_further(const Execution& run, const Healing& healing, FunctionRef<void(Execution&)> prepare,
                   FunctionRef<bool(HealthyNetwork&, const Execution&)> play_round) {
@@ -43,6 +38,11 @@ bool play_further(const Execution& run, const Healing& healing, FunctionRef<void
 }
 
 }  // namespace
+
+Cutoff confirming_time(const Execution& run) {
+  const double seconds = 2.0 * run.odds.run.confirming_steps / kConfirmingSteps;
+  return Cutoff([last = thread_cpu_seconds() + seconds] { return thread_cpu_seconds() > last; });
+}
 
 bool with_side_run(const Execution& run, FunctionRef<void(Execution&)> work) {
   ErasedConfig config = run.config().honest;
@@ -64,7 +64,7 @@ PropertySet still_stalled(const Execution& run, const Healing& healing, Property
     network.play_round(stalled, nullptr);
     if (const std::uint64_t steps = side.world.steps - run.world.steps; steps >= next_reading) {
       counters.read(side);
-      next_reading = 2 * steps;
+      next_reading = 2 * steps + 1;  // out of step with any period, to reveal the least stride of each counter
     }
     return !stalled.empty();
   };
@@ -76,22 +76,26 @@ PropertySet still_stalled(const Execution& run, const Healing& healing, Property
 PropertySet stalled_past_deadlines(const Execution& run, const Healing& healing, PropertySet stalled,
                                    const Counters& counters) {
   constexpr std::uint64_t kLeastSteps = 4096;
+  constexpr std::uint64_t kLeastBriefSteps = 128;
   constexpr std::uint64_t kRounds = 16;
-  const std::uint64_t most = std::max(kLeastSteps, kRounds * run.space().processes * run.space().processes);
+  const std::uint64_t some_rounds = kRounds * run.space().processes * run.space().processes;
+  const std::uint64_t most = std::max(kLeastSteps, some_rounds);
   Cutoff late = confirming_time(run);
-  const PropertySet fulfilled = counters.fulfilled_by_leaps([&](Counters::Leap leap) -> std::optional<PropertySet> {
+  const auto play = [&](const LeapTrial& trial) -> std::optional<PropertySet> {
+    const std::uint64_t steps = trial.steps + (trial.is_brief ? std::max(kLeastBriefSteps, some_rounds) : most);
     PropertySet left = stalled;
     bool is_flooded = false;  // by a handler that makes up for all that it has missed
     const auto play_round = [&](HealthyNetwork& network, const Execution& side) {
       network.play_round(left, nullptr);
+      trial.watch(side.world);
       is_flooded = side.world.in_flight.size() > run.world.in_flight.size() + most;
-      return !left.empty() && !is_flooded && side.world.steps - run.world.steps < most;
+      return !left.empty() && !is_flooded && side.world.steps - run.world.steps < steps;
     };
-    const auto prepare = [&](Execution& side) { leap(side.world); };
+    const auto prepare = [&](Execution& side) { trial.leap(side.world); };
     if (late.ask() || !play_further(run, healing, prepare, play_round) || (is_flooded && left == stalled)) return {};
     return PropertySet{stalled.bits & ~left.bits};
-  });
-  return {stalled.bits & ~fulfilled.bits};
+  };
+  return {stalled.bits & ~awaiting_deadlines(counters, play, run.odds.run.confirming_steps).bits};
 }
 
 bool progresses_with_luck(const Execution& run, const Healing& healing, PropertySet stalled) {

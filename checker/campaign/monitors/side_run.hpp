@@ -11,11 +11,14 @@ bool with_side_run(const Execution& run, FunctionRef<void(Execution&)> work);
 
 inline constexpr std::uint32_t kConfirmingSteps = 1'000'000;
 
-// Those of `stalled` that stay unfulfilled if the healthy phase goes on for Odds::OfRun::confirming_steps, or for two
-// CPU seconds per kConfirmingSteps. `counters` reads that run.
+// Two CPU seconds per kConfirmingSteps from now, since states and messages may grow with every epoch.
+Cutoff confirming_time(const Execution& run);
+
+// Those of `stalled` that stay unfulfilled if the healthy phase goes on for Odds::OfRun::confirming_steps, or for
+// confirming_time(). `counters` reads that run.
 PropertySet still_stalled(const Execution& run, const Healing& healing, PropertySet stalled, Counters& counters);
 
-// Those of `stalled` that stay unfulfilled however far one of `counters` leaps.
+// Those of `stalled` that await no deadline of one of `counters` (deadlines.hpp).
 PropertySet stalled_past_deadlines(const Execution& run, const Healing& healing, PropertySet stalled,
                                    const Counters& counters);
 

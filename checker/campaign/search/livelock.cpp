@@ -4,6 +4,7 @@
 #include <set>
 
 #include "checker/campaign/model/odds.hpp"
+#include "checker/campaign/monitors/deadlines.hpp"
 #include "checker/campaign/monitors/healthy_network.hpp"
 #include "checker/campaign/monitors/side_run.hpp"
 #include "checker/campaign/moves/moves.hpp"
@@ -236,27 +237,35 @@ class LivelockSearch {
   // Leaves the last world as it was.
   bool ends_at_a_deadline() {
     constexpr std::size_t kTriedEpochs = 64;
+    constexpr std::size_t kBriefEpochs = 4;
     const std::size_t first = seeds_.size() - kFurtherEpochs;
     Counters counters;
     Snapshot start;
     std::size_t played = 0;
     replay([&] {
       if (++played == first) start = run_.world;
-      if (played >= first && (played - first) % kShownEpochs == 0) counters.read(run_);
+      // The reading after one epoch reveals the least stride of each counter.
+      if (played >= first && ((played - first) % kShownEpochs == 0 || played == first + 1)) counters.read(run_);
     });
     const PropertySet stalled = open();
-    const PropertySet fulfilled = counters.fulfilled_by_leaps([&](Counters::Leap leap) -> std::optional<PropertySet> {
+    Cutoff late = confirming_time(run_);
+    const auto play = [&](const LeapTrial& trial) -> std::optional<PropertySet> {
+      if (trial.is_brief && late.ask()) return std::nullopt;
       PropertySet left = stalled;
       const bool has_returned = with_side_run(run_, [&](Execution& side) {
         side.restore(start);
-        leap(side.world);
-        for (std::size_t epoch = first; epoch < first + kTriedEpochs && play_epoch(side, seeds_[epoch], false);)
-          ++epoch;
+        trial.leap(side.world);
+        std::size_t further = trial.is_brief ? kBriefEpochs : kTriedEpochs;
+        for (std::size_t epoch = first; further > 0 && epoch < seeds_.size(); ++epoch) {
+          further -= side.world.steps - start.steps >= trial.steps ? 1U : 0U;
+          if (!play_epoch(side, seeds_[epoch], false)) break;
+          trial.watch(side.world);
+        }
         left.bits &= side.world.monitor.unfulfilled().bits;
       });
       return has_returned ? std::optional(PropertySet{stalled.bits & ~left.bits}) : std::nullopt;
-    });
-    return fulfilled == stalled;
+    };
+    return (stalled.bits & ~awaiting_deadlines(counters, play, run_.odds.run.confirming_steps).bits) == 0;
   }
 
   bool progresses_within(Time length) {
