@@ -1,4 +1,6 @@
 // Verdicts stay right when the deciding event is far away.
+#include <fmt/format.h>
+
 #include "tests/cli/script_fixture.hpp"
 
 namespace parley::cli {
@@ -80,6 +82,15 @@ TEST_F(Horizons, ADuplicateWaitsUntilItsNumberWrapsAround) {
   const std::string attack = "attack e.json --effort 1 --set parameters/far=256 --set attack/duplication=";
   expect(1, attack + "true", "wrapped_number", "silence");
   expect(0, attack + "false", "wrapped_number", "silence");
+}
+
+TEST_F(Horizons, ATimerNeedsNoEnumerator) {
+  for (const std::string verb : {"attack", "explore", "simulate"}) {
+    expect(1, fmt::format("{0} e.json --set explore/timer_firings=2 --out {0}", verb), "unnamed_timer", "silence",
+           "scenario: " + verb);
+    expect(1, fmt::format("replay {}/*.trace.jsonl", verb), "unnamed_timer", "silence", "silence is violated");
+    expect(1, "test --strict " + verb, "unnamed_timer", "silence", "silence is violated");
+  }
 }
 
 TEST_F(Horizons, AllowingALiarAlsoCoversRunsWithoutOne) {

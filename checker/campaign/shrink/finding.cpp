@@ -145,8 +145,7 @@ Finding finding_of(const CampaignOptions& options, const CampaignInstance& insta
   if (!finding)
     throw EnvironmentError(
         "a run failed but passes when it is repeated: either a handler is not deterministic (it uses a global, a clock "
-        "or its own random numbers), a timer holds a value of an enum that is no enumerator, or the machine ran short "
-        "of memory");
+        "or its own random numbers), or the machine ran short of memory");
   finding->run = route.run;
   finding->instance = route.instance;
   return *std::move(finding);

@@ -1,5 +1,6 @@
 #include "protocols/core/codec.hpp"
 
+#include "protocols/core/erased.hpp"
 #include "protocols/core/reflect/read.hpp"
 
 namespace parley::reflect {
@@ -90,7 +91,8 @@ class Decoder {
     if (type.kind == Kind::kInteger && type.size == 1) return store(value, byte());
     std::uint64_t raw = number();
     if (type.kind == Kind::kEnum) {
-      if (!trusted_ && !type.is_number() && type.enumerator_name(raw).empty()) fail(CodecReject::kBadEnumerator);
+      if (!trusted_ && !is_in_timer_ && !type.is_number() && type.enumerator_name(raw).empty())
+        fail(CodecReject::kBadEnumerator);
     } else if (type.is_signed) {
       raw = (raw >> 1) ^ (0 - (raw & 1));
     }
@@ -122,6 +124,7 @@ class Decoder {
       case Kind::kErased:
         check(erased_ != nullptr, "decoding an erased value needs its protocol");
         as<Value>(value) = Value(erased_[type.slot]);
+        is_in_timer_ = type.slot == value_slot::kTimer;
         break;
       case Kind::kStruct:
         if (++depth_ > limits_.max_depth) fail(CodecReject::kTooDeep);
@@ -131,6 +134,7 @@ class Decoder {
     }
     for_each_part(value, [this](Ref part) { decode(part); });
     if (type.kind == Kind::kStruct) --depth_;
+    if (type.kind == Kind::kErased) is_in_timer_ = false;
   }
 
   template <class Blob>
@@ -185,6 +189,8 @@ class Decoder {
   CodecLimits limits_;  // what remains of them
   const ValueOps* erased_;
   bool trusted_;
+  // A timer never leaves its process, and a trace can fire only one that is armed. So its enums may have any value.
+  bool is_in_timer_ = false;
   std::size_t at_ = 0;
   std::size_t depth_ = 0;
   CodecReject reject_ = CodecReject::kNone;
