@@ -117,6 +117,7 @@ struct CampaignOptions {
   std::uint64_t max_bytes = 0;  // of the whole program; a campaign that needs more is cut short. 0: no limit
   std::shared_ptr<const campaign::Odds> odds = {};  // null: the default ones
   bool runs_programs = false;  // the nodes are other programs: their steps all look alike, and ties have one order
+  std::vector<std::uint64_t> parameters = {};  // the integers that the protocol is given; a deadline may lie at one
 };
 
 }  // namespace parley::faults

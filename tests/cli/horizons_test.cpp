@@ -25,10 +25,9 @@ TEST_F(Horizons, NumberedHeartbeatsHideNoDeadline) {
 
 TEST_F(Horizons, ADeadlineMayBeTestedForEquality) {
   const std::string attack = "attack e.json --budget 1 --set attack/timing=timed --set parameters/far=";
-  for (const std::string horizon : {"at_count", "at_stored_end"})
-    expect(3, attack + "123456789", horizon, "finishes", "towards a deadline");
-  for (const std::string horizon : {"at_number", "at_elapsed", "at_clock"})
-    expect(3, attack + "86400000", horizon, "finishes", "towards a deadline");
+  for (const std::string horizon : {"at_count", "at_stored_end", "at_number", "at_elapsed", "at_clock"})
+    expect(3, attack + "1234567890", horizon, "finishes", "towards a deadline");
+  expect(3, attack + "0", "at_literal", "finishes", "towards a deadline");
   expect(1, attack + "86400005", "at_elapsed", "finishes");  // it steps over that value
   expect(1, attack + "86400000", "never_but_hears", "finishes");
 }

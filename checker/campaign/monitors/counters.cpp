@@ -48,6 +48,7 @@ void Counters::read(const Execution& run) {
   constexpr std::size_t kSlack = 256;  // bytes
   const Snapshot& world = run.world;
   if (readings_ == 0) first_step_ = world.steps;
+  parameters_ = run.space().options.parameters;
   first_sizes_.resize(world.locals.size());
   for (ProcessId id; id.value < world.locals.size(); ++id.value) {
     if (run.is_faulty(id) || !run.is_up(id) || growing_.contains(id)) continue;
@@ -108,7 +109,8 @@ std::map<std::uint64_t, std::vector<Counter>> Counters::by_field() const {
 }
 
 std::vector<std::uint64_t> Counters::constants() const {
-  std::vector<std::uint64_t> numbers(timeouts_.begin(), timeouts_.end());
+  std::vector<std::uint64_t> numbers = parameters_;
+  numbers.insert(numbers.end(), timeouts_.begin(), timeouts_.end());
   for (const auto& [address, counter] : counters_)
     if (counter.rises + counter.falls == 0) numbers.push_back(counter.first);
   return numbers;

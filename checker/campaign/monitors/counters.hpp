@@ -34,7 +34,7 @@ class Counters {
   void read(const Execution& run);
 
   std::map<std::uint64_t, std::vector<Counter>> by_field() const;
-  // The timeouts, and then the integers that have not changed.
+  // The protocol's parameters, the timeouts, and then the integers that have not changed.
   std::vector<std::uint64_t> constants() const;
   std::uint32_t first_step() const { return first_step_; }
   std::uint32_t steps() const { return last_step_ - first_step_; }
@@ -53,6 +53,7 @@ class Counters {
   const Counter* find_steady(const Address& address, std::uint64_t field) const;
 
   std::map<Address, Counter> counters_;
+  std::vector<std::uint64_t> parameters_;
   Timeouts timeouts_{};
   std::vector<std::size_t> first_sizes_;  // of the encoded states
   ProcessSet growing_;

@@ -13,6 +13,7 @@ enum class Horizon : std::uint8_t {
   kByCountdown,
   kAtCount,      // when a count of its own equals `far`
   kAtNumber,     // when the number of its heartbeat equals `far`
+  kAtLiteral,    // the same for a round number in the code
   kAtElapsed,    // when its heartbeat, which rises by the length of a beat, equals `far`
   kAtClock,      // when its clock equals `far`
   kAtStoredEnd,  // when the number of its heartbeat equals one in its state
@@ -135,6 +136,8 @@ struct Protocol {
       case Horizon::kAtNumber:
       case Horizon::kAtElapsed:
         return state.sent == config.far;
+      case Horizon::kAtLiteral:
+        return state.sent == 86'400'000;
       case Horizon::kAtClock:
         return context.now().count == config.far;
       case Horizon::kAtStoredEnd:
