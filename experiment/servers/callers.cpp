@@ -30,6 +30,13 @@ Time Callers::draw_pause() {
   return time_of(2 * rng_.unit() * settings_.clients() / settings_.rate);
 }
 
+Time Callers::due_in_burst(Caller& caller, Time now) {
+  const Time began = now - now % burst_.period;
+  caller.planned = std::max(caller.planned, began - burst_.period) + draw_pause();
+  const Time release = caller.planned - caller.planned % burst_.period + burst_.period;
+  return std::max(now, release) + static_cast<Time>(rng_.unit() * static_cast<double>(burst_.jitter));
+}
+
 Time Callers::next_due() const {
   return std::ranges::min_element(callers_, {}, &Caller::due)->due;
 }
@@ -77,7 +84,9 @@ void Callers::receive(std::uint32_t node, std::string_view line, Time now) {
   const bool is_served = workload_.receive(client, body, now);
   if (is_served) served_[node] = std::max(served_[node], asked);
   if (!is_served) last_errors_[node] = "its last error was " + foreign::excerpt(body);
-  if (id == caller.awaited) caller.due = std::max(asked + draw_pause(), is_served ? now : now + kBackoff);
+  if (id == caller.awaited)
+    caller.due = burst_.period > 0 ? due_in_burst(caller, now)
+                                   : std::max(asked + draw_pause(), is_served ? now : now + kBackoff);
   record_({now, is_served ? Event::Kind::kServed : Event::Kind::kError, node, fmt::format("{} {}", dest, body)});
 }
 

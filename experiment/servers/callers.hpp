@@ -12,6 +12,8 @@ class Callers {
   Callers(const TestSettings& settings, std::uint64_t seed, Workload& workload, ClusterProcess& cluster,
           std::function<void(Event)> record);
 
+  // Saves up the requests of each period, and makes them one right after the other at its end. The rate stays the same.
+  void send_in_bursts(Time period, Time jitter) { burst_ = {period, jitter}; }
   // The node's client program has been started.
   void attach(std::uint32_t node, std::uint32_t program);
   void act(Time now);
@@ -28,12 +30,19 @@ class Callers {
     Time due = kNever;
     std::int64_t awaited = 0;
     std::map<std::int64_t, Time> open;  // when each was asked, by msg_id
+    Time planned = 0;                   // when its latest request would have been made without bursts
+  };
+  struct Burst {
+    Time period = 0;
+    Time jitter = 0;
   };
 
   Time draw_pause();
+  Time due_in_burst(Caller& caller, Time now);
 
   const TestSettings& settings_;
   Rng rng_;
+  Burst burst_;
   Workload& workload_;
   ClusterProcess& cluster_;
   std::function<void(Event)> record_;

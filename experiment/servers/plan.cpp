@@ -23,6 +23,7 @@ constexpr struct {
   double overlap = 0.15;
   double brief = 0.12;
   double lengthy = 0.12;
+  double bursts = 0.33;  // in a run
 } kOdds;
 
 template <class T>
@@ -120,10 +121,12 @@ std::vector<std::string> fault_kinds_of(const Description& description, bool is_
 
 Plan draw_plan(const Description& description, bool is_virtual, std::uint64_t seed, std::uint64_t run) {
   constexpr std::uint64_t kSyncsOfBoot = 8;
+  constexpr double kBurstSeconds = 0.5;
   const TestSettings& settings = description.settings;
   Rng rng = Rng::stream(seed, run);
   Plan plan{rng.below(1'000'000'000), settings.latency.value_or(draw_one<double>(rng, {0.5, 5, 20, 20})),
             draw_one<double>(rng, {0.5, 2, 10}), draw_one<double>(rng, {0, 0.4, 0.7})};
+  if (Rng::stream(plan.seed, 3).chance(kOdds.bursts)) plan.burst = kBurstSeconds;
   std::vector<std::string> kinds = fault_kinds_of(description, is_virtual);
   if (kinds.empty()) return plan;
   if (rng.chance(kOdds.one_kind)) kinds = {draw_one(rng, kinds)};
@@ -153,17 +156,16 @@ nlohmann::json plan_to_json(const Plan& plan) {
     if (fault.at_boot) object["at_boot"] = true;
     faults.push_back(std::move(object));
   }
-  return {{"seed", plan.seed},
-          {"latency", plan.latency},
-          {"sync_time", plan.sync_time},
-          {"extra_reads", plan.extra_reads},
-          {"faults", faults}};
+  return {{"seed", plan.seed},           {"latency", plan.latency},
+          {"sync_time", plan.sync_time}, {"extra_reads", plan.extra_reads},
+          {"burst", plan.burst},         {"faults", faults}};
 }
 
 Plan read_plan(const faults::Place& place, const Description& description, bool is_virtual) {
-  place.only({"seed", "latency", "sync_time", "extra_reads", "faults"});
+  place.only({"seed", "latency", "sync_time", "extra_reads", "burst", "faults"});
   Plan plan{place.require("seed").whole(0), place.require("latency").number(0, 1000),
             place.require("sync_time").number(0, 10'000), place.require("extra_reads").probability()};
+  if (const auto given = place.find("burst")) plan.burst = given->number(0, 10);
   for (const faults::Place& element : place.require("faults").elements()) {
     const Fault& fault = plan.faults.emplace_back(read_fault(element, description.settings.nodes));
     if (const std::string obstacle = obstacle_to(fault.kind, description, is_virtual); !obstacle.empty())

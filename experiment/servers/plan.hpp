@@ -31,6 +31,7 @@ struct Plan {
   double sync_time = 0;    // the same
   double extra_reads = 0;  // the share of a register's requests that are made reads
   std::vector<Fault> faults = {};
+  double burst = 0;  // the requests of so many seconds are made together
 };
 
 // The kinds that a campaign draws from. Throws InputError if one that was asked for cannot work.

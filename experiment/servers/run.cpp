@@ -54,7 +54,9 @@ class Runner {
                   [this](std::uint32_t node, const std::string& name) {
                     start({Role::kAction, node, description_.nodes[node].actions.at(name)});
                   }}),
-        patience_(time_of(std::max(settings_.recovery_time, 30.0))) {}
+        patience_(time_of(std::max(settings_.recovery_time, 30.0))) {
+    callers_.send_in_bursts(time_of(run.plan.burst), time_of(run.plan.latency / 1000));
+  }
 
   void execute(bool only_starts) {
     if (set_up() && boot() && !only_starts && inject_faults()) recover();

@@ -22,12 +22,18 @@ bool Machine::naps_in_loop(Thread& thread, Handler handler) {
   constexpr unsigned kFree = 128;
   constexpr unsigned kPerNap = 32;  // a round over many idle connections should not take long
   constexpr unsigned kMostDoublings = 3;
+  constexpr unsigned kWorkPerDoubling = 16384;
   std::uint64_t& transfers = clock_.shortcuts().transfers;
   const bool reads = handler == &Machine::on_read;
   if (handler == &Machine::on_write ||
       (reads && thread.vain_calls > kUnsuspected && has_input(thread.borrow(thread.int_argument(0)))))
     ++transfers;
-  if (std::exchange(thread.transfers, transfers) != transfers) thread.vain_calls = 0;
+  if (std::exchange(thread.transfers, transfers) != transfers) {
+    thread.vain_calls = 0;
+    // A thread that works between its polls is hardly slowed, unless that goes on without end.
+    if (thread.idle_polls > 0)
+      thread.idle_polls = std::min(thread.idle_polls, kFreePolls + ++thread.working_polls / kWorkPerDoubling);
+  }
   constexpr std::array kPolls{&Machine::on_poll, &Machine::on_select, &Machine::on_epoll};
   if (!reads && std::ranges::count(kPolls, handler) == 0) return false;
   if (++thread.vain_calls < kFree || thread.vain_calls % kPerNap != 0) return false;

@@ -84,6 +84,7 @@ void DiskModel::make(const Write& write) {
 void DiskModel::make(const SetNames& change) {
   const auto is_folder = [this](Id id) { return id != kNone && S_ISDIR(at(id).attributes.mode); };
   UnsyncedNames& unsynced = unsynced_names_.emplace_back(UnsyncedNames{change.entries});
+  unsynced.earlier_writes = writes_++;
   for (const Entry& entry : change.entries) {
     const bool was_folder = is_folder(find(entry.folder, entry.name));
     unsynced.is_local &= entry.folder == change.entries.front().folder && !was_folder;
@@ -96,10 +97,11 @@ void DiskModel::make(const SetNames& change) {
 void DiskModel::make(const Sync& sync) {
   if (sync.id == kNone) {
     for (auto& [id, inode] : inodes_) sync_file(inode, {.writes = sync.writes});
-    return write_back_names(unsynced_names_.size());
+    const auto later = std::ranges::lower_bound(unsynced_names_, sync.writes, {}, &UnsyncedNames::earlier_writes);
+    return write_back_names(static_cast<std::size_t>(later - unsynced_names_.begin()));
   }
   if (!inodes_.contains(sync.id)) return;  // it was removed while the sync went on
-  S_ISDIR(at(sync.id).attributes.mode) ? sync_folder(sync.id) : sync_file(inodes_.at(sync.id), sync);
+  S_ISDIR(at(sync.id).attributes.mode) ? sync_folder(sync) : sync_file(inodes_.at(sync.id), sync);
 }
 
 void DiskModel::set_names(const std::vector<Entry>& entries, Version Inode::*version) {
@@ -121,9 +123,9 @@ void DiskModel::write_back_names(std::size_t count) {
 }
 
 // A change that reaches beyond the folder takes all earlier ones along, so that a moved file is always somewhere.
-void DiskModel::sync_folder(Id folder) {
-  const auto concerns = [folder](const UnsyncedNames& change) {
-    return std::ranges::count(change.entries, folder, &Entry::folder) > 0;
+void DiskModel::sync_folder(const Sync& sync) {
+  const auto concerns = [&sync](const UnsyncedNames& change) {
+    return change.earlier_writes < sync.writes && std::ranges::count(change.entries, sync.id, &Entry::folder) > 0;
   };
   const auto last = std::find_if(unsynced_names_.rbegin(), unsynced_names_.rend(),
                                  [&](const UnsyncedNames& change) { return concerns(change) && !change.is_local; });

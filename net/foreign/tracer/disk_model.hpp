@@ -32,7 +32,7 @@ class DiskModel {
   struct Contents {
     std::uint64_t size = 0;
     std::map<std::uint64_t, std::shared_ptr<const Page>> pages = {};
-    std::uint64_t earlier_writes = 0;  // of an unsynced change: to any file
+    std::uint64_t earlier_writes = 0;  // of an unsynced change: to any file or folder
 
     const Page& page(std::uint64_t number) const;  // zeros for a hole
     void update(const Contents& change);
@@ -105,6 +105,7 @@ class DiskModel {
     std::vector<Entry> entries;
     bool is_local = true;       // it concerns one folder, and neither moves nor removes another
     bool is_of_folder = false;  // it makes, moves or removes one
+    std::uint64_t earlier_writes = 0;
   };
 
   void make(const Create& create) { inodes_[create.id] = create.inode; }
@@ -117,7 +118,7 @@ class DiskModel {
   }
   void set_names(const std::vector<Entry>& entries, Version Inode::*version);
   void write_back_names(std::size_t count);
-  void sync_folder(Id folder);
+  void sync_folder(const Sync& sync);
   std::set<Id> reachable(std::vector<Id> open, Version Inode::*version) const;
 
   std::map<Id, Inode> inodes_;

@@ -22,8 +22,7 @@ constexpr int kReturnStop = SIGTRAP | 0x80;
 void Machine::run(Thread& thread) {
   constexpr std::uint64_t kMostStops = 600'000;
   const bool owes_call = std::exchange(thread.owes_call, false);
-  if (thread.awaited == Awaited::kOthers && thread.due <= clock_.now())  // SO_SNDTIMEO
-    thread.answer(thread.transferred > 0 ? static_cast<long>(std::exchange(thread.transferred, 0)) : -EAGAIN);
+  if (thread.awaited == Awaited::kOthers && thread.due <= clock_.now()) thread.give_up(EAGAIN);  // SO_SNDTIMEO
   thread.is_retrying = thread.awaited == Awaited::kOthers && handlers().contains(static_cast<int>(thread.call()));
   if (thread.awaited == Awaited::kOthers || thread.awaited == Awaited::kPreemption) {
     thread.end_wait();
@@ -128,7 +127,7 @@ void Machine::on_interrupt(Thread& thread) {
   }
   const Nanos earlier_due = std::exchange(thread.signal_due, kForever);
   const bool would_block =
-      thread.call() >= 0 && (result == -EINTR || (result <= kRestartSys && result >= kRestartBlock));
+      thread.call() >= 0 && done < 0 && (result == -EINTR || (result <= kRestartSys && result >= kRestartBlock));
   if (!would_block || thread.is_signalled()) return thread.fifo_ends.clear();
   if (result == -EINTR) {
     thread.registers.rax = static_cast<Word>(kRestartNoHandler);

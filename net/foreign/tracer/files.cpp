@@ -76,7 +76,7 @@ void sync_maps(const Thread& thread, Disk& disk) {
 }
 
 Word open_flags(const Thread& thread) {
-  if (thread.call() == SYS_creat) return O_CREAT | O_WRONLY;
+  if (thread.call() == SYS_creat) return O_CREAT | O_WRONLY | O_TRUNC;
   const Word flags = thread.argument(thread.call() == SYS_open ? 1 : 2);
   return thread.call() == SYS_openat2 ? thread.get<Word>(flags) : flags;
 }
@@ -204,6 +204,7 @@ void Machine::note_write(Thread& thread, int file, long count) {
   const std::pair range =
       written_range(thread, file, static_cast<Word>(count), (flags & O_APPEND) != 0 || (own & RWF_APPEND) != 0);
   disk_->note_write(file, range.first, range.second, clock_.date());
+  if (thread.call() == SYS_ftruncate) disk_->touch("/proc/self/fd/" + std::to_string(file), clock_.date());
   if ((flags & O_DSYNC) == 0 && (own & (RWF_DSYNC | RWF_SYNC)) == 0) return;  // O_SYNC includes O_DSYNC
   disk_->end_event();                                                         // the power can fail during the call
   sync(thread, [&] { disk_->note_sync(file, range.first, range.second); });
@@ -217,11 +218,12 @@ void Machine::on_open(Thread& thread) {
   }
   const Word flags = open_flags(thread);
   if ((flags & (O_CREAT | O_TRUNC)) == 0 && (flags & O_TMPFILE) != O_TMPFILE) return;
-  change_disk(thread, [this, &thread](long number) {
+  change_disk(thread, [this, &thread, flags](long number) {
     const Disk::Path file = thread.path_of(static_cast<int>(number));
     disk_->note_names({read_symlink(file)});
     disk_->note_creation(file);
     disk_->note_write(file, 0, 0, clock_.date());
+    if ((flags & O_TRUNC) != 0) disk_->touch(file, clock_.date());  // also if it was empty
   });
 }
 

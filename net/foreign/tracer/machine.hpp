@@ -52,6 +52,7 @@ class Machine {
   using Handler = void (Machine::*)(Thread&);
 
   static constexpr Nanos kLongestStep = 4 * kMillisecond;
+  static constexpr unsigned kFreePolls = 4;  // in vain, before they take time
 
   // An interval timer, a POSIX timer or a timerfd.
   struct Alarm {

@@ -71,13 +71,17 @@ void Machine::note_signals() {
   }
 }
 
-// signal(7): waits of epoll, and those on a socket with a timeout.
+// signal(7): waits of epoll and for signals, those on a socket with a timeout, and transfers that have begun.
 void Machine::interrupt_as_after_stop() {
+  constexpr std::array kAlways{SYS_epoll_wait, SYS_epoll_pwait, SYS_epoll_pwait2, SYS_rt_sigtimedwait};
   for (Thread& thread : threads_) {
-    if (thread.awaited != Awaited::kFiles || thread.idle_polls > 0) continue;
-    const Handler handler = handlers().at(static_cast<int>(thread.call()));
-    const bool is_timed = thread.due != kForever && (handler == &Machine::on_read || handler == &Machine::on_write);
-    if (handler == &Machine::on_epoll || is_timed) thread.answer(-EINTR);
+    if (thread.awaited < Awaited::kFiles || thread.awaited > Awaited::kOthers || thread.idle_polls > 0) continue;
+    const auto found = handlers().find(static_cast<int>(thread.call()));
+    const bool transfers =
+        found != handlers().end() && (found->second == &Machine::on_read || found->second == &Machine::on_write);
+    if (std::ranges::count(kAlways, thread.call()) > 0 ||
+        (transfers && (thread.due != kForever || thread.transferred > 0)))
+      thread.give_up(EINTR);
   }
 }
 

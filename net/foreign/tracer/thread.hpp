@@ -79,6 +79,7 @@ struct Thread {
   bool was_suspected = false;  // in vain, since its last stop
   Suspicion pausing = {};      // at a PAUSE that has become a breakpoint
   unsigned vain_calls = 0;
+  unsigned working_polls = 0;   // those of its idle polls after which bytes have moved
   std::uint64_t transfers = 0;  // of its program, at its last call
   bool continues_transfer = false;
   bool is_syncing = false;
@@ -105,6 +106,8 @@ struct Thread {
   void repeat_transfer();
   // Has that call return as the whole one.
   void join_transfer();
+  // Ends a call that has blocked, with the bytes that it has moved or else with this error.
+  void give_up(int error);
   void end_wait();
   void resume();
   // SYSCALL, RDTSC, RDTSCP and CPUID have stops of their own.

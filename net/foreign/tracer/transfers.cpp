@@ -68,6 +68,11 @@ void Thread::repeat_transfer() {
   store_registers();
 }
 
+void Thread::give_up(int error) {
+  signal_due = kForever;
+  answer(transferred > 0 ? static_cast<long>(std::exchange(transferred, 0)) : -error);
+}
+
 void Thread::join_transfer() {
   const auto size = static_cast<long>(argument(call() == SYS_sendfile ? 3 : 2));
   on_return.emplace_back([this, size, done = std::exchange(transferred, 0)](long result) {

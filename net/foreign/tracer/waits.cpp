@@ -78,7 +78,7 @@ void Machine::block(Thread& thread, Awaited awaited, Nanos due, long result_when
   thread.due = due;
   thread.result_when_due = result_when_due;
   thread.since = progress_;
-  thread.idle_polls = 0;
+  thread.idle_polls = thread.working_polls = 0;
   constexpr std::int64_t kShortcutsPerStop = 8;  // in cost, so that a program that never waits is noticed as soon
   const std::int64_t shortcuts = Clock::kMostShortcuts - std::max(clock_.shortcuts().calls_left, 0L);
   stops_ += static_cast<std::uint64_t>(shortcuts / kShortcutsPerStop);
@@ -87,11 +87,12 @@ void Machine::block(Thread& thread, Awaited awaited, Nanos due, long result_when
 
 // A thread that polls in vain waits ever longer, so that time passes in a busy loop.
 void Machine::idle(Thread& thread, Awaited awaited, long result) {
-  constexpr unsigned kFreePolls = 4;
   constexpr unsigned kMostDoublings = 13;  // about 8 ms
   const unsigned polls = std::min(thread.idle_polls + 1, kFreePolls + kMostDoublings);
+  const unsigned working_polls = thread.working_polls;
   block(thread, awaited, clock_.now() + (polls <= kFreePolls ? 0 : kMicrosecond << (polls - kFreePolls)), result);
   thread.idle_polls = polls;
+  thread.working_polls = working_polls;
 }
 
 void Machine::await_files(Thread& thread, Nanos timeout) {

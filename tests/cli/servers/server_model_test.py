@@ -54,6 +54,21 @@ class Model(Case):
             faults = fault("go", 0), fault("slow-disk", 3, wait=0), fault("power", wait=1)
             self.assertEqual(self.play(0, mode, *faults), {"n0 kept early"})
 
+    def test_nor_does_a_sync_of_a_folder(self):
+        self.describe(witness("late_names"), actions={"go": "touch go"}, file_system="posix")
+        faults = fault("go", 0), fault("slow-disk", 3, wait=0), fault("power", wait=0.5)
+        seen = {line for seed in range(8) for line in self.play(0, "virtual", *faults, plan={"seed": seed})}
+        self.assertEqual({" ".join(sorted(line.split()[2:])) for line in seen}, {"early", "early late"})
+
+    def test_bursts_keep_the_rate(self):
+        for burst, is_bunched in ((0, False), (0.5, True)):
+            self.play(0, "virtual", fault("reset", wait=10), concurrency=6, plan={"burst": burst})
+            lines = self.read("out/replay.log").splitlines()
+            times = [float(line.split()[0]) for line in lines if '"msg_id"' in line]
+            times = [at for at in times if 1 <= at < 9]
+            self.assertAlmostEqual(len(times) / 8, 40, delta=6)
+            self.assertEqual(all(at % 0.5 < 0.1 for at in times), is_bunched)
+
     def test_a_write_with_o_dsync_waits_for_the_disk(self):
         self.describe(witness("write_through"), warm_up=1)
         self.assertEqual(self.play(0, "virtual", fault("slow-disk", 2)), {"n0 slow short", "n0 slow long"})
@@ -70,12 +85,13 @@ class Model(Case):
 
     def test_times_of_files_follow_the_clock(self):
         self.describe(witness("ages"))
-        self.assertEqual(self.play(0, "virtual", fault("power", 3, wait=2)), {"n0 ages 0", "n0 ages 0 5"})
+        self.assertEqual(self.play(0, "virtual", fault("power", 3, wait=2)), {"n0 ages 0", "n0 ages 0 5", "n0 touched True"})
 
     def test_a_pause_interrupts_the_calls_that_a_stop_signal_does(self):
         self.describe(witness("interrupted"), warm_up=1)
+        seen = {"n0 EINTR epoll", "n0 EINTR signal", "n0 EINTR timed", "n0 3 partial"}
         for mode in MODES:
-            self.assertEqual(self.play(0, mode, fault("pause", 0.5)), {"n0 EINTR epoll", "n0 EINTR timed"})
+            self.assertEqual(self.play(0, mode, fault("pause", 0.5)), seen)
 
     def test_a_partition_of_all_cuts_every_link(self):
         self.describe(witness("faults"), warm_up=1)
@@ -118,7 +134,8 @@ class Model(Case):
 
     def test_a_loop_on_a_socket_lets_time_pass(self):
         self.describe(witness("loops"))
-        self.assertEqual(self.play(0, "virtual", fault("reset", wait=1)), {"n0 left poll", "n0 left recv", "n0 left end"})
+        seen = {"n0 left poll", "n0 left recv", "n0 left end", "n0 worked True"}
+        self.assertEqual(self.play(0, "virtual", fault("reset", wait=1)), seen)
 
     def test_an_action_can_signal_its_server(self):
         self.describe(witness("reload"), actions={"reload": "sh -c 'kill -HUP $(cat pid)'"}, warm_up=1)

@@ -50,9 +50,9 @@ class Case(unittest.TestCase):
         self.assertEqual(done.returncode, status, self.said)
         return None if status == 2 else json.loads(self.read("result"))
 
-    def play(self, status, mode, *faults, nodes=1, verb="replay", **settings):
+    def play(self, status, mode, *faults, nodes=1, verb="replay", plan=(), **settings):
         """Returns what the witnesses saw."""
-        plan = {"seed": 1, "latency": 1, "sync_time": 1, "extra_reads": 0, "faults": faults}
+        plan = {"seed": 1, "latency": 1, "sync_time": 1, "extra_reads": 0, "faults": faults} | dict(plan)
         file = {"parley_servers": 1, "time": mode, "settings": {"node_count": nodes, **settings}, "plan": plan}
         (self.folder / "plan.faults.json").write_text(json.dumps(file))
         self.parley(status, verb + " plan.faults.json")

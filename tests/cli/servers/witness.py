@@ -90,6 +90,19 @@ def overtaking():
         threading.Timer(0.5, os.write, [file, b" late"]).start()
 
 
+def late_names():
+    """Makes files while the sync of their folder is stalled."""
+    if is_restart:
+        return say("kept", *{file.name.rstrip("0123456789") for file in Path().glob("*[0-9]")})
+    while not Path("go").exists():
+        time.sleep(0.02)
+    time.sleep(0.5)
+    Path("early0").touch()
+    threading.Thread(target=os.fsync, args=[os.open(".", os.O_RDONLY)]).start()
+    time.sleep(0.5)
+    Path("late0").touch()
+
+
 def write_through():
     file = os.open("born", os.O_WRONLY | os.O_DSYNC)
     repeat("short", lambda: os.pwrite(file, b"x", 0))
@@ -121,10 +134,13 @@ def resize():
 
 
 def ages():
-    """Of two folders that the first life has made, and of a file that each life makes."""
+    """Of two folders that the first life has made, and of files that each life empties."""
     Path("/tmp/file").write_text("")
     Path("folder/inner").mkdir(parents=True, exist_ok=True)
+    Path("emptied").write_text("")
+    os.ftruncate(os.open("shortened", os.O_WRONLY | os.O_CREAT), 0)
     found = [os.stat(name) for name in ("folder", "folder/inner", "/tmp/file")]
+    say("touched", all(time.time() - os.stat(name).st_mtime < 1 for name in ("emptied", "shortened")))
     say("ages", *sorted({round(time.time() - at) for one in found for at in (one.st_mtime, one.st_ctime)}))
 
 
@@ -135,12 +151,18 @@ def connected():
 
 def interrupted():
     def wait(name, function, *arguments):
-        say("EINTR" if function(*arguments) < 0 and ctypes.get_errno() == errno.EINTR else "returned", name)
+        result = function(*arguments)
+        say(result if result >= 0 else errno.errorcode[ctypes.get_errno()], name)
 
     room, (timed, untimed) = ctypes.create_string_buffer(64), connected()
-    timed.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, (900).to_bytes(16, "little"))
+    partial, sender = connected()
+    os.write(sender.detach(), b"abc")
+    for end in (timed, partial):
+        end.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, (900).to_bytes(16, "little"))
     for call in (
         ("epoll", libc.epoll_wait, libc.epoll_create1(0), room, 1, -1),
+        ("signal", libc.sigwaitinfo, bytes(128), None),
+        ("partial", libc.recv, partial.detach(), room, 8, socket.MSG_WAITALL),
         ("poll", libc.poll, None, 0, 900_000),
         ("timed", libc.read, timed.detach(), room, 1),
         ("untimed", libc.read, untimed.detach(), room, 1),
@@ -243,6 +265,11 @@ def loops():
         while not timer.finished.is_set():
             step()
         say("left", name)
+    began, file = time.monotonic(), os.open("born", os.O_WRONLY)
+    for _ in range(500):
+        select.select([empty], [], [], 0)
+        os.write(file, b"x")
+    say("worked", time.monotonic() - began < 0.1)
 
 
 def pipes():
