@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Measures how soon `attack --servers --virtual-time` finds known anomalies, and whether their controls stay quiet.
 
-bench/server_anomalies.py build/parley [--seeds 1,2,3] [--effort CPU_SECONDS] [--old-etcd PROGRAM] [CASE...]
+bench/server_anomalies.py build/parley [--seeds 1,2,3] [--effort CPU_SECONDS] [--old-etcd PROGRAM]
+                          [--new-nats PROGRAM] [CASE...]
 """
 
 import argparse
@@ -10,7 +11,7 @@ import subprocess
 from pathlib import Path
 
 EXAMPLES = Path(__file__).resolve().parent.parent / "examples" / "servers"
-# The example and its options, and the property that should break. {old} is etcd 3.4.16.
+# The example and its options, and the property that should break. {old} is etcd 3.4.16, and {new} NATS 2.15.1.
 CASES = {
     "etcd-stale": ("etcd", "linearizability"),
     "etcd-lost-write": ("etcd --node-count 1 --set etcd={old}", "linearizability"),
@@ -24,7 +25,7 @@ CASES = {
     "control-etcd-old": ("etcd --set etcd={old} --nemesis freeze,partition --latency 20", ""),
     "control-etcd-single": ("etcd --node-count 1 --nemesis power", ""),
     "control-etcd-lock": ("etcd_lock --nemesis none", ""),
-    "control-nats": ("nats --nemesis kill", ""),
+    "control-nats": ("nats --set nats={new} --nemesis kill", ""),
     "control-redis": ("redis --node-count 1", ""),
     "control-zookeeper": ("zookeeper --set reads=ordered", ""),
 }
@@ -33,7 +34,7 @@ CASES = {
 def measure(given: argparse.Namespace, name: str, seed: int) -> None:
     """Goes on with another campaign after a finding of another property."""
     options, wanted = CASES[name]
-    example, *words = [word.format(old=given.old_etcd) for word in options.split()]
+    example, *words = [word.format(old=given.old_etcd, new=given.new_nats) for word in options.split()]
     spent, runs, others, found = 0.0, 0, set(), "not found" if wanted else "control"
     for campaign in range(1000):
         out = Path(given.out) / f"{name}-{seed}-{campaign}"
@@ -61,6 +62,7 @@ def main() -> None:
     parser.add_argument("--seeds", default="1,2,3")
     parser.add_argument("--effort", type=float, default=120)
     parser.add_argument("--old-etcd", default="etcd-3.4.16")
+    parser.add_argument("--new-nats", default="nats-server-2.15.1")
     parser.add_argument("--out", default="out/server_anomalies")
     given = parser.parse_intermixed_args()
     for name in given.cases:
