@@ -30,6 +30,15 @@ Time Callers::draw_pause() {
   return time_of(2 * rng_.unit() * settings_.clients() / settings_.rate);
 }
 
+void Callers::limit_pauses(Time now, Time longest) {
+  longest_pause_ = longest;
+  for (Caller& caller : callers_) limit_pause(caller, now);
+}
+
+void Callers::limit_pause(Caller& caller, Time now) const {
+  if (caller.due != kNever && caller.due - now > longest_pause_) caller.due = now + longest_pause_;
+}
+
 Time Callers::due_in_burst(Caller& caller, Time now) {
   const Time began = now - now % burst_.period;
   caller.planned = std::max(caller.planned, began - burst_.period) + draw_pause();
@@ -52,6 +61,7 @@ void Callers::act(Time now) {
     const long open = std::ranges::count_if(caller.open, [now](const auto& call) { return call.second + kLost > now; });
     const std::string body = open < kMostOpen ? workload_.ask(client, now) : "";
     caller.due = now + draw_pause() + (body.empty() ? 0 : kPatience);
+    limit_pause(caller, now);
     if (body.empty()) continue;
     const std::uint32_t node = client % settings_.nodes;
     caller.open[caller.awaited = *foreign::integer_of(foreign::member_of(body, "msg_id"))] = now;
@@ -87,6 +97,7 @@ void Callers::receive(std::uint32_t node, std::string_view line, Time now) {
   if (id == caller.awaited)
     caller.due = burst_.period > 0 ? due_in_burst(caller, now)
                                    : std::max(asked + draw_pause(), is_served ? now : now + kBackoff);
+  limit_pause(caller, now);
   record_({now, is_served ? Event::Kind::kServed : Event::Kind::kError, node, fmt::format("{} {}", dest, body)});
 }
 

@@ -16,6 +16,8 @@ class Callers {
   void send_in_bursts(Time period, Time jitter) { burst_ = {period, jitter}; }
   // The node's client program has been started.
   void attach(std::uint32_t node, std::uint32_t program);
+  // From now on no caller waits longer than this for its next request, whatever the rate.
+  void limit_pauses(Time now, Time longest);
   void act(Time now);
   Time next_due() const;
   // A line that the node's client has printed. Throws EnvironmentError if it is no reply.
@@ -38,11 +40,13 @@ class Callers {
   };
 
   Time draw_pause();
+  void limit_pause(Caller& caller, Time now) const;
   Time due_in_burst(Caller& caller, Time now);
 
   const TestSettings& settings_;
   Rng rng_;
   Burst burst_;
+  Time longest_pause_ = kNever;
   Workload& workload_;
   ClusterProcess& cluster_;
   std::function<void(Event)> record_;

@@ -215,6 +215,8 @@ class Runner {
     const Time healed = now_;
     const Time limit = time_of(settings_.recovery_time);
     workload_->end_faults(healed);
+    constexpr Time kLeastRequests = 8;  // so that a node is not blamed for a silence of its callers
+    callers_.limit_pauses(now_, limit / kLeastRequests);
     run_for(limit, [&] { return !idle_node_since(healed) && workload_->has_final_replies() && now_ >= settled_; });
     if (!goes_on()) return;
     std::vector<cli::PropertyVerdict> verdicts = workload_->verdicts(true);

@@ -224,6 +224,10 @@ class Recovery(Case):
         self.ail(3, "absent well well", fault("power", at_boot=True), workload="set")
         self.assertIn("n0 served nothing", self.said)
 
+    def test_nodes_are_asked_whatever_the_load(self):
+        for rate, burst in ((0.5, 0), (40, 10)):
+            self.play(0, "virtual", fault("kill"), rate=rate, recovery_time=2, plan={"burst": burst})
+
     def test_another_leader_may_take_over(self):
         self.ail(0, "silent late", workload="set")
         self.assertIn("recovery asked for only one", self.said)
