@@ -20,6 +20,7 @@ class SyncedFiles {
   Copies copy(const std::filesystem::path& file);
   Copies copy_all();
   void keep(Copies copies);
+  void sync(const std::filesystem::path& file) { keep(copy(file)); }
   void sync_all() { keep(copy_all()); }
   // REQUIRES: no process uses the folder.
   void cut_power();
