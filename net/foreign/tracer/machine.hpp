@@ -139,6 +139,7 @@ class Machine {
 
   // sockets.cpp
   Socket* socket_of(const struct stat& status) const;
+  Socket* socket_of(const Descriptor& file) const;
   void on_new_socket(Thread& thread);
   void on_socket(Thread& thread);
   void on_socket_option(Thread& thread);

@@ -118,6 +118,12 @@ Socket* Machine::socket_of(const struct stat& status) const {
   return host_ != nullptr && S_ISSOCK(status.st_mode) ? host_->tcp->find(status.st_ino) : nullptr;
 }
 
+Socket* Machine::socket_of(const Descriptor& file) const {
+  struct stat status {};
+  fstat(file.get(), &status);
+  return socket_of(status);
+}
+
 void Machine::on_new_socket(Thread& thread) {
   const int type = thread.int_argument(1) & ~(SOCK_NONBLOCK | SOCK_CLOEXEC);
   const Word protocol = thread.argument(2);
@@ -168,9 +174,7 @@ void Machine::bind_datagrams(Thread& thread, int file) {
 
 void Machine::on_socket(Thread& thread) {
   Descriptor file = thread.borrow(thread.int_argument(0));
-  struct stat status {};
-  fstat(file.get(), &status);
-  Socket* const socket = socket_of(status);
+  Socket* const socket = socket_of(file);
   const long call = thread.call();
   if (socket == nullptr && call == SYS_bind) on_bind(thread);
   if (socket == nullptr && call == SYS_setsockopt) on_socket_option(thread);
@@ -262,18 +266,14 @@ void Machine::await_room(Thread& thread) const {
   constexpr std::array kWrites{SYS_write, SYS_writev, SYS_sendto, SYS_sendmsg};
   if (host_ == nullptr || std::ranges::count(kWrites, thread.call()) == 0) return;
   Descriptor file = thread.borrow(thread.int_argument(0));
-  struct stat status {};
-  fstat(file.get(), &status);
-  if (const Socket* socket = socket_of(status)) thread.due = send_deadline(*socket, clock_.now());
+  if (const Socket* socket = socket_of(file)) thread.due = send_deadline(*socket, clock_.now());
   thread.watch(std::move(file), POLLOUT);
 }
 
 // SIOCOUTQ and SIOCOUTQNSD. Bytes count as acknowledged when they arrive.
 void Machine::on_send_queue(Thread& thread) {
   if (thread.int_argument(1) == FICLONE) return on_write(thread);
-  struct stat status {};
-  fstat(thread.borrow(thread.int_argument(0)).get(), &status);
-  const Socket* const socket = socket_of(status);
+  const Socket* const socket = socket_of(thread.borrow(thread.int_argument(0)));
   if (socket == nullptr) return;
   if (socket->state == Socket::State::kListening) return thread.answer(-EINVAL);
   collect_sends();
