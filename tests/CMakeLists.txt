@@ -115,6 +115,7 @@ parley_add_test(cli/objects NEEDS parley module_part_stores
 parley_add_test(examples/bounds NEEDS parley module_part_scenarios module_part_code
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/examples/bounds_test.py $<TARGET_FILE:parley>)
 parley_add_test(site/checks NEEDS parley COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/tools/site_test.py)
+parley_add_test(tools/skips NEEDS parley COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/tools/skips_test.py)
 parley_add_test(bench/reported_bugs NEEDS parley
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/tools/reported_bugs_test.py)
 
@@ -135,7 +136,9 @@ endif()
 parley_mark_tests("(checker/mutants|docs|examples|experiment/modules)/.*|cli/(liveness|server.*|specs|conformance/.*)"
                   COST 1000)
 # These run clusters against the clock, and fall ever further behind when other tests take the cores.
-parley_mark_tests("(net/store|cli/foreign)/.*|cli/(hosts|kernels|rented|replacement)" RUN_SERIAL TRUE)
+parley_mark_tests("net/store/.*|cli/(hosts|kernels|rented|replacement)" RUN_SERIAL TRUE)
+parley_mark_tests("cli/foreign/(clients|real_time|workloads)" RUN_SERIAL TRUE)
+parley_mark_tests("cli/foreign/(traced|virtual_time)" COST 1000)
 
 # Later releases of libraft changed its interface.
 pkg_check_modules(libraft QUIET IMPORTED_TARGET raft=0.15.0)

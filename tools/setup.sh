@@ -12,9 +12,9 @@ parley_packages=(
 
 # Tests that need these are skipped without them: a browser, for the page of explore --serve; the libraries
 # of docs/libraries.md; the runtimes of nodes in other languages; a debugger; an SSH server and ip, for hosts in
-# network namespaces.
+# network namespaces; a compiler that is too old.
 parley_optional=(chromium gdb libraft-dev golang-etcd-server-dev golang-go ruby nodejs openssh-server iproute2
-  nftables fish tcsh)
+  nftables fish tcsh clang-14)
 
 parley_fail() {
   echo "parley: $*" >&2
@@ -143,4 +143,9 @@ parley_jobs() {
 parley_build() {
   [[ -f build/build.ninja ]] || parley_configure
   ninja -C build -j "$(parley_jobs)" "$@" || parley_fail "the build failed; the errors are above"
+}
+
+# parley_test_targets FOLDER [OPTION of ctest...]: prints the targets that the selected tests need (cmake/Tests.cmake).
+parley_test_targets() {
+  ctest --test-dir "$@" -N -V 2>/dev/null | sed -n 's/^Labels: //p' | tr ' ' '\n' | grep -vx quick | sort -u
 }

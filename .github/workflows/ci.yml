@@ -11,32 +11,36 @@ on:
 permissions:
   contents: read
 
+env:
+  CCACHE_DIR: /var/cache/ccache
+  CCACHE_MAXSIZE: 2G
+
 jobs:
+  lint:
+    runs-on: ubuntu-24.04
+    container: debian:12
+    timeout-minutes: 45
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git pipx
+      - run: PIPX_BIN_DIR=/usr/local/bin pipx install ruff
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0 # tools/lint.sh compares with the first release
+      - uses: ./.github/actions/prepare
+      - run: .ci/run lint
+
   test:
     runs-on: ubuntu-24.04
     container:
       image: debian:12
-      options: --init --shm-size=1g
+      # The tracer needs ptrace and a fixed address layout. Servers and hosts need namespaces and an unmasked /proc.
+      options: --init --shm-size=1g --privileged --sysctl net.ipv6.conf.lo.disable_ipv6=0
     timeout-minutes: 90
-    env:
-      CCACHE_DIR: /var/cache/ccache
-      CCACHE_MAXSIZE: 2G
     steps:
-      - name: Install git and ruff
-        run: |
-          apt-get update
-          apt-get install -y --no-install-recommends ca-certificates git pipx procps
-          PIPX_BIN_DIR=/usr/local/bin pipx install ruff
-          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git procps
       - uses: actions/checkout@v4
-        with:
-          fetch-depth: 0 # tools/lint.sh compares with the first release
-      - uses: actions/cache/restore@v4
-        with:
-          path: ${{ env.CCACHE_DIR }}
-          key: ccache-${{ github.run_id }}-${{ github.run_attempt }}
-          restore-keys: ccache-
-      - run: .ci/run
+      - uses: ./.github/actions/prepare
+      - run: .ci/run tests
       - uses: actions/cache/save@v4
         if: ${{ !cancelled() }} # a failed test leaves good objects
         with:
@@ -47,6 +51,18 @@ jobs:
         with:
           name: test-times
           path: build/test_times.txt
+
+  artifacts:
+    if: github.event_name == 'push'
+    needs: [lint, test]
+    runs-on: ubuntu-24.04
+    container: debian:12
+    timeout-minutes: 90
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - uses: actions/checkout@v4
+      - uses: ./.github/actions/prepare
+      - run: tools/release.sh packages site benchmarks clang
       - uses: actions/upload-artifact@v4
         with:
           name: packages
@@ -58,7 +74,7 @@ jobs:
 
   site:
     if: github.event_name == 'push' && github.ref == 'refs/heads/main'
-    needs: test
+    needs: artifacts
     runs-on: ubuntu-24.04
     concurrency: pages
     permissions:
@@ -73,7 +89,7 @@ jobs:
 
   release:
     if: github.ref_type == 'tag'
-    needs: test
+    needs: artifacts
     runs-on: ubuntu-24.04
     permissions:
       contents: write

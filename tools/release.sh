@@ -1,0 +1,72 @@
+#!/usr/bin/env bash
+# What a release needs beyond .ci/run. Without arguments it takes every step, which lasts hours on a small machine.
+#   tools/release.sh [STEP...]
+#     packages     builds the Debian packages in build/, lints them and uses them
+#     site         builds the manual in build/site, with a counterexample for each entry of the gallery
+#     benchmarks   compiles bench/
+#     clang        runs two protocols that Clang has compiled
+#     newest       runs the quick tests with conda-forge's newest GCC and libraries; needs micromamba
+#     sanitizers   runs the tests under the address, undefined-behaviour and thread sanitizers
+#     fuzz         runs each fuzz target under libFuzzer
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+# shellcheck source=tools/setup.sh
+source tools/setup.sh
+
+step_packages() {
+  parley_install lintian
+  parley_build parley_dist
+  rm -f build/parley*.deb
+  cpack --config build/CPackConfig.cmake
+  tools/check_packages.sh build
+}
+
+step_site() {
+  parley_install mkdocs mkdocs-material
+  parley_build parley
+  PARLEY_CACHE=$PWD/build/cache tools/site/build.py
+}
+
+step_benchmarks() {
+  parley_build benchmarks_unoptimized
+}
+
+step_clang() {
+  parley_install clang-19
+  parley_build parley
+  tools/check_clang.sh
+}
+
+step_newest() {
+  command -v micromamba >/dev/null || parley_fail "this step needs micromamba"
+  local prefix=$PWD/build-newest/toolchain targets
+  micromamba create -q -y -p "$prefix" -c conda-forge gxx cmake ninja pkg-config libboost-headers fmt spdlog \
+    libprotobuf z3-solver libsodium libseccomp rapidcheck gtest nlohmann_json cli11 pugixml gmp isa-l openssl
+  local within=(micromamba run -p "$prefix")
+  "${within[@]}" cmake -B build-newest -G Ninja -DCMAKE_PREFIX_PATH="$prefix" -DCMAKE_CXX_COMPILER="$prefix/bin/g++" \
+    -DCMAKE_DISABLE_FIND_PACKAGE_MPI=ON -DPARLEY_BENCH=OFF -DPARLEY_CUDA=OFF
+  mapfile -t targets < <(parley_test_targets build-newest -L '^quick$')
+  "${within[@]}" ninja -C build-newest -j "$(parley_jobs)" "${targets[@]}"
+  "${within[@]}" ctest --test-dir build-newest -L '^quick$' --output-on-failure --parallel "$(nproc)"
+}
+
+step_sanitizers() {
+  tools/sanitize.sh asan
+  tools/sanitize.sh tsan
+}
+
+step_fuzz() {
+  parley_install clang-19 libclang-rt-19-dev
+  PATH=/usr/lib/llvm-19/bin:$PATH tools/sanitize.sh fuzz
+}
+
+(($# > 0)) || set -- packages site benchmarks clang newest sanitizers fuzz
+for name in "$@"; do
+  declare -F "step_$name" >/dev/null || parley_fail "$(echo "no step $name" && sed -n '3,10s/^# //p' tools/release.sh)"
+done
+parley_install
+parley_configure -DPARLEY_WERROR=ON
+for name in "$@"; do
+  printf 'release: [%3d min] %s\n' $((SECONDS / 60)) "$name"
+  "step_$name"
+done
