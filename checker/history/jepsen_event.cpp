@@ -119,9 +119,10 @@ void require_increasing_index(const JepsenEvent& event, std::uint64_t& last, std
 }
 
 bool is_micro_operation(const Edn& value) {
-  if (value.kind != Edn::Kind::kSequence || value.items.size() != 3) return false;
+  if (value.kind != Edn::Kind::kSequence || value.items.empty()) return false;
   std::string_view name = value.items.front().text;
   if (name.starts_with(':')) name.remove_prefix(1);
+  if (value.items.size() != 3) return value.items.size() == 2 && name == "r";  // no result yet
   return name == "r" || name == "w" || name == "read" || name == "write" || name == "append";
 }
 

@@ -108,7 +108,8 @@ class TransactionReader {
       if (!history::is_micro_operation(step)) expected("[:r key value], [:w key value] or [:append key value]", step);
       const std::string& name = step.items[0].text;
       const char action = name[name.starts_with(':') ? 1 : 0];
-      const Edn& value = step.items[2];
+      if (step.items.size() == 2 && transaction.status == Status::kCommitted) expected("a read with its result", step);
+      const Edn& value = step.items.back();
       history_.add_step(transaction, action != 'r', canonical_text(step.items[1]));
       if (action == 'w' && value.is("nil")) expected("a write of a value other than nil", step);
       if (action == 'r' && (transaction.status != Status::kCommitted || value.is("nil"))) continue;
