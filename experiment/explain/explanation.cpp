@@ -67,10 +67,32 @@ class Explainer {
     if (!why_recorded_only_.empty())
       result_.sections.push_back({"Explained from the recorded texts alone", {{std::nullopt, why_recorded_only_}}});
     use_own_names(trace_, result_);
+    add_times();
     return std::move(result_);
   }
 
  private:
+  // An untimed search numbers its steps in place of ticks. A tick of traced nodes is one message delay.
+  void add_times() {
+    bool is_timed = false;
+    for (std::size_t at = 0; at < trace_.steps.size(); ++at) is_timed |= trace_.steps[at].tick != at;
+    if (!is_timed || trace_.steps.back().tick == 0 || (trace_.engine != "attack" && trace_.engine != "explore")) return;
+    const auto parameter = [&](const char* name) {
+      const auto place = "/parameters"_json_pointer / name;
+      return trace_.experiment.contains(place) ? trace_.experiment[place] : nlohmann::json();
+    };
+    const bool has_long_ticks = parameter("traced") == true && parameter("latency").is_number();
+    const double tick_seconds = (has_long_ticks ? std::max(parameter("latency").get<double>(), 1.0) : 1) / 1000;
+    for (Section& section : result_.sections)
+      for (Fact& fact : section.facts) {
+        if (!fact.step || *fact.step >= trace_.steps.size()) continue;
+        const std::uint64_t tick = trace_.steps[*fact.step].tick;
+        fact.text.insert(0, trace_.protocol == foreign::kProtocolName
+                                ? fmt::format("at {:.3f} s, ", static_cast<double>(tick) * tick_seconds)
+                                : fmt::format("at tick {}, ", tick));
+      }
+  }
+
   // An invariant that breaks on the way is often nearer to the cause than the violation is.
   void note_invariant(const PropertyInfo& invariant, const BrokenInvariant& broken) {
     Explanation of_invariant;
