@@ -13,17 +13,6 @@ namespace {
 constexpr Time kCheckInterval = time_of(0.5);
 constexpr Time kRetryPause = time_of(1);
 
-// A server that ends with one of these errors may have met a limit of the sandbox. In real time, the kernel keeps the
-// connections of a host whose power was cut.
-bool blames_sandbox(std::string text, bool is_virtual) {
-  constexpr std::array kErrors{"read-only file system",  "no space left on device",  "too many open files",
-                               "cannot allocate memory", "function not implemented", "address family not supported",
-                               "protocol not supported"};
-  for (char& character : text) character = static_cast<char>(std::tolower(static_cast<unsigned char>(character)));
-  const auto is_said = [&](const char* error) { return text.find(error) != std::string::npos; };
-  return std::ranges::any_of(kErrors, is_said) || (!is_virtual && is_said("address already in use"));
-}
-
 // Some servers colour their logs even on a pipe.
 std::string without_colours(std::string line) {
   for (std::size_t at = 0; (at = line.find("\033[", at)) != std::string::npos;) {
@@ -89,6 +78,7 @@ class Runner {
     std::optional<std::string> end = {};  // empty for success
     std::string doubt = {};
     std::deque<std::string> last_lines = {};
+    std::map<std::string, Time> refusals = {};  // of the sandbox, and when each first came
 
     std::string name() const {
       return fmt::format("{} of n{}", std::filesystem::path(words[0]).filename().string(), node);
@@ -282,6 +272,7 @@ class Runner {
     if (report.kind == Report::kUnmodelled) return void(run_.gap = report.text);
     Program& program = programs_.at(report.subject);
     if (report.kind == Report::kDoubt) return void(program.doubt = report.text);
+    if (report.kind == Report::kLimit) return void(program.refusals.try_emplace(report.text, now_));
     if (report.kind == Report::kExit) return program.end = report.text, note_exit(program);
     if (report.kind == Report::kOutput && program.role == Role::kClient)
       return callers_.receive(program.node, report.text, now_);
@@ -292,6 +283,21 @@ class Runner {
     if (!line.empty() && !line.starts_with('\t')) program.last_lines.push_back(foreign::excerpt(line, 300));
     if (program.last_lines.size() > kLastLines) program.last_lines.pop_front();
     record({now_, program.role >= Role::kPrepare ? Event::Kind::kClientLog : Event::Kind::kLog, program.node, line});
+  }
+
+  // What the sandbox has refused the program just before its end. Many servers try IPv6, say, and do without it, so a
+  // refusal that the same program has outlived is no excuse.
+  std::string fatal_refusal(const Program& program) const {
+    constexpr Time kOutlived = time_of(5);
+    for (const auto& refusal : program.refusals) {
+      const auto has_outlived = [&](const Program& other) {
+        const auto same = other.refusals.find(refusal.first);
+        if (other.words[0] != program.words[0] || same == other.refusals.end()) return false;
+        return same->second + kOutlived < now_ || same->second < program.started;
+      };
+      if (std::ranges::none_of(programs_, has_outlived)) return refusal.first;
+    }
+    return {};
   }
 
   void note_exit(const Program& program) {
@@ -307,8 +313,8 @@ class Runner {
       run_.gap = fmt::format("after {}, which virtual time does not model, {}", program.doubt, account);
     } else if (program.role == Role::kClient) {
       fail_to_start("the client " + account);
-    } else if (blames_sandbox(account, testbed_.is_virtual)) {
-      fail_to_start("perhaps at a limit of the sandbox, " + account);
+    } else if (const std::string refusal = fatal_refusal(program); !refusal.empty()) {
+      fail_to_start(fmt::format("perhaps at a limit of the sandbox ({}), {}", foreign::excerpt(refusal), account));
     } else if (description_.is_supervised && failures < kMostFailedStarts) {
       ++run_.metrics["supervised_exits"];
       settled_ = now_ + 4 * kRetryPause;
@@ -317,6 +323,7 @@ class Runner {
       fail_to_start((program.end->empty() ? "a server must stay in the foreground, but " : "before any fault, ") +
                     account);
     } else {
+      run_.exit = *program.end;
       run_.verdicts.push_back(
           {kStaysUp, Verdict::kViolated, 0,
            fmt::format("{:.3f} s after it started, {}", seconds_of(now_ - program.started), account)});

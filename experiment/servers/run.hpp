@@ -32,6 +32,7 @@ struct Run {
   std::string history = {};
   std::string digest = {};  // of all events, all traffic with its times, and all files
   std::map<std::string, double> metrics = {};
+  std::string exit = {};  // how a server ended, if that violates kStaysUp
 
   // Null if there is none; with a name, none of that property.
   const cli::PropertyVerdict* violation(std::string_view property = {}) const;

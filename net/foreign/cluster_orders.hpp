@@ -43,6 +43,7 @@ enum class Report : std::uint8_t {
   kLog,         // subject: a program, text: any other line
   kDoubt,       // subject: a program that is about to be reported ended, text: a call that may be why
   kExit,        // subject: a program, text: how; empty for status 0
+  kLimit,       // subject: a program, text: what the sandbox refuses it
   kSeen,        // subject: a host
   kNote,        // text: a limit of this run
   kStopped,     // text: for each host, 8 bytes that count what it has sent to servers

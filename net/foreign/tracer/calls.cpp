@@ -7,6 +7,7 @@
 #include <sys/sysinfo.h>
 #include <sys/times.h>
 
+#include "net/foreign/tracer/cluster/refusals.hpp"
 #include "net/foreign/tracer/machine.hpp"
 #include "net/foreign/tracer/preload/call.hpp"
 #include "net/foreign/tracer/processor.hpp"
@@ -107,6 +108,8 @@ void Machine::on_call(Thread& thread) {
   thread.owes_call = !is_retry && (naps_in_loop(thread, found->second) || awaits_fault(thread, found->second) ||
                                    (std::ranges::count(kOnFiles, found->second) > 0 && preempts(thread)));
   if (thread.owes_call) return;
+  if (host_ != nullptr && (found->second == &Machine::on_open || found->second == &Machine::on_names))
+    host_->refusals.insert(refusal_to_create(thread.self.real, thread.call(), thread.argument(0), thread.argument(1)));
   handle_call(thread);
   if (thread.call() < 0 && thread.awaited == Awaited::kTurn && favoured_ == 0) preempts(thread);
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <set>
 
 #include "net/foreign/tracer/tcp.hpp"
 
@@ -23,6 +24,7 @@ struct Host {
   bool has_journal = true;
   bool has_servers = true;
   Watch* writes = nullptr;
+  std::set<std::string> refusals = {};  // of the sandbox, in the present step (cluster/refusals.hpp)
 };
 
 }  // namespace parley::tracer

@@ -128,9 +128,14 @@ void Machine::on_new_socket(Thread& thread) {
   const int type = thread.int_argument(1) & ~(SOCK_NONBLOCK | SOCK_CLOEXEC);
   const Word protocol = thread.argument(2);
   if (thread.int_argument(0) == AF_UNIX || thread.int_argument(0) == AF_NETLINK) return;
-  if (thread.int_argument(0) != AF_INET) return thread.answer(-EAFNOSUPPORT);  // as on a host without IPv6
+  const auto refuse = [&](int error, const char* what) {
+    host_->refusals.emplace(what);
+    thread.answer(-error);
+  };
+  if (thread.int_argument(0) != AF_INET) return refuse(EAFNOSUPPORT, "a socket other than IPv4");
   if (type == SOCK_DGRAM) return void(host_->uses_udp = true);
-  if (type != SOCK_STREAM || (protocol != 0 && protocol != IPPROTO_TCP)) return thread.answer(-EPROTONOSUPPORT);
+  if (type != SOCK_STREAM || (protocol != 0 && protocol != IPPROTO_TCP))
+    return refuse(EPROTONOSUPPORT, "a socket other than TCP or UDP");
   thread.set_argument(0, AF_UNIX);
   thread.set_argument(2, 0);
   thread.on_return.emplace_back([this, &thread, protocol](long number) {

@@ -170,10 +170,18 @@ run(Client)"""
         self.assertIn("had just exited", self.said)
 
     def test_gaps_are_not_blamed_on_the_server(self):
-        for mode, reason in (("unmodelled", "io_setup"), ("full", "of the sandbox"), ("uncontrolled", "seed differ")):
+        for mode, reason in (("unmodelled", "io_setup"), ("ipv6", "of the sandbox"), ("uncontrolled", "seed differ")):
             self.describe(witness(mode))
             self.play(3, "virtual", fault("kill"), verb="test --budget 1")
             self.assertIn(reason, self.said)
+
+    def test_only_what_the_sandbox_has_newly_refused_excuses_an_exit(self):
+        for mode in ("real", "virtual"):
+            self.describe(witness("read_only"))
+            self.play(3, mode, fault("kill"))
+            self.assertIn("a write to /var/", self.said)
+            self.describe(witness("grumble"))
+            self.play(1, mode, fault("kill"))
 
     def test_a_cluster_that_never_works_is_bad_input(self):
         for keys, error in (

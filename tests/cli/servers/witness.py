@@ -301,9 +301,25 @@ def unmodelled():
     crash()
 
 
-def full():
+def read_only():
     if is_restart:
-        raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
+        os.mkdir("/var/witness")
+
+
+def ipv6():
+    if is_restart:
+        socket.socket(socket.AF_INET6)
+
+
+def grumble():
+    """Meets limits of the sandbox in every life, but ends for a reason of its own."""
+    for attempt in (lambda: socket.socket(socket.AF_INET6), lambda: os.mkdir("/var/witness")):
+        try:
+            attempt()
+        except OSError as error:
+            say(error)
+    say(os.strerror(errno.ENOSPC))
+    crash()
 
 
 def uncontrolled():

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 #include <sys/wait.h>
 
+#include "net/foreign/tracer/cluster/refusals.hpp"
+
 namespace parley::tracer {
 namespace {
 
@@ -98,7 +100,7 @@ void Cluster::finish() {
 void Cluster::report(Report kind, std::uint32_t subject, std::string text) {
   foreign::Frame<Report>{kind, subject, static_cast<std::int64_t>(now_ - kBeginning), std::move(text)}.append_to(
       reports_);
-  must_stop_ |= kind != Report::kLog && kind != Report::kNote;
+  must_stop_ |= kind != Report::kLog && kind != Report::kNote && kind != Report::kLimit;
 }
 
 void Cluster::report_lines(Report kind, std::uint32_t program, std::string& printed, bool has_ended) {
@@ -110,7 +112,12 @@ void Cluster::report_lines(Report kind, std::uint32_t program, std::string& prin
   if (printed.size() > (has_ended ? 0 : kLongestLine)) report(Report::kLog, program, std::exchange(printed, {}));
 }
 
+void Cluster::report_refusal(std::uint32_t program, std::string what) {
+  if (!what.empty()) report(Report::kLimit, program, std::move(what));
+}
+
 void Cluster::report_exit(std::uint32_t program, int status) {
+  report_refusal(program, refusal_of_space());
   if (WIFSIGNALED(status))
     return report(Report::kExit, program, fmt::format("was killed by signal {}", WTERMSIG(status)));
   report(Report::kExit, program, status == 0 ? "" : fmt::format("exited with status {}", WEXITSTATUS(status)));

@@ -39,6 +39,8 @@ class Cluster {
   void report(Report kind, std::uint32_t subject, std::string text = {});
   // Removes whole lines from what a program has printed, and all of it once the program has ended.
   void report_lines(Report kind, std::uint32_t program, std::string& printed, bool has_ended);
+  // Nothing if `what` is empty.
+  void report_refusal(std::uint32_t program, std::string what);
   void report_exit(std::uint32_t program, int status);
   Report kind_of_output(std::uint32_t host) const { return host == servers_ ? Report::kOutput : Report::kLog; }
   // Returns how long it takes.

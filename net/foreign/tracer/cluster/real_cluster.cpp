@@ -1,5 +1,5 @@
 // A cluster in real time: ordinary processes on the kernel's own TCP. Nothing is traced; a seccomp filter only tells us
-// of syncs (seccomp_unotify(2)).
+// of syncs, and of calls that the sandbox may refuse (seccomp_unotify(2)).
 #include <chrono>
 #include <csignal>
 #include <fcntl.h>
@@ -9,11 +9,13 @@
 #include <seccomp.h>
 #include <sys/ioctl.h>
 #include <sys/mman.h>
+#include <sys/socket.h>
 #include <sys/syscall.h>
 #include <sys/uio.h>
 #include <sys/wait.h>
 
 #include "net/foreign/tracer/cluster/cluster.hpp"
+#include "net/foreign/tracer/cluster/refusals.hpp"
 #include "net/foreign/tracer/cluster/synced_files.hpp"
 #include "net/foreign/tracer/launch.hpp"
 
@@ -25,12 +27,18 @@ int filter_syncs() {
   scmp_filter_ctx filter = seccomp_init(SCMP_ACT_ALLOW);
   for (const int call : {SYS_fsync, SYS_fdatasync, SYS_sync, SYS_syncfs, SYS_msync})
     seccomp_rule_add(filter, SCMP_ACT_NOTIFY, call, 0);
-  const std::array<std::tuple<int, unsigned, scmp_datum_t>, 4> writes_through{
-      {{SYS_open, 1, O_DSYNC}, {SYS_openat, 2, O_DSYNC}, {SYS_pwritev2, 5, RWF_DSYNC}, {SYS_pwritev2, 5, RWF_SYNC}}};
-  for (const auto& [call, argument, flag] : writes_through)
+  const std::array<std::tuple<int, unsigned, scmp_datum_t>, 6> with_flags{{{SYS_open, 1, O_CREAT},
+                                                                           {SYS_openat, 2, O_CREAT},
+                                                                           {SYS_open, 1, O_DSYNC},
+                                                                           {SYS_openat, 2, O_DSYNC},
+                                                                           {SYS_pwritev2, 5, RWF_DSYNC},
+                                                                           {SYS_pwritev2, 5, RWF_SYNC}}};
+  for (const auto& [call, argument, flag] : with_flags)
     seccomp_rule_add(filter, SCMP_ACT_NOTIFY, call, 1, scmp_arg_cmp{argument, SCMP_CMP_MASKED_EQ, flag, flag});
-  for (const int call : {SYS_io_uring_setup, SYS_io_setup, SYS_openat2})
+  for (const int call : {SYS_io_uring_setup, SYS_io_setup, SYS_openat2, SYS_creat, SYS_mkdir, SYS_mkdirat, SYS_bind})
     seccomp_rule_add(filter, SCMP_ACT_NOTIFY, call, 0);
+  seccomp_rule_add(filter, SCMP_ACT_NOTIFY, SYS_setsockopt, 2, scmp_arg_cmp{1, SCMP_CMP_EQ, SOL_SOCKET, 0},
+                   scmp_arg_cmp{2, SCMP_CMP_EQ, SO_REUSEADDR, 0});
   // A real sync is not interrupted by signals. libseccomp 2.5 cannot ask for that, and Linux before 5.19 lacks it.
   const Descriptor file(memfd_create("filter", MFD_CLOEXEC));
   seccomp_export_bpf(filter, file.get());
@@ -66,6 +74,7 @@ class RealCluster : public Cluster {
     SyncedFiles files;
     Nanos stalled_until = 0;
     bool may_sync_unseen = false;
+    bool has_lost_power = false;
   };
   struct Sync {
     seccomp_notif call;
@@ -80,6 +89,7 @@ class RealCluster : public Cluster {
     std::array<Descriptor, 3> pipes;
     std::array<std::string, 3> texts;  // to write, and read
     std::vector<Sync> syncs;
+    bool reuses_addresses = false;
   };
 
   void start(std::uint32_t host, std::uint32_t number, char* const* command) override {
@@ -133,7 +143,7 @@ class RealCluster : public Cluster {
     for (auto& [number, program] : programs_) {
       for (std::size_t stream = 0; stream < program.pipes.size(); ++stream)
         if ((++file)->revents != 0) transfer(number, program, stream);
-      if (((++file)->revents & POLLIN) != 0) take_notification(program);
+      if (((++file)->revents & POLLIN) != 0) take_notification(number, program);
       ++file;
       end_syncs(program);
     }
@@ -174,7 +184,7 @@ class RealCluster : public Cluster {
     ioctl(program.listener.get(), SECCOMP_IOCTL_NOTIF_SEND, &response);
   }
 
-  void take_notification(Program& program) {
+  void take_notification(std::uint32_t number, Program& program) {
     seccomp_notif call{};
     if (ioctl(program.listener.get(), SECCOMP_IOCTL_NOTIF_RECV, &call) != 0) return;
     Site& site = sites_[program.host];
@@ -185,7 +195,16 @@ class RealCluster : public Cluster {
       return program.syncs.push_back(
           {call, now_ + begin_sync(program.host), has_file ? site.files.copy(file) : site.files.copy_all()});
     }
-    site.may_sync_unseen = true;
+    const auto thread = static_cast<pid_t>(call.pid);
+    const auto& arguments = call.data.args;
+    const bool opens = call.data.nr == SYS_open || call.data.nr == SYS_openat;
+    constexpr std::array kUnseen{SYS_io_uring_setup, SYS_io_setup, SYS_openat2, SYS_pwritev2};
+    site.may_sync_unseen |= std::ranges::count(kUnseen, call.data.nr) > 0 ||
+                            (opens && (arguments[call.data.nr == SYS_open ? 1 : 2] & O_DSYNC) != 0);
+    program.reuses_addresses |= call.data.nr == SYS_setsockopt;
+    if (call.data.nr == SYS_bind && site.has_lost_power && !program.reuses_addresses)
+      report_refusal(number, refusal_to_bind(thread, arguments[1]));
+    report_refusal(number, refusal_to_create(thread, call.data.nr, arguments[0], arguments[1]));
     let_run(program, call);
   }
 
@@ -226,6 +245,7 @@ class RealCluster : public Cluster {
       return entry.second.host == host && waitpid(entry.second.pid, nullptr, 0) != 0;
     });
     if (order == Order::kKill) return;
+    site.has_lost_power = true;
     if (!site.may_sync_unseen) return site.files.cut_power();
     report(Report::kNote, host,
            "power cuts lost no data, because real time cannot follow O_SYNC, O_DSYNC, openat2 or asynchronous I/O");

@@ -83,6 +83,7 @@ class VirtualCluster : public Cluster {
     const std::optional<int> status = machine.exit_status();
     report_lines(Report::kLog, number, machine.errors(), status.has_value());
     report_lines(kind_of_output(active_), number, machine.output(), status.has_value());
+    for (const std::string& what : std::exchange(site.host.refusals, {})) report_refusal(number, what);
     if (!status) return;
     if (!machine.doubtful_call().empty()) report(Report::kDoubt, number, std::string(machine.doubtful_call()));
     report_exit(number, *status);
