@@ -115,7 +115,7 @@ void add_experiment_verbs(CLI::App& app, Command& command) {
   simulate.add_option("--runs", command.runs, "independent runs")->check(CLI::Range(1U, 1'000'000'000U));
   CLI::App& attack =
       add_experiment_verb(app, command, "attack", "search for violations under faults, and shrink the first one");
-  attack.add_option("--budget", command.runs, "runs to try")->check(CLI::Range(1U, 1'000'000'000U));
+  attack.add_option("--budget,--runs", command.runs, "runs to try")->check(CLI::Range(1U, 1'000'000'000U));
   for (CLI::App* verb : {&attack, app.get_subcommand("explore")})
     verb->add_option("--max-memory", command.max_memory_mib, "memory limit in MiB (default: half of the machine's)")
         ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1} << 24));
@@ -129,7 +129,8 @@ void add_experiment_verbs(CLI::App& app, Command& command) {
         ->envname("PARLEY_EFFORT");
     verb->callback([&command, verb] {  // the variable only sets the default, which a budget replaces
       const CLI::Option* effort = verb->get_option("--effort");
-      if (command.runs && std::ranges::count(verb->parse_order(), effort) == 0) command.effort.reset();
+      const bool has_own = verb->get_name() == "attack" && verb->count("--bin") + verb->count("--time-limit") > 0;
+      if ((command.runs || has_own) && std::ranges::count(verb->parse_order(), effort) == 0) command.effort.reset();
     });
   }
   CLI::App& up = add_experiment_verb(app, command, "up", "run a cluster of real processes and check its trace");
@@ -295,32 +296,6 @@ int dispatch(Command& command, const ForeignCommand& foreign, const SourceComman
   return run_list(command, stop);
 }
 
-// Options that the verb does not have, and the wrong number of files.
-void check_words(const CLI::App& verb, const Command& command) {
-  for (const std::string& word : verb.remaining())
-    throw CLI::ValidationError(fmt::format("{} has no option {}", verb.get_name(), word));
-  const auto positionals = verb.get_options([](const CLI::Option* option) { return option->get_positional(); });
-  if (positionals.empty()) return;
-  const std::string name = positionals.front()->get_name();
-  if (std::find(command.files.begin(), command.files.end(), "") != command.files.end())
-    throw CLI::ValidationError(name, "expected a name, found an empty one");
-  if (verb.get_name() == "attack" && verb.count("--bin") + verb.count("--servers") > 0) return;
-  if (verb.get_option_no_throw("--servers") != nullptr && verb.count("--servers") == 0 && name != "EXPERIMENT")
-    for (const std::filesystem::path& file : command.files)
-      if (file.string().ends_with(".faults.json"))
-        throw CLI::ValidationError(file.string(), "a finding never names a program to run; add --servers FILE");
-  if (command.files.empty() && !command.from.empty()) return;
-  // The store of these two may be given by an option instead.
-  if (command.files.empty() && (!command.cluster.empty() || !command.store.judge.empty())) return;
-  const bool many =
-      verb.get_name() == "verify" || name == "SCENARIO" || name == "TRACE" || name == "HISTORY" || name == "ACTION";
-  if (!command.files.empty() && (many || command.files.size() == 1)) return;
-  std::vector<std::string> found;
-  for (const std::filesystem::path& file : command.files) found.push_back(file.string());
-  throw CLI::ValidationError(fmt::format("{} takes {} {}, found {}", verb.get_name(), many ? "at least one" : "one",
-                                         name, found.empty() ? "none" : fmt::format("{}", fmt::join(found, " and "))));
-}
-
 // The verb and the options that all MPI ranks must share. Files are compared later, by content.
 std::string shared_words(const CLI::App& verb) {
   std::string words = verb.get_name();
@@ -329,8 +304,9 @@ std::string shared_words(const CLI::App& verb) {
     const bool is_local =
         name == "--threads" || name == "--max-memory" || name == "--out" || name == "--json" || name == "--quiet";
     if (is_local || name == "--junit" || option->get_positional()) continue;
+    const bool is_file = name == "--source" || name == "--model" || name == "--known";
     for (const std::string& value : option->results())
-      words += fmt::format(" {}={}", name, name == "--source" || name == "--model" ? "..." : value);
+      words += fmt::format(" {}={}", name, is_file ? "..." : value);
   }
   return words;
 }
@@ -384,6 +360,7 @@ int run_command(int argc, char** argv) {
   command.out_given = verb->get_option_no_throw("--out") != nullptr && verb->count("--out") > 0;
   if (command.quiet && command.verb == "node" && verb->count("--log-level") == 0) command.log.level = "error";
   const int status = guarded(command, [&] {
+    interpret_attack_words(*verb, foreign, command);
     prepare_source_tools(command, source);
     if (ranks() != nullptr) require_same_command(*verb, command);
     return with_junit(command, [&] { return dispatch(command, foreign, source, spec, hosts, servers); });

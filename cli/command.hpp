@@ -97,6 +97,9 @@ struct Command {
   bool keep_going = false;                      // attack
   bool strict = false;                          // test
   std::filesystem::path junit;                  // checking verbs; empty: none
+  bool resume = false;                          // attack
+  std::filesystem::path known;                  // attack; a list of known findings, or empty
+  std::optional<double> time_limit;             // attack
 };
 
 // The verbs. Each prints, stores what it must, and returns its exit status; each throws InputError and

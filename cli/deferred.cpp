@@ -24,7 +24,6 @@
 #include "experiment/modules/installation.hpp"
 #include "experiment/quantas/quantas.hpp"
 #include "experiment/scenarios/findings.hpp"
-#include "experiment/scenarios/keep_going.hpp"
 #include "models/first_order/reader.hpp"
 #include "models/readers/tla_reader.hpp"
 #include "support/error.hpp"
@@ -161,10 +160,6 @@ int cli::run_test(const Command& command, const std::atomic<bool>& stop, const A
 
 int cli::run_attack_from(const Command& command, const std::atomic<bool>& stop, const AttachNodes& attach) {
   return from_part<run_attack_from>("scenarios")(command, stop, attach);
-}
-
-cli::VerbResult cli::keep_attacking(Experiment experiment, VerbOptions verb, const OneAttack& attack) {
-  return from_part<keep_attacking>("scenarios")(std::move(experiment), std::move(verb), attack);
 }
 
 std::string cli::scenario_text(const world::Trace& trace, const ErasedConfig* config,

@@ -5,6 +5,7 @@
 #include <new>
 #include <system_error>
 
+#include "cli/campaign/mistakes.hpp"
 #include "experiment/engines/read_traces.hpp"
 #include "experiment/modules/tool.hpp"
 #include "experiment/ranks.hpp"
@@ -43,7 +44,7 @@ int guarded(const Command& command, const std::function<int()>& body) {
   try {
     return body();
   } catch (const InputError& error) {
-    return refuse(text_of(error) + origin_of(error, command));
+    return refuse(text_of(error) + origin_of(error, command) + advice_on_file(command, error.file()));
   } catch (const EnvironmentError& error) {
     return refuse(error.what());
   } catch (const std::filesystem::filesystem_error& error) {

@@ -70,8 +70,11 @@ void add_foreign_options(CLI::App& app, ForeignCommand& given) {
       "txn-list-append or txn-rw-register; with --servers also set or lock");
   add("--node-count", given.nodes, "number of nodes (default: 3)")->check(CLI::Range(1U, 100U));
   add("--concurrency", given.concurrency, "number of clients, or clients per node such as 2n");
-  add("--time-limit", given.time_limit, "seconds of requests, or of the campaign in virtual time (default: 10)");
-  add("--rate", given.rate, "requests per second (default: 50; --bin in virtual time tries 10 first)");
+  add("--time-limit", given.time_limit,
+      "seconds of the campaign, or with --bin in real time of one run's requests (default: 10 with --bin, 60 with "
+      "--servers)");
+  add("--rate", given.rate,
+      "requests per second (default: 50, or 40 with --servers; --bin in virtual time tries 10 first)");
   add("--latency", given.latency, "mean message delay in ms (default: 5, or 20 in virtual time)");
   add("--latency-dist", given.latency_dist, "in real time: uniform (default), constant or exponential");
   add("--availability", given.availability, "the share of requests that must succeed, or total");
@@ -79,11 +82,13 @@ void add_foreign_options(CLI::App& app, ForeignCommand& given) {
   add("--nemesis", given.nemesis,
       "faults, separated by commas: delay, loss, duplicate, partition, majorities-ring, "
       "pause, kill, kill-one, power, twins, mutate; with --servers: partition, delay, reset, pause, freeze, kill, "
-      "power, boot, slow-disk, clock, an action's name, or none")
+      "power, boot, slow-disk, clock, an action's name, or none; for a protocol, added to the experiment's: loss, "
+      "duplicate, kill, kill-one, clock, reorder")
       ->delimiter(',')
       ->allow_extra_args(false);
   add("--nemesis-interval", given.nemesis_interval, "mean seconds of a fault (default: a quarter of the time limit)");
-  add("--recovery-time", given.recovery_time, "seconds that nodes get to recover after the faults (default: 15)");
+  add("--recovery-time", given.recovery_time,
+      "seconds that nodes get to recover after the faults (default: 15, or 30 with --servers)");
   add_isolation_options(*app.get_subcommand("check"), given.isolation);
   const auto use_virtual_time = [&given, &attack] {
     given.virtual_time = true;
@@ -117,10 +122,12 @@ void add_servers_options(CLI::App& app, ServersCommand& given) {
   CLI::App& attack = *app.get_subcommand("attack");
   for (const char* name : kShared)
     attack.get_option(name)->group("Options with --bin or --servers")->remove_needs(attack.get_option("--bin"));
+  for (const char* name : {"--nemesis", "--time-limit"}) attack.get_option(name)->group("Options");
   app.callback([&attack, &given] {
     for (const char* name : kShared) {
       if (attack.count(name) == 0) continue;
-      if (attack.count("--bin") + attack.count("--servers") == 0) throw CLI::RequiresError(name, "--bin or --servers");
+      if (attack.count("--bin") + attack.count("--servers") == 0 && attack.get_option(name)->get_group() != "Options")
+        throw CLI::RequiresError(name, "--bin or --servers");
       given.shared_options.insert(name);
     }
   });

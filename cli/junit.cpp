@@ -52,7 +52,8 @@ std::string junit_report(const Command& command, const nlohmann::json& result, c
   };
   for (const nlohmann::json& verdict : result.value("verdicts", nlohmann::json::array())) {
     const std::string word = verdict.value("verdict", "");
-    add(verdict, word == "holds" ? "" : word == "violated" ? "failure" : "skipped");
+    const bool fails = word == "violated" && verdict.value("reason", "") != "known";
+    add(verdict, word == "holds" ? "" : fails ? "failure" : "skipped");
   }
   if (!error.empty()) add({{"property", command.verb}, {"note", error}}, "error");
   return fmt::format(R"(<?xml version="1.0" encoding="UTF-8"?>

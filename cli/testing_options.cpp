@@ -21,8 +21,10 @@ void add_testing_options(CLI::App& app, Command& command) {
       ->check(path_name())
       ->excludes("--conform")
       ->excludes("--only");
-  attack.add_flag("--keep-going", command.keep_going, "go on after a finding, and collect distinct ones")
-      ->excludes("--conform");
+  attack.add_flag("--keep-going", command.keep_going, "go on after a finding, and collect distinct ones");
+  attack.add_flag("--resume", command.resume, "continue the campaign in the output folder, with new seeds");
+  attack.add_option("--known", command.known, "causes of findings that do not fail the campaign, one per line")
+      ->check(path_name());
   for (const char* verb :
        {"attack", "check", "conform", "explore", "load", "replay", "simulate", "test", "tour", "up", "verify"})
     app.get_subcommand(verb)

@@ -5,6 +5,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "cli/campaign/mistakes.hpp"
+#include "support/error.hpp"
+
 namespace parley::cli {
 namespace {
 
@@ -54,6 +57,54 @@ std::vector<std::string> prepare_words(int argc, char** argv, const CLI::App& ap
   join_flag_values(words);
   std::reverse(words.begin(), words.end());
   return words;
+}
+
+void check_words(const CLI::App& verb, const Command& command) {
+  for (const std::string& word : verb.remaining())
+    throw CLI::ValidationError(fmt::format("{} has no option {}", verb.get_name(), word));
+  const auto positionals = verb.get_options([](const CLI::Option* option) { return option->get_positional(); });
+  if (positionals.empty()) return;
+  const std::string name = positionals.front()->get_name();
+  if (std::find(command.files.begin(), command.files.end(), "") != command.files.end())
+    throw CLI::ValidationError(name, "expected a name, found an empty one");
+  if (verb.get_name() == "attack" && verb.count("--bin") + verb.count("--servers") > 0) return;
+  if (verb.get_option_no_throw("--servers") != nullptr && verb.count("--servers") == 0 && name != "EXPERIMENT")
+    for (const std::filesystem::path& file : command.files)
+      if (file.string().ends_with(".faults.json"))
+        throw CLI::ValidationError(file.string(), "a finding never names a program to run; add --servers FILE");
+  if (command.files.empty() && !command.from.empty()) return;
+  if (command.files.empty() && command.resume)
+    throw CLI::ValidationError("--resume", "a journal never names what to run; repeat the campaign's whole command");
+  // The store of these two may be given by an option instead.
+  if (command.files.empty() && (!command.cluster.empty() || !command.store.judge.empty())) return;
+  const bool many =
+      verb.get_name() == "verify" || name == "SCENARIO" || name == "TRACE" || name == "HISTORY" || name == "ACTION";
+  if (!command.files.empty() && (many || command.files.size() == 1)) return;
+  std::vector<std::string> found;
+  for (const std::filesystem::path& file : command.files) found.push_back(file.string());
+  throw CLI::ValidationError(fmt::format("{} takes {} {}, found {}", verb.get_name(), many ? "at least one" : "one",
+                                         name, found.empty() ? "none" : fmt::format("{}", fmt::join(found, " and "))));
+}
+
+void interpret_attack_words(const CLI::App& verb, ForeignCommand& foreign, Command& command) {
+  const bool attacks = command.verb == "attack";
+  if (attacks && verb.count("--time-limit") > 0) {
+    if (!(foreign.time_limit > 0)) throw InputError("command line", "--time-limit", "expected a positive number");
+    command.time_limit = foreign.time_limit;
+  }
+  if (attacks && !foreign.bin.empty()) {
+    if (foreign.nemesis == std::vector<std::string>{"none"}) foreign.nemesis.clear();
+    std::set<std::string> options;
+    for (const CLI::Option* option : verb.get_options())
+      options.insert(option->get_lnames().begin(), option->get_lnames().end());
+    for (const std::filesystem::path& word : command.files) warn_of_stray_word(word, options);
+    return;
+  }
+  if (attacks && verb.count("--servers") > 0) return;
+  if (verb.get_option_no_throw("EXPERIMENT") != nullptr && !command.files.empty())
+    command.files.front() = example_or_file(command.files.front());
+  const std::vector<std::string> faults = settings_of_nemesis(foreign.nemesis);
+  command.settings.insert(command.settings.begin(), faults.begin(), faults.end());
 }
 
 }  // namespace parley::cli

@@ -1,4 +1,4 @@
-// Prepares the words of the command line for parsing.
+// Prepares the words of the command line for parsing, and checks them afterwards.
 #pragma once
 
 #include <string>
@@ -6,9 +6,17 @@
 
 #include <CLI/CLI.hpp>
 
+#include "cli/foreign/verbs.hpp"
+
 namespace parley::cli {
 
 // The words as CLI11 takes them, from last to first. "help" and "help VERB" are what other programs know them for.
 std::vector<std::string> prepare_words(int argc, char** argv, const CLI::App& app);
+
+// Options that the verb does not have, and the wrong number of files.
+void check_words(const CLI::App& verb, const Command& command);
+
+// Gives the words that all routes of `attack` share their meaning on this one, and finds an experiment by its name.
+void interpret_attack_words(const CLI::App& verb, ForeignCommand& foreign, Command& command);
 
 }  // namespace parley::cli

@@ -6,6 +6,7 @@
 #include <sys/resource.h>
 #include <system_error>
 
+#include "experiment/kept_files.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 
@@ -33,7 +34,7 @@ void remove_part(const std::filesystem::path& path) {
 ExitStatus exit_status(const VerbResult& result) {
   ExitStatus status = kExitHolds;
   for (const PropertyVerdict& verdict : result.verdicts) {
-    if (verdict.verdict == Verdict::kViolated) return kExitViolated;
+    if (verdict.verdict == Verdict::kViolated && verdict.reason != VerdictReason::kKnown) return kExitViolated;
     if (verdict.verdict == Verdict::kUnknown) status = kExitUndecided;
   }
   return status;
@@ -44,6 +45,7 @@ json findings_to_json(const VerbResult& result) {
   for (const PropertyVerdict& verdict : result.verdicts) {
     json item{{"property", verdict.property}, {"verdict", to_string(verdict.verdict)}, {"seconds", verdict.seconds}};
     if (!verdict.note.empty()) item["note"] = verdict.note;
+    if (verdict.reason != VerdictReason::kNone) item["reason"] = kReasonNames[static_cast<std::size_t>(verdict.reason)];
     if (!verdict.engine.empty()) item["engine"] = verdict.engine;
     if (!verdict.evidence.empty()) item["evidence"] = verdict.evidence;
     if (!verdict.schedule.empty()) item["schedule"] = verdict.schedule;
@@ -110,6 +112,7 @@ std::vector<std::filesystem::path> store(const VerbResult& result, const std::fi
   if (!result.traces.empty()) make_folder(folder);
   for (const KeptTrace& kept : result.traces) {
     paths.push_back(folder / kept.name);
+    if (kept.counterexample && exists(paths.back())) move_aside(files_of_trace(paths.back()));
     world::write_trace(kept.trace, paths.back());
   }
   for (const KeptFile& kept : result.files) {

@@ -1,11 +1,13 @@
 // What a verb found out, and how it is told: lines for people, one JSON object for programs, an exit status.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <filesystem>
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include <nlohmann/json.hpp>
@@ -16,6 +18,21 @@
 
 namespace parley::cli {
 
+// What a verdict rests on. Code decides by this, never by the words of a note. Journals hold the numbers.
+enum class VerdictReason : std::uint8_t {
+  kNone,
+  kSampled,       // the runs of a search
+  kWitnessed,     // one run is enough for a `sometimes` property
+  kNotWitnessed,  // but none has shown it
+  kNeverTested,   // no output bore on it
+  kNotChecked,    // the engine cannot check it
+  kCutShort,      // by an interrupt, or by the violation of another property
+  kMemory,
+  kKnown  // violated, but only by findings that the user has listed; the exit status ignores it
+};
+inline constexpr std::array<std::string_view, 9> kReasonNames{
+    "", "sampled", "witnessed", "not_witnessed", "never_tested", "not_checked", "cut_short", "memory", "known"};
+
 struct PropertyVerdict {
   std::string property;
   Verdict verdict = Verdict::kUnknown;
@@ -24,7 +41,13 @@ struct PropertyVerdict {
   std::string engine = {};    // of verify: which one gave the verdict
   std::string evidence = {};  // of verify: the counterexample's file
   std::string schedule = {};  // of verify: the trace of the implementation that does the same
+  VerdictReason reason = VerdictReason::kNone;
 };
+
+inline PropertyVerdict unknown_verdict(std::string property, VerdictReason reason, std::string note,
+                                       double seconds = 0) {
+  return {std::move(property), Verdict::kUnknown, seconds, std::move(note), {}, {}, {}, reason};
+}
 
 // A run that was kept: a counterexample, or an example to look at.
 struct KeptTrace {
@@ -78,7 +101,7 @@ nlohmann::json to_json(const VerbResult& result);
 std::string to_lines(const VerbResult& result);
 
 // Writes the traces and other files to `folder` (made when missing) and the object to `json_file` if one is given.
-// Returns the paths in `folder`. Throws EnvironmentError.
+// A counterexample that is in the way moves aside. Returns the paths in `folder`. Throws EnvironmentError.
 std::vector<std::filesystem::path> store(const VerbResult& result, const std::filesystem::path& folder,
                                          const std::optional<std::filesystem::path>& json_file);
 

@@ -36,6 +36,10 @@ class JobDigest {
     require_same_text("the protocol's code or its compiler", digest_of(modules_));
   }
 
+  std::map<std::string, std::string> parts() const {
+    return {{"the experiment", digest_of(experiments_)}, {"the protocol's code", digest_of(modules_)}};
+  }
+
  private:
   // The reader has copied small files into the document, and made the paths of the others absolute.
   void digest_named_files(nlohmann::json& value) {
@@ -58,6 +62,12 @@ class JobDigest {
 };
 
 }  // namespace
+
+std::map<std::string, std::string> digests_of_job(const Experiment& experiment) {
+  JobDigest job;
+  job.add(experiment);
+  return job.parts();
+}
 
 void require_same_text(std::string_view what, const std::string& text) {
   if (ranks() == nullptr) return;

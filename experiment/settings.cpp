@@ -33,6 +33,10 @@ void apply_setting(json& document, const std::string& setting) {
   const std::size_t equals = setting.find('=');
   if (equals == std::string::npos || equals == 0)
     throw InputError("--set", setting, "expected path=value, such as n=7 or network/loss=0.1");
+  if (std::string path = path_of_setting(setting); path.find('.') < path.find('/')) {
+    std::ranges::replace(path, '.', '/');
+    throw InputError("--set", setting, "expected slashes in the path, as in " + path + setting.substr(equals));
+  }
   const std::string text = setting.substr(equals + 1);
   const auto refuse = [&setting] {
     throw InputError("--set", setting, "expected a path to a member that is there or can be added");

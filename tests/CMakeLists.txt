@@ -109,6 +109,17 @@ if(TARGET parley_tracer)
                     COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/servers/${name}_test.py
                             $<TARGET_FILE:parley> ${PROJECT_BINARY_DIR}/etcd/usr/bin)
   endforeach()
+  set(campaigns ${CMAKE_CURRENT_SOURCE_DIR}/cli/campaigns)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${campaigns}/campaign_case.py)
+  file(STRINGS ${campaigns}/campaign_case.py routes REGEX ": Route[(]")
+  list(TRANSFORM routes REPLACE "^ *\"([a-z_]+)\".*" "\\1")
+  set(needs parley module_bracha probe_bracha ${PARLEY_PART_MODULES})
+  foreach(route ${routes})
+    parley_add_test(cli/campaigns/${route} NEEDS ${needs}
+                    COMMAND ${PARLEY_PYTHON} ${campaigns}/contract_test.py $<TARGET_FILE:parley> ${route})
+  endforeach()
+  parley_add_test(cli/campaigns/commands NEEDS ${needs}
+                  COMMAND ${PARLEY_PYTHON} ${campaigns}/commands_test.py $<TARGET_FILE:parley>)
 endif()
 parley_add_test(cli/objects NEEDS parley module_part_stores
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/objects_test.py $<TARGET_FILE:parley>)

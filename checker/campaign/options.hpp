@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "checker/campaign/search/watcher.hpp"
 #include "faults/plan.hpp"
 #include "protocols/core/property.hpp"
 
@@ -118,6 +119,9 @@ struct CampaignOptions {
   std::shared_ptr<const campaign::Odds> odds = {};  // null: the default ones
   bool runs_programs = false;  // the nodes are other programs: their steps all look alike, and ties have one order
   std::vector<std::uint64_t> parameters = {};  // the integers that the protocol is given; a deadline may lie at one
+
+  SearchWatcher watcher = {};
+  std::function<double()> clock = {};  // given: it measures `planned_seconds`. Thread-safe
 };
 
 }  // namespace parley::faults

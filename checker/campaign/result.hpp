@@ -46,6 +46,7 @@ struct CampaignResult {
   std::optional<Finding> finding;
   std::vector<bool> counted = {};  // for each kind of message, then each branch of the probe: whether any run had it
   world::Scope scope = {};
+  std::uint64_t most_faulty_steps = 0;  // that a run was allowed
 };
 
 }  // namespace parley::faults

@@ -10,7 +10,13 @@ namespace {
 CampaignResult search_instances(const CampaignOptions& options, const ErasedConfig& config) {
   const std::vector<CampaignInstance> instances = instances_of(options, config);
   const auto explain = [&](const campaign::Route& route, Cutoff& cutoff) {
-    return campaign::finding_of(options, instances[route.instance], route, cutoff);
+    CampaignOptions of_route = options;
+    if (options.watcher.found)
+      of_route.watcher.found = [&](Finding& finding) {
+        finding.instance = route.instance;
+        options.watcher.found(finding);
+      };
+    return campaign::finding_of(of_route, instances[route.instance], route, cutoff);
   };
   return campaign::search(options, {instances, explain});
 }
@@ -27,6 +33,7 @@ void seek_consequence(CampaignOptions options, const ErasedConfig& config, Campa
       options.properties.emplace_back(facts.properties[index].name);
   if (options.properties.empty()) return;
   if (options.effort > 0 || options.planned_seconds > 0) options.effort = 1;
+  options.watcher = {};
   CampaignResult further = search_instances(options, config);
   result.shrink_seconds += further.seconds + further.shrink_seconds;
   if (!further.finding) return;

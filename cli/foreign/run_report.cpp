@@ -14,7 +14,8 @@
 namespace parley::cli {
 namespace {
 
-std::string run_summary(const foreign::Instance& instance, const VerbResult& result) {
+std::string run_summary(const foreign::Instance& instance, const VerbResult& result,
+                        const std::vector<std::string>& saved_files) {
   const foreign::Settings& settings = instance.settings;
   std::vector<std::string> nodes;
   nodes.reserve(instance.roster.nodes);
@@ -26,6 +27,9 @@ std::string run_summary(const foreign::Instance& instance, const VerbResult& res
   std::string html = "<p class=dim>" + escape_html(text) + "</p><p>";
   for (const KeptTrace& kept : result.traces)
     html += fmt::format("<a href=\"{}\">Step through the messages</a>&emsp;", viewer_name(kept.name));
+  for (const std::string& file : saved_files)
+    html += fmt::format("<a href=\"./{}\">{}</a>&emsp;", escape_html(file),
+                        file.ends_with(".html") ? "Step through the messages" : escape_html(file));
   for (const KeptFile& kept : result.files) html += fmt::format("<a href=\"{0}\">{0}</a>&emsp;", kept.name);
   html += "<a href=\"nodes/\">The nodes' logs</a></p><div class=scroll><table>\n";
   for (const PropertyVerdict& verdict : result.verdicts)
@@ -36,7 +40,8 @@ std::string run_summary(const foreign::Instance& instance, const VerbResult& res
 
 }  // namespace
 
-void add_run_report(const foreign::RunRecord& record, const foreign::Instance& instance, VerbResult& result) {
+void add_run_report(const foreign::RunRecord& record, const foreign::Instance& instance, VerbResult& result,
+                    const std::vector<std::string>& saved_files) {
   if (!record.calls.empty()) {
     result.metrics.merge(foreign::figures_of(record, instance));
     result.files.push_back({"history.edn", foreign::history_edn(record, instance)});
@@ -44,7 +49,7 @@ void add_run_report(const foreign::RunRecord& record, const foreign::Instance& i
   if (record.is_full())
     result.lines.push_back(
         fmt::format("the history, latencies and plots cover only the first {} requests", record.calls.size()));
-  std::string body = run_summary(instance, result);
+  std::string body = run_summary(instance, result, saved_files);
   if (result.details.contains("anomalies")) body += anomalies_html(result.details.at("anomalies"));
   if (!result.lines.empty())
     body += "<pre style=\"white-space:pre-wrap\">" + escape_html(fmt::format("{}", fmt::join(result.lines, "\n"))) +

@@ -7,6 +7,7 @@
 namespace parley::cli {
 
 // Adds run.html and, unless the record is empty, the figures and history.edn.
-void add_run_report(const foreign::RunRecord& record, const foreign::Instance& instance, VerbResult& result);
+void add_run_report(const foreign::RunRecord& record, const foreign::Instance& instance, VerbResult& result,
+                    const std::vector<std::string>& saved_files = {});
 
 }  // namespace parley::cli

@@ -3,18 +3,19 @@
 #include <charconv>
 #include <fstream>
 
+#include "cli/campaign/campaigns.hpp"
 #include "cli/foreign/concurrency.hpp"
+#include "cli/foreign/real_time_tests.hpp"
 #include "cli/foreign/run_report.hpp"
 #include "cli/foreign/starter.hpp"
 #include "cli/output.hpp"
 #include "cli/testing/verbs.hpp"
-#include "cli/verbs/earlier_findings.hpp"
+#include "experiment/driver/search_route.hpp"
 #include "experiment/engines/read_traces.hpp"
 #include "experiment/foreign/real_time/verdicts.hpp"
 #include "experiment/foreign/virtual_time/campaign.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/ranks.hpp"
-#include "experiment/scenarios/keep_going.hpp"
 #include "net/foreign/json_scan.hpp"
 #include "support/error.hpp"
 
@@ -160,43 +161,68 @@ int finish_with_logs(const Command& command, const foreign::Program& program, co
   return status;
 }
 
+// The time limit may be a budget, which a resumed campaign can change.
+CommandCampaigns::Target target_of(const Experiment& experiment) {
+  nlohmann::json document = experiment.document;
+  for (const char* name : {"time_limit", "nemesis_interval"}) document["parameters"].erase(name);
+  return {experiment.file.filename(), {{"the choice of nodes, workload and faults", document.dump()}}};
+}
+
+// None if the program asks for virtual time.
+std::optional<VerbResult> attack_by_the_clock(CommandCampaigns& campaigns, const Experiment& experiment,
+                                              const VerbOptions& options, foreign::RealTimeRoute& runs) {
+  try {
+    const driver::Budget budget{options.effort ? options.runs : options.runs.value_or(1), options.effort};
+    VerbResult result = campaigns.run(runs.beginning_with(options.seed), budget, target_of(experiment));
+    runs.conclude(result);
+    if (campaigns.command().keep_going && !options.runs && !options.effort)
+      result.lines.emplace_back("--keep-going needs --budget or --effort in real time, where the default is one run");
+    return result;
+  } catch (const foreign::WantsExtension&) {
+    return std::nullopt;
+  }
+}
+
 int attack_program(Command command, ForeignCommand given, const std::atomic<bool>& stop) {
   for (const std::filesystem::path& word : command.files) given.arguments.push_back(word.string());
   for (const std::string& setting : command.settings)
     if (!setting.starts_with("attack/max_steps=") && !setting.starts_with("attack/crashes="))
       throw InputError("--set", setting, "expected attack/max_steps or attack/crashes with --bin");
-  if (command.conform || (command.effort && secure_getenv("PARLEY_EFFORT") == nullptr))
-    throw InputError("command line", "--bin", "expected no --conform or --effort; use --time-limit or --budget");
+  if (command.conform)
+    throw InputError("command line", "--bin", "expected no --conform, which reads the states of C++ code");
   command.files = {given.bin};
   command.program = program_words(given);
   const Experiment first = experiment_from(command, given, given.virtual_time);
-  remove_earlier_findings(command, first, command.verb);
-  if (std::filesystem::remove(command.out / "run.html")) std::filesystem::remove(command.out / "history.edn");
-  const foreign::Program program = program_from(command, given);
+  CommandCampaigns campaigns(command, stop);
+  const foreign::Program program = program_from(campaigns.command(), given);
   program.remove_logs(foreign::instance_of(first).roster);
   VerbOptions options = verb_options(command, first, stop);
   if (!options.runs) options.runs = given.test_count;
-  foreign::RunRecord record;
+  foreign::RealTimeRoute real_time(first, program, given.reruns, stop);
   std::optional<VerbResult> result;
-  if (!given.virtual_time) result = foreign::attack_in_real_time(first, options, program, given.reruns, record);
-  std::optional<foreign::Attachment> attachment;  // the report replays a finding too
-  if (result && command.keep_going) result->lines.emplace_back("--keep-going applies only in virtual time");
+  if (!given.virtual_time) result = attack_by_the_clock(campaigns, first, options, real_time);
   if (!result) {
     const Experiment experiment = experiment_from(command, given, true);
-    attachment.emplace(program, foreign::instance_of(experiment));
+    foreign::Attachment attachment(program, foreign::instance_of(experiment));
     const auto attack = [&](const Experiment& asked, const VerbOptions& verb) {
-      return foreign::attack_in_virtual_time(asked, verb, *attachment);
+      return foreign::attack_in_virtual_time(asked, verb, attachment);
     };
-    result = command.keep_going ? keep_attacking(experiment, options, attack) : attack(experiment, options);
+    result = campaigns.run(driver::search_route(experiment, options, attack),
+                           driver::search_budget(experiment, options), target_of(first));
+    if (command.time_limit && (options.runs || options.effort))
+      result->lines.emplace_back("in virtual time, --budget and --effort replace --time-limit");
     if (given.log_sends || given.log_receipts)
       result->lines.emplace_back("--log-net-send and --log-net-recv apply only in real time");
     if (given.latency_dist != ForeignCommand{}.latency_dist || given.nemesis_interval)
       result->lines.emplace_back("--latency-dist and --nemesis-interval apply only in real time");
   }
   note_unused_options(given, *result);
-  add_run_report(record, foreign::instance_of(first), *result);
+  result->file = given.bin;
+  result->seed = options.seed;
+  add_run_report(real_time.last, foreign::instance_of(first), *result, campaigns.files());
   if (given.log_stderr) print_logs(program, foreign::instance_of(first).roster);
-  return finish_with_logs(command, program, *result);
+  result->lines.push_back("standard error of the nodes: " + program.logs.string());
+  return campaigns.finish(*std::move(result));
 }
 
 int replay_program(Command command, const ForeignCommand& given, const std::atomic<bool>& stop) {
@@ -205,7 +231,7 @@ int replay_program(Command command, const ForeignCommand& given, const std::atom
   const std::filesystem::path& file = command.files.front();
   const world::Trace trace = read_traces(command.files).trace;
   const Experiment experiment = experiment_of(trace, file);
-  if (experiment.protocol != foreign::kProtocolName || trace.violation.empty())
+  if (experiment.protocol != foreign::kProtocolName)
     throw InputError(file.string(), "line 1", "expected a counterexample of attack --bin");
   const foreign::Instance instance = foreign::instance_of(experiment);
   const foreign::Program program = program_from(command, given);
@@ -219,6 +245,20 @@ int replay_program(Command command, const ForeignCommand& given, const std::atom
   for (const std::string& line : explained.lines)
     if (!command.quiet) say("{}\n", line);
   return status;
+}
+
+int test_program(Command command, const ForeignCommand& given, const std::atomic<bool>& stop) {
+  const std::vector<std::filesystem::path> traces = take_real_time_traces(command.files);
+  return with_nodes(command, given, [&](const Command& named, const auto& attach, const auto& explain) {
+    VerbResult reruns;
+    if (!traces.empty()) reruns = test_real_time_traces(named, traces, program_from(named, given), stop);
+    if (named.files.empty()) return finish(named, reruns);
+    return run_test(named, stop, attach, [&](VerbResult& one) {
+      explain(one);
+      std::ranges::move(std::exchange(reruns.verdicts, {}), std::back_inserter(one.verdicts));
+      std::ranges::move(std::exchange(reruns.lines, {}), std::back_inserter(one.lines));
+    });
+  });
 }
 
 bool is_foreign_trace(const std::filesystem::path& file) {
@@ -257,12 +297,16 @@ std::optional<int> run_foreign(const Command& command, const ForeignCommand& giv
                        "a trace never names a program to run; add --bin PROGRAM, or view it with parley report DIR");
     return std::nullopt;
   }
-  if (ranks() != nullptr) throw InputError("command line", "--bin", "expected one process, not several MPI ranks");
+  if (ranks() != nullptr)
+    throw InputError("command line", "--bin",
+                     "expected one process, not several MPI ranks, which would share the nodes' logs; give each job "
+                     "its own --seed and --out");
   if (!command.only.empty()) throw InputError("command line", "--bin", "expected no --only");
   // A scenario states its own workload, faults and mode.
-  if (command.verb == "test" || !command.from.empty())
-    return with_nodes(command, given, [&](const Command& named, const auto& attach, const auto& explain) {
-      return named.verb == "test" ? run_test(named, stop, attach, explain) : run_attack_from(named, stop, attach);
+  if (command.verb == "test") return test_program(command, given, stop);
+  if (!command.from.empty())
+    return with_nodes(command, given, [&](const Command& named, const auto& attach, const auto& /*explain*/) {
+      return run_attack_from(named, stop, attach);
     });
   foreign::register_protocol();
   return command.verb == "attack" ? attack_program(command, given, stop) : replay_program(command, given, stop);

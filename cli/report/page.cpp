@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "cli/campaign/campaign_page.hpp"
 #include "cli/report/diagram.hpp"
 #include "cli/report/html.hpp"
 #include "cli/report/matrix/verdict_matrix.hpp"
@@ -79,14 +80,6 @@ std::string verdict_rows(const json& result) {
   return rows;
 }
 
-std::string verdict_table(const std::vector<json>& results) {
-  std::string rows;
-  for (const json& result : results) rows += verdict_rows(result);
-  return "<h2>Verdicts</h2><div class=scroll><table><thead><tr><th>verb</th><th>verdict</th><th>property</th>"
-         "<th>time</th><th>note</th></tr></thead><tbody>\n" +
-         rows + "</tbody></table></div>\n";
-}
-
 std::string verdict_section(const Page& page) {
   const VerdictMatrix matrix = page.experiment.contains("protocol") ? verdict_matrix(page.results) : VerdictMatrix{};
   if (matrix.columns.empty()) return verdict_table(page.results);
@@ -129,7 +122,17 @@ std::string model_run_section(const ModelRunFile& run) {
                              : "<div class=scroll>" + to_svg(run.automaton, run.counterexample) + "</div>\n");
 }
 
-std::string as_url(const std::string& path) {
+}  // namespace
+
+std::string verdict_table(const std::vector<json>& results) {
+  std::string rows;
+  for (const json& result : results) rows += verdict_rows(result);
+  return "<h2>Verdicts</h2><div class=scroll><table><thead><tr><th>verb</th><th>verdict</th><th>property</th>"
+         "<th>time</th><th>note</th></tr></thead><tbody>\n" +
+         rows + "</tbody></table></div>\n";
+}
+
+std::string page_url(const std::string& path) {
   std::string url;
   for (const char c : path) {
     const auto byte = static_cast<unsigned char>(c);
@@ -138,8 +141,6 @@ std::string as_url(const std::string& path) {
   }
   return url;
 }
-
-}  // namespace
 
 std::string page_html(const std::string& title, const std::string& body) {
   return fmt::format(
@@ -153,7 +154,7 @@ std::string page_html(const std::string& title, const std::string& body) {
 std::string to_html(const Page& page) {
   std::string html;
   for (const PageLink& link : page.links)
-    html += fmt::format("<a href=\"./{}\">{}</a><br>\n", as_url(link.path), escape_html(link.text));
+    html += fmt::format("<a href=\"./{}\">{}</a><br>\n", page_url(link.path), escape_html(link.text));
   html += verdict_section(page);
   for (const json& result : page.results) html += sweep_section(result) + table_sections(result);
   for (const ModelRunFile& run : page.model_runs) html += model_run_section(run);
@@ -184,6 +185,7 @@ Page read_page(const std::filesystem::path& folder) {
     if (name.ends_with(kStudyCaseSuffix)) page.stories.push_back({name, read_story(Place(document, file.string()))});
     if (document.is_object() && document.contains("verdicts")) page.results.push_back(std::move(document));
   }
+  add_campaigns(folder, page);
   if (page.results.empty() && page.traces.empty() && page.model_runs.empty() && page.stories.empty())
     throw InputError(folder.string(), "",
                      "expected at least one result (*.json, as --json leaves it) or trace (*.trace.jsonl); "

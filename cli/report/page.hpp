@@ -40,6 +40,9 @@ struct Page {
 };
 
 std::string to_html(const Page& page);
+// Parts of it: the verdicts of results, and a path as a link has it.
+std::string verdict_table(const std::vector<nlohmann::json>& results);
+std::string page_url(const std::string& path);
 
 // Reads `folder`/*.json, *.trace.jsonl and the counterexamples of models and studies, in order of name. Throws
 // InputError: missing, or nothing to show.

@@ -3,14 +3,19 @@
 #include <chrono>
 #include <fmt/ranges.h>
 
+#include "cli/campaign/campaigns.hpp"
 #include "cli/foreign/concurrency.hpp"
 #include "cli/foreign/starter.hpp"
 #include "cli/output.hpp"
 #include "cli/servers/run_page.hpp"
+#include "experiment/engines/scope.hpp"
+#include "experiment/kept_files.hpp"
 #include "experiment/ranks.hpp"
 #include "experiment/same_job.hpp"
 #include "experiment/servers/campaign.hpp"
 #include "experiment/servers/finding.hpp"
+#include "experiment/servers/scope.hpp"
+#include "net/cluster/shell_words.hpp"
 #include "support/document_file.hpp"
 #include "support/replace.hpp"
 #include "support/text_file.hpp"
@@ -20,68 +25,86 @@ namespace {
 
 constexpr double kCampaignSeconds = 60;
 
-std::string for_shell(std::string word) {
-  const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || std::strchr("/._-=,:", c) != nullptr; };
-  if (std::ranges::all_of(word, is_plain)) return word;
-  replace_all(word, "'", "'\\''");
-  return '\'' + word + '\'';
+std::vector<std::filesystem::path> fault_files(const std::vector<std::filesystem::path>& paths) {
+  std::vector<std::filesystem::path> files;
+  for (const std::filesystem::path& path : paths) {
+    const auto found = is_directory(path) ? findings_below(path, ".faults.json") : std::vector{path};
+    if (found.empty()) throw InputError(path.string(), "", "expected .faults.json files in this folder, found none");
+    files.insert(files.end(), found.begin(), found.end());
+  }
+  return files;
 }
 
 class ServersVerb {
  public:
-  ServersVerb(const Command& command, const ServersCommand& given, const std::atomic<bool>& stop)
-      : command_(command),
+  ServersVerb(Command command, const ServersCommand& given, const std::atomic<bool>& stop)
+      : command_(std::move(command)),
         given_(given),
         document_(on_all_ranks([&] { return faults::read_json_file(given.description); })),
         testbed_{{}, false, 1, &stop} {}
 
   int attack(const ForeignCommand& shared) {
     if (!command_.files.empty())
-      throw InputError("command line", "--servers", "expected no EXPERIMENT, found " + command_.files[0].string());
+      throw InputError("command line", "--servers",
+                       "expected no EXPERIMENT, found " + command_.files[0].string() +
+                           (shared.nemesis.empty() ? "" : "; separate the faults of --nemesis with commas"));
     on_all_ranks([&] { return use(overridden_by(shared), shared.virtual_time), true; });
     std::map<std::string, std::string> programs = fingerprints_;
     programs.erase(servers::kEnvironmentFingerprint);
     require_same_text("the description and its programs", fmt::format("{} {}", document_.dump(), programs));
     servers::fault_kinds_of(testbed_.description, testbed_.is_virtual);
-    remove_earlier_runs();
-    servers::CampaignOptions options = limits("servers");
+    CommandCampaigns campaigns(command_, *testbed_.stop);
+    command_.out = campaigns.command().out;
+    servers::CampaignOptions options;
     options.plan_of = [this](std::uint64_t run) {
       return draw_plan(testbed_.description, testbed_.is_virtual, seed(), run);
     };
-    if (!command_.runs && !command_.effort) options.seconds = kCampaignSeconds;
-    if (given_.shared_options.contains("--time-limit")) {
-      if (!(shared.time_limit > 0)) throw InputError("command line", "--time-limit", "expected a positive number");
-      options.seconds = shared.time_limit;
-    }
-    options.keeps_going = command_.keep_going;
     options.shrinks = true;
-    return conclude(campaign(options));
+    driver::Budget budget{command_.runs, command_.effort, command_.time_limit};
+    if (!budget.runs && !budget.effort && !budget.seconds) budget.seconds = kCampaignSeconds;
+    const servers::TestSettings& settings = testbed_.description.settings;
+    programs["the choice of nodes, workload and faults"] =
+        fmt::format("{} {} {} {}", settings.to_json().dump(), testbed_.is_virtual, settings.latency.value_or(-1),
+                    servers::fault_kinds_of(testbed_.description, testbed_.is_virtual));
+    VerbResult result = campaign(campaigns, options, "servers", budget, {given_.description.filename(), programs});
+    add_campaign_scope(testbed_, result);
+    return campaigns.finish(labelled(std::move(result)));
   }
 
   int test() {
+    const std::vector<std::filesystem::path> files = fault_files(command_.files);
+    for (const std::filesystem::path& file : files) load(file);  // so that a bad one costs no time
+    CommandCampaigns campaigns(command_, *testbed_.stop);
     VerbResult all;
-    for (std::size_t index = 0; index < command_.files.size(); ++index) {
-      const servers::Plan plan = load(command_.files[index]).plan;
-      servers::CampaignOptions options = limits(index == 0 ? "test" : fmt::format("test-{}", index + 1));
-      if (!command_.runs && !command_.effort) options.runs = testbed_.is_virtual ? 30 : 3;
+    for (std::size_t index = 0; index < files.size(); ++index) {
+      const servers::Plan plan = load(files[index]).plan;
+      driver::Budget budget{command_.runs, command_.effort};
+      if (!budget.runs && !budget.effort) budget.runs = testbed_.is_virtual ? 30 : 3;
+      servers::CampaignOptions options;
       options.plan_of = [&](std::uint64_t run) { return reseeded(plan, seed(), run); };
-      VerbResult one = campaign(options);
+      VerbResult one =
+          campaign(campaigns, options, index == 0 ? "test" : fmt::format("test-{}", index + 1), budget, {files[index]});
       for (PropertyVerdict& found : one.verdicts) {
-        if (command_.files.size() > 1) found.property.insert(0, command_.files[index].string() + ':');
+        if (files != std::vector{command_.files[0]}) found.property.insert(0, files[index].string() + ':');
         all.verdicts.push_back(found);
       }
       for (const char* name : {"runs", "cpu_seconds"}) all.metrics[name] += one.metrics[name];
       all.lines.insert(all.lines.end(), one.lines.begin(), one.lines.end());
       all.files.insert(all.files.end(), one.files.begin(), one.files.end());
     }
-    return conclude(std::move(all));
+    add_scope({{{"plan", "those of each file"}},
+               {{"others", "all others"}},
+               {{"reruns", "other seeds give other runs, so a rare bug needs a larger --budget"}}},
+              all);
+    return campaigns.finish(labelled(std::move(all)));
   }
 
   int replay() {
     if (command_.files.size() > 1) throw InputError("command line", "--servers", "expected one file to replay");
     const servers::Finding finding = load(command_.files[0]);
     const servers::Run run = run_plan(testbed_, finding.plan);
-    VerbResult result = present(run, "replay", true);
+    VerbResult result = present(run, "replay");
+    result.facts.clear();
     result.lines.insert(result.lines.end(), run.notes.begin(), run.notes.end());
     result.metrics = run.metrics;
     result.verdicts = run.verdicts;
@@ -98,7 +121,7 @@ class ServersVerb {
       if (finding.digest != run.digest && finding.fingerprints.contains(name) &&
           finding.fingerprints.at(name) != digest)
         result.lines.push_back(name + " has changed since the run was recorded");
-    return conclude(std::move(result));
+    return finish(command_, labelled(std::move(result)));
   }
 
  private:
@@ -142,34 +165,44 @@ class ServersVerb {
     return finding;
   }
 
-  servers::CampaignOptions limits(const std::string& prefix) const {
-    servers::CampaignOptions options;
-    options.runs = command_.runs.value_or(options.runs);
-    options.cpu_seconds = command_.effort.value_or(options.cpu_seconds);
-    options.present = [this, prefix](const servers::Run& run, const std::string& name) {
-      return present(run, prefix + '-' + name, name != "run");
+  [[noreturn]] void refuse_cluster(const servers::Run& run, const std::string& name) const {
+    const VerbResult shown = present(run, name);
+    std::vector<std::filesystem::path> earlier;
+    for (const KeptFile& file : shown.files) earlier.push_back(command_.out / file.name);
+    move_aside(earlier);
+    store(shown, command_.out, std::nullopt);
+    const std::size_t end = run.gap.find('\n');
+    if (end != std::string::npos) fmt::print(stderr, "{}\n", run.gap.substr(end + 1));
+    throw InputError(
+        given_.description.string(), "",
+        fmt::format("the cluster did not start: {} (see {})", run.gap.substr(0, end), earlier.back().string()));
+  }
+
+  // A campaign that holds leaves its first run to look at.
+  VerbResult campaign(CommandCampaigns& campaigns, servers::CampaignOptions options, const std::string& prefix,
+                      const driver::Budget& budget, const CommandCampaigns::Target& target) const {
+    std::vector<KeptFile> sample;
+    options.present = [this](const servers::Run& run, const std::string& name) { return present(run, name); };
+    options.inspect_first = [&](const servers::Run& run) {
+      if (run.has_failed_to_start) refuse_cluster(run, prefix + "-undecided");
+      sample = present(run, prefix + "-run").files;
     };
-    return options;
+    foreign::RunDigest digest;
+    driver::Route route = route_of(testbed_, options);
+    route.prefix = prefix;
+    route.observe = [&](const VerbResult& one) {
+      if (one.facts.contains("digest")) digest.add(one.facts.at("digest"));
+    };
+    VerbResult result = campaigns.run(route, budget, target);
+    if (testbed_.is_virtual) result.facts["digest"] = fmt::format("{:016x}", digest.value);
+    if (exit_status(result) == kExitHolds) result.files = std::move(sample);
+    return result;
   }
 
-  VerbResult campaign(const servers::CampaignOptions& options) const {
-    std::string failure;
-    VerbResult result = run_campaign(testbed_, options, failure);
-    if (failure.empty()) return result;
-    if (is_first_rank()) store(result, command_.out, std::nullopt);
-    if (const std::size_t end = failure.find('\n'); end != std::string::npos && is_first_rank())
-      fmt::print(stderr, "{}\n", failure.substr(end + 1));
-    throw InputError(given_.description.string(), "",
-                     fmt::format("the cluster did not start: {} (see {})", failure.substr(0, failure.find('\n')),
-                                 (command_.out / result.files.back().name).string()));
-  }
-
-  // They would be taken for this campaign's.
-  void remove_earlier_runs() const {
-    std::error_code ignored;
-    for (const std::string name : {"run", "undecided", "counterexample", "counterexample-2", "counterexample-3"})
-      for (const char* ending : {".faults.json", ".history.edn", ".html", ".log"})
-        if (is_first_rank()) std::filesystem::remove(command_.out / ("servers-" + name + ending), ignored);
+  std::string command_to_replay(const std::string& file) const {
+    std::vector<std::string> words{"parley", "replay", command_.out / file, "--servers", given_.description};
+    for (const std::string& assignment : command_.settings) words.insert(words.end(), {"--set", assignment});
+    return shell_line(words);
   }
 
   std::vector<std::string> summary_of(const servers::Run& run, const std::string& file) const {
@@ -182,13 +215,11 @@ class ServersVerb {
       for (std::string_view rest = text; !rest.empty();) lines.emplace_back(support::take_line(rest));
     }
     if (lines.size() == run.faults.size() + 1) lines.emplace_back("nothing was violated");
-    lines.push_back(fmt::format("{}: parley replay {} --servers {}", testbed_.is_virtual ? "replay" : "rerun",
-                                for_shell(command_.out / file), for_shell(given_.description)));
-    for (const std::string& assignment : command_.settings) lines.back() += " --set " + for_shell(assignment);
+    lines.push_back((testbed_.is_virtual ? "replay: " : "rerun: ") + command_to_replay(file));
     return lines;
   }
 
-  VerbResult present(const servers::Run& run, const std::string& name, bool is_told) const {
+  VerbResult present(const servers::Run& run, const std::string& name) const {
     const std::string property = run.violation() == nullptr ? "" : run.violation()->property;
     const std::vector<std::string> summary = summary_of(run, name + ".faults.json");
     const std::string title =
@@ -201,24 +232,23 @@ class ServersVerb {
                    {name + ".history.edn", run.history},
                    {name + ".html", servers_page(run, testbed_.description.settings.nodes, title, summary)},
                    {name + ".log", servers_log(run)}};
-    if (is_told) shown.lines = summary;
+    shown.lines = summary;
+    shown.facts["replay"] = command_to_replay(shown.files.front().name);
     if (!property.empty())
       shown.metrics = {{"shrunk_faults", run.faults.size()}, {"replay_cpu_seconds", run.metrics.at("cpu_seconds")}};
     return shown;
   }
 
-  int conclude(VerbResult result) const {
+  VerbResult labelled(VerbResult result) const {
     result.verb = command_.verb;
     result.file = given_.description;
     result.seed = seed();
     result.facts["time"] = testbed_.is_virtual ? "virtual" : "real";
     result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begun_).count();
-    if (exit_status(result) != kExitHolds)
-      std::erase_if(result.files, [](const KeptFile& file) { return file.name.find("-run.") != std::string::npos; });
-    return finish(command_, result);
+    return result;
   }
 
-  const Command& command_;
+  Command command_;
   const ServersCommand& given_;
   nlohmann::json document_;
   servers::Testbed testbed_;

@@ -58,8 +58,9 @@ std::vector<VerbResult> simulate_points(const std::vector<SweepPoint>& points, s
   return results;
 }
 
-int severity(Verdict verdict) {
-  return verdict == Verdict::kViolated ? 2 : verdict == Verdict::kUnknown ? 1 : 0;
+int severity(const PropertyVerdict& one) {
+  if (one.reason == VerdictReason::kKnown) return 1;
+  return one.verdict == Verdict::kViolated ? 3 : one.verdict == Verdict::kUnknown ? 2 : 0;
 }
 
 // Ticks a run are no sum.
@@ -93,7 +94,7 @@ void merge_verdicts(const VerbResult& one, const std::string& label, VerbResult&
   for (const PropertyVerdict& verdict : one.verdicts) {
     const auto same = [&](const PropertyVerdict& other) { return other.property == verdict.property; };
     const auto found = std::find_if(all.verdicts.begin(), all.verdicts.end(), same);
-    if (found != all.verdicts.end() && severity(verdict.verdict) <= severity(found->verdict)) {
+    if (found != all.verdicts.end() && severity(verdict) <= severity(*found)) {
       found->seconds += verdict.seconds;
       continue;
     }
@@ -178,8 +179,9 @@ VerbResult summarise_sweep(const std::vector<SweepPoint>& points, std::vector<Ve
     const std::string label = points[index].label();
     merge_verdicts(one, label, all);
     add_metrics(one, all);
+    const bool has_known = std::ranges::count(one.verdicts, VerdictReason::kKnown, &PropertyVerdict::reason) > 0;
     all.lines.push_back(fmt::format("{:<40} {} runs, {}", label, one.metrics.at("runs"),
-                                    exit_status(one) == kExitHolds      ? "all hold"
+                                    exit_status(one) == kExitHolds      ? (has_known ? "nothing new" : "all hold")
                                     : exit_status(one) == kExitViolated ? "violated"
                                                                         : "unknown"));
     for (const auto& [name, interval] : one.intervals) {

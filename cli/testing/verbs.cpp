@@ -3,16 +3,16 @@
 #include <list>
 #include <set>
 
+#include "cli/campaign/campaigns.hpp"
 #include "cli/output.hpp"
 #include "cli/report/trace/explained.hpp"
-#include "cli/verbs/earlier_findings.hpp"
+#include "experiment/driver/search_route.hpp"
 #include "experiment/engines/scope.hpp"
 #include "experiment/machine.hpp"
+#include "experiment/modules/build_cache.hpp"
 #include "experiment/ranks.hpp"
 #include "experiment/same_job.hpp"
 #include "experiment/scenarios/engines.hpp"
-#include "experiment/scenarios/findings.hpp"
-#include "experiment/scenarios/keep_going.hpp"
 #include "experiment/scenarios/scenario_scope.hpp"
 
 namespace parley::cli {
@@ -81,18 +81,22 @@ int run_attack_from(const Command& command, const std::atomic<bool>& stop, const
   const auto attack = [&](const Experiment& experiment, const VerbOptions& verb) {
     return attack_from({loaded.scenario, experiment}, verb, adapt);
   };
-  VerbResult result =
-      command.keep_going ? keep_attacking(loaded.experiment, options, attack) : attack(loaded.experiment, options);
-  Command reading = command;
-  reading.files = {command.from};
-  remove_earlier_findings(reading, loaded.experiment, command.verb);
-  // The scenario that the user gave is never overwritten.
+  CommandCampaigns campaigns(command, stop);
+  driver::Route route = driver::search_route(loaded.experiment, options, attack);
+  // The scenario that the user gave stays in its place.
+  const std::string given = command.from.filename();
   std::error_code error;
-  const auto is_given = [&](const KeptFile& kept) {
-    return std::filesystem::equivalent(command.out / kept.name, command.from, error);
-  };
-  if (std::ranges::any_of(result.files, is_given)) tag_findings("onward", result);
-  return finish(command, result);
+  if (equivalent(command.out / given, command.from, error) && given.starts_with("attack-") &&
+      !given.starts_with("attack-onward-"))
+    route.prefix += "-onward";
+  CommandCampaigns::Target target{given, digests_of_job(loaded.experiment)};
+  target.digests["the choice of --conform or --from"] =
+      is_regular_file(command.from) ? digest_of_file(command.from) : given;
+  VerbResult result =
+      campaigns.run(route, driver::search_budget(loaded.experiment, options, command.time_limit), target);
+  result.file = loaded.experiment.file.string();
+  result.seed = options.seed;
+  return campaigns.finish(std::move(result));
 }
 
 }  // namespace parley::cli

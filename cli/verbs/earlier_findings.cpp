@@ -8,9 +8,11 @@
 
 #include <nlohmann/json.hpp>
 
+#include "cli/campaign/folder.hpp"
 #include "cli/report/trace/viewer.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/verbs/run_study.hpp"
+#include "experiment/kept_files.hpp"
 #include "experiment/ranks.hpp"
 
 namespace parley::cli {
@@ -81,18 +83,32 @@ std::vector<std::filesystem::path> findings_in(const std::filesystem::path& fold
   return files_in(folder, [&](const std::filesystem::path& file) { return is_of(file, verb, experiment.protocol); });
 }
 
+// As opposed to a sample run or a table, which the same command makes again.
+bool is_counterexample(const std::filesystem::path& file) {
+  const std::string name = file.filename().string();
+  return name.find("counterexample") != std::string::npos || name.find("violation") != std::string::npos ||
+         name.ends_with(kStudyCaseSuffix);
+}
+
 }  // namespace
 
 void remove_earlier_findings(const Command& command, const Experiment& experiment, std::string_view verb) {
   if (ranks() != nullptr && ranks()->rank() > 0) return;
+  if (verb == "attack") clear_earlier_campaign(command);
   const std::vector<std::filesystem::path> earlier =
       verb == "simulate" ? simulations_in(command.out) : findings_in(command.out, experiment, verb);
   std::error_code error;
+  std::vector<std::filesystem::path> kept;
   for (const std::filesystem::path& file : earlier) {
     if (std::filesystem::equivalent(file, command.files.front(), error)) continue;
+    if (is_counterexample(file)) {
+      std::ranges::move(files_of_trace(file), std::back_inserter(kept));
+      continue;
+    }
     std::filesystem::remove(file, error);
     if (file.extension() == ".jsonl") std::filesystem::remove(command.out / viewer_name(file), error);
   }
+  move_aside(kept);
 }
 
 }  // namespace parley::cli

@@ -1,6 +1,7 @@
 // The verbs over one experiment: explore, attack.
 #include <string>
 
+#include "cli/campaign/campaigns.hpp"
 #include "cli/command.hpp"
 #include "cli/serve/serve.hpp"
 #include "cli/sweeps/run_sweep.hpp"
@@ -9,14 +10,15 @@
 #include "cli/verbs/run_study.hpp"
 #include "experiment/conformance/campaign/campaign_conformance.hpp"
 #include "experiment/conformance/model_standing.hpp"
+#include "experiment/driver/search_route.hpp"
 #include "experiment/engines/explore_plain.hpp"
 #include "experiment/engines/faulty_sets.hpp"
 #include "experiment/machine.hpp"
+#include "experiment/modules/probes.hpp"
 #include "experiment/quantas/quantas.hpp"
 #include "experiment/ranks.hpp"
 #include "experiment/same_job.hpp"
 #include "experiment/scenarios/findings.hpp"
-#include "experiment/scenarios/keep_going.hpp"
 #include "experiment/settings.hpp"
 #include "support/error.hpp"
 
@@ -63,41 +65,53 @@ std::vector<SweepPoint> read_instances(const Command& command) {
   return points;
 }
 
-VerbResult attack_against_model(const Command& command, const Experiment& experiment, const VerbOptions& options) {
-  MappedModel mapped =
-      on_all_ranks([&] { return read_mapped_model(experiment.protocol, command.model, command.source); });
-  require_same_file("the model", mapped.model.file);
-  const ModelStanding standing = prove_or_watch(mapped.model, command.threads, *options.stop);
-  return with_standing(attack_with_conformance(experiment, options, mapped), standing);
+OneAttack attack_against_model(const Command& command, const Experiment& experiment, const std::atomic<bool>& stop) {
+  const auto mapped = std::make_shared<MappedModel>(
+      on_all_ranks([&] { return read_mapped_model(experiment.protocol, command.model, command.source); }));
+  require_same_file("the model", mapped->model.file);
+  const ModelStanding standing = prove_or_watch(mapped->model, command.threads, stop);
+  return [mapped, standing](const Experiment& asked, const VerbOptions& options) {
+    return with_standing(attack_with_conformance(asked, options, *mapped), standing);
+  };
 }
 
-VerbResult attack_instance(const Command& command, const Experiment& experiment, const VerbOptions& options) {
-  if (command.conform) return attack_against_model(command, experiment, options);
-  const auto attack = find_protocol(experiment).attack;
-  return command.keep_going ? keep_attacking(experiment, options, attack) : attack(experiment, options);
+// `tag` is part of the names of its files.
+VerbResult attack_instance(CommandCampaigns& campaigns, const Experiment& experiment, const VerbOptions& options,
+                           const std::string& tag) {
+  const Command& command = campaigns.command();
+  driver::Route route = driver::search_route(
+      experiment, options,
+      command.conform ? attack_against_model(command, experiment, *options.stop) : find_protocol(experiment).attack);
+  route.prefix += tag;
+  CommandCampaigns::Target target{experiment.file.filename(), digests_of_job(experiment), "campaign" + tag};
+  target.digests["the choice of --conform or --from"] = command.conform ? "model " + command.model.string() : "";
+  probe_of(experiment.protocol);  // building it is no part of the budget
+  VerbResult result = campaigns.run(route, driver::search_budget(experiment, options, command.time_limit), target);
+  result.file = experiment.file.string();
+  result.seed = options.seed;
+  return result;
 }
 
-// Each point gets the whole budget, and keeps its own findings.
-VerbResult attack_sweep(const Command& command, const std::vector<SweepPoint>& points, const std::atomic<bool>& stop) {
+// Each point of a sweep gets the whole budget, and keeps its own findings.
+int attack_points(const Command& command, const std::vector<SweepPoint>& points, const std::atomic<bool>& stop) {
+  CommandCampaigns campaigns(command, stop);
+  if (const Experiment& only = points.front().experiment; points.front().at.empty())
+    return campaigns.finish(attack_instance(campaigns, only, verb_options(command, only, stop), ""));
+  campaigns.end_with("campaign-point" + std::to_string(points.size()));
   std::vector<VerbResult> results;
-  VerbResult found;
+  double seconds = 0;
   for (const SweepPoint& point : points) {
     VerbOptions options = verb_options(command, point.experiment, stop);
-    if (!options.runs && !options.effort) options.effort = kDefaultEffort;  // else the first uses up --timeout
+    // Else the first uses up --timeout.
+    if (!options.runs && !options.effort && !command.time_limit) options.effort = kDefaultEffort;
     require_same_job(point.experiment, true);
-    VerbResult& one = results.emplace_back(attack_instance(command, point.experiment, options));
-    tag_findings("point" + std::to_string(results.size()), one);
-    std::ranges::move(std::exchange(one.traces, {}), std::back_inserter(found.traces));
-    std::ranges::move(one.files, std::back_inserter(found.files));
-    found.seconds += one.seconds;
+    const std::string tag = "-point" + std::to_string(results.size() + 1);
+    seconds += results.emplace_back(attack_instance(campaigns, point.experiment, options, tag)).seconds;
   }
-  VerbResult all = summarise_sweep(points, results, found.seconds);
-  all.verb = command.verb;
+  VerbResult all = summarise_sweep(points, results, seconds);
   all.seed = results.front().seed;
-  all.traces = std::move(found.traces);
-  all.files = std::move(found.files);
   for (const char* name : {"messages", "messages_per_second"}) all.metrics.erase(name);
-  return all;
+  return campaigns.finish(std::move(all));
 }
 
 int run_engine(const Command& command, const std::atomic<bool>& stop, StudyVerb study_verb) {
@@ -109,17 +123,18 @@ int run_engine(const Command& command, const std::atomic<bool>& stop, StudyVerb 
     remove_earlier_findings(command, experiment, command.verb);
     return finish(command, explore_plain(experiment, verb_options(command, experiment, stop)));
   }
-  if (experiment.is_study && (command.conform || command.keep_going))
-    throw InputError(command.conform ? "--conform" : "--keep-going", "", "expected a protocol, found a study");
+  for (const auto& [option, is_given] : {std::pair{"--conform", command.conform}, {"--keep-going", command.keep_going},
+                                         {"--resume", command.resume}, {"--known", !command.known.empty()},
+                                         {"--time-limit", command.time_limit.has_value()}})
+    if (experiment.is_study && is_given) throw InputError(option, "", "expected a protocol, found a study");
   if (experiment.is_study)
     return finish_study(command, experiment, study_verb, verb_options(command, experiment, stop));
   const ProtocolEntry& entry = find_protocol(experiment);
-  remove_earlier_findings(command, experiment, command.verb);
   return with_file_in_refusals(experiment.file, [&] {
+    if (!explores) return attack_points(command, points, stop);
+    remove_earlier_findings(command, experiment, command.verb);
     const VerbOptions options = verb_options(command, experiment, stop);
-    if (explores) return finish(command, with_scenarios(explore_faulty_sets(entry, experiment, options)));
-    return finish(command, points.front().at.empty() ? attack_instance(command, experiment, options)
-                                                     : attack_sweep(command, points, stop));
+    return finish(command, with_scenarios(explore_faulty_sets(entry, experiment, options)));
   });
 }
 

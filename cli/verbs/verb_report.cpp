@@ -80,6 +80,8 @@ int run_report(const Command& command, const std::atomic<bool>& stop) {
   result.verb = command.verb;
   result.file = folder.string();
   Page page = command.run ? run_parts(command, stop, result) : read_page(folder);
+  if (!command.run)
+    for (PageLink& link : page.links) link.path = std::filesystem::proximate(folder / link.path, file.parent_path());
   add_viewers(command, folder, file.parent_path(), page);
   write_text(file, to_html(page));
   if (!command.quiet) say("page: {}\n", file.string());

@@ -8,6 +8,7 @@
 #include "cli/output.hpp"
 #include "cli/verbs/first_order_run.hpp"
 #include "experiment/interrupt.hpp"
+#include "experiment/kept_files.hpp"
 #include "models/first_order/reader.hpp"
 #include "models/first_order/run_drawing.hpp"
 #include "models/first_order/run_text.hpp"
@@ -116,8 +117,7 @@ class PyvVerification {
     const std::string stem = (command_.out / (file.label + "-" + finding.property)).string();
     const std::string drawing = stem + ".svg";
     const std::string evidence = stem + std::string(kFirstOrderRunSuffix);
-    std::error_code ignored;
-    for (const std::string& stale : {drawing, evidence}) std::filesystem::remove(stale, ignored);
+    move_aside({evidence, drawing});
     if (!finding.counterexample) return;
     const first_order::Run& run = *finding.counterexample;
     const first_order::Model& model = finding.extended ? *finding.extended : file.model;

@@ -78,7 +78,8 @@ history::KvHistory to_kv_history(StoreHistory exchanges) {
 PropertyVerdict linearizability_verdict(const history::KvVerdict& found, const history::CheckOptions& options) {
   PropertyVerdict verdict{"linearizability", found.verdict};
   if (!found.untested.empty())
-    return {verdict.property, Verdict::kUnknown, 0, "never tested: " + std::string(found.untested)};
+    return unknown_verdict(verdict.property, VerdictReason::kNeverTested,
+                           "never tested: " + std::string(found.untested));
   if (found.verdict == Verdict::kHolds) return verdict;
   const std::string& key = found.operations.front()->key;
   const std::string about = key.empty() ? "" : " about " + history::printable_value(key);

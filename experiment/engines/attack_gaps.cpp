@@ -37,8 +37,9 @@ void add_run_lengths(const faults::CampaignResult& found, std::vector<std::strin
   constexpr std::uint64_t kUsualSpread = 30;  // of the longest run over the mean
   const std::uint64_t longest = found.coverage.longest_run;
   const std::uint64_t mean = std::max<std::uint64_t>(1, found.coverage.steps / std::max<std::uint64_t>(1, found.runs));
-  lines.push_back(
-      fmt::format("no run went beyond step {}; raise /attack/max_steps for bugs that take longer", longest));
+  const char* advice = longest < found.most_faulty_steps ? "they ended by themselves, so give them more work"
+                                                         : "raise /attack/max_steps";
+  lines.push_back(fmt::format("no run went beyond step {}; {} for bugs that take longer", longest, advice));
   if (longest > kUsualSpread * mean)
     lines.push_back(fmt::format(
         "the longest run took {} times the mean; if timeouts back off, cap them to get more runs", longest / mean));

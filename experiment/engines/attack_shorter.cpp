@@ -40,6 +40,7 @@ void seek_shorter(const RunCampaign& run_campaign, const Experiment& experiment,
   const std::clock_t last = std::clock() + static_cast<std::clock_t>(kMostOverrun * most * CLOCKS_PER_SEC);
   options.properties = {finding.property};
   options.peers = nullptr;
+  options.watcher = {};
   options.healthy_steps = model.healthy_steps;
   const double shrinking = effort_of_shrinking(finding);
   options.effort = (is_stall ? most : std::min(most, kMostCampaigns * (effort + shrinking))) - shrinking;

@@ -12,6 +12,7 @@
 #include "checker/campaign/search/effort.hpp"
 #include "checker/campaign/model/swarm.hpp"
 #include "checker/campaign/shrink/finding.hpp"
+#include "experiment/engines/attack_control.hpp"
 #include "experiment/engines/attack_gaps.hpp"
 #include "experiment/engines/attack_instances.hpp"
 #include "experiment/engines/attack_shorter.hpp"
@@ -37,12 +38,15 @@ PropertyVerdict judge(const PropertyInfo& property, std::size_t index, const fau
   if (runs == 0) {
     verdict.verdict = Verdict::kUnknown;
     verdict.note = "no run was completed";
+    verdict.reason = VerdictReason::kCutShort;
   } else if (property.kind == PropertyKind::kSometimes) {
     verdict.verdict = coverage.witnessed[index] > 0 ? Verdict::kHolds : Verdict::kUnknown;
     verdict.note = fmt::format("in {} of {} runs", coverage.witnessed[index], runs);
+    verdict.reason = coverage.witnessed[index] > 0 ? VerdictReason::kWitnessed : VerdictReason::kNotWitnessed;
   } else if (coverage.violations[index] > 0) {
     verdict.verdict = Verdict::kViolated;
     verdict.note = fmt::format("in {} of {} runs", coverage.violations[index], runs);
+    verdict.reason = VerdictReason::kSampled;
   } else if (found.finding && found.finding->broken.contains(index)) {
     verdict.verdict = Verdict::kViolated;
     verdict.note = "in the counterexample";
@@ -57,6 +61,7 @@ PropertyVerdict judge(const PropertyInfo& property, std::size_t index, const fau
     verdict.note = fmt::format("not broken in {} runs", runs);
     if (found.finding) verdict.note += "; the campaign ended at its finding";
     if (found.out_of_time) verdict.verdict = Verdict::kUnknown;
+    verdict.reason = found.out_of_time ? VerdictReason::kCutShort : VerdictReason::kSampled;
     require_evidence(property, coverage.tested.contains(index), verdict);
   }
   return verdict;
@@ -157,7 +162,11 @@ faults::CampaignOptions attack_options(const Experiment& experiment, const VerbO
   faults::CampaignOptions options;
   options.seed = verb.seed;
   options.runs = verb.runs.value_or(UINT64_MAX / 2);
-  if (!verb.runs && !verb.effort && verb.timeout_seconds > 0) {
+  if (verb.control != nullptr) {
+    options.effort = verb.effort.value_or(0);
+    options.planned_seconds = verb.control->seconds;
+    options.clock = verb.control->clock;
+  } else if (!verb.runs && !verb.effort && verb.timeout_seconds > 0) {
     // The rest is for shrinking and for the report.
     options.planned_seconds = 0.9 * std::max(1e-3, seconds_left().value_or(verb.timeout_seconds));
   } else if (!verb.runs || verb.effort) {
@@ -250,6 +259,7 @@ Experiment shrink_instance(const RunCampaign& run_campaign, const Experiment& ex
   options.properties = {finding.property};
   options.variants.clear();
   options.peers = nullptr;
+  options.watcher = {};
   options.ends_when_served = true;
   for (const Experiment& smaller : smaller_instances(experiment)) {
     options.faulty = *smaller.attack.faulty;
@@ -312,6 +322,18 @@ std::vector<faults::Variant> add_variants(std::vector<Experiment>& instances, co
   return variants;
 }
 
+faults::SearchWatcher watcher_of(const AttackControl& control, const std::vector<Experiment>& instances,
+                                 const Configure& configure) {
+  const auto relay_to = [&](const auto& receive) {
+    return [&instances, &configure, &receive](faults::Finding& finding) {
+      const Experiment& instance = instances[finding.instance];
+      const std::string property = finding.property;
+      receive(property, trace_of_finding(instance, configure(instance), std::move(finding)));
+    };
+  };
+  return {control.advanced, relay_to(control.found), relay_to(control.undecided)};
+}
+
 }  // namespace
 
 VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, std::span<const PropertyInfo> properties,
@@ -324,6 +346,7 @@ VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, st
   faults::CampaignOptions options = attack_options(instances.front(), verb);
   options.variants = std::move(variants);
   options.probe = probe.probe;
+  if (verb.control != nullptr) options.watcher = watcher_of(*verb.control, instances, make_config);
   faults::CampaignResult found = run_campaign(instances.front(), options);
   Experiment least = instances[found.finding ? found.finding->instance : 0];
   if (found.finding) least = shrink_instance(run_campaign, least, options, *found.finding);

@@ -6,7 +6,6 @@
 namespace parley::cli {
 namespace {
 
-constexpr std::string_view kNeverTested = "never tested: it needs ";
 constexpr const char* kSetAsideMember = "not_checked";
 constexpr const char* kMissedFaultsMember = "missed_faults";
 
@@ -27,11 +26,12 @@ void require_evidence(const PropertyInfo& property, bool is_tested, PropertyVerd
   const bool needs_evidence = property.kind != PropertyKind::kSometimes && property.needs != kNeedsNoOutput;
   if (is_tested || !needs_evidence || verdict.verdict != Verdict::kHolds) return;
   verdict.verdict = Verdict::kUnknown;
-  verdict.note = std::string(kNeverTested).append(property.needs);
+  verdict.note = fmt::format("never tested: it needs {}", property.needs);
+  verdict.reason = VerdictReason::kNeverTested;
 }
 
 bool is_untested(const PropertyVerdict& verdict) {
-  return verdict.verdict == Verdict::kUnknown && verdict.note.starts_with(kNeverTested);
+  return verdict.verdict == Verdict::kUnknown && verdict.reason == VerdictReason::kNeverTested;
 }
 
 void set_aside(const std::string& property, VerbResult& result) {

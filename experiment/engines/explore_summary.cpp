@@ -262,6 +262,7 @@ VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, expl
     const bool endless = report.property.kind == PropertyKind::kEventually;
     result.verdicts.push_back({std::string(report.property.name), report.verdict,
                                found.seconds + (endless ? found.liveness.seconds : 0), note_of(found, report)});
+    if (found.outcome == explore::Outcome::kMemory) result.verdicts.back().reason = VerdictReason::kMemory;
     require_evidence(report.property, std::ranges::count(found.untested, report.property.name) == 0,
                      result.verdicts.back());
     keep(experiment, report, result);
@@ -269,8 +270,8 @@ VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, expl
   for (const auto& [property, reason] : found.unchecked) {
     if (!is_wanted(experiment, property.name)) continue;
     const std::string why = reason.empty() ? "the build that began the adopted search may not have had it" : reason;
-    result.verdicts.push_back(
-        {std::string(property.name), Verdict::kUnknown, found.seconds, std::string(kNotChecked) + why});
+    result.verdicts.push_back(unknown_verdict(std::string(property.name), VerdictReason::kNotChecked,
+                                              std::string(kNotChecked) + why, found.seconds));
   }
   add_metrics(found, result);
   add_search_lines(found, result);
@@ -287,7 +288,7 @@ VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, expl
 }
 
 bool is_unchecked(const PropertyVerdict& verdict) {
-  return verdict.note.starts_with(kNotChecked);
+  return verdict.reason == VerdictReason::kNotChecked;
 }
 
 void set_aside_unchecked(const Experiment& experiment, VerbResult& result) {

@@ -37,6 +37,7 @@ VerbResult require_whole_enums(const Experiment& experiment, AdversaryOf search,
     // A witness stands, like a counterexample.
     if (gaps.empty() || verdict.verdict != (is_sometimes ? Verdict::kViolated : Verdict::kHolds)) continue;
     verdict.verdict = Verdict::kUnknown;
+    verdict.reason = VerdictReason::kNone;
     verdict.note = fmt::to_string(fmt::join(gaps, "; "));
   }
   return result;

@@ -28,9 +28,7 @@ VerbResult explore_for_tour(const ProtocolEntry& entry, const Experiment& experi
   constexpr std::uint64_t kMemoryMib = 384;
   options.max_memory_mib = kMemoryMib;
   VerbResult full = explore_faulty_sets(entry, experiment, options);
-  const auto ran_out = [](const PropertyVerdict& verdict) {
-    return verdict.note.starts_with(explore::to_string(explore::Outcome::kMemory));
-  };
+  const auto ran_out = [](const PropertyVerdict& verdict) { return verdict.reason == VerdictReason::kMemory; };
   if (is_bounded_result(full) || std::ranges::none_of(full.verdicts, ran_out) ||
       std::ranges::any_of(full.traces, &KeptTrace::counterexample))
     return full;

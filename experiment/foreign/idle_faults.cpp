@@ -5,7 +5,7 @@
 namespace parley::foreign {
 
 void report_idle_faults(const Instance& instance, const std::set<std::string_view>& struck, cli::VerbResult& result) {
-  if (!result.traces.empty()) return;  // a finding ends the test early
+  if (exit_status(result) == cli::kExitViolated) return;  // a finding ends the test early
   for (const std::string& fault : instance.settings.nemesis) {
     const bool kills = fault.starts_with("kill") || fault == "power";
     if (struck.contains(kills ? std::string_view("kill") : fault)) continue;

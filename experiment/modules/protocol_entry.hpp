@@ -38,6 +38,7 @@ class SharedTransport;
 namespace parley::cli {
 
 class Ranks;
+struct AttackControl;
 
 inline constexpr double kDefaultEffort = 10;
 
@@ -65,6 +66,7 @@ struct VerbOptions {
   bool adopt_checkpoint = false;                // explore --adopt-checkpoint
   std::optional<double> effort;                 // attack --effort
   bool conform = false;                         // attack --conform
+  const AttackControl* control = nullptr;       // attack, under the campaign driver
 };
 
 // Some 300,000 steps. Trace of one node, unless told otherwise.

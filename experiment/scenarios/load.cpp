@@ -1,5 +1,6 @@
 #include "experiment/scenarios/load.hpp"
 
+#include "experiment/kept_files.hpp"
 #include "experiment/modules/protocol_entry.hpp"
 #include "experiment/modules/registry.hpp"
 #include "experiment/settings.hpp"
@@ -85,15 +86,14 @@ std::vector<std::filesystem::path> scenario_files(const std::vector<std::filesys
       files.push_back(path);
       continue;
     }
-    const std::ptrdiff_t before = std::ssize(files);
-    for (const auto& entry : std::filesystem::recursive_directory_iterator(path))
-      if (entry.path().string().ends_with(ending) && !entry.path().filename().string().starts_with('.'))
-        files.push_back(entry.path());
-    if (std::ssize(files) == before)
-      throw InputError(path.string(), "",
-                       "expected " + std::string(ending) + " files in this folder, found none" +
-                           (ending == ".scenario" ? "; the traces of a model need --mapping" : ""));
-    std::sort(files.begin() + before, files.end());
+    const std::vector<std::filesystem::path> found = findings_below(path, ending);
+    if (found.empty())
+      throw InputError(
+          path.string(), "",
+          "expected " + std::string(ending) + " files in this folder, found none" +
+              (ending == ".scenario" ? "; the traces of a model need --mapping, and findings of servers --servers"
+                                     : ""));
+    files.insert(files.end(), found.begin(), found.end());
   }
   return files;
 }

@@ -1,30 +1,18 @@
 #include "experiment/servers/campaign.hpp"
 
-#include <chrono>
 #include <fmt/format.h>
 
-#include "experiment/ranks.hpp"
+#include "experiment/driver/driver.hpp"
+#include "experiment/servers/scope.hpp"
 #include "net/foreign/json_scan.hpp"
 #include "protocols/core/random.hpp"
-#include "support/json_text.hpp"
 #include "support/parallel.hpp"
 
 namespace parley::servers {
 namespace {
 
-using nlohmann::json;
-
 constexpr const char* kRepeats = "runs_repeat";
 constexpr const char* kCompletes = "runs_complete";
-
-// What `step` returns on each rank.
-std::vector<json> on_each_rank(const std::function<json()>& step) {
-  const std::string own = cli::on_all_ranks([&] { return faults::write_json(step()); });
-  std::vector<json> all;
-  for (const std::string& text : cli::ranks() == nullptr ? std::vector{own} : cli::ranks()->gather(own))
-    all.push_back(json::parse(text));
-  return all;
-}
 
 std::string first_difference(const Run& one, const Run& other) {
   const auto [ours, theirs] = std::ranges::mismatch(one.events, other.events);
@@ -102,147 +90,56 @@ Run shrink(const Testbed& testbed, Run run) {
   return run;
 }
 
-class Campaign {
- public:
-  Campaign(const Testbed& testbed, const CampaignOptions& options, std::string& failure)
-      : testbed_(testbed), options_(options), failure_(failure) {}
+driver::Cause cause_of(const Run& run) {
+  driver::Cause cause{run.violation()->property};
+  cause.add_need(run.exit);
+  for (const Fault& fault : std::span(run.plan.faults).first(run.faults.size())) cause.add_need(drawn_kind(fault));
+  return cause;
+}
 
-  // Rounds are taken in the order of their runs, so the finding does not depend on the number of threads or ranks.
-  cli::VerbResult execute() {
-    std::uint64_t before = 0;
-    std::uint64_t width = 0;
-    const std::vector<json> threads = on_each_rank([this] { return json(testbed_.threads); });
-    for (std::size_t rank = 0; rank < threads.size(); width += threads[rank++].get<std::uint64_t>())
-      if (cli::ranks() != nullptr && rank == cli::ranks()->rank()) before = width;
-    for (std::uint64_t first = 0; first < options_.runs && !is_over_; first += width) {
-      std::uint64_t index = first;
-      for (const json& summaries : on_each_rank([&] { return run_round(first + before); }))
-        for (const json& summary : summaries)
-          if (!is_over_) add(index++, summary);
-      const bool is_late =
-          *testbed_.stop || elapsed() >= options_.seconds || result_.metrics["cpu_seconds"] >= options_.cpu_seconds;
-      is_over_ |= cli::ranks() == nullptr ? is_late : cli::ranks()->any(is_late);
-    }
-    conclude();
-    return std::move(result_);
+std::optional<driver::Example> example_of(const Testbed& testbed, const CampaignOptions& options, Run made) {
+  const auto run = std::make_shared<const Run>(std::move(made));
+  const auto present = [&options, run](const std::string& stem) { return options.present(*run, stem); };
+  if (run->violation() == nullptr) {
+    const cli::PropertyVerdict* undecided = driver::first_undecided(run->verdicts);
+    if (undecided == nullptr) return std::nullopt;
+    return driver::Example{{undecided->property}, false, present};
   }
+  driver::Example example{cause_of(*run), true, present};
+  if (options.shrinks)
+    example.shrink = [&testbed, &options, run] { return *example_of(testbed, options, shrink(testbed, *run)); };
+  return example;
+}
 
- private:
-  double elapsed() const { return std::chrono::duration<double>(std::chrono::steady_clock::now() - begun_).count(); }
+driver::Features features_of(const Run& run) {
+  std::set<std::uint32_t> seen;
+  for (const Event& event : run.events)
+    if (event.kind != Event::Kind::kRequest) seen.insert(driver::feature_of_line(event.text));
+  return {seen.begin(), seen.end()};
+}
 
-  json run_round(std::uint64_t first) {
-    first_own_ = first;
-    own_.assign(std::min<std::uint64_t>(testbed_.threads, options_.runs - std::min(first, options_.runs)), {});
-    parallel_for(own_.size(), testbed_.threads, [&](std::uint64_t index) { own_[index] = run_one(first + index); });
-    json summaries = json::array();
-    for (const Run& run : own_) {
-      json verdicts = json::array();
-      for (const cli::PropertyVerdict& found : run.verdicts)
-        verdicts.push_back(json::array({found.property, found.verdict, found.note}));
-      summaries.push_back({{"verdicts", verdicts},
-                           {"metrics", run.metrics},
-                           {"notes", run.notes},
-                           {"digest", run.digest},
-                           {"failure", run.has_failed_to_start ? run.gap : ""}});
-    }
-    return summaries;
-  }
-
-  Run run_one(std::uint64_t index) const {
-    Run run = run_plan(testbed_, options_.plan_of(index));
-    if (index == 0 && testbed_.is_virtual) compare_with_real_time(testbed_, run);
-    const bool is_new = run.violation() != nullptr && !violated_.contains(run.violation()->property);
-    if (testbed_.is_virtual && run.gap.empty() && (index == 0 || is_new)) confirm(testbed_, run);
-    if (!run.gap.empty()) run.verdicts.push_back({kCompletes, Verdict::kUnknown, 0, run.gap});
-    return run;
-  }
-
-  void add(std::uint64_t index, const json& summary) {
-    if (summary["verdicts"].empty()) return;  // it was stopped
-    for (const auto& [name, value] : summary["metrics"].items()) result_.metrics[name] += value.get<double>();
-    for (const json& note : summary["notes"]) notes_.insert(note.get<std::string>());
-    digest_.add(summary["digest"].get<std::string>());
-    const std::size_t findings = violated_.size();
-    const std::size_t doubts = undecided_.size();
-    for (const json& found : summary["verdicts"]) merge({found[0], found[1], elapsed(), found[2]});
-    if (index == 0) {
-      failure_ = summary["failure"];
-      is_over_ = undecided_.contains(kCompletes);
-    }
-    if (violated_.size() > findings) {
-      result_.metrics.try_emplace("first_violation_run", index + 1);
-      result_.metrics.try_emplace("first_violation_cpu_seconds", result_.metrics["cpu_seconds"]);
-      keep(index, findings == 0 ? "counterexample" : fmt::format("counterexample-{}", findings + 1));
-      is_over_ = !options_.keeps_going;
-    } else if (doubts == 0 && !undecided_.empty()) {
-      keep(index, "undecided");
-    } else if (index == 0) {
-      keep(index, "run");
-    }
-  }
-
-  // A run in which a property was not put to the test takes nothing from the others.
-  void merge(const cli::PropertyVerdict& found) {
-    const auto weight = [](const cli::PropertyVerdict& one) {
-      if (one.verdict == Verdict::kUnknown) return one.note.starts_with("never tested") ? 0 : 2;
-      return one.verdict == Verdict::kHolds ? 1 : 3;
-    };
-    if (found.verdict == Verdict::kViolated) violated_.insert(found.property);
-    if (weight(found) == 2) ++undecided_[found.property];
-    const auto known = std::ranges::find(result_.verdicts, found.property, &cli::PropertyVerdict::property);
-    if (known == result_.verdicts.end()) return result_.verdicts.push_back(found);
-    if (weight(found) > weight(*known)) *known = found;
-  }
-
-  // The rank that has made the run tells the others.
-  void keep(std::uint64_t index, const std::string& name) {
-    const auto present = [&] {
-      if (index - first_own_ >= own_.size()) return json();
-      const Run& run = own_[index - first_own_];
-      const bool shrinks = options_.shrinks && name.starts_with("counterexample");
-      const cli::VerbResult shown = options_.present(shrinks ? shrink(testbed_, run) : run, name);
-      json told{{"lines", shown.lines}, {"metrics", shown.metrics}};
-      for (const cli::KeptFile& file : shown.files) told["files"][file.name] = file.text;
-      return told;
-    };
-    for (json& told : on_each_rank(present)) {
-      for (const json& line : told["lines"]) result_.lines.push_back(line);
-      for (const auto& [file, text] : told["files"].items()) result_.files.push_back({file, text});
-      for (const auto& [metric, value] : told["metrics"].items())
-        result_.metrics.try_emplace(metric, value.get<double>());
-    }
-  }
-
-  void conclude() {
-    result_.seconds = elapsed();
-    if (result_.verdicts.empty())
-      result_.verdicts.push_back({kCompletes, Verdict::kUnknown, 0, "stopped before the first run ended"});
-    for (cli::PropertyVerdict& found : result_.verdicts) {
-      found.note = found.verdict == Verdict::kUnknown ? found.note.substr(0, found.note.find('\n')) : "";
-      if (found.verdict != Verdict::kViolated) found.seconds = result_.seconds;
-      if (found.verdict == Verdict::kUnknown && undecided_.contains(found.property) && found.property != kRepeats)
-        found.note =
-            fmt::format("in {} of {} runs: {}", undecided_[found.property], result_.metrics["runs"], found.note);
-    }
-    if (result_.metrics.contains("actions_failed") && !result_.metrics.contains("actions"))
-      notes_.insert("every action failed; try one alone with --nemesis NAME, and read the page");
-    result_.lines.insert(result_.lines.end(), notes_.begin(), notes_.end());
-    if (testbed_.is_virtual) result_.facts["digest"] = fmt::format("{:016x}", digest_.value);
-  }
-
-  const Testbed& testbed_;
-  const CampaignOptions& options_;
-  std::string& failure_;
-  std::chrono::steady_clock::time_point begun_ = std::chrono::steady_clock::now();
-  cli::VerbResult result_;
-  std::vector<Run> own_;  // of this round
-  std::uint64_t first_own_ = 0;
-  std::set<std::string> violated_;
-  std::map<std::string, std::uint64_t> undecided_;  // runs, by property
-  std::set<std::string> notes_;
-  foreign::RunDigest digest_;
-  bool is_over_ = false;
-};
+driver::Batch run_job(const Testbed& testbed, const CampaignOptions& options, const driver::Job& job) {
+  Run run = run_plan(testbed, options.plan_of(job.number));
+  if (job.is_first && testbed.is_virtual) compare_with_real_time(testbed, run);
+  const bool is_new = run.violation() != nullptr && !job.is_familiar(cause_of(run));
+  if (testbed.is_virtual && run.gap.empty() && (job.is_first || is_new)) confirm(testbed, run);
+  if (!run.gap.empty()) run.verdicts.push_back({kCompletes, Verdict::kUnknown, 0, run.gap});
+  driver::Batch batch;
+  if (run.verdicts.empty()) return batch;  // it was stopped
+  if (job.is_first && options.inspect_first) options.inspect_first(run);
+  if (job.number == 0 && !run.gap.empty()) batch.ending = driver::Ending::kUndecided;
+  batch.result.verdicts = run.verdicts;
+  for (cli::PropertyVerdict& found : batch.result.verdicts)
+    if (found.verdict == Verdict::kHolds) found.note.clear();
+  batch.result.metrics = run.metrics;
+  count_for_scope(run, batch.result);
+  batch.result.lines.assign(run.notes.begin(), run.notes.end());
+  if (testbed.is_virtual) batch.result.facts["digest"] = run.digest;
+  batch.spent = {1, run.metrics.at("cpu_seconds")};
+  batch.features = features_of(run);
+  batch.example = example_of(testbed, options, std::move(run));
+  return batch;
+}
 
 }  // namespace
 
@@ -251,8 +148,24 @@ Plan reseeded(Plan plan, std::uint64_t seed, std::uint64_t attempt) {
   return plan;
 }
 
+driver::Route route_of(const Testbed& testbed, const CampaignOptions& options) {
+  return {.run = [&](const driver::Job& job) { return run_job(testbed, options, job); },
+          .threads = testbed.threads,
+          .prefix = "servers",
+          .numbers_last = true,
+          .features = "kinds of reply and log line"};
+}
+
 cli::VerbResult run_campaign(const Testbed& testbed, const CampaignOptions& options, std::string& failure) {
-  return Campaign(testbed, options, failure).execute();
+  CampaignOptions own = options;
+  own.present = [&](const Run& run, const std::string& stem) {
+    return options.present(run, stem.substr(stem.find('-') + 1));
+  };
+  own.inspect_first = [&](const Run& run) { failure = run.has_failed_to_start ? run.gap : ""; };
+  return run_in_memory(route_of(testbed, own), {.budget = {options.runs, options.cpu_seconds, options.seconds},
+                                                .keeps_going = options.keeps_going,
+                                                .stop = testbed.stop,
+                                                .ranks = cli::ranks()});
 }
 
 }  // namespace parley::servers

@@ -3,7 +3,7 @@
 #include <fmt/ranges.h>
 
 #include "experiment/foreign/figures/history_edn.hpp"
-#include "experiment/foreign/workloads/monitor.hpp"
+#include "experiment/foreign/workloads/caller_log.hpp"
 #include "experiment/servers/workload.hpp"
 #include "support/error.hpp"
 
@@ -39,17 +39,14 @@ class MaelstromWorkload : public Workload {
         monitor_(foreign::WorkloadMonitor::of(instance_)),
         rng_(Rng::stream(plan.seed, 1)),
         extra_reads_(plan.extra_reads),
-        recovery_(time_of(settings.recovery_time)) {
-    record_.has_registers = instance_.workload == foreign::Workload::kLinKv;
-    for (std::uint32_t index = 0; index < settings.clients(); ++index) clients_.push_back({index});
-  }
+        recovery_(time_of(settings.recovery_time)) {}
 
   std::string ask(std::uint32_t client, Time now) override {
-    const bool is_unanswered = clients_[client].awaited != 0;
+    const bool is_unanswered = log_[client].awaited != 0;
     Choices choices(rng_);
-    foreign::Request request =
-        clients_[client].next(instance_, key_clock_++ / requests_per_key(instance_), faults_end_ <= now, choices);
-    request.node = clients_[client].node = client % instance_.roster.nodes;
+    foreign::Request request = log_.draw(client, faults_end_ <= now, choices);
+    log_.count_request();
+    request.node = log_[client].node = client % instance_.roster.nodes;
     // A node that is silent may be cut off, and the latest write is the one that it most likely lacks.
     if (prefers_reads_ && record_.has_registers && has_updated() &&
         rng_.chance(is_unanswered ? kReadsOfSilentNode : extra_reads_))
@@ -57,37 +54,28 @@ class MaelstromWorkload : public Workload {
     if (prefers_reads_ && !monitor_.unread.empty()) {
       const std::int64_t key =
           std::next(monitor_.unread.begin(), static_cast<long>(rng_.below(monitor_.unread.size())))->first;
-      const bool has_logs = instance_.workload == foreign::Workload::kKafka;
-      make_reread(instance_, key, has_logs ? monitor_.logs[key].reread[request.node] : 0, request);
+      log_.aim_at(key, request);
     }
-    record_.ask(static_cast<foreign::Microseconds>(now / 1000), client, request);
     set_clock(now);
-    monitor_.invoke({instance_.roster.nodes + client}, request);
-    return body_of(instance_.workload, monitor_.numbering, request);
+    return log_.invoke(client, request, static_cast<foreign::Microseconds>(now / 1000));
   }
 
   bool receive(std::uint32_t client, std::string_view body, Time now) override {
     const foreign::Reply reply = read_reply(instance_.workload, body);
-    const ProcessId self{instance_.roster.nodes + client};
     if (now < faults_end_ + recovery_ / 2) monitor_.recovery.fruitless_polls = 0;  // a replica may still lag
-    tested_ = tested_ | monitor_.tested_by_reply(self, reply);
-    const std::int64_t id = monitor_.numbering.id(client, reply.in_reply_to.value_or(0));
-    const foreign::Request& request = monitor_.open.at(id).request;
+    const foreign::Request& request = monitor_.open.at(log_.request_of(client, reply)).request;
     if (reply.type == "\"write_ok\"") last_written_ = request.key;
     has_updated_after_faults_ |= request.is_final && reply.code.empty() && is_update(request);
     set_clock(now);
-    monitor_.complete(self, reply, body);
+    log_.complete(client, reply, body, static_cast<foreign::Microseconds>(now / 1000));
     if (monitor_.broken().contains(property::kWellFormed))
       throw EnvironmentError("the client is at fault: " + monitor_.reason);
-    clients_[client].accept(reply);
-    record_.answer(static_cast<foreign::Microseconds>(now / 1000), id, reply);
     return reply.is_served();
   }
 
   bool has_updated() const override { return monitor_.seen.contains(property::kProgress); }
 
-  // Fresh keys, so that no write covers up the loss of an earlier one.
-  void note_crash() override { key_clock_ += requests_per_key(instance_) * instance_.settings.key_count; }
+  void note_crash() override { log_.use_fresh_keys(); }
 
   void end_faults(Time now) override {
     faults_end_ = now;
@@ -127,7 +115,8 @@ class MaelstromWorkload : public Workload {
       return {name, Verdict::kViolated, 0, fmt::format("{}", fmt::join(monitor_.explain(index), "\n"))};
     if (monitor_.seen.contains(property::kUndecided))
       return {name, Verdict::kUnknown, 0, "the search reached its limit; lower --concurrency"};
-    if (!tested_.contains(index)) return {name, Verdict::kUnknown, 0, "never tested: no reply bore on it"};
+    if (!tested_.contains(index))
+      return unknown_verdict(name, cli::VerdictReason::kNeverTested, "never tested: no reply bore on it");
     if (has_final_replies()) return {name, Verdict::kHolds};
     return {name, Verdict::kUnknown, 0,
             fmt::format("no final read of key {} succeeded", monitor_.unread.begin()->first)};
@@ -136,12 +125,11 @@ class MaelstromWorkload : public Workload {
   foreign::Instance instance_;
   foreign::WorkloadMonitor monitor_;
   foreign::RunRecord record_;
-  std::vector<foreign::Client> clients_;
   Rng rng_;
   double extra_reads_;
   Time recovery_;
   PropertySet tested_ = {};
-  std::int64_t key_clock_ = 0;
+  foreign::CallerLog log_{instance_, monitor_, record_, tested_};
   std::int64_t last_written_ = 0;  // a key
   Time faults_end_ = kNever;
   bool prefers_reads_ = true;

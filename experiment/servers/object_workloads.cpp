@@ -61,7 +61,11 @@ class ObjectWorkload : public Workload {
     std::vector<cli::PropertyVerdict> all;
     const auto parsed = objects::parse_objects(history_, "the history");
     for (const objects::Result& found : objects::check_object(parsed.value_or(objects::HistoryFile{is_of_lock, {}})))
-      all.push_back({found.property, found.verdict, 0, found.verdict == Verdict::kHolds ? "" : found.note});
+      if (found.is_untested && found.verdict == Verdict::kUnknown) {
+        all.push_back(unknown_verdict(found.property, cli::VerdictReason::kNeverTested, found.note));
+      } else {
+        all.push_back({found.property, found.verdict, 0, found.verdict == Verdict::kHolds ? "" : found.note});
+      }
     return all;
   }
 

@@ -138,7 +138,12 @@ Plan draw_plan(const Description& description, bool is_virtual, std::uint64_t se
       const auto sync = 1 + static_cast<std::uint32_t>(rng.below(1 + rng.below(kSyncsOfBoot)));
       const std::string node =
           foreign::host_name(static_cast<std::uint32_t>(plan.seed % settings.nodes), settings.nodes);
-      plan.faults.push_back({"power", {node}, {}, 0, draw_seconds(rng, 0.1, 1), 0, "sync", sync, true});
+      plan.faults.push_back({.kind = "power",
+                             .nodes = {node},
+                             .seconds = draw_seconds(rng, 0.1, 1),
+                             .after = "sync",
+                             .count = sync,
+                             .at_boot = true});
     }
   }
   return plan;

@@ -10,6 +10,7 @@
 
 #include "checker/smt/naturals.hpp"
 #include "checker/smt/vacuous_rules.hpp"
+#include "experiment/kept_files.hpp"
 #include "experiment/verify/model_run.hpp"
 #include "experiment/verify/model_schedule.hpp"
 #include "models/readers/ta_reader.hpp"
@@ -72,12 +73,6 @@ std::chrono::steady_clock::time_point share_of(std::chrono::steady_clock::time_p
   return now + std::chrono::duration_cast<std::chrono::steady_clock::duration>((end - now) * part);
 }
 
-// Of an earlier call.
-void remove_quietly(const std::filesystem::path& path) {
-  std::error_code error;
-  std::filesystem::remove(path, error);
-}
-
 const Specification& specification_of(const ThresholdAutomaton& automaton, const SpecResult& spec) {
   return automaton.specifications[*find_specification(automaton, spec.spec)];
 }
@@ -109,7 +104,7 @@ constexpr double kMostForSchedules = 15;
 std::string store_schedule(ModelResult& model, const SpecResult& spec, const std::filesystem::path& folder,
                            const concretize::Limits& limits) {
   const std::filesystem::path path = folder / (model.label + "-" + spec.spec + ".trace.jsonl");
-  remove_quietly(path);
+  move_aside({path});
   if (!spec.counterexample) return {};
   const Specification& specification = specification_of(model.automaton, spec);
   const auto schedule = find_schedule({model.automaton, specification, *spec.counterexample}, limits);
@@ -195,7 +190,8 @@ VerbResult to_verb_result(const std::vector<ModelResult>& models, const std::str
 
 void store_counterexample(ModelResult& model, const SpecResult& spec, const std::filesystem::path& folder) {
   const std::filesystem::path path = folder / (model.label + "-" + spec.spec + std::string(kModelRunSuffix));
-  if (!spec.counterexample) return remove_quietly(path);
+  move_aside({path});
+  if (!spec.counterexample) return;
   ModelRunFile run{{}, model.file.string(), model.automaton, *spec.counterexample};
   run.automaton.specifications = {specification_of(model.automaton, spec)};
   write_text(path, faults::write_json(to_json(run), 2) + "\n");

@@ -31,7 +31,7 @@ inline void expect_well_formed(const nlohmann::json& object, const std::string& 
   EXPECT_FALSE(object.at("verdicts").empty());
   for (const nlohmann::json& verdict : object.at("verdicts")) {
     std::set<std::string> members = names_of(verdict);
-    for (const char* name : {"note", "engine", "evidence"}) members.erase(name);
+    for (const char* name : {"note", "engine", "evidence", "reason"}) members.erase(name);
     EXPECT_EQ(members, (std::set<std::string>{"property", "verdict", "seconds"}));
     EXPECT_TRUE(verdict.at("verdict") == "holds" || verdict.at("verdict") == "violated" ||
                 verdict.at("verdict") == "unknown");

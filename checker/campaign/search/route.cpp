@@ -77,10 +77,13 @@ Healing prepare_healing(Execution& run, std::uint64_t number) {
   return healing;
 }
 
-RecordedRun record_route(const CampaignInstance& instance, const ErasedConfig& config, const Route& route) {
+RecordedRun record_route(const CampaignInstance& instance, const ErasedConfig& config, const Route& route,
+                         Cutoff* cutoff) {
   RecordedRun recorded;
   auto run = std::make_unique<Execution>(config, instance.space, instance.judged);
-  run->observe({.log = &recorded.log});
+  Observers observers{.log = &recorded.log};
+  observers.cutoff = cutoff;
+  run->observe(observers);
   const auto play = [&] {
     if (route.legs.empty()) play_scenario(*run, route.run);
     for (const Leg& leg : route.legs) {

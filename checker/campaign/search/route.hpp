@@ -35,6 +35,7 @@ struct RecordedRun {
 };
 
 // `config` is that of the instance, possibly with a probe's handlers.
-RecordedRun record_route(const CampaignInstance& instance, const ErasedConfig& config, const Route& route);
+RecordedRun record_route(const CampaignInstance& instance, const ErasedConfig& config, const Route& route,
+                         Cutoff* cutoff = nullptr);
 
 }  // namespace parley::faults::campaign

@@ -1,6 +1,7 @@
 #include "checker/campaign/search/search.hpp"
 
 #include <atomic>
+#include <bit>
 #include <chrono>
 #include <ctime>
 #include <fmt/format.h>
@@ -14,6 +15,7 @@
 #include "checker/campaign/search/rejections.hpp"
 #include "checker/campaign/search/scope.hpp"
 #include "checker/campaign/search/worker.hpp"
+#include "checker/campaign/shrink/unshrunk.hpp"
 #include "checker/explore/peers.hpp"
 #include "support/contained_step.hpp"
 #include "support/parallel.hpp"
@@ -39,7 +41,10 @@ class Deadlines {
     return was_memory_full_;
   }
   bool was_memory_full() const { return was_memory_full_; }
-  bool has_used_its_time() const { return options_.planned_seconds > 0 && seconds() > options_.planned_seconds; }
+  bool has_used_its_time() const {
+    if (options_.planned_seconds <= 0) return false;
+    return (options_.clock ? options_.clock() - clock_begin_ : seconds()) > options_.planned_seconds;
+  }
   // Effort is counted, and so misses the time that handlers spend in libraries.
   bool has_overrun(double grace_seconds) const {
     constexpr double kMostOverrun = 3;
@@ -53,6 +58,7 @@ class Deadlines {
   const CampaignOptions& options_;
   std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();
   std::clock_t cpu_begin_ = std::clock();
+  double clock_begin_ = options_.clock ? options_.clock() : 0;
   std::atomic<bool> was_memory_full_ = false;
 };
 
@@ -120,8 +126,12 @@ class Generations {
     reports.front().is_last |= deadlines_.has_overrun(0);
     if (peers > 1) exchange(reports);
     next_run_ += reports.size() * length;
+    const std::uint64_t runs_before = all_.coverage.runs;
+    const double effort_before = effort_of(all_.coverage);
     for (Report& report : reports)
       if (!has_found()) add(report);
+    if (const auto& advanced = options_.watcher.advanced)
+      advanced(all_.coverage.runs - runs_before, effort_of(all_.coverage) - effort_before, counted());
     shared_->archive.learn(std::exchange(all_.excursions, {}));
     if (options_.guided)
       shared_->archive.renew(next_run_, [&](Rng& rng) {
@@ -145,7 +155,10 @@ class Generations {
     for (std::uint64_t number = begin; number < std::min(begin + length, options_.runs); ++number) {
       if ((options_.stop_at_first && (report.violation || number > violating_run_.load())) || cutoff.ask()) return;
       must_finish = options_.finishes_runs;
+      const std::uint32_t undecided = report.coverage.undecided.bits;
       worker.run(number, report, cutoff);
+      if (const std::uint32_t further = report.coverage.undecided.bits & ~undecided; further != 0)
+        report.undecided.emplace_back(std::countr_zero(further), worker.route());
       must_finish = false;
       if (report.violation) violating_run_.store(std::min(number, violating_run_.load()));
     }
@@ -164,7 +177,23 @@ class Generations {
     }
   }
 
+  void report_undecided(std::uint32_t property, const Route& route) const {
+    if (!options_.watcher.undecided || all_.coverage.undecided.contains(property)) return;
+    Finding example = beginning_of(target_.instances[route.instance], route);
+    example.property = first().config.table().facts.properties[property].name;
+    options_.watcher.undecided(example);
+  }
+
+  std::vector<bool> counted() const {
+    std::vector<bool> reached;
+    reached.reserve(all_.coverage.delivered_kinds.size() + shared_->taken.size());
+    for (const std::uint64_t deliveries : all_.coverage.delivered_kinds) reached.push_back(deliveries > 0);
+    reached.insert(reached.end(), shared_->taken.begin(), shared_->taken.end());
+    return reached;
+  }
+
   void add(Report& report) {
+    for (const auto& [property, route] : report.undecided) report_undecided(property, route);
     all_.coverage.merge(report.coverage);
     std::ranges::move(report.excursions, std::back_inserter(all_.excursions));
     shared_->archive.learn(report.trends);
@@ -187,7 +216,7 @@ class Generations {
     if (deadlines_.was_memory_full()) return after("memory", fmt::format("--max-memory {}", options_.max_bytes >> 20));
     if (all_.was_cut) return after("interrupt", "--timeout or an interrupt");
     if (next_run_ >= options_.runs && !all_.is_last) return after("budget", "--budget");
-    if (options_.effort == 0) return after("time", "the time limit");
+    if (options_.effort == 0 || deadlines_.has_used_its_time()) return after("time", "the time limit");
     const double share = effort_of(all_.coverage) / options_.effort;
     if (share >= 1) return after("effort", fmt::format("--effort {}", options_.effort));
     return after("cpu", fmt::format("the cap on CPU time, at {:.0f} % of --effort {}", 100 * share, options_.effort));
@@ -197,12 +226,12 @@ class Generations {
     CampaignResult result;
     result.coverage = all_.coverage;
     result.coverage.abstract_states = shared_->archive.cells_found();
-    for (const std::uint64_t deliveries : all_.coverage.delivered_kinds) result.counted.push_back(deliveries > 0);
-    result.counted.insert(result.counted.end(), shared_->taken.begin(), shared_->taken.end());
+    result.counted = counted();
     result.runs = result.coverage.runs;
     result.out_of_time = all_.was_cut || (all_.is_last && result.runs == 0);
     result.seconds = deadlines_.seconds();
     if (options_.twins_scenes > 0) result.scenarios = TwinsScenarios(first().space).count();
+    result.most_faulty_steps = fault_model_of(first().space).most_steps;
     result.scope = scope_of(first(), result.coverage);
     result.scope.limits.insert(result.scope.limits.begin(), last_limit());
     if (!all_.violation && !result.out_of_time) add_rejections(first(), result.coverage, options_.probe, result.scope);

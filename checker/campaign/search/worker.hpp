@@ -24,7 +24,8 @@ struct Report {
   std::optional<Route> violation;       // the first
   std::uint64_t healthy_steps = 0;
   bool was_cut = false;
-  bool is_last = false;  // a budget of time ran out
+  bool is_last = false;                                    // a budget of time ran out
+  std::vector<std::pair<std::uint32_t, Route>> undecided;  // the first such run of each property
 };
 
 // What the workers share. Only the cache changes during a generation.
@@ -48,6 +49,8 @@ class Worker {
   explicit Worker(SharedSearch& shared);
 
   void run(std::uint64_t number, Report& report, Cutoff& cutoff);
+  // Of the latest run.
+  Route route() const;
 
  private:
   std::unique_ptr<Execution>& execution();
@@ -57,7 +60,6 @@ class Worker {
   void note_states(Excursion& excursion, const FeatureSet& changed);
   void note_branches(Excursion* excursion);
   void count_run();
-  Route route() const;
 
   SharedSearch& shared_;
   const Odds& odds_ = odds_of(shared_.options);

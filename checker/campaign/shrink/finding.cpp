@@ -7,6 +7,7 @@
 #include "checker/campaign/shrink/record_trace.hpp"
 #include "checker/campaign/shrink/repeats.hpp"
 #include "checker/campaign/shrink/run_shrinker.hpp"
+#include "checker/campaign/shrink/unshrunk.hpp"
 #include "net/world/replay.hpp"
 #include "support/error.hpp"
 
@@ -82,6 +83,7 @@ std::optional<Finding> shrunk_finding(const CampaignOptions& options, const Camp
   constexpr std::uint32_t kMostLeaks = 300;  // a candidate that crashes or hangs leaks its world
   const std::optional<Failure>& failure = recorded.failure;
   if (failure ? recorded.is_abandoned : recorded.ending.outcome.violated().empty()) return std::nullopt;
+  report_unshrunk(options, instance, config, recorded);
   if (options.prune) return describe_case(instance, config, recorded, options.prune(instance, recorded, cutoff));
   const Goal goal = goal_of(instance, recorded);
   const std::uint32_t most = failure && failure->leaves_damage() ? kMostLeaks : options.shrink_budget;

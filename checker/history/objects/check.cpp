@@ -27,7 +27,7 @@ Result check_validity(const std::vector<Operation>& operations) {
     std::uint64_t& time = earliest.try_emplace(*add.elements.begin(), add.invoked).first->second;
     time = std::min(time, add.invoked);
   }
-  Result result{"validity", Verdict::kUnknown, "never tested: it needs a read that succeeds"};
+  Result result{"validity", Verdict::kUnknown, "never tested: it needs a read that succeeds", true};
   for (const Operation& read : operations) {
     if (!is_done(read, Function::kRead)) continue;
     result = {"validity"};
@@ -51,7 +51,8 @@ Result check_final_read(const std::vector<Operation>& operations, const Operatio
     if (add.returned < last->invoked && !last->elements.contains(*add.elements.begin()))
       lost.push_back(shown(*add.elements.begin()));
   }
-  if (due == 0) return {"durability", Verdict::kUnknown, "never tested: it needs a read after an acknowledged add"};
+  if (due == 0)
+    return {"durability", Verdict::kUnknown, "never tested: it needs a read after an acknowledged add", true};
   if (lost.empty())
     return {"durability", Verdict::kHolds, later == 0 ? "" : fmt::format("adds after the last read: {}", later)};
   const std::size_t count = lost.size();
@@ -88,7 +89,7 @@ Result check_exclusion(const std::vector<Operation>& operations) {
     if (const auto held = holding.extract(operation.process)) tenures[held.mapped()].until = operation.invoked;
   }
   if (tenures.size() < 2)
-    return {"mutual_exclusion", Verdict::kUnknown, "never tested: it needs two acquires that succeed"};
+    return {"mutual_exclusion", Verdict::kUnknown, "never tested: it needs two acquires that succeed", true};
   std::ranges::stable_sort(tenures, {}, [](const Tenure& one) { return std::pair(one.acquire->returned, one.until); });
   const auto first = std::ranges::adjacent_find(
       tenures, [](const Tenure& one, const Tenure& next) { return next.acquire->returned < one.until; });

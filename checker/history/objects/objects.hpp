@@ -39,6 +39,7 @@ struct Result {
   std::string property;
   Verdict verdict = Verdict::kHolds;
   std::string note = {};
+  bool is_untested = false;
 };
 
 std::vector<Result> check_object(const HistoryFile& history);

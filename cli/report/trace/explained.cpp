@@ -21,11 +21,6 @@ std::string as_shell_word(const std::string& path) {
   return shell_line({path.starts_with('-') ? "./" + path : path});
 }
 
-const char* label_of_file(const std::filesystem::path& path) {
-  if (path.extension() == ".scenario") return "scenario";
-  return path.extension() == ".jsonl" ? "trace" : "file";
-}
-
 bool prints_summary(const Command& command) {
   const std::string& verb = command.verb;
   return isatty(STDOUT_FILENO) != 0 &&
@@ -57,20 +52,31 @@ explain::Explanation with_reason(explain::Explanation explanation, const VerbRes
 
 void write_explained_json(const std::filesystem::path& file, const VerbResult& result, const ExplainedTraces& traces) {
   nlohmann::json object = to_json(result);
-  for (const ExplainedTrace& one : traces) {
-    if (one.explanation.property.empty()) continue;
-    nlohmann::json& item = object["explanations"].emplace_back(explanation_to_json(one.explanation));
-    item["trace"] = one.file.string();
-    item["replay"] = one.replay;
-    item["text"] = fmt::format("{}\n", fmt::join(explanation_lines(one.explanation, one.replay), "\n"));
-  }
+  for (const ExplainedTrace& one : traces)
+    if (!one.explanation.property.empty()) object["explanations"].push_back(explained_json(one));
   write_text(file, faults::write_json(object, 2) + "\n");
 }
 
 }  // namespace
 
-ExplainedTrace explain_file(const Command& command, const world::Trace& trace,
-                            const std::vector<std::filesystem::path>& files, const std::string& property) {
+const char* label_of_file(const std::filesystem::path& path) {
+  if (path.extension() == ".scenario") return "scenario";
+  return path.extension() == ".jsonl" ? "trace" : "file";
+}
+
+nlohmann::json explained_json(const ExplainedTrace& one) {
+  nlohmann::json item = explanation_to_json(one.explanation);
+  item["trace"] = one.file.string();
+  item["replay"] = one.replay;
+  item["text"] = fmt::format("{}\n", fmt::join(explanation_lines(one.explanation, one.replay), "\n"));
+  return item;
+}
+
+std::string explained_page(const ExplainedTrace& one, const VerbResult& result) {
+  return viewer_html(*one.trace, with_reason(one.explanation, result), one.replay, findings_to_json(result));
+}
+
+std::string replay_command(const Command& command, const std::vector<std::filesystem::path>& files) {
   std::string replay = as_shell_word(program_invocation_name) + " replay";
   for (const std::filesystem::path& file : files) replay += " " + as_shell_word(file);
   if (command.verb == "replay")
@@ -78,7 +84,12 @@ ExplainedTrace explain_file(const Command& command, const world::Trace& trace,
   if (is_sanitizing()) replay += " --sanitize";
   if (!command.source.empty()) replay += " --source " + as_shell_word(command.source);
   if (!command.program.empty()) replay += " " + shell_line(command.program);
-  return {&trace, files.front(), std::move(replay), explain::explain_trace(trace, property)};
+  return replay;
+}
+
+ExplainedTrace explain_file(const Command& command, const world::Trace& trace,
+                            const std::vector<std::filesystem::path>& files, const std::string& property) {
+  return {&trace, files.front(), replay_command(command, files), explain::explain_trace(trace, property)};
 }
 
 ExplainedTraces explain_counterexamples(const Command& command, const VerbResult& result) {
@@ -99,8 +110,7 @@ int finish_explained(const Command& command, const VerbResult& result, const Exp
       if (!command.quiet) say("{}: {}\n", label_of_file(path), path.string());
     for (const ExplainedTrace& one : traces) {
       const std::filesystem::path page = command.out / viewer_name(one.file);
-      write_text(page,
-                 viewer_html(*one.trace, with_reason(one.explanation, result), one.replay, findings_to_json(result)));
+      write_text(page, explained_page(one, result));
       if (!command.quiet) say("page: {}\n", page.string());
     }
   });

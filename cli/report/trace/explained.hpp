@@ -23,6 +23,12 @@ using ExplainedTraces = std::vector<ExplainedTrace>;
 ExplainedTrace explain_file(const Command& command, const world::Trace& trace,
                             const std::vector<std::filesystem::path>& files, const std::string& property);
 
+std::string replay_command(const Command& command, const std::vector<std::filesystem::path>& files);
+// As the member `explanations` of a result has it.
+nlohmann::json explained_json(const ExplainedTrace& one);
+std::string explained_page(const ExplainedTrace& one, const VerbResult& result);
+const char* label_of_file(const std::filesystem::path& path);
+
 // Leaves out the traces of real nodes, which have no texts until they are replayed.
 ExplainedTraces explain_counterexamples(const Command& command, const VerbResult& result);
 

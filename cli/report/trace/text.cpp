@@ -68,13 +68,14 @@ std::string verdict_summary(const VerbResult& result) {
   const bool has_finding = result.metrics.contains("first_violation_run");
   std::string text;
   for (const Verdict verdict : {Verdict::kViolated, Verdict::kUnknown, Verdict::kHolds}) {
-    std::map<std::string, std::vector<std::string>> by_note;
+    std::map<std::pair<std::string, VerdictReason>, std::vector<std::string>> by_note;
     for (const PropertyVerdict& one : result.verdicts)
-      if (one.verdict == verdict) by_note[one.note].push_back(one.property);
-    for (auto& [note, properties] : by_note) {
+      if (one.verdict == verdict) by_note[{one.note, one.reason}].push_back(one.property);
+    for (auto& [grounds, properties] : by_note) {
+      const auto& [note, reason] = grounds;
       if (!note.empty()) properties.back() += " (" + note + ")";
       // A campaign that a finding cut short keeps the verdict `holds` for programs only (docs/decisions/0022).
-      const bool is_cut_short = verdict == Verdict::kHolds && note.starts_with("not broken") && has_finding;
+      const bool is_cut_short = verdict == Verdict::kHolds && reason == VerdictReason::kSampled && has_finding;
       text += filled(is_cut_short ? "so far" : std::string(to_string(verdict)), properties);
     }
   }
@@ -89,11 +90,14 @@ std::string summary_number(double value) {
 std::vector<std::string> key_metrics(const VerbResult& result) {
   if (result.verb == "attack" && result.metrics.contains("deliveries"))
     return {"runs", "steps", "configurations", "first_violation_run", "recorded_events", "shrunk_events"};
+  if (result.verb == "attack" && result.metrics.contains("cluster_seconds"))
+    return {"runs", "requests", "successes", "faults", "cluster_seconds", "cpu_seconds", "first_violation_run"};
   if (result.verb == "explore" && result.metrics.contains("transitions"))
     return {"states", "transitions", "depth", "states_per_second", "bytes_per_state"};
   std::vector<std::string> all;
   all.reserve(result.metrics.size());
-  for (const auto& [name, value] : result.metrics) all.push_back(name);
+  for (const auto& [name, value] : result.metrics)
+    if (!name.starts_with("faults_of_")) all.push_back(name);  // the scope has those
   return all;
 }
 
@@ -158,7 +162,7 @@ std::string summary_text(const VerbResult& result) {
     if (const auto metric = result.metrics.find(name); metric != result.metrics.end())
       metrics.push_back(name + " " + summary_number(metric->second));
   if (metrics.size() < result.metrics.size())
-    metrics.push_back(fmt::format("{} more in --json or piped output", result.metrics.size() - metrics.size()));
+    metrics.push_back(fmt::format("{} more with --json", result.metrics.size() - metrics.size()));
   std::vector<std::string> means;
   for (const auto& [name, interval] : result.intervals)
     if (interval.runs > 1)

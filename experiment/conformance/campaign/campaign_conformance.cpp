@@ -8,6 +8,7 @@
 #include "checker/campaign/run_campaign.hpp"
 #include "checker/campaign/search/search.hpp"
 #include "checker/campaign/shrink/record_trace.hpp"
+#include "checker/campaign/shrink/unshrunk.hpp"
 #include "experiment/conformance/campaign/shrink_rejection.hpp"
 #include "experiment/conformance/mapped_run.hpp"
 #include "experiment/conformance/trace_conformance.hpp"
@@ -84,19 +85,26 @@ faults::Finding explain_rejection(AuditedCampaign& campaign, const Route& route,
   if (audit.verdict.kind != RunKind::kRejected) return {};
   const RejectedRun run{audit.recorded.setup.plan, audit.recorded.log.recording.events, audit.recorded.ending.outcome,
                         audit.verdict.reason, &audit.recorded};
-  const faults::Case least =
-      shrink_rejection(run, *campaign.mapped, campaign.instances[instance], campaign.options, cutoff);
+  const auto finding_of = [&](const faults::Case& shown) {
+    faults::Finding finding;
+    finding.property = kConformance;
+    finding.plan = shown.plan;
+    finding.recorded_events = run.events.size();
+    finding.events = shown.items.size();
+    finding.trace = faults::record_trace<Erased>(campaign.instances[instance].config, shown);
+    finding.run = route.run;
+    finding.instance = instance;
+    finding.trace.seed = campaign.options.seed;
+    return finding;
+  };
+  if (campaign.options.watcher.found && run.events.size() <= faults::campaign::kMostUnshrunkSteps) {
+    faults::Case whole{audit.recorded.setup.plan, audit.recorded.log.items, {}, run.events.size()};
+    whole.items.resize(run.events.size());
+    faults::Finding unshrunk = finding_of(whole);
+    campaign.options.watcher.found(unshrunk);
+  }
   campaign.is_harmful = !run.outcome.violated().empty();
-  faults::Finding finding;
-  finding.property = kConformance;
-  finding.plan = least.plan;
-  finding.recorded_events = run.events.size();
-  finding.events = least.items.size();
-  finding.trace = faults::record_trace<Erased>(campaign.instances[instance].config, least);
-  finding.run = route.run;
-  finding.instance = instance;
-  finding.trace.seed = campaign.options.seed;
-  return finding;
+  return finding_of(shrink_rejection(run, *campaign.mapped, campaign.instances[instance], campaign.options, cutoff));
 }
 
 // The models keep what is durable, so folders are lost only if nothing else is asked for.
@@ -194,8 +202,10 @@ class ConformingAttack {
     if (!unchecked_.empty()) note += ": " + unchecked_;
     const bool has_moved = std::accumulate(counters_.begin() + kFirstTransition, counters_.end(), std::uint64_t{0}) > 0;
     if (!has_moved) note += "; none has a transition of the model";
-    const bool holds = is_complete_ && has_moved && counters_[kConformingRuns] == runs_;
-    return {std::string(kConformance), holds ? Verdict::kHolds : Verdict::kUnknown, seconds, note};
+    const bool conforms = has_moved && counters_[kConformingRuns] == runs_;
+    if (conforms && !is_complete_)
+      return unknown_verdict(std::string(kConformance), VerdictReason::kCutShort, note, seconds);
+    return {std::string(kConformance), conforms ? Verdict::kHolds : Verdict::kUnknown, seconds, note};
   }
 
   const MappedModel& mapped_;

@@ -10,16 +10,15 @@ Callers::Callers(const Instance& instance, Rng rng, Router& router, RealTimeRun&
       choices_(rng_),
       router_(router),
       run_(run),
-      least_timeout_(microseconds_of(least_timeout_milliseconds(instance.settings) / 1000)) {
-  for (std::uint32_t index = 0; index < instance.settings.concurrency; ++index) {
-    callers_.push_back({{index}});
-    idle_.push_back(index);
-  }
+      least_timeout_(microseconds_of(least_timeout_milliseconds(instance.settings) / 1000)),
+      log_(instance, run.monitor, run.record, run.tested),
+      asked_at_(instance.settings.concurrency) {
+  for (std::uint32_t index = 0; index < instance.settings.concurrency; ++index) idle_.push_back(index);
 }
 
 Request Callers::draw() {
   choices_.begin_step();
-  return callers_[idle_.front()].client.next(instance_, key_clock_ / requests_per_key(instance_), is_final_, choices_);
+  return log_.draw(idle_.front(), is_final_, choices_);
 }
 
 // The newest keys come first, because they are about to be overwritten.
@@ -27,31 +26,27 @@ Request Callers::as_reread(Request request) {
   const auto& unread = run_.monitor.unread;
   const auto above = unread.lower_bound(last_reread_);
   last_reread_ = std::prev(above == unread.begin() ? unread.end() : above)->first;
-  const bool has_logs = instance_.workload == Workload::kKafka;
-  make_reread(instance_, last_reread_, has_logs ? run_.monitor.logs[last_reread_].reread[request.node] : 0, request);
+  log_.aim_at(last_reread_, request);
   return request;
 }
 
 void Callers::send(const Request& request) {
   const Roster& roster = instance_.roster;
   const ProcessId self{roster.nodes + idle_.front()};
-  callers_[idle_.front()].asked = last_activity_ = router_.now();
-  run_.record.ask(router_.now(), idle_.front(), request);
+  asked_at_[idle_.front()] = last_activity_ = router_.now();
+  std::string body = log_.invoke(idle_.front(), request, router_.now());
   idle_.pop_front();
   unanswered_[request.id] = {router_.now(), is_final_};
   ++run_.requests;
   asked_ += is_final_ ? 0 : 1;
-  run_.monitor.invoke(self, request);
-  router_.send(self, {request.node},
-               {body_of(instance_.workload, run_.monitor.numbering, request), roster.name_of(self),
-                roster.name_of({request.node})});
+  router_.send(self, {request.node}, {std::move(body), roster.name_of(self), roster.name_of({request.node})});
 }
 
 void Callers::ask() {
   if (run_.monitor.unread.empty()) last_reread_ = 0;
   if (!run_.monitor.unread.empty() && rng_.below(2) == 0) return reread();
   send(draw());
-  ++key_clock_;
+  log_.count_request();
 }
 
 void Callers::reread() {
@@ -60,7 +55,7 @@ void Callers::reread() {
 
 void Callers::probe(std::uint32_t node) {
   const WorkloadMonitor& monitor = run_.monitor;
-  Client& client = callers_[idle_.front()].client;
+  Client& client = log_[idle_.front()];
   if (instance_.first_correct + client.node != node) client.positions.reset();
   Request request = draw();
   request.node = node;
@@ -75,13 +70,9 @@ void Callers::probe(std::uint32_t node) {
 
 void Callers::receive(ProcessId client, const Message& message) {
   const Reply reply = read_reply(instance_.workload, message.body);
-  if (!run_.is_tested()) run_.tested = run_.tested | run_.monitor.tested_by_reply(client, reply);
-  run_.monitor.complete(client, reply, message.body);
   const std::uint32_t index = client.value - instance_.roster.nodes;
-  if (callers_[index].client.accept(reply)) idle_.push_back(index);
-  const std::int64_t id = run_.monitor.numbering.id(index, reply.in_reply_to.value_or(0));
-  run_.record.answer(router_.now(), id, reply);
-  const auto answered = unanswered_.extract(id);
+  if (log_.complete(index, reply, message.body, router_.now())) idle_.push_back(index);
+  const auto answered = unanswered_.extract(log_.request_of(index, reply));
   if (answered.empty()) return;
   last_activity_ = router_.now();
   // Clients that outpace a slow node would bury it in requests, so their timeout follows its replies.
@@ -94,20 +85,20 @@ void Callers::receive(ProcessId client, const Message& message) {
 }
 
 void Callers::time_out() {
-  for (Caller& caller : callers_)
-    if (caller.asked + timeout() <= router_.now() && std::exchange(caller.client.awaited, 0) != 0)
-      idle_.push_back(caller.client.index);
+  for (std::uint32_t client = 0; client < asked_at_.size(); ++client)
+    if (asked_at_[client] + timeout() <= router_.now() && std::exchange(log_[client].awaited, 0) != 0)
+      idle_.push_back(client);
 }
 
 void Callers::give_up() {
   unanswered_.clear();
-  for (Caller& caller : callers_)
-    if (std::exchange(caller.client.awaited, 0) != 0) idle_.push_back(caller.client.index);
+  for (std::uint32_t client = 0; client < asked_at_.size(); ++client)
+    if (std::exchange(log_[client].awaited, 0) != 0) idle_.push_back(client);
 }
 
 void Callers::end_faults() {
   is_final_ = true;
-  key_clock_ += requests_per_key(instance_) * instance_.settings.key_count;
+  log_.use_fresh_keys();
 }
 
 bool Callers::expects_reply() const {

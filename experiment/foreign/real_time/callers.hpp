@@ -2,6 +2,7 @@
 #pragma once
 
 #include "experiment/foreign/real_time/run.hpp"
+#include "experiment/foreign/workloads/caller_log.hpp"
 
 namespace parley::foreign {
 
@@ -40,10 +41,6 @@ class Callers {
   bool lacks_replies() const;
 
  private:
-  struct Caller {
-    Client client;
-    Microseconds asked = 0;
-  };
   struct Unanswered {
     Microseconds asked = 0;
     bool is_final = false;
@@ -63,10 +60,10 @@ class Callers {
   Microseconds slowest_ = 0;  // of the recent replies
   Microseconds last_activity_ = 0;
   Microseconds backlog_end_ = 0;
-  std::vector<Caller> callers_;
+  CallerLog log_;
+  std::vector<Microseconds> asked_at_;  // by client
   std::deque<std::uint32_t> idle_;
   std::map<std::int64_t, Unanswered> unanswered_;  // by request id
-  std::int64_t key_clock_ = 0;                     // moves the keys in use
   std::int64_t last_reread_ = 0;
   bool is_final_ = false;
   std::uint64_t asked_ = 0;   // in the faulty phase

@@ -231,8 +231,7 @@ class WorkloadRun {
 }  // namespace
 
 bool RealTimeRun::is_tested() const {
-  const PropertySet settled = tested | monitor.unpromised() | PropertySet::of(property::kProgress);
-  return settled.bits + 1 == PropertySet::of(WorkloadMonitor::kProperties.size()).bits;
+  return tests_all(monitor, tested);
 }
 
 PropertySet RealTimeRun::failed() const {
@@ -245,7 +244,6 @@ PropertySet RealTimeRun::failed() const {
 RealTimeRun run_in_real_time(const Program& program, const Instance& instance, std::uint64_t seed,
                              const std::atomic<bool>& stop) {
   RealTimeRun run{WorkloadMonitor::of(instance)};
-  run.record.has_registers = instance.workload == Workload::kLinKv;
   WorkloadRun(program, instance, seed, stop, run).execute();
   return run;
 }

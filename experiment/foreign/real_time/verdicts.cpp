@@ -1,8 +1,13 @@
 #include "experiment/foreign/real_time/verdicts.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <fstream>
 
+#include "experiment/driver/driver.hpp"
 #include "experiment/engines/evidence.hpp"
+#include "experiment/engines/scope.hpp"
+#include "experiment/foreign/figures/history_edn.hpp"
 #include "experiment/foreign/idle_faults.hpp"
 #include "experiment/foreign/real_time/run.hpp"
 #include "experiment/foreign/reason.hpp"
@@ -37,18 +42,20 @@ void explain_run(const RealTimeRun& run, cli::VerbResult& result) {
     result.lines.emplace_back("no node ever returned a value written at another, so replication was not tested");
 }
 
-cli::PropertyVerdict judge_property(const RealTimeRun& run, std::size_t index, double seconds) {
+cli::PropertyVerdict judge_property(const RealTimeRun& run, std::size_t index) {
   const PropertyInfo& info = WorkloadMonitor::kProperties[index];
-  const auto verdict = [&](Verdict found, std::string note) {
-    return cli::PropertyVerdict{std::string(info.name), found, seconds, std::move(note)};
+  const auto verdict = [&](Verdict found, std::string note, cli::VerdictReason reason = {}) {
+    return cli::PropertyVerdict{
+        .property = std::string(info.name), .verdict = found, .note = std::move(note), .reason = reason};
   };
   const PropertySet seen = run.monitor.witnessed();
   if (run.violated().contains(index)) return verdict(Verdict::kViolated, {});
   if (run.failed().contains(index))
     return verdict(Verdict::kUnknown, "the machine was overloaded; use fewer nodes, a lower --rate or an idle machine");
   const std::string_view unanswered = run.monitor.unanswered_type();
-  if (index == property::kProgress && seen.contains(index) && unanswered.empty()) return verdict(Verdict::kHolds, {});
-  if (!run.is_complete) return verdict(Verdict::kUnknown, "the run ended early");
+  if (index == property::kProgress && seen.contains(index) && unanswered.empty())
+    return verdict(Verdict::kHolds, {}, cli::VerdictReason::kWitnessed);
+  if (!run.is_complete) return verdict(Verdict::kUnknown, "the run ended early", cli::VerdictReason::kCutShort);
   if (index == property::kProgress)
     return verdict(Verdict::kUnknown, fmt::format("no {} succeeded", seen.contains(index) ? unanswered : "update"));
   if (index == property::kLinearizability && seen.contains(property::kUndecided))
@@ -78,7 +85,7 @@ void count_run(const RealTimeRun& run, std::map<std::string, double>& metrics) {
   add("faults", run.counts.faults);
   metrics["startup_seconds"] = run.startup_seconds;
   metrics["cpu_seconds"] += run.cpu_seconds;
-  metrics["cpu_us_per_message"] = 1e6 * metrics["cpu_seconds"] / std::max(metrics["messages"], 1.0);
+  for (const std::string_view fault : run.counts.struck) metrics[fmt::format("faults_of_{}", fault)] = 1;
 }
 
 // Returns the first rerun that shows the violation again.
@@ -90,8 +97,7 @@ std::optional<RealTimeRun> rerun(const Instance& instance, const world::Trace& t
   double& reproduced = result.metrics["reproduced"];
   while (made < reruns && !stop) {
     RealTimeRun run = run_in_real_time(program, instance, trace.seed, stop);
-    if (run.wants_extension)
-      throw EnvironmentError("the trace was recorded in real time, but the program uses the deterministic extension");
+    if (run.wants_extension) throw WantsExtension();
     const bool recurs = std::ranges::count(violations_of(run), trace.violation) > 0;
     made += recurs || !stop ? 1 : 0;
     reproduced += recurs ? 1 : 0;
@@ -111,68 +117,143 @@ world::Trace trace_of(const RealTimeRun& run, const cli::Experiment& experiment,
   trace.engine = "attack";
   trace.seed = seed;
   trace.experiment = experiment.document;
-  trace.violation = violations_of(run).front();
+  if (!violations_of(run).empty()) trace.violation = violations_of(run).front();
   trace.faulty.assign(instance.first_correct, 0);
   trace.steps = run.journal.steps(instance.roster);
   return trace;
 }
 
-// A later run replaces the verdicts of earlier ones, except that `unknown` outlasts `holds`.
-void judge_run(const RealTimeRun& run, cli::VerbResult& result) {
+std::vector<cli::PropertyVerdict> verdicts_of(const RealTimeRun& run) {
   std::vector<cli::PropertyVerdict> verdicts;
   for (std::size_t index = 0; index < WorkloadMonitor::kProperties.size(); ++index)
-    if (!run.monitor.unpromised().contains(index)) verdicts.push_back(judge_property(run, index, result.seconds));
-  if (!run.exit.empty()) verdicts.push_back({std::string(kHandlersReturn.name), Verdict::kViolated, result.seconds});
+    if (!run.monitor.unpromised().contains(index)) verdicts.push_back(judge_property(run, index));
+  if (!run.exit.empty()) verdicts.push_back({std::string(kHandlersReturn.name), Verdict::kViolated});
   if (!run.silent_nodes.empty() && run.is_complete)
-    verdicts.push_back({"nodes_respond", Verdict::kUnknown, result.seconds, "a node may hang"});
-  for (const cli::PropertyVerdict& earlier : result.verdicts) {
-    if (earlier.verdict != Verdict::kUnknown) continue;
-    const auto same = std::ranges::find(verdicts, earlier.property, &cli::PropertyVerdict::property);
-    if (same == verdicts.end()) {
-      verdicts.push_back(earlier);
-    } else if (same->verdict == Verdict::kHolds) {
-      *same = earlier;
+    verdicts.push_back({"nodes_respond", Verdict::kUnknown, 0, "a node may hang"});
+  return verdicts;
+}
+
+// Returns the nodes' logs as one.
+std::string read_features(const RealTimeRun& run, const Program& program, const Roster& roster,
+                          driver::Features& features) {
+  std::set<std::uint32_t> seen;
+  for (const RecordedCall& call : run.record.calls)
+    seen.insert(static_cast<std::uint32_t>(hash64(std::pair(call.request.function, call.completion))));
+  std::string logs;
+  for (std::uint32_t node = 0; node < roster.nodes; ++node) {
+    std::ifstream log(program.log_of(roster.name_of({node})));
+    for (std::string line; std::getline(log, line);) {
+      seen.insert(driver::feature_of_line(line));
+      logs += fmt::format("{}: {}\n", roster.name_of({node}), line);
     }
   }
-  result.verdicts = std::move(verdicts);
+  features.assign(seen.begin(), seen.end());
+  return logs;
 }
 
 }  // namespace
 
+RealTimeRoute::RealTimeRoute(const cli::Experiment& experiment, const Program& program, std::uint32_t reruns,
+                             const std::atomic<bool>& stop)
+    : experiment_(experiment), instance_(instance_of(experiment)), program_(program), reruns_(reruns), stop_(stop) {}
+
+driver::Route RealTimeRoute::beginning_with(std::uint64_t seed) {
+  const auto run_job = [this, seed](const driver::Job& job) {
+    return run(job.number == 0 ? seed : Rng::stream(seed, job.number).next());
+  };
+  return {.run = run_job, .features = "kinds of reply and log line"};
+}
+
+driver::Route RealTimeRoute::repeating(std::uint64_t seed) {
+  return {[this, seed](const driver::Job&) { return run(seed); }};
+}
+
+// Such a run cannot be shrunk, so reruns take that place.
+driver::Example RealTimeRoute::example_of(driver::Cause cause, cli::VerbResult found) const {
+  const auto kept = std::make_shared<cli::VerbResult>(std::move(found));
+  driver::Example example{std::move(cause), kept->traces.front().counterexample, [kept](const std::string& stem) {
+                            cli::VerbResult shown = *kept;
+                            shown.traces.front().name.insert(0, stem);
+                            for (cli::KeptFile& file : shown.files) file.name.insert(0, stem);
+                            return shown;
+                          }};
+  example.shrink = [this, kept, same = example] {
+    try {
+      rerun(instance_, kept->traces.front().trace, program_, reruns_, stop_, *kept);
+    } catch (const EnvironmentError& error) {
+      kept->lines.push_back(std::string("a rerun failed: ") + error.what());
+    }
+    return same;
+  };
+  return example;
+}
+
+driver::Batch RealTimeRoute::run(std::uint64_t seed) {
+  const double cpu_before = driver::cpu_seconds_with_children();
+  program_.remove_logs(instance_.roster);
+  RealTimeRun made = run_in_real_time(program_, instance_, seed, stop_);
+  if (made.wants_extension) throw WantsExtension();
+  const bool violates = !violations_of(made).empty();
+  driver::Batch batch;
+  batch.spent = {made.is_complete || violates ? 1U : 0U, driver::cpu_seconds_with_children() - cpu_before};
+  if (batch.spent.runs == 0) batch.ending = driver::Ending::kInterrupt;
+  batch.result.verdicts = verdicts_of(made);
+  count_run(made, batch.result.metrics);
+  std::string logs = read_features(made, program_, instance_.roster, batch.features);
+  last = std::move(made.record);
+  const cli::PropertyVerdict* undecided = driver::first_undecided(batch.result.verdicts);
+  if (!violates && undecided == nullptr) {
+    explain_run(made, batch.result);
+    return batch;
+  }
+  cli::VerbResult found = batch.result;
+  explain_run(made, found);
+  if (!violates) batch.result.details = found.details;
+  found.traces.push_back({".trace.jsonl", trace_of(made, experiment_, instance_, seed), violates});
+  if (!last.calls.empty()) found.files.push_back({".edn", history_edn(last, instance_)});
+  if (!logs.empty()) found.files.push_back({".log", std::move(logs)});
+  if (made.journal.is_full())
+    found.lines.push_back(fmt::format("the trace holds only the first {} MiB of the run", Journal::kMaxMib));
+  driver::Cause cause{violates ? found.traces.front().trace.violation : undecided->property};
+  // How a node ended, without its name and its last words.
+  const std::string end = made.exit.substr(0, made.exit.find(';'));
+  cause.add_need(end.substr(end.find(' ') + 1));
+  batch.example = example_of(std::move(cause), std::move(found));
+  return batch;
+}
+
+void RealTimeRoute::conclude(cli::VerbResult& result) const {
+  result.facts["time"] = "real";
+  result.metrics["cpu_us_per_message"] =
+      1e6 * result.metrics["cpu_seconds"] / std::max(result.metrics["messages"], 1.0);
+  std::set<std::string_view> struck;
+  world::Scope scope;
+  for (const char* fault : {"delay", "reorder", "loss", "duplicate", "partition", "pause", "kill", "twins", "mutate"}) {
+    if (result.metrics.contains(fmt::format("faults_of_{}", fault))) struck.insert(fault);
+    scope.fault(fault, struck.contains(fault), fault, fault);
+  }
+  scope.off.push_back({"power", "power, which needs --virtual-time"});
+  const Settings& settings = instance_.settings;
+  scope.limit("length", true, fmt::format("{} s of requests in each run", settings.time_limit));
+  scope.limit("rate", true, fmt::format("up to {} requests per second", settings.rate));
+  add_scope(scope, result);
+  report_idle_faults(instance_, struck, result);
+}
+
 std::optional<cli::VerbResult> attack_in_real_time(const cli::Experiment& experiment, const cli::VerbOptions& verb,
                                                    const Program& program, std::uint32_t reruns, RunRecord& last) {
-  const auto begin = std::chrono::steady_clock::now();
-  const Instance instance = instance_of(experiment);
+  RealTimeRoute runs(experiment, program, reruns, *verb.stop);
   cli::VerbResult result;
+  try {
+    result = run_in_memory(runs.beginning_with(verb.seed), {.budget = {verb.runs.value_or(1)}, .stop = verb.stop});
+  } catch (const WantsExtension&) {
+    return std::nullopt;
+  }
+  runs.conclude(result);
+  last = std::move(runs.last);
   result.verb = "attack";
   result.file = experiment.file.string();
   result.seed = verb.seed;
-  result.facts["time"] = "real";
-  std::set<std::string_view> struck;
-  for (std::uint64_t index = 0; index < verb.runs.value_or(1); ++index) {
-    const std::uint64_t seed = index == 0 ? verb.seed : Rng::stream(verb.seed, index).next();
-    RealTimeRun run = run_in_real_time(program, instance, seed, *verb.stop);
-    if (run.wants_extension) return std::nullopt;
-    last = std::move(run.record);
-    result.seconds = seconds_from(begin);
-    count_run(run, result.metrics);
-    struck.insert(run.counts.struck.begin(), run.counts.struck.end());
-    judge_run(run, result);
-    explain_run(run, result);
-    if (violations_of(run).empty() && !*verb.stop) continue;
-    if (violations_of(run).empty()) break;
-    result.traces.push_back({"attack-counterexample.trace.jsonl", trace_of(run, experiment, instance, seed), true});
-    if (run.journal.is_full())
-      result.lines.push_back(fmt::format("the trace holds only the first {} MiB of the run", Journal::kMaxMib));
-    try {
-      rerun(instance, result.traces.back().trace, program, reruns, *verb.stop, result);
-    } catch (const EnvironmentError& error) {
-      result.lines.push_back(std::string("a rerun failed: ") + error.what());
-    }
-    break;
-  }
-  report_idle_faults(instance, struck, result);
-  result.seconds = seconds_from(begin);
   return result;
 }
 
@@ -184,6 +265,13 @@ cli::VerbResult rerun_trace(const cli::Experiment& experiment, const world::Trac
   result.file = experiment.file.string();
   result.seed = trace.seed;
   result.facts["time"] = "real";
+  if (trace.violation.empty()) {  // it was undecided
+    const RealTimeRun run = run_in_real_time(program, instance_of(experiment), trace.seed, stop);
+    if (run.wants_extension) throw WantsExtension();
+    explain_run(run, result);
+    result.verdicts = verdicts_of(run);
+    return result;
+  }
   const std::optional<RealTimeRun> found = rerun(instance_of(experiment), trace, program, reruns, stop, result);
   if (found) explain_run(*found, result);
   result.seconds = seconds_from(begin);

@@ -49,6 +49,7 @@ void survey_own_steps(faults::CampaignOptions options, const ErasedConfig& confi
   options.runs = 4;
   options.threads = 1;
   options.shrink_budget = 0;
+  options.watcher = {};
   for (const bool keep_logs : {true, false}) {
     pool.renew(keep_logs);
     faults::run_campaign(options, config);
@@ -168,7 +169,7 @@ void adapt_campaign(faults::CampaignOptions& options, const Instance& instance, 
   options.has_lulls = true;
   std::erase(options.properties, WorkloadMonitor::kProperties[property::kReread].name);  // --keep-going lists all
   options.effort = 0;
-  options.planned_seconds = verb.runs ? 0 : instance.settings.time_limit;
+  if (!options.clock) options.planned_seconds = verb.runs ? 0 : instance.settings.time_limit;
   options.shrink_budget = 1500;
   options.healthy_steps = 2 * options.max_steps;
   if (!instance.settings.traced) return;
@@ -227,6 +228,12 @@ faults::CampaignResult run_loads(faults::CampaignOptions light, const ErasedConf
   const std::vector<faults::Variant> variants = std::exchange(light.variants, {});
   if (variants.empty()) return run_load(light, config, pool, false);
   faults::CampaignOptions heavy = light;
+  for (auto* report : {&heavy.watcher.found, &heavy.watcher.undecided})
+    if (*report)
+      *report = [of_any = *report](faults::Finding& finding) {
+        finding.instance = 1;
+        of_any(finding);
+      };
   heavy.runs = light.runs / 5;
   light.runs -= heavy.runs;
   heavy.planned_seconds = light.planned_seconds / 3;

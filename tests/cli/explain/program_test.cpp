@@ -29,7 +29,7 @@ TEST_F(Explaining, EveryEngineLeadsWithTheConflictAndACommandThatReplaysIt) {
   const std::string delivery = R"(outputs BroadcastDelivered\{value: (\d+)\})";
   const std::regex conflict(delivery + "\n.*" + delivery);
   for (const char* verb : {"parley explore", "parley attack --budget 5000", "parley simulate"}) {
-    const std::string output = expect_status(1, verb + arguments);
+    const std::string output = expect_status(1, verb + arguments + " 2>progress");
     EXPECT_TRUE(output.starts_with("Property agreement is violated. It requires that no two correct")) << output;
     std::smatch values;
     ASSERT_TRUE(std::regex_search(output, values, conflict)) << output;
@@ -72,7 +72,7 @@ TEST_F(Explaining, ACrashedProcessNeitherWithholdsNorActs) {
 
 TEST_F(Explaining, ATerminalGetsASummary) {
   const std::string attack = "parley attack $SOURCE/examples/bracha.json --budget 50";
-  expect_output(0, attack, "\ndelivered_Echo ");
+  expect_output(0, attack, "\nagreement                holds");
   const std::string summary = expect_status(0, "script -qec \"" + attack + "\" /dev/null </dev/null");
   expect_all(summary, {"holds     agreement, integrity,", "runs 50,"});
   EXPECT_EQ(summary.find("delivered_Echo"), std::string::npos);

@@ -10,6 +10,7 @@ TEST(Summary, SaysSoFarBesideAFinding) {
   VerbResult result;
   result.verb = "attack";
   result.verdicts = {{"agreement", Verdict::kHolds, 0, "not broken in 4 runs"}};
+  result.verdicts[0].reason = VerdictReason::kSampled;
   EXPECT_TRUE(summary_text(result).starts_with("holds")) << summary_text(result);
   result.metrics["first_violation_run"] = 3;
   EXPECT_TRUE(summary_text(result).starts_with("so far")) << summary_text(result);

@@ -1,0 +1,95 @@
+#include "cli/campaign/campaign_page.hpp"
+
+#include <fmt/format.h>
+
+#include "cli/campaign/folder.hpp"
+#include "cli/campaign/progress.hpp"
+#include "cli/report/chart.hpp"
+#include "cli/report/html.hpp"
+#include "cli/report/page_frame.hpp"
+#include "experiment/engines/scope.hpp"
+#include "support/document_file.hpp"
+
+namespace parley::cli {
+namespace {
+
+std::string group_row(const driver::Group& group) {
+  std::string links;
+  for (const std::string& file : group.files)
+    links += fmt::format("<a href=\"./{}\">{}</a> ", page_url(file),
+                         file.ends_with(".html") ? "page" : escape_html(file.substr(file.find('.') + 1)));
+  const char* standing = !group.is_violation ? "undecided" : group.is_known ? "known" : "new";
+  return fmt::format(
+      "<tr><td class={}>{}{}<td class=note><code>{}</code><td class=number>{}<td class=number>{}"
+      "<td class=number>{}<td>{}\n",
+      group.is_new_finding() ? "violated" : "unknown", standing, group.is_shrunk ? "" : ", not shrunk",
+      escape_html(group.cause.line()), group.count, group.first_run, group.last_run, links);
+}
+
+std::string groups_section(const driver::Journal& journal) {
+  if (journal.groups.empty()) return "<h2>Findings</h2><p>None.</p>\n";
+  std::string rows;
+  for (const driver::Group& group : journal.groups) rows += group_row(group);
+  return "<h2>Findings</h2><div class=scroll><table><tr><th><th>cause<th>count<th>first run<th>last run<th>example\n" +
+         rows +
+         "</table></div><p class=dim>A cause is a property, and what the example needs to violate it. To accept a "
+         "finding, copy its cause to the file of <code>--known</code>.</p>\n";
+}
+
+std::string growth_section(const driver::Journal& journal) {
+  if (journal.growth.empty()) return {};
+  chart::Series series{journal.feature_name, {}};
+  const auto add = [&](std::uint64_t runs, std::size_t features) {
+    const auto value = static_cast<double>(features);
+    series.samples.push_back({static_cast<double>(runs), value, value, value});
+  };
+  add(0, 0);
+  for (const auto& [runs, features] : journal.growth) add(runs, features);
+  if (journal.total.runs > journal.last_new_run()) add(journal.total.runs, journal.features.size());
+  return fmt::format("<h2>Does the search still reach anything new?</h2><p>{}: {}.</p>\n{}",
+                     journal.is_growing() ? "Yes" : "No", escape_html(growth_text(journal)),
+                     chart::figure(chart::lines({{journal.feature_name}, {"runs"}, {}, {series}}), "growth"));
+}
+
+nlohmann::json result_in(const driver::Journal& journal) {
+  return {{"verb", "attack"}, {"verdicts", journal.verdicts}, {"metrics", journal.metrics}};
+}
+
+}  // namespace
+
+std::string growth_text(const driver::Journal& journal) {
+  if (journal.features.size() >= driver::Journal::kMostFeatures)
+    return fmt::format("{} are no longer counted since run {}", journal.feature_name, journal.last_new_run());
+  return fmt::format("the last new {} came by run {} of {}", journal.feature_name, journal.last_new_run(),
+                     journal.total.runs);
+}
+
+std::string campaign_page(const driver::Journal& journal) {
+  std::string body = fmt::format("<p class=dim>{} in {}.{}</p>\n", counted(journal.total.runs, "run"),
+                                 rough_duration(journal.total.seconds),
+                                 journal.verdicts.empty() ? " The campaign had not ended when this was written." : "");
+  body += groups_section(journal) + growth_section(journal);
+  if (!journal.verdicts.empty()) body += verdict_table({result_in(journal)});
+  VerbResult tested;
+  tested.details = journal.details;
+  tested.lines = scope_lines(tested);
+  tested.lines.insert(tested.lines.end(), journal.lines.begin(), journal.lines.end());
+  if (!tested.lines.empty()) body += "<h2>What was tested</h2>\n";
+  for (const std::string& line : tested.lines) body += "<p>" + escape_html(line) + "</p>\n";
+  return page_html("Campaign: " + journal.title, body);
+}
+
+void add_campaigns(const std::filesystem::path& folder, Page& page) {
+  const bool has_result = std::ranges::any_of(
+      page.results, [](const nlohmann::json& result) { return result.value("verb", nlohmann::json()) == "attack"; });
+  for (const std::filesystem::path& file : journals_in(folder)) {
+    const driver::Journal journal = driver::parse_journal(faults::read_file(file), file);
+    if (!has_result) page.results.push_back(result_in(journal));
+    page.links.push_back({"The campaign on " + journal.title, file.stem().string() + ".html"});
+    for (const driver::Group& group : journal.groups)
+      if (!group.files.empty() && !group.files.front().ends_with(".trace.jsonl"))
+        page.stories.push_back({group.files.front(), group.lines});
+  }
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,17 @@
+// The page of a campaign: its findings by cause, and whether it still reaches anything new.
+#pragma once
+
+#include "cli/report/page.hpp"
+#include "experiment/driver/journal.hpp"
+
+namespace parley::cli {
+
+std::string campaign_page(const driver::Journal& journal);
+
+// One sentence, without a capital or a full stop.
+std::string growth_text(const driver::Journal& journal);
+
+// For `report`: the campaigns of a folder, and the findings that are no traces. Throws InputError.
+void add_campaigns(const std::filesystem::path& folder, Page& page);
+
+}  // namespace parley::cli

@@ -1,0 +1,259 @@
+#include "cli/campaign/campaigns.hpp"
+
+#include <fmt/ranges.h>
+#include <unistd.h>
+
+#include "cli/campaign/campaign_page.hpp"
+#include "cli/campaign/conclusion.hpp"
+#include "cli/output.hpp"
+#include "cli/report/trace/explained.hpp"
+#include "cli/report/trace/text.hpp"
+#include "cli/report/trace/viewer.hpp"
+#include "experiment/kept_files.hpp"
+#include "experiment/modules/build_cache.hpp"
+#include "experiment/same_job.hpp"
+#include "support/document_file.hpp"
+#include "support/text_file.hpp"
+
+namespace parley::cli {
+namespace {
+
+nlohmann::json finding_to_json(const driver::Group& group, const std::filesystem::path& out) {
+  std::vector<std::string> files;
+  files.reserve(group.files.size());
+  for (const std::string& file : group.files) files.push_back(out / file);
+  return {{"property", group.cause.property},
+          {"cause", group.cause.line()},
+          {"known", group.is_known},
+          {"shrunk", group.is_shrunk},
+          {"count", group.count},
+          {"first_run", group.first_run},
+          {"replay", group.replay},
+          {"files", files}};
+}
+
+// The terminal prints a group's lines with the result's.
+nlohmann::json explanation_with_lines(const driver::Group& group, const std::filesystem::path& out) {
+  nlohmann::json object = group.explanation;
+  if (object.is_null())
+    object = {{"property", group.cause.property},
+              {"trace", group.files.empty() ? group.stem : (out / group.files.front()).string()},
+              {"replay", group.replay},
+              {"text", group.lines.empty() ? "Replay: " + group.replay + '\n' : ""}};
+  for (const std::string& line : group.lines) object["text"].get_ref<std::string&>() += line + '\n';
+  return object;
+}
+
+// Of the words --bin and --arg, and of the files that they name.
+std::string digest_of_program(std::vector<std::string> words) {
+  constexpr std::string_view kArgument = "--arg=";
+  std::error_code absent;
+  for (std::string& word : words) {
+    const std::filesystem::path file = word.substr(word.starts_with(kArgument) ? kArgument.size() : 0);
+    if (is_regular_file(file, absent) && access(file.c_str(), R_OK) == 0) word = digest_of_file(file);
+  }
+  return digest_of(words);
+}
+
+}  // namespace
+
+CommandCampaigns::CommandCampaigns(Command command, const std::atomic<bool>& stop)
+    : command_(std::move(command)),
+      plan_{{}, command_.keep_going, {}, command_.max_memory_mib, &stop, ranks()},
+      is_first_(ranks() == nullptr || ranks()->rank() == 0) {
+  on_all_ranks([&] {
+    if (!command_.known.empty())
+      plan_.known = driver::parse_known_findings(support::read_text_file(command_.known, 16), command_.known.string());
+    if (!keeps_journal() || !lock_.emplace(command_.out).is_refused()) return true;
+    if (command_.resume) throw InputError(command_.out.string(), "", "cannot resume a campaign that is still running");
+    command_.out /= fmt::format("beside-{}", getpid());
+    complain("warning: another campaign is using that folder, so this one writes to " + command_.out.string());
+    return true;
+  });
+  if (!command_.known.empty()) require_same_file("the known findings", command_.known);
+  must_clear_ = keeps_journal() && (!command_.resume || journals_in(command_.out).empty());
+  if (command_.resume && must_clear_ && !command_.quiet)
+    complain(command_.out.string() + " has no campaign to resume, so a new one begins");
+}
+
+std::filesystem::path CommandCampaigns::path_of(const std::string& journal) const {
+  return command_.out / (journal + std::string(kJournalExtension));
+}
+
+std::optional<driver::Journal> CommandCampaigns::stored_journal(const std::string& name) const {
+  if (!command_.resume) return std::nullopt;
+  const std::filesystem::path file = path_of(name);
+  std::string text = on_all_ranks([&] { return is_first_ && exists(file) ? faults::read_file(file) + '\n' : ""; });
+  if (ranks() != nullptr) text = ranks()->gather(text).front();
+  return text.empty() ? std::nullopt : std::optional(driver::parse_journal(text, file));
+}
+
+void CommandCampaigns::end_with(const std::string& journal) {
+  const std::optional<driver::Journal> last = stored_journal(journal);
+  renews_budgets_ = last && last->is_complete;
+}
+
+driver::Journal CommandCampaigns::open_journal(const driver::Budget& budget, Target target) const {
+  target.digests["the program"] = digest_of_program(command_.program);
+  const std::optional<driver::Journal> stored = stored_journal(target.journal);
+  driver::Journal journal = stored.value_or(driver::Journal{});
+  for (const auto& [name, digest] : target.digests)
+    if (stored && journal.identity[name] != digest)
+      throw InputError(path_of(target.journal).string(), "",
+                       fmt::format("cannot resume the campaign on {}, because {} is not the same; without --resume, a "
+                                   "new one begins and this one's findings move aside",
+                                   journal.title, name));
+  journal.title = target.title;
+  journal.identity = target.digests;
+  journal.is_complete |= budget.share_of(journal.of_budget) >= 1;
+  if (journal.is_complete && renews_budgets_) {
+    journal.is_complete = false;
+    journal.of_budget = {};
+  }
+  return journal;
+}
+
+VerbResult CommandCampaigns::run(const driver::Route& route, const driver::Budget& budget, const Target& target) {
+  driver::Journal journal = open_journal(budget, target);
+  journal_file_ = path_of(target.journal);
+  plan_.budget = budget;
+  next_write_ = 0;
+  CampaignProgress progress(budget, journal, command_.quiet);
+  progress_ = &progress;
+  VerbResult result = driver::run_campaign(route, plan_, journal, *this);
+  progress_ = nullptr;
+  write_journal(journal, false);
+  result.verb = command_.verb;
+  for (PropertyVerdict& verdict : result.verdicts)
+    for (const driver::Group& group : journal.groups)
+      if (verdict.evidence.empty() && !group.files.empty() && group.violated.contains(verdict.property) &&
+          group.is_known == (verdict.reason == VerdictReason::kKnown))
+        verdict.evidence = command_.out / group.files.front();
+  journals_.push_back(std::move(journal));
+  return result;
+}
+
+// Not before a run has ended, so that a mistyped command leaves everything in its place.
+void CommandCampaigns::clear_once() {
+  if (must_clear_) moved_to_ = clear_earlier_campaign(command_);
+  must_clear_ = false;
+}
+
+void CommandCampaigns::complain_once(const std::string& text) {
+  if (complaints_.insert(text).second) complain(text);
+}
+
+bool CommandCampaigns::write_files(driver::Group& group, const std::vector<KeptFile>& files) {
+  const auto is_own = [&](const KeptFile& file) { return std::ranges::count(group.files, file.name) > 0; };
+  try {
+    clear_once();
+    std::vector<std::filesystem::path> others;
+    if (group.files.empty()) others = files_of_trace(command_.out / (group.stem + ".trace.jsonl"));
+    for (const KeptFile& file : files)
+      if (!is_own(file) && std::ranges::count(others, command_.out / file.name) == 0)
+        others.push_back(command_.out / file.name);
+    move_aside(others);
+    for (const KeptFile& file : files) {
+      write_atomically(command_.out / file.name, file.text, true);
+      if (!is_own(file)) group.files.push_back(file.name);
+    }
+    return true;
+  } catch (const EnvironmentError& error) {
+    complain_once(error.what());
+    return false;
+  }
+}
+
+// The trace comes first, because explaining it runs the user's code again.
+bool CommandCampaigns::save(driver::Group& group, const VerbResult& shown) {
+  const bool is_saved = write_files(group, driver::files_of(shown));
+  if (shown.traces.empty()) {
+    group.replay = shown.facts.at("replay");
+    return is_saved;
+  }
+  const KeptTrace& kept = shown.traces.front();
+  group.replay = replay_command(command_, {command_.out / kept.name});
+  if (!group.is_shrunk) return is_saved;
+  for (const ExplainedTrace& one : explain_counterexamples(command_, shown)) {
+    if (!one.explanation.property.empty()) group.explanation = explained_json(one);
+    if (is_saved) write_files(group, {{viewer_name(one.file), explained_page(one, shown)}});
+  }
+  return is_saved;
+}
+
+void CommandCampaigns::discard(const driver::Group& draft) {
+  std::error_code ignored;
+  for (const std::string& file : draft.files) remove(command_.out / file, ignored);
+}
+
+// A campaign goes on without its journal, since its verdict does not depend on that.
+void CommandCampaigns::write_journal(const driver::Journal& journal, bool syncs) {
+  if (!keeps_journal()) return;
+  next_write_ = driver::steady_seconds() + std::clamp(journal.total.seconds / 20, 0.5, 10.0);
+  written_groups_ = journal.groups.size();
+  const std::filesystem::path page = std::filesystem::path(journal_file_).replace_extension(".html");
+  try {
+    clear_once();
+    write_atomically(journal_file_, journal_text(journal), syncs);
+    write_atomically(page, campaign_page(journal), false);
+    if (std::ranges::count(pages_, page) == 0) pages_.push_back(page);
+  } catch (const EnvironmentError& error) {
+    complain_once(std::string("warning: ") + error.what());
+  }
+}
+
+void CommandCampaigns::note(const driver::Journal& journal, const driver::Group* news) {
+  constexpr double kWorthASync = 60;  // seconds of work
+  progress_->update(journal);
+  if (news != nullptr || journal.groups.size() != written_groups_ || driver::steady_seconds() >= next_write_)
+    write_journal(journal, journal.total.seconds > kWorthASync);
+  if (news != nullptr && news->is_violation && announced_.insert(news->stem).second)
+    progress_->announce(fmt::format("{} finding of {} is saved as {}", news->is_known ? "a known" : "a",
+                                    news->cause.property, (command_.out / news->files.front()).string()));
+}
+
+std::vector<std::string> CommandCampaigns::files() const {
+  std::vector<std::string> all;
+  for (const driver::Journal& journal : journals_)
+    for (const driver::Group& group : journal.groups) all.insert(all.end(), group.files.begin(), group.files.end());
+  return all;
+}
+
+void CommandCampaigns::print(const VerbResult& result) const {
+  for (const driver::Journal& journal : journals_)
+    for (const driver::Group& group : journal.groups)
+      if (!group.is_known && !group.explanation.is_null()) say("{}\n", group.explanation.value("text", ""));
+  for (const std::string& line : result.lines) say("{}\n", line);
+  VerbResult rest = result;
+  VerbResult table;  // programs read a line for each property
+  if (isatty(STDOUT_FILENO) == 0) table.verdicts = std::exchange(rest.verdicts, {});
+  say_text(to_lines(table) + summary_text(rest));
+  for (const std::string& file : files())
+    if (std::ranges::count(result.files, file, &KeptFile::name) == 0)
+      say("{}: {}\n", file.ends_with(".html") ? "page" : label_of_file(file), (command_.out / file).string());
+  for (const std::filesystem::path& page : pages_) say("campaign: {}\n", page.string());
+  if (!moved_to_.empty()) say("the earlier campaign has moved to {}\n", moved_to_.string());
+}
+
+int CommandCampaigns::finish(VerbResult result) {
+  if (!is_first_) return exit_status(result);
+  result.verb = command_.verb;
+  for (const driver::Journal& journal : journals_)
+    for (const driver::Group& group : journal.groups) {
+      result.details[group.is_violation ? "findings" : "undecided"].push_back(finding_to_json(group, command_.out));
+      if (group.is_violation) result.details["explanations"].push_back(explanation_with_lines(group, command_.out));
+    }
+  if (!command_.quiet) print(result);
+  // Either may lie on a disk that has room.
+  const int status = status_after_storing(exit_status(result), [&] {
+    for (const KeptFile& file : std::exchange(result.files, {})) {
+      clear_once();
+      write_atomically(command_.out / file.name, file.text, false);
+      if (!command_.quiet) say("file: {}\n", (command_.out / file.name).string());
+    }
+  });
+  if (!command_.quiet) say("\n{}", conclusion_text(command_, result, journals_));
+  return status_after_storing(static_cast<ExitStatus>(status), [&] { store(result, command_.out, command_.json); });
+}
+
+}  // namespace parley::cli

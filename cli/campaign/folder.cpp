@@ -1,0 +1,73 @@
+#include "cli/campaign/folder.hpp"
+
+#include <fcntl.h>
+#include <fnmatch.h>
+#include <fstream>
+#include <unistd.h>
+
+#include "experiment/kept_files.hpp"
+
+namespace parley::cli {
+namespace {
+
+using Paths = std::vector<std::filesystem::path>;
+
+Paths files_named(const std::filesystem::path& folder, const char* pattern) {
+  Paths files;
+  std::error_code absent;
+  for (const auto& entry : std::filesystem::directory_iterator(folder, absent))
+    if (fnmatch(pattern, entry.path().filename().c_str(), FNM_EXTMATCH) == 0 && entry.is_regular_file(absent))
+      files.push_back(entry.path());
+  std::ranges::sort(files);
+  return files;
+}
+
+bool is_unfinished(const std::filesystem::path& journal) {
+  const nlohmann::json object = nlohmann::json::parse(std::ifstream(journal), nullptr, false);
+  return !object.contains("is_complete") || object["is_complete"] != true;
+}
+
+}  // namespace
+
+// A folder that cannot be written has no lock. The first finding then says so.
+CampaignLock::CampaignLock(const std::filesystem::path& folder) {
+  std::error_code ignored;
+  create_directories(folder, ignored);
+  descriptor_ = open((folder / ".campaign.lock").c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0666);
+  is_refused_ = descriptor_ >= 0 && lockf(descriptor_, F_TLOCK, 0) != 0 && (errno == EAGAIN || errno == EACCES);
+}
+
+CampaignLock::~CampaignLock() {
+  if (descriptor_ >= 0) close(descriptor_);
+}
+
+Paths journals_in(const std::filesystem::path& folder) {
+  return files_named(folder, "campaign?(-point+([0-9])).journal");
+}
+
+std::filesystem::path clear_earlier_campaign(const Command& command) {
+  Paths files = files_named(command.out,
+                            "@(attack|servers)-*@(counterexample|undecided)?(-+([0-9]))"
+                            ".@(trace.jsonl|scenario|faults.json|html|log|edn|history.edn)");
+  std::error_code ignored;
+  std::erase_if(files, [&](const std::filesystem::path& file) {
+    const auto is_it = [&](const std::filesystem::path& input) { return equivalent(file, input, ignored); };
+    return is_it(command.from) || std::ranges::any_of(command.files, is_it);
+  });
+  const Paths journals = journals_in(command.out);
+  const bool is_precious = !files.empty() || std::ranges::any_of(journals, is_unfinished);
+  // Journals go first, so that none is left to name files that have gone.
+  for (std::filesystem::path journal : journals) {
+    files.insert(files.begin(), journal);
+    files.push_back(journal.replace_extension(".html"));
+  }
+  std::ranges::move(files_named(command.out, "servers-run.@(faults.json|html|log|history.edn)"),
+                    std::back_inserter(files));
+  if (exists(command.out / "run.html", ignored) && exists(command.out / "nodes", ignored))
+    files.insert(files.end(), {command.out / "run.html", command.out / "history.edn"});
+  if (is_precious) return move_aside(files);
+  for (const std::filesystem::path& file : files) remove(file, ignored);
+  return {};
+}
+
+}  // namespace parley::cli

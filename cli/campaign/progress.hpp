@@ -1,0 +1,41 @@
+// Shows on standard error how a campaign stands: a line that a terminal keeps current, or one per minute in a log.
+#pragma once
+
+#include <mutex>
+#include <thread>
+
+#include "experiment/driver/journal.hpp"
+
+namespace parley::cli {
+
+class CampaignProgress {
+ public:
+  CampaignProgress(const driver::Budget& budget, const driver::Journal& journal, bool is_quiet);
+
+  void update(const driver::Journal& journal);
+  // A line that stays.
+  void announce(const std::string& text);
+
+ private:
+  void show_until(const std::stop_token& over);
+  std::string line() const;
+
+  driver::Budget budget_;
+  bool is_quiet_;
+  bool is_terminal_;
+  double begun_ = driver::steady_seconds();
+  driver::Spent at_first_;
+  std::mutex mutex_;
+  driver::Spent spent_;
+  std::uint64_t runs_ = 0;
+  std::ptrdiff_t findings_ = 0;
+  bool is_shrinking_ = false;
+  std::jthread thread_;
+};
+
+// Such as "1 run" and "2 runs".
+std::string counted(std::uint64_t count, std::string_view noun);
+// Such as "45 s", "12 min" and "7.5 h".
+std::string rough_duration(double seconds);
+
+}  // namespace parley::cli

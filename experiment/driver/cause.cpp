@@ -1,0 +1,58 @@
+#include "experiment/driver/cause.hpp"
+
+#include <cctype>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "support/error.hpp"
+#include "support/text_file.hpp"
+
+namespace parley::driver {
+
+void Cause::add_need(std::string_view text) {
+  constexpr std::size_t kLongest = 200;
+  std::string need;
+  for (const char c : text.substr(0, kLongest)) {
+    const bool is_kept = c > ' ' && c <= '~' && c != ',' && c != '#';
+    if (is_kept || !need.ends_with(' ')) need += is_kept ? c : ' ';
+  }
+  if (!support::trim(need).empty()) needs.emplace(support::trim(need));
+}
+
+std::string Cause::line() const {
+  return needs.empty() ? property : fmt::format("{}: {}", property, fmt::join(needs, ", "));
+}
+
+std::string without_numbers(std::string_view text) {
+  std::string result;
+  bool is_in_number = false;
+  for (const char c : text) {
+    const auto byte = static_cast<unsigned char>(c);
+    if (is_in_number && (std::isxdigit(byte) != 0 || c == 'x')) continue;
+    is_in_number = std::isdigit(byte) != 0;
+    result += is_in_number ? 'N' : c;
+  }
+  return result;
+}
+
+std::vector<Cause> parse_known_findings(std::string_view text, std::string_view file) {
+  std::vector<Cause> causes;
+  for (std::size_t number = 1; !text.empty(); ++number) {
+    std::string_view line = support::take_line(text);
+    line = support::trim(line.substr(0, line.find('#')));
+    if (line.empty()) continue;
+    const auto take_until = [&](char separator) {
+      const std::string_view part = line.substr(0, line.find(separator));
+      line.remove_prefix(std::min(part.size() + 1, line.size()));
+      return support::trim(part);
+    };
+    Cause& cause = causes.emplace_back(Cause{std::string(take_until(':'))});
+    if (cause.property.empty() || cause.property.find_first_of(",\"{[<") != std::string::npos)
+      throw InputError(file, fmt::format("line {}", number),
+                       "expected PROPERTY or PROPERTY: NEED, NEED, as a campaign prints the cause of a finding");
+    while (!line.empty()) cause.add_need(take_until(','));
+  }
+  return causes;
+}
+
+}  // namespace parley::driver

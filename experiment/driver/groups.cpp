@@ -1,0 +1,145 @@
+#include "experiment/driver/groups.hpp"
+
+#include <fmt/format.h>
+
+namespace parley::driver {
+
+Groups::Groups(const Route& route, const Plan& plan, Journal& journal, Recorder& recorder)
+    : route_(route),
+      plan_(plan),
+      journal_(journal),
+      recorder_(recorder),
+      collects_(plan.keeps_going || !plan.known.empty() || std::ranges::any_of(journal.groups, &Group::is_violation)) {
+  for (Group& group : journal.groups) group.is_known = group.is_violation && is_known(group.cause);
+}
+
+bool Groups::is_known(const Cause& cause) const {
+  return std::ranges::any_of(plan_.known, [&](const Cause& listed) { return listed.covers(cause); });
+}
+
+Group* Groups::group_of(const Example& example) const {
+  for (Group& group : journal_.groups)
+    if (group.is_violation == example.is_violation && group.is_shrunk && group.cause.covers(example.cause))
+      return &group;
+  return nullptr;
+}
+
+std::string Groups::stem_for(const Example& example) const {
+  const auto number = 1 + std::ranges::count(journal_.groups, example.is_violation, &Group::is_violation);
+  const std::string last = number == 1 ? "" : fmt::format("-{}", number);
+  if (!example.is_violation) return route_.prefix + "-undecided" + last;
+  if (route_.numbers_last || !collects_) return route_.prefix + "-counterexample" + last;
+  std::string property = example.cause.property;
+  std::ranges::replace(property, '/', '_');
+  return fmt::format("{}-{}-{}-counterexample", route_.prefix, number, property);
+}
+
+Group Groups::new_group(const Example& example, std::string stem) const {
+  Group group{example.cause, example.is_violation};
+  group.is_known = example.is_violation && is_known(example.cause);
+  if (example.is_violation) group.violated = {example.cause.property};
+  group.first_run = group.last_run = journal_.total.runs;
+  group.stem = std::move(stem);
+  return group;
+}
+
+Batch Groups::from_owner(unsigned owner, const std::function<Batch()>& make) const {
+  if (plan_.ranks == nullptr) return make();
+  const bool owns = plan_.ranks->rank() == owner;
+  Batch own = cli::on_all_ranks([&] { return owns ? make() : Batch{}; });
+  const std::string told = plan_.ranks->gather(owns ? encode_batches({own}) : "")[owner];
+  return owns ? std::move(own) : std::move(decode_batches(told).front());
+}
+
+void Groups::save(Group& group, const Example& example, unsigned owner) {
+  const auto present = [&] { return Batch{example.present(group.stem)}; };
+  if (owner == 0 && !records()) return;
+  const cli::VerbResult shown = (owner == 0 ? present() : from_owner(owner, present)).result;
+  if (!records()) return;
+  group.lines = shown.lines;
+  if (group.is_shrunk && group.is_violation) {
+    journal_.metrics.insert(shown.metrics.begin(), shown.metrics.end());
+    for (const auto& [name, value] : shown.details.items()) journal_.details.emplace(name, value);
+  }
+  const bool is_saved = recorder_.save(group, shown);
+  has_failed_to_save_ |= !is_saved && group.is_shrunk && group.is_violation;
+  // A draft under a name of its own will go again, so nobody is told of it.
+  recorder_.note(journal_, is_saved && (group.is_shrunk || !collects_) ? &group : nullptr);
+}
+
+void Groups::save_draft(const Example& example, unsigned owner) {
+  draft_stem_ =
+      collects_ ? fmt::format("{}-unshrunk-{}-counterexample", route_.prefix, journal_.next_job) : stem_for(example);
+  Group& draft = journal_.groups.emplace_back(new_group(example, draft_stem_));
+  draft.is_shrunk = false;
+  save(draft, example, owner);
+}
+
+std::optional<Group> Groups::take_draft() {
+  const auto found = std::ranges::find(journal_.groups, std::exchange(draft_stem_, {}), &Group::stem);
+  if (found == journal_.groups.end()) return std::nullopt;
+  Group draft = std::move(*found);
+  journal_.groups.erase(found);
+  return draft;
+}
+
+void Groups::keep_early(const Example& example) {
+  if (!records()) return;
+  if (example.is_violation && draft_stem_.empty()) save_draft(example, 0);
+  if (!example.is_violation && group_of(example) == nullptr)
+    save(journal_.groups.emplace_back(new_group(example, stem_for(example))), example, 0);
+}
+
+// `is_news` tells whether the example is the one to keep of its group.
+Group& Groups::place(const Example& example, const std::optional<Group>& draft, bool& is_news) {
+  is_news = false;
+  Group fresh = new_group(example, stem_for(example));
+  std::vector<Group*> alike;
+  for (Group& group : journal_.groups)
+    if (group.is_violation && group.cause.property == fresh.cause.property && group.is_known == fresh.is_known)
+      alike.push_back(&group);
+  Group* found = group_of(example);
+  if (const auto wider = std::ranges::find_if(alike, [&](const Group* one) { return fresh.cause.covers(one->cause); });
+      found == nullptr && example.is_violation && wider != alike.end()) {
+    found = *wider;
+    found->cause = fresh.cause;
+    found->files.clear();  // so the recorder moves the earlier example aside
+    found->is_shrunk = is_news = true;
+  } else if (found == nullptr && example.is_violation && alike.size() >= Journal::kMostGroups) {
+    ++journal_.ungrouped;
+    return *alike.back();
+  }
+  if (found != nullptr) {
+    ++found->count;
+    found->last_run = fresh.last_run;
+    return *found;
+  }
+  if (draft && draft->stem == fresh.stem) fresh.files = draft->files;
+  is_news = true;
+  return journal_.groups.emplace_back(std::move(fresh));
+}
+
+bool Groups::add(const Batch& batch, unsigned owner) {
+  if (!batch.example) {
+    draft_stem_.clear();  // a draft that was not shrunk stays as it is
+    return false;
+  }
+  Example example = *batch.example;
+  if (!route_.is_search && example.is_violation && group_of(example) == nullptr) {
+    save_draft(example, owner);
+    example = *from_owner(owner, [&] { return Batch{.example = example.shrink ? example.shrink() : example}; }).example;
+  }
+  const std::optional<Group> draft = take_draft();
+  bool is_news = false;
+  Group& group = place(example, draft, is_news);
+  for (const cli::PropertyVerdict& verdict : batch.result.verdicts)
+    if (verdict.verdict == Verdict::kViolated) group.violated.insert(verdict.property);
+  if (is_news) save(group, example, owner);
+  if (draft && records() && draft->stem != group.stem && !has_failed_to_save_) {
+    if (!is_news) recorder_.note(journal_, nullptr);
+    recorder_.discard(*draft);
+  }
+  return is_news && group.count == 1 && group.is_new_finding();
+}
+
+}  // namespace parley::driver

@@ -1,0 +1,142 @@
+"""What campaigns do alike on all routes, tried on the cheapest: known findings, folders, ranks and mistakes."""
+
+import json
+import shutil
+import unittest
+
+from campaign_case import ENDLESS, HERE, IDS, Case
+
+BROKEN = "attack bracha.json --set attack/faulty=2"
+
+
+def causes(result):
+    return [(one["cause"], one["count"]) for one in result["findings"]]
+
+
+class KnownFindings(Case):
+    def test_only_a_new_one_fails(self):
+        line = BROKEN + ' --set properties=["agreement","validity"] --effort 1'
+        found = [cause for cause, _ in causes(self.parley(1, line + " --keep-going"))]
+        self.assertEqual({cause.split(":")[0] for cause in found}, {"agreement", "validity"})
+        self.write("known", "\ufeff# ours\r\n agreement : a faulty process ,Ready # why\r\n\r\nvalidity\r\ngone: X")
+        result = self.parley(0, line + " --known known")
+        self.assertEqual({(one["verdict"], one["reason"]) for one in result["verdicts"]}, {("violated", "known")})
+        self.assertIn("did not occur: gone: X", self.said)
+        for text in ("validity", "validity\nagreement: restart"):
+            self.write("known", text)
+            fresh = [one for one in self.parley(1, line + " --known known")["findings"] if not one["known"]]
+            self.assertEqual([one["property"] for one in fresh], ["agreement"])
+
+    def test_they_excuse_no_interrupt(self):
+        self.write("known", "agreement")
+        self.parley(3, f'{BROKEN} --set properties=["agreement"] --known known {ENDLESS} --timeout 1')
+
+    def test_a_bad_list_is_refused(self):
+        self.write("known", 'agreement\n{"property": "validity"}')
+        self.parley(2, BROKEN + " --known known")
+        self.assertIn("known: line 2: expected PROPERTY", self.said)
+
+
+class Folders(Case):
+    def test_a_resumed_search_has_new_seeds(self):
+        line = "attack bracha.json --budget 100 --resume"
+        first = self.parley(0, line)["metrics"]
+        both = self.parley(0, line)["metrics"]
+        second = self.parley(0, "attack bracha.json --budget 100 --seed 2")["metrics"]
+        self.assertEqual((both["runs"], both["steps"]), (200, first["steps"] + second["steps"]))
+        self.assertNotEqual(first["steps"], second["steps"])
+
+    def test_a_journal_names_no_file_elsewhere(self):
+        self.parley(1, BROKEN)
+        journal = self.journal()
+        journal["groups"][0]["stem"] = "../x"
+        for text, error in ((json.dumps(journal), "/groups/0/stem"), ("{", "line"), ('{"parley_campaign": 2}', "newer")):
+            self.write("out/campaign.journal", text)
+            self.parley(2, BROKEN + " --resume")
+            self.assertIn(error, self.said)
+
+    def test_two_campaigns_do_not_share_one(self):
+        first = self.start("attack bracha.json " + ENDLESS)
+        self.wait_until(first, lambda: self.journal()["total"]["runs"] > 0)
+        self.assertIn("out/beside-", self.parley(1, BROKEN)["findings"][0]["files"][0])
+        self.parley(2, "attack bracha.json --resume")
+
+    def test_other_verbs_keep_their_counterexamples_too(self):
+        self.parley(1, "explore bracha --set parameters/delivery_quorum=1")
+        found = {file.name: file.read_text() for file in self.out.glob("*counterexample*")}
+        self.parley(3, "explore bracha --max-states 10")
+        self.assertEqual({file.name: file.read_text() for file in self.out.glob("earlier/1/*")}, found)
+        self.parley(2, "test out")
+
+    def test_an_undecided_run_is_kept(self):
+        node = (HERE.parent / "foreign/data/plain_node.py").read_text()
+        self.write("ids.py", node.replace('"write", "cas"))', '"write"))'))
+        result = self.parley(3, "attack --bin ids.py --arg lin-kv --time-limit 0.2 --recovery-time 1 --concurrency 100")
+        self.parley(3, f"replay {result['undecided'][0]['files'][0]} --bin ids.py --arg lin-kv")
+        self.assertIn("no cas succeeded", self.said)
+
+
+class Ranks(Case):
+    @unittest.skipUnless(shutil.which("mpirun"), "needs mpirun")
+    def test_they_find_what_one_process_finds(self):
+        launcher = ["mpirun", "--allow-run-as-root", "--oversubscribe", "-n", "2"]
+        servers = "attack --servers servers.json --virtual-time --node-count 1 --nemesis pause,power --set sync=never"
+        for line in (BROKEN + " --budget 30", servers + " --budget 4"):
+            found = []
+            for words in ((), launcher):
+                self.parley(1, line + " --keep-going", words)
+                found.append(causes(self.parley(1, line + " --keep-going --resume", words)))
+            self.assertEqual(*found)
+
+
+class Words(Case):
+    def test_a_terminal_shows_progress(self):
+        terminal = ["python3", "-c", "import pty, sys; pty.spawn(sys.argv[1:])"]
+        self.parley(0, "attack bracha.json --time-limit 2.5", terminal)
+        self.assertRegex(self.said, r"\d+ runs? in .* per second, 0 findings; \d+ % left")
+
+    def test_a_protocol_takes_the_words_of_programs(self):
+        self.start("attack bracha --runs 50 --nemesis kill,loss").wait()
+        on = {item["name"] for item in json.loads(self.read("result"))["scope"]["faults_on"]}
+        self.assertLessEqual({"restarts", "loss"}, on)
+
+    def test_mistakes_get_the_right_command(self):
+        shutil.copy(HERE.parents[2] / "examples/histories/stale_read.edn", self.folder)
+        for line, answer in (
+            ("attack servers.json", "parley attack --servers servers.json"),
+            ("attack --servers bracha.json", "parley attack bracha.json"),
+            ("attack ids.py", "parley attack --bin ids.py"),
+            ("attack start.scenario", "parley test start.scenario"),
+            ("replay start.scenario", "parley test start.scenario"),
+            ("test bracha.json", "parley attack bracha.json"),
+            ("replay stale_read.edn", "parley check stale_read.edn"),
+            ("attack bracha.json --set attack.loss=true", "attack/loss=true"),
+            ("attack bracha.json --nemesis slow-disk", "needs --servers"),
+            ("attack --resume", "whole command"),
+        ):
+            self.parley(2, line)
+            self.assertIn(answer, self.said)
+
+    def test_a_stray_word_gets_a_warning(self):
+        line = f"attack --bin ids.py {IDS} --time-limit 0.2 --nemesis none "
+        self.parley(0, line + "kill virtual-time")
+        self.assertIn("kill is not injected", self.said)
+        self.assertIn("not taken as the option --virtual-time", self.said)
+        self.parley(0, line + "other --arg kill")
+        self.assertNotIn("warning", self.said)
+
+    def test_only_a_timed_finding_shows_times(self):
+        self.parley(1, BROKEN)
+        self.assertNotIn("at tick", self.said)
+        self.parley(1, BROKEN + " --set attack/timing=timed")
+        self.assertRegex(self.said, r"step \d+ +at tick \d+, p")
+
+    def test_an_invoked_read_needs_no_result(self):
+        events = [("invoke", "[:append 3 1]"), ("ok", "[:append 3 1]"), ("invoke", "[:r 3]")]
+        for read, status in (("[:r 3 [1]]", 0), ("[:r 3 [2]]", 1), ("[:r 3]", 2)):
+            lines = (f"{{:type :{kind} :f :txn :process 0 :value [{step}]}}\n" for kind, step in [*events, ("ok", read)])
+            self.write("h.edn", "".join(lines))
+            self.parley(status, "check h.edn")
+
+
+unittest.main(verbosity=2)
