@@ -1,6 +1,7 @@
 // The controller: runs every point on the fleet, keeps what is finished, and reports.
 #include <cstdlib>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <set>
 
 #include "cli/hosts/figures.hpp"

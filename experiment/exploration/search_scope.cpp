@@ -1,6 +1,7 @@
 #include "experiment/exploration/search_scope.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "net/tcp/signed_types.hpp"
 

@@ -1,6 +1,7 @@
 // Reads the host files of MPI and Slurm, and Ansible's inventories.
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <map>
 #include <set>
 

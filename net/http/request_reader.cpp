@@ -31,6 +31,8 @@ class RequestReader::Parser final : public boost::beast::http::basic_parser<true
     const auto [place, is_new] = request_.fields.emplace(to_lower(name), value);
     if (!is_new) place->second.append(", ").append(value.data(), value.size());
   }
+  // Only later releases of Boost declare it, so it cannot say `override`.
+  void on_trailer_field_impl(boost::beast::http::field, Text, Text, Error&) {}
   std::size_t on_body_impl(Text body, Error&) override {
     request_.body.append(body.data(), body.size());
     return body.size();

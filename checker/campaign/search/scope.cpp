@@ -1,6 +1,7 @@
 #include "checker/campaign/search/scope.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "checker/campaign/moves/moves.hpp"
 #include "protocols/core/print.hpp"
