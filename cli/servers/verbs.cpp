@@ -67,7 +67,6 @@ class ServersVerb {
         fmt::format("{} {} {} {}", settings.to_json().dump(), testbed_.is_virtual, settings.latency.value_or(-1),
                     servers::fault_kinds_of(testbed_.description, testbed_.is_virtual));
     VerbResult result = campaign(campaigns, options, "servers", budget, {given_.description.filename(), programs});
-    add_campaign_scope(testbed_, result);
     return campaigns.finish(labelled(std::move(result)));
   }
 
@@ -196,6 +195,7 @@ class ServersVerb {
     VerbResult result = campaigns.run(route, budget, target);
     if (testbed_.is_virtual) result.facts["digest"] = fmt::format("{:016x}", digest.value);
     if (exit_status(result) == kExitHolds) result.files = std::move(sample);
+    add_campaign_scope(testbed_, result);
     return result;
   }
 

@@ -58,13 +58,15 @@ void Callers::act(Time now) {
   for (std::uint32_t client = 0; client < callers_.size(); ++client) {
     Caller& caller = callers_[client];
     if (caller.due > now) continue;
-    const long open = std::ranges::count_if(caller.open, [now](const auto& call) { return call.second + kLost > now; });
+    const long open =
+        std::ranges::count_if(caller.open, [now](const auto& call) { return call.second.asked + kLost > now; });
     const std::string body = open < kMostOpen ? workload_.ask(client, now) : "";
     caller.due = now + draw_pause() + (body.empty() ? 0 : kPatience);
     limit_pause(caller, now);
     if (body.empty()) continue;
     const std::uint32_t node = client % settings_.nodes;
-    caller.open[caller.awaited = *foreign::integer_of(foreign::member_of(body, "msg_id"))] = now;
+    Outcomes& outcomes = operations_[*foreign::string_of(foreign::member_of(body, "type"))];
+    caller.open[caller.awaited = *foreign::integer_of(foreign::member_of(body, "msg_id"))] = {now, &outcomes};
     cluster_.feed(programs_[node],
                   fmt::format("{{\"src\":\"c{}\",\"dest\":\"n{}\",\"body\":{}}}\n", client + 1, node, body));
     record_({now, Event::Kind::kRequest, node, fmt::format("c{} {}", client + 1, body)});
@@ -72,6 +74,7 @@ void Callers::act(Time now) {
 }
 
 void Callers::receive(std::uint32_t node, std::string_view line, Time now) {
+  constexpr std::string_view kNotSupported = "10";
   constexpr Time kBackoff = time_of(0.2);
   if (line.find_first_not_of(" \t\r") == std::string_view::npos) return;
   const std::string dest = foreign::string_of(foreign::member_of(line, "dest")).value_or("");
@@ -90,10 +93,12 @@ void Callers::receive(std::uint32_t node, std::string_view line, Time now) {
         fmt::format("the client of n{} printed {}, which answers no open request; log to standard error", node,
                     foreign::excerpt(line)));
   Caller& caller = callers_[client];
-  const Time asked = caller.open.extract(id).mapped();
+  const auto [asked, outcomes] = caller.open.extract(id).mapped();
   const bool is_served = workload_.receive(client, body, now);
   if (is_served) served_[node] = std::max(served_[node], asked);
-  if (!is_served) last_errors_[node] = "its last error was " + foreign::excerpt(body);
+  outcomes->served += is_served ? 1U : 0U;
+  outcomes->unsupported += foreign::member_of(body, "code") == kNotSupported ? 1U : 0U;
+  if (!is_served) outcomes->last_error = last_errors_[node] = "its last error was " + foreign::excerpt(body);
   if (id == caller.awaited)
     caller.due = burst_.period > 0 ? due_in_burst(caller, now)
                                    : std::max(asked + draw_pause(), is_served ? now : now + kBackoff);

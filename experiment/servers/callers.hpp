@@ -26,12 +26,17 @@ class Callers {
   // The nodes that have served a request made at or after `time`.
   std::set<std::uint32_t> serving_since(Time time) const;
   const std::string& last_error(std::uint32_t node) const { return last_errors_[node]; }
+  const std::map<std::string, Outcomes>& operations() const { return operations_; }
 
  private:
+  struct Call {
+    Time asked = 0;
+    Outcomes* outcomes = nullptr;
+  };
   struct Caller {
     Time due = kNever;
     std::int64_t awaited = 0;
-    std::map<std::int64_t, Time> open;  // when each was asked, by msg_id
+    std::map<std::int64_t, Call> open;  // by msg_id
     Time planned = 0;                   // when its latest request would have been made without bursts
   };
   struct Burst {
@@ -51,6 +56,7 @@ class Callers {
   ClusterProcess& cluster_;
   std::function<void(Event)> record_;
   std::vector<Caller> callers_;
+  std::map<std::string, Outcomes> operations_;
   std::vector<std::uint32_t> programs_;  // these three by node
   std::vector<Time> served_;
   std::vector<std::string> last_errors_;

@@ -53,6 +53,7 @@ class Runner {
     if (run_.gap.empty() && !run_.was_stopped)
       for (const auto& report : cluster_.exchange(Order::kFinish, 0, *testbed_.stop)) digest_.add(report.text);
     run_.metrics["cpu_seconds"] = cluster_.end();
+    run_.operations = callers_.operations();
     run_.faults = nemesis_.struck();
     run_.metrics["faults"] = static_cast<double>(run_.faults.size());
     run_.metrics["cluster_seconds"] = seconds_of(now_);
@@ -220,22 +221,23 @@ class Runner {
       verdicts = workload_->verdicts(true);
     }
     run_.verdicts = std::move(verdicts);
-    conclude(kStaysUp, now_ >= settled_ ? "" : "a supervised server had just exited when the recovery time ended");
-    if (!is_violated || !awaits_update) conclude("recovery", lack_of_recovery(healed));
+    conclude(kStaysUp, Verdict::kUnknown,
+             now_ >= settled_ ? "" : "a supervised server had just exited when the recovery time ended");
+    // A server that its supervisor is just starting again has not had its time.
+    if (!is_violated || !awaits_update)
+      conclude("recovery", now_ >= settled_ ? Verdict::kViolated : Verdict::kUnknown, lack_of_recovery(healed));
   }
 
-  void conclude(const char* property, const std::string& doubt) {
-    run_.verdicts.push_back({property, doubt.empty() ? Verdict::kHolds : Verdict::kUnknown, 0, doubt});
+  void conclude(const char* property, Verdict if_lacking, const std::string& lack) {
+    run_.verdicts.push_back({property, lack.empty() ? Verdict::kHolds : if_lacking, 0, lack});
   }
 
-  // A node that stays silent may only be slow, or wait for a timeout of TCP that is not modelled. So it is not
-  // convicted.
   std::string lack_of_recovery(Time healed) const {
     if (const std::optional<std::uint32_t> node = idle_node_since(healed))
-      return fmt::format("n{} served nothing for {} s after the faults; {}", *node, settings_.recovery_time,
-                         callers_.last_error(*node));
+      return fmt::format("n{} served nothing for {} s after the faults (--recovery-time); {}", *node,
+                         settings_.recovery_time, callers_.last_error(*node));
     if (workload_->has_updated_after_faults()) return {};
-    return fmt::format("no {} succeeded for {} s after the faults; at n0, {}",
+    return fmt::format("no {} succeeded for {} s after the faults (--recovery-time); at n0, {}",
                        settings_.workload == "lock" ? "acquire" : "update", settings_.recovery_time,
                        callers_.last_error(0));
   }
@@ -319,7 +321,7 @@ class Runner {
       ++run_.metrics["supervised_exits"];
       settled_ = now_ + 4 * kRetryPause;
       restarts_.emplace(now_ + kRetryPause, Program{Role::kServer, program.node, program.words, failures});
-    } else if (nemesis_.struck().empty() && (testbed_.is_virtual || !has_started_)) {
+    } else if (nemesis_.struck().empty() && !has_started_ && !callers_.serving_since(0).contains(program.node)) {
       fail_to_start((program.end->empty() ? "a server must stay in the foreground, but " : "before any fault, ") +
                     account);
     } else {

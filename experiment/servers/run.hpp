@@ -19,6 +19,13 @@ struct Event {
   bool operator==(const Event&) const = default;
 };
 
+// Of one type of request.
+struct Outcomes {
+  std::uint64_t served = 0;
+  std::uint64_t unsupported = 0;  // the client has said so
+  std::string last_error = {};
+};
+
 struct Run {
   Plan plan;
   std::vector<cli::PropertyVerdict> verdicts = {};  // none after a gap
@@ -33,6 +40,7 @@ struct Run {
   std::string digest = {};  // of all events, all traffic with its times, and all files
   std::map<std::string, double> metrics = {};
   std::string exit = {};  // how a server ended, if that violates kStaysUp
+  std::map<std::string, Outcomes> operations = {};
 
   // Null if there is none; with a name, none of that property.
   const cli::PropertyVerdict* violation(std::string_view property = {}) const;

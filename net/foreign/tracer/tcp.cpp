@@ -263,9 +263,10 @@ void Tcp::arrive(Socket& from, Nanos now) {
   links_.ends[from.remote_host].is_stirred = true;
   links_.traffic.add(now + from.number);
   if (segment.kind == Kind::kSyn) answer_syn(from, now);
-  if (segment.kind != Kind::kSyn && !receive(*from.peer, segment, now)) return schedule(from, now + kWindowProbe);
-  from.outgoing.pop_front();
-  schedule(from, now);
+  const bool has_arrived = segment.kind == Kind::kSyn || receive(*from.peer, segment, now);
+  if (has_arrived) from.outgoing.pop_front();
+  schedule(from, has_arrived ? now : now + kWindowProbe);
+  // A part of a segment may have made the room.
   if (was_congested && drain(from, now)) links_.ends[from.host].is_stirred = true;
 }
 

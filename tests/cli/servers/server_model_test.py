@@ -60,6 +60,11 @@ class Model(Case):
         seen = {line for seed in range(8) for line in self.play(0, "virtual", *faults, plan={"seed": seed})}
         self.assertEqual({" ".join(sorted(line.split()[2:])) for line in seen}, {"early", "early late"})
 
+    def test_a_large_transfer_reaches_a_slow_reader(self):
+        self.describe(witness("transfer"))
+        seen = self.play(0, "virtual", fault("pause", wait=15), rate=2)
+        self.assertEqual(seen, {"n0 whole 8192 True", "n0 whole 1000003 True"})
+
     def test_bursts_keep_the_rate(self):
         for burst, is_bunched in ((0, False), (0.5, True)):
             self.play(0, "virtual", fault("reset", wait=10), concurrency=6, plan={"burst": burst})

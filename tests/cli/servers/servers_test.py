@@ -183,6 +183,27 @@ run(Client)"""
             self.describe(witness("grumble"))
             self.play(1, mode, fault("kill"))
 
+    def test_a_crash_under_load_and_a_hang_are_shrunk_findings(self):
+        server, line = self.folder / "server.py", "attack --virtual-time --node-count 1 --nemesis kill --budget 2"
+        correct = server.read_text()
+        for flaw, cause in (
+            ("log.tell() > 100 and os.abort()", "servers_stay_up: was killed by signal 6"),
+            ("whole and __import__('time').sleep(1000)", "recovery: kill"),
+        ):
+            server.write_text(correct.replace("log.write(line)", f"{flaw}; log.write(line)"))
+            found = self.parley(1, line + " --recovery-time 5 --threads 1")
+            self.assertEqual(found["findings"][0]["cause"], cause)
+            self.assertLessEqual(found["metrics"]["shrunk_faults"], 1)
+
+    def test_an_operation_that_never_succeeds_is_no_pass(self):
+        line = "attack --virtual-time --node-count 1 --nemesis pause --budget 1"
+        self.parley(0, line)
+        self.assertIn("cas not supported", self.said)
+        method = "    def cas(self, *_): raise ValueError('no such command')\nrun(Client)"
+        (self.folder / "client.py").write_text(self.read("client.py").replace("run(Client)", method))
+        self.parley(3, line)
+        self.assertRegex(self.said, "no cas succeeded.*no such command")
+
     def test_a_cluster_that_never_works_is_bad_input(self):
         for keys, error in (
             ({"start": "true"}, "must stay in the foreground"),
@@ -213,13 +234,13 @@ class Recovery(Case):
     def test_reads_alone_are_no_recovery(self):
         for workload in ("lin-kv", "set", "lock", "txn-rw-register"):
             self.ail(0, "well", workload=workload)
-            self.ail(3, "read-only", workload=workload)
+            self.ail(1, "read-only", workload=workload)
             self.assertRegex(self.said, "recovery: no (update|acquire) succeeded")
 
     def test_a_node_that_never_serves_excuses_no_other(self):
         self.ail(0, "well well absent", workload="set")
         self.assertIn("n2 did not serve before the faults", self.said)
-        self.ail(3, "well silent absent", workload="set")
+        self.ail(1, "well silent absent", workload="set")
         self.assertIn("n1 served nothing", self.said)
 
     def test_a_node_that_serves_only_in_real_time_is_a_gap(self):
@@ -229,7 +250,7 @@ class Recovery(Case):
         self.assertIn("2 nodes serve in real time but only 1 here", self.said)
 
     def test_a_node_must_serve_after_a_fault_at_boot(self):
-        self.ail(3, "absent well well", fault("power", at_boot=True), workload="set")
+        self.ail(1, "absent well well", fault("power", at_boot=True), workload="set")
         self.assertIn("n0 served nothing", self.said)
 
     def test_nodes_are_asked_whatever_the_load(self):

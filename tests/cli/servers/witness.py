@@ -322,6 +322,27 @@ def grumble():
     crash()
 
 
+def transfer():
+    """Sends more than a connection can queue, in pieces of several sizes, to a reader that sometimes naps."""
+    data = bytes(range(251)) * 100_000
+    listener = socket.create_server((host, 7100))
+
+    def send(size):
+        with listener.accept()[0] as link:
+            for at in range(0, len(data), size):
+                link.sendall(data[at : at + size])
+
+    for size in (8192, 1_000_003):
+        threading.Thread(target=send, args=[size]).start()
+        got = bytearray()
+        with socket.create_connection((host, 7100)) as link:
+            time.sleep(0.2)
+            while part := link.recv(50_000):
+                got += part
+                time.sleep(0.001)
+        say("whole", size, got == data)
+
+
 def uncontrolled():
     say(Path("/proc/sys/kernel/random/uuid").read_text().strip())
 
