@@ -325,6 +325,7 @@ void require_same_command(const CLI::App& verb, const Command& command) {
 
 int run_command(int argc, char** argv) {
   open_streams();
+  refuse_exits_of_handlers();
   CLI::App app{"Parley: model-check, simulate, attack and deploy distributed protocols, and prove their models.",
                "parley"};
   app.set_version_flag("--version", PARLEY_VERSION);

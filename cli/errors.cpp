@@ -1,15 +1,18 @@
 #include "cli/errors.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <fmt/format.h>
 #include <new>
 #include <system_error>
+#include <unistd.h>
 
 #include "cli/campaign/mistakes.hpp"
 #include "experiment/engines/read_traces.hpp"
 #include "experiment/modules/tool.hpp"
 #include "experiment/ranks.hpp"
 #include "experiment/settings.hpp"
+#include "support/contained_step.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"
 
@@ -34,6 +37,12 @@ std::string origin_of(const InputError& error, const Command& command) {
 }
 
 }  // namespace
+
+void refuse_exits_of_handlers() {
+  std::atexit([] {
+    if (is_in_contained_step()) _exit(refuse("a handler has called exit(), so there is no verdict; throw instead"));
+  });
+}
 
 int refuse(const std::string& text) {
   if (is_first_rank()) complain(text);

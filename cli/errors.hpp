@@ -8,6 +8,9 @@
 
 namespace parley::cli {
 
+// From now on, code under test cannot end the program with a status of its own.
+void refuse_exits_of_handlers();
+
 // For errors that all ranks have alike (on_all_ranks): the first rank prints `text`.
 int refuse(const std::string& text);
 

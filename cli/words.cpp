@@ -103,7 +103,7 @@ void interpret_attack_words(const CLI::App& verb, ForeignCommand& foreign, Comma
   if (attacks && verb.count("--servers") > 0) return;
   if (verb.get_option_no_throw("EXPERIMENT") != nullptr && !command.files.empty())
     command.files.front() = example_or_file(command.files.front());
-  const std::vector<std::string> faults = settings_of_nemesis(foreign.nemesis);
+  const std::vector<std::string> faults = settings_of_nemesis(foreign.nemesis, command);
   command.settings.insert(command.settings.begin(), faults.begin(), faults.end());
 }
 

@@ -55,6 +55,20 @@ std::string digest_of_program(std::vector<std::string> words) {
   return digest_of(words);
 }
 
+// The folder may have moved, and examples may have gone. The next finding of such a group is saved again.
+driver::Journal as_found_in(const Command& command, driver::Journal journal) {
+  for (driver::Group& group : journal.groups) {
+    if (!group.files.empty() && exists(command.out / group.files.front())) {
+      if (group.files.front().ends_with(".trace.jsonl"))
+        group.replay = replay_command(command, {command.out / group.files.front()});
+      continue;
+    }
+    group.files.clear();
+    group.is_missing = true;
+  }
+  return journal;
+}
+
 }  // namespace
 
 CommandCampaigns::CommandCampaigns(Command command, const std::atomic<bool>& stop)
@@ -83,7 +97,10 @@ std::filesystem::path CommandCampaigns::path_of(const std::string& journal) cons
 std::optional<driver::Journal> CommandCampaigns::stored_journal(const std::string& name) const {
   if (!command_.resume) return std::nullopt;
   const std::filesystem::path file = path_of(name);
-  std::string text = on_all_ranks([&] { return is_first_ && exists(file) ? faults::read_file(file) + '\n' : ""; });
+  std::string text = on_all_ranks([&] {
+    if (!is_first_ || !exists(file)) return std::string();
+    return journal_text(as_found_in(command_, driver::parse_journal(faults::read_file(file), file)));
+  });
   if (ranks() != nullptr) text = ranks()->gather(text).front();
   return text.empty() ? std::nullopt : std::optional(driver::parse_journal(text, file));
 }
@@ -97,6 +114,11 @@ driver::Journal CommandCampaigns::open_journal(const driver::Budget& budget, Tar
   target.digests["the program"] = digest_of_program(command_.program);
   const std::optional<driver::Journal> stored = stored_journal(target.journal);
   driver::Journal journal = stored.value_or(driver::Journal{});
+  on_all_ranks([&] {
+    if (command_.resume && is_first_ && !stored && journals_.empty() && !journals_in(command_.out).empty())
+      throw InputError(command_.out.string(), "", "cannot resume its campaign, because only one of the two is a sweep");
+    return true;
+  });
   for (const auto& [name, digest] : target.digests)
     if (stored && journal.identity[name] != digest)
       throw InputError(path_of(target.journal).string(), "",

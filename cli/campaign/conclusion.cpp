@@ -64,7 +64,7 @@ std::string cause_lines(const GroupList& groups) {
 }
 
 std::string after_finding(const Command& command, const driver::Group& group) {
-  if (group.files.empty()) return "next: the finding could not be saved; run again with room in --out\n";
+  if (group.files.empty()) return "next: the finding has no files; make room in --out, and run again\n";
   const auto scenario = std::ranges::find(group.files, group.stem + ".scenario");
   std::string text = "next: " + printable(group.replay) + '\n';
   if (command.verb == "attack" && scenario != group.files.end())
@@ -81,7 +81,9 @@ std::string advice(const Command& command, const VerbResult& result, const drive
       return "next: look at an undecided run: " + printable(group->replay) + '\n';
   if (command.verb != "attack") return {};
   const auto is_cut = [](const PropertyVerdict& one) { return one.reason == VerdictReason::kCutShort; };
-  if (std::ranges::any_of(result.verdicts, is_cut)) return "next: the same command with --resume continues\n";
+  if (std::ranges::any_of(result.verdicts, is_cut))
+    return journal.is_complete ? "next: every run ended at a known finding; raise the budget, or fix that first\n"
+                               : "next: the same command with --resume continues\n";
   if (exit_status(result) == kExitUndecided) return "next: the note beside each such property says what it lacks\n";
   if (journal.growth.empty()) return "next: search longer with --resume\n";
   return wrapped(fmt::format("next: {}; {}",
@@ -102,6 +104,7 @@ std::string conclusion_text(const Command& command, const VerbResult& result,
   }
   std::string text = wrapped(verdict_line(result, spent, groups)) + cause_lines(groups);
   for (const std::string& line : scope_lines(result)) text += wrapped(line);
+  if (!result.points.is_null()) text += "limits: each point has its own faults and limits, which its page lists\n";
   return text + advice(command, result, journals.back(), groups);
 }
 

@@ -27,6 +27,13 @@ bool is_unfinished(const std::filesystem::path& journal) {
   return !object.contains("is_complete") || object["is_complete"] != true;
 }
 
+// The folder may be the user's own, with other files of such plain names.
+bool is_page_of_run(const std::filesystem::path& file) {
+  std::string text;
+  if (is_regular_file(file)) std::getline(std::ifstream(file), text, '\0');
+  return text.find(R"(<a href="nodes/">The nodes' logs</a>)") != std::string::npos;
+}
+
 }  // namespace
 
 // A folder that cannot be written has no lock. The first finding then says so.
@@ -47,7 +54,8 @@ Paths journals_in(const std::filesystem::path& folder) {
 
 std::filesystem::path clear_earlier_campaign(const Command& command) {
   Paths files = files_named(command.out,
-                            "@(attack|servers)-*@(counterexample|undecided)?(-+([0-9]))"
+                            "@(attack|servers)-?(onward-|point+([0-9])-)?(unshrunk-+([0-9])-|+([0-9])-*-)"
+                            "@(counterexample|undecided)?(-+([0-9]))"
                             ".@(trace.jsonl|scenario|faults.json|html|log|edn|history.edn)");
   std::error_code ignored;
   std::erase_if(files, [&](const std::filesystem::path& file) {
@@ -55,6 +63,8 @@ std::filesystem::path clear_earlier_campaign(const Command& command) {
     return is_it(command.from) || std::ranges::any_of(command.files, is_it);
   });
   const Paths journals = journals_in(command.out);
+  if (journals.empty() && exists(command.out / "campaign.html", ignored))
+    files.push_back(command.out / "campaign.html");
   const bool is_precious = !files.empty() || std::ranges::any_of(journals, is_unfinished);
   // Journals go first, so that none is left to name files that have gone.
   for (std::filesystem::path journal : journals) {
@@ -63,7 +73,7 @@ std::filesystem::path clear_earlier_campaign(const Command& command) {
   }
   std::ranges::move(files_named(command.out, "servers-run.@(faults.json|html|log|history.edn)"),
                     std::back_inserter(files));
-  if (exists(command.out / "run.html", ignored) && exists(command.out / "nodes", ignored))
+  if (exists(command.out, ignored) && is_page_of_run(command.out / "run.html"))
     files.insert(files.end(), {command.out / "run.html", command.out / "history.edn"});
   if (is_precious) return move_aside(files);
   for (const std::filesystem::path& file : files) remove(file, ignored);

@@ -72,6 +72,13 @@ constexpr std::array kProtocolFaults{
     ProtocolFault{"boot", {}, kOnlyServers},
     ProtocolFault{"none", {}, "the option adds to the experiment's faults; use --set attack/faulty=0, or simulate"}};
 
+bool has_restarts(const Command& command) {
+  if (command.files.empty() || !is_regular_file(command.files.front())) return false;
+  const auto document = nlohmann::json::parse(std::ifstream(command.files.front()), nullptr, false);
+  const auto place = "/attack/crashes"_json_pointer;
+  return document.contains(place) && document[place] != 0;
+}
+
 }  // namespace
 
 std::string advice_on_file(const Command& command, const std::filesystem::path& file) {
@@ -93,7 +100,7 @@ std::filesystem::path example_or_file(const std::filesystem::path& word) {
   return exists(example, error) ? example : word;
 }
 
-std::vector<std::string> settings_of_nemesis(const std::vector<std::string>& faults) {
+std::vector<std::string> settings_of_nemesis(const std::vector<std::string>& faults, const Command& command) {
   std::vector<std::string> settings;
   for (const std::string& name : faults) {
     const auto* const fault = std::ranges::find(kProtocolFaults, name, &ProtocolFault::name);
@@ -107,7 +114,7 @@ std::vector<std::string> settings_of_nemesis(const std::vector<std::string>& fau
           fmt::format("--nemesis {} adds nothing: a campaign holds messages back as long as the experiment "
                       "allows, and with --nemesis loss it drops them",
                       name));
-    } else {
+    } else if (!name.starts_with("kill") || !has_restarts(command)) {
       settings.emplace_back(fault->setting);
     }
   }

@@ -15,7 +15,7 @@ std::string advice_on_file(const Command& command, const std::filesystem::path& 
 std::filesystem::path example_or_file(const std::filesystem::path& word);
 
 // What --nemesis means for a protocol, as arguments of --set. Throws InputError for a fault that it cannot have.
-std::vector<std::string> settings_of_nemesis(const std::vector<std::string>& faults);
+std::vector<std::string> settings_of_nemesis(const std::vector<std::string>& faults, const Command& command);
 
 // Warns if a word that goes to the user's program looks like a fault, or one of `options`, which have no dashes.
 void warn_of_stray_word(const std::string& word, const std::set<std::string>& options);

@@ -195,7 +195,9 @@ int attack_program(Command command, ForeignCommand given, const std::atomic<bool
   const Experiment first = experiment_from(command, given, given.virtual_time);
   CommandCampaigns campaigns(command, stop);
   const foreign::Program program = program_from(campaigns.command(), given);
-  program.remove_logs(foreign::instance_of(first).roster);
+  if (program.path.has_parent_path() && !exists(program.path))  // before a run removes the last one's logs
+    throw EnvironmentError(fmt::format("node {} cannot start: {}: No such file or directory",
+                                       foreign::instance_of(first).roster.node_name(0), program.path.string()));
   VerbOptions options = verb_options(command, first, stop);
   if (!options.runs) options.runs = given.test_count;
   foreign::RealTimeRoute real_time(first, program, given.reruns, stop);

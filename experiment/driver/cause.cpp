@@ -19,6 +19,14 @@ void Cause::add_need(std::string_view text) {
   if (!support::trim(need).empty()) needs.emplace(support::trim(need));
 }
 
+void Cause::add_exit(std::string_view account) {
+  const std::string_view end = account.substr(0, account.find(';'));
+  add_need(end.substr(end.find(' ') + 1));
+  const std::size_t bar = account.rfind("| ");
+  const std::size_t last = bar != std::string_view::npos ? bar : account.find(": ", end.size());
+  if (last != std::string_view::npos) add_need(without_numbers(account.substr(last + 1)));
+}
+
 std::string Cause::line() const {
   return needs.empty() ? property : fmt::format("{}: {}", property, fmt::join(needs, ", "));
 }
@@ -47,6 +55,7 @@ std::vector<Cause> parse_known_findings(std::string_view text, std::string_view 
       return support::trim(part);
     };
     Cause& cause = causes.emplace_back(Cause{std::string(take_until(':'))});
+    while (cause.property == "cause") cause.property = take_until(':');  // pasted with its label
     if (cause.property.empty() || cause.property.find_first_of(",\"{[<") != std::string::npos)
       throw InputError(file, fmt::format("line {}", number),
                        "expected PROPERTY or PROPERTY: NEED, NEED, as a campaign prints the cause of a finding");

@@ -19,6 +19,8 @@ struct Cause {
   }
   // Changes the text so that a line of known findings can hold it.
   void add_need(std::string_view text);
+  // From "n1 exited with status 1; its standard error ends: LINE | LINE": how the node ended, and its last line.
+  void add_exit(std::string_view account);
   // That line: "PROPERTY: NEED, NEED".
   std::string line() const;
 };

@@ -69,12 +69,22 @@ class Driver {
   std::optional<Ending> limit_reached() {
     spend({});
     if (on_any_rank(groups_.has_failed_to_save())) return Ending::kError;
+    if (on_any_rank(groups_.has_doubt())) return Ending::kInterrupt;
     if (on_any_rank(plan_.budget.share_of(journal_.of_budget) >= 1))
       return plan_.budget.nearest_limit(journal_.of_budget);
     if (on_any_rank(plan_.stop != nullptr && *plan_.stop)) return Ending::kInterrupt;
     if (on_any_rank(plan_.max_memory_mib && cli::peak_rss_bytes() >> 20 > *plan_.max_memory_mib))
       return Ending::kMemory;
+    if (on_any_rank(has_overrun())) return Ending::kCpuCap;
     return std::nullopt;
+  }
+
+  // Effort leaves out most of the time that findings take, as when a handler hangs.
+  bool has_overrun() const {
+    constexpr double kMostOverrun = 3;
+    constexpr double kGraceSeconds = 15;
+    return plan_.budget.effort &&
+           cpu_seconds_with_children() - cpu_begun_ > kMostOverrun * *plan_.budget.effort + kGraceSeconds;
   }
 
   Job job_of(std::uint64_t number) const {
@@ -176,6 +186,7 @@ class Driver {
   Groups groups_;
   std::uint64_t first_job_ = journal_.next_job;
   double begun_ = steady_seconds();
+  double cpu_begun_ = cpu_seconds_with_children();
   double counted_until_ = begun_;
   std::optional<Ending> ending_;
   std::map<std::string, std::uint64_t> repeats_;  // by property

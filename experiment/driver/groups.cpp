@@ -10,11 +10,31 @@ Groups::Groups(const Route& route, const Plan& plan, Journal& journal, Recorder&
       journal_(journal),
       recorder_(recorder),
       collects_(plan.keeps_going || !plan.known.empty() || std::ranges::any_of(journal.groups, &Group::is_violation)) {
-  for (Group& group : journal.groups) group.is_known = group.is_violation && is_known(group.cause);
+  for (Group& group : journal.groups) group.is_known = is_known(group);
 }
 
-bool Groups::is_known(const Cause& cause) const {
-  return std::ranges::any_of(plan_.known, [&](const Cause& listed) { return listed.covers(cause); });
+// A run that has not been shrunk may need none of what it has.
+bool Groups::is_known(const Group& group) const {
+  const Cause certain = group.is_shrunk ? group.cause : Cause{group.cause.property};
+  return group.is_violation &&
+         std::ranges::any_of(plan_.known, [&](const Cause& line) { return line.covers(certain); });
+}
+
+// Shrinking takes many runs. But a run with further faults than its group's may have another cause, and in a known
+// group nobody would notice.
+bool Groups::is_familiar(const Cause& cause) const {
+  const Group* group = group_of({cause});
+  if (group == nullptr) return false;
+  if (group->cause.needs.empty() || group->cause.needs == cause.needs) return true;
+  return !group->is_known && shrunk_before_.contains(cause.line());
+}
+
+// A known finding is new if it also violates a property that the list does not name.
+void Groups::name_unlisted_property(const Batch& batch, Cause& cause) const {
+  for (const cli::PropertyVerdict& one : batch.result.verdicts)
+    if (one.verdict == Verdict::kViolated && is_known({cause}) &&
+        std::ranges::count(plan_.known, one.property, &Cause::property) == 0)
+      cause.property = one.property;
 }
 
 Group* Groups::group_of(const Example& example) const {
@@ -36,7 +56,7 @@ std::string Groups::stem_for(const Example& example) const {
 
 Group Groups::new_group(const Example& example, std::string stem) const {
   Group group{example.cause, example.is_violation};
-  group.is_known = example.is_violation && is_known(example.cause);
+  group.is_known = is_known(group);
   if (example.is_violation) group.violated = {example.cause.property};
   group.first_run = group.last_run = journal_.total.runs;
   group.stem = std::move(stem);
@@ -72,6 +92,7 @@ void Groups::save_draft(const Example& example, unsigned owner) {
       collects_ ? fmt::format("{}-unshrunk-{}-counterexample", route_.prefix, journal_.next_job) : stem_for(example);
   Group& draft = journal_.groups.emplace_back(new_group(example, draft_stem_));
   draft.is_shrunk = false;
+  draft.is_known = is_known(draft);
   save(draft, example, owner);
 }
 
@@ -110,6 +131,7 @@ Group& Groups::place(const Example& example, const std::optional<Group>& draft, 
     return *alike.back();
   }
   if (found != nullptr) {
+    is_news |= std::exchange(found->is_missing, false);
     ++found->count;
     found->last_run = fresh.last_run;
     return *found;
@@ -125,17 +147,23 @@ bool Groups::add(const Batch& batch, unsigned owner) {
     return false;
   }
   Example example = *batch.example;
-  if (!route_.is_search && example.is_violation && group_of(example) == nullptr) {
+  if (!route_.is_search && example.is_violation && !is_familiar(example.cause)) {
+    shrunk_before_.insert(example.cause.line());
     save_draft(example, owner);
     example = *from_owner(owner, [&] { return Batch{.example = example.shrink ? example.shrink() : example}; }).example;
   }
+  name_unlisted_property(batch, example.cause);
   const std::optional<Group> draft = take_draft();
   bool is_news = false;
   Group& group = place(example, draft, is_news);
   for (const cli::PropertyVerdict& verdict : batch.result.verdicts)
     if (verdict.verdict == Verdict::kViolated) group.violated.insert(verdict.property);
   if (is_news) save(group, example, owner);
-  if (draft && records() && draft->stem != group.stem && !has_failed_to_save_) {
+  // If its shrinking was interrupted, the run may yet have another cause.
+  const bool is_stopped = plan_.stop != nullptr && *plan_.stop;
+  if (draft && group.is_known && is_stopped) {
+    has_doubt_ = true;
+  } else if (draft && records() && draft->stem != group.stem && !has_failed_to_save_) {
     if (!is_news) recorder_.note(journal_, nullptr);
     recorder_.discard(*draft);
   }

@@ -14,12 +14,16 @@ class Groups {
   // Returns whether it is a finding that is neither known nor a repeat. Only the rank `owner` can present and shrink
   // the example, so this is collective.
   bool add(const Batch& batch, unsigned owner);
-  bool is_familiar(const Cause& cause) const { return group_of({cause}) != nullptr; }
+  // Whether a run with all these faults can join a group without being shrunk.
+  bool is_familiar(const Cause& cause) const;
+  // Whether a finding was taken for a known one before it was fully shrunk.
+  bool has_doubt() const { return has_doubt_; }
   bool has_failed_to_save() const { return has_failed_to_save_; }
 
  private:
   bool records() const { return plan_.ranks == nullptr || plan_.ranks->rank() == 0; }
-  bool is_known(const Cause& cause) const;
+  bool is_known(const Group& group) const;
+  void name_unlisted_property(const Batch& batch, Cause& cause) const;
   Group* group_of(const Example& example) const;
   std::string stem_for(const Example& example) const;
   Group new_group(const Example& example, std::string stem) const;
@@ -35,6 +39,8 @@ class Groups {
   Recorder& recorder_;
   bool collects_;           // there may be several findings, so a name has to wait for the cause
   std::string draft_stem_;  // of the group whose run is being shrunk
+  std::set<std::string> shrunk_before_;
+  bool has_doubt_ = false;
   bool has_failed_to_save_ = false;
 };
 

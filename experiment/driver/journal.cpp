@@ -18,7 +18,7 @@ namespace parley::driver {
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Spent, runs, effort, seconds)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Cause, property, needs)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Group, cause, is_violation, is_shrunk, is_known, violated, count, first_run,
-                                   last_run, stem, lines, files, replay, explanation)
+                                   last_run, stem, lines, files, replay, explanation, is_missing)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Tally, violation, other, violations, undecided, holding_runs)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE(Journal, title, identity, next_job, batches, total, of_budget, is_complete, tallies,
                                    metrics, facts, lines, details, longest_batch, groups, ungrouped, feature_name,

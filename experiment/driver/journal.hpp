@@ -21,6 +21,7 @@ struct Group {
   std::vector<std::string> files = {};
   std::string replay = {};
   nlohmann::json explanation = {};
+  bool is_missing = false;  // its files have gone
 
   bool is_new_finding() const { return is_violation && !is_known; }
 };

@@ -7,6 +7,7 @@
 #include "experiment/explain/value_table.hpp"
 #include "experiment/foreign/protocol.hpp"
 #include "experiment/interrupt.hpp"
+#include "protocols/core/random.hpp"
 
 namespace parley::driver {
 namespace {
@@ -80,6 +81,11 @@ Batch batch_of(cli::VerbResult result) {
   batch.result.details["scope"] = result.details["scope"];
   const world::Trace& trace = result.traces.front().trace;
   Cause cause = cause_of(trace.violation.empty() ? "conformance" : trace.violation, trace);
+  if (trace.failure && result.details.contains("reason")) {  // a node has exited
+    const std::string account = result.details["reason"][0];
+    cause.needs.clear();
+    cause.add_exit(account.substr(account.find(' ') + 1));
+  }
   batch.example = example_of(std::move(cause), true, std::move(result));
   return batch;
 }
@@ -128,7 +134,7 @@ Batch run_search(const cli::Experiment& experiment, cli::VerbOptions verb, const
     job.keep(early_example(property, std::move(trace), false));
   };
   verb.control = &control;
-  verb.seed += job.number;
+  if (job.number > 0) verb.seed = Rng::stream(verb.seed, job.number).below(1'000'000'000);
   verb.runs = job.budget.runs;
   verb.effort = job.budget.effort;
   Batch batch = batch_of(attack(experiment, verb));
@@ -142,7 +148,7 @@ Route search_route(const cli::Experiment& experiment, const cli::VerbOptions& ve
   Route route;
   route.is_search = true;
   route.features = runs_programs(experiment) ? "types of message" : "branches and kinds of message";
-  route.shrinking_effort = runs_programs(experiment) ? 0 : 0.5;
+  route.shrinking_effort = runs_programs(experiment) ? 0 : 0.25;
   const cli::Experiment first = experiment.attacked().front();
   std::vector<std::string> checked;
   for (const PropertyInfo& property : find_protocol(experiment).properties) {

@@ -93,6 +93,7 @@ Run shrink(const Testbed& testbed, Run run) {
 driver::Cause cause_of(const Run& run) {
   driver::Cause cause{run.violation()->property};
   cause.add_need(run.exit);
+  cause.add_need(driver::without_numbers(run.last_words));
   for (const Fault& fault : std::span(run.plan.faults).first(run.faults.size())) cause.add_need(drawn_kind(fault));
   return cause;
 }

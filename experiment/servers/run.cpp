@@ -326,6 +326,7 @@ class Runner {
                     account);
     } else {
       run_.exit = *program.end;
+      if (!program.last_lines.empty()) run_.last_words = program.last_lines.back();
       run_.verdicts.push_back(
           {kStaysUp, Verdict::kViolated, 0,
            fmt::format("{:.3f} s after it started, {}", seconds_of(now_ - program.started), account)});

@@ -40,6 +40,7 @@ struct Run {
   std::string digest = {};  // of all events, all traffic with its times, and all files
   std::map<std::string, double> metrics = {};
   std::string exit = {};  // how a server ended, if that violates kStaysUp
+  std::string last_words = {};
   std::map<std::string, Outcomes> operations = {};
 
   // Null if there is none; with a name, none of that property.

@@ -199,6 +199,7 @@ driver::Batch RealTimeRoute::run(std::uint64_t seed) {
   if (batch.spent.runs == 0) batch.ending = driver::Ending::kInterrupt;
   batch.result.verdicts = verdicts_of(made);
   count_run(made, batch.result.metrics);
+  batch.result.metrics["longest_time_limit"] = instance_.settings.time_limit;
   std::string logs = read_features(made, program_, instance_.roster, batch.features);
   last = std::move(made.record);
   const cli::PropertyVerdict* undecided = driver::first_undecided(batch.result.verdicts);
@@ -215,9 +216,7 @@ driver::Batch RealTimeRoute::run(std::uint64_t seed) {
   if (made.journal.is_full())
     found.lines.push_back(fmt::format("the trace holds only the first {} MiB of the run", Journal::kMaxMib));
   driver::Cause cause{violates ? found.traces.front().trace.violation : undecided->property};
-  // How a node ended, without its name and its last words.
-  const std::string end = made.exit.substr(0, made.exit.find(';'));
-  cause.add_need(end.substr(end.find(' ') + 1));
+  cause.add_exit(made.exit);
   batch.example = example_of(std::move(cause), std::move(found));
   return batch;
 }
@@ -234,7 +233,7 @@ void RealTimeRoute::conclude(cli::VerbResult& result) const {
   }
   scope.off.push_back({"power", "power, which needs --virtual-time"});
   const Settings& settings = instance_.settings;
-  scope.limit("length", true, fmt::format("{} s of requests in each run", settings.time_limit));
+  scope.limit("length", true, fmt::format("up to {} s of requests in a run", result.metrics["longest_time_limit"]));
   scope.limit("rate", true, fmt::format("up to {} requests per second", settings.rate));
   add_scope(scope, result);
   report_idle_faults(instance_, struck, result);

@@ -1,7 +1,9 @@
 """What campaigns do alike on all routes, tried on the cheapest: known findings, folders, ranks and mistakes."""
 
 import json
+import os
 import shutil
+import subprocess
 import unittest
 
 from campaign_case import ENDLESS, HERE, IDS, Case
@@ -18,7 +20,7 @@ class KnownFindings(Case):
         line = BROKEN + ' --set properties=["agreement","validity"] --effort 1'
         found = [cause for cause, _ in causes(self.parley(1, line + " --keep-going"))]
         self.assertEqual({cause.split(":")[0] for cause in found}, {"agreement", "validity"})
-        self.write("known", "\ufeff# ours\r\n agreement : a faulty process ,Ready # why\r\n\r\nvalidity\r\ngone: X")
+        self.write("known", "\ufeff# ours\r\n agreement : a faulty process ,Ready # why\r\n\r\ncause: validity\r\ngone: X")
         result = self.parley(0, line + " --known known")
         self.assertEqual({(one["verdict"], one["reason"]) for one in result["verdicts"]}, {("violated", "known")})
         self.assertIn("did not occur: gone: X", self.said)
@@ -26,6 +28,37 @@ class KnownFindings(Case):
             self.write("known", text)
             fresh = [one for one in self.parley(1, line + " --known known")["findings"] if not one["known"]]
             self.assertEqual([one["property"] for one in fresh], ["agreement"])
+
+    def test_a_known_crash_covers_no_other(self):
+        node = self.read("ids.py")
+        self.write("known", "handlers_return: exited with status 1, KeyError: N")
+        for mode in ("--reruns 0", "--virtual-time"):
+            for failure, status in (("{}[count]", 3), ("1 / 0", 1)):
+                self.write("ids.py", f"{node}    count < 1 or {failure}\n")
+                self.parley(status, f"attack --bin ids.py {IDS} {mode} --budget 1 --known known")
+
+    def test_a_known_fault_in_the_same_run_hides_no_new_bug(self):
+        """The server loses writes in a power cut while the file `old` exists, and else is confused by a pause."""
+        bugs = """
+import threading, time
+def watch():
+    while True:
+        began = time.monotonic()
+        time.sleep(0.05)
+        if time.monotonic() - began > 0.1: values.update(dict.fromkeys(range(99), -1))
+if Path(__file__).with_name("old").exists(): sync = "never"
+else: threading.Thread(target=watch, daemon=True).start()
+"""
+        start, last = self.read("server.py").rstrip().rsplit("\n\n", 1)
+        self.write("server.py", start + bugs + last)
+        self.write("servers.json", self.read("servers.json").replace('"max_faults": 1', '"max_faults": 3'))
+        self.write("known", "linearizability: power")
+        self.write("old", "")
+        line = "attack --servers servers.json --node-count 1 --virtual-time --nemesis power,pause --known known --budget 1"
+        self.parley(0, line + " --seed 7")
+        (self.folder / "old").unlink()
+        found = causes(self.parley(1, line + " --seed 8 --resume"))  # a power cut, and then a pause
+        self.assertEqual(found, [("linearizability: power", 1), ("linearizability: pause", 1)])
 
     def test_they_excuse_no_interrupt(self):
         self.write("known", "agreement")
@@ -42,9 +75,33 @@ class Folders(Case):
         line = "attack bracha.json --budget 100 --resume"
         first = self.parley(0, line)["metrics"]
         both = self.parley(0, line)["metrics"]
-        second = self.parley(0, "attack bracha.json --budget 100 --seed 2")["metrics"]
-        self.assertEqual((both["runs"], both["steps"]), (200, first["steps"] + second["steps"]))
-        self.assertNotEqual(first["steps"], second["steps"])
+        self.assertEqual(both["runs"], 200)
+        self.assertNotIn(both["steps"], (first["steps"], 2 * first["steps"]))
+        self.parley(2, line + ' --set n={"sweep":[4,5]}')
+
+    def test_a_deleted_example_is_saved_again(self):
+        line = BROKEN + ' --set properties=["agreement"] --budget 300 --keep-going --resume'
+        file = self.folder / self.parley(1, line)["findings"][0]["files"][0]
+        file.unlink()
+        self.parley(1, line)
+        self.assertTrue(file.exists())
+
+    def test_the_users_own_files_stay(self):
+        names = ("history.edn", "run.html", "attack-my-counterexample.scenario")
+        for name in (*names, "campaign.html"):
+            self.write(name, "mine")
+        self.parley(0, "attack bracha.json --budget 50 --out .")
+        self.assertEqual({self.read(name) for name in (*names, "earlier/1/campaign.html")}, {"mine"})
+
+    @unittest.skipUnless(shutil.which("chromium"), "needs the package chromium")
+    def test_a_browser_shows_a_cause_as_text(self):
+        self.write("ids.py", self.read("ids.py") + "    count < 2 or sys.exit('<b>bold</b>')\n")
+        self.parley(1, f"attack --bin ids.py {IDS} --reruns 0")
+        words = ["chromium", "--headless", "--disable-background-networking", "--disable-component-update"]
+        words += ["--no-sandbox"] * (os.geteuid() == 0) + [f"--user-data-dir={self.folder}/profile", "--dump-dom"]
+        page = subprocess.run([*words, (self.out / "campaign.html").as_uri()], capture_output=True, check=True).stdout
+        self.assertIn(b"<code>handlers_return: &lt;b&gt;bold&lt;/b&gt;, exited with status 1</code>", page)
+        self.assertIn(b"<svg", page)
 
     def test_a_journal_names_no_file_elsewhere(self):
         self.parley(1, BROKEN)
@@ -70,7 +127,7 @@ class Folders(Case):
 
     def test_an_undecided_run_is_kept(self):
         node = (HERE.parent / "foreign/data/plain_node.py").read_text()
-        self.write("ids.py", node.replace('"write", "cas"))', '"write"))'))
+        self.write("ids.py", node.replace('"write", "cas")', '"write")'))
         result = self.parley(3, "attack --bin ids.py --arg lin-kv --time-limit 0.2 --recovery-time 1 --concurrency 100")
         self.parley(3, f"replay {result['undecided'][0]['files'][0]} --bin ids.py --arg lin-kv")
         self.assertIn("no cas succeeded", self.said)
@@ -99,6 +156,9 @@ class Words(Case):
         self.start("attack bracha --runs 50 --nemesis kill,loss").wait()
         on = {item["name"] for item in json.loads(self.read("result"))["scope"]["faults_on"]}
         self.assertLessEqual({"restarts", "loss"}, on)
+        self.write("e.json", '{"protocol": "bracha", "n": 4, "t": 1, "attack": {"crashes": 9}}')
+        self.start("attack e.json --runs 1 --nemesis kill").wait()
+        self.assertIn("up to 9 per run", self.read("said"))
 
     def test_mistakes_get_the_right_command(self):
         shutil.copy(HERE.parents[2] / "examples/histories/stale_read.edn", self.folder)

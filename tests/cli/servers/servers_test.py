@@ -187,7 +187,7 @@ run(Client)"""
         server, line = self.folder / "server.py", "attack --virtual-time --node-count 1 --nemesis kill --budget 2"
         correct = server.read_text()
         for flaw, cause in (
-            ("log.tell() > 100 and os.abort()", "servers_stay_up: was killed by signal 6"),
+            ("log.tell() > 100 and os.abort()", "servers_stay_up: starting with N keys, was killed by signal 6"),
             ("whole and __import__('time').sleep(1000)", "recovery: kill"),
         ):
             server.write_text(correct.replace("log.write(line)", f"{flaw}; log.write(line)"))
