@@ -12,13 +12,10 @@
 
 #include <nlohmann/json.hpp>
 
+#include "checker/campaign/options.hpp"
 #include "experiment/document.hpp"
 #include "faults/plan.hpp"
 #include "net/sim/options.hpp"
-
-namespace parley::faults::campaign {
-struct Odds;
-}
 
 namespace parley::cli {
 
@@ -62,6 +59,8 @@ struct AttackSection {
   bool timed = false;                // timers keep their durations, and delays stay within network/synchrony
   double drift = 1;                  // with `clock_drift`: clocks run up to 1 + drift times too fast or too slow
   std::shared_ptr<const faults::campaign::Odds> odds = {};
+  faults::BoundsByProperty bounds = {};
+  std::optional<std::uint64_t> clock_offset = {};
 };
 
 struct VerifySection {

@@ -4,6 +4,7 @@
 #include <atomic>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -48,6 +49,8 @@ struct NetworkFaults {
   bool duplication = false;
   bool reordering = true;  // within a link
 };
+
+using BoundsByProperty = std::map<std::string, ProgressBounds, std::less<>>;
 
 struct CampaignOptions {
   std::uint64_t seed = 1;
@@ -117,7 +120,8 @@ struct CampaignOptions {
   std::uint64_t max_bytes = 0;  // of the whole program; a campaign that needs more is cut short. 0: no limit
   std::shared_ptr<const campaign::Odds> odds = {};  // null: the default ones
   bool runs_programs = false;  // the nodes are other programs: their steps all look alike, and ties have one order
-  std::vector<std::uint64_t> parameters = {};  // the integers that the protocol is given; a deadline may lie at one
+  BoundsByProperty bounds = {};                    // in place of the protocol's own
+  std::optional<std::uint64_t> clock_offset = {};  // the most by which clocks differ at the start; none: by the drift
 };
 
 }  // namespace parley::faults

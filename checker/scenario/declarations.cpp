@@ -97,6 +97,8 @@ std::string beyond_the_model(const Step& step, const faults::SwarmSpace& space, 
     return "links do not duplicate; add the line: set attack/duplication=true";
   if (step.action == Action::kClock && (step.time == 0U || step.time > kSlowestClock))
     return "expected a tick of 0.01 to 100";
+  if (step.action == Action::kOrigin && step.numbers.at(0) > faults::campaign::kLongestWait)
+    return "expected at most 2^46 ticks";
   if (step.action == Action::kLatency && step.time < faults::campaign::kTick) return "expected at least one tick";
   if (step.action == Action::kLatency && !space.options.delta)
     return "delays have no bound; add a line such as: set network/synchrony/delta=10";
@@ -157,6 +159,10 @@ faults::campaign::Setup setup_of(const Scenario& scenario, const faults::FaultPl
     if (step.action == Action::kCoin)
       setup.coins.listed.push_back(
           {step.numbers.at(0), step.numbers.at(1), static_cast<std::uint32_t>(step.numbers.at(2))});
+    if (step.action == Action::kOrigin) {
+      setup.origins.resize(space.processes);
+      for (const std::uint32_t id : step.to) setup.origins[id] = step.numbers.at(0);
+    }
     if (step.action != Action::kClock) continue;
     setup.clocks.resize(space.processes, faults::campaign::kTick);
     for (const std::uint32_t id : step.to)

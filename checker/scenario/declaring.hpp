@@ -24,6 +24,11 @@ inline void declare_clocks(const std::vector<double>& clocks, std::vector<Step>&
   }
 }
 
+inline void declare_origins(const std::vector<std::uint64_t>& origins, std::vector<Step>& steps) {
+  for (std::uint32_t id = 0; id < origins.size(); ++id)
+    if (origins[id] != 0) steps.push_back({.action = Action::kOrigin, .to = {id}, .numbers = {origins[id]}});
+}
+
 inline void declare_delays(const std::vector<faults::campaign::Time>& delays, std::uint32_t processes,
                            std::vector<Step>& steps) {
   if (delays.size() == 1) return steps.push_back({.action = Action::kLatency, .time = delays.front()});

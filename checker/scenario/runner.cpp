@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <set>
 
+#include "checker/campaign/monitors/declared_bounds.hpp"
 #include "checker/scenario/declarations.hpp"
 #include "checker/scenario/effects.hpp"
 #include "checker/scenario/json_terms.hpp"
@@ -91,8 +92,11 @@ class ScenarioRun {
 
  private:
   bool is_livelocked() {
-    const PropertySet open{execution.world.monitor.unfulfilled().bits & execution.judged().bits};
-    if (!scenario_.has(Action::kLivelock) || !played_.skipped.empty() || open.empty()) return false;
+    if (!scenario_.has(Action::kLivelock) || !played_.skipped.empty()) return false;
+    const faults::campaign::DeclaredBounds bounds(execution, execution.judged(), execution.model.healthy_delay);
+    const PropertySet in_time = bounds.bounded().without(bounds.shorter_than(execution.world.now));
+    const PropertySet open = (execution.world.monitor.unfulfilled() & execution.judged()).without(in_time);
+    if (open.empty()) return false;
     played_.run.ending.outcome.unfulfilled = open;
     played_.run.ending.liveness = faults::campaign::Liveness::kLivelock;
     return true;

@@ -35,6 +35,7 @@ std::span<const Syntax> syntax_table() {
       {"latency", Syntax::kFrom | Syntax::kTo | Syntax::kTime},
       {"coins", Syntax::kNumbers},
       {"coin", Syntax::kNumbers},
+      {"origin", Syntax::kTo | Syntax::kNumbers},
       {"start", Syntax::kTo},
       {"deliver", kMessages},
       {"duplicate", kMessages},

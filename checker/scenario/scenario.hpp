@@ -32,6 +32,7 @@ enum class Action : std::uint8_t {
   kLatency,
   kCoins,
   kCoin,
+  kOrigin,
   // Steps.
   kStart,
   kDeliver,

@@ -146,6 +146,7 @@ class Draft {
     if (!excused.empty()) steps.push_back({Action::kExcuse, {}, list_of(excused)});
     declare_coins(original_.trace.coins, steps);
     if (detail_ == Detail::kTimes) declare_clocks(given.clocks, steps);
+    declare_origins(given.origins, steps);
     if (run.model.timed && (original_.trace.engine != "attack" || given.has_flexible_timers))
       steps.push_back({Action::kFlexible});
     if (given.is_livelock) steps.push_back({Action::kLivelock});

@@ -21,7 +21,9 @@ struct Properties {
       PropertyInfo{"agreement", PropertyKind::kAlways, "no two correct processes deliver different values"},
       PropertyInfo{"integrity", PropertyKind::kAlways, "from a correct sender, only its value is delivered"},
       PropertyInfo{"delivery", PropertyKind::kSometimes, "some correct process delivers"},
-      PropertyInfo{"validity", PropertyKind::kEventually, "if the sender is correct, every correct process delivers"},
+      // The bound counts from when the network heals. With timeouts, write one such as .within(Ticks{5000}).
+      PropertyInfo{"validity", PropertyKind::kEventually, "if the sender is correct, every correct process delivers"}
+          .within(MessageDelays{10}),
   };
 
   std::optional<Value> sent;   // none if the sender is faulty

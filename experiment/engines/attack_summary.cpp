@@ -184,9 +184,8 @@ faults::CampaignOptions attack_options(const Experiment& experiment, const VerbO
   }
   options.narrow_links = section.narrow_links;
   options.odds = section.odds;
-  for (const auto& place : {"/parameters"_json_pointer, "/attack/parameters"_json_pointer})
-    for (const nlohmann::json& value : experiment.document.value(place, nlohmann::json::object()).flatten())
-      if (value.is_number_integer()) options.parameters.push_back(value.get<std::uint64_t>());
+  options.bounds = section.bounds;
+  options.clock_offset = section.clock_offset;
   options.clock_drift = section.clock_drift;
   options.twins_scenes = section.twins_scenes;
   options.max_seconds = verb.timeout_seconds;

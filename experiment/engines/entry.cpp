@@ -6,6 +6,7 @@
 #include "experiment/engines/explore.hpp"
 #include "experiment/engines/partial_enums.hpp"
 #include "experiment/engines/replay.hpp"
+#include "experiment/engines/scope.hpp"
 #include "experiment/engines/untestable.hpp"
 #include "experiment/modules/field_lists.hpp"
 #include "experiment/modules/signed_statements.hpp"
@@ -83,6 +84,19 @@ VerbResult explore_to_consequence(const Experiment& experiment, const VerbOption
   return second;
 }
 
+// Only campaigns and scenarios have a healthy phase.
+VerbResult with_unchecked_bounds(const Experiment& experiment, VerbResult result) {
+  const auto is_bounded = [&](const PropertyInfo& property) {
+    return is_wanted(experiment, property.name) &&
+           (property.bounds.within || property.bounds.again_within || experiment.attack.bounds.contains(property.name));
+  };
+  if (std::ranges::none_of(loaded_module(experiment.protocol).table->facts.properties, is_bounded)) return result;
+  world::Scope scope;
+  scope.limit("progress_bounds", true, "only attack and test check bounds on progress");
+  add_scope(scope, result);
+  return result;
+}
+
 // The verdicts are about the small instance, whatever the user has pinned.
 VerbResult explore_small_instance(const Experiment& experiment, const VerbOptions& verb) {
   const nlohmann::json given = experiment.parameters().json();
@@ -90,8 +104,9 @@ VerbResult explore_small_instance(const Experiment& experiment, const VerbOption
     if (std::ranges::count(experiment.attack.pin, name) > 0 && given.contains(name) && given[name] != value)
       complain(fmt::format("warning: explore uses {0}={1}, not {2}; set explore/parameters/{0} to change that", name,
                            value.dump(), given[name].dump()));
-  return without_untestable({experiment.explored()}, require_whole_enums(experiment, AdversaryOf::kExplore,
-                                                                         explore_to_consequence(experiment, verb)));
+  VerbResult result = with_unchecked_bounds(experiment, explore_to_consequence(experiment, verb));
+  return without_untestable({experiment.explored()},
+                            require_whole_enums(experiment, AdversaryOf::kExplore, std::move(result)));
 }
 
 }  // namespace
@@ -112,7 +127,7 @@ ProtocolEntry entry_of(const ProtocolModule& described) {
   entry.run_bytes = &run_bytes<Erased>;
   entry.processes = [](const Experiment& experiment) { return process_count(honest_config<Erased>(experiment)); };
   entry.simulate = [](const Experiment& experiment, const VerbOptions& verb) {
-    return without_untestable({experiment}, simulate<Erased>(experiment, verb));
+    return without_untestable({experiment}, with_unchecked_bounds(experiment, simulate<Erased>(experiment, verb)));
   };
   entry.explore = &explore_small_instance;
   entry.walk = &walk<Erased>;

@@ -22,23 +22,34 @@ namespace {
 
 using FaultySet = std::vector<std::uint32_t>;
 
+// Those that the protocol's `fallible` leaves out.
+ProcessSet trusted_servers(const Experiment& experiment) {
+  if (experiment.is_plain || experiment.is_study) return {};
+  const std::vector<ProcessId> fallible = Erased::fallible(honest_config<Erased>(experiment.explored()));
+  ProcessSet trusted = ProcessSet::first(fallible.empty() ? 0 : experiment.n);
+  for (const ProcessId id : fallible) trusted.erase(id);
+  return trusted;
+}
+
 // The sets that the budget allows and that no further server fits into, in lexicographic order.
 std::vector<FaultySet> faulty_sets(const Experiment& experiment) {
   constexpr std::size_t kMostSets = 1000;
   std::vector<std::uint64_t> weights(experiment.n, 1);
   if (const Experiment small = experiment.explored(); small.parameters().has("stake"))
     std::ranges::copy(server_weights(honest_config<Erased>(small)), weights.begin());
+  const ProcessSet trusted = trusted_servers(experiment);
   std::vector<FaultySet> sets;
   FaultySet set;
   // `omitted` is the least weight that was left out, and `rest` that of the servers from `next` on.
   const auto extend = [&](const auto& self, std::uint32_t next, std::uint64_t budget, std::uint64_t omitted,
                           std::uint64_t rest) -> void {
-    for (; next < experiment.n && budget < omitted + rest; omitted = std::min(omitted, weights[next++])) {
+    for (; next < experiment.n && budget < omitted + rest; ++next) {
       rest -= weights[next];
-      if (weights[next] > budget) continue;
+      if (weights[next] > budget || trusted.contains({next})) continue;
       set.push_back(next);
       self(self, next + 1, budget - weights[next], omitted, rest);
       set.pop_back();
+      omitted = std::min(omitted, weights[next]);
     }
     if (budget < omitted) sets.push_back(set);
     if (sets.size() > kMostSets)
@@ -169,6 +180,11 @@ VerbResult search_faulty_sets(const ProtocolEntry& entry, const Experiment& expe
   if (!is_over() && !sets.front().empty() && !is_bounded_result(all))
     add_search_without_liars(entry, experiment, verb, all);
   forget_gaps_with_verdicts(all);
+  if (const ProcessSet trusted = trusted_servers(experiment); !trusted.empty() && *experiment.explore.faulty > 0) {
+    world::Scope scope;
+    scope.limit("fallible", true, fmt::format("{} cannot be faulty", to_text(trusted)));
+    add_scope(scope, all);
+  }
   all.metrics["faulty_sets"] = static_cast<double>(searched);
   return all;
 }

@@ -6,6 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "experiment/readers/bounds_reader.hpp"
+
 namespace parley::cli {
 
 namespace {
@@ -38,6 +40,7 @@ void check_property_names(const Experiment& experiment, std::span<const Property
   for (std::size_t index = 0; index < experiment.properties.size(); ++index)
     check_name(experiment, fmt::format("{}/{}", experiment.properties_path, index), experiment.properties[index],
                known);
+  check_progress_bounds(experiment, properties);
 }
 
 void refuse(const Experiment& experiment, const std::optional<ConfigProblem>& problem) {

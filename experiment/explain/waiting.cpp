@@ -142,12 +142,21 @@ std::optional<std::size_t> tell_wait(const world::Trace& trace, const Rerun& rer
   return step;
 }
 
+// Its trace may end at the deadline, with messages still on their way.
+bool has_declared_bound(const world::Trace& trace, const Rerun& rerun) {
+  const PropertyInfo& property = rerun.facts->properties[rerun.property.value_or(0)];
+  return trace.engine == "attack" &&
+         (trace.owed_from || property.bounds.within ||
+          trace.experiment.contains("/attack/within"_json_pointer / std::string(property.name)));
+}
+
 // Messages to correct processes, sent before step `end`, of which no copy with the same text ever arrives.
 Section undelivered(const world::Trace& trace, const Rerun& rerun, std::size_t end) {
   std::set<std::tuple<std::uint32_t, std::uint32_t, std::string_view>> arrived;
   for (const world::TraceStep& step : trace.steps)
     if (step.kind == world::EventKind::kDeliver) arrived.emplace(step.from, step.process, step.text);
-  Section section{"Messages that never arrive"};
+  Section section{has_declared_bound(trace, rerun) ? "Messages that do not arrive in time"
+                                                   : "Messages that never arrive"};
   std::size_t more = 0;
   for (std::size_t at = end; at-- > 0;) {
     const world::TraceStep& step = trace.steps[at];
@@ -188,7 +197,9 @@ void explain_waiting(const world::Trace& trace, const Rerun& rerun, std::size_t 
   if (waiting.size() > kMaxWaiting)
     section.facts.push_back(
         {std::nullopt, "also waiting: " + process_names({waiting.begin() + kMaxWaiting, waiting.end()})});
-  if (waiting.empty()) section.facts.push_back({std::nullopt, "no single process could be made out"});
+  if (trace.owed_from)
+    section.facts.push_back({std::nullopt, fmt::format("no output shows progress from step {} on", *trace.owed_from)});
+  if (section.facts.empty()) section.facts.push_back({std::nullopt, "no single process could be made out"});
   explanation.sections.push_back(std::move(section));
   const std::size_t settled = !cycle ? size : trace.repeats_from ? cycle->from : cycle->until;
   if (Section lost = undelivered(trace, rerun, settled); !lost.facts.empty())

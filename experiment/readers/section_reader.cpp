@@ -6,8 +6,10 @@
 #include <limits>
 #include <string_view>
 
+#include "checker/campaign/model/fault_model.hpp"
 #include "checker/campaign/model/swarm.hpp"
 #include "experiment/exploration/schedule_settings.hpp"
+#include "experiment/readers/bounds_reader.hpp"
 #include "experiment/readers/odds_reader.hpp"
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/kernel_settings.hpp"
@@ -104,11 +106,15 @@ std::vector<std::string> read_names(const Place& place) {
 }
 
 AttackSection read_attack(const Place& place, std::uint64_t n) {
-  place.only({"faulty", "strategies", "crashes", "loss", "duplication", "max_steps", "scenes", "narrow_links",
-              "clock_drift", "twins_scenes", "parameters", "properties", "pin", "hostile", "faulty_clients", "timing",
-              "odds", "without"});
+  place.only({"faulty", "strategies",   "crashes",        "loss",         "duplication", "max_steps",
+              "scenes", "narrow_links", "clock_drift",    "twins_scenes", "parameters",  "properties",
+              "pin",    "hostile",      "faulty_clients", "timing",       "odds",        "without",
+              "within", "again_within", "clock_offset"});
   AttackSection section;
   section.odds = read_odds(place);
+  section.bounds = read_progress_bounds(place);
+  if (const auto offset = place.find("clock_offset"))
+    section.clock_offset = offset->whole(0, faults::campaign::kLongestWait);
   if (const auto faulty = place.find("faulty")) section.faulty = faulty->whole(0, n);
   if (const auto clients = place.find("faulty_clients")) section.faulty_clients = whole32(*clients, 0);
   if (const auto strategies = place.find("strategies")) {

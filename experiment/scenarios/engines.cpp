@@ -167,6 +167,8 @@ PropertyVerdict judge_scenario(const Staging& staging, bool strict, VerbResult& 
   const scenario::Played& played = staging.played;
   if (played.was_cut) return {};
   if (played.violates() || played.unmet) result.traces.push_back(staging.trace());
+  if (const auto& missed = played.run.ending.missed; missed && !played.run.ending.outcome.unfulfilled.empty())
+    result.lines.push_back(result.file + ": " + describe_miss(*missed, result.traces.front().trace.violation));
   if (played.violates())
     return {"", Verdict::kViolated, 0,
             fmt::format("{} is violated {}", result.traces.front().trace.violation,

@@ -119,6 +119,7 @@ void require_replay(const cli::Experiment& experiment, world::Trace trace) {
   trace.failure.reset();
   trace.loop_from.reset();
   trace.repeats_from.reset();
+  trace.owed_from.reset();
   for (const cli::PropertyVerdict& verdict : cli::find_protocol(experiment).replay(experiment, trace).verdicts)
     if (verdict.property == "replay" ||
         (verdict.property == kHandlersReturn.name && verdict.verdict == Verdict::kViolated))

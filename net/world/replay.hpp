@@ -39,6 +39,7 @@ struct ReplayResult {
   std::optional<Failure> failure = {};                        // of the handler in step number `step`
   PropertySet tested = {};
   std::uint64_t dormant_stops = 0;  // faults/dormant.hpp
+  std::size_t untested_from = 0;    // with Trace::owed_from: the step after the last that tested the violated property
 
   bool agrees() const { return divergence == Divergence::kNone; }
 };
@@ -67,8 +68,10 @@ class Replayer {
     result_.failure = contain([this] { run_steps(); }, progress_);
     result_.broken = world_.monitor().broken() | watch_.broken();
     result_.witnessed = witnessed_in(world_.monitor());
-    result_.tested = world_.tested();
+    result_.tested = result_.tested | world_.tested();
     result_.unfulfilled = unfulfilled_in(world_.monitor());
+    if (trace_.owed_from && result_.untested_from <= *trace_.owed_from && *trace_.owed_from <= result_.step)
+      result_.unfulfilled = result_.unfulfilled | violation();
     if constexpr (requires { world_.monitor().measures(); })
       for (const auto& [name, value] : world_.monitor().measures()) result_.measures.emplace_back(name, value);
     if (result_.failure) return std::move(result_);
@@ -85,10 +88,22 @@ class Replayer {
       if (trace_.loop_from == result_.step) loop_.emplace(world_);
       step(trace_.steps[result_.step]);
       if (result_.agrees()) ++result_.step;
+      if (trace_.owed_from) note_tested();
     }
     if (!trace_.failure || !result_.agrees()) return;
     step(trace_.failure->step);
     diverge(Divergence::kViolation, "the handler " + trace_.failure->what + " when it was recorded, but not now");
+  }
+
+  PropertySet violation() const {
+    const std::optional<std::size_t> index = find_property(facts_of<P>(world_.config()).properties, trace_.violation);
+    return index ? PropertySet::of(*index) : PropertySet{};
+  }
+
+  void note_tested() {
+    const PropertySet tested = world_.take_tested();
+    result_.tested = result_.tested | tested;
+    if (!(tested & violation()).empty()) result_.untested_from = result_.step;
   }
 
   void diverge(Divergence divergence, std::string explanation) {
@@ -142,8 +157,7 @@ class Replayer {
 
   void judge() {
     if (trace_.violation.empty()) return;  // recorded for something else: the verdicts say what is broken
-    const std::optional<std::size_t> wanted = find_property(facts_of<P>(world_.config()).properties, trace_.violation);
-    if (!wanted || !(result_.broken | result_.unfulfilled).contains(*wanted))
+    if (((result_.broken | result_.unfulfilled) & violation()).empty())
       diverge(Divergence::kViolation, "the recorded violation of " + trace_.violation + " does not happen");
   }
 

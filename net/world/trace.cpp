@@ -170,6 +170,7 @@ Trace read_header(const LineReader& reader) {
     trace.has_timers = has_timers->get<bool>();
   }
   if (reader.find("loop_from", false) != nullptr) trace.loop_from = reader.number("loop_from", true, ~std::uint64_t{0});
+  if (reader.find("owed_from", false) != nullptr) trace.owed_from = reader.number("owed_from", true, ~std::uint64_t{0});
   if (reader.find("repeats_from", false) != nullptr)
     trace.repeats_from = reader.number("repeats_from", true, ~std::uint64_t{0});
   if (const json* failure = reader.find("failure", false)) {
@@ -272,6 +273,7 @@ json header_to_json(const Trace& trace) {
   if (!trace.violation.empty()) header["violation"] = trace.violation;
   if (!trace.faulty.empty()) header["faulty"] = trace.faulty;
   if (trace.loop_from) header["loop_from"] = *trace.loop_from;
+  if (trace.owed_from) header["owed_from"] = *trace.owed_from;
   if (trace.repeats_from) header["repeats_from"] = *trace.repeats_from;
   if (trace.has_timers) header["has_timers"] = true;
   if (trace.failure) {

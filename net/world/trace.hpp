@@ -86,6 +86,8 @@ struct Trace {
   std::optional<std::uint64_t> repeats_from = {};  // a stall went on with steps of the kinds from this one on
   ProcessSet stopped = {};  // of an exploration: the servers that stay down, and of which nothing is expected
   CoinSource coins = {};    // not in the file, whose steps have each toss among their choices
+  // The violated property must be tested again and again, and no output does so from this step on.
+  std::optional<std::uint64_t> owed_from = {};
 };
 
 // Makes the trace a counterexample to `property`. Any schedule can refute safety, but a run refutes liveness only if it

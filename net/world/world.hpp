@@ -81,6 +81,7 @@ class World {
   const std::vector<Payload>& sent(ProcessId id) const { return sent_[id.value]; }
   const typename P::Problem& monitor() const { return monitor_; }
   PropertySet tested() const { return tested_; }  // by the outputs so far
+  PropertySet take_tested() { return std::exchange(tested_, {}); }
   const ProcessSet& correct() const { return correct_; }
 
   // Whether the receiver has been down since the payload was sent. A message that arrives then is lost.

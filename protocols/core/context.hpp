@@ -3,7 +3,6 @@
 #pragma once
 
 #include <cstdint>
-#include <ratio>
 #include <span>
 #include <utility>
 #include <variant>
@@ -58,10 +57,7 @@ class Context {
   // One tick for each millisecond, rounded up.
   template <class T = Timer, ChronoDuration D>
   void set_timer(T&& timer, D after) {
-    using Unit = std::ratio_divide<typename D::period, std::milli>;
-    static_assert(std::is_integral_v<typename D::rep>, "Parley: a timeout must count in integers");
-    const std::uint64_t count = after.count() > 0 ? static_cast<std::uint64_t>(after.count()) : 0;
-    set_timer(std::forward<T>(timer), Ticks{(count * Unit::num + Unit::den - 1) / Unit::den});
+    set_timer(std::forward<T>(timer), ticks_of_duration(after));
   }
   template <class T = Timer>
   void cancel_timer(T&& timer) {

@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <initializer_list>
+#include <ratio>
 #include <utility>
 #include <vector>
 
@@ -32,6 +33,15 @@ concept ChronoDuration = requires {
   T::zero().count();
   requires sizeof(T) == sizeof(typename T::rep);
 };
+
+// One tick for each millisecond, rounded up.
+template <ChronoDuration D>
+constexpr Ticks ticks_of_duration(D duration) {
+  using Unit = std::ratio_divide<typename D::period, std::milli>;
+  static_assert(std::is_integral_v<typename D::rep>, "Parley: a timeout must count in integers");
+  const std::uint64_t count = duration.count() > 0 ? static_cast<std::uint64_t>(duration.count()) : 0;
+  return {(count * Unit::num + Unit::den - 1) / Unit::den};
+}
 
 // A set of processes as a bit set: one word inline, further words on the heap only for ids of 64 and above.
 // Invariants: (1) `high_` ends in a word that is not zero, so equal sets have equal representations;

@@ -11,6 +11,7 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string_view>
 #include <utility>
@@ -33,12 +34,44 @@ constexpr std::string_view to_string(PropertyKind kind) {
   return "always";
 }
 
+// So many times the longest delay of a message in the healthy phase.
+struct MessageDelays {
+  std::uint64_t count = 0;
+};
+
+// A length of healthy time (docs/fault-model.md): the sum of both parts.
+struct TimeBound {
+  Ticks ticks;
+  MessageDelays delays;
+
+  // NOLINTBEGIN(google-explicit-constructor): each of these is a length of time
+  constexpr TimeBound(Ticks length, MessageDelays further = {}) : ticks(length), delays(further) {}
+  constexpr TimeBound(MessageDelays length) : delays(length) {}
+  template <ChronoDuration D>
+  constexpr TimeBound(D length, MessageDelays further = {}) : ticks(ticks_of_duration(length)), delays(further) {}
+  // NOLINTEND(google-explicit-constructor)
+};
+
+// Of an `eventually` property.
+struct ProgressBounds {
+  std::optional<TimeBound> within = {};        // it is never unfulfilled for longer
+  std::optional<TimeBound> again_within = {};  // outputs that test it never end, and are never further apart
+};
+
 struct PropertyInfo {
   std::string_view name;
   PropertyKind kind;
   std::string_view formula;  // for people: what it says, in the words of the problem
   // What puts it to the test, to complete "never tested: it needs ...". Until then it is unknown.
   std::string_view needs = "an output of a correct process";
+  ProgressBounds bounds = {};
+
+  constexpr PropertyInfo within(TimeBound bound) const {
+    return {name, kind, formula, needs, {bound, bounds.again_within}};
+  }
+  constexpr PropertyInfo again_within(TimeBound bound) const {
+    return {name, kind, formula, needs, {bounds.within, bound}};
+  }
 };
 
 // PropertyInfo::needs of a property that every run tests, such as "nobody raises an alarm".
@@ -63,6 +96,8 @@ struct PropertySet {
   constexpr bool contains(std::size_t index) const { return ((bits >> index) & 1) != 0; }
   constexpr bool empty() const { return bits == 0; }
   constexpr PropertySet operator|(PropertySet other) const { return PropertySet{bits | other.bits}; }
+  constexpr PropertySet operator&(PropertySet other) const { return PropertySet{bits & other.bits}; }
+  constexpr PropertySet without(PropertySet other) const { return PropertySet{bits & ~other.bits}; }
   friend constexpr bool operator==(PropertySet, PropertySet) = default;
 };
 

@@ -33,8 +33,21 @@ TEST_F(Edges, AClientThatIsOnlySlowDoesNotStarve) {
   expect(0, "test slow.scenario --set parameters/clients=2 --set parameters/operations=9000000", "at_once");
 }
 
+TEST_F(Edges, EachOperationGetsTheDeclaredBound) {
+  const std::string test = "test e.scenario --set parameters/clients=2 --set attack/within/answers=";
+  expect(0, test + "2", "at_once");
+  expect(1, test + "1", "at_once");
+  expect(0, test + "502 --set parameters/count=496", "after_counting");
+  expect(1, test + "501 --set parameters/count=496", "after_counting", {"declared bound of 501 ticks"});
+}
+
+TEST_F(Edges, TheExplorerCorruptsOnlyFallibleProcesses) {
+  expect(0, "explore e.json --set n=3 --set t=1 --set explore/faulty=2", "idle",
+         {"Byzantine .2.:", "p0, p1. cannot be faulty"});
+}
+
 TEST_F(Edges, AnUndecidedPropertyHidesNoOther) {
-  const std::string attack = "attack e.json --budget 1 --set parameters/count=";
+  const std::string attack = "attack e.json --budget 1 --set attack/within/answers=1000000000 --set parameters/count=";
   expect(3, attack + "50000", "second_debt", {"answers +unknown", "payment +unknown"});
   expect(3, attack + "0", "second_debt", {"answers +unknown", "payment +holds"});
 }

@@ -16,25 +16,15 @@ class Horizons : public ScriptFixture {
   }
 };
 
-TEST_F(Horizons, NumberedHeartbeatsHideNoDeadline) {
-  for (const std::string horizon : {"by_clock", "by_count", "by_countdown"})
-    expect(3, "attack e.json --budget 1 --set attack/timing=timed --set parameters/far=1000000000", horizon, "finishes",
-           "towards a deadline");
-  expect(1, "attack e.json --budget 1", "never", "finishes");
-}
-
-TEST_F(Horizons, ADeadlineMayBeTestedForEquality) {
+TEST_F(Horizons, ADistantDeadlineIsDeclared) {
   const std::string attack = "attack e.json --budget 1 --set attack/timing=timed --set parameters/far=";
-  for (const std::string horizon : {"at_count", "at_stored_end", "at_number", "at_elapsed", "at_clock"})
-    expect(3, attack + "1234567890", horizon, "finishes", "towards a deadline");
-  expect(3, attack + "0", "at_literal", "finishes", "towards a deadline");
-  expect(1, attack + "86400005", "at_elapsed", "finishes");  // it steps over that value
-  expect(1, attack + "86400000", "never_but_hears", "finishes");
-}
-
-TEST_F(Horizons, ATimerMayCarryTheCount) {
-  folder_.write("e.json", R"({"protocol": "counting_timer", "n": 2, "t": 0, "attack": {"pin": ["all"]}})");
-  expect_output(3, "parley attack e.json --budget 1 --source $SOURCE/tests/cli/counting_timer", "towards a deadline");
+  for (const std::string horizon : {"by_clock", "at_count"}) {
+    expect(0, attack + "20000", horizon, "finishes");
+    expect(1, attack + "1000000000", horizon, "finishes", "attack/within/finishes");
+    expect(3, attack + "1000000000 --set attack/within/finishes=10000000000", horizon, "finishes", "had not run out");
+  }
+  expect(0, attack + "500000 --set attack/within/finishes=5000000 --set attack/max_steps=2000", "at_count", "finishes");
+  expect(1, attack + "0", "never", "finishes");
 }
 
 TEST_F(Horizons, ALiarPutsOffTimeoutsForAsLongAsTheProtocolLetsIt) {
@@ -44,8 +34,12 @@ TEST_F(Horizons, ALiarPutsOffTimeoutsForAsLongAsTheProtocolLetsIt) {
   expect(1, attack + "1", "by_higher_views", "finishes", "a livelock");
   expect(1, "test out/attack-counterexample.scenario", "by_higher_views", "finishes");
   expect(0, attack + "5", "so_many_times", "finishes");
-  expect(3, attack + "100000", "so_many_times", "finishes", "towards a deadline");
-  expect(3, attack + "100000", "until_number", "finishes", "towards a deadline");
+  expect(0, attack + "5 --set attack/within/finishes=600", "so_many_times", "finishes");
+  expect(1, attack + "50 --set attack/within/finishes=2000", "so_many_times", "finishes", "its declared bound");
+  expect(1, "test out/attack-counterexample.scenario", "so_many_times", "finishes");
+  expect(0, "test out/attack-counterexample.scenario --set attack/within/finishes=5100", "so_many_times", "finishes");
+  expect(1, attack + "100000", "so_many_times", "finishes", "attack/within/finishes");
+  expect(3, attack + "100000 --set attack/within/finishes=10000100", "so_many_times", "finishes", "had not run out");
 }
 
 TEST_F(Horizons, FaultsLeaveTimeForExponentialBackOff) {

@@ -45,6 +45,7 @@ void Execution::adopt(const std::shared_ptr<const Setup>& setup) {
   watch_.reset();
   broken_ = {};
   controls = {};
+  tested_lately.reset();
   stepping_ = {~std::uint32_t{0}};
   if (setup == setup_) return;
   setup_ = setup;
@@ -63,6 +64,7 @@ void Execution::reset(Setup setup) {
   world.setup = setup_;
   world.locals = parley::world::all_unstarted<Faulty>(config_);
   world.activity.resize(processes);
+  for (std::size_t id = 0; id < setup_->origins.size(); ++id) world.activity[id].lead = setup_->origins[id];
   world.monitor = Faulty::problem(config_, correct_);
   world.clients.reset(config_.plan, space_.processes);
   world.links.resize(model.fifo ? processes * processes : 0);
@@ -219,6 +221,7 @@ void Execution::output(ProcessId self, const Erased::Output& value) {
   const auto is_behind = [&](const Activity& any) { return any.reached[kind] < number; };
   if (self.value < config_.n && std::ranges::all_of(world.activity, is_behind)) world.pioneer = self;
   if (is_behind(world.activity[self.value])) world.activity[self.value].reached[kind] = number;
+  if (tested_lately) tested_lately = *tested_lately | world.monitor.tested_by(self, value);
   observe_output(world.monitor, self, value, coverage().tested);
   world.clients.observe<ErasedProblem>(self, value);
 }

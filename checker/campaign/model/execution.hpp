@@ -65,6 +65,7 @@ struct Baseline {
   std::uint64_t epochs = 0;
   std::uint64_t steps = 0;   // of the whole run
   PropertySet settled = {};  // fulfilled throughout its second half
+  PropertySet beside_operations = {};  // fulfilled at some time while a client waited
 };
 
 // What a process would do with a message.
@@ -86,7 +87,6 @@ class Execution {
   void reset(Setup setup);
   void restore(const Snapshot& saved);
   void observe(const Observers& observers);
-  void skew_draws(Choices::Skew skew) { skew_ = skew; }
 
   void start(ProcessId self);
   // Everybody who is down and not gone for good, in drawn order.
@@ -150,6 +150,7 @@ class Execution {
   Rng rng{0};
   Controls controls;
   std::optional<Baseline> baseline;  // measured when it is first needed
+  std::optional<PropertySet> tested_lately;  // given: outputs add the properties that they test
 
  private:
   void adopt(const std::shared_ptr<const Setup>& setup);
@@ -186,7 +187,6 @@ class Execution {
   Choices repeated_{lie_rng_};
   Choices taped_;
   Choices* choices_ = &drawn_;
-  Choices::Skew skew_ = nullptr;
   std::uint64_t jitter_ = 0;
   double rest_ = 0;                        // of the timer that is firing
   mutable std::uint32_t clock_reads_ = 0;  // in this step

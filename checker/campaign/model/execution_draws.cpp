@@ -25,7 +25,7 @@ Choices& Execution::prepare_choices() {
     choices_ = &repeated_;
   } else {
     choices_ = &drawn_;
-    drawn_.set_skew(world.steps == world.extreme_step && config_.liars.empty() ? at_an_end : skew_);
+    drawn_.set_skew(world.steps == world.extreme_step && config_.liars.empty() ? at_an_end : nullptr);
   }
   choices_->set_coins(&coins_);
   tosses_ = coins_.tosses;

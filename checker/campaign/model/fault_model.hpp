@@ -35,6 +35,7 @@ struct FaultModel {
   Time healthy_delay = kTick;       // the longest of a healthy phase
   bool orders_ties = false;         // what is due at one instant happens in the order of its making
   double drift = 0;
+  std::uint64_t clock_offset = 0;  // the greatest reading of a clock at the start
 };
 
 inline FaultModel fault_model_of(const SwarmSpace& space) {
@@ -53,6 +54,9 @@ inline FaultModel fault_model_of(const SwarmSpace& space) {
   if (options.delta && !model.orders_ties)
     model.healthy_delay = std::clamp<std::uint64_t>(*options.delta, 1, kLongestWait) * kTick;
   model.drift = options.clock_drift ? options.drift : 0;
+  // Clocks that drift have done so before the run, too. Other programs take the time of day from theirs.
+  constexpr std::uint64_t kOffsetByDrift = 1'000'000'000;
+  model.clock_offset = options.clock_offset.value_or(model.drift > 0 && !options.runs_programs ? kOffsetByDrift : 0);
   model.loses = options.network.loss;
   model.holds = options.network.withholding || model.loses;
   model.duplicates = options.network.duplication;

@@ -32,6 +32,7 @@ struct Setup {
   CoinSource coins = {};
   bool times_crashes = true;         // the plan says when its crashes happen; else the moves do
   bool has_flexible_timers = false;  // each is due at the end of its window, and may fire from its beginning
+  std::vector<std::uint64_t> origins = {};  // by process, what its clock reads at the start; empty: 0
 };
 
 struct Payload {

@@ -1,19 +1,16 @@
 #include "checker/campaign/monitors/healing.hpp"
 
+#include "checker/campaign/monitors/declared_bounds.hpp"
+#include "checker/campaign/monitors/derived_bound.hpp"
 #include "checker/campaign/monitors/epochs.hpp"
 #include "checker/campaign/monitors/healthy_network.hpp"
+#include "checker/campaign/monitors/recurrence.hpp"
 #include "checker/campaign/monitors/side_run.hpp"
 #include "checker/campaign/monitors/standstill.hpp"
 
 namespace parley::faults::campaign {
 namespace {
 
-// Counts of epochs grow with what a run without faults needs. Steps count in units of FaultModel::healthy_steps.
-constexpr std::uint64_t kManyEpochs = 1024;
-constexpr std::uint64_t kFewEpochs = 16;
-constexpr std::uint64_t kLeastEpochs = 8;
-constexpr std::uint64_t kBaselineMargin = 4;
-constexpr std::uint64_t kManyUnits = 100;
 constexpr std::uint64_t kMostUnits = 400;
 constexpr std::uint64_t kMostHealthySteps = 1U << 30;  // steps are counted in 32 bits
 constexpr std::uint64_t kLeastPeriod = 32;             // rounds between two skips of idle time
@@ -51,6 +48,7 @@ class HealthyPhase {
     world_.clients.heal(world_.now / kTick);
     // A client behind a slow link is overtaken just like one that waits for a timeout.
     for (const Time delay : healing.delays) world_.clients.note_timer({Ticks{delay / kTick}, Ticks{delay / kTick}});
+    if (!declared_.recurring().empty()) run.tested_lately.emplace();
   }
 
   Ending run() {
@@ -68,14 +66,18 @@ class HealthyPhase {
     ending_.outcome.witnessed = world_.monitor.witnessed();
     if (!ending_.outcome.broken.empty()) ending_.outcome.unfulfilled = {};
     doubt_shortened_timers(run_, ending_, epochs_in_time_ >= kFewEpochs);
-    if (RunLog* log = run_.log(); log != nullptr && !ending_.is_quiet)
-      log->recording.surplus = log->items.size() - std::min(shown, standstill.kept(log->items.size(), stalled_));
+    ending_.refuted_stalls = derived_.extensions();
+    if (RunLog* log = run_.log(); log != nullptr && !ending_.is_quiet) {
+      shown = std::max(least_shown_, std::min(shown, standstill.kept(log->items.size(), stalled_)));
+      log->recording.surplus = log->items.size() - std::min(shown, log->items.size());
+    }
     return ending_;
   }
 
   Baseline as_baseline() const {
     Baseline baseline = longest_;
     baseline.steps = steps();
+    baseline.beside_operations = beside_operations_;
     for (std::size_t index = 0; index < last_open_.size(); ++index)
       if (2 * last_open_[index] <= steps()) baseline.settled.insert(index);
     return baseline;
@@ -83,37 +85,56 @@ class HealthyPhase {
 
  private:
   std::uint64_t steps() const { return world_.steps - first_step_; }
-  PropertySet judged_open() const { return {open_.bits & owed_.bits}; }
+  PropertySet judged_open() const { return (open_ & owed_) | awaited_; }
   bool can_copy() const { return run_.space().options.copies_worlds; }
 
   // Returns whether a new stall begins.
   bool play_round() {
     const bool was_stalled = !stalled_.empty();
-    network_.play_round(stalled_, recurrence_ ? &*recurrence_ : nullptr);
+    PropertySet unrelieved = stalled_ | (open_ & declared_.bounded());
+    network_.play_round(unrelieved);
     const bool is_answered = world_.clients.end_round(steps(), world_.now / kTick);
     const PropertySet before = std::exchange(open_, world_.monitor.unfulfilled());
     for (std::uint32_t opened = open_.bits & ~before.bits; opened != 0; opened &= opened - 1)
       opened_at_[static_cast<std::size_t>(std::countr_zero(opened))] = steps();
-    if (is_answered) stalled_.bits &= beside_workload_.bits;
+    if (!declared_.empty()) watch_declared_bounds(unrelieved);
+    stalled_ = stalled_ & (unrelieved | awaited_);
+    if (is_answered) stalled_ = stalled_ & (beside_workload_ | awaited_);
+    if (healing_.is_baseline && world_.clients.is_anybody_waiting()) beside_operations_.bits |= ~open_.bits;
     for (std::size_t index = 0; healing_.is_baseline && index < last_open_.size(); ++index)
       if (open_.contains(index)) last_open_[index] = steps();
     const bool has_new_epoch = stall_.end_round(run_);
     if (!world_.has_fired_shortened) epochs_in_time_ = stall_.epochs();
-    if (stall_.epochs() <= 2) has_room_in_time_ = world_.now < kLastTime / kManyEpochs;
     if (was_stalled)
       longest_ = {true, std::max(longest_.rounds, stall_.rounds()), std::max(longest_.epochs, stall_.epochs())};
     if (!stalled_.empty() && has_new_epoch) watch_recurrence();
     // While nothing is owed, other progress keeps the run going, for the sake of safety.
     const bool is_active = is_answered || (before != open_ && steps() < unit_);
     if (!stalled_.empty() || (!was_stalled && judged_open().empty() && !is_active)) return false;
+    stalls_ += was_stalled && !is_answered ? 1U : 0U;
+    begin_stall();
+    return true;
+  }
+
+  void begin_stall() {
     stalled_ = judged_open();
     stall_ = Epochs(world_);
+    stalled_at_ = world_.now;
     epochs_in_time_ = 0;
-    stalls_ += was_stalled && !is_answered ? 1U : 0U;
     own_steps_before_ = network_.own_steps();
     recurrence_.reset();
-    is_refuted_ = false;
-    return true;
+    derived_.begin_wait();
+  }
+
+  // `unrelieved` were unfulfilled throughout the round.
+  void watch_declared_bounds(PropertySet unrelieved) {
+    constexpr std::size_t kShownEvents = 100;  // of a wait
+    const PropertySet opened = (open_ & declared_.bounded()).without(unrelieved);
+    const PropertySet tested = run_.tested_lately ? std::exchange(*run_.tested_lately, {}) : PropertySet{};
+    declared_.note(world_.now, opened, tested);
+    awaited_ = awaited_.without(tested);
+    if (run_.log() != nullptr && !(opened | (tested & declared_.recurring())).empty())
+      least_shown_ = run_.log()->items.size() + kShownEvents;
   }
 
   // Most stalls end soon, and are not worth the hashing. The state of another program cannot be seen.
@@ -123,26 +144,76 @@ class HealthyPhase {
       recurrence_.emplace(run_, long_enough_);
   }
 
+  // Properties that are past their bounds.
+  struct Overdue {
+    std::optional<MissedBound> declared;
+    PropertySet derived;
+    PropertySet of_a_client;
+  };
+
   bool goes_on() {
-    ending_.is_quiet = world_.in_flight.empty() && (world_.timers.empty() || open_.empty());
-    const bool is_long = stall_.steps(world_) >= unit_ || stall_.epochs() >= kFewEpochs;
-    Liveness liveness = classify(progress(), patience(is_long && !stalled_.empty()));
-    if (liveness == Liveness::kSatisfied) return lingers();
-    if (liveness != Liveness::kDeadlock && is_long && !healing_.is_hasty && progresses_without_idle_time(liveness))
-      return false;
-    if ((liveness == Liveness::kStall && is_short_of_time()) || (is_undecided(liveness) && world_.now >= kLastTime))
-      liveness = Liveness::kBeyondTime;
-    if (liveness == Liveness::kStall) liveness = confirm_stall();
-    if (liveness == Liveness::kStarved && !is_starvation_confirmed()) return goes_on();
-    if (liveness == Liveness::kKeepRunning) return !is_out_of_budget() && !keeps_progressing();
+    if (network_.is_quiet()) stalled_ = judged_open() | declared_.recurring();
+    ending_.is_quiet = world_.in_flight.empty() && (world_.timers.empty() || (open_ | declared_.recurring()).empty());
+    const bool is_cyclic = recurrence_ && recurrence_->cycle() != 0 && !ending_.has_skipped_time;
+    const bool is_proved = is_cyclic || network_.is_quiet();
+    if (!is_proved && progresses_without_idle_time()) return false;
+    const Overdue overdue = is_proved ? Overdue{} : find_overdue();
+    const Liveness liveness = classify({.is_open = !stalled_.empty(),
+                                        .is_quiet = network_.is_quiet(),
+                                        .is_cyclic = is_cyclic,
+                                        .is_past_declared_bound = overdue.declared.has_value(),
+                                        .is_past_derived_bound = !overdue.derived.empty(),
+                                        .client_starves = !overdue.of_a_client.empty(),
+                                        .is_out_of_time = world_.now >= kLastTime,
+                                        .is_out_of_steps = is_out_of_budget(),
+                                        .has_declared_bound = undeclared().empty(),
+                                        .is_backing_off = is_backing_off()});
+    if (liveness == Liveness::kSatisfied) return (!has_awaited_ && lingers()) || awaits_recurring();
+    if (liveness == Liveness::kKeepRunning) return !keeps_progressing() || awaits_recurring();
+    conclude(liveness, overdue);
+    return false;
+  }
+
+  PropertySet undeclared() const { return (stalled_ & open_).without(declared_.bounded()); }
+  bool is_backing_off() const { return recurrence_ && recurrence_->is_backing_off(); }
+
+  Overdue find_overdue() {
+    Overdue overdue;
+    if (!declared_.empty()) overdue.declared = declared_.missed_before(network_.next_instant(), open_, run_);
+    if (overdue.declared) return overdue;
+    overdue.of_a_client = derived_.missed_by_a_client(undeclared());
+    if (!overdue.of_a_client.empty()) return overdue;
+    overdue.derived = derived_.missed(
+        healing_.is_hasty ? stalled_ : undeclared(),
+        {stall_.epochs(), stall_.steps(world_), network_.own_steps() - own_steps_before_, is_backing_off()});
+    return overdue;
+  }
+
+  void conclude(Liveness liveness, const Overdue& overdue) {
     ending_.liveness = liveness;
-    if (liveness == Liveness::kDeadlock) stalled_ = judged_open();
-    if (is_undecided(liveness)) stalled_ = stalled_ | long_unfulfilled();
+    ending_.missed = overdue.declared;
+    if (overdue.declared) stalled_ = PropertySet::of(overdue.declared->property);
+    if (liveness == Liveness::kStall || liveness == Liveness::kStarved) {
+      stalled_ = overdue.derived | overdue.of_a_client;
+      const std::uint64_t since = liveness == Liveness::kStall ? stalled_at_ / kTick : world_.clients.waiting_since();
+      ending_.missed = {MissedBound::Kind::kDerived, world_.now / kTick - since};
+    }
+    if (is_undecided(liveness)) stalled_ = stalled_ | long_unfulfilled() | declared_.recurring();
     (is_violation(liveness) ? ending_.outcome.unfulfilled : ending_.undecided) = stalled_;
     if (liveness == Liveness::kCycle && recurrence_) ending_.cycle_steps = recurrence_->cycle();
-    if (liveness == Liveness::kCycle || liveness == Liveness::kStall)
+    if (liveness == Liveness::kCycle || liveness == Liveness::kStall || liveness == Liveness::kOverdue)
       ending_.stalled_epochs = std::max<std::uint64_t>(1, stall_.epochs());
-    return false;
+  }
+
+  // What must happen again and again is watched for a unit of steps, and must then happen once more. So no run ends
+  // in a halt that is younger than its bound.
+  bool awaits_recurring() {
+    if (declared_.recurring().empty() || has_awaited_) return !awaited_.empty();
+    if (steps() < unit_ && !is_out_of_budget()) return true;
+    has_awaited_ = true;
+    awaited_ = declared_.recurring();
+    begin_stall();
+    return true;
   }
 
   // Includes those that came due during the stall of others, and so never had a stall of their own.
@@ -155,32 +226,6 @@ class HealthyPhase {
 
   bool is_out_of_budget() const {
     return steps() >= std::min(kMostUnits * unit_, kMostHealthySteps) || world_.now >= kLastTime;
-  }
-
-  // Timeouts that grow until time runs out show a stall. Those that were that long from the start do not.
-  bool is_short_of_time() const {
-    return !healing_.is_hasty && world_.now >= kLastTime && stall_.epochs() < kManyEpochs && !has_room_in_time_;
-  }
-
-  ProgressSoFar progress() const {
-    const bool is_watched = recurrence_ && !healing_.is_hasty;
-    return {.is_open = !stalled_.empty(),
-            .is_quiet = network_.is_quiet(),
-            .is_cyclic = recurrence_ && recurrence_->cycle() != 0 && !ending_.has_skipped_time,
-            .client_starves = world_.clients.standing(unit_) == ClientProgress::Standing::kOneStarves,
-            .epochs = stall_.epochs(),
-            .steps = healing_.is_hasty ? stall_.steps(world_) : network_.own_steps() - own_steps_before_,
-            .is_counting = is_watched && recurrence_->is_counting(),
-            .is_backing_off = is_watched && recurrence_->is_backing_off(),
-            .is_out_of_budget = is_out_of_budget()};
-  }
-
-  // When time has run out, no more steps can be asked for.
-  Patience patience(bool needs_baseline) {
-    if (healing_.is_hasty) return {kFewEpochs, 0, unit_};
-    const std::uint64_t margin = needs_baseline ? kBaselineMargin * baseline_of(run_).epochs : 0;
-    return {kManyEpochs + margin, kLeastEpochs + run_.space().n + margin,
-            world_.now >= kLastTime ? 0 : kManyUnits * unit_};
   }
 
   // Nothing is owed, but a later step may still violate safety.
@@ -206,15 +251,20 @@ class HealthyPhase {
     const bool recurs =
         stalls_ >= kFewEpochs && stall_.steps(world_) == 0 && steps() >= std::max(unit_, healing_.linger);
     if (!is_served()) return recurs && !world_.clients.is_advancing(unit_);
-    beside_workload_ = baseline_of(run_).settled;
+    const Baseline& baseline = baseline_of(run_);
+    beside_workload_ =
+        baseline.settled.without(declared_.bounded()) | (baseline.beside_operations & declared_.bounded());
     return ending_.leaves_workload = (judged_open().bits & beside_workload_.bits) == 0;
   }
 
   // Frequent timers can use up any number of steps before a long timeout ends. A run that skips the time in between can
   // show progress, but only the real one can show a stall. Another program cannot be copied, so it first gets all the
-  // patience that a stall needs.
-  bool progresses_without_idle_time(Liveness liveness) {
-    if (liveness == Liveness::kCycle || liveness == Liveness::kStarved || is_refuted_) return false;
+  // steps that a stall needs. A declared bound is about true time.
+  bool progresses_without_idle_time() {
+    const bool is_long = stall_.steps(world_) >= unit_ || stall_.epochs() >= kFewEpochs;
+    if (stalled_.empty() || !is_long || healing_.is_hasty || derived_.is_extended()) return false;
+    if (!((open_ & declared_.bounded()) | declared_.recurring()).empty() || world_.clients.starving(unit_))
+      return false;
     const bool has_waited = stall_.steps(world_) >= kManyUnits * unit_;
     if (healing_.skips_idle_time || (!can_copy() && has_waited)) {
       const std::uint64_t period = kLeastPeriod + 2 * (run_.space().processes + baseline_of(run_).rounds);
@@ -238,33 +288,6 @@ class HealthyPhase {
     return ending_.has_skipped_time = progresses;
   }
 
-  // A refuted stall goes on until its progress comes.
-  Liveness confirm_stall() {
-    Counters counters;
-    is_refuted_ = is_refuted_ || (has_doubts() && !narrow_stall_to(still_stalled(run_, healing_, stalled_, counters)));
-    if (is_refuted_) return Liveness::kKeepRunning;
-    if (has_doubts() && !narrow_stall_to(stalled_past_deadlines(run_, healing_, stalled_, counters)))
-      return Liveness::kCounting;
-    return has_doubts() && progresses_with_luck(run_, healing_, stalled_) ? Liveness::kUnlucky : Liveness::kStall;
-  }
-
-  bool is_starvation_confirmed() {
-    const std::optional<ProcessId> client = world_.clients.starving(unit_);
-    if (!client || !has_doubts() || narrow_stall_to(still_starved(run_, healing_, stalled_, *client))) return true;
-    world_.clients.excuse(*client);
-    return false;
-  }
-
-  bool has_doubts() const { return can_copy() && ending_.refuted_stalls < healing_.doubted_stalls; }
-
-  // Returns whether a longer run has confirmed any property.
-  bool narrow_stall_to(PropertySet left) {
-    ending_.refuted_stalls += left != stalled_ ? 1U : 0U;
-    if (left.empty() || (run_.cutoff() != nullptr && run_.cutoff()->has_passed())) return false;
-    stalled_ = left;
-    return true;
-  }
-
   Execution& run_;
   Snapshot& world_;
   const Healing& healing_;
@@ -274,15 +297,21 @@ class HealthyPhase {
   HealthyNetwork network_;
   PropertySet owed_ = owed_after(run_, healing_);
   PropertySet open_ = world_.monitor.unfulfilled();
+  DeclaredBounds declared_{run_, healing_.is_baseline || healing_.skips_idle_time ? PropertySet{} : owed_,
+                           healing_.delays.empty() ? kTick : std::ranges::max(healing_.delays)};
+  DerivedBound derived_{run_, healing_, unit_};
+  PropertySet awaited_;  // recurring ones that an output must test before the run may end
+  bool has_awaited_ = false;
   PropertySet stalled_ = judged_open();
+  Time stalled_at_ = world_.now;
+  PropertySet beside_operations_;
+  std::size_t least_shown_ = 0;  // events that a trace needs for the declared bounds
   PropertySet beside_workload_;
   Epochs stall_;
   std::uint64_t stalls_ = 0;  // that have ended because their properties were fulfilled
   std::uint64_t own_steps_before_ = 0;
   std::uint64_t epochs_in_time_ = 0;  // of the stall, before a shortened timer fired
   std::optional<Recurrence> recurrence_;
-  bool has_room_in_time_ = false;  // for many epochs, when the stall was young
-  bool is_refuted_ = false;
   bool has_looked_ahead_ = false;
   std::optional<PropertySet> broken_in_time_;
   Baseline longest_;
@@ -314,7 +343,9 @@ const Baseline& baseline_of(Execution& run) {
   with_side_run(run, [&](Execution& side) {
     side.reset({});
     side.rng = Rng(0);
-    const Healing healing{.ends_when_served = true, .is_baseline = true, .doubted_stalls = 0};
+    // Timed faults spread over the length of this run, so it is followed to its end even if that is far.
+    const Healing healing{
+        .ends_when_served = true, .is_baseline = true, .doubted_stalls = run.model.timed ? UINT32_MAX : 0};
     HealthyPhase phase(side, healing);
     if (phase.run().liveness == Liveness::kSatisfied) baseline = phase.as_baseline();
   });

@@ -6,6 +6,7 @@
 
 #include "checker/campaign/model/execution.hpp"
 #include "checker/campaign/monitors/liveness_rule.hpp"
+#include "checker/campaign/monitors/missed_bound.hpp"
 
 namespace parley::faults::campaign {
 
@@ -21,7 +22,7 @@ struct Healing {
   bool silences_liars = false;    // Byzantine processes take no more steps
   Lies lies = Lies::kFresh;
   std::vector<Time> delays = {};              // by sender and receiver, or one for all; none: a tick
-  std::uint32_t doubted_stalls = UINT32_MAX;  // so many must also survive a much longer run
+  std::uint32_t doubted_stalls = UINT32_MAX;  // so many derived bounds are extended by a much longer run
   bool skips_idle_time = false;               // which is unfair, and so can show progress but no violation
 };
 
@@ -35,6 +36,7 @@ struct Ending {
   std::uint32_t refuted_stalls = 0;
   bool has_skipped_time = false;
   bool leaves_workload = false;  // clients were still being served
+  std::optional<MissedBound> missed = {};
 };
 
 Ending heal(Execution& run, const Healing& healing);

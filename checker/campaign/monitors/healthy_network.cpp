@@ -41,6 +41,12 @@ Time HealthyNetwork::arrival_of(const Packet& packet) const {
   return packet.payload->sent + delays[delays.size() == 1 ? 0 : packet.from * world_.locals.size() + packet.to];
 }
 
+Time HealthyNetwork::next_instant() const {
+  Time next = run_.next_due();
+  for (const Packet& packet : world_.in_flight) next = std::min(next, arrival_of(packet));
+  return std::max(world_.now, next);
+}
+
 void HealthyNetwork::count_step(std::uint32_t cause, std::uint32_t process, PropertySet& unfulfilled) {
   own_steps_ += run_.is_faulty({cause}) || run_.is_faulty({process}) || !run_.is_up({process}) ? 0U : 1U;
   if (run_.last_step().output != 0 && !unfulfilled.empty()) unfulfilled.bits &= world_.monitor.unfulfilled().bits;
@@ -48,18 +54,16 @@ void HealthyNetwork::count_step(std::uint32_t cause, std::uint32_t process, Prop
 
 // A Byzantine process that answers each message with several would flood the run. No network owes it anything, so it
 // gets only a few messages per process and round.
-void HealthyNetwork::play_round(PropertySet& unfulfilled, Recurrence* recurrence) {
+void HealthyNetwork::play_round(PropertySet& unfulfilled) {
   constexpr std::uint64_t kPerProcess = 4;
-  Time next = run_.next_due();
-  for (const Packet& packet : world_.in_flight) next = std::min(next, arrival_of(packet));
-  world_.now = std::max(world_.now, next);
+  world_.now = next_instant();
+  world_.clients.begin_round(world_.now / kTick);
   batch_.clear();
   move_packets(world_.in_flight, batch_, [&](const Packet& packet) { return arrival_of(packet) <= world_.now; });
   const ProcessSet& liars = run_.config().liars;
   allowance_ = healing_.silences_liars ? 0 : std::max(allowance_, kPerProcess * run_.space().processes * liars.size());
   for (const Packet& packet : batch_) {
     if (run_.has_ended()) return;
-    if (recurrence != nullptr) recurrence->see(packet);
     const bool is_for_liar = liars.contains(ProcessId{packet.to});
     const std::pair link(std::min(packet.from, packet.to), std::max(packet.from, packet.to));
     if ((is_for_liar && allowance_ == 0) || std::ranges::binary_search(healing_.cut_links, link)) {

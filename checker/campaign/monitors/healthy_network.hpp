@@ -3,7 +3,6 @@
 #pragma once
 
 #include "checker/campaign/monitors/healing.hpp"
-#include "checker/campaign/monitors/recurrence.hpp"
 
 namespace parley::faults::campaign {
 
@@ -17,7 +16,9 @@ class HealthyNetwork {
   HealthyNetwork(Execution& run, const Healing& healing);
 
   // Everything that happens at the next instant. Removes from `unfulfilled` what any of these steps fulfils.
-  void play_round(PropertySet& unfulfilled, Recurrence* recurrence);
+  void play_round(PropertySet& unfulfilled);
+  // kNever if the network is quiet.
+  Time next_instant() const;
 
   bool is_quiet() const { return world_.in_flight.empty() && world_.timers.empty(); }
   // Those that no faulty process made or caused.

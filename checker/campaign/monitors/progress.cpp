@@ -41,6 +41,21 @@ bool ClientProgress::is_advancing(std::uint64_t enough) const {
   return now_.answers > 0 && now_.steps - answered_at_ < enough && standing(enough) != Standing::kOneStarves;
 }
 
+bool ClientProgress::is_anybody_waiting() const {
+  return std::ranges::any_of(clients_, [](const Client& client) { return client.open > 0 && !client.is_faulty; });
+}
+
+std::uint64_t ClientProgress::waiting_since() const {
+  std::uint64_t earliest = UINT64_MAX;
+  std::uint64_t latest = 0;
+  for (const Client& client : clients_) {
+    if (client.is_faulty) continue;
+    if (client.open > 0) earliest = std::min(earliest, client.since.tick);
+    latest = std::max(latest, client.since.tick);
+  }
+  return std::min(earliest, latest);
+}
+
 bool ClientProgress::covers_many_timeouts(std::uint64_t ticks) const {
   constexpr std::uint64_t kTimeouts = 16;
   return ticks / kTimeouts > longest_timer_;

@@ -41,6 +41,12 @@ class ClientProgress {
   bool covers_many_timeouts(std::uint64_t ticks) const;
   // Whether operations were still being answered, and nobody was seen to starve.
   bool is_advancing(std::uint64_t enough) const;
+  bool has_answers() const { return now_.answers > 0; }
+  bool is_anybody_waiting() const;
+  // The tick since which some client has had no answer to an open operation; without one, that of the last answer.
+  std::uint64_t waiting_since() const;
+  // The steps of a round happen at this tick.
+  void begin_round(std::uint64_t tick) { now_.tick = tick; }
 
  private:
   struct Moment {

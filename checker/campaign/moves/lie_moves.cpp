@@ -114,7 +114,7 @@ void Moves::plan_story(const Packet& commitment) {
     HealthyNetwork network(side, healing);
     PropertySet none;
     for (std::uint32_t round = 0; round < kMostRounds && story.digests.empty() && !network.is_quiet(); ++round) {
-      network.play_round(none, nullptr);
+      network.play_round(none);
       story = story_with_digest(side);
     }
     run_.coverage().rehearsals += side.coverage().steps + side.coverage().rehearsals;

@@ -54,6 +54,16 @@ ScheduleKind draw_order(Rng& rng, const CampaignOptions& options) {
   return order == ScheduleKind::kRounds && options.narrow_links ? ScheduleKind::kNarrowLinks : order;
 }
 
+// Half the runs have equal clocks. In the others, each begins at either end of a range, or within it.
+std::vector<std::uint64_t> draw_origins(Rng rng, const SwarmSpace& space) {
+  const std::uint64_t most = fault_model_of(space).clock_offset;
+  if (most == 0 || coin(rng)) return {};
+  const std::uint64_t range = coin(rng) ? most : any_magnitude(rng, most);
+  std::vector<std::uint64_t> origins(space.processes);
+  for (std::uint64_t& origin : origins) origin = std::array{std::uint64_t{0}, range, rng.below(range)}[rng.below(3)];
+  return origins;
+}
+
 }  // namespace
 
 Setup draw_setup(Rng& rng, const SwarmSpace& space) {
@@ -78,6 +88,7 @@ Setup draw_setup(Rng& rng, const SwarmSpace& space) {
     setup.clocks = draw_clocks(rng, space);
   if (!space.options.plan) leave_stops_to_moves(setup);
   setup.coins.seed = rng.next();
+  setup.origins = draw_origins(Rng(setup.coins.seed), space);
   return setup;
 }
 

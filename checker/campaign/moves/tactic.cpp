@@ -118,7 +118,6 @@ void Tactic::nag(ProcessId from, ProcessId to) {
     if (!forger.seal(lie).reaction.changes_timers) continue;
     remember({std::make_shared<Payload>(Payload{*lie, {from, 0}}), from.value, to.value,
               static_cast<std::uint32_t>(lie->index())});
-    made_up.push_back(heard.back());
     return run_.inject(from, to, lie);
   }
 }

@@ -15,8 +15,6 @@ class Tactic {
   // Everything that happens at the next instant. False if nothing is pending.
   bool play_instant();
 
-  std::vector<Packet> made_up;  // so far
-
  private:
   enum class Question : std::uint8_t {
     kTiming,

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "checker/campaign/model/odds.hpp"
-#include "checker/campaign/monitors/deadlines.hpp"
+#include "checker/campaign/monitors/declared_bounds.hpp"
 #include "checker/campaign/monitors/healthy_network.hpp"
 #include "checker/campaign/monitors/side_run.hpp"
 #include "checker/campaign/moves/moves.hpp"
@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::uint32_t kShownEpochs = 128;
 constexpr std::uint32_t kFurtherEpochs = 1024;  // as many as a stall needs
-constexpr std::uint32_t kMostEpochs = 8192;     // while a slow timer has yet to fire
+constexpr std::uint32_t kMostEpochs = 8192;     // while a slow timer or a declared bound has yet to run out
 constexpr std::uint32_t kRotations = 16;        // of a leader that changes once per epoch
 constexpr std::uint32_t kSlowdown = 64;         // against the time that progress takes once the adversary gives up
 constexpr std::uint64_t kDelaysInTimeout = 64;  // a growing timeout may be too short until it covers so many
@@ -67,7 +67,11 @@ class LivelockSearch {
     recorded.log.recording.healthy_from = recorded.log.items.size();
     recorded.ending.outcome.broken = run_.broken();
     if (!run_.broken().empty()) return recorded;
-    recorded.ending.outcome.unfulfilled = open();
+    recorded.ending.outcome.unfulfilled = violated_;
+    const std::size_t first = first_violation(recorded.ending.outcome);
+    recorded.ending.missed = declared_.bounded().contains(first)
+                                 ? declared_.within(first)
+                                 : MissedBound{MissedBound::Kind::kDerived, stalled_for_ / kTick};
     recorded.ending.liveness = Liveness::kLivelock;
     return recorded;
   }
@@ -76,12 +80,13 @@ class LivelockSearch {
   std::size_t most_epochs = 0;
   std::uint64_t epochs = 0;          // that passed without progress
   std::uint64_t drawing_epochs = 0;  // those of them in which a correct process drew
-  PropertySet postponed;             // by a livelock that a deadline may yet end
+  PropertySet postponed;             // by a livelock that may yet end in time
 
  private:
   struct Survivor {
     Snapshot world;
     std::vector<std::uint64_t> seeds;  // of its segments
+    Time silent_since = 0;
   };
 
   static PropertySet open_in(const Execution& run) {
@@ -98,16 +103,33 @@ class LivelockSearch {
       if (++fruitless_ > odds_.patience * std::min(levels_.size(), 2 * promising)) levels_.clear();
       extend();
       if (run_.has_ended()) return !run_.is_cut_off() && !run_.is_beyond_time();
+      if (!violated_.empty()) return true;
       if (fruitless_ == 0 && levels_.size() == 2 * promising && !progresses_within(run_.world.now)) levels_.clear();
       if (levels_.size() <= kFurtherEpochs + shown) continue;
-      if (levels_.size() <= kMostEpochs && (fruitless_ != 0 || awaits_slow_timer())) continue;
-      if (is_confirmed()) {
-        if (awaits_slow_timer() || is_anybody_counting() || ends_at_a_deadline()) return postponed = open(), false;
-        return seeds_.resize(seeds_.size() - levels_.size() + shown + 1), true;
-      }
+      if (levels_.size() <= kMostEpochs && (fruitless_ != 0 || may_end_in_time())) continue;
+      if (is_confirmed()) return conclude(shown);
       levels_.clear();
     }
     return false;
+  }
+
+  bool may_end_in_time() const { return awaits_slow_timer() || open().without(declared_.bounded()).empty(); }
+
+  // Returns whether the livelock is a violation, of which so many epochs are then `shown`.
+  bool conclude(std::size_t shown) {
+    if (may_end_in_time()) {
+      postponed = open();
+      return false;
+    }
+    violated_ = open().without(declared_.bounded());
+    seeds_.resize(seeds_.size() - levels_.size() + shown + 1);
+    return true;
+  }
+
+  std::uint64_t outputs() const {
+    std::uint64_t sum = 0;
+    for (const Activity& activity : run_.world.activity) sum += activity.outputs;
+    return sum;
   }
 
   // Returns whether a whole epoch has passed with a property unfulfilled.
@@ -127,10 +149,6 @@ class LivelockSearch {
     }
     while (world.steps - first < run.model.usual_steps && world.now < kLastTime && tactic.play_instant()) {
       if (run.has_ended() || open_in(run).empty()) return false;
-      for (const Packet& packet : world.in_flight)
-        if (recurrence_) recurrence_->see(packet);
-      for (const Packet& packet : std::exchange(tactic.made_up, {}))
-        if (recurrence_) recurrence_->see_any(packet);
       if (world.now >= arrived && std::ranges::none_of(world.timers, is_old)) return true;
     }
     return false;
@@ -152,6 +170,7 @@ class LivelockSearch {
       const Survivor& from = levels_[level - 1][rng_.below(levels_[level - 1].size())];
       run_.restore(from.world);
       seeds_ = from.seeds;
+      silent_since_ = from.silent_since;
     }
     // An epoch counts only if these stay the same: the search must neither pick lucky draws nor overlook slow progress.
     const std::uint32_t draws = run_.world.honest_draws;
@@ -160,7 +179,11 @@ class LivelockSearch {
     for (const ArmedTimer& armed : run_.world.timers)
       if (level == 1 && !run_.is_faulty(armed.process))
         durations_[armed.kind] = std::max(durations_[armed.kind], armed.due - run_.world.now);
+    const std::uint64_t outputs_before = outputs();
     if (!play_epoch(run_, seeds_.back(), level == 0)) return;
+    // All of this run is healthy time. Without an output, what is unfulfilled now has been so throughout.
+    if (level == 0 || outputs() != outputs_before) silent_since_ = run_.world.now;
+    if (!run_.is_beyond_time()) violated_ = open() & declared_.shorter_than(run_.world.now - silent_since_);
     if (level > 0) {
       const bool has_drawn = run_.world.honest_draws != draws;
       drawing_epochs += has_drawn ? 1U : 0U;
@@ -203,7 +226,8 @@ class LivelockSearch {
       if (level >= kKeptLevels) levels_[level - kKeptLevels] = {};
     }
     std::vector<Survivor>& kept = levels_[level];
-    (kept.size() < odds_.width ? kept.emplace_back() : kept[rng_.below(kept.size())]) = {run_.world, seeds_};
+    (kept.size() < odds_.width ? kept.emplace_back() : kept[rng_.below(kept.size())]) = {run_.world, seeds_,
+                                                                                         silent_since_};
   }
 
   // A protocol that is only slow, or whose timeouts have yet to outgrow the delays, is in no livelock.
@@ -219,53 +243,12 @@ class LivelockSearch {
       if (const std::uint64_t last = timeouts.back()[kind]; last > timeouts[first + levels_.size() / 4][kind] &&
                                                             last < kDelaysInTimeout * space_.options.delta.value_or(1))
         return false;
-    const Time soon = (times.back() - times[first]) / kSlowdown;
+    stalled_for_ = times.back() - times[first];
+    const Time soon = stalled_for_ / kSlowdown;
     bool needs_adversary = true;
     std::size_t epoch = 0;
     replay([&] { needs_adversary = needs_adversary && (epoch++ < first || progresses_within(soon)); });
     return needs_adversary && !run_.is_cut_off();
-  }
-
-  bool is_anybody_counting() {
-    Recurrence& recurrence = recurrence_.emplace(run_, 0);
-    replay([&] { recurrence.end_epoch(); });
-    const bool is_counting = recurrence.is_counting();
-    recurrence_.reset();
-    return is_counting;
-  }
-
-  // Leaves the last world as it was.
-  bool ends_at_a_deadline() {
-    constexpr std::size_t kTriedEpochs = 64;
-    constexpr std::size_t kBriefEpochs = 4;
-    const std::size_t first = seeds_.size() - kFurtherEpochs;
-    Counters counters;
-    Snapshot start;
-    std::size_t played = 0;
-    replay([&] {
-      if (++played == first) start = run_.world;
-      // The reading after one epoch reveals the least stride of each counter.
-      if (played >= first && ((played - first) % kShownEpochs == 0 || played == first + 1)) counters.read(run_);
-    });
-    const PropertySet stalled = open();
-    Cutoff late = confirming_time(run_);
-    const auto play = [&](const LeapTrial& trial) -> std::optional<PropertySet> {
-      if (trial.is_brief && late.ask()) return std::nullopt;
-      PropertySet left = stalled;
-      const bool has_returned = with_side_run(run_, [&](Execution& side) {
-        side.restore(start);
-        trial.leap(side.world);
-        std::size_t further = trial.is_brief ? kBriefEpochs : kTriedEpochs;
-        for (std::size_t epoch = first; further > 0 && epoch < seeds_.size(); ++epoch) {
-          further -= side.world.steps - start.steps >= trial.steps ? 1U : 0U;
-          if (!play_epoch(side, seeds_[epoch], false)) break;
-          trial.watch(side.world);
-        }
-        left.bits &= side.world.monitor.unfulfilled().bits;
-      });
-      return has_returned ? std::optional(PropertySet{stalled.bits & ~left.bits}) : std::nullopt;
-    };
-    return (stalled.bits & ~awaiting_deadlines(counters, play, run_.odds.run.confirming_steps).bits) == 0;
   }
 
   bool progresses_within(Time length) {
@@ -275,7 +258,7 @@ class LivelockSearch {
       HealthyNetwork network(side, healing);
       while (!left.empty() && !network.is_quiet() && !side.has_ended() && side.world.now < run_.world.now + length &&
              side.world.steps - run_.world.steps < run_.odds.run.confirming_steps)
-        network.play_round(left, nullptr);
+        network.play_round(left);
     });
     return left.empty();
   }
@@ -287,7 +270,10 @@ class LivelockSearch {
   std::vector<std::vector<Survivor>> levels_;  // by the epochs that they have gone without progress
   std::vector<std::uint64_t> seeds_;           // of the present world
   std::size_t fruitless_ = 0;
-  std::optional<Recurrence> recurrence_;
+  DeclaredBounds declared_{run_, run_.judged(), run_.model.healthy_delay};
+  Time silent_since_ = 0;  // no correct process of the present world has made an output since
+  Time stalled_for_ = 0;
+  PropertySet violated_;
   bool nags_ = false;
   std::set<std::uint32_t> slow_kinds_;       // of timers
   std::map<std::uint32_t, Time> durations_;  // by kind of timer, at the start

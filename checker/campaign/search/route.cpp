@@ -94,6 +94,8 @@ RecordedRun record_route(const CampaignInstance& instance, const ErasedConfig& c
   };
   recorded.failure = contain(play, run->world.steps);
   if (run->world.setup != nullptr) recorded.setup = *run->world.setup;
+  const auto has_read_clock = [](const Activity& activity) { return activity.clock_readings > 0; };
+  if (!recorded.failure && std::ranges::none_of(run->world.activity, has_read_clock)) recorded.setup.origins.clear();
   if (!recorded.failure) return recorded;
   check(!recorded.log.items.empty(), "before any step, the protocol " + recorded.failure->text);
   run->record_choices();

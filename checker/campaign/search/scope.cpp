@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "checker/campaign/monitors/declared_bounds.hpp"
 #include "checker/campaign/moves/moves.hpp"
 #include "protocols/core/print.hpp"
 
@@ -61,10 +62,21 @@ void add_fixed_limits(const SwarmSpace& space, const Coverage& coverage, world::
   scope.limit("opening", space.options.opening != nullptr, "every run begins with the scenario");
   scope.limit("alphabet", coverage.strategy_runs[StrategySpec(Craft{}).index()] > 0,
               "Byzantine values are small, extreme or close to true ones, and lists and strings grow little");
-  scope.limit("clocks", coverage.clock_readings > 0,
-              space.options.reboots && coverage.restarts > 0
-                  ? "all clocks start equal, and a process's odd restarts set its clock to 0"
-                  : "all clocks start equal");
+  const std::uint64_t offset = fault_model_of(space).clock_offset;
+  std::string clocks =
+      offset == 0 ? "all clocks start equal" : fmt::format("clocks start up to {} ticks apart", offset);
+  if (space.options.reboots && coverage.restarts > 0) clocks += ", and a process's odd restarts set its clock to 0";
+  scope.limit("clocks", coverage.clock_readings > 0, clocks);
+}
+
+void add_progress_limits(const CampaignInstance& instance, world::Scope& scope) {
+  const ProtocolTable& table = instance.config.table();
+  bool recurs = false;
+  for (std::size_t index = 0; index < table.facts.properties.size(); ++index)
+    recurs |= instance.judged.contains(index) &&
+              bounds_of(table.facts.properties[index], instance.space.options).again_within.has_value();
+  scope.limit("any_output", recurs && table.tested_by == nullptr,
+              "any output counts as progress for again_within, because the monitor has no tested_by");
 }
 
 void add_network_faults(const SwarmSpace& space, const FaultModel& model, world::Scope& scope) {
@@ -95,6 +107,7 @@ world::Scope scope_of(const CampaignInstance& instance, const Coverage& coverage
     add_network_faults(space, model, scope);
   }
   add_fixed_limits(space, coverage, scope);
+  add_progress_limits(instance, scope);
   const bool has_timers = coverage.timers > 0;
   scope.limit(
       "steps", has_timers || coverage.longest_run >= model.most_steps,

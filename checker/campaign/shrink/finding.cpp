@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "checker/campaign/monitors/declared_bounds.hpp"
 #include "checker/campaign/probe/probe.hpp"
 #include "checker/campaign/shrink/early_timer.hpp"
 #include "checker/campaign/shrink/record_trace.hpp"
@@ -37,14 +38,28 @@ void note_liveness(const RecordedRun& recorded, Finding& finding) {
   if (recorded.ending.liveness == Liveness::kLivelock)
     finding.notes.emplace_back(
         "a livelock: every message and timer is on time, but their order and the Byzantine processes keep preventing "
-        "progress; the run is long but finite, so this is no proof");
+        "progress");
   if (recorded.ending.liveness == Liveness::kStarved)
-    finding.notes.emplace_back("a client starves while others are served; the run is finite, so this is no proof");
+    finding.notes.emplace_back("a client starves while others are served");
   if (recorded.ending.liveness == Liveness::kStall)
-    finding.notes.push_back("the run is fair: " + std::to_string(recorded.ending.stalled_epochs) +
-                            " times in a row, every message arrived and every timer ran out or was set again, "
-                            "without progress; its state does not repeat exactly, so this is no proof; if progress may "
-                            "need millions of steps, raise attack/odds/run/confirming_steps");
+    finding.notes.push_back(fmt::format(
+        "the run is fair: {} times in a row, every message arrived and every timer ran out or was set again",
+        recorded.ending.stalled_epochs));
+  if (recorded.ending.missed) finding.notes.push_back(describe_miss(*recorded.ending.missed, finding.property));
+}
+
+void note_origins(std::span<const std::uint64_t> origins, Finding& finding) {
+  std::string list;
+  for (std::size_t id = 0; id < origins.size(); ++id)
+    list += fmt::format("{}{} at p{}", id == 0 ? "" : ", ", origins[id], id);
+  if (!list.empty())
+    finding.notes.push_back("the clocks begin with " + list + "; if they are synchronised, set attack/clock_offset");
+}
+
+// The monitor knows nothing of `again_within`, so the trace must say what is owed.
+void note_last_progress(const MixedConfig<Erased>& config, world::Trace& trace) {
+  trace.owed_from = 0;
+  trace.owed_from = world::replay<Faulty>(trace, config).untested_from;
 }
 
 // Under timing, they can be the whole cause.
@@ -101,9 +116,9 @@ std::optional<Finding> describe_case(const CampaignInstance& instance, const Era
   const Goal goal = goal_of(instance, recorded);
   const std::span<const PropertyInfo> properties = config.table().facts.properties;
   Finding finding;
-  finding.circumstances = std::make_shared<Circumstances>(
-      Circumstances{instance.space.options, least, recorded.setup.clocks, recorded.healing,
-                    recorded.setup.has_flexible_timers, recorded.ending.liveness == Liveness::kLivelock});
+  finding.circumstances = std::make_shared<Circumstances>(Circumstances{
+      instance.space.options, least, recorded.setup.clocks, recorded.healing, recorded.setup.has_flexible_timers,
+      recorded.ending.liveness == Liveness::kLivelock, recorded.setup.origins});
   finding.property = (failure ? kHandlersReturn : properties[goal.property]).name;
   finding.kind = goal.kind;
   finding.plan = least.plan;
@@ -118,11 +133,17 @@ std::optional<Finding> describe_case(const CampaignInstance& instance, const Era
   if (goal.kind == PropertyKind::kEventually) note_liveness(recorded, finding);
   if (instance.space.options.timed || goal.kind == PropertyKind::kEventually)
     note_clocks(recorded.setup.clocks, finding);
+  note_origins(recorded.setup.origins, finding);
   note_steps(instance, config, least, finding);
   if (failure) return finding;
   // Runs inspect only some steps, and only the invariants that are judged.
   const MixedConfig<Erased> mixed(config, least.plan);
-  const world::ReplayResult replayed = world::replay<Faulty>(finding.trace, mixed);
+  world::ReplayResult replayed = world::replay<Faulty>(finding.trace, mixed);
+  if (!replayed.unfulfilled.contains(goal.property) &&
+      bounds_of(properties[goal.property], instance.space.options).again_within) {
+    note_last_progress(mixed, finding.trace);
+    replayed = world::replay<Faulty>(finding.trace, mixed);
+  }
   if (!replayed.agrees()) return std::nullopt;
   finding.broken = {replayed.broken.bits & instance.promised.bits};
   return finding;

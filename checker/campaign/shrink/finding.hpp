@@ -12,6 +12,7 @@ struct parley::faults::Circumstances {
   campaign::Healing healing = {};
   bool has_flexible_timers = false;
   bool is_livelock = false;
+  std::vector<std::uint64_t> origins = {};
 };
 
 namespace parley::faults::campaign {

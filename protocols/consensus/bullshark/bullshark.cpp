@@ -71,7 +71,7 @@ void Protocol::on_timer(const Config& config, State& state, const Timer& timer, 
   if (auto* client = std::get_if<Client>(&state)) {
     ClientPart part{config, *client, context};
     if (std::holds_alternative<consensus::AskDue>(timer)) return part.on_ask_due();
-    client->view = (client->view + 1) % config.n;  // an endless count would make every stall look like a deadline
+    client->view = (client->view + 1) % config.n;  // an endless count would keep a stall from being an exact cycle
     return part.on_retry_due();
   }
   const Node node{config, std::get<Validator>(state), context};

@@ -32,11 +32,14 @@ TEST(Fairness, RelayedLiesDoNotStarveTheTimers) {
   EXPECT_GT(result.coverage.longest_run, 2'600U) << "no flood was made";
 }
 
-TEST(Fairness, ALongWaitIsFulfilledAndALongerOneUndecided) {
+TEST(Fairness, ALongWaitIsFulfilledAndALongerOneNeedsItsBound) {
   const CampaignResult slow = run_campaign<Toy>(runs_of(4), relay(3'000));
   EXPECT_FALSE(slow.finding);
   EXPECT_EQ(slow.coverage.undecided_runs, 0U);
-  const CampaignResult endless = run_campaign<Toy>(runs_of(4), relay(1'000'000'000));
+  EXPECT_EQ(violated(runs_of(4), relay(1'000'000'000)), "done");
+  CampaignOptions patient = runs_of(4);
+  patient.bounds["done"].within = Ticks{4'000'000'000'000};
+  const CampaignResult endless = run_campaign<Toy>(patient, relay(1'000'000'000));
   EXPECT_FALSE(endless.finding);
   EXPECT_EQ(endless.coverage.undecided_runs, 4U);
   EXPECT_FALSE(endless.coverage.fulfilled.contains(1));
@@ -92,21 +95,17 @@ TEST(Fairness, EverNewAttemptsInVainAreAStall) {
   odds->run.confirming_steps = 10'000;
   CampaignOptions options = runs_of(1);
   options.odds = odds;
-  EXPECT_TRUE(has_note(run_campaign<Toy>(options, config).finding.value(), "confirming_steps"));
+  EXPECT_TRUE(has_note(run_campaign<Toy>(options, config).finding.value(), "attack/within/done"));
 }
 
-TEST(Fairness, AProcessThatStillCountsIsUndecided) {
+TEST(Fairness, ACountInAStateATimerOrAClockHidesNoStall) {
   const std::array<void (*)(Step, Wait), 3> counters{
       greeter(0).time_out, [](Step step, Wait timer) { step.context.set_timer({timer.id + 1}, Ticks{10}); },
       [](Step step, Wait timer) {
         step.context.now().count > UINT64_MAX / 2 ? step.context.emit(Says::kDone)
                                                   : step.context.set_timer(timer, Ticks{10});
       }};
-  for (const auto counter : counters) {
-    const CampaignResult result = with_loss(counter, 40);
-    EXPECT_FALSE(result.finding);
-    EXPECT_GT(result.coverage.undecided_runs, 0U);
-  }
+  for (const auto counter : counters) EXPECT_TRUE(has_note(with_loss(counter, 40).finding.value(), "derived"));
 }
 
 TEST(Fairness, BadLuckIsNoCycle) {
@@ -116,29 +115,11 @@ TEST(Fairness, BadLuckIsNoCycle) {
   EXPECT_FALSE(with_loss(gambles).finding);
 }
 
-TEST(Fairness, AChanceOfOneInABillionIsUndecidedAndNoChanceAStall) {
-  constexpr std::uint64_t kBound = 1'000'000'000;
-  Toy::Config config{.awaited = 1, .start = greeter(0).start};
-  config.time_out = [](Step step, Wait timer) {
-    step.context.choose(kBound) == step.size ? step.context.emit(Says::kDone)
-                                             : step.context.set_timer(timer, Ticks{10});
+TEST(Fairness, AChanceOfOneInABillionMissesTheBoundAndProvesNothing) {
+  const auto gambles = [](Step step, Wait timer) {
+    step.context.choose(1'000'000'000) == 7 ? step.context.emit(Says::kDone) : step.context.set_timer(timer, Ticks{10});
   };
-  for (const std::uint64_t winner : {std::uint64_t{7}, kBound - 1, kBound}) {
-    config.size = winner;
-    const CampaignResult result = run_campaign<Toy>(runs_of(1), config);
-    EXPECT_EQ(result.finding.has_value(), winner == kBound);
-    EXPECT_EQ(result.coverage.undecided.empty(), winner == kBound);
-  }
-}
-
-TEST(Fairness, SeveralSmallChancesAtOnceAreUndecided) {
-  Toy::Config config{.awaited = 1, .start = greeter(0).start};
-  config.time_out = [](Step step, Wait timer) {
-    const auto wins = [&] { return step.context.choose(1024) == 0; };
-    const std::array tries{wins(), wins(), wins()};
-    std::ranges::count(tries, true) == 3 ? step.context.emit(Says::kDone) : step.context.set_timer(timer, Ticks{10});
-  };
-  EXPECT_EQ(violated(runs_of(1), config), "");
+  EXPECT_TRUE(has_note(with_loss(gambles).finding.value(), "no proof"));
 }
 
 TEST(Fairness, RunningOutOfTimeIsNoStall) {
@@ -183,7 +164,7 @@ TEST(Fairness, ATimeoutThatDoublesWithoutEndStillStalls) {
   EXPECT_EQ(violated(runs_of(50), config), "done");
 }
 
-TEST(Fairness, ALivelockThatADeadlineMayEndIsUndecided) {
+TEST(Fairness, ALivelockWithinTheDeclaredBoundIsNoViolation) {
   Toy::Config config{.t = 1, .awaited = 1};  // each note makes p0 wait again, at most `size` times unless that is 0
   config.start = [](Step step) {
     step.context.self().value == 0 ? step.context.set_timer({}, Ticks{10}) : step.context.send({0}, {});
@@ -198,7 +179,8 @@ TEST(Fairness, ALivelockThatADeadlineMayEndIsUndecided) {
   options.faulty_processes = {{1}};
   options.effort = 0.2;
   EXPECT_TRUE(has_note(run_campaign<Toy>(options, config).finding.value(), "a livelock"));
-  for (const std::uint64_t deadline : {20U, 5'000U}) {
+  options.bounds["done"].within = Ticks{1'000'000};
+  for (const std::uint64_t deadline : {20U, 50'000U}) {
     config.size = deadline;
     const CampaignResult result = run_campaign<Toy>(options, config);
     EXPECT_FALSE(result.finding);
@@ -260,10 +242,6 @@ TEST(Fairness, OnlyAQuorumHealsWhereTheProtocolPromisesProgressThen) {
   CampaignOptions options = runs_of(2'000);
   options.network.loss = true;
   Toy::Config config = greeter(1);
-  config.time_out = [](Step step, Wait timer) {  // without the counter, which could be a deadline
-    step.context.broadcast({});
-    step.context.set_timer(timer, Ticks{10});
-  };
   EXPECT_EQ(violated(options, config), "");
   config.live_with_quorum = true;
   EXPECT_TRUE(has_note(run_campaign<Toy>(options, config).finding.value(), "never heal"));

@@ -9,20 +9,11 @@ namespace parley::horizons {
 enum class Horizon : std::uint8_t {
   // Every process sends numbered heartbeats, and finishes:
   kByClock,
-  kByCount,
-  kByCountdown,
-  kAtCount,      // when a count of its own equals `far`
-  kAtNumber,     // when the number of its heartbeat equals `far`
-  kAtLiteral,    // the same for a round number in the code
-  kAtElapsed,    // when its heartbeat, which rises by the length of a beat, equals `far`
-  kAtClock,      // when its clock equals `far`
-  kAtStoredEnd,  // when the number of its heartbeat equals one in its state
+  kAtCount,  // when a count of its own equals `far`
   kNever,
-  kNeverButHears,  // it keeps the latest and the highest number that it has heard
   // The others finish at a timeout, which p0 can put off:
   kByHigherViews,
   kSoManyTimes,
-  kUntilNumber,  // the same, but the last time is tested with ==
   kBackOff,      // p0 asks p1, and doubles its timeout until the latest request is answered
   kLateMessage,  // p0 writes once, after `far` ticks, and p1 finishes when it reads that
   // An alarm is raised by:
@@ -85,9 +76,8 @@ struct Protocol {
 
   static Problem problem(const Config& /*config*/, const ProcessSet& correct) { return {correct}; }
   static std::vector<ProcessId> fallible(const Config& /*config*/) { return {ProcessId{0}}; }
-  static State initial(const Config& config, ProcessId /*self*/, const Disk& disk) {
-    const bool keeps_far = config.horizon == Horizon::kByCountdown || config.horizon == Horizon::kAtStoredEnd;
-    return {.stored = disk.number, .count = keeps_far ? config.far : 0};
+  static State initial(const Config& /*config*/, ProcessId /*self*/, const Disk& disk) {
+    return {.stored = disk.number};
   }
 
   static void on_start(const Config& config, State& state, Context<Protocol>& context) {
@@ -96,7 +86,6 @@ struct Protocol {
     switch (config.horizon) {
       case Horizon::kByHigherViews:
       case Horizon::kSoManyTimes:
-      case Horizon::kUntilNumber:
         return context.set_timer(Timer::kTimeout, kPatience);
       case Horizon::kBackOff:
         return is_first ? on_timer(config, state, Timer::kTimeout, context) : context.emit(Event::kFinished);
@@ -124,33 +113,13 @@ struct Protocol {
   }
 
   static bool is_at_deadline(const Config& config, State& state, Context<Protocol>& context) {
-    switch (config.horizon) {
-      case Horizon::kByClock:
-        return context.now().count >= config.far;
-      case Horizon::kByCount:
-        return ++state.count >= config.far;
-      case Horizon::kByCountdown:
-        return --state.count == 0;
-      case Horizon::kAtCount:
-        return ++state.count == config.far;
-      case Horizon::kAtNumber:
-      case Horizon::kAtElapsed:
-        return state.sent == config.far;
-      case Horizon::kAtLiteral:
-        return state.sent == 86'400'000;
-      case Horizon::kAtClock:
-        return context.now().count == config.far;
-      case Horizon::kAtStoredEnd:
-        return state.sent == state.count;
-      default:
-        return false;
-    }
+    if (config.horizon == Horizon::kByClock) return context.now().count >= config.far;
+    return config.horizon == Horizon::kAtCount && ++state.count == config.far;
   }
 
   static void on_heartbeat(const Config& config, State& state, Context<Protocol>& context) {
     context.set_timer(Timer::kHeartbeat, kBeat);
-    if (config.horizon != Horizon::kCrashInWindow)
-      state.sent += config.horizon == Horizon::kAtElapsed ? kBeat.count : 1;
+    if (config.horizon != Horizon::kCrashInWindow) ++state.sent;
     context.broadcast({state.sent});
     if (is_at_deadline(config, state, context)) context.emit(Event::kFinished);
   }
@@ -160,7 +129,7 @@ struct Protocol {
     if (config.horizon == Horizon::kUnnamedTimer)
       return context.emit(timer == Timer{200} ? Event::kAlarm : Event::kStarted);
     if (timer == Timer::kEndOfWindow) return context.persist({0});
-    if (config.horizon <= Horizon::kUntilNumber) return context.emit(Event::kFinished);
+    if (config.horizon <= Horizon::kSoManyTimes) return context.emit(Event::kFinished);
     if (config.horizon == Horizon::kBackOff) {
       context.send({1}, {++state.sent});
       return context.set_timer(timer, Ticks{std::uint64_t{4} << std::min<std::uint64_t>(state.sent, 60)});
@@ -184,11 +153,7 @@ struct Protocol {
     if (config.horizon == Horizon::kByHigherViews && message.number > state.count) {
       state.count = message.number;
       context.set_timer(Timer::kTimeout, kPatience);
-    } else if (config.horizon == Horizon::kNeverButHears) {
-      state.count = message.number;
-      state.stored = std::max(state.stored, message.number);
-    } else if (from.value == 0 && ((config.horizon == Horizon::kSoManyTimes && state.count < config.far) ||
-                                   (config.horizon == Horizon::kUntilNumber && state.count != config.far))) {
+    } else if (from.value == 0 && config.horizon == Horizon::kSoManyTimes && state.count < config.far) {
       context.send(from, {++state.count});
       context.set_timer(Timer::kTimeout, kPatience);
     } else if (config.horizon == Horizon::kBackOff && context.self().value == 1) {

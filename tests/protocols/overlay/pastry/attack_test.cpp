@@ -93,7 +93,6 @@ TEST(PastryCampaign, SwallowedLookupsEndWhereSomebodyMayFall) {
   silent.strategies = {"crash", "mute", "delay", "drop_to_some"};
   const auto omitting = faults::run_campaign<Protocol>(silent, config);
   EXPECT_FALSE(omitting.finding) << told(omitting);
-  // Upkeep counts its rounds without end, which leaves a stall undecided.
   config = kMultihop;
   config.stabilise_ticks = 0;
   const auto beyond = attack_with("swallow", config, "answers");
