@@ -9,8 +9,10 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "bench/mutants"))
+sys.path.insert(0, str(ROOT / "bench"))
 
 from reported import DATA, Edit, group_of, read_bugs, seeded_copy
+from search import all_targets, chance_of_drop
 
 
 class ReportedBugs(unittest.TestCase):
@@ -25,6 +27,16 @@ class ReportedBugs(unittest.TestCase):
             self.assertEqual(
                 text.count(f"MUTANT({bug.number})"), len(bug.edits), bug.name
             )
+
+    def test_the_search_benchmark_has_its_inputs(self) -> None:
+        for target in all_targets(self.folder):
+            self.assertTrue(target.experiment.is_file(), target.name)
+            text = "".join(file.read_text() for file in target.source.glob("*.*"))
+            self.assertEqual(f"MUTANT({target.switch})" in text, target.switch > 0, target.name)
+
+    def test_a_drop_has_the_chance_of_the_exact_test(self) -> None:
+        self.assertAlmostEqual(chance_of_drop(4, 0, 4), 1 / 70)
+        self.assertAlmostEqual(chance_of_drop(3, 1, 4), 17 / 70)
 
     def test_a_stale_or_ambiguous_edit_is_refused(self) -> None:
         bug = self.bugs[0]
