@@ -64,7 +64,8 @@ parley_test_program(gpu gpu/ LINKS ${starter} cuda_for_tests)
 parley_test_program(explore checker/explore/ LINKS parley_library)
 parley_test_program(smt models/ "checker/(concretize|conform|history|inductive|smt)/" LINKS parley_library)
 parley_test_program(tcp "net/(pages|store|tcp|wire)/" LINKS parley_library next_envelope)
-parley_test_program(commands "cli/(digests|docs|edges|fault_model|horizons|scenarios|smoke|standard_invariants)_test"
+parley_test_program(commands
+                    "cli/(digests|docs|edges|fault_model|horizons|progress|scenarios|smoke|standard_invariants)_test"
                     LINKS program_for_tests)
 parley_test_program(cli cli/ compat/ experiment/ LINKS parley_library program_for_tests)
 parley_test_program(tidy tidy/ tools/)
