@@ -74,7 +74,7 @@ def seeded_bugs(out: Path) -> list[Target]:
 
 
 def all_targets(out: Path) -> list[Target]:
-    return design_flaws("gallery", GALLERY) + design_flaws("designs", ROOT / "bench/designs") + seeded_bugs(out)
+    return design_flaws("gallery", GALLERY) + design_flaws("designs", GALLERY / "designs") + seeded_bugs(out)
 
 
 def seconds_to_find(build: str, target: Target, arguments: list[str]) -> float:

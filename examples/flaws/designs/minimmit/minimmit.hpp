@@ -92,7 +92,7 @@ struct Protocol {
     for (const auto& [id, v] : votes) proof.list.push_back(v);
     ctx.broadcast(proof);
   }
-  static void cast_vote(const Config& c, State& s, const Block block, Ctx& ctx) {
+  static void cast_vote(const Config& c, State& s, const Block& block, Ctx& ctx) {
     s.slots[s.view].voted = Hash::from(block);
     const auto vote = ctx.sign(Vote{block});
     ctx.broadcast(Votes{{vote}});

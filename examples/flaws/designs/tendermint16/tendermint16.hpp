@@ -3,8 +3,8 @@
 // of the latest polka that it knows.
 #pragma once
 
-#include "../../../examples/flaws/decision.hpp"
-#include "../../../examples/flaws/views.hpp"
+#include "../../decision.hpp"
+#include "../../views.hpp"
 
 namespace parley::tendermint16 {
 
@@ -83,7 +83,7 @@ struct Protocol {
     std::erase_if(state.precommits, [&](const auto& entry) { return entry.first.first < round; });
     if (config.deadline != 0 && round >= config.deadline) context.emit(decision::Overdue{});
     context.cancel_timer(Timer::kRound);
-    context.set_timer(Timer::kPrevotes, Ticks{6 * config.delta});
+    context.set_timer(Timer::kPrevotes, Ticks{std::uint64_t{6} * config.delta});
     if (Committee(config).leader(round) == context.self()) {
       tell_all(config, state, Proposal{round, value_to_propose(config, state, context.self()), state.polka}, context);
     }
@@ -156,7 +156,7 @@ struct Protocol {
   static void on_timer(const Config& config, State& state, const Timer& timer, Ctx& context) {
     if (timer == Timer::kPrevotes) {
       state.prevoted = state.precommitted = true;  // for nil
-      return context.set_timer(Timer::kRound, Ticks{4 * config.delta});
+      return context.set_timer(Timer::kRound, Ticks{std::uint64_t{4} * config.delta});
     }
     state.wishes.wish(state.round + 1, context);
     synchronise(config, state, context);
