@@ -156,7 +156,7 @@ class HealthyPhase {
     ending_.is_quiet = world_.in_flight.empty() && (world_.timers.empty() || (open_ | declared_.recurring()).empty());
     const bool is_cyclic = recurrence_ && recurrence_->cycle() != 0 && !ending_.has_skipped_time;
     const bool is_proved = is_cyclic || network_.is_quiet();
-    if (!is_proved && progresses_without_idle_time()) return false;
+    if (!is_proved && (progresses_past_step_limit() || progresses_without_idle_time())) return false;
     const Overdue overdue = is_proved ? Overdue{} : find_overdue();
     const Liveness liveness = classify({.is_open = !stalled_.empty(),
                                         .is_quiet = network_.is_quiet(),
@@ -257,14 +257,16 @@ class HealthyPhase {
     return ending_.leaves_workload = (judged_open().bits & beside_workload_.bits) == 0;
   }
 
+  bool has_deadline() const { return !((open_ & declared_.bounded()) | declared_.recurring()).empty(); }
+  bool progresses_past_step_limit() const { return derived_.is_extended() && is_out_of_budget() && !has_deadline(); }
+
   // Frequent timers can use up any number of steps before a long timeout ends. A run that skips the time in between can
   // show progress, but only the real one can show a stall. Another program cannot be copied, so it first gets all the
   // steps that a stall needs. A declared bound is about true time.
   bool progresses_without_idle_time() {
     const bool is_long = stall_.steps(world_) >= unit_ || stall_.epochs() >= kFewEpochs;
     if (stalled_.empty() || !is_long || healing_.is_hasty || derived_.is_extended()) return false;
-    if (!((open_ & declared_.bounded()) | declared_.recurring()).empty() || world_.clients.starving(unit_))
-      return false;
+    if (has_deadline() || world_.clients.starving(unit_)) return false;
     const bool has_waited = stall_.steps(world_) >= kManyUnits * unit_;
     if (healing_.skips_idle_time || (!can_copy() && has_waited)) {
       const std::uint64_t period = kLeastPeriod + 2 * (run_.space().processes + baseline_of(run_).rounds);

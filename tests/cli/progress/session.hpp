@@ -71,6 +71,8 @@ struct Protocol {
   static constexpr ProcessId kServer{0};
   static constexpr Ticks kBeat{100};
 
+  static Problem problem(const Config& /*config*/, const ProcessSet& /*correct*/) { return {}; }
+
   static void on_start(const Config& /*config*/, State& /*state*/, Context<Protocol>& context) {
     if (context.self() == kServer) return;
     context.send(kServer, {Kind::kOpen});
