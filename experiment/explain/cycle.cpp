@@ -125,7 +125,7 @@ std::optional<Cycle> find_cycle(const world::Trace& trace) {
 world::Trace with_one_turn(world::Trace trace, std::size_t healthy_from) {
   const std::optional<Cycle> cycle = find_cycle(trace);
   if (!cycle) return trace;
-  const std::size_t from = std::max(cycle->from, healthy_from);
+  const std::size_t from = std::max<std::size_t>({cycle->from, healthy_from, trace.owed_from.value_or(0)});
   // Where roles rotate, not every process need have had each: an action is shown as often as there are takers.
   std::set<std::pair<std::string, std::uint32_t>> unseen;
   for (std::size_t at = cycle->from; at < cycle->until; ++at)
