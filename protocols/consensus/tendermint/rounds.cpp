@@ -154,9 +154,15 @@ bool try_to_decide(const Node& node) {
 
 // Lines 55 and 56.
 void skip_rounds(const Node& node) {
-  for (const Position& other : node.self.seen)
-    if (other.round > node.self.position.round && stake_at(node, other.round, Step::kPropose) >= node.committee.third())
+  Round highest = ~Round{0};  // that may have enough stake: later rounds never have more
+  for (const Position& other : node.self.seen) {
+    if (other.round <= node.self.position.round || other.round > highest) continue;
+    if (stake_at(node, other.round, Step::kPropose) >= node.committee.third()) {
       start_round(node, other.round);
+    } else {
+      highest = other.round - 1;
+    }
+  }
 }
 
 }  // namespace
