@@ -7,6 +7,7 @@
 #include "checker/campaign/moves/moves.hpp"
 #include "checker/campaign/moves/scheduled.hpp"
 #include "checker/campaign/schedules/twins_scenarios.hpp"
+#include "checker/campaign/search/brief_runs.hpp"
 
 namespace parley::faults::campaign {
 namespace {
@@ -68,9 +69,11 @@ Healing prepare_healing(Execution& run, std::uint64_t number) {
   if (run.rng.chance(run.odds.run.linger)) healing.linger = run.model.usual_steps;
   if (std::has_single_bit(number + 1))
     healing.linger = run.model.usual_steps + std::min<std::uint64_t>(kLingerPerRun * number, 1U << 18);
+  const bool is_brief = !is_scenario && brief_steps(run.space(), number);
+  if (is_brief) healing.linger = 0;
   healing.ends_when_served = run.space().options.ends_when_served || healing.linger == 0;
-  healing.silences_liars =
-      may_draw<Mute>(run.space()) && !run.space().options.plan && run.rng.chance(run.odds.run.silent_byzantine);
+  healing.silences_liars = may_draw<Mute>(run.space()) && !run.space().options.plan &&
+                           (is_brief || run.rng.chance(run.odds.run.silent_byzantine));
   if (healing.silences_liars && !is_scenario && run.rng.chance(run.odds.run.withdraw)) withdraw_messages_of_liars(run);
   healing.lies = is_scenario ? Lies::kNone : Lies::kFresh;
   if (run.model.healthy_delay > kTick && run.rng.chance(run.odds.time.slow_healing)) healing.delays = draw_delays(run);

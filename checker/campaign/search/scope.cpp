@@ -4,6 +4,7 @@
 
 #include "checker/campaign/monitors/declared_bounds.hpp"
 #include "checker/campaign/moves/moves.hpp"
+#include "checker/campaign/search/brief_runs.hpp"
 #include "protocols/core/print.hpp"
 
 namespace parley::faults::campaign {
@@ -69,6 +70,13 @@ void add_fixed_limits(const SwarmSpace& space, const Coverage& coverage, world::
   scope.limit("clocks", coverage.clock_readings > 0, clocks);
 }
 
+void add_brief_runs(const SwarmSpace& space, const Coverage& coverage, world::Scope& scope) {
+  const std::optional<std::uint32_t> steps = brief_steps(space, std::max<std::uint64_t>(coverage.runs, 1) - 1);
+  scope.limit("brief_runs", steps && space.options.twins_scenes == 0,
+              fmt::format("all runs were brief: no drawn parameters, and faults for about {} steps; raise --effort",
+                          steps.value_or(0)));
+}
+
 void add_progress_limits(const CampaignInstance& instance, world::Scope& scope) {
   const ProtocolTable& table = instance.config.table();
   bool recurs = false;
@@ -108,6 +116,7 @@ world::Scope scope_of(const CampaignInstance& instance, const Coverage& coverage
   }
   add_fixed_limits(space, coverage, scope);
   add_progress_limits(instance, scope);
+  add_brief_runs(space, coverage, scope);
   const bool has_timers = coverage.timers > 0;
   scope.limit(
       "steps", has_timers || coverage.longest_run >= model.most_steps,

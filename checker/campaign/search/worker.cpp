@@ -1,9 +1,11 @@
 #include "checker/campaign/search/worker.hpp"
 
 #include "checker/campaign/model/odds.hpp"
+#include "checker/campaign/monitors/declared_bounds.hpp"
 #include "checker/campaign/moves/draw.hpp"
 #include "checker/campaign/moves/moves.hpp"
 #include "checker/campaign/probe/probe.hpp"
+#include "checker/campaign/search/brief_runs.hpp"
 
 namespace parley::faults::campaign {
 namespace {
@@ -25,6 +27,17 @@ std::uint32_t cost_of(const Execution& run) {
 std::uint32_t draw_fresh_steps(Rng& rng, const FaultModel& model, const Odds& odds) {
   if (rng.chance(odds.run.long_run)) return model.most_steps;
   return coin(rng) ? model.usual_steps : 1 + below32(rng, 1 + rng.below(model.usual_steps));
+}
+
+// A stall for ever shows whenever the network heals. A slow recovery shows only if it heals right after the fault, so
+// where a bound is declared, every other run has a faulty phase of any magnitude.
+bool heals_early(const CampaignInstance& instance, std::uint64_t number) {
+  const std::span<const PropertyInfo> properties = instance.config.table().facts.properties;
+  for (std::size_t index = 0; number % 2 == 1 && index < properties.size(); ++index) {
+    const ProgressBounds bounds = bounds_of(properties[index], instance.space.options);
+    if (instance.judged.contains(index) && (bounds.within || bounds.again_within)) return true;
+  }
+  return false;
 }
 
 }  // namespace
@@ -84,6 +97,8 @@ bool Worker::violates(Rng& rng) {
   const CampaignOptions& options = shared_.options;
   std::optional<CellId> from =
       number_ == 0 || rng.chance(odds_.run.fresh_run) ? std::nullopt : shared_.archive.choose(rng);
+  const bool is_early = heals_early(shared_.target.instances.front(), number_);
+  if (is_early && coin(rng)) from.reset();
   PropertySet witnessed;
   if (options.twins_scenes > 0) {
     instance_ = static_cast<std::uint32_t>(draw_instance(options, rng));
@@ -95,8 +110,9 @@ bool Worker::violates(Rng& rng) {
       play_segment(from, rng);
       const Execution& run = *execution();
       witnessed = witnessed | run.world.monitor.witnessed();
-      if (!from || !options.copies_worlds || made == odds_.run.continuations || run.has_ended() ||
-          !run.broken().empty() || report_->coverage.steps - steps >= run.model.most_steps)
+      if (!from || is_early || !options.copies_worlds || made == odds_.run.continuations || run.has_ended() ||
+          !run.broken().empty() || report_->coverage.steps - steps >= run.model.most_steps ||
+          brief_steps(run.space(), number_))
         break;
       // Liveness gets its share of the steps, where there is something to wait for.
       if (report_->coverage.steps - steps >= odds_.run.per_healthy_step * shared_.healthy_steps &&
@@ -146,7 +162,9 @@ void Worker::return_to(const Waypoint& waypoint) {
 
 void Worker::play_segment(std::optional<CellId> from, Rng& rng) {
   origin_ = from ? &shared_.archive.way_to(*from) : nullptr;
+  const std::optional<std::uint32_t> brief = brief_steps(shared_.target.instances.front().space, number_);
   instance_ = from ? origin_->instance : static_cast<std::uint32_t>(draw_instance(shared_.options, rng));
+  if (!from && brief && instance_ > 0 && shared_.options.variants[instance_ - 1].is_drawn) instance_ = 0;
   segment_ = {rng.next(), 0};
   Execution& run = *execution();
   if (from) return_to(*origin_);
@@ -158,15 +176,16 @@ void Worker::play_segment(std::optional<CellId> from, Rng& rng) {
   const bool is_short = from && shared_.options.copies_worlds;
   const std::uint32_t last_step =
       is_short ? run.model.most_steps : run.world.active_steps() + draw_fresh_steps(rng, run.model, odds_);
-  const std::uint32_t most_moves =
+  std::uint64_t most_moves =
       is_short ? odds_.run.least_moves + below32(rng, odds_.run.most_moves - odds_.run.least_moves + 1) : 2 * last_step;
+  if (heals_early(shared_.target.instances.front(), number_)) most_moves = any_magnitude(rng, most_moves);
   const bool ends_when_done = rng.chance(odds_.run.end_when_done);
   bool had_work = false;
   Excursion excursion{from, instance_, segment_->seed};
   keys_.assign(shared_.archive.projections().size(), {});
   Moves moves(run);
   order_ = moves.order();
-  while (segment_->moves < most_moves && run.world.active_steps() < last_step) {
+  while (segment_->moves < most_moves && run.world.active_steps() < std::min(last_step, brief.value_or(last_step))) {
     ++segment_->moves;
     if (!moves.next() || run.has_ended()) break;
     if (is_guided && run.broken().empty()) note_states(excursion, reader_.update(run, &report_->trends));
