@@ -4,6 +4,7 @@
 #include <atomic>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -49,6 +50,8 @@ struct NetworkFaults {
   bool duplication = false;
   bool reordering = true;  // within a link
 };
+
+using BoundsByProperty = std::map<std::string, ProgressBounds, std::less<>>;
 
 struct CampaignOptions {
   std::uint64_t seed = 1;
@@ -118,10 +121,12 @@ struct CampaignOptions {
   std::uint64_t max_bytes = 0;  // of the whole program; a campaign that needs more is cut short. 0: no limit
   std::shared_ptr<const campaign::Odds> odds = {};  // null: the default ones
   bool runs_programs = false;  // the nodes are other programs: their steps all look alike, and ties have one order
-  std::vector<std::uint64_t> parameters = {};  // the integers that the protocol is given; a deadline may lie at one
+  std::vector<std::uint64_t> parameters = {};  // ignored; release 0.5 guessed deadlines from them
 
   SearchWatcher watcher = {};
   std::function<double()> clock = {};  // given: it measures `planned_seconds`. Thread-safe
+  BoundsByProperty bounds = {};                    // in place of the protocol's own
+  std::optional<std::uint64_t> clock_offset = {};  // the most by which clocks differ at the start; none: by the drift
 };
 
 }  // namespace parley::faults

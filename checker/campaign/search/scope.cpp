@@ -3,7 +3,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "checker/campaign/monitors/declared_bounds.hpp"
 #include "checker/campaign/moves/moves.hpp"
+#include "checker/campaign/search/brief_runs.hpp"
 #include "protocols/core/print.hpp"
 
 namespace parley::faults::campaign {
@@ -62,10 +64,28 @@ void add_fixed_limits(const SwarmSpace& space, const Coverage& coverage, world::
   scope.limit("opening", space.options.opening != nullptr, "every run begins with the scenario");
   scope.limit("alphabet", coverage.strategy_runs[StrategySpec(Craft{}).index()] > 0,
               "Byzantine values are small, extreme or close to true ones, and lists and strings grow little");
-  scope.limit("clocks", coverage.clock_readings > 0,
-              space.options.reboots && coverage.restarts > 0
-                  ? "all clocks start equal, and a process's odd restarts set its clock to 0"
-                  : "all clocks start equal");
+  const std::uint64_t offset = fault_model_of(space).clock_offset;
+  std::string clocks =
+      offset == 0 ? "all clocks start equal" : fmt::format("clocks start up to {} ticks apart", offset);
+  if (space.options.reboots && coverage.restarts > 0) clocks += ", and a process's odd restarts set its clock to 0";
+  scope.limit("clocks", coverage.clock_readings > 0, clocks);
+}
+
+void add_brief_runs(const SwarmSpace& space, const Coverage& coverage, world::Scope& scope) {
+  const std::optional<std::uint32_t> steps = brief_steps(space, std::max<std::uint64_t>(coverage.runs, 1) - 1);
+  scope.limit("brief_runs", steps && space.options.twins_scenes == 0,
+              fmt::format("all runs were brief: no drawn parameters, and faults for about {} steps; raise --effort",
+                          steps.value_or(0)));
+}
+
+void add_progress_limits(const CampaignInstance& instance, world::Scope& scope) {
+  const ProtocolTable& table = instance.config.table();
+  bool recurs = false;
+  for (std::size_t index = 0; index < table.facts.properties.size(); ++index)
+    recurs |= instance.judged.contains(index) &&
+              bounds_of(table.facts.properties[index], instance.space.options).again_within.has_value();
+  scope.limit("any_output", recurs && table.tested_by == nullptr,
+              "any output counts as progress for again_within, because the monitor has no tested_by");
 }
 
 void add_network_faults(const SwarmSpace& space, const FaultModel& model, world::Scope& scope) {
@@ -96,6 +116,8 @@ world::Scope scope_of(const CampaignInstance& instance, const Coverage& coverage
     add_network_faults(space, model, scope);
   }
   add_fixed_limits(space, coverage, scope);
+  add_progress_limits(instance, scope);
+  add_brief_runs(space, coverage, scope);
   const bool has_timers = coverage.timers > 0;
   scope.limit(
       "steps", has_timers || coverage.longest_run >= model.most_steps,
