@@ -50,8 +50,8 @@ void add_load_options(CLI::App& verb, Command& command) {
 
 void add_member_options(CLI::App& verb, Command& command) {
   verb.get_option("ACTION")->description(
-      "list, add SERVER, promote SERVER, remove SERVER, replace-key PROCESS PUBLIC_KEY, revoke-keys PROCESS or "
-      "deal-coin");
+      "list, add SERVER, promote SERVER, remove SERVER, replace-key PROCESS PUBLIC_KEY, revoke-keys PROCESS, "
+      "deal-coin, or found SERVER with that server's --out");
   verb.add_option("--cluster", command.cluster, "the cluster file")->check(path_name())->required();
   verb.add_option("--id", command.store.first, "the client process to act as; no gateway may be using it")
       ->check(whole_number());

@@ -9,6 +9,8 @@
 #include "cli/member/requests.hpp"
 #include "cli/output.hpp"
 #include "cli/verbs/store_cluster.hpp"
+#include "experiment/cluster/cluster_experiment.hpp"
+#include "experiment/cluster/first_start.hpp"
 #include "protocols/consensus/raft/member_registers.hpp"
 #include "support/error.hpp"
 
@@ -91,6 +93,15 @@ std::uint32_t read_process(const std::string& word, std::size_t count, const std
   return process;
 }
 
+VerbResult confirm_founder(const Command& command, const tcp::Cluster& cluster, std::uint32_t server) {
+  if (!guarded_experiment_of(cluster).parameters().has("guard_folders"))
+    throw InputError(cluster.file, "/protocol", "expected raft; other protocols need no founding");
+  confirm_first_start(command.out, server);
+  if (!command.quiet)
+    say("server {} counts as new, unless it has heard of a cluster; a majority of new voters founds one\n", server);
+  return {};
+}
+
 VerbResult run_action(const Command& command, const std::atomic<bool>& stop) {
   const std::vector<std::string> words(command.files.begin(), command.files.end());
   const auto is = [&](std::string_view action, std::size_t arguments) {
@@ -104,6 +115,7 @@ VerbResult run_action(const Command& command, const std::atomic<bool>& stop) {
     const ProcessId server{read_process(words[1], cluster.node_count, action)};
     return change_members(command, cluster, raft::MemberChange{server, role}, stop);
   }
+  if (is("found", 1)) return confirm_founder(command, cluster, read_process(words[1], cluster.node_count, words[0]));
   if (is("deal-coin", 0)) {
     const std::uint32_t threshold = deal_coin(command.cluster);
     if (!command.quiet)
@@ -121,7 +133,7 @@ VerbResult run_action(const Command& command, const std::atomic<bool>& stop) {
   } else {
     throw InputError("command line", "member",
                      "expected list, add SERVER, promote SERVER, remove SERVER, replace-key PROCESS PUBLIC_KEY, "
-                     "revoke-keys PROCESS or deal-coin");
+                     "revoke-keys PROCESS, deal-coin or found SERVER");
   }
   if (!command.quiet) say("copy {} to every host, and restart the processes one at a time\n", cluster.file);
   return {};

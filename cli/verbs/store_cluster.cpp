@@ -234,6 +234,7 @@ void StoreCluster::watch(double seconds) {
     if (error || ended_) return;
     if (local_) watch_servers();
     watch_answers();
+    if (!local_) watch_identity();
     const std::chrono::duration<double> used = std::chrono::steady_clock::now() - begin_;
     if (stop_.load() || !failure_.empty() || (seconds > 0 && used.count() >= seconds)) return end();
     watch(seconds);
@@ -248,6 +249,17 @@ void StoreCluster::watch_answers() {
   fmt::print(stderr,
              "parley: warning: requests time out, with {} of {} sessions open; check that {} servers run with {}\n",
              metrics.open, metrics.sessions, tcp::quorum_of(cluster_), cluster_.file);
+}
+
+// One session at a time, as there may be thousands. One that has met two clusters takes no answers meanwhile.
+void StoreCluster::watch_identity() {
+  watched_ = (watched_ + 1) % pool_.size();
+  const tcp::NodeMetrics metrics = pool_.session(watched_).metrics();
+  for (const Gauge& gauge : metrics.gauges)
+    if (gauge.name == "strangers" && gauge.value > 0)
+      failure_ = "the servers of " + cluster_.file +
+                 " belong to two clusters: the cluster has lost folders and was founded anew, or a folder is another "
+                 "cluster's; stop the wrong servers and start again (docs/operations/lost_folders.md)";
 }
 
 void StoreCluster::watch_servers() {

@@ -83,6 +83,7 @@ class StoreCluster {
   void watch_servers();
   void stop_sessions(std::chrono::steady_clock::time_point since);
   void watch_answers();
+  void watch_identity();
   void note_links();
 
   const std::atomic<bool>& stop_;
@@ -108,6 +109,7 @@ class StoreCluster {
   bool silent_ = false;  // as last reported
   ProcessSet reached_;   // the servers to which a session ever had a link
   ProcessSet linked_;    // and still had one at the end
+  std::size_t watched_ = 0;  // the session that watch_identity() looked at last
   bool ended_ = false;
   std::string failure_;
 };

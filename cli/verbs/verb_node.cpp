@@ -7,6 +7,7 @@
 #include "cli/output.hpp"
 #include "experiment/cluster/cluster_experiment.hpp"
 #include "experiment/cluster/event_log.hpp"
+#include "experiment/cluster/first_start.hpp"
 #include "experiment/cluster/link_shape.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/module.hpp"
@@ -135,9 +136,6 @@ int run_node(const Command& command, const std::atomic<bool>& stop) {
     // A parent has made the folders itself, so it knows that they are new.
     const Experiment experiment = command.parent > 0 ? experiment_of(cluster) : guarded_experiment_of(cluster);
     shape_links(cluster, experiment, options);
-    // A folder's id is a choice, and the same --seed must not repeat it.
-    const bool guards = experiment.document["parameters"].value(std::string(kGuardFolders), nlohmann::json()) == true;
-    if (guards && options.id < cluster.node_count) options.seed = 0;
     std::filesystem::create_directories(options.folder);
     const ProtocolEntry& entry = find_protocol(experiment);
     for (NodeOptions own = options; own.id < cluster.group_end(options.id); ++own.id) {
@@ -156,6 +154,7 @@ int run_keygen(const Command& command) {
   const bool found = std::filesystem::exists(file);
   const tcp::Identity identity = found ? tcp::Identity::load(file) : tcp::Identity::generate();
   if (!found) identity.save(file);
+  if (!found) mark_key_unused(file, identity.public_key());
   if (found && !command.quiet) fmt::print(stderr, "parley: {} exists already; this is its public key\n", file);
   VerbResult result;
   result.verb = command.verb;

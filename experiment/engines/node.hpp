@@ -7,10 +7,12 @@
 #include <utility>
 #include <vector>
 
+#include "experiment/cluster/first_start.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/node_group.hpp"
 #include "experiment/modules/protocol_entry.hpp"
 #include "net/tcp/node.hpp"
+#include "protocols/consensus/raft/folder.hpp"
 
 namespace parley::cli {
 
@@ -31,6 +33,13 @@ void count_operation(const Output& output, OperationLog& log) {
   }
 }
 
+// By name, since the protocol may be erased.
+template <Process P>
+bool is_confirmation(const typename faults::Mixed<P>::Timer& timer) {
+  const auto* own = std::get_if<faults::FaceTimer<P>>(&timer);
+  return own != nullptr && to_text(own->timer).starts_with(names::type_name<raft::FirstStartConfirmed>());
+}
+
 }  // namespace node_detail
 
 template <Process P>
@@ -47,6 +56,11 @@ int run_protocol_node(const Experiment& experiment, const NodeOptions& options) 
         run.print_if_awaited(kind, to_text(output));
     };
     callbacks.on_failure = [&run](const std::string& why) { run.fail(why); };
+    const auto first_start = std::make_shared<FirstStart>(experiment, setup.cluster, options, setup.id);
+    callbacks.first_choices = [first_start] { return first_start->choices(); };
+    callbacks.may_fire = [first_start](const typename M::Timer& timer) {
+      return !first_start->is_guarded() || !node_detail::is_confirmation<P>(timer) || first_start->is_confirmed();
+    };
     const auto node = std::make_shared<tcp::Node<M>>(run.io(), config, setup.cluster, setup.identity, setup.id,
                                                      setup.options, std::move(callbacks));
     return NodeControls{

@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "experiment/cluster/cluster_rules.hpp"
+#include "experiment/cluster/first_start.hpp"
 #include "experiment/result.hpp"
 #include "net/http/http_server.hpp"
 #include "net/tcp/clock_watch.hpp"
@@ -177,6 +178,7 @@ void NodeRun::look() {
     const std::size_t peer = event.fields.value("peer", addresses_.size());
     if (event.name == "peer_down" && peer < addresses_.size() && !addresses_[peer].host.empty())
       event.fields["address"] = tcp::to_text(addresses_[peer]);
+    if (event.name == "not_founded") event.fields["command"] = founding_command(options_);
     log_.write(event);
   }
   if (options_.status) {

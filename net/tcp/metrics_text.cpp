@@ -152,6 +152,7 @@ std::string_view why_not_ready(const NodeMetrics& metrics, bool is_voter, bool h
   };
   if (!is_healthy(metrics)) return "the disk is full";
   if (gauge("diverged_at") > 0) return "its log conflicts with the leader's: see docs/operations/lost_folders.md";
+  if (gauge("not_founded") > 0) return "it started empty, and waits for all other servers or for parley member found";
   if (gauge("joining") > 0) return "it started empty, and has not yet joined a cluster and caught up";
   if (!is_voter) return "it is a spare, a learner or removed: see parley member list";
   if (!has_quorum) return "no quorum is connected";

@@ -62,6 +62,10 @@ class Node : private NodeHandler {
     std::function<void(const typename P::Output&)> on_output = [](const typename P::Output&) {};
     // Timers that never go off by themselves, only by fire_now().
     std::function<bool(const TimerType<P>&)> is_held = [](const TimerType<P>&) { return false; };
+    // Timers that also wait for something outside of the run. While this is false, it is asked again and again.
+    std::function<bool(const TimerType<P>&)> may_fire = [](const TimerType<P>&) { return true; };
+    // What the first step learns from outside, as fire_now() has it for a later one. Empty: its choices are drawn.
+    std::function<std::vector<std::uint64_t>()> first_choices = [] { return std::vector<std::uint64_t>(); };
   };
 
   // Recovers from the log and the trace; nothing runs yet. Throws InputError (cluster or log does not fit),
@@ -81,8 +85,7 @@ class Node : private NodeHandler {
   // more.
   bool fire_now(const TimerType<P>& timer, std::vector<std::uint64_t> choices) {
     if (core_.stopping() || !local_.up || !held_outputs_.empty() || !timers_.take(timer)) return false;
-    choices_ = Choices::lenient(std::move(choices));
-    choices_.set_clock(&core_, [](const void* core) { return static_cast<const NodeCore*>(core)->now(); });
+    supply(std::move(choices));
     on_timer(timer);
     choices_ = Choices(rng_, &core_);
     return true;
@@ -121,6 +124,10 @@ class Node : private NodeHandler {
   void output_held() override;
   void disarm() override { timers_.clear(); }
 
+  void supply(std::vector<std::uint64_t> choices) {
+    choices_ = Choices::lenient(std::move(choices));
+    choices_.set_clock(&core_, [](const void* core) { return static_cast<const NodeCore*>(core)->now(); });
+  }
   void on_timer(const TimerType<P>& timer);
   bool is_authentic(const typename P::Message& message);
   bool is_checked(ProcessId signer) const { return core_.options().clients_sign || signer.value < config_.n; }
@@ -150,6 +157,8 @@ class Node : private NodeHandler {
   ProcessId self_;
   std::function<void(const typename P::Output&)> on_output_;
   std::function<bool(const TimerType<P>&)> is_held_;
+  std::function<bool(const TimerType<P>&)> may_fire_;
+  std::function<std::vector<std::uint64_t>()> first_choices_;
   Rng rng_;
   Choices choices_;
   world::Stepper<P> stepper_;

@@ -134,6 +134,10 @@ void add_state(const NodeMetrics& before, const NodeMetrics& now, Events& events
                  {{"index", gauge.value},
                   {"reason", "its log conflicts with the leader's, so it has stopped serving; writes may be lost"},
                   {"do", "stop it, move its folder aside and start it empty: docs/operations/lost_folders.md"}});
+    if (gauge.name == "not_founded" && then == before.gauges.end())
+      events.add(EventLevel::kError, "not_founded",
+                 {{"reason", "its folder is empty, and the servers that do not answer may hold the cluster"},
+                  {"do", "start them; or, only if this cluster has never run, give each voter's command"}});
     if (gauge.name == "strangers" && gauge.value > (then == before.gauges.end() ? 0 : then->value))
       events.add(EventLevel::kError, "other_cluster",
                  {{"servers", gauge.value}, {"do", "their logs began elsewhere: see docs/operations/lost_folders.md"}});

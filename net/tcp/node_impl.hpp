@@ -33,6 +33,8 @@ Node<P>::Node(boost::asio::io_context& io, typename P::Config config, const Clus
       self_{own},
       on_output_(std::move(callbacks.on_output)),
       is_held_(std::move(callbacks.is_held)),
+      may_fire_(std::move(callbacks.may_fire)),
+      first_choices_(std::move(callbacks.first_choices)),
       rng_(Rng::stream(options.seed != 0 ? options.seed : random_seed(), own)),
       choices_(rng_, &core_),
       stepper_(config_),
@@ -87,13 +89,17 @@ void Node<P>::boot() {
     if (core_.has_log() && P::before_start(config_, self_, emptied.durable))
       (void)core_.log_snapshot(encode(emptied), {});
   }
+  if (std::vector<std::uint64_t> given = first_choices_(); !given.empty()) supply(std::move(given));
   Effects<P>& effects = stepper_.start(self_, local_, choices_);
   after_step(std::move(event), effects);
+  choices_ = Choices(rng_, &core_);
 }
 
 template <Process P>
 void Node<P>::on_timer(const TimerType<P>& timer) {
+  constexpr std::chrono::milliseconds kAskAgain{100};
   if (core_.stopping()) return;
+  if (!may_fire_(timer)) return timers_.set(timer, Clock::now() + kAskAgain);
   Effects<P>& effects = stepper_.fire(self_, local_, timer, choices_);
   after_step({world::EventKind::kTimer, self_, {}, {}, timer, {}}, effects);
 }

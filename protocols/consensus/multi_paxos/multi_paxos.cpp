@@ -48,7 +48,7 @@ void apply(Durable& durable, const Record& record) {
 }
 
 State Protocol::initial(const Config& config, ProcessId self, const Durable& durable) {
-  if (self.value >= config.n) return {Client{durable.pending, std::nullopt, false}};
+  if (self.value >= config.n) return {Client{durable.pending, std::nullopt}};
   Server server;
   server.promised = durable.promised;
   server.votes = durable.votes;

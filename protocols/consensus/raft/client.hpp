@@ -104,6 +104,9 @@ void on_retry_due(const C& config, Client& client, Context<P>& context) {
     const auto step = 1 + static_cast<std::uint32_t>(context.choose(config.n - 1));
     client.server = ProcessId{(client.server->value + step) % config.n};
   }
+  // Links keep their order, so the client learns that server's cluster before it gets a reply or a redirection.
+  if constexpr (std::is_same_v<C, Config>)
+    if (client.survey) context.send(*client.server, Hello{});
   ask(config, client, context);
 }
 

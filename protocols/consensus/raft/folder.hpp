@@ -27,10 +27,23 @@ struct LogPosition {
   Index index = 0;
 };
 
+// Whether the server had another folder before this one.
+enum class Past : std::uint8_t {
+  kUnknown,
+  kLost,  // only a simulation knows that
+};
+
+// A server with an empty folder makes one choice: its id, and whether it is known to be new. A node supplies it.
+inline constexpr std::uint64_t kFolderIds = std::uint64_t{1} << 53U;
+constexpr std::uint64_t choice_of_folder(std::uint64_t random, bool is_new) {
+  return random % kFolderIds + (is_new ? 0 : kFolderIds);
+}
+
 struct Folder {
   FolderId id = 0;
   Added<Index> diverged_at = {};  // the server has stopped serving (divergence.hpp)
   bool has_seen_cluster = false;  // it then founds no other
+  Added<Past> past = {};          // none: it is new, or has joined
   std::optional<Origin> origin;   // none until the server has joined
   LogPosition floor;              // it supports no candidate with an older log, not even itself
 };
@@ -38,10 +51,14 @@ struct Folder {
 struct Join {
   FolderId folder = 0;
 };
-// `empty_folder` is the sender's, if it knows of no cluster either.
+// `empty_folder` is the sender's, if that is new and it knows of no cluster either. None: there is a cluster.
 struct JoinReply {
   FolderId folder = 0;
   std::optional<FolderId> empty_folder;
+};
+// The sender knows of no cluster, and has heard the same from these folders.
+struct Census {
+  FolderIds folders;
 };
 struct Admit {
   FolderId folder = 0;
@@ -61,6 +78,20 @@ struct Audit {
 
 struct JoinDue {};
 struct FoundingDue {};
+// The operator says that this server never had another folder. A node holds this timer until then.
+struct FirstStartConfirmed {};
+// A client begins to ask servers which cluster they belong to.
+struct SurveyDue {};
+
+struct CensusTally {
+  FolderIds folders;
+  ProcessSet agreed;  // the servers that have named exactly these
+};
+
+struct Survey {
+  std::optional<Origin> origin;  // the first that the client was told
+  ProcessSet strangers;          // servers that told another
+};
 
 // The entry that a leader appended when that folder asked to join.
 struct Barrier {
@@ -71,11 +102,12 @@ struct Barrier {
 // Only `folder` is durable.
 struct Standing {
   Folder folder;
-  FolderIds empty_voters;   // while joining: those that answered so, spares too
+  FolderIds empty_voters;   // while joining: those that answered with a new folder, spares too
   Added<Audit> audit = {};  // of an index that this server has yet to commit
   bool has_waited = false;  // for the other voters
   ProcessSet verified;      // peers of this cluster
   ProcessSet strangers;     // peers of another one
+  Added<CensusTally> census = {};  // while joining, once a folder turns up that may not be new
   std::map<ProcessId, Barrier> barriers;
 };
 

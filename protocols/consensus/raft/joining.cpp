@@ -1,20 +1,15 @@
 #include "protocols/consensus/raft/joining.hpp"
 
-#include <algorithm>
 #include <string>
 
 #include "protocols/consensus/raft/divergence.hpp"
+#include "protocols/consensus/raft/founding.hpp"
 #include "protocols/consensus/raft/handlers.hpp"
 #include "protocols/consensus/raft/membership.hpp"
-#include "protocols/consensus/raft/quorum.hpp"
 #include "support/error.hpp"
 
 namespace parley::raft {
 namespace {
-
-constexpr std::uint64_t kFolderIds = std::uint64_t{1} << 53U;
-// In longest election timeouts: time for a server that has a log to reconnect and object.
-constexpr std::uint64_t kFoundingWait = 4;
 
 Origin configured_origin(const Config& config) {
   return {config.n, config.n - config.spares, {}};
@@ -26,16 +21,6 @@ bool has_identity(const Server& server) {
 
 bool fits_servers(const Config& config, const Origin& origin) {
   return origin.voters > 0 && origin.voters <= origin.servers && origin.servers <= config.n;
-}
-
-// Several voters may found at once, with different majorities. Those share a server, which has the same folder in both
-// unless it lost one in between.
-bool is_same_cluster(const Origin& a, const Origin& b) {
-  if (a.voters != b.voters || a.founders.empty() != b.founders.empty()) return false;
-  return std::ranges::all_of(a.founders, [&](const auto& founder) {
-    const auto other = b.founders.find(founder.first);
-    return other == b.founders.end() || other->second == founder.second;
-  });
 }
 
 void note_cluster(Folder& folder, RaftContext& context) {
@@ -51,40 +36,27 @@ void take_part(const Config& config, Server& server, RaftContext& context) {
 void enter_cluster(const Config& config, Server& server, const Origin& origin, LogPosition floor,
                    RaftContext& context) {
   join_newer_term(config, server, floor.term, context);  // durable before the folder counts as joined
-  const Folder folder{server.standing->folder.id, {}, true, origin, floor};
+  const Folder folder{server.standing->folder.id, {}, true, {}, origin, floor};
   server.standing.emplace().folder = folder;
   context.persist(folder);
   context.cancel_timer(JoinDue{});
   context.cancel_timer(FoundingDue{});
+  context.cancel_timer(FirstStartConfirmed{});
   update_members(config, server);
-}
-
-void try_founding(const Config& config, Server& server, RaftContext& context) {
-  const Standing& standing = *server.standing;
-  if (standing.folder.has_seen_cluster || !is_voter(server, context.self())) return;
-  Origin origin = configured_origin(config);
-  origin.founders = standing.empty_voters;
-  origin.founders[context.self()] = standing.folder.id;
-  if (!standing.has_waited && origin.founders.size() < config.n) return;
-  std::erase_if(origin.founders, [&](const auto& empty) { return !is_voter(server, empty.first); });
-  if (origin.founders.size() < majority(origin.voters)) return;
-  enter_cluster(config, server, origin, {}, context);
-  for (const auto& [founder, folder] : origin.founders)
-    if (founder != context.self()) context.send(founder, Admit{folder, origin, {}});
-  take_part(config, server, context);
 }
 
 void begin_joining(const Config& config, Server& server, RaftContext& context) {
   Folder& folder = server.standing->folder;
   if (folder.id == 0) {
-    folder.id = 1 + static_cast<FolderId>(context.choose(kFolderIds));
+    const std::uint64_t choice = context.choose(2 * kFolderIds);
+    folder.id = 1 + static_cast<FolderId>(choice % kFolderIds);
+    if (choice >= kFolderIds) folder.past = Past::kUnknown;
     context.persist(folder);
   }
   context.emit(problems::Restored{0});
   if (server.term == 0) context.emit(problems::Voted{});  // else a crash cut its admission short
-  context.set_timer(FoundingDue{}, Ticks{kFoundingWait * config.election_ticks_max});
   on_join_due(config, server, context);
-  try_founding(config, server, context);
+  begin_founding(config, server, context);
 }
 
 // The floor with which this server can admit that folder now.
@@ -145,6 +117,13 @@ void start_server(const Config& config, Server& server, RaftContext& context) {
   take_part(config, server, context);
 }
 
+void found_cluster(const Config& config, Server& server, const Origin& origin, RaftContext& context) {
+  enter_cluster(config, server, origin, {}, context);
+  for (const auto& [founder, folder] : origin.founders)
+    if (founder != context.self()) context.send(founder, Admit{folder, origin, {}});
+  take_part(config, server, context);
+}
+
 bool listens_to(const Config& config, Server& server, ProcessId from, RaftContext& context) {
   if (!server.standing) return true;
   if (has_diverged(server)) return false;
@@ -171,17 +150,13 @@ void on_founding_due(const Config& config, Server& server, RaftContext& context)
 }
 
 void on_join(const Config& config, Server& server, ProcessId from, const Join& join, RaftContext& context) {
-  JoinReply reply{join.folder, std::nullopt};
-  if (is_joining(server)) {
-    if (!server.standing->folder.has_seen_cluster) reply.empty_folder = server.standing->folder.id;
-    return context.send(from, reply);
-  }
+  if (is_joining(server)) return answer_as_empty(server, from, join, context);
   if (server.standing) {
     server.standing->verified.erase(from);
     server.standing->strangers.erase(from);
   }
   const std::optional<LogPosition> floor = admission_of(config, server, from, join.folder, context);
-  if (!floor) return context.send(from, reply);
+  if (!floor) return context.send(from, JoinReply{join.folder, std::nullopt});
   context.send(from, Admit{join.folder, origin_of(config, server), *floor});
 }
 

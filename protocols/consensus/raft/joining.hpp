@@ -13,15 +13,9 @@
 //  3. Candidates up to T lack the barrier, so they get no second vote.
 // This assumes that no vote outlives the folders of both its sender and its receiver. Nodes queue messages in memory.
 //
-// Founding. Voters found a cluster if all servers are empty, or after a wait if a majority of the voters is, unless one
-// of them has heard of a cluster. Spares are asked too, because they may have become the voters of one. The founders'
-// folders are older than the cluster and have promised nothing, so any member admits them at once.
-// A voter that starts later needs a leader's admission.
+// Founding. See founding.hpp. Servers of two clusters ignore each other, so no log is overwritten.
 //
-// Two mistakes cannot be told from normal operation. An empty majority that reaches no other server looks like a first
-// start. It founds a second cluster, but the founders' ids differ, so the two ignore each other and no log is
-// overwritten. And a folder from a backup looks like that of a server that was down, so it votes. What
-// comes of that: divergence.hpp.
+// A folder from a backup looks like that of a server that was down, so it votes. What comes of that: divergence.hpp.
 #pragma once
 
 #include <utility>
@@ -53,6 +47,7 @@ Origin origin_of(const Config& config, const Server& server);
 // Throws InputError if the configuration has fewer servers than the folder knows.
 void read_folder(const Config& config, const Durable& durable, Server& server);
 void start_server(const Config& config, Server& server, Context<Protocol>& context);
+void found_cluster(const Config& config, Server& server, const Origin& origin, Context<Protocol>& context);
 
 // Whether the server takes part in Raft with `from`. If it cannot tell yet, it asks.
 bool listens_to(const Config& config, Server& server, ProcessId from, Context<Protocol>& context);

@@ -4,6 +4,7 @@
 
 #include "protocols/consensus/raft/client.hpp"
 #include "protocols/consensus/raft/divergence.hpp"
+#include "protocols/consensus/raft/founding.hpp"
 #include "protocols/consensus/raft/handlers.hpp"
 #include "protocols/consensus/raft/joining.hpp"
 #include "protocols/consensus/raft/ticks.hpp"
@@ -16,11 +17,29 @@ namespace {
 
 bool is_about_folders(const Protocol::Message& message) {
   return std::holds_alternative<Join>(message) || std::holds_alternative<JoinReply>(message) ||
-         std::holds_alternative<Admit>(message) || std::holds_alternative<Hello>(message);
+         std::holds_alternative<Admit>(message) || std::holds_alternative<Hello>(message) ||
+         std::holds_alternative<Census>(message);
+}
+
+// A client that has met two clusters cannot tell which has the data, so it accepts no more answers.
+void client_message(const Config& config, Client& client, ProcessId from, const Protocol::Message& message,
+                    RaftContext& context) {
+  if (const auto* hello = std::get_if<Hello>(&message); hello != nullptr && client.survey && from.value < config.n) {
+    if (!client.survey->origin) client.survey->origin = hello->origin;
+    if (!is_same_cluster(*client.survey->origin, hello->origin)) client.survey->strangers.insert(from);
+  }
+  if (!client.survey || client.survey->strangers.empty()) on_client_message(config, client, from, message, context);
+}
+
+void begin_survey(Client& client, RaftContext& context) {
+  client.survey.emplace();
+  context.broadcast(Hello{});
 }
 
 void server_message(const Config& config, Server& server, ProcessId from, const Protocol::Message& message,
                     RaftContext& context) {
+  if (from.value >= config.n && std::holds_alternative<Hello>(message) && !is_joining(server))
+    return context.send(from, Hello{origin_of(config, server), true});
   const bool of_client = std::holds_alternative<Request>(message);
   if (of_client != (from.value >= config.n)) return;
   if (!of_client && !is_about_folders(message) && !listens_to(config, server, from, context)) return;
@@ -42,6 +61,7 @@ void server_message(const Config& config, Server& server, ProcessId from, const 
                  [&](const Admit& m) { on_admit(config, server, from, m, context); },
                  [&](const Hello& m) { on_hello(config, server, from, m, context); },
                  [&](const Audit& m) { on_audit(config, server, from, m, context); },
+                 [&](const Census& m) { on_census(config, server, from, m, context); },
                  [](const Reply&) {},
                  [](const Redirect&) {},
              },
@@ -76,7 +96,7 @@ void apply(Durable& durable, const Record& record) {
 }
 
 State Protocol::initial(const Config& config, ProcessId self, const Durable& durable) {
-  if (self.value >= config.n) return {Client{durable.pending, std::nullopt, false}};
+  if (self.value >= config.n) return {Client{durable.pending, std::nullopt}};
   Server server;
   server.term = durable.term;
   server.voted_for = durable.voted_for;
@@ -89,14 +109,14 @@ State Protocol::initial(const Config& config, ProcessId self, const Durable& dur
 }
 
 void Protocol::on_start(const Config& config, State& state, Context<Protocol>& context) {
-  if (auto* client = std::get_if<Client>(&state.part)) return start_client(config, *client, context);
-  start_server(config, std::get<Server>(state.part), context);
+  if (auto* server = std::get_if<Server>(&state.part)) return start_server(config, *server, context);
+  if (config.guard_folders) context.set_timer(SurveyDue{}, Ticks{1});
+  start_client(config, std::get<Client>(state.part), context);
 }
 
 void Protocol::on_message(const Config& config, State& state, ProcessId from, const Message& message,
                           Context<Protocol>& context) {
-  if (auto* client = std::get_if<Client>(&state.part))
-    return on_client_message(config, *client, from, message, context);
+  if (auto* client = std::get_if<Client>(&state.part)) return client_message(config, *client, from, message, context);
   server_message(config, std::get<Server>(state.part), from, message, context);
 }
 
@@ -104,6 +124,7 @@ void Protocol::on_timer(const Config& config, State& state, const Timer& timer, 
   if (auto* client = std::get_if<Client>(&state.part)) {
     if (std::holds_alternative<RetryDue>(timer)) on_retry_due(config, *client, context);
     if (std::holds_alternative<consensus::AskDue>(timer)) on_ask_due(config, *client, context);
+    if (std::holds_alternative<SurveyDue>(timer)) begin_survey(*client, context);
     return;
   }
   Server& server = std::get<Server>(state.part);
@@ -115,9 +136,12 @@ void Protocol::on_timer(const Config& config, State& state, const Timer& timer, 
   if (const auto* shortened = std::get_if<LogShortened>(&timer)) on_log_shortened(server, *shortened);
   if (std::holds_alternative<JoinDue>(timer)) on_join_due(config, server, context);
   if (std::holds_alternative<FoundingDue>(timer)) on_founding_due(config, server, context);
+  if (std::holds_alternative<FirstStartConfirmed>(timer)) on_first_start_confirmed(config, server, context);
 }
 
 std::vector<Gauge> Protocol::gauges(const State& state) {
+  if (const auto* client = std::get_if<Client>(&state.part); client != nullptr && client->survey)
+    return {{"strangers", client->survey->strangers.size()}};
   const auto* server = std::get_if<Server>(&state.part);
   if (server == nullptr) return {};
   std::vector<Gauge> all{{"term", server->term},
@@ -130,6 +154,7 @@ std::vector<Gauge> Protocol::gauges(const State& state) {
                          {"strangers", server->standing ? server->standing->strangers.size() : 0U},
                          // A removed server may never learn of it, but no leader talks to it any more.
                          {"ready", server->leader && has_rejoined(*server) ? 1U : 0U}};
+  if (awaits_confirmation(*server)) all.push_back({"not_founded", 1});
   if (!server->members) return all;
   all.push_back({"voters", server->members->voters.size()});
   // A node's readiness counts connections to these.
@@ -153,8 +178,8 @@ bool Protocol::lose_folder(const Config& config, ProcessId self, Durable& durabl
   if (self.value >= config.n) return self.value >= config.n + config.operators && consensus::opens_sessions(config);
   // As a node finds it, but the id is no choice: shrinking must not make it repeat.
   durable.folder.emplace().id = lost + 1;
-  // Until all voters have heard of the cluster, one more empty folder can make an empty majority (joining.hpp).
-  return config.t > 0 && !config.guard_folders;
+  if (config.guard_folders) durable.folder->past = Past::kLost;
+  return config.t > 0;
 }
 
 Protocol::Problem Protocol::problem(const Config& config, const ProcessSet& correct) {

@@ -226,6 +226,7 @@ struct Server {
 struct Client {
   Pending pending;
   std::optional<ProcessId> server;  // asked last; none before the first request and after the last
+  Added<Survey> survey = {};        // under guard_folders, from SurveyDue on
   bool redirected = false;
 };
 
@@ -239,9 +240,9 @@ struct Protocol {
   using Durable = raft::Durable;
   using Record = raft::Record;
   using Message = std::variant<RequestVote, Vote, AppendEntries, Accepted, Refused, Request, Reply, Redirect,
-                               InstallSnapshot, PreVote, PreVoteGranted, Join, JoinReply, Admit, Hello, Audit>;
+                               InstallSnapshot, PreVote, PreVoteGranted, Join, JoinReply, Admit, Hello, Audit, Census>;
   using Timer = std::variant<ElectionTimeout, HeartbeatDue, RetryDue, consensus::AskDue, LogLost, LogShortened,
-                             JoinDue, FoundingDue, QuorumDue>;
+                             JoinDue, FoundingDue, QuorumDue, FirstStartConfirmed, SurveyDue>;
   using Output = problems::ReplicatedLogOutput;
   using Problem = problems::ReplicatedLog;
 
