@@ -38,6 +38,7 @@ int run_gateway(const Command& command, const std::atomic<bool>& stop) {
   store::GatewayOptions options = read_access(command.store);
   StoreCluster cluster(command, stop);
   options.quorum = tcp::quorum_of(cluster.cluster());
+  options.stake = tcp::stake_quorum_of(cluster.cluster());
   const store::ServerLimits limits{.text_bytes = cluster.text_bytes()};
   std::unique_ptr<store::HttpGateway> http;
   std::unique_ptr<store::LineServer> lines;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <numeric>
 #include <optional>
 
 #include "experiment/experiment.hpp"
@@ -58,6 +59,13 @@ std::size_t quorum_of(const Cluster& cluster) {
   const std::optional<ErasedConfig> config = declared_config(cluster);
   return config ? declared_quorum<Erased>(*config)
                 : cluster.node_count - std::min<std::size_t>(cluster.node_count - 1, fault_bound_of(cluster));
+}
+
+StakeQuorum stake_quorum_of(const Cluster& cluster) {
+  const std::optional<ErasedConfig> config = declared_config(cluster);
+  if (!config || config->table().quorum != nullptr) return {};
+  const ServerWeights weights = server_weights(*config);
+  return {{weights.begin(), weights.end()}, 2 * std::reduce(weights.begin(), weights.end()) / 3 + 1};
 }
 
 std::span<const SafeValues> safe_values() {

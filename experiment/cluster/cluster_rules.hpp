@@ -7,12 +7,16 @@
 #include <string_view>
 #include <vector>
 
+#include "net/tcp/stake_quorum.hpp"
+
 namespace parley::tcp {
 
 struct Cluster;
 
 // The protocol's quorum without overrides; n - t for a protocol that has none of its own.
 std::size_t quorum_of(const Cluster& cluster);
+// More than two thirds of the stake. Empty without stake, and for a protocol that declares a number of servers.
+StakeQuorum stake_quorum_of(const Cluster& cluster);
 
 // What each protocol declares with unsafe_unless(), as a JSON object of the safe values. Loads every protocol's module.
 struct SafeValues {

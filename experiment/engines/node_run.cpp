@@ -223,13 +223,14 @@ void NodeRun::serve_metrics(const tcp::Cluster& cluster) {
   // A Raft server names its voters unless all servers vote, former spares too.
   const bool is_raft_server = cluster.protocol == "raft" && options_.id < cluster.node_count;
   const std::size_t quorum = is_raft_server ? cluster.node_count / 2 + 1 : tcp::quorum_of(cluster);
-  const auto respond = [this, labels, clocks, overrides, quorum](const tcp::HttpRequest& request) -> tcp::HttpAnswer {
+  const tcp::StakeQuorum stake = tcp::stake_quorum_of(cluster);
+  const auto respond = [=, this](const tcp::HttpRequest& request) -> tcp::HttpAnswer {
     if (request.path == "/metrics") {
       const tcp::ClockMetrics times{std::chrono::steady_clock::now() - begin_, clocks->jumps()};
       return {.type = "text/plain; version=0.0.4", .body = tcp::to_prometheus(metrics_(), labels, times) + overrides};
     }
     if (request.path == "/readyz") {
-      const tcp::Readiness readiness = tcp::readiness_of(metrics_(), options_.id, quorum);
+      const tcp::Readiness readiness = tcp::readiness_of(metrics_(), options_.id, quorum, stake);
       return {.status = readiness.ready ? 200U : 503U, .type = "application/json", .body = readiness.json};
     }
     if (request.path != "/healthz") return {.status = 404, .body = "there are /metrics, /healthz and /readyz\n"};

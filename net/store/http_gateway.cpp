@@ -38,13 +38,16 @@ HttpReply health_page(const PoolMetrics& metrics) {
                            metrics.unanswered)};
 }
 
-HttpReply ready_page(const SessionPool& pool, std::size_t quorum) {
+HttpReply ready_page(const SessionPool& pool, const GatewayOptions& options) {
   const auto not_ready = [](std::string_view why) {
     return HttpReply{503, fmt::format("{{\"status\": \"not_ready\", \"reason\": \"{}\"}}\n", why)};
   };
   const PoolMetrics metrics = pool.metrics();
   if (metrics.open == 0) return not_ready("no session is open yet");
-  if (tcp::servers_up(pool.session(0).metrics().transport) < quorum) return not_ready("no quorum is connected");
+  const tcp::TransportMetrics links = pool.session(0).metrics().transport;
+  const tcp::StakeQuorum& stake = options.stake;
+  if (stake.weights.empty() ? tcp::servers_up(links) < options.quorum : stake.connected(links) < stake.needed)
+    return not_ready("no quorum is connected");
   if (metrics.unanswered > 0) return not_ready("the cluster does not answer");
   return {200, "{\"status\": \"ready\"}\n"};
 }
@@ -105,7 +108,7 @@ struct GatewayRoutes {
       return reply(http::error_response(404, "expected /kv/KEY, /kv/KEY/cas, /healthz, /readyz or /metrics"));
     if (!request.is_read()) return reply(http::method_not_allowed("GET, HEAD"));
     if (!is_probe) return reply({200, "text/plain; version=0.0.4", metrics_page(pool.metrics())});
-    reply(as_response(request.path == "/readyz" ? ready_page(pool, options.quorum) : health_page(pool.metrics())));
+    reply(as_response(request.path == "/readyz" ? ready_page(pool, options) : health_page(pool.metrics())));
   }
 
   void serve_key(const http::Request& request, const http::Server::Reply& reply) const {

@@ -23,6 +23,7 @@
 #include "net/store/listener.hpp"
 #include "net/store/server_limits.hpp"
 #include "net/store/session_pool.hpp"
+#include "net/tcp/stake_quorum.hpp"
 
 namespace parley::store {
 
@@ -30,6 +31,7 @@ struct GatewayOptions {
   http::HostPolicy hosts = {};
   std::string token = {};  // that clients must present; empty: none
   std::size_t quorum = 0;  // servers that must be connected for /readyz
+  tcp::StakeQuorum stake = {};
 };
 
 class HttpGateway : public http::Server {

@@ -202,7 +202,7 @@ std::size_t servers_up(const TransportMetrics& transport) {
   return up;
 }
 
-Readiness readiness_of(const NodeMetrics& metrics, PeerIndex node, std::size_t quorum) {
+Readiness readiness_of(const NodeMetrics& metrics, PeerIndex node, std::size_t quorum, const StakeQuorum& stake) {
   const std::size_t servers = server_count(metrics.transport);
   // Where members change, the protocol names its voters, and a majority of them is a quorum.
   const auto voters = std::ranges::find(metrics.gauges, std::string_view("voter_bits"), &Gauge::name);
@@ -212,10 +212,14 @@ Readiness readiness_of(const NodeMetrics& metrics, PeerIndex node, std::size_t q
   std::size_t up = 0;
   for (std::size_t server = 0; server < servers; ++server)
     up += votes(server) && (server == node || metrics.transport.peers[server].up) ? 1U : 0U;
-  const std::string_view reason = why_not_ready(metrics, node >= servers || votes(node), up >= quorum);
+  const std::uint64_t stake_up = stake.connected(metrics.transport, node);
+  const bool has_quorum = stake.weights.empty() ? up >= quorum : stake_up >= stake.needed;
+  const std::string weighed =
+      stake.weights.empty() ? "" : fmt::format(R"(, "stake_up": {}, "stake_quorum": {})", stake_up, stake.needed);
+  const std::string_view reason = why_not_ready(metrics, node >= servers || votes(node), has_quorum);
   const bool ready = reason.empty();
-  return {ready, fmt::format("{{\"status\": \"{}\", \"disk\": \"{}\", \"servers_up\": {}, \"quorum\": {}{}}}\n",
-                             ready ? "ready" : "not_ready", is_healthy(metrics) ? "ok" : "full", up, quorum,
+  return {ready, fmt::format("{{\"status\": \"{}\", \"disk\": \"{}\", \"servers_up\": {}, \"quorum\": {}{}{}}}\n",
+                             ready ? "ready" : "not_ready", is_healthy(metrics) ? "ok" : "full", up, quorum, weighed,
                              ready ? "" : fmt::format(", \"reason\": \"{}\"", reason))};
 }
 

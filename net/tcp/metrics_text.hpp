@@ -5,6 +5,7 @@
 #include <string>
 
 #include "net/tcp/node_metrics.hpp"
+#include "net/tcp/stake_quorum.hpp"
 
 namespace parley::tcp {
 
@@ -33,11 +34,11 @@ bool is_healthy(const NodeMetrics& metrics);
 // Other servers that are connected. Clients do not count.
 std::size_t servers_up(const TransportMetrics& transport);
 
-// Ready: healthy, and connected to `quorum` servers, counting itself if it is one.
+// Ready: healthy, and connected to `quorum` servers or else to that stake, counting itself if it is one.
 struct Readiness {
   bool ready = false;
   std::string json;
 };
-Readiness readiness_of(const NodeMetrics& metrics, PeerIndex node, std::size_t quorum);
+Readiness readiness_of(const NodeMetrics& metrics, PeerIndex node, std::size_t quorum, const StakeQuorum& stake = {});
 
 }  // namespace parley::tcp
