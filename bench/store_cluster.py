@@ -16,6 +16,8 @@ SERVICE_PARAMETERS: dict[str, dict[str, object]] = {
     "raft": {"pre_vote": True, "snapshot_entries": 1000},
     "pbft": {},
     "hotstuff": {"checkpoint_interval": 100},
+    "tendermint": {},
+    "bullshark": {},
 }
 SESSIONS = 2
 

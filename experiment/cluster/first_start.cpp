@@ -8,6 +8,7 @@
 
 #include "experiment/cluster/cluster_rules.hpp"
 #include "experiment/result.hpp"
+#include "net/cluster/shell_words.hpp"
 #include "net/tcp/file.hpp"
 #include "net/tcp/identity.hpp"
 #include "net/tcp/random_seed.hpp"
@@ -73,9 +74,9 @@ void confirm_first_start(const std::filesystem::path& folder, std::uint32_t serv
 }
 
 std::string founding_command(const NodeOptions& options) {
-  return fmt::format("parley member found {} --cluster {} --out {}", options.id,
-                     shell_word(std::filesystem::absolute(options.cluster).string()),
-                     shell_word(std::filesystem::absolute(options.folder).string()));
+  return shell_line({"parley", "member", "found", std::to_string(options.id), "--cluster",
+                     std::filesystem::absolute(options.cluster).string(), "--out",
+                     std::filesystem::absolute(options.folder).string()});
 }
 
 FirstStart::FirstStart(const Experiment& experiment, const tcp::Cluster& cluster, const NodeOptions& options,

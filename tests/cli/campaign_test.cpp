@@ -55,7 +55,7 @@ TEST_F(Campaigns, PinnedParametersLeaveLinesAndKindsUnreachedAndSaySo) {
   EXPECT_EQ(result().at("undelivered_kinds"), nlohmann::json::array());
   ASSERT_EQ(attack("raft", {R"(attack/pin=["all"])", "parameters/snapshot_entries=0", "--budget", "50"}).status, 0);
   EXPECT_EQ(metric("configurations"), 1);
-  EXPECT_EQ(result().at("undelivered_kinds"), nlohmann::json::array({"InstallSnapshot", "Hello", "Audit"}));
+  EXPECT_EQ(result().at("undelivered_kinds"), nlohmann::json::array({"InstallSnapshot", "Hello", "Audit", "Census"}));
 }
 
 TEST_F(Campaigns, EffortGivesTheSameRunsOnAnyNumberOfThreads) {

@@ -189,6 +189,8 @@ class OperatorMistakes(ClusterTest):
 
         stop_and_wipe()
         store.start(*lost, store.gateway)
+        for server in lost:  # a mistake
+            self.expect(store.member("found", server, "--out", server))
         self.expect(store.member("list", "--timeout=20"), 0, "unhealthy")
         store.start(survivor)
         wait_until(lambda: "other_cluster" in (store.folder / f"{survivor}.log").read_text(), "the event")

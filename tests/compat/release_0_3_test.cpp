@@ -58,9 +58,16 @@ TEST_F(ThirdRelease, ReplaySaysWhereTheCorrectedBullsharkDeparts) {
 }
 
 TEST_F(ThirdRelease, CounterexamplesAndTheirScenariosStillViolate) {
-  for (const char* name : {"bracha-attack", "bracha-explore", "lightning-timed", "raft-lost-folder", "raft-stall",
-                           "raft-timed-stall", "tendermint-fork", "tendermint-twins"})
+  for (const char* name : {"bracha-attack", "bracha-explore", "lightning-timed", "raft-stall", "raft-timed-stall",
+                           "tendermint-fork", "tendermint-twins"})
     expect_same_run(name);
+}
+
+// A server that had lost its folder founded a second cluster.
+TEST_F(ThirdRelease, ReplaySaysWhereTheCorrectedFoundingDeparts) {
+  expect_output(1, "parley replay traces/raft-lost-folder.trace.jsonl",
+                "steps are shown as recorded, with a violation");
+  expect_status(0, "parley test scenarios/raft-lost-folder.scenario");
 }
 
 // The notaries' logs hold signatures of templates, nested types and namesakes, which they send again.

@@ -25,8 +25,7 @@ bool awaits_confirmation(const Server& server);
 
 // REQUIRES, for these two: is_joining(server).
 void begin_founding(const Config& config, Server& server, Context<Protocol>& context);
-void answer_as_empty(const Server& server, ProcessId to, const Join& join,
-                     Context<Protocol>& context);
+void answer_as_empty(const Server& server, ProcessId to, const Join& join, Context<Protocol>& context);
 
 void try_founding(const Config& config, Server& server, Context<Protocol>& context);
 void on_first_start_confirmed(const Config& config, Server& server, Context<Protocol>& context);

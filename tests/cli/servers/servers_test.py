@@ -4,7 +4,7 @@ import json
 import shutil
 import unittest
 
-from servers_case import HAS_NAMESPACES, HERE, Case, fault, witness
+from servers_case import HAS_NAMESPACES, HERE, PARLEY, Case, fault, witness
 
 EXAMPLES = HERE.parents[2] / "examples" / "servers"
 FINDING = "out/servers-counterexample.faults.json"
@@ -185,6 +185,9 @@ run(Client)"""
             self.describe(**keys)
             self.parley(2, "attack --virtual-time --threads 1")
             self.assertIn(error, self.said)
+
+    def test_our_own_store(self):
+        self.parley(0, f"attack --virtual-time --budget 1 --rate 10 --set parley={PARLEY}", EXAMPLES / "parley.json")
 
     def test_etcd(self):
         etcd, line = EXAMPLES / "etcd.json", "attack --virtual-time --threads 1 "

@@ -168,7 +168,7 @@ class FolderLosses {
     if (is_founded_ && behind() < config_.t && rng_.chance(0.5)) {
       Durable& durable = locals_[id.value].durable;
       Protocol::lose_folder(config_, id, durable);
-      if (config_.guard_folders || votes_when_empty_) durable = {};
+      if (votes_when_empty_) durable = {};
       if (votes_when_empty_ && id.value < config_.n) {
         monitor_.observe(id, problems::Restored{0});
         monitor_.observe(id, problems::Voted{});
@@ -243,6 +243,7 @@ Config store_for(std::uint64_t seed) {
   config.pre_vote = seed % 5 < 2;
   config.snapshot_entries = seed % 7;
   config.checkpoint_bytes = 128;
+  if (seed % 4 == 3) config.text_bytes = 4096;  // with flow control
   return config;
 }
 

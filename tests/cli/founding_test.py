@@ -1,0 +1,192 @@
+"""First starts and lost disks of the stores, on real processes: founding_test.py PROGRAM [unittest options]."""
+
+import itertools
+import json
+import re
+import shlex
+import shutil
+import sys
+import tempfile
+import unittest
+from contextlib import ExitStack
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "bench"))
+from store_cluster import StoreCluster, wait_until
+
+PROGRAM = Path(sys.argv.pop(1)).resolve()
+QUICK_RAFT = {"heartbeat_ticks": 10, "election_ticks_min": 40, "election_ticks_max": 80}
+
+
+class Store(StoreCluster):
+    def log(self, process: int) -> str:
+        return (self.folder / f"{process}.log").read_text()
+
+    def wait_for_readiness(self, *processes: int, status: int = 200) -> None:
+        wait_until(lambda: all(self.ask(each, "GET", "/readyz")[0] == status for each in processes), "/readyz", 60)
+
+    def wait_for_doubt(self, server: int) -> None:
+        """Until the server has heard nothing for so long that it asks its operator."""
+        wait_until(lambda: self.gauge(server, "not_founded") == 1, f"the doubt of {server}", 30)
+
+    def lose_disks(self, *servers: int) -> None:
+        self.kill(*self.running)
+        for server in servers:
+            self.wipe(server)
+
+    def change(self, *changes: str) -> None:
+        for change in changes:
+            self.member(*change.split()).check_returncode()
+
+
+class StoreTest(unittest.TestCase):
+    def store(self, protocol: str, servers: int, **parameters: object) -> Store:
+        stack = ExitStack()
+        self.addCleanup(stack.close)
+        folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="a store's ")))
+        quick = {"retry_ticks": 40} | (QUICK_RAFT if protocol == "raft" else {})
+        store = Store(PROGRAM, folder, protocol, servers, **quick, **parameters)
+        stack.enter_context(store)
+        return store
+
+    def grown_store(self) -> Store:
+        store = self.store("raft", 3, t=0, spares=2)
+        shutil.copytree(store.folder / "keys", store.folder / "unused_keys")
+        store.start(0, 1, 2)
+        store.change("add 1", "promote 1", "add 2", "promote 2")
+        store.wait_for_readiness(0, 1, 2)
+        return store
+
+
+class LostDisks(StoreTest):
+    """tests/protocols/consensus/raft/founding_test.cpp has every order of booting. Here the empty servers are first."""
+
+    def lose_each_disk(self, store: Store, voters: list[int], retired: list[int]) -> None:
+        store.start(store.gateway)
+        for lost in voters:
+            store.put(f"before{lost}", "kept")
+            store.wait_for_readiness(*voters)
+            store.lose_disks(lost, *retired)
+            store.start(lost, *retired, store.gateway)
+            if store.protocol == "raft":
+                store.wait_for_doubt(lost)
+            store.start(*(voter for voter in voters if voter != lost))
+        self.assertEqual({store.get(f"before{lost}") for lost in voters}, {"kept"})
+
+    def test_a_grown_cluster(self) -> None:
+        self.lose_each_disk(self.grown_store(), [0, 1, 2], [])
+
+    def test_a_repaired_cluster(self) -> None:
+        store = self.store("raft", 4, spares=1)
+        store.start(0, 1, 2, 3)
+        store.change("add 3", "promote 3", "remove 0")
+        self.lose_each_disk(store, [1, 2, 3], [0])
+
+    def test_a_voter_that_never_ran_makes_no_majority_with_an_emptied_one(self) -> None:
+        store = self.store("raft", 3)
+        store.start(0, 1, store.gateway)
+        store.put("k", "kept")
+        store.lose_disks(1)
+        store.start(2)
+        store.start(1)
+        store.wait_for_doubt(1)
+        self.assertEqual(store.gauge(2, "joining"), 1)
+
+    def test_neither_restored_nor_new_keys_prove_a_first_start(self) -> None:
+        store = self.grown_store()
+
+        def edit_key() -> None:
+            document = json.loads(store.file.read_text())
+            document["nodes"][0]["public_key"] = store.new_key(0)
+            store.file.write_text(json.dumps(document))
+
+        def restore_keys() -> None:
+            shutil.copytree(store.folder / "unused_keys", store.folder / "keys", dirs_exist_ok=True)
+
+        def replace_keys() -> None:
+            store.change(*(f"replace-key {server} {store.new_key(server)}" for server in range(3)))
+
+        for provide in (restore_keys, edit_key, replace_keys):
+            store.lose_disks(0)
+            provide()
+            store.start(0)
+            store.wait_for_doubt(0)
+
+    def test_the_byzantine_stores(self) -> None:
+        for protocol, lost in itertools.product(("pbft", "hotstuff", "tendermint", "bullshark"), (0, 1)):
+            with self.subTest(protocol=protocol, lost=lost):
+                store = self.store(protocol, 4)
+                store.start(0, 1, 2, store.gateway)
+                store.put("k", "kept")
+                store.lose_disks(lost)
+                store.start(lost, 3, store.gateway)  # both are empty
+                store.start(1 - lost)
+                store.start(2)
+                self.assertEqual(store.get("k"), "kept")
+                self.doCleanups()
+
+
+class FirstStarts(StoreTest):
+    def store_with_copied_keys(self) -> Store:
+        store = self.store("raft", 3)
+        shutil.copytree((store.folder / "keys").rename(store.folder / "originals"), store.folder / "keys")
+        return store
+
+    def test_all_servers_together_need_no_command(self) -> None:
+        store = self.store_with_copied_keys()
+        store.node_options = []
+        store.start(0, 1, 2)
+        store.wait_for_readiness(0, 1, 2)
+        store.kill(0, 1, 2)
+        self.assertNotIn("diverges", self.replay(store))
+
+    def replay(self, store: Store) -> str:
+        replayed = store.run("replay", *store.folder.glob("*/*.trace.jsonl"))
+        self.assertIn(replayed.returncode, (0, 3), replayed.stdout + replayed.stderr)
+        return replayed.stdout
+
+    def test_the_printed_command_founds_once(self) -> None:
+        store = self.store_with_copied_keys()
+        store.start(0, 1, store.gateway)
+        wait_until(lambda: all("command=" in store.log(server) for server in (0, 1)), "the events", 30)
+        self.assertIn("member found", store.ask(0, "GET", "/readyz")[1])
+        commands = [shlex.split(json.loads(re.findall(r"command=(.*)", store.log(each))[0]))[1:] for each in (0, 1)]
+        for command in commands:
+            store.run(*command).check_returncode()
+        store.put("k", "kept")
+        store.run(*commands[0]).check_returncode()  # too late to be used up
+        store.lose_disks(1)
+        (store.folder / "0/data-0/wal.log").unlink()
+        self.assertEqual(store.run(*commands[1]).returncode, 2)
+        store.start(0, 1)
+        store.wait_for_doubt(0)
+        store.wait_for_doubt(1)
+
+    def test_a_gateway_refuses_two_clusters(self) -> None:
+        store = self.grown_store()
+        store.lose_disks(0)
+        store.start(0)
+        store.change("found 0 --out 0")  # a mistake
+        store.wait_for_readiness(0)
+        store.start(1, 2)
+        store.spawn(store.gateway, "gateway", "--sessions=2", f"--http=127.0.0.1:{store.http_ports[-1]}")
+        self.assertEqual(store.running[store.gateway].wait(60), 2)
+        self.assertIn("two clusters", store.log(store.gateway))
+        store.kill(0)
+        store.start(store.gateway)
+        store.put("k", "served")
+
+    def test_readiness_weighs_stake(self) -> None:
+        store = self.store("tendermint", 4, t=10, stake=[42, 25, 25, 8])
+        store.start(0, 1, store.gateway)
+        store.put("k", "by 67 of 100")
+        store.wait_for_readiness(0, 1, store.gateway)
+        store.kill(0)
+        store.start(2, 3)
+        wait_until(lambda: json.loads(store.ask(1, "GET", "/readyz")[1])["stake_up"] == 58, "the connections", 30)
+        store.wait_for_readiness(1, 2, 3, store.gateway, status=503)
+
+
+if __name__ == "__main__":
+    unittest.main()
