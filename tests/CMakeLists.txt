@@ -97,7 +97,7 @@ parley_released_program(api_0_3 Parley::parley compat/api/release_0_3.cpp)
 find_program(PARLEY_PYTHON python3 HINTS /usr/bin)
 set(arguments_specs ${PROJECT_BINARY_DIR}/quint/node_modules/.bin/quint -v)
 set(arguments_kernels ${on_host})
-foreach(name hosts kernels liveness rented replacement schema specs stake)
+foreach(name founding hosts kernels liveness overload rented replacement schema specs stake)
   parley_named_modules(modules tests/cli/${name}_test.py)
   parley_add_test(cli/${name} NEEDS parley ${PARLEY_PART_MODULES} ${modules}
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/${name}_test.py $<TARGET_FILE:parley>
@@ -105,7 +105,7 @@ foreach(name hosts kernels liveness rented replacement schema specs stake)
 endforeach()
 if(TARGET parley_tracer)
   foreach(name servers server_model)
-    parley_add_test(cli/${name} NEEDS parley module_part_servers module_part_stores
+    parley_add_test(cli/${name} NEEDS parley module_part_servers module_part_stores module_raft
                     COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/servers/${name}_test.py
                             $<TARGET_FILE:parley> ${PROJECT_BINARY_DIR}/etcd/usr/bin)
   endforeach()
@@ -135,7 +135,7 @@ endif()
 parley_mark_tests("(checker/mutants|docs|examples|experiment/modules)/.*|cli/(liveness|server.*|specs|conformance/.*)"
                   COST 1000)
 # These run clusters against the clock, and fall ever further behind when other tests take the cores.
-parley_mark_tests("(net/store|cli/foreign)/.*|cli/(hosts|kernels|rented|replacement)" RUN_SERIAL TRUE)
+parley_mark_tests("(net/store|cli/foreign)/.*|cli/(founding|hosts|kernels|rented|replacement)" RUN_SERIAL TRUE)
 
 # Later releases of libraft changed its interface.
 pkg_check_modules(libraft QUIET IMPORTED_TARGET raft=0.15.0)

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "protocols/consensus/batch_window.hpp"
 #include "protocols/consensus/bulk.hpp"
 #include "protocols/consensus/byzantine_client.hpp"
 #include "protocols/consensus/raft/state_machine.hpp"
@@ -70,14 +71,17 @@ struct StoreReplica {
   }
 
   // The oldest requests, except those that were proposed after round `given_up`.
-  Batch take_batch(std::size_t most, std::uint64_t round = 0, std::uint64_t given_up = 0) {
+  Batch take_batch(std::size_t most, std::uint64_t round = 0, std::uint64_t given_up = 0,
+                   std::uint64_t window = UINT64_MAX) {
     Batch batch;
     std::size_t bytes = 0;
+    std::uint64_t sent = 0;
     for (Waiting& waiting : mempool) {
-      if (batch.size() == most || bytes >= kBulkPerBatch) break;
+      if (batch.size() == most || bytes >= kBulkPerBatch || sent >= window) break;
       if (waiting.proposed > given_up) continue;
       waiting.proposed = round;
       bytes += bulk_of(waiting.request.statement().operation);
+      sent += wire_bytes(waiting.request);
       batch.push_back(waiting.request);
     }
     return batch;

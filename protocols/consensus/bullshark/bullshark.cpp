@@ -46,6 +46,7 @@ void Protocol::on_start(const Config& config, State& state, Context<Protocol>& c
   if (auto* client = std::get_if<Client>(&state)) return ClientPart{config, *client, context}.start();
   const Node node{config, std::get<Validator>(state), context};
   restore(node);
+  batch_window(node).start(config);
   on_status_due(node);
 }
 
@@ -75,6 +76,7 @@ void Protocol::on_timer(const Config& config, State& state, const Timer& timer, 
     return part.on_retry_due();
   }
   const Node node{config, std::get<Validator>(state), context};
+  if (std::holds_alternative<consensus::WindowDue>(timer)) return batch_window(node).on_due(config.n);
   if (std::holds_alternative<RoundTimeout>(timer)) {
     node.self.wait = Wait::kOver;
   } else {

@@ -119,8 +119,9 @@ struct Validator {
   Wait wait = Wait::kNone;
   Snapshot snapshot;                          // its latest; vertices before that round are never ordered
   std::map<ProcessId, Signed<Claim>> claims;  // the latest of each validator
-  bool has_moved = false;                     // since the last StatusDue
-  ProcessId asked;                            // who got the last Status
+  Added<consensus::BatchWindow> window = {};
+  bool has_moved = false;  // since the last StatusDue
+  ProcessId asked;         // who got the last Status
   consensus::StoreReplica store;
 };
 
@@ -133,7 +134,7 @@ struct Protocol {
   using Record = bullshark::Record;
   using Message = std::variant<consensus::ClientRequest, Vertex, Signed<Ack>, Certificate<Ack>, consensus::Reply,
                                Signed<Claim>, Status, CertifiedVertex, Checkpoint, Fetch>;
-  using Timer = std::variant<RoundTimeout, StatusDue, consensus::RetryDue, consensus::AskDue>;
+  using Timer = std::variant<RoundTimeout, StatusDue, consensus::RetryDue, consensus::AskDue, consensus::WindowDue>;
   using Output = problems::ReplicatedLogOutput;
   using Problem = problems::ReplicatedLog;
 

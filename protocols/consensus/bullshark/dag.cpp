@@ -104,7 +104,9 @@ bool propose(const Node& node) {
   const Round round = parents_round(node);
   const ProcessSet& parents = layer_of(self, round).authors;
   const bool awaits_own = round > 0 && round == self.kept.own.round && !parents.contains(node.context.self());
-  if (round < self.kept.own.round || awaits_own || !has_work(self)) return false;
+  if (round < self.kept.own.round || awaits_own) return false;
+  batch_window(node).end_round();
+  if (!has_work(self)) return false;
   if (self.wait != Wait::kOver && !is_settled(node, round)) {
     if (std::exchange(self.wait, Wait::kTiming) == Wait::kNone)
       node.context.set_timer(RoundTimeout{}, Ticks{node.config.timeout_ticks});
@@ -116,8 +118,11 @@ bool propose(const Node& node) {
   self.has_moved = true;
   const Round given_up =
       std::max(std::max<Round>(self.snapshot.round, 1) - 1, std::max(self.last_anchor, kPatience) - kPatience);
-  keep(node, Vertex{round + 1, node.context.self(), parents,
-                    self.store.take_batch(node.config.block_requests, round + 1, given_up)});
+  keep(node,
+       Vertex{round + 1, node.context.self(), parents,
+              self.store.take_batch(node.config.block_requests, round + 1, given_up, batch_window(node).bytes())});
+  batch_window(node).begin_round();
+  batch_window(node).note(self.kept.own.requests);
   publish(node);
   return true;
 }

@@ -12,6 +12,10 @@ struct Node {
   Committee committee = config;
 };
 
+inline consensus::WindowPart<Context<Protocol>> batch_window(const Node& node) {
+  return {node.self.window, node.config.status_ticks, node.context};
+}
+
 // dag.cpp
 void handle(const Node& node, ProcessId from, const Vertex& vertex);
 void handle(const Node& node, ProcessId from, const Signed<Ack>& ack);

@@ -17,6 +17,10 @@ struct Step {
   ProcessId self() const { return context.self(); }
 };
 
+inline consensus::WindowPart<Context<Protocol>> batch_window(const Step& step) {
+  return {step.replica.window, step.config.view_ticks, step.context};
+}
+
 // chain.cpp: blocks, certificates, commitment
 // Whether the present search goes before one for a certified block of `view`.
 bool keeps_search(const Replica& replica, View view);

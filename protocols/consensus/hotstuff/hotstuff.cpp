@@ -115,6 +115,7 @@ void Protocol::on_start(const Config& config, State& state, Context<Protocol>& c
   Replica& replica = std::get<Replica>(state.part);
   const Step step{config, replica, context};
   if (replica.blocks.size() > 1 || replica.height > 0) take_up_again(step);
+  batch_window(step).start(config);
   if (config.status_ticks > 0) context.set_timer(StatusDue{}, Ticks{config.status_ticks});
 }
 
@@ -135,6 +136,7 @@ void Protocol::on_timer(const Config& config, State& state, const Timer& timer, 
   const Step step{config, std::get<Replica>(state.part), context};
   if (std::holds_alternative<ViewTimeout>(timer)) on_view_timeout(step);
   if (std::holds_alternative<StatusDue>(timer)) on_status_due(step);
+  if (std::holds_alternative<consensus::WindowDue>(timer)) batch_window(step).on_due(config.n);
 }
 
 std::vector<Gauge> Protocol::gauges(const State& state) {

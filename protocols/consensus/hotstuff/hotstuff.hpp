@@ -23,6 +23,7 @@
 #include <variant>
 #include <vector>
 
+#include "protocols/consensus/batch_window.hpp"
 #include "protocols/consensus/byzantine_client.hpp"
 #include "protocols/consensus/digest.hpp"
 #include "protocols/consensus/hotstuff/attacks.hpp"
@@ -252,6 +253,7 @@ struct Replica {
   std::map<View, InlineVector<BallotBox, 1>> votes;  // for blocks of the view and later ones, as their next leader
   std::map<ProcessId, Signed<GivenUp>> given_up;     // the latest of each replica
   ViewEnd ended;                                     // of the view before, where a quorum gave it up
+  Added<consensus::BatchWindow> window = {};
   bool timing = false;                               // ViewTimeout is armed
   std::uint32_t attempts = 0;                        // views given up since something was certified
   Stable stable;
@@ -270,7 +272,7 @@ struct Protocol {
   using Record = hotstuff::Record;
   using Message = std::variant<ClientRequest, Proposal, Vote, Timeout, Reply, Status, Advance, FetchBlock, Blocks,
                                Checkpoint, StateTransfer>;
-  using Timer = std::variant<ViewTimeout, StatusDue, RetryDue, consensus::AskDue>;
+  using Timer = std::variant<ViewTimeout, StatusDue, RetryDue, consensus::AskDue, consensus::WindowDue>;
   using Output = problems::ReplicatedLogOutput;
   using Problem = problems::ReplicatedLog;
   using Attack =

@@ -19,6 +19,7 @@ Ticks patience(const Step& step) {
 }
 
 void arm(const Step& step) {
+  batch_window(step).begin_round();
   step.replica.timing = true;
   step.context.set_timer(ViewTimeout{}, patience(step));
 }
@@ -71,6 +72,7 @@ void enter_view(const Step& step, View view) {
   Replica& replica = step.replica;
   if (view > replica.view && (step.config.max_view == 0 || view <= step.config.max_view)) {
     replica.view = view;
+    batch_window(step).end_round();
     if (replica.timing) arm(step);
   }
   watch(step);
@@ -83,6 +85,7 @@ void watch(const Step& step) {
   if (waits) return arm(step);
   step.replica.timing = false;
   step.context.cancel_timer(ViewTimeout{});
+  batch_window(step).end_round();
 }
 
 void on_view_timeout(const Step& step) {

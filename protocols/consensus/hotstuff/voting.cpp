@@ -99,6 +99,7 @@ void propose_if_leader(const Step& step) {
   if (!may_propose(step) || !has_work(replica)) return;
   Proposal proposal;
   proposal.block = {replica.view, replica.highest.view, replica.highest.block, next_requests(step)};
+  consensus::cut_batch(proposal.block.requests, batch_window(step).bytes());
   if (consensus::limits_bulk(step.config, replica.machine))
     consensus::limit_bulk(proposal.block.requests, replica.view, consensus::limits_of(step.config));
   proposal.justify = replica.highest;
@@ -116,6 +117,7 @@ void on_proposal(const Step& step, ProcessId from, const Proposal& proposal) {
   const bool waits = !keeps_search(replica, block.parent_view);
   if (from != leader_of(step.config, block.view) || block.view < replica.view) return;
   if (!valid_proposal(step.config, proposal) || has_equivocated(replica, block)) return;
+  batch_window(step).note(block.requests);
   if (!store(step, from, block)) {
     if (waits) replica.search.proposal = proposal;
     return;

@@ -17,8 +17,14 @@ struct Step {
   ProcessId self() const { return context.self(); }
 };
 
+inline consensus::WindowPart<Context<Protocol>> batch_window(const Step& step) {
+  return {step.replica.window, step.config.request_ticks, step.context};
+}
+
 bool is_primary(const Step& step);
 bool limits_bulk(const Step& step);
+// Whether so many requests wait that messages may be queuing for the link.
+bool is_loaded(const Replica& replica);
 // The slot of `sequence`, made where it is missing. REQUIRES: active, and in the window.
 Slot& slot_at(Replica& replica, Sequence sequence);
 

@@ -149,6 +149,14 @@ bool count_down_pause(Replica& replica, ProcessId peer) {
   return true;
 }
 
+// Under load every replica lacks what is on its way. Only one that has stopped executing has lost something.
+bool keeps_up(Replica& replica, ProcessId peer, const Status& status) {
+  if (!replica.window) return false;
+  if (!replica.positions) replica.positions.emplace();
+  const bool has_moved = std::exchange((*replica.positions)[peer], status.executed) < status.executed;
+  return has_moved && status.active && status.view == replica.view;
+}
+
 }  // namespace
 
 void watch(const Step& step) {
@@ -202,10 +210,12 @@ void on_status_due(const Step& step) {
 
 void on_status(const Step& step, ProcessId from, const Status& status) {
   const Replica& replica = step.replica;
+  const bool is_moving = keeps_up(step.replica, from, status);
+  if (is_moving && is_loaded(replica)) return send_claims(step, from, status.stable);
   const bool resends = !count_down_pause(step.replica, from);
   const bool lacks_view = status.view < replica.view || (status.view == replica.view && !status.active);
   std::size_t bytes = resends && lacks_view ? send_view(step, from) : 0;
-  if (status.stable < replica.stable) offer_state(step, from, status.executed);
+  if (status.stable < replica.stable && !is_moving) offer_state(step, from, status.executed);
   send_claims(step, from, status.stable);
   if (resends) bytes += resend_requests(step, from, status);
   pause_after(step, from, bytes);

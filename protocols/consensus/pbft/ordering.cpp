@@ -100,7 +100,19 @@ void check_prepared(const Step& step, Slot& slot) {
   check_committed(step, slot);
 }
 
+std::uint64_t bytes_in_flight(const Replica& replica) {
+  std::uint64_t bytes = 0;
+  for (std::size_t at = replica.executed - replica.stable; replica.window && at < replica.slots.size(); ++at)
+    if (replica.slots[at].proposal) bytes += consensus::wire_bytes(replica.slots[at].proposal->requests);
+  return bytes;
+}
+
 void order(const Step& step, Requests requests) {
+  if (step.replica.window && !step.replica.window->round) {
+    step.replica.timed = step.replica.next;
+    batch_window(step).begin_round();
+    batch_window(step).note(requests, bytes_in_flight(step.replica));
+  }
   const Ordering ordering{step.replica.view, step.replica.next++, digest_of_requests(requests)};
   PrePrepare proposal{step.context.sign(ordering), std::move(requests)};
   step.context.persist(Accepted{proposal});
@@ -147,6 +159,7 @@ void execute_committed(const Step& step) {
     if (is_checkpoint_due(step)) take_checkpoint(step);
   }
   if (replica.executed == before) return;
+  if (replica.timed && *replica.timed <= replica.executed) batch_window(step).end_round();
   if (has_served) replica.attempts = 0;
   has_served ? rewatch(step) : watch(step);
   propose_pending(step);
@@ -158,6 +171,13 @@ bool is_primary(const Step& step) {
 
 bool limits_bulk(const Step& step) {
   return consensus::limits_bulk(step.config, step.replica.machine);
+}
+
+bool is_loaded(const Replica& replica) {
+  std::uint64_t bytes = 0;
+  return replica.window && std::ranges::any_of(replica.pending, [&](const auto& waiting) {
+           return (bytes += consensus::wire_bytes(waiting.second)) > consensus::kSmallBatchBytes;
+         });
 }
 
 Slot& slot_at(Replica& replica, Sequence sequence) {
@@ -174,7 +194,11 @@ void propose_pending(const Step& step) {
     return has_room && in_window(step.config, replica.stable, replica.next) && !has_much_bulk_in_flight(step);
   };
   while (may_order()) {
+    const std::uint64_t window = batch_window(step).bytes();
+    const std::uint64_t in_flight = bytes_in_flight(replica);
+    if (in_flight >= window) return;
     Requests requests = next_requests(step);
+    consensus::cut_batch(requests, window - in_flight);
     if (requests.empty()) return;
     if (limits_bulk(step)) consensus::limit_bulk(requests, replica.next, consensus::limits_of(step.config));
     order(step, std::move(requests));  // what is ordered may be executed at once
@@ -189,9 +213,13 @@ void on_client_request(const Step& step, ProcessId from, const ClientRequest& me
   if (auto result = raft::reply_to_used(step.replica.machine, session, request.request, request.operation))
     step.context.send(client, Reply{step.replica.view, request.request, *std::move(result)});
   if (request.request <= session.request) return;
+  // Under load, clients ask again because they queue at the primary, so each request is relayed once.
+  const auto known = step.replica.pending.find(client);
+  const bool is_repeated = known != step.replica.pending.end() && known->second.statement().request == request.request;
   await(step, message.request);
   watch(step);
   if (step.replica.active && is_primary(step)) return propose_pending(step);
+  if (is_repeated && is_loaded(step.replica)) return;
   if (from == client) step.context.send(primary_of(step.config, step.replica.view), message);
 }
 

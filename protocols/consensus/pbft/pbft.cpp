@@ -162,6 +162,7 @@ void Protocol::on_start(const Config& config, State& state, Context<Protocol>& c
   } else if (is_primary(step)) {
     context.emit(problems::LeaderElected{0});
   }
+  batch_window(step).start(config);
   if (config.status_ticks > 0) context.set_timer(StatusDue{}, Ticks{config.status_ticks});
 }
 
@@ -182,6 +183,7 @@ void Protocol::on_timer(const Config& config, State& state, const Timer& timer, 
   const Step step{config, std::get<Replica>(state.part), context};
   if (std::holds_alternative<ViewTimeout>(timer)) on_view_timeout(step);
   if (std::holds_alternative<StatusDue>(timer)) on_status_due(step);
+  if (std::holds_alternative<consensus::WindowDue>(timer)) batch_window(step).on_due(config.n);
   if (const auto* overdue = std::get_if<RequestOverdue>(&timer)) on_request_overdue(step, *overdue);
 }
 

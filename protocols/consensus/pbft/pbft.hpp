@@ -14,6 +14,7 @@
 #include <variant>
 #include <vector>
 
+#include "protocols/consensus/batch_window.hpp"
 #include "protocols/consensus/byzantine_client.hpp"
 #include "protocols/consensus/digest.hpp"
 #include "protocols/consensus/pbft/attacks.hpp"
@@ -246,11 +247,13 @@ struct Claims {
 struct Replica {
   View view = 0;
   bool active = true;          // false: it has left for `view`, which is not open yet
+  Added<consensus::BatchWindow> window = {};
   bool timing = false;         // ViewTimeout is armed
   std::uint32_t attempts = 0;  // views left since something was executed
   Added<ProcessId> overdue;    // the client whose request a primary orders next
   Sequence stable = 0;
   Sequence executed = 0;
+  Added<Sequence> timed = {};  // the number whose execution ends the round of `window`
   Sequence next = 1;  // the primary's next number
   Machine machine;
   std::vector<Slot> slots;
@@ -264,6 +267,7 @@ struct Replica {
   PerProcess<Sequence> ahead;                       // the one checkpoint beyond the window that a process claims
   Added<std::map<ProcessId, std::size_t>> paused;   // how many of a replica's next statuses get no retransmission
   std::map<ProcessId, Signed<Request>> pending;     // asked for and not executed, one a client
+  Added<std::map<ProcessId, Sequence>> positions = {};  // with `window`: `executed` in the last status of each replica
   std::map<ProcessId, Signed<ViewReport>> reports;  // the latest of each replica, for views not open here
   std::optional<Signed<ViewOpening>> opening;       // of `view`, while active
 };
@@ -279,7 +283,8 @@ struct Protocol {
   using Record = pbft::Record;
   using Message = std::variant<ClientRequest, PrePrepare, Prepare, Commit, Reply, Checkpoint, ViewChange, NewView,
                                Status, Executed, StateTransfer>;
-  using Timer = std::variant<ViewTimeout, StatusDue, RetryDue, consensus::AskDue, RequestOverdue>;
+  using Timer =
+      std::variant<ViewTimeout, StatusDue, RetryDue, consensus::AskDue, RequestOverdue, consensus::WindowDue>;
   using Output = problems::ReplicatedLogOutput;
   using Problem = problems::ReplicatedLog;
   using Attack = std::variant<EquivocatingPrimary, SilentPrimary, WithholdPrepares, OmitCertificates, ForgeCertificates,

@@ -55,6 +55,7 @@ void enter(const Step& step, const Signed<ViewOpening>& opening) {
   replica.view = opening.statement().view;
   replica.active = false;  // nothing is proposed before O
   replica.opening = opening;
+  batch_window(step).end_round();
   replica.slots.clear();
   forget_reports(replica);
   step.context.persist(Opened{opening});

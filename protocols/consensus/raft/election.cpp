@@ -93,6 +93,7 @@ void become_follower(const Config& config, Server& server, RaftContext& context)
     context.cancel_timer(HeartbeatDue{});
     context.cancel_timer(QuorumDue{});
     server.heard.reset();
+    server.flows.reset();
     arm_election_timer(config, context);
   }
   server.role = Role::kFollower;

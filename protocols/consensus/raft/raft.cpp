@@ -4,6 +4,7 @@
 
 #include "protocols/consensus/raft/client.hpp"
 #include "protocols/consensus/raft/divergence.hpp"
+#include "protocols/consensus/raft/flow_control.hpp"
 #include "protocols/consensus/raft/founding.hpp"
 #include "protocols/consensus/raft/handlers.hpp"
 #include "protocols/consensus/raft/joining.hpp"
@@ -132,6 +133,7 @@ void Protocol::on_timer(const Config& config, State& state, const Timer& timer, 
   if (std::holds_alternative<ElectionTimeout>(timer)) on_election_timeout(config, server, context);
   if (std::holds_alternative<HeartbeatDue>(timer)) on_heartbeat_due(config, server, context);
   if (std::holds_alternative<QuorumDue>(timer)) on_quorum_due(config, server, context);
+  if (std::holds_alternative<FlowDue>(timer)) on_flow_due(config, server, context);
   if (const auto* lost = std::get_if<LogLost>(&timer)) on_log_lost(server, *lost);
   if (const auto* shortened = std::get_if<LogShortened>(&timer)) on_log_shortened(server, *shortened);
   if (std::holds_alternative<JoinDue>(timer)) on_join_due(config, server, context);

@@ -129,6 +129,7 @@ struct ElectionTimeout {};
 struct HeartbeatDue {};
 struct RetryDue {};
 struct QuorumDue {};
+struct FlowDue {};
 // The follower refused with an empty log, though it had matched up to `match`.
 struct LogLost {
   ProcessId follower;
@@ -192,6 +193,17 @@ struct Progress {
   bool waiting = false;  // entries from `next` on are under way
 };
 
+// A leader's link to a follower (flow_control.hpp).
+struct Flow {
+  std::uint64_t window = 0;   // bytes in a batch
+  Index sent = 0;             // the end of the last batch
+  bool is_full = false;       // the window cut that batch short
+  bool is_congested = false;  // the last period passed without an answer
+  // In this period:
+  bool has_answered = false;
+  bool has_repeated = false;
+};
+
 // The latest configuration in a server's log.
 struct Membership {
   ProcessSet voters;
@@ -210,6 +222,7 @@ struct Server {
   Log log;
   Added<Standing> standing = {};  // none: a member of the configured cluster from its beginning
   Index commit = 0;
+  Added<PerProcess<Flow>> flows = {};  // of a leader, from its first FlowDue on
   Role role = Role::kFollower;
   std::optional<ProcessId> leader;  // of `term`, where it was heard of since the election timer went off
   ProcessSet votes;
@@ -242,7 +255,7 @@ struct Protocol {
   using Message = std::variant<RequestVote, Vote, AppendEntries, Accepted, Refused, Request, Reply, Redirect,
                                InstallSnapshot, PreVote, PreVoteGranted, Join, JoinReply, Admit, Hello, Audit, Census>;
   using Timer = std::variant<ElectionTimeout, HeartbeatDue, RetryDue, consensus::AskDue, LogLost, LogShortened,
-                             JoinDue, FoundingDue, QuorumDue, FirstStartConfirmed, SurveyDue>;
+                             JoinDue, FoundingDue, QuorumDue, FirstStartConfirmed, SurveyDue, FlowDue>;
   using Output = problems::ReplicatedLogOutput;
   using Problem = problems::ReplicatedLog;
 

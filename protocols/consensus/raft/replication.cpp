@@ -4,6 +4,7 @@
 
 #include "protocols/consensus/bulk.hpp"
 #include "protocols/consensus/raft/divergence.hpp"
+#include "protocols/consensus/raft/flow_control.hpp"
 #include "protocols/consensus/raft/handlers.hpp"
 #include "protocols/consensus/raft/membership.hpp"
 #include "protocols/consensus/raft/safety.hpp"
@@ -106,17 +107,11 @@ void send_snapshot(Server& leader, const ProcessSet& to, RaftContext& context) {
                       InstallSnapshot{leader.term, {leader.commit, log.term_at(leader.commit), leader.machine}});
 }
 
-// A name and two values an entry; a message of some megabytes at most, which any deployment's frames hold.
-std::size_t most_entries(const Config& config) {
-  if (config.text_bytes == 0) return batch_limit(config);
-  return std::clamp<std::size_t>(config.checkpoint_bytes / 3 / config.text_bytes, 1, batch_limit(config));
-}
-
 // One payload for all of `to`, whose next index is `next`.
 void send_entries(const Config& config, Server& leader, const ProcessSet& to, Index next, RaftContext& context) {
   const Index prev = next - 1;
   if (prev < leader.log.base) return send_snapshot(leader, to, context);
-  AppendEntries append{leader.term, prev, leader.log.term_at(prev), leader.log.slice(prev, most_entries(config)),
+  AppendEntries append{leader.term, prev, leader.log.term_at(prev), take_batch(config, leader, to, prev),
                        leader.commit};
   if (!append.entries.empty()) to.for_each([&](ProcessId id) { leader.progress[id].waiting = true; });
   if (to.size() + 1 == config.n) {
@@ -235,6 +230,7 @@ void begin_leadership(const Config& config, Server& server, RaftContext& context
   context.emit(problems::LeaderElected{server.term});
   context.cancel_timer(ElectionTimeout{});
   arm_quorum_timer(config, server, context);
+  begin_flow_control(config, context);
   append_to_own_log(server, Entry{server.term, std::nullopt}, context);
   on_heartbeat_due(config, server, context);
   advance_commit(config, server, context);
@@ -243,7 +239,14 @@ void begin_leadership(const Config& config, Server& server, RaftContext& context
 void on_heartbeat_due(const Config& config, Server& server, RaftContext& context) {
   if (server.role != Role::kLeader) return;
   context.set_timer(HeartbeatDue{}, Ticks{config.heartbeat_ticks});
-  replicate(config, server, followers(config, server, context.self()), context);
+  ProcessSet others = followers(config, server, context.self());
+  for (ProcessId id{0}; server.flows && id.value < config.n; ++id.value) {
+    const std::optional<Index> end = large_batch_end(server, id);
+    if (!end || !others.contains(id)) continue;
+    context.multicast(ProcessSet{id}, AppendEntries{server.term, *end, server.log.term_at(*end), {}, server.commit});
+    others.erase(id);
+  }
+  replicate(config, server, std::move(others), context);
 }
 
 void on_append_entries(const Config& config, Server& server, ProcessId from, const AppendEntries& append,
@@ -281,13 +284,14 @@ void on_accepted(const Config& config, Server& server, ProcessId from, const Acc
   if (!is_member(server, from)) return;
   join_newer_term(config, server, accepted.term, context);
   if (server.role != Role::kLeader || accepted.term != server.term) return;
-  if (server.heard) server.heard->insert(from);
+  note_answer(server, from);
   Progress& progress = server.progress[from];
   if (accepted.index <= progress.match || accepted.index > server.log.last_index()) return;
   if (progress.match <= server.commit && accepted.index > server.commit) ++server.ahead;
-  progress = {std::max(progress.next, accepted.index + 1), accepted.index, false};
+  progress = {std::max(progress.next, accepted.index + 1), accepted.index, progress.waiting};
+  note_batch_accepted(server, from);
   if (accepted.index > server.commit) advance_commit(config, server, context);
-  if (server.role != Role::kLeader) return;
+  if (server.role != Role::kLeader || progress.waiting) return;
   if (progress.next <= server.log.last_index()) replicate(config, server, ProcessSet{from}, context);
 }
 
@@ -296,12 +300,14 @@ void on_refused(const Config& config, Server& server, ProcessId from, const Refu
   if (!is_member(server, from)) return;
   join_newer_term(config, server, refused.term, context);
   if (server.role != Role::kLeader || refused.term != server.term) return;
-  if (server.heard) server.heard->insert(from);
+  note_answer(server, from);
   Progress& progress = server.progress[from];
   if (progress.next <= server.log.base) {
     progress.waiting = false;  // the next heartbeat brings the snapshot: one, however many refusals have queued up
     return;
   }
+  if (large_batch_end(server, from) == refused.prev_index && may_repeat_batch(server, from))
+    return replicate(config, server, ProcessSet{from}, context);
   if (refused.prev_index + 1 != progress.next) return;
   if (progress.next == progress.match + 1) {
     // It has lost its log, or this refusal is late. A timer decides, which also keeps this step as old traces have it.

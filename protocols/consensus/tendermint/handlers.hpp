@@ -12,6 +12,10 @@ struct Node {
   Committee committee = config;
 };
 
+inline consensus::WindowPart<Context<Protocol>> batch_window(const Node& node) {
+  return {node.self.window, node.config.timeout_ticks, node.context};
+}
+
 // rounds.cpp
 void handle(const Node& node, ProcessId from, const Proposal& proposal);
 void handle(const Node& node, ProcessId from, const Signed<Prevote>& vote);

@@ -101,10 +101,12 @@ void propose(const Node& node) {
   Validator& self = node.self;
   const auto [height, round, step] = self.position;
   if (!has_work(node) || !schedule(node, Step::kPropose)) return;
+  batch_window(node).begin_round();
   if (proposer(node, height, round) != node.context.self()) return;
   Proposal proposal{height, round, self.kept.valid};
   if (proposal.value.polka.empty())
-    proposal.value.block = {decided_at(self, height - 1), self.store.take_batch(node.config.block_requests)};
+    proposal.value.block = {decided_at(self, height - 1),
+                            self.store.take_batch(node.config.block_requests, 0, 0, batch_window(node).bytes())};
   handle(node, node.context.self(), proposal);
   node.context.broadcast(std::move(proposal));
 }
@@ -181,6 +183,7 @@ void start_round(const Node& node, Round round) {
   for (const Step step : {Step::kPropose, Step::kPrevote, Step::kPrecommit}) node.context.cancel_timer(Timeout{step});
   node.self.position = {node.self.kept.voted.height, round, Step::kPropose};
   node.self.scheduled = {};
+  batch_window(node).end_round();
   node.self.has_moved = true;
 }
 
@@ -204,6 +207,7 @@ void handle(const Node& node, ProcessId from, const Proposal& proposal) {
   if (log == nullptr || log->proposal || from != proposer(node, proposal.height, proposal.round)) return;
   if (!consensus::is_valid_batch(node.config, value.block.requests) || value.round() >= proposal.round) return;
   if (!value.polka.empty() && !has_valid_polka(node, value, proposal.height)) return;
+  batch_window(node).note(value.block.requests);
   log->proposal = value;
   log->id = id_of(value.block);
 }

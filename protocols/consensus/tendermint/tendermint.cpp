@@ -52,6 +52,7 @@ void Protocol::on_start(const Config& config, State& state, Context<Protocol>& c
   if (auto* client = std::get_if<Client>(&state)) return ClientPart{config, *client, context}.start();
   const Node node{config, std::get<Validator>(state), context};
   restore(node);
+  batch_window(node).start(config);
   on_status_due(node);
 }
 
@@ -79,6 +80,7 @@ void Protocol::on_timer(const Config& config, State& state, const Timer& timer, 
     return std::holds_alternative<consensus::AskDue>(timer) ? part.on_ask_due() : part.on_retry_due();
   }
   const Node node{config, std::get<Validator>(state), context};
+  if (std::holds_alternative<consensus::WindowDue>(timer)) return batch_window(node).on_due(config.n);
   const auto* timeout = std::get_if<Timeout>(&timer);
   timeout != nullptr ? on_timeout(node, timeout->step) : on_status_due(node);
   advance(node);

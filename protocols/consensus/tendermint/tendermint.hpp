@@ -145,7 +145,8 @@ struct Validator {
   std::map<Height, std::map<Round, RoundLog>> log;
   PerProcess<Position> seen;        // how far each validator is known to have come
   std::array<bool, 3> scheduled{};  // the timeouts of this round, by step
-  bool has_moved = false;           // since the last StatusDue
+  Added<consensus::BatchWindow> window = {};
+  bool has_moved = false;  // since the last StatusDue
   consensus::StoreReplica store;
   Added<NextCheckpoint> next = {};
   std::optional<Fork> fork;  // the lowest known
@@ -163,7 +164,7 @@ struct Protocol {
   using Record = tendermint::Record;
   using Message = std::variant<consensus::ClientRequest, Proposal, Signed<Prevote>, Signed<Precommit>, consensus::Reply,
                                ValidBlock, Status, Commits, Fork, Signed<Claim>, Checkpoint>;
-  using Timer = std::variant<Timeout, StatusDue, consensus::RetryDue, consensus::AskDue>;
+  using Timer = std::variant<Timeout, StatusDue, consensus::RetryDue, consensus::AskDue, consensus::WindowDue>;
   using Output = AccountableLog::Output;
   using Problem = AccountableLog;
 
