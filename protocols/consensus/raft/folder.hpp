@@ -102,11 +102,11 @@ struct Barrier {
 // Only `folder` is durable.
 struct Standing {
   Folder folder;
-  FolderIds empty_voters;   // while joining: those that answered with a new folder, spares too
-  Added<Audit> audit = {};  // of an index that this server has yet to commit
-  bool has_waited = false;  // for the other voters
-  ProcessSet verified;      // peers of this cluster
-  ProcessSet strangers;     // peers of another one
+  FolderIds empty_voters;          // while joining: those that answered with a new folder, spares too
+  Added<Audit> audit = {};         // of an index that this server has yet to commit
+  bool has_waited = false;         // for the other voters
+  ProcessSet verified;             // peers of this cluster
+  ProcessSet strangers;            // peers of another one
   Added<CensusTally> census = {};  // while joining, once a folder turns up that may not be new
   std::map<ProcessId, Barrier> barriers;
 };
