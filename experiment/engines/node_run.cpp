@@ -10,6 +10,7 @@
 #include <nlohmann/json.hpp>
 
 #include "experiment/cluster/cluster_rules.hpp"
+#include "experiment/cluster/first_start.hpp"
 #include "experiment/result.hpp"
 #include "net/http/http_server.hpp"
 #include "net/tcp/clock_watch.hpp"
@@ -177,6 +178,7 @@ void NodeRun::look() {
     const std::size_t peer = event.fields.value("peer", addresses_.size());
     if (event.name == "peer_down" && peer < addresses_.size() && !addresses_[peer].host.empty())
       event.fields["address"] = tcp::to_text(addresses_[peer]);
+    if (event.name == "not_founded") event.fields["command"] = founding_command(options_);
     log_.write(event);
   }
   if (options_.status) {
@@ -221,13 +223,14 @@ void NodeRun::serve_metrics(const tcp::Cluster& cluster) {
   // A Raft server names its voters unless all servers vote, former spares too.
   const bool is_raft_server = cluster.protocol == "raft" && options_.id < cluster.node_count;
   const std::size_t quorum = is_raft_server ? cluster.node_count / 2 + 1 : tcp::quorum_of(cluster);
-  const auto respond = [this, labels, clocks, overrides, quorum](const tcp::HttpRequest& request) -> tcp::HttpAnswer {
+  const tcp::StakeQuorum stake = tcp::stake_quorum_of(cluster);
+  const auto respond = [=, this](const tcp::HttpRequest& request) -> tcp::HttpAnswer {
     if (request.path == "/metrics") {
       const tcp::ClockMetrics times{std::chrono::steady_clock::now() - begin_, clocks->jumps()};
       return {.type = "text/plain; version=0.0.4", .body = tcp::to_prometheus(metrics_(), labels, times) + overrides};
     }
     if (request.path == "/readyz") {
-      const tcp::Readiness readiness = tcp::readiness_of(metrics_(), options_.id, quorum);
+      const tcp::Readiness readiness = tcp::readiness_of(metrics_(), options_.id, quorum, stake);
       return {.status = readiness.ready ? 200U : 503U, .type = "application/json", .body = readiness.json};
     }
     if (request.path != "/healthz") return {.status = 404, .body = "there are /metrics, /healthz and /readyz\n"};

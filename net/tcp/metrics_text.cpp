@@ -152,6 +152,7 @@ std::string_view why_not_ready(const NodeMetrics& metrics, bool is_voter, bool h
   };
   if (!is_healthy(metrics)) return "the disk is full";
   if (gauge("diverged_at") > 0) return "its log conflicts with the leader's: see docs/operations/lost_folders.md";
+  if (gauge("not_founded") > 0) return "it started empty, and waits for all other servers or for parley member found";
   if (gauge("joining") > 0) return "it started empty, and has not yet joined a cluster and caught up";
   if (!is_voter) return "it is a spare, a learner or removed: see parley member list";
   if (!has_quorum) return "no quorum is connected";
@@ -201,7 +202,7 @@ std::size_t servers_up(const TransportMetrics& transport) {
   return up;
 }
 
-Readiness readiness_of(const NodeMetrics& metrics, PeerIndex node, std::size_t quorum) {
+Readiness readiness_of(const NodeMetrics& metrics, PeerIndex node, std::size_t quorum, const StakeQuorum& stake) {
   const std::size_t servers = server_count(metrics.transport);
   // Where members change, the protocol names its voters, and a majority of them is a quorum.
   const auto voters = std::ranges::find(metrics.gauges, std::string_view("voter_bits"), &Gauge::name);
@@ -211,10 +212,14 @@ Readiness readiness_of(const NodeMetrics& metrics, PeerIndex node, std::size_t q
   std::size_t up = 0;
   for (std::size_t server = 0; server < servers; ++server)
     up += votes(server) && (server == node || metrics.transport.peers[server].up) ? 1U : 0U;
-  const std::string_view reason = why_not_ready(metrics, node >= servers || votes(node), up >= quorum);
+  const std::uint64_t stake_up = stake.connected(metrics.transport, node);
+  const bool has_quorum = stake.weights.empty() ? up >= quorum : stake_up >= stake.needed;
+  const std::string weighed =
+      stake.weights.empty() ? "" : fmt::format(R"(, "stake_up": {}, "stake_quorum": {})", stake_up, stake.needed);
+  const std::string_view reason = why_not_ready(metrics, node >= servers || votes(node), has_quorum);
   const bool ready = reason.empty();
-  return {ready, fmt::format("{{\"status\": \"{}\", \"disk\": \"{}\", \"servers_up\": {}, \"quorum\": {}{}}}\n",
-                             ready ? "ready" : "not_ready", is_healthy(metrics) ? "ok" : "full", up, quorum,
+  return {ready, fmt::format("{{\"status\": \"{}\", \"disk\": \"{}\", \"servers_up\": {}, \"quorum\": {}{}{}}}\n",
+                             ready ? "ready" : "not_ready", is_healthy(metrics) ? "ok" : "full", up, quorum, weighed,
                              ready ? "" : fmt::format(", \"reason\": \"{}\"", reason))};
 }
 
