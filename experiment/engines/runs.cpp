@@ -41,28 +41,16 @@ std::uint64_t inspections_of(const Experiment& experiment, const Runnable& runna
 
 sim::Options run_options(const Experiment& experiment, const Runnable& runnable, std::uint64_t seed,
                          const VerbOptions& verb) {
-  sim::Options options;
+  sim::Options options = environment_of(experiment);
   options.seed = seed;
-  options.network = experiment.network;
-  options.crypto = experiment.crypto;
-  options.processing = experiment.processing;
   options.correct = runnable.correct;
   options.judged = wanted_of(experiment, runnable.properties);
-  options.churn = experiment.churn;
-  options.joins = experiment.joins;
   options.max_ticks = experiment.max_ticks;
   options.warm_up_ticks = experiment.warm_up_ticks;
   options.stop = verb.stop;
   options.inspections = inspections_of(experiment, runnable, seed == verb.seed);
   // In a large instance the simulator's own work between two steps can look like a hang.
   options.contains_failures = runnable.processes <= kLargestTraced;
-  for (const faults::CrashFault& crash : experiment.faults.crashes) {
-    sim::Crash planned{crash.process, crash.at_tick.count, {}};
-    if (crash.restart_at_tick) planned.restart_at_tick = crash.restart_at_tick->count;
-    options.crashes.push_back(planned);
-  }
-  for (const faults::PauseFault& pause : experiment.faults.pauses)
-    options.pauses.push_back({pause.process, pause.from_tick.count, pause.until_tick.count});
   return options;
 }
 
@@ -177,6 +165,23 @@ world::Scope simulation_scope(const Experiment& experiment, const RunTally& tall
 }
 
 }  // namespace
+
+sim::Options environment_of(const Experiment& experiment) {
+  sim::Options options;
+  options.network = experiment.network;
+  options.crypto = experiment.crypto;
+  options.processing = experiment.processing;
+  options.churn = experiment.churn;
+  options.joins = experiment.joins;
+  for (const faults::CrashFault& crash : experiment.faults.crashes) {
+    sim::Crash planned{crash.process, crash.at_tick.count, {}};
+    if (crash.restart_at_tick) planned.restart_at_tick = crash.restart_at_tick->count;
+    options.crashes.push_back(planned);
+  }
+  for (const faults::PauseFault& pause : experiment.faults.pauses)
+    options.pauses.push_back({pause.process, pause.from_tick.count, pause.until_tick.count});
+  return options;
+}
 
 VerbResult make_runs(const Experiment& experiment, const VerbOptions& verb, const Runnable& runnable) {
   const std::uint64_t runs = verb.runs.value_or(experiment.runs);

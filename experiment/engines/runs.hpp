@@ -23,6 +23,9 @@ struct Runnable {
   PropertySet invariants = {};
 };
 
+// The experiment's network, costs and timed faults.
+sim::Options environment_of(const Experiment& experiment);
+
 VerbResult make_runs(const Experiment& experiment, const VerbOptions& verb, const Runnable& runnable);
 
 }  // namespace parley::cli

@@ -32,10 +32,25 @@ void add(const sim::Counters& run, sim::Counters& sum) {
   sum.operations += run.operations;
   sum.operation_ticks += run.operation_ticks;
   sum.bytes += run.bytes;
+  sum.tick_parts += run.tick_parts;
+  sum.operation_parts += run.operation_parts;
 }
 
 double number(std::uint64_t value) {
   return static_cast<double>(value);
+}
+
+double elapsed_ticks(const sim::Counters& counted) {
+  return number(counted.ticks) + number(counted.tick_parts) / sim::CryptoCosts::kTick;
+}
+
+double mean_latency(const sim::Counters& counted) {
+  return (number(counted.operation_ticks) + number(counted.operation_parts) / sim::CryptoCosts::kTick) /
+         number(counted.operations);
+}
+
+double operations_per_tick(const sim::Counters& counted) {
+  return elapsed_ticks(counted) > 0 ? number(counted.operations) / elapsed_ticks(counted) : 0;
 }
 
 // Of a broadcast whose experiment says how large payloads are: the bytes of each payload that all correct processes
@@ -115,13 +130,14 @@ void RunTally::add_metrics(const sim::RunResult& run) {
   cli::add(counted, sum_);
   if (run.ending == sim::Ending::kStopped) return;
   cli::add(counted, whole_sum_);
-  const std::array<std::uint64_t, kRunMetrics.size()> values{counted.ticks, counted.delivered, counted.sent,
-                                                             counted.steps, counted.outputs};
-  for (std::size_t index = 0; index < values.size(); ++index) run_metrics_[index].add(number(values[index]));
+  const std::array<double, kRunMetrics.size()> values{elapsed_ticks(counted), number(counted.delivered),
+                                                      number(counted.sent), number(counted.steps),
+                                                      number(counted.outputs)};
+  for (std::size_t index = 0; index < values.size(); ++index) run_metrics_[index].add(values[index]);
   const double operations = number(counted.operations);
   operation_metrics_[0].add(operations);
-  if (operations > 0) operation_metrics_[1].add(number(counted.operation_ticks) / operations);
-  operation_metrics_[2].add(counted.ticks > 0 ? operations / number(counted.ticks) : 0);
+  if (operations > 0) operation_metrics_[1].add(mean_latency(counted));
+  operation_metrics_[2].add(operations_per_tick(counted));
   if (counted.bytes > 0) byte_moments_.add(number(counted.bytes));
   for (const auto& [name, value] : run.measures) measures_[name].add(value);
   if (const auto cost = payload_cost(*experiment_, run)) measures_["payload_cost"].add(*cost);
@@ -166,7 +182,7 @@ void RunTally::add_counters(double seconds, VerbResult& result) const {
   result.metrics["runs"] = number(runs_);
   result.metrics["messages"] = number(sum_.delivered);
   result.metrics["messages_per_second"] = seconds > 0 ? number(sum_.delivered) / seconds : 0;
-  result.metrics["rounds"] = runs_ == cut_runs_ ? 0 : number(whole_sum_.ticks) / number(runs_ - cut_runs_);
+  result.metrics["rounds"] = runs_ == cut_runs_ ? 0 : elapsed_ticks(whole_sum_) / number(runs_ - cut_runs_);
   result.metrics["steps"] = number(sum_.steps);
   result.metrics["sent"] = number(sum_.sent);
   result.metrics["lost"] = number(sum_.lost);
@@ -184,8 +200,8 @@ void RunTally::add_counters(double seconds, VerbResult& result) const {
     for (std::size_t index = 0; index < kOperationMetrics.size(); ++index)
       result.intervals[std::string(kOperationMetrics[index])] = operation_metrics_[index].interval();
     result.metrics["operations"] = number(whole_sum_.operations);
-    result.metrics["latency"] = number(whole_sum_.operation_ticks) / number(whole_sum_.operations);
-    result.metrics["throughput"] = whole_sum_.ticks > 0 ? number(whole_sum_.operations) / number(whole_sum_.ticks) : 0;
+    result.metrics["latency"] = mean_latency(whole_sum_);
+    result.metrics["throughput"] = operations_per_tick(whole_sum_);
   }
   for (const auto& [name, moments] : measures_) {
     result.intervals[name] = moments.interval();

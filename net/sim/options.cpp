@@ -37,7 +37,8 @@ double draw(const Latency& latency, Rng& rng) {
     case LatencyKind::kExponential:
       return std::round(-latency.a * std::log(1 - rng.unit()));
     case LatencyKind::kPoisson:
-      return static_cast<double>(poisson(latency.a, rng));
+      // `b` is the length of a tick where time is counted in parts of one (time_scale.hpp).
+      return std::max(1.0, static_cast<double>(poisson(latency.a, rng))) * std::max(1.0, latency.b);
     case LatencyKind::kLogNormal:
       return std::round(latency.a * std::exp(latency.b * standard_normal(rng)));
     case LatencyKind::kEmpirical:

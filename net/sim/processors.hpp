@@ -7,13 +7,16 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string_view>
-#include <unordered_set>
+#include <unordered_map>
 #include <utility>
 #include <vector>
 
 #include "net/sim/options.hpp"
+#include "net/sim/wire_size.hpp"
+#include "net/world/event.hpp"
 #include "protocols/core/codec.hpp"
 #include "protocols/core/context.hpp"
 #include "protocols/core/signed.hpp"
@@ -26,6 +29,14 @@ inline std::size_t signature_name(const reflect::SignedView& value) {
   return std::hash<std::string_view>()({reinterpret_cast<const char*>(covered.data()), covered.size()});
 }
 
+// In parts of a tick. As on a real node, what precedes a step's first record waits only for the records of earlier
+// steps.
+struct StepTimes {
+  std::uint64_t worked = 0;  // timers start then
+  std::uint64_t before_record = 0;
+  std::uint64_t after_record = 0;
+};
+
 class Processors {
  public:
   Processors(const CryptoCosts& costs, std::size_t processes, const ProcessingCosts& processing = {},
@@ -33,11 +44,13 @@ class Processors {
       : costs_(costs),
         processing_(processing),
         servers_(servers),
-        free_at_(processes, 0),
-        synced_at_(processing_.sync > 0 ? servers : 0, 0) {}
+        cores_(processes),
+        disks_(processing_.sync > 0 ? servers : 0) {}
   Processors(const Options& options, std::uint32_t servers, std::size_t processes)
       : Processors(options.crypto.value_or(CryptoCosts{}), processes, options.processing.value_or(ProcessingCosts{}),
-                   servers) {}
+                   servers) {
+    aggregates_ = options.network.aggregate_signatures;
+  }
 
   Processors(const Processors&) = delete;
   Processors& operator=(const Processors&) = delete;
@@ -45,30 +58,49 @@ class Processors {
   // Leaves signatures symbolic, and counts them for the step under way. Valid as long as this is.
   SigningKey key() const { return {&signer_, &Signer::sign}; }
 
-  // Ticks until the effects of the step that `self` has just taken leave. `message`: what it was given, or null.
-  template <class Message>
-  std::uint64_t finish(ProcessId self, std::uint64_t now, const Message* message, std::uint64_t sends = 0,
-                       bool persists = false) {
-    std::uint64_t work = std::exchange(signer_.made, 0) * costs_.sign + sends * processing_.send;
-    if (message != nullptr) work += processing_.receive + work_of(self, *message);
-    Wide& free_at = free_at_[self.value];
-    free_at = std::max(free_at, static_cast<Wide>(now) * CryptoCosts::kTick) + work;
-    return static_cast<std::uint64_t>(durable_at(self, free_at, persists) / CryptoCosts::kTick) - now;
-  }
-
+  // Of the step that `self` has just taken, for an event at `time`. `message`: what it was given, or null.
   template <class Message, class Q>
-  std::uint64_t finish(ProcessId self, std::uint64_t now, const Message* message, const Effects<Q>& effects) {
+  StepTimes take_step(ProcessId self, std::uint64_t time, const Message* message, std::optional<world::MessageKey> key,
+                      const Effects<Q>& effects) {
     std::uint64_t sends = 0;
     bool persists = false;
     for (const Effect<Q>& effect : effects) {
       sends += receivers_of<Q>(self, effect);
       persists = persists || std::holds_alternative<Persist<Q>>(effect);
     }
-    return finish(self, now, message, sends, persists);
+    return serve(self, time, work_of(self, message, key) + sends * processing_.send, persists);
   }
 
+  // The same in whole ticks from `now` until the step's last effects leave.
+  template <class Message>
+  std::uint64_t finish(ProcessId self, std::uint64_t now, const Message* message, std::uint64_t sends = 0,
+                       bool persists = false) {
+    const std::uint64_t work = work_of(self, message, {}) + sends * processing_.send;
+    return serve(self, now * CryptoCosts::kTick, work, persists).after_record / CryptoCosts::kTick - now;
+  }
+  template <class Message, class Q>
+  std::uint64_t finish(ProcessId self, std::uint64_t now, const Message* message, const Effects<Q>& effects) {
+    return take_step(self, now * CryptoCosts::kTick, message, {}, effects).after_record / CryptoCosts::kTick - now;
+  }
+
+  // So far, with what is still queued.
+  std::uint64_t time_working(ProcessId self) const { return cores_[self.value].busy; }
+  std::uint64_t time_syncing(ProcessId self) const { return self.value < disks_.size() ? disks_[self.value].busy : 0; }
+
  private:
-  __extension__ using Wide = unsigned __int128;
+  struct Core {
+    std::uint64_t free_at = 0;
+    std::uint64_t busy = 0;
+  };
+  struct Disk {
+    std::uint64_t begin = 0;  // of its last planned sync
+    std::uint64_t end = 0;
+    std::uint64_t busy = 0;
+  };
+  struct Signatures {
+    std::optional<world::MessageKey> key;
+    std::vector<std::size_t> names;
+  };
 
   struct Signer {
     mutable std::uint64_t made = 0;  // keys are lent as constants
@@ -81,40 +113,67 @@ class Processors {
 
   template <class Q>
   std::uint64_t receivers_of(ProcessId self, const Effect<Q>& effect) const {
-    if (const auto* some = std::get_if<Multicast<Q>>(&effect)) return some->to.size();
+    if (const auto* some = std::get_if<Multicast<Q>>(&effect))
+      return some->to.size() - (some->to.contains(self) ? 1U : 0U);
     if (std::holds_alternative<Broadcast<Q>>(effect)) return servers_ - (self.value < servers_ ? 1 : 0);
-    return std::holds_alternative<Send<Q>>(effect) ? 1 : 0;
+    const auto* one = std::get_if<Send<Q>>(&effect);
+    return one != nullptr && one->to != self ? 1 : 0;
   }
 
-  // Group commit: one sync at a time, which covers all records that were written before it began.
-  Wide durable_at(ProcessId self, Wide written, bool persists) {
-    if (self.value >= synced_at_.size()) return written;
-    Wide& synced = synced_at_[self.value];
-    if (persists && synced < written + processing_.sync) synced = std::max(synced, written) + processing_.sync;
-    return std::max(synced, written);
+  // Group commit, as in net/tcp/group_commit.hpp: one sync at a time. It covers the records of all events that arrived
+  // before it began, since a node handles those in one turn of its loop.
+  StepTimes serve(ProcessId self, std::uint64_t arrival, std::uint64_t work, bool persists) {
+    constexpr std::uint64_t kLatest = std::uint64_t{1} << 62;  // beyond any run, and far from an overflow
+    Core& core = cores_[self.value];
+    core.busy += work;
+    const std::uint64_t worked = core.free_at = std::min(kLatest, std::max(core.free_at, arrival) + work);
+    if (self.value >= disks_.size()) return {worked, worked, worked};
+    Disk& disk = disks_[self.value];
+    const std::uint64_t earlier = std::max(disk.end, worked);
+    if (!persists) return {worked, earlier, earlier};
+    if (arrival > disk.begin || worked >= disk.end) {
+      disk.begin = earlier;
+      disk.busy += processing_.sync;
+    }
+    disk.end = std::max(disk.begin, worked) + processing_.sync;
+    return {worked, earlier, disk.end};
   }
 
   template <class Message>
-  std::uint64_t work_of(ProcessId self, const Message& message) {
-    std::uint64_t work = 0;
+  std::uint64_t work_of(ProcessId self, const Message* message, std::optional<world::MessageKey> key) {
+    const std::uint64_t signing = std::exchange(signer_.made, 0) * costs_.sign;
+    if (message == nullptr) return signing;
+    std::uint64_t work = signing + (key && key->from == self ? 0 : processing_.receive);
     if (costs_.verify > 0)
-      reflect::for_each_signed(reflect::const_ref(message), [&](const reflect::SignedView& value) {
-        if (!processing_.verify_once || verified_.insert(signature_name(value) + self.value).second)
-          work += costs_.verify;
-      });
+      for (const std::size_t name : signatures_in(reflect::const_ref(*message), signatures_[message], key))
+        if (!processing_.verify_once || verified_[name].insert(self)) work += costs_.verify;
     if (costs_.byte == 0) return work;
     encoded_.clear();
-    encode_to(message, encoded_);
+    encode_to(*message, encoded_);
     return work + encoded_.size() * costs_.byte;
+  }
+
+  // They are named once for all receivers of a message.
+  const std::vector<std::size_t>& signatures_in(reflect::ConstRef message, Signatures& known,
+                                                std::optional<world::MessageKey> key) const {
+    if (key && known.key == key) return known.names;
+    known.key = key;
+    known.names.clear();
+    for_each_wire_signature(message, aggregates_, [&](const reflect::SignedView& value, std::size_t) {
+      known.names.push_back(processing_.verify_once ? signature_name(value) : 0);
+    });
+    return known.names;
   }
 
   CryptoCosts costs_;
   ProcessingCosts processing_;
   std::uint32_t servers_;
   Signer signer_;
-  std::vector<Wide> free_at_;    // by process, in parts of a tick
-  std::vector<Wide> synced_at_;  // by server: the end of its last planned sync
-  std::unordered_set<std::size_t> verified_;
+  bool aggregates_ = false;
+  std::vector<Core> cores_;                                 // by process
+  std::vector<Disk> disks_;                                 // by server
+  std::unordered_map<const void*, Signatures> signatures_;  // by the place of their message
+  std::unordered_map<std::size_t, ProcessSet> verified_;    // by name
   Bytes encoded_;
 };
 

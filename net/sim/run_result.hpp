@@ -38,6 +38,9 @@ struct Counters {
   std::uint64_t operations = 0;       // of clients, ended
   std::uint64_t operation_ticks = 0;  // that they took together
   std::uint64_t bytes = 0;            // of sent payloads, as encoded, once a receiver; with Network::count_bytes
+  // What `ticks` and `operation_ticks` leave out, in millionths of a tick.
+  std::uint64_t tick_parts = 0;
+  std::uint64_t operation_parts = 0;
 };
 
 // a - b, counter by counter. REQUIRES: no counter of b is larger.
@@ -53,7 +56,9 @@ constexpr Counters operator-(const Counters& a, const Counters& b) {
           a.outputs - b.outputs,
           a.operations - b.operations,
           a.operation_ticks - b.operation_ticks,
-          a.bytes - b.bytes};
+          a.bytes - b.bytes,
+          a.tick_parts - b.tick_parts,
+          a.operation_parts - b.operation_parts};
 }
 
 struct RunResult {

@@ -3,7 +3,8 @@
 // Order within a tick, fixed so that a seed determines the run: crashes and restarts in order of the list; joins; the
 // crashes and restarts of churn in order of processes; deliveries (by receiver, then by order of sending, when the
 // network is uniform; in order of sending otherwise, unless reordered); alarms in the order in which they were set.
-// What is sent in a tick arrives in a later one.
+// What is sent in a tick arrives in a later one. Where work takes time, these ticks are parts of the protocol's ticks
+// (time_scale.hpp).
 //
 // Cost: a broadcast over a uniform network is one entry, whatever n; its deliveries are a loop over receivers with the
 // receiver's state at hand. No step allocates once the buffers have grown.
@@ -18,14 +19,14 @@
 #include "net/sim/alarm_clock.hpp"
 #include "net/sim/attendance.hpp"
 #include "net/sim/backlog.hpp"
-#include "net/sim/links.hpp"
+#include "net/sim/driver.hpp"
 #include "net/sim/operation_clock.hpp"
 #include "net/sim/options.hpp"
-#include "net/sim/payload_pool.hpp"
 #include "net/sim/processors.hpp"
 #include "net/sim/queue.hpp"
 #include "net/sim/run_result.hpp"
 #include "net/sim/step_watch.hpp"
+#include "net/sim/transit.hpp"
 #include "protocols/core/coin_source.hpp"
 
 namespace parley::sim {
@@ -35,25 +36,24 @@ class Simulation {
  public:
   // `config` must outlive the simulation.
   Simulation(const typename P::Config& config, const Options& options)
-      : options_(options),
+      : scale_(options),
+        options_(scale_.convert(options)),
         may_hold_(!options.pauses.empty() || options.takes_time()),
-        uniform_(options.network.uniform() && !may_hold_),
         stepper_(config),
         n_(config.n),
         monitor_(initial_monitor<P>(config, options.correct)),
         locals_(world::all_unstarted<P>(config)),
         alarms_(kHasTimers ? process_count(config) : 0, queue_),
-        sequences_(process_count(config), 0),
         network_rng_(Rng::stream(options.seed, 0)),
         choice_rng_(Rng::stream(options.seed, 1)),
         coins_{options.seed},
-        choices_(choice_rng_, &queue_, &coins_),
-        links_(options_.network, process_count(config), network_rng_),
-        common_delay_(options.network.duplication <= 0 && options.pauses.empty() ? links_.common_delay() : 0),
+        choices_(choice_rng_, this, &coins_),
+        transit_(options_, n_, process_count(config), queue_, network_rng_, counters_),
         attendance_(options_, Rng::stream(options.seed, 2)),
         is_warm_(options.warm_up_ticks == 0),
         watch_(config, options_) {
-    if (options.takes_time()) stepper_.set_signing_key(processors_.emplace(options, n_, locals_.size()).key());
+    if (options.takes_time() && scale_.is_fine())
+      stepper_.set_signing_key(processors_.emplace(options, n_, locals_.size()).key());
     if (options.network.receive_cap) backlog_.emplace(*options.network.receive_cap);
   }
 
@@ -72,10 +72,31 @@ class Simulation {
     return result(ending);
   }
 
+  // Until the driver is done. REQUIRES: the options have `processing`.
+  RunResult run(Driver<P>& driver) {
+    driver_ = &driver;
+    driver_due_ = 1;
+    return run();
+  }
+
+  // For the driver: fires a timer that it holds, with these choices.
+  void fire_held(ProcessId self, const TimerType<P>& timer, std::vector<std::uint64_t> tape) {
+    Choices drawn = std::exchange(choices_, Choices::lenient(std::move(tape)));
+    choices_.set_clock(this, [](const void* run) { return static_cast<const Simulation*>(run)->now(); });
+    fire(self, timer);
+    choices_ = std::move(drawn);
+  }
+  void inject(const Agenda::Plan& plan) { come_or_go(plan); }
+  const Processors& processors() const { return *processors_; }
+  std::uint64_t bytes_sent(ProcessId from) const { return transit_.bytes_sent(from); }
+  std::uint64_t steps() const { return counters_.steps; }
+  // What a handler's clock reads.
+  std::uint64_t now() const { return scale_.whole_ticks(queue_.now()); }
+
   // In place of the result of a run that a handler's failure has ended.
   RunResult failed(const std::string& what) {
-    watch_.note_failure(queue_.now(), choices_, what);
-    return {.ending = Ending::kStopped, .counters = counters_, .trace = watch_.take_trace(), .failure = what};
+    watch_.note_failure(now(), choices_, what);
+    return {.ending = Ending::kStopped, .counters = in_ticks(counters_), .trace = watch_.take_trace(), .failure = what};
   }
   const std::uint32_t& progress() const { return progress_; }
 
@@ -87,6 +108,14 @@ class Simulation {
   using Timer = TimerType<P>;
   static constexpr bool kHasTimers = !std::is_same_v<Timer, NoTimer>;
 
+  PayloadPool<Message>& pool() { return transit_.pool(); }
+
+  Counters in_ticks(Counters counters) const {
+    counters.tick_parts = scale_.remainder(counters.ticks);
+    counters.ticks = scale_.whole_ticks(counters.ticks);
+    return counters;
+  }
+
   void start_all() {
     for (std::uint32_t id = 0; id < locals_.size() && !is_stopped_at(id); ++id)
       if (attendance_.begins(ProcessId{id})) start(ProcessId{id}, world::EventKind::kStart);
@@ -95,19 +124,21 @@ class Simulation {
   bool ended(Ending& ending) const {
     if ((monitor_.broken().bits & options_.judged.bits) != 0) return ending = Ending::kViolation, true;
     if (options_.is_stopped() || watch_.is_full()) return ending = Ending::kStopped, true;
+    if (driver_ != nullptr) return ending = Ending::kFulfilled, driver_->is_done();
     const ProtocolFacts& facts = facts_of<P>(stepper_.config());
     if (!facts.has_timers || !attendance_.settled() || !fulfilled(monitor_, facts.properties)) return false;
     return ending = Ending::kFulfilled, !tested_.empty();  // "if one delivers, all do" is fulfilled before it begins
   }
 
   // The queue may still hold alarms of timers that were cancelled.
-  bool is_quiet() const { return pool_.live() == 0 && attendance_.settled() && !alarms_.any_armed(); }
+  bool is_quiet() const { return transit_.is_empty() && attendance_.settled() && !alarms_.any_armed(); }
 
   // In loops within a tick, of which one may take minutes, the flag is looked at now and then.
   bool is_stopped_at(std::size_t turn) const { return turn % 256 == 0 && options_.is_stopped(); }
 
   std::uint64_t next_tick() {
-    const std::uint64_t tick = backlog_ && !backlog_->empty() ? queue_.now() + 1 : queue_.next_tick();
+    std::uint64_t tick = std::min(queue_.next_tick(), driver_due_);
+    if (backlog_ && !backlog_->empty()) tick = std::min(tick, scale_.next_whole_tick(queue_.now()));
     return attendance_.next_tick(tick, queue_.now());
   }
 
@@ -119,21 +150,22 @@ class Simulation {
     queue_.take(tick, slot_);
     const std::uint64_t events = counters_.steps + counters_.lost;
     while (const auto plan = attendance_.take(tick)) come_or_go(*plan);
-    if (options_.network.reordering > 0) links_.reorder(slot_.deliveries);
-    if (backlog_) admit();
+    if (options_.network.reordering > 0) transit_.reorder(slot_.deliveries);
+    if (backlog_ && scale_.remainder(tick) == 0) admit();
     deliver_slot();
     if constexpr (kHasTimers)
       alarms_.go_off(slot_.alarms, [this](ProcessId self, const Timer& timer) { fire(self, timer); });
     slot_.clear();
+    if (driver_ != nullptr) driver_due_ = std::max(driver_->act(tick), tick + 1);
     if (counters_.steps + counters_.lost > events) counters_.ticks = tick;
   }
 
   void admit() {
     over_cap_.clear();
-    const auto link = [this](const Delivery& due) { return link_key(pool_[due.payload].key.from, ProcessId{due.to}); };
+    const auto link = [this](const Delivery& due) { return link_key(pool()[due.payload].key.from, ProcessId{due.to}); };
     backlog_->admit(slot_.deliveries, link, over_cap_, options_.paused_at(queue_.now()));
     counters_.lost += over_cap_.size();
-    for (const Delivery& delivery : over_cap_) pool_.release(delivery.payload);
+    for (const Delivery& delivery : over_cap_) pool().release(delivery.payload);
   }
 
   void deliver_slot() {
@@ -142,36 +174,36 @@ class Simulation {
         deliver_one(slot_.deliveries[at]);
       return;
     }
-    if (uniform_ && !slot_.deliveries.empty()) {
+    if (transit_.is_uniform() && !slot_.deliveries.empty()) {
       deliver_merged();
     } else {
       for (std::uint32_t to = 0; to < n_ && !is_stopped_at(to); ++to)
-        for (const std::uint32_t payload : slot_.broadcasts) deliver_payload(ProcessId{to}, pool_[payload]);
+        for (const std::uint32_t payload : slot_.broadcasts) deliver_payload(ProcessId{to}, pool()[payload]);
     }
-    for (const std::uint32_t payload : slot_.broadcasts) pool_.release(payload);
+    for (const std::uint32_t payload : slot_.broadcasts) pool().release(payload);
   }
 
   // Broadcasts and messages to single receivers due at the same tick: by receiver, each in order of sending.
   void deliver_merged() {
-    const auto key = [this](const Delivery& due) { return std::pair(due.to, pool_[due.payload].order); };
+    const auto key = [this](const Delivery& due) { return std::pair(due.to, pool()[due.payload].order); };
     std::sort(slot_.deliveries.begin(), slot_.deliveries.end(),  // std::stable_sort would allocate
               [&key](const Delivery& a, const Delivery& b) { return key(a) < key(b); });
     std::size_t at = 0;
     for (std::uint32_t to = 0; to < locals_.size() && !is_stopped_at(to); ++to) {
       for (const std::uint32_t broadcast : slot_.broadcasts) {
-        const std::uint64_t order = pool_[broadcast].order;
+        const std::uint64_t order = pool()[broadcast].order;
         while (at < slot_.deliveries.size() && slot_.deliveries[at].to == to &&
-               pool_[slot_.deliveries[at].payload].order < order)
+               pool()[slot_.deliveries[at].payload].order < order)
           deliver_one(slot_.deliveries[at++]);
-        if (to < n_) deliver_payload(ProcessId{to}, pool_[broadcast]);
+        if (to < n_) deliver_payload(ProcessId{to}, pool()[broadcast]);
       }
       while (at < slot_.deliveries.size() && slot_.deliveries[at].to == to) deliver_one(slot_.deliveries[at++]);
     }
   }
 
   void deliver_one(const Delivery& delivery) {
-    deliver_to(ProcessId{delivery.to}, pool_[delivery.payload]);
-    pool_.release(delivery.payload);
+    deliver_to(ProcessId{delivery.to}, pool()[delivery.payload]);
+    pool().release(delivery.payload);
   }
 
   using Payload = typename PayloadPool<Message>::Payload;
@@ -206,6 +238,7 @@ class Simulation {
   void come_or_go(const Agenda::Plan& plan) {
     world::LocalState<P>& local = locals_[plan.process.value];
     if (local.up != (plan.kind == Agenda::Kind::kCrash)) return;
+    if (options_.processing) transit_.set_down(plan.process, local.up);
     if (plan.kind == Agenda::Kind::kJoin) return start(plan.process, world::EventKind::kStart);
     if (plan.kind == Agenda::Kind::kRestart) return start(plan.process, world::EventKind::kRestart);
     if (is_watched()) begin({world::EventKind::kCrash, plan.process, {}, {}, {}, {}});
@@ -221,7 +254,7 @@ class Simulation {
   template <class Q>
   void finish_step(world::EventKind kind, ProcessId self, world::MessageKey key, Effects<Q>& effects,
                    const Message* message) {
-    if (is_watched()) watch_.after(counters_.steps, queue_.now(), choices_, locals_, effects, sequences_[self.value]);
+    if (is_watched()) watch_.after(counters_.steps, now(), choices_, locals_, effects, transit_.next_sequence(self));
     watch_.note_sent(self, locals_[self.value], effects);
     progress_ = static_cast<std::uint32_t>(++counters_.steps);
     step_hash_ = hash_detail::mix(step_hash_, (queue_.now() << 8) ^ static_cast<std::uint64_t>(kind),
@@ -229,7 +262,9 @@ class Simulation {
     step_hash_ = hash_detail::mix(step_hash_, (std::uint64_t{key.from.value} << 32) | key.sequence, 0xe7037ed1a0b428db);
     if (may_hold_) {
       const std::uint64_t awake = options_.awake_at(self, queue_.now());  // later only for one that starts paused
-      held_ = awake - queue_.now() + (processors_ ? processors_->finish(self, awake, message, effects) : 0);
+      times_ =
+          processors_ ? processors_->take_step(self, awake, message, key, effects) : StepTimes{awake, awake, awake};
+      transit_.hold_until(times_.before_record);
     }
     for (Effect<Q>& effect : effects) release<Q>(self, effect);
   }
@@ -238,17 +273,15 @@ class Simulation {
   template <class Q>
   void release(ProcessId self, Effect<Q>& effect) {
     if (auto* broadcast = std::get_if<Broadcast<Q>>(&effect)) {
-      send_all(self, std::move(broadcast->message));
+      transit_.send_all(self, std::move(broadcast->message));
     } else if (auto* send = std::get_if<Send<Q>>(&effect)) {
-      const std::uint32_t payload = add_payload(self, std::move(send->message));
-      send_to(self, send->to, payload);
-      if (pool_[payload].uses == 0) pool_.retire(payload);
+      transit_.send(self, send->to, std::move(send->message));
     } else if (auto* multicast = std::get_if<Multicast<Q>>(&effect)) {
-      const std::uint32_t payload = add_payload(self, std::move(multicast->message));
-      multicast->to.for_each([&](ProcessId to) { send_to(self, to, payload); });
-      if (pool_[payload].uses == 0) pool_.retire(payload);
+      transit_.send(self, multicast->to, std::move(multicast->message));
     } else if (const auto* emit = std::get_if<Emit<Q>>(&effect)) {
       if (options_.correct.contains(self)) observe(self, emit->output);
+    } else if (std::holds_alternative<Persist<Q>>(effect)) {
+      if (may_hold_) transit_.hold_until(times_.after_record);
     } else if constexpr (kHasTimers) {
       if (const auto* set = std::get_if<SetTimer<Q>>(&effect)) {
         arm(self, world::timer_of<P>(set->timer), set->after);
@@ -261,92 +294,31 @@ class Simulation {
   void observe(ProcessId self, const typename P::Output& output) {
     observe_output(monitor_, self, output, tested_);
     ++counters_.outputs;
-    if (const auto ticks = operations_.observe<typename P::Problem>(self, output, leaving_at())) {
+    if (driver_ != nullptr) return driver_->hear(self, output, transit_.leaving_at());
+    if (const auto time = operations_.observe<typename P::Problem>(self, output, transit_.leaving_at())) {
       ++counters_.operations;
-      counters_.operation_ticks += *ticks;
+      counters_.operation_ticks += scale_.whole_ticks(*time);
+      counters_.operation_parts += scale_.remainder(*time);
     }
   }
 
   void arm(ProcessId self, const Timer& timer, TickRange after) {
-    alarms_.set(self, timer, options_.awake_at(self, leaving_at() + draw_ticks(after, network_rng_)));
-  }
-
-  // What the step under way does is seen then.
-  std::uint64_t leaving_at() const { return queue_.now() + held_; }
-
-  std::uint32_t add_payload(ProcessId from, Message&& message) {
-    links_.weigh(message);
-    return pool_.add(std::move(message), {from, sequences_[from.value]++});
-  }
-
-  void send_all(ProcessId from, Message&& message) {
-    const std::uint32_t payload = add_payload(from, std::move(message));
-    if (uniform_) {
-      pool_[payload].uses = 1;
-      count_sent(n_ - (from.value < n_ ? 1 : 0));
-      queue_.add_broadcast(payload);
-      return;
+    if (scale_.is_fine()) {
+      if (driver_ != nullptr && driver_->holds(self, timer)) return;
+      for (Ticks* bound : {&after.least, &after.most})
+        bound->count = scale_.time_of(std::max<std::uint64_t>(1, bound->count));
     }
-    if (common_delay_ != 0) return send_together(from, payload);
-    const Neighbours receivers = options_.network.topology.neighbours(from, n_);
-    for (std::uint32_t index = 0; index < receivers.size(); ++index) send_to(from, receivers[index], payload);
-    std::uint64_t reached = receivers.size();
-    if (!options_.network.changes.empty()) {
-      links_.added(from, queue_.now(), added_);
-      for (const ProcessId to : added_) send_to(from, to, payload);
-      reached += added_.size();
-    }
-    const std::uint64_t others = n_ - (from.value < n_ ? 1 : 0);
-    count_sent(others - reached);
-    counters_.unlinked += others - reached;
-    if (pool_[payload].uses == 0) pool_.retire(payload);
-  }
-
-  // To everybody else, when every message takes as long as any other.
-  void send_together(ProcessId from, std::uint32_t payload) {
-    const std::uint32_t receivers = n_ - (from.value < n_ ? 1 : 0);
-    count_sent(receivers);
-    pool_[payload].uses = receivers;
-    if (receivers == 0) return pool_.retire(payload);
-    queue_.add_to_all(leaving_at() + common_delay_, payload, from, n_);
-  }
-
-  // Of the payload that was added last.
-  void count_sent(std::uint64_t receivers) {
-    counters_.sent += receivers;
-    counters_.bytes += receivers * links_.payload_bytes();
-  }
-
-  void send_to(ProcessId from, ProcessId to, std::uint32_t payload) {
-    count_sent(1);
-    const Fate fate = links_.fate(from, to, queue_.now());
-    if (fate != Fate::kArrives) {
-      ++(fate == Fate::kLost ? counters_.lost : counters_.unlinked);
-      return;
-    }
-    schedule(payload, from, to);
-    if (network_rng_.chance(options_.network.duplication)) {
-      ++counters_.duplicated;
-      schedule(payload, from, to);
-    }
-  }
-
-  void schedule(std::uint32_t payload, ProcessId from, ProcessId to) {
-    const std::uint64_t delay = links_.delay(from, to, leaving_at());
-    if (delay == 0) {
-      ++counters_.lost;
-      return;
-    }
-    ++pool_[payload].uses;
-    queue_.add(options_.awake_at(to, leaving_at() + delay), Delivery{payload, to.value});
+    const std::uint64_t from = may_hold_ ? times_.worked : queue_.now();
+    alarms_.set(self, timer, options_.awake_at(self, from + draw_ticks(after, network_rng_)));
   }
 
   RunResult result(Ending ending) {
     RunResult result{.ending = ending, .tested = tested_};
     if (ending == Ending::kTime) counters_.ticks = options_.max_ticks;
-    result.counters = counters_;
+    result.counters = in_ticks(counters_);
     result.warm_up = is_warm_ ? warm_up_ : counters_;
     result.warm_up.ticks = std::min(options_.warm_up_ticks, counters_.ticks);
+    result.warm_up = in_ticks(result.warm_up);
     if constexpr (requires { monitor_.measures(); })
       for (const auto& [name, value] : monitor_.measures()) result.measures.emplace_back(name, value);
     result.broken = monitor_.broken() | watch_.finish(locals_, result);
@@ -362,9 +334,9 @@ class Simulation {
     return result;
   }
 
-  Options options_;
-  bool may_hold_;  // effects of a step may leave later than it is taken
-  bool uniform_;
+  TimeScale scale_;
+  Options options_;  // in that unit
+  bool may_hold_;    // effects of a step may leave later than it is taken
   world::Stepper<P> stepper_;
   std::uint32_t n_;
   typename P::Problem monitor_;
@@ -372,24 +344,22 @@ class Simulation {
   std::vector<world::LocalState<P>> locals_;
   Queue queue_;
   AlarmClock<Timer> alarms_;
-  std::vector<std::uint32_t> sequences_;  // payloads sent, by process
   Rng network_rng_;
   Rng choice_rng_;
   CoinSource coins_;
   Choices choices_;
-  Links links_;
-  std::uint64_t common_delay_;  // ticks after which every message is delivered, once; 0: not so
-  PayloadPool<Message> pool_;
+  Counters counters_;  // `ticks` is in the unit of scale_ until the end
+  Transit<Message> transit_;
   Slot slot_;  // of this tick
   Attendance attendance_;
   std::optional<Processors> processors_;
-  std::uint64_t held_ = 0;  // ticks until the effects of this step leave
+  StepTimes times_;  // of this step, if may_hold_
+  Driver<P>* driver_ = nullptr;
+  std::uint64_t driver_due_ = Queue::kNever;
   std::optional<Backlog> backlog_;
   std::vector<Delivery> over_cap_;
-  std::vector<ProcessId> added_;
   OperationClock operations_;
   Effects<P> no_effects_;
-  Counters counters_;
   Counters warm_up_;
   bool is_warm_;
   std::uint64_t step_hash_ = hash_detail::kSeedLow;
