@@ -8,6 +8,7 @@
 #include <set>
 
 #include "experiment/document.hpp"
+#include "experiment/readers/genesis_stake.hpp"
 #include "protocols/core/weights.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
@@ -61,14 +62,20 @@ void require_whole_set(const Place& holder, std::size_t count) {
 std::vector<std::uint64_t> powers_in_json(std::string_view text, const std::string& file) {
   const nlohmann::json document = faults::parse_json(text, file);
   Place holder(document, file);
-  for (const char* wrapper : {"result", "genesis", "consensus"})
+  for (const char* wrapper : {"result", "genesis"})
     if (!holder.has("validators") && holder.has(wrapper)) holder = holder.require(wrapper);
+  const auto lacks = [&](const char* name) { return !holder.has(name) || holder.json()[name].empty(); };
+  const std::optional<Place> application = lacks("app_state") ? std::nullopt : holder.find("app_state");
+  if (lacks("validators") && !lacks("consensus")) holder = holder.require("consensus");
+  const std::optional<Place> listed =
+      lacks("validators") && application ? provided_validators(*application) : holder.require("validators");
+  if (!listed) return genesis_powers(*application);
   const auto number_at = [&](const Place& place) {
     return parse_power(place.json().is_string() ? place.text() : place.json().dump(), file, place.path());
   };
   std::vector<std::uint64_t> powers;
   SeenValidators seen(file);
-  for (const Place& validator : holder.require("validators").elements()) {
+  for (const Place& validator : listed->elements()) {
     powers.push_back(number_at(validator.require(validator.has("voting_power") ? "voting_power" : "power")));
     for (const char* kind : {"address", "pub_key"})
       if (const auto id = validator.find(kind); id && !id->json().empty())

@@ -10,6 +10,16 @@ from hosts_test import ControllerTest
 LONG_TAIL = [10**18 // (rank + 3) ** 2 + 1 for rank in range(100)]  # beyond the 53 bits of a double
 
 
+def staking(kind, address, amount, denom="u"):
+    coin = {"value" if kind == "CreateValidator" else "amount": {"denom": denom, "amount": str(amount)}}
+    return {"@type": "/cosmos.staking.v1beta1.Msg" + kind, "validator_address": address} | coin
+
+
+def launch(*messages, **state):
+    transactions = [{"body": {"messages": [message]}} for message in messages]
+    return json.dumps({"consensus": {}, "app_state": {"genutil": {"gen_txs": transactions}, "staking": state}})
+
+
 class Stake(ControllerTest):
     def staked(self, protocol, text, **more):
         (self.folder / "stake").write_text(text)
@@ -29,6 +39,33 @@ class Stake(ControllerTest):
             self.run_verb("simulate", self.staked("tendermint", text, **more))
             read = json.loads(next(self.out.glob("*.trace.jsonl")).read_text().splitlines()[0])["experiment"]
             self.assertEqual((read["n"], read["t"], read["parameters"]["stake"]), (7, (sum(weights) - 1) // 3, weights))
+
+    def test_a_chain_starts_with_the_stake_of_its_genesis_transactions(self):
+        a, b, c, dust = (staking("CreateValidator", str(x), x) for x in (5_900_000, 2_000_000, 7_000_000, 999_999))
+        amino = [{"value": {"msg": [{"type": "cosmos-sdk/MsgCreateValidator", "value": one}]}} for one in (a, b)]
+        exported = [{"operator_address": str(jailed), "tokens": "3000000", "jailed": jailed} for jailed in (True, False)]
+        for text, weights in [
+            (launch(a, dust, b, {"@type": "/bridge.MsgDelegateKeys"}), [5, 2]),
+            (launch(a, b, c, params={"max_validators": 2}), [5, 7]),
+            (launch(a, b, staking("Delegate", "5900000", 100_000)), [6, 2]),
+            (launch(dust), [999_999]),
+            (json.dumps({"app_state": {"gentxs": amino, "ccvconsumer": {"initial_val_set": [{"power": "9"}]}}}), [9]),
+            (launch(a, validators=exported), [3, 5]),
+            (launch(*(staking("CreateValidator", str(x), x * 10**24) for x in (1, 2))), [10**6, 2 * 10**6]),
+            (json.dumps({"result": {"genesis": {"validators": None, "app_state": {"gentxs": amino}}}}), [5, 2]),
+        ]:
+            self.run_verb("simulate", self.staked("tendermint", text))
+            read = json.loads(next(self.out.glob("*.trace.jsonl")).read_text().splitlines()[0])["experiment"]
+            self.assertEqual(read["parameters"]["stake"], weights)
+        for text, error in [
+            (launch(), "/app_state: expected a validator"),
+            (launch(a, a), "/1/body/messages/0/validator_address: expected each validator once"),
+            (launch(a, params={"bond_denom": "v"}), "denom: expected the chain's one staking coin"),
+            (launch(a, staking("Delegate", "nobody", 1)), "expected a validator that was created before"),
+            (launch(a, staking("Undelegate", "5900000", 1)), "@type: expected stake to move by"),
+            (launch(staking("CreateValidator", "a", "1e9")), "amount: expected a whole number"),
+        ]:
+            self.assertIn(error, self.run_verb("simulate", self.staked("tendermint", text), status=2))
 
     def test_rows_that_only_resemble_mistakes_are_read(self):
         for text in [

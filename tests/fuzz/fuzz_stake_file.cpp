@@ -6,6 +6,9 @@
 
 std::vector<parley::fuzz::Input> parley::fuzz::fuzz_seeds() {
   return {input_of("name,power\n\"a, b\",12\nc,1152921504606846000\n"), input_of("5\n7\n"),
+          input_of(R"({"app_state": {"staking": {"params": {"max_validators": 2}}, "gentxs": [{"body": {"messages": [
+            {"@type": "MsgCreateValidator", "validator_address": "a",
+             "value": {"denom": "u", "amount": "5000000"}}]}}]}})"),
           input_of(R"({"result": {"validators": [{"voting_power": "3"}, {"power": 4}], "total": "2"}})")};
 }
 
