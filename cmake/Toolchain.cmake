@@ -3,7 +3,8 @@ add_library(parley_options INTERFACE)
 target_include_directories(parley_options INTERFACE ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/released)
 target_compile_definitions(parley_options INTERFACE PARLEY_VERSION="${PROJECT_VERSION}")
 target_link_libraries(parley_options INTERFACE Boost::headers nlohmann_json::nlohmann_json fmt::fmt PkgConfig::sodium
-                                               pugixml::pugixml parley_z3 Threads::Threads ${CMAKE_DL_LIBS})
+                                               pugixml::pugixml PkgConfig::yaml PkgConfig::zlib parley_z3
+                                               Threads::Threads ${CMAKE_DL_LIBS})
 target_link_options(parley_options INTERFACE -Wl,--as-needed)
 # Nobody interposes Parley's functions, so code in a shared library can be as fast as in a program.
 target_compile_options(parley_options INTERFACE -fPIC -fno-semantic-interposition -fvisibility-inlines-hidden)

@@ -16,7 +16,6 @@
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/streams.hpp"
-#include "support/text_file.hpp"
 
 namespace parley::cli {
 namespace hosts {
@@ -25,13 +24,10 @@ namespace {
 std::vector<Host> read_hosts(const HostsCommand& given) {
   if (given.folder.find('\n') != std::string::npos)
     throw InputError("command line", "--hosts-folder", "expected no line break");
-  if (!given.hosts_file.empty()) {
-    const std::string text = support::read_text_file(given.hosts_file, 1);
-    for (const char* name : {"group_vars", "host_vars"})
-      if (const std::filesystem::path folder = given.hosts_file.parent_path() / name; is_directory(folder))
-        complain(fmt::format("warning: {} is not read; set users and ports in the host file", folder.string()));
-    return parse_host_file(text, given.hosts_file.string());
-  }
+  if (given.folder.starts_with('~') && given.folder != "~" && !given.folder.starts_with("~/"))
+    throw InputError("command line", "--hosts-folder", "expected ~/ for the home folder, or a path without ~ in front");
+  if (!given.hosts_file.empty())
+    return read_host_file(given.hosts_file, [](const std::string& text) { complain("warning: " + text); });
   std::string list = fmt::to_string(fmt::join(given.hosts, ","));
   const char* const allocation = std::getenv("SLURM_JOB_NODELIST");  // NOLINT(concurrency-mt-unsafe): nobody sets any
   if (list.empty() && given.launcher == "srun" && allocation != nullptr) list = allocation;

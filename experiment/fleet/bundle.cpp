@@ -6,6 +6,7 @@
 #include <map>
 #include <sstream>
 #include <sys/utsname.h>
+#include <zlib.h>
 
 #include "experiment/fleet/runtime.hpp"
 #include "experiment/modules/build_cache.hpp"
@@ -29,12 +30,16 @@ constexpr const char* kInstallScript =
     R"sh(echo; echo '{"logged_in":true}'; IFS= read -r f || exit 2; )sh"
     R"sh(umask 077; cd; mkdir -p -- "$f/files" && cd -P -- "$f" && r=$(mktemp -d "$PWD/run-XXXXXX") || exit 2; )sh"
     R"sh(trap 'rm -rf "$r"' EXIT; trap 'exit 2' HUP INT PIPE TERM; mkdir "$r/modules" || exit 2; shift; )sh"
-    R"sh(until [ "$1" = end ]; do [ -f "files/$1" ] || { echo "{\"wants\":\"$1\"}"; head -c "$2" >"$r/part" && )sh"
+    // ssh buffers megabytes, so only the host can tell that a slow copy moves. It prints a line while its folder grows.
+    R"sh((while sleep 1 >/dev/null 2>&1 && s=$(ls -ln "$r" 2>/dev/null); do [ "$s" = "$o" ] || echo; o=$s; done) & )sh"
+    R"sh(w=$!; z=false; command -v gzip >/dev/null && z=true; )sh"
+    R"sh(until [ "$1" = end ]; do [ -f "files/$1" ] || { echo "{\"wants\":\"$1\",\"gzip\":$z}"; read -r n && )sh"
+    R"sh(if $z; then head -c "$n" >"$r/part.gz" && gzip -d "$r/part.gz"; else head -c "$n" >"$r/part"; fi && )sh"
     R"sh([ $(wc -c <"$r/part") -eq "$2" ] && chmod 700 "$r/part" && )sh"
     // Hosts may share the folder, and a link to a file fails while another host replaces that file.
     R"sh({ ln "$r/part" "files/$1" 2>/dev/null || [ -f "files/$1" ] || mv "$r/part" "files/$1"; } && )sh"
     R"sh(rm -f "$r/part"; } || exit 2; )sh"
-    R"sh(ln "files/$1" "$r/$3" || exit 2; shift 3; done; shift; cd "$r" && )sh"
+    R"sh(ln "files/$1" "$r/$3" || exit 2; shift 3; done; kill $w 2>/dev/null; wait $w 2>/dev/null; shift; cd "$r" && )sh"
     R"sh(LD_LIBRARY_PATH='$ORIGIN'"${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}" ./parley agent --out "$r/work" "$@")sh";
 
 std::filesystem::path file_holding(const void* address) {
@@ -86,6 +91,24 @@ std::string read_bytes(const std::filesystem::path& file) {
   return std::move(bytes).str();
 }
 
+// The fastest level: the default one takes three times as long for a tenth less.
+std::string gzipped(std::string bytes) {
+  constexpr int kGzipFrame = 16;
+  z_stream stream{};
+  if (deflateInit2(&stream, Z_BEST_SPEED, Z_DEFLATED, MAX_WBITS + kGzipFrame, MAX_MEM_LEVEL, Z_DEFAULT_STRATEGY) !=
+      Z_OK)
+    throw EnvironmentError("no memory to compress the program");
+  std::string packed(deflateBound(&stream, bytes.size()), '\0');
+  stream.next_in = reinterpret_cast<Bytef*>(bytes.data());
+  stream.avail_in = static_cast<uInt>(bytes.size());
+  stream.next_out = reinterpret_cast<Bytef*>(packed.data());
+  stream.avail_out = static_cast<uInt>(packed.size());
+  const int status = deflate(&stream, Z_FINISH);
+  deflateEnd(&stream);
+  if (status != Z_STREAM_END) throw EnvironmentError("cannot compress the program");
+  return packed.substr(0, stream.total_out);
+}
+
 Bundle make_bundle(const std::vector<SweepPoint>& points, bool is_shipped) {
   std::map<std::string, std::filesystem::path> files{{"parley", "/proc/self/exe"},
                                                      {kLibraryName, installation().library}};
@@ -110,7 +133,7 @@ Bundle make_bundle(const std::vector<SweepPoint>& points, bool is_shipped) {
 }
 
 std::vector<std::string> ssh_command(const Host& host) {
-  std::vector<std::string> words{"ssh", "-T", "-o", "BatchMode=yes"};
+  std::vector<std::string> words{"ssh", "-T", "-o", "BatchMode=yes", "-o", "RemoteCommand=none"};
   if (host.ssh_port != 0) words.insert(words.end(), {"-p", std::to_string(host.ssh_port)});
   if (!host.identity_file.empty()) words.insert(words.end(), {"-i", host.identity_file});
   words.push_back(host.user.empty() ? host.name : host.user + "@" + host.name);

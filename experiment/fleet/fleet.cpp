@@ -79,6 +79,7 @@ bool Fleet::connect(const std::vector<Host>& all, const HostsCommand& given, con
   raise_open_file_limit();
   bundle_ = &bundle;
   given_ = given;
+  if (given_.folder.starts_with('~')) given_.folder.front() = '.';  // a host starts in its home folder
   for (const Host& host : all) {
     const std::filesystem::path errors = out / "hosts" / fmt::format("{}-{}.err", members_.size(), host.label());
     write_text(errors, "");
@@ -94,6 +95,7 @@ bool Fleet::connect(const std::vector<Host>& all, const HostsCommand& given, con
     pump();
   }
   bundle_ = nullptr;
+  gzipped_.clear();
   check_code(bundle, given);
   for (Member& member : members_)
     if (member.host.name.empty()) member.host.address = member.host.listen = "127.0.0.1";
@@ -190,8 +192,12 @@ void Fleet::receive(std::size_t host, const nlohmann::json& message) {
   if (message.contains("wants") && bundle_ != nullptr) {
     const auto file = std::ranges::find(*bundle_, message["wants"].get<std::string>(), &BundleFile::digest);
     if (file == bundle_->end()) fail(host, "it asks for a file that is not of this program");
-    member.channel->send_bytes(file->bytes);
-    member.shipped_bytes += file->bytes.size();
+    const bool has_gzip = message.value("gzip", false);
+    if (has_gzip && !gzipped_.contains(file->digest)) gzipped_[file->digest] = gzipped(file->bytes);
+    const std::string& bytes = has_gzip ? gzipped_[file->digest] : file->bytes;
+    member.channel->send(bytes.size());
+    member.channel->send_bytes(bytes);
+    member.shipped_bytes += bytes.size();
   }
   member.is_ready = member.is_ready || message.contains("agent_ready");
   if (!member.is_ready) return;

@@ -81,7 +81,8 @@ class Fleet {
   HostsCommand given_;
   std::ptrdiff_t logins_at_once_ = 8;  // sshd, also that of a jump host, drops some beyond ten by default
   Clock::time_point next_login_;
-  const Bundle* bundle_ = nullptr;  // while connecting
+  const Bundle* bundle_ = nullptr;              // while connecting
+  std::map<std::string, std::string> gzipped_;  // its files that were asked for, by digest
   std::vector<std::pair<std::size_t, nlohmann::json>> triggers_;
   Clock::time_point next_ping_;
   Clock::time_point last_pump_ = Clock::now();

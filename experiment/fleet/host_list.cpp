@@ -1,5 +1,6 @@
 #include "experiment/fleet/host_list.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <fmt/format.h>
 #include <optional>
@@ -50,16 +51,23 @@ std::optional<std::vector<std::string>> range_values(std::string_view ranges) {
 
 }  // namespace
 
+bool is_user_name(std::string_view name) {
+  std::string plain(name);
+  std::ranges::replace_if(
+      plain, [](char c) { return c == '@' || c == '\\'; }, '.');
+  return is_host_name(plain) && !name.ends_with('\\');
+}
+
 Host parse_host(std::string_view text, const std::string& file, const std::string& place) {
-  const auto checked = [&](std::string_view part) {
-    if (is_host_name(part)) return std::string(part);
+  const auto checked = [&](std::string_view part, bool (*is_valid)(std::string_view) = is_host_name) {
+    if (is_valid(part)) return std::string(part);
     throw InputError(file, place, "expected [USER@]HOST[=ADDRESS[:PORT]], found " + faults::write_json(text));
   };
   Host host;
   const std::size_t equals = text.find('=');
   std::string_view login = text.substr(0, equals);
-  if (const std::size_t at = login.find('@'); at != std::string_view::npos) {
-    host.user = checked(login.substr(0, at));
+  if (const std::size_t at = login.rfind('@'); at != std::string_view::npos) {
+    host.user = checked(login.substr(0, at), is_user_name);
     login.remove_prefix(at + 1);
   }
   host.name = checked(login);

@@ -3,6 +3,7 @@
 Runs "bracha" and "raft".
 """
 
+import re
 import shutil
 import signal
 import subprocess
@@ -11,7 +12,7 @@ import unittest
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-from hosts_test import BRACHA, PROGRAM, STORE, ControllerTest, namespace_hosts
+from hosts_test import BRACHA, PROGRAM, STORE, ControllerTest, namespace_hosts, wait_until
 
 
 @unittest.skipUnless(namespace_hosts.is_possible(), "needs root, namespaces, iproute2 and sshd")
@@ -33,7 +34,24 @@ class Rented(ControllerTest):
         for word in subprocess.check_output(["ldd", PROGRAM], text=True).split():
             if any(f"/lib{name}" in word for name in ("sodium", "z3", "mpi", "stdc++", "fmt", "protobuf")):
                 rig.shell("host0", f"mount --bind /dev/null {Path(word).resolve()}")
+        rig.shell("host0", f"mount --bind /dev/null {shutil.which('gzip')}")
         self.run_verb("load", STORE, "--hosts=host0")
+
+    def test_a_compressed_copy_goes_below_the_home_folder_despite_a_remote_command(self):
+        rig = self.rent(1, ssh_config="RemoteCommand false\nRequestTTY yes\n")
+        said = self.run_verb("up", BRACHA, "--hosts=host0", "--hosts-folder=~/runs")
+        stored = sum(file.stat().st_size for file in (rig.home("host0") / "runs/files").iterdir())
+        self.assertLess(float(re.search(r"([\d.]+) MB were shipped", said)[1]) * 1e6, 0.6 * stored)
+
+    def test_a_host_that_receives_slowly_is_not_silent(self):
+        rig = self.rent(1)
+        rig.shell("hub", "tc qdisc add dev host0 root tbf rate 400kbit burst 400k latency 200ms")
+        ssh, heard = rig.folder / "bin/ssh", self.folder / "heard"
+        ssh.write_text(f"{ssh.read_text().rstrip()} | tee -a {heard}")
+        process = self.start("up", BRACHA, "--hosts=host0")
+        wait_until(lambda: heard.exists() and "}\n\n\n" in heard.read_text(), "it gives signs of life within one file")
+        rig.shell("hub", "tc qdisc del dev host0 root")
+        self.finish(process)
 
     @unittest.skipUnless(shutil.which("nft"), "needs nftables")
     def test_behind_address_translation(self):
@@ -71,7 +89,7 @@ class Rented(ControllerTest):
             file.write_text(text)
             self.run_verb("up", BRACHA, "--hosts-file", file)
             self.assertEqual(self.hosts("hostname"), ["host0", "host1"])
-        for text in ("all:\n  hosts:\n", "host0 ansible_ssh_common_args='-J host1'", "host0 slot=1", "[a:b]"):
+        for text in ("all: host0\n", "host0 ansible_ssh_common_args='-J host1'", "host0 slot=1", "[a:b]"):
             file.write_text(text)
             self.assertIn("list: line 1: expected", self.run_verb("up", BRACHA, "--hosts-file", file, status=2))
 
