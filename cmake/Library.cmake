@@ -61,7 +61,7 @@ parley_part(first_order warm DEFERRED models/first_order/ checker/inductive/ che
 parley_part(foreign warm DEFERRED net/foreign/ experiment/foreign/ cli/foreign/)
 parley_part(servers cold DEFERRED experiment/servers/ cli/servers/)
 parley_part(stores warm DEFERRED "net/store/(fenced|hist|http|line|load|patient|session_pool|workload)" cli/member/
-            "cli/verbs/(store_cluster|verb_check|verb_gateway|verb_load)" cli/report/timeline cli/serve/)
+            "cli/verbs/(store_|verb_check|verb_gateway|verb_load)" cli/report/timeline cli/serve/)
 parley_part(hosts cold DEFERRED cli/hosts/ experiment/fleet/ experiment/predict/)
 parley_part(histories warm DEFERRED "checker/history/(edn|history_file|jepsen|kafka/|objects/|transactions/|violation)"
             experiment/cluster/store_history cli/transactions/)

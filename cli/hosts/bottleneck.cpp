@@ -17,22 +17,25 @@ double growth_rate(const nlohmann::json& before, const nlohmann::json& after, co
 // The disk comes late, because group commit keeps it busy under any load. The capacity of a real link is unknown, so
 // it is what remains.
 nlohmann::json name_bottleneck(const Utilisation& used) {
-  constexpr double kFull = 0.85;
   constexpr double kBusyInTurns = 0.6;  // a leader and its followers wait for each other
   const auto named = [](const char* kind, const std::string& evidence) {
     return nlohmann::json{{"kind", kind}, {"evidence", evidence}};
   };
   const auto busy = [](const Busiest& part) { return fmt::format("{} was {:.0f}% busy", part.name, 100 * part.share); };
-  if (used.generator.share >= std::max(kFull, used.thread.share))
+  if (used.generator.share >= std::max(kFullShare, used.thread.share))
     return named("generator", busy(used.generator) + "; raise --generators");
-  if (used.thread.share >= kFull) return named("CPU", busy(used.thread));
-  if (used.link.share >= kFull) return named("link", busy(used.link));
+  if (used.thread.share >= kFullShare) return named("CPU", busy(used.thread));
+  if (used.link.share >= kFullShare) return named("link", busy(used.link));
   if (used.has_spare_capacity) return named("generator", "requests hardly queued in the store; raise --sessions");
-  if (used.host.share >= kFull) return named("CPU", busy(used.host));
+  if (used.host.share >= kFullShare) return named("CPU", busy(used.host));
+  // Requests queue although batches follow each other about as fast as in an idle store.
+  if (used.batch && 2 * used.answers_per_round >= static_cast<double>(used.batch->requests))
+    return named("batch", fmt::format("requests waited for room in a batch; raise parameters/{}, which is {}",
+                                      used.batch->parameter, used.batch->requests));
   if (used.thread.share >= std::max(kBusyInTurns, used.disk.share)) return named("CPU", busy(used.thread));
   if (used.disk.share >= kBusyInTurns) return named("disk", busy(used.disk));
   if (const Busiest& cpu = used.host.share > used.thread.share ? used.host : used.thread;
-      cpu.share + used.disk.share >= kFull)
+      cpu.share + used.disk.share >= kFullShare)
     return named(cpu.share > used.disk.share ? "CPU" : "disk", busy(cpu) + ", in turns with syncs: " + busy(used.disk));
   if (!used.is_known) return named("unknown", "the run was too short to tell");
   const double megabits = used.bytes_per_second * 8 / 1e6;  // a simulation without bandwidth counts none

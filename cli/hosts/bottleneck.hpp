@@ -4,8 +4,11 @@
 #include <map>
 
 #include "cli/hosts/remote_cluster.hpp"
+#include "cli/verbs/store_batches.hpp"
 
 namespace parley::cli::hosts {
+
+inline constexpr double kFullShare = 0.85;  // of the time
 
 // The busiest of some kind of part.
 struct Busiest {
@@ -26,9 +29,11 @@ struct Utilisation {
   bool has_spare_capacity = false;  // see net/store/load_signs.hpp
   bool is_known = true;             // whether any server reported twice
   Busiest link = {};                // only a simulation knows its capacity
+  std::optional<BatchLimit> batch = {};
+  double answers_per_round = 0;  // in the time of the quickest request
 };
 
-// `kind` is generator, CPU, disk, link or unknown; `evidence` is a phrase.
+// `kind` is generator, CPU, batch, disk, link or unknown; `evidence` is a phrase.
 nlohmann::json name_bottleneck(const Utilisation& used);
 
 class UsageLog {

@@ -7,6 +7,7 @@
 
 #include "cli/hosts/points.hpp"
 #include "experiment/engines/summary.hpp"
+#include "experiment/predict/loaded_simulation.hpp"
 
 namespace parley::cli::hosts {
 namespace {
@@ -38,10 +39,8 @@ std::uint32_t shared_cores(const Fleet& fleet) {
 
 bool is_predictable(const SweepPoint& point) {
   const Experiment& experiment = point.experiment;
-  const faults::FaultPlan& plan = experiment.faults;
-  return plan.byzantine.empty() && plan.crashes.empty() && plan.pauses.empty() && experiment.deploy.kills.empty() &&
-         !experiment.churn && experiment.joins.empty() && experiment.network.partitions.empty() &&
-         experiment.network.changes.empty() && !read_load(experiment.place()).simulated;
+  return experiment.faults.byzantine.empty() && !has_timed_faults(experiment) &&
+         !read_load(experiment.place()).simulated;
 }
 
 Performance performance_of(const VerbResult& result) {

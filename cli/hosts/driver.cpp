@@ -156,6 +156,10 @@ class Generator {
                       {"traffic", {{generator_name(index_), session_traffic(cluster)}}},
                       {"generator_share", loop_share_},
                       {"has_spare_capacity", has_spare_capacity}};
+    std::uint64_t quickest = lone_latency_;
+    for (const store::Exchange& one : report.history)
+      if (one.answer) quickest = std::min(quickest, one.answered - one.asked);
+    result.details["quickest_seconds"] = static_cast<double>(quickest) / 1e9;
     if (generators_ > 1) result.details["latencies"] = latency_counts(report, from);
     cluster.report_unreachable(result);
     return result;

@@ -109,14 +109,16 @@ class Watcher {
   double last_output_ = 0;
 };
 
-void add_bottleneck(const UsageLog& usage, const LoadSection& load, VerbResult& result) {
+void add_bottleneck(const UsageLog& usage, const Job& job, VerbResult& result) {
   nlohmann::json& details = result.details;
   const double from = details.at("measured_from");
   Utilisation used = usage.between(from, from + result.seconds);
   used.generator = {details.at("generator_share"), "a load generator"};
   used.has_spare_capacity = details.at("has_spare_capacity");
-  for (const char* name : {"generator_share", "has_spare_capacity"}) details.erase(name);
-  if (load.rate <= 0 || result.metrics["overloaded"] > 0) details["bottleneck"] = name_bottleneck(used);
+  used.batch = binding_batch_limit(job.experiment());
+  used.answers_per_round = result.metrics["operations_per_second"] * details.value("quickest_seconds", 0.0);
+  for (const char* name : {"generator_share", "has_spare_capacity", "quickest_seconds"}) details.erase(name);
+  if (job.load->rate <= 0 || result.metrics["overloaded"] > 0) details["bottleneck"] = name_bottleneck(used);
 }
 
 void add_load(VerbResult load, nlohmann::json& details, VerbResult& result) {
@@ -160,7 +162,7 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
     result.verdicts.push_back({"answers", Verdict::kUnknown, 0, "interrupted before the load began"});
   } else if (job.load) {
     VerbResult load = result_of_load(fleet, cluster, run);
-    add_bottleneck(usage, *job.load, load);
+    add_bottleneck(usage, job, load);
     add_load(std::move(load), details, result);
   }
   add_signature_metrics(details["nodes"], result);

@@ -31,7 +31,7 @@ std::vector<std::size_t> place_processes(const Experiment& experiment, std::uint
 // details["run"] has `faults`, `nodes`, `timeline` and `clocks` (docs/hosts.md). Throws EnvironmentError.
 VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const std::atomic<bool>& stop);
 
-// The same without a host, for load/simulated. The check throws InputError for what that model leaves out.
+// The same without a host, for load/simulated. The check throws InputError for faulty clients.
 void check_simulated(const Experiment& store);
 VerbResult simulate_job(const Job& job, const std::atomic<bool>& stop);
 

@@ -8,6 +8,7 @@
 
 #include "cli/hosts/driver.hpp"
 #include "cli/sweeps/run_sweep.hpp"
+#include "cli/verbs/store_batches.hpp"
 #include "cli/verbs/verb_load.hpp"
 #include "experiment/cluster/link_shape.hpp"
 #include "experiment/cluster/process_groups.hpp"
@@ -72,7 +73,7 @@ void make_store(const Command& command, bool follow_rate, SweepPoint& point) {
   StoreCommand store = load_command(read_load(point.experiment.place())).store;
   store.traces = command.store.traces;
   if (follow_rate) store = with_enough_sessions(point.experiment, store);
-  point.experiment = as_store(point.experiment, store, chosen_parameters(command, point));
+  point.experiment = with_equal_batches(as_store(point.experiment, store, chosen_parameters(command, point)));
   check_generators(command, point.experiment);
   const Experiment& experiment = point.experiment;
   const Place root = experiment.place();

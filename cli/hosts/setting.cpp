@@ -6,6 +6,7 @@
 
 #include "cli/hosts/figures.hpp"
 #include "cli/hosts/points.hpp"
+#include "cli/verbs/store_batches.hpp"
 
 namespace parley::cli::hosts {
 namespace {
@@ -44,6 +45,19 @@ nlohmann::json workload_of(const SweepPoint& point) {
           {"note", note}};
 }
 
+std::string parameters_html(const std::vector<SweepPoint>& points) {
+  std::vector<nlohmann::json> rows;
+  for (const SweepPoint& point : points) {
+    const nlohmann::json all = parameters_in_effect(point.experiment);
+    std::string note;
+    for (const auto& [name, value] : all.items())
+      note += fmt::format("{}{} = {}", note.empty() ? "" : ", ", name, value.dump());
+    if (nlohmann::json row{{"curve", series_of(point)}, {"note", note}}; std::ranges::count(rows, row) == 0)
+      rows.push_back(std::move(row));
+  }
+  return "<h3>Parameters, with their defaults</h3>" + rows_to_html(rows, {"curve", "note"});
+}
+
 }  // namespace
 
 std::string setting_html(const nlohmann::json& hosts, const std::vector<SweepPoint>& points, bool is_load) {
@@ -54,6 +68,7 @@ std::string setting_html(const nlohmann::json& hosts, const std::vector<SweepPoi
   if (machines.size() < hosts.size())
     html += "<p class=unknown>Some of these hosts are one machine, and share its cores.</p>";
   html += round_trips_html(hosts);
+  html += parameters_html(points);
   if (!is_load) return html;
   std::vector<nlohmann::json> rows;
   for (const SweepPoint& point : points)

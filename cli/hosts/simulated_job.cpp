@@ -1,29 +1,25 @@
-// A point of a `load` sweep with load/simulated: the model of a cluster, at the costs that the experiment states.
+// A point of a `load` sweep with load/simulated, and what its figures can be trusted for.
+#include <fmt/format.h>
+
 #include "cli/hosts/bottleneck.hpp"
 #include "cli/hosts/job.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
-#include "experiment/predict/cluster_model.hpp"
+#include "experiment/engines/missed_faults.hpp"
+#include "experiment/predict/loaded_simulation.hpp"
 
 namespace parley::cli::hosts {
 namespace {
 
-Costs stated_costs(const Experiment& store) {
-  const double unit = 1000 * static_cast<double>(store.deploy.tick_ms) / sim::CryptoCosts::kTick;
-  const auto micros = [&](std::uint64_t cost) { return unit * static_cast<double>(cost); };
-  const sim::CryptoCosts crypto = store.crypto.value_or(sim::CryptoCosts{});
-  const sim::ProcessingCosts processing = store.processing.value_or(sim::ProcessingCosts{});
-  const BatchCost verify{micros(crypto.verify), micros(crypto.verify)};
-  return {.sign = micros(crypto.sign),
-          .verify_server = verify,
-          .verify_client = verify,
-          .packet = micros(processing.receive + processing.send) / 2,
-          .sync = {micros(processing.sync), 0}};
-}
-
-Utilisation utilisation_of(const Experiment& store, const SimulatedLoad& run) {
-  Utilisation used{
-      {}, {run.cpu_share, "a server"}, {}, {run.disk_share, "a log"}, run.bytes_per_second, run.has_spare_capacity};
+Utilisation utilisation_of(const Experiment& store, const LoadedRun& run) {
+  Utilisation used{{},
+                   {run.cpu_share, "a server"},
+                   {},
+                   {run.disk_share, "a log"},
+                   run.bytes_per_second,
+                   run.figures.has_spare_capacity};
+  used.batch = binding_batch_limit(store);
+  used.answers_per_round = run.figures.per_second * run.figures.quickest_ms / 1000;
   if (const auto& limit = store.network.bandwidth; limit && limit->in_bytes && !limit->each_link) {
     const double seconds = static_cast<double>(limit->ticks * store.deploy.tick_ms) / 1000;
     // Bytes count when they are queued, so they can exceed what the link carries.
@@ -33,52 +29,90 @@ Utilisation utilisation_of(const Experiment& store, const SimulatedLoad& run) {
   return used;
 }
 
+void add_simulated_figures(const LoadFigures& found, VerbResult& result) {
+  result.metrics = {{"operations", static_cast<double>(found.requests - found.unanswered)},
+                    {"unanswered", static_cast<double>(found.unanswered)},
+                    {"turned_away", static_cast<double>(found.turned_away)},
+                    {"steady", found.is_steady ? 1 : 0}};
+  if (found.per_second <= 0) return;
+  result.metrics.insert({{"operations_per_second", found.per_second},
+                         {"latency_ms_mean", found.latency_ms.mean},
+                         {"latency_ms_p50", found.latency_ms.p50},
+                         {"latency_ms_p99", found.latency_ms.p99},
+                         {"uncertainty_percent", 100 * found.uncertainty},
+                         {"measured_seconds", found.to - found.from}});
+}
+
+std::string why_not_steady(const Experiment& store, const LoadFigures& found) {
+  if (found.unanswered > 0)
+    return fmt::format("{} requests have no answer, and count with the time that they had waited", found.unanswered);
+  if (found.is_overloaded)
+    return fmt::format(
+        "overloaded, so the latencies depend on the run's length, and leave out {} requests that were never sent",
+        found.turned_away);
+  if (has_timed_faults(store))
+    return fmt::format("faults are planned, so the figures are those of {:.3f} to {:.3f} s; --runs shows how they vary",
+                       found.from, found.to);
+  return fmt::format(
+      "after {:.3g} simulated seconds the figures are uncertain by {:.0f}% or more; raise load/max_steps", found.to,
+      100 * found.uncertainty);
+}
+
+void add_simulated_verdicts(const Experiment& store, const LoadedRun& loaded, VerbResult& result) {
+  const auto properties = find_protocol(store).properties;
+  for (std::size_t at = 0; at < properties.size(); ++at)
+    if (loaded.judged.contains(at)) {
+      result.verdicts.push_back({std::string(properties[at].name),
+                                 loaded.run.broken.contains(at) ? Verdict::kViolated : Verdict::kHolds, 0,
+                                 "simulated"});
+      require_evidence(properties[at], loaded.run.tested.contains(at), result.verdicts.back());
+    }
+  if (loaded.run.ending == sim::Ending::kViolation) return;
+  if (loaded.figures.per_second <= 0 || loaded.figures.unanswered > 0)
+    result.verdicts.push_back({"answers", Verdict::kUnknown, 0, "the simulated store stalled; check its timeouts"});
+  MissedFaultTally missed(store);
+  missed.add(loaded.run);
+  missed.report(result);
+  for (const std::string& output : loaded.missed_kills)
+    add_missed_faults({fmt::format("the kill planned after {} did not happen before the run ended", output)}, result);
+}
+
 }  // namespace
 
 void check_simulated(const Experiment& store) {
-  const auto refuse = [&](bool is_given, const char* place) {
-    if (is_given) throw InputError(store.file.string(), place, "expected none with /load/simulated; use simulate");
+  const auto require_server = [&](ProcessId process, const char* place) {
+    if (process.value >= store.n)
+      throw InputError(store.file.string(), place, "expected servers only: the clients generate the load");
   };
-  const faults::FaultPlan& plan = store.faults;
-  refuse(!plan.byzantine.empty() || !plan.crashes.empty() || !plan.pauses.empty(), "/faults");
-  refuse(store.churn.has_value(), "/churn");
-  refuse(!store.joins.empty(), "/joins");
-  refuse(!store.deploy.kills.empty(), "/deploy/kills");
-  refuse(store.network.duplication > 0, "/network/duplication");
-  refuse(store.network.reordering > 0, "/network/reordering");
-  refuse(store.network.receive_cap.has_value(), "/network/receive_cap");
-  refuse(store.crypto && store.crypto->byte > 0, "/crypto/byte");
+  for (const faults::ByzantineFault& fault : store.faults.byzantine) require_server(fault.process, "/faults/byzantine");
+  for (const sim::Join& join : store.joins) require_server(join.process, "/joins");
+  if (store.churn) store.churn->processes.for_each([&](ProcessId process) { require_server(process, "/churn"); });
 }
 
 VerbResult simulate_job(const Job& job, const std::atomic<bool>& stop) {
   const Experiment& store = job.experiment();
   const Clock::time_point begin = Clock::now();
-  const SimulatedLoad run = simulate_cluster(store, stated_costs(store), job.load->rate, job.seed, stop);
+  const LoadedRun run = run_under_load(store, *job.load, job.seed, stop);
+  const LoadFigures& found = run.figures;
   VerbResult result;
   result.verb = "load";
   result.file = store.file.string();
   result.seed = job.seed;
-  const auto properties = find_protocol(store).properties;
-  for (std::size_t at = 0; at < properties.size(); ++at)
-    if (run.judged.contains(at) && is_wanted(store, properties[at].name)) {
-      result.verdicts.push_back({std::string(properties[at].name),
-                                 run.broken.contains(at) ? Verdict::kViolated : Verdict::kHolds, 0, "simulated"});
-      require_evidence(properties[at], run.tested.contains(at), result.verdicts.back());
-    }
-  if (run.performance.per_second > 0) {
-    result.metrics = {{"operations_per_second", run.performance.per_second},
-                      {"latency_ms_p50", run.performance.p50_ms},
-                      {"latency_ms_p99", run.performance.p99_ms}};
-  } else {
-    result.verdicts.push_back({"answers", Verdict::kUnknown, 0, "the simulated store stalled; check its timeouts"});
-  }
+  add_simulated_figures(found, result);
+  add_simulated_verdicts(store, run, result);
   result.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
   const nlohmann::json none = nlohmann::json::array();
-  result.details["run"] = {{"seconds", run.seconds}, {"faults", none}, {"nodes", none}, {"timeline", none}};
-  const bool is_overloaded = job.load->rate > 0 && (run.is_overloaded || run.performance.per_second <= 0);
-  result.metrics["overloaded"] = is_overloaded ? 1 : 0;
-  if (run.performance.per_second > 0 && (is_overloaded || job.load->rate <= 0))
-    result.details["run"]["bottleneck"] = name_bottleneck(utilisation_of(store, run));
+  result.details["run"] = {{"seconds", found.to}, {"faults", none}, {"nodes", none}, {"timeline", none}};
+  result.metrics["overloaded"] = job.load->rate > 0 && (found.is_overloaded || found.per_second <= 0) ? 1 : 0;
+  if (found.per_second <= 0) return result;
+  if (!found.is_steady) result.lines.push_back("no steady state: " + why_not_steady(store, found));
+  if (!store.processing)
+    result.lines.emplace_back("note: without `processing`, this cannot predict a store that its CPUs or disks limit");
+  const Utilisation used = utilisation_of(store, run);
+  if (used.link.share >= kFullShare)
+    result.lines.emplace_back(
+        "note: this cannot predict the 99th percentile on a full link, which TCP shares unevenly");
+  if (found.is_overloaded || job.load->rate <= 0) result.details["run"]["bottleneck"] = name_bottleneck(used);
   return result;
 }
 

@@ -6,6 +6,7 @@
 #include <unistd.h>
 #include <utility>
 
+#include "cli/verbs/store_batches.hpp"
 #include "experiment/cluster/cluster_experiment.hpp"
 #include "experiment/cluster/cluster_rules.hpp"
 #include "experiment/cluster/link_shape.hpp"
@@ -100,6 +101,7 @@ void StoreCluster::use_cluster(const Command& command) {
 void StoreCluster::start_cluster(const Command& command) {
   const Experiment plain = read_experiment(command.files.front(), command.settings);
   experiment_ = as_store(plain, with_enough_sessions(plain, command.store), command.settings);
+  if (command.verb == "load") experiment_ = with_equal_batches(*experiment_);
   const ProtocolEntry& entry = find_protocol(*experiment_);
   entry.validate(*experiment_);
   refuse_missing_links(entry, *experiment_);

@@ -2,16 +2,14 @@
 
 #include <algorithm>
 #include <cmath>
-#include <deque>
 #include <memory>
 #include <set>
 
 #include <boost/unordered/unordered_flat_set.hpp>
 
 #include "experiment/engines/instance.hpp"
-#include "experiment/predict/load_tally.hpp"
 #include "experiment/predict/machine_model.hpp"
-#include "experiment/readers/load_mix.hpp"
+#include "experiment/predict/simulated_clients.hpp"
 #include "net/sim/links.hpp"
 #include "net/sim/processors.hpp"
 #include "net/sim/timers.hpp"
@@ -32,37 +30,46 @@ constexpr double kColdSyncRatio = 1.5;
 // together, takes the steps, writes once to each connection, and starts one sync for all records.
 class ClusterModel {
  public:
-  ClusterModel(const Experiment& store, const Costs& costs, double rate, std::uint64_t seed)
+  ClusterModel(const Experiment& store, const Costs& costs, const LoadPlan& plan, std::uint64_t seed)
       : config_(honest_config<Erased>(store)),
         costs_(costs),
-        rate_(rate),
         tick_(1000 * static_cast<double>(store.deploy.tick_ms)),
         rng_(seed),
-        arrival_rng_(seed + 1),
         machine_(costs),
         stepper_(config_),
         ask_due_(store::ask_due<Erased>(config_)),
-        workload_(read_mix(read_load(store.place())), seed),
         processes_(process_count(config_), {world::unstarted<Erased>(config_)}),
-        threads_(read_load(store.place()).simulated ? processes_.size() : config_.n + 1),
-        clients_(processes_.size() - config_.n) {
-    const bool is_simulated = read_load(store.place()).simulated;
-    aggregates_ = is_simulated && store.network.aggregate_signatures;
-    if (is_simulated || store.deploy.shape) links_.emplace(store.network, process_count(config_), rng_);
+        threads_(plan.load.simulated ? processes_.size() : config_.n + 1),
+        clients_(store, config_.clients, plan, seed),
+        aggregates_(plan.load.simulated && store.network.aggregate_signatures) {
+    if (plan.load.simulated || store.deploy.shape) links_.emplace(store.network, process_count(config_), rng_);
     stepper_.set_signing_key({this, &count_signature});
   }
 
   SimulatedLoad run(const std::atomic<bool>& stop) {
     for (ProcessId id{0}; id.value < processes_.size(); ++id.value) post({.kind = Input::Kind::kStart, .to = id});
-    while (!stop && !is_over() && !is_stalled() && machine_.advance()) continue;
+    const auto goes_on = [&] { return !stop && !clients_.is_done() && machine_.advance(); };
+    while (!clients_.has_begun() && goes_on()) generate_load();
+    const double begin = machine_.now();
+    for (Thread& thread : threads_) thread.cpu = thread.disk = thread.bytes = 0;
+    while (goes_on()) generate_load();
+    const double time = machine_.now() - begin;
+    const LoadFigures& found = clients_.figures();
     PropertySet judged;
     const ProtocolFacts& facts = config_.table().facts;
     for (std::size_t at = 0; at < facts.first_invariant; ++at)
       if (facts.properties[at].kind == PropertyKind::kAlways) judged.insert(at);
     judged.bits &= ~(monitor_.unpromised() | monitor_.untestable()).bits;
     SimulatedLoad load{{}, machine_.now() / 1e6, judged | monitor_.broken(), tested_, monitor_.broken()};
-    if (is_over()) tally_.report(machine_.now(), config_.n, clients_, load);
-    if (rate_ > 0 && backlog_.empty()) load.has_spare_capacity = false;  // no request waits for a session
+    if (stop || found.unanswered > 0 || time <= 0) return load;
+    load.performance = {found.per_second, found.latency_ms.p50, found.latency_ms.p99};
+    load.has_spare_capacity = found.has_spare_capacity;
+    load.is_overloaded = found.is_overloaded;
+    for (const Thread& server : std::span(threads_).first(config_.n)) {
+      load.cpu_share = std::max(load.cpu_share, server.cpu / time);
+      load.disk_share = std::max(load.disk_share, server.disk / time);
+      load.bytes_per_second = std::max(load.bytes_per_second, 1e6 * server.bytes / time);
+    }
     return load;
   }
 
@@ -84,9 +91,7 @@ class ClusterModel {
     world::LocalState<Erased> local;
     sim::Timers<Erased::Timer> timers = {};
     boost::unordered_flat_set<std::size_t> verified = {};
-    bool is_open = false;  // a client has had its first answer, and so has found the leader
-    double due = 0;        // of a client's request
-    double sent = 0;
+    std::vector<std::uint64_t> request = {};  // the choices of a client's next one
   };
   struct Thread {
     std::vector<Input> inbox;
@@ -95,31 +100,17 @@ class ClusterModel {
     std::optional<std::vector<Input>> next_sync;  // held for records that are not yet being written
     bool is_awake = false;
     double ran_until = 0;
+    double cpu = 0;  // spent under load
+    double disk = 0;
+    double bytes = 0;
   };
   static std::vector<std::uint8_t> count_signature(const void* model, std::span<const std::byte>) {
     ++static_cast<const ClusterModel*>(model)->signed_;
     return {};
   }
 
-  bool is_stalled() const {
-    constexpr double kStallTicks = 60'000;
-    return idle_.size() < clients_ && machine_.now() > last_request_ + kStallTicks * tick_;
-  }
-
-  // Large clusters end with fewer answers.
-  bool is_over() const {
-    constexpr std::size_t kAnswers = 2000;
-    constexpr std::size_t kAnswersPerClient = 8;
-    constexpr std::uint64_t kSteps = 200'000;
-    return tally_.answers.size() >= kAnswersPerClient * clients_ &&
-           (tally_.answers.size() >= kAnswers || steps_ >= kSteps);
-  }
-
   bool is_server(ProcessId id) const { return id.value < config_.n; }
   Thread& thread_of(ProcessId id) { return threads_[std::min<std::size_t>(id.value, threads_.size() - 1)]; }
-  LoadTally::Spent& spent_by(const Thread& thread) {
-    return tally_.spent[static_cast<std::size_t>(&thread - threads_.data())];
-  }
   // The clients of one thread share their connections.
   std::uint64_t connection_of(const Input& input) const {
     const ProcessId last{static_cast<std::uint32_t>(threads_.size() - 1)};
@@ -156,9 +147,9 @@ class ClusterModel {
     if (syncs) {
       thread.in_sync.swap(thread.next_sync);
       spend(costs_.sync_cpu);
-      spent_by(thread).disk += costs_.sync.first;
+      thread.disk += costs_.sync.first;
     }
-    spent_by(thread).cpu += time_ - machine_.now();
+    thread.cpu += time_ - machine_.now();
     machine_.at(time_, [this, &thread, syncs, cold] {
       if (syncs) machine_.sync(kColdSyncRatio * cold, [this, &thread] { end_sync(thread); });
       machine_.release_core();
@@ -195,7 +186,7 @@ class ClusterModel {
         if (!written.contains(link)) spend(costs_.packet);
         const std::optional<double> delay = shaped_delay(input);
         if (!delay) continue;
-        spent_by(thread).bytes += static_cast<double>(input.payload->bytes);
+        thread.bytes += static_cast<double>(input.payload->bytes);
         arrival = written.try_emplace(link, time_).first->second + costs_.flight + *delay;
       }
       machine_.at(arrival, [this, input = std::move(input)] { post(input); });
@@ -215,10 +206,7 @@ class ClusterModel {
     const ProcessId self = input.to;
     Actor& actor = processes_[self.value];
     Choices choices(rng_);
-    if (input.kind == Input::Kind::kRequest) {
-      const store::Request request = workload_.next();
-      choices = Choices::lenient(consensus::choices_of(request.call, request.text));
-    }
+    if (input.kind == Input::Kind::kRequest) choices = Choices::lenient(std::move(actor.request));
     choices.set_clock(this, [](const void* model) { return static_cast<const ClusterModel*>(model)->ticks(); });
     switch (input.kind) {
       case Input::Kind::kStart:
@@ -259,7 +247,8 @@ class ClusterModel {
       send(self, others, std::move(all->message));
     } else if (const auto* emit = std::get_if<Emit<Erased>>(&effect)) {
       observe_output(monitor_, self, emit->output, tested_);
-      if (problems::log_output_if<problems::Responded>(emit->output) != nullptr) answer(self);
+      if (const auto* responded = problems::log_output_if<problems::Responded>(emit->output))
+        clients_.answer(self, 1000 * time_, responded->result);
     } else if (is_server(self) && !thread_of(self).next_sync) {  // a record; those of clients stay in memory
       thread_of(self).next_sync.emplace();
     }
@@ -283,7 +272,7 @@ class ClusterModel {
   }
 
   void set_timer(ProcessId self, const SetTimer<Erased>& set) {
-    if (equal(set.timer, ask_due_)) return rest(self);
+    if (equal(set.timer, ask_due_)) return clients_.rest(self);
     const double due = time_ + static_cast<double>(sim::draw_ticks(set.after, rng_)) * tick_;
     const auto whole = static_cast<std::uint64_t>(due);
     if (const std::uint32_t alarm = processes_[self.value].timers.set(set.timer, whole, 0)) ring_at(whole, self, alarm);
@@ -303,79 +292,46 @@ class ClusterModel {
     return nullptr;
   }
 
-  // As a real load does, it begins when all sessions are open and one request has been timed alone.
-  void answer(ProcessId client) {
-    Actor& actor = processes_[client.value];
-    if (!std::exchange(actor.is_open, true)) {
-      last_request_ = machine_.now();
-      if (++open_ == clients_) backlog_.push_back(time_);
-    } else if (std::exchange(has_begun_, true)) {
-      tally_.answers.push_back({time_, time_ - actor.due, time_ - actor.sent});
-      if (rate_ <= 0) backlog_.push_back(time_);
-    } else {
-      tally_ = {std::vector<LoadTally::Spent>(threads_.size()), time_, time_ - actor.sent};
-      rate_ > 0 ? plan_arrival(time_) : backlog_.assign(clients_, time_);
+  void generate_load() {
+    const double now = 1000 * machine_.now();
+    while (auto ask = clients_.next(now)) {
+      processes_[ask->client.value].request = std::move(ask->choices);
+      post({.kind = Input::Kind::kRequest, .to = ask->client});
     }
-    dispatch();
-  }
-
-  void plan_arrival(double after) {
-    machine_.at(after - std::log(1 - arrival_rng_.unit()) * 1e6 / rate_, [this] {
-      backlog_.push_back(machine_.now());
-      tally_.arrivals.push_back(machine_.now());
-      dispatch();
-      plan_arrival(machine_.now());
-    });
-  }
-
-  void rest(ProcessId client) {
-    if (!processes_[client.value].is_open) return post({.kind = Input::Kind::kRequest, .to = client});
-    idle_.push_back(client);
-    dispatch();
-  }
-
-  void dispatch() {
-    for (; !idle_.empty() && !backlog_.empty(); idle_.pop_back(), backlog_.pop_front()) {
-      processes_[idle_.back().value].due = backlog_.front();
-      last_request_ = processes_[idle_.back().value].sent = machine_.now();
-      post({.kind = Input::Kind::kRequest, .to = idle_.back()});
-    }
+    const double wake = std::nextafter(clients_.review(now, steps_) / 1000, HUGE_VAL);  // not early by rounding
+    if (wake < generator_due_ || generator_due_ <= machine_.now()) machine_.at(generator_due_ = wake, [] {});
   }
 
   ErasedConfig config_;
   Costs costs_;
-  double rate_;
   double tick_;  // microseconds, as all times here
   Rng rng_;
-  Rng arrival_rng_;  // apart, so that other costs meet the same arrivals
   MachineModel machine_;
   std::optional<sim::Links> links_;
   mutable std::uint64_t signed_ = 0;  // in the step under way; keys are lent as constants
   world::Stepper<Erased> stepper_;
   Erased::Timer ask_due_;
-  store::Workload workload_;
   std::vector<Actor> processes_;
   std::vector<Thread> threads_;  // one for each server; real clients share the last
-  std::size_t clients_;
+  SimulatedClients clients_;
+  bool aggregates_;
   double time_ = 0;  // within the turn under way
   double pace_ = 1;  // of that turn
   std::uint64_t steps_ = 0;
-  std::size_t open_ = 0;
-  std::vector<ProcessId> idle_;
-  std::deque<double> backlog_;  // when the requests were due that wait for a client
-  double last_request_ = 0;
-  LoadTally tally_{std::vector<LoadTally::Spent>(threads_.size())};
-  bool has_begun_ = false;
-  bool aggregates_ = false;
+  double generator_due_ = 0;
   Erased::Problem monitor_ = Erased::problem(config_, ProcessSet::first(process_count(config_)));
   PropertySet tested_;
 };
 
 }  // namespace
 
+// A fit takes dozens of runs, so each is only as long as its slowest requests need.
 SimulatedLoad simulate_cluster(const Experiment& store, const Costs& costs, double rate, std::uint64_t seed,
                                const std::atomic<bool>& stop) {
-  return ClusterModel(store, costs, rate, seed).run(stop);
+  LoadPlan plan{.load = read_load(store.place()), .tolerance = HUGE_VAL};
+  plan.load.rate = rate;
+  plan.load.warm_up = plan.load.seconds = 0;
+  return ClusterModel(store, costs, plan, seed).run(stop);
 }
 
 }  // namespace parley::cli::hosts

@@ -1,4 +1,4 @@
-// A store under load in simulated time: the protocol's handlers and the simulator's links, inside a model of the node's
+// What `--predict` fits to real runs: the protocol's handlers and the simulator's links, inside a model of the node's
 // event loop. `simulate` takes a step when its message arrives. Here a step waits for its thread, and the thread for a
 // core, because batches form during those waits, and batches decide the throughput.
 #pragma once

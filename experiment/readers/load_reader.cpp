@@ -9,7 +9,7 @@ LoadSection read_load(const Place& experiment) {
   const std::optional<Place> load = experiment.find("load");
   if (!load) return section;
   load->only({"rate", "sessions", "seconds", "warm_up", "runs", "mix", "keys", "skew", "value_bytes", "simulated",
-              "generators", "saturate"});
+              "generators", "saturate", "max_steps"});
   if (const auto rate = load->find("rate")) section.rate = rate->number(0, 1e7);
   if (const auto sessions = load->find("sessions")) section.sessions = whole32(*sessions, 1, 10'000);
   if (const auto seconds = load->find("seconds")) section.seconds = seconds->number(0.1, 86'400);
@@ -22,6 +22,7 @@ LoadSection read_load(const Place& experiment) {
   if (const auto simulated = load->find("simulated")) section.simulated = simulated->flag();
   if (const auto generators = load->find("generators")) section.generators = whole32(*generators, 1, 1000);
   if (const auto saturate = load->find("saturate")) section.saturate = saturate->flag();
+  if (const auto steps = load->find("max_steps")) section.max_steps = steps->whole(1);
   return section;
 }
 

@@ -17,9 +17,10 @@ struct LoadSection {
   std::uint32_t keys = 1000;
   double skew = 0;
   std::uint32_t value_bytes = 100;
-  bool simulated = false;        // no real node is started
-  std::uint32_t generators = 1;  // processes that share the rate, the sessions and the keys
-  bool saturate = false;         // the rate rises until the store is overloaded
+  bool simulated = false;               // no real node is started
+  std::uint32_t generators = 1;         // processes that share the rate, the sessions and the keys
+  bool saturate = false;                // the rate rises until the store is overloaded
+  std::uint64_t max_steps = 5'000'000;  // a simulated run is not extended beyond them
 };
 
 // The defaults if `experiment`, a whole document, has no such section. Throws InputError.

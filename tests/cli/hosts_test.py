@@ -31,6 +31,7 @@ STORE = {
     "load": {"rate": 50, "sessions": 2, "warm_up": 0, "seconds": 0.5},
     "deploy": {"tick_ms": 1},
 }
+BRIEFLY = {"simulated": True, "warm_up": 0, "seconds": 0.1, "max_steps": 100_000}
 
 
 def processes_in(folder):
@@ -128,9 +129,10 @@ class OnThisMachine(ControllerTest):
         self.assertEqual([row["node"] for row in self.table("nodes.csv")][3:], ["load", "load-1", "load-2"])
 
     def test_saturation_is_found_and_its_cause_named(self):
-        store = STORE | {"protocol": "pbft", "n": 4, "load": {"simulated": True, "mix": "0:1:0", "value_bytes": 1000}}
+        store = STORE | {"protocol": "pbft", "n": 4, "load": BRIEFLY | {"mix": "0:1:0", "value_bytes": 1000}}
         store["parameters"] = {"request_ticks": 50000, "status_ticks": 50000, "retry_ticks": 50000}
         store["parameters"]["checkpoint_interval"] = 1000  # so that no replica falls out of the window
+        store["parameters"]["batch_requests"] = 1
         links = {"scheduler": "events", "latency": 10}
         for kind, most, more in [
             ("link", 100, {"network": links | {"bandwidth": {"bytes": 400}}}),  # the primary sends a value four times
@@ -146,7 +148,7 @@ class OnThisMachine(ControllerTest):
     def simulated(self, protocol, parameters, load, **more):
         """The only point. Links take 10 ms, and nobody times out."""
         timeout = {"pbft": "request_ticks", "hotstuff": "view_ticks"}.get(protocol, "timeout_ticks")
-        store = STORE | {"protocol": protocol, "n": 4, "load": {"simulated": True} | load}
+        store = STORE | {"protocol": protocol, "n": 4, "load": BRIEFLY | load}
         store["parameters"] = dict.fromkeys((timeout, "status_ticks", "retry_ticks"), 10**6) | parameters
         self.run_verb("load", store | {"network": {"scheduler": "events", "latency": 10}} | more)
         return self.result()["points"][0]
@@ -167,7 +169,7 @@ class OnThisMachine(ControllerTest):
                 self.assertLess(metrics["latency_ms_p99"], 1.5 * fair)
 
     def test_bursts_of_answers_do_not_raise_the_throughput(self):
-        metrics = self.simulated("pbft", {"checkpoint_interval": 1000}, {"sessions": 250})["metrics"]
+        metrics = self.simulated("pbft", {"checkpoint_interval": 1000, "batch_requests": 1}, {"sessions": 250})["metrics"]
         self.assertAlmostEqual(metrics["operations_per_second"], 250 / 0.05, delta=25)  # five links per request
 
     def test_a_simulated_store_serves_no_more_than_it_can(self):
@@ -243,7 +245,7 @@ class OnThisMachine(ControllerTest):
 
     def test_a_simulated_store_that_stalls_is_undecided(self):
         cut = {"groups": [[0], [1], [2]], "from_tick": 5000, "until_tick": 10**8}
-        store = {**STORE, "network": {"partitions": [cut]}}
+        store = {**STORE, "load": {"rate": 50}, "network": {"partitions": [cut]}}
         self.assertIn("stalled", self.run_verb("load", store, "--set", "load/simulated=true", status=3))
 
     def test_bad_input_is_refused_before_any_login(self):
@@ -255,7 +257,8 @@ class OnThisMachine(ControllerTest):
             (["--set", "load/mix=0:0:0"], "/load/mix: expected a share above 0"),
             (["--set", 'load/rate={"sweep": [1, -1]}'], "(where load/rate = -1)"),
             (["--predict", "--predict-n=2", "--set", "parameters/vote_quorum=3"], "--predict-n: with n = 2"),
-            (["--set", "load/simulated=true", "--set", "network/duplication=0.1"], "duplication: expected none"),
+            (["--set", "load/simulated=true", "--set", "load/max_steps=0"], "/load/max_steps: expected"),
+            (["--hosts-folder=~other/runs"], "--hosts-folder: expected ~/"),
             (["--hosts=n[3-1]"], "expected a range"),
             (["--hosts-folder=a\nb"], "--hosts-folder: expected no line break"),
             (["--launcher=mpirun"], "--launcher: expected --hosts"),

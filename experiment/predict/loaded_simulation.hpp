@@ -1,0 +1,29 @@
+// A store under the workload of `load`, in the simulator of `simulate`: the same links, costs and faults.
+#pragma once
+
+#include <atomic>
+
+#include "experiment/predict/simulated_clients.hpp"
+#include "net/sim/run_result.hpp"
+
+namespace parley::cli::hosts {
+
+struct LoadedRun {
+  LoadFigures figures = {};
+  sim::RunResult run = {};
+  PropertySet judged = {};                     // the monitor's `always` properties that such a run can test
+  std::vector<std::string> missed_kills = {};  // their outputs
+  // Under load, of the server with the most.
+  double cpu_share = 0;
+  double disk_share = 0;
+  double bytes_per_second = 0;
+};
+
+// Whether something changes at a planned time. There is then no steady state to look for.
+bool has_timed_faults(const Experiment& store);
+
+// The same arguments give the same result. REQUIRES: `store` is the experiment of a store, and no client is faulty.
+LoadedRun run_under_load(const Experiment& store, const LoadSection& load, std::uint64_t seed,
+                         const std::atomic<bool>& stop);
+
+}  // namespace parley::cli::hosts
