@@ -30,7 +30,7 @@ nlohmann::json name_bottleneck(const Utilisation& used) {
   if (used.host.share >= kFullShare) return named("CPU", busy(used.host));
   // Requests queue although batches follow each other about as fast as in an idle store.
   if (used.batch && 2 * used.answers_per_round >= static_cast<double>(used.batch->requests))
-    return named("batch", fmt::format("requests waited for room in a batch; raise parameters/{}, which is {}",
+    return named("batch", fmt::format("more requests waited than a batch holds; raise parameters/{}, which is {}",
                                       used.batch->parameter, used.batch->requests));
   if (used.thread.share >= std::max(kBusyInTurns, used.disk.share)) return named("CPU", busy(used.thread));
   if (used.disk.share >= kBusyInTurns) return named("disk", busy(used.disk));

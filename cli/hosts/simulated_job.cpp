@@ -29,6 +29,23 @@ Utilisation utilisation_of(const Experiment& store, const LoadedRun& run) {
   return used;
 }
 
+// A batch limit can look binding and not be, as where all servers propose at once. A simulation can try a higher one.
+nlohmann::json tested_bottleneck(const Job& job, Utilisation used, const LoadFigures& found,
+                                 const std::atomic<bool>& stop) {
+  constexpr double kLeastGain = 0.1;
+  nlohmann::json named = name_bottleneck(used);
+  if (named.at("kind") != "batch") return named;
+  Experiment roomier = job.experiment();
+  roomier.document["parameters"][used.batch->parameter] = 2 * used.batch->requests;
+  LoadSection load = *job.load;
+  load.rate *= 2;
+  load.max_steps /= 4;
+  const double gain = run_under_load(roomier, load, job.seed, stop).figures.per_second / found.per_second - 1;
+  named["evidence"] = fmt::format("{}; twice that serves {:.0f}% more", named.value("evidence", ""), 100 * gain);
+  used.batch.reset();
+  return gain >= kLeastGain ? named : name_bottleneck(used);
+}
+
 void add_simulated_figures(const LoadFigures& found, VerbResult& result) {
   result.metrics = {{"operations", static_cast<double>(found.requests - found.unanswered)},
                     {"unanswered", static_cast<double>(found.unanswered)},
@@ -112,7 +129,8 @@ VerbResult simulate_job(const Job& job, const std::atomic<bool>& stop) {
   if (used.link.share >= kFullShare)
     result.lines.emplace_back(
         "note: this cannot predict the 99th percentile on a full link, which TCP shares unevenly");
-  if (found.is_overloaded || job.load->rate <= 0) result.details["run"]["bottleneck"] = name_bottleneck(used);
+  if (found.is_overloaded || job.load->rate <= 0)
+    result.details["run"]["bottleneck"] = tested_bottleneck(job, used, found, stop);
   return result;
 }
 

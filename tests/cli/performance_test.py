@@ -115,6 +115,9 @@ class Performance(ControllerTest):
             self.assertNotIn("bottleneck: batch", self.said)
             self.load(store | {"parameters": {name: 4} | ({"pipeline": 1} if protocol == "pbft" else {})}, sessions=64)
             self.assertRegex(self.said, f"bottleneck: batch .*{name}, which is 4")
+        dag = raft(4, 10, network={"bandwidth": {"bytes": 500, "of": "link"}}, t=1, protocol="bullshark")
+        self.load(dag | {"parameters": {"block_requests": 16}}, sessions=64, value_bytes=2000, max_steps=20_000)
+        self.assertNotIn("bottleneck: batch", self.said)  # each server has only 16 of the clients
 
 
 if __name__ == "__main__":

@@ -125,6 +125,28 @@ TYPED_TEST(SignedConsensus, LatencyGrowsWithTheCostOfVerification) {
   }
 }
 
+// Faults are planned in ticks, and traces show ticks, though such a run counts in parts of one.
+TEST(Processors, LeaveEveryNetworkAndPlannedFaultInTicks) {
+  const pbft::Config config{.clients = 2, .operations = 4};
+  std::vector<Network> all(4);
+  all[1] = events(LatencyKind::kPoisson, 9, 0);
+  all[2].receive_cap = ReceiveCap{};
+  all[3].reordering = 0.5;
+  for (const Network& network : all) {
+    Options options;
+    options.network = network;
+    options.processing = {.receive = kTick / 7, .sync = kTick / 3};
+    options.crashes = {{ProcessId{3}, 5, 30}};
+    options.correct = ProcessSet::first(process_count(config));
+    options.record_trace = true;
+    const RunResult run = Simulation<pbft::Protocol>(config, options).run();
+    ASSERT_EQ(run.counters.operations, 8U);
+    EXPECT_NEAR(latency(run), 5 * network.latency.a + 6, 6) << "five links, and some work";
+    EXPECT_EQ(std::ranges::find(run.trace->steps, world::EventKind::kRestart, &world::TraceStep::kind)->tick, 30U);
+    expect_world_agrees<pbft::Protocol>(run, config, options.correct);
+  }
+}
+
 TYPED_TEST(SignedConsensus, CryptographyThatTakesNoTimeChangesNothing) {
   typename TypeParam::Config config;
   config.clients = 2;
