@@ -36,7 +36,7 @@ def write_inventory(folder: Path, rng: random.Random) -> Path:
         names = rng.sample([*HOSTS, "h[2:3]"], 2)
         hosts = {name + rng.choice(["", "", f":{rng.randrange(100, 999)}"]): some_variables(rng) for name in names}
         children = [child for child in nesting[nesting.index(group) + 1 :] if rng.random() < 0.3]
-        variables = some_variables(rng) | rng.choice([{}, {"ansible_group_priority": str(rng.randrange(4))}])
+        variables = some_variables(rng) | rng.choice([dict[str, str](), {"ansible_group_priority": str(rng.randrange(4))}])
         tree[group] = {"hosts": hosts, "children": dict.fromkeys(children), "vars": variables}
         lines.append(f"[{group}]")
         lines += [" ".join([host, *(f"{name}='{text}'" for name, text in own.items())]) for host, own in hosts.items()]

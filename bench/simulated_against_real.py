@@ -112,7 +112,7 @@ def measure(program: Path, point: Point, simulated: bool) -> tuple[list[float], 
             command = rig.beside([*command, "--hosts", ",".join(rig.names)])
         subprocess.run(command, stdout=subprocess.DEVNULL, check=False)  # an unanswered request is exit status 3
         text = (out / "sweep.json").read_text()
-        return [json.loads(text)["metrics"][name] for name in METRICS], "cannot predict the 99th" in text
+    return [json.loads(text)["metrics"][name] for name in METRICS], "cannot predict the 99th" in text
 
 
 def main() -> int:

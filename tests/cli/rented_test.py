@@ -12,7 +12,14 @@ import unittest
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-from hosts_test import BRACHA, PROGRAM, STORE, ControllerTest, namespace_hosts, wait_until
+from hosts_test import (
+    BRACHA,
+    PROGRAM,
+    STORE,
+    ControllerTest,
+    namespace_hosts,
+    wait_until,
+)
 
 
 @unittest.skipUnless(namespace_hosts.is_possible(), "needs root, namespaces, iproute2 and sshd")

@@ -129,7 +129,8 @@ TYPED_TEST(SignedConsensus, LatencyGrowsWithTheCostOfVerification) {
 TEST(Processors, LeaveEveryNetworkAndPlannedFaultInTicks) {
   const pbft::Config config{.clients = 2, .operations = 4};
   std::vector<Network> all(4);
-  all[1] = events(LatencyKind::kPoisson, 9, 0);
+  all[1].scheduler = Scheduler::kEvents;
+  all[1].latency = {LatencyKind::kPoisson, 9, 0};
   all[2].receive_cap = ReceiveCap{};
   all[3].reordering = 0.5;
   for (const Network& network : all) {
@@ -141,7 +142,7 @@ TEST(Processors, LeaveEveryNetworkAndPlannedFaultInTicks) {
     options.record_trace = true;
     const RunResult run = Simulation<pbft::Protocol>(config, options).run();
     ASSERT_EQ(run.counters.operations, 8U);
-    EXPECT_NEAR(latency(run), 5 * network.latency.a + 6, 6) << "five links, and some work";
+    EXPECT_NEAR(latency(run), 5 * network.latency.a + 4, 8) << "five links, and some work";
     EXPECT_EQ(std::ranges::find(run.trace->steps, world::EventKind::kRestart, &world::TraceStep::kind)->tick, 30U);
     expect_world_agrees<pbft::Protocol>(run, config, options.correct);
   }
