@@ -39,7 +39,8 @@ constexpr const char* kInstallScript =
     // Hosts may share the folder, and a link to a file fails while another host replaces that file.
     R"sh({ ln "$r/part" "files/$1" 2>/dev/null || [ -f "files/$1" ] || mv "$r/part" "files/$1"; } && )sh"
     R"sh(rm -f "$r/part"; } || exit 2; )sh"
-    R"sh(ln "files/$1" "$r/$3" || exit 2; shift 3; done; kill $w 2>/dev/null; wait $w 2>/dev/null; shift; cd "$r" && )sh"
+    R"sh(ln "files/$1" "$r/$3" || exit 2; shift 3; done; )sh"
+    R"sh(kill $w 2>/dev/null; wait $w 2>/dev/null; shift; cd "$r" && )sh"
     R"sh(LD_LIBRARY_PATH='$ORIGIN'"${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}" ./parley agent --out "$r/work" "$@")sh";
 
 std::filesystem::path file_holding(const void* address) {

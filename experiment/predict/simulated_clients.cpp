@@ -113,7 +113,8 @@ double SimulatedClients::review(double now, std::uint64_t steps) {
     const bool was_steady = figures_.is_steady;
     measure(*window_, now);
     // A run that has met no long queue yet looks precise. So a longer one must confirm all but the clearest results.
-    const bool is_confirmed = figures_.is_steady && (was_steady || figures_.uncertainty <= plan_.tolerance / 5);
+    const bool is_repeated = was_steady && steps >= plan_.load.max_steps / 10;
+    const bool is_confirmed = figures_.is_steady && (is_repeated || figures_.uncertainty <= plan_.tolerance / 5);
     is_done_ = plan_.has_fixed_length || is_spent || is_confirmed || figures_.is_overloaded;
     horizon_ = 2 * window_->to - begin_;
     window_.reset();

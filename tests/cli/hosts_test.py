@@ -179,9 +179,13 @@ class OnThisMachine(ControllerTest):
 
     def test_a_full_link_is_told_from_a_busy_disk(self):
         load = {"sessions": 64, "mix": "0:1:0", "value_bytes": 1000}
-        for kind, width, pipeline in (("link", 400, 0), ("disk", 40000, 1)):
+        for kind, width, parameters in [
+            ("link", 400, {"batch_requests": 1}),
+            ("batch", 40000, {"batch_requests": 1, "pipeline": 1}),
+            ("disk", 40000, {}),
+        ]:
             network = {"scheduler": "events", "latency": 1, "bandwidth": {"bytes": width}}
-            parameters = {"checkpoint_interval": 1000, "pipeline": pipeline}
+            parameters.setdefault("checkpoint_interval", 1000)
             point = self.simulated("pbft", parameters, load, network=network, processing={"sync": 40})
             self.assertEqual(point["runs"][0]["bottleneck"]["kind"], kind)
 

@@ -39,7 +39,7 @@ class Performance(ControllerTest):
 
     def simulate(self, store):
         file = self.folder / "result.json"
-        settings = ["parameters/operations=400", "parameters/calls=1", "warm_up_ticks=2000", "max_ticks=1000000"]
+        settings = ["parameters/operations=1500", "parameters/calls=1", "warm_up_ticks=2000", "max_ticks=1000000"]
         self.run_verb("simulate", store, "--json", file, *(f"--set={setting}" for setting in settings))
         return json.loads(file.read_text())["metrics"]
 
@@ -78,7 +78,7 @@ class Performance(ControllerTest):
             store["processing"] = {"receive": 0.3 / tick, "send": 0.1 / tick, "sync": 4 / tick}
             loaded = self.load(store, sessions=4)
             names = ("operations_per_second", "latency_ms_p50", "latency_ms_p99")
-            return [self.simulate(store | {"runs": 20})["latency"] * tick, *(loaded[name] for name in names)]
+            return [self.simulate(store | {"runs": 10})["latency"] * tick, *(loaded[name] for name in names)]
 
         for fine, coarse in zip(figures(1), figures(10), strict=True):
             self.assert_near(coarse, fine, 0.04)
