@@ -1,0 +1,161 @@
+"""The process that Parley starts for `--source FILE.py`. It speaks the interface of docs/hosted.md."""
+
+import gc
+import hashlib
+import json
+import os
+import signal
+import sys
+import types
+from typing import Any
+
+from . import _wire
+from ._calls import Calls
+from ._codec import Mismatch
+from ._explain import Recorder, place_of, summary_of, traceback_of
+from ._purity import Globals, guard_inputs, is_users, users_modules
+from ._schema import Schema
+from ._wire import Stop, item, put, reply, text_item
+from .node import Node
+
+_TICK_SECONDS = 0.25
+_HANG_TICKS = 8
+
+
+def _name_of(file: str) -> str:
+    return os.path.basename(file).removesuffix(".py")
+
+
+def _load(file: str) -> Schema:
+    name = _name_of(file)
+    module = types.ModuleType(name + "_" if name in sys.modules or name in sys.stdlib_module_names else name)
+    module.__file__ = file
+    sys.modules[module.__name__] = module
+    sys.path[0] = os.path.dirname(file)
+    with open(file, "rb") as source:
+        exec(compile(source.read(), file, "exec"), vars(module))  # noqa: S102 - a cached .pyc may miss a quick edit
+    nodes = {one for one in vars(module).values() if isinstance(one, type) and issubclass(one, Node)}
+    last = [one for one in nodes if one.__module__ == module.__name__ and not one.__subclasses__()]
+    if len(last) != 1:
+        found = ", ".join(sorted(one.__name__ for one in last)) or "none"
+        raise Mismatch(f"expected one class that derives from parley.Node and has no subclass, found {found}")
+    return Schema(last[0])
+
+
+def _digest_of_code(read_files: set[str]) -> str:
+    kit = os.path.dirname(__file__)
+    files = {file for file in read_files if is_users(file) and not file.endswith(".pyc")}
+    files |= {str(module.__file__) for module in users_modules()}
+    files |= {os.path.join(kit, name) for name in os.listdir(kit)}
+    digests = []
+    for file in files:
+        if os.path.isfile(file) and os.path.getsize(file) > 0:  # which leaves out those of /proc
+            with open(file, "rb") as source:
+                digests.append(hashlib.sha256(source.read()).digest())
+    return hashlib.sha256(b"".join(sorted(digests))).hexdigest()
+
+
+class Server:
+    def __init__(self, file: str) -> None:
+        read_files: set[str] = set()
+        self._recorder: Any = Recorder()
+        sys.stdout = self._recorder
+        guard_inputs(read_files)
+        schema = _load(file)
+        self.greeting = schema.describe() | {"name": _name_of(file), "code": _digest_of_code(read_files)}
+        self._calls = Calls(schema)
+        self._globals = Globals()
+        self._ticks, self._patience = 0, _HANG_TICKS
+        gc.freeze()
+        gc.set_threshold(100_000)  # the caches hold many small objects, and no cycles
+        signal.signal(signal.SIGVTALRM, self._tick)
+        signal.setitimer(signal.ITIMER_VIRTUAL, _TICK_SECONDS, _TICK_SECONDS)
+
+    def _tick(self, number: int, frame: object) -> None:
+        self._ticks += 1
+        if reply.is_open and self._ticks > self._patience:
+            # Shrinking meets the same hang many times. A fresh process confirms the finding with full patience.
+            self._patience = 1
+            reply.items = [one for one in reply.items if one[0] <= _wire.SIGN] + [item(_wire.HANG)]
+            reply.stop()
+
+    def _run(self, request: bytes) -> BaseException | None:
+        try:
+            self._ticks = 0
+            reply.items, reply.settled, reply.refusal, reply.is_open = [], None, "", True
+            self._calls.run(request)
+            reply.is_open = False
+        except BaseException as error:  # noqa: BLE001 - sys.exit() in a handler is a finding too
+            reply.is_open = False
+            return error
+        return None
+
+    def _explain(self, request: bytes) -> list[bytes]:
+        sys.settrace(self._recorder.trace)
+        error = self._run(request)
+        sys.settrace(None)
+        return [text_item(_wire.LOG, line) for line in self._recorder.take() + (traceback_of(error) if error else [])]
+
+    def answer(self, request: bytes) -> list[bytes]:
+        if request[1] & _wire.EXPLAINS:
+            return self._explain(request)
+        error = self._run(request)
+        if reply.refusal or (isinstance(error, Mismatch) and reply.settled is None):
+            place = place_of(error) if error else ""
+            return [text_item(_wire.REFUSE, (reply.refusal or str(error)) + (place and "," + place))]
+        try:
+            self._globals.require_unchanged()
+        except Mismatch as change:
+            return [text_item(_wire.REFUSE, str(change))]
+        if reply.settled is not None:
+            return reply.settled
+        return [*reply.items, text_item(_wire.THROW, summary_of(error))] if error else reply.items
+
+
+def _serve(file: str) -> None:
+    requests, replies = os.fdopen(os.dup(0), "rb"), os.fdopen(os.dup(0), "wb")
+    os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
+
+    def send(frame: bytes) -> None:
+        replies.write(len(frame).to_bytes(4, "little") + frame)
+        replies.flush()
+
+    try:
+        server = Server(file)
+        greeting = json.dumps({"interface": _wire.INTERFACE} | server.greeting)
+    except BaseException as error:  # noqa: BLE001
+        text = str(error) + place_of(error) if isinstance(error, (Mismatch, Stop)) else summary_of(error)
+        return send(json.dumps({"interface": _wire.INTERFACE, "error": text}).encode())
+    send(greeting.encode())
+    while size := requests.read(4):
+        items = server.answer(requests.read(int.from_bytes(size, "little")))
+        send(put(len(items)) + b"".join(items))
+
+
+def _debug(file: str, request_file: str) -> None:
+    import pdb  # noqa: T100
+
+    calls = Calls(_load(file))
+    with open(request_file, "rb") as source:
+        request = source.read()
+
+    class Debugger(pdb.Pdb):
+        def stop_here(self, frame: types.FrameType) -> bool:
+            return is_users(frame.f_code.co_filename) and super().stop_here(frame)
+
+    try:
+        Debugger().runcall(calls.run, request)
+    except Exception as error:  # noqa: BLE001
+        print(summary_of(error))
+        pdb.post_mortem(error.__traceback__)
+
+
+def main() -> None:
+    if sys.argv[2:3] == ["--debug"]:
+        _debug(sys.argv[1], sys.argv[3])
+        sys.exit(3)  # Parley's status for no verdict
+    try:
+        _serve(sys.argv[1])
+    except ConnectionError:  # Parley has ended
+        pass
+    os._exit(0)

@@ -1,0 +1,98 @@
+"""Runs Parley's verbs from pytest or unittest. The program is $PARLEY, or else `parley` on the path."""
+
+import dataclasses
+import inspect
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+from .node import Node
+
+Source = type[Node] | str | Path
+
+
+class UnusableInput(Exception):
+    """Parley gave no verdict."""
+
+
+@dataclasses.dataclass(frozen=True)
+class Result:
+    """True only if every property holds, so an `unknown` fails an assertion too."""
+
+    status: int
+    verdicts: dict[str, str]
+    folder: Path | None  # of the traces; kept unless everything holds
+    text: str = dataclasses.field(repr=False)
+    json: dict[str, Any] = dataclasses.field(repr=False)
+
+    def __bool__(self) -> bool:
+        return self.status == 0
+
+    @property
+    def violated(self) -> set[str]:
+        return {name for name, verdict in self.verdicts.items() if verdict == "violated"}
+
+
+def _file_of(source: Source) -> Path:
+    if not isinstance(source, type):
+        return Path(source)
+    file = inspect.getfile(source)
+    # Otherwise the verdict would be on another class of that file.
+    is_replaced = any(one.__module__ == source.__module__ for one in source.__subclasses__())
+    if is_replaced or getattr(sys.modules[source.__module__], source.__qualname__, None) is not source:
+        raise UnusableInput(f"{file}: {source.__qualname__} must be at the top level, and have no subclass there")
+    return Path(file)
+
+
+def _run(verb: str, source: Source, given: dict[str, Any] | str | Path, options: Sequence[str]) -> Result:
+    file = _file_of(source)
+    program = shutil.which(os.environ.get("PARLEY", "parley"))
+    if program is None:
+        raise UnusableInput("cannot find the program parley; put it on the path, or name it in PARLEY")
+    folder = Path(tempfile.mkdtemp(prefix="parley-"))
+    if isinstance(given, dict):
+        (folder / "experiment.json").write_text(json.dumps({"protocol": file.stem} | given))
+        given = folder / "experiment.json"
+    threads = [] if "--threads" in options else ["--threads", "1"]
+    done = subprocess.run(
+        [program, verb, given, "--source", file, "--out", folder, "--json", folder / "result.json", *threads, *options],
+        env={"PARLEY_PYTHON": sys.executable, **os.environ},
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        errors="replace",
+        check=False,
+    )
+    if done.returncode not in (0, 1, 3):
+        shutil.rmtree(folder)
+        raise UnusableInput(done.stdout)
+    result = json.loads((folder / "result.json").read_text())
+    if done.returncode == 0:
+        shutil.rmtree(folder)
+    else:
+        print(done.stdout)  # which pytest shows if the test fails
+    verdicts = {one["property"]: one["verdict"] for one in result["verdicts"]}
+    return Result(done.returncode, verdicts, folder if done.returncode else None, done.stdout, result)
+
+
+def attack(source: Source, *options: str, runs: int = 1000, seed: int = 1, **experiment: Any) -> Result:
+    """A campaign. `options` are further words of the command, and `experiment` holds the keys of an experiment."""
+    return _run("attack", source, experiment, ["--budget", str(runs), "--seed", str(seed), *options])
+
+
+def explore(source: Source, *options: str, **experiment: Any) -> Result:
+    return _run("explore", source, experiment, options)
+
+
+def simulate(source: Source, *options: str, **experiment: Any) -> Result:
+    return _run("simulate", source, experiment, options)
+
+
+def scenarios(source: Source, path: str | Path, *options: str) -> Result:
+    """A scenario, or a folder of scenarios and findings."""
+    return _run("test", source, path, options)
