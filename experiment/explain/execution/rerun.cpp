@@ -127,7 +127,9 @@ class Rerunner {
     if (!found_.invariant && !watch_.broken().empty())
       note_invariant(self, static_cast<std::size_t>(std::countr_zero(watch_.broken().bits)));
     if constexpr (kWraps) {
-      if (before) compare_with_honest(*before, event, sends_among<P>(effects, sequence));
+      // The honest step needs a copy of the state, which a node of --bin does not have.
+      if (before && found_.facts->name != "foreign")
+        compare_with_honest(*before, event, sends_among<P>(effects, sequence));
     }
   }
 
