@@ -47,7 +47,7 @@ void add_common(CLI::App& app, Command& command) {
       ->check(seconds_within(1e-6, 1e9));
   app.add_flag("--quiet", command.quiet, "print only errors");
   CLI::Option* source =
-      app.add_option("--source", command.source, "compile and use the protocol in this folder, or use this module")
+      app.add_option("--source", command.source, "use the protocol in this folder, Python file or module")
           ->check(path_name());
   app.add_flag("--optimize", command.optimize, "compile --source for the fastest simulate; takes longer")
       ->needs(source);
@@ -242,7 +242,7 @@ void add_other_verbs(CLI::App& app, Command& command) {
   CLI::App& keygen = *app.add_subcommand("keygen", "create an Ed25519 secret key if missing, and print its public key");
   add_common(keygen, command);
   add_files(keygen, command, "FILE");
-  CLI::App& create = *app.add_subcommand("new", "write a small working protocol to start from");
+  CLI::App& create = *app.add_subcommand("new", "write a small working protocol to start from; in Python for DIR/NAME.py");
   add_files(create, command, "DIR");
   create.add_flag("--quiet", command.quiet, "print only errors");
   CLI::App& report = *app.add_subcommand("report", "build an HTML report from a folder of results");

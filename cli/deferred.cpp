@@ -21,6 +21,7 @@
 #include "experiment/conformance/trace_conformance.hpp"
 #include "experiment/engines/explore_plain.hpp"
 #include "experiment/explain/code/code.hpp"
+#include "experiment/modules/hosted.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/quantas/quantas.hpp"
 #include "experiment/scenarios/findings.hpp"
@@ -105,6 +106,10 @@ std::optional<int> cli::run_foreign(const Command& command, const ForeignCommand
   const bool may_apply = !given.bin.empty() || given.language != "c++" ||
                          (command.verb == "replay" && may_be_foreign_trace(command.files.front()));
   return may_apply ? from_part<run_foreign>("foreign")(command, given, stop) : std::nullopt;
+}
+
+cli::HostedProtocol cli::host_protocol(const std::filesystem::path& file) {
+  return from_part<host_protocol>("hosted")(file);
 }
 
 int cli::run_servers(const Command& command, const ServersCommand& given, const ForeignCommand& shared,

@@ -15,7 +15,7 @@ void add_source_options(CLI::App& app, SourceCommand& given) {
     verb->add_flag("--compile-commands", given.compile_commands, "write compile_commands.json into the source folder")
         ->needs(source);
     if (verb->get_name() == "replay")
-      verb->add_option("--break", given.break_at, "stop in gdb, in the handler of this step; implies --debug")
+      verb->add_option("--break", given.break_at, "stop in gdb or pdb, in the handler of this step; implies --debug")
           ->check(whole_number())
           ->needs(source);
   }

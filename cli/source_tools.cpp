@@ -10,6 +10,7 @@
 #include "experiment/explain/causality.hpp"
 #include "experiment/explain/code/code.hpp"
 #include "experiment/modules/compile.hpp"
+#include "experiment/modules/hosted.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/registry.hpp"
 #include "experiment/modules/sanitizer.hpp"
@@ -47,6 +48,8 @@ std::string handler_of(world::EventKind kind) {
 }  // namespace
 
 void prepare_source_tools(const Command& command, const SourceCommand& given) {
+  if ((given.sanitize || given.compile_commands) && hosted_source(command.source))
+    throw InputError("command line", given.sanitize ? "--sanitize" : "--compile-commands", "applies only to C++");
   if (given.sanitize) start_sanitizer(given.argv, std::filesystem::weakly_canonical(absolute(command.source)));
 }
 
@@ -69,8 +72,10 @@ int replay_to_breakpoint(const Command& command, std::size_t step, char** argv) 
   sigset_t none;  // a debugger needs Ctrl-C
   sigemptyset(&none);
   pthread_sigmask(SIG_SETMASK, &none, nullptr);
-  if (!has_debugger()) restart_in_gdb(argv, handler_of(kind));
+  const HostedProtocol* hosted = hosted_protocol();
+  if (hosted == nullptr && !has_debugger()) restart_in_gdb(argv, handler_of(kind));
   explain::run_to_breakpoint(experiment, trace, step, [&] {
+    if (hosted != nullptr) return hosted->debug_next_step();
     note_build(fmt::format("step {} is the next call of {}", step, handler_of(kind)));
     raise(SIGTRAP);
   });

@@ -96,7 +96,8 @@ install(DIRECTORY models DESTINATION share/parley REGEX "\\.[ch]pp$|/models/(aut
         EXCLUDE)
 install(DIRECTORY examples DESTINATION share/parley USE_SOURCE_PERMISSIONS PATTERN out EXCLUDE PATTERN build EXCLUDE
         PATTERN __pycache__ EXCLUDE)
-install(FILES python/parley_client.py python/parley_node.py DESTINATION share/parley/python)
+install(FILES python/parley_client.py python/parley_node.py python/pyproject.toml DESTINATION share/parley/python)
+install(DIRECTORY python/parley DESTINATION share/parley/python PATTERN __pycache__ EXCLUDE)
 install(DIRECTORY go DESTINATION share/parley)
 install(DIRECTORY docs DESTINATION share/doc/parley)
 install(FILES README.md CHANGELOG.md LICENSE DESTINATION share/doc/parley)

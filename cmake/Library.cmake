@@ -72,6 +72,7 @@ parley_part(extras cold DEFERRED models/readers/tla_ "(experiment|cli)/.*quantas
             "checker/smt/(candidates|generalize|synthesis|weaker)" models/automata/sketch_evaluator)
 parley_part(code warm DEFERRED experiment/explain/code/)
 parley_part(specs warm DEFERRED experiment/specs/ cli/specs/)
+parley_part(hosted warm DEFERRED experiment/hosted/)
 parley_part(released warm DEFERRED "compat/campaign/[^r]")
 parley_part(forwarders cold cli/deferred.cpp)
 

@@ -6,6 +6,7 @@
 
 #include "experiment/modules/build_cache.hpp"
 #include "experiment/modules/compile.hpp"
+#include "experiment/modules/hosted.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/module.hpp"
 #include "experiment/modules/probes.hpp"
@@ -26,6 +27,8 @@ class JobDigest {
     if (experiment.is_plain) return;
     const void* code = experiment.is_study ? static_cast<const void*>(find_study(experiment).name.data())
                                            : loaded_module(find_protocol(experiment).name).table;
+    if (const HostedProtocol* hosted = hosted_protocol(); hosted != nullptr && hosted->module->table == code)
+      return modules_.push_back(hosted->code);
     if (Dl_info module{}; dladdr(code, &module) != 0) modules_.push_back(once(module.dli_fname, digest_of_module));
   }
 

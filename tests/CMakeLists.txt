@@ -121,6 +121,10 @@ if(TARGET parley_tracer)
   parley_add_test(cli/campaigns/commands NEEDS ${needs}
                   COMMAND ${PARLEY_PYTHON} ${campaigns}/commands_test.py $<TARGET_FILE:parley>)
 endif()
+foreach(name flaws oracle soundness verbs)
+  parley_add_test(cli/python/${name} NEEDS parley module_part_hosted module_part_scenarios module_part_code
+                  COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/${name}_test.py $<TARGET_FILE:parley>)
+endforeach()
 parley_add_test(cli/objects NEEDS parley module_part_stores
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/objects_test.py $<TARGET_FILE:parley>)
 parley_add_test(examples/bounds NEEDS parley module_part_scenarios module_part_code
@@ -138,6 +142,7 @@ parley_mark_tests("cli/(docs|scenarios|smoke)|docs/(tutorial|foreign|histories|t
 parley_mark_tests("cli/schema|docs/(protocols|studies)|experiment/modules/(hot_loops|source)" LABELS parley_dist)
 parley_mark_tests("docs/(applications|histories|transactions)|cli/smoke" LABELS module_part_stores)
 parley_mark_tests("docs/(applications|deploy)" LABELS module_raft)
+parley_mark_tests(docs/python LABELS module_part_hosted)
 parley_mark_tests(docs/foreign LABELS module_part_foreign)
 parley_mark_tests(cli/smoke LABELS module_part_first_order module_part_plain)
 if(TARGET cuda_on_host)

@@ -12,9 +12,9 @@ parley_packages=(
 
 # Tests that need these are skipped without them: a browser, for the page of explore --serve; the libraries
 # of docs/libraries.md; the runtimes of nodes in other languages; a debugger; an SSH server and ip, for hosts in
-# network namespaces; a compiler that is too old.
+# network namespaces; a compiler that is too old; what builds and tests the Python package.
 parley_optional=(chromium gdb libraft-dev golang-etcd-server-dev golang-go ruby nodejs openssh-server iproute2
-  nftables fish tcsh clang-14)
+  nftables fish tcsh clang-14 python3-pytest python3-hypothesis python3-pip python3-setuptools python3-wheel)
 
 parley_fail() {
   echo "parley: $*" >&2

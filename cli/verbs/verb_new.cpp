@@ -1,4 +1,4 @@
-// `new`: a folder with a small working protocol to start from, copied from examples/starter.
+// `new`: a folder with a small working protocol to start from, copied from examples/.
 #include <algorithm>
 #include <cctype>
 
@@ -51,13 +51,28 @@ std::string protocol_name_for(const std::filesystem::path& folder) {
   return usable ? name : "my_" + name + (name == "test" ? "_protocol" : "");
 }
 
+// The file names the protocol, and a test imports it.
+std::string python_name_for(const std::filesystem::path& file) {
+  std::string name = file.stem();
+  if (std::isalpha(static_cast<unsigned char>(name[0])) == 0 ||
+      !std::ranges::all_of(name, [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; }))
+    throw InputError(file.string(), "", "expected a name of letters, digits and underscores");
+  if (name == "parley" || std::ranges::count(installation().protocols, name) > 0)
+    throw InputError(file.string(), "",
+                     "Parley has something of that name; choose another, such as my_" + name + ".py");
+  return name;
+}
+
 }  // namespace
 
 int run_new(const Command& command) {
-  const std::filesystem::path& folder = command.files.front();
-  const std::string name = protocol_name_for(folder);
+  const std::filesystem::path& given = command.files.front();
+  const bool is_python = given.extension() == ".py";
+  const std::filesystem::path folder = is_python ? (given / "..").lexically_normal() : given;
+  const std::string name = is_python ? python_name_for(given) : protocol_name_for(folder);
+  const std::filesystem::path examples = installation().data / (is_python ? "examples/python" : "examples");
   std::map<std::filesystem::path, std::string> files;
-  for (const auto& entry : std::filesystem::directory_iterator(installation().data / "examples" / kStarterName)) {
+  for (const auto& entry : std::filesystem::directory_iterator(examples / kStarterName)) {
     if (!entry.is_regular_file()) continue;
     std::string file = entry.path().filename();
     replace_all(file, kStarterName, name);
@@ -71,7 +86,8 @@ int run_new(const Command& command) {
     if (!command.quiet) say("wrote {}\n", file.string());
   }
   if (!command.quiet)
-    say("\nIn that folder, check the protocol {} with:\n  parley tour experiment.json --source .\n", name);
+    say("\nIn that folder, check the protocol {} with:\n  parley tour experiment.json --source {}\n", name,
+        is_python ? name + ".py" : ".");
   return kExitHolds;
 }
 

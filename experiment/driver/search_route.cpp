@@ -7,6 +7,7 @@
 #include "experiment/explain/value_table.hpp"
 #include "experiment/foreign/protocol.hpp"
 #include "experiment/interrupt.hpp"
+#include "experiment/modules/hosted.hpp"
 
 namespace parley::driver {
 namespace {
@@ -15,6 +16,11 @@ constexpr std::string_view kUsualStem = "attack-counterexample";
 
 bool runs_programs(const cli::Experiment& experiment) {
   return experiment.protocol == foreign::kProtocolName;
+}
+
+// Counted work says little about the CPU time of another program.
+bool measures_effort(const cli::Experiment& experiment) {
+  return runs_programs(experiment) || cli::hosted_protocol() != nullptr;
 }
 
 std::string kind_of_step(const world::TraceStep& step) {
@@ -105,13 +111,18 @@ class CpuClock {
 
 Batch run_search(const cli::Experiment& experiment, cli::VerbOptions verb, const cli::OneAttack& attack,
                  const Job& job) {
-  const bool is_measured = runs_programs(experiment);
+  const bool is_measured = measures_effort(experiment);
   CpuClock cpu;
   const double begun = cpu.read();
   double counted = begun;
   std::vector<bool> told;
   cli::AttackControl control{job.budget.seconds.value_or(0), &steady_seconds};
-  if (is_measured && job.budget.effort) control = {*job.budget.effort, [&] { return cpu.read(); }};
+  // One clock serves both limits: it shows the effort, or the same share of it as has passed of the time.
+  const auto effort_clock = [&, start = steady_seconds()] {
+    const double share = job.budget.seconds ? (steady_seconds() - start) / std::max(1e-3, *job.budget.seconds) : 0;
+    return std::max(cpu.read(), begun + share * *job.budget.effort);
+  };
+  if (is_measured && job.budget.effort) control = {*job.budget.effort, effort_clock};
   control.advanced = [&](std::uint64_t runs, double effort, const std::vector<bool>& reached) {
     Features features;
     told.resize(std::max(told.size(), reached.size()));
@@ -131,7 +142,9 @@ Batch run_search(const cli::Experiment& experiment, cli::VerbOptions verb, const
   verb.seed += job.number;
   verb.runs = job.budget.runs;
   verb.effort = job.budget.effort;
-  Batch batch = batch_of(attack(experiment, verb));
+  cli::VerbResult result = attack(experiment, verb);
+  if (const cli::HostedProtocol* hosted = cli::hosted_protocol()) hosted->confirm(result);
+  Batch batch = batch_of(std::move(result));
   if (is_measured) batch.spent.effort = cpu.read() - begun;
   return batch;
 }
@@ -141,8 +154,8 @@ Batch run_search(const cli::Experiment& experiment, cli::VerbOptions verb, const
 Route search_route(const cli::Experiment& experiment, const cli::VerbOptions& verb, const cli::OneAttack& attack) {
   Route route;
   route.is_search = true;
-  route.features = runs_programs(experiment) ? "types of message" : "branches and kinds of message";
-  route.shrinking_effort = runs_programs(experiment) ? 0 : 0.5;
+  route.features = measures_effort(experiment) ? "types of message" : "branches and kinds of message";
+  route.shrinking_effort = measures_effort(experiment) ? 0 : 0.5;
   const cli::Experiment first = experiment.attacked().front();
   std::vector<std::string> checked;
   for (const PropertyInfo& property : find_protocol(experiment).properties) {

@@ -9,6 +9,7 @@
 
 #include "experiment/fleet/runtime.hpp"
 #include "experiment/modules/build_cache.hpp"
+#include "experiment/modules/hosted.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/module.hpp"
 #include "experiment/modules/registry.hpp"
@@ -125,6 +126,7 @@ std::vector<std::string> launch_command(const Host& host, const HostsCommand& gi
                   {std::filesystem::read_symlink("/proc/self/exe"), "agent", "--out", out / ".parley-work"});
     return source;
   }
+  if (hosted_protocol() != nullptr) throw InputError("command line", "--source", "only C++ runs on other hosts");
   if (source.size() > 2) throw InputError("command line", "--sanitize", "cannot be used on other hosts");
   utsname system{};
   uname(&system);

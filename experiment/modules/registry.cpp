@@ -9,6 +9,7 @@
 
 #include "experiment/modules/catalog.hpp"
 #include "experiment/modules/compile.hpp"
+#include "experiment/modules/hosted.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/module.hpp"
 #include "experiment/modules/probes.hpp"
@@ -34,6 +35,7 @@ std::list<LoadedProtocol> loaded_protocols;
 std::list<StudyEntry> loaded_studies;
 std::vector<std::string> compared_protocols;
 std::map<std::filesystem::path, std::string> user_source_identities;
+std::optional<HostedProtocol> loaded_hosted;
 
 template <class Part>
 Part open_module(const std::filesystem::path& file, Part ModuleExport::*part) {
@@ -82,6 +84,13 @@ void load_built_in(std::string_view name) {
   offer_probe(*loaded.described.table, [name = std::string(name)] { return built_in_probe(name); });
 }
 
+void load_hosted(const std::filesystem::path& file) {
+  const std::lock_guard lock(modules_mutex);
+  loaded_hosted = host_protocol(file);
+  keep_protocol(*loaded_hosted->module, std::filesystem::absolute(file), true);
+  loaded_hosted->guard(loaded_protocols.front().entry);
+}
+
 bool lists(const std::vector<std::string>& names, std::string_view name) {
   return std::find(names.begin(), names.end(), name) != names.end();
 }
@@ -105,6 +114,7 @@ void load_user_module(const std::filesystem::path& file, const std::filesystem::
 }
 
 void load_user_source(const std::filesystem::path& source, const BuildOptions& options) {
+  if (const auto hosted = hosted_source(source)) return load_hosted(*hosted);
   const std::filesystem::path file = module_of_source(source, options);
   const std::lock_guard lock(modules_mutex);
   if (std::filesystem::is_directory(source)) {
@@ -114,6 +124,10 @@ void load_user_source(const std::filesystem::path& source, const BuildOptions& o
   }
   const LoadedProtocol& loaded = keep_protocol(open_protocol(file), std::filesystem::absolute(file), true);
   offer_probe(*loaded.described.table, [source, options] { return probe_of_source(source, options); });
+}
+
+const HostedProtocol* hosted_protocol() {
+  return loaded_hosted ? &*loaded_hosted : nullptr;
 }
 
 bool has_user_source_changed() {
@@ -166,6 +180,7 @@ void compare_protocols(std::vector<std::string> names) {
 std::string code_identity(std::string_view protocol) {
   const LoadedProtocol* loaded = find_loaded(protocol);
   const bool has_file = loaded != nullptr && !loaded->file.empty();
+  if (has_file && loaded->is_users && loaded_hosted) return file_identity(installation().library) + loaded_hosted->code;
   return file_identity(installation().library) + file_identity(has_file ? loaded->file : "/proc/self/exe");
 }
 

@@ -72,13 +72,12 @@ class Calls:
 
     def _validate(self) -> None:
         layout = self.schema.node
-        match layout.build(self.constants, layout.defaults(b"\0"), None).validate():
-            case None:
-                reply.items.append(item(RESULT))
-            case (str(name), str(expectation)) if name in self.constants:
-                reply.items.append(item(RESULT, 1 + list(self.constants).index(name), expectation.encode()))
-            case other:
-                raise Mismatch(f"validate must return None, or a parameter and what it must be, not {other!r}")
+        wrong = layout.build(self.constants, layout.defaults(b"\0"), None).validate()
+        if wrong is None:
+            return reply.items.append(item(RESULT))
+        if type(wrong) is not tuple or len(wrong) != 2 or wrong[0] not in self.constants:
+            raise Mismatch(f"validate must return None, or a parameter and what it must be, not {wrong!r}")
+        reply.items.append(item(RESULT, 1 + list(self.constants).index(wrong[0]), str(wrong[1]).encode()))
 
     def _check(self, monitor: Any) -> dict[int, bytes]:
         true = 0

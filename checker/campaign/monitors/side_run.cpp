@@ -2,6 +2,7 @@
 
 #include <sys/resource.h>
 
+#include "checker/campaign/hosted_usage.hpp"
 #include "checker/campaign/model/instance.hpp"
 #include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/monitors/deadlines.hpp"
@@ -14,7 +15,8 @@ namespace {
 double thread_cpu_seconds() {
   rusage used{};
   getrusage(RUSAGE_THREAD, &used);
-  return static_cast<double>(used.ru_utime.tv_sec) + 1e-6 * static_cast<double>(used.ru_utime.tv_usec);
+  return static_cast<double>(used.ru_utime.tv_sec) + 1e-6 * static_cast<double>(used.ru_utime.tv_usec) +
+         thread_scratch<HostedCpu>().seconds;
 }
 
 std::uint64_t near_an_end(Rng& rng, std::uint64_t drawn, std::uint64_t bound) {

@@ -8,6 +8,7 @@
 #include <fstream>
 #include <unistd.h>
 
+#include "checker/campaign/hosted_usage.hpp"
 #include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/schedules/twins_scenarios.hpp"
 #include "checker/campaign/search/effort.hpp"
@@ -37,7 +38,8 @@ class Deadlines {
   bool is_memory_full() {
     std::uint64_t pages = 0;
     if (options_.max_bytes != 0) std::ifstream("/proc/self/statm") >> pages >> pages;  // the resident ones
-    if (pages * static_cast<std::uint64_t>(getpagesize()) > options_.max_bytes / 3 * 2) was_memory_full_ = true;
+    const std::uint64_t bytes = pages * static_cast<std::uint64_t>(getpagesize()) + hosted_resident_bytes;
+    if (options_.max_bytes != 0 && bytes > options_.max_bytes / 3 * 2) was_memory_full_ = true;
     return was_memory_full_;
   }
   bool was_memory_full() const { return was_memory_full_; }

@@ -27,11 +27,13 @@ class Route(NamedTuple):
 
 
 QUORUM = "--set parameters/delivery_quorum="
+HASTY = "--set parameters/hasty="
 IDS = "-w unique-ids --node-count 2 --recovery-time 2"
 STORE = "--node-count 1 --nemesis power"
 ROUTES = {
     "protocol": Route("", "bracha.json --nemesis duplicate", QUORUM + "1", QUORUM + "3", 200),
     "scenario": Route("", "--from start.scenario", QUORUM + "1", QUORUM + "3", 200),
+    "python": Route("--source picks.py", "picks.json --nemesis duplicate", HASTY + "true", HASTY + "false", 50),
     "bin_real": Route("--bin ids.py", IDS + " --time-limit 0.3 --reruns 1", "--arg broken"),
     "bin_traced": Route("--bin ids.py", IDS + " --virtual-time --rate 10 --nemesis pause", "--arg broken", runs=3),
     "bin_stepped": Route("--bin stepped_ids.py", IDS, "--arg broken", runs=5),
@@ -48,7 +50,8 @@ class Case(unittest.TestCase):
         self.write("servers.json", json.dumps(json.loads(self.read("servers.json")) | {"max_faults": 1}))
         self.write("bracha.json", '{"protocol": "bracha", "n": 4, "t": 1}')
         self.write("start.scenario", "experiment bracha.json\nbyzantine p3\n")
-        for name in ("ids.py", "stepped_ids.py"):
+        self.write("picks.json", '{"protocol": "picks", "n": 3, "t": 0}')
+        for name in ("ids.py", "picks.py", "stepped_ids.py"):
             shutil.copy(HERE / name, self.folder)
 
     def read(self, name):

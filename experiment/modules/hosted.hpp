@@ -1,0 +1,34 @@
+// A protocol whose handlers run in another program, such as Python (docs/hosted.md).
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string>
+
+namespace parley::cli {
+
+struct ProtocolEntry;
+struct ProtocolModule;
+struct VerbResult;
+
+struct HostedProtocol {
+  const ProtocolModule* module = nullptr;
+  std::string code;  // changes whenever the program's source does
+  // Makes the verbs of this entry confirm their results.
+  void (*guard)(ProtocolEntry&) = nullptr;
+  // Replays each finding in a fresh process, and adds what is trusted to the scope. Throws InputError.
+  void (*confirm)(VerbResult&) = nullptr;
+  // At the next handler, the program's debugger replaces this process.
+  void (*debug_next_step)() = nullptr;
+};
+
+// The Python file or the program that --source names; none for C++. Throws InputError.
+std::optional<std::filesystem::path> hosted_source(const std::filesystem::path& source);
+
+// Starts the program and reads its schema. A process hosts at most one protocol. Throws InputError.
+HostedProtocol host_protocol(const std::filesystem::path& file);
+
+// Null unless --source has named one.
+const HostedProtocol* hosted_protocol();
+
+}  // namespace parley::cli
