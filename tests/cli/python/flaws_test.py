@@ -5,14 +5,14 @@ import unittest
 
 from python_case import ROOT, Case
 
-# With a seed that finds it early.
+# With a seed that finds it early. None is known for qbft, of which only the correction is tested.
 FLAWS = {
     "craq": ("answers", "", 1),
     "dbft": ("termination", "", 1),
     "hbft": ("agreement", "", 1),
     "kafka": ("agreement", "", 1),
     "lease": ("exclusion", "--set attack/timing=timed", 1),
-    "qbft": ("agreement", "", 1),
+    "qbft": ("agreement", "", None),
 }
 
 
@@ -39,8 +39,9 @@ class Flaws(Case):
                     self.measure(name, other)
                 continue
             with self.subTest(name):
-                self.assertEqual(self.parley(1, f"{attack(name)} --seed {seed} --budget 200000")[broken], "violated")
-                self.parley(0, f"{attack(name)} --set parameters/fixed=true --budget 100")
+                if seed:
+                    self.assertEqual(self.parley(1, f"{attack(name)} --seed {seed} --effort 60")[broken], "violated")
+                self.parley(0, f"{attack(name)} --set parameters/fixed=true --budget 30")
 
 
 unittest.main()

@@ -114,14 +114,13 @@ class Features(Case):
 
     def test_real_nodes_sign(self):
         self.pings(
-            1,
-            "diverges",
+            0,
             verb="up",
             members="""
             def on_start(self): self.broadcast(self.sign(Ping(0)))
-            def on_vote(self, sender, vote: Signed[Ping]): self.emit(len(vote.signature))""",
+            def on_vote(self, sender, vote: Signed[Ping]): self.emit(vote.body.value)""",
         )
-        self.assertIn("64", self.said)
+        self.assertEqual([self.result["metrics"][name] for name in ("signatures", "bad_signatures")], [6, 0])
 
     def test_campaigns_draw_parameters(self):
         members = "scale: Parameter[int] = 0\nranges = {'scale': %s}"
