@@ -2,6 +2,7 @@
 
 #include <sys/resource.h>
 
+#include "checker/campaign/hosted_usage.hpp"
 #include "checker/campaign/model/instance.hpp"
 #include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/monitors/healthy_network.hpp"
@@ -12,7 +13,8 @@ namespace {
 double thread_cpu_seconds() {
   rusage used{};
   getrusage(RUSAGE_THREAD, &used);
-  return static_cast<double>(used.ru_utime.tv_sec) + 1e-6 * static_cast<double>(used.ru_utime.tv_usec);
+  return static_cast<double>(used.ru_utime.tv_sec) + 1e-6 * static_cast<double>(used.ru_utime.tv_usec) +
+         thread_scratch<HostedCpu>().seconds;
 }
 
 // Continues a copy of the healthy phase for as long as `play_round` returns true.
