@@ -37,7 +37,7 @@ TEST_F(Progress, BookkeepingNeverChangesTheVerdict) {
 TEST_F(Progress, ADerivedBoundIsGenerousAndNamed) {
   check_only("answered");
   expect(0, "test overtaken.scenario --set parameters/retry_beats=20000");
-  expect(0, "test overtaken.scenario --set parameters/retry_beats=20000 --set attack/max_steps=10");
+  expect(0, "attack e.json --budget 50 --set parameters/retry_beats=20000 --set attack/max_steps=10");
   expect(1, "attack e.json --set parameters/extra=uptime", "--set attack/within/answered=TICKS");
   expect_finding_repeats();
   const std::string slow =
@@ -69,10 +69,10 @@ TEST_F(Progress, ABoundInTheCodeGrowsWithTheDelaysAndYieldsToTheExperiment) {
 
 TEST_F(Progress, ProofsNeedNotWaitForTheBound) {
   check_only("answered");
-  const std::string attack = "attack e.json --budget 10 --set attack/within/answered=9223372036854775807";
+  const std::string attack = "attack e.json --budget 200 --set attack/within/answered=9223372036854775807";
   expect(1, attack, "repeats for ever");
   expect(1, attack + " --set parameters/last_ping=3");
-  expect(3, attack + " --set parameters/extra=uptime", "the declared bound had not run out");
+  expect(3, attack + " --set parameters/extra=uptime --set attack/max_steps=10", "the declared bound had not run out");
 }
 
 TEST_F(Progress, WhatMustRecurMayNeverHalt) {

@@ -63,8 +63,8 @@ struct Baseline {
   bool makes_progress = true;
   std::uint64_t rounds = 0;
   std::uint64_t epochs = 0;
-  std::uint64_t steps = 0;   // of the whole run
-  PropertySet settled = {};  // fulfilled throughout its second half
+  std::uint64_t steps = 0;             // of the whole run
+  PropertySet settled = {};            // fulfilled throughout its second half
   PropertySet beside_operations = {};  // fulfilled at some time while a client waited
 };
 
@@ -149,7 +149,7 @@ class Execution {
   Snapshot world;
   Rng rng{0};
   Controls controls;
-  std::optional<Baseline> baseline;  // measured when it is first needed
+  std::optional<Baseline> baseline;          // measured when it is first needed
   std::optional<PropertySet> tested_lately;  // given: outputs add the properties that they test
 
  private:

@@ -30,8 +30,8 @@ struct Setup {
   bool is_versatile = true;         // the plan neither forces nor rules out a fault that the moves could choose
   bool rewinds = false;             // Byzantine processes may restart, read old messages again, and aim their lies
   CoinSource coins = {};
-  bool times_crashes = true;         // the plan says when its crashes happen; else the moves do
-  bool has_flexible_timers = false;  // each is due at the end of its window, and may fire from its beginning
+  bool times_crashes = true;                // the plan says when its crashes happen; else the moves do
+  bool has_flexible_timers = false;         // each is due at the end of its window, and may fire from its beginning
   std::vector<std::uint64_t> origins = {};  // by process, what its clock reads at the start; empty: 0
 };
 

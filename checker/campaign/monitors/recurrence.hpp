@@ -28,7 +28,7 @@ class Recurrence {
   Execution& run_;
   std::uint64_t enough_;
   std::uint64_t epoch_ = 1;
-  std::unordered_map<std::uint64_t, std::uint32_t> worlds_;      // the step, by hash
+  std::unordered_map<std::uint64_t, std::uint32_t> worlds_;  // the step, by hash
   Timeouts timeouts_{};
   std::uint32_t cycle_ = 0;
   bool is_backing_off_ = false;
