@@ -14,7 +14,9 @@ class _Kind:
     def __call__(self, method: F, /) -> F: ...
 
     @overload
-    def __call__(self, *, tested_by: type | None = None) -> Callable[[F], F]: ...
+    def __call__(
+        self, *, tested_by: type | None = None, within: int | None = None, again_within: int | None = None
+    ) -> Callable[[F], F]: ...
 
     def __call__(self, *methods: Any, **options: Any) -> Any:
         def mark(marked: Any) -> Any:

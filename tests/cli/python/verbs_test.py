@@ -129,6 +129,20 @@ class Features(Case):
                 status, handler="self.emit(self.scale * sender)", members=members % values, verb="attack --budget 300"
             )
 
+    def test_a_bound_on_progress(self):
+        top = """
+            class Soon(Agreement):
+                @eventually(within=%d)
+                def termination(self): return super().termination()"""
+        for status, bound in enumerate((100_000, 100)):
+            self.pings(
+                status,
+                top=top % bound,
+                handler="self.set_timer(5000)",
+                verb="attack --budget 50",
+                members="monitor = Soon\ndef on_timer(self): self.emit(0)",
+            )
+
     def test_standard_problems(self):
         for monitor, handler, name, verdict in [
             ("AtomicCommit", "self.emit(Voted(True))", "agreement", "unknown"),
