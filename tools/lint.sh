@@ -14,7 +14,7 @@ if (($# == 0)); then
 fi
 mapfile -t code < <(printf '%s\n' "$@" | grep -E '\.[ch]pp$')
 mapfile -t scripts < <(printf '%s\n' "$@" | grep -E '\.sh$')
-((${#scripts[@]} == 0)) || shellcheck "${scripts[@]}"
+((${#scripts[@]} == 0)) || shellcheck --external-sources "${scripts[@]}"
 mapfile -t python < <(printf '%s\n' "$@" | grep -E '\.py$')
 ((${#python[@]} == 0)) || ruff check --no-cache "${python[@]}"
 mapfile -t typed < <(printf '%s\n' "$@" | grep -E '\.py$' | grep -v '^tests/')
