@@ -1,6 +1,7 @@
 """Parley's canonical encoding, for each kind of type. An encoder refuses a value that would not decode as it is."""
 
 import collections
+import contextlib
 import dataclasses
 import enum
 from collections.abc import Callable
@@ -321,4 +322,6 @@ def of_dataclass(cls: Any, parts: dict[str, Codec]) -> Codec:
     if cls is Signed:
         return Codec((Signed, parts["body"].tag), encode, decode, None)
     empty = _joined([_default_of(field, parts[field.name]) for field in dataclasses.fields(cls)])
+    with contextlib.suppress(Exception):  # it may need arguments
+        empty = encode(cls())  # as a defaultdict would make it, with __post_init__
     return Codec(cls, encode, decode, empty, None if is_immutable else copy)

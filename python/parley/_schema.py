@@ -1,5 +1,6 @@
 """Reads a protocol's classes: fields, parameters, handlers and properties."""
 
+import enum
 import inspect
 from typing import Any, ClassVar, Final, NoReturn, get_origin, get_type_hints
 
@@ -38,6 +39,11 @@ def _no_timer(*arguments: object) -> NoReturn:
     raise Mismatch("a timer needs the handler on_timer")
 
 
+def _spelled(value: object) -> object:
+    """As in an experiment."""
+    return value.name.lower() if isinstance(value, enum.Enum) else value
+
+
 class Schema:
     def __init__(self, cls: Any) -> None:
         declared: Any = getattr(cls, "monitor", None)
@@ -57,6 +63,8 @@ class Schema:
                 if hasattr(layout.cls, name) and "parameter" not in marks_of(hints.get(name)):
                     raise Mismatch(f"{layout.cls.__name__}.{name}: a parameter has that name; use Parameter or rename")
         self.has_clients = "clients" in self.parameters
+        if not self.has_clients and type(getattr(cls, "clients", None)) is int:
+            raise Mismatch(f"{cls.__name__}.clients: annotate it with Parameter[int], or rename it")
         self.instance = self.types.record("Config", {name: one[0] for name, one in self.parameters.items()})
         saved = {name: self.node.fields[name].codec for name in self.durable_names}
         self.durable = self.types.optional(self.types.record("Durable", saved))
@@ -87,6 +95,9 @@ class Schema:
                     raise Mismatch(f"parley.{base.__name__} uses that name")
                 codec = self.types.of(hint, bound, is_field=True)
                 if "parameter" in marks and name in self.parameters:
+                    if base is Monitor and hasattr(cls, name) and not hasattr(self.node.cls, name):
+                        codec = self.parameters[name][0]
+                        self.parameters[name] = codec, codec.encode(getattr(cls, name))
                     continue
                 default = codec.encode(getattr(cls, name)) if hasattr(cls, name) else codec.empty
                 if default is None:
@@ -166,7 +177,7 @@ class Schema:
             **({"durable": self.durable.index} if self.durable_names else {}),
             "properties": self.properties,
             "invariants": self.invariants,
-            "ranges": {name: list(values) for name, values in cls.ranges.items()},
+            "ranges": {name: list(map(_spelled, values)) for name, values in cls.ranges.items()},
             "resilience": cls.resilience,
             "tolerates_byzantine": cls.tolerates_byzantine,
             "uniform": self.monitor.cls.uniform,

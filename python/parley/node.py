@@ -11,6 +11,8 @@ from .values import Id, Parameter, Signed
 
 T = TypeVar("T")
 
+_MOST_TICKS = (1 << 64) - 1
+
 
 def _encoded(codec: Codec, value: object) -> bytes:
     try:
@@ -66,13 +68,15 @@ class Node(Stateful):
     def send_all(self, message: object) -> None:
         """Broadcasts, and handles its own copy before it returns."""
         self.broadcast(message)
-        self.receive(self.id, message)
+        copy = self._parley_schema.message.copy
+        self.receive(self.id, copy(message) if copy else message)
 
     def set_timer(self, ticks: int | tuple[int, int], timer: object = ()) -> None:
         """Arms the timer, or arms it anew. A pair gives the least and the greatest delay."""
         least, most = ticks if isinstance(ticks, tuple) else (ticks, ticks)
         if type(least) is not int or type(most) is not int or not 0 <= least <= most:
             raise ValueError(f"expected a whole number of ticks, or a range of them, found {ticks!r}")
+        least, most = min(least, _MOST_TICKS), min(most, _MOST_TICKS)  # a backoff needs no cap
         reply.act(item(_wire.SET_TIMER, least, _encoded(self._parley_schema.timer, timer), most))
 
     def cancel_timer(self, timer: object = ()) -> None:

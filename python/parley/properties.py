@@ -20,6 +20,10 @@ class _Kind:
 
     def __call__(self, *methods: Any, **options: Any) -> Any:
         def mark(marked: Any) -> Any:
+            if isinstance(marked, (int, str, type)):
+                raise TypeError(f"@{self.kind} takes a method, or options by name")
+            if hasattr(marked, "__parley__"):
+                raise TypeError(f"a property has one kind, found @{self.kind} and @{marked.__parley__['kind']}")
             given = {name: value for name, value in options.items() if value is not None}
             marked.__parley__ = given | {"kind": self.kind}
             return marked

@@ -145,4 +145,58 @@ def on_start(self):
                 self.pings(2, report, **given)
 
 
+class Meaning(Case):
+    """A protocol does what its text says."""
+
+    def test_an_empty_dataclass_is_made_by_its_constructor(self):
+        verdicts = self.pings(
+            1,
+            top=CELL.format("") + "    def __post_init__(self): self.value = 1",
+            members="cells: collections.defaultdict[int, Cell]",
+            handler="self.emit(self.cells[0].value * self.id)",
+        )
+        self.assertEqual(verdicts["agreement"], "violated")
+
+    def test_send_all_handles_a_copy(self):
+        self.pings(
+            0,
+            top="@message\nclass Batch: values: list[int]",
+            members="queue: list[int]\n"
+            "def on_batch(self, sender, batch: Batch): self.queue.clear(); self.emit(len(batch.values))",
+            handler="self.queue = [1]; self.send_all(Batch(self.queue))",
+            n=2,
+        )
+
+    def test_a_backoff_needs_no_cap(self):
+        self.pings(
+            0,
+            members="view: int\ndef on_timer(self): self.view += 1; self.set_timer(2**self.view)",
+            handler="self.emit(0); self.set_timer(1)",
+            verb="attack --budget 10",
+        )
+
+    def test_a_parameter_keeps_the_default_of_the_monitor(self):
+        for declared, size in (("", 3), (" = 0", 0)):
+            self.pings(
+                0,
+                top="class Sized(Agreement[int]): size: Parameter[int] = 3",
+                members="monitor = Sized\nsize: Parameter[int]" + declared,
+                handler=f"assert self.size == {size}; self.emit(0)",
+            )
+
+    def test_a_range_holds_members_of_an_enum(self):
+        self.pings(
+            1,
+            top="class Colour(enum.Enum): RED = 0; DARK_BLUE = 1",
+            members="colour: Parameter[Colour]\nranges = {'colour': list(Colour)}",
+            handler="self.emit(self.colour.value * self.id)",
+            verb="attack --budget 50",
+        )
+
+    def test_no_declaration_is_ignored(self):
+        self.pings(2, "Pings.clients: annotate", members="clients = 1")
+        self.pings(2, "has one kind", members="@eventually\n@always\ndef ok(self): return True")
+        self.pings(2, "options by name", members="@eventually(500)\ndef ok(self): return True")
+
+
 unittest.main()
