@@ -153,7 +153,8 @@ void SimulatedClients::measure(const Window& window, double now) {
   if (latencies.empty()) return;
   found.requests = latencies.size();
   found.latency_ms = summarise_latencies(latencies);
-  found.uncertainty = relative_uncertainty(latencies);
+  constexpr std::size_t kLeastForTail = 300;  // fewer miss the slowest 1% in more than one run of 20
+  found.uncertainty = latencies.size() < kLeastForTail ? 1 : relative_uncertainty(latencies);
   const auto sessions = static_cast<double>(sessions_.size());
   // Little's law gives a closed loop's throughput, whichever part of a burst falls into the window.
   const bool is_cyclic = !is_open_loop() && !plan_.has_fixed_length && found.unanswered == 0;

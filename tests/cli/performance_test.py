@@ -90,6 +90,9 @@ class Performance(ControllerTest):
         self.assert_near(found["latency_ms_p99"], 10 + 400 + 400 * (lost - 0.01) / (lost * (1 - lost)))
         self.assertEqual((found["steady"], found["unanswered"]), (1, 0))
 
+    def test_a_few_equal_latencies_are_no_steady_state(self):
+        self.assertEqual(self.load(raft(), rate=0.2, max_steps=50_000)["steady"], 0)
+
     def test_a_run_without_a_steady_state_says_so(self):
         store = raft(1, processing={"receive": 1})
         for rate, overloaded, why in ((970, 0, "raise load/max_steps"), (1100, 1, "overloaded"), (10**6, 1, "never")):

@@ -129,6 +129,13 @@ class Features(Case):
                 status, handler="self.emit(self.scale * sender)", members=members % values, verb="attack --budget 300"
             )
 
+    def test_an_exception_in_a_monitor_is_bad_input(self):
+        top = """
+            class Broken(Agreement):
+                def observe(self, process, output): raise KeyError("in the monitor")"""
+        for verb in ("explore", "attack --budget 5"):
+            self.pings(2, "in the monitor", top=top, verb=verb, members="monitor = Broken")
+
     def test_a_bound_on_progress(self):
         top = """
             class Soon(Agreement):
