@@ -29,7 +29,7 @@ PARAMETERS: dict[str, dict[str, int]] = {
 SESSIONS = {"raft": 64, "pbft": 64, "hotstuff": 128, "tendermint": 64, "bullshark": 512}
 
 
-def throughput(program: Path, protocol: str, sessions: int, is_real: bool = False) -> float:
+def figures(program: Path, protocol: str, sessions: int, is_real: bool = False) -> dict[str, float]:
     servers = 3 if protocol == "raft" else 4
     network: dict[str, object] = {"scheduler": "events", "latency": 5, "fifo": True}
     load = {"simulated": not is_real, "sessions": sessions, "mix": "0:100:0", "keys": 100, "value_bytes": VALUE_BYTES}
@@ -39,7 +39,7 @@ def throughput(program: Path, protocol: str, sessions: int, is_real: bool = Fals
         "t": 1,
         "parameters": PARAMETERS[protocol],
         "network": network if is_real else network | {"bandwidth": {"bytes": LINK_BYTES_PER_TICK}},
-        "load": load | ({"warm_up": 10, "seconds": 20} if is_real else {}),
+        "load": load | ({"warm_up": 10, "seconds": 20} if is_real else {"max_steps": 50_000}),
         "deploy": {"tick_ms": REAL_TICK_MS if is_real else 1, "shape": True},
     }
     with ExitStack() as stack:
@@ -55,8 +55,12 @@ def throughput(program: Path, protocol: str, sessions: int, is_real: bool = Fals
         finished = subprocess.run(command, capture_output=True, text=True, check=False)
         if finished.returncode not in (0, 3):
             raise RuntimeError(finished.stdout + finished.stderr)
-        metrics = json.loads((folder / "out/sweep.json").read_text())["metrics"]
-    return float(metrics.get("operations_per_second", 0))
+        metrics: dict[str, float] = json.loads((folder / "out/sweep.json").read_text())["metrics"]
+    return metrics
+
+
+def throughput(program: Path, protocol: str, sessions: int, is_real: bool = False) -> float:
+    return figures(program, protocol, sessions, is_real).get("operations_per_second", 0)
 
 
 def main() -> None:

@@ -8,6 +8,7 @@
 #include <span>
 #include <vector>
 
+#include "protocols/consensus/batch_window.hpp"
 #include "protocols/consensus/bulk.hpp"
 #include "protocols/consensus/byzantine_client.hpp"
 #include "protocols/core/hash.hpp"
@@ -19,6 +20,7 @@ struct BatchTurn {
   std::uint64_t number = 0;                        // of this batch; it draws the first client if `previous` is empty
   std::span<const Signed<Request>> previous = {};  // empty if it is forgotten
   std::optional<ProcessId> urgent = {};            // goes first, out of turn
+  std::uint64_t window = UINT64_MAX;               // bytes within which a request must begin
 };
 
 template <class Config>
@@ -28,8 +30,12 @@ std::vector<Signed<Request>> requests_in_turn(const Config& config, const std::m
   for (const auto& [client, request] : pending)
     if (!under_way.contains(client)) waiting.push_back(client);
   if (config.last_client_first) std::ranges::reverse(waiting);
+  std::uint64_t bytes = 0;
+  const bool overflows = waiting.size() > turn.most || std::ranges::any_of(waiting, [&](ProcessId client) {
+                           return (bytes += wire_bytes(pending.at(client))) >= turn.window;
+                         });
   // Two clients alternate anyway, since each has one request at a time.
-  const bool takes_turns = waiting.size() > turn.most && config.clients > 2;
+  const bool takes_turns = overflows && config.clients > 2;
   if (takes_turns && turn.previous.empty()) {
     std::ranges::rotate(waiting, waiting.begin() + static_cast<std::ptrdiff_t>(hash64(turn.number) % waiting.size()));
   } else if (takes_turns) {
@@ -49,6 +55,7 @@ std::vector<Signed<Request>> requests_in_turn(const Config& config, const std::m
     if (takes_turns && !batch.empty() && bulk > limits.batch()) break;  // to skip it would cost its client the turn
     batch.push_back(request);
   }
+  cut_batch(batch, turn.window);
   return batch;
 }
 

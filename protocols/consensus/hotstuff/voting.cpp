@@ -33,6 +33,7 @@ std::vector<Signed<Request>> next_requests(const Step& step) {
   consensus::BatchTurn turn{step.config.block_requests, replica.view};
   if (const auto parent = replica.blocks.find(replica.highest.block); parent != replica.blocks.end())
     turn.previous = parent->second.requests;
+  turn.window = batch_window(step).bytes();
   return consensus::requests_in_turn(step.config, replica.pending, clients_under_way(replica), turn);
 }
 
@@ -99,7 +100,6 @@ void propose_if_leader(const Step& step) {
   if (!may_propose(step) || !has_work(replica)) return;
   Proposal proposal;
   proposal.block = {replica.view, replica.highest.view, replica.highest.block, next_requests(step)};
-  consensus::cut_batch(proposal.block.requests, batch_window(step).bytes());
   if (consensus::limits_bulk(step.config, replica.machine))
     consensus::limit_bulk(proposal.block.requests, replica.view, consensus::limits_of(step.config));
   proposal.justify = replica.highest;

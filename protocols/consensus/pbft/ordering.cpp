@@ -30,13 +30,14 @@ ProcessSet clients_under_way(const Replica& replica) {
 }
 
 // What waits for a number, as much as may have one.
-Requests next_requests(const Step& step) {
+Requests next_requests(const Step& step, std::uint64_t window) {
   Replica& replica = step.replica;
   consensus::BatchTurn turn{step.config.batch_requests, replica.next};
   const Sequence ordered = replica.next - 1 - replica.stable;
   if (ordered > 0 && ordered <= replica.slots.size() && replica.slots[ordered - 1].proposal)
     turn.previous = replica.slots[ordered - 1].proposal->requests;
   if (const auto overdue = std::exchange(replica.overdue, {})) turn.urgent = *overdue;
+  turn.window = window;
   return consensus::requests_in_turn(step.config, replica.pending, clients_under_way(replica), turn);
 }
 
@@ -197,8 +198,7 @@ void propose_pending(const Step& step) {
     const std::uint64_t window = batch_window(step).bytes();
     const std::uint64_t in_flight = bytes_in_flight(replica);
     if (in_flight >= window) return;
-    Requests requests = next_requests(step);
-    consensus::cut_batch(requests, window - in_flight);
+    Requests requests = next_requests(step, window - in_flight);
     if (requests.empty()) return;
     if (limits_bulk(step)) consensus::limit_bulk(requests, replica.next, consensus::limits_of(step.config));
     order(step, std::move(requests));  // what is ordered may be executed at once
