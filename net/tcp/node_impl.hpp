@@ -212,6 +212,7 @@ std::uint64_t Node<P>::trace_step(world::Event<P>& event, const Effects<P>& effe
   TraceFile& trace = *core_.trace();
   if (trace.ended()) return trace.lines();
   event.choices = choices_.taken();
+  event.choices.resize(choices_.used());  // the step may not have asked for all that were supplied
   if (core_.options().trace_detail == world::TraceDetail::kTerse) {
     const Clock::time_point begin = Clock::now();
     const bool with_digest = trace.lines() % kStepsADigest == 0 && begin >= next_digest_ &&
