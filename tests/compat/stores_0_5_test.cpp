@@ -14,7 +14,7 @@ class FifthReleaseStores : public StoredRelease {
 
 constexpr std::array kStores{"raft", "pbft", "hotstuff", "tendermint", "bullshark"};
 
-// Each has a snapshot in page files, and has pruned the log or chain before it.
+// Each holds 4 MB of values.
 TEST_F(FifthReleaseStores, KeepTheirValues) {
   unpack("0.5.0/stores");
   std::string expected = "VALUE snapshot\nVALUE log\n";
@@ -31,7 +31,7 @@ TEST_F(FifthReleaseStores, RaftKeepsItsMembersAndAdmitsAnEmptyServer) {
   unpack_only("stores/raft");
   expect_status(0, "rm -r stores/raft/data-{0,1}; chmod 600 stores/raft/keys/*");
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "none\nvoter\nvoter\nvoter\n", with_store("raft", R"(
-      until ls data-1/pages-*; do sleep 0.1; test $SECONDS -lt 90; done
+      until [ "$(cat data-1/* | wc -c)" -gt 4000000 ]; do sleep 0.1; test $SECONDS -lt 90; done
       parley member list --cluster cluster.json --id 6 | cut -d ' ' -f 3)"));
 }
 

@@ -132,7 +132,7 @@ class Features(Case):
     def test_an_exception_in_a_monitor_is_bad_input(self):
         top = """
             class Broken(Agreement):
-                def observe(self, process, output): raise KeyError("in the monitor")"""
+                def observe(self, process, output: int): raise KeyError("in the monitor")"""
         for verb in ("explore", "attack --budget 5"):
             self.pings(2, "in the monitor", top=top, verb=verb, members="monitor = Broken")
 
