@@ -81,6 +81,7 @@ void check_words(const CLI::App& verb, const Command& command) {
       verb.get_name() == "verify" || name == "SCENARIO" || name == "TRACE" || name == "HISTORY" || name == "ACTION";
   if (!command.files.empty() && (many || command.files.size() == 1)) return;
   std::vector<std::string> found;
+  found.reserve(command.files.size());
   for (const std::filesystem::path& file : command.files) found.push_back(file.string());
   throw CLI::ValidationError(fmt::format("{} takes {} {}, found {}", verb.get_name(), many ? "at least one" : "one",
                                          name, found.empty() ? "none" : fmt::format("{}", fmt::join(found, " and "))));

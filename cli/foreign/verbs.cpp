@@ -195,7 +195,8 @@ int attack_program(Command command, ForeignCommand given, const std::atomic<bool
   const Experiment first = experiment_from(command, given, given.virtual_time);
   CommandCampaigns campaigns(command, stop);
   const foreign::Program program = program_from(campaigns.command(), given);
-  if (program.path.has_parent_path() && !exists(program.path))  // before a run removes the last one's logs
+  // Said before a run removes the logs of the last one.
+  if (!given.virtual_time && program.path.has_parent_path() && !exists(program.path))
     throw EnvironmentError(fmt::format("node {} cannot start: {}: No such file or directory",
                                        foreign::instance_of(first).roster.node_name(0), program.path.string()));
   VerbOptions options = verb_options(command, first, stop);

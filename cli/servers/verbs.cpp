@@ -167,6 +167,7 @@ class ServersVerb {
   [[noreturn]] void refuse_cluster(const servers::Run& run, const std::string& name) const {
     const VerbResult shown = present(run, name);
     std::vector<std::filesystem::path> earlier;
+    earlier.reserve(shown.files.size());
     for (const KeptFile& file : shown.files) earlier.push_back(command_.out / file.name);
     move_aside(earlier);
     store(shown, command_.out, std::nullopt);

@@ -57,7 +57,7 @@ std::size_t index_at(const void* variant) {
 }
 
 template <class T>
-void construct_as(void* place, const void* source, T fallback = {}) {
+void construct_as(void* place, const void* source, const T& fallback = {}) {
   std::construct_at(static_cast<T*>(place), source != nullptr ? *static_cast<const T*>(source) : fallback);
 }
 
