@@ -31,7 +31,7 @@ TEST_F(FifthReleaseStores, RaftKeepsItsMembersAndAdmitsAnEmptyServer) {
   unpack_only("stores/raft");
   expect_status(0, "rm -r stores/raft/data-{0,1}; chmod 600 stores/raft/keys/*");
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "none\nvoter\nvoter\nvoter\n", with_store("raft", R"(
-      until [ "$(cat data-1/* | wc -c)" -gt 4000000 ]; do sleep 0.1; test $SECONDS -lt 90; done
+      until [ $(cat data-1/* | wc -c) -gt 4000000 ]; do sleep 0.1; test $SECONDS -lt 90; done
       parley member list --cluster cluster.json --id 6 | cut -d ' ' -f 3)"));
 }
 
