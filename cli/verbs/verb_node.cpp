@@ -1,6 +1,7 @@
 // `node` and `keygen`: one process of a cluster, and its identity.
 #include <algorithm>
 #include <fmt/format.h>
+#include <fstream>
 #include <utility>
 
 #include "cli/command.hpp"
@@ -82,6 +83,16 @@ void require_log(const NodeOptions& options) {
   }
 }
 
+// A guarded client takes steps that such a trace could not replay. Servers are guarded whatever their trace says.
+bool is_client_of_unguarded_trace(const tcp::Cluster& cluster, const NodeOptions& options) {
+  if (options.id < cluster.node_count || !options.trace) return false;
+  std::string line;
+  std::getline(std::ifstream(options.folder / fmt::format("node-{}.trace.jsonl", options.id)), line);
+  const nlohmann::json header = nlohmann::json::parse(line, nullptr, false);
+  const nlohmann::json::json_pointer guard(fmt::format("/experiment/parameters/{}", kGuardFolders));
+  return header.is_object() && (!header.contains(guard) || header.at(guard) != true);
+}
+
 void tell_of_plans(const Experiment& experiment, const NodeOptions& options) {
   if (experiment.faults.crashes.empty() && experiment.faults.pauses.empty()) return;
   EventLog(options.log, options.id)
@@ -134,7 +145,8 @@ int run_node(const Command& command, const std::atomic<bool>& stop) {
   if (!command.metrics.empty()) options.metrics = tcp::parse_address(command.metrics, "--metrics", "");
   return with_places_of_cluster(cluster, [&] {
     // A parent has made the folders itself, so it knows that they are new.
-    const Experiment experiment = command.parent > 0 ? experiment_of(cluster) : guarded_experiment_of(cluster);
+    const bool is_guarded = command.parent == 0 && !is_client_of_unguarded_trace(cluster, options);
+    const Experiment experiment = is_guarded ? guarded_experiment_of(cluster) : experiment_of(cluster);
     shape_links(cluster, experiment, options);
     std::filesystem::create_directories(options.folder);
     const ProtocolEntry& entry = find_protocol(experiment);
