@@ -139,10 +139,19 @@ bool Story::apply(ValueEditor& editor, reflect::Ref message) const {
   return changed;
 }
 
+// Handlers follow the digests that link records, and expect no cycle. So a digest may only get a new name. Zero is no
+// name: it ends a chain.
 bool Story::apply_to_state(ValueEditor& editor, reflect::Ref state) const {
+  const Bytes known = reflect::bytes_of(reflect::to_const(state));
+  const auto is_known = [&](const auto& name) {
+    return memmem(known.data(), known.size(), name.data(), name.size()) != nullptr;
+  };
+  if (std::ranges::any_of(digests, is_known, &DigestChange::after)) return false;
   Story whole{records, digests};
-  for (const Replacement& value : values)
+  for (const Replacement& value : values) {
+    if (is_opaque(*value.type) && (is_known(value.after) || value.before == Bytes(value.before.size()))) return false;
     if (is_distinctive(*value.type)) whole.values.push_back({value.type, {}, value.before, value.after});
+  }
   return whole.apply(editor, state);
 }
 

@@ -24,6 +24,7 @@ namespace parley {
 namespace {
 
 constexpr long kWatchdogNanoseconds = 10'000'000;
+constexpr long kHurriedPatience = 3;
 constexpr int kWatchdogSignal = SIGVTALRM;
 constexpr int kHeapDeadline = 1;  // a value of that signal; the watchdog's is 0
 
@@ -31,6 +32,7 @@ struct Containment {
   sigjmp_buf landing{};
   const volatile std::uint32_t* progress = nullptr;
   long patience = 0;  // in periods of the watchdog
+  volatile bool is_hurried = false;
   std::uint32_t last_progress = 0;
   long stalled = 0;
   int signal = 0;
@@ -82,7 +84,7 @@ bool interrupts_libc([[maybe_unused]] const ucontext_t& context) {
 bool has_stalled(Containment& contained) {
   const std::uint32_t now = *contained.progress;
   contained.stalled = std::exchange(contained.last_progress, now) == now ? contained.stalled + 1 : 0;
-  return contained.stalled > contained.patience;
+  return contained.stalled > (contained.is_hurried ? kHurriedPatience : contained.patience);
 }
 
 // A timer that signals the calling thread.
@@ -233,6 +235,10 @@ void exit_with_corrupted_heap() {
 
 bool is_in_contained_step() {
   return innermost_containment != nullptr && *innermost_containment->progress != 0;
+}
+
+void hurry_contained_step(bool is_on) {
+  if (innermost_containment != nullptr) innermost_containment->is_hurried = is_on;
 }
 
 void leave_contained_code(std::string_view what, const char* file, int line) {

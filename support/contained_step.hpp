@@ -6,6 +6,10 @@ namespace parley {
 // Whether this thread is inside contain(), past the set-up: its `progress` is not zero.
 bool is_in_contained_step();
 
+// While this is on, a hang is noticed within 50 ms. It is for steps whose failure is no finding: a loop that
+// allocates would otherwise leave a gigabyte behind.
+void hurry_contained_step(bool is_on);
+
 // Ends the program with the verdict that a handler has corrupted the heap. Allocates nothing.
 [[noreturn]] void exit_with_corrupted_heap();
 

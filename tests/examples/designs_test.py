@@ -1,5 +1,6 @@
 """designs_test.py PARLEY [unittest options]: flaws that each need one move of the search are found and replayed."""
 
+import json
 import subprocess
 import sys
 import tempfile
@@ -20,7 +21,9 @@ class Designs(unittest.TestCase):
             self.assertEqual(ended.returncode, status, f"{arguments}\n{ended.stdout[:1500]}{ended.stderr[:1500]}")
 
         experiment = DESIGNS / name / "experiment.json"
-        parley(0, "attack", experiment, "--effort=0.5")
+        parley(0, "attack", experiment, "--effort=0.5", "--json", out / "result.json")
+        # A Byzantine process would hang if its altered state had a cycle of blocks.
+        self.assertEqual(json.loads((out / "result.json").read_text())["metrics"]["abandoned_runs"], 0)
         parley(1, "attack", experiment, "--effort=10", f"--set=parameters/flaw={flaw}")
         parley(1, "replay", out / "attack-counterexample.trace.jsonl")
         parley(1, "test", "--strict", out / "attack-counterexample.scenario")

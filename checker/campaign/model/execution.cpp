@@ -6,6 +6,7 @@
 #include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/moves/draw_cut.hpp"
 #include "protocols/core/reflect/access.hpp"
+#include "support/contained_step.hpp"
 
 namespace parley::faults::campaign {
 namespace {
@@ -146,12 +147,14 @@ Choices& Execution::begin_step(ProcessId self, std::optional<std::size_t> kind) 
       !watch_.is_idle() && observers_.inspection >= (is_sampled ? Inspection::kSampled : Inspection::kEveryStep);
   if (inspects_) watch_.before(world.locals[self.value]);
   prepare_cut(self);
+  hurry_contained_step(world.taken_over.contains(self));
   return prepare_choices();
 }
 
 // Takes the messages out of the effects.
 template <class Q>
 void Execution::end_step(ProcessId self, Effects<Q>& effects) {
+  if (world.taken_over.contains(self)) hurry_contained_step(false);
   if (is_recorded(self)) record_choices();
   if (inspects_ && !stepper_.was_cut()) watch_.inspect(self, world.locals, correct_);
   watch_.note_sent<Q>(self, world.locals[self.value], effects, correct_, world.signatures);
