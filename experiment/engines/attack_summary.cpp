@@ -129,6 +129,16 @@ void tell_untried(const AttackSection& section, const faults::CampaignResult& fo
           fmt::format("no run had the strategy {}: no process was faulty, or it does not apply", strategy));
 }
 
+// If the event never came, no run had a faulty process.
+void require_corruption(const std::string& event, const faults::CampaignResult& found, VerbResult& result) {
+  const auto index = static_cast<std::size_t>(std::ranges::find(found.properties, event) - found.properties.begin());
+  if (index == found.properties.size() || found.coverage.witnessed[index] > 0) return;
+  for (PropertyVerdict& verdict : result.verdicts)
+    if (verdict.verdict == Verdict::kHolds && verdict.reason == VerdictReason::kSampled)
+      verdict = {verdict.property, Verdict::kUnknown, verdict.seconds,
+                 fmt::format("nobody was corrupted, because {} held in no run", event)};
+}
+
 void add_finding(const Experiment& experiment, const ErasedConfig& config, faults::Finding finding,
                  VerbResult& result) {
   result.lines.push_back("the counterexample violates " + finding.property);
@@ -223,6 +233,7 @@ VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, std:
   for (std::size_t index = 0; index < properties.size(); ++index)
     if (is_wanted(experiment, properties[index].name))
       result.verdicts.push_back(judge(properties[index], index, found));
+  require_corruption(experiment.attack.extensions.corrupt_after, found, result);
   add_coverage(found, result);
   add_scope(found.scope, result);
   tell_untried(experiment.attack, found, result);

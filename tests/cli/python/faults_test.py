@@ -75,5 +75,16 @@ class Faults(Case):
         self.write_stopwatch()
         self.parley(1, "explore e.json --source stopwatch.py")
 
+    def test_corruption_after_an_event_that_never_comes_decides_nothing(self):
+        top = """
+            class Watch(Agreement[int]):
+                @sometimes
+                def ready(self): return {}
+        """
+        attack = {"verb": "attack --budget 20", "n": 4, "t": 1, "attack": {"corrupt_after": "ready"}}
+        attack |= {"members": "monitor = Watch", "properties": ["agreement"]}
+        self.pings(0, top=top.format(True), **attack)
+        self.pings(3, "nobody was corrupted", top=top.format(False), **attack)
+
 
 unittest.main()
