@@ -38,7 +38,9 @@ nlohmann::json name_bottleneck(const Utilisation& used) {
       cpu.share + used.disk.share >= kFullShare)
     return named(cpu.share > used.disk.share ? "CPU" : "disk", busy(cpu) + ", in turns with syncs: " + busy(used.disk));
   if (!used.is_known) return named("unknown", "the run was too short to tell");
-  const double megabits = used.bytes_per_second * 8 / 1e6;  // a simulation without bandwidth counts none
+  if (used.has_unlimited_links)
+    return named("unknown", "no CPU, disk or link was full; requests may wait for timers, or for servers in turn");
+  const double megabits = used.bytes_per_second * 8 / 1e6;  // 0 in a simulation that limits only messages
   const std::string sent = megabits > 0 ? fmt::format(", and a server sent up to {:.3g} Mbit/s", megabits) : "";
   return named("link",
                "no CPU or disk was full" + sent + "; if the link has room, raise the batch size or the sessions");

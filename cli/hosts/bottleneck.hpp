@@ -29,6 +29,7 @@ struct Utilisation {
   bool has_spare_capacity = false;  // see net/store/load_signs.hpp
   bool is_known = true;             // whether any server reported twice
   Busiest link = {};                // only a simulation knows its capacity
+  bool has_unlimited_links = false;
   std::optional<BatchLimit> batch = {};
   double answers_per_round = 0;  // in the time of the quickest request
 };

@@ -6,7 +6,7 @@
 
 #include "cli/hosts/figures.hpp"
 #include "cli/hosts/points.hpp"
-#include "cli/verbs/store_batches.hpp"
+#include "experiment/modules/parameters_in_effect.hpp"
 
 namespace parley::cli::hosts {
 namespace {

@@ -6,6 +6,7 @@
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/missed_faults.hpp"
+#include "experiment/modules/parameters_in_effect.hpp"
 #include "experiment/predict/loaded_simulation.hpp"
 
 namespace parley::cli::hosts {
@@ -18,6 +19,7 @@ Utilisation utilisation_of(const Experiment& store, const LoadedRun& run) {
                    {run.disk_share, "a log"},
                    run.bytes_per_second,
                    run.figures.has_spare_capacity};
+  used.has_unlimited_links = !store.network.bandwidth;
   used.batch = binding_batch_limit(store);
   used.answers_per_round = run.figures.per_second * run.figures.quickest_ms / 1000;
   if (const auto& limit = store.network.bandwidth; limit && limit->in_bytes && !limit->each_link) {
@@ -34,8 +36,6 @@ nlohmann::json tested_bottleneck(const Job& job, Utilisation used, const LoadFig
                                  const std::atomic<bool>& stop) {
   constexpr double kLeastGain = 0.1;
   nlohmann::json named = name_bottleneck(used);
-  if (named.at("kind") == "link" && !job.experiment().network.bandwidth && has_timed_faults(job.experiment()))
-    return {{"kind", "unknown"}, {"evidence", "no CPU or disk was full throughout, and faults are planned"}};
   if (named.at("kind") != "batch") return named;
   Experiment roomier = job.experiment();
   roomier.document["parameters"][used.batch->parameter] = 2 * used.batch->requests;
@@ -109,9 +109,7 @@ void add_caveats(const Experiment& store, const LoadedRun& run, const Utilisatio
   note(!found.is_overloaded && run.cpu_share < kFullShare && 100 * found.without_session > found.requests,
        fmt::format("{} of {} requests waited for a free session, which counts as latency; raise --sessions",
                    found.without_session, found.requests));
-  const double retry_ms =
-      parameters_in_effect(store).value("retry_ticks", 0.0) * static_cast<double>(store.deploy.tick_ms);
-  note(retry_ms > 0 && found.latency_ms.p99 > retry_ms && std::max(run.cpu_share, used.link.share) >= kFullShare,
+  note(found.in_store_p99_ms > 1000 * retry_seconds(store) && std::max(run.cpu_share, used.link.share) >= kFullShare,
        "clients repeat requests into a busy server, so it serves less than it could; raise parameters/retry_ticks");
 }
 

@@ -2,28 +2,9 @@
 
 #include <algorithm>
 
-#include "experiment/modules/module.hpp"
-#include "protocols/core/print.hpp"
+#include "experiment/modules/parameters_in_effect.hpp"
 
 namespace parley::cli {
-
-nlohmann::json parameters_in_effect(const Experiment& store) {
-  nlohmann::json all = store.parameters().json();
-  const auto add_defaults = [&](const ParameterType& type, void* config) {
-    std::vector<std::uint32_t> offsets(type.names.size());
-    type.offsets(config, offsets.data());
-    for (std::size_t at = 0; at < offsets.size(); ++at) {
-      const reflect::Type* const leaf = type.parts[at]->leaf;
-      const std::string name(type.names[at]);
-      if (leaf == nullptr || name == "n" || name == "t") continue;
-      const reflect::ConstRef value{leaf, static_cast<const char*>(config) + offsets[at]};
-      if (const auto shown = nlohmann::json::parse(reflect::text_of(value), nullptr, false); shown.is_primitive())
-        all.emplace(name, shown);
-    }
-  };
-  loaded_module(store.protocol).configure({store.n, store.t, store.network.topology, add_defaults});
-  return all;
-}
 
 Experiment with_equal_batches(Experiment store) {
   constexpr std::uint64_t kMostRequests = 256;

@@ -9,9 +9,6 @@
 
 namespace parley::cli {
 
-// The parameters that the experiment states, and the defaults of the other numbers and switches.
-nlohmann::json parameters_in_effect(const Experiment& store);
-
 // Gives a protocol with `block_requests` or `batch_requests` the common limit, unless the experiment states one. The
 // protocols' own defaults cannot change: stored logs and traces depend on them.
 Experiment with_equal_batches(Experiment store);

@@ -10,6 +10,7 @@
 #include "experiment/cluster/cluster_experiment.hpp"
 #include "experiment/cluster/cluster_rules.hpp"
 #include "experiment/cluster/link_shape.hpp"
+#include "experiment/modules/parameters_in_effect.hpp"
 #include "net/store/fenced_session.hpp"
 #include "support/error.hpp"
 
@@ -127,6 +128,7 @@ void StoreCluster::open_sessions(const Command& command) {
                      fmt::format("expected clients from process {} on, {} of them; there are processes {} to {}", first,
                                  std::max(count, 1U), servers, size - 1));
   const ProtocolEntry& entry = find_protocol(*experiment_);
+  pool_.admit_by(store::AdmissionLimit(retry_seconds(*experiment_)));
   const auto shared_cluster = std::make_shared<const tcp::Cluster>(cluster_);
   for (std::uint32_t id = first; id < first + count; ++id) {
     NodeOptions options;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "experiment/modules/parameters_in_effect.hpp"
 #include "experiment/readers/load_mix.hpp"
 #include "protocols/consensus/register_settings.hpp"
 #include "protocols/consensus/session_fence.hpp"
@@ -21,6 +22,7 @@ SimulatedClients::SimulatedClients(const Experiment& store, std::uint32_t sessio
     : plan_(plan),
       servers_(store.n),
       patience_(kStallTicks * 1e6 * static_cast<double>(store.deploy.tick_ms)),
+      admission_(retry_seconds(store)),
       workload_(read_mix(plan.load), seed),
       arrivals_(Rng::stream(seed, 3)),
       sessions_(sessions) {}
@@ -42,6 +44,7 @@ void SimulatedClients::answer(ProcessId client, double time, const store::Answer
     ++open_;
     return;
   }
+  if (is_open_loop()) admission_.on_answer(service / 1e9, in_flight_ + 1);
   workload_.learn(session.key, result.text);
   if (phase_ == Phase::kAlone) {
     phase_ = Phase::kLoading;
@@ -69,7 +72,7 @@ std::optional<SimulatedClients::Ask> SimulatedClients::next(double now) {
     const ProcessId client = unopened_.extract(unopened_.begin()).value();
     return send(client, now, {store::Call::kPut, consensus::make_fence(client.value)});
   }
-  if (idle_.empty()) return std::nullopt;
+  if (idle_.empty() || !admission_.admits(in_flight_)) return std::nullopt;
   const ProcessId client = *idle_.begin();
   if (phase_ == Phase::kOpening && open_ == sessions_.size()) {
     phase_ = Phase::kAlone;
@@ -148,18 +151,21 @@ void SimulatedClients::measure(const Window& window, double now) {
   constexpr double kTailsPerWindow = 3;  // a shorter window has not seen the slow requests take up their sessions
   LoadFigures& found = figures_ = {.quickest_ms = quickest_ / 1e6, .from = window.from / 1e9, .to = window.to / 1e9};
   std::vector<double> latencies;
+  std::vector<double> in_store;
   double last_earlier = 0;  // answer to a request from before the window
   for (std::size_t at = 0; at < window.end; ++at) {
     const Request& request = requests_[at];
     if (!request.answered) ++found.unanswered;
     if (at < window.first) last_earlier = std::max(last_earlier, request.answered.value_or(now));
     if (at >= window.first && request.has_waited) ++found.without_session;
-    if (at >= window.first || !request.answered)
-      latencies.push_back((request.answered.value_or(now) - request.due) / 1e6);
+    if (at < window.first && request.answered) continue;
+    latencies.push_back((request.answered.value_or(now) - request.due) / 1e6);
+    in_store.push_back((request.answered.value_or(now) - request.sent) / 1e6);
   }
   if (latencies.empty()) return;
   found.requests = latencies.size();
   found.latency_ms = summarise_latencies(latencies);
+  found.in_store_p99_ms = summarise_latencies(in_store).p99;
   constexpr std::size_t kLeastForTail = 300;  // fewer miss the slowest 1% in more than one run of 20
   found.uncertainty = latencies.size() < kLeastForTail ? 1 : relative_uncertainty(latencies);
   const auto sessions = static_cast<double>(sessions_.size());

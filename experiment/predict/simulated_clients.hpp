@@ -10,6 +10,7 @@
 #include "experiment/experiment.hpp"
 #include "experiment/predict/latency_sample.hpp"
 #include "experiment/readers/load_reader.hpp"
+#include "net/store/admission_limit.hpp"
 #include "net/store/workload.hpp"
 
 namespace parley::cli::hosts {
@@ -24,8 +25,9 @@ struct LoadFigures {
   double per_second = 0;  // 0: the store stalled before anything was measured
   LatencySummary latency_ms = {};
   double uncertainty = 1;
-  double quickest_ms = 0;  // of any request, once it was sent
-  double from = 0;         // the measured time, in seconds since the start
+  double quickest_ms = 0;      // of any request, once it was sent
+  double in_store_p99_ms = 0;  // without the wait for a session
+  double from = 0;             // the measured time, in seconds since the start
   double to = 0;
   std::uint64_t requests = 0;
   std::uint64_t unanswered = 0;       // of those; their latency is the time that they had waited in the end
@@ -91,6 +93,7 @@ class SimulatedClients {
   LoadPlan plan_;
   std::uint32_t servers_;
   double patience_;  // without any answer
+  store::AdmissionLimit admission_;
   store::Workload workload_;
   Rng arrivals_;
   std::vector<Session> sessions_;

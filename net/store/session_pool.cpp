@@ -32,12 +32,14 @@ SessionPool::Ticket SessionPool::submit(Request request, Done done) {
 
 // A session that refuses has something under way from before a restart, and says when it is over.
 void SessionPool::dispatch() {
-  while (!queue_.empty() && !free_.empty() && !stopping_) {
+  while (!queue_.empty() && !free_.empty() && !stopping_ && admission_.admits(under_way_)) {
     Slot& slot = slots_[free_.top()];
     free_.pop();
     slot.busy = true;
     if (!slot.session->ask(queue_.front().request)) continue;
     slot.current = std::move(queue_.front());
+    slot.asked = std::chrono::steady_clock::now();
+    ++under_way_;
     queue_.pop_front();
   }
 }
@@ -52,6 +54,8 @@ void SessionPool::on_ready(std::size_t index) {
 void SessionPool::on_answer(std::size_t index, const Answer& answer) {
   Slot& slot = slots_[index];
   const Waiting over = std::exchange(slot.current, {});
+  const std::chrono::duration<double> took = std::chrono::steady_clock::now() - slot.asked;
+  if (over.ticket != 0) admission_.on_answer(took.count(), under_way_--);
   unanswered_ = 0;
   set_free(index);
   if (!over.done) return;

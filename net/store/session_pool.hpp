@@ -7,6 +7,7 @@
 // Thread safety: none; everything happens on the io_context's thread.
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -15,6 +16,7 @@
 #include <queue>
 #include <vector>
 
+#include "net/store/admission_limit.hpp"
 #include "net/store/session.hpp"
 
 namespace parley::store {
@@ -46,6 +48,7 @@ class SessionPool {
 
   // REQUIRES: not started.
   void add(const Open& open);
+  void admit_by(const AdmissionLimit& limit) { admission_ = limit; }
   void start();
 
   // `done` is called once, unless the request is given up before, and never within this call.
@@ -70,6 +73,7 @@ class SessionPool {
     std::unique_ptr<Session> session;
     bool busy = true;  // until it is ready
     Waiting current;
+    std::chrono::steady_clock::time_point asked = {};
   };
 
   void on_ready(std::size_t index);
@@ -82,6 +86,8 @@ class SessionPool {
   std::priority_queue<std::size_t, std::vector<std::size_t>, std::greater<>> free_;  // slots
   std::size_t started_ = 0;
   std::deque<Waiting> queue_;
+  AdmissionLimit admission_;
+  std::size_t under_way_ = 0;
   Ticket last_ = 0;
   std::size_t open_ = 0;
   bool stopping_ = false;

@@ -70,11 +70,21 @@ class Performance(ControllerTest):
         for sessions in (256, 1024):
             found = self.load(store, sessions=sessions, value_bytes=1, warm_up=60, max_steps=200_000)
             self.assert_near(found["operations_per_second"], 400, 0.2)
+        for rate, warm_up in ((800, 1), (1600, 1), (1600, 60)):
+            found = self.load(store, rate=rate, value_bytes=1, warm_up=warm_up, seconds=10, max_steps=200_000)
+            self.assert_near(found["operations_per_second"], 400, 0.2)
+
+    def test_a_slow_store_with_room_gets_the_whole_rate(self):
+        store = raft(3, latency=40, processing={"sync": 100})
+        store["parameters"] |= {"heartbeat_ticks": 1000, "election_ticks_min": 5000, "election_ticks_max": 9000}
+        found = self.load(store, rate=1000, value_bytes=1, seconds=5, max_steps=100_000)
+        self.assert_near(found["operations_per_second"], 1000, 0.05)
 
     def test_throughput_never_exceeds_what_the_processor_can_do(self):
         patient = {"parameters": {"retry_ticks": 20_000}, "processing": {"receive": 2.5}}
         found = self.load(raft(3, latency=1, **patient), sessions=256, value_bytes=1, max_steps=100_000)
         self.assertLessEqual(found["operations_per_second"], 400)
+        self.assertNotIn("bottleneck: link", self.said)
         crashes = [{"process": 0, "at_tick": 3000, "restart_at_tick": 3100}]
         found = self.load(raft(1, latency=1, faults={"crashes": crashes}, **patient), sessions=400, seconds=4)
         self.assertLessEqual(found["operations_per_second"], 400)
