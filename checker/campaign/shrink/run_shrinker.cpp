@@ -6,15 +6,19 @@
 namespace parley::faults::campaign {
 namespace {
 
+constexpr std::size_t kSpareEvents = 1024;
+
 using world::EventKind;
 
 class Candidate {
  public:
   // If `is_loose`, an event whose message or timer has changed takes another of its kind and link.
-  Candidate(Execution& run, const std::vector<LostItem>& losses, bool is_loose, Guesses& guesses)
+  Candidate(Execution& run, const std::vector<LostItem>& losses, bool is_loose, Guesses& guesses,
+            std::size_t most_events)
       : run_(run),
         world_(run.world),
         is_loose_(is_loose),
+        most_events_(most_events),
         knowledge_(run.config().liars, guesses),
         inboxes_(run.space().processes),
         started_at_(run.space().processes) {
@@ -46,8 +50,11 @@ class Candidate {
         if (!packet.is_duplicate) is_lost(packet) ? run_.lose(packet) : world_.held.push_back(packet);
   }
 
+  // Without one crash, the timers of a process may have to fire throughout what was its long outage.
+  bool is_too_long() const { return run_.log()->items.size() > most_events_; }
+
  private:
-  bool is_over() const { return run_.has_ended() || !run_.broken().empty(); }
+  bool is_over() const { return run_.has_ended() || !run_.broken().empty() || is_too_long(); }
 
   bool was_lost(const Packet& packet) const {
     return losses_.contains({packet.from, packet.to, packet.payload->content, packet.occurrence});
@@ -183,6 +190,7 @@ class Candidate {
   Execution& run_;
   Snapshot& world_;
   bool is_loose_;
+  std::size_t most_events_;
   Knowledge knowledge_;
   std::vector<std::vector<Packet>> inboxes_;  // all that was sent; what has arrived is a duplicate
   std::vector<Time> started_at_;
@@ -243,14 +251,17 @@ std::optional<Case> RunShrinker::play(const FaultPlan& plan, const std::vector<I
   RunLog log;
   Case found{plan, {}, {}};
   PropertySet violated;
+  bool is_too_long = false;
   const auto work = [&] {
     run_->observe({.log = &log, .cutoff = cutoff_, .inspection = Inspection::kEveryStep, .heartbeat = &heartbeat_});
     run_->rng = Rng(1);
     Setup setup = recorded_.setup;
     setup.plan = plan;
     run_->reset(std::move(setup));
-    Candidate candidate(*run_, losses, is_loose, guesses_);
+    Candidate candidate(*run_, losses, is_loose, guesses_, 2 * recorded_.log.items.size() + kSpareEvents);
     has_skipped = candidate.play(items);
+    is_too_long = candidate.is_too_long();
+    if (is_too_long) return;
     candidate.finish();
     found.completion_from = log.items.size();
     if (!losses.empty()) found.losses = log.losses;
@@ -277,7 +288,7 @@ std::optional<Case> RunShrinker::play(const FaultPlan& plan, const std::vector<I
     if (!is_same) return std::nullopt;
     found.completion_from = log.items.size();
     found.losses = losses;
-  } else if (goal_.failure || run_->is_cut_off() || violated != wanted) {
+  } else if (goal_.failure || is_too_long || run_->is_cut_off() || violated != wanted) {
     return std::nullopt;
   } else if (judge) {
     const std::optional<std::size_t> needed = judge(plan, log);
