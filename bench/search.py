@@ -165,7 +165,10 @@ def main() -> int:
     parser.add_argument("--corrected", action="store_true", help="attack without the bugs, and exit 1 at any finding")
     add_target_options(parser)
     options = parser.parse_args()
-    targets = [target.corrected() if options.corrected else target for target in chosen_targets(parser, options)]
+    targets = chosen_targets(parser, options)
+    if options.corrected:  # several bugs may share one corrected version
+        versions = map(Target.corrected, targets)
+        targets = list({(one.experiment, one.source, *one.arguments): one for one in versions}.values())
     seeds = range(options.first_seed, options.first_seed + options.seeds)
     print_cells(["Bug", *options.builds])
     print_cells(["---"] * (len(options.builds) + 1))
