@@ -81,6 +81,22 @@ bool misquote(Execution& run) {
   return false;
 }
 
+// Receivers on ordered links often count messages. So a liar that leaves one out must renumber the next. Returns
+// whether the receiver has got such a message in the packet's place.
+bool renumber(Execution& run, const Packet& packet) {
+  Forger forger(run, {packet.from}, {packet.to});
+  if (forger.dry_run({packet.payload, &packet.payload->message}).has_effect()) return false;
+  ValueEditor editor(forger.scene(), {}, run.rng);
+  for (std::uint64_t tried = 0; tried < run.odds.lies.replacements / 2; ++tried) {
+    const Forger::Draft lie = std::make_shared<Erased::Message>(packet.payload->message);
+    if (!shift_number(editor, lie->ref(), -(1 + tried % 2), tried / 2)) break;
+    if (forger.dry_run(lie).reaction.answer == 0) continue;
+    run.lose(packet);
+    return run.inject({packet.from}, {packet.to}, lie), true;
+  }
+  return false;
+}
+
 }  // namespace
 
 void Moves::tell(ProcessId liar, ProcessId to, const std::shared_ptr<const Erased::Message>& message) {
@@ -214,11 +230,19 @@ void Moves::plan_story(const Packet& commitment) {
   carry_through();
 }
 
-// Returns whether another message has arrived in its place.
+// Returns whether the packet is dealt with.
 bool Moves::retell(const Packet& packet) {
-  if (world_.story == nullptr || !is_byzantine(packet.from) || is_byzantine(packet.to) || !run_.is_up({packet.from}) ||
-      !run_.is_up({packet.to}) || (world_.story->audience & Barrier::bit(packet.to)) == 0)
+  if (!is_byzantine(packet.from) || is_byzantine(packet.to) || !run_.is_up({packet.from}) || !run_.is_up({packet.to}))
     return false;
+  if (world_.story == nullptr) {
+    if (!model_.fifo || !profile_.keeps_story) return false;
+    if (rng_.chance(profile_.replace * odds_.profile.desert)) return run_.lose(packet), true;
+    if (!renumber(run_, packet)) return false;
+    // Its handlers are now out of step with the receiver, so it has little more to say.
+    profile_.deserts = may_invent() && may_draw<Mute>(run_.space()) && odds_.profile.desert > 0;
+    return true;
+  }
+  if ((world_.story->audience & Barrier::bit(packet.to)) == 0) return false;
   const auto story = std::make_shared<Story>(*world_.story);
   const Forger::Draft lie = Forger(run_, {packet.from}, {packet.to}).retell(packet, *story);
   world_.story = story->digests.size() > odds_.setup.most_heard ? nullptr : story;

@@ -46,6 +46,43 @@ class Stopwatch(Node):
     def on_unused(self, sender, unused: Unused): pass
 """
 
+# It fails if the second part is missing and all later ones still have consecutive numbers.
+STREAM = """\
+from parley import *
+@message
+class Part:
+    number: int
+    text: str
+class Complete(Monitor):
+    has_gap: bool = False
+    def observe(self, who: Id, output: bool): self.has_gap |= output
+    @always
+    def complete(self): return not self.has_gap
+class Stream(Node):
+    monitor = Complete
+    texts: list[str]
+    def on_start(self):
+        if self.id == 0:
+            for number, text in enumerate("abcdefg"): self.send(1, Part(1000 + number, text * 8))
+    def on_part(self, sender, part: Part):
+        if part.number != 1000 + len(self.texts): return
+        self.texts.append(part.text)
+        self.emit(self.texts == [text * 8 for text in "acdefg"])
+"""
+
+# It fails if it starts very late, and ticks while it is up.
+SLEEPER = f"""\
+{STOPWATCH.split("class Stopwatch")[0]}
+class Sleeper(Node):
+    monitor = Punctual
+    ticks: int = 0
+    def on_start(self): self.emit(self.now() > 10**9); self.set_timer(10)
+    def on_timer(self):
+        self.ticks += 1; self.set_timer(10)
+        if self.ticks == 20_000: open("ticked_long", "w").close()
+    def on_unused(self, sender, unused: Unused): pass
+"""
+
 
 class Faults(Case):
     def test_gossip_covers_a_broadcast_from_before_the_corruption(self):
@@ -85,6 +122,17 @@ class Faults(Case):
         attack |= {"members": "monitor = Watch", "properties": ["agreement"]}
         self.pings(0, top=top.format(True), **attack)
         self.pings(3, "nobody was corrupted", top=top.format(False), **attack)
+
+    def test_a_message_is_left_out_and_the_next_renumbered(self):
+        self.write("stream.py", STREAM)
+        self.write("e.json", {"protocol": "stream", "n": 2, "t": 1, "network": {"fifo": True}})
+        self.parley(1, "attack e.json --source stream.py --budget 3000")
+
+    def test_shrinking_does_not_fill_a_long_outage_with_timers(self):
+        self.write("sleeper.py", SLEEPER)
+        self.write("e.json", {"protocol": "sleeper", "n": 1, "t": 0, "attack": {"timing": "timed", "crashes": 4}})
+        self.parley(1, "attack e.json --source sleeper.py --budget 300")
+        self.assertFalse((self.folder / "ticked_long").exists())
 
 
 unittest.main()
