@@ -41,6 +41,14 @@ bool say_the_same(ConstRef first, ConstRef second, std::size_t loose) {
   return true;
 }
 
+// As a view change that reports no lock.
+void drop_claims(Ref statement) {
+  const Kind kind = statement.type->kind;
+  if (kind == Kind::kStruct) reflect::for_each_part(statement, [](Ref part) { drop_claims(part); });
+  if (kind == Kind::kOptional || kind == Kind::kSequence || kind == Kind::kOrdered)
+    statement.type->reset(statement.data, 0);
+}
+
 }  // namespace
 
 void SiteEditor::edit(Ref message) {
@@ -57,6 +65,25 @@ void SiteEditor::invent(Ref message, std::optional<ConstRef> latest) {
   }
   if (answers != one_in(4)) endorse(message);
   if (one_in(answers ? 4 : 2)) edit(message);
+}
+
+bool SiteEditor::rejustify(Ref message) {
+  Sites sites;
+  collect({message, {}, 0, 0}, false, sites);
+  const auto site = std::ranges::find_if(
+      sites, [](const Site& any) { return is_list_of_votes(*any.value.type) && count_of(any.value) > 1; });
+  if (site == sites.end()) return false;
+  const Donors heard = editor_.known_values(site->value.type->parts[0]);
+  if (!heard.empty() && one_in(2)) {
+    assemble(site->value, heard[rng_.below(heard.size())], heard);
+  } else {
+    reflect::for_each_part(site->value, [&](Ref vote) {
+      drop_claims(reflect::Fields(vote)[0]);
+      editor_.sign(vote, editor_.some_liar());
+    });
+  }
+  sign_around(sites, static_cast<std::size_t>(site - sites.begin()));
+  return true;
 }
 
 // The entries of a map move when one is edited, so a map is one site.

@@ -19,6 +19,9 @@ class SiteEditor {
   void edit(reflect::Ref message);
   // Overwrites `message` with known parts, or with an answer that quotes `latest`.
   void invent(reflect::Ref message, std::optional<reflect::ConstRef> latest);
+  // Replaces the message's first certificate by one that may allow more, and changes nothing else. Returns false if
+  // there is none.
+  bool rejustify(reflect::Ref message);
 
  private:
   struct Site {

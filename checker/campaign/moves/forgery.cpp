@@ -96,11 +96,16 @@ DryRun Forger::fit_digests(const Draft& message, std::vector<crypto::HashValue> 
   }
 }
 
+Donors Forger::known_with(const Erased::Message& message) const {
+  Donors known{message.ref()};
+  for (const Packet& packet : run_.world.heard) known.push_back(packet.payload->message.ref());
+  return known;
+}
+
 DryRun Forger::alter(const Draft& message, const DryRun& before, Story& story) {
   // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): the draft changes
   const Erased::Message original = *message;
-  Donors known{original.ref()};
-  for (const Packet& packet : run_.world.heard) known.push_back(packet.payload->message.ref());
+  const Donors known = known_with(original);
   SiteEditor editor(scene_, {known.data(), known.size()}, run_.rng);
   const reflect::Ref whole = message->ref();
   ValueEditor plain(scene_, {}, run_.rng);
@@ -112,6 +117,17 @@ DryRun Forger::alter(const Draft& message, const DryRun& before, Story& story) {
   if (equal(*message, original)) return before;
   if (before.hashes.empty() || !run_.rng.chance(run_.odds.lies.fit_digests)) return dry_run(message);
   return fit_digests(message, before.hashes, story);
+}
+
+// A proposal that its certificate forbids may pass with another one. Two blind edits would rarely meet.
+void Forger::rejustify(const Draft& lie, const Erased::Message& truth, DryRun& rejected) {
+  const Donors known = known_with(truth);
+  const Draft justified = std::make_shared<Erased::Message>(*lie);
+  if (!SiteEditor(scene_, {known.data(), known.size()}, run_.rng).rejustify(justified->ref())) return;
+  if (DryRun result = dry_run(justified); result.reaction.answer != 0) {
+    *lie = *justified;
+    rejected = std::move(result);
+  }
 }
 
 // A false amount passes only if the message's other copies of its record say the same, and a balance makes up for it.
@@ -151,6 +167,7 @@ Forger::Draft Forger::substitute(const Packet& truth, Story& story) {
     *lie = original;
     DryRun altered = alter(lie, honest, story);
     if (equal(*lie, original)) continue;
+    if (honest.reaction.answer != 0 && altered.reaction.answer == 0) rejustify(lie, original, altered);
     if (honest.has_effect() && !altered.has_effect()) altered = rebalance(lie, original);
     run_.coverage().altered_kinds |= honest.has_effect() ? kind : 0;
     const auto is_replay = [&](const Packet& heard) { return equal(*lie, heard.payload->message); };

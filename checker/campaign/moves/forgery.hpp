@@ -46,6 +46,8 @@ class Forger {
   Draft retell(const Packet& truth, Story& story);
 
  private:
+  Donors known_with(const Erased::Message& message) const;
+  void rejustify(const Draft& lie, const Erased::Message& truth, DryRun& rejected);
   DryRun rebalance(const Draft& lie, const Erased::Message& truth);
   DryRun fit_digests(const Draft& message, std::vector<crypto::HashValue> fitted, Story& story);
 

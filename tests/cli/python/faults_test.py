@@ -70,6 +70,33 @@ class Stream(Node):
         self.emit(self.texts == [text * 8 for text in "acdefg"])
 """
 
+# p0 must propose the value that three signed reports name, if they name one. `distinct` checks their signers.
+REPORTS = """\
+from parley import *
+from parley.problems import *
+@message
+class Report:
+    lock: str | None
+@message
+class Proposal:
+    value: str
+    reports: tuple[Signed[Report], ...]
+class Reports(Node):
+    monitor = Agreement[str]
+    distinct: Parameter[bool] = False
+    heard: dict[Id, Signed[Report]]
+    def on_start(self):
+        self.emit("locked")
+        if self.id != 0: self.send(0, self.sign(Report("locked")))
+    def on_report(self, sender, report: Signed[Report]):
+        if self.heard.setdefault(report.signer, report) is report and len(self.heard) == 3:
+            self.broadcast(Proposal("locked", tuple(self.heard[id] for id in sorted(self.heard))))
+    def on_proposal(self, sender, proposal: Proposal):
+        counted = {one.signer for one in proposal.reports} if self.distinct else proposal.reports
+        if len(counted) == 3 and all(one.body.lock in (None, proposal.value) for one in proposal.reports):
+            self.emit(proposal.value)
+"""
+
 # It fails if it starts very late, and ticks while it is up.
 SLEEPER = f"""\
 {STOPWATCH.split("class Stopwatch")[0]}
@@ -127,6 +154,12 @@ class Faults(Case):
         self.write("stream.py", STREAM)
         self.write("e.json", {"protocol": "stream", "n": 2, "t": 1, "network": {"fifo": True}})
         self.parley(1, "attack e.json --source stream.py --budget 3000")
+
+    def test_a_rejected_proposal_gets_another_certificate(self):
+        self.write("reports.py", REPORTS)
+        self.write("e.json", {"protocol": "reports", "n": 4, "t": 1, "attack": {"pin": ["all"]}})
+        self.parley(1, "attack e.json --source reports.py --budget 1000")
+        self.parley(0, "attack e.json --source reports.py --budget 300 --set parameters/distinct=true")
 
     def test_shrinking_does_not_fill_a_long_outage_with_timers(self):
         self.write("sleeper.py", SLEEPER)
