@@ -128,7 +128,9 @@ void StoreCluster::open_sessions(const Command& command) {
                      fmt::format("expected clients from process {} on, {} of them; there are processes {} to {}", first,
                                  std::max(count, 1U), servers, size - 1));
   const ProtocolEntry& entry = find_protocol(*experiment_);
-  pool_.admit_by(store::AdmissionLimit(retry_seconds(*experiment_)));
+  // A closed loop states its own limit.
+  if (command.verb == "gateway" || command.store.rate > 0)
+    pool_.admit_by(store::AdmissionLimit(retry_seconds(*experiment_)));
   const auto shared_cluster = std::make_shared<const tcp::Cluster>(cluster_);
   for (std::uint32_t id = first; id < first + count; ++id) {
     NodeOptions options;

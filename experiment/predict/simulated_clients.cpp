@@ -44,7 +44,7 @@ void SimulatedClients::answer(ProcessId client, double time, const store::Answer
     ++open_;
     return;
   }
-  if (is_open_loop()) admission_.on_answer(service / 1e9, in_flight_ + 1);
+  admission_.on_answer((time - service) / 1e9, time / 1e9, in_flight_ + 1);
   workload_.learn(session.key, result.text);
   if (phase_ == Phase::kAlone) {
     phase_ = Phase::kLoading;
@@ -72,7 +72,7 @@ std::optional<SimulatedClients::Ask> SimulatedClients::next(double now) {
     const ProcessId client = unopened_.extract(unopened_.begin()).value();
     return send(client, now, {store::Call::kPut, consensus::make_fence(client.value)});
   }
-  if (idle_.empty() || !admission_.admits(in_flight_)) return std::nullopt;
+  if (idle_.empty()) return std::nullopt;
   const ProcessId client = *idle_.begin();
   if (phase_ == Phase::kOpening && open_ == sessions_.size()) {
     phase_ = Phase::kAlone;
@@ -80,6 +80,7 @@ std::optional<SimulatedClients::Ask> SimulatedClients::next(double now) {
     const double due = is_open_loop() ? next_due_ : now;
     if (phase_ != Phase::kLoading || next_due_ > now || (plan_.has_fixed_length && due >= horizon_))
       return std::nullopt;
+    if (is_open_loop() && !admission_.admit(now / 1e9, in_flight_)) return std::nullopt;
     sessions_[client.value - servers_].request = requests_.size();
     requests_.push_back({due, now, is_open_loop() && due < all_busy_until_});
     if (is_open_loop()) next_due_ -= std::log(1 - arrivals_.unit()) * gap();

@@ -1,9 +1,17 @@
 #include "net/store/session_pool.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <utility>
 
 namespace parley::store {
+namespace {
+
+double pool_seconds() {
+  return std::chrono::duration<double>(std::chrono::steady_clock::now().time_since_epoch()).count();
+}
+
+}  // namespace
 
 void SessionPool::add(const Open& open) {
   const std::size_t index = slots_.size();
@@ -32,13 +40,15 @@ SessionPool::Ticket SessionPool::submit(Request request, Done done) {
 
 // A session that refuses has something under way from before a restart, and says when it is over.
 void SessionPool::dispatch() {
-  while (!queue_.empty() && !free_.empty() && !stopping_ && admission_.admits(under_way_)) {
+  while (!queue_.empty() && !free_.empty() && !stopping_) {
+    const double now = pool_seconds();
+    if (!admission_.admit(now, under_way_)) return;
     Slot& slot = slots_[free_.top()];
     free_.pop();
     slot.busy = true;
     if (!slot.session->ask(queue_.front().request)) continue;
     slot.current = std::move(queue_.front());
-    slot.asked = std::chrono::steady_clock::now();
+    slot.asked = now;
     ++under_way_;
     queue_.pop_front();
   }
@@ -54,8 +64,7 @@ void SessionPool::on_ready(std::size_t index) {
 void SessionPool::on_answer(std::size_t index, const Answer& answer) {
   Slot& slot = slots_[index];
   const Waiting over = std::exchange(slot.current, {});
-  const std::chrono::duration<double> took = std::chrono::steady_clock::now() - slot.asked;
-  if (over.ticket != 0) admission_.on_answer(took.count(), under_way_--);
+  if (over.ticket != 0) admission_.on_answer(slot.asked, pool_seconds(), under_way_--);
   unanswered_ = 0;
   set_free(index);
   if (!over.done) return;

@@ -7,7 +7,6 @@
 // Thread safety: none; everything happens on the io_context's thread.
 #pragma once
 
-#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -73,7 +72,7 @@ class SessionPool {
     std::unique_ptr<Session> session;
     bool busy = true;  // until it is ready
     Waiting current;
-    std::chrono::steady_clock::time_point asked = {};
+    double asked = 0;  // in seconds
   };
 
   void on_ready(std::size_t index);

@@ -74,6 +74,12 @@ class Performance(ControllerTest):
             found = self.load(store, rate=rate, value_bytes=1, warm_up=warm_up, seconds=10, max_steps=200_000)
             self.assert_near(found["operations_per_second"], 400, 0.2)
 
+    def test_an_open_loop_does_not_keep_servers_from_hearing_each_other(self):
+        for protocol, n in (("raft", 3), ("pbft", 4), ("hotstuff", 4)):
+            store = raft(n, latency=1, t=1, protocol=protocol, parameters={}, processing={"receive": 0.5})
+            found = self.load(store, rate=8000, sessions=2000, value_bytes=1, seconds=3, max_steps=50_000)
+            self.assert_near(found["operations_per_second"], 2000, 0.2)
+
     def test_a_slow_store_with_room_gets_the_whole_rate(self):
         store = raft(3, latency=40, processing={"sync": 100})
         store["parameters"] |= {"heartbeat_ticks": 1000, "election_ticks_min": 5000, "election_ticks_max": 9000}
