@@ -28,9 +28,10 @@ void replace_contents(const std::filesystem::path& folder, const std::filesystem
   }
 }
 
-// Only in a byte other than zero, since most of a preallocated file is never read.
+// Only in a word other than zero: most of a preallocated file is never read, but the high bytes of a length are.
 std::string flip_bit(const std::filesystem::path& folder, const char* pattern, std::span<char* const> spared, Rng rng) {
   namespace fs = std::filesystem;
+  constexpr long kWord = 8;
   const auto draw_from = [&rng](const auto& all) {
     return std::next(all.begin(), static_cast<long>(rng.below(all.size())));
   };
@@ -46,9 +47,10 @@ std::string flip_bit(const std::filesystem::path& folder, const char* pattern, s
     const DiskModel::Contents contents = differences(file.get(), {});
     if (contents.pages.empty()) continue;
     const auto& [number, page] = *draw_from(contents.pages);
+    const std::size_t used = std::min(page->size(), file_size(folder / name) - number * page->size());
     std::size_t at = 0;
-    do at = rng.below(page->size());
-    while ((*page)[at] == 0);
+    do at = rng.below(used);
+    while (std::ranges::count(std::span(*page).subspan(at - at % kWord, kWord), 0) == kWord);
     const auto byte = static_cast<char>((*page)[at] ^ 1 << rng.below(8));
     const auto offset = static_cast<off_t>(number * page->size() + at);
     granted(pwrite(file.get(), &byte, 1, offset), "a write");

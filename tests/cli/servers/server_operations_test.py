@@ -75,6 +75,14 @@ class Disks(Logged):
         self.assertEqual(json.loads(self.read(FINDING))["parley_servers"], 3)
         self.assertEqual(self.parley(1, f"replay {FINDING}")["replay"], "exact")
 
+    def test_damage_reaches_the_zeros_of_a_number_but_no_unused_space(self):
+        setup = "sh -c 'printf 1 > f; truncate -s 64 f; printf 1 >> f'"
+        self.describe(setup=setup, start="sleep 1000", client=WELL, workload="set")
+        self.play(0, "virtual", *[fault("damage")] * 20, nodes=3, rate=2)
+        places = {int(place) for place in self.logged(r"a bit flips in byte (\d+)")}
+        self.assertLessEqual(places, {*range(8), 64})
+        self.assertTrue(places - {0, 64})
+
     def test_the_others_must_do_without_a_damaged_or_emptied_node(self):
         self.store("none")
         self.play(0, "virtual", fault("wipe"), fault("power", nodes=["all"]), nodes=3)
