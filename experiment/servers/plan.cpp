@@ -25,7 +25,6 @@ constexpr struct {
   double brief = 0.12;
   double lengthy = 0.12;
   double bursts = 0.33;          // in a run
-  double long_partition = 0.5;   // of a long fault, since both sides then run on
   double any_length = 0.25;      // of a fault in a long run
   double on_failing_disk = 0.7;  // of an action that follows such a fault
 } kOdds;
@@ -40,6 +39,8 @@ struct ScaleSchedule {
     constexpr int kMostDoublings = 6;
     return run % period == first ? 1U << std::min(std::countr_zero(run / period + 1) / 2, kMostDoublings) : 0;
   }
+  // Two of three runs of each scale, beginning with its first.
+  bool is_plain(std::uint64_t run) const { return std::countr_zero(run / period + 1) % 2 == 0; }
 };
 constexpr ScaleSchedule kLongFaults{5, 8};
 constexpr ScaleSchedule kLongRuns{19, 32};
@@ -139,14 +140,19 @@ void add_ordinary_faults(Plan& plan, std::vector<std::string> kinds, const Descr
 
 // It outlasts the timeouts of failure detectors and leases.
 void add_long_fault(Plan& plan, std::vector<std::string> kinds, const Description& description, bool is_virtual,
-                    std::uint32_t scale, Rng& rng) {
+                    std::uint64_t run, Rng& rng) {
   const TestSettings& settings = description.settings;
   std::erase_if(kinds, [&](const std::string& kind) { return is_instant(kind, description); });
   if (kinds.empty()) return;
-  if (std::ranges::count(kinds, "partition") > 0 && rng.chance(kOdds.long_partition)) kinds = {"partition"};
-  if (settings.limits_faults && plan.faults.size() == settings.max_faults) plan.faults.pop_back();
-  Fault& fault = plan.faults.emplace_back(draw_fault(draw_one(rng, kinds), description, is_virtual, rng));
-  fault.seconds = scale * draw_seconds(rng, kLongFaultSeconds, 2 * kLongFaultSeconds);
+  // A plain run forces a failover while the old leader runs on. Earlier faults would hide who leads, and so
+  // would replicas that are still connecting.
+  if (std::ranges::count(kinds, "partition") > 0 && kLongFaults.is_plain(run)) {
+    plan.faults = {{.kind = "partition", .nodes = {"busiest"}, .wait = draw_seconds(rng, 8, 12)}};
+  } else {
+    if (settings.limits_faults && plan.faults.size() == settings.max_faults) plan.faults.pop_back();
+    plan.faults.push_back(draw_fault(draw_one(rng, kinds), description, is_virtual, rng));
+  }
+  plan.faults.back().seconds = kLongFaults.scale_of(run) * draw_seconds(rng, kLongFaultSeconds, 2 * kLongFaultSeconds);
 }
 
 // It reaches snapshots and compaction, and its faults share one start.
@@ -239,8 +245,7 @@ Plan draw_plan(const Description& description, bool is_virtual, std::uint64_t se
   std::vector<std::string> kinds = fault_kinds_of(description, is_virtual);
   if (!kinds.empty()) add_ordinary_faults(plan, kinds, description, is_virtual, run == 0, rng);
   std::erase(kinds, "boot");
-  if (const std::uint32_t scale = kLongFaults.scale_of(run))
-    add_long_fault(plan, kinds, description, is_virtual, scale, rng);
+  if (kLongFaults.scale_of(run) > 0) add_long_fault(plan, kinds, description, is_virtual, run, rng);
   if (const std::uint32_t scale = kLongRuns.scale_of(run))
     lengthen_run(plan, kinds, description, is_virtual, scale, rng);
   if (const std::uint32_t scale = kLongCalmRuns.scale_of(run)) {

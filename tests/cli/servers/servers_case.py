@@ -36,7 +36,7 @@ class Case(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         subprocess.run([PARLEY, "new", "--servers", self.folder, "--quiet"], check=True)
-        for name in ("witness.py", "socket_calls.py", "ailing.py", "file_calls.py", "quorum.py"):
+        for name in ("witness.py", "socket_calls.py", "ailing.py", "file_calls.py", "quorum.py", "heartbeat.py"):
             shutil.copy(HERE / name, self.folder)
         self.starter = json.loads(self.read("servers.json"))
 

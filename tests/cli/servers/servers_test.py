@@ -235,6 +235,13 @@ run(Client)"""
         self.assertEqual(self.parley(0, line)["metrics"]["faults"], 6)
         self.assertIn("faults of up to 20 s", self.said)
 
+    def test_the_first_long_fault_cuts_off_the_busiest_node(self):
+        python = "/usr/bin/python3 -S {here}/"
+        self.describe(start=python + "heartbeat.py {name}", client=python + "ailing.py 0 well", workload="set", rate=2, max_faults=1)
+        for seed in (1, 2):
+            self.parley(1, f"attack --virtual-time --nemesis partition,reset --threads 1 --budget 6 --seed {seed}")
+            self.assertIn("partition n1 (the busiest sender) from n0, n2 for", self.said)
+
     def test_some_run_has_thousands_of_requests(self):
         self.describe(start="sleep 1000", client="/usr/bin/python3 -S {here}/ailing.py 0 full")
         self.parley(1, "attack --virtual-time --node-count 1 --nemesis reset --recovery-time 3 --threads 1 --budget 12")
