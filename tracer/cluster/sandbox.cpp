@@ -173,11 +173,12 @@ void enter_sandbox(const SandboxOptions& options) {
   if (options.is_virtual) fix_machine_facts();
 }
 
-void fix_process_facts(pid_t process) {
+void fix_process_facts(pid_t process, Nanos started) {
   constexpr int kFieldsAfterMemory = 28;
+  constexpr Nanos kClockTick = 10 * kMillisecond;
   const fs::path folder = "/proc/" + std::to_string(process);
-  std::string stat =
-      fmt::format("{0} (server) R 1 {0} {0} 0 -1 0 0 0 0 0 1 1 0 0 20 0 1 0 100000 67108864 16384", process);
+  std::string stat = fmt::format("{0} (server) R 1 {0} {0} 0 -1 0 0 0 0 0 1 1 0 0 20 0 1 0 {1} 67108864 16384", process,
+                                 started / kClockTick);
   for (int field = 0; field < kFieldsAfterMemory; ++field) stat += " 0";
   cover_file(folder / "stat", stat + '\n');
   cover_file(folder / "statm", "16384 16384 0 0 0 0 0\n");

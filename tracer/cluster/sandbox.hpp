@@ -49,7 +49,8 @@ Variables own_list_entries();
 void set_variable(const std::string& name, std::string value, const Variables& own_entries = {});
 
 // Servers read their own CPU time and memory from /proc, and tell each other. This makes those files constant.
-void fix_process_facts(pid_t process);
+// By the time of its start, a supervisor tells whether a PID file is stale.
+void fix_process_facts(pid_t process, Nanos started);
 
 // For a new process, which it ends on failure. `network` is the host's namespace.
 void enter_host(std::uint32_t host, std::uint32_t servers, int network);

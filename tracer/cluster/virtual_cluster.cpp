@@ -15,9 +15,9 @@ class VirtualCluster : public Cluster {
     interrupts.sa_handler = [](int) {};
     sigaction(SIGALRM, &interrupts, nullptr);
     for (std::uint32_t host = 0; host <= servers_; ++host) {
-      sites_.push_back(
-          {{host, &tcp_, [this, host] { enter(host); }, [this, host] { return begin_sync(host); }, &fix_process_facts},
-           Disk(foreign::host_folder(host))});
+      sites_.push_back({{host, &tcp_, [this, host] { enter(host); }, [this, host] { return begin_sync(host); },
+                         [this](pid_t process) { fix_process_facts(process, now_); }},
+                        Disk(foreign::host_folder(host))});
       sites_.back().host.has_servers = host < servers_;
       sites_.back().host.writes = &writes_[host];
       sites_.back().disk.own_file_system();

@@ -15,14 +15,17 @@ from servers_case import HAS_NAMESPACES, MODES, PARLEY, Case, fault, witness
 @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces")
 class Model(Case):
     def test_socket_calls_give_the_results_of_real_tcp(self):
-        self.describe(setup="/usr/bin/python3 {here}/socket_calls.py 200")
+        mib = int(os.environ.get("TRANSFER_MIB", "16"))
+        self.describe(setup=f"/usr/bin/python3 {{here}}/socket_calls.py 200 {mib}")
         results = []
         for mode in MODES:
             self.play(0, mode, fault("reset"), recovery_time=300)
             results.append([line[23:] for line in self.read("out/replay.log").splitlines() if " result " in line])
         self.assertEqual(*results)
-        self.assertEqual(results[0][200], "result True ECONNRESET")
-        self.assertEqual(results[0][201:], ["result True ECONNRESET EPIPE+SIGPIPE EAGAIN True True"])
+        self.assertIn(f"transfer={mib << 20} ", results[0][200])
+        self.assertEqual({line.split()[2] for line in results[0][200:-2]}, {"intact=True"})
+        self.assertEqual(results[0][-2], "result True ECONNRESET")
+        self.assertEqual(results[0][-1], "result True ECONNRESET EPIPE+SIGPIPE EAGAIN True True")
         for error in ("EAGAIN", "EPIPE;", "EPIPE+SIGPIPE", "ENOTCONN", "ECONNREFUSED", "EADDRINUSE"):
             self.assertIn(error, "".join(results[0]))
 
@@ -64,6 +67,10 @@ class Model(Case):
         self.describe(witness("transfer"))
         seen = self.play(0, "virtual", fault("pause", wait=15), rate=2)
         self.assertEqual(seen, {"n0 whole 8192 True", "n0 whole 1000003 True"})
+
+    def test_proc_says_when_a_process_started(self):
+        self.describe(witness("age"))
+        self.assertEqual(self.play(0, "virtual", fault("kill", 9), rate=2), {"n0 False 0", "n0 True 0"})
 
     def test_the_log_of_calls_leaves_the_run_as_it_is(self):
         self.play(0, "virtual", fault("kill"))

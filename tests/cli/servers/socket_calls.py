@@ -1,4 +1,7 @@
-"""Prints the results of generated sequences of socket calls on loopback, one sequence a line."""
+"""`socket_calls.py SEQUENCES MIB` prints the results of generated sequences of socket calls on loopback, one a line.
+
+Further sequences begin with a transfer to a slow reader: three of MIB, three of half as much, and so on down to 1.
+"""
 
 import errno
 import fcntl
@@ -116,6 +119,32 @@ class Sequence:
     def peer(self, end):
         return end.getpeername()[0]
 
+    def transfer(self, size):
+        """Each end blocks or polls, in pieces of its own size. The reader naps, so that all buffers fill."""
+        self.listen()
+        self.ends.append(self.fresh())
+        self.ends[0].setblocking(True)
+        self.ends[0].connect(("127.0.0.1", self.listeners[0].getsockname()[1]))
+        select.select(self.listeners, [], [])
+        self.accept()
+        writer, reader = self.rng.sample(self.ends, 2)
+        for end in self.ends:
+            end.settimeout(self.rng.choice([None, 100]))
+        data = memoryview(self.rng.randbytes(65_521) * (size // 65_521 + 1))[:size]
+        piece, wanted = (self.rng.choice([8192, 50_000, 1_000_003, size]) for _ in range(2))
+        naps = sorted([0, *self.rng.choices(range(size), k=3)])
+        thread = threading.Thread(target=lambda: [writer.sendall(data[at : at + piece]) for at in range(0, size, piece)])
+        thread.start()
+        got, count = memoryview(bytearray(size)), 0
+        while count < size:
+            while naps and naps[0] <= count:
+                time.sleep(0.02 if naps.pop(0) else 0.1)
+            count += reader.recv_into(got[count : count + wanted]) or sys.exit("the transfer ended early")
+        thread.join()
+        for end in self.ends:
+            end.setblocking(False)
+        return f"transfer={count} intact={zlib.crc32(got) == zlib.crc32(data)}"
+
     def step(self, name):
         call = getattr(self, name)
         try:
@@ -181,7 +210,11 @@ def send_queue_empties():
     return fcntl.ioctl(writer, termios.TIOCOUTQ, b"1234") == bytes(4)
 
 
-for number in range(int(sys.argv[1])):
+sequences, most = int(sys.argv[1]), int(sys.argv[2]) << 20
+for number in range(sequences):
     print("result", number, Sequence(number).run())
+for number in range(3 * (most >> 20).bit_length()):
+    sequence = Sequence(sequences + number)
+    print("result", sequence.transfer(most >> number // 3), sequence.run())
 print("result", blocking_transfer(), blocking_read_is_reset())
 print("result", *blocking_write_is_reset(), *timeouts(), send_queue_empties())

@@ -322,6 +322,12 @@ def grumble():
     crash()
 
 
+def age():
+    boot = int(Path("/proc/stat").read_text().split("btime")[1].split()[0])
+    started = int(Path("/proc/self/stat").read_text().split()[21]) / os.sysconf("SC_CLK_TCK")
+    say(is_restart, round(time.time() - boot - started))
+
+
 def transfer():
     """Sends more than a connection can queue, in pieces of several sizes, to a reader that sometimes naps."""
     data = bytes(range(251)) * 100_000
