@@ -2,12 +2,13 @@
 """Measures how soon `attack --servers --virtual-time` finds known anomalies, and whether their controls stay quiet.
 
 bench/server_anomalies.py build/parley [--seeds 1,2,3] [--effort CPU_SECONDS] [--old-etcd PROGRAM]
-                          [--new-nats PROGRAM] [CASE...]
+                          [--new-nats PROGRAM] [--replay] [CASE...]
 """
 
 import argparse
 import json
 import subprocess
+from itertools import pairwise
 from pathlib import Path
 
 EXAMPLES = Path(__file__).resolve().parent.parent / "examples" / "servers"
@@ -21,6 +22,7 @@ CASES = {
     "nats-power": ("nats", "durability"),
     "redis-failover": ("redis", "durability"),
     "redis-cluster": ("redis_cluster", "durability"),
+    "patroni": ("patroni", "durability"),
     "redis-everysec": ("redis --node-count 1 --set fsync=everysec", "durability"),
     "zookeeper-local": ("zookeeper", "linearizability"),
     "control-etcd-old": ("etcd --set etcd={old} --nemesis freeze,partition --latency 20", ""),
@@ -30,6 +32,16 @@ CASES = {
     "control-redis": ("redis --node-count 1", ""),
     "control-zookeeper": ("zookeeper --set reads=ordered", ""),
 }
+
+
+def replay(parley: str, example: str, words: list[str], out: Path) -> str:
+    """The finding holds every option but the variables."""
+    command = [parley, "replay", str(out / "servers-counterexample.faults.json"), "--quiet", "--out", str(out)]
+    command += ["--servers", str(EXAMPLES / f"{example}.json"), "--json", str(out / "replay.json")]
+    command += [f"--set={value}" for option, value in pairwise(words) if option == "--set"]
+    if subprocess.run(command, check=False).returncode == 2:
+        raise SystemExit(2)
+    return str(json.loads((out / "replay.json").read_text())["replay"])
 
 
 def measure(given: argparse.Namespace, name: str, seed: int) -> None:
@@ -51,6 +63,8 @@ def measure(given: argparse.Namespace, name: str, seed: int) -> None:
         if (wanted, "violated") in others:
             others.remove((wanted, "violated"))
             found = f"found, {metrics['shrunk_faults']:.0f} faults, replay {metrics['replay_cpu_seconds']:.1f} CPU s"
+            if given.replay:
+                found += ", " + replay(given.parley, example, words, out)
         if found.startswith("found") or spent + 0.1 >= given.effort:
             break
     print(f"{name} seed {seed}: {runs} runs, {spent:.1f} CPU s, {found}; also {sorted(others)}", flush=True)
@@ -64,6 +78,7 @@ def main() -> None:
     parser.add_argument("--effort", type=float, default=120)
     parser.add_argument("--old-etcd", default="etcd-3.4.16")
     parser.add_argument("--new-nats", default="nats-server-2.15.1")
+    parser.add_argument("--replay", action="store_true", help="say whether each finding replays exactly")
     parser.add_argument("--out", default="out/server_anomalies")
     given = parser.parse_intermixed_args()
     for name in given.cases:
