@@ -89,7 +89,8 @@ class Reports(Node):
         self.emit("locked")
         if self.id != 0: self.send(0, self.sign(Report("locked")))
     def on_report(self, sender, report: Signed[Report]):
-        if self.heard.setdefault(report.signer, report) is report and len(self.heard) == 3:
+        self.heard[report.signer] = report
+        if len(self.heard) == 3:
             self.broadcast(Proposal("locked", tuple(self.heard[id] for id in sorted(self.heard))))
     def on_proposal(self, sender, proposal: Proposal):
         counted = {one.signer for one in proposal.reports} if self.distinct else proposal.reports
