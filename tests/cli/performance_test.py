@@ -80,6 +80,13 @@ class Performance(ControllerTest):
             found = self.load(store, rate=8000, sessions=2000, value_bytes=1, seconds=3, max_steps=50_000)
             self.assert_near(found["operations_per_second"], 2000, 0.2)
 
+    def test_hotstuff_fetches_a_lost_block_without_those_that_it_has(self):
+        network = {"fifo": True, "loss": 0.005, "bandwidth": {"bytes": 2500}}
+        latency = {"type": "uniform", "min": 1, "max": 40}
+        store = raft(4, latency, network=network, t=1, protocol="hotstuff", parameters={})
+        found = self.load(store, sessions=32, mix="0:1:0", value_bytes=3000, keys=10, seconds=20, max_steps=50_000)
+        self.assertLess(found["latency_ms_p99"], 3 * found["latency_ms_p50"])
+
     def test_a_slow_store_with_room_gets_the_whole_rate(self):
         store = raft(3, latency=40, processing={"sync": 100})
         store["parameters"] |= {"heartbeat_ticks": 1000, "election_ticks_min": 5000, "election_ticks_max": 9000}

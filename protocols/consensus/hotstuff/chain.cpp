@@ -136,13 +136,24 @@ void follow(const Step& step, const Certificate& certificate) {
   decide(step, *decided);
 }
 
+void note_position(const Step& step, ProcessId other, View view) {
+  Replica& replica = step.replica;
+  if (!replica.window) return;
+  if (!replica.positions) replica.positions.emplace();
+  (*replica.positions)[other] = view;
+}
+
+// A proposal may overtake its parent. To answer with blocks that the asker has would then stall a narrow link.
 void on_fetch_block(const Step& step, ProcessId from, const FetchBlock& fetch) {
   const auto& blocks = step.replica.blocks;
+  const auto& positions = step.replica.positions;
+  const View known = positions && positions->contains(from) ? positions->at(from) : 0;
   Blocks found;
   std::size_t bulk = 0;
   for (auto at = blocks.find(fetch.block); at != blocks.end() && at->second.view > 0 && found.blocks.size() < kFetched;
        at = blocks.find(at->second.parent)) {
     found.blocks.push_back(at->second);
+    if (at->second.parent_view == known || at->second.view == known) break;
     bulk += consensus::bulk_of(at->second.requests, consensus::limits_of(step.config));
     if (bulk >= step.config.checkpoint_bytes && consensus::limits_bulk(step.config, step.replica.machine)) break;
   }

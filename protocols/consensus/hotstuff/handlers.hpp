@@ -30,6 +30,7 @@ bool store(const Step& step, ProcessId from, const Block& block);
 void learn(const Step& step, ProcessId from, const Certificate& certificate);
 // Locks and executes what follows from a certificate whose block is known.
 void follow(const Step& step, const Certificate& certificate);
+void note_position(const Step& step, ProcessId other, View view);
 void on_fetch_block(const Step& step, ProcessId from, const FetchBlock& fetch);
 void on_blocks(const Step& step, ProcessId from, const Blocks& message);
 // Whether something waits to be proposed or committed.

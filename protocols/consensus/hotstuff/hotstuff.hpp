@@ -258,6 +258,7 @@ struct Replica {
   std::uint32_t attempts = 0;                        // views given up since something was certified
   Stable stable;
   Snapshot latest;                                 // at the last checkpoint of its own
+  Added<std::map<ProcessId, View>> positions = {};  // with `window`: of a block that each replica last showed to have
   std::map<ProcessId, Signed<StateClaim>> claims;  // the latest of each replica
 };
 

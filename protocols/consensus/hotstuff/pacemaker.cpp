@@ -122,6 +122,7 @@ void report_status(const Step& step) {
 // The highest certificate first: the decisive one may be of a branch that it leads to.
 void on_status(const Step& step, ProcessId from, const Status& status) {
   const Replica& replica = step.replica;
+  note_position(step, from, status.certified);
   if (status.height < replica.stable.snapshot.height) offer_state(step, from);
   if (status.certified < replica.highest.view) step.context.send(from, Advance{replica.highest});
   if (status.height < replica.height && replica.decisive.view < replica.highest.view)

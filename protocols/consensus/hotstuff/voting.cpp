@@ -133,6 +133,7 @@ void on_proposal(const Step& step, ProcessId from, const Proposal& proposal) {
 void on_vote(const Step& step, const Vote& vote) {
   Replica& replica = step.replica;
   const Ballot& ballot = vote.ballot.statement();
+  if (vote.ballot.signer().value < step.config.n) note_position(step, vote.ballot.signer(), ballot.view);
   // Votes for views later than those of this leader and the next are not kept: only liars send them.
   if (ballot.view <= replica.highest.view || ballot.view > replica.view + 2 * step.config.tenure) return;
   if (vote.ballot.signer().value >= step.config.n || leader_of(step.config, ballot.view + 1) != step.self()) return;
