@@ -70,7 +70,8 @@ def main() -> int:
     add_target_options(parser)
     options = parser.parse_args()
     try:
-        trials = [trial for target in chosen_targets(parser, options) for trial in try_target(target, options)]
+        targets = chosen_targets(parser, options, options.build)
+        trials = [trial for target in targets for trial in try_target(target, options)]
     except (CampaignError, OSError) as error:
         print(error, file=sys.stderr)
         return 2

@@ -59,7 +59,13 @@ def design_flaws(group: str, folder: Path) -> list[Target]:
     return targets
 
 
-def seeded_bugs(out: Path) -> list[Target]:
+def checkout_of(build: str) -> Path:
+    """Its protocols compile with every later release, but ours may not with that build."""
+    folders = Path(shlex.split(build)[0]).resolve().parents
+    return next((folder for folder in folders if (folder / "protocols/consensus").is_dir()), ROOT)
+
+
+def seeded_bugs(out: Path, checkout: Path) -> list[Target]:
     """Writes one copy of each protocol, with its bugs behind switches."""
     reported = read_bugs()
     experiments = {bug: f"{bug.protocol}.json" for bug in reported}
@@ -67,11 +73,12 @@ def seeded_bugs(out: Path) -> list[Target]:
         for name, edit in table.items():
             experiment = edit.pop("experiment", f"{protocol}.json")
             experiments[Bug(protocol, name, len(experiments) + 1, "", "", (Edit(**edit),))] = experiment
-    sources = {name: seeded_copy(name, list(experiments), out) for name in {bug.protocol for bug in experiments}}
+    protocols = {bug.protocol for bug in experiments}
+    sources = {name: seeded_copy(name, list(experiments), out, checkout) for name in protocols}
     return [
         Target(
             f"{'reported' if bug.report else 'seeded'}/{bug.name}",
-            ROOT / "examples" / experiment,
+            checkout / "examples" / experiment,
             sources[bug.protocol],
             generic_strategies(bug.protocol),
             bug in reported and group_of(bug, reported) == "held-out",
@@ -81,8 +88,8 @@ def seeded_bugs(out: Path) -> list[Target]:
     ]
 
 
-def all_targets(out: Path) -> list[Target]:
-    return design_flaws("gallery", GALLERY) + design_flaws("designs", GALLERY / "designs") + seeded_bugs(out)
+def all_targets(out: Path, checkout: Path = ROOT) -> list[Target]:
+    return design_flaws("gallery", GALLERY) + design_flaws("designs", GALLERY / "designs") + seeded_bugs(out, checkout)
 
 
 def seconds_to_find(build: str, target: Target, arguments: list[str]) -> float:
@@ -149,10 +156,11 @@ def add_target_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--out", type=Path, default=ROOT / "out/search", help="for the copies of protocols")
 
 
-def chosen_targets(parser: argparse.ArgumentParser, options: argparse.Namespace) -> list[Target]:
+def chosen_targets(parser: argparse.ArgumentParser, options: argparse.Namespace, build: str) -> list[Target]:
     if options.seeds < 1:
         parser.error("expected at least one seed")
-    targets = [target for target in all_targets(options.out) if options.held_out or not target.is_held_out]
+    known = all_targets(options.out, checkout_of(build))
+    targets = [target for target in known if options.held_out or not target.is_held_out]
     for prefix in options.only:
         if not any(target.name.startswith(prefix) for target in targets):
             parser.error(f"{prefix} begins none of: {' '.join(target.name for target in targets)}")
@@ -165,7 +173,7 @@ def main() -> int:
     parser.add_argument("--corrected", action="store_true", help="attack without the bugs, and exit 1 at any finding")
     add_target_options(parser)
     options = parser.parse_args()
-    targets = chosen_targets(parser, options)
+    targets = chosen_targets(parser, options, options.builds[0])
     if options.corrected:  # several bugs may share one corrected version
         versions = map(Target.corrected, targets)
         targets = list({(one.experiment, one.source, *one.arguments): one for one in versions}.values())

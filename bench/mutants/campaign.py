@@ -25,10 +25,10 @@ def child_cpu_seconds() -> float:
     return usage.ru_utime + usage.ru_stime
 
 
-def copy_protocol(name: str, folder: Path) -> Path:
+def copy_protocol(name: str, folder: Path, checkout: Path = ROOT) -> Path:
     copy = folder / name
     shutil.rmtree(copy, ignore_errors=True)
-    shutil.copytree(next(ROOT.glob(f"protocols/*/{name}")), copy)
+    shutil.copytree(next(checkout.glob(f"protocols/*/{name}")), copy)
     return copy
 
 

@@ -65,8 +65,8 @@ def group_of(bug: Bug, bugs: list[Bug]) -> str:
     return "held-out" if ordered.index(bug) < len(bugs) // 2 else "open"
 
 
-def seeded_copy(protocol: str, bugs: list[Bug], folder: Path) -> Path:
-    source = copy_protocol(protocol, folder)
+def seeded_copy(protocol: str, bugs: list[Bug], folder: Path, checkout: Path = ROOT) -> Path:
+    source = copy_protocol(protocol, folder, checkout)
     for bug in bugs:
         for edit in bug.edits if bug.protocol == protocol else ():
             text = (source / edit.file).read_text()
