@@ -24,6 +24,7 @@ class Route(NamedTuple):
     bug: str
     fix: str = ""  # for test, where a finding records its bug
     runs: int = 1  # enough to put each property to the test
+    effort: float = 0.05  # enough for a run; a search counts the start of its programs and cuts a run short
 
 
 QUORUM = "--set parameters/delivery_quorum="
@@ -33,10 +34,10 @@ STORE = "--node-count 1 --nemesis power"
 ROUTES = {
     "protocol": Route("", "bracha.json --nemesis duplicate", QUORUM + "1", QUORUM + "3", 200),
     "scenario": Route("", "--from start.scenario", QUORUM + "1", QUORUM + "3", 200),
-    "python": Route("--source picks.py", "picks.json --nemesis duplicate", HASTY + "true", HASTY + "false", 50),
+    "python": Route("--source picks.py", "picks.json --nemesis duplicate", HASTY + "true", HASTY + "false", 50, 1),
     "bin_real": Route("--bin ids.py", IDS + " --time-limit 0.3 --reruns 1", "--arg broken"),
-    "bin_traced": Route("--bin ids.py", IDS + " --virtual-time --rate 10 --nemesis pause", "--arg broken", runs=3),
-    "bin_stepped": Route("--bin stepped_ids.py", IDS, "--arg broken", runs=5),
+    "bin_traced": Route("--bin ids.py", IDS + " --virtual-time --rate 10 --nemesis pause", "--arg broken", "", 3, 1),
+    "bin_stepped": Route("--bin stepped_ids.py", IDS, "--arg broken", runs=5, effort=1),
     "servers_virtual": Route("--servers servers.json", STORE + " --virtual-time", "--set sync=never"),
     "servers_real": Route("--servers servers.json", STORE, "--set sync=never"),
 }

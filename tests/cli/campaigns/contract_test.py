@@ -45,7 +45,7 @@ class Contract(Case):
         self.assertEqual((result["metrics"]["runs"], ending(result)), (ROUTE.runs, "budget"))
         self.assertEqual(set(result["scope"]), {"faults_on", "faults_off", "limits"})
         self.assertEqual((len(self.junit("testcase")), self.junit("failure")), (len(result["verdicts"]), []))
-        again = self.parley(0, f"{CORRECT} --effort 0.05 --resume")
+        again = self.parley(0, f"{CORRECT} --effort {ROUTE.effort} --resume")
         self.assertGreater(again["metrics"]["runs"], ROUTE.runs)
         self.assertIn(ending(again), ("effort", "cpu"))
         self.parley(2, f"{BROKEN} --resume")
