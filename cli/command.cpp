@@ -242,7 +242,7 @@ void add_other_verbs(CLI::App& app, Command& command) {
   CLI::App& keygen = *app.add_subcommand("keygen", "create an Ed25519 secret key if missing, and print its public key");
   add_common(keygen, command);
   add_files(keygen, command, "FILE");
-  CLI::App& create = *app.add_subcommand("new", "write a small working protocol; in Python for DIR/NAME.py");
+  CLI::App& create = *app.add_subcommand("new", "write a small working protocol: DIR, or DIR/NAME.py, .go or .rs");
   add_files(create, command, "DIR");
   create.add_flag("--quiet", command.quiet, "print only errors");
   CLI::App& report = *app.add_subcommand("report", "build an HTML report from a folder of results");

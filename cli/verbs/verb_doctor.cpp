@@ -1,6 +1,7 @@
 // `doctor`: tries what each optional feature needs of this machine, and says how to get what is missing.
-#include <cstdlib>
 #include <fmt/format.h>
+#include <sched.h>
+#include <sys/mount.h>
 #include <sys/personality.h>
 #include <sys/ptrace.h>
 #include <sys/wait.h>
@@ -11,6 +12,7 @@
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/tool.hpp"
 #include "gpu/backend.hpp"
+#include "support/environment.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli {
@@ -22,9 +24,11 @@ struct OptionalFeature {
   std::string remedy;  // empty if it works
 };
 
-std::string variable_or(const char* name, const std::string& fallback) {
-  const char* value = secure_getenv(name);
-  return value == nullptr || *value == '\0' ? fallback : value;
+bool succeeds_in_child(bool (*attempt)()) {
+  const pid_t child = fork();
+  if (child == 0) _exit(attempt() ? 0 : 1);
+  int status = -1;
+  return child > 0 && waitpid(child, &status, 0) == child && status == 0;
 }
 
 std::string unless_it_runs(const std::vector<std::string>& words, const std::string& remedy) {
@@ -41,7 +45,7 @@ std::string remedy_for_compiler() {
   words.front() = variable_or("PARLEY_CXX", words.front());
   for (const char* header : {"boost/unordered/unordered_flat_map.hpp", "fmt/format.h", "nlohmann/json.hpp"})
     words.insert(words.end(), {"-include", header});
-  words.insert(words.end(), {"-E", "-x", "c++", "/dev/null", "-o", "/dev/null"});
+  words.insert(words.end(), {"-c", "-x", "c++", "/dev/null", "-o", "/dev/null"});
   return unless_it_runs(words, words.front() + " fails; it needs g++, libfmt-dev, nlohmann-json3-dev and Boost 1.81");
 }
 
@@ -52,10 +56,10 @@ std::string remedy_for_tracer() {
 
 std::string remedy_for_virtual_time() {
 #ifdef __x86_64__
-  const pid_t child = fork();
-  if (child == 0) _exit(personality(ADDR_NO_RANDOMIZE) < 0 || ptrace(PTRACE_TRACEME, 0, nullptr, nullptr) < 0 ? 1 : 0);
-  int status = -1;
-  if (child > 0 && waitpid(child, &status, 0) == child && status == 0) return remedy_for_tracer();
+  const auto be_traced = [] {
+    return personality(ADDR_NO_RANDOMIZE) >= 0 && ptrace(PTRACE_TRACEME, 0, nullptr, nullptr) == 0;
+  };
+  if (succeeds_in_child(be_traced)) return remedy_for_tracer();
   return "set kernel.yama.ptrace_scope below 2; in Docker, add --cap-add SYS_PTRACE --security-opt seccomp=unconfined";
 #else
   return "use an x86-64 machine";
@@ -63,10 +67,13 @@ std::string remedy_for_virtual_time() {
 }
 
 std::string remedy_for_servers() {
-  const std::string remedy =
-      unless_it_runs({"unshare", "--map-root-user", "--net", "--pid", "--fork", "--mount-proc", "true"},
-                     "`unshare` fails; allow user namespaces (docs/servers.md); in Docker, add --privileged");
-  return remedy.empty() ? remedy_for_tracer() : remedy;
+  const auto enter_namespaces = [] {
+    return unshare(CLONE_NEWUSER | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWNET) == 0 && succeeds_in_child([] {
+             return mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr) == 0;
+           });
+  };
+  if (succeeds_in_child(enter_namespaces)) return remedy_for_tracer();
+  return "allow user namespaces (attack --servers names the setting); in Docker, add --privileged";
 }
 
 std::vector<OptionalFeature> optional_features() {

@@ -18,6 +18,7 @@
 
 #include "checker/campaign/hosted_usage.hpp"
 #include "experiment/modules/installation.hpp"
+#include "support/environment.hpp"
 #include "support/error.hpp"
 #include "support/spawn.hpp"
 
@@ -37,8 +38,7 @@ std::vector<std::string> command_of(const std::filesystem::path& file) {
   constexpr const char* kStart =
       "import sys; sys.version_info >= (3, 11) or sys.exit('Parley needs Python 3.11; set PARLEY_PYTHON'); "
       "sys.path[0] = sys.argv.pop(1); import parley._serve; parley._serve.main()";
-  const char* python = secure_getenv("PARLEY_PYTHON");
-  return {python != nullptr ? python : "python3", "-B", "-c", kStart, cli::installation().data / "python", file};
+  return {variable_or("PARLEY_PYTHON", "python3"), "-B", "-c", kStart, cli::installation().data / "python", file};
 }
 
 // PYTHONOPTIMIZE would remove a handler's assertions.
@@ -54,8 +54,9 @@ std::vector<std::string> environment_of(unsigned hash_seed) {
 }
 
 EnvironmentError cannot_start(const std::filesystem::path& file, int error) {
-  return EnvironmentError{
-      fmt::format("cannot start {}: {}", command_of(file)[0], std::generic_category().message(error))};
+  return EnvironmentError{fmt::format("cannot start {}: {}{}", command_of(file)[0],
+                                      std::generic_category().message(error),
+                                      file.extension() == ".py" ? "; name Python 3.11 or later in PARLEY_PYTHON" : "")};
 }
 
 }  // namespace

@@ -12,6 +12,7 @@
 
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/tool.hpp"
+#include "support/environment.hpp"
 #include "support/error.hpp"
 #include "support/failure_place.hpp"
 
@@ -27,11 +28,6 @@ std::string sanitized_folder;  // process-wide, as the runtime is; empty until i
 template <class Function>
 Function* in_runtime(const char* name) {
   return reinterpret_cast<Function*>(dlsym(RTLD_DEFAULT, name));
-}
-
-std::string variable_or(const char* name, const std::string& otherwise) {
-  const char* value = secure_getenv(name);
-  return value == nullptr ? otherwise : value;
 }
 
 void set_variable(const char* name, const std::string& value) {

@@ -9,18 +9,14 @@
 #include "experiment/modules/build_cache.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/tool.hpp"
+#include "support/environment.hpp"
 
 namespace parley::cli {
 namespace {
 
-std::string toolchain_variable(const char* name) {
-  const char* value = secure_getenv(name);
-  return value == nullptr ? "" : value;
-}
-
 std::string identity_on_path(const std::string& program) {
   if (program.find('/') != std::string::npos) return file_identity(program);
-  std::istringstream folders(toolchain_variable("PATH"));
+  std::istringstream folders(variable_or("PATH"));
   for (std::string folder; std::getline(folders, folder, ':');)
     if (const auto file = std::filesystem::path(folder) / program; access(file.c_str(), X_OK) == 0)
       return file_identity(file);
@@ -35,7 +31,7 @@ Toolchain describe_toolchain(std::vector<std::string> command) {
   std::vector<std::string> parts{identity_on_path(command.front()), identity_on_path("as"), identity_on_path("ld")};
   // The report shows the effect of CPATH, GCC_EXEC_PREFIX and the like, but not of these.
   for (const char* name : {"LIBRARY_PATH", "LD_RUN_PATH", "SOURCE_DATE_EPOCH"})
-    parts.push_back(toolchain_variable(name));
+    parts.push_back(variable_or(name));
   Toolchain toolchain;
   std::vector<std::string> macros;
   for (std::string line; std::getline(lines, line);) {

@@ -37,6 +37,13 @@ class FirstSteps(unittest.TestCase):
         for feature, remedy in (("python", "PARLEY_PYTHON"), ("cpp", "g++"), ("tla", "PARLEY_TLC")):
             self.assertIn(remedy, found[feature])
 
+    def test_doctor_agrees_with_unshare_and_does_not_need_it(self):
+        is_allowed = subprocess.run(["unshare", "-Urnpf", "--mount-proc", "true"], check=False).returncode == 0
+        self.assertEqual(self.doctor(PATH=str(self.folder))["servers"] == "works", is_allowed)
+        if is_allowed:
+            forbid = 'echo 0 >/proc/sys/user/max_user_namespaces; "$0" doctor | grep "allow user namespaces"'
+            self.call(0, "unshare", "-Ur", "sh", "-c", forbid, PROGRAM)
+
     def test_the_action_keeps_the_finding_in_the_protocol_of_the_front_page(self):
         (self.folder / "link").symlink_to(PROGRAM)
         with tarfile.open(self.folder / "parley.tar.gz", "w:gz") as archive:
@@ -49,7 +56,7 @@ class FirstSteps(unittest.TestCase):
                 status,
                 SOURCE / ".github/actions/campaign/run.sh",
                 ARCHIVE="parley.tar.gz",
-                ARGUMENTS='"$(an) experiment.json" --source echo.py --budget 300',
+                ARGUMENTS='"$(an) experiment.json" --source echo.py \\\n --budget 300',
                 FINDINGS="kept",
                 TMPDIR=str(self.folder),
             )

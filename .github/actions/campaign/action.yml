@@ -5,7 +5,7 @@ inputs:
     description: The path or the URL of Parley's archive.
     required: true
   arguments:
-    description: What follows `parley attack`. Quotes group words, and nothing is expanded.
+    description: What follows `parley attack`, without --out and --junit. Quotes group words, and nothing is expanded.
     required: true
   name:
     description: The name of the artifact.

@@ -4,7 +4,7 @@ set -euo pipefail
 home=$(mktemp -d)
 if [[ $ARCHIVE == *://* ]]; then curl -fsSL -- "$ARCHIVE"; else cat -- "$ARCHIVE"; fi |
   tar -xz --strip-components=1 -C "$home"
-xargs printf '%s\0' <<<"$ARGUMENTS" >"$home/words"
+xargs printf '%s\0' <<<"${ARGUMENTS//$'\\\n'/ }" >"$home/words" || exit 2
 mapfile -d '' words <"$home/words"
 mkdir -p "$FINDINGS"
 exec "$home/bin/parley" attack --out "$FINDINGS" --junit "$FINDINGS/junit.xml" "${words[@]}"
