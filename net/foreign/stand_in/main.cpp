@@ -38,6 +38,8 @@ void add_to_variable(const char* name, const std::string& item) {
 
 void preload_library() {
   const auto library = std::filesystem::read_symlink("/proc/self/exe").replace_filename("parley-preload");
+  if (library.string().find(':') != std::string::npos)
+    throw std::runtime_error("cannot preload " + library.string() + "; move Parley to a path without a colon");
   const bool has_space = library.string().find(' ') != std::string::npos;  // which separates items of LD_PRELOAD
   add_to_variable("LD_PRELOAD", has_space ? library.filename() : library);
   if (has_space) add_to_variable("LD_LIBRARY_PATH", library.parent_path());
