@@ -64,7 +64,7 @@ def add_libraries(root: Path) -> None:
         shutil.copy(f"/usr/share/doc/{package}/copyright", licences / f"{package}.copyright")
         origin = output_of("dpkg-query", "-W", "-f", "${source:Package} ${source:Version}", package)
         index.append(f"{library.name} {package} {origin}")
-    for header in ("boost/version.hpp", "nlohmann/json.hpp", "CLI/CLI.hpp"):  # compiled into the program
+    for header in ("boost/version.hpp", "nlohmann/json.hpp", "CLI/CLI.hpp", "cadical.hpp"):  # compiled into the program
         package = package_of(Path("/usr/include", header))
         shutil.copy(f"/usr/share/doc/{package}/copyright", licences / f"{package}.copyright")
     (licences / "README").write_text("\n".join(index) + "\n")
@@ -88,6 +88,7 @@ def pack_wheel(root: Path, release: str, out: Path) -> None:
     (info / "METADATA").write_text(
         f"Metadata-Version: 2.1\nName: {project['name']}\nVersion: {version}\nSummary: {project['description']}\n"
         f"Requires-Python: {project['requires-python']}\n"
+        "License: Apache-2.0, and those in parley_program/share/doc/parley/licences\n"
     )
     tag = f"py3-none-manylinux_{platform.libc_ver()[1].replace('.', '_')}_{platform.machine()}"
     (info / "WHEEL").write_text(f"Wheel-Version: 1.0\nGenerator: parley\nRoot-Is-Purelib: false\nTag: {tag}\n")

@@ -15,9 +15,15 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=tools/setup.sh
 source tools/setup.sh
 
+# The tests build the CUDA backend, which contains NVIDIA's runtime and so has other terms.
+build_for_shipping() {
+  parley_build parley_dist
+  rm -f build/libparley_cuda.so
+}
+
 step_packages() {
   parley_install lintian
-  parley_build parley_dist
+  build_for_shipping
   rm -f build/parley*.deb
   cpack --config build/CPackConfig.cmake
   tools/check_packages.sh build
@@ -25,7 +31,7 @@ step_packages() {
 
 step_archive() {
   parley_install patchelf python3-wheel
-  parley_build parley_dist
+  build_for_shipping
   rm -f build/parley-*.tar.gz build/parley_protocols-*.whl
   /usr/bin/python3 tools/archive.py build
 }

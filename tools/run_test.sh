@@ -5,6 +5,15 @@
 build=$1 name=$2
 shift 2
 export PARLEY_CACHE=$build/cache RC_PARAMS="seed=1 ${RC_PARAMS:-}"
+
+# Nodes start python3 thousands of times, and a version manager's wrapper costs several times as much as Python itself.
+python=$(sed -n 's/^PARLEY_PYTHON:[A-Z]*=//p' "$build/CMakeCache.txt")
+if [[ -x $python ]]; then
+  link=$build/test_path/python3
+  [[ $link -ef $python ]] || { mkdir -p "${link%/*}" && ln -sf "$python" "$link"; }
+  PATH=${link%/*}:$PATH
+fi
+
 TIMEFORMAT='%U %S'
 { seconds=$({ time "$@" >&3 2>&4 3>&- 4>&-; } 2>&1); } 3>&1 4>&2
 status=$?

@@ -57,13 +57,15 @@ jobs:
     if: github.event_name == 'push'
     needs: [lint, test]
     runs-on: ubuntu-24.04
-    container: debian:12
+    container:
+      image: debian:12
+      options: --privileged # for the minimal systems in which the archive is tried
     timeout-minutes: 90
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v4
       - uses: ./.github/actions/prepare
-      - run: tools/release.sh packages archive site benchmarks clang
+      - run: tools/release.sh packages archive minimal site benchmarks clang
       - uses: actions/upload-artifact@v4
         with:
           name: packages
@@ -105,4 +107,6 @@ jobs:
       - name: Publish the packages, which must have the tag's version
         env:
           GH_TOKEN: ${{ github.token }}
-        run: gh release create "$GITHUB_REF_NAME" --notes-file CHANGELOG.md parley*"${GITHUB_REF_NAME#v}"*.{deb,tar.gz,whl}
+        run: |
+          awk '/^## / { section++ } section == 1' CHANGELOG.md >notes.md
+          gh release create "$GITHUB_REF_NAME" --notes-file notes.md parley*"${GITHUB_REF_NAME#v}"*.{deb,tar.gz,whl}

@@ -56,7 +56,7 @@ bool EnvelopeCodec::encode_envelope(std::uint64_t step, Kind kind, ByteView payl
   message.set_payload(payload.data(), payload.size());
   const std::size_t old_size = out.size();
   out.resize(old_size + message.ByteSizeLong());
-  message.SerializeWithCachedSizesToArray(raw(out.data() + old_size));
+  static_cast<void>(message.SerializeWithCachedSizesToArray(raw(out.data() + old_size)));
   ++counters_.encoded;
   return true;
 }

@@ -53,7 +53,9 @@ def _file_of(source: Source) -> Path:
 
 def _run(verb: str, source: Source, given: dict[str, Any] | str | Path, options: Sequence[str]) -> Result:
     file = _file_of(source)
-    folders = [*os.get_exec_path(), sysconfig.get_path("scripts")]  # a virtual environment need not be activated
+    # The program of the wheel that holds this package comes first. A virtual environment need not be activated.
+    own = Path(__file__).parents[1] / "parley_program/lib/parley"
+    folders = [str(own), *os.get_exec_path(), sysconfig.get_path("scripts")]
     program = shutil.which(os.environ.get("PARLEY", "parley"), path=os.pathsep.join(folders))
     if program is None:
         raise UnusableInput("cannot find the program parley; put it on the path, or name it in PARLEY")
