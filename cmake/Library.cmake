@@ -83,13 +83,14 @@ parley_part(network warm "net/(http|store|tcp|wire)/" "experiment/engines/(gener
 parley_part(automata warm models/automata/ checker/smt/)
 parley_part(readers cold models/ "checker/(concretize|conform)/" "experiment/(readers/|verify/|[^/]+$)")
 parley_part(driver cold experiment/driver/ cli/campaign/)
+parley_part(log cold experiment/cluster/event_log)  # alone, since spdlog may bring another release of fmt
 parley_part(experiment cold experiment/ net/cluster/)
 parley_part(cli cold cli/)
 parley_part(search warm support/ faults/ net/ checker/ compat/)
 
 add_subdirectory(gpu)
 target_link_libraries(parley_part_network PRIVATE parley_wire_proto)
-target_link_libraries(parley_part_experiment PRIVATE spdlog::spdlog)
+target_link_libraries(parley_part_log PRIVATE spdlog::spdlog)
 target_link_libraries(parley_part_symbolic PRIVATE parley_cadical)
 target_link_libraries(parley_part_cli PRIVATE CLI11::CLI11)
 if(PARLEY_MPI_FOUND)

@@ -36,21 +36,22 @@ inline void cut_batch(std::vector<Signed<Request>>& batch, std::uint64_t bytes) 
   batch.erase(end, batch.end());
 }
 
+// Not nested: Clang takes a nested type with initialisers, in an optional, for one without a default constructor.
+struct WindowRound {
+  std::uint64_t periods = 0;
+  std::uint64_t bytes = 0;
+  bool is_small = true;  // no window would have cut it
+};
+
 struct BatchWindow {
   static constexpr std::uint64_t kPeriodsPerTimeout = 8;
   static constexpr std::uint64_t kAllowedPeriods = 4;
 
-  struct Round {
-    std::uint64_t periods = 0;
-    std::uint64_t bytes = 0;
-    bool is_small = true;  // no window would have cut it
-  };
-
   std::uint64_t bytes = 0;
   std::optional<std::uint64_t> small_periods = {};  // of a round with a small batch
-  std::optional<Round> round = {};
+  std::optional<WindowRound> round = {};
 
-  void adapt(const Round& over) {
+  void adapt(const WindowRound& over) {
     // One step at a time: a replica that catches up, or has lost a message, sees rounds of any length.
     std::uint64_t base = small_periods.value_or(over.is_small ? over.periods : 0);
     if (over.periods < base) --base;
@@ -89,7 +90,7 @@ struct WindowPart {
 
   void begin_round() const {
     if (!window || window->round) return;
-    window->round = BatchWindow::Round{};
+    window->round = WindowRound{};
     arm();
   }
 

@@ -96,6 +96,11 @@ constexpr std::string_view field_name() {
   return detail::kListedName<T, Index>.data();
 }
 
+#ifdef __clang__
+#pragma clang diagnostic push
+#pragma clang diagnostic ignored "-Wundefined-var-template"
+#pragma clang diagnostic ignored "-Wundefined-internal"
+#endif
 template <class T, std::size_t Index>
 constexpr std::string_view field_name() {
 #if defined(__clang__) && __clang_major__ < 18
@@ -106,6 +111,9 @@ constexpr std::string_view field_name() {
       detail::argument_of(detail::pretty_value<&boost::pfr::get<Index>(detail::instance<T>.value)>())));
 #endif
 }
+#ifdef __clang__
+#pragma clang diagnostic pop
+#endif
 
 // C++20 cannot list an enumeration, but it can tell whether a value has a name. So many values are tried: all of a
 // byte. A wider enumeration is known whole only from its author's enumerators_of(E), or from its Definition.
