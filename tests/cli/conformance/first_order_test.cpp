@@ -170,7 +170,19 @@ TEST_F(FirstOrderConformance, ListStatesTheScopeOfAProof) {
   EXPECT_EQ(result().at("metrics").at("hyperedge"), 6);
 }
 
-using OwnModel = ScriptFixture;
+class OwnModel : public ScriptFixture {
+ protected:
+  // Copies a built-in protocol with its model. The edited sources are joined, so that they compile their headers once.
+  void copy_edited(const std::string& family, const std::string& name, const std::string& edits) const {
+    expect_status(0, "name=" + name + " from=protocols/" + family + "/" + name + R"(
+cp -r "$SOURCE"/$from . && cd $name
+)" + edits + R"(
+cat *.cpp >joined && rm *.cpp && mv joined $name.cpp
+cp "$SOURCE"/models/refinements/$name.cpp refinement.cpp
+cp "$SOURCE"/models/first_order/$name.pyv .
+sed -i "s|$from/||" *pp)");
+  }
+};
 
 TEST_F(OwnModel, ComesWithTheProtocolsFolder) {
   expect_status(0, R"(parley new starter && cp "$SOURCE"/examples/refinement/* starter)");
@@ -191,21 +203,14 @@ TEST_F(OwnModel, ComesWithTheProtocolsFolder) {
 }
 
 TEST_F(OwnModel, ATendermintThatSignsABlockAndNilIsRejected) {
-  expect_status(0, R"(cp -r "$SOURCE"/protocols/consensus/tendermint .
-cp "$SOURCE"/models/refinements/tendermint.cpp tendermint/refinement.cpp
-cp "$SOURCE"/models/first_order/tendermint.pyv tendermint
-sed -i 's|protocols/consensus/tendermint/||; /cancel_timer(Timeout{Step::kPropose})/d' tendermint/*pp)");
+  copy_edited("consensus", "tendermint", "sed -i '/cancel_timer(Timeout{Step::kPropose})/d' *pp");
   expect_output(1, R"(parley attack "$SOURCE"/examples/tendermint.json --source tendermint --conform --budget 300)",
                 "prevote_nil(n = ");
 }
 
 // One copy has both bugs, and the deposit selects one. Each only adds money, so no honest party loses any.
 TEST_F(OwnModel, AHyperedgeThatMakesMoneyIsRejected) {
-  expect_status(0, R"(cp -r "$SOURCE"/protocols/channels/hyperedge .
-cp "$SOURCE"/models/refinements/hyperedge.cpp hyperedge/refinement.cpp
-cp "$SOURCE"/models/first_order/hyperedge.pyv hyperedge
-cd hyperedge
-sed -i 's|protocols/channels/hyperedge/||' *pp
+  copy_edited("channels", "hyperedge", R"(
 sed -i 's/  ++root.epoch;/& if (root.balances[ProcessId{0}] == 100) ++root.balances[ProcessId{0}];/' rules.cpp
 sed -i 's/const Root& root = chain.dispute.newest;/Root root = chain.dispute.newest;\
   if (root.balances[ProcessId{0}] > 500) root.balances[ProcessId{0}] = 1000000;/' chain.cpp)");
