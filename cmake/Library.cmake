@@ -11,7 +11,10 @@ target_compile_features(parley_library PUBLIC cxx_std_20)
 target_include_directories(parley_library INTERFACE $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>
                                                     $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/released>)
 target_link_libraries(parley_library PUBLIC Boost::headers nlohmann_json::nlohmann_json fmt::fmt Threads::Threads)
-set(PARLEY_LINK_OPTIONS -Wl,-Bsymbolic-functions $<$<NOT:$<BOOL:${PARLEY_SANITIZE}>>:-Wl,--no-undefined>)
+set(PARLEY_LINK_OPTIONS -Wl,-Bsymbolic-functions)
+if(NOT PARLEY_SANITIZE)
+  list(APPEND PARLEY_LINK_OPTIONS -Wl,--no-undefined)
+endif()
 set_target_properties(parley_library parley_starter PROPERTIES OUTPUT_NAME parley LINK_OPTIONS "${PARLEY_LINK_OPTIONS}")
 # What the program and the built-in modules link. Another project's modules may use any part.
 set(PARLEY_PROGRAM_LIBRARY parley_library)
