@@ -69,9 +69,10 @@ function(_parley_module target file kind NAME FAMILY optimize)
   add_library(${target} MODULE ${source})
   set_target_properties(${target} PROPERTIES PREFIX "" OUTPUT_NAME ${file} DEFINE_SYMBOL "")
   # A module keeps its own copy of everything it defines, whatever the program or another module calls alike.
+  # Patterns, because newer linkers complain of a plain name that a module lacks.
   set(exports ${CMAKE_CURRENT_BINARY_DIR}/generated/module.map)
   file(CONFIGURE OUTPUT ${exports}
-       CONTENT "{ global: parley_module; parley_probe; parley_refinement; *RunLabel*; local: *; };\n")
+       CONTENT "{ global: parley_module*; parley_probe*; parley_refinement*; *RunLabel*; local: *; };\n")
   target_link_options(${target} PRIVATE "-Wl,--version-script=${exports}")
 endfunction()
 

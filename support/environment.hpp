@@ -1,3 +1,4 @@
+// Settings from the environment.
 #pragma once
 
 #include <cstdlib>

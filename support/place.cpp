@@ -30,7 +30,7 @@ void Place::only(std::initializer_list<std::string_view> members) const {
   if (!value_->is_object()) fail("expected an object, found " + found());
   for (const auto& [name, unused] : value_->items()) {
     if (std::find(members.begin(), members.end(), name) != members.end()) continue;
-    fail_at(name, fmt::format("unknown member; expected one of {}", fmt::join(members, ", ")));
+    fail_at(name, fmt::format("unknown member; expected one of {}", fmt::join(members.begin(), members.end(), ", ")));
   }
 }
 
@@ -100,7 +100,7 @@ std::size_t Place::one_of(std::initializer_list<std::string_view> names) const {
     const auto it = std::find(names.begin(), names.end(), value_->get_ref<const std::string&>());
     if (it != names.end()) return static_cast<std::size_t>(it - names.begin());
   }
-  fail(fmt::format("expected one of {}, found {}", fmt::join(names, ", "), found()));
+  fail(fmt::format("expected one of {}, found {}", fmt::join(names.begin(), names.end(), ", "), found()));
 }
 
 }  // namespace parley::faults

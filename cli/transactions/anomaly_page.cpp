@@ -1,6 +1,6 @@
 #include "cli/transactions/anomaly_page.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <set>
 
 #include "cli/report/html.hpp"

@@ -17,7 +17,7 @@ std::uint64_t parley::faults::outline(const foreign::State& value) {
   for (const char* at = node->state.data(); at != end;) {
     std::uint64_t number = 0;
     const char* const after = std::from_chars(at, end, number).ptr;
-    coarse += after == at ? *at : static_cast<char>(std::min<std::uint64_t>(std::bit_width(number), 4));
+    coarse += after == at ? *at : static_cast<char>(std::bit_width(std::min<std::uint64_t>(number, 8)));
     at = std::max(after, at + 1);
   }
   return hash64(coarse);

@@ -1,7 +1,7 @@
 #include "models/first_order/run_drawing.hpp"
 
 #include <algorithm>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "models/first_order/run_text.hpp"
 

@@ -1,7 +1,7 @@
 #include "net/http/message.hpp"
 
 #include <array>
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <utility>
 
 #include <boost/beast/http/status.hpp>

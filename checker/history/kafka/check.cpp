@@ -1,6 +1,6 @@
 // Checks each log against all that the whole history reveals of it.
 #include <algorithm>
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <set>
 
 #include "checker/history/kafka/history.hpp"

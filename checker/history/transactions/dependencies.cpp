@@ -1,7 +1,7 @@
 #include "checker/history/transactions/dependencies.hpp"
 
 #include <algorithm>
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 namespace parley::txn {
 namespace {

@@ -2,7 +2,7 @@
 // function, so the oracle shares neither the reader nor the evaluator. An axiom limits the sort to two elements.
 #include <algorithm>
 #include <array>
-#include <fmt/core.h>
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 #include <map>
 #include <rapidcheck.h>
