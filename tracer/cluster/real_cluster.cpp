@@ -49,7 +49,8 @@ int filter_syncs() {
     return static_cast<int>(
         syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_NEW_LISTENER | flags, &program));
   };
-  const int listener = load(SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV);
+  constexpr unsigned long kWaitKillable = 1UL << 5;  // SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV, which old headers lack
+  const int listener = load(kWaitKillable);
   return listener >= 0 ? listener : load(0);
 }
 

@@ -4,10 +4,10 @@
 #include <csignal>
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <linux/mount.h>
 #include <poll.h>
 #include <sched.h>
 #include <sys/ioctl.h>
-#include <sys/mount.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
@@ -20,6 +20,11 @@ namespace parley::tracer {
 namespace {
 
 namespace fs = std::filesystem;
+
+// Before glibc 2.36, <sys/mount.h> conflicts with the kernel's headers and lacks mount_setattr.
+int mount(const char* source, const char* target, const char* type, unsigned long flags, const void* data) {
+  return static_cast<int>(syscall(SYS_mount, source, target, type, flags, data));
+}
 
 constexpr int kUser = 1000;  // not root, so that a server has no capabilities
 constexpr const char* kTemporary = "/tmp";
@@ -81,7 +86,8 @@ void mount_folders(const SandboxOptions& options) {
   for (std::size_t index = 0; index < shown.size(); ++index)
     sources[index] = Descriptor(permitted(open(shown[index].first.c_str(), O_PATH | O_CLOEXEC), shown[index].first));
   mount_attr read_only{MOUNT_ATTR_RDONLY, 0, MS_PRIVATE, 0};
-  permitted(mount_setattr(AT_FDCWD, "/", AT_RECURSIVE, &read_only, sizeof read_only), "mount_setattr (Linux 5.12)");
+  permitted(static_cast<int>(syscall(SYS_mount_setattr, AT_FDCWD, "/", AT_RECURSIVE, &read_only, sizeof read_only)),
+            "mount_setattr (Linux 5.12)");
   permitted(mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr), "a mount of /proc");
   for (const char* folder : {"/run", kSharedMemory}) mount_memory(folder);
   fs::create_directories(kSocketFolder);
