@@ -41,8 +41,9 @@ fuzzed() {
     target=$(basename "$source" .cpp)
     corpus=build-fuzz/corpus/$target
     mkdir -p "$corpus"
-    ninja -C build-fuzz -j "$jobs" "$target"
+    ninja -C build-fuzz -j "$jobs" "$target" parley_epoch
     "build-fuzz/$target" --write-seeds "$corpus"
+    "build-fuzz/$target" "$corpus" -runs=0 -verbosity=0 # builds the modules that the seeds name, which is no hang
     "build-fuzz/$target" "$corpus" -max_total_time="$seconds" -max_len=16384 -rss_limit_mb=2048 -timeout=20 \
       -artifact_prefix=build-fuzz/ -verbosity=0
   done
