@@ -30,8 +30,7 @@ Toolchain describe_toolchain(std::vector<std::string> command) {
   std::istringstream lines(tool_output(command, command.front() + " is not a supported compiler; use GCC 12 or later"));
   std::vector<std::string> parts{identity_on_path(command.front()), identity_on_path("as"), identity_on_path("ld")};
   // The report shows the effect of CPATH, GCC_EXEC_PREFIX and the like, but not of these.
-  for (const char* name : {"LIBRARY_PATH", "LD_RUN_PATH", "SOURCE_DATE_EPOCH"})
-    parts.push_back(variable_or(name));
+  for (const char* name : {"LIBRARY_PATH", "LD_RUN_PATH", "SOURCE_DATE_EPOCH"}) parts.push_back(variable_or(name));
   Toolchain toolchain;
   std::vector<std::string> macros;
   for (std::string line; std::getline(lines, line);) {
