@@ -99,7 +99,9 @@ std::vector<foreign::Frame<Report>> ClusterProcess::exchange(Order kind, Time ti
       continue;
     }
     const ssize_t got = read(socket_, buffer.data(), buffer.size());
-    if (got <= 0) reports.push_back({Report::kUnmodelled, 0, 0, "the tracer ended unexpectedly"});
+    // Ctrl-C also ends a tracer that has not yet left our process group, perhaps before `stop` is set.
+    if (got <= 0) poll(nullptr, 0, kPollMilliseconds);
+    if (got <= 0 && !stop) reports.push_back({Report::kUnmodelled, 0, 0, "the tracer ended unexpectedly"});
     std::string_view rest = received.append(buffer.data(), static_cast<std::size_t>(std::max<ssize_t>(got, 0)));
     while (auto report = foreign::Frame<Report>::take_from(rest)) reports.push_back(*std::move(report));
     received.erase(0, received.size() - rest.size());
