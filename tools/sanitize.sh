@@ -43,7 +43,8 @@ fuzzed() {
     mkdir -p "$corpus"
     ninja -C build-fuzz -j "$jobs" "$target" parley_epoch
     "build-fuzz/$target" --write-seeds "$corpus"
-    "build-fuzz/$target" "$corpus" -runs=0 -verbosity=0 # builds the modules that the seeds name, which is no hang
+    # This builds the modules that the seeds name, which is no hang.
+    "build-fuzz/$target" "$corpus" -runs=0 -artifact_prefix=build-fuzz/ -verbosity=0
     "build-fuzz/$target" "$corpus" -max_total_time="$seconds" -max_len=16384 -rss_limit_mb=2048 -timeout=20 \
       -artifact_prefix=build-fuzz/ -verbosity=0
   done
