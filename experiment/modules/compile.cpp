@@ -14,6 +14,7 @@
 #include "experiment/modules/toolchain.hpp"
 #include "experiment/result.hpp"
 #include "support/document_file.hpp"
+#include "support/environment.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/replace.hpp"
@@ -51,11 +52,11 @@ class ModuleBuild {
         dependencies_(read_dependencies(folder_.root)),
         options_(options),
         is_probe_(kind == BuildKind::kProbe) {
-    const char* program = secure_getenv("PARLEY_CXX");
-    if (program != nullptr) compiler_.front() = program;
+    const std::string program = variable_or("PARLEY_CXX");
+    if (!program.empty()) compiler_.front() = program;
     toolchain_ = describe_toolchain(common_flags());
     const bool is_quick = kind == BuildKind::kModule && !options.optimize && !options.debug && !options.sanitize;
-    if (is_quick && program == nullptr && kIsBuiltWithGcc) precompiled_ = precompile();
+    if (is_quick && program.empty() && kIsBuiltWithGcc) precompiled_ = precompile();
   }
 
   // Headers get entries too, because a protocol may have nothing else.

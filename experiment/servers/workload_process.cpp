@@ -7,6 +7,7 @@
 
 #include "experiment/modules/installation.hpp"
 #include "experiment/servers/cluster_process.hpp"
+#include "support/environment.hpp"
 #include "support/error.hpp"
 
 namespace parley::servers {
@@ -15,9 +16,8 @@ namespace parley::servers {
 WorkloadProcess::WorkloadProcess(std::filesystem::path file, const std::atomic<bool>& stop)
     : file_(std::move(file)), stop_(stop) {
   constexpr const char* kStart = "import sys; sys.path.insert(0, sys.argv[1]); import parley_workload as w; w.serve()";
-  const char* const python = secure_getenv("PARLEY_PYTHON");
   socket_ = spawn_with_socket(
-      {"env", "PYTHONHASHSEED=0", "PYTHONOPTIMIZE=", "PYTHONSAFEPATH=1", python != nullptr ? python : "python3", "-B",
+      {"env", "PYTHONHASHSEED=0", "PYTHONOPTIMIZE=", "PYTHONSAFEPATH=1", variable_or("PARLEY_PYTHON", "python3"), "-B",
        "-c", kStart, cli::installation().data / "python", file_},
       pid_);
 }
