@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "support/error.hpp"
+#include "support/leak_check.hpp"
 
 #ifdef PARLEY_MPI
 #include <cstddef>
@@ -32,6 +33,7 @@ constexpr std::size_t kPart = std::size_t{1} << 28;
 class MpiRanks final : public Ranks {
  public:
   MpiRanks() {
+    finish_leak_check();  // Open MPI leaks in plugins that it unloads, so no suppression can name them
     int provided = 0;
     MPI_Init_thread(nullptr, nullptr, MPI_THREAD_SERIALIZED, &provided);
     MPI_Comm_rank(MPI_COMM_WORLD, &rank_);

@@ -19,6 +19,7 @@
 #include "support/contained_step.hpp"
 #include "support/error.hpp"
 #include "support/failure_place.hpp"
+#include "support/leak_check.hpp"
 
 namespace parley {
 namespace {
@@ -109,6 +110,13 @@ void require_usable_heap() {
   timer_delete(timer);
 }
 
+// No destructor runs on the way, so what the abandoned frames own is lost.
+[[noreturn]] void jump_to_landing(Containment& contained) {
+  innermost_containment = nullptr;  // the watchdog must not interrupt the check
+  finish_leak_check();
+  siglongjmp(contained.landing, 1);
+}
+
 void on_contained_signal(int signal, siginfo_t* info, void* context) {
   Containment* contained = innermost_containment;
   if (signal == kWatchdogSignal) {
@@ -121,7 +129,7 @@ void on_contained_signal(int signal, siginfo_t* info, void* context) {
   }
   if (signal != kWatchdogSignal) keep_stack(*contained);
   contained->signal = signal;
-  siglongjmp(contained->landing, 1);
+  jump_to_landing(*contained);
 }
 
 void install_containment() {
@@ -222,7 +230,7 @@ bool note_failure(std::string_view what, std::string_view detail) {
 
 void leave_if_failed() {
   Containment* contained = innermost_containment;
-  if (contained != nullptr && !contained->noted.empty()) siglongjmp(contained->landing, 1);
+  if (contained != nullptr && !contained->noted.empty()) jump_to_landing(*contained);
 }
 
 void exit_with_corrupted_heap() {
@@ -247,7 +255,7 @@ void leave_contained_code(std::string_view what, const char* file, int line) {
   const std::string_view path = file;
   contained->failed_check.append("at ").append(path.substr(path.rfind('/') + 1));
   contained->failed_check.append(":").append(std::to_string(line)).append(": ").append(what);
-  siglongjmp(contained->landing, 1);
+  jump_to_landing(*contained);
 }
 
 }  // namespace parley
