@@ -100,7 +100,9 @@ TEST(PastryRouting, EndsAtTheNearestThoughTablesHaveHoles) {
     std::vector<State> states(config.n);
     for (std::uint32_t id = 0; id < config.n; ++id) {
       fill_perfect(config, ProcessId{id}, states[id]);
-      const auto is_gone = [&](const Entry& entry) { return (overlay::scatter(any + id) >> entry.column) % 2 == 1; };
+      const auto is_gone = [&](const Entry& entry) {
+        return (overlay::scatter(any + id) >> (entry.column % 64)) % 2 == 1;
+      };
       std::erase_if(states[id].table, is_gone);
       if (id % 3 == 0 && !states[id].leaves.after.empty()) states[id].leaves.after.resize(1);
     }
