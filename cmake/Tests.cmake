@@ -8,7 +8,10 @@ function(parley_add_test name)
   cmake_parse_arguments(PARSE_ARGV 1 ARG "" "" "COMMAND;NEEDS")
   add_test(NAME ${name}
            COMMAND ${PROJECT_SOURCE_DIR}/tools/run_test.sh ${PROJECT_BINARY_DIR} ${name} ${ARG_COMMAND})
-  set_tests_properties(${name} PROPERTIES TIMEOUT 1800 LABELS "${ARG_NEEDS}")
+  set_tests_properties(${name} PROPERTIES LABELS "${ARG_NEEDS}")
+  if(NOT PARLEY_SANITIZE)  # tools/sanitize.sh has its own limit
+    set_tests_properties(${name} PROPERTIES TIMEOUT 1800)
+  endif()
 endfunction()
 
 # parley_mark_tests(pattern property value...): appends to a property of the tests whose whole names match.

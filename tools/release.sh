@@ -73,6 +73,11 @@ step_newest() {
 }
 
 step_sanitizers() {
+  parley_install "${parley_optional[@]}" cargo
+  parley_install_quint
+  parley_unpack_etcd
+  mkdir -p build-asan
+  ln -sf ../build/quint ../build/etcd build-asan/
   tools/sanitize.sh asan
   tools/sanitize.sh tsan
 }

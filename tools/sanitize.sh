@@ -1,42 +1,53 @@
 #!/usr/bin/env bash
 # Sanitizers and fuzzers, for whoever changes handlers, codecs, readers, engines or the socket layer:
-#   tools/sanitize.sh asan [TEST...]   address and undefined behaviour: every test program, or the given ones
+#   tools/sanitize.sh asan [TEST...]   address and undefined behaviour: every test, or those of the given programs
 #   tools/sanitize.sh tsan [TEST...]   threads: socket layer, campaigns, simulator, explorer, verification
 #   tools/sanitize.sh fuzz [SECONDS]   every fuzz target under libFuzzer, 20 seconds each by default (needs clang)
+# In place of programs, options of ctest can select the tests, such as -R paxos.
 # JOBS=2 bounds the compilers that run at once; the default is one a processor.
+# TEST_SECONDS bounds each test, 20 by default. Those that it cuts short are named.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
+# shellcheck source=tools/setup.sh
+source tools/setup.sh
 jobs=${JOBS:-$(nproc)}
 
-# What threads share; the parts of a test program that matter, where all of it takes long.
+# What threads share.
 tsan_tests=(test_tcp test_explore test_campaign test_sim test_smt)
-declare -A tsan_filter=([test_smt]='*Threads*')
 
 # Only findings inside of libz3 are passed over.
 suppressions=$PWD/tools/sanitizers
 export LSAN_OPTIONS=suppressions=$suppressions/leaks.txt TSAN_OPTIONS=suppressions=$suppressions/threads.txt
+# GCC 12's leak check can crash on the thread-local variables of a loaded module.
+export ASAN_OPTIONS=intercept_tls_get_addr=0
 
-# sanitized PRESET FOLDER TEST...: builds and runs the given test programs.
+# sanitized PRESET FOLDER [TEST...]: builds and runs the tests of the given programs, or all tests.
 sanitized() {
-  local preset=$1 folder=$2 test filter
+  local preset=$1 folder=$2 reports=$PWD/$2/reports limit=${TEST_SECONDS:-20} programs=() selection targets name
   shift 2
-  cmake --preset "$preset" >/dev/null
-  for test in "$@"; do
-    ninja -C "$folder" -j "$jobs" "$test" parley_epoch
-    filter='*'
-    [[ $preset == tsan ]] && filter=${tsan_filter[$test]:-*}
-    timeout 1800 "$folder/$test" --gtest_brief=1 --gtest_filter="$filter"
+  [[ -f $folder/build.ninja ]] || cmake --preset "$preset" >/dev/null
+  selection=("$@")
+  if [[ $# -gt 0 && $1 != -* ]]; then
+    programs=("$@") selection=(-L "^($(IFS='|' && echo "$*"))\$")
+  fi
+  ninja -C "$folder" build.ninja
+  mapfile -t targets < <(parley_test_targets "$folder" "${selection[@]}")
+  [[ ${#targets[@]} -gt 0 ]] || parley_fail "no test matches: $*"
+  ninja -C "$folder" -j "$jobs" "${programs[@]}" "${targets[@]}"
+  rm -rf "$reports"
+  mkdir "$reports"
+  # A sanitizer's usual status is 1, which a test would take for a violation that it expects.
+  for name in ASAN_OPTIONS UBSAN_OPTIONS TSAN_OPTIONS; do
+    export "$name=${!name:-}:exitcode=99:print_summary=1:log_path='$reports/report'"
   done
-}
-
-all_tests() {
-  cmake --preset asan-ubsan >/dev/null
-  ctest --test-dir build-asan --print-labels | grep -o '\btest_.*'
+  ctest --test-dir "$folder" "${selection[@]}" --parallel "$(nproc)" --timeout "$limit" --no-label-summary \
+    --output-junit "$reports/results.xml" || true
+  tools/sanitizers/check_run.py "$reports" "$limit"
 }
 
 fuzzed() {
   local seconds=$1 source target corpus
-  cmake --preset fuzz >/dev/null
+  [[ -f build-fuzz/build.ninja ]] || cmake --preset fuzz >/dev/null
   for source in tests/fuzz/fuzz_*.cpp; do
     target=$(basename "$source" .cpp)
     corpus=build-fuzz/corpus/$target
@@ -53,14 +64,11 @@ fuzzed() {
 verb=${1:-}
 [[ $# -gt 0 ]] && shift
 case $verb in
-  asan)
-    [[ $# -gt 0 ]] || mapfile -t all < <(all_tests)
-    sanitized asan-ubsan build-asan "${@:-${all[@]}}"
-    ;;
+  asan) sanitized asan-ubsan build-asan "$@" ;;
   tsan) sanitized tsan build-tsan "${@:-${tsan_tests[@]}}" ;;
   fuzz) fuzzed "${1:-20}" ;;
   *)
-    sed -n '2,6p' "${BASH_SOURCE[0]}" | cut -c3-
+    sed -n '2,8p' "${BASH_SOURCE[0]}" | cut -c3-
     exit 2
     ;;
 esac

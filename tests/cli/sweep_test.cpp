@@ -354,6 +354,9 @@ TEST(Memory, TooLargeAnExperimentIsRefused) {
 
 // Nobody can foresee what is in flight.
 TEST(Memory, ARunThatFillsItEndsTheProgramWithALine) {
+#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+  GTEST_SKIP() << "a sanitizer cannot run within the limit";
+#endif
   if (memory_bytes() == 0) GTEST_SKIP() << "this machine does not say what it has";
   json document = small_document();
   document["faults"] = json::object();

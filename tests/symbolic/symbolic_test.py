@@ -138,8 +138,11 @@ class KnownAnswers(VerifyTest):
 
     def test_growth_ends_as_unknown_and_names_the_expression(self):
         self.case("--inv Vast", 3, "memory limit", f"Cases.tla:{line_of('Vast')}")
-        self.case("--inv Endless", 3, "too deep")
         self.case("--inv Deep", 0)
+
+    @unittest.skipIf("ASAN_OPTIONS" in os.environ, "AddressSanitizer cannot follow an exception through a deep stack")
+    def test_endless_recursion_ends_as_unknown(self):
+        self.case("--inv Endless", 3, "too deep")
 
     def test_a_witness_in_a_vast_set_is_found_and_confirmed(self):
         self.case("--init Huge --inv NoMajority", 1, "in an initial state")
