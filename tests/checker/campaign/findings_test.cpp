@@ -129,6 +129,9 @@ TEST(Findings, ACorrectProtocolHasNone) {
 }
 
 TEST(Findings, AFailingHandlerLeavesAShrunkTraceThatFailsAgain) {
+#ifdef __SANITIZE_THREAD__
+  GTEST_SKIP() << "ThreadSanitizer holds back the signals by which a failing handler is left";
+#endif
   for (const auto& [defect, text] : {std::pair{Defect::kThrow, "threw no such key"},
                                      {Defect::kCheck, "two greetings"},
                                      {Defect::kSignal, "SIGSEGV"},
