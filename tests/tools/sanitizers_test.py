@@ -14,29 +14,16 @@ class Verdict(unittest.TestCase):
         """With `output`, the command reaches its time limit after printing that."""
         with tempfile.TemporaryDirectory() as name:
             folder = Path(name)
-            limit = "600" if output is None else "0.1"
+            timeout, limit = ("600", "600") if output is None else ("0.1", "0")
             (folder / "CTestTestfile.cmake").write_text(
-                f'add_test(a true)\nadd_test(b sh -c "{command}")\nset_tests_properties(b PROPERTIES TIMEOUT {limit})\n'
+                "add_test(a true)\n"
+                f'add_test(b sh -c "{command}")\nset_tests_properties(b PROPERTIES TIMEOUT {timeout})\n'
             )
-            subprocess.run(
-                ["ctest", "--output-junit", "results.xml"],
-                cwd=folder,
-                capture_output=True,
-                check=False,
-            )
+            subprocess.run(["ctest", "--output-junit", "results.xml"], cwd=folder, capture_output=True, check=False)
             # A busy machine might not let the command print in time.
             results = folder / "results.xml"
-            results.write_text(
-                results.read_text().replace(
-                    "<system-out>", f"<system-out>{output or ''}"
-                )
-            )
-            result = subprocess.run(
-                [sys.executable, SCRIPT, name, limit],
-                capture_output=True,
-                text=True,
-                check=False,
-            )
+            results.write_text(results.read_text().replace("<system-out>", f"<system-out>{output or ''}"))
+            result = subprocess.run([sys.executable, SCRIPT, name, limit], capture_output=True, text=True, check=False)
         self.assertEqual(result.returncode, status, result.stdout + result.stderr)
         self.assertIn(text, result.stdout)
 

@@ -7,12 +7,8 @@ import textwrap
 from pathlib import Path
 from xml.etree import ElementTree
 
-FINDING = re.compile(
-    r"(?:ERROR|FATAL|SUMMARY|WARNING): \w+Sanitizer:.*|: runtime error: .*|Sanitizer .* fatal"
-)
-FAILED_CASE = re.compile(
-    r": Failure$|\.\.\. (?:FAIL|ERROR)$|\A[.s]*[EF][.sEF]*$", re.MULTILINE
-)
+FINDING = re.compile(r"(?:ERROR|FATAL|SUMMARY|WARNING): \w+Sanitizer:.*|: runtime error: .*|Sanitizer .* fatal")
+FAILED_CASE = re.compile(r": Failure$|\.\.\. (?:FAIL|ERROR)$|\A[.s]*[EF][.sEF]*$", re.MULTILINE)
 
 
 def outcome(test: ElementTree.Element, limit: float) -> str:
@@ -20,11 +16,7 @@ def outcome(test: ElementTree.Element, limit: float) -> str:
     if test.get("status") == "run":
         return "passed"
     output = test.findtext("system-out", "")
-    if (
-        float(test.get("time", "0")) < limit
-        or FAILED_CASE.search(output)
-        or FINDING.search(output)
-    ):
+    if float(test.get("time", "0")) < limit or FAILED_CASE.search(output) or FINDING.search(output):
         return "failed"
     return "cut short"
 
@@ -35,11 +27,7 @@ def main(folder: Path, limit: float) -> int:
         names[outcome(test, limit)].append(test.attrib["name"])
     print(f"{len(names['passed'])} passed")
     for kind in ("cut short", "failed"):
-        print(
-            textwrap.fill(
-                f"{len(names[kind])} {kind}: {' '.join(sorted(names[kind]))}", 120
-            ).rstrip(":")
-        )
+        print(textwrap.fill(f"{len(names[kind])} {kind}: {' '.join(sorted(names[kind]))}", 120).rstrip(":"))
     # A test need not notice that one of the processes it started has ended with a report.
     findings = [
         f"{report}: {found[0]}"
@@ -51,6 +39,4 @@ def main(folder: Path, limit: float) -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(
-        main(Path(sys.argv[1]), float(sys.argv[2])) if len(sys.argv) == 3 else __doc__
-    )
+    sys.exit(main(Path(sys.argv[1]), float(sys.argv[2])) if len(sys.argv) == 3 else __doc__)
