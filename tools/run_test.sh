@@ -14,6 +14,9 @@ if [[ -x $python ]]; then
   PATH=${link%/*}:$PATH
 fi
 
+# CTest shortens long output, and drops the last line of a test that it ends. tools/sanitize.sh needs all of it.
+[[ -z ${PARLEY_TEST_LOGS:-} ]] || exec > >(tee "$PARLEY_TEST_LOGS/${name//\//.}.log") 2>&1
+
 TIMEFORMAT='%U %S'
 { seconds=$({ time "$@" >&3 2>&4 3>&- 4>&-; } 2>&1); } 3>&1 4>&2
 status=$?

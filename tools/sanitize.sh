@@ -19,12 +19,13 @@ tsan_tests=(test_tcp test_explore test_campaign test_sim test_smt)
 suppressions=$PWD/tools/sanitizers
 export LSAN_OPTIONS=suppressions=$suppressions/leaks.txt TSAN_OPTIONS=suppressions=$suppressions/threads.txt
 # GCC 12's leak check can crash on the thread-local variables of a loaded module.
-export ASAN_OPTIONS=intercept_tls_get_addr=0
+export ASAN_OPTIONS=intercept_tls_get_addr=0:${ASAN_OPTIONS:-}
 
 # sanitized PRESET FOLDER [TEST...]: builds and runs the tests of the given programs, or all tests.
 sanitized() {
   local preset=$1 folder=$2 reports=$PWD/$2/reports limit=${TEST_SECONDS:-20} programs=() selection targets name
   shift 2
+  [[ $limit =~ ^[1-9][0-9]*$ ]] || parley_fail "TEST_SECONDS: expected a positive whole number, found $limit"
   [[ -f $folder/build.ninja ]] || cmake --preset "$preset" >/dev/null
   selection=("$@")
   if [[ $# -gt 0 && $1 != -* ]]; then
@@ -36,6 +37,7 @@ sanitized() {
   ninja -C "$folder" -j "$jobs" "${programs[@]}" "${targets[@]}"
   rm -rf "$reports"
   mkdir "$reports"
+  export PARLEY_TEST_LOGS=$reports
   # A sanitizer's usual status is 1, which a test would take for a violation that it expects.
   for name in ASAN_OPTIONS UBSAN_OPTIONS TSAN_OPTIONS; do
     export "$name=${!name:-}:exitcode=99:print_summary=1:log_path='$reports/report'"

@@ -1,5 +1,6 @@
 """tools/sanitizers/check_run.py on results that CTest has written."""
 
+import os
 import subprocess
 import sys
 import tempfile
@@ -21,8 +22,9 @@ class Verdict(unittest.TestCase):
             )
             subprocess.run(["ctest", "--output-junit", "results.xml"], cwd=folder, capture_output=True, check=False)
             # A busy machine might not let the command print in time.
-            results = folder / "results.xml"
-            results.write_text(results.read_text().replace("<system-out>", f"<system-out>{output or ''}"))
+            words = [SCRIPT.parents[1] / "run_test.sh", name, "b", "cat"]
+            environment = os.environ | {"PARLEY_TEST_LOGS": name}
+            subprocess.run(words, input=output or "", env=environment, capture_output=True, text=True, check=True)
             result = subprocess.run([sys.executable, SCRIPT, name, limit], capture_output=True, text=True, check=False)
         self.assertEqual(result.returncode, status, result.stdout + result.stderr)
         self.assertIn(text, result.stdout)
@@ -37,6 +39,8 @@ class Verdict(unittest.TestCase):
             "a_test.cpp:7: Failure\n",
             "test_x (T.test_x) ... FAIL\n",
             "..E.",
+            "test_x (T.test_x) ... printed\nFAIL\n",
+            "printed\n" * 50_000 + "F",
             "a.cpp:1:2: runtime error: x",
         ):
             self.check("exec sleep 600", 1, "1 failed: b", output)
@@ -45,6 +49,7 @@ class Verdict(unittest.TestCase):
         for line in (
             "==7==ERROR: LeakSanitizer: detected memory leaks",
             "SUMMARY: UndefinedBehaviorSanitizer: undefined-behavior a.cpp:1:42 in",
+            "==7==ERROR: AddressSanitizer failed to allocate 0x1000 bytes",
             "WARNING: ThreadSanitizer: data race",
             "==7==LeakSanitizer has encountered a fatal error.",
         ):

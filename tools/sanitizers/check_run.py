@@ -7,16 +7,19 @@ import textwrap
 from pathlib import Path
 from xml.etree import ElementTree
 
-FINDING = re.compile(r"(?:ERROR|FATAL|SUMMARY|WARNING): \w+Sanitizer:.*|: runtime error: .*|Sanitizer .* fatal")
-FAILED_CASE = re.compile(r": Failure$|\.\.\. (?:FAIL|ERROR)$|\A[.s]*[EF][.sEF]*$", re.MULTILINE)
+FINDING = re.compile(r"(?:ERROR|FATAL|SUMMARY|WARNING): \w+Sanitizer.*|: runtime error: .*|Sanitizer.* fa(?:tal|iled)")
+FAILED_CASE = re.compile(r": Failure$|(?:^|\.\.\. )(?:FAIL|ERROR)$|^[.s]*[EF][.sEF]*$", re.MULTILINE)
 
 
-def outcome(test: ElementTree.Element, limit: float) -> str:
+def outcome(test: ElementTree.Element, folder: Path, limit: float) -> str:
     """A test that reached the time limit counts for what it did until then."""
+    log = folder / f"{test.attrib['name'].replace('/', '.')}.log"  # by tools/run_test.sh
+    output = log.read_text(errors="replace") if log.exists() else test.findtext("system-out", "")
+    if FINDING.search(output):
+        return "failed"
     if test.get("status") == "run":
         return "passed"
-    output = test.findtext("system-out", "")
-    if float(test.get("time", "0")) < limit or FAILED_CASE.search(output) or FINDING.search(output):
+    if float(test.get("time", "0")) < limit or FAILED_CASE.search(output):
         return "failed"
     return "cut short"
 
@@ -24,7 +27,7 @@ def outcome(test: ElementTree.Element, limit: float) -> str:
 def main(folder: Path, limit: float) -> int:
     names: dict[str, list[str]] = {"passed": [], "cut short": [], "failed": []}
     for test in ElementTree.parse(folder / "results.xml").iter("testcase"):
-        names[outcome(test, limit)].append(test.attrib["name"])
+        names[outcome(test, folder, limit)].append(test.attrib["name"])
     print(f"{len(names['passed'])} passed")
     for kind in ("cut short", "failed"):
         print(textwrap.fill(f"{len(names[kind])} {kind}: {' '.join(sorted(names[kind]))}", 120).rstrip(":"))
