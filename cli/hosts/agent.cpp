@@ -62,8 +62,11 @@ class Agent {
     }
     const auto reply_to = [this](const auto& order) { return carry_out(order); };
     for (const Json& message : channel_.exchange()) {
-      Json answer = message.contains("ping") ? Json{{"pong", message["ping"]}, {"clock", to_micros(Clock::now())}}
-                                             : Json{{"reply", std::visit(reply_to, request::read(message))}};
+      Json answer;
+      if (message.contains("ping"))
+        answer = {{"pong", message["ping"]}, {"clock", to_micros(Clock::now())}};
+      else
+        answer["reply"] = std::visit(reply_to, request::read(message));
       answer["status"] = status();
       channel_.send(answer);
     }
