@@ -8,7 +8,8 @@ function(parley_add_test name)
   cmake_parse_arguments(PARSE_ARGV 1 ARG "" "" "COMMAND;NEEDS")
   add_test(NAME ${name}
            COMMAND ${PROJECT_SOURCE_DIR}/tools/run_test.sh ${PROJECT_BINARY_DIR} ${name} ${ARG_COMMAND})
-  set_tests_properties(${name} PROPERTIES LABELS "${ARG_NEEDS}")
+  set_tests_properties(${name} PROPERTIES LABELS "${ARG_NEEDS}" RESOURCE_LOCK ${name})
+  set_property(GLOBAL APPEND PROPERTY PARLEY_TEST_LOCKS ${name})
   if(NOT PARLEY_SANITIZE)  # tools/sanitize.sh has its own limit
     set_tests_properties(${name} PROPERTIES TIMEOUT 1800)
   endif()
@@ -22,6 +23,32 @@ function(parley_mark_tests pattern property)
     message(FATAL_ERROR "No test matches ${pattern}")
   endif()
   set_property(TEST ${tests} APPEND PROPERTY ${property} ${ARGN})
+endfunction()
+
+# parley_schedule_tests(REAL_TIME pattern... BACKGROUND pattern...), after all tests are added. A real-time test takes
+# the lock of every other test, except the background ones. Those have idle priority, and so fill only its pauses.
+# Both kinds start last, the background tests in the order of their patterns. A quick test keeps its priority.
+function(parley_schedule_tests)
+  cmake_parse_arguments(ARG "" "" "REAL_TIME;BACKGROUND" ${ARGN})
+  get_property(locks GLOBAL PROPERTY PARLEY_TEST_LOCKS)
+  set(cost -1)
+  foreach(pattern ${ARG_BACKGROUND})
+    math(EXPR cost "${cost} - 1")
+    parley_take(tests locks ${pattern})
+    foreach(test ${tests})
+      get_test_property(${test} LABELS labels)
+      if(quick IN_LIST labels)
+        list(APPEND locks ${test})
+      else()
+        set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT PARLEY_TEST_IN_BACKGROUND=1)
+        set_property(TEST ${test} PROPERTY COST ${cost})
+      endif()
+    endforeach()
+  endforeach()
+  foreach(pattern ${ARG_REAL_TIME})
+    parley_mark_tests(${pattern} RESOURCE_LOCK ${locks})
+    parley_mark_tests(${pattern} COST -1)
+  endforeach()
 endfunction()
 
 # parley_join_tests(result name sources...): as parley_together, for test files.

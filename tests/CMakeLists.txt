@@ -165,11 +165,7 @@ if(TARGET cuda_on_host)
   parley_mark_tests("gpu/(backend|cuda_.*)|cli/kernels" LABELS cuda_on_host)
 endif()
 # The longest start first, so that no core idles at the end.
-parley_mark_tests("(checker/mutants|docs|examples|experiment/modules)/.*|cli/(liveness|server.*|specs|conformance/.*)"
-                  COST 1000)
-# These run clusters against the clock, and fall ever further behind when other tests take the cores.
-parley_mark_tests("net/store/.*|cli/(founding|hosts|kernels|rented|replacement)" RUN_SERIAL TRUE)
-parley_mark_tests("cli/foreign/(clients|real_time|workloads)" RUN_SERIAL TRUE)
+parley_mark_tests("(docs|experiment/modules)/.*|cli/(liveness|server.*|specs|conformance/.*)" COST 1000)
 parley_mark_tests("cli/foreign/(traced|virtual_time)" COST 1000)
 
 # Later releases of libraft changed its interface.
@@ -196,3 +192,9 @@ add_subdirectory(compile_fail)
 if(NOT PARLEY_FUZZ AND EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/CMakeLists.txt)
   add_subdirectory(fuzz)
 endif()
+
+# Clusters that run against the clock fall ever further behind when other tests take the cores. A background test must
+# not depend on the clock at all.
+parley_schedule_tests(
+  REAL_TIME "net/store/.*" "cli/(founding|hosts|kernels|rented|replacement)" "cli/foreign/(clients|real_time|workloads)"
+  BACKGROUND examples/ "checker/(campaign|explore|mutants|oracle)/" protocols/ studies/ gpu/)
