@@ -55,7 +55,7 @@ class ModuleBuild {
     const std::string program = variable_or("PARLEY_CXX");
     if (!program.empty()) compiler_.front() = program;
     toolchain_ = describe_toolchain(common_flags());
-    const bool is_quick = kind == BuildKind::kModule && !options.optimize && !options.debug && !options.sanitize;
+    const bool is_quick = kind != BuildKind::kForEditor && !options.optimize && !options.debug && !options.sanitize;
     if (is_quick && program.empty() && kIsBuiltWithGcc) precompiled_ = precompile();
   }
 
@@ -140,6 +140,7 @@ class ModuleBuild {
     Words flags = compiler_ + Words{options_.optimize ? "-O3" : level, "-fPIC", "-fvisibility=hidden"};
     if (options_.debug || options_.sanitize)
       flags = flags + Words{options_.debug ? "-g" : "-g1", "-D_GLIBCXX_ASSERTIONS"};
+    if (is_probe_) flags.emplace_back("-D_GLIBCXX_ASSERTIONS");
     for (const fs::path& include : installation().includes) flags.push_back("-I" + include.string());
     return flags + dependencies_.compile_flags;
   }
@@ -170,7 +171,10 @@ class ModuleBuild {
     return cache_.keep_object(key, started, toolchain_.search_path);
   }
 
-  static std::string precompiled_text() { return include_line("experiment/modules/module.hpp"); }
+  std::string precompiled_text() const {
+    if (!is_probe_) return include_line("experiment/modules/module.hpp");
+    return include_line("checker/campaign/probe/checked_iterators.hpp") + include_line("protocols/core/erase.hpp");
+  }
 
   Words precompiled_header() const {
     const fs::path& compiled = precompiled_.file;
@@ -188,15 +192,11 @@ class ModuleBuild {
     const fs::path aliases = digest_of(layout);
     for (const auto& [path, header] : folder_.aliases) cache_.write(aliases / path, include_line(header));
     const Words flags = common_flags() + Words{"-Werror=return-type", "-fmax-errors=3"} +
-                        Words{"-iquote", cache_.entry(aliases), "-iquote", folder_.root};
-    if (!is_probe_) return flags + precompiled_header();
+                        Words{"-iquote", cache_.entry(aliases), "-iquote", folder_.root} + precompiled_header();
+    if (!is_probe_) return flags;
     // As in cmake/ParleyAddProtocol.cmake.
-    return flags + Words{"-w",
-                         "--coverage",
-                         "-fprofile-info-section=parley_counters",
-                         "-fprofile-update=single",
-                         "-fwhole-program",
-                         "-D_GLIBCXX_ASSERTIONS"};
+    return flags + Words{"-w", "--coverage", "-fprofile-info-section=parley_counters", "-fprofile-update=single",
+                         "-fwhole-program"};
   }
 
   // The cache keeps the header in place of the preprocessor's output.
