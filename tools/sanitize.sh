@@ -4,13 +4,13 @@
 #   tools/sanitize.sh tsan [TEST...]   threads: socket layer, campaigns, simulator, explorer, verification
 #   tools/sanitize.sh fuzz [SECONDS]   every fuzz target under libFuzzer, 20 seconds each by default (needs clang)
 # In place of programs, options of ctest can select the tests, such as -R paxos.
-# JOBS=2 bounds the compilers that run at once; the default is one a processor.
-# TEST_SECONDS bounds each test, 20 by default. Those that it cuts short are named.
+# JOBS=2 bounds the compilers that run at once; the default is as for ./test.
+# TEST_SECONDS bounds each test, 7200 by default. A test that takes longer fails.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=tools/setup.sh
 source tools/setup.sh
-jobs=${JOBS:-$(nproc)}
+jobs=$(parley_jobs)
 
 # What threads share.
 tsan_tests=(test_tcp test_explore test_campaign test_sim test_smt)
@@ -23,7 +23,8 @@ export ASAN_OPTIONS=intercept_tls_get_addr=0:${ASAN_OPTIONS:-}
 
 # sanitized PRESET FOLDER [TEST...]: builds and runs the tests of the given programs, or all tests.
 sanitized() {
-  local preset=$1 folder=$2 reports=$PWD/$2/reports limit=${TEST_SECONDS:-20} programs=() selection targets name
+  local preset=$1 folder=$2 reports=$PWD/$2/reports limit=${TEST_SECONDS:-7200}
+  local programs=() status=0 selection targets name
   shift 2
   [[ $limit =~ ^[1-9][0-9]*$ ]] || parley_fail "TEST_SECONDS: expected a positive whole number, found $limit"
   [[ -f $folder/build.ninja ]] || cmake --preset "$preset" >/dev/null
@@ -42,9 +43,9 @@ sanitized() {
   for name in ASAN_OPTIONS UBSAN_OPTIONS TSAN_OPTIONS; do
     export "$name=${!name:-}:exitcode=99:print_summary=1:log_path='$reports/report'"
   done
-  ctest --test-dir "$folder" "${selection[@]}" --parallel "$(nproc)" --timeout "$limit" --no-label-summary \
-    --output-junit "$reports/results.xml" || true
-  tools/sanitizers/check_run.py "$reports" "$limit"
+  ctest --test-dir "$folder" "${selection[@]}" --parallel "$(nproc)" --timeout "$limit" --no-label-summary || status=1
+  tools/sanitizers/check_run.py "$reports"
+  return "$status"
 }
 
 fuzzed() {
