@@ -191,8 +191,8 @@ class ModuleBuild {
     for (const auto& [path, header] : folder_.aliases) layout = layout + Words{path, header};
     const fs::path aliases = digest_of(layout);
     for (const auto& [path, header] : folder_.aliases) cache_.write(aliases / path, include_line(header));
-    const Words flags = common_flags() + Words{"-Werror=return-type", "-fmax-errors=3"} +
-                        Words{"-iquote", cache_.entry(aliases), "-iquote", folder_.root} + precompiled_header();
+    Words flags = common_flags() + Words{"-Werror=return-type", "-fmax-errors=3"} +
+                  Words{"-iquote", cache_.entry(aliases), "-iquote", folder_.root} + precompiled_header();
     if (!is_probe_) return flags;
     // As in cmake/ParleyAddProtocol.cmake.
     return flags + Words{"-w", "--coverage", "-fprofile-info-section=parley_counters", "-fprofile-update=single",
