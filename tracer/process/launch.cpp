@@ -69,8 +69,9 @@ void install_filter(std::span<const int> trapped, bool is_server) {
     if (char byte = 0; read(STDIN_FILENO, &byte, 1) != 1) _exit(kCannotExecute);
     std::signal(SIGPIPE, SIG_DFL);
     granted(personality(ADDR_NO_RANDOMIZE), "a fixed address layout");
-    granted(prctl(PR_SET_TSC, PR_TSC_SIGSEGV), "PR_SET_TSC");
     install_filter(trapped, is_server);
+    // Last, because an allocator may read the real clock, which spins for seconds on a simulated counter.
+    granted(prctl(PR_SET_TSC, PR_TSC_SIGSEGV), "PR_SET_TSC");
     execvp(command[0], command);
     std::cerr << "cannot start " << command[0] << ": " << std::generic_category().message(errno) << '\n';
   } catch (const EnvironmentError& error) {
