@@ -21,9 +21,10 @@ if(NOT PARLEY_CUDA OR NOT PARLEY_NVCC)
 endif()
 get_filename_component(cuda_root ${PARLEY_NVCC} DIRECTORY)
 find_library(PARLEY_CUDART cudart_static HINTS ${cuda_root}/../lib64 ${cuda_root}/../targets/x86_64-linux/lib)
+# The kernels use nothing that sm_75 lacks, so one PTX serves all devices.
 set(nvcc ${CMAKE_CXX_COMPILER_LAUNCHER} ${PARLEY_NVCC} -ccbin ${CMAKE_CXX_COMPILER} -std=c++20 -O3
-    --expt-relaxed-constexpr -Xcompiler -fPIC -gencode arch=compute_75,code=sm_75
-    -gencode arch=compute_80,code=sm_80 -gencode arch=compute_90,code=[sm_90,compute_90] -I${PROJECT_SOURCE_DIR})
+    --expt-relaxed-constexpr -Xcompiler -fPIC -gencode arch=compute_75,code=[sm_75,sm_80,sm_90,compute_75]
+    -I${PROJECT_SOURCE_DIR})
 if(NOT PARLEY_CUDART)
   return()
 endif()
