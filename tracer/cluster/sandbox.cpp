@@ -15,6 +15,7 @@
 #include <sys/wait.h>
 
 #include "tracer/kernel/host.hpp"
+#include "tracer/process/launch.hpp"
 
 namespace parley::tracer {
 namespace {
@@ -139,7 +140,7 @@ void fix_process(bool is_virtual) {
   setenv("PYTHONPATH", "/run/parley/python", 1);
   if (!is_virtual) return;
   setenv("LD_PRELOAD", "/run/parley/preload", 1);
-  setenv("ASAN_OPTIONS", "verify_asan_link_order=0", 1);
+  setenv("ASAN_OPTIONS", kAsanOptions, 1);
 }
 // NOLINTEND(concurrency-mt-unsafe)
 

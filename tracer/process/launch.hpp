@@ -9,6 +9,9 @@
 
 namespace parley::tracer {
 
+// Our preloaded library comes before the sanitizer's, and the leak check makes a traced program fail when it exits.
+inline constexpr const char* kAsanOptions = "verify_asan_link_order=0:detect_leaks=0";
+
 struct Launched {
   pid_t pid = 0;
   std::array<Descriptor, 3> pipes;  // our ends, which never block, by the node's descriptor

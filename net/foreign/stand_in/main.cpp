@@ -18,6 +18,7 @@
 #include "net/foreign/stand_in/data_folder.hpp"
 #include "tracer/cluster/serve.hpp"
 #include "tracer/kernel/machine.hpp"
+#include "tracer/process/launch.hpp"
 #include "tracer/process/scheduling.hpp"
 
 namespace parley::tracer {
@@ -43,7 +44,7 @@ void preload_library() {
   const bool has_space = library.string().find(' ') != std::string::npos;  // which separates items of LD_PRELOAD
   add_to_variable("LD_PRELOAD", has_space ? library.filename() : library);
   if (has_space) add_to_variable("LD_LIBRARY_PATH", library.parent_path());
-  add_to_variable("ASAN_OPTIONS", "verify_asan_link_order=0");
+  add_to_variable("ASAN_OPTIONS", kAsanOptions);
 }
 
 class StandIn {

@@ -3,6 +3,7 @@
 import json
 import re
 import shutil
+import subprocess
 import unittest
 
 from servers_case import (
@@ -274,6 +275,15 @@ run(Client)"""
             self.describe(**keys)
             self.parley(2, "attack --virtual-time --threads 1")
             self.assertIn(error, self.said)
+
+    def test_a_sanitized_program_fails_only_for_its_errors(self):
+        self.write("tool.cpp", "int main(int n, char**) { int* p = new int[2]{}; n = p[n]; delete[] p; return n; }")
+        subprocess.run(["c++", "-fsanitize=address", "tool.cpp", "-o", "tool"], cwd=self.folder, check=True)
+        self.describe(setup="{here}/tool")
+        self.play(0, "virtual")
+        self.describe("/bin/sh -c 'sleep 1; exec {here}/tool overflow'")
+        self.play(1, "virtual", fault("pause", wait=2))
+        self.assertIn("heap-buffer-overflow", self.read("out/replay.log"))
 
     def test_our_own_store(self):
         self.parley(0, f"attack --virtual-time --budget 1 --rate 10 --set parley={PARLEY}", EXAMPLES / "parley.json")
