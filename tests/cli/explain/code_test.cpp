@@ -156,7 +156,8 @@ TEST_F(OwnCode, TheSanitizerNamesTheLine) {
   const std::string attack = unlogged + attack_ + " --sanitize --set n=";
   const std::string freed = " (freed at " + place_of("seen.resize") + ")";
   expect_output(1, attack + "4", "heap-use-after-free at " + place_of("n == 4") + freed);
-  expect_output(1, explanation().at("replay"), "heap-use-after-free at " + place_of("n == 4") + freed + "\n");
+  expect_output(1, unlogged + explanation().at("replay").get<std::string>(),
+                "heap-use-after-free at " + place_of("n == 4") + freed + "\n");
   expect_output(1, unlogged + "parley test out --source demo --sanitize", "heap-use-after-free");
   expect_output(3, "parley test out --source demo --set n=9 --budget 5", "add --sanitize");
   expect_output(1, attack + "5", "heap-use-after-free at " + place_of("n == 5") + freed);
