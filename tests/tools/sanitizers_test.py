@@ -20,6 +20,11 @@ class Verdict(unittest.TestCase):
         self.assertEqual(result.returncode, status, result.stdout + result.stderr)
         self.assertIn(text, result.stdout)
 
+    def test_a_run_without_tests_fails(self):
+        with tempfile.TemporaryDirectory() as folder:
+            result = subprocess.run([sys.executable, SCRIPT, folder], capture_output=True, text=True, check=False)
+        self.assertEqual((result.returncode, result.stdout), (1, "no test has run\n"))
+
     def test_other_output_is_no_report(self):
         self.check("echo 'ERROR: no such file'; echo 'Suppressions used:' >report.7", 0, "0 reports")
 

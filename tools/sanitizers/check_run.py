@@ -12,6 +12,9 @@ FINDING = re.compile(r"(?:ERROR|FATAL|SUMMARY|WARNING): \w+Sanitizer.*|: runtime
 
 
 def main(folder: Path) -> int:
+    if not any(folder.glob("*.log")):  # tools/run_test.sh writes one for each test
+        print("no test has run")
+        return 1
     findings = [
         f"{file}: {found[0]}"
         for file in sorted(folder.iterdir())
