@@ -25,6 +25,7 @@ set(PARLEY_ONLY "" CACHE STRING "The protocols that the program offers, e.g. raf
 
 include(cmake/Dependencies.cmake)
 include(cmake/Toolchain.cmake)
+include(cmake/CompilerSpeed.cmake)
 include(cmake/Parley.cmake)
 include(cmake/Library.cmake)
 include(cmake/ParleyAddProtocol.cmake)

@@ -16,14 +16,6 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(parley_options INTERFACE
     -Wno-maybe-uninitialized -Wno-stringop-overflow -Wno-array-bounds -Wno-restrict -Wno-dangling-pointer
     -Wno-free-nonheap-object -Wno-error=null-dereference)
-  # GCC collects garbage again and again, which takes a twentieth of the time. With 3 GB a core it can wait
-  # longer.
-  cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
-  cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)
-  math(EXPR megabytes_a_core "${megabytes} / ${cores}")
-  if(megabytes_a_core GREATER 3000)
-    target_compile_options(parley_options INTERFACE --param=ggc-min-heapsize=1000000)
-  endif()
 endif()
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 18 AND NOT PARLEY_FUZZ)
@@ -37,13 +29,6 @@ if(PARLEY_MOLD)
   target_link_options(parley_options INTERFACE -fuse-ld=mold)
 elseif(PARLEY_LLD)
   target_link_options(parley_options INTERFACE -fuse-ld=lld)
-endif()
-
-find_program(PARLEY_CCACHE ccache)
-# Paths below the project are hashed as relative ones, so that clones share the cache.
-if(PARLEY_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_DEPEND=1
-      CCACHE_INODECACHE=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${PARLEY_CCACHE})
 endif()
 
 if(PARLEY_SANITIZE)
