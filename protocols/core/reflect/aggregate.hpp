@@ -55,9 +55,10 @@ concept Countable = std::is_class_v<T> && std::is_aggregate_v<T> && !std::is_emp
 
 }  // namespace parley::walk_detail
 
-#if !defined(__clang__) && __GNUC__ < 13
+#if defined(__clang__) ? !__has_include(<boost/pfr/core_name.hpp>) : __GNUC__ < 13
 // Boost.PFR's own count has `T{}` in a signature that is substituted in two stages. GCC 12 crashes on that if T holds a
 // std::array of aggregates with destructors. This overload is more constrained, so Boost.PFR calls it instead.
+// Clang takes it too, because it compiles sooner than the count of older releases of Boost.
 namespace boost::pfr::detail {
 
 template <class T>
