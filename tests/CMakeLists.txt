@@ -193,6 +193,12 @@ if(NOT PARLEY_FUZZ AND EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/CMakeLists.txt)
   add_subdirectory(fuzz)
 endif()
 
+# Z3 and the compiler are faster with transparent huge pages, which some kernels give only on request.
+foreach(pattern "(compile_fail|examples|experiment/modules|models)/.*" "cli/(liveness|conformance/.*)"
+        "checker/(concretize|conform|inductive|smt)/.*")
+  parley_mark_tests(${pattern} ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=16777216)
+endforeach()
+
 # Clusters that run against the clock fall ever further behind when other tests take the cores. A background test must
 # not depend on the clock at all.
 parley_schedule_tests(

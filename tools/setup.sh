@@ -138,6 +138,11 @@ parley_jobs() {
   echo "${JOBS:-$((fit < 1 ? 1 : fit < cores ? fit : cores))}"
 }
 
+# An ordinary test takes two of CTest's slots (cmake/Tests.cmake).
+parley_test_slots() {
+  echo $((2 * $(nproc)))
+}
+
 # parley_build TARGET...: Ninja configures again when a CMake file changed; a half-made build folder has no
 # build.ninja.
 parley_build() {
