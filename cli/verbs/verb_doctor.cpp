@@ -1,4 +1,5 @@
 // `doctor`: tries what each optional feature needs of this machine, and says how to get what is missing.
+#include <charconv>
 #include <fmt/format.h>
 #include <sched.h>
 #include <sys/mount.h>
@@ -36,6 +37,21 @@ std::string unless_it_runs(const std::vector<std::string>& words, const std::str
     return run_until_stopped(words, nullptr).status == 0 ? "" : remedy;
   } catch (const EnvironmentError&) {
     return remedy;
+  }
+}
+
+// For a program whose releases are numbered 1.x.
+std::string unless_it_is_recent(const std::vector<std::string>& words, int least_minor, const std::string& package) {
+  try {
+    const ToolRun run = run_until_stopped(words, nullptr);
+    if (run.status != 0) return "apt install " + package;
+    int minor = least_minor;
+    if (const std::size_t at = run.output.find("1."); at != std::string::npos)
+      std::from_chars(run.output.data() + at + 2, run.output.data() + run.output.size(), minor);
+    if (minor >= least_minor) return "";
+    return fmt::format("{} is 1.{}; install 1.{} or later", words.front(), minor, least_minor);
+  } catch (const EnvironmentError&) {
+    return "apt install " + package;
   }
 }
 
@@ -83,8 +99,8 @@ std::vector<OptionalFeature> optional_features() {
        unless_it_runs({variable_or("PARLEY_PYTHON", "python3"), "-c", "import sys; assert sys.version_info >= (3, 11)"},
                       "apt install python3, or name Python 3.11 or later in PARLEY_PYTHON")},
       {"cpp", "protocols in C++", remedy_for_compiler()},
-      {"go", "libraries in Go", unless_it_runs({"go", "version"}, "apt install golang-go")},
-      {"rust", "libraries in Rust", unless_it_runs({"cargo", "--version"}, "apt install cargo")},
+      {"go", "libraries in Go", unless_it_is_recent({"go", "version"}, 19, "golang-go")},
+      {"rust", "libraries in Rust", unless_it_is_recent({"cargo", "--version"}, 63, "cargo")},
       {"virtual_time", "--virtual-time", remedy_for_virtual_time()},
       {"servers", "--servers", remedy_for_servers()},
       {"tla", "finite TLA+, conform --tla",

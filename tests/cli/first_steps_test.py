@@ -37,6 +37,17 @@ class FirstSteps(unittest.TestCase):
         for feature, remedy in (("python", "PARLEY_PYTHON"), ("cpp", "g++"), ("tla", "PARLEY_TLC")):
             self.assertIn(remedy, found[feature])
 
+    def test_doctor_knows_the_oldest_releases_that_the_kits_support(self):
+        for feature, program, version, expected in (
+            ("go", "go", "go version go1.18.1 linux/amd64", "missing: go is 1.18; install 1.19 or later"),
+            ("go", "go", "go version go1.19 linux/amd64", "works"),
+            ("rust", "cargo", "cargo 1.62.1", "missing: cargo is 1.62; install 1.63 or later"),
+            ("rust", "cargo", "cargo 1.101.0-nightly", "works"),
+        ):
+            (self.folder / program).write_text(f"#!/bin/sh\necho {version}\n")
+            (self.folder / program).chmod(0o755)
+            self.assertEqual(self.doctor(PATH=str(self.folder))[feature], expected)
+
     def test_doctor_agrees_with_unshare_and_does_not_need_it(self):
         is_allowed = subprocess.run(["unshare", "-Urnpf", "--mount-proc", "true"], check=False).returncode == 0
         self.assertEqual(self.doctor(PATH=str(self.folder))["servers"] == "works", is_allowed)
