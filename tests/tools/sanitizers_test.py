@@ -1,6 +1,7 @@
-"""tools/sanitizers/check_run.py on what a passing test leaves behind."""
+"""The verdict of tools/sanitize.sh, and of its check of what a passing test leaves behind."""
 
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -40,6 +41,24 @@ class Verdict(unittest.TestCase):
             "==7==LeakSanitizer has encountered a fatal error.",
         ):
             self.check(f"echo '{line}' >report.7", 1, "1 reports")
+
+
+class Script(unittest.TestCase):
+    def test_only_a_test_that_passes_in_time_passes(self):
+        root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        shutil.copytree(SCRIPT.parents[1], root / "tools")
+        cases = {"passes": "true", "fails": "false", "hangs": "sleep 100", "reports": "echo a:1:2: runtime error: x"}
+        lines = ["cmake_minimum_required(VERSION 3.25)", "project(sample NONE)", "enable_testing()"]
+        for name, command in cases.items():
+            lines.append(f"add_test({name} ../tools/run_test.sh . {name} {command})")
+            lines.append(f"set_tests_properties({name} PROPERTIES LABELS all)")
+        (root / "CMakeLists.txt").write_text("\n".join(lines))
+        subprocess.run(["cmake", "-B", "build-asan", "-G", "Ninja"], cwd=root, capture_output=True, check=True)
+        for name, status in {"passes": 0, "fails": 1, "hangs": 1, "reports": 1, "absent": 2}.items():
+            environment = os.environ | {"TEST_SECONDS": "1" if name == "hangs" else "100"}
+            words = [root / "tools/sanitize.sh", "asan", "-R", name]
+            result = subprocess.run(words, env=environment, capture_output=True, text=True, check=False)
+            self.assertEqual(result.returncode, status, name + result.stdout + result.stderr)
 
 
 unittest.main()
