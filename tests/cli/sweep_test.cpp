@@ -11,6 +11,7 @@
 #include "experiment/engines/summary.hpp"
 #include "experiment/machine.hpp"
 #include "support/error.hpp"
+#include "support/sanitized.hpp"
 #include "tests/cli/documents.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/cli/temp_folder.hpp"
@@ -354,9 +355,7 @@ TEST(Memory, TooLargeAnExperimentIsRefused) {
 
 // Nobody can foresee what is in flight.
 TEST(Memory, ARunThatFillsItEndsTheProgramWithALine) {
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
-  GTEST_SKIP() << "a sanitizer cannot run within the limit";
-#endif
+  if (kIsSanitized) GTEST_SKIP() << "a sanitizer cannot run within the limit";
   if (memory_bytes() == 0) GTEST_SKIP() << "this machine does not say what it has";
   json document = small_document();
   document["faults"] = json::object();

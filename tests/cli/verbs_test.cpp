@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "support/sanitized.hpp"
 #include "tests/cli/result_shape.hpp"
 #include "tests/cli/verb_fixture.hpp"
 #include "tests/source_dir.hpp"
@@ -274,9 +275,7 @@ TEST_F(Verbs, NodesEndWithTheirCluster) {
 // --- many runs ---
 
 TEST_F(Verbs, RunsAreSummedUpNotKept) {
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
-  GTEST_SKIP() << "a sanitizer keeps freed memory";
-#endif
+  if (kIsSanitized) GTEST_SKIP() << "a sanitizer keeps freed memory";
   const std::string file = write("small.json", small_document());
   ASSERT_EQ(run({"simulate", file, "--runs", "5000"}).status, 0);
   const auto few = result().at("peak_rss_bytes").get<std::int64_t>();

@@ -20,6 +20,7 @@
 #include "checker/explore/peers.hpp"
 #include "support/contained_step.hpp"
 #include "support/parallel.hpp"
+#include "support/sanitized.hpp"
 
 namespace parley::faults::campaign {
 namespace {
@@ -49,11 +50,7 @@ class Deadlines {
   }
   // Effort is counted, and so misses the time that handlers spend in libraries.
   bool has_overrun(double grace_seconds) const {
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
-    constexpr double kMostOverrun = 100;  // the engine itself is then about twenty times slower
-#else
-    constexpr double kMostOverrun = 3;
-#endif
+    constexpr double kMostOverrun = kIsSanitized ? 100 : 3;  // a sanitized engine is about twenty times slower
     if (options_.effort == 0) return false;
     const unsigned peers = options_.peers == nullptr ? 1 : options_.peers->size();
     const double used = static_cast<double>(std::clock() - cpu_begin_) * peers / CLOCKS_PER_SEC;

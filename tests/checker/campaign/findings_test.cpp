@@ -6,6 +6,7 @@
 #include "experiment/modules/hot_loops.hpp"
 #include "protocols/core/scratch.hpp"
 #include "support/error.hpp"
+#include "support/sanitized.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"
 
 namespace parley::faults::findings {
@@ -148,9 +149,7 @@ TEST(Findings, AFailingHandlerLeavesAShrunkTraceThatFailsAgain) {
 }
 
 TEST(Findings, AnImpossibleAllocationIsTheHandlersFailure) {
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
-  GTEST_SKIP() << "a sanitizer ends the program at such a request";
-#endif
+  if (kIsSanitized) GTEST_SKIP() << "a sanitizer ends the program at such a request";
   const auto run = [] {
     cli::end_when_memory_is_full();
     cli::fail_steps_that_overallocate();

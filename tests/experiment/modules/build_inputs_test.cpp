@@ -1,5 +1,6 @@
 // Everything that goes into a module: headers, the compiler, its environment and NDEBUG.
 #include "experiment/modules/toolchain.hpp"
+#include "support/sanitized.hpp"
 #include "tests/cli/script_fixture.hpp"
 
 namespace parley::cli {
@@ -40,9 +41,7 @@ TEST_F(BuildInputs, AFailedAssertionIsAFinding) {
 }
 
 TEST_F(BuildInputs, AnOldClangIsNamedAsUnsupported) {
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
-  GTEST_SKIP() << "Clang's modules do not link with GCC's sanitizers";
-#endif
+  if (kIsSanitized) GTEST_SKIP() << "Clang's modules do not link with GCC's sanitizers";
   if (expect_status(0, "command -v clang++-14 || true").empty()) GTEST_SKIP() << "Clang 14 is not installed";
   expect_output(2,
                 "parley new demo; PARLEY_CXX=clang++-14 parley simulate demo/experiment.json --source demo --set "
