@@ -40,19 +40,26 @@ std::string unless_it_runs(const std::vector<std::string>& words, const std::str
   }
 }
 
-// For a program whose releases are numbered 1.x.
-std::string unless_it_is_recent(const std::vector<std::string>& words, int least_minor, const std::string& package) {
+// The program prints its release 1.x as `prefix` and then x.
+std::string unless_it_is_recent(const std::vector<std::string>& words, std::string_view prefix, int least_minor,
+                                const std::string& remedy) {
   try {
     const ToolRun run = run_until_stopped(words, nullptr);
-    if (run.status != 0) return "apt install " + package;
+    if (run.status != 0) return remedy;
     int minor = least_minor;
-    if (const std::size_t at = run.output.find("1."); at != std::string::npos)
-      std::from_chars(run.output.data() + at + 2, run.output.data() + run.output.size(), minor);
+    if (const std::size_t at = run.output.find(prefix); at != std::string::npos)
+      std::from_chars(run.output.data() + at + prefix.size(), run.output.data() + run.output.size(), minor);
     if (minor >= least_minor) return "";
     return fmt::format("{} is 1.{}; install 1.{} or later", words.front(), minor, least_minor);
   } catch (const EnvironmentError&) {
-    return "apt install " + package;
+    return remedy;
   }
+}
+
+std::string remedy_for_rust() {
+  const std::string for_cargo = unless_it_runs({"cargo", "--version"}, "apt install cargo");
+  const std::string compiler = variable_or("RUSTC", "rustc");
+  return for_cargo.empty() ? unless_it_is_recent({compiler, "-V"}, "rustc 1.", 63, "apt install rustc") : for_cargo;
 }
 
 std::string remedy_for_compiler() {
@@ -99,8 +106,8 @@ std::vector<OptionalFeature> optional_features() {
        unless_it_runs({variable_or("PARLEY_PYTHON", "python3"), "-c", "import sys; assert sys.version_info >= (3, 11)"},
                       "apt install python3, or name Python 3.11 or later in PARLEY_PYTHON")},
       {"cpp", "protocols in C++", remedy_for_compiler()},
-      {"go", "libraries in Go", unless_it_is_recent({"go", "version"}, 19, "golang-go")},
-      {"rust", "libraries in Rust", unless_it_is_recent({"cargo", "--version"}, 63, "cargo")},
+      {"go", "libraries in Go", unless_it_is_recent({"go", "version"}, "version go1.", 19, "apt install golang-go")},
+      {"rust", "libraries in Rust", remedy_for_rust()},
       {"virtual_time", "--virtual-time", remedy_for_virtual_time()},
       {"servers", "--servers", remedy_for_servers()},
       {"tla", "finite TLA+, conform --tla",

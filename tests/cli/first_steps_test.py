@@ -38,11 +38,12 @@ class FirstSteps(unittest.TestCase):
             self.assertIn(remedy, found[feature])
 
     def test_doctor_knows_the_oldest_releases_that_the_kits_support(self):
+        (self.folder / "cargo").symlink_to("/bin/true")
         for feature, program, version, expected in (
             ("go", "go", "go version go1.18.1 linux/amd64", "missing: go is 1.18; install 1.19 or later"),
             ("go", "go", "go version go1.19 linux/amd64", "works"),
-            ("rust", "cargo", "cargo 1.62.1", "missing: cargo is 1.62; install 1.63 or later"),
-            ("rust", "cargo", "cargo 1.101.0-nightly", "works"),
+            ("rust", "rustc", "rustc 1.62.1", "missing: rustc is 1.62; install 1.63 or later"),
+            ("rust", "rustc", "rustup 1.28; echo rustc 1.101.0-nightly", "works"),
         ):
             (self.folder / program).write_text(f"#!/bin/sh\necho {version}\n")
             (self.folder / program).chmod(0o755)
