@@ -10,8 +10,8 @@ function(parley_add_test name)
            COMMAND ${PROJECT_SOURCE_DIR}/tools/run_test.sh ${PROJECT_BINARY_DIR} ${name} ${ARG_COMMAND})
   set_tests_properties(${name} PROPERTIES LABELS "${ARG_NEEDS}" RESOURCE_LOCK ${name})
   set_property(GLOBAL APPEND PROPERTY PARLEY_TEST_LOCKS ${name})
-  if(NOT PARLEY_SANITIZE)  # tools/sanitize.sh has its own limits
-    set_tests_properties(${name} PROPERTIES TIMEOUT 1800 PROCESSORS 2)
+  if(NOT PARLEY_SANITIZE)  # tools/sanitize.sh has its own limit
+    set_tests_properties(${name} PROPERTIES TIMEOUT 1800)
   endif()
 endfunction()
 
@@ -28,7 +28,6 @@ endfunction()
 # parley_schedule_tests(REAL_TIME pattern... BACKGROUND pattern...), after all tests are added. A real-time test takes
 # the lock of every other test, except the background ones. Those have idle priority, and so fill only its pauses.
 # Both kinds start last, the background tests in the order of their patterns. A quick test keeps its priority.
-# ./test gives CTest two slots for each core. A background test takes only one, so that every core has such a test.
 function(parley_schedule_tests)
   cmake_parse_arguments(ARG "" "" "REAL_TIME;BACKGROUND" ${ARGN})
   get_property(locks GLOBAL PROPERTY PARLEY_TEST_LOCKS)
@@ -42,7 +41,7 @@ function(parley_schedule_tests)
         list(APPEND locks ${test})
       else()
         set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT PARLEY_TEST_IN_BACKGROUND=1)
-        set_tests_properties(${test} PROPERTIES COST ${cost} PROCESSORS 1)
+        set_property(TEST ${test} PROPERTY COST ${cost})
       endif()
     endforeach()
   endforeach()
@@ -50,6 +49,17 @@ function(parley_schedule_tests)
     parley_mark_tests(${pattern} RESOURCE_LOCK ${locks})
     parley_mark_tests(${pattern} COST -1)
   endforeach()
+
+  list(JOIN ARG_REAL_TIME "\n" patterns)
+  file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/real_time_tests.txt CONTENT "${patterns}\n")
+  # ./test can give CTest two slots for each core. A background test then takes one, so that every core has such a test.
+  # CTest reads a folder's script before that folder's tests, so the script is in a last folder of its own.
+  set(folder ${CMAKE_CURRENT_BINARY_DIR}/slots)
+  file(CONFIGURE OUTPUT ${folder}/slots.cmake @ONLY CONTENT
+       "if(DEFINED ENV{PARLEY_TEST_DOUBLE_SLOTS})\n  set_tests_properties(@locks@ PROPERTIES PROCESSORS 2)\nendif()\n")
+  file(CONFIGURE OUTPUT ${folder}/CMakeLists.txt CONTENT "")
+  add_subdirectory(${folder} ${folder})
+  set_property(DIRECTORY ${folder} PROPERTY TEST_INCLUDE_FILES ${folder}/slots.cmake)
 endfunction()
 
 # parley_join_tests(result name sources...): as parley_together, for test files.

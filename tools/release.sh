@@ -69,7 +69,7 @@ step_newest() {
     -DCMAKE_DISABLE_FIND_PACKAGE_MPI=ON -DPARLEY_BENCH=OFF -DPARLEY_CUDA=OFF
   mapfile -t targets < <(parley_test_targets build-newest -L '^quick$')
   "${within[@]}" ninja -C build-newest -j "$(parley_jobs)" "${targets[@]}"
-  "${within[@]}" ctest --test-dir build-newest -L '^quick$' --output-on-failure --parallel "$(parley_test_slots)"
+  "${within[@]}" ctest --test-dir build-newest -L '^quick$' --output-on-failure --parallel "$(nproc)"
 }
 
 step_sanitizers() {

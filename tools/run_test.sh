@@ -17,7 +17,7 @@ fi
 # CTest shortens long output, and drops the last line of a test that it ends. tools/sanitize.sh needs all of it.
 [[ -z ${PARLEY_TEST_LOGS:-} ]] || exec > >(tee "$PARLEY_TEST_LOGS/${name//\//.}.log") 2>&1
 
-[[ -z ${PARLEY_TEST_IN_BACKGROUND:-} ]] || chrt --idle --pid 0 $$
+[[ -z ${PARLEY_TEST_IN_BACKGROUND:-} || -n ${PARLEY_TEST_KEEP_PRIORITY:-} ]] || chrt --idle --pid 0 $$
 
 TIMEFORMAT='%U %S'
 { seconds=$({ time "$@" >&3 2>&4 3>&- 4>&-; } 2>&1); } 3>&1 4>&2
