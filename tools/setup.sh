@@ -133,14 +133,9 @@ parley_configure() {
 # One compiler per core, as far as there are 2.5 GB of memory for each. JOBS overrides it.
 parley_jobs() {
   local fit cores
-  fit=$(awk '/^MemTotal:/ {print int($2 / 2500000)}' /proc/meminfo)
+  fit=$(($(tools/memory.sh) * 1024 / 2500000))
   cores=$(nproc)
   echo "${JOBS:-$((fit < 1 ? 1 : fit < cores ? fit : cores))}"
-}
-
-# An ordinary test takes two of CTest's slots (cmake/Tests.cmake).
-parley_test_slots() {
-  echo $((2 * $(nproc)))
 }
 
 # parley_build TARGET...: Ninja configures again when a CMake file changed; a half-made build folder has no
