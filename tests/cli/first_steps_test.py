@@ -47,7 +47,7 @@ class FirstSteps(unittest.TestCase):
         ):
             (self.folder / program).write_text(f"#!/bin/sh\necho {version}\n")
             (self.folder / program).chmod(0o755)
-            self.assertEqual(self.doctor(PATH=str(self.folder))[feature], expected)
+            self.assertEqual(self.doctor(PATH=str(self.folder), PARLEY_CXX="absent")[feature], expected)
 
     def test_doctor_agrees_with_unshare_and_does_not_need_it(self):
         is_allowed = subprocess.run(["unshare", "-Urnpf", "--mount-proc", "true"], check=False).returncode == 0
