@@ -1,6 +1,7 @@
 // `doctor`: tries what each optional feature needs of this machine, and says how to get what is missing.
 #include <charconv>
 #include <fmt/format.h>
+#include <optional>
 #include <sched.h>
 #include <sys/mount.h>
 #include <sys/personality.h>
@@ -32,28 +33,30 @@ bool succeeds_in_child(bool (*attempt)()) {
   return child > 0 && waitpid(child, &status, 0) == child && status == 0;
 }
 
-std::string unless_it_runs(const std::vector<std::string>& words, const std::string& remedy) {
+std::optional<std::string> output_if_it_runs(const std::vector<std::string>& words) {
   try {
-    return run_until_stopped(words, nullptr).status == 0 ? "" : remedy;
+    ToolRun run = run_until_stopped(words, nullptr);
+    if (run.status != 0) return std::nullopt;
+    return std::move(run.output);
   } catch (const EnvironmentError&) {
-    return remedy;
+    return std::nullopt;
   }
+}
+
+std::string unless_it_runs(const std::vector<std::string>& words, const std::string& remedy) {
+  return output_if_it_runs(words) ? "" : remedy;
 }
 
 // The program prints its release 1.x as `prefix` and then x.
 std::string unless_it_is_recent(const std::vector<std::string>& words, std::string_view prefix, int least_minor,
                                 const std::string& remedy) {
-  try {
-    const ToolRun run = run_until_stopped(words, nullptr);
-    if (run.status != 0) return remedy;
-    int minor = least_minor;
-    if (const std::size_t at = run.output.find(prefix); at != std::string::npos)
-      std::from_chars(run.output.data() + at + prefix.size(), run.output.data() + run.output.size(), minor);
-    if (minor >= least_minor) return "";
-    return fmt::format("{} is 1.{}; install 1.{} or later", words.front(), minor, least_minor);
-  } catch (const EnvironmentError&) {
-    return remedy;
-  }
+  const std::optional<std::string> output = output_if_it_runs(words);
+  if (!output) return remedy;
+  int minor = least_minor;
+  if (const std::size_t at = output->find(prefix); at != std::string::npos)
+    std::from_chars(output->data() + at + prefix.size(), output->data() + output->size(), minor);
+  if (minor >= least_minor) return "";
+  return fmt::format("{} is 1.{}; install 1.{} or later", words.front(), minor, least_minor);
 }
 
 std::string remedy_for_rust() {
