@@ -14,6 +14,7 @@
 #include <boost/asio/write.hpp>
 
 #include "net/tcp/transport.hpp"
+#include "support/sanitized.hpp"
 
 namespace parley::tcp::test {
 
@@ -27,7 +28,7 @@ inline tcp::endpoint loopback(std::uint16_t port) {
 // Runs until `wanted` or the deadline, which only a failing test reaches.
 template <class Predicate>
 bool run_until(boost::asio::io_context& io, Predicate wanted) {
-  const auto deadline = Clock::now() + std::chrono::seconds(60);
+  const auto deadline = Clock::now() + std::chrono::seconds(kIsSanitized ? 600 : 60);
   while (!wanted()) {
     if (Clock::now() > deadline) return false;
     io.restart();
