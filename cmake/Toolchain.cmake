@@ -37,6 +37,13 @@ if(PARLEY_SANITIZE)
   if(PARLEY_SANITIZE MATCHES "thread" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     add_compile_options(-Wno-tsan)  # Asio's fences are not understood; each io_context here has one thread
   endif()
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")  # the code tests for GCC's macros
+    if(PARLEY_SANITIZE MATCHES "address")
+      add_compile_definitions(__SANITIZE_ADDRESS__)
+    elseif(PARLEY_SANITIZE MATCHES "thread")
+      add_compile_definitions(__SANITIZE_THREAD__)
+    endif()
+  endif()
 endif()
 if(PARLEY_FUZZ)
   add_compile_options(-fsanitize=fuzzer-no-link)  # coverage of the libraries, which is what guides the fuzzer
