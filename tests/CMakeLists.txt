@@ -144,9 +144,9 @@ foreach(name bounds designs)
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/examples/${name}_test.py $<TARGET_FILE:parley>)
 endforeach()
 parley_add_test(site/checks NEEDS parley COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/tools/site_test.py)
-parley_add_test(tools/skips NEEDS parley COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/tools/skips_test.py)
-parley_add_test(tools/sanitizers NEEDS parley
-                COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/tools/sanitizers_test.py)
+foreach(name sanitizers scheduling skips)
+  parley_add_test(tools/${name} NEEDS parley COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/tools/${name}_test.py)
+endforeach()
 parley_add_test(bench/reported_bugs NEEDS parley
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/tools/reported_bugs_test.py)
 
