@@ -69,6 +69,18 @@ TEST_F(Traced, AnExitIsAFindingThatItsSeedRepeats) {
   EXPECT_EQ(verdict("handlers_return"), "violated");
 }
 
+TEST_F(Traced, ASanitizedProgramFailsOnlyForItsErrors) {
+  ASSERT_TRUE(
+      shell("echo 'int main(int n, char**) { int* p = new int[2]{}; n = p[n]; delete[] p; return n; }' |"
+            "c++ -x c++ -fsanitize=address -o tool -"));
+  const auto after_tool = [&](const std::string& argument) {
+    const std::string line = "'" + path("tool") + "' " + argument + " && exec '" + source_dir() + "/" + kSet + "'";
+    return traced(script("#!/bin/sh\n" + line + "\n"), "-w g-set --node-count 1 --budget 1");
+  };
+  expect(after_tool(""), 0);
+  expect(after_tool("overflow"), 2, "ABORTING");
+}
+
 TEST_F(Traced, EveryWayOfWaitingTakesItsTime) {
   expect(traced(patched("tests/cli/foreign/data/waiting_node.py"), "-w echo --node-count 1 --budget 1"), 0);
   EXPECT_GT(metric("virtual_seconds"), 10);
