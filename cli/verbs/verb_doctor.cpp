@@ -52,10 +52,11 @@ std::string unless_it_is_recent(const std::vector<std::string>& words, std::stri
                                 const std::string& remedy) {
   const std::optional<std::string> output = output_if_it_runs(words);
   if (!output) return remedy;
-  int minor = least_minor;
+  int minor = -1;
   if (const std::size_t at = output->find(prefix); at != std::string::npos)
     std::from_chars(output->data() + at + prefix.size(), output->data() + output->size(), minor);
   if (minor >= least_minor) return "";
+  if (minor < 0) return fmt::format("cannot tell the release of {}; use 1.{} or later", words.front(), least_minor);
   return fmt::format("{} is 1.{}; install 1.{} or later", words.front(), minor, least_minor);
 }
 
@@ -109,7 +110,7 @@ std::vector<OptionalFeature> optional_features() {
        unless_it_runs({variable_or("PARLEY_PYTHON", "python3"), "-c", "import sys; assert sys.version_info >= (3, 11)"},
                       "apt install python3, or name Python 3.11 or later in PARLEY_PYTHON")},
       {"cpp", "protocols in C++", remedy_for_compiler()},
-      {"go", "libraries in Go", unless_it_is_recent({"go", "version"}, "version go1.", 19, "apt install golang-go")},
+      {"go", "libraries in Go", unless_it_is_recent({"go", "version"}, " go1.", 19, "apt install golang-go")},
       {"rust", "libraries in Rust", remedy_for_rust()},
       {"virtual_time", "--virtual-time", remedy_for_virtual_time()},
       {"servers", "--servers", remedy_for_servers()},

@@ -42,6 +42,8 @@ class FirstSteps(unittest.TestCase):
         for feature, program, version, expected in (
             ("go", "go", "go version go1.18.1 linux/amd64", "missing: go is 1.18; install 1.19 or later"),
             ("go", "go", "go version go1.19 linux/amd64", "works"),
+            ("go", "go", "go version devel go1.24-1a2b3c linux/amd64", "works"),
+            ("go", "go", "a board game", "missing: cannot tell the release of go; use 1.19 or later"),
             ("rust", "rustc", "rustc 1.62.1", "missing: rustc is 1.62; install 1.63 or later"),
             ("rust", "rustc", "rustup 1.28; echo rustc 1.101.0-nightly", "works"),
         ):
