@@ -47,6 +47,7 @@ struct Controls {
   double restart_cut = 0;
   double stop_cut = 0;
   bool cuts_before_writes = false;  // restart_cut strikes only before a write that follows another effect
+  bool reuses_seed = false;         // lie_seed also seeds the adversary, here and in other steps of the run
 };
 
 struct Observers {

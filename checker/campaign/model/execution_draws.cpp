@@ -23,6 +23,10 @@ Choices& Execution::prepare_choices() {
   } else if (lies == Lies::kRepeated) {
     lie_rng_ = Rng(controls.lie_seed);
     choices_ = &repeated_;
+  } else if (controls.reuses_seed) {
+    // Keys and nonces must equal neither each other nor what the adversary draws.
+    lie_rng_ = Rng::stream(controls.lie_seed, ~std::uint64_t{world.honest_draws});
+    choices_ = &repeated_;
   } else {
     choices_ = &drawn_;
     drawn_.set_skew(world.steps == world.extreme_step && !has_adversary() ? at_an_end : nullptr);

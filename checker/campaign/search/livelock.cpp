@@ -143,7 +143,7 @@ class LivelockSearch {
   bool play_epoch(Execution& run, std::uint64_t seed, bool is_first) {
     const Snapshot& world = run.world;
     begin_leg(run, seed, is_first);
-    // A repeated seed repeats the attack. It must not make correct processes draw the same keys and nonces again.
+    // A repeated seed repeats the attack. It must not make correct processes draw the same timeouts again.
     if (world.honest_draws > 0) run.rng = Rng::stream(seed, world.honest_draws);
     const std::uint32_t first = world.steps;
     const Time arrived = world.now + run.model.delta.value_or(0);

@@ -155,6 +155,26 @@ TEST(Fairness, ALivelockMayReorderOneLinkUnlessItIsFifo) {
   EXPECT_EQ(violated(options, config), "");
 }
 
+TEST(Fairness, TheSearchForLivelocksGuessesNoSecret) {
+  static constexpr std::uint64_t kSecrets = std::uint64_t{1} << 62;
+  Toy::Config config{.n = 4, .t = 1, .awaited = 4};
+  config.start = [](Step step) { step.context.set_timer({}, Ticks{20}); };
+  config.time_out = [](Step step, Wait timer) {
+    if (++step.state.count == 1) {
+      step.state.stored = 1 + step.context.choose(kSecrets);
+      for (int guess = 0; guess < 8; ++guess) step.context.broadcast({0, 1 + step.context.choose(kSecrets)});
+    }
+    step.state.count == 4 ? step.context.emit(Says::kDone) : step.context.set_timer(timer, Ticks{20});
+  };
+  config.receive = [](Step step, ProcessId, Note note) {
+    if (step.state.count > 0 && note.value == step.state.stored) step.context.emit(Says::kBad);
+  };
+  CampaignOptions options = runs_of(1'000'000);
+  options.faulty = 1;
+  options.effort = 0.2;
+  for (options.seed = 1; options.seed <= 3; ++options.seed) EXPECT_EQ(violated(options, config), "");
+}
+
 TEST(Fairness, ATimeoutThatDoublesWithoutEndStillStalls) {
   Toy::Config config{.awaited = 1, .start = greeter(0).start};
   config.time_out = [](Step step, Wait timer) {
