@@ -87,6 +87,12 @@ class Performance(ControllerTest):
         found = self.load(store, sessions=32, mix="0:1:0", value_bytes=3000, keys=10, seconds=20, max_steps=50_000)
         self.assertLess(found["latency_ms_p99"], 3 * found["latency_ms_p50"])
 
+    def test_jitter_is_no_overload(self):
+        store = raft(1, {"type": "uniform", "min": 1, "max": 200})
+        found = self.load(store, rate=5000, sessions=3000, value_bytes=1, seconds=5, max_steps=200_000)
+        self.assertEqual(found["overloaded"], 0)
+        self.assertGreater(found["operations_per_second"], 4750)
+
     def test_a_slow_store_with_room_gets_the_whole_rate(self):
         store = raft(3, latency=40, processing={"sync": 100})
         store["parameters"] |= {"heartbeat_ticks": 1000, "election_ticks_min": 5000, "election_ticks_max": 9000}
