@@ -13,16 +13,12 @@
 #include "protocols/consensus/hotstuff/hotstuff.hpp"
 #include "protocols/consensus/pbft/pbft.hpp"
 #include "protocols/consensus/raft/raft.hpp"
-#include "support/sanitized.hpp"
 #include "tests/net/tcp/fleet.hpp"
 
 namespace parley::store {
 namespace {
 
 using tcp::test::run_until;
-
-// One thread runs all nodes, and must finish a round before their timers expire.
-constexpr std::chrono::milliseconds kTick{kIsSanitized ? 20 : 1};
 
 template <class P>
 typename P::Config store_config(std::uint32_t n) {
@@ -45,7 +41,7 @@ class StoreFleet {
   explicit StoreFleet(const typename P::Config& config, faults::FaultPlan plan = {}, bool traced = true)
       : traced_(traced),
         config_(config, std::move(plan)),
-        keys_(tcp::test::make_keys(config.n, config.clients, kTick)) {
+        keys_(tcp::test::make_keys(config.n, config.clients, tcp::test::kFleetTick)) {
     for (std::uint32_t id = config_.n; id-- > 0;) start_server(id);
     for (std::uint32_t id = config_.n; id < config_.n + config_.clients; ++id) add_session(id);
     pool.start();

@@ -8,10 +8,14 @@
 #include <vector>
 
 #include "net/tcp/node.hpp"
+#include "support/sanitized.hpp"
 #include "tests/net/tcp/mesh.hpp"
 #include "tests/net/tcp/temp_folder.hpp"
 
 namespace parley::tcp::test {
+
+// One thread runs all nodes, and must finish a round before their timers expire.
+inline constexpr std::chrono::milliseconds kFleetTick{kIsSanitized ? 20 : 1};
 
 struct FleetKeys {
   std::vector<Identity> identities;
@@ -37,7 +41,7 @@ template <Process P>
 class Fleet {
  public:
   // The processes of `correct` are observed.
-  Fleet(typename P::Config config, const ProcessSet& correct, std::chrono::milliseconds tick = milliseconds(1))
+  Fleet(typename P::Config config, const ProcessSet& correct, std::chrono::milliseconds tick = kFleetTick)
       : config_(std::move(config)),
         correct_(correct),
         keys_(make_keys(config_.n, process_count(config_) - config_.n, tick)),
@@ -88,8 +92,6 @@ class Fleet {
   }
 
  private:
-  using milliseconds = std::chrono::milliseconds;
-
   TempFolder folder_;
   typename P::Config config_;
   ProcessSet correct_;
