@@ -129,6 +129,8 @@ void on_contained_signal(int signal, siginfo_t* info, void* context) {
   }
   if (signal != kWatchdogSignal) keep_stack(*contained);
   contained->signal = signal;
+  // ThreadSanitizer blocks all signals in a handler, and the jump would leave them so.
+  pthread_sigmask(SIG_SETMASK, &static_cast<ucontext_t*>(context)->uc_sigmask, nullptr);
   jump_to_landing(*contained);
 }
 

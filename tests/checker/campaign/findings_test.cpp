@@ -1,4 +1,5 @@
 // Handler failures and broken state invariants are findings that shrink and replay.
+#include <atomic>
 #include <csignal>
 #include <stdexcept>
 
@@ -85,7 +86,8 @@ struct Greeter {
     if (config.defect == Defect::kThrow) throw std::out_of_range("no such key");
     check(config.defect != Defect::kCheck, "two greetings");
     if (config.defect == Defect::kSignal) static_cast<void>(std::raise(SIGSEGV));
-    for (const volatile Defect defect = config.defect; defect == Defect::kHang;) {
+    // ThreadSanitizer delivers the watchdog's signal only at an atomic operation or a library call.
+    for (const std::atomic<Defect> defect = config.defect; defect == Defect::kHang;) {
     }
     if (config.defect == Defect::kOverallocates) {
       constexpr std::size_t kPetabyte = std::size_t{1} << 50;
@@ -130,9 +132,6 @@ TEST(Findings, ACorrectProtocolHasNone) {
 }
 
 TEST(Findings, AFailingHandlerLeavesAShrunkTraceThatFailsAgain) {
-#ifdef __SANITIZE_THREAD__
-  GTEST_SKIP() << "ThreadSanitizer holds back the signals by which a failing handler is left";
-#endif
   for (const auto& [defect, text] : {std::pair{Defect::kThrow, "threw no such key"},
                                      {Defect::kCheck, "two greetings"},
                                      {Defect::kSignal, "SIGSEGV"},

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <csignal>
 #include <cstdint>
 #include <optional>
@@ -74,7 +75,8 @@ inline void suffer(Mishap mishap) {
   if (mishap == Mishap::kThrow) throw std::out_of_range("no such greeting");
   check(mishap != Mishap::kCheck, "greetings come in order");
   if (mishap == Mishap::kCrash) std::raise(SIGSEGV);
-  for (volatile bool hangs = mishap == Mishap::kHang; hangs;) {
+  // ThreadSanitizer delivers the watchdog's signal only at an atomic operation or a library call.
+  for (const std::atomic<bool> hangs = mishap == Mishap::kHang; hangs;) {
   }
 }
 
