@@ -1,7 +1,7 @@
 // How many requests the sessions of one process may have at a store. The others wait in that process.
 //
 // In a long queue, sessions repeat their requests and servers suspect each other, and throughput collapses. So once
-// the store has fallen behind, only quick answers make room for more requests, as in TCP's slow start. The limit never
+// the store has fallen behind, quick answers make room for more requests, as in TCP's slow start. The limit never
 // falls: slow answers may also come from a failed server, and fewer requests would then only lower throughput.
 // A slow answer may also come from a distant store. So the limit rises, too, while that leaves the mean latency as it
 // is, as in TCP Vegas. Times are seconds.
