@@ -14,8 +14,23 @@ if [[ -x $python ]]; then
   PATH=${link%/*}:$PATH
 fi
 
-# CTest shortens long output, and drops the last line of a test that it ends. tools/sanitize.sh needs all of it.
-[[ -z ${PARLEY_TEST_LOGS:-} ]] || exec > >(tee "$PARLEY_TEST_LOGS/${name//\//.}.log") 2>&1
+# For tools/sanitize.sh: a folder with the test's output, the reports of its processes and a mark if it has passed.
+logs=${PARLEY_TEST_LOGS:+$PARLEY_TEST_LOGS/${name//\//.}}
+unset PARLEY_TEST_LOGS
+if [[ -n $logs ]]; then
+  if [[ -e $logs/passed ]]; then
+    echo "$name: passed before the run was resumed"
+    exit 0
+  fi
+  rm -rf "$logs"
+  mkdir "$logs" || exit
+  # CTest shortens long output, and drops the last line of a test that it ends.
+  exec > >(tee "$logs/output.log") 2>&1
+  # A sanitizer's usual status is 1, which a test would take for a violation that it expects.
+  for options in ASAN_OPTIONS UBSAN_OPTIONS TSAN_OPTIONS; do
+    export "$options=${!options:-}:exitcode=99:print_summary=1:log_path='$logs/report'"
+  done
+fi
 
 [[ -z ${PARLEY_TEST_IN_BACKGROUND:-} || -n ${PARLEY_TEST_KEEP_PRIORITY:-} ]] || chrt --idle --pid 0 $$
 
@@ -24,4 +39,5 @@ TIMEFORMAT='%U %S'
 status=$?
 ((status <= 128)) || echo "$name: ended by signal $((status - 128))" >&2
 awk -v name="$name" 'END { printf "%7.1f %s\n", $1 + $2, name }' <<<"$seconds" >>"$build/test_times.txt"
+[[ -z $logs || $status != 0 ]] || touch "$logs/passed"
 exit "$status"

@@ -6,11 +6,14 @@
 # In place of programs, options of ctest can select the tests, such as -R paxos.
 # JOBS=2 bounds the compilers that run at once; the default is as for ./test.
 # TEST_SECONDS bounds each test, 7200 by default. A test that takes longer fails.
+# RESUME=1 goes on after a run that was stopped or has failed, with the tests that have not passed.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 # shellcheck source=tools/setup.sh
 source tools/setup.sh
 jobs=$(parley_jobs)
+resume=${RESUME:-0}
+[[ $resume == [01] ]] || parley_fail "RESUME: expected 0 or 1, found $resume"
 
 # What threads share.
 tsan_tests=(test_tcp test_explore test_campaign test_sim test_smt)
@@ -24,7 +27,7 @@ export ASAN_OPTIONS=intercept_tls_get_addr=0:${ASAN_OPTIONS:-}
 # sanitized PRESET FOLDER [TEST...]: builds and runs the tests of the given programs, or all tests.
 sanitized() {
   local preset=$1 folder=$2 reports=$PWD/$2/reports limit=${TEST_SECONDS:-7200}
-  local programs=() status=0 selection targets name
+  local programs=() status=0 selection targets
   shift 2
   [[ $limit =~ ^[1-9][0-9]*$ ]] || parley_fail "TEST_SECONDS: expected a positive whole number, found $limit"
   [[ -f $folder/build.ninja ]] || cmake --preset "$preset" >/dev/null
@@ -36,13 +39,14 @@ sanitized() {
   mapfile -t targets < <(parley_test_targets "$folder" "${selection[@]}")
   [[ ${#targets[@]} -gt 0 ]] || parley_fail "no test matches: $*"
   ninja -C "$folder" -j "$jobs" "${programs[@]}" "${targets[@]}"
-  rm -rf "$reports"
-  mkdir "$reports"
+  if [[ $resume == 1 ]]; then
+    echo "Resuming; a test that has passed does not run again. So far:"
+    tools/sanitizers/check_run.py "$reports" || true # the check after the run decides
+  else
+    rm -rf "$reports"
+  fi
+  mkdir -p "$reports"
   export PARLEY_TEST_LOGS=$reports
-  # A sanitizer's usual status is 1, which a test would take for a violation that it expects.
-  for name in ASAN_OPTIONS UBSAN_OPTIONS TSAN_OPTIONS; do
-    export "$name=${!name:-}:exitcode=99:print_summary=1:log_path='$reports/report'"
-  done
   ctest --test-dir "$folder" "${selection[@]}" --parallel "$(nproc)" --timeout "$limit" --no-label-summary || status=1
   tools/sanitizers/check_run.py "$reports"
   return "$status"
@@ -71,7 +75,7 @@ case $verb in
   tsan) sanitized tsan build-tsan "${@:-${tsan_tests[@]}}" ;;
   fuzz) fuzzed "${1:-20}" ;;
   *)
-    sed -n '2,8p' "${BASH_SOURCE[0]}" | cut -c3-
+    sed -n '2,9p' "${BASH_SOURCE[0]}" | cut -c3-
     exit 2
     ;;
 esac

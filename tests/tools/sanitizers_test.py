@@ -9,6 +9,7 @@ import unittest
 from pathlib import Path
 
 SCRIPT = Path(__file__).resolve().parents[2] / "tools/sanitizers/check_run.py"
+REPORT = "echo a:1:2: runtime error: x"
 
 
 class Verdict(unittest.TestCase):
@@ -27,10 +28,10 @@ class Verdict(unittest.TestCase):
         self.assertEqual((result.returncode, result.stdout), (1, "no test has run\n"))
 
     def test_other_output_is_no_report(self):
-        self.check("echo 'ERROR: no such file'; echo 'Suppressions used:' >report.7", 0, "0 reports")
+        self.check("echo 'ERROR: no such file'; echo 'Suppressions used:' >a.b/report.7", 0, "0 reports")
 
     def test_long_output_hides_no_report(self):
-        self.check("seq 100000; printf 'a.cpp:1:2: runtime error: x' >&2", 1, "a.b.log")
+        self.check("seq 100000; printf 'a.cpp:1:2: runtime error: x' >&2", 1, "a.b/output.log")
 
     def test_a_report_counts_though_all_tests_pass(self):
         for line in (
@@ -40,25 +41,45 @@ class Verdict(unittest.TestCase):
             "WARNING: ThreadSanitizer: data race",
             "==7==LeakSanitizer has encountered a fatal error.",
         ):
-            self.check(f"echo '{line}' >report.7", 1, "1 reports")
+            self.check(f"echo '{line}' >a.b/report.7", 1, "1 reports")
 
 
 class Script(unittest.TestCase):
-    def test_only_a_test_that_passes_in_time_passes(self):
-        root = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        shutil.copytree(SCRIPT.parents[1], root / "tools")
-        cases = {"passes": "true", "fails": "false", "hangs": "sleep 100", "reports": "echo a:1:2: runtime error: x"}
+    def configure(self, cases):
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        shutil.copytree(SCRIPT.parents[1], self.root / "tools")
         lines = ["cmake_minimum_required(VERSION 3.25)", "project(sample NONE)", "enable_testing()"]
         for name, command in cases.items():
-            lines.append(f"add_test({name} ../tools/run_test.sh . {name} {command})")
+            lines.append(f"add_test({name} ../tools/run_test.sh . {name} sh -c [[echo {name} >>../ran; {command}]])")
             lines.append(f"set_tests_properties({name} PROPERTIES LABELS all)")
-        (root / "CMakeLists.txt").write_text("\n".join(lines))
-        subprocess.run(["cmake", "-B", "build-asan", "-G", "Ninja"], cwd=root, capture_output=True, check=True)
-        for name, status in {"passes": 0, "fails": 1, "hangs": 1, "reports": 1, "absent": 2}.items():
-            environment = os.environ | {"TEST_SECONDS": "1" if name == "hangs" else "100"}
-            words = [root / "tools/sanitize.sh", "asan", "-R", name]
-            result = subprocess.run(words, env=environment, capture_output=True, text=True, check=False)
-            self.assertEqual(result.returncode, status, name + result.stdout + result.stderr)
+        (self.root / "CMakeLists.txt").write_text("\n".join(lines))
+        subprocess.run(["cmake", "-B", "build-asan", "-G", "Ninja"], cwd=self.root, capture_output=True, check=True)
+
+    def sanitize(self, status, *selection, seconds=100, resume=0):
+        """Returns the names of the tests that ran."""
+        (self.root / "ran").write_text("")
+        environment = os.environ | {"TEST_SECONDS": str(seconds), "RESUME": str(resume)}
+        words = [self.root / "tools/sanitize.sh", "asan", *selection]
+        result = subprocess.run(words, env=environment, capture_output=True, text=True, check=False)
+        self.assertEqual(result.returncode, status, result.stdout + result.stderr)
+        return set((self.root / "ran").read_text().split())
+
+    def test_only_a_test_that_passes_in_time_passes(self):
+        self.configure({"passes": "true", "fails": "false", "hangs": "sleep 100", "reports": REPORT})
+        for name, status in {"passes": 0, "fails": 1, "reports": 1, "absent": 2}.items():
+            self.sanitize(status, "-R", name)
+        for resume in (0, 1):
+            self.sanitize(1, "-R", "hangs", seconds=1, resume=resume)
+
+    def test_a_resumed_run_takes_exactly_the_tests_that_have_not_passed(self):
+        cases = {"passes": "true", "fails": "test -e ../mended", "reports": f"test -e ../mended || {REPORT}"}
+        self.configure(cases)
+        self.assertEqual(self.sanitize(1, resume=1), set(cases))
+        self.assertEqual(self.sanitize(1, resume=1), {"fails", "reports"})
+        (self.root / "mended").touch()
+        self.assertEqual(self.sanitize(0, resume=1), {"fails", "reports"})
+        self.assertEqual(self.sanitize(0), set(cases))
+        self.assertEqual(self.sanitize(2, resume="yes"), set())
 
 
 unittest.main()

@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """check_run.py FOLDER: fails if a sanitizer has reported anything, in a file of its own or in a test's output.
 
-A test need not notice that one of the processes it started has ended with a report.
+A test need not notice that one of the processes it started has ended with a report. Such a test loses its mark
+"passed" here, so that a resumed run takes it again.
 """
 
 import re
@@ -12,15 +13,20 @@ FINDING = re.compile(r"(?:ERROR|FATAL|SUMMARY|WARNING): \w+Sanitizer.*|: runtime
 
 
 def main(folder: Path) -> int:
-    if not any(folder.glob("*.log")):  # tools/run_test.sh writes one for each test
+    tests = list(folder.glob("*/output.log"))  # tools/run_test.sh makes a folder for each test
+    if not tests:
         print("no test has run")
         return 1
-    findings = [
-        f"{file}: {found[0]}"
-        for file in sorted(folder.iterdir())
+    findings = {
+        file: found[0]
+        for file in sorted(folder.glob("*/*"))
         if (found := FINDING.search(file.read_text(errors="replace")))
-    ]
-    print(f"{len(findings)} reports", *findings, sep="\n")
+    }
+    for file, finding in findings.items():
+        print(f"{file}: {finding}")
+        file.with_name("passed").unlink(missing_ok=True)
+    passed = sum(test.with_name("passed").exists() for test in tests)
+    print(f"{len(findings)} reports; {passed} of the {len(tests)} tests that started have passed")
     return 1 if findings else 0
 
 
