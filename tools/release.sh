@@ -76,6 +76,7 @@ step_sanitizers() {
   parley_install "${parley_optional[@]}" cargo
   parley_install_quint
   parley_unpack_etcd
+  [[ ${RESUME:-0} == 1 ]] || rm -rf build-tsan/reports # or a run that stops sooner would resume an older one there
   mkdir -p build-asan
   ln -sf ../build/quint ../build/etcd build-asan/
   tools/sanitize.sh asan

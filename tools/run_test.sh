@@ -14,7 +14,7 @@ if [[ -x $python ]]; then
   PATH=${link%/*}:$PATH
 fi
 
-# For tools/sanitize.sh: a folder with the test's output, the reports of its processes and a mark if it has passed.
+# For tools/sanitize.sh: a folder with the test's output and the reports of its processes.
 logs=${PARLEY_TEST_LOGS:+$PARLEY_TEST_LOGS/${name//\//.}}
 unset PARLEY_TEST_LOGS
 if [[ -n $logs ]]; then
@@ -22,10 +22,9 @@ if [[ -n $logs ]]; then
     echo "$name: passed before the run was resumed"
     exit 0
   fi
-  rm -rf "$logs"
-  mkdir "$logs" || exit
+  mkdir -p "$logs" || exit
   # CTest shortens long output, and drops the last line of a test that it ends.
-  exec > >(tee "$logs/output.log") 2>&1
+  exec > >(tee -a "$logs/output.log") 2>&1
   # A sanitizer's usual status is 1, which a test would take for a violation that it expects.
   for options in ASAN_OPTIONS UBSAN_OPTIONS TSAN_OPTIONS; do
     export "$options=${!options:-}:exitcode=99:print_summary=1:log_path='$logs/report'"
@@ -39,5 +38,4 @@ TIMEFORMAT='%U %S'
 status=$?
 ((status <= 128)) || echo "$name: ended by signal $((status - 128))" >&2
 awk -v name="$name" 'END { printf "%7.1f %s\n", $1 + $2, name }' <<<"$seconds" >>"$build/test_times.txt"
-[[ -z $logs || $status != 0 ]] || touch "$logs/passed"
 exit "$status"

@@ -38,16 +38,16 @@ sanitized() {
   ninja -C "$folder" build.ninja
   mapfile -t targets < <(parley_test_targets "$folder" "${selection[@]}")
   [[ ${#targets[@]} -gt 0 ]] || parley_fail "no test matches: $*"
-  ninja -C "$folder" -j "$jobs" "${programs[@]}" "${targets[@]}"
   if [[ $resume == 1 ]]; then
-    echo "Resuming; a test that has passed does not run again. So far:"
-    tools/sanitizers/check_run.py "$reports" || true # the check after the run decides
+    tools/sanitizers/resume.py "$reports"
   else
     rm -rf "$reports"
   fi
+  ninja -C "$folder" -j "$jobs" "${programs[@]}" "${targets[@]}"
   mkdir -p "$reports"
   export PARLEY_TEST_LOGS=$reports
-  ctest --test-dir "$folder" "${selection[@]}" --parallel "$(nproc)" --timeout "$limit" --no-label-summary || status=1
+  ctest --test-dir "$folder" "${selection[@]}" --parallel "$(nproc)" --timeout "$limit" --no-label-summary \
+    --output-log "$reports/ctest.log" || status=1
   tools/sanitizers/check_run.py "$reports"
   return "$status"
 }

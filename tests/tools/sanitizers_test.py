@@ -65,11 +65,19 @@ class Script(unittest.TestCase):
         return set((self.root / "ran").read_text().split())
 
     def test_only_a_test_that_passes_in_time_passes(self):
-        self.configure({"passes": "true", "fails": "false", "hangs": "sleep 100", "reports": REPORT})
+        hanging = {"hangs": "sleep 100", "child_hangs": "sleep 20 & true"}
+        self.configure({"passes": "true", "fails": "false", "reports": REPORT, **hanging})
         for name, status in {"passes": 0, "fails": 1, "reports": 1, "absent": 2}.items():
             self.sanitize(status, "-R", name)
         for resume in (0, 1):
             self.sanitize(1, "-R", "hangs", seconds=1, resume=resume)
+        self.assertEqual(list(self.root.glob("build-asan/reports/*/passed")), [])
+
+    def test_every_repetition_counts(self):
+        self.configure({"fails_later": "mkdir a", "reports_once": f"! (mkdir b && {REPORT})"})
+        self.sanitize(1, "-R", "fails_later", "--repeat", "until-fail:2")
+        self.sanitize(1, "-R", "fails_later", resume=1)
+        self.sanitize(1, "-R", "reports_once", "--repeat", "until-pass:2")
 
     def test_a_resumed_run_takes_exactly_the_tests_that_have_not_passed(self):
         cases = {"passes": "true", "fails": "test -e ../mended", "reports": f"test -e ../mended || {REPORT}"}
@@ -78,6 +86,8 @@ class Script(unittest.TestCase):
         self.assertEqual(self.sanitize(1, resume=1), {"fails", "reports"})
         (self.root / "mended").touch()
         self.assertEqual(self.sanitize(0, resume=1), {"fails", "reports"})
+        kept = self.root.glob("build-asan/reports/earlier/reports.*/output.log")
+        self.assertEqual([log.read_text() for log in kept], ["a:1:2: runtime error: x\n"] * 2)
         self.assertEqual(self.sanitize(0), set(cases))
         self.assertEqual(self.sanitize(2, resume="yes"), set())
 

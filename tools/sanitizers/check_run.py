@@ -1,8 +1,7 @@
 #!/usr/bin/env python3
 """check_run.py FOLDER: fails if a sanitizer has reported anything, in a file of its own or in a test's output.
 
-A test need not notice that one of the processes it started has ended with a report. Such a test loses its mark
-"passed" here, so that a resumed run takes it again.
+A test need not notice that one of the processes it started has ended with a report.
 """
 
 import re
@@ -12,21 +11,29 @@ from pathlib import Path
 FINDING = re.compile(r"(?:ERROR|FATAL|SUMMARY|WARNING): \w+Sanitizer.*|: runtime error: .*|Sanitizer.* fa(?:tal|iled)")
 
 
+def tests_in(folder: Path) -> list[Path]:
+    """The folders that tools/run_test.sh has made, one for each test."""
+    return sorted(log.parent for log in folder.glob("*/output.log"))
+
+
+def findings_of(*tests: Path) -> list[str]:
+    return [
+        f"{file}: {found[0]}"
+        for test in tests
+        for file in sorted(test.iterdir())
+        if (found := FINDING.search(file.read_text(errors="replace")))
+    ]
+
+
 def main(folder: Path) -> int:
-    tests = list(folder.glob("*/output.log"))  # tools/run_test.sh makes a folder for each test
+    tests = tests_in(folder)
     if not tests:
         print("no test has run")
         return 1
-    findings = {
-        file: found[0]
-        for file in sorted(folder.glob("*/*"))
-        if (found := FINDING.search(file.read_text(errors="replace")))
-    }
-    for file, finding in findings.items():
-        print(f"{file}: {finding}")
-        file.with_name("passed").unlink(missing_ok=True)
-    passed = sum(test.with_name("passed").exists() for test in tests)
-    print(f"{len(findings)} reports; {passed} of the {len(tests)} tests that started have passed")
+    if earlier := findings_of(*tests_in(folder / "earlier")):
+        print(f"{len(earlier)} reports from before the run was resumed, which do not count", *earlier, sep="\n")
+    findings = findings_of(*tests)
+    print(f"{len(findings)} reports", *findings, sep="\n")
     return 1 if findings else 0
 
 
