@@ -46,8 +46,8 @@ sanitized() {
   ninja -C "$folder" -j "$jobs" "${programs[@]}" "${targets[@]}"
   mkdir -p "$reports"
   export PARLEY_TEST_LOGS=$reports
-  ctest --test-dir "$folder" "${selection[@]}" --parallel "$(nproc)" --timeout "$limit" --no-label-summary \
-    --output-log "$reports/ctest.log" || status=1
+  ctest --test-dir "$folder" "${selection[@]}" --parallel "$(nproc)" --timeout "$limit" --no-label-summary |
+    tee "$reports/ctest.log" || status=1 # its own --output-log appears only at the end
   tools/sanitizers/check_run.py "$reports"
   return "$status"
 }

@@ -2,9 +2,11 @@
 
 import os
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 from pathlib import Path
 
@@ -72,6 +74,18 @@ class Script(unittest.TestCase):
         for resume in (0, 1):
             self.sanitize(1, "-R", "hangs", seconds=1, resume=resume)
         self.assertEqual(list(self.root.glob("build-asan/reports/*/passed")), [])
+
+    def test_a_killed_run_keeps_its_results(self):
+        self.configure({"passes": "true", "waits": "until test -e ../go; do sleep 0.1; done"})
+        log = self.root / "build-asan/reports/ctest.log"
+        words, environment = [self.root / "tools/sanitize.sh", "asan"], os.environ | {"TEST_SECONDS": "60"}
+        with subprocess.Popen(words, env=environment, stdout=subprocess.DEVNULL, start_new_session=True) as run:
+            while run.poll() is None and not (log.exists() and "Passed" in log.read_text()):
+                time.sleep(0.1)
+            self.assertNotIn("Timeout", log.read_text())
+            os.killpg(run.pid, signal.SIGKILL)
+        (self.root / "go").touch()
+        self.assertEqual(self.sanitize(0, resume=1), {"waits"})
 
     def test_every_repetition_counts(self):
         self.configure({"fails_later": "mkdir a", "reports_once": f"! (mkdir b && {REPORT})"})
