@@ -76,7 +76,8 @@ step_sanitizers() {
   parley_install "${parley_optional[@]}" cargo
   parley_install_quint
   parley_unpack_etcd
-  [[ ${RESUME:-0} == 1 ]] || rm -rf build-tsan/reports # or a run that stops sooner would resume an older one there
+  # If this run stops in its first half, its resumption must not take the second half from an older run.
+  [[ ${RESUME:-0} != 0 ]] || rm -rf build-tsan/reports
   mkdir -p build-asan
   ln -sf ../build/quint ../build/etcd build-asan/
   tools/sanitize.sh asan
