@@ -6,6 +6,7 @@
 
 #include "net/cluster/namespaces.hpp"
 #include "support/error.hpp"
+#include "support/sanitized.hpp"
 #include "tests/cli/verb_fixture.hpp"
 #include "tests/source_dir.hpp"
 
@@ -53,7 +54,7 @@ TEST_F(ClusterFaults, AnEndlessClusterEndsWithinItsTimeout) {
   document["parameters"]["operations"] = 1'000'000;
   document["parameters"]["think_ticks"] = 0;
   document["faults"] = json::object();
-  const Finished finished = run({"up", write(document), "--timeout", "2"});
+  const Finished finished = run({"up", write(document), "--timeout", kIsSanitized ? "15" : "2"});
   EXPECT_EQ(finished.status, 3) << finished.out << finished.err;
   EXPECT_GT(result().at("metrics").at("operations"), 0);
   EXPECT_LT(std::filesystem::file_size(path("out/up.trace.jsonl")), std::uintmax_t{64} << 20);
@@ -62,7 +63,7 @@ TEST_F(ClusterFaults, AnEndlessClusterEndsWithinItsTimeout) {
 TEST_F(ClusterFaults, ATraceThatIsFullIsSaidToBe) {
   // Both traces fill quickly, and often at the same message, so that neither shows a gap in the other.
   json document{{"protocol", "alternating_bit"}, {"n", 2}, {"t", 0}, {"parameters", {{"messages", 1'000'000}}}};
-  document["deploy"] = {{"tick_ms", 1}, {"seconds", 10}, {"trace_mib", 1}};
+  document["deploy"] = {{"tick_ms", 1}, {"seconds", kIsSanitized ? 60 : 10}, {"trace_mib", 1}};
   const Finished finished = run({"up", write(document)});
   EXPECT_EQ(finished.status, 3) << finished.out << finished.err;
   EXPECT_NE(finished.out.find("/deploy/trace_mib"), std::string::npos) << finished.out;
