@@ -2,12 +2,13 @@
 
 import json
 import shutil
+import socket
 import subprocess
 import sys
 import unittest
 
 sys.dont_write_bytecode = True
-from hosts_test import PROGRAM, ControllerTest
+from hosts_test import PROGRAM, ControllerTest, wait_until
 
 STAND_IN = sys.argv.pop(1) if len(sys.argv) > 1 else None
 
@@ -16,6 +17,12 @@ def cluster(**kernels):
     patient = {"request_ticks": 20000, "status_ticks": 20000, "retry_ticks": 40000}
     parameters = {"batch_requests": 128, "pipeline": 2, "checkpoint_interval": 32} | patient
     return {"protocol": "pbft", "n": 4, "t": 1, "parameters": parameters, "deploy": {"tick_ms": 1, "kernels": kernels}}
+
+
+def listens(address):
+    host, port = address.split(":")
+    with socket.socket() as probe:
+        return probe.connect_ex((host, int(port))) == 0
 
 
 class Loaded(ControllerTest):
@@ -60,6 +67,7 @@ class OnTheStandIn(Loaded):
         known["clients"][1]["public_key"] = other.strip()
         (made / "known.json").write_text(json.dumps(known))
         nodes = [self.start("node", f"--cluster={made}/known.json", f"--id={i}", "--quiet") for i in range(4)]
+        wait_until(lambda: all(listens(node["address"]) for node in known["nodes"]), "the servers' start")
         self.run_verb("load", f"--cluster={made}/cluster.json", "--warm-up=0", "--seconds=1")
         for node in nodes:
             node.terminate()

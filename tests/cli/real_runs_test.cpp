@@ -6,13 +6,16 @@ namespace {
 
 class RealRuns : public ScriptFixture {
  protected:
-  // With deploy/shape, nodes are started through `env`. This one does `action` before each start of server 2.
-  std::string before_server_2(const std::string& action) const {
-    folder_.write("env", "#!/bin/bash\ncase \"$*\" in *' --id 2 '*) " + action + ";; esac\nexec /usr/bin/env \"$@\"\n");
+  // With deploy/shape, nodes are started through `env`. This one does `action` first if the id matches the pattern.
+  std::string before_servers(const std::string& ids, const std::string& action) const {
+    folder_.write("env", "#!/bin/bash\ncase \"$*\" in *' --id '" + ids + "' '*) " + action +
+                             ";; esac\nexec /usr/bin/env \"$@\"\n");
     folder_.write("e.json", R"({"protocol": "raft", "n": 3, "t": 1, "parameters": {"clients": 1, "operations": 2},
         "network": {"scheduler": "events", "latency": 1}, "deploy": {"tick_ms": 1, "seconds": 60, "shape": true}})");
     return "chmod +x env; PATH=$PWD:$PATH\n";
   }
+
+  std::string before_server_2(const std::string& action) const { return before_servers("2", action); }
 
   static constexpr const char* kRestart =
       R"( --set 'faults/crashes=[{"process": 2, "at_tick": 900, "restart_at_tick": 1000}]')";
@@ -29,6 +32,11 @@ TEST_F(RealRuns, ASlowServerIsKilledAfterItsFirstStepAndTakesPartAfterItsRestart
 TEST_F(RealRuns, ARestartWithoutAStepIsUndecided) {
   expect_output(3, before_server_2("mkdir once || exec sleep 60") + "parley up e.json --seconds 3" + kRestart,
                 "restart was still to come");
+}
+
+TEST_F(RealRuns, LoadDoesNotMeasureTheStartOfItsServers) {
+  const std::string slow_start = before_servers("[012]", "sleep 2");
+  expect_status(0, slow_start + "parley load e.json --warm-up 0 --seconds 1.5 | grep 'operations_per_second *[1-9]'");
 }
 
 TEST_F(RealRuns, LoadNamesAServerThatItCannotReach) {
