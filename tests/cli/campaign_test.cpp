@@ -1,4 +1,5 @@
 // `parley attack` on the shipped examples: drawn configurations, budgets, coverage reports and per-client progress.
+#include "support/sanitized.hpp"
 #include "tests/cli/verb_fixture.hpp"
 #include "tests/source_dir.hpp"
 
@@ -127,7 +128,7 @@ TEST_F(Campaigns, AnEmptyListOfPropertiesChecksTheExperimentsAndSaysSo) {
 }
 
 TEST_F(Campaigns, ATimeoutAloneIsABudgetAndDecides) {
-  EXPECT_EQ(attack("bracha", {"--timeout", "4", "--threads", "1"}).status, 0);
+  EXPECT_EQ(attack("bracha", {"--timeout", kIsSanitized ? "40" : "4", "--threads", "1"}).status, 0);
   EXPECT_GT(metric("runs"), 0);
 }
 
