@@ -32,6 +32,9 @@ if(TARGET parley_cuda)
   target_compile_definitions(cuda_on_host PRIVATE CUDA_API_PER_THREAD_DEFAULT_STREAM)  # as the backend is compiled
   target_link_libraries(cuda_on_host PRIVATE parley_options PkgConfig::sodium Threads::Threads ${object}
                                              -Wl,--no-undefined)
+  if(PARLEY_SANITIZE)  # otherwise a node's self-check outlasts the patience of its clients
+    target_compile_options(cuda_on_host PRIVATE -O3)
+  endif()
   set(on_host $<TARGET_FILE:cuda_on_host>)
   add_dependencies(cuda_on_host parley_cuda)
 endif()
