@@ -6,6 +6,7 @@
 #include <csignal>
 #include <cstring>
 #include <ctime>
+#include <dlfcn.h>
 #include <execinfo.h>
 #include <link.h>
 #include <mutex>
@@ -47,6 +48,7 @@ struct Containment {
 [[gnu::tls_model("initial-exec")]] thread_local Containment* innermost_containment = nullptr;
 std::array<struct sigaction, NSIG> earlier_actions{};
 std::pair<std::uintptr_t, std::uintptr_t> libc_code;
+int (*is_sanitizer_reporting)() = nullptr;  // if AddressSanitizer is loaded
 std::string (*failure_locator)(std::span<void* const>) = nullptr;
 
 void keep_stack(Containment& contained) {
@@ -83,6 +85,8 @@ bool interrupts_libc([[maybe_unused]] const ucontext_t& context) {
 }
 
 bool has_stalled(Containment& contained) {
+  // A report can read debug information for seconds, and one that is cut short makes the next one fatal.
+  if (is_sanitizer_reporting != nullptr && is_sanitizer_reporting() != 0) return false;
   const std::uint32_t now = *contained.progress;
   contained.stalled = std::exchange(contained.last_progress, now) == now ? contained.stalled + 1 : 0;
   return contained.stalled > (contained.is_hurried ? kHurriedPatience : contained.patience);
@@ -136,6 +140,7 @@ void on_contained_signal(int signal, siginfo_t* info, void* context) {
 
 void install_containment() {
   dl_iterate_phdr(&find_libc_code, nullptr);
+  is_sanitizer_reporting = reinterpret_cast<int (*)()>(dlsym(RTLD_DEFAULT, "__asan_report_present"));
   struct sigaction action {};
   action.sa_sigaction = &on_contained_signal;
   action.sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER | SA_RESTART;
