@@ -75,7 +75,9 @@ TEST_F(Traced, ASanitizedProgramFailsOnlyForItsErrors) {
             "c++ -x c++ -fsanitize=address -o tool -"));
   const auto after_tool = [&](const std::string& argument) {
     const std::string line = "'" + path("tool") + "' " + argument + " && exec '" + source_dir() + "/" + kSet + "'";
-    return traced(script("#!/bin/sh\n" + line + "\n"), "-w g-set --node-count 1 --budget 1");
+    // tools/sanitize.sh would take the report away, and count it.
+    const std::string unlogged = "ASAN_OPTIONS=$ASAN_OPTIONS:log_path=stderr ";
+    return traced(script("#!/bin/sh\n" + unlogged + line + "\n"), "-w g-set --node-count 1 --budget 1");
   };
   expect(after_tool(""), 0);
   expect(after_tool("overflow"), 2, "ABORTING");
