@@ -5,7 +5,6 @@
 #include <chrono>
 #include <fmt/format.h>
 #include <functional>
-#include <optional>
 #include <set>
 
 #include "checker/history/history_file.hpp"
@@ -15,6 +14,7 @@
 #include "cli/verbs/store_cluster.hpp"
 #include "cli/verbs/verb_check.hpp"
 #include "experiment/cluster/store_history.hpp"
+#include "experiment/cluster/timed_faults.hpp"
 #include "experiment/readers/load_mix.hpp"
 #include "net/store/load.hpp"
 #include "net/store/load_signs.hpp"
@@ -129,28 +129,6 @@ int judge_file(const Command& command, const std::atomic<bool>& stop) {
   return finish(command, result);
 }
 
-// The servers' start can outlast the warm-up, and so can several waves of sessions. Neither is measured.
-store::LoadReport apply_load(const Command& command, StoreCluster& cluster) {
-  store::LoadOptions options = load_options(command, cluster, cluster.pool().size());
-  const bool has_waves = cluster.pool().size() > store::SessionPool::kOpenAtOnce;
-  std::optional<store::Load> load;
-  const auto start = [&, begin = std::chrono::steady_clock::now()](bool) {
-    // The wait is part of the warm-up, so that a fault that is planned just after the warm-up is measured.
-    const std::chrono::duration<double> waited = std::chrono::steady_clock::now() - begin;
-    if (!has_waves) options.warm_up -= std::min(options.warm_up, waited);
-    load.emplace(cluster.io(), options, [&pool = cluster.pool()](store::Request request, auto done) {
-      request.text.name.insert(0, kLoadKeyPrefix);
-      pool.submit(std::move(request), std::move(done));
-    });
-    load->start([&cluster] { cluster.end(); });
-  };
-  command.cluster.empty() || has_waves ? cluster.await_sessions(std::chrono::seconds(10), start) : start(true);
-  cluster.run(0, [&load] {
-    if (load) load->stop();
-  });
-  return load ? load->take() : store::LoadReport{};
-}
-
 }  // namespace
 
 void add_latencies(const store::Histogram& latency, std::map<std::string, double>& metrics) {
@@ -187,8 +165,9 @@ void judge_load(const Command& command, const store::LoadReport& report, const s
   result.seconds = report.seconds;
   result.verdicts.push_back(judge_answers(command, report));
   if (!failure.empty()) result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, failure});
-  const bool was_new = command.cluster.empty();  // started here
-  judge(command, to_kv_history(was_new ? with_empty_start(report.history) : report.history), stop, result);
+  // A store that was started here is empty. Without a real answer, the operations that say so would pass for a test.
+  const bool adds_start = command.cluster.empty() && report.answered > 0;
+  judge(command, to_kv_history(adds_start ? with_empty_start(report.history) : report.history), stop, result);
   add_metrics(command.store, report, result);
 }
 
@@ -197,8 +176,20 @@ int run_load(const Command& command, const std::atomic<bool>& stop) {
   static_cast<void>(read_mix(command.store));  // before a cluster is started
   if (!command.store.history.empty()) require_writable(command.store.history);
   StoreCluster cluster(command, stop, command.cluster.empty());
-  const store::LoadReport report = apply_load(command, cluster);
-  if (!cluster.failure().empty() && report.answered == 0) throw EnvironmentError(cluster.failure());
+  store::Load load(cluster.io(), load_options(command, cluster, cluster.pool().size()),
+                   [&pool = cluster.pool()](store::Request request, auto done) {
+                     request.text.name.insert(0, kLoadKeyPrefix);
+                     pool.submit(std::move(request), std::move(done));
+                   });
+  const auto start = [&](bool) { load.start([&cluster] { cluster.end(); }); };
+  // The servers' start can outlast the warm-up, but planned faults do not wait for it, and must happen under load.
+  const bool awaits_servers = command.cluster.empty() && !has_timed_faults(cluster.experiment());
+  // Several waves of sessions would outlast the warm-up.
+  const bool has_waves = cluster.pool().size() > store::SessionPool::kOpenAtOnce;
+  awaits_servers || has_waves ? cluster.await_sessions(std::chrono::seconds(10), start) : start(true);
+  cluster.run(0, [&load] { load.stop(); });
+  if (!cluster.failure().empty() && load.answered() == 0) throw EnvironmentError(cluster.failure());
+  const store::LoadReport report = load.take();
   VerbResult result = cluster.judge_traces().value_or(VerbResult{});
   result.verb = command.verb;
   result.file = cluster.experiment().file.string();

@@ -116,11 +116,6 @@ class LoadDriver final : public sim::Driver<LoadedStore> {
 
 }  // namespace
 
-bool has_timed_faults(const Experiment& store) {
-  return !store.faults.crashes.empty() || !store.faults.pauses.empty() || !store.deploy.kills.empty() || store.churn ||
-         !store.joins.empty() || !store.network.partitions.empty() || !store.network.changes.empty();
-}
-
 LoadedRun run_under_load(const Experiment& store, const LoadSection& load, std::uint64_t seed,
                          const std::atomic<bool>& stop) {
   const faults::MixedConfig<Erased> config = mixed_config<Erased>(store);

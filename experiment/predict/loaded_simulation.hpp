@@ -3,6 +3,7 @@
 
 #include <atomic>
 
+#include "experiment/cluster/timed_faults.hpp"
 #include "experiment/predict/simulated_clients.hpp"
 #include "net/sim/run_result.hpp"
 
@@ -18,9 +19,6 @@ struct LoadedRun {
   double disk_share = 0;
   double bytes_per_second = 0;
 };
-
-// Whether something changes at a planned time. There is then no steady state to look for.
-bool has_timed_faults(const Experiment& store);
 
 // The same arguments give the same result. REQUIRES: `store` is the experiment of a store, and no client is faulty.
 LoadedRun run_under_load(const Experiment& store, const LoadSection& load, std::uint64_t seed,

@@ -39,6 +39,14 @@ TEST_F(RealRuns, LoadDoesNotMeasureTheStartOfItsServers) {
   expect_status(0, slow_start + "parley load e.json --warm-up 0 --seconds 1.5 | grep 'operations_per_second *[1-9]'");
 }
 
+TEST_F(RealRuns, LoadWithoutAnAnswerHasNotTestedLinearizability) {
+  // Requests are sent at once, because a fault is planned.
+  const std::string said =
+      expect_status(3, before_servers("[012]", "exec sleep 60") + "parley load e.json --timeout 3" + kRestart);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "8 requests have no answer", said);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "never tested: no operation succeeded", said);
+}
+
 TEST_F(RealRuns, LoadNamesAServerThatItCannotReach) {
   const std::string load = "parley load e.json --seconds 2 --rate 20";
   for (const char* options : {"", " --runs 1"}) {
