@@ -20,6 +20,7 @@ from store_cluster import PROGRESS, SESSIONS, StoreCluster, wait_until
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 MIB = 1 << 20
+IS_SANITIZED = b"san.so" in PROGRAM.read_bytes()
 
 
 class ClusterTest(unittest.TestCase):
@@ -348,7 +349,7 @@ class LargeStores(ClusterTest):
         empty_mib = store.peak_bytes(0) / MIB
         store.kill(0)
         result = catch_up.measure(store, 16 * MIB, MIB // 8)
-        if "san.so" not in Path(f"/proc/{store.running[1].pid}/maps").read_text():  # sanitizers keep freed memory
+        if not IS_SANITIZED:  # sanitizers keep freed memory
             self.assertLess(result["receiver_peak_mib"] - empty_mib, 2.5 * 16 + 100, "with 100 MiB for log and queues")
         survivors = range(1, store.servers)
         store.kill(*survivors)
@@ -362,9 +363,12 @@ class LargeStores(ClusterTest):
                 self.doCleanups()
 
     def test_the_longest_values_commit_across_the_loss_of_a_server(self):
+        parameters = {"raft": {"first_stands": True}}
+        if IS_SANITIZED:  # a request then outlasts the default timeouts (docs/operations/large_stores.md)
+            parameters["pbft"] = {"request_ticks": 8000, "retry_ticks": 4000, "status_ticks": 6000}
         for protocol in PROGRESS:
             with self.subTest(protocol):
-                store = self.cluster(protocol, **({"first_stands": True} if protocol == "raft" else {}))
+                store = self.cluster(protocol, **parameters.get(protocol, {}))
                 store.start(*range(store.servers), store.gateway)
                 for key in range(10):
                     if key == 2:
