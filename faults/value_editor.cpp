@@ -30,9 +30,11 @@ bool can_hold(const Type* outer, const Type* inner) {
 
 void collect_donors(ConstRef value, std::string_view field, const Type* type, std::string_view wanted, Donors& found) {
   if (value.type == type && (wanted.empty() || wanted == field)) found.push_back(value);
+  const Type* holder = type;  // the elements of a container need only one lookup
   for_each_named(value, field, [&](ConstRef part, std::string_view name) {
-    if (part.type == type || (!part.type->is_leaf() && can_hold(part.type, type)))
-      collect_donors(part, name, type, wanted, found);
+    if (part.type != type && part.type != holder && (is_atom(*part.type) || !can_hold(part.type, type))) return;
+    holder = part.type;
+    collect_donors(part, name, type, wanted, found);
   });
 }
 

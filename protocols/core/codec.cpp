@@ -16,6 +16,11 @@ void Encoder::bytes(const void* data, std::size_t size) {
   out_.insert(out_.end(), static_cast<const std::byte*>(data), static_cast<const std::byte*>(data) + size);
 }
 
+void Encoder::byte_array(std::span<const std::uint8_t> values) {
+  const std::span<const std::byte> raw = std::as_bytes(values);
+  out_.insert(out_.end(), raw.begin(), raw.end());
+}
+
 void Encoder::process_set(const ProcessSet& set) {
   number(set.word_count());
   for (std::size_t index = 0; index < set.word_count(); ++index) {

@@ -84,6 +84,8 @@ class Encoder : public VisitorDefaults<Encoder> {
   }
   void process(const ProcessId& id) { number(id.value); }
   void process_set(const ProcessSet& set);
+  // As scalar() of each.
+  void byte_array(std::span<const std::uint8_t> values);
   template <class T>
   void blob(T& value) {
     bytes(value.data(), value.size());

@@ -30,8 +30,9 @@ void append_marks(Row& hashes, const Row& marks) {
   for (std::size_t at = 0; at < kMostRead; ++at) hashes[at] = hashes[at] * kOddMultiplier + 2 * kMostRead * marks[at];
 }
 
+// The loops are vectorised only where the compiler sees that the rows do not overlap.
 template <class Row>
-void add_comparison(Row& hashes, Scale scale, const Row& values, std::uint32_t other) {
+[[gnu::always_inline]] inline void add_comparison(Row& hashes, Scale scale, const Row& values, std::uint32_t other) {
   if (scale == Scale::kName)
     for (std::size_t at = 0; at < kMostRead; ++at) hashes[at] += other == values[at] ? 1U : 0U;
   if (scale == Scale::kCounter)

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
+#include <span>
 #include <string>
 #include <type_traits>
 #include <vector>
@@ -137,6 +138,26 @@ void for_each_part(BasicRef<Void> value, const Visit& visit) {
   } else {
     type.rewrite_entries(value.data, visit_entry);
   }
+}
+
+// Whether the type's elements are scalars that lie side by side in memory.
+inline bool has_packed_scalars(const Type& type) {
+  return type.elements != nullptr && type.element_at == nullptr && type.parts[0]->kind <= Kind::kProcess;
+}
+
+// Digests and keys are such arrays, and often most of a message.
+inline bool is_byte_array(const Type& type) {
+  if (type.kind != Kind::kArray || !has_packed_scalars(type)) return false;
+  const Type& element = *type.parts[0];
+  return element.kind == Kind::kInteger && element.size == 1 && !element.is_signed;
+}
+
+// The memory of the elements. REQUIRES: has_packed_scalars().
+inline std::span<const std::uint8_t> packed_bytes(ConstRef value) {
+  const Type& type = *value.type;
+  const std::size_t count = type.count(value.data);
+  if (count == 0) return {};
+  return {static_cast<const std::uint8_t*>(type.elements(value.data)), count * type.parts[0]->size};
 }
 
 // The field walk treats a table of bytes as one blob.

@@ -34,6 +34,15 @@ void read_scalar(Visitor& visitor, ConstRef value) {
   type.is_signed ? visit(static_cast<std::int8_t>(raw)) : visit(static_cast<std::uint8_t>(raw));
 }
 
+template <class Visitor>
+void read_byte_array(Visitor& visitor, std::span<const std::uint8_t> bytes) {
+  if constexpr (requires { visitor.byte_array(bytes); }) {
+    visitor.byte_array(bytes);
+  } else {
+    for (const std::uint8_t byte : bytes) visitor.scalar(byte);
+  }
+}
+
 }  // namespace detail
 
 template <class Visitor>
@@ -44,6 +53,7 @@ void read(Visitor& visitor, ConstRef value) {
   if (type.kind == Kind::kProcessSet) return visitor.process_set(as<ProcessSet>(value));
   if (type.is_leaf()) return with_blob(value, [&](const auto& blob) { visitor.blob(blob); });
   if (is_byte_table(type)) return visitor.blob(as<PerProcess<std::uint8_t>>(value).values());
+  if (is_byte_array(type)) return detail::read_byte_array(visitor, packed_bytes(value));
   if (type.is_added) {
     if (type.count(value.data) == 0) return;
     for (const std::uint8_t& byte : kAddedMarker) visitor.scalar(byte);

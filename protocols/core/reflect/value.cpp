@@ -23,6 +23,10 @@ Value::Value(const Value& other) : ops_(other.ops_), storage_(other.storage_) {
 
 namespace {
 
+bool equal_bytes(std::span<const std::uint8_t> a, std::span<const std::uint8_t> b) {
+  return a.size() == b.size() && (a.empty() || std::memcmp(a.data(), b.data(), a.size()) == 0);
+}
+
 template <class Parts>
 bool equal_parts(const Parts& a, const Parts& b) {
   if (a.size() != b.size()) return false;
@@ -36,6 +40,7 @@ bool equal_parts(const Parts& a, const Parts& b) {
 bool equal_values(ConstRef a, ConstRef b) {
   const Type& type = *a.type;
   if (type.kind <= Kind::kProcess) return load(a) == load(b);
+  if (has_packed_scalars(type)) return equal_bytes(packed_bytes(a), packed_bytes(b));
   if (type.elements != nullptr) return equal_parts(Elements(a), Elements(b));
   switch (type.kind) {
     case Kind::kProcessSet:

@@ -1,4 +1,5 @@
 // Interpreting a type's description gives the same results as the compile-time field walk.
+#include <deque>
 #include <gtest/gtest.h>
 
 #include "protocols/core/enumerate.hpp"
@@ -29,6 +30,26 @@ TEST(Description, EncodesHashesAndComparesAsTheWalkDoes) {
     before = value;
     EXPECT_TRUE(reflect::equal_values(reflect::const_ref(value), reflect::const_ref(before)));
   }
+}
+
+template <class List>
+void expect_each_element_to_count(const List& list) {
+  EXPECT_TRUE(described_as_walked(list));
+  for (std::size_t index = 0; index < list.size(); ++index) {
+    List other = list;
+    EXPECT_TRUE(reflect::equal_values(reflect::const_ref(list), reflect::const_ref(other)));
+    other[index] = {};
+    EXPECT_FALSE(reflect::equal_values(reflect::const_ref(list), reflect::const_ref(other))) << index;
+  }
+  EXPECT_FALSE(reflect::equal_values(reflect::const_ref(List{}), reflect::const_ref(list)));
+}
+
+TEST(Description, ScalarsSideBySideAreReadAsIfOneByOne) {
+  expect_each_element_to_count(std::array<std::uint8_t, 3>{1, 128, 255});
+  expect_each_element_to_count(std::array<std::int8_t, 2>{1, -1});
+  expect_each_element_to_count(std::array<std::byte, 2>{std::byte{1}, std::byte{200}});
+  expect_each_element_to_count(std::vector<std::uint64_t>{1, std::uint64_t{1} << 63});
+  expect_each_element_to_count(std::deque<std::uint64_t>(200, 1));  // in several blocks
 }
 
 TEST(Description, ATableOfBytesIsABlob) {
