@@ -214,15 +214,16 @@ std::int64_t InstanceSearch::way_left(const Numbers& now) const {
 
 // The latest state. What is still owed must be met by staying.
 void InstanceSearch::accept(const Numbers& now, Owed owed) {
-  Counterexample run = path_to(static_cast<std::uint32_t>(states_.size() - 1));
+  std::vector<AcceleratedStep> stay;
   if (owed != 0) {
     const std::vector<Owed> next = goal_.progress.unfold_at(owed, truth_at(now));
     if (std::ranges::find(next, owed) == next.end()) return;
     const auto loop = find_loop(system_, goal_.loop_atoms, configuration(now));
     if (!loop) return;
-    run.loop = *loop;
+    stay = *loop;
   }
-  found_ = std::move(run);
+  found_ = path_to(static_cast<std::uint32_t>(states_.size() - 1));
+  found_->loop = std::move(stay);
 }
 
 std::vector<InstanceSearch::Edge> InstanceSearch::known_successors(std::uint32_t number) const {
