@@ -81,7 +81,7 @@ class Naive {
       return faults_.fifo ? Message{one.from, one.to} : one;
     });
     std::string key;
-    const auto put = [&](auto... parts) { (key.push_back(static_cast<char>(parts)), ...); };
+    const auto put = [&](auto... parts) { key.append({static_cast<char>(parts)...}); };
     for (const Process& one : state.processes)
       put(one.life, one.memory.fired, one.disk, one.timers[0], one.timers[1], one.has_decided, one.clock, one.asleep,
           one.slept, one.heard);
