@@ -182,7 +182,8 @@ class ModuleBuild {
     const fs::path header = cache_.write(compiled.stem().string() + ".hpp", precompiled_text());
     std::error_code exists_or_unsupported;
     fs::create_symlink(compiled.filename(), header.string() + ".gch", exists_or_unsupported);
-    return {"-include", header};
+    // Each of GCC's garbage collections walks the whole precompiled header, so the first waits for 512 MB.
+    return {"-include", header, "--param=ggc-min-heapsize=524288"};
   }
 
   Words compile_flags() const {
