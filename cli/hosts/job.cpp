@@ -11,6 +11,7 @@
 #include "cli/hosts/remote_cluster.hpp"
 #include "cli/hosts/run_checks.hpp"
 #include "cli/report/live_table.hpp"
+#include "cli/sweeps/run_sweep.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/missed_faults.hpp"
 #include "experiment/fleet/stored_result.hpp"
@@ -165,6 +166,7 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
     add_bottleneck(usage, job, load);
     add_load(std::move(load), details, result);
   }
+  merge_repeated_verdicts(result);
   add_signature_metrics(details["nodes"], result);
   for (const std::size_t kill : cluster.armed_kills())
     add_missed_faults({fmt::format("the kill planned after {} did not happen: no process emitted that output",

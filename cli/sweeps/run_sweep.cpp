@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <set>
 #include <string_view>
+#include <utility>
 
 #include "cli/report/page.hpp"
 #include "cli/report/tables.hpp"
@@ -89,6 +90,20 @@ void fill_zeros(std::vector<VerbResult>& results) {
 }
 
 }  // namespace
+
+void merge_repeated_verdicts(VerbResult& result) {
+  for (PropertyVerdict& verdict : std::exchange(result.verdicts, {})) {
+    const auto kept = std::ranges::find(result.verdicts, verdict.property, &PropertyVerdict::property);
+    if (kept == result.verdicts.end()) {
+      result.verdicts.push_back(std::move(verdict));
+      continue;
+    }
+    if (severity(verdict) > severity(*kept)) std::swap(verdict, *kept);
+    kept->seconds += verdict.seconds;
+    if (verdict.verdict == kept->verdict && !verdict.note.empty() && verdict.note != kept->note)
+      kept->note += (kept->note.empty() ? "" : "; ") + verdict.note;
+  }
+}
 
 void merge_verdicts(const VerbResult& one, const std::string& label, VerbResult& all) {
   for (const PropertyVerdict& verdict : one.verdicts) {

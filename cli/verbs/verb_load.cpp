@@ -11,6 +11,7 @@
 #include "cli/command.hpp"
 #include "cli/output.hpp"
 #include "cli/report/timeline.hpp"
+#include "cli/sweeps/run_sweep.hpp"
 #include "cli/verbs/store_cluster.hpp"
 #include "cli/verbs/verb_check.hpp"
 #include "experiment/cluster/store_history.hpp"
@@ -168,6 +169,7 @@ void judge_load(const Command& command, const store::LoadReport& report, const s
   // A store that was started here is empty. Without a real answer, the operations that say so would pass for a test.
   const bool adds_start = command.cluster.empty() && report.answered > 0;
   judge(command, to_kv_history(adds_start ? with_empty_start(report.history) : report.history), stop, result);
+  merge_repeated_verdicts(result);  // the servers' traces may have been judged too
   add_metrics(command.store, report, result);
 }
 

@@ -8,6 +8,7 @@
 #include <boost/asio/read.hpp>
 #include <boost/asio/write.hpp>
 
+#include "cli/sweeps/run_sweep.hpp"
 #include "experiment/cluster/cluster_folder.hpp"
 #include "experiment/result.hpp"
 #include "tests/cli/verb_fixture.hpp"
@@ -100,6 +101,30 @@ TEST_F(StoreVerbs, LoadMeasuresAndJudges) {
     EXPECT_GE(metrics.at("latency_ms_p99"), metrics.at("latency_ms_p50"));
     EXPECT_EQ(verdict_of("linearizability"), "holds");
     EXPECT_EQ(run({"load", "--judge", path("history.jsonl")}).status, 0);
+  }
+}
+
+TEST_F(StoreVerbs, LoadWithTracesGivesEachPropertyOneVerdict) {
+  run({"load", example("store.json"), "--traces", "--seconds", "0.5", "--warm-up", "0", "--rate", "20"});
+  const nlohmann::json verdicts = result().at("verdicts");
+  for (const char* property : {"answers", "linearizability", "election_safety"}) {
+    const auto is_of_it = [&](const nlohmann::json& one) { return one.at("property") == property; };
+    EXPECT_EQ(std::count_if(verdicts.begin(), verdicts.end(), is_of_it), 1) << property;
+  }
+}
+
+TEST(RepeatedVerdicts, TheGravestStaysInEitherOrder) {
+  const std::array rising{Verdict::kHolds, Verdict::kUnknown, Verdict::kViolated};
+  for (std::size_t first = 0; first < rising.size(); ++first) {
+    for (std::size_t second = 0; second < rising.size(); ++second) {
+      VerbResult merged;
+      merged.verdicts = {{"p", rising[first], 1, "a"}, {"q", Verdict::kHolds}, {"p", rising[second], 2, "b"}};
+      merge_repeated_verdicts(merged);
+      ASSERT_EQ(merged.verdicts.size(), 2U);
+      EXPECT_EQ(merged.verdicts[0].verdict, rising[std::max(first, second)]);
+      EXPECT_EQ(merged.verdicts[0].note, first == second ? "a; b" : first > second ? "a" : "b");
+      EXPECT_EQ(merged.verdicts[0].seconds, 3);
+    }
   }
 }
 
