@@ -82,7 +82,7 @@ class ProcessSet {
     while (!high_.empty() && high_.back() == 0) high_.pop_back();
   }
 
-  [[gnu::always_inline]] bool contains(ProcessId id) const {
+  bool contains(ProcessId id) const {
     const std::size_t index = id.value / 64;
     if (index > high_.size()) return false;
     const std::uint64_t word = index == 0 ? low_ : high_[index - 1];
