@@ -91,7 +91,8 @@ StoreCluster::StoreCluster(const Command& command, const std::atomic<bool>& stop
 }
 
 void StoreCluster::use_cluster(const Command& command) {
-  experiment_ = guarded_experiment_of(cluster_);
+  // Sessions need the parameters of the servers, and only those that are started by hand guard their folders.
+  experiment_ = is_transient_ ? experiment_of(cluster_) : guarded_experiment_of(cluster_);
   seed_ = command.seed.value_or(0);
   folder_ = command.out;
   std::filesystem::create_directories(folder_);

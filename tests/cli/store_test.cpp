@@ -113,6 +113,16 @@ TEST_F(StoreVerbs, LoadWithTracesGivesEachPropertyOneVerdict) {
   }
 }
 
+TEST_F(StoreVerbs, TheTracesOfALoadGeneratorReplay) {
+  for (const std::string experiment : {"store.json", "pbft.json", "hotstuff.json"}) {
+    const Finished finished =
+        run({"load", example(experiment), "--traces", "--seconds", "1", "--warm-up", "0", "--set", "load/rate=50"});
+    EXPECT_EQ(finished.out.find("violated"), std::string::npos) << finished.out;
+    EXPECT_EQ(verdict_of("state_machine_safety"), "holds") << finished.out << finished.err;
+    EXPECT_EQ(verdict_of("linearizability"), "holds") << experiment;
+  }
+}
+
 TEST(RepeatedVerdicts, TheGravestStaysInEitherOrder) {
   const std::array rising{Verdict::kHolds, Verdict::kUnknown, Verdict::kViolated};
   for (std::size_t first = 0; first < rising.size(); ++first) {
