@@ -12,6 +12,7 @@
 #include "cli/hosts/run_checks.hpp"
 #include "cli/report/live_table.hpp"
 #include "cli/sweeps/run_sweep.hpp"
+#include "cli/verbs/store_cluster.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/missed_faults.hpp"
 #include "experiment/fleet/stored_result.hpp"
@@ -40,6 +41,7 @@ class Watcher {
     run.interrupted = was_signalled();
     run.seconds = cluster_.seconds();
     run.active_seconds = last_output_;
+    if (job_.load && job_.traces) settle();
     run.kills = static_cast<std::uint32_t>(cluster_.total("kills"));
     run.failure = cluster_.failure();
     return run;
@@ -59,6 +61,12 @@ class Watcher {
   void await_load(UsageLog& usage) {
     for (bool is_ending = false; cluster_.total("load_ended") < cluster_.generators(); usage.sample())
       if (!pump() && !std::exchange(is_ending, true)) cluster_.end_load();
+  }
+
+  void settle() {
+    const double end = cluster_.seconds() + settling_seconds(job_.experiment());
+    while (cluster_.seconds() < end && !cluster_.has_plans())
+      if (!pump()) return;
   }
 
   bool await_length(const RunLength& length) {

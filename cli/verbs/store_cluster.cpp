@@ -53,6 +53,11 @@ StoreCommand with_enough_sessions(const Experiment& plain, StoreCommand command)
   return command;
 }
 
+double settling_seconds(const Experiment& store) {
+  constexpr double kMost = 2;
+  return std::min(retry_seconds(store), kMost);
+}
+
 MemoryFolder::MemoryFolder() {
   const std::filesystem::path memory = "/dev/shm";
   std::error_code error;
@@ -175,7 +180,16 @@ void StoreCluster::run(double seconds, std::function<void()> on_end) {
   pool_.start();
   watch(seconds);
   io_.run();
+  if (local_ && traces_) settle();
   if (local_) local_->stop();
+}
+
+void StoreCluster::settle() {
+  const double end = local_->seconds() + settling_seconds(*experiment_);
+  while (local_->seconds() < end && !local_->has_plans() && !stop_ && failure_.empty()) {
+    local_->pump(std::chrono::milliseconds(20));
+    watch_servers();
+  }
 }
 
 void StoreCluster::end() {

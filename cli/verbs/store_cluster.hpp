@@ -27,6 +27,10 @@ Experiment as_store(const Experiment& plain, const StoreCommand& command, const 
 // Unless sessions are named, an open loop gets enough for a latency of one second. Throws InputError.
 StoreCommand with_enough_sessions(const Experiment& plain, StoreCommand command);
 
+// How long traced servers outlast their clients. A follower hears of the last commit only with the next heartbeat, and
+// a trace that ends before leaves `convergence` undecided.
+double settling_seconds(const Experiment& store);
+
 // A folder in memory where the system has such a file system, gone with this object; elsewhere none. What programs left
 // there that were killed is removed as well.
 class MemoryFolder {
@@ -82,6 +86,7 @@ class StoreCluster {
   void watch(double seconds);
   void watch_servers();
   void stop_sessions(std::chrono::steady_clock::time_point since);
+  void settle();
   void watch_answers();
   void watch_identity();
   void note_links();

@@ -123,6 +123,15 @@ TEST_F(StoreVerbs, TheTracesOfALoadGeneratorReplay) {
   }
 }
 
+// With these ticks, followers hear of the last commit up to half a second after its answer.
+TEST_F(StoreVerbs, ATracedLoadLetsTheFollowersCatchUp) {
+  for (const char* setting : {"seed=1", "load/keys=10"}) {
+    const Finished finished = run({"load", example("store.json"), "--traces", "--seconds", "0.5", "--warm-up", "0",
+                                   "--mix", "0:1:0", "--set", "deploy/tick_ms=10", "--set", setting});
+    EXPECT_EQ(verdict_of("convergence"), "holds") << finished.out << finished.err;
+  }
+}
+
 TEST(RepeatedVerdicts, TheGravestStaysInEitherOrder) {
   const std::array rising{Verdict::kHolds, Verdict::kUnknown, Verdict::kViolated};
   for (std::size_t first = 0; first < rising.size(); ++first) {
