@@ -32,6 +32,7 @@ class Watcher {
     FinishedRun run{.files = cluster_.files(), .has_length = job_.length.has_value()};
     if (job_.load) {
       await_load(usage);
+      if (job_.traces) settle();
     } else if (job_.length) {
       if (!await_length(*job_.length)) run.unfinished = "the stop condition was not reached";
     } else {
@@ -41,7 +42,6 @@ class Watcher {
     run.interrupted = was_signalled();
     run.seconds = cluster_.seconds();
     run.active_seconds = last_output_;
-    if (job_.load && job_.traces) settle();
     run.kills = static_cast<std::uint32_t>(cluster_.total("kills"));
     run.failure = cluster_.failure();
     return run;
@@ -65,7 +65,7 @@ class Watcher {
 
   void settle() {
     const double end = cluster_.seconds() + settling_seconds(job_.experiment());
-    while (cluster_.seconds() < end && !cluster_.has_plans())
+    while (cluster_.seconds() < end)
       if (!pump()) return;
   }
 
@@ -144,6 +144,9 @@ void add_load(VerbResult load, nlohmann::json& details, VerbResult& result) {
         "note: a fault happened before the measurement began; opening the sessions and warming up took {:.3f} s. "
         "Plan the fault later, or lower load/warm_up or deploy/tick_ms",
         from));
+  const double until = from + load.seconds;
+  if (std::ranges::any_of(details["faults"], [&](const nlohmann::json& fault) { return fault.at("happened") > until; }))
+    result.lines.push_back(fmt::format("note: a fault happened after the measurement ended at {:.3f} s", until));
 }
 
 }  // namespace

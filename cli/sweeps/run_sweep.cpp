@@ -114,7 +114,8 @@ void merge_verdicts(const VerbResult& one, const std::string& label, VerbResult&
       continue;
     }
     PropertyVerdict merged = verdict;
-    if (merged.verdict != Verdict::kHolds) merged.note = fmt::format("where {}: {}", label, merged.note);
+    if (merged.verdict != Verdict::kHolds)
+      merged.note = fmt::format("where {}{}{}", label, merged.note.empty() ? "" : ": ", merged.note);
     if (merged.verdict == Verdict::kHolds) merged.note = "at every point";
     if (found == all.verdicts.end()) {
       all.verdicts.push_back(std::move(merged));

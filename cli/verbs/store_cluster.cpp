@@ -10,6 +10,7 @@
 #include "experiment/cluster/cluster_experiment.hpp"
 #include "experiment/cluster/cluster_rules.hpp"
 #include "experiment/cluster/link_shape.hpp"
+#include "experiment/interrupt.hpp"
 #include "experiment/modules/parameters_in_effect.hpp"
 #include "net/store/fenced_session.hpp"
 #include "support/error.hpp"
@@ -184,9 +185,10 @@ void StoreCluster::run(double seconds, std::function<void()> on_end) {
   if (local_) local_->stop();
 }
 
+// Ctrl-C is the usual end of a gateway, so only --timeout cuts this short.
 void StoreCluster::settle() {
   const double end = local_->seconds() + settling_seconds(*experiment_);
-  while (local_->seconds() < end && !local_->has_plans() && !stop_ && failure_.empty()) {
+  while (local_->seconds() < end && seconds_left().value_or(1) > 0 && failure_.empty()) {
     local_->pump(std::chrono::milliseconds(20));
     watch_servers();
   }

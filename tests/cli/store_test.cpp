@@ -123,11 +123,13 @@ TEST_F(StoreVerbs, TheTracesOfALoadGeneratorReplay) {
   }
 }
 
-// With these ticks, followers hear of the last commit up to half a second after its answer.
+// With these ticks, followers hear of the last commit up to 250 ms after its answer. The pause never comes.
 TEST_F(StoreVerbs, ATracedLoadLetsTheFollowersCatchUp) {
   for (const char* setting : {"seed=1", "load/keys=10"}) {
-    const Finished finished = run({"load", example("store.json"), "--traces", "--seconds", "0.5", "--warm-up", "0",
-                                   "--mix", "0:1:0", "--set", "deploy/tick_ms=10", "--set", setting});
+    const Finished finished =
+        run({"load", example("store.json"), "--traces", "--seconds", "3", "--warm-up", "0", "--mix", "0:1:0", "--set",
+             "deploy/tick_ms=5", "--set", setting, "--set",
+             R"(faults={"pauses": [{"process": 0, "from_tick": 60000, "until_tick": 61000}]})"});
     EXPECT_EQ(verdict_of("convergence"), "holds") << finished.out << finished.err;
   }
 }
