@@ -177,6 +177,7 @@ class Agent {
             {"outputs", cluster_->outputs()},
             {"operations", cluster_->operations()},
             {"kills", cluster_->kills()},
+            {"final_kills", cluster_->final_kills()},
             {"failure", cluster_->failure()},
             {"load_ended", ended},
             {"load_ready", ready},

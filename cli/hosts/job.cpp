@@ -83,10 +83,11 @@ class Watcher {
   // The replay has a thread of its own, because the agents must keep hearing from the controller.
   bool is_fulfilled() {
     cluster_.fetch(true);
-    std::future<bool> holds = std::async(std::launch::async, [this] {
+    std::future<bool> holds = std::async(std::launch::async, [this, kills = cluster_.final_kills()] {
       const Experiment& experiment = job_.experiment();
-      const tcp::MergedTrace merged = merge_run(cluster_.files().traces(), experiment, job_.seed);
-      VerbResult result = find_protocol(experiment).replay(experiment, merged.trace);
+      const tcp::MergedTrace merged = merge_run(cluster_.files().traces(), experiment, job_.seed, kills);
+      VerbResult result =
+          find_protocol(experiment).replay(with_recorded_faults(experiment, merged.trace), merged.trace);
       // These traces are still on their hosts' clocks.
       std::erase_if(result.verdicts, [](const auto& verdict) { return verdict.property == "clients_linearizable"; });
       return exit_status(result) != kExitUndecided;

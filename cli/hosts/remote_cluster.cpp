@@ -120,6 +120,9 @@ void RemoteCluster::start() {
 
 void RemoteCluster::pump() {
   fleet_.pump();
+  final_kills_.clear();
+  for (std::size_t host = 0; host < fleet_.size(); ++host)
+    final_kills_.merge(fleet_[host].status.value("final_kills", FinalKills{}));
   if (generators() > 1 && total("load_ready") >= generators() && !std::exchange(has_load_begun_, true))
     fleet_.ask_all(request::write(request::BeginLoad{}));
   for (auto& [host, trigger] : fleet_.take_triggers()) {
@@ -240,7 +243,7 @@ tcp::MergedTrace RemoteCluster::merged(double& begin) const {
       first = std::min(first, step.tick);
     }
   }
-  tcp::MergedTrace all = merge_run(traces, job_.experiment(), job_.seed);
+  tcp::MergedTrace all = merge_run(traces, job_.experiment(), job_.seed, final_kills_);
   begin = all.trace.steps.empty() ? 0 : (static_cast<double>(first) - kLead) / 1e6;
   align_steps(all.trace, [&](std::uint32_t id) { return host_of_[id] == client_host_; });
   return all;

@@ -30,6 +30,7 @@ class RemoteCluster {
   bool has_plans() const;
   // The entries of deploy/kills that nothing triggered.
   std::vector<std::size_t> armed_kills() const;
+  const FinalKills& final_kills() const { return final_kills_; }
   std::string failure() const;  // with its host; empty: none
   std::size_t host_of(std::uint32_t process) const { return host_of_.at(process); }
   std::size_t client_host() const { return client_host_; }
@@ -52,6 +53,7 @@ class RemoteCluster {
   std::vector<std::size_t> host_of_;  // by process
   std::size_t client_host_;
   std::vector<bool> is_armed_;  // by entry of deploy/kills
+  FinalKills final_kills_;      // as of the last pump()
   Clock::time_point tick_zero_;
   double start_error_ = 0;
   bool has_load_begun_ = false;

@@ -321,7 +321,8 @@ void StoreCluster::report_unreachable(VerbResult& result) const {
 std::optional<VerbResult> StoreCluster::judge_traces() {
   if (!local_ || !traces_) return std::nullopt;
   tcp::MergedTrace merged = local_->merged();
-  VerbResult result = find_protocol(*experiment_).replay(*experiment_, merged.trace);
+  VerbResult result =
+      find_protocol(*experiment_).replay(with_recorded_faults(*experiment_, merged.trace), merged.trace);
   result.traces.push_back({"store.trace.jsonl", std::move(merged.trace), exit_status(result) == kExitViolated});
   return result;
 }

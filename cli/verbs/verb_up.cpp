@@ -83,7 +83,8 @@ class Judge {
   bool is_fulfilled() {
     const std::uint64_t bytes = cluster_.files().trace_bytes();
     const double before = cluster_.seconds();
-    const bool fulfilled = all_hold(entry_.replay(experiment_, cluster_.merged().trace));
+    const world::Trace trace = cluster_.merged().trace;
+    const bool fulfilled = all_hold(entry_.replay(with_recorded_faults(experiment_, trace), trace));
     last_seconds_ = cluster_.seconds() - before;
     seconds_a_byte_ = last_seconds_ / static_cast<double>(std::max<std::uint64_t>(bytes, 1));
     return fulfilled;
@@ -182,7 +183,8 @@ VerbResult judge_run(const Experiment& experiment, const ProtocolEntry& entry, c
   const std::size_t steps = merged.trace.steps.size();
   if (merged.trace.steps.empty() && !run.failure.empty()) throw EnvironmentError(run.failure);
   count_forgetful(entry, merged.trace);
-  VerbResult result = entry.replay(experiment, merged.trace);
+  const Experiment as_run = with_recorded_faults(experiment, merged.trace);
+  VerbResult result = entry.replay(as_run, merged.trace);
   result.verb = "up";
   result.file = experiment.file.string();
   result.seed = merged.trace.seed;
@@ -206,7 +208,7 @@ VerbResult judge_run(const Experiment& experiment, const ProtocolEntry& entry, c
   report_refused_messages(experiment, result);
   if (run.has_length && exit_status(result) != kExitViolated) return result;  // a sweep keeps counterexamples only
   constexpr std::size_t kMostWritten = std::size_t{16} << 20;                 // bytes beyond the terse steps
-  entry.complete(experiment, merged.trace, kMostWritten);
+  entry.complete(as_run, merged.trace, kMostWritten);
   result.traces.push_back({"up.trace.jsonl", std::move(merged.trace), exit_status(result) == kExitViolated});
   return result;
 }

@@ -272,6 +272,7 @@ void LocalCluster::plan_kill(const KillTrigger& trigger) {
   const Kill& kill = experiment_.deploy.kills.at(trigger.kill);
   due_.push_back(
       {trigger.at + std::chrono::milliseconds(kill.after_ms), trigger.process, Act::kKill, kill.restart_after_ms});
+  due_.back().is_final = !kill.restart_after_ms;
 }
 
 void LocalCluster::carry_out(const Due& due) {
@@ -283,6 +284,7 @@ void LocalCluster::carry_out(const Due& due) {
     if (runs && process.failing_since) record("crash");
     record(process.child ? "restart" : "join");
     process.has_returned = true;
+    final_kills_.erase(due.process);
     process.failing_since.reset();
     retire(due.process);  // a disk that nobody wrote to has ended nothing
     return spawn(due.process);
@@ -302,6 +304,8 @@ void LocalCluster::carry_out(const Due& due) {
     return;
   }
   process.child->send_signal(SIGKILL);
+  if (due.is_final)
+    final_kills_[due.process] = static_cast<std::uint64_t>(seconds() * 1000) / experiment_.deploy.tick_ms;
   if (due.restart_after_ms)
     due_.push_back({Clock::now() + std::chrono::milliseconds(*due.restart_after_ms), due.process, Act::kRestart, {}});
 }
@@ -373,7 +377,7 @@ bool LocalCluster::is_recovering() const {
 }
 
 tcp::MergedTrace LocalCluster::merged() const {
-  return merge_run(files().traces(), experiment_, seed_);
+  return merge_run(files().traces(), experiment_, seed_, final_kills_);
 }
 
 }  // namespace parley::cli

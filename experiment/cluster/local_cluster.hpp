@@ -90,6 +90,7 @@ class LocalCluster {
   std::vector<KillTrigger> take_triggers() { return std::exchange(triggers_, {}); }
   void plan_kill(const KillTrigger& trigger);
   const std::vector<InjectedFault>& injected() const { return injected_; }
+  const FinalKills& final_kills() const { return final_kills_; }
   // CPU time, traffic and syncs by name, after stop(). Needs LocalClusterOptions::status.
   const std::map<std::string, double>& usage(std::uint32_t id) const { return processes_[id].usage; }
 
@@ -131,6 +132,7 @@ class LocalCluster {
     Act act;
     std::optional<std::uint64_t> restart_after_ms;
     Clock::duration delay = {};
+    bool is_final = false;  // an entry of deploy/kills without a restart
   };
   struct PlannedDiskFault {
     std::uint32_t process;
@@ -172,6 +174,7 @@ class LocalCluster {
   std::vector<bool> kill_armed_;  // by entry of the experiment's kills
   std::vector<KillTrigger> triggers_;
   std::vector<InjectedFault> injected_;
+  FinalKills final_kills_;
   std::size_t outputs_ = 0;
   std::uint32_t kills_done_ = 0;
   std::string failure_;

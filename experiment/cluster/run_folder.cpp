@@ -54,12 +54,14 @@ std::vector<NodeReport> RunFolder::reports() const {
   return all;
 }
 
-tcp::MergedTrace merge_run(const std::vector<world::Trace>& traces, const Experiment& experiment, std::uint64_t seed) {
+tcp::MergedTrace merge_run(const std::vector<world::Trace>& traces, const Experiment& experiment, std::uint64_t seed,
+                           const FinalKills& kills) {
   tcp::MergedTrace merged = tcp::merge_traces(traces, tcp::Unsent::kEnd);
   merged.trace.protocol = experiment.protocol;
   merged.trace.engine = "node";
   merged.trace.seed = seed;
   merged.trace.experiment = experiment.document;
+  record_final_kills(kills, experiment, merged.trace);
   return merged;
 }
 

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <vector>
 
+#include "experiment/cluster/final_kills.hpp"
 #include "experiment/experiment.hpp"
 #include "net/tcp/trace_file.hpp"
 
@@ -27,6 +28,7 @@ struct RunFolder {
 };
 
 // As far as they fit together: nodes that still run, or whose traces are full, may lack what others have.
-tcp::MergedTrace merge_run(const std::vector<world::Trace>& traces, const Experiment& experiment, std::uint64_t seed);
+tcp::MergedTrace merge_run(const std::vector<world::Trace>& traces, const Experiment& experiment, std::uint64_t seed,
+                           const FinalKills& kills = {});
 
 }  // namespace parley::cli

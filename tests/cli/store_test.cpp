@@ -134,6 +134,25 @@ TEST_F(StoreVerbs, ATracedLoadLetsTheFollowersCatchUp) {
   }
 }
 
+TEST_F(StoreVerbs, ALeaderThatIsKilledForGoodNeedNotConverge) {
+  const std::string kill = R"(deploy/kills=[{"on_output": "LeaderElected"}])";
+  for (const char* setting : {"seed=1", "load/keys=10"}) {
+    const Finished finished = run({"load", example("store.json"), "--traces", "--seconds", "3", "--warm-up", "0",
+                                   "--rate", "20", "--set", kill, "--set", setting});
+    EXPECT_EQ(verdict_of("convergence"), "holds") << finished.out << finished.err;
+  }
+  const Finished up = run({"up", example("store.json"), "--set", kill, "--set", "parameters/operations=2"});
+  EXPECT_EQ(up.status, 0) << up.out << up.err;
+  EXPECT_EQ(result().at("metrics").at("kills"), 1);
+  EXPECT_EQ(run({"replay", path("out/up.trace.jsonl")}).status, 0);
+}
+
+TEST_F(StoreVerbs, ALeaderThatIsToRestartMustConverge) {
+  run({"load", example("store.json"), "--traces", "--seconds", "3", "--warm-up", "0", "--rate", "20", "--set",
+       R"(deploy/kills=[{"on_output": "LeaderElected", "restart_after_ms": 600000}])"});
+  EXPECT_EQ(verdict_of("convergence"), "unknown");
+}
+
 TEST(RepeatedVerdicts, TheGravestStaysInEitherOrder) {
   const std::array rising{Verdict::kHolds, Verdict::kUnknown, Verdict::kViolated};
   for (std::size_t first = 0; first < rising.size(); ++first) {
