@@ -30,13 +30,13 @@ void conform_to_file(Command command, const std::filesystem::path& file, const P
     if (refinement_of(entry.name) == nullptr) return add_not_applicable(property, "there is no mapping to it", result);
     command.model = file;
     found = conform_first_order(command, kept.trace, kept.name, stop);
-    if (found.facts.contains("out_of_scope")) return add_not_applicable(property, found.facts["out_of_scope"], result);
   } else {
     const ThresholdAutomaton model = read_model_file(file);
     if (std::ranges::count(entry.models, model.name) == 0)
       return add_not_applicable(property, "there is no mapping to it", result);
     found = conform_trace(kept.trace, kept.name, model, stop);
   }
+  if (found.facts.contains("out_of_scope")) return add_not_applicable(property, found.facts["out_of_scope"], result);
   for (PropertyVerdict& verdict : found.verdicts) {
     verdict.property = property;
     result.verdicts.push_back(std::move(verdict));

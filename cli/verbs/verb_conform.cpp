@@ -65,6 +65,11 @@ void check_faulty(const world::Trace& trace, const Experiment& experiment, const
                                fmt::join(trace.faulty, ", ")));
 }
 
+bool has_too_many_faults(const world::Trace& trace, const Experiment& experiment) {
+  const auto servers = std::ranges::count_if(trace.faulty, [&](std::uint32_t id) { return id < experiment.n; });
+  return static_cast<std::uint64_t>(servers) > experiment.t;
+}
+
 VerbResult conform_to_automaton(const Command& command, const world::Trace& trace, const std::filesystem::path& file,
                                 const std::atomic<bool>& stop) {
   const ThresholdAutomaton model = read_automaton(file);
@@ -141,6 +146,8 @@ VerbResult conform_trace(const world::Trace& trace, const std::string& file, con
                        : fmt::format("step {} (line {}): process {}, {}: {}: {}", found.step, found.step + 2,
                                      found.process, step != nullptr ? step->text : "", found.projection, found.reason);
     result.metrics["first_rejected_step"] = static_cast<double>(found.step);
+    if (found.at_beginning && has_too_many_faults(trace, experiment))
+      result.facts["out_of_scope"] = fmt::format("more than t = {} processes are faulty", experiment.t);
   } else if (found.moves == 0) {
     verdict.verdict = Verdict::kUnknown;
     verdict.note = stopped ? "stopped before the check finished" : "the trace contains no transition of the model";

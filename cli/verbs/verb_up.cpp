@@ -184,6 +184,9 @@ VerbResult judge_run(const Experiment& experiment, const ProtocolEntry& entry, c
   if (merged.trace.steps.empty() && !run.failure.empty()) throw EnvironmentError(run.failure);
   count_forgetful(entry, merged.trace);
   const Experiment as_run = with_recorded_faults(experiment, merged.trace);
+  constexpr std::size_t kMostWritten = std::size_t{16} << 20;  // bytes beyond the terse steps
+  // Invariants are judged at the steps that have a state, so the trace is judged as it will be written.
+  if (!run.has_length) entry.complete(as_run, merged.trace, kMostWritten);
   VerbResult result = entry.replay(as_run, merged.trace);
   result.verb = "up";
   result.file = experiment.file.string();
@@ -207,8 +210,7 @@ VerbResult judge_run(const Experiment& experiment, const ProtocolEntry& entry, c
   add_metrics(run, active, result);
   report_refused_messages(experiment, result);
   if (run.has_length && exit_status(result) != kExitViolated) return result;  // a sweep keeps counterexamples only
-  constexpr std::size_t kMostWritten = std::size_t{16} << 20;                 // bytes beyond the terse steps
-  entry.complete(as_run, merged.trace, kMostWritten);
+  if (run.has_length) entry.complete(as_run, merged.trace, kMostWritten);
   result.traces.push_back({"up.trace.jsonl", std::move(merged.trace), exit_status(result) == kExitViolated});
   return result;
 }

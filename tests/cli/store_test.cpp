@@ -153,6 +153,35 @@ TEST_F(StoreVerbs, ALeaderThatIsToRestartMustConverge) {
   EXPECT_EQ(verdict_of("convergence"), "unknown");
 }
 
+TEST_F(StoreVerbs, AKilledJoinerOrClientCountsAsCrashed) {
+  for (const std::string output : {"LeaderElected", "Responded"}) {
+    const std::string experiment = file("kill.json", R"({"protocol": "raft", "n": 3, "t": 1,
+      "parameters": {"operations": 50}, "joins": [{"from": 0, "to": 2, "at_tick": 5}], "deploy": {"tick_ms": 1}})");
+    const Finished up = run({"up", experiment, "--set", R"(deploy/kills=[{"on_output": ")" + output + R"("}])"});
+    EXPECT_EQ(up.status, 0) << up.out << up.err;
+  }
+}
+
+TEST_F(StoreVerbs, AKillBeyondTheResilienceIsOutOfTheModelsScope) {
+  run({"up", example("bracha.json"), "--set", "parameters/sender=0", "--set",
+       R"(deploy/kills=[{"on_output": "BroadcastDelivered"}])"});
+  const Finished conform = run({"conform", path("out/up.trace.jsonl")});
+  EXPECT_EQ(conform.status, 1) << conform.err;
+  EXPECT_NE(conform.out.find("more than t = 1 processes are faulty"), std::string::npos) << conform.out;
+}
+
+TEST_F(StoreVerbs, UpFindsWhatTheReplayOfItsTraceFinds) {
+  const std::string split = file("split.json", R"({"protocol": "raft", "n": 3, "t": 1,
+    "parameters": {"clients": 2, "operations": 4, "vote_quorum": 1, "commit_quorum": 1},
+    "network": {"partitions": [{"from_tick": 0, "until_tick": 60000, "groups": [[0, 3], [1, 2, 4]]}]},
+    "deploy": {"tick_ms": 1, "seconds": 3, "shape": true}})");
+  EXPECT_EQ(run({"up", split}).status, 1);
+  const nlohmann::json verdicts = result().at("verdicts");
+  run({"replay", path("out/up.trace.jsonl")});
+  for (const nlohmann::json& one : verdicts)
+    EXPECT_EQ(verdict_of(one.at("property")) == "violated", one.at("verdict") == "violated") << one;
+}
+
 TEST(RepeatedVerdicts, TheGravestStaysInEitherOrder) {
   const std::array rising{Verdict::kHolds, Verdict::kUnknown, Verdict::kViolated};
   for (std::size_t first = 0; first < rising.size(); ++first) {
