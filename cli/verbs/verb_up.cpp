@@ -96,7 +96,7 @@ class Judge {
   bool must_end() const {
     const std::optional<double> left = seconds_left();
     if (!left) return false;
-    constexpr double kMargin = 2;  // the machine may be busier then
+    constexpr double kMargin = 3;  // there are two replays, and the machine may be busier then
     const double stopping = std::min(1.0, 0.1 * (*left + cluster_.seconds()));
     return *left < stopping + kMargin * seconds_a_byte_ * static_cast<double>(cluster_.files().trace_bytes());
   }
@@ -184,10 +184,15 @@ VerbResult judge_run(const Experiment& experiment, const ProtocolEntry& entry, c
   if (merged.trace.steps.empty() && !run.failure.empty()) throw EnvironmentError(run.failure);
   count_forgetful(entry, merged.trace);
   const Experiment as_run = with_recorded_faults(experiment, merged.trace);
-  constexpr std::size_t kMostWritten = std::size_t{16} << 20;  // bytes beyond the terse steps
-  // Invariants are judged at the steps that have a state, so the trace is judged as it will be written.
-  if (!run.has_length) entry.complete(as_run, merged.trace, kMostWritten);
   VerbResult result = entry.replay(as_run, merged.trace);
+  const bool keeps_trace = !run.has_length || exit_status(result) == kExitViolated;  // a sweep keeps counterexamples
+  if (keeps_trace) {
+    constexpr std::size_t kMostWritten = std::size_t{16} << 20;  // bytes beyond the terse steps
+    entry.complete(as_run, merged.trace, kMostWritten);
+    // Invariants are judged at steps that have a state. Completing rewrites choices, which could hide a divergence.
+    if (std::ranges::count(result.verdicts, "replay", &PropertyVerdict::property) == 0)
+      result = entry.replay(as_run, merged.trace);
+  }
   result.verb = "up";
   result.file = experiment.file.string();
   result.seed = merged.trace.seed;
@@ -209,8 +214,7 @@ VerbResult judge_run(const Experiment& experiment, const ProtocolEntry& entry, c
   report_faults_missed_by_cluster(experiment, merged.trace, run.seconds, result);
   add_metrics(run, active, result);
   report_refused_messages(experiment, result);
-  if (run.has_length && exit_status(result) != kExitViolated) return result;  // a sweep keeps counterexamples only
-  if (run.has_length) entry.complete(as_run, merged.trace, kMostWritten);
+  if (!keeps_trace) return result;
   result.traces.push_back({"up.trace.jsonl", std::move(merged.trace), exit_status(result) == kExitViolated});
   return result;
 }

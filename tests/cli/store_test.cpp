@@ -163,11 +163,11 @@ TEST_F(StoreVerbs, AKilledJoinerOrClientCountsAsCrashed) {
 }
 
 TEST_F(StoreVerbs, AKillBeyondTheResilienceIsOutOfTheModelsScope) {
-  run({"up", example("bracha.json"), "--set", "parameters/sender=0", "--set",
+  run({"up", example("bracha.json"), "--set", "faults={}", "--set", "t=0", "--set",
        R"(deploy/kills=[{"on_output": "BroadcastDelivered"}])"});
   const Finished conform = run({"conform", path("out/up.trace.jsonl")});
   EXPECT_EQ(conform.status, 1) << conform.err;
-  EXPECT_NE(conform.out.find("more than t = 1 processes are faulty"), std::string::npos) << conform.out;
+  EXPECT_NE(conform.out.find("more than t = 0 processes are faulty"), std::string::npos) << conform.out;
 }
 
 TEST_F(StoreVerbs, UpFindsWhatTheReplayOfItsTraceFinds) {
