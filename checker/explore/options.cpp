@@ -18,6 +18,7 @@ Verdict verdict_of(PropertyKind kind, bool found, const SearchResult& result) {
       if (found) return Verdict::kHolds;
       return exhausted && result.cuts == 0 ? Verdict::kViolated : Verdict::kUnknown;
     case PropertyKind::kEventually:
+    case PropertyKind::kEventuallyAlways:
       if (found) return Verdict::kViolated;
       return exhausted && result.cuts == 0 && result.ends > 0 ? Verdict::kHolds : Verdict::kUnknown;
   }
@@ -82,8 +83,7 @@ PropertySet wants_liveness(const ExploreResult& result, const ExploreOptions& op
   if (result.outcome != Outcome::kExhausted) return wanted;
   if (options.limits.peers != nullptr && options.limits.peers->rank() > 0) return wanted;  // the first does it alone
   for (std::size_t index = 0; index < result.properties.size(); ++index)
-    if (result.properties[index].property.kind == PropertyKind::kEventually &&
-        result.properties[index].verdict != Verdict::kViolated)
+    if (is_liveness(result.properties[index].property.kind) && result.properties[index].verdict != Verdict::kViolated)
       wanted.insert(index);
   return wanted;
 }

@@ -16,7 +16,7 @@ class Onwards final : public System {
   // `first`: the states to begin in; `property` is one of `whole`.
   Onwards(System& whole, const StateList& first, std::size_t property)
       : whole_(whole), first_(first), property_(property), kind_(whole.properties()[property].kind) {
-    if (kind_ == PropertyKind::kEventually) info_[0].kind = PropertyKind::kEventually;
+    if (is_liveness(kind_)) info_[0].kind = kind_;
   }
 
   std::size_t width() const override { return whole_.width(); }

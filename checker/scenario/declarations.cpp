@@ -34,7 +34,7 @@ std::string unknown_process(const Step& step, std::uint32_t processes) {
 std::string unfulfilled_misfit(const Term& names, const ProtocolTable& table) {
   Term known{Term::Shape::kBraces};
   for (const PropertyInfo& property : table.facts.properties)
-    if (property.kind == PropertyKind::kEventually) known.items.push_back(Term::word(property.name));
+    if (is_liveness(property.kind)) known.items.push_back(Term::word(property.name));
   const auto is_known = [&](const Term& name) { return std::ranges::count(known.items, name.text, &Term::text) > 0; };
   if (names.shape == Term::Shape::kBraces && names.keys.empty() && std::ranges::all_of(names.items, is_known))
     return "";

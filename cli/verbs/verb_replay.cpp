@@ -51,7 +51,7 @@ void qualify_verdicts(std::span<const PropertyInfo> properties, const std::strin
   for (PropertyVerdict& verdict : result.verdicts) {
     if (verdict.verdict == Verdict::kHolds && verdict.note.empty()) verdict.note = "in the steps that were replayed";
     const std::optional<std::size_t> index = world::find_property(properties, verdict.property);
-    if (index && properties[*index].kind == PropertyKind::kEventually && verdict.verdict == Verdict::kViolated)
+    if (index && is_liveness(properties[*index].kind) && verdict.verdict == Verdict::kViolated)
       verdict = {verdict.property, Verdict::kUnknown, verdict.seconds, why};
   }
 }

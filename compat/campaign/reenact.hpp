@@ -8,14 +8,14 @@
 #include <utility>
 #include <vector>
 
-#include "checker/campaign/shrink/case.hpp"
-#include "checker/campaign/search/cutoff.hpp"
-#include "compat/campaign/healthy.hpp"
 #include "checker/campaign/monitors/progress.hpp"
+#include "checker/campaign/monitors/standstill.hpp"
+#include "checker/campaign/search/cutoff.hpp"
+#include "checker/campaign/shrink/case.hpp"
 #include "checker/campaign/shrink/record_trace.hpp"
+#include "compat/campaign/healthy.hpp"
 #include "compat/campaign/run.hpp"
 #include "compat/campaign/sent_index.hpp"
-#include "checker/campaign/monitors/standstill.hpp"
 #include "net/world/invariant_watch.hpp"
 #include "net/world/world.hpp"
 
@@ -195,7 +195,7 @@ class Reenactment {
       limit.end_round(share_.steps(), now_, is_answered);
       standstill_.end_round(done_.size(), is_answered, world_.monitor().unfulfilled());
       const ClientProgress::Standing standing = progress_.standing(goal_.completion_steps);
-      if (goal_.kind == PropertyKind::kEventually &&
+      if (is_liveness(goal_.kind) &&
           (standing != ClientProgress::Standing::kOpen || world_.monitor().unfulfilled().empty()))
         return false;
       ++now_;

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "checker/campaign/model/recording.hpp"
-#include "compat/campaign/reenact.hpp"
 #include "checker/campaign/shrink/shrink_core.hpp"
+#include "compat/campaign/reenact.hpp"
 #include "support/check.hpp"
 
 namespace parley::faults {
@@ -47,7 +47,7 @@ class Shrinker final : public ShrinkerCore {
       goal_.in_rounds = false;  // what was late or lost has a part in it
     }
     std::vector<LostItem> losses;
-    const bool is_liveness = goal_.kind == PropertyKind::kEventually;
+    const bool is_liveness = parley::is_liveness(goal_.kind);
     for (const Loss& loss : recording.losses)  // the events may have been cut before some of these were sent
       if (is_liveness && loss.key.sequence < exact.world().sent(loss.key.from).size())
         losses.push_back({loss.key.from, loss.to, exact.identity(loss.key, loss.to)});
@@ -71,7 +71,7 @@ class Shrinker final : public ShrinkerCore {
   std::optional<Case> reenact(const FaultPlan& plan, const std::vector<Item>& items,
                               const std::vector<LostItem>& losses, std::uint64_t& steps) override {
     const MixedConfig<P> config(config_, plan);
-    goal_.is_hasty = is_hasty() && goal_.kind == PropertyKind::kEventually;
+    goal_.is_hasty = is_hasty() && parley::is_liveness(goal_.kind);
     auto reenactment = std::make_unique<Reenactment<P>>(config, goal_, cutoff_);
     // A handler that was seen to hang gets less time from then on.
     const bool hangs = goal_.failure && goal_.failure->kind == Failure::Kind::kHang;

@@ -32,7 +32,7 @@ void seek_shorter(const RunCampaign& run_campaign, const Experiment& experiment,
   const auto length_of = [&](const faults::Finding& one) {
     return trace_of_finding(experiment, config, one).steps.size();
   };
-  const bool is_stall = finding.kind == PropertyKind::kEventually;
+  const bool is_stall = is_liveness(finding.kind);
   std::size_t length = length_of(finding);
   if (finding.circumstances->least.completion_from * kLeastShareOfFaults < length) return;
   const double most =

@@ -159,7 +159,7 @@ bool ends(explore::System& system, const explore::Path& path) {
 // As judge_replay(), but whether the run was cut short is seen, not believed.
 Verdict judge_run(const PropertyInfo& property, std::size_t index, const plain::Run& run, const world::Trace& trace,
                   bool ran_to_its_end) {
-  if (property.kind != PropertyKind::kEventually) return judge_replay(property, index, run, trace);
+  if (!is_liveness(property.kind)) return judge_replay(property, index, run, trace);
   if (!run.unfulfilled.contains(index)) return Verdict::kHolds;
   return ran_to_its_end ? Verdict::kViolated : Verdict::kUnknown;
 }

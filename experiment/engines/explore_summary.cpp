@@ -151,7 +151,7 @@ std::uint32_t max_depth(const Experiment& experiment, const VerbOptions& verb) {
 
 // What an exhausted search leaves open.
 std::string gap_of(const explore::ExploreResult& found, const explore::PropertyReport& report) {
-  const bool endless = report.property.kind == PropertyKind::kEventually;
+  const bool endless = is_liveness(report.property.kind);
   if (found.outcome != explore::Outcome::kExhausted) return {};
   if (!found.coins.complete) return ", but not for every value of the common coins";
   if (found.out_of_bounds > 0)
@@ -221,7 +221,7 @@ explore::ExploreOptions explore_options(const Experiment& experiment, const Verb
   options.threads = verb.threads;
   options.stop_at = options.invariants = wanted_of(experiment, properties);
   options.loses_at_crashed = std::ranges::any_of(properties, [&](const PropertyInfo& property) {
-    return property.kind == PropertyKind::kEventually && is_wanted(experiment, property.name);
+    return is_liveness(property.kind) && is_wanted(experiment, property.name);
   });
   options.symmetry = verb.symmetry;
   options.reduction = verb.reduction;
@@ -259,7 +259,7 @@ VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, expl
   result.seconds = found.seconds + found.liveness.seconds;
   for (const explore::PropertyReport& report : found.properties) {
     if (!is_wanted(experiment, report.property.name) && report.property.name != kHandlersReturn.name) continue;
-    const bool endless = report.property.kind == PropertyKind::kEventually;
+    const bool endless = is_liveness(report.property.kind);
     result.verdicts.push_back({std::string(report.property.name), report.verdict,
                                found.seconds + (endless ? found.liveness.seconds : 0), note_of(found, report)});
     if (found.outcome == explore::Outcome::kMemory) result.verdicts.back().reason = VerdictReason::kMemory;

@@ -83,6 +83,7 @@ Verdict judge_replay(const PropertyInfo& property, std::size_t index, const Foun
     case PropertyKind::kSometimes:
       return found.witnessed.contains(index) ? Verdict::kHolds : Verdict::kUnknown;
     case PropertyKind::kEventually:
+    case PropertyKind::kEventuallyAlways:
       break;
   }
   if (!found.unfulfilled.contains(index)) return Verdict::kHolds;

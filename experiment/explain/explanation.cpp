@@ -40,7 +40,7 @@ class Explainer {
     if (rerun.invariant && rerun.invariant->property == index)
       return explain_states(trace_, causality_, *rerun.invariant, result_);
     if (rerun.invariant) note_invariant(rerun.facts->properties[rerun.invariant->property], *rerun.invariant);
-    if (rerun.facts->properties[index].kind != PropertyKind::kEventually) return explain_outputs(rerun, index, result_);
+    if (!is_liveness(rerun.facts->properties[index].kind)) return explain_outputs(rerun, index, result_);
     is_liveness_ = true;
     result_.cycle = find_cycle(trace_);
     explain_waiting(trace_, rerun, index, result_);

@@ -245,7 +245,7 @@ class SchemaReader {
     place.only({"name", "kind", "formula", "tested_by", "within", "again_within"});
     const auto kind = static_cast<PropertyKind>(place.require("kind").one_of({"always", "sometimes", "eventually"}));
     PropertyInfo& property = add_property(place, kind);
-    if (kind != PropertyKind::kEventually && (place.has("within") || place.has("again_within")))
+    if (!is_liveness(kind) && (place.has("within") || place.has("again_within")))
       place.fail(fmt::format("{} cannot have a bound, since it is no eventually property", property.name));
     if (const auto ticks = place.find("within")) property = property.within(Ticks{ticks->whole(1)});
     if (const auto ticks = place.find("again_within")) property = property.again_within(Ticks{ticks->whole(1)});

@@ -36,7 +36,7 @@ faults::BoundsByProperty read_progress_bounds(const Place& attack) {
 void check_progress_bounds(const Experiment& experiment, std::span<const PropertyInfo> properties) {
   std::vector<std::string_view> known;
   for (const PropertyInfo& property : properties) {
-    if (property.kind == PropertyKind::kEventually) {
+    if (is_liveness(property.kind)) {
       known.push_back(property.name);
     } else if (property.bounds.within || property.bounds.again_within) {
       experiment.place().fail_at(

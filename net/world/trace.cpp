@@ -196,7 +196,7 @@ json parse_line(const std::string& text, const std::string& file, std::size_t li
 void set_violation(Trace& trace, std::string_view property, std::span<const PropertyInfo> properties) {
   const auto found = std::ranges::find(properties, property, &PropertyInfo::name);
   trace.violation = property;
-  trace.has_timers = found != properties.end() && found->kind == PropertyKind::kEventually;
+  trace.has_timers = found != properties.end() && is_liveness(found->kind);
 }
 
 std::string contrast(std::string_view made, std::string_view recorded) {

@@ -138,7 +138,7 @@ template <class P>
 concept HasProblem = requires(const typename P::Config& config, const ProcessSet& correct) {
   { P::problem(config, correct) } -> std::same_as<typename P::Problem>;
 }
-|| (OmitsProblem<P> && !has_property_of<typename P::Problem>(PropertyKind::kEventually) &&
+|| (OmitsProblem<P> && !has_liveness_property<typename P::Problem>() &&
     !requires { &P::Problem::correct; });
 template <class P>
 concept HasApply = requires(DurableType<P>& durable, const RecordType<P>& record) {

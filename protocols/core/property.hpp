@@ -6,6 +6,8 @@
 //   sometimes   some reachable state satisfies it; guards against an `always` that holds because nothing happens
 //   eventually  every fair run satisfies it in the end; engines judge it when a run has nothing left to do, or when its
 //               time is up after a healthy period
+//   eventually always
+//               every fair run satisfies it from some point on, so it may not become unfulfilled again and again
 #pragma once
 
 #include <concepts>
@@ -20,7 +22,11 @@
 
 namespace parley {
 
-enum class PropertyKind : std::uint8_t { kAlways, kSometimes, kEventually };
+enum class PropertyKind : std::uint8_t { kAlways, kSometimes, kEventually, kEventuallyAlways };
+
+constexpr bool is_liveness(PropertyKind kind) {
+  return kind == PropertyKind::kEventually || kind == PropertyKind::kEventuallyAlways;
+}
 
 constexpr std::string_view to_string(PropertyKind kind) {
   switch (kind) {
@@ -30,6 +36,8 @@ constexpr std::string_view to_string(PropertyKind kind) {
       return "sometimes";
     case PropertyKind::kEventually:
       return "eventually";
+    case PropertyKind::kEventuallyAlways:
+      return "eventually_always";
   }
   return "always";
 }
@@ -52,7 +60,7 @@ struct TimeBound {
   // NOLINTEND(google-explicit-constructor)
 };
 
-// Of an `eventually` property.
+// Of a liveness property.
 struct ProgressBounds {
   std::optional<TimeBound> within = {};        // it is never unfulfilled for longer
   std::optional<TimeBound> again_within = {};  // outputs that test it never end, and are never further apart
@@ -115,12 +123,17 @@ constexpr bool has_property_of(PropertyKind kind) {
   return false;
 }
 
+template <class M>
+constexpr bool has_liveness_property() {
+  return has_property_of<M>(PropertyKind::kEventually) || has_property_of<M>(PropertyKind::kEventuallyAlways);
+}
+
 // M is a monitor of outputs O.
 //   kProperties            an array of PropertyInfo, at most 32
 //   observe(who, output)   a correct process emitted; amortised constant time
 //   broken()               the `always` properties violated so far: never shrinks
 //   witnessed()            the `sometimes` properties satisfied so far: never shrinks
-//   unfulfilled()          the `eventually` properties that do not hold if nothing more happens
+//   unfulfilled()          the liveness properties that do not hold if nothing more happens
 //   kUniform               optional, true: observe() also gets the outputs of servers that later stop for good
 //   unpromised()           optional: those that this instance does not promise, and nobody judges
 //   tested_by(who, output) optional: those that this output puts to the test, asked just before it is observed;
@@ -132,10 +145,9 @@ concept Monitor = std::copyable<M> && requires(M& monitor, const M& seen, Proces
   {std::span<const PropertyInfo>(M::kProperties)};
   monitor.observe(who, output);
   { seen.broken() } -> std::same_as<PropertySet>;
-} && (std::same_as<decltype(std::declval<const M&>().witnessed()), PropertySet> ||
-      (!has_property_of<M>(PropertyKind::kSometimes))) &&
-    (std::same_as<decltype(std::declval<const M&>().unfulfilled()), PropertySet> ||
-     (!has_property_of<M>(PropertyKind::kEventually)));
+} &&(std::same_as<decltype(std::declval<const M&>().witnessed()), PropertySet> ||
+     (!has_property_of<M>(PropertyKind::kSometimes))) &&
+    (std::same_as<decltype(std::declval<const M&>().unfulfilled()), PropertySet> || (!has_liveness_property<M>()));
 
 // A monitor without properties of the kind need not have the function.
 template <class M>

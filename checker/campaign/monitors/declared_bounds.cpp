@@ -13,7 +13,7 @@ std::optional<Time> length_of_bound(const std::optional<TimeBound>& bound, Time 
 }  // namespace
 
 ProgressBounds bounds_of(const PropertyInfo& property, const CampaignOptions& options) {
-  if (property.kind != PropertyKind::kEventually) return {};
+  if (!is_liveness(property.kind)) return {};
   const auto found = options.bounds.find(property.name);
   if (found == options.bounds.end()) return property.bounds;
   const auto& [within, again_within] = found->second;

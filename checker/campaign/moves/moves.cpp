@@ -79,7 +79,7 @@ std::vector<std::uint64_t> draw_origins(Rng rng, const SwarmSpace& space) {
 bool checks_liveness(const Execution& run) {
   const std::span<const PropertyInfo> properties = run.config().table().facts.properties;
   for (std::size_t index = 0; index < properties.size(); ++index)
-    if (properties[index].kind == PropertyKind::kEventually && run.judged().contains(index)) return true;
+    if (is_liveness(properties[index].kind) && run.judged().contains(index)) return true;
   return false;
 }
 

@@ -323,7 +323,7 @@ bool may_livelock(const CampaignInstance& instance) {
   const std::span<const PropertyInfo> properties = instance.config.table().facts.properties;
   bool has_liveness = false;
   for (std::size_t index = 0; index < properties.size(); ++index)
-    has_liveness |= instance.judged.contains(index) && properties[index].kind == PropertyKind::kEventually;
+    has_liveness |= instance.judged.contains(index) && is_liveness(properties[index].kind);
   return has_liveness && instance.space.has_timers && !instance.space.is_synchronous() && options.copies_worlds &&
          !options.opening && !options.plan && options.twins_scenes == 0 && options.extensions.corrupt_after.empty();
 }

@@ -36,7 +36,7 @@ double chance_to_heal_early(const CampaignInstance& instance) {
   const CampaignOptions& options = instance.space.options;
   const std::span<const PropertyInfo> properties = instance.config.table().facts.properties;
   for (std::size_t index = 0; index < properties.size(); ++index) {
-    if (!instance.judged.contains(index) || properties[index].kind != PropertyKind::kEventually) continue;
+    if (!instance.judged.contains(index) || !is_liveness(properties[index].kind)) continue;
     const ProgressBounds bounds = bounds_of(properties[index], options);
     if (options.copies_worlds || bounds.within || bounds.again_within) return odds_of(options).run.heal_early;
   }

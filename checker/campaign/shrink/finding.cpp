@@ -157,9 +157,8 @@ std::optional<Finding> describe_case(const CampaignInstance& instance, const Era
   finding.events = finding.trace.steps.size() + (failure ? 1 : 0);
   finding.completing_events = finding.events - least.completion_from;
   world::set_violation(finding.trace, finding.property, properties);
-  if (goal.kind == PropertyKind::kEventually) note_liveness(recorded, finding);
-  if (instance.space.options.timed || goal.kind == PropertyKind::kEventually)
-    note_clocks(recorded.setup.clocks, finding);
+  if (is_liveness(goal.kind)) note_liveness(recorded, finding);
+  if (instance.space.options.timed || is_liveness(goal.kind)) note_clocks(recorded.setup.clocks, finding);
   note_origins(recorded.setup.origins, finding);
   note_pauses(finding.circumstances->pauses, finding);
   note_corruption(least, finding);

@@ -209,12 +209,12 @@ RunShrinker::RunShrinker(const ErasedConfig& config, const SwarmSpace& space, co
 Case RunShrinker::least() {
   const RunLog& log = recorded_.log;
   const FaultModel model = fault_model_of(space_);
-  const bool is_liveness = goal_.kind == PropertyKind::kEventually;
+  const bool is_stall = is_liveness(goal_.kind);
   const std::vector<Item> items(log.items.begin(),
-                                log.items.end() - static_cast<std::ptrdiff_t>(is_liveness ? log.recording.surplus : 0));
+                                log.items.end() - static_cast<std::ptrdiff_t>(is_stall ? log.recording.surplus : 0));
   std::vector<LostItem> losses;
-  if (is_liveness || model.delta || model.fifo) losses = log.losses;
-  const std::size_t prefix = is_liveness ? log.recording.healthy_from : items.size();
+  if (is_stall || model.delta || model.fifo) losses = log.losses;
+  const std::size_t prefix = is_stall ? log.recording.healthy_from : items.size();
   if (std::optional<Case> found = attempt_prefixes(recorded_.setup.plan, items, losses, prefix)) {
     Case least = shrink(*std::move(found));
     if (!least.is_endless) return least;
@@ -230,7 +230,7 @@ Case RunShrinker::least() {
 std::optional<Case> RunShrinker::reenact(const FaultPlan& plan, const std::vector<Item>& items,
                                          const std::vector<LostItem>& losses, std::uint64_t& steps) {
   // A server that is cut off for ever must not become one of which progress is expected.
-  const bool has_cuts = goal_.kind == PropertyKind::kEventually && !recorded_.healing.cut_links.empty();
+  const bool has_cuts = is_liveness(goal_.kind) && !recorded_.healing.cut_links.empty();
   if (has_cuts && discounted(plan, true) != discounted(recorded_.setup.plan, true)) return std::nullopt;
   const std::uint32_t before = heartbeat_;
   bool has_skipped = false;
@@ -266,7 +266,7 @@ std::optional<Case> RunShrinker::play(const FaultPlan& plan, const std::vector<I
     found.completion_from = log.items.size();
     if (!losses.empty()) found.losses = log.losses;
     violated = run_->broken();
-    if (goal_.kind != PropertyKind::kEventually) return;
+    if (!is_liveness(goal_.kind)) return;
     const Ending ending = heal(*run_, {.cut_links = recorded_.healing.cut_links,
                                        .ends_when_served = true,
                                        .is_hasty = is_hasty(),

@@ -64,7 +64,7 @@ class FullSearch {
     if (result.outcome != Outcome::kExhausted) return result;
     for (std::size_t index = 0; index < result.properties.size(); ++index) {
       PropertyReport& report = result.properties[index];
-      if (report.property.kind != PropertyKind::kEventually || report.trace) continue;
+      if (!is_liveness(report.property.kind) || report.trace) continue;
       const bool may_stall = has_unfulfilled_cycle(index);
       result.cyclic |= may_stall;
       report.verdict = may_stall || result.cuts > 0 ? Verdict::kUnknown : Verdict::kHolds;

@@ -128,7 +128,7 @@ void compare_runs(const cli::Experiment& experiment, const world::Trace& trace, 
   if (!property || process_count(script.config) > kMostProcesses) return;
   // An invariant that breaks on the way is nearer to the cause.
   Symptom symptom{{cli::wanted_of(experiment, facts.properties).bits & facts.invariants().bits}, {}};
-  if (facts.properties[*property].kind == PropertyKind::kEventually) {
+  if (is_liveness(facts.properties[*property].kind)) {
     symptom.eventually = PropertySet::of(*property);
   } else {
     symptom.always = symptom.always | PropertySet::of(*property);

@@ -29,8 +29,8 @@ struct LeaderElection {
                    "unless leaders can be replaced, correct processes learn the same leader, at most once each",
                    "a process that learns of a leader"},
       PropertyInfo{"election", PropertyKind::kSometimes, "some correct process leads"},
-      PropertyInfo{"termination", PropertyKind::kEventually, "a correct process leads, and all correct ones know it",
-                   "a process that learns of a leader"},
+      PropertyInfo{"termination", PropertyKind::kEventuallyAlways,
+                   "a correct process leads, and all correct ones know it", "a process that learns of a leader"},
   };
 
   ProcessSet correct;
