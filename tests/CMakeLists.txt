@@ -97,6 +97,8 @@ parley_released_program(api_0_1 parley_campaign compat/api/release_0_1.cpp)
 target_link_libraries(api_0_1 PRIVATE ${libraries_protocols/broadcast/bracha})
 parley_released_program(api_0_2 Parley::parley compat/api/release_0_2.cpp)
 parley_released_program(api_0_3 Parley::parley compat/api/release_0_3.cpp)
+parley_released_program(api_0_6 Parley::parley compat/api/release_0_6.cpp)
+target_link_libraries(api_0_6 PRIVATE ${libraries_protocols/broadcast/bracha})
 # The distribution's interpreter comes first: it is the one that has python3-jsonschema.
 find_program(PARLEY_PYTHON python3 HINTS /usr/bin)
 set(arguments_specs ${PROJECT_BINARY_DIR}/quint/node_modules/.bin/quint -v)
@@ -128,6 +130,8 @@ if(TARGET parley_preload)
   endforeach()
   parley_add_test(cli/campaigns/commands NEEDS ${needs}
                   COMMAND ${PARLEY_PYTHON} ${campaigns}/commands_test.py $<TARGET_FILE:parley>)
+  parley_add_test(compat/results_0_6 NEEDS ${needs} module_bully
+                  COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/compat/results_0_6_test.py $<TARGET_FILE:parley>)
 endif()
 foreach(name faults flaws oracle soundness verbs)
   parley_add_test(cli/python/${name} NEEDS parley module_part_hosted module_part_scenarios module_part_code
