@@ -4,14 +4,14 @@
 #include <atomic>
 #include <cstdint>
 
-#include "protocols/core/scratch.hpp"
+namespace parley {
+struct ProtocolTable;
+}
 
 namespace parley::faults {
 
-// On the requests of one thread, which keeps it in its thread_scratch.
-struct HostedCpu {
-  double seconds = 0;
-};
+// Null if no protocol is hosted. Each of its steps may be a request to another process.
+inline const ProtocolTable* table_of_hosted_protocol = nullptr;
 
 inline std::atomic<std::uint64_t> hosted_resident_bytes = 0;
 

@@ -136,6 +136,7 @@ struct CampaignOptions {
   BoundsByProperty bounds = {};                    // in place of the protocol's own
   std::optional<std::uint64_t> clock_offset = {};  // the most by which clocks differ at the start; none: by the drift
   ModelExtensions extensions = {};
+  double overtime_seconds = 0;  // beyond `planned_seconds`, for a run that may have stalled
 };
 
 }  // namespace parley::faults

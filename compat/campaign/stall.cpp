@@ -8,6 +8,18 @@ bool Stall::end_round(const Snapshot& world) {
   return true;
 }
 
+bool Stall::skip_idle_time(Snapshot& world, std::uint64_t period) {
+  if (rounds() % period == period / 2) period_begin_ = world.steps;
+  if (rounds() % period != 0) return false;
+  Time first = kNever;
+  for (const ArmedTimer& armed : world.timers)
+    if (armed.armed_at <= period_begin_) first = std::min(first, armed.due);
+  if (first == kNever || first <= world.now) return false;
+  for (ArmedTimer& armed : world.timers)
+    if (armed.armed_at <= period_begin_) armed.due -= first - world.now;
+  return true;
+}
+
 void Stall::look_for_cycle(const Execution& run) {
   const auto counts = [&](std::uint32_t id) { return !run.config().liars.contains(ProcessId{id}); };
   std::uint64_t sum = 0;

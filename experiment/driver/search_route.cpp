@@ -129,6 +129,8 @@ Batch run_search(const cli::Experiment& experiment, cli::VerbOptions verb, const
     return std::max(cpu.read(), begun + share * *job.budget.effort);
   };
   if (is_measured && job.budget.effort) control = {*job.budget.effort, effort_clock};
+  constexpr double kOvertime = 5;  // times the effort; a limit on the time gets none
+  if (!job.budget.seconds) control.overtime_seconds = kOvertime * control.seconds;
   control.advanced = [&](std::uint64_t runs, double effort, const std::vector<bool>& reached) {
     Features features;
     told.resize(std::max(told.size(), reached.size()));

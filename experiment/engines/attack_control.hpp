@@ -13,6 +13,7 @@ struct AttackControl {
   decltype(faults::SearchWatcher::advanced) advanced = {};
   std::function<void(const std::string& property, world::Trace)> found = {};
   std::function<void(const std::string& property, world::Trace)> undecided = {};
+  double overtime_seconds = 0;  // for a run that may have stalled
 };
 
 }  // namespace parley::cli

@@ -180,6 +180,7 @@ faults::CampaignOptions attack_options(const Experiment& experiment, const VerbO
     options.effort = verb.effort.value_or(0);
     options.planned_seconds = verb.control->seconds;
     options.clock = verb.control->clock;
+    options.overtime_seconds = verb.control->overtime_seconds;
   } else if (!verb.runs && !verb.effort && verb.timeout_seconds > 0) {
     // The rest is for shrinking and for the report.
     options.planned_seconds = 0.9 * std::max(1e-3, seconds_left().value_or(verb.timeout_seconds));

@@ -107,9 +107,8 @@ void Child::account() {
   rest >> text;
   for (std::size_t index = 4; index < fields.size(); ++index) rest >> fields[index];
   if (!rest) return;
-  const double seconds = (fields[14] + fields[15]) / static_cast<double>(sysconf(_SC_CLK_TCK));
+  cpu_seconds_ = (fields[14] + fields[15]) / static_cast<double>(sysconf(_SC_CLK_TCK));
   const auto bytes = static_cast<std::uint64_t>(fields[24] * getpagesize());
-  thread_scratch<faults::HostedCpu>().seconds += seconds - std::exchange(cpu_seconds_, seconds);
   faults::hosted_resident_bytes += bytes - std::exchange(resident_bytes_, bytes);
 }
 

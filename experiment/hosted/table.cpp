@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "checker/campaign/hosted_usage.hpp"
 #include "experiment/hosted/host.hpp"
 #include "protocols/core/hash_watch.hpp"
 
@@ -296,6 +297,7 @@ const cli::ProtocolModule& build_module() {
     reflect::read(outline, in_slot(value_slot::kState, state));
     return outline.value();
   };
+  faults::table_of_hosted_protocol = &table;
   hosted_module.table = &table;
   hosted_module.family = "hosted";
   hosted_module.configure = &configure_hosted;

@@ -20,16 +20,4 @@ bool Epochs::end_round(const Snapshot& world, const ArmedTimer* oldest) {
   return true;
 }
 
-bool Epochs::skip_idle_time(Snapshot& world, std::uint64_t period) {
-  if (rounds_ % period == period / 2) period_begin_ = world.steps;
-  if (rounds_ % period != 0) return false;
-  Time first = kNever;
-  for (const ArmedTimer& armed : world.timers)
-    if (armed.armed_at <= period_begin_) first = std::min(first, armed.due);
-  if (first == kNever || first <= world.now) return false;
-  for (ArmedTimer& armed : world.timers)
-    if (armed.armed_at <= period_begin_) armed.due -= first - world.now;
-  return true;
-}
-
 }  // namespace parley::faults::campaign

@@ -9,13 +9,10 @@ namespace parley::faults::campaign {
 
 class Epochs {
  public:
-  explicit Epochs(const Snapshot& world) : begin_(world.steps), epoch_begin_(world.steps), period_begin_(world.steps) {}
+  explicit Epochs(const Snapshot& world) : begin_(world.steps), epoch_begin_(world.steps) {}
 
   // Returns whether an epoch has ended.
   bool end_round(const Execution& run);
-  // Frequent polls can use up any number of steps before a long timeout ends. So once in `period` rounds, timers that
-  // nobody has set for half that time are brought forward together. Returns whether any was.
-  bool skip_idle_time(Snapshot& world, std::uint64_t period);
 
   std::uint64_t steps(const Snapshot& world) const { return world.steps - begin_; }
   std::uint64_t rounds() const { return rounds_; }
@@ -30,7 +27,6 @@ class Epochs {
  private:
   std::uint32_t begin_;
   std::uint32_t epoch_begin_;
-  std::uint32_t period_begin_;
   Time epoch_time_ = 0;
   std::uint64_t rounds_ = 0;
   std::uint64_t epochs_ = 0;

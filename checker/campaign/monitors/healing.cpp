@@ -4,6 +4,7 @@
 #include "checker/campaign/monitors/derived_bound.hpp"
 #include "checker/campaign/monitors/epochs.hpp"
 #include "checker/campaign/monitors/healthy_network.hpp"
+#include "checker/campaign/monitors/idle_loop.hpp"
 #include "checker/campaign/monitors/recurrence.hpp"
 #include "checker/campaign/monitors/side_run.hpp"
 #include "checker/campaign/monitors/standstill.hpp"
@@ -13,7 +14,6 @@ namespace {
 
 constexpr std::uint64_t kMostUnits = 400;
 constexpr std::uint64_t kMostHealthySteps = 1U << 30;  // steps are counted in 32 bits
-constexpr std::uint64_t kLeastPeriod = 32;             // rounds between two skips of idle time
 constexpr std::uint64_t kShortRounds = 4;              // these two are of Healing::is_short
 constexpr std::uint64_t kShortShare = 8;
 
@@ -58,13 +58,14 @@ class HealthyPhase {
     std::size_t shown = SIZE_MAX;  // events that a trace needs
     while (!run_.has_ended() && goes_on()) {
       const bool is_new = play_round();
+      if (healing_.skips_idle_time && skips_in_vain()) break;
+      ask_for_overtime();
       if (run_.log() == nullptr) continue;
       standstill.end_round(run_.log()->items.size(), is_new, stalled_);
       if (stall_.epochs() <= kFewEpochs) shown = run_.log()->items.size();
     }
     run_.inspect_all();
-    // Skipping time leaves a timed fault model, so what breaks afterwards is no violation.
-    ending_.outcome.broken = broken_in_time_.value_or(run_.broken());
+    ending_.outcome.broken = run_.broken();
     ending_.outcome.witnessed = world_.monitor.witnessed();
     if (!ending_.outcome.broken.empty()) ending_.outcome.unfulfilled = {};
     doubt_shortened_timers(run_, ending_, epochs_in_time_ >= kFewEpochs);
@@ -90,6 +91,12 @@ class HealthyPhase {
   PropertySet judged_open() const { return (open_ & owed_) | awaited_; }
   bool can_copy() const { return run_.space().options.copies_worlds; }
 
+  void ask_for_overtime() const {
+    if (run_.cutoff() == nullptr || healing_.is_baseline || healing_.skips_idle_time) return;
+    const bool is_long = stall_.steps(world_) >= unit_ || stall_.epochs() >= kManyEpochs;
+    run_.cutoff()->long_awaited = is_long ? stalled_ : PropertySet{};
+  }
+
   // Returns whether a new stall begins.
   bool play_round() {
     const bool was_stalled = !stalled_.empty();
@@ -110,6 +117,7 @@ class HealthyPhase {
     if (was_stalled)
       longest_ = {true, std::max(longest_.rounds, stall_.rounds()), std::max(longest_.epochs, stall_.epochs())};
     if (!stalled_.empty() && has_new_epoch) watch_recurrence();
+    if (healing_.skips_idle_time && has_new_epoch) idle_loop_ = {};
     // While nothing is owed, other progress keeps the run going, for the sake of safety.
     const bool is_active = is_answered || (before != open_ && steps() < unit_);
     if (!stalled_.empty() || (!was_stalled && judged_open().empty() && !is_active)) return false;
@@ -156,7 +164,7 @@ class HealthyPhase {
   bool goes_on() {
     if (network_.is_quiet()) stalled_ = judged_open() | declared_.recurring();
     ending_.is_quiet = world_.in_flight.empty() && (world_.timers.empty() || (open_ | declared_.recurring()).empty());
-    const bool is_cyclic = recurrence_ && recurrence_->cycle() != 0 && !ending_.has_skipped_time;
+    const bool is_cyclic = recurrence_ && recurrence_->cycle() != 0;
     const bool is_proved = is_cyclic || network_.is_quiet();
     if (!is_proved && (progresses_past_step_limit() || progresses_without_idle_time())) return false;
     const Overdue overdue = is_proved ? Overdue{} : find_overdue();
@@ -264,30 +272,33 @@ class HealthyPhase {
   bool has_deadline() const { return !((open_ & declared_.bounded()) | declared_.recurring()).empty(); }
   bool progresses_past_step_limit() const { return derived_.is_extended() && is_out_of_budget() && !has_deadline(); }
 
-  // Frequent timers can use up any number of steps before a long timeout ends. A run that skips the time in between can
-  // show progress, but only the real one can show a stall. Another program cannot be copied, so it first gets all the
-  // steps that a stall needs. A declared bound is about true time.
+  // A copy that finds no loop would only repeat the work of the run itself.
+  bool skips_in_vain() {
+    constexpr std::uint64_t kPatientUnits = 4;
+    const bool has_skipped = !stalled_.empty() && !has_deadline() && idle_loop_.skip_turns(world_);
+    ending_.has_skipped_time |= has_skipped;
+    if (has_skipped || (stalled_.empty() && ending_.has_skipped_time)) skipped_at_ = steps();
+    if (steps() - skipped_at_ < kPatientUnits * unit_) return false;
+    conclude(Liveness::kTooSlow, {});
+    return true;
+  }
+
+  // Only a copy skips idle loops, because a finding must have all its steps. The copy checks no safety, so a timed run,
+  // in which a long timeout can end nowhere else, first gets all the steps that a stall needs.
   bool progresses_without_idle_time() {
-    const bool is_long = stall_.steps(world_) >= unit_ || stall_.epochs() >= kFewEpochs;
-    if (stalled_.empty() || !is_long || healing_.is_hasty || derived_.is_extended()) return false;
-    if (has_deadline() || world_.clients.starving(unit_)) return false;
-    const bool has_waited = stall_.steps(world_) >= kManyUnits * unit_;
-    if (healing_.skips_idle_time || (!can_copy() && has_waited)) {
-      const std::uint64_t period = kLeastPeriod + 2 * (run_.space().processes + baseline_of(run_).rounds);
-      ending_.has_skipped_time |= stall_.skip_idle_time(world_, period);
-      if (ending_.has_skipped_time && run_.model.timed && !broken_in_time_) broken_in_time_ = run_.broken();
+    if (stalled_.empty() || !can_copy() || healing_.skips_idle_time || healing_.is_hasty) return false;
+    const bool is_idle = !run_.model.timed && stall_.epoch_steps(world_) >= unit_;
+    const bool is_slow = stall_.steps(world_) >= kManyUnits * unit_ && stall_.epochs() < kManyEpochs;
+    if (!(is_idle || is_slow) || derived_.is_extended() || has_deadline() || world_.clients.starving(unit_))
       return false;
-    }
-    const bool is_idle = !run_.model.timed && stall_.epoch_steps(world_) >= unit_ && stall_.rounds() >= kLeastPeriod;
-    const bool is_slow = has_waited && stall_.epochs() < kManyEpochs;
-    if (!can_copy() || !(is_idle || is_slow) || std::exchange(has_looked_ahead_, true)) return false;
+    if (std::exchange(has_looked_ahead_, true)) return false;
     Healing hurried = healing_;
     hurried.skips_idle_time = true;
     hurried.linger = hurried.doubted_stalls = 0;
     bool progresses = false;
     with_side_run(run_, [&](Execution& side) {
       const Ending ending = heal(side, hurried);
-      progresses = ending.liveness == Liveness::kSatisfied && ending.has_skipped_time;
+      progresses = ending.liveness == Liveness::kSatisfied && ending.has_skipped_time && !side.is_cut_off();
       run_.coverage().steps += side.coverage().steps;
       run_.coverage().tested = run_.coverage().tested | PropertySet{side.coverage().tested.bits & side.judged().bits};
     });
@@ -303,7 +314,7 @@ class HealthyPhase {
   HealthyNetwork network_;
   PropertySet owed_ = owed_after(run_, healing_);
   PropertySet open_ = world_.monitor.unfulfilled();
-  DeclaredBounds declared_{run_, healing_.is_baseline || healing_.skips_idle_time ? PropertySet{} : owed_,
+  DeclaredBounds declared_{run_, healing_.is_baseline ? PropertySet{} : owed_,
                            healing_.delays.empty() ? kTick : std::ranges::max(healing_.delays)};
   DerivedBound derived_{run_, healing_, unit_};
   PropertySet awaited_;  // recurring ones that an output must test before the run may end
@@ -319,7 +330,8 @@ class HealthyPhase {
   std::uint64_t epochs_in_time_ = 0;  // of the stall, before a shortened timer fired
   std::optional<Recurrence> recurrence_;
   bool has_looked_ahead_ = false;
-  std::optional<PropertySet> broken_in_time_;
+  IdleLoop idle_loop_;
+  std::uint64_t skipped_at_ = 0;  // the step
   Baseline longest_;
   std::array<std::uint64_t, 32> last_open_{};  // the step, by property
   std::array<std::uint64_t, 32> opened_at_{};
@@ -330,16 +342,6 @@ class HealthyPhase {
 
 Ending heal(Execution& run, const Healing& healing) {
   return HealthyPhase(run, healing).run();
-}
-
-void doubt_shortened_timers(const Execution& run, Ending& ending, bool had_stalled) {
-  if (!run.world.has_fired_shortened || ending.outcome.violated().empty()) return;
-  const bool is_final = !ending.outcome.broken.empty() || ending.liveness == Liveness::kDeadlock;
-  if (is_final ? !run.is_beyond_time() : had_stalled) return;
-  ending.undecided = ending.outcome.violated();
-  ending.outcome.broken = ending.outcome.unfulfilled = {};
-  ending.stalled_epochs = 0;
-  ending.liveness = Liveness::kBeyondTime;
 }
 
 const Baseline& baseline_of(Execution& run) {
@@ -356,38 +358,6 @@ const Baseline& baseline_of(Execution& run) {
     if (phase.run().liveness == Liveness::kSatisfied) baseline = phase.as_baseline();
   });
   return baseline;
-}
-
-CutLinks draw_cut_links(Execution& run) {
-  if (!run.model.loses || !is_live_with_quorum<Faulty>(run.config())) return {};
-  const std::uint32_t servers = run.space().n;
-  const std::uint32_t quorum = declared_quorum<Faulty>(run.config());
-  ProcessSet core = ProcessSet::first(servers);
-  discounted(run.config().plan, true).for_each([&](ProcessId id) { core.erase(id); });
-  if (core.size() != quorum) return {};  // the monitor must expect nothing of those outside
-  CutLinks links;
-  for (std::uint32_t low = 0; low < servers; ++low)
-    for (std::uint32_t high = low + 1; high < servers; ++high)
-      if (!(core.contains(ProcessId{low}) && core.contains(ProcessId{high})) && run.rng.below(3) != 0)
-        links.emplace_back(low, high);
-  return links;
-}
-
-void count_ending(Execution& run, const Ending& ending) {
-  Coverage& coverage = run.coverage();
-  coverage.longest_run = std::max<std::uint64_t>(coverage.longest_run, run.world.steps);
-  coverage.latest_tick = std::max(coverage.latest_tick, run.world.now / kTick);
-  coverage.ticks += run.world.now / kTick;
-  coverage.unfinished_runs += ending.is_quiet || !ending.outcome.broken.empty() ? 0U : 1U;
-  coverage.undecided_runs += ending.undecided.empty() ? 0U : 1U;
-  coverage.undecided = coverage.undecided | ending.undecided;
-  coverage.why_undecided |= is_undecided(ending.liveness) ? 1U << static_cast<unsigned>(ending.liveness) : 0;
-  coverage.serving_runs += ending.leaves_workload ? 1U : 0U;
-  for (const Activity& activity : run.world.activity) coverage.clock_readings += activity.clock_readings;
-  coverage.skipping_runs += ending.has_skipped_time ? 1U : 0U;
-  coverage.fulfilled = coverage.fulfilled | PropertySet{~(ending.undecided | ending.outcome.unfulfilled).bits};
-  count_runs(ending.outcome.witnessed, coverage.witnessed);
-  count_runs(ending.outcome.violated(), coverage.violations);
 }
 
 }  // namespace parley::faults::campaign

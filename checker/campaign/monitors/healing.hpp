@@ -23,7 +23,7 @@ struct Healing {
   Lies lies = Lies::kFresh;
   std::vector<Time> delays = {};              // by sender and receiver, or one for all; none: a tick
   std::uint32_t doubted_stalls = UINT32_MAX;  // so many derived bounds are extended by a much longer run
-  bool skips_idle_time = false;               // which is unfair, and so can show progress but no violation
+  bool skips_idle_time = false;               // see idle_loop.hpp
   bool is_short = false;                      // a protocol that never rests gets only a few rounds once nothing is owed
   bool needs_one_answer = false;              // for each client, and the rest of the workload is left
 };

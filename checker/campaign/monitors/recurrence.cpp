@@ -2,6 +2,16 @@
 
 namespace parley::faults::campaign {
 
+// Equal counts of draws mean that there was none in between.
+std::uint64_t hash_without_timers(const Snapshot& world) {
+  std::uint64_t all = blend(hash64(world.monitor), world.draws);
+  const auto add = [&](auto... parts) { ((all = blend(all, parts)), ...); };
+  for (const auto& local : world.locals) add(hash64(local.state));
+  for (const Packet& packet : world.in_flight)
+    add(packet.from, packet.to, hash64(packet.payload->message), world.now - packet.payload->sent);
+  return all;
+}
+
 Recurrence::Recurrence(Execution& run, std::uint64_t enough) : run_(run), enough_(enough) {
   run.world.timeouts = {};
 }
@@ -18,14 +28,10 @@ void Recurrence::end_epoch() {
   if (was_looking && (!is_looking() || std::has_single_bit(epoch_))) end_window();
 }
 
-// The healthy phase is a function of what is hashed here. Equal counts of draws mean that there was none in between.
 void Recurrence::look() {
   const Snapshot& world = run_.world;
-  std::uint64_t all = blend(hash64(world.monitor), world.draws);
+  std::uint64_t all = hash_without_timers(world);
   const auto add = [&](auto... parts) { ((all = blend(all, parts)), ...); };
-  for (const auto& local : world.locals) add(hash64(local.state));
-  for (const Packet& packet : world.in_flight)
-    add(packet.from, packet.to, hash64(packet.payload->message), world.now - packet.payload->sent);
   for (const ArmedTimer& armed : world.timers)
     add(armed.process.value, hash64(armed.timer), armed.due - world.now, std::bit_cast<std::uint64_t>(armed.rest));
   cycle_ = world.steps - worlds_.try_emplace(all, world.steps).first->second;

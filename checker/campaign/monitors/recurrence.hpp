@@ -9,6 +9,9 @@
 
 namespace parley::faults::campaign {
 
+// The healthy phase is a function of the timers and of what is hashed here.
+std::uint64_t hash_without_timers(const Snapshot& world);
+
 class Recurrence {
  public:
   // A timeout of `enough` ticks covers the delays and the lag between processes.

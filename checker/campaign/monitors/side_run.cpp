@@ -4,26 +4,40 @@
 #include "checker/campaign/model/instance.hpp"
 #include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/monitors/healthy_network.hpp"
-#include "support/thread_time.hpp"
+#include "protocols/core/codec.hpp"
 
 namespace parley::faults::campaign {
 namespace {
 
-double stepping_seconds() {
-  return support::thread_cpu_seconds() + thread_scratch<HostedCpu>().seconds;
+// States and messages may grow with every epoch, and the cost of a step with them. That cost is estimated from sizes
+// and never measured, so that each machine gives the same verdict.
+std::uint64_t weight_of_a_step(const Execution& run) {
+  constexpr std::uint64_t kHosted = 16;
+  constexpr std::uint64_t kHeaviest = 64;
+  constexpr std::uint64_t kStateBytes = 1024;
+  constexpr std::uint64_t kMessageBytes = 256;
+  const Snapshot& world = run.world;
+  std::uint64_t bytes = 0;
+  for (const auto& local : world.locals) bytes += encode(local.state).size();
+  std::uint64_t weight = &run.config().table() == table_of_hosted_protocol ? kHosted : 1;
+  weight += bytes / world.locals.size() / kStateBytes;
+  if (!world.in_flight.empty()) weight += encode(world.in_flight.back().payload->message).size() / kMessageBytes;
+  return std::min(weight, kHeaviest);
 }
 
 // Continues a copy of the healthy phase for as long as `play_round` returns true.
 void play_further(const Execution& run, const Healing& healing,
                   FunctionRef<bool(HealthyNetwork&, const Execution&)> play_round) {
-  constexpr double kMostSecondsPerStep = 2e-6;
-  const double last = stepping_seconds() + kMostSecondsPerStep * run.odds.run.confirming_steps;
-  Cutoff late([last] { return stepping_seconds() > last; });
+  constexpr std::uint64_t kWeighEvery = 1024;  // steps
   with_side_run(run, [&](Execution& side) {
     HealthyNetwork network(side, healing);
-    while (!network.is_quiet() && side.world.steps - run.world.steps < run.odds.run.confirming_steps &&
-           side.world.now < kLastTime && !side.has_ended() && !late.has_passed())
-      if (!play_round(network, side)) return;
+    std::uint64_t weight = weight_of_a_step(side);
+    for (std::uint64_t spent = 0; spent < run.odds.run.confirming_steps;) {
+      const std::uint32_t before = side.world.steps;
+      if (network.is_quiet() || side.world.now >= kLastTime || side.has_ended() || !play_round(network, side)) return;
+      spent += weight * (side.world.steps - before);
+      if (side.world.steps / kWeighEvery != before / kWeighEvery) weight = weight_of_a_step(side);
+    }
   });
 }
 

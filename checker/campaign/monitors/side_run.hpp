@@ -8,8 +8,8 @@ namespace parley::faults::campaign {
 // Calls `work` with a copy of `run`. Returns false if a handler failed. REQUIRES: the world can be copied.
 bool with_side_run(const Execution& run, FunctionRef<void(Execution&)> work);
 
-// Those of `stalled` that stay unfulfilled if the healthy phase goes on for Odds::OfRun::confirming_steps. Since states
-// and messages may grow with every epoch, a million of these get at most two CPU seconds.
+// Those of `stalled` that stay unfulfilled if the healthy phase goes on for Odds::OfRun::confirming_steps. An expensive
+// step counts as several.
 PropertySet still_stalled(const Execution& run, const Healing& healing, PropertySet stalled);
 
 // The same while `client` waits. None if it is answered, unless that takes the end of the others' workload, which

@@ -5,6 +5,8 @@
 #include <functional>
 #include <utility>
 
+#include "protocols/core/property.hpp"
+
 namespace parley::faults {
 
 // Not thread-safe; one a thread.
@@ -21,6 +23,9 @@ class Cutoff {
   }
   // At once.
   bool ask() { return passed_ = passed_ || is_over_(); }
+
+  // What the present run has long been waiting for. Ending that run could hide a stall.
+  PropertySet long_awaited;
 
  private:
   std::function<bool()> is_over_;

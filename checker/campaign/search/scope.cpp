@@ -153,7 +153,7 @@ world::Scope scope_of(const CampaignInstance& instance, const Coverage& coverage
   scope.limit("healthy_delay", has_liveness && has_timers && !space.options.delta && !model.lockstep,
               "healthy messages take one tick without network/synchrony");
   scope.limit("skipped_time", coverage.skipping_runs > 0,
-              fmt::format("{} runs skipped idle time", coverage.skipping_runs));
+              fmt::format("{} runs skipped an idle loop, and checked no safety after it", coverage.skipping_runs));
   scope.limit("workload", coverage.serving_runs > 0,
               fmt::format("{} runs ended with operations unanswered", coverage.serving_runs));
   scope.limit("undecided", coverage.undecided_runs > 0, fmt::format("{} runs undecided", coverage.undecided_runs));

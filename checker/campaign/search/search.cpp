@@ -44,9 +44,10 @@ class Deadlines {
     return was_memory_full_;
   }
   bool was_memory_full() const { return was_memory_full_; }
-  bool has_used_its_time() const {
+  bool has_used_its_time(bool with_overtime = false) const {
     if (options_.planned_seconds <= 0) return false;
-    return (options_.clock ? options_.clock() - clock_begin_ : seconds()) > options_.planned_seconds;
+    const double most = options_.planned_seconds + (with_overtime ? options_.overtime_seconds : 0);
+    return (options_.clock ? options_.clock() - clock_begin_ : seconds()) > most;
   }
   // Effort is counted, and so misses the time that handlers spend in libraries.
   bool has_overrun(double grace_seconds) const {
@@ -148,8 +149,8 @@ class Generations {
     Cutoff cutoff([&] {
       // The CPU clock costs a system call, and a generation rarely lasts that long.
       const bool is_late = deadlines_.seconds() > generation_begin_ + 1;
-      report.is_last =
-          (!must_finish && deadlines_.has_used_its_time()) || (is_late && deadlines_.has_overrun(kGraceSeconds));
+      report.is_last = (!must_finish && deadlines_.has_used_its_time(!cutoff.long_awaited.empty())) ||
+                       (is_late && deadlines_.has_overrun(kGraceSeconds));
       report.was_cut = !report.is_last && (deadlines_.is_cut() || (++asked % 32 == 0 && deadlines_.is_memory_full()));
       return report.is_last || report.was_cut;
     });
@@ -161,6 +162,7 @@ class Generations {
       if (const std::uint32_t further = report.coverage.undecided.bits & ~undecided; further != 0)
         report.undecided.emplace_back(std::countr_zero(further), worker.route());
       must_finish = false;
+      cutoff.long_awaited = {};
       if (report.violation) violating_run_.store(std::min(number, violating_run_.load()));
     }
   }

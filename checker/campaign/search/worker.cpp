@@ -138,6 +138,10 @@ bool Worker::violates(Rng& rng) {
     const std::uint64_t earlier = std::max<std::uint64_t>(shared_.healthy_steps * number_, run.model.healthy_steps);
     if (report_->is_last && run.world.steps - faulty_steps > earlier)
       report_->coverage.undecided.bits |= (run.world.monitor.unfulfilled() & run.judged()).bits;
+    // So would dropping a long wait that began late in the campaign, unless such waits are usual.
+    constexpr std::uint64_t kUnusual = 16;
+    if (report_->is_last && run.world.steps - faulty_steps > shared_.healthy_steps * std::min(number_, kUnusual))
+      report_->coverage.undecided.bits |= observers_.cutoff->long_awaited.bits;
     return false;
   }
   report_->coverage.quorum_runs += healing.cut_links.empty() ? 0U : 1U;
