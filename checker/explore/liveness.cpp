@@ -52,16 +52,18 @@ Judged judge(const Due& starved, std::uint32_t losses) {
 // The states of one component and the steps between them.
 class Component {
  public:
-  Component(System& system, const StateGraph& graph, std::span<const std::uint32_t> members, Synchrony synchrony)
+  Component(System& system, const StateGraph& graph, std::span<const std::uint32_t> members, std::uint32_t root,
+            Synchrony synchrony)
       : system_(system),
         graph_(graph),
         members_(members.begin(), members.end()),
+        root_(root),
         synchrony_(synchrony),
         out_(system.width()) {
     std::sort(members_.begin(), members_.end());
   }
 
-  std::uint32_t root() const { return members_.front(); }
+  std::uint32_t root() const { return root_; }
   bool contains(std::uint32_t state) const { return std::binary_search(members_.begin(), members_.end(), state); }
 
   // What stays possible and is never taken when a run visits all of the component.
@@ -170,10 +172,15 @@ class Component {
   System& system_;
   const StateGraph& graph_;
   std::vector<std::uint32_t> members_;
+  std::uint32_t root_;
   Synchrony synchrony_;
   StateList out_;
   Fairness fairness_;
 };
+
+bool must_stay_fulfilled(const System& system, std::size_t property) {
+  return system.properties()[property].kind == PropertyKind::kEventuallyAlways;
+}
 
 // Of the fair components for one property, the one that is reached first.
 void search_property(System& system, const StateGraph& graph, std::size_t property, bool only_cycles,
@@ -184,14 +191,19 @@ void search_property(System& system, const StateGraph& graph, std::size_t proper
   std::vector<bool> is_unfulfilled(graph.size());
   for (std::uint32_t state = 0; state < graph.size(); ++state)
     is_unfulfilled[state] = system.unfulfilled(graph[state]).contains(property);
-  const auto inside = [&](std::uint32_t state) -> bool { return is_unfulfilled[state]; };
+  const bool must_stay = must_stay_fulfilled(system, property);
+  const auto inside = [&](std::uint32_t state) { return must_stay || is_unfulfilled[state]; };
   const auto takes = [&](std::uint32_t state, std::uint32_t ordinal) {
     return synchrony == Synchrony::kNever || !graph.is_hasty(state, ordinal);
   };
   for_each_cyclic_component(graph, inside, takes, [&](std::span<const std::uint32_t> members) {
+    // A reduction may leave out the one order of a cycle's steps in which the property is unfulfilled for a moment.
+    if (only_cycles) return void(++result.cycles);
+    const std::uint32_t root =
+        std::ranges::min(members, {}, [&](std::uint32_t state) { return std::pair(!is_unfulfilled[state], state); });
+    if (!is_unfulfilled[root]) return;
     ++result.cycles;
-    if (only_cycles) return;
-    Component component(system, graph, members, synchrony);
+    Component component(system, graph, members, root, synchrony);
     if (best && best->root() <= component.root()) return;
     Due starved = component.starved();
     const std::uint32_t losses = system.losses(graph[component.root()]);
@@ -253,7 +265,8 @@ LassoFault check_lasso(System& system, const Lasso& lasso, std::size_t property,
     const std::uint64_t taken = ordinal < fairness.taken.size() ? fairness.taken[ordinal] : Fairness::kNone;
     if (!go_to(ordinal)) return LassoFault::kNoPath;
     intersect(starved, fairness.due, taken);
-    unfulfilled = unfulfilled && system.unfulfilled(state[0]).contains(property);
+    const bool is_open = system.unfulfilled(state[0]).contains(property);
+    unfulfilled = must_stay_fulfilled(system, property) ? unfulfilled || is_open : unfulfilled && is_open;
   }
   if (lasso.cycle.empty() || !std::equal(first.begin(), first.end(), state.words().begin())) return LassoFault::kOpen;
   if (judge(starved, system.losses(first.data())) != Judged::kFair) return LassoFault::kUnfair;

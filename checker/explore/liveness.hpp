@@ -4,6 +4,7 @@
 // property is unfulfilled has a strong component that offers, for each action, a state in which it is not possible or a
 // step that takes it: the run that visits all of the component is fair, and no fair run that stays in it has fewer
 // chances (C. Baier, J.-P. Katoen, "Principles of Model Checking", section 6.5; O. Lichtenstein, A. Pnueli, POPL 1985).
+// For an `eventually always` property the component is one of the whole graph, and needs only one unfulfilled state.
 // Runs that come to an end are no concern of this search.
 //
 // Eventual synchrony (C. Dwork, N. Lynch, L. Stockmeyer, "Consensus in the presence of partial synchrony", J. ACM 35,
@@ -52,7 +53,7 @@ enum class LassoFault : std::uint8_t {
   kNoPath,     // it leaves the system
   kOpen,       // the cycle does not lead back
   kUnfair,     // an action is possible all the time and never taken
-  kFulfilled,  // the property is not unfulfilled throughout
+  kFulfilled,  // the property is not unfulfilled throughout, or, if it must stay fulfilled, nowhere
   kHasty,      // a time-out of the cycle does not wait for a message
 };
 LassoFault check_lasso(System& system, const Lasso& lasso, std::size_t property,

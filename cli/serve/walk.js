@@ -93,6 +93,7 @@ const kVerdicts = {
   always: (p) => (p.broken ? ['bad', 'violated'] : ['good', 'holds so far']),
   sometimes: (p) => (p.witnessed ? ['good', 'seen'] : ['', 'not seen yet']),
   eventually: (p) => (!p.unfulfilled ? ['good', 'fulfilled'] : view.ending === 'end' ? ['bad', 'violated: nothing is left to happen'] : ['', 'not yet']),
+  eventually_always: (p) => (p.unfulfilled ? kVerdicts.eventually(p) : ['good', 'fulfilled for now']),
 };
 
 function showProperties() {

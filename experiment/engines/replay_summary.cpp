@@ -60,6 +60,8 @@ VerbResult summarise(const Experiment& experiment, std::span<const PropertyInfo>
     const Verdict verdict = judge_replay(properties[index], index, found, trace);
     result.verdicts.push_back({std::string(properties[index].name), verdict, result.seconds,
                                verdict == Verdict::kUnknown ? "not yet fulfilled where the trace ends" : ""});
+    if (verdict == Verdict::kHolds && properties[index].kind == PropertyKind::kEventuallyAlways && !trace.loop_from)
+      result.verdicts.back().note = "where the trace ends, which does not show that it stays so";
     require_evidence(properties[index], found.tested.contains(index), result.verdicts.back());
   }
   if (found.failure)

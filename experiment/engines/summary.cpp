@@ -175,7 +175,10 @@ PropertyVerdict RunTally::judge(std::size_t index, bool stopped) const {
     return verdict(Verdict::kUnknown,
                    fmt::format("not within the time or with lost messages, in {} of {} runs", seen.open, runs_));
   if (stopped) return verdict(Verdict::kUnknown, "stopped before all runs were done");
-  return verdict(Verdict::kHolds, fmt::format("in {} {}", runs_, runs_ == 1 ? "run" : "runs"));
+  const std::string runs = fmt::format("{} {}", runs_, runs_ == 1 ? "run" : "runs");
+  if (property.kind == PropertyKind::kEventuallyAlways && runs_ended_by(sim::Ending::kQuiet) < runs_)
+    return verdict(Verdict::kHolds, "at the end of " + runs + "; only attack, test and explore check that it stays so");
+  return verdict(Verdict::kHolds, "in " + runs);
 }
 
 void RunTally::add_counters(double seconds, VerbResult& result) const {

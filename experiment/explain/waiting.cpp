@@ -178,11 +178,40 @@ Section undelivered(const world::Trace& trace, const Rerun& rerun, std::size_t e
   return section;
 }
 
+// The last outputs that made the property unfulfilled again.
+Section relapses(const Rerun& rerun, std::size_t property) {
+  Section section{"Where the property stops being fulfilled"};
+  if (rerun.facts->properties[property].kind != PropertyKind::kEventuallyAlways) return section;
+  std::vector<const Emitted*> found;
+  std::uint32_t progress = 0;
+  const auto search = [&] {
+    ErasedProblem monitor = rerun.new_monitor(rerun.correct);
+    for (const Emitted& emitted : rerun.outputs) {
+      ++progress;
+      const bool was_fulfilled = !monitor.unfulfilled().contains(property);
+      if (rerun.correct.contains(emitted.process)) monitor.observe(emitted.process, emitted.output);
+      if (was_fulfilled && monitor.unfulfilled().contains(property)) found.push_back(&emitted);
+    }
+  };
+  if (contain(search, progress)) return section;
+  for (const Emitted* emitted : std::span(found).last(std::min(found.size(), kMaxWaiting)))
+    section.facts.push_back({emitted->step, fmt::format("p{} outputs", emitted->process.value), emitted->text()});
+  return section;
+}
+
 }  // namespace
 
 void explain_waiting(const world::Trace& trace, const Rerun& rerun, std::size_t property, Explanation& explanation) {
   const std::optional<Cycle>& cycle = explanation.cycle;
   const std::size_t size = trace.steps.size();
+  if (Section lapses = relapses(rerun, property); !lapses.facts.empty()) {
+    // The trace of a run that flaps ends in a relapse, or repeats one. Nobody waits for long in it.
+    const std::size_t last = lapses.facts.back().step.value_or(0);
+    const bool flaps = trace.loop_from ? last >= *trace.loop_from : lapses.facts.size() > 1 && last + 1 == size;
+    explanation.key_steps.push_back(last);
+    explanation.sections.push_back(std::move(lapses));
+    if (flaps) return;
+  }
   const std::vector<std::uint32_t> waiting = waiting_processes(rerun, property);
   Section section{cycle ? "Who waits for what"
                         : fmt::format("Who waits for what when the run ends after {} steps", size)};

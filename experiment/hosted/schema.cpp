@@ -243,7 +243,8 @@ class SchemaReader {
 
   void read_property(const Place& place) {
     place.only({"name", "kind", "formula", "tested_by", "within", "again_within"});
-    const auto kind = static_cast<PropertyKind>(place.require("kind").one_of({"always", "sometimes", "eventually"}));
+    const auto kind = static_cast<PropertyKind>(
+        place.require("kind").one_of({"always", "sometimes", "eventually", "eventually_always"}));
     PropertyInfo& property = add_property(place, kind);
     if (!is_liveness(kind) && (place.has("within") || place.has("again_within")))
       place.fail(fmt::format("{} cannot have a bound, since it is no eventually property", property.name));

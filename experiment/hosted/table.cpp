@@ -182,7 +182,8 @@ void update_monitor(void* monitor, const Outcome& outcome) {
   const auto are_true = static_cast<std::uint32_t>(outcome.result->number);
   own_field<std::uint32_t>(monitor, monitor_field::kBroken) |= ~are_true & of_kind(PropertyKind::kAlways);
   own_field<std::uint32_t>(monitor, monitor_field::kWitnessed) |= are_true & of_kind(PropertyKind::kSometimes);
-  own_field<std::uint32_t>(monitor, monitor_field::kUnfulfilled) = ~are_true & of_kind(PropertyKind::kEventually);
+  own_field<std::uint32_t>(monitor, monitor_field::kUnfulfilled) =
+      ~are_true & (of_kind(PropertyKind::kEventually) | of_kind(PropertyKind::kEventuallyAlways));
 }
 
 void add_monitor(ProtocolTable& table) {

@@ -18,6 +18,8 @@ world::Scope scenario_scope(const scenario::Scenario& scenario, const scenario::
   scope.limit("scripted", scenario.has(scenario::Action::kScripted), "no healthy phase, so no check of liveness");
   scope.limit("healthy_delay", has_healed && played.run.healing.delays.empty(), "healthy messages take one tick");
   scope.limit("skipped_time", ending.has_skipped_time, "an idle loop was skipped, and no safety checked after it");
+  scope.limit("settling", ending.calm_steps != 0 && !played.violates(),
+              "an eventually always property is watched for 80 times attack/max_steps steps, not for a later relapse");
   scope.limit("workload", ending.leaves_workload, "the run ended with operations unanswered");
   scope.limit("unfinished", played.has_pending_events && !played.violates() && !played.unmet,
               "the run ended with timers armed or messages in flight");

@@ -43,6 +43,10 @@ class Loop {
     std::erase_if(waiting_, [&](const Key& timer) { return !std::binary_search(still.begin(), still.end(), timer); });
     if (event.kind == EventKind::kTimer) std::erase(waiting_, key_of(event.process, *event.timer));
     unfulfilled_ = PropertySet{unfulfilled_.bits & unfulfilled_in(world.monitor()).bits};
+    const std::span<const PropertyInfo> properties = facts_of<P>(world.config()).properties;
+    for (std::size_t index = 0; index < properties.size(); ++index)
+      if (properties[index].kind == PropertyKind::kEventuallyAlways && unfulfilled_in(world.monitor()).contains(index))
+        unsettled_.insert(index);
   }
 
   bool is_closed(const World<P>& world) const { return first_ == situation(world); }
@@ -54,8 +58,8 @@ class Loop {
   }
   // Whether a timer is armed all the time and never goes off.
   bool starves_a_timer() const { return !waiting_.empty(); }
-  // All the time.
-  PropertySet unfulfilled() const { return unfulfilled_; }
+  // All the time, or at any time if the property is `eventually always`.
+  PropertySet unfulfilled() const { return unfulfilled_ | unsettled_; }
 
  private:
   using Key = std::string;                      // canonical bytes
@@ -107,6 +111,7 @@ class Loop {
   Flight starved_;
   std::vector<Key> waiting_;  // armed since the loop began
   PropertySet unfulfilled_;
+  PropertySet unsettled_;
 };
 
 }  // namespace parley::world

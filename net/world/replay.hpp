@@ -33,7 +33,7 @@ struct ReplayResult {
   std::string explanation;  // empty when nothing diverged
   PropertySet broken;       // as after the last step carried out
   PropertySet witnessed;
-  PropertySet unfulfilled;    // of a loop: all the time
+  PropertySet unfulfilled;    // of a loop: as Loop::unfulfilled
   std::uint64_t starved = 0;  // messages that a loop never delivers: more than may be lost make it unfair
   std::vector<std::pair<std::string, double>> measures = {};  // the problem's own metrics, after the last step
   std::optional<Failure> failure = {};                        // of the handler in step number `step`

@@ -8,6 +8,7 @@ from .properties import (
     each_process,
     each_step,
     eventually,
+    eventually_always,
     sometimes,
 )
 from .values import (
@@ -41,6 +42,7 @@ __all__ = [
     "each_process",
     "each_step",
     "eventually",
+    "eventually_always",
     "message",
     "sometimes",
 ]

@@ -10,7 +10,7 @@ from ._types import Bindings, Types, alternatives_of, at_place, marks_of
 from .node import Monitor, Node
 
 # Each with the number of arguments after self.
-_OF_MONITOR = {"always": 0, "sometimes": 0, "eventually": 0}
+_OF_MONITOR = {"always": 0, "sometimes": 0, "eventually": 0, "eventually_always": 0}
 _OF_NODE = {"each_process": 0, "each_pair": 1, "each_step": 1, "all_processes": 1}
 
 

@@ -35,6 +35,7 @@ class _Kind:
 always = _Kind("always")
 sometimes = _Kind("sometimes")
 eventually = _Kind("eventually")
+eventually_always = _Kind("eventually_always")
 
 # Of a Node.
 each_process = _Kind("each_process")

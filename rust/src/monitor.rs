@@ -25,6 +25,8 @@ pub enum Property<M> {
     Sometimes(Text, Text, fn(&M) -> bool),
     /// Becomes true once the network is healthy.
     Eventually(Text, Text, fn(&M) -> bool),
+    /// Becomes true and stays true once the network is healthy.
+    EventuallyAlways(Text, Text, fn(&M) -> bool),
 }
 
 impl<M> Property<M> {
@@ -33,11 +35,15 @@ impl<M> Property<M> {
             Self::Always(name, formula, _) => ["always", name, formula],
             Self::Sometimes(name, formula, _) => ["sometimes", name, formula],
             Self::Eventually(name, formula, _) => ["eventually", name, formula],
+            Self::EventuallyAlways(name, formula, _) => ["eventually_always", name, formula],
         }
     }
 
     pub(crate) fn is_true(&self, monitor: &M) -> bool {
-        let (Self::Always(.., is_true) | Self::Sometimes(.., is_true) | Self::Eventually(.., is_true)) = self;
+        let (Self::Always(.., is_true)
+        | Self::Sometimes(.., is_true)
+        | Self::Eventually(.., is_true)
+        | Self::EventuallyAlways(.., is_true)) = self;
         is_true(monitor)
     }
 }

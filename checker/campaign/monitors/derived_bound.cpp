@@ -35,6 +35,15 @@ PropertySet DerivedBound::missed(PropertySet stalled, const Wait& wait) {
   return stalled;
 }
 
+PropertySet DerivedBound::missed_by_relapses(PropertySet relapsed, const Settling& settling, const Wait& wait) {
+  relapsed = relapsed.without(settling_later_);
+  if (relapsed.empty() || !has_run_out(wait)) return {};
+  if (!may_extend()) return relapsed;
+  const PropertySet left = note_longer_run(relapsed, still_flapping(run_, healing_, relapsed, settling));
+  settling_later_ = settling_later_ | relapsed.without(left);
+  return left;
+}
+
 PropertySet DerivedBound::missed_by_a_client(PropertySet stalled) {
   ClientProgress& clients = run_.world.clients;
   if (stalled.empty() || !clients.has_answers()) return {};

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "checker/campaign/monitors/healing.hpp"
+#include "checker/campaign/monitors/settling.hpp"
 
 namespace parley::faults::campaign {
 
@@ -29,6 +30,8 @@ class DerivedBound {
   PropertySet missed(PropertySet stalled, const Wait& wait);
   // The same for the wait of one client, while others are served.
   PropertySet missed_by_a_client(PropertySet stalled);
+  // The same for properties that have just relapsed, where `wait` is the whole phase.
+  PropertySet missed_by_relapses(PropertySet relapsed, const Settling& settling, const Wait& wait);
 
   // Whether a longer run has shown that the present wait ends.
   bool is_extended() const { return is_extended_; }
@@ -44,6 +47,7 @@ class DerivedBound {
   std::uint64_t unit_;
   bool has_room_in_time_ = false;  // for many epochs, when the wait was young
   bool is_extended_ = false;
+  PropertySet settling_later_;  // as a longer run has shown
   std::uint32_t extensions_ = 0;
 };
 

@@ -3,6 +3,7 @@
 #include "checker/campaign/monitors/declared_bounds.hpp"
 #include "checker/campaign/monitors/derived_bound.hpp"
 #include "checker/campaign/monitors/epochs.hpp"
+#include "checker/campaign/monitors/flapping.hpp"
 #include "checker/campaign/monitors/healthy_network.hpp"
 #include "checker/campaign/monitors/idle_loop.hpp"
 #include "checker/campaign/monitors/recurrence.hpp"
@@ -32,15 +33,6 @@ PropertySet owed_after(const Execution& run, const Healing& healing) {
   return {run.judged().bits & Erased::problem(run.config().honest, clients).unfulfilled().bits};
 }
 
-// A faulty phase that ends with the starts says nothing about the length of a run.
-std::uint64_t unit_of(const Execution& run) {
-  if (run.model.most_steps > run.space().processes) return run.model.healthy_steps;
-  SwarmSpace sized;
-  sized.n = run.space().n;
-  sized.options.healthy_steps = run.space().options.healthy_steps;
-  return sized.healthy_steps();
-}
-
 // `stalled_` are the properties that have been unfulfilled since `stall_` began. Each leaves by its own progress. Once
 // none is left, a new stall begins with those that are unfulfilled then.
 class HealthyPhase {
@@ -51,15 +43,16 @@ class HealthyPhase {
     // A client behind a slow link is overtaken just like one that waits for a timeout.
     for (const Time delay : healing.delays) world_.clients.note_timer({Ticks{delay / kTick}, Ticks{delay / kTick}});
     if (!declared_.recurring().empty()) run.tested_lately.emplace();
+    network_.report_to(settling_);
   }
 
   Ending run() {
     Standstill standstill(unit_);
     std::size_t shown = SIZE_MAX;  // events that a trace needs
-    while (!run_.has_ended() && goes_on()) {
+    while (!run_.has_ended() && (goes_on() || awaits_settling())) {
       const bool is_new = play_round();
-      if (healing_.skips_idle_time && skips_in_vain()) break;
       ask_for_overtime();
+      if (flaps() || (healing_.skips_idle_time && skips_in_vain())) break;
       if (run_.log() == nullptr) continue;
       standstill.end_round(run_.log()->items.size(), is_new, stalled_);
       if (stall_.epochs() <= kFewEpochs) shown = run_.log()->items.size();
@@ -70,8 +63,11 @@ class HealthyPhase {
     if (!ending_.outcome.broken.empty()) ending_.outcome.unfulfilled = {};
     doubt_shortened_timers(run_, ending_, epochs_in_time_ >= kFewEpochs);
     ending_.refuted_stalls = derived_.extensions();
+    ending_.calm_steps = settling_.revealing_steps();
     if (RunLog* log = run_.log(); log != nullptr && !ending_.is_quiet) {
       shown = std::max(least_shown_, std::min(shown, standstill.kept(log->items.size(), stalled_)));
+      if (ending_.is_flapping && !ending_.outcome.unfulfilled.empty())
+        shown = settling_.shown_events(first_violation(ending_.outcome));
       log->recording.surplus = log->items.size() - std::min(shown, log->items.size());
     }
     return ending_;
@@ -94,7 +90,8 @@ class HealthyPhase {
   void ask_for_overtime() const {
     if (run_.cutoff() == nullptr || healing_.is_baseline || healing_.skips_idle_time) return;
     const bool is_long = stall_.steps(world_) >= unit_ || stall_.epochs() >= kManyEpochs;
-    run_.cutoff()->long_awaited = is_long ? stalled_ : PropertySet{};
+    run_.cutoff()->long_awaited =
+        (is_long ? stalled_ : PropertySet{}) | (steps() >= unit_ ? settling_.flapping(world_) : PropertySet{});
   }
 
   // Returns whether a new stall begins.
@@ -184,6 +181,23 @@ class HealthyPhase {
     return false;
   }
 
+  bool flaps() {
+    if (const auto ending = flapping_.end_round(declared_, derived_, network_.own_steps())) ending_ = *ending;
+    return ending_.is_flapping;
+  }
+
+  // Asked when nothing else keeps the run going. A copy that skipped an idle loop has done the waiting.
+  bool awaits_settling() {
+    if (ending_.liveness != Liveness::kSatisfied || (has_looked_ahead_ && ending_.has_skipped_time)) return false;
+    if (network_.is_quiet() || settling_.unsettled(world_).empty()) return false;
+    if (!is_out_of_budget()) return true;
+    ending_.undecided = settling_.flapping(world_);
+    if (ending_.undecided.empty()) return false;
+    ending_.liveness = world_.now >= kLastTime ? Liveness::kBeyondTime : Liveness::kUnsettled;
+    ending_.is_quiet = false;
+    return false;
+  }
+
   PropertySet undeclared() const { return (stalled_ & open_).without(declared_.bounded()); }
   bool is_backing_off() const { return recurrence_ && recurrence_->is_backing_off(); }
 
@@ -208,7 +222,8 @@ class HealthyPhase {
       const std::uint64_t since = liveness == Liveness::kStall ? stalled_at_ / kTick : world_.clients.waiting_since();
       ending_.missed = {MissedBound::Kind::kDerived, world_.now / kTick - since};
     }
-    if (is_undecided(liveness)) stalled_ = stalled_ | long_unfulfilled() | declared_.recurring();
+    if (is_undecided(liveness))
+      stalled_ = stalled_ | long_unfulfilled() | declared_.recurring() | settling_.flapping(world_);
     (is_violation(liveness) ? ending_.outcome.unfulfilled : ending_.undecided) = stalled_;
     if (liveness == Liveness::kCycle && recurrence_) ending_.cycle_steps = recurrence_->cycle();
     if (liveness == Liveness::kCycle || liveness == Liveness::kStall || liveness == Liveness::kOverdue)
@@ -294,6 +309,7 @@ class HealthyPhase {
     if (std::exchange(has_looked_ahead_, true)) return false;
     Healing hurried = healing_;
     hurried.skips_idle_time = true;
+    if (hurried.calm_steps != 0) hurried.calm_steps = std::max(hurried.calm_steps, settling_.revealing_steps());
     hurried.linger = hurried.doubted_stalls = 0;
     bool progresses = false;
     with_side_run(run_, [&](Execution& side) {
@@ -309,7 +325,7 @@ class HealthyPhase {
   Snapshot& world_;
   const Healing& healing_;
   std::uint32_t first_step_ = world_.steps;
-  std::uint64_t unit_ = unit_of(run_);
+  std::uint64_t unit_ = healthy_unit(run_.space(), run_.model);
   std::uint64_t long_enough_ = long_enough_timeout(run_);
   HealthyNetwork network_;
   PropertySet owed_ = owed_after(run_, healing_);
@@ -317,6 +333,9 @@ class HealthyPhase {
   DeclaredBounds declared_{run_, healing_.is_baseline ? PropertySet{} : owed_,
                            healing_.delays.empty() ? kTick : std::ranges::max(healing_.delays)};
   DerivedBound derived_{run_, healing_, unit_};
+  Settling settling_{run_, healing_.is_baseline ? PropertySet{} : owed_,
+                     healing_.calm_steps != 0 ? healing_.calm_steps : most_calm_steps(unit_)};
+  Flapping flapping_{run_, healing_, settling_, long_enough_};
   PropertySet awaited_;  // recurring ones that an output must test before the run may end
   bool has_awaited_ = false;
   PropertySet stalled_ = judged_open();
@@ -339,6 +358,15 @@ class HealthyPhase {
 };
 
 }  // namespace
+
+// A faulty phase that ends with the starts says nothing about the length of a run.
+std::uint64_t healthy_unit(const SwarmSpace& space, const FaultModel& model) {
+  if (model.most_steps > space.processes) return model.healthy_steps;
+  SwarmSpace sized;
+  sized.n = space.n;
+  sized.options.healthy_steps = space.options.healthy_steps;
+  return sized.healthy_steps();
+}
 
 Ending heal(Execution& run, const Healing& healing) {
   return HealthyPhase(run, healing).run();

@@ -26,6 +26,7 @@ struct Healing {
   bool skips_idle_time = false;               // see idle_loop.hpp
   bool is_short = false;                      // a protocol that never rests gets only a few rounds once nothing is owed
   bool needs_one_answer = false;              // for each client, and the rest of the workload is left
+  std::uint64_t calm_steps = 0;               // see settling.hpp; 0: the most
 };
 
 struct Ending {
@@ -39,9 +40,14 @@ struct Ending {
   bool has_skipped_time = false;
   bool leaves_workload = false;  // clients were still being served
   std::optional<MissedBound> missed = {};
+  bool is_flapping = false;      // `outcome.unfulfilled` are fulfilled again and again, but never for good
+  std::uint64_t calm_steps = 0;  // with which another run would see the same relapses; 0: none were watched for
 };
 
 Ending heal(Execution& run, const Healing& healing);
+
+// The unit of the limits on its steps.
+std::uint64_t healthy_unit(const SwarmSpace& space, const FaultModel& model);
 
 // Makes a violation undecided if it may come from a timer that was cut to kLongestWait. A timeout that doubles reaches
 // that length in every stall, so a stall stands if the run `had_stalled` long before.

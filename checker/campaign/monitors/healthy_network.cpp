@@ -55,7 +55,9 @@ Time HealthyNetwork::next_instant() const {
 
 void HealthyNetwork::count_step(std::uint32_t cause, std::uint32_t process, PropertySet& unfulfilled) {
   own_steps_ += run_.is_faulty({cause}) || run_.is_faulty({process}) || !run_.is_up({process}) ? 0U : 1U;
-  if (run_.last_step().output != 0 && !unfulfilled.empty()) unfulfilled.bits &= world_.monitor.unfulfilled().bits;
+  if (run_.last_step().output == 0) return;
+  if (settling_ != nullptr) settling_->observe(run_);
+  if (!unfulfilled.empty()) unfulfilled.bits &= world_.monitor.unfulfilled().bits;
 }
 
 // A Byzantine process that answers each message with several would flood the run. No network owes it anything, so it

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "checker/campaign/monitors/healing.hpp"
+#include "checker/campaign/monitors/settling.hpp"
 
 namespace parley::faults::campaign {
 
@@ -15,6 +16,8 @@ class HealthyNetwork {
   // Ends the faults.
   HealthyNetwork(Execution& run, const Healing& healing);
 
+  // It is shown each further step with an output.
+  void report_to(Settling& settling) { settling_ = &settling; }
   // Everything that happens at the next instant. Removes from `unfulfilled` what any of these steps fulfils.
   void play_round(PropertySet& unfulfilled);
   // kNever if the network is quiet.
@@ -33,6 +36,7 @@ class HealthyNetwork {
   Execution& run_;
   Snapshot& world_;
   const Healing& healing_;
+  Settling* settling_ = nullptr;
   std::uint64_t allowance_ = 0;  // messages for Byzantine processes
   std::uint64_t own_steps_ = 0;
   bool has_stopped_doomed_ = false;

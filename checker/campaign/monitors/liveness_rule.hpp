@@ -22,6 +22,7 @@ enum class Liveness : std::uint8_t {
   kTooSlow,
   kBeyondTime,
   kPostponed,  // by the adversary of a livelock
+  kUnsettled,  // an `eventually always` property was still relapsing
 };
 
 // Of the stretch in which some properties have been owed all the time.
@@ -61,11 +62,12 @@ constexpr bool is_undecided(Liveness liveness) {
 }
 
 constexpr bool needs_more_steps(Liveness liveness) {
-  return liveness >= Liveness::kWithinBound && liveness <= Liveness::kTooSlow;
+  return (liveness >= Liveness::kWithinBound && liveness <= Liveness::kTooSlow) || liveness == Liveness::kUnsettled;
 }
 
 constexpr std::string_view why_undecided(Liveness liveness) {
   if (liveness == Liveness::kWithinBound) return "the declared bound had not run out";
+  if (liveness == Liveness::kUnsettled) return "the property had not settled, and its bound had not run out";
   if (liveness == Liveness::kBeyondTime)
     return "a timer of over 2^46 ticks fired early, or time ran out after 2^53; explore has no such limit";
   if (liveness == Liveness::kPostponed)

@@ -8,7 +8,7 @@
 namespace parley::faults::campaign {
 
 struct MissedBound {
-  enum class Kind : std::uint8_t { kDerived, kWithin, kAgainWithin };
+  enum class Kind : std::uint8_t { kDerived, kWithin, kAgainWithin, kUnsettled };
 
   Kind kind = Kind::kDerived;
   std::uint64_t ticks = 0;

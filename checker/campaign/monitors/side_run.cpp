@@ -65,6 +65,18 @@ PropertySet still_stalled(const Execution& run, const Healing& healing, Property
   return stalled;
 }
 
+PropertySet still_flapping(const Execution& run, const Healing& healing, PropertySet relapsed, Settling settling) {
+  PropertySet left = relapsed;
+  play_further(run, healing, [&](HealthyNetwork& network, const Execution& side) {
+    PropertySet none;
+    network.report_to(settling);
+    network.play_round(none);
+    left = relapsed & (network.is_quiet() ? side.world.monitor.unfulfilled() : settling.flapping(side.world));
+    return !(relapsed & settling.unsettled(side.world)).empty();
+  });
+  return left;
+}
+
 PropertySet still_starved(const Execution& run, const Healing& healing, PropertySet stalled, ProcessId client) {
   const ProcessSet starving{client};
   const ProcessSet others = run.world.clients.overtakers_of(client);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "checker/campaign/monitors/healing.hpp"
+#include "checker/campaign/monitors/settling.hpp"
 
 namespace parley::faults::campaign {
 
@@ -11,6 +12,9 @@ bool with_side_run(const Execution& run, FunctionRef<void(Execution&)> work);
 // Those of `stalled` that stay unfulfilled if the healthy phase goes on for Odds::OfRun::confirming_steps. An expensive
 // step counts as several.
 PropertySet still_stalled(const Execution& run, const Healing& healing, PropertySet stalled);
+
+// The same for properties that have yet to settle.
+PropertySet still_flapping(const Execution& run, const Healing& healing, PropertySet relapsed, Settling settling);
 
 // The same while `client` waits. None if it is answered, unless that takes the end of the others' workload, which
 // stands for an endless one.

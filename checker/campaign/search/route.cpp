@@ -3,6 +3,7 @@
 #include <bit>
 
 #include "checker/campaign/model/odds.hpp"
+#include "checker/campaign/monitors/settling.hpp"
 #include "checker/campaign/moves/draw.hpp"
 #include "checker/campaign/moves/moves.hpp"
 #include "checker/campaign/moves/scheduled.hpp"
@@ -78,6 +79,7 @@ Healing prepare_healing(Execution& run, std::uint64_t number) {
       may_draw<Mute>(run.space()) && !run.space().options.plan && (is_brief || has_left || coin(run.rng));
   if (healing.silences_liars && !is_scenario) withdraw_messages_of_liars(run);
   healing.is_short = healing.linger == 0 && !is_scenario && run.space().options.copies_worlds;
+  healing.calm_steps = calm_steps_of_run(healthy_unit(run.space(), run.model), number);
   healing.needs_one_answer = is_brief;
   healing.lies = is_scenario || !run.world.taken_over.empty() || (run.world.setup->rewinds && coin(run.rng))
                      ? Lies::kNone

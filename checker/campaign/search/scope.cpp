@@ -4,6 +4,8 @@
 #include <fmt/ranges.h>
 
 #include "checker/campaign/monitors/declared_bounds.hpp"
+#include "checker/campaign/monitors/healing.hpp"
+#include "checker/campaign/monitors/settling.hpp"
 #include "checker/campaign/moves/moves.hpp"
 #include "checker/campaign/search/brief_runs.hpp"
 #include "protocols/core/print.hpp"
@@ -79,7 +81,7 @@ void add_brief_runs(const SwarmSpace& space, const Coverage& coverage, world::Sc
                           steps.value_or(0)));
 }
 
-void add_progress_limits(const CampaignInstance& instance, world::Scope& scope) {
+void add_progress_limits(const CampaignInstance& instance, const Coverage& coverage, world::Scope& scope) {
   const ProtocolTable& table = instance.config.table();
   bool recurs = false;
   for (std::size_t index = 0; index < table.facts.properties.size(); ++index)
@@ -87,6 +89,10 @@ void add_progress_limits(const CampaignInstance& instance, world::Scope& scope) 
               bounds_of(table.facts.properties[index], instance.space.options).again_within.has_value();
   scope.limit("any_output", recurs && table.tested_by == nullptr,
               "any output counts as progress for again_within, because the monitor has no tested_by");
+  const std::uint64_t unit = healthy_unit(instance.space, fault_model_of(instance.space));
+  scope.limit("settling", !eventually_always_among(table.facts.properties, instance.judged).empty(),
+              fmt::format("an eventually always property counts as settled after {} to {} steps without a relapse",
+                          calm_steps_of_run(unit, 1), most_calm_steps(unit, coverage.runs)));
 }
 
 void add_network_faults(const SwarmSpace& space, const FaultModel& model, world::Scope& scope) {
@@ -134,7 +140,7 @@ world::Scope scope_of(const CampaignInstance& instance, const Coverage& coverage
   }
   add_extensions(instance, model, coverage, scope);
   add_fixed_limits(space, coverage, scope);
-  add_progress_limits(instance, scope);
+  add_progress_limits(instance, coverage, scope);
   add_brief_runs(space, coverage, scope);
   const bool has_timers = coverage.timers > 0;
   scope.limit(

@@ -34,6 +34,8 @@ void note_liveness(const RecordedRun& recorded, Finding& finding) {
   if (const std::vector<Time>& delays = recorded.healing.delays; !delays.empty())
     finding.notes.push_back(fmt::format("messages go on taking {}{} ticks, as network/synchrony allows",
                                         delays.size() > 1 ? "up to " : "", std::ranges::max(delays) / kTick));
+  if (recorded.ending.is_flapping)
+    finding.notes.push_back(finding.property + " is fulfilled again and again, but does not stay so");
   if (recorded.ending.liveness == Liveness::kCycle)
     finding.notes.emplace_back("the run is fair and returns to an earlier state, so it repeats for ever");
   if (recorded.ending.liveness == Liveness::kLivelock)

@@ -273,7 +273,8 @@ std::optional<Case> RunShrinker::play(const FaultPlan& plan, const std::vector<I
                                        .silences_liars = recorded_.healing.silences_liars,
                                        .lies = Lies::kNone,
                                        .delays = recorded_.healing.delays,
-                                       .doubted_stalls = confirms_ ? UINT32_MAX : 0});
+                                       .doubted_stalls = confirms_ ? UINT32_MAX : 0,
+                                       .calm_steps = recorded_.ending.calm_steps});
     violated = ending.outcome.violated();
     found.is_tentative = is_hasty() && ending.liveness == Liveness::kStall;
     found.is_endless = !ending.is_quiet;

@@ -6,6 +6,7 @@
 #include "checker/explore/coins/coin_search.hpp"
 #include "checker/explore/schedules/moves.hpp"
 #include "checker/explore/schedules/search_log.hpp"
+#include "support/strong_components.hpp"
 
 namespace parley::explore::schedules {
 namespace {
@@ -65,7 +66,7 @@ class FullSearch {
     for (std::size_t index = 0; index < result.properties.size(); ++index) {
       PropertyReport& report = result.properties[index];
       if (!is_liveness(report.property.kind) || report.trace) continue;
-      const bool may_stall = has_unfulfilled_cycle(index);
+      const bool may_stall = has_unfulfilled_cycle(index, report.property.kind == PropertyKind::kEventuallyAlways);
       result.cyclic |= may_stall;
       report.verdict = may_stall || result.cuts > 0 ? Verdict::kUnknown : Verdict::kHolds;
     }
@@ -135,28 +136,27 @@ class FullSearch {
     return moves;
   }
 
-  // Every run follows the edges. Without such a cycle, it ends or fulfils the property again and again.
-  bool has_unfulfilled_cycle(std::size_t property) {
+  // Every run follows the edges. Without such a cycle, it ends or fulfils the property again and again. If the
+  // property `must_stay` fulfilled, one unfulfilled state of a cycle is enough.
+  bool has_unfulfilled_cycle(std::size_t property, bool must_stay) {
     std::vector<bool> is_open;
     for (const Node& node : nodes_) {
       unpack(packed_[node.packed], state_);
       is_open.push_back(instance_.steps().monitor(state_.monitor).unfulfilled().contains(property));
     }
-    const auto for_each_successor = [&](std::uint32_t id, const auto& visit) {
+    const auto successors = [&](std::uint32_t id) {
+      std::vector<std::uint32_t> targets;
       for (std::size_t edge = id == 0 ? 0 : nodes_[id - 1].edges_end; edge < nodes_[id].edges_end; ++edge)
-        if (is_open[id]) visit(edges_[edge]);
+        if (must_stay || is_open[id]) targets.push_back(edges_[edge]);
+      return targets;
     };
-    std::vector<std::uint32_t> incoming(nodes_.size());
-    for (std::uint32_t id = 0; id < nodes_.size(); ++id)
-      for_each_successor(id, [&](std::uint32_t to) { ++incoming[to]; });
-    std::vector<std::uint32_t> sorted;
-    for (std::uint32_t id = 0; id < nodes_.size(); ++id)
-      if (incoming[id] == 0) sorted.push_back(id);
-    for (std::size_t next = 0; next < sorted.size(); ++next)  // NOLINT(modernize-loop-convert): it grows
-      for_each_successor(sorted[next], [&](std::uint32_t to) {
-        if (--incoming[to] == 0) sorted.push_back(to);
-      });
-    return sorted.size() < nodes_.size();
+    bool is_found = false;
+    for_each_strong_component(nodes_.size(), successors, [&](std::span<const std::uint32_t> members, bool) {
+      is_found = std::ranges::any_of(members, [&](std::uint32_t id) -> bool { return is_open[id]; }) &&
+                 (members.size() > 1 || std::ranges::count(successors(members.front()), members.front()) > 0);
+      return !is_found;
+    });
+    return is_found;
   }
 
   Instance& instance_;

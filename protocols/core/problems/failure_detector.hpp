@@ -41,8 +41,8 @@ struct FailureDetector {
       PropertyInfo{"completeness", PropertyKind::kEventually,
                    "in the end, every correct process suspects or releases each one that it trusted",
                    "a process that trusts another"},
-      PropertyInfo{"accuracy", PropertyKind::kEventually, "eventually no correct process suspects another correct one",
-                   "a process that trusts another"},
+      PropertyInfo{"accuracy", PropertyKind::kEventuallyAlways,
+                   "eventually no correct process suspects another correct one", "a process that trusts another"},
   };
 
   enum class Opinion : std::uint8_t { kTrusts, kSuspects };

@@ -47,7 +47,7 @@ struct StableComputation {
       PropertyInfo{"conservation", PropertyKind::kAlways,
                    "the quantity that meetings conserve keeps its initial value"},
       PropertyInfo{"meeting", PropertyKind::kSometimes, "agents meet"},
-      PropertyInfo{"stabilisation", PropertyKind::kEventually,
+      PropertyInfo{"stabilisation", PropertyKind::kEventuallyAlways,
                    "the outputs of all correct agents are right, and have been for `steady` meetings"},
   };
 

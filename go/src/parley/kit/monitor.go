@@ -67,6 +67,11 @@ func Eventually[State any](name, formula string, isTrue func(*State) bool) Prope
 	return Property[State]{entryOf("eventually", name, formula), isTrue}
 }
 
+// EventuallyAlways must become true and stay true once the network is healthy.
+func EventuallyAlways[State any](name, formula string, isTrue func(*State) bool) Property[State] {
+	return Property[State]{entryOf("eventually_always", name, formula), isTrue}
+}
+
 // Invariant is a named condition on the views of correct processes that are up.
 type Invariant[View any] struct {
 	entry object

@@ -137,7 +137,7 @@ func main() {
 			func(d *Decisions, who kit.ID, value uint64) { d.Decided[who], d.Values[value] = true, struct{}{} },
 			kit.Always("agreement", "", func(d *Decisions) bool { return len(d.Values) <= 1 }),
 			kit.Sometimes("decision", "", func(d *Decisions) bool { return len(d.Values) > 0 }),
-			kit.Eventually("termination", "", func(d *Decisions) bool {
+			kit.EventuallyAlways("termination", "", func(d *Decisions) bool {
 				return count(d.Correct, func(id kit.ID) bool { return !d.Decided[id] }) == 0
 			})),
 		Invariants: []kit.Invariant[Ruled]{

@@ -131,7 +131,7 @@ impl Monitor<Config> for Decisions {
         vec![
             Property::Always("agreement", "", |d| d.values.len() <= 1),
             Property::Sometimes("decision", "", |d| !d.values.is_empty()),
-            Property::Eventually("termination", "", |d| d.correct.is_subset(&d.decided)),
+            Property::EventuallyAlways("termination", "", |d| d.correct.is_subset(&d.decided)),
         ]
     }
 }
