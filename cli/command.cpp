@@ -30,6 +30,7 @@
 #include "experiment/modules/tool.hpp"
 #include "experiment/ranks.hpp"
 #include "experiment/same_job.hpp"
+#include "net/cluster/shell_words.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli {
@@ -360,6 +361,7 @@ int run_command(int argc, char** argv) {
   }
   const CLI::App* verb = app.get_subcommands().front();
   command.verb = verb->get_name();
+  command.line = shell_line(std::vector<std::string>(argv, argv + argc));
   command.out_given = verb->get_option_no_throw("--out") != nullptr && verb->count("--out") > 0;
   if (command.quiet && command.verb == "node" && verb->count("--log-level") == 0) command.log.level = "error";
   const int status = guarded(command, [&] {

@@ -117,6 +117,8 @@ struct Command {
   std::filesystem::path known;                  // attack; a list of known findings, or empty
   std::optional<double> time_limit;             // attack
   FiniteCommand finite;                         // verify
+  std::optional<Strength> required;             // checking verbs
+  std::string line;                             // all its words, for a shell
 };
 
 // The verbs. Each prints, stores what it must, and returns its exit status; each throws InputError and

@@ -4,6 +4,7 @@
 #include <fstream>
 #include <unistd.h>
 
+#include "cli/result/frame.hpp"
 #include "experiment/ranks.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
@@ -52,10 +53,13 @@ std::string junit_report(const Command& command, const nlohmann::json& result, c
   };
   for (const nlohmann::json& verdict : result.value("verdicts", nlohmann::json::array())) {
     const std::string word = verdict.value("verdict", "");
-    const bool fails = word == "violated" && verdict.value("reason", "") != "known";
+    const std::string reason = verdict.value("reason", "");
+    const bool fails = (word == "violated" && reason != "known") || reason == "too_weak";
     add(verdict, word == "holds" ? "" : fails ? "failure" : "skipped");
   }
   if (!error.empty()) add({{"property", command.verb}, {"note", error}}, "error");
+  if (const ResultFrame frame = frame_of(result); !frame.verdict.empty())
+    cases += fmt::format("    <system-out>{}</system-out>\n", junit_text(frame_text(frame)));
   return fmt::format(R"(<?xml version="1.0" encoding="UTF-8"?>
 <testsuites>
   <testsuite name="{}" tests="{}" failures="{}" errors="{}" skipped="{}" time="{:.3f}">

@@ -5,8 +5,8 @@
 #include <cstdlib>
 #include <utility>
 
+#include "cli/result/ending.hpp"
 #include "experiment/interrupt.hpp"
-#include "support/error.hpp"
 #include "support/streams.hpp"
 
 namespace parley::cli {
@@ -42,14 +42,9 @@ void OverrunGuard::end_program(const Command& command) {
     if (verdict.verdict == Verdict::kUnknown && verdict.note.empty())
       verdict.note = seconds_left().value_or(1) <= 0 ? "timeout" : "interrupted";
   if (!command.quiet) say_text(to_lines(result_));
+  for (PropertyVerdict& verdict : result_.verdicts) verdict.strength = Strength::kProved;  // it guards only solvers
+  const int status = end_verb(command, result_);
   flush_output();
-  int status = exit_status(result_);
-  try {
-    store(result_, command.out, command.json);
-  } catch (const EnvironmentError& error) {
-    complain(error.what());
-    if (status != kExitViolated) status = kExitUnusable;
-  }
   std::_Exit(status);
 }
 

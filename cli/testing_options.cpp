@@ -25,11 +25,18 @@ void add_testing_options(CLI::App& app, Command& command) {
   attack.add_flag("--resume", command.resume, "continue the campaign in the output folder, with new seeds");
   attack.add_option("--known", command.known, "causes of findings that do not fail the campaign, one per line")
       ->check(path_name());
+  const auto require = [&command](const std::string& name) {
+    command.required = static_cast<Strength>(std::ranges::find(kStrengthNames, name) - kStrengthNames.begin());
+  };
   for (const char* verb :
-       {"attack", "check", "conform", "explore", "load", "replay", "simulate", "test", "tour", "up", "verify"})
+       {"attack", "check", "conform", "explore", "load", "replay", "simulate", "test", "tour", "up", "verify"}) {
     app.get_subcommand(verb)
         ->add_option("--junit", command.junit, "write the verdicts as JUnit XML to this file")
         ->check(path_name());
+    app.get_subcommand(verb)
+        ->add_option_function<std::string>("--require", require, "exit with status 3 if a pass is weaker than this")
+        ->check(CLI::IsMember(std::vector<std::string>(kStrengthNames.begin(), kStrengthNames.end())));
+  }
 }
 
 }  // namespace parley::cli

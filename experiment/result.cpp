@@ -40,10 +40,37 @@ ExitStatus exit_status(const VerbResult& result) {
   return status;
 }
 
+std::optional<Strength> strength_of(const VerbResult& result) {
+  if (result.strength) return result.strength;
+  std::optional<Strength> weakest;
+  for (const PropertyVerdict& verdict : result.verdicts)
+    if (verdict.verdict == Verdict::kHolds) weakest = std::min(weakest.value_or(verdict.strength), verdict.strength);
+  return weakest;
+}
+
+VerbResult without_files(const VerbResult& result) {
+  return {result.verb,
+          result.file,
+          result.seed,
+          result.verdicts,
+          result.metrics,
+          result.intervals,
+          result.points,
+          result.tables,
+          result.facts,
+          result.seconds,
+          {},
+          {},
+          result.lines,
+          result.details,
+          result.strength};
+}
+
 json findings_to_json(const VerbResult& result) {
   json verdicts = json::array();
   for (const PropertyVerdict& verdict : result.verdicts) {
     json item{{"property", verdict.property}, {"verdict", to_string(verdict.verdict)}, {"seconds", verdict.seconds}};
+    if (verdict.verdict == Verdict::kHolds) item["strength"] = strength_name(verdict.strength);
     if (!verdict.note.empty()) item["note"] = verdict.note;
     if (verdict.reason != VerdictReason::kNone) item["reason"] = kReasonNames[static_cast<std::size_t>(verdict.reason)];
     if (!verdict.engine.empty()) item["engine"] = verdict.engine;
@@ -52,6 +79,12 @@ json findings_to_json(const VerbResult& result) {
     verdicts.push_back(std::move(item));
   }
   json object{{"verdicts", std::move(verdicts)}, {"metrics", result.metrics}};
+  if (!result.verdicts.empty()) {
+    const ExitStatus status = exit_status(result);
+    object["verdict"] = status == kExitHolds ? "holds" : status == kExitViolated ? "violated" : "unknown";
+    if (const auto strength = strength_of(result); strength && status == kExitHolds)
+      object["strength"] = strength_name(*strength);
+  }
   for (const auto& [name, interval] : result.intervals) {
     if (interval.runs == 0) continue;
     json item{{"runs", interval.runs}, {"mean", interval.mean}};

@@ -12,6 +12,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "experiment/strength.hpp"
 #include "net/world/trace.hpp"
 #include "protocols/core/property.hpp"
 #include "protocols/core/verdict.hpp"
@@ -28,10 +29,13 @@ enum class VerdictReason : std::uint8_t {
   kNotChecked,    // the engine cannot check it
   kCutShort,      // by an interrupt, or by the violation of another property
   kMemory,
-  kKnown  // violated, but only by findings that the user has listed; the exit status ignores it
+  kKnown,       // violated, but only by findings that the user has listed; the exit status ignores it
+  kTooFewRuns,  // of a campaign with the default budget
+  kTooWeak      // for --require
 };
-inline constexpr std::array<std::string_view, 9> kReasonNames{
-    "", "sampled", "witnessed", "not_witnessed", "never_tested", "not_checked", "cut_short", "memory", "known"};
+inline constexpr std::array<std::string_view, 11> kReasonNames{
+    "",          "sampled", "witnessed", "not_witnessed", "never_tested", "not_checked",
+    "cut_short", "memory",  "known",     "too_few_runs",  "too_weak"};
 
 struct PropertyVerdict {
   std::string property;
@@ -42,6 +46,7 @@ struct PropertyVerdict {
   std::string evidence = {};  // of verify: the counterexample's file
   std::string schedule = {};  // of verify: the trace of the implementation that does the same
   VerdictReason reason = VerdictReason::kNone;
+  Strength strength = Strength::kSampled;  // if it holds; an engine must claim anything stronger
 };
 
 inline PropertyVerdict unknown_verdict(std::string property, VerdictReason reason, std::string note,
@@ -86,7 +91,15 @@ struct VerbResult {
   std::vector<KeptFile> files;
   std::vector<std::string> lines;  // printed as they are
   nlohmann::json details;          // further members of the JSON object; null when there are none
+  // Of a result in which several engines judge the same properties. None: that of the weakest verdict.
+  std::optional<Strength> strength = {};
 };
+
+// Of the verdicts that hold; none if there is no such verdict.
+std::optional<Strength> strength_of(const VerbResult& result);
+
+// A copy without the traces and files, which can be large.
+VerbResult without_files(const VerbResult& result);
 
 enum ExitStatus : int { kExitHolds = 0, kExitViolated = 1, kExitUnusable = 2, kExitUndecided = 3 };
 

@@ -89,6 +89,7 @@ void keep_walk(Exploration<Erased>& exploration, const Run& walk, ProtocolMachin
 // Withdraws the verdicts that rest on states which the search left out.
 void note_gaps(const Machine& machine, const Collapse& system, PropertySet unselected, ExploreResult& result) {
   result.out_of_bounds = system.out_of_bounds();
+  result.accepted = machine.accepted();
   result.timers_blocked = system.has_blocked_timers();
   for (std::size_t index = 0; index < result.properties.size(); ++index) {
     PropertyReport& report = result.properties[index];

@@ -155,6 +155,10 @@ Machine::Inspected& Machine::inspected(std::uint32_t slot, std::uint32_t local) 
 void Machine::inspect(const Question& question, std::uint32_t after, Effect& effect) {
   const std::uint32_t slot = question[0];
   const std::uint32_t before = question[1];
+  const Input& input = inputs_[slot][question[2]];
+  if (input.kind == EventKind::kInject &&
+      (after != before || !effect.sent.empty() || !effect.outputs.empty() || effect.answers_adversary))
+    accepted_.insert({input.from, kind_of(input.content), identity(slot).value});
   Inspected& entry = inspected(slot, after);
   effect.broken = effect.broken | entry.broken;
   effect.leaves_bounds = entry.out_of_bounds;

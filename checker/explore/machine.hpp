@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "checker/explore/accepted.hpp"
 #include "checker/explore/flat_map.hpp"
 #include "checker/explore/interner.hpp"
 #include "checker/explore/invariants/invariant_set.hpp"
@@ -55,13 +56,14 @@ struct Effect {
   // Every reduction preserves effects, and with them these two.
   PropertySet broken = {};     // each_process and each_step invariants that the step violates, and handlers_return
   bool leaves_bounds = false;  // the protocol's within_bounds rejects the new state
+  bool answers_adversary = false;  // it sends to a Byzantine process, which makes it no other effect
 
   void clear() {
     sent.clear();
     outputs.clear();
     learned.clear();
     broken = {};
-    leaves_bounds = false;
+    leaves_bounds = answers_adversary = false;
   }
 };
 
@@ -181,6 +183,8 @@ class Machine {
   const FailedReaction* failure_of(std::uint32_t slot, std::uint32_t local, std::uint32_t input,
                                    std::uint32_t outcome) const;
   bool has_failed() const { return !failures_.empty(); }
+  // Of the adversary only.
+  const AcceptedMessages& accepted() const { return accepted_; }
 
   // What the answers have cost so far, in units of roughly a nanosecond. Counted, so that it is reproducible.
   std::uint64_t work() const { return work_; }
@@ -224,6 +228,7 @@ class Machine {
   std::vector<Lists> injections_;  // by slot
   std::size_t alphabet_words_ = 0;
   std::map<Question, FailedReaction> failures_;
+  AcceptedMessages accepted_;
   bool has_hung_ = false;
   std::uint64_t work_ = 0;
 };

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "checker/explore/accepted.hpp"
 #include "checker/explore/liveness.hpp"
 #include "checker/explore/search.hpp"
 #include "net/world/trace.hpp"
@@ -145,6 +146,7 @@ struct ExploreResult {
   RaceReport race;
   bool timers_blocked = false;  // timer_firings kept some timer from firing
   CoinReport coins;
+  AcceptedMessages accepted;
 };
 
 // What a search says of each property, given that it `exhausted` the states or not.

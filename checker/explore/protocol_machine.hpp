@@ -322,6 +322,7 @@ class ProtocolMachine final : public Machine {
     if (to.value >= slot_of_.size()) return;
     const std::uint32_t receiver = slot_of_[to.value];
     if (receiver == kNoSlot) {
+      effect_.answers_adversary = true;
       collect_statements(payloads_[payload], [&](KnownStatement statement, StatementRenaming rename_statement) {
         const std::uint32_t id = intern_statement(std::move(statement), rename_statement);
         if (std::find(effect_.learned.begin(), effect_.learned.end(), id) == effect_.learned.end())

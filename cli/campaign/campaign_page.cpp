@@ -7,7 +7,7 @@
 #include "cli/report/chart.hpp"
 #include "cli/report/html.hpp"
 #include "cli/report/page_frame.hpp"
-#include "experiment/engines/scope.hpp"
+#include "cli/result/frame.hpp"
 #include "support/document_file.hpp"
 
 namespace parley::cli {
@@ -52,7 +52,11 @@ std::string growth_section(const driver::Journal& journal) {
 }
 
 nlohmann::json result_in(const driver::Journal& journal) {
-  return {{"verb", "attack"}, {"verdicts", journal.verdicts}, {"metrics", journal.metrics}};
+  nlohmann::json result = journal.details;
+  result.update(
+      {{"verb", "attack"}, {"file", journal.title}, {"verdicts", journal.verdicts}, {"metrics", journal.metrics}});
+  result["strength"] = strength_name(Strength::kSampled);
+  return result;
 }
 
 }  // namespace
@@ -64,18 +68,15 @@ std::string growth_text(const driver::Journal& journal) {
                      journal.total.runs);
 }
 
-std::string campaign_page(const driver::Journal& journal) {
+std::string campaign_page(const driver::Journal& journal, const nlohmann::json& result) {
   std::string body = fmt::format("<p class=dim>{} in {}.{}</p>\n", counted(journal.total.runs, "run"),
                                  rough_duration(journal.total.seconds),
                                  journal.verdicts.empty() ? " The campaign had not ended when this was written." : "");
-  body += groups_section(journal) + growth_section(journal);
-  if (!journal.verdicts.empty()) body += verdict_table({result_in(journal)});
-  VerbResult tested;
-  tested.details = journal.details;
-  tested.lines = scope_lines(tested);
-  tested.lines.insert(tested.lines.end(), journal.lines.begin(), journal.lines.end());
-  if (!tested.lines.empty()) body += "<h2>What was tested</h2>\n";
-  for (const std::string& line : tested.lines) body += "<p>" + escape_html(line) + "</p>\n";
+  const nlohmann::json shown = result.is_null() ? result_in(journal) : result;
+  body += frame_html(shown) + groups_section(journal) + growth_section(journal);
+  if (!journal.verdicts.empty()) body += verdict_table({shown});
+  if (!journal.lines.empty()) body += "<h2>What was reached</h2>\n";
+  for (const std::string& line : journal.lines) body += "<p>" + escape_html(line) + "</p>\n";
   return page_html("Campaign: " + journal.title, body);
 }
 

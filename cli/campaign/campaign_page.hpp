@@ -6,7 +6,8 @@
 
 namespace parley::cli {
 
-std::string campaign_page(const driver::Journal& journal);
+// `result` is as --json writes it. Until there is one, the page shows what the journal knows.
+std::string campaign_page(const driver::Journal& journal, const nlohmann::json& result = {});
 
 // One sentence, without a capital or a full stop.
 std::string growth_text(const driver::Journal& journal);

@@ -9,6 +9,8 @@
 #include "cli/report/trace/explained.hpp"
 #include "cli/report/trace/text.hpp"
 #include "cli/report/trace/viewer.hpp"
+#include "cli/result/settle.hpp"
+#include "experiment/engines/evidence.hpp"
 #include "experiment/kept_files.hpp"
 #include "experiment/modules/build_cache.hpp"
 #include "experiment/same_job.hpp"
@@ -144,6 +146,8 @@ VerbResult CommandCampaigns::run(const driver::Route& route, const driver::Budge
   progress_ = &progress;
   VerbResult result = driver::run_campaign(route, plan_, journal, *this);
   progress_ = nullptr;
+  if (route.is_search && command_.program.empty() && !has_own_budget(command_)) require_enough_runs(result);
+  journal.verdicts = findings_to_json(result)["verdicts"];
   write_journal(journal, false);
   result.verb = command_.verb;
   for (PropertyVerdict& verdict : result.verdicts)
@@ -196,9 +200,11 @@ bool CommandCampaigns::save(driver::Group& group, const VerbResult& shown) {
   const KeptTrace& kept = shown.traces.front();
   group.replay = replay_command(command_, {command_.out / kept.name});
   if (!group.is_shrunk) return is_saved;
+  VerbResult framed = without_files(shown);
+  settle_result(command_, framed);
   for (const ExplainedTrace& one : explain_counterexamples(command_, shown)) {
     if (!one.explanation.property.empty()) group.explanation = explained_json(one);
-    if (is_saved) write_files(group, {{viewer_name(one.file), explained_page(one, shown)}});
+    if (is_saved) write_files(group, {{viewer_name(one.file), explained_page(one, framed)}});
   }
   return is_saved;
 }
@@ -245,7 +251,7 @@ void CommandCampaigns::print(const VerbResult& result) const {
   for (const driver::Journal& journal : journals_)
     for (const driver::Group& group : journal.groups)
       if (!group.is_known && !group.explanation.is_null()) say("{}\n", group.explanation.value("text", ""));
-  for (const std::string& line : result.lines) say("{}\n", line);
+  say_result_lines(result);
   VerbResult rest = result;
   VerbResult table;  // programs read a line for each property
   if (isatty(STDOUT_FILENO) == 0) table.verdicts = std::exchange(rest.verdicts, {});
@@ -257,25 +263,38 @@ void CommandCampaigns::print(const VerbResult& result) const {
   if (!moved_to_.empty()) say("the earlier campaign has moved to {}\n", moved_to_.string());
 }
 
+// Only now is the whole scope known. In a sweep, each campaign is one point.
+void CommandCampaigns::complete_pages(const VerbResult& result) try {
+  for (std::size_t index = 0; index < pages_.size() && pages_.size() == journals_.size(); ++index) {
+    nlohmann::json shown = index < result.points.size() ? result.points[index] : to_json(result);
+    shown.update(
+        {{"verb", result.verb}, {"file", result.file}, {"command", command_.line}, {"version", PARLEY_VERSION}});
+    write_atomically(pages_[index], campaign_page(journals_[index], shown), false);
+  }
+} catch (const EnvironmentError& error) {
+  complain_once(std::string("warning: ") + error.what());
+}
+
 int CommandCampaigns::finish(VerbResult result) {
-  if (!is_first_) return exit_status(result);
   result.verb = command_.verb;
+  settle_result(command_, result);
+  if (!is_first_) return exit_status(result);
   for (const driver::Journal& journal : journals_)
     for (const driver::Group& group : journal.groups) {
       result.details[group.is_violation ? "findings" : "undecided"].push_back(finding_to_json(group, command_.out));
       if (group.is_violation) result.details["explanations"].push_back(explanation_with_lines(group, command_.out));
     }
   if (!command_.quiet) print(result);
-  // Either may lie on a disk that has room.
-  const int status = status_after_storing(exit_status(result), [&] {
+  complete_pages(result);
+  const auto save = [&] {
     for (const KeptFile& file : std::exchange(result.files, {})) {
       clear_once();
       write_atomically(command_.out / file.name, file.text, false);
       if (!command_.quiet) say("file: {}\n", (command_.out / file.name).string());
     }
-  });
-  if (!command_.quiet) say("\n{}", conclusion_text(command_, result, journals_));
-  return status_after_storing(static_cast<ExitStatus>(status), [&] { store(result, command_.out, command_.json); });
+    store(result, command_.out, std::nullopt);
+  };
+  return end_verb(command_, result, save, campaign_remarks(command_, result, journals_));
 }
 
 }  // namespace parley::cli

@@ -40,6 +40,7 @@ class CommandCampaigns final : private driver::Recorder {
   void clear_once();
   bool write_files(driver::Group& group, const std::vector<KeptFile>& files);
   void write_journal(const driver::Journal& journal, bool syncs);
+  void complete_pages(const VerbResult& result);
   void complain_once(const std::string& text);
   void print(const VerbResult& result) const;
 

@@ -6,50 +6,20 @@
 #include "cli/campaign/campaign_page.hpp"
 #include "cli/campaign/progress.hpp"
 #include "cli/report/diagram.hpp"
-#include "experiment/engines/scope.hpp"
+#include "cli/result/frame.hpp"
 
 namespace parley::cli {
 namespace {
 
 using GroupList = std::vector<const driver::Group*>;
 
-// Breaks a line after its semicolons, where it would not fit a terminal.
-std::string wrapped(std::string_view line) {
-  constexpr std::size_t kColumns = 110;
-  std::string text;
-  for (std::size_t column = 0; !line.empty();) {
-    const std::string_view part = line.substr(0, std::min(line.find("; "), line.size()) + 1);
-    line.remove_prefix(part.size());
-    if (column > 0 && column + part.size() > kColumns) {
-      text += "\n ";
-      column = 1;
-    }
-    text += printable(std::string(part));
-    column += part.size();
-  }
-  return text + '\n';
-}
-
-std::string named(const VerbResult& result, Verdict wanted) {
-  constexpr std::size_t kMostNames = 4;
-  std::vector<std::string_view> names;
-  for (const PropertyVerdict& one : result.verdicts)
-    if (one.verdict == wanted && one.reason != VerdictReason::kKnown) names.push_back(one.property);
-  return names.size() > kMostNames ? fmt::format("{} properties", names.size())
-                                   : fmt::to_string(fmt::join(names, ", "));
-}
-
-std::string verdict_line(const VerbResult& result, const driver::Spent& spent, const GroupList& groups) {
+std::string campaign_summary(const driver::Spent& spent, const GroupList& groups) {
   const auto known = static_cast<std::uint64_t>(std::ranges::count_if(groups, &driver::Group::is_known));
   const auto fresh = static_cast<std::uint64_t>(std::ranges::count_if(groups, &driver::Group::is_new_finding));
   const char* noun = known > 0 ? "new finding" : "finding";
   std::string text = fmt::format("{} in {} and {}", fresh == 0 ? std::string("no ") + noun : counted(fresh, noun),
                                  counted(spent.runs, "run"), rough_duration(spent.seconds));
-  if (known > 0) text += ", beside " + counted(known, "known one");
-  const ExitStatus status = exit_status(result);
-  if (status == kExitHolds) return fmt::format("verdict: {}; {}", known > 0 ? "nothing new" : "holds", text);
-  const Verdict verdict = status == kExitViolated ? Verdict::kViolated : Verdict::kUnknown;
-  return fmt::format("verdict: {} ({}); {}", to_string(verdict), named(result, verdict), text);
+  return known > 0 ? text + ", beside " + counted(known, "known one") : text;
 }
 
 std::string cause_lines(const GroupList& groups) {
@@ -72,6 +42,14 @@ std::string after_finding(const Command& command, const driver::Group& group) {
   return text;
 }
 
+// Coverage that stands still is weak evidence: most bugs need a rare order of ordinary steps. So it counts only if it
+// is that of the handlers' code, and has stood still for nine tenths of a long campaign.
+bool is_saturated(const driver::Journal& journal) {
+  constexpr std::uint64_t kLongCampaign = 100'000;
+  return journal.metrics.contains("handler_lines") && journal.total.runs >= kLongCampaign &&
+         10 * journal.last_new_run() <= journal.total.runs;
+}
+
 std::string advice(const Command& command, const VerbResult& result, const driver::Journal& journal,
                    const GroupList& groups) {
   if (const auto found = std::ranges::find_if(groups, &driver::Group::is_new_finding); found != groups.end())
@@ -84,28 +62,30 @@ std::string advice(const Command& command, const VerbResult& result, const drive
   if (std::ranges::any_of(result.verdicts, is_cut))
     return journal.is_complete ? "next: every run ended at a known finding; raise the budget, or fix that first\n"
                                : "next: the same command with --resume continues\n";
+  if (std::ranges::count(result.verdicts, VerdictReason::kTooFewRuns, &PropertyVerdict::reason) > 0)
+    return "next: these are too few runs; raise --effort, or use a smaller instance\n";
+  if (std::ranges::count(result.verdicts, VerdictReason::kTooWeak, &PropertyVerdict::reason) > 0)
+    return "next: attack only samples runs; explore and verify give stronger verdicts\n";
   if (exit_status(result) == kExitUndecided) return "next: the note beside each such property says what it lacks\n";
   if (journal.growth.empty()) return "next: search longer with --resume\n";
-  return wrapped(fmt::format("next: {}; {}",
-                             journal.is_growing() ? "search longer with --resume"
-                                                  : "try a fault that is off, or another size, before a longer search",
-                             growth_text(journal)));
+  return wrapped_line(fmt::format("next: {}; {}",
+                                  is_saturated(journal)
+                                      ? "try a fault that is off, or another size, before a longer search"
+                                      : "search longer with --resume",
+                                  growth_text(journal)));
 }
 
 }  // namespace
 
-std::string conclusion_text(const Command& command, const VerbResult& result,
-                            const std::vector<driver::Journal>& journals) {
+ClosingRemarks campaign_remarks(const Command& command, const VerbResult& result,
+                                const std::vector<driver::Journal>& journals) {
   driver::Spent spent;
   GroupList groups;
   for (const driver::Journal& journal : journals) {
     spent = spent + journal.total;
     for (const driver::Group& group : journal.groups) groups.push_back(&group);
   }
-  std::string text = wrapped(verdict_line(result, spent, groups)) + cause_lines(groups);
-  for (const std::string& line : scope_lines(result)) text += wrapped(line);
-  if (!result.points.is_null()) text += "limits: each point has its own faults and limits, which its page lists\n";
-  return text + advice(command, result, journals.back(), groups);
+  return {campaign_summary(spent, groups), cause_lines(groups), advice(command, result, journals.back(), groups)};
 }
 
 }  // namespace parley::cli

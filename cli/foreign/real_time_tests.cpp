@@ -4,6 +4,7 @@
 #include <fstream>
 
 #include "experiment/driver/driver.hpp"
+#include "experiment/engines/merge.hpp"
 #include "experiment/engines/read_traces.hpp"
 #include "experiment/engines/scope.hpp"
 #include "experiment/foreign/real_time/verdicts.hpp"
@@ -21,12 +22,15 @@ bool is_of_real_time(const std::filesystem::path& file) {
 }
 
 PropertyVerdict verdict_of_reruns(const VerbResult& result) {
-  for (const Verdict worst : {Verdict::kViolated, Verdict::kUnknown})
-    for (const PropertyVerdict& one : result.verdicts)
-      if (one.verdict == worst)
-        return {"", worst, result.seconds,
-                fmt::format("{} is {}{}{}", one.property, to_string(worst), one.note.empty() ? "" : ": ", one.note)};
-  return {"", Verdict::kHolds, result.seconds, fmt::format("no violation in {} reruns", result.metrics.at("runs"))};
+  VerbResult merged;
+  merged.verdicts = {
+      {"", Verdict::kHolds, result.seconds, fmt::format("no violation in {} reruns", result.metrics.at("runs"))}};
+  for (const PropertyVerdict& one : result.verdicts)
+    merge_verdict(
+        {"", one.verdict, 0,
+         fmt::format("{} is {}{}{}", one.property, to_string(one.verdict), one.note.empty() ? "" : ": ", one.note)},
+        MergedParts::kClaims, merged);
+  return merged.verdicts.front();
 }
 
 }  // namespace

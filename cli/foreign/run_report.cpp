@@ -5,8 +5,10 @@
 
 #include "cli/foreign/run_plots.hpp"
 #include "cli/report/html.hpp"
+#include "cli/report/page.hpp"
 #include "cli/report/page_frame.hpp"
 #include "cli/report/trace/viewer.hpp"
+#include "cli/result/frame.hpp"
 #include "cli/transactions/anomaly_page.hpp"
 #include "experiment/foreign/figures/figures.hpp"
 #include "experiment/foreign/figures/history_edn.hpp"
@@ -31,11 +33,8 @@ std::string run_summary(const foreign::Instance& instance, const VerbResult& res
     html += fmt::format("<a href=\"./{}\">{}</a>&emsp;", escape_html(file),
                         file.ends_with(".html") ? "Step through the messages" : escape_html(file));
   for (const KeptFile& kept : result.files) html += fmt::format("<a href=\"{0}\">{0}</a>&emsp;", kept.name);
-  html += "<a href=\"nodes/\">The nodes' logs</a></p><div class=scroll><table>\n";
-  for (const PropertyVerdict& verdict : result.verdicts)
-    html += fmt::format("<tr><td>{0}<td class={1}>{1}<td class=note>{2}\n", escape_html(verdict.property),
-                        to_string(verdict.verdict), escape_html(verdict.note));
-  return html + "</table></div>\n";
+  const nlohmann::json object = to_json(result);
+  return frame_html(object) + html + "<a href=\"nodes/\">The nodes' logs</a></p>" + verdict_table({object});
 }
 
 }  // namespace

@@ -9,8 +9,10 @@
 #include "cli/foreign/run_report.hpp"
 #include "cli/foreign/starter.hpp"
 #include "cli/output.hpp"
+#include "cli/result/settle.hpp"
 #include "cli/testing/verbs.hpp"
 #include "experiment/driver/search_route.hpp"
+#include "experiment/engines/evidence.hpp"
 #include "experiment/engines/read_traces.hpp"
 #include "experiment/foreign/real_time/verdicts.hpp"
 #include "experiment/foreign/virtual_time/campaign.hpp"
@@ -175,7 +177,8 @@ void note_unused_options(const ForeignCommand& given, VerbResult& result) {
       {"--max-txn-length", given.max_txn_length.has_value()},
       {"--max-writes-per-key", given.max_writes_per_key && given.workload != "kafka"}};
   for (const auto& [name, is_unused] : options)
-    if (is_unused) result.lines.push_back(fmt::format("{} has no effect on the workload {}", name, given.workload));
+    if (is_unused)
+      add_ignored_setting(fmt::format("{} has no effect on the workload {}", name, given.workload), result);
 }
 
 int finish_with_logs(const Command& command, const foreign::Program& program, const VerbResult& result) {
@@ -237,15 +240,16 @@ int attack_program(Command command, ForeignCommand given, const std::atomic<bool
     result = campaigns.run(driver::search_route(experiment, options, attack),
                            driver::search_budget(experiment, options), target_of(first));
     if (command.time_limit && (options.runs || options.effort))
-      result->lines.emplace_back("in virtual time, --budget and --effort replace --time-limit");
+      add_ignored_setting("in virtual time, --budget and --effort replace --time-limit", *result);
     if (given.log_sends || given.log_receipts)
-      result->lines.emplace_back("--log-net-send and --log-net-recv apply only in real time");
+      add_ignored_setting("--log-net-send and --log-net-recv apply only in real time", *result);
     if (given.latency_dist != ForeignCommand{}.latency_dist || given.nemesis_interval)
-      result->lines.emplace_back("--latency-dist and --nemesis-interval apply only in real time");
+      add_ignored_setting("--latency-dist and --nemesis-interval apply only in real time", *result);
   }
   note_unused_options(given, *result);
   result->file = given.bin;
   result->seed = options.seed;
+  settle_result(command, *result);
   add_run_report(real_time.last, foreign::instance_of(first), *result, campaigns.files());
   if (given.log_stderr) print_logs(program, foreign::instance_of(first).roster);
   result->lines.push_back("standard error of the nodes: " + program.logs.string());

@@ -11,6 +11,7 @@
 #include "cli/hosts/report.hpp"
 #include "cli/hosts/run_checks.hpp"
 #include "cli/hosts/saturation.hpp"
+#include "cli/result/settle.hpp"
 #include "cli/sweeps/repetitions.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "experiment/quantas/quantas.hpp"
@@ -135,6 +136,7 @@ class Controller {
     if (!is_complete)
       sweep.verdicts.push_back({"all_runs", Verdict::kUnknown, 0, "stopped early; the same command resumes"});
     sweep.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
+    settle_result(command_, sweep);
     const int status = status_after_storing(static_cast<ExitStatus>(finish(command_, sweep)), [&] {
       if (!results_.empty()) tell("page: " + write_report(points_.all, sweep, command_.out).string());
       if (sweep.details.contains("prediction")) tell("prediction: " + (command_.out / "prediction.csv").string());
@@ -300,6 +302,7 @@ class Controller {
     sweep.details["hosts"] = described_hosts_;
     if (!saturations.empty()) sweep.details["saturation"] = saturations;
     std::erase_if(other_runs_.verdicts, [](const PropertyVerdict& one) { return one.verdict != Verdict::kViolated; });
+    other_runs_.details = nullptr;
     merge_verdicts(other_runs_, "a run was not counted", sweep);
     if (sweep.traces.empty()) sweep.traces = std::move(other_runs_.traces);
     if (calibrations_.empty() || stop_) return sweep;

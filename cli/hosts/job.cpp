@@ -169,7 +169,7 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
     if (job.traces && !result.traces.empty()) add_conformance(command, experiment, stop, result);
   } else {
     if (!run.failure.empty()) result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, run.failure});
-    report_faults_missed_by_cluster(experiment, {}, run.seconds, result);
+    report_faults_missed_by_cluster(experiment, {}, run.seconds, result, run.kills);
   }
   if (stop && !has_load_results(cluster, run)) {
     result.verdicts.push_back({"answers", Verdict::kUnknown, 0, "interrupted before the load began"});
@@ -180,10 +180,7 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
   }
   merge_repeated_verdicts(result);
   add_signature_metrics(details["nodes"], result);
-  for (const std::size_t kill : cluster.armed_kills())
-    add_missed_faults({fmt::format("the kill planned after {} did not happen: no process emitted that output",
-                                   experiment.deploy.kills[kill].on_output)},
-                      result);
+  report_armed_kills(experiment, cluster.armed_kills(), result);
   add_faults_of_nodes(experiment, run.seconds, cluster.start_error(), details["faults"]);
   details["seconds"] = run.seconds;
   result.details["run"] = std::move(details);

@@ -7,8 +7,10 @@
 #include "cli/hosts/figures.hpp"
 #include "cli/hosts/setting.hpp"
 #include "cli/report/html.hpp"
+#include "cli/report/page.hpp"
 #include "cli/report/page_frame.hpp"
 #include "cli/report/plot.hpp"
+#include "cli/result/frame.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "support/json_text.hpp"
 
@@ -28,7 +30,7 @@ class Report {
     write_table("nodes", {"point", "run", "node", "host", "run_seconds", "cpu_seconds", "bytes_out", "bytes_in",
                           "syncs", "sync_seconds", "signatures", "signatures_off_loop", "signatures_on_cuda",
                           "signature_batches", "signature_batch_max"});
-    html_ += "<h2>Verdicts</h2>" + rows_to_html(object_["verdicts"], {"verdict", "property", "note"});
+    html_ += frame_html(object_) + verdict_table({object_});
     add_latencies();
     add_sizes();
     add_saturation();

@@ -9,21 +9,27 @@
 
 #include "cli/campaign/campaign_page.hpp"
 #include "cli/report/diagram.hpp"
+#include "cli/report/folder_findings.hpp"
 #include "cli/report/html.hpp"
 #include "cli/report/matrix/verdict_matrix.hpp"
 #include "cli/report/model_diagram.hpp"
 #include "cli/report/page_frame.hpp"
 #include "cli/report/plot.hpp"
 #include "cli/report/tables.hpp"
+#include "cli/result/ending.hpp"
+#include "cli/result/frame.hpp"
 #include "cli/verbs/run_study.hpp"
 #include "experiment/document.hpp"
+#include "experiment/kept_files.hpp"
 #include "support/error.hpp"
+#include "support/lenient_json.hpp"
 
 namespace parley::cli {
 
 namespace {
 
 using nlohmann::json;
+using support::text_or_empty;
 
 constexpr std::string_view kStyle = R"(
 :root{color-scheme:light dark;--ink:#1b1f24;--dim:#667080;--line:#d5dae1;--ground:#fff;--good:#1a7f37;--bad:#c5221f;
@@ -38,6 +44,8 @@ th,td{text-align:left;white-space:nowrap;padding:.35rem .6rem;border-bottom:1px 
 td.number{text-align:right;font-variant-numeric:tabular-nums}
 .holds{color:var(--good);font-weight:600}.violated{color:var(--bad);font-weight:600}
 .unknown{color:var(--open);font-weight:600}.dim{color:var(--dim)}
+.result{margin:.8rem 0;padding:0 .8rem;border-left:3px solid var(--line);overflow-wrap:anywhere}
+.result p{margin:.2rem 0}.result p+p{font-size:.88rem}.gap{color:var(--open)}
 td.note{color:var(--dim);white-space:normal;min-width:14rem}
 pre{overflow-x:auto;background:color-mix(in srgb,var(--line) 35%,transparent);padding:.7rem;font-size:.82rem}
 svg{width:100%;min-width:34rem;height:auto;font-family:system-ui,sans-serif}
@@ -47,11 +55,6 @@ svg .message{stroke:var(--wave);stroke-width:1.2;opacity:.65}svg .badmessage{str
 svg .tip{fill:var(--wave)}svg .dot{fill:var(--ink)}svg .out{fill:var(--good)}
 svg .label{font-size:10px;fill:var(--ink)}svg .count{font-size:11px;font-weight:600;fill:var(--ink)}
 )";
-
-std::string text_of(const json& object, std::string_view member) {
-  const auto found = object.find(member);
-  return found != object.end() && found->is_string() ? found->get<std::string>() : std::string();
-}
 
 std::string number_of(const json& value) {
   if (value.is_number_unsigned()) return value.dump();
@@ -69,12 +72,13 @@ double seconds_of(const json& verdict) {
 std::string verdict_rows(const json& result) {
   std::string rows;
   for (const json& verdict : result.value("verdicts", json::array())) {
-    const std::string word = text_of(verdict, "verdict");
-    rows += fmt::format(R"(<tr><td>{}</td><td class="{}">{}</td><td>{}</td><td class="number">{:.3f} s</td>)"
-                        R"(<td class="note">{}</td></tr>)",
-                        escape_html(text_of(result, "verb")), escape_html(word), escape_html(word),
-                        escape_html(text_of(verdict, "property")), seconds_of(verdict),
-                        escape_html(text_of(verdict, "note")));
+    const std::string word = text_or_empty(verdict, "verdict");
+    rows +=
+        fmt::format(R"(<tr><td>{}</td><td class="{}">{}</td><td>{}</td><td>{}</td>)"
+                    R"(<td class="number">{:.3f} s</td><td class="note">{}</td></tr>)",
+                    escape_html(text_or_empty(result, "verb")), escape_html(word), escape_html(word),
+                    escape_html(text_or_empty(verdict, "property")), escape_html(text_or_empty(verdict, "strength")),
+                    seconds_of(verdict), escape_html(text_or_empty(verdict, "note")));
     rows += '\n';
   }
   return rows;
@@ -82,9 +86,14 @@ std::string verdict_rows(const json& result) {
 
 std::string verdict_section(const Page& page) {
   const VerdictMatrix matrix = page.experiment.contains("protocol") ? verdict_matrix(page.results) : VerdictMatrix{};
-  if (matrix.columns.empty()) return verdict_table(page.results);
-  return matrix_html(matrix) + "<details><summary>Each verdict with its time and note</summary>" +
-         verdict_table(page.results) + "</details>\n";
+  std::string frames;
+  for (const bool is_violated : {true, false})
+    for (const json& result : page.results)
+      if ((frame_of(result).verdict == "violated") == is_violated) frames += frame_html(result);
+  if (matrix.columns.empty()) return frames + verdict_table(page.results);
+  return matrix_html(matrix) + "<h2>What was tested</h2>\n" + frames +
+         "<details><summary>Each verdict with its time and note</summary>" + verdict_table(page.results) +
+         "</details>\n";
 }
 
 std::string metric_table(const std::vector<json>& results) {
@@ -93,7 +102,7 @@ std::string metric_table(const std::vector<json>& results) {
     const json metrics = result.value("metrics", json::object());
     for (const auto& [name, value] : metrics.items())
       rows += fmt::format("<tr><td>{}</td><td>{}</td><td class=\"number\">{}</td></tr>\n",
-                          escape_html(text_of(result, "verb")), escape_html(name), number_of(value));
+                          escape_html(text_or_empty(result, "verb")), escape_html(name), number_of(value));
   }
   return "<h2>Metrics</h2><div class=scroll><table><thead><tr><th>verb</th><th>metric</th><th>value</th></tr></thead>"
          "<tbody>\n" +
@@ -128,7 +137,7 @@ std::string verdict_table(const std::vector<json>& results) {
   std::string rows;
   for (const json& result : results) rows += verdict_rows(result);
   return "<h2>Verdicts</h2><div class=scroll><table><thead><tr><th>verb</th><th>verdict</th><th>property</th>"
-         "<th>time</th><th>note</th></tr></thead><tbody>\n" +
+         "<th>strength</th><th>time</th><th>note</th></tr></thead><tbody>\n" +
          rows + "</tbody></table></div>\n";
 }
 
@@ -153,9 +162,14 @@ std::string page_html(const std::string& title, const std::string& body) {
 
 std::string to_html(const Page& page) {
   std::string html;
-  for (const PageLink& link : page.links)
-    html += fmt::format("<a href=\"./{}\">{}</a><br>\n", page_url(link.path), escape_html(link.text));
+  const auto add_links = [&](const char* heading, const std::vector<PageLink>& links) {
+    if (!links.empty()) html += heading;
+    for (const PageLink& link : links)
+      html += fmt::format("<a href=\"./{}\">{}</a><br>\n", page_url(link.path), escape_html(link.text));
+  };
+  add_links("<h2 class=violated>Findings</h2>\n", page.findings);
   html += verdict_section(page);
+  add_links("<h2>Pages</h2>\n", page.links);
   for (const json& result : page.results) html += sweep_section(result) + table_sections(result);
   for (const ModelRunFile& run : page.model_runs) html += model_run_section(run);
   for (const PageTrace& trace : page.traces) html += trace_section(trace);
@@ -175,7 +189,13 @@ Page read_page(const std::filesystem::path& folder) {
   for (const auto& entry : std::filesystem::directory_iterator(folder))
     if (entry.is_regular_file() || entry.is_directory()) files.push_back(entry.path());  // reading a pipe would wait
   std::sort(files.begin(), files.end());
+  if (std::filesystem::is_directory(folder / kResultsFolder))
+    for (const std::filesystem::path& file : findings_below(folder / kResultsFolder, ".json"))
+      if (is_regular_file(file)) files.push_back(file);
   Page page;
+  page.findings = findings_of_folder(folder);
+  if (std::filesystem::is_directory(folder / "earlier"))
+    page.links.push_back({"Files of earlier commands", "earlier/"});
   for (const std::filesystem::path& file : files) {
     const std::string name = file.filename().string();
     if (name.ends_with(".trace.jsonl")) page.traces.push_back({name, world::read_trace(file)});
@@ -183,10 +203,17 @@ Page read_page(const std::filesystem::path& folder) {
     if (!name.ends_with(".json")) continue;
     json document = read_json_file(file);
     if (name.ends_with(kStudyCaseSuffix)) page.stories.push_back({name, read_story(Place(document, file.string()))});
-    if (document.is_object() && document.contains("verdicts")) page.results.push_back(std::move(document));
+    const auto is_copy = [&](const json& other) {
+      return other.at("verdicts") == document.at("verdicts") &&
+             text_or_empty(other, "command") == text_or_empty(document, "command") &&
+             text_or_empty(other, "verb") == text_or_empty(document, "verb") &&
+             text_or_empty(other, "file") == text_or_empty(document, "file");
+    };
+    if (document.is_object() && document.contains("verdicts") && std::ranges::none_of(page.results, is_copy))
+      page.results.push_back(std::move(document));
   }
   add_campaigns(folder, page);
-  if (page.results.empty() && page.traces.empty() && page.model_runs.empty() && page.stories.empty())
+  if (page.results.empty() && page.traces.empty() && page.findings.empty())
     throw InputError(folder.string(), "",
                      "expected at least one result (*.json, as --json leaves it) or trace (*.trace.jsonl); "
                      "use --run to run experiments");
@@ -194,12 +221,12 @@ Page read_page(const std::filesystem::path& folder) {
     if (page.experiment.is_null()) page.experiment = trace.trace.experiment;
   constexpr std::array<std::string_view, 6> order{"verify", "explore", "simulate", "attack", "up", "conform"};
   std::stable_sort(page.results.begin(), page.results.end(), [&](const json& a, const json& b) {
-    return std::find(order.begin(), order.end(), text_of(a, "verb")) <
-           std::find(order.begin(), order.end(), text_of(b, "verb"));
+    return std::find(order.begin(), order.end(), text_or_empty(a, "verb")) <
+           std::find(order.begin(), order.end(), text_or_empty(b, "verb"));
   });
   page.title = "Parley: " + folder.filename().string();
   if (page.experiment.is_object() && page.experiment.contains("protocol"))
-    page.title = "Parley: " + text_of(page.experiment, "protocol");
+    page.title = "Parley: " + text_or_empty(page.experiment, "protocol");
   return page;
 }
 

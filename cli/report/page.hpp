@@ -37,6 +37,7 @@ struct Page {
   std::vector<ModelRunFile> model_runs;
   std::vector<PageStory> stories;
   std::vector<PageLink> links;
+  std::vector<PageLink> findings = {};
 };
 
 std::string to_html(const Page& page);
@@ -44,7 +45,7 @@ std::string to_html(const Page& page);
 std::string verdict_table(const std::vector<nlohmann::json>& results);
 std::string page_url(const std::string& path);
 
-// Reads `folder`/*.json, *.trace.jsonl and the counterexamples of models and studies, in order of name. Throws
+// Reads the results, traces and findings of a folder, in order of name. Throws
 // InputError: missing, or nothing to show.
 Page read_page(const std::filesystem::path& folder);
 

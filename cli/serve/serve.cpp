@@ -41,7 +41,7 @@ std::unique_ptr<explore::Walk> begin_walk(const Command& command, Experiment& ex
 
 }  // namespace
 
-int serve_walk(const Command& command, const std::atomic<bool>& stop) {
+int serve_walk(const Command& command, const std::atomic<bool>& stop) try {
   const std::filesystem::path& file = command.files.front();
   std::optional<world::Trace> trace;
   if (file.string().ends_with(".trace.jsonl")) trace = world::read_trace(file);
@@ -60,6 +60,9 @@ int serve_walk(const Command& command, const std::atomic<bool>& stop) {
   watch(timer, io, stop);
   io.run();
   return kExitHolds;
+} catch (const explore::Interrupted&) {
+  complain("stopped before the page was ready");
+  return kExitUndecided;
 }
 
 }  // namespace parley::cli

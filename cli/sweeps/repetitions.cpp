@@ -37,7 +37,7 @@ VerbResult summarise_repetitions(std::vector<VerbResult> runs, std::string_view 
   for (std::size_t index = 0; index < runs.size(); ++index) {
     VerbResult& run = runs[index];
     merge_verdicts(run, fmt::format("{} = {}", noun, index), result);
-    if (!run.details.is_null()) result.details.update(run.details);
+    for (const auto& [name, value] : run.details.items()) result.details.emplace(name, value);
     if (result.traces.empty()) result.traces.swap(run.traces);
     result.seconds += run.seconds;
   }

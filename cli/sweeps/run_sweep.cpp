@@ -59,11 +59,6 @@ std::vector<VerbResult> simulate_points(const std::vector<SweepPoint>& points, s
   return results;
 }
 
-int severity(const PropertyVerdict& one) {
-  if (one.reason == VerdictReason::kKnown) return 1;
-  return one.verdict == Verdict::kViolated ? 3 : one.verdict == Verdict::kUnknown ? 2 : 0;
-}
-
 // Ticks a run are no sum.
 void add_metrics(const VerbResult& one, VerbResult& all) {
   for (const char* name : {"runs", "messages", "steps", "sent", "lost", "duplicated", "alarms", "outputs"})
@@ -90,41 +85,6 @@ void fill_zeros(std::vector<VerbResult>& results) {
 }
 
 }  // namespace
-
-void merge_repeated_verdicts(VerbResult& result) {
-  for (PropertyVerdict& verdict : std::exchange(result.verdicts, {})) {
-    const auto kept = std::ranges::find(result.verdicts, verdict.property, &PropertyVerdict::property);
-    if (kept == result.verdicts.end()) {
-      result.verdicts.push_back(std::move(verdict));
-      continue;
-    }
-    if (severity(verdict) > severity(*kept)) std::swap(verdict, *kept);
-    kept->seconds += verdict.seconds;
-    if (verdict.verdict == kept->verdict && !verdict.note.empty() && verdict.note != kept->note)
-      kept->note += (kept->note.empty() ? "" : "; ") + verdict.note;
-  }
-}
-
-void merge_verdicts(const VerbResult& one, const std::string& label, VerbResult& all) {
-  for (const PropertyVerdict& verdict : one.verdicts) {
-    const auto same = [&](const PropertyVerdict& other) { return other.property == verdict.property; };
-    const auto found = std::find_if(all.verdicts.begin(), all.verdicts.end(), same);
-    if (found != all.verdicts.end() && severity(verdict) <= severity(*found)) {
-      found->seconds += verdict.seconds;
-      continue;
-    }
-    PropertyVerdict merged = verdict;
-    if (merged.verdict != Verdict::kHolds)
-      merged.note = fmt::format("where {}{}{}", label, merged.note.empty() ? "" : ": ", merged.note);
-    if (merged.verdict == Verdict::kHolds) merged.note = "at every point";
-    if (found == all.verdicts.end()) {
-      all.verdicts.push_back(std::move(merged));
-    } else {
-      merged.seconds += found->seconds;
-      *found = std::move(merged);
-    }
-  }
-}
 
 std::vector<std::string> names_in(const json& points, const char* member) {
   std::set<std::string> names;

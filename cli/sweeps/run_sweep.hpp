@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "experiment/engines/merge.hpp"
 #include "experiment/modules/protocol_entry.hpp"
 #include "experiment/sweep.hpp"
 
@@ -27,12 +28,6 @@ VerbResult simulate_sweep(const std::vector<SweepPoint>& points, std::optional<s
 
 // The results of all points as one, without verb and seed.
 VerbResult summarise_sweep(const std::vector<SweepPoint>& points, std::vector<VerbResult> results, double seconds);
-
-// Keeps the gravest verdict of each property in `all`, with the label of the first result that has it.
-void merge_verdicts(const VerbResult& one, const std::string& label, VerbResult& all);
-
-// Where several checks of one run judged a property, keeps the gravest verdict, with the notes of all that agree.
-void merge_repeated_verdicts(VerbResult& result);
 
 // All names in the object that points have as `member`, in order.
 std::vector<std::string> names_in(const nlohmann::json& points, const char* member);

@@ -3,8 +3,10 @@
 #include <chrono>
 
 #include "cli/output.hpp"
+#include "cli/result/ending.hpp"
 #include "cli/symbolic/front_ends.hpp"
 #include "cli/symbolic/run_views.hpp"
+#include "experiment/engines/scope.hpp"
 #include "experiment/kept_files.hpp"
 #include "experiment/machine.hpp"
 #include "experiment/modules/tool.hpp"
@@ -103,6 +105,18 @@ void store_run(const Command& command, const finite::Spec& spec, const finite::R
   if (!command.quiet) say("run: {} and {}\n", page.string(), trace.string());
 }
 
+void add_finite_verdicts(const finite::Report& report, VerbResult& result) {
+  for (const finite::Finding& finding : report.findings) {
+    result.verdicts.push_back({finding.property, finding.verdict, result.seconds, finding.note, finding.engine});
+    result.verdicts.back().strength = finding.engine == "bounded" ? Strength::kBounded : Strength::kExhaustive;
+  }
+  world::Scope scope;
+  scope.limit("instance", true, "one instance of the model" + (report.instance.empty() ? "" : ", " + report.instance));
+  scope.limit("length", strength_of(result) == Strength::kBounded,
+              fmt::format("only runs of up to {} steps (--length)", report.steps));
+  add_scope(scope, result);
+}
+
 void print_report(const finite::Spec& spec, const finite::Report& report, const VerbResult& result) {
   if (!report.instance.empty()) say("instance: {}\n", report.instance);
   std::set<std::string> shown;
@@ -137,13 +151,11 @@ int verify_finite(const Command& command, const std::atomic<bool>& stop) {
   result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
   result.metrics = {{"specifications", report.findings.size()}, {"depth", report.steps}, {"gates", report.gates}};
   result.details = {{"instance", report.instance}, {"warnings", report.warnings}};
-  for (const finite::Finding& finding : report.findings)
-    result.verdicts.push_back({finding.property, finding.verdict, result.seconds, finding.note, finding.engine});
+  add_finite_verdicts(report, result);
   for (const std::string& warning : report.warnings) complain("warning: " + warning);
   if (!command.quiet) print_report(spec, report, result);
-  return status_after_storing(exit_status(result), [&] {
+  return end_verb(command, result, [&] {
     for (std::size_t at = 0; at < report.findings.size(); ++at) store_run(command, spec, report, at, result);
-    store(result, command.out, command.json);
   });
 }
 

@@ -11,6 +11,7 @@
 #include "cli/report/tables.hpp"
 #include "cli/verbs/earlier_findings.hpp"
 #include "experiment/engines/instance.hpp"
+#include "experiment/engines/scope.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/parallel.hpp"
@@ -101,6 +102,7 @@ VerbResult to_result(const Experiment& experiment, const StudyEntry& entry, Stud
     result.files.push_back({table.name + ".csv", to_csv(table)});
   }
   keep_counterexamples(entry, verb, outcome, result);
+  add_scope({{}, {}, {{"study", "only the cases that the parameters of the study select"}}}, result);
   return result;
 }
 

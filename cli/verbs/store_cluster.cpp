@@ -10,6 +10,7 @@
 #include "experiment/cluster/cluster_experiment.hpp"
 #include "experiment/cluster/cluster_rules.hpp"
 #include "experiment/cluster/link_shape.hpp"
+#include "experiment/engines/missed_faults.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/parameters_in_effect.hpp"
 #include "net/store/fenced_session.hpp"
@@ -195,6 +196,7 @@ void StoreCluster::settle() {
 }
 
 void StoreCluster::end() {
+  if (local_ && !ended_) served_seconds_ = local_->seconds();
   if (std::exchange(ended_, true)) return;
   timer_.cancel();
   opening_timer_.cancel();
@@ -316,6 +318,12 @@ void StoreCluster::report_unreachable(VerbResult& result) const {
   for (PropertyVerdict& verdict : result.verdicts)
     if (verdict.property == "answers" && verdict.note.empty() && linked_.size() < cluster_.node_count)
       verdict.note = fmt::format("with only {} of {} servers reachable", linked_.size(), cluster_.node_count);
+}
+
+void StoreCluster::report_faults(VerbResult& result) const {
+  if (!local_) return;
+  report_faults_missed_by_cluster(*experiment_, {}, served_seconds_, result, local_->kills());
+  report_armed_kills(*experiment_, local_->armed_kills(), result);
 }
 
 std::optional<VerbResult> StoreCluster::judge_traces() {

@@ -74,6 +74,9 @@ class StoreCluster {
   // Names the servers to which no session had a link at the end: the figures are then those of a smaller cluster.
   void report_unreachable(VerbResult& result) const;
 
+  // Of a cluster that was started here: the planned faults that did and did not happen while it served.
+  void report_faults(VerbResult& result) const;
+
   // What the traces of a cluster that was started here say; none where there are none.
   std::optional<VerbResult> judge_traces();
 
@@ -116,6 +119,7 @@ class StoreCluster {
   ProcessSet linked_;    // and still had one at the end
   std::size_t watched_ = 0;  // the session that watch_identity() looked at last
   bool ended_ = false;
+  double served_seconds_ = 0;  // of the local cluster, until end()
   std::string failure_;
 };
 

@@ -4,6 +4,7 @@
 
 #include "cli/command.hpp"
 #include "cli/output.hpp"
+#include "cli/result/settle.hpp"
 #include "cli/sweeps/repetitions.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/verbs/up.hpp"
@@ -75,6 +76,7 @@ int run_up_quantas(const Command& command, const nlohmann::json& document, const
   result.verb = command.verb;
   result.seed = results.front().seed;
   add_quantas_metrics(points, result);
+  settle_result(command, result);
   return status_after_storing(static_cast<ExitStatus>(finish(command, result)), [&] {
     for (const std::filesystem::path& file : store_sweep(result, command.out))
       if (!command.quiet) say("sweep: {}\n", file.string());

@@ -18,6 +18,7 @@
 #include "cli/output.hpp"
 #include "cli/report/page_frame.hpp"
 #include "cli/report/timeline.hpp"
+#include "cli/result/ending.hpp"
 #include "cli/transactions/anomaly_page.hpp"
 #include "experiment/cluster/store_history.hpp"
 #include "support/error.hpp"
@@ -89,7 +90,7 @@ class HistoryChecks {
         has_bad_file = true;
       }
     }
-    const int status = status_after_storing(exit_status(result_), [&] { store(result_, command_.out, command_.json); });
+    const int status = end_verb(command_, result_, [&] { store(result_, command_.out, std::nullopt); });
     return has_bad_file ? kExitUnusable : status;
   }
 

@@ -199,6 +199,7 @@ int run_load(const Command& command, const std::atomic<bool>& stop) {
   judge_load(command, report, cluster.failure(), stop, result);
   result.metrics["sessions"] = static_cast<double>(cluster.pool().size());
   cluster.report_unreachable(result);
+  cluster.report_faults(result);
   const int status = finish(command, result);
   if (!command.store.history.empty()) write_history(report.history, command.store.history);
   return status;

@@ -12,6 +12,7 @@
 #include "cli/output.hpp"
 #include "cli/report/page.hpp"
 #include "cli/report/trace/explained.hpp"
+#include "cli/result/settle.hpp"
 #include "cli/verbs/conform_trace.hpp"
 #include "cli/verbs/first_order_run.hpp"
 #include "cli/verbs/other_release.hpp"
@@ -31,8 +32,9 @@ namespace parley::cli {
 namespace {
 
 // Writes the page of what was replayed beside other results; what was found is said first.
-int finish_replay(const Command& command, const VerbResult& result, Page page, const std::string& name) {
+int finish_replay(const Command& command, VerbResult result, Page page, const std::string& name) {
   page.title = "Parley: replay of " + command.files.front().filename().string();
+  settle_result(command, result);
   page.results.push_back(to_json(result));
   const auto status = static_cast<ExitStatus>(finish(command, result));
   return status_after_storing(status, [&] {

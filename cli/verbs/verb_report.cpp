@@ -5,8 +5,10 @@
 
 #include "cli/command.hpp"
 #include "cli/output.hpp"
+#include "cli/report/diagram.hpp"
 #include "cli/report/page.hpp"
 #include "cli/report/trace/explained.hpp"
+#include "cli/result/settle.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/verbs/run_study.hpp"
 #include "support/error.hpp"
@@ -67,6 +69,7 @@ Page run_parts(const Command& command, const std::atomic<bool>& stop, VerbResult
       say("{:<32} {:<9} {:>7.1f} s  {}\n", verdict.property, to_string(verdict.verdict), verdict.seconds, verdict.note);
     flush_output();
   }
+  settle_result(command, result);
   index.results.push_back(to_json(result));
   return index;
 }
@@ -81,9 +84,13 @@ int run_report(const Command& command, const std::atomic<bool>& stop) {
   result.file = folder.string();
   Page page = command.run ? run_parts(command, stop, result) : read_page(folder);
   if (!command.run)
-    for (PageLink& link : page.links) link.path = std::filesystem::proximate(folder / link.path, file.parent_path());
+    for (auto* links : {&page.links, &page.findings})
+      for (PageLink& link : *links) link.path = std::filesystem::proximate(folder / link.path, file.parent_path());
   add_viewers(command, folder, file.parent_path(), page);
   write_text(file, to_html(page));
+  for (const PageLink& finding : page.findings)
+    if (!command.quiet) say("finding: {}\n", printable(finding.text));
+  result.metrics["findings"] = static_cast<double>(page.findings.size());
   if (!command.quiet) say("page: {}\n", file.string());
   result.metrics["results"] = static_cast<double>(command.run ? page.links.size() : page.results.size());
   result.metrics["traces"] = static_cast<double>(page.traces.size());

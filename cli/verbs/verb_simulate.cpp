@@ -3,6 +3,7 @@
 
 #include "cli/command.hpp"
 #include "cli/output.hpp"
+#include "cli/result/settle.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/verbs/earlier_findings.hpp"
 #include "cli/verbs/run_study.hpp"
@@ -56,6 +57,7 @@ int run_simulate(const Command& command, const std::atomic<bool>& stop) {
   const std::string& swept = points.front().at.front().first;
   if (swept == kQuantasPath || swept == kQuantasIdPath) add_quantas_metrics(points, result);
   remove_earlier_findings(command, points.front().experiment, command.verb);
+  settle_result(command, result);
   const int status = finish(command, result);
   if (ranks() != nullptr && ranks()->rank() > 0) return status;
   for (const std::filesystem::path& file : store_sweep(result, command.out))

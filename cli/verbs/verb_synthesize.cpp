@@ -9,6 +9,7 @@
 #include "cli/command.hpp"
 #include "cli/output.hpp"
 #include "cli/overrun_guard.hpp"
+#include "cli/result/ending.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/verify/verify_models.hpp"
 #include "support/error.hpp"
@@ -78,7 +79,8 @@ VerbResult to_verb_result(const SynthesisResult& found, const std::string& file,
   result.verdicts.push_back({.property = "some_values_satisfy_all",
                              .verdict = found.solutions.empty() ? none : Verdict::kHolds,
                              .seconds = seconds,
-                             .note = found.gap.empty() ? "" : "incomplete search: " + found.gap});
+                             .note = found.gap.empty() ? "" : "incomplete search: " + found.gap,
+                             .strength = Strength::kProved});
   const auto count = [](std::size_t number) { return static_cast<double>(number); };
   result.metrics = {{"candidates", count(found.candidates)},      {"inadmissible", count(found.inadmissible)},
                     {"verified", count(found.verified)},          {"counterexamples", count(found.counterexamples)},
@@ -133,12 +135,8 @@ int run_synthesize(const Command& command, const std::atomic<bool>& stop) {
   VerbResult result = to_verb_result(found, command.files.front().string(), seconds);
   result.seed = command.seed.value_or(1);
   if (!command.quiet) print(found, result);
-  if (command.json) {
-    nlohmann::json document = to_json(result);
-    document["solutions"] = solutions_json(found);
-    write_text(*command.json, faults::write_json(document, 2) + "\n");
-  }
-  return exit_status(result);
+  result.details["solutions"] = solutions_json(found);
+  return end_verb(command, result);
 }
 
 }  // namespace parley::cli

@@ -15,6 +15,9 @@
 #include "cli/report/matrix/verdict_matrix.hpp"
 #include "cli/report/page.hpp"
 #include "cli/report/trace/explained.hpp"
+#include "cli/report/trace/viewer.hpp"
+#include "cli/result/ending.hpp"
+#include "cli/result/settle.hpp"
 #include "cli/verbs/conform_trace.hpp"
 #include "cli/verbs/earlier_findings.hpp"
 #include "cli/verbs/run_study.hpp"
@@ -117,6 +120,9 @@ class Tour {
   void keep(VerbResult result) {
     result = with_scenarios(std::move(result));
     result.file = experiment_.file.string();
+    Command of_part = command_;
+    of_part.required.reset();
+    settle_result(of_part, result);
     try {
       store(result, command_.out, command_.out / (result.verb + ".json"));
     } catch (const EnvironmentError& error) {  // what was found is told all the same
@@ -131,7 +137,9 @@ class Tour {
     const std::uint64_t processes = entry.processes(experiment_);
     VerbOptions options = options_;
     if (processes > 10) options.runs = std::max<std::uint64_t>(100, kRunsOfTen * 100 / (processes * processes));
-    return entry.attack(experiment_, options);
+    VerbResult result = entry.attack(experiment_, options);
+    if (!has_own_budget(command_)) require_enough_runs(result);
+    return result;
   }
 
   VerbResult verify() {
@@ -248,16 +256,36 @@ class Tour {
     whole.verb = "tour";
     whole.file = experiment_.file.string();
     whole.seed = options_.seed;
+    whole.strength = strength_of_code();
+    if (options_.stop->load() && exit_status(whole) == kExitHolds)
+      whole.verdicts.push_back(unknown_verdict("all", VerdictReason::kCutShort, "the tour was stopped"));
+    settle_result(command_, whole);
     for (const VerbResult& result : results_) {
       page.results.push_back(to_json(result));
-      for (const KeptTrace& kept : result.traces) page.traces.push_back({kept.name, kept.trace});
+      for (const KeptTrace& kept : result.traces) {
+        page.traces.insert(kept.counterexample ? page.traces.begin() : page.traces.end(), {kept.name, kept.trace});
+        if (kept.counterexample)
+          page.findings.push_back({kept.name, world::is_terse(kept.trace) ? kept.name : viewer_name(kept.name)});
+      }
     }
     const std::filesystem::path file = command_.out / "index.html";
     add_viewers(command_, command_.out, command_.out, page);
     write_text(file, to_html(page));
     store(whole, command_.out, command_.json);
-    if (!command_.quiet) say("\npage: {}\n", file.string());
-    return options_.stop->load() ? std::max<int>(exit_status(whole), kExitUndecided) : exit_status(whole);
+    if (!command_.quiet) say("\n{}page: {}\n", verdict_lines(whole), file.string());
+    return exit_status(whole);
+  }
+
+  // Each property is as strong as the best search of the code has made it. A proof is about the model.
+  Strength strength_of_code() const {
+    std::map<std::string, Strength> best;
+    for (const VerbResult& result : results_)
+      for (const PropertyVerdict& verdict : result.verdicts)
+        if (verdict.verdict == Verdict::kHolds && result.verb != "verify" && result.verb != "up" &&
+            result.verb != "conform")
+          best[verdict.property] = std::max(best[verdict.property], verdict.strength);
+    return best.empty() ? Strength::kSampled
+                        : std::ranges::min_element(best, {}, &decltype(best)::value_type::second)->second;
   }
 
   static void add(const VerbResult& result, VerbResult& whole) {
@@ -266,6 +294,11 @@ class Tour {
       whole.verdicts.push_back(std::move(verdict));
     }
     for (const auto& [name, value] : result.metrics) whole.metrics[result.verb + "." + name] = value;
+    world::Scope scope = scope_of(result);
+    for (auto* items : {&scope.on, &scope.off, &scope.limits})
+      for (world::Scope::Item& item : *items) item = {result.verb + "." + item.name, result.verb + ": " + item.text};
+    add_scope(scope, whole);
+    merge_gaps(result, whole);
     whole.seconds += result.seconds;
   }
 

@@ -173,6 +173,7 @@ VerbResult run_cluster(const Experiment& experiment, const ProtocolEntry& entry,
   run.kills = cluster.kills();
   run.failure = cluster.failure();
   VerbResult result = judge_run(experiment, entry, run, cluster.merged());
+  report_armed_kills(experiment, cluster.armed_kills(), result);
   result.seconds = cluster.seconds();
   return result;
 }
@@ -211,7 +212,7 @@ VerbResult judge_run(const Experiment& experiment, const ProtocolEntry& entry, c
          fmt::format("ends at its limit after {} steps: later steps were not checked; see /deploy/trace_mib", steps)});
   const double active =
       run.has_length && steps > 0 ? static_cast<double>(merged.trace.steps.back().tick) / 1e6 : run.active_seconds;
-  report_faults_missed_by_cluster(experiment, merged.trace, run.seconds, result);
+  report_faults_missed_by_cluster(experiment, merged.trace, run.seconds, result, run.kills);
   add_metrics(run, active, result);
   report_refused_messages(experiment, result);
   if (!keeps_trace) return result;

@@ -7,6 +7,7 @@
 #include "cli/command.hpp"
 #include "cli/output.hpp"
 #include "cli/overrun_guard.hpp"
+#include "cli/result/ending.hpp"
 #include "cli/symbolic/verify_finite.hpp"
 #include "cli/verbs/verify_extras.hpp"
 #include "cli/verbs/verify_first_order.hpp"
@@ -149,11 +150,10 @@ int run_verify(const Command& command, const std::atomic<bool>& stop) {
   VerbResult result = to_verb_result(models, command.files.front().string());
   result.seed = command.seed.value_or(1);
   guard.update([&](VerbResult& partial) { partial = result; });
-  return status_after_storing(exit_status(result), [&] {
+  return end_verb(command, result, [&] {
     add_extras(extras, models, options, command.quiet, result);
     guard.dismiss();
     result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
-    store(result, command.out, command.json);
     if (not_stored) throw EnvironmentError(*not_stored);
   });
 }

@@ -6,6 +6,7 @@
 #include "checker/inductive/infer.hpp"
 #include "checker/inductive/verify.hpp"
 #include "cli/output.hpp"
+#include "cli/result/ending.hpp"
 #include "cli/verbs/first_order_run.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/kept_files.hpp"
@@ -75,8 +76,7 @@ class PyvVerification {
   int conclude(double seconds) {
     result_.seconds = seconds;
     result_.metrics["specifications"] = static_cast<double>(result_.verdicts.size());
-    return status_after_storing(exit_status(result_), [&] {
-      store(result_, command_.out, command_.json);
+    return end_verb(command_, result_, [&] {
       if (!write_error_.empty()) throw EnvironmentError(write_error_);
     });
   }
@@ -112,6 +112,7 @@ class PyvVerification {
   void add(const PyvFile& file, const first_order::Finding& finding) {
     const std::string name = command_.files.size() > 1 ? file.label + "." + finding.property : finding.property;
     result_.verdicts.push_back({name, finding.verdict, finding.seconds, finding.note, "inductive"});
+    result_.verdicts.back().strength = Strength::kProved;
     print(fmt::format("{} {} {} {:.3f}{}{}\n", file.path, finding.property, to_string(finding.verdict), finding.seconds,
                       finding.note.empty() ? "" : "  # ", finding.note));
     const std::string stem = (command_.out / (file.label + "-" + finding.property)).string();

@@ -75,6 +75,13 @@ class LocalCluster {
   bool all_started() const;
   std::uint64_t operations() const;
   std::uint32_t kills() const { return kills_done_; }
+  // The entries of deploy/kills that nothing has triggered.
+  std::vector<std::size_t> armed_kills() const {
+    std::vector<std::size_t> armed;
+    for (std::size_t index = 0; index < kill_armed_.size(); ++index)
+      if (kill_armed_[index]) armed.push_back(index);
+    return armed;
+  }
   double seconds() const;
   // Kills that are still to come, or processes that will be back and have made no step yet.
   bool has_plans() const;

@@ -18,6 +18,7 @@ void add_proof(const Proof& proof, const first_order::Resources& resources, Verb
   for (const first_order::Invariant& invariant : model.invariants) options.properties.push_back(invariant.name);
   if (options.properties.empty()) throw InputError(proof.file.string(), "", "expected a safety property, found none");
   PropertyVerdict verdict{proof.file.filename().string(), Verdict::kHolds, 0, proof.scope, "inductive"};
+  verdict.strength = Strength::kProved;
   const first_order::Report report = first_order::verify(model, options);
   for (const std::string& warning : report.warnings)
     complain(fmt::format("warning: {}: {}", proof.file.string(), warning));

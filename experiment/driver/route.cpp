@@ -1,15 +1,13 @@
 #include "experiment/driver/route.hpp"
 
+#include "experiment/engines/merge.hpp"
 #include "protocols/core/hash.hpp"
 
 namespace parley::driver {
 
 const cli::PropertyVerdict* first_undecided(const std::vector<cli::PropertyVerdict>& verdicts) {
-  using enum cli::VerdictReason;
   for (const cli::PropertyVerdict& one : verdicts)
-    if (one.verdict == Verdict::kUnknown && one.reason != kNeverTested && one.reason != kNotWitnessed &&
-        one.reason != kCutShort)
-      return &one;
+    if (gravity_of(one, cli::MergedParts::kSamples) == cli::Gravity::kUndecided) return &one;
   return nullptr;
 }
 

@@ -3,11 +3,14 @@
 #include <fmt/format.h>
 
 #include "experiment/engines/evidence.hpp"
+#include "experiment/engines/merge.hpp"
 #include "experiment/engines/scope.hpp"
+#include "support/lenient_json.hpp"
 
 namespace parley::driver {
 namespace {
 
+using cli::Gravity;
 using cli::PropertyVerdict;
 using cli::VerdictReason;
 
@@ -15,13 +18,8 @@ using cli::VerdictReason;
 constexpr std::array<std::string_view, 9> kEndingNames{"budget",    "effort",    "time",   "cpu",  "finding",
                                                        "first_run", "interrupt", "memory", "error"};
 
-// A run that did not put a property to the test takes nothing from the others. One that left it undecided does.
-enum class Weight : std::uint8_t { kCutShort, kUntested, kHolds, kUndecided };
-
-Weight weight_of(const PropertyVerdict& verdict) {
-  if (verdict.verdict == Verdict::kHolds) return Weight::kHolds;
-  if (first_undecided({verdict}) != nullptr) return Weight::kUndecided;
-  return verdict.reason == VerdictReason::kCutShort ? Weight::kCutShort : Weight::kUntested;
+Gravity weight_of(const PropertyVerdict& verdict) {
+  return gravity_of(verdict, cli::MergedParts::kSamples);
 }
 
 Tally& tally_of(const std::string& property, std::vector<Tally>& tallies) {
@@ -39,9 +37,9 @@ void add_verdict(PropertyVerdict verdict, const Batch& batch, Journal& journal) 
     if (tally.violations++ == 0) tally.violation = verdict;
     return;
   }
-  const Weight weight = weight_of(verdict);
-  if (weight == Weight::kUndecided) ++tally.undecided;
-  if (weight == Weight::kHolds || weight == Weight::kCutShort) tally.holding_runs += batch.spent.runs;
+  const Gravity weight = weight_of(verdict);
+  if (weight == Gravity::kUndecided) ++tally.undecided;
+  if (weight == Gravity::kHolds || weight == Gravity::kCutShort) tally.holding_runs += batch.spent.runs;
   const bool says_more = batch.spent.runs > journal.longest_batch || tally.other.note.empty();
   if (weight > weight_of(tally.other) || (weight == weight_of(tally.other) && says_more)) tally.other = verdict;
 }
@@ -116,7 +114,7 @@ bool is_violated_only_as_known(const std::string& property, const Journal& journ
 
 PropertyVerdict verdict_of(const Tally& tally, const Route& route, const Journal& journal, Ending ending) {
   const bool is_known = is_violated_only_as_known(tally.other.property, journal);
-  const bool is_undecided = weight_of(tally.other) == Weight::kUndecided;
+  const bool is_undecided = weight_of(tally.other) == Gravity::kUndecided;
   if (tally.violations > 0 && !(is_known && is_undecided)) {
     PropertyVerdict verdict = tally.violation;
     if (journal.batches > 1 && verdict.reason == VerdictReason::kSampled)
@@ -171,8 +169,16 @@ void add_batch(const Route& route, const Batch& batch, Journal& journal) {
   for (const auto& [name, value] : result.metrics) add_metric(name, value, journal.metrics);
   journal.facts.insert(result.facts.begin(), result.facts.end());
   const bool is_longest = batch.spent.runs > journal.longest_batch || journal.batches == 0;
+  // A fault is missed only if every batch has missed it.
+  nlohmann::json missed;
+  for (const nlohmann::json& fault : support::member_or_null(result.details, "missed_faults")) {
+    const nlohmann::json& before = support::member_or_null(journal.details, "missed_faults");
+    if (journal.batches == 0 || std::find(before.begin(), before.end(), fault) != before.end()) missed.push_back(fault);
+  }
   journal.details =
       is_longest ? merged_details(result.details, journal.details) : merged_details(journal.details, result.details);
+  journal.details.erase("missed_faults");
+  if (!missed.is_null()) journal.details["missed_faults"] = std::move(missed);
   if (route.is_search && is_longest) journal.lines = result.lines;
   for (const std::string& line : result.lines)
     if (!route.is_search && journal.lines.size() < kMostLines && std::ranges::count(journal.lines, line) == 0)

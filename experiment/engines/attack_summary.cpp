@@ -121,12 +121,14 @@ void tell_untried(const AttackSection& section, const faults::CampaignResult& fo
     return;
   }
   if (section.crashes > 0 && found.coverage.restarts == 0)
-    result.lines.push_back("no run had a restart: /attack/crashes needs more runs");
+    add_missed_faults({"no run had a restart: /attack/crashes needs more runs"}, result);
+  if (section.duplication && found.coverage.duplicated == 0)
+    add_missed_faults({"no run had a duplicate: /attack/duplication needs more runs, or more messages"}, result);
   for (const std::string& strategy : section.strategies)
     if (const auto runs = result.metrics.find("runs_with_" + strategy);
         runs != result.metrics.end() && runs->second == 0)
-      result.lines.push_back(
-          fmt::format("no run had the strategy {}: no process was faulty, or it does not apply", strategy));
+      add_missed_faults(
+          {fmt::format("no run had the strategy {}: no process was faulty, or it does not apply", strategy)}, result);
 }
 
 // If the event never came, no run had a faulty process.
@@ -373,10 +375,10 @@ VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, st
   if (experiment.attack.properties.empty() && experiment.document.contains("/attack/properties"_json_pointer))
     result.lines.emplace_back("/attack/properties is empty, so the experiment's own properties were checked");
   if (options.faulty_clients > 0 && process_count(honest) == honest.n)
-    result.lines.push_back("/attack/faulty_clients has no effect: the experiment has no clients");
+    add_ignored_setting("/attack/faulty_clients has no effect: the experiment has no clients", result);
   if (const auto attack = experiment.place().find("attack"))
     for (const std::string& path : retired_odds(*attack))
-      result.lines.push_back(fmt::format("/attack/odds/{} has no effect: the search no longer has it", path));
+      add_ignored_setting(fmt::format("/attack/odds/{} has no effect: the search no longer has it", path), result);
   result.metrics["configurations"] = static_cast<double>(instances.size());
   return result;
 }

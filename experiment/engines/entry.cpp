@@ -3,6 +3,7 @@
 
 #include "experiment/engines/attack.hpp"
 #include "experiment/engines/concretize.hpp"
+#include "experiment/engines/evidence.hpp"
 #include "experiment/engines/explore.hpp"
 #include "experiment/engines/partial_enums.hpp"
 #include "experiment/engines/replay.hpp"
@@ -12,7 +13,6 @@
 #include "experiment/modules/signed_statements.hpp"
 #include "net/tcp/signed_types.hpp"
 #include "protocols/core/coin_threshold.hpp"
-#include "support/streams.hpp"
 
 namespace parley::cli {
 namespace {
@@ -99,12 +99,13 @@ VerbResult with_unchecked_bounds(const Experiment& experiment, VerbResult result
 
 // The verdicts are about the small instance, whatever the user has pinned.
 VerbResult explore_small_instance(const Experiment& experiment, const VerbOptions& verb) {
+  VerbResult result = with_unchecked_bounds(experiment, explore_to_consequence(experiment, verb));
   const nlohmann::json given = experiment.parameters().json();
   for (const auto& [name, value] : experiment.explore.parameters.items())
     if (std::ranges::count(experiment.attack.pin, name) > 0 && given.contains(name) && given[name] != value)
-      complain(fmt::format("warning: explore uses {0}={1}, not {2}; set explore/parameters/{0} to change that", name,
-                           value.dump(), given[name].dump()));
-  VerbResult result = with_unchecked_bounds(experiment, explore_to_consequence(experiment, verb));
+      add_ignored_setting(fmt::format("explore uses {0}={1}, not {2}; set explore/parameters/{0} to change that", name,
+                                      value.dump(), given[name].dump()),
+                          result);
   return without_untestable({experiment.explored()},
                             require_whole_enums(experiment, AdversaryOf::kExplore, std::move(result)));
 }

@@ -3,11 +3,15 @@
 #include <algorithm>
 #include <fmt/format.h>
 
+#include "experiment/engines/scope.hpp"
+#include "support/lenient_json.hpp"
+
 namespace parley::cli {
 namespace {
 
 constexpr const char* kSetAsideMember = "not_checked";
 constexpr const char* kMissedFaultsMember = "missed_faults";
+constexpr const char* kIgnoredSettingsMember = "ignored_settings";
 
 std::string set_aside_line(const std::string& property, const std::string& reason) {
   return fmt::format("no verdict on {} ({})", property, reason);
@@ -18,6 +22,21 @@ void add_missed_fault_lines(const std::vector<std::string>& sentences, std::vect
   for (std::size_t at = 0; at < std::min(sentences.size(), kMostShown); ++at) lines.push_back(sentences[at]);
   if (sentences.size() > kMostShown)
     lines.push_back(fmt::format("and {} more; see {} with --json", sentences.size() - kMostShown, kMissedFaultsMember));
+}
+
+std::vector<std::string> gap_sentences(const nlohmann::json& result, const char* member) {
+  std::vector<std::string> sentences;
+  for (const nlohmann::json& one : support::member_or_null(result, member))
+    if (one.is_string()) sentences.push_back(one.get<std::string>());
+  return sentences;
+}
+
+// Returns whether it is new.
+bool add_gap_once(const char* member, const std::string& sentence, VerbResult& result) {
+  nlohmann::json& list = result.details[member];
+  if (std::find(list.begin(), list.end(), sentence) != list.end()) return false;
+  list.push_back(sentence);
+  return true;
 }
 
 }  // namespace
@@ -32,6 +51,20 @@ void require_evidence(const PropertyInfo& property, bool is_tested, PropertyVerd
 
 bool is_untested(const PropertyVerdict& verdict) {
   return verdict.verdict == Verdict::kUnknown && verdict.reason == VerdictReason::kNeverTested;
+}
+
+void require_enough_runs(VerbResult& result) {
+  constexpr double kLeastRuns = 50;
+  const world::Scope scope = scope_of(result);
+  const bool ran_out = !scope.limits.empty() && (scope.limits[0].name == "effort" || scope.limits[0].name == "cpu");
+  if (!ran_out || exit_status(result) == kExitViolated || result.metrics["runs"] >= kLeastRuns) return;
+  for (PropertyVerdict& verdict : result.verdicts)
+    if (verdict.verdict == Verdict::kHolds && verdict.reason != VerdictReason::kWitnessed)
+      verdict = unknown_verdict(
+          verdict.property, VerdictReason::kTooFewRuns,
+          fmt::format("the default effort allowed only {} of at least {} runs; set --effort or --budget",
+                      result.metrics["runs"], kLeastRuns),
+          verdict.seconds);
 }
 
 void set_aside(const std::string& property, VerbResult& result) {
@@ -55,13 +88,25 @@ void add_missed_faults(const std::vector<std::string>& sentences, VerbResult& re
   add_missed_fault_lines(sentences, result.lines);
 }
 
+void add_ignored_setting(const std::string& sentence, VerbResult& result) {
+  if (add_gap_once(kIgnoredSettingsMember, sentence, result)) result.lines.push_back(sentence);
+}
+
+void merge_gaps(const VerbResult& one, VerbResult& all) {
+  for (const char* member : {kMissedFaultsMember, kIgnoredSettingsMember})
+    for (const std::string& sentence : gap_sentences(one.details, member)) add_gap_once(member, sentence, all);
+}
+
 std::vector<std::string> gap_lines(const VerbResult& result) {
+  return gap_lines_in(result.details);
+}
+
+std::vector<std::string> gap_lines_in(const nlohmann::json& result) {
   std::vector<std::string> lines;
-  if (result.details.contains(kSetAsideMember))
-    for (const auto& [property, reason] : result.details[kSetAsideMember].items())
-      lines.push_back(set_aside_line(property, reason.get<std::string>()));
-  if (result.details.contains(kMissedFaultsMember))
-    add_missed_fault_lines(result.details[kMissedFaultsMember].get<std::vector<std::string>>(), lines);
+  for (const auto& [property, reason] : support::member_or_null(result, kSetAsideMember).items())
+    if (reason.is_string()) lines.push_back(set_aside_line(property, reason.get<std::string>()));
+  add_missed_fault_lines(gap_sentences(result, kMissedFaultsMember), lines);
+  std::ranges::move(gap_sentences(result, kIgnoredSettingsMember), std::back_inserter(lines));
   return lines;
 }
 

@@ -15,6 +15,9 @@ void require_evidence(const PropertyInfo& property, bool is_tested, PropertyVerd
 // Whether require_evidence() has withdrawn this verdict.
 bool is_untested(const PropertyVerdict& verdict);
 
+// For a campaign whose length the user has not chosen: a handful of runs is no evidence.
+void require_enough_runs(VerbResult& result);
+
 // Gaps are what a result leaves out without changing its exit status. Each is a line and a member of the JSON object.
 
 // Moves the property's verdict to `not_checked`. REQUIRES: it has one.
@@ -26,7 +29,13 @@ void forget_gaps_with_verdicts(VerbResult& result);
 // Adds these sentences to `missed_faults`.
 void add_missed_faults(const std::vector<std::string>& sentences, VerbResult& result);
 
-// For verbs that show a result without its own lines.
+// Adds the sentence to `ignored_settings`.
+void add_ignored_setting(const std::string& sentence, VerbResult& result);
+// Adds both lists of a part, without their lines.
+void merge_gaps(const VerbResult& one, VerbResult& all);
+
 std::vector<std::string> gap_lines(const VerbResult& result);
+// The same for any JSON object.
+std::vector<std::string> gap_lines_in(const nlohmann::json& result);
 
 }  // namespace parley::cli

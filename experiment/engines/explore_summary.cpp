@@ -15,6 +15,7 @@
 #include "checker/explore/fingerprint.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
+#include "experiment/engines/scope.hpp"
 #include "experiment/machine.hpp"
 #include "experiment/modules/registry.hpp"
 #include "experiment/ranks.hpp"
@@ -184,6 +185,19 @@ std::string note_of(const explore::ExploreResult& found, const explore::Property
   return note;
 }
 
+Strength strength_of_search(const explore::ExploreResult& found, const VerbOptions& verb) {
+  if (verb.engine == "random") return Strength::kSampled;
+  const bool is_whole = found.outcome == explore::Outcome::kExhausted && found.coins.complete &&
+                        !found.timers_blocked && found.out_of_bounds == 0;
+  return is_whole ? Strength::kExhaustive : Strength::kBounded;
+}
+
+VerdictReason reason_of(const explore::ExploreResult& found, const explore::PropertyReport& report) {
+  if (report.property.kind == PropertyKind::kSometimes && report.verdict != Verdict::kUnknown)
+    return report.verdict == Verdict::kHolds ? VerdictReason::kWitnessed : VerdictReason::kNotWitnessed;
+  return found.outcome == explore::Outcome::kMemory ? VerdictReason::kMemory : VerdictReason::kNone;
+}
+
 void add_search_lines(const explore::ExploreResult& found, VerbResult& result) {
   if (found.out_of_bounds > 0)
     result.lines.push_back(fmt::format("within_bounds cut the search at {} local states", found.out_of_bounds));
@@ -262,7 +276,8 @@ VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, expl
     const bool endless = is_liveness(report.property.kind);
     result.verdicts.push_back({std::string(report.property.name), report.verdict,
                                found.seconds + (endless ? found.liveness.seconds : 0), note_of(found, report)});
-    if (found.outcome == explore::Outcome::kMemory) result.verdicts.back().reason = VerdictReason::kMemory;
+    result.verdicts.back().reason = reason_of(found, report);
+    result.verdicts.back().strength = strength_of_search(found, verb);
     require_evidence(report.property, std::ranges::count(found.untested, report.property.name) == 0,
                      result.verdicts.back());
     keep(experiment, report, result);
@@ -279,9 +294,7 @@ VerbResult summarise(const Experiment& experiment, const VerbOptions& verb, expl
   if (found.on_disk) result.metrics["on_disk"] = 1;
   if (!verb.checkpoint.empty() || !verb.spill.empty())
     result.metrics["resumed_at"] = static_cast<double>(found.resumed_at);
-  if (!experiment.is_plain && experiment.t > 0 && experiment.faults.byzantine.empty() &&
-      experiment.explore.crashes == 0)
-    result.lines.push_back("no process was faulty: name Byzantine ones in /faults/byzantine, or set /explore/crashes");
+  if (experiment.is_plain) add_scope({{}, {}, {{"instance", "one instance of an abstract model"}}}, result);
   if (!found.asymmetry.empty()) result.lines.push_back("without symmetry: " + found.asymmetry);
   if (!found.checkpoint_failure.empty()) result.lines.push_back("checkpoint: " + found.checkpoint_failure);
   return result;

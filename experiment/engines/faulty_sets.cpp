@@ -10,9 +10,11 @@
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/explore_summary.hpp"
 #include "experiment/engines/instance.hpp"
+#include "experiment/engines/merge.hpp"
 #include "experiment/engines/scope.hpp"
 #include "experiment/exploration/choose_search.hpp"
 #include "experiment/exploration/deep_search.hpp"
+#include "experiment/exploration/promised_faults.hpp"
 #include "faults/plan_writer.hpp"
 #include "support/error.hpp"
 
@@ -31,9 +33,9 @@ ProcessSet trusted_servers(const Experiment& experiment) {
   return trusted;
 }
 
-// The sets that the budget allows and that no further server fits into, in lexicographic order.
-std::vector<FaultySet> faulty_sets(const Experiment& experiment) {
-  constexpr std::size_t kMostSets = 1000;
+// The sets that the budget allows and that no further server fits into, in lexicographic order. If there are more
+// than `most`, only one more is listed.
+std::vector<FaultySet> faulty_sets(const Experiment& experiment, std::size_t most) {
   std::vector<std::uint64_t> weights(experiment.n, 1);
   if (const Experiment small = experiment.explored(); small.parameters().has("stake"))
     std::ranges::copy(server_weights(honest_config<Erased>(small)), weights.begin());
@@ -43,7 +45,7 @@ std::vector<FaultySet> faulty_sets(const Experiment& experiment) {
   // `omitted` is the least weight that was left out, and `rest` that of the servers from `next` on.
   const auto extend = [&](const auto& self, std::uint32_t next, std::uint64_t budget, std::uint64_t omitted,
                           std::uint64_t rest) -> void {
-    for (; next < experiment.n && budget < omitted + rest; ++next) {
+    for (; next < experiment.n && budget < omitted + rest && sets.size() <= most; ++next) {
       rest -= weights[next];
       if (weights[next] > budget || trusted.contains({next})) continue;
       set.push_back(next);
@@ -51,10 +53,7 @@ std::vector<FaultySet> faulty_sets(const Experiment& experiment) {
       set.pop_back();
       omitted = std::min(omitted, weights[next]);
     }
-    if (budget < omitted) sets.push_back(set);
-    if (sets.size() > kMostSets)
-      throw InputError(experiment.file.string(), "/explore/faulty",
-                       fmt::format("expected at most {} sets of this size; name one in /faults/byzantine", kMostSets));
+    if (budget < omitted && sets.size() <= most) sets.push_back(set);
   };
   extend(extend, 0, *experiment.explore.faulty, 2 * kMaxTotalStake, std::reduce(weights.begin(), weights.end()));
   return sets;
@@ -66,15 +65,8 @@ Experiment with_liars(Experiment experiment, const FaultySet& set) {
   for (const std::uint32_t id : set) experiment.faults.byzantine.push_back({ProcessId{id}, {faults::Mute{}}});
   experiment.document["faults"] = faults::write_fault_plan(experiment.faults);
   for (const char* of_simulations : {"churn", "joins"}) experiment.document.erase(of_simulations);  // may name no liar
-  experiment.document["explore"].erase("faulty");
+  if (experiment.document.contains("explore")) experiment.document["explore"].erase("faulty");
   return experiment;
-}
-
-// A `sometimes` holds if it does with any set, the others if they do with all.
-Verdict deciding_verdict(const ProtocolEntry& entry, const std::string& property) {
-  const auto info = std::ranges::find(entry.properties, std::string_view(property), &PropertyInfo::name);
-  if (info == entry.properties.end()) return Verdict::kViolated;  // handlers_return
-  return info->kind == PropertyKind::kSometimes ? Verdict::kHolds : Verdict::kViolated;
 }
 
 // A bound is completed only if it is with every set. A set whose search was not bounded completes none.
@@ -88,7 +80,7 @@ void keep_common_bound(VerbResult& one, VerbResult& all) {
   all.facts.merge(one.facts);
 }
 
-void add_search(const ProtocolEntry& entry, VerbResult one, VerbResult& all) {
+void add_search(VerbResult one, VerbResult& all) {
   constexpr std::array<std::string_view, 11> kSummed{"states",
                                                      "transitions",
                                                      "ends",
@@ -102,19 +94,7 @@ void add_search(const ProtocolEntry& entry, VerbResult one, VerbResult& all) {
                                                      "walk_steps"};
   keep_common_bound(one, all);
   add_scope(scope_of(one), all);
-  for (PropertyVerdict& next : one.verdicts) {
-    const auto place = std::ranges::find(all.verdicts, next.property, &PropertyVerdict::property);
-    if (place == all.verdicts.end()) {  // handlers_return
-      all.verdicts.push_back(next);
-      continue;
-    }
-    PropertyVerdict& known = *place;
-    const Verdict deciding = deciding_verdict(entry, known.property);
-    next.seconds = known.seconds += next.seconds;
-    if (is_untested(next)) continue;  // evidence from any one set is enough
-    const bool opens = next.verdict == Verdict::kUnknown && !(known.verdict == next.verdict && is_unchecked(next));
-    if (known.verdict != deciding && (next.verdict == deciding || opens || is_untested(known))) known = next;
-  }
+  for (PropertyVerdict& next : one.verdicts) merge_verdict(std::move(next), MergedParts::kSamples, all);
   for (const auto& [name, value] : one.metrics) {
     double& total = all.metrics[name];
     total = std::ranges::count(kSummed, name) > 0 ? total + value : std::max(total, value);
@@ -127,13 +107,18 @@ void add_search(const ProtocolEntry& entry, VerbResult one, VerbResult& all) {
     if (std::ranges::count(all.lines, line) == 0) all.lines.push_back(std::move(line));
 }
 
-void leave_undecided(const ProtocolEntry& entry, VerbResult& all) {
+void leave_undecided(VerbResult& all) {
   all.metrics.erase("departures");
   for (PropertyVerdict& verdict : all.verdicts) {
-    if (verdict.verdict == deciding_verdict(entry, verdict.property) || verdict.verdict == Verdict::kUnknown) continue;
-    verdict.verdict = Verdict::kUnknown;
-    verdict.note = "not all faulty sets were searched";
+    if (verdict.verdict == Verdict::kUnknown || gravity_of(verdict, MergedParts::kSamples) > Gravity::kUndecided)
+      continue;
+    verdict = {verdict.property, Verdict::kUnknown, verdict.seconds, "not all faulty sets were searched"};
   }
+}
+
+void note_smaller_sets(const Experiment& experiment, VerbResult& all) {
+  if (*experiment.explore.faulty > 1)
+    add_scope({{}, {}, {{"smaller_sets", "no set between the empty one and the largest ones"}}}, all);
 }
 
 // A Byzantine process can imitate a correct one only within the alphabet, and its outputs are not checked. So the runs
@@ -148,15 +133,42 @@ void add_search_without_liars(const ProtocolEntry& entry, const Experiment& expe
   one.lines = {fmt::format("Byzantine {{}}: {} states", seen)};
   if (std::ranges::any_of(one.traces, &KeptTrace::counterexample)) {
     one.details.erase("scope");
-    return add_search(entry, std::move(one), all);
+    return add_search(std::move(one), all);
   }
   all.lines.push_back(one.lines.front());
   all.seconds += one.seconds;
   world::Scope scope;
   scope.limit("without_byzantine", std::ranges::count(scope_of(one).limits, "outcome", &world::Scope::Item::name) > 0,
               fmt::format("only {} states without Byzantine servers", seen));
-  scope.limit("smaller_sets", *experiment.explore.faulty > 1, "no set between the empty one and the largest ones");
   add_scope(scope, all);
+  for (PropertyVerdict& verdict : all.verdicts)
+    if (!scope.limits.empty()) verdict.strength = std::min(verdict.strength, Strength::kBounded);
+  note_smaller_sets(experiment, all);
+}
+
+bool has_search_ended(const VerbOptions& verb, const VerbResult& all) {
+  return std::ranges::any_of(all.traces, &KeptTrace::counterexample) || (verb.stop != nullptr && *verb.stop);
+}
+
+// The first `count` of them.
+VerbResult search_sets(const ProtocolEntry& entry, const Experiment& experiment, const VerbOptions& verb,
+                       const std::vector<FaultySet>& sets, std::size_t count) {
+  const auto search = [&](const FaultySet& set) {
+    VerbResult one = entry.explore(with_liars(experiment, set), verb);
+    one.lines.push_back(fmt::format("Byzantine {{{}}}: {} states", fmt::join(set, ", "), one.metrics.at("states")));
+    return one;
+  };
+  VerbResult all = search(sets.front());
+  std::size_t searched = 1;
+  for (; searched < count && !has_search_ended(verb, all); ++searched) add_search(search(sets[searched]), all);
+  if (searched < sets.size()) leave_undecided(all);
+  all.metrics["faulty_sets"] = static_cast<double>(searched);
+  return all;
+}
+
+void note_trusted_servers(const Experiment& experiment, VerbResult& result) {
+  const ProcessSet trusted = trusted_servers(experiment);
+  if (!trusted.empty()) add_scope({{}, {}, {{"fallible", to_text(trusted) + " cannot be faulty"}}}, result);
 }
 
 VerbResult search_faulty_sets(const ProtocolEntry& entry, const Experiment& experiment, const VerbOptions& verb) {
@@ -164,23 +176,15 @@ VerbResult search_faulty_sets(const ProtocolEntry& entry, const Experiment& expe
   if (!verb.checkpoint.empty() || !verb.spill.empty() || verb.ranks != nullptr)
     throw InputError(experiment.file.string(), "/explore/faulty",
                      "expected none with --checkpoint, --spill or several ranks; name one set in /faults/byzantine");
-  const auto search = [&](const FaultySet& set) {
-    VerbResult one = entry.explore(with_liars(experiment, set), verb);
-    one.lines.push_back(fmt::format("Byzantine {{{}}}: {} states", fmt::join(set, ", "), one.metrics.at("states")));
-    return one;
-  };
-  const std::vector<FaultySet> sets = faulty_sets(experiment);
-  VerbResult all = search(sets.front());
-  const auto is_over = [&] {
-    return std::ranges::any_of(all.traces, &KeptTrace::counterexample) || (verb.stop != nullptr && *verb.stop);
-  };
-  std::size_t searched = 1;
-  for (; searched < sets.size() && !is_over(); ++searched) add_search(entry, search(sets[searched]), all);
-  if (searched < sets.size()) leave_undecided(entry, all);
-  if (!is_over() && !sets.front().empty() && !is_bounded_result(all))
+  constexpr std::size_t kMostSets = 1000;
+  const std::vector<FaultySet> sets = faulty_sets(experiment, kMostSets);
+  if (sets.size() > kMostSets)
+    throw InputError(experiment.file.string(), "/explore/faulty",
+                     fmt::format("expected at most {} sets of this size; name one in /faults/byzantine", kMostSets));
+  VerbResult all = search_sets(entry, experiment, verb, sets, sets.size());
+  if (!has_search_ended(verb, all) && !sets.front().empty() && !is_bounded_result(all))
     add_search_without_liars(entry, experiment, verb, all);
   forget_gaps_with_verdicts(all);
-  all.metrics["faulty_sets"] = static_cast<double>(searched);
   return all;
 }
 
@@ -200,17 +204,27 @@ VerbResult search_low_bounds_first(const ProtocolEntry& entry, const Experiment&
 
 }  // namespace
 
+VerbResult sample_faulty_sets(const ProtocolEntry& entry, const Experiment& experiment, VerbOptions verb) {
+  constexpr std::size_t kMostSets = 25;
+  const std::vector<FaultySet> sets = faulty_sets(experiment, kMostSets);
+  const std::size_t count = std::min(sets.size(), kMostSets);
+  verb.max_states = std::max<std::uint64_t>(1, *verb.max_states / count);
+  VerbResult all = search_sets(entry, experiment, verb, sets, count);
+  note_smaller_sets(experiment, all);
+  set_aside_unchecked(experiment, all);
+  return all;
+}
+
 VerbResult explore_faulty_sets(const ProtocolEntry& entry, const Experiment& experiment, const VerbOptions& verb) {
   const bool is_open_ended =
       verb.engine == "bounded" && experiment.explore.faulty && !verb.max_states && experiment.explore.max_states == 0;
   VerbResult result = (is_open_ended ? search_low_bounds_first : search_faulty_sets)(entry, experiment, verb);
-  if (experiment.explore.faulty.value_or(0) > 0 || experiment.explore.crashes > 0) {
-    const ProcessSet trusted = trusted_servers(experiment);
-    if (!trusted.empty()) add_scope({{}, {}, {{"fallible", to_text(trusted) + " cannot be faulty"}}}, result);
-  }
   set_aside_unchecked(experiment, result);
   if (is_bounded_result(result)) note_completed_bound(result);
   add_deep_search(entry, experiment, verb, result);
+  try_promised_faults(entry, experiment, verb, result);
+  if (experiment.explore.faulty > 0U || experiment.explore.crashes > 0 || result.metrics.contains("states_with_faults"))
+    note_trusted_servers(experiment, result);
   return result;
 }
 

@@ -10,4 +10,7 @@ namespace parley::cli {
 // search alone.
 VerbResult explore_faulty_sets(const ProtocolEntry& entry, const Experiment& experiment, const VerbOptions& verb);
 
+// A short search, in which the first few sets share `verb.max_states`. REQUIRES: that and /explore/faulty are given.
+VerbResult sample_faulty_sets(const ProtocolEntry& entry, const Experiment& experiment, VerbOptions verb);
+
 }  // namespace parley::cli

@@ -2,17 +2,21 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "experiment/engines/evidence.hpp"
+#include "experiment/engines/scope.hpp"
 #include "faults/dormant.hpp"
+#include "support/lenient_json.hpp"
 
 namespace parley::cli {
 namespace {
 
 struct TimedFault {
-  enum class Kind : std::uint8_t { kKill, kDiskCrash, kRestart, kPause, kNetwork, kMembership };
+  enum class Kind : std::uint8_t { kKill, kDiskCrash, kRestart, kPause, kPartition, kLinkChange, kJoin, kChurn };
 
   Kind kind = Kind::kKill;
   std::string name;
@@ -38,12 +42,12 @@ std::vector<TimedFault> timed_faults(const Experiment& experiment) {
     add(Kind::kPause, "pause", pause.from_tick, pause.process);
     all.back().length = pause.until_tick.count - pause.from_tick.count;
   }
-  for (const sim::Join& join : experiment.joins) add(Kind::kMembership, "join", Ticks{join.at_tick}, join.process);
-  if (experiment.churn) all.push_back({Kind::kMembership, "churn", experiment.churn->from_tick});
+  for (const sim::Join& join : experiment.joins) add(Kind::kJoin, "join", Ticks{join.at_tick}, join.process);
+  if (experiment.churn) all.push_back({Kind::kChurn, "churn", experiment.churn->from_tick});
   for (const sim::Partition& partition : experiment.network.partitions)
-    all.push_back({Kind::kNetwork, "partition", partition.from_tick});
+    all.push_back({Kind::kPartition, "partition", partition.from_tick});
   for (const sim::LinkChange& change : experiment.network.changes)
-    add(Kind::kNetwork, "link change", Ticks{change.at_tick}, change.from);
+    add(Kind::kLinkChange, "link change", Ticks{change.at_tick}, change.from);
   std::ranges::stable_sort(all, {}, &TimedFault::tick);
   return all;
 }
@@ -59,6 +63,34 @@ void add_faults_awaiting_restart(const faults::FaultPlan& plan, const ProcessSet
     for (std::size_t layer = 0; layer < fault.strategies.size(); ++layer)
       if (faults::shows_at_restart(fault.strategies[layer]) && !restarted.contains(fault.process))
         missed.push_back(missed_strategy(fault, layer) + ": the process never restarted");
+}
+
+// The kinds of planned fault that at least one run had.
+void add_struck_scope(const Experiment& experiment, const std::set<TimedFault::Kind>& struck, VerbResult& result) {
+  using Kind = TimedFault::Kind;
+  world::Scope scope;
+  scope.fault("byzantine", !experiment.faults.byzantine.empty(), "the strategies in /faults", "Byzantine servers");
+  scope.fault("crashes",
+              struck.contains(Kind::kKill) || struck.contains(Kind::kDiskCrash) || struck.contains(Kind::kChurn),
+              "the planned crashes", "crashes");
+  scope.fault("pauses", struck.contains(Kind::kPause), "the planned pauses", "pauses");
+  scope.fault("partitions", struck.contains(Kind::kPartition), "the planned partitions", "partitions");
+  add_scope(scope, result);
+}
+
+// Without /deploy/shape, real links are as they are. Faults that are planned by time have their own lines.
+void add_link_settings(const Experiment& experiment, VerbResult& result) {
+  std::vector<std::string> names;
+  for (const auto& [name, value] : support::member_or_null(experiment.document, "network").items())
+    if (name != "partitions" && name != "changes" && name != "fifo" && name != "synchrony" && value != 0)
+      names.push_back("/network/" + name);
+  world::Scope scope;
+  scope.fault("links", experiment.deploy.shape && !names.empty(), fmt::to_string(fmt::join(names, ", ")),
+              "added delay and loss");
+  add_scope(scope, result);
+  if (!experiment.deploy.shape && !names.empty())
+    add_ignored_setting(fmt::format("{} had no effect: set /deploy/shape for real links", fmt::join(names, " and ")),
+                        result);
 }
 
 // Searches choose their own faults, and a counterexample ends early on purpose.
@@ -124,6 +156,7 @@ MissedFaultTally::MissedFaultTally(const Experiment& experiment) : experiment_(&
 }
 
 void MissedFaultTally::add(const sim::RunResult& run) {
+  last_tick_ = std::max(last_tick_, run.counters.ticks);
   if (run.ending == sim::Ending::kViolation || run.ending == sim::Ending::kStopped) return;
   ++runs_;
   if (const auto next = ended_before_.upper_bound(run.counters.ticks); next != ended_before_.end()) ++next->second;
@@ -133,10 +166,12 @@ void MissedFaultTally::add(const sim::RunResult& run) {
 
 void MissedFaultTally::report(VerbResult& result) const {
   std::vector<std::string> missed;
+  std::set<TimedFault::Kind> struck;
   std::uint64_t ended = 0;
   auto next = ended_before_.begin();
   for (const TimedFault& fault : timed_faults(*experiment_)) {
     for (; next != ended_before_.end() && next->first <= fault.tick; ++next) ended += next->second;
+    if (fault.tick <= last_tick_) struck.insert(fault.kind);
     if (ended > 0)
       missed.push_back(
           fmt::format("{} did not happen in {} of {} runs, which ended earlier", fault.text(), ended, runs_));
@@ -148,6 +183,7 @@ void MissedFaultTally::report(VerbResult& result) const {
       });
   add_faults_awaiting_restart(experiment_->faults, {}, missed);  // a plan cannot restart a process with strategies
   add_missed_faults(missed, result);
+  add_struck_scope(*experiment_, struck, result);
 }
 
 void report_faults_missing_from(const Experiment& experiment, const world::Trace& trace, VerbResult& result) {
@@ -179,21 +215,35 @@ void report_dormant_stops(const Experiment& experiment, const world::Trace& trac
 }
 
 void report_faults_missed_by_cluster(const Experiment& experiment, const world::Trace& trace, double seconds,
-                                     VerbResult& result) {
+                                     VerbResult& result, std::uint32_t kills) {
   const std::uint64_t last_tick = static_cast<std::uint64_t>(seconds * 1000) / experiment.deploy.tick_ms;
   RecordedLives lives(experiment, trace);
   std::vector<std::string> missed;
+  std::set<TimedFault::Kind> struck;
+  if (kills > 0) struck.insert(TimedFault::Kind::kKill);
   for (const TimedFault& fault : timed_faults(experiment)) {
     const bool is_recorded = lives.account_for(fault);
-    if (fault.kind == TimedFault::Kind::kNetwork && !experiment.deploy.shape) {
+    const bool is_of_links = fault.kind == TimedFault::Kind::kPartition || fault.kind == TimedFault::Kind::kLinkChange;
+    if (is_of_links && !experiment.deploy.shape) {
       missed.push_back(fault.text() + " did not happen: set /deploy/shape to apply it to real links");
     } else if (fault.tick > last_tick) {
       missed.push_back(fault.text() + " did not happen: the run ended earlier");
     } else if (fault.kind == TimedFault::Kind::kDiskCrash && !is_recorded && !trace.steps.empty()) {
       missed.push_back(fault.text() + " did not happen, as far as the trace shows");
+    } else {
+      struck.insert(fault.kind);
     }
   }
   add_missed_faults(missed, result);
+  add_struck_scope(experiment, struck, result);
+  add_link_settings(experiment, result);
+}
+
+void report_armed_kills(const Experiment& experiment, const std::vector<std::size_t>& armed, VerbResult& result) {
+  for (const std::size_t kill : armed)
+    add_missed_faults({fmt::format("the kill planned after {} did not happen: no process emitted that output",
+                                   experiment.deploy.kills[kill].on_output)},
+                      result);
 }
 
 }  // namespace parley::cli

@@ -22,6 +22,7 @@ class MissedFaultTally {
  private:
   const Experiment* experiment_;
   std::uint64_t runs_ = 0;
+  std::uint64_t last_tick_ = 0;
   std::map<std::uint64_t, std::uint64_t> ended_before_;  // runs, by the first planned tick that they did not reach
   std::map<std::uint64_t, std::uint64_t> dormant_;       // runs, by the bit of a stop
 };
@@ -31,8 +32,10 @@ void report_faults_missing_from(const Experiment& experiment, const world::Trace
 void report_dormant_stops(const Experiment& experiment, const world::Trace& trace, std::uint64_t dormant,
                           VerbResult& result);
 
-// For `up`, which carried out the plan itself for so many seconds.
+// For a cluster that carried out the plan for so many seconds, and killed so many processes. Adds the scope too.
 void report_faults_missed_by_cluster(const Experiment& experiment, const world::Trace& trace, double seconds,
-                                     VerbResult& result);
+                                     VerbResult& result, std::uint32_t kills = 0);
+// `armed` are the entries of /deploy/kills that nothing triggered.
+void report_armed_kills(const Experiment& experiment, const std::vector<std::size_t>& armed, VerbResult& result);
 
 }  // namespace parley::cli

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/scope.hpp"
 #include "experiment/engines/share_runs.hpp"
@@ -143,17 +144,18 @@ AllRuns run_all(const Experiment& experiment, const Runnable& runnable, std::uin
   return all;
 }
 
-world::Scope simulation_scope(const Experiment& experiment, const RunTally& tally, const VerbResult& result) {
-  const faults::FaultPlan& plan = experiment.faults;
+world::Scope simulation_scope(const Experiment& experiment, const RunTally& tally, VerbResult& result) {
   const sim::Network& network = experiment.network;
   world::Scope scope;
-  scope.fault("byzantine", !plan.byzantine.empty(), "the strategies in /faults", "Byzantine servers");
-  scope.fault("crashes", !plan.crashes.empty() || !plan.churned.empty(), "the planned crashes", "crashes");
-  scope.fault("pauses", !plan.pauses.empty(), "the planned pauses", "pauses");
-  scope.fault("partitions", !network.partitions.empty(), "the planned partitions", "partitions");
-  if (network.links.empty() || network.loss > 0) scope.fault("loss", network.loss > 0, "random loss", "loss");
+  const auto add_random = [&](const std::string& name, bool is_planned, const char* metric) {
+    const bool has_struck = is_planned && result.metrics.at(metric) > 0;
+    scope.fault(name, has_struck, "random " + name, name);
+    if (is_planned && !has_struck && !tally.violation())
+      add_missed_faults({fmt::format("/network/{} struck no message", name)}, result);
+  };
+  if (network.links.empty() || network.loss > 0) add_random("loss", network.loss > 0, "lost");
   if (!network.links.empty()) scope.on.push_back({"links", "the settings of /network/links"});
-  scope.fault("duplication", network.duplication > 0, "random duplication", "duplication");
+  add_random("duplication", network.duplication > 0, "duplicated");
   scope.limit("runs", true, fmt::format("{} sampled runs, in which no adversary chooses the schedule", tally.runs()));
   const std::uint64_t fulfilled = tally.runs_ended_by(sim::Ending::kFulfilled);
   const std::uint64_t late = tally.runs_ended_by(sim::Ending::kTime);

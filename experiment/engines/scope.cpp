@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <fmt/format.h>
 
+#include "support/lenient_json.hpp"
+
 namespace parley::cli {
 namespace {
 
@@ -38,12 +40,35 @@ world::Scope scope_of(const VerbResult& result) {
   return scope;
 }
 
+void merge_scope(const VerbResult& one, VerbResult& all) {
+  constexpr std::string_view kVaries = " (varies)";
+  using Item = world::Scope::Item;
+  if (!one.details.contains("scope")) return;
+  const world::Scope next = scope_of(one);
+  if (!all.details.contains("scope")) return add_scope(next, all);
+  const world::Scope before = scope_of(all);
+  add_scope(next, all);
+  world::Scope merged = scope_of(all);
+  std::erase_if(merged.off, [&](const Item& off) { return std::ranges::count(merged.on, off.name, &Item::name) > 0; });
+  for (const auto items : {&world::Scope::on, &world::Scope::limits})
+    for (Item& item : merged.*items)
+      for (const world::Scope* part : {&before, &next})
+        if (std::ranges::count(part->*items, item.text, &Item::text) == 0 && !item.text.ends_with(kVaries))
+          item.text += kVaries;
+  all.details.erase("scope");
+  add_scope(merged, all);
+}
+
 std::vector<std::string> scope_lines(const VerbResult& result) {
-  const world::Scope scope = scope_of(result);
+  return scope_lines_in(result.details);
+}
+
+std::vector<std::string> scope_lines_in(const nlohmann::json& result) {
   std::vector<std::string> lines;
   for (const ScopePart& part : kScopeParts) {
     std::string line;
-    for (const world::Scope::Item& item : scope.*part.items) line += (line.empty() ? "" : "; ") + item.text;
+    for (const nlohmann::json& item : support::member_or_null(support::member_or_null(result, "scope"), part.member))
+      line += (line.empty() ? "" : "; ") + support::text_or_empty(item, "text");
     if (!line.empty()) lines.push_back(fmt::format("{}: {}", part.label, line));
   }
   return lines;

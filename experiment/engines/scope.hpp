@@ -10,5 +10,10 @@ namespace parley::cli {
 void add_scope(const world::Scope& scope, VerbResult& result);
 world::Scope scope_of(const VerbResult& result);
 std::vector<std::string> scope_lines(const VerbResult& result);
+// The same for any JSON object.
+std::vector<std::string> scope_lines_in(const nlohmann::json& result);
+
+// A fault is off if it is in every part. An item that is not the same in all parts says that it varies.
+void merge_scope(const VerbResult& one, VerbResult& all);
 
 }  // namespace parley::cli

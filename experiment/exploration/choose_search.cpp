@@ -7,6 +7,7 @@
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/explore_summary.hpp"
 #include "experiment/engines/scope.hpp"
+#include "experiment/exploration/mute_adversary.hpp"
 #include "experiment/exploration/schedule_settings.hpp"
 #include "experiment/exploration/search_scope.hpp"
 #include "net/tcp/signed_types.hpp"
@@ -132,6 +133,7 @@ class SearchChoice {
 
   VerbResult search_bounded() {
     constexpr std::uint64_t kDefaultStates = 5'000'000;
+    is_bounded_ = true;
     prepare();
     if (!settings_.max_departures && options_.limits.max_states == 0) options_.limits.max_states = kDefaultStates;
     // For the engine random, the campaign that follows does the work.
@@ -141,8 +143,10 @@ class SearchChoice {
     VerbResult result = report(std::move(found));
     result.facts["search"] = "bounded";
     add_scope({{}, {}, {{"departures", "only runs close to the timely, honest one"}}}, result);
-    for (PropertyVerdict& verdict : result.verdicts)
+    for (PropertyVerdict& verdict : result.verdicts) {
+      verdict.strength = std::min(verdict.strength, Strength::kBounded);
       if (verdict.verdict == Verdict::kHolds) verdict.note = "a run of the bounded search satisfies it";
+    }
     if (completed) result.metrics["departures"] = *completed;
     if (outcome != explore::Outcome::kExhausted)
       result.lines.push_back(
@@ -176,8 +180,11 @@ class SearchChoice {
                 fmt::format("only {} Byzantine (explore/faulty tries every set)", to_text(options_.byzantine)));
     scope.limit("eventually_synchronous", experiment_.explore.eventually_synchronous,
                 "messages eventually beat timeouts");
+    const explore::AcceptedMessages accepted = std::exchange(found.accepted, {});
+    const bool is_exhausted = found.outcome == explore::Outcome::kExhausted && !is_bounded_;
     VerbResult result = summarise(experiment_, verb_, std::move(found));
     add_scope(scope, result);
+    if (is_exhausted) require_heard_adversary(config_, options_, assumptions_, accepted, result);
     return result;
   }
 
@@ -185,7 +192,7 @@ class SearchChoice {
     VerbResult result = with_scope(std::move(found));
     result.metrics["timer_firings"] = options_.timer_firings;
     if (verb_.symmetry || verb_.reduction || verb_.partial_order)
-      result.lines.emplace_back("reductions do not apply to a bounded, timed or fifo search");
+      add_ignored_setting("reductions do not apply to a bounded, timed or fifo search", result);
     if (settings_.is_timed) result.facts["timing"] = "timed";
     return result;
   }
@@ -197,6 +204,7 @@ class SearchChoice {
   explore::ExploreOptions options_;
   explore::schedules::Assumptions assumptions_;
   std::vector<std::string> lines_;
+  bool is_bounded_ = false;
 };
 
 }  // namespace

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "experiment/engines/evidence.hpp"
+
 namespace parley::foreign {
 
 void report_idle_faults(const Instance& instance, const std::set<std::string_view>& struck, cli::VerbResult& result) {
@@ -11,8 +13,9 @@ void report_idle_faults(const Instance& instance, const std::set<std::string_vie
     const bool kills = fault.starts_with("kill") || fault == "power";
     if (struck.contains(kills ? std::string_view("kill") : fault)) continue;
     if (fault == "majorities-ring" && struck.contains("partition")) continue;
-    result.lines.push_back(fmt::format("--nemesis {} never struck, so the verdicts do not cover it: it affected no {}",
-                                       fault, kills || fault == "pause" ? "node" : "message between nodes"));
+    cli::add_missed_faults({fmt::format("--nemesis {} never struck, so the verdicts do not cover it: it affected no {}",
+                                        fault, kills || fault == "pause" ? "node" : "message between nodes")},
+                           result);
     result.details["faults_never_struck"].push_back(fault);
   }
 }

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "experiment/engines/evidence.hpp"
 #include "experiment/engines/scope.hpp"
 
 namespace parley::servers {
@@ -71,7 +72,7 @@ void add_campaign_scope(const Testbed& testbed, cli::VerbResult& result) {
     const auto& asked = description.settings.nemesis;
     if (count > 0 || result.verb != "attack" || metric("findings") > 0) continue;
     if (!asked || std::ranges::count(*asked, kind) == 0) continue;
-    result.lines.push_back(fmt::format("--nemesis {} never struck, so the verdicts do not cover it", kind));
+    add_missed_faults({fmt::format("--nemesis {} never struck, so the verdicts do not cover it", kind)}, result);
     result.details["faults_never_struck"].push_back(kind);
   }
   scope.limit(

@@ -10,10 +10,12 @@
 
 #include "checker/smt/naturals.hpp"
 #include "checker/smt/vacuous_rules.hpp"
+#include "experiment/engines/scope.hpp"
 #include "experiment/kept_files.hpp"
 #include "experiment/verify/model_run.hpp"
 #include "experiment/verify/model_schedule.hpp"
 #include "models/readers/ta_reader.hpp"
+#include "models/readers/ta_writer.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/streams.hpp"
@@ -177,12 +179,20 @@ VerbResult to_verb_result(const std::vector<ModelResult>& models, const std::str
     for (const SpecResult& spec : model.specs) {
       const std::string name = models.size() > 1 ? model.name + "." + spec.spec : spec.spec;
       result.verdicts.push_back({name, spec.verdict, spec.seconds, spec.reason, spec.engine, ""});
+      result.verdicts.back().strength = Strength::kProved;
       const auto at = model.evidence.find(spec.spec);
       if (at != model.evidence.end()) result.verdicts.back().evidence = at->second.string();
       const auto schedule = model.schedules.find(spec.spec);
       if (schedule != model.schedules.end()) result.verdicts.back().schedule = schedule->second.string();
       result.seconds += spec.seconds;
     }
+  }
+  if (models.size() == 1 && !models[0].automaton.assumptions.empty()) {
+    std::vector<std::string> assumed;
+    for (const Formula& one : models[0].automaton.assumptions) assumed.push_back(to_string(models[0].automaton, one));
+    const std::string text =
+        fmt::format("the model and not the code, for every size with {}", fmt::join(assumed, ", "));
+    add_scope({{}, {}, {{"model", text}}}, result);
   }
   result.metrics["specifications"] = static_cast<double>(result.verdicts.size());
   return result;

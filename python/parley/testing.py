@@ -36,6 +36,11 @@ class Result:
         return self.status == 0
 
     @property
+    def strength(self) -> str | None:
+        """Of a pass: sampled, bounded or exhaustive. The option --require makes a weaker one false."""
+        return self.json.get("strength")
+
+    @property
     def violated(self) -> set[str]:
         return {name for name, verdict in self.verdicts.items() if verdict == "violated"}
 

@@ -41,6 +41,7 @@ void merge_search(ExploreResult& all, ExploreResult one) {
   all.depth = std::max(all.depth, one.depth);
   all.seconds += one.seconds + one.liveness.seconds;
   all.collision_probability += one.collision_probability;
+  all.accepted.merge(one.accepted);
   all.cyclic |= one.cyclic;
   all.timers_blocked |= one.timers_blocked;
 }

@@ -77,6 +77,7 @@ ExploreResult SearchLog::result() {
     if (!instance_.options().invariants.contains(index)) result.properties[index].verdict = Verdict::kUnknown;
   for (std::size_t index = 0; index < facts.first_invariant; ++index)
     if (!instance_.steps().tested().contains(index)) result.untested.push_back(properties[index].name);
+  result.accepted = instance_.steps().accepted();
   result.timers_blocked = has_blocked_timers_;
   result.locals = instance_.steps().local_count();
   result.out_of_bounds = instance_.steps().out_of_bounds();

@@ -91,6 +91,8 @@ Step StepTable::run(std::uint32_t local, const Input& input, Choices& choices) {
   const std::uint32_t after = workspace_->id = number(workspace_->local);
   if (after != local) step.local = after;
   step.broken = step.broken | facts_[after].broken | broken_by_step(local, after);
+  if ((input.kind == EventKind::kDeliver || input.kind == EventKind::kInject) && !step.is_idle())
+    accepted_.insert({input.from, messages_[input.content].index(), self.value});
   step.choices = choices.taken();
   return step;
 }

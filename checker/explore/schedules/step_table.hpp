@@ -89,6 +89,7 @@ class StepTable {
   Numbered<Erased::Message>& messages() { return messages_; }
   const Erased::Timer& timer(std::uint32_t id) const { return timers_[id]; }
   const ProcessSet& correct() const { return correct_; }
+  const AcceptedMessages& accepted() const { return accepted_; }
   std::size_t local_count() const { return facts_.size(); }
   std::uint64_t out_of_bounds() const { return out_of_bounds_; }
   std::size_t bytes() const;
@@ -143,6 +144,7 @@ class StepTable {
   std::optional<std::uint64_t> clock_;
   mutable bool has_read_clock_ = false;
   PassedCache passed_;
+  AcceptedMessages accepted_;
   double hang_seconds_ = kHangSeconds;
   std::uint64_t out_of_bounds_ = 0;
   std::size_t heap_bytes_ = 0;

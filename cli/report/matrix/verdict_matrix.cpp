@@ -6,15 +6,14 @@
 
 #include <nlohmann/json.hpp>
 
+#include "support/lenient_json.hpp"
+
 namespace parley::cli {
 namespace {
 
-// Results may come from files, so both accept any JSON and return "" for what is missing.
-std::string result_string(const nlohmann::json& object, const char* name) {
-  const auto found = object.find(name);
-  return found != object.end() && found->is_string() ? found->get<std::string>() : "";
-}
+using support::text_or_empty;
 
+// Empty if it is missing.
 std::string result_count(const nlohmann::json& result, const char* metric) {
   const auto metrics = result.find("metrics");
   if (metrics == result.end() || !metrics->contains(metric) || !metrics->at(metric).is_number()) return "";
@@ -25,6 +24,8 @@ std::string exploration_scope(const nlohmann::json& result, const VerdictMatrix:
   const std::string states = result_count(result, "states");
   if (const std::string bound = result_count(result, "departures"); !bound.empty())
     return fmt::format("every run with at most {} departures from the timely, honest one; not a full search", bound);
+  if (text_or_empty(result, "strength") == "bounded")
+    return fmt::format("the schedules of a small instance up to a bound ({} states); see its limits", states);
   const auto is_exhausted = [](const auto& entry) { return entry.second.note.starts_with("exhausted"); };
   const auto is_settled = [&](const auto& entry) {
     return is_exhausted(entry) || entry.second.note.starts_with("never tested");
@@ -32,7 +33,7 @@ std::string exploration_scope(const nlohmann::json& result, const VerdictMatrix:
   if (std::ranges::none_of(column.cells, is_exhausted) || !std::ranges::all_of(column.cells, is_settled))
     return fmt::format("{} states of a small instance; not a full search", states);
   return fmt::format("every {}schedule of a small instance, within its budgets ({} states)",
-                     result_string(result, "timing") == "timed" ? "timed " : "", states);
+                     text_or_empty(result, "timing") == "timed" ? "timed " : "", states);
 }
 
 // Empty for a verb that is no engine.
@@ -48,7 +49,7 @@ std::string engine_scope(const nlohmann::json& result, const VerdictMatrix::Colu
   const auto scope = scopes.find(column.verb);
   if (scope == scopes.end()) return "";
   if (!column.cells.empty()) return scope->second;
-  const std::string reason = result_string(result, "not_applicable");
+  const std::string reason = text_or_empty(result, "not_applicable");
   return reason.empty() ? "nothing" : "not applicable: " + reason;
 }
 
@@ -56,7 +57,7 @@ std::string engine_scope(const nlohmann::json& result, const VerdictMatrix::Colu
 std::string matrix_row_of(const std::string& verb, const std::string& property, const nlohmann::json& verdicts) {
   const auto bare = [](const std::string& name) { return name.substr(name.find('.') + 1); };
   const auto is_namesake = [&](const nlohmann::json& other) {
-    return bare(result_string(other, "property")) == bare(property);
+    return bare(text_or_empty(other, "property")) == bare(property);
   };
   return verb == "verify" && std::count_if(verdicts.begin(), verdicts.end(), is_namesake) == 1 ? bare(property)
                                                                                                : property;
@@ -64,14 +65,14 @@ std::string matrix_row_of(const std::string& verb, const std::string& property, 
 
 void add_matrix_column(const nlohmann::json& result, VerdictMatrix& matrix, std::vector<std::string>& rows) {
   VerdictMatrix::Column& column = matrix.columns.emplace_back();
-  column.verb = result_string(result, "verb");
+  column.verb = text_or_empty(result, "verb");
   const std::string bound = result_count(result, "departures");
   const nlohmann::json verdicts = result.value("verdicts", nlohmann::json::array());
   std::map<std::string, std::vector<std::string>> by_remark;
   for (const nlohmann::json& item : verdicts) {
-    const std::string row = matrix_row_of(column.verb, result_string(item, "property"), verdicts);
-    const std::string verdict = result_string(item, "verdict");
-    const std::string note = result_string(item, "note");
+    const std::string row = matrix_row_of(column.verb, text_or_empty(item, "property"), verdicts);
+    const std::string verdict = text_or_empty(item, "verdict");
+    const std::string note = text_or_empty(item, "note");
     const bool is_bounded = verdict == "unknown" && !bound.empty();
     if (verdict != "holds" && !note.empty())
       by_remark[fmt::format("{}: {}", verdict, note)].push_back(is_bounded ? "k<=" + bound : row);
@@ -95,10 +96,10 @@ VerdictMatrix verdict_matrix(const std::vector<nlohmann::json>& results) {
   std::vector<std::string> rows;
   std::vector<std::string> model_rows;
   for (const nlohmann::json& result : results) {
-    const std::string verb = result_string(result, "verb");
+    const std::string verb = text_or_empty(result, "verb");
     if (results.size() < 2 || std::ranges::count(matrix.columns, verb, &VerdictMatrix::Column::verb) > 0) return {};
     add_matrix_column(result, matrix, verb == "verify" || verb == "conform" ? model_rows : rows);
-    if (matrix.columns.back().covers.empty() || result_string(result, "file") != result_string(results[0], "file"))
+    if (matrix.columns.back().covers.empty() || text_or_empty(result, "file") != text_or_empty(results[0], "file"))
       return {};
   }
   rows.insert(rows.end(), model_rows.begin(), model_rows.end());

@@ -8,11 +8,11 @@
 #include "cli/output.hpp"
 #include "cli/report/trace/text.hpp"
 #include "cli/report/trace/viewer.hpp"
-#include "experiment/engines/scope.hpp"
+#include "cli/result/ending.hpp"
+#include "cli/result/frame.hpp"
+#include "cli/result/settle.hpp"
 #include "experiment/modules/sanitizer.hpp"
-#include "experiment/ranks.hpp"
 #include "net/cluster/shell_words.hpp"
-#include "support/json_text.hpp"
 
 namespace parley::cli {
 namespace {
@@ -36,8 +36,7 @@ void print_explained(const Command& command, const VerbResult& result, const Exp
     }
     if (is_replay) say_text(steps_text(*one.trace, one.explanation, prints_summary(command)));
   }
-  for (const std::string& line : result.lines) say("{}\n", line);
-  for (const std::string& line : scope_lines(result)) say("{}\n", line);
+  say_result_lines(result);
   say_text(prints_summary(command) ? summary_text(result) : to_lines(result));
 }
 
@@ -48,13 +47,6 @@ explain::Explanation with_reason(explain::Explanation explanation, const VerbRes
   for (const nlohmann::json& line : result.details.at("reason")) section.facts.push_back({{}, line.get<std::string>()});
   explanation.sections.insert(explanation.sections.begin(), std::move(section));
   return explanation;
-}
-
-void write_explained_json(const std::filesystem::path& file, const VerbResult& result, const ExplainedTraces& traces) {
-  nlohmann::json object = to_json(result);
-  for (const ExplainedTrace& one : traces)
-    if (!one.explanation.property.empty()) object["explanations"].push_back(explained_json(one));
-  write_text(file, faults::write_json(object, 2) + "\n");
 }
 
 }  // namespace
@@ -73,7 +65,9 @@ nlohmann::json explained_json(const ExplainedTrace& one) {
 }
 
 std::string explained_page(const ExplainedTrace& one, const VerbResult& result) {
-  return viewer_html(*one.trace, with_reason(one.explanation, result), one.replay, findings_to_json(result));
+  nlohmann::json findings = findings_to_json(result);
+  findings["frame"] = frame_text(frame_of(to_json(result)));
+  return viewer_html(*one.trace, with_reason(one.explanation, result), one.replay, findings);
 }
 
 std::string replay_command(const Command& command, const std::vector<std::filesystem::path>& files) {
@@ -101,16 +95,18 @@ ExplainedTraces explain_counterexamples(const Command& command, const VerbResult
 }
 
 int finish_explained(const Command& command, const VerbResult& result, const ExplainedTraces& traces) {
-  if (!command.quiet) print_explained(command, result, traces);
-  if (ranks() != nullptr && ranks()->rank() > 0) return exit_status(result);
-  return status_after_storing(exit_status(result), [&] {
+  VerbResult shown = without_files(result);
+  settle_result(command, shown);
+  for (const ExplainedTrace& one : traces)
+    if (!one.explanation.property.empty()) shown.details["explanations"].push_back(explained_json(one));
+  if (!command.quiet) print_explained(command, shown, traces);
+  return end_verb(command, shown, [&] {
     const std::vector<std::filesystem::path> paths = store(result, command.out, std::nullopt);
-    if (command.json) write_explained_json(*command.json, result, traces);
     for (const std::filesystem::path& path : paths)
       if (!command.quiet) say("{}: {}\n", label_of_file(path), path.string());
     for (const ExplainedTrace& one : traces) {
       const std::filesystem::path page = command.out / viewer_name(one.file);
-      write_text(page, explained_page(one, result));
+      write_text(page, explained_page(one, shown));
       if (!command.quiet) say("page: {}\n", page.string());
     }
   });

@@ -51,7 +51,8 @@ function showExplanation() {
     const verdicts = data.findings.verdicts.map(({ property, verdict, note }) =>
       element('p', verdict === 'violated' ? 'bad' : '', `${property}: ${verdict} `, element('span', 'dim', note)));
     const metrics = Object.entries(data.findings.metrics).map(([name, value]) => `${name} ${value}`);
-    const fold = folded('Verdicts', ...verdicts);
+    const frame = (data.findings.frame ?? '').split('\n').map((line) => element('p', 'dim', line));
+    const fold = folded('Verdicts', ...verdicts, ...frame);
     fold.open = !data.property;
     panel.append(fold, folded('Metrics', element('pre', '', metrics.join('\n'))));
   }

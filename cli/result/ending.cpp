@@ -1,0 +1,87 @@
+#include "cli/result/ending.hpp"
+
+#include <fstream>
+
+#include "cli/output.hpp"
+#include "cli/report/diagram.hpp"
+#include "cli/result/frame.hpp"
+#include "cli/result/settle.hpp"
+#include "experiment/engines/evidence.hpp"
+#include "experiment/kept_files.hpp"
+#include "experiment/ranks.hpp"
+#include "protocols/core/hash.hpp"
+#include "support/error.hpp"
+#include "support/json_text.hpp"
+#include "support/lenient_json.hpp"
+
+namespace parley::cli {
+namespace {
+
+// Many inputs are called experiment.json, so the name has a digest of their paths.
+std::filesystem::path file_of_result(const Command& command, const VerbResult& result) {
+  constexpr std::size_t kLongestStem = 60;
+  std::vector<std::filesystem::path> inputs = command.files;
+  inputs.insert(inputs.end(), {result.file, command.source});
+  std::string paths;
+  std::error_code ignored;
+  for (const std::filesystem::path& input : inputs) paths += weakly_canonical(input, ignored).string() + '\n';
+  return command.out / kResultsFolder /
+         fmt::format("{}-{}-{:08x}.json", command.verb,
+                     std::filesystem::path(result.file).stem().string().substr(0, kLongestStem),
+                     static_cast<std::uint32_t>(hash64(paths)));
+}
+
+// Only a pass of the same command is replaced. Any other result in the way moves aside.
+void keep_result(const Command& command, const VerbResult& result, const std::string& text) {
+  const std::filesystem::path file = file_of_result(command, result);
+  if (std::error_code absent; is_regular_file(file, absent)) {
+    const nlohmann::json earlier = nlohmann::json::parse(std::ifstream(file), nullptr, false);
+    if (support::text_or_empty(earlier, "command") != command.line || frame_of(earlier).verdict != "holds")
+      move_aside({file});
+  }
+  write_atomically(file, text, false);
+}
+
+}  // namespace
+
+void say_result_lines(const VerbResult& result) {
+  const std::vector<std::string> at_the_end = result.verdicts.empty() ? std::vector<std::string>() : gap_lines(result);
+  for (const std::string& line : result.lines)
+    if (std::ranges::count(at_the_end, line) == 0) say("{}\n", line);
+}
+
+std::string verdict_lines(const VerbResult& result, const std::string& summary) {
+  std::string text =
+      wrapped_line("verdict: " + frame_of(findings_to_json(result)).headline + (summary.empty() ? "" : "; ") + summary);
+  for (const PropertyVerdict& verdict : result.verdicts)
+    if (verdict.reason == VerdictReason::kTooWeak) text += verdict.note + '\n';
+  return text;
+}
+
+int end_verb(const Command& command, VerbResult& result, const std::function<void()>& save,
+             const ClosingRemarks& remarks) {
+  const bool speaks = ranks() == nullptr || ranks()->rank() == 0;
+  const bool is_saved = !save || !speaks || status_after_storing(kExitHolds, save) == kExitHolds;
+  settle_result(command, result);
+  const ExitStatus status = exit_status(result);
+  if (!speaks) return status;
+  const nlohmann::json object = to_json(result);
+  if (!command.quiet && !result.verdicts.empty()) {
+    const ResultFrame frame = frame_of(object);
+    say("\n{}{}", verdict_lines(result, remarks.summary), remarks.causes);
+    for (const std::string& line : frame.scope) say_text(wrapped_line(line));
+    for (const std::string& line : frame.gaps) say("{}\n", printable(line));
+    say_text(remarks.advice);
+  }
+  const std::string text = faults::write_json(object, 2) + "\n";
+  try {
+    if (!result.verdicts.empty()) keep_result(command, result, text);
+  } catch (const EnvironmentError& error) {  // a verb without other files also works in a read-only folder
+    if (is_saved && !command.quiet) complain(std::string("warning: ") + error.what());
+  }
+  return status_after_storing(is_saved || status == kExitViolated ? status : kExitUnusable, [&] {
+    if (command.json) write_text(*command.json, text);
+  });
+}
+
+}  // namespace parley::cli

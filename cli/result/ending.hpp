@@ -1,0 +1,29 @@
+// How every verb that gives verdicts ends.
+#pragma once
+
+#include "cli/command.hpp"
+
+namespace parley::cli {
+
+// Below the output folder. It has the last result of each verb and input, for `report`.
+inline constexpr const char* kResultsFolder = "results";
+
+// What a verb adds to its last lines.
+struct ClosingRemarks {
+  std::string summary = {};  // on the line of the verdict
+  std::string causes = {};   // whole lines, before the scope
+  std::string advice = {};   // whole lines, at the end
+};
+
+// The result's own lines, without those that the ending has.
+void say_result_lines(const VerbResult& result);
+
+// Calls `save` to write the verb's files, settles the result, prints its frame and stores it as JSON. A write that
+// fails costs no verdict. Returns the exit status.
+int end_verb(const Command& command, VerbResult& result, const std::function<void()>& save = {},
+             const ClosingRemarks& remarks = {});
+
+// The line of the verdict, and why --require refuses it.
+std::string verdict_lines(const VerbResult& result, const std::string& summary = {});
+
+}  // namespace parley::cli
