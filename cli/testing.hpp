@@ -3,6 +3,8 @@
 //   RC_ASSERT(parley::testbed<Protocol>("experiment.json").with("n", n).attack(0.1).holds());
 #pragma once
 
+#include <array>
+#include <charconv>
 #include <iosfwd>
 #include <string>
 #include <vector>
@@ -52,17 +54,22 @@ std::ostream& operator<<(std::ostream& out, const CheckResult& result);
 class Testbed {
  public:
   // `experiment` is a file or a JSON object, which may leave out "protocol". It may be empty for scenarios.
-  Testbed(const cli::ProtocolModule& protocol, std::string experiment);
+  // `is_checked` says whether the handlers were compiled with bounds checks and with assert.
+  Testbed(const cli::ProtocolModule& protocol, std::string experiment, bool is_checked = false);
 
   // A copy with one value changed, as by --set PATH=VALUE.
   [[nodiscard]] Testbed with(const std::string& path, const std::string& value) const;
   template <class Number, class = std::enable_if_t<std::is_arithmetic_v<Number>>>
   [[nodiscard]] Testbed with(const std::string& path, Number value) const {
     if constexpr (std::is_same_v<Number, bool>) return with(path, value ? "true" : "false");
+    if constexpr (std::is_floating_point_v<Number>) {
+      std::array<char, 64> exact{};
+      return with(path, std::string(exact.data(), std::to_chars(exact.begin(), exact.end(), value).ptr));
+    }
     return with(path, std::to_string(value));
   }
 
-  // `effort` is in nominal CPU seconds; 0 is the program's default.
+  // `effort` is in nominal CPU seconds; 0 is the program's default. Each point of a sweep gets all of it.
   [[nodiscard]] CheckResult attack(double effort = 0) const;
   [[nodiscard]] CheckResult explore(std::uint64_t max_states = 1'000'000) const;
   // A scenario file, or a folder up to its first scenario that fails.
@@ -74,11 +81,16 @@ class Testbed {
   cli::ProtocolModule protocol_;
   std::string experiment_;
   std::vector<std::string> settings_;
+  bool is_checked_;
 };
 
 template <Process P>
 Testbed testbed(std::string experiment = "") {
-  return {cli::describe_module<P>("user"), std::move(experiment)};
+#if defined(PARLEY_CHECKS_BOUNDS) && !defined(NDEBUG)
+  return {cli::describe_module<P>("user"), std::move(experiment), true};
+#else
+  return {cli::describe_module<P>("user"), std::move(experiment), false};
+#endif
 }
 
 }  // namespace parley

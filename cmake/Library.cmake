@@ -11,6 +11,13 @@ target_compile_features(parley_library PUBLIC cxx_std_20)
 target_include_directories(parley_library INTERFACE $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>
                                                     $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/released>)
 target_link_libraries(parley_library PUBLIC Boost::headers nlohmann_json::nlohmann_json fmt::fmt Threads::Threads)
+# Whatever links the library may compile handlers, so it gets the checks of --source.
+set(is_checked "$<AND:$<COMPILE_LANGUAGE:CXX>,$<NOT:$<BOOL:$<TARGET_PROPERTY:PARLEY_UNCHECKED>>>>")
+set(checks "$<${is_checked}:SHELL:-UNDEBUG -include experiment/modules/checks.hpp>")
+if(PROJECT_IS_TOP_LEVEL)
+  set(checks "$<INSTALL_INTERFACE:${checks}>")
+endif()
+target_compile_options(parley_library INTERFACE "${checks}")
 set(PARLEY_LINK_OPTIONS -Wl,-Bsymbolic-functions)
 if(PARLEY_SANITIZE)
   target_link_options(parley_library INTERFACE -fsanitize=${PARLEY_SANITIZE})

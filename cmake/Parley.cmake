@@ -12,6 +12,7 @@ function(parley_compile_as target level)
   set(flags_test -Og)
   set(flags_probe -O1)
   target_link_libraries(${target} PRIVATE parley_options)
+  set_target_properties(${target} PROPERTIES PARLEY_UNCHECKED ON)
   target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:${flags_${level}}>)
   # Explanations run a probe from states that the protocol cannot reach, so every build type checks its indices.
   if(level STREQUAL "probe")

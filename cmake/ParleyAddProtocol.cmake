@@ -38,7 +38,7 @@ function(parley_add_protocol name)
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT ARG_NO_PROBE)
     _parley_probe(${name}_probe ${name} ${CMAKE_CURRENT_SOURCE_DIR} ${ARG_HEADER} ${ARG_SOURCES})
     target_link_libraries(${name}_probe PRIVATE ${name})
-    target_compile_options(${name}_probe PRIVATE -O1 -D_GLIBCXX_ASSERTIONS)
+    target_compile_options(${name}_probe PRIVATE -O1)
   endif()
 
   foreach(source ${ARG_TESTS})

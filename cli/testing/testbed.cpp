@@ -3,7 +3,11 @@
 
 #include "cli/command.hpp"
 #include "cli/report/trace/text.hpp"
+#include "cli/sweeps/instances.hpp"
+#include "cli/sweeps/run_sweep.hpp"
 #include "cli/testing.hpp"
+#include "experiment/driver/driver.hpp"
+#include "experiment/driver/search_route.hpp"
 #include "experiment/engines/faulty_sets.hpp"
 #include "experiment/engines/scope.hpp"
 #include "experiment/modules/registry.hpp"
@@ -18,34 +22,53 @@ void make_current(const cli::ProtocolModule& protocol) {
   if (cli::loaded_module(protocol.table->facts.name).table != protocol.table) cli::register_module(protocol);
 }
 
-// Whatever protocol a file names, the test is about this one.
-std::vector<std::string> settings_with(const cli::ProtocolModule& protocol, std::vector<std::string> settings) {
-  make_current(protocol);
-  settings.push_back("protocol=" + std::string(protocol.table->facts.name));
-  return settings;
+constexpr const char* kLacksChecks =
+    "the handlers lack bounds checks or assert; compile them with -UNDEBUG -include experiment/modules/checks.hpp";
+
+// A call of the API as the command that it stands for.
+struct TestbedCall {
+  cli::Command command;
+  std::optional<std::string> text;  // of an experiment that is not in a file
+  bool has_experiment;
+
+  TestbedCall(const char* verb, const cli::ProtocolModule& protocol, const std::string& given,
+              const std::vector<std::string>& settings)
+      : has_experiment(!given.empty()) {
+    make_current(protocol);
+    if (given.find('{') == given.find_first_not_of(" \t\r\n")) text = given.empty() ? "{}" : given;
+    command.verb = verb;
+    command.files = {text ? "the experiment" : given};
+    command.threads = 1;
+    command.quiet = true;
+    command.settings = settings;
+    // Whatever protocol a file names, the test is about this one.
+    command.settings.push_back("protocol=" + std::string(protocol.table->facts.name));
+  }
+
+  std::vector<cli::SweepPoint> points() const { return cli::read_instances(command, text); }
+
+  cli::VerbOptions options(const cli::Experiment& experiment) const {
+    static const std::atomic<bool> never{false};
+    cli::VerbOptions options = cli::verb_options(command, experiment, never);
+    if (command.verb == "test") options.effort = command.effort;
+    return options;
+  }
+};
+
+cli::VerbResult attack_in_memory(const cli::Experiment& experiment, const cli::VerbOptions& options) {
+  cli::VerbResult result =
+      driver::run_in_memory(driver::search_route(experiment, options, cli::find_protocol(experiment).attack),
+                            {.budget = driver::search_budget(experiment, options), .stop = options.stop});
+  result.verb = "attack";
+  result.file = experiment.file.string();
+  result.seed = options.seed;
+  return result;
 }
 
-cli::Experiment testbed_experiment(const std::string& given, const std::vector<std::string>& settings) {
-  const bool is_text = given.empty() || given.find('{') == given.find_first_not_of(" \t\r\n");
-  cli::Experiment experiment =
-      is_text ? cli::parse_experiment_text(given.empty() ? "{}" : given, "the experiment", settings)
-              : cli::read_experiment(given, settings);
-  const cli::ProtocolEntry& entry = cli::find_protocol(experiment);
-  entry.validate(experiment);
-  cli::refuse_missing_links(entry, experiment);
-  return experiment;
-}
-
-cli::VerbOptions testbed_options(const cli::Experiment& experiment) {
-  static const std::atomic<bool> never{false};
-  cli::VerbOptions options;
-  options.seed = experiment.seed.value_or(1);
-  options.quiet = true;
-  options.stop = &never;
-  return options;
-}
-
-CheckResult as_check(cli::VerbResult found) {
+CheckResult as_check(cli::VerbResult found, bool is_checked) {
+  world::Scope build;
+  build.limit("unchecked", !is_checked, kLacksChecks);
+  cli::add_scope(build, found);
   CheckResult result;
   result.status = cli::exit_status(found);
   const auto kept = std::ranges::find(found.traces, true, &cli::KeptTrace::counterexample);
@@ -64,18 +87,24 @@ CheckResult as_check(cli::VerbResult found) {
   return result;
 }
 
-CheckResult test_on(const std::string& experiment, const std::vector<std::string>& settings, scenario::Scenario parsed,
-                    bool strict) {
+CheckResult test_on(const TestbedCall& call, scenario::Scenario parsed, bool is_checked) {
   nlohmann::json base;
   // A scenario that names its protocol is complete, and other parameters would change its run.
   const auto is_protocol = [](const scenario::Step& step) {
     return step.action == scenario::Action::kSet && step.text.starts_with("protocol");
   };
-  if (!experiment.empty() && !parsed.has(scenario::Action::kExperiment) &&
+  if (call.has_experiment && !parsed.has(scenario::Action::kExperiment) &&
       std::ranges::none_of(parsed.steps, is_protocol))
-    base = testbed_experiment(experiment, settings).document;
-  const cli::LoadedScenario loaded = cli::load_scenario(std::move(parsed), std::move(base), settings);
-  return as_check(cli::test_scenario(loaded, testbed_options({}), strict));
+    base = call.points().front().experiment.document;
+  const cli::LoadedScenario loaded = cli::load_scenario(std::move(parsed), std::move(base), call.command.settings);
+  cli::refuse_missing_links(cli::find_protocol(loaded.experiment), loaded.experiment);
+  cli::VerbResult result = cli::test_scenario(loaded, call.options({}), call.command.strict);
+  // This build may be unable to see the failure that the scenario was kept for.
+  if (cli::PropertyVerdict& one = result.verdicts.front();
+      !is_checked && one.verdict == Verdict::kHolds &&
+      std::ranges::count(loaded.scenario.steps, kHandlersReturn.name, &scenario::Step::text) > 0)
+    one = {one.property, Verdict::kUnknown, one.seconds, kLacksChecks};
+  return as_check(std::move(result), is_checked);
 }
 
 }  // namespace
@@ -88,8 +117,8 @@ std::ostream& operator<<(std::ostream& out, const CheckResult& result) {
   return out << result.report;
 }
 
-Testbed::Testbed(const cli::ProtocolModule& protocol, std::string experiment)
-    : protocol_(protocol), experiment_(std::move(experiment)) {
+Testbed::Testbed(const cli::ProtocolModule& protocol, std::string experiment, bool is_checked)
+    : protocol_(protocol), experiment_(std::move(experiment)), is_checked_(is_checked) {
   cli::register_module(protocol_);
 }
 
@@ -100,23 +129,38 @@ Testbed Testbed::with(const std::string& path, const std::string& value) const {
 }
 
 CheckResult Testbed::attack(double effort) const {
-  const cli::Experiment experiment = testbed_experiment(experiment_, settings_with(protocol_, settings_));
-  cli::VerbOptions options = testbed_options(experiment);
-  if (effort > 0) options.effort = effort;
-  return as_check(cli::find_protocol(experiment).attack(experiment, options));
+  TestbedCall call("attack", protocol_, experiment_, settings_);
+  if (effort > 0) call.command.effort = effort;
+  const std::vector<cli::SweepPoint> points = call.points();
+  std::vector<cli::VerbResult> results;
+  results.reserve(points.size());
+  for (const cli::SweepPoint& point : points)
+    results.push_back(attack_in_memory(point.experiment, call.options(point.experiment)));
+  if (points.front().at.empty()) return as_check(std::move(results.front()), is_checked_);
+  cli::VerbResult all = cli::summarise_sweep(points, results, 0);
+  all.verb = "attack";
+  all.seed = results.front().seed;
+  for (const cli::VerbResult& one : results) {
+    if (one.traces.empty()) continue;
+    all.files = one.files;  // of the point whose trace the summary has
+    break;
+  }
+  return as_check(std::move(all), is_checked_);
 }
 
 CheckResult Testbed::explore(std::uint64_t max_states) const {
-  const cli::Experiment experiment = testbed_experiment(experiment_, settings_with(protocol_, settings_));
-  cli::VerbOptions options = testbed_options(experiment);
-  options.max_states = max_states;
-  return as_check(cli::with_scenarios(cli::explore_faulty_sets(cli::find_protocol(experiment), experiment, options)));
+  TestbedCall call("explore", protocol_, experiment_, settings_);
+  call.command.max_states = max_states;
+  const cli::Experiment experiment = call.points().front().experiment;
+  const cli::ProtocolEntry& entry = cli::find_protocol(experiment);
+  return as_check(cli::with_scenarios(cli::explore_faulty_sets(entry, experiment, call.options(experiment))),
+                  is_checked_);
 }
 
 CheckResult Testbed::test(const std::string& path) const {
   CheckResult all;
   for (const std::filesystem::path& file : cli::scenario_files({path})) {
-    CheckResult one = test_on(experiment_, settings_with(protocol_, settings_), cli::read_scenario(file), false);
+    CheckResult one = test_on({"test", protocol_, experiment_, settings_}, cli::read_scenario(file), is_checked_);
     if (!one) return one;
     all.status = std::max(all.status, one.status);
     all.report += one.report;
@@ -125,8 +169,9 @@ CheckResult Testbed::test(const std::string& path) const {
 }
 
 CheckResult Testbed::play(const std::string& scenario) const {
-  return test_on(experiment_, settings_with(protocol_, settings_), scenario::parse_scenario(scenario, "the scenario"),
-                 true);
+  TestbedCall call("test", protocol_, experiment_, settings_);
+  call.command.strict = true;
+  return test_on(call, scenario::parse_scenario(scenario, "the scenario"), is_checked_);
 }
 
 }  // namespace parley

@@ -4,6 +4,7 @@
 #include "cli/campaign/campaigns.hpp"
 #include "cli/command.hpp"
 #include "cli/serve/serve.hpp"
+#include "cli/sweeps/instances.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/testing/verbs.hpp"
 #include "cli/verbs/earlier_findings.hpp"
@@ -15,11 +16,9 @@
 #include "experiment/engines/faulty_sets.hpp"
 #include "experiment/machine.hpp"
 #include "experiment/modules/probes.hpp"
-#include "experiment/quantas/quantas.hpp"
 #include "experiment/ranks.hpp"
 #include "experiment/same_job.hpp"
 #include "experiment/scenarios/findings.hpp"
-#include "experiment/settings.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli {
@@ -36,33 +35,6 @@ int with_file_in_refusals(const std::filesystem::path& file, Run run) {
     throw NotApplicable(file.string(), refusal.file().starts_with('/') ? refusal.file() : "/explore",
                         refusal.file().starts_with('/') ? refusal.expectation() : refusal.what());
   }
-}
-
-// Only `attack` takes sweeps. Anything else is one point at no path.
-std::vector<SweepPoint> read_instances(const Command& command) {
-  const std::filesystem::path& file = command.files.front();
-  std::vector<SweepPoint> points;
-  if (command.verb == "attack" && !file.string().ends_with(".trace.jsonl")) {
-    const nlohmann::json document = read_document(read_file(file), file, command.settings);
-    if (is_quantas(document)) refuse_sweep(Place(document, file.string()));
-    points = parse_sweep(document, file);
-    for (SweepPoint& point : points) {
-      std::vector<std::string> pinned = command.settings;
-      for (const auto* swept : {&point.at, &point.with})
-        for (const auto& [path, unused] : *swept) pinned.push_back(path);
-      point.experiment = with_pins(std::move(point.experiment), pinned);
-    }
-  } else {
-    points.push_back({{}, {}, read_experiment(file, command.settings), {}});
-  }
-  select_points(command.only, points);
-  const SweepPoint& first = points.front();
-  if (first.at.empty() && (first.experiment.is_plain || first.experiment.is_study)) return points;
-  if (command.seed && std::ranges::any_of(first.at, [](const auto& swept) { return swept.first == "seed"; }))
-    throw InputError("command line", "--seed", "expected none: the experiment sweeps seed");
-  check_points(points);
-  for (const SweepPoint& point : points) refuse_missing_links(find_protocol(point.experiment), point.experiment);
-  return points;
 }
 
 OneAttack attack_against_model(const Command& command, const Experiment& experiment, const std::atomic<bool>& stop) {

@@ -41,6 +41,7 @@ constexpr bool kIsBuiltWithGcc = true;
 #endif
 
 constexpr const char* kInputsSuffix = ".inputs";
+constexpr const char* kChecksHeader = "experiment/modules/checks.hpp";
 
 enum class BuildKind : std::uint8_t { kModule, kProbe, kForEditor };
 
@@ -56,6 +57,9 @@ class ModuleBuild {
     if (!program.empty()) compiler_.front() = program;
     toolchain_ = describe_toolchain(common_flags());
     const bool is_quick = kind != BuildKind::kForEditor && !options.optimize && !options.debug && !options.sanitize;
+    // A header that the user forces would be precompiled ahead of the checks.
+    const auto forces_header = [](const std::string& flag) { return flag.starts_with("-include"); };
+    if (std::ranges::any_of(dependencies_.compile_flags, forces_header)) return;
     if (is_quick && program.empty() && kIsBuiltWithGcc) precompiled_ = precompile();
   }
 
@@ -134,15 +138,13 @@ class ModuleBuild {
     return cache_.write(digest_of({text}) + ".cpp", text);
   }
 
-  Words common_flags() const {
+  Words common_flags(const Words& before_users = {}) const {
     // The probe's branches guide a campaign, so they are the same with --debug.
     const char* level = options_.debug && !is_probe_ ? "-O0" : "-O1";
     Words flags = compiler_ + Words{options_.optimize ? "-O3" : level, "-fPIC", "-fvisibility=hidden"};
-    if (options_.debug || options_.sanitize)
-      flags = flags + Words{options_.debug ? "-g" : "-g1", "-D_GLIBCXX_ASSERTIONS"};
-    if (is_probe_) flags.emplace_back("-D_GLIBCXX_ASSERTIONS");
+    if (options_.debug || options_.sanitize) flags.emplace_back(options_.debug ? "-g" : "-g1");
     for (const fs::path& include : installation().includes) flags.push_back("-I" + include.string());
-    return flags + dependencies_.compile_flags;
+    return flags + before_users + dependencies_.compile_flags;
   }
 
   static fs::path sanitizer_hooks() {
@@ -172,13 +174,13 @@ class ModuleBuild {
   }
 
   std::string precompiled_text() const {
-    if (!is_probe_) return include_line("experiment/modules/module.hpp");
-    return include_line("checker/campaign/probe/checked_iterators.hpp") + include_line("protocols/core/erase.hpp");
+    return include_line(kChecksHeader) +
+           include_line(is_probe_ ? "protocols/core/erase.hpp" : "experiment/modules/module.hpp");
   }
 
-  Words precompiled_header() const {
+  Words first_header() const {
     const fs::path& compiled = precompiled_.file;
-    if (compiled.empty()) return {};
+    if (compiled.empty()) return {"-include", kChecksHeader};
     const fs::path header = cache_.write(compiled.stem().string() + ".hpp", precompiled_text());
     std::error_code exists_or_unsupported;
     fs::create_symlink(compiled.filename(), header.string() + ".gch", exists_or_unsupported);
@@ -192,8 +194,8 @@ class ModuleBuild {
     for (const auto& [path, header] : folder_.aliases) layout = layout + Words{path, header};
     const fs::path aliases = digest_of(layout);
     for (const auto& [path, header] : folder_.aliases) cache_.write(aliases / path, include_line(header));
-    Words flags = common_flags() + Words{"-Werror=return-type", "-fmax-errors=3"} +
-                  Words{"-iquote", cache_.entry(aliases), "-iquote", folder_.root} + precompiled_header();
+    Words flags = common_flags(first_header()) + Words{"-Werror=return-type", "-fmax-errors=3"} +
+                  Words{"-iquote", cache_.entry(aliases), "-iquote", folder_.root};
     if (!is_probe_) return flags;
     // As in cmake/ParleyAddProtocol.cmake.
     return flags + Words{"-w", "--coverage", "-fprofile-info-section=parley_counters", "-fprofile-update=single",

@@ -143,6 +143,24 @@ TEST(Testbed, Explores) {
   EXPECT_TRUE(bed.with("parameters/fixed", true).explore().holds());
 }
 
+TEST(Testbed, TakesSweepsAndExactNumbers) {
+  const Testbed bed = testbed<craq::Protocol>(R"({"n": 3, "t": 0, "parameters": {"operations": 1}})");
+  const CheckResult found =
+      bed.with("parameters/fixed", R"({"sweep": [true, false]})").with("attack/clock_drift", 1e-7).attack(0.1);
+  EXPECT_PRED_FORMAT2(::testing::IsSubstring, "where parameters/fixed = false", found.report);
+  EXPECT_PRED_FORMAT2(::testing::IsSubstring, "1e-07", found.scenario);
+  EXPECT_TRUE(bed.play(found.scenario).violated());
+  EXPECT_TRUE(bed.with("parameters/fixed", true).with("seed", R"({"sweep": [1, 2]})").attack(0.02).holds());
+}
+
+// Parley's own tests are such a build.
+TEST(Testbed, ABuildWithoutChecksAcquitsNoHandler) {
+  const Testbed bed = testbed<craq::Protocol>(R"({"n": 3, "t": 0, "parameters": {"fixed": true}})");
+  const CheckResult kept = bed.play("expect handlers_return");
+  EXPECT_EQ(kept.status, 3) << kept;
+  EXPECT_PRED_FORMAT2(::testing::IsSubstring, "lack bounds checks", bed.attack(0.02).report);
+}
+
 TEST(Testbed, AnUndecidedSearchNeitherHoldsNorIsViolated) {
   const Testbed bed = testbed<craq::Protocol>(R"({"n": 3, "t": 0, "parameters": {"operations": 1}})");
   EXPECT_TRUE(bed.explore().violated());

@@ -55,6 +55,8 @@ TEST_F(OwnFolder, AnUncheckedFindIsAFinding) {
   expect_output(1, "parley attack demo/experiment.json --source demo", text);
   expect_output(1, "parley replay out/attack-counterexample.trace.jsonl --source demo",
                 text + ", as after a find() that found nothing\n");
+  for (const std::string verb : {"explore", "simulate"})
+    expect_output(1, "parley " + verb + " demo/experiment.json --source demo --set faults={}", text);
 }
 
 TEST_F(OwnFolder, AnInstallationWorksAfterItWasMoved) {
@@ -75,6 +77,11 @@ TEST_F(OwnFolder, AnInstallationWorksAfterItWasMoved) {
                 " _parley parley; echo \"${COMPREPLY[@]}\"",
                 "--budget");
   expect_status(0, R"(sed -i '1a #ifdef NDEBUG\n#error assertions are off\n#endif' demo/demo.hpp)");
+  // The test program must see an empty optional, as attack does.
+  expect_status(0, R"sh(sed -i 's/^    state.echoes.from. = /&config.value == 77 ? *state.echoes[from] : /' demo/demo.hpp
+      sed -i 's|return holds|auto slip = testbed.with("n", 4).with("t", 1).with("parameters/value", 77).explore();\
+        & \&\& slip.report.find("_M_is_engaged") != std::string::npos|' demo/demo_test.cpp
+      grep -q slip demo/demo_test.cpp)sh");
   expect_output(
       0,
       "cmake -G Ninja -S demo -B demo/build -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE=-DNDEBUG"

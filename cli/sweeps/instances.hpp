@@ -1,0 +1,13 @@
+// The instances that `attack` and `explore` search, for the command line and for the testing API.
+#pragma once
+
+#include "cli/command.hpp"
+#include "experiment/sweep.hpp"
+
+namespace parley::cli {
+
+// Only `attack` takes sweeps. Anything else is one point at no path. `text` replaces the content of the command's file.
+// Throws InputError.
+std::vector<SweepPoint> read_instances(const Command& command, const std::optional<std::string>& text = {});
+
+}  // namespace parley::cli
