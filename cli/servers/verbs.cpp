@@ -235,6 +235,7 @@ class ServersVerb {
                    {name + ".html", servers_page(run, testbed_.description.settings.nodes, title, summary)},
                    {name + ".log", servers_log(run)}};
     shown.lines = summary;
+    shown.verdicts = run.verdicts;
     shown.facts["replay"] = command_to_replay(shown.files.front().name);
     if (!property.empty())
       shown.metrics = {{"shrunk_faults", run.faults.size()}, {"replay_cpu_seconds", run.metrics.at("cpu_seconds")}};

@@ -3,6 +3,29 @@
 #include <fmt/format.h>
 
 namespace parley::driver {
+namespace {
+
+// A verdict points to the first group that violates its property. Its note must be of that group's saved run, and not
+// of the run before it was shrunk.
+void describe_saved_run(Group& group, const cli::VerbResult& shown, Journal& journal) {
+  if (group.is_known || shown.verdicts.empty()) return;
+  for (Tally& tally : journal.tallies) {
+    const std::string& property = tally.violation.property;
+    const auto saved = std::ranges::find_if(shown.verdicts, [&](const cli::PropertyVerdict& one) {
+      return one.property == property && one.verdict == Verdict::kViolated;
+    });
+    if (saved != shown.verdicts.end()) group.violated.insert(property);
+    const auto first = std::ranges::find_if(
+        journal.groups, [&](const Group& one) { return one.is_new_finding() && one.violated.contains(property); });
+    if (first == journal.groups.end() || &*first != &group) continue;
+    tally.violations = std::max<std::uint64_t>(tally.violations, 1);
+    tally.violation.note = saved == shown.verdicts.end()
+                               ? "in a run that was not kept; the saved one does not violate it"
+                               : saved->note.substr(0, saved->note.find('\n'));
+  }
+}
+
+}  // namespace
 
 Groups::Groups(const Route& route, const Plan& plan, Journal& journal, Recorder& recorder)
     : route_(route),
@@ -80,6 +103,7 @@ void Groups::save(Group& group, const Example& example, unsigned owner) {
   if (group.is_shrunk && group.is_violation) {
     journal_.metrics.insert(shown.metrics.begin(), shown.metrics.end());
     for (const auto& [name, value] : shown.details.items()) journal_.details.emplace(name, value);
+    describe_saved_run(group, shown, journal_);
   }
   const bool is_saved = recorder_.save(group, shown);
   has_failed_to_save_ |= !is_saved && group.is_shrunk && group.is_violation;

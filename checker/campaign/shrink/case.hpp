@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "checker/campaign/model/recording.hpp"
 #include "faults/plan.hpp"
 #include "net/world/event.hpp"
 #include "protocols/core/erased.hpp"
@@ -13,6 +14,10 @@
 #include "support/contain.hpp"
 
 namespace parley::faults {
+
+namespace campaign {
+struct Ending;
+}
 
 // The occurrence-th payload of its sender that says `content` and is addressed to its receiver.
 struct MessageIdentity {
@@ -53,6 +58,10 @@ struct Case {
   std::size_t completion_from = 0;  // items from here on were added to complete the run
   bool is_tentative = false;        // its completion did not wait for long timeouts, so it may show only a delay
   bool is_endless = false;          // its completion never comes to rest
+  // Set by the shrinker, whose run may end otherwise than the recorded one.
+  std::vector<Loss> lost_keys = {};  // `losses`, named as in this very run
+  std::optional<Failure> failure = {};
+  std::shared_ptr<const campaign::Ending> ending = {};
 };
 
 struct Goal {

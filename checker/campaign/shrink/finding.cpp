@@ -26,7 +26,7 @@ Goal goal_of(const CampaignInstance& instance, const RecordedRun& recorded) {
   return goal;
 }
 
-void note_liveness(const RecordedRun& recorded, Finding& finding) {
+void note_liveness(const RecordedRun& recorded, const Ending& ending, Finding& finding) {
   std::string links;
   for (const auto& [low, high] : recorded.healing.cut_links)
     links += (links.empty() ? "p" : ", p") + std::to_string(low) + "-p" + std::to_string(high);
@@ -34,21 +34,20 @@ void note_liveness(const RecordedRun& recorded, Finding& finding) {
   if (const std::vector<Time>& delays = recorded.healing.delays; !delays.empty())
     finding.notes.push_back(fmt::format("messages go on taking {}{} ticks, as network/synchrony allows",
                                         delays.size() > 1 ? "up to " : "", std::ranges::max(delays) / kTick));
-  if (recorded.ending.is_flapping)
+  if (ending.is_flapping)
     finding.notes.push_back(finding.property + " is fulfilled again and again, but does not stay so");
-  if (recorded.ending.liveness == Liveness::kCycle)
+  if (ending.liveness == Liveness::kCycle)
     finding.notes.emplace_back("the run is fair and returns to an earlier state, so it repeats for ever");
-  if (recorded.ending.liveness == Liveness::kLivelock)
+  if (ending.liveness == Liveness::kLivelock)
     finding.notes.emplace_back(
         "a livelock: every message and timer is on time, but their order and the Byzantine processes keep preventing "
         "progress");
-  if (recorded.ending.liveness == Liveness::kStarved)
-    finding.notes.emplace_back("a client starves while others are served");
-  if (recorded.ending.liveness == Liveness::kStall)
+  if (ending.liveness == Liveness::kStarved) finding.notes.emplace_back("a client starves while others are served");
+  if (ending.liveness == Liveness::kStall)
     finding.notes.push_back(fmt::format(
         "the run is fair: {} times in a row, every message arrived and every timer ran out or was set again",
-        recorded.ending.stalled_epochs));
-  if (recorded.ending.missed) finding.notes.push_back(describe_miss(*recorded.ending.missed, finding.property));
+        ending.stalled_epochs));
+  if (ending.missed) finding.notes.push_back(describe_miss(*ending.missed, finding.property));
 }
 
 void note_origins(std::span<const std::uint64_t> origins, Finding& finding) {
@@ -140,7 +139,7 @@ std::optional<Finding> shrunk_finding(const CampaignOptions& options, const Camp
 
 std::optional<Finding> describe_case(const CampaignInstance& instance, const ErasedConfig& config,
                                      const RecordedRun& recorded, const Case& least) {
-  const std::optional<Failure>& failure = recorded.failure;
+  const std::optional<Failure>& failure = least.failure ? least.failure : recorded.failure;
   const Goal goal = goal_of(instance, recorded);
   const std::span<const PropertyInfo> properties = config.table().facts.properties;
   Finding finding;
@@ -159,7 +158,7 @@ std::optional<Finding> describe_case(const CampaignInstance& instance, const Era
   finding.events = finding.trace.steps.size() + (failure ? 1 : 0);
   finding.completing_events = finding.events - least.completion_from;
   world::set_violation(finding.trace, finding.property, properties);
-  if (is_liveness(goal.kind)) note_liveness(recorded, finding);
+  if (is_liveness(goal.kind)) note_liveness(recorded, least.ending ? *least.ending : recorded.ending, finding);
   if (instance.space.options.timed || is_liveness(goal.kind)) note_clocks(recorded.setup.clocks, finding);
   note_origins(recorded.setup.origins, finding);
   note_pauses(finding.circumstances->pauses, finding);

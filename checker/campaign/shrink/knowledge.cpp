@@ -17,6 +17,15 @@ void for_each_secret(reflect::ConstRef value, FunctionRef<void(Bytes)> visit) {
 
 }  // namespace
 
+void inherit_guesses(const MadeUp& original, const MadeUp& edited, Guesses& guesses) {
+  std::set<Bytes> allowed;
+  for_each_secret(edited->ref(), [&](Bytes secret) { allowed.insert(std::move(secret)); });
+  for_each_secret(original->ref(), [&](const Bytes& secret) {
+    if (!guesses[original].contains(secret)) allowed.erase(secret);
+  });
+  guesses.try_emplace(edited, std::move(allowed));
+}
+
 void Knowledge::read(const std::vector<std::vector<Packet>>& inboxes) {
   read_.resize(inboxes.size());
   for (std::size_t to = 0; to < inboxes.size(); ++to) {
@@ -32,19 +41,20 @@ void Knowledge::read(const std::vector<std::vector<Packet>>& inboxes) {
   }
 }
 
-bool Knowledge::allows(const Erased::Message& message, const std::vector<std::vector<Packet>>& inboxes) {
+bool Knowledge::allows(const MadeUp& message, const std::vector<std::vector<Packet>>& inboxes) {
+  constexpr std::size_t kOneCharacter = 2;  // bytes, with its length
   bool is_forgery = false;
-  reflect::for_each_signed(message.ref(), [&](const reflect::SignedView& part) {
+  reflect::for_each_signed(message->ref(), [&](const reflect::SignedView& part) {
     if (liars_.contains(part.signer)) return;
     read(inboxes);
     is_forgery |= !statements_.contains({part.whole.type->statement, bytes_of(part.whole)});
   });
-  std::size_t guessed = 0;
-  for_each_secret(message.ref(), [&](const Bytes& secret) {
+  std::set<Bytes> guessed;
+  for_each_secret(message->ref(), [&](const Bytes& secret) {
     read(inboxes);
-    guessed += secrets_.contains(secret) ? 0U : 1U;
+    if (secret.size() > kOneCharacter && !secrets_.contains(secret)) guessed.insert(secret);
   });
-  return !is_forgery && guessed <= guesses_.try_emplace(&message, guessed).first->second;
+  return !is_forgery && std::ranges::includes(guesses_.try_emplace(message, guessed).first->second, guessed);
 }
 
 }  // namespace parley::faults::campaign

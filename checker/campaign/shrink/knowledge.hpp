@@ -11,8 +11,12 @@
 
 namespace parley::faults::campaign {
 
-// By made-up message, how many keys, digests and the like it has invented in the original run.
-using Guesses = std::map<const Erased::Message*, std::size_t>;
+using MadeUp = std::shared_ptr<const Erased::Message>;
+// By made-up message, the keys, digests and the like that it has invented in the original run.
+using Guesses = std::map<MadeUp, std::set<Bytes>>;
+
+// An edited message may guess what the original did, and what the edit has put in.
+void inherit_guesses(const MadeUp& original, const MadeUp& edited, Guesses& guesses);
 
 class Knowledge {
  public:
@@ -20,7 +24,7 @@ class Knowledge {
 
   // Whether correct processes have sent all their statements in it, and it guesses no more than when it was first
   // asked about. `inboxes` holds all that was sent, by receiver, and only grows.
-  bool allows(const Erased::Message& message, const std::vector<std::vector<Packet>>& inboxes);
+  bool allows(const MadeUp& message, const std::vector<std::vector<Packet>>& inboxes);
 
  private:
   void read(const std::vector<std::vector<Packet>>& inboxes);

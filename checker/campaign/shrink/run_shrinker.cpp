@@ -3,6 +3,8 @@
 #include <ranges>
 #include <set>
 
+#include "checker/campaign/moves/moves.hpp"
+
 namespace parley::faults::campaign {
 namespace {
 
@@ -24,6 +26,13 @@ class Candidate {
         started_at_(run.space().processes) {
     for (const LostItem& lost : losses)
       losses_.emplace(lost.from.value, lost.to.value, lost.message.content, lost.message.occurrence);
+  }
+
+  // Where only values have changed, messages keep their numbers but not their contents.
+  void match_by_keys(const std::vector<Loss>& losses) {
+    matches_keys_ = true;
+    losses_.clear();
+    for (const Loss& lost : losses) losses_.emplace(lost.key.from.value, lost.to.value, 0, lost.key.sequence);
   }
 
   // Returns whether a looser match could have been made.
@@ -57,6 +66,7 @@ class Candidate {
   bool is_over() const { return run_.has_ended() || !run_.broken().empty() || is_too_long(); }
 
   bool was_lost(const Packet& packet) const {
+    if (matches_keys_) return losses_.contains({packet.from, packet.to, 0, packet.payload->key.sequence});
     return losses_.contains({packet.from, packet.to, packet.payload->content, packet.occurrence});
   }
 
@@ -146,7 +156,7 @@ class Candidate {
     } else if (item.kind == EventKind::kTimer) {
       fire(item);
     } else if (item.kind == EventKind::kInject) {
-      if (run_.config().liars.contains(item.key.from) && knowledge_.allows(*item.forged, inboxes_))
+      if (run_.config().liars.contains(item.key.from) && knowledge_.allows(item.forged, inboxes_))
         run_.inject(item.key.from, item.process, item.forged);
     } else {
       deliver(item);
@@ -174,7 +184,7 @@ class Candidate {
       if (packet.from != item.key.from.value || packet.kind != item.variety || packet.is_gossip) continue;
       if (packet.is_duplicate && !(item.again && may_repeat(packet))) continue;
       matches[2] = &packet;
-      if (packet.payload->content != item.message.content) continue;
+      if (matches_keys_ ? packet.payload->key != item.key : packet.payload->content != item.message.content) continue;
       if (matches[1] == nullptr) matches[1] = &packet;
       if (packet.occurrence == item.message.occurrence) matches[0] = &packet;
     }
@@ -196,6 +206,7 @@ class Candidate {
   std::vector<Time> started_at_;
   std::multimap<Time, std::pair<std::uint32_t, std::size_t>> pending_;  // places in those, by deadline
   std::set<std::tuple<std::uint32_t, std::uint32_t, std::uint64_t, std::uint32_t>> losses_;
+  bool matches_keys_ = false;
   bool have_all_started_ = false;
   bool has_skipped_ = false;
 };
@@ -208,23 +219,76 @@ RunShrinker::RunShrinker(const ErasedConfig& config, const SwarmSpace& space, co
 
 Case RunShrinker::least() {
   const RunLog& log = recorded_.log;
-  const FaultModel model = fault_model_of(space_);
   const bool is_stall = is_liveness(goal_.kind);
   const std::vector<Item> items(log.items.begin(),
                                 log.items.end() - static_cast<std::ptrdiff_t>(is_stall ? log.recording.surplus : 0));
   std::vector<LostItem> losses;
-  if (is_stall || model.delta || model.fifo) losses = log.losses;
+  if (keeps_losses()) losses = log.losses;
   const std::size_t prefix = is_stall ? log.recording.healthy_from : items.size();
   if (std::optional<Case> found = attempt_prefixes(recorded_.setup.plan, items, losses, prefix)) {
     Case least = shrink(*std::move(found));
     if (!least.is_endless) return least;
     // A smaller run may have turned a stall into a long wait.
     confirms_ = true;
-    const auto end = least.items.begin() + static_cast<std::ptrdiff_t>(least.completion_from);
-    if (attempt(least.plan, {least.items.begin(), end}, least.losses) || (cutoff_ != nullptr && cutoff_->ask()))
-      return least;
+    shortest_ = SIZE_MAX;
+    const auto again = [&](const Case& one) {
+      const auto end = one.items.begin() + static_cast<std::ptrdiff_t>(one.completion_from);
+      return attempt(one.plan, {one.items.begin(), end}, one.losses);
+    };
+    if (again(least) || (cutoff_ != nullptr && cutoff_->ask())) return least;
+    if (std::optional<Case> earlier = unedited_ ? again(*unedited_) : std::nullopt) return *std::move(earlier);
   }
   return {recorded_.setup.plan, items, losses, items.size()};
+}
+
+bool RunShrinker::keeps_losses() const {
+  const FaultModel model = fault_model_of(space_);
+  return is_liveness(goal_.kind) || model.delta || model.fifo;
+}
+
+// A made-up message cannot be shown beside the honest one, so it replaces a strategy's only to be rid of a bulky value.
+bool RunShrinker::smaller_values() {
+  const bool is_first = value_candidates_ == 0;
+  const ProcessSet liars = discounted(best_case().plan, false);
+  if (is_first && !space_.options.runs_programs) {
+    const SpelledRun run{prefix(), best_case().lost_keys};
+    try_values(run, [&](const ValueTrial& trial) { return shrink_equal_draws(run.items, liars, trial); });
+  }
+  // Where only some strategies are allowed, another value may be beyond them.
+  if (space_.options.plan || !may_draw<Craft>(space_)) return false;
+  if (liars.empty() && std::ranges::count(best_case().items, EventKind::kInject, &Item::kind) == 0) return false;
+  return std::ranges::any_of(std::array{Values::kBulky, Values::kAll}, [&](Values which) {
+    const SpelledRun run = spell_out(config_, best_case(), which == Values::kBulky);
+    return try_values(run, [&](const ValueTrial& trial) { return shrink_messages(run, which, trial); });
+  });
+}
+
+bool RunShrinker::try_values(const SpelledRun& run, FunctionRef<bool(const ValueTrial&)> shrink_them) {
+  constexpr std::uint32_t kMostCandidates = 1000;
+  // The unchanged run goes first, to learn what its messages may guess.
+  std::optional<bool> repeats;
+  const auto accept_items = [&](const std::vector<Item>& items) {
+    if (bool unused = false; !repeats) repeats = play(best_case().plan, run.items, {}, false, unused).has_value();
+    if (!*repeats) return false;
+    for (std::size_t at = 0; at < items.size(); ++at)
+      if (items[at].forged != run.items[at].forged) inherit_guesses(run.items[at].forged, items[at].forged, guesses_);
+    ++value_candidates_;
+    return accept(best_case().plan, items, {});
+  };
+  const auto is_over = [&] { return !repeats.value_or(true) || value_candidates_ >= kMostCandidates || is_spent(); };
+  Case before = best_case();
+  edited_ = &run;
+  const bool has_shrunk = shrink_them({accept_items, is_over});
+  edited_ = nullptr;
+  if (has_shrunk && !unedited_) unedited_ = std::move(before);
+  if (has_shrunk) shortest_ = std::max(shortest_, run.items.size());
+  return has_shrunk;
+}
+
+bool RunShrinker::is_sought(const Failure& failure) const {
+  const std::optional<Failure>& sought = best_case().failure ? best_case().failure : goal_.failure;
+  return sought &&
+         (edited_ != nullptr ? differ_only_in_values(sought->text, failure.text) : sought->text == failure.text);
 }
 
 std::optional<Case> RunShrinker::reenact(const FaultPlan& plan, const std::vector<Item>& items,
@@ -238,9 +302,25 @@ std::optional<Case> RunShrinker::reenact(const FaultPlan& plan, const std::vecto
   if (!found && has_skipped) found = play(plan, items, losses, true, has_skipped);
   steps += heartbeat_ - before;
   // Under timing, what is added can outweigh what was left out.
-  if (!found || found->completion_from > shortest_) return std::nullopt;
+  if (!found || found->completion_from > (edited_ != nullptr ? edited_->items.size() : shortest_)) return std::nullopt;
   if (!found->is_tentative) shortest_ = found->completion_from;
   return found;
+}
+
+// Returns what the healthy phase leaves violated.
+PropertySet RunShrinker::complete(Case& found) {
+  const Ending ending = heal(*run_, {.cut_links = recorded_.healing.cut_links,
+                                     .ends_when_served = true,
+                                     .is_hasty = is_hasty(),
+                                     .silences_liars = recorded_.healing.silences_liars,
+                                     .lies = Lies::kNone,
+                                     .delays = recorded_.healing.delays,
+                                     .doubted_stalls = confirms_ ? UINT32_MAX : 0,
+                                     .calm_steps = recorded_.ending.calm_steps});
+  found.is_tentative = is_hasty() && ending.liveness == Liveness::kStall;
+  found.is_endless = !ending.is_quiet;
+  found.ending = std::make_shared<Ending>(ending);
+  return ending.outcome.violated();
 }
 
 std::optional<Case> RunShrinker::play(const FaultPlan& plan, const std::vector<Item>& items,
@@ -252,6 +332,11 @@ std::optional<Case> RunShrinker::play(const FaultPlan& plan, const std::vector<I
   Case found{plan, {}, {}};
   PropertySet violated;
   bool is_too_long = false;
+  const auto note_losses = [&] {
+    if (!keeps_losses() || (edited_ != nullptr ? edited_->losses.empty() : losses.empty())) return;
+    found.losses = log.losses;
+    found.lost_keys = log.recording.losses;
+  };
   const auto work = [&] {
     run_->observe({.log = &log, .cutoff = cutoff_, .inspection = Inspection::kEveryStep, .heartbeat = &heartbeat_});
     run_->rng = Rng(1);
@@ -259,36 +344,27 @@ std::optional<Case> RunShrinker::play(const FaultPlan& plan, const std::vector<I
     setup.plan = plan;
     run_->reset(std::move(setup));
     Candidate candidate(*run_, losses, is_loose, guesses_, 2 * recorded_.log.items.size() + kSpareEvents);
+    if (edited_ != nullptr) candidate.match_by_keys(edited_->losses);
     has_skipped = candidate.play(items);
     is_too_long = candidate.is_too_long();
     if (is_too_long) return;
     candidate.finish();
     found.completion_from = log.items.size();
-    if (!losses.empty()) found.losses = log.losses;
+    note_losses();
     violated = run_->broken();
-    if (!is_liveness(goal_.kind)) return;
-    const Ending ending = heal(*run_, {.cut_links = recorded_.healing.cut_links,
-                                       .ends_when_served = true,
-                                       .is_hasty = is_hasty(),
-                                       .silences_liars = recorded_.healing.silences_liars,
-                                       .lies = Lies::kNone,
-                                       .delays = recorded_.healing.delays,
-                                       .doubted_stalls = confirms_ ? UINT32_MAX : 0,
-                                       .calm_steps = recorded_.ending.calm_steps});
-    violated = ending.outcome.violated();
-    found.is_tentative = is_hasty() && ending.liveness == Liveness::kStall;
-    found.is_endless = !ending.is_quiet;
+    if (is_liveness(goal_.kind)) violated = complete(found);
   };
   // A handler that was seen to hang gets less time from then on.
   const bool hangs = goal_.failure && goal_.failure->kind == Failure::Kind::kHang;
   if (const std::optional<Failure> failure = contain(work, heartbeat_, kHangSeconds / (hangs ? 50 : 1))) {
-    const bool is_same =
-        goal_.failure && goal_.failure->text == failure->text && !log.items.empty() && !run_->is_in_a_liars_step();
+    const bool is_same = is_sought(*failure) && !log.items.empty() && !run_->is_in_a_liars_step();
     if (is_same) run_->record_choices();
     discard(run_, *failure);
     if (!is_same) return std::nullopt;
     found.completion_from = log.items.size();
-    found.losses = losses;
+    found.failure = failure;
+    note_losses();
+    if (edited_ == nullptr) found.losses = losses;
   } else if (goal_.failure || is_too_long || run_->is_cut_off() || violated != wanted) {
     return std::nullopt;
   } else if (judge) {

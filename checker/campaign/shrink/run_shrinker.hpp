@@ -8,6 +8,7 @@
 #include "checker/campaign/search/route.hpp"
 #include "checker/campaign/shrink/knowledge.hpp"
 #include "checker/campaign/shrink/shrink_core.hpp"
+#include "checker/campaign/shrink/smaller_values.hpp"
 
 namespace parley::faults::campaign {
 
@@ -30,6 +31,11 @@ class RunShrinker final : public ShrinkerCore {
                               const std::vector<LostItem>& losses, std::uint64_t& steps) override;
   std::optional<Case> play(const FaultPlan& plan, const std::vector<Item>& items, const std::vector<LostItem>& losses,
                            bool is_loose, bool& has_skipped);
+  PropertySet complete(Case& found);
+  bool is_sought(const Failure& failure) const;
+  bool keeps_losses() const;
+  bool smaller_values() override;
+  bool try_values(const SpelledRun& run, FunctionRef<bool(const ValueTrial&)> shrink_them);
 
   const ErasedConfig& config_;
   const SwarmSpace& space_;
@@ -38,6 +44,9 @@ class RunShrinker final : public ShrinkerCore {
   std::unique_ptr<Execution> run_;
   Guesses guesses_;
   std::uint32_t heartbeat_ = 0;
+  const SpelledRun* edited_ = nullptr;  // while its values shrink
+  std::optional<Case> unedited_;        // the best case before they did
+  std::uint32_t value_candidates_ = 0;
   bool confirms_ = false;
   std::size_t shortest_ = SIZE_MAX;  // of the accepted cases, without their completions
 };

@@ -64,7 +64,18 @@ bool ShrinkerCore::confirm(Case sure) {
   return low == accepted_.size();
 }
 
+// Values come last, since a made-up message does not adapt to fewer steps. They have a reserve, because the steps of a
+// long run take all that they are given.
 void ShrinkerCore::reduce() {
+  reduce_steps();
+  const std::uint64_t most_steps = std::exchange(most_steps_, most_steps_ + most_steps_ / 4);
+  const std::clock_t most_clocks = std::exchange(most_clocks_, most_clocks_ + most_clocks_ / 4);
+  while (!is_spent() && smaller_values()) reduce_steps();
+  most_steps_ = most_steps;
+  most_clocks_ = most_clocks;
+}
+
+void ShrinkerCore::reduce_steps() {
   std::uint64_t before = 0;
   do {
     if (is_spent()) break;
@@ -83,8 +94,8 @@ void ShrinkerCore::reduce() {
 // Asked for in every loop over candidates: making one of a long run costs much, even if it is not tried.
 bool ShrinkerCore::is_spent() {
   const bool is_late = most_clocks_ != 0 && std::clock() - begin_ > most_clocks_;
-  if (steps_ >= most_steps_ || is_late || (cutoff_ != nullptr && cutoff_->ask())) left_ = 0;
-  return left_ == 0;
+  if (cutoff_ != nullptr && cutoff_->ask()) left_ = 0;
+  return left_ == 0 || steps_ >= most_steps_ || is_late;
 }
 
 // Whether the candidate fails too; then it is the best.

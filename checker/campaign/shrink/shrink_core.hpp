@@ -1,5 +1,6 @@
 // Makes a violating run small: fewer faulty processes and strategies, simpler ones, fewer processes that do anything,
-// fewer events (delta debugging, Zeller and Hildebrandt, IEEE TSE 2002), fewer losses, harmless or smaller choices.
+// fewer events (delta debugging, Zeller and Hildebrandt, IEEE TSE 2002), fewer losses, harmless or smaller choices,
+// and last smaller values.
 // Deterministic, and bounded by a budget of candidates and of their steps, unless a cutoff comes first.
 #pragma once
 
@@ -42,6 +43,12 @@ class ShrinkerCore {
   void give_up() { left_ = 0; }
   // Whether reenact() may save steps by returning a tentative case.
   bool is_hasty() const { return is_hasty_; }
+  // Returns whether the best case has changed.
+  virtual bool smaller_values() { return false; }
+  bool is_spent();
+  bool accept(const FaultPlan& plan, const std::vector<Item>& items, const std::vector<LostItem>& losses);
+  const Case& best_case() const { return best_; }
+  std::vector<Item> prefix() const;
 
   Cutoff* cutoff_;
 
@@ -49,10 +56,8 @@ class ShrinkerCore {
   using Group = std::pair<std::uint32_t, std::uint32_t>;
 
   void reduce();
+  void reduce_steps();
   bool confirm(Case sure);
-  bool is_spent();
-  bool accept(const FaultPlan& plan, const std::vector<Item>& items, const std::vector<LostItem>& losses);
-  std::vector<Item> prefix() const;
   std::uint64_t weight() const;
   void fewer_faults();
   void fewer_strategies(std::size_t fault);

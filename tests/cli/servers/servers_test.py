@@ -89,6 +89,8 @@ class Verdicts(Case):
         found = self.parley(1, "attack --virtual-time --node-count 1 --budget 30 --threads 2 --set sync=never")
         self.assertEqual([one["kind"] for one in json.loads(self.read(FINDING))["plan"]["faults"]], ["power"])
         self.assertEqual(found["metrics"]["shrunk_faults"], 1)
+        violated = next(one for one in found["verdicts"] if one["verdict"] == "violated")
+        self.assertIn(f"{violated['property']}: {violated['note']}\n", found["explanations"][0]["text"])
         named = re.findall(r"\] (c\d+) (read|write)", self.said)
         self.assertEqual(re.findall(r'request (c\d+) .*"type":"(\w+)"', self.evidence()), named)
         self.assertTrue(named)
