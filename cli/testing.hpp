@@ -86,7 +86,7 @@ class Testbed {
 
 template <Process P>
 Testbed testbed(std::string experiment = "") {
-#if defined(PARLEY_CHECKS_BOUNDS) && !defined(NDEBUG)
+#if defined(_GLIBCXX_ASSERTIONS) && !defined(NDEBUG)
   return {cli::describe_module<P>("user"), std::move(experiment), true};
 #else
   return {cli::describe_module<P>("user"), std::move(experiment), false};

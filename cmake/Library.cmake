@@ -13,7 +13,8 @@ target_include_directories(parley_library INTERFACE $<BUILD_INTERFACE:${PROJECT_
 target_link_libraries(parley_library PUBLIC Boost::headers nlohmann_json::nlohmann_json fmt::fmt Threads::Threads)
 # Whatever links the library may compile handlers, so it gets the checks of --source.
 set(is_checked "$<AND:$<COMPILE_LANGUAGE:CXX>,$<NOT:$<BOOL:$<TARGET_PROPERTY:PARLEY_UNCHECKED>>>>")
-set(checks "$<${is_checked}:SHELL:-UNDEBUG -include experiment/modules/checks.hpp>")
+set(checks "-UNDEBUG -D_GLIBCXX_ASSERTIONS -include checker/campaign/probe/checked_iterators.hpp")
+set(checks "$<${is_checked}:SHELL:${checks}>")
 if(PROJECT_IS_TOP_LEVEL)
   set(checks "$<INSTALL_INTERFACE:${checks}>")
 endif()

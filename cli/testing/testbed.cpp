@@ -8,6 +8,7 @@
 #include "cli/testing.hpp"
 #include "experiment/driver/driver.hpp"
 #include "experiment/driver/search_route.hpp"
+#include "experiment/engines/evidence.hpp"
 #include "experiment/engines/faulty_sets.hpp"
 #include "experiment/engines/scope.hpp"
 #include "experiment/modules/registry.hpp"
@@ -23,7 +24,8 @@ void make_current(const cli::ProtocolModule& protocol) {
 }
 
 constexpr const char* kLacksChecks =
-    "the handlers lack bounds checks or assert; compile them with -UNDEBUG -include experiment/modules/checks.hpp";
+    "the handlers lack bounds checks or assert; compile them with -UNDEBUG -D_GLIBCXX_ASSERTIONS -include "
+    "checker/campaign/probe/checked_iterators.hpp";
 
 // A call of the API as the command that it stands for.
 struct TestbedCall {
@@ -59,6 +61,7 @@ cli::VerbResult attack_in_memory(const cli::Experiment& experiment, const cli::V
   cli::VerbResult result =
       driver::run_in_memory(driver::search_route(experiment, options, cli::find_protocol(experiment).attack),
                             {.budget = driver::search_budget(experiment, options), .stop = options.stop});
+  if (!options.effort) cli::require_enough_runs(result);
   result.verb = "attack";
   result.file = experiment.file.string();
   result.seed = options.seed;

@@ -41,7 +41,7 @@ constexpr bool kIsBuiltWithGcc = true;
 #endif
 
 constexpr const char* kInputsSuffix = ".inputs";
-constexpr const char* kChecksHeader = "experiment/modules/checks.hpp";
+constexpr const char* kChecksHeader = "checker/campaign/probe/checked_iterators.hpp";
 
 enum class BuildKind : std::uint8_t { kModule, kProbe, kForEditor };
 
@@ -143,6 +143,8 @@ class ModuleBuild {
     const char* level = options_.debug && !is_probe_ ? "-O0" : "-O1";
     Words flags = compiler_ + Words{options_.optimize ? "-O3" : level, "-fPIC", "-fvisibility=hidden"};
     if (options_.debug || options_.sanitize) flags.emplace_back(options_.debug ? "-g" : "-g1");
+    // Every build has the same checks, so that no verb passes what another fails. So does cmake/Library.cmake.
+    flags.emplace_back("-D_GLIBCXX_ASSERTIONS");
     for (const fs::path& include : installation().includes) flags.push_back("-I" + include.string());
     return flags + before_users + dependencies_.compile_flags;
   }

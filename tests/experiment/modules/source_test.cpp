@@ -78,7 +78,8 @@ TEST_F(OwnFolder, AnInstallationWorksAfterItWasMoved) {
                 "--budget");
   expect_status(0, R"(sed -i '1a #ifdef NDEBUG\n#error assertions are off\n#endif' demo/demo.hpp)");
   // The test program must see an empty optional, as attack does.
-  expect_status(0, R"sh(sed -i 's/^    state.echoes.from. = /&config.value == 77 ? *state.echoes[from] : /' demo/demo.hpp
+  expect_status(0,
+                R"sh(sed -i 's/^    state.echoes.from. = /&config.value == 77 ? *state.echoes[from] : /' demo/demo.hpp
       sed -i 's|return holds|auto slip = testbed.with("n", 4).with("t", 1).with("parameters/value", 77).explore();\
         & \&\& slip.report.find("_M_is_engaged") != std::string::npos|' demo/demo_test.cpp
       grep -q slip demo/demo_test.cpp)sh");
