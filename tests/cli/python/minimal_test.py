@@ -9,28 +9,10 @@ SCENARIO = "out/attack-counterexample.scenario"
 
 
 class Minimal(Case):
-    def finding(
-        self,
-        seed: int,
-        handler: str,
-        members: str = "",
-        top: str = "",
-        **experiment: object,
-    ) -> str:
+    def finding(self, seed: int, handler: str, members: str = "", top: str = "", **experiment: object) -> str:
         """Returns the steps of the scenario, which must fail as a test."""
-        settings = {
-            "t": 1,
-            "attack": {"pin": ["all"]},
-            "properties": ["agreement"],
-        } | experiment
-        self.pings(
-            1,
-            handler=handler,
-            members=members,
-            top=top,
-            verb=f"attack --budget 5000 --seed {seed}",
-            **settings,
-        )
+        settings = {"t": 1, "attack": {"pin": ["all"]}, "properties": ["agreement"]} | experiment
+        self.pings(1, handler=handler, members=members, top=top, verb=f"attack --budget 5000 --seed {seed}", **settings)
         self.note = self.result["verdicts"][-1]["note"]
         steps: str = (self.folder / SCENARIO).read_text().split("\nfound\n")[1]
         self.parley(1, f"test {SCENARIO} --source pings.py --strict", "is violated")
@@ -78,9 +60,7 @@ class Minimal(Case):
             def on_receipt(self, sender, receipt: Signed[Ping]):
                 assert receipt.signer != self.id
         """
-        steps = self.finding(
-            1, "if ping.value > 1000: self.send(sender, self.sign(ping))", members
-        )
+        steps = self.finding(1, "if ping.value > 1000: self.send(sender, self.sign(ping))", members)
         self.assertEqual(re.findall(r"value: (-?\d+)", steps), ["1001", "1001"], steps)
 
     def test_the_value_that_causes_a_stall(self) -> None:
@@ -89,9 +69,7 @@ class Minimal(Case):
             if not self.is_stuck: self.emit(0)
         """
         for seed in (1, 2, 3):
-            steps = self.finding(
-                seed, handler, "is_stuck: bool", properties=["termination"]
-            )
+            steps = self.finding(seed, handler, "is_stuck: bool", properties=["termination"])
             self.assertEqual(re.findall(r"value: (-?\d\d+)", steps), ["1001"], steps)
 
     def test_equal_draws_shrink_together(self) -> None:
@@ -101,12 +79,7 @@ class Minimal(Case):
                 self.name = self.choose(200)
                 self.broadcast(Ping(self.name))
         """
-        self.assertIn(
-            "value: 20}",
-            self.finding(
-                1, "assert self.name < 20 or ping.value != self.name", members, t=0
-            ),
-        )
+        self.assertIn("value: 20}", self.finding(1, "assert self.name < 20 or ping.value != self.name", members, t=0))
 
 
 unittest.main()

@@ -81,20 +81,12 @@ class Mutated(Node):
             self.broadcast(Ask(self.id == 1))
 
     def hear_vote(self, sender: Id, said: Ask | Answer | Tell) -> None:
-        if (
-            isinstance(said, Ask)
-            and self.when("no_rival", self.id >= 2)
-            and self.when("one_vote", not self.has_voted)
-        ):
+        if isinstance(said, Ask) and self.when("no_rival", self.id >= 2) and self.when("one_vote", not self.has_voted):
             self.has_voted = True
             if self.when("persist"):
                 self.persist()
             self.send(sender, Answer(said.value))
-        if (
-            isinstance(said, Answer)
-            and self.id < 2
-            and self.counts_to(sender, self.n - 2)
-        ):
+        if isinstance(said, Answer) and self.id < 2 and self.counts_to(sender, self.n - 2):
             self.decide(self.id == 1 if self.when("own_value") else said.value)
 
     # Two-phase commit, in which p0 aborts after a timeout.
@@ -154,10 +146,7 @@ class Mutated(Node):
             if self.leads and self.when("repair"):
                 self.announce(self.value)
         elif not self.leads:
-            if self.when(
-                "suspect",
-                not self.reads_clock or self.now() >= self.contact + PATIENCE_TICKS,
-            ):
+            if self.when("suspect", not self.reads_clock or self.now() >= self.contact + PATIENCE_TICKS):
                 self.lead()
             else:
                 self.set_timer(PATIENCE_TICKS, PATIENCE)
