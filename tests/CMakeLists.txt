@@ -210,4 +210,5 @@ endforeach()
 # not depend on the clock at all.
 parley_schedule_tests(
   REAL_TIME "net/store/.*" "cli/(founding|hosts|kernels|rented|replacement)" "cli/foreign/(clients|real_time|workloads)"
-  BACKGROUND examples/ "checker/(campaign|explore|mutants|oracle)/" protocols/ studies/ gpu/)
+  BACKGROUND examples/ "checker/(campaign|explore|mutants|oracle)/" protocols/ studies/ gpu/
+             checker/history/ "net/(pages|sim)/" models/)

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # What a release needs beyond .ci/run. Without arguments it takes every step, which lasts hours on a small machine.
 #   tools/release.sh [STEP...]
+#     tests        runs all tests with their whole samples
 #     packages     builds the Debian packages in build/, lints them and uses them
 #     archive      builds the relocatable archive and the wheel in build/
 #     minimal      uses those two in minimal Debian 12 and 13 systems; needs root
@@ -19,6 +20,13 @@ source tools/setup.sh
 build_for_shipping() {
   parley_build parley_dist
   rm -f build/libparley_cuda.so
+}
+
+step_tests() {
+  parley_install "${parley_optional[@]}"
+  parley_configure # again, to find those packages
+  PARLEY_TEST_WHOLE=1 ./test --all
+  tools/check_skips.py build/Testing/Temporary/LastTest.log tests/expected_skips.txt
 }
 
 step_packages() {
@@ -89,9 +97,9 @@ step_fuzz() {
   PATH=/usr/lib/llvm-19/bin:$PATH tools/sanitize.sh fuzz
 }
 
-(($# > 0)) || set -- packages archive minimal site benchmarks clang newest sanitizers fuzz
+(($# > 0)) || set -- tests packages archive minimal site benchmarks clang newest sanitizers fuzz
 for name in "$@"; do
-  declare -F "step_$name" >/dev/null || parley_fail "$(echo "no step $name" && sed -n '3,12s/^# //p' tools/release.sh)"
+  declare -F "step_$name" >/dev/null || parley_fail "$(echo "no step $name" && sed -n '3,13s/^# //p' tools/release.sh)"
 done
 parley_install
 parley_configure -DPARLEY_WERROR=ON

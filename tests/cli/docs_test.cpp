@@ -12,6 +12,7 @@
 #include "tests/cli/playground.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/cli/temp_folder.hpp"
+#include "tests/sample_size.hpp"
 #include "tests/source_dir.hpp"
 
 namespace parley::cli {
@@ -162,7 +163,7 @@ std::string with_own_ports(const std::string& script) {
 class DocumentedCommands : public testing::TestWithParam<fs::path> {};
 
 TEST_P(DocumentedCommands, ExitAsDocumented) {
-  const Playground playground;
+  const Playground playground(small_or_whole("0.5", "2"));
   EXPECT_EQ(playground.failures_of(with_own_ports(script_of(GetParam()))), "") << playground.output();
 }
 

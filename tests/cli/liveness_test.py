@@ -18,12 +18,15 @@ from pathlib import Path
 from enabled_steps import model_with_true_claim
 from fair_cycles import RESTRICTIONS, Problem
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from sample_size import small_or_whole
+
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 ROOT = Path(__file__).resolve().parents[2]
 MODELS = ROOT / "models/first_order"
 SHIPPED = [*sorted((ROOT / "examples/liveness").glob("*.pyv")),
            *(MODELS / f"{name}.pyv" for name in ("bracha", "multi_paxos", "tendermint"))]
-SEEDS = range(int(os.environ.get("PARLEY_RANDOM_MODELS", "60")))
+SEEDS = range(int(os.environ.get("PARLEY_RANDOM_MODELS", small_or_whole("30", "60"))))
 MARKING = """sort s
 immutable relation lt(s, s)
 mutable relation p(s)
@@ -59,13 +62,13 @@ class Shipped(LivenessTest):
         self.assertTrue((self.folder / "proofs/ticket-no_starvation-rank-stutter.smt2").exists())
         if not shutil.which("cvc5"):
             self.skipTest("cvc5 is not installed")
-        for file in (self.folder / "proofs").iterdir():
+        for file in sorted((self.folder / "proofs").iterdir())[::small_or_whole(7, 1)]:
             self.assertEqual(subprocess.check_output(["cvc5", "--rlimit=5000000", file], text=True), "unsat\n", file)
 
     def test_each_fairness_assumption_is_needed(self):
         for file in SHIPPED:
             model = file.read_text()
-            for line in re.finditer(r"assume \[fair_.*", model):
+            for line in list(re.finditer(r"assume \[fair_.*", model))[:small_or_whole(1, None)]:
                 before = model[:line.start()]
                 name = (re.findall(r"liveness \[(\w+)", before) or re.findall(r"liveness \[(\w+)", model))[-1]
                 with self.subTest(f"{file.name}: {line[0]}"):

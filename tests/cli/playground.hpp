@@ -42,7 +42,7 @@ inline std::string with_expected_statuses(const std::string& script) {
 // A scratch folder that looks like a checkout after ./run, with `parley` on the PATH.
 class Playground {
  public:
-  Playground() {
+  explicit Playground(const std::string& slow_seconds = "120") {
     for (const char* part : {"examples", "models"})
       std::filesystem::create_symlink(std::filesystem::path(source_dir()) / part, folder_.path() / part);
     std::filesystem::create_directory(folder_.path() / "build");
@@ -52,8 +52,9 @@ class Playground {
 )");
     // The wrapper also sees statuses that the shell drops: those of background jobs and of pipelines.
     // The tests lower the default effort, but a documented violation is promised at the reader's.
-    add_program("parley",
-                "[ $expected != 1 ] || unset PARLEY_EFFORT\ntimeout 300 '" PARLEY_PROGRAM R"(' "$@" ${slow:+--timeout 2}
+    add_program("parley", "limit=" + slow_seconds + R"(
+[ $expected != 1 ] || unset PARLEY_EFFORT
+timeout 300 ')" PARLEY_PROGRAM R"(' "$@" ${slow:+--timeout $limit}
 status=$?
 expect_status $status "parley $*"
 exit $status

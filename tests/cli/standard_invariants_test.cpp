@@ -1,5 +1,6 @@
 // signs_once, same_state_at and bounded_memory in every engine, for misses and for false alarms.
 #include "tests/cli/script_fixture.hpp"
+#include "tests/sample_size.hpp"
 
 namespace parley::cli {
 namespace {
@@ -16,8 +17,9 @@ class StandardInvariants : public ScriptFixture {
 };
 
 TEST_F(StandardInvariants, ASecondSignatureAfterARestartIsFound) {
+  const char* bounded = small_or_whole("explore --walks 500 --engine bounded", "explore --engine bounded");
   for (const char* verb : {"attack --budget 3000", "explore", "explore --symmetry", "explore --reduction",
-                           "explore --partial-order", "explore --engine bounded"}) {
+                           "explore --partial-order", bounded}) {
     SCOPED_TRACE(verb);
     expect_voter(std::string_view(verb).ends_with("bounded") ? 3 : 0, verb, "none", "one_vote");  // no full search
     for (const char* flaw : {"forgets", "sends_first"}) expect_voter(1, verb, flaw, "The conflicting signatures");
@@ -41,10 +43,11 @@ TEST_F(StandardInvariants, ReplicasThatDivergeAreFound) {
 
 TEST_F(StandardInvariants, AFloodExceedsALimitThatNothingEnforces) {
   const std::string attack = "attack --budget 3000 --set t=1";
-  expect_voter(0, attack, "none", "bounded_memory");
+  const std::string control = small_or_whole<std::string>("attack --budget 500 --set t=1", attack);
+  expect_voter(0, control, "none", "bounded_memory");
   expect_voter(1, attack, "keeps_all", "bounded_memory is violated");
   expect_voter(1, attack, "keeps_sealed", "bounded_memory is violated");
-  expect_voter(0, attack + " --set attack/odds/lies/longest_flood=8", "keeps_all", "memory was still growing");
+  expect_voter(0, control + " --set attack/odds/lies/longest_flood=8", "keeps_all", "memory was still growing");
 }
 
 }  // namespace

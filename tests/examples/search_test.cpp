@@ -10,6 +10,7 @@
 #include "examples/flaws/ripple/ripple.hpp"
 #include "examples/flaws/two_phase/two_phase.hpp"
 #include "examples/flaws/zyzzyva/zyzzyva.hpp"
+#include "tests/sample_size.hpp"
 
 namespace parley::faults {
 namespace {
@@ -33,7 +34,7 @@ void expect_told_apart(CampaignOptions options, const typename P::Config& flawed
     steps += result.coverage.steps;
   }
   EXPECT_LT(steps, 3'000'000U);
-  options.runs = 1'500;
+  options.runs = small_or_whole(300U, 1'500U);
   EXPECT_FALSE(run_campaign<P>(options, corrected).finding);
 }
 

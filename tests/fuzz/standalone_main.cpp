@@ -9,6 +9,7 @@
 #include <string_view>
 
 #include "tests/fuzz/seeds.hpp"
+#include "tests/sample_size.hpp"
 
 namespace parley::fuzz {
 namespace {
@@ -80,7 +81,8 @@ int main(int count, char** arguments) {
   using namespace parley::fuzz;
   const std::vector<Input> seeds = seeds_of_target();
   if (count == 3 && std::string_view(arguments[1]) == "--write-seeds") return write_seeds(arguments[2]);
-  const std::uint64_t runs = count > 1 ? std::strtoull(arguments[1], nullptr, 10) : 20000;
+  const std::uint64_t runs =
+      count > 1 ? std::strtoull(arguments[1], nullptr, 10) : parley::small_or_whole(4000U, 20000U);
   const std::uint64_t seed = count > 2 ? std::strtoull(arguments[2], nullptr, 10) : 1;
   std::printf("%s %llu %llu (%zu seeds)\n", arguments[0], static_cast<unsigned long long>(runs),
               static_cast<unsigned long long>(seed), seeds.size());

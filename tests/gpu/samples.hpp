@@ -14,6 +14,7 @@
 
 #include "gpu/arith/bytes.hpp"
 #include "protocols/core/random.hpp"
+#include "tests/sample_size.hpp"
 
 namespace parley::gpu {
 
@@ -31,7 +32,7 @@ inline std::uint64_t from_environment(const char* name, std::uint64_t otherwise)
 
 class Samples {
  public:
-  explicit Samples(std::uint64_t usual = 1'000'000)
+  explicit Samples(std::uint64_t usual = small_or_whole(200'000U, 1'000'000U))
       : seed_(from_environment("PARLEY_GPU_SEED", 1)),
         count_(from_environment("PARLEY_GPU_CHECKS", usual)),
         rng_(seed_) {

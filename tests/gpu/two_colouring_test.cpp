@@ -29,7 +29,7 @@ TEST(TwoColouring, OneThreshold) {
 
 // Sampling agrees, by a program that shares nothing with the integral.
 TEST(TwoColouring, SamplingAgrees) {
-  Samples samples;
+  Samples samples(1'000'000);
   const auto z0 = [](double a, double b) {
     const auto rule = [&](double low, double high, double t) {
       if (b >= t) return a < t ? high : t;

@@ -18,6 +18,7 @@
 #include "compat/campaign/campaign.hpp"
 #include "checker/explore/explore.hpp"
 #include "tests/checker/mutants/mutation.hpp"
+#include "tests/sample_size.hpp"
 #include "tests/source_dir.hpp"
 
 namespace parley::mutants {
@@ -119,7 +120,7 @@ void expect_killed(const Prey<P>& prey, const Mutation<P>& mutation) {
 // run makes up to twelve excursions; a control would use them up.
 template <Process P>
 void expect_no_alarm(Prey<P> prey, const Mutation<P>* control) {
-  for (AttackInstance<P>& instance : prey.attack) instance.options.runs /= 4;
+  for (AttackInstance<P>& instance : prey.attack) instance.options.runs /= small_or_whole(32U, 4U);
   const std::optional<Kill> explored = kill_by_explore<P>(prey, control);
   EXPECT_FALSE(explored) << "explore: does not keep " << explored->property;
   const std::optional<Kill> attacked = kill_by_attack<P>(prey, control);

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "tests/checker/mutants/byzantine_defects.hpp"
+#include "tests/sample_size.hpp"
 
 namespace parley::mutants::of_pbft {
 namespace {
@@ -150,7 +151,9 @@ TEST(FamousBugs, a_view_change_without_prepared_certificates_loses_a_committed_r
   instance.options.faulty = 0;
   instance.options.restarts = 0;
   instance.options.properties = {"state_machine_safety"};
-  EXPECT_FALSE(kill_by_attack<Protocol>({{}, {instance}}, nullptr));
+  AttackInstance<Protocol> control = instance;
+  control.options.runs /= small_or_whole(8U, 1U);
+  EXPECT_FALSE(kill_by_attack<Protocol>({{}, {control}}, nullptr));
   const std::optional<Kill> kill = kill_by_attack<Protocol>({{}, {instance}}, &kMutations[2]);
   ASSERT_TRUE(kill);
   EXPECT_EQ(kill->property, "state_machine_safety");

@@ -9,6 +9,7 @@
 #include "compat/campaign/campaign.hpp"
 #include "tests/checker/oracle/naive.hpp"
 #include "tests/checker/oracle/tabled.hpp"
+#include "tests/sample_size.hpp"
 
 namespace parley::tabled {
 namespace {
@@ -131,13 +132,13 @@ faults::CampaignResult attack(const Sample& sample, bool checks_safety, std::uin
 }
 
 void expect_campaigns_agree(const std::vector<Sample>& all, bool is_disguised) {
+  const unsigned control_runs = small_or_whole(100U, 500U) / (is_disguised ? 10U : 1U);
   int violations = 0;
   int found = 0;
   for (const Sample& sample : all)
     for (const bool checks_safety : {true, false}) {
       const bool holds = checks_safety ? sample.with_any_duplicates.is_safe : sample.with_any_duplicates.is_live;
-      const faults::CampaignResult result =
-          attack(sample, checks_safety, holds ? (is_disguised ? 50 : 500) : 20'000, is_disguised);
+      const faults::CampaignResult result = attack(sample, checks_safety, holds ? control_runs : 20'000, is_disguised);
       const std::string name = (checks_safety ? "safe, seed " : "live, seed ") + std::to_string(sample.seed) + ": " +
                                describe(sample.program);
       EXPECT_FALSE(result.finding && (holds || result.finding->property == "even")) << "false alarm: " << name;

@@ -9,6 +9,7 @@
 #include "models/readers/ta_writer.hpp"
 #include "tests/checker/smt/explicit_checker.hpp"
 #include "tests/checker/smt/random_automaton.hpp"
+#include "tests/sample_size.hpp"
 
 namespace parley {
 namespace {
@@ -111,19 +112,20 @@ Tally compare_many(const AutomatonShape& shape, std::uint64_t first_seed, std::u
 }
 
 TEST(AgreesWithExplicitSearch, OnAcyclicAutomata) {
-  const Tally tally = compare_many({}, 1, sample_size(150));
+  const Tally tally = compare_many({}, 1, sample_size(small_or_whole(50U, 150U)));
   EXPECT_GT(tally.holds, 5);
   EXPECT_GT(tally.violated, 5);
 }
 
 TEST(AgreesWithExplicitSearch, OnAutomataWithCycles) {
-  const Tally tally = compare_many({.cycles = true}, 100'001, sample_size(100));
+  const Tally tally = compare_many({.cycles = true}, 100'001, sample_size(small_or_whole(50U, 100U)));
   EXPECT_GT(tally.holds, 5);
   EXPECT_GT(tally.violated, 5);
 }
 
 TEST(AgreesWithExplicitSearch, OnAutomataWithGrowingLoops) {
-  const Tally tally = compare_many({.cycles = true, .growing_loops = true}, 200'001, sample_size(60));
+  const Tally tally =
+      compare_many({.cycles = true, .growing_loops = true}, 200'001, sample_size(small_or_whole(30U, 60U)));
   EXPECT_GT(tally.violated, 5);
 }
 

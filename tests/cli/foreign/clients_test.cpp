@@ -1,5 +1,6 @@
 // What the clients must notice, and must not blame, in real and in virtual time alike.
 #include "tests/cli/foreign/fixture.hpp"
+#include "tests/sample_size.hpp"
 
 namespace parley::cli {
 namespace {
@@ -25,8 +26,8 @@ TEST_P(ForeignClients, OnlyADurableStoreSurvivesKill) {
   expect(test(node(), "--nemesis kill"), 0);
   EXPECT_FALSE(result().contains("faults_never_struck"));
   const std::string forgetful = node("return data  # all of it", "return {}");
-  for (const std::string seed : {"1", "2", "3", "4", "5"}) {
-    expect(test(forgetful, "--nemesis kill --seed " + seed), 1);
+  for (int seed = 1; seed <= small_or_whole(2, 5); ++seed) {
+    expect(test(forgetful, "--nemesis kill --seed " + std::to_string(seed)), 1);
     EXPECT_EQ(verdict("linearizability"), "violated") << seed;
   }
   expect(test(forgetful, "-w g-counter --nemesis kill-one", 10), 1, "solo reads");

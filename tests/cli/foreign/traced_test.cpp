@@ -1,5 +1,6 @@
 // Unchanged nodes under --virtual-time, and nodes in Go. Every campaign has a budget of runs, so load changes nothing.
 #include "tests/cli/foreign/fixture.hpp"
+#include "tests/sample_size.hpp"
 
 namespace parley::cli {
 namespace {
@@ -100,7 +101,7 @@ TEST_F(Traced, WhatWorksNativelyHoldsOrIsUnknown) {
 TEST_F(Traced, APowerCutLosesWhatIsNotSyncedAndAKillNothing) {
   const std::string options = " -w unique-ids --node-count 1 --rate 100 --set attack/max_steps=80 --nemesis ";
   for (const std::string method : {"sqlite", "rename", "append", "mapped", "links"}) {
-    expect(traced(patched(kStore), method + options + "power --budget 12"), 0);
+    expect(traced(patched(kStore), method + options + "power --budget " + small_or_whole("6", "12")), 0);
     EXPECT_GT(metric("restarts"), 5);
   }
   const std::vector<std::array<std::string, 3>> omissions{
@@ -108,7 +109,7 @@ TEST_F(Traced, APowerCutLosesWhatIsNotSyncedAndAKillNothing) {
       {"append", "| os.O_SYNC", ""}, {"mapped", "flush(4096,", "flush(0,"}, {"links", "os.sync()", ""}};
   for (const auto& [method, old, fresh] : omissions) {
     const std::string bin = patched(kStore, old, fresh);
-    expect(traced(bin, method + options + "kill --budget 6"), 0);
+    expect(traced(bin, method + options + "kill --budget " + small_or_whole("2", "6")), 0);
     expect(traced(bin, method + options + "power --budget 200"), 1);
     expect(replay(bin, "--arg " + method), 1);
     EXPECT_EQ(verdict("replay"), "absent");
@@ -124,7 +125,7 @@ TEST_F(Traced, AFileIsFollowedUnderAnyName) {
                                                           {"relinked", "memory.flush()"},
                                                           {"bound", R"(os.unlink("socket"))"}};
   for (const auto& [method, needed] : omissions) {
-    expect(traced(patched(kStore), method + options + "6"), 0);
+    expect(traced(patched(kStore), method + options + small_or_whole("3", "6")), 0);
     EXPECT_GT(metric("restarts"), 0);
     expect(traced(patched(kStore, needed, "pass"), method + options + "200"), 1);
   }
@@ -134,7 +135,7 @@ TEST_F(Traced, APowerCutReordersRenamesButEachIsAtomic) {
   const std::string options =
       " -w unique-ids --node-count 1 --rate 100 --set attack/max_steps=80 --nemesis power --budget ";
   for (const std::string method : {"two_renames", "two_renames shared", "wandering"})
-    expect(traced(patched(kStore), method + options + "12"), 0, "power cuts reorder");
+    expect(traced(patched(kStore), method + options + small_or_whole("4", "12")), 0, "power cuts reorder");
   const std::string bin = patched(kStore, "os.fsync(FOLDER)  # between the renames");
   for (const std::string method : {"two_renames shared", "two_renames"})
     expect(traced(bin, method + options + "400"), 1, "the index is ahead");

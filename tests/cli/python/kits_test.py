@@ -5,12 +5,16 @@ import os
 import random
 import shutil
 import subprocess
+import sys
 import tempfile
 import unittest
 from pathlib import Path
 
 from python_case import HERE, PARLEY, Case
 from ruled_protocols import draw_experiment, draw_rules, python_of
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from sample_size import small_or_whole
 
 os.environ |= {"PARLEY": PARLEY, "GOPROXY": "off", "CARGO_NET_OFFLINE": "true", "CARGO_PROFILE_DEV_OPT_LEVEL": "0"}
 os.environ.pop("CARGO_TARGET_DIR", None)
@@ -48,7 +52,7 @@ class Kit:
 
     def test_states_and_verdicts_are_those_of_python(self):
         seen = collections.Counter()
-        for seed in range(int(os.environ.get("PARLEY_PROTOCOLS", "8"))):
+        for seed in range(int(os.environ.get("PARLEY_PROTOCOLS", small_or_whole("4", "8")))):
             draws = random.Random(seed)
             rules, experiment = draw_rules(draws), draw_experiment(draws)
             self.write("ruled.py", python_of(rules))

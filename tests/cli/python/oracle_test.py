@@ -3,16 +3,21 @@
 import collections
 import os
 import random
+import sys
 import unittest
+from pathlib import Path
 
 from python_case import HERE, Case
 from ruled_protocols import draw_experiment, draw_rules, python_of
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from sample_size import small_or_whole
 
 
 class Oracle(Case):
     def test_python_agrees_with_cpp(self):
         seen, states = collections.Counter(), []
-        for seed in range(int(os.environ.get("PARLEY_PROTOCOLS", "25"))):
+        for seed in range(int(os.environ.get("PARLEY_PROTOCOLS", small_or_whole("12", "25")))):
             draws = random.Random(seed)
             rules, experiment = draw_rules(draws), draw_experiment(draws)
             self.write("ruled.py", python_of(rules))

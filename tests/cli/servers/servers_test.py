@@ -4,7 +4,9 @@ import json
 import re
 import shutil
 import subprocess
+import sys
 import unittest
+from pathlib import Path
 
 from servers_case import (
     EXAMPLES,
@@ -16,6 +18,11 @@ from servers_case import (
     fault,
     witness,
 )
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from sample_size import small_or_whole
+
+PACE = small_or_whole("--threads 1 --rate 15", "--threads 2")
 
 
 class BadInput(Case):
@@ -78,7 +85,7 @@ class BadInput(Case):
 @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces")
 class Verdicts(Case):
     def test_a_correct_server_holds_however_runs_are_spread(self):
-        line = "attack --virtual-time --budget 5 --rate 15 --threads "
+        line = f"attack --virtual-time --budget {small_or_whole(3, 5)} --rate 15 --threads "
         digest = self.parley(0, line + "1")["digest"]
         self.assertEqual(self.parley(0, line + "3")["digest"], digest)
         if shutil.which("mpirun"):
@@ -117,7 +124,7 @@ class Verdicts(Case):
     def test_only_a_posix_file_system_needs_the_sync_of_a_folder(self):
         line = "attack --virtual-time --node-count 1 --nemesis power --threads 1 --rate 15 --budget "
         self.describe(file_system="posix")
-        self.parley(0, line + "8")
+        self.parley(0, line + small_or_whole("4", "8"))
         self.assertNotIn("sync of a folder", self.said)
         server = self.folder / "server.py"
         server.write_text(server.read_text().replace('os.fsync(os.open(".", os.O_RDONLY))', ""))
@@ -128,12 +135,12 @@ class Verdicts(Case):
         self.parley(1, line + "30")
 
     def test_a_kill_falls_between_two_writes(self):
-        server, line = self.folder / "server.py", "attack --virtual-time --node-count 1 --nemesis kill --budget 12"
+        server, line = self.folder / "server.py", "attack --virtual-time --node-count 1 --nemesis kill --threads 1"
         correct = server.read_text()
         for second, status in (("log.write(line)", 0), ("log.truncate(0); log.write(whole)", 1)):
             text = correct.replace("log.write(line)", f"whole += line; {second}")
             server.write_text(text.replace("    key, *written =", "    global whole\n    key, *written ="))
-            self.parley(status, line)
+            self.parley(status, f"{line} --budget {12 if status else small_or_whole(3, 12)}")
         self.assertIn("just before a write", self.said)
 
     def test_sets_and_locks(self):
@@ -150,8 +157,8 @@ added, turn = [], __import__("threading").Lock()
 run(Client)"""
         (self.folder / "client.py").write_text(self.read("client.py").replace("run(Client)", methods))
         for workload, broken in (("set", "durability: "), ("lock", "mutual_exclusion: ")):
-            line = f"attack --virtual-time --node-count 1 --nemesis power --threads 2 -w {workload} --budget "
-            self.parley(0, line + "5")
+            line = f"attack --virtual-time --node-count 1 --nemesis power {PACE} -w {workload} --budget "
+            self.parley(0, line + small_or_whole("2", "5"))
             self.parley(1, line + "30 --set sync=never")
             self.assertIn(broken, self.said)
             self.assertRegex(self.evidence(), "(?s)add_ok.*read_ok|acquire_ok.*acquire_ok")
@@ -184,8 +191,8 @@ committed, turn = {}, __import__("threading").Lock()
 run(Client)"""
         (self.folder / "client.py").write_text(self.read("client.py").replace("run(Client)", methods))
         for workload in ("unique-ids", "kafka", "txn-list-append"):
-            line = f"attack --virtual-time --node-count 1 --nemesis power --threads 2 -w {workload} --budget "
-            self.parley(0, line + "4")
+            line = f"attack --virtual-time --node-count 1 --nemesis power {PACE} -w {workload} --budget "
+            self.parley(0, line + small_or_whole("2", "4"))
             self.parley(1, line + "30 --set sync=never")
             self.assertIn("_ok", self.evidence())
 
@@ -246,7 +253,7 @@ run(Client)"""
     def test_the_first_long_fault_cuts_off_the_busiest_node(self):
         python = "/usr/bin/python3 -S {here}/"
         self.describe(start=python + "heartbeat.py {name}", client=python + "ailing.py 0 well", workload="set", rate=2, max_faults=1)
-        for seed in (1, 2):
+        for seed in small_or_whole([1], [1, 2]):
             self.parley(1, f"attack --virtual-time --nemesis partition,reset --threads 1 --budget 6 --seed {seed}")
             self.assertIn("partition n1 (the busiest sender) from n0, n2 for", self.said)
 
