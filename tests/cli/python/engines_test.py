@@ -138,7 +138,10 @@ class Engines(Case):
             with self.subTest(number=number, experiment=json.dumps(mutant.experiment())):
                 found = self.verdicts(mutant, number)
                 seen.update(f"{verb} {found[verb]}" for verb in ("attack", "explore", "simulate"))
-                self.assertFalse({"exhaustive", "violated"} <= set(found.values()), found)
+                if "violated" in found.values():
+                    self.assertNotIn("exhaustive", found.values(), found)
+                    # A bounded pass is wrong too, since the budgets cover the finding.
+                    self.assertNotIn("holds", [found[verb] for verb in found.keys() - {"attack", "simulate"}], found)
                 if mutant.stalls():
                     seen[f"stall {found['attack']}"] += 1
                     self.assertLessEqual(set(found.values()), {"violated", "unknown"}, found)
@@ -148,7 +151,7 @@ class Engines(Case):
                     self.assertLessEqual(set(found.values()), {"violated", "unknown"}, found)
         print(COUNT, "mutants:", dict(sorted(seen.items())))
         for outcome in ("explore exhaustive", "explore violated", "attack holds", "attack violated", "stall violated"):
-            self.assertGreaterEqual(seen[outcome], COUNT / 10, outcome)
+            self.assertGreaterEqual(seen[outcome], COUNT // 10, outcome)
 
     def test_correct_protocols_pass(self) -> None:
         slow = Mutant("reign", 3, "termination", "loss", frozenset({"-repeat"}), repair_ticks=20_011)
