@@ -4,19 +4,46 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <nlohmann/json.hpp>
+
 #include "support/error.hpp"
 #include "support/text_file.hpp"
 
 namespace parley::driver {
+namespace {
+
+constexpr std::size_t kLongestNeed = 200;
+
+}  // namespace
+
+bool Cause::is_specific() const {
+  return std::ranges::any_of(
+      needs, [](const std::string& need) { return need == kNothingElse || need.starts_with(kPlaceNeed); });
+}
 
 void Cause::add_need(std::string_view text) {
-  constexpr std::size_t kLongest = 200;
   std::string need;
-  for (const char c : text.substr(0, kLongest)) {
+  for (const char c : text.substr(0, kLongestNeed)) {
     const bool is_kept = c > ' ' && c <= '~' && c != ',' && c != '#';
     if (is_kept || !need.ends_with(' ')) need += is_kept ? c : ' ';
   }
   if (!support::trim(need).empty()) needs.emplace(support::trim(need));
+}
+
+void Cause::add_message(std::string_view text) {
+  const std::string plain = without_numbers(text);
+  add_need(plain);
+  if (plain.size() > kLongestNeed) add_need(plain.substr(std::max(kLongestNeed, plain.size() - kLongestNeed)));
+}
+
+void Cause::add_last_error(std::string_view text) {
+  const std::size_t begin = text.find('{');
+  if (begin == std::string_view::npos) return add_need("no error");
+  const nlohmann::json body = nlohmann::json::parse(text.substr(begin), nullptr, false);
+  if (!body.is_object()) return add_message(text.substr(begin));  // it was abbreviated
+  // The text comes first, because one timeout has two codes: that of a read and that of a write.
+  if (body.contains("text")) return add_message("error " + body["text"].dump());
+  add_need("error " + body.value("code", nlohmann::json()).dump());
 }
 
 void Cause::add_exit(std::string_view account) {
@@ -28,7 +55,9 @@ void Cause::add_exit(std::string_view account) {
 }
 
 std::string Cause::line() const {
-  return needs.empty() ? property : fmt::format("{}: {}", property, fmt::join(needs, ", "));
+  std::vector<std::string> all(needs.begin(), needs.end());
+  if (std::erase(all, kNothingElse) > 0) all.emplace_back(kNothingElse);
+  return all.empty() ? property : fmt::format("{}: {}", property, fmt::join(all, ", "));
 }
 
 std::string without_numbers(std::string_view text) {

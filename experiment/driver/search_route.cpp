@@ -3,8 +3,8 @@
 #include <mutex>
 
 #include "experiment/driver/totals.hpp"
+#include "experiment/driver/trace_cause.hpp"
 #include "experiment/engines/attack_control.hpp"
-#include "experiment/explain/value_table.hpp"
 #include "experiment/foreign/protocol.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/hosted.hpp"
@@ -24,29 +24,6 @@ bool measures_effort(const cli::Experiment& experiment) {
   return runs_programs(experiment) || cli::hosted_protocol() != nullptr;
 }
 
-std::string kind_of_step(const world::TraceStep& step) {
-  return std::string(step.text.empty() ? world::name_of(step.kind) : explain::kind_of(step.text));
-}
-
-// Which requests a program's clients happen to make says little, and its shrinker leaves many in.
-Cause cause_of(const std::string& property, const world::Trace& trace) {
-  const bool is_of_programs = trace.protocol == foreign::kProtocolName;
-  Cause cause{property};
-  if (trace.failure) {
-    cause.add_need(without_numbers(trace.failure->what));
-    cause.add_need(kind_of_step(trace.failure->step));
-    return cause;
-  }
-  if (!trace.faulty.empty()) cause.add_need("a faulty process");
-  const std::uint32_t counted = is_of_programs ? trace.experiment.value("n", 0U) : UINT32_MAX;
-  for (const world::TraceStep& step : trace.steps) {
-    if (step.kind == world::EventKind::kStart || std::ranges::count(trace.faulty, step.process) > 0) continue;
-    if (is_of_programs && step.kind == world::EventKind::kTimer) continue;
-    if (step.process < counted && step.from < counted) cause.add_need(kind_of_step(step));
-  }
-  return cause;
-}
-
 Example example_of(Cause cause, bool is_violation, cli::VerbResult found) {
   const auto kept = std::make_shared<const cli::VerbResult>(std::move(found));
   const auto present = [kept](const std::string& stem) {
@@ -60,13 +37,13 @@ Example example_of(Cause cause, bool is_violation, cli::VerbResult found) {
 }
 
 Example early_example(const std::string& property, world::Trace trace, bool is_violation) {
-  Cause cause = is_violation ? cause_of(property, trace) : Cause{property};
+  Cause cause = is_violation ? cause_of_steps(property, trace) : Cause{property};
   cli::VerbResult found;
   found.traces.push_back({"", std::move(trace), is_violation});
   return example_of(std::move(cause), is_violation, std::move(found));
 }
 
-Batch batch_of(cli::VerbResult result) {
+Batch batch_of(cli::VerbResult result, std::span<const PropertyInfo> properties) {
   Batch batch;
   batch.spent.runs = static_cast<std::uint64_t>(result.metrics["runs"]);
   if (result.metrics.contains("effort")) batch.spent.effort = result.metrics["effort"];
@@ -85,13 +62,7 @@ Batch batch_of(cli::VerbResult result) {
   batch.result.metrics = result.metrics;
   batch.result.facts = result.facts;
   batch.result.details["scope"] = result.details["scope"];
-  const world::Trace& trace = result.traces.front().trace;
-  Cause cause = cause_of(trace.violation.empty() ? "conformance" : trace.violation, trace);
-  if (trace.failure && result.details.contains("reason")) {  // a node has exited
-    const std::string account = result.details["reason"][0];
-    cause.needs.clear();
-    cause.add_exit(account.substr(account.find(' ') + 1));
-  }
+  Cause cause = cause_of_finding(result, properties);
   batch.example = example_of(std::move(cause), true, std::move(result));
   return batch;
 }
@@ -152,7 +123,7 @@ Batch run_search(const cli::Experiment& experiment, cli::VerbOptions verb, const
   verb.effort = job.budget.effort;
   cli::VerbResult result = attack(experiment, verb);
   if (const cli::HostedProtocol* hosted = cli::hosted_protocol()) hosted->confirm(result);
-  Batch batch = batch_of(std::move(result));
+  Batch batch = batch_of(std::move(result), find_protocol(experiment).properties);
   if (is_measured) batch.spent.effort = cpu.read() - begun;
   return batch;
 }

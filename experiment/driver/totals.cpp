@@ -149,6 +149,11 @@ void add_groups(const Plan& plan, const Journal& journal, cli::VerbResult& resul
       if (group.is_new_finding() && group.is_shrunk && group.cause.covers(cause))
         result.lines.push_back(fmt::format(R"(if {} is the known "{}", shorten that line to "{}")", group.stem,
                                            cause.line(), group.cause.line()));
+  for (const Group& group : journal.groups)
+    for (const Cause& cause : plan.known)
+      if (group.cause.is_specific() && !cause.is_specific() && cause.covers(group.cause))
+        result.lines.push_back(fmt::format(R"(the known "{}" would cover other bugs too; this one is "{}")",
+                                           cause.line(), group.cause.line()));
   for (const Cause& cause : plan.known)
     if (std::ranges::none_of(journal.groups, [&](const Group& one) { return one.is_known && cause.covers(one.cause); }))
       result.lines.push_back("this known finding did not occur: " + cause.line());

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "experiment/driver/crash_report.hpp"
 #include "experiment/driver/driver.hpp"
 #include "experiment/servers/scope.hpp"
 #include "net/foreign/json_scan.hpp"
@@ -103,7 +104,22 @@ std::vector<Plan> with_fewer_faults(const Plan& plan, std::uint64_t seeds) {
   return plans;
 }
 
-// The run of the first plan that violates the same property.
+// How a server crashed or stalled.
+std::set<std::string> symptom_of(const Run& run) {
+  const cli::PropertyVerdict& found = *run.violation();
+  driver::Cause symptom;
+  if (found.property == kStaysUp) symptom.needs = driver::crash_symptom_in(run.exit_log);
+  if (found.property == "recovery") symptom.add_last_error(found.note);
+  symptom.add_need(run.exit);
+  return symptom.needs;
+}
+
+// The symptom counts, or a new finding could shrink to a known one.
+bool fails_alike(const Run& run, const Run& other) {
+  return other.violation(run.violation()->property) != nullptr && symptom_of(other) == symptom_of(run);
+}
+
+// The run of the first plan that fails alike.
 std::optional<Run> first_alike(const Testbed& testbed, const Run& run, const std::vector<Plan>& plans) {
   for (std::size_t first = 0; first < plans.size() && !*testbed.stop; first += testbed.threads) {
     std::vector<Run> runs(std::min<std::size_t>(testbed.threads, plans.size() - first));
@@ -113,7 +129,7 @@ std::optional<Run> first_alike(const Testbed& testbed, const Run& run, const std
       runs[index] = run_plan(testbed, plan);
     });
     for (Run& shorter : runs)
-      if (shorter.violation(run.violation()->property) != nullptr) return std::move(shorter);
+      if (fails_alike(run, shorter)) return std::move(shorter);
   }
   return std::nullopt;
 }
@@ -122,7 +138,7 @@ Run shrink(const Testbed& testbed, Run run) {
   // Faults that never struck have hardly affected the run.
   if (Plan plan = run.plan; run.faults.size() < plan.faults.size()) {
     plan.faults.resize(run.faults.size());
-    if (Run same = run_plan(testbed, plan); same.violation(run.violation()->property) != nullptr) run = std::move(same);
+    if (Run same = run_plan(testbed, plan); fails_alike(run, same)) run = std::move(same);
   }
   while (std::optional<Run> smaller = first_alike(testbed, run, scaled_down(run.plan))) run = *std::move(smaller);
   const std::uint64_t seeds = testbed.is_virtual ? 3 : 1;
@@ -132,8 +148,7 @@ Run shrink(const Testbed& testbed, Run run) {
 }
 
 driver::Cause cause_of(const Run& run) {
-  driver::Cause cause{run.violation()->property};
-  cause.add_need(run.exit);
+  driver::Cause cause{run.violation()->property, symptom_of(run)};
   cause.add_need(driver::without_numbers(run.last_words));
   for (const Fault& fault : std::span(run.plan.faults).first(run.faults.size())) cause.add_need(drawn_kind(fault));
   return cause;

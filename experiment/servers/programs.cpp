@@ -46,7 +46,9 @@ std::string Program::account() const {
 
 std::string Program::note_line(std::string printed) {
   constexpr std::size_t kLastLines = 12;
+  constexpr std::size_t kTailBytes = 1 << 20;  // Go may print the stacks of all goroutines
   std::string line = without_colours(std::move(printed));
+  if (log_tail.append(line).append("\n").size() > 2 * kTailBytes) log_tail.erase(0, log_tail.size() - kTailBytes);
   // A stack would hide the reason for a crash. Java indents each frame, and Go the second of its two lines.
   if (line.starts_with('\t') && line.find(".go:") != std::string::npos && !last_lines.empty()) last_lines.pop_back();
   if (!line.empty() && !line.starts_with('\t')) last_lines.push_back(foreign::excerpt(line, 300));

@@ -20,6 +20,7 @@ struct Program {
   std::deque<std::string> last_lines = {};
   std::map<std::string, Time> refusals = {};  // of the sandbox, and when each first came
   Time may_exit_until = 0;                    // after a disk error, on the Operator's clock of its node
+  std::string log_tail = {};
 
   std::string name() const;
   // Whether it has ended by a signal other than SIGTERM, or by a panic.

@@ -328,6 +328,7 @@ class Runner {
     } else {
       run_.events.back().is_evidence = true;
       run_.exit = *program.end;
+      run_.exit_log = program.log_tail;
       if (!program.last_lines.empty()) run_.last_words = program.last_lines.back();
       run_.verdicts.push_back(
           {kStaysUp, Verdict::kViolated, 0,

@@ -46,6 +46,7 @@ struct Run {
   std::map<std::string, double> metrics = {};
   std::string exit = {};  // how a server ended, if that violates kStaysUp
   std::string last_words = {};
+  std::string exit_log = {};  // the end of that server's log
   std::map<std::string, Outcomes> operations = {};
   // These two show where runs with different digests differ.
   std::vector<Event> sends = {};

@@ -186,7 +186,13 @@ StepOutput NodePool::execute(Slot& slot, const std::string& line) {
   const std::unique_ptr<NodeProcess> ended = std::move(slot.process);
   const std::lock_guard lock(mutex_);
   last_exit_ = end + "; " + ended->last_words();
+  exit_log() = ended->error_tail();
   throw std::runtime_error("because " + end);
+}
+
+std::string& NodePool::exit_log() {
+  thread_local std::string log;
+  return log;
 }
 
 void NodePool::compare(NodeProcess& process, std::uint64_t history, std::string_view line, std::string output) {

@@ -38,6 +38,8 @@ class NodePool {
 
   // How the latest node to exit did so, with its last words; empty if none has since renew().
   const std::string& last_exit() const { return last_exit_; }
+  // The end of the log of the node that last exited in a step of the calling thread.
+  static std::string& exit_log();
   std::uint64_t compared_steps() const { return compared_steps_; }
 
  private:

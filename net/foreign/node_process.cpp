@@ -20,7 +20,8 @@ namespace {
 
 constexpr std::size_t kMaxLineMib = 8;
 constexpr std::uintmax_t kMaxLogBytes = 16 << 20;
-constexpr std::size_t kErrorTailBytes = 4096;
+constexpr std::size_t kErrorTailBytes = 64 << 10;  // enough for the stacks after a crash
+constexpr std::size_t kLoggedTailBytes = 8192;
 
 std::vector<std::string> environment_for(const Program& program, const std::filesystem::path& data) {
   std::vector<std::string> variables{"PYTHONPATH=" + program.python_modules.string(), "PYTHONDONTWRITEBYTECODE=1"};
@@ -109,7 +110,9 @@ void NodeProcess::spawn(const std::filesystem::path& data) {
 NodeProcess::~NodeProcess() {
   keeper_.end();
   read_errors();
-  if (logged_ > kMaxLogBytes) log_ << "\n[the log is full; its last bytes follow]\n" << error_tail_;
+  if (logged_ > kMaxLogBytes)
+    log_ << "\n[the log is full; its last bytes follow]\n"
+         << std::string_view(error_tail_).substr(error_tail_.size() - std::min(error_tail_.size(), kLoggedTailBytes));
   close_pipes();
 }
 

@@ -65,6 +65,8 @@ class NodeProcess {
   std::string describe_end();
   // The last lines of standard error, on one line.
   std::string last_words();
+  // The end of its standard error, as far as it has been read.
+  const std::string& error_tail() const { return error_tail_; }
   // Throws EnvironmentError with the node's name, `what` and last_words().
   [[noreturn]] void fail(const std::string& what);
   // The same for a node that has not answered init in time, or not with init_ok.

@@ -142,7 +142,10 @@ void Router::note_end(Replica& replica) {
                                        replica.setup_replies == 0 ? "init" : "topology",
                                        replica.process->last_words()));
   // A Byzantine node may stop at any time.
-  if (exit_.empty() && replica.id.value != instance_.byzantine) exit_ = end + "; " + replica.process->last_words();
+  if (exit_.empty() && replica.id.value != instance_.byzantine) {
+    exit_ = end + "; " + replica.process->last_words();
+    exit_log_ = replica.process->error_tail();
+  }
   journal_.note(now_, replica.id, world::EventKind::kCrash);
   replica.process.reset();
 }

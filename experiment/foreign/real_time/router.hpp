@@ -48,6 +48,7 @@ class Router {
   bool wants_extension() const { return wants_extension_; }
   // How a node exited by itself after it had started; empty if none has.
   const std::string& exit() const { return exit_; }
+  const std::string& exit_log() const { return exit_log_; }
   // One line for each node that has printed nothing for so long after a request.
   std::vector<std::string> silent_nodes(Microseconds patience);
   // Throws EnvironmentError that names the node which has sent most.
@@ -121,6 +122,7 @@ class Router {
   bool mutates_ = false;
   bool wants_extension_ = false;
   std::string exit_;
+  std::string exit_log_;
   RouterCounts counts_;
 };
 

@@ -50,6 +50,7 @@ class WorkloadRun {
     monitor_.check_transactions();
     run_.is_complete = goes_on();
     run_.exit = router_.exit();
+    run_.exit_log = router_.exit_log();
     run_.counts = router_.counts();
     run_.silent_nodes = silent_nodes();
     run_.startup_seconds = static_cast<double>(begin_) / kSecond;

@@ -23,7 +23,8 @@ struct RealTimeRun {
   double startup_seconds = 0;
   double cpu_seconds = 0;  // Parley's own, from the first request on
   PropertySet tested = PropertySet::of(property::kAvailability);
-  PropertySet excused = {};  // their deadlines were unfair, because the machine was overloaded
+  PropertySet excused = {};   // their deadlines were unfair, because the machine was overloaded
+  std::string exit_log = {};  // the end of the log of the node that exited
 
   // Whether each property of the workload has been put to the test.
   bool is_tested() const;

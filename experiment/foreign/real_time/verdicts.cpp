@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 #include <fstream>
 
+#include "experiment/driver/crash_report.hpp"
 #include "experiment/driver/driver.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/read_traces.hpp"
@@ -225,7 +226,13 @@ driver::Batch RealTimeRoute::run(const cli::Experiment& experiment, std::uint64_
   if (made.journal.is_full())
     found.lines.push_back(fmt::format("the trace holds only the first {} MiB of the run", Journal::kMaxMib));
   driver::Cause cause{violates ? found.traces.front().trace.violation : undecided->property};
-  cause.add_exit(made.exit);
+  if (!made.exit.empty()) {
+    cause.needs = driver::crash_report_in(made.exit_log);
+    cause.add_exit(made.exit);
+  } else if (violates && made.monitor.broken().empty()) {
+    cause.add_need(made.counts.struck.empty() ? "no fault" : "a fault");
+    cause.add_last_error(made.monitor.last_error);
+  }
   batch.example = example_of(std::move(cause), std::move(found));
   return batch;
 }

@@ -4,6 +4,7 @@
 
 #include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/run_campaign.hpp"
+#include "experiment/driver/crash_report.hpp"
 #include "experiment/engines/attack_summary.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/read_traces.hpp"
@@ -345,7 +346,11 @@ void explain_trace(const cli::Experiment& experiment, const world::Trace& trace,
   cli::find_protocol(experiment).replay(experiment, trace);
   attachment.observer = nullptr;
   result.files.push_back({"history.edn", history_edn(record, instance)});
-  if (!attachment.pool.last_exit().empty()) return add_reason(monitor, {"node " + attachment.pool.last_exit()}, result);
+  if (!attachment.pool.last_exit().empty()) {
+    result.details["crash_report"] = driver::crash_report_in(NodePool::exit_log());
+    return add_reason(monitor, {"node " + attachment.pool.last_exit()}, result);
+  }
+  if (!monitor.last_error.empty() && monitor.broken().empty()) result.details["last_error"] = monitor.last_error;
   for (std::size_t index = 0; index < WorkloadMonitor::kProperties.size(); ++index)
     if (WorkloadMonitor::kProperties[index].name == trace.violation)
       add_reason(monitor, monitor.explain(index), result);

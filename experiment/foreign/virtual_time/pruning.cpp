@@ -2,9 +2,11 @@
 
 #include <chrono>
 
+#include "experiment/driver/crash_report.hpp"
 #include "experiment/foreign/virtual_time/rehearsal.hpp"
 #include "experiment/foreign/workloads/monitor.hpp"
 #include "net/foreign/json_scan.hpp"
+#include "net/foreign/node_pool.hpp"
 #include "support/minimize.hpp"
 
 namespace parley::foreign {
@@ -111,6 +113,13 @@ class Pruner {
            shows_stall(before, monitor_in(run), requests);
   }
 
+  // As the recorded run, which is the first candidate. Otherwise a new crash could shrink to a known one.
+  bool has_crashed_alike() {
+    const std::set<std::string> symptom = driver::crash_symptom_in(NodePool::exit_log());
+    if (symptom_.empty()) symptom_ = symptom;
+    return symptom == symptom_;
+  }
+
   // If the violation happens again, what has happened becomes the best run.
   bool accept(const Cues& cues) {
     auto run = std::make_unique<campaign::Execution>(instance_.config, instance_.space, instance_.judged);
@@ -124,7 +133,7 @@ class Pruner {
       is_violated = is_stall() ? stalls(*run, rehearsal) : !recorded_.failure && run->broken().contains(property_);
     };
     const std::optional<Failure> failure = contain(work, run->world.steps);
-    if (failure) is_violated = recorded_.failure && recorded_.failure->text == failure->text;
+    if (failure) is_violated = recorded_.failure && recorded_.failure->text == failure->text && has_crashed_alike();
     if (is_violated) {
       run->observe({.log = &log});
       if (failure) run->record_choices();
@@ -233,6 +242,7 @@ class Pruner {
   faults::Cutoff& cutoff_;
   std::chrono::steady_clock::time_point deadline_ = std::chrono::steady_clock::now() + kPruningTime;
   std::size_t property_ = 0;
+  std::set<std::string> symptom_;
   Cues best_;
   std::vector<faults::LostItem> losses_;
   std::set<std::uint64_t> tried_;

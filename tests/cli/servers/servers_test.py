@@ -233,7 +233,7 @@ run(Client)"""
         correct = server.read_text()
         for flaw, cause in (
             ("log.tell() > 100 and os.abort()", "servers_stay_up: starting with N keys, was killed by signal 6"),
-            ("whole and __import__('time').sleep(1000)", "recovery: kill"),
+            ("whole and __import__('time').sleep(1000)", 'recovery: error "TimeoutError: timed out", kill'),
         ):
             server.write_text(correct.replace("log.write(line)", f"{flaw}; log.write(line)"))
             found = self.parley(1, line + " --recovery-time 5 --threads 1")
