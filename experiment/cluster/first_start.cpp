@@ -5,9 +5,11 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <fstream>
+#include <set>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "experiment/modules/build_cache.hpp"
 #include "experiment/result.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "net/tcp/file.hpp"
@@ -15,6 +17,7 @@
 #include "net/tcp/random_seed.hpp"
 #include "protocols/consensus/raft/folder.hpp"
 #include "support/error.hpp"
+#include "support/streams.hpp"
 
 namespace parley::cli {
 namespace {
@@ -45,12 +48,25 @@ bool is_genuine_mark(const std::filesystem::path& mark, const tcp::VerifyKey& ke
 }
 
 // One new key proves nothing, as it may replace one that was lost with its disk. All must have been made together.
-bool was_created_here(const tcp::Cluster& cluster, const NodeOptions& options) {
-  for (std::uint32_t id = 0; id < cluster.node_count; ++id)  // in this order, as that server may be starting
-    if (!is_genuine_mark(mark_beside(usual_key(options, id), kUnusedMark), cluster.keys[id]) &&
-        !is_genuine_mark(mark_beside(usual_key(options, id), kUsedMark), cluster.keys[id]))
+bool was_created_in(const std::filesystem::path& keys, const tcp::Cluster& cluster) {
+  for (std::uint32_t id = 0; id < cluster.node_count; ++id) {
+    const std::filesystem::path key = keys / fmt::format("{}.key", id);
+    if (!is_genuine_mark(mark_beside(key, kUnusedMark), cluster.keys[id]) &&  // first, as that server may be starting
+        !is_genuine_mark(mark_beside(key, kUsedMark), cluster.keys[id]))
       return false;
+  }
   return cluster.former_keys.empty();
+}
+
+// Above the folder of keys, for when that is read-only. It voids all marks in that folder.
+std::filesystem::path start_note_of(const std::filesystem::path& key, const tcp::Cluster& cluster) {
+  return key.parent_path().parent_path() / fmt::format(".started-{:.16}", digest_of({tcp::to_text(cluster.keys[0])}));
+}
+
+bool proves_first_start(const std::filesystem::path& key, const tcp::Cluster& cluster, std::uint32_t id) {
+  std::error_code unreadable;
+  return is_genuine_mark(mark_beside(key, kUnusedMark), cluster.keys[id]) &&
+         was_created_in(key.parent_path(), cluster) && !exists(start_note_of(key, cluster), unreadable);
 }
 
 bool has_used_mark_beside(const std::filesystem::path& key) {
@@ -79,6 +95,19 @@ bool has_log_beside(const std::filesystem::path& file) {
   return std::filesystem::exists(file.parent_path() / "wal.log", unreadable);
 }
 
+// A server must not run while its mark could count later, when the folder is writable again. One that has a log has
+// already done so, and is only warned.
+void void_read_only_mark(const std::filesystem::path& key, const tcp::Cluster& cluster, bool has_log) {
+  const std::string note = start_note_of(key, cluster);
+  if (tcp::File(::open(note.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0644)).is_open() && tcp::sync_parent(note)) return;
+  const std::string text = fmt::format(
+      "cannot record the server's start in {0} or above it, so a new disk could found a second cluster: delete "
+      "{0}/.*.unused",
+      key.parent_path().string());
+  if (!has_log) throw EnvironmentError(text);
+  complain("warning: " + text);
+}
+
 }  // namespace
 
 // Without a mark the server only waits longer, so a failure is no error.
@@ -86,7 +115,7 @@ void mark_key_unused(const std::filesystem::path& key, const tcp::VerifyKey& pub
   const std::filesystem::path mark = mark_beside(key, kUnusedMark);
   ::unlink(mark.c_str());
   if (has_used_mark_beside(key)) return;
-  const tcp::File file(::open(mark.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
+  const tcp::File file(::open(mark.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0644));
   const std::string text = expected_mark(mark, public_key);
   if (text.empty() || !file.write_at(0, std::as_bytes(std::span(text)))) ::unlink(mark.c_str());
 }
@@ -114,8 +143,11 @@ FirstStart::FirstStart(const Experiment& experiment, const tcp::Cluster& cluster
                   experiment.document.value("/parameters/guard_folders"_json_pointer, nlohmann::json()) == true),
       is_confirmed_(options.reports_start) {                  // to a parent, which has made the folders itself
   if (!has_log_beside(confirmation_)) use_up(confirmation_);  // it was about a log that is lost
-  has_unused_key_ = is_guarded_ && is_genuine_mark(mark_beside(usual_key_, kUnusedMark), cluster.keys[id]) &&
-                    was_created_here(cluster, options);
+  if (id >= cluster.node_count || !experiment.document.contains("/parameters/guard_folders"_json_pointer)) return;
+  for (const std::filesystem::path& key : std::set{usual_key_, own_key_})
+    if (proves_first_start(key, cluster, id) && ::eaccess(key.parent_path().c_str(), W_OK) != 0)
+      void_read_only_mark(key, cluster, has_log_beside(confirmation_));
+  has_unused_key_ = is_guarded_ && proves_first_start(usual_key_, cluster, id);
 }
 
 bool FirstStart::is_confirmed() {

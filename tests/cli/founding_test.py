@@ -5,6 +5,7 @@ import json
 import re
 import shlex
 import shutil
+import subprocess
 import sys
 import tempfile
 import unittest
@@ -144,6 +145,22 @@ class LostDisks(StoreTest):
         store.wait_for_doubt(0)
         store.lose_disks(0)
         store.file = original
+        store.start(0)
+        store.wait_for_doubt(0)
+
+    def start_with_read_only(self, store: Store, folder: Path, out: Path) -> subprocess.CompletedProcess[str]:
+        mounted = ["unshare", "-rm", "sh", "-c", 'mount --bind -o ro "$0" "$0" && exec "$@"', folder]
+        node = [PROGRAM, "node", "--cluster", store.file, "--id", "0", "--out", out, "--seconds", "0.1"]
+        return subprocess.run(mounted + node, capture_output=True, text=True, check=False)
+
+    def test_a_start_on_read_only_keys_uses_up_their_marks(self) -> None:
+        store = self.store("raft", 3, t=0, spares=2)
+        disk = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        for _ in range(2):
+            refused = self.start_with_read_only(store, store.folder, disk)
+            self.assertEqual((refused.returncode, "keys/.*.unused" in refused.stderr), (2, True), refused.stderr)
+        for folder in (store.folder / "keys", store.folder):
+            self.start_with_read_only(store, folder, disk).check_returncode()
         store.start(0)
         store.wait_for_doubt(0)
 
