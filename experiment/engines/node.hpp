@@ -56,6 +56,7 @@ int run_protocol_node(const Experiment& experiment, const NodeOptions& options) 
         run.print_if_awaited(kind, to_text(output));
     };
     callbacks.on_failure = [&run](const std::string& why) { run.fail(why); };
+    callbacks.on_notice = setup.on_notice;
     const auto first_start = std::make_shared<FirstStart>(experiment, setup.cluster, options, setup.id);
     callbacks.first_choices = [first_start] { return first_start->choices(); };
     callbacks.may_fire = [first_start](const typename M::Timer& timer) {
@@ -66,7 +67,8 @@ int run_protocol_node(const Experiment& experiment, const NodeOptions& options) 
     return NodeControls{
         [node] { node->start(); },
         [node](std::chrono::milliseconds limit, std::function<void()> done) { node->stop(limit, std::move(done)); },
-        [node] { return node->metrics(); }};
+        [node] { return node->metrics(); },
+        [node](tcp::PeerIndex to, ByteView notice) { node->send_notice(to, notice); }};
   });
 }
 

@@ -4,9 +4,14 @@
 #include <optional>
 #include <vector>
 
+#include "experiment/cluster/cluster_rules.hpp"
 #include "experiment/cluster/link_shape.hpp"
 #include "experiment/cluster/process_groups.hpp"
+#include "experiment/result.hpp"
+#include "net/tcp/catch_up.hpp"
+#include "net/tcp/file.hpp"
 #include "net/tcp/shared_transport.hpp"
+#include "support/error.hpp"
 
 namespace parley::cli {
 
@@ -36,6 +41,20 @@ void add_node_counters(const tcp::NodeMetrics& node, tcp::NodeMetrics& total) {
   total.trace_failed = total.trace_failed || node.trace_failed;
 }
 
+// None where nobody can ask for readiness. REQUIRES: the log is open, and the node has made no step.
+std::optional<tcp::CatchUp> begin_catch_up(const tcp::Cluster& cluster, const NodeOptions& options,
+                                           const NodeControls& node) {
+  if (options.metrics.host.empty() || options.id >= cluster.node_count) return std::nullopt;
+  tcp::StakeQuorum quorum = tcp::stake_quorum_of(cluster);
+  if (quorum.weights.empty()) quorum = {std::vector<std::uint64_t>(cluster.node_count, 1), tcp::quorum_of(cluster)};
+  const std::filesystem::path mark = options.folder / fmt::format("data-{}", options.id) / "catching-up";
+  if (has_empty_log(options)) {
+    write_text(mark, "");
+    if (!tcp::sync_parent(mark.string())) throw EnvironmentError("cannot sync " + mark.string());
+  }
+  return tcp::CatchUp(options.id, std::move(quorum), mark, node.send_notice);
+}
+
 }  // namespace
 
 int run_node_group(const Experiment& experiment, const NodeOptions& options, const ProcessSet& correct,
@@ -48,6 +67,7 @@ int run_node_group(const Experiment& experiment, const NodeOptions& options, con
     shared.emplace(run.io(), cluster, tcp::Identity::load(options.key.string()), options.id);
   }
   std::vector<NodeControls> nodes;
+  std::optional<tcp::CatchUp> catch_up;
   for (NodeOptions own = options; own.id < cluster.group_end(options.id); ++own.id) {
     if (own.id != options.id) {
       own.key.replace_filename(fmt::format("{}.key", own.id));
@@ -56,17 +76,30 @@ int run_node_group(const Experiment& experiment, const NodeOptions& options, con
     tcp::NodeOptions links = transport_options(experiment, correct, processes, own);
     links.uses_kernels = cluster.groups.empty() && own.id < cluster.node_count;
     if (shared) links.shared_transport = &*shared;
+    const auto on_notice = [&, at = nodes.size()](tcp::PeerIndex from, ByteView notice) {
+      if (catch_up) catch_up->take_answer(from, notice);
+      const Bytes answer = tcp::answer_about_log(notice, nodes[at].metrics().gauges);
+      if (!answer.empty()) nodes[at].send_notice(from, answer);
+    };
     nodes.push_back(make_node({run, run.operations(own.id - options.id), cluster, tcp::Identity::load(own.key.string()),
-                               own.id, std::move(links)}));
+                               own.id, std::move(links), on_notice}));
   }
+  catch_up = begin_catch_up(cluster, options, nodes.front());
   if (shared) shared->start();
   for (const NodeControls& node : nodes) node.start();
   const auto metrics = [&] {
     tcp::NodeMetrics total = nodes.front().metrics();
     for (std::size_t at = 1; at < nodes.size(); ++at) add_node_counters(nodes[at].metrics(), total);
     if (shared) total.transport = shared->metrics();
+    if (catch_up && !catch_up->is_done()) total.gauges.push_back({"catching_up", 1});
     return total;
   };
+  tcp::Alarm next_look(run.io(), [&] {
+    constexpr std::chrono::milliseconds kPause{20};
+    if (const tcp::NodeMetrics now = metrics(); now.steps > 0) catch_up->advance(now, tcp::Clock::now());
+    if (!catch_up->is_done()) next_look.set(tcp::Clock::now() + kPause);
+  });
+  if (catch_up) next_look.set(tcp::Clock::now());
   run.observe(cluster, metrics);
   std::size_t running = nodes.size();
   run.until_stopped([&](std::chrono::milliseconds limit, const std::function<void()>& done) {

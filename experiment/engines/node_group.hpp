@@ -16,6 +16,7 @@ struct NodeSetup {
   tcp::Identity identity;
   std::uint32_t id = 0;
   tcp::NodeOptions options;
+  std::function<void(tcp::PeerIndex, ByteView)> on_notice = [](tcp::PeerIndex, ByteView) {};
 };
 
 // These functions own the node.
@@ -23,6 +24,7 @@ struct NodeControls {
   std::function<void()> start;
   NodeRun::Stop stop;
   std::function<tcp::NodeMetrics()> metrics;
+  std::function<void(tcp::PeerIndex, ByteView)> send_notice = [](tcp::PeerIndex, ByteView) {};
 };
 
 // Runs node `options.id` and the rest of its group until they are stopped, and returns the exit status. The keys of the

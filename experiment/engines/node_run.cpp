@@ -62,13 +62,6 @@ nlohmann::json to_json(const tcp::NodeMetrics& metrics) {
           {"refused", sum(metrics.transport.refusals)}};
 }
 
-// Whether that is so because the process is new, only people know.
-bool has_empty_log(const NodeOptions& options) {
-  std::error_code none;  // the protocol persists nothing
-  const std::filesystem::path log = options.folder / fmt::format("data-{}", options.id) / "wal.log";
-  return std::filesystem::file_size(log, none) == tcp::kWalHeaderSize;
-}
-
 // The store's reserved keys begin with a byte that UTF-8 never has.
 std::string printable(std::string text) {
   for (std::size_t at = 0; (at = text.find('\xff', at)) != std::string::npos;) text.replace(at, 1, "\\xff");
@@ -107,6 +100,12 @@ std::string status_line(const tcp::NodeMetrics& metrics, std::size_t operations)
 }
 
 }  // namespace
+
+bool has_empty_log(const NodeOptions& options) {
+  std::error_code none;  // the protocol persists nothing
+  const std::filesystem::path log = options.folder / fmt::format("data-{}", options.id) / "wal.log";
+  return std::filesystem::file_size(log, none) == tcp::kWalHeaderSize;
+}
 
 tcp::NodeOptions transport_options(const Experiment& experiment, const ProcessSet& correct, std::uint32_t processes,
                                    const NodeOptions& options) {

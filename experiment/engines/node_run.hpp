@@ -108,4 +108,7 @@ class NodeRun {
   bool is_connected_ = false;
 };
 
+// Whether that is so because the process is new, only people know.
+bool has_empty_log(const NodeOptions& options);
+
 }  // namespace parley::cli

@@ -156,6 +156,7 @@ std::string_view why_not_ready(const NodeMetrics& metrics, bool is_voter, bool h
   if (gauge("joining") > 0) return "it started empty, and has not yet joined a cluster and caught up";
   if (!is_voter) return "it is a spare, a learner or removed: see parley member list";
   if (!has_quorum) return "no quorum is connected";
+  if (gauge("catching_up") > 0) return "it has not yet caught up with the other servers";
   if (gauge("ready", 1) > 0) return {};
   if (gauge("strangers") > 0) return "its peers belong to another cluster: see docs/operations/lost_folders.md";
   if (gauge("leads", 1) == 0) return "it hears from no leader: none is elected, or this server was removed";

@@ -79,6 +79,7 @@ class Node : private NodeHandler {
 
   // A frame of a process that lives in this one.
   void receive(ProcessId from, ByteView frame) { core_.receive(from.value, frame); }
+  void send_notice(PeerIndex to, ByteView notice) { core_.send_notice(to, notice); }
 
   // Lets `timer` go off now, with these for the step's choices: so come requests from outside of the run into it, and
   // into its trace. False when it is not armed, outputs of earlier steps are still to come, or nothing happens here any

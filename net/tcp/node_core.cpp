@@ -23,6 +23,8 @@ namespace parley::tcp {
 namespace {
 
 constexpr std::size_t kWaitingOverhead = 64;  // bytes that it takes to keep a frame, be it empty
+// The first byte of a notice: neither a codec's version nor a PageTag.
+constexpr std::byte kNoticeTag{0x80};
 
 TransportConfig transport_config(const Cluster& cluster, PeerIndex own, const NodeOptions& options) {
   TransportConfig config = cluster.transport_config(own);
@@ -210,7 +212,15 @@ void NodeCore::take(PeerIndex from, ByteView frame) {
   // Only among servers: a client must not be able to make a node hold max_state bytes.
   if (has_page_tag(envelope.payload) && std::max(from, self_.value) < servers_)
     return transfer().receive(key, envelope.payload);
+  if (!envelope.payload.empty() && envelope.payload.front() == kNoticeTag && std::max(from, self_.value) < servers_)
+    return callbacks_.on_notice(from, envelope.payload.subspan(1));
   handler_.on_payload(key, envelope.payload);
+}
+
+void NodeCore::send_notice(PeerIndex to, ByteView notice) {
+  Bytes payload(notice.size() + 1, kNoticeTag);
+  std::ranges::copy(notice, payload.begin() + 1);
+  if (!stopping_) send_transfer_payload(ProcessId{to}, payload);
 }
 
 // A correct peer never gets here. Checking signatures in vain costs more than the bytes of a message pay for.

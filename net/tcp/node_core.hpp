@@ -71,6 +71,8 @@ struct NodeCallbacks {
   std::function<void(PeerIndex, bool up)> on_peer = [](PeerIndex, bool) {};
   // Other processes that live in this one, clients mostly: whether `to` is one and has taken the frame. Empty: none.
   std::function<bool(ProcessId to, ByteView frame)> on_local;
+  // Untrusted: what another server has passed to send_notice().
+  std::function<void(PeerIndex from, ByteView notice)> on_notice = [](PeerIndex, ByteView) {};
 };
 
 // What the core asks the part that knows the protocol to do.
@@ -139,6 +141,8 @@ class NodeCore : private TransportHandler {
   HeldStep* hold(std::uint64_t log_sequence);
   void keep(const HeldStep& held);
   void send(HeldStep* held, const std::optional<ProcessSet>& to, ByteView payload, const LargeMaps& maps = {});
+  // To the runtime of another server. No handler or trace sees it, and it is lost if the queue is full.
+  void send_notice(PeerIndex to, ByteView notice);
 
   // Signatures are verified together. The first call says which.
   void add_signature(ProcessId signer, ByteView statement, std::span<const std::uint8_t> signature);

@@ -97,7 +97,10 @@ Protocol::Problem Protocol::problem(const Config& config, const ProcessSet& corr
 std::vector<Gauge> Protocol::gauges(const State& state) {
   const auto* self = std::get_if<Validator>(&state);
   if (self == nullptr) return {};
-  return {{"round", self->kept.own.round}, {"last_anchor", self->last_anchor}, {"kept_rounds", self->kept.dag.size()}};
+  return {{"round", self->kept.own.round},
+          {"last_anchor", self->last_anchor},
+          {"kept_rounds", self->kept.dag.size()},
+          {"log_end", self->last_anchor}};
 }
 
 }  // namespace parley::bullshark

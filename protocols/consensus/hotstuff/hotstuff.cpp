@@ -142,7 +142,8 @@ std::vector<Gauge> Protocol::gauges(const State& state) {
           {"committed_height", replica->height},
           {"highest_certified_view", replica->highest.view},
           {"stable_checkpoint", replica->stable.snapshot.height},
-          {"pending_requests", replica->pending.size()}};
+          {"pending_requests", replica->pending.size()},
+          {"log_end", replica->height}};
 }
 
 std::optional<ConfigProblem> Protocol::validate(const Config& config) {

@@ -44,10 +44,21 @@ void make_room(Replica& replica, ProcessId signer, Sequence sequence) {
   ahead = sequence;
 }
 
+bool may_count_claim(const Step& step, Sequence sequence) {
+  return is_checkpoint(step.config, sequence) || limits_bulk(step) || step.replica.snapshots.contains(sequence);
+}
+
+// Only the present state is at hand. A replica that has gone on is met at a later checkpoint.
+void take_extra_checkpoint(const Step& step, Sequence sequence) {
+  if (takes_extra_checkpoints(step.config) && sequence == step.replica.executed &&
+      !step.replica.snapshots.contains(sequence))
+    take_checkpoint(step);
+}
+
 void count_claim(const Step& step, const Signed<StateClaim>& claim) {
   Replica& replica = step.replica;
   const Sequence sequence = claim.statement().sequence;
-  if (sequence <= replica.stable || !(is_checkpoint(step.config, sequence) || limits_bulk(step))) return;
+  if (sequence <= replica.stable || !may_count_claim(step, sequence)) return;
   if (!in_window(step.config, replica.stable, sequence)) make_room(replica, claim.signer(), sequence);
   Claims& claims = replica.claims[sequence];
   if (!claims.from.insert(claim.signer())) return;
@@ -79,8 +90,30 @@ void take_checkpoint(const Step& step) {
   count_claim(step, claim);
 }
 
+Sequence last_proved(const Replica& replica) {
+  Sequence last = replica.stable;
+  while (last < replica.executed && replica.prepared.contains(last + 1)) ++last;
+  return last;
+}
+
+// What a replica executes on the reports of others is neither on its disk nor in its view changes. If disks are
+// replaced one by one, no certificate of it is left. A stable checkpoint takes their place, but an idle store reaches
+// none. So the replica claims one where it stands, and the others join it. Safety does not depend on where checkpoints
+// lie.
+void plan_checkpoint(const Step& step) {
+  const Replica& replica = step.replica;
+  if (takes_extra_checkpoints(step.config) && replica.pending.empty() && last_proved(replica) < replica.executed)
+    step.context.set_timer(CheckpointDue{}, Ticks{1});
+}
+
+void on_checkpoint_due(const Step& step) {
+  take_extra_checkpoint(step, step.replica.executed);
+}
+
 void on_checkpoint(const Step& step, const Checkpoint& message) {
-  if (message.claim.signer().value < step.config.n) count_claim(step, message.claim);
+  if (message.claim.signer().value >= step.config.n) return;
+  take_extra_checkpoint(step, message.claim.statement().sequence);
+  count_claim(step, message.claim);
 }
 
 void learn_stable(const Step& step, Sequence sequence, const StableProof& proof) {

@@ -47,6 +47,10 @@ void accept(const Step& step, PrePrepare proposal);
 // checkpoint.cpp: section 4.3, and the transfer of states
 bool is_checkpoint_due(const Step& step);  // after the number that was executed last
 void take_checkpoint(const Step& step);
+// The last number up to which its disk has a checkpoint or certificates for all that it executed.
+Sequence last_proved(const Replica& replica);
+void plan_checkpoint(const Step& step);  // once in each status period
+void on_checkpoint_due(const Step& step);
 void on_checkpoint(const Step& step, const Checkpoint& message);
 void on_state_transfer(const Step& step, const StateTransfer& transfer);
 // A stable checkpoint that `proof`, which is valid, proves; nothing happens while the replica lacks the state.

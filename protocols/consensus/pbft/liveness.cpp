@@ -203,6 +203,7 @@ void on_status_due(const Step& step) {
   step.context.set_timer(StatusDue{}, Ticks{step.config.status_ticks});
   report_status(step);
   time_one_request(step);
+  plan_checkpoint(step);
   if (step.replica.timing || !misses_entry(step.replica)) return;
   step.replica.timing = true;
   step.context.set_timer(ViewTimeout{}, patience(step));

@@ -74,6 +74,13 @@ void take_up_again(const Step& step) {
   report_status(step);
 }
 
+// What it has prepared counts, since a restart makes it forget that it executed that.
+Sequence log_end(const Replica& replica) {
+  Sequence end = replica.executed;
+  while (end - replica.stable < replica.slots.size() && replica.slots[end - replica.stable].prepared) ++end;
+  return end;
+}
+
 std::optional<ConfigProblem> validate_sizes(const Config& config) {
   if (auto problem = consensus::validate_replicas(config)) return problem;
   constexpr std::uint64_t kMost = 1U << 20;
@@ -179,6 +186,7 @@ void Protocol::on_timer(const Config& config, State& state, const Timer& timer, 
   const Step step{config, std::get<Replica>(state.part), context};
   if (std::holds_alternative<ViewTimeout>(timer)) on_view_timeout(step);
   if (std::holds_alternative<StatusDue>(timer)) on_status_due(step);
+  if (std::holds_alternative<CheckpointDue>(timer)) on_checkpoint_due(step);
   if (std::holds_alternative<consensus::WindowDue>(timer)) batch_window(step).on_due(config.n);
   if (const auto* overdue = std::get_if<RequestOverdue>(&timer)) on_request_overdue(step, *overdue);
 }
@@ -190,7 +198,9 @@ std::vector<Gauge> Protocol::gauges(const State& state) {
           {"view_is_open", replica->active ? 1U : 0U},
           {"executed", replica->executed},
           {"stable_checkpoint", replica->stable},
-          {"pending_requests", replica->pending.size()}};
+          {"pending_requests", replica->pending.size()},
+          {"log_end", log_end(*replica)},
+          {"log_kept", last_proved(*replica)}};
 }
 
 std::optional<ConfigProblem> Protocol::validate(const Config& config) {

@@ -169,6 +169,8 @@ struct StateTransfer {
 // The request was not executed in time, or the view was not opened in time.
 struct ViewTimeout {};
 struct StatusDue {};
+// A replica lacks the certificate for something that it executed. Apart from StatusDue, so that older traces replay.
+struct CheckpointDue {};
 // That request was pending a long time ago, when the replica had executed so much in that view.
 struct RequestOverdue {
   View view = 0;
@@ -283,8 +285,8 @@ struct Protocol {
   using Record = pbft::Record;
   using Message = std::variant<ClientRequest, PrePrepare, Prepare, Commit, Reply, Checkpoint, ViewChange, NewView,
                                Status, Executed, StateTransfer>;
-  using Timer =
-      std::variant<ViewTimeout, StatusDue, RetryDue, consensus::AskDue, RequestOverdue, consensus::WindowDue>;
+  using Timer = std::variant<ViewTimeout, StatusDue, RetryDue, consensus::AskDue, RequestOverdue, consensus::WindowDue,
+                             CheckpointDue>;
   using Output = problems::ReplicatedLogOutput;
   using Problem = problems::ReplicatedLog;
   using Attack = std::variant<EquivocatingPrimary, SilentPrimary, WithholdPrepares, OmitCertificates, ForgeCertificates,

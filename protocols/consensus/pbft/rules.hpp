@@ -41,10 +41,15 @@ constexpr bool is_checkpoint(const Config& config, Sequence sequence) {
   return sequence % config.checkpoint_interval == 0;
 }
 
+// Only a store has disks that are replaced (plan_checkpoint).
+constexpr bool takes_extra_checkpoints(const Config& config) {
+  return config.text_bytes > 0;
+}
+
 // Long requests bring a checkpoint forward, by a rule that depends only on what was executed: a view change carries
 // all requests since the last one.
 constexpr bool may_be_checkpoint(const Config& config, Sequence sequence) {
-  return is_checkpoint(config, sequence) || consensus::allows_bulk(config);
+  return is_checkpoint(config, sequence) || consensus::allows_bulk(config) || takes_extra_checkpoints(config);
 }
 
 // D(m), of all that has one number. The null request has a digest that nothing else has.

@@ -99,7 +99,8 @@ std::vector<Gauge> Protocol::gauges(const State& state) {
   return {{"height", self->position.height},
           {"round", self->position.round},
           {"accused", self->accused.size()},
-          {"pruned", self->kept.pruned()}};
+          {"pruned", self->kept.pruned()},
+          {"log_end", self->kept.tip()}};
 }
 
 }  // namespace parley::tendermint
