@@ -7,6 +7,7 @@
 #include <fstream>
 #include <unistd.h>
 
+#include "experiment/result.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli {
@@ -49,14 +50,53 @@ std::filesystem::path move_aside(std::vector<std::filesystem::path> files) {
   std::error_code absent;
   std::erase_if(files, [&](const std::filesystem::path& file) { return !is_regular_file(file, absent); });
   if (files.empty()) return {};
+  return move_aside_within(files.front().parent_path(), files);
+}
+
+std::filesystem::path move_aside_within(const std::filesystem::path& out, std::vector<std::filesystem::path> paths) {
+  std::error_code absent;
+  std::erase_if(paths, [&](const std::filesystem::path& path) { return !exists(path, absent); });
+  if (paths.empty()) return {};
   try {
-    std::filesystem::path folder = make_numbered_folder(files.front().parent_path() / "earlier");
-    for (const std::filesystem::path& file : files) rename(file, folder / file.filename());
+    std::filesystem::path folder = make_numbered_folder(out / "earlier");
+    for (const std::filesystem::path& path : paths) {
+      const std::filesystem::path target = folder / path.lexically_relative(out);
+      create_directories(target.parent_path());
+      if (!exists(target)) rename(path, target);  // it may be listed twice
+    }
     return folder;
   } catch (const std::filesystem::filesystem_error& error) {
     throw EnvironmentError(fmt::format("cannot move the earlier {} aside: {}; choose another folder with --out",
-                                       files.front().string(), error.code().message()));
+                                       paths.front().string(), error.code().message()));
   }
+}
+
+bool has_other_text(const std::filesystem::path& file, std::string_view text) {
+  std::error_code absent;
+  if (!is_regular_file(file, absent)) return false;
+  std::ifstream in(file, std::ios::binary);
+  return !std::equal(text.begin(), text.end(), std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>());
+}
+
+bool is_sample_trace(const std::filesystem::path& file) {
+  const std::string name = file.filename();
+  const auto has = [&](const char* word) { return name.find(word) != std::string::npos; };
+  return (name.starts_with("simulate") || name.starts_with("explore")) && name.ends_with(".trace.jsonl") &&
+         !has("counterexample") && !has("violation");
+}
+
+// The files of one result belong together, so all move if one must.
+void make_way_for(const VerbResult& result, const std::filesystem::path& folder) {
+  std::error_code absent;
+  std::vector<std::filesystem::path> files;
+  for (const KeptTrace& kept : result.traces)
+    if (is_regular_file(folder / kept.name, absent) && (kept.counterexample || !is_sample_trace(kept.name)))
+      std::ranges::move(files_of_trace(folder / kept.name), std::back_inserter(files));
+  const auto differs = [&](const KeptFile& kept) { return has_other_text(folder / kept.name, kept.text); };
+  if (files.empty() && std::ranges::none_of(result.files, differs)) return;
+  for (const KeptFile& kept : result.files) files.push_back(folder / kept.name);
+  std::erase_if(files, [&](const std::filesystem::path& file) { return !is_regular_file(file, absent); });
+  move_aside_within(folder, files);
 }
 
 std::vector<std::filesystem::path> findings_below(const std::filesystem::path& folder, std::string_view ending) {

@@ -143,9 +143,9 @@ std::vector<std::filesystem::path> store(const VerbResult& result, const std::fi
                                          const std::optional<std::filesystem::path>& json_file) {
   std::vector<std::filesystem::path> paths;
   if (!result.traces.empty()) make_folder(folder);
+  make_way_for(result, folder);
   for (const KeptTrace& kept : result.traces) {
     paths.push_back(folder / kept.name);
-    if (kept.counterexample && exists(paths.back())) move_aside(files_of_trace(paths.back()));
     world::write_trace(kept.trace, paths.back());
   }
   for (const KeptFile& kept : result.files) {

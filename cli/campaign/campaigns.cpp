@@ -287,8 +287,9 @@ int CommandCampaigns::finish(VerbResult result) {
   if (!command_.quiet) print(result);
   complete_pages(result);
   const auto save = [&] {
+    if (!result.files.empty()) clear_once();
+    make_way_for(result, command_.out);
     for (const KeptFile& file : std::exchange(result.files, {})) {
-      clear_once();
       write_atomically(command_.out / file.name, file.text, false);
       if (!command_.quiet) say("file: {}\n", (command_.out / file.name).string());
     }

@@ -65,16 +65,16 @@ std::filesystem::path clear_earlier_campaign(const Command& command) {
   const Paths journals = journals_in(command.out);
   if (journals.empty() && exists(command.out / "campaign.html", ignored))
     files.push_back(command.out / "campaign.html");
+  std::ranges::move(files_named(command.out, "servers-run.@(faults.json|html|log|history.edn)"),
+                    std::back_inserter(files));
+  if (exists(command.out, ignored) && is_page_of_run(command.out / "run.html"))
+    files.insert(files.end(), {command.out / "run.html", command.out / "history.edn"});
   const bool is_precious = !files.empty() || std::ranges::any_of(journals, is_unfinished);
   // Journals go first, so that none is left to name files that have gone.
   for (std::filesystem::path journal : journals) {
     files.insert(files.begin(), journal);
     files.push_back(journal.replace_extension(".html"));
   }
-  std::ranges::move(files_named(command.out, "servers-run.@(faults.json|html|log|history.edn)"),
-                    std::back_inserter(files));
-  if (exists(command.out, ignored) && is_page_of_run(command.out / "run.html"))
-    files.insert(files.end(), {command.out / "run.html", command.out / "history.edn"});
   if (is_precious) return move_aside(files);
   for (const std::filesystem::path& file : files) remove(file, ignored);
   return {};

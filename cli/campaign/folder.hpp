@@ -25,8 +25,8 @@ class CampaignLock {
 // The journals in a folder, by name.
 std::vector<std::filesystem::path> journals_in(const std::filesystem::path& folder);
 
-// Clears the output folder of what campaigns have left, but for the command's own inputs. If that has findings or an
-// unfinished journal, it moves aside, and the result is its new folder. Throws EnvironmentError.
+// Clears the output folder of what campaigns have left, but for the command's own inputs. If that has findings, a run
+// of programs or an unfinished journal, it moves aside, and the result is its new folder. Throws EnvironmentError.
 std::filesystem::path clear_earlier_campaign(const Command& command);
 
 }  // namespace parley::cli

@@ -12,8 +12,10 @@
 #include "cli/hosts/run_checks.hpp"
 #include "cli/hosts/saturation.hpp"
 #include "cli/result/settle.hpp"
+#include "cli/sweeps/earlier_sweep.hpp"
 #include "cli/sweeps/repetitions.hpp"
 #include "cli/sweeps/run_sweep.hpp"
+#include "experiment/cluster/cluster_folder.hpp"
 #include "experiment/quantas/quantas.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
@@ -253,9 +255,11 @@ class Controller {
                       const std::string& label) {
     Job job = make_job(command_, points_, point, index);
     job.folder = command_.out / "runs" / name;
+    if (!std::exchange(has_begun_, true)) move_sweep_aside(command_.out, true);
     std::optional<VerbResult> run = journal_.find(job);
     const bool is_kept = run.has_value();
     if (!is_kept) {
+      retire_cluster_folder(job.folder, command_.out);
       run = job.load && job.load->simulated ? simulate_job(job, stop_) : run_job(fleet, job, command_, stop_);
       run->details["run"]["folder"] = "runs/" + name;
       store(*run, job.folder, std::nullopt);
@@ -325,6 +329,7 @@ class Controller {
   std::vector<VerbResult> results_;            // their summaries
   VerbResult other_runs_;                      // the verdicts of calibrations and of an interrupted run
   std::vector<Calibration> calibrations_;
+  bool has_begun_ = false;
   bool has_counterexample_ = false;
   nlohmann::json described_hosts_;
   SaturationSearch search_;

@@ -4,6 +4,7 @@
 #include <fstream>
 
 #include "experiment/fleet/stored_result.hpp"
+#include "experiment/kept_files.hpp"
 #include "experiment/modules/build_cache.hpp"
 #include "support/json_text.hpp"
 
@@ -16,7 +17,7 @@ std::filesystem::path Journal::file_of(const Job& job) const {
 }
 
 std::optional<VerbResult> Journal::find(const Job& job) const {
-  std::ifstream in(file_of(job));
+  std::ifstream in(*own_.insert(file_of(job)).first);
   try {
     return unpack_result(nlohmann::json::parse(in));
   } catch (const nlohmann::json::exception&) {
@@ -26,6 +27,12 @@ std::optional<VerbResult> Journal::find(const Job& job) const {
 
 void Journal::keep(const Job& job, const VerbResult& result) const {
   write_text(file_of(job), faults::write_json(pack_result(result)));
+}
+
+void Journal::close() const {
+  std::error_code ignored;
+  for (const std::filesystem::path& file : own_) remove(file, ignored);
+  if (!remove(folder_, ignored)) move_aside_within(folder_.parent_path(), {folder_});
 }
 
 }  // namespace parley::cli::hosts

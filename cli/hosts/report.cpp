@@ -11,6 +11,7 @@
 #include "cli/report/page_frame.hpp"
 #include "cli/report/plot.hpp"
 #include "cli/result/frame.hpp"
+#include "cli/sweeps/earlier_sweep.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "support/json_text.hpp"
 
@@ -23,6 +24,7 @@ class Report {
       : points_(points), sweep_(sweep), object_(to_json(sweep)), out_(std::move(out)), is_load_(sweep.verb == "load") {}
 
   std::filesystem::path write() {
+    move_sweep_aside(out_, true);
     write_text(out_ / kSweepObject, faults::write_json(object_, 2) + "\n");
     write_text(out_ / kSweepTable, to_csv(sweep_));
     write_table("timeline", {"point", "run", "seconds", "per_second", "latency_ms_p50"});
@@ -77,7 +79,6 @@ class Report {
     for (const auto& [share, name] :
          {std::pair("p50", "Median latency"), std::pair("p99", "99th percentile latency")}) {
       const std::string stem = std::string("latency_") + share;
-      std::filesystem::remove(out_ / (stem + ".svg"));
       if (is_load_) add_figure(latency_chart(points_, sweep_, std::string("latency_ms_") + share, name), stem);
     }
   }
@@ -92,8 +93,6 @@ class Report {
       results.points.push_back(sweep_.points[at]);
       protocols.insert(points_[at].experiment.protocol);
     }
-    for (const auto& file : std::filesystem::directory_iterator(out_))
-      if (file.path().filename().string().starts_with("latency_p50-n")) std::filesystem::remove(file);
     if (!is_load_ || sizes.size() < 2 || protocols.size() < 2) return;
     for (const auto& [n, part] : sizes) {
       html_ += fmt::format("<h3>{} servers</h3>", n);
@@ -155,8 +154,6 @@ class Report {
   }
 
   void add_prediction() {
-    std::filesystem::remove(out_ / "prediction.csv");
-    for (int index = 0; std::filesystem::remove(out_ / fmt::format("prediction-{}.svg", index));) ++index;
     if (!object_.contains("prediction")) return;
     const Json& prediction = object_["prediction"];
     std::vector<std::string> columns{"series", "n", "rate", "saturated", "error_percent"};

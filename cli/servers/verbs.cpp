@@ -166,16 +166,12 @@ class ServersVerb {
 
   [[noreturn]] void refuse_cluster(const servers::Run& run, const std::string& name) const {
     const VerbResult shown = present(run, name);
-    std::vector<std::filesystem::path> earlier;
-    earlier.reserve(shown.files.size());
-    for (const KeptFile& file : shown.files) earlier.push_back(command_.out / file.name);
-    move_aside(earlier);
-    store(shown, command_.out, std::nullopt);
+    const std::vector<std::filesystem::path> stored = store(shown, command_.out, std::nullopt);
     const std::size_t end = run.gap.find('\n');
     if (end != std::string::npos) fmt::print(stderr, "{}\n", run.gap.substr(end + 1));
     throw InputError(
         given_.description.string(), "",
-        fmt::format("the cluster did not start: {} (see {})", run.gap.substr(0, end), earlier.back().string()));
+        fmt::format("the cluster did not start: {} (see {})", run.gap.substr(0, end), stored.back().string()));
   }
 
   // A campaign that holds leaves its first run to look at.

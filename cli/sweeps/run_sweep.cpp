@@ -11,6 +11,7 @@
 
 #include "cli/report/page.hpp"
 #include "cli/report/tables.hpp"
+#include "cli/sweeps/earlier_sweep.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/summary.hpp"
 #include "experiment/machine.hpp"
@@ -243,6 +244,7 @@ std::vector<std::filesystem::path> store_sweep(const VerbResult& result, const s
       {kSweepTable, to_csv(result)},
       {kSweepObject, faults::write_json(page.results.front(), 2) + "\n"},
       {kSweepPage, to_html(page)}};
+  move_sweep_aside(folder);
   std::vector<std::filesystem::path> paths;
   for (const auto& [name, text] : files) {
     paths.push_back(folder / name);

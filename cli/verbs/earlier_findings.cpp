@@ -10,7 +10,7 @@
 
 #include "cli/campaign/folder.hpp"
 #include "cli/report/trace/viewer.hpp"
-#include "cli/sweeps/run_sweep.hpp"
+#include "cli/sweeps/earlier_sweep.hpp"
 #include "cli/verbs/run_study.hpp"
 #include "experiment/kept_files.hpp"
 #include "experiment/ranks.hpp"
@@ -50,14 +50,6 @@ bool is_case_of(const std::filesystem::path& file, std::string_view verb, const 
   return experiment.is_object() && is_any_or(study, experiment.value("study", nlohmann::json()));
 }
 
-// The table and the page tell the same as the object.
-std::vector<std::filesystem::path> sweep_in(const std::filesystem::path& folder) {
-  std::ifstream in(folder / kSweepObject);
-  const nlohmann::json found = nlohmann::json::parse(in, nullptr, false);
-  if (!found.is_object() || !found.contains("points")) return {};
-  return {folder / kSweepTable, folder / kSweepObject, folder / kSweepPage};
-}
-
 template <class Wanted>
 std::vector<std::filesystem::path> files_in(const std::filesystem::path& folder, const Wanted& is_wanted_file) {
   std::vector<std::filesystem::path> files;
@@ -69,12 +61,9 @@ std::vector<std::filesystem::path> files_in(const std::filesystem::path& folder,
 
 // A folder tells of one simulation, be it of one experiment, a sweep or a study.
 std::vector<std::filesystem::path> simulations_in(const std::filesystem::path& folder) {
-  std::vector<std::filesystem::path> files = files_in(folder, [](const std::filesystem::path& file) {
+  return files_in(folder, [](const std::filesystem::path& file) {
     return is_trace_of(file, "simulate", "") || is_case_of(file, "simulate", "");
   });
-  const std::vector<std::filesystem::path> sweep = sweep_in(folder);
-  files.insert(files.end(), sweep.begin(), sweep.end());
-  return files;
 }
 
 std::vector<std::filesystem::path> findings_in(const std::filesystem::path& folder, const Experiment& experiment,
@@ -83,30 +72,24 @@ std::vector<std::filesystem::path> findings_in(const std::filesystem::path& fold
   return files_in(folder, [&](const std::filesystem::path& file) { return is_of(file, verb, experiment.protocol); });
 }
 
-// As opposed to a sample run or a table, which the same command makes again.
-bool is_counterexample(const std::filesystem::path& file) {
-  const std::string name = file.filename().string();
-  return name.find("counterexample") != std::string::npos || name.find("violation") != std::string::npos ||
-         name.ends_with(kStudyCaseSuffix);
-}
-
 }  // namespace
 
 void remove_earlier_findings(const Command& command, const Experiment& experiment, std::string_view verb) {
   if (ranks() != nullptr && ranks()->rank() > 0) return;
   if (verb == "attack") clear_earlier_campaign(command);
+  if (verb == "simulate" && verb_of_sweep_in(command.out) == verb) move_sweep_aside(command.out);
   const std::vector<std::filesystem::path> earlier =
       verb == "simulate" ? simulations_in(command.out) : findings_in(command.out, experiment, verb);
   std::error_code error;
   std::vector<std::filesystem::path> kept;
   for (const std::filesystem::path& file : earlier) {
     if (std::filesystem::equivalent(file, command.files.front(), error)) continue;
-    if (is_counterexample(file)) {
+    if (!is_sample_trace(file)) {
       std::ranges::move(files_of_trace(file), std::back_inserter(kept));
       continue;
     }
     std::filesystem::remove(file, error);
-    if (file.extension() == ".jsonl") std::filesystem::remove(command.out / viewer_name(file), error);
+    std::filesystem::remove(command.out / viewer_name(file), error);
   }
   move_aside(kept);
 }

@@ -16,6 +16,7 @@
 #include "cli/verbs/verb_check.hpp"
 #include "experiment/cluster/store_history.hpp"
 #include "experiment/cluster/timed_faults.hpp"
+#include "experiment/kept_files.hpp"
 #include "experiment/readers/load_mix.hpp"
 #include "net/store/load.hpp"
 #include "net/store/load_signs.hpp"
@@ -90,7 +91,9 @@ void keep_load_violation(const Command& command, const history::KeyOperations& k
                          const history::CheckOptions& options, VerbResult& result) {
   const history::Violation violation = history::minimize_violation(key, options);
   const std::filesystem::path path = command.out / "load-counterexample.history.jsonl";
-  write_text(path, history::to_json_lines(history::shortest_violating_prefix(key, options)));
+  const std::string text = history::to_json_lines(history::shortest_violating_prefix(key, options));
+  if (has_other_text(path, text)) move_aside({path, command.out / "load-counterexample.html"});
+  write_text(path, text);
   result.files.push_back({"load-counterexample.html", timeline_html(violation, result.file)});
   result.lines.push_back(timeline_text(violation));
   result.lines.push_back(

@@ -89,6 +89,7 @@ class PyvVerification {
   // A failure is reported at the end, so that it costs no verdict.
   bool write(const std::filesystem::path& path, const std::string& text) {
     try {
+      if (path.extension() == ".pyv" && has_other_text(path, text)) move_aside({path});
       write_text(path, text);
       return true;
     } catch (const EnvironmentError& error) {

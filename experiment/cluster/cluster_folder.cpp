@@ -1,6 +1,7 @@
 #include "experiment/cluster/cluster_folder.hpp"
 
 #include <fmt/format.h>
+#include <set>
 #include <system_error>
 
 #include <boost/asio/io_context.hpp>
@@ -9,6 +10,7 @@
 #include "experiment/cluster/link_shape.hpp"
 #include "experiment/cluster/process_groups.hpp"
 #include "experiment/engines/instance.hpp"
+#include "experiment/kept_files.hpp"
 #include "experiment/modules/module.hpp"
 #include "experiment/modules/registry.hpp"
 #include "experiment/result.hpp"
@@ -47,6 +49,9 @@ void make_anew(const std::filesystem::path& folder) {
   if (std::filesystem::exists(folder, error) && !std::filesystem::is_empty(folder, error) &&
       !std::filesystem::exists(folder / kMark, error))
     throw EnvironmentError(folder.string() + " holds files that `up` did not make: choose another folder with --out");
+  // A command that makes many runs in one folder has kept what it needs of each.
+  thread_local std::set<std::filesystem::path> own;
+  if (own.insert(folder).second) retire_cluster_folder(folder, folder.parent_path());
   std::filesystem::remove_all(folder, error);
   std::filesystem::create_directories(folder / "keys", error);
   if (error) throw EnvironmentError("cannot make " + folder.string() + ": choose another folder with --out");
@@ -77,6 +82,19 @@ std::vector<std::uint32_t> client_groups(const tcp::Cluster& cluster, std::uint3
 }
 
 }  // namespace
+
+void retire_cluster_folder(const std::filesystem::path& folder, const std::filesystem::path& out) {
+  std::error_code error;
+  if (!exists(folder / kMark, error)) return;
+  for (const auto& entry : std::filesystem::directory_iterator(folder, error))
+    if (const std::string name = entry.path().filename(); name == "keys" || name.starts_with("data-"))
+      remove_all(entry.path(), error);
+  std::vector<std::filesystem::path> paths;
+  if (const std::filesystem::path merged = folder.string() + ".trace.jsonl"; is_regular_file(merged, error))
+    paths = files_of_trace(merged);
+  paths.push_back(folder);
+  move_aside_within(out, paths);
+}
 
 tcp::Cluster make_cluster_folder(const Experiment& experiment, std::uint32_t processes,
                                  const std::vector<tcp::Address>& addresses, const std::filesystem::path& folder,

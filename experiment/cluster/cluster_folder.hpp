@@ -25,4 +25,8 @@ constexpr std::uint32_t first_of_generator(std::uint32_t total, std::uint32_t in
   return static_cast<std::uint32_t>(std::uint64_t{total} * index / generators);
 }
 
+// If an earlier command made `folder`, its traces, results and logs move aside within `out`. The nodes' keys and data
+// are deleted. Throws EnvironmentError.
+void retire_cluster_folder(const std::filesystem::path& folder, const std::filesystem::path& out);
+
 }  // namespace parley::cli
