@@ -255,9 +255,9 @@ class Controller {
                       const std::string& label) {
     Job job = make_job(command_, points_, point, index);
     job.folder = command_.out / "runs" / name;
-    if (!std::exchange(has_begun_, true)) move_sweep_aside(command_.out, true);
     std::optional<VerbResult> run = journal_.find(job);
     const bool is_kept = run.has_value();
+    if (!std::exchange(has_begun_, true) && !is_kept) move_sweep_aside(command_.out, true);
     if (!is_kept) {
       retire_cluster_folder(job.folder, command_.out);
       run = job.load && job.load->simulated ? simulate_job(job, stop_) : run_job(fleet, job, command_, stop_);
