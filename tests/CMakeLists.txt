@@ -137,7 +137,7 @@ if(TARGET parley_preload)
   parley_add_test(compat/results_0_6 NEEDS ${needs} module_bully
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/compat/results_0_6_test.py $<TARGET_FILE:parley>)
 endif()
-foreach(name engines faults flaws minimal oracle progress soundness verbs)
+foreach(name engines faults flaws minimal oracle progress results soundness verbs)
   parley_add_test(cli/python/${name} NEEDS parley module_part_hosted module_part_scenarios module_part_code
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/${name}_test.py $<TARGET_FILE:parley>)
 endforeach()
@@ -145,6 +145,19 @@ foreach(language Go Rust)
   string(TOLOWER ${language} name)
   parley_add_test(cli/kits/${name} NEEDS parley module_part_hosted module_part_scenarios module_part_code COMMAND
                   ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/kits_test.py $<TARGET_FILE:parley> ${language})
+endforeach()
+add_executable(planted_testbed cli/planted/testbed_main.cpp)
+parley_compile_as(planted_testbed test)
+target_link_libraries(planted_testbed PRIVATE parley_library)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cli/planted/routes.py)
+file(STRINGS cli/planted/routes.py routes REGEX "^    \"[a-z_]+\": [a-z_]+[(]")
+list(TRANSFORM routes REPLACE "^ *\"([a-z_]+)\".*" "\\1")
+if(NOT TARGET parley_preload)
+  list(REMOVE_ITEM routes bin_traced servers)
+endif()
+foreach(route ${routes})
+  parley_add_test(cli/planted/${route} NEEDS parley planted_testbed ${PARLEY_PART_MODULES} COMMAND ${PARLEY_PYTHON}
+                  ${CMAKE_CURRENT_SOURCE_DIR}/cli/planted/matrix_test.py $<TARGET_FILE:parley> ${route})
 endforeach()
 parley_add_test(cli/byzantine_nodes NEEDS parley module_part_foreign module_part_scenarios module_part_code COMMAND
                 ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/byzantine_nodes_test.py $<TARGET_FILE:parley>)
