@@ -11,6 +11,7 @@
 #include "cli/report/trace/viewer.hpp"
 #include "cli/result/settle.hpp"
 #include "experiment/engines/evidence.hpp"
+#include "experiment/engines/scope.hpp"
 #include "experiment/kept_files.hpp"
 #include "experiment/modules/build_cache.hpp"
 #include "experiment/same_job.hpp"
@@ -201,6 +202,8 @@ bool CommandCampaigns::save(driver::Group& group, const VerbResult& shown) {
   group.replay = replay_command(command_, {command_.out / kept.name});
   if (!group.is_shrunk) return is_saved;
   VerbResult framed = without_files(shown);
+  if (scope_of(framed).limits.empty())
+    add_scope({{}, {}, {{"run", "only this run; the campaign's page lists the faults"}}}, framed);
   settle_result(command_, framed);
   for (const ExplainedTrace& one : explain_counterexamples(command_, shown)) {
     if (!one.explanation.property.empty()) group.explanation = explained_json(one);

@@ -11,6 +11,7 @@
 #include "experiment/cluster/cluster_rules.hpp"
 #include "experiment/cluster/link_shape.hpp"
 #include "experiment/engines/missed_faults.hpp"
+#include "experiment/engines/replay_summary.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/parameters_in_effect.hpp"
 #include "net/store/fenced_session.hpp"
@@ -331,7 +332,7 @@ std::optional<VerbResult> StoreCluster::judge_traces() {
   tcp::MergedTrace merged = local_->merged();
   VerbResult result =
       find_protocol(*experiment_).replay(with_recorded_faults(*experiment_, merged.trace), merged.trace);
-  result.traces.push_back({"store.trace.jsonl", std::move(merged.trace), exit_status(result) == kExitViolated});
+  keep_real_run("store.trace.jsonl", std::move(merged.trace), find_protocol(*experiment_).properties, result);
   return result;
 }
 

@@ -18,6 +18,7 @@
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/missed_faults.hpp"
 #include "experiment/engines/read_traces.hpp"
+#include "experiment/engines/replay_summary.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/registry.hpp"
 #include "experiment/quantas/quantas.hpp"
@@ -28,10 +29,6 @@
 namespace parley::cli {
 
 namespace {
-
-bool all_hold(const VerbResult& result) {
-  return exit_status(result) == kExitHolds;
-}
 
 double percentile(const std::vector<std::uint64_t>& sorted, double share) {
   if (sorted.empty()) return 0;
@@ -80,14 +77,14 @@ class Judge {
   Judge(const LocalCluster& cluster, const Experiment& experiment, const ProtocolEntry& entry)
       : cluster_(cluster), experiment_(experiment), entry_(entry) {}
 
-  bool is_fulfilled() {
+  bool is_decided() {
     const std::uint64_t bytes = cluster_.files().trace_bytes();
     const double before = cluster_.seconds();
     const world::Trace trace = cluster_.merged().trace;
-    const bool fulfilled = all_hold(entry_.replay(with_recorded_faults(experiment_, trace), trace));
+    const ExitStatus status = exit_status(entry_.replay(with_recorded_faults(experiment_, trace), trace));
     last_seconds_ = cluster_.seconds() - before;
     seconds_a_byte_ = last_seconds_ / static_cast<double>(std::max<std::uint64_t>(bytes, 1));
-    return fulfilled;
+    return status != kExitUndecided;
   }
 
   double last_seconds() const { return last_seconds_; }
@@ -109,8 +106,8 @@ class Judge {
   double seconds_a_byte_ = 1e-7;  // an estimate, until a replay has been timed
 };
 
-// Polls the cluster until everything its properties ask for has happened. Looks are ever rarer, as they cost more and
-// more.
+// Polls the cluster until everything its properties ask for has happened, or one is violated. Looks are ever rarer, as
+// they cost more and more.
 double wait_for_fulfilment(LocalCluster& cluster, const Experiment& experiment, const ProtocolEntry& entry,
                            const VerbOptions& options, double seconds, bool whole_time) {
   Judge judge(cluster, experiment, entry);
@@ -129,7 +126,7 @@ double wait_for_fulfilment(LocalCluster& cluster, const Experiment& experiment, 
       quiet_since = cluster.seconds();
     }
     if (cluster.seconds() < next_look || experiment.deploy.trace_mib == 0) continue;
-    if (judge.is_fulfilled() && !cluster.has_plans() && !cluster.is_recovering() && cluster.seconds() >= least) break;
+    if (judge.is_decided() && !cluster.has_plans() && !cluster.is_recovering() && cluster.seconds() >= least) break;
     next_look = cluster.seconds() + std::max(0.3, 5 * judge.last_seconds());
     if (cluster.seconds() < least) next_look = std::min(next_look, least);
   }
@@ -216,7 +213,7 @@ VerbResult judge_run(const Experiment& experiment, const ProtocolEntry& entry, c
   add_metrics(run, active, result);
   report_refused_messages(experiment, result);
   if (!keeps_trace) return result;
-  result.traces.push_back({"up.trace.jsonl", std::move(merged.trace), exit_status(result) == kExitViolated});
+  keep_real_run("up.trace.jsonl", std::move(merged.trace), entry.properties, result);
   return result;
 }
 

@@ -81,4 +81,14 @@ VerbResult summarise(const Experiment& experiment, std::span<const PropertyInfo>
   return result;
 }
 
+void keep_real_run(std::string name, world::Trace trace, std::span<const PropertyInfo> properties, VerbResult& result) {
+  for (const PropertyVerdict& verdict : result.verdicts) {
+    const std::optional<std::size_t> index = world::find_property(properties, verdict.property);
+    if (trace.violation.empty() && verdict.verdict == Verdict::kViolated && index &&
+        !is_liveness(properties[*index].kind))
+      world::set_violation(trace, verdict.property, properties);
+  }
+  result.traces.push_back({std::move(name), std::move(trace), exit_status(result) == kExitViolated});
+}
+
 }  // namespace parley::cli

@@ -21,4 +21,7 @@ struct Replayed {
 VerbResult summarise(const Experiment& experiment, std::span<const PropertyInfo> properties, const world::Trace& trace,
                      const Replayed& replayed, std::chrono::steady_clock::time_point begin);
 
+// Keeps the trace of a real run, which then records the safety property that the result has found violated.
+void keep_real_run(std::string name, world::Trace trace, std::span<const PropertyInfo> properties, VerbResult& result);
+
 }  // namespace parley::cli
