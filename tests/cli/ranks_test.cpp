@@ -13,14 +13,14 @@ namespace {
 
 using nlohmann::json;
 
-// Everything but what depends on the time that it took.
+// Everything but the command, and what depends on the time that it took.
 json timeless(const json& value) {
   if (!value.is_structured()) return value;
   json kept = value.is_array() ? json::array() : json::object();
   for (const auto& [name, member] : value.items()) {
     if (value.is_array()) {
       kept.push_back(timeless(member));
-    } else if (name.find("second") == std::string::npos && name != "peak_rss_bytes") {
+    } else if (name.find("second") == std::string::npos && name != "peak_rss_bytes" && name != "command") {
       kept[name] = timeless(member);
     }
   }

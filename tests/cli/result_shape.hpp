@@ -21,9 +21,10 @@ inline void expect_well_formed(const nlohmann::json& object, const std::string& 
   std::set<std::string> names = names_of(object);
   for (const char* name : {"trace_hash", "intervals"}) EXPECT_EQ(names.erase(name), verb == "simulate" ? 1U : 0U);
   EXPECT_EQ(names.erase("unreached_lines") + names.erase("undelivered_kinds"), verb == "attack" ? 2U : 0U);
-  EXPECT_EQ(names.erase("scope"), verb == "attack" || verb == "explore" || verb == "simulate" ? 1U : 0U);
+  EXPECT_EQ(names.erase("strength"), object.at("verdict") == "holds" ? 1U : 0U);
+  if (verb == "up") names.erase("ignored_settings");  // the simulated network
   EXPECT_EQ(names, (std::set<std::string>{"verb", "version", "file", "seed", "verdicts", "metrics", "seconds",
-                                          "peak_rss_bytes"}));
+                                          "peak_rss_bytes", "verdict", "scope", "command"}));
   EXPECT_EQ(object.at("verb"), verb);
   EXPECT_FALSE(object.at("version").get<std::string>().empty());
   EXPECT_EQ(object.at("file"), file);
@@ -32,6 +33,7 @@ inline void expect_well_formed(const nlohmann::json& object, const std::string& 
   for (const nlohmann::json& verdict : object.at("verdicts")) {
     std::set<std::string> members = names_of(verdict);
     for (const char* name : {"note", "engine", "evidence", "reason"}) members.erase(name);
+    EXPECT_EQ(members.erase("strength"), verdict.at("verdict") == "holds" ? 1U : 0U);
     EXPECT_EQ(members, (std::set<std::string>{"property", "verdict", "seconds"}));
     EXPECT_TRUE(verdict.at("verdict") == "holds" || verdict.at("verdict") == "violated" ||
                 verdict.at("verdict") == "unknown");
