@@ -165,9 +165,12 @@ void list_funded_channels(nlohmann::json& document, const std::filesystem::path&
   const sim::GraphFile graph =
       sim::parse_lnd_channels(support::read_text_file(file, kMaxNetworkFileMib), file.string());
   nlohmann::json& channels = document["parameters"]["channels"] = nlohmann::json::array();
-  for (std::size_t at = 0; at < graph.edges.size(); ++at)
+  for (std::size_t at = 0; at < graph.edges.size(); ++at) {
     channels.push_back(
         {{"a", graph.edges[at].first}, {"b", graph.edges[at].second}, {"capacity", graph.capacities[at]}});
+    if (graph.disabled[at].first) channels.back()["a_disabled"] = true;
+    if (graph.disabled[at].second) channels.back()["b_disabled"] = true;
+  }
   document["topology"].erase("capacities");
 }
 

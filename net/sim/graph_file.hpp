@@ -20,6 +20,7 @@ struct GraphFile {
   bool directed = false;    // of an edge list false
   std::vector<std::string> warnings = {};
   std::vector<std::uint64_t> capacities = {};  // by edge, in satoshis; only from parse_lnd_channels
+  std::vector<std::pair<bool, bool>> disabled = {};  // likewise: whether each end refuses to send
 };
 
 // One edge per line. Ids that fit 0 .. n-1 are process numbers, and those that fit 1 .. n are shifted. Other numbers

@@ -28,6 +28,13 @@ std::uint64_t channel_capacity(const faults::Place& channel) {
   return value;
 }
 
+// A null policy means that no channel_update is known, without which nobody can route that way (BOLT 7).
+bool is_end_disabled(const faults::Place& channel, std::string_view name, std::string_view camel_name) {
+  const auto policy = channel.find(channel.has(camel_name) ? camel_name : name);
+  if (!policy) return false;
+  return policy->json().is_null() || (policy->has("disabled") && policy->require("disabled").flag());
+}
+
 GraphFile read_lnd(std::string_view text, std::string_view file, bool with_capacities) {
   const nlohmann::json document = faults::parse_json(text, file);
   const faults::Place root(document, std::string(file));
@@ -39,11 +46,16 @@ GraphFile read_lnd(std::string_view text, std::string_view file, bool with_capac
   }
   const std::size_t listed = declared.nodes.size();
   std::vector<std::uint64_t> capacities;
+  std::vector<std::pair<bool, bool>> disabled;
   for (const faults::Place& channel : root.require("edges").elements()) {
     const DeclaredGraph::Link link{public_key(channel, "node1_pub", "node1Pub"),
                                    public_key(channel, "node2_pub", "node2Pub")};
     declared.links.push_back(link);
-    if (with_capacities) capacities.push_back(channel_capacity(channel));
+    if (with_capacities) {
+      capacities.push_back(channel_capacity(channel));
+      disabled.emplace_back(is_end_disabled(channel, "node1_policy", "node1Policy"),
+                            is_end_disabled(channel, "node2_policy", "node2Policy"));
+    }
     for (const std::string_view end : {link.source, link.target})
       if (known.insert(end).second) declared.nodes.push_back({end});
   }
@@ -51,6 +63,7 @@ GraphFile read_lnd(std::string_view text, std::string_view file, bool with_capac
   if (graph.nodes > listed)
     graph.warnings.push_back("added channel ends that /nodes does not list: " + std::to_string(graph.nodes - listed));
   graph.capacities = std::move(capacities);
+  graph.disabled = std::move(disabled);
   return graph;
 }
 

@@ -2,6 +2,7 @@
 // a payer spends only certified funds, one leaf per root.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <vector>
@@ -16,6 +17,10 @@ class CertifiedBalances {
  public:
   CertifiedBalances(std::uint32_t users, std::uint64_t deposit)
       : root_(hyperedge::opening({.n = users, .deposit = deposit})), leaves_(users) {}
+  explicit CertifiedBalances(const std::vector<std::uint64_t>& funds)
+      : CertifiedBalances(static_cast<std::uint32_t>(funds.size()), 0) {
+    std::ranges::copy(funds, root_.balances.begin());
+  }
 
   const std::vector<std::uint64_t>& balances() const { return root_.balances.values(); }
   std::uint32_t roots() const { return root_.epoch; }

@@ -43,6 +43,8 @@ ChannelNetwork::ChannelNetwork(std::uint32_t users, const std::vector<FundedChan
     open_channel(channel.a, channel.b);
     arcs_.back().balance = channel.capacity / 2;
     arcs_[arcs_.size() - 2].balance = channel.capacity - channel.capacity / 2;
+    arcs_.back().is_disabled = channel.b_disabled;
+    arcs_[arcs_.size() - 2].is_disabled = channel.a_disabled;
   }
 }
 
@@ -60,13 +62,18 @@ void ChannelNetwork::fund(std::uint64_t deposit) {
   pruned_.assign(arcs_.size(), false);
 }
 
-std::vector<std::uint32_t> ChannelNetwork::find_path(std::uint32_t from, std::uint32_t to, std::uint64_t least) {
+std::vector<std::uint32_t> ChannelNetwork::find_path(std::uint32_t from, std::uint32_t to, std::uint64_t least,
+                                                     bool knows_balances) {
+  const auto most = [&](std::uint32_t arc) {
+    return knows_balances || arcs_[arc].is_disabled ? arcs_[arc].usable()
+                                                    : arcs_[arc].balance + arcs_[arc ^ 1U].balance;
+  };
   std::fill(reached_by_.begin(), reached_by_.end(), kUnreached);
   queue_.assign(1, from);
   for (std::size_t at = 0; at < queue_.size() && reached_by_[to] == kUnreached; ++at)
     for (const std::uint32_t arc : out_[queue_[at]]) {
       const std::uint32_t next = arcs_[arc].to;
-      if (next == from || reached_by_[next] != kUnreached || pruned_[arc] || arcs_[arc].balance < least) continue;
+      if (next == from || reached_by_[next] != kUnreached || pruned_[arc] || most(arc) < least) continue;
       reached_by_[next] = arc;
       queue_.push_back(next);
     }
@@ -94,7 +101,7 @@ ChannelNetwork::Outcome ChannelNetwork::pay_by_path(std::uint32_t retries, const
   Outcome outcome;
   std::vector<std::uint32_t> failed;
   for (std::uint32_t attempt = 0; attempt <= retries && !outcome.paid; ++attempt) {
-    const std::vector<std::uint32_t> path = find_path(payment.from, payment.to, 0);
+    const std::vector<std::uint32_t> path = find_path(payment.from, payment.to, payment.amount, false);
     if (path.empty()) break;
     const std::uint64_t hops = carry(path, payment.amount);
     outcome.messages += kMessagesAHop * hops;
@@ -123,12 +130,18 @@ ChannelNetwork::Outcome ChannelNetwork::pay_by_flow(const Payment& payment) {
     std::vector<std::uint32_t> path = find_path(payment.from, payment.to, 1);
     if (path.empty()) break;
     std::uint64_t part = rest;
-    for (const std::uint32_t arc : path) part = std::min(part, arcs_[arc].balance);
+    for (const std::uint32_t arc : path) part = std::min(part, arcs_[arc].usable());
     move(path, part);
+    for (const std::uint32_t arc : path) {
+      if (arcs_[arc].is_disabled) arcs_[arc].returnable -= part;
+      arcs_[arc ^ 1U].returnable += part;
+    }
     rest -= part;
     outcome.messages += kMessagesAHop * path.size();
     parts.push_back({std::move(path), part});
   }
+  for (const auto& [path, part] : parts)
+    for (const std::uint32_t arc : path) arcs_[arc ^ 1U].returnable = 0;
   outcome.paid = rest == 0;
   if (outcome.paid) return outcome;
   for (auto part = parts.rbegin(); part != parts.rend(); ++part)

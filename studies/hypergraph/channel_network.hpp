@@ -42,12 +42,18 @@ class ChannelNetwork {
   struct Arc {
     std::uint32_t to = 0;
     std::uint64_t balance = 0;  // that can be sent this way
+    bool is_disabled = false;
+    std::uint64_t returnable = 0;  // of a disabled arc: what the current flow has sent the other way
+
+    std::uint64_t usable() const { return is_disabled ? returnable : balance; }
   };
 
   void open_channel(std::uint32_t a, std::uint32_t b);
   void fund(std::uint64_t deposit);
   // Arcs of a shortest path, first to last, over arcs with balance >= `least` that are not pruned; empty: none.
-  std::vector<std::uint32_t> find_path(std::uint32_t from, std::uint32_t to, std::uint64_t least);
+  // A router without the balances knows only the capacities, and which arcs are disabled.
+  std::vector<std::uint32_t> find_path(std::uint32_t from, std::uint32_t to, std::uint64_t least,
+                                       bool knows_balances = true);
   std::uint64_t carry(const std::vector<std::uint32_t>& path, std::uint64_t amount);
   void move(const std::vector<std::uint32_t>& path, std::uint64_t amount);
   Outcome pay_by_path(std::uint32_t retries, const Payment& payment);

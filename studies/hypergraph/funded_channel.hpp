@@ -10,6 +10,8 @@ struct FundedChannel {
   std::uint32_t a = 0;
   std::uint32_t b = 0;
   std::uint64_t capacity = 0;
+  bool a_disabled = false;  // that end sends nothing
+  bool b_disabled = false;
 };
 
 }  // namespace parley::hypergraph

@@ -18,8 +18,13 @@ bool pay(std::vector<std::uint64_t>& balances, const Payment& payment) {
   return true;
 }
 
+std::vector<std::uint64_t> opening_balances(const Load& load) {
+  return load.funds.empty() ? std::vector(load.users, load.deposit) : load.funds;
+}
+
 bool holds_all(const std::vector<std::uint64_t>& balances, const Load& load) {
-  return std::accumulate(balances.begin(), balances.end(), std::uint64_t{0}) == load.deposit * load.users;
+  const std::vector<std::uint64_t> opening = opening_balances(load);
+  return std::reduce(balances.begin(), balances.end()) == std::reduce(opening.begin(), opening.end());
 }
 
 std::uint64_t amount_bound(const Load& load) {
@@ -72,7 +77,7 @@ double skew_of(const std::vector<std::uint64_t>& balances) {
 
 LoadResult run_hyperedge(const Load& load, Rng rng, const StudyConditions& conditions) {
   LoadResult result;
-  CertifiedBalances edge(load.users, load.deposit);
+  CertifiedBalances edge(opening_balances(load));
   for (std::uint32_t batch = 0; batch < load.batches && !conditions.is_stopped(); ++batch) {
     BatchResult counted{.tried = load.payments};
     for (std::uint32_t index = 0; index < load.payments; ++index)
@@ -90,7 +95,7 @@ LoadResult run_hyperedge(const Load& load, Rng rng, const StudyConditions& condi
 LoadResult run_leader(const Load& load, double crash, std::uint32_t takeover, Rng rng,
                       const StudyConditions& conditions) {
   LoadResult result;
-  std::vector<std::uint64_t> balances(load.users, load.deposit);
+  std::vector<std::uint64_t> balances = opening_balances(load);
   std::uint64_t down_for = 0;
   for (std::uint32_t batch = 0; batch < load.batches && !conditions.is_stopped(); ++batch) {
     BatchResult counted;
@@ -118,7 +123,7 @@ LoadResult run_leader(const Load& load, double crash, std::uint32_t takeover, Rn
 
 FaultResult run_faults(const Load& load, const Faults& faults, Rng rng, const StudyConditions& conditions) {
   FaultResult result;
-  std::vector<std::uint64_t> balances(load.users, load.deposit);
+  std::vector<std::uint64_t> balances = opening_balances(load);
   const std::uint32_t forkers = static_cast<std::uint32_t>(faults.forkers * load.users);  // the first users
   std::vector<bool> silent(load.users, false);
   BatchResult correct;

@@ -22,6 +22,7 @@ struct Load {
   std::uint32_t batches = 100;
   std::uint32_t payments = 1000;  // in a batch
   double amount_scale = 0.1;      // a: amounts are uniform in 1 .. ceil(a B)
+  std::vector<std::uint64_t> funds = {};  // by user, in place of B for a pool's opening balances
 };
 
 // Uniform pairs of different users. REQUIRES: users >= 2.

@@ -33,6 +33,21 @@ std::uint32_t users_of(const Parameters& p) {
   return p.n == 0 ? p.users : p.n;
 }
 
+// Each user of a given network brings what it has in its channels. Amounts are measured by the mean.
+Load load_of_users(const Parameters& p, double scale) {
+  Load load = load_of(p, users_of(p), scale);
+  if (p.channels.empty()) return load;
+  const ChannelNetwork network(load.users, p.channels);
+  load.deposit = network.capital() / load.users;
+  load.funds = network.balances();
+  return load;
+}
+
+// The paper's figures are not about a graph that the user gives.
+bool has_own_graph(const Parameters& p) {
+  return !p.channels.empty() || !p.topology.is_complete();
+}
+
 double percent(double share) {
   return 100 * share;
 }
@@ -45,8 +60,7 @@ bool is_whole(const Parameters& p, const LoadResult& result) {
 // All systems see the same payments: the stream of the scale. The channel graph is drawn from it first.
 LoadResult run_system(const Parameters& p, std::size_t system, double scale, Rng rng,
                       const StudyConditions& conditions) {
-  Load load = load_of(p, users_of(p), scale);
-  if (!p.channels.empty()) load.deposit = ChannelNetwork(load.users, p.channels).capital() / load.users;
+  const Load load = load_of_users(p, scale);
   if (system == 0) return run_hyperedge(load, rng, conditions);
   if (system == 1) return run_leader(load, p.leader_crash, p.takeover, rng, conditions);
   const auto router = static_cast<Router>(system - 2);
@@ -80,7 +94,7 @@ void tell_loads(const Parameters& p, const Loads& loads, Findings& findings) {
                             static_cast<double>(one.messages) / payments});
     }
   for (std::size_t scale = 0; scale < p.amount_scales.size(); ++scale)
-    if (is_whole(p, loads.at(scale, 0)))
+    if (is_whole(p, loads.at(scale, 0)) && !has_own_graph(p))
       table.rows.push_back({p.amount_scales[scale], std::string("published v1"), percent(kPublishedSuccess), 90.8, 0.70,
                             std::string("unknown")});
   table.rows_are_whole = true;
@@ -154,7 +168,7 @@ bool simulate_loads(const Parameters& p, const StudyConditions& conditions, Find
   tell_loads(p, loads, findings);
   tell_skew(p, loads, findings);
   judge_loads(p, loads, conditions.is_stopped(), findings);
-  judge_published_load(p, loads, conditions.is_stopped(), findings);
+  if (!has_own_graph(p)) judge_published_load(p, loads, conditions.is_stopped(), findings);
   return std::all_of(loads.results.begin(), loads.results.end(),
                      [](const LoadResult& one) { return one.is_conserved; });
 }
@@ -231,7 +245,7 @@ bool simulate_faults(const Parameters& p, const StudyConditions& conditions, Fin
   conditions.for_each(results.size(), [&](std::uint64_t index) {
     const bool all = index >= count;
     const Faults faults{p.silent[index % count], all ? p.forkers : 0, all ? p.partition : 0};
-    results[index] = run_faults(load_of(p, users_of(p), scale), faults, Rng::stream(conditions.seed, 2), conditions);
+    results[index] = run_faults(load_of_users(p, scale), faults, Rng::stream(conditions.seed, 2), conditions);
   });
   StudyTable table{
       "faults",

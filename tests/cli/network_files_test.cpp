@@ -36,11 +36,12 @@ TEST_F(NetworkFiles, InlineFractionsAreRounded) {
 
 TEST_F(NetworkFiles, LndCapacitiesFundThePaymentStudy) {
   folder_.write("g.json", R"({"nodes": [], "edges": [{"node1_pub": "a", "node2_pub": "b", "capacity": "500"},
-    {"node1_pub": "b", "node2_pub": "a", "capacity": 70}]})");
+    {"node1_pub": "b", "node2_pub": "a", "capacity": 70, "node1_policy": {"disabled": true}, "node2_policy": null}]})");
   const std::string topology = R"("topology": {"type": "lnd", "file": "g.json", "capacities": true}})";
   const Experiment study = read_experiment(folder_.write("e.json", R"({"study": "hypergraph", )" + topology));
   EXPECT_EQ(parse_experiment(study.document, "counterexample").document.at("parameters").at("channels"),
-            nlohmann::json::parse(R"([{"a": 0, "b": 1, "capacity": 500}, {"a": 1, "b": 0, "capacity": 70}])"));
+            nlohmann::json::parse(R"([{"a": 0, "b": 1, "capacity": 500},
+              {"a": 1, "b": 0, "capacity": 70, "a_disabled": true, "b_disabled": true}])"));
   const Finished other = run({"simulate", folder_.write("p.json", R"({"protocol": "gossip", "t": 0, )" + topology)});
   EXPECT_EQ(other.status, 2);
   EXPECT_NE(other.err.find("/topology/capacities"), std::string::npos) << other.err;
