@@ -140,8 +140,14 @@ Truth Encoder::test_anew(Expr expr) {
       return enabled(args[0]);
     case Op::kIn: {
       Wire undefined = kFalseWire;
-      const Truth is_member = member(value(args[0], undefined), args[1]);
-      return unless(undefined, is_member);
+      Term element = value(args[0], undefined);
+      if (args[1]->is_implicit) {
+        if (expr->needs_like_kinds) add(undefined, terms_.is_unlike(element, evident_kind_of_elements(args[1])));
+        return unless(undefined, member(element, args[1]));
+      }
+      Term listed = set_value(args[1], undefined);
+      if (expr->needs_like_kinds) add(undefined, terms_.is_unlike_elements(element, listed));
+      return unless(undefined, certainly(terms_.contains(listed, element)));
     }
     default:
       return compare(expr);
@@ -160,6 +166,7 @@ Truth Encoder::compare(Expr expr) {
   } else {
     sides[second] = value(expr->args[second], undefined);
   }
+  if (expr->needs_like_kinds) add(undefined, terms_.is_unlike(sides[0], sides[1]));
   const Wire holds =
       expr->op == Op::kEqual ? terms_.equal(sides[0], sides[1]) : terms_.less(sides[0], sides[1], undefined);
   return unless(undefined, certainly(holds));

@@ -93,10 +93,25 @@ Value Interpreter::logic(Expr expr) {
     return all(args.size(), op == Op::kAnd, [&](std::size_t at) { return expect(Kind::kBoolean, args[at]); });
   Value first = expect(op == Op::kIn ? kAnyKind : op == Op::kExists ? Kind::kSet : Kind::kBoolean, args[0]);
   if (is_undefined(first)) return first;
-  if (op == Op::kIn) return member(first, args[1]);
+  if (op == Op::kIn) return expr->needs_like_kinds ? written_member(first, expr) : member(first, args[1]);
   if (op == Op::kNot) return values_.boolean(first->number == 0);
   if (op == Op::kIf) return value(args[first->number != 0 ? 1 : 2]);
   return all(first->keys.size(), false, [&](std::size_t at) { return with(expr, first->keys[at], Kind::kBoolean); });
+}
+
+Value Interpreter::written_member(Value element, Expr test) {
+  Expr set = test->args[1];
+  if (!set->is_implicit) {
+    Value listed = expect(Kind::kSet, set);
+    if (is_undefined(listed)) return listed;
+    const auto is_like = [&](Value other) { return are_comparable(element->kind, other->kind); };
+    if (listed->keys.empty() || std::ranges::any_of(listed->keys, is_like))
+      return values_.boolean(listed->has(element));
+  } else if (are_comparable(element->kind, evident_kind_of_elements(set))) {
+    return member(element, set);
+  }
+  return undefined(test,
+                   fmt::format("{:.100} cannot be compared with the elements of the set", to_text(spec_, element)));
 }
 
 Value Interpreter::member(Value element, Expr set) {
@@ -175,6 +190,9 @@ Value Interpreter::on_values(Expr expr, const std::vector<Value>& args) {
   std::vector<Value> elements;
   std::vector<std::pair<Value, Value>> pairs;
   if (kind_of_operand(op, 0) == Kind::kInteger) return on_numbers(expr, args[0]->number, args[1]->number);
+  if (expr->needs_like_kinds && !are_comparable(args[0]->kind, args[1]->kind))
+    return undefined(
+        expr, fmt::format("{:.100} cannot be compared with {:.100}", to_text(spec_, args[0]), to_text(spec_, args[1])));
   if (op == Op::kEqual) return values_.boolean(args[0] == args[1]);
   if (op == Op::kCardinality) return values_.integer(std::ssize(args[0]->keys));
   if (op == Op::kSet) return values_.set(args);

@@ -46,6 +46,7 @@ class Interpreter {
   Value value_anew(Expr expr);
   Value logic(Expr expr);
   Value all(std::size_t count, bool goal, FunctionRef<Value(std::size_t)> part);
+  Value written_member(Value element, Expr test);
   Value member(Value element, Expr set);
   Value binding(Expr expr);
   Value on_values(Expr expr, const std::vector<Value>& args);

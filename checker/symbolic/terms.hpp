@@ -68,6 +68,10 @@ class Terms {
   // term_operations.cpp. The sets and functions are narrowed ones.
   Wire equal(Term a, Term b);
   Wire contains(Term set, Term element);
+  // That `term` cannot be compared with a value of that kind, with `other`, or with any element of a set that has some.
+  Wire is_unlike(Term term, Kind kind);
+  Wire is_unlike(Term term, Term other);
+  Wire is_unlike_elements(Term term, Term set);
   // Counts no further than `most`.
   Term cardinality(Term set, std::size_t most);
   Term domain(Term function);
@@ -102,6 +106,7 @@ class Terms {
   Term merge_functions(const Entries& functions);
   Entries flat_elements(Term set);
   Entries combinations(Term whole, const std::vector<Entries>& options);
+  Wire by_kind(Term term, FunctionRef<Wire(Kind)> condition);
   Wire equal_functions(Term a, Term b);
   void add(Wire& undefined, Wire condition) { undefined = circuit_.either(undefined, condition); }
 
@@ -113,6 +118,7 @@ class Terms {
   boost::unordered_flat_set<Term, Content, Content> known_;
   boost::unordered_flat_map<std::pair<Term, Kind>, Entry> narrowed_;
   boost::unordered_flat_map<std::pair<Term, Term>, Wire> equal_;
+  boost::unordered_flat_map<std::pair<Term, Kind>, Wire> unlike_elements_;
 };
 
 }  // namespace parley::finite

@@ -45,6 +45,7 @@ class Verification {
 
   Report run() && {
     report_.warnings = problem_.notes;
+    report_.warnings.insert(report_.warnings.end(), spec_.warnings.begin(), spec_.warnings.end());
     check_assumptions();
     describe_instance();
     const SearchResult runs = search_runs(spec_, problem_, options_, budget_);
@@ -126,10 +127,12 @@ class Verification {
     return finding;
   }
 
-  static void qualify(const Property& property, Finding& finding) {
+  void qualify(const Property& property, Finding& finding) const {
     const auto is_initial = [](const Lemma& lemma) { return lemma.when == Lemma::When::kInitially; };
     if (finding.verdict == Verdict::kHolds && std::ranges::all_of(property.lemmas, is_initial))
       finding.note = "in the initial states, which is all that it says without []; an invariant goes after --inv";
+    if (finding.verdict == Verdict::kHolds && !spec_.cut_sets.empty())
+      finding.note += fmt::format("; but only for the given part of {}", fmt::join(spec_.cut_sets, " and "));
     if (property.unchecked.empty() || finding.verdict == Verdict::kViolated) return;
     const std::string rest = finding.verdict == Verdict::kHolds ? "; the rest holds " : "; for the rest, ";
     finding.note = property.unchecked + (property.lemmas.empty() ? "" : rest + finding.note);

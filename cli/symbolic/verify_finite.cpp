@@ -1,6 +1,7 @@
 #include "cli/symbolic/verify_finite.hpp"
 
 #include <chrono>
+#include <fmt/ranges.h>
 
 #include "cli/output.hpp"
 #include "cli/result/ending.hpp"
@@ -105,7 +106,7 @@ void store_run(const Command& command, const finite::Spec& spec, const finite::R
   if (!command.quiet) say("run: {} and {}\n", page.string(), trace.string());
 }
 
-void add_finite_verdicts(const finite::Report& report, VerbResult& result) {
+void add_finite_verdicts(const finite::Spec& spec, const finite::Report& report, VerbResult& result) {
   for (const finite::Finding& finding : report.findings) {
     result.verdicts.push_back({finding.property, finding.verdict, result.seconds, finding.note, finding.engine});
     result.verdicts.back().strength = finding.engine == "bounded" ? Strength::kBounded : Strength::kExhaustive;
@@ -114,6 +115,10 @@ void add_finite_verdicts(const finite::Report& report, VerbResult& result) {
   scope.limit("instance", true, "one instance of the model" + (report.instance.empty() ? "" : ", " + report.instance));
   scope.limit("length", strength_of(result) == Strength::kBounded,
               fmt::format("only runs of up to {} steps (--length)", report.steps));
+  scope.limit("cut_sets", !spec.cut_sets.empty(),
+              fmt::format("only a part of the infinite {}", fmt::join(spec.cut_sets, " and ")));
+  for (PropertyVerdict& verdict : result.verdicts)
+    if (!spec.cut_sets.empty()) verdict.strength = Strength::kBounded;
   add_scope(scope, result);
 }
 
@@ -151,7 +156,7 @@ int verify_finite(const Command& command, const std::atomic<bool>& stop) {
   result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
   result.metrics = {{"specifications", report.findings.size()}, {"depth", report.steps}, {"gates", report.gates}};
   result.details = {{"instance", report.instance}, {"warnings", report.warnings}};
-  add_finite_verdicts(report, result);
+  add_finite_verdicts(spec, report, result);
   for (const std::string& warning : report.warnings) complain("warning: " + warning);
   if (!command.quiet) print_report(spec, report, result);
   return end_verb(command, result, [&] {

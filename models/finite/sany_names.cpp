@@ -113,11 +113,39 @@ void SanyReader::index_overrides(const std::map<std::string_view, Node>& modules
     Node target;
     for (const Node reference : given.module.empty() ? root : modules.at(given.module))
       if (name_of(referent(reference)) == name) target = referent(reference);
-    if (target.empty() ? given.value != spec_.values.model_value(name) : is_variable(target))
+    // TLC ignores a value for a name that the module lacks, so published files have them. After --set it is a mistake.
+    const bool is_spare = target.empty() && given.value != spec_.values.model_value(name);
+    if (is_spare ? given.value == nullptr || given.reaches_instances : is_variable(target))
       place.refuse("expected a constant or a definition of the specification, found " + name);
+    if (is_spare) spec_.warnings.push_back(fmt::format("{}: the specification has no {}", place.text(), name));
     for (const auto& [number, node] : entries_)
       if (node == target || (given.reaches_instances && origin_of(node) == origin_of(target))) replaced_[node] = &given;
   }
+}
+
+// A standard one, or a definition or expression that makes a set from one. `depth` ends a recursive definition.
+bool SanyReader::is_infinite_set(Node node, int depth) const {
+  constexpr int kDeepest = 32;
+  constexpr std::string_view kOfAnyOperand[] = {"\\union",    "SUBSET", "$SetOfFcns",
+                                                "$SetOfRcds", "$Pair",  "$CartesianProd"};
+  if (depth > kDeepest) return false;
+  const auto is_infinite = [&](Node part) { return is_infinite_set(part, depth + 1); };
+  if (has_tag(node, "SubstInNode")) return is_infinite(body_of(node));
+  if (has_tag(node, "UserDefinedOpKind")) {
+    const auto [module, name] = origin_of(node);
+    if (module == "Naturals" || module == "Integers" || module == "Sequences")
+      return name == "Nat" || name == "Int" || name == "Seq";
+    return is_infinite(body_of(node));
+  }
+  if (!has_tag(node, "OpApplNode")) return false;
+  const Node applied = referent(node.child("operator").first_child());
+  const std::string_view name = name_of(applied);
+  const Node operands = node.child("operands");
+  if (name == "\\") return is_infinite(operands.first_child());
+  if (name == "$SubsetOf" || name == "$SetOfAll")
+    return is_infinite(node.child("boundSymbols").first_child().last_child());
+  if (std::ranges::count(kOfAnyOperand, name) > 0) return std::any_of(operands.begin(), operands.end(), is_infinite);
+  return name == "STRING" || is_infinite(applied);
 }
 
 SanyReader::Meaning SanyReader::overridden(const Override& given) {
@@ -133,7 +161,10 @@ SanyReader::Meaning SanyReader::overridden(const Override& given) {
 SanyReader::Meaning SanyReader::resolve(Node declaration, const Scope& scope) {
   for (const Scope* outer = &scope; outer != nullptr; outer = outer->parent)
     if (const auto found = outer->names.find(declaration); found != outer->names.end()) return found->second;
-  if (const auto given = replaced_.find(declaration); given != replaced_.end()) return overridden(*given->second);
+  if (const auto given = replaced_.find(declaration); given != replaced_.end()) {
+    if (is_infinite_set(declaration)) spec_.cut_sets.insert(given->second->target.name);
+    return overridden(*given->second);
+  }
   const std::string_view name = name_of(declaration);
   if (has_tag(declaration, "FormalParamNode"))
     return {builder_at(declaration).refused("a selected subexpression with bound names")};
@@ -189,8 +220,11 @@ Expr SanyReader::built_in(Node definition, const Meanings& args, const Builder& 
   Use use{b, {}, apply};
   for (std::size_t at = skipped; at < args.size(); ++at) use.args.push_back(args[at].expr);
   if (!has_tag(definition, "BuiltInKind")) return module_operator(module, without_instance(name_of(definition)), use);
-  Expr made = tla_operator(name_of(definition), use);
-  return made != nullptr ? made : b.refused(fmt::format("the operator {}", name_of(definition)));
+  const std::string_view name = name_of(definition);
+  Expr made = tla_operator(name, use);
+  if (name == "=" || name == "\\in") made->needs_like_kinds = true;
+  if (name == "/=" || name == "\\notin") made->args[0]->needs_like_kinds = true;
+  return made != nullptr ? made : b.refused(fmt::format("the operator {}", name));
 }
 
 Expr SanyReader::expand(const Meaning& meaning, const Meanings& args) {

@@ -53,6 +53,7 @@ class SanyReader final : public Definitions {
   void index_root(Node module);
   void index_overrides(const std::map<std::string_view, Node>& modules, Node root);
 
+  bool is_infinite_set(Node node, int depth = 0) const;
   Meaning overridden(const Override& given);
   Meaning resolve(Node declaration, const Scope& scope);
   Meaning argument(Node node, const Scope& scope);

@@ -55,10 +55,18 @@ Kind kind_of_elements(Expr set) {
   return set->op == Op::kRange ? Kind::kInteger : set->op == Op::kSubsets ? Kind::kSet : Kind::kFunction;
 }
 
+Kind evident_kind_of_elements(Expr set) {
+  const Op op = set->op;
+  if (op == Op::kNamed || op == Op::kFilter) return evident_kind_of_elements(set->args[0]);
+  const bool is_evident = set->is_implicit && op != Op::kUnion && op != Op::kIf && op != Op::kFlatMap;
+  return is_evident ? kind_of_elements(set) : Kind::kModelValue;
+}
+
 std::string_view what_is_refused(Expr expr) {
   if (expr->op == Op::kAlways || expr->op == Op::kTemporal) return "a temporal formula in this place";
   if (expr->op == Op::kSequences || expr->op == Op::kAllOfKind)
-    return "all elements of an infinite set; in TLA+, an option such as --set Nat=0..9 bounds it";
+    return "all elements of an infinite set; in TLA+, an option such as --set Nat=0..9 bounds it, and hides "
+           "any violation that needs other values";
   return expr->op == Op::kRefused ? expr->text : std::string_view();
 }
 

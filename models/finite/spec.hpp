@@ -94,6 +94,7 @@ struct ExprNode {
   bool is_implicit = false;  // a set whose membership is decided without listing it
   bool is_vast = false;      // and whose size may be exponential or infinite
   bool is_temporal = false;
+  bool needs_like_kinds = false;  // an = or \in that the user wrote in TLA+; it is undefined on what is not comparable
   // Whether making it false, or true, takes an element of a vast set as a witness.
   std::array<bool, 2> needs_witness = {};
 
@@ -116,6 +117,9 @@ inline bool is_formula(Op op) {
 
 // Of an implicit set that is not made from other sets by union or comprehension.
 Kind kind_of_elements(Expr set);
+
+// Of any implicit set; kModelValue if its form does not tell.
+Kind evident_kind_of_elements(Expr set);
 
 // Empty if the expression can be evaluated.
 std::string_view what_is_refused(Expr expr);
@@ -142,6 +146,8 @@ struct Spec {
   bool is_quint = false;
   bool has_assertions = false;  // then formulas go from left to right, and end at the first undefined term
   Expr no_payload = nullptr;    // see Builder
+  std::set<std::string> cut_sets;  // infinite ones that the configuration has replaced
+  std::vector<std::string> warnings;
 
   Place place(std::string_view file, std::uint32_t line) { return {values.string(file)->text, line}; }
   // Call after adding nodes, before evaluating them.

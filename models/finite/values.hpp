@@ -14,6 +14,11 @@ namespace parley::finite {
 
 enum class Kind : std::uint8_t { kModelValue, kBoolean, kInteger, kString, kSet, kFunction, kUndefined };
 
+// As in TLC, only a model value can be compared with a value of another kind.
+constexpr bool are_comparable(Kind a, Kind b) {
+  return a == b || a == Kind::kModelValue || b == Kind::kModelValue;
+}
+
 // Which of Quint's types a function stands for. Lists and tuples start at 1, and a variant maps its tag to its payload.
 enum class Shape : std::uint8_t { kUntyped, kRecord, kTuple, kList, kMap, kVariant };
 

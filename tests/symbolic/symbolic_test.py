@@ -118,6 +118,22 @@ class KnownAnswers(VerifyTest):
         self.case("--inv Small --init Early", 3, "x is used before")
         self.case("--inv Guarded --next Squares", 3, "64 bits")
 
+    def test_values_of_unlike_kinds_cannot_be_compared_as_in_tlc(self):
+        for name in ("UnlikeEqual", "UnlikeUnequal", "UnlikeListed", "UnlikeRange", "UnlikeNat"):
+            self.case(f"--inv {name}", 3, f"Cases.tla:{line_of(name)}", "cannot be compared")
+        self.case("--inv UnlikeUnequal --length 1", 0)
+        self.case("--inv Alike --set Two=none", 0)
+        self.case("--inv Small --next ChangesKind", 1, "after 3 steps")
+
+    def test_a_part_of_an_infinite_set_gives_no_proof(self):
+        for name in ("Nat", "Rounds"):
+            self.case(f"--inv Small --next JumpsOnce --set {name}=1..2", 0, "holds (bounded)", f"infinite {name}")
+        self.case("--inv Bounded --set Nat=1..2 --set Two=3", 0, "holds (exhaustive)")
+
+    def test_a_spare_constant_is_an_error_only_on_the_command_line(self):
+        self.configured("CONSTANTS N = 2 M = 5 INIT Init NEXT Forever INVARIANT Small", 1, "has no M")
+        self.case("--inv Small --set M=5", 2, "found M")
+
     def test_a_failed_assertion_is_a_violation_even_if_a_later_guard_is_false(self):
         for action in ("Asserts", "AssertsDeeply", "AssertsFirst", "AssertsForEach"):
             self.case(f"--inv Bounded --next {action}", 1, "assertions violated", "after 2 steps")

@@ -57,4 +57,15 @@ BelowTwo == x < 2
 Typed == x \in 0..N /\ y = {}
 Weak == x \in 0..N + 2 /\ y = {} /\ x # N
 Loose == x \in 0..N + 1 /\ y = {}
+
+Roles == [i \in 1..2 |-> IF i <= x THEN "leader" ELSE "follower"]
+UnlikeEqual == ~(Roles[1] = "leader" /\ Roles = "leader")
+UnlikeUnequal == (IF x = 2 THEN "two" ELSE x) # 7
+UnlikeListed == Roles \notin {"leader"}
+UnlikeRange == ~(Roles \in 1..2)
+UnlikeNat == y \notin Nat
+Alike == Roles \notin y /\ Roles # <<>> /\ Roles # Two /\ Two \notin Nat /\ x \notin {Two}
+ChangesKind == (y' = "a" \/ y' = 1) /\ x' = x + 1
+Rounds == {n \in Nat \ {0} : n > 1}
+JumpsOnce == x = 0 /\ x' \in Rounds /\ UNCHANGED y
 ====
