@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "experiment/modules/module.hpp"
+#include "experiment/strength.hpp"
 
 namespace parley {
 
@@ -34,8 +35,11 @@ struct CheckResult {
   std::string property;  // the violated one
   std::string scenario;  // that shows a search's finding
   std::string report;
+  Strength strength = Strength::kSampled;  // if it holds
 
   [[nodiscard]] CheckAssertion holds() const { return {status == 0, report}; }
+  // As with --require.
+  [[nodiscard]] CheckAssertion holds(Strength least) const { return {status == 0 && strength >= least, report}; }
   [[nodiscard]] CheckAssertion violated() const { return {status == 1, report}; }
 
   explicit operator bool() const { return status != 1; }

@@ -325,8 +325,7 @@ class ProtocolMachine final : public Machine {
       effect_.answers_adversary = true;
       collect_statements(payloads_[payload], [&](KnownStatement statement, StatementRenaming rename_statement) {
         const std::uint32_t id = intern_statement(std::move(statement), rename_statement);
-        if (std::find(effect_.learned.begin(), effect_.learned.end(), id) == effect_.learned.end())
-          effect_.learned.push_back(id);
+        if (std::ranges::count(effect_.learned, id) == 0) effect_.learned.push_back(id);
       });
       return;
     }

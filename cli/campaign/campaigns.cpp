@@ -254,7 +254,7 @@ void CommandCampaigns::print(const VerbResult& result) const {
   for (const driver::Journal& journal : journals_)
     for (const driver::Group& group : journal.groups)
       if (!group.is_known && !group.explanation.is_null()) say("{}\n", group.explanation.value("text", ""));
-  say_result_lines(result);
+  say_text(own_lines(result));
   VerbResult rest = result;
   VerbResult table;  // programs read a line for each property
   if (isatty(STDOUT_FILENO) == 0) table.verdicts = std::exchange(rest.verdicts, {});

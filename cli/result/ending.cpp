@@ -44,10 +44,12 @@ void keep_result(const Command& command, const VerbResult& result, const std::st
 
 }  // namespace
 
-void say_result_lines(const VerbResult& result) {
+std::string own_lines(const VerbResult& result) {
   const std::vector<std::string> at_the_end = result.verdicts.empty() ? std::vector<std::string>() : gap_lines(result);
+  std::string text;
   for (const std::string& line : result.lines)
-    if (std::ranges::count(at_the_end, line) == 0) say("{}\n", line);
+    if (std::ranges::count(at_the_end, line) == 0) text += line + '\n';
+  return text;
 }
 
 std::string verdict_lines(const VerbResult& result, const std::string& summary) {

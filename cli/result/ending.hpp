@@ -16,7 +16,7 @@ struct ClosingRemarks {
 };
 
 // The result's own lines, without those that the ending has.
-void say_result_lines(const VerbResult& result);
+std::string own_lines(const VerbResult& result);
 
 // Calls `save` to write the verb's files, settles the result, prints its frame and stores it as JSON. A write that
 // fails costs no verdict. Returns the exit status.

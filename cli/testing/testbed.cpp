@@ -1,8 +1,12 @@
 // The testing API of cli/testing.hpp, on the engines of the verbs.
+#include <fmt/format.h>
 #include <ostream>
 
 #include "cli/command.hpp"
 #include "cli/report/trace/text.hpp"
+#include "cli/result/ending.hpp"
+#include "cli/result/frame.hpp"
+#include "cli/result/settle.hpp"
 #include "cli/sweeps/instances.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/testing.hpp"
@@ -14,6 +18,7 @@
 #include "experiment/modules/registry.hpp"
 #include "experiment/scenarios/engines.hpp"
 #include "experiment/scenarios/findings.hpp"
+#include "net/cluster/shell_words.hpp"
 
 namespace parley {
 namespace {
@@ -49,6 +54,16 @@ struct TestbedCall {
 
   std::vector<cli::SweepPoint> points() const { return cli::read_instances(command, text); }
 
+  // Without --source, which only the user knows.
+  std::string line() const {
+    std::vector<std::string> words{"parley", command.verb, text ? "FILE" : command.files.front().string()};
+    for (const std::string& setting : command.settings) words.insert(words.end(), {"--set", setting});
+    if (command.effort) words.push_back(fmt::format("--effort={}", *command.effort));
+    if (command.max_states) words.push_back(fmt::format("--max-states={}", *command.max_states));
+    if (command.strict) words.emplace_back("--strict");
+    return cli::shell_line(words);
+  }
+
   cli::VerbOptions options(const cli::Experiment& experiment) const {
     static const std::atomic<bool> never{false};
     cli::VerbOptions options = cli::verb_options(command, experiment, never);
@@ -68,12 +83,16 @@ cli::VerbResult attack_in_memory(const cli::Experiment& experiment, const cli::V
   return result;
 }
 
-CheckResult as_check(cli::VerbResult found, bool is_checked) {
+CheckResult as_check(const TestbedCall& call, cli::VerbResult found, bool is_checked) {
+  cli::Command command = call.command;
+  command.line = call.line();
+  cli::settle_result(command, found);
   world::Scope build;
   build.limit("unchecked", !is_checked, kLacksChecks);
   cli::add_scope(build, found);
   CheckResult result;
   result.status = cli::exit_status(found);
+  result.strength = cli::strength_of(found).value_or(Strength::kSampled);
   const auto kept = std::ranges::find(found.traces, true, &cli::KeptTrace::counterexample);
   if (kept != found.traces.end()) {
     result.property = kept->trace.violation;
@@ -82,15 +101,13 @@ CheckResult as_check(cli::VerbResult found, bool is_checked) {
     const auto file = std::ranges::find(found.files, cli::scenario_name(kept->name), &cli::KeptFile::name);
     if (file != found.files.end()) result.scenario = file->text;
   }
-  for (const std::string& line : found.lines) result.report += line + '\n';
-  for (const std::string& line : cli::scope_lines(found)) result.report += line + '\n';
   found.metrics.clear();
-  result.report += cli::to_lines(found);
+  result.report += cli::own_lines(found) + cli::to_lines(found) + cli::frame_text(cli::frame_of(cli::to_json(found)));
   if (!result.scenario.empty()) result.report += '\n' + result.scenario;
   return result;
 }
 
-CheckResult test_on(const TestbedCall& call, scenario::Scenario parsed, bool is_checked) {
+CheckResult test_on(TestbedCall call, scenario::Scenario parsed, bool is_checked) {
   nlohmann::json base;
   // A scenario that names its protocol is complete, and other parameters would change its run.
   const auto is_protocol = [](const scenario::Step& step) {
@@ -107,7 +124,10 @@ CheckResult test_on(const TestbedCall& call, scenario::Scenario parsed, bool is_
       !is_checked && one.verdict == Verdict::kHolds &&
       std::ranges::count(loaded.scenario.steps, kHandlersReturn.name, &scenario::Step::text) > 0)
     one = {one.property, Verdict::kUnknown, one.seconds, kLacksChecks};
-  return as_check(std::move(result), is_checked);
+  call.text.reset();
+  call.command.files = {loaded.experiment.file};
+  result.seed = call.options({}).seed;
+  return as_check(call, std::move(result), is_checked);
 }
 
 }  // namespace
@@ -139,7 +159,7 @@ CheckResult Testbed::attack(double effort) const {
   results.reserve(points.size());
   for (const cli::SweepPoint& point : points)
     results.push_back(attack_in_memory(point.experiment, call.options(point.experiment)));
-  if (points.front().at.empty()) return as_check(std::move(results.front()), is_checked_);
+  if (points.front().at.empty()) return as_check(call, std::move(results.front()), is_checked_);
   cli::VerbResult all = cli::summarise_sweep(points, results, 0);
   all.verb = "attack";
   all.seed = results.front().seed;
@@ -148,7 +168,7 @@ CheckResult Testbed::attack(double effort) const {
     all.files = one.files;  // of the point whose trace the summary has
     break;
   }
-  return as_check(std::move(all), is_checked_);
+  return as_check(call, std::move(all), is_checked_);
 }
 
 CheckResult Testbed::explore(std::uint64_t max_states) const {
@@ -156,7 +176,7 @@ CheckResult Testbed::explore(std::uint64_t max_states) const {
   call.command.max_states = max_states;
   const cli::Experiment experiment = call.points().front().experiment;
   const cli::ProtocolEntry& entry = cli::find_protocol(experiment);
-  return as_check(cli::with_scenarios(cli::explore_faulty_sets(entry, experiment, call.options(experiment))),
+  return as_check(call, cli::with_scenarios(cli::explore_faulty_sets(entry, experiment, call.options(experiment))),
                   is_checked_);
 }
 

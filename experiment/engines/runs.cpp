@@ -199,6 +199,9 @@ VerbResult make_runs(const Experiment& experiment, const VerbOptions& verb, cons
     const std::optional<std::size_t> index = world::find_property(runnable.properties, verdict.property);
     if (index && runnable.invariants.contains(*index) && samples_invariants(experiment))
       verdict.note += ", at sampled steps";
+    if (index && runnable.properties[*index].kind == PropertyKind::kEventuallyAlways &&
+        tally.runs_ended_by(sim::Ending::kQuiet) < tally.runs())
+      add_scope({{}, {}, {{"settling", "\"eventually always\" is checked only at the end of a run"}}}, result);
   }
   if (runnable.processes > kLargestTraced || (verb.ranks != nullptr && verb.ranks->rank() > 0)) return result;
   if (const auto& found = tally.violation()) {

@@ -36,7 +36,7 @@ void print_explained(const Command& command, const VerbResult& result, const Exp
     }
     if (is_replay) say_text(steps_text(*one.trace, one.explanation, prints_summary(command)));
   }
-  say_result_lines(result);
+  say_text(own_lines(result));
   say_text(prints_summary(command) ? summary_text(result) : to_lines(result));
 }
 

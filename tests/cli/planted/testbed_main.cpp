@@ -9,5 +9,6 @@ int main(int count, char** words) {
   const bool explores = count > 1 && std::string_view(words[1]) == "explore";
   const parley::CheckResult result = explores ? testbed.explore() : testbed.attack(0.1);
   std::cout << result;
+  if (static_cast<bool>(result.holds(parley::Strength::kExhaustive)) != (explores && result.status == 0)) return 2;
   return result.status;
 }
