@@ -31,18 +31,18 @@ std::filesystem::path file_of_result(const Command& command, const VerbResult& r
                      static_cast<std::uint32_t>(hash64(paths)));
 }
 
-// Only a pass of the same command is replaced. Any other result in the way moves aside.
-void keep_result(const Command& command, const VerbResult& result, const std::string& text) {
-  const std::filesystem::path file = file_of_result(command, result);
+}  // namespace
+
+void keep_result(const std::filesystem::path& file, const nlohmann::json& result) {
   if (std::error_code absent; is_regular_file(file, absent)) {
     const nlohmann::json earlier = nlohmann::json::parse(std::ifstream(file), nullptr, false);
-    if (support::text_or_empty(earlier, "command") != command.line || frame_of(earlier).verdict != "holds")
+    const std::string verb = support::text_or_empty(earlier, "verb");
+    if (support::text_or_empty(earlier, "command") != support::text_or_empty(result, "command") ||
+        frame_of(earlier).verdict == "violated" || verb == "up" || verb == "load" || verb == "gateway")
       move_aside({file});
   }
-  write_atomically(file, text, false);
+  write_atomically(file, faults::write_json(result, 2) + "\n", false);
 }
-
-}  // namespace
 
 std::string own_lines(const VerbResult& result) {
   const std::vector<std::string> at_the_end = result.verdicts.empty() ? std::vector<std::string>() : gap_lines(result);
@@ -75,14 +75,13 @@ int end_verb(const Command& command, VerbResult& result, const std::function<voi
     for (const std::string& line : frame.gaps) say("{}\n", printable(line));
     say_text(remarks.advice);
   }
-  const std::string text = faults::write_json(object, 2) + "\n";
   try {
-    if (!result.verdicts.empty()) keep_result(command, result, text);
+    if (!result.verdicts.empty()) keep_result(file_of_result(command, result), object);
   } catch (const EnvironmentError& error) {  // a verb without other files also works in a read-only folder
     if (is_saved && !command.quiet) complain(std::string("warning: ") + error.what());
   }
   return status_after_storing(is_saved || status == kExitViolated ? status : kExitUnusable, [&] {
-    if (command.json) write_text(*command.json, text);
+    if (command.json) write_text(*command.json, faults::write_json(object, 2) + "\n");
   });
 }
 

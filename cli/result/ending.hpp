@@ -8,6 +8,10 @@ namespace parley::cli {
 // Below the output folder. It has the last result of each verb and input, for `report`.
 inline constexpr const char* kResultsFolder = "results";
 
+// An earlier result in that file moves aside if it is a finding, a measurement of real nodes, or of another command.
+// Throws EnvironmentError.
+void keep_result(const std::filesystem::path& file, const nlohmann::json& result);
+
 // What a verb adds to its last lines.
 struct ClosingRemarks {
   std::string summary = {};  // on the line of the verdict

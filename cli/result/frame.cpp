@@ -55,7 +55,7 @@ std::string frame_html(const nlohmann::json& result) {
   const ResultFrame frame = frame_of(result);
   if (frame.verdict.empty()) return {};
   std::string html =
-      fmt::format("<section class=result><p><b>{}</b> {}: <span class=\"{}\">{}</span></p>\n",
+      fmt::format("<section class=result><p><strong>{}</strong> {}: <span class=\"{}\">{}</span></p>\n",
                   escape_html(support::text_or_empty(result, "verb")),
                   escape_html(support::text_or_empty(result, "file")), frame.verdict, escape_html(frame.headline));
   for (const std::string& line : frame.scope) html += "<p>" + escape_html(line) + "</p>\n";

@@ -124,7 +124,8 @@ class Tour {
     of_part.required.reset();
     settle_result(of_part, result);
     try {
-      store(result, command_.out, command_.out / (result.verb + ".json"));
+      store(result, command_.out, std::nullopt);
+      keep_result(command_.out / (result.verb + ".json"), to_json(result));
     } catch (const EnvironmentError& error) {  // what was found is told all the same
       unstored_ = error.what();
     }

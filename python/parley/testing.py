@@ -89,9 +89,11 @@ def _run(verb: str, source: Source, given: dict[str, Any] | str | Path, options:
     return Result(done.returncode, verdicts, folder if done.returncode else None, done.stdout, result)
 
 
-def attack(source: Source, *options: str, runs: int = 1000, seed: int = 1, **experiment: Any) -> Result:
+def attack(
+    source: Source, *options: str, runs: int = 1000, seed: int | dict[str, Any] = 1, **experiment: Any
+) -> Result:
     """A campaign. `options` are further words of the command, and `experiment` holds the keys of an experiment."""
-    return _run("attack", source, experiment, ["--budget", str(runs), "--seed", str(seed), *options])
+    return _run("attack", source, experiment | {"seed": seed}, ["--budget", str(runs), *options])
 
 
 def explore(source: Source, *options: str, **experiment: Any) -> Result:
