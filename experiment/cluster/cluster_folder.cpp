@@ -1,7 +1,6 @@
 #include "experiment/cluster/cluster_folder.hpp"
 
 #include <fmt/format.h>
-#include <set>
 #include <system_error>
 
 #include <boost/asio/io_context.hpp>
@@ -49,9 +48,7 @@ void make_anew(const std::filesystem::path& folder) {
   if (std::filesystem::exists(folder, error) && !std::filesystem::is_empty(folder, error) &&
       !std::filesystem::exists(folder / kMark, error))
     throw EnvironmentError(folder.string() + " holds files that `up` did not make: choose another folder with --out");
-  // A command that makes many runs in one folder has kept what it needs of each.
-  thread_local std::set<std::filesystem::path> own;
-  if (own.insert(folder).second) retire_cluster_folder(folder, folder.parent_path());
+  retire_cluster_folder(folder, folder.parent_path());
   std::filesystem::remove_all(folder, error);
   std::filesystem::create_directories(folder / "keys", error);
   if (error) throw EnvironmentError("cannot make " + folder.string() + ": choose another folder with --out");

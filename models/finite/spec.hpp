@@ -144,8 +144,8 @@ struct Spec {
   std::vector<Variable> variables;
   std::set<std::vector<Value>> record_fields;  // of the records that the text writes
   bool is_quint = false;
-  bool has_assertions = false;  // then formulas go from left to right, and end at the first undefined term
-  Expr no_payload = nullptr;    // see Builder
+  bool has_assertions = false;     // then formulas go from left to right, and end at the first undefined term
+  Expr no_payload = nullptr;       // see Builder
   std::set<std::string> cut_sets;  // infinite ones that the configuration has replaced
   std::vector<std::string> warnings;
 

@@ -184,15 +184,10 @@ StepOutput NodePool::execute(Slot& slot, const std::string& line) {
   compare(process, slot.history, line, std::move(printed));
   if (end.empty()) return output;
   const std::unique_ptr<NodeProcess> ended = std::move(slot.process);
+  own_crew().exit_log = ended->error_tail();
   const std::lock_guard lock(mutex_);
   last_exit_ = end + "; " + ended->last_words();
-  exit_log() = ended->error_tail();
   throw std::runtime_error("because " + end);
-}
-
-std::string& NodePool::exit_log() {
-  thread_local std::string log;
-  return log;
 }
 
 void NodePool::compare(NodeProcess& process, std::uint64_t history, std::string_view line, std::string output) {

@@ -39,7 +39,7 @@ class NodePool {
   // How the latest node to exit did so, with its last words; empty if none has since renew().
   const std::string& last_exit() const { return last_exit_; }
   // The end of the log of the node that last exited in a step of the calling thread.
-  static std::string& exit_log();
+  const std::string& exit_log() { return own_crew().exit_log; }
   std::uint64_t compared_steps() const { return compared_steps_; }
 
  private:
@@ -55,6 +55,7 @@ class NodePool {
   struct Crew {
     std::weak_ptr<const int> thread;  // expires with the thread that uses the crew
     std::map<std::pair<std::uint32_t, std::uint32_t>, Slot> slots;
+    std::string exit_log;
   };
 
   Crew& own_crew();

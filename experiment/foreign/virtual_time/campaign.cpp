@@ -161,7 +161,8 @@ cli::VerbResult undecided_result(const cli::Experiment& experiment, const cli::V
 }
 
 // A step of another program costs about a hundred times as much as a handler, so there are fewer of them.
-void adapt_campaign(faults::CampaignOptions& options, const Instance& instance, const cli::VerbOptions& verb) {
+void adapt_campaign(faults::CampaignOptions& options, const Instance& instance, const cli::VerbOptions& verb,
+                    NodePool& pool) {
   // With a given plan, faults spread over the whole run instead of its beginning. Clients keep these runs busy.
   options.plan = byzantine_plan(instance);
   options.copies_worlds = false;
@@ -181,8 +182,9 @@ void adapt_campaign(faults::CampaignOptions& options, const Instance& instance, 
   if (!options.network.withholding) options.delta = 2;
   options.shrink_budget = 300;
   options.shrink_steps = 0;
-  options.prune = [settings = instance.settings](const auto& campaign, const auto& recorded, faults::Cutoff& cutoff) {
-    return pruned_case(settings, campaign, recorded, cutoff);
+  options.prune = [settings = instance.settings, &pool](const auto& campaign, const auto& recorded,
+                                                        faults::Cutoff& cutoff) {
+    return pruned_case(settings, campaign, recorded, cutoff, pool);
   };
 }
 
@@ -285,7 +287,7 @@ class VariantCampaigns {
 void adapt_scenario(faults::CampaignOptions& options, const cli::Experiment& experiment, const cli::VerbOptions& verb,
                     Attachment& attachment) {
   const Instance instance = instance_of(experiment);
-  adapt_campaign(options, instance, verb);
+  adapt_campaign(options, instance, verb, attachment.pool);
   if (instance.settings.traced) survey(options, cli::honest_config<Erased>(experiment), instance, attachment.pool);
   options.kinds.clear();
   options.kind_of = nullptr;
@@ -300,7 +302,7 @@ cli::VerbResult attack_in_virtual_time(const cli::Experiment& experiment, const 
   const auto run = [&](const cli::Experiment& asked, faults::CampaignOptions options) {
     // The pool's processes know the number of nodes, so a finding is not sought again with fewer.
     if (asked.n != experiment.n) return faults::CampaignResult{};
-    adapt_campaign(options, instance, verb);
+    adapt_campaign(options, instance, verb, attachment.pool);
     VariantCampaigns campaigns(config, std::exchange(options.variants, {}), attachment.pool);
     faults::CampaignResult found = campaigns.run(std::move(options));
     merge_kinds(config, found);
@@ -347,7 +349,7 @@ void explain_trace(const cli::Experiment& experiment, const world::Trace& trace,
   attachment.observer = nullptr;
   result.files.push_back({"history.edn", history_edn(record, instance)});
   if (!attachment.pool.last_exit().empty()) {
-    result.details["crash_report"] = driver::crash_report_in(NodePool::exit_log());
+    result.details["crash_report"] = driver::crash_report_in(attachment.pool.exit_log());
     return add_reason(monitor, {"node " + attachment.pool.last_exit()}, result);
   }
   if (!monitor.last_error.empty() && monitor.broken().empty()) result.details["last_error"] = monitor.last_error;

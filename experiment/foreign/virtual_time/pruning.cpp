@@ -25,8 +25,8 @@ const WorkloadMonitor& monitor_in(const campaign::Execution& run) {
 class Pruner {
  public:
   Pruner(const Settings& settings, const faults::CampaignInstance& instance, const campaign::RecordedRun& recorded,
-         faults::Cutoff& cutoff)
-      : settings_(settings), instance_(instance), recorded_(recorded), cutoff_(cutoff) {
+         faults::Cutoff& cutoff, NodePool& pool)
+      : settings_(settings), instance_(instance), recorded_(recorded), cutoff_(cutoff), pool_(pool) {
     if (!recorded.failure) property_ = first_violation(recorded.ending.outcome);
   }
 
@@ -115,7 +115,7 @@ class Pruner {
 
   // As the recorded run, which is the first candidate. Otherwise a new crash could shrink to a known one.
   bool has_crashed_alike() {
-    const std::set<std::string> symptom = driver::crash_symptom_in(NodePool::exit_log());
+    const std::set<std::string> symptom = driver::crash_symptom_in(pool_.exit_log());
     if (symptom_.empty()) symptom_ = symptom;
     return symptom == symptom_;
   }
@@ -240,6 +240,7 @@ class Pruner {
   const faults::CampaignInstance& instance_;
   const campaign::RecordedRun& recorded_;
   faults::Cutoff& cutoff_;
+  NodePool& pool_;
   std::chrono::steady_clock::time_point deadline_ = std::chrono::steady_clock::now() + kPruningTime;
   std::size_t property_ = 0;
   std::set<std::string> symptom_;
@@ -252,9 +253,9 @@ class Pruner {
 }  // namespace
 
 faults::Case pruned_case(const Settings& settings, const faults::CampaignInstance& instance,
-                         const faults::campaign::RecordedRun& recorded, faults::Cutoff& cutoff) {
+                         const faults::campaign::RecordedRun& recorded, faults::Cutoff& cutoff, NodePool& pool) {
   faults::Case least{recorded.setup.plan, {}, {}};
-  Pruner pruner(settings, instance, recorded, cutoff);
+  Pruner pruner(settings, instance, recorded, cutoff, pool);
   for (Cue& cue : pruner.least()) least.items.push_back(std::move(cue.item));
   least.losses = pruner.losses();
   least.completion_from = least.items.size();

@@ -4,10 +4,11 @@
 
 #include "checker/campaign/search/route.hpp"
 #include "experiment/foreign/workloads/settings.hpp"
+#include "net/foreign/node_pool.hpp"
 
 namespace parley::foreign {
 
 faults::Case pruned_case(const Settings& settings, const faults::CampaignInstance& instance,
-                         const faults::campaign::RecordedRun& recorded, faults::Cutoff& cutoff);
+                         const faults::campaign::RecordedRun& recorded, faults::Cutoff& cutoff, NodePool& pool);
 
 }  // namespace parley::foreign
