@@ -1,6 +1,7 @@
 #include "cli/result/ending.hpp"
 
 #include <fstream>
+#include <unistd.h>
 
 #include "cli/output.hpp"
 #include "cli/report/diagram.hpp"
@@ -71,7 +72,9 @@ int end_verb(const Command& command, VerbResult& result, const std::function<voi
   if (!command.quiet && !result.verdicts.empty()) {
     const ResultFrame frame = frame_of(object);
     say("\n{}{}", verdict_lines(result, remarks.summary), remarks.causes);
-    for (const std::string& line : frame.scope) say_text(wrapped_line(line));
+    // Programs read whole lines. Those of a campaign are so long that they are always wrapped.
+    const bool wraps = isatty(STDOUT_FILENO) != 0 || !remarks.summary.empty();
+    for (const std::string& line : frame.scope) say_text(wraps ? wrapped_line(line) : printable(line) + '\n');
     for (const std::string& line : frame.gaps) say("{}\n", printable(line));
     say_text(remarks.advice);
   }

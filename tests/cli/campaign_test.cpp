@@ -42,8 +42,8 @@ TEST_F(Campaigns, TheCommandLineGoesBeforeTheOverridesInTheFile) {
 TEST_F(Campaigns, ExploreSaysThatItsOverridesReplaceASetting) {
   const std::string file = source_dir() + "/examples/ring_election.json";
   const Finished replaced = run({"explore", file, "--set", "parameters/algorithm=itai_rodeh"});
-  EXPECT_NE(replaced.err.find("set explore/parameters/algorithm"), std::string::npos) << replaced.err;
-  EXPECT_EQ(run({"explore", file}).err.find("warning"), std::string::npos);
+  EXPECT_NE(replaced.out.find("set explore/parameters/algorithm"), std::string::npos) << replaced.out;
+  EXPECT_EQ(run({"explore", file}).out.find("explore uses"), std::string::npos);
 }
 
 TEST_F(Campaigns, PinnedParametersLeaveLinesAndKindsUnreachedAndSaySo) {

@@ -22,7 +22,7 @@ inline void expect_well_formed(const nlohmann::json& object, const std::string& 
   for (const char* name : {"trace_hash", "intervals"}) EXPECT_EQ(names.erase(name), verb == "simulate" ? 1U : 0U);
   EXPECT_EQ(names.erase("unreached_lines") + names.erase("undelivered_kinds"), verb == "attack" ? 2U : 0U);
   EXPECT_EQ(names.erase("strength"), object.at("verdict") == "holds" ? 1U : 0U);
-  if (verb == "up") names.erase("ignored_settings");  // the simulated network
+  if (verb == "up" || verb == "tour") names.erase("ignored_settings");  // the simulated network
   EXPECT_EQ(names, (std::set<std::string>{"verb", "version", "file", "seed", "verdicts", "metrics", "seconds",
                                           "peak_rss_bytes", "verdict", "scope", "command"}));
   EXPECT_EQ(object.at("verb"), verb);

@@ -248,6 +248,7 @@ bool RunShrinker::keeps_losses() const {
 
 // A made-up message cannot be shown beside the honest one, so it replaces a strategy's only to be rid of a bulky value.
 bool RunShrinker::smaller_values() {
+  if (space_.options.opening != nullptr) return false;  // the values of a scenario are those that its author chose
   const bool is_first = value_candidates_ == 0;
   const ProcessSet liars = discounted(best_case().plan, false);
   if (is_first && !space_.options.runs_programs) {
