@@ -34,6 +34,11 @@ std::filesystem::path file_of_result(const Command& command, const VerbResult& r
 
 }  // namespace
 
+bool prints_only_rows(const Command& command) {
+  const bool has_rows = command.verb == "verify" || command.verb == "check" || command.verb == "tour";
+  return has_rows && isatty(STDOUT_FILENO) == 0 && !command.required;
+}
+
 void keep_result(const std::filesystem::path& file, const nlohmann::json& result) {
   if (std::error_code absent; is_regular_file(file, absent)) {
     const nlohmann::json earlier = nlohmann::json::parse(std::ifstream(file), nullptr, false);
@@ -69,7 +74,7 @@ int end_verb(const Command& command, VerbResult& result, const std::function<voi
   const ExitStatus status = exit_status(result);
   if (!speaks) return status;
   const nlohmann::json object = to_json(result);
-  if (!command.quiet && !result.verdicts.empty()) {
+  if (!command.quiet && !result.verdicts.empty() && !prints_only_rows(command)) {
     const ResultFrame frame = frame_of(object);
     say("\n{}{}", verdict_lines(result, remarks.summary), remarks.causes);
     // Programs read whole lines. Those of a campaign are so long that they are always wrapped.

@@ -12,6 +12,9 @@ inline constexpr const char* kResultsFolder = "results";
 // Throws EnvironmentError.
 void keep_result(const std::filesystem::path& file, const nlohmann::json& result);
 
+// Whether the output is a table for scripts, which take each line with a verdict for a row.
+bool prints_only_rows(const Command& command);
+
 // What a verb adds to its last lines.
 struct ClosingRemarks {
   std::string summary = {};  // on the line of the verdict

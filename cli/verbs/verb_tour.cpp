@@ -273,7 +273,7 @@ class Tour {
     add_viewers(command_, command_.out, command_.out, page);
     write_text(file, to_html(page));
     store(whole, command_.out, command_.json);
-    if (!command_.quiet) say("\n{}page: {}\n", verdict_lines(whole), file.string());
+    if (!command_.quiet) say("\n{}page: {}\n", prints_only_rows(command_) ? "" : verdict_lines(whole), file.string());
     return exit_status(whole);
   }
 

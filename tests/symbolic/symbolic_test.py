@@ -127,8 +127,9 @@ class KnownAnswers(VerifyTest):
 
     def test_a_part_of_an_infinite_set_gives_no_proof(self):
         for name in ("Nat", "Rounds"):
-            self.case(f"--inv Small --next JumpsOnce --set {name}=1..2", 0, "holds (bounded)", f"infinite {name}")
-        self.case("--inv Bounded --set Nat=1..2 --set Two=3", 0, "holds (exhaustive)")
+            options = f"--inv Small --next JumpsOnce --set {name}=1..2 --require bounded"
+            self.case(options, 0, "holds (bounded)", f"infinite {name}")
+        self.case("--inv Bounded --set Nat=1..2 --set Two=3 --require exhaustive", 0, "holds (exhaustive)")
 
     def test_a_spare_constant_is_an_error_only_on_the_command_line(self):
         self.configured("CONSTANTS N = 2 M = 5 INIT Init NEXT Forever INVARIANT Small", 1, "has no M")

@@ -72,7 +72,7 @@ class Matrix(unittest.TestCase):
         return html.unescape((self.out / "report/index.html").read_text())
 
     def expect_finding(self, line, broken, target):
-        result = self.parley(1, line)
+        result = self.parley(1, line + " --require sampled")
         violated = [one["property"].split(".")[-1] for one in result["verdicts"] if one["verdict"] == "violated"]
         self.assertTrue(set(broken.split("|")) & set(violated), self.said)
         page = self.report()
