@@ -40,13 +40,13 @@ clang-format --dry-run --Werror "${code[@]}"
 
 # Release 22 does not match its checks against system headers, which makes it about twice as fast as 14.
 # Most of clang-tidy's time still goes into parsing those, so the files of a top-level folder are checked as one unit;
-# programs and refinement mappings stay alone. The path-sensitive clang-analyzer checks skip included files, so they do
-# not apply here.
+# files that define a global entry point stay alone. The path-sensitive clang-analyzer checks skip included files, so
+# they do not apply here.
 for file in "${code[@]}"; do
   [[ $file != tests/compile_fail/* ]] || continue # clang-tidy needs code that compiles
   unit=${file%%/*}
   [[ $unit != tests ]] || unit=$(cut -d / -f 1,2 <<<"$file")
-  entry='^int main\(|LLVMFuzzerTestOneInput|^const .* parley_refinement ='
+  entry='^int main\(|^extern "C" void __assert_fail|LLVMFuzzerTestOneInput|^const .* parley_refinement ='
   if grep -qE "$entry" "$file" || [[ $file == tests/fuzz/* || $file == cli/deferred.cpp ]]; then unit=$file; fi
   if [[ $file == tests/*_test.cpp ]]; then # a copy whose names are isolated, as in the build
     cmake -DOUTPUT="$units/$file" -DSOURCES="$file" -P cmake/JoinTests.cmake
