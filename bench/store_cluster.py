@@ -23,7 +23,7 @@ SESSIONS = 2
 
 
 def reserve_port() -> int:
-    """Leaves the port in TIME_WAIT, as loopback_addresses in experiment/cluster does."""
+    """Leaves the port in TIME_WAIT, as loopback_addresses in deploy/cluster does."""
     with socket.create_server(("127.0.0.1", 0)) as holder, socket.create_connection(holder.getsockname()):
         holder.accept()[0].close()
         return int(holder.getsockname()[1])

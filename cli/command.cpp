@@ -29,9 +29,9 @@
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/tool.hpp"
 #include "experiment/ranks.hpp"
-#include "experiment/same_job.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "support/error.hpp"
+#include "targets/source/same_job.hpp"
 
 namespace parley::cli {
 

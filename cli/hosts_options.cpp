@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "cli/option_checks.hpp"
-#include "experiment/quantas/quantas.hpp"
+#include "experiment/sweeps/quantas/quantas.hpp"
 
 namespace parley::cli {
 namespace {
@@ -47,11 +47,6 @@ std::vector<std::string> given_load_settings(const CLI::App& load, const Command
   return settings;
 }
 
-bool contains_sweep(const nlohmann::json& value) {
-  if (!value.is_structured()) return false;
-  return value.contains("sweep") || std::any_of(value.begin(), value.end(), contains_sweep);
-}
-
 }  // namespace
 
 void add_hosts_options(CLI::App& app, Command& command, HostsCommand& given) {
@@ -93,7 +88,7 @@ bool needs_controller(const Command& command, const HostsCommand& given) {
   // A pipe can be read only once.
   if (!std::filesystem::is_regular_file(file) || file.string().ends_with(".trace.jsonl")) return false;
   const nlohmann::json document = read_document(read_file(file), file, command.settings);
-  return !is_quantas(document) && (contains_sweep(document) || (is_load && document.contains("load")));
+  return !is_quantas(document) && (first_sweep(document) || (is_load && document.contains("load")));
 }
 
 }  // namespace parley::cli

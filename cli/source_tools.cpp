@@ -7,15 +7,16 @@
 
 #include "cli/output.hpp"
 #include "experiment/engines/read_traces.hpp"
-#include "experiment/explain/causality.hpp"
-#include "experiment/explain/code/code.hpp"
-#include "experiment/modules/compile.hpp"
 #include "experiment/modules/hosted.hpp"
 #include "experiment/modules/installation.hpp"
-#include "experiment/modules/registry.hpp"
+#include "experiment/modules/loaded.hpp"
 #include "experiment/modules/sanitizer.hpp"
 #include "experiment/settings.hpp"
+#include "experiment/traces/causality.hpp"
+#include "explain/code/code.hpp"
 #include "support/error.hpp"
+#include "targets/compiled/compile.hpp"
+#include "targets/source/load.hpp"
 
 namespace parley::cli {
 namespace {

@@ -88,8 +88,8 @@ if(TARGET parley_cuda)
 endif()
 install(FILES ${PROJECT_BINARY_DIR}/package/parley.json DESTINATION ${private_dir})
 install(FILES ${PROJECT_BINARY_DIR}/package/parley DESTINATION bin)
-install(DIRECTORY support gpu protocols models faults tracer net checker experiment cli compat parley
-        ${PROJECT_BINARY_DIR}/released/
+install(DIRECTORY support gpu protocols models faults tracer net checker experiment explain deploy targets cli compat
+        parley ${PROJECT_BINARY_DIR}/released/
         DESTINATION ${include_dir} FILES_MATCHING PATTERN *.hpp PATTERN *_module.cpp.in PATTERN tests EXCLUDE)
 # Explanations quote the handlers.
 install(DIRECTORY protocols DESTINATION ${include_dir} FILES_MATCHING PATTERN *.cpp PATTERN core EXCLUDE

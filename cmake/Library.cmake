@@ -44,7 +44,7 @@ target_link_libraries(parley_wire_proto PUBLIC protobuf::libprotobuf-lite)
 
 file(GLOB_RECURSE unclaimed CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} support/*.cpp gpu/*.cpp
      protocols/core/*.cpp protocols/crypto/*.cpp models/*.cpp faults/*.cpp net/*.cpp checker/*.cpp experiment/*.cpp
-     cli/*.cpp compat/*.cpp tracer/*.cpp)
+     explain/*.cpp deploy/*.cpp targets/*.cpp cli/*.cpp compat/*.cpp tracer/*.cpp)
 parley_take(elsewhere unclaimed models/maps/ models/refinements/ cli/main.cpp "gpu/.*_(avx2|avx512|sha)[.]")
 parley_take(preload_sources unclaimed tracer/preload/)
 parley_take(tracer_sources unclaimed tracer/ net/foreign/stand_in/)
@@ -71,34 +71,33 @@ endfunction()
 parley_part(first_order warm DEFERRED models/first_order/ checker/inductive/ checker/conform/first_order/
             compat/inductive/
             "experiment/conformance/(campaign/|prove|trace_)" cli/verbs/.*first_order)
-parley_part(foreign warm DEFERRED net/foreign/ experiment/foreign/ cli/foreign/)
-parley_part(servers cold DEFERRED experiment/servers/ cli/servers/)
+parley_part(foreign warm DEFERRED net/foreign/ targets/foreign/ cli/foreign/)
+parley_part(servers cold DEFERRED targets/servers/ cli/servers/)
 parley_part(stores warm DEFERRED "net/store/(fenced|hist|http|line|load|patient|session_pool|workload)" cli/member/
             "cli/verbs/(store_|verb_check|verb_gateway|verb_load)" cli/report/timeline cli/serve/)
-parley_part(hosts cold DEFERRED cli/hosts/ experiment/fleet/ experiment/predict/)
+parley_part(hosts cold DEFERRED cli/hosts/ deploy/fleet/ deploy/simulated/)
 parley_part(histories warm DEFERRED "checker/history/(edn|history_file|jepsen|kafka/|objects/|transactions/|violation)"
-            experiment/cluster/store_history cli/transactions/)
-parley_part(scenarios cold DEFERRED checker/scenario/ cli/testing/
-            "experiment/scenarios/(engines|keep_going|load|scenario_scope|text)")
-parley_part(plain hot DEFERRED checker/explore/plain/ experiment/engines/explore_plain)
+            deploy/cluster/store_history cli/transactions/)
+parley_part(scenarios cold DEFERRED checker/scenario/ cli/testing/ experiment/scenarios/ targets/search/keep_going)
+parley_part(plain hot DEFERRED checker/explore/plain/ experiment/exploration/explore_plain)
 parley_part(extras cold DEFERRED models/readers/tla_ "(experiment|cli)/.*quantas" "cli/verbs/(kernels|verb_synthesize)"
             "checker/smt/(candidates|generalize|synthesis|weaker)" models/automata/sketch_evaluator)
-parley_part(code warm DEFERRED experiment/explain/code/)
-parley_part(specs warm DEFERRED experiment/specs/ cli/specs/)
-parley_part(hosted warm DEFERRED experiment/hosted/)
+parley_part(code warm DEFERRED explain/code/)
+parley_part(specs warm DEFERRED targets/specs/ cli/specs/)
+parley_part(hosted warm DEFERRED targets/hosted/)
 parley_part(symbolic warm DEFERRED models/finite/ checker/symbolic/ cli/symbolic/)
 parley_part(released warm DEFERRED "compat/campaign/[^r]")
 parley_part(forwarders cold cli/deferred.cpp)
 
 parley_part(explorer hot protocols/core/ checker/explore/)
 parley_part(gpu hot gpu/ protocols/crypto/)
-parley_part(network warm "net/(http|store|tcp|wire)/" "experiment/engines/(generic|node_)")
+parley_part(network warm "net/(http|store|tcp|wire)/" experiment/binding/generic experiment/node/node_)
 parley_part(automata warm models/automata/ checker/smt/)
-parley_part(readers cold models/ "checker/(concretize|conform)/" "experiment/(readers/|verify/|[^/]+$)")
-parley_part(driver cold experiment/driver/ cli/campaign/)
-parley_part(log cold experiment/cluster/event_log)  # alone, since spdlog may bring another release of fmt
-parley_part(experiment cold experiment/ net/cluster/)
-parley_part(cli cold cli/)
+parley_part(log cold experiment/event_log)  # alone, since spdlog may bring another release of fmt
+parley_part(readers cold models/ "checker/(concretize|conform)/" "experiment/(readers/|sweeps/|verify/|[^/]+$)")
+parley_part(driver cold experiment/driver/ explain/cause/ targets/search/ cli/campaign/)
+parley_part(experiment cold experiment/ explain/ deploy/ "targets/(compiled|source)/" net/cluster/)
+parley_part(cli cold cli/ targets/)
 parley_part(search warm support/ faults/ net/ checker/ compat/)
 
 add_subdirectory(gpu)

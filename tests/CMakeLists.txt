@@ -70,7 +70,7 @@ parley_test_program(tcp "net/(pages|store|tcp|wire)/" LINKS parley_library next_
 parley_test_program(commands
                     "cli/(digests|docs|edges|fault_model|horizons|progress|scenarios|smoke|standard_invariants)_test"
                     LINKS program_for_tests)
-parley_test_program(cli cli/ compat/ experiment/ LINKS parley_library program_for_tests)
+parley_test_program(cli cli/ compat/ experiment/ targets/ LINKS parley_library program_for_tests)
 parley_test_program(tidy tidy/ tools/)
 # Any other folder has a program of its own.
 while(test_sources)
@@ -179,7 +179,7 @@ parley_mark_tests("(tidy|tools|support|faults|protocols/core|protocols/consensus
 parley_mark_tests("cli/(docs|scenarios|smoke)|docs/(tutorial|foreign|histories|transactions)" LABELS quick)
 
 # What a test's text does not tell about its needs.
-parley_mark_tests("cli/schema|docs/(protocols|studies)|experiment/modules/(hot_loops|source)" LABELS parley_dist)
+parley_mark_tests("cli/schema|docs/(protocols|studies)|targets/compiled/(hot_loops|source)" LABELS parley_dist)
 parley_mark_tests("docs/(applications|histories|transactions)|cli/smoke" LABELS module_part_stores)
 parley_mark_tests("docs/(applications|deploy)" LABELS module_raft)
 parley_mark_tests(docs/python LABELS module_part_hosted)
@@ -189,7 +189,7 @@ if(TARGET cuda_on_host)
   parley_mark_tests("gpu/(backend|cuda_.*)|cli/kernels" LABELS cuda_on_host)
 endif()
 # The longest start first, so that no core idles at the end.
-parley_mark_tests("(docs|experiment/modules)/.*|cli/(liveness|server.*|specs|conformance/.*)" COST 1000)
+parley_mark_tests("(docs|targets/compiled)/.*|cli/(liveness|server.*|specs|conformance/.*)" COST 1000)
 parley_mark_tests("cli/foreign/(traced|virtual_time)" COST 1000)
 
 # Later releases of libraft changed its interface.
@@ -218,7 +218,7 @@ if(NOT PARLEY_FUZZ AND EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/CMakeLists.txt)
 endif()
 
 # Z3 and the compiler are faster with transparent huge pages, which some kernels give only on request.
-foreach(pattern "(compile_fail|examples|experiment/modules|models)/.*" "cli/(liveness|conformance/.*)"
+foreach(pattern "(compile_fail|examples|targets/compiled|models)/.*" "cli/(liveness|conformance/.*)"
         "checker/(concretize|conform|inductive|smt)/.*")
   parley_mark_tests(${pattern} ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=16777216)
 endforeach()

@@ -14,9 +14,9 @@
 #include "experiment/engines/scope.hpp"
 #include "experiment/kept_files.hpp"
 #include "experiment/modules/build_cache.hpp"
-#include "experiment/same_job.hpp"
 #include "support/document_file.hpp"
 #include "support/text_file.hpp"
+#include "targets/source/same_job.hpp"
 
 namespace parley::cli {
 namespace {

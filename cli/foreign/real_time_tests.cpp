@@ -7,9 +7,9 @@
 #include "experiment/engines/merge.hpp"
 #include "experiment/engines/read_traces.hpp"
 #include "experiment/engines/scope.hpp"
-#include "experiment/foreign/real_time/verdicts.hpp"
 #include "experiment/kept_files.hpp"
 #include "net/foreign/json_scan.hpp"
+#include "targets/foreign/real_time/verdicts.hpp"
 
 namespace parley::cli {
 namespace {

@@ -1,7 +1,7 @@
 // Latency and rate over the time of a run, with its faults shaded.
 #pragma once
 
-#include "experiment/foreign/figures/record.hpp"
+#include "targets/foreign/figures/record.hpp"
 
 namespace parley::cli {
 

@@ -10,8 +10,8 @@
 #include "cli/report/trace/viewer.hpp"
 #include "cli/result/frame.hpp"
 #include "cli/transactions/anomaly_page.hpp"
-#include "experiment/foreign/figures/figures.hpp"
-#include "experiment/foreign/figures/history_edn.hpp"
+#include "targets/foreign/figures/figures.hpp"
+#include "targets/foreign/figures/history_edn.hpp"
 
 namespace parley::cli {
 namespace {

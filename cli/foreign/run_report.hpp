@@ -1,8 +1,8 @@
 // What a test of a foreign program leaves for people: its figures, its history and its page.
 #pragma once
 
-#include "experiment/foreign/figures/record.hpp"
 #include "experiment/result.hpp"
+#include "targets/foreign/figures/record.hpp"
 
 namespace parley::cli {
 

@@ -11,15 +11,15 @@
 #include "cli/output.hpp"
 #include "cli/result/settle.hpp"
 #include "cli/testing/verbs.hpp"
-#include "experiment/driver/search_route.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/read_traces.hpp"
-#include "experiment/foreign/real_time/verdicts.hpp"
-#include "experiment/foreign/virtual_time/campaign.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/ranks.hpp"
 #include "net/foreign/json_scan.hpp"
 #include "support/error.hpp"
+#include "targets/foreign/real_time/verdicts.hpp"
+#include "targets/foreign/virtual_time/campaign.hpp"
+#include "targets/search/search_route.hpp"
 
 namespace parley::cli {
 namespace {

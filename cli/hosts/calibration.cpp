@@ -6,8 +6,8 @@
 #include <map>
 
 #include "cli/hosts/points.hpp"
+#include "deploy/simulated/loaded_simulation.hpp"
 #include "experiment/engines/summary.hpp"
-#include "experiment/predict/loaded_simulation.hpp"
 
 namespace parley::cli::hosts {
 namespace {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "cli/hosts/job.hpp"
-#include "experiment/predict/cluster_model.hpp"
+#include "deploy/simulated/cluster_model.hpp"
 
 namespace parley::cli::hosts {
 

@@ -5,10 +5,10 @@
 #include <fmt/format.h>
 
 #include "cli/verbs/verb_load.hpp"
-#include "experiment/cluster/cluster_folder.hpp"
-#include "experiment/cluster/process_groups.hpp"
-#include "experiment/fleet/channel.hpp"
-#include "experiment/fleet/stored_result.hpp"
+#include "deploy/cluster/cluster_folder.hpp"
+#include "deploy/fleet/channel.hpp"
+#include "deploy/fleet/stored_result.hpp"
+#include "experiment/node/process_groups.hpp"
 #include "net/store/load_signs.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"

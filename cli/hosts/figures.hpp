@@ -6,7 +6,7 @@
 
 #include "cli/report/curves.hpp"
 #include "experiment/result.hpp"
-#include "experiment/sweep.hpp"
+#include "experiment/sweeps/sweep.hpp"
 
 namespace parley::cli::hosts {
 

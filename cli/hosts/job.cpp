@@ -13,9 +13,9 @@
 #include "cli/report/live_table.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/verbs/store_cluster.hpp"
+#include "deploy/fleet/stored_result.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/missed_faults.hpp"
-#include "experiment/fleet/stored_result.hpp"
 #include "experiment/interrupt.hpp"
 #include "support/error.hpp"
 

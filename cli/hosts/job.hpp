@@ -7,7 +7,7 @@
 
 #include "cli/hosts/verbs.hpp"
 #include "cli/verbs/up.hpp"
-#include "experiment/fleet/fleet.hpp"
+#include "deploy/fleet/fleet.hpp"
 #include "experiment/readers/load_reader.hpp"
 
 namespace parley::cli::hosts {

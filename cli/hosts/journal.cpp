@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <fstream>
 
-#include "experiment/fleet/stored_result.hpp"
+#include "deploy/fleet/stored_result.hpp"
 #include "experiment/kept_files.hpp"
 #include "experiment/modules/build_cache.hpp"
 #include "support/json_text.hpp"

@@ -7,7 +7,7 @@
 #include "cli/hosts/driver.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/verbs/verb_load.hpp"
-#include "experiment/fleet/stored_result.hpp"
+#include "deploy/fleet/stored_result.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli::hosts {

@@ -10,9 +10,9 @@
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/verbs/store_batches.hpp"
 #include "cli/verbs/verb_load.hpp"
-#include "experiment/cluster/link_shape.hpp"
-#include "experiment/cluster/process_groups.hpp"
-#include "experiment/quantas/quantas.hpp"
+#include "experiment/node/link_shape.hpp"
+#include "experiment/node/process_groups.hpp"
+#include "experiment/sweeps/quantas/quantas.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"
 

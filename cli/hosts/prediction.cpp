@@ -7,7 +7,7 @@
 #include <set>
 
 #include "cli/hosts/points.hpp"
-#include "experiment/predict/cost_fit.hpp"
+#include "deploy/simulated/cost_fit.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli::hosts {

@@ -4,8 +4,8 @@
 #include <fmt/format.h>
 
 #include "cli/hosts/driver.hpp"
-#include "experiment/cluster/cluster_folder.hpp"
-#include "experiment/cluster/process_groups.hpp"
+#include "deploy/cluster/cluster_folder.hpp"
+#include "experiment/node/process_groups.hpp"
 
 namespace parley::cli::hosts {
 namespace {

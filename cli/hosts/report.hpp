@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "experiment/result.hpp"
-#include "experiment/sweep.hpp"
+#include "experiment/sweeps/sweep.hpp"
 
 namespace parley::cli::hosts {
 

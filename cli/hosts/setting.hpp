@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "experiment/sweep.hpp"
+#include "experiment/sweeps/sweep.hpp"
 
 namespace parley::cli::hosts {
 

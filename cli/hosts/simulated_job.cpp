@@ -3,11 +3,11 @@
 
 #include "cli/hosts/bottleneck.hpp"
 #include "cli/hosts/job.hpp"
+#include "deploy/simulated/loaded_simulation.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/missed_faults.hpp"
 #include "experiment/modules/parameters_in_effect.hpp"
-#include "experiment/predict/loaded_simulation.hpp"
 
 namespace parley::cli::hosts {
 namespace {

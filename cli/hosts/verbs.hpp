@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "cli/command.hpp"
-#include "experiment/fleet/options.hpp"
+#include "deploy/fleet/options.hpp"
 
 namespace parley::cli {
 

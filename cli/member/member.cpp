@@ -9,8 +9,8 @@
 #include "cli/member/requests.hpp"
 #include "cli/output.hpp"
 #include "cli/verbs/store_cluster.hpp"
-#include "experiment/cluster/cluster_experiment.hpp"
-#include "experiment/cluster/first_start.hpp"
+#include "deploy/cluster/cluster_experiment.hpp"
+#include "experiment/node/first_start.hpp"
 #include "protocols/consensus/raft/member_registers.hpp"
 #include "support/error.hpp"
 

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "cli/report/html.hpp"
-#include "experiment/explain/foreign_names.hpp"
-#include "experiment/explain/value_table.hpp"
+#include "experiment/traces/value_table.hpp"
+#include "explain/foreign_names.hpp"
 #include "support/check.hpp"
 #include "support/json_text.hpp"
 

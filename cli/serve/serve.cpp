@@ -7,7 +7,7 @@
 
 #include "cli/output.hpp"
 #include "cli/serve/walk_site.hpp"
-#include "experiment/engines/explore_plain.hpp"
+#include "experiment/exploration/explore_plain.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli {

@@ -1,7 +1,7 @@
 // One page for a run of servers: its faults, its operations and every node's log, on one clock.
 #pragma once
 
-#include "experiment/servers/run.hpp"
+#include "targets/servers/run.hpp"
 
 namespace parley::cli {
 

@@ -11,14 +11,14 @@
 #include "experiment/engines/scope.hpp"
 #include "experiment/kept_files.hpp"
 #include "experiment/ranks.hpp"
-#include "experiment/same_job.hpp"
-#include "experiment/servers/campaign.hpp"
-#include "experiment/servers/finding.hpp"
-#include "experiment/servers/scope.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "support/document_file.hpp"
 #include "support/replace.hpp"
 #include "support/text_file.hpp"
+#include "targets/servers/campaign.hpp"
+#include "targets/servers/finding.hpp"
+#include "targets/servers/scope.hpp"
+#include "targets/source/same_job.hpp"
 
 namespace parley::cli {
 namespace {

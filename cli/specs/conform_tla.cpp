@@ -4,12 +4,12 @@
 
 #include "cli/specs/context.hpp"
 #include "experiment/engines/instance.hpp"
-#include "experiment/specs/mapping.hpp"
-#include "experiment/specs/sample.hpp"
-#include "experiment/specs/tla_modules.hpp"
-#include "experiment/specs/tlc.hpp"
 #include "support/error.hpp"
 #include "support/text_file.hpp"
+#include "targets/specs/mapping.hpp"
+#include "targets/specs/sample.hpp"
+#include "targets/specs/tla_modules.hpp"
+#include "targets/specs/tlc.hpp"
 
 namespace parley::cli {
 namespace {

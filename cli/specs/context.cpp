@@ -1,9 +1,9 @@
 #include "cli/specs/context.hpp"
 
 #include "cli/verbs/conform_trace.hpp"
-#include "experiment/foreign/protocol.hpp"
 #include "experiment/machine.hpp"
 #include "support/error.hpp"
+#include "targets/foreign/protocol.hpp"
 
 namespace parley::cli {
 

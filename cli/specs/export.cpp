@@ -3,9 +3,9 @@
 
 #include "cli/output.hpp"
 #include "cli/specs/context.hpp"
-#include "experiment/specs/events.hpp"
-#include "experiment/specs/itf.hpp"
 #include "support/error.hpp"
+#include "targets/specs/events.hpp"
+#include "targets/specs/itf.hpp"
 
 namespace parley::cli {
 

@@ -5,9 +5,9 @@
 
 #include "checker/scenario/typed.hpp"
 #include "cli/specs/context.hpp"
-#include "experiment/specs/script.hpp"
 #include "support/error.hpp"
 #include "support/text_file.hpp"
+#include "targets/specs/script.hpp"
 
 namespace parley::cli {
 namespace {

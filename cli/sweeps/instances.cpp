@@ -1,9 +1,9 @@
 #include "cli/sweeps/instances.hpp"
 
 #include "cli/sweeps/run_sweep.hpp"
-#include "experiment/modules/registry.hpp"
-#include "experiment/quantas/quantas.hpp"
+#include "experiment/modules/loaded.hpp"
 #include "experiment/settings.hpp"
+#include "experiment/sweeps/quantas/quantas.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cli/command.hpp"
-#include "experiment/sweep.hpp"
+#include "experiment/sweeps/sweep.hpp"
 
 namespace parley::cli {
 

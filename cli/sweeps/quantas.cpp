@@ -1,12 +1,12 @@
 // The results of a sweep under the names that QUANTAS gives its metrics.
-#include "experiment/quantas/quantas.hpp"
+#include "experiment/sweeps/quantas/quantas.hpp"
 
 #include <algorithm>
 
 #include "cli/report/tables.hpp"
 #include "cli/sweeps/run_sweep.hpp"
-#include "experiment/quantas/quantas_ledger.hpp"
-#include "experiment/quantas/quantas_peers.hpp"
+#include "experiment/sweeps/quantas/quantas_ledger.hpp"
+#include "experiment/sweeps/quantas/quantas_peers.hpp"
 
 namespace parley::cli {
 

@@ -10,7 +10,7 @@
 
 #include "experiment/engines/merge.hpp"
 #include "experiment/modules/protocol_entry.hpp"
-#include "experiment/sweep.hpp"
+#include "experiment/sweeps/sweep.hpp"
 
 namespace parley::cli {
 

@@ -5,9 +5,9 @@
 #include <sys/wait.h>
 
 #include "experiment/modules/tool.hpp"
-#include "experiment/specs/class_path.hpp"
 #include "net/foreign/scratch_folder.hpp"
 #include "support/text_file.hpp"
+#include "targets/specs/class_path.hpp"
 
 namespace parley::cli {
 namespace {

@@ -11,14 +11,14 @@
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/testing.hpp"
 #include "experiment/driver/driver.hpp"
-#include "experiment/driver/search_route.hpp"
 #include "experiment/engines/evidence.hpp"
-#include "experiment/engines/faulty_sets.hpp"
+#include "experiment/engines/findings.hpp"
 #include "experiment/engines/scope.hpp"
-#include "experiment/modules/registry.hpp"
+#include "experiment/exploration/faulty_sets.hpp"
+#include "experiment/modules/loaded.hpp"
 #include "experiment/scenarios/engines.hpp"
-#include "experiment/scenarios/findings.hpp"
 #include "net/cluster/shell_words.hpp"
+#include "targets/search/search_route.hpp"
 
 namespace parley {
 namespace {

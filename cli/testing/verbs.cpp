@@ -6,14 +6,14 @@
 #include "cli/campaign/campaigns.hpp"
 #include "cli/output.hpp"
 #include "cli/report/trace/explained.hpp"
-#include "experiment/driver/search_route.hpp"
 #include "experiment/engines/scope.hpp"
 #include "experiment/machine.hpp"
 #include "experiment/modules/build_cache.hpp"
 #include "experiment/ranks.hpp"
-#include "experiment/same_job.hpp"
 #include "experiment/scenarios/engines.hpp"
 #include "experiment/scenarios/scenario_scope.hpp"
+#include "targets/search/search_route.hpp"
+#include "targets/source/same_job.hpp"
 
 namespace parley::cli {
 namespace {

@@ -7,13 +7,13 @@
 #include <utility>
 
 #include "cli/verbs/store_batches.hpp"
-#include "experiment/cluster/cluster_experiment.hpp"
-#include "experiment/cluster/cluster_rules.hpp"
-#include "experiment/cluster/link_shape.hpp"
+#include "deploy/cluster/cluster_experiment.hpp"
 #include "experiment/engines/missed_faults.hpp"
 #include "experiment/engines/replay_summary.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/parameters_in_effect.hpp"
+#include "experiment/node/cluster_rules.hpp"
+#include "experiment/node/link_shape.hpp"
 #include "net/store/fenced_session.hpp"
 #include "support/error.hpp"
 

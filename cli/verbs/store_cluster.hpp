@@ -13,7 +13,7 @@
 #include <boost/asio/steady_timer.hpp>
 
 #include "cli/command.hpp"
-#include "experiment/cluster/local_cluster.hpp"
+#include "deploy/cluster/local_cluster.hpp"
 #include "net/store/session_pool.hpp"
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/shared_transport.hpp"

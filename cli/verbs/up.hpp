@@ -4,7 +4,7 @@
 #include <atomic>
 #include <filesystem>
 
-#include "experiment/cluster/local_cluster.hpp"
+#include "deploy/cluster/local_cluster.hpp"
 #include "experiment/experiment.hpp"
 #include "experiment/modules/protocol_entry.hpp"
 #include "experiment/result.hpp"

@@ -8,7 +8,7 @@
 #include "cli/sweeps/repetitions.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/verbs/up.hpp"
-#include "experiment/quantas/quantas.hpp"
+#include "experiment/sweeps/quantas/quantas.hpp"
 #include "protocols/core/random.hpp"
 #include "support/error.hpp"
 

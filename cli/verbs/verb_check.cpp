@@ -20,7 +20,7 @@
 #include "cli/report/timeline.hpp"
 #include "cli/result/ending.hpp"
 #include "cli/transactions/anomaly_page.hpp"
-#include "experiment/cluster/store_history.hpp"
+#include "deploy/cluster/store_history.hpp"
 #include "support/error.hpp"
 #include "support/text_file.hpp"
 

@@ -11,15 +11,15 @@
 #include "cli/verbs/run_study.hpp"
 #include "experiment/conformance/campaign/campaign_conformance.hpp"
 #include "experiment/conformance/model_standing.hpp"
-#include "experiment/driver/search_route.hpp"
-#include "experiment/engines/explore_plain.hpp"
-#include "experiment/engines/faulty_sets.hpp"
+#include "experiment/engines/findings.hpp"
+#include "experiment/exploration/explore_plain.hpp"
+#include "experiment/exploration/faulty_sets.hpp"
 #include "experiment/machine.hpp"
 #include "experiment/modules/probes.hpp"
 #include "experiment/ranks.hpp"
-#include "experiment/same_job.hpp"
-#include "experiment/scenarios/findings.hpp"
 #include "support/error.hpp"
+#include "targets/search/search_route.hpp"
+#include "targets/source/same_job.hpp"
 
 namespace parley::cli {
 

@@ -5,7 +5,7 @@
 #include "cli/command.hpp"
 #include "cli/output.hpp"
 #include "cli/verbs/store_cluster.hpp"
-#include "experiment/cluster/cluster_rules.hpp"
+#include "experiment/node/cluster_rules.hpp"
 #include "net/store/http_gateway.hpp"
 #include "net/store/line_server.hpp"
 #include "support/error.hpp"

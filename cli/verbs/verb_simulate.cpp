@@ -7,12 +7,12 @@
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/verbs/earlier_findings.hpp"
 #include "cli/verbs/run_study.hpp"
+#include "experiment/engines/findings.hpp"
 #include "experiment/machine.hpp"
-#include "experiment/quantas/quantas.hpp"
 #include "experiment/ranks.hpp"
-#include "experiment/same_job.hpp"
-#include "experiment/scenarios/findings.hpp"
+#include "experiment/sweeps/quantas/quantas.hpp"
 #include "support/error.hpp"
+#include "targets/source/same_job.hpp"
 
 namespace parley::cli {
 

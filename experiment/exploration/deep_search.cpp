@@ -7,8 +7,8 @@
 #include "checker/explore/search.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/exploration/choose_search.hpp"
-#include "experiment/exploration/schedule_settings.hpp"
 #include "experiment/modules/module.hpp"
+#include "experiment/readers/schedule_settings.hpp"
 
 namespace parley::cli {
 namespace {

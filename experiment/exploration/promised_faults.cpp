@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "experiment/engines/faulty_sets.hpp"
 #include "experiment/engines/merge.hpp"
 #include "experiment/engines/scope.hpp"
+#include "experiment/exploration/faulty_sets.hpp"
 #include "experiment/modules/module.hpp"
 #include "experiment/ranks.hpp"
 #include "support/error.hpp"

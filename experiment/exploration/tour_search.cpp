@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "checker/explore/search.hpp"
-#include "experiment/engines/faulty_sets.hpp"
 #include "experiment/exploration/choose_search.hpp"
+#include "experiment/exploration/faulty_sets.hpp"
 
 namespace parley::cli {
 namespace {

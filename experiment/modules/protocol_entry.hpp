@@ -1,5 +1,5 @@
 // One entry per protocol, with what each verb can do for it. The functions are the generic engines
-// (experiment/engines/entry.cpp), which run the module that the experiment names.
+// (experiment/binding/entry.cpp), which run the module that the experiment names.
 #pragma once
 
 #include <atomic>
@@ -15,7 +15,7 @@
 
 #include "checker/concretize/concretize.hpp"
 #include "checker/explore/walk.hpp"
-#include "experiment/cluster/event_log.hpp"
+#include "experiment/event_log.hpp"
 #include "experiment/experiment.hpp"
 #include "experiment/result.hpp"
 #include "models/maps/projection.hpp"

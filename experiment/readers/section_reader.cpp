@@ -8,10 +8,10 @@
 
 #include "checker/campaign/model/fault_model.hpp"
 #include "checker/campaign/model/swarm.hpp"
-#include "experiment/exploration/schedule_settings.hpp"
 #include "experiment/readers/bounds_reader.hpp"
 #include "experiment/readers/extensions_reader.hpp"
 #include "experiment/readers/odds_reader.hpp"
+#include "experiment/readers/schedule_settings.hpp"
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/kernel_settings.hpp"
 #include "protocols/core/weights.hpp"

@@ -1,8 +1,8 @@
 #include "experiment/scenarios/load.hpp"
 
 #include "experiment/kept_files.hpp"
+#include "experiment/modules/loaded.hpp"
 #include "experiment/modules/protocol_entry.hpp"
-#include "experiment/modules/registry.hpp"
 #include "experiment/settings.hpp"
 #include "support/error.hpp"
 #include "support/text_file.hpp"

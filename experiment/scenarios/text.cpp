@@ -3,10 +3,10 @@
 
 #include "checker/scenario/writer.hpp"
 #include "experiment/engines/attack_summary.hpp"
+#include "experiment/engines/findings.hpp"
 #include "experiment/engines/instance.hpp"
-#include "experiment/exploration/schedule_settings.hpp"
 #include "experiment/modules/sanitizer.hpp"
-#include "experiment/scenarios/findings.hpp"
+#include "experiment/readers/schedule_settings.hpp"
 #include "experiment/scenarios/load.hpp"
 
 namespace parley::cli {

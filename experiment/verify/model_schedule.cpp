@@ -9,8 +9,8 @@
 #include <string_view>
 
 #include "experiment/modules/catalog.hpp"
+#include "experiment/modules/loaded.hpp"
 #include "experiment/modules/protocol_entry.hpp"
-#include "experiment/modules/registry.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli {

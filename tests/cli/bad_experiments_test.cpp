@@ -8,7 +8,7 @@
 #include "experiment/experiment.hpp"
 #include "experiment/modules/protocol_entry.hpp"
 #include "experiment/modules/study_entry.hpp"
-#include "experiment/sweep.hpp"
+#include "experiment/sweeps/sweep.hpp"
 #include "support/error.hpp"
 #include "tests/cli/documents.hpp"
 #include "tests/cli/temp_folder.hpp"

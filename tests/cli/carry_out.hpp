@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "experiment/modules/protocol_entry.hpp"
-#include "experiment/sweep.hpp"
+#include "experiment/sweeps/sweep.hpp"
 #include "tests/source_dir.hpp"
 
 namespace parley::cli {

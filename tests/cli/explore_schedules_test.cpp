@@ -1,7 +1,7 @@
 // How `explore` selects and reports bounded, timed and FIFO searches.
 #include <gtest/gtest.h>
 
-#include "experiment/engines/faulty_sets.hpp"
+#include "experiment/exploration/faulty_sets.hpp"
 #include "tests/cli/verb_fixture.hpp"
 #include "tests/source_dir.hpp"
 

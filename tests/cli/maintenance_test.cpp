@@ -4,8 +4,8 @@
 #include <memory>
 #include <sys/socket.h>
 
-#include "experiment/cluster/cluster_folder.hpp"
-#include "experiment/cluster/cluster_rules.hpp"
+#include "deploy/cluster/cluster_folder.hpp"
+#include "experiment/node/cluster_rules.hpp"
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/file.hpp"
 #include "tests/cli/verb_fixture.hpp"

@@ -6,7 +6,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 
-#include "experiment/cluster/cluster_folder.hpp"
+#include "deploy/cluster/cluster_folder.hpp"
 #include "experiment/result.hpp"
 #include "net/tcp/identity.hpp"
 #include "tests/cli/verb_fixture.hpp"

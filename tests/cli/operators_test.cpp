@@ -4,7 +4,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 
-#include "experiment/cluster/cluster_folder.hpp"
+#include "deploy/cluster/cluster_folder.hpp"
 #include "experiment/result.hpp"
 #include "tests/cli/verb_fixture.hpp"
 #include "tests/source_dir.hpp"

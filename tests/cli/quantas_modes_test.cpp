@@ -1,8 +1,8 @@
 // QUANTAS documents of 2026, simulated and over sockets, and the commands of `up --ssh`.
 #include <gtest/gtest.h>
 
-#include "experiment/cluster/process_groups.hpp"
-#include "experiment/quantas/quantas.hpp"
+#include "experiment/node/process_groups.hpp"
+#include "experiment/sweeps/quantas/quantas.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "support/error.hpp"
 #include "tests/cli/verb_fixture.hpp"

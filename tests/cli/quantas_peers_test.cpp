@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "cli/sweeps/run_sweep.hpp"
-#include "experiment/quantas/quantas.hpp"
+#include "experiment/sweeps/quantas/quantas.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli {

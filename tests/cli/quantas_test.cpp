@@ -1,5 +1,5 @@
 // Documents of QUANTAS: what their keys become, that they run, and what is refused.
-#include "experiment/quantas/quantas.hpp"
+#include "experiment/sweeps/quantas/quantas.hpp"
 
 #include <algorithm>
 #include <gtest/gtest.h>

@@ -9,7 +9,7 @@
 #include <boost/asio/write.hpp>
 
 #include "cli/sweeps/run_sweep.hpp"
-#include "experiment/cluster/cluster_folder.hpp"
+#include "deploy/cluster/cluster_folder.hpp"
 #include "experiment/result.hpp"
 #include "tests/cli/verb_fixture.hpp"
 #include "tests/source_dir.hpp"

@@ -6,7 +6,7 @@
 
 #include "cli/verbs/run_study.hpp"
 #include "experiment/result.hpp"
-#include "experiment/sweep.hpp"
+#include "experiment/sweeps/sweep.hpp"
 #include "tests/cli/verb_fixture.hpp"
 #include "tests/source_dir.hpp"
 

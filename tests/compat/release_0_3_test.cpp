@@ -1,6 +1,6 @@
 // What release 0.3.0 wrote, and what was written against it, keeps working. Nothing in compat/data/0.3.0 may be
 // regenerated. The keys in stored.tar.xz are throwaway ones.
-#include "experiment/fleet/stored_result.hpp"
+#include "deploy/fleet/stored_result.hpp"
 #include "tests/compat/stored_release.hpp"
 
 namespace parley::cli {

@@ -3,7 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "experiment/cluster/cluster_folder.hpp"
+#include "deploy/cluster/cluster_folder.hpp"
 #include "tests/cli/script_fixture.hpp"
 
 namespace parley::cli {

@@ -2,7 +2,7 @@
 #include <string_view>
 #include <vector>
 
-#include "experiment/quantas/quantas.hpp"
+#include "experiment/sweeps/quantas/quantas.hpp"
 #include "support/error.hpp"
 #include "tests/fuzz/fuzz.hpp"
 

@@ -1,5 +1,5 @@
 // Any two lines as printed values: both can be abbreviated, and they have differences exactly if they are different.
-#include "experiment/explain/value_table.hpp"
+#include "experiment/traces/value_table.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 std::vector<parley::fuzz::Input> parley::fuzz::fuzz_seeds() {

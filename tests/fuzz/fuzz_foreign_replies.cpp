@@ -1,7 +1,7 @@
 // The clients and monitors of kafka and the txn workloads take any results, and explain what they reject.
-#include "experiment/foreign/workloads/monitor.hpp"
 #include "net/foreign/json_scan.hpp"
 #include "support/text_file.hpp"
+#include "targets/foreign/workloads/monitor.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 namespace {

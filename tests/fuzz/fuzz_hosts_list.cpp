@@ -1,5 +1,5 @@
 // Any text: hosts whose parts are harmless as words of a command, or an InputError.
-#include "experiment/fleet/ansible_files.hpp"
+#include "deploy/fleet/ansible_files.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "support/error.hpp"
 #include "tests/fuzz/fuzz.hpp"

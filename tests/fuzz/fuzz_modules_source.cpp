@@ -2,8 +2,8 @@
 #include <string>
 
 #include "experiment/modules/build_cache.hpp"
-#include "experiment/modules/enum_definitions.hpp"
-#include "experiment/modules/source_folder.hpp"
+#include "targets/compiled/enum_definitions.hpp"
+#include "targets/compiled/source_folder.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 std::vector<parley::fuzz::Input> parley::fuzz::fuzz_seeds() {

@@ -1,6 +1,6 @@
 // The output of an Antithesis SDK: any lines give verdicts whose names fit in a list of known findings.
-#include "experiment/servers/assertions.hpp"
 #include "support/text_file.hpp"
+#include "targets/servers/assertions.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 std::vector<parley::fuzz::Input> parley::fuzz::fuzz_seeds() {

@@ -1,7 +1,7 @@
 // A description and a finding, as a JSON pair: an InputError, or commands that can be started and plans that read back.
-#include "experiment/servers/finding.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
+#include "targets/servers/finding.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 std::vector<parley::fuzz::Input> parley::fuzz::fuzz_seeds() {

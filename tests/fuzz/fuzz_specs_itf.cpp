@@ -4,9 +4,9 @@
 #include "checker/scenario/json_terms.hpp"
 #include "checker/scenario/scenario.hpp"
 #include "checker/scenario/typed.hpp"
-#include "experiment/specs/itf.hpp"
-#include "experiment/specs/patterns.hpp"
 #include "support/error.hpp"
+#include "targets/specs/itf.hpp"
+#include "targets/specs/patterns.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 namespace parley::fuzz {

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <gtest/gtest.h>
 
+#include "deploy/fleet/host_clock.hpp"
 #include "experiment/engines/clock_bounds.hpp"
-#include "experiment/fleet/host_clock.hpp"
 
 namespace parley::cli {
 namespace {

@@ -1,10 +1,10 @@
 // The model of a cluster against latencies that follow from the protocols' message patterns.
-#include "experiment/predict/cluster_model.hpp"
+#include "deploy/simulated/cluster_model.hpp"
 
 #include <gtest/gtest.h>
 
 #include "cli/verbs/store_cluster.hpp"
-#include "experiment/predict/cost_fit.hpp"
+#include "deploy/simulated/cost_fit.hpp"
 
 namespace parley::cli::hosts {
 namespace {

@@ -1,7 +1,7 @@
 // Inventories give the logins that ansible-core 2.14 gives.
 #include <gtest/gtest.h>
 
-#include "experiment/fleet/host_list.hpp"
+#include "deploy/fleet/host_list.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli::hosts {

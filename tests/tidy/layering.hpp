@@ -16,8 +16,8 @@ struct Part {
   std::vector<std::string_view> may_include;  // beside itself
 };
 
-// The first entry that a path is inside of is its part, so the deeper folders come first. The family of a protocol is a
-// part each: see part_of.
+// The first entry that a path is inside of is its part, so the deeper folders come first. Of an entry that ends in a
+// slash, each subfolder is a part, and so are the files beside them.
 inline const std::vector<Part>& parts() {
   static const std::vector<Part> table{
       {"support", {}},
@@ -45,14 +45,22 @@ inline const std::vector<Part>& parts() {
       {"checker/conform", {"protocols/core", "models", "net/world", "faults"}},
       {"checker/concretize", {"protocols/core", "models", "net/world", "faults", "checker/smt", "checker/conform"}},
       {"gpu", {}},
-      {"experiment", {"protocols", "models", "faults", "tracer", "net", "checker", "gpu"}},
+      {"experiment/", {"protocols", "models", "faults", "tracer", "net", "checker", "gpu", "experiment"}},
+      {"explain/", {"protocols", "models", "faults", "net", "checker", "experiment", "explain"}},
+      {"deploy/", {"protocols", "models", "faults", "tracer", "net", "checker", "gpu", "experiment", "deploy"}},
+      {"targets/", {"protocols", "models", "faults", "tracer", "net", "checker", "experiment", "explain", "targets"}},
       {"studies", {"protocols", "models", "faults", "net", "checker", "gpu", "experiment"}},
-      {"cli", {"protocols", "models", "faults", "tracer", "net", "checker", "gpu", "experiment"}},
+      {"cli",
+       {"protocols", "models", "faults", "tracer", "net", "checker", "gpu", "experiment", "explain", "deploy",
+        "targets"}},
       {"compat", {"protocols", "models", "faults", "net", "checker"}},
       {"parley", {"protocols", "models", "cli"}},
       {"tests",
-       {"protocols", "models", "faults", "net", "checker", "gpu", "experiment", "studies", "cli", "compat", "parley"}},
-      {"bench", {"protocols", "models", "faults", "net", "checker", "gpu", "experiment", "studies", "cli", "tests"}},
+       {"protocols", "models", "faults", "net", "checker", "gpu", "experiment", "studies", "cli", "compat", "parley",
+        "explain", "deploy", "targets"}},
+      {"bench",
+       {"protocols", "models", "faults", "net", "checker", "gpu", "experiment", "studies", "cli", "tests", "explain",
+        "deploy", "targets"}},
   };
   return table;
 }
@@ -71,8 +79,9 @@ inline const Part* find_part(std::string_view path) {
 inline std::string part_of(std::string_view path) {
   const Part* part = find_part(path);
   if (part == nullptr) return {};
-  if (part->folder != "protocols/") return std::string(part->folder);
-  return std::string(path.substr(0, path.find('/', part->folder.size())));
+  if (!part->folder.ends_with('/')) return std::string(part->folder);
+  const std::size_t end = path.find('/', part->folder.size());
+  return std::string(path.substr(0, end == std::string_view::npos ? part->folder.size() - 1 : end));
 }
 
 // Every part may include support/.

@@ -61,6 +61,13 @@ TEST(LayeringRule, FiresOnForeignIncludesInProtocols) {
   EXPECT_EQ(findings("#include <vector>\n#include <boost/pfr/core.hpp>\n"), 0U);
 }
 
+TEST(LayeringRule, FindsCirclesAmongSubfolders) {
+  const std::vector<Source> sources{make_source("targets/kinds.cpp", "#include \"targets/specs/itf.hpp\"\n"),
+                                    make_source("targets/specs/itf.cpp", "#include \"targets/kinds.hpp\"\n")};
+  EXPECT_EQ(parts_on_cycles(part_graph(sources)), (std::set<std::string>{"targets", "targets/specs"}));
+  EXPECT_EQ(layering_findings("experiment/engines/a.cpp", "#include \"explain/explanation.hpp\"\n"), 1U);
+}
+
 TEST(LayeringRule, FindsCircles) {
   const PartGraph circle{{"a", {"b"}}, {"b", {"c"}}, {"c", {"a", "d"}}, {"d", {}}, {"e", {"d"}}};
   EXPECT_EQ(parts_on_cycles(circle), (std::set<std::string>{"a", "b", "c"}));

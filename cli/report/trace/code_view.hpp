@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "experiment/explain/code_report.hpp"
+#include "explain/code_report.hpp"
 
 namespace parley::cli {
 

@@ -7,7 +7,7 @@
 
 #include "cli/command.hpp"
 #include "cli/report/page.hpp"
-#include "experiment/explain/explanation.hpp"
+#include "explain/explanation.hpp"
 
 namespace parley::cli {
 

@@ -6,9 +6,9 @@
 
 #include "cli/report/diagram.hpp"
 #include "cli/report/trace/code_view.hpp"
-#include "experiment/explain/causality.hpp"
-#include "experiment/explain/foreign_names.hpp"
-#include "experiment/explain/tampering.hpp"
+#include "experiment/traces/causality.hpp"
+#include "explain/foreign_names.hpp"
+#include "explain/tampering.hpp"
 
 namespace parley::cli {
 namespace {

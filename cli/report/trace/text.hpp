@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "experiment/explain/explanation.hpp"
 #include "experiment/result.hpp"
+#include "explain/explanation.hpp"
 
 namespace parley::cli {
 

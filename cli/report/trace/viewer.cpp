@@ -7,9 +7,9 @@
 #include "cli/report/html.hpp"
 #include "cli/report/trace/code_view.hpp"
 #include "cli/report/trace/viewer_assets.hpp"
-#include "experiment/explain/causality.hpp"
-#include "experiment/explain/foreign_names.hpp"
-#include "experiment/explain/tampering.hpp"
+#include "experiment/traces/causality.hpp"
+#include "explain/foreign_names.hpp"
+#include "explain/tampering.hpp"
 #include "support/json_text.hpp"
 
 namespace parley::cli {

@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "experiment/explain/explanation.hpp"
+#include "explain/explanation.hpp"
 
 namespace parley::cli {
 

@@ -2,8 +2,8 @@
 // A compilation takes seconds, so each test checks several things.
 #include <nlohmann/json.hpp>
 
-#include "experiment/explain/code/field_tree.hpp"
-#include "experiment/explain/code/source_functions.hpp"
+#include "explain/code/field_tree.hpp"
+#include "explain/code/source_functions.hpp"
 #include "protocols/core/reflect/describe.hpp"
 #include "tests/cli/script_fixture.hpp"
 #include "tests/cli/serve/browser.hpp"

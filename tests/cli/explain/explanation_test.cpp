@@ -1,17 +1,17 @@
 // Explanations of scripted runs of a protocol that the explainer knows nothing about.
-#include "experiment/explain/explanation.hpp"
+#include "explain/explanation.hpp"
 
 #include <gtest/gtest.h>
 
 #include "cli/command.hpp"
 #include "cli/report/trace/text.hpp"
-#include "experiment/explain/causality.hpp"
-#include "experiment/explain/cycle.hpp"
-#include "experiment/explain/tampering.hpp"
-#include "experiment/explain/typed_values.hpp"
+#include "experiment/modules/loaded.hpp"
 #include "experiment/modules/module.hpp"
 #include "experiment/modules/protocol_entry.hpp"
-#include "experiment/modules/registry.hpp"
+#include "experiment/traces/causality.hpp"
+#include "experiment/traces/typed_values.hpp"
+#include "explain/steps/cycle.hpp"
+#include "explain/tampering.hpp"
 #include "protocols/core/problems/replicated_log.hpp"
 #include "tests/cli/temp_folder.hpp"
 

@@ -1,5 +1,5 @@
 // Which faults an explanation lists, and how it names them.
-#include "experiment/explain/faults.hpp"
+#include "explain/steps/faults.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,10 +1,10 @@
-#include "experiment/explain/value_table.hpp"
+#include "experiment/traces/value_table.hpp"
 
 #include <gtest/gtest.h>
 #include <map>
 #include <rapidcheck.h>
 
-#include "experiment/explain/typed_values.hpp"
+#include "experiment/traces/typed_values.hpp"
 #include "protocols/core/print.hpp"
 
 namespace parley::explain {

@@ -2,10 +2,10 @@
 #include <gtest/gtest.h>
 
 #include "cli/report/trace/text.hpp"
-#include "experiment/explain/explanation.hpp"
+#include "experiment/modules/loaded.hpp"
 #include "experiment/modules/module.hpp"
 #include "experiment/modules/protocol_entry.hpp"
-#include "experiment/modules/registry.hpp"
+#include "explain/explanation.hpp"
 
 namespace parley::explain {
 namespace {

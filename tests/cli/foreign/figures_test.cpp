@@ -1,11 +1,11 @@
 // The figures and the history of a run whose times are given, and the shape of the majorities ring.
-#include "experiment/foreign/figures/figures.hpp"
+#include "targets/foreign/figures/figures.hpp"
 
 #include <gtest/gtest.h>
 
 #include "checker/history/history_file.hpp"
 #include "cli/foreign/run_plots.hpp"
-#include "experiment/foreign/figures/history_edn.hpp"
+#include "targets/foreign/figures/history_edn.hpp"
 
 namespace parley::foreign {
 namespace {

@@ -11,7 +11,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/serve/walk_site.hpp"
-#include "experiment/engines/explore_plain.hpp"
+#include "experiment/exploration/explore_plain.hpp"
 #include "experiment/modules/protocol_entry.hpp"
 
 namespace parley::cli {

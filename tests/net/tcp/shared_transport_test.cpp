@@ -4,7 +4,7 @@
 #include <array>
 #include <gtest/gtest.h>
 
-#include "experiment/cluster/cluster_folder.hpp"
+#include "deploy/cluster/cluster_folder.hpp"
 #include "net/tcp/listen.hpp"
 #include "support/error.hpp"
 #include "tests/net/tcp/fleet.hpp"

@@ -1,0 +1,129 @@
+#include "deploy/cluster/cluster_folder.hpp"
+
+#include <fmt/format.h>
+#include <system_error>
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+
+#include "experiment/engines/instance.hpp"
+#include "experiment/kept_files.hpp"
+#include "experiment/modules/loaded.hpp"
+#include "experiment/modules/module.hpp"
+#include "experiment/node/link_shape.hpp"
+#include "experiment/node/process_groups.hpp"
+#include "experiment/result.hpp"
+#include "net/tcp/coin_keys.hpp"
+#include "net/tcp/identity.hpp"
+#include "net/tcp/random_seed.hpp"
+#include "net/tcp/signed_types.hpp"
+#include "protocols/core/coin_threshold.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+
+std::vector<tcp::Address> loopback_addresses(std::uint32_t nodes) {
+  using Tcp = boost::asio::ip::tcp;
+  boost::asio::io_context io;
+  std::vector<tcp::Address> addresses;
+  for (std::uint32_t index = 0; index < nodes; ++index) {
+    Tcp::acceptor holder(io, Tcp::endpoint(boost::asio::ip::address_v4::loopback(), 0));
+    addresses.push_back({"127.0.0.1", holder.local_endpoint().port()});
+    // Closing a connection first leaves the port in TIME_WAIT. For a minute the kernel then gives it to nobody who asks
+    // for any port, while a listener that names it, with SO_REUSEADDR, gets it.
+    Tcp::socket caller(io);
+    caller.connect(holder.local_endpoint());
+    holder.accept().close();
+  }
+  return addresses;
+}
+
+namespace {
+
+// Only what an earlier run made is removed: a folder with this file in it.
+constexpr const char* kMark = ".made-by-parley-up";
+
+void make_anew(const std::filesystem::path& folder) {
+  std::error_code error;
+  if (std::filesystem::exists(folder, error) && !std::filesystem::is_empty(folder, error) &&
+      !std::filesystem::exists(folder / kMark, error))
+    throw EnvironmentError(folder.string() + " holds files that `up` did not make: choose another folder with --out");
+  retire_cluster_folder(folder, folder.parent_path());
+  std::filesystem::remove_all(folder, error);
+  std::filesystem::create_directories(folder / "keys", error);
+  if (error) throw EnvironmentError("cannot make " + folder.string() + ": choose another folder with --out");
+  write_text(folder / kMark, "");
+}
+
+// Logs are kept apart by this name (WalIdentity), also those of clusters that were made from one experiment.
+std::string new_name(const Experiment& experiment, std::uint64_t seed) {
+  constexpr std::uint64_t kSixDigits = std::uint64_t{1} << 24;
+  return fmt::format("{}-{}-{:06x}", experiment.protocol, seed, tcp::random_seed() % kSixDigits);
+}
+
+bool uses_coin(const std::string& protocol) {
+  if (protocol_named(protocol) == nullptr) return false;
+  const auto example = Erased::Message::default_of(*loaded_module(protocol).table);
+  return tcp::may_hold_coin_shares(example.ref());
+}
+
+// A connection's queue must hold a request or an answer of each of its sessions.
+std::vector<std::uint32_t> client_groups(const tcp::Cluster& cluster, std::uint32_t clients, std::uint32_t generators) {
+  const std::size_t bytes = 3 * cluster.parameters.value("text_bytes", std::size_t{0}) + 256;
+  const auto most = static_cast<std::uint32_t>(std::max<std::size_t>(1, cluster.limits.queue_bytes / bytes));
+  std::vector<std::uint32_t> groups;
+  for (std::uint32_t index = 0, next = 0; index < generators; ++index)
+    for (const std::uint32_t end = first_of_generator(clients, index + 1, generators); next < end;)
+      next += groups.emplace_back(std::min(most, end - next));
+  return groups;
+}
+
+}  // namespace
+
+void retire_cluster_folder(const std::filesystem::path& folder, const std::filesystem::path& out) {
+  std::error_code error;
+  if (!exists(folder / kMark, error)) return;
+  for (const auto& entry : std::filesystem::directory_iterator(folder, error))
+    if (const std::string name = entry.path().filename(); name == "keys" || name.starts_with("data-"))
+      remove_all(entry.path(), error);
+  std::vector<std::filesystem::path> paths;
+  if (const std::filesystem::path merged = folder.string() + ".trace.jsonl"; is_regular_file(merged, error))
+    paths = files_of_trace(merged);
+  paths.push_back(folder);
+  move_aside_within(out, paths);
+}
+
+tcp::Cluster make_cluster_folder(const Experiment& experiment, std::uint32_t processes,
+                                 const std::vector<tcp::Address>& addresses, const std::filesystem::path& folder,
+                                 std::uint64_t seed, std::uint32_t generators) {
+  if (experiment.deploy.shape) check_shape(experiment);
+  make_anew(folder);
+  tcp::Cluster cluster;
+  cluster.file = (folder / "cluster.json").string();
+  cluster.id = new_name(experiment, seed);
+  cluster.protocol = experiment.protocol;
+  cluster.parameters = experiment.parameters().json();
+  cluster.parameters["t"] = experiment.t;
+  cluster.beyond_resilience = experiment.beyond_resilience;
+  if (!experiment.network.topology.is_complete()) cluster.topology = topology_as_list(experiment);
+  if (experiment.document.contains("faults")) cluster.faults = experiment.document["faults"];
+  if (experiment.deploy.shape) cluster.network = experiment.document.value("network", nlohmann::json::object());
+  cluster.tick = std::chrono::milliseconds(experiment.deploy.tick_ms);
+  cluster.node_count = experiment.n;
+  cluster.groups = process_groups(experiment);
+  cluster.client_groups = client_groups(cluster, processes - experiment.n, generators);
+  if (const auto deploy = experiment.place().find("deploy"); deploy && deploy->has("kernels"))
+    cluster.kernels = tcp::read_kernel_settings(deploy->require("kernels"));
+  for (std::uint32_t id = 0; id < processes; ++id) {
+    const tcp::Identity identity = tcp::Identity::generate();
+    identity.save((folder / "keys" / fmt::format("{}.key", id)).string(), generators == 0);
+    cluster.keys.push_back(identity.public_key());
+    cluster.addresses.push_back(id < addresses.size() ? addresses[id] : tcp::Address{});
+  }
+  if (uses_coin(cluster.protocol))
+    cluster.coin = tcp::deal_coin(cluster, coin_scheme(honest_config<Erased>(experiment)));
+  write_text(cluster.file, tcp::to_json(cluster).dump(2) + "\n");
+  return cluster;
+}
+
+}  // namespace parley::cli

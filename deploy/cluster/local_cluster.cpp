@@ -1,0 +1,383 @@
+#include "deploy/cluster/local_cluster.hpp"
+
+#include <algorithm>
+#include <csignal>
+#include <fmt/format.h>
+#include <fstream>
+#include <poll.h>
+#include <thread>
+#include <unistd.h>
+#include <utility>
+
+#include "deploy/cluster/cluster_folder.hpp"
+#include "experiment/modules/loaded.hpp"
+#include "experiment/node/link_shape.hpp"
+#include "experiment/node/process_groups.hpp"
+#include "net/cluster/disk_fault_text.hpp"
+#include "net/sim/churn.hpp"
+#include "net/tcp/cluster.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+
+PathLock lock_folder(const std::filesystem::path& folder) {
+  std::error_code error;
+  std::filesystem::create_directories(folder, error);
+  if (!std::filesystem::is_directory(folder, error))
+    throw EnvironmentError("cannot make " + folder.string() + ": choose another folder with --out");
+  return {folder, "another cluster runs in " + folder.string() + ": choose another folder with --out"};
+}
+
+LocalCluster::LocalCluster(const Experiment& experiment, std::uint32_t processes, std::filesystem::path folder,
+                           std::uint64_t seed, const LocalClusterOptions& options)
+    : experiment_(experiment),
+      folder_(std::move(folder)),
+      lock_(lock_folder(std::filesystem::absolute(folder_).parent_path())),
+      seed_(seed),
+      options_(options),
+      processes_(processes),
+      kill_armed_(experiment.deploy.kills.size(), true) {
+  if (!options_.clients && !process_groups(experiment).empty())
+    experiment.place().require("deploy").fail_at("peers_per_process", "expected 1: only `up` runs groups of nodes");
+  raise_open_file_limit();
+  if (options_.netns) namespaces_ = std::make_unique<Namespaces>(processes);
+  const tcp::Cluster cluster =
+      options_.share ? tcp::read_cluster((folder_ / "cluster.json").string())
+                     : make_cluster_folder(experiment_, processes, addresses(), folder_, seed_, options_.generators);
+  for (std::uint32_t id = 1; id < processes; ++id) processes_[id].is_hosted = id < cluster.group_end(id - 1);
+}
+
+std::vector<tcp::Address> LocalCluster::addresses() const {
+  if (!namespaces_) return loopback_addresses(experiment_.n);
+  constexpr std::uint16_t kPort = 7000;
+  std::vector<tcp::Address> result;
+  for (std::uint32_t id = 0; id < experiment_.n; ++id) result.push_back({namespaces_->host(id), kPort});
+  return result;
+}
+
+LocalCluster::Clock::time_point LocalCluster::at(Ticks tick) const {
+  return begin_ + std::chrono::milliseconds(tick.count * experiment_.deploy.tick_ms);
+}
+
+void LocalCluster::plan_crashes() {
+  constexpr std::chrono::hours kUntilItHappens{24 * 365};  // a disk shows its fault when it is next written to
+  for (const faults::CrashFault& crash : experiment_.faults.crashes) {
+    const bool killed = crash.by == faults::CrashCause::kKill;
+    due_.push_back({at(crash.at_tick), crash.process.value, killed ? Act::kKill : Act::kExpectDown, {}});
+    if (crash.restart_at_tick) due_.push_back({at(*crash.restart_at_tick), crash.process.value, Act::kRestart, {}});
+    if (killed) continue;
+    const bool torn = crash.by == faults::CrashCause::kTornWrite;
+    disk_faults_.push_back({crash.process.value, torn ? tcp::DiskFaultKind::kTornWrite : tcp::DiskFaultKind::kSyncError,
+                            at(crash.at_tick), at(crash.at_tick) + kUntilItHappens});
+  }
+  for (const sim::Join& join : experiment_.joins)
+    due_.push_back({at(Ticks{join.at_tick}), join.process.value, Act::kRestart, {}});
+  plan_pauses();
+  plan_churn();
+}
+
+void LocalCluster::plan_pauses() {
+  for (const faults::PauseFault& pause : experiment_.faults.pauses) {
+    if (pause.by == faults::PauseCause::kFullDisk) {
+      disk_faults_.push_back(
+          {pause.process.value, tcp::DiskFaultKind::kFull, at(pause.from_tick), at(pause.until_tick)});
+      continue;
+    }
+    due_.push_back({at(pause.from_tick), pause.process.value, Act::kStop, {}});
+    due_.push_back({at(pause.until_tick), pause.process.value, Act::kContinue, {}});
+  }
+}
+
+// For as long as the cluster may run; who comes and goes keeps no cluster up.
+void LocalCluster::plan_churn() {
+  if (!experiment_.churn) return;
+  const std::uint64_t last = experiment_.deploy.seconds * 1000 / experiment_.deploy.tick_ms;
+  sim::ChurnClock clock(*experiment_.churn, experiment_.joins, Rng::stream(seed_, 2));
+  while (clock.next_tick() <= last) {
+    const sim::Agenda::Plan plan = clock.take();
+    const bool restart = plan.kind == sim::Agenda::Kind::kRestart;
+    churn_.push_back({at(Ticks{plan.tick}), plan.process.value, restart ? Act::kRestart : Act::kKill, {}});
+  }
+}
+
+bool LocalCluster::is_here(std::uint32_t id) const {
+  return !options_.share || options_.share->contains(ProcessId{id});
+}
+
+void LocalCluster::start(Clock::time_point tick_zero) {
+  begin_ = tick_zero;
+  plan_crashes();
+  std::erase_if(due_, [&](const Due& due) { return !is_here(due.process); });
+  std::erase_if(churn_, [&](const Due& due) { return !is_here(due.process); });
+  ProcessSet later;
+  for (const sim::Join& join : experiment_.joins) later.insert(join.process);
+  const std::size_t own = options_.clients ? processes_.size() : experiment_.n;
+  for (std::uint32_t id = 0; id < own; ++id)
+    if (!later.contains(ProcessId{id}) && !processes_[id].is_hosted && is_here(id)) spawn(id);
+}
+
+void LocalCluster::spawn(std::uint32_t id) {
+  const std::uint64_t seed = Rng::stream(seed_, id).next();
+  processes_[id].expected_down = false;
+  processes_[id].stage = Stage::kSpawned;
+  std::vector<std::string> words{"node",
+                                 "--cluster",
+                                 (folder_ / "cluster.json").string(),
+                                 "--id",
+                                 std::to_string(id),
+                                 "--out",
+                                 folder_.string(),
+                                 "--seed",
+                                 std::to_string(seed == 0 ? 1 : seed),
+                                 "--with-parent",
+                                 std::to_string(getpid())};
+  if (options_.trace && experiment_.deploy.trace_mib > 0) {
+    words.insert(words.end(), {"--trace-mib", std::to_string(experiment_.deploy.trace_mib)});
+  } else {
+    words.emplace_back("--no-trace");
+  }
+  const bool is_measured = options_.share || !options_.clients;  // nobody counts its outputs
+  const bool counts_outputs = (options_.trace && !options_.length) || (!is_measured && !kill_armed_.empty());
+  if (!counts_outputs) words.emplace_back("--quiet");
+  for (const Kill& kill : experiment_.deploy.kills) words.insert(words.end(), {"--print-output", kill.on_output});
+  if (!options_.log_level.empty()) words.insert(words.end(), {"--log-level", options_.log_level});
+  for (std::string& word : user_module_arguments(experiment_.protocol)) words.push_back(std::move(word));
+  if (options_.status) words.emplace_back("--status");
+  if (options_.metrics) {
+    tcp::Address metrics = *options_.metrics;
+    metrics.port = static_cast<std::uint16_t>(metrics.port + id);
+    words.insert(words.end(), {"--metrics", tcp::to_text(metrics)});
+  }
+  for (std::string& fault : disk_faults_of(id)) words.insert(words.end(), {"--disk-fault", std::move(fault)});
+  std::vector<std::string> runner = namespaces_ ? namespaces_->enter(id) : std::vector<std::string>{};
+  if (experiment_.deploy.shape) runner.insert(runner.end(), {"env", tick_zero_setting(begin_)});
+  processes_[id].child.emplace(words, runner, folder_ / fmt::format("node-{}.err", id));
+}
+
+// A node counts from its own start, so the usage of a process is the sum over its lives.
+void LocalCluster::retire(std::uint32_t id) {
+  Process& process = processes_[id];
+  if (!process.child) return;
+  process.child->end();
+  read_outputs(id);
+  process.usage["cpu_seconds"] += process.child->cpu_seconds();
+  for (const char* name : {"bytes_in", "bytes_out", "syncs", "sync_seconds", "signatures", "signatures_off_loop",
+                           "signatures_on_cuda", "signature_batches"})
+    process.usage[name] += process.status.is_object() ? process.status.value(name, 0.0) : 0;
+  double& largest = process.usage["signature_batch_max"];
+  if (process.status.is_object()) largest = std::max(largest, process.status.value("signature_batch_max", 0.0));
+  if (process.status.is_object()) process.status = {{"operations", process.status.value("operations", 0)}};
+  process.child.reset();
+}
+
+// Those that are still to come, or last: what ended a process is over when it comes back.
+std::vector<std::string> LocalCluster::disk_faults_of(std::uint32_t id) const {
+  std::vector<std::string> words;
+  const auto now = Clock::now();
+  for (const PlannedDiskFault& fault : disk_faults_) {
+    const bool over = fault.kind == tcp::DiskFaultKind::kFull ? fault.until <= now : fault.from <= now;
+    if (fault.process != id || over) continue;
+    const auto since = [now](Clock::time_point at) { return std::max(Clock::duration::zero(), at - now); };
+    words.push_back(to_text(tcp::DiskFault{fault.kind, since(fault.from), since(fault.until)}));
+  }
+  return words;
+}
+
+void LocalCluster::pump(std::chrono::milliseconds limit, std::vector<pollfd> watched) {
+  for (const Due& due : due_)
+    if (!processes_[due.process].delayed_since)
+      limit = std::clamp(std::chrono::ceil<std::chrono::milliseconds>(due.at + due.delay - Clock::now()), {}, limit);
+  for (const Process& process : processes_)
+    if (process.child && process.child->output() >= 0) watched.push_back({process.child->output(), POLLIN, 0});
+  ::poll(watched.data(), watched.size(), static_cast<int>(limit.count()));
+  for (std::uint32_t id = 0; id < processes_.size(); ++id) read_outputs(id);
+  const auto now = Clock::now();
+  carry_out_due(now);
+  for (; churned_ < churn_.size() && churn_[churned_].at <= now; ++churned_) {
+    processes_[churn_[churned_].process].is_churned = true;
+    carry_out(churn_[churned_]);
+  }
+  watch_exits();
+}
+
+// On a busy machine a kill could come before the first step of a process, and its restart would recover nothing. So
+// the kill waits for that step, and the later plans for the process wait as long.
+void LocalCluster::carry_out_due(Clock::time_point now) {
+  std::vector<Due> all = std::exchange(due_, {});
+  std::ranges::stable_sort(all, {}, &Due::at);
+  for (const Due& due : all) {
+    Process& process = processes_[due.process];
+    const bool is_due = due.at + due.delay <= now;
+    const bool is_early =
+        due.act == Act::kKill && due.at > begin_ && process.is_before(Stage::kStarted) && !process.is_paused;
+    if (is_due && is_early && !process.delayed_since) process.delayed_since = now;
+    if (!process.is_before(Stage::kStarted)) process.delayed_since.reset();
+    is_due && !process.delayed_since ? carry_out(due) : due_.push_back(due);
+  }
+}
+
+void LocalCluster::on_started(std::uint32_t id) {
+  processes_[id].stage = Stage::kStarted;
+  const auto since = std::exchange(processes_[id].delayed_since, std::nullopt);
+  for (Due& due : due_)
+    if (since && due.process == id) due.delay += Clock::now() - *since;
+}
+
+void LocalCluster::read_outputs(std::uint32_t id) {
+  if (!processes_[id].child) return;
+  for (const std::string& line : processes_[id].child->read_lines()) {
+    if (line.starts_with("output ")) on_output(id, line.substr(7));
+    if (line == "started") on_started(id);
+    if (line == "connected") processes_[id].stage = Stage::kConnected;
+    if (line == "connected" && processes_[id].has_returned && !processes_[id].is_churned) last_return_ = Clock::now();
+    if (line.starts_with("status ")) processes_[id].status = nlohmann::json::parse(line.substr(7), nullptr, false);
+  }
+}
+
+std::vector<nlohmann::json> LocalCluster::statuses() const {
+  std::vector<nlohmann::json> statuses;
+  for (const Process& process : processes_) {
+    if (process.is_hosted) continue;
+    const bool up = process.child && process.child->running();
+    statuses.push_back(up && process.status.is_object() ? process.status : nlohmann::json());
+  }
+  return statuses;
+}
+
+bool LocalCluster::all_started() const {
+  return std::ranges::all_of(processes_, [](const Process& process) {
+    return !process.child || process.expected_down || process.status.is_object();
+  });
+}
+
+std::uint64_t LocalCluster::operations() const {
+  std::uint64_t total = 0;
+  for (const Process& process : processes_)
+    if (process.status.is_object()) total += process.status.value("operations", std::uint64_t{0});
+  return total;
+}
+
+void LocalCluster::on_output(std::uint32_t id, const std::string& text) {
+  ++outputs_;
+  for (std::size_t index = 0; index < kill_armed_.size(); ++index) {
+    const Kill& kill = experiment_.deploy.kills[index];
+    if (!kill_armed_[index] || !text.starts_with(kill.on_output)) continue;
+    kill_armed_[index] = false;
+    const KillTrigger trigger{index, id, Clock::now()};
+    options_.share ? triggers_.push_back(trigger) : plan_kill(trigger);
+  }
+}
+
+void LocalCluster::plan_kill(const KillTrigger& trigger) {
+  const Kill& kill = experiment_.deploy.kills.at(trigger.kill);
+  due_.push_back(
+      {trigger.at + std::chrono::milliseconds(kill.after_ms), trigger.process, Act::kKill, kill.restart_after_ms});
+  due_.back().is_final = !kill.restart_after_ms;
+}
+
+void LocalCluster::carry_out(const Due& due) {
+  Process& process = processes_[due.process];
+  const bool runs = process.child && process.child->running();
+  const auto record = [&](const char* kind) { injected_.push_back({kind, due.process, due.at, Clock::now()}); };
+  if (due.act == Act::kRestart) {
+    if (runs && !process.expected_down) return;
+    if (runs && process.failing_since) record("crash");
+    record(process.child ? "restart" : "join");
+    process.has_returned = true;
+    final_kills_.erase(due.process);
+    process.failing_since.reset();
+    retire(due.process);  // a disk that nobody wrote to has ended nothing
+    return spawn(due.process);
+  }
+  if (!runs) return;
+  if (due.act != Act::kExpectDown) record(due.act == Act::kStop ? "pause" : due.act == Act::kKill ? "crash" : "resume");
+  process.is_paused = due.act == Act::kStop;
+  if (due.act == Act::kStop) return process.child->send_signal(SIGSTOP);
+  if (due.act == Act::kContinue) {
+    last_return_ = Clock::now();
+    return process.child->send_signal(SIGCONT);
+  }
+  process.expected_down = true;
+  ++kills_done_;
+  if (due.act == Act::kExpectDown) {
+    process.failing_since = due.at;
+    return;
+  }
+  process.child->send_signal(SIGKILL);
+  if (due.is_final)
+    final_kills_[due.process] = static_cast<std::uint64_t>(seconds() * 1000) / experiment_.deploy.tick_ms;
+  if (due.restart_after_ms)
+    due_.push_back({Clock::now() + std::chrono::milliseconds(*due.restart_after_ms), due.process, Act::kRestart, {}});
+}
+
+// What it said on standard error, its last line without the program's name. Warnings are of what it outlived.
+std::string LocalCluster::last_words(std::uint32_t id) const {
+  std::ifstream in(folder_ / fmt::format("node-{}.err", id));
+  std::string last;
+  for (std::string line; std::getline(in, line);)
+    if (!line.empty() && line.find(" warning node ") == std::string::npos) last = line;
+  constexpr std::string_view kName = "parley: ";
+  return last.starts_with(kName) ? last.substr(kName.size()) : last;
+}
+
+void LocalCluster::watch_exits() {
+  for (std::uint32_t id = 0; id < processes_.size(); ++id) {
+    Process& process = processes_[id];
+    if (!failure_.empty()) return;  // one at a time
+    if (!process.child || !process.child->running()) continue;
+    const std::optional<int> status = process.child->poll_exit();
+    if (status && process.failing_since) injected_.push_back({"disk crash", id, *process.failing_since, Clock::now()});
+    if (!status || process.expected_down) continue;
+    failure_ = fmt::format("process {} ended by itself with status {}", id, *status);
+    if (const std::string words = last_words(id); !words.empty()) failure_ += ": " + words;
+  }
+}
+
+bool LocalCluster::any_runs() const {
+  return std::any_of(processes_.begin(), processes_.end(),
+                     [](const Process& process) { return process.child && process.child->running(); });
+}
+
+void LocalCluster::stop() {
+  due_.clear();
+  churned_ = churn_.size();
+  std::fill(kill_armed_.begin(), kill_armed_.end(), false);
+  for (Process& process : processes_) {
+    process.expected_down = true;
+    process.failing_since.reset();
+    if (!process.child) continue;
+    process.child->send_signal(SIGTERM);
+    process.child->send_signal(SIGCONT);  // it may be paused
+  }
+  const auto limit = Clock::now() + std::chrono::seconds(5);
+  const auto any_running = [&] {
+    return std::any_of(processes_.begin(), processes_.end(),
+                       [](Process& process) { return process.child && !process.child->poll_exit(); });
+  };
+  while (any_running() && Clock::now() < limit) pump(std::chrono::milliseconds(10));
+  for (std::uint32_t id = 0; id < processes_.size(); ++id) retire(id);
+}
+
+double LocalCluster::seconds() const {
+  return std::chrono::duration<double>(Clock::now() - begin_).count();
+}
+
+bool LocalCluster::has_plans() const {
+  const auto is_returning = [](const Process& one) { return one.has_returned && one.is_before(Stage::kStarted); };
+  return !due_.empty() || (!options_.share && std::ranges::count(kill_armed_, true) > 0) ||
+         std::ranges::any_of(processes_, is_returning);
+}
+
+bool LocalCluster::is_recovering() const {
+  constexpr std::chrono::milliseconds kFirstExchanges{300};
+  const auto is_starting = [](const Process& one) {
+    return one.is_before(one.has_returned ? Stage::kConnected : Stage::kStarted);
+  };
+  return Clock::now() < last_return_ + kFirstExchanges || std::ranges::any_of(processes_, is_starting);
+}
+
+tcp::MergedTrace LocalCluster::merged() const {
+  return merge_run(files().traces(), experiment_, seed_, final_kills_);
+}
+
+}  // namespace parley::cli

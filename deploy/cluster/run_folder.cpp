@@ -1,0 +1,68 @@
+#include "deploy/cluster/run_folder.hpp"
+
+#include <fmt/format.h>
+#include <fstream>
+#include <sstream>
+
+namespace parley::cli {
+namespace {
+
+std::string read_complete_lines(const std::filesystem::path& path) {
+  const std::ifstream in(path, std::ios::binary);
+  std::ostringstream text;
+  text << in.rdbuf();
+  std::string lines = text.str();
+  const std::size_t end = lines.rfind('\n');
+  lines.resize(end == std::string::npos ? 0 : end + 1);
+  return lines;
+}
+
+std::filesystem::path trace_path(const RunFolder& folder, std::uint32_t id) {
+  return folder.path / fmt::format("node-{}.trace.jsonl", id);
+}
+
+}  // namespace
+
+std::vector<world::Trace> RunFolder::traces() const {
+  std::vector<world::Trace> all;
+  for (std::uint32_t id = 0; id < processes; ++id) {
+    std::istringstream lines(read_complete_lines(trace_path(*this, id)));
+    if (!lines.view().empty()) all.push_back(world::parse_trace(lines, trace_path(*this, id).string()));
+  }
+  return all;
+}
+
+std::uint64_t RunFolder::trace_bytes() const {
+  std::uint64_t bytes = 0;
+  for (std::uint32_t id = 0; id < processes; ++id) {
+    std::error_code none;  // not begun
+    const std::uintmax_t size = std::filesystem::file_size(trace_path(*this, id), none);
+    if (!none) bytes += size;
+  }
+  return bytes;
+}
+
+std::vector<NodeReport> RunFolder::reports() const {
+  std::vector<NodeReport> all;
+  for (std::uint32_t id = 0; id < processes; ++id) {
+    std::ifstream in(path / fmt::format("node-{}.result", id));
+    const nlohmann::json document = nlohmann::json::parse(in, nullptr, false);
+    if (!document.is_object()) continue;  // killed and not restarted
+    all.push_back({id, document.value("latencies_us", std::vector<std::uint64_t>{}),
+                   document.value("metrics", nlohmann::json::object())});
+  }
+  return all;
+}
+
+tcp::MergedTrace merge_run(const std::vector<world::Trace>& traces, const Experiment& experiment, std::uint64_t seed,
+                           const FinalKills& kills) {
+  tcp::MergedTrace merged = tcp::merge_traces(traces, tcp::Unsent::kEnd);
+  merged.trace.protocol = experiment.protocol;
+  merged.trace.engine = "node";
+  merged.trace.seed = seed;
+  merged.trace.experiment = experiment.document;
+  record_final_kills(kills, experiment, merged.trace);
+  return merged;
+}
+
+}  // namespace parley::cli

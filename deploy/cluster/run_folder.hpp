@@ -1,0 +1,34 @@
+// What the nodes of one run left in a folder: their traces and results.
+#pragma once
+
+#include <cstdint>
+#include <filesystem>
+#include <vector>
+
+#include "deploy/cluster/final_kills.hpp"
+#include "experiment/experiment.hpp"
+#include "net/tcp/trace_file.hpp"
+
+namespace parley::cli {
+
+struct NodeReport {
+  std::uint32_t id = 0;
+  std::vector<std::uint64_t> latencies_us;
+  nlohmann::json metrics;
+};
+
+struct RunFolder {
+  std::filesystem::path path;
+  std::uint32_t processes = 0;
+
+  // Their complete lines, for the processes that have written any.
+  std::vector<world::Trace> traces() const;
+  std::uint64_t trace_bytes() const;
+  std::vector<NodeReport> reports() const;
+};
+
+// As far as they fit together: nodes that still run, or whose traces are full, may lack what others have.
+tcp::MergedTrace merge_run(const std::vector<world::Trace>& traces, const Experiment& experiment, std::uint64_t seed,
+                           const FinalKills& kills = {});
+
+}  // namespace parley::cli

@@ -1,0 +1,112 @@
+#include "deploy/fleet/host_facts.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <fmt/format.h>
+#include <fstream>
+#include <numeric>
+#include <sched.h>
+#include <sstream>
+#include <sys/utsname.h>
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+
+#include "deploy/fleet/bundle.hpp"
+#include "experiment/machine.hpp"
+#include "experiment/modules/build_cache.hpp"
+#include "experiment/modules/installation.hpp"
+#include "net/tcp/listen.hpp"
+#include "support/error.hpp"
+#include "support/text_file.hpp"
+
+namespace parley::cli::hosts {
+
+nlohmann::json describe_host(const std::vector<std::string>& files) {
+  nlohmann::json facts{{"digests", nlohmann::json::array()}};
+  // The library that was really loaded, and the files that it finds beside itself.
+  const std::filesystem::path& library = installation().library;
+  for (const std::string& name : files)
+    facts["digests"].push_back(digest_of({read_bytes(name == kLibraryName ? library : library.parent_path() / name)}));
+  facts["ssh_address"] = ssh_address();
+  std::string word;
+  std::ifstream("/proc/sys/kernel/random/boot_id") >> word;
+  facts["machine"] = word;
+  cpu_set_t cores{};
+  sched_getaffinity(0, sizeof cores, &cores);
+  facts["cores"] = std::max(1, CPU_COUNT(&cores));
+  return facts;
+}
+
+nlohmann::json describe_hardware(std::filesystem::path folder) {
+  utsname system{};
+  uname(&system);
+  nlohmann::json facts{{"hostname", std::data(system.nodename)},
+                       {"kernel", std::data(system.release)},
+                       {"cpu", std::data(system.machine)},
+                       {"memory_gib", static_cast<double>(memory_bytes() >> 20) / 1024}};
+  std::ifstream cpus("/proc/cpuinfo");
+  for (std::string line; std::getline(cpus, line) && !line.empty();)
+    if (line.starts_with("model name")) facts["cpu"] = support::trim(line.substr(line.find(':') + 1));
+  folder = std::filesystem::weakly_canonical(folder);
+  std::ifstream mounts("/proc/self/mounts");
+  std::size_t longest = 0;
+  for (std::string device, point, type, rest; std::getline(mounts >> device >> point >> type, rest);) {
+    if (point.size() < longest || (point != "/" && !(folder.string() + "/").starts_with(point + "/"))) continue;
+    longest = point.size();
+    facts["disk"] = fmt::format("{} on {}", type, device);
+  }
+  return facts;
+}
+
+std::string ssh_address() {
+  const char* const connection = std::getenv("SSH_CONNECTION");  // NOLINT(concurrency-mt-unsafe): nobody sets any
+  std::string word;
+  return std::istringstream(connection == nullptr ? "" : connection) >> word >> word >> word ? word : "";
+}
+
+// Only the cores that this process may use: an allocation is often a part of a machine.
+nlohmann::json host_cpu_time() {
+  cpu_set_t cores{};
+  const bool knows_cores = sched_getaffinity(0, sizeof cores, &cores) == 0;
+  double all = 0;
+  double idle = 0;
+  std::ifstream in("/proc/stat");
+  for (std::string line; std::getline(in, line) && line.starts_with("cpu");) {
+    std::istringstream fields(line.substr(3));
+    std::size_t core = 0;
+    if (line.starts_with("cpu ") || !(fields >> core) || (knows_cores && !CPU_ISSET(core, &cores))) continue;
+    std::array<double, 8> times{};  // user, nice, system, idle, waiting for a disk, interrupts, soft ones, stolen
+    for (double& time : times) fields >> time;
+    all += std::reduce(times.begin(), times.end());
+    idle += times[3] + times[4];
+  }
+  return {{"busy", all - idle}, {"clock", all}};
+}
+
+std::vector<std::uint16_t> reserve_ports(const std::string& address, std::uint16_t first, std::size_t count) {
+  using Tcp = boost::asio::ip::tcp;
+  constexpr std::size_t kLastPort = 65'535;
+  if (first + count > kLastPort + 1) throw EnvironmentError(fmt::format("there are no {} ports from {}", count, first));
+  boost::asio::io_context io;
+  std::vector<std::uint16_t> ports;
+  for (std::size_t index = 0; index < count; ++index) {
+    Tcp::acceptor holder(io);
+    tcp::open_listener(holder, {address, static_cast<std::uint16_t>(first == 0 ? 0 : first + index)});
+    ports.push_back(holder.local_endpoint().port());
+    // A connection in TIME_WAIT keeps the kernel from giving the port away, as in loopback_addresses().
+    Tcp::socket caller(io);
+    caller.connect(holder.local_endpoint());
+    holder.accept().close();
+  }
+  return ports;
+}
+
+void require_disk_space(const std::filesystem::path& folder) {
+  constexpr std::uintmax_t kLeastBytes = std::uintmax_t{1} << 20;
+  if (std::filesystem::space(folder).available < kLeastBytes)
+    throw EnvironmentError("the disk of " + folder.string() + " is full; make room, or choose another --hosts-folder");
+}
+
+}  // namespace parley::cli::hosts

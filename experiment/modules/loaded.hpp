@@ -1,0 +1,43 @@
+// Loads modules and keeps them until the program ends. A name in an experiment or a trace selects only among built-in
+// modules and those named on the command line; it is never used as a path.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace parley::cli {
+
+struct HostedProtocol;
+struct ProtocolEntry;
+struct ProtocolModule;
+
+// Loads the user's protocol, which replaces a built-in one of the same name. Throws InputError.
+const ProtocolModule& keep_user_module(const std::filesystem::path& file,
+                                       const std::vector<std::filesystem::path>& sources = {});
+void keep_hosted(const HostedProtocol& hosted, const std::filesystem::path& file);
+// The same for a protocol that is linked into the program.
+const ProtocolEntry& register_module(const ProtocolModule& described);
+
+// Whether its sources were edited since. They then neither show nor instrument the loaded code.
+bool has_user_source_changed();
+
+// Null if there is none.
+const ProtocolEntry* protocol_named(std::string_view name);
+
+// The arguments that make a child process load the same user module.
+std::vector<std::string> user_module_arguments();
+// The same for a process that runs `protocol`: none if that is not the user's.
+std::vector<std::string> user_module_arguments(std::string_view protocol);
+
+// The protocols of a sweep. If the user's is one of them, find_protocol accepts the others beside it.
+void compare_protocols(std::vector<std::string> names);
+
+// Changes whenever the code that runs this protocol does.
+std::string code_identity(std::string_view protocol);
+
+// The verbs of a module, bound to the generic engines.
+ProtocolEntry entry_of(const ProtocolModule& described);
+
+}  // namespace parley::cli

@@ -1,0 +1,117 @@
+#include "explain/cause/trace_cause.hpp"
+
+#include <fmt/format.h>
+
+#include "experiment/driver/source_places.hpp"
+#include "experiment/modules/loaded.hpp"
+#include "experiment/modules/sanitizer.hpp"
+#include "explain/explanation.hpp"
+#include "explain/foreign_names.hpp"
+#include "explain/tampering.hpp"
+
+namespace parley::driver {
+namespace {
+
+std::string kind_of_step(const world::TraceStep& step) {
+  return std::string(step.text.empty() ? world::name_of(step.kind) : explain::kind_of(step.text));
+}
+
+// A hosted protocol names its files without their folder.
+std::string name_in_protocol(const SourcePlace& place, const explain::CodeReport& code) {
+  for (const explain::SourceFunction& function : code.functions)
+    if (std::filesystem::path(function.file).filename() == place.file.filename() &&
+        place.line - function.first < function.lines.size())
+      return quote_place(function.name, function.lines, place.line - function.first);
+  const std::vector<std::string> source = cli::user_module_arguments();
+  const std::filesystem::path folder = std::filesystem::path(source.empty() ? "" : source[1]).parent_path();
+  return name_place({folder / place.file, place.line});
+}
+
+// The place that the failure names, and the calls that were under way. A sanitizer names one itself.
+std::vector<std::string> places_of_failure(const world::Trace& trace) {
+  explain::CodeReport code;
+  if (!cli::is_sanitizing()) code = explain::explain_trace(trace, trace.violation).code;
+  std::vector<SourcePlace> places = source_places_in(trace.failure->what);
+  for (const explain::Suspect& call : code.suspects)
+    if (call.failing == 0 && !call.is_earlier_check) places.push_back({code.functions[call.function].file, call.line});
+  for (const std::string& line : code.logs[trace.steps.size()])
+    if (line.starts_with("traceback: ") || line.starts_with("in "))
+      std::ranges::move(source_places_in(line), std::back_inserter(places));
+  std::vector<std::string> names;
+  for (const SourcePlace& place : places)
+    if (std::string name = name_in_protocol(place, code); std::ranges::count(names, name) == 0)
+      names.push_back(std::move(name));
+  return names;
+}
+
+// The correct servers that never crash.
+std::set<std::uint32_t> steady_servers(const world::Trace& trace) {
+  std::set<std::uint32_t> steady;
+  for (std::uint32_t id = 0; id < trace.experiment.value("n", 0U); ++id)
+    if (std::ranges::count(trace.faulty, id) == 0) steady.insert(id);
+  for (const world::TraceStep& step : trace.steps)
+    if (step.kind == world::EventKind::kCrash) steady.erase(step.process);
+  return steady;
+}
+
+// How far a stalled protocol has come, and which kinds of message it has lost before its steps began to repeat.
+void add_shape_of_stall(const world::Trace& trace, Cause& cause) {
+  const std::set<std::uint32_t> steady = steady_servers(trace);
+  std::set<std::uint32_t> with_output;
+  std::set<std::tuple<std::uint32_t, std::uint32_t, std::string_view>> arrived;
+  for (const world::TraceStep& step : trace.steps) {
+    if (!step.outputs.empty() && steady.contains(step.process)) with_output.insert(step.process);
+    if (step.kind == world::EventKind::kDeliver) arrived.emplace(step.from, step.process, step.text);
+  }
+  if (with_output != steady) cause.add_need(with_output.empty() ? "no output" : "a server without output");
+  const std::size_t settled = trace.loop_from.value_or(trace.repeats_from.value_or(SIZE_MAX));
+  const std::uint32_t servers = trace.experiment.value("n", 0U);
+  for (const world::TraceStep& step : std::span(trace.steps).first(std::min(settled, trace.steps.size())))
+    for (const world::TraceSend& send : step.sends)
+      for (const std::uint32_t to : explain::receivers_of(send, step.process, servers))
+        if (steady.contains(step.process) && steady.contains(to) && !arrived.contains({step.process, to, send.text}))
+          cause.add_need(fmt::format("an undelivered {}", explain::kind_of(send.text)));
+}
+
+}  // namespace
+
+// Which requests a program's clients happen to make says little, and its shrinker leaves many in.
+Cause cause_of_steps(const std::string& property, const world::Trace& trace) {
+  const bool is_of_programs = trace.protocol == foreign::kProtocolName;
+  Cause cause{property};
+  if (trace.failure) {
+    cause.add_message(trace.failure->what);
+    cause.add_need(kind_of_step(trace.failure->step));
+  }
+  if (!trace.faulty.empty()) cause.add_need("a faulty process");
+  const std::uint32_t counted = is_of_programs ? trace.experiment.value("n", 0U) : UINT32_MAX;
+  for (const world::TraceStep& step : trace.steps) {
+    if (step.kind == world::EventKind::kStart || std::ranges::count(trace.faulty, step.process) > 0) continue;
+    if (is_of_programs && step.kind == world::EventKind::kTimer) continue;
+    if (trace.failure && step.kind != world::EventKind::kRestart) continue;
+    if (step.process < counted && step.from < counted) cause.add_need(kind_of_step(step));
+  }
+  return cause;
+}
+
+Cause cause_of_finding(const cli::VerbResult& result, std::span<const PropertyInfo> properties) {
+  const world::Trace& trace = result.traces.front().trace;
+  Cause cause = cause_of_steps(trace.violation.empty() ? "conformance" : trace.violation, trace);
+  const auto property = std::ranges::find(properties, trace.violation, &PropertyInfo::name);
+  if (trace.failure && result.details.contains("crash_report")) {  // a node has exited
+    const std::string account = result.details["reason"][0];
+    cause.needs = result.details["crash_report"].get<std::set<std::string>>();
+    cause.add_exit(account.substr(account.find(' ') + 1));
+  } else if (trace.failure) {
+    // An endless loop is stopped at any of its lines.
+    if (!trace.failure->what.starts_with("did not return")) cause.add_need(need_of_places(places_of_failure(trace)));
+  } else if (property != properties.end() && is_liveness(property->kind)) {
+    // A stall that comes later has all the steps of an earlier one, so more steps make another finding.
+    cause.add_need(kNothingElse);
+    if (trace.protocol != foreign::kProtocolName) add_shape_of_stall(trace, cause);
+    if (result.details.contains("last_error")) cause.add_last_error(result.details["last_error"].get<std::string>());
+  }
+  return cause;
+}
+
+}  // namespace parley::driver

@@ -1,0 +1,93 @@
+#include "explain/code/line_counter.hpp"
+
+#include <algorithm>
+
+#include "checker/campaign/probe/counted_copy.hpp"
+#include "experiment/modules/installation.hpp"
+#include "explain/code/source_functions.hpp"
+#include "support/document_file.hpp"
+#include "support/error.hpp"
+
+namespace parley::explain {
+
+LineCounter::LineCounter(const std::filesystem::path& probe, const ProtocolTable& table) : table_(table) {
+  faults::CountedCopy copy = faults::load_counted_copy(probe, table_);
+  folder_ = cli::installation().includes.front() / copy.folder;  // that of a user's protocol is absolute
+  const auto graphs = faults::parse_all_notes(faults::read_file(probe.string() + ".gcno"), copy.folder);
+  if (!graphs) throw EnvironmentError("cannot read the coverage notes of " + probe.string());
+  for (const faults::FlowGraph& graph : *graphs) {
+    if (std::ranges::all_of(graph.lines, [](const auto& lines) { return lines.empty(); })) continue;
+    Compiled compiled{graph, faults::FlowSolver(graph), copy.counters[graph.function], faults::ordinary_arcs(graph)};
+    if (compiled.counters.size() != compiled.flow.counters()) continue;
+    add_sites(compiled);
+    compiled_.push_back(std::move(compiled));
+  }
+  if (sites_.empty()) throw EnvironmentError("the handlers' source is not in " + folder_.string());
+}
+
+std::optional<std::uint32_t> LineCounter::site_of(const faults::SourceLine& line) {
+  if (read_files_.insert(line.file).second && std::filesystem::is_regular_file(folder_ / line.file))
+    for (SourceFunction& function : functions_in(line.file, faults::read_file(folder_ / line.file)))
+      functions_.push_back(std::move(function));
+  const auto around = std::ranges::find_if(functions_, [&](const SourceFunction& function) {
+    return function.first <= line.line && line.line - function.first < function.lines.size() &&
+           function.file == line.file;
+  });
+  if (around == functions_.end()) return std::nullopt;
+  const auto [known, is_new] = line_sites_.try_emplace(line, static_cast<std::uint32_t>(sites_.size()));
+  if (is_new) sites_.push_back({static_cast<std::size_t>(around - functions_.begin()), line.line});
+  return known->second;
+}
+
+void LineCounter::add_sites(Compiled& compiled) {
+  const faults::FlowGraph& graph = compiled.graph;
+  for (const std::vector<faults::SourceLine>& lines : graph.lines) {
+    SiteIds& sites = compiled.of_block.emplace_back();
+    for (const faults::SourceLine& line : lines)
+      if (const std::optional<std::uint32_t> site = site_of(line)) sites.push_back(*site);
+  }
+  std::vector<std::uint32_t> leaving(graph.lines.size());
+  for (const std::uint32_t arc : compiled.arcs) ++leaving[graph.arcs[arc].from];
+  compiled.of_arc.resize(graph.arcs.size());
+  for (const std::uint32_t index : compiled.arcs) {
+    const faults::FlowArc& arc = graph.arcs[index];
+    compiled.of_arc[index] = compiled.of_block[arc.to];
+    if (leaving[arc.from] < 2 || compiled.of_block[arc.from].empty()) continue;
+    const Site test = sites_[compiled.of_block[arc.from].back()];
+    compiled.of_arc[index].push_back(static_cast<std::uint32_t>(sites_.size()));
+    sites_.push_back(test);
+  }
+}
+
+SiteIds LineCounter::drain() {
+  SiteIds ran;
+  for (Compiled& compiled : compiled_) {
+    if (std::ranges::all_of(compiled.counters, [](std::int64_t count) { return count == 0; })) continue;
+    const std::span<const std::int64_t> counts = compiled.flow.solve(compiled.counters);
+    for (const std::uint32_t arc : compiled.arcs)
+      if (counts[arc] > 0) ran.insert(ran.end(), compiled.of_arc[arc].begin(), compiled.of_arc[arc].end());
+    std::ranges::fill(compiled.counters, 0);
+  }
+  return ran;
+}
+
+// Such a call ends a block that was entered more often than it was left.
+SiteIds LineCounter::unfinished() {
+  SiteIds stopped;
+  for (Compiled& compiled : compiled_) {
+    const std::span<const std::int64_t> counts = compiled.flow.solve(compiled.counters);
+    std::vector<std::int64_t> surplus(compiled.of_block.size());
+    std::vector<SiteIds> latest = compiled.of_block;  // inlined library code has the lines that lead to it
+    for (const std::uint32_t index : compiled.arcs) {
+      const faults::FlowArc& arc = compiled.graph.arcs[index];
+      surplus[arc.from] -= counts[index];
+      surplus[arc.to] += counts[index];
+      if (counts[index] > 0 && latest[arc.to].empty()) latest[arc.to] = latest[arc.from];
+    }
+    for (std::size_t block = 2; block < surplus.size(); ++block)
+      if (surplus[block] > 0 && !latest[block].empty()) stopped.push_back(latest[block].back());
+  }
+  return stopped;
+}
+
+}  // namespace parley::explain

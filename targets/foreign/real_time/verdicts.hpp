@@ -1,0 +1,53 @@
+// `attack` and `replay` for nodes that own their clocks. Such a run cannot be repeated exactly, so both rerun its seed
+// and report how often the finding recurs.
+#pragma once
+
+#include "experiment/driver/route.hpp"
+#include "experiment/modules/protocol_entry.hpp"
+#include "support/error.hpp"
+#include "targets/foreign/figures/record.hpp"
+#include "targets/foreign/protocol.hpp"
+
+namespace parley::foreign {
+
+// The program has asked for virtual time.
+class WantsExtension : public EnvironmentError {
+ public:
+  WantsExtension()
+      : EnvironmentError("the trace was recorded in real time, but the program uses the deterministic extension") {}
+};
+
+// Runs are made one at a time, because they go by the clock. The arguments must outlive it, and it its routes.
+class RealTimeRoute {
+ public:
+  RealTimeRoute(const cli::Experiment& experiment, const Program& program, std::uint32_t reruns,
+                const std::atomic<bool>& stop);
+
+  // Their runs throw WantsExtension.
+  driver::Route beginning_with(std::uint64_t seed);
+  driver::Route repeating(std::uint64_t seed);
+  // Adds the scope, and what else follows from the sums of a campaign.
+  void conclude(cli::VerbResult& result) const;
+
+  RunRecord last;
+
+ private:
+  driver::Batch run(const cli::Experiment& experiment, std::uint64_t seed);
+  driver::Example example_of(driver::Cause cause, cli::VerbResult found) const;
+
+  const cli::Experiment& experiment_;
+  Instance instance_;
+  const Program& program_;
+  std::uint32_t reruns_;
+  const std::atomic<bool>& stop_;
+};
+
+// Makes `verb.runs` runs, or one, and keeps the record of the last. None if the program asks for the deterministic
+// extension. Throws EnvironmentError.
+std::optional<cli::VerbResult> attack_in_real_time(const cli::Experiment& experiment, const cli::VerbOptions& verb,
+                                                   const Program& program, std::uint32_t reruns, RunRecord& last);
+
+cli::VerbResult rerun_trace(const cli::Experiment& experiment, const world::Trace& trace, const Program& program,
+                            std::uint32_t reruns, const std::atomic<bool>& stop);
+
+}  // namespace parley::foreign

@@ -1,0 +1,235 @@
+#include "targets/hosted/child.hpp"
+
+#include <algorithm>
+#include <array>
+#include <csignal>
+#include <cstring>
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <fstream>
+#include <poll.h>
+#include <sstream>
+#include <sys/mman.h>
+#include <sys/resource.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+#include <utility>
+
+#include "checker/campaign/hosted_usage.hpp"
+#include "experiment/modules/installation.hpp"
+#include "support/environment.hpp"
+#include "support/error.hpp"
+#include "support/spawn.hpp"
+
+namespace parley::hosted {
+namespace {
+
+constexpr std::uint32_t kLargestFrame = 64 << 20;
+constexpr rlim_t kMostChildBytes = rlim_t{2} << 30;
+constexpr int kPollMilliseconds = 250;
+constexpr int kMostIdlePolls = 120;
+constexpr std::size_t kBytesPerFrame = 1024;
+constexpr std::size_t kBytesPerAccount = 256 * kBytesPerFrame;
+
+std::vector<std::string> command_of(const std::filesystem::path& file) {
+  if (file.extension() != ".py") return {file};
+  // The installation's own package comes first, since it speaks this release's interface.
+  constexpr const char* kStart =
+      "import sys; sys.version_info >= (3, 11) or sys.exit('Parley needs Python 3.11; set PARLEY_PYTHON'); "
+      "sys.path[0] = sys.argv.pop(1); import parley._serve; parley._serve.main()";
+  return {variable_or("PARLEY_PYTHON", "python3"), "-B", "-c", kStart, cli::installation().data / "python", file};
+}
+
+// PYTHONOPTIMIZE would remove a handler's assertions.
+std::vector<std::string> environment_of(unsigned hash_seed) {
+  std::vector<std::string> all{fmt::format("PYTHONHASHSEED={}", hash_seed),
+                               "PYTHONOPTIMIZE=", "PYTHONSAFEPATH=", "PYTHONBREAKPOINT=0"};
+  for (char** entry = environ; *entry != nullptr; ++entry) {
+    const std::string_view name(*entry, std::strcspn(*entry, "=") + 1);
+    if (std::ranges::none_of(all, [&](const std::string& set) { return set.starts_with(name); }))
+      all.emplace_back(*entry);
+  }
+  return all;
+}
+
+EnvironmentError cannot_start(const std::filesystem::path& file, int error) {
+  return EnvironmentError{fmt::format("cannot start {}: {}{}", command_of(file)[0],
+                                      std::generic_category().message(error),
+                                      file.extension() == ".py" ? "; name Python 3.11 or later in PARLEY_PYTHON" : "")};
+}
+
+}  // namespace
+
+Child::Child(const std::filesystem::path& file, unsigned hash_seed) {
+  std::array<int, 2> ends{};
+  if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) throw cannot_start(file, errno);
+  // A library's log would appear again with each repetition of a step.
+  if (file.extension() != ".py") fcntl(printed_ = memfd_create("printed", MFD_CLOEXEC), F_SETFL, O_APPEND);
+  const int output = printed_ >= 0 ? printed_ : STDERR_FILENO;
+  const int error = spawn_process(
+      command_of(file),
+      {.input = ends[1], .output = output, .errors = output, .environment = environment_of(hash_seed)}, pid_);
+  close(ends[1]);
+  if (error != 0) {
+    close(ends[0]);
+    close(printed_);
+    throw cannot_start(file, error);
+  }
+  socket_ = ends[0];
+  rlimit memory{};
+  getrlimit(RLIMIT_DATA, &memory);
+  memory.rlim_cur = std::min(memory.rlim_cur, kMostChildBytes);
+  prlimit(pid_, RLIMIT_DATA, &memory, nullptr);
+}
+
+Child::~Child() {
+  if (pid_ > 0) reap();
+  close(socket_);
+  close(printed_);
+}
+
+int Child::reap() {
+  int status = 0;
+  kill(-pid_, SIGKILL);
+  while (waitpid(pid_, &status, 0) < 0 && errno == EINTR) continue;
+  pid_ = -1;
+  faults::hosted_resident_bytes -= std::exchange(resident_bytes_, 0);
+  return status;
+}
+
+// The fields are numbered as in proc_pid_stat(5).
+void Child::account() {
+  std::string text;
+  std::getline(std::ifstream(fmt::format("/proc/{}/stat", pid_)), text);
+  std::istringstream rest(text.substr(text.rfind(')') + 1));
+  std::array<double, 25> fields{};
+  rest >> text;
+  for (std::size_t index = 4; index < fields.size(); ++index) rest >> fields[index];
+  if (!rest) return;
+  cpu_seconds_ = (fields[14] + fields[15]) / static_cast<double>(sysconf(_SC_CLK_TCK));
+  const auto bytes = static_cast<std::uint64_t>(fields[24] * getpagesize());
+  faults::hosted_resident_bytes += bytes - std::exchange(resident_bytes_, bytes);
+}
+
+std::vector<std::string> Child::take_printed() {
+  constexpr std::size_t kMostLines = 40;
+  std::string text(kMostLines * 200, '\0');
+  text.resize(static_cast<std::size_t>(std::max<ssize_t>(pread(printed_, text.data(), text.size(), printed_from_), 0)));
+  std::ignore = ftruncate(printed_, 0);
+  sent_bytes_ = 0;
+  std::ranges::replace_if(
+      text, [](unsigned char c) { return c < ' ' && c != '\n'; }, ' ');
+  std::vector<std::string> lines;
+  std::istringstream in(text);
+  for (std::string line; lines.size() < kMostLines && std::getline(in, line);)
+    if (!line.empty()) lines.push_back(line);
+  return lines;
+}
+
+// The runtimes of Go and Rust say why they end, perhaps after a long log and before many stacks.
+void Child::note_last_words() {
+  std::string text(std::size_t{1} << 20, '\0');
+  const off_t begin = std::max<off_t>(lseek(printed_, 0, SEEK_END) - std::ssize(text), 0);
+  if (pread(printed_, text.data(), text.size(), begin) <= 0) return;
+  for (const char* words : {"fatal error: runtime: out of memory", "fatal error: out of memory",
+                            "fatal error: runtime: cannot allocate memory", "memory allocation of "})
+    if (text.find(words) != std::string::npos)
+      throw EnvironmentError(
+          fmt::format("the protocol's process ran out of memory; Parley allows it {} GiB", kMostChildBytes >> 30));
+  for (const char* opening : {"fatal error: ", "fatal runtime error: ", "panic: "}) {
+    const std::size_t at = text.rfind(opening);
+    if (at == std::string::npos) continue;
+    printed_from_ = begin + static_cast<off_t>(at);
+    text = text.substr(at, 200);
+    ending_.append(", after ").append(text.begin(), std::ranges::find_if(text, [](unsigned char c) {
+                                        return std::isprint(c) == 0;
+                                      }));
+    return;
+  }
+}
+
+// If the process has ended, receive() says so.
+void Child::send(std::string_view frame) {
+  if (sent_bytes_ > kBytesPerAccount) {
+    account();
+    take_printed();
+  }
+  sent_bytes_ += kBytesPerFrame + frame.size();
+  std::string whole;
+  for (int shift = 0; shift < 32; shift += 8) whole += static_cast<char>(frame.size() >> shift);
+  for (std::string_view left = whole.append(frame); !left.empty();) {
+    const ssize_t sent = ::send(socket_, left.data(), left.size(), MSG_NOSIGNAL);
+    if (sent < 0 && errno != EINTR) return;
+    left.remove_prefix(sent < 0 ? 0 : static_cast<std::size_t>(sent));
+  }
+}
+
+// A program should report a hang itself, with its place. This is for one that cannot.
+bool Child::wait_for_data(double patience) {
+  std::optional<double> last_second;
+  for (int idle = 0; idle < kMostIdlePolls && cpu_seconds_ <= last_second.value_or(cpu_seconds_);) {
+    pollfd wanted{socket_, POLLIN, 0};
+    const int ready = poll(&wanted, 1, kPollMilliseconds);
+    if (ready > 0) return true;
+    if (ready < 0) continue;
+    const double before = cpu_seconds_;
+    account();
+    idle = cpu_seconds_ > before ? 0 : idle + 1;
+    if (!last_second) last_second = cpu_seconds_ + patience;
+  }
+  return false;
+}
+
+bool Child::read_more(double patience) {
+  if (!wait_for_data(patience)) {
+    reap();
+    ending_ = kHangs;
+    return false;
+  }
+  std::array<char, 16384> buffer;  // NOLINT(cppcoreguidelines-pro-type-member-init): read fills it
+  const ssize_t count = ::read(socket_, buffer.data(), buffer.size());
+  if (count > 0) received_.append(buffer.data(), static_cast<std::size_t>(count));
+  if (count > 0 || (count < 0 && errno == EINTR)) return true;
+  const int status = reap();
+  if (WIFSIGNALED(status) && (WTERMSIG(status) == SIGKILL || WTERMSIG(status) == SIGTERM))
+    throw EnvironmentError("the protocol's process was killed, perhaps for lack of memory, or has closed its socket");
+  ending_ = WIFSIGNALED(status) ? fmt::format("crashed its process with signal {}", WTERMSIG(status))
+                                : fmt::format("ended its process with status {}", WEXITSTATUS(status));
+  note_last_words();
+  return false;
+}
+
+std::optional<std::string> Child::receive(double patience) {
+  std::uint32_t size = 0;
+  while (received_.size() < sizeof size)
+    if (!read_more(patience)) return std::nullopt;
+  for (std::size_t at = sizeof size; at-- > 0;) size = size << 8 | static_cast<std::uint8_t>(received_[at]);
+  if (size > kLargestFrame)
+    throw EnvironmentError(
+        fmt::format("the protocol's process sent {} bytes at once; the limit is {}", size, kLargestFrame));
+  while (received_.size() < sizeof size + size)
+    if (!read_more(patience)) return std::nullopt;
+  std::string frame = received_.substr(sizeof size, size);
+  received_.erase(0, sizeof size + size);
+  if (resident_bytes_ == 0) account();
+  return frame;
+}
+
+void debug_request(const std::filesystem::path& file, std::string_view request, bool in_gdb) {
+  const int kept = memfd_create("request", 0);
+  if (write(kept, request.data(), request.size()) != std::ssize(request)) throw cannot_start(file, errno);
+  std::vector<std::string> words = command_of(file);
+  words.insert(words.end(), {"--debug", fmt::format("/proc/self/fd/{}", kept)});
+  if (in_gdb) words.insert(words.begin(), {"gdb", "-q", "-ex", "run", "--args"});
+  std::vector<std::string> environment = environment_of(0);
+  const auto pointers = [](std::vector<std::string>& texts) {
+    std::vector<char*> all(texts.size() + 1);
+    std::ranges::transform(texts, all.begin(), [](std::string& text) { return text.data(); });
+    return all;
+  };
+  execvpe(words[0].c_str(), pointers(words).data(), pointers(environment).data());
+  throw cannot_start(words[0], errno);
+}
+
+}  // namespace parley::hosted

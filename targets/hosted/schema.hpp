@@ -1,0 +1,45 @@
+// What a hosted program declares when it starts (docs/hosted.md).
+#pragma once
+
+#include "experiment/readers/parameter_type.hpp"
+#include "protocols/core/erased.hpp"
+#include "targets/hosted/values.hpp"
+
+namespace parley::hosted {
+
+inline constexpr std::uint64_t kInterface = 2;  // and those before
+inline constexpr std::size_t kMostProperties = 32;
+
+// The fields that Parley appends to a monitor: the table's functions are given nothing else.
+namespace monitor_field {
+enum : std::uint8_t { kConfig, kBroken, kWitnessed, kUnfulfilled, kCount };
+}
+
+// Its members point into each other.
+struct Schema {
+  std::deque<std::string> texts;
+  TypeStore store;
+  std::deque<cli::ParameterType> parameter_types;
+  std::deque<std::vector<const cli::ParameterType*>> parameter_parts;
+
+  std::string code;  // empty: the program's file is all its code
+  bool keeps_nodes = false;
+  std::string limits;  // for the scope of a verdict
+  std::vector<const reflect::Type*> types;
+  std::array<const reflect::Type*, value_slot::kCount> slots{};
+  const cli::ParameterType* parameters = nullptr;
+  Box default_config;  // a struct that begins with n and t
+  std::uint32_t resilience = 0;
+
+  ProtocolFacts facts;
+  std::vector<PropertyInfo> properties;
+  std::vector<InvariantScope> scopes;
+  std::vector<PropertySet> untested_by;  // by alternative of the output; empty if each tests all
+  std::vector<ParameterRange> ranges;
+  std::vector<std::string_view> message_kinds;
+};
+
+// Throws InputError, with the place in the schema or the program's own complaint.
+std::unique_ptr<const Schema> read_schema(std::string_view text, const std::string& file);
+
+}  // namespace parley::hosted

@@ -1,0 +1,308 @@
+#include "targets/hosted/table.hpp"
+
+#include <fmt/format.h>
+
+#include "checker/campaign/hosted_usage.hpp"
+#include "protocols/core/hash_watch.hpp"
+#include "targets/hosted/host.hpp"
+
+namespace parley::hosted {
+namespace {
+
+ProtocolTable hosted_table;
+std::array<Invariant, kMostProperties> hosted_invariants;
+cli::ProtocolModule hosted_module;
+
+struct Config {
+  std::string bytes;
+  std::uint32_t n = 0;
+  std::uint64_t t = 0;
+  std::uint64_t clients = 0;
+};
+
+const Config& config_at(const void* config) {
+  return *static_cast<const Config*>(config);
+}
+
+template <class Void>
+reflect::BasicRef<Void> in_slot(std::size_t slot, Void* value) {
+  return {hosted_table.values[slot].type, value};
+}
+
+// What a kept node's state stands for. It lies behind the fields, where engines copy it but do not compare it.
+struct Past {
+  Box durable;  // until the start
+  std::shared_ptr<History> history;
+};
+
+template <class Void>
+auto* past_of(Void* state) {
+  using Same = std::conditional_t<std::is_const_v<Void>, const Past, Past>;
+  return static_cast<Same*>(
+      reflect::at_offset(nullptr, state, hosted_table.values[value_slot::kState].type->size).data);
+}
+
+void* create_kept_state(const void* source) {
+  void* state = create_value(*hosted_table.values[value_slot::kState].type, source, sizeof(Past));
+  std::construct_at(past_of(state), source != nullptr ? *past_of(source) : Past{});
+  return state;
+}
+
+void add_fields(std::size_t slot, const void* value, Call& call) {
+  const reflect::Fields fields(in_slot(slot, value));
+  call.fields.reserve(call.fields.size() + fields.size());
+  for (std::size_t index = 0; index < fields.size(); ++index) call.fields.push_back(fields[index]);
+}
+
+void write_fields(const Outcome& outcome, reflect::Ref target) {
+  const reflect::Fields fields(target);
+  for (const auto& [item, value] : outcome.actions)
+    if (item.kind == ItemKind::kWrite) assign_value(fields[item.number], value.data());
+}
+
+void require_own_signatures(const Outcome& outcome, ProcessId self) {
+  outcome.signers.for_each([&](ProcessId signer) {
+    if (signer != self)
+      refuse_program(fmt::format("p{} holds a signature of p{} that it has not received", self.value, signer.value));
+  });
+}
+
+// The sink copies the value, so the remembered one stays whole.
+void perform(const Action& action, const Config& config, EffectSink& sink) {
+  const auto& [item, value] = action;
+  if (item.kind == ItemKind::kSend) {
+    if (item.number >= config.n + config.clients) throw std::out_of_range(fmt::format("no process {}", item.number));
+    sink.send({static_cast<std::uint32_t>(item.number)}, value.data());
+  }
+  if (item.kind == ItemKind::kBroadcast) sink.broadcast(value.data());
+  if (item.kind == ItemKind::kSetTimer) sink.set_timer(value.data(), {{item.number}, {item.other}});
+  if (item.kind == ItemKind::kCancelTimer) sink.cancel_timer(value.data());
+  if (item.kind == ItemKind::kPersist) sink.persist(value.data());
+  if (item.kind == ItemKind::kEmit) sink.emit(value.data());
+  if (item.kind == ItemKind::kHash) {
+    crypto::HashValue digest{};
+    std::memcpy(digest.data(), item.data.data(), digest.size());
+    crypto::report_hash(digest);
+  }
+}
+
+void handle_kept(Call call, const Config& config, void* state) {
+  EffectSink& sink = *call.sink;
+  Past& past = *past_of(state);
+  if (call.kind == CallKind::kStart)
+    std::tie(call.number, call.input) = std::pair(sink.self.value, past.durable.view());
+  if (call.kind == CallKind::kStart ? past.durable.data() == nullptr : past.history == nullptr)
+    refuse_program("this command makes up a state, but a kept node can only be restored from its steps");
+  std::vector<KnownSignature> signatures = signatures_in(call.input);
+  const bool has_real = std::ranges::any_of(signatures, [](const KnownSignature& one) { return !one.bytes.empty(); });
+  const Box plain = has_real ? without_signatures(call.input) : Box();
+  if (has_real) call.input = plain.view();
+  KeptCall kept{std::move(call), past.history, std::move(signatures), sink.self, config.n + config.clients};
+  const Outcome& outcome = call_host(kept);
+  past = {{}, std::move(kept.history)};
+  assign_value(in_slot(value_slot::kState, state), outcome.state.data());
+  for (const Action& action : outcome.actions) {
+    const bool is_real = sink.key.sign != nullptr && action.value.data() != nullptr;
+    const Action copy = is_real ? action : Action{};
+    if (is_real) attach_signatures(copy.value.ref(), *past.history, hosted_schema(), sink);
+    perform(is_real ? copy : action, config, sink);
+  }
+}
+
+// The program first hears of a kept node when it starts.
+void keep_nodes(ProtocolTable& table) {
+  table.initial = [](const void*, ProcessId self, const void* durable, const reflect::ValueOps& ops) {
+    reflect::Value state(ops);
+    const reflect::ConstRef saved = in_slot(value_slot::kDurable, durable);
+    past_of(state.data())->durable = Box(*saved.type, durable);
+    set_fingerprint(state.ref(), hash128(std::pair(encoding_of(without_signatures(saved).view()), self)));
+    return state;
+  };
+  reflect::ValueOps& ops = table.values[value_slot::kState];
+  ops.create = [] { return create_kept_state(nullptr); };
+  ops.clone = &create_kept_state;
+  ops.take = [](void* state) { return create_kept_state(state); };
+  ops.destroy = [](void* state) {
+    std::destroy_at(past_of(state));
+    destroy_value(*hosted_table.values[value_slot::kState].type, state, sizeof(Past));
+  };
+}
+
+void handle(CallKind kind, const void* config, void* state, ProcessId from, reflect::ConstRef input, EffectSink& sink) {
+  Call call{kind, config_at(config).bytes, from.value, input, {}, &sink};
+  if (hosted_schema().keeps_nodes) return handle_kept(std::move(call), config_at(config), state);
+  add_fields(value_slot::kState, state, call);
+  const Outcome& outcome = call_host(std::move(call));
+  require_own_signatures(outcome, sink.self);
+  write_fields(outcome, in_slot(value_slot::kState, state));
+  for (const Action& action : outcome.actions) perform(action, config_at(config), sink);
+}
+
+void add_handlers(ProtocolTable& table) {
+  table.initial = [](const void* config, ProcessId self, const void* durable, const reflect::ValueOps& ops) {
+    const Outcome& outcome =
+        call_host({CallKind::kInitial, config_at(config).bytes, self.value, in_slot(value_slot::kDurable, durable)});
+    require_own_signatures(outcome, self);
+    reflect::Value state(ops);
+    write_fields(outcome, state.ref());
+    return state;
+  };
+  table.on_start = [](const void* config, void* state, EffectSink& sink) {
+    handle(CallKind::kStart, config, state, {}, {}, sink);
+  };
+  table.on_message = [](const void* config, void* state, ProcessId from, const void* message, EffectSink& sink) {
+    handle(CallKind::kMessage, config, state, from, in_slot(value_slot::kMessage, message), sink);
+  };
+  table.on_timer = [](const void* config, void* state, const void* timer, EffectSink& sink) {
+    handle(CallKind::kTimer, config, state, {}, in_slot(value_slot::kTimer, timer), sink);
+  };
+  table.apply = [](void* durable, const void* record) { assign_value(in_slot(value_slot::kDurable, durable), record); };
+}
+
+template <class T, class Void>
+auto& own_field(Void* monitor, std::size_t field) {
+  const reflect::Fields fields(in_slot(value_slot::kProblem, monitor));
+  return reflect::as<T>(fields[fields.size() - monitor_field::kCount + field]);
+}
+
+template <std::size_t kField>
+PropertySet verdicts_in(const void* monitor) {
+  return {own_field<std::uint32_t>(monitor, kField)};
+}
+
+// What has been broken or witnessed stays so, whatever the program says later.
+void update_monitor(void* monitor, const Outcome& outcome) {
+  write_fields(outcome, in_slot(value_slot::kProblem, monitor));
+  const auto of_kind = [](PropertyKind kind) {
+    PropertySet all;
+    for (std::size_t index = 0; index < hosted_table.facts.first_invariant; ++index)
+      if (hosted_table.facts.properties[index].kind == kind) all.insert(index);
+    return all.bits;
+  };
+  const auto are_true = static_cast<std::uint32_t>(outcome.result->number);
+  own_field<std::uint32_t>(monitor, monitor_field::kBroken) |= ~are_true & of_kind(PropertyKind::kAlways);
+  own_field<std::uint32_t>(monitor, monitor_field::kWitnessed) |= are_true & of_kind(PropertyKind::kSometimes);
+  own_field<std::uint32_t>(monitor, monitor_field::kUnfulfilled) =
+      ~are_true & (of_kind(PropertyKind::kEventually) | of_kind(PropertyKind::kEventuallyAlways));
+}
+
+void add_monitor(ProtocolTable& table) {
+  table.problem = [](const void* config, const ProcessSet& correct) {
+    std::vector<ProcessId> ids;
+    correct.for_each([&](ProcessId id) { ids.push_back(id); });
+    reflect::Value monitor(hosted_table.values[value_slot::kProblem]);
+    own_field<std::string>(monitor.data(), monitor_field::kConfig) = config_at(config).bytes;
+    update_monitor(monitor.data(),
+                   call_host({CallKind::kMonitor, config_at(config).bytes, 0, reflect::const_ref(ids)}));
+    return monitor;
+  };
+  table.observe = [](void* monitor, ProcessId who, const void* output) {
+    Call call{CallKind::kObserve, own_field<std::string>(monitor, monitor_field::kConfig), who.value,
+              in_slot(value_slot::kOutput, output)};
+    add_fields(value_slot::kProblem, monitor, call);
+    call.fields.resize(call.fields.size() - monitor_field::kCount);
+    update_monitor(monitor, call_host(std::move(call)));
+  };
+  table.broken = &verdicts_in<monitor_field::kBroken>;
+  table.witnessed = &verdicts_in<monitor_field::kWitnessed>;
+  table.unfulfilled = &verdicts_in<monitor_field::kUnfulfilled>;
+  if (hosted_schema().untested_by.empty()) return;
+  table.tested_by = [](const void*, ProcessId, const void* output) {
+    return PropertySet{~hosted_schema().untested_by[hosted_schema().slots[value_slot::kOutput]->count(output)].bits};
+  };
+}
+
+[[gnu::noinline]] bool invariant_holds(std::size_t index, const InvariantInput& input) {
+  const InvariantScope scope = hosted_invariants[index].scope;
+  const std::array two{input.state, scope == InvariantScope::kProcess ? nullptr : input.other};
+  Call call{CallKind::kInvariant, config_at(input.config).bytes, index};
+  for (const void* state : scope == InvariantScope::kAll ? input.states : std::span<const void* const>(two)) {
+    const bool has_no_view = state != nullptr && hosted_schema().keeps_nodes && past_of(state)->history == nullptr;
+    if (has_no_view && scope != InvariantScope::kAll) return true;
+    if (state != nullptr && !has_no_view) add_fields(value_slot::kState, state, call);
+  }
+  const bool are_all_down = scope == InvariantScope::kAll && call.fields.empty();
+  return are_all_down || call_host(std::move(call)).result->number != 0;
+}
+
+template <std::size_t kIndex = 0>
+void add_invariants(const Schema& schema) {
+  if constexpr (kIndex < kMostProperties) {
+    if (kIndex == schema.scopes.size()) return;
+    hosted_invariants[kIndex] = {schema.properties[schema.facts.first_invariant + kIndex],
+                                 schema.scopes[kIndex],
+                                 {},
+                                 [](const InvariantInput& input) { return invariant_holds(kIndex, input); }};
+    add_invariants<kIndex + 1>(schema);
+  }
+}
+
+template <std::size_t kSlot = 0>
+void add_values(const Schema& schema) {
+  reflect::ValueOps& ops = hosted_table.values[kSlot] = {schema.slots[kSlot], &typeid(RuntimeType), &hosted_table};
+  ops.encode = [](const void* value, Bytes& out) {
+    const std::string text = encoding_of(in_slot(kSlot, value));
+    const std::span bytes = std::as_bytes(std::span(text));
+    out.insert(out.end(), bytes.begin(), bytes.end());
+  };
+  ops.create = [] { return create_value(*hosted_table.values[kSlot].type, nullptr); };
+  ops.clone = [](const void* value) { return create_value(*hosted_table.values[kSlot].type, value); };
+  ops.take = [](void* value) { return create_value(*hosted_table.values[kSlot].type, value); };
+  ops.destroy = [](void* value) { destroy_value(*hosted_table.values[kSlot].type, value); };
+  if constexpr (kSlot + 1 < value_slot::kCount) add_values<kSlot + 1>(schema);
+}
+
+std::optional<ConfigProblem> validate_hosted(const void* erased) {
+  const Config& config = config_at(erased);
+  if (config.clients > kMostHostedProcesses / 2) return ConfigProblem{"clients", "must be from 0 to 1000000"};
+  if (config.t > UINT32_MAX) return ConfigProblem{"t", "must be a number of processes"};
+  const Item& result = *call_host({CallKind::kValidate, config.bytes}).result;
+  const auto names = hosted_schema().parameters->names;
+  if (result.number > names.size()) refuse_program("validate names no parameter");
+  if (result.number > 0) return ConfigProblem{std::string(names[result.number - 1]), result.data};
+  return check_resilience(config.n, static_cast<std::uint32_t>(config.t), hosted_schema().resilience);
+}
+
+ErasedConfig configure_hosted(const cli::ConfigSource& source) {
+  const Schema& schema = hosted_schema();
+  const Box value(*schema.default_config.ref().type, schema.default_config.data());
+  const reflect::Fields fields(value.ref());
+  reflect::store(fields[0], source.n);
+  reflect::store(fields[1], source.t);
+  source.read_parameters(*schema.parameters, value.data());
+  const auto config = std::make_shared<Config>(Config{encoding_of(value.view()), source.n, source.t});
+  for (std::size_t index = 0; index < fields.size(); ++index)
+    if (schema.parameters->names[index] == "clients") config->clients = load(to_const(fields[index]));
+  return {&hosted_table, config, source.n, source.t, static_cast<std::uint32_t>(config->clients)};
+}
+
+}  // namespace
+
+const cli::ProtocolModule& build_module() {
+  const Schema& schema = hosted_schema();
+  ProtocolTable& table = hosted_table;
+  table.facts = schema.facts;
+  add_values(schema);
+  add_handlers(table);
+  if (schema.keeps_nodes) keep_nodes(table);
+  add_monitor(table);
+  add_invariants(schema);
+  table.invariants = std::span(hosted_invariants).first(schema.scopes.size());
+  table.validate = &validate_hosted;
+  // A program may keep an id in a plain number, which renaming would miss. So no two processes are symmetric.
+  table.named_processes = [](const void* config) {
+    return ProcessSet::first(static_cast<std::uint32_t>(config_at(config).n + config_at(config).clients));
+  };
+  table.outline = [](const void* state) {
+    faults::detail::Outline outline;
+    reflect::read(outline, in_slot(value_slot::kState, state));
+    return outline.value();
+  };
+  faults::table_of_hosted_protocol = &table;
+  hosted_module.table = &table;
+  hosted_module.family = "hosted";
+  hosted_module.configure = &configure_hosted;
+  return hosted_module;
+}
+
+}  // namespace parley::hosted

@@ -1,0 +1,76 @@
+// What the verbs do for a hosted protocol beyond what they do for any other.
+#include <fmt/format.h>
+
+#include "experiment/document.hpp"
+#include "experiment/engines/read_traces.hpp"
+#include "experiment/engines/scope.hpp"
+#include "experiment/modules/hosted.hpp"
+#include "experiment/modules/protocol_entry.hpp"
+#include "targets/hosted/host.hpp"
+#include "targets/hosted/merges.hpp"
+#include "targets/hosted/table.hpp"
+
+namespace parley::hosted {
+namespace {
+
+constexpr const char* kTrust = "deterministic_steps";
+
+cli::ProtocolEntry plain_entry{};
+
+void replay_afresh(const cli::KeptTrace& kept) {
+  in_fresh_process([&] {
+    const cli::VerbResult again = plain_entry.replay(cli::experiment_of(kept.trace, kept.name), kept.trace);
+    const auto divergence = std::ranges::find(again.verdicts, "replay", &cli::PropertyVerdict::property);
+    if (divergence != again.verdicts.end())
+      refuse_program("the code is not deterministic: in a fresh process, a finding " + divergence->note);
+  });
+}
+
+void confirm_result(cli::VerbResult& result, Rechecks rechecks) {
+  require_no_refusal();
+  if (std::ranges::count(scope_of(result).limits, kTrust, &world::Scope::Item::name) > 0) return;
+  const bool has_merged = check_merges();
+  for (const cli::KeptTrace& kept : result.traces)
+    if (kept.counterexample) replay_afresh(kept);
+  if (result.verb == "attack" && !result.details.contains("scope")) return;  // it has made no run
+  world::Scope scope;
+  scope.limit(kTrust, true,
+              rechecks == Rechecks::kAll ? "trusts determinism (each step ran twice)"
+                                         : "trusts determinism (a sample of steps ran twice)");
+  scope.limit("fingerprints", has_merged,
+              fmt::format("trusts fingerprints (tested by walks of {} steps)", kStepsPerWalk));
+  scope.limit("runtime", !hosted_schema().limits.empty(), hosted_schema().limits);
+  add_scope(scope, result);
+  if (rechecks == Rechecks::kAll && hosted_schema().keeps_nodes && !has_merged)
+    result.lines.emplace_back("the nodes have no fingerprint, so each order of their inputs was another state");
+}
+
+template <auto kVerb, Rechecks kChecks>
+cli::VerbResult run_confirmed(const cli::Experiment& experiment, const cli::VerbOptions& verb) {
+  set_rechecks(kChecks);
+  cli::VerbResult result = (plain_entry.*kVerb)(experiment, verb);
+  confirm_result(result, kChecks);
+  return result;
+}
+
+void guard_entry(cli::ProtocolEntry& entry) {
+  plain_entry = entry;
+  entry.explore = &run_confirmed<&cli::ProtocolEntry::explore, Rechecks::kAll>;
+  entry.attack = &run_confirmed<&cli::ProtocolEntry::attack, Rechecks::kSample>;
+  entry.simulate = &run_confirmed<&cli::ProtocolEntry::simulate, Rechecks::kSample>;
+  entry.node = [](const cli::Experiment& experiment, const cli::NodeOptions& options) {
+    set_rechecks(Rechecks::kNone);  // a real run is checked by its replay
+    return plain_entry.node(experiment, options);
+  };
+}
+
+}  // namespace
+}  // namespace parley::hosted
+
+parley::cli::HostedProtocol parley::cli::host_protocol(const std::filesystem::path& file) {
+  hosted::start_host(file);
+  const std::string& code = hosted::hosted_schema().code;
+  return {&hosted::build_module(), code.empty() ? std::to_string(hash64(read_file(file))) : code, &hosted::guard_entry,
+          [](VerbResult& result) { hosted::confirm_result(result, hosted::Rechecks::kSample); },
+          &hosted::debug_next_step};
+}

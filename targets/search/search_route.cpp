@@ -1,0 +1,165 @@
+#include "targets/search/search_route.hpp"
+
+#include <mutex>
+
+#include "experiment/driver/totals.hpp"
+#include "experiment/engines/attack_control.hpp"
+#include "experiment/interrupt.hpp"
+#include "experiment/modules/hosted.hpp"
+#include "explain/cause/trace_cause.hpp"
+#include "protocols/core/random.hpp"
+#include "targets/foreign/protocol.hpp"
+
+namespace parley::driver {
+namespace {
+
+constexpr std::string_view kUsualStem = "attack-counterexample";
+
+bool runs_programs(const cli::Experiment& experiment) {
+  return experiment.protocol == foreign::kProtocolName;
+}
+
+// Counted work says little about the CPU time of another program.
+bool measures_effort(const cli::Experiment& experiment) {
+  return runs_programs(experiment) || cli::hosted_protocol() != nullptr;
+}
+
+Example example_of(Cause cause, bool is_violation, cli::VerbResult found) {
+  const auto kept = std::make_shared<const cli::VerbResult>(std::move(found));
+  const auto present = [kept](const std::string& stem) {
+    cli::VerbResult shown = *kept;
+    shown.traces.front().name = stem + ".trace.jsonl";
+    if (stem != kUsualStem)
+      for (cli::KeptFile& file : shown.files) file.name = stem + file.name.substr(file.name.find('.'));
+    return shown;
+  };
+  return {std::move(cause), is_violation, present};
+}
+
+Example early_example(const std::string& property, world::Trace trace, bool is_violation) {
+  Cause cause = is_violation ? cause_of_steps(property, trace) : Cause{property};
+  cli::VerbResult found;
+  found.traces.push_back({"", std::move(trace), is_violation});
+  return example_of(std::move(cause), is_violation, std::move(found));
+}
+
+Batch batch_of(cli::VerbResult result, std::span<const PropertyInfo> properties) {
+  Batch batch;
+  batch.spent.runs = static_cast<std::uint64_t>(result.metrics["runs"]);
+  if (result.metrics.contains("effort")) batch.spent.effort = result.metrics["effort"];
+  batch.ending = Ending::kUndecided;
+  if (result.details.contains("scope")) {
+    nlohmann::json& limits = result.details["scope"]["limits"];
+    batch.ending = ending_named(limits.at(0).at("name").get<std::string>());
+    limits.erase(0);
+  }
+  if (result.traces.empty()) {
+    batch.result = std::move(result);
+    return batch;
+  }
+  batch.ending.reset();
+  batch.result.verdicts = result.verdicts;
+  batch.result.metrics = result.metrics;
+  batch.result.facts = result.facts;
+  batch.result.details["scope"] = result.details["scope"];
+  Cause cause = cause_of_finding(result, properties);
+  batch.example = example_of(std::move(cause), true, std::move(result));
+  return batch;
+}
+
+// A reading visits every process, so one serves for a while.
+class CpuClock {
+ public:
+  double read() {
+    constexpr double kPause = 0.1;
+    const std::lock_guard lock(mutex_);
+    if (steady_seconds() > read_at_ + kPause) {
+      seconds_ = std::max(seconds_, cpu_seconds_with_children());
+      read_at_ = steady_seconds();
+    }
+    return seconds_;
+  }
+
+ private:
+  std::mutex mutex_;
+  double read_at_ = 0;
+  double seconds_ = 0;
+};
+
+Batch run_search(const cli::Experiment& experiment, cli::VerbOptions verb, const cli::OneAttack& attack,
+                 const Job& job) {
+  const bool is_measured = measures_effort(experiment);
+  CpuClock cpu;
+  const double begun = cpu.read();
+  double counted = begun;
+  std::vector<bool> told;
+  cli::AttackControl control{job.budget.seconds.value_or(0), &steady_seconds};
+  // One clock serves both limits: it shows the effort, or the same share of it as has passed of the time.
+  const auto effort_clock = [&, start = steady_seconds()] {
+    const double share = job.budget.seconds ? (steady_seconds() - start) / std::max(1e-3, *job.budget.seconds) : 0;
+    return std::max(cpu.read(), begun + share * *job.budget.effort);
+  };
+  if (is_measured && job.budget.effort) control = {*job.budget.effort, effort_clock};
+  constexpr double kOvertime = 5;  // times the effort; a limit on the time gets none
+  if (!job.budget.seconds) control.overtime_seconds = kOvertime * control.seconds;
+  control.advanced = [&](std::uint64_t runs, double effort, const std::vector<bool>& reached) {
+    Features features;
+    told.resize(std::max(told.size(), reached.size()));
+    for (std::uint32_t index = 0; index < reached.size(); ++index)
+      if (reached[index] && !told[index]) features.push_back(index);
+    told = reached;
+    if (is_measured) counted += effort = cpu.read() - counted;
+    job.advanced({runs, effort}, features);
+  };
+  control.found = [&](const std::string& property, world::Trace trace) {
+    job.keep(early_example(property, std::move(trace), true));
+  };
+  control.undecided = [&](const std::string& property, world::Trace trace) {
+    job.keep(early_example(property, std::move(trace), false));
+  };
+  verb.control = &control;
+  if (job.number > 0) verb.seed = Rng::stream(verb.seed, job.number).below(1'000'000'000);
+  verb.runs = job.budget.runs;
+  verb.effort = job.budget.effort;
+  cli::VerbResult result = attack(experiment, verb);
+  if (const cli::HostedProtocol* hosted = cli::hosted_protocol()) hosted->confirm(result);
+  Batch batch = batch_of(std::move(result), find_protocol(experiment).properties);
+  if (is_measured) batch.spent.effort = cpu.read() - begun;
+  return batch;
+}
+
+}  // namespace
+
+Route search_route(const cli::Experiment& experiment, const cli::VerbOptions& verb, const cli::OneAttack& attack) {
+  Route route;
+  route.is_search = true;
+  route.features = measures_effort(experiment) ? "types of message" : "branches and kinds of message";
+  route.shrinking_effort = measures_effort(experiment) ? 0 : 0.25;
+  const cli::Experiment first = experiment.attacked().front();
+  std::vector<std::string> checked;
+  for (const PropertyInfo& property : find_protocol(experiment).properties) {
+    if (!first.properties.empty() && std::ranges::count(first.properties, property.name) == 0) continue;
+    checked.emplace_back(property.name);
+    if (property.kind != PropertyKind::kSometimes) route.separable.emplace(property.name);
+  }
+  route.run = [=](const Job& job) {
+    cli::Experiment asked = experiment;
+    std::vector<std::string> names = checked;
+    if (std::erase_if(names, [&](const std::string& name) { return job.unchecked.contains(name); }) > 0)
+      asked.properties = asked.attack.properties = names;
+    return run_search(asked, verb, attack, job);
+  };
+  return route;
+}
+
+Budget search_budget(const cli::Experiment& experiment, const cli::VerbOptions& verb,
+                     std::optional<double> time_limit) {
+  constexpr double kShareOfTimeout = 0.9;  // the rest is for shrinking and for the report
+  if (runs_programs(experiment) && (verb.runs || verb.effort)) return {verb.runs, verb.effort};
+  if (verb.runs || verb.effort || time_limit) return {verb.runs, verb.effort, time_limit};
+  if (runs_programs(experiment)) return {.seconds = experiment.parameters().json().value("time_limit", 1.0)};
+  if (verb.timeout_seconds == 0) return {.effort = cli::kDefaultEffort};
+  return {.seconds = kShareOfTimeout * std::max(1e-3, cli::seconds_left().value_or(verb.timeout_seconds))};
+}
+
+}  // namespace parley::driver

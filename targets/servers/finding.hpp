@@ -1,0 +1,23 @@
+// A run of servers as a file: settings and a plan, but no command, path or variable, so a stranger's file is safe to
+// replay.
+#pragma once
+
+#include "targets/servers/run.hpp"
+
+namespace parley::servers {
+
+struct Finding {
+  Description description;
+  bool is_virtual = false;
+  Plan plan;
+  std::string property;  // empty if the run violated none
+  std::string digest;
+  std::map<std::string, std::string> fingerprints;
+};
+
+std::string finding_text(const Finding& finding);
+// With the description that the user has named. Throws InputError.
+Finding read_finding(const faults::Place& file, const faults::Place& description,
+                     const std::vector<std::string>& assignments);
+
+}  // namespace parley::servers

@@ -1,0 +1,394 @@
+#include "targets/servers/run.hpp"
+
+#include <fmt/format.h>
+
+#include "net/foreign/json_scan.hpp"
+#include "support/error.hpp"
+#include "targets/servers/assertions.hpp"
+#include "targets/servers/callers.hpp"
+#include "targets/servers/operator.hpp"
+
+namespace parley::servers {
+namespace {
+
+constexpr Time kCheckInterval = time_of(0.5);
+
+// The first one since that time, at the node if one is given.
+std::set<CallId> unserved_request(const std::vector<Event>& events, std::optional<std::uint32_t> node, Time since) {
+  std::set<CallId> served;
+  for (const Event& event : events)
+    if (event.kind == Event::Kind::kServed) served.insert(event.call);
+  for (const Event& event : events)
+    if (event.kind == Event::Kind::kRequest && event.time >= since && event.node == node.value_or(event.node) &&
+        !served.contains(event.call))
+      return {event.call};
+  return {};
+}
+
+class Runner {
+ public:
+  Runner(const Testbed& testbed, Run& run)
+      : testbed_(testbed),
+        description_(testbed.description),
+        settings_(description_.settings),
+        run_(run),
+        cluster_(description_, testbed.is_virtual, run.plan.seed),
+        workload_(make_workload(description_, run.plan, *testbed.stop)),
+        callers_(settings_, run.plan.seed, *workload_, cluster_, [this](Event event) { record(std::move(event)); }),
+        nemesis_(run.plan, settings_.nodes, cluster_, operator_),
+        patience_(time_of(std::max(settings_.recovery_time, 30.0))) {
+    callers_.send_in_bursts(time_of(run.plan.burst), time_of(run.plan.latency / 1000));
+  }
+
+  void execute(bool only_starts) {
+    if (set_up() && boot() && !only_starts && inject_faults()) recover();
+    run_.nodes_served = callers_.serving_since(0).size();
+    if (run_.gap.empty() && !run_.was_stopped)
+      for (const auto& report : cluster_.exchange(Order::kFinish, 0, *testbed_.stop)) {
+        if (report.kind == Report::kLog) take(report);
+        if (report.kind == Report::kStopped) digest_.add(report.text);
+        if (report.kind == Report::kSent) run_.sends.push_back({report.value, {}, report.subject, report.text});
+        if (report.kind == Report::kFile) run_.files[report.text] = report.value;
+      }
+    add_assertions();
+    if (run_.violation() != nullptr) mark(workload_->evidence());
+    run_.metrics["cpu_seconds"] = cluster_.end() + workload_->finish();
+    run_.operations = callers_.operations();
+    run_.faults = nemesis_.struck();
+    run_.metrics["faults"] = static_cast<double>(run_.faults.size());
+    run_.metrics["cluster_seconds"] = seconds_of(now_);
+    run_.metrics["runs"] = 1;
+    if (std::ranges::count(run_.plan.faults, "power", &Fault::kind) > 0 &&
+        (description_.has_journal || !testbed_.is_virtual))
+      run_.notes.insert(
+          "power cuts keep changes of names in order and tear appends only at multiples of 512 bytes, so a missing "
+          "sync of a folder or a torn short record may go unnoticed; \"file_system\": \"posix\" is stricter in virtual "
+          "time");
+    run_.history = workload_->history();
+    run_.digest = fmt::format("{:016x}", digest_.value);
+  }
+
+ private:
+  bool goes_on() const {
+    return run_.gap.empty() && !run_.was_stopped && run_.verdicts.empty() && !assertions_.is_violated();
+  }
+
+  bool has_ended_faults() const { return nemesis_.is_done() && operator_.is_done(); }
+
+  bool fail_to_start(const std::string& why) {
+    if (!goes_on()) return false;
+    run_.gap = why;
+    run_.has_failed_to_start = nemesis_.struck().empty();
+    return false;
+  }
+
+  // A command that prepares the cluster is repeated, since the servers may not listen yet.
+  bool complete(const Program& task) {
+    for (const Time end = now_ + patience_;; run_for(kRetryPause)) {
+      const Program& program = programs_[programs_.start(task, now_)];
+      if (run_for(patience_, [&] { return program.end.has_value(); }) && program.end->empty()) return true;
+      if (task.role == Role::kSetup || now_ >= end || !goes_on())
+        return fail_to_start((program.end ? "" : "raise --recovery-time, or make it exit; ") + program.account());
+    }
+  }
+
+  bool set_up() {
+    cluster_.order(Order::kSetLatency, 0, time_of(run_.plan.latency / 1000));
+    for (std::uint32_t node = 0; node < settings_.nodes; ++node) {
+      if (!description_.has_journal) cluster_.order(Order::kDropJournal, node);
+      operator_.write_files(node);
+      for (const Words& command : description_.nodes[node].setup)
+        if (!complete({Role::kSetup, node, command})) return false;
+      operator_.note_setup_done(node);
+    }
+    cluster_.order(Order::kSetSyncTime, 0, time_of(run_.plan.sync_time / 1000));
+    return true;
+  }
+
+  bool boot() {
+    has_booted_ = true;
+    nemesis_.act(now_);  // a fault at boot counts from the first sync
+    for (std::uint32_t node = 0; node < settings_.nodes; ++node) operator_.start_servers(node);
+    for (const Words& command : description_.prepare)
+      if (!complete({Role::kPrepare, 0, command})) return false;
+    run_for(time_of(settings_.warm_up));
+    for (std::uint32_t node = 0; node < settings_.nodes; ++node)
+      callers_.attach(node, programs_.start({Role::kClient, node, description_.nodes[node].client}, now_));
+    if (!run_for(patience_, [this] { return workload_->has_updated(); }))
+      return fail_to_start(
+          fmt::format("no update succeeded within {} s; at n0, {}", seconds_of(patience_), callers_.last_error(0)));
+    find_serving_nodes();
+    // As if the cluster had been up for long enough that the kernel has written back its first files.
+    if (description_.has_journal)
+      for (std::uint32_t node = 0; node < settings_.nodes; ++node) cluster_.order(Order::kSyncDisk, node);
+    return goes_on();
+  }
+
+  // If only one of several serves, it may be a leader, whose part any node can take over.
+  void find_serving_nodes() {
+    constexpr Time kStragglers = time_of(5);
+    const std::size_t members = description_.scope.members.size();
+    const bool all_serve = run_for(kStragglers, [&] { return callers_.serving_since(0).size() >= members; });
+    if (!goes_on()) return;
+    has_started_ = true;
+    must_serve_ = callers_.serving_since(all_serve ? 0 : now_ - kStragglers / 2);
+    if (!all_serve && must_serve_.size() < 2) {
+      run_.notes.insert("where only one node served before the faults, recovery asked for only one");
+      return must_serve_.clear();
+    }
+    for (const StruckFault& fault : nemesis_.struck()) must_serve_.insert(fault.nodes.begin(), fault.nodes.end());
+    for (std::uint32_t node = 0; node < settings_.nodes; ++node)
+      if (all_serve) {
+        must_serve_.insert(node);  // a spare too, once it has joined
+      } else if (!must_serve_.contains(node)) {
+        run_.notes.insert(fmt::format("where n{} did not serve before the faults, recovery left it out", node));
+      }
+  }
+
+  bool inject_faults() {
+    constexpr Time kAftermath = time_of(1);
+    constexpr Time kWithoutFaults = time_of(15);
+    constexpr double kPreloadSpeed = 10;
+    const auto preload = static_cast<double>(run_.plan.preload);
+    callers_.set_rate(kPreloadSpeed * settings_.rate);
+    run_for(time_of(preload / settings_.rate), [&] { return run_.metrics["successes"] >= preload; });
+    callers_.set_rate(settings_.rate);
+    nemesis_.begin(now_);
+    run_for(kNever, [this] { return has_ended_faults(); });
+    run_for(run_.plan.faults.empty() ? kWithoutFaults : kAftermath);
+    return goes_on();
+  }
+
+  // The nodes that should have served a request made since then, and have not.
+  std::vector<std::uint32_t> idle_since(Time time) const {
+    const std::set<std::uint32_t> serving = callers_.serving_since(time);
+    std::vector<std::uint32_t> idle;
+    for (const std::uint32_t node : must_serve_)
+      if (!serving.contains(node) && operator_.is_sound(node)) idle.push_back(node);
+    if (!idle.empty() || !serving.empty()) return idle;
+    for (std::uint32_t node = 0; node < settings_.nodes; ++node)
+      if (operator_.is_sound(node)) idle.push_back(node);
+    return idle;
+  }
+
+  // One of them that was still asked in the second half of the wait.
+  std::optional<std::uint32_t> failing_node(Time healed) const {
+    for (const std::uint32_t node : idle_since(healed))
+      if (workload_->has_kept_asking(node, now_ - time_of(settings_.recovery_time / 2))) return node;
+    return std::nullopt;
+  }
+
+  void recover() {
+    const Time healed = now_;
+    const Time limit = time_of(settings_.recovery_time);
+    workload_->end_faults(healed);
+    for (std::uint32_t node = 0; node < settings_.nodes; ++node)
+      if (!operator_.is_sound(node) && programs_.running_servers(node).empty()) workload_->leave_out(node);
+    constexpr Time kLeastRequests = 8;  // so that a node is not blamed for a silence of its callers
+    callers_.limit_pauses(now_, limit / kLeastRequests);
+    run_for(limit, [&] { return idle_since(healed).empty() && workload_->has_final_replies() && now_ >= settled_; });
+    if (!goes_on()) return;
+    std::vector<cli::PropertyVerdict> verdicts = workload_->verdicts(true);
+    const bool is_violated = std::ranges::count(verdicts, Verdict::kViolated, &cli::PropertyVerdict::verdict) > 0;
+    // A cluster that only reads has not recovered. Updates come last, since they could cover up a loss.
+    const bool all_served = idle_since(healed).empty();
+    const bool awaits_update = all_served ? !workload_->has_updated_after_faults() : !failing_node(healed);
+    if (awaits_update && !is_violated) {
+      workload_->end_final_reads();
+      run_for(limit,
+              [&] { return idle_since(healed).empty() && workload_->has_updated_after_faults() && now_ >= settled_; });
+      if (!goes_on()) return;
+      verdicts = workload_->verdicts(true);
+    }
+    run_.verdicts = std::move(verdicts);
+    conclude(kStaysUp, Verdict::kUnknown,
+             now_ >= settled_ ? "" : "a supervised server had just exited when the recovery time ended");
+    if (!is_violated || !awaits_update) judge_recovery(healed, all_served);
+  }
+
+  // A run without any verdict was stopped, or has met a gap.
+  void add_assertions() {
+    if (run_.verdicts.empty() && !assertions_.is_violated()) return;
+    for (const cli::PropertyVerdict& found : assertions_.verdicts())
+      if (testbed_.demands_witnesses || found.reason != cli::VerdictReason::kNotWitnessed)
+        run_.verdicts.push_back(found);
+  }
+
+  void mark(const std::set<CallId>& calls) {
+    for (Event& event : run_.events) event.is_evidence |= calls.contains(event.call);
+  }
+
+  void conclude(const char* property, Verdict if_lacking, const std::string& lack) {
+    run_.verdicts.push_back({property, lack.empty() ? Verdict::kHolds : if_lacking, 0, lack});
+  }
+
+  void judge_recovery(Time healed, bool all_served) {
+    const std::optional<std::uint32_t> node = failing_node(healed);
+    const bool has_updated = workload_->has_updated_after_faults();
+    if (all_served && has_updated) return run_.verdicts.push_back({"recovery", Verdict::kHolds});
+    if (!node && (has_updated || !workload_->has_kept_asking({}, now_ - time_of(settings_.recovery_time / 2))))
+      return conclude("recovery", Verdict::kUnknown,
+                      !all_served && !workload_->has_final_replies()
+                          ? "final operations failed throughout the recovery time"
+                          : "after the faults, generate did not keep asking each node, and for updates");
+    const std::string time = fmt::format("for {} s after the faults (--recovery-time)", settings_.recovery_time);
+    const char* update = settings_.workload == "lock" ? "acquire" : "update";
+    // A server that its supervisor is just starting again has not had its time.
+    conclude("recovery", now_ >= settled_ ? Verdict::kViolated : Verdict::kUnknown,
+             node ? fmt::format("n{} served nothing {}; {}", *node, time, callers_.last_error(*node))
+                  : fmt::format("no {} succeeded {}; at n0, {}", update, time, callers_.last_error(0)));
+    if (now_ >= settled_) mark(unserved_request(run_.events, node, healed));
+  }
+
+  // Returns whether the condition came true while the run went on.
+  bool run_for(
+      Time duration, const std::function<bool()>& is_reached = [] { return false; }) {
+    for (const Time end = now_ + duration; goes_on() && !is_reached() && now_ < end;) step(end);
+    return goes_on() && is_reached();
+  }
+
+  void step(Time until) {
+    until = std::min(
+        {until, next_check_, callers_.next_due(), has_booted_ ? nemesis_.next_due() : kNever, programs_.next_due()});
+    for (const auto& report : cluster_.exchange(Order::kRun, std::max(until, now_), *testbed_.stop)) take(report);
+    run_.was_stopped = *testbed_.stop;
+    if (now_ >= next_check_ && goes_on()) {
+      next_check_ = now_ + kCheckInterval;
+      run_.verdicts = workload_->verdicts(false);
+      std::erase_if(run_.verdicts, [](const auto& found) { return found.verdict != Verdict::kViolated; });
+    }
+    if (!goes_on()) return;
+    if (has_booted_) nemesis_.act(now_);
+    operator_.act();
+    if (const std::string account = operator_.stuck_command(patience_); !account.empty())
+      run_.gap = fmt::format("a change of members did not succeed within {} s without faults; {}",
+                             seconds_of(patience_), account);
+    programs_.act(now_);
+    callers_.act(now_);
+  }
+
+  void take(const foreign::Frame<Report>& report) {
+    now_ = std::max(now_, report.value);
+    if (report.kind == Report::kStopped) return nemesis_.note_traffic(now_, report.text);
+    if (report.kind == Report::kSeen) return nemesis_.note_seen(now_);
+    if (report.kind == Report::kNote) return void(run_.notes.insert(report.text));
+    if (report.kind == Report::kUnmodelled) return void(run_.gap = report.text);
+    if (report.kind == Report::kDiskError || report.kind == Report::kDamage) return note_disk_error(report);
+    Program& program = programs_[report.subject];
+    if (report.kind == Report::kDoubt) return void(program.doubt = report.text);
+    if (report.kind == Report::kLimit) return void(program.refusals.try_emplace(report.text, now_));
+    if (report.kind == Report::kExit) return program.end = report.text, note_exit(program);
+    if (report.kind == Report::kOutput && program.role == Role::kClient)
+      return callers_.receive(program.node, report.text, now_);
+    const bool is_from_sdk = report.kind == Report::kAssertion;
+    const std::string line = is_from_sdk ? report.text : program.note_line(report.text);
+    const bool violates =
+        is_from_sdk ? assertions_.take_sdk_output(program.node, line) : assertions_.take_log(program.node, line);
+    record({now_, program.role >= Role::kPrepare ? Event::Kind::kClientLog : Event::Kind::kLog, program.node, line,
+            violates});
+  }
+
+  void note_disk_error(const foreign::Frame<Report>& report) {
+    const bool is_damage = report.kind == Report::kDamage;
+    nemesis_.note_disk_error(report.subject, is_damage);
+    is_damage ? operator_.note_lost_data(report.subject) : operator_.note_disk_error(report.subject);
+    record({now_, Event::Kind::kProcess, report.subject, report.text});
+  }
+
+  void restart_at(Time time, const Program& server, int failures) {
+    if (time == kNever) return;
+    settled_ = std::max(settled_, time + 3 * kRetryPause);
+    programs_.restart_at(time, server, failures);
+  }
+
+  void note_exit(const Program& program) {
+    constexpr int kMostFailedStarts = 5;
+    const std::string account = program.account();
+    record({now_, Event::Kind::kProcess, program.node, account.substr(0, account.find('\n'))});
+    if (program.role == Role::kAction) ++run_.metrics[program.end->empty() ? "actions" : "actions_failed"];
+    if (!goes_on() || (program.role != Role::kServer && program.role != Role::kClient)) return;
+    const bool is_calm = nemesis_.struck().empty() || has_ended_faults();
+    const bool predates_faults = !nemesis_.struck().empty() && program.started < nemesis_.struck()[0].from;
+    const int failures = is_calm ? (predates_faults ? 0 : program.failed_starts) + 1 : 0;
+    if (!program.doubt.empty()) {
+      run_.gap = fmt::format("after {}, which virtual time does not model, {}", program.doubt, account);
+    } else if (program.role == Role::kClient) {
+      fail_to_start("the client " + account);
+    } else if (const std::optional<Time> restart = operator_.excuse_exit(program)) {
+      ++run_.metrics["excused_exits"];
+      restart_at(*restart, program, 0);
+    } else if (const std::string refusal = programs_.fatal_refusal(program, now_); !refusal.empty()) {
+      fail_to_start(fmt::format("perhaps at a limit of the sandbox ({}), {}", foreign::excerpt(refusal), account));
+    } else if (description_.is_supervised && failures < kMostFailedStarts) {
+      ++run_.metrics["supervised_exits"];
+      restart_at(now_ + kRetryPause, program, failures);
+    } else if (nemesis_.struck().empty() && !has_started_ && !callers_.serving_since(0).contains(program.node)) {
+      fail_to_start((program.end->empty() ? "a server must stay in the foreground, but " : "before any fault, ") +
+                    account);
+    } else {
+      run_.events.back().is_evidence = true;
+      run_.exit = *program.end;
+      run_.exit_log = program.log_tail;
+      if (!program.last_lines.empty()) run_.last_words = program.last_lines.back();
+      run_.verdicts.push_back(
+          {kStaysUp, Verdict::kViolated, 0,
+           fmt::format("{:.3f} s after it started, {}", seconds_of(now_ - program.started), account)});
+    }
+  }
+
+  void record(Event event) {
+    constexpr std::size_t kMostLogBytes = 32 << 20;
+    digest_.add(static_cast<std::uint64_t>(event.time));
+    digest_.add(event.text);
+    if (event.kind == Event::Kind::kRequest) ++run_.metrics["requests"];
+    if (event.kind == Event::Kind::kServed) ++run_.metrics["successes"];
+    if (event.kind <= Event::Kind::kClientLog && !event.is_evidence &&
+        (log_bytes_ += sizeof event + event.text.size()) > kMostLogBytes)
+      return void(run_.notes.insert("only the first 32 MiB of a run's logs are kept"));
+    run_.events.push_back(std::move(event));
+  }
+
+  const Testbed& testbed_;
+  const Description& description_;
+  const TestSettings& settings_;
+  Run& run_;
+  ClusterProcess cluster_;
+  std::unique_ptr<Workload> workload_;
+  Callers callers_;
+  Nemesis nemesis_;
+  Time patience_;  // for each stage of the start
+  Programs programs_{cluster_, description_, [this](Event event) { record(std::move(event)); }};
+  Assertions assertions_{description_};
+  foreign::RunDigest digest_;
+  Time now_ = 0;
+  Operator operator_{{description_, run_.plan, now_, cluster_, programs_, callers_, *workload_, nemesis_}};
+  Time next_check_ = 0;
+  Time settled_ = 0;  // from when the supervised servers count as staying up
+  std::size_t log_bytes_ = 0;
+  bool has_booted_ = false;
+  bool has_started_ = false;            // to serve
+  std::set<std::uint32_t> must_serve_;  // after the faults
+};
+
+}  // namespace
+
+const cli::PropertyVerdict* Run::violation(std::string_view property) const {
+  for (const cli::PropertyVerdict& found : verdicts)
+    if (found.verdict == Verdict::kViolated && (property.empty() || property == found.property)) return &found;
+  return nullptr;
+}
+
+Run run_plan(const Testbed& testbed, const Plan& plan) {
+  Run run{plan};
+  Runner(testbed, run).execute(/*only_starts=*/false);
+  return run;
+}
+
+Run start_only(const Testbed& testbed, Plan plan) {
+  plan.faults = {};
+  Run run{std::move(plan)};
+  Runner(testbed, run).execute(/*only_starts=*/true);
+  return run;
+}
+
+}  // namespace parley::servers

@@ -1,0 +1,17 @@
+// What the verdicts of a campaign on servers cover.
+#pragma once
+
+#include "targets/servers/run.hpp"
+
+namespace parley::servers {
+
+// The kind that --nemesis calls it.
+std::string drawn_kind(const Fault& fault);
+
+// Adds the metrics from which add_campaign_scope() works.
+void count_for_scope(const Run& run, cli::VerbResult& result);
+
+// A fault is on only if it has struck.
+void add_campaign_scope(const Testbed& testbed, cli::VerbResult& result);
+
+}  // namespace parley::servers

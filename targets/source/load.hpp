@@ -1,0 +1,14 @@
+// Loads the protocol that --source names, in any language. Both functions throw InputError.
+#pragma once
+
+#include "targets/compiled/build_options.hpp"
+
+namespace parley::cli {
+
+// `source` is what the module was compiled from.
+void load_user_module(const std::filesystem::path& file, const std::filesystem::path& source = {});
+
+// Compiles a folder of C++ first.
+void load_user_source(const std::filesystem::path& source, const BuildOptions& options);
+
+}  // namespace parley::cli
