@@ -5,7 +5,6 @@
 #include <exception>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <thread>
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
@@ -14,20 +13,17 @@
 #include "cli/foreign_options.hpp"
 #include "cli/help.hpp"
 #include "cli/hosts_options.hpp"
+#include "cli/input/arguments.hpp"
 #include "cli/junit.hpp"
-#include "cli/member/member.hpp"
 #include "cli/option_checks.hpp"
 #include "cli/output.hpp"
 #include "cli/source_tools.hpp"
 #include "cli/spec_options.hpp"
 #include "cli/store_options.hpp"
-#include "cli/testing/verbs.hpp"
 #include "cli/testing_options.hpp"
-#include "cli/verbs/verb_check.hpp"
+#include "cli/verb_table.hpp"
 #include "cli/words.hpp"
 #include "experiment/interrupt.hpp"
-#include "experiment/modules/installation.hpp"
-#include "experiment/modules/tool.hpp"
 #include "experiment/ranks.hpp"
 #include "net/cluster/shell_words.hpp"
 #include "support/error.hpp"
@@ -40,7 +36,7 @@ namespace {
 void add_common(CLI::App& app, Command& command) {
   app.add_option("--seed", command.seed, "random seed (default: the experiment's, or 1)")->check(whole_number());
   app.add_option("--threads", command.threads, "threads to use (default: all cores)")->check(CLI::Range(1U, 1024U));
-  app.add_option("--json", command.json, "write the result as one JSON object to this file")->check(path_name());
+  app.add_option("--json", command.json, "write the result as JSON to this file, or to -")->check(path_name());
   app.add_option("--out", command.out, "folder for traces, counterexamples and pages")
       ->check(path_name())
       ->capture_default_str();
@@ -113,7 +109,7 @@ void add_experiment_verbs(CLI::App& app, Command& command) {
   add_explore_verb(app, command);
   CLI::App& simulate =
       add_experiment_verb(app, command, "simulate", "simulate seeded runs with latency, loss and crashes");
-  simulate.add_option("--runs", command.runs, "independent runs")->check(CLI::Range(1U, 1'000'000'000U));
+  simulate.add_option("--runs,--budget", command.runs, "independent runs")->check(CLI::Range(1U, 1'000'000'000U));
   CLI::App& attack =
       add_experiment_verb(app, command, "attack", "search for violations under faults, and shrink the first one");
   attack.add_option("--budget,--runs", command.runs, "runs to try")->check(CLI::Range(1U, 1'000'000'000U));
@@ -135,7 +131,7 @@ void add_experiment_verbs(CLI::App& app, Command& command) {
     });
   }
   CLI::App& up = add_experiment_verb(app, command, "up", "run a cluster of real processes and check its trace");
-  up.add_option("--seconds", command.seconds, "stop the cluster after this many seconds")
+  up.add_option("--time-limit,--seconds", command.seconds, "stop the cluster after this many seconds")
       ->check(seconds_within(0.1, 86400));
   up.add_option("--metrics", command.metrics, "serve /metrics, /healthz and /readyz at HOST:PORT + process id");
   up.add_option("--runs", command.runs, "runs per point of a sweep or a QUANTAS document")
@@ -221,7 +217,8 @@ void add_other_verbs(CLI::App& app, Command& command) {
   node.add_option("--cluster", command.cluster, "the cluster file")->check(path_name())->required();
   node.add_option("--id", command.id, "this node's process id")->check(whole_number())->required();
   node.add_option("--key", command.key, "its key file (default: keys/<id>.key beside the cluster file)");
-  node.add_option("--seconds", command.seconds, "stop after this many seconds")->check(seconds_within(0.1, 86400));
+  node.add_option("--time-limit,--seconds", command.seconds, "stop after this many seconds")
+      ->check(seconds_within(0.1, 86400));
   node.add_option("--metrics", command.metrics, "serve /metrics, /healthz and /readyz at HOST:PORT");
   node.add_option("--trace-mib", command.trace_mib, "stop tracing at this many MiB; the node keeps running")
       ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1} << 20))
@@ -243,7 +240,7 @@ void add_other_verbs(CLI::App& app, Command& command) {
   CLI::App& keygen = *app.add_subcommand("keygen", "create an Ed25519 secret key if missing, and print its public key");
   add_common(keygen, command);
   add_files(keygen, command, "FILE");
-  CLI::App& create = *app.add_subcommand("new", "write a small working protocol: DIR, or DIR/NAME.py, .go or .rs");
+  CLI::App& create = *app.add_subcommand("new", "write a starter: DIR for C++, or a file such as NAME.py or NAME.tla");
   add_files(create, command, "DIR");
   create.add_flag("--quiet", command.quiet, "print only errors");
   CLI::App& report = *app.add_subcommand("report", "build an HTML report from a folder of results");
@@ -252,51 +249,9 @@ void add_other_verbs(CLI::App& app, Command& command) {
   report.add_flag("--run", command.run, "run the experiment DIR, or each one in it, and write a page for each");
   CLI::App& list = *app.add_subcommand("list", "list protocols and studies, and the verbs that apply to them");
   add_common(list, command);
+  list.add_flag("--kinds", command.kinds, "list the kinds of file, and the verbs that take each");
   list.add_flag("--kernels", command.kernels, "list the batch kernels with their backends and measured rates");
   add_common(*app.add_subcommand("doctor", "say which features work here, and how to get the others"), command);
-}
-
-int dispatch(Command& command, const ForeignCommand& foreign, const SourceCommand& source, const SpecCommand& spec,
-             const HostsCommand& hosts, const ServersCommand& servers) {
-  on_all_ranks([&] { return check_outputs(command), true; });
-  const std::atomic<bool>& stop = stop_flag();
-  const Deadline deadline(command.timeout_seconds);
-  if (Ranks* const shared = ranks()) {
-    if (command.verb != "simulate" && command.verb != "explore" && command.verb != "attack")
-      throw EnvironmentError(
-          fmt::format("MPI supports simulate, explore and attack, not {}", command.verb));
-    command.quiet = command.quiet || shared->rank() > 0;
-  }
-  if (command.quiet) silence_build_notes();
-  if (!command.source.empty()) on_all_ranks([&] { return load_source(command, source), true; });
-  if (source.break_at) return replay_to_breakpoint(command, *source.break_at, source.argv);
-  if (command.threads == 0)
-    command.threads = std::max(1U, std::thread::hardware_concurrency() / (ranks() == nullptr ? 1 : ranks()->here()));
-  if (servers.applies()) return run_servers(command, servers, foreign, stop);
-  if (spec.applies_to(command)) return run_spec_verb(command, spec, foreign, stop);
-  if (const std::optional<int> status = run_foreign(command, foreign, stop)) return *status;
-  if (needs_controller(command, hosts)) return run_controller(command, hosts, stop);
-  if (command.verb == "agent") return run_agent(command, hosts, stop);
-  if (command.verb == "verify") return run_verify(command, stop);
-  if (command.verb == "synthesize") return run_synthesize(command, stop);
-  if (command.verb == "explore") return run_explore(command, stop);
-  if (command.verb == "simulate") return run_simulate(command, stop);
-  if (command.verb == "attack") return run_attack(command, stop);
-  if (command.verb == "test") return run_test(command, stop);
-  if (command.verb == "up") return run_up(command, stop);
-  if (command.verb == "node") return run_node(command, stop);
-  if (command.verb == "gateway") return run_gateway(command, stop);
-  if (command.verb == "load") return run_load(command, stop);
-  if (command.verb == "member") return run_member(command, stop);
-  if (command.verb == "check") return check_histories(command, foreign.isolation, stop);
-  if (command.verb == "conform") return run_conform(command, stop);
-  if (command.verb == "replay") return run_replay(command, stop);
-  if (command.verb == "tour") return run_tour(command, stop);
-  if (command.verb == "new") return run_new(command);
-  if (command.verb == "keygen") return run_keygen(command);
-  if (command.verb == "doctor") return run_doctor(command);
-  if (command.verb == "report") return run_report(command, stop);
-  return run_list(command, stop);
 }
 
 // The verb and the options that all MPI ranks must share. Files are compared later, by content.
@@ -324,6 +279,43 @@ void require_same_command(const CLI::App& verb, const Command& command) {
   require_same_text("the command", shared_words(verb));
 }
 
+void add_verbs(CLI::App& app, Invocation& given) {
+  Command& command = given.command;
+  app.set_version_flag("--version", PARLEY_VERSION);
+  app.require_subcommand(1);
+  add_experiment_verbs(app, command);
+  add_model_verbs(app, command);
+  add_store_verbs(app, command);
+  add_other_verbs(app, command);
+  add_testing_options(app, command);
+  add_spec_options(app, command, given.spec);
+  add_common(*app.add_subcommand("agent", "run the nodes of one host; up and load start it themselves"), command);
+  add_hosts_options(app, command, given.hosts);
+  add_foreign_options(app, given.foreign);
+  add_servers_options(app, given.servers);
+  add_shared_words(app, command, given.foreign);
+  simplify_help(app);
+  add_source_options(app, given.source);
+  app.footer("Most verbs take a protocol, a node, servers, a model or a history as their file: parley list --kinds\n"
+             "Example: parley new echo.py && parley attack echo.py");
+}
+
+int run_parsed(const CLI::App& verb, const NamedInput& input, Invocation& given) {
+  Command& command = given.command;
+  command.out_given = verb.get_option_no_throw("--out") != nullptr && verb.count("--out") > 0;
+  command.quiet = command.quiet || command.json == "-" || command.junit == "-";
+  if (command.quiet && command.verb == "node" && verb.count("--log-level") == 0) command.log.level = "error";
+  interpret_attack_words(verb, given.foreign, command);
+  prepare_source_tools(command, given.source);
+  if (ranks() != nullptr) require_same_command(verb, command);
+  const int status = with_junit(command, [&] { return dispatch(given); });
+  if (!input.wants_report || status == kExitUnusable) return status;
+  Command report = command;
+  report.files = {command.out};
+  report.json.reset();
+  return status_after_storing(static_cast<ExitStatus>(status), [&] { run_report(report, stop_flag()); });
+}
+
 }  // namespace
 
 int run_command(int argc, char** argv) {
@@ -331,45 +323,37 @@ int run_command(int argc, char** argv) {
   refuse_exits_of_handlers();
   CLI::App app{"Parley: model-check, simulate, attack and deploy distributed protocols, and prove their models.",
                "parley"};
-  app.set_version_flag("--version", PARLEY_VERSION);
-  app.require_subcommand(1);
-  Command command;
-  add_experiment_verbs(app, command);
-  add_model_verbs(app, command);
-  add_store_verbs(app, command);
-  add_other_verbs(app, command);
-  add_testing_options(app, command);
-  SpecCommand spec;
-  add_spec_options(app, command, spec);
-  HostsCommand hosts;
-  add_common(*app.add_subcommand("agent", "run the nodes of one host; up and load start it themselves"), command);
-  add_hosts_options(app, command, hosts);
-  ForeignCommand foreign;
-  add_foreign_options(app, foreign);
-  ServersCommand servers;
-  add_servers_options(app, servers);
-  simplify_help(app);
-  SourceCommand source;
-  source.argv = argv;
-  add_source_options(app, source);
-  try {
-    app.parse(prepare_words(argc, argv, app));
-    check_words(*app.get_subcommands().front(), command);
-  } catch (const CLI::ParseError& error) {
-    if (error.get_exit_code() == 0) return app.exit(error);
-    return refuse(fmt::format("command line: {} (see parley --help)", error.what()));
-  }
-  const CLI::App* verb = app.get_subcommands().front();
-  command.verb = verb->get_name();
+  Invocation given;
+  given.source.argv = argv;
+  add_verbs(app, given);
+  Command& command = given.command;
   command.line = shell_line(std::vector<std::string>(argv, argv + argc));
-  command.out_given = verb->get_option_no_throw("--out") != nullptr && verb->count("--out") > 0;
-  if (command.quiet && command.verb == "node" && verb->count("--log-level") == 0) command.log.level = "error";
-  const int status = guarded(command, [&] {
-    interpret_attack_words(*verb, foreign, command);
-    prepare_source_tools(command, source);
-    if (ranks() != nullptr) require_same_command(*verb, command);
-    return with_junit(command, [&] { return dispatch(command, foreign, source, spec, hosts, servers); });
-  });
+  NamedInput input;
+  const auto run = [&] {
+    bool wants_all = false;
+    try {
+      std::vector<std::string> words = prepare_words(argc, argv, app);
+      std::ranges::reverse(words);
+      wants_all = words.back() == "--help-all";
+      if (wants_all) words.back() = "--help";
+      if (!words.front().starts_with('-')) input = place_arguments(words, app);
+      if (!words.front().starts_with('-')) command.verb = words.front();
+      command.kind = input.kind;
+      if (input.is_refused && words.back() != "--help") return refuse(input.advice);
+      app.parse(std::vector(words.rbegin(), words.rend()));
+      command.verb = app.get_subcommands().front()->get_name();
+      check_words(*app.get_subcommand(command.verb), command);
+    } catch (const CLI::ParseError& error) {
+      const std::string help = command.verb.empty() ? "--help" : command.verb + " --help";
+      if (error.get_exit_code() != 0)
+        return refuse(fmt::format("command line: {} (see parley {})", error.what(), help));
+      if (command.verb.empty()) return app.exit(error);
+      say_text(help_of(*app.get_subcommand(command.verb), input.kind, wants_all));
+      return 0;
+    }
+    return run_parsed(*app.get_subcommand(command.verb), input, given);
+  };
+  const int status = guarded(command, run, input.advice);
   const int written = guarded(command, [] {
     finish_output();
     return static_cast<int>(kExitHolds);

@@ -14,6 +14,8 @@
 
 namespace parley::cli {
 
+struct InputKind;
+
 // Of `gateway` and `load`, which use a replicated store.
 struct StoreCommand {
   std::optional<std::uint32_t> first;     // process of the cluster's clients; none: its first client
@@ -119,6 +121,10 @@ struct Command {
   FiniteCommand finite;                         // verify
   std::optional<Strength> required;             // checking verbs
   std::string line;                             // all its words, for a shell
+  const InputKind* kind = nullptr;              // of its file, if that is known
+  std::optional<std::string> experiment;        // the text of one that is not in the file
+  std::string implied_size;                     // if code is named without an experiment
+  bool kinds = false;                           // list
 };
 
 // The verbs. Each prints, stores what it must, and returns its exit status; each throws InputError and

@@ -108,8 +108,8 @@ int cli::replay_first_order_run(const Command& command) {
 
 std::optional<int> cli::run_foreign(const Command& command, const ForeignCommand& given,
                                     const std::atomic<bool>& stop) {
-  const bool may_apply = !given.bin.empty() || given.language != "c++" ||
-                         (command.verb == "replay" && may_be_foreign_trace(command.files.front()));
+  const bool may_apply =
+      !given.bin.empty() || (command.verb == "replay" && may_be_foreign_trace(command.files.front()));
   return may_apply ? from_part<run_foreign>("foreign")(command, given, stop) : std::nullopt;
 }
 

@@ -7,7 +7,6 @@
 #include <system_error>
 #include <unistd.h>
 
-#include "cli/campaign/mistakes.hpp"
 #include "experiment/engines/read_traces.hpp"
 #include "experiment/modules/tool.hpp"
 #include "experiment/ranks.hpp"
@@ -49,13 +48,13 @@ int refuse(const std::string& text) {
   return kExitUnusable;
 }
 
-int guarded(const Command& command, const std::function<int()>& body) {
+int guarded(const Command& command, const std::function<int()>& body, const std::string& advice) {
   try {
     return body();
   } catch (const InputError& error) {
-    return refuse(text_of(error) + origin_of(error, command) + advice_on_file(command, error.file()));
+    return refuse(text_of(error) + origin_of(error, command) + (advice.empty() ? "" : "; ") + advice);
   } catch (const EnvironmentError& error) {
-    return refuse(error.what());
+    return refuse(error.what() + (advice.empty() ? "" : "; " + advice));
   } catch (const std::filesystem::filesystem_error& error) {
     complain(fmt::format("cannot use {}: {}", error.path1().string(), error.code().message()));
     return kExitUnusable;

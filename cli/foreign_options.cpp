@@ -68,10 +68,10 @@ void add_foreign_options(CLI::App& app, ForeignCommand& given) {
   add("-w,--workload", given.workload,
       "echo, unique-ids, broadcast, g-set, g-counter, pn-counter, lin-kv (default), kafka, "
       "txn-list-append or txn-rw-register; with --servers also set or lock");
-  add("--node-count", given.nodes, "number of nodes (default: 3)")->check(CLI::Range(1U, 100U));
+  add("--node-count", given.nodes, "number of nodes (default for programs: 3)")->check(CLI::Range(1U, 100U));
   add("--concurrency", given.concurrency, "number of clients, or clients per node such as 2n");
-  add("--time-limit", given.time_limit,
-      "seconds of the campaign, or with --bin in real time of one run's requests (default: 10 with --bin, 60 with "
+  add("--time-limit,--seconds", given.time_limit,
+      "of the campaign, such as 90 or 5m; with --bin in real time, of one run (default: 10 with --bin, 60 with "
       "--servers)");
   add("--rate", given.rate,
       "requests per second (default: 50, or 40 with --servers; --bin in virtual time tries 10 first)");
@@ -92,6 +92,8 @@ void add_foreign_options(CLI::App& app, ForeignCommand& given) {
   add("--nemesis-interval", given.nemesis_interval, "mean seconds of a fault (default: a quarter of the time limit)");
   add("--recovery-time", given.recovery_time,
       "seconds that nodes get to recover after the faults (default: 15, or 30 with --servers)");
+  for (const char* name : {"--time-limit", "--nemesis-interval", "--recovery-time"})
+    attack.get_option(name)->type_name("SECONDS");
   add_isolation_options(*app.get_subcommand("check"), given.isolation);
   const auto use_virtual_time = [&given, &attack] {
     given.virtual_time = true;
@@ -106,8 +108,8 @@ void add_foreign_options(CLI::App& app, ForeignCommand& given) {
   for (const char* verb : {"test", "export"}) add_program_options(*app.get_subcommand(verb), given, std::nullopt);
   add_program_options(*app.get_subcommand("conform"), given, std::nullopt)->needs("--tla");
   app.get_subcommand("new")
-      ->add_option("--language", given.language, "c++ (default), python or go")
-      ->check(CLI::IsMember({"c++", "python", "go"}));
+      ->add_option("--language", given.language, "in DIR: a Maelstrom node in python or go, a protocol in c++ or rust")
+      ->check(CLI::IsMember({"c++", "python", "go", "rust"}));
 }
 
 void add_servers_options(CLI::App& app, ServersCommand& given) {
@@ -125,7 +127,7 @@ void add_servers_options(CLI::App& app, ServersCommand& given) {
   CLI::App& attack = *app.get_subcommand("attack");
   for (const char* name : kShared)
     attack.get_option(name)->group("Options with --bin or --servers")->remove_needs(attack.get_option("--bin"));
-  for (const char* name : {"--nemesis", "--time-limit"}) attack.get_option(name)->group("Options");
+  for (const char* name : {"--nemesis", "--time-limit", "--node-count"}) attack.get_option(name)->group("Options");
   app.callback([&attack, &given] {
     for (const char* name : kShared) {
       if (attack.count(name) == 0) continue;

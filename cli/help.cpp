@@ -1,46 +1,32 @@
 #include "cli/help.hpp"
 
+#include <fmt/format.h>
 #include <map>
-#include <memory>
 #include <sstream>
-#include <string>
 
+#include "cli/verb_table.hpp"
 #include "support/replace.hpp"
 
 namespace parley::cli {
 namespace {
 
-struct VerbHelp {
-  const char* example = "";
-  const char* unused = "";  // common options, which stay accepted so that scripts can pass them to every verb
-};
+// An option that no row lists is for every kind of file that its verb takes.
+constexpr std::tuple<Target, const char*, std::string_view> kOptionsOfTargets[] = {
+    {Target::kProtocol, "a protocol",
+     "--source --optimize --debug --sanitize --compile-commands --break --conform --model --from --only --strict "
+     "--reduction --partial-order --nemesis --node-count"},
+    {Target::kNodes, "a Maelstrom node", "--bin --from --strict --nemesis --node-count"},
+    {Target::kServers, "servers", "--servers --nemesis --node-count"},
+    {Target::kAutomaton, "a threshold automaton", "--resilience --tightest --vacuity --certificate"},
+    {Target::kFirstOrder, "a first-order model", "--infer --vacuity --certificate"},
+    {Target::kSpecification, "TLA+ or Quint", ""}};
 
-const std::map<std::string, VerbHelp>& verb_help() {
-  static const std::map<std::string, VerbHelp> table{
-      {"agent", {"--out work", "--seed --threads --json --optimize"}},
-      {"attack", {"examples/raft.json --effort 30"}},
-      {"check", {"examples/histories/stale_read.edn", "--seed --threads --source --optimize"}},
-      {"conform", {"out/simulate.trace.jsonl --model models/bracha.ta", "--optimize"}},
-      {"doctor", {"--json features.json", "--seed --threads --out --timeout --source --optimize"}},
-      {"explore", {"examples/bracha.json --set parameters/delivery_quorum=1"}},
-      {"export", {"out/simulate.trace.jsonl --format itf", "--seed --threads --optimize"}},
-      {"gateway", {"examples/store.json --http 127.0.0.1:8080", "--threads"}},
-      {"keygen", {"0.key", "--seed --threads --out --timeout --source --optimize"}},
-      {"list", {"--kernels", "--seed --out --optimize"}},
-      {"load", {"examples/store.json --seconds 10", "--threads"}},
-      {"member", {"add 3 --cluster cluster.json --id 6", "--seed --threads --optimize"}},
-      {"new", {"demo"}},
-      {"node", {"--cluster cluster.json --id 0", "--threads"}},
-      {"replay", {"out/attack-counterexample.trace.jsonl", "--seed --optimize"}},
-      {"report", {"out"}},
-      {"simulate", {"examples/raft.json --runs 100"}},
-      {"synthesize", {"models/bracha.ta --threshold \"DELIVER = a * t + b\"", "--seed --out --source --optimize"}},
-      {"test", {"examples/flaws/zyzzyva --source examples/flaws/zyzzyva", "--optimize"}},
-      {"tour", {"examples/bracha.json"}},
-      {"up", {"examples/raft.json --seconds 5", "--threads"}},
-      {"verify", {"models/bracha.ta", "--optimize"}}};
-  return table;
-}
+// Help only names these.
+constexpr std::string_view kBriefOptions =
+    "--seed --threads --json --out --timeout --quiet --junit --require --source --optimize --debug --sanitize "
+    "--compile-commands --bin --servers --nodes --key-count --max-txn-length --max-writes-per-key --log-net-send "
+    "--log-net-recv --log-stderr --test-count --ignore-unwritten-reads --latency-dist --byzantine-nodes --topology "
+    "--nemesis-interval --hosts-folder --with-parent";
 
 // CLI11 describes a value by its C++ type and its checks, such as "UINT:UINT in [1 - 1024]".
 std::string placeholder_of(const CLI::Option& option) {
@@ -55,49 +41,72 @@ std::string placeholder_of(const CLI::Option& option) {
   return type.starts_with("FLOAT") ? "NUMBER" : "TEXT";
 }
 
-class PlainHelp final : public CLI::Formatter {
- public:
-  std::string make_option_opts(const CLI::Option* option) const override {
-    return option->get_positional() || option->get_items_expected_max() == 0 ? "" : " " + placeholder_of(*option);
-  }
+// `text` follows `head`, and is wrapped to the column after it.
+std::string help_entry(std::string head, const std::string& text) {
+  constexpr std::size_t kIndent = 33;
+  constexpr std::size_t kWidth = 120;
+  head.resize(std::max(head.size(), kIndent), ' ');
+  std::istringstream words(text);
+  for (std::string word; words >> word; head += ' ' + word)
+    if (head.size() - (head.rfind('\n') + 1) + word.size() >= kWidth) head += '\n' + std::string(kIndent, ' ');
+  return head + '\n';
+}
 
-  std::string make_option_usage(const CLI::Option* option) const override { return option->get_name(true); }
-
-  // The usage line names them; a section is worth it only if there is more to say.
-  std::string make_positionals(const CLI::App* verb) const override {
-    for (const CLI::Option* option : verb->get_options())
-      if (option->get_positional() && !option->get_description().empty()) return Formatter::make_positionals(verb);
-    return "";
-  }
-
-  std::string make_option_desc(const CLI::Option* option) const override {
-    std::string text = option->get_description();
-    if (!option->get_default_str().empty()) text += " (default: " + option->get_default_str() + ")";
-    if (option->get_required()) text += " (required)";
-    if (!option->get_envname().empty()) text += "; also read from " + option->get_envname();
-    for (const CLI::Option* needed : option->get_needs())
-      if (needed->get_name() != "--bin") text += "; needs " + needed->get_name();
-    return text;
-  }
-};
-
-void group_program_options(CLI::App& verb) {
-  CLI::Option* bin = verb.get_option_no_throw("--bin");
-  for (CLI::Option* option : verb.get_options())
-    if (option == bin || option->get_needs().contains(bin)) option->group("Options for your own program, with --bin");
+std::string description_of(const CLI::Option& option) {
+  std::string text = option.get_description();
+  if (!option.get_default_str().empty()) text += " (default: " + option.get_default_str() + ")";
+  if (option.get_required()) text += " (required)";
+  if (!option.get_envname().empty()) text += "; also read from " + option.get_envname();
+  for (const CLI::Option* needed : option.get_needs())
+    if (needed->get_name() != "--bin") text += "; needs " + needed->get_name();
+  return text;
 }
 
 }  // namespace
 
+bool is_option_for(Target target, const CLI::Option& option, const CLI::App& verb) {
+  if (option.get_group().find("TLA+") != std::string::npos) return target == Target::kSpecification;
+  if (option.get_group().ends_with("--servers")) return target == Target::kNodes || target == Target::kServers;
+  if (std::ranges::count(option.get_needs(), verb.get_option_no_throw("--bin")) > 0) return target == Target::kNodes;
+  bool is_listed = false;
+  for (const auto& [owner, name, options] : kOptionsOfTargets) {
+    if (!lists_word(options, option.get_name())) continue;
+    if (owner == target) return true;
+    is_listed = true;
+  }
+  return !is_listed;
+}
+
+std::string help_of(const CLI::App& verb, const InputKind* kind, bool is_whole) {
+  const Target usual = verb.get_option_no_throw("MODEL") != nullptr ? Target::kAutomaton : Target::kProtocol;
+  std::string usage = "Usage: parley " + verb.get_name();
+  std::string described;
+  std::map<std::string, std::string> named;
+  for (const CLI::Option* option : verb.get_options()) {
+    if (option->get_positional()) usage += " " + option->get_name();
+    if (option->get_group().empty() || option->get_description().empty() || option == verb.get_help_ptr()) continue;
+    const std::string names = option->get_name(option->get_positional(), true);
+    const bool has_value = !option->get_positional() && option->get_items_expected_max() > 0;
+    const std::string head = "  " + names.substr(0, names.find('{')) + (has_value ? " " + placeholder_of(*option) : "");
+    const bool applies = is_option_for(kind == nullptr ? usual : kind->target, *option, verb);
+    if (is_whole || (applies && !lists_word(kBriefOptions, option->get_name())))
+      described += help_entry(head, description_of(*option));
+    else if (applies)
+      named["Also:"] += head;
+    for (const auto& [target, name, options] : kOptionsOfTargets)
+      if (!is_whole && !applies && kind == nullptr && is_option_for(target, *option, verb))
+        named[fmt::format("For {}:", name)] += " " + names.substr(0, names.find('{'));
+  }
+  for (const auto& [heading, names] : named) described += help_entry(heading, names);
+  if (!named.empty()) described += "\nAfter a file, --help shows the options for its kind. --help-all describes all.";
+  return fmt::format("{}\n{} [options]{}\n\n{}\nExample: parley {} {}\n", verb.get_description(), usage,
+                     kind == nullptr ? "" : fmt::format(", for {}", kind->name), described, verb.get_name(),
+                     verb_row(verb.get_name()).example);
+}
+
 void simplify_help(CLI::App& app) {
-  const auto formatter = std::make_shared<PlainHelp>();
   for (CLI::App* verb : app.get_subcommands({})) {
-    verb->formatter(formatter);
-    group_program_options(*verb);
-    const auto found = verb_help().find(verb->get_name());
-    if (found == verb_help().end()) continue;
-    verb->footer("Example:\n  parley " + verb->get_name() + " " + found->second.example);
-    std::istringstream unused(found->second.unused);
+    std::istringstream unused(verb_row(verb->get_name()).unused);
     for (std::string name; unused >> name;) verb->get_option(name)->group("");
   }
 }

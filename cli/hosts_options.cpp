@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "cli/input/experiment_of_command.hpp"
 #include "cli/option_checks.hpp"
 #include "experiment/sweeps/quantas/quantas.hpp"
 
@@ -86,8 +87,8 @@ bool needs_controller(const Command& command, const HostsCommand& given) {
   if (command.files.empty() || !command.cluster.empty() || !command.store.judge.empty()) return false;
   const std::filesystem::path& file = command.files.front();
   // A pipe can be read only once.
-  if (!std::filesystem::is_regular_file(file) || file.string().ends_with(".trace.jsonl")) return false;
-  const nlohmann::json document = read_document(read_file(file), file, command.settings);
+  if ((!command.experiment && !is_regular_file(file)) || file.string().ends_with(".trace.jsonl")) return false;
+  const nlohmann::json document = document_of(command);
   return !is_quantas(document) && (first_sweep(document) || (is_load && document.contains("load")));
 }
 

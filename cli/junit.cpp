@@ -72,7 +72,7 @@ std::string junit_report(const Command& command, const nlohmann::json& result, c
 
 bool can_be_read_back(const std::filesystem::path& file) {
   const std::filesystem::file_status status = std::filesystem::symlink_status(file);
-  return !exists(status) || is_regular_file(status);
+  return file != "-" && (!exists(status) || is_regular_file(status));
 }
 
 }  // namespace

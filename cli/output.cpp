@@ -50,7 +50,7 @@ void check_outputs(const Command& command) {
     throw EnvironmentError("cannot make the folder " + command.out.string() + ": choose another with --out");
   if (!command.certificate.empty() && !takes_certificates(command.certificate))
     throw EnvironmentError("cannot write to " + command.certificate.string() + ": choose another with --certificate");
-  if (command.json && !takes_text(*command.json))
+  if (command.json && command.json != "-" && !takes_text(*command.json))
     throw EnvironmentError("cannot write " + command.json->string() + ": choose another file with --json");
 }
 

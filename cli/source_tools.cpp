@@ -49,7 +49,7 @@ std::string handler_of(world::EventKind kind) {
 }  // namespace
 
 void prepare_source_tools(const Command& command, const SourceCommand& given) {
-  if ((given.sanitize || given.compile_commands) && hosted_source(command.source))
+  if ((given.sanitize || given.compile_commands) && !is_cpp_source(command.source))
     throw InputError("command line", given.sanitize ? "--sanitize" : "--compile-commands", "applies only to C++");
   if (given.sanitize) start_sanitizer(given.argv, std::filesystem::weakly_canonical(absolute(command.source)));
 }

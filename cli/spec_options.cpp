@@ -23,13 +23,16 @@ void add_finite_options(CLI::App& verify, Command& command) {
   add("--next,--step", given.next, "the action of a step (default: Next, or step)");
   add("--cinit", given.cinit, "a predicate that chooses the constants");
   add("--config", given.config, "TLC's configuration (default: the .cfg file of the same name)");
-  add("--set", command.settings, "a constant as in a .cfg file, such as N=4");
+  const auto lacks = [&](const char* name) { return verify.get_option_no_throw(name) == nullptr; };
+  if (lacks("--set")) add("--set", command.settings, "a constant as in a .cfg file, such as N=4");
+  if (lacks("--depth")) add("--depth,--length,--max-steps", command.depth, "the most steps")->check(whole_number());
   add("--main", given.main, "Quint's main module");
   const auto set_deadlock = [&given](std::int64_t count) { given.deadlock = count > 0; };
   own(verify.add_flag_function("--deadlock,!--no-deadlock", set_deadlock,
                                "check that every state has a successor, or do not"));
-  own(verify.add_option("--max-memory", command.max_memory_mib, "memory limit in MiB (default: half of the machine's)"))
-      ->check(CLI::Range(1, 1 << 30));
+  if (lacks("--max-memory"))
+    add("--max-memory", command.max_memory_mib, "memory limit in MiB (default: half of the machine's)")
+        ->check(CLI::Range(1, 1 << 30));
   verify.add_option("--tlc", given.tlc, "the class path of the TLA+ tools")->envname("PARLEY_TLC")->group(group);
   verify.add_option("--quint", given.quint, "Quint's program (default: quint)")->envname("PARLEY_QUINT")->group(group);
 }
@@ -37,7 +40,8 @@ void add_finite_options(CLI::App& verify, Command& command) {
 }  // namespace
 
 void add_spec_options(CLI::App& app, Command& command, SpecCommand& given) {
-  add_finite_options(*app.get_subcommand("verify"), command);
+  for (const char* verb : {"verify", "tour", "explore", "attack", "simulate", "replay"})
+    add_finite_options(*app.get_subcommand(verb), command);
   app.get_subcommand("export")
       ->add_option("--format", given.format, "jsonl (default), with one event per line, or itf")
       ->check(CLI::IsMember({"jsonl", "itf"}));

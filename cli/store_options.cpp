@@ -13,7 +13,8 @@ void add_common_options(CLI::App& verb, Command& command) {
       ->check(whole_number());
   verb.add_option("--sessions", command.store.sessions, "how many client processes to run here (default: all)")
       ->check(CLI::Range(1U, 10'000U));
-  verb.add_option("--seconds", command.seconds, "stop after this many seconds")->check(seconds_within(0.1, 1e9));
+  verb.add_option("--time-limit,--seconds", command.seconds, "stop after this many seconds")
+      ->check(seconds_within(0.1, 1e9));
   verb.add_flag("--traces", command.store.traces, "keep traces, and check them if the cluster was started here");
 }
 

@@ -5,8 +5,13 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "cli/campaign/mistakes.hpp"
+#include "cli/help.hpp"
+#include "cli/input/arguments.hpp"
+#include "cli/input/nemesis.hpp"
+#include "cli/option_checks.hpp"
+#include "cli/verb_table.hpp"
 #include "support/error.hpp"
+#include "support/streams.hpp"
 
 namespace parley::cli {
 namespace {
@@ -41,7 +46,77 @@ std::vector<std::string> verbs_of(const CLI::App& app) {
   return names;
 }
 
+// "90s" and "2m" as seconds. The option's own check refuses any other text.
+std::string without_unit(const std::string& text) {
+  char* unit = nullptr;
+  const double count = std::strtod(text.c_str(), &unit);
+  for (const auto& [name, seconds] : {std::pair{"ms", 1e-3}, {"s", 1}, {"m", 60}, {"min", 60}, {"h", 3600}})
+    if (unit != text.c_str() && std::string_view(unit) == name) return fmt::to_string(count * seconds);
+  return text;
+}
+
+// What may have been meant by an option that the verb does not have.
+std::string hint_for_option(const CLI::App& verb, const std::string& word) {
+  const std::string name = word.substr(0, word.find('='));
+  const std::string bare = name.substr(std::min(name.size(), name.find_first_not_of('-')));
+  if (lists_word("n t f faulty byzantine", bare)) return "; a size is given as in --set n=7 --set t=2";
+  if (is_name_of_fault(bare)) return "; a fault is given as in --nemesis " + bare;
+  std::vector<std::string> others;
+  for (const CLI::App* other : verb.get_parent()->get_subcommands({}))
+    if (other->get_option_no_throw(name) != nullptr) others.push_back(other->get_name());
+  if (!others.empty()) return fmt::format("; it is for {}", fmt::join(others, ", "));
+  const auto letters = [](const std::string& text) { return std::multiset(text.begin(), text.end()); };
+  for (const CLI::Option* option : verb.get_options())
+    for (const std::string& own : option->get_lnames()) {
+      std::string differing;
+      std::ranges::set_symmetric_difference(letters(own), letters(bare), std::back_inserter(differing));
+      if (differing.size() <= 2 || own.starts_with(bare)) others.push_back("--" + own);
+    }
+  return others.empty() ? "" : fmt::format("; it has {}", fmt::join(others, ", "));
+}
+
+void warn_of_stray_word(const std::string& word, const CLI::App& verb) {
+  const std::string bare = word.substr(std::min(word.find_first_not_of("-,"), word.size()));
+  const std::string name = bare.substr(0, bare.find_first_of("=,"));
+  if (is_name_of_fault(name))
+    complain("warning: " + word + " is not injected as a fault, but goes to the program; separate the faults of " +
+             "--nemesis with commas alone, or pass it with --arg");
+  else if (verb.get_option_no_throw("--" + name) != nullptr)
+    complain("warning: " + word + " is not taken as the option --" + name + ", but goes to the program; if that is " +
+             "right, pass it with --arg");
+}
+
+// `verify` has rules of its own, since a threshold automaton may also be a finite instance.
+void check_options_of_kind(const CLI::App& verb, const Command& command) {
+  const bool is_specification = command.kind != nullptr && command.kind->target == Target::kSpecification;
+  for (const CLI::Option* option : verb.parse_order()) {
+    const bool is_for_specification = is_option_for(Target::kSpecification, *option, verb);
+    const bool is_for_code = is_option_for(Target::kProtocol, *option, verb);
+    if (is_specification ? !is_for_specification : is_for_specification && !is_for_code)
+      throw CLI::ValidationError(fmt::format("{} has no option {} for {}", verb.get_name(), option->get_name(),
+                                             command.kind == nullptr ? "this file" : command.kind->name));
+  }
+}
+
 }  // namespace
+
+void add_shared_words(CLI::App& app, Command& command, ForeignCommand& foreign) {
+  for (const char* name : {"tour", "explore", "simulate", "up", "load"}) {
+    CLI::App& verb = *app.get_subcommand(name);
+    verb.add_option("--nemesis", foreign.nemesis, "further faults: loss, duplicate, kill, reorder, delay, pause")
+        ->delimiter(',')
+        ->allow_extra_args(false);
+    verb.add_option("--node-count", foreign.nodes, "the same as --set n=N")->check(whole_number());
+  }
+  for (CLI::App* verb : app.get_subcommands({})) {
+    if (verb->get_option_no_throw("--require") != nullptr && verb->get_option_no_throw("--time-limit") == nullptr)
+      verb->add_option("--time-limit,--seconds", command.timeout_seconds, "stop after this time, such as 90 or 5m")
+          ->check(seconds_within(1e-6, 1e9))
+          ->excludes("--timeout");
+    for (CLI::Option* option : verb->get_options())
+      if (option->get_type_name().ends_with("SECONDS")) option->transform(without_unit);
+  }
+}
 
 std::vector<std::string> prepare_words(int argc, char** argv, const CLI::App& app) {
   std::vector<std::string> words(argv + std::min(argc, 1), argv + argc);
@@ -52,8 +127,17 @@ std::vector<std::string> prepare_words(int argc, char** argv, const CLI::App& ap
   const std::vector<std::string> verbs = verbs_of(app);
   const std::string known = fmt::format("expected a verb: {}", fmt::join(verbs, ", "));
   if (words.empty()) throw CLI::ValidationError(known);
-  if (!words.front().starts_with("-") && std::find(verbs.begin(), verbs.end(), words.front()) == verbs.end())
-    throw CLI::ValidationError(fmt::format("{}; found {}", known, words.front()));
+  if (!words.front().starts_with("-") && std::find(verbs.begin(), verbs.end(), words.front()) == verbs.end()) {
+    const InputKind* kind = kind_of_input(words[0]);
+    throw CLI::ValidationError(known + "; found " + words[0] +
+                               (kind == nullptr ? "" : "; try: " + command_for(*kind, words[0])));
+  }
+  // Maelstrom's --nodes takes names, but a lone number is surely a count.
+  for (std::size_t at = 1; at < words.size() && std::ranges::count(words, "--node-count") == 0; ++at) {
+    const std::string whole = words[at] == "--nodes" && at + 1 < words.size() ? "--nodes=" + words[at + 1] : words[at];
+    if (whole.substr(0, whole.find_last_not_of("0123456789") + 1) == "--nodes=" && words[at - 1] != "--arg")
+      words[at].replace(0, words[at].find('='), "--node-count");
+  }
   join_flag_values(words);
   std::reverse(words.begin(), words.end());
   return words;
@@ -61,12 +145,14 @@ std::vector<std::string> prepare_words(int argc, char** argv, const CLI::App& ap
 
 void check_words(const CLI::App& verb, const Command& command) {
   for (const std::string& word : verb.remaining())
-    throw CLI::ValidationError(fmt::format("{} has no option {}", verb.get_name(), word));
+    throw CLI::ValidationError(verb.get_name() + " has no option " + word + hint_for_option(verb, word));
   const auto positionals = verb.get_options([](const CLI::Option* option) { return option->get_positional(); });
   if (positionals.empty()) return;
   const std::string name = positionals.front()->get_name();
   if (std::find(command.files.begin(), command.files.end(), "") != command.files.end())
     throw CLI::ValidationError(name, "expected a name, found an empty one");
+  if (name == "EXPERIMENT" || verb.get_name() == "replay") check_options_of_kind(verb, command);
+  if (name == "EXPERIMENT" && command.files.empty() && !command.source.empty()) return;
   if (verb.get_name() == "attack" && verb.count("--bin") + verb.count("--servers") > 0) return;
   if (verb.get_option_no_throw("--servers") != nullptr && verb.count("--servers") == 0 && name != "EXPERIMENT")
     for (const std::filesystem::path& file : command.files)
@@ -77,8 +163,7 @@ void check_words(const CLI::App& verb, const Command& command) {
     throw CLI::ValidationError("--resume", "a journal never names what to run; repeat the campaign's whole command");
   // The store of these two may be given by an option instead.
   if (command.files.empty() && (!command.cluster.empty() || !command.store.judge.empty())) return;
-  const bool many =
-      verb.get_name() == "verify" || name == "SCENARIO" || name == "TRACE" || name == "HISTORY" || name == "ACTION";
+  const bool many = verb_row(verb.get_name()).has(VerbRow::kManyFiles);
   if (!command.files.empty() && (many || command.files.size() == 1)) return;
   std::vector<std::string> found;
   found.reserve(command.files.size());
@@ -95,17 +180,16 @@ void interpret_attack_words(const CLI::App& verb, ForeignCommand& foreign, Comma
   }
   if (attacks && !foreign.bin.empty()) {
     if (foreign.nemesis == std::vector<std::string>{"none"}) foreign.nemesis.clear();
-    std::set<std::string> options;
-    for (const CLI::Option* option : verb.get_options())
-      options.insert(option->get_lnames().begin(), option->get_lnames().end());
-    for (const std::filesystem::path& word : command.files) warn_of_stray_word(word, options);
+    for (const std::filesystem::path& word : command.files) warn_of_stray_word(word, verb);
     return;
   }
   if (attacks && verb.count("--servers") > 0) return;
-  if (verb.get_option_no_throw("EXPERIMENT") != nullptr && !command.files.empty())
-    command.files.front() = example_or_file(command.files.front());
-  const std::vector<std::string> faults = settings_of_nemesis(foreign.nemesis, command);
-  command.settings.insert(command.settings.begin(), faults.begin(), faults.end());
+  if (verb.get_option_no_throw("--node-count") != nullptr && verb.count("--node-count") > 0)
+    command.settings.push_back(fmt::format("n={}", foreign.nodes));
+  if (command.source.extension() == ".hpp") command.source = (command.source / "..").lexically_normal();
+  if (verb.get_option_no_throw("EXPERIMENT") != nullptr && command.files.empty() && command.from.empty() &&
+      command.cluster.empty() && command.store.judge.empty())
+    command.files = {command.source};
 }
 
 }  // namespace parley::cli

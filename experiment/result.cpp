@@ -9,6 +9,7 @@
 #include "experiment/kept_files.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
+#include "support/streams.hpp"
 
 namespace parley::cli {
 
@@ -157,6 +158,7 @@ std::vector<std::filesystem::path> store(const VerbResult& result, const std::fi
 }
 
 void write_text(const std::filesystem::path& path, const std::string& text) {
+  if (path == "-") return say_text(text);
   if (path.has_parent_path()) make_folder(path.parent_path());
   std::ofstream out(path, std::ios::binary | std::ios::trunc);
   out << text;

@@ -159,6 +159,10 @@ foreach(route ${routes})
   parley_add_test(cli/planted/${route} NEEDS parley planted_testbed ${PARLEY_PART_MODULES} COMMAND ${PARLEY_PYTHON}
                   ${CMAKE_CURRENT_SOURCE_DIR}/cli/planted/matrix_test.py $<TARGET_FILE:parley> ${route})
 endforeach()
+foreach(name kinds mistakes)
+  parley_add_test(cli/input/${name} NEEDS parley module_bracha probe_bracha ${PARLEY_PART_MODULES}
+                  COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/input/${name}_test.py $<TARGET_FILE:parley>)
+endforeach()
 parley_add_test(cli/byzantine_nodes NEEDS parley module_part_foreign module_part_scenarios module_part_code COMMAND
                 ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/byzantine_nodes_test.py $<TARGET_FILE:parley>)
 parley_add_test(cli/objects NEEDS parley module_part_stores

@@ -17,7 +17,7 @@ literal() {
   echo '.SH VERBS'
   for verb in $("$program" --help | sed -n '/^Subcommands:/I,$s/^  \([a-z]\+\) .*/\1/p'); do
     echo ".SS $verb"
-    "$program" "$verb" --help | literal
+    "$program" "$verb" --help-all | literal
   done
   printf '%s\n' '.SH ENVIRONMENT' \
     .TP PARLEY_CACHE 'The folder for compiled protocols (default: parley in XDG_CACHE_HOME or ~/.cache).' \

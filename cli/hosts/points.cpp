@@ -126,7 +126,8 @@ Points read_points(const Command& command, const HostsCommand& given) {
   const std::filesystem::path& file = command.files.front();
   std::vector<std::string> settings = command.settings;
   settings.insert(settings.end(), given.load_settings.begin(), given.load_settings.end());
-  const nlohmann::json document = read_document(read_file(file), file, settings);
+  const nlohmann::json document =
+      read_document(command.experiment ? *command.experiment : read_file(file), file, settings);
   Points points{{}, command.verb == "up" && is_quantas(document)};
   points.all = points.is_quantas ? read_quantas(document, file, QuantasMode::kConcrete) : parse_sweep(document, file);
   select_points(command.only, points.all);

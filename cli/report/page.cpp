@@ -151,13 +151,15 @@ std::string page_url(const std::string& path) {
   return url;
 }
 
-std::string page_html(const std::string& title, const std::string& body) {
+std::string bare_page_html(const std::string& title, std::string_view style, const std::string& body) {
   return fmt::format(
-      "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
-      "<meta name=\"viewport\" content=\"width=device-width, "
-      "initial-scale=1\"><title>{}</title><style>{}</style></head>"
-      "<body>\n<h1>{}</h1>\n{}</body></html>\n",
-      escape_html(title), kStyle, escape_html(title), body);
+      "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" content=\""
+      "width=device-width, initial-scale=1\"><title>{}</title><style>{}</style></head><body>\n{}</body></html>\n",
+      escape_html(title), style, body);
+}
+
+std::string page_html(const std::string& title, const std::string& body) {
+  return bare_page_html(title, kStyle, "<h1>" + escape_html(title) + "</h1>\n" + body);
 }
 
 std::string to_html(const Page& page) {

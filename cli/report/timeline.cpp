@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "cli/report/html.hpp"
+#include "cli/report/page_frame.hpp"
 
 namespace parley::cli {
 namespace {
@@ -70,12 +71,8 @@ std::string operation_origin(const history::KvOperation& operation) {
   return operation.line == 0 ? client : fmt::format("{}, line {}", client, operation.line);
 }
 
-constexpr std::string_view kTimelineHead = R"(<!DOCTYPE html>
-<html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
-<style>
-:root { color-scheme: light dark; font: 16px/1.4 system-ui, sans-serif; overflow-wrap: anywhere }
-body { max-width: 64rem; margin: 2rem auto; padding: 0 1rem }
-h1 { font-size: 1.3rem }
+constexpr std::string_view kTimelineStyle = R"(<style>
+body { overflow-wrap: anywhere }
 ol { padding: 0 }
 li { display: grid; grid-template-columns: 2fr 3fr; gap: 1rem; align-items: center; padding: .4rem 0;
      border-top: 1px solid #8884 }
@@ -106,11 +103,10 @@ std::string timeline_text(const history::Violation& violation) {
 std::string timeline_html(const history::Violation& violation, std::string_view title) {
   const Timeline timeline = lay_out_timeline(violation, 60);
   const std::string& key = violation.operations.front().key;
-  std::string page = fmt::format(
-      "{0}<title>{1}</title>\n<h1>Not linearizable: {1}{2}</h1>\n"
+  std::string page =
+      std::string(kTimelineStyle) +
       "<p>Each operation must take effect within its bar; time runs to the right, not to scale. No order explains the "
-      "red operations, marked *. The blue ones are the updates they depend on.</p>\n<ol>\n",
-      kTimelineHead, escape_html(title), key.empty() ? "" : ", key " + escape_html(history::printable_value(key, 200)));
+      "red operations, marked *. The blue ones are the updates they depend on.</p>\n<ol>\n";
   const double percent = 100.0 / static_cast<double>(timeline.columns - 1);
   for (const TimelineBar& bar : timeline.bars)
     page += fmt::format(
@@ -119,7 +115,9 @@ std::string timeline_html(const history::Violation& violation, std::string_view 
         bar.conflicts ? "conflict" : "", bar.is_pending() ? "pending" : "", bar.conflicts ? "* " : "",
         escape_html(operation_label(*bar.operation, 1000)), operation_origin(*bar.operation),
         percent * static_cast<double>(bar.first), percent * static_cast<double>(bar.last - bar.first));
-  return page + "</ol>\n<p>" + timeline.omission + "</p></html>\n";
+  return page_html(
+      fmt::format("Not linearizable: {}{}", title, key.empty() ? "" : ", key " + history::printable_value(key, 200)),
+      page + "</ol>\n<p>" + timeline.omission + "</p>");
 }
 
 }  // namespace parley::cli

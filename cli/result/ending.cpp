@@ -5,11 +5,14 @@
 
 #include "cli/output.hpp"
 #include "cli/report/diagram.hpp"
+#include "cli/report/trace/explained.hpp"
 #include "cli/result/frame.hpp"
 #include "cli/result/settle.hpp"
+#include "cli/verb_table.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/kept_files.hpp"
 #include "experiment/ranks.hpp"
+#include "net/cluster/shell_words.hpp"
 #include "protocols/core/hash.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
@@ -32,11 +35,22 @@ std::filesystem::path file_of_result(const Command& command, const VerbResult& r
                      static_cast<std::uint32_t>(hash64(paths)));
 }
 
+std::string next_step(const Command& command, const nlohmann::json& result) {
+  const std::string verdict = support::text_or_empty(result, "verdict");
+  if (verdict == "unknown") return "next: the note beside each such property says what it lacks\n";
+  if (command.verb == "replay") return "";
+  for (const nlohmann::json& explanation : support::member_or_null(result, "explanations"))
+    if (explanation.contains("replay")) return "next: " + printable(explanation.at("replay")) + '\n';
+  for (const nlohmann::json& one : result.at("verdicts"))
+    if (const InputKind* kind = kind_of_input(one.value("evidence", "")); kind != nullptr && kind->verbs == "replay")
+      return "next: " + printable(replay_command(command, {one.value("evidence", "")})) + '\n';
+  return "next: " + printable(shell_line({program_invocation_name, "report", command.out})) + '\n';
+}
+
 }  // namespace
 
 bool prints_only_rows(const Command& command) {
-  const bool has_rows = command.verb == "verify" || command.verb == "check" || command.verb == "tour";
-  return has_rows && isatty(STDOUT_FILENO) == 0 && !command.required;
+  return verb_row(command.verb).has(VerbRow::kRows) && isatty(STDOUT_FILENO) == 0 && !command.required;
 }
 
 void keep_result(const std::filesystem::path& file, const nlohmann::json& result) {
@@ -44,7 +58,7 @@ void keep_result(const std::filesystem::path& file, const nlohmann::json& result
     const nlohmann::json earlier = nlohmann::json::parse(std::ifstream(file), nullptr, false);
     const std::string verb = support::text_or_empty(earlier, "verb");
     if (support::text_or_empty(earlier, "command") != support::text_or_empty(result, "command") ||
-        frame_of(earlier).verdict == "violated" || verb == "up" || verb == "load" || verb == "gateway")
+        frame_of(earlier).verdict == "violated" || verb_row(verb).has(VerbRow::kMeasures))
       move_aside({file});
   }
   write_atomically(file, faults::write_json(result, 2) + "\n", false);
@@ -81,7 +95,7 @@ int end_verb(const Command& command, VerbResult& result, const std::function<voi
     const bool wraps = isatty(STDOUT_FILENO) != 0 || !remarks.summary.empty();
     for (const std::string& line : frame.scope) say_text(wraps ? wrapped_line(line) : printable(line) + '\n');
     for (const std::string& line : frame.gaps) say("{}\n", printable(line));
-    say_text(remarks.advice);
+    say_text(remarks.advice.empty() ? next_step(command, object) : remarks.advice);
   }
   try {
     if (!result.verdicts.empty()) keep_result(file_of_result(command, result), object);

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "cli/verb_table.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/scope.hpp"
 #include "experiment/settings.hpp"
@@ -15,24 +16,15 @@ void note_unread_settings(const Command& command, VerbResult& result) {
   constexpr std::string_view kPlanned = " load simulate up ";
   constexpr std::string_view kSearches = " attack explore ";
   // The first path that a setting lies under gives the verbs that read it.
-  constexpr std::pair<std::string_view, std::string_view> kReaders[] = {{"explore/", " explore "},
-                                                                        {"attack/faulty/", kSearches},
-                                                                        {"attack/strategies/", kSearches},
-                                                                        {"attack/", " attack "},
-                                                                        {"faults/crashes/", kPlanned},
-                                                                        {"faults/pauses/", kPlanned},
-                                                                        {"faults/", " explore load simulate up "},
-                                                                        {"network/fifo/", kAll},
-                                                                        {"network/synchrony/", kAll},
-                                                                        {"network/", kPlanned},
-                                                                        {"churn/", kPlanned},
-                                                                        {"joins/", kPlanned},
-                                                                        {"runs/", kPlanned},
-                                                                        {"max_ticks/", kPlanned},
-                                                                        {"deploy/tick_ms/", kAll},
-                                                                        {"deploy/", " load up "},
-                                                                        {"load/", " load "},
-                                                                        {"verify/", ""}};
+  // clang-format off
+  constexpr std::pair<std::string_view, std::string_view> kReaders[] = {
+      {"explore/", " explore "}, {"attack/faulty/", kSearches}, {"attack/strategies/", kSearches},
+      {"attack/gossip/", kSearches}, {"attack/corrupt_after/", kSearches}, {"attack/properties/", kSearches},
+      {"attack/", " attack "}, {"faults/crashes/", kPlanned}, {"faults/pauses/", kPlanned},
+      {"faults/", " explore load simulate up "}, {"network/fifo/", kAll}, {"network/synchrony/", kAll},
+      {"network/", kPlanned}, {"churn/", kPlanned}, {"joins/", kPlanned}, {"runs/", kPlanned}, {"max_ticks/", kPlanned},
+      {"deploy/tick_ms/", kAll}, {"deploy/", " load up "}, {"load/", " load "}, {"verify/", ""}};
+  // clang-format on
   const std::string verb = " " + command.verb + " ";
   if (kAll.find(verb) == std::string_view::npos || command.files.empty() || !command.from.empty()) return;
   for (const std::string& setting : command.settings) {
@@ -49,29 +41,15 @@ void note_unread_settings(const Command& command, VerbResult& result) {
   }
 }
 
-void add_limit_of_verb(VerbResult& result) {
-  constexpr std::pair<std::string_view, const char*> kLimits[] = {
-      {"check", "only the recorded operations, with the faults and the schedule of their run"},
-      {"conform", "only the runs that were compared with the model"},
-      {"gateway", "only the requests of this run"},
-      {"load", "only the requests of these runs, in which no adversary chooses the schedule"},
-      {"member", "only this change, in this cluster"},
-      {"replay", "only the recorded run"},
-      {"report", "each experiment has its own scope, which its page lists"},
-      {"synthesize", "the model and not the code, and only values within the ranges of the unknowns"},
-      {"test", "only the given runs"},
-      {"up", "real runs, in which no adversary chooses the schedule"},
-      {"verify", "the model and not the code, for every size that its assumptions allow"}};
-  for (const auto& [verb, text] : kLimits)
-    if (verb == result.verb && scope_of(result).limits.empty()) add_scope({{}, {}, {{"engine", text}}}, result);
-}
-
 }  // namespace
 
 void settle_result(const Command& command, VerbResult& result) {
   if (!command.line.empty()) result.details["command"] = command.line;
   note_unread_settings(command, result);
-  if (!result.verdicts.empty()) add_limit_of_verb(result);
+  const char* const limit = verb_row(result.verb).limit;
+  if (limit != nullptr && !result.verdicts.empty() && scope_of(result).limits.empty())
+    add_scope({{}, {}, {{"engine", limit}}}, result);
+  if (!command.implied_size.empty()) add_scope({{}, {}, {{"implied_size", command.implied_size}}}, result);
   if (!command.required || exit_status(result) != kExitHolds) return;
   const std::optional<Strength> earned = strength_of(result);
   if (earned >= command.required) return;

@@ -5,6 +5,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>
 
+#include "cli/input/experiment_of_command.hpp"
 #include "cli/output.hpp"
 #include "cli/serve/walk_site.hpp"
 #include "experiment/exploration/explore_plain.hpp"
@@ -45,7 +46,7 @@ int serve_walk(const Command& command, const std::atomic<bool>& stop) try {
   const std::filesystem::path& file = command.files.front();
   std::optional<world::Trace> trace;
   if (file.string().ends_with(".trace.jsonl")) trace = world::read_trace(file);
-  Experiment experiment = read_experiment(file, command.settings);
+  Experiment experiment = experiment_of(command);
   std::unique_ptr<explore::Walk> walk = begin_walk(command, experiment, stop);
   static_cast<void>(walk->at({0}));  // an instance that is too large is an error now, not of the first request
   WalkSite site(std::move(experiment), std::move(walk), stop);

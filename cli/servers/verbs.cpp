@@ -5,7 +5,6 @@
 
 #include "cli/campaign/campaigns.hpp"
 #include "cli/foreign/concurrency.hpp"
-#include "cli/foreign/starter.hpp"
 #include "cli/output.hpp"
 #include "cli/servers/run_page.hpp"
 #include "experiment/engines/scope.hpp"
@@ -259,7 +258,6 @@ class ServersVerb {
 
 int run_servers(const Command& command, const ServersCommand& given, const ForeignCommand& shared,
                 const std::atomic<bool>& stop) {
-  if (given.writes_starter) return write_servers_starter(command);
   ServersVerb verb(command, given, stop);
   return command.verb == "attack" ? verb.attack(shared) : command.verb == "test" ? verb.test() : verb.replay();
 }

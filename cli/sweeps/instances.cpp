@@ -1,5 +1,6 @@
 #include "cli/sweeps/instances.hpp"
 
+#include "cli/input/experiment_of_command.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "experiment/modules/loaded.hpp"
 #include "experiment/settings.hpp"
@@ -8,11 +9,11 @@
 
 namespace parley::cli {
 
-std::vector<SweepPoint> read_instances(const Command& command, const std::optional<std::string>& text) {
+std::vector<SweepPoint> read_instances(const Command& command) {
   const std::filesystem::path& file = command.files.front();
   std::vector<SweepPoint> points;
   if (command.verb == "attack" && !file.string().ends_with(".trace.jsonl")) {
-    const nlohmann::json document = read_document(text ? *text : read_file(file), file, command.settings);
+    const nlohmann::json document = document_of(command);
     if (is_quantas(document)) refuse_sweep(Place(document, file.string()));
     points = parse_sweep(document, file);
     for (SweepPoint& point : points) {
@@ -22,8 +23,7 @@ std::vector<SweepPoint> read_instances(const Command& command, const std::option
       point.experiment = with_pins(std::move(point.experiment), pinned);
     }
   } else {
-    points.emplace_back().experiment =
-        text ? parse_experiment_text(*text, file, command.settings) : read_experiment(file, command.settings);
+    points.emplace_back().experiment = experiment_of(command);
   }
   select_points(command.only, points);
   const SweepPoint& first = points.front();

@@ -6,8 +6,7 @@
 
 namespace parley::cli {
 
-// Only `attack` takes sweeps. Anything else is one point at no path. `text` replaces the content of the command's file.
-// Throws InputError.
-std::vector<SweepPoint> read_instances(const Command& command, const std::optional<std::string>& text = {});
+// Only `attack` takes sweeps. Anything else is one point at no path. Throws InputError.
+std::vector<SweepPoint> read_instances(const Command& command);
 
 }  // namespace parley::cli

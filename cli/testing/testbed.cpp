@@ -35,16 +35,15 @@ constexpr const char* kLacksChecks =
 // A call of the API as the command that it stands for.
 struct TestbedCall {
   cli::Command command;
-  std::optional<std::string> text;  // of an experiment that is not in a file
   bool has_experiment;
 
   TestbedCall(const char* verb, const cli::ProtocolModule& protocol, const std::string& given,
               const std::vector<std::string>& settings)
       : has_experiment(!given.empty()) {
     make_current(protocol);
-    if (given.find('{') == given.find_first_not_of(" \t\r\n")) text = given.empty() ? "{}" : given;
+    if (given.find('{') == given.find_first_not_of(" \t\r\n")) command.experiment = given.empty() ? "{}" : given;
     command.verb = verb;
-    command.files = {text ? "the experiment" : given};
+    command.files = {command.experiment ? "the experiment" : given};
     command.threads = 1;
     command.quiet = true;
     command.settings = settings;
@@ -52,11 +51,12 @@ struct TestbedCall {
     command.settings.push_back("protocol=" + std::string(protocol.table->facts.name));
   }
 
-  std::vector<cli::SweepPoint> points() const { return cli::read_instances(command, text); }
+  std::vector<cli::SweepPoint> points() const { return cli::read_instances(command); }
 
   // Without --source, which only the user knows.
   std::string line() const {
-    std::vector<std::string> words{"parley", command.verb, text ? "FILE" : command.files.front().string()};
+    std::vector<std::string> words{"parley", command.verb,
+                                   command.experiment ? "FILE" : command.files.front().string()};
     for (const std::string& setting : command.settings) words.insert(words.end(), {"--set", setting});
     if (command.effort) words.push_back(fmt::format("--effort={}", *command.effort));
     if (command.max_states) words.push_back(fmt::format("--max-states={}", *command.max_states));
@@ -124,7 +124,7 @@ CheckResult test_on(TestbedCall call, scenario::Scenario parsed, bool is_checked
       !is_checked && one.verdict == Verdict::kHolds &&
       std::ranges::count(loaded.scenario.steps, kHandlersReturn.name, &scenario::Step::text) > 0)
     one = {one.property, Verdict::kUnknown, one.seconds, kLacksChecks};
-  call.text.reset();
+  call.command.experiment.reset();
   call.command.files = {loaded.experiment.file};
   result.seed = call.options({}).seed;
   return as_check(call, std::move(result), is_checked);

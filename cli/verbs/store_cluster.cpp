@@ -6,6 +6,7 @@
 #include <unistd.h>
 #include <utility>
 
+#include "cli/input/experiment_of_command.hpp"
 #include "cli/verbs/store_batches.hpp"
 #include "deploy/cluster/cluster_experiment.hpp"
 #include "experiment/engines/missed_faults.hpp"
@@ -109,7 +110,7 @@ void StoreCluster::use_cluster(const Command& command) {
 }
 
 void StoreCluster::start_cluster(const Command& command) {
-  const Experiment plain = read_experiment(command.files.front(), command.settings);
+  const Experiment plain = experiment_of(command);
   experiment_ = as_store(plain, with_enough_sessions(plain, command.store), command.settings);
   if (command.verb == "load") experiment_ = with_equal_batches(*experiment_);
   const ProtocolEntry& entry = find_protocol(*experiment_);

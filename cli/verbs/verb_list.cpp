@@ -8,6 +8,7 @@
 #include "cli/verbs/run_study.hpp"
 #include "experiment/conformance/proof.hpp"
 #include "experiment/modules/catalog.hpp"
+#include "targets/kinds.hpp"
 
 namespace parley::cli {
 
@@ -79,9 +80,22 @@ int list_kernels(const Command& command, const std::atomic<bool>& stop) {
   return status_after_storing(exit_status(kernels), [&] { store(kernels, command.out, command.json); });
 }
 
+int list_kinds(const Command& command) {
+  VerbResult result;
+  result.verb = "list";
+  for (const InputKind& kind : input_kinds()) {
+    if (!command.quiet) say("{:<31} {:<21} {}\n", kind.name, kind.endings, kind.verbs);
+    result.details["kinds"].push_back(
+        {{"name", kind.name}, {"endings", kind.endings}, {"verbs", kind.verbs}, {"page", kind.page}});
+  }
+  store(result, command.out, command.json);
+  return kExitHolds;
+}
+
 }  // namespace
 
 int run_list(const Command& command, const std::atomic<bool>& stop) {
+  if (command.kinds) return list_kinds(command);
   if (command.kernels) return list_kernels(command, stop);
   VerbResult result;
   result.verb = "list";

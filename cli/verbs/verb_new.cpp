@@ -1,12 +1,15 @@
-// `new`: a folder with a small working protocol to start from, copied from examples/.
+// `new`: a small working input of any kind to start from, copied from examples/.
 #include <algorithm>
 #include <cctype>
+#include <sstream>
 
 #include "cli/command.hpp"
+#include "cli/foreign/starter.hpp"
 #include "cli/output.hpp"
 #include "experiment/modules/installation.hpp"
 #include "support/error.hpp"
 #include "support/replace.hpp"
+#include "targets/kinds.hpp"
 
 namespace parley::cli {
 namespace {
@@ -51,12 +54,13 @@ std::string protocol_name_for(const std::filesystem::path& folder) {
   return usable ? name : "my_" + name + (name == "test" ? "_protocol" : "");
 }
 
-// The file names the protocol, and a test imports it.
-std::string hosted_name_for(const std::filesystem::path& file) {
+// The file names the protocol or module, and a test imports it.
+std::string name_for_file(const std::filesystem::path& file, const InputKind& kind) {
   std::string name = file.stem();
   if (std::isalpha(static_cast<unsigned char>(name[0])) == 0 ||
       !std::ranges::all_of(name, [](unsigned char c) { return std::isalnum(c) != 0 || c == '_'; }))
     throw InputError(file.string(), "", "expected a name of letters, digits and underscores");
+  if (kind.target != Target::kProtocol) return name;
   if (name == "parley" || std::ranges::count(installation().protocols, name) > 0)
     throw InputError(file.string(), "",
                      "Parley has something of that name; choose another, such as my_" + file.filename().string());
@@ -66,64 +70,101 @@ std::string hosted_name_for(const std::filesystem::path& file) {
   return name;
 }
 
-struct Language {
-  std::string_view extension;
-  std::string_view examples;
-  std::string_view kit;  // is copied to the subfolder parley
-  std::string_view build;
-  std::string_view source;
-};
+// By their paths within the new folder.
+using StarterFiles = std::map<std::filesystem::path, std::string>;
 
-constexpr std::array kLanguages{
-    Language{".py", "examples/python", "", "", "starter.py"},
-    Language{".go", "examples/go", "go/src/parley", "  go run parley/kit/build -o starter\n", "starter"},
-    Language{".rs", "examples/rust", "rust", "  cargo build\n", "target/debug/starter"},
-    Language{"", "examples", "", "", "."}};
-
-std::string renamed(std::string text, const Language& language, const std::string& name) {
-  if (!language.kit.empty()) replace_all(text, std::string("../../../").append(language.kit), "./parley");
-  replace_all(text, kStarterName, name);
-  return text;
+// `sources` are in examples/. The kit is copied to the subfolder parley.
+StarterFiles starter_files(std::string_view sources, std::string_view kit, const std::string& name) {
+  const auto renamed = [&](std::string text) {
+    if (!kit.empty()) replace_all(text, std::string("../../../").append(kit), "./parley");
+    replace_all(text, kStarterName, name);
+    return text;
+  };
+  const std::filesystem::path& data = installation().data;
+  StarterFiles files;
+  const auto add = [&](const std::filesystem::path& file) {
+    if (is_regular_file(file) && file.has_extension()) files[renamed(file.filename())] = renamed(read_file(file));
+  };
+  std::istringstream words{std::string(sources)};
+  for (std::string source; words >> source;) {
+    std::error_code is_file;
+    std::ranges::for_each(std::filesystem::directory_iterator(data / "examples" / source, is_file), add);
+    add(data / "examples" / source);
+  }
+  if (kit.empty()) return files;
+  for (const std::filesystem::path& path : std::filesystem::recursive_directory_iterator(data / kit))
+    if (const auto file = path.lexically_relative(data / kit); is_regular_file(path) && *file.begin() != "target")
+      files["parley" / file] = read_file(path);
+  return files;
 }
 
-// By their paths within the new folder.
-std::map<std::filesystem::path, std::string> starter_files(const Language& language, const std::string& name) {
-  std::map<std::filesystem::path, std::string> files;
-  for (const auto& entry : std::filesystem::directory_iterator(installation().data / language.examples / kStarterName))
-    if (entry.is_regular_file() && entry.path().has_extension())
-      files[renamed(entry.path().filename(), language, name)] = renamed(read_file(entry.path()), language, name);
-  if (language.kit.empty()) return files;
-  const std::filesystem::path kit = installation().data / language.kit;
-  for (const auto& entry : std::filesystem::recursive_directory_iterator(kit))
-    if (const auto file = entry.path().lexically_relative(kit); entry.is_regular_file() && *file.begin() != "target")
-      files["parley" / file] = read_file(entry.path());
-  return files;
+int write_starter(const Command& command, const std::filesystem::path& folder, const StarterFiles& files,
+                  const std::string& next) {
+  for (const auto& [file, text] : files)
+    if (std::filesystem::exists(std::filesystem::symlink_status(folder / file)))
+      throw InputError((folder / file).string(), "", "exists already; nothing was written. Choose another folder");
+  for (const auto& [file, text] : files) {
+    write_text(folder / file, text);
+    if (text.starts_with("#!")) permissions(folder / file, std::filesystem::perms{0755});
+    if (!command.quiet && !file.has_parent_path()) say("wrote {}\n", (folder / file).string());
+  }
+  if (!command.quiet) say("\nIn that folder, check it with:\n  {}\n", next);
+  return kExitHolds;
+}
+
+// The kind that the extension asks for. A name with a long one, such as a temporary folder's, is that of a folder.
+const InputKind& kind_to_start(const std::filesystem::path& given) {
+  const std::string extension = given.extension();
+  const bool is_file = (extension.size() <= 6 || extension == ".scenario") && !is_directory(given) &&
+                       extension.size() > 1 && extension.find_first_of("0123456789") == std::string::npos;
+  std::string known;
+  for (const InputKind& kind : input_kinds()) {
+    const std::string_view ending = kind.endings.substr(0, kind.endings.find(' '));
+    if (!kind.starter.empty() && ending == (is_file ? extension : "/")) return kind;
+    if (!kind.starter.empty() && ending.starts_with('.')) known.append(ending) += ", ";
+  }
+  throw InputError(given.string(), "",
+                   "expected a name that ends in " + known + "or a folder for C++, --servers or --language");
 }
 
 }  // namespace
 
 int run_new(const Command& command) {
   const std::filesystem::path& given = command.files.front();
-  const Language& language = *std::find_if(kLanguages.begin(), kLanguages.end() - 1,
-                                           [&](const Language& one) { return given.extension() == one.extension; });
-  const bool is_hosted = !language.extension.empty();
-  const std::filesystem::path folder = is_hosted ? (given / "..").lexically_normal() : given;
-  const std::string name = is_hosted ? hosted_name_for(given) : protocol_name_for(folder);
-  const std::map<std::filesystem::path, std::string> files = starter_files(language, name);
-  for (const auto& [file, text] : files)
-    if (std::filesystem::exists(std::filesystem::symlink_status(folder / file)))
-      throw InputError((folder / file).string(), "", "exists already; nothing was written. Choose another folder");
-  std::filesystem::create_directories(folder);
-  for (const auto& [file, text] : files) {
-    write_text(folder / file, text);
-    if (!command.quiet && !file.has_parent_path()) say("wrote {}\n", (folder / file).string());
-  }
-  if (command.quiet) return kExitHolds;
-  if (!language.kit.empty()) say("copied the kit to {}\n", (folder / "parley").string());
-  say("\nIn that folder, check the protocol {} with:\n{}\n", name,
-      renamed(fmt::format("{}  parley tour experiment.json --source {}", language.build, language.source), language,
-              name));
-  return kExitHolds;
+  if (given.filename() == "servers.json") return write_servers_starter(command);
+  const InputKind& kind = kind_to_start(given);
+  if (kind.endings.starts_with('/'))
+    return write_starter(command, given, starter_files(kind.starter, "", protocol_name_for(given)), "parley tour .");
+  return write_starter(
+      command, given.parent_path(), starter_files(kind.starter, kind.kit, name_for_file(given, kind)),
+      "parley tour " + given.filename().string() + (given.extension() == ".qnt" ? " --invariant agreement" : ""));
+}
+
+int write_servers_starter(const Command& command) {
+  const std::filesystem::path& given = command.files.front();
+  return write_starter(
+      command, given.filename() == "servers.json" ? given.parent_path() : given,
+      starter_files(std::ranges::find(input_kinds(), "--servers", &InputKind::option)->starter, "", ""),
+      "parley attack servers.json --virtual-time");
+}
+
+int write_node_starter(const Command& command, const std::string& language) {
+  const std::filesystem::path& folder = command.files.front();
+  if (!kind_to_start(folder).endings.starts_with('/'))
+    throw InputError(folder.string(), "",
+                     "expected a folder with --language; for a protocol in this file, leave it out");
+  const std::string options = " --workload broadcast --nemesis partition,kill";
+  if (language == "go")
+    return write_starter(command, folder, starter_files("go/broadcast", "go/src/parley", ""),
+                         "go build && parley attack --bin ./node" + options);
+  if (language == "python")
+    return write_starter(command, folder,
+                         {{"node.py", read_file(installation().data / "examples/python/broadcast.py")},
+                          {"parley_node.py", read_file(installation().data / "python/parley_node.py")}},
+                         "parley attack --bin ./node.py" + options);
+  Command protocol = command;
+  protocol.files = {folder / (protocol_name_for(folder) + ".rs")};
+  return run_new(protocol);
 }
 
 }  // namespace parley::cli

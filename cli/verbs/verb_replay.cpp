@@ -26,6 +26,7 @@
 #include "experiment/verify/model_run.hpp"
 #include "net/world/replay.hpp"
 #include "support/error.hpp"
+#include "targets/kinds.hpp"
 
 namespace parley::cli {
 
@@ -146,14 +147,12 @@ int replay_study_case(const Command& command, const std::atomic<bool>& stop) {
 }  // namespace
 
 int run_replay(const Command& command, const std::atomic<bool>& stop) {
-  const std::string name = command.files.front().filename().string();
-  const bool is_trace =
-      !name.ends_with(kFirstOrderRunSuffix) && !name.ends_with(kStudyCaseSuffix) && !name.ends_with(kModelRunSuffix);
-  if (is_trace) return replay_trace(command);
+  const InputKind* kind = kind_of_input(command.files.front());
+  if (kind == nullptr || kind->target == Target::kProtocol) return replay_trace(command);
   if (!command.settings.empty())
     throw InputError(command.files.front().string(), "", "expected the trace of a protocol with --set");
-  if (name.ends_with(kFirstOrderRunSuffix)) return replay_first_order_run(command);
-  return name.ends_with(kStudyCaseSuffix) ? replay_study_case(command, stop) : replay_model_run(command);
+  if (kind->target == Target::kFirstOrder) return replay_first_order_run(command);
+  return kind->target == Target::kStudy ? replay_study_case(command, stop) : replay_model_run(command);
 }
 
 }  // namespace parley::cli

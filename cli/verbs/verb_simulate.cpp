@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "cli/command.hpp"
+#include "cli/input/experiment_of_command.hpp"
 #include "cli/output.hpp"
 #include "cli/result/settle.hpp"
 #include "cli/sweeps/run_sweep.hpp"
@@ -27,7 +28,9 @@ void refuse_swept_options(const Command& command, const SweepPoint& point) {
 }
 
 std::vector<SweepPoint> read_points(const Command& command) {
-  std::vector<SweepPoint> points = read_sweep(command.files.front(), command.settings);
+  const std::filesystem::path& file = command.files.front();
+  const nlohmann::json document = document_of(command);
+  std::vector<SweepPoint> points = is_quantas(document) ? read_quantas(document, file) : parse_sweep(document, file);
   select_points(command.only, points);
   refuse_swept_options(command, points.front());
   if (points.front().experiment.is_study) return points;

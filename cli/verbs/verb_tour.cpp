@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "cli/command.hpp"
+#include "cli/input/experiment_of_command.hpp"
 #include "cli/output.hpp"
 #include "cli/overrun_guard.hpp"
 #include "cli/report/matrix/verdict_matrix.hpp"
@@ -40,7 +41,7 @@ class Tour {
  public:
   Tour(const Command& command, const std::atomic<bool>& stop)
       : command_(command),
-        experiment_(read_experiment(command.files.front(), command.settings)),
+        experiment_(experiment_of(command)),
         options_(verb_options(command, experiment_, stop)) {
     find_models(experiment_);
   }

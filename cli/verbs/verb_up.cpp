@@ -9,6 +9,7 @@
 #include <boost/asio/ip/tcp.hpp>
 
 #include "cli/command.hpp"
+#include "cli/input/experiment_of_command.hpp"
 #include "cli/output.hpp"
 #include "cli/report/live_table.hpp"
 #include "cli/verbs/up.hpp"
@@ -317,13 +318,12 @@ int print_commands(const Command& command, const Experiment& experiment, const P
 
 int run_up(const Command& command, const std::atomic<bool>& stop) {
   const std::filesystem::path& file = command.files.front();
-  const bool is_trace = file.string().ends_with(".trace.jsonl");
-  const nlohmann::json document = is_trace ? nlohmann::json() : read_document(read_file(file), file, command.settings);
+  const nlohmann::json document = document_of(command);
   if (is_quantas(document)) return run_up_quantas(command, document, stop);
   if (command.runs || !command.only.empty())
     throw InputError("command line", command.runs ? "--runs" : "--only",
                      "`up` takes this for sweeps, QUANTAS documents and --hosts only");
-  Experiment experiment = is_trace ? read_experiment(file, command.settings) : parse_experiment(document, file);
+  Experiment experiment = parse_experiment(document, file);
   const ProtocolEntry& entry = find_protocol(experiment);
   entry.validate(experiment);
   refuse_missing_links(entry, experiment);

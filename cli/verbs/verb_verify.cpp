@@ -45,8 +45,7 @@ std::chrono::steady_clock::time_point half_way(std::chrono::steady_clock::time_p
 }
 
 bool names_finite_instance(const Command& command) {
-  const std::filesystem::path extension = command.files.front().extension();
-  return command.finite.is_asked_for || extension == ".qnt" || (extension == ".tla" && command.depth);
+  return command.finite.is_asked_for || (command.files.front().extension() == ".tla" && command.depth);
 }
 
 // None for a TLA+ module that is no threshold automaton, if a configuration makes it a finite instance.
@@ -79,9 +78,11 @@ std::vector<PropertyVerdict> pending_verdicts(const std::vector<ModelResult>& mo
 }  // namespace
 
 bool is_first_order_model(const std::filesystem::path& file) {
+  if (!std::filesystem::exists(file)) throw InputError(file.string(), "", "expected a readable file, found none");
   const std::string extension = file.extension().string();
   if (extension != ".ta" && extension != ".eta" && extension != ".tla" && extension != ".pyv")
-    throw InputError(file.string(), "", "expected the extension .ta, .eta, .tla or .pyv, found '" + extension + "'");
+    throw InputError(file.string(), "",
+                     "expected the extension .ta, .eta, .tla, .qnt or .pyv, found '" + extension + "'");
   return extension == ".pyv";
 }
 

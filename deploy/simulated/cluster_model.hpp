@@ -1,6 +1,4 @@
-// What `--predict` fits to real runs: the protocol's handlers and the simulator's links, inside a model of the node's
-// event loop. `simulate` takes a step when its message arrives. Here a step waits for its thread, and the thread for a
-// core, because batches form during those waits, and batches decide the throughput.
+// What `--predict` fits to real runs: a simulated load whose costs come from timings of a host.
 #pragma once
 
 #include <atomic>
@@ -24,12 +22,6 @@ struct SimulatedLoad {
   PropertySet judged = {};  // the monitor's `always` properties that such a run can test
   PropertySet tested = {};
   PropertySet broken = {};
-  // While it was measured, of the server with the most.
-  double cpu_share = 0;
-  double disk_share = 0;
-  double bytes_per_second = 0;
-  bool has_spare_capacity = false;  // see net/store/load_signs.hpp
-  bool is_overloaded = false;       // likewise
 };
 
 // At `rate` requests per second, or in a closed loop if that is 0. The same arguments give the same result.

@@ -17,13 +17,14 @@ using LoadedStore = faults::Mixed<Erased>;
 class LoadDriver final : public sim::Driver<LoadedStore> {
  public:
   LoadDriver(const Experiment& store, const LoadedStore::Config& config, const sim::Options& options,
-             const LoadSection& load)
+             const LoadPlan& plan)
       : nanos_per_part_(static_cast<double>(store.deploy.tick_ms)),
         ask_due_(LoadedStore::timer_of(store::ask_due<Erased>(config))),
         simulation_(config, options),
-        clients_(store, process_count(config) - store.n, {load, has_timed_faults(store)}, options.seed),
+        clients_(store, process_count(config) - store.n, plan, options.seed),
         armed_kills_(store.deploy.kills),
-        servers_(store.n) {}
+        servers_(store.n),
+        processes_(process_count(config)) {}
 
   LoadedRun run() {
     LoadedRun result{.run = simulation_.run(*this)};
@@ -38,11 +39,12 @@ class LoadDriver final : public sim::Driver<LoadedStore> {
     };
     for (ProcessId id{0}; const Spent& before : spent_before_) {
       const Spent after = spent_by(id);
+      result.busy_cores += rate(after.cpu - before.cpu);
+      if (++id.value > servers_) continue;
       result.cpu_share = std::clamp(rate(after.cpu - before.cpu), result.cpu_share, 1.0);
       result.disk_share = std::clamp(rate(after.disk - before.disk), result.disk_share, 1.0);
       result.bytes_per_second =
           std::max(result.bytes_per_second, 1e9 / nanos_per_part_ * rate(after.bytes - before.bytes));
-      ++id.value;
     }
     return result;
   }
@@ -65,7 +67,7 @@ class LoadDriver final : public sim::Driver<LoadedStore> {
       simulation_.inject(planned_.extract(planned_.begin()).mapped().first);
     if (clients_.has_begun() && spent_before_.empty()) {
       begin_ = now;
-      for (ProcessId id{0}; id.value < servers_; ++id.value) spent_before_.push_back(spent_by(id));
+      for (ProcessId id{0}; id.value < processes_; ++id.value) spent_before_.push_back(spent_by(id));
     }
     while (auto ask = clients_.next(nanos_of(now)))
       simulation_.fire_held(ask->client, ask_due_, std::move(ask->choices));
@@ -109,6 +111,7 @@ class LoadDriver final : public sim::Driver<LoadedStore> {
   std::vector<Kill> armed_kills_;
   std::multimap<double, std::pair<sim::Agenda::Plan, std::string>> planned_;  // with the output that caused it
   std::uint32_t servers_;
+  std::uint32_t processes_;
   std::uint64_t now_ = 0;
   std::uint64_t begin_ = 0;  // of the load
   std::vector<Spent> spent_before_;
@@ -117,7 +120,7 @@ class LoadDriver final : public sim::Driver<LoadedStore> {
 }  // namespace
 
 LoadedRun run_under_load(const Experiment& store, const LoadSection& load, std::uint64_t seed,
-                         const std::atomic<bool>& stop) {
+                         const std::atomic<bool>& stop, double tolerance) {
   const faults::MixedConfig<Erased> config = mixed_config<Erased>(store);
   const ProtocolFacts& facts = config.honest.table().facts;
   sim::Options options = environment_of(store);
@@ -132,7 +135,7 @@ LoadedRun run_under_load(const Experiment& store, const LoadSection& load, std::
   if (!options.processing) options.processing.emplace();
   if (!store.document.contains(nlohmann::json::json_pointer("/processing/verify_once")))
     options.processing->verify_once = true;
-  LoadedRun result = LoadDriver(store, config, options, load).run();
+  LoadedRun result = LoadDriver(store, config, options, {load, has_timed_faults(store), tolerance}).run();
   result.judged.bits = (result.judged | result.run.broken).bits & options.judged.bits;
   return result;
 }

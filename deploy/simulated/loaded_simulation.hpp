@@ -18,10 +18,11 @@ struct LoadedRun {
   double cpu_share = 0;
   double disk_share = 0;
   double bytes_per_second = 0;
+  double busy_cores = 0;  // of all processes together
 };
 
 // The same arguments give the same result. REQUIRES: `store` is the experiment of a store, and no client is faulty.
 LoadedRun run_under_load(const Experiment& store, const LoadSection& load, std::uint64_t seed,
-                         const std::atomic<bool>& stop);
+                         const std::atomic<bool>& stop, double tolerance = LoadPlan().tolerance);
 
 }  // namespace parley::cli::hosts

@@ -24,6 +24,7 @@ bool names_explored_faults(const nlohmann::json& document) {
 Experiment with_promised_faults(Experiment experiment, std::uint64_t faulty) {
   constexpr std::uint64_t kMostCrashes = 255;
   const AttackSection& attack = experiment.attack;
+  if (!attack.properties.empty()) experiment.properties = attack.properties;  // only those are promised under faults
   if (loaded_module(experiment.protocol).table->facts.tolerates_byzantine && attack.strategies.empty()) {
     experiment.explore.faulty = faulty;
   } else {

@@ -22,9 +22,6 @@ struct HostedProtocol {
   void (*debug_next_step)() = nullptr;
 };
 
-// The Python file or the program that --source names; none for C++. Throws InputError.
-std::optional<std::filesystem::path> hosted_source(const std::filesystem::path& source);
-
 // Starts the program and reads its schema. A process hosts at most one protocol. Throws InputError.
 HostedProtocol host_protocol(const std::filesystem::path& file);
 

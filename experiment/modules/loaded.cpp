@@ -113,6 +113,10 @@ void keep_hosted(const HostedProtocol& hosted, const std::filesystem::path& file
   hosted.guard(loaded_protocols.front().entry);
 }
 
+std::string_view user_protocol() {
+  return loaded_protocols.front().entry.name;
+}
+
 const HostedProtocol* hosted_protocol() {
   return loaded_hosted ? &*loaded_hosted : nullptr;
 }

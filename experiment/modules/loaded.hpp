@@ -23,6 +23,9 @@ const ProtocolEntry& register_module(const ProtocolModule& described);
 // Whether its sources were edited since. They then neither show nor instrument the loaded code.
 bool has_user_source_changed();
 
+// REQUIRES: the user's protocol is loaded.
+std::string_view user_protocol();
+
 // Null if there is none.
 const ProtocolEntry* protocol_named(std::string_view name);
 

@@ -5,13 +5,13 @@
 #include <csignal>
 #include <cstdio>
 #include <fcntl.h>
-#include <poll.h>
 #include <sys/wait.h>
 #include <system_error>
 #include <thread>
 #include <unistd.h>
 
 #include "experiment/interrupt.hpp"
+#include "support/child_channel.hpp"
 #include "support/error.hpp"
 #include "support/parallel.hpp"
 #include "support/spawn.hpp"
@@ -24,17 +24,15 @@ struct ToolFailure {
 };
 
 std::string read_tool_output(int descriptor, pid_t group, const std::atomic<bool>* stop) {
-  constexpr int kPollMs = 50;
   constexpr std::size_t kMaxOutput = 1 << 20;
   std::string output;
-  std::array<char, 4096> buffer{};
-  for (pollfd waiting{descriptor, POLLIN, 0};;) {
+  const auto passes_on_stop = [&](double /*seconds*/) {
     if (was_signalled() || (stop != nullptr && stop->load())) kill(-group, SIGTERM);
-    if (poll(&waiting, 1, kPollMs) <= 0) continue;
-    const ssize_t count = read(descriptor, buffer.data(), buffer.size());
-    if (count <= 0) return output;
-    if (output.size() < kMaxOutput) output.append(buffer.data(), static_cast<std::size_t>(count));
-  }
+    return true;
+  };
+  while (receive_from_child(descriptor, output, passes_on_stop) == Received::kBytes)
+    output.resize(std::min(output.size(), kMaxOutput));
+  return output;
 }
 
 std::string run_tool(const std::vector<std::string>& words) {

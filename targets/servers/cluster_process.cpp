@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <poll.h>
 #include <set>
 #include <sys/resource.h>
 #include <sys/socket.h>
@@ -10,6 +9,7 @@
 #include <unistd.h>
 
 #include "experiment/modules/installation.hpp"
+#include "support/child_channel.hpp"
 #include "support/error.hpp"
 #include "support/spawn.hpp"
 #include "tracer/unmodelled.hpp"
@@ -83,26 +83,17 @@ void ClusterProcess::feed(std::uint32_t program, std::string text) {
 }
 
 std::vector<foreign::Frame<Report>> ClusterProcess::exchange(Order kind, Time time, const std::atomic<bool>& stop) {
-  constexpr int kPollMilliseconds = 100;
-  constexpr int kMostPolls = 3000;
   order(kind, 0, time);
-  while (!orders_.empty())  // after an error, the reports say why
-    orders_.erase(
-        0, static_cast<std::size_t>(TEMP_FAILURE_RETRY(send(socket_, orders_.data(), orders_.size(), MSG_NOSIGNAL))));
+  send_to_child(socket_, std::exchange(orders_, {}));
   std::vector<foreign::Frame<Report>> reports;
   std::string received;
-  std::array<char, 1 << 16> buffer;  // NOLINT(*-member-init): written before it is read
-  for (int polls = 0; !stop && (reports.empty() || reports.back().kind < Report::kStopped);) {
-    if (pollfd file{socket_, POLLIN, 0}; poll(&file, 1, kPollMilliseconds) <= 0) {
-      if (++polls == kMostPolls)
-        reports.push_back({Report::kUnmodelled, 0, 0, "the tracer made no progress for five minutes"});
-      continue;
-    }
-    const ssize_t got = read(socket_, buffer.data(), buffer.size());
+  while (!stop && (reports.empty() || reports.back().kind < Report::kStopped)) {
+    const Received got = receive_from_child(socket_, received, [&](double seconds) { return !stop && seconds < 300; });
     // Ctrl-C also ends a tracer that has not yet left our process group, perhaps before `stop` is set.
-    if (got <= 0) poll(nullptr, 0, kPollMilliseconds);
-    if (got <= 0 && !stop) reports.push_back({Report::kUnmodelled, 0, 0, "the tracer ended unexpectedly"});
-    std::string_view rest = received.append(buffer.data(), static_cast<std::size_t>(std::max<ssize_t>(got, 0)));
+    if (got == Received::kEnd) usleep(100'000);
+    const std::string why = got == Received::kEnd ? "ended unexpectedly" : "made no progress for five minutes";
+    if (got != Received::kBytes && !stop) reports.push_back({Report::kUnmodelled, 0, 0, "the tracer " + why});
+    std::string_view rest = received;
     while (auto report = foreign::Frame<Report>::take_from(rest)) reports.push_back(*std::move(report));
     received.erase(0, received.size() - rest.size());
   }

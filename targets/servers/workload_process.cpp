@@ -1,11 +1,11 @@
 #include "targets/servers/workload_process.hpp"
 
 #include <csignal>
-#include <poll.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
 #include "experiment/modules/installation.hpp"
+#include "support/child_channel.hpp"
 #include "support/environment.hpp"
 #include "support/error.hpp"
 #include "targets/servers/cluster_process.hpp"
@@ -33,22 +33,19 @@ std::string WorkloadProcess::read_line() {
   constexpr int kPatienceSeconds = 300;
   constexpr int kSecondsAfterStop = 10;
   std::string line;
-  std::array<char, 4096> buffer{};
-  for (int seconds = 0; !line.ends_with('\n');) {
-    if (pollfd answer{socket_, POLLIN, 0}; poll(&answer, 1, 1000) <= 0) {
-      if (++seconds < (stop_ ? kSecondsAfterStop : kPatienceSeconds)) continue;
-      throw EnvironmentError(file_.string() + ": a function has not returned for " + std::to_string(seconds) + " s");
-    }
-    const ssize_t got = read(socket_, buffer.data(), buffer.size());
-    if (got <= 0) throw EnvironmentError(file_.string() + ": its Python process has ended");
-    line.append(buffer.data(), static_cast<std::size_t>(got));
-  }
+  const auto keeps_waiting = [&](double seconds) {
+    const int most = stop_ ? kSecondsAfterStop : kPatienceSeconds;
+    if (seconds < most) return true;
+    throw EnvironmentError(file_.string() + ": a function has not returned for " + std::to_string(most) + " s");
+  };
+  while (!line.ends_with('\n'))
+    if (receive_from_child(socket_, line, keeps_waiting) == Received::kEnd)
+      throw EnvironmentError(file_.string() + ": its Python process has ended");
   return line;
 }
 
 nlohmann::json WorkloadProcess::call(const nlohmann::json& request) {
-  for (std::string rest = faults::write_json(request) + '\n'; !rest.empty();)  // after an error, the read fails too
-    rest.erase(0, static_cast<std::size_t>(TEMP_FAILURE_RETRY(send(socket_, rest.data(), rest.size(), MSG_NOSIGNAL))));
+  send_to_child(socket_, faults::write_json(request) + '\n');
   nlohmann::json answer = faults::parse_json(read_line(), file_.string());
   if (answer.contains("error")) throw EnvironmentError(answer["error"].get<std::string>());
   return std::move(answer["result"]);

@@ -1,14 +1,81 @@
 #include "targets/source/load.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <set>
+#include <sstream>
+#include <unistd.h>
+
 #include "experiment/modules/hosted.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/loaded.hpp"
 #include "experiment/modules/module.hpp"
 #include "experiment/modules/probes.hpp"
+#include "experiment/modules/tool.hpp"
+#include "support/error.hpp"
+#include "support/lenient_json.hpp"
 #include "targets/compiled/compile.hpp"
 #include "targets/compiled/source_folder.hpp"
+#include "targets/kinds.hpp"
 
 namespace parley::cli {
+namespace {
+
+std::optional<std::filesystem::path> python_protocol_in(const std::filesystem::path& folder) {
+  std::set<std::string> found;
+  for (const std::filesystem::path& file : std::filesystem::directory_iterator(folder)) {
+    const std::string name = file.filename();
+    if (name.ends_with(".py") && !name.starts_with('.') && !name.starts_with("test_") && !name.ends_with("_test.py") &&
+        (file_mentions(file, "from parley ") || file_mentions(file, "import parley")) && file_mentions(file, "Node)"))
+      found.insert(name);
+  }
+  if (found.size() > 1)
+    throw InputError(folder.string(), "",
+                     fmt::format("expected one protocol, found {}; name the file", fmt::join(found, ", ")));
+  return found.empty() ? std::nullopt : std::optional(folder / *found.begin());
+}
+
+std::filesystem::path built_by_go(const std::filesystem::path& folder) {
+  constexpr const char* kProgram = ".parley_protocol";  // beside the sources, where findings look for them
+  tool_output({"env", "-C", folder, "go", "run", "parley/kit/build", "-o", kProgram},
+              "cannot build " + folder.string());
+  return folder / kProgram;
+}
+
+std::filesystem::path built_by_cargo(const std::filesystem::path& folder) {
+  std::istringstream lines(
+      tool_output({"env", "-C", folder, "cargo", "build", "--message-format=json-render-diagnostics"},
+                  "cannot build " + folder.string()));
+  std::set<std::string> programs;
+  for (std::string line; std::getline(lines, line);)
+    programs.insert(support::text_or_empty(nlohmann::json::parse(line, nullptr, false), "executable"));
+  programs.erase("");
+  if (programs.size() == 1) return *programs.begin();
+  throw InputError(folder.string(), "",
+                   fmt::format("expected one program, found [{}]; name one", fmt::join(programs, ", ")));
+}
+
+// The Python file or the program; none for C++.
+std::optional<std::filesystem::path> hosted_source(const std::filesystem::path& source) {
+  if (!exists(source)) throw InputError(source.string(), "", "cannot open it: no such file");
+  if (is_cpp_source(source)) return std::nullopt;
+  if (is_directory(source))
+    if (auto file = python_protocol_in(source)) return file;
+  const std::filesystem::path folder = is_directory(source) ? source : absolute(source).parent_path();
+  if (source.extension() == ".go" || exists(source / "go.mod")) return built_by_go(folder);
+  if (source.extension() == ".rs" || exists(source / "Cargo.toml")) return built_by_cargo(folder);
+  return is_directory(source) ? std::nullopt : std::optional(source);
+}
+
+}  // namespace
+
+bool is_cpp_source(const std::filesystem::path& source) {
+  const InputKind* kind = kind_of_input(source);
+  if (kind != nullptr && lists_word(kind->endings, "/")) return lists_word(kind->endings, ".hpp");
+  // A module may have any name, and is executable too.
+  return source.extension() != ".py" && (is_directory(source) || source.extension() == ".so" ||
+                                         access(source.c_str(), X_OK) != 0 || file_mentions(source, "parley_module"));
+}
 
 void load_user_module(const std::filesystem::path& file, const std::filesystem::path& source) {
   offer_probe(*keep_user_module(file).table, [from = source.empty() ? file : source] { return probe_of_source(from); });

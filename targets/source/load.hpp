@@ -1,4 +1,4 @@
-// Loads the protocol that --source names, in any language. Both functions throw InputError.
+// Loads the protocol that --source names, in any language. Loading throws InputError.
 #pragma once
 
 #include "targets/compiled/build_options.hpp"
@@ -8,7 +8,9 @@ namespace parley::cli {
 // `source` is what the module was compiled from.
 void load_user_module(const std::filesystem::path& file, const std::filesystem::path& source = {});
 
-// Compiles a folder of C++ first.
+bool is_cpp_source(const std::filesystem::path& source);
+
+// Builds C++, Go or Rust first.
 void load_user_source(const std::filesystem::path& source, const BuildOptions& options);
 
 }  // namespace parley::cli

@@ -124,7 +124,7 @@ TEST_F(CommandLine, WhatCannotBeWrittenIsToldBeforeTheWork) {
 TEST_F(CommandLine, BadTracesModelsAndFolders) {
   const std::string good = file("good.json", small_document().dump());
   const std::string model = source_dir() + "/models/bracha.ta";
-  expect_refused({"replay", good}, {"good.json", "line 1", "parley_trace"});
+  expect_refused({"replay", good}, {"good.json is an experiment", "try: parley attack"});
   expect_refused({"replay", path("none")}, {"none", "expected a readable trace"});
   nlohmann::json header{{"parley_trace", 1}, {"protocol", "bracha"}, {"engine", "simulate"}};
   const std::string bare = file("bare.trace.jsonl", header.dump() + "\n");

@@ -53,7 +53,7 @@ inline const std::vector<Part>& parts() {
       {"cli",
        {"protocols", "models", "faults", "tracer", "net", "checker", "gpu", "experiment", "explain", "deploy",
         "targets"}},
-      {"compat", {"protocols", "models", "faults", "net", "checker"}},
+      {"compat", {"protocols", "models", "faults", "net", "checker", "deploy"}},
       {"parley", {"protocols", "models", "cli"}},
       {"tests",
        {"protocols", "models", "faults", "net", "checker", "gpu", "experiment", "studies", "cli", "compat", "parley",

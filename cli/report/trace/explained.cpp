@@ -21,23 +21,18 @@ std::string as_shell_word(const std::string& path) {
   return shell_line({path.starts_with('-') ? "./" + path : path});
 }
 
-bool prints_summary(const Command& command) {
-  const std::string& verb = command.verb;
-  return isatty(STDOUT_FILENO) != 0 &&
-         (verb == "attack" || verb == "explore" || verb == "simulate" || verb == "replay");
-}
-
 void print_explained(const Command& command, const VerbResult& result, const ExplainedTraces& traces) {
+  const bool is_terminal = isatty(STDOUT_FILENO) != 0;
   const bool is_replay = command.verb == "replay";
   for (const ExplainedTrace& one : traces) {
     if (!one.explanation.property.empty()) {
       for (const std::string& line : explanation_lines(one.explanation, is_replay ? "" : one.replay)) say("{}\n", line);
       say_text("\n");
     }
-    if (is_replay) say_text(steps_text(*one.trace, one.explanation, prints_summary(command)));
+    if (is_replay) say_text(steps_text(*one.trace, one.explanation, is_terminal));
   }
   say_text(own_lines(result));
-  say_text(prints_summary(command) ? summary_text(result) : to_lines(result));
+  say_text(is_terminal ? summary_text(result) : to_lines(result));
 }
 
 // The terminal prints a result's own reason among its lines.

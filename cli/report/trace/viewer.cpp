@@ -5,6 +5,7 @@
 #include <unordered_set>
 
 #include "cli/report/html.hpp"
+#include "cli/report/page_frame.hpp"
 #include "cli/report/trace/code_view.hpp"
 #include "cli/report/trace/viewer_assets.hpp"
 #include "experiment/traces/causality.hpp"
@@ -173,12 +174,10 @@ std::string viewer_html(const world::Trace& trace, const explain::Explanation& e
   data["experiment"] = faults::write_json(trace.experiment, 2);
   const std::string title = explanation.property.empty() ? "a run of " + trace.protocol
                                                          : trace.protocol + " violates " + explanation.property;
-  return fmt::format(
-      "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
-      "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"><title>Parley: {}</title>\n"
-      "<style>\n{}</style></head><body>\n{}<script id=\"data\" type=\"application/json\">{}</script>\n"
-      "<script>\n{}</script></body></html>\n",
-      escape_html(title), kViewerCss, kViewerHtml, as_script_data(data), kViewerJs);
+  return bare_page_html(
+      "Parley: " + title, kViewerCss,
+      fmt::format("{}<script id=\"data\" type=\"application/json\">{}</script>\n<script>\n{}</script>", kViewerHtml,
+                  as_script_data(data), kViewerJs));
 }
 
 std::string viewer_name(const std::filesystem::path& trace_file) {

@@ -163,9 +163,9 @@ class Words(Case):
     def test_mistakes_get_the_right_command(self):
         shutil.copy(HERE.parents[2] / "examples/histories/stale_read.edn", self.folder)
         for line, answer in (
-            ("attack servers.json", "parley attack --servers servers.json"),
+            ("explore servers.json", "parley attack servers.json"),
             ("attack --servers bracha.json", "parley attack bracha.json"),
-            ("attack ids.py", "parley attack --bin ids.py"),
+            ("attack ids.py", "parley attack ids.py --workload unique-ids"),
             ("attack start.scenario", "parley test start.scenario"),
             ("replay start.scenario", "parley test start.scenario"),
             ("test bracha.json", "parley attack bracha.json"),

@@ -78,7 +78,8 @@ def servers(options):
 
 def document(file, verb, strength, bugs, **more):
     def plant(test, bug):
-        copy(file)(test)
+        starter_file = HERE.parents[2] / ("examples/starters/starter" + Path(file).suffix)
+        shutil.copy(HERE / file if (HERE / file).exists() else starter_file, test.folder / file)
         test.edit(file, bugs[bug][1] if bug in bugs else {})
         return file
 

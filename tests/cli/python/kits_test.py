@@ -44,7 +44,7 @@ class Kit:
 
     def test_the_starter_passes_its_tests_until_its_quorum_is_too_small(self):
         self.run_words(0, [PARLEY, "new", f"echo.{self.extension}"])
-        self.parley(2, "attack experiment.json --source .", "expected the program that")
+        self.parley(0, "attack . --budget 50", "n = 4, t = 1")
         self.run_words(0, self.tests.split())
         self.edit(f"echo.{self.extension}", "2 + 1", "2")
         self.run_words((1, 101), self.tests.split())

@@ -1,0 +1,110 @@
+#include "cli/input/arguments.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "cli/verb_table.hpp"
+#include "experiment/modules/installation.hpp"
+#include "net/cluster/shell_words.hpp"
+
+namespace parley::cli {
+namespace {
+
+// The shipped experiment of a protocol, if `word` is its name and no file; else `word`.
+std::filesystem::path example_or_file(const std::filesystem::path& word) {
+  std::error_code error;
+  if (word.has_parent_path() || word.has_extension() || exists(word, error)) return word;
+  const std::filesystem::path example = installation().data / "examples" / (word.string() + ".json");
+  return exists(example, error) ? example : word;
+}
+
+bool has_word_starting(const std::vector<std::string>& words, std::string_view start) {
+  return std::ranges::any_of(words, [&](const std::string& word) { return word.starts_with(start); });
+}
+
+// An option of any verb, since `tour` may yet become another.
+bool expects_value(const CLI::App& app, const std::string& word) {
+  return word.starts_with('-') && std::ranges::any_of(app.get_subcommands({}), [&](const CLI::App* verb) {
+           const CLI::Option* option = verb->get_option_no_throw(word);
+           return option != nullptr && option->get_items_expected_max() > 0;
+         });
+}
+
+std::string advice_on(const InputKind& kind, const std::string& file, const CLI::App& verb) {
+  const std::string what = fmt::format("{} is {}, whose verbs are {}", file, kind.name,
+                                       fmt::join(CLI::detail::split(std::string(kind.verbs), ' '), ", "));
+  const bool goes_beside = !kind.option.empty() && lists_word("replay test conform export", verb.get_name());
+  return what + (goes_beside ? fmt::format("; beside a finding, name it with {}", kind.option) : "") +
+         "; try: " + command_for(kind, file);
+}
+
+// For the verbs that need more than a file of their kind.
+std::string advice_on_need(const InputKind& kind, const std::string& file, const std::string& verb) {
+  constexpr std::pair<std::string_view, const char*> kNeeds[] = {{"load gateway", "a replicated store"},
+                                                                 {"synthesize", "unknowns or --threshold"},
+                                                                 {"report", "--run"},
+                                                                 {"conform", "a model or --tla"},
+                                                                 {"test", "--mapping or --bin"}};
+  for (const auto& [verbs, need] : kNeeds)
+    if (lists_word(verbs, verb) && verb != kind.first_verb())
+      return fmt::format("{} takes {} only with {}; otherwise try: {}", verb, kind.name, need, command_for(kind, file));
+  return "";
+}
+
+const InputKind* kind_of_option(const std::vector<std::string>& words) {
+  for (const InputKind& kind : input_kinds())
+    if (kind.target != Target::kProtocol && !kind.option.empty() && has_word_starting(words, kind.option)) return &kind;
+  return nullptr;
+}
+
+}  // namespace
+
+NamedInput place_arguments(std::vector<std::string>& words, const CLI::App& app) {
+  const CLI::App& verb = *app.get_subcommand(words.front());
+  if (verb_row(words.front()).has(VerbRow::kWritesFile)) return {};
+  const bool runs_code = verb.get_option_no_throw("EXPERIMENT") != nullptr;
+  NamedInput input{runs_code ? kind_of_option(words) : nullptr};
+  bool has_program = input.kind != nullptr;  // further arguments are its own
+  bool is_first = true;
+  for (auto word = words.begin() + 1; word != words.end() && *word != "--"; ++word) {
+    const bool is_value = expects_value(app, word[-1]);
+    if (is_value ? !lists_word("--source --bin --servers", word[-1]) : has_program || word->starts_with('-')) continue;
+    if (runs_code && !is_value) *word = example_or_file(*word);
+    const InputKind* kind = kind_of_input(*word);
+    const bool leads = !is_value && std::exchange(is_first, false);
+    if (kind == nullptr) continue;
+    const bool lacks_workload = !is_value && kind->target == Target::kNodes && !has_word_starting(words, "-w") &&
+                                !has_word_starting(words, "--workload");
+    if (is_value ? kind->option != word[-1] : !kind->takes(verb.get_name()) || lacks_workload) {
+      if (!input.is_refused) input.advice = advice_on(*kind, *word, verb);
+      input.is_refused |= !is_value && !std::filesystem::is_directory(*word);  // a folder may also hold findings
+      if (lacks_workload) input.advice.insert(0, "a node needs --workload, which says what its clients ask for; ");
+    }
+    if (is_value ? !runs_code || kind->option != word[-1] : !kind->takes(verb.get_name())) continue;
+    if (input.kind == nullptr) input.kind = kind;
+    if (is_value) continue;
+    if (words.size() == 2 && !lacks_workload) input.advice = advice_on_need(*kind, *word, verb.get_name());
+    if (!kind->option.empty()) word = words.insert(word, std::string(kind->option)) + 1;
+    has_program = kind->target == Target::kNodes;
+    // Otherwise an option with several values, such as --set, would take the file for one more.
+    if (kind->option.empty() && (leads || runs_code)) std::rotate(words.begin() + 1, word, word + 1);
+  }
+  input.wants_report = words.front() == "tour" && input.kind != nullptr && !input.kind->takes("explore");
+  if (input.wants_report) words.front() = input.kind->first_verb();
+  return input;
+}
+
+std::string command_for(const InputKind& kind, const std::filesystem::path& file) {
+  const std::string command = shell_line({"parley", std::string(kind.first_verb()), file});
+  if (kind.target != Target::kNodes) return command;
+  constexpr std::pair<const char*, const char*> kRequests[] = {{"list_committed_offsets", "kafka"},
+                                                               {"txn_ok", "txn-list-append"},
+                                                               {"topology", "broadcast"},
+                                                               {"generate_ok", "unique-ids"},
+                                                               {"echo_ok", "echo"}};
+  for (const auto& [request, workload] : kRequests)
+    if (file_mentions(file, request)) return command + " --workload " + workload;
+  return command + " --workload lin-kv";
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,23 @@
+// `parley VERB FILE`: finds the file among the words, and answers one that the verb does not take.
+#pragma once
+
+#include <CLI/CLI.hpp>
+
+#include "targets/kinds.hpp"
+
+namespace parley::cli {
+
+struct NamedInput {
+  const InputKind* kind = nullptr;  // of the code that the words name, or else of their first file
+  std::string advice = {};          // for an error, if a file is not where its kind belongs
+  bool is_refused = false;          // then `advice` is the error
+  bool wants_report = false;        // `tour` has become the only verb of this kind
+};
+
+// Puts its option before an argument that is code. `words` begin with the verb.
+NamedInput place_arguments(std::vector<std::string>& words, const CLI::App& app);
+
+// A command that takes the file.
+std::string command_for(const InputKind& kind, const std::filesystem::path& file);
+
+}  // namespace parley::cli

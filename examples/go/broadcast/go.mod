@@ -1,0 +1,7 @@
+module node
+
+go 1.19
+
+require parley v0.0.0
+
+replace parley => ../../../go/src/parley

@@ -1,0 +1,168 @@
+#include "targets/kinds.hpp"
+
+#include <fmt/format.h>
+#include <fstream>
+#include <sstream>
+
+#include "support/lenient_json.hpp"
+
+namespace parley::cli {
+
+struct Glance {
+  std::filesystem::path path;
+  std::string start = {};
+  nlohmann::json object = {};  // the file's, or that of its first line
+  std::string stem = {};
+
+  bool has(const char* member) const { return object.contains(member); }
+  bool mentions(std::string_view text) const { return file_mentions(path, text); }
+  bool is_binary() const { return start.starts_with("\177ELF"); }
+  // Whether it is such a file, or a folder with one.
+  bool holds(std::string_view ending) const {
+    std::error_code no_folder;
+    return (!is_directory(path) && path.native().ends_with(ending)) ||
+           std::ranges::any_of(std::filesystem::directory_iterator(path, no_folder),
+                               [&](const auto& entry) { return entry.path().native().ends_with(ending); });
+  }
+};
+
+namespace {
+
+bool is_named_as_finding(const Glance& file) {
+  return file.path.filename().string().find("-counterexample") != std::string::npos;
+}
+
+bool records_violation(const Glance& file) {
+  return is_named_as_finding(file) || !support::text_or_empty(file.object, "violation").empty() ||
+         !support::text_or_empty(file.object, "property").empty();
+}
+
+// `export` writes such files too, beside their traces or without a page.
+bool is_run_of_verify(const Glance& file) {
+  return std::filesystem::exists(file.stem + ".html") && !std::filesystem::exists(file.stem + ".trace.jsonl");
+}
+
+bool is_python_protocol(const Glance& file) {
+  return file.holds(".py") && (!file.start.starts_with("#!") || file.mentions("from parley ") ||
+                               file.mentions("from parley.") || file.mentions("parley.Node"));
+}
+
+bool is_experiment_document(const Glance& file) {
+  return !file.has("experiment") && !file.has("parley_trace") &&
+         (file.has("protocol") || file.has("study") || file.has("system") || file.has("experiments"));
+}
+
+constexpr auto kAnyFile = [](const Glance& /*file*/) { return true; };
+constexpr std::string_view kOfCode = "attack tour explore simulate up load gateway";
+constexpr std::string_view kOfSpecification = "verify tour explore attack simulate";
+
+// clang-format off
+constexpr InputKind kInputKinds[] = {
+    {"a trace", Target::kProtocol, ".trace.jsonl", nullptr,
+     "replay test conform export attack tour explore simulate up load gateway", "trace viewer", "", "", "",
+     records_violation},
+    {"a scenario", Target::kProtocol, ".scenario", nullptr, "test", "trace viewer"},
+    {"a run of servers", Target::kServers, ".faults.json", nullptr, "replay test", "timeline", "", "", "",
+     records_violation},
+    {"a run of a threshold automaton", Target::kAutomaton, ".counterexample.json", nullptr, "replay", "diagram", "", "",
+     "", kAnyFile},
+    {"a run of a first-order model", Target::kFirstOrder, ".pyv-run.json", nullptr, "replay", "diagram", "", "", "",
+     kAnyFile},
+    {"a run of a specification", Target::kSpecification, ".itf.json", nullptr, "replay test", "steps", "", "", "",
+     is_run_of_verify},
+    {"a case of a study", Target::kStudy, ".study.json", [](const Glance& file) { return !file.has("study"); },
+     "replay", "story", "", "", "", kAnyFile},
+    {"a history", Target::kHistory, ".edn .history.jsonl", nullptr, "check tour", "timeline", "",
+     "starters/starter.edn", "", is_named_as_finding},
+    {"an experiment", Target::kProtocol, "", is_experiment_document,
+     "attack tour explore simulate up load gateway report conform", "trace viewer"},
+    {"a description of servers", Target::kServers, "",
+     [](const Glance& file) { return file.has("start") && file.has("client") && !file.object["start"].is_number(); },
+     "attack tour", "timeline", "--servers", "servers/starter"},
+    {"a threshold automaton", Target::kAutomaton, ".ta .eta", nullptr, "verify tour synthesize", "diagram", "",
+     "starters/starter.ta"},
+    {"a threshold automaton in TLA+", Target::kAutomaton, ".tla",
+     [](const Glance& file) { return file.mentions("ProcessesLocations"); }, "verify tour synthesize", "diagram"},
+    {"a first-order model", Target::kFirstOrder, ".pyv", nullptr, "verify tour", "diagram", "", "starters/starter.pyv"},
+    {"a TLA+ specification", Target::kSpecification, ".tla", nullptr, kOfSpecification, "steps", "",
+     "starters/starter.tla starters/starter.cfg"},
+    {"a Quint specification", Target::kSpecification, ".qnt", nullptr, kOfSpecification, "steps", "",
+     "starters/starter.qnt"},
+    {"a protocol in C++", Target::kProtocol, "/ .hpp", [](const Glance& file) { return file.holds(".hpp"); }, kOfCode,
+     "trace viewer", "--source", "starter"},
+    {"a protocol in Python", Target::kProtocol, ".py /", is_python_protocol, kOfCode, "trace viewer", "--source",
+     "python/starter"},
+    {"a protocol in Go", Target::kProtocol, ".go /", [](const Glance& file) { return file.holds(".go"); }, kOfCode,
+     "trace viewer", "--source", "go/starter", "go/src/parley"},
+    {"a protocol in Rust", Target::kProtocol, ".rs /",
+     [](const Glance& file) { return file.holds(".rs") || file.holds("/Cargo.toml"); }, kOfCode, "trace viewer",
+     "--source", "rust/starter", "rust"},
+    {"a built protocol", Target::kProtocol, "",
+     [](const Glance& file) {
+       return file.is_binary() && (file.holds(".so") || (file.mentions("parley") && file.mentions("resilience")));
+     }, kOfCode, "trace viewer", "--source"},
+    {"a Maelstrom node", Target::kNodes, "",
+     [](const Glance& file) { return file.is_binary() || file.start.starts_with("#!"); }, "attack tour", "trace viewer",
+     "--bin"}};
+// clang-format on
+
+// Sets the stem. The ending of a folder is a slash.
+bool has_ending_of(const InputKind& kind, Glance& file) {
+  const std::string name = file.path.string() + (is_directory(file.path) ? "/" : "");
+  std::istringstream endings{std::string(kind.endings)};
+  for (std::string ending; endings >> ending;) {
+    if (!name.ends_with(ending)) continue;
+    file.stem = name.substr(0, name.size() - ending.size());
+    return true;
+  }
+  return kind.endings.empty();
+}
+
+const InputKind* recognise(Glance& file) {
+  if (std::error_code absent; !is_regular_file(file.path, absent) && !is_directory(file.path, absent)) return nullptr;
+  file.start.resize(std::size_t{1} << 20);
+  std::ifstream in(file.path);
+  file.start.resize(static_cast<std::size_t>(in.read(file.start.data(), std::ssize(file.start)).gcount()));
+  for (const std::size_t end : {file.start.find('\n'), file.start.size()})
+    if (!file.object.is_object()) file.object = nlohmann::json::parse(file.start.substr(0, end), nullptr, false);
+  for (const InputKind& kind : kInputKinds)
+    if (has_ending_of(kind, file) && (kind.matches == nullptr || kind.matches(file))) return &kind;
+  return nullptr;
+}
+
+}  // namespace
+
+bool InputKind::takes(std::string_view verb) const {
+  return lists_word(verbs, verb);
+}
+
+std::span<const InputKind> input_kinds() {
+  return kInputKinds;
+}
+
+const InputKind* kind_of_input(const std::filesystem::path& path) {
+  Glance file{path};
+  return recognise(file);
+}
+
+std::string stem_of_finding(const std::filesystem::path& file) {
+  Glance seen{file};
+  if (file.extension() == ".html" && is_named_as_finding(seen)) return file.parent_path() / file.stem();
+  const InputKind* kind = recognise(seen);
+  return kind != nullptr && kind->is_finding != nullptr && file.extension() != ".edn" && kind->is_finding(seen)
+             ? seen.stem
+             : "";
+}
+
+bool lists_word(std::string_view list, std::string_view word) {
+  return fmt::format(" {} ", list).find(fmt::format(" {} ", word)) != std::string::npos;
+}
+
+bool file_mentions(const std::filesystem::path& file, std::string_view text) {
+  std::ifstream in(file);
+  for (std::string line; std::getline(in, line);)
+    if (line.find(text) != std::string::npos) return true;
+  return false;
+}
+
+}  // namespace parley::cli

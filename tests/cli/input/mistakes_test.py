@@ -1,0 +1,86 @@
+"""One vocabulary on every verb, and an answer to each plausible mistake."""
+
+import json
+import unittest
+
+from input_case import Case
+
+
+class Words(Case):
+    def setUp(self):
+        super().setUp()
+        self.shell(0, "parley new echo.py && parley new vote.ta && parley new Vote.tla && parley new . --language python")
+
+    def result(self, statuses, line):
+        return json.loads(self.shell(statuses, f"parley {line} --json -"))
+
+    def scope(self, line, part):
+        return "; ".join(item["text"] for item in self.result((0, 1, 3), line)["scope"][part])
+
+    def test_code_alone_runs_at_the_smallest_size_with_a_fault(self):
+        for options, size in (("", "4, t = 1"), ("--set t=2", "7, t = 2"), ("--nodes 5", "5, t = 1")):
+            self.assertIn("n = " + size, self.scope("simulate echo.py " + options, "limits"))
+        self.edit("echo.py", "resilience = 3", "resilience = 5")
+        self.assertIn("n = 6, t = 1", self.scope("simulate --source echo.py", "limits"))
+
+    def test_code_runs_only_if_it_is_named(self):
+        self.edit("echo.py", "class Broadcast", "open('ran', 'w').close()\nclass Broadcast")
+        for line in ("attack experiment.json", "test .", "test equivocation.scenario", "verify echo.py", "report ."):
+            self.shell(2, "parley " + line)
+        self.shell(0, "parley attack echo.py --help && test ! -e ran")
+        self.shell(0, "parley simulate experiment.json echo.py --runs 1 && test -e ran")
+
+    def test_a_fault_has_one_name(self):
+        for verb in ("attack --budget 20", "explore --max-states 500", "simulate --runs 20"):
+            for fault, text in (("loss", "los"), ("duplicate", "duplicat"), ("kill", "restart|planned crash")):
+                self.assertNotRegex(self.scope(f"{verb} echo.py", "faults_on"), text)
+                self.assertRegex(self.scope(f"{verb} echo.py --nemesis {fault}", "faults_on"), text)
+        self.assertIn("duplicat", self.scope("up echo.py --nemesis duplicate", "faults_on"))
+
+    def test_a_duration_has_one_name_and_units(self):
+        for verb in ("attack --budget 5", "explore", "simulate", "up"):
+            for words in ("--time-limit 2m", "--seconds 120"):
+                self.result(0, f"{verb} echo.py {words}")
+        self.result(3, "simulate bracha --runs 1000000000 --time-limit 200ms")
+
+    def test_a_file_may_follow_any_option(self):
+        self.result(0, "simulate --set runs=1 seed=2 bracha")
+        self.assertEqual(len(self.result(0, "verify --spec agreement vote.ta")["verdicts"]), 1)
+
+    def test_a_number_of_nodes_is_no_name(self):
+        self.result(0, "attack node.py -w broadcast --nodes 2 --budget 2")
+        self.assertEqual({log.stem for log in self.folder.glob("out/nodes/*")}, {"n0", "n1"})
+
+    def test_standard_output_takes_json_and_junit(self):
+        self.shell(0, "echo kept >log; parley verify vote.ta --json - --junit j.xml >>log; cat log", "kept\n{")
+        self.assertTrue(self.shell(0, "parley verify vote.ta --junit -").startswith("<?xml"))
+        self.assertFalse((self.folder / "-").exists())
+
+    def test_help_is_for_the_kind_of_file(self):
+        for file, own, other in (("echo.py", "--conform", "--workload"), ("node.py", "--workload", "--invariant")):
+            self.assertNotIn(other, self.shell(0, f"parley attack {file} --help", own))
+
+    def test_mistakes(self):
+        for line, answer in (
+            ("echo.py", "try: parley attack echo.py"),
+            ("attack echo.py -n 7", "--set n=7"),
+            ("attack echo.py --loss", "--nemesis loss"),
+            ("attack echo.py --symmetry", "it is for explore"),
+            ("attack echo.py --efort 3", "--effort"),
+            ("attack echo.py --invariant agreement", "for a protocol in Python"),
+            ("attack echo.py --set n=3", "at least 4"),
+            ("attack echo.py --set parameters/senders=1", "sender"),
+            ("attack --bin echo.py", "try: parley attack echo.py"),
+            ("attack experiment.json --source node.py", "is a Maelstrom node"),
+            ("attack Vote.tla --nemesis loss", "for a TLA+ specification"),
+            ("simulate echo.py --nemesis partition", "network/partitions"),
+            ("explore echo.py --time-limit soon", "seconds"),
+            ("test equivocation.scenario echo.py", "--source"),
+            ("new paxos.java", ".py"),
+            ("new other.py --language python", "leave it out"),
+        ):
+            with self.subTest(line):
+                self.shell(2, "parley " + line, answer)
+
+
+unittest.main(verbosity=2)
