@@ -214,16 +214,4 @@ driver::Route route_of(const Testbed& testbed, const CampaignOptions& options) {
           .features = "kinds of reply and log line"};
 }
 
-cli::VerbResult run_campaign(const Testbed& testbed, const CampaignOptions& options, std::string& failure) {
-  CampaignOptions own = options;
-  own.present = [&](const Run& run, const std::string& stem) {
-    return options.present(run, stem.substr(stem.find('-') + 1));
-  };
-  own.inspect_first = [&](const Run& run) { failure = run.has_failed_to_start ? run.gap : ""; };
-  return run_in_memory(route_of(testbed, own), {.budget = {options.runs, options.cpu_seconds, options.seconds},
-                                                .keeps_going = options.keeps_going,
-                                                .stop = testbed.stop,
-                                                .ranks = cli::ranks()});
-}
-
 }  // namespace parley::servers

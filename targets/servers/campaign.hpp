@@ -8,10 +8,6 @@ namespace parley::servers {
 
 struct CampaignOptions {
   std::function<Plan(std::uint64_t run)> plan_of;
-  std::uint64_t runs = UINT64_MAX;  // these four are for run_campaign()
-  double seconds = 1e9;
-  double cpu_seconds = 1e9;
-  bool keeps_going = false;
   bool shrinks = false;
   // Returns the lines and files that tell of a run, under this name.
   std::function<cli::VerbResult(const Run& run, const std::string& name)> present;
@@ -21,9 +17,6 @@ struct CampaignOptions {
 
 // Both arguments must outlive it.
 driver::Route route_of(const Testbed& testbed, const CampaignOptions& options);
-
-// That route's campaign in memory. Sets `failure` if the first run did not start. Throws EnvironmentError.
-cli::VerbResult run_campaign(const Testbed& testbed, const CampaignOptions& options, std::string& failure);
 
 // The same faults and conditions in another run; attempt 0 is the plan itself.
 Plan reseeded(Plan plan, std::uint64_t seed, std::uint64_t attempt);

@@ -90,7 +90,7 @@ std::vector<foreign::Frame<Report>> ClusterProcess::exchange(Order kind, Time ti
   while (!stop && (reports.empty() || reports.back().kind < Report::kStopped)) {
     const Received got = receive_from_child(socket_, received, [&](double seconds) { return !stop && seconds < 300; });
     // Ctrl-C also ends a tracer that has not yet left our process group, perhaps before `stop` is set.
-    if (got == Received::kEnd) usleep(100'000);
+    if (got == Received::kEnd) poll(nullptr, 0, 100);
     const std::string why = got == Received::kEnd ? "ended unexpectedly" : "made no progress for five minutes";
     if (got != Received::kBytes && !stop) reports.push_back({Report::kUnmodelled, 0, 0, "the tracer " + why});
     std::string_view rest = received;

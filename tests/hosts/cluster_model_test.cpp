@@ -47,10 +47,10 @@ TEST(ClusterModel, CommitsInGroups) {
 }
 
 TEST(ClusterModel, SharesCores) {
-  const Experiment pbft = store_of("pbft", 8);
-  // Each of the four servers verifies each request once.
-  EXPECT_NEAR(simulated(pbft, {.verify_client = {250, 250}, .cores = 1}).per_second, 1000, 50);
-  EXPECT_GT(simulated(pbft, {.verify_client = {250, 250}}).per_second, 1800);
+  const Experiment raft = store_of("raft", 1);
+  // A request takes eight messages, and each is sent and received.
+  EXPECT_NEAR(simulated(raft, {.step = 62.5, .cores = 1}).per_second, 1000, 50);
+  EXPECT_GT(simulated(raft, {.step = 62.5}).per_second, 1200);
 }
 
 TEST(ClusterModel, ChargesTheWaitForASession) {
