@@ -13,6 +13,7 @@
 #include "cli/report/live_table.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/verbs/store_cluster.hpp"
+#include "deploy/cluster/run_plan.hpp"
 #include "deploy/fleet/stored_result.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/missed_faults.hpp"
@@ -102,7 +103,8 @@ class Watcher {
     constexpr double kLeastPause = 0.3;
     const bool is_endless = serves_outside(job_.experiment(), find_protocol(job_.experiment()));
     const double limit = job_.seconds + (is_endless && job_.traces ? kLastAnswers : 0);
-    for (double next_look = is_endless ? job_.seconds : kLeastPause; cluster_.seconds() < limit && pump();) {
+    const double planned = is_endless ? job_.seconds : seconds_of_link_plan(job_.experiment(), job_.seconds);
+    for (double next_look = std::max(planned, kLeastPause); cluster_.seconds() < limit && pump();) {
       const double now = cluster_.seconds();
       if (!job_.traces || now < next_look || cluster_.has_plans() || cluster_.total("recovering") > 0) continue;
       if (is_fulfilled()) return;

@@ -126,10 +126,14 @@ void RemoteCluster::pump() {
   if (generators() > 1 && total("load_ready") >= generators() && !std::exchange(has_load_begun_, true))
     fleet_.ask_all(request::write(request::BeginLoad{}));
   for (auto& [host, trigger] : fleet_.take_triggers()) {
-    const std::size_t kill = std::get<request::Kill>(request::read(trigger)).kill;
-    if (!is_armed_.at(kill)) continue;
-    is_armed_[kill] = false;
-    fleet_.ask_one(host, trigger);
+    // The agent does not know which entries other hosts have used up.
+    auto order = std::get<request::Kill>(request::read(trigger));
+    const std::vector<Kill>& kills = job_.experiment().deploy.kills;
+    const std::string& output = kills.at(order.kill).on_output;
+    while (order.kill < kills.size() && (!is_armed_[order.kill] || kills[order.kill].on_output != output)) ++order.kill;
+    if (order.kill == kills.size()) continue;
+    is_armed_[order.kill] = false;
+    fleet_.ask_one(host, request::write(order));
   }
 }
 

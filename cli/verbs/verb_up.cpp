@@ -15,12 +15,14 @@
 #include "cli/verbs/up.hpp"
 #include "deploy/cluster/cluster_folder.hpp"
 #include "deploy/cluster/local_cluster.hpp"
+#include "deploy/cluster/run_plan.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/missed_faults.hpp"
 #include "experiment/engines/read_traces.hpp"
 #include "experiment/engines/replay_summary.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/loaded.hpp"
+#include "experiment/modules/module.hpp"
 #include "experiment/node/process_groups.hpp"
 #include "experiment/sweeps/quantas/quantas.hpp"
 #include "net/cluster/shell_words.hpp"
@@ -37,19 +39,27 @@ double percentile(const std::vector<std::uint64_t>& sorted, double share) {
   return static_cast<double>(sorted[index]) / 1000.0;
 }
 
-void add_metrics(const FinishedRun& run, double seconds, VerbResult& result) {
+// Where a problem names no operations, a process has one only if it outputs once, as a broadcast or a decision does.
+void add_metrics(const Experiment& experiment, const FinishedRun& run, double seconds, VerbResult& result) {
+  const std::vector<std::uint32_t> groups = process_groups(experiment);
+  const std::size_t nodes_per_report = groups.empty() ? 1 : std::ranges::max(groups);
+  bool outputs_repeat = false;
   std::vector<std::uint64_t> latencies;
   for (const NodeReport& report : run.files.reports()) {
+    outputs_repeat |= report.latencies_us.size() > nodes_per_report;
     latencies.insert(latencies.end(), report.latencies_us.begin(), report.latencies_us.end());
     for (const auto& [name, value] : report.metrics.items())
       if (value.is_number() && name != "steps") result.metrics[name] += value.get<double>();  // replay counted them
   }
+  const bool is_timed = loaded_module(experiment.protocol).table->facts.has_operations || !outputs_repeat;
+  if (!is_timed && !run.has_length) latencies.clear();  // a stop condition counts outputs
   std::sort(latencies.begin(), latencies.end());
   result.metrics["operations"] = static_cast<double>(latencies.size());
   result.metrics["operations_per_second"] = seconds > 0 ? static_cast<double>(latencies.size()) / seconds : 0;
+  result.metrics["kills"] = run.kills;
+  if (!is_timed) return;
   result.metrics["latency_ms_p50"] = percentile(latencies, 0.5);
   result.metrics["latency_ms_p99"] = percentile(latencies, 0.99);
-  result.metrics["kills"] = run.kills;
 }
 
 // The trace does not show these messages, so the run would pass for one with a lossy network.
@@ -114,7 +124,7 @@ double wait_for_fulfilment(LocalCluster& cluster, const Experiment& experiment, 
   Judge judge(cluster, experiment, entry);
   LiveTable table;
   double next_look = 0.3;
-  const double least = whole_time ? seconds : 0;
+  const double least = whole_time ? seconds : seconds_of_link_plan(experiment, seconds);
   constexpr double kLastAnswers = 5;  // to clients that ask again and again
   const double limit = whole_time && experiment.deploy.trace_mib > 0 ? seconds + kLastAnswers : seconds;
   double quiet_since = 0;
@@ -181,6 +191,7 @@ VerbResult judge_run(const Experiment& experiment, const ProtocolEntry& entry, c
   const std::string end = run.interrupted ? "interrupted" : "not within the time";
   const std::size_t steps = merged.trace.steps.size();
   if (merged.trace.steps.empty() && !run.failure.empty()) throw EnvironmentError(run.failure);
+  if (merged.trace.experiment != experiment.document) run.files.record_faults(merged.trace);
   count_forgetful(entry, merged.trace);
   const Experiment as_run = with_recorded_faults(experiment, merged.trace);
   VerbResult result = entry.replay(as_run, merged.trace);
@@ -211,7 +222,7 @@ VerbResult judge_run(const Experiment& experiment, const ProtocolEntry& entry, c
   const double active =
       run.has_length && steps > 0 ? static_cast<double>(merged.trace.steps.back().tick) / 1e6 : run.active_seconds;
   report_faults_missed_by_cluster(experiment, merged.trace, run.seconds, result, run.kills);
-  add_metrics(run, active, result);
+  add_metrics(experiment, run, active, result);
   report_refused_messages(experiment, result);
   if (!keeps_trace) return result;
   keep_real_run("up.trace.jsonl", std::move(merged.trace), entry.properties, result);

@@ -10,11 +10,11 @@
 #include <utility>
 
 #include "deploy/cluster/cluster_folder.hpp"
+#include "deploy/cluster/run_plan.hpp"
 #include "experiment/modules/loaded.hpp"
 #include "experiment/node/link_shape.hpp"
 #include "experiment/node/process_groups.hpp"
 #include "net/cluster/disk_fault_text.hpp"
-#include "net/sim/churn.hpp"
 #include "net/tcp/cluster.hpp"
 #include "support/error.hpp"
 
@@ -73,7 +73,7 @@ void LocalCluster::plan_crashes() {
   for (const sim::Join& join : experiment_.joins)
     due_.push_back({at(Ticks{join.at_tick}), join.process.value, Act::kRestart, {}});
   plan_pauses();
-  plan_churn();
+  if (experiment_.churn) churn_.emplace(*experiment_.churn, experiment_.joins, Rng::stream(seed_, 2));
 }
 
 void LocalCluster::plan_pauses() {
@@ -88,15 +88,15 @@ void LocalCluster::plan_pauses() {
   }
 }
 
-// For as long as the cluster may run; who comes and goes keeps no cluster up.
-void LocalCluster::plan_churn() {
-  if (!experiment_.churn) return;
-  const std::uint64_t last = experiment_.deploy.seconds * 1000 / experiment_.deploy.tick_ms;
-  sim::ChurnClock clock(*experiment_.churn, experiment_.joins, Rng::stream(seed_, 2));
-  while (clock.next_tick() <= last) {
-    const sim::Agenda::Plan plan = clock.take();
+// For as long as the cluster runs; who comes and goes keeps no cluster up.
+void LocalCluster::carry_out_churn() {
+  const auto now = static_cast<std::uint64_t>(std::max(0.0, seconds()) * 1000) / experiment_.deploy.tick_ms;
+  while (churn_ && churn_->next_tick() <= now) {
+    const sim::Agenda::Plan plan = churn_->take();
+    if (!is_here(plan.process.value)) continue;
     const bool restart = plan.kind == sim::Agenda::Kind::kRestart;
-    churn_.push_back({at(Ticks{plan.tick}), plan.process.value, restart ? Act::kRestart : Act::kKill, {}});
+    processes_[plan.process.value].is_churned = true;
+    carry_out({at(Ticks{plan.tick}), plan.process.value, restart ? Act::kRestart : Act::kKill, {}});
   }
 }
 
@@ -108,7 +108,6 @@ void LocalCluster::start(Clock::time_point tick_zero) {
   begin_ = tick_zero;
   plan_crashes();
   std::erase_if(due_, [&](const Due& due) { return !is_here(due.process); });
-  std::erase_if(churn_, [&](const Due& due) { return !is_here(due.process); });
   ProcessSet later;
   for (const sim::Join& join : experiment_.joins) later.insert(join.process);
   const std::size_t own = options_.clients ? processes_.size() : experiment_.n;
@@ -151,6 +150,8 @@ void LocalCluster::spawn(std::uint32_t id) {
   for (std::string& fault : disk_faults_of(id)) words.insert(words.end(), {"--disk-fault", std::move(fault)});
   std::vector<std::string> runner = namespaces_ ? namespaces_->enter(id) : std::vector<std::string>{};
   if (experiment_.deploy.shape) runner.insert(runner.end(), {"env", tick_zero_setting(begin_)});
+  if (!processes_[id].has_returned && begins_with_all(experiment_))
+    runner.insert(runner.end(), {"env", std::string(kAwaitLinksVariable) + "=1"});
   processes_[id].child.emplace(words, runner, folder_ / fmt::format("node-{}.err", id));
 }
 
@@ -191,12 +192,8 @@ void LocalCluster::pump(std::chrono::milliseconds limit, std::vector<pollfd> wat
     if (process.child && process.child->output() >= 0) watched.push_back({process.child->output(), POLLIN, 0});
   ::poll(watched.data(), watched.size(), static_cast<int>(limit.count()));
   for (std::uint32_t id = 0; id < processes_.size(); ++id) read_outputs(id);
-  const auto now = Clock::now();
-  carry_out_due(now);
-  for (; churned_ < churn_.size() && churn_[churned_].at <= now; ++churned_) {
-    processes_[churn_[churned_].process].is_churned = true;
-    carry_out(churn_[churned_]);
-  }
+  carry_out_due(Clock::now());
+  carry_out_churn();
   watch_exits();
 }
 
@@ -259,12 +256,14 @@ std::uint64_t LocalCluster::operations() const {
 
 void LocalCluster::on_output(std::uint32_t id, const std::string& text) {
   ++outputs_;
+  const auto is_its_kill = [&](const Due& due) { return due.process == id && (due.is_final || due.restart_after_ms); };
+  if (processes_[id].expected_down || std::ranges::any_of(due_, is_its_kill)) return;  // a second would hit nothing
   for (std::size_t index = 0; index < kill_armed_.size(); ++index) {
     const Kill& kill = experiment_.deploy.kills[index];
     if (!kill_armed_[index] || !text.starts_with(kill.on_output)) continue;
     kill_armed_[index] = false;
     const KillTrigger trigger{index, id, Clock::now()};
-    options_.share ? triggers_.push_back(trigger) : plan_kill(trigger);
+    return options_.share ? triggers_.push_back(trigger) : plan_kill(trigger);
   }
 }
 
@@ -340,7 +339,7 @@ bool LocalCluster::any_runs() const {
 
 void LocalCluster::stop() {
   due_.clear();
-  churned_ = churn_.size();
+  churn_.reset();
   std::fill(kill_armed_.begin(), kill_armed_.end(), false);
   for (Process& process : processes_) {
     process.expected_down = true;

@@ -19,6 +19,7 @@
 #include "experiment/run_length.hpp"
 #include "net/cluster/child.hpp"
 #include "net/cluster/namespaces.hpp"
+#include "net/sim/churn.hpp"
 #include "net/tcp/trace_file.hpp"
 #include "net/tcp/transport_types.hpp"
 #include "support/path_lock.hpp"
@@ -152,7 +153,7 @@ class LocalCluster {
   Clock::time_point at(Ticks tick) const;
   void plan_crashes();
   void plan_pauses();
-  void plan_churn();
+  void carry_out_churn();
   bool is_here(std::uint32_t id) const;
   void spawn(std::uint32_t id);
   void retire(std::uint32_t id);
@@ -176,8 +177,7 @@ class LocalCluster {
   std::vector<Process> processes_;
   std::vector<Due> due_;
   std::vector<PlannedDiskFault> disk_faults_;
-  std::vector<Due> churn_;  // in order of time
-  std::size_t churned_ = 0;
+  std::optional<sim::ChurnClock> churn_;
   std::vector<bool> kill_armed_;  // by entry of the experiment's kills
   std::vector<KillTrigger> triggers_;
   std::vector<InjectedFault> injected_;

@@ -4,6 +4,9 @@
 #include <fstream>
 #include <sstream>
 
+#include "experiment/kept_files.hpp"
+#include "support/json_text.hpp"
+
 namespace parley::cli {
 namespace {
 
@@ -30,6 +33,17 @@ std::vector<world::Trace> RunFolder::traces() const {
     if (!lines.view().empty()) all.push_back(world::parse_trace(lines, trace_path(*this, id).string()));
   }
   return all;
+}
+
+void RunFolder::record_faults(const world::Trace& merged) const {
+  for (std::uint32_t id = 0; id < processes; ++id) {
+    std::string text = read_complete_lines(trace_path(*this, id));
+    const std::size_t end = text.find('\n');
+    nlohmann::json header = nlohmann::json::parse(text.substr(0, end), nullptr, false);
+    if (!header.is_object()) continue;
+    header.update({{"experiment", merged.experiment}, {"faulty", merged.faulty}});
+    write_atomically(trace_path(*this, id), text.replace(0, end, faults::write_json(header)), false);
+  }
 }
 
 std::uint64_t RunFolder::trace_bytes() const {

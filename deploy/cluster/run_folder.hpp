@@ -23,6 +23,8 @@ struct RunFolder {
 
   // Their complete lines, for the processes that have written any.
   std::vector<world::Trace> traces() const;
+  // A killed node cannot note its own end, so its plan goes from `merged` into the header of each trace.
+  void record_faults(const world::Trace& merged) const;
   std::uint64_t trace_bytes() const;
   std::vector<NodeReport> reports() const;
 };

@@ -2,6 +2,7 @@
 #include "experiment/binding/entry.hpp"
 
 #include "experiment/engines/attack.hpp"
+#include "experiment/engines/before_crashes.hpp"
 #include "experiment/engines/concretize.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/partial_enums.hpp"
@@ -137,7 +138,9 @@ ProtocolEntry entry_of(const ProtocolModule& described) {
                               require_whole_enums(experiment, AdversaryOf::kAttack, attack<Erased>(experiment, verb)));
   };
   entry.replay = [](const Experiment& experiment, const world::Trace& trace) {
-    return without_untestable({experiment}, replay<Erased>(experiment, trace), trace.faulty);
+    VerbResult result = replay<Erased>(experiment, trace);
+    judge_before_crashes(experiment, trace, &replay<Erased>, result);
+    return without_untestable({experiment}, std::move(result), trace.faulty);
   };
   entry.complete = &complete<Erased>;
   entry.node = &run_protocol_node<Erased>;

@@ -11,6 +11,9 @@
 
 namespace parley::cli {
 
+// Set for a node whose first step is to wait for its links.
+inline constexpr const char* kAwaitLinksVariable = "PARLEY_AWAIT_LINKS";
+
 // Throws InputError where the network has what is not done to real links: reordering (latencies that differ reorder),
 // receive caps, bandwidth in bytes.
 void check_shape(const Experiment& experiment);

@@ -58,7 +58,10 @@ int run_protocol_node(const Experiment& experiment, const NodeOptions& options) 
     callbacks.on_failure = [&run](const std::string& why) { run.fail(why); };
     callbacks.on_notice = setup.on_notice;
     const auto first_start = std::make_shared<FirstStart>(experiment, setup.cluster, options, setup.id);
-    callbacks.first_choices = [first_start] { return first_start->choices(); };
+    callbacks.first_choices = [first_start, &operations = setup.operations] {
+      operations = OperationLog();  // the wait for links is no part of a latency
+      return first_start->choices();
+    };
     callbacks.may_fire = [first_start](const typename M::Timer& timer) {
       return !first_start->is_guarded() || !node_detail::is_confirmation<P>(timer) || first_start->is_confirmed();
     };

@@ -11,6 +11,7 @@
 #include "net/tcp/catch_up.hpp"
 #include "net/tcp/file.hpp"
 #include "net/tcp/shared_transport.hpp"
+#include "support/environment.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli {
@@ -75,6 +76,7 @@ int run_node_group(const Experiment& experiment, const NodeOptions& options, con
     }
     tcp::NodeOptions links = transport_options(experiment, correct, processes, own);
     links.uses_kernels = cluster.groups.empty() && own.id < cluster.node_count;
+    links.awaits_links = !variable_or(kAwaitLinksVariable, "").empty();
     if (shared) links.shared_transport = &*shared;
     const auto on_notice = [&, at = nodes.size()](tcp::PeerIndex from, ByteView notice) {
       if (catch_up) catch_up->take_answer(from, notice);

@@ -126,7 +126,8 @@ void NodeCore::start(bool synchronous) {
   constexpr std::chrono::seconds kLongestWait{2};  // somebody may be down
   synchronous_ = synchronous;
   if (transport_) transport_->start();
-  if (synchronous && !has_all_links()) return boot_alarm_.set(std::chrono::steady_clock::now() + kLongestWait);
+  if ((synchronous || options_.awaits_links) && !has_all_links())
+    return boot_alarm_.set(std::chrono::steady_clock::now() + kLongestWait);
   post([this] { boot(); });
 }
 

@@ -64,6 +64,7 @@ struct NodeOptions {
   std::shared_ptr<const Cluster> shared_cluster = {};  // if given, the node copies no keys from its cluster
   bool keeps_log = true;                               // false for a process that never restarts
   bool uses_kernels = false;  // as the cluster's `kernels` say; otherwise it verifies on its own thread
+  bool awaits_links = false;  // before its first step, as a synchronous protocol always does
 };
 
 struct NodeCallbacks {

@@ -1,0 +1,13 @@
+// A monitor ignores a process that crashes and keeps nothing. But up to its last step, the run is also one in which it
+// never crashes, and a safety property that fails there has failed for good.
+#pragma once
+
+#include "experiment/modules/protocol_entry.hpp"
+
+namespace parley::cli {
+
+// Adds what a real run violates before each such crash. `replay` must not call this again.
+void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
+                          VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result);
+
+}  // namespace parley::cli
