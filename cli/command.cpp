@@ -346,7 +346,8 @@ int run_command(int argc, char** argv) {
     } catch (const CLI::ParseError& error) {
       const std::string help = command.verb.empty() ? "--help" : command.verb + " --help";
       if (error.get_exit_code() != 0)
-        return refuse(fmt::format("command line: {} (see parley {})", error.what(), help));
+        return refuse(fmt::format("command line: {} (see parley {}){}{}", error.what(), help,
+                                  input.advice.empty() ? "" : "; ", input.advice));
       if (command.verb.empty()) return app.exit(error);
       say_text(help_of(*app.get_subcommand(command.verb), input.kind, wants_all));
       return 0;

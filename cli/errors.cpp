@@ -29,6 +29,9 @@ std::string origin_of(const InputError& error, const Command& command) {
   const std::string place = error.place() + "/";
   for (const std::string& setting : command.settings) {
     const std::string path = path_of_setting(setting);
+    if (place == "/" + path + "/" && path.find_first_of("/.") == std::string::npos &&
+        error.expectation().find("unknown member") != std::string::npos)
+      return fmt::format(" (from --set {0}); a protocol's own is parameters/{0}", path);
     if (place.starts_with("/" + path + "/") || place.starts_with(fmt::format("{}/{}/", kExperimentInTrace, path)))
       return fmt::format(" (from --set {}{})", setting.starts_with('/') ? "/" : "", path);
   }

@@ -10,6 +10,7 @@
 #include "cli/input/nemesis.hpp"
 #include "cli/option_checks.hpp"
 #include "cli/verb_table.hpp"
+#include "experiment/settings.hpp"
 #include "support/error.hpp"
 #include "support/streams.hpp"
 
@@ -46,12 +47,13 @@ std::vector<std::string> verbs_of(const CLI::App& app) {
   return names;
 }
 
-// "90s" and "2m" as seconds. The option's own check refuses any other text.
+// "90s" and "2m" as seconds.
 std::string without_unit(const std::string& text) {
   char* unit = nullptr;
   const double count = std::strtod(text.c_str(), &unit);
   for (const auto& [name, seconds] : {std::pair{"ms", 1e-3}, {"s", 1}, {"m", 60}, {"min", 60}, {"h", 3600}})
     if (unit != text.c_str() && std::string_view(unit) == name) return fmt::to_string(count * seconds);
+  if (*unit != 0) throw CLI::ValidationError("expected seconds, or a number with ms, s, m or h; found " + text);
   return text;
 }
 
@@ -84,6 +86,15 @@ void warn_of_stray_word(const std::string& word, const CLI::App& verb) {
   else if (verb.get_option_no_throw("--" + name) != nullptr)
     complain("warning: " + word + " is not taken as the option --" + name + ", but goes to the program; if that is " +
              "right, pass it with --arg");
+}
+
+void refuse_output_over_input(const Command& command) {
+  std::vector<std::filesystem::path> inputs = command.files;
+  inputs.insert(inputs.end(), {command.source, command.from, command.known, command.model, command.cluster});
+  for (const std::filesystem::path& input : inputs)
+    for (const std::filesystem::path& output : {command.json.value_or(""), command.junit})
+      if (std::error_code absent; is_regular_file(input, absent) && equivalent(input, output, absent))
+        throw InputError(input.string(), "", "it is an input; choose another file for --json or --junit");
 }
 
 // `verify` has rules of its own, since a threshold automaton may also be a finite instance.
@@ -146,6 +157,7 @@ std::vector<std::string> prepare_words(int argc, char** argv, const CLI::App& ap
 void check_words(const CLI::App& verb, const Command& command) {
   for (const std::string& word : verb.remaining())
     throw CLI::ValidationError(verb.get_name() + " has no option " + word + hint_for_option(verb, word));
+  refuse_output_over_input(command);
   const auto positionals = verb.get_options([](const CLI::Option* option) { return option->get_positional(); });
   if (positionals.empty()) return;
   const std::string name = positionals.front()->get_name();
@@ -154,6 +166,9 @@ void check_words(const CLI::App& verb, const Command& command) {
   if (name == "EXPERIMENT" || verb.get_name() == "replay") check_options_of_kind(verb, command);
   if (name == "EXPERIMENT" && command.files.empty() && !command.source.empty()) return;
   if (verb.get_name() == "attack" && verb.count("--bin") + verb.count("--servers") > 0) return;
+  for (const std::filesystem::path& file : command.files)
+    if (std::error_code absent; file.native().find('=') != std::string::npos && !exists(file, absent))
+      throw CLI::ValidationError(file.string(), "no such file; a setting is given as in --set " + file.string());
   if (verb.get_option_no_throw("--servers") != nullptr && verb.count("--servers") == 0 && name != "EXPERIMENT")
     for (const std::filesystem::path& file : command.files)
       if (file.string().ends_with(".faults.json"))
@@ -184,8 +199,11 @@ void interpret_attack_words(const CLI::App& verb, ForeignCommand& foreign, Comma
     return;
   }
   if (attacks && verb.count("--servers") > 0) return;
-  if (verb.get_option_no_throw("--node-count") != nullptr && verb.count("--node-count") > 0)
+  if (verb.get_option_no_throw("--node-count") != nullptr && verb.count("--node-count") > 0) {
+    if (std::ranges::count(command.settings, "n", path_of_setting) > 0)
+      throw InputError("command line", "--node-count", "expected either this or --set n");
     command.settings.push_back(fmt::format("n={}", foreign.nodes));
+  }
   if (command.source.extension() == ".hpp") command.source = (command.source / "..").lexically_normal();
   if (verb.get_option_no_throw("EXPERIMENT") != nullptr && command.files.empty() && command.from.empty() &&
       command.cluster.empty() && command.store.judge.empty())

@@ -43,8 +43,13 @@ bool is_run_of_verify(const Glance& file) {
 }
 
 bool is_python_protocol(const Glance& file) {
-  return file.holds(".py") && (!file.start.starts_with("#!") || file.mentions("from parley ") ||
-                               file.mentions("from parley.") || file.mentions("parley.Node"));
+  const auto imports_parley = [](const std::filesystem::path& path) {
+    return path.extension() == ".py" && (file_mentions(path, "from parley ") || file_mentions(path, "from parley.") ||
+                                         file_mentions(path, "parley.Node"));
+  };
+  if (!is_directory(file.path)) return !file.start.starts_with("#!") || imports_parley(file.path);
+  std::error_code unreadable;
+  return std::ranges::any_of(std::filesystem::directory_iterator(file.path, unreadable), imports_parley);
 }
 
 bool is_experiment_document(const Glance& file) {
@@ -155,7 +160,7 @@ std::string stem_of_finding(const std::filesystem::path& file) {
 }
 
 bool lists_word(std::string_view list, std::string_view word) {
-  return fmt::format(" {} ", list).find(fmt::format(" {} ", word)) != std::string::npos;
+  return !word.empty() && fmt::format(" {} ", list).find(fmt::format(" {} ", word)) != std::string::npos;
 }
 
 bool file_mentions(const std::filesystem::path& file, std::string_view text) {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "cli/input/nemesis.hpp"
 #include "cli/verb_table.hpp"
 #include "experiment/modules/installation.hpp"
 #include "net/cluster/shell_words.hpp"
@@ -51,6 +52,17 @@ std::string advice_on_need(const InputKind& kind, const std::string& file, const
   return "";
 }
 
+// For an argument of no kind, where the verb expects code or an experiment.
+std::string advice_on_stray(const std::string& word) {
+  if (is_name_of_fault(word)) return "separate the faults of --nemesis with commas alone";
+  std::error_code no_folder;
+  const std::set<std::filesystem::path> files(std::filesystem::directory_iterator(word, no_folder), {});
+  for (const std::filesystem::path& file : files)
+    if (const InputKind* kind = kind_of_input(file); kind != nullptr && !kind->option.empty())
+      return word + " holds no protocol; try: " + command_for(*kind, file);
+  return no_folder ? "" : word + " holds no protocol; name a file in it, or write one with parley new";
+}
+
 const InputKind* kind_of_option(const std::vector<std::string>& words) {
   for (const InputKind& kind : input_kinds())
     if (kind.target != Target::kProtocol && !kind.option.empty() && has_word_starting(words, kind.option)) return &kind;
@@ -66,12 +78,14 @@ NamedInput place_arguments(std::vector<std::string>& words, const CLI::App& app)
   NamedInput input{runs_code ? kind_of_option(words) : nullptr};
   bool has_program = input.kind != nullptr;  // further arguments are its own
   bool is_first = true;
+  bool has_code = false;
   for (auto word = words.begin() + 1; word != words.end() && *word != "--"; ++word) {
     const bool is_value = expects_value(app, word[-1]);
     if (is_value ? !lists_word("--source --bin --servers", word[-1]) : has_program || word->starts_with('-')) continue;
     if (runs_code && !is_value) *word = example_or_file(*word);
     const InputKind* kind = kind_of_input(*word);
     const bool leads = !is_value && std::exchange(is_first, false);
+    if (kind == nullptr && runs_code && !is_value && input.advice.empty()) input.advice = advice_on_stray(*word);
     if (kind == nullptr) continue;
     const bool lacks_workload = !is_value && kind->target == Target::kNodes && !has_word_starting(words, "-w") &&
                                 !has_word_starting(words, "--workload");
@@ -81,6 +95,10 @@ NamedInput place_arguments(std::vector<std::string>& words, const CLI::App& app)
       if (lacks_workload) input.advice.insert(0, "a node needs --workload, which says what its clients ask for; ");
     }
     if (is_value ? !runs_code || kind->option != word[-1] : !kind->takes(verb.get_name())) continue;
+    if (runs_code && input.kind != nullptr && input.kind->target != kind->target)
+      return {kind, fmt::format("expected one thing to check, found {} and {}", input.kind->name, kind->name), true};
+    if (!kind->option.empty() && std::exchange(has_code, true))
+      return {kind, fmt::format("expected one thing to check, found also {}; give each its own command", *word), true};
     if (input.kind == nullptr) input.kind = kind;
     if (is_value) continue;
     if (words.size() == 2 && !lacks_workload) input.advice = advice_on_need(*kind, *word, verb.get_name());

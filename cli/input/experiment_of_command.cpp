@@ -28,6 +28,8 @@ void imply_experiment(Command& command) {
     std::uint64_t n = 3;
     while (n <= kLargest && !accepts_size(command, n, 1)) ++n;
     if (n > kLargest) accepts_size(command, 4, 1);  // the verb says what is wrong with it
+    if (const auto beside = command.source.parent_path() / "experiment.json"; exists(beside, absent))
+      note_build(beside.string() + " is used only if the command names it or its folder");
   }
   const nlohmann::json document = document_of(command);
   if (!document.contains("n") || !document.contains("t")) return;

@@ -22,6 +22,7 @@ struct ProtocolFault {
 };
 
 constexpr std::string_view kOneRestart = R"(faults/crashes=[{"process":0,"at_tick":1,"restart_at_tick":50}])";
+constexpr std::string_view kSearchedRestart = "explore/crashes=1 explore/restarts=1 explore/faulty=auto";
 constexpr std::string_view kOnePause = R"(faults/pauses=[{"process":0,"from_tick":1,"until_tick":50}])";
 constexpr std::string_view kByGroups = "name its groups and times in network/partitions";
 constexpr std::string_view kByStrategy = "faulty processes do that; see attack/faulty and attack/strategies";
@@ -31,8 +32,8 @@ constexpr std::string_view kUnevenDelays =
 constexpr ProtocolFault kProtocolFaults[] = {
     {"loss", "attack/loss=true", "explore/losses=1", "network/loss=0.05"},
     {"duplicate", "attack/duplication=true", "explore/duplications=1", "network/duplication=0.05"},
-    {"kill", "attack/crashes=3", "explore/crashes=1 explore/restarts=1", kOneRestart},
-    {"kill-one", "attack/crashes=1", "explore/crashes=1 explore/restarts=1", kOneRestart},
+    {"kill", "attack/crashes=3", kSearchedRestart, kOneRestart},
+    {"kill-one", "attack/crashes=1", kSearchedRestart, kOneRestart},
     {"clock", "attack/clock_drift=true", "explore/clock_drift=0.1", "", "only attack and explore let clocks drift"},
     {"reorder", "network/fifo=false", "network/fifo=false", kUnevenDelays},
     {"delay", "", "", kUnevenDelays.substr(kUnevenDelays.find(' '))},
@@ -78,7 +79,8 @@ void add_faults_of_nemesis(const std::vector<std::string>& faults, Command& comm
     for (std::string setting; settings >> setting;) {
       const nlohmann::json::json_pointer place("/" + path_of_setting(setting));
       const nlohmann::json amount = own.contains(place) ? own[place] : nlohmann::json();
-      const bool has_own_amount = amount.is_number() ? amount != 0 : amount.is_structured() && !amount.empty();
+      const bool has_own_amount =
+          amount.is_number() ? amount != 0 || setting.ends_with("auto") : amount.is_structured() && !amount.empty();
       if (!has_own_amount) added.push_back(setting);
     }
   }

@@ -196,8 +196,11 @@ Page read_page(const std::filesystem::path& folder) {
       if (is_regular_file(file)) files.push_back(file);
   Page page;
   page.findings = findings_of_folder(folder);
-  if (std::filesystem::is_directory(folder / "earlier"))
+  if (std::filesystem::is_directory(folder / "earlier")) {
     page.links.push_back({"Files of earlier commands", "earlier/"});
+    for (const PageLink& found : findings_of_folder(folder / "earlier"))
+      page.links.push_back({"An earlier finding: " + found.text, "earlier/" + found.path});
+  }
   for (const std::filesystem::path& file : files) {
     const std::string name = file.filename().string();
     if (name.ends_with(".trace.jsonl")) page.traces.push_back({name, world::read_trace(file)});

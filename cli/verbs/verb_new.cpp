@@ -112,11 +112,13 @@ int write_starter(const Command& command, const std::filesystem::path& folder, c
   return kExitHolds;
 }
 
-// The kind that the extension asks for. A name with a long one, such as a temporary folder's, is that of a folder.
+// The kind that the extension asks for. Any other name is that of a folder.
 const InputKind& kind_to_start(const std::filesystem::path& given) {
   const std::string extension = given.extension();
-  const bool is_file = (extension.size() <= 6 || extension == ".scenario") && !is_directory(given) &&
-                       extension.size() > 1 && extension.find_first_of("0123456789") == std::string::npos;
+  constexpr std::string_view kOfOthers = ".c .cc .cfg .cpp .h .java .js .json .jsonl .sh .toml .ts .txt .yaml";
+  const auto has_it = [&](const InputKind& kind) { return lists_word(kind.endings, extension); };
+  const bool is_file =
+      !is_directory(given) && (lists_word(kOfOthers, extension) || std::ranges::any_of(input_kinds(), has_it));
   std::string known;
   for (const InputKind& kind : input_kinds()) {
     const std::string_view ending = kind.endings.substr(0, kind.endings.find(' '));

@@ -15,7 +15,8 @@ namespace {
 constexpr std::uint64_t kPromisedStates = 200'000;
 
 bool names_explored_faults(const nlohmann::json& document) {
-  return document.contains("/explore/faulty"_json_pointer) || document.contains("/explore/crashes"_json_pointer) ||
+  const nlohmann::json faulty = document.value("/explore/faulty"_json_pointer, nlohmann::json());
+  return faulty.is_number() || (faulty.is_null() && document.contains("/explore/crashes"_json_pointer)) ||
          document.contains("/faults/byzantine"_json_pointer) ||
          (document.contains("faults") && document.at("faults").empty());
 }
@@ -27,6 +28,7 @@ Experiment with_promised_faults(Experiment experiment, std::uint64_t faulty) {
   if (!attack.properties.empty()) experiment.properties = attack.properties;  // only those are promised under faults
   if (loaded_module(experiment.protocol).table->facts.tolerates_byzantine && attack.strategies.empty()) {
     experiment.explore.faulty = faulty;
+    experiment.explore.crashes = 0;  // they would exceed t
   } else {
     experiment.document["explore"]["crashes"] = experiment.explore.crashes =
         static_cast<std::uint32_t>(std::min({faulty, std::uint64_t{experiment.n}, kMostCrashes}));
@@ -54,6 +56,9 @@ void widen_scope(const VerbResult& second, VerbResult& result) {
   world::Scope scope = scope_of(second);
   std::erase_if(scope.limits, [](const world::Scope::Item& limit) { return limit.name == "outcome"; });
   const world::Scope first = scope_of(result);
+  for (const world::Scope::Item& fault : first.on)
+    if (std::erase_if(scope.off, [&](const auto& item) { return item.name == fault.name; }) > 0)
+      scope.on.push_back({fault.name, fault.text + ", in a search of its own"});
   result.details.erase("scope");
   add_scope({{}, {}, first.limits}, result);
   add_scope(scope, result);
@@ -108,6 +113,12 @@ void try_promised_faults(const ProtocolEntry& entry, const Experiment& experimen
               fmt::format("the faults of t = {} {} (explore/{}={} asks for a full search)", experiment.t, how,
                           promised.explore.faulty ? "faulty" : "crashes",
                           promised.explore.faulty.value_or(promised.explore.crashes)));
+  const auto lies = [](const std::string& strategy) { return strategy != "crash"; };
+  if (loaded_module(experiment.protocol).table->facts.tolerates_byzantine &&
+      std::ranges::any_of(experiment.attack.strategies, lies)) {
+    scope.limit("strategies", true, "faulty servers only crash, since explore cannot keep to attack/strategies");
+    for (PropertyVerdict& verdict : result.verdicts) verdict.strength = std::min(verdict.strength, Strength::kBounded);
+  }
   add_scope(scope, result);
 }
 

@@ -67,7 +67,8 @@ ExploreSection read_explore(const Place& place, std::uint64_t n) {
               "timing", "clock_drift"});
   static_cast<void>(read_schedule_settings(place));
   ExploreSection section;
-  if (const auto faulty = place.find("faulty")) section.faulty = faulty->whole(0, n - 1);
+  if (const auto faulty = place.find("faulty"); faulty && faulty->json() != "auto")
+    section.faulty = faulty->whole(0, n - 1);
   if (const auto starts = place.find("explore_starts")) section.explore_starts = starts->flag();
   if (const auto parameters = place.find("parameters")) section.parameters = read_object(*parameters);
   if (const auto values = place.find("values")) {

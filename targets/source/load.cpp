@@ -26,7 +26,8 @@ std::optional<std::filesystem::path> python_protocol_in(const std::filesystem::p
   for (const std::filesystem::path& file : std::filesystem::directory_iterator(folder)) {
     const std::string name = file.filename();
     if (name.ends_with(".py") && !name.starts_with('.') && !name.starts_with("test_") && !name.ends_with("_test.py") &&
-        (file_mentions(file, "from parley ") || file_mentions(file, "import parley")) && file_mentions(file, "Node)"))
+        (file_mentions(file, "from parley ") || file_mentions(file, "import parley")) &&
+        (file_mentions(file, "Node)") || file_mentions(file, "(Node,") || file_mentions(file, ".Node,")))
       found.insert(name);
   }
   if (found.size() > 1)
@@ -72,9 +73,10 @@ std::optional<std::filesystem::path> hosted_source(const std::filesystem::path& 
 bool is_cpp_source(const std::filesystem::path& source) {
   const InputKind* kind = kind_of_input(source);
   if (kind != nullptr && lists_word(kind->endings, "/")) return lists_word(kind->endings, ".hpp");
+  if (is_directory(source)) return !python_protocol_in(source);
   // A module may have any name, and is executable too.
-  return source.extension() != ".py" && (is_directory(source) || source.extension() == ".so" ||
-                                         access(source.c_str(), X_OK) != 0 || file_mentions(source, "parley_module"));
+  return source.extension() != ".py" &&
+         (source.extension() == ".so" || access(source.c_str(), X_OK) != 0 || file_mentions(source, "parley_module"));
 }
 
 void load_user_module(const std::filesystem::path& file, const std::filesystem::path& source) {

@@ -60,6 +60,15 @@ class Words(Case):
         for file, own, other in (("echo.py", "--conform", "--workload"), ("node.py", "--workload", "--invariant")):
             self.assertNotIn(other, self.shell(0, f"parley attack {file} --help", own))
 
+    def test_a_further_fault_hides_no_bug(self):
+        self.edit("echo.py", "// 2 + 1", "// 2")
+        self.result(1, """explore echo.py --set 'properties=["agreement"]' --nemesis kill --max-states 20000""")
+        self.result(3, """explore echo.py --set 'attack/strategies=["equivocate"]' --require exhaustive""")
+
+    def test_options_without_a_use_stay_accepted(self):
+        self.result(0, "up echo.py --threads 1")
+        self.result(0, "replay out/up.trace.jsonl --source echo.py --seed 1")
+
     def test_mistakes(self):
         for line, answer in (
             ("echo.py", "try: parley attack echo.py"),
@@ -76,6 +85,16 @@ class Words(Case):
             ("simulate echo.py --nemesis partition", "network/partitions"),
             ("explore echo.py --time-limit soon", "seconds"),
             ("test equivocation.scenario echo.py", "--source"),
+            ("tour vote.ta echo.py", "one thing to check"),
+            ("tour vote.ta --source echo.py", "one thing to check"),
+            ("attack echo.py echo.py", "one thing to check"),
+            ("attack echo.py n=7", "--set n=7"),
+            ("attack echo.py --nemesis loss kill", "commas"),
+            ("attack echo.py --set value=2", "parameters/value"),
+            ("attack echo.py --time-limit 1sec", "ms, s, m or h"),
+            ("attack echo.py --set n=7 --nodes 4", "either"),
+            ("attack echo.py --junit echo.py", "is an input"),
+            ("new mine --language python; parley attack mine -w broadcast", "try: parley attack mine/node.py"),
             ("new paxos.java", ".py"),
             ("new other.py --language python", "leave it out"),
         ):
