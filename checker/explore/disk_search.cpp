@@ -10,6 +10,7 @@
 #include "checker/explore/disk_file.hpp"
 #include "checker/explore/findings.hpp"
 #include "checker/explore/fingerprint.hpp"
+#include "checker/explore/keyed_system.hpp"
 
 namespace parley::explore {
 
@@ -198,7 +199,7 @@ class DiskSearch {
     }
     fresh_.reserve(fresh_count_, successors_.size());
     for (std::uint32_t ordinal = 0; ordinal < successors_.size(); ++ordinal) {
-      const std::uint64_t print = fingerprint(successors_[ordinal], system_.width());
+      const std::uint64_t print = fingerprint(successors_[ordinal], key_width_);
       if (!fresh_.insert(print)) continue;
       ++fresh_count_;
       candidates_->put(print);
@@ -309,6 +310,7 @@ class DiskSearch {
   }
 
   System& system_;
+  std::size_t key_width_ = key_width_of(system_);
   const Limits& limits_;
   DiskFolder folder_;
   Judge judge_;

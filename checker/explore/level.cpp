@@ -94,7 +94,7 @@ bool Worker::expand_and_learn(const std::uint32_t* state, Ending& ending) try {
 
 void Worker::settle(std::size_t index, const std::uint32_t* state, Ending ending, std::size_t before) {
   for (std::size_t at = before; at < successors_.size(); ++at) {
-    prints_.push_back(fingerprint(successors_[at], successors_.width()));
+    prints_.push_back(fingerprint(successors_[at], key_width_));
     shared_.seen.prefetch(prints_.back());
   }
   expanded_.push_back({static_cast<std::uint32_t>(shared_.level.first() + index), successors_.size()});
@@ -166,7 +166,7 @@ void Worker::find(std::vector<Finding>& findings, PropertySet properties, std::s
 void Worker::begin(const StateList& initial) {
   for (std::size_t at = 0; at < initial.size(); ++at) {
     successors_.append(initial[at]);
-    prints_.push_back(fingerprint(initial[at], initial.width()));
+    prints_.push_back(fingerprint(initial[at], key_width_));
   }
   expanded_.push_back({kNoParent, initial.size()});
 }

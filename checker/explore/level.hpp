@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "checker/explore/findings.hpp"
+#include "checker/explore/keyed_system.hpp"
 #include "checker/explore/seen_set.hpp"
 #include "checker/explore/state_blocks.hpp"
 #include "checker/explore/system.hpp"
@@ -154,6 +155,7 @@ class Worker {
   bool take_room(std::size_t count);
 
   Shared& shared_;
+  std::size_t key_width_ = key_width_of(shared_.system);
   StateList successors_;
   std::vector<Expanded> expanded_;
   std::vector<std::uint64_t> prints_;

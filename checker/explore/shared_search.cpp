@@ -13,6 +13,7 @@
 
 #include "checker/explore/findings.hpp"
 #include "checker/explore/fingerprint.hpp"
+#include "checker/explore/keyed_system.hpp"
 #include "checker/explore/peers.hpp"
 #include "checker/explore/seen_set.hpp"
 
@@ -164,7 +165,7 @@ class SharedSearch {
       }
       settle(level_[at_], at_, ending);
       for (std::size_t ordinal = 0; ordinal < successors_.size(); ++ordinal) {
-        std::string& bytes = to_[fingerprint(successors_[ordinal], system_.width()) % peers_.size()];
+        std::string& bytes = to_[fingerprint(successors_[ordinal], key_width_) % peers_.size()];
         put(Origin{peers_.rank(), static_cast<std::uint32_t>(first_ + at_), static_cast<std::uint32_t>(ordinal)},
             bytes);
         put_state(successors_[ordinal], bytes);
@@ -247,7 +248,7 @@ class SharedSearch {
     for (std::size_t at = 0; at < count + kAhead; ++at) {
       if (at < count) {
         look_at(at);
-        prints[at] = fingerprint(state.data(), state.size());
+        prints[at] = fingerprint(state.data(), key_width_);
         seen_.prefetch(prints[at]);
       }
       if (at < kAhead || !seen_.insert(prints[at - kAhead])) continue;
@@ -258,7 +259,7 @@ class SharedSearch {
   }
 
   void keep(const std::uint32_t* state, const Origin& origin) {
-    const std::uint64_t print = fingerprint(state, system_.width());
+    const std::uint64_t print = fingerprint(state, key_width_);
     if (!is_mine(print)) return;
     seen_.reserve(own_.states, 1);
     if (seen_.insert(print)) add_state(state, origin);
@@ -330,6 +331,7 @@ class SharedSearch {
   }
 
   System& system_;
+  std::size_t key_width_ = key_width_of(system_);
   const Limits& limits_;
   Peers& peers_;
   Judge judge_;

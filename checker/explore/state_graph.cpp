@@ -16,7 +16,7 @@ Outcome StateGraph::build(const Limits& limits) try {
   const auto note_prints = [&] {
     prints.clear();
     for (std::size_t at = 0; at < successors.size(); ++at) {
-      prints.push_back(fingerprint(successors[at], successors.width()));
+      prints.push_back(fingerprint(successors[at], key_width_));
       __builtin_prefetch(&slots_[prints.back() & (slots_.size() - 1)]);
     }
   };
@@ -54,7 +54,7 @@ std::uint32_t StateGraph::number(const std::uint32_t* state, std::uint64_t print
   for (; slots_[at] != 0; at = (at + 1) & (slots_.size() - 1)) {
     const auto known = static_cast<std::uint32_t>(slots_[at]) - 1;
     if ((slots_[at] & 0xffffffff00000000) == tag &&
-        std::memcmp(states_[known], state, states_.width() * sizeof(std::uint32_t)) == 0)
+        std::memcmp(states_[known], state, key_width_ * sizeof(std::uint32_t)) == 0)
       return known;
   }
   const std::uint32_t fresh = size();
@@ -69,7 +69,7 @@ void StateGraph::grow() {
   std::vector<std::uint64_t> larger(slots_.size() * 2);
   slots_.swap(larger);
   for (std::uint32_t state = 0; state < size(); ++state) {
-    const std::uint64_t print = fingerprint(states_[state], states_.width());
+    const std::uint64_t print = fingerprint(states_[state], key_width_);
     std::size_t at = print & (slots_.size() - 1);
     while (slots_[at] != 0) at = (at + 1) & (slots_.size() - 1);
     slots_[at] = (print & 0xffffffff00000000) | (state + 1);

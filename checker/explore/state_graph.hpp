@@ -8,6 +8,7 @@
 #include <span>
 #include <vector>
 
+#include "checker/explore/keyed_system.hpp"
 #include "checker/explore/search.hpp"
 #include "checker/explore/system.hpp"
 #include "support/strong_components.hpp"
@@ -19,11 +20,14 @@ class StateGraph {
   // `system` must outlive the graph.
   explicit StateGraph(System& system) : system_(system), states_(system.width()), slots_(64) {}
 
-  // kExhausted, or the limit that came first: then the graph is of no use. Looks at max_states, max_bytes, deadline and
+  // kExhausted, or the limit that came first: then only the first states have their successors. Looks at max_states, max_bytes, deadline and
   // stop.
   Outcome build(const Limits& limits);
 
   std::uint32_t size() const { return static_cast<std::uint32_t>(states_.size()); }
+  std::size_t initial_count() const { return ordinals_.size(); }
+  std::size_t expanded_count() const { return starts_.size() - 1; }
+  std::size_t first_edge(std::uint32_t state) const { return starts_[state]; }
   std::uint64_t edge_count() const { return targets_.size(); }
   const std::uint32_t* operator[](std::uint32_t state) const { return states_[state]; }
   // Successors, in the order and with the repetitions of System::expand_fairly().
@@ -43,6 +47,7 @@ class StateGraph {
   void grow();
 
   System& system_;
+  std::size_t key_width_ = key_width_of(system_);
   StateList states_;
   std::vector<std::uint64_t> slots_;     // upper half of a fingerprint, then a number plus one; 0 when empty
   std::vector<std::uint32_t> parents_;   // kNone of initial states

@@ -3,6 +3,7 @@
 #include <array>
 #include <utility>
 
+#include "checker/explore/keyed_system.hpp"
 #include "support/check.hpp"
 
 namespace parley::explore {
@@ -11,7 +12,7 @@ namespace {
 
 // A system from one of its states on, with one property: that the way which is looked for does not exist. So the search
 // ends at the first such way, whatever kind the property has.
-class Onwards final : public System {
+class Onwards final : public KeyedSystem {
  public:
   // `first`: the states to begin in; `property` is one of `whole`.
   Onwards(System& whole, const StateList& first, std::size_t property)
@@ -20,6 +21,7 @@ class Onwards final : public System {
   }
 
   std::size_t width() const override { return whole_.width(); }
+  std::size_t key_width() const override { return key_width_of(whole_); }
   std::span<const PropertyInfo> properties() const override { return info_; }
   void initial(StateList& out) override {
     for (std::size_t at = 0; at < first_.size(); ++at) out.append(first_[at]);
