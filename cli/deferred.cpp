@@ -159,6 +159,11 @@ int cli::check_histories(const Command& command, const IsolationOptions& isolati
   return from_part<check_histories>("stores")(command, isolation, stop);
 }
 
+int cli::serve_states(const Command& command, const Experiment& experiment, std::unique_ptr<explore::Walk> walk,
+                      const world::Trace* trace, const std::atomic<bool>& stop) {
+  return from_part<serve_states>("stores")(command, experiment, std::move(walk), trace, stop);
+}
+
 int cli::serve_walk(const Command& command, const std::atomic<bool>& stop) {
   return from_part<serve_walk>("stores")(command, stop);
 }

@@ -29,6 +29,13 @@ add_library(parley_cadical INTERFACE)
 target_link_libraries(parley_cadical INTERFACE ${PARLEY_CADICAL_LIBRARY})
 target_include_directories(parley_cadical SYSTEM INTERFACE ${PARLEY_CADICAL_INCLUDE})
 
+# tools/setup.sh builds the grammar of TLA+. Without it, TLA+ needs the parser of the TLA+ tools.
+pkg_check_modules(tree_sitter REQUIRED IMPORTED_TARGET tree-sitter)
+set(PARLEY_TLA_GRAMMAR ${PROJECT_SOURCE_DIR}/build/tla-grammar CACHE PATH "Where tools/tla_grammar.sh has written")
+file(GLOB grammar CONFIGURE_DEPENDS ${PARLEY_TLA_GRAMMAR}/grammar.o)
+add_library(parley_tla_grammar INTERFACE)
+target_link_libraries(parley_tla_grammar INTERFACE PkgConfig::tree_sitter ${grammar})
+
 if(PARLEY_TESTS OR PARLEY_FUZZ)
   find_package(GTest REQUIRED)
   find_library(PARLEY_RAPIDCHECK_LIBRARY rapidcheck REQUIRED)

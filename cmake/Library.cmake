@@ -80,12 +80,13 @@ parley_part(histories warm DEFERRED "checker/history/(edn|history_file|jepsen|ka
             deploy/cluster/store_history cli/transactions/)
 parley_part(scenarios cold DEFERRED checker/scenario/ cli/testing/ experiment/scenarios/ targets/search/keep_going)
 parley_part(plain hot DEFERRED checker/explore/plain/ experiment/exploration/explore_plain)
-parley_part(extras cold DEFERRED models/readers/tla_ "(experiment|cli)/.*quantas" "cli/verbs/(kernels|verb_synthesize)"
+parley_part(extras cold DEFERRED "models/readers/(cfg|tla)_"
+            "(experiment|cli)/.*quantas" "cli/verbs/(kernels|verb_synthesize)"
             "checker/smt/(candidates|generalize|synthesis|weaker)" models/automata/sketch_evaluator)
 parley_part(code warm DEFERRED explain/code/)
 parley_part(specs warm DEFERRED targets/specs/ cli/specs/)
 parley_part(hosted warm DEFERRED targets/hosted/)
-parley_part(symbolic warm DEFERRED models/finite/ checker/symbolic/ cli/symbolic/)
+parley_part(symbolic warm DEFERRED models/finite/ checker/symbolic/ checker/explicit/ cli/symbolic/)
 parley_part(released warm DEFERRED "compat/campaign/[^r]")
 parley_part(forwarders cold cli/deferred.cpp)
 
@@ -103,7 +104,7 @@ parley_part(search warm support/ faults/ net/ checker/ compat/)
 add_subdirectory(gpu)
 target_link_libraries(parley_part_network PRIVATE parley_wire_proto)
 target_link_libraries(parley_part_log PRIVATE spdlog::spdlog)
-target_link_libraries(parley_part_symbolic PRIVATE parley_cadical)
+target_link_libraries(parley_part_symbolic PRIVATE parley_cadical parley_tla_grammar)
 target_link_libraries(parley_part_cli PRIVATE CLI11::CLI11)
 if(PARLEY_MPI_FOUND)
   target_link_libraries(parley_part_readers PRIVATE MPI::MPI_CXX)

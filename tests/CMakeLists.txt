@@ -113,6 +113,9 @@ endforeach()
 parley_add_test(symbolic/verify NEEDS parley ${PARLEY_PART_MODULES} module_two_phase_commit
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/symbolic/symbolic_test.py $<TARGET_FILE:parley>
                         ${arguments_specs})
+parley_add_test(symbolic/explicit NEEDS parley ${PARLEY_PART_MODULES}
+                COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/symbolic/explicit_test.py $<TARGET_FILE:parley>
+                        ${arguments_specs})
 if(TARGET parley_preload)
   foreach(name servers server_model server_checks server_operations)
     parley_add_test(cli/${name} NEEDS parley module_part_servers module_part_stores module_raft

@@ -71,7 +71,7 @@ step_newest() {
   local prefix=$PWD/build-newest/toolchain targets
   micromamba create -q -y -p "$prefix" -c conda-forge gxx cmake ninja pkg-config libboost-headers fmt spdlog \
     libprotobuf z3-solver libsodium libseccomp rapidcheck gtest nlohmann_json cli11 pugixml gmp isa-l openssl \
-    yaml zlib cadical
+    yaml zlib cadical libtree-sitter
   local within=(micromamba run -p "$prefix")
   "${within[@]}" cmake -B build-newest -G Ninja -DCMAKE_PREFIX_PATH="$prefix" -DCMAKE_CXX_COMPILER="$prefix/bin/g++" \
     -DCMAKE_DISABLE_FIND_PACKAGE_MPI=ON -DPARLEY_BENCH=OFF -DPARLEY_CUDA=OFF

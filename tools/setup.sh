@@ -7,7 +7,7 @@ parley_packages=(
   libz3-dev libcadical-dev libsodium-dev libprotobuf-dev protobuf-compiler libseccomp-dev
   librapidcheck-dev libgtest-dev libbenchmark-dev python3-jsonschema
   nlohmann-json3-dev libcli11-dev libfmt-dev libspdlog-dev libpugixml-dev libyaml-dev zlib1g-dev cvc5
-  libgmp-dev libisal-dev libssl-dev libopenmpi-dev openmpi-bin dpkg-dev file git
+  libgmp-dev libisal-dev libssl-dev libopenmpi-dev openmpi-bin dpkg-dev file git libtree-sitter-dev
 )
 
 # Tests that need these are skipped without them: a browser, for the page of explore --serve; the libraries
@@ -91,6 +91,12 @@ parley_install() {
   parley_apt "${missing[@]}" $boost
 }
 
+parley_install_grammar() {
+  [[ -f build/tla-grammar/grammar.o ]] || command -v npm >/dev/null || parley_install npm
+  tools/tla_grammar.sh build/tla-grammar ||
+    echo "parley: could not install the grammar of TLA+, so TLA+ needs Java and its tests fail" >&2
+}
+
 # The tests of docs/quint.md run Quint, which the distributions do not package.
 parley_install_quint() {
   local version=0.35.0
@@ -124,6 +130,7 @@ parley_have_tools() {
 # shellcheck disable=SC2120
 parley_configure() {
   mkdir -p build
+  parley_install_grammar
   cmake --preset release "$@" >build/configure.log 2>&1 || {
     cat build/configure.log >&2
     parley_fail "configuring failed; the log is above"
@@ -141,7 +148,7 @@ parley_jobs() {
 # parley_build TARGET...: Ninja configures again when a CMake file changed; a half-made build folder has no
 # build.ninja.
 parley_build() {
-  [[ -f build/build.ninja ]] || parley_configure
+  if [[ -f build/build.ninja ]]; then parley_install_grammar; else parley_configure; fi
   ninja -C build -j "$(parley_jobs)" "$@" || parley_fail "the build failed; the errors are above"
 }
 

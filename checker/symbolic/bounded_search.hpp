@@ -6,27 +6,37 @@
 
 namespace parley::finite {
 
-// A shortest run that shows something. The interpreter has confirmed each step of it.
+inline constexpr std::size_t kUsualSteps = 10;  // as in Apalache
+
+// A run that shows something. The interpreter has confirmed each step of it.
 struct Counterexample {
   std::vector<Step> run;
   const Lemma* lemma = nullptr;  // null if it concerns the next step
   Value undefined = nullptr;     // null if the lemma is false
+  Expr temporal = nullptr;       // in place of a lemma: it is false if the steps after `loop` repeat for ever
+  std::size_t loop = 0;
+  bool is_shortest = true;
 };
 
 struct SearchResult {
   struct OfProperty {
     std::optional<Counterexample> violation;
     std::optional<Counterexample> undefined;
+    std::optional<std::string> temporal_gap;  // of a search for loops: what it left open, if anything
   };
 
   std::vector<OfProperty> properties;
   std::optional<Counterexample> undefined_step;  // the search goes on with the other steps
   std::size_t states = 0;                        // all runs with at most so many states were checked
-  bool is_exhaustive = false;                    // and none is longer
+  bool is_exhaustive = false;                    // and longer ones reach nothing new
   std::string cut_short;                         // why the search ended early
   std::map<std::string, bool> actions_not_seen;  // true: no run takes it; false: none was found
   bool has_used_order = false;
   std::size_t gates = 0;
+  std::uint64_t distinct = 0;  // states, if they were visited one by one
+  std::uint64_t sampled = 0;   // runs, if nothing else was checked
+  Expr open_choice = nullptr;
+  std::map<std::string, double> metrics;
 };
 
 struct SearchOptions {

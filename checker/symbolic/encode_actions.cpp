@@ -1,4 +1,6 @@
 // Formulas that make choices. As in TLC, the first `x' = e` or `x' \in S` gives a variable its value.
+#include <cmath>
+
 #include "checker/symbolic/encoder.hpp"
 
 namespace parley::finite {
@@ -177,6 +179,25 @@ Encoder::Picked Encoder::pick_among(const std::vector<Wire>& conditions, Functio
   return {terms_.merge(std::move(elements)), conditions.empty() ? certainly(kFalseWire) : is_member};
 }
 
+// 0 unless it is all integers, or a range that is too wide for a wire per value.
+std::size_t Encoder::bits_to_pick(Expr set) {
+  constexpr std::size_t kUsualBits = 32;
+  constexpr double kWidestListed = 4096;
+  if (set->op == Op::kAllOfKind && set->value->kind == Kind::kInteger) {
+    spec_.cut_sets.insert("Int (32 bits)");
+    return kUsualBits;
+  }
+  if (set->op != Op::kRange) return 0;
+  Wire ignored = kFalseWire;
+  Term low = value(set->args[0], ignored);
+  Term high = value(set->args[1], ignored);
+  if (low->has_bits || high->has_bits) return 2 * kUsualBits;
+  const auto first = static_cast<double>(terms_.numbers(low, ignored).front().term->value->number);
+  const auto last = static_cast<double>(terms_.numbers(high, ignored).back().term->value->number);
+  if (last - first < kWidestListed) return 0;
+  return std::min(2 * kUsualBits, static_cast<std::size_t>(std::ilogb(std::max(-first, last))) + 2);
+}
+
 // Any element of the set, without listing a vast one.
 Encoder::Picked Encoder::pick(Expr set) {
   const Budget::Evaluating evaluating(budget_, set);
@@ -184,7 +205,10 @@ Encoder::Picked Encoder::pick(Expr set) {
   const Op op = set->is_vast || bare(set)->op == Op::kProduct ? bare(set)->op : Op::kSet;
   Wire undefined = kFalseWire;
   Picked picked;
-  if (op == Op::kSubsets) {
+  if (const std::size_t width = bits_to_pick(bare(set)); width > 0) {
+    picked.element = terms_.any_integer(width);
+    picked.is_member = member(picked.element, set);
+  } else if (op == Op::kSubsets) {
     Entries elements = set_value(args[0], undefined)->entries;
     for (Entry& element : elements) element.when = circuit_.both(element.when, circuit_.input());
     picked.element = terms_.set(std::move(elements));

@@ -62,6 +62,23 @@ bool Encoder::is_reachable() {
   return true;
 }
 
+// The answer holds only on this path, as that of is_reachable() does.
+Entries Encoder::possible_cases(Term term, Wire when) {
+  constexpr std::size_t kMost = 256;
+  Entries found;
+  ++cuts_;
+  for (Wire other = circuit_.both(when, circuit_.all(path_)); solver_.is_possible(other);) {
+    Value one = terms_.decode(term, solver_.solution());
+    if (one == nullptr || found.size() == kMost)
+      budget_.innermost()->place.refuse(
+          "cannot encode a key, a range, a power, a CHOOSE or a fold over an integer with more than 256 possible "
+          "values; bound it first");
+    found.push_back({terms_.equal(term, terms_.constant(one)), terms_.constant(one)});
+    other = circuit_.both(other, found.back().when ^ 1);
+  }
+  return found;
+}
+
 Truth Encoder::all(std::size_t count, FunctionRef<Truth(std::size_t)> part) {
   std::vector<Wire> yes;
   std::vector<Wire> no;
@@ -137,6 +154,9 @@ Truth Encoder::test_anew(Expr expr) {
     case Op::kExists:
       return !for_each_element(expr, [&] { return !test(args[1]); });
     case Op::kEnabled:
+      if (expr->text == kOwnVariables)
+        expr->place.refuse(
+            "cannot encode ENABLED in an instance whose variables are not distinct variables; use explore");
       return enabled(args[0]);
     case Op::kIn: {
       Wire undefined = kFalseWire;
@@ -160,7 +180,8 @@ Truth Encoder::compare(Expr expr) {
   const std::size_t second = bare(expr->args[0])->op == Op::kCardinality ? 0 : 1;
   std::array<Term, 2> sides{};
   Term first = sides[1 - second] = value(expr->args[1 - second], undefined);
-  if (Expr size = bare(expr->args[second]); size->op == Op::kCardinality && first->kind == Kind::kInteger) {
+  if (Expr size = bare(expr->args[second]);
+      size->op == Op::kCardinality && first->kind == Kind::kInteger && !first->has_bits) {
     const std::int64_t most = std::max<std::int64_t>(Terms::alternatives(first).back().term->value->number, 0);
     sides[second] = terms_.cardinality(set_value(size->args[0], undefined), static_cast<std::size_t>(most) + 1);
   } else {

@@ -35,7 +35,9 @@ class Encoder {
  public:
   // The solver's facts say which states are possible. They must only grow.
   Encoder(Spec& spec, Circuit& circuit, Terms& terms, Solver& solver, Budget& budget)
-      : spec_(spec), circuit_(circuit), terms_(terms), solver_(solver), budget_(budget), slots_(spec.symbols.size()) {}
+      : spec_(spec), circuit_(circuit), terms_(terms), solver_(solver), budget_(budget), slots_(spec.symbols.size()) {
+    terms.possible_cases = [this](Term term, Wire when) { return possible_cases(term, when); };
+  }
 
   // From an empty state, `action` is an initial predicate.
   Encoded step(Expr action, const SymbolicState& from);
@@ -93,6 +95,7 @@ class Encoder {
   // encode_formulas.cpp
   Remembered remember(Expr expr, FunctionRef<Remembered()> compute);
   bool is_reachable();
+  Entries possible_cases(Term term, Wire when);
   Truth all(std::size_t count, FunctionRef<Truth(std::size_t)> part);
   Truth for_all(const Entries& entries, FunctionRef<Truth(const Entry&)> part);
   Entries elements_of(Expr quantifier, Wire& undefined);
@@ -130,6 +133,7 @@ class Encoder {
   Truth fork(const std::vector<Wire>& conditions, FunctionRef<Truth(std::size_t)> part);
   std::vector<Wire> one_of(std::size_t count);
   Picked pick(Expr set);
+  std::size_t bits_to_pick(Expr set);
   Picked pick_among(const std::vector<Wire>& conditions, FunctionRef<Picked(std::size_t)> part);
 
   Spec& spec_;

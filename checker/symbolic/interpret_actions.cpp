@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "checker/symbolic/interpreter.hpp"
+#include "models/finite/generators.hpp"
 
 namespace parley::finite {
 
@@ -99,7 +100,9 @@ bool Interpreter::search_parts(Expr expr, bool goal, Then then) {
     const auto attempt = [&, picks = step_.picks.size()](Value element) {
       step_.picks.resize(picks);
       const std::string& name = spec_.symbols[expr->binds[0]].name;
-      if (expr->has_primes && !name.empty()) step_.picks.emplace_back(name, element);
+      if ((expr->has_primes || (is_primed_ && (expr->needs_witness[1] || name.starts_with(kGenerated)))) &&
+          !name.empty())
+        step_.picks.emplace_back(name, element);
       return search_bound(expr, {element}, goal, then);
     };
     return search_elements(expr, args[0], attempt, then);

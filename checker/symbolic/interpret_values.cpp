@@ -45,7 +45,8 @@ Value Interpreter::value(Expr expr) {
   if (expr->op == Op::kConstant) return expr->value;
   if (expr->op == Op::kSymbol && slot(expr->symbol) != nullptr) return slot(expr->symbol);
   if (expr->op == Op::kSymbol)
-    return undefined(budget_.innermost(), spec_.symbols[expr->symbol].name + " is used before it is given a value");
+    return undefined(budget_.innermost() == nullptr ? expr : budget_.innermost(),
+                     spec_.symbols[expr->symbol].name + " is used before it is given a value");
   const Budget::Evaluating evaluating(budget_, expr);
   if (!expr->is_cached) return value_anew(expr);
   std::pair<Expr, std::vector<Value>> key{expr, {}};
@@ -57,7 +58,8 @@ Value Interpreter::value(Expr expr) {
 Value Interpreter::value_anew(Expr expr) {
   const Op op = expr->op;
   if (op == Op::kUndefined || op == Op::kFailure) return undefined(expr, expr->text);
-  if (!what_is_refused(expr).empty()) expr->place.refuse("cannot encode " + std::string(what_is_refused(expr)));
+  if (op != Op::kToString && !what_is_refused(expr).empty())
+    expr->place.refuse("cannot encode " + std::string(what_is_refused(expr)));
   if (op == Op::kNamed || op == Op::kPrime) {
     const Scoped primed(is_primed_, is_primed_ || op == Op::kPrime);
     return value(expr->args[0]);
@@ -195,6 +197,7 @@ Value Interpreter::on_values(Expr expr, const std::vector<Value>& args) {
         expr, fmt::format("{:.100} cannot be compared with {:.100}", to_text(spec_, args[0]), to_text(spec_, args[1])));
   if (op == Op::kEqual) return values_.boolean(args[0] == args[1]);
   if (op == Op::kCardinality) return values_.integer(std::ssize(args[0]->keys));
+  if (op == Op::kToString) return values_.string(to_text(spec_, args[0]));
   if (op == Op::kSet) return values_.set(args);
   if (op == Op::kUnion || op == Op::kDomain) {
     for (Value arg : args) elements.insert(elements.end(), arg->keys.begin(), arg->keys.end());

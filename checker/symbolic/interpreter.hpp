@@ -31,6 +31,7 @@ class Interpreter {
   Value value(Expr expr);
   // Without `now`, formulas are initial predicates. Without `next`, they may assign it.
   void load(const State& now, const State& next, Witnesses witnesses);
+  void bind(Symbol symbol, Value given) { slots_[symbol] = given; }
   // How the formula has the value `goal`, if it has.
   std::optional<Step> confirm(Expr expr, bool goal);
   // An undefined term that decides whether it has, or null. A step must also assign all variables.

@@ -26,7 +26,7 @@ bool are_constant_integers(Term a, Term b) {
 }  // namespace
 
 Entries Terms::numbers(Term term, Wire& undefined) {
-  Entries all = alternatives(term);
+  Entries all = is_binary(term) ? grouped(cases(term)) : alternatives(term);
   for (; !all.empty() && all.back().term->kind != Kind::kInteger; all.pop_back()) add(undefined, all.back().when);
   if (all.empty()) {
     undefined = kTrueWire;
@@ -49,6 +49,7 @@ Term Terms::count(const std::vector<Wire>& thresholds) {
 }
 
 Wire Terms::less(Term a, Term b, Wire& undefined) {
+  if (is_binary(a) || is_binary(b)) return compare_bits(Op::kLess, a, b, undefined);
   if (are_constant_integers(a, b)) return a->value->number < b->value->number ? kTrueWire : kFalseWire;
   const Entries left = numbers(a, undefined);
   const Entries right = numbers(b, undefined);
@@ -59,6 +60,7 @@ Wire Terms::less(Term a, Term b, Wire& undefined) {
 }
 
 Term Terms::calculate(Op op, Term a, Term b, Wire& undefined) {
+  if (op != Op::kPower && (is_binary(a) || is_binary(b))) return calculate_bits(op, a, b, undefined);
   const Entries left = numbers(a, undefined);
   const Entries right = numbers(b, undefined);
   budget_.reserve(static_cast<double>(left.size()) * static_cast<double>(right.size()) / 4);

@@ -25,6 +25,8 @@ Wire Terms::equal(Term a, Term b) {
   if (a->is_choice && a->is_flat() && b->value != nullptr) return condition_of(a, b);
   if (const auto found = equal_.find({a, b}); found != equal_.end()) return found->second;
   budget_.spend(a->entries.size());
+  if (Wire never = kFalseWire; !a->is_choice && a->kind == Kind::kInteger)
+    return equal_[{a, b}] = compare_bits(Op::kEqual, a, b, never);
   if (!a->is_choice && a->kind == Kind::kFunction) return equal_[{a, b}] = equal_functions(a, b);
   std::vector<Wire> parts;
   if (a->is_choice) {

@@ -54,14 +54,16 @@ void for_each_position(const Entries& alternatives, Less less, Visit visit) {
 }  // namespace
 
 std::size_t Terms::Content::operator()(Term term) const {
-  std::size_t hash = 0;
+  std::size_t hash = boost::hash_value(term->bits);
   for (const Entry& entry : term->entries)
     boost::hash_combine(hash, (std::uint64_t{entry.when} << 32) + entry.term->id + std::hash<Value>()(entry.key));
   return hash;
 }
 
 bool Terms::Content::operator()(Term a, Term b) const {
-  const auto content = [](Term t) { return std::tie(t->is_choice, t->kind, t->shape, t->is_prefix, t->entries); };
+  const auto content = [](Term t) {
+    return std::tie(t->is_choice, t->kind, t->shape, t->is_prefix, t->entries, t->bits);
+  };
   return content(a) == content(b);
 }
 
@@ -90,6 +92,8 @@ Term Terms::intern(TermNode node) {
     if (!node.is_choice) (node.is_prefix ? shorter : node.cases) += absent;
   }
   node.cases += shorter;
+  node.has_bits = !node.bits.empty() || std::ranges::any_of(node.entries, &TermNode::has_bits, &Entry::term);
+  if (node.has_bits) node.cases = std::numeric_limits<double>::max();
   return *known_.insert(&nodes_.emplace_back(std::move(node))).first;
 }
 
@@ -251,7 +255,10 @@ Term Terms::merge(Entries alternatives) {
       merged.insert(merged.end(), alike.begin(), alike.end());
       continue;
     }
-    Term whole = key.first == Kind::kSet ? merge_sets(alike) : merge_functions(alike);
+    Wire never = kFalseWire;
+    Term whole = key.first == Kind::kInteger ? binary(bits_of(alike, never))
+                 : key.first == Kind::kSet   ? merge_sets(alike)
+                                             : merge_functions(alike);
     if (classes.size() == 1) return whole;
     for (const Entry& one : alike) merged.push_back({one.when, whole});
   }
@@ -293,6 +300,7 @@ Entries Terms::combinations(Term whole, const std::vector<Entries>& options) {
 
 Entries Terms::cases(Term term) {
   if (term->value != nullptr) return {{kTrueWire, term}};
+  if (term->has_bits) return possible_cases(term, kTrueWire);
   budget_.reserve(term->cases);
   if (term->is_choice) return flat_elements(term);
   std::vector<Entries> options;
@@ -307,7 +315,8 @@ Entries Terms::flat_elements(Term set) {
   if (set->is_flat()) return set->entries;
   Entries all;
   for (const Entry& entry : set->entries)
-    for (const Entry& one : cases(entry.term)) all.push_back({circuit_.both(entry.when, one.when), one.term});
+    for (const Entry& one : entry.term->has_bits ? possible_cases(entry.term, entry.when) : cases(entry.term))
+      all.push_back({circuit_.both(entry.when, one.when), one.term});
   return grouped(std::move(all));
 }
 
@@ -319,6 +328,7 @@ Entries Terms::sorted_elements(Term set) {
 
 Value Terms::decode(Term term, const Solution& solution) {
   if (term->value != nullptr) return term->value;
+  if (!term->bits.empty()) return decode_bits(term, solution);
   std::vector<Value> elements;
   std::vector<std::pair<Value, Value>> pairs;
   for (const Entry& entry : term->entries) {

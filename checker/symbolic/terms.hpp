@@ -5,6 +5,8 @@
 // condition under which it has no result.
 #pragma once
 
+#include <functional>
+
 #include <boost/unordered/unordered_flat_map.hpp>
 
 #include "checker/symbolic/solver.hpp"
@@ -24,6 +26,7 @@ struct Entry {
   bool operator==(const Entry&) const = default;
 };
 using Entries = std::vector<Entry>;
+using Bits = std::vector<Wire>;  // the least first; the last is the sign
 
 struct TermNode {
   bool is_choice = false;        // exactly one entry applies, and none is a choice itself
@@ -33,7 +36,9 @@ struct TermNode {
   Entries entries = {};    // by key; otherwise integers by size, then other constants, then the rest
   Value value = nullptr;   // of a constant
   std::uint32_t id = 0;
-  double cases = 1;  // at most so many values
+  double cases = 1;       // at most so many values
+  Bits bits = {};         // of a binary integer, which has no entries
+  bool has_bits = false;  // itself or in some part
 
   bool is_flat() const { return entries.empty() || entries.back().term->value != nullptr; }
 };
@@ -91,6 +96,14 @@ class Terms {
   // The number of wires that are true. REQUIRES: each implies the one before.
   Term count(const std::vector<Wire>& thresholds);
 
+  // term_bits.cpp
+  // Whether it, or an alternative of it, is a binary integer.
+  static bool is_binary(Term term);
+  Term any_integer(std::size_t width);
+
+  // The cases of a term with binary integers, as far as they are possible where the wire holds.
+  std::function<Entries(Term, Wire)> possible_cases;
+
  private:
   struct Content {
     std::size_t operator()(Term term) const;
@@ -100,6 +113,11 @@ class Terms {
   static bool is_listed_before(Term a, Term b);
   static Wire condition_of(Term among, Term constant);
   Term intern(TermNode node);
+  Term binary(Bits bits);
+  Bits bits_of(const Entries& alternatives, Wire& undefined);
+  Wire compare_bits(Op op, Term a, Term b, Wire& undefined);
+  Term calculate_bits(Op op, Term a, Term b, Wire& undefined);
+  Value decode_bits(Term term, const Solution& solution);
   Term choice(Entries alternatives);
   Entries grouped(Entries entries);
   Term merge_sets(const Entries& sets);

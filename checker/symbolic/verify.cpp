@@ -38,32 +38,93 @@ const Counterexample* doubt_about(const SearchResult& result, std::size_t proper
   return result.properties[property].undefined ? &*result.properties[property].undefined : nullptr;
 }
 
+Finding violation_finding(const std::string& property, const Counterexample& violation) {
+  Finding finding{property, Verdict::kViolated, "", violation.is_shortest ? "bounded" : "random", violation.run};
+  if (violation.temporal != nullptr) {
+    const std::size_t cycle = violation.run.size() - 1 - violation.loop;
+    finding.loop = violation.loop;
+    finding.note = fmt::format("{} ({}) is false in a fair run that {} for ever after {}", property,
+                               violation.temporal->place.text(),
+                               cycle == 0 ? "stutters" : "repeats " + steps_text(cycle), steps_text(violation.loop));
+    return finding;
+  }
+  const bool is_deadlock = violation.lemma->when == Lemma::When::kWithinConstraints;
+  if (!is_deadlock) finding.broken = violation.lemma->formula;
+  finding.note =
+      (is_deadlock ? "no step is possible " : name_of(*violation.lemma) + " is false ") + moment_of(finding.run);
+  if (!violation.is_shortest) finding.note += "; a shorter run may exist";
+  return finding;
+}
+
+Finding searched_finding(const std::string& property, const SearchResult& runs, std::size_t at) {
+  const std::string steps = steps_text(std::max<std::size_t>(runs.states, 1) - 1);
+  if (runs.properties[at].violation) return violation_finding(property, *runs.properties[at].violation);
+  if (const Counterexample* doubt = doubt_about(runs, at))
+    return {property, doubt->lemma != nullptr && is_assertion(*doubt) ? Verdict::kViolated : Verdict::kUnknown,
+            undefined_text(*doubt) + ", " + moment_of(doubt->run), "bounded", doubt->run};
+  if (!runs.cut_short.empty())
+    return {property, Verdict::kUnknown,
+            (runs.states > 0 ? "no violation up to " + steps + "; then " : "") + runs.cut_short};
+  if (runs.sampled > 0)
+    return {property, Verdict::kHolds, fmt::format("not broken in {} runs", runs.sampled), "random"};
+  if (runs.states == 0)
+    return {property, Verdict::kUnknown, "no state satisfies the initial predicate and the constraints"};
+  if (!runs.is_exhaustive)
+    return {property, Verdict::kHolds, "only up to " + steps + " of this instance; this is no proof"};
+  const std::string extent = runs.distinct == 0
+                                 ? "end within " + steps
+                                 : fmt::format("reach {} state{}", runs.distinct, runs.distinct == 1 ? "" : "s");
+  return {property, Verdict::kHolds, "in all runs of this instance, which " + extent, "exhaustive"};
+}
+
+void qualify(const Spec& spec, const Property& property, const std::optional<std::string>& temporal_gap,
+             Finding& finding) {
+  const auto is_initial = [](const Lemma& lemma) { return lemma.when == Lemma::When::kInitially; };
+  if (finding.verdict == Verdict::kHolds && property.temporal.empty() &&
+      std::ranges::all_of(property.lemmas, is_initial))
+    finding.note = "in the initial states, which is all that it says without []; an invariant goes after --inv";
+  if (finding.verdict == Verdict::kHolds && !spec.cut_sets.empty())
+    finding.note += fmt::format("; but only for the given part of {}", fmt::join(spec.cut_sets, " and "));
+  if (property.temporal.empty() || temporal_gap == "" || finding.verdict == Verdict::kViolated) return;
+  const std::string rest = finding.verdict == Verdict::kHolds ? "; the rest holds " : "; for the rest, ";
+  finding.note =
+      temporal_gap.value_or("the temporal formula at " + property.temporal[0]->place.text() + " is not checked") +
+      (property.lemmas.empty() && finding.run.empty() ? "" : rest + finding.note);
+  finding.verdict = Verdict::kUnknown;
+}
+
 class Verification {
  public:
-  Verification(Spec& spec, const Problem& problem, const SearchOptions& options, Budget& budget)
-      : spec_(spec), problem_(problem), options_(options), budget_(budget) {}
+  Verification(Spec& spec, const Problem& problem, Budget& budget, Report& report)
+      : spec_(spec), problem_(problem), budget_(budget), report_(report) {}
 
-  Report run() && {
+  void begin(FunctionRef<bool(Expr)> is_true) {
     report_.warnings = problem_.notes;
-    report_.warnings.insert(report_.warnings.end(), spec_.warnings.begin(), spec_.warnings.end());
-    check_assumptions();
+    check_assumptions(is_true);
     describe_instance();
-    const SearchResult runs = search_runs(spec_, problem_, options_, budget_);
+    if (spec_.no_payload != nullptr) report_.instance += "; VariantGetUnsafe gives a model value for another tag";
+  }
+
+  void complete(const SearchResult& runs, unsigned threads) {
+    report_.warnings.insert(report_.warnings.end(), spec_.warnings.begin(), spec_.warnings.end());
+    report_.metrics = runs.metrics;
     report_.steps = std::max<std::size_t>(runs.states, 1) - 1;
     for (std::size_t at = 0; at < problem_.properties.size(); ++at)
-      report_.findings.push_back(bounded_finding(runs, at));
+      report_.findings.push_back(searched_finding(problem_.properties[at].name, runs, at));
     account(runs, problem_.inductive != nullptr ? ""
+                  : runs.sampled > 0            ? "in these runs"
                   : runs.is_exhaustive          ? "in any run"
                                                 : "within " + steps_text(report_.steps));
-    if (problem_.inductive != nullptr) prove();
+    if (problem_.inductive != nullptr) prove(threads);
     for (std::size_t at = 0; at < problem_.properties.size(); ++at)
-      qualify(problem_.properties[at], report_.findings[at]);
+      qualify(spec_, problem_.properties[at], runs.properties[at].temporal_gap, report_.findings[at]);
     if (const auto& failed = runs.undefined_step; failed && is_assertion(*failed))
       report_.findings.push_back({"assertions", Verdict::kViolated,
                                   undefined_text(*failed) + " " + moment_of(failed->run), "bounded", failed->run});
-    if (has_used_order_) report_.instance += "; a choice or fold takes the least element first";
-    if (spec_.no_payload != nullptr) report_.instance += "; VariantGetUnsafe gives a model value for another tag";
-    return std::move(report_);
+    if (runs.open_choice != nullptr || has_used_order_)
+      report_.choices = fmt::format("a choice or fold takes the least element first{}; the verdict may depend on that",
+                                    runs.open_choice == nullptr ? "" : ", as at " + runs.open_choice->place.text());
+    if (!report_.choices.empty()) report_.warnings.push_back(report_.choices);
   }
 
  private:
@@ -74,8 +135,9 @@ class Verification {
   }
 
   // Quint's own tools ignore assumptions, so its models break them on purpose.
-  void check_assumptions() {
+  void check_assumptions(FunctionRef<bool(Expr)> is_true) {
     for (Expr assumption : problem_.assumptions) {
+      if (is_true(assumption)) continue;
       Value truth = try_value(assumption);
       if (truth == spec_.values.boolean(true)) continue;
       const bool is_false = truth->kind != Kind::kUndefined || truth->number != 0;
@@ -100,51 +162,12 @@ class Verification {
     }
   }
 
-  Finding bounded_finding(const SearchResult& runs, std::size_t at) const {
-    Finding finding{problem_.properties[at].name};
-    if (const auto& violation = runs.properties[at].violation) {
-      const bool is_deadlock = violation->lemma->when == Lemma::When::kWithinConstraints;
-      finding.verdict = Verdict::kViolated;
-      finding.run = violation->run;
-      finding.note =
-          (is_deadlock ? "no step is possible " : name_of(*violation->lemma) + " is false ") + moment_of(finding.run);
-    } else if (const Counterexample* doubt = doubt_about(runs, at)) {
-      if (doubt->lemma != nullptr && is_assertion(*doubt)) finding.verdict = Verdict::kViolated;
-      finding.run = doubt->run;
-      finding.note = undefined_text(*doubt) + ", " + moment_of(finding.run);
-    } else if (!runs.cut_short.empty()) {
-      finding.note =
-          (runs.states > 0 ? "no violation up to " + steps_text(report_.steps) + "; then " : "") + runs.cut_short;
-    } else if (runs.states == 0) {
-      finding.note = "no state satisfies the initial predicate";
-    } else if (runs.is_exhaustive) {
-      return {finding.property, Verdict::kHolds,
-              "in all runs of this instance, which end within " + steps_text(report_.steps), "exhaustive"};
-    } else {
-      return {finding.property, Verdict::kHolds,
-              "only up to " + steps_text(report_.steps) + " of this instance; this is no proof"};
-    }
-    return finding;
-  }
-
-  void qualify(const Property& property, Finding& finding) const {
-    const auto is_initial = [](const Lemma& lemma) { return lemma.when == Lemma::When::kInitially; };
-    if (finding.verdict == Verdict::kHolds && std::ranges::all_of(property.lemmas, is_initial))
-      finding.note = "in the initial states, which is all that it says without []; an invariant goes after --inv";
-    if (finding.verdict == Verdict::kHolds && !spec_.cut_sets.empty())
-      finding.note += fmt::format("; but only for the given part of {}", fmt::join(spec_.cut_sets, " and "));
-    if (property.unchecked.empty() || finding.verdict == Verdict::kViolated) return;
-    const std::string rest = finding.verdict == Verdict::kHolds ? "; the rest holds " : "; for the rest, ";
-    finding.note = property.unchecked + (property.lemmas.empty() ? "" : rest + finding.note);
-    finding.verdict = Verdict::kUnknown;
-  }
-
   // Without `where`, the actions that were not taken say nothing.
   void account(const SearchResult& result, const std::string& where) {
     report_.gates += result.gates;
     has_used_order_ = has_used_order_ || result.has_used_order;
     const bool holds = std::ranges::count(report_.findings, Verdict::kHolds, &Finding::verdict) > 0;
-    if (where.empty() || !holds || (result.states < 2 && !result.is_exhaustive)) return;
+    if (where.empty() || !holds || (result.states < 2 && !result.is_exhaustive && result.sampled == 0)) return;
     for (const bool is_sure : {true, false}) {
       std::vector<std::string> names;
       for (const auto& [name, is_never_taken] : result.actions_not_seen)
@@ -167,11 +190,11 @@ class Verification {
     return step;
   }
 
-  void prove() {
+  void prove(unsigned threads) {
     const Problem step = inductive_step();
     const Finding& invariant = report_.findings[0];
     SearchResult result;
-    if (invariant.verdict == Verdict::kHolds) result = search_runs(spec_, step, {1, options_.threads}, budget_);
+    if (invariant.verdict == Verdict::kHolds) result = search_runs(spec_, step, {1, threads}, budget_);
     for (std::size_t at = 0; at < step.properties.size(); ++at) {
       Finding& finding = report_.findings[at];
       if (finding.verdict != Verdict::kHolds) continue;
@@ -200,16 +223,28 @@ class Verification {
 
   Spec& spec_;
   const Problem& problem_;
-  SearchOptions options_;
   Budget& budget_;
-  Report report_;
+  Report& report_;
   bool has_used_order_ = false;
 };
 
 }  // namespace
 
-Report verify(Spec& spec, const Problem& problem, const SearchOptions& options, Budget& budget) {
-  return Verification(spec, problem, options, budget).run();
+Report begin_report(Spec& spec, const Problem& problem, Budget& budget, FunctionRef<bool(Expr)> is_true) {
+  Report report;
+  Verification(spec, problem, budget, report).begin(is_true);
+  return report;
+}
+
+Finding finding_of(const Spec& spec, const Problem& problem, const SearchResult& runs, std::size_t property) {
+  Finding finding = searched_finding(problem.properties[property].name, runs, property);
+  qualify(spec, problem.properties[property], runs.properties[property].temporal_gap, finding);
+  return finding;
+}
+
+void complete_report(Spec& spec, const Problem& problem, const SearchResult& runs, unsigned threads, Budget& budget,
+                     Report& report) {
+  Verification(spec, problem, budget, report).complete(runs, threads);
 }
 
 }  // namespace parley::finite

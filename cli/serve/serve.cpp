@@ -42,14 +42,10 @@ std::unique_ptr<explore::Walk> begin_walk(const Command& command, Experiment& ex
 
 }  // namespace
 
-int serve_walk(const Command& command, const std::atomic<bool>& stop) try {
-  const std::filesystem::path& file = command.files.front();
-  std::optional<world::Trace> trace;
-  if (file.string().ends_with(".trace.jsonl")) trace = world::read_trace(file);
-  Experiment experiment = experiment_of(command);
-  std::unique_ptr<explore::Walk> walk = begin_walk(command, experiment, stop);
+int serve_states(const Command& command, const Experiment& experiment, std::unique_ptr<explore::Walk> walk,
+                 const world::Trace* trace, const std::atomic<bool>& stop) {
   static_cast<void>(walk->at({0}));  // an instance that is too large is an error now, not of the first request
-  WalkSite site(std::move(experiment), std::move(walk), stop);
+  WalkSite site(experiment, std::move(walk), stop);
   const std::string place = trace ? site.place_of(*trace) : "";
   boost::asio::io_context io;
   tcp::HttpServer server(
@@ -61,6 +57,15 @@ int serve_walk(const Command& command, const std::atomic<bool>& stop) try {
   watch(timer, io, stop);
   io.run();
   return kExitHolds;
+}
+
+int serve_walk(const Command& command, const std::atomic<bool>& stop) try {
+  const std::filesystem::path& file = command.files.front();
+  std::optional<world::Trace> trace;
+  if (file.string().ends_with(".trace.jsonl")) trace = world::read_trace(file);
+  Experiment experiment = experiment_of(command);
+  std::unique_ptr<explore::Walk> walk = begin_walk(command, experiment, stop);
+  return serve_states(command, experiment, std::move(walk), trace ? &*trace : nullptr, stop);
 } catch (const explore::Interrupted&) {
   complain("stopped before the page was ready");
   return kExitUndecided;

@@ -5,17 +5,17 @@
 
 namespace parley::cli {
 
-// The XML of SANY, the parser in the TLA+ tools.
-std::string parse_with_sany(const std::filesystem::path& file, const std::string& class_path,
-                            const std::atomic<bool>& stop);
+// The tree as SANY, the parser in the TLA+ tools, exports it. SANY itself runs only where Parley's own parser fails,
+// or if PARLEY_TLA_PARSER is sany.
+std::string parse_tla(const std::filesystem::path& file, const std::string& class_path, const std::atomic<bool>& stop);
 
 struct QuintOutput {
   std::string tree;
   std::string source_map;
 };
 
-// Also checks the types and effects.
-QuintOutput parse_with_quint(const std::filesystem::path& file, const std::string& program,
+// Also checks the types and effects. `added` has definitions for the main module. The output is cached.
+QuintOutput parse_with_quint(const std::filesystem::path& file, const FiniteCommand& given, const std::string& added,
                              const std::atomic<bool>& stop);
 
 }  // namespace parley::cli

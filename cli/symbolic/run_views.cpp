@@ -49,6 +49,38 @@ std::vector<Change> changes_of(const Spec& spec, const std::vector<Step>& run, s
   return changes;
 }
 
+// The page and the trace have all of it.
+std::string terminal_line(const std::string& text) {
+  const std::string start = fmt::format("{:.200}", text);
+  return start + (start == text ? "\n" : " ...\n");
+}
+
+std::string loop_text(const finite::Finding& finding) {
+  const std::size_t last = finding.run.size() - 1;
+  return finding.loop == last ? "the run then stays in this state for ever"
+                              : fmt::format("steps {} to {} then repeat for ever", *finding.loop + 1, last);
+}
+
+// One part on each line, where the whole does not fit on one.
+std::string indented(const Spec& spec, Value value, const std::string& margin = "\n") {
+  constexpr std::size_t kLongest = 72;
+  std::string text = to_text(spec, value);
+  if (text.size() <= kLongest || value->keys.empty()) return text;
+  const bool is_set = value->kind == Kind::kSet;
+  text = is_set ? "{" : "[";
+  for (Value key : value->keys)
+    text += fmt::format("{}  {}{}", margin, is_set ? "" : selector_text(spec, value, key) + " = ",
+                        indented(spec, is_set ? key : value->at(key), margin + "  "));
+  return text + margin + (is_set ? "}" : "]");
+}
+
+std::string value_row(const Spec& spec, const std::string& name, Value value) {
+  return fmt::format("<tr><th>{}</th><td class=value>{}</td></tr>\n", escape_html(name),
+                     escape_html(indented(spec, value)));
+}
+
+}  // namespace
+
 std::string step_title(const Spec& spec, const std::vector<Step>& run, std::size_t step) {
   if (step == 0) return "first state";
   std::string title = fmt::format("step {}: {}", step, run[step].action);
@@ -56,15 +88,14 @@ std::string step_title(const Spec& spec, const std::vector<Step>& run, std::size
   return title;
 }
 
-// The page and the trace have all of it.
-std::string terminal_line(const std::string& text) {
-  const std::string start = fmt::format("{:.200}", text);
-  return start + (start == text ? "\n" : " ...\n");
+std::string state_text(const Spec& spec, const finite::State& state) {
+  std::string text;
+  for (std::size_t at = 0; at < state.size(); ++at)
+    text += fmt::format("{} = {}\n", variable_name(spec, at), indented(spec, state[at]));
+  return text;
 }
 
-}  // namespace
-
-std::string run_text(const Spec& spec, const finite::Finding& finding) {
+std::string run_text(const Spec& spec, const finite::Finding& finding, const finite::Culprits& culprits) {
   std::string text;
   for (std::size_t step = 0; step < finding.run.size(); ++step) {
     text += terminal_line("  " + step_title(spec, finding.run, step));
@@ -76,32 +107,50 @@ std::string run_text(const Spec& spec, const finite::Finding& finding) {
       text += terminal_line(fmt::format("    {} {} {}", path, verb, after.empty() ? before : after));
     }
   }
+  if (finding.loop) text += terminal_line("  " + loop_text(finding));
+  if (!culprits.empty()) text += "  it is false with\n";
+  for (const auto& [name, value] : culprits)
+    text += terminal_line(fmt::format("    {} = {}", name, to_text(spec, value)));
   return text;
 }
 
-std::string run_page(const Spec& spec, const finite::Finding& finding, const std::string& instance) {
+std::string run_page(const Spec& spec, const finite::Finding& finding, const finite::Culprits& culprits,
+                     const std::string& frame) {
   std::string html = fmt::format(
-      "<style>td,h2{{white-space:normal;overflow-wrap:anywhere}}th{{width:1%}}del{{color:var(--bad)}}"
-      "ins{{color:var(--good);text-decoration:none}}</style>\n<p><span class=\"{0}\">{0}</span>: {1}</p><p "
-      "class=\"dim\">{2}</p>\n",
-      to_string(finding.verdict), escape_html(finding.note), escape_html(instance));
+      "<style>td,h2,li{{white-space:normal;overflow-wrap:anywhere}}th{{width:1%}}del{{color:var(--bad)}}"
+      "ins{{color:var(--good);text-decoration:none}}td.value{{white-space:pre-wrap;font-family:monospace}}"
+      ".both{{display:flex;flex-wrap:wrap;gap:0 2em}}.both>div{{flex:1 1 20em}}.both ul{{list-style:none;padding:0}}"
+      ".both a{{color:inherit}}.loop{{border-left:3px solid var(--bad);padding-left:.5em}}</style>\n"
+      "<p><span class=\"{0}\">{0}</span>: {1}</p>\n<div class=both><div><h2>Steps</h2><ul>\n",
+      to_string(finding.verdict), escape_html(finding.note));
+  for (std::size_t step = 0; step < finding.run.size(); ++step)
+    html +=
+        fmt::format("<li{}><a href=\"#step{}\">{}</a></li>\n", step > finding.loop.value_or(step) ? " class=loop" : "",
+                    step, escape_html(terminal_line(step_title(spec, finding.run, step))));
+  if (finding.loop) html += "<li class=loop>" + loop_text(finding) + "</li>";
+  html += fmt::format("</ul></div><div><h2>{}</h2><table>\n", culprits.empty() ? "Last state" : "Values that break it");
+  for (const auto& [name, value] : culprits) html += value_row(spec, name, value);
+  for (std::size_t at = 0; culprits.empty() && at < spec.variables.size(); ++at)
+    html += value_row(spec, variable_name(spec, at), finding.run.back().state[at]);
+  html += "</table></div></div>\n" + frame;
   for (std::size_t step = 0; step < finding.run.size(); ++step) {
-    html += fmt::format("<h2>{}</h2><table>\n", escape_html(step_title(spec, finding.run, step)));
+    html += fmt::format("<h2 id=step{}>{}</h2><table>\n", step, escape_html(step_title(spec, finding.run, step)));
     for (const auto& [path, before, after] : changes_of(spec, finding.run, step))
       html += fmt::format("<tr><th>{}</th><td><del>{}</del> <ins>{}{}</ins></td></tr>\n", escape_html(path),
                           escape_html(before), before.empty() ? "+ " : "", escape_html(after));
     html += fmt::format("</table><details{}><summary>All variables</summary><table>\n", step == 0 ? " open" : "");
     for (std::size_t at = 0; at < spec.variables.size(); ++at)
-      html += fmt::format("<tr><th>{}</th><td>{}</td></tr>\n", escape_html(variable_name(spec, at)),
-                          escape_html(to_text(spec, finding.run[step].state[at])));
+      html += value_row(spec, variable_name(spec, at), finding.run[step].state[at]);
     html += "</table></details>\n";
   }
   return page_html(finding.property, html);
 }
 
-std::string run_itf(const Spec& spec, const finite::Finding& finding, const std::string& source) {
+std::string run_itf(const Spec& spec, const finite::Finding& finding, const std::string& source,
+                    const nlohmann::json& origin) {
   using nlohmann::json;
-  json trace{{"#meta", {{"format", "ITF"}, {"source", source}, {"description", finding.note}}}};
+  json trace{{"#meta", {{"format", "ITF"}, {"source", source}, {"description", finding.note}, {"parley", origin}}}};
+  if (finding.loop) trace["loop"] = *finding.loop;
   json no_picks = json::object();
   for (const Step& step : finding.run)
     for (const auto& pick : step.picks) no_picks[pick.first] = {{"tag", "None"}, {"value", {{"#tup", json::array()}}}};

@@ -1,167 +1,200 @@
 #include "cli/symbolic/verify_finite.hpp"
 
-#include <chrono>
-#include <fmt/ranges.h>
-
+#include "checker/explicit/random_runs.hpp"
+#include "checker/explicit/searches.hpp"
+#include "checker/symbolic/culprits.hpp"
 #include "cli/output.hpp"
+#include "cli/report/html.hpp"
+#include "cli/report/page.hpp"
+#include "cli/report/page_frame.hpp"
 #include "cli/result/ending.hpp"
-#include "cli/symbolic/front_ends.hpp"
+#include "cli/result/frame.hpp"
+#include "cli/result/settle.hpp"
 #include "cli/symbolic/run_views.hpp"
+#include "cli/symbolic/spec_job.hpp"
 #include "experiment/engines/scope.hpp"
+#include "experiment/exploration/explore_summary.hpp"
+#include "experiment/interrupt.hpp"
 #include "experiment/kept_files.hpp"
-#include "experiment/machine.hpp"
 #include "experiment/modules/tool.hpp"
-#include "models/finite/readers.hpp"
-#include "support/error.hpp"
-#include "support/text_file.hpp"
+#include "experiment/ranks.hpp"
 
 namespace parley::cli {
 namespace {
 
-constexpr std::size_t kDefaultSteps = 10;  // as in Apalache
-constexpr std::size_t kMostSourceMib = 64;
+// verify, tour, explore and simulate.
+class SpecCheck {
+ public:
+  explicit SpecCheck(SpecJob& job)
+      : job_(job), command_(job.command), workshop_(job.workshop), runs_(workshop_.result) {}
 
-void refuse_other_options(const Command& command, bool is_quint) {
-  const FiniteCommand& given = command.finite;
-  const auto refuse = [](bool is_given, const char* option, const char* what) {
-    if (is_given) throw InputError(option, "", fmt::format("applies only to {}", what));
-  };
-  if (command.files.size() > 1)
-    throw InputError(command.files[1].string(), "",
-                     "expected one finite specification; a .cfg file goes after --config");
-  refuse(command.infer, "--infer", ".pyv models");
-  refuse(command.vacuity, "--vacuity", "threshold automata and .pyv models");
-  refuse(!command.certificate.empty(), "--certificate", "threshold automata and .pyv models");
-  refuse(!command.resilience.empty(), "--resilience", "threshold automata");
-  refuse(command.tightest, "--tightest", "threshold automata");
-  refuse(!command.engine.empty() && command.engine != "auto", "--engine", "threshold automata");
-  refuse(is_quint && !given.config.empty(), "--config", "TLA+");
-  refuse(is_quint && !given.cinit.empty(), "--cinit", "TLA+");
-  refuse(is_quint && !command.settings.empty(), "--set", "TLA+");
-  refuse(!is_quint && !given.main.empty(), "--main", "Quint");
-}
-
-// The .cfg file, and over it the options. Properties named in the options replace all of the file's.
-finite::TlcConfig configuration(const Command& command, bool is_quint, finite::Spec& spec) {
-  const FiniteCommand& given = command.finite;
-  const std::filesystem::path beside = std::filesystem::path(command.files[0]).replace_extension(".cfg");
-  const std::filesystem::path file = given.config.empty() && !is_quint && exists(beside) ? beside : given.config;
-  finite::TlcConfig config;
-  if (!file.empty()) config = read_tlc_config(support::read_text_file(file, kMostSourceMib), file.native(), spec);
-  for (const std::string& setting : command.settings)
-    for (const finite::Override& one : read_tlc_config("CONSTANT " + setting, "--set " + setting, spec).overrides)
-      config.overrides.emplace_back(one).reaches_instances = true;
-  const auto replace = [&](const char* section, const char* option, const std::vector<std::string>& names) {
-    config.sections[section].clear();
-    for (const std::string& name : names)
-      config.sections[section].push_back({std::string(support::trim(name)), spec.place(option, 0)});
-  };
-  if (!given.invariants.empty() || !given.temporal.empty() || !given.inductive.empty() || !command.specs.empty()) {
-    std::vector<std::string> invariants = given.invariants;
-    invariants.insert(invariants.end(), command.specs.begin(), command.specs.end());
-    replace("INVARIANT", "--inv", invariants);
-    replace("PROPERTY", "--temporal", given.temporal);
-    config.checks_deadlock = false;
+  int run() {
+    finite::Report& report = job_.report;
+    if (speaks() && !report.instance.empty()) say("instance: {}\n", report.instance);
+    command_.verb == "explore" ? visit_states() : command_.verb == "simulate" ? sample() : verify();
+    complete_report(job_.spec, job_.problem, runs_, command_.threads, job_.budget, report);
+    VerbResult result = job_.result_of(report.findings);
+    result.metrics = report.metrics;
+    result.metrics.insert(
+        {{"specifications", report.findings.size()}, {"depth", report.steps}, {"gates", report.gates}});
+    if (runs_.sampled > 0) add_scope({{}, {}, {{"runs", fmt::format("{} random runs", runs_.sampled)}}}, result);
+    end_progress();
+    for (const std::string& warning : report.warnings)
+      if (is_first_rank()) complain("warning: " + warning);
+    for (const finite::Finding& finding : report.findings) tell(finding);
+    if (speaks() && command_.verb == "explore" && result.metrics.contains("states"))
+      say("{:.0f} states and {:.0f} transitions\n", result.metrics["states"], result.metrics["transitions"]);
+    return end_verb(command_, result, [&] { save(result); });
   }
-  if (!given.inductive.empty()) replace("INDUCTIVE", "--inductive", {given.inductive});
-  if (!given.init.empty()) replace("INIT", "--init", {given.init});
-  if (!given.next.empty()) replace("NEXT", is_quint ? "--step" : "--next", {given.next});
-  if (!given.cinit.empty()) replace("CINIT", "--cinit", {given.cinit});
-  config.checks_deadlock = given.deadlock.value_or(config.checks_deadlock);
-  return config;
-}
 
-finite::Problem read_problem(const Command& command, finite::Spec& spec, const std::atomic<bool>& stop) {
-  const std::filesystem::path& file = command.files[0];
-  const bool is_quint = file.extension() == ".qnt";
-  if (!is_quint && file.extension() != ".tla")
-    throw InputError(file.string(), "", "expected a .tla or .qnt file, since the options describe a finite instance");
-  refuse_other_options(command, is_quint);
-  support::read_text_file(file, kMostSourceMib);  // for its errors, which are plainer than the parsers'
-  const finite::TlcConfig config = configuration(command, is_quint, spec);
-  std::unique_ptr<finite::Definitions> definitions;
-  if (is_quint) {
-    const QuintOutput output = parse_with_quint(file, command.finite.quint, stop);
-    definitions = read_quint(output.tree, output.source_map, file, command.finite.main, spec);
-  } else {
-    definitions = read_sany(parse_with_sany(file, command.finite.tlc, stop), file, config.overrides, spec);
+ private:
+  bool speaks() const { return !command_.quiet && is_first_rank(); }
+
+  void end_progress() {
+    if (std::exchange(shows_progress_, false)) fmt::print(stderr, "\n");
   }
-  return pose_problem(config, spec.place(file.native(), 0), *definitions, spec);
-}
 
-// Only a run from an initial state is a test for an implementation, so only that is named as evidence.
-void store_run(const Command& command, const finite::Spec& spec, const finite::Report& report, std::size_t at,
-               VerbResult& result) {
-  const finite::Finding& finding = report.findings[at];
-  std::string name = command.files[0].stem().string() + "-" + finding.property;
-  std::ranges::replace_if(
-      name, [](char c) { return c == ':' || c == '!'; }, '_');
-  const std::filesystem::path trace = command.out / (name + ".itf.json");
-  const std::filesystem::path page = command.out / (name + ".html");
-  move_aside({trace, page});
-  if (finding.run.empty()) return;
-  write_atomically(trace, run_itf(spec, finding, command.files[0]), false);
-  write_atomically(page, run_page(spec, finding, report.instance), false);
-  if (finding.verdict == Verdict::kViolated) result.verdicts[at].evidence = trace;
-  if (!command.quiet) say("run: {} and {}\n", page.string(), trace.string());
-}
-
-void add_finite_verdicts(const finite::Spec& spec, const finite::Report& report, VerbResult& result) {
-  for (const finite::Finding& finding : report.findings) {
-    result.verdicts.push_back({finding.property, finding.verdict, result.seconds, finding.note, finding.engine});
-    result.verdicts.back().strength = finding.engine == "bounded" ? Strength::kBounded : Strength::kExhaustive;
+  void tell(const finite::Finding& finding) {
+    if (!speaks() || !told_.insert(finding.property).second) return;
+    end_progress();
+    say("{} {} {} {:.3f}  # {}\n", command_.files[0].string(), finding.property, to_string(finding.verdict),
+        job_.seconds(), finding.note);
+    if (shown_.insert(finding.note).second)
+      say_text(run_text(job_.spec, finding, culprits_of(job_.spec, finding, job_.budget)));
+    flush_output();
   }
-  world::Scope scope;
-  scope.limit("instance", true, "one instance of the model" + (report.instance.empty() ? "" : ", " + report.instance));
-  scope.limit("length", strength_of(result) == Strength::kBounded,
-              fmt::format("only runs of up to {} steps (--length)", report.steps));
-  scope.limit("cut_sets", !spec.cut_sets.empty(),
-              fmt::format("only a part of the infinite {}", fmt::join(spec.cut_sets, " and ")));
-  for (PropertyVerdict& verdict : result.verdicts)
-    if (!spec.cut_sets.empty()) verdict.strength = Strength::kBounded;
-  add_scope(scope, result);
-}
 
-void print_report(const finite::Spec& spec, const finite::Report& report, const VerbResult& result) {
-  if (!report.instance.empty()) say("instance: {}\n", report.instance);
-  std::set<std::string> shown;
-  for (const finite::Finding& finding : report.findings) {
-    say("{} {} {} {:.3f}  # {}\n", result.file, finding.property, to_string(finding.verdict), result.seconds,
-        finding.note);
-    if (shown.insert(finding.note).second) say_text(run_text(spec, finding));
+  // The explorer's own rules apply to checkpoints, the disk and ranks.
+  explore::Limits limits() {
+    Experiment experiment;
+    experiment.is_plain = true;
+    experiment.document = {{"specification", job_.digest}};
+    VerbOptions options = verb_options(command_, experiment, workshop_.stop);
+    options.engine = "bfs";
+    if (command_.verb != "explore") options.ranks = nullptr;
+    explore::Limits made = explore_options(experiment, options, {}).limits;
+    made.max_states = command_.max_states.value_or(0);
+    made.max_depth =
+        command_.depth ? static_cast<std::uint32_t>(std::clamp<std::size_t>(*command_.depth, 1, UINT32_MAX)) : 0;
+    made.max_bytes = workshop_.max_bytes - workshop_.max_bytes / 8;  // the rest is for memos
+    if (made.progress)
+      made.progress = [this, print = made.progress](const explore::Progress& so_far) {
+        shows_progress_ = true;
+        print(so_far);
+      };
+    return made;
   }
+
+  void verify() {
+    constexpr double kUsualSeconds = 30;
+    if (command_.depth || job_.problem.inductive != nullptr) {
+      runs_ = search_runs(job_.spec, job_.problem, {command_.depth.value_or(0), command_.threads}, job_.budget);
+      return;
+    }
+    search_in_turns(workshop_, limits(), kUsualSeconds, seconds_left(), command_.seed.value_or(1),
+                    [&](std::size_t property) { tell(finding_of(job_.spec, job_.problem, runs_, property)); });
+  }
+
+  void visit_states() {
+    const explore::Limits allowed = limits();
+    const finite::Turn turn(workshop_);
+    if (!search_states(workshop_, allowed) && !workshop_.stop && !command_.depth && command_.liveness != "off")
+      search_lassos(workshop_, allowed);
+  }
+
+  void sample() {
+    constexpr std::uint64_t kUsualRuns = 10'000;  // as in Quint
+    const finite::Turn turn(workshop_);
+    finite::RandomRuns random(workshop_, command_.seed.value_or(1), command_.depth);
+    runs_.cut_short = finite::obstacle_of([&] {
+      const std::optional<finite::RandomRun> found = random.make(command_.runs.value_or(kUsualRuns));
+      if (!found && workshop_.stop) throw explore::Interrupted();
+      const finite::RandomRun one = found ? random.shrunk(*found) : random.repeat(0);
+      if (!found) sample_ = workshop_.confirmed(one.states, one.choices);
+      if (!found) return;
+      workshop_.record(*one.flaw, workshop_.confirmed(*one.flaw, one.states, one.choices));
+      throw finite::Exhausted("the runs ended at another finding");
+    });
+    if (random.states == 0 && runs_.cut_short.empty()) runs_.cut_short = "no run found an initial state";
+    runs_.sampled = random.runs;
+    runs_.metrics = {{"runs", random.runs}, {"steps", random.states}};
+    workshop_.take_notes();
+  }
+
+  // Returns the trace and the page.
+  std::vector<std::filesystem::path> store_run(const finite::Finding& finding, const VerbResult& result) const {
+    std::string name = command_.files[0].stem().string() + "-" + finding.property;
+    std::ranges::replace_if(
+        name, [](char c) { return c == ':' || c == '!'; }, '_');
+    std::vector paths{command_.out / (name + ".itf.json"), command_.out / (name + ".html")};
+    move_aside(paths);
+    if (finding.run.empty()) return {};
+    for (const KeptFile& file : job_.files_of(finding, name, result))
+      write_atomically(command_.out / file.name, file.text, false);
+    if (!command_.quiet) say("run: {} and {}\n", paths[1].string(), paths[0].string());
+    return paths;
+  }
+
+  // Only a run from an initial state is a test for an implementation, so only that is named as evidence.
+  void save(VerbResult& result) const {
+    std::string links;
+    for (std::size_t at = 0; at < job_.report.findings.size(); ++at) {
+      const finite::Finding& finding = job_.report.findings[at];
+      const std::vector<std::filesystem::path> paths = store_run(finding, result);
+      if (paths.empty()) continue;
+      if (finding.verdict == Verdict::kViolated) result.verdicts[at].evidence = paths[0];
+      links += fmt::format("<p><a href=\"{}\">The run for {}</a></p>\n", page_url(paths[1].filename()),
+                           escape_html(finding.property));
+    }
+    if (!sample_.empty()) {
+      const KeptFile page =
+          job_.files_of({"A sample run", Verdict::kHolds, "in this run", "random", sample_}, "simulate", result).back();
+      write_atomically(command_.out / page.name, page.text, false);
+      if (!command_.quiet) say("page: {}\n", (command_.out / page.name).string());
+    }
+    if (command_.verb != "tour") return;
+    VerbResult settled = result;
+    settle_result(command_, settled);
+    const nlohmann::json object = to_json(settled);
+    const std::filesystem::path page = command_.out / "index.html";
+    write_atomically(
+        page,
+        page_html(command_.files[0].filename(), frame_html(object) + verdict_table(std::vector(1, object)) + links),
+        false);
+    if (!command_.quiet) say("page: {}\n", page.string());
+  }
+
+  SpecJob& job_;
+  const Command& command_;
+  finite::Workshop& workshop_;
+  finite::SearchResult& runs_;
+  std::vector<finite::Step> sample_;
+  std::set<std::string> told_;
+  std::set<std::string> shown_;
+  bool shows_progress_ = false;
+};
+
+int run_on_spec(const Command& command, const std::atomic<bool>& stop) try {
+  if (command.verb == "replay") return replay_spec_run(command, stop);
+  SpecJob job(command, stop);
+  if (command.verb == "attack") return attack_spec(job);
+  return command.serve ? serve_spec(job) : SpecCheck(job).run();
+} catch (const BuildInterrupted&) {
+  VerbResult result;
+  result.verb = command.verb;
+  result.file = command.files[0];
+  result.verdicts.push_back(unknown_verdict("all_specifications", VerdictReason::kCutShort, "stopped while parsing"));
+  add_scope({{}, {}, {{"instance", "nothing was checked"}}}, result);
+  if (!command.quiet) say("{} all_specifications unknown 0.000  # stopped while parsing\n", result.file);
+  return end_verb(command, result);
 }
 
 }  // namespace
 
 int verify_finite(const Command& command, const std::atomic<bool>& stop) {
-  const auto begin = std::chrono::steady_clock::now();
-  finite::Spec spec;
-  finite::Report report;
-  const std::uint64_t max_bytes = command.max_memory_mib ? *command.max_memory_mib << 20 : memory_bytes() / 2;
-  finite::Budget budget(stop, max_bytes == 0 ? UINT64_MAX : max_bytes);
-  finite::Budget::with_large_stack([&] {
-    try {
-      const finite::Problem problem = read_problem(command, spec, stop);
-      const std::size_t steps = command.depth.value_or(problem.inductive == nullptr ? kDefaultSteps : 0);
-      report = verify(spec, problem, {steps, command.threads}, budget);
-    } catch (const BuildInterrupted&) {
-      report.findings.push_back({"all_specifications", Verdict::kUnknown, "stopped while parsing"});
-    }
-  });
-  VerbResult result;
-  result.verb = "verify";
-  result.file = command.files[0];
-  result.seed = command.seed.value_or(1);
-  result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
-  result.metrics = {{"specifications", report.findings.size()}, {"depth", report.steps}, {"gates", report.gates}};
-  result.details = {{"instance", report.instance}, {"warnings", report.warnings}};
-  add_finite_verdicts(spec, report, result);
-  for (const std::string& warning : report.warnings) complain("warning: " + warning);
-  if (!command.quiet) print_report(spec, report, result);
-  return end_verb(command, result, [&] {
-    for (std::size_t at = 0; at < report.findings.size(); ++at) store_run(command, spec, report, at, result);
-  });
+  int status = kExitUndecided;
+  finite::Budget::with_large_stack([&] { status = run_on_spec(command, stop); });
+  return status;
 }
 
 }  // namespace parley::cli

@@ -1,4 +1,5 @@
-// `verify` on a finite instance of a TLA+ or Quint specification.
+// verify, explore, attack, simulate and tour on a finite instance of a TLA+ or Quint specification, and replay of its
+// runs.
 #pragma once
 
 #include "cli/command.hpp"

@@ -54,11 +54,11 @@ std::vector<ModelResult> read_automata(const Command& command, const VerifyOptio
 } catch (const InputError& error) {
   std::filesystem::path file = command.files.front();
   if (file.extension() != ".tla" || !std::filesystem::is_regular_file(file)) throw;
-  if (command.files.size() == 1 && !command.finite.tlc.empty() && exists(file.replace_extension(".cfg"))) return {};
+  if (command.files.size() == 1 && exists(file.replace_extension(".cfg"))) return {};
   if (!error.place().starts_with("line ")) throw;
   throw InputError(error.file(), error.place(),
                    error.expectation() + "; only a subset of TLA+ is proved for every size. To check a finite " +
-                       "instance, give a .cfg file or --inv, and name tla2tools.jar with --tlc or in PARLEY_TLC. " +
+                       "instance, give a .cfg file or --inv. " +
                        "To check runs against it, use conform --tla");
 }
 

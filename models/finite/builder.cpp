@@ -110,6 +110,11 @@ Expr Builder::unchanged(Expr expr) const {
   return make(Op::kAnd, parts);
 }
 
+Expr Builder::level() const {
+  if (spec_.level == nullptr) spec_.level = variable("TLC::level");
+  return spec_.level;
+}
+
 Expr Builder::all_like(Value example) const {
   Expr made = make(Op::kAllOfKind);
   made->value = example;
@@ -180,6 +185,15 @@ Expr Builder::no_payload() const {
 Expr Builder::update(Expr function, Expr key, Body from_old) const {
   Expr old = symbol("");
   return make(Op::kUpdate, {function, key, from_old(old)}, {old->symbol});
+}
+
+Expr Builder::overlay(Shape shape, Expr upper, Expr lower) const {
+  Expr keys = make(Op::kUnion, {make(Op::kDomain, {upper}), make(Op::kDomain, {lower})});
+  Expr made = function(shape, keys, [&](Expr key) {
+    return make(Op::kIf, {has_key(upper, key), apply(upper, key), apply(lower, key)});
+  });
+  made->text = kOverlay;
+  return made;
 }
 
 Expr Builder::pairs_as_function(Shape shape, Expr pairs) const {

@@ -36,6 +36,9 @@ class Builder {
   Expr provided(Expr condition, Expr result, std::string_view otherwise) const;
   Expr assertion(Expr condition) const;
   Expr unchanged(Expr expr) const;
+  Expr eventually(Expr a) const { return negation(make(Op::kAlways, {negation(a)})); }
+  // The number of states in the run so far.
+  Expr level() const;
 
   Expr all_like(Value example) const;
   Expr naturals() const;
@@ -51,6 +54,7 @@ class Builder {
   Expr update(Expr function, Expr key, Body from_old) const;
   // Apalache lets VariantGetUnsafe give any value for another tag. Ours is a model value, and so is each field of it.
   Expr no_payload() const;
+  Expr overlay(Shape shape, Expr upper, Expr lower) const;
   Expr pairs_as_function(Shape shape, Expr pairs) const;
 
   Expr length(Expr sequence) const { return make(Op::kLength, {sequence}); }

@@ -77,4 +77,37 @@ nlohmann::json to_itf(const Spec& spec, Value value) {
   return {{"#set", all}};
 }
 
+Value from_itf(Spec& spec, const nlohmann::json& written) {
+  Values& values = spec.values;
+  if (written.is_boolean()) return values.boolean(written.get<bool>());
+  if (written.is_string()) return values.model_value_or_string(written.get<std::string>());
+  if (written.is_primitive()) return values.integer(written.get<std::int64_t>());
+  if (written.contains("#bigint"))
+    return values.integer(nlohmann::json::parse(written.at("#bigint").get<std::string>()).get<std::int64_t>());
+  std::map<Value, Value> entries;
+  const auto function = [&](Shape shape) {
+    return values.function(spec.is_quint ? shape : Shape::kUntyped, {entries.begin(), entries.end()});
+  };
+  if (written.contains("#map")) {
+    for (const nlohmann::json& pair : written.at("#map"))
+      entries[from_itf(spec, pair.at(0))] = from_itf(spec, pair.at(1));
+    return function(Shape::kMap);
+  }
+  if (written.is_array() || written.contains("#set") || written.contains("#tup")) {
+    std::vector<Value> items;
+    for (const nlohmann::json& item : written.is_array() ? written : written.front())
+      items.push_back(from_itf(spec, item));
+    if (written.contains("#set")) return values.set(items);
+    for (Value item : items) entries.emplace(values.integer(std::ssize(entries) + 1), item);
+    return function(written.is_array() ? Shape::kList : Shape::kTuple);
+  }
+  for (const auto& [key, item] : written.items()) entries[values.string(key)] = from_itf(spec, item);
+  Value record = function(Shape::kRecord);
+  if (written.size() == 2 && written.contains("tag") && written.contains("value") &&
+      !spec.record_fields.contains(record->keys))
+    return values.function(Shape::kVariant, {{entries[values.string("tag")], entries[values.string("value")]}});
+  spec.record_fields.insert(record->keys);
+  return record;
+}
+
 }  // namespace parley::finite

@@ -16,5 +16,7 @@ std::string to_text(const Spec& spec, Value value);
 std::string selector_text(const Spec& spec, Value function, Value key);
 
 nlohmann::json to_itf(const Spec& spec, Value value);
+// A string is read as a model value if one has that name. Throws nlohmann::json::exception.
+Value from_itf(Spec& spec, const nlohmann::json& written);
 
 }  // namespace parley::finite

@@ -9,7 +9,7 @@ namespace parley::finite {
 namespace {
 
 bool is_fairness(Expr expr) {
-  if (expr->op == Op::kTemporal) return expr->text == kFairness;
+  if (expr->op == Op::kTemporal) return !expr->args.empty();
   if (expr->op == Op::kNot) {  // \A is ~\E~
     Expr body = expr->args[0];
     while (body->op == Op::kExists) body = body->args[1];
@@ -49,6 +49,7 @@ class Poser {
       for (Lemma& lemma : property.lemmas)
         if (lemma.formula->has_primes) lemma.when = Lemma::When::kEveryStep;
     mark_actions(problem_.next, true, false);
+    if (spec_.level != nullptr) count_levels();
     spec_.analyze();
     return std::move(problem_);
   }
@@ -107,8 +108,10 @@ class Poser {
       if (problem_.next != nullptr || bare(part->args[0])->text != kStuttering)
         part->place.refuse("cannot encode a specification with [] other than in one [][Next]_vars");
       problem_.next = bare(part->args[0])->args[0];
-    } else if (!is_fairness(part)) {
-      problem_.notes.push_back("the temporal formula at " + part->place.text() + " is not assumed");
+    } else {
+      problem_.fairness.push_back(part);
+      if (!is_fairness(part))
+        problem_.notes.push_back("the temporal formula at " + part->place.text() + " is assumed only for liveness");
     }
   }
 
@@ -118,7 +121,10 @@ class Poser {
     } else if (part->op == Op::kAnd) {
       for (Expr arg : part->args) split_property(arg, when, name, property);
     } else if (part->op == Op::kAlways) {
+      std::size_t at = property.temporal.size();
       split_property(part->args[0], Lemma::When::kEveryState, name, property);
+      for (; at < property.temporal.size(); ++at)
+        property.temporal[at] = Builder(spec_, part->place).make(Op::kAlways, {property.temporal[at]});
     } else if (!part->is_temporal) {
       property.lemmas.push_back({name, part, when});
     } else if (part->op == Op::kNot && part->args[0]->op == Op::kNot) {
@@ -126,13 +132,15 @@ class Poser {
     } else if (part->op == Op::kNot && part->args[0]->op == Op::kExists) {  // \A commutes with [] and conjunction
       const Builder b(spec_, part->place);
       const ExprNode& exists = *part->args[0];
-      std::size_t at = property.lemmas.size();
-      for (split_property(b.negation(exists.args[1]), when, name, property); at < property.lemmas.size(); ++at) {
-        Expr& formula = property.lemmas[at].formula;
+      const auto quantify = [&](Expr& formula) {
         formula = b.negation(b.make(Op::kExists, {exists.args[0], b.negation(formula)}, exists.binds));
-      }
-    } else if (property.unchecked.empty()) {
-      property.unchecked = "the temporal formula at " + part->place.text() + " is not checked";
+      };
+      Property inner{};
+      split_property(b.negation(exists.args[1]), when, name, inner);
+      for (const Lemma& lemma : inner.lemmas) quantify(property.lemmas.emplace_back(lemma).formula);
+      for (Expr formula : inner.temporal) quantify(property.temporal.emplace_back(formula));
+    } else {
+      property.temporal.push_back(part);
     }
   }
 
@@ -142,6 +150,8 @@ class Poser {
         if (std::ranges::count(problem_.properties, reference.name, &Property::name) > 0) continue;
         Expr formula = definition(reference);
         if (section == "INDUCTIVE") problem_.inductive = formula;
+        if (section != "PROPERTY" && formula->is_temporal)
+          formula = Builder(spec_, formula->place).make(Op::kAlways, {formula});
         split_property(formula, section == "PROPERTY" ? Lemma::When::kInitially : Lemma::When::kEveryState,
                        reference.name, problem_.properties.emplace_back(Property{reference.name}));
       }
@@ -149,12 +159,29 @@ class Poser {
       Expr can_move = Builder(spec_, problem_.next->place).make(Op::kEnabled, {problem_.next});
       problem_.properties.push_back({"no_deadlock", {{"no_deadlock", can_move, Lemma::When::kWithinConstraints}}});
     }
+    if (problem_.properties.empty() && !config_.sections["SPECIFICATION"].empty())
+      problem_.properties.push_back({"steps_are_defined", {{"steps_are_defined", b_.boolean(true)}}});
     if (problem_.properties.empty()) b_.place().refuse("expected something to check; name an invariant with --inv");
-    for (const std::string section : {"SYMMETRY", "VIEW", "ALIAS"})
-      if (!config_.sections[section].empty()) problem_.notes.push_back(section + " is not used");
+    for (const Reference& reference : config_.sections["VIEW"]) problem_.view = definition(reference);
+    for (const Reference& reference : config_.sections["SYMMETRY"]) problem_.symmetry = definition(reference);
+    if (!config_.sections["ALIAS"].empty()) problem_.notes.emplace_back("ALIAS is not used");
     for (const std::string section : {"POSTCONDITION", "_POSSIBLE"})
       for (const Reference& reference : config_.sections[section])
         problem_.notes.push_back(fmt::format("{} {} is not checked", section, reference.name));
+  }
+
+  // The level is a variable that the view leaves out, so a state has that of its shortest run, as in TLC.
+  void count_levels() {
+    spec_.analyze();
+    if (std::ranges::binary_search(problem_.init->free, spec_.level->symbol))
+      spec_.level->place.refuse("cannot encode TLCGet in an assumption or the initial predicate");
+    Expr counts = b_.make(Op::kEqual, {b_.make(Op::kPrime, {spec_.level}), b_.plus(spec_.level, 1)});
+    problem_.init = b_.make(Op::kAnd, {problem_.init, b_.make(Op::kEqual, {spec_.level, b_.integer(1)})});
+    problem_.next = b_.make(Op::kAnd, {counts, problem_.next});
+    std::vector<Expr> others;
+    for (const Variable& variable : spec_.variables)
+      if (variable.now != spec_.level->symbol) others.emplace_back(b_.make(Op::kSymbol))->symbol = variable.now;
+    if (problem_.view == nullptr) problem_.view = b_.tuple(Op::kRecord, Shape::kUntyped, others);
   }
 
   void require_constants(Expr chooser) {

@@ -24,7 +24,7 @@ struct Lemma {
 struct Property {
   std::string name;
   std::vector<Lemma> lemmas = {};
-  std::string unchecked = {};  // says which part of it the lemmas leave out
+  std::vector<Expr> temporal = {};  // the conjuncts that the lemmas do not cover
 };
 
 struct Problem {
@@ -33,6 +33,9 @@ struct Problem {
   Expr constraint = nullptr;  // as in TLC, a state that breaks it is checked, but not continued
   Expr action_constraint = nullptr;
   Expr inductive = nullptr;  // the first property as an initial predicate, if it is to be proved by induction
+  Expr view = nullptr;
+  Expr symmetry = nullptr;
+  std::vector<Expr> fairness;  // the other temporal conjuncts of the specification
   std::vector<Property> properties;
   std::vector<Expr> assumptions;  // those over given constants; the others restrict `init`
   std::vector<std::pair<std::string, Expr>> constants;

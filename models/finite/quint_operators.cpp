@@ -6,6 +6,12 @@
 namespace parley::finite {
 namespace {
 
+// Quint's manual writes the variables of a subscript as a set.
+Expr watched(const Use& use) {
+  Expr given = bare(use[1]);
+  return given->op == Op::kSet ? use.build.tuple(Op::kRecord, Shape::kTuple, given->args) : given;
+}
+
 Expr as_in_tla(std::string_view name, const Use& use) {
   static const std::map<std::string_view, std::string_view> names{{"not", "\\lnot"},
                                                                   {"and", "\\land"},
@@ -58,9 +64,11 @@ Expr as_in_tla(std::string_view name, const Use& use) {
                                                                   {"eventually", "<>"},
                                                                   {"leadsTo", "~>"},
                                                                   {"orKeep", "$SquareAct"},
-                                                                  {"mustChange", "$AngleAct"},
-                                                                  {"weakFair", "$WF"},
-                                                                  {"strongFair", "$SF"}};
+                                                                  {"mustChange", "$AngleAct"}};
+  if (name == "weakFair" || name == "strongFair")
+    return tla_operator(name == "weakFair" ? kWeak : kStrong, {use.build, {watched(use), use[0]}, use.invoke});
+  if (name == "orKeep" || name == "mustChange")
+    return tla_operator(names.at(name), {use.build, {use[0], watched(use)}, use.invoke});
   return names.contains(name) ? tla_operator(names.at(name), use) : nullptr;
 }
 

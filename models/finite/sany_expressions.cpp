@@ -34,6 +34,7 @@ Expr SanyReader::read(Node node, const Scope& scope) {
   if (tag == "AtNode" && scope.old_value != nullptr) return scope.old_value;
   if (tag == "LabelNode") return read(body, scope);
   if (tag == "SubstInNode" || tag == "APSubstInNode") return read(body, instantiate(node, scope));
+  if (tag == "Unread") return b.refused("this part of a definition; name tla2tools.jar in PARLEY_TLC");
   if (tag != "LetInNode") return b.refused(tag == "DecimalNode" ? "a real number" : "this kind of expression");
   Scope& inner = open(scope);
   for (const Node reference : node.child("opDefs"))
@@ -61,7 +62,10 @@ Expr SanyReader::read_application(Node node, const Scope& scope, const Builder& 
   }
   Meanings args;
   for (const Node operand : node.child("operands")) args.push_back(argument(operand, scope));
-  return invoke(resolve(applied, scope), args, b);
+  Expr made = invoke(resolve(applied, scope), args, b);
+  Expr own = name == "ENABLED" || name == kWeak || name == kStrong ? enabled_in_instance(node, scope, b) : nullptr;
+  if (own == nullptr || made->args.empty()) return made;
+  return name == "ENABLED" ? own : b.with_text(Op::kTemporal, name, {own, made->args.back()});
 }
 
 Expr SanyReader::read_cases(Node arm, const Scope& scope, const Builder& b) {

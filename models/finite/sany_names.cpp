@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
+#include "models/finite/generators.hpp"
 #include "models/finite/sany_reader.hpp"
 
 namespace parley::finite {
@@ -58,8 +59,15 @@ SanyReader::SanyReader(std::string_view xml, const std::string& file, std::vecto
   const Node root = modules[top.child_value("RootModule")];
   if (!is_xml || root.empty())
     spec.place(file, 0).refuse("cannot read what the TLA+ parser made of it; use tla2tools.jar of release 1.8.0");
-  index_overrides(modules, root);
   index_root(root);
+  constexpr std::string_view kPrefix = "OVERRIDE_";
+  for (const auto& [name, node] : top_level_) {
+    if (!name.starts_with(kPrefix) || !top_level_.contains(name.substr(kPrefix.size()))) continue;
+    const Reference target{std::string(name.substr(kPrefix.size())), builder_at(node).place()};
+    overrides_.insert(overrides_.begin(), {target, "", nullptr, std::string(name), true});
+    spec.warnings.push_back(fmt::format("{} replaces {}, as in Apalache; TLC ignores it", name, target.name));
+  }
+  index_overrides(modules, root);
 }
 
 void SanyReader::index_root(Node module) {
@@ -193,6 +201,31 @@ const SanyReader::Scope& SanyReader::instantiate(Node substitution, const Scope&
   return inner;
 }
 
+// ENABLED binds the next values of its own module's variables, whatever an instance has put in their place. Null if
+// those are distinct variables, since it then makes no difference.
+Expr SanyReader::enabled_in_instance(Node application, const Scope& scope, const Builder& b) {
+  std::vector<std::pair<Node, Expr>> mapped;
+  std::set<Symbol> distinct;
+  for (const auto& [declaration, meaning] : scope.instance->names) {
+    if (!is_variable(declaration) || meaning.expr == nullptr) continue;
+    Expr value = mapped.emplace_back(declaration, bare(meaning.expr)).second;
+    if (value->op == Op::kSymbol && spec_.symbols[value->symbol].is_variable) distinct.insert(value->symbol);
+  }
+  if (distinct.size() == mapped.size()) return nullptr;
+  Scope& inner = open(scope);
+  inner.instance = &inner;
+  for (const auto& [declaration, value] : mapped) {
+    inner.names[declaration] = {b.variable(name_of(declaration))};
+    spec_.variables.pop_back();  // it is no part of a state
+  }
+  Expr made = read(application, inner);
+  if (made->op == Op::kTemporal) made = made->args.at(0);
+  made->text = kOwnVariables;
+  for (const auto& [declaration, value] : mapped)
+    made = b.make(Op::kExists, {b.make(Op::kSet, {value}), made}, {inner.names[declaration].expr->symbol});
+  return made;
+}
+
 Expr SanyReader::invoke(const Meaning& meaning, const Meanings& args, const Builder& b) {
   if (meaning.expr != nullptr) return meaning.expr;
   const Nesting nesting(depth_, b.place());
@@ -221,6 +254,12 @@ Expr SanyReader::built_in(Node definition, const Meanings& args, const Builder& 
   for (std::size_t at = skipped; at < args.size(); ++at) use.args.push_back(args[at].expr);
   if (!has_tag(definition, "BuiltInKind")) return module_operator(module, without_instance(name_of(definition)), use);
   const std::string_view name = name_of(definition);
+  if (name == "=" && bare(use[1])->text == kGenerator) {
+    std::set<std::string> literals;
+    for (const pugi::xpath_node& one : document_.select_nodes("//StringValue"))
+      literals.insert(one.node().child_value());
+    if (Expr made = generated_equation(spec_, b, use[0], bare(use[1])->args[0], literals)) return made;
+  }
   Expr made = tla_operator(name, use);
   if (name == "=" || name == "\\in") made->needs_like_kinds = true;
   if (name == "/=" || name == "\\notin") made->args[0]->needs_like_kinds = true;
@@ -241,7 +280,7 @@ Expr SanyReader::expand(const Meaning& meaning, const Meanings& args) {
 }
 
 // There is one routine for each choice of the arguments that are operators. It can take the others by value, because
-// SANY refuses a recursive operator that primes a parameter.
+// a recursive operator must not prime a parameter.
 Expr SanyReader::call_recursive(const Meaning& meaning, const Meanings& args, const Builder& b) {
   Meanings parameters = args;
   std::vector<Expr> operands;
@@ -252,6 +291,7 @@ Expr SanyReader::call_recursive(const Meaning& meaning, const Meanings& args, co
     routine = b.make(Op::kRoutine);
     for (Meaning& one : parameters)
       if (one.definition == nullptr) routine->binds.push_back((one.expr = b.symbol(""))->symbol);
+    routine->text = name_of(Node(meaning.definition));
     routine->args = {expand(meaning, parameters)};
   }
   return b.call(routine, operands);

@@ -65,6 +65,7 @@ class SanyReader final : public Definitions {
 
   Expr read(Node node, const Scope& scope);
   Expr read_application(Node node, const Scope& scope, const Builder& b);
+  Expr enabled_in_instance(Node application, const Scope& scope, const Builder& b);
   Expr read_cases(Node arm, const Scope& scope, const Builder& b);
   Expr read_update(Expr function, Node key, Node item, const Scope& scope, const Builder& b);
   Expr read_binding(std::string_view name, Node node, const Scope& scope, const Builder& b);

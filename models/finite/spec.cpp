@@ -40,6 +40,22 @@ void refuse_actions_as_arguments(const Spec& spec) {
       node.place.refuse("cannot encode ENABLED over a parameter of a recursive operator, which may be an action");
 }
 
+void refuse_misplaced_primes(const Spec& spec) {
+  std::set<Symbol> varying;  // parameters of recursive operators that are given a variable's value
+  const auto varies = [&](Symbol symbol) { return varying.contains(symbol); };
+  for (std::size_t before = SIZE_MAX; std::exchange(before, varying.size()) != varying.size();)
+    for (const ExprNode& node : spec.nodes)
+      for (std::size_t at = 0; node.op == Op::kCall && !node.callee->text.empty() && at < node.args.size(); ++at)
+        for (const Symbol symbol : node.args[at]->free)
+          if (spec.symbols[symbol].is_variable || varies(symbol)) varying.insert(node.callee->binds[at]);
+  for (const ExprNode& node : spec.nodes) {
+    if (node.op != Op::kPrime) continue;
+    if (node.args[0]->has_primes) node.place.refuse("expected no prime on an action");
+    if (std::ranges::any_of(node.args[0]->free, varies))
+      node.place.refuse("expected no prime on a parameter of a recursive operator");
+  }
+}
+
 }  // namespace
 
 std::string Place::text() const {
@@ -64,6 +80,7 @@ Kind evident_kind_of_elements(Expr set) {
 
 std::string_view what_is_refused(Expr expr) {
   if (expr->op == Op::kAlways || expr->op == Op::kTemporal) return "a temporal formula in this place";
+  if (expr->op == Op::kToString) return "ToString";
   if (expr->op == Op::kSequences || expr->op == Op::kAllOfKind)
     return "all elements of an infinite set; in TLA+, an option such as --set Nat=0..9 bounds it, and hides "
            "any violation that needs other values";
@@ -87,6 +104,7 @@ void Spec::analyze() {
     }
   }
   refuse_actions_as_arguments(*this);
+  refuse_misplaced_primes(*this);
 }
 
 }  // namespace parley::finite

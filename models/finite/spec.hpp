@@ -21,14 +21,16 @@ enum class Op : std::uint8_t {
   kUndefined,  // `text` says why
   kFailure,    // of an assertion
   kRefused,    // `text` says what cannot be encoded
-  kAlways,     // []a
-  kTemporal,   // any other temporal formula; `text` is kFairness for WF and SF
+  kToString,
+  kAlways,    // []a
+  kTemporal,  // any other temporal formula; `text` is kWeak or kStrong for the fairness of the action b, with a =
+              // ENABLED b
   kIf,
   kNot,
   kAnd,
-  kOr,      // `text` is kStuttering for [a]_v
-  kExists,  // \E x \in a : b
-  kEnabled,
+  kOr,       // `text` is kStuttering for [a]_v
+  kExists,   // \E x \in a : b
+  kEnabled,  // `text` is kOwnVariables if it binds the variables of an instance
   kEqual,
   kIn,
   kLess,
@@ -54,7 +56,7 @@ enum class Op : std::uint8_t {
   kSequences,
   kAllOfKind,  // all integers or all strings: the values of the same kind as `value`
   kRecord,     // the function that maps each element of `value` to its operand
-  kFunction,   // [x \in a |-> b]
+  kFunction,   // [x \in a |-> b]; `text` is kOverlay for f @@ g, where a unites their domains
   kApply,
   kDomain,
   kUpdate,  // [a EXCEPT ![b] = c], with x for @
@@ -62,7 +64,10 @@ enum class Op : std::uint8_t {
   kConcatenate,
 };
 
-inline constexpr std::string_view kFairness = "fairness";
+inline constexpr std::string_view kWeak = "$WF";
+inline constexpr std::string_view kStrong = "$SF";
+inline constexpr std::string_view kOwnVariables = "own variables";
+inline constexpr std::string_view kOverlay = "@@";
 inline constexpr std::string_view kStuttering = "stuttering";
 
 struct Place {
@@ -146,6 +151,7 @@ struct Spec {
   bool is_quint = false;
   bool has_assertions = false;     // then formulas go from left to right, and end at the first undefined term
   Expr no_payload = nullptr;       // see Builder
+  Expr level = nullptr;            // the variable behind TLCGet("level"), if that is used
   std::set<std::string> cut_sets;  // infinite ones that the configuration has replaced
   std::vector<std::string> warnings;
 

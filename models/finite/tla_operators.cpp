@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <map>
 
+#include "models/finite/generators.hpp"
 #include "models/finite/operators.hpp"
 
 namespace parley::finite {
@@ -43,8 +44,13 @@ Expr logic_operator(std::string_view name, const Use& use) {
   if (name == "UNCHANGED") return b.unchanged(use[0]);
   if (name == "$SquareAct") return b.with_text(Op::kOr, kStuttering, {use[0], b.unchanged(use[1])});
   if (name == "$AngleAct") return b.make(Op::kAnd, {use[0], b.negation(b.unchanged(use[1]))});
-  if (name == "$WF" || name == "$SF") return b.with_text(Op::kTemporal, kFairness);
-  return is_among(name, {"<>", "~>", "-+->"}) ? b.make(Op::kTemporal) : nullptr;
+  if (name == kWeak || name == kStrong) {
+    Expr step = b.make(Op::kAnd, {use[1], b.negation(b.unchanged(use[0]))});
+    return b.with_text(Op::kTemporal, name, {b.make(Op::kEnabled, {step}), step});
+  }
+  if (name == "<>") return b.eventually(use[0]);
+  if (name == "~>") return b.make(Op::kAlways, {b.implies(use[0], b.eventually(use[1]))});
+  return name == "-+->" ? b.make(Op::kTemporal) : nullptr;
 }
 
 Expr set_operator(std::string_view name, const Use& use) {
@@ -90,7 +96,7 @@ Expr function_operator(std::string_view name, const Use& use) {
 Expr fold_operator(std::string_view module, std::string_view name, const Use& use) {
   const Builder& b = use.build;
   const std::string whole = fmt::format("{}!{}", module, name);
-  if (whole == "Apalache!ApaFoldSet") return b.fold(use[2], use[1], use.binary(0));
+  if (whole == "Apalache!ApaFoldSet" || whole == "Bags!Fold") return b.fold(use[2], use[1], use.binary(0));
   if (whole == "Apalache!SetAsFun") return b.pairs_as_function(Shape::kUntyped, use[0]);
   if (whole == "Apalache!ApaFoldSeqLeft" || whole == "SequencesExt!FoldLeft")
     return b.fold_left(use[2], use[1], use.binary(0));
@@ -98,6 +104,17 @@ Expr fold_operator(std::string_view module, std::string_view name, const Use& us
   if (whole == "FiniteSetsExt!FoldSet") return b.fold(use[2], use[1], use.binary(0, true));
   if (whole == "Functions!FoldFunctionOnSet")
     return b.fold(use[3], use[1], [&](Expr so_far, Expr key) { return use.invoke(0, {b.apply(use[2], key), so_far}); });
+  if (whole == "BagsExt!FoldBag")
+    return b.fold(b.make(Op::kDomain, {use[2]}), use[1], [&](Expr so_far, Expr element) {
+      return b.fold(b.make(Op::kRange, {b.integer(1), b.apply(use[2], element)}), so_far, [&](Expr inner, Expr) {
+        return use.invoke(0, {inner, element});
+      });
+    });
+  if (whole == "SequencesExt!SelectInSubSeq" || whole == "SequencesExt!SelectLastInSubSeq")  // a position in the whole
+    return b.fold(b.make(Op::kRange, {use[1], use[2]}), b.integer(0), [&](Expr found, Expr at) {
+      Expr is_open = name == "SelectInSubSeq" ? b.make(Op::kEqual, {found, b.integer(0)}) : b.boolean(true);
+      return b.make(Op::kIf, {b.make(Op::kAnd, {is_open, use.invoke(3, {b.apply(use[0], at)})}), at, found});
+    });
   if (whole == "TLC!SortSeq")
     return b.fold_left(use[0], b.tuple(Op::kRecord, Shape::kUntyped, {}), [&](Expr sorted, Expr item) {
       const auto is_later = [&](Expr other) { return use.invoke(1, {item, other}); };
@@ -106,6 +123,51 @@ Expr fold_operator(std::string_view module, std::string_view name, const Use& us
     });
   if (whole != "SequencesExt!SetToSeq") return nullptr;
   return b.fold(use[0], b.tuple(Op::kRecord, Shape::kUntyped, {}), [&](Expr all, Expr x) { return b.append(all, x); });
+}
+
+// Their texts quantify over all sequences.
+Expr graph_operator(bool is_directed, std::string_view name, const Use& use) {
+  if (!is_among(name, {"SimplePath", "AreConnectedIn", "ConnectedComponents"})) return nullptr;
+  const Builder& b = use.build;
+  const auto field = [&](const char* key) { return b.apply(use.all(1).back(), b.constant(b.values().string(key))); };
+  const auto list = [&](const std::vector<Expr>& items) { return b.tuple(Op::kRecord, Shape::kUntyped, items); };
+  Expr nodes = field("node");
+  const auto neighbours = [&](Expr from) {
+    return b.over(Op::kFilter, nodes, [&](Expr to) {
+      return b.make(Op::kIn, {is_directed ? list({from, to}) : b.make(Op::kSet, {from, to}), field("edge")});
+    });
+  };
+  const auto closure = [&](Expr first, Builder::Body more) {
+    return b.fold(b.make(Op::kRange, {b.integer(1), b.make(Op::kCardinality, {nodes})}), first, [&](Expr all, Expr) {
+      return b.make(Op::kUnion, {all, b.over(Op::kFlatMap, all, more)});
+    });
+  };
+  const auto reached = [&](Expr from) { return closure(b.make(Op::kSet, {from}), neighbours); };
+  if (name == "ConnectedComponents") return is_directed ? nullptr : b.map(nodes, reached);
+  if (name == "AreConnectedIn")
+    return b.make(Op::kAnd, {b.make(Op::kIn, {use[0], nodes}), b.make(Op::kIn, {use[1], reached(use[0])})});
+  return closure(b.map(nodes, [&](Expr node) { return list({node}); }), [&](Expr path) {
+    Expr visited = b.map(b.make(Op::kDomain, {path}), [&](Expr at) { return b.apply(path, at); });
+    Expr fresh = b.over(Op::kFilter, neighbours(b.apply(path, b.length(path))), [&](Expr node) {
+      return b.negation(b.make(Op::kIn, {node, visited}));
+    });
+    return b.map(fresh, [&](Expr node) { return b.append(path, node); });
+  });
+}
+
+Expr tlc_operator(std::string_view name, const Use& use) {
+  const Builder& b = use.build;
+  if (name == "Assert") return b.assertion(use[0]);
+  if (name == "Print") return use[1];
+  if (name == "PrintT") return b.boolean(true);
+  if (name == "ToString") return b.make(Op::kToString, {use[0]});
+  if (name == "TLCGet" && use[0]->value == b.values().string("level")) return b.level();
+  if (name == ":>") return b.function(Shape::kUntyped, b.make(Op::kSet, {use[0]}), [&](Expr) { return use[1]; });
+  if (name == "@@") return b.overlay(Shape::kUntyped, use[0], use[1]);
+  if (name != "Permutations") return nullptr;
+  return b.over(Op::kFilter, b.make(Op::kFunctions, {use[0], use[0]}), [&](Expr function) {
+    return b.make(Op::kEqual, {b.map(use[0], [&](Expr key) { return b.apply(function, key); }), use[0]});
+  });
 }
 
 Expr variant_operator(std::string_view name, const Use& use) {
@@ -150,14 +212,17 @@ Expr module_operator(std::string_view module, std::string_view name, const Use& 
     Expr made = tla_operator(name, use);
     return made == nullptr ? refused() : made;
   }
-  if (module == "TLC" && name == "Assert") return use.build.assertion(use[0]);
-  if (module == "TLC" && name == "Print") return use[1];
-  if (module == "TLC" && name == "PrintT") return use.build.boolean(true);
-  if (module == "TLC" && is_among(name, {"TLCGet", "TLCSet", "JavaTime", "RandomElement", "Any", "ToString"}))
-    return refused();
-  if (module == "Apalache" && is_among(name, {"Gen", "Guess"})) return refused();
+  if (Expr made = module == "TLC" ? tlc_operator(name, use) : nullptr) return made;
+  if (module == "TLCExt" && is_among(name, {"TLCCache", "TLCNoOp"})) return use[0];
+  if (module == "TLCExt" && name == "AssertEq") return use.build.make(Op::kEqual, {use[0], use[1]});
+  if (is_among(module, {"Graphs", "UndirectedGraphs"})) return graph_operator(module == "Graphs", name, use);
+  if (module == "TLC" && is_among(name, {"TLCGet", "TLCSet", "JavaTime", "RandomElement", "Any"})) return refused();
+  if (module == "Apalache" && name == "Gen") return use.build.with_text(Op::kRefused, kGenerator, {use[0]});
+  if (module == "Apalache" && name == "Guess") return refused();
   if (is_among(module, {"Reals", "Randomization", "TLCExt", "Toolbox", "Json", "IOUtils", "CSV"}) ||
-      name == "ChiSquare")
+      name == "ChiSquare" || (module == "GraphViz" && name == "DotDiGraph") ||
+      (module == "SVG" &&
+       is_among(name, {"SVGElemToString", "NodeOfRingNetwork", "NodesOfDirectedMultiGraph", "PointOnLine"})))
     return refused();
   return module == "Variants" ? variant_operator(name, use) : fold_operator(module, name, use);
 }

@@ -18,7 +18,8 @@ bool is_before(Value a, Value b) {
   if (a == b) return false;
   if (a->kind != b->kind) return a->kind < b->kind;
   if (a->number != b->number) return a->number < b->number;
-  if (a->kind != Kind::kSet && a->kind != Kind::kFunction) return a->text < b->text;
+  if (a->kind != Kind::kSet && a->kind != Kind::kFunction)
+    return std::tie(a->rank, a->text) < std::tie(b->rank, b->text);
   if (a->keys.size() != b->keys.size()) return a->keys.size() < b->keys.size();
   for (const auto part : {&ValueNode::keys, &ValueNode::items})
     if (const auto [left, right] = std::ranges::mismatch(a->*part, b->*part); left != (a->*part).end())
@@ -54,8 +55,15 @@ bool Values::Content::operator()(Value a, Value b) const {
 
 Value Values::intern(ValueNode node) {
   if (const auto found = known_.find(&node); found != known_.end()) return *found;
+  if (node.kind == Kind::kString || node.kind == Kind::kModelValue)
+    if (const auto ranked = ranks_.find(node.text); ranked != ranks_.end()) node.rank = ranked->second;
   node.id = static_cast<std::uint32_t>(nodes_.size());
   return *known_.insert(&nodes_.emplace_back(std::move(node))).first;
+}
+
+Value Values::model_value_or_string(const std::string& text) {
+  const ValueNode named{.kind = Kind::kModelValue, .text = text};
+  return known_.contains(&named) ? model_value(text) : string(text);
 }
 
 Value Values::set(std::vector<Value> elements) {

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -28,11 +29,12 @@ using Value = const ValueNode*;
 struct ValueNode {
   Kind kind = Kind::kUndefined;
   Shape shape = Shape::kUntyped;
-  std::int64_t number = 0;        // of an integer or a Boolean; of an undefined value, 1 for a failed assertion
-  std::string text = {};          // of a string or a model value; of an undefined value, its place and reason
-  std::vector<Value> keys = {};   // a set's elements or a function's domain, in the order of is_before()
-  std::vector<Value> items = {};  // a function's result for each key
-  std::uint32_t id = 0;           // counts from 0
+  std::int64_t number = 0;          // of an integer or a Boolean; of an undefined value, 1 for a failed assertion
+  std::string text = {};            // of a string or a model value; of an undefined value, its place and reason
+  std::vector<Value> keys = {};     // a set's elements or a function's domain, in the order of is_before()
+  std::vector<Value> items = {};    // a function's result for each key
+  std::uint32_t id = 0;             // counts from 0
+  std::uint32_t rank = UINT32_MAX;  // of a text, if it was given one
 
   bool has(Value key) const;
   // Null outside the domain.
@@ -41,7 +43,7 @@ struct ValueNode {
   std::int64_t characters() const;
 };
 
-// Integers go by size and texts by their bytes. Sets and functions go by size, and then by their elements.
+// Integers go by size and texts by their ranks and bytes. Sets and functions go by size, and then by their elements.
 bool is_before(Value a, Value b);
 
 class Values {
@@ -50,10 +52,14 @@ class Values {
   Values(const Values&) = delete;
   Values& operator=(const Values&) = delete;
 
+  // Orders a text after those ranked so far, and before all without a rank. It has no effect on existing values.
+  void rank(const std::string& text) { ranks_.try_emplace(text, ranks_.size()); }
+
   Value boolean(bool flag) const { return flag ? true_ : false_; }
   Value integer(std::int64_t number) { return intern({.kind = Kind::kInteger, .number = number}); }
   Value string(std::string_view text) { return intern({.kind = Kind::kString, .text = std::string(text)}); }
   Value model_value(std::string_view name) { return intern({.kind = Kind::kModelValue, .text = std::string(name)}); }
+  Value model_value_or_string(const std::string& text);
   Value undefined(std::string why, bool is_assertion) {
     return intern({.number = is_assertion, .text = std::move(why)});
   }
@@ -69,6 +75,7 @@ class Values {
 
   Value intern(ValueNode node);
 
+  std::map<std::string, std::uint32_t> ranks_;
   std::deque<ValueNode> nodes_;
   boost::unordered_flat_set<Value, Content, Content> known_;
   Value false_ = intern({.kind = Kind::kBoolean});

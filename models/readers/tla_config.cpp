@@ -1,120 +1,70 @@
 #include "models/readers/tla_config.hpp"
 
 #include <algorithm>
-#include <array>
-#include <charconv>
+#include <fmt/format.h>
 #include <set>
 
-#include "models/readers/tla_lexer.hpp"
+#include "models/readers/cfg_reader.hpp"
 #include "models/readers/tla_meaning.hpp"
+#include "support/error.hpp"
 
 namespace parley {
 namespace {
 
-constexpr auto kConfigKeywords = std::to_array<std::string_view>(
-    {"SPECIFICATION", "INIT", "NEXT", "INVARIANT", "INVARIANTS", "PROPERTY", "PROPERTIES", "CONSTANT", "CONSTANTS",
-     "CHECK_DEADLOCK", "CONSTRAINT", "CONSTRAINTS", "ACTION_CONSTRAINT", "ACTION_CONSTRAINTS", "SYMMETRY", "VIEW",
-     "ALIAS", "POSTCONDITION"});
-
-class ConfigParser {
- public:
-  ConfigParser(std::string_view text, std::string_view file_name, const TlaModule& module)
-      : cursor_(tokenize_tla_config(text, file_name), file_name), module_(module) {}
-
-  TlaConfig run() {
-    while (cursor_.peek().kind != TokenKind::kEnd) read_section();
-    return config_;
+// What was expected in its place, or null if it has been added.
+const char* add_configured_constant(const CfgEntry& entry, const TlaModule& module, TlaConfig& config) {
+  using enum CfgValue::Form;
+  const CfgValue& value = entry.value;
+  const auto name = std::ranges::find(module.constants, entry.name, &Token::text);
+  const auto has_name = [&](const TlaDefinition& other) { return other.name.text == entry.name; };
+  if (!entry.replacement.empty() || !entry.module.empty()) return "'=' and a value, and no substitution '<-'";
+  if (name == module.constants.end()) {  // "p1 = p1" only introduces a name, for use in the set of processes
+    const bool is_new =
+        value.form == kName && value.text == entry.name && std::ranges::none_of(module.definitions, has_name);
+    return is_new ? nullptr : "a constant of the module";
   }
-
- private:
-  void read_section() {
-    if (cursor_.accept("SPECIFICATION")) {
-      read_once(config_.specification);
-    } else if (cursor_.accept("INIT")) {
-      read_once(config_.init);
-    } else if (cursor_.accept("NEXT")) {
-      read_once(config_.next);
-    } else if (cursor_.accept("INVARIANT") || cursor_.accept("INVARIANTS")) {
-      while (at_name()) config_.invariants.push_back(definition());
-    } else if (cursor_.accept("PROPERTY") || cursor_.accept("PROPERTIES")) {
-      while (at_name()) config_.properties.push_back(definition());
-    } else if (cursor_.accept("CONSTANT") || cursor_.accept("CONSTANTS")) {
-      while (at_name()) read_constant();
-    } else if (cursor_.accept("CHECK_DEADLOCK")) {
-      if (!cursor_.accept("FALSE")) cursor_.fail_expected("CHECK_DEADLOCK FALSE (deadlock is not checked)");
-    } else {
-      cursor_.fail_expected("SPECIFICATION, INIT, NEXT, INVARIANT, PROPERTY or CONSTANT");
-    }
+  if (name->text != kTlaProcesses) {
+    config.constants.push_back({name->text, value.number});
+    return value.form == kNumber && value.number >= 0 ? nullptr : "a constant with a natural number";
   }
-
-  bool at_name() const {
-    return cursor_.peek().kind == TokenKind::kIdentifier &&
-           std::ranges::count(kConfigKeywords, cursor_.peek().text) == 0;
-  }
-
-  Token definition() {
-    for (const TlaDefinition& candidate : module_.definitions)
-      if (candidate.parameters.empty() && cursor_.accept(candidate.name.text)) return candidate.name;
-    cursor_.fail_expected("a definition of the module without parameters");
-  }
-
-  void read_once(std::optional<Token>& slot) {
-    const Token place = cursor_.peek();
-    const bool repeated = slot.has_value();
-    slot = definition();
-    if (repeated || (config_.specification && (config_.init || config_.next)))
-      cursor_.fail(place, "expected one SPECIFICATION, or one INIT and one NEXT, found also " + describe(place));
-  }
-
-  void read_constant() {
-    const auto name = std::ranges::find(module_.constants, cursor_.peek().text, &Token::text);
-    if (name == module_.constants.end()) return skip_model_value();
-    cursor_.take();
-    if (cursor_.at("<")) cursor_.fail(cursor_.peek(), "expected '=' and a value, found the substitution '<-'");
-    cursor_.expect("=");
-    if (name->text == kTlaProcesses) return config_.constants.push_back({kTlaProcessCount, set_size()});
-    config_.constants.push_back({name->text, number()});
-  }
-
-  // "p1 = p1" only introduces a name, for use in the set of processes.
-  void skip_model_value() {
-    const std::string_view name = cursor_.peek().text;
-    const auto has_name = [&](const TlaDefinition& other) { return other.name.text == name; };
-    if (cursor_.peek(1).text != "=" || cursor_.peek(2).text != name ||
-        std::ranges::any_of(module_.definitions, has_name))
-      cursor_.fail_expected("a constant of the module");
-    for (int i = 0; i < 3; ++i) cursor_.take();
-  }
-
-  std::int64_t number() {
-    const std::string_view digits = cursor_.peek().text;
-    std::int64_t value = 0;
-    if (std::from_chars(digits.data(), digits.data() + digits.size(), value).ec != std::errc())
-      cursor_.fail_expected("a natural number");
-    cursor_.take();
-    return value;
-  }
-
-  std::int64_t set_size() {
-    std::set<std::string_view> members;
-    cursor_.expect("{");
-    while (!cursor_.accept("}")) {
-      if (!members.empty()) cursor_.expect(",");
-      if (cursor_.peek().kind == TokenKind::kPunctuation) cursor_.fail_expected("a process");
-      members.insert(cursor_.take().text);
-    }
-    return static_cast<std::int64_t>(members.size());
-  }
-
-  TaCursor cursor_;
-  const TlaModule& module_;
-  TlaConfig config_;
-};
+  std::set<std::tuple<CfgValue::Form, std::int64_t, std::string_view>> members;
+  for (const CfgValue& one : value.elements) members.emplace(one.form, one.number, one.text);
+  config.constants.push_back({kTlaProcessCount, std::ssize(members)});
+  return value.form == kSet && !members.contains({kSet, 0, ""}) ? nullptr : "a set of processes";
+}
 
 }  // namespace
 
 TlaConfig parse_tla_config(std::string_view text, std::string_view file_name, const TlaModule& module) {
-  return ConfigParser(text, file_name, module).run();
+  TlaConfig config;
+  for (const CfgEntry& entry : read_cfg(text, file_name)) {
+    const std::string& keyword = entry.keyword;
+    const auto refusal = [&](std::string_view what) {
+      return InputError(file_name, place_of(entry.start),
+                        fmt::format("expected {}, found {} '{}'", what, keyword, entry.name));
+    };
+    const auto definition = [&] {
+      for (const TlaDefinition& candidate : module.definitions)
+        if (candidate.parameters.empty() && candidate.name.text == entry.name) return candidate.name;
+      throw refusal("a definition of the module without parameters");
+    };
+    if (keyword == "SPECIFICATION" || keyword == "INIT" || keyword == "NEXT") {
+      std::optional<Token>& slot = keyword == "INIT"   ? config.init
+                                   : keyword == "NEXT" ? config.next
+                                                       : config.specification;
+      if (std::exchange(slot, definition()) || (config.specification && (config.init || config.next)))
+        throw refusal("one SPECIFICATION, or one INIT and one NEXT");
+    } else if (keyword == "INVARIANT" || keyword == "PROPERTY") {
+      (keyword == "PROPERTY" ? config.properties : config.invariants).push_back(definition());
+    } else if (keyword == "CONSTANT") {
+      if (const char* expected = add_configured_constant(entry, module, config)) throw refusal(expected);
+    } else if (keyword != "CHECK_DEADLOCK") {
+      throw refusal("SPECIFICATION, INIT, NEXT, INVARIANT, PROPERTY or CONSTANT");
+    } else if (entry.name != "FALSE") {
+      throw refusal("CHECK_DEADLOCK FALSE (deadlock is not checked)");
+    }
+  }
+  return config;
 }
 
 }  // namespace parley

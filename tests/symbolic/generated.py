@@ -175,7 +175,11 @@ pure def Short(s: List[int]): List[int] = if (s.length() > 2) s.slice(1, 3) else
 
 
 def rules_of(table, kind):
-    return [line.split(" ; ")[1:] for line in table.splitlines() if line.startswith(kind + " ;")]
+    return [
+        line.split(" ; ")[1:]
+        for line in table.splitlines()
+        if line.startswith(kind + " ;")
+    ]
 
 
 class Writer:
@@ -197,14 +201,20 @@ class Writer:
         parts = {}
         for match in re.finditer(hole, rule[0]):
             bound = [(match[2] + suffix, BOUND_TYPES[match[2]])] * 3 if match[2] else []
-            parts[match[0]] = parts.get(match[0]) or self.expression(match[1], depth, scope + bound)
+            parts[match[0]] = parts.get(match[0]) or self.expression(
+                match[1], depth, scope + bound
+            )
         text = re.sub(r"\b_([a-z])\b", r"\g<1>" + suffix, rule[self.is_quint])
         return "(" + re.sub(hole, lambda match: parts[match[0]], text) + ")"
 
     def expression(self, kind, depth, scope):
         draw = self.random
         if kind == "action":
-            return self.fill(draw.choice(rules_of(RULES, kind)), depth - 1, scope) if depth > 1 else self.updates(scope)
+            return (
+                self.fill(draw.choice(rules_of(RULES, kind)), depth - 1, scope)
+                if depth > 1
+                else self.updates(scope)
+            )
         names = [name for name, its in scope if its == kind]
         if names and draw.random() < (0.8 if depth <= 0 else 0.4):
             return draw.choice(names)
@@ -214,46 +224,90 @@ class Writer:
 
     def compound(self, kind, depth, scope):
         rules = rules_of(RULES, kind)
-        rules += [rule for rule in rules for _, its in scope if its != "int" and re.search(rf"\${its}\b", rule[0])] * 2
-        rules.append((f"IF $bool THEN ${kind} ELSE ${kind}2", f"if ($bool) ${kind} else ${kind}2"))
+        rules += [
+            rule
+            for rule in rules
+            for _, its in scope
+            if its != "int" and re.search(rf"\${its}\b", rule[0])
+        ] * 2
+        rules.append(
+            (
+                f"IF $bool THEN ${kind} ELSE ${kind}2",
+                f"if ($bool) ${kind} else ${kind}2",
+            )
+        )
         if kind == "bool":
-            rules += [(f"${its} = ${its}2", f"${its} == ${its}2") for _, its in self.variables] * 2
+            rules += [
+                (f"${its} = ${its}2", f"${its} == ${its}2") for _, its in self.variables
+            ] * 2
         return self.fill(self.random.choice(rules), depth - 1, scope)
 
     def conjunction(self, parts):
-        return "all { " + ", ".join(parts) + " }" if self.is_quint else "(" + " /\\ ".join(parts) + ")"
+        return (
+            "all { " + ", ".join(parts) + " }"
+            if self.is_quint
+            else "(" + " /\\ ".join(parts) + ")"
+        )
 
     def updates(self, scope):
         parts = []
         for name, kind in self.variables:
-            value = self.compound(kind, 2, scope) if self.random.random() < 0.5 else name
-            forms = [f"{name}' = {value}", f"Become({name}, {value})", f"{name}' \\in {{{value}}}"]
-            form = self.random.choice(forms + [f"UNCHANGED <<{name}>>"] * 3 * (value == name))
+            value = (
+                self.compound(kind, 2, scope) if self.random.random() < 0.5 else name
+            )
+            forms = [
+                f"{name}' = {value}",
+                f"Become({name}, {value})",
+                f"{name}' \\in {{{value}}}",
+            ]
+            form = self.random.choice(
+                forms + [f"UNCHANGED <<{name}>>"] * 3 * (value == name)
+            )
             parts.append(forms[0] if self.is_quint else form)
         return self.conjunction(parts)
 
     def invariant(self):
         number = self.random.randrange(1, 6)
-        rules = [(f"$int # {number}", f"$int != {number}"), (f"v0 < {number} \\/ $bool", f"v0 < {number} or $bool")]
-        rules.append((f"v0 # {number} \\/ $int = $int2", f"v0 != {number} or $int == $int2"))
+        rules = [
+            (f"$int # {number}", f"$int != {number}"),
+            (f"v0 < {number} \\/ $bool", f"v0 < {number} or $bool"),
+        ]
+        rules.append(
+            (f"v0 # {number} \\/ $int = $int2", f"v0 != {number} or $int == $int2")
+        )
         return self.fill(self.random.choice(rules), 2, self.variables)
 
     def module(self, name):
         scope, prime = self.variables, "'" * self.is_quint
-        first = [f"{one}{prime} = {self.expression(kind, 1, []) if one != 'v0' else 0}" for one, kind in scope]
-        actions = {f"Act{at}": self.expression("action", 3 - at, scope) for at in range(2)}
+        first = [
+            f"{one}{prime} = {self.expression(kind, 1, []) if one != 'v0' else 0}"
+            for one, kind in scope
+        ]
+        actions = {
+            f"Act{at}": self.expression("action", 3 - at, scope) for at in range(2)
+        }
         count = ["v0' = v0 + 1"] + [f"{one}' = {one}" for one, _ in scope[1:]]
         actions["Count"] = self.conjunction([self.compound("bool", 2, scope), *count])
         invariants = {one: self.invariant() for one in INVARIANTS}
         if self.is_quint:
-            actions |= {"init": self.conjunction(first), "step": "any { Act0, Act1, Count }"}
+            actions |= {
+                "init": self.conjunction(first),
+                "step": "any { Act0, Act1, Count }",
+            }
             lines = [f"var {one}: {QUINT_TYPES[kind]}" for one, kind in scope]
             lines += [f"action {one} = {text}" for one, text in actions.items()]
             lines += [f"val {one} = {text}" for one, text in invariants.items()]
             return "\n".join([f"module {name} {{", "import prelude.*", *lines, "}\n"])
         actions |= {"Init": self.conjunction(first), "Next": "Act0 \\/ Act1 \\/ Count"}
         lines = [f"{one} == {text}" for one, text in (actions | invariants).items()]
-        return "\n".join([f"---- MODULE {name} ----", TLA_PRELUDE + "VARIABLES v0, v1, v2, v3", *lines, "====\n"])
+        return "\n".join(
+            [
+                f"---- MODULE {name} ----",
+                TLA_PRELUDE + "VARIABLES v0, v1, v2, v3",
+                *lines,
+                "====\n",
+            ]
+        )
 
 
 def module(seed, is_quint=False):

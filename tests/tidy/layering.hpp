@@ -40,6 +40,7 @@ inline const std::vector<Part>& parts() {
       {"checker/smt", {"protocols/core", "models"}},
       {"checker/inductive", {"protocols/core", "models", "checker/smt"}},
       {"checker/symbolic", {"protocols/core", "models"}},
+      {"checker/explicit", {"protocols/core", "models", "net/world", "checker/symbolic", "checker/explore"}},
       {"checker/explore", {"protocols/core", "net/world", "faults"}},
       {"checker/history", {"protocols/core", "net/world"}},
       {"checker/conform", {"protocols/core", "models", "net/world", "faults"}},

@@ -1,8 +1,6 @@
 """Each kind of input, with the bugs that it can express. A route is one line of ROUTES."""
 
-import hashlib
 import json
-import lzma
 import os
 import shutil
 from collections.abc import Callable, Mapping
@@ -11,7 +9,17 @@ from types import MappingProxyType
 from typing import NamedTuple
 
 HERE = Path(__file__).resolve().parent
-BUGS = ["none", "disagreement", "stall", "failure", "fault"]  # in a protocol, the sender's value from 1 selects one
+BUGS = [
+    "none",
+    "disagreement",
+    "stall",
+    "failure",
+    "fault",
+]  # in a protocol, the sender's value from 1 selects one
+SPEC_VERBS = dict.fromkeys(["verify", "explore", "tour"], "exhaustive") | {
+    "verify --length 10": "bounded"
+}
+SPEC_VERBS |= {"attack --budget 300": "sampled", "simulate --runs 300": "sampled"}
 
 
 class Route(NamedTuple):
@@ -20,22 +28,48 @@ class Route(NamedTuple):
     breaks: dict  # the property, by bug
     verbs: dict  # the strength of a pass, by command
     target: str = ""  # the words that replay and test need too
-    hidden: Mapping = MappingProxyType({})  # by verb and bug that it cannot show, what its result must name
+    hidden: Mapping = MappingProxyType(
+        {}
+    )  # by verb and bug that it cannot show, what its result must name
     replays: bool = True
     apis: tuple = ()  # commands that use a testing API
 
 
 def protocol(source, prepare, *apis):
     def plant(test, bug):
-        experiment = {"protocol": "planted", "n": 4, "t": 1, "parameters": {"value": BUGS.index(bug) + 1}}
+        experiment = {
+            "protocol": "planted",
+            "n": 4,
+            "t": 1,
+            "parameters": {"value": BUGS.index(bug) + 1},
+        }
         seconds = 2 if bug == "stall" else 60  # any other real run ends by itself
-        test.write("experiment.json", json.dumps(experiment | {"deploy": {"seconds": seconds}, "runs": 3}))
+        test.write(
+            "experiment.json",
+            json.dumps(experiment | {"deploy": {"seconds": seconds}, "runs": 3}),
+        )
         return "experiment.json"
 
-    breaks = dict(zip(BUGS[1:], ["agreement|integrity", "validity", "handlers_return", "agreement"], strict=True))
-    verbs = {"attack --budget 300": "sampled", "explore": "exhaustive", "simulate": "sampled", "up": "sampled"}
-    hidden = {(verb, "fault"): "faults off: Byzantine servers" for verb in ("simulate", "up")}
-    hidden |= {("up", "stall"): "not within the time", ("up", "failure"): "ended by itself"}
+    breaks = dict(
+        zip(
+            BUGS[1:],
+            ["agreement|integrity", "validity", "handlers_return", "agreement"],
+            strict=True,
+        )
+    )
+    verbs = {
+        "attack --budget 300": "sampled",
+        "explore": "exhaustive",
+        "simulate": "sampled",
+        "up": "sampled",
+    }
+    hidden = {
+        (verb, "fault"): "faults off: Byzantine servers" for verb in ("simulate", "up")
+    }
+    hidden |= {
+        ("up", "stall"): "not within the time",
+        ("up", "failure"): "ended by itself",
+    }
     verbs["tour --effort 0.01"] = "exhaustive"
     return Route(prepare, plant, breaks, verbs, "--source " + source, hidden, apis=apis)
 
@@ -51,7 +85,9 @@ def starter(file, edits, build=""):
 
 
 def copy(name):
-    return lambda test: (shutil.copytree if (HERE / name).is_dir() else shutil.copy)(HERE / name, test.folder / name)
+    return lambda test: (shutil.copytree if (HERE / name).is_dir() else shutil.copy)(
+        HERE / name, test.folder / name
+    )
 
 
 def node(mode, options):
@@ -62,46 +98,81 @@ def node(mode, options):
         "fault": "uniqueness",
     }
     verb = f"attack -w unique-ids --node-count 2 --recovery-time 2 --nemesis kill {options}"
-    return Route(copy("node.py"), lambda *_: "", breaks, {verb: "sampled"}, f"--bin node.py --arg {mode} --arg {{bug}}")
+    return Route(
+        copy("node.py"),
+        lambda *_: "",
+        breaks,
+        {verb: "sampled"},
+        f"--bin node.py --arg {mode} --arg {{bug}}",
+    )
 
 
 def servers(options):
     def prepare(test):
         test.run_words(0, "parley new --servers .")
         test.edit("server.py", SERVER)
-        test.edit("servers.json", {'"node_count": 3': '"node_count": 2, "max_faults": 1'})
+        test.edit(
+            "servers.json", {'"node_count": 3': '"node_count": 2, "max_faults": 1'}
+        )
 
-    breaks = dict(zip(BUGS[1:], ["linearizability", "recovery", "servers_stay_up", "linearizability"], strict=True))
+    breaks = dict(
+        zip(
+            BUGS[1:],
+            ["linearizability", "recovery", "servers_stay_up", "linearizability"],
+            strict=True,
+        )
+    )
     verb = f"attack --nemesis power --recovery-time 10 {options}"
-    return Route(prepare, lambda *_: "", breaks, {verb: "sampled"}, "--servers servers.json --set sync={bug}")
+    return Route(
+        prepare,
+        lambda *_: "",
+        breaks,
+        {verb: "sampled"},
+        "--servers servers.json --set sync={bug}",
+    )
 
 
 def document(file, verb, strength, bugs, **more):
     def plant(test, bug):
-        starter_file = HERE.parents[2] / ("examples/starters/starter" + Path(file).suffix)
-        shutil.copy(HERE / file if (HERE / file).exists() else starter_file, test.folder / file)
+        starter_file = HERE.parents[2] / (
+            "examples/starters/starter" + Path(file).suffix
+        )
+        shutil.copy(
+            HERE / file if (HERE / file).exists() else starter_file, test.folder / file
+        )
         test.edit(file, bugs[bug][1] if bug in bugs else {})
         return file
 
-    return Route(lambda _: None, plant, {bug: one[0] for bug, one in bugs.items()}, {verb: strength}, **more)
+    return Route(
+        lambda _: None,
+        plant,
+        {bug: one[0] for bug, one in bugs.items()},
+        {verb: strength},
+        **more,
+    )
 
 
 def finite_tla():
-    """A stand-in for Java gives the recorded syntax tree, so the bugs are in the constants."""
-
     def prepare(test):
         for name in ("Echo.tla", "Echo.cfg"):
             shutil.copy(HERE.parents[2] / "examples/tla" / name, test.folder)
-        trees = json.loads(lzma.decompress((HERE.parents[1] / "symbolic/recording.xz").read_bytes()))["trees"]
-        test.write("tree.xml", trees[hashlib.sha256((test.folder / "Echo.tla").read_bytes()).hexdigest()[:16]])
-        test.write("java", f"#!/bin/sh\nexec cat {test.folder}/tree.xml\n")
-        (test.folder / "java").chmod(0o755)
-        os.environ |= {"PATH": f"{test.folder}:{os.environ['PATH']}", "PARLEY_TLC": str(test.folder)}
 
     quorums = {"none": 3, "disagreement": 1, "stall": 5, "fault": 2}
     breaks = {"disagreement": "Agreement", "stall": "no_deadlock", "fault": "Agreement"}
-    verbs = {"verify": "bounded"}
-    return Route(prepare, lambda _, bug: f"Echo.tla --set Quorum={quorums[bug]}", breaks, verbs, replays=False)
+    return Route(
+        prepare,
+        lambda _, bug: f"Echo.tla --set Quorum={quorums[bug]}",
+        breaks,
+        SPEC_VERBS,
+    )
+
+
+def finite_quint():
+    verbs = {
+        f"{verb} --invariant agreement --deadlock": strength
+        for verb, strength in SPEC_VERBS.items()
+    }
+    return document("vote.qnt", "", "", QUINT)._replace(verbs=verbs)
 
 
 PYTHON = {
@@ -146,23 +217,40 @@ QUINT = {
     "fault": ("agreement", {"written' = written }": "written' = 0 }"}),
 }
 HISTORY = {
-    "disagreement": ("linearizability", {"1, :type :ok, :f :read, :value 1": "1, :type :ok, :f :read, :value 2"}),
+    "disagreement": (
+        "linearizability",
+        {"1, :type :ok, :f :read, :value 1": "1, :type :ok, :f :read, :value 2"},
+    ),
     "fault": ("linearizability", {":value 1}]": ":value nil}]"}),
 }
 BUILD_GO = "go run parley/kit/build -o built"
 
 ROUTES = {
-    "cpp": protocol("cpp", copy("cpp"), "planted_testbed attack", "planted_testbed explore"),
-    "python": protocol("planted.py", starter("planted.py", PYTHON), f"python3 -B {HERE}/python_api.py"),
-    "go": protocol("built", starter("planted.go", GO, BUILD_GO), "go test -vet=off -run Tolerated ."),
-    "rust": protocol("target/debug/planted", starter("planted.rs", RUST, "cargo build"), "cargo test tolerated"),
+    "cpp": protocol(
+        "cpp", copy("cpp"), "planted_testbed attack", "planted_testbed explore"
+    ),
+    "python": protocol(
+        "planted.py", starter("planted.py", PYTHON), f"python3 -B {HERE}/python_api.py"
+    ),
+    "go": protocol(
+        "built",
+        starter("planted.go", GO, BUILD_GO),
+        "go test -vet=off -run Tolerated .",
+    ),
+    "rust": protocol(
+        "target/debug/planted",
+        starter("planted.rs", RUST, "cargo build"),
+        "cargo test tolerated",
+    ),
     "bin_stepped": node("stepped", "--budget 20"),
     "bin_traced": node("plain", "--virtual-time --rate 10 --budget 10"),
-    "bin_real": node("plain", "--time-limit 3 --nemesis-interval 0.5 --rate 20 --reruns 1"),
+    "bin_real": node(
+        "plain", "--time-limit 3 --nemesis-interval 0.5 --rate 20 --reruns 1"
+    ),
     "servers": servers("--virtual-time --budget 3"),
     "automaton": document("vote.ta", "verify", "proved", AUTOMATON),
     "first_order": document("vote.pyv", "verify", "proved", FIRST_ORDER),
     "tla": finite_tla(),
-    "quint": document("vote.qnt", "verify --invariant agreement --deadlock", "bounded", QUINT, replays=False),
+    "quint": finite_quint(),
     "history": document("register.edn", "check", "sampled", HISTORY, replays=False),
 }

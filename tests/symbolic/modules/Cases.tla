@@ -68,4 +68,11 @@ Alike == Roles \notin y /\ Roles # <<>> /\ Roles # Two /\ Two \notin Nat /\ x \n
 ChangesKind == (y' = "a" \/ y' = 1) /\ x' = x + 1
 Rounds == {n \in Nat \ {0} : n > 1}
 JumpsOnce == x = 0 /\ x' \in Rounds /\ UNCHANGED y
+
+AnySequence == y' \in Seq({1}) /\ UNCHANGED x
+Within32Bits == x < 2^31
+Wide == x' \in 0..2^31 /\ UNCHANGED y
+Pairs == x \in Int /\ y \in Int /\ x \in -9..9 /\ y \in -5..5
+Results(a, b) == <<a + b, a - b, a * b, a < b, a..b, IF b = 0 THEN 0 ELSE a \div b, IF b > 0 THEN a % b ELSE "no">>
+Calculates == \E a \in -9..9, b \in -5..5 : a = x /\ b = y /\ Results(a, b) = Results(x, y)
 ====

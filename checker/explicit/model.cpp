@@ -1,0 +1,131 @@
+#include "checker/explicit/model.hpp"
+
+namespace parley::finite {
+
+Model::Model(Heap& heap, const Problem& problem, const SearchResult& known, const Budget& budget,
+             std::size_t memo_bytes)
+    : machine(heap, budget, memo_bytes),
+      compiler(machine),
+      reached(machine.width()),
+      problem_(problem),
+      known_(known),
+      init_(machine.plan(compiler.compile(problem.init, true))),
+      successors_(machine, compiler, problem.next),
+      constraint_(compiler.compile(problem.constraint, true)),
+      action_constraint_(compiler.compile(problem.action_constraint)) {
+  next_ = machine.plan(compiler.compile(problem.next));
+  for (std::size_t at = 0; at < problem.properties.size(); ++at)
+    for (const Lemma& lemma : problem.properties[at].lemmas)
+      checks_[static_cast<std::size_t>(lemma.when)].push_back({at, &lemma, compiler.compile(lemma.formula)});
+  if (problem.view != nullptr) add_view(compiler.compile(problem.view, true));
+}
+
+void Model::add_view(Code* code) {
+  if (code->op != Op::kRecord) return view_.push_back(code);
+  for (const Word key : machine.in_order(code->value)) add_view(code->args[machine.position(code->value, key)]);
+}
+
+Words Model::view(const Word* state) {
+  if (problem_.view == nullptr) return {state, machine.width()};
+  machine.load_next(state);
+  viewed_.clear();
+  for (Code* part : view_)
+    if (viewed_.emplace_back(machine.eval(part)) == kNoWord)
+      throw Exhausted("the VIEW at " + problem_.view->place.text() + " is undefined in some state");
+  return viewed_;
+}
+
+MaybeFlaw Model::check(Lemma::When when) {
+  MaybeFlaw doubt;
+  for (const Check& one : checks_[static_cast<std::size_t>(when)]) {
+    const SearchResult::OfProperty& known = known_.properties[one.property];
+    if (known.violation) continue;
+    const Word truth = machine.eval(one.code);
+    if (truth == kTrueWord) continue;
+    if (truth == kFalseWord) return Flaw{one.lemma->formula, false, one.property, one.lemma};
+    if (!known.undefined && !doubt) doubt = Flaw{one.lemma->formula, true, one.property, one.lemma};
+  }
+  return doubt;
+}
+
+// Whether runs go on from the machine's next state.
+bool Model::admits(bool is_initial, MaybeFlaw& flaw) {
+  if (!is_initial && !flaw) flaw = check(Lemma::When::kEveryStep);
+  const Word within = machine.eval(constraint_);
+  const Word allowed = is_initial || within != kTrueWord ? within : machine.eval(action_constraint_);
+  if (allowed == kTrueWord) return true;
+  if (allowed != kFalseWord && !flaw)
+    flaw = undefined(within == kTrueWord ? problem_.action_constraint : problem_.constraint);
+  return false;
+}
+
+// As in TLC, a state outside the constraints is checked, but neither counted nor continued.
+MaybeFlaw Model::sift(const Word* state, MaybeFlaw flaw) {
+  std::size_t kept = 0;
+  for (std::size_t at = 0; at < reached.size(); ++at) {
+    const bool had_flaw = flaw.has_value();
+    machine.load_next(reached[at]);
+    const bool stays = admits(state == nullptr, flaw);
+    if (!flaw && (!stays || state == nullptr)) {
+      machine.load(reached[at]);
+      if (state == nullptr) flaw = check(Lemma::When::kInitially);
+      if (!flaw && !stays) flaw = check(Lemma::When::kEveryState);
+      if (state != nullptr) machine.load(state);
+    }
+    if (flaw && !had_flaw) flaw->next.emplace(reached[at], reached[at] + reached.width());
+    if (stays) reached.move(kept++, at);
+  }
+  reached.truncate(kept);
+  return flaw;
+}
+
+MaybeFlaw Model::begin() {
+  MaybeFlaw flaw;
+  reached.clear();
+  machine.load_next(Row(machine.width() + 1).data());
+  machine.perform(init_, [&] {
+    if (machine.is_complete())
+      reached.append(machine.next());
+    else
+      flaw = undefined(problem_.init);
+    return flaw.has_value();
+  });
+  return sift(nullptr, flaw);
+}
+
+MaybeFlaw Model::expand(const Word* state) {
+  reached.clear();
+  machine.load(state);
+  if (!successors_.append(reached)) return sift(state, undefined(problem_.next));
+  if (reached.empty()) return check(Lemma::When::kWithinConstraints);
+  const bool is_free =
+      constraint_->value == kTrueWord && constraint_->op == Op::kConstant && action_constraint_ == constraint_;
+  return is_free && checks_[static_cast<std::size_t>(Lemma::When::kEveryStep)].empty() ? MaybeFlaw() : sift(state, {});
+}
+
+MaybeFlaw Model::walk(Chooser& chooser, std::vector<Row>& run) {
+  const bool is_initial = run.empty();
+  const std::size_t length = run.size();
+  machine.load(is_initial ? Row(machine.width()).data() : run.back().data());
+  machine.load_next(nullptr);
+  chooser.made.clear();
+  chooser.has_sampled = false;
+  const Scoped choosing(machine.chooser, &chooser);
+  MaybeFlaw flaw;
+  bool can_move = is_initial;
+  machine.perform(is_initial ? init_ : next_, [&] {
+    can_move = true;
+    if (!machine.is_complete()) return (flaw = undefined(is_initial ? problem_.init : problem_.next)).has_value();
+    const Words next(machine.next(), machine.width());
+    if ((!admits(is_initial, flaw) || (!is_initial && std::ranges::equal(next, run.back()))) && !flaw) return false;
+    run.emplace_back(next.begin(), next.end());
+    return true;
+  });
+  if (!can_move && !chooser.has_sampled) return check(Lemma::When::kWithinConstraints);
+  if (flaw || run.size() == length) return flaw;
+  machine.load(run.back().data());
+  if (is_initial) flaw = check(Lemma::When::kInitially);
+  return flaw ? flaw : check(Lemma::When::kEveryState);
+}
+
+}  // namespace parley::finite

@@ -1,0 +1,83 @@
+#include "checker/explicit/random_runs.hpp"
+
+#include "support/parallel.hpp"
+
+namespace parley::finite {
+namespace {
+
+// A step that is no longer possible is left out too.
+RandomRun without_steps(Model& model, const RandomRun& whole, std::size_t first, std::size_t count) {
+  RandomRun run;
+  for (std::size_t at = 0; at < whole.choices.size() && !run.flaw; ++at) {
+    if (at >= first && at < first + count) continue;
+    Chooser chooser{.given = &whole.choices[at]};
+    run.flaw = model.walk(chooser, run.states);
+    if (run.flaw || run.states.size() > run.choices.size()) run.choices.push_back(chooser.made);
+  }
+  return run;
+}
+
+}  // namespace
+
+RandomRun RandomRuns::run_on(Model& model, std::uint64_t number, bool keeps_choices) const {
+  constexpr std::size_t kUsualLength = 100;
+  const std::size_t length = length_.value_or(kUsualLength << 2 * std::min(std::countr_one(number) / 4, 4));
+  Chooser chooser{scrambled(seed_ + number), scrambled(~seed_ + number)};
+  RandomRun run;
+  for (std::size_t step = 0; step <= length && !run.flaw && run.states.size() == step; ++step) {
+    run.flaw = model.walk(chooser, run.states);
+    if (keeps_choices) run.choices.push_back(chooser.made);
+  }
+  return run;
+}
+
+RandomRun RandomRuns::repeat(std::uint64_t number) {
+  RandomRun run;
+  workshop_.with_model([&](Model& model) { run = run_on(model, number, true); });
+  return run;
+}
+
+std::optional<RandomRun> RandomRuns::make(std::uint64_t count) {
+  const std::uint64_t end = runs + count;
+  std::atomic<std::uint64_t> next = runs;
+  std::atomic<std::uint64_t> flawed = end;
+  std::atomic<std::uint64_t> visited = 0;
+  fork_join(static_cast<unsigned>(std::clamp<std::uint64_t>(count / 16, 1, workshop_.threads)), [&](unsigned) {
+    for (std::uint64_t number = 0; !workshop_.halt && (number = next++) < flawed;)
+      workshop_.with_bench([&](Workshop::Bench& bench) {
+        const RandomRun run = run_on(*bench.model, number, false);
+        visited += run.states.size();
+        for (std::uint64_t least = flawed; run.flaw && number < least;) flawed.compare_exchange_weak(least, number);
+        if (workshop_.heap.bytes() > workshop_.max_bytes) throw Exhausted("the values have reached the memory limit");
+      });
+  });
+  states += visited;
+  runs = std::min({next.load(), flawed + 1, end});
+  return flawed == end ? std::nullopt : std::optional(repeat(flawed));
+}
+
+RandomRun RandomRuns::shrunk(RandomRun run) {
+  constexpr std::size_t kMostSteps = 2'000'000;
+  std::size_t steps = 0;
+  const auto shorten = [&](std::size_t first, std::size_t count) {
+    RandomRun shorter;
+    steps += run.states.size();
+    try {
+      workshop_.with_model([&](Model& model) { shorter = without_steps(model, run, first, count); });
+    } catch (const std::runtime_error&) {
+      return false;
+    }
+    if (!shorter.flaw || shorter.flaw->formula != run.flaw->formula ||
+        shorter.flaw->is_undefined != run.flaw->is_undefined)
+      return false;
+    run = std::move(shorter);
+    return true;
+  };
+  for (std::size_t before = SIZE_MAX; std::exchange(before, run.states.size()) > run.states.size();)
+    for (std::size_t count = run.states.size() - 1; count + 1 > 1; count -= 1 + count / 4)
+      for (std::size_t first = 1; first + count <= run.states.size() && steps < kMostSteps && !workshop_.stop;)
+        if (!shorten(first, count)) first += 1 + count / 8;
+  return run;
+}
+
+}  // namespace parley::finite

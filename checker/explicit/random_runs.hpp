@@ -1,0 +1,38 @@
+// Random runs of a specification, and shrinking.
+#pragma once
+
+#include "checker/explicit/workshop.hpp"
+
+namespace parley::finite {
+
+struct RandomRun {
+  std::vector<Row> states;
+  std::vector<Choices> choices;  // that led to each state, and then those of an attempt at one more
+  MaybeFlaw flaw;
+};
+
+// Runs are numbered, and each follows from its number and the seed. All throw what the machine throws.
+class RandomRuns {
+ public:
+  // Without a length, most runs have up to 100 steps, and some have more.
+  RandomRuns(Workshop& workshop, std::uint64_t seed, std::optional<std::size_t> length)
+      : workshop_(workshop), seed_(scrambled(seed)), length_(length) {}
+
+  // Makes so many more on all threads, unless the workshop halts. It ends at the first that has a flaw, and returns it.
+  std::optional<RandomRun> make(std::uint64_t count);
+  RandomRun repeat(std::uint64_t number);
+  // Leaves out steps for as long as the same formula fails.
+  RandomRun shrunk(RandomRun run);
+
+  std::uint64_t runs = 0;
+  std::uint64_t states = 0;
+
+ private:
+  RandomRun run_on(Model& model, std::uint64_t number, bool keeps_choices) const;
+
+  Workshop& workshop_;
+  std::uint64_t seed_;
+  std::optional<std::size_t> length_;
+};
+
+}  // namespace parley::finite

@@ -1,0 +1,25 @@
+// The searches of a specification's states. Each adds to the workshop's result, and needs a Turn unless it says
+// otherwise.
+#pragma once
+
+#include "checker/explicit/workshop.hpp"
+#include "checker/explore/search.hpp"
+
+namespace parley::finite {
+
+// Why the work could not be finished, or else empty. A refusal passes as InputError.
+std::string obstacle_of(FunctionRef<void()> work);
+
+// Breadth first, to the first new flaw. Returns whether there was one.
+bool search_states(Workshop& workshop, explore::Limits limits);
+
+// Looks for a fair run that violates the temporal part of each open property, within the states that the limits allow.
+void search_lassos(Workshop& workshop, explore::Limits limits);
+
+// The searches above, random runs and the circuit, in turns that add up to about so many CPU seconds per thread, or
+// else fill the timeout. It calls `told` for each violated property as soon as its run is final. It takes its own
+// Turns.
+void search_in_turns(Workshop& workshop, const explore::Limits& limits, double seconds, std::optional<double> timeout,
+                     std::uint64_t seed, FunctionRef<void(std::size_t property)> told);
+
+}  // namespace parley::finite

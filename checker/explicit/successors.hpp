@@ -1,0 +1,34 @@
+// The successors of a state by one action. Its disjuncts are grouped by the variables that they use, and each group
+// remembers its steps by the values of those variables.
+#pragma once
+
+#include "checker/explicit/compiler.hpp"
+#include "checker/explore/system.hpp"
+
+namespace parley::finite {
+
+class Successors {
+ public:
+  Successors(Machine& machine, Compiler& compiler, Expr action);
+
+  // Appends those of the machine's state, always in the same order. False if some further step rests on an undefined
+  // term or leaves a variable without a value.
+  bool append(explore::StateList& out);
+
+ private:
+  struct Group {
+    Memo memo = {};                    // gives a place in `steps`
+    std::vector<Word> steps = {0, 0};  // a count, and for each step the values of the variables
+    std::vector<std::size_t> variables = {};
+    std::vector<Act*> acts = {};
+    std::size_t room = 0;  // for `steps`
+  };
+
+  void add(Compiler& compiler, Code* action, std::vector<const Code*> names);
+  bool compute(Group& group, explore::StateList& out);
+
+  Machine& machine_;
+  std::vector<Group> groups_;
+};
+
+}  // namespace parley::finite

@@ -1,0 +1,157 @@
+#include "cli/symbolic/loading.hpp"
+
+#include <fmt/ranges.h>
+
+#include "cli/symbolic/front_ends.hpp"
+#include "experiment/modules/build_cache.hpp"
+#include "models/finite/readers.hpp"
+#include "models/finite/tla/word_order.hpp"
+#include "support/error.hpp"
+#include "support/json_text.hpp"
+#include "support/text_file.hpp"
+
+namespace parley::cli {
+namespace {
+
+constexpr std::pair<const char*, std::string FiniteCommand::*> kNamingOptions[] = {
+    {"main", &FiniteCommand::main},
+    {"init", &FiniteCommand::init},
+    {"next", &FiniteCommand::next},
+    {"cinit", &FiniteCommand::cinit},
+    {"inductive", &FiniteCommand::inductive}};
+constexpr std::size_t kMostSourceMib = 64;
+
+void refuse_other_options(const Command& command, bool is_quint) {
+  const FiniteCommand& given = command.finite;
+  const auto refuse = [](bool is_given, const char* option, const char* what) {
+    if (is_given) throw InputError(option, "", fmt::format("applies only to {}", what));
+  };
+  if (command.files.size() > 1)
+    throw InputError(command.files[1].string(), "",
+                     "expected one finite specification; a .cfg file goes after --config");
+  refuse(command.infer, "--infer", ".pyv models");
+  refuse(command.vacuity, "--vacuity", "threshold automata and .pyv models");
+  refuse(!command.certificate.empty(), "--certificate", "threshold automata and .pyv models");
+  refuse(!command.resilience.empty(), "--resilience", "threshold automata");
+  refuse(command.tightest, "--tightest", "threshold automata");
+  refuse(!command.engine.empty() && command.engine != "auto" && command.engine != "bfs", "--engine",
+         "threshold automata and protocols");
+  refuse(command.symmetry, "--symmetry", "protocols; a .cfg file names a SYMMETRY");
+  refuse(command.reduction, "--reduction", "protocols");
+  refuse(command.partial_order, "--partial-order", "protocols");
+  refuse(command.walks > 0U, "--walks", "protocols; attack makes random runs");
+  refuse(command.conform, "--conform", "protocols");
+  refuse(!command.from.empty(), "--from", "protocols");
+  refuse(!given.inductive.empty() && command.verb != "verify" && command.verb != "tour" && command.verb != "replay",
+         "--inductive", "verify and tour");
+  refuse(is_quint && !given.config.empty(), "--config", "TLA+");
+  refuse(is_quint && !given.cinit.empty(), "--cinit", "TLA+");
+  refuse(is_quint && !command.settings.empty(), "--set", "TLA+");
+  refuse(!is_quint && !given.main.empty(), "--main", "Quint");
+}
+
+// The .cfg file, and over it the options. Properties named in the options replace all of the file's.
+finite::TlcConfig configuration(const Command& command, bool is_quint, finite::Spec& spec, std::string& text) {
+  const FiniteCommand& given = command.finite;
+  const std::filesystem::path beside = std::filesystem::path(command.files[0]).replace_extension(".cfg");
+  const std::filesystem::path file = given.config.empty() && !is_quint && exists(beside) ? beside : given.config;
+  finite::TlcConfig config;
+  if (!file.empty()) text = support::read_text_file(file, kMostSourceMib);
+  if (!is_quint)
+    rank_words(fmt::format("{}\n{}", text, fmt::join(command.settings, " ")), command.files[0], spec.values);
+  if (!file.empty()) config = read_tlc_config(text, file.native(), spec);
+  for (const std::string& setting : command.settings)
+    for (const finite::Override& one : read_tlc_config("CONSTANT " + setting, "--set " + setting, spec).overrides)
+      config.overrides.emplace_back(one).reaches_instances = true;
+  const auto replace = [&](const char* section, const char* option, const std::vector<std::string>& names) {
+    config.sections[section].clear();
+    for (const std::string& name : names)
+      config.sections[section].push_back({std::string(support::trim(name)), spec.place(option, 0)});
+  };
+  if (!given.invariants.empty() || !given.temporal.empty() || !given.inductive.empty() || !command.specs.empty()) {
+    std::vector<std::string> invariants = given.invariants;
+    invariants.insert(invariants.end(), command.specs.begin(), command.specs.end());
+    replace("INVARIANT", "--inv", invariants);
+    replace("PROPERTY", "--temporal", given.temporal);
+    config.checks_deadlock = false;
+  }
+  if (!given.inductive.empty()) replace("INDUCTIVE", "--inductive", {given.inductive});
+  if (!given.init.empty()) replace("INIT", "--init", {given.init});
+  if (!given.next.empty()) replace("NEXT", is_quint ? "--step" : "--next", {given.next});
+  if (!given.cinit.empty()) replace("CINIT", "--cinit", {given.cinit});
+  config.checks_deadlock = given.deadlock.value_or(config.checks_deadlock);
+  return config;
+}
+
+// Gives each property that is an expression a name, and returns the definitions. Options are split at every comma.
+std::string name_expressions(std::vector<finite::Reference>& properties, std::string_view qualifier,
+                             std::string_view stem) {
+  std::string definitions;
+  std::ptrdiff_t depth = 0;
+  for (const finite::Reference& part : std::exchange(properties, {})) {
+    if (depth > 0)
+      properties.back().name += ", " + part.name;
+    else
+      properties.push_back(part);
+    for (const char* pair : {"()", "[]", "{}"})
+      depth += std::ranges::count(part.name, pair[0]) - std::ranges::count(part.name, pair[1]);
+  }
+  for (std::size_t at = 0; at < properties.size(); ++at) {
+    std::string& name = properties[at].name;
+    const auto is_of_name = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_' || c == ':'; };
+    if (std::ranges::all_of(name, is_of_name) && name != "true" && name != "false") continue;
+    const std::string expression = std::exchange(name, fmt::format("{}_{}", stem, at + 1));
+    definitions += fmt::format(" {} {} = ({}) ", qualifier, name, expression);
+  }
+  return definitions;
+}
+
+}  // namespace
+
+finite::Problem read_problem(const Command& command, finite::Spec& spec, std::string& digest,
+                             const std::atomic<bool>& stop) {
+  const std::filesystem::path& file = command.files[0];
+  const bool is_quint = file.extension() == ".qnt";
+  if (!is_quint && file.extension() != ".tla")
+    throw InputError(file.string(), "", "expected a .tla or .qnt file, since the options describe a finite instance");
+  refuse_other_options(command, is_quint);
+  support::read_text_file(file, kMostSourceMib);  // for its errors, which are plainer than the parsers'
+  std::vector<std::string> read{"", faults::write_json(posing_options(command))};
+  finite::TlcConfig config = configuration(command, is_quint, spec, read[0]);
+  std::unique_ptr<finite::Definitions> definitions;
+  if (is_quint) {
+    const std::string added = name_expressions(config.sections["INVARIANT"], "val", "invariant") +
+                              name_expressions(config.sections["PROPERTY"], "temporal", "temporal");
+    const QuintOutput output = parse_with_quint(file, command.finite, added, stop);
+    definitions = read_quint(read.emplace_back(output.tree), output.source_map, file, command.finite.main, spec);
+  } else {
+    definitions = read_sany(read.emplace_back(parse_tla(file, command.finite.tlc, stop)), file, config.overrides, spec);
+  }
+  digest = digest_of(read);
+  return pose_problem(config, spec.place(file.native(), 0), *definitions, spec);
+}
+
+nlohmann::json posing_options(const Command& command) {
+  const FiniteCommand& given = command.finite;
+  nlohmann::json options{
+      {"set", command.settings}, {"inv", given.invariants}, {"spec", command.specs}, {"temporal", given.temporal}};
+  for (const auto& [name, member] : kNamingOptions) options[name] = given.*member;
+  if (!given.config.empty()) options["config"] = absolute(given.config).string();
+  if (given.deadlock) options["deadlock"] = *given.deadlock;
+  return options;
+}
+
+void adopt_posing_options(const nlohmann::json& stored, Command& command) {
+  FiniteCommand& given = command.finite;
+  const auto settings = stored.at("set").get<std::vector<std::string>>();
+  command.settings.insert(command.settings.begin(), settings.begin(), settings.end());
+  if (given.invariants.empty()) stored.at("inv").get_to(given.invariants);
+  if (given.temporal.empty()) stored.at("temporal").get_to(given.temporal);
+  stored.at("spec").get_to(command.specs);
+  for (const auto& [name, member] : kNamingOptions)
+    if ((given.*member).empty()) stored.at(name).get_to(given.*member);
+  if (given.config.empty()) given.config = stored.value("config", "");
+  if (!given.deadlock && stored.contains("deadlock")) given.deadlock = stored.at("deadlock").get<bool>();
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,149 @@
+#include "models/finite/tla/syntax.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+#include <memory>
+#include <tree_sitter/api.h>
+
+#include "models/finite/builder.hpp"
+
+// Null in a build without the grammar.
+extern "C" [[gnu::weak]] const TSLanguage* tree_sitter_tlaplus();
+
+namespace parley::finite {
+namespace {
+
+bool is_listed_in(std::string_view words, std::string_view word) {
+  return words.find(fmt::format(" {} ", word)) != std::string_view::npos;
+}
+
+std::string usual_spelling(std::string_view type, std::string_view text) {
+  constexpr std::string_view kNamedAlike =
+      " lnot land lor equiv leq geq approx asymp cong doteq gg ll in notin prec succ preceq succeq propto sim simeq "
+      "sqsubset sqsupset sqsubseteq sqsupseteq subset supset subseteq supseteq oplus ominus odot oslash otimes bigcirc "
+      "bullet div star sqcap sqcup uplus times wr cdot ";
+  static const std::map<std::string_view, std::string_view> others{
+      {"negative", "-."},         {"always", "[]"},   {"eventually", "<>"},      {"implies", "=>"},
+      {"plus_arrow", "-+->"},     {"iff", "\\equiv"}, {"leads_to", "~>"},        {"assign", ":="},
+      {"bnf_rule", "::="},        {"neq", "/="},      {"cap", "\\intersect"},    {"cup", "\\union"},
+      {"dots_2", ".."},           {"circ", "\\o"},    {"nat_number_set", "Nat"}, {"int_number_set", "Int"},
+      {"real_number_set", "Real"}};
+  if (others.contains(type)) return std::string(others.at(type));
+  return is_listed_in(kNamedAlike, type) ? fmt::format("\\{}", type) : std::string(text);
+}
+
+class SyntaxCopier {
+ public:
+  SyntaxCopier(std::string_view text, std::string_view file) : text_(text), file_(file) {}
+
+  Syntax copy(TSNode node) {
+    constexpr std::string_view kIgnored =
+        " def_eq set_in gets all_map_to maps_to langle_bracket rangle_bracket rangle_bracket_sub case_box case_arrow "
+        "label_as bullet_conj bullet_disj header_line single_line double_line terminal_proof non_terminal_proof "
+        "use_or_hide extramodular_text escape_char ";
+    const Nesting nesting(depth_, place_of(node));
+    Syntax made{ts_node_type(node), "", place_of(node).line};
+    for (std::uint32_t at = 0, count = ts_node_named_child_count(node); at < count; ++at)
+      if (const TSNode part = ts_node_named_child(node, at); !is_listed_in(kIgnored, ts_node_type(part)))
+        made.parts.push_back(copy(part));
+    if (made.parts.empty()) made.text = usual_spelling(made.type, text_of(node));
+    if (made.type.ends_with("fix_op_symbol")) made.text = made[0].text;
+    if (made.type == "fairness") made.text = text_of(node).substr(0, 2);
+    return made;
+  }
+
+  // An error node that starts at the module's header holds all that was understood, so its end tells more.
+  [[noreturn]] void refuse_error(TSNode node) const {
+    for (std::uint32_t at = 0; at < ts_node_child_count(node);) {
+      const TSNode part = ts_node_child(node, at++);
+      if (!ts_node_has_error(part)) continue;
+      node = part;
+      at = 0;
+    }
+    if (ts_node_is_missing(node)) place_of(node).refuse(fmt::format("expected {}", ts_node_type(node)));
+    if (text_of(node).find("MODULE") != std::string_view::npos && ts_node_child_count(node) > 0)
+      node = ts_node_child(node, ts_node_child_count(node) - 1);
+    const std::string_view rest = text_.substr(ts_node_start_byte(node));
+    place_of(node).refuse(fmt::format("cannot parse the TLA+ at or after `{:.40}`", rest.substr(0, rest.find('\n'))));
+  }
+
+ private:
+  Place place_of(TSNode node) const { return {file_, ts_node_start_point(node).row + 1}; }
+  std::string_view text_of(TSNode node) const {
+    return text_.substr(ts_node_start_byte(node), ts_node_end_byte(node) - ts_node_start_byte(node));
+  }
+
+  std::string_view text_;
+  std::string_view file_;
+  std::size_t depth_ = 0;
+};
+
+// The end of the text if there is none.
+std::size_t next_header(std::string_view text, std::size_t from) {
+  while ((from = text.find("----", from)) != std::string_view::npos) {
+    const std::size_t word = std::min(text.find_first_not_of("- \t", from), text.size());
+    if (text.substr(word).starts_with("MODULE")) return from;
+    from = word;
+  }
+  return text.size();
+}
+
+}  // namespace
+
+bool has_tla_grammar() {
+  return tree_sitter_tlaplus != nullptr;
+}
+
+std::string without_comments(std::string_view text) {
+  std::string kept;
+  const auto blank = [&](std::size_t count) {
+    for (const char byte : text.substr(0, count))
+      if ((byte & 0xc0) != 0x80) kept += byte == '\n' || byte == '\t' ? byte : ' ';
+    text.remove_prefix(std::min(count, text.size()));
+  };
+  if (const std::size_t header = next_header(text, 0); header < text.size()) blank(header);
+  for (std::size_t depth = 0; !text.empty();) {
+    if (text.starts_with("(*") || (depth > 0 && text.starts_with("*)"))) {
+      depth = text[0] == '(' ? depth + 1 : depth - 1;
+      blank(2);
+    } else if (depth > 0 || text.starts_with("\\*")) {
+      blank(depth > 0 ? 1 : text.find('\n'));
+    } else {
+      std::size_t end = 0;
+      if (text[0] == '"')
+        for (end = 1; end + 2 < text.size() && text[end] != '"' && text[end] != '\n';)
+          end += text[end] == '\\' ? 2U : 1U;
+      kept += text.substr(0, end + 1);
+      text.remove_prefix(std::min(end + 1, text.size()));
+    }
+  }
+  return kept;
+}
+
+std::vector<Syntax> parse_tla_syntax(std::string_view text, const std::string& file) {
+  if (next_header(text, 0) == text.size()) Place{file, 1}.refuse("expected a header such as ---- MODULE Name ----");
+  // SANY has a tab stop at every eighth column, and columns decide where an item of a list ends.
+  std::string plain;
+  std::size_t column = 0;
+  for (const char byte : without_comments(text)) {
+    const std::size_t count = byte == '\t' ? 8 - column % 8 : 1;
+    plain.append(count, byte == '\t' ? ' ' : byte);
+    column = byte == '\n' ? 0 : column + ((byte & 0xc0) == 0x80 ? 0 : count);
+  }
+  const std::unique_ptr<TSParser, void (*)(TSParser*)> parser(ts_parser_new(), ts_parser_delete);
+  if (!has_tla_grammar() || !ts_parser_set_language(parser.get(), tree_sitter_tlaplus()))
+    Place{file}.refuse("this build of Parley has no grammar of TLA+; run ./run, or name tla2tools.jar in PARLEY_TLC");
+  const std::unique_ptr<TSTree, void (*)(TSTree*)> tree(
+      ts_parser_parse_string(parser.get(), nullptr, plain.data(), static_cast<std::uint32_t>(plain.size())),
+      ts_tree_delete);
+  const TSNode root = ts_tree_root_node(tree.get());
+  SyntaxCopier copier(plain, file);
+  if (ts_node_has_error(root)) copier.refuse_error(root);
+  std::vector<Syntax> modules = copier.copy(root).parts;
+  std::erase_if(modules, [](const Syntax& one) { return one.type != "module"; });
+  if (modules.empty()) Place{file, 1}.refuse("expected a module");
+  return modules;
+}
+
+}  // namespace parley::finite

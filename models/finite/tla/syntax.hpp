@@ -1,0 +1,30 @@
+// The syntax tree of a TLA+ module, by the TLA+ project's tree-sitter grammar.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace parley::finite {
+
+// Without punctuation and proofs.
+struct Syntax {
+  std::string_view type;  // as the grammar calls it
+  std::string text;       // of a leaf; an operator has the one of its names that SANY uses
+  std::uint32_t line = 0;
+  std::vector<Syntax> parts = {};
+
+  const Syntax& operator[](std::size_t at) const { return parts.at(at); }
+};
+
+// False if Parley was built without it.
+bool has_tla_grammar();
+
+// The text from the first module's header on, with spaces for comments. Lines and columns stay as they are.
+std::string without_comments(std::string_view text);
+
+// The modules of a file; at least one. Throws InputError.
+std::vector<Syntax> parse_tla_syntax(std::string_view text, const std::string& file);
+
+}  // namespace parley::finite

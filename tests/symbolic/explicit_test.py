@@ -1,0 +1,298 @@
+"""The searches of a specification's states, without Java: explicit_test.py PROGRAM QUINT [unittest options]."""
+
+import json
+import shutil
+import subprocess
+import unittest
+import urllib.request
+from pathlib import Path
+from typing import Any
+
+import generated
+import temporal
+from record import HERE
+from symbolic_test import CASES, PROGRAM, RECORDING, VerifyTest
+
+TOKEN = HERE / "instances/Token.tla"
+VOTE = HERE / "instances/ForgetfulVote.tla"
+GRID = """CONSTANTS P, N
+VARIABLES at, turn
+Init == at = [p \\in P |-> 0] /\\ turn = 0
+Next == \\E p \\in P : at' = [at EXCEPT ![p] = (@ + 1) % N] /\\ turn' \\in {0, 1}
+Renamings == Permutations(P)
+Shallow == TLCGet("level") <= 3
+Open == \\E p \\in P : at[p] < N - 1"""
+
+
+class SearchTest(VerifyTest):
+    def module(
+        self,
+        body: str,
+        config: str = "INIT Init NEXT Next",
+        name: str = "M",
+        extends: str = "TLC",
+    ) -> Path:
+        self.write(f"{name}.cfg", config)
+        return self.write(
+            f"{name}.tla",
+            f"---- MODULE {name} ----\nEXTENDS Integers, {extends}\n{body}\n====\n",
+        )
+
+    def check(
+        self, verb: str, file: Path, options: str, status: int, *texts: str
+    ) -> Any:
+        found, output = self.parley(
+            verb, file, "--json", self.folder / "result.json", *options.split()
+        )
+        self.assertEqual(found, status, output)
+        for text in texts:
+            self.assertIn(text, output)
+        return (
+            None
+            if status == 2
+            else json.loads((self.folder / "result.json").read_text())
+        )
+
+    def states(self, file: Path, options: str = "") -> int:
+        return self.check("explore", file, options, 0, "holds (exhaustive)")["metrics"][
+            "states"
+        ]
+
+    def grid(self, size: int, more: str = "") -> Path:
+        return self.module(
+            GRID, f"CONSTANTS P = {{a, b, c, d}} N = {size} INIT Init NEXT Next {more}"
+        )
+
+
+class AgainstTlc(SearchTest):
+    def test_counts_and_shortest_lengths(self) -> None:
+        body = f"""VARIABLE steps
+        First == Init /\\ steps = 0
+        Step == steps < {generated.STEPS} /\\ steps' = steps + 1 /\\ Next
+        no_deadlock == ENABLED Next
+        Anything == TRUE"""
+        for seed, (name, lengths) in enumerate(RECORDING["lengths"].items()):
+            with self.subTest(name):
+                self.write(f"{name}.tla", generated.module(seed))
+                file = self.module(body, "INIT First NEXT Step", extends=name)
+                self.assertEqual(
+                    self.states(file, "--inv Anything"), RECORDING["counts"][name]
+                )
+                self.check(
+                    "verify",
+                    file,
+                    f"--inv no_deadlock,{','.join(generated.INVARIANTS)}",
+                    int(bool(lengths)),
+                )
+                self.assertEqual(self.lengths(), lengths)
+                shutil.rmtree(self.out)
+
+    def test_liveness(self) -> None:
+        self.assertEqual({holds for holds, _ in RECORDING["temporal"]}, {False, True})
+        config = self.write("live.cfg", temporal.CONFIG)
+        for seed, (holds, states) in enumerate(RECORDING["temporal"]):
+            with self.subTest(seed):
+                file = self.write(f"Temporal{seed}.tla", temporal.module(seed))
+                result = self.check(
+                    "explore", file, f"--config {config}", 0 if holds else 1
+                )
+                self.assertEqual(result["metrics"]["states"], states)
+
+
+class Exploring(SearchTest):
+    def test_symmetry_views_and_constraints(self) -> None:
+        self.assertEqual(self.states(self.grid(3)), 2 * 3**4)
+        self.assertEqual(self.states(self.grid(3, "SYMMETRY Renamings")), 2 * 15)
+        self.assertEqual(self.states(self.grid(3, "SYMMETRY Renamings VIEW at")), 15)
+        self.assertEqual(self.states(self.grid(3, "CONSTRAINT Open")), 2 * 3**4 - 2)
+        self.assertEqual(
+            self.states(self.grid(3, "CONSTRAINT Shallow")), 1 + 2 * (4 + 10)
+        )
+        self.check(
+            "explore",
+            self.grid(3, "SYMMETRY Renamings CONSTRAINT Open INVARIANT Open"),
+            "",
+            1,
+            "after 8 steps",
+        )
+        self.check(
+            "explore", self.grid(3, "SYMMETRY P"), "", 2, "permutations of model values"
+        )
+
+    def test_threads_and_a_resumed_search_on_disk_visit_the_same_states(self) -> None:
+        file = self.grid(20)
+        self.assertEqual(self.states(file, "--threads 3"), 2 * 20**4)
+        self.check("explore", file, "--max-states 1000", 3, "state limit")
+        flags = "VARIABLES x, y\nInit == x = {0} /\\ y = 0\nNext == \\E n \\in x, i \\in 0..40 : "
+        file = self.module(flags + "x' = {(n + i) % 500} /\\ y' = (y + i * i) % 501")
+        disk = f"--spill {self.folder / 'disk'} --max-memory 3"
+        self.check("explore", file, disk + " --max-states 200000", 3)
+        metrics = self.check("explore", file, disk, 0)["metrics"]
+        self.assertEqual((metrics["states"], metrics["on_disk"]), (500 * 501, 1))
+        self.assertGreater(metrics["resumed_at"], 0)
+
+    def test_undefined_terms_assertions_and_deep_recursion(self) -> None:
+        for options, status, text in (
+            ("--inv Divides", 3, "6 and 0"),
+            ("--inv Guarded,Deep", 0, "5 states"),
+            ("--inv UnlikeEqual", 3, "cannot be compared"),
+            ("--inv Bounded --next Forgets", 3, "gives no value to y"),
+            ("--inv Bounded --next AssertsForEach", 1, "assertions violated"),
+            ("--inv Guarded --next Squares", 3, "64 bits"),
+            ("--inv Small --next Infinite", 2, "infinite set"),
+            ("--temporal Mistaken", 1, "after 1 step"),
+            ("--temporal Ends", 1, "stutters for ever"),
+        ):
+            self.check("explore", CASES, "--set N=4 " + options, status, text)
+
+    def test_the_served_page_walks_and_searches(self) -> None:
+        with subprocess.Popen(
+            [PROGRAM, "explore", VOTE, "--serve"], stdout=subprocess.PIPE, text=True
+        ) as server:
+            try:
+                assert server.stdout is not None
+                address = server.stdout.readline().strip()
+                opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+                self.assertEqual(
+                    len(json.load(opener.open(address + "view?path=0"))["steps"]), 10
+                )
+                self.assertEqual(
+                    len(
+                        json.load(
+                            opener.open(address + "find?path=0&property=OneLeader")
+                        )["path"]
+                    ),
+                    14,
+                )
+            finally:
+                server.terminate()
+
+
+class Verbs(SearchTest):
+    def test_each_finds_a_bug_beyond_ten_steps_that_replays(self) -> None:
+        for verb in ("verify", "tour", "explore", "attack", "simulate"):
+            trace = Path(
+                self.check(verb, VOTE, "", 1, "after 13 steps")["verdicts"][0][
+                    "evidence"
+                ]
+            )
+            self.assertIn(
+                "Values that break it",
+                Path(str(trace).replace(".itf.json", ".html")).read_text(),
+            )
+            self.check("replay", trace, "", 1, "is false after step 13")
+        self.assertIn(
+            "ForgetfulVote-OneLeader.html", (self.out / "index.html").read_text()
+        )
+
+    def test_a_lasso_replays_until_the_specification_is_fair(self) -> None:
+        file = self.write("Token.tla", TOKEN.read_text())
+        self.write("Token.cfg", "CONSTANT N = 3 SPECIFICATION Spec PROPERTY Served")
+        trace = self.check("verify", file, "", 1, "repeats 3 steps")["verdicts"][0][
+            "evidence"
+        ]
+        self.check("replay", trace, "", 1)
+        self.check("replay", trace, "--set N=4", 3, "diverges")
+        self.check("attack", file, "--budget 10", 3, "is not checked")
+        for kind, status in (("WF", 1), ("SF", 0)):
+            file.write_text(
+                TOKEN.read_text().replace(
+                    "(Next)", f"(Next) /\\ \\A n \\in 1..N : {kind}_vars(Enter(n))"
+                )
+            )
+            self.check("replay", trace, "", status)
+            self.check("explore", file, "", status)
+
+    def test_a_run_without_its_options_or_its_specification_keeps_its_verdict(
+        self,
+    ) -> None:
+        trace = json.loads(
+            Path(
+                self.check("explore", VOTE, "", 1)["verdicts"][0]["evidence"]
+            ).read_text()
+        )
+        del trace["#meta"]["parley"]
+        self.check(
+            "replay",
+            self.write("V-OneLeader.itf.json", json.dumps(trace)),
+            "",
+            1,
+            "is false after step 13",
+        )
+        trace["#meta"]["source"] = "Gone.tla"
+        self.check(
+            "replay",
+            self.write("V-OneLeader.itf.json", json.dumps(trace)),
+            "",
+            1,
+            "not executed",
+            "step 13",
+        )
+        self.check("replay", self.write("bad.itf.json", '{"states": []}'), "", 2)
+
+    def test_an_expression_of_quint_is_an_invariant_and_a_changed_file_is_read_again(
+        self,
+    ) -> None:
+        file = self.write("replicas.qnt", (HERE / "instances/replicas.qnt").read_text())
+        self.check("explore", file, "--invariant and(behind,close)", 1, "after 2 steps")
+        file.write_text(file.read_text().replace("<= 1", "<= 3"))
+        self.check("explore", file, "--invariant and(behind,close)", 0)
+
+
+class Meanings(SearchTest):
+    STILL = "VARIABLE z\nInit == z = 0\nNext == z' = z\n"
+
+    def test_choose_takes_the_first_model_value_of_the_configuration_and_says_so(
+        self,
+    ) -> None:
+        body = (
+            self.STILL + 'CONSTANT S\nFirst == ToString(CHOOSE s \\in S : TRUE) = "b"'
+        )
+        self.check(
+            "explore", self.module(body), "--set S={b,a} --inv First", 0, "may depend"
+        )
+        self.check("explore", self.module(body), "--set S={a,b} --inv First", 1)
+
+    def test_enabled_binds_the_variables_of_its_own_module(self) -> None:
+        self.module(
+            "VARIABLES x, y\nCan == ENABLED (x' = 0 /\\ y' = 1)\nCannot == ENABLED (x # y)",
+            name="Inner",
+        )
+        file = self.module(self.STILL + "INSTANCE Inner WITH x <- z, y <- z")
+        self.check(
+            "verify", file, "--inv Can,Cannot", 1, "Can holds", "Cannot violated"
+        )
+        self.check("verify", file, "--inv Can --length 1", 2, "cannot encode ENABLED")
+
+    def test_overrides_and_bags(self) -> None:
+        body = "K == 1\nOVERRIDE_K == 2\nSum == FoldBag(LAMBDA a, b : 2 * a + b, 1, 3 :> K) = 13"
+        self.check(
+            "explore",
+            self.module(self.STILL + body, extends="TLC, BagsExt"),
+            "--inv Sum",
+            0,
+            "OVERRIDE_K",
+        )
+
+    def test_mistakes_are_refused_with_their_line(self) -> None:
+        for text in (
+            "A == w",
+            "A == (1 +) B == 2",
+            "A == TRUE /\\ TRUE \\/ TRUE",
+            "A == z'' = 1",
+            "A == Init(1)",
+        ):
+            self.check(
+                "explore", self.module(self.STILL + text), "--inv A", 2, "line 6"
+            )
+        self.check(
+            "explore",
+            self.module(self.STILL + "A == \\EE w : [](w = z)"),
+            "--temporal A",
+            3,
+            "\\EE",
+        )
+
+
+if __name__ == "__main__":
+    unittest.main()
