@@ -7,6 +7,7 @@
 #include "checker/scenario/typed.hpp"
 #include "net/world/trace.hpp"
 #include "protocols/core/reflect/access.hpp"
+#include "protocols/core/reflect/numbers.hpp"
 
 namespace parley::scenario {
 namespace {
@@ -46,6 +47,7 @@ std::optional<std::uint64_t> scalar_in(const Term& term, const Type& type) {
   std::uint64_t value = term.text == "true" ? 1 : 0;
   std::from_chars(digits.data(), digits.data() + digits.size(), value);
   if (term.text.starts_with('-')) value = -value;
+  if (type.kind == Kind::kInteger) value = parse_number(term.text, type).value_or(value);
   if (const auto name = std::ranges::find(type.names, term.text); type.kind == Kind::kEnum && name != type.names.end())
     value = type.values[static_cast<std::size_t>(name - type.names.begin())];
   std::uint64_t storage = 0;
@@ -89,6 +91,8 @@ std::vector<std::string> forms_of(const Type& type) {
     case Kind::kBool:
       return {"true or false"};
     case Kind::kInteger:
+      if (&type == &reflect::float_type()) return {"a number in its shortest form, such as 1 or 0.5"};
+      if (is_unbounded(type)) return {type.is_signed ? "a whole number" : "a whole number from 0"};
       return {fmt::format("a whole number up to {}", reflect::max_of(type))};
     case Kind::kProcess:
       return {"a process, such as p0"};

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include "protocols/core/reflect/access.hpp"
+#include "protocols/core/reflect/numbers.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "targets/foreign/process.hpp"
@@ -35,7 +36,8 @@ Value scalar_value(ConstRef value) {
   const reflect::Type& type = *value.type;
   const std::uint64_t raw = reflect::load(value);
   if (type.kind == reflect::Kind::kBool) return Value::flag(raw != 0);
-  std::string digits = type.is_signed ? std::to_string(static_cast<std::int64_t>(raw)) : std::to_string(raw);
+  std::string digits = reflect::number_text(raw, type);
+  if (&type == &reflect::float_type()) return Value::string(digits);
   if (type.kind != reflect::Kind::kEnum) return {Value::Kind::kInteger, std::move(digits)};
   const std::string_view name = type.enumerator_name(raw);
   return Value::string(name.empty() ? digits : name);

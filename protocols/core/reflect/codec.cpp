@@ -1,6 +1,7 @@
 #include "protocols/core/codec.hpp"
 
 #include "protocols/core/erased.hpp"
+#include "protocols/core/reflect/numbers.hpp"
 #include "protocols/core/reflect/read.hpp"
 
 namespace parley::reflect {
@@ -85,10 +86,24 @@ class Decoder {
     value.type->kind <= Kind::kProcess ? scalar(value) : compound(value);
   }
 
+  // Returns whether a number of more than 64 bits comes next.
+  bool long_number(Ref value) {
+    constexpr std::size_t kGroupsPerWord = 10;
+    std::size_t size = 1;
+    while (size <= left() && in_[at_ + size - 1] >= std::byte{0x80}) ++size;
+    if (size > left() || size < kGroupsPerWord) return false;
+    if (static_cast<int>(in_[at_ + size - 1]) <= (size == kGroupsPerWord ? 1 : 0)) return false;
+    const auto word = word_of_long_number({reinterpret_cast<const char*>(&in_[at_]), size}, value.type->is_signed);
+    word ? store(value, *word) : fail(CodecReject::kTooLarge);
+    at_ += size;
+    return true;
+  }
+
   void scalar(Ref value) {
     const Type& type = *value.type;
     if (type.kind == Kind::kBool) return store(value, below(byte(), 2));
     if (type.kind == Kind::kInteger && type.size == 1) return store(value, byte());
+    if (type.size == sizeof(std::uint64_t) && is_unbounded(type) && long_number(value)) return;
     std::uint64_t raw = number();
     if (type.kind == Kind::kEnum) {
       if (!trusted_ && !is_in_timer_ && !type.is_number() && type.enumerator_name(raw).empty())
@@ -196,10 +211,25 @@ class Decoder {
   CodecReject reject_ = CodecReject::kNone;
 };
 
+// A signature must cover a long number itself, not the word that stands for it.
+struct LongNumberEncoder : codec_detail::Encoder {
+  using Encoder::Encoder;
+
+  template <class T>
+  void scalar(T& value) {
+    if constexpr (std::is_integral_v<T> && sizeof value == sizeof(std::uint64_t)) {
+      const std::string_view encoding = long_encoding_of(static_cast<std::uint64_t>(value), std::is_signed_v<T>);
+      for (const char group : encoding) byte(static_cast<std::uint8_t>(group));
+      if (!encoding.empty()) return;
+    }
+    Encoder::scalar(value);
+  }
+};
+
 }  // namespace
 
 Bytes bytes_of(ConstRef value, Bytes prefix) {
-  codec_detail::Encoder encoder(prefix);
+  LongNumberEncoder encoder(prefix);
   read(encoder, value);
   return prefix;
 }

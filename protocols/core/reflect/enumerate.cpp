@@ -2,6 +2,7 @@
 #include "protocols/core/enumerate.hpp"
 
 #include "protocols/core/reflect/access.hpp"
+#include "protocols/core/reflect/numbers.hpp"
 
 namespace parley::reflect {
 namespace {
@@ -62,12 +63,13 @@ class Enumerator {
     } else if (type.is_number()) {
       for (const std::uint64_t value : domain_.values) {
         std::uint64_t storage = 0;
-        store({&type, &storage}, value);
+        store({&type, &storage}, &type == &float_type() ? word_of_float(static_cast<double>(value)) : value);
         if (value <= max_of(type)) values.push_back(bytes_of({&type, &storage}));
       }
     } else {
       values.push_back(encoding_of(std::string()));
       for (const std::uint64_t value : domain_.values) values.push_back(encoding_of(std::to_string(value)));
+      for (const std::string_view word : type.names) values.push_back(encoding_of(std::string(word)));
     }
     return values;
   }

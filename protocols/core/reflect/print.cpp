@@ -1,6 +1,7 @@
 #include "protocols/core/print.hpp"
 
 #include "protocols/core/reflect/access.hpp"
+#include "protocols/core/reflect/numbers.hpp"
 
 namespace parley::reflect {
 namespace {
@@ -50,7 +51,7 @@ void print_scalar(ConstRef value, std::string& out) {
     out += name.empty() ? "?" : name;
   } else {
     if (type.kind == Kind::kProcess) out += 'p';
-    out += type.is_signed ? std::to_string(static_cast<std::int64_t>(raw)) : std::to_string(raw);
+    out += number_text(raw, type);
   }
 }
 

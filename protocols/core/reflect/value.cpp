@@ -40,6 +40,7 @@ bool equal_parts(const Parts& a, const Parts& b) {
 bool equal_values(ConstRef a, ConstRef b) {
   const Type& type = *a.type;
   if (type.kind <= Kind::kProcess) return load(a) == load(b);
+  if (a.data == b.data) return true;
   if (has_packed_scalars(type)) return equal_bytes(packed_bytes(a), packed_bytes(b));
   if (type.elements != nullptr) return equal_parts(Elements(a), Elements(b));
   switch (type.kind) {
