@@ -21,21 +21,6 @@ bool is_distinctive(const reflect::Type& type) {
   return is_opaque(type) || is_string(type);
 }
 
-// A statement that changes is signed again.
-bool change_atoms(ValueEditor& editor, reflect::Ref value, bool takes_over, FunctionRef<bool(reflect::Ref)> change) {
-  const reflect::Type& type = *value.type;
-  if (type.is_leaf()) return change(value);
-  if (type.kind == reflect::Kind::kArray && type.parts[0]->is_number() && change(value)) return true;
-  const bool is_signed = type.kind == reflect::Kind::kSigned;
-  if (is_signed && !takes_over && !editor.is_ours(value)) return false;
-  bool changed = false;
-  for_each_named(value, {}, [&](reflect::Ref part, std::string_view) {
-    changed |= change_atoms(editor, part, takes_over, change);
-  });
-  if (changed && is_signed) editor.sign(value);
-  return changed;
-}
-
 bool replace_prefix(void* bytes, std::size_t size, const auto& before, const auto& after) {
   if (size < kShortestDigest || size > before.size() || std::memcmp(bytes, before.data(), size) != 0) return false;
   std::memcpy(bytes, after.data(), size);
@@ -112,6 +97,20 @@ bool replace_in_atom(reflect::Ref atom, const DigestChange& change) {
 }
 
 }  // namespace
+
+bool change_atoms(ValueEditor& editor, reflect::Ref value, bool takes_over, FunctionRef<bool(reflect::Ref)> change) {
+  const reflect::Type& type = *value.type;
+  if (type.is_leaf()) return change(value);
+  if (type.kind == reflect::Kind::kArray && type.parts[0]->is_number() && change(value)) return true;
+  const bool is_signed = type.kind == reflect::Kind::kSigned;
+  if (is_signed && !takes_over && !editor.is_ours(value)) return false;
+  bool changed = false;
+  for_each_named(value, {}, [&](reflect::Ref part, std::string_view) {
+    changed |= change_atoms(editor, part, takes_over, change);
+  });
+  if (changed && is_signed) editor.sign(value);
+  return changed;
+}
 
 void Story::add_differences(reflect::ConstRef truth, reflect::ConstRef lie, std::string_view field) {
   if (reflect::equal_values(truth, lie)) return;

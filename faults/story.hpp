@@ -48,4 +48,7 @@ bool resize_string(ValueEditor& editor, reflect::Ref message, Rng& rng);
 // Counts up some of the message's digests and strings, so that a series of calls with equal draws never repeats one.
 void advance_names(ValueEditor& editor, reflect::Ref message, Rng& rng);
 
+// Offers `change` each leaf and digest that the adversary may alter. A statement that changes is signed again.
+bool change_atoms(ValueEditor& editor, reflect::Ref value, bool takes_over, FunctionRef<bool(reflect::Ref)> change);
+
 }  // namespace parley::faults

@@ -4,14 +4,34 @@
 #include <atomic>
 #include <cstdint>
 
-namespace parley {
-struct ProtocolTable;
-}
+#include "protocols/core/erased.hpp"
 
 namespace parley::faults {
 
 // Null if no protocol is hosted. Each of its steps may be a request to another process.
 inline const ProtocolTable* table_of_hosted_protocol = nullptr;
+
+// Also of the table whose handlers count their lines.
+inline bool is_hosted(const ProtocolTable& table) {
+  return table_of_hosted_protocol != nullptr && table.values.front().protocol == table_of_hosted_protocol;
+}
+
+// How a campaign treats that protocol.
+struct HostedSearch {
+  bool learns_operands = false;     // it reports comparisons, or lists words
+  bool prefers_short_runs = false;  // its steps are slow, but a saved world is cheap to restore
+};
+inline HostedSearch hosted_search;
+
+inline bool prefers_short_runs(const ProtocolTable& table) {
+  return is_hosted(table) && hosted_search.prefers_short_runs;
+}
+
+// About how many CPU seconds a unit of counted effort takes.
+inline double seconds_per_effort(const ProtocolTable& table) {
+  constexpr double kOfSlowSteps = 16;
+  return prefers_short_runs(table) ? kOfSlowSteps : 1;
+}
 
 inline std::atomic<std::uint64_t> hosted_resident_bytes = 0;
 

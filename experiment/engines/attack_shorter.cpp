@@ -2,6 +2,7 @@
 
 #include <ctime>
 
+#include "checker/campaign/hosted_usage.hpp"
 #include "checker/campaign/search/effort.hpp"
 #include "checker/campaign/shrink/finding.hpp"
 
@@ -36,8 +37,11 @@ void seek_shorter(const RunCampaign& run_campaign, const Experiment& experiment,
   std::size_t length = length_of(finding);
   if (finding.circumstances->least.completion_from * kLeastShareOfFaults < length) return;
   const double most =
-      std::min(is_stall ? kMostEffortForStall : kMostEffort, options.effort > 0 ? options.effort : kMostEffort);
-  const std::clock_t last = std::clock() + static_cast<std::clock_t>(kMostOverrun * most * CLOCKS_PER_SEC);
+      std::min(is_stall ? kMostEffortForStall : kMostEffort, options.effort > 0 ? options.effort : kMostEffort) /
+      faults::seconds_per_effort(config.table());
+  const std::clock_t last =
+      std::clock() +
+      static_cast<std::clock_t>(kMostOverrun * most * faults::seconds_per_effort(config.table()) * CLOCKS_PER_SEC);
   options.properties = {finding.property};
   options.peers = nullptr;
   options.watcher = {};

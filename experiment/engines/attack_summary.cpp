@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "checker/campaign/coverage.hpp"
+#include "checker/campaign/hosted_usage.hpp"
 #include "checker/campaign/model/swarm.hpp"
 #include "checker/campaign/run_campaign.hpp"
 #include "checker/campaign/search/effort.hpp"
@@ -270,10 +271,11 @@ std::optional<faults::CampaignResult> run_if_valid(const RunCampaign& run_campai
 // Replaces the finding by one of the same property in an instance of fewer processes, if a short campaign comes upon
 // it, and returns that instance.
 Experiment shrink_instance(const RunCampaign& run_campaign, const Experiment& experiment,
-                           faults::CampaignOptions options, faults::Finding& finding) {
+                           faults::CampaignOptions options, faults::Finding& finding,
+                           const ProtocolTable& table) {
   constexpr std::uint64_t kMostRuns = 1'000;
   options.runs = std::min(options.runs, kMostRuns);
-  options.effort = std::min(options.effort, 0.5);
+  options.effort = std::min(options.effort, 0.5 / faults::seconds_per_effort(table));
   options.properties = {finding.property};
   options.variants.clear();
   options.peers = nullptr;
@@ -367,7 +369,7 @@ VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, st
   if (verb.control != nullptr) options.watcher = watcher_of(*verb.control, instances, make_config);
   faults::CampaignResult found = run_campaign(instances.front(), options);
   Experiment least = instances[found.finding ? found.finding->instance : 0];
-  if (found.finding) least = shrink_instance(run_campaign, least, options, *found.finding);
+  if (found.finding) least = shrink_instance(run_campaign, least, options, *found.finding, honest.table());
   const ErasedConfig config = found.finding ? make_config(least) : honest;
   if (found.finding) seek_shorter(run_campaign, least, config, faults::effort_of(found.coverage), *found.finding);
   VerbResult result = summarise(instances.front(), verb, properties, std::move(found), least, config, probe);

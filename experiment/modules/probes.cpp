@@ -23,6 +23,11 @@ void offer_probe(const ProtocolTable& table, std::function<std::filesystem::path
   offered_probes[&table].make = std::move(make);
 }
 
+void offer_probe(const ProtocolTable& table, const faults::ReportedCode& reported) {
+  const std::lock_guard lock(probes_mutex);
+  offered_probes[&table].probe = std::make_unique<faults::Probe>(reported);
+}
+
 FoundProbe probe_of(std::string_view protocol) {
   const ProtocolTable& table = *loaded_module(protocol).table;
   const std::lock_guard lock(probes_mutex);

@@ -17,6 +17,7 @@ struct FoundProbe {
 
 // `make` returns the probe's file, or throws EnvironmentError.
 void offer_probe(const ProtocolTable& table, std::function<std::filesystem::path()> make);
+void offer_probe(const ProtocolTable& table, const faults::ReportedCode& reported);
 
 // REQUIRES: the protocol is loaded.
 FoundProbe probe_of(std::string_view protocol);

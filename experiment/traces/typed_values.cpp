@@ -49,6 +49,13 @@ ValueLayout TypedValues::layout_of(reflect::ConstRef value, std::string_view tex
   if (!text.ends_with('}') && !text.ends_with(']')) return layout;  // also an array that is shown as its digest
   const std::size_t open = type.kind == reflect::Kind::kStruct ? type.name.size() + 1 : 1;
   if (open >= text.size()) return layout;
+  if (type.kind == reflect::Kind::kSequence && type.name == "dict" && type.count(value.data) > 0) {
+    layout = {false, "{", "}", parts_of(value, text.substr(open))};
+    for (ValueLayout::Part& entry : layout.parts)
+      if (const ValueLayout* pair = find(entry.text); pair != nullptr && pair->parts.size() == 2 && pair->open == "[")
+        entry = {pair->parts[0].text, pair->parts[1].text};
+    return layout;
+  }
   return {false, text.substr(0, open), text.substr(text.size() - 1), parts_of(value, text.substr(open))};
 }
 

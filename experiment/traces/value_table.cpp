@@ -177,7 +177,11 @@ class Comparison {
     const ValueNode& a = table_.nodes()[before];
     const ValueNode& b = table_.nodes()[after];
     const std::size_t known = found_.size();
-    if (!a.is_leaf && !b.is_leaf && a.open == b.open) {
+    // An empty dict has the text of an empty list.
+    const bool is_dict = (a.text == "[]" && b.open == "{") || (b.text == "[]" && a.open == "{");
+    if (is_dict && is_keyed(a) && is_keyed(b)) {
+      compare_by_key(a, b, path);
+    } else if (!a.is_leaf && !b.is_leaf && a.open == b.open) {
       constexpr std::size_t kShortList = 32;  // reads better whole
       if (is_keyed(a) && is_keyed(b)) {
         compare_by_key(a, b, path);

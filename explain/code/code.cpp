@@ -2,6 +2,7 @@
 
 #include <mutex>
 
+#include "checker/campaign/hosted_usage.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/modules/loaded.hpp"
 #include "experiment/modules/probes.hpp"
@@ -28,6 +29,8 @@ LineCounter* counter_for(const std::string& protocol, const ProtocolTable& table
       throw EnvironmentError("the source was edited during the run; replay the trace");
     const cli::FoundProbe found = cli::probe_of(protocol);
     if (found.probe == nullptr) throw EnvironmentError(found.why_none);
+    if (const faults::ReportedCode* reported = found.probe->reported())
+      return &line_counters.try_emplace(found.probe->file(), *reported).first->second;
     return &line_counters.try_emplace(found.probe->file(), found.probe->file(), table).first->second;
   } catch (const EnvironmentError& error) {
     why_none = error.what();
@@ -136,7 +139,9 @@ void compare_runs(const cli::Experiment& experiment, const world::Trace& trace, 
   const std::size_t budget = comparison_budget(trace);
   const std::size_t settled = std::min(script.events.size(), explanation.cycle ? explanation.cycle->until : SIZE_MAX);
   if (!symptom.eventually.empty())
-    report.blocking = find_blocking_fields(script, symptom.eventually, settled, kUnobservedSpeedup * budget);
+    report.blocking =
+        find_blocking_fields(script, symptom.eventually, settled,
+                             (faults::is_hosted(script.config.table()) ? 1 : kUnobservedSpeedup) * budget);
   script.events.resize(settled);
   if (script.events.size() > budget) return;
   report.breaking = find_breaking_fields(script, symptom.always);

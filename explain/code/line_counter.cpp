@@ -1,6 +1,7 @@
 #include "explain/code/line_counter.hpp"
 
 #include <algorithm>
+#include <fstream>
 
 #include "checker/campaign/probe/counted_copy.hpp"
 #include "experiment/modules/installation.hpp"
@@ -23,6 +24,23 @@ LineCounter::LineCounter(const std::filesystem::path& probe, const ProtocolTable
     compiled_.push_back(std::move(compiled));
   }
   if (sites_.empty()) throw EnvironmentError("the handlers' source is not in " + folder_.string());
+}
+
+LineCounter::LineCounter(const faults::ReportedCode& reported) : table_(reported.table), reported_(&reported) {
+  for (const faults::ReportedFunction& given : reported.functions) {
+    SourceFunction function{given.file, given.name, given.first};
+    std::ifstream file(reported.folder / given.file);
+    std::string text;
+    for (std::uint32_t line = 1; line <= given.last; ++line) {
+      if (!std::getline(file, text)) throw EnvironmentError("cannot read the source of " + given.name);
+      if (line >= given.first) function.lines.push_back(text.substr(0, text.find('\r')));
+    }
+    for (const auto& [site, line] : given.sites) {
+      reported_sites_[site] = static_cast<std::uint32_t>(sites_.size());
+      sites_.push_back({functions_.size(), line});
+    }
+    functions_.push_back(std::move(function));
+  }
 }
 
 std::optional<std::uint32_t> LineCounter::site_of(const faults::SourceLine& line) {
@@ -61,6 +79,10 @@ void LineCounter::add_sites(Compiled& compiled) {
 
 SiteIds LineCounter::drain() {
   SiteIds ran;
+  if (reported_ != nullptr)
+    reported_->drain([&](std::uint32_t site, std::uint64_t) {
+      if (const auto known = reported_sites_.find(site); known != reported_sites_.end()) ran.push_back(known->second);
+    });
   for (Compiled& compiled : compiled_) {
     if (std::ranges::all_of(compiled.counters, [](std::int64_t count) { return count == 0; })) continue;
     const std::span<const std::int64_t> counts = compiled.flow.solve(compiled.counters);

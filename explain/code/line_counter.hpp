@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "checker/campaign/probe/flow.hpp"
+#include "checker/campaign/probe/reported_code.hpp"
 #include "explain/code_report.hpp"
 #include "protocols/core/erased.hpp"
 
@@ -24,6 +25,7 @@ class LineCounter {
  public:
   // Throws EnvironmentError.
   LineCounter(const std::filesystem::path& probe, const ProtocolTable& table);
+  explicit LineCounter(const faults::ReportedCode& reported);
   LineCounter(const LineCounter&) = delete;
   LineCounter& operator=(const LineCounter&) = delete;
 
@@ -56,6 +58,8 @@ class LineCounter {
   std::vector<Site> sites_;
   std::map<faults::SourceLine, std::uint32_t> line_sites_;
   std::vector<Compiled> compiled_;
+  const faults::ReportedCode* reported_ = nullptr;
+  std::map<std::uint32_t, std::uint32_t> reported_sites_;
 };
 
 }  // namespace parley::explain

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 #include <span>
+#include <utility>
 
 #include "support/replace.hpp"
 
@@ -190,6 +191,38 @@ void read_accesses(CodeTokens body, std::uint32_t first_line, FunctionWords& wor
   }
 }
 
+// Spells a function of Python so that the readers above find its head, tests, calls and assignments.
+std::vector<CodeToken> as_if_cpp(CodeTokens python) {
+  static const std::map<std::string_view, std::vector<std::string_view>> spellings{
+      {"and", {"&", "&"}}, {"or", {"|", "|"}},         {"not", {"!"}},         {"elif", {"if"}},
+      {"add", {"insert"}}, {"setdefault", {"insert"}}, {"update", {"insert"}}, {"extend", {"append"}},
+      {"pop", {"erase"}},  {"discard", {"erase"}},     {"remove", {"erase"}},  {"send_all", {"broadcast"}}};
+  std::vector<CodeToken> tokens;
+  std::string_view closer = "{";  // of the head or the test that the next colon ends
+  std::size_t closed_at = 0;
+  for (std::size_t at = 0; at < python.size(); ++at) {
+    const auto [text, line] = python[at];
+    const bool is_outermost = at > closed_at;
+    const bool begins_line = is_outermost && line != python[at - 1].line;
+    if (is_outermost && (text == "(" || text == "[" || text == "{")) closed_at = closing_bracket(python, at);
+    if (begins_line) tokens.push_back({";", line});
+    if (text == "self" && at + 3 < python.size() && python[at + 1].text == "." && python[at + 3].text == "(") {
+      ++at;
+    } else if (text == ":" && is_outermost && !closer.empty()) {
+      tokens.push_back({std::exchange(closer, {}), line});
+    } else if (const auto other = spellings.find(text); other != spellings.end()) {
+      for (const std::string_view word : other->second) tokens.push_back({word, line});
+    } else {
+      tokens.push_back({text == "None" && at > 0 && python[at - 1].text == ">" ? "void" : text, line});
+    }
+    if (!begins_line || tokens.back().text != "if") continue;
+    tokens.push_back({"(", line});
+    closer = ")";
+  }
+  for (const std::string_view last : {";", "}"}) tokens.push_back({last, python.empty() ? 1 : python.back().line});
+  return tokens;
+}
+
 }  // namespace
 
 std::vector<SourceFunction> functions_in(const std::string& file, std::string_view text) {
@@ -212,7 +245,9 @@ FunctionWords words_of(const SourceFunction& function) {
   std::string text;
   for (const std::string& line : function.lines) text.append(line).append("\n");
   FunctionWords words;
-  const std::vector<CodeToken> tokens = code_tokens(text);
+  const bool is_python = function.file.ends_with(".py");
+  if (is_python) replace_all(text, "//", "/");
+  const std::vector<CodeToken> tokens = is_python ? as_if_cpp(code_tokens(text)) : code_tokens(text);
   for (const CodeToken& token : tokens) {
     if (token.text == "{" && words.head.empty()) words.head = words.all;
     words.all.emplace(token.text);

@@ -1,14 +1,13 @@
-"""What a finding shows of the code: lines that ran, what they printed, and tracebacks."""
+"""What a finding shows of the code: what it printed or logged, and tracebacks."""
 
 import io
-import itertools
 import os
+import sys
 import traceback
-from types import FrameType
 from typing import Any
 
 from ._purity import is_users
-from ._wire import EXPLAINS, reply
+from ._wire import EXPLAINS, SIGNS, reply
 
 _MOST_FRAMES = 12
 _MOST_PRINTED = 20_000  # characters
@@ -39,28 +38,30 @@ class Recorder(io.TextIOBase):
 
     def __init__(self) -> None:
         self._printed = ""
-        self._lines: dict[tuple[str, str], set[int]] = {}
 
     def write(self, text: str) -> int:
         if reply.flags & EXPLAINS and len(self._printed) < _MOST_PRINTED:
             self._printed += text
         return len(text)
 
-    def trace(self, frame: FrameType, event: str, argument: object) -> Any:
-        code = frame.f_code
-        if not is_users(code.co_filename) or code.co_name.startswith("<"):
-            return None
-        if event == "line":
-            self._lines.setdefault((code.co_name, os.path.basename(code.co_filename)), set()).add(frame.f_lineno)
-        return self.trace
-
     def take(self) -> list[str]:
-        shown = []
-        for (function, file), lines in self._lines.items():
-            groups = itertools.groupby(enumerate(sorted(lines)), lambda pair: pair[1] - pair[0])
-            runs = [[line for _, line in group] for _, group in groups]
-            spans = ", ".join(f"{run[0]}-{run[-1]}" if run[1:] else str(run[0]) for run in runs)
-            shown.append(f"{function} runs {file}:{spans}")
-        shown += self._printed.splitlines()
-        self._printed, self._lines = "", {}
-        return shown
+        lines, self._printed = self._printed.splitlines(), ""
+        return lines
+
+    def capture_logging(self) -> None:
+        """A finding shows records of every level. Only a real node logs as the module has configured it."""
+        if "logging" not in sys.modules:
+            return
+        logger = sys.modules["logging"].Logger
+        is_enabled, call_handlers = logger.isEnabledFor, logger.callHandlers
+
+        def is_wanted(one: Any, level: int) -> bool:
+            return bool(reply.flags & EXPLAINS or (reply.flags & SIGNS and is_enabled(one, level)))
+
+        def handle(one: Any, record: Any) -> None:
+            if reply.flags & EXPLAINS:
+                self.write(f"{record.levelname}: {record.getMessage()}\n")
+            else:
+                call_handlers(one, record)
+
+        logger.isEnabledFor, logger.callHandlers = is_wanted, handle

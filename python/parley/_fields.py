@@ -1,16 +1,18 @@
 """An object's declared fields. Each call rebuilds the object from them, so nothing else in it can outlive a step."""
 
+from collections.abc import Sequence
 from typing import Any, NoReturn
 
-from ._codec import Codec, Mismatch, memory
-from ._wire import READ, RECHECKS, WRITE, item, reply
+from ._codec import Codec
+from ._store import Mismatch, store
+from ._wire import EDIT, READ, WRITE, item, reply
 
 
 class _Attributes:
     pass
 
 
-_attributes = vars(_Attributes)["__dict__"]
+_set_attributes = vars(_Attributes)["__dict__"].__set__
 
 
 def _refuse_reflection(*arguments: object) -> NoReturn:
@@ -19,9 +21,9 @@ def _refuse_reflection(*arguments: object) -> NoReturn:
 
 class Stateful(_Attributes):
     __slots__ = ("_parley_data", "_parley_first", "_parley_read", "_parley_values")
-    _parley_data: list[bytes]
+    _parley_data: Any  # by field, its slot or its plain encoding
     _parley_first: int | None  # where its fields begin in the request; None if they are not from there
-    _parley_read: dict[str, Any]  # as decoded; a handler gets copies of those that are mutable
+    _parley_read: dict[str, Any]  # as decoded; a handler gets copies of those that are mutable and shared
     _parley_values: dict[str, Any]  # its __dict__
 
     # These would see only the fields that have been decoded.
@@ -37,7 +39,8 @@ class Field:
         self.index = index
         self.codec = codec
         self.default = default
-        self._read = item(READ, index)
+        self.writes: dict[int, bytes] = {}  # the items for small numbers
+        self._read, self._kept, self._lend = item(READ, index), codec.kept, codec.lend
 
     def __get__(self, owner: Stateful | None, cls: type) -> Any:
         if owner is None:
@@ -46,11 +49,14 @@ class Field:
             return self
         if (first := owner._parley_first) is not None:
             reply.items.append(item(READ, first + self.index) if first else self._read)
-        codec, data = self.codec, owner._parley_data[self.index]
-        if (value := codec.decoded.get(data, self)) is self:
-            value = codec.decode_anew(data)
+        data = owner._parley_data[self.index]
+        if (value := self._kept.get(data, self)) is self:
+            if type(data) is bytes:
+                value = owner._parley_read[self.name] = owner._parley_values[self.name] = self.codec.load_plain(data)
+                return value
+            value = self.codec.decode_slot(data)
         owner._parley_read[self.name] = value
-        owner._parley_values[self.name] = value = value if codec.copy is None else codec.copy(value)
+        owner._parley_values[self.name] = value = value if self._lend is None else self._lend(value)
         return value
 
 
@@ -60,59 +66,64 @@ class Layout:
     def __init__(self, cls: Any, fields: list[Field]) -> None:
         self.cls = cls
         self.fields = {field.name: field for field in fields}
-        for field in fields:
-            setattr(cls, field.name, field)
 
-    def defaults(self, first: bytes) -> list[bytes]:
-        return [first, *[field.default for field in self.fields.values()][1:]]
+    def install(self) -> None:
+        for name, field in self.fields.items():
+            setattr(self.cls, name, field)
 
-    def build(self, constants: dict[str, Any], data: list[bytes], first: int | None) -> Any:
+    def defaults(self, first: bytes) -> dict[int, bytes]:
+        return {field.index: field.default for field in self.fields.values()} | {0: first}
+
+    def build(self, constants: dict[str, Any], data: Sequence[Any] | dict[int, bytes], first: int | None) -> Any:
         built = object.__new__(self.cls)
         built._parley_values = values = constants.copy()
-        _attributes.__set__(built, values)
-        built._parley_data, built._parley_first, built._parley_read = data, first, {}
+        _set_attributes(built, values)
+        built._parley_data, built._parley_first, built._parley_read = data, first, constants.copy()
         return built
 
-    def changes(self, built: Stateful, constants: dict[str, Any]) -> dict[int, bytes]:
+    def changes(self, built: Stateful, constants: dict[str, Any]) -> dict[str, bytes]:
+        """The items that write them. A plain call trusts no object, so it also sees a frozen one that was altered."""
         if type(built) is not self.cls:
             raise Mismatch(f"{self.cls.__name__}.__class__ was changed; keep a role in a field")
-        changed, read = {}, built._parley_read
-        trusted = {} if reply.flags & RECHECKS else read
-        memory.claimed.clear()
-        memory.is_of_state = True
+        changed, read, claims = {}, built._parley_read, store.claims
+        trusted = read if store.is_on else constants
+        owned: set[int] = set()
+        claims.clear()
         try:
             for name, value in built._parley_values.items():
                 if (original := trusted.get(name, self)) is value:
                     continue
-                if name in constants:
-                    if value is not constants[name]:
-                        raise Mismatch("a parameter must not be assigned")
-                    continue
                 if (field := self.fields.get(name)) is None:
-                    raise Mismatch("this is not a declared field; annotate it in the class")
-                if original is not self:
-                    claimed = memory.claimed.copy()
-                    if field.codec.is_intact(value, original):
-                        continue
-                    memory.claimed = claimed  # encoding claims them again
+                    if name in constants:
+                        raise Mismatch("a parameter must not be assigned")
+                    raise Mismatch("this is not a declared field; annotate it in the class or in __init__")
                 if field.index == 0 and read.get(name, self) is not value:
                     raise Mismatch("this must not be assigned")
-                # An unread field counts even if it is equal: the reply also stands for states in which it differs.
-                if (data := field.codec.encode(value)) != built._parley_data[field.index] or name not in read:
-                    changed[field.index] = data
+                if type(value) is int and 0 <= value < 1024 and field.index:
+                    if value not in field.writes:
+                        field.writes[value] = item(WRITE, field.index, field.codec.encode(value))
+                    changed[name] = field.writes[value]
+                    continue
+                before = built._parley_data[field.index]
+                if original is self or (data := field.codec.edit(value, original, before)) is None:
+                    claims.clear()
+                    # An unread field counts even if it is equal: the reply also stands for states in which it differs.
+                    if (data := field.codec.encode(value)) != before or name not in read:
+                        changed[name] = item(WRITE, field.index, data)
+                elif data:
+                    changed[name] = item(EDIT, field.index, data)
+                while claims:  # decoding would turn an object with two owners into two objects
+                    if (address := id(one := claims.pop())) in owned or address in store.global_objects:
+                        raise Mismatch(
+                            f"this {type(one).__name__} is shared with another field, element or global; copy it"
+                        )
+                    owned.add(address)
         except (Mismatch, OverflowError) as error:
             raise type(error)(f"{self.cls.__name__}.{name}: {error}") from None
-        finally:
-            memory.is_of_state = False
         return changed
 
     def require_unchanged(self, built: Stateful, constants: dict[str, Any], by: str) -> None:
-        for index, data in self.changes(built, constants).items():
-            field = list(self.fields.values())[index]
-            if field.codec.load(data) != field.codec.load(built._parley_data[index]):
-                raise Mismatch(f"{by} must not change {self.cls.__name__}.{field.name}")
-
-
-def write(fields: dict[int, bytes]) -> None:
-    for index, data in fields.items():
-        reply.items.append(item(WRITE, index, data))
+        for name in self.changes(built, constants):
+            codec, before = self.fields[name].codec, built._parley_data[self.fields[name].index]
+            if codec.plain(built._parley_values[name]) != codec.plain(codec.load(before)):
+                raise Mismatch(f"{by} must not change {self.cls.__name__}.{name}")

@@ -8,6 +8,7 @@ import collections
 import contextvars
 import copy
 import functools
+import gc
 import io
 import os
 import random
@@ -18,7 +19,7 @@ import types
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from ._codec import Mismatch, memory
+from ._store import Mismatch, store
 from ._wire import reply
 
 _LIBRARY = (os.path.dirname(os.__file__) + os.sep, os.path.dirname(__file__) + os.sep)
@@ -32,15 +33,24 @@ _OUTSIDE = frozenset(
 _LAZY = ("__annotations__", "__slotnames__", "__warningregistry__")
 
 
+_folders: set[str] = set()
+
+
+def add_users_folder(file: str) -> None:
+    """The protocol may itself be installed."""
+    _folders.add(os.path.dirname(os.path.abspath(file)))
+    is_users.cache_clear()
+
+
 @functools.cache
 def is_users(file: str) -> bool:
-    if os.path.dirname(file) == os.path.dirname(sys.argv[1]):  # the protocol may itself be installed
+    if os.path.dirname(file) in _folders:
         return True
     return os.path.isabs(file) and not file.startswith(_LIBRARY) and "-packages" + os.sep not in file
 
 
 def users_modules() -> list[types.ModuleType]:
-    return [module for module in sys.modules.values() if is_users(getattr(module, "__file__", None) or "")]
+    return [module for module in list(sys.modules.values()) if is_users(getattr(module, "__file__", None) or "")]
 
 
 def _refuse_call(what: str, advice: str) -> None:
@@ -101,7 +111,14 @@ class Globals:
             if module.__name__ not in self._modules:
                 raise Mismatch(f"a step imports {module.__name__}; import it at the top of the file")
             self._attributes(module.__name__, vars(module))
-        memory.global_objects = set(self._seen)
+        store.global_objects = set(self._seen)
+        # Most are namespaces, and listing their values is several times quicker than comparing them as dicts.
+        watched = list(zip(self._names, self._objects, self._copies))
+        spaces = [one for name, one, _ in watched if name.endswith(".")]
+        self._spaces = tuple([one if type(one) is dict else gc.get_referents(one)[0] for one in spaces])
+        self._contents = gc.get_referents(*self._spaces)
+        self._others = [one for name, one, _ in watched if not name.endswith(".")]
+        self._other_copies = [saved for name, _, saved in watched if not name.endswith(".")]
 
     def _watch(self, name: str, value: object, saved: object) -> None:
         self._names.append(name)
@@ -178,7 +195,11 @@ class Globals:
                     yield name + key
 
     def require_unchanged(self) -> None:
-        is_same = self._objects == self._copies and len(sys.modules) == self._module_count
+        is_same = (
+            gc.get_referents(*self._spaces) == self._contents
+            and self._others == self._other_copies
+            and len(sys.modules) == self._module_count
+        )
         if is_same and not (self._probes and any(read() != saved for _, read, saved in self._probes)):
             return
         for name in self._changes():

@@ -9,37 +9,58 @@ import sys
 import types
 from typing import Any
 
-from . import _wire
+from . import _instrument, _source, _wire
 from ._calls import Calls
-from ._codec import Mismatch
+from ._comparisons import comparisons
 from ._explain import Recorder, place_of, summary_of, traceback_of
-from ._purity import Globals, guard_inputs, is_users, users_modules
-from ._schema import Schema
+from ._instrument import ran
+from ._purity import Globals, add_users_folder, guard_inputs, is_users, users_modules
+from ._schema import MONITOR_HOOKS, NODE_HOOKS, Schema, roles_in
+from ._store import Mismatch, store
 from ._wire import Stop, item, put, reply, text_item
-from .node import Node
 
 _TICK_SECONDS = 0.25
 _HANG_TICKS = 8
+_DEEPEST_CHAIN = 50_000  # frames, for the ancestors of a block
 
 
 def _name_of(file: str) -> str:
     return os.path.basename(file).removesuffix(".py")
 
 
-def _load(file: str) -> Schema:
+def import_protocol(file: str, is_instrumented: bool) -> types.ModuleType:
+    add_users_folder(file)
     name = _name_of(file)
     module = types.ModuleType(name + "_" if name in sys.modules or name in sys.stdlib_module_names else name)
     module.__file__ = file
     sys.modules[module.__name__] = module
     sys.path[0] = os.path.dirname(file)
-    with open(file, "rb") as source:
-        exec(compile(source.read(), file, "exec"), vars(module))  # noqa: S102 - a cached .pyc may miss a quick edit
-    nodes = {one for one in vars(module).values() if isinstance(one, type) and issubclass(one, Node)}
-    last = [one for one in nodes if one.__module__ == module.__name__ and not one.__subclasses__()]
-    if len(last) != 1:
-        found = ", ".join(sorted(one.__name__ for one in last)) or "none"
-        raise Mismatch(f"expected one class that derives from parley.Node and has no subclass, found {found}")
-    return Schema(last[0])
+    if is_instrumented:
+        _instrument.instrument_imports()
+    code = _instrument.compiled(file) if is_instrumented else compile(_source.tree_of(file), file, "exec")
+    exec(code, vars(module))  # noqa: S102 - a cached .pyc may miss a quick edit
+    return module
+
+
+def _load(file: str, is_instrumented: bool) -> Schema:
+    sys.set_int_max_str_digits(0)
+    schema = Schema(roles_in(import_protocol(file, is_instrumented)))
+    schema.install()
+    if store.recursive:
+        sys.setrecursionlimit(_DEEPEST_CHAIN)
+    return schema
+
+
+def _describe_code(file: str, schema: Schema) -> dict[str, Any]:
+    checks = [entry["name"] for entry in schema.properties + schema.invariants]
+    others = [*checks, *NODE_HOOKS, *MONITOR_HOOKS, "observe", "validate", "__init__"]
+    return {
+        "name": _name_of(file),
+        "shares_values": True,
+        "compares": True,
+        "words": _source.words(schema.parameters),
+        "functions": _instrument.describe_functions(os.path.dirname(file), others),
+    }
 
 
 def _digest_of_code(read_files: set[str]) -> str:
@@ -61,8 +82,12 @@ class Server:
         self._recorder: Any = Recorder()
         sys.stdout = self._recorder
         guard_inputs(read_files)
-        schema = _load(file)
-        self.greeting = schema.describe() | {"name": _name_of(file), "code": _digest_of_code(read_files)}
+        schema = _load(file, True)
+        self.greeting = schema.describe() | _describe_code(file, schema) | {"code": _digest_of_code(read_files)}
+        self._recorder.capture_logging()
+        comparisons.constants = _source.constants()
+        self._none_ran = bytes(len(ran))
+        self._ran_head = item(_wire.RAN)[:-1] + put(len(ran))
         self._calls = Calls(schema)
         self._globals = Globals()
         self._ticks, self._patience = 0, _HANG_TICKS
@@ -76,7 +101,7 @@ class Server:
         if reply.is_open and self._ticks > self._patience:
             # Shrinking meets the same hang many times. A fresh process confirms the finding with full patience.
             self._patience = 1
-            reply.items = [one for one in reply.items if one[0] <= _wire.SIGN] + [item(_wire.HANG)]
+            reply.items = [one for one in reply.items if one[0] in _wire.QUESTIONS] + [item(_wire.HANG)]
             reply.stop()
 
     def _run(self, request: bytes) -> BaseException | None:
@@ -91,14 +116,16 @@ class Server:
         return None
 
     def _explain(self, request: bytes) -> list[bytes]:
-        sys.settrace(self._recorder.trace)
         error = self._run(request)
-        sys.settrace(None)
         return [text_item(_wire.LOG, line) for line in self._recorder.take() + (traceback_of(error) if error else [])]
 
     def answer(self, request: bytes) -> list[bytes]:
         if request[1] & _wire.EXPLAINS:
             return self._explain(request)
+        if request[1] & _wire.COMPARES or comparisons.watching:
+            comparisons.watch(bool(request[1] & _wire.COMPARES))
+        ran[:] = self._none_ran
+        items = store.defined = []
         error = self._run(request)
         if reply.refusal or (isinstance(error, Mismatch) and reply.settled is None):
             place = place_of(error) if error else ""
@@ -108,17 +135,22 @@ class Server:
         except Mismatch as change:
             return [text_item(_wire.REFUSE, str(change))]
         if reply.settled is not None:
-            return reply.settled
-        return [*reply.items, text_item(_wire.THROW, summary_of(error))] if error else reply.items
+            return items + reply.settled
+        items += reply.items
+        if reply.may_act:
+            items.append(self._ran_head + ran)
+        return [*items, text_item(_wire.THROW, summary_of(error))] if error else items
 
 
 def _serve(file: str) -> None:
-    requests, replies = os.fdopen(os.dup(0), "rb"), os.fdopen(os.dup(0), "wb")
+    socket = os.dup(0)
+    requests = os.fdopen(socket, "rb")
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
 
     def send(frame: bytes) -> None:
-        replies.write(len(frame).to_bytes(4, "little") + frame)
-        replies.flush()
+        data = len(frame).to_bytes(4, "little") + frame
+        while data:
+            data = data[os.write(socket, data) :]
 
     try:
         server = Server(file)
@@ -135,7 +167,7 @@ def _serve(file: str) -> None:
 def _debug(file: str, request_file: str) -> None:
     import pdb  # noqa: T100
 
-    calls = Calls(_load(file))
+    calls = Calls(_load(file, False))
     with open(request_file, "rb") as source:
         request = source.read()
 

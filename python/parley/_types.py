@@ -4,12 +4,20 @@ import collections
 import contextlib
 import dataclasses
 import enum
+import functools
+import re
 import types
 from collections.abc import Iterator
-from typing import Annotated, Any, TypeVar, Union, get_args, get_origin, get_type_hints
+from typing import Annotated, Any, Literal, TypeVar, Union, get_args, get_origin
 
 from . import _codec
-from ._codec import LEAVES, Codec, Mismatch
+from ._codec import LEAVES, Codec
+from ._containers import Collection, Dictionary, of_bounded_deque
+from ._declared import fields_of, is_record
+from ._packed import Packed, fields_to_pack
+from ._records import Record
+from ._source import bounds_a_deque
+from ._store import Mismatch, store
 from .values import Signed
 
 Bindings = dict[Any, Codec]  # of type variables
@@ -18,12 +26,28 @@ _DICTS = (dict, collections.defaultdict, collections.Counter, collections.Ordere
 _COLLECTIONS = {list: "list", tuple: "list", collections.deque: "list", set: "set", frozenset: "set"}
 
 
-@contextlib.contextmanager
-def at_place(place: str) -> Iterator[None]:
-    try:
-        yield
-    except (Mismatch, NameError, OverflowError) as error:
-        raise Mismatch(f"{place}: {error}") from None
+class Problems:
+    """Collects the refusals of a protocol's declarations. One without a text follows from an earlier one."""
+
+    def __init__(self) -> None:
+        self.found: list[str] = []
+        self._places: list[str] = []
+
+    def add(self, text: str) -> None:
+        if text not in self.found:
+            self.found.append(text)
+
+    @contextlib.contextmanager
+    def at(self, place: str, is_inner: bool = False) -> Iterator[None]:
+        outer = self._places
+        self._places = [*outer, place] if is_inner else [place]
+        try:
+            yield
+        except (Mismatch, NameError, OverflowError) as error:
+            if str(error):
+                self.add(": ".join(filter(None, [*self._places, str(error)])))
+        finally:
+            self._places = outer
 
 
 def marks_of(hint: Any) -> list[str]:
@@ -39,9 +63,35 @@ class Types:
     def __init__(self) -> None:
         self.listed: list[dict[str, Any]] = []
         self.statements: dict[object, tuple[Codec, Codec]] = {}  # the codecs of T and Signed[T]
-        self._classes: dict[tuple[Any, ...], Codec | None] = {}  # None while its fields are being read
+        self.problems = Problems()
+        self._classes: dict[tuple[Any, ...], Codec | None] = {}  # None if it was refused
+        self._packed_fields: set[tuple[type, str]] = set()
+        self._packed: dict[object, Packed] = {}
+        self._packs = False  # within a packed field
+        store.recursive.clear()
         for kind, codec in LEAVES.items():
-            self.add(codec, kind, [])
+            self.add(codec, {"int": "integer", "nat": "natural"}.get(kind, kind), [])
+
+    def finish(self) -> None:
+        done = 0
+        while done < len(self._packed):
+            with self.problems.at(""):
+                list(self._packed.values())[done].resolve()
+            done += 1
+        if found := self.problems.found:
+            raise Mismatch("\n  ".join([f"{len(found)} problems:", *found] if found[1:] else found))
+
+    def describe_packed(self) -> dict[str, Any]:
+        if not self._packed:
+            return {}
+        inside = [codec.resolve().index for codec in self._packed.values()]
+        for index in inside:
+            inside += set(self.listed[index]["parts"]).difference(inside)
+        fields = ", ".join(sorted(f"{cls.__name__}.{name}" for cls, name in self._packed_fields))
+        return {
+            "limits": f"Byzantine processes reuse the values of {fields} whole, and make up none",
+            "packs_signatures": any(self.listed[index]["kind"] == "signed" for index in inside),
+        }
 
     def add(self, codec: Codec, kind: str, parts: list[Codec], **more: Any) -> Codec:
         entry = {"kind": kind, "parts": [part.index for part in parts], **more}
@@ -67,10 +117,13 @@ class Types:
         variables = getattr(cls, "__parameters__", ())
         bound = {one: self.of(given, outer) for one, given in zip(variables, get_args(hint) or [int] * len(variables))}
         for base in vars(cls).get("__orig_bases__", cls.__bases__):
-            bound = self.bindings_of(base, bound) | bound
+            if isinstance(get_origin(base) or base, type):  # NamedTuple is a function
+                bound = self.bindings_of(base, bound) | bound
         return bound
 
     def of(self, hint: Any, bound: Bindings, is_field: bool = False) -> Codec:
+        if hint is None:
+            raise Mismatch("annotate it with its type")
         marks = marks_of(hint)
         if not is_field and {"durable", "parameter"}.intersection(marks):
             raise Mismatch("Durable and Parameter must enclose the whole type of a node's field")
@@ -82,12 +135,12 @@ class Types:
             return self._dict(cls, key, mapped, "sorted" in marks)
         if "sorted" in marks:
             raise Mismatch("Sorted takes a dict, as in Sorted[dict[Id, int]]")
-        if cls in (bool, int, str, bytes):
+        if cls in (bool, int, float, str, bytes):
             return LEAVES[next((mark for mark in marks if mark in LEAVES), cls.__name__)]
         if isinstance(hint, TypeVar) and hint in bound:
             return bound[hint]
-        if hasattr(hint, "__supertype__"):
-            return self.of(hint.__supertype__, bound)
+        if (alias := getattr(hint, "__supertype__", getattr(hint, "__value__", None))) is not None:
+            return self.of(alias, bound)
         if cls in (Union, types.UnionType):
             parts = [self.of(one, bound) for one in arguments if one is not type(None)]
             whole = parts[0] if len(parts) == 1 else self.union(parts, f"one of {hint}")
@@ -97,16 +150,39 @@ class Types:
             return self.add(_codec.of_tuple(parts), "tuple", parts)
         if cls in _COLLECTIONS and arguments:
             part = self._key(arguments[0], bound) if cls in (set, frozenset) else self.of(arguments[0], bound)
-            return self.add(_codec.of_collection(cls, part), _COLLECTIONS[cls], [part])
-        if isinstance(cls, type) and issubclass(cls, enum.Enum) and not issubclass(cls, enum.Flag):
+            if cls is collections.deque and bounds_a_deque():
+                elements = self.add(Collection(tuple, part), "list", [part])
+                pair = self.record("deque", {"items": elements, "maxlen": self.optional(LEAVES["nat"])})
+                return of_bounded_deque(pair, part)
+            return self.add(Collection(cls, part), _COLLECTIONS[cls], [part])
+        if cls is Literal:
+            return self._literal(arguments)
+        if isinstance(cls, type) and issubclass(cls, enum.Enum) and not issubclass(cls, enum.Flag) and len(cls):
             names = ["".join(map(str.capitalize, member.name.split("_"))) for member in cls]
-            return self.add(_codec.of_enum(cls), "enum", [], name=cls.__name__, names=names)
-        if isinstance(cls, type) and dataclasses.is_dataclass(cls):
-            return self._dataclass(cls, self.bindings_of(hint, bound))
+            return self.add(
+                _codec.of_choice(list(cls), f"a {cls.__name__}"), "enum", [], name=cls.__name__, names=names
+            )
+        if is_record(cls):
+            return self._pack(hint, bound) if self._packs else self._class(cls, self.bindings_of(hint, bound))
         raise Mismatch(
-            f"{getattr(hint, '__name__', hint)} is not supported; expected bool, int, str, bytes, an enum, "
-            "a dataclass, a union, or a container with the type of its elements"
+            f"{getattr(hint, '__name__', hint)} is not supported; expected bool, int, float, str, bytes, an enum, "
+            "a Literal, a class with typed fields, a union, or a container with the type of its elements"
         )
+
+    def _literal(self, members: tuple[Any, ...]) -> Codec:
+        names = [re.sub(r"[^A-Za-z0-9]", "_", str(member)) for member in members]
+        if len(set(names)) < len(names) or {"", "_"}.intersection(names):
+            names = [f"{name}_{index}" for index, name in enumerate(names)]
+        codec = _codec.of_choice(members, f"one of {', '.join(map(repr, members))}")
+        return self.add(codec, "enum", [], name="Literal", names=names)
+
+    def _pack(self, hint: Any, bound: Bindings) -> Codec:
+        if hint not in self._packed:
+            cls = get_origin(hint) or hint
+            tag = (Signed, get_args(hint)[0]) if cls is Signed else cls
+            codec = self._packed[hint] = Packed(tag, functools.cache(lambda: self.of(hint, bound)))
+            self.add(codec, "packed", [], name=f"{cls.__name__}_{len(self._packed)}")
+        return self._packed[hint]
 
     def _key(self, hint: Any, bound: Bindings) -> Codec:
         if (codec := self.of(hint, bound)).copy:
@@ -114,32 +190,51 @@ class Types:
         return codec
 
     def _dict(self, cls: Any, key: Codec, mapped: Codec, is_sorted: bool) -> Codec:
-        codec, entry = _codec.of_dict(cls, key, mapped), [key, mapped]
+        codec, entry = Dictionary(cls, key, mapped), [key, mapped]
         if is_sorted:
             return self.add(codec, "map", entry)
         # A handler can see the order of insertion, so that is part of the state.
-        return self.add(codec, "list", [self.add(_codec.of_tuple(entry), "tuple", entry)])
+        return self.add(codec, "dict", [self.add(_codec.of_tuple(entry), "tuple", entry)])
 
-    def _dataclass(self, cls: Any, bound: Bindings) -> Codec:
+    def _parts(self, cls: Any, bound: Bindings) -> dict[str, Codec]:
+        if cls not in store.recursive:
+            self._packed_fields |= fields_to_pack(cls, fields_of)
+        if cls.__eq__ is object.__eq__ and dataclasses.is_dataclass(cls):
+            raise Mismatch(f"{cls.__name__} compares by identity, which a copy does not keep; leave out eq=False")
+        if cls.__eq__ is object.__eq__ and cls in store.recursive:
+            raise Mismatch(f"{cls.__name__} contains itself, so it must compare by value; make it a dataclass")
+        parts = {}
+        for name, hint in fields_of(cls).items():
+            with self.problems.at(f"{cls.__name__}.{name}", is_inner=True):
+                self._packs = (cls, name) in self._packed_fields
+                if (part := self.of(hint, bound)).copy and cls in store.recursive:
+                    raise Mismatch("a class that contains itself needs immutable fields; use a tuple or a frozenset")
+                parts[name] = part
+            self._packs = False
+        if len(parts) < len(fields_of(cls)):
+            raise Mismatch
+        return parts
+
+    def _class(self, cls: Any, bound: Bindings) -> Codec:
         key = (cls, *bound.values())
         if known := self._classes.get(key):
             return known
         if key in self._classes:
-            raise Mismatch(f"{cls.__name__} contains itself, which is not supported; refer to it by its digest")
+            raise Mismatch(
+                "" if self.problems.found else f"{cls.__name__} contains itself in a way that is not supported"
+            )
         if any(other is not cls and other.__name__ == cls.__name__ for other, *_ in self._classes):
             raise Mismatch(f"two classes are named {cls.__name__}")
-        if cls.__eq__ is object.__eq__:
-            raise Mismatch(f"{cls.__name__} compares by identity, which a copy does not keep; leave out eq=False")
         self._classes[key] = None
-        hints, parts = get_type_hints(cls, include_extras=True), {}
-        for field in dataclasses.fields(cls):
-            with at_place(f"{cls.__name__}.{field.name}"):
-                parts[field.name] = self.of(hints[field.name], bound)
-        codec = self._classes[key] = _codec.of_dataclass(cls, parts)
-        if cls is not Signed:
-            return self.add(codec, "struct", list(parts.values()), name=cls.__name__, names=list(parts))
-        body = parts["body"]
-        if body.copy or not dataclasses.is_dataclass(body.tag):
-            raise Mismatch("Signed takes a frozen dataclass whose fields are immutable")
-        self.statements[body.tag] = body, codec
-        return self.add(codec, "signed", [body])
+        parts = self._parts(cls, bound)
+        codec = Record(cls, parts)
+        if cls is Signed:
+            body = parts["body"]
+            if body.copy or not isinstance(body, Record):
+                raise Mismatch("Signed takes a frozen dataclass or a NamedTuple whose fields are immutable")
+            self.statements[body.tag] = body, codec
+            self.add(codec, "signed", [body], shared=True)
+        else:
+            self.add(codec, "struct", list(parts.values()), name=cls.__name__, names=list(parts), shared=not codec.copy)
+        self._classes[key] = codec
+        return codec

@@ -1,24 +1,35 @@
 """Numbers, blobs and items of the interface (docs/hosted.md), and the reply under construction."""
 
+import re
 import struct
-from collections.abc import Iterator
 from typing import NoReturn
 
-INTERFACE = 1
+INTERFACE = 3
 VALIDATE, INITIAL, START, MESSAGE, TIMER, MONITOR, OBSERVE, INVARIANT = range(8)
-SIGNS, RECHECKS, EXPLAINS = 1, 2, 4
+FALLIBLE, BOUNDS, ALPHABET, OPERATION, MEASURES = range(9, 14)
+SIGNS, RECHECKS, EXPLAINS, SHARES, FORGETS, COMPARES = 1, 2, 4, 16, 32, 64
 (READ, CHOOSE, CLOCK, SIGN, WRITE, SEND, BROADCAST, SET_TIMER, CANCEL_TIMER, PERSIST, EMIT) = range(11)
 HASH, RESULT, LOG, THROW, HANG, REFUSE = range(11, 17)
+TOSS, DEFINE, EDIT, RAN, COMPARED = range(19, 24)
+QUESTIONS = (READ, CHOOSE, CLOCK, SIGN, TOSS)
 
 _SMALL = [bytes([number]) for number in range(128)]
 _pack_small = struct.Struct("4B").pack
+_pack_two, _pack_three = struct.Struct("2B").pack, struct.Struct("3B").pack
+_LAST_GROUP = re.compile(rb"[\x00-\x7f]")
 
 
 def put(number: int) -> bytes:
     if 0 <= number < 128:
         return _SMALL[number]
-    if not 0 <= number < 1 << 64:
-        raise OverflowError("a number does not fit its type")
+    if number < 0:
+        raise OverflowError("a negative number does not fit its type")
+    if number < 1 << 14:
+        return _pack_two(number & 127 | 128, number >> 7)
+    if number < 1 << 21:
+        return _pack_three(number & 127 | 128, number >> 7 & 127 | 128, number >> 14)
+    if (half := number.bit_length() // 14 * 7) > 256:  # group by group, the time would be quadratic
+        return put(number & (1 << half) - 1 | 1 << half)[:-1] + put(number >> half)
     groups = bytearray()
     while number >= 128:
         groups.append(number & 127 | 128)
@@ -30,12 +41,21 @@ def put(number: int) -> bytes:
 def get(data: bytes, at: int) -> tuple[int, int]:
     if (group := data[at]) < 128:
         return group, at + 1
-    number = shift = 0
-    while (group := data[at]) >= 128:
-        number |= (group & 127) << shift
-        shift += 7
-        at += 1
-    return number | group << shift, at + 1
+    if (second := data[at + 1]) < 128:
+        return group - 128 | second << 7, at + 2
+    if (third := data[at + 2]) < 128:
+        return group - 128 | second - 128 << 7 | third << 14, at + 3
+    end = next(_LAST_GROUP.finditer(data, at)).end()
+    return _of_groups(data[at:end]), end
+
+
+def _of_groups(groups: bytes) -> int:
+    if (half := len(groups) // 2) > 32:
+        return _of_groups(groups[:half]) | _of_groups(groups[half:]) << 7 * half
+    number = 0
+    for group in reversed(groups):
+        number = number << 7 | group & 127
+    return number
 
 
 def get_blob(data: bytes, at: int) -> tuple[bytes, int]:
@@ -44,9 +64,10 @@ def get_blob(data: bytes, at: int) -> tuple[bytes, int]:
 
 
 def get_blobs(data: bytes, at: int) -> tuple[list[bytes], int]:
-    count, at = get(data, at)
+    count, at = (data[at], at + 1) if data[at] < 128 else get(data, at)
     blobs = []
-    for _ in range(count):
+    while count:
+        count -= 1
         if (size := data[at]) < 128:
             at += 1
         else:
@@ -74,7 +95,7 @@ class Reply:
         self.items: list[bytes] = []
         self.settled: list[bytes] | None = None
         self.refusal = ""
-        self.answers: Iterator[bytes] = iter(())
+        self.answers: list[bytes] = []
         self.flags = 0
         self.is_open = False
         self.may_act = False
@@ -91,16 +112,18 @@ class Reply:
 
     def act(self, effect: bytes) -> None:
         if not self.may_act:
-            self.refuse("only a handler may have effects, sign, draw or read the clock")
+            self.refuse(
+                "only a handler may have effects, sign, draw or read the clock"
+                + ("" if self.is_open else "; for a unit test, use parley.testing.Harness")
+            )
         self.items.append(effect)
 
     def ask(self, question: bytes) -> bytes:
         """Without an answer the call ends, and Parley repeats it with one."""
         self.act(question)
-        answer = next(self.answers, None)
-        if answer is None:
+        if not self.answers:
             self.stop()
-        return answer
+        return self.answers.pop(0)
 
 
 reply = Reply()

@@ -1,17 +1,20 @@
 """The two classes from which a protocol derives."""
 
-from collections.abc import Mapping, Sequence
-from typing import Any, ClassVar, TypeVar
+import math
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import Any, ClassVar, Literal, TypeVar
 
 from . import _wire
-from ._codec import Codec, Mismatch, expected, tag_of
+from ._codec import Codec, expected, tag_of
 from ._fields import Stateful
-from ._wire import get, item, reply
-from .values import Id, Parameter, Signed
+from ._store import Mismatch
+from ._wire import get, item, put, reply
+from .values import CoinShares, CommonCoinName, Id, Parameter, Signed, _signed
 
 T = TypeVar("T")
 
 _MOST_TICKS = (1 << 64) - 1
+SHADOWED = ("toss_coin",)  # a protocol may use these names for its own fields
 
 
 def _encoded(codec: Codec, value: object) -> bytes:
@@ -43,6 +46,21 @@ class Node(Stateful):
     tolerates_byzantine: ClassVar[bool] = True
     ranges: ClassVar[Mapping[str, Sequence[object]]] = {}  # from which campaigns draw parameters
     _parley_schema: ClassVar[Any]
+    _parley_role: ClassVar[Any]
+    _parley_ids: ClassVar[Any] = None
+    _parley_is_trusted: ClassVar[bool] = False
+
+    def __init_subclass__(
+        cls,
+        ids: int | Iterable[int] | Literal["clients"] | Callable[[Any], Iterable[int]] | None = None,
+        trusted: bool = False,
+        **others: Any,
+    ) -> None:
+        """`ids` are the processes that run this class, if there are several. A trusted one is never faulty."""
+        super().__init_subclass__(**others)
+        if ids is not None:
+            cls._parley_ids = ids
+        cls._parley_is_trusted |= trusted
 
     def validate(self) -> tuple[str, str] | None:
         """A parameter that is wrong, and what it must be."""
@@ -53,7 +71,12 @@ class Node(Stateful):
 
     def receive(self, sender: Id, message: Any) -> None:
         """Calls the handler of this type of message."""
-        handler = self._parley_schema.handlers.get(tag_of(message)) or expected("a message with a handler", message)
+        handlers = self._parley_role.handlers
+        handler = (
+            handlers.get(type(message))
+            or handlers.get(tag_of(message))
+            or expected("a message with a handler", message)
+        )
         handler(self, sender, message)
 
     def send(self, to: Id, message: object) -> None:
@@ -71,12 +94,14 @@ class Node(Stateful):
         copy = self._parley_schema.message.copy
         self.receive(self.id, copy(message) if copy else message)
 
-    def set_timer(self, ticks: int | tuple[int, int], timer: object = ()) -> None:
-        """Arms the timer, or arms it anew. A pair gives the least and the greatest delay."""
+    def set_timer(self, ticks: float | tuple[float, float], timer: object = ()) -> None:
+        """Arms the timer, or arms it anew. A pair gives the least and the greatest delay. Both round up."""
+        if isinstance(ticks, int) and 0 <= ticks <= _MOST_TICKS:
+            return reply.act(item(_wire.SET_TIMER, ticks, _encoded(self._parley_schema.timer, timer), ticks))
         least, most = ticks if isinstance(ticks, tuple) else (ticks, ticks)
-        if type(least) is not int or type(most) is not int or not 0 <= least <= most:
-            raise ValueError(f"expected a whole number of ticks, or a range of them, found {ticks!r}")
-        least, most = min(least, _MOST_TICKS), min(most, _MOST_TICKS)  # a backoff needs no cap
+        if type(least) not in (int, float) or type(most) not in (int, float) or not 0 <= least <= most:
+            raise ValueError(f"expected a number of ticks, or a range of them, found {ticks!r}")
+        least, most = math.ceil(min(least, _MOST_TICKS)), math.ceil(min(most, _MOST_TICKS))  # a backoff needs no cap
         reply.act(item(_wire.SET_TIMER, least, _encoded(self._parley_schema.timer, timer), most))
 
     def cancel_timer(self, timer: object = ()) -> None:
@@ -84,10 +109,12 @@ class Node(Stateful):
 
     def persist(self) -> None:
         """Saves the Durable fields as they are now. Later effects wait until they are on disk."""
-        schema = self._parley_schema
-        if not schema.durable_names:
+        schema, role = self._parley_schema, self._parley_role
+        if not role.durable_names:
             reply.refuse("persist() needs a field of type Durable[...]")
-        saved = tuple([getattr(self, name) for name in schema.durable_names])
+        saved = tuple([getattr(self, name) for name in role.durable_names])
+        if len(schema.roles) > 1:
+            saved = tuple([saved if one is role else None for one in schema.roles])
         reply.act(item(_wire.PERSIST, 0, _encoded(schema.durable, saved)))
 
     def emit(self, output: object) -> None:
@@ -97,6 +124,8 @@ class Node(Stateful):
         """A number below `bound`. The simulator samples it, and the explorer tries each."""
         if bound < 1:
             raise ValueError("choose() needs a positive bound")
+        if bound >> 64:  # with 64 spare bits, the remainder is as good as uniform
+            return sum(self.choose(1 << 53) << at for at in range(0, bound.bit_length() + 64, 53)) % bound
         return get(reply.ask(item(_wire.CHOOSE, bound)), 0)[0]
 
     def now(self) -> int:
@@ -109,8 +138,17 @@ class Node(Stateful):
             reply.refuse(f"no message or field holds a Signed[{type(body).__name__}]")
         if not reply.may_act:
             reply.refuse("only a handler may sign")
-        data = _encoded(codecs[0], body) + _wire.put(self.id) + b"\0"
+        signed = _signed(body, self.id)
         if reply.flags & _wire.SIGNS:
-            data = reply.ask(item(_wire.SIGN, codecs[1].index, data))
-        signed: Signed[T] = codecs[1].load(data)
+            answer = reply.ask(item(_wire.SIGN, codecs[1].index, codecs[1].plain(signed)))
+            vars(signed)["signature"] = codecs[1].load(answer).signature
         return signed
+
+    def toss_coin(self, name: CommonCoinName, shares: CoinShares) -> int | None:
+        """The common coin, of 32 bits. It is None unless the signers of `shares` outweigh t."""
+        if not shares.signers(self.n) or shares.body != name:
+            return None
+        codec = self._parley_schema.types.statements[CommonCoinName][1]
+        data = put(len(shares.votes)) + b"".join(map(codec.plain, shares.votes))
+        value = get(reply.ask(item(_wire.TOSS, 0, data)), 0)[0]
+        return value - 1 if value else None

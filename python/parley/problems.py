@@ -3,13 +3,18 @@
 Derive from one to add properties.
 """
 
-from typing import Generic, TypeVar
+from typing import ClassVar, Generic, TypeVar
 
 from .node import Monitor
-from .properties import always, eventually, sometimes
+from .properties import always, eventually, eventually_always, sometimes
 from .values import Id, Parameter, Sorted, message
 
 V = TypeVar("V")
+
+
+def _all_servers_in(monitor: Monitor, done: set[Id]) -> bool:
+    """A client need not have an output."""
+    return all(who >= monitor.n for who in monitor.correct - done)
 
 
 class Agreement(Monitor, Generic[V]):
@@ -35,8 +40,8 @@ class Agreement(Monitor, Generic[V]):
 
     @eventually
     def termination(self) -> bool:
-        """Every correct process decides."""
-        return self.correct <= self.decided
+        """Every correct server decides."""
+        return _all_servers_in(self, self.decided)
 
 
 class Consensus(Agreement[V]):
@@ -81,15 +86,15 @@ class ConsistentBroadcast(Monitor, Generic[V]):
 
     @eventually
     def validity(self) -> bool:
-        """If the sender is correct, every correct process delivers."""
-        return self.sender not in self.correct or self.correct <= self.receivers
+        """If the sender is correct, every correct server delivers."""
+        return self.sender not in self.correct or _all_servers_in(self, self.receivers)
 
 
 class ReliableBroadcast(ConsistentBroadcast[V]):
     @eventually
     def totality(self) -> bool:
-        """If one correct process delivers, all do."""
-        return not self.receivers & self.correct or self.correct <= self.receivers
+        """If one correct process delivers, all correct servers do."""
+        return not self.receivers & self.correct or _all_servers_in(self, self.receivers)
 
 
 class ReplicatedLog(Monitor, Generic[V]):
@@ -177,5 +182,104 @@ class AtomicCommit(Monitor):
 
     @eventually(tested_by=Decided)
     def termination(self) -> bool:
-        """Every correct process decides."""
-        return self.correct <= {who for who, _ in self.decisions}
+        """Every correct server decides."""
+        return _all_servers_in(self, {who for who, _ in self.decisions})
+
+
+class LeaderElection(Monitor):
+    """A process emits the id of the leader that it has learned, which may be its own, or None if it is in doubt."""
+
+    is_replaced: ClassVar[bool] = False  # leaders may fail, and others take their place
+    known: Sorted[dict[Id, Id | None]]
+    has_changed: bool
+
+    def observe(self, who: Id, leader: Id | None) -> None:
+        self.has_changed |= not self.is_replaced and self.known.get(who) not in (None, leader)
+        self.known[who] = leader
+
+    def leaders(self) -> list[Id]:
+        return [who for who, leader in self.known.items() if who == leader]
+
+    @always
+    def one_leader(self) -> bool:
+        """No two correct processes lead at a time."""
+        return len(self.correct.intersection(self.leaders())) <= 1
+
+    @always
+    def agreement(self) -> bool:
+        """Unless leaders can be replaced, correct processes learn the same leader, and keep it."""
+        return self.is_replaced or (not self.has_changed and len(set(self.known.values()) - {None}) <= 1)
+
+    @sometimes
+    def election(self) -> bool:
+        """Some correct process leads."""
+        return bool(self.leaders())
+
+    @eventually_always
+    def termination(self) -> bool:
+        """A correct process leads, and all correct servers know it."""
+        named = {self.known.get(who) for who in self.correct if who < self.n}
+        return len(named) == 1 and named <= self.correct
+
+
+@message
+class PaymentSigned:
+    amount: int
+
+
+@message
+class PaymentAccepted:
+    amount: int
+
+
+@message
+class ChannelSettled:
+    payouts: tuple[int, ...]  # by party
+
+
+class PaymentChannel(Monitor):
+    """The parties are the first processes, one for each of the `deposits`. The chain emits what it pays out."""
+
+    deposits: Parameter[tuple[int, ...]]
+    gains: Sorted[dict[Id, int]]
+    payments: int
+    settlements: tuple[tuple[int, ...], ...]
+
+    def observe(self, who: Id, output: PaymentSigned | PaymentAccepted | ChannelSettled) -> None:
+        if isinstance(output, ChannelSettled):
+            self.settlements = (*self.settlements[:1], output.payouts)
+            return
+        is_income = isinstance(output, PaymentAccepted)
+        self.gains[who] = self.gains.get(who, 0) + (output.amount if is_income else -output.amount)
+        self.payments += is_income
+
+    def measures(self) -> dict[str, float]:
+        return {"payments": self.payments}
+
+    @always(tested_by=ChannelSettled)
+    def conservation(self) -> bool:
+        """The chain pays out once, and exactly the sum of all deposits."""
+        return len(self.settlements) <= 1 and all(
+            len(paid) == len(self.deposits) and sum(paid) == sum(self.deposits) and min(paid, default=0) >= 0
+            for paid in self.settlements
+        )
+
+    @always(tested_by=ChannelSettled)
+    def no_honest_loss(self) -> bool:
+        """A correct party is paid at least its deposit, minus what it signed away, plus what it accepted."""
+        return all(
+            paid >= deposit + self.gains.get(who, 0)
+            for payouts in self.settlements
+            for who, (paid, deposit) in enumerate(zip(payouts, self.deposits))
+            if who in self.correct
+        )
+
+    @sometimes
+    def payment(self) -> bool:
+        """Some correct party accepts a payment."""
+        return self.payments > 0
+
+    @eventually(tested_by=ChannelSettled)
+    def settlement(self) -> bool:
+        """The channel is settled, if a party is correct."""
+        return bool(self.settlements) or self.correct.isdisjoint(range(len(self.deposits)))

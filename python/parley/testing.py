@@ -13,7 +13,12 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
+from ._harness import Harness
+from ._patches import patched_names
 from .node import Node
+from .values import _signed as signed
+
+__all__ = ["Harness", "Result", "Source", "UnusableInput", "attack", "explore", "scenarios", "signed", "simulate"]
 
 Source = type[Node] | str | Path
 
@@ -50,14 +55,31 @@ def _file_of(source: Source) -> Path:
         return Path(source)
     file = inspect.getfile(source)
     # Otherwise the verdict would be on another class of that file.
-    is_replaced = any(one.__module__ == source.__module__ for one in source.__subclasses__())
+    is_replaced = any(
+        one.__module__ == source.__module__ and (source._parley_ids is None or one._parley_ids is source._parley_ids)
+        for one in source.__subclasses__()
+    )
     if is_replaced or getattr(sys.modules[source.__module__], source.__qualname__, None) is not source:
         raise UnusableInput(f"{file}: {source.__qualname__} must be at the top level, and have no subclass there")
     return Path(file)
 
 
+def _python_files(source: Path) -> list[Path]:
+    """Of a folder, those that define a node and are imported here."""
+    if not source.is_dir():
+        return [source] if source.suffix == ".py" else []
+    modules = [sys.modules.get(cls.__module__) for cls in Node.__subclasses__()]
+    files = {Path(getattr(module, "__file__", None) or "").resolve() for module in modules}
+    return sorted(file for file in files if file.parent == source.resolve())
+
+
 def _run(verb: str, source: Source, given: dict[str, Any] | str | Path, options: Sequence[str]) -> Result:
     file = _file_of(source)
+    if patched := [name for one in _python_files(file) for name in patched_names(one)]:
+        raise UnusableInput(
+            f"{', '.join(patched)}: changed since the import, but Parley loads {file.name} anew and would not see that; "
+            "make the variant a Parameter, or a subclass in a file of its own"
+        )
     # The program of the wheel that holds this package comes first. A virtual environment need not be activated.
     own = Path(__file__).parents[1] / "parley_program/lib/parley"
     folders = [str(own), *os.get_exec_path(), sysconfig.get_path("scripts")]

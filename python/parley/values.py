@@ -2,13 +2,24 @@
 
 import dataclasses
 import enum
-import functools
 import hashlib
-from typing import Annotated, Any, Generic, TypeAlias, TypeVar, dataclass_transform
+import operator
+from typing import (
+    Annotated,
+    Any,
+    Generic,
+    NamedTuple,
+    TypeAlias,
+    TypeVar,
+    dataclass_transform,
+)
 
+from ._declared import fields_of, is_record
+from ._store import store
 from ._wire import HASH, item, reply
 
 T = TypeVar("T")
+_signer_of = operator.attrgetter("signer")
 
 Id: TypeAlias = Annotated[int, "parley.id"]
 Nat: TypeAlias = Annotated[int, "parley.nat"]
@@ -16,6 +27,8 @@ Digest: TypeAlias = Annotated[bytes, "parley.digest"]
 Sorted: TypeAlias = Annotated[T, "parley.sorted"]
 Durable: TypeAlias = Annotated[T, "parley.durable"]
 Parameter: TypeAlias = Annotated[T, "parley.parameter"]
+Stake: TypeAlias = Annotated[tuple[Nat, ...], "parley.stake"]  # by server
+Topology: TypeAlias = Annotated[tuple[tuple[Id, ...], ...], "parley.topology"]  # the neighbours of each server
 
 
 @dataclass_transform(order_default=True)
@@ -36,6 +49,12 @@ class Signed(Generic[T]):
         reply.refuse("only Node.sign makes a Signed")
 
 
+def _signed(body: T, signer: Id) -> Signed[T]:
+    made: Signed[T] = object.__new__(Signed)
+    vars(made).update(body=body, signer=signer, signature=b"")
+    return made
+
+
 @dataclasses.dataclass(frozen=True)
 class Certificate(Generic[T]):
     """Votes for one statement. A Byzantine process may fill one with any votes, so check it with `has`."""
@@ -51,44 +70,116 @@ class Certificate(Generic[T]):
 
     def plus(self, vote: Signed[T]) -> "Certificate[T]":
         """Leaves out a vote for another statement, and a signer's second vote."""
-        if self.votes and (vote.body != self.body or vote.signer in [one.signer for one in self.votes]):
+        if not (votes := self.votes):
+            return Certificate((vote,))
+        if (vote.body is not votes[0].body and vote.body != votes[0].body) or vote.signer in map(_signer_of, votes):
             return self
-        return Certificate(tuple(sorted((*self.votes, vote), key=lambda one: one.signer)))
+        return Certificate(tuple(sorted((*votes, vote), key=_signer_of)))
 
     def has(self, quorum: int, of: int) -> bool:
         """Whether it holds only votes for one statement, by at least `quorum` distinct processes below `of`."""
         if len(self.votes) < quorum:
             return False
-        return len({one.signer for one in self.votes if one.signer < of and one.body == self.body}) == len(self.votes)
+        return bool(self.signers(of)) or not self.votes
+
+    def signers(self, of: int) -> frozenset[Id]:
+        """Empty unless it holds only votes for one statement, by distinct processes below `of`."""
+        if (found := _signers.get(id(self))) is None:
+            body = self.votes and self.votes[0].body
+            found = frozenset([one.signer for one in self.votes if one.body is body or one.body == body])
+            if id(self) in store.frozen:
+                _signers[id(self)] = found
+        return found if found and len(found) == len(self.votes) and max(found) < of else frozenset()
 
 
-def _canonical(value: Any) -> object:
-    """A signature counts by its signer, so that a real run replays with the same digests."""
+@message
+class CommonCoinName:
+    """A signature on it is a share of that coin."""
+
+    instance: Nat = 0
+    round: Nat = 0
+
+
+CoinShare: TypeAlias = Signed[CommonCoinName]
+CoinShares: TypeAlias = Certificate[CommonCoinName]
+
+
+class Operation(NamedTuple):
+    """One end of what a client has asked for. The id need only be unique within its process."""
+
+    id: int
+    ends: bool
+
+
+@dataclasses.dataclass(frozen=True)
+class Domain:
+    """What the adversary of `explore` makes its messages from."""
+
+    values: tuple[int, ...]
+    signers: tuple[Id, ...]
+    known: tuple[Signed[Any], ...]
+
+    def sign(self, body: T) -> list[Signed[T]]:
+        """The statement under each Byzantine key."""
+        return [_signed(body, signer) for signer in self.signers]
+
+    def seen(self, cls: type[T]) -> list[Signed[T]]:
+        """The statements of correct processes that it has been sent."""
+        return [one for one in self.known if type(one.body) is cls and one.signer not in self.signers]
+
+
+_layouts: dict[type, tuple[str, list[str]]] = {}  # of records: how their text begins, and their fields
+# By the address of a frozen value.
+_signers, _texts, _digests = store.cache(), store.cache(), store.cache()
+
+
+def _text(value: Any) -> str:
+    """What is hashed. A signature counts by its signer, so that a real run replays with the same digests."""
+    if (cls := type(value)) is int or cls is bytes or cls is str:
+        return ascii(value)
+    if (text := _texts.get(id(value))) is None:
+        text = _text_of_parts(value)
+        if cls in store.recursive:
+            text = hashlib.sha256(text.encode()).hexdigest()
+            store.frozen[id(value)] = value
+        if id(value) in store.frozen:
+            _texts[id(value)] = text
+    return text
+
+
+def _text_of_parts(value: Any) -> str:
+    if layout := _layouts.get(type(value)):
+        return layout[0] + ", ".join([_text(getattr(value, name)) for name in layout[1]]) + "]}"
     if isinstance(value, int):
-        return int(value)
-    if isinstance(value, enum.Enum):
-        return value.value if isinstance(value, str) else {type(value).__name__: value.name}
-    if value is None or isinstance(value, (str, bytes)):
-        return value
+        return ascii(int(value))
     if isinstance(value, (tuple, list)):
-        return tuple(map(_canonical, value))
-    if isinstance(value, (set, frozenset)):
-        return sorted(ascii(_canonical(one)) for one in value)
-    if isinstance(value, dict):
-        return sorted(ascii(_canonical(entry)) for entry in value.items())
-    if not dataclasses.is_dataclass(value):
-        reply.refuse(f"digest() cannot take a {type(value).__name__}")
-    return {type(value).__name__: [_canonical(getattr(value, name)) for name in _digested(value.__class__)]}
+        return f"({', '.join([_text(one) for one in value])}{',' if len(value) == 1 else ''})"
+    if isinstance(value, enum.Enum):
+        return ascii(value.value if isinstance(value, str) else {type(value).__name__: value.name})
+    if value is None or isinstance(value, (str, bytes)):
+        return ascii(value)
+    if isinstance(value, float):
+        return ascii(int(value) if value.is_integer() else value)
+    if isinstance(value, (set, frozenset, dict)):
+        return ascii(sorted(map(_text, value.items() if isinstance(value, dict) else value)))
+    _layouts[type(value)] = f"{{{type(value).__name__!a}: [", _digested(type(value))
+    return _text_of_parts(value)
 
 
-@functools.cache
 def _digested(cls: Any) -> list[str]:
-    return ["body", "signer"] if cls is Signed else [field.name for field in dataclasses.fields(cls)]
+    if dataclasses.is_dataclass(cls):
+        return ["body", "signer"] if cls is Signed else [field.name for field in dataclasses.fields(cls)]
+    if not is_record(cls):
+        reply.refuse(f"digest() cannot take a {cls.__name__}")
+    return list(fields_of(cls))
 
 
 def digest(value: object) -> Digest:
     """SHA-256 of a value. The adversary sees it being computed, and can fit its messages to it."""
-    result = hashlib.sha256(ascii(_canonical(value)).encode()).digest()
+    if (result := _digests.get(id(value))) is None:
+        result = hashlib.sha256(_text(value).encode()).digest()
+        if id(value) in store.frozen:
+            _digests[id(value)] = result
     if reply.is_open:
         reply.items.append(item(HASH, 0, result))
     return result

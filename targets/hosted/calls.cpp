@@ -3,8 +3,11 @@
 #include <fmt/format.h>
 #include <map>
 
+#include "protocols/core/coin.hpp"
 #include "protocols/core/hash_watch.hpp"
 #include "protocols/core/print.hpp"
+#include "targets/hosted/container.hpp"
+#include "targets/hosted/signatures.hpp"
 
 namespace parley::hosted {
 namespace {
@@ -27,11 +30,12 @@ const reflect::Type* type_of_data(const Schema& schema, const Call& call, const 
   if (item.kind == ItemKind::kWrite) {
     const auto fields = schema.slots[is_of_monitor(call) ? value_slot::kProblem : value_slot::kState]->parts;
     require_of_reply(item.number < fields.size() - (is_of_monitor(call) ? std::size_t{monitor_field::kCount} : 0) &&
-                         call.kind != CallKind::kValidate && call.kind != CallKind::kInvariant,
+                         call.kind >= CallKind::kInitial && call.kind <= CallKind::kObserve,
                      "a field that this call may write");
     return fields[item.number];
   }
-  require_of_reply(is_handler(call), "effects only of a handler");
+  require_of_reply(is_handler(call) || (call.kind == CallKind::kAlphabet && item.kind == ItemKind::kBroadcast),
+                   "effects only of a handler");
   if (item.kind <= ItemKind::kBroadcast) return schema.slots[value_slot::kMessage];
   if (item.kind == ItemKind::kEmit) return schema.slots[value_slot::kOutput];
   if (item.kind == ItemKind::kPersist) {
@@ -40,6 +44,30 @@ const reflect::Type* type_of_data(const Schema& schema, const Call& call, const 
   }
   require_of_reply(schema.facts.has_timers && item.number <= item.other, "a declared timer, with a range of ticks");
   return schema.slots[value_slot::kTimer];
+}
+
+// Of distinct servers, for one coin; else none.
+std::vector<CoinShare> shares_in(const Item& question, const Call& call) {
+  const std::string versioned = char{kCodecVersion} + question.data;
+  std::vector<CoinShare> shares;
+  if (decode_into(reflect::ref(shares), std::as_bytes(std::span(versioned)), {}) != CodecReject::kNone) return {};
+  ProcessSet signers;
+  for (const CoinShare& share : shares)
+    if (share.signer().value >= call.n || !signers.insert(share.signer()) || share.statement() != shares[0].statement())
+      return {};
+  return shares;
+}
+
+// One more than the coin, or 0.
+std::uint64_t toss(const Item& question, const Call& call) {
+  const std::vector<CoinShare> shares = shares_in(question, call);
+  std::uint64_t weight = 0;
+  for (const CoinShare& share : shares) weight += call.stake.empty() ? 1 : call.stake[share.signer().value];
+  if (weight <= call.t) return 0;
+  if (call.sink->key.sign != nullptr && shares[0].signature().empty())
+    throw Refusal("a real node cannot toss the coin with shares that lack their signatures");
+  const auto value = coin_detail::value_of({call.stake, call.t}, shares, 0, call.sink->choices);
+  return value ? std::uint64_t{*value} + 1 : 0;
 }
 
 void check_question(const Schema& schema, const Call& call, const Item& item) {
@@ -52,55 +80,173 @@ void check_question(const Schema& schema, const Call& call, const Item& item) {
                      "a value of a signed type");
 }
 
-Action action_of(const Schema& schema, const Call& call, Item item) {
-  if (item.kind == ItemKind::kHash) require_of_reply(item.data.size() == sizeof(crypto::HashValue), "a digest");
-  const reflect::Type* type = type_of_data(schema, call, item);
-  if (type == nullptr) return {std::move(item)};
-  std::optional<Box> value = value_from(*type, std::exchange(item.data, {}));
-  require_of_reply(value.has_value(), "a value of the declared type, with at most a million elements");
-  return {std::move(item), *std::move(value)};
+faults::Comparison comparison_in(const Item& item) {
+  WireReader reader(item.data);
+  faults::Comparison made{item.number,
+                          static_cast<faults::Comparison::Sort>(item.other >> 3),
+                          (item.other & 1) != 0,
+                          {},
+                          {(item.other & 2) != 0, (item.other & 4) != 0}};
+  for (std::string& operand : made.operands) operand = reader.blob();
+  require_of_reply(reader.is_done() && item.other >> 3 <= 2, "two operands of a known sort");
+  return made;
 }
 
-// Only fields that were read count as seen, since the outcome stands for every state that agrees in those.
-ProcessSet new_signers(const Call& call, const std::vector<Item>& questions, const Outcome& outcome) {
-  std::map<std::pair<const reflect::Type*, std::string>, ProcessId> made;
-  const auto add = [&](const reflect::SignedView& one) { made[{one.whole.type, encoding_of(one.whole)}] = one.signer; };
-  const auto forget = [&](const reflect::SignedView& one) { made.erase({one.whole.type, encoding_of(one.whole)}); };
-  for (const Action& action : outcome.actions)
-    if (action.value.data() != nullptr) for_each_signed(action.value.view(), add);
-  if (!made.empty() && call.input.type != nullptr) for_each_signed(call.input, forget);
-  for (const Item& question : questions)
-    if (!made.empty() && question.kind == ItemKind::kRead) for_each_signed(call.fields[question.number], forget);
-  ProcessSet signers;
-  for (const auto& [value, signer] : made) {
-    require_of_reply(signer.value < kMostHostedProcesses, "a signer that is a process");
-    signers.insert(signer);
+class ReplyReader {
+ public:
+  ReplyReader(const Schema& schema, const Call& call, Slots* slots) : schema_(schema), call_(call), slots_(slots) {}
+
+  Reply read(std::string_view frame) {
+    WireReader reader(frame);
+    std::uint64_t left = reader.number();
+    require_of_reply(left <= std::min<std::size_t>(frame.size(), 1 << 20), "a list of at most a million items");
+    reply_.questions.reserve(std::min<std::size_t>(left, call_.fields.size()));
+    for (std::size_t asked = 0; left > 0; --left) {
+      const std::uint64_t kind = reader.number();
+      Item item{static_cast<ItemKind>(kind), reader.number(), reader.number(), std::string(reader.blob())};
+      require_of_reply(!reader.has_failed() && kind <= static_cast<std::uint64_t>(ItemKind::kCompared), "an item");
+      if (item.kind > ItemKind::kSign && item.kind != ItemKind::kToss) {
+        add(std::move(item));
+        continue;
+      }
+      check_question(schema_, call_, item);
+      if (reply_.questions.emplace_back(std::move(item)).kind != ItemKind::kRead && ++asked > call_.answers.size())
+        return std::move(reply_);
+    }
+    require_of_reply(reader.is_done(), "nothing after the last item");
+    const bool is_of_node = is_handler(call_) || call_.kind == CallKind::kInitial;
+    require_of_reply(outcome_.result || outcome_.failure || is_of_node, "a result");
+    if (is_of_node && !schema_.keeps_nodes && !schema_.packs_signatures) find_new_signers();
+    for (const Edit& edit : edits_) {
+      const Action& action = outcome_.actions[edit.action];
+      slots_->add_edited(call_.fields[action.item.number], action.value.view());
+    }
+    reply_.outcome = std::move(outcome_);
+    return std::move(reply_);
   }
-  return signers;
-}
 
-// The effects in order, then the fields that have changed.
-std::vector<Item> visible_items(const Call& call, const Outcome& outcome) {
-  std::vector<Item> items;
-  std::map<std::uint64_t, std::string> written;
-  for (const auto& [item, value] : outcome.actions) {
-    if (item.kind == ItemKind::kWrite) {
-      written[item.number] = encoding_of(value.view());
-    } else if (item.kind <= ItemKind::kEmit) {
-      items.push_back({item.kind, item.number, item.other, encoding_of(value.view())});
+ private:
+  struct Edit {
+    std::size_t action;
+    Box added;
+  };
+
+  static Box last_value(WireReader& reader, const reflect::Type& type, bool is_definition = false) {
+    Box value = reader.value(type, is_definition);
+    require_of_reply(
+        reader.is_done(),
+        "a value of the declared type, with at most a million elements, and at most 512 MiB of long integers in all");
+    return value;
+  }
+
+  bool has_read(std::uint64_t field) const {
+    return std::ranges::count(reply_.questions, Item{ItemKind::kRead, field}) > 0;
+  }
+
+  void add(Item item) {
+    WireReader reader(item.data, slots_);
+    switch (item.kind) {
+      case ItemKind::kRefuse:
+        throw Refusal(item.data);
+      case ItemKind::kResult:
+        return void(outcome_.result = std::move(item));
+      case ItemKind::kThrow:
+      case ItemKind::kHang:
+        return void(outcome_.failure = std::move(item));
+      case ItemKind::kChecksums:
+        return void(outcome_.checksums.emplace_back(item.number, item.other));
+      case ItemKind::kRan:
+        require_of_reply(item.data.size() <= kMostSites, "at most a million sites");
+        return outcome_.ran.swap(item.data);
+      case ItemKind::kCompared:
+        return outcome_.comparisons.push_back(comparison_in(item));
+      case ItemKind::kState:
+        require_of_reply(schema_.keeps_nodes, "a state only of a kept node");
+        return void(outcome_.state = last_value(reader, *schema_.slots[value_slot::kState]));
+      case ItemKind::kDefine:
+        require_of_reply(slots_ != nullptr && item.number < schema_.types.size() && reader.number() == 0,
+                         "a definition");
+        return slots_->add_of_program(last_value(reader, *schema_.types[item.number], true));
+      case ItemKind::kEdit:
+        return add_edit({ItemKind::kWrite, item.number}, reader);
+      default:
+        require_of_reply(item.kind != ItemKind::kHash || item.data.size() == sizeof(crypto::HashValue), "a digest");
+    }
+    const reflect::Type* type = type_of_data(schema_, call_, item);
+    if (type == nullptr) return outcome_.actions.push_back({std::move(item)});
+    Box value = last_value(reader, *type);
+    outcome_.actions.push_back({{item.kind, item.number, item.other}, std::move(value)});
+  }
+
+  void add_edit(const Item& write, WireReader& reader) {
+    const reflect::Type& type = *type_of_data(schema_, call_, write);
+    require_of_reply(slots_ != nullptr && type.erase != nullptr && has_read(write.number),
+                     "an edit of a container that was read");
+    const std::uint64_t front = reader.number();
+    const std::uint64_t back = reader.number();
+    Box added = last_value(reader, type);
+    std::optional<Box> whole = spliced(call_.fields[write.number], front, back, added.view());
+    require_of_reply(whole.has_value(), "an edit that fits its container");
+    edits_.push_back({outcome_.actions.size(), std::move(added)});
+    outcome_.actions.push_back({write, *std::move(whole)});
+  }
+
+  // Only fields that were read count as seen, since the outcome stands for every state that agrees in those.
+  void find_new_signers() {
+    std::optional<ProcessId> own;
+    if (call_.sink != nullptr && has_read(0) && call_.fields[0].type->kind == reflect::Kind::kProcess &&
+        schema_.slots[value_slot::kState]->names[0] == "id" &&
+        reflect::as<ProcessId>(call_.fields[0]) == call_.sink->self)
+      own = call_.sink->self;
+    UnseenSignatures unseen;
+    for (std::size_t at = 0; at < outcome_.actions.size(); ++at) {
+      const auto edit = std::ranges::find(edits_, at, &Edit::action);
+      const Box& value = edit != edits_.end() ? edit->added : outcome_.actions[at].value;
+      if (value.data() != nullptr) unseen.add(value.view(), own);
+    }
+    if (call_.input.type != nullptr) unseen.remove(call_.input);
+    for (const Item& question : reply_.questions)
+      if (question.kind == ItemKind::kRead) unseen.remove(call_.fields[question.number]);
+    for (const auto& [value, signer] : unseen.all()) {
+      require_of_reply(signer.value < kMostHostedProcesses, "a signer that is a process");
+      outcome_.signers.insert(signer);
     }
   }
-  for (const auto& [field, data] : written)
-    if (call.fields.empty() || data != encoding_of(call.fields[field]))
-      items.push_back({ItemKind::kWrite, field, 0, data});
+
+  const Schema& schema_;
+  const Call& call_;
+  Slots* slots_;
+  Reply reply_;
+  Outcome outcome_;
+  std::vector<Edit> edits_;
+};
+
+// The effects in order, then the fields that have changed.
+std::vector<std::pair<Item, Hash128>> visible_items(const Call& call, const Outcome& outcome) {
+  std::vector<std::pair<Item, Hash128>> items;
+  std::map<std::uint64_t, Hash128> written;
+  for (const auto& [item, value] : outcome.actions) {
+    if (item.kind == ItemKind::kWrite) {
+      written[item.number] = hash_of(value.view());
+    } else if (item.kind <= ItemKind::kEmit) {
+      items.emplace_back(item, hash_of(value.view()));
+    }
+  }
+  for (const auto& [field, hash] : written)
+    if (call.fields.empty() || hash != hash_of(call.fields[field]))
+      items.emplace_back(Item{ItemKind::kWrite, field}, hash);
   return items;
 }
 
 }  // namespace
 
+std::uint8_t Call::own_flags() const {
+  if (sink == nullptr) return 0;
+  return static_cast<std::uint8_t>((sink->key.sign != nullptr ? kSigns : 0) | (compares ? kCompares : 0));
+}
+
 std::string Call::head(std::uint8_t flags) const {
-  if (sink != nullptr && sink->key.sign != nullptr) flags |= kSigns;
-  std::string out{static_cast<char>(kind), static_cast<char>(flags)};
+  std::string out{static_cast<char>(kind), static_cast<char>(flags | own_flags())};
   append_number(out, number);
   append_blob(out, config);
   append_blob(out, input.type != nullptr ? encoding_of(input) : "");
@@ -116,6 +262,24 @@ std::string Call::request(std::uint8_t flags) const {
   return out;
 }
 
+std::string Call::shared_request(Slots& slots, std::uint8_t flags) const {
+  constexpr std::size_t kUsualBytes = 256;
+  std::string out{static_cast<char>(kind), static_cast<char>(flags | own_flags() | kShares)};
+  out.reserve(kUsualBytes);
+  const auto append_word = [&](std::uint64_t word) {
+    for (int shift = 0; shift < 32; shift += 8) out += static_cast<char>(word >> shift);
+  };
+  append_word(number);
+  append_word(slots.slot_of_config(config));
+  append_word(input.type != nullptr ? slots.slot_of(input) : 0);
+  append_word(fields.size());
+  for (const reflect::ConstRef field : fields) append_word(slots.slot_of(field));
+  slots.take_definitions(out);
+  append_number(out, answers.size());
+  for (const std::string& answer : answers) append_blob(out, answer);
+  return out;
+}
+
 std::string Call::text() const {
   constexpr std::array kNames{"validate",
                               "the initial state",
@@ -124,45 +288,20 @@ std::string Call::text() const {
                               "the timer",
                               "the initial monitor",
                               "the monitor's step on",
-                              "an invariant"};
+                              "an invariant",
+                              "a node's steps",
+                              "fallible",
+                              "within_bounds",
+                              "the alphabet",
+                              "operation_of",
+                              "measures"};
   const char* name = kNames[static_cast<std::size_t>(kind)];
   const bool has_event = kind == CallKind::kMessage || kind == CallKind::kTimer || kind == CallKind::kObserve;
   return has_event ? fmt::format("{} {}", name, reflect::text_of(input).substr(0, 200)) : name;
 }
 
-Reply read_reply(const Schema& schema, const Call& call, std::string_view frame) {
-  const std::string versioned = std::string(1, char{kCodecVersion}).append(frame);
-  std::vector<Item> items;
-  const CodecReject reject =
-      decode_into(reflect::ref(items), std::as_bytes(std::span(versioned)), {.max_bytes = SIZE_MAX});
-  require_of_reply(reject == CodecReject::kNone, "a list of at most a million items");
-  Reply reply;
-  Outcome outcome;
-  std::size_t asked = 0;
-  for (Item& item : items) {
-    if (item.kind == ItemKind::kRefuse) throw Refusal(item.data);
-    if (item.kind <= ItemKind::kSign) {
-      check_question(schema, call, item);
-      reply.questions.push_back(item);
-      if (item.kind != ItemKind::kRead && ++asked > call.answers.size()) return reply;
-    } else if (item.kind == ItemKind::kResult) {
-      outcome.result = std::move(item);
-    } else if (item.kind == ItemKind::kChecksums) {
-      outcome.checksums.emplace_back(item.number, item.other);
-    } else if (item.kind == ItemKind::kState) {
-      outcome.state = value_from(*schema.slots[value_slot::kState], item.data).value_or(Box());
-      require_of_reply(schema.keeps_nodes && outcome.state.data() != nullptr, "the state of a kept node");
-    } else if (item.kind >= ItemKind::kThrow) {
-      outcome.failure = std::move(item);
-    } else {
-      outcome.actions.push_back(action_of(schema, call, std::move(item)));
-    }
-  }
-  require_of_reply(outcome.result || outcome.failure || is_handler(call) || call.kind == CallKind::kInitial,
-                   "a result");
-  if (!is_of_monitor(call) && !schema.keeps_nodes) outcome.signers = new_signers(call, reply.questions, outcome);
-  reply.outcome = std::move(outcome);
-  return reply;
+Reply read_reply(const Schema& schema, const Call& call, std::string_view frame, Slots* slots) {
+  return ReplyReader(schema, call, slots).read(frame);
 }
 
 void sign_value(reflect::Ref value, const Schema& schema, const EffectSink& sink) {
@@ -173,7 +312,9 @@ void sign_value(reflect::Ref value, const Schema& schema, const EffectSink& sink
     signature = sink.key.sign(sink.key.key, covered_bytes(schema.facts.name, view, sink.key.signed_types));
 }
 
-std::string answer_to(const Item& question, const Schema& schema, EffectSink& sink) {
+std::string answer_to(const Item& question, const Schema& schema, const Call& call) {
+  EffectSink& sink = *call.sink;
+  if (question.kind == ItemKind::kToss) return encoding_of(reflect::const_ref(toss(question, call)));
   if (question.kind != ItemKind::kSign) {
     const std::uint64_t number =
         question.kind == ItemKind::kChoose ? sink.choices.choose(question.number) : sink.choices.read_clock();

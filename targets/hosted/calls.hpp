@@ -3,6 +3,7 @@
 
 #include <stdexcept>
 
+#include "faults/comparisons.hpp"
 #include "targets/hosted/schema.hpp"
 
 namespace parley::hosted {
@@ -19,9 +20,22 @@ enum class CallKind : std::uint8_t {
   kMonitor,
   kObserve,
   kInvariant,
-  kSteps
+  kSteps,
+  kFallible,
+  kBounds,
+  kAlphabet,
+  kOperation,
+  kMeasures
 };
-enum CallFlag : std::uint8_t { kSigns = 1, kRechecks = 2, kExplains = 4, kEndsWithNew = 8 };
+enum CallFlag : std::uint8_t {
+  kSigns = 1,
+  kRechecks = 2,
+  kExplains = 4,
+  kEndsWithNew = 8,
+  kShares = 16,
+  kForgets = 32,
+  kCompares = 64
+};
 enum class ItemKind : std::uint8_t {
   kRead,  // questions
   kChoose,
@@ -41,7 +55,12 @@ enum class ItemKind : std::uint8_t {
   kHang,
   kRefuse,
   kState,  // of kept nodes
-  kChecksums
+  kChecksums,
+  kToss,  // a question
+  kDefine,
+  kEdit,
+  kRan,
+  kCompared
 };
 
 struct Call {
@@ -52,10 +71,17 @@ struct Call {
   std::vector<reflect::ConstRef> fields = {};
   EffectSink* sink = nullptr;             // of a handler
   std::vector<std::string> answers = {};  // so far, to questions other than reads
+  ServerWeights stake = {};               // these three are for the coin
+  std::uint32_t n = 0;
+  std::uint64_t t = 0;
+  bool compares = false;  // the adversary watches
 
+  // Those that follow from where it is made.
+  std::uint8_t own_flags() const;
   // The request without its fields and answers.
   std::string head(std::uint8_t flags = 0) const;
   std::string request(std::uint8_t flags = 0) const;
+  std::string shared_request(Slots& slots, std::uint8_t flags) const;
   // For an error, as in "the step on Vote{round: 1}".
   std::string text() const;
 };
@@ -81,6 +107,8 @@ struct Outcome {
   ProcessSet signers = {};  // of the signed values that the call made without having seen them
   Box state = {};
   std::vector<std::pair<std::uint64_t, std::uint64_t>> checksums = {};  // of each step's effects and state
+  std::string ran = {};                                                 // by site, whether it has run
+  std::vector<faults::Comparison> comparisons = {};
 };
 
 struct Reply {
@@ -94,12 +122,12 @@ struct Refusal : std::runtime_error {
 };
 
 // Throws Refusal.
-Reply read_reply(const Schema& schema, const Call& call, std::string_view frame);
+Reply read_reply(const Schema& schema, const Call& call, std::string_view frame, Slots* slots = nullptr);
 
 // With the sink's real key, if it has one.
 void sign_value(reflect::Ref value, const Schema& schema, const EffectSink& sink);
 // REQUIRES: the question is no read.
-std::string answer_to(const Item& question, const Schema& schema, EffectSink& sink);
+std::string answer_to(const Item& question, const Schema& schema, const Call& call);
 
 // Whether engines could not tell them apart.
 bool same_outcome(const Call& call, const Outcome& a, const Outcome& b);

@@ -7,7 +7,6 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <fstream>
-#include <poll.h>
 #include <sstream>
 #include <sys/mman.h>
 #include <sys/resource.h>
@@ -27,7 +26,7 @@ namespace {
 
 constexpr std::uint32_t kLargestFrame = 64 << 20;
 constexpr rlim_t kMostChildBytes = rlim_t{2} << 30;
-constexpr int kPollMilliseconds = 250;
+constexpr int kPollMicroseconds = 250'000;
 constexpr int kMostIdlePolls = 120;
 constexpr std::size_t kBytesPerFrame = 1024;
 constexpr std::size_t kBytesPerAccount = 256 * kBytesPerFrame;
@@ -77,6 +76,8 @@ Child::Child(const std::filesystem::path& file, unsigned hash_seed) {
     throw cannot_start(file, error);
   }
   socket_ = ends[0];
+  const timeval pause{0, kPollMicroseconds};
+  setsockopt(socket_, SOL_SOCKET, SO_RCVTIMEO, &pause, sizeof pause);
   rlimit memory{};
   getrlimit(RLIMIT_DATA, &memory);
   memory.rlim_cur = std::min(memory.rlim_cur, kMostChildBytes);
@@ -166,31 +167,32 @@ void Child::send(std::string_view frame) {
 }
 
 // A program should report a hang itself, with its place. This is for one that cannot.
-bool Child::wait_for_data(double patience) {
+std::optional<ssize_t> Child::read_patiently(std::span<char> buffer, double patience) {
   std::optional<double> last_second;
   for (int idle = 0; idle < kMostIdlePolls && cpu_seconds_ <= last_second.value_or(cpu_seconds_);) {
-    pollfd wanted{socket_, POLLIN, 0};
-    const int ready = poll(&wanted, 1, kPollMilliseconds);
-    if (ready > 0) return true;
-    if (ready < 0) continue;
+    const ssize_t count = ::read(socket_, buffer.data(), buffer.size());
+    if (count < 0 && errno == EINTR) continue;
+    if (count >= 0 || errno != EAGAIN) return count;
     const double before = cpu_seconds_;
     account();
     idle = cpu_seconds_ > before ? 0 : idle + 1;
     if (!last_second) last_second = cpu_seconds_ + patience;
   }
-  return false;
+  return std::nullopt;
 }
 
 bool Child::read_more(double patience) {
-  if (!wait_for_data(patience)) {
+  std::array<char, 16384> buffer;  // NOLINT(cppcoreguidelines-pro-type-member-init): read fills it
+  const std::optional<ssize_t> count = read_patiently(buffer, patience);
+  if (!count) {
     reap();
     ending_ = kHangs;
     return false;
   }
-  std::array<char, 16384> buffer;  // NOLINT(cppcoreguidelines-pro-type-member-init): read fills it
-  const ssize_t count = ::read(socket_, buffer.data(), buffer.size());
-  if (count > 0) received_.append(buffer.data(), static_cast<std::size_t>(count));
-  if (count > 0 || (count < 0 && errno == EINTR)) return true;
+  if (*count > 0) {
+    received_.append(buffer.data(), static_cast<std::size_t>(*count));
+    return true;
+  }
   const int status = reap();
   if (WIFSIGNALED(status) && (WTERMSIG(status) == SIGKILL || WTERMSIG(status) == SIGTERM))
     throw EnvironmentError("the protocol's process was killed, perhaps for lack of memory, or has closed its socket");

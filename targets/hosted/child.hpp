@@ -3,6 +3,7 @@
 
 #include <filesystem>
 #include <optional>
+#include <span>
 #include <string>
 #include <sys/types.h>
 #include <vector>
@@ -32,7 +33,7 @@ class Child {
 
  private:
   bool read_more(double patience);
-  bool wait_for_data(double patience);
+  std::optional<ssize_t> read_patiently(std::span<char> buffer, double patience);
   int reap();
   void note_last_words();
   void account();

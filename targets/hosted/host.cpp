@@ -97,7 +97,8 @@ const Outcome& unless_failed(const Call& call, const Outcome& outcome) {
   if (!outcome.failure) return outcome;
   const bool has_thrown = outcome.failure->kind == ItemKind::kThrow;
   const std::string_view text = outcome.failure->data.empty() ? kHangs : outcome.failure->data;
-  if (call.kind == CallKind::kValidate || call.kind == CallKind::kMonitor || call.kind == CallKind::kObserve)
+  if (call.kind == CallKind::kValidate || call.kind == CallKind::kMonitor || call.kind == CallKind::kObserve ||
+      call.kind > CallKind::kSteps)
     refuse_program(call.text().append(has_thrown ? " threw " : " ").append(text));
   if (!has_thrown && note_failure(text, {})) leave_if_failed();
   throw std::runtime_error(std::string(text));

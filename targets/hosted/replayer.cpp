@@ -91,7 +91,7 @@ void Replayer::answer(const Item& question, Call& call) {
                                     "packages rand is the parameter RandomSeeds",
                                     call.text(), question.number));
   drawn_.push_back(question);
-  key_ = combine(key_, hash128(call.answers.emplace_back(answer_to(question, *program_.schema, *call.sink))));
+  key_ = combine(key_, hash128(call.answers.emplace_back(answer_to(question, *program_.schema, call))));
 }
 
 const Transition* Replayer::recall(KeptCall& kept) {

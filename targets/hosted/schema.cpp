@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "protocols/core/hash_watch.hpp"
+#include "protocols/core/reflect/numbers.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/place.hpp"
@@ -49,12 +50,36 @@ constexpr std::array kCompounds{Compound{Kind::kEnum, "", 0, 0},
                                 Compound{Kind::kOrdered, "map", 2, 2},
                                 Compound{Kind::kOptional, "optional", 1, 1},
                                 Compound{Kind::kVariant, "variant", 1, kMostParts},
-                                Compound{Kind::kSigned, "Signed", 1, 1}};
+                                Compound{Kind::kSigned, "Signed", 1, 1},
+                                Compound{Kind::kSequence, "dict", 1, 1}};
 
 std::size_t parts_within(const Type& type) {
   std::size_t count = 1;
   for (const Type* part : type.parts) count += parts_within(*part);
   return count;
+}
+
+std::pair<std::uint32_t, std::uint32_t> read_pair(const Place& place) {
+  const std::vector<Place> two = place.elements();
+  if (two.size() != 2) place.fail("expected two numbers");
+  return {two[0].whole(0, kMostSites), two[1].whole(1, kMostSites)};
+}
+
+faults::ReportedFunction read_function(const Place& place) {
+  place.only({"file", "name", "lines", "sites"});
+  const auto [first, last] = read_pair(place.require("lines"));
+  if (first == 0 || last < first) place.fail_at("lines", "expected its first and its last line");
+  faults::ReportedFunction function{place.require("file").text(), place.require("name").text(), first, last};
+  for (const Place& site : place.require("sites").elements())
+    if (const std::uint32_t line = function.sites.emplace_back(read_pair(site)).second; line < first || line > last)
+      site.fail("expected a line of this function");
+  return function;
+}
+
+// Lists, so deeply nested, of ids or of numbers without a sign.
+bool is_list_of_naturals(const Type& type, int depth) {
+  if (depth > 0) return type.kind == Kind::kSequence && is_list_of_naturals(*type.parts[0], depth - 1);
+  return type.kind == Kind::kProcess || (type.kind == Kind::kInteger && !type.is_signed);
 }
 
 class SchemaReader {
@@ -81,10 +106,17 @@ class SchemaReader {
                 "tolerates_byzantine",
                 "uniform",
                 "keeps_nodes",
-                "limits"});
-    if (const auto code = root_.find("code")) schema_.code = code->text();
-    if (const auto limits = root_.find("limits")) schema_.limits = limits->text();
-    if (const auto keeps = root_.find("keeps_nodes")) schema_.keeps_nodes = keeps->flag();
+                "limits",
+                "shares_values",
+                "compares",
+                "packs_signatures",
+                "ignores_who",
+                "words",
+                "functions",
+                "calls",
+                "stake",
+                "topology"});
+    read_options();
     for (const Place& type : root_.require("types").elements()) schema_.types.push_back(read_type(type));
     read_slots();
     read_config();
@@ -97,6 +129,32 @@ class SchemaReader {
 
  private:
   std::string_view keep(std::string text) { return schema_.texts.emplace_back(std::move(text)); }
+
+  void read_options() {
+    const auto text = [&](std::string_view member) { return root_.has(member) ? root_.require(member).text() : ""; };
+    const auto flag = [&](std::string_view member) { return root_.has(member) && root_.require(member).flag(); };
+    const auto list = [&](std::string_view member) {
+      return root_.has(member) ? root_.require(member).elements() : std::vector<Place>();
+    };
+    schema_.code = text("code");
+    schema_.limits = text("limits");
+    schema_.stake = text("stake");
+    schema_.topology = text("topology");
+    schema_.keeps_nodes = flag("keeps_nodes");
+    schema_.shares_values = flag("shares_values");
+    schema_.observes_anybody_alike = flag("ignores_who");
+    schema_.compares = flag("compares");
+    schema_.packs_signatures = flag("packs_signatures");
+    for (const Place& call : list("calls")) {
+      call.one_of({"fallible", "within_bounds", "alphabet", "operation_of", "measures"});
+      schema_.calls.push_back(call.text());
+    }
+    std::vector<std::string_view> words;
+    for (const Place& word : list("words")) words.push_back(keep(word.text()));
+    schema_.has_words = !words.empty();
+    if (schema_.has_words) string_ = schema_.store.add_leaf(*string_, std::move(words));
+    for (const Place& function : list("functions")) schema_.functions.push_back(read_function(function));
+  }
 
   // Names appear in scenarios, and in the names of files.
   std::string_view read_name(const Place& place) {
@@ -135,11 +193,16 @@ class SchemaReader {
   }
 
   const Type* read_type(const Place& place) {
-    place.only({"kind", "parts", "name", "names"});
+    place.only({"kind", "parts", "name", "names", "shared"});
     const std::size_t kind = place.require("kind").one_of(
-        {"bool",  "int",   "nat",  "id",     "str",   "bytes", "digest", "int8", "int16",    "int32", "nat8",
-         "nat16", "nat32", "enum", "struct", "tuple", "list",  "set",    "map",  "optional", "union", "signed"});
-    if (kind < kLeaves.size()) return kLeaves[kind];
+        {"bool",  "int",      "nat",   "id",     "str",  "bytes",   "digest",  "int8",  "int16",
+         "int32", "nat8",     "nat16", "nat32",  "enum", "struct",  "tuple",   "list",  "set",
+         "map",   "optional", "union", "signed", "dict", "natural", "integer", "float", "packed"});
+    if (kind < kLeaves.size()) return kLeaves[kind]->kind == Kind::kString ? string_ : kLeaves[kind];
+    if (const std::string word = place.require("kind").text(); kind >= kLeaves.size() + kCompounds.size()) {
+      if (word == "packed") return schema_.store.add_leaf(*kTypeOf<std::vector<std::uint8_t>>);
+      return word == "float" ? &reflect::float_type() : &reflect::unbounded_type(word == "integer");
+    }
     Compound shape = kCompounds[kind - kLeaves.size()];
     const std::vector<Place> listed = place.require("parts").elements();
     if (listed.size() < shape.least_parts || listed.size() > shape.most_parts)
@@ -157,7 +220,11 @@ class SchemaReader {
       if (shape.kind == Kind::kEnum ? names.empty() : names.size() != parts.size())
         place.fail_at("names", fmt::format("expected a name for each field or member of {}", shape.name));
     }
-    const Type* type = schema_.store.add(shape.kind, shape.name, std::move(parts), std::move(names));
+    if (shape.kind == Kind::kSequence && shape.name == "dict" &&
+        (parts[0]->kind != Kind::kPair || parts[0]->parts.size() != 2))
+      place.fail_at("parts", "expected a tuple of a key and a value");
+    RuntimeType* type = schema_.store.add(shape.kind, shape.name, std::move(parts), std::move(names));
+    type->is_shared = place.has("shared") && place.require("shared").flag();
     if (parts_within(*type) > kLargestType) place.fail(fmt::format("expected at most {} nested parts", kLargestType));
     return type;
   }
@@ -192,7 +259,15 @@ class SchemaReader {
 
   const cli::ParameterType* parameter_type(const Type& type, std::string_view name) {
     cli::ParameterType& made = schema_.parameter_types.emplace_back();
-    if (type.kind <= Kind::kString) {
+    if (name == schema_.topology) {
+      made.kind = cli::ParameterType::Kind::kTopology;
+    } else if (&type == &reflect::float_type()) {
+      made.kind = cli::ParameterType::Kind::kReal;
+      made.max = std::numeric_limits<double>::max();
+      made.set_real = [](void* word, double real) {
+        *static_cast<std::uint64_t*>(word) = reflect::word_of_float(real);
+      };
+    } else if (type.kind <= Kind::kString) {
       made.leaf = &type;
     } else if (type.kind == Kind::kSequence) {
       made.kind = cli::ParameterType::Kind::kList;
@@ -208,14 +283,21 @@ class SchemaReader {
   void read_config() {
     const Type& config = *struct_at(root_.require("config"));
     if (config.parts.size() < 2 || config.names[0] != "n" || config.names[1] != "t" ||
-        config.parts[0] != kTypeOf<std::uint64_t> || config.parts[1] != config.parts[0])
+        !is_list_of_naturals(*config.parts[0], 0) || config.parts[0]->size != sizeof(std::uint64_t) ||
+        config.parts[1] != config.parts[0])
       root_.fail_at("config", "expected a struct that begins with the nats n and t");
     auto& parts = schema_.parameter_parts.emplace_back();
     for (std::size_t index = 0; index < config.parts.size(); ++index) {
       parts.push_back(parameter_type(*config.parts[index], config.names[index]));
       if (config.names[index] == "clients" && config.parts[index]->kind != Kind::kInteger)
         root_.fail_at("config", "the parameter clients must be a number");
-      if (config.names[index] == "weights") root_.fail_at("config", "the parameter weights: stake is not supported");
+    }
+    for (const auto& [member, depth] : {std::pair("stake", 1), std::pair("topology", 2)}) {
+      if (!root_.has(member)) continue;
+      const auto at = static_cast<std::size_t>(std::ranges::find(config.names, root_.require(member).text()) -
+                                               config.names.begin());
+      if (at == config.parts.size() || !is_list_of_naturals(*config.parts[at], depth))
+        root_.fail_at(member, "expected a parameter that lists a weight, or the neighbours, of each server");
     }
     schema_.parameters = &schema_.parameter_types.emplace_back(cli::ParameterType{
         .kind = cli::ParameterType::Kind::kObject, .parts = parts, .names = config.names, .offsets = config.offsets});
@@ -281,6 +363,7 @@ class SchemaReader {
     facts.properties = schema_.properties;
     facts.ranges = schema_.ranges;
     facts.message_kinds = schema_.message_kinds;
+    facts.has_operations = schema_.offers("operation_of");
     facts.has_timers = root_.has("timer");
     facts.has_durable = facts.has_records = root_.has("durable");
     facts.tolerates_byzantine = root_.require("tolerates_byzantine").flag();
@@ -289,6 +372,7 @@ class SchemaReader {
 
   Place root_;
   Schema& schema_;
+  const Type* string_ = kTypeOf<std::string>;
 };
 
 }  // namespace

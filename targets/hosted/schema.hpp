@@ -1,14 +1,16 @@
 // What a hosted program declares when it starts (docs/hosted.md).
 #pragma once
 
+#include "checker/campaign/probe/reported_code.hpp"
 #include "experiment/readers/parameter_type.hpp"
 #include "protocols/core/erased.hpp"
-#include "targets/hosted/values.hpp"
+#include "targets/hosted/wire.hpp"
 
 namespace parley::hosted {
 
-inline constexpr std::uint64_t kInterface = 2;  // and those before
+inline constexpr std::uint64_t kInterface = 3;  // and those before
 inline constexpr std::size_t kMostProperties = 32;
+inline constexpr std::size_t kMostSites = 1 << 20;
 
 // The fields that Parley appends to a monitor: the table's functions are given nothing else.
 namespace monitor_field {
@@ -24,6 +26,15 @@ struct Schema {
 
   std::string code;  // empty: the program's file is all its code
   bool keeps_nodes = false;
+  bool shares_values = false;
+  bool compares = false;
+  bool observes_anybody_alike = false;
+  bool has_words = false;
+  bool packs_signatures = false;
+  std::vector<std::string> calls;  // the optional ones
+  std::vector<faults::ReportedFunction> functions;
+  std::string stake;  // these two name parameters
+  std::string topology;
   std::string limits;  // for the scope of a verdict
   std::vector<const reflect::Type*> types;
   std::array<const reflect::Type*, value_slot::kCount> slots{};
@@ -37,6 +48,8 @@ struct Schema {
   std::vector<PropertySet> untested_by;  // by alternative of the output; empty if each tests all
   std::vector<ParameterRange> ranges;
   std::vector<std::string_view> message_kinds;
+
+  bool offers(std::string_view call) const { return std::ranges::count(calls, call) > 0; }
 };
 
 // Throws InputError, with the place in the schema or the program's own complaint.

@@ -1,9 +1,13 @@
 #include "targets/hosted/table.hpp"
 
 #include <fmt/format.h>
+#include <sstream>
 
 #include "checker/campaign/hosted_usage.hpp"
 #include "protocols/core/hash_watch.hpp"
+#include "protocols/core/scratch.hpp"
+#include "targets/hosted/alphabet.hpp"
+#include "targets/hosted/config.hpp"
 #include "targets/hosted/host.hpp"
 
 namespace parley::hosted {
@@ -12,17 +16,9 @@ namespace {
 ProtocolTable hosted_table;
 std::array<Invariant, kMostProperties> hosted_invariants;
 cli::ProtocolModule hosted_module;
+faults::ReportedCode reported_code;
 
-struct Config {
-  std::string bytes;
-  std::uint32_t n = 0;
-  std::uint64_t t = 0;
-  std::uint64_t clients = 0;
-};
-
-const Config& config_at(const void* config) {
-  return *static_cast<const Config*>(config);
-}
+struct SiteCounts : std::vector<std::uint32_t> {};
 
 template <class Void>
 reflect::BasicRef<Void> in_slot(std::size_t slot, Void* value) {
@@ -86,7 +82,7 @@ void perform(const Action& action, const Config& config, EffectSink& sink) {
   }
 }
 
-void handle_kept(Call call, const Config& config, void* state) {
+const Outcome& handle_kept(Call call, const Config& config, void* state) {
   EffectSink& sink = *call.sink;
   Past& past = *past_of(state);
   if (call.kind == CallKind::kStart)
@@ -107,6 +103,7 @@ void handle_kept(Call call, const Config& config, void* state) {
     if (is_real) attach_signatures(copy.value.ref(), *past.history, hosted_schema(), sink);
     perform(is_real ? copy : action, config, sink);
   }
+  return outcome;
 }
 
 // The program first hears of a kept node when it starts.
@@ -128,14 +125,43 @@ void keep_nodes(ProtocolTable& table) {
   };
 }
 
-void handle(CallKind kind, const void* config, void* state, ProcessId from, reflect::ConstRef input, EffectSink& sink) {
-  Call call{kind, config_at(config).bytes, from.value, input, {}, &sink};
-  if (hosted_schema().keeps_nodes) return handle_kept(std::move(call), config_at(config), state);
+const Outcome& handle_declared(Call call, const Config& config, void* state) {
+  EffectSink& sink = *call.sink;
   add_fields(value_slot::kState, state, call);
   const Outcome& outcome = call_host(std::move(call));
   require_own_signatures(outcome, sink.self);
   write_fields(outcome, in_slot(value_slot::kState, state));
-  for (const Action& action : outcome.actions) perform(action, config_at(config), sink);
+  for (const Action& action : outcome.actions) perform(action, config, sink);
+  return outcome;
+}
+
+void handle(Call call, const Config& config, void* state, bool counts) {
+  const Schema& schema = hosted_schema();
+  if (schema.packs_signatures && call.sink->key.sign != nullptr)
+    refuse_program(
+        "real nodes cannot verify the signatures within a class that contains itself; refer to it by its digest");
+  std::tie(call.config, call.stake, call.n, call.t) = std::tie(config.bytes, config.stake, config.n, config.t);
+  call.compares = schema.compares && !schema.keeps_nodes && faults::are_comparisons_watched();
+  const Outcome& outcome = (schema.keeps_nodes ? handle_kept : handle_declared)(std::move(call), config, state);
+  for (const faults::Comparison& comparison : outcome.comparisons) report_comparison(comparison);
+  if (!counts) return;
+  auto& times = thread_scratch<SiteCounts>();
+  times.resize(std::max(times.size(), outcome.ran.size()));
+  for (std::size_t site = 0; site < outcome.ran.size(); ++site) times[site] += outcome.ran[site] != 0 ? 1U : 0U;
+}
+
+template <bool kCounts>
+void add_steps(ProtocolTable& table) {
+  table.on_start = [](const void* config, void* state, EffectSink& sink) {
+    handle({CallKind::kStart, {}, 0, {}, {}, &sink}, config_at(config), state, kCounts);
+  };
+  table.on_message = [](const void* config, void* state, ProcessId from, const void* message, EffectSink& sink) {
+    handle({CallKind::kMessage, {}, from.value, in_slot(value_slot::kMessage, message), {}, &sink}, config_at(config),
+           state, kCounts);
+  };
+  table.on_timer = [](const void* config, void* state, const void* timer, EffectSink& sink) {
+    handle({CallKind::kTimer, {}, 0, in_slot(value_slot::kTimer, timer), {}, &sink}, config_at(config), state, kCounts);
+  };
 }
 
 void add_handlers(ProtocolTable& table) {
@@ -147,15 +173,7 @@ void add_handlers(ProtocolTable& table) {
     write_fields(outcome, state.ref());
     return state;
   };
-  table.on_start = [](const void* config, void* state, EffectSink& sink) {
-    handle(CallKind::kStart, config, state, {}, {}, sink);
-  };
-  table.on_message = [](const void* config, void* state, ProcessId from, const void* message, EffectSink& sink) {
-    handle(CallKind::kMessage, config, state, from, in_slot(value_slot::kMessage, message), sink);
-  };
-  table.on_timer = [](const void* config, void* state, const void* timer, EffectSink& sink) {
-    handle(CallKind::kTimer, config, state, {}, in_slot(value_slot::kTimer, timer), sink);
-  };
+  add_steps<false>(table);
   table.apply = [](void* durable, const void* record) { assign_value(in_slot(value_slot::kDurable, durable), record); };
 }
 
@@ -186,6 +204,13 @@ void update_monitor(void* monitor, const Outcome& outcome) {
       ~are_true & (of_kind(PropertyKind::kEventually) | of_kind(PropertyKind::kEventuallyAlways));
 }
 
+const Outcome& ask_monitor(CallKind kind, const void* monitor, ProcessId who = {}, reflect::ConstRef input = {}) {
+  Call call{kind, own_field<std::string>(monitor, monitor_field::kConfig), who.value, input};
+  add_fields(value_slot::kProblem, monitor, call);
+  call.fields.resize(call.fields.size() - monitor_field::kCount);
+  return call_host(std::move(call));
+}
+
 void add_monitor(ProtocolTable& table) {
   table.problem = [](const void* config, const ProcessSet& correct) {
     std::vector<ProcessId> ids;
@@ -197,11 +222,8 @@ void add_monitor(ProtocolTable& table) {
     return monitor;
   };
   table.observe = [](void* monitor, ProcessId who, const void* output) {
-    Call call{CallKind::kObserve, own_field<std::string>(monitor, monitor_field::kConfig), who.value,
-              in_slot(value_slot::kOutput, output)};
-    add_fields(value_slot::kProblem, monitor, call);
-    call.fields.resize(call.fields.size() - monitor_field::kCount);
-    update_monitor(monitor, call_host(std::move(call)));
+    if (hosted_schema().observes_anybody_alike) who = {};  // so one remembered step serves all
+    update_monitor(monitor, ask_monitor(CallKind::kObserve, monitor, who, in_slot(value_slot::kOutput, output)));
   };
   table.broken = &verdicts_in<monitor_field::kBroken>;
   table.witnessed = &verdicts_in<monitor_field::kWitnessed>;
@@ -252,28 +274,34 @@ void add_values(const Schema& schema) {
   if constexpr (kSlot + 1 < value_slot::kCount) add_values<kSlot + 1>(schema);
 }
 
-std::optional<ConfigProblem> validate_hosted(const void* erased) {
-  const Config& config = config_at(erased);
-  if (config.clients > kMostHostedProcesses / 2) return ConfigProblem{"clients", "must be from 0 to 1000000"};
-  if (config.t > UINT32_MAX) return ConfigProblem{"t", "must be a number of processes"};
-  const Item& result = *call_host({CallKind::kValidate, config.bytes}).result;
-  const auto names = hosted_schema().parameters->names;
-  if (result.number > names.size()) refuse_program("validate names no parameter");
-  if (result.number > 0) return ConfigProblem{std::string(names[result.number - 1]), result.data};
-  return check_resilience(config.n, static_cast<std::uint32_t>(config.t), hosted_schema().resilience);
+bool is_within_bounds(const void* config, const void* state) {
+  if (hosted_schema().keeps_nodes && past_of(state)->history == nullptr) return true;
+  Call call{CallKind::kBounds, config_at(config).bytes};
+  add_fields(value_slot::kState, state, call);
+  return call_host(std::move(call)).result->number != 0;
 }
 
-ErasedConfig configure_hosted(const cli::ConfigSource& source) {
-  const Schema& schema = hosted_schema();
-  const Box value(*schema.default_config.ref().type, schema.default_config.data());
-  const reflect::Fields fields(value.ref());
-  reflect::store(fields[0], source.n);
-  reflect::store(fields[1], source.t);
-  source.read_parameters(*schema.parameters, value.data());
-  const auto config = std::make_shared<Config>(Config{encoding_of(value.view()), source.n, source.t});
-  for (std::size_t index = 0; index < fields.size(); ++index)
-    if (schema.parameters->names[index] == "clients") config->clients = load(to_const(fields[index]));
-  return {&hosted_table, config, source.n, source.t, static_cast<std::uint32_t>(config->clients)};
+std::optional<Operation> operation_in(const void* output) {
+  const std::string config = encoding_of(hosted_schema().default_config.view());
+  const Item& result = *call_host({CallKind::kOperation, config, 0, in_slot(value_slot::kOutput, output)}).result;
+  return result.number == 0 ? std::nullopt : std::optional(Operation{result.other, result.number == 2});
+}
+
+void list_measures(const void* monitor, FunctionRef<void(std::string_view, double)> take) {
+  std::istringstream lines(ask_monitor(CallKind::kMeasures, monitor).result->data);
+  for (std::string name; lines >> name;) {
+    double value = 0;
+    if (!(lines >> value)) refuse_program("the measure " + name + " needs a name of one word, and a finite value");
+    take(name, value);
+  }
+}
+
+void add_optional_calls(const Schema& schema, ProtocolTable& table) {
+  if (schema.offers("fallible")) table.fallible = &fallible_processes;
+  if (schema.offers("within_bounds")) table.within_bounds = &is_within_bounds;
+  if (schema.offers("alphabet")) table.alphabet = &list_alphabet;
+  if (schema.offers("operation_of")) table.operation_of = &operation_in;
+  if (schema.offers("measures")) table.measures = &list_measures;
 }
 
 }  // namespace
@@ -286,6 +314,7 @@ const cli::ProtocolModule& build_module() {
   add_handlers(table);
   if (schema.keeps_nodes) keep_nodes(table);
   add_monitor(table);
+  add_optional_calls(schema, table);
   add_invariants(schema);
   table.invariants = std::span(hosted_invariants).first(schema.scopes.size());
   table.validate = &validate_hosted;
@@ -299,10 +328,24 @@ const cli::ProtocolModule& build_module() {
     return outline.value();
   };
   faults::table_of_hosted_protocol = &table;
+  faults::hosted_search = {schema.compares || schema.has_words, !schema.keeps_nodes};
   hosted_module.table = &table;
   hosted_module.family = "hosted";
-  hosted_module.configure = &configure_hosted;
+  hosted_module.configure = [](const cli::ConfigSource& source) { return configure_hosted(source, hosted_table); };
+  hosted_module.takes_topology = !schema.topology.empty();
   return hosted_module;
+}
+
+const faults::ReportedCode* build_reported_code(const std::filesystem::path& folder) {
+  if (hosted_schema().functions.empty()) return nullptr;
+  reported_code = {folder, hosted_schema().functions, hosted_table};
+  add_steps<true>(reported_code.table);
+  reported_code.drain = [](FunctionRef<void(std::uint32_t, std::uint64_t)> tell) {
+    auto& times = thread_scratch<SiteCounts>();
+    for (std::uint32_t site = 0; site < times.size(); ++site)
+      if (times[site] > 0) tell(site, std::exchange(times[site], 0));
+  };
+  return &reported_code;
 }
 
 }  // namespace parley::hosted

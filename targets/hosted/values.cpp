@@ -1,11 +1,9 @@
 #include "targets/hosted/values.hpp"
 
 #include <algorithm>
-#include <compare>
 #include <memory>
 
-#include "protocols/core/codec.hpp"
-#include "protocols/core/scratch.hpp"
+#include "targets/hosted/parts.hpp"
 
 namespace parley::hosted {
 namespace {
@@ -19,40 +17,13 @@ constexpr std::uint32_t kWord = 8;
 // A variant is its type, its index, and then the alternative.
 constexpr std::uint32_t kAlternativeAt = 2 * kWord;
 
-struct Element {
-  Box value;
-  Box mapped = {};  // in a map
-};
-
-// A list, optional, set or map.
-struct Container {
-  const RuntimeType* type;
-  std::vector<Element> elements;
-};
-
-struct CodecScratch {
-  bool takes_any_order = false;
-};
-
 std::array<const Type*, kMostSignedTypes> signed_types{};
 
-bool is_container(const Type& type) {
-  return type.kind == Kind::kSequence || type.kind == Kind::kOptional || type.kind == Kind::kOrdered;
-}
 bool is_flat(const Type& type) {
   return type.kind <= Kind::kProcess || type.kind == Kind::kArray;
 }
 const RuntimeType& type_at(const void* value) {
   return **static_cast<const RuntimeType* const*>(value);
-}
-std::vector<Element>& elements_at(void* value) {
-  return static_cast<Container*>(value)->elements;
-}
-const std::vector<Element>& elements_at(const void* value) {
-  return static_cast<const Container*>(value)->elements;
-}
-std::size_t count_elements(const void* value) {
-  return elements_at(value).size();
 }
 void copy_offsets(const void* value, std::uint32_t* out) {
   std::ranges::copy(type_at(value).own_offsets, out);
@@ -85,105 +56,30 @@ void construct(const Type& type, void* place, const void* source, std::size_t al
   for (std::size_t part = 0; part < type.parts.size(); ++part) construct_part(part, own.own_offsets[part]);
 }
 
-// As for_each_part, but without its indirect calls for a struct or container that a schema has declared.
-template <class Void, class Visit>
-void for_each_own_part(reflect::BasicRef<Void> value, Visit visit) {
-  const Type& type = *value.type;
-  if (type.offsets == &copy_offsets) {
-    for (std::size_t part = 0; part < type.parts.size(); ++part)
-      visit(reflect::at_offset(type.parts[part], value.data, type_at(value.data).own_offsets[part]));
-  } else if (type.count == &count_elements) {
-    for (const Element& element : elements_at(value.data))
-      for (const Box* box : {&element.value, &element.mapped})
-        if (box->data() != nullptr) visit({box->ref().type, box->data()});
-  } else {
-    for_each_part(value, visit);
-  }
-}
-
 void destruct(reflect::Ref value) {
   if (is_flat(*value.type)) return;
   if (value.type->is_leaf()) return with_blob(value, [](auto& blob) { std::destroy_at(&blob); });
   if (is_container(*value.type)) return std::destroy_at(static_cast<Container*>(value.data));
-  for_each_own_part(value, [](reflect::Ref part) { destruct(part); });
+  for_each_inline_part(value, [](reflect::Ref part) { destruct(part); });
 }
 
-// The canonical codec gives the same bytes, but takes a digest as 32 values. Requests consist largely of those.
-void append_encoding(std::string& out, ConstRef value) {
+Hash128 chain_value(Hash128 chain, ConstRef value) {
   const Type& type = *value.type;
-  if (type.kind == Kind::kArray || type.size == 1)
-    return void(out.append(static_cast<const char*>(value.data), type.size));
-  if (type.kind <= Kind::kProcess) {
-    const std::uint64_t number = load(value);
-    return append_number(out, type.is_signed ? (number << 1) ^ (0 - (number >> 63)) : number);
-  }
-  if (type.is_leaf())
-    return with_blob(value, [&](const auto& blob) {
-      append_blob(out, {reinterpret_cast<const char*>(blob.data()), blob.size()});
+  if (type.kind <= Kind::kProcess) return chained(chain, load(value), load(value));
+  if (type.kind == Kind::kArray) return hash_of_bytes(chain, {static_cast<const char*>(value.data), type.size});
+  if (type.is_leaf()) {
+    with_blob(value, [&](const auto& blob) {
+      chain = hash_of_bytes(chain, {reinterpret_cast<const char*>(blob.data()), blob.size()});
     });
-  if (type.count != nullptr) append_number(out, type.count(value.data));
-  for_each_own_part(value, [&](ConstRef part) { append_encoding(out, part); });
-}
-
-// As Python and C++ order their own values: by number, and otherwise lexicographically.
-std::strong_ordering compare(ConstRef a, ConstRef b) {
-  const Type& type = *a.type;
-  if (type.is_signed) return static_cast<std::int64_t>(load(a)) <=> static_cast<std::int64_t>(load(b));
-  if (type.kind <= Kind::kProcess) return load(a) <=> load(b);
-  if (type.kind == Kind::kArray) return std::memcmp(a.data, b.data, type.size) <=> 0;
-  if (type.kind == Kind::kString) return reflect::as<std::string>(a) <=> reflect::as<std::string>(b);
-  if (type.kind == Kind::kBytes) return reflect::as<Blob>(a) <=> reflect::as<Blob>(b);
-  if (type.kind == Kind::kVariant && index_at(a.data) != index_at(b.data)) return index_at(a.data) <=> index_at(b.data);
-  std::vector<ConstRef> left;
-  std::vector<ConstRef> right;
-  for_each_part(a, [&](ConstRef part) { left.push_back(part); });
-  for_each_part(b, [&](ConstRef part) { right.push_back(part); });
-  return std::lexicographical_compare_three_way(left.begin(), left.end(), right.begin(), right.end(), compare);
-}
-
-// Returns whether the key is new, and in order.
-bool insert_entry(std::vector<Element>& entries, Element entry, reflect::WriteEntry fill) {
-  fill(entry.value.data(), entry.mapped.data());
-  const auto order = [&](const Element& other) { return compare(other.value.view(), entry.value.view()); };
-  const auto is_less = [&](const Element& other) { return std::is_lt(order(other)); };
-  const bool is_last = entries.empty() || is_less(entries.back());
-  const auto place = is_last ? entries.end() : std::ranges::partition_point(entries, is_less);
-  if (!is_last && std::is_eq(order(*place))) return false;
-  entries.insert(place, std::move(entry));
-  return is_last || thread_scratch<CodecScratch>().takes_any_order;
-}
-
-void describe_entries(Type& type) {
-  type.read_entries = [](const void* value, reflect::ReadEntry visit) {
-    for (const Element& entry : elements_at(value)) visit(entry.value.data(), entry.mapped.data());
-  };
-  type.rewrite_entries = [](void* value, reflect::WriteEntry visit) {
-    for (Element& entry : std::exchange(elements_at(value), {}))
-      insert_entry(elements_at(value), std::move(entry), visit);
-  };
-  type.insert = [](void* value, reflect::WriteEntry fill) {
-    const auto parts = type_at(value).parts;
-    return insert_entry(elements_at(value), {Box(*parts[0]), parts.size() > 1 ? Box(*parts[1]) : Box()}, fill);
-  };
-}
-
-void describe_container(Type& type) {
-  type.size = sizeof(Container);
-  type.count = &count_elements;
-  type.reset = [](void* value, std::size_t count) {
-    for (elements_at(value).clear(); count > 0; --count) append_element(value);
-  };
-  if (type.kind != Kind::kOptional)
-    type.erase = [](void* value, std::size_t index) {
-      elements_at(value).erase(elements_at(value).begin() + static_cast<std::ptrdiff_t>(index));
-    };
-  if (type.kind == Kind::kOrdered) return describe_entries(type);
-  type.elements = [](const void* value) -> const void* { return elements_at(value)[0].value.data(); };
-  type.mutable_elements = [](void* value) { return elements_at(value)[0].value.data(); };
-  type.element_at = [](const void* value, std::size_t at) -> const void* {
-    return elements_at(value)[at].value.data();
-  };
-  type.mutable_element_at = [](void* value, std::size_t at) { return elements_at(value)[at].value.data(); };
+    return chain;
+  }
+  if (is_described_container(type)) {
+    const Hash128 elements = static_cast<const Container*>(value.data)->list.hash();
+    return chained(chain, elements.low, elements.high);
+  }
+  if (type.count != nullptr) chain = chained(chain, type.count(value.data), type.count(value.data));
+  for_each_inline_part(value, [&](ConstRef part) { chain = chain_value(chain, part); });
+  return chain;
 }
 
 std::size_t padded_size(const Type* type) {
@@ -257,41 +153,41 @@ void assign_value(reflect::Ref target, const void* source) {
   }
 }
 
-void* append_element(void* list) {
-  return elements_at(list).emplace_back(Element{Box(*type_at(list).parts[0])}).value.data();
+bool has_described_fields(const Type& type) {
+  return type.offsets == &copy_offsets;
 }
 
-void clear_elements(void* list) {
-  elements_at(list).clear();
+void freeze_value(reflect::Ref value) {
+  if (value.type->is_leaf() || is_flat(*value.type)) return;
+  if (is_container(*value.type)) return static_cast<Container*>(value.data)->list.freeze();
+  for_each_inline_part(value, [](reflect::Ref part) { freeze_value(part); });
 }
 
-void append_number(std::string& out, std::uint64_t number) {
-  for (; number >= 0x80; number >>= 7) out += static_cast<char>(number | 0x80);
-  out += static_cast<char>(number);
+Hash128 hash_of(ConstRef value) {
+  const auto type = reinterpret_cast<std::uintptr_t>(value.type);
+  return chain_value(chained({}, type, type), value);
 }
 
-void append_blob(std::string& out, std::string_view blob) {
-  append_number(out, blob.size());
-  out += blob;
+Hash128 hash_of_bytes(Hash128 chain, std::string_view bytes) {
+  chain = chained(chain, bytes.size(), bytes.size());
+  for (std::size_t at = 0; at < bytes.size(); at += kWord) {
+    std::uint64_t word = 0;
+    bytes.size() - at >= kWord ? std::memcpy(&word, &bytes[at], kWord)
+                               : std::memcpy(&word, &bytes[at], bytes.size() - at);
+    chain = chained(chain, word, word);
+  }
+  return chain;
 }
 
-std::string encoding_of(ConstRef value) {
-  std::string out;
-  append_encoding(out, value);
-  return out;
+const Type* TypeStore::add_leaf(const Type& like, std::vector<std::string_view> words) {
+  RuntimeType& type = types_.emplace_back();
+  static_cast<Type&>(type) = like;
+  type.names = type.own_names = std::move(words);
+  return &type;
 }
 
-std::optional<Box> value_from(const Type& type, std::string_view bytes) {
-  const std::string versioned = std::string(1, char{kCodecVersion}).append(bytes);
-  Box value(type);
-  bool& takes_any_order = thread_scratch<CodecScratch>().takes_any_order = true;
-  const CodecReject reject = decode_into(value.ref(), std::as_bytes(std::span(versioned)), {.max_bytes = SIZE_MAX});
-  takes_any_order = false;
-  return reject == CodecReject::kNone ? std::optional(std::move(value)) : std::nullopt;
-}
-
-const Type* TypeStore::add(Kind kind, std::string_view name, std::vector<const Type*> parts,
-                           std::vector<std::string_view> names) {
+RuntimeType* TypeStore::add(Kind kind, std::string_view name, std::vector<const Type*> parts,
+                            std::vector<std::string_view> names) {
   RuntimeType& type = types_.emplace_back();
   if (kind == Kind::kSigned) {
     type.statement = parts[0]->name;
@@ -300,6 +196,10 @@ const Type* TypeStore::add(Kind kind, std::string_view name, std::vector<const T
     describe_signed(type, signed_count_++);
   }
   type.kind = kind;
+  type.kinds = 1U << static_cast<unsigned>(kind);
+  for (const Type* part : parts)
+    type.kinds |= part->is_leaf() || is_flat(*part) ? 1U << static_cast<unsigned>(part->kind)
+                                                    : static_cast<const RuntimeType*>(part)->kinds;
   type.name = name;
   type.alignment = kWord;
   type.parts = type.own_parts = std::move(parts);

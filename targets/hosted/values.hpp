@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "protocols/core/hash.hpp"
 #include "protocols/core/reflect/access.hpp"
 
 namespace parley::hosted {
@@ -44,18 +45,19 @@ void assign_value(reflect::Ref target, const void* source);
 void* append_element(void* list);
 void clear_elements(void* list);
 
-void append_number(std::string& out, std::uint64_t number);
-void append_blob(std::string& out, std::string_view blob);
-// REQUIRES: a schema could declare its type.
-std::string encoding_of(reflect::ConstRef value);
-// Unlike the canonical codec, this takes the entries of a set or map in any order.
-std::optional<Box> value_from(const reflect::Type& type, std::string_view bytes);
+// Lets copies share its containers (container.hpp). REQUIRES: nobody keeps a pointer into them for writing.
+void freeze_value(reflect::Ref value);
+// Of the value and its type, valid within this process. A frozen container costs no more than a number.
+Hash128 hash_of(reflect::ConstRef value);
+Hash128 hash_of_bytes(Hash128 chain, std::string_view bytes);
 
 struct RuntimeType : reflect::Type {
   std::vector<const reflect::Type*> own_parts;
   std::vector<std::string_view> own_names;
   std::vector<std::uint64_t> own_values;
   std::vector<std::uint32_t> own_offsets;
+  std::uint32_t kinds = 0;  // of it and its parts at any depth, a bit each
+  bool is_shared = false;   // it travels as the number of its slot (wire.hpp)
 };
 
 inline constexpr std::size_t kMostSignedTypes = 32;
@@ -64,8 +66,10 @@ inline constexpr std::size_t kMostSignedTypes = 32;
 class TypeStore {
  public:
   // The texts must outlive the store. REQUIRES: the parts suit the kind; a signed type lists only its statement.
-  const reflect::Type* add(reflect::Kind kind, std::string_view name, std::vector<const reflect::Type*> parts,
-                           std::vector<std::string_view> names = {});
+  RuntimeType* add(reflect::Kind kind, std::string_view name, std::vector<const reflect::Type*> parts,
+                   std::vector<std::string_view> names = {});
+  // A string or blob that engines tell from other ones. `words` are values that mean something to the handlers.
+  const reflect::Type* add_leaf(const reflect::Type& like, std::vector<std::string_view> words = {});
   std::size_t signed_count() const { return signed_count_; }
 
  private:

@@ -2,9 +2,12 @@
 #include <fmt/format.h>
 
 #include "experiment/document.hpp"
+#include "experiment/driver/cpu_clock.hpp"
+#include "experiment/engines/attack_control.hpp"
 #include "experiment/engines/read_traces.hpp"
 #include "experiment/engines/scope.hpp"
 #include "experiment/modules/hosted.hpp"
+#include "experiment/modules/probes.hpp"
 #include "experiment/modules/protocol_entry.hpp"
 #include "targets/hosted/host.hpp"
 #include "targets/hosted/merges.hpp"
@@ -53,10 +56,24 @@ cli::VerbResult run_confirmed(const cli::Experiment& experiment, const cli::Verb
   return result;
 }
 
+// Counted work says little about another program. The campaign driver measures it, but the tour has no driver.
+cli::VerbResult attack_measured(const cli::Experiment& experiment, const cli::VerbOptions& verb) {
+  driver::CpuClock cpu;
+  cli::AttackControl control{verb.effort.value_or(cli::kDefaultEffort), [&] { return cpu.read(); }};
+  control.found = control.undecided = [](const std::string&, const world::Trace&) {};
+  control.overtime_seconds = control.seconds;
+  cli::VerbOptions measured = verb;
+  if (verb.control == nullptr && (verb.effort || (!verb.runs && verb.timeout_seconds == 0))) {
+    measured.control = &control;
+    measured.effort = control.seconds;
+  }
+  return run_confirmed<&cli::ProtocolEntry::attack, Rechecks::kSample>(experiment, measured);
+}
+
 void guard_entry(cli::ProtocolEntry& entry) {
   plain_entry = entry;
   entry.explore = &run_confirmed<&cli::ProtocolEntry::explore, Rechecks::kAll>;
-  entry.attack = &run_confirmed<&cli::ProtocolEntry::attack, Rechecks::kSample>;
+  entry.attack = &attack_measured;
   entry.simulate = &run_confirmed<&cli::ProtocolEntry::simulate, Rechecks::kSample>;
   entry.node = [](const cli::Experiment& experiment, const cli::NodeOptions& options) {
     set_rechecks(Rechecks::kNone);  // a real run is checked by its replay
@@ -70,7 +87,10 @@ void guard_entry(cli::ProtocolEntry& entry) {
 parley::cli::HostedProtocol parley::cli::host_protocol(const std::filesystem::path& file) {
   hosted::start_host(file);
   const std::string& code = hosted::hosted_schema().code;
-  return {&hosted::build_module(), code.empty() ? std::to_string(hash64(read_file(file))) : code, &hosted::guard_entry,
+  const ProtocolModule& module = hosted::build_module();
+  if (const faults::ReportedCode* lines = hosted::build_reported_code(absolute(file).parent_path()))
+    offer_probe(*module.table, *lines);
+  return {&module, code.empty() ? std::to_string(hash64(read_file(file))) : code, &hosted::guard_entry,
           [](VerbResult& result) { hosted::confirm_result(result, hosted::Rechecks::kSample); },
           &hosted::debug_next_step};
 }

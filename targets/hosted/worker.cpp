@@ -11,13 +11,15 @@ namespace {
 constexpr std::size_t kMostAnswers = 256;  // each costs another execution
 constexpr double kStartSeconds = 30;
 
-std::string key_under(const void* parent, std::string_view answer) {
-  return std::string(reinterpret_cast<const char*>(&parent), sizeof parent).append(answer);
-}
+// A recheck decodes and encodes whole states. Each executed call pays for so many of their bytes.
+constexpr std::uint64_t kRecheckedBytesPerMiss = 12;
+constexpr std::uint64_t kFirstRecheckedBytes = 200'000;
 
 // An invariant sees how many states it is given without reading any.
-std::string root_key(const Call& call) {
-  return key_under(nullptr, call.head()).append(std::to_string(call.fields.size()));
+Hash128 root_key(const Call& call) {
+  const Hash128 head{
+      call.number, call.fields.size() << 16 | std::size_t{call.own_flags()} << 8 | static_cast<std::size_t>(call.kind)};
+  return hash_of_bytes(combine(head, call.input.type != nullptr ? hash_of(call.input) : Hash128{}), call.config);
 }
 
 Refusal not_deterministic(const Call& call) {
@@ -47,48 +49,81 @@ std::unique_ptr<Child> greeted_child(const Program& program, unsigned hash_seed)
 // A process that ends gives a failure, and `child` is then null.
 Reply Worker::ask(std::unique_ptr<Child>& child, const Call& call, std::uint8_t flags) {
   std::unique_ptr<Child> busy = std::move(child);  // after an exception, its next reply would be to this request
+  if (busy == nullptr && flags != kRechecks) slots_.reset();
   if (busy == nullptr) busy = greeted_child(program_, flags == kRechecks ? 1 : 0);
-  busy->send(call.request(flags));
+  const bool shares = program_.schema->shares_values && flags == 0 && !call.fields.empty();
+  const bool is_first = shares && !slots_;
+  if (is_first) slots_.emplace();
+  const std::string request = shares ? call.shared_request(*slots_, is_first ? kForgets : 0) : call.request(flags);
+  if (flags == kRechecks) rechecked_bytes_ += request.size();
+  busy->send(request);
   const std::optional<std::string> frame = busy->receive();
   if (!frame) return {{}, Outcome{{}, {}, Item{ItemKind::kHang, 0, 0, busy->ending()}, {}}};
+  if (flags == 0) bytes_ += (shares ? kBytesPerByteOfReply / 4 : kBytesPerByteOfReply) * frame->size();
+  Reply reply = read_reply(*program_.schema, call, *frame, shares ? &*slots_ : nullptr);
+  // It may have been stopped in the middle of a definition.
+  if (shares && reply.outcome && reply.outcome->failure && reply.outcome->failure->kind == ItemKind::kHang)
+    slots_.reset();
   child = std::move(busy);
-  bytes_ += kBytesPerByteOfReply * frame->size();
-  return read_reply(*program_.schema, call, *frame);
+  return reply;
 }
 
 const Outcome* Worker::recall(Call& call) {
   drawn_.clear();
   for (auto at = tree_.find(root_key(call)); at != tree_.end();) {
-    const Item* question = std::get_if<Item>(&at->second);
-    if (question == nullptr) return &std::get<Outcome>(at->second);
-    if (question->kind == ItemKind::kRead) {
-      at = tree_.find(key_under(&at->second, encoding_of(call.fields[question->number])));
+    const auto [kind, index] = at->second;
+    if (kind == Node::Kind::kOutcome) return &outcomes_[index];
+    if (kind == Node::Kind::kRead) {
+      at = tree_.find(combine(at->first, hash_of(call.fields[index])));
       continue;
     }
-    drawn_.push_back(*question);
+    drawn_.push_back(questions_[index]);
     if (drawn_.size() > kMostAnswers)
       throw Refusal(fmt::format("{} draws, signs or reads the clock over {} times", call.text(), kMostAnswers));
-    if (drawn_.size() > call.answers.size()) call.answers.push_back(answer_to(*question, *program_.schema, *call.sink));
-    at = tree_.find(key_under(&at->second, call.answers[drawn_.size() - 1]));
+    if (drawn_.size() > call.answers.size()) call.answers.push_back(answer_to(drawn_.back(), *program_.schema, call));
+    at = tree_.find(hash_of_bytes(at->first, call.answers[drawn_.size() - 1]));
   }
   const auto fatal = fatal_.empty() ? fatal_.end() : fatal_.find(call.request());
   return fatal == fatal_.end() ? nullptr : &fatal->second;
 }
 
 void Worker::remember(const Call& call, Reply reply) {
-  std::string key = root_key(call);
+  constexpr std::size_t kBytesPerQuestion = 64;
+  Hash128 key = root_key(call);
   std::size_t answered = 0;
   for (const Item& question : reply.questions) {
-    const auto [at, is_new] = tree_.try_emplace(key, question);
-    if (is_new) bytes_ += kBytesPerNode + key.size();
-    if (const Item* known = std::get_if<Item>(&at->second); known == nullptr || *known != question)
-      throw not_deterministic(call);
     const bool is_read = question.kind == ItemKind::kRead;
+    const Node node{is_read ? Node::Kind::kRead : Node::Kind::kAsk, is_read ? question.number : questions_.size()};
+    const auto [at, is_new] = tree_.try_emplace(key, node);
+    if (is_new) bytes_ += kBytesPerQuestion;
+    if (is_new && !is_read) questions_.push_back(question);
+    const auto [kind, index] = at->second;
+    if (kind != node.kind || (is_read ? index != node.index : questions_[index] != question))
+      throw not_deterministic(call);
     if (!is_read && answered == call.answers.size()) return;
-    key = key_under(&at->second, is_read ? encoding_of(call.fields[question.number]) : call.answers[answered++]);
+    key = is_read ? combine(key, hash_of(call.fields[index])) : hash_of_bytes(key, call.answers[answered++]);
   }
-  bytes_ += kBytesPerNode + key.size();
-  if (!tree_.try_emplace(std::move(key), *std::move(reply.outcome)).second) throw not_deterministic(call);
+  bytes_ += kBytesPerNode;
+  if (tree_.contains(key)) throw not_deterministic(call);
+  outcomes_.push_back(*std::move(reply.outcome));
+  tree_.emplace(key, Node{Node::Kind::kOutcome, outcomes_.size() - 1});
+}
+
+void Worker::forget() {
+  are_all_rechecked_ = true;
+  tree_.clear();
+  questions_.clear();
+  outcomes_.clear();
+  fatal_.clear();
+  slots_.reset();
+  bytes_ = 0;
+}
+
+bool Worker::is_recheck_due(bool is_new) {
+  const std::uint64_t count = ++(is_new ? misses_ : hits_);
+  if (is_new && count <= kFirstRechecked) return true;
+  if (rechecked_bytes_ > kFirstRecheckedBytes + kRecheckedBytesPerMiss * misses_ + hits_ / 4) return false;
+  return count <= kFirstRechecked || hash64(count) % (is_new ? kMissesPerRecheck : kHitsPerRecheck) == 0;
 }
 
 void Worker::recheck(const Call& call, const Outcome& outcome) {
@@ -100,12 +135,9 @@ void Worker::recheck(const Call& call, const Outcome& outcome) {
 }
 
 const Outcome& Worker::carry_out(Call& call, Rechecks rechecks) {
-  if (bytes_ > kMostRememberedBytes || (rechecks == Rechecks::kAll && !are_all_rechecked_)) {
-    are_all_rechecked_ = true;
-    tree_.clear();
-    fatal_.clear();
-    bytes_ = 0;
-  }
+  if (bytes_ + (slots_ ? slots_->bytes() : 0) > kMostRememberedBytes ||
+      (rechecks == Rechecks::kAll && !are_all_rechecked_))
+    forget();
   const Outcome* outcome = recall(call);
   const bool is_new = outcome == nullptr;
   for (; outcome == nullptr; outcome = recall(call)) {
@@ -113,9 +145,7 @@ const Outcome& Worker::carry_out(Call& call, Rechecks rechecks) {
     if (first_ == nullptr) return fatal_[call.request()] = *std::move(reply.outcome);
     remember(call, std::move(reply));
   }
-  const std::uint64_t count = ++(is_new ? misses_ : hits_);
-  const bool is_due = count <= kFirstRechecked || hash64(count) % (is_new ? kMissesPerRecheck : kHitsPerRecheck) == 0;
-  if (rechecks != Rechecks::kNone && (is_due || (is_new && rechecks == Rechecks::kAll))) {
+  if (rechecks != Rechecks::kNone && (is_recheck_due(is_new) || (is_new && rechecks == Rechecks::kAll))) {
     recheck(call, *outcome);
   } else if (is_new) {
     are_all_rechecked_ = false;

@@ -46,8 +46,15 @@ class Worker {
   std::vector<std::string> explain(const Call& call);
 
  private:
-  using Node = std::variant<Item, Outcome>;
+  // An index into the fields, into `questions_` or into `outcomes_`.
+  struct Node {
+    enum class Kind : std::uint8_t { kRead, kAsk, kOutcome };
+    Kind kind;
+    std::size_t index;
+  };
 
+  void forget();
+  bool is_recheck_due(bool is_new);
   const Outcome* recall(Call& call);
   void remember(const Call& call, Reply reply);
   void recheck(const Call& call, const Outcome& outcome);
@@ -56,13 +63,17 @@ class Worker {
   const Program& program_;
   std::unique_ptr<Child> first_;
   std::unique_ptr<Child> second_;
-  std::unordered_map<std::string, Node> tree_;      // by the parent's address and the answer
+  std::optional<Slots> slots_;                              // of the first process
+  boost::unordered_flat_map<Hash128, Node, LowWord> tree_;  // by the head and the answers so far
+  std::vector<Item> questions_;
+  std::deque<Outcome> outcomes_;
   std::unordered_map<std::string, Outcome> fatal_;  // by request: a process that ends does not say what it has read
   std::vector<Item> drawn_;                         // the current call's questions, other than reads
   std::size_t bytes_ = 0;
   bool are_all_rechecked_ = true;
   std::uint64_t misses_ = 0;
   std::uint64_t hits_ = 0;
+  std::uint64_t rechecked_bytes_ = 0;
 };
 
 }  // namespace parley::hosted

@@ -1,11 +1,11 @@
 #include "targets/search/search_route.hpp"
 
-#include <mutex>
-
+#include "experiment/driver/cpu_clock.hpp"
 #include "experiment/driver/totals.hpp"
 #include "experiment/engines/attack_control.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/hosted.hpp"
+#include "experiment/modules/probes.hpp"
 #include "explain/cause/trace_cause.hpp"
 #include "protocols/core/random.hpp"
 #include "targets/foreign/protocol.hpp"
@@ -67,25 +67,6 @@ Batch batch_of(cli::VerbResult result, std::span<const PropertyInfo> properties)
   return batch;
 }
 
-// A reading visits every process, so one serves for a while.
-class CpuClock {
- public:
-  double read() {
-    constexpr double kPause = 0.1;
-    const std::lock_guard lock(mutex_);
-    if (steady_seconds() > read_at_ + kPause) {
-      seconds_ = std::max(seconds_, cpu_seconds_with_children());
-      read_at_ = steady_seconds();
-    }
-    return seconds_;
-  }
-
- private:
-  std::mutex mutex_;
-  double read_at_ = 0;
-  double seconds_ = 0;
-};
-
 Batch run_search(const cli::Experiment& experiment, cli::VerbOptions verb, const cli::OneAttack& attack,
                  const Job& job) {
   const bool is_measured = measures_effort(experiment);
@@ -133,7 +114,10 @@ Batch run_search(const cli::Experiment& experiment, cli::VerbOptions verb, const
 Route search_route(const cli::Experiment& experiment, const cli::VerbOptions& verb, const cli::OneAttack& attack) {
   Route route;
   route.is_search = true;
-  route.features = measures_effort(experiment) ? "types of message" : "branches and kinds of message";
+  route.features =
+      measures_effort(experiment) && (runs_programs(experiment) || cli::probe_of(experiment.protocol).probe == nullptr)
+          ? "types of message"
+          : "branches and kinds of message";
   route.shrinking_effort = measures_effort(experiment) ? 0 : 0.25;
   const cli::Experiment first = experiment.attacked().front();
   std::vector<std::string> checked;

@@ -6,8 +6,9 @@
 
 namespace {
 
-constexpr const char* kSchema = R"({"interface": 2, "name": "a", "code": "", "types": [{"kind": "nat"}, {"kind": "str"},
-  {"kind": "struct", "name": "Config", "parts": [0, 0], "names": ["n", "t"]}, {"kind": "signed", "parts": [2]},
+constexpr const char* kSchema = R"({"interface": 3, "name": "a", "types": [{"kind": "natural"}, {"kind": "str"},
+  {"kind": "struct", "name": "Config", "parts": [0, 0], "names": ["n", "t"]}, {"kind": "signed", "parts": [2],
+  "shared": true},
   {"kind": "union", "parts": [2, 3]}, {"kind": "set", "parts": [4]}, {"kind": "map", "parts": [1, 5]},
   {"kind": "struct", "name": "State", "parts": [6], "names": ["votes"]}], "config": 2, "defaults": [0, 0], "state": 7,
   "monitor": 7, "message": 4, "output": 4, "timer": 1, "ranges": {"n": [4]}, "resilience": 3, "uniform": false,
@@ -23,7 +24,8 @@ void check_round_trip(const parley::hosted::Box& value) {
 
 std::vector<parley::fuzz::Input> parley::fuzz::fuzz_seeds() {
   const std::string reply{3, 0, 0, 0, 0, 6, 0, 0, 3, 0, 1, 2, 4, 0, 0, 12, 1, 1, 97, 2, 1, 5, 6, 0, 0, 0, 7, 8};
-  return {input_of(kSchema), input_of(reply), input_of(std::string{2, 18, 5, 6, 0, 17, 0, 0, 2, 0, 0})};
+  const std::string edit{3, 20, 3, 0, 5, 0, 1, 2, 0, 0, 0, 0, 0, 0, 21, 0, 0, 10, 0, 0, 1, 3, 97, 98, 99, 1, 1, 0};
+  return {input_of(edit), input_of(kSchema), input_of(reply), input_of(std::string{2, 18, 5, 6, 0, 17, 0, 0, 2, 0, 0})};
 }
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
@@ -43,7 +45,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const auto& schema = size % 2 == 0 ? stateless : keeping;
   const Box field(*schema->slots[value_slot::kState]->parts[0]);
   try {
-    const Reply reply = read_reply(*schema, {CallKind::kStart, "", 0, {}, {field.view()}}, fuzz::text_of(data, size));
+    Slots slots;
+    const Reply reply = read_reply(*schema, {CallKind::kStart, "", 0, {}, {field.view()}}, fuzz::text_of(data, size),
+                                   size % 4 == 0 ? &slots : nullptr);
     if (reply.outcome && reply.outcome->state.data() != nullptr) check_round_trip(reply.outcome->state);
     for (const Action& action : reply.outcome.value_or(Outcome{}).actions)
       if (action.value.data() != nullptr) check_round_trip(action.value);

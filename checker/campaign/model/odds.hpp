@@ -43,6 +43,7 @@ struct Odds {
     double extreme_draw = 0.05;  // one step of the run draws the ends of its ranges
     double lag = 0.1;            // some messages arrive one timeout late
     double desert = 0.15;        // Byzantine processes split the receivers of one message, and then fall silent
+    double chase = 0.15;         // in a campaign of short runs: one leader after another is cut off
   } profile;
 
   // Of aimed lies.
@@ -61,6 +62,7 @@ struct Odds {
     double rush_now = 0.15;  // per correct message, one of those arrives just before it
     double await_timers = 0.1;  // per lie that is only stored: its receiver may verify it when a running timer fires
     double resize = 0.25;       // per altered message: a string gets another length
+    double compare = 0.25;      // per altered or rejected message: edits follow what its receiver compares
   } lies;
 
   // Of the network.

@@ -234,7 +234,8 @@ class HealthyPhase {
   // in a halt that is younger than its bound.
   bool awaits_recurring() {
     if (declared_.recurring().empty() || has_awaited_) return !awaited_.empty();
-    if (steps() < unit_ / (healing_.is_short ? kShortShare : 1) && !is_out_of_budget()) return true;
+    const std::uint64_t watched = healing_.watches_briefly ? 0 : unit_ / (healing_.is_short ? kShortShare : 1);
+    if (steps() < watched && !is_out_of_budget()) return true;
     has_awaited_ = true;
     awaited_ = declared_.recurring();
     begin_stall();

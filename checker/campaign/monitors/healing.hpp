@@ -27,6 +27,7 @@ struct Healing {
   bool is_short = false;                      // a protocol that never rests gets only a few rounds once nothing is owed
   bool needs_one_answer = false;              // for each client, and the rest of the workload is left
   std::uint64_t calm_steps = 0;               // see settling.hpp; 0: the most
+  bool watches_briefly = false;               // what must happen again and again need only happen once more
 };
 
 struct Ending {

@@ -69,6 +69,11 @@ DryRun Forger::dry_run(const std::shared_ptr<const Erased::Message>& message) {
 // A receiver stops at the first digest that does not fit, so the last one that it computed is the one that it wanted.
 DryRun Forger::seal(const Draft& message) {
   DryRun plain = dry_run(message);
+  if (!plain.has_effect() && wants_comparisons()) {
+    const Erased::Message first = *message;  // NOLINT(performance-unnecessary-copy-initialization): the draft changes
+    if (coin(run_.rng) && approach_a_bound(message, known_with(first))) plain = dry_run(message);
+    if (!plain.has_effect()) pass_checks(message, first, plain);
+  }
   if (plain.has_effect() || plain.hashes.empty() || run_.odds.lies.fit_digests == 0) return plain;
   ValueEditor editor(scene_, {}, run_.rng);
   for (std::uint32_t place = 0; place < run_.odds.lies.replacements / 2; ++place) {
@@ -109,14 +114,17 @@ DryRun Forger::alter(const Draft& message, const DryRun& before, Story& story) {
   SiteEditor editor(scene_, {known.data(), known.size()}, run_.rng);
   const reflect::Ref whole = message->ref();
   ValueEditor plain(scene_, {}, run_.rng);
-  const bool is_resized = run_.rng.chance(run_.odds.lies.resize) && resize_string(plain, whole, run_.rng);
+  const bool is_aimed = wants_comparisons() && approach_a_bound(message, known);
+  const bool is_resized = !is_aimed && run_.rng.chance(run_.odds.lies.resize) && resize_string(plain, whole, run_.rng);
   // A message of another kind is made from an example of that kind.
-  for (bool edits = !is_resized; edits; edits = run_.rng.chance(run_.odds.lies.edit_again))
+  for (bool edits = !is_aimed && !is_resized; edits; edits = run_.rng.chance(run_.odds.lies.edit_again))
     editor.edit(whole.type->kind == reflect::Kind::kVariant ? reflect::active_alternative(whole) : whole);
   story = {.takes_over = coin(run_.rng)};
   if (equal(*message, original)) return before;
-  if (before.hashes.empty() || !run_.rng.chance(run_.odds.lies.fit_digests)) return dry_run(message);
-  return fit_digests(message, before.hashes, story);
+  const bool fits = !before.hashes.empty() && run_.rng.chance(run_.odds.lies.fit_digests);
+  DryRun after = fits ? fit_digests(message, before.hashes, story) : dry_run(message);
+  if (!after.has_effect() && wants_comparisons()) pass_checks(message, original, after);
+  return after;
 }
 
 // A proposal that its certificate forbids may pass with another one. Two blind edits would rarely meet.

@@ -51,6 +51,12 @@ class Forger {
   DryRun rebalance(const Draft& lie, const Erased::Message& truth);
   DryRun fit_digests(const Draft& message, std::vector<crypto::HashValue> fitted, Story& story);
 
+  // informed_edits.cpp
+  bool wants_comparisons();
+  bool approach_a_bound(const Draft& message, const Donors& known);
+  // Leaves both as they are unless further edits give the message an effect.
+  void pass_checks(const Draft& message, const Erased::Message& truth, DryRun& rejected);
+
   Execution& run_;
   ProcessId to_;
   Choices no_choices_;

@@ -155,6 +155,7 @@ void Moves::draw_profile() {
   }
   if (is_continuation_ && rng_.chance(odds_.profile.calm))
     profile_.calm_in = 2 + below32(rng_, odds_.profile.most_rough_moves);
+  draw_chase();
   is_first_ |= is_continuation_;
   priorities_ = rng_.next();
   run_.controls.lie_seed = rng_.next();
@@ -196,7 +197,7 @@ bool Moves::next() {
   if (run_.has_ended() || world_.active_steps() >= model_.most_steps || world_.now >= kLastFault) return false;
   if (world_.is_deserted) return false;
   const bool lags_until_quiet = profile_.lagging_topic && world_.timers.empty();
-  if (!lags_until_quiet && rng_.chance(odds_.profile.renew)) draw_profile();
+  if (!lags_until_quiet && profile_.chase_period == 0 && rng_.chance(odds_.profile.renew)) draw_profile();
   if (profile_.calm_in > 0 && --profile_.calm_in == 0) calm_down();
   run_.controls.lies = rng_.chance(profile_.lie) ? profile_.lies : Lies::kNone;
   plan_cuts();
@@ -235,6 +236,7 @@ bool Moves::next() {
   } else if (waits) {
     if (!deliver_lagging()) fire_timers();
   } else {
+    if (profile_.chase_period != 0) chase_leader();
     play_round();
     world_.now += kTick;
     run_.fire_due_timers();

@@ -60,6 +60,8 @@ class Moves {
     bool deserts = false;
     bool ambushes = false;
     std::uint64_t hasty_timers = 0;  // their kinds, a bit each
+    std::uint32_t chase_period = 0;  // in broadcasts of a leader; 0: none is cut off
+    std::uint32_t chase_in = 0;
   };
 
   void draw_profile();
@@ -119,6 +121,10 @@ class Moves {
   void plan_story(const Packet& commitment);
   bool retell(const Packet& packet);
   Barrier spread(ProcessId liar, ProcessId first, const std::shared_ptr<const Erased::Message>& lie);
+
+  // chase.cpp
+  void draw_chase();
+  void chase_leader();
 
   // stable_period.cpp
   bool wants_stable_period();

@@ -63,6 +63,7 @@ CountedCopy load_counted_copy(const std::filesystem::path& file, ProtocolTable& 
 }
 
 void ProbeCopy::drain(FunctionRef<void(std::uint32_t, std::uint64_t)> tell) {
+  if (reported_ != nullptr) reported_->drain(tell);
   for (Function& function : functions_) {
     if (std::ranges::all_of(function.counters, [](std::int64_t count) { return count == 0; })) continue;
     const std::span<const std::int64_t> counts = function.flow.solve(function.counters);
@@ -74,6 +75,7 @@ void ProbeCopy::drain(FunctionRef<void(std::uint32_t, std::uint64_t)> tell) {
 }
 
 void ProbeCopy::clear() {
+  if (reported_ != nullptr) reported_->drain([](std::uint32_t, std::uint64_t) {});
   for (Function& function : functions_) std::ranges::fill(function.counters, 0);
 }
 
@@ -83,6 +85,11 @@ Probe::Probe(const std::filesystem::path& file, const ProtocolTable& table) : fi
   if (!graphs) throw EnvironmentError(notes + " holds no coverage notes of GCC 12 or later");
   for (const FlowGraph& graph : *graphs) add_function(graph);
   add_copy();
+}
+
+Probe::Probe(const ReportedCode& reported) : file_(reported.folder), table_(reported.table), reported_(&reported) {
+  for (const ReportedFunction& function : reported.functions)
+    for (const auto& [site, line] : function.sites) lines_[{function.file, line}].push_back(site);
 }
 
 // Arcs along straight code all have one count, so they share the branch that leads to them.
@@ -112,6 +119,8 @@ void Probe::add_function(const FlowGraph& graph) {
 void Probe::add_copy() {
   ProbeCopy& copy = copies_.emplace_back();
   copy.table_ = table_;
+  copy.reported_ = reported_;
+  if (reported_ != nullptr) return idle_.push_back(&copy);
   copy.functions_ = functions_;
   auto counters = load_counted_copy(file_, copy.table_).counters;
   for (ProbeCopy::Function& function : copy.functions_) {

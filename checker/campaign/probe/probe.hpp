@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "checker/campaign/probe/flow.hpp"
+#include "checker/campaign/probe/reported_code.hpp"
 #include "protocols/core/erased.hpp"
 
 namespace parley::faults {
@@ -39,6 +40,7 @@ class ProbeCopy {
 
   ProtocolTable table_;
   std::vector<Function> functions_;
+  const ReportedCode* reported_ = nullptr;
 };
 
 // Thread-safe. Copies stay loaded, as modules do.
@@ -46,6 +48,8 @@ class Probe {
  public:
   // Reads `file` and FILE.gcno. Throws EnvironmentError.
   Probe(const std::filesystem::path& file, const ProtocolTable& table);
+  // `reported` must outlive this object.
+  explicit Probe(const ReportedCode& reported);
 
   // A copy with zeroed counters, for as long as the result is kept.
   std::shared_ptr<ProbeCopy> lease();
@@ -53,6 +57,7 @@ class Probe {
   // Each line of the handlers, with the branches that lead to it.
   const std::map<SourceLine, std::vector<std::uint32_t>>& lines() const { return lines_; }
   const std::filesystem::path& file() const { return file_; }
+  const ReportedCode* reported() const { return reported_; }
 
  private:
   void add_copy();
@@ -66,6 +71,7 @@ class Probe {
   std::mutex mutex_;
   std::list<ProbeCopy> copies_;
   std::vector<ProbeCopy*> idle_;
+  const ReportedCode* reported_ = nullptr;
 };
 
 }  // namespace parley::faults

@@ -5,6 +5,7 @@
 
 #include <optional>
 
+#include "checker/campaign/hosted_usage.hpp"
 #include "checker/campaign/model/swarm.hpp"
 
 namespace parley::faults::campaign {
@@ -20,5 +21,10 @@ inline std::optional<std::uint32_t> brief_steps(const SwarmSpace& space, std::ui
     return std::nullopt;
   return static_cast<std::uint32_t>(steps);
 }
+
+// A protocol in Python gets a few thousand runs where C++ gets a million, and most bugs need only a few rounds. So
+// where time is the budget, most of its runs are short, and they grow with the campaign. Returns the steps after which
+// such a run draws no more faults.
+std::optional<std::uint32_t> short_steps(const ProtocolTable& table, const SwarmSpace& space, std::uint64_t number);
 
 }  // namespace parley::faults::campaign

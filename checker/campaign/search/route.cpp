@@ -72,7 +72,8 @@ Healing prepare_healing(Execution& run, std::uint64_t number) {
   if (std::has_single_bit(number + 1))
     healing.linger = run.model.usual_steps + std::min<std::uint64_t>(kLingerPerRun * number, 1U << 18);
   const bool is_brief = !is_scenario && brief_steps(run.space(), number);
-  if (is_brief) healing.linger = 0;
+  healing.watches_briefly = !is_scenario && short_steps(run.config().table(), run.space(), number);
+  if (is_brief || healing.watches_briefly) healing.linger = 0;
   healing.ends_when_served = run.space().options.ends_when_served || healing.linger == 0;
   const bool has_left = run.world.is_deserted || !run.world.corrupted.empty();
   healing.silences_liars =

@@ -143,6 +143,10 @@ world::Scope scope_of(const CampaignInstance& instance, const Coverage& coverage
   add_progress_limits(instance, coverage, scope);
   add_brief_runs(space, coverage, scope);
   const bool has_timers = coverage.timers > 0;
+  if (const auto steps = short_steps(instance.config.table(), instance.space, 0))
+    scope.limit(
+        "short_runs", coverage.longest_run >= *steps,
+        fmt::format("most runs were short, at first {} steps of faults; set attack/max_steps to change that", *steps));
   scope.limit(
       "steps", has_timers || coverage.longest_run >= model.most_steps,
       fmt::format("faults in the first {} steps, and runs of up to {}", model.most_steps, coverage.longest_run));

@@ -61,8 +61,9 @@ std::unique_ptr<Execution>& Worker::execution() {
 }
 
 void Worker::run(std::uint64_t number, Report& report, Cutoff& cutoff) {
+  const bool is_reported = probe_ != nullptr && shared_.options.probe->reported() != nullptr;  // at no cost
   // Local statics are initialised once in each copy of the probe. No run that counts may be credited with that.
-  if (probe_ != nullptr && !std::exchange(is_warm_, true)) {
+  if (probe_ != nullptr && !is_reported && !std::exchange(is_warm_, true)) {
     Report ignored = report;
     run(0, ignored, cutoff);
   }
@@ -73,7 +74,7 @@ void Worker::run(std::uint64_t number, Report& report, Cutoff& cutoff) {
   observers_ = {.coverage = &coverage, .cutoff = &cutoff, .heartbeat = &heartbeat_};
   number_ = number;
   refuted_stalls_ = UINT32_MAX;
-  probes_ = (rng.chance(odds_.run.probed) || number < kAlwaysProbed) && probe_ != nullptr;
+  probes_ = (rng.chance(odds_.run.probed) || number < kAlwaysProbed || is_reported) && probe_ != nullptr;
   const std::uint64_t steps = coverage.steps;
   bool is_violated = false;
   const std::optional<Failure> failure = contain([&] { is_violated = violates(rng); }, heartbeat_);
@@ -114,7 +115,9 @@ bool Worker::violates(Rng& rng) {
       const Execution& run = *execution();
       witnessed = witnessed | run.world.monitor.witnessed();
       if (!from || heals_early_ || run.world.is_deserted || !options.copies_worlds || made == odds_.run.continuations ||
-          run.has_ended() || !run.broken().empty() || report_->coverage.steps - steps >= run.model.most_steps ||
+          run.has_ended() || !run.broken().empty() ||
+          report_->coverage.steps - steps >=
+              short_steps(run.config().table(), run.space(), number_).value_or(run.model.most_steps) ||
           brief_steps(run.space(), number_))
         break;
       // Liveness gets its share of the steps, where there is something to wait for.
@@ -178,6 +181,12 @@ void Worker::play_segment(std::optional<CellId> from, Rng& rng) {
   origin_ = from ? &shared_.archive.way_to(*from) : nullptr;
   const std::optional<std::uint32_t> brief = brief_steps(shared_.target.instances.front().space, number_);
   instance_ = from ? origin_->instance : static_cast<std::uint32_t>(draw_instance(shared_.options, rng));
+  // A larger system takes many more steps for as many rounds.
+  const CampaignInstance& given = shared_.target.instances.front();
+  if (!from && short_steps(given.config.table(), given.space, number_) && instance_ > 0 &&
+      shared_.options.variants[instance_ - 1].is_drawn && shared_.target.instances[instance_].space.n > given.space.n &&
+      rng.chance(odds_.instances.drawn))
+    instance_ = 0;
   if (!from && brief && instance_ > 0 && shared_.options.variants[instance_ - 1].is_drawn) instance_ = 0;
   segment_ = {rng.next(), 0};
   Execution& run = *execution();
@@ -188,8 +197,10 @@ void Worker::play_segment(std::optional<CellId> from, Rng& rng) {
   // Beyond the fault model any state is reachable, so such worlds would fill the archive.
   const bool is_guided = shared_.options.guided && !shared_.target.instances[instance_].is_hostile;
   const bool is_short = from && shared_.options.copies_worlds;
-  const std::uint32_t last_step =
+  std::uint32_t last_step =
       is_short ? run.model.most_steps : run.world.active_steps() + draw_fresh_steps(rng, run.model, odds_);
+  if (const auto steps = short_steps(run.config().table(), run.space(), number_))
+    last_step = std::min(last_step, run.world.active_steps() + *steps);
   std::uint64_t most_moves = is_short ? 1 + below32(rng, odds_.run.most_moves) : 2 * last_step;
   if (heals_early_) most_moves = any_magnitude(rng, most_moves);
   const bool ends_when_done = rng.chance(odds_.run.end_when_done);

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "checker/campaign/hosted_usage.hpp"
 #include "checker/campaign/monitors/declared_bounds.hpp"
 #include "checker/campaign/probe/probe.hpp"
 #include "checker/campaign/shrink/early_timer.hpp"
@@ -130,7 +131,8 @@ std::optional<Finding> shrunk_finding(const CampaignOptions& options, const Camp
   RunShrinker shrinker(config, instance.space, recorded, goal, std::min(most, options.shrink_budget), &cutoff);
   if (options.shrink_steps != 0) {
     shrinker.limit_steps(options.shrink_steps);
-    shrinker.limit_cpu_seconds(kCandidateSeconds);
+    // The clock shows only this process, which does about a quarter of the work of a step in Python.
+    shrinker.limit_cpu_seconds(prefers_short_runs(config.table()) ? 1 : kCandidateSeconds);
   }
   std::optional<Finding> finding = describe_case(instance, config, recorded, shrinker.least());
   if (finding) finding->candidates_tried = shrinker.tried();

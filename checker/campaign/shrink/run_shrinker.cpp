@@ -228,14 +228,14 @@ Case RunShrinker::least() {
   if (std::optional<Case> found = attempt_prefixes(recorded_.setup.plan, items, losses, prefix)) {
     Case least = shrink(*std::move(found));
     if (!least.is_endless) return least;
-    // A smaller run may have turned a stall into a long wait.
+    // A smaller run may have turned a stall into a long wait. If time ends first, only the recorded run is confirmed.
     confirms_ = true;
     shortest_ = SIZE_MAX;
     const auto again = [&](const Case& one) {
       const auto end = one.items.begin() + static_cast<std::ptrdiff_t>(one.completion_from);
       return attempt(one.plan, {one.items.begin(), end}, one.losses);
     };
-    if (again(least) || (cutoff_ != nullptr && cutoff_->ask())) return least;
+    if (again(least)) return least;
     if (std::optional<Case> earlier = unedited_ ? again(*unedited_) : std::nullopt) return *std::move(earlier);
   }
   return {recorded_.setup.plan, items, losses, items.size()};
@@ -317,7 +317,9 @@ PropertySet RunShrinker::complete(Case& found) {
                                      .lies = Lies::kNone,
                                      .delays = recorded_.healing.delays,
                                      .doubted_stalls = confirms_ ? UINT32_MAX : 0,
-                                     .calm_steps = recorded_.ending.calm_steps});
+                                     .is_short = recorded_.healing.watches_briefly,
+                                     .calm_steps = recorded_.ending.calm_steps,
+                                     .watches_briefly = recorded_.healing.watches_briefly});
   found.is_tentative = is_hasty() && ending.liveness == Liveness::kStall;
   found.is_endless = !ending.is_quiet;
   found.ending = std::make_shared<Ending>(ending);

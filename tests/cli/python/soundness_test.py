@@ -112,7 +112,7 @@ def on_start(self):
             ("{}[sender]", "threw KeyError", "pings.py:14 in on_ping: {}[sender]"),
             ("while True: pass", "did not return", "traceback: pings.py:14"),
             ("os._exit(7)", "ended its process with status 7"),
-            ("self.emit(1 << 63)", "OverflowError"),
+            ("self.emit(int(1e999))", "OverflowError"),
             ("self.send(3, ping)", "no process 3"),
             ("bytearray(3 << 30)", "MemoryError"),
         ]:
@@ -124,10 +124,10 @@ def on_start(self):
     def test_a_broken_declaration_is_named(self):
         for report, given in [
             (
-                "Pings.cell: Cell.value: float is not",
-                {"members": "cell: Cell", "top": "@message\nclass Cell: value: float"},
+                "Pings.cell: Cell.value: complex is not",
+                {"members": "cell: Cell", "top": "@message\nclass Cell: value: complex"},
             ),
-            ("contains itself", {"members": "cell: Cell", "top": "@message\nclass Cell: next: 'Cell | None'"}),
+            ("contains itself", {"members": "cell: Cell", "top": "@message\nclass Cell: next: 'list[Cell]'"}),
             ("Pings.a: expected an int", {"members": "a: int", "handler": "self.a = 'x'"}),
             ("Ping.value: expected an int", {"handler": "self.broadcast(Ping(None))"}),
             ("Pings.on_pong: annotate", {"members": "def on_pong(self, sender, pong): pass"}),

@@ -68,7 +68,7 @@ class Starter(Case):
 
     def test_a_finding_is_explained_and_debugged(self):
         self.edit("echo.py", "// 2 + 1", "// 2; print('quorum', quorum)")
-        self.parley(1, "attack experiment.json --source echo.py", "on_echo runs echo.py:", "quorum 2", "delivered")
+        self.parley(1, "attack experiment.json --source echo.py", "echo.py:", "quorum 2", "delivered")
         trace = "out/attack-counterexample.trace.jsonl"
         self.assertNotIn("replay", self.parley(1, f"replay {trace} --source . --out again"))
         last = int(self.result["metrics"]["steps"]) - 1
@@ -212,7 +212,7 @@ class Features(Case):
             (1, "never", {}, [1, 10, 0, 0, 1, 5]),
             (2, "a value of the declared type", {}, [1, 10, 0, 0, 0]),
             (2, "schema/output", {"output": 4}, []),
-            (2, "expected version 1 to 2", {"interface": 3}, []),
+            (2, "expected version 1 to 3", {"interface": 4}, []),
         ]:
             self.write(
                 "bare",

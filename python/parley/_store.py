@@ -1,0 +1,32 @@
+"""The values that this process shares with Parley (docs/hosted.md), and what is remembered about them."""
+
+from typing import Any
+
+
+class Mismatch(BaseException):
+    """A value or a declaration that Parley cannot represent. No `except Exception` of a handler hides it."""
+
+
+class Store:
+    def __init__(self) -> None:
+        self.is_on = False  # else encodings are plain
+        self.definitions: list[bytes] = []  # by slot
+        self.defined: list[bytes] = []  # the items with which this call has added some
+        self._caches: list[dict[Any, Any]] = []
+        self.frozen = self.cache()  # by address. It keeps them alive, so that other caches can go by address too
+        self.conversions = 0  # counts the encoded values that will not decode exactly as they are, such as True for 1
+        self.recursive: set[type] = set()
+        self.claims: list[object] = []  # the mutable objects that were encoded
+        self.global_objects: set[int] = set()
+
+    def cache(self) -> dict[Any, Any]:
+        self._caches.append({})
+        return self._caches[-1]
+
+    def forget(self) -> None:
+        self.definitions.clear()
+        for cache in filter(None, self._caches):
+            cache.clear()
+
+
+store = Store()

@@ -1,0 +1,225 @@
+"""Everyday Python loads and means what it says, and nothing that it declares is ignored."""
+
+import os
+import shutil
+import sys
+import unittest
+
+from python_case import HERE, PARLEY, ROOT, Case
+
+TRACE = "out/attack-counterexample.trace.jsonl"
+SCENARIO = "out/attack-counterexample.scenario"
+LONG = "[sign * 2**bits + near for bits in (62, 63, 64, 69, 70, 700) for sign in (1, -1) for near in (-1, 0, 1)]"
+CHANNEL = """
+from parley import *
+from parley.problems import *
+
+@message
+class Pay:
+    amount: int
+
+class Party(Node):
+    monitor = PaymentChannel
+    deposits: Parameter[tuple[int, ...]] = (5, 5)
+
+class Payer(Party, ids=0):
+    kept: Durable[bool]
+    def on_start(self): self.set_timer(1)
+    def on_timer(self):
+        if not self.kept:
+            self.kept = True
+            self.persist()
+            self.emit(PaymentSigned(3))
+            self.broadcast(Pay(3))
+
+class Payee(Party):
+    def on_pay(self, sender, pay: Pay): self.emit(PaymentAccepted(0))
+
+class Chain(Party, ids=lambda self: [self.n - 1], trusted=True):
+    kept: Durable[int]
+    def validate(self): return None if self.n == 3 else ("n", "must be 3")
+    def on_start(self): self.set_timer(9, "close")
+    def on_pay(self, sender, pay: Pay):
+        if sender == 0 and 0 <= pay.amount <= 5 and self.kept >= 0: self.kept = pay.amount
+    def on_timer(self, name: str):
+        paid, self.kept = self.kept, -1
+        self.persist()
+        if paid >= 0: self.emit(ChannelSettled((5 - paid, 5 + paid)))
+    @each_process
+    def is_last(self): return self.id == 2
+"""
+UNIT_TEST = """
+from unittest import mock
+from parley import testing
+import idioms
+
+harness = testing.Harness(idioms.Broadcast, 1, n=4, t=1)
+harness.node.on_msg(0, idioms.Msg("init", 7))
+assert harness.sent == [(to, idioms.Msg("echo", 7)) for to in (0, 2, 3)] and not harness.outputs
+harness.node.receive(2, idioms.Msg("echo", 7))
+assert harness.outputs == [7] and harness.node.tally.first == {1: 7, 2: 7}
+for name, value in [("value", 2), ("on_timer", lambda self: None)]:
+    with mock.patch.object(idioms.Broadcast, name, value):
+        try:
+            testing.attack(idioms.Broadcast, n=4, t=0, runs=5)
+        except testing.UnusableInput as error:
+            print(error)
+assert testing.attack(idioms.Broadcast, n=4, t=0, runs=5)
+"""
+
+
+class Drafts(Case):
+    def draft(self, status, name, *texts, verb="attack --budget 200", **experiment):
+        if not (self.folder / f"{name}.py").exists():
+            shutil.copy(HERE / f"drafts/{name}.py", self.folder)
+        self.write("draft.json", {"protocol": name, "n": 4, "t": 1} | experiment)
+        return self.parley(status, f"{verb} draft.json --source {name}.py", *texts)
+
+    def test_a_doubling_timeout_does_not_overflow(self):
+        self.draft(0, "backoff", n=3, t=0, attack={"loss": True})
+
+    def test_a_client_need_not_decide_but_a_server_must(self):
+        self.draft(0, "client", t=0)
+        self.edit("client.py", "if sender >= self.n:", "if self.id > 0:")
+        self.assertEqual(self.draft(1, "client", t=0)["termination"], "violated")
+
+    def test_only_the_fallible_fail(self):
+        self.draft(0, "dealer")
+        self.edit("dealer.py", "range(1,", "range(0,")
+        self.draft(1, "dealer")
+        self.edit("dealer.py", "range(0,", "range(99,")
+        self.draft(2, "dealer", "no process is fallible")
+        self.edit("dealer.py", "def fallible", "def falible")
+        self.draft(2, "dealer", "did you mean fallible")
+
+    def test_everyday_types(self):
+        self.draft(1, "idioms", "Property agreement is violated", "tally[p", verb="attack --budget 5000")
+        self.draft(0, "idioms", parameters={"stake": [0.2, 0.2, 0.2, 0.2]})
+
+    def test_explore_says_what_the_code_compares(self):
+        self.draft(1, "tagged", verb="explore", explore={"faulty": 1})
+
+    def test_a_block_holds_its_parent(self):
+        folder = HERE / "drafts/jolteon"
+        self.parley(1, f"test '{folder}/keeps_tc.scenario' --source '{folder}'", "Property growth is violated")
+        line = f"attack '{folder}/experiment.json' --source '{folder}' --budget 12 --effort 600"
+        self.parley(0, line, "reuse the values of Vote.block whole")
+
+    def test_unit_tests_and_patches(self):
+        shutil.copy(HERE / "drafts/idioms.py", self.folder)
+        given = {"PARLEY": PARLEY, "PYTHONPATH": str(ROOT / "python"), "TMPDIR": str(self.folder)}
+        self.run_words(0, [sys.executable, "-B", "-c", UNIT_TEST], env=os.environ | given)
+        self.assertIn("idioms.Broadcast.value: changed", self.said)
+        self.assertIn("idioms.Broadcast.on_timer: changed", self.said)
+
+
+class Values(Case):
+    def test_numbers_keep_their_values_and_their_order(self):
+        top = f"""
+            WHOLE, REAL = {LONG}, [0.1, -2.5, 1e300, 0.0, -1e-320, float("-inf")]
+            @message
+            class Numbers:
+                whole: tuple[int, ...]
+                natural: Nat
+                real: tuple[float, ...]"""
+        members = """
+            whole: Sorted[dict[int, int]]
+            real: Sorted[dict[float, int]]
+            def on_start(self): self.broadcast(self.sign(Numbers(tuple(WHOLE), 3**99, tuple(REAL))))
+            def on_numbers(self, sender, got: Signed[Numbers]):
+                assert got.body.natural == 3**99
+                self.whole, self.real = dict.fromkeys(got.body.whole, 0), dict.fromkeys(got.body.real, 0)
+                self.set_timer(0.5)
+            def on_timer(self):
+                assert list(self.whole) == sorted(WHOLE) and list(self.real) == sorted(REAL)
+                self.emit(0)"""
+        for verb in ("explore", "up"):
+            self.pings(0, top=top, members=members, verb=verb, n=2, explore={"timer_firings": 1})
+
+    def test_a_long_number_is_found_shown_and_repeated(self):
+        for number in (10**30 + 1, -(2**69), -(2**63) - 1):
+            handler = f"assert ping.value != MAGIC; self.emit(0)  # {number}"
+            self.pings(
+                1, f"value: {number}", top=f"MAGIC = {number}", handler=handler, verb="attack --budget 3000", t=1
+            )
+            self.parley(1, f"test {SCENARIO} --source pings.py --strict", "is violated")
+            self.assertNotIn("replay", self.parley(1, f"replay {TRACE} --source pings.py --out again"))
+
+    def test_a_chain_deeper_than_the_stack(self):
+        top = """
+            @dataclasses.dataclass
+            class Block:
+                height: int
+                parent: "Block | None" = None"""
+        members = """
+            def on_start(self): self.broadcast(functools.reduce(lambda old, at: Block(at, old), range(1100), None))
+            def on_block(self, sender, block: Block):
+                name = digest(block)
+                for height in reversed(range(1100)):
+                    assert block.height == height
+                    block = block.parent
+                self.emit(name[0])"""
+        self.pings(0, top=top, members=members, n=2)
+        self.pings(2, "must not change", top=top, members=members.replace("assert block.height ==", "block.height ="))
+
+    def test_a_bounded_deque_stays_bounded(self):
+        members = "def __init__(self): self.last: collections.deque[int] = collections.deque(maxlen=1)"
+        self.pings(0, members=members, handler="self.last.append(sender); self.emit(len(self.last))")
+
+    def test_a_list_parameter_must_not_change(self):
+        members = "sizes: Parameter[list[int]] = [1]"
+        self.pings(2, "changes the parameter sizes", members=members, handler="self.sizes.append(1)")
+
+    def test_all_refusals_come_at_once(self):
+        self.pings(
+            2,
+            "5 problems",
+            top="@message\nclass Cell:\n    a: complex\n    b: list",
+            members="cell: Cell\nother: Cell\nresiliance = 3\ndef on_pong(self, sender, pong): pass\n"
+            "def __init__(self): self.seen = {}",
+        )
+
+
+class Roles(Case):
+    def test_each_has_its_class(self):
+        self.write("channel.py", CHANNEL)
+        self.write("channel.json", {"protocol": "channel", "n": 3, "t": 1})
+        line = "attack channel.json --source channel.py --budget 400"
+        self.parley(0, line)
+        self.parley(0, line + """ --set attack/crashes=2 --set 'properties=["conservation"]'""")
+        for old, new, broken in [
+            (", trusted=True", "", "settlement"),
+            ("sender == 0 and ", "", "no_honest_loss"),
+            ("5 + paid", "5", "conservation"),
+        ]:
+            self.write("channel.py", CHANNEL.replace(old, new))
+            self.assertEqual(self.parley(1, line + "0")[broken], "violated")
+        self.write("channel.py", CHANNEL.replace("ids=0", "ids=[0, 2]"))
+        self.parley(2, line, "p2 has Payer and Chain")
+
+    def test_elections(self):
+        for status, leader, text in [(0, "0", ""), (1, "self.id", "one_leader"), (1, "7", "termination")]:
+            chosen = {"properties": [text]} if text else {}
+            self.pings(status, members="monitor = LeaderElection", handler=f"self.emit({leader})", **chosen)
+
+
+class Findings(Case):
+    def test_unreached_lines_are_named(self):
+        handler = "if sender > 99:\n    self.emit(1)\nself.emit(0)"
+        self.pings(0, "reached 3 of the handlers' 4 lines", "pings.py", handler=handler, verb="attack --budget 20")
+
+    def test_source_dicts_and_logging(self):
+        self.pings(
+            1,
+            "self.emit(self.id)",
+            "heard[p",
+            "DEBUG: got",
+            top="import logging",
+            members="heard: dict[Id, int]",
+            handler="logging.debug('got %d', sender)\nself.heard[sender] = 1\nself.emit(self.id)",
+            verb="attack --budget 20",
+        )
+        self.assertNotIn(" runs pings.py:", self.said)
+
+
+unittest.main()
