@@ -5,7 +5,7 @@ use std::marker::PhantomData;
 
 use crate::digest::checksum_of;
 use crate::wire::{self, load, refuse, Item};
-use crate::{encode, Id, Monitor, Node, Signed};
+use crate::{encode, CommonCoinName, Id, Monitor, Node, Signed};
 
 pub struct Step {
     pub node: Id,
@@ -63,8 +63,8 @@ impl<N: Node> Context<N> {
     }
 
     /// A repetition that lacks an answer has diverged, and its checksum shows that.
-    fn ask(self, item: Item, number: u64) -> u64 {
-        self.act(item, number, 0, Vec::new());
+    fn ask(self, item: Item, number: u64, blob: Vec<u8>) -> u64 {
+        self.act(item, number, 0, blob);
         let answer = self.in_step(|step| step.answers.next().or_else(|| step.is_new.then(wire::await_answer)));
         answer.map_or(0, |bytes| load(&bytes))
     }
@@ -117,12 +117,18 @@ impl<N: Node> Context<N> {
     #[track_caller]
     pub fn choose(self, bound: u64) -> u64 {
         assert!(bound > 0, "choose needs a positive bound");
-        self.ask(Item::Choose, bound) % bound
+        self.ask(Item::Choose, bound, Vec::new()) % bound
+    }
+
+    /// Needs shares of that coin by distinct servers, which together outweigh t.
+    pub fn toss_coin(self, name: CommonCoinName, shares: &[Signed<CommonCoinName>]) -> Option<u32> {
+        shares.first().filter(|share| share.body == name)?;
+        self.ask(Item::Toss, 0, encode(&shares.to_vec())).checked_sub(1).map(|coin| coin as u32)
     }
 
     /// This process's own clock, in ticks. It stands still during a step.
     pub fn now(self) -> u64 {
-        let now = self.in_step(|step| step.now).unwrap_or_else(|| self.ask(Item::Clock, 0));
+        let now = self.in_step(|step| step.now).unwrap_or_else(|| self.ask(Item::Clock, 0, Vec::new()));
         self.in_step(|step| *step.now.insert(now))
     }
 }

@@ -8,6 +8,7 @@ mod digest;
 mod hash_order;
 mod monitor;
 mod nodes;
+mod options;
 mod schema;
 mod serve;
 pub mod testing;
@@ -18,6 +19,7 @@ pub use context::Context;
 pub use data::{certified, decode, encode, Data, Id, Signed};
 pub use digest::{computed, fingerprint_of, hash, Digest};
 pub use monitor::{Committed, Invariant, LastHeight, Log, Monitor, Property};
+pub use options::{compare, CommonCoinName, Declaration, Domain, Operation};
 pub use schema::Types;
 pub use serve::serve;
 
@@ -69,6 +71,10 @@ pub trait Node: Sized + 'static {
     }
 
     fn invariants() -> Vec<Invariant<Self::View>> {
+        Vec::new()
+    }
+
+    fn declarations() -> Vec<Declaration<Self>> {
         Vec::new()
     }
 }

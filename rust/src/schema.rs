@@ -3,9 +3,9 @@
 use std::any::{type_name, TypeId};
 use std::collections::BTreeMap;
 
-use crate::{encode, Data, Monitor, Node};
+use crate::{encode, Data, Declaration, Monitor, Node};
 
-const INTERFACE: u32 = 2;
+const INTERFACE: u32 = 3;
 
 /// The types of a schema. Each method gives an index in it.
 #[derive(Default)]
@@ -63,8 +63,34 @@ fn entry(texts: [&str; 3]) -> String {
     object(["kind", "name", "formula"].into_iter().zip(texts.map(quoted)))
 }
 
-pub fn schema_of<N: Node>() -> String {
+/// The types within messages have the same indexes here as in the schema.
+pub fn first_types<N: Node>() -> Types {
     let mut types = Types::default();
+    types.of::<N::Message>();
+    types
+}
+
+fn optional_members<N: Node>() -> Vec<(&'static str, String)> {
+    let (mut members, mut calls) = (Vec::new(), Vec::new());
+    for declaration in N::declarations() {
+        match declaration {
+            Declaration::Stake(name) => members.push(("stake", quoted(name))),
+            Declaration::Topology(name) => members.push(("topology", quoted(name))),
+            Declaration::Words(words) => members.push(("words", list(words.iter().copied().map(quoted)))),
+            Declaration::Compares => members.push(("compares", true.to_string())),
+            Declaration::Fallible(_) => calls.push("fallible"),
+            Declaration::WithinBounds(_) => calls.push("within_bounds"),
+            Declaration::Alphabet(_) => calls.push("alphabet"),
+            Declaration::OperationOf(_) => calls.push("operation_of"),
+            Declaration::Measures(_) => calls.push("measures"),
+        }
+    }
+    members.push(("calls", list(calls.into_iter().map(quoted))));
+    members
+}
+
+pub fn schema_of<N: Node>() -> String {
+    let mut types = first_types::<N>();
     let monitor = types.of::<N::Monitor>();
     let mut limits = String::from("one schedule of threads within a step");
     if N::HASH_ORDERS > 0 {
@@ -92,6 +118,7 @@ pub fn schema_of<N: Node>() -> String {
     if TypeId::of::<N::Durable>() != TypeId::of::<()>() {
         members.push(("durable", types.of::<N::Durable>().to_string()));
     }
+    members.extend(optional_members::<N>());
     members.extend(types.error.map(|error| ("error", quoted(&error))));
     members.push(("types", list(types.declared)));
     object(members)

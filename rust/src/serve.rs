@@ -8,7 +8,7 @@ use std::sync::Mutex;
 
 use crate::nodes::{end_step, Slot, IS_DROPPING};
 use crate::wire::{self, load, Item, Request};
-use crate::{clock, encode, hash_order, schema, threads, Data, Id, Monitor, Node};
+use crate::{clock, encode, hash_order, options, schema, threads, Data, Id, Monitor, Node};
 
 /// Replies to the requests for one node.
 pub type Responder = Box<dyn FnMut(Request)>;
@@ -89,6 +89,7 @@ fn answer<N: Node>(request: &Request) {
             (N::invariants()[request.number as usize].holds(&views).into(), "")
         }
         wire::MONITOR => (check::<N>(Monitor::start(&load(&request.config), load(&request.input))), ""),
+        wire::FALLIBLE..=wire::MEASURES => return options::answer::<N>(request),
         _ => {
             let mut monitor: N::Monitor = load(&request.fields[0]);
             monitor.observe(Id(request.number as u32), load(&request.input));

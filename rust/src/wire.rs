@@ -14,6 +14,11 @@ pub const MESSAGE: u8 = 3;
 pub const MONITOR: u8 = 5;
 pub const INVARIANT: u8 = 7;
 pub const STEPS: u8 = 8;
+pub const FALLIBLE: u8 = 9;
+pub const BOUNDS: u8 = 10;
+pub const ALPHABET: u8 = 11;
+pub const OPERATION: u8 = 12;
+pub const MEASURES: u8 = 13;
 
 pub const RECHECKS: u8 = 2;
 pub const ENDS_WITH_NEW: u8 = 8;
@@ -36,6 +41,8 @@ pub enum Item {
     Refuse = 16,
     State,
     Checksums,
+    Toss,
+    Compared = 23,
 }
 
 crate::data! {

@@ -10,6 +10,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from declared_cases import DeclaredCases
 from python_case import HERE, PARLEY, Case
 from ruled_protocols import draw_experiment, draw_rules, python_of
 
@@ -21,7 +22,7 @@ os.environ.pop("CARGO_TARGET_DIR", None)
 ANOTHER_RESULT = "gave another result when it ran again"
 
 
-class Kit:
+class Kit(DeclaredCases):
     @classmethod
     def setUpClass(cls):
         cls.programs = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
@@ -29,7 +30,8 @@ class Kit:
         for source in HERE.glob(f"kits/*.{cls.extension}"):
             shutil.copy(source, cls.programs)
         subprocess.run(cls.build.split(), cwd=cls.programs, check=True)
-        for name in ("ruled", "probe", "recursive", "limited", "early", "chain", "probe.v2"):
+        cls.declared_source = cls.programs / "declared"
+        for name in ("ruled", "declared", "probe", "recursive", "limited", "early", "chain", "probe.v2"):
             os.link(cls.programs / cls.built, cls.programs / name)
 
     def probe(self, status, kind, *texts, verb="explore", program="probe", merges=False):

@@ -30,6 +30,8 @@ type stepState struct {
 	answers   [][]byte
 	now       *uint64
 	checksum  hasher
+
+	comparisons uint64
 }
 
 var step stepState
@@ -50,8 +52,8 @@ func (c *Context) act(kind byte, number, other uint64, blob []byte) {
 }
 
 // A repetition that lacks an answer has diverged, and its checksum shows that.
-func (c *Context) ask(kind byte, number uint64) uint64 {
-	c.act(kind, number, 0, nil)
+func (c *Context) ask(kind byte, number uint64, blob []byte) uint64 {
+	c.act(kind, number, 0, blob)
 	var answer []byte
 	if len(step.answers) > 0 {
 		answer, step.answers = step.answers[0], step.answers[1:]
@@ -120,13 +122,13 @@ func (c *Context) Choose(bound uint64) uint64 {
 	if bound == 0 {
 		panic("Choose needs a positive bound")
 	}
-	return c.ask(itemChoose, bound) % bound
+	return c.ask(itemChoose, bound, nil) % bound
 }
 
 // Now is this process's own clock, in ticks. It stands still during a step.
 func (c *Context) Now() uint64 {
 	if step.now == nil {
-		now := c.ask(itemClock, 0)
+		now := c.ask(itemClock, 0, nil)
 		step.now = &now
 	}
 	return *step.now

@@ -53,6 +53,13 @@ type Protocol[Config, View any] struct {
 	Tick       time.Duration // how long a tick is for package time; a millisecond by default
 	IdleTimers []string      // packages or functions that arm timers before Serve, on which no node depends
 	Locks      Locks
+
+	Fallible     func(Config) []ID           // the only processes that may be faulty
+	WithinBounds func(Config, View) bool     // explore does not go on from a state in which it is false of a process
+	Alphabet     func(Config, Domain) []any  // what the adversary of explore may send
+	OperationOf  func(output any) *Operation // nil unless the output begins or ends a client's operation
+	Words        []string                    // that mean something to the handlers, for the adversary to try
+	Compares     bool                        // the handlers call Compare
 }
 
 // OneOf lets messages, outputs and views hold the interface I, with values of these types. Call it before Serve.

@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-const interfaceVersion = 2
+const interfaceVersion = 3
 
 var isDebugged = len(os.Args) == 3 && os.Args[1] == "--debug"
 
@@ -107,6 +107,7 @@ func (p *Protocol[Config, View]) schema(limits string) object {
 	if durableType != nil {
 		schema["durable"] = codecOf(durableType).index
 	}
+	p.declareOptions(schema)
 	schema["types"] = declared
 	return schema
 }
@@ -135,6 +136,8 @@ func (p *Protocol[Config, View]) answer(slots map[uint64]*slot[View], r request)
 			views = append(views, read[View](&in))
 		}
 		reply.add(itemResult, bit(p.Invariants[r.number].holds(views)), 0, nil)
+	case callFallible, callBounds, callAlphabet, callOperation, callMeasures:
+		p.answerOptional(load[Config](r.config), r, bytes.Join(r.fields, nil))
 	default:
 		p.Monitor.call(load[Config](r.config), r)
 	}

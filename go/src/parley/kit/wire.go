@@ -17,6 +17,11 @@ const (
 	callMonitor   = 5
 	callInvariant = 7
 	callSteps     = 8
+	callFallible  = 9
+	callBounds    = 10
+	callAlphabet  = 11
+	callOperation = 12
+	callMeasures  = 13
 
 	flagRechecks    = 2
 	flagExplains    = 4
@@ -38,6 +43,8 @@ const (
 	itemRefuse      = 16
 	itemState       = 17
 	itemChecksums   = 18
+	itemToss        = 19
+	itemCompared    = 23
 )
 
 // After a failure, a reader gives zeros.

@@ -127,6 +127,10 @@ func count[T any](all []T, counts func(T) bool) (sum int) {
 }
 
 func main() {
+	if strings.HasSuffix(os.Args[0], "declared") {
+		serveDeclared()
+		return
+	}
 	if !strings.HasSuffix(os.Args[0], "ruled") {
 		serveProbe()
 		return

@@ -1,5 +1,6 @@
 //! The protocols of ruled_protocols.py, whose rules are a parameter. Under another name the program is probe.rs.
 
+mod declared;
 mod probe;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -139,6 +140,7 @@ impl Monitor<Config> for Decisions {
 fn main() {
     match std::env::args().next().unwrap().rsplit('/').next().unwrap() {
         "ruled" => parley::serve::<Ruled>(),
+        "declared" => parley::serve::<declared::Declared>(),
         "recursive" => parley::serve::<probe::Probe<probe::Tree, false>>(),
         "limited" => parley::serve::<probe::Probe<(), true>>(),
         "early" => {
