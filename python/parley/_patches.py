@@ -41,8 +41,10 @@ def _outline(value: Any, depth: int = 0) -> str:
 
 def _members(module: types.ModuleType) -> Iterator[tuple[str, object]]:
     for name, value in vars(module).items():
-        if not name.startswith(("__", "@")) and not inspect.ismodule(value):
-            yield name, value
+        is_test = name.startswith(("test_", "Test", "pytest")) or "defaultTestResult" in dir(value)
+        if name.startswith(("__", "@")) or inspect.ismodule(value) or is_test:
+            continue  # a runner keeps notes in tests, which may be in the protocol's file
+        yield name, value
         for base in reversed(value.__mro__) if isinstance(value, type) else ():
             if base.__module__ == module.__name__ or base.__module__.startswith("parley."):
                 own = vars(base).items()
@@ -67,6 +69,7 @@ def _fresh_outlines(file: Path) -> dict[str, dict[str, str]]:
 def _differences(fresh: dict[str, dict[str, str]]) -> Iterator[tuple[str, str]]:
     for file, module in _by_file().items():
         now = _outlines(module) if file in fresh else {}
+        now = {name: one for name, one in now.items() if name.split(".")[0] in fresh[file]}  # a script adds globals
         yield from ((file, name) for name in now | fresh.get(file, {}) if now.get(name) != fresh[file].get(name))
 
 

@@ -77,7 +77,7 @@ def _run(verb: str, source: Source, given: dict[str, Any] | str | Path, options:
     file = _file_of(source)
     if patched := [name for one in _python_files(file) for name in patched_names(one)]:
         raise UnusableInput(
-            f"{', '.join(patched)}: changed since the import, but Parley loads {file.name} anew and would not see that; "
+            f"{', '.join(patched)}: changed since the import, but Parley loads {file.name} anew; "
             "make the variant a Parameter, or a subclass in a file of its own"
         )
     # The program of the wheel that holds this package comes first. A virtual environment need not be activated.

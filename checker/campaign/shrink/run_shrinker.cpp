@@ -235,7 +235,9 @@ Case RunShrinker::least() {
       const auto end = one.items.begin() + static_cast<std::ptrdiff_t>(one.completion_from);
       return attempt(one.plan, {one.items.begin(), end}, one.losses);
     };
-    if (again(least)) return least;
+    const Liveness how = least.ending->liveness;
+    const bool is_exact = how == Liveness::kDeadlock || how == Liveness::kCycle || how == Liveness::kOverdue;
+    if (again(least) || (is_exact && cutoff_ != nullptr && cutoff_->ask())) return least;
     if (std::optional<Case> earlier = unedited_ ? again(*unedited_) : std::nullopt) return *std::move(earlier);
   }
   return {recorded_.setup.plan, items, losses, items.size()};
