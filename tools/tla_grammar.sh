@@ -9,7 +9,8 @@ archive=tlaplus-tree-sitter-tlaplus-$version.tgz
 mkdir -p "$1"
 cd "$1"
 [[ ! -f grammar.o || ! -f $archive ]] || exit 0
-[[ -f $archive ]] || npm pack --silent --ignore-scripts --fetch-retries 1 "@tlaplus/tree-sitter-tlaplus@$version" >/dev/null
+[[ -f $archive ]] ||
+  npm pack --silent --ignore-scripts --fetch-retries 1 "@tlaplus/tree-sitter-tlaplus@$version" >/dev/null
 sha256sum --check --quiet <<<"$checksum  $archive" || {
   rm -f "$archive"
   exit 1

@@ -38,7 +38,7 @@ struct Code {
   Run compute = nullptr;
   Memo memo = {};
   boost::container::small_vector<Word*, 2> bound = {};
-  Word result = kNoWord;  // of an expression without symbols, once it is known
+  Word result = kNoWord;  // of an expression without symbols, once it is known; of an entry, as a key
   Code* callee = nullptr;
   Expr source = nullptr;
   std::vector<Word> members = {};  // some that an implicit constant set is known to have
@@ -46,7 +46,9 @@ struct Code {
   std::uint32_t id = 0;
   std::uint32_t uses = 0;
   std::uint32_t cost = 0;
-  std::vector<Code*> free = {};  // symbols, by id
+  std::vector<Code*> free = {};   // symbols, by id
+  std::vector<Code*> reads = {};  // symbols and their entries, such as log[n].term, that also determine its value
+  bool is_entry = false;
 
   // An entry of a variable at a constant key, such as pc[1], is a symbol too. `value` is that key.
   std::size_t variable = SIZE_MAX;

@@ -4,13 +4,13 @@ namespace parley::finite {
 namespace {
 
 // A cost is about one operator without a loop.
-constexpr std::uint32_t kCostOfStoring = 8;
+constexpr std::uint32_t kCostOfStoring = 12;
 constexpr std::uint32_t kCostOfLoop = 30;
 constexpr std::uint32_t kCostOfRecall = 3;
 
 bool is_worth_remembering(const Code& code) {
   const bool is_junction = code.op == Op::kAnd || code.op == Op::kOr || code.op == Op::kEqual || code.op == Op::kNamed;
-  return code.cost > kCostOfRecall + code.free.size() &&
+  return code.cost > kCostOfRecall + 2 * code.free.size() &&
          !(code.assigns && is_junction && code.uses < 2 && code.free.size() > 6);
 }
 
@@ -41,6 +41,28 @@ void coarsen(std::vector<Code*>& symbols) {
     if (best.second == nullptr || (best.first == 2 && symbols.size() <= 2 * kMostKeys)) return;
     symbols.push_back(best.second);
   }
+}
+
+// An entry that depends on a symbol which the code binds is replaced by its function and its key.
+void add_read(Code& code, Code* read, bool is_in_body) {
+  const auto is_bound = [&](const Code* symbol) { return std::ranges::count(code.bound, symbol->cell) > 0; };
+  if (is_in_body && std::ranges::any_of(read->free, is_bound)) {
+    for (Code* arg : read->args) add_read(code, arg, true);
+  } else if (!read->free.empty() && std::ranges::count(code.reads, read) == 0) {
+    code.reads.push_back(read);
+  }
+}
+
+void find_reads(Code& code) {
+  constexpr std::size_t kMostReads = 6;
+  const auto is_plain = [](const Code* arg) { return arg->is_entry || arg->op <= Op::kSymbol; };
+  code.is_entry = code.op == Op::kApply && !code.free.empty() && std::ranges::all_of(code.args, is_plain);
+  if (code.is_entry) return code.reads.push_back(&code);
+  for (Code* const& arg : code.args)
+    for (Code* read : arg->reads) add_read(code, read, &arg == &code.args.back());
+  for (std::size_t at = 0; code.callee != nullptr && at < code.callee->free.size(); ++at)
+    add_read(code, code.callee->free[at], false);
+  if (code.op == Op::kEnabled || code.reads.size() > kMostReads) code.reads = code.free;
 }
 
 }  // namespace
@@ -79,7 +101,7 @@ Code* Compiler::constant(Word value, Expr source) {
 Code* Compiler::new_cell(Expr source) {
   Code& code = create(Op::kSymbol, source);
   code.cell = &machine_.cells_.emplace_back();
-  code.free = {&code};
+  code.reads = code.free = {&code};
   return &code;
 }
 
@@ -153,6 +175,7 @@ Code* Compiler::build(Op op, Expr source, const Args& args, bool binds, Idiom id
     code.bound.push_back(symbol(source->binds[at])->cell);
   code.run = code.compute = Machine::evaluator_of(code);
   find_free(code);
+  find_reads(code);
   const bool loops = (binds && op != Op::kUpdate) || op == Op::kCall || op == Op::kEnabled || op == Op::kToString ||
                      (op == Op::kIn && args[1]->is_implicit && args[1]->op != Op::kRange);
   const bool stores = op >= Op::kSet && op != Op::kApply && op != Op::kDomain && op != Op::kLength;

@@ -12,7 +12,7 @@ constexpr std::size_t kWorkBetweenLooks = 1 << 20;
 
 Machine::Machine(Heap& heap, const Budget& budget, std::size_t memo_bytes)
     : Store(heap),
-      spare_memo_bytes(memo_bytes),
+      memo_space(memo_bytes),
       spec_(heap.spec()),
       budget_(budget),
       width_(spec_.variables.size()),
@@ -73,7 +73,20 @@ Word Machine::recall(Code& code) {
 
 [[gnu::noinline]] Word Machine::compute_and_keep(Code& code) {
   const Word result = code.compute(*this, code);
-  code.memo.keep(result, spare_memo_bytes);
+  code.memo.keep(result, memo_space);
+  if (code.memo.is_futile() && code.uses < 2) code.run = code.compute;
+  return result;
+}
+
+Word Machine::recall_by_reads(Code& code) {
+  const auto read_keys = [&] {
+    for (Code* read : code.reads) read->result = eval(read);
+  };
+  read_keys();
+  if (const Word known = code.memo.find(); known != kNoWord) return known;
+  const Word result = code.compute(*this, code);
+  read_keys();  // inner memos may have read them for other elements
+  code.memo.keep(result, memo_space);
   if (code.memo.is_futile() && code.uses < 2) code.run = code.compute;
   return result;
 }
@@ -88,6 +101,14 @@ void Machine::remember(Code& code) {
                                     dispatch<&Machine::recall<2>>, dispatch<&Machine::recall<3>>,
                                     dispatch<&Machine::recall<4>>, dispatch<&Machine::recall<0>>};
   if (code.cell != nullptr || code.run != code.compute || code.memo.is_futile()) return;
+  constexpr std::uint32_t kCostPerRead = 8;
+  const auto is_narrower = [&](const Code* symbol) { return std::ranges::count(code.reads, symbol) == 0; };
+  if (!code.is_implicit && code.cost > kCostPerRead * code.reads.size() && !code.is_entry &&
+      std::ranges::any_of(code.reads, &Code::is_entry) && std::ranges::any_of(code.free, is_narrower)) {
+    for (const Code* read : code.reads) code.memo.watch(&read->result);
+    code.run = dispatch<&Machine::recall_by_reads>;
+    return;
+  }
   for (const Code* symbol : code.free) code.memo.watch(symbol->cell);
   code.run = kByCount[std::min(code.free.size(), std::size(kByCount) - 1)];
 }

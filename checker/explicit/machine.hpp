@@ -60,7 +60,7 @@ class Machine : public Store {
   void add_taken_actions(std::set<std::string>& names) const;
 
   Chooser* chooser = nullptr;
-  std::size_t spare_memo_bytes;
+  MemoSpace memo_space;
   Expr open_choice = nullptr;  // a CHOOSE that had several candidates, or a fold, whose order no rule fixes
 
  private:
@@ -110,6 +110,7 @@ class Machine : public Store {
   template <std::size_t Count>
   Word recall(Code& code);
   Word compute_and_keep(Code& code);
+  Word recall_by_reads(Code& code);
   Word once(Code& code);
   template <Word Goal>
   Word junction(Code& code);

@@ -1,13 +1,20 @@
 // Remembers results by the contents of some cells. A new result replaces the one at its place.
 #pragma once
 
-#include <memory>
-
 #include <boost/container/small_vector.hpp>
 
 #include "checker/explicit/heap.hpp"
 
 namespace parley::finite {
+
+// The memory of one thread's memos. It is one region, since huge pages make their random reads cheaper.
+struct MemoSpace {
+  explicit MemoSpace(std::size_t bytes) : spare(bytes), region(bytes + 1) {}
+
+  std::size_t spare;
+  Region region;
+  Word* unused = static_cast<Word*>(region.data());
+};
 
 class Memo {
  public:
@@ -25,9 +32,9 @@ class Memo {
     return differs == 0 ? entry[count] : kNoWord;
   }
 
-  // The table grows while that pays, and takes those bytes from `spare`.
-  void keep(Word result, std::size_t& spare) {
-    if (++missed_ > capacity_) review(spare);
+  // The table grows while that pays.
+  void keep(Word result, MemoSpace& space) {
+    if (++missed_ > capacity_) review(space);
     Word* entry = place(cells_.size(), [&](std::size_t at) { return *cells_[at]; });
     for (const Word* cell : cells_) *entry++ = *cell;
     *entry = result;
@@ -44,7 +51,7 @@ class Memo {
     for (std::size_t at = 0; at < count; ++at) hash = (hash + key(at)) * 0x9e3779b97f4a7c15;
     return entries_ + ((hash >> 32) * capacity_ >> 32) * (count + 1);
   }
-  void review(std::size_t& spare);
+  void review(MemoSpace& space);
 
   Word* entries_ = nullptr;
   std::uint32_t capacity_ = 0;
@@ -52,7 +59,7 @@ class Memo {
   std::uint64_t asked_ = 0;
   boost::container::small_vector<const Word*, 4> cells_;
   std::uint32_t poor_reviews_ = 0;
-  std::vector<Word> table_;
+  std::vector<Word> first_table_;
 };
 
 }  // namespace parley::finite

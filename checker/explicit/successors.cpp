@@ -54,7 +54,7 @@ bool Successors::compute(Group& group, explore::StateList& out) {
   };
   for (Act* act : group.acts) machine_.perform(act, reached);
   if (!is_defined || group.memo.is_futile()) return is_defined;
-  std::size_t& spare = machine_.spare_memo_bytes;
+  std::size_t& spare = machine_.memo_space.spare;
   if (group.steps.size() > group.room) {
     if (const std::size_t more = group.room + 1024; group.room < kMostWords && more * sizeof(Word) <= spare) {
       group.room += more;
@@ -68,7 +68,7 @@ bool Successors::compute(Group& group, explore::StateList& out) {
   if (out.size() > first) group.steps.push_back(static_cast<Word>(out.size() - first));
   for (std::size_t at = first; at < out.size(); ++at)
     for (const std::size_t variable : group.variables) group.steps.push_back(out[at][variable]);
-  group.memo.keep(place, spare);
+  group.memo.keep(place, machine_.memo_space);
   return true;
 }
 

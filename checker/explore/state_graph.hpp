@@ -20,8 +20,8 @@ class StateGraph {
   // `system` must outlive the graph.
   explicit StateGraph(System& system) : system_(system), states_(system.width()), slots_(64) {}
 
-  // kExhausted, or the limit that came first: then only the first states have their successors. Looks at max_states, max_bytes, deadline and
-  // stop.
+  // kExhausted, or the limit that came first: then only the first states have their successors. Looks at
+  // max_states, max_bytes, deadline and stop.
   Outcome build(const Limits& limits);
 
   std::uint32_t size() const { return static_cast<std::uint32_t>(states_.size()); }

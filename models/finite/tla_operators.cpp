@@ -155,6 +155,20 @@ Expr graph_operator(bool is_directed, std::string_view name, const Use& use) {
   });
 }
 
+// By Euclid's algorithm, where the module's text tries all products.
+Expr reduced_fraction(const Builder& b, Expr fraction) {
+  Expr x = b.symbol("");
+  Expr y = b.symbol("");
+  Expr euclid = b.make(Op::kRoutine, {}, {x->symbol, y->symbol});
+  euclid->args = {
+      b.make(Op::kIf, {b.make(Op::kEqual, {y, b.integer(0)}), x, b.call(euclid, {y, b.make(Op::kModulo, {x, y})})})};
+  const auto field = [&](const char* name) { return b.apply(fraction, b.constant(b.values().string(name))); };
+  Expr divisor = b.call(euclid, {field("num"), field("den")});
+  return b.function(Shape::kUntyped, b.make(Op::kDomain, {fraction}), [&](Expr key) {
+    return b.make(Op::kDivide, {b.apply(fraction, key), divisor});
+  });
+}
+
 Expr tlc_operator(std::string_view name, const Use& use) {
   const Builder& b = use.build;
   if (name == "Assert") return b.assertion(use[0]);
@@ -215,6 +229,7 @@ Expr module_operator(std::string_view module, std::string_view name, const Use& 
   if (Expr made = module == "TLC" ? tlc_operator(name, use) : nullptr) return made;
   if (module == "TLCExt" && is_among(name, {"TLCCache", "TLCNoOp"})) return use[0];
   if (module == "TLCExt" && name == "AssertEq") return use.build.make(Op::kEqual, {use[0], use[1]});
+  if (module == "DyadicRationals" && name == "Reduce") return reduced_fraction(use.build, use[0]);
   if (is_among(module, {"Graphs", "UndirectedGraphs"})) return graph_operator(module == "Graphs", name, use);
   if (module == "TLC" && is_among(name, {"TLCGet", "TLCSet", "JavaTime", "RandomElement", "Any"})) return refused();
   if (module == "Apalache" && name == "Gen") return use.build.with_text(Op::kRefused, kGenerator, {use[0]});

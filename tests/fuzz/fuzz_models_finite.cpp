@@ -1,6 +1,7 @@
-// Any text, as a TLC configuration or as a syntax tree of SANY or Quint: a problem to check, or an InputError.
+// Any text, as a TLC configuration, a module, or a syntax tree of SANY or Quint: a problem to check, or an InputError.
 #include "models/finite/problem.hpp"
 #include "models/finite/readers.hpp"
+#include "models/finite/tla/resolver.hpp"
 #include "support/error.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
@@ -12,6 +13,8 @@ std::vector<Input> fuzz_seeds() {
       input_of(R"({"modules": [{"name": "fuzz", "declarations": [{"id": 1, "kind": "var", "name": "x"}, {"id": 2,
               "kind": "def", "name": "A", "expr": {"id": 3, "kind": "app", "opcode": "assign", "args": [{"id": 4,
               "kind": "name", "name": "x"}, {"id": 5, "kind": "int", "value": 1}]}}]}]})"),
+      input_of(R"(---- MODULE fuzz ---- VARIABLE x F(G(_)) == G("a") (* c *) A == /\ \E <<a, b>> \in {} :
+              LET f[n \in a] == [b EXCEPT !.c = @] IN F(LAMBDA y : x = f[y]) ====)"),
       input_of("<modules><RootModule>M</RootModule><context><entry><UID>1</UID><ModuleNode><uniquename>M"
                "</uniquename><Ref><UID>2</UID></Ref></ModuleNode></entry><entry><UID>2</UID><UserDefinedOpKind>"
                "<uniquename>A</uniquename><body><OpApplNode><operator><Ref><UID>3</UID></Ref></operator><operands>"
@@ -24,9 +27,10 @@ std::vector<Input> fuzz_seeds() {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace parley::finite;
-  const std::string text(parley::fuzz::text_of(data, size));
+  std::string text(parley::fuzz::text_of(data, size));
   try {
     Spec spec;
+    if (text.starts_with('-')) text = Resolver("fuzz.tla", text, {}).xml();
     if (!text.starts_with('{') && !text.starts_with('<')) return read_tlc_config(text, "fuzz", spec), 0;
     const auto definitions = text[0] == '<' ? read_sany(text, "fuzz", {}, spec)
                                             : read_quint(text, R"({"sourceIndex": {}, "map": {}})", "fuzz", "", spec);

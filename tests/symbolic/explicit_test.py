@@ -265,7 +265,7 @@ class Meanings(SearchTest):
         self.check("verify", file, "--inv Can --length 1", 2, "cannot encode ENABLED")
 
     def test_overrides_and_bags(self) -> None:
-        body = "K == 1\nOVERRIDE_K == 2\nSum == FoldBag(LAMBDA a, b : 2 * a + b, 1, 3 :> K) = 13"
+        body = "K == [Nat |-> 1].Nat\nOVERRIDE_K == 2\nSum == FoldBag(LAMBDA a, b : 2 * a + b, 1, 3 :> K) = 13"
         self.check(
             "explore",
             self.module(self.STILL + body, extends="TLC, BagsExt"),

@@ -53,7 +53,7 @@ MapThenFoldSet(F(_, _), first, M(_), Pick(_), all) ==
   LET RECURSIVE From(_)
       From(s) == IF s = {} THEN first ELSE F(M(Pick(s)), From(s \ {Pick(s)}))
   IN From(all))"},
-    {"Functions", R"(EXTENDS Integers, Folds
+    {"Functions", R"(EXTENDS Integers
 LOCAL INSTANCE FiniteSets
 Range(f) == {f[k] : k \in DOMAIN f}
 Restrict(f, s) == [k \in s |-> f[k]]
@@ -100,6 +100,11 @@ InsertAt(s, at, e) == Append(SubSeq(s, 1, at - 1), e) \o SubSeq(s, at, Len(s))
 ReplaceAt(s, at, e) == [s EXCEPT ![at] = e]
 SelectLastInSeq(s, P(_)) == Max({0} \cup {i \in DOMAIN s : P(s[i])})
 SelectInSeq(s, P(_)) == FoldSet(LAMBDA i, at : IF at = 0 /\ P(s[i]) THEN i ELSE at, 0, DOMAIN s)
+SelectInSubSeq(s, a, z, P(_)) == BuiltIn  SelectLastInSubSeq(s, a, z, P(_)) == BuiltIn
+RemoveFirstMatch(s, P(_)) == RemoveAt(s, SelectInSeq(s, P))
+RemoveFirst(s, e) == RemoveFirstMatch(s, LAMBDA o : o = e)
+ReplaceAll(s, a, b) == [i \in DOMAIN s |-> IF a = s[i] THEN b ELSE s[i]]
+Suffixes(s) == {SubSeq(s, n + 1, Len(s)) : n \in 0..Len(s)}
 IsPrefix(s, t) == Len(s) <= Len(t) /\ \A i \in DOMAIN s : s[i] = t[i]
 IsSuffix(s, t) == Len(s) <= Len(t) /\ \A i \in DOMAIN s : s[i] = t[i + Len(t) - Len(s)]
 IsStrictPrefix(s, t) == s # t /\ IsPrefix(s, t)
@@ -116,6 +121,7 @@ BagAdd(b, e) == b (+) (e :> 1)
 BagRemove(b, e) == b (-) (e :> 1)
 BagRemoveAll(b, e) == b (-) (e :> CopiesIn(e, b))
 FoldBag(F(_, _), first, b) == BuiltIn
+ProductBag(b) == FoldBag(LAMBDA m, n : m * n, 1, b)
 SumBag(b) == FoldBag(+, 0, b))"},
     {"Apalache", R"(
 LOCAL INSTANCE Naturals

@@ -108,7 +108,7 @@ std::string without_comments(std::string_view text) {
       depth = text[0] == '(' ? depth + 1 : depth - 1;
       blank(2);
     } else if (depth > 0 || text.starts_with("\\*")) {
-      blank(depth > 0 ? 1 : text.find('\n'));
+      blank(depth > 0 ? 1 : text.find_first_of("\r\n"));
     } else {
       std::size_t end = 0;
       if (text[0] == '"')
@@ -131,11 +131,15 @@ std::vector<Syntax> parse_tla_syntax(std::string_view text, const std::string& f
     plain.append(count, byte == '\t' ? ' ' : byte);
     column = byte == '\n' ? 0 : column + ((byte & 0xc0) == 0x80 ? 0 : count);
   }
+  // The grammar reserves these names, and TLA+ does not. It sees others in their place.
+  std::string shown = plain;
+  for (const char* name : {"Nat", "Int", "Real"})
+    for (std::size_t at = 0; (at = shown.find(name, at)) != std::string::npos;) shown[++at] = 'x';
   const std::unique_ptr<TSParser, void (*)(TSParser*)> parser(ts_parser_new(), ts_parser_delete);
   if (!has_tla_grammar() || !ts_parser_set_language(parser.get(), tree_sitter_tlaplus()))
     Place{file}.refuse("this build of Parley has no grammar of TLA+; run ./run, or name tla2tools.jar in PARLEY_TLC");
   const std::unique_ptr<TSTree, void (*)(TSTree*)> tree(
-      ts_parser_parse_string(parser.get(), nullptr, plain.data(), static_cast<std::uint32_t>(plain.size())),
+      ts_parser_parse_string(parser.get(), nullptr, shown.data(), static_cast<std::uint32_t>(plain.size())),
       ts_tree_delete);
   const TSNode root = ts_tree_root_node(tree.get());
   SyntaxCopier copier(plain, file);
