@@ -10,7 +10,7 @@ Act* Machine::plan(Code* action, bool goal, Act* next) {
   const Op op = action->assigns ? action->op : Op::kConstant;
   if (op == Op::kNot) return plan(args[0], !goal, next);
   if (op == (goal ? Op::kAnd : Op::kOr)) {
-    for (auto arg = args.rbegin(); arg != args.rend(); ++arg) next = plan(*arg, goal, next);
+    for (std::size_t at = args.size(); at-- > 0;) next = plan(args[at], goal, next);
     return next;
   }
   if (acts_.size() > 5'000'000) throw Exhausted("the actions expand to more than 5,000,000 instructions");

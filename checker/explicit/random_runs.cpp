@@ -37,19 +37,29 @@ RandomRun RandomRuns::repeat(std::uint64_t number) {
   return run;
 }
 
+// No run needs the values of another, so they are freed from time to time.
 std::optional<RandomRun> RandomRuns::make(std::uint64_t count) {
-  const std::uint64_t end = runs + count;
+  const std::uint64_t bytes = std::min(workshop_.max_bytes / 4, std::uint64_t{workshop_.threads} << 27);
+  for (const std::uint64_t end = runs + count; runs < end && !workshop_.halt;) {
+    if (workshop_.heap->bytes() > bytes) workshop_.clear();
+    if (std::optional<RandomRun> found = make_within(end, bytes)) return found;
+  }
+  return std::nullopt;
+}
+
+std::optional<RandomRun> RandomRuns::make_within(std::uint64_t end, std::uint64_t bytes) {
   std::atomic<std::uint64_t> next = runs;
   std::atomic<std::uint64_t> flawed = end;
   std::atomic<std::uint64_t> visited = 0;
-  fork_join(static_cast<unsigned>(std::clamp<std::uint64_t>(count / 16, 1, workshop_.threads)), [&](unsigned) {
-    for (std::uint64_t number = 0; !workshop_.halt && (number = next++) < flawed;)
+  fork_join(static_cast<unsigned>(std::clamp<std::uint64_t>((end - runs) / 16, 1, workshop_.threads)), [&](unsigned) {
+    for (std::uint64_t number = 0; !workshop_.halt && (number = next++) < flawed;) {
       workshop_.with_bench([&](Workshop::Bench& bench) {
         const RandomRun run = run_on(*bench.model, number, false);
         visited += run.states.size();
         for (std::uint64_t least = flawed; run.flaw && number < least;) flawed.compare_exchange_weak(least, number);
-        if (workshop_.heap.bytes() > workshop_.max_bytes) throw Exhausted("the values have reached the memory limit");
       });
+      if (workshop_.heap->bytes() > bytes) break;
+    }
   });
   states += visited;
   runs = std::min({next.load(), flawed + 1, end});

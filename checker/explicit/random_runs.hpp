@@ -19,6 +19,7 @@ class RandomRuns {
       : workshop_(workshop), seed_(scrambled(seed)), length_(length) {}
 
   // Makes so many more on all threads, unless the workshop halts. It ends at the first that has a flaw, and returns it.
+  // It may clear the workshop.
   std::optional<RandomRun> make(std::uint64_t count);
   RandomRun repeat(std::uint64_t number);
   // Leaves out steps for as long as the same formula fails.
@@ -28,6 +29,7 @@ class RandomRuns {
   std::uint64_t states = 0;
 
  private:
+  std::optional<RandomRun> make_within(std::uint64_t end, std::uint64_t bytes);
   RandomRun run_on(Model& model, std::uint64_t number, bool keeps_choices) const;
 
   Workshop& workshop_;

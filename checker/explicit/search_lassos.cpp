@@ -162,7 +162,7 @@ void refute(Workshop& workshop, const explore::Limits& limits) {
   explore::StateGraph graph(system);
   const explore::Outcome outcome = graph.build(limits);
   workshop.result.metrics["liveness_states"] = graph.size();
-  for (const auto& [property, conjunct, formula] : wanted) {
+  for (auto [property, conjunct, formula] : wanted) {
     std::optional<Counterexample>& violation = workshop.result.properties[property].violation;
     if (violation) continue;
     const std::optional<GraphLasso> lasso =

@@ -33,7 +33,7 @@ SpecSystem::SpecSystem(Workshop& workshop, bool uses_symmetry, bool is_portable)
       first_(offset_ + variables_) {}
 
 std::size_t SpecSystem::table_bytes() const {
-  return workshop_.heap.bytes() + (2 * numbers_.bucket_count() + numbered_.capacity()) * sizeof(Word) + first_.bytes();
+  return workshop_.heap->bytes() + (2 * numbers_.bucket_count() + numbered_.capacity()) * sizeof(Word) + first_.bytes();
 }
 
 Word SpecSystem::learn(Word value) {

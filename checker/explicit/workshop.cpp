@@ -36,7 +36,7 @@ Workshop::Workshop(Spec& of, const Problem& posed, unsigned thread_count, const 
       max_bytes(bytes),
       heap(of),
       budget_(halt, bytes),
-      store_(heap),
+      store_(*heap),
       benches_(threads),
       users_(threads) {
   result.properties.resize(problem.properties.size());
@@ -48,7 +48,7 @@ void Workshop::use(Bench& bench, FunctionRef<void(Bench&)> work) {
   constexpr std::uint64_t kMostMemoBytes = 256 << 20;
   if (!bench.model)
     Budget::with_large_stack([&] {
-      bench.model.emplace(heap, problem, result, budget_, std::min(kMostMemoBytes, max_bytes / 16 / threads));
+      bench.model.emplace(*heap, problem, result, budget_, std::min(kMostMemoBytes, max_bytes / 16 / threads));
     });
   const auto attempt = [&](std::size_t stack_bytes) {
     bench.model->machine.begin(stack_bytes);
@@ -81,14 +81,14 @@ Value Workshop::value(Expr expr) {
   Code* code = nullptr;
   with_model([&](Model& model) { code = model.compiler.compile(expr); });
   with_model([&](Model& model) { found = code->free.empty() ? model.machine.eval(code) : kNoWord; });
-  return found == kNoWord ? nullptr : store_.plain(found);
+  return found == kNoWord ? nullptr : store_->plain(found);
 }
 
 Witnesses Workshop::witnesses(const std::vector<Choices>& choices, std::size_t step) {
   Witnesses all;
   for (std::size_t at = 0; step < choices.size() && at < choices[step].size(); ++at)
     if (const auto [act, taken] = choices[step][at]; act->type != Act::Type::kFork)
-      all[act->code->source].push_back(store_.plain(taken));
+      all[act->code->source].push_back(store_->plain(taken));
   return all;
 }
 
@@ -98,7 +98,7 @@ std::vector<Step> Workshop::confirmed(const std::vector<Row>& run, const std::ve
   std::vector<Step> steps;
   for (const Row& row : run) {
     State state;
-    for (const Word word : row) state.push_back(store_.plain(word));
+    for (const Word word : row) state.push_back(store_->plain(word));
     interpreter.load(steps.empty() ? State() : steps.back().state, state, witnesses(choices, steps.size()));
     const std::optional<Step> step = interpreter.confirm(steps.empty() ? problem.init : problem.next, true);
     if (!step) throw Exhausted(kNotConfirmed);
@@ -142,16 +142,25 @@ bool Workshop::has_open_property() const {
          std::ranges::any_of(result.properties, [](const auto& one) { return !one.violation; });
 }
 
+void Workshop::clear() {
+  const Scoped as_searched(result.actions_not_seen, {});
+  take_notes();
+  for (Bench& bench : benches_) {
+    bench.prints.clear();
+    bench.model.reset();
+  }
+  store_.emplace(heap.emplace(spec));
+}
+
 void Workshop::take_notes() {
-  std::set<std::string> taken;
   for (const Bench& bench : benches_) {
     if (!bench.model) continue;
-    bench.model->machine.add_taken_actions(taken);
+    bench.model->machine.add_taken_actions(taken_actions_);
     if (result.open_choice == nullptr) result.open_choice = bench.model->machine.open_choice;
   }
   result.actions_not_seen.clear();
   for (const std::string& action : problem.actions)
-    if (!taken.contains(action)) result.actions_not_seen[action] = result.is_exhaustive;
+    if (!taken_actions_.contains(action)) result.actions_not_seen[action] = result.is_exhaustive;
 }
 
 }  // namespace parley::finite

@@ -38,6 +38,8 @@ class Workshop {
   bool has_open_property() const;
   // Adds to the result what the machines have noticed.
   void take_notes();
+  // Frees all values and compiled code, so no word stays valid.
+  void clear();
 
   Spec& spec;
   const Problem& problem;
@@ -45,7 +47,7 @@ class Workshop {
   const std::atomic<bool>& stop;
   const std::uint64_t max_bytes;
   std::atomic<bool> halt = false;  // ends the present search; see Turn
-  Heap heap;
+  std::optional<Heap> heap;
   SearchResult result;
   const std::vector<Renaming> identity = {Renaming{}};
   const std::vector<Renaming> unviewed = identity;  // names the prints of whole states, beside those of views
@@ -56,7 +58,8 @@ class Workshop {
   Witnesses witnesses(const std::vector<Choices>& choices, std::size_t step);
 
   Budget budget_;
-  Store store_;
+  std::optional<Store> store_;
+  std::set<std::string> taken_actions_;
   std::vector<Bench> benches_;
   std::vector<std::atomic<std::thread::id>> users_;  // who had each bench last
 };

@@ -41,10 +41,10 @@ class BitArithmetic {
     const Bits divisor = negated_if(b.back(), b);
     Bits quotient = negated_if(a.back(), a);
     Bits rest(divisor.size(), kFalseWire);
-    for (auto digit = quotient.rbegin(); digit != quotient.rend(); ++digit) {
-      rest.insert(rest.begin(), *digit);
-      *digit = sum(rest, divisor, kTrueWire).back() ^ 1;
-      rest = sum(rest, only_if(*digit, divisor), kTrueWire);
+    for (std::size_t at = quotient.size(); at-- > 0;) {
+      rest.insert(rest.begin(), quotient[at]);
+      quotient[at] = sum(rest, divisor, kTrueWire).back() ^ 1;
+      rest = sum(rest, only_if(quotient[at], divisor), kTrueWire);
       rest.resize(divisor.size());
     }
     const Wire is_negative = differ(a.back(), b.back());

@@ -83,15 +83,15 @@ std::vector<std::size_t> imports_in(std::string_view text) {
   return starts;
 }
 
-void add_sources(const std::filesystem::path& file, std::vector<std::string>& parts) {
+void add_quint_sources(const std::filesystem::path& file, std::vector<std::string>& parts) {
   if (std::error_code ignored; std::ranges::count(parts, file.native()) > 0 || !is_regular_file(file, ignored)) return;
   const std::string text = support::read_text_file(file, kMostTreeMib);
   parts.insert(parts.end(), {file.native(), text});
   for (const std::size_t at : imports_in(text))
-    add_sources(std::filesystem::path(
-                    fmt::format("{}/{}.qnt", file.parent_path().native(), text.substr(at, text.find('"', at) - at)))
-                    .lexically_normal(),
-                parts);
+    add_quint_sources(std::filesystem::path(fmt::format("{}/{}.qnt", file.parent_path().native(),
+                                                        text.substr(at, text.find('"', at) - at)))
+                          .lexically_normal(),
+                      parts);
 }
 
 // It changes when the program is installed anew.
@@ -108,8 +108,8 @@ std::string with_definitions(const std::filesystem::path& file, const std::strin
                              const std::filesystem::path& folder) {
   std::string text = support::read_text_file(file, kMostTreeMib);
   const std::vector<std::size_t> imports = imports_in(text);
-  for (auto at = imports.rbegin(); at != imports.rend(); ++at)
-    text.insert(*at, file.parent_path().lexically_relative(folder).native() + "/");
+  for (std::size_t at = imports.size(); at-- > 0;)
+    text.insert(imports[at], file.parent_path().lexically_relative(folder).native() + "/");
   std::size_t place = 0;
   for (std::size_t at = 0; (at = text.find("module ", at)) != std::string::npos; ++at) {
     const std::size_t brace = text.find('{', at);
@@ -147,7 +147,8 @@ QuintOutput run_quint(const std::filesystem::path& file, const FiniteCommand& gi
 
 }  // namespace
 
-std::string parse_tla(const std::filesystem::path& file, const std::string& class_path, const std::atomic<bool>& stop) {
+std::string tree_of_tla(const std::filesystem::path& file, const std::string& class_path,
+                        const std::atomic<bool>& stop) {
   if (variable_or("PARLEY_TLA_PARSER") == "sany" || (!finite::has_tla_grammar() && !class_path.empty()))
     return parse_with_sany(file, class_path, stop);
   const std::vector<std::string> entries = specs::class_path_entries(class_path);
@@ -174,7 +175,7 @@ QuintOutput parse_with_quint(const std::filesystem::path& file, const FiniteComm
                              const std::atomic<bool>& stop) {
   const auto key = [&] {
     std::vector<std::string> parts{identity_of_program(given.quint), added, added.empty() ? "" : given.main};
-    add_sources(absolute(file).lexically_normal(), parts);
+    add_quint_sources(absolute(file).lexically_normal(), parts);
     return "quint1-" + digest_of(parts);
   };
   const std::string name = key();

@@ -125,7 +125,8 @@ finite::Problem read_problem(const Command& command, finite::Spec& spec, std::st
     const QuintOutput output = parse_with_quint(file, command.finite, added, stop);
     definitions = read_quint(read.emplace_back(output.tree), output.source_map, file, command.finite.main, spec);
   } else {
-    definitions = read_sany(read.emplace_back(parse_tla(file, command.finite.tlc, stop)), file, config.overrides, spec);
+    definitions =
+        read_sany(read.emplace_back(tree_of_tla(file, command.finite.tlc, stop)), file, config.overrides, spec);
   }
   digest = digest_of(read);
   return pose_problem(config, spec.place(file.native(), 0), *definitions, spec);

@@ -120,7 +120,8 @@ std::string run_page(const Spec& spec, const finite::Finding& finding, const fin
       "<style>td,h2,li{{white-space:normal;overflow-wrap:anywhere}}th{{width:1%}}del{{color:var(--bad)}}"
       "ins{{color:var(--good);text-decoration:none}}td.value{{white-space:pre-wrap;font-family:monospace}}"
       ".both{{display:flex;flex-wrap:wrap;gap:0 2em}}.both>div{{flex:1 1 20em}}.both ul{{list-style:none;padding:0}}"
-      ".both a{{color:inherit}}.loop{{border-left:3px solid var(--bad);padding-left:.5em}}</style>\n"
+      ".both a{{color:inherit;text-decoration:none}}.both li{{margin:.3em 0}}"
+      ".loop{{border-left:3px solid var(--bad);padding-left:.5em}}</style>\n"
       "<p><span class=\"{0}\">{0}</span>: {1}</p>\n<div class=both><div><h2>Steps</h2><ul>\n",
       to_string(finding.verdict), escape_html(finding.note));
   for (std::size_t step = 0; step < finding.run.size(); ++step)

@@ -185,6 +185,12 @@ class Verbs(SearchTest):
             "ForgetfulVote-OneLeader.html", (self.out / "index.html").read_text()
         )
 
+    def test_random_runs_depend_on_neither_threads_nor_memory(self) -> None:
+        body = "VARIABLE s\nInit == s = {}\nNext == \\E n \\in 1..200 : s' = s \\cup {n}\nGap == ~(1..10 \\subseteq s)"
+        options = ("--threads 1", "--threads 3 --max-memory 8")
+        results = [self.check("simulate", self.module(body), f"--inv Gap --length 100 {one}", 1) for one in options]
+        self.assertEqual(*(one["metrics"]["runs"] for one in results))
+
     def test_a_lasso_replays_until_the_specification_is_fair(self) -> None:
         file = self.write("Token.tla", TOKEN.read_text())
         self.write("Token.cfg", "CONSTANT N = 3 SPECIFICATION Spec PROPERTY Served")

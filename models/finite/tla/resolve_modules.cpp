@@ -65,8 +65,8 @@ Resolver::Named& Resolver::create(std::string_view tag, const std::string& name,
 }
 
 Resolver::Named* Resolver::lookup(const std::string& name) {
-  for (auto scope = module_->scopes.rbegin(); scope != module_->scopes.rend(); ++scope)
-    if (const auto found = scope->find(name); found != scope->end()) return found->second;
+  for (std::size_t at = module_->scopes.size(); at-- > 0;)
+    if (module_->scopes[at].contains(name)) return module_->scopes[at].at(name);
   return nullptr;
 }
 

@@ -1,7 +1,6 @@
 """Each kind of input, with the bugs that it can express. A route is one line of ROUTES."""
 
 import json
-import os
 import shutil
 from collections.abc import Callable, Mapping
 from pathlib import Path
