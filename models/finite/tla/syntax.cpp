@@ -1,6 +1,7 @@
 #include "models/finite/tla/syntax.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <fmt/format.h>
 #include <map>
 #include <memory>
@@ -53,21 +54,6 @@ class SyntaxCopier {
     return made;
   }
 
-  // An error node that starts at the module's header holds all that was understood, so its end tells more.
-  [[noreturn]] void refuse_error(TSNode node) const {
-    for (std::uint32_t at = 0; at < ts_node_child_count(node);) {
-      const TSNode part = ts_node_child(node, at++);
-      if (!ts_node_has_error(part)) continue;
-      node = part;
-      at = 0;
-    }
-    if (ts_node_is_missing(node)) place_of(node).refuse(fmt::format("expected {}", ts_node_type(node)));
-    if (text_of(node).find("MODULE") != std::string_view::npos && ts_node_child_count(node) > 0)
-      node = ts_node_child(node, ts_node_child_count(node) - 1);
-    const std::string_view rest = text_.substr(ts_node_start_byte(node));
-    place_of(node).refuse(fmt::format("cannot parse the TLA+ at or after `{:.40}`", rest.substr(0, rest.find('\n'))));
-  }
-
  private:
   Place place_of(TSNode node) const { return {file_, ts_node_start_point(node).row + 1}; }
   std::string_view text_of(TSNode node) const {
@@ -78,6 +64,43 @@ class SyntaxCopier {
   std::string_view file_;
   std::size_t depth_ = 0;
 };
+
+// On some mistakes the parser's recovery never ends. This follows its log, and stops it at the first.
+struct ParseWatch {
+  static void note(void* payload, TSLogType, const char* text) {
+    ParseWatch& watch = *static_cast<ParseWatch*>(payload);
+    const std::string_view message = text;
+    if (watch.is_cancelled != 0) return;
+    if (const std::size_t at = message.find("row:"); message.starts_with("process") && at != std::string_view::npos)
+      std::from_chars(text + at + 4, text + message.size(), watch.row);
+    if (message.starts_with("resume") || --watch.messages_left == 0) watch.is_cancelled = 1;
+  }
+
+  std::size_t messages_left = 0;
+  std::size_t is_cancelled = 0;
+  std::uint32_t row = 0;
+};
+
+using OwnedTree = std::unique_ptr<TSTree, void (*)(TSTree*)>;
+
+// Logging is slow, so there is a brief attempt without it.
+OwnedTree faultless_tree(const std::string& text, const std::string& file) {
+  ParseWatch watch{1000 * text.size()};
+  for (const bool is_watched : {false, true}) {
+    const std::unique_ptr<TSParser, void (*)(TSParser*)> parser(ts_parser_new(), ts_parser_delete);
+    if (!has_tla_grammar() || !ts_parser_set_language(parser.get(), tree_sitter_tlaplus()))
+      Place{file}.refuse("this build of Parley has no grammar of TLA+; run ./run, or name tla2tools.jar in PARLEY_TLC");
+    ts_parser_set_cancellation_flag(parser.get(), &watch.is_cancelled);
+    if (is_watched)
+      ts_parser_set_logger(parser.get(), {&watch, ParseWatch::note});
+    else
+      ts_parser_set_timeout_micros(parser.get(), 2 * text.size());
+    OwnedTree tree(ts_parser_parse_string(parser.get(), nullptr, text.data(), static_cast<std::uint32_t>(text.size())),
+                   ts_tree_delete);
+    if (tree != nullptr && !ts_node_has_error(ts_tree_root_node(tree.get()))) return tree;
+  }
+  Place{file, watch.row + 1}.refuse("cannot parse the TLA+ on this line, or the first word after it");
+}
 
 // The end of the text if there is none.
 std::size_t next_header(std::string_view text, std::size_t from) {
@@ -135,16 +158,8 @@ std::vector<Syntax> parse_tla_syntax(std::string_view text, const std::string& f
   std::string shown = plain;
   for (const char* name : {"Nat", "Int", "Real"})
     for (std::size_t at = 0; (at = shown.find(name, at)) != std::string::npos;) shown[++at] = 'x';
-  const std::unique_ptr<TSParser, void (*)(TSParser*)> parser(ts_parser_new(), ts_parser_delete);
-  if (!has_tla_grammar() || !ts_parser_set_language(parser.get(), tree_sitter_tlaplus()))
-    Place{file}.refuse("this build of Parley has no grammar of TLA+; run ./run, or name tla2tools.jar in PARLEY_TLC");
-  const std::unique_ptr<TSTree, void (*)(TSTree*)> tree(
-      ts_parser_parse_string(parser.get(), nullptr, shown.data(), static_cast<std::uint32_t>(plain.size())),
-      ts_tree_delete);
-  const TSNode root = ts_tree_root_node(tree.get());
-  SyntaxCopier copier(plain, file);
-  if (ts_node_has_error(root)) copier.refuse_error(root);
-  std::vector<Syntax> modules = copier.copy(root).parts;
+  const OwnedTree tree = faultless_tree(shown, file);
+  std::vector<Syntax> modules = SyntaxCopier(plain, file).copy(ts_tree_root_node(tree.get())).parts;
   std::erase_if(modules, [](const Syntax& one) { return one.type != "module"; });
   if (modules.empty()) Place{file, 1}.refuse("expected a module");
   return modules;
