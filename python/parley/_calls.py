@@ -107,7 +107,11 @@ class Calls:
         reply.items += role.changes(node, instance.constants).values()
 
     def _write_whole(self, layout: Layout, built: Any, instance: Instance) -> None:
-        reply.items += [item(_wire.WRITE, index, data) for index, data in built._parley_data.items()]
+        for name, field in layout.fields.items():
+            if (data := built._parley_data[field.index]) is None:
+                getattr(built, name)  # which refuses unless __init__ has assigned it
+            else:
+                reply.items.append(item(_wire.WRITE, field.index, data))
         reply.items += layout.changes(built, instance.constants).values()
 
     def _initial(self, instance: Instance, process: int, durable: Any, fields: Sequence[Any]) -> None:

@@ -1,14 +1,15 @@
 """The fields of a class: its annotations, and what its __init__ assigns."""
 
 import ast
+import collections
 import dataclasses
 import functools
 import inspect
 import types
-from typing import Annotated, Any, ClassVar, Final, get_origin, get_type_hints
+from typing import Annotated, Any, ClassVar, Final, get_args, get_origin, get_type_hints
 
 from ._purity import is_users
-from ._source import tree_of
+from ._source import name_read_by, tree_of
 from ._store import Mismatch
 
 
@@ -30,6 +31,8 @@ def _evident_type(value: ast.expr, function: Any, known: dict[str, Any]) -> Any:
             return function.__globals__[name]
         case ast.Attribute(value=ast.Name(id=name), attr=member) if hasattr(function.__globals__.get(name), member):
             return type(getattr(function.__globals__[name], member))
+        case ast.Compare() | ast.UnaryOp(op=ast.Not()):
+            return bool
         case ast.BinOp(left=left, op=operator, right=right) if not isinstance(operator, ast.Div):
             return int if all(_evident_type(one, function, known) is int for one in (left, right)) else None
     return None
@@ -45,7 +48,7 @@ def _assignments(function: Any) -> list[tuple[str, ast.expr | None, ast.expr | N
         for node in ast.walk(one):
             match node:
                 case ast.AnnAssign():
-                    found.append((node.target, node.annotation, None))
+                    found.append((node.target, node.annotation, node.value))
                 case ast.Assign(targets=[ast.Tuple(elts=targets)], value=ast.Tuple(elts=values)):
                     found += [(target, None, value) for target, value in zip(targets, values)]
                 case ast.Assign():
@@ -57,9 +60,37 @@ def _assignments(function: Any) -> list[tuple[str, ast.expr | None, ast.expr | N
     ]
 
 
+def _dicts_made_by(value: Any) -> list[str]:
+    """The class of a dict, and those of the dicts within it. `value` is the dict or its source."""
+    match value:
+        case ast.Call():
+            return [name_read_by(value.func), *_dicts_made_by(value.args[0] if value.args else None)]
+        case ast.Lambda():
+            return _dicts_made_by(value.body)
+        case ast.expr():
+            return [name_read_by(value)]
+        case collections.defaultdict(default_factory=factory) if factory:
+            return ["defaultdict", *_dicts_made_by(factory())]
+    return [type(value).__name__]
+
+
+def _narrowed(hint: Any, made: list[str]) -> Any:
+    """`votes: dict[int, set[Id]] = defaultdict(set)` must stay a defaultdict."""
+    if not made or made[0] not in ("defaultdict", "Counter", "OrderedDict"):
+        return hint
+    if get_origin(hint) is Annotated:
+        return hint.copy_with((_narrowed(hint.__origin__, made),))
+    if get_origin(hint) not in (dict, collections.defaultdict) or len(arguments := get_args(hint)) != 2:
+        return hint
+    return getattr(collections, made[0])[arguments[0], _narrowed(arguments[1], made[1:])]
+
+
 def hints_of(cls: type) -> dict[str, Any]:
     """The hint is None where the source does not show a type."""
     hints = get_type_hints(cls, include_extras=True)
+    hints = {
+        name: _narrowed(hint, _dicts_made_by(inspect.getattr_static(cls, name, None))) for name, hint in hints.items()
+    }
     for base in reversed(cls.__mro__):
         function = vars(base).get("__init__")
         if not inspect.isfunction(function) or not is_users(
@@ -69,13 +100,14 @@ def hints_of(cls: type) -> dict[str, Any]:
         for name, annotation, value in _assignments(function):
             if name.startswith("__") and not name.endswith("__"):
                 name = f"_{base.__name__.lstrip('_')}{name}"
-            if hints.get(name) is not None or isinstance(getattr(cls, name, None), property):
+            if isinstance(getattr(cls, name, None), property):
                 continue
-            if annotation:
+            if annotation and hints.get(name) is None:
                 holder: Any = types.SimpleNamespace(__annotations__={name: ast.unparse(annotation)})
                 hints |= get_type_hints(holder, function.__globals__, include_extras=True)
-            elif value:
+            elif value and hints.get(name) is None:
                 hints[name] = _evident_type(value, function, hints)
+            hints[name] = _narrowed(hints[name], _dicts_made_by(value))
     return hints
 
 
@@ -95,6 +127,9 @@ def fields_of(cls: Any) -> dict[str, Any]:
         return {}
     if dataclasses.is_dataclass(cls):
         hints = get_type_hints(cls, include_extras=True)
+        for field in dataclasses.fields(cls):
+            if field.default_factory is not dataclasses.MISSING:
+                hints[field.name] = _narrowed(hints[field.name], _dicts_made_by(field.default_factory()))
         return {field.name: hints[field.name] for field in dataclasses.fields(cls)}
     if issubclass(cls, tuple) and not get_type_hints(cls) and vars(cls).get("_fields"):
         raise Mismatch(f"{cls.__name__} has no types; derive it from typing.NamedTuple")

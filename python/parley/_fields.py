@@ -34,7 +34,7 @@ class Stateful(_Attributes):
 class Field:
     """Decodes a field when it is first read, and tells Parley, which remembers a step by what it has read."""
 
-    def __init__(self, name: str, index: int, codec: Codec, default: bytes) -> None:
+    def __init__(self, name: str, index: int, codec: Codec, default: bytes | None) -> None:
         self.name = name
         self.index = index
         self.codec = codec
@@ -54,6 +54,8 @@ class Field:
             if type(data) is bytes:
                 value = owner._parley_read[self.name] = owner._parley_values[self.name] = self.codec.load_plain(data)
                 return value
+            if data is None:
+                reply.refuse(f"{cls.__name__}.{self.name} has no empty value; assign it in __init__, or allow None")
             value = self.codec.decode_slot(data)
         owner._parley_read[self.name] = value
         owner._parley_values[self.name] = value = value if self._lend is None else self._lend(value)
@@ -71,10 +73,10 @@ class Layout:
         for name, field in self.fields.items():
             setattr(self.cls, name, field)
 
-    def defaults(self, first: bytes) -> dict[int, bytes]:
+    def defaults(self, first: bytes) -> dict[int, bytes | None]:
         return {field.index: field.default for field in self.fields.values()} | {0: first}
 
-    def build(self, constants: dict[str, Any], data: Sequence[Any] | dict[int, bytes], first: int | None) -> Any:
+    def build(self, constants: dict[str, Any], data: Sequence[Any] | dict[int, Any], first: int | None) -> Any:
         built = object.__new__(self.cls)
         built._parley_values = values = constants.copy()
         _set_attributes(built, values)

@@ -42,7 +42,11 @@ class Harness(Generic[N]):
         constants |= {name: self._stake} if name else {}
         self._role = role = schema.roles[0]
         defaults = role.defaults(put(id))
-        fields = {name: field.codec.load(defaults[field.index]) for name, field in role.fields.items()}
+        fields = {
+            name: field.codec.load(data)
+            for name, field in role.fields.items()
+            if (data := defaults[field.index]) is not None
+        }
         own = {"_parley_schema": schema, "_parley_role": role} | self._effects()
         self.node: N = role.build(own | constants | fields, (), None)
         cls.__init__(self.node)

@@ -131,6 +131,7 @@ class Schema:
             role.cls._parley_schema, role.cls._parley_role = self, role
         for cls in store.recursive:
             freeze(cls)
+        self.types.uncache_properties()
 
     def instance_of(self, config: bytes) -> Instance:
         instance = Instance(self.roles, dict(zip(self.parameters, self.instance.load_plain(config))), self._choices)
@@ -197,8 +198,7 @@ class Schema:
                     self._parameter(name, hint, bound, given, base is Node)
                     continue
                 codec = self.types.of(hint, bound, is_field=True)
-                if (default := codec.encode(*given) if given else codec.empty) is None:
-                    raise Mismatch("a Signed, or a class that contains itself, has no empty value; allow None")
+                default = codec.encode(*given) if given else codec.empty
                 shown = name if state.get(name, codec).index == codec.index else f"{cls.__name__}_{name}"
                 state[shown] = codec
                 fields.append(Field(name, list(state).index(shown), codec, default))

@@ -81,6 +81,13 @@ class Types:
         if found := self.problems.found:
             raise Mismatch("\n  ".join([f"{len(found)} problems:", *found] if found[1:] else found))
 
+    def uncache_properties(self) -> None:
+        """Of an immutable value, they can as well be computed anew, and then add nothing to it."""
+        for (cls, *_), codec in self._classes.items():
+            for name in dir(cls) if codec and not codec.copy else ():
+                if isinstance(member := getattr(cls, name, None), functools.cached_property):
+                    setattr(cls, name, property(member.func))
+
     def describe_packed(self) -> dict[str, Any]:
         if not self._packed:
             return {}

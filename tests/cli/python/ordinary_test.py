@@ -166,6 +166,30 @@ class Values(Case):
         members = "def __init__(self): self.last: collections.deque[int] = collections.deque(maxlen=1)"
         self.pings(0, members=members, handler="self.last.append(sender); self.emit(len(self.last))")
 
+    def test_what_init_assigns_decides(self):
+        top = """
+            from collections import defaultdict
+            @message
+            class Proof: block: "Block"
+            @message
+            class Block:
+                height: int
+                proof: Proof | None
+                @functools.cached_property
+                def name(self): return digest(self)"""
+        members = """
+            counts: Durable[dict[int, int]] = collections.Counter()
+            def __init__(self):
+                self.leads, self.high = self.id == 0, Proof(Block(0, None))
+                self.votes: dict[int, dict[int, set[Id]]] = defaultdict(lambda: defaultdict(set))"""
+        handler = """
+            self.votes[sender][0].add(sender)
+            self.counts[sender] += 1
+            self.high = Proof(Block(1, self.high))
+            self.emit(len(self.high.block.name))"""
+        self.pings(0, top=top, members=members, handler=handler)
+        self.pings(2, "Pings.high has no empty value", top=top, members="high: Proof")
+
     def test_a_list_parameter_must_not_change(self):
         members = "sizes: Parameter[list[int]] = [1]"
         self.pings(2, "changes the parameter sizes", members=members, handler="self.sizes.append(1)")
