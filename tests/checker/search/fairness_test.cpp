@@ -98,6 +98,27 @@ TEST(Fairness, EverNewAttemptsInVainAreAStall) {
   EXPECT_TRUE(has_note(run_campaign<Toy>(options, config).finding.value(), "attack/within/done"));
 }
 
+bool is_shrinking = false;
+std::atomic<bool> is_time_over = false;
+
+// The draw 1 stalls, and the smaller 0 only waits long. Time ends just before that wait does.
+TEST(Fairness, AShrunkStallNeedsItsConfirmation) {
+  Toy::Config config{.n = 1, .t = 0, .awaited = 1};
+  config.start = [](Step step) { step.context.set_timer({step.context.choose(2) == 0 ? 0U : 1U}, Ticks{10}); };
+  config.time_out = [](Step step, Wait timer) {
+    const std::uint64_t waited = ++step.state.count * (1 - timer.id);
+    if (is_shrinking && waited == 150'000) is_time_over = true;
+    waited == 200'000 ? step.context.emit(Says::kDone) : step.context.set_timer(timer, Ticks{10});
+  };
+  CampaignOptions options = runs_of(20);
+  options.shrink_steps = 0;
+  options.stop = &is_time_over;
+  options.watcher.found = [](Finding&) { is_shrinking = true; };
+  const Finding finding = run_campaign<Toy>(options, config).finding.value();
+  EXPECT_TRUE(is_time_over);
+  EXPECT_EQ(finding.trace.steps.at(0).choices, std::vector<std::uint64_t>{1});
+}
+
 TEST(Fairness, ACountInAStateATimerOrAClockHidesNoStall) {
   const std::array<void (*)(Step, Wait), 3> counters{
       greeter(0).time_out, [](Step step, Wait timer) { step.context.set_timer({timer.id + 1}, Ticks{10}); },
