@@ -125,7 +125,7 @@ class Exploring(SearchTest):
         self.check("explore", file, "--max-states 1000", 3, "state limit")
         flags = "VARIABLES x, y\nInit == x = {0} /\\ y = 0\nNext == \\E n \\in x, i \\in 0..40 : "
         file = self.module(flags + "x' = {(n + i) % 500} /\\ y' = (y + i * i) % 501")
-        disk = f"--spill {self.folder / 'disk'} --max-memory 3"
+        disk = f"--spill {self.folder / 'disk'} --max-memory 3 --threads 1"
         self.check("explore", file, disk + " --max-states 200000", 3)
         metrics = self.check("explore", file, disk, 0)["metrics"]
         self.assertEqual((metrics["states"], metrics["on_disk"]), (500 * 501, 1))
