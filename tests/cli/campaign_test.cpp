@@ -107,6 +107,7 @@ TEST_F(Campaigns, ReplayTakesSettings) {
   const Finished refused = replay("parameters/delivery_quorum=many");
   EXPECT_EQ(refused.status, 2);
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "(from --set parameters/delivery_quorum)", refused.err);
+  folder_.write("a.counterexample.json", "{}");
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "expected the trace of a protocol with --set",
                       run({"replay", path("a.counterexample.json"), "--set", "n=4"}).err);
 }
