@@ -56,9 +56,11 @@ std::string advice_on_need(const InputKind& kind, const std::string& file, const
 std::string advice_on_stray(const std::string& word) {
   if (is_name_of_fault(word)) return "separate the faults of --nemesis with commas alone";
   std::error_code no_folder;
+  if (std::filesystem::is_regular_file(word, no_folder) && !file_mentions(word, "{"))
+    return "it is of no kind that Parley knows; see parley list --kinds";
   const std::set<std::filesystem::path> files(std::filesystem::directory_iterator(word, no_folder), {});
   for (const std::filesystem::path& file : files)
-    if (const InputKind* kind = kind_of_input(file); kind != nullptr && !kind->option.empty())
+    if (const InputKind* kind = kind_of_input(file); kind != nullptr && kind->target != Target::kProtocol)
       return word + " holds no protocol; try: " + command_for(*kind, file);
   return no_folder ? "" : word + " holds no protocol; name a file in it, or write one with parley new";
 }

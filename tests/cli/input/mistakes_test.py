@@ -95,6 +95,8 @@ class Words(Case):
             ("attack echo.py --set n=7 --nodes 4", "either"),
             ("attack echo.py --junit echo.py", "is an input"),
             ("new mine --language python; parley attack mine -w broadcast", "try: parley attack mine/node.py"),
+            ("new store/servers.json; parley attack store", "try: parley attack store/servers.json"),
+            ("attack Vote.txt; echo x >Vote.txt; parley attack Vote.txt", "list --kinds"),
             ("new paxos.java", ".py"),
             ("new other.py --language python", "leave it out"),
         ):
