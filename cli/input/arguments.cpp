@@ -115,7 +115,7 @@ NamedInput place_arguments(std::vector<std::string>& words, const CLI::App& app)
 }
 
 std::string command_for(const InputKind& kind, const std::filesystem::path& file) {
-  const std::string command = shell_line({"parley", std::string(kind.first_verb()), file});
+  std::string command = shell_line({"parley", std::string(kind.first_verb()), file});
   if (kind.target != Target::kNodes) return command;
   constexpr std::pair<const char*, const char*> kRequests[] = {{"list_committed_offsets", "kafka"},
                                                                {"txn_ok", "txn-list-append"},
