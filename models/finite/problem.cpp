@@ -161,7 +161,8 @@ class Poser {
     }
     if (problem_.properties.empty() && !config_.sections["SPECIFICATION"].empty())
       problem_.properties.push_back({"steps_are_defined", {{"steps_are_defined", b_.boolean(true)}}});
-    if (problem_.properties.empty()) b_.place().refuse("expected something to check; name an invariant with --inv");
+    if (problem_.properties.empty())
+      b_.place().refuse("expected something to check; name an invariant with --inv, or check runs with conform --tla");
     for (const Reference& reference : config_.sections["VIEW"]) problem_.view = definition(reference);
     for (const Reference& reference : config_.sections["SYMMETRY"]) problem_.symmetry = definition(reference);
     if (!config_.sections["ALIAS"].empty()) problem_.notes.emplace_back("ALIAS is not used");
