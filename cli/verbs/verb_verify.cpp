@@ -78,11 +78,10 @@ std::vector<PropertyVerdict> pending_verdicts(const std::vector<ModelResult>& mo
 }  // namespace
 
 bool is_first_order_model(const std::filesystem::path& file) {
-  if (!std::filesystem::exists(file)) throw InputError(file.string(), "", "expected a readable file, found none");
   const std::string extension = file.extension().string();
   if (extension != ".ta" && extension != ".eta" && extension != ".tla" && extension != ".pyv")
     throw InputError(file.string(), "",
-                     "expected the extension .ta, .eta, .tla, .qnt or .pyv, found '" + extension + "'");
+                     "expected the extension .ta, .eta, .qnt, .tla or .pyv, found '" + extension + "'");
   return extension == ".pyv";
 }
 
