@@ -1,20 +1,18 @@
 #include "studies/hypergraph/channel_network.hpp"
 
 #include <algorithm>
-#include <limits>
 #include <set>
 
 namespace parley::hypergraph {
 
 namespace {
 
-constexpr std::uint32_t kUnreached = std::numeric_limits<std::uint32_t>::max();
 constexpr std::uint64_t kMessagesAHop = 6;
 
 }  // namespace
 
 ChannelNetwork::ChannelNetwork(std::uint32_t users, double degree, std::uint64_t deposit, Rng& rng)
-    : out_(users), reached_by_(users) {
+    : out_(users) {
   const std::uint64_t most = std::uint64_t{users} * (users - 1) / 2;
   const std::uint64_t wanted = std::min(most, static_cast<std::uint64_t>(degree * users / 2));
   std::set<std::pair<std::uint32_t, std::uint32_t>> chosen;
@@ -28,7 +26,7 @@ ChannelNetwork::ChannelNetwork(std::uint32_t users, double degree, std::uint64_t
 }
 
 ChannelNetwork::ChannelNetwork(std::uint32_t users, const Topology& graph, std::uint64_t deposit)
-    : out_(users), reached_by_(users) {
+    : out_(users) {
   for (std::uint32_t user = 0; user < users; ++user) {
     const Neighbours peers = graph.neighbours(ProcessId{user}, users);
     for (std::uint32_t at = 0; at < peers.size(); ++at)
@@ -38,7 +36,7 @@ ChannelNetwork::ChannelNetwork(std::uint32_t users, const Topology& graph, std::
 }
 
 ChannelNetwork::ChannelNetwork(std::uint32_t users, const std::vector<FundedChannel>& channels)
-    : out_(users), pruned_(2 * channels.size(), false), reached_by_(users) {
+    : out_(users), pruned_(2 * channels.size(), false) {
   for (const FundedChannel& channel : channels) {
     open_channel(channel.a, channel.b);
     arcs_.back().balance = channel.capacity / 2;
@@ -68,20 +66,8 @@ std::vector<std::uint32_t> ChannelNetwork::find_path(std::uint32_t from, std::ui
     return knows_balances || arcs_[arc].is_disabled ? arcs_[arc].usable()
                                                     : arcs_[arc].balance + arcs_[arc ^ 1U].balance;
   };
-  std::fill(reached_by_.begin(), reached_by_.end(), kUnreached);
-  queue_.assign(1, from);
-  for (std::size_t at = 0; at < queue_.size() && reached_by_[to] == kUnreached; ++at)
-    for (const std::uint32_t arc : out_[queue_[at]]) {
-      const std::uint32_t next = arcs_[arc].to;
-      if (next == from || reached_by_[next] != kUnreached || pruned_[arc] || most(arc) < least) continue;
-      reached_by_[next] = arc;
-      queue_.push_back(next);
-    }
-  std::vector<std::uint32_t> path;
-  if (reached_by_[to] == kUnreached) return path;
-  for (std::uint32_t user = to; user != from; user = arcs_[path.back() ^ 1U].to) path.push_back(reached_by_[user]);
-  std::reverse(path.begin(), path.end());
-  return path;
+  return finder_.find(out_, arcs_, from, to,
+                      [&](std::uint32_t arc) { return pruned_[arc] || most(arc) < least ? channels::kUnusable : 1; });
 }
 
 void ChannelNetwork::move(const std::vector<std::uint32_t>& path, std::uint64_t amount) {

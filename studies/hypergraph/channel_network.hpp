@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "protocols/channels/path_finder.hpp"
 #include "protocols/core/topology.hpp"
 #include "studies/hypergraph/funded_channel.hpp"
 #include "studies/hypergraph/load.hpp"
@@ -62,8 +63,7 @@ class ChannelNetwork {
   std::vector<Arc> arcs_;  // 2c and 2c+1: the two ways of channel c
   std::vector<std::vector<std::uint32_t>> out_;
   std::vector<bool> pruned_;
-  std::vector<std::uint32_t> reached_by_;  // room of find_path
-  std::vector<std::uint32_t> queue_;
+  channels::PathFinder finder_;
 };
 
 // The channels are those of `graph`, or random if it is complete.
