@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "experiment/interrupt.hpp"
+#include "experiment/readers/channels/list_channels.hpp"
 #include "experiment/readers/load_reader.hpp"
 #include "experiment/readers/membership_reader.hpp"
 #include "experiment/readers/network_files.hpp"
@@ -198,6 +199,7 @@ Experiment parse_experiment(json document, const std::filesystem::path& name) {
   if (const auto description = root.find("description")) description->text();
   if (const auto schema = root.find("$schema")) schema->text();
   list_funded_channels(experiment.document, name);
+  list_channels(experiment.document, name);
   list_stake(experiment.document, name);
   if (!root.has("n") && !root.has("system"))
     if (const auto n = size_from_files(root, name.parent_path())) experiment.document["n"] = *n;

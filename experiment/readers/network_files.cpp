@@ -24,19 +24,6 @@ constexpr double kMaxRegionTicks = 1e9;
 std::mutex file_warnings_mutex;
 std::set<std::string> file_warnings;
 
-void warn_about_file(const std::filesystem::path& file, const std::string& warning) {
-  const std::string line = fmt::format("warning: {}: {}", file.lexically_normal().string(), warning);
-  const std::lock_guard lock(file_warnings_mutex);
-  if (file_warnings.insert(line).second) complain(line);
-}
-
-std::filesystem::path named_file(const Place& section, const std::filesystem::path& folder) {
-  const Place name = section.require("file");
-  std::filesystem::path file = folder / name.text();
-  if (!std::filesystem::is_regular_file(file)) name.fail(fmt::format("expected a file; {} is none", file.string()));
-  return file;
-}
-
 sim::GraphFile load_graph(const Place& place, std::uint32_t n, const std::filesystem::path& file) {
   enum Format : std::size_t { kEdgeList, kGraphml, kGml, kLnd };
   const std::size_t format = place.require("type").one_of({"edge_list", "graphml", "gml", "lnd"});
@@ -131,6 +118,19 @@ std::uint32_t read_region(const Place& place, std::size_t regions, const std::ve
 }
 
 }  // namespace
+
+void warn_about_file(const std::filesystem::path& file, const std::string& warning) {
+  const std::string line = fmt::format("warning: {}: {}", file.lexically_normal().string(), warning);
+  const std::lock_guard lock(file_warnings_mutex);
+  if (file_warnings.insert(line).second) complain(line);
+}
+
+std::filesystem::path named_file(const Place& section, const std::filesystem::path& folder) {
+  const Place name = section.require("file");
+  std::filesystem::path file = folder / name.text();
+  if (!std::filesystem::is_regular_file(file)) name.fail(fmt::format("expected a file; {} is none", file.string()));
+  return file;
+}
 
 Topology read_topology_file(const Place& place, std::uint32_t n, const std::filesystem::path& folder) {
   const std::filesystem::path file = named_file(place, folder);

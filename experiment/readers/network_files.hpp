@@ -11,6 +11,11 @@
 
 namespace parley::cli {
 
+void warn_about_file(const std::filesystem::path& file, const std::string& warning);
+
+// The existing file that the member "file" names.
+std::filesystem::path named_file(const Place& section, const std::filesystem::path& folder);
+
 // A "topology" section whose type is a file format.
 Topology read_topology_file(const Place& place, std::uint32_t n, const std::filesystem::path& folder);
 

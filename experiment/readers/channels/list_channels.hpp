@@ -1,0 +1,14 @@
+// The graph of a lightning_network experiment.
+#pragma once
+
+#include <filesystem>
+
+#include <nlohmann/json.hpp>
+
+namespace parley::cli {
+
+// Replaces the files, topology and node names with lists of numbers, so that traces and hosts need nothing else, and
+// sets n. A second call changes nothing. Throws InputError.
+void list_channels(nlohmann::json& document, const std::filesystem::path& name);
+
+}  // namespace parley::cli

@@ -1,0 +1,72 @@
+// What Byzantine nodes may say in an exploration. They offer one HTLC in each channel to a correct node, for it or for
+// a neighbour of it: on the right terms, short of one msat, or without a delta. They resolve any HTLC in any way.
+#include "protocols/channels/lightning_network/handlers.hpp"
+#include "protocols/core/enumerate.hpp"
+
+namespace parley::lightning_network {
+namespace {
+
+struct Alphabet {
+  const Config& config;
+  const Domain& domain;
+  const Graph& graph = config.channels;
+  std::vector<Protocol::Message> messages = {};
+
+  template <class Statement>
+  Signed<Statement> sign(ProcessId signer, const Statement& statement) const {
+    const std::vector<Signed<Statement>> all = signed_by_adversary(domain, statement);
+    return *std::ranges::find_if(all, [&](const auto& one) { return one.signer() == signer; });
+  }
+
+  void add_offer(const Invoice& hash, const Hop& hop, const Route& onward) {
+    const HtlcId id{hop.arc, 0};
+    const ProcessId self = graph.tail(hop.arc);
+    messages.emplace_back(Add{sign(self, Htlc{id, hash, hop.amount, hop.expiry, hop.upfront}), onward, true});
+    messages.emplace_back(Settle{sign(self, Receipt{id, hop.amount})});
+  }
+
+  // The invoice is the first payment's if the payee is, so a Byzantine router can also pass that payment on.
+  void add_offers(const std::vector<ArcId>& path) {
+    const Msat amount = config.schedule.empty() ? config.amount : config.schedule.front().amount;
+    const Invoice hash{graph.head(path.back()), 0, amount};
+    const Route route = route_along(config, path, amount, config.final_expiry);
+    const Route onward(route.begin() + 1, route.end());
+    const Hop& fair = route.front();
+    add_offer(hash, fair, onward);
+    add_offer(hash, {fair.arc, fair.amount - 1, fair.expiry, fair.upfront}, onward);
+    if (!onward.empty()) add_offer(hash, {fair.arc, fair.amount, config.final_expiry, fair.upfront}, onward);
+  }
+
+  void add_outcomes(const Signed<Htlc>& offered) {
+    const Htlc& htlc = offered.statement();
+    messages.emplace_back(Fail{sign(graph.head(htlc.id.arc), Release{htlc.id}), {htlc.id.arc, Reason::kHeld}});
+    for (const auto& known : {seen_by_adversary<Invoice>(domain), signed_by_adversary(domain, htlc.hash)})
+      for (const Preimage& preimage : known) {
+        messages.emplace_back(Fulfil{htlc.id, preimage});
+        messages.emplace_back(Claim{offered, preimage});
+      }
+  }
+};
+
+}  // namespace
+
+std::vector<Protocol::Message> Protocol::alphabet(const Config& config, const Domain& domain) {
+  const Graph& graph = config.channels;
+  Alphabet all{config, domain};
+  for (ArcId arc = 0; arc < graph.arcs(); ++arc) {
+    if (!domain.signers.contains(graph.tail(arc)) || domain.signers.contains(graph.head(arc))) continue;
+    all.add_offers({arc});
+    for (const ArcId next : graph.leaving(graph.head(arc)))
+      if (next != opposite(arc)) all.add_offers({arc, next});
+  }
+  const std::vector<Signed<Htlc>> offered = seen_by_adversary<Htlc>(domain);
+  for (const Signed<Htlc>& htlc : offered) {
+    const ArcId arc = htlc.statement().id.arc;
+    if (arc < graph.arcs() && domain.signers.contains(graph.head(arc))) all.add_outcomes(htlc);
+  }
+  // Leaving evidence out would only help the correct nodes.
+  all.messages.emplace_back(Close{seen_by_adversary<Receipt>(domain), seen_by_adversary<Release>(domain), offered});
+  return std::move(all.messages);
+}
+
+}  // namespace parley::lightning_network

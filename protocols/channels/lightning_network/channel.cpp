@@ -1,0 +1,193 @@
+// The life of an HTLC in one channel. A node's balance grows only by what it can prove to the chain: with a receipt, a
+// release, or a block.
+#include <utility>
+
+#include "protocols/channels/lightning_network/handlers.hpp"
+
+namespace parley::lightning_network {
+namespace {
+
+// BOLT 2, "Adding an HTLC". Both ends check it.
+std::optional<Reason> broken_limit(const Terms& terms, const InFlight& in_flight, Msat balance, Msat amount,
+                                   Msat upfront) {
+  if (!terms.allows(amount)) return Reason::kTerms;
+  if (in_flight.count >= terms.slots) return Reason::kSlots;
+  if (amount > balance || upfront > balance - amount || in_flight.amount + amount > terms.max_in_flight)
+    return Reason::kLiquidity;
+  return std::nullopt;
+}
+
+// An id is answered once: a release of the second HTLC would void the claim of the first.
+bool take_id(const Step& step, HtlcId id) {
+  std::uint64_t& next = step.receiving(id.arc).next_incoming;
+  if (id.number != next) return id.number > next && step.node.early.insert(id).second;
+  ++next;
+  while (step.node.early.erase({id.arc, next}) > 0) ++next;
+  return true;
+}
+
+std::optional<Reason> objection(const Step& step, const Htlc& htlc) {
+  const End& end = step.receiving(htlc.id.arc);
+  const Arc& arc = step.graph[htlc.id.arc];
+  if (end.is_closed || step.node.phase != Phase::kOpen) return Reason::kUnreachable;
+  // The next block may be out already, so only the one after it is sure to take a claim.
+  if (htlc.expiry < step.node.height + 2 || htlc.expiry > step.node.height + step.config.max_expiry)
+    return Reason::kHeight;
+  const Msat theirs = arc.capacity - end.balance - end.outgoing.amount - end.incoming.amount;
+  return broken_limit(arc.terms, end.incoming, theirs, htlc.amount, htlc.upfront);
+}
+
+void remove_accepted(const Step& step, HtlcId id, bool is_paid) {
+  const auto entry = step.node.accepted.extract(id);
+  const Msat amount = entry.mapped().htlc.statement().amount;
+  End& end = step.receiving(id.arc);
+  --end.incoming.count;
+  end.incoming.amount -= amount;
+  if (entry.mapped().stage == Stage::kEndorsed) --end.endorsed;
+  if (!is_paid) return;
+  end.balance += amount;
+  ++end.settled;
+}
+
+Offered remove_offered(const Step& step, HtlcId id) {
+  Offered offered = std::move(step.node.offered.extract(id).mapped());
+  InFlight& outgoing = step.sending(id.arc).outgoing;
+  --outgoing.count;
+  outgoing.amount -= offered.htlc.amount;
+  return offered;
+}
+
+void refund(const Step& step, HtlcId id, Failure failure) {
+  const Offered offered = remove_offered(step, id);
+  step.sending(id.arc).balance += offered.htlc.amount;
+  on_refunded(step, offered, failure);
+}
+
+void on_claimed(const Step& step, const Fulfil& claim) {
+  if (step.node.accepted.contains(claim.id)) {
+    step.receiving(claim.id.arc).is_closed = true;
+    remove_accepted(step, claim.id, true);
+  } else if (step.node.offered.contains(claim.id)) {
+    step.sending(claim.id.arc).is_closed = true;
+    on_paid(step, remove_offered(step, claim.id), claim.preimage);
+  }
+}
+
+void expire_offered(const Step& step) {
+  std::vector<HtlcId> expired;
+  for (const auto& [id, offered] : step.node.offered)
+    if (offered.htlc.expiry <= step.node.height) expired.push_back(id);
+  for (const HtlcId id : expired) step.sending(id.arc).is_closed = true;
+  for (const HtlcId id : expired) refund(step, id, {id.arc, Reason::kUnreachable});
+}
+
+void meet_deadlines(const Step& step) {
+  for (auto next = step.node.accepted.begin(); next != step.node.accepted.end();) {
+    const auto& [id, accepted] = *next++;
+    const Height expiry = accepted.htlc.statement().expiry;
+    if (expiry > step.node.height + 1) continue;
+    if (expiry <= step.node.height) {
+      remove_accepted(step, id, false);
+    } else if (accepted.preimage) {
+      step.context.send(chain_of(step.config), Claim{accepted.htlc, *accepted.preimage});
+    } else if (accepted.stage == Stage::kHeld) {
+      fail(step, id, {id.arc, Reason::kHeld});
+    }
+  }
+}
+
+}  // namespace
+
+std::optional<Reason> obstacle(const Step& step, const Hop& hop) {
+  if (hop.arc >= step.graph.arcs() || step.graph.tail(hop.arc) != step.self) return Reason::kUnreachable;
+  const End& end = step.sending(hop.arc);
+  if (end.is_closed || step.node.phase != Phase::kOpen) return Reason::kUnreachable;
+  if (hop.expiry <= step.node.height || hop.expiry > step.node.height + step.config.max_expiry) return Reason::kHeight;
+  return broken_limit(step.graph[hop.arc].terms, end.outgoing, end.balance, hop.amount, hop.upfront);
+}
+
+void offer(const Step& step, const Invoice& hash, const Route& route, std::optional<HtlcId> upstream,
+           bool is_endorsed) {
+  const Hop& hop = route.front();
+  End& end = step.sending(hop.arc);
+  const Htlc htlc{{hop.arc, end.next_outgoing++}, hash, hop.amount, hop.expiry, hop.upfront};
+  end.balance -= hop.amount + hop.upfront;
+  ++end.outgoing.count;
+  end.outgoing.amount += hop.amount;
+  step.node.offered.emplace(htlc.id, Offered{htlc, upstream, upstream ? Route() : route});
+  step.context.send(step.graph.head(hop.arc),
+                    Add{step.context.sign(htlc), Route(route.begin() + 1, route.end()), is_endorsed});
+}
+
+void fulfil(const Step& step, HtlcId id, const Preimage& preimage) {
+  const auto found = step.node.accepted.find(id);
+  if (found == step.node.accepted.end() || found->second.preimage) return;
+  found->second.preimage = preimage;
+  step.context.send(step.graph.tail(id.arc), Fulfil{id, preimage});
+}
+
+void fail(const Step& step, HtlcId id, Failure failure) {
+  const auto found = step.node.accepted.find(id);
+  if (found == step.node.accepted.end() || found->second.preimage) return;
+  remove_accepted(step, id, false);
+  step.context.send(step.graph.tail(id.arc), Fail{step.context.sign(Release{id}), failure});
+}
+
+void on_add(const Step& step, ProcessId from, const Add& add) {
+  const Htlc& htlc = add.htlc.statement();
+  if (add.htlc.signer() != from || !step.graph.joins(htlc.id.arc, from, step.self) || !take_id(step, htlc.id)) return;
+  if (const auto reason = objection(step, htlc))
+    return step.context.send(from, Fail{step.context.sign(Release{htlc.id}), {htlc.id.arc, *reason}});
+  End& end = step.receiving(htlc.id.arc);
+  ++end.incoming.count;
+  end.incoming.amount += htlc.amount;
+  end.balance += htlc.upfront;
+  if (htlc.upfront > 0) step.node.evidence.prepaid.push_back(add.htlc);
+  step.node.accepted.emplace(htlc.id, Accepted{add.htlc});
+  on_accepted(step, add);
+}
+
+void on_fulfil(const Step& step, ProcessId from, const Fulfil& message) {
+  const auto found = step.node.offered.find(message.id);
+  if (found == step.node.offered.end() || from != step.graph.head(message.id.arc)) return;
+  if (!unlocks(message.preimage, found->second.htlc)) return;
+  step.context.send(from, Settle{step.context.sign(Receipt{message.id, found->second.htlc.amount})});
+  on_paid(step, remove_offered(step, message.id), message.preimage);
+}
+
+void on_settle(const Step& step, ProcessId from, const Settle& message) {
+  const auto& [id, amount] = message.receipt.statement();
+  const auto found = step.node.accepted.find(id);
+  if (found == step.node.accepted.end() || from != step.graph.tail(id.arc) || message.receipt.signer() != from) return;
+  if (!found->second.preimage || amount != found->second.htlc.statement().amount) return;
+  step.node.evidence.receipts.push_back(message.receipt);
+  remove_accepted(step, id, true);
+}
+
+void on_fail(const Step& step, ProcessId from, const Fail& message) {
+  const HtlcId id = message.release.statement().id;
+  if (!step.node.offered.contains(id) || from != step.graph.head(id.arc) || message.release.signer() != from) return;
+  step.node.evidence.releases.push_back(message.release);
+  refund(step, id, message.failure);
+}
+
+// In this order, a preimage from the last block of a downstream HTLC is claimed upstream in the next one.
+void on_block(const Step& step, const Block& block) {
+  step.node.height = std::max(step.node.height, block.height);
+  for (const Fulfil& claim : block.claims) on_claimed(step, claim);
+  expire_offered(step);
+  meet_deadlines(step);
+}
+
+void close_if_idle(const Step& step) {
+  Node& node = step.node;
+  if (node.phase != Phase::kClosing || !node.offered.empty() || !node.accepted.empty()) return;
+  node.phase = Phase::kClosed;
+  if (node.jammer) step.context.emit(node.jammer->cost);
+  Closed books;
+  for (const End& end : node.ends) books.funds += end.balance;
+  step.context.emit(books);
+  step.context.send(chain_of(step.config), std::exchange(node.evidence, {}));
+}
+
+}  // namespace parley::lightning_network

@@ -1,0 +1,121 @@
+// The graph, the load and the attacks of an experiment. The default times take a tick for a millisecond.
+#pragma once
+
+#include <span>
+
+#include "protocols/channels/channel_terms.hpp"
+#include "protocols/channels/path_finder.hpp"
+#include "protocols/core/process.hpp"
+
+namespace parley::lightning_network {
+
+using channels::ArcId;
+using channels::Msat;
+using channels::opposite;
+using channels::Terms;
+using Height = std::uint64_t;
+
+struct Arc {
+  std::uint32_t to = 0;
+  std::uint32_t position = 0;  // among the arcs that leave its node
+  Msat capacity = 0;
+  Terms terms;
+  Msat opening = 0;  // the first balance; only its own node and the chain look at it
+};
+
+// A list of channels that indexes itself as it is read.
+class Graph {
+ public:
+  using value_type = channels::ChannelRow;
+  void clear() { *this = {}; }
+  void push_back(const value_type& row);
+
+  const Arc& operator[](ArcId arc) const { return arcs_[arc]; }
+  ArcId arcs() const { return static_cast<ArcId>(arcs_.size()); }
+  ProcessId head(ArcId arc) const { return {arcs_[arc].to}; }
+  ProcessId tail(ArcId arc) const { return head(opposite(arc)); }
+  bool joins(ArcId arc, ProcessId from, ProcessId to) const {
+    return arc < arcs() && tail(arc) == from && head(arc) == to;
+  }
+  std::span<const ArcId> leaving(ProcessId node) const {
+    return node.value < out_.size() ? out_[node.value] : std::span<const ArcId>();
+  }
+  const std::vector<std::vector<ArcId>>& adjacency() const { return out_; }
+  std::optional<std::size_t> bad_row() const { return bad_row_; }
+
+ private:
+  std::vector<Arc> arcs_;
+  std::vector<std::vector<ArcId>> out_;
+  std::optional<std::size_t> bad_row_;
+};
+
+struct ScheduledPayment {
+  ProcessId from;
+  ProcessId to;
+  Msat amount = 0;
+  std::uint64_t tick = 0;
+};
+
+// The listed nodes, and a fixed pseudo-random share of all.
+struct Selection {
+  std::vector<ProcessId> nodes;
+  std::uint32_t percent = 0;
+};
+
+enum class Resource : std::uint8_t { kNone, kSlots, kLiquidity };
+
+// The last node pays itself along `routes`, holds these HTLCs and then fails them.
+struct Jam {
+  Resource resource = Resource::kSlots;
+  ProcessId victim;
+  std::uint64_t from_tick = 0;
+  std::uint64_t hold_ticks = 0;      // 0: until they are about to expire
+  std::uint64_t probe_ticks = 2000;  // between attempts to take what has become free
+  std::vector<std::vector<ArcId>> routes;
+};
+
+struct Config {
+  std::uint32_t n = 0;
+  std::uint32_t t = 0;
+  std::uint32_t clients = 1;  // the chain, which also hands out the invoices
+  Graph channels;
+
+  std::vector<ScheduledPayment> schedule;  // replaces the random load
+  std::uint32_t payments = 100;
+  std::uint64_t interval_ticks = 100;
+  Msat amount = 10'000'000;
+  Msat most_amount = 0;  // if set, amounts are uniform from `amount` to this
+
+  std::uint32_t attempts = 100;
+  std::uint32_t splits = 2;  // times that a payer may halve its parts
+  std::uint64_t patience_ticks = 60'000;
+  Msat hop_cost = 100'000;             // what a payer would pay to save a hop
+  Msat max_fee = channels::kMostMsat;  // of a payment
+
+  std::uint64_t block_ticks = 600'000;
+  std::uint32_t final_expiry = 18;
+  std::uint32_t max_expiry = 2016;
+
+  Selection offline;
+  Selection withholding;
+  std::uint64_t withhold_ticks = 0;  // 0: until the HTLC is about to expire
+  Jam jam;
+
+  std::uint32_t upfront_percent = 0;   // of the fee, paid in addition and whatever the outcome
+  std::uint32_t reserved_percent = 0;  // of the slots, kept for endorsed HTLCs
+};
+
+inline ProcessId chain_of(const Config& config) {
+  return {config.n};
+}
+inline bool is_jammer(const Config& config, ProcessId node) {
+  return !config.jam.routes.empty() && node.value + 1 == config.n;
+}
+bool is_offline(const Config& config, ProcessId node);
+bool withholds(const Config& config, ProcessId node);
+// Those who pay and are paid in a random load.
+std::vector<ProcessId> users_of(const Config& config);
+
+std::optional<ConfigProblem> check_config(const Config& config);
+
+}  // namespace parley::lightning_network

@@ -1,0 +1,88 @@
+// What routers and payees do with an HTLC. A router loses nothing, because it pays downstream only for a preimage, and
+// the upstream HTLC is then still there, is larger by the fee, and can be claimed for at least one more block.
+#include "protocols/channels/lightning_network/handlers.hpp"
+#include "protocols/channels/lightning_network/policy.hpp"
+
+namespace parley::lightning_network {
+namespace {
+
+// BOLT 7, "HTLC Fees", and BOLT 2, "cltv_expiry_delta Selection".
+bool is_covered(const Htlc& in, const Hop& out, const Terms& terms) {
+  if (in.amount < out.amount + terms.fee(out.amount)) return false;
+  if (in.expiry < out.expiry + terms.safe_delta()) return false;
+  return in.upfront >= out.upfront;
+}
+
+std::optional<Reason> try_forwarding(const Step& step, const Add& add) {
+  const Htlc& in = add.htlc.statement();
+  const Hop& out = add.onward.front();
+  if (const auto reason = obstacle(step, out)) return reason;
+  const Terms& terms = step.graph[out.arc].terms;
+  if (!is_covered(in, out, terms)) return Reason::kTerms;
+  End& from = step.receiving(in.id.arc);
+  const Decision decision =
+      decide(step.config, {from, step.sending(out.arc), terms, out.amount, in.upfront - out.upfront,
+                           out.expiry - step.node.height, add.is_endorsed});
+  if (decision == Decision::kRefuse) return Reason::kPolicy;
+  const bool is_endorsed = decision == Decision::kEndorse;
+  step.node.accepted.at(in.id).stage = is_endorsed ? Stage::kEndorsed : Stage::kForwarded;
+  if (is_endorsed) ++from.endorsed;
+  offer(step, in.hash, add.onward, in.id, is_endorsed);
+  return std::nullopt;
+}
+
+// The preimage unlocks every part, so the payee keeps it until the parts add up.
+void collect(const Step& step, const Htlc& htlc) {
+  if (htlc.hash.payee != step.self) return fail(step, htlc.id, {htlc.id.arc, Reason::kTerms});
+  std::vector<HtlcId> parts;
+  Msat sum = 0;
+  for (const auto& [id, part] : step.node.accepted) {
+    if (part.stage != Stage::kHeld || part.preimage || part.htlc.statement().hash != htlc.hash) continue;
+    parts.push_back(id);
+    sum += part.htlc.statement().amount;
+  }
+  if (sum < htlc.hash.amount) return step.context.set_timer(HoldOver{htlc.id}, Ticks{step.config.patience_ticks});
+  step.context.emit(Collected{htlc.hash.amount});
+  const Preimage preimage = step.context.sign(htlc.hash);
+  for (const HtlcId id : parts) {
+    if (id != htlc.id) step.context.cancel_timer(HoldOver{id});
+    fulfil(step, id, preimage);
+  }
+}
+
+}  // namespace
+
+void on_accepted(const Step& step, const Add& add) {
+  const Htlc& htlc = add.htlc.statement();
+  Msat kept = htlc.upfront;
+  if (step.node.jammer) {
+    on_jam_arrived(step, htlc);
+  } else if (withholds(step.config, step.self)) {
+    if (step.config.withhold_ticks > 0) step.context.set_timer(HoldOver{htlc.id}, Ticks{step.config.withhold_ticks});
+  } else if (add.onward.empty()) {
+    collect(step, htlc);
+  } else if (const auto reason = try_forwarding(step, add)) {
+    fail(step, htlc.id, {add.onward.front().arc, *reason});
+  } else {
+    kept -= std::min(kept, add.onward.front().upfront);
+  }
+  if (kept > 0) step.context.emit(KeptUpfront{kept});
+}
+
+void on_paid(const Step& step, const Offered& offered, const Preimage& preimage) {
+  if (offered.upstream) {
+    step.context.emit(Forwarded{step.graph[offered.htlc.id.arc].terms.fee(offered.htlc.amount)});
+    fulfil(step, *offered.upstream, preimage);
+  } else if (!step.node.jammer) {
+    on_part_paid(step, offered);
+  }
+}
+
+// Only here does a forwarded HTLC fail upstream: the downstream one is released or has expired.
+void on_refunded(const Step& step, const Offered& offered, Failure failure) {
+  if (offered.upstream) return fail(step, *offered.upstream, failure);
+  if (step.node.jammer) return on_jam_failed(step, offered, failure);
+  on_part_failed(step, offered, failure);
+}
+
+}  // namespace parley::lightning_network

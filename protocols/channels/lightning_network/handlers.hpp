@@ -1,0 +1,65 @@
+// What the protocol's files offer each other.
+#pragma once
+
+#include "protocols/channels/lightning_network/lightning_network.hpp"
+
+namespace parley::lightning_network {
+
+// A node during one handler.
+struct Step {
+  const Config& config;
+  Node& node;
+  Context<Protocol>& context;
+  const Graph& graph = config.channels;
+  ProcessId self = context.self();
+
+  End& sending(ArcId arc) const { return node.ends[graph[arc].position]; }
+  End& receiving(ArcId arc) const { return sending(opposite(arc)); }
+};
+
+// channel.cpp
+std::optional<Reason> obstacle(const Step& step, const Hop& hop);
+// REQUIRES: the first hop has no obstacle.
+void offer(const Step& step, const Invoice& hash, const Route& route, std::optional<HtlcId> upstream, bool is_endorsed);
+// These two do nothing if the HTLC is gone or fulfilled.
+void fulfil(const Step& step, HtlcId id, const Preimage& preimage);
+void fail(const Step& step, HtlcId id, Failure failure);
+void on_add(const Step& step, ProcessId from, const Add& add);
+void on_fulfil(const Step& step, ProcessId from, const Fulfil& message);
+void on_settle(const Step& step, ProcessId from, const Settle& message);
+void on_fail(const Step& step, ProcessId from, const Fail& message);
+void on_block(const Step& step, const Block& block);
+void close_if_idle(const Step& step);
+
+// forwarding.cpp
+void on_accepted(const Step& step, const Add& add);
+void on_paid(const Step& step, const Offered& offered, const Preimage& preimage);
+void on_refunded(const Step& step, const Offered& offered, Failure failure);
+
+// routing.cpp
+// The HTLCs that deliver `amount` along `path` with the last expiry `expiry`.
+Route route_along(const Config& config, std::span<const ArcId> path, Msat amount, Height expiry);
+// Empty if there is none. Notes in `payment` the arcs that proved unfit.
+Route find_route(const Step& step, Payment& payment, Msat amount);
+
+// payer.cpp
+void start_payment(const Step& step, const Invoice& invoice);
+void on_part_paid(const Step& step, const Offered& part);
+void on_part_failed(const Step& step, const Offered& part, Failure failure);
+
+// jammer.cpp
+void on_jam_due(const Step& step, Due due);
+void on_jam_arrived(const Step& step, const Htlc& htlc);
+void on_jam_failed(const Step& step, const Offered& offered, Failure failure);
+
+// chain.cpp
+void on_claim(const Config& config, Chain& chain, ProcessId from, const Claim& claim);
+void on_close(const Config& config, Chain& chain, ProcessId from, const Close& close, Context<Protocol>& context);
+void mine(const Config& config, Chain& chain, Context<Protocol>& context);
+void shut_down(const Config& config, Chain& chain, Context<Protocol>& context);
+
+// load.cpp
+void start_load(const Config& config, Chain& chain, Context<Protocol>& context);
+void issue_invoices(const Config& config, Chain& chain, Context<Protocol>& context);
+
+}  // namespace parley::lightning_network

@@ -1,0 +1,100 @@
+#include "protocols/channels/lightning_network/monitor.hpp"
+
+#include "support/overloaded.hpp"
+
+namespace parley::lightning_network {
+namespace {
+
+bool is_faultless(const RoutedFunds& funds) {
+  return funds.correct.size() == funds.owed.size();
+}
+
+void count_payment(RoutedFunds::Totals& totals, const Ended& payment) {
+  ++totals.ended;
+  totals.paid += payment.delivered > 0 ? 1 : 0;
+  totals.attempts += payment.attempts;
+  totals.parts += payment.parts;
+  totals.hops += payment.hops;
+  totals.fees += payment.fees;
+  totals.upfront += payment.upfront;
+  totals.victim_missed += payment.victim_missed;
+}
+
+void check_payouts(RoutedFunds& funds, const PerProcess<Msat>& payouts) {
+  Msat sum = 0;
+  for (const Msat payout : payouts) sum += payout;
+  if (funds.is_settled || sum != funds.deposits || (is_faultless(funds) && funds.in_transit != 0))
+    funds.violations.insert(RoutedFunds::kConservation);
+  funds.correct.for_each([&](ProcessId node) {
+    // A node that has spent an overpayment is owed less than nothing.
+    if (static_cast<std::int64_t>(funds.owed[node] - payouts[node]) > 0)
+      funds.violations.insert(RoutedFunds::kNoHonestLoss);
+  });
+  funds.is_settled = true;
+}
+
+}  // namespace
+
+void RoutedFunds::observe(ProcessId who, const Output& output) {
+  const auto credit = [&](Msat amount) {
+    owed[who] += amount;
+    in_transit -= amount;
+    has_payment = true;
+  };
+  std::visit(Overloaded{[&](const Started&) { ++totals.started; },
+                        [&](const Ended& payment) {
+                          count_payment(totals, payment);
+                          owed[who] -= payment.delivered + payment.fees + payment.upfront;
+                          in_transit += payment.delivered + payment.fees;
+                          has_payment = has_payment || payment.delivered > 0;
+                        },
+                        [&](const Collected& income) { credit(income.amount); },
+                        [&](const Forwarded& income) {
+                          credit(income.fee);
+                          if (who == victim) totals.victim_income += income.fee;
+                        },
+                        [&](const KeptUpfront& income) {
+                          owed[who] += income.fee;
+                          if (who == victim) totals.victim_income += income.fee;
+                        },
+                        [&](const JamCost& cost) {
+                          jam = cost;
+                          owed[who] -= cost.upfront;
+                        },
+                        [&](const Closed& books) {
+                          if (is_faultless(*this) && books.funds != owed[who]) violations.insert(kConservation);
+                        },
+                        [&](const PaidOut& chain) { check_payouts(*this, chain.payouts); }},
+             output);
+}
+
+// Only payments that succeed have a latency.
+std::optional<Operation> RoutedFunds::operation_of(const Output& output) {
+  if (const auto* started = std::get_if<Started>(&output)) return Operation{started->payment, false};
+  const auto* ended = std::get_if<Ended>(&output);
+  if (ended != nullptr && ended->delivered > 0) return Operation{ended->payment, true};
+  return std::nullopt;
+}
+
+std::vector<std::pair<std::string_view, double>> RoutedFunds::measures() const {
+  std::vector<std::pair<std::string_view, double>> all;
+  const auto add = [&](std::string_view name, std::uint64_t sum, std::uint64_t count = 1) {
+    all.emplace_back(name, count == 0 ? 0 : static_cast<double>(sum) / static_cast<double>(count));
+  };
+  add("success", totals.paid, totals.started);
+  add("fee", totals.fees, totals.paid);
+  add("upfront_fee", totals.upfront, totals.ended);
+  add("attempts", totals.attempts, totals.ended);
+  add("parts", totals.parts, totals.paid);
+  add("hops", totals.hops, totals.parts);
+  if (!victim) return all;
+  add("victim_income", totals.victim_income);
+  add("victim_missed_fees", totals.victim_missed);
+  add("attacker_fees", jam.upfront);
+  add("attacker_locked", jam.most_locked);
+  add("attacker_htlcs", jam.htlcs);
+  add("attacker_channels", jam.channels);
+  return all;
+}
+
+}  // namespace parley::lightning_network

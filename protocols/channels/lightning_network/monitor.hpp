@@ -1,0 +1,88 @@
+// Compares what the chain pays out with what each correct node has paid, received and earned.
+#pragma once
+
+#include "protocols/channels/lightning_network/config.hpp"
+
+namespace parley::lightning_network {
+
+struct Started {
+  std::uint32_t payment = 0;
+};
+struct Ended {
+  std::uint32_t payment = 0;
+  Msat delivered = 0;  // 0 if it failed
+  Msat fees = 0;
+  Msat upfront = 0;
+  std::uint32_t attempts = 0;
+  std::uint32_t parts = 0;
+  std::uint32_t hops = 0;  // of all parts
+  Msat victim_missed = 0;
+};
+struct Collected {
+  Msat amount = 0;
+};
+// The advertised fee of an HTLC that a router has paid downstream, whatever it was offered upstream.
+struct Forwarded {
+  Msat fee = 0;
+};
+struct KeptUpfront {
+  Msat fee = 0;
+};
+struct JamCost {
+  Msat upfront = 0;
+  Msat most_locked = 0;
+  std::uint64_t htlcs = 0;
+  std::uint64_t channels = 0;
+};
+struct Closed {
+  Msat funds = 0;  // by the node's own balances
+};
+struct PaidOut {
+  PerProcess<Msat> payouts;
+};
+using Output = std::variant<Started, Ended, Collected, Forwarded, KeptUpfront, JamCost, Closed, PaidOut>;
+
+struct RoutedFunds {
+  enum Property : std::uint8_t { kConservation, kNoHonestLoss, kPayment, kPaymentsEnd, kSettlement };
+  static constexpr std::array kProperties{
+      PropertyInfo{"conservation", PropertyKind::kAlways,
+                   "the chain pays out the deposits; without faults, payers spend what payees and routers get",
+                   "a settlement"},
+      PropertyInfo{"no_honest_loss", PropertyKind::kAlways,
+                   "a correct node is paid its deposits, minus its payments, plus its income and its advertised fees",
+                   "a settlement"},
+      PropertyInfo{"payment", PropertyKind::kSometimes, "some correct node pays, forwards or is paid"},
+      PropertyInfo{"payments_end", PropertyKind::kEventually, "every payment of a correct node succeeds or fails"},
+      PropertyInfo{"settlement", PropertyKind::kEventually, "the chain pays out", "a settlement"}};
+
+  struct Totals {
+    std::uint64_t started = 0, ended = 0, paid = 0, attempts = 0, parts = 0, hops = 0;
+    Msat fees = 0, upfront = 0, victim_income = 0, victim_missed = 0;
+  };
+
+  ProcessSet correct;
+  std::optional<ProcessId> victim;
+  PerProcess<Msat> owed;  // modulo 2^64
+  Msat deposits = 0;
+  Msat in_transit = 0;  // spent by payers, minus what payees and routers got
+  Totals totals;
+  JamCost jam;
+  bool has_payment = false;
+  bool is_settled = false;
+  PropertySet violations;
+
+  void observe(ProcessId who, const Output& output);
+  PropertySet broken() const { return violations; }
+  PropertySet witnessed() const { return PropertySet::of_if(has_payment, kPayment); }
+  PropertySet unfulfilled() const {
+    return PropertySet::of_if(totals.ended < totals.started, kPaymentsEnd) |
+           PropertySet::of_if(!is_settled, kSettlement);
+  }
+  static PropertySet tested_by(ProcessId /*who*/, const Output& output) {
+    return std::holds_alternative<PaidOut>(output) ? PropertySet::all() : PropertySet::of(kPaymentsEnd);
+  }
+  static std::optional<Operation> operation_of(const Output& output);
+  std::vector<std::pair<std::string_view, double>> measures() const;
+};
+
+}  // namespace parley::lightning_network

@@ -1,0 +1,96 @@
+// A payment: its parts, retries and result. A part is sent again only once it has failed, so nobody pays twice.
+#include "protocols/channels/lightning_network/handlers.hpp"
+
+namespace parley::lightning_network {
+namespace {
+
+Msat fees_of(const Route& route) {
+  return route.front().amount - route.back().amount;
+}
+
+Msat victims_fee(const Step& step, const Route& route) {
+  if (step.config.jam.routes.empty()) return 0;
+  for (std::size_t at = 1; at < route.size(); ++at)
+    if (step.graph.tail(route[at].arc) == step.config.jam.victim) return route[at - 1].amount - route[at].amount;
+  return 0;
+}
+
+Msat spendable(const Node& node) {
+  Msat sum = 0;
+  for (const End& end : node.ends) sum += end.is_closed ? 0 : end.balance;
+  return sum;
+}
+
+void send_parts(const Step& step, Payment& payment) {
+  while (payment.may_retry && payment.unsent > 0) {
+    const Msat part = std::min(payment.unsent, ((payment.invoice.amount - 1) >> payment.splits) + 1);
+    const Route route = find_route(step, payment, part);
+    if (route.empty()) {
+      payment.may_retry = payment.splits < step.config.splits && spendable(step.node) >= payment.unsent;
+      ++payment.splits;
+      continue;
+    }
+    payment.unsent -= part;
+    payment.fee_budget -= fees_of(route);
+    payment.result.upfront += route.front().upfront;
+    ++payment.result.attempts;
+    offer(step, payment.invoice, route, std::nullopt, true);
+  }
+}
+
+void advance_payment(const Step& step, Payment& payment) {
+  send_parts(step, payment);
+  if (payment.unsent + payment.result.delivered < payment.invoice.amount) return;
+  const std::uint32_t number = payment.invoice.number;
+  if (payment.has_paid_victim) payment.result.victim_missed = 0;
+  step.context.emit(payment.result);
+  step.context.cancel_timer(PatienceOver{number});
+  step.node.payments.erase(number);
+}
+
+void learn_from(const Step& step, Payment& payment, const Route& route, Failure failure) {
+  if (failure.reason == Reason::kHeight) return;
+  // The first peer answers for a failure that names no arc of the route.
+  const bool is_on_route = std::ranges::find(route, failure.arc, &Hop::arc) != route.end();
+  const ArcId arc = is_on_route ? failure.arc : route.front().arc;
+  const Msat refused = failure.reason == Reason::kLiquidity ? route.back().amount : 0;
+  Msat& least = payment.too_much.try_emplace(arc, refused).first->second;
+  least = std::min(least, refused);
+  const ProcessId victim = step.config.jam.victim;
+  if (payment.result.victim_missed == 0 && (step.graph.head(arc) == victim || step.graph.tail(arc) == victim))
+    payment.result.victim_missed = victims_fee(step, route);
+}
+
+}  // namespace
+
+void start_payment(const Step& step, const Invoice& invoice) {
+  if (step.node.jammer || invoice.amount > channels::kMostMsat) return;
+  const auto [entry, is_new] =
+      step.node.payments.try_emplace(invoice.number, Payment{invoice, invoice.amount, step.config.max_fee});
+  if (!is_new) return;
+  entry->second.result.payment = invoice.number;
+  step.context.emit(Started{invoice.number});
+  step.context.set_timer(PatienceOver{invoice.number}, Ticks{step.config.patience_ticks});
+  advance_payment(step, entry->second);
+}
+
+void on_part_paid(const Step& step, const Offered& part) {
+  Payment& payment = step.node.payments.at(part.htlc.hash.number);
+  payment.may_retry = false;  // the preimage is out, so a router could keep any further part
+  payment.has_paid_victim = payment.has_paid_victim || victims_fee(step, part.route) > 0;
+  payment.result.delivered += part.route.back().amount;
+  payment.result.fees += fees_of(part.route);
+  payment.result.hops += static_cast<std::uint32_t>(part.route.size());
+  ++payment.result.parts;
+  advance_payment(step, payment);
+}
+
+void on_part_failed(const Step& step, const Offered& part, Failure failure) {
+  Payment& payment = step.node.payments.at(part.htlc.hash.number);
+  payment.unsent += part.route.back().amount;
+  payment.fee_budget += fees_of(part.route);
+  learn_from(step, payment, part.route, failure);
+  advance_payment(step, payment);
+}
+
+}  // namespace parley::lightning_network

@@ -1,0 +1,86 @@
+// A payer's choice of a route. It knows all capacities and terms, its own balances, and this payment's failures.
+#include <bitset>
+
+#include "protocols/channels/lightning_network/handlers.hpp"
+#include "protocols/channels/lightning_network/policy.hpp"
+#include "protocols/core/scratch.hpp"
+
+namespace parley::lightning_network {
+namespace {
+
+constexpr std::size_t kMostHops = 20;
+constexpr Msat kLockCostPerBillion = 15;  // of the amount, for each block that it could be locked
+constexpr Msat kMostArcCost = Msat{1} << 42;
+
+bool could_carry(const Arc& arc, Msat amount) {
+  return amount <= arc.capacity && arc.terms.allows(amount);
+}
+
+// Every arc is priced for the delivered amount. Costs then add up, and the search can start from both ends.
+std::vector<ArcId> cheapest_path(const Step& step, const Payment& payment, Msat amount) {
+  std::bitset<1024> may_have_failed;  // saves most look-ups
+  for (const auto& [arc, refused] : payment.too_much) may_have_failed.set(arc % may_have_failed.size());
+  const Msat lock_cost = amount * kLockCostPerBillion / 1'000'000;
+  const auto cost = [&](ArcId id) {
+    const Arc& arc = step.graph[id];
+    if (!could_carry(arc, amount) || is_jammer(step.config, {arc.to})) return channels::kUnusable;
+    if (may_have_failed[id % may_have_failed.size()]) {
+      const auto failed = payment.too_much.find(id);
+      if (failed != payment.too_much.end() && amount >= failed->second) return channels::kUnusable;
+    }
+    if (step.graph.tail(id) == step.self)
+      return obstacle(step, {id, amount, step.node.height + 1}) ? channels::kUnusable : step.config.hop_cost;
+    return std::min(kMostArcCost,
+                    step.config.hop_cost + arc.terms.fee(amount) + lock_cost * arc.terms.expiry_delta / 1000);
+  };
+  return thread_scratch<channels::PathFinder>().find(step.graph.adjacency(), step.graph, step.self.value,
+                                                     payment.invoice.payee.value, cost);
+}
+
+// The arc to avoid, if the route breaks a limit once its fees and deltas are added up.
+std::optional<ArcId> unfit_arc(const Step& step, const Payment& payment, const Route& route) {
+  const Msat amount = route.back().amount;
+  const auto worst = [&](const auto& measure) {
+    const auto of_hop = [&](const Hop& hop) { return measure(step.graph[hop.arc].terms); };
+    return std::ranges::max_element(route.begin() + 1, route.end(), {}, of_hop)->arc;
+  };
+  if (route.size() > kMostHops || route.front().expiry > step.node.height + step.config.max_expiry)
+    return worst([](const Terms& terms) { return terms.expiry_delta; });
+  if (route.front().amount - amount > payment.fee_budget)
+    return worst([&](const Terms& terms) { return terms.fee(amount); });
+  for (std::size_t at = route.size() - 1; at > 0; --at)
+    if (!could_carry(step.graph[route[at].arc], route[at].amount)) return route[at].arc;
+  if (obstacle(step, route.front())) return route.front().arc;
+  return std::nullopt;
+}
+
+}  // namespace
+
+Route route_along(const Config& config, std::span<const ArcId> path, Msat amount, Height expiry) {
+  Route route(path.size());
+  Msat upfront = 0;
+  for (std::size_t at = path.size(); at-- > 0;) {
+    route[at] = {path[at], amount, expiry, upfront};
+    if (amount > channels::kMostMsat) continue;  // no channel carries it, and its fee could overflow
+    const Terms& terms = config.channels[path[at]].terms;
+    upfront += upfront_fee(config, terms, amount);
+    amount += terms.fee(amount);
+    expiry += terms.safe_delta();
+  }
+  return route;
+}
+
+Route find_route(const Step& step, Payment& payment, Msat amount) {
+  while (payment.routes < step.config.attempts) {
+    const std::vector<ArcId> path = cheapest_path(step, payment, amount);
+    if (path.empty()) break;
+    ++payment.routes;
+    Route route = route_along(step.config, path, amount, step.node.height + step.config.final_expiry);
+    const std::optional<ArcId> unfit = unfit_arc(step, payment, route);
+    if (!unfit) return route;
+    payment.too_much[*unfit] = amount;
+  }
+  return {};
+}
+
+}  // namespace parley::lightning_network

@@ -1,0 +1,49 @@
+"""attack and explore find faults of forwarding in a copy of lightning_network, and a copy can have its own policy."""
+
+import os
+import unittest
+
+from payment_case import ROOT, PaymentCase, channel, payment
+from reported import Bug, Edit, seeded_copy
+from sample_size import small_or_whole
+
+EXAMPLE = ROOT / "examples/lightning_network.json"
+FAULTS = {
+    "unchecked_fee": Edit("forwarding.cpp", "terms.fee(out.amount)", "(BUG ? 0 : terms.fee(out.amount))"),
+    "unchecked_delta": Edit("forwarding.cpp", "terms.safe_delta()", "(BUG ? 0 : terms.safe_delta())"),
+    "fails_upstream_early": Edit(
+        "channel.cpp",
+        "  std::vector<HtlcId> expired;",
+        """for (const auto& [id, offered] : step.node.offered)
+             if (BUG && offered.upstream && offered.htlc.expiry == step.node.height + 1)
+               fail(step, *offered.upstream, {id.arc, Reason::kUnreachable});
+           std::vector<HtlcId> expired;""",
+    ),
+}
+POLICY = Edit("policy.cpp", "if (htlc.upfront <", "if ((BUG && htlc.amount < 100) || htlc.upfront <")
+EDITS = {
+    name: Bug("lightning_network", name, number, "", "", (edit,))
+    for number, (name, edit) in enumerate((FAULTS | {"policy": POLICY}).items(), 1)
+}
+
+
+class Faults(PaymentCase):
+    def edited(self, name: str, status: int, line: str) -> dict[str, str]:
+        environment = os.environ | {"MUTANT": str(EDITS[name].number if name else 0)}
+        return dict(self.parley(status, f"{line} --source lightning_network", env=environment))
+
+    def test_only_the_faulty_copies_lose_funds(self) -> None:
+        seeded_copy("lightning_network", list(EDITS.values()), self.folder)
+        self.edited("", 0, f"explore {EXAMPLE}")
+        self.edited("", 0, f"attack {EXAMPLE} --budget {small_or_whole(2000, 100_000)}")
+        for name in FAULTS:
+            for line in (f"explore {EXAMPLE}", f"attack {EXAMPLE} --budget 200000"):
+                with self.subTest(name=name, line=line):
+                    self.assertEqual(self.edited(name, 1, line)["no_honest_loss"], "violated")
+        self.experiment(channels=[channel(0, 1), channel(1, 2)], schedule=[payment(0, 2, 99), payment(0, 2, 100)])
+        self.edited("policy", 0, "simulate e.json")
+        self.assertEqual(self.result["metrics"]["success"], 0.5)
+
+
+if __name__ == "__main__":
+    unittest.main()
