@@ -82,7 +82,8 @@ void add_foreign_options(CLI::App& app, ForeignCommand& given) {
   add("--nemesis", given.nemesis,
       "faults, separated by commas: delay, loss, duplicate, partition, majorities-ring, "
       "pause, kill, kill-one, power, twins, mutate; with --servers: partition, delay, reset, pause, freeze, kill, "
-      "power, boot, slow-disk, clock, an action's name, or none; for a protocol, added to the experiment's: loss, "
+      "power, boot, slow-disk, clock, one-way, loss, reorder, duplicate, full-disk, sync-error, damage, wipe, join, "
+      "leave, upgrade, an action's name, or none; for a protocol, added to the experiment's: loss, "
       "duplicate, kill, kill-one, clock, reorder")
       ->delimiter(',')
       ->allow_extra_args(false);
@@ -128,6 +129,11 @@ void add_servers_options(CLI::App& app, ServersCommand& given) {
   for (const char* name : kShared)
     attack.get_option(name)->group("Options with --bin or --servers")->remove_needs(attack.get_option("--bin"));
   for (const char* name : {"--nemesis", "--time-limit", "--node-count"}) attack.get_option(name)->group("Options");
+  attack
+      .add_option("--max-outage", given.max_outage, "how long updates may fail while a majority of servers is healthy")
+      ->type_name("SECONDS")
+      ->group("Options with --bin or --servers")
+      ->needs("--servers");
   app.callback([&attack, &given] {
     for (const char* name : kShared) {
       if (attack.count(name) == 0) continue;

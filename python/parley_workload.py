@@ -6,6 +6,7 @@ A workload is a file with these names, of which only the first is required:
     READS                 the names of the operations that change nothing
     final(history)        the operations that must succeed after the faults
     check_NAME(history)   raises Violation, or fails an assertion
+    @eventually           before check_NAME(history, replies): it must come to pass on each node's replies to final()
     Model                 a class with the client's methods, against which the history must be linearizable
     part(operation)       names the independent object that the operation concerns
 """
@@ -19,17 +20,21 @@ import pickle
 import random
 import sys
 import traceback
-from collections.abc import Hashable
+from collections.abc import Callable, Hashable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from types import ModuleType
-from typing import Any
+from typing import Any, TypeVar
 
 Request = tuple[str, dict[str, Any]]
 
 _TAKEN_NAMES = ("linearizability", "progress", "recovery", "runs_complete", "runs_repeat", "servers_stay_up")
 _MOST_SHOWN = 20
+_ROUND_SECONDS = 1
+_UNFINISHED = {"verdict": "unknown", "text": "not every node kept answering the final operations"}
+_Check = TypeVar("_Check", bound=Callable[..., None])
+_EVENTUAL: list[object] = []
 
 
 @dataclass(eq=False)
@@ -57,6 +62,31 @@ class Operation:
 
 
 @dataclass(frozen=True)
+class Fault:
+    """`others` are the far side of a cut. While the fault lasts, `ended` lies in the future."""
+
+    kind: str
+    nodes: list[int]
+    others: list[int]
+    began: float
+    ended: float
+
+    def overlaps(self, operation: Operation) -> bool:
+        return operation.invoked <= self.ended and self.began <= operation.returned
+
+
+class History(list[Operation]):
+    """The operations in the order of invocation, and the faults that have struck."""
+
+    def __init__(self, operations: Iterable[Operation] = (), faults: Iterable[Fault] = ()) -> None:
+        super().__init__(operations)
+        self.faults = list(faults)
+
+    def copy(self) -> History:
+        return History(self, self.faults)
+
+
+@dataclass(frozen=True)
 class Turn:
     """A caller is ready. `number` will be that of its operation, so it serves as a unique value."""
 
@@ -64,7 +94,7 @@ class Turn:
     client: int
     node: int
     time: float
-    history: list[Operation]
+    history: History
 
 
 class Violation(Exception):
@@ -77,6 +107,36 @@ class Violation(Exception):
 
 class Untested(Exception):
     """Nothing in this run bears on a check."""
+
+
+def eventually(check: _Check) -> _Check:
+    """After the faults, every node gets the final operations in rounds, until the check passes on a round's replies."""
+    if not check.__name__.startswith("check_"):
+        raise NameError(f"expected check_NAME after @eventually, found {check.__name__}")
+    _EVENTUAL.append(check)
+    return check
+
+
+class _Round:
+    """Each final request at each node, until all have succeeded."""
+
+    def __init__(self, nodes: Iterable[int], requests: int, begins: float) -> None:
+        self.begins = begins
+        self.owed = {node: list(range(requests)) for node in nodes}
+        self.replies: dict[tuple[int, int], Operation] = {}
+
+    def next_at(self, node: int, time: float) -> int | None:
+        if time < self.begins or not (owed := self.owed.get(node)):
+            return None
+        owed.append(owed.pop(0))
+        return owed[-1]
+
+    def is_completed_by(self, reply: Operation, request: int) -> bool:
+        if reply.invoked < self.begins or request not in self.owed.get(reply.node, ()):
+            return False
+        self.owed[reply.node].remove(request)
+        self.replies[reply.node, request] = reply
+        return not any(self.owed.values())
 
 
 def _place_of(error: BaseException, file: str) -> str:
@@ -105,7 +165,7 @@ class _Session:
     def __init__(self, file: str) -> None:
         self.file = file
         self.names = vars(sys.modules.setdefault("__workload__", ModuleType("__workload__")))
-        self.history: list[Operation] = []
+        self.history = History()
         self.sent: list[str] = []  # the arguments and results as JSON, safe from changes by the user's code
         self.results: dict[int, str] = {}
         self.finals: dict[int, Request] = {}  # that have yet to succeed, the one to try next first
@@ -117,8 +177,12 @@ class _Session:
         self.class_attributes: list[tuple[type, str]] = []  # which are part of the model's state
         self.globals_before_search: dict[str, str] = {}
         self.checks: list[str] = []
+        self.eventual: dict[str, dict[str, Any]] = {}  # the verdicts of such checks in the last whole round
+        self.round: _Round | None = None
+        self.final_requests: list[Request] = []
+        self.overdue = math.inf  # a node may lag in a round that begins earlier
 
-    def load(self, seed: int) -> bool:
+    def load(self, seed: int, bounds_outages: bool) -> bool:
         random.seed(seed)
         sys.path.insert(1, str(Path(self.file).parent))
         self.names["__file__"] = self.file
@@ -127,8 +191,12 @@ class _Session:
             raise NameError("expected a function generate(turn)")
         self.checks = [name for name in self.names if name.partition("_")[0] == "check" and self._is_check(name)]
         for name in self.checks:
-            if name.removeprefix("check_") in ("check", *_TAKEN_NAMES):
+            if name.removeprefix("check_") in ("check", *_TAKEN_NAMES, *["bounded_outage"] * bounds_outages):
                 raise NameError(f"expected check_NAME with a name of your own, found {name}")
+            if self.names[name] in _EVENTUAL:
+                self.eventual[name] = {"verdict": "untested", "text": "final() returned no operation"}
+        if self.eventual and "final" not in self.names:
+            raise NameError("expected a function final(history), whose replies an @eventually check gets")
         if isinstance(self.names.setdefault("READS", ()), str):
             raise TypeError("expected READS to be a set of names")
         if "Model" in self.names:
@@ -140,7 +208,12 @@ class _Session:
 
     def ask(self, client: int, node: int, time: float, reads_finally: bool) -> dict[str, Any] | None:
         number = len(self.history) + 1
-        if reads_finally and self.finals:
+        if reads_finally and self.round:
+            if (index := self.round.next_at(node, time)) is None:
+                return None
+            self.attempts[number] = index
+            request = self.final_requests[index]
+        elif reads_finally and self.finals:
             index = self.attempts[number] = next(iter(self.finals))
             request = self.finals[index] = self.finals.pop(index)
         elif (request := self.names["generate"](Turn(number, client, node, time, self.history))) is None:
@@ -156,7 +229,7 @@ class _Session:
         reads = name in self.names["READS"]
         return {"name": name, "arguments": self.sent[-1], "part": part, "reads": reads, "is_final": operation.is_final}
 
-    def receive(self, number: int, outcome: str, result: str, time: float) -> int:
+    def receive(self, number: int, outcome: str, result: str, time: float) -> dict[str, Any]:
         operation = self.history[number - 1]
         operation.outcome = outcome
         if outcome != "info":
@@ -165,17 +238,32 @@ class _Session:
             self.results[number] = result
             operation.result = json.loads(result)
             self.finals.pop(self.attempts.get(number, -1), None)
+            if self.round and self.round.is_completed_by(operation, self.attempts.get(number, -1)):
+                self._end_round(self.round, time)
         else:
             operation.error = json.loads(result)
-        return len(self.finals)
+        return self._owed()
 
-    def end_faults(self) -> int:
+    def note_fault(self, *fields: Any) -> None:
+        self.history.faults.append(Fault(*fields))
+
+    def end_faults(self, nodes: int, overdue: float) -> dict[str, Any]:
         if "final" in self.names:
-            self.finals = dict(enumerate(self.names["final"](list(self.history))))
-        return len(self.finals)
+            self.final_requests = list(self.names["final"](self.history.copy()))
+            self.finals = dict(enumerate(self.final_requests))
+        if self.eventual and self.finals:
+            self.overdue = overdue
+            self.round = _Round(range(nodes), len(self.finals), 0)
+            self.eventual = dict.fromkeys(self.eventual, _UNFINISHED)
+        return self._owed()
+
+    def leave_out(self, node: int) -> None:
+        if self.round:
+            self.round.owed.pop(node, None)
 
     def check(self) -> list[dict[str, Any]]:
-        found = [{"name": one.removeprefix("check_"), "operations": [], **self._verdict_of(one)} for one in self.checks]
+        verdicts = {name: self.eventual.get(name) or self._verdict_of(name) for name in self.checks}
+        found = [{"name": name.removeprefix("check_"), "operations": [], **one} for name, one in verdicts.items()]
         self.globals_before_search = self._globals() if self.model_classes else {}
         return found
 
@@ -193,6 +281,17 @@ class _Session:
         for name, text in self._globals().items():
             if text != self.globals_before_search.get(name):
                 raise TypeError(f"expected Model to keep its state in its attributes, but it changed {name}")
+
+    def _owed(self) -> dict[str, Any]:
+        return {"finals": len(self.finals), "checks": self.round is not None}
+
+    def _end_round(self, ended: _Round, time: float) -> None:
+        replies = [ended.replies[key] for key in sorted(ended.replies)]
+        self.eventual = {name: self._verdict_of(name, list(replies)) for name in self.eventual}
+        failing = [name for name, found in self.eventual.items() if found["verdict"] == "violated"]
+        self.round = _Round(ended.owed, len(self.final_requests), time + _ROUND_SECONDS) if failing else None
+        if ended.begins < self.overdue:
+            self.eventual |= dict.fromkeys(failing, _UNFINISHED)
 
     def _globals(self) -> dict[str, str]:
         return {
@@ -212,9 +311,9 @@ class _Session:
             raise NameError(f"expected {name} to be defined in this folder; import it under another name")
         return True
 
-    def _verdict_of(self, name: str) -> dict[str, Any]:
+    def _verdict_of(self, name: str, *more: list[Operation]) -> dict[str, Any]:
         try:
-            returned = self.names[name](list(self.history))
+            returned = self.names[name](self.history.copy(), *more)
         except Violation as found:
             return {"verdict": "violated", "text": str(found), "operations": found.numbers[:_MOST_SHOWN]}
         except AssertionError as found:

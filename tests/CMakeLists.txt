@@ -117,7 +117,7 @@ parley_add_test(symbolic/explicit NEEDS parley ${PARLEY_PART_MODULES}
                 COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/symbolic/explicit_test.py $<TARGET_FILE:parley>
                         ${arguments_specs})
 if(TARGET parley_preload)
-  foreach(name servers server_model server_checks server_operations)
+  foreach(name servers server_model server_checks server_operations server_service)
     parley_add_test(cli/${name} NEEDS parley module_part_servers module_part_stores module_raft
                     COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/servers/${name}_test.py
                             $<TARGET_FILE:parley> ${PROJECT_BINARY_DIR}/etcd/usr/bin)

@@ -5,6 +5,7 @@
 build=$1 name=$2
 shift 2
 export PARLEY_CACHE=$build/cache RC_PARAMS="seed=1 ${RC_PARAMS:-}"
+export PARLEY_DATE=2023-11-14T22:30:00Z # servers may seed themselves from the clock
 
 # Nodes start python3 thousands of times, and a version manager's wrapper costs several times as much as Python itself.
 python=$(sed -n 's/^PARLEY_PYTHON:[A-Z]*=//p' "$build/CMakeCache.txt")

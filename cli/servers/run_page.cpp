@@ -68,14 +68,28 @@ std::vector<RunRow> rows_of(const servers::Run& run) {
   return rows;
 }
 
+// A lane above those of the nodes.
+std::string outage_lane(const servers::Run& run, double run_seconds) {
+  constexpr double kShortestShown = 0.5;
+  std::string svg;
+  for (const servers::Outage& outage : run.outages)
+    if (const double seconds = seconds_of(outage.until - outage.from); seconds >= kShortestShown)
+      svg += fmt::format(
+          "<svg class=outage x={0:.1f} y=-22 width={1:.1f} height=18><title>no update succeeded for {2:.2f} s</title>"
+          "<rect width=100% height=18 fill=var(--bad) opacity=.35 /><text x=3 y=13>{2:.1f} s outage</text></svg>",
+          1000 * seconds_of(outage.from) / run_seconds, 1000 * seconds / run_seconds, seconds);
+  return svg;
+}
+
 std::string lanes_of(const servers::Run& run, std::uint32_t nodes) {
   constexpr std::uint32_t kLane = 40;
   const double seconds = std::max(run.metrics.at("cluster_seconds"), 0.001);
   const auto x_of = [seconds](servers::Time time) { return std::min(1000 * seconds_of(time) / seconds, 1000.0); };
   std::string svg =
-      fmt::format(R"(<svg id=lanes data-seconds={} viewBox="-40 0 1080 {}" fill=currentColor font-size=12 )"
+      fmt::format(R"(<svg id=lanes data-seconds={} viewBox="-40 -24 1080 {}" fill=currentColor font-size=12 )"
                   R"(style="width:100%;cursor:pointer">)",
-                  seconds, nodes * kLane + 20);
+                  seconds, nodes * kLane + 44);
+  svg += outage_lane(run, seconds);
   for (std::uint32_t node = 0; node < nodes; ++node)
     svg += fmt::format("<text x=-36 y={}>n{}</text>", node * kLane + 28, node);
   for (int x = 0; x <= 1000; x += 200)
@@ -107,7 +121,7 @@ std::string lanes_of(const servers::Run& run, std::uint32_t nodes) {
   }
   return svg +
          "</svg><p class=dim>Each stroke is a reply; errors are red, and boxes mark the evidence. "
-         "Click to go to that time.</p>\n";
+         "In an outage no update succeeds. Click to go to that time.</p>\n";
 }
 
 std::string row_html(const RunRow& row, const std::string& attributes, const std::string& time) {

@@ -14,6 +14,7 @@
 #include "support/document_file.hpp"
 #include "support/replace.hpp"
 #include "support/text_file.hpp"
+#include "targets/servers/calendar.hpp"
 #include "targets/servers/campaign.hpp"
 #include "targets/servers/finding.hpp"
 #include "targets/servers/scope.hpp"
@@ -51,7 +52,7 @@ class ServersVerb {
     std::map<std::string, std::string> programs = fingerprints_;
     programs.erase(servers::kEnvironmentFingerprint);
     require_same_text("the description and its programs", fmt::format("{} {}", document_.dump(), programs));
-    servers::fault_kinds_of(testbed_.description, testbed_.is_virtual);
+    std::vector<std::string> kinds = servers::fault_kinds_of(testbed_.description, testbed_.is_virtual);
     CommandCampaigns campaigns(command_, *testbed_.stop);
     command_.out = campaigns.command().out;
     servers::CampaignOptions options;
@@ -62,9 +63,12 @@ class ServersVerb {
     driver::Budget budget{command_.runs, command_.effort, command_.time_limit};
     if (!budget.runs && !budget.effort && !budget.seconds) budget.seconds = kCampaignSeconds;
     const servers::TestSettings& settings = testbed_.description.settings;
-    programs["the choice of nodes, workload and faults"] =
-        fmt::format("{} {} {} {}", settings.to_json().dump(), testbed_.is_virtual, settings.latency.value_or(-1),
-                    servers::fault_kinds_of(testbed_.description, testbed_.is_virtual));
+    // These defaults are no choice of the user's, and the journals of release 0.6 lack them.
+    for (const std::string_view kind : servers::kLinkKinds)
+      if (!settings.nemesis && !testbed_.description.nodes[0].actions.contains(std::string(kind)))
+        std::erase(kinds, kind);
+    programs["the choice of nodes, workload and faults"] = fmt::format(
+        "{} {} {} {}", settings.to_json().dump(), testbed_.is_virtual, settings.latency.value_or(-1), kinds);
     VerbResult result = campaign(campaigns, options, "servers", budget, {given_.description.filename(), programs});
     return campaigns.finish(labelled(std::move(result)));
   }
@@ -75,11 +79,13 @@ class ServersVerb {
     CommandCampaigns campaigns(command_, *testbed_.stop);
     VerbResult all;
     for (std::size_t index = 0; index < files.size(); ++index) {
-      const servers::Plan plan = load(files[index]).plan;
+      const servers::Finding finding = load(files[index]);
       driver::Budget budget{command_.runs, command_.effort};
       if (!budget.runs && !budget.effort) budget.runs = testbed_.is_virtual ? 30 : 3;
       servers::CampaignOptions options;
-      options.plan_of = [&](std::uint64_t run) { return reseeded(plan, seed(), run); };
+      options.plan_of = [&](std::uint64_t run) {
+        return reseeded(plan_to_test(finding, fingerprints_, run == 0), seed(), run);
+      };
       VerbResult one =
           campaign(campaigns, options, index == 0 ? "test" : fmt::format("test-{}", index + 1), budget, {files[index]});
       for (PropertyVerdict& found : one.verdicts) {
@@ -104,6 +110,10 @@ class ServersVerb {
     VerbResult result = present(run, "replay");
     result.facts.clear();
     result.lines.insert(result.lines.end(), run.notes.begin(), run.notes.end());
+    std::ranges::move(servers::outage_lines(run.metrics), std::back_inserter(result.lines));
+    if (finding.plan.edition == foreign::Edition::kFirst)
+      result.lines.emplace_back(
+          "this run has the network of release 0.6, which recorded it; parley test tries today's");
     result.metrics = run.metrics;
     result.verdicts = run.verdicts;
     for (PropertyVerdict& found : result.verdicts) found.note.clear();
@@ -113,10 +123,10 @@ class ServersVerb {
       result.verdicts = {{finding.property, Verdict::kUnknown, 0,
                           "it did not recur; parley test tries these faults under many seeds"}};
     }
-    if (finding.is_virtual) result.facts["digest"] = run.digest;
-    if (!finding.digest.empty()) result.facts["replay"] = finding.digest == run.digest ? "exact" : "differs";
+    if (finding.is_virtual) result.facts["digest"] = run.recorded_digest;
+    if (!finding.digest.empty()) result.facts["replay"] = finding.digest == run.recorded_digest ? "exact" : "differs";
     for (const auto& [name, digest] : fingerprints_)
-      if (finding.digest != run.digest && finding.fingerprints.contains(name) &&
+      if (finding.digest != run.recorded_digest && finding.fingerprints.contains(name) &&
           finding.fingerprints.at(name) != digest)
         result.lines.push_back(name + " has changed since the run was recorded");
     return finish(command_, labelled(std::move(result)));
@@ -138,6 +148,7 @@ class ServersVerb {
     nlohmann::json overrides = nlohmann::json::object();
     for (const auto& [key, value] : values.items())
       if (given_.shared_options.contains(option_of(key))) overrides[key] = value;
+    if (given_.max_outage) overrides["max_outage"] = *given_.max_outage;
     const auto parse = [&] {
       return servers::parse_description(place(), {overrides, "command line"}, command_.settings);
     };
@@ -153,7 +164,8 @@ class ServersVerb {
 
   void use(servers::Description description, bool is_virtual) {
     fingerprints_ = fingerprints_of(description);
-    testbed_ = {std::move(description), is_virtual, command_.threads, testbed_.stop, command_.verb == "attack"};
+    testbed_ = {std::move(description),     is_virtual, command_.threads, testbed_.stop, command_.verb == "attack",
+                servers::date_of_new_runs()};
   }
 
   servers::Finding load(const std::filesystem::path& file) {
@@ -173,14 +185,16 @@ class ServersVerb {
         fmt::format("the cluster did not start: {} (see {})", run.gap.substr(0, end), stored.back().string()));
   }
 
-  // A campaign that holds leaves its first run to look at.
+  // A campaign that holds leaves its first run to look at, and so does one that is interrupted in it.
   VerbResult campaign(CommandCampaigns& campaigns, servers::CampaignOptions options, const std::string& prefix,
                       const driver::Budget& budget, const CommandCampaigns::Target& target) const {
     std::vector<KeptFile> sample;
+    bool is_sample_cut_short = false;
     options.present = [this](const servers::Run& run, const std::string& name) { return present(run, name); };
     options.inspect_first = [&](const servers::Run& run) {
       if (run.has_failed_to_start) refuse_cluster(run, prefix + "-undecided");
       sample = present(run, prefix + "-run").files;
+      is_sample_cut_short = run.was_stopped;
     };
     foreign::RunDigest digest;
     driver::Route route = route_of(testbed_, options);
@@ -190,7 +204,8 @@ class ServersVerb {
     };
     VerbResult result = campaigns.run(route, budget, target);
     if (testbed_.is_virtual) result.facts["digest"] = fmt::format("{:016x}", digest.value);
-    if (exit_status(result) == kExitHolds) result.files = std::move(sample);
+    if (exit_status(result) == kExitHolds || is_sample_cut_short) result.files = std::move(sample);
+    if (testbed_.is_virtual) result.facts["date"] = servers::date_text(testbed_.date);
     add_campaign_scope(testbed_, result);
     return result;
   }
@@ -211,7 +226,8 @@ class ServersVerb {
       const std::string text = found.property + ": " + found.note;
       for (std::string_view rest = text; !rest.empty();) lines.emplace_back(support::take_line(rest));
     }
-    if (lines.size() == run.faults.size() + 1) lines.emplace_back("nothing was violated");
+    if (lines.size() == run.faults.size() + 1)
+      lines.emplace_back(run.was_stopped ? "the run was interrupted" : "nothing was violated");
     lines.push_back((testbed_.is_virtual ? "replay: " : "rerun: ") + command_to_replay(file));
     return lines;
   }
@@ -222,7 +238,7 @@ class ServersVerb {
     const std::string title =
         given_.description.stem().string() + (property.empty() ? ": one run" : " violates " + property);
     const servers::Finding finding{
-        testbed_.description, testbed_.is_virtual, run.plan, property, testbed_.is_virtual ? run.digest : "",
+        testbed_.description, testbed_.is_virtual, run.plan, property, testbed_.is_virtual ? run.recorded_digest : "",
         fingerprints_};
     VerbResult shown;
     shown.files = {{name + ".faults.json", finding_text(finding)},

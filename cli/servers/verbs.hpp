@@ -10,6 +10,7 @@ namespace parley::cli {
 struct ServersCommand {
   std::filesystem::path description;  // empty: none
   bool writes_starter = false;
+  std::optional<double> max_outage;
   std::set<std::string> shared_options;  // those of --bin that were given; they override the description
 
   bool applies() const { return writes_starter || !description.empty(); }

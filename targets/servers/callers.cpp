@@ -35,8 +35,15 @@ void Callers::limit_pauses(Time now, Time longest) {
   for (Caller& caller : callers_) limit_pause(caller, now);
 }
 
+void Callers::set_probing(bool is_probing, Time now) {
+  if (std::exchange(is_probing_, is_probing) == is_probing) return;
+  workload_.prefer_updates(is_probing);
+  limit_pauses(now, longest_pause_);
+}
+
 void Callers::limit_pause(Caller& caller, Time now) const {
-  if (caller.due != kNever && caller.due - now > longest_pause_) caller.due = now + longest_pause_;
+  const Time longest = is_probing_ ? kCallerPatience : longest_pause_;
+  if (caller.due != kNever && caller.due - now > longest) caller.due = now + longest;
 }
 
 Time Callers::due_in_burst(Caller& caller, Time now) {
@@ -52,25 +59,30 @@ Time Callers::next_due() const {
 
 // A client soon asks again, so that a node that wakes finds recent requests. Replies count however late they are.
 void Callers::act(Time now) {
-  constexpr Time kPatience = time_of(0.7);
-  constexpr Time kLost = time_of(20);
   constexpr long kMostOpen = 8;
   for (std::uint32_t client = 0; client < callers_.size(); ++client) {
     Caller& caller = callers_[client];
     if (caller.due > now) continue;
     const long open =
-        std::ranges::count_if(caller.open, [now](const auto& call) { return call.second.asked + kLost > now; });
+        std::ranges::count_if(caller.open, [now](const auto& call) { return call.second.asked + kLostRequest > now; });
     const std::uint32_t node = client % settings_.nodes;
     const std::string body = open < kMostOpen && !absent_.contains(node) ? workload_.ask(client, now) : "";
-    caller.due = now + draw_pause() + (body.empty() ? 0 : kPatience);
+    caller.due = now + draw_pause() + (body.empty() ? 0 : kCallerPatience);
     limit_pause(caller, now);
     if (body.empty()) continue;
+    const bool is_update = workload_.has_asked_for_update();
     Outcomes& outcomes = operations_[*foreign::string_of(foreign::member_of(body, "type"))];
-    caller.open[caller.awaited = *foreign::integer_of(foreign::member_of(body, "msg_id"))] = {now, &outcomes};
+    caller.open[caller.awaited = *foreign::integer_of(foreign::member_of(body, "msg_id"))] = {now, &outcomes,
+                                                                                              is_update};
     cluster_.feed(programs_[node],
                   fmt::format("{{\"src\":\"c{}\",\"dest\":\"n{}\",\"body\":{}}}\n", client + 1, node, body));
-    record_(
-        {now, Event::Kind::kRequest, node, fmt::format("c{} {}", client + 1, body), false, {client, caller.awaited}});
+    record_({now,
+             Event::Kind::kRequest,
+             node,
+             fmt::format("c{} {}", client + 1, body),
+             false,
+             {client, caller.awaited},
+             is_update});
   }
 }
 
@@ -93,12 +105,14 @@ void Callers::receive(std::uint32_t node, std::string_view line, Time now) {
         fmt::format("the client of n{} printed {}, which answers no open request; log to standard error", node,
                     foreign::excerpt(line)));
   Caller& caller = callers_[client];
-  const auto [asked, outcomes] = caller.open.extract(id).mapped();
+  const auto [asked, outcomes, is_update] = caller.open.extract(id).mapped();
   const bool is_served = workload_.receive(client, body, now);
   if (is_served) served_[node] = std::max(served_[node], asked);
   outcomes->served += is_served ? 1U : 0U;
-  outcomes->unsupported += foreign::integer_of(foreign::member_of(body, "code")) == kNotSupported ? 1U : 0U;
+  const std::optional<std::int64_t> code = foreign::integer_of(foreign::member_of(body, "code"));
+  outcomes->unsupported += code == kNotSupported ? 1U : 0U;
   if (!is_served) outcomes->last_error = last_errors_[node] = "its last error was " + foreign::excerpt(body);
+  const bool is_error = foreign::string_of(foreign::member_of(body, "type")) == "error";
   if (id == caller.awaited)
     caller.due = burst_.period > 0 ? due_in_burst(caller, now)
                                    : std::max(asked + draw_pause(), is_served ? now : now + kBackoff);
@@ -108,7 +122,8 @@ void Callers::receive(std::uint32_t node, std::string_view line, Time now) {
            node,
            fmt::format("{} {}", dest, body),
            false,
-           {client, id}});
+           {client, id},
+           is_update && (is_served ? !is_error : code != kNotSupported)});
 }
 
 std::set<std::uint32_t> Callers::serving_since(Time time) const {

@@ -7,6 +7,10 @@
 
 namespace parley::servers {
 
+inline constexpr Time kCallerPatience = time_of(0.7);
+// A caller with too many open requests waits until one is so old.
+inline constexpr Time kLostRequest = time_of(20);
+
 class Callers {
  public:
   Callers(const TestSettings& settings, std::uint64_t seed, Workload& workload, ClusterProcess& cluster,
@@ -23,6 +27,8 @@ class Callers {
   void attach(std::uint32_t node, std::uint32_t program);
   // From now on no caller waits longer than this for its next request, whatever the rate.
   void limit_pauses(Time now, Time longest);
+  // Meanwhile callers ask often, and for updates.
+  void set_probing(bool is_probing, Time now);
   void act(Time now);
   Time next_due() const;
   // A line that the node's client has printed. Throws EnvironmentError if it is no reply.
@@ -37,6 +43,7 @@ class Callers {
   struct Call {
     Time asked = 0;
     Outcomes* outcomes = nullptr;
+    bool is_update = false;
   };
   struct Caller {
     Time due = kNever;
@@ -58,6 +65,7 @@ class Callers {
   Rng rng_;
   Burst burst_;
   Time longest_pause_ = kNever;
+  bool is_probing_ = false;
   Workload& workload_;
   ClusterProcess& cluster_;
   std::function<void(Event)> record_;

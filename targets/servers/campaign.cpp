@@ -25,6 +25,12 @@ std::vector<Event> first_mismatch(const std::vector<Event>& one, const std::vect
   return events;
 }
 
+std::string first_differing_file(const Run& one, const Run& other) {
+  std::map<std::string, std::int64_t> files;
+  std::ranges::set_symmetric_difference(one.files, other.files, std::inserter(files, files.end()));
+  return files.empty() ? "" : foreign::excerpt(files.begin()->first);
+}
+
 std::string first_difference(const Run& one, const Run& other, std::uint32_t nodes) {
   std::string text = "two runs of one seed differ, so the servers see something that Parley does not control";
   const std::vector<Event> events = first_mismatch(one.events, other.events);
@@ -32,20 +38,22 @@ std::string first_difference(const Run& one, const Run& other, std::uint32_t nod
   for (const Event& event : events.empty() || (!sends.empty() && sends[0].time < events[0].time) ? sends : events)
     text += fmt::format("\n  {:.6f} s, {}: {}", seconds_of(event.time), foreign::host_name(event.node, nodes),
                         foreign::excerpt(event.text));
-  std::map<std::string, std::int64_t> files;
-  std::ranges::set_symmetric_difference(one.files, other.files, std::inserter(files, files.end()));
-  if (!files.empty())
-    text +=
-        fmt::format("\n  {} file(s) differ at the end, first {}", files.size(), foreign::excerpt(files.begin()->first));
+  if (const std::string file = first_differing_file(one, other); !file.empty())
+    text += "\n  files differ at the end, first " + file;
   return text;
 }
 
-// Nothing is held against servers on a run that Parley cannot make again.
+// Nothing is held against servers on a run that Parley cannot make again. No verdict rests on a file that has changed
+// no message, reply or printed line.
 void confirm(const Testbed& testbed, Run& run) {
   const Run again = run_plan(testbed, run.plan);
   if (*testbed.stop) return;
   run.metrics["confirming_cpu_seconds"] = again.metrics.at("cpu_seconds");
-  if (again.digest == run.digest) return run.verdicts.push_back({kRepeats, Verdict::kHolds});
+  if (again.digest == run.digest) {
+    if (const std::string file = first_differing_file(run, again); !file.empty())
+      run.notes.insert("two runs of one seed differed only in their files, first " + file);
+    return run.verdicts.push_back({kRepeats, Verdict::kHolds});
+  }
   for (cli::PropertyVerdict& found : run.verdicts)
     if (found.verdict == Verdict::kViolated && again.violation(found.property) == nullptr)
       found = {found.property, Verdict::kUnknown, 0, "violated in a run that did not repeat\n" + found.note};
@@ -183,8 +191,8 @@ driver::Batch run_job(const Testbed& testbed, const CampaignOptions& options, co
   if (testbed.is_virtual && run.gap.empty() && (job.is_first || is_new)) confirm(testbed, run);
   if (!run.gap.empty()) run.verdicts.push_back({kCompletes, Verdict::kUnknown, 0, run.gap});
   driver::Batch batch;
-  if (run.verdicts.empty()) return batch;  // it was stopped
   if (job.is_first && options.inspect_first) options.inspect_first(run);
+  if (run.verdicts.empty()) return batch;  // it was stopped
   if (job.number == 0 && !run.gap.empty()) batch.ending = driver::Ending::kUndecided;
   batch.result.verdicts = run.verdicts;
   for (cli::PropertyVerdict& found : batch.result.verdicts)

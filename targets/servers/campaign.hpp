@@ -11,7 +11,7 @@ struct CampaignOptions {
   bool shrinks = false;
   // Returns the lines and files that tell of a run, under this name.
   std::function<cli::VerbResult(const Run& run, const std::string& name)> present;
-  // Optional. It sees the first run, and may refuse a cluster that has not started.
+  // Optional. It sees the first run, even an interrupted one, and may refuse a cluster that has not started.
   std::function<void(const Run& run)> inspect_first = {};
 };
 

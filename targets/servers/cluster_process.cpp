@@ -55,7 +55,7 @@ double reap_child(pid_t pid) {
          static_cast<double>(usage.ru_utime.tv_usec + usage.ru_stime.tv_usec) / 1e6;
 }
 
-ClusterProcess::ClusterProcess(const Description& description, bool is_virtual, std::uint64_t seed) {
+ClusterProcess::ClusterProcess(const Description& description, bool is_virtual, const Plan& plan) {
   const std::filesystem::path tracer = cli::installation().modules / "parley-tracer";
   if (!exists(tracer)) throw EnvironmentError("--servers needs a Parley built with libseccomp");
   if (is_virtual && !kHasVirtualTime) throw EnvironmentError("--virtual-time needs x86-64; leave it out");
@@ -63,9 +63,11 @@ ClusterProcess::ClusterProcess(const Description& description, bool is_virtual, 
                     "--cluster",
                     is_virtual ? "virtual" : "real",
                     std::to_string(description.nodes.size()),
-                    std::to_string(seed),
+                    std::to_string(plan.seed),
                     description.folder(),
-                    cli::installation().data / "python"};
+                    cli::installation().data / "python",
+                    std::to_string(static_cast<int>(plan.edition)),
+                    std::to_string(plan.date.value_or(foreign::kFirstEditionDate))};
   socket_ = spawn_with_socket(words, pid_);
   for (const std::string& name : mentioned_temporaries(description))
     foreign::Frame<Order>{Order::kShow, 0, 0, name}.append_to(orders_);

@@ -4,7 +4,7 @@
 #include <atomic>
 #include <cmath>
 
-#include "targets/servers/description.hpp"
+#include "targets/servers/plan.hpp"
 #include "tracer/cluster/orders.hpp"
 
 namespace parley::servers {
@@ -29,7 +29,7 @@ double reap_child(pid_t pid);
 class ClusterProcess {
  public:
   // Throws EnvironmentError.
-  ClusterProcess(const Description& description, bool is_virtual, std::uint64_t seed);
+  ClusterProcess(const Description& description, bool is_virtual, const Plan& plan);
   ~ClusterProcess() { end(); }
   ClusterProcess(const ClusterProcess&) = delete;
   ClusterProcess& operator=(const ClusterProcess&) = delete;

@@ -69,6 +69,8 @@ void read_settings(const Place& from, const Place& document, TestSettings& setti
   if (const auto given = from.find("rate")) settings.rate = given->number(0.1, 10'000);
   if (const auto given = from.find("warm_up")) settings.warm_up = given->number(0, 3600);
   if (const auto given = from.find("recovery_time")) settings.recovery_time = given->number(1, 3600);
+  if (const auto given = from.find("max_outage")) settings.max_outage = given->number(1, 1800);
+  if (const auto given = from.find("quorum")) settings.quorum = static_cast<std::uint32_t>(given->whole(1, 15));
   if (const auto given = from.find("latency")) settings.latency = given->number(0, 1000);
   if (const auto given = from.find("nemesis")) settings.nemesis = read_nemesis(*given, document);
   if (const auto given = from.find("workload")) settings.workload = read_workload(*given, document);
@@ -236,6 +238,8 @@ nlohmann::json TestSettings::to_json() const {
   nlohmann::json object{{"node_count", nodes}, {"workload", workload}, {"concurrency", clients()},
                         {"rate", rate},        {"warm_up", warm_up},   {"recovery_time", recovery_time}};
   if (workload.starts_with("txn-")) object["consistency_models"] = consistency_models;
+  if (max_outage) object["max_outage"] = *max_outage;
+  if (quorum) object["quorum"] = *quorum;
   return object;
 }
 
@@ -269,23 +273,28 @@ std::vector<Words> Description::commands() const {
 
 Description parse_description(const Place& document, const Place& overrides,
                               const std::vector<std::string>& assignments) {
-  document.only({"about",        "start",         "client",
-                 "files",        "setup",         "prepare",
-                 "actions",      "variables",     "environment",
-                 "supervised",   "node_count",    "workload",
-                 "concurrency",  "rate",          "latency",
-                 "nemesis",      "max_faults",    "max_fault_seconds",
-                 "warm_up",      "recovery_time", "consistency_models",
-                 "file_system",  "never",         "sometimes",
-                 "antithesis",   "roles",         "spares",
-                 "join",         "leave",         "upgrade",
-                 "damaged_files"});
+  document.only({"about",         "start",         "client",
+                 "files",         "setup",         "prepare",
+                 "actions",       "variables",     "environment",
+                 "supervised",    "node_count",    "workload",
+                 "concurrency",   "rate",          "latency",
+                 "nemesis",       "max_faults",    "max_fault_seconds",
+                 "warm_up",       "recovery_time", "consistency_models",
+                 "file_system",   "never",         "sometimes",
+                 "antithesis",    "roles",         "spares",
+                 "join",          "leave",         "upgrade",
+                 "damaged_files", "max_outage",    "quorum"});
   Description description;
   description.file = document.file();
   for (const Place& from : {document, overrides}) read_settings(from, document, description.settings);
   if (description.settings.clients() < description.settings.nodes)
     (overrides.has("concurrency") ? overrides : document)
         .fail_at("concurrency", "expected at least one client for each node");
+  if (description.settings.quorum > description.settings.nodes)
+    (overrides.has("quorum") ? overrides : document).fail_at("quorum", "expected at most the number of nodes");
+  if (description.settings.max_outage && description.settings.workload == "lock")
+    (overrides.has("max_outage") ? overrides : document)
+        .fail_at("max_outage", "expected a workload other than lock, whose callers wait for each other");
   read_checks(document, description);
   description.document = std::make_shared<const nlohmann::json>(document.json());
   description.scope = {0, description.settings.nodes, read_variables(document, assignments)};

@@ -23,6 +23,8 @@ struct TestSettings {
   double warm_up = 0;
   double recovery_time = 30;
   std::vector<std::string> consistency_models = {"strict-serializable"};
+  std::optional<double> max_outage;
+  std::optional<std::uint32_t> quorum;  // healthy members that must keep that bound; none: a majority
   // These only shape the plans that are drawn.
   std::optional<double> latency;
   std::optional<std::vector<std::string>> nemesis;

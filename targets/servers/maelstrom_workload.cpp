@@ -48,6 +48,7 @@ class MaelstromWorkload : public Workload {
     foreign::Request request = log_.draw(client, faults_end_ <= now, choices);
     log_.count_request();
     request.node = log_[client].node = client % instance_.roster.nodes;
+    const std::int64_t drawn_key = request.key;
     // A node that is silent may be cut off, and the latest write is the one that it most likely lacks.
     if (prefers_reads_ && record_.has_registers && has_updated() &&
         rng_.chance(is_unanswered ? kReadsOfSilentNode : extra_reads_))
@@ -57,6 +58,11 @@ class MaelstromWorkload : public Workload {
           std::next(monitor_.unread.begin(), static_cast<long>(rng_.below(monitor_.unread.size())))->first;
       log_.aim_at(key, request);
     }
+    if (prefers_updates_ && record_.has_registers) {
+      request.make_read_of(drawn_key);
+      request.function = foreign::Function::write;
+    }
+    has_asked_for_update_ = is_update(request);
     set_clock(now);
     std::string body = log_.invoke(client, request, static_cast<foreign::Microseconds>(now / 1000));
     invocations_[monitor_.time] = id_of(client, request);
@@ -78,6 +84,8 @@ class MaelstromWorkload : public Workload {
     return reply.is_served();
   }
 
+  bool has_asked_for_update() const override { return has_asked_for_update_; }
+  void prefer_updates(bool prefers) override { prefers_updates_ = prefers; }
   bool has_updated() const override { return monitor_.seen.contains(property::kProgress); }
 
   void note_crash() override { log_.use_fresh_keys(); }
@@ -184,6 +192,8 @@ class MaelstromWorkload : public Workload {
   std::int64_t last_written_ = 0;                // a key
   Time faults_end_ = kNever;
   bool prefers_reads_ = true;
+  bool prefers_updates_ = false;
+  bool has_asked_for_update_ = false;
   bool has_updated_after_faults_ = false;
 };
 

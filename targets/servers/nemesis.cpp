@@ -13,7 +13,10 @@ std::string describe_fault(const Fault& fault, const StruckFault& struck, bool h
   std::string text = fmt::format("{} n{}", fault.kind, fmt::join(struck.nodes, ", n"));
   if (fault.nodes.size() == 1 && fault.nodes[0].ends_with("est") && !fault.is_for_operator())
     text += " (the " + fault.nodes[0] + " sender)";
-  if (!struck.others.empty()) text += fmt::format(" from n{}", fmt::join(struck.others, ", n"));
+  const char* way = fault.link != LinkFault::kOneWay ? " from" : fault.is_inbound ? " cannot hear" : " cannot reach";
+  if (!struck.others.empty()) text += fmt::format("{} n{}", way, fmt::join(struck.others, ", n"));
+  if (fault.link == LinkFault::kLoss) text += fmt::format(" of {:g} % of packets", 100 * fault.amount);
+  if (fault.needs_datagrams()) text += fmt::format(", with datagrams up to {} s late,", fault.amount);
   if (fault.kind == "delay" || fault.kind == "clock") text += fmt::format(" by {} s", fault.amount);
   if (fault.seconds > 0) text += fmt::format(" for {} s", fault.seconds);
   if (has_seen && fault.after == "send") text += ", just after a send";
@@ -50,6 +53,24 @@ void Nemesis::note_disk_error(std::uint32_t node, bool is_damage) {
     if (const OperatorKind& task = plan_.faults[index].task;
         (is_damage ? task.id == OperatorKind::kDamage : task.fails_calls) && struck_[index].nodes.contains(node))
       return void(struck_[index].has_effect = true);
+}
+
+void Nemesis::note_disturbed_datagram(std::uint32_t node) {
+  for (const auto& [until, index] : endings_)
+    struck_[index].has_effect |= plan_.faults[index].needs_datagrams() && struck_[index].nodes.contains(node);
+}
+
+std::set<NodeMask> Nemesis::impaired_at(Time now) const {
+  std::set<NodeMask> impaired = backoff_.links_at(now);
+  if (stage_ == Stage::kStalling)
+    for (const std::uint32_t node : targets_) impaired.insert(1U << node);
+  for (std::size_t index = 0; index < struck_.size(); ++index) {
+    const Fault& fault = plan_.faults[index];
+    if (fault.cuts_links() || now > struck_[index].until + time_of(fault.kind == "delay" ? 2 * fault.amount : 0))
+      continue;
+    for (const std::uint32_t node : struck_[index].nodes) impaired.insert(1U << node);
+  }
+  return impaired;
 }
 
 bool Nemesis::has_lasting_fault_at(std::uint32_t node) const {
@@ -120,14 +141,34 @@ std::set<std::uint32_t> Nemesis::resolve(const std::vector<std::string>& names) 
 void Nemesis::strike(const Fault& fault, Time now) {
   if (fault.is_for_operator()) targets_ = operator_.choose(fault, targets_);
   StruckFault& struck = struck_.emplace_back(StruckFault{{}, targets_, {}, now, now + time_of(fault.seconds)});
-  if (fault.kind == "partition") struck.others = fault.from.empty() ? resolve({"all"}) : resolve(fault.from);
+  struck.kind = fault.kind;
+  if (fault.cuts_links()) struck.others = fault.from.empty() ? resolve({"all"}) : resolve(fault.from);
   // With nobody on the other side, the nodes are cut off from each other.
   if (!std::ranges::includes(targets_, struck.others))
     for (const std::uint32_t node : targets_) struck.others.erase(node);
-  struck.has_effect = !targets_.empty() && !fault.task.fails_calls && fault.task.id != OperatorKind::kDamage;
+  struck.has_effect = !targets_.empty() && !fault.task.fails_calls && fault.task.id != OperatorKind::kDamage &&
+                      !fault.needs_datagrams();
   struck.text = describe_fault(fault, struck, has_seen_);
   for (const std::uint32_t node : targets_) apply(struck_.size() - 1, node, true);
   endings_.emplace(struck.until, struck_.size() - 1);
+}
+
+void Nemesis::apply_to_links(std::size_t index, std::uint32_t node, bool begins) {
+  const Fault& fault = plan_.faults[index];
+  const StruckFault& struck = struck_[index];
+  const Order cut = begins ? Order::kSever : Order::kJoin;
+  const bool loses_on_all = fault.kind == "power" || fault.kind == "freeze" || fault.link == LinkFault::kLoss;
+  for (std::uint32_t other = 0; other < nodes_; ++other) {
+    const bool is_cut = struck.others.contains(other);
+    if (other == node || (!is_cut && !loses_on_all)) continue;
+    if (begins) backoff_.note_losses(1U << node | 1U << other, struck.from, struck.until);
+    if (is_cut && !fault.is_inbound) cluster_.order(cut, node, other);
+    if (is_cut && (fault.is_inbound || fault.link != LinkFault::kOneWay)) cluster_.order(cut, other, node);
+  }
+  const std::int64_t billionths = (begins ? 1 : -1) * time_of(fault.amount);
+  if (fault.link == LinkFault::kLoss) cluster_.order(Order::kAddLoss, node, billionths);
+  if (fault.link == LinkFault::kReorder) cluster_.order(Order::kAddReordering, node, billionths);
+  if (fault.link == LinkFault::kDuplicate) cluster_.order(Order::kAddDuplication, node, billionths);
 }
 
 void Nemesis::apply(std::size_t index, std::uint32_t node, bool begins) {
@@ -135,11 +176,8 @@ void Nemesis::apply(std::size_t index, std::uint32_t node, bool begins) {
     return begins ? operator_.begin(fault, node) : operator_.end(fault, node);
   const std::string& kind = plan_.faults[index].kind;
   const int sign = begins ? 1 : -1;
-  for (const std::uint32_t other : struck_[index].others) {
-    if (other == node) continue;
-    cluster_.order(begins ? Order::kSever : Order::kJoin, node, other);
-    cluster_.order(begins ? Order::kSever : Order::kJoin, other, node);
-  }
+  apply_to_links(index, node, begins);
+  if (plan_.faults[index].link != LinkFault::kNone) return;
   if (kind == "delay" || kind == "clock")
     cluster_.order(kind == "delay" ? Order::kAddDelay : Order::kShiftClock, node,
                    sign * time_of(plan_.faults[index].amount));

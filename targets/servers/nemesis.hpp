@@ -5,7 +5,7 @@
 #include <functional>
 #include <set>
 
-#include "targets/servers/cluster_process.hpp"
+#include "targets/servers/health.hpp"
 #include "targets/servers/plan.hpp"
 
 namespace parley::servers {
@@ -16,7 +16,8 @@ struct StruckFault {
   std::set<std::uint32_t> others;  // of a partition
   Time from = 0;
   Time until = 0;
-  bool has_effect = true;  // a fault may find no node that fits, or no call to fail
+  bool has_effect = true;  // a fault may find no node that fits, no call to fail, or no datagram
+  std::string kind = {};
 };
 
 class Operator;
@@ -31,12 +32,16 @@ class Nemesis {
   void note_traffic(Time now, std::string_view counts);
   void note_seen(Time now);
   void note_disk_error(std::uint32_t node, bool is_damage);
+  void note_disturbed_datagram(std::uint32_t node);
   void act(Time now);
   Time next_due() const;
   bool is_done() const { return struck_.size() == plan_.faults.size() && endings_.empty(); }
   bool has_lasting_fault() const { return !endings_.empty(); }
   bool has_lasting_fault_at(std::uint32_t node) const;
   bool is_down(std::uint32_t node) const { return crashes_[node] > 0; }
+  // For Health.
+  std::set<NodeMask> impaired_at(Time now) const;
+  const Backoff& backoff() const { return backoff_; }
   // In the order of the plan.
   const std::vector<StruckFault>& struck() const { return struck_; }
 
@@ -48,6 +53,7 @@ class Nemesis {
   std::set<std::uint32_t> resolve(const std::vector<std::string>& names) const;
   void strike(const Fault& fault, Time now);
   void apply(std::size_t index, std::uint32_t node, bool begins);
+  void apply_to_links(std::size_t index, std::uint32_t node, bool begins);
 
   const Plan& plan_;
   std::uint32_t nodes_;
@@ -59,6 +65,7 @@ class Nemesis {
   std::set<std::uint32_t> targets_;
   bool has_seen_ = false;
   std::vector<StruckFault> struck_;
+  Backoff backoff_;
   std::multimap<Time, std::size_t> endings_;
   std::vector<int> crashes_;                                         // that last, by node
   std::deque<std::pair<Time, std::vector<std::uint64_t>>> traffic_;  // recent totals by node

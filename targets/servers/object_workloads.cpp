@@ -23,6 +23,7 @@ class ObjectWorkload : public Workload {
     return is_served;
   }
 
+  bool has_asked_for_update() const override { return calls_.back().function != "read"; }
   bool has_updated() const override { return last_update_ >= 0; }
   bool has_updated_after_faults() const override { return last_update_ >= faults_end_; }
   void end_faults(Time now) override { faults_end_ = now; }

@@ -224,6 +224,15 @@ void Operator::act() {
   }
 }
 
+Health Operator::health() const {
+  Health health{0, run_.nemesis.impaired_at(run_.now)};
+  for (const std::uint32_t node : members_) {
+    health.members |= 1U << node;
+    if (nodes_[node].state != State::kUp || nodes_[node].is_harmed) health.impaired.insert(1U << node);
+  }
+  return health;
+}
+
 std::string Operator::stuck_command(Time patience) const {
   if (!command_ || run_.now < std::max(step_began_, disturbed_) + patience) return {};
   return last_failure_.empty() ? run_.programs[*command_].account() : last_failure_;

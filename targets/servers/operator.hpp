@@ -50,6 +50,7 @@ class Operator {
   bool is_member(std::uint32_t node) const { return std::ranges::count(members_, node) > 0; }
   // Whether it is a member whose disk has kept its data.
   bool is_sound(std::uint32_t node) const { return is_member(node) && !nodes_[node].is_harmed; }
+  Health health() const;
 
  private:
   enum class State : std::uint8_t { kUp, kJoining, kStopping, kDown };

@@ -37,7 +37,8 @@ class OwnWorkload : public Workload {
   OwnWorkload(const Description& description, const Plan& plan, const std::atomic<bool>& stop)
       : python_(description.workload_file, stop),
         nodes_(description.settings.nodes),
-        has_model_(python_.call({"load", plan.seed}).get<bool>()) {}
+        recovery_time_(description.settings.recovery_time),
+        has_model_(python_.call({"load", plan.seed, description.settings.max_outage.has_value()}).get<bool>()) {}
 
   std::string ask(std::uint32_t client, Time now) override {
     const nlohmann::json made = python_.call({"ask", client, client % nodes_, seconds_of(now), reads_finally_});
@@ -58,15 +59,16 @@ class OwnWorkload : public Workload {
     call.answered = now;
     call.result = foreign::member_of(body, error ? "text" : "value");
     if (call.result.empty()) call.result = "null";
-    final_calls_ = python_.call({"receive", number, call.outcome, call.result, seconds_of(now)});
+    note_owed(python_.call({"receive", number, call.outcome, call.result, seconds_of(now)}));
     record(number, call.outcome, call.result, now);
     if (!error && !call.reads) last_update_ = std::max(last_update_, call.asked);
     return !error;
   }
 
+  bool has_asked_for_update() const override { return !calls_.back().reads; }
   bool has_updated() const override { return last_update_ >= 0; }
   bool has_updated_after_faults() const override { return last_update_ >= faults_end_; }
-  bool has_final_replies() const override { return final_calls_ == 0; }
+  bool has_final_replies() const override { return final_calls_ == 0 && !awaits_checks_; }
   void end_final_reads() override { reads_finally_ = false; }
   std::string history() const override { return history_; }
   std::set<CallId> evidence() const override { return evidence_; }
@@ -84,7 +86,15 @@ class OwnWorkload : public Workload {
   void end_faults(Time now) override {
     faults_end_ = now;
     reads_finally_ = true;
-    final_calls_ = python_.call({"end_faults"});
+    note_owed(python_.call({"end_faults", nodes_, seconds_of(now) + recovery_time_ / 2}));
+  }
+
+  void leave_out(std::uint32_t node) override { python_.call({"leave_out", node}); }
+
+  void note_faults(const std::vector<StruckFault>& faults) override {
+    for (const StruckFault& one : std::span(faults).subspan(std::exchange(faults_told_, faults.size())))
+      if (!one.nodes.empty())
+        python_.call({"note_fault", one.kind, one.nodes, one.others, seconds_of(one.from), seconds_of(one.until)});
   }
 
   std::vector<cli::PropertyVerdict> verdicts(bool has_ended) override {
@@ -94,6 +104,7 @@ class OwnWorkload : public Workload {
       const std::string text = foreign::excerpt(found["text"].get<std::string>(), 1000);
       if (found["verdict"] == "holds") all.push_back({found["name"], Verdict::kHolds});
       if (found["verdict"] == "violated") all.push_back(violation(found["name"], text, found["operations"]));
+      if (found["verdict"] == "unknown") all.push_back({found["name"], Verdict::kUnknown, 0, text});
       if (found["verdict"] == "untested")
         all.push_back(unknown_verdict(found["name"], cli::VerdictReason::kNeverTested, "never tested: " + text));
     }
@@ -102,7 +113,7 @@ class OwnWorkload : public Workload {
       python_.call({"end_search"});
     }
     for (cli::PropertyVerdict& found : all)
-      if (found.verdict == Verdict::kHolds && !has_final_replies())
+      if (found.verdict == Verdict::kHolds && final_calls_ > 0)
         found = {found.property, Verdict::kUnknown, 0,
                  fmt::format("{} final operation(s) never succeeded", final_calls_)};
     return all;
@@ -122,6 +133,11 @@ class OwnWorkload : public Workload {
     std::string outcome = "info";
     std::string result = {};
   };
+
+  void note_owed(const nlohmann::json& owed) {
+    final_calls_ = owed["finals"];
+    awaits_checks_ = owed["checks"];
+  }
 
   void record(std::size_t number, std::string_view type, const std::string& value, Time now) {
     const Call& call = calls_[number - 1];
@@ -195,6 +211,7 @@ class OwnWorkload : public Workload {
 
   WorkloadProcess python_;
   std::uint32_t nodes_;
+  double recovery_time_;
   bool has_model_;
   std::vector<Time> last_turns_ = std::vector<Time>(nodes_);
   std::vector<Call> calls_;
@@ -204,6 +221,8 @@ class OwnWorkload : public Workload {
   Time faults_end_ = kNever;
   std::size_t final_calls_ = 0;  // that have yet to succeed
   bool reads_finally_ = false;
+  bool awaits_checks_ = false;  // that must pass eventually
+  std::size_t faults_told_ = 0;
 };
 
 }  // namespace

@@ -6,7 +6,7 @@
 
 #include "protocols/core/random.hpp"
 #include "support/error.hpp"
-#include "tracer/cluster/orders.hpp"
+#include "targets/servers/calendar.hpp"
 
 namespace parley::servers {
 namespace {
@@ -17,6 +17,7 @@ constexpr struct {
   double all_crash = 0.4;
   double larger_group = 0.3;
   double one_link = 0.2;
+  double inbound = 0.5;  // of a one-way cut
   double after_send = 0.6;
   double in_sync = 0.6;
   double disk_hangs = 0.6;      // while the node runs on, before a power cut
@@ -63,6 +64,11 @@ OperatorKind task_of(const std::string& kind, const Description& description) {
   return {};
 }
 
+LinkFault link_fault_of(const std::string& kind, const Description& description) {
+  if (description.nodes[0].actions.contains(kind)) return LinkFault::kNone;
+  return static_cast<LinkFault>(std::ranges::find(kLinkKinds, kind) - kLinkKinds.begin());
+}
+
 bool is_instant(const std::string& kind, const Description& description) {
   return kind == "reset" || task_of(kind, description).is_procedure || description.nodes[0].actions.contains(kind);
 }
@@ -79,7 +85,8 @@ std::string obstacle_to(const std::string& kind, const Description& description,
   if (task.loses_data && description.nodes.size() < 3)
     return "expected at least three nodes with " + kind + ", which strikes only a minority";
   if (task.is_procedure && !description.has(kind)) return "expected the description to have the key " + kind;
-  if ((kind == "partition" || kind == "delay") && description.nodes.size() == 1)
+  if ((kind == "partition" || kind == "delay" || link_fault_of(kind, description) != LinkFault::kNone) &&
+      description.nodes.size() == 1)
     return "expected at least two nodes with " + kind;
   const bool is_known = std::ranges::count(built_in_kinds(), kind) > 0;
   return is_known ? "" : "expected a kind of fault, or an action of the description";
@@ -93,7 +100,12 @@ Fault draw_fault(const std::string& kind, const Description& description, bool i
   Fault fault{kind, {nodes > 1 && rng.chance(kOdds.busiest) ? "busiest" : any_node()}};
   if (nodes > 3 && rng.chance(kOdds.larger_group)) fault.nodes.push_back(any_node());
   if (nodes > 1 && crashes(fault) && rng.chance(kOdds.all_crash)) fault.nodes = {"all"};
-  if (kind == "partition" && rng.chance(kOdds.one_link)) fault = {kind, {"busiest"}, {"quietest"}};
+  fault.link = link_fault_of(kind, description);
+  if (fault.cuts_links() && rng.chance(kOdds.one_link)) {
+    fault.nodes = {"busiest"};
+    fault.from = {"quietest"};
+  }
+  fault.is_inbound = fault.link == LinkFault::kOneWay && rng.chance(kOdds.inbound);
   fault.wait = rng.chance(kOdds.overlap) ? draw_seconds(rng, -2, 0) : draw_seconds(rng, 0.5, 1.5);
   // Most last a little longer than usual election timeouts.
   fault.seconds = rng.chance(kOdds.lengthy) ? draw_seconds(rng, 5, kLongestOrdinaryFault) : draw_seconds(rng, 2, 4.5);
@@ -107,7 +119,8 @@ Fault draw_fault(const std::string& kind, const Description& description, bool i
     fault.count = 1 + static_cast<std::uint32_t>(rng.below(kWritesOfRequests));
   }
   if (kind == "power" && rng.chance(kOdds.disk_hangs)) fault.amount = draw_seconds(rng, 0.05, 0.5);
-  if (kind == "delay") fault.amount = draw_seconds(rng, 0.05, 1);
+  if (fault.link == LinkFault::kLoss) fault.amount = draw_seconds(rng, 0.05, 0.5);
+  if (kind == "delay" || fault.needs_datagrams()) fault.amount = draw_seconds(rng, 0.05, 1);
   if (kind == "clock") fault.amount = draw_one<double>(rng, {-100, -10, -1, 1, 10, 100});
   fault.task = task_of(kind, description);
   if (fault.task.id == OperatorKind::kUpgrade) fault.nodes = {"all"};
@@ -155,6 +168,27 @@ void add_long_fault(Plan& plan, std::vector<std::string> kinds, const Descriptio
   plan.faults.back().seconds = kLongFaults.scale_of(run) * draw_seconds(rng, kLongFaultSeconds, 2 * kLongFaultSeconds);
 }
 
+// Only a fault that outlasts max_outage puts it to the test. The kinds take turns, first those that leave a node partly
+// working, since failure detectors miss them. In every other round the fault comes alone, at the busiest node.
+void outlast_bound(Plan& plan, std::vector<std::string> kinds, const Description& description, bool is_virtual,
+                   std::uint64_t turn, Rng& rng) {
+  static constexpr std::array<std::string_view, 5> kPartial{"slow-disk", "full-disk", "one-way", "loss", "delay"};
+  const TestSettings& settings = description.settings;
+  std::erase_if(kinds, [&](const std::string& kind) { return is_instant(kind, description); });
+  std::ranges::sort(kinds, {},
+                    [](const std::string& kind) { return std::pair(std::ranges::find(kPartial, kind), kind); });
+  kinds.erase(std::ranges::unique(kinds).begin(), kinds.end());
+  if (kinds.empty()) return;
+  Fault fault = draw_fault(kinds[turn % kinds.size()], description, is_virtual, rng);
+  fault.seconds = std::ceil(*settings.max_outage) + std::round(draw_seconds(rng, 4, 8));
+  if (turn / kinds.size() % 2 == 0) {
+    plan.faults.clear();
+    fault.nodes = {"busiest"};
+  }
+  if (plan.faults.size() == settings.max_faults) plan.faults.pop_back();
+  plan.faults.push_back(std::move(fault));
+}
+
 // It reaches snapshots and compaction, and its faults share one start.
 void lengthen_run(Plan& plan, const std::vector<std::string>& kinds, const Description& description, bool is_virtual,
                   std::uint32_t scale, Rng& rng) {
@@ -192,7 +226,7 @@ std::vector<std::string> read_targets(const faults::Place& list, std::uint32_t n
 
 Fault read_fault(const faults::Place& place, std::uint32_t nodes) {
   constexpr double kHour = 3600;
-  place.only({"kind", "nodes", "from", "wait", "seconds", "amount", "after", "count", "at_boot", "file"});
+  place.only({"kind", "nodes", "from", "wait", "seconds", "amount", "after", "count", "at_boot", "file", "direction"});
   Fault fault{place.require("kind").text(), read_targets(place.require("nodes"), nodes)};
   if (fault.kind == "boot") place.fail_at("kind", "expected power, with at_boot");
   if (const auto given = place.find("from")) fault.from = read_targets(*given, nodes);
@@ -206,6 +240,7 @@ Fault read_fault(const faults::Place& place, std::uint32_t nodes) {
   if (const auto given = place.find("count")) fault.count = static_cast<std::uint32_t>(given->whole(1, 1'000'000));
   if (const auto given = place.find("at_boot")) fault.at_boot = given->flag();
   if (const auto given = place.find("file")) fault.file = static_cast<std::uint32_t>(given->whole(1, 1000));
+  if (const auto given = place.find("direction")) fault.is_inbound = given->one_of({"out", "in"}) == 1;
   return fault;
 }
 
@@ -213,6 +248,7 @@ Fault read_fault(const faults::Place& place, std::uint32_t nodes) {
 
 std::vector<std::string> built_in_kinds() {
   std::vector<std::string> kinds(kFaultKinds.begin(), kFaultKinds.end());
+  kinds.insert(kinds.end(), kLinkKinds.begin(), kLinkKinds.end());
   for (const OperatorKind& task : kOperatorKinds) kinds.emplace_back(task.name);
   return kinds;
 }
@@ -227,6 +263,8 @@ std::vector<std::string> fault_kinds_of(const Description& description, bool is_
   std::vector<std::string> kinds(kFaultKinds.begin(), kFaultKinds.end());
   for (const char* harsh : {"partition", "freeze", "power"}) kinds.insert(kinds.end(), 2, harsh);  // thrice as likely
   kinds.emplace_back("boot");
+  for (const std::string_view kind : kLinkKinds)
+    if (!description.nodes[0].actions.contains(std::string(kind))) kinds.emplace_back(kind);
   // Many systems do not promise to survive a failing disk, so the other kinds must be asked for.
   for (const OperatorKind& task : kOperatorKinds)
     if (task.is_procedure && description.has(task.name)) kinds.emplace_back(task.name);
@@ -245,6 +283,7 @@ Plan draw_plan(const Description& description, bool is_virtual, std::uint64_t se
   std::vector<std::string> kinds = fault_kinds_of(description, is_virtual);
   if (!kinds.empty()) add_ordinary_faults(plan, kinds, description, is_virtual, run == 0, rng);
   std::erase(kinds, "boot");
+  if (settings.max_outage && run % 2 == 0) outlast_bound(plan, kinds, description, is_virtual, run / 2, rng);
   if (kLongFaults.scale_of(run) > 0) add_long_fault(plan, kinds, description, is_virtual, run, rng);
   if (const std::uint32_t scale = kLongRuns.scale_of(run))
     lengthen_run(plan, kinds, description, is_virtual, scale, rng);
@@ -269,24 +308,32 @@ nlohmann::json plan_to_json(const Plan& plan) {
     if (fault.count != 1) object["count"] = fault.count;
     if (fault.file != 1) object["file"] = fault.file;
     if (fault.at_boot) object["at_boot"] = true;
+    if (fault.link == LinkFault::kOneWay) object["direction"] = fault.is_inbound ? "in" : "out";
     faults.push_back(std::move(object));
   }
   nlohmann::json all{{"seed", plan.seed},           {"latency", plan.latency},
                      {"sync_time", plan.sync_time}, {"extra_reads", plan.extra_reads},
                      {"burst", plan.burst},         {"faults", faults}};
   if (plan.preload > 0) all["preload"] = plan.preload;
+  if (plan.date) all["date"] = date_text(*plan.date);
   return all;
 }
 
 Plan read_plan(const faults::Place& place, const Description& description, bool is_virtual) {
-  place.only({"seed", "latency", "sync_time", "extra_reads", "burst", "preload", "faults"});
+  place.only({"seed", "latency", "sync_time", "extra_reads", "burst", "preload", "date", "faults"});
   Plan plan{place.require("seed").whole(0), place.require("latency").number(0, 1000),
             place.require("sync_time").number(0, 10'000), place.require("extra_reads").probability()};
   if (const auto given = place.find("burst")) plan.burst = given->number(0, 10);
   if (const auto given = place.find("preload")) plan.preload = given->whole(0, 1'000'000);
+  if (const auto given = place.find("date")) plan.date = read_date(*given);
   for (const faults::Place& element : place.require("faults").elements()) {
     Fault& fault = plan.faults.emplace_back(read_fault(element, description.settings.nodes));
     fault.task = task_of(fault.kind, description);
+    fault.link = link_fault_of(fault.kind, description);
+    if (fault.link == LinkFault::kLoss) element.require("amount").probability();
+    if (fault.needs_datagrams()) element.require("amount");
+    if (element.has("direction") && fault.link != LinkFault::kOneWay)
+      element.fail_at("direction", "expected it only with one-way");
     if (const std::string obstacle = obstacle_to(fault.kind, description, is_virtual); !obstacle.empty())
       element.fail_at("kind", obstacle);
   }

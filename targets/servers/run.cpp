@@ -6,23 +6,17 @@
 #include "support/error.hpp"
 #include "targets/servers/assertions.hpp"
 #include "targets/servers/callers.hpp"
-#include "targets/servers/operator.hpp"
+#include "targets/servers/outages.hpp"
+#include "targets/servers/recovery.hpp"
 
 namespace parley::servers {
 namespace {
 
 constexpr Time kCheckInterval = time_of(0.5);
 
-// The first one since that time, at the node if one is given.
-std::set<CallId> unserved_request(const std::vector<Event>& events, std::optional<std::uint32_t> node, Time since) {
-  std::set<CallId> served;
-  for (const Event& event : events)
-    if (event.kind == Event::Kind::kServed) served.insert(event.call);
-  for (const Event& event : events)
-    if (event.kind == Event::Kind::kRequest && event.time >= since && event.node == node.value_or(event.node) &&
-        !served.contains(event.call))
-      return {event.call};
-  return {};
+Plan dated(Plan plan, const Testbed& testbed) {
+  if (testbed.is_virtual && !plan.date && plan.edition != foreign::Edition::kFirst) plan.date = testbed.date;
+  return plan;
 }
 
 class Runner {
@@ -32,7 +26,7 @@ class Runner {
         description_(testbed.description),
         settings_(description_.settings),
         run_(run),
-        cluster_(description_, testbed.is_virtual, run.plan.seed),
+        cluster_(description_, testbed.is_virtual, run.plan),
         workload_(make_workload(description_, run.plan, *testbed.stop)),
         callers_(settings_, run.plan.seed, *workload_, cluster_, [this](Event event) { record(std::move(event)); }),
         nemesis_(run.plan, settings_.nodes, cluster_, operator_),
@@ -43,10 +37,13 @@ class Runner {
   void execute(bool only_starts) {
     if (set_up() && boot() && !only_starts && inject_faults()) recover();
     run_.nodes_served = callers_.serving_since(0).size();
+    std::string traffic;
+    std::string with_files;
     if (run_.gap.empty() && !run_.was_stopped)
       for (const auto& report : cluster_.exchange(Order::kFinish, 0, *testbed_.stop)) {
         if (report.kind == Report::kLog) take(report);
-        if (report.kind == Report::kStopped) digest_.add(report.text);
+        if (report.kind == Report::kStopped) traffic = report.text;
+        if (report.kind == Report::kWithFiles) with_files = report.text;
         if (report.kind == Report::kSent) run_.sends.push_back({report.value, {}, report.subject, report.text});
         if (report.kind == Report::kFile) run_.files[report.text] = report.value;
       }
@@ -55,6 +52,7 @@ class Runner {
     run_.metrics["cpu_seconds"] = cluster_.end() + workload_->finish();
     run_.operations = callers_.operations();
     run_.faults = nemesis_.struck();
+    mark(outages_.conclude(run_, now_));
     run_.metrics["faults"] = static_cast<double>(run_.faults.size());
     run_.metrics["cluster_seconds"] = seconds_of(now_);
     run_.metrics["runs"] = 1;
@@ -65,10 +63,17 @@ class Runner {
           "sync of a folder or a torn short record may go unnoticed; \"file_system\": \"posix\" is stricter in virtual "
           "time");
     run_.history = workload_->history();
-    run_.digest = fmt::format("{:016x}", digest_.value);
+    run_.digest = digest_with(traffic);
+    run_.recorded_digest = digest_with(run_.plan.edition == foreign::Edition::kFirst ? with_files : traffic);
   }
 
  private:
+  std::string digest_with(const std::string& text) const {
+    foreign::RunDigest digest = digest_;
+    digest.add(text);
+    return fmt::format("{:016x}", digest.value);
+  }
+
   bool goes_on() const {
     return run_.gap.empty() && !run_.was_stopped && run_.verdicts.empty() && !assertions_.is_violated();
   }
@@ -124,25 +129,12 @@ class Runner {
     return goes_on();
   }
 
-  // If only one of several serves, it may be a leader, whose part any node can take over.
   void find_serving_nodes() {
-    constexpr Time kStragglers = time_of(5);
     const std::size_t members = description_.scope.members.size();
     const bool all_serve = run_for(kStragglers, [&] { return callers_.serving_since(0).size() >= members; });
     if (!goes_on()) return;
     has_started_ = true;
-    must_serve_ = callers_.serving_since(all_serve ? 0 : now_ - kStragglers / 2);
-    if (!all_serve && must_serve_.size() < 2) {
-      run_.notes.insert("where only one node served before the faults, recovery asked for only one");
-      return must_serve_.clear();
-    }
-    for (const StruckFault& fault : nemesis_.struck()) must_serve_.insert(fault.nodes.begin(), fault.nodes.end());
-    for (std::uint32_t node = 0; node < settings_.nodes; ++node)
-      if (all_serve) {
-        must_serve_.insert(node);  // a spare too, once it has joined
-      } else if (!must_serve_.contains(node)) {
-        run_.notes.insert(fmt::format("where n{} did not serve before the faults, recovery left it out", node));
-      }
+    run_.notes.merge(recovery_.choose_nodes(all_serve, nemesis_.struck()));
   }
 
   bool inject_faults() {
@@ -154,29 +146,19 @@ class Runner {
     run_for(time_of(preload / settings_.rate), [&] { return run_.metrics["successes"] >= preload; });
     callers_.set_rate(settings_.rate);
     nemesis_.begin(now_);
+    outages_.begin(now_);
     run_for(kNever, [this] { return has_ended_faults(); });
+    const Time healed = now_;
     run_for(run_.plan.faults.empty() ? kWithoutFaults : kAftermath);
+    if (settings_.max_outage)
+      run_for(backoff() + time_of(*settings_.max_outage) + kLostRequest,
+              [&] { return outages_.has_updated_since(healed); });
+    if (goes_on()) outages_.end(now_);
     return goes_on();
   }
 
-  // The nodes that should have served a request made since then, and have not.
-  std::vector<std::uint32_t> idle_since(Time time) const {
-    const std::set<std::uint32_t> serving = callers_.serving_since(time);
-    std::vector<std::uint32_t> idle;
-    for (const std::uint32_t node : must_serve_)
-      if (!serving.contains(node) && operator_.is_sound(node)) idle.push_back(node);
-    if (!idle.empty() || !serving.empty()) return idle;
-    for (std::uint32_t node = 0; node < settings_.nodes; ++node)
-      if (operator_.is_sound(node)) idle.push_back(node);
-    return idle;
-  }
-
-  // One of them that was still asked in the second half of the wait.
-  std::optional<std::uint32_t> failing_node(Time healed) const {
-    for (const std::uint32_t node : idle_since(healed))
-      if (workload_->has_kept_asking(node, now_ - time_of(settings_.recovery_time / 2))) return node;
-    return std::nullopt;
-  }
+  // The time that TCP may yet take is not the servers'.
+  Time backoff() const { return run_.plan.edition == foreign::Edition::kFirst ? 0 : nemesis_.backoff().left_at(now_); }
 
   void recover() {
     const Time healed = now_;
@@ -185,25 +167,33 @@ class Runner {
     for (std::uint32_t node = 0; node < settings_.nodes; ++node)
       if (!operator_.is_sound(node) && programs_.running_servers(node).empty()) workload_->leave_out(node);
     constexpr Time kLeastRequests = 8;  // so that a node is not blamed for a silence of its callers
+    callers_.set_probing(false, now_);
     callers_.limit_pauses(now_, limit / kLeastRequests);
-    run_for(limit, [&] { return idle_since(healed).empty() && workload_->has_final_replies() && now_ >= settled_; });
+    const auto all_serve = [&] { return recovery_.idle_since(healed).empty(); };
+    run_for(backoff() + limit, [&] { return all_serve() && workload_->has_final_replies() && now_ >= settled_; });
     if (!goes_on()) return;
     std::vector<cli::PropertyVerdict> verdicts = workload_->verdicts(true);
     const bool is_violated = std::ranges::count(verdicts, Verdict::kViolated, &cli::PropertyVerdict::verdict) > 0;
     // A cluster that only reads has not recovered. Updates come last, since they could cover up a loss.
-    const bool all_served = idle_since(healed).empty();
-    const bool awaits_update = all_served ? !workload_->has_updated_after_faults() : !failing_node(healed);
+    const bool all_served = all_serve();
+    const bool awaits_update = all_served ? !workload_->has_updated_after_faults() : !recovery_.failing_node(healed);
     if (awaits_update && !is_violated) {
       workload_->end_final_reads();
-      run_for(limit,
-              [&] { return idle_since(healed).empty() && workload_->has_updated_after_faults() && now_ >= settled_; });
+      run_for(backoff() + limit,
+              [&] { return all_serve() && workload_->has_updated_after_faults() && now_ >= settled_; });
       if (!goes_on()) return;
       verdicts = workload_->verdicts(true);
     }
     run_.verdicts = std::move(verdicts);
-    conclude(kStaysUp, Verdict::kUnknown,
-             now_ >= settled_ ? "" : "a supervised server had just exited when the recovery time ended");
-    if (!is_violated || !awaits_update) judge_recovery(healed, all_served);
+    run_.verdicts.push_back({kStaysUp, Verdict::kHolds});
+    if (now_ < settled_)
+      run_.verdicts.back() = {kStaysUp, Verdict::kUnknown, 0,
+                              "a supervised server had just exited when the recovery time ended"};
+    if (is_violated && awaits_update) return;
+    Verdict& verdict = run_.verdicts.emplace_back(recovery_.verdict(healed, all_served)).verdict;
+    // A server that its supervisor is just starting again has not had its time.
+    if (verdict == Verdict::kViolated && now_ < settled_) verdict = Verdict::kUnknown;
+    if (verdict == Verdict::kViolated) mark(recovery_.evidence(run_.events, healed));
   }
 
   // A run without any verdict was stopped, or has met a gap.
@@ -216,28 +206,6 @@ class Runner {
 
   void mark(const std::set<CallId>& calls) {
     for (Event& event : run_.events) event.is_evidence |= calls.contains(event.call);
-  }
-
-  void conclude(const char* property, Verdict if_lacking, const std::string& lack) {
-    run_.verdicts.push_back({property, lack.empty() ? Verdict::kHolds : if_lacking, 0, lack});
-  }
-
-  void judge_recovery(Time healed, bool all_served) {
-    const std::optional<std::uint32_t> node = failing_node(healed);
-    const bool has_updated = workload_->has_updated_after_faults();
-    if (all_served && has_updated) return run_.verdicts.push_back({"recovery", Verdict::kHolds});
-    if (!node && (has_updated || !workload_->has_kept_asking({}, now_ - time_of(settings_.recovery_time / 2))))
-      return conclude("recovery", Verdict::kUnknown,
-                      !all_served && !workload_->has_final_replies()
-                          ? "final operations failed throughout the recovery time"
-                          : "after the faults, generate did not keep asking each node, and for updates");
-    const std::string time = fmt::format("for {} s after the faults (--recovery-time)", settings_.recovery_time);
-    const char* update = settings_.workload == "lock" ? "acquire" : "update";
-    // A server that its supervisor is just starting again has not had its time.
-    conclude("recovery", now_ >= settled_ ? Verdict::kViolated : Verdict::kUnknown,
-             node ? fmt::format("n{} served nothing {}; {}", *node, time, callers_.last_error(*node))
-                  : fmt::format("no {} succeeded {}; at n0, {}", update, time, callers_.last_error(0)));
-    if (now_ >= settled_) mark(unserved_request(run_.events, node, healed));
   }
 
   // Returns whether the condition came true while the run went on.
@@ -264,6 +232,9 @@ class Runner {
       run_.gap = fmt::format("a change of members did not succeed within {} s without faults; {}",
                              seconds_of(patience_), account);
     programs_.act(now_);
+    workload_->note_faults(nemesis_.struck());
+    outages_.note(operator_.health(), now_);
+    callers_.set_probing(outages_.needs_probes(now_), now_);
     callers_.act(now_);
   }
 
@@ -271,6 +242,7 @@ class Runner {
     now_ = std::max(now_, report.value);
     if (report.kind == Report::kStopped) return nemesis_.note_traffic(now_, report.text);
     if (report.kind == Report::kSeen) return nemesis_.note_seen(now_);
+    if (report.kind == Report::kDisturbed) return nemesis_.note_disturbed_datagram(report.subject);
     if (report.kind == Report::kNote) return void(run_.notes.insert(report.text));
     if (report.kind == Report::kUnmodelled) return void(run_.gap = report.text);
     if (report.kind == Report::kDiskError || report.kind == Report::kDamage) return note_disk_error(report);
@@ -340,6 +312,7 @@ class Runner {
     constexpr std::size_t kMostLogBytes = 32 << 20;
     digest_.add(static_cast<std::uint64_t>(event.time));
     digest_.add(event.text);
+    outages_.note(event);
     if (event.kind == Event::Kind::kRequest) ++run_.metrics["requests"];
     if (event.kind == Event::Kind::kServed) ++run_.metrics["successes"];
     if (event.kind <= Event::Kind::kClientLog && !event.is_evidence &&
@@ -362,12 +335,13 @@ class Runner {
   foreign::RunDigest digest_;
   Time now_ = 0;
   Operator operator_{{description_, run_.plan, now_, cluster_, programs_, callers_, *workload_, nemesis_}};
+  Recovery recovery_{settings_, now_, callers_, *workload_, operator_};
+  Outages outages_{settings_};
   Time next_check_ = 0;
   Time settled_ = 0;  // from when the supervised servers count as staying up
   std::size_t log_bytes_ = 0;
   bool has_booted_ = false;
-  bool has_started_ = false;            // to serve
-  std::set<std::uint32_t> must_serve_;  // after the faults
+  bool has_started_ = false;  // to serve
 };
 
 }  // namespace
@@ -379,14 +353,14 @@ const cli::PropertyVerdict* Run::violation(std::string_view property) const {
 }
 
 Run run_plan(const Testbed& testbed, const Plan& plan) {
-  Run run{plan};
+  Run run{dated(plan, testbed)};
   Runner(testbed, run).execute(/*only_starts=*/false);
   return run;
 }
 
 Run start_only(const Testbed& testbed, Plan plan) {
   plan.faults = {};
-  Run run{std::move(plan)};
+  Run run{dated(std::move(plan), testbed)};
   Runner(testbed, run).execute(/*only_starts=*/true);
   return run;
 }

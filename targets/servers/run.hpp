@@ -18,6 +18,7 @@ struct Event {
   std::string text;
   bool is_evidence = false;  // of a violation
   CallId call = {};          // of a request or a reply
+  bool is_update = false;    // not so for a reply that needed no change, such as a failed comparison
 
   bool operator==(const Event& other) const {
     return time == other.time && kind == other.kind && node == other.node && text == other.text;
@@ -31,6 +32,12 @@ struct Outcomes {
   std::string last_error = {};
 };
 
+// From a request for an update to the next success of any.
+struct Outage {
+  Time from = 0;
+  Time until = 0;
+};
+
 struct Run {
   Plan plan;
   std::vector<cli::PropertyVerdict> verdicts = {};  // none after a gap
@@ -39,10 +46,12 @@ struct Run {
   bool was_stopped = false;
   std::size_t nodes_served = 0;  // at any time
   std::vector<StruckFault> faults = {};
+  std::vector<Outage> outages = {};
   std::vector<Event> events = {};
   std::set<std::string> notes = {};
   std::string history = {};
-  std::string digest = {};  // of all events, all traffic with its times, and all files
+  std::string digest = {};           // of all events, and all traffic with its times
+  std::string recorded_digest = {};  // the same, but in the first edition also of all files
   std::map<std::string, double> metrics = {};
   std::string exit = {};  // how a server ended, if that violates kStaysUp
   std::string last_words = {};
@@ -61,7 +70,8 @@ struct Testbed {
   bool is_virtual = false;
   unsigned threads = 1;
   const std::atomic<bool>* stop = nullptr;
-  bool demands_witnesses = true;  // of what must happen sometimes; the runs of one plan owe none
+  bool demands_witnesses = true;                   // of what must happen sometimes; the runs of one plan owe none
+  std::int64_t date = foreign::kFirstEditionDate;  // for a plan without one
 };
 
 // Throws EnvironmentError.

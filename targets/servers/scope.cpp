@@ -5,6 +5,7 @@
 
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/scope.hpp"
+#include "targets/servers/outages.hpp"
 
 namespace parley::servers {
 namespace {
@@ -33,7 +34,36 @@ void add_successes(cli::VerbResult& result, world::Scope& scope) {
         unknown_verdict("progress", cli::VerdictReason::kNotWitnessed, fmt::to_string(fmt::join(lacking, "; "))));
 }
 
+// The rest of their names, and their values.
+std::map<std::string, double> metrics_after(std::string_view prefix, const std::map<std::string, double>& metrics) {
+  std::map<std::string, double> found;
+  for (const auto& [name, value] : metrics)
+    if (name.starts_with(prefix)) found[name.substr(prefix.size())] = value;
+  return found;
+}
+
+void add_bound(const TestSettings& settings, cli::VerbResult& result, world::Scope& scope) {
+  std::ranges::move(outage_lines(result.metrics), std::back_inserter(result.lines));
+  if (!settings.max_outage)
+    return scope.limit("outages", result.metrics.contains(kQuorumOutage), "no bound on outages (--max-outage)");
+  std::vector<std::string> kinds;
+  for (const auto& [kind, count] : metrics_after(kBoundTestsByKind, result.metrics)) kinds.push_back(kind);
+  if (kinds.empty()) kinds = {"no fault"};
+  scope.limit(
+      "outages", true,
+      fmt::format("{} outlasted --max-outage {} with a healthy quorum", fmt::join(kinds, ", "), *settings.max_outage));
+}
+
 }  // namespace
+
+std::vector<std::string> outage_lines(const std::map<std::string, double>& metrics) {
+  std::vector<std::string> parts;
+  for (const auto& [kind, seconds] : metrics_after(kOutageByKind, metrics))
+    parts.push_back(fmt::format("{} {:.1f} s", kind, seconds));
+  if (parts.empty()) return {};
+  return {fmt::format("longest outage: {}; with a healthy quorum {:.1f} s", fmt::join(parts, ", "),
+                      metrics.at(kQuorumOutage))};
+}
 
 std::string drawn_kind(const Fault& fault) {
   return fault.at_boot ? "boot" : fault.kind;
@@ -80,6 +110,7 @@ void add_campaign_scope(const Testbed& testbed, cli::VerbResult& result) {
       fmt::format("faults of up to {} s, in runs of up to {:.0f} s and {} served requests",
                   metric("longest_fault_seconds"), metric("longest_run_seconds"), metric("longest_run_successes")));
   add_successes(result, scope);
+  add_bound(description.settings, result, scope);
   add_scope(scope, result);
   if (metric("actions_failed") > 0 && metric("actions") == 0)
     result.lines.emplace_back("every action failed; try one alone with --nemesis NAME, and read the page");

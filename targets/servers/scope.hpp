@@ -13,5 +13,7 @@ void count_for_scope(const Run& run, cli::VerbResult& result);
 
 // A fault is on only if it has struck.
 void add_campaign_scope(const Testbed& testbed, cli::VerbResult& result);
+// What the metrics of a run or a campaign say of outages.
+std::vector<std::string> outage_lines(const std::map<std::string, double>& metrics);
 
 }  // namespace parley::servers

@@ -5,8 +5,7 @@
 #include <set>
 
 #include "experiment/result.hpp"
-#include "targets/servers/cluster_process.hpp"
-#include "targets/servers/plan.hpp"
+#include "targets/servers/nemesis.hpp"
 
 namespace parley::servers {
 
@@ -20,10 +19,15 @@ class Workload {
 
   // The body of the client's next request; empty if it has none now. It may have given up its last one.
   virtual std::string ask(std::uint32_t client, Time now) = 0;
+  // Of the last request.
+  virtual bool has_asked_for_update() const = 0;
+  virtual void prefer_updates(bool /*prefers*/) {}
   // Returns whether the node has served the request. Throws EnvironmentError if the client program is at fault.
   virtual bool receive(std::uint32_t client, std::string_view body, Time now) = 0;
   virtual bool has_updated() const = 0;
   virtual void note_crash() {}
+  // All that have struck so far.
+  virtual void note_faults(const std::vector<StruckFault>& /*faults*/) {}
   // From now on, requests find out what has survived.
   virtual void end_faults(Time now) = 0;
   // After the faults: it is outside the cluster, or has rightly refused to run.

@@ -1,5 +1,6 @@
 #include "tracer/cluster/cluster.hpp"
 
+#include <chrono>
 #include <fmt/format.h>
 #include <sys/wait.h>
 
@@ -20,7 +21,7 @@ std::vector<char*> items_of(std::string& text) {
 
 Cluster::Cluster(const SandboxOptions& options)
     : servers_(options.servers),
-      links_(servers_ + 1, options.seed),
+      links_(servers_ + 1, options.seed, options.edition),
       packets_(links_),
       pauses_(servers_ + 1),
       writes_(servers_ + 1),
@@ -69,7 +70,7 @@ void Cluster::obey(const foreign::Frame<Order>& order) {
       change(order.kind, host, order.value);
       affect(order.kind, host, order.value);
       if (order.kind != Order::kCutPower) return;
-      clear_shared_memory(host);
+      clear_memory_folders(host);
       if (has_temporary_data(host))
         report(Report::kNote, host, "power cuts spared a server's files in /tmp; only {data} loses unsynced writes");
   }
@@ -97,6 +98,9 @@ void Cluster::change(Order order, std::uint32_t host, std::int64_t value) {
   if (order == Order::kPause || order == Order::kResume) pauses_[host] += order == Order::kPause ? 1 : -1;
   if (order == Order::kDeafen) end.deaf += static_cast<int>(value);
   if (order == Order::kAddDelay) end.added_delay += amount;
+  if (order == Order::kAddLoss) end.loss += amount;
+  if (order == Order::kAddReordering) end.reordering += amount;
+  if (order == Order::kAddDuplication) end.duplication += amount;
   if (order == Order::kCutPower) end.has_power = false;
   if (order == Order::kWatchSend) end.sends = {value};
   if (order == Order::kWatchSync) syncs_[host] = {value};
@@ -105,7 +109,10 @@ void Cluster::change(Order order, std::uint32_t host, std::int64_t value) {
 
 void Cluster::run(Nanos until) {
   constexpr std::size_t kMostReportBytes = 1 << 20;
+  const auto late = std::chrono::steady_clock::now() + std::chrono::milliseconds(100);
   do {
+    if (reports_.size() > sent_early_ && std::chrono::steady_clock::now() > late)
+      send_early_(std::string_view(reports_).substr(std::exchange(sent_early_, reports_.size())));
     advance(until);
     for (std::uint32_t host = 0; host < servers_; ++host)
       for (Watch* watch : {&links_.ends[host].sends, &syncs_[host], &writes_[host]})
@@ -115,6 +122,8 @@ void Cluster::run(Nanos until) {
     std::string lines = file.take_lines();
     report_lines(Report::kAssertion, program, lines, false);
   }
+  for (std::uint32_t host = 0; host < servers_; ++host)
+    if (std::exchange(links_.ends[host].is_disturbed, false)) report(Report::kDisturbed, host);
   std::string sent;
   for (const Links::End& end : links_.ends) sent += bytes_of(end.sent);
   report(Report::kStopped, 0, sent);
@@ -123,8 +132,10 @@ void Cluster::run(Nanos until) {
 
 void Cluster::finish() {
   for (std::uint32_t host = 0; host <= servers_; ++host) flush_output(host);
-  foreign::RunDigest digest = links_.traffic;
-  digest_files(digest);
+  const foreign::RunDigest digest = links_.traffic;
+  foreign::RunDigest with_files = digest;
+  digest_files(with_files);
+  report(Report::kWithFiles, 0, fmt::format("{:016x}", with_files.value));
   for (const Links::Sent& sent : links_.log)
     report({Report::kSent, sent.from, static_cast<std::int64_t>(sent.time - kBeginning),
             fmt::format("sends {} bytes to {}:{}, digest {:x}", sent.bytes, foreign::host_name(sent.to, servers_),

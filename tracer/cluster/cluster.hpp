@@ -1,6 +1,7 @@
 // Carries out Parley's orders (orders.hpp) for one run of a cluster. This is the part that both modes share.
 #pragma once
 
+#include <functional>
 #include <memory>
 
 #include "tracer/call_log.hpp"
@@ -22,7 +23,9 @@ class Cluster {
 
   // Throws EnvironmentError, whose text continues the name of active_host().
   void obey(const foreign::Frame<Order>& order);
-  std::string take_reports() { return std::exchange(reports_, {}); }
+  std::string take_reports() { return std::exchange(reports_, {}).substr(std::exchange(sent_early_, 0)); }
+  // For the reports of an order that takes long, which an interrupt would lose.
+  void send_early_with(std::function<void(std::string_view)> send) { send_early_ = std::move(send); }
   std::string active_host() const { return foreign::host_name(active_, servers_); }
 
  protected:
@@ -69,6 +72,8 @@ class Cluster {
   std::vector<Watch> syncs_;
   Nanos sync_time_ = 0;
   std::string reports_;
+  std::size_t sent_early_ = 0;  // bytes of those
+  std::function<void(std::string_view)> send_early_;
   std::map<std::uint32_t, AssertionFile> assertions_;  // by program
   bool reads_assertions_ = false;
   bool must_stop_ = false;

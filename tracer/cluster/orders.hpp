@@ -33,7 +33,7 @@ enum class Order : std::uint8_t {
   kShiftClock,  // host, value
   kWatchSend,   // host, value: how many sends to other servers, or syncs, until kSeen; 0: none
   kWatchSync,
-  kFinish,          // ends all programs, and answers with kStopped, whose text is a digest of all traffic and files
+  kFinish,          // ends all programs, and answers with kStopped, whose text is a digest of all traffic
   kDropJournal,     // host
   kWatchWrite,      // host, value: how many writes until kSeen. The last one is held back. Only in virtual time
   kReadAssertions,  // of the programs that start from now on
@@ -45,6 +45,9 @@ enum class Order : std::uint8_t {
   kRestoreDisk,     // host. This and the rest must be followed by kSyncDisk
   kRewriteFile,     // as kWriteFile
   kFlipBit,         // host, value: a seed, text: a pattern for the file, then names to spare
+  kAddLoss,         // host, value: parts in a billion. These three concern its links to servers
+  kAddReordering,   // host, value: how late a datagram may be
+  kAddDuplication,  // host, value: how late its copy may be
 };
 
 enum class Report : std::uint8_t {
@@ -57,9 +60,11 @@ enum class Report : std::uint8_t {
   kDiskError,   // subject: a host, text: which call has failed
   kDamage,      // subject: a host, text: what was damaged
   kSeen,        // subject: a host
+  kDisturbed,   // subject: a host, one of whose datagrams was reordered or duplicated
   kNote,        // text: a limit of this run
   kSent,        // after kFinish. subject: a host, text: what it sent at that time
   kFile,        // after kFinish. text: its host and path, value: its digest
+  kWithFiles,   // after kFinish. text: a digest of all traffic and files
   kStopped,     // text: for each host, 8 bytes that count what it has sent to servers
   kUnmodelled,  // these two end the cluster
   kRefused
@@ -97,6 +102,11 @@ struct Frame {
     std::uint64_t size = 0;
   };
 };
+
+// The model of hosts and links. A recorded run repeats only in its own edition. The first has no retransmission timers
+// and no IPv6 sockets, keeps datagrams in order, and has one /run for all hosts.
+enum class Edition : std::uint8_t { kFirst = 1, kSecond };
+inline constexpr std::int64_t kFirstEditionDate = 1'700'001'000;  // the Unix time at which its runs began
 
 // Paths and addresses inside a cluster are the same on every machine, since they affect a run.
 inline constexpr std::string_view kDescriptionFolder = "/run/parley/here";

@@ -121,6 +121,7 @@ PacketSwitch::PacketSwitch(Links& links)
     permitted(unshare(CLONE_NEWNET), "a network namespace");
     namespaces_.push_back(own_namespace());
     configure_host(host, own.get());
+    host_sockets_.emplace_back(permitted(socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0), "a socket"));
     permitted(setns(own.get(), CLONE_NEWNET), "setns");
     configure(RTM_SETLINK, interface(kFirstPort + static_cast<int>(host), IFF_UP | IFF_NOARP));
   }
@@ -155,9 +156,29 @@ void PacketSwitch::route(std::uint32_t from, std::string_view bytes, Nanos now) 
     links_.traffic.add(payload);
     links_.log_send(now, from, to, ntohs(header_in<udphdr>(payload).dest), payload);
   }
-  Nanos& due = last_due_[{from, to}];
-  due = std::max(due, now + links_.draw_delay(from, to));
-  in_flight_.emplace(due, Packet{from, to, std::string(bytes)});
+  if (links_.draw_loss(from, to)) return;
+  launch({from, to, std::string(bytes)}, ip.protocol == IPPROTO_UDP && links_.edition != foreign::Edition::kFirst, now);
+}
+
+// 0 for the datagrams that the fault spares, which are half of them.
+Nanos PacketSwitch::draw_lateness(Nanos Links::End::*fault, const Packet& packet) {
+  const Nanos most = links_.amount_of(fault, packet.from, packet.to);
+  if (most == 0 || links_.rng.below(2) == 0) return 0;
+  links_.ends[packet.from].is_disturbed = links_.ends[packet.to].is_disturbed = true;
+  return 1 + links_.rng.below(most);
+}
+
+// A delay is a detour, so the datagrams that are sent after it overtake those that are still on it.
+void PacketSwitch::launch(Packet packet, bool may_be_overtaken, Nanos now) {
+  Nanos detour = may_be_overtaken ? links_.amount_of(&Links::End::added_delay, packet.from, packet.to) : 0;
+  Nanos& due = last_due_[{packet.from, packet.to}];
+  due = std::max(due, now + links_.draw_delay(packet.from, packet.to) - detour);
+  if (may_be_overtaken) {
+    detour += draw_lateness(&Links::End::reordering, packet);
+    if (const Nanos later = draw_lateness(&Links::End::duplication, packet))
+      in_flight_.emplace(due + detour + later, packet);
+  }
+  in_flight_.emplace(due + detour, std::move(packet));
 }
 
 void PacketSwitch::deliver(Nanos now) {

@@ -15,6 +15,8 @@ class PacketSwitch {
   explicit PacketSwitch(Links& links);
 
   int namespace_of(std::uint32_t host) const { return namespaces_[host].get(); }
+  // An IPv4 socket in that namespace.
+  int socket_in(std::uint32_t host) const { return host_sockets_[host].get(); }
   int descriptor() const { return socket_.get(); }
 
   // Takes what hosts have sent: TCP and UDP.
@@ -32,12 +34,15 @@ class PacketSwitch {
   using Flow = std::tuple<std::uint32_t, std::uint32_t, std::uint16_t, std::uint16_t>;  // hosts, then ports
 
   void route(std::uint32_t from, std::string_view bytes, Nanos now);
+  Nanos draw_lateness(Nanos Links::End::*fault, const Packet& packet);
+  void launch(Packet packet, bool may_be_overtaken, Nanos now);
 
   Links& links_;
   Descriptor socket_;
   std::vector<Descriptor> namespaces_;
+  std::vector<Descriptor> host_sockets_;
   std::multimap<Nanos, Packet> in_flight_;
-  std::map<std::pair<std::uint32_t, std::uint32_t>, Nanos> last_due_;  // links keep their order
+  std::map<std::pair<std::uint32_t, std::uint32_t>, Nanos> last_due_;  // sound links keep their order
   std::map<Flow, std::uint32_t> acknowledged_;
 };
 

@@ -35,6 +35,10 @@ fs::path temporary_of(std::uint32_t host) {
   return "/run/parley/temporary" + std::to_string(host);
 }
 
+fs::path run_folder_of(std::uint32_t host) {
+  return "/run/parley/run" + std::to_string(host);
+}
+
 fs::path shared_memory_of(std::uint32_t host) {
   return fs::path(kSharedMemory) / std::to_string(host);
 }
@@ -100,6 +104,8 @@ void mount_folders(const SandboxOptions& options) {
     for (const fs::path& folder : {temporary_of(host), fs::path(foreign::host_folder(host))})
       permitted(mkdir(folder.c_str(), S_IRWXU), folder);
     if (fs::exists(kSharedMemory)) create_directory(shared_memory_of(host));
+    if (options.edition != foreign::Edition::kFirst)
+      for (const char* name : {"lock", "parley"}) create_directories(run_folder_of(host) / name);
   }
   cover_file("/etc/hosts", hosts);
   cover_file("/etc/resolv.conf", "nameserver 127.0.0.1\n");
@@ -109,11 +115,12 @@ void mount_folders(const SandboxOptions& options) {
 }
 
 // Runtimes size their pools and heaps by these, and some fail without them.
-void fix_machine_facts() {
+void fix_machine_facts(std::int64_t date) {
   cover_file("/proc/cpuinfo", "processor\t: 0\nmodel name\t: Parley\ncpu MHz\t\t: 1000.000\ncpu cores\t: 1\n\n");
   cover_file("/proc/meminfo",
              fmt::format("MemTotal: {0} kB\nMemFree: {0} kB\nMemAvailable: {0} kB\n", kHostMemoryBytes >> 10));
-  cover_file("/proc/stat", "cpu  1 0 1 1 0 0 0 0 0 0\ncpu0 1 0 1 1 0 0 0 0 0 0\nbtime 1700000000\n");
+  cover_file("/proc/stat", fmt::format("cpu  1 0 1 1 0 0 0 0 0 0\ncpu0 1 0 1 1 0 0 0 0 0 0\nbtime {}\n",
+                                       date - std::int64_t{kBeginning / kSecond}));
   cover_file("/proc/loadavg", "0.00 0.00 0.00 1/1 1\n");
   cover_file("/proc/uptime", "1000.00 1000.00\n");
   for (const std::string name : {"online", "possible", "present"}) cover_file("/sys/devices/system/cpu/" + name, "0\n");
@@ -177,7 +184,7 @@ void enter_sandbox(const SandboxOptions& options) {
   leave_terminal();
   fix_process(options.is_virtual);
   mount_folders(options);
-  if (options.is_virtual) fix_machine_facts();
+  if (options.is_virtual) fix_machine_facts(options.date);
 }
 
 void fix_process_facts(pid_t process, Nanos started) {
@@ -216,7 +223,11 @@ bool has_temporary_data(std::uint32_t host) {
   return false;
 }
 
-void clear_shared_memory(std::uint32_t host) {
+// The folders in /run stay, since a real host makes them again when it boots.
+void clear_memory_folders(std::uint32_t host) {
+  std::error_code error;
+  for (fs::recursive_directory_iterator entry(run_folder_of(host), error); entry != end(entry); entry.increment(error))
+    if (!is_directory(entry->symlink_status(error))) fs::remove(entry->path(), error);
   if (remove_all(shared_memory_of(host)) > 0) create_directory(shared_memory_of(host));
 }
 
@@ -241,6 +252,10 @@ void enter_host(std::uint32_t host, std::uint32_t servers, int network) {
     permitted(sethostname(name.data(), name.size()), "sethostname");
     bind_mount(temporary_of(host), kTemporary);
     if (fs::exists(kSharedMemory)) bind_mount(shared_memory_of(host), kSharedMemory);
+    if (exists(run_folder_of(host))) {
+      bind_mount("/run/parley", run_folder_of(host) / "parley");
+      bind_mount(run_folder_of(host), "/run");
+    }
     permitted(chdir(foreign::host_folder(host).c_str()), "chdir");
     setpgid(0, 0);
   } catch (const std::exception& error) {

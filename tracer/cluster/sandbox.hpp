@@ -6,6 +6,7 @@
 #include <map>
 #include <vector>
 
+#include "tracer/cluster/orders.hpp"
 #include "tracer/system.hpp"
 
 namespace parley::tracer {
@@ -27,6 +28,8 @@ struct SandboxOptions {
   std::uint64_t seed = 0;
   std::filesystem::path description_folder;
   std::filesystem::path python_folder;
+  foreign::Edition edition = foreign::Edition::kSecond;
+  std::int64_t date = 0;  // the Unix time at which virtual time begins
 };
 
 // Returns in a new process, the first of its PID namespace, with whose end the kernel kills all others. The caller
@@ -39,7 +42,8 @@ void show_temporary(const std::string& name, std::uint32_t hosts);
 // Whether the host has written to a file in its temporary folder.
 bool has_temporary_data(std::uint32_t host);
 
-void clear_shared_memory(std::uint32_t host);
+// What a power cut does to the host's /dev/shm and /run.
+void clear_memory_folders(std::uint32_t host);
 
 using Variables = std::map<std::string, std::string>;
 

@@ -16,6 +16,7 @@ void send_reports(std::string_view bytes) {
 }
 
 void obey_all(Cluster& cluster) {
+  cluster.send_early_with(send_reports);
   std::string received;
   std::array<char, 1 << 16> buffer{};
   for (long got = 0; (got = TEMP_FAILURE_RETRY(read(STDIN_FILENO, buffer.data(), buffer.size()))) > 0;) {
@@ -31,12 +32,17 @@ void obey_all(Cluster& cluster) {
 }  // namespace
 
 int serve_cluster(const std::vector<std::string>& arguments) {
-  if (arguments.size() != 5) return std::cerr << "parley attack --servers runs this\n", 2;
+  if (arguments.size() != 7) return std::cerr << "parley attack --servers runs this\n", 2;
   std::unique_ptr<Cluster> cluster;
   foreign::Frame<Report> failure{Report::kUnmodelled};
   try {
-    const SandboxOptions options{arguments[0] == "virtual", static_cast<std::uint32_t>(std::stoul(arguments[1])),
-                                 std::stoull(arguments[2]), arguments[3], arguments[4]};
+    const SandboxOptions options{arguments[0] == "virtual",
+                                 static_cast<std::uint32_t>(std::stoul(arguments[1])),
+                                 std::stoull(arguments[2]),
+                                 arguments[3],
+                                 arguments[4],
+                                 static_cast<foreign::Edition>(std::stoi(arguments[5])),
+                                 std::stoll(arguments[6])};
     close_range(STDERR_FILENO + 1, ~0U, 0);
     CallLog log;  // while the machine's files can be written
     enter_sandbox(options);

@@ -14,12 +14,17 @@ class VirtualCluster : public Cluster {
     struct sigaction interrupts {};
     interrupts.sa_handler = [](int) {};
     sigaction(SIGALRM, &interrupts, nullptr);
+    const bool has_ipv6 =
+        options.edition != foreign::Edition::kFirst && Descriptor(socket(AF_INET6, SOCK_STREAM, 0)).get() >= 0;
     for (std::uint32_t host = 0; host <= servers_; ++host) {
       sites_.push_back({{host, &tcp_, [this, host] { enter(host); }, [this, host] { return begin_sync(host); },
                          [this](pid_t process) { fix_process_facts(process, now_); }},
                         Disk(foreign::host_folder(host))});
       sites_.back().host.has_servers = host < servers_;
       sites_.back().host.writes = &writes_[host];
+      sites_.back().host.inet_socket = packets_.socket_in(host);
+      sites_.back().host.has_ipv6 = has_ipv6;
+      sites_.back().clock_shift = (options.date - foreign::kFirstEditionDate) * std::int64_t{kSecond};
       sites_.back().disk.own_file_system();
     }
   }
@@ -44,7 +49,7 @@ class VirtualCluster : public Cluster {
         host, std::make_unique<Machine>(command, Rng::stream(seed_, number).next(), now_, &site.disk, &site.host)};
     program.machine->log_calls(log_, foreign::host_name(host, servers_));
     program.machine->shift_date(site.clock_shift);
-    tcp_.retransmit(now_);
+    tcp_.release_held(now_);
     step(number, program);
   }
 
@@ -107,7 +112,7 @@ class VirtualCluster : public Cluster {
 
   void affect(Order order, std::uint32_t host, std::int64_t value) override {
     Site& site = sites_[host];
-    if (order == Order::kJoin || order == Order::kDeafen) tcp_.retransmit(now_);
+    if (order == Order::kJoin || order == Order::kDeafen) tcp_.release_held(now_);
     if (order == Order::kReset) tcp_.reset_connections(host, now_);
     if (order == Order::kStallDisk) site.host.disk_stalled_until = kBeginning + static_cast<Nanos>(value);
     if (order == Order::kResume && pauses_[host] == 0) {

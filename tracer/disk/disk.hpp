@@ -50,6 +50,8 @@ class Disk {
   // A new file elsewhere may be moved in later, with data that was never synced.
   void note_creation(const Path& file);
   void touch(const Path& path, Nanos now);
+  // A program has given this time to a file, so it is not from the real clock.
+  void note_virtual_time(timespec time);
   void note_attributes(const Path& path);
   // They are durable at once, and no crash goes back before them.
   void note_extended_attributes(const Path& path);
@@ -118,7 +120,8 @@ class Disk {
   mutable std::map<ino_t, std::pair<timespec, timespec>> neighbours_;  // the real time of change, and the one shown
   Id next_id_ = DiskModel::kRoot + 1;
   timespec date_ = {};
-  std::time_t began_ = 0;  // by the file system's clock
+  std::set<std::pair<std::time_t, long>> virtual_times_;  // of files, if they could be taken for real ones
+  std::time_t began_ = 0;                                 // by the file system's clock
   bool reorders_names_ = false;
 };
 

@@ -13,15 +13,21 @@ void Disk::set_date(Nanos date) {
     model->apply(DiskModel::SetAttributes{DiskModel::kRoot, {mode, date_, date_, date_}});
 }
 
-// The virtual calendar is years behind the real one.
+// The virtual calendar may show the real day, but hardly the same nanosecond.
 bool Disk::is_real(timespec time) const {
   constexpr std::time_t kLongestRun = std::time_t{7} * 24 * 3600;
-  return time.tv_sec >= began_ - 1 && time.tv_sec <= began_ + kLongestRun;
+  return time.tv_sec >= began_ - 1 && time.tv_sec <= began_ + kLongestRun &&
+         !virtual_times_.contains({time.tv_sec, time.tv_nsec});
+}
+
+void Disk::note_virtual_time(timespec time) {
+  if (is_real(time)) virtual_times_.emplace(time.tv_sec, time.tv_nsec);
 }
 
 void Disk::stamp(Id id, bool is_modified) {
   if (id == DiskModel::kNone) return;
   DiskModel::Attributes attributes = model_.at(id).attributes;
+  note_virtual_time(date_);
   attributes.changed = date_;
   if (is_modified) attributes.modified = date_;
   record(DiskModel::SetAttributes{id, attributes});

@@ -88,6 +88,15 @@ bool touches(const Thread& thread) {
          (thread.argument(2) == 0 || thread.get<timespec>(thread.argument(2) + sizeof(timespec)).tv_nsec == UTIME_NOW);
 }
 
+std::array<timespec, 2> given_times(const Thread& thread) {
+  const bool has_microseconds = thread.call() == SYS_utimes;
+  const Word address = has_microseconds ? thread.argument(1) : thread.call() == SYS_utimensat ? thread.argument(2) : 0;
+  if (address == 0) return {};
+  auto times = thread.get<std::array<timespec, 2>>(address);
+  for (timespec& time : times) time.tv_nsec *= has_microseconds ? 1000 : 1;
+  return times;
+}
+
 void show_times(const Disk& disk, struct statx& extended) {
   struct stat status {};
   status.st_dev = makedev(extended.stx_dev_major, extended.stx_dev_minor);
@@ -292,6 +301,7 @@ void Files::on_attributes(Thread& thread) {
     if (call == SYS_truncate) return disk_->note_write(thread.path(0), 0, 0, clock_.date());
     if (call == SYS_fchmod) return disk_->note_attributes(thread.path_of(thread.int_argument(0)));
     const Disk::Path path = call == SYS_fchmodat || call == SYS_utimensat ? thread.path_at(0) : thread.path(0);
+    for (const timespec time : given_times(thread)) disk_->note_virtual_time(time);
     touches(thread) ? disk_->touch(path, clock_.date()) : disk_->note_attributes(path);
   });
 }

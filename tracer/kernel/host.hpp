@@ -21,6 +21,8 @@ struct Host {
   std::function<void(pid_t)> on_process = {};
   std::vector<Processes*> programs = {};
   Nanos disk_stalled_until = 0;
+  int inet_socket = -1;  // a real one in its network namespace
+  bool has_ipv6 = false;
   bool uses_udp = false;
   bool has_journal = true;
   bool has_servers = true;

@@ -85,7 +85,7 @@ void Machine::add_host_routes() {
     sockets_.on_socket(thread);
   };
   const auto on_control = [this](Thread& thread) {
-    thread.int_argument(1) == FICLONE ? on_write(thread) : sockets_.on_send_queue(thread);
+    thread.int_argument(1) == FICLONE ? on_write(thread) : sockets_.on_control(thread);
   };
   const auto on_signal_file = [this](Thread& thread) {
     timers_.forget_closed_timers();

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <fcntl.h>
+#include <linux/sockios.h>
+#include <net/if.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/ioctl.h>
@@ -33,28 +35,54 @@ void fail_write(Thread& thread, int error) {
   thread.answer(-error);
 }
 
-Endpoint get_endpoint(const Thread& thread) {
+Endpoint get_ipv6_endpoint(const Thread& thread) {
+  constexpr std::size_t kLeastBytes = offsetof(sockaddr_in6, sin6_scope_id);
+  if (thread.argument(2) < kLeastBytes) throw BadAddress{EINVAL};
+  sockaddr_in6 given{};
+  thread.read(thread.argument(1), &given, kLeastBytes);
+  const in6_addr& address = given.sin6_addr;
+  if (IN6_IS_ADDR_V4MAPPED(&address) || IN6_IS_ADDR_UNSPECIFIED(&address))
+    return {ntohl(address.s6_addr32[3]), ntohs(given.sin6_port)};
+  return {IN6_IS_ADDR_LOOPBACK(&address) ? kIpv6Loopback : kIpv6Elsewhere, ntohs(given.sin6_port)};
+}
+
+std::string name_of_endpoint(Endpoint endpoint, int family) {
+  if (family == AF_INET) return bytes_of(sockaddr_in{AF_INET, htons(endpoint.port), {htonl(endpoint.address)}, {}});
+  sockaddr_in6 name{AF_INET6, htons(endpoint.port), 0, in6addr_any, 0};
+  if (endpoint.address == kIpv6Loopback) {
+    name.sin6_addr = in6addr_loopback;
+  } else if (endpoint.address != 0) {
+    name.sin6_addr.s6_addr32[2] = htonl(0xffff);
+    name.sin6_addr.s6_addr32[3] = htonl(endpoint.address);
+  }
+  return bytes_of(name);
+}
+
+Endpoint get_endpoint(const Thread& thread, int family, Host& host) {
   if (thread.argument(2) < sizeof(sockaddr_in)) throw BadAddress{EINVAL};
   const auto given = thread.get<sockaddr_in>(thread.argument(1));
   if (given.sin_family == AF_UNSPEC) throw Unmodelled("connect or bind with AF_UNSPEC");
-  if (given.sin_family != AF_INET) throw BadAddress{EAFNOSUPPORT};
-  return {ntohl(given.sin_addr.s_addr), ntohs(given.sin_port)};
+  if (given.sin_family != family) throw BadAddress{EAFNOSUPPORT};
+  if (family == AF_INET) return {ntohl(given.sin_addr.s_addr), ntohs(given.sin_port)};
+  const Endpoint endpoint = get_ipv6_endpoint(thread);
+  if (endpoint.address == kIpv6Elsewhere) host.refusals.emplace("an IPv6 address other than :: and ::1");
+  return endpoint;
 }
 
 socklen_t room_for_endpoint(const Thread& thread) {
   return thread.argument(1) == 0 ? 0 : thread.get<socklen_t>(thread.argument(2));
 }
 
-void put_endpoint(const Thread& thread, Endpoint endpoint, socklen_t room) {
+void put_endpoint(const Thread& thread, Endpoint endpoint, int family, socklen_t room) {
   if (thread.argument(1) == 0) return;
-  thread.write(thread.argument(1),
-               bytes_of(sockaddr_in{AF_INET, htons(endpoint.port), {htonl(endpoint.address)}, {}}).substr(0, room));
-  thread.put(thread.argument(2), socklen_t{sizeof(sockaddr_in)});
+  const std::string name = name_of_endpoint(endpoint, family);
+  thread.write(thread.argument(1), name.substr(0, room));
+  thread.put(thread.argument(2), static_cast<socklen_t>(name.size()));
 }
 
 // A real TCP socket, never connected, knows which options exist and how they read back.
 Descriptor specimen_of(const Socket& modelled) {
-  Descriptor specimen(granted(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0), "a socket"));
+  Descriptor specimen(granted(socket(modelled.family, SOCK_STREAM | SOCK_CLOEXEC, 0), "a socket"));
   for (const auto& [key, value] : modelled.options)
     setsockopt(specimen.get(), key.first, key.second, value.data(), static_cast<socklen_t>(value.size()));
   return specimen;
@@ -71,7 +99,8 @@ int set_option(const Thread& thread, Socket& socket, int file) {
   if (key == std::pair(SOL_SOCKET, SO_ZEROCOPY) ||
       (key.first == IPPROTO_TCP && (key.second == TCP_INQ || key.second == TCP_ULP)))
     return -ENOPROTOOPT;
-  if (setsockopt(specimen_of({}).get(), key.first, key.second, value.data(), size) != 0) return -errno;
+  if (setsockopt(specimen_of({.family = socket.family}).get(), key.first, key.second, value.data(), size) != 0)
+    return -errno;
   if (key == std::pair(SOL_SOCKET, SO_RCVTIMEO)) setsockopt(file, SOL_SOCKET, SO_RCVTIMEO, value.data(), size);
   socket.options[key] = std::move(value);
   return 0;
@@ -133,21 +162,23 @@ void Sockets::on_network(Thread& thread) {
 void Sockets::on_new_socket(Thread& thread) {
   const int type = thread.int_argument(1) & ~(SOCK_NONBLOCK | SOCK_CLOEXEC);
   const Word protocol = thread.argument(2);
-  if (thread.int_argument(0) == AF_UNIX || thread.int_argument(0) == AF_NETLINK) return;
+  const int family = thread.int_argument(0);
+  if (family == AF_UNIX || family == AF_NETLINK) return;
   const auto refuse = [&](int error, const char* what) {
     host_->refusals.emplace(what);
     thread.answer(-error);
   };
-  if (thread.int_argument(0) != AF_INET) return refuse(EAFNOSUPPORT, "a socket other than IPv4");
+  if (family != AF_INET && (family != AF_INET6 || !host_->has_ipv6))
+    return refuse(EAFNOSUPPORT, "a socket other than IPv4");
   if (type == SOCK_DGRAM) return void(host_->uses_udp = true);
   if (type != SOCK_STREAM || (protocol != 0 && protocol != IPPROTO_TCP))
     return refuse(EPROTONOSUPPORT, "a socket other than TCP or UDP");
   thread.set_argument(0, AF_UNIX);
   thread.set_argument(2, 0);
-  thread.on_return.emplace_back([this, &thread, protocol](long number) {
-    thread.set_argument(0, AF_INET);
+  thread.on_return.emplace_back([this, &thread, family, protocol](long number) {
+    thread.set_argument(0, static_cast<Word>(family));
     thread.set_argument(2, protocol);
-    if (number >= 0) host_->tcp->adopt(host_->index, thread.borrow(static_cast<int>(number)).get());
+    if (number >= 0) host_->tcp->adopt(host_->index, thread.borrow(static_cast<int>(number)).get(), family);
   });
 }
 
@@ -174,13 +205,15 @@ void Sockets::watch_send_timeout(Thread& thread, int number) const {
 
 // The kernel would draw the port at random.
 void Sockets::bind_datagrams(Thread& thread, int file) {
-  sockaddr_in local{};
+  sockaddr_in6 local{};  // IPv4 has its family and port in the same place
   socklen_t size = sizeof local;
   if (!host_->uses_udp || getsockname(file, reinterpret_cast<sockaddr*>(&local), &size) != 0) return;
-  if (local.sin_family == AF_INET && thread.call() == SYS_bind) local = thread.get<sockaddr_in>(thread.argument(1));
-  if (local.sin_family != AF_INET || local.sin_port != 0) return;
-  local.sin_port = htons(host_->tcp->next_port(host_->index));
-  if (bind(file, reinterpret_cast<sockaddr*>(&local), sizeof local) == 0 && thread.call() == SYS_bind) thread.answer(0);
+  const sa_family_t family = local.sin6_family;
+  if (family != AF_INET && family != AF_INET6) return;
+  if (thread.call() == SYS_bind) thread.read(thread.argument(1), &local, size);
+  if (local.sin6_family != family || local.sin6_port != 0) return;
+  local.sin6_port = htons(host_->tcp->next_port(host_->index));
+  if (bind(file, reinterpret_cast<sockaddr*>(&local), size) == 0 && thread.call() == SYS_bind) thread.answer(0);
 }
 
 void Sockets::on_socket(Thread& thread) {
@@ -190,7 +223,8 @@ void Sockets::on_socket(Thread& thread) {
   if (socket == nullptr && call == SYS_setsockopt) on_socket_option(thread);
   if (socket == nullptr) return call == SYS_bind || call == SYS_connect ? bind_datagrams(thread, file.get()) : void();
   if (call == SYS_connect) return connect_socket(thread, *socket, std::move(file));
-  if (call == SYS_bind) return thread.answer(host_->tcp->bind(*socket, file.get(), get_endpoint(thread)));
+  if (call == SYS_bind)
+    return thread.answer(host_->tcp->bind(*socket, file.get(), get_endpoint(thread, socket->family, *host_)));
   if (call == SYS_listen) return thread.answer(host_->tcp->listen(*socket, file.get()));
   if (call == SYS_setsockopt) return thread.answer(set_option(thread, *socket, file.get()));
   if (call == SYS_getsockopt) return thread.answer(get_option(thread, *socket, file.get()));
@@ -199,14 +233,15 @@ void Sockets::on_socket(Thread& thread) {
     return;
   }
   if (call == SYS_getpeername && socket->state != Socket::State::kConnected) return thread.answer(-ENOTCONN);
-  put_endpoint(thread, call == SYS_getpeername ? socket->remote : socket->local, room_for_endpoint(thread));
+  put_endpoint(thread, call == SYS_getpeername ? socket->remote : socket->local, socket->family,
+               room_for_endpoint(thread));
   thread.answer(0);
 }
 
 void Sockets::connect_socket(Thread& thread, Socket& socket, Descriptor file) {
   int result = -EALREADY;
   if (socket.state == Socket::State::kFresh) {
-    result = host_->tcp->connect(socket, file.get(), get_endpoint(thread), clock_.now());
+    result = host_->tcp->connect(socket, file.get(), get_endpoint(thread, socket.family, *host_), clock_.now());
   } else if (socket.state != Socket::State::kConnecting) {
     if (socket.state == Socket::State::kClosed && !socket.owes_result)
       throw Unmodelled("connect on a socket that has failed");
@@ -229,7 +264,8 @@ bool Sockets::read_socket(Thread& thread, Socket& socket, int file) {
   if (call == SYS_accept || call == SYS_accept4) {
     thread.on_return.emplace_back([this, &thread, &socket, room = room_for_endpoint(thread)](long number) {
       if (number >= 0)
-        put_endpoint(thread, host_->tcp->accept(socket, thread.borrow(static_cast<int>(number)).get()).remote, room);
+        put_endpoint(thread, host_->tcp->accept(socket, thread.borrow(static_cast<int>(number)).get()).remote,
+                     socket.family, room);
     });
     return blocks && socket.state == Socket::State::kListening;
   }
@@ -279,10 +315,16 @@ void Sockets::await_room(Thread& thread) const {
   thread.watch(std::move(file), POLLOUT);
 }
 
-// SIOCOUTQ and SIOCOUTQNSD. Bytes count as acknowledged when they arrive.
-void Sockets::on_send_queue(Thread& thread) {
+// An interface's addresses, or the send queue. Bytes count as acknowledged when they arrive.
+void Sockets::on_control(Thread& thread) {
   const Socket* const socket = socket_of(thread.borrow(thread.int_argument(0)));
   if (socket == nullptr) return;
+  if (const int request = thread.int_argument(1); request != SIOCOUTQ && request != SIOCOUTQNSD) {
+    auto query = thread.get<ifreq>(thread.argument(2));
+    if (ioctl(host_->inet_socket, static_cast<unsigned>(request), &query) != 0) return thread.answer(-errno);
+    thread.put(thread.argument(2), query);
+    return thread.answer(0);
+  }
   if (socket->state == Socket::State::kListening) return thread.answer(-EINVAL);
   collect_sends();
   thread.put(thread.argument(2), static_cast<int>(socket->outgoing_bytes));

@@ -23,7 +23,7 @@ class Sockets {
   bool read_socket(Thread& thread, Socket& socket, int file);
   void write_socket(Thread& thread, Socket& socket, Descriptor file);
   void await_room(Thread& thread) const;
-  void on_send_queue(Thread& thread);
+  void on_control(Thread& thread);
 
  private:
   void connect_socket(Thread& thread, Socket& socket, Descriptor file);

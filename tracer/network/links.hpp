@@ -23,7 +23,11 @@ struct Links {
     int deaf = 0;
     bool has_power = true;
     Nanos added_delay = 0;
-    std::uint64_t sent = 0;  // bytes, with headers, to other servers
+    std::uint64_t loss = 0;  // parts in a billion
+    Nanos reordering = 0;
+    Nanos duplication = 0;
+    bool is_disturbed = false;  // one of those two has had an effect
+    std::uint64_t sent = 0;     // bytes, with headers, to other servers
     Watch sends = {};
     bool is_stirred = false;  // a wait of one of its threads may have ended
   };
@@ -38,7 +42,8 @@ struct Links {
   };
 
   // The last host is the clients'.
-  Links(std::uint32_t hosts, std::uint64_t seed) : ends(hosts, End{std::vector<int>(hosts)}), rng(seed) {}
+  Links(std::uint32_t hosts, std::uint64_t seed, foreign::Edition model)
+      : ends(hosts, End{std::vector<int>(hosts)}), rng(seed), edition(model) {}
 
   bool joins_servers(std::uint32_t from, std::uint32_t to) const {
     return from != to && std::max(from, to) + 1 < ends.size();
@@ -50,10 +55,18 @@ struct Links {
   Nanos latency_of(std::uint32_t from, std::uint32_t to) const {
     return joins_servers(from, to) ? latency : latency / 10;
   }
+  // How much of a fault a link has, from both of its ends.
+  std::uint64_t amount_of(std::uint64_t End::*fault, std::uint32_t from, std::uint32_t to) const {
+    return joins_servers(from, to) ? ends[from].*fault + ends[to].*fault : 0;
+  }
+  bool draw_loss(std::uint32_t from, std::uint32_t to) {
+    const std::uint64_t loss = joins_servers(from, to) ? std::max(ends[from].loss, ends[to].loss) : 0;
+    return loss > 0 && rng.below(1'000'000'000) < loss;
+  }
   Nanos draw_delay(std::uint32_t from, std::uint32_t to) {
     constexpr Nanos kLoopback = 20 * kMicrosecond;
     if (from == to) return kLoopback;
-    const Nanos added = joins_servers(from, to) ? ends[from].added_delay + ends[to].added_delay : 0;
+    const Nanos added = amount_of(&End::added_delay, from, to);
     return kLoopback + added + latency_of(from, to) / 2 + rng.below(latency_of(from, to) + 1);
   }
   void note_send(std::uint32_t from, std::uint32_t to, std::size_t bytes) {
@@ -70,6 +83,7 @@ struct Links {
 
   std::vector<End> ends;
   Rng rng;
+  foreign::Edition edition;
   Nanos latency = 0;
   foreign::RunDigest traffic;
   std::vector<Sent> log;  // to tell where two runs begin to differ

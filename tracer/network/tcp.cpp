@@ -83,6 +83,11 @@ int Socket::option(int level, int name, int otherwise) const {
   return otherwise;
 }
 
+bool Socket::covers(std::uint32_t bound, std::uint32_t address) const {
+  if (bound != 0) return bound == address;
+  return address == kIpv6Loopback ? family == AF_INET6 : option(IPPROTO_IPV6, IPV6_V6ONLY) == 0;
+}
+
 Tcp::Tcp(Links& links, std::string folder)
     : links_(links),
       folder_(std::move(folder)),
@@ -104,9 +109,10 @@ Socket& Tcp::add_socket(std::uint32_t host) {
   return sockets_.emplace_back(Socket{sockets_.size(), host});
 }
 
-void Tcp::adopt(std::uint32_t host, int file) {
+void Tcp::adopt(std::uint32_t host, int file, int family) {
   fix_buffer(file);
   by_inode_[inode_of(file)] = &add_socket(host);
+  sockets_.back().family = family;
 }
 
 Socket* Tcp::find(ino_t inode) {
@@ -129,7 +135,10 @@ bool Tcp::is_in_use(const Socket& socket, Endpoint local) {
     const auto both = [&](int name) {
       return socket.option(SOL_SOCKET, name) != 0 && other->option(SOL_SOCKET, name) != 0;
     };
-    const bool overlaps = local.address == 0 || other->local.address == 0 || local.address == other->local.address;
+    const bool overlaps =
+        std::ranges::any_of(std::array{local.address, other->local.address, kIpv6Loopback}, [&](std::uint32_t address) {
+          return socket.covers(local.address, address) && other->covers(other->local.address, address);
+        });
     return other != &socket && overlaps && !both(SO_REUSEPORT) &&
            (!both(SO_REUSEADDR) || other->state == State::kListening);
   });
@@ -165,7 +174,9 @@ int Tcp::listen(Socket& socket, int file) {
 }
 
 int Tcp::connect(Socket& socket, int file, Endpoint remote, Nanos now) {
-  if (remote.address == 0) remote.address = INADDR_LOOPBACK;
+  if (remote.address == 0) remote.address = socket.family == AF_INET6 ? kIpv6Loopback : INADDR_LOOPBACK;
+  if (!socket.covers(0, remote.address)) return -ENETUNREACH;
+  if (remote.address == kIpv6Loopback) socket.local.address = kIpv6Loopback;
   const bool is_local = is_loopback(remote.address);
   socket.remote_host = is_local ? socket.host : remote.address - foreign::kFirstHostAddress;
   if (socket.remote_host >= links_.ends.size()) return -ENETUNREACH;
@@ -255,11 +266,13 @@ void Tcp::deliver(Nanos now) {
 
 void Tcp::arrive(Socket& from, Nanos now) {
   constexpr Nanos kWindowProbe = 10 * kMillisecond;
-  if (!from.outgoing.empty() && !links_.is_open(from.host, from.remote_host)) return held_.push_back(&from);
+  if (!from.outgoing.empty() && is_held(from)) return held_.push_back(&from);
   from.is_scheduled = false;
   if (from.outgoing.empty()) return;
   Socket::Segment& segment = from.outgoing.front();
   if (segment.due > now) return schedule(from, now);
+  if (is_lost(from, now)) return retransmit(from, now);
+  from.retries = 0;
   const bool was_congested = from.is_congested();
   links_.ends[from.remote_host].is_stirred = true;
   links_.traffic.add(now + from.number);
@@ -279,10 +292,11 @@ void Tcp::answer_syn(Socket& from, Nanos now) {
   to.peer = &from;
   from.peer = &to;
   for (Socket* listener : bound_to(to.host, to.local.port)) {
-    if (listener->local.address != 0 && listener->local.address != to.local.address) continue;
+    if (!listener->covers(listener->local.address, to.local.address)) continue;
     to.relay = unix_socket(SOCK_STREAM);
     if (call_by_name(&::connect, to.relay.get(), listener->number) != 0) continue;
     to.options = listener->options;
+    to.family = listener->family;
     listener->unaccepted.push_back(&to);
     establish(to);
     return post(to, Kind::kSynAck, now);
@@ -336,26 +350,8 @@ void Tcp::abort(Socket& socket, int error) {
   socket.relay = Descriptor();
   socket.outgoing.clear();
   socket.outgoing_bytes = 0;
+  if (std::exchange(socket.retries, 0) > 0) socket.is_scheduled = false;  // a reset does not wait for the timer
   links_.ends[socket.host].is_stirred = true;
-}
-
-// The backlog between servers arrives in fast motion, and each connection lags by a time of its own. So messages that
-// were sent at about the same time meet in any order.
-void Tcp::retransmit(Nanos now) {
-  constexpr Nanos kSpeedUp = 10;
-  const auto is_released = [this](const Socket* socket) { return links_.is_open(socket->host, socket->remote_host); };
-  Nanos oldest = now;
-  for (const Socket* socket : held_)
-    if (is_released(socket) && !socket->outgoing.empty()) oldest = std::min(oldest, socket->outgoing.front().due);
-  for (Socket* socket : held_) {
-    if (!is_released(socket)) continue;
-    arrivals_.emplace(now, socket);
-    if (!links_.joins_servers(socket->host, socket->remote_host)) continue;
-    const Nanos lag = links_.rng.below((now - oldest) / 2 + 1);
-    for (Socket::Segment& segment : socket->outgoing)
-      if (segment.due <= now) segment.due = now + (lag + std::max(segment.due, oldest) - oldest) / kSpeedUp;
-  }
-  std::erase_if(held_, is_released);
 }
 
 void Tcp::reset_connections(std::uint32_t host, Nanos now) {

@@ -12,6 +12,10 @@
 
 namespace parley::tracer {
 
+// Hosts have no IPv6 address but ::1. These stand for it, and for all others.
+inline constexpr std::uint32_t kIpv6Loopback = 0x7f'ff'ff'ff;
+inline constexpr std::uint32_t kIpv6Elsewhere = 0xff'ff'ff'ff;
+
 struct Endpoint {
   std::uint32_t address = 0;
   std::uint16_t port = 0;
@@ -45,8 +49,14 @@ struct Socket {
   std::deque<Segment> outgoing = {};
   std::size_t outgoing_bytes = 0;
   std::deque<Socket*> unaccepted = {};
+  int family = AF_INET;
+  unsigned retries = 0;  // of the first outgoing segment
+  Nanos first_lost = 0;
+  Nanos window_closes = kForever;  // since acknowledgements do not come back
 
   int option(int level, int name, int otherwise = 0) const;
+  // Whether, bound to `bound`, it takes connections to the address.
+  bool covers(std::uint32_t bound, std::uint32_t address) const;
   bool is_congested() const { return outgoing_bytes >= std::size_t{4} << 20; }
 };
 
@@ -56,7 +66,7 @@ class Tcp {
   Tcp(Links& links, std::string folder);
 
   // `file` is our descriptor of the program's socket. Results are those of system calls: 0 or a negative errno.
-  void adopt(std::uint32_t host, int file);
+  void adopt(std::uint32_t host, int file, int family);
   Socket* find(ino_t inode);
   int bind(Socket& socket, int file, Endpoint local);
   int listen(Socket& socket, int file);
@@ -71,7 +81,7 @@ class Tcp {
   void deliver(Nanos now);
 
   // Call it when a link may have opened.
-  void retransmit(Nanos now);
+  void release_held(Nanos now);
   void reset_connections(std::uint32_t host, Nanos now);
   // Tells no peer. REQUIRES: the host's programs have ended, and collect() has not been called since.
   void cut_power(std::uint32_t host, Nanos now);
@@ -88,6 +98,10 @@ class Tcp {
   void post(Socket& socket, Kind kind, Nanos now, std::string bytes = {});
   void schedule(Socket& socket, Nanos earliest);
   void arrive(Socket& from, Nanos now);
+  bool is_held(const Socket& from) const;
+  bool is_lost(Socket& from, Nanos now);
+  Nanos timeout_of(const Socket& from) const;
+  void retransmit(Socket& from, Nanos now);
   void answer_syn(Socket& from, Nanos now);
   bool receive(Socket& to, Socket::Segment& segment, Nanos now);
   void abort(Socket& socket, int error);
@@ -102,7 +116,7 @@ class Tcp {
   std::map<std::pair<std::uint32_t, std::uint16_t>, std::vector<Socket*>> bound_;
   std::vector<std::uint32_t> ports_taken_;
   std::multimap<Nanos, Socket*> arrivals_;  // of each sender's first segment
-  std::vector<Socket*> held_;               // by a closed link
+  std::vector<Socket*> held_;               // in a queue before their receiver
 };
 
 }  // namespace parley::tracer

@@ -30,7 +30,9 @@ std::vector<scmp_arg_cmp> conditions_of(int call, bool is_server) {
   };
   if (call == SYS_fcntl) return {is(1, F_GETLK), is(1, F_OFD_GETLK), is(1, F_SETOWN), is(1, F_SETOWN_EX)};
   if (call == SYS_mmap) return {{3, SCMP_CMP_MASKED_EQ, MAP_SHARED, MAP_SHARED}};
-  if (call == SYS_ioctl && is_server) return {is(1, FICLONE), is(1, SIOCOUTQ), is(1, SIOCOUTQNSD)};
+  if (call == SYS_ioctl && is_server)
+    return {is(1, FICLONE),        is(1, SIOCOUTQ),       is(1, SIOCOUTQNSD),   is(1, SIOCGIFADDR),
+            is(1, SIOCGIFDSTADDR), is(1, SIOCGIFBRDADDR), is(1, SIOCGIFNETMASK)};
   if (call == SYS_ioctl) return {is(1, FICLONE)};
   if (call == SYS_epoll_pwait && is_server) return {{3, SCMP_CMP_NE, 0, 0}};
   if ((call == SYS_open || call == SYS_openat) && is_server) {

@@ -72,7 +72,7 @@ class Disks(Logged):
         self.store("trusts_disk", max_faults=1)
         found = self.parley(1, "attack --virtual-time --nemesis damage --budget 1")
         self.assertEqual(found["findings"][0]["cause"], "validity: damage")
-        self.assertEqual(json.loads(self.read(FINDING))["parley_servers"], 3)
+        self.assertEqual(json.loads(self.read(FINDING))["parley_servers"], 4)
         self.assertEqual(self.parley(1, f"replay {FINDING}")["replay"], "exact")
 
     def test_damage_reaches_the_zeros_of_a_number_but_no_unused_space(self):

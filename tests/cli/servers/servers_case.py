@@ -17,6 +17,7 @@ from pathlib import Path
 PARLEY = sys.argv.pop(1)
 os.environ["PATH"] = sys.argv.pop(1) + ":" + os.environ["PATH"]
 os.environ.pop("PARLEY_EFFORT", None)
+os.environ.setdefault("PARLEY_DATE", "2023-11-14T22:30:00Z")
 HERE = Path(__file__).resolve().parent
 EXAMPLES = HERE.parents[2] / "examples" / "servers"
 FINDING = "out/servers-counterexample.faults.json"
@@ -36,7 +37,7 @@ class Case(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         subprocess.run([PARLEY, "new", "--servers", self.folder, "--quiet"], check=True)
-        for name in ("witness.py", "socket_calls.py", "ailing.py", "file_calls.py", "quorum.py", "heartbeat.py"):
+        for name in ("witness.py", "socket_calls.py", "ailing.py", "file_calls.py", "quorum.py", "heartbeat.py", "habits.py"):
             shutil.copy(HERE / name, self.folder)
         self.starter = json.loads(self.read("servers.json"))
 

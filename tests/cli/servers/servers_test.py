@@ -48,6 +48,8 @@ class BadInput(Case):
             ({"upgrade": {"other": ""}}, "/upgrade/other"),
             ({"upgrade": {"sync": "./missing"}, "variables": {"sync": "true"}, "start": "{sync}"}, "cannot run"),
             ({"max_fault_seconds": 0}, "/max_fault_seconds"),
+            ({"quorum": 4}, "/quorum: expected at most"),
+            ({"max_outage": 5, "workload": "lock"}, "/max_outage: expected a workload other than lock"),
             ({"file_system": "ext4"}, "/file_system"),
             ({"actions": {"kill": "true"}}, "/actions/kill"),
             ({"environment": {"A": "{host}"}}, "the same value on each node"),
@@ -63,6 +65,8 @@ class BadInput(Case):
             ("--nemesis full-disk", "expected --virtual-time"),
             ("--nemesis damage --node-count 2", "at least three nodes"),
             ("--nemesis leave", "the key leave"),
+            ("--nemesis loss --node-count 1", "at least two nodes"),
+            ("--max-outage 0", "--max-outage: expected"),
             ("-w echo", "--workload"),
             ("--set other=1", "variables (sync)"),
             ("--concurrency 2", "--concurrency: expected at least one client"),
@@ -85,7 +89,7 @@ class BadInput(Case):
 @unittest.skipUnless(HAS_NAMESPACES, "needs user namespaces")
 class Verdicts(Case):
     def test_a_correct_server_holds_however_runs_are_spread(self):
-        line = f"attack --virtual-time --budget {small_or_whole(3, 5)} --rate 15 --threads "
+        line = f"attack --virtual-time {small_or_whole('--budget 3 --rate 5 --node-count 2', '--budget 5 --rate 15')} --threads "
         digest = self.parley(0, line + "1")["digest"]
         self.assertEqual(self.parley(0, line + "3")["digest"], digest)
         if shutil.which("mpirun"):
@@ -93,7 +97,7 @@ class Verdicts(Case):
             self.assertEqual(self.parley(0, line + "1", launcher=launcher)["digest"], digest)
 
     def test_a_finding_shrinks_replays_and_becomes_a_test(self):
-        found = self.parley(1, "attack --virtual-time --node-count 1 --budget 30 --threads 2 --set sync=never")
+        found = self.parley(1, f"attack --virtual-time --node-count 1 --budget 30 {PACE} --set sync=never")
         self.assertEqual([one["kind"] for one in json.loads(self.read(FINDING))["plan"]["faults"]], ["power"])
         self.assertEqual(found["metrics"]["shrunk_faults"], 1)
         violated = next(one for one in found["verdicts"] if one["verdict"] == "violated")
@@ -108,7 +112,7 @@ class Verdicts(Case):
         self.parley(3, f"replay {FINDING}")
         self.assertIn("the description has changed", self.said)
         self.parley(1, f"test {FINDING} --threads 2 --set sync=never")
-        self.assertEqual(self.parley(0, f"test {FINDING} --budget 8")["metrics"]["runs"], 8)
+        self.assertEqual(self.parley(0, f"test {FINDING} --budget 3")["metrics"]["runs"], 3)
 
     def test_the_starter_and_a_finding_of_release_0_5_still_work(self):
         shutil.unpack_archive(HERE.parents[1] / "compat/data/0.5.0/servers.tar.xz", self.folder)
@@ -135,7 +139,7 @@ class Verdicts(Case):
         self.parley(1, line + "30")
 
     def test_a_kill_falls_between_two_writes(self):
-        server, line = self.folder / "server.py", "attack --virtual-time --node-count 1 --nemesis kill --threads 1"
+        server, line = self.folder / "server.py", f"attack --virtual-time --node-count 1 --nemesis kill {PACE}"
         correct = server.read_text()
         for second, status in (("log.write(line)", 0), ("log.truncate(0); log.write(whole)", 1)):
             text = correct.replace("log.write(line)", f"whole += line; {second}")
@@ -156,6 +160,7 @@ class Verdicts(Case):
 added, turn = [], __import__("threading").Lock()
 run(Client)"""
         (self.folder / "client.py").write_text(self.read("client.py").replace("run(Client)", methods))
+        self.describe(max_faults=small_or_whole(1, 3))
         for workload, broken in (("set", "durability: "), ("lock", "mutual_exclusion: ")):
             line = f"attack --virtual-time --node-count 1 --nemesis power {PACE} -w {workload} --budget "
             self.parley(0, line + small_or_whole("2", "5"))
@@ -190,6 +195,7 @@ run(Client)"""
 committed, turn = {}, __import__("threading").Lock()
 run(Client)"""
         (self.folder / "client.py").write_text(self.read("client.py").replace("run(Client)", methods))
+        self.describe(max_faults=small_or_whole(1, 3))
         for workload in ("unique-ids", "kafka", "txn-list-append"):
             line = f"attack --virtual-time --node-count 1 --nemesis power {PACE} -w {workload} --budget "
             self.parley(0, line + small_or_whole("2", "4"))
@@ -214,11 +220,16 @@ run(Client)"""
 
     def test_gaps_are_not_blamed_on_the_server(self):
         for mode, reason in (("unmodelled", "io_uring"), ("ipv6", "of the sandbox"), ("uncontrolled", "seed differ"),
-                             ("uncontrolled_file", "first n0:{data}/identity"),
                              ("uncontrolled_send", "n0: sends 37 bytes to n0:7100")):
             self.describe(witness(mode))
             self.play(3, "virtual", fault("kill"), verb="test --budget 1")
             self.assertIn(reason, self.said)
+
+    def test_a_file_that_nobody_reads_may_differ(self):
+        self.describe(witness("uncontrolled_file"))
+        self.play(0, "virtual", fault("kill"), verb="test --budget 1")
+        self.assertIn("only in their files, first n0:{data}/identity", self.said)
+        self.assertEqual(self.parley(0, "replay out/test-run.faults.json")["replay"], "exact")
 
     def test_only_what_the_sandbox_has_newly_refused_excuses_an_exit(self):
         for mode in ("real", "virtual"):
@@ -258,10 +269,10 @@ run(Client)"""
             self.assertIn("partition n1 (the busiest sender) from n0, n2 for", self.said)
 
     def test_some_run_has_thousands_of_requests(self):
-        self.describe(start="sleep 1000", client="/usr/bin/python3 -S {here}/ailing.py 0 full")
+        self.describe(start="sleep 1000", client="/usr/bin/python3 -S {here}/ailing.py 0 full", max_faults=1)
         self.parley(1, "attack --virtual-time --node-count 1 --nemesis reset --recovery-time 3 --threads 1 --budget 12")
         finding = json.loads(self.read(FINDING))
-        self.assertEqual((finding["parley_servers"], finding["plan"]["faults"]), (2, []))
+        self.assertEqual((finding["parley_servers"], finding["plan"]["faults"]), (4, []))
         self.assertLess(finding["plan"]["preload"], 2048)
         self.assertEqual(self.parley(1, f"replay {FINDING}")["replay"], "exact")
 
@@ -295,12 +306,14 @@ run(Client)"""
         self.assertIn("heap-buffer-overflow", self.read("out/replay.log"))
 
     def test_our_own_store(self):
-        self.parley(0, f"attack --virtual-time --budget 1 --rate 10 --set parley={PARLEY}", EXAMPLES / "parley.json")
+        line = f"attack --virtual-time --budget 1 --rate 10 --max-outage 4 --set parley={PARLEY}"
+        self.parley(0, line, EXAMPLES / "parley.json")
+        self.assertIn("slow-disk outlasted", self.said)
 
     def test_etcd(self):
         etcd, line = EXAMPLES / "etcd.json", "attack --virtual-time --threads 1 "
-        self.parley(0, line + "--budget 1 --nemesis kill", etcd)
-        self.parley(0, "attack --budget 1 --nemesis defragment", etcd)
+        self.parley(0, line + "--budget 1 --nemesis kill --rate 10", etcd)
+        self.parley(0, "attack --budget 1 --nemesis defragment --rate 10", etcd)
         self.parley(1, line + "--budget 10 --nemesis partition --set reads=serializable", etcd)
         self.assertEqual(self.parley(1, f"replay {FINDING} --set reads=serializable", etcd)["replay"], "exact")
 

@@ -308,12 +308,12 @@ def read_only():
 
 def ipv6():
     if is_restart:
-        socket.socket(socket.AF_INET6)
+        socket.socket(socket.AF_INET6).bind(("fd00::1", 7000))
 
 
 def grumble():
     """Meets limits of the sandbox in every life, but ends for a reason of its own."""
-    for attempt in (lambda: socket.socket(socket.AF_INET6), lambda: os.mkdir("/var/witness")):
+    for attempt in (lambda: socket.socket(socket.AF_INET6).bind(("fd00::1", 7000)), lambda: os.mkdir("/var/witness")):
         try:
             attempt()
         except OSError as error:
