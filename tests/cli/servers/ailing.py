@@ -24,6 +24,7 @@ def admit(is_update):
     else:
         refuses = ailment in ("absent", "silent") or (ailment == "read-only" and is_update)
     if refuses or (ailment == "full" and next(requests) > 1200):
+        time.sleep(0 if refuses else 0.5)  # or a preload would go on at full speed
         raise Refused(ailment)
 
 

@@ -269,7 +269,7 @@ run(Client)"""
             self.assertIn("partition n1 (the busiest sender) from n0, n2 for", self.said)
 
     def test_some_run_has_thousands_of_requests(self):
-        self.describe(start="sleep 1000", client="/usr/bin/python3 -S {here}/ailing.py 0 full", max_faults=1)
+        self.describe(start="sleep 1000", client="/usr/bin/python3 -S {here}/ailing.py 0 full")
         self.parley(1, "attack --virtual-time --node-count 1 --nemesis reset --recovery-time 3 --threads 1 --budget 12")
         finding = json.loads(self.read(FINDING))
         self.assertEqual((finding["parley_servers"], finding["plan"]["faults"]), (4, []))
