@@ -2,6 +2,7 @@
 
 #include <chrono>
 
+#include "gpu/work.hpp"
 #include "gpu/workload.hpp"
 
 namespace parley::gpu {
@@ -65,7 +66,7 @@ std::uint64_t Dispatcher::accelerated_items(Operation operation) const {
 
 Ticket Dispatcher::submit(const Batch& batch) {
   const std::lock_guard lock(mutex_);
-  const bool on_cpu = !alive_ || size_of(batch) < crossover_.of(operation_of(batch));
+  const bool on_cpu = !alive_ || !reaches_crossover(batch, crossover_.of(operation_of(batch)));
   Backend& chosen = on_cpu ? *cpu_ : *accelerator_;
   const Ticket inner = chosen.submit(batch);
   pending_.emplace(++last_, Pending{batch, inner, on_cpu});

@@ -67,6 +67,23 @@ class Pinned {
   void* memory_ = nullptr;
 };
 
+// Rows of `length` bytes follow each other on the host, and begin `pitch` bytes apart on the device.
+struct Rows {
+  std::size_t length = 0;
+  std::size_t pitch = 0;
+
+  std::size_t device_bytes(std::size_t host_bytes) const { return length == 0 ? 0 : host_bytes / length * pitch; }
+  // Calls copy(offset on the host, offset from `first`, size) for each part of a row in the device's [first, last).
+  template <class Copy>
+  void for_each_part(std::size_t first, std::size_t last, const Copy& copy) const {
+    for (std::size_t row = first / pitch; row * pitch < last; ++row) {
+      const std::size_t begin = std::max(first, row * pitch);
+      const std::size_t end = std::min(last, row * pitch + length);
+      if (begin < end) copy(begin - row * (pitch - length), begin - first, end - begin);
+    }
+  }
+};
+
 // Values on the device. The destructor waits for nothing: memory is given back in the order of the stream.
 template <class Value>
 class Buffer {
@@ -83,22 +100,30 @@ class Buffer {
 
   Value* get() const { return static_cast<Value*>(memory_); }
   // To the buffer's beginning. REQUIRES: they fit.
-  void write(std::span<const std::byte> bytes) const {
-    for (std::size_t at = 0; at < bytes.size(); at += Pinned::kBytes) {
-      const std::size_t size = std::min(Pinned::kBytes, bytes.size() - at);
+  void write(std::span<const std::byte> bytes) const { write(bytes, {bytes.size(), bytes.size()}); }
+  void write(std::span<const std::byte> bytes, const Rows& rows) const {
+    const std::size_t total = rows.device_bytes(bytes.size());
+    for (std::size_t at = 0; at < total; at += Pinned::kBytes) {
+      const std::size_t size = std::min(Pinned::kBytes, total - at);
       if (at > 0) require(cudaStreamSynchronize(cudaStreamPerThread));  // the last piece is still being read
-      std::memcpy(stage_.get(), bytes.data() + at, size);
+      rows.for_each_part(at, at + size, [&](std::size_t host, std::size_t staged, std::size_t count) {
+        std::memcpy(static_cast<std::byte*>(stage_.get()) + staged, bytes.data() + host, count);
+      });
       require(cudaMemcpyAsync(byte_at(at), stage_.get(), size, cudaMemcpyHostToDevice, cudaStreamPerThread));
     }
   }
   // Waits for the stream, so that the blocks of the batch's inputs are free as well.
-  void read(std::span<Value> values) const {
+  void read(std::span<Value> values) const { read(values, {values.size_bytes(), values.size_bytes()}); }
+  void read(std::span<Value> values, const Rows& rows) const {
     const std::span<std::byte> bytes = std::as_writable_bytes(values);
-    for (std::size_t at = 0; at < bytes.size(); at += Pinned::kBytes) {
-      const std::size_t size = std::min(Pinned::kBytes, bytes.size() - at);
+    const std::size_t total = rows.device_bytes(bytes.size());
+    for (std::size_t at = 0; at < total; at += Pinned::kBytes) {
+      const std::size_t size = std::min(Pinned::kBytes, total - at);
       require(cudaMemcpyAsync(stage_.get(), byte_at(at), size, cudaMemcpyDeviceToHost, cudaStreamPerThread));
       require(cudaStreamSynchronize(cudaStreamPerThread));
-      std::memcpy(bytes.data() + at, stage_.get(), size);
+      rows.for_each_part(at, at + size, [&](std::size_t host, std::size_t staged, std::size_t count) {
+        std::memcpy(bytes.data() + host, static_cast<const std::byte*>(stage_.get()) + staged, count);
+      });
     }
   }
 

@@ -79,7 +79,10 @@ double Device::run(const Batch& batch, int launches) {
 
 template <class Kernel>
 double Device::launch(const Kernel& kernel, std::size_t items, int launches) const {
-  if (items == 0) return 0;
+  if (items == 0) {
+    require(cudaStreamSynchronize(cudaStreamPerThread));  // nothing is read back, but inputs may still be in transit
+    return 0;
+  }
   const std::size_t blocks = (items + kThreadsPerBlock - 1) / kThreadsPerBlock;
   const auto grid = static_cast<unsigned>(std::min<std::size_t>(blocks, 1U << 20));
   Stopwatch stopwatch;
@@ -137,7 +140,9 @@ double Device::run_one(const RegisteredVerifyBatch& batch, int launches) {
   const Buffer<Bytes64> signatures(batch.signatures);
   const DeviceMessages messages(batch.messages);
   const Buffer<std::uint8_t> verdicts(batch.size());
-  const std::size_t items = RegisteredVerifyKernel::items(batch.size());
+  const std::size_t resident =
+      std::min<std::size_t>(properties_.maxThreadsPerMultiProcessor, kThreadsPerBlock * kBlocksAtLeast);
+  const std::size_t items = RegisteredVerifyKernel::items(batch.size(), resident * properties_.multiProcessorCount);
   const RegisteredVerifyKernel kernel{
       batch.rule, batch.size(),     items,          registered->keys.get(), registered->tables.get(),
       keys.get(), signatures.get(), messages.get(), base_->get(),           verdicts.get()};
@@ -173,11 +178,13 @@ double Device::run_one(const MaskBatch& batch, int launches) {
 
 double Device::run_one(const CodeBatch& batch, int launches) {
   const Buffer<std::uint16_t> coefficients(batch.coefficients);
-  const Buffer<std::uint8_t> input(batch.input);
-  const Buffer<std::uint8_t> output(batch.output.size());
-  const CodeKernel kernel{batch.field, batch.columns, batch.length, coefficients.get(), input.get(), output.get()};
-  const double seconds = launch(kernel, CodeKernel::items(batch.rows(), batch.length), launches);
-  output.read(batch.output);
+  const Rows rows{batch.length, CodeKernel::padded(batch.length)};
+  const Buffer<std::uint8_t> input(batch.columns * rows.pitch);
+  const Buffer<std::uint8_t> output(batch.rows() * rows.pitch);
+  input.write(std::as_bytes(batch.input), rows);
+  const CodeKernel kernel{batch.field, batch.columns, rows.pitch, coefficients.get(), input.get(), output.get()};
+  const double seconds = launch(kernel, CodeKernel::items(batch.rows(), rows.pitch), launches);
+  output.read(batch.output, rows);
   return seconds;
 }
 

@@ -3,7 +3,6 @@
 // GPU. Verification is of public data and not constant-time; mask expansion is, but for the number of masks.
 #pragma once
 
-#include "gpu/arith/binary_field.hpp"
 #include "gpu/arith/blake2b.hpp"
 #include "gpu/arith/chacha20.hpp"
 #include "gpu/arith/colouring_search.hpp"
@@ -14,6 +13,7 @@
 #include "gpu/arith/ristretto.hpp"
 #include "gpu/arith/sha256.hpp"
 #include "gpu/batch_types.hpp"
+#include "gpu/cuda/code_kernel.hpp"
 
 namespace parley::gpu::cuda {
 
@@ -88,7 +88,7 @@ struct VerifyKernel {
   }
 };
 
-// Signatures that one thread verifies, for one inversion between them.
+// The most signatures that one thread verifies, for one inversion between them.
 inline constexpr std::size_t kShared = 8;
 
 // An item is a group of up to kShared signatures, `stride` apart, so that neighbouring threads read neighbours.
@@ -105,6 +105,11 @@ struct RegisteredVerifyKernel {
   std::uint8_t* verdicts = nullptr;
 
   static constexpr std::size_t items(std::size_t count) { return (count + kShared - 1) / kShared; }
+  // Sharing saves work but lengthens a thread, so it begins only when the device has no idle thread left.
+  static constexpr std::size_t items(std::size_t count, std::size_t resident_threads) {
+    if (count <= resident_threads) return count;
+    return items(count) > resident_threads ? items(count) : resident_threads;
+  }
 
   constexpr void operator()(std::size_t item) const {
     std::array<Point<DeviceField>, kShared> points{};
@@ -161,46 +166,6 @@ struct MaskKernel {
     }
     for (std::size_t i = 0; i < 8; ++i)
       if (i < present) sum[8 * block + i] = sums[i];
-  }
-};
-
-// An item is a symbol of 16 bits, or two of 8, of one row of the output: rows are outermost.
-struct CodeKernel {
-  CodeField field = CodeField::kBinary8;
-  std::size_t columns = 0;
-  std::size_t length = 0;
-  const std::uint16_t* coefficients = nullptr;
-  const std::uint8_t* input = nullptr;
-  std::uint8_t* output = nullptr;
-
-  static constexpr std::size_t items(std::size_t rows, std::size_t length) { return rows * ((length + 3) / 4); }
-
-  // Four bytes at once.
-  constexpr void operator()(std::size_t item) const {
-    const std::size_t words = (length + 3) / 4;
-    const std::size_t row = item / words;
-    const std::size_t at = 4 * (item % words);
-    std::uint32_t sum = 0;
-    for (std::size_t c = 0; c < columns; ++c) {
-      const std::uint32_t word = read(input + c * length, at);
-      const std::uint16_t factor = coefficients[row * columns + c];
-      if (field == CodeField::kBinary8) {
-        sum ^= multiply_four(word, static_cast<std::uint8_t>(factor));
-      } else {
-        const std::uint32_t low = multiply<Binary16>(static_cast<std::uint16_t>(word), factor);
-        sum ^= low | static_cast<std::uint32_t>(multiply<Binary16>(static_cast<std::uint16_t>(word >> 16), factor))
-                         << 16;
-      }
-    }
-    for (std::size_t i = 0; i < 4 && at + i < length; ++i)
-      output[row * length + at + i] = static_cast<std::uint8_t>(sum >> (8 * i));
-  }
-
- private:
-  constexpr std::uint32_t read(const std::uint8_t* block, std::size_t at) const {
-    std::uint32_t word = 0;
-    for (std::size_t i = 0; i < 4 && at + i < length; ++i) word |= static_cast<std::uint32_t>(block[at + i]) << (8 * i);
-    return word;
   }
 };
 

@@ -144,6 +144,28 @@ TEST(Dispatcher, KeepsSmallBatchesOnTheCpu) {
   EXPECT_TRUE(dispatcher.accelerated());
 }
 
+TEST(Dispatcher, GoesByWorkAndNotByItems) {
+  const auto is_sent = [](Operation operation, std::size_t size, const WorkloadOptions& options) {
+    Crossover crossover;
+    crossover.least.fill(1000);
+    Dispatcher dispatcher(make_inline_backend(), make_inline_backend(), crossover);
+    compute(dispatcher, Workload(operation, size, options).batch());
+    return dispatcher.accelerated_items(operation) > 0;
+  };
+  for (std::size_t i = 0; i < kOperations; ++i) {
+    EXPECT_FALSE(is_sent(static_cast<Operation>(i), 998, {})) << i;
+    EXPECT_TRUE(is_sent(static_cast<Operation>(i), 1000, {})) << i;
+  }
+  EXPECT_TRUE(is_sent(Operation::kDigest, 256, {.message_bytes = 2048}));
+  EXPECT_FALSE(is_sent(Operation::kDigest, 255, {.message_bytes = 2048})) << "too few threads";
+  EXPECT_TRUE(is_sent(Operation::kMask, 300, {.masks = 64}));
+  EXPECT_FALSE(is_sent(Operation::kMask, 8000, {.masks = 1}));
+  EXPECT_TRUE(is_sent(Operation::kCode, 300, {.data_blocks = 22, .parity_blocks = 42}));
+  EXPECT_FALSE(is_sent(Operation::kCode, 8000, {.data_blocks = 2, .parity_blocks = 2}));
+  EXPECT_TRUE(is_sent(Operation::kCommit, 256, {.arity = 8}));
+  EXPECT_TRUE(is_sent(Operation::kReplica, 256, {.model = ColouringSearch{5}}));
+}
+
 TEST(Dispatcher, WithoutAnAcceleratorIsTheCpu) {
   Dispatcher dispatcher(make_cpu_backend(1), nullptr, always_accelerate());
   EXPECT_FALSE(dispatcher.accelerated());
