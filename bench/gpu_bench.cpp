@@ -7,6 +7,7 @@
 #include <ctime>
 #include <fmt/format.h>
 #include <functional>
+#include <memory>
 #include <openssl/evp.h>
 #include <sodium.h>
 #include <string_view>
@@ -16,6 +17,7 @@
 #include <isa-l/erasure_code.h>
 #endif
 
+#include "gpu/arith/modular.hpp"
 #include "gpu/cpu/codes.hpp"
 #include "gpu/cpu/kernels.hpp"
 #include "gpu/workload.hpp"
@@ -54,7 +56,7 @@ double median(std::vector<double> values) {
 // `items` of `unit` in one turn of either side.
 void compare(std::string_view what, const Side& ours, const Side& theirs, double items, std::string_view unit,
              double seconds) {
-  constexpr double kSlice = 0.02;
+  constexpr double kSlice = 0.005;
   const int our_times = times_for(ours, kSlice);
   const int their_times = times_for(theirs, kSlice);
   std::vector<double> our_rates;
@@ -100,34 +102,56 @@ class IsalCode {
 };
 #endif
 
+#if defined(__x86_64__)
+[[gnu::target_clones("avx2", "default")]]
+#endif
+void add_words(Group group, std::span<std::uint64_t> sum, std::span<const std::uint64_t> words) {
+  const auto add = [&]<class G>(G) __attribute__((always_inline)) {
+    for (std::size_t i = 0; i < sum.size(); ++i) sum[i] = G::add(sum[i], G::from_word(words[i]));
+  };
+  if (group == Group::kModulo64) add(Modulo64{});
+  if (group == Group::kModulo61) add(Modulo61{});
+  if (group == Group::kModulo32) add(Modulo32{});
+}
+
 class Bench {
  public:
-  explicit Bench(double seconds) : seconds_(seconds) {}
+  Bench(double seconds, cpu::Features features) : seconds_(seconds), context_(features) {}
 
   void signatures() {
-    const Workload any(Operation::kVerify, 1024);
-    const auto& batch = std::get<VerifyBatch>(any.batch());
-    const Side sodium{"libsodium single", [&] {
-                        for (std::size_t i = 0; i < batch.size(); ++i) {
-                          const auto message = batch.messages.message(i);
-                          if (crypto_sign_verify_detached(batch.signatures[i].data(), message.data(), message.size(),
-                                                          batch.keys[i].data()) != 0)
-                            std::abort();
-                        }
-                      }};
-    const auto items = static_cast<double>(batch.size());
-    compare("Ed25519, any keys, ZIP 215", ours(batch), sodium, items, "sig", seconds_);
-    VerifyBatch strict = batch;
-    strict.rule = Rule::kLibsodium;
-    compare("Ed25519, any keys, libsodium's rule", ours(strict), sodium, items, "sig", seconds_);
-    const Workload registered(Operation::kVerifyRegistered, 1024);
-    compare("Ed25519, 32 registered keys", ours(std::get<RegisteredVerifyBatch>(registered.batch())), sodium, items,
-            "sig", seconds_);
+    for (const std::size_t size : {1U, 4U, 64U, 512U}) signatures("ZIP 215", size, 0, Rule::kZip215);
+    for (const std::size_t size : {1U, 64U}) signatures("libsodium's rule", size, 0, Rule::kLibsodium);
+    signatures("one in 61 bad", 512, 61, Rule::kZip215);
+    for (const std::size_t size : {1U, 3U, 8U, 64U}) signatures("all bad", size, 1, Rule::kZip215);
+  }
+
+  // Batches differ from turn to turn, or the processor would learn their branches. A bad signature decodes, and so
+  // costs all the work.
+  void signatures(std::string_view what, std::size_t size, std::size_t bad_every, Rule rule) {
+    const std::size_t count = std::max<std::size_t>(size, 192);
+    const Workload workload(Operation::kVerify, count, {.rule = rule, .keys = count});
+    auto batch = std::get<VerifyBatch>(workload.batch());
+    std::vector<Bytes64> spoilt(batch.signatures.begin(), batch.signatures.end());
+    for (std::size_t i = 0; bad_every > 0 && i < count; i += bad_every) spoilt[i][32] ^= 1;
+    batch.signatures = spoilt;
+    const auto in_batches = [&] {
+      for (std::size_t at = 0; at < count; at += size) cpu::run(context_, batch, at, at + size);
+    };
+    const auto by_sodium = [&] {
+      for (std::size_t i = 0; i < count; ++i) {
+        const auto message = batch.messages.message(i);
+        const int status =
+            crypto_sign_verify_detached(spoilt[i].data(), message.data(), message.size(), batch.keys[i].data());
+        if ((status == 0) != (batch.verdicts[i] == 1)) std::abort();
+      }
+    };
+    compare(fmt::format("Ed25519 x {}, {}", size, what), {"ours", in_batches}, {"libsodium single", by_sodium},
+            static_cast<double>(count), "sig", seconds_);
   }
 
   // As a node checks them: of n replicas, 2t + 1 different ones have signed the same.
   void certificates() {
-    for (const std::size_t size : {3U, 67U}) {
+    for (const std::size_t size : {1U, 3U, 67U}) {
       const Workload workload(Operation::kVerifyRegistered, size, {.keys = size});
       const auto& batch = std::get<RegisteredVerifyBatch>(workload.batch());
       const Side sodium{"libsodium single", [&] {
@@ -143,37 +167,43 @@ class Bench {
     }
   }
 
-  void hashes(std::size_t message_bytes) {
+  void hashes(std::size_t count, std::size_t message_bytes) {
     for (const Hash hash : kHashes) {
       WorkloadOptions options;
       options.hash = hash;
       options.message_bytes = message_bytes;
-      const std::size_t count = std::max<std::size_t>(16, (1 << 16) / message_bytes);
       const Workload workload(Operation::kDigest, count, options);
       const auto& batch = std::get<DigestBatch>(workload.batch());
       const auto bytes = static_cast<double>(count * message_bytes);
-      const std::string what = fmt::format("{}, {} bytes", to_string(hash), message_bytes);
+      const std::string what = fmt::format("{}, {} x {} bytes", to_string(hash), count, message_bytes);
       compare(what, ours(batch), by_library(batch), bytes, "B", seconds_);
     }
   }
 
-  void masks() {
+  void masks(std::size_t count) {
+    const std::unique_ptr<EVP_CIPHER_CTX, decltype(&EVP_CIPHER_CTX_free)> cipher(EVP_CIPHER_CTX_new(),
+                                                                                 EVP_CIPHER_CTX_free);
+    EVP_EncryptInit_ex(cipher.get(), EVP_chacha20(), nullptr, nullptr, nullptr);
     for (const Group group : {Group::kModulo64, Group::kModulo61, Group::kModulo32}) {
-      WorkloadOptions options;
-      options.group = group;
-      const Workload workload(Operation::kMask, 1 << 13, options);
+      const Workload workload(Operation::kMask, 1 << 17, {.group = group, .masks = count});
       const auto& batch = std::get<MaskBatch>(workload.batch());
-      std::vector<unsigned char> stream(8 * batch.size());
-      const Side sodium{"libsodium ChaCha20 alone", [&, stream = std::span(stream)] {
-                          for (const Mask& mask : batch.masks)
-                            crypto_stream_chacha20(stream.data(), stream.size(),
-                                                   reinterpret_cast<const unsigned char*>(&mask.nonce),
-                                                   mask.key.data());
-                        }};
-      const auto bytes = static_cast<double>(8 * batch.size() * batch.masks.size());
+      std::vector<std::uint64_t> words(batch.size());
+      const std::span stream(reinterpret_cast<unsigned char*>(words.data()), 8 * words.size());
+      const auto keystream = [&](bool is_added) {
+        if (is_added) std::ranges::copy(batch.start, batch.sum.begin());
+        const std::array<unsigned char, 16> start{};
+        int size = static_cast<int>(stream.size());
+        for (const Mask& mask : batch.masks) {
+          EVP_EncryptInit_ex(cipher.get(), nullptr, nullptr, mask.key.data(), start.data());
+          EVP_EncryptUpdate(cipher.get(), stream.data(), &size, stream.data(), size);
+          if (is_added) add_words(group, batch.sum, words);
+        }
+      };
       const char* names[] = {"2^64", "2^61-1", "2^32-5"};
-      compare(fmt::format("fused masks, {}", names[static_cast<int>(group)]), ours(batch), sodium, bytes, "B",
-              seconds_);
+      for (const bool is_added : {true, false})
+        compare(fmt::format("{} fused masks, {}", count, names[static_cast<int>(group)]), ours(batch),
+                {is_added ? "OpenSSL ChaCha20, then added" : "OpenSSL ChaCha20 alone", [&] { keystream(is_added); }},
+                static_cast<double>(stream.size() * count), "B", seconds_);
     }
   }
 
@@ -228,7 +258,7 @@ class Bench {
   }
 
   double seconds_;
-  cpu::Context context_{cpu::detect_features()};
+  cpu::Context context_;
 };
 
 }  // namespace
@@ -241,10 +271,11 @@ int main(int argc, char** argv) {
     std::from_chars(text.data(), text.data() + text.size(), seconds);
   }
   if (sodium_init() < 0) return 1;
-  parley::gpu::Bench bench(seconds);
+  parley::gpu::Bench bench(seconds, parley::gpu::cpu::detect_features());
   bench.signatures();
   bench.certificates();
-  for (const std::size_t bytes : {64U, 100U, 1024U, 65536U}) bench.hashes(bytes);
-  bench.masks();
+  for (const std::size_t bytes : {100U, 65536U})
+    for (const std::size_t count : {1U, 2U, 3U, 4U, 5U, 32U}) bench.hashes(count, bytes);
+  for (const std::size_t count : {1U, 4U, 16U}) bench.masks(count);
   bench.codes();
 }

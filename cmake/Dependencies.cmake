@@ -12,6 +12,7 @@ pkg_check_modules(sodium REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(yaml REQUIRED IMPORTED_TARGET yaml-0.1)
 pkg_check_modules(zlib REQUIRED IMPORTED_TARGET zlib)
 pkg_check_modules(isal IMPORTED_TARGET libisal)  # codes over GF(2^8); without it the project's own are used
+pkg_check_modules(openssl IMPORTED_TARGET libcrypto)  # SHA-2 of a lone message; without it libsodium's is used
 option(PARLEY_MPI "Share work among the ranks of mpirun, where MPI is found" ON)
 if(PARLEY_MPI)
   set(MPI_CXX_SKIP_MPICXX ON)  # the C interface alone

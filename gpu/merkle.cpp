@@ -1,18 +1,19 @@
 #include "gpu/merkle.hpp"
 
+#include <algorithm>
 #include <stdexcept>
 
-#include "gpu/arith/blake2b.hpp"
-#include "gpu/arith/sha256.hpp"
+#include "gpu/cpu/lone_digest.hpp"
 
 namespace parley::gpu {
 
 namespace {
 
-template <class Source>
-Bytes32 digest(Hash hash, const Source& source) {
+Bytes32 digest(Hash hash, std::span<const std::uint8_t> head, std::span<const std::uint8_t> rest) {
   if (hash == Hash::kSha512) throw std::invalid_argument("Merkle trees have nodes of 32 bytes: not SHA-512");
-  return hash == Hash::kSha256 ? sha256(source) : blake2b<32>(source);
+  Bytes32 out{};
+  cpu::lone_digest(hash, head, rest, out.data());
+  return out;
 }
 
 // Whether the node has a sibling on a level of `size` nodes.
@@ -29,17 +30,17 @@ Bytes32 parent(Hash hash, std::size_t index, const Bytes32& node, const Bytes32&
 }  // namespace
 
 Bytes32 merkle_leaf(Hash hash, std::span<const std::uint8_t> datum) {
-  std::vector<std::uint8_t> bytes{0};
-  bytes.insert(bytes.end(), datum.begin(), datum.end());
-  return digest(hash, Message{bytes.data(), bytes.size()});
+  return digest(hash, std::array<std::uint8_t, 1>{0}, datum);
 }
 
 Bytes32 merkle_node(Hash hash, const Bytes32& left, const Bytes32& right) {
-  return digest(hash, Pair{1, left, right});
+  std::array<std::uint8_t, 1 + sizeof left> head{1};
+  std::ranges::copy(left, head.begin() + 1);
+  return digest(hash, head, right);
 }
 
 Bytes32 merkle_empty(Hash hash) {
-  return digest(hash, Message{});
+  return digest(hash, {}, {});
 }
 
 MerkleTree::MerkleTree(Backend& backend, Hash hash, std::vector<Bytes32> leaves) : hash_(hash) {

@@ -2,6 +2,9 @@
 
 #include <sodium.h>
 
+#include "gpu/arith/field_ops.hpp"
+#include "gpu/cpu/lone_digest.hpp"
+
 namespace parley::gpu {
 
 namespace {
@@ -20,13 +23,19 @@ const std::uint8_t* raw(std::string_view text) {
 
 }  // namespace
 
+// The Edwards curve's table beats libsodium's fastest ladder. The map u = (1 + y) / (1 - y) sees only the public point.
 Bytes32 x25519_public(const Bytes32& secret) {
-  Bytes32 result{};
-  crypto_scalarmult_base(result.data(), secret.data());
-  return result;
+  Bytes32 point{};
+  if (crypto_scalarmult_ed25519_base(point.data(), secret.data()) != 0) {  // it refuses a secret of zeros
+    crypto_scalarmult_base(point.data(), secret.data());
+    return point;
+  }
+  const Field51 y = Field51::from_bytes(point);
+  return ((Field51::one() + y) * inverse(Field51::one() - y)).to_bytes();
 }
 
 std::optional<Bytes32> x25519(const Bytes32& secret, const Bytes32& point) {
+  cpu::select_sodium_kernels();
   Bytes32 shared{};
   if (crypto_scalarmult(shared.data(), secret.data(), point.data()) != 0) return std::nullopt;
   return shared;

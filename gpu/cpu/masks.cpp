@@ -14,6 +14,9 @@ void add_masks(const MaskBatch& batch, std::size_t first, std::size_t last) {
 }  // namespace
 
 void run([[maybe_unused]] const Context& context, const MaskBatch& batch, std::size_t first, std::size_t last) {
+#if defined(__x86_64__)
+  if (context.features.avx2 && !context.features.avx512) first = sum_masks_avx2(batch, first, last);
+#endif
   const auto begin = static_cast<std::ptrdiff_t>(first);
   std::copy(batch.start.begin() + begin, batch.start.begin() + static_cast<std::ptrdiff_t>(last),
             batch.sum.begin() + begin);

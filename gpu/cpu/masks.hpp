@@ -33,5 +33,7 @@ void add_mask(const Mask& mask, std::span<std::uint64_t> sum, std::size_t first,
 // The same for whole groups of 16 or 8 blocks; they return where they stopped. REQUIRES: a block begins at `first`.
 std::size_t add_masks_avx512(const MaskBatch& batch, std::size_t first, std::size_t last);
 std::size_t add_masks_avx2(const MaskBatch& batch, std::size_t first, std::size_t last);
+// Likewise for groups of 6 blocks, but it reads batch.start and overwrites batch.sum.
+std::size_t sum_masks_avx2(const MaskBatch& batch, std::size_t first, std::size_t last);
 
 }  // namespace parley::gpu::cpu

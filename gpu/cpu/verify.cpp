@@ -4,20 +4,15 @@
 #include <cstdlib>
 
 #include "gpu/arith/chacha20.hpp"
-#include "gpu/cpu/kernels.hpp"
+#include "gpu/cpu/curve.hpp"
+#include "gpu/cpu/lone_digest.hpp"
 #include "gpu/cpu/point_sums.hpp"
-#include "gpu/ed25519/msm.hpp"
 
 namespace parley::gpu::cpu {
 
 namespace {
 
 using F = Field51;
-
-Message message_at(const MessageBatch& messages, std::size_t index) {
-  const auto bytes = messages.message(index);
-  return {bytes.data(), bytes.size()};
-}
 
 // A point [S]B - [k]A that waits for its encoding.
 struct Candidate {
@@ -38,106 +33,22 @@ void settle(Rule rule, const std::vector<Candidate>& candidates, std::span<std::
   }
 }
 
-// What the random linear combination is made of.
-struct Prepared {
-  std::size_t index;
-  SignatureParts parts;
-  Scalar challenge;
-  AffineCached<F> a;
-  AffineCached<F> r;
-};
-
-// 128 bits each, from a hash of all that is verified (a challenge binds R, A and the message), so that runs replay and
-// nobody can choose signatures after them. Odd, so that none is zero.
-std::vector<Scalar> coefficients(std::span<const Prepared> group) {
-  std::vector<std::uint8_t> transcript;
-  for (const Prepared& each : group) {
-    for (const Bytes32& part : {encode_scalar(each.challenge), encode_scalar(each.parts.s)})
-      transcript.insert(transcript.end(), part.begin(), part.end());
-  }
-  const Bytes64 digest = sha512(Message{transcript.data(), transcript.size()});
-  Bytes32 seed{};
-  std::copy_n(digest.begin(), seed.size(), seed.begin());
-  std::vector<Scalar> out(group.size());
-  for (std::size_t i = 0; i < out.size(); ++i) {
-    const auto block = chacha20_block(chacha20_state(seed, i, 0));
-    for (std::size_t word = 0; word < 4; ++word) out[i].limb[word] = block[word];
-    out[i].limb[0] |= 1;
-  }
-  return out;
+const Bytes32& signer_of(const VerifyBatch& batch, std::size_t index) {
+  return batch.keys[index];
 }
-
-// [8] (sum z_i (S_i B - R_i - k_i A_i)) = 0 (Bernstein, Duif, Lange, Schwabe, Yang 2011, section 5, with ZIP 215's 8):
-// wrong with probability 2^-128 if a signature is not valid. k_i needs no more than its residue: torsion is gone after
-// the 8.
-bool all_valid(const Context& context, std::span<const Prepared> group) {
-  const std::vector<Scalar> z = coefficients(group);
-  std::vector<Scalar> scalars;
-  std::vector<AffineCached<F>> points;
-  Scalar of_base;
-  for (std::size_t i = 0; i < group.size(); ++i) {
-    of_base = of_base + z[i] * group[i].parts.s;
-    scalars.push_back(z[i]);
-    points.push_back(negated(group[i].r));
-    scalars.push_back(z[i] * group[i].challenge);
-    points.push_back(negated(group[i].a));
-  }
-  scalars.push_back(of_base);
-  points.push_back(context.base().front());
-  return is_small_order(multiply_sum<F>(scalars, points));
-}
-
-// Halves until the bad ones stand alone: a single one is exact, its coefficient being prime to l.
-void divide(const Context& context, std::span<const Prepared> group, std::span<std::uint8_t> verdicts) {
-  if (group.empty()) return;
-  if (all_valid(context, group)) {
-    for (const Prepared& each : group) verdicts[each.index] = 1;
-    return;
-  }
-  if (group.size() == 1) return;
-  divide(context, group.first(group.size() / 2), verdicts);
-  divide(context, group.subspan(group.size() / 2), verdicts);
-}
-
-void combined(const Context& context, const VerifyBatch& batch, std::size_t first, std::size_t last) {
-  std::vector<Prepared> group;
-  group.reserve(last - first);
-  for (std::size_t i = first; i < last; ++i) {
-    batch.verdicts[i] = 0;
-    const SignatureParts parts = split_signature(batch.signatures[i]);
-    if (!parts.canonical) continue;
-    const Decoded<F> a = decode_point<F>(batch.keys[i]);
-    const Decoded<F> r = decode_point<F>(parts.r);
-    if (!a.valid || !r.valid) continue;
-    const Scalar challenge = challenge_of(parts.r, batch.keys[i], message_at(batch.messages, i));
-    group.push_back({i, parts, challenge, to_affine_cached(a.point), to_affine_cached(r.point)});
-  }
-  divide(context, group, batch.verdicts);
-}
-
-// One by one but for the inversion: libsodium's rule tells signatures apart that differ by torsion, which no random
-// linear combination does, and for a few signatures a combination does not pay.
-void separate(const Context& context, const VerifyBatch& batch, std::size_t first, std::size_t last) {
-  std::vector<Candidate> candidates;
-  for (std::size_t i = first; i < last; ++i) {
-    batch.verdicts[i] = 0;
-    const SignatureParts parts = split_signature(batch.signatures[i]);
-    const DecodedKey<F> a = decode_key<F>(batch.rule, batch.keys[i]);
-    if (!parts.canonical || !a.valid) continue;
-    const Scalar challenge = challenge_of(parts.r, batch.keys[i], message_at(batch.messages, i));
-    candidates.push_back({i, parts.r, combine(parts.s, challenge, a.point, context.base().data())});
-  }
-  settle(batch.rule, candidates, batch.verdicts);
+const Bytes32& signer_of(const RegisteredVerifyBatch& batch, std::size_t index) {
+  return batch.registry->key(batch.keys[index]);
 }
 
 // Hashed side by side.
-std::vector<Scalar> challenges_of(const Context& context, const RegisteredVerifyBatch& batch,
-                                  const std::vector<Candidate>& candidates) {
+template <class Signatures, class Each>
+std::vector<Scalar> challenges_of(const Context& context, const Signatures& batch,
+                                  const std::vector<Each>& candidates) {
   std::vector<std::uint8_t> bytes;
   std::vector<std::size_t> ends;
-  for (const Candidate& each : candidates) {
+  for (const Each& each : candidates) {
     using Part = std::span<const std::uint8_t>;
-    const Bytes32& key = batch.registry->key(batch.keys[each.index]);
+    const Bytes32& key = signer_of(batch, each.index);
     for (const Part part : {Part(each.r), Part(key), batch.messages.message(each.index)})
       bytes.insert(bytes.end(), part.begin(), part.end());
     ends.push_back(bytes.size());
@@ -151,6 +62,96 @@ std::vector<Scalar> challenges_of(const Context& context, const RegisteredVerify
     challenges[i] = scalar_from_wide(digest);
   }
   return challenges;
+}
+
+// A signature whose parts all decode.
+struct Prepared {
+  std::size_t index;
+  Bytes32 r;
+  Scalar s;
+  Scalar challenge;
+  Point<F> minus_a;
+  Point<F> minus_r;
+};
+
+std::vector<Prepared> prepare(const Context& context, const VerifyBatch& batch, std::size_t first, std::size_t last) {
+  std::vector<Bytes32> encodings;
+  for (std::size_t i = first; i < last; ++i) {
+    encodings.push_back(batch.keys[i]);
+    std::copy_n(batch.signatures[i].begin(), sizeof(Bytes32), encodings.emplace_back().begin());
+  }
+  const std::vector<Decoded<F>> points = decode_points(context.features, encodings);
+  const auto is_allowed = [&](std::size_t at) {
+    if (!points[at].valid) return false;
+    return batch.rule == Rule::kZip215 || (is_canonical_encoding(encodings[at]) && !is_small_order(points[at].point));
+  };
+  std::vector<Prepared> group;
+  group.reserve(last - first);
+  for (std::size_t i = first, at = 0; i < last; ++i, at += 2) {
+    const SignatureParts parts = split_signature(batch.signatures[i]);
+    if (parts.canonical && is_allowed(at) && is_allowed(at + 1))
+      group.push_back({i, parts.r, parts.s, {}, negated(points[at].point), negated(points[at + 1].point)});
+  }
+  const std::vector<Scalar> challenges = challenges_of(context, batch, group);
+  for (std::size_t i = 0; i < group.size(); ++i) group[i].challenge = challenges[i];
+  return group;
+}
+
+// 128 bits each, from a hash of all that is verified (a challenge binds R, A and the message), so that runs replay and
+// nobody can choose signatures after them. Odd, so that none is zero.
+std::vector<Scalar> coefficients(std::span<const Prepared> group) {
+  std::vector<std::uint8_t> transcript;
+  for (const Prepared& each : group) {
+    for (const Bytes32& part : {encode_scalar(each.challenge), encode_scalar(each.s)})
+      transcript.insert(transcript.end(), part.begin(), part.end());
+  }
+  Bytes32 seed{};
+  lone_digest(Hash::kSha256, {}, transcript, seed.data());
+  std::vector<Scalar> out(group.size());
+  std::array<std::uint32_t, 16> block{};
+  for (std::size_t i = 0; i < out.size(); ++i) {
+    if (i % 4 == 0) block = chacha20_block(chacha20_state(seed, i / 4, 0));
+    for (std::size_t word = 0; word < 4; ++word) out[i].limb[word] = block[4 * (i % 4) + word];
+    out[i].limb[0] |= 1;
+  }
+  return out;
+}
+
+// [8] (sum z_i (S_i B - R_i - k_i A_i)) = 0 (Bernstein, Duif, Lange, Schwabe, Yang 2011, section 5, with ZIP 215's 8):
+// wrong with probability 2^-128 if a signature is not valid. k_i needs no more than its residue: torsion is gone after
+// the 8.
+bool vanishes(const Context& context, std::span<const Prepared> group, std::span<const Scalar> z) {
+  std::vector<Multiple> multiples;
+  multiples.reserve(2 * group.size());
+  Scalar of_base;
+  for (std::size_t i = 0; i < group.size(); ++i) {
+    of_base = of_base + z[i] * group[i].s;
+    multiples.push_back({z[i], group[i].minus_r});
+    Multiple of_key{z[i] * group[i].challenge, group[i].minus_a};
+    if (const Scalar opposite = negated(of_key.scalar); opposite.limb.back() == 0)
+      of_key = {opposite, negated(of_key.point)};
+    multiples.push_back(of_key);
+  }
+  return is_small_order(sum_of_multiples(context, of_base, multiples));
+}
+
+// Under ZIP 215 any coefficient that is prime to l decides a single signature exactly, so it is chosen to halve the
+// doublings. libsodium's rule tells apart points that differ by torsion, and allows no coefficient.
+bool is_valid_alone(const Context& context, Rule rule, const Prepared& each) {
+  if (rule == Rule::kZip215) return vanishes(context, {&each, 1}, std::array{shortening_factor(each.challenge)});
+  const Multiple of_key{each.challenge, each.minus_a};
+  return equal(sum_of_multiples(context, each.s, {&of_key, 1}), negated(each.minus_r));
+}
+
+// A group that fails is not halved: whatever a sender does, a signature is in one combination and one single check.
+void by_combination(const Context& context, const VerifyBatch& batch, std::size_t first, std::size_t last) {
+  const std::size_t worth_combining = context.features.avx2 ? 3 : 8;
+  std::ranges::fill(batch.verdicts.subspan(first, last - first), 0);
+  const std::vector<Prepared> group = prepare(context, batch, first, last);
+  const bool are_valid =
+      batch.rule == Rule::kZip215 && group.size() >= worth_combining && vanishes(context, group, coefficients(group));
+  for (const Prepared& each : group)
+    batch.verdicts[each.index] = are_valid || is_valid_alone(context, batch.rule, each) ? 1 : 0;
 }
 
 constexpr AffineCached<F> kNoTerm;
@@ -215,16 +216,13 @@ void by_tables(const Context& context, const RegisteredVerifyBatch& batch, std::
 }
 
 constexpr std::size_t kGroup = 256;
-constexpr std::size_t kWorthCombining = 4;
 
 }  // namespace
 
 void run(const Context& context, const VerifyBatch& batch, std::size_t first, std::size_t last) {
-  for (; first < last; first += kGroup) {
-    const std::size_t end = std::min(last, first + kGroup);
-    const bool combining = batch.rule == Rule::kZip215 && end - first >= kWorthCombining;
-    (combining ? combined : separate)(context, batch, first, end);
-  }
+  // Vectors work from tables, which must stay in the cache. Without them, buckets gain from a large group.
+  const std::size_t size = context.features.avx2 ? 32 : kGroup;
+  for (; first < last; first += size) by_combination(context, batch, first, std::min(last, first + size));
 }
 
 void run(const Context& context, const RegisteredVerifyBatch& batch, std::size_t first, std::size_t last) {

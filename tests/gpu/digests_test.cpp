@@ -41,7 +41,8 @@ TEST(Digests, OfAllLengthsAgreeWithLibsodium) {
       const std::size_t size = digest_bytes(hash);
       std::vector<std::uint8_t> digests(messages.size() * size);
       const std::size_t middle = messages.size() / 3;
-      cpu::run(context, DigestBatch{hash, messages, digests}, 0, middle);
+      for (std::size_t at = 0, count = 1; at < middle; at += count, count = count % 18 + 1)
+        cpu::run(context, DigestBatch{hash, messages, digests}, at, std::min(middle, at + count));
       cpu::run(context, DigestBatch{hash, messages, digests}, middle, messages.size());
       for (std::size_t i = 0; i < messages.size(); ++i) {
         const std::vector<std::uint8_t> expected = by_libsodium(hash, messages.message(i));

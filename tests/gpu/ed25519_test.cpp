@@ -1,9 +1,7 @@
 // What valid means: published cases under both rules, on every way of verifying that the CPU has; against libsodium and
 // against a second implementation over big integers.
-#include <fstream>
 #include <gtest/gtest.h>
 #include <sodium.h>
-#include <sstream>
 
 #include "gpu/backend.hpp"
 #include "gpu/cpu/kernels.hpp"
@@ -11,57 +9,14 @@
 #include "gpu/ed25519/key_registry.hpp"
 #include "tests/gpu/oracle.hpp"
 #include "tests/gpu/samples.hpp"
-#include "tests/source_dir.hpp"
+#include "tests/gpu/signature_vectors.hpp"
 
 namespace parley::gpu {
 namespace {
 
-struct Case {
-  std::string name;
-  Bytes32 key;
-  std::vector<std::uint8_t> message;
-  Bytes64 signature;
-  bool zip215 = false;
-  bool libsodium = false;
-};
-
-// Lines of "name key message signature verdict [verdict under libsodium's rule]".
-std::vector<Case> read_cases(const char* file) {
-  std::ifstream in(source_dir() + "/tests/gpu/data/" + file);
-  EXPECT_TRUE(in) << file;
-  std::vector<Case> cases;
-  for (std::string line; std::getline(in, line);) {
-    if (line.starts_with('#')) continue;
-    std::istringstream fields(line);
-    std::string name, key, message, signature, first, second;
-    fields >> name >> key >> message >> signature >> first >> second;
-    const auto accepts = [](const std::string& word) { return word == "accept" || word == "valid"; };
-    cases.push_back({name, array_from_hex<32>(key), message == "-" ? std::vector<std::uint8_t>{} : from_hex(message),
-                     array_from_hex<64>(signature), accepts(first), accepts(second.empty() ? first : second)});
-  }
-  return cases;
-}
-
-// One thing to verify many times over in one batch.
-class Columns {
- public:
-  void add(const Bytes32& key, const Bytes64& signature, std::span<const std::uint8_t> message) {
-    keys.push_back(key);
-    signatures.push_back(signature);
-    bytes.insert(bytes.end(), message.begin(), message.end());
-    ends.push_back(bytes.size());
-  }
-  std::vector<std::uint8_t> verdicts(Backend& backend, Rule rule) const {
-    std::vector<std::uint8_t> out(keys.size(), 7);
-    EXPECT_TRUE(compute(backend, VerifyBatch{rule, keys, signatures, {bytes, ends}, out}));
-    return out;
-  }
-
-  std::vector<Bytes32> keys;
-  std::vector<Bytes64> signatures;
-  std::vector<std::uint8_t> bytes;
-  std::vector<std::size_t> ends;
-};
+using vectors::Case;
+using vectors::Columns;
+using vectors::read_cases;
 
 Bytes64 digest_of(const Bytes32& key, const Bytes64& signature, std::span<const std::uint8_t> message) {
   std::vector<std::uint8_t> all(signature.begin(), signature.begin() + 32);
@@ -127,22 +82,12 @@ TEST_F(Ed25519, PublishedSignatures) {
   check(read_cases("ed25519_rfc8032.txt"));
 }
 
-// 14 keys by 14 R with S = 0: ZIP 215 accepts them all, libsodium none.
 TEST_F(Ed25519, TheGridOfSmallOrder) {
-  std::vector<Bytes32> encodings;
-  std::ifstream in(source_dir() + "/tests/gpu/data/ed25519_small_order.txt");
-  for (std::string line; std::getline(in, line);)
-    if (!line.starts_with('#')) encodings.push_back(array_from_hex<32>(line));
-  ASSERT_EQ(encodings.size(), 14U);
-  std::vector<Case> cases;
-  for (const Bytes32& key : encodings) {
-    EXPECT_NE(check_key(key), KeyError::kNone);
-    for (const Bytes32& r : encodings) {
-      Case each{to_hex(key) + " " + to_hex(r), key, {'Z', 'c', 'a', 's', 'h'}, {}, true, false};
-      std::copy(r.begin(), r.end(), each.signature.begin());
-      EXPECT_FALSE(libsodium(each));
-      cases.push_back(each);
-    }
+  const std::vector<Case> cases = vectors::small_order_grid();
+  ASSERT_EQ(cases.size(), 14U * 14U);
+  for (const Case& each : cases) {
+    EXPECT_NE(check_key(each.key), KeyError::kNone);
+    EXPECT_FALSE(libsodium(each));
   }
   check(cases);
 }
@@ -261,6 +206,36 @@ TEST_F(Ed25519, RegisteredKeysGiveTheSameVerdicts) {
         compute(*cpu_, RegisteredVerifyBatch{rule, &registry, indices, columns.signatures, messages, verdicts}));
     EXPECT_EQ(verdicts, columns.verdicts(*cpu_, rule)) << to_string(rule);
     EXPECT_GT(std::count(verdicts.begin(), verdicts.end(), 1), 0);
+  }
+}
+
+// Sizes on both sides of where combining begins and where a group ends.
+TEST_F(Ed25519, UnknownKeysGiveThePublishedVerdictsInBatchesOfAnySize) {
+  const std::vector<Case> cases = vectors::all_cases();
+  Columns all;
+  for (const Case& each : cases) all.add(each.key, each.signature, each.message);
+  for (const cpu::Context& context : std::array{cpu::Context({}), cpu::Context(cpu::detect_features())})
+    for (const Rule rule : {Rule::kZip215, Rule::kLibsodium})
+      for (const std::size_t size : {1U, 2U, 3U, 7U, 8U, 32U, 33U, 127U, 128U, 257U}) {
+        std::vector<std::uint8_t> verdicts(cases.size(), 7);
+        const VerifyBatch batch{rule, all.keys, all.signatures, {all.bytes, all.ends}, verdicts};
+        for (std::size_t at = 0; at < cases.size(); at += size)
+          cpu::run(context, batch, at, std::min(at + size, cases.size()));
+        for (std::size_t i = 0; i < cases.size(); ++i)
+          ASSERT_EQ(verdicts[i], rule == Rule::kZip215 ? cases[i].zip215 : cases[i].libsodium) << cases[i].name;
+      }
+}
+
+TEST_F(Ed25519, TwoErrorsDoNotCancelInACombination) {
+  const Case valid = read_cases("ed25519_rfc8032.txt").at(0);
+  for (std::size_t place = 0; place < 33; ++place) {
+    Columns columns;
+    std::vector<std::uint8_t> right(34, 1);
+    for (std::size_t i = 0; i < right.size(); ++i) columns.add(valid.key, valid.signature, valid.message);
+    ++columns.signatures[place][32];
+    --columns.signatures[place + 1][32];
+    right[place] = right[place + 1] = 0;
+    ASSERT_EQ(columns.verdicts(*cpu_, Rule::kZip215), right);
   }
 }
 

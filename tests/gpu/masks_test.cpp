@@ -55,7 +55,7 @@ void check_group(Group group, const cpu::Context& context, std::size_t elements)
 
 TEST(Masks, AreKeystreamAddedInTheGroup) {
   for (const cpu::Context& context : contexts()) {
-    for (const std::size_t elements : {1UL, 7UL, 64UL, 65UL, 1000UL, 112'000UL}) {
+    for (const std::size_t elements : {1UL, 7UL, 47UL, 48UL, 49UL, 64UL, 65UL, 1000UL, 112'000UL}) {
       check_group<Modulo64>(Group::kModulo64, context, elements);
       check_group<Modulo61>(Group::kModulo61, context, elements);
       check_group<Modulo32>(Group::kModulo32, context, elements);

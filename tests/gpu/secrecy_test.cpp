@@ -61,5 +61,13 @@ TEST(Seal, ANumberIsANonce) {
   EXPECT_EQ(seal(key, 0x0807060504030201, "plain"), seal(key, Nonce{0, 0, 0, 0, 1, 2, 3, 4, 5, 6, 7, 8}, {}, "plain"));
 }
 
+TEST(X25519, APublicKeyIsTheLaddersMultipleOfNine) {
+  Samples samples(300);
+  for (std::uint64_t turn = 0; turn < samples.count(); ++turn) {
+    const Bytes32 secret = turn == 0 ? Bytes32{} : samples.edge_bytes();
+    ASSERT_EQ(x25519_public(secret), x25519(secret, Bytes32{9})) << to_hex(secret);
+  }
+}
+
 }  // namespace
 }  // namespace parley::gpu
