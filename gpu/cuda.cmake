@@ -40,12 +40,14 @@ if(NOT PARLEY_NVCC_WORKS)
   return()
 endif()
 
-# What ptxas says of registers is kept for tests/gpu/cuda_budget_test.cpp.
+# What ptxas says of registers is kept for tests/gpu/cuda_budget_test.cpp. The PTX stays uncompressed, so that the tests
+# can execute the very text that the library holds.
 set(object ${CMAKE_CURRENT_BINARY_DIR}/cuda_backend.o)
 set(ptxas_log ${CMAKE_CURRENT_BINARY_DIR}/cuda_backend.ptxas.log)
 add_custom_command(
   OUTPUT ${object} ${ptxas_log}
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cuda/compile.sh ${ptxas_log} ${nvcc} --default-stream per-thread -Xptxas -v
+          -Xfatbin -compress=false
           -DPARLEY_CUDA_INTERFACE=0x${fingerprint}ULL -MD -MF ${object}.d -c cuda/cuda_backend.cu -o ${object}
   DEPFILE ${object}.d
   DEPENDS cuda/cuda_backend.cu cuda/compile.sh

@@ -28,6 +28,8 @@ if(TARGET parley_cuda)
   # The backend's object with another runtime.
   add_library(cuda_on_host SHARED gpu/cuda_on_host.cpp ${PROJECT_SOURCE_DIR}/gpu/batch.cpp
                                   ${PROJECT_SOURCE_DIR}/gpu/ed25519/key_registry.cpp)
+  target_sources(cuda_on_host PRIVATE gpu/device/execute.cpp gpu/device/instructions.cpp gpu/device/read_ptx.cpp)
+  set_source_files_properties(gpu/device/instructions.cpp gpu/device/read_ptx.cpp PROPERTIES COMPILE_OPTIONS -O1)
   target_include_directories(cuda_on_host SYSTEM PRIVATE ${cuda_include})
   target_compile_definitions(cuda_on_host PRIVATE CUDA_API_PER_THREAD_DEFAULT_STREAM)  # as the backend is compiled
   target_link_libraries(cuda_on_host PRIVATE parley_options PkgConfig::sodium Threads::Threads ${object}

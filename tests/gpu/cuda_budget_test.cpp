@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 #include <map>
 #include <regex>
+#include <sstream>
 #include <string>
 #include <string_view>
 
@@ -17,22 +18,20 @@ struct Use {
   int registers = 0;
 };
 
-// By architecture and mangled name.
-std::map<std::pair<std::string, std::string>, Use> read_log(const char* path) {
+// By architecture and mangled name. The functions that a kernel calls follow it in the log, and count as its own.
+std::map<std::pair<std::string, std::string>, Use> read_log(std::istream&& in) {
   static const std::regex entry(R"(Compiling entry function '(\w+)' for '(\w+)')");
   static const std::regex memory(R"((\d+) bytes stack frame, (\d+) bytes spill stores, (\d+) bytes spill loads)");
   static const std::regex registers(R"(Used (\d+) registers)");
   std::map<std::pair<std::string, std::string>, Use> all;
-  std::ifstream in(path);
-  EXPECT_TRUE(in) << path;
   Use* current = nullptr;
   for (std::string line; std::getline(in, line);) {
     std::smatch match;
     if (std::regex_search(line, match, entry)) {
       current = &all[{match[2], match[1]}];
     } else if (current != nullptr && std::regex_search(line, match, memory)) {
-      current->stack = std::stoi(match[1]);
-      current->spills = std::stoi(match[2]) + std::stoi(match[3]);
+      current->stack += std::stoi(match[1]);
+      current->spills += std::stoi(match[2]) + std::stoi(match[3]);
     } else if (current != nullptr && std::regex_search(line, match, registers)) {
       current->registers = std::stoi(match[1]);
     }
@@ -46,6 +45,7 @@ struct Budget {
   int least_registers;
   int most_registers;
   int most_stack;
+  int least_stack = 0;
 };
 constexpr Budget kBudgets[] = {
     {"DigestKernelILNS0_4HashE0E", 40, 64, 0},
@@ -53,21 +53,31 @@ constexpr Budget kBudgets[] = {
     {"DigestKernelILNS0_4HashE2E", 60, 128, 0},
     {"10NodeKernelILNS0_4HashE0E", 40, 72, 128},  // the children lie there
     {"10NodeKernelILNS0_4HashE2E", 40, 128, 0},
-    {"12VerifyKernelE", 64, 128, 3072},
-    {"22RegisteredVerifyKernelE", 64, 128, 3072},
+    {"12VerifyKernelE", 64, 128, 3072, 1024},
+    {"22RegisteredVerifyKernelE", 64, 128, 3072, 1024},
     {"MaskKernelINS0_8Modulo64E", 40, 80, 64},
     {"MaskKernelINS0_8Modulo61E", 40, 80, 64},
     {"MaskKernelINS0_8Modulo32E", 40, 80, 64},
-    {"CodeKernelE", 24, 64, 64},
+    {"CodeKernelE", 24, 72, 0},
     {"ReplicaKernelINS0_4RaceE", 12, 48, 64},
     {"ReplicaKernelINS0_8MajorityE", 12, 64, 64},
     {"ReplicaKernelINS0_15ColouringSearchE", 20, 64, 1100},  // the rule
     {"CommitKernelE", 64, 128, 256},
 };
 
+TEST(CudaBudget, ACalleeHidesNoSpill) {
+  const auto uses = read_log(std::istringstream(R"(Compiling entry function 'kernel' for 'sm_90'
+    1520 bytes stack frame, 8 bytes spill stores, 4 bytes spill loads
+    Used 128 registers
+    16 bytes stack frame, 20 bytes spill stores, 0 bytes spill loads
+    0 bytes stack frame, 0 bytes spill stores, 0 bytes spill loads)"));
+  EXPECT_EQ(uses.at({"sm_90", "kernel"}).spills, 32);
+  EXPECT_EQ(uses.at({"sm_90", "kernel"}).stack, 1536);
+}
+
 TEST(CudaBudget, NoKernelSpillsOrOutgrowsItsRegisters) {
   if (std::string_view(PARLEY_PTXAS_LOG).empty()) GTEST_SKIP() << "the CUDA backend is not built";
-  const auto uses = read_log(PARLEY_PTXAS_LOG);
+  const auto uses = read_log(std::ifstream(PARLEY_PTXAS_LOG));
   for (const char* architecture : {"sm_75", "sm_80", "sm_90"}) {
     for (const Budget& budget : kBudgets) {
       std::size_t found = 0;
@@ -77,6 +87,7 @@ TEST(CudaBudget, NoKernelSpillsOrOutgrowsItsRegisters) {
         EXPECT_EQ(use.spills, 0) << budget.name << " " << architecture;
         EXPECT_LE(use.registers, budget.most_registers) << budget.name << " " << architecture;
         EXPECT_GE(use.registers, budget.least_registers) << budget.name << " " << architecture << " lost its body";
+        EXPECT_GE(use.stack, budget.least_stack) << budget.name << " " << architecture << " lost its tables";
         EXPECT_LE(use.stack, budget.most_stack) << budget.name << " " << architecture;
       }
       EXPECT_EQ(found, 1U) << budget.name << " " << architecture;
