@@ -12,6 +12,12 @@ namespace {
 constexpr std::size_t kMostRegistered = 320;               // keys: a table takes 60 KB
 constexpr std::size_t kRemembered = std::size_t{1} << 15;  // signatures, in each of two sets
 
+// What is remembered of an invalid signature, since a node asks again to find its message. A further retired key might
+// make it valid.
+std::array<std::uint64_t, 2> name_of_refusal(const std::array<std::uint64_t, 2>& name, std::size_t retired_keys) {
+  return {~name[0], name[1] + retired_keys};
+}
+
 }  // namespace
 
 SignatureChecker::SignatureChecker(const std::vector<VerifyKey>& keys, std::size_t nodes)
@@ -58,6 +64,10 @@ void SignatureChecker::sort_out(gpu::Backend& backend) {
   for (std::size_t index = 0; index < added.size(); ++index) {
     Name name{};
     std::memcpy(name.data(), &digests[index * sizeof(gpu::Bytes32)], sizeof name);
+    if (recent_.contains(name_of_refusal(name, retired_.size()))) {
+      malformed_ = true;
+      continue;
+    }
     if (older_.contains(name) || !recent_.insert(name).second) {
       ++known_;
       continue;
@@ -93,6 +103,7 @@ bool SignatureChecker::verify(gpu::Backend& backend, const Waiting& waiting, boo
   for (std::size_t index = 0; index < verdicts.size(); ++index) {
     if (verdicts[index] == 1 || is_by_retired_key(waiting, index)) continue;
     recent_.erase(waiting.names[index]);
+    recent_.insert(name_of_refusal(waiting.names[index], retired_.size()));
     are_valid = false;
   }
   return are_valid;

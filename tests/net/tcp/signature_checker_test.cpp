@@ -92,6 +92,7 @@ TEST_F(SignatureChecks, AForgeryThatComesTwiceIsRefusedAndSpoilsNoOthers) {
   EXPECT_TRUE(all_valid(checker, {sign(6, 1)}));
   EXPECT_EQ(checker.verified(), 2U);
   EXPECT_FALSE(all_valid(checker, {forged}));
+  EXPECT_EQ(checker.verified(), 2U) << "a forgery costs one verification";
 }
 
 TEST_F(SignatureChecks, EachVerdictFromAnotherThreadComesOnceWhetherAwaitedOrNot) {
