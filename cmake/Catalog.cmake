@@ -7,7 +7,7 @@ set_property(GLOBAL PROPERTY PARLEY_RELEASE ${PROJECT_VERSION})
 set(PARLEY_MODULE_DIR ${PROJECT_BINARY_DIR}/modules)
 file(MAKE_DIRECTORY ${PARLEY_MODULE_DIR})
 # Specialised loops triple a module's compile time, so by default only the protocols that are run at scale have them.
-set(PARLEY_HOT_LOOPS "bracha|raft|pbft|hotstuff|gossip|chord|kademlia|nakamoto"
+set(PARLEY_HOT_LOOPS "bracha|raft|pbft|hotstuff|gossip|chord|kademlia|nakamoto|masked_sum"
     CACHE STRING "Regular expression: the protocols whose modules specialise the hot loops")
 
 # For `parley list`; the family of other studies is "studies".

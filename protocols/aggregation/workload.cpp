@@ -8,6 +8,22 @@ namespace {
 
 constexpr std::uint64_t kPoint = 0x0b5297a4d1c38f7e;  // any below the modulus would do; vectors are not chosen by liars
 
+__extension__ using Unreduced = unsigned __int128;
+
+constexpr std::uint64_t residue_of(Unreduced value) {
+  value = (value & crypto::kModulus) + (value >> 61);
+  const auto folded = static_cast<std::uint64_t>((value & crypto::kModulus) + (value >> 61));
+  return folded < crypto::kModulus ? folded : folded - crypto::kModulus;
+}
+
+// So many products of canonical elements, and one more, add up within 128 bits.
+constexpr std::size_t kTermsAtOnce = 32;
+constexpr auto kPowersOfPoint = [] {
+  std::array<std::uint64_t, kTermsAtOnce + 1> powers{1};
+  for (std::size_t i = 1; i < powers.size(); ++i) powers[i] = residue_of(Unreduced{powers[i - 1]} * kPoint);
+  return powers;
+}();
+
 crypto::Elements numbers_of(const Workload& workload, ProcessId user, std::uint64_t round) {
   Rng rng = Rng::stream(workload.edition ^ (round << 32), user.value);
   crypto::Elements numbers(workload.length);
@@ -25,8 +41,16 @@ crypto::Elements input_of(const Workload& workload, ProcessId user, std::uint64_
 
 std::uint64_t fingerprint(const crypto::Elements& elements) {
   std::uint64_t value = 0;
-  for (auto element = elements.rbegin(); element != elements.rend(); ++element)
-    value = crypto::multiply_add(value, kPoint, *element);
+  std::size_t left = elements.size();
+  for (; left % kTermsAtOnce != 0; --left) value = crypto::multiply_add(value, kPoint, elements[left - 1]);
+  // Horner's rule by blocks, whose products do not wait for each other.
+  for (; left > 0; left -= kTermsAtOnce) {
+    Unreduced sum = 0;
+#pragma GCC unroll 32
+    for (std::size_t i = 0; i < kTermsAtOnce; ++i)
+      sum += Unreduced{elements[left - kTermsAtOnce + i]} * kPowersOfPoint[i];
+    value = residue_of(sum + Unreduced{value} * kPowersOfPoint.back());
+  }
   return value;
 }
 

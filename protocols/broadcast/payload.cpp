@@ -1,6 +1,7 @@
 #include "protocols/broadcast/payload.hpp"
 
-#include <algorithm>
+#include <bit>
+#include <cstring>
 
 #include "protocols/core/random.hpp"
 
@@ -13,13 +14,14 @@ std::uint64_t fingerprint(const Digest& payload) {
 }
 
 std::string payload_of(ProcessId sender, std::uint64_t sequence, std::uint64_t bytes, std::uint64_t edition) {
-  std::string payload(bytes, '\0');
+  std::string payload((bytes + 7) / 8 * 8, '\0');
   Rng content = Rng::stream(sender.value, sequence);
-  for (std::size_t at = 0; at < payload.size(); at += 8) {
+  for (char *at = payload.data(), *end = at + payload.size(); at != end; at += 8) {
     std::uint64_t word = content.next() ^ edition;
-    for (std::size_t index = at; index < std::min(at + 8, payload.size()); ++index, word >>= 8)
-      payload[index] = static_cast<char>(word & 0xff);
+    if constexpr (std::endian::native == std::endian::big) word = __builtin_bswap64(word);
+    std::memcpy(at, &word, sizeof word);
   }
+  payload.resize(bytes);
   return payload;
 }
 

@@ -49,16 +49,24 @@ Instance* open_instance(const Config& config, Streams<Instance>& streams, Proces
 }
 
 // Calls begin(sequence, payload) for each payload that may be sent now: at most `window` are out, 0 for all.
-template <class Config, class Instance, class P, class Begin>
-void send_payloads(const Config& config, Streams<Instance>& streams, Context<P>& context, Begin&& begin) {
+// name(payload) is its fingerprint.
+template <class Config, class Instance, class P, class Name, class Begin>
+void send_payloads(const Config& config, Streams<Instance>& streams, Context<P>& context, const Name& name,
+                   Begin&& begin) {
   const ProcessId self = context.self();
   if (self.value >= config.senders) return;
   while (streams.sent < config.payloads && (config.window == 0 || streams.sent - streams.returned < config.window)) {
     const std::uint64_t sequence = ++streams.sent;
     const std::string payload = payload_of(self, sequence, config.payload_bytes, config.edition);
-    context.emit(problems::PayloadSent{self, sequence, fingerprint(sha256(payload))});
+    context.emit(problems::PayloadSent{self, sequence, name(payload)});
     begin(sequence, payload);
   }
+}
+
+template <class Config, class Instance, class P, class Begin>
+void send_payloads(const Config& config, Streams<Instance>& streams, Context<P>& context, Begin&& begin) {
+  const auto name = [](std::string_view payload) { return fingerprint(sha256(payload)); };
+  send_payloads(config, streams, context, name, begin);
 }
 
 // What every protocol for streams of payloads asks of them.

@@ -9,8 +9,8 @@
 
 namespace parley::crypto {
 
-// For work on so many bytes. From 2 MB on it is worth a question for an accelerator, and what it costs to set one up;
-// where there is one, a dispatcher has measured from which size on it pays.
+// For work on so many bytes. From 256 KiB on it is worth a question for an accelerator, and what it costs to set one
+// up; where there is one, a dispatcher has measured from which size on it pays.
 std::shared_ptr<gpu::Backend> backend_for(std::size_t bytes);
 
 }  // namespace parley::crypto

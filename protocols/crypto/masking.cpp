@@ -7,6 +7,7 @@
 #include "gpu/arith/modular.hpp"
 #include "gpu/reed_solomon.hpp"
 #include "gpu/secrecy.hpp"
+#include "protocols/core/bulk_crypto.hpp"
 #include "protocols/core/wipe.hpp"
 #include "protocols/crypto/backend_for.hpp"
 
@@ -56,13 +57,19 @@ std::uint64_t lagrange_at_zero(std::span<const std::uint64_t> points, std::size_
 }  // namespace
 
 bool is_canonical(const Elements& elements) {
-  return std::all_of(elements.begin(), elements.end(), [](std::uint64_t element) { return element < kModulus; });
+  std::uint64_t bits = 0;  // without a branch, so that the loop is vectorised
+  for (const std::uint64_t element : elements) bits |= element | (element + 1);
+  return bits <= kModulus;
+}
+
+void add_to(Elements& sum, const Elements& other) {
+  std::transform(sum.begin(), sum.end(), other.begin(), sum.begin(),
+                 [](std::uint64_t x, std::uint64_t y) { return Modulo61::add(x, y); });
 }
 
 Elements add(const Elements& a, const Elements& b) {
-  Elements sum(a.size());
-  std::transform(a.begin(), a.end(), b.begin(), sum.begin(),
-                 [](std::uint64_t x, std::uint64_t y) { return Modulo61::add(x, y); });
+  Elements sum = a;
+  add_to(sum, b);
   return sum;
 }
 

@@ -3,9 +3,10 @@
 #include <utility>
 
 #include "gpu/arith/bytes.hpp"
+#include "gpu/cpu/lone_digest.hpp"
 #include "gpu/merkle.hpp"
 #include "gpu/reed_solomon.hpp"
-#include "protocols/core/crypto.hpp"
+#include "protocols/core/bulk_crypto.hpp"
 #include "protocols/core/hash_watch.hpp"
 #include "protocols/crypto/backend_for.hpp"
 
@@ -31,8 +32,21 @@ std::span<const std::uint8_t> bytes_of(std::string_view text) {
   return {reinterpret_cast<const std::uint8_t*>(text.data()), text.size()};
 }
 
-std::string text_of(std::span<const std::uint8_t> bytes) {
+std::string_view text_of(std::span<const std::uint8_t> bytes) {
   return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
+}
+
+std::span<std::uint8_t> writable(char* text, std::size_t size) {
+  return {reinterpret_cast<std::uint8_t*>(text), size};
+}
+
+// Computes a block for each row of the matrix from the first `code.data` blocks, and puts it behind them.
+void extend_blocks(const Code& code, std::span<const std::uint16_t> matrix, char* blocks, std::size_t length) {
+  if (matrix.empty()) return;
+  const gpu::CodeField field = has_long_symbols(code) ? gpu::CodeField::kBinary16 : gpu::CodeField::kBinary8;
+  const std::span<std::uint8_t> input = writable(blocks, code.data * length);
+  const std::span<std::uint8_t> output = writable(blocks + input.size(), matrix.size() / code.data * length);
+  gpu::compute(*backend_for(input.size()), gpu::CodeBatch{field, code.data, length, matrix, input, output});
 }
 
 Digest digest_of(const gpu::Bytes32& bytes) {
@@ -47,19 +61,15 @@ gpu::Bytes32 bytes_of(const Digest& digest) {
   return bytes;
 }
 
-// Blocks that a coder takes: of the code, of one length in whole symbols, none twice. Nothing where it would not.
-template <class Coder>
-std::optional<std::vector<typename Coder::Block>> blocks_of(const Coder& coder, std::span<const Fragment> fragments) {
-  std::vector<typename Coder::Block> blocks;
+// What a coder takes: fragments of the code, of one length in whole symbols, none twice.
+template <class Each>
+bool fit_code(const Code& code, std::span<const Each> fragments) {
   std::set<std::uint32_t> seen;
-  for (const Fragment& fragment : fragments) {
-    const bool fits = fragment.index < coder.blocks() && fragment.bytes.size() == fragments.front().bytes.size() &&
-                      fragment.bytes.size() % sizeof(typename Coder::Symbol) == 0;
-    if (!fits || fragment.bytes.empty() || !seen.insert(fragment.index).second) return std::nullopt;
-    const std::span<const std::uint8_t> bytes = bytes_of(fragment.bytes);
-    blocks.push_back({fragment.index, {bytes.begin(), bytes.end()}});
-  }
-  return blocks;
+  return std::ranges::all_of(fragments, [&](const Each& fragment) {
+    const std::size_t size = fragment.bytes.size();
+    return fragment.index < code.fragments && size > 0 && size == fragments.front().bytes.size() &&
+           (size % 2 == 0 || !has_long_symbols(code)) && seen.insert(fragment.index).second;
+  });
 }
 
 // REQUIRES: there is one.
@@ -68,14 +78,57 @@ std::size_t bytes_in(std::span<const Fragment> fragments) {
 }
 
 // What the data begin with is how long the payload is; the rest is zeros, or nobody encoded it.
-std::optional<std::string> payload_in(std::span<const std::uint8_t> data) {
-  if (data.size() < kLengthBytes) return std::nullopt;
-  const auto length = gpu::load_little<std::uint64_t>(data.data());
-  data = data.subspan(kLengthBytes);
-  if (length > data.size()) return std::nullopt;
-  const auto rest = data.subspan(length);
-  if (std::any_of(rest.begin(), rest.end(), [](std::uint8_t byte) { return byte != 0; })) return std::nullopt;
-  return text_of(data.first(length));
+std::optional<std::vector<std::string_view>> payload_parts(std::span<const std::string_view> data) {
+  std::vector<std::string_view> parts(data.begin(), data.end());
+  std::string head;
+  for (std::string_view& part : parts) {
+    const std::string_view of_head = part.substr(0, kLengthBytes - head.size());
+    head += of_head;
+    part.remove_prefix(of_head.size());
+  }
+  if (head.size() < kLengthBytes) return std::nullopt;
+  auto left = gpu::load_little<std::uint64_t>(bytes_of(head).data());
+  for (std::string_view& part : parts) {
+    if (part.find_first_not_of('\0', left) != std::string_view::npos) return std::nullopt;
+    part = part.substr(0, left);
+    left -= part.size();
+  }
+  if (left > 0) return std::nullopt;
+  return parts;
+}
+
+std::optional<std::string> payload_in(std::span<const std::string_view> data) {
+  const auto parts = payload_parts(data);
+  if (!parts) return std::nullopt;
+  std::string payload;
+  payload.reserve(data.size() * data.front().size());
+  for (const std::string_view part : *parts) payload += part;
+  return payload;
+}
+
+// The fragments below `wanted`, from the first `code.data` of those given. It computes only those that are missing, and
+// refers to the others.
+std::optional<Codeword> fragments_below(std::size_t wanted, const Code& code, std::span<const FragmentView> given) {
+  if (code.data == 0 || given.size() < code.data || !fit_code(code, given)) return std::nullopt;
+  given = given.first(code.data);
+  Codeword word{nullptr, std::vector<std::string_view>(wanted)};
+  std::vector<std::size_t> known;
+  for (const FragmentView& fragment : given) {
+    known.push_back(fragment.index);
+    if (fragment.index < wanted) word.fragments[fragment.index] = fragment.bytes;
+  }
+  std::vector<std::size_t> missing;
+  for (std::size_t index = 0; index < wanted; ++index)
+    if (word.fragments[index].empty()) missing.push_back(index);
+  if (missing.empty()) return word;
+  const std::size_t length = given.front().bytes.size();
+  word.storage = std::make_unique_for_overwrite<char[]>((code.data + missing.size()) * length);
+  char* end = word.storage.get();
+  for (const FragmentView& fragment : given) end += fragment.bytes.copy(end, length);
+  const auto matrix = with_coder(code, [&](const auto& coder) { return coder.recovery_matrix(known, missing); });
+  extend_blocks(code, matrix, word.storage.get(), length);
+  for (std::size_t i = 0; i < missing.size(); ++i) word.fragments[missing[i]] = {end + i * length, length};
+  return word;
 }
 
 // These nodes are also the siblings in the paths of the other leaves.
@@ -93,10 +146,8 @@ void report_way_to_root(std::uint64_t size, std::uint32_t index, std::string_vie
 }  // namespace
 
 Digest sha256(std::string_view bytes) {
-  const std::span<const std::uint8_t> data = bytes_of(bytes);
-  const std::array<std::size_t, 1> ends{data.size()};
   gpu::Bytes32 out{};
-  gpu::compute(*backend_for(data.size()), gpu::DigestBatch{gpu::Hash::kSha256, {data, ends}, out});
+  gpu::cpu::lone_digest(gpu::Hash::kSha256, {}, bytes_of(bytes), out.data());
   report_hash(digest_of(out).bytes);
   return digest_of(out);
 }
@@ -106,44 +157,73 @@ std::uint64_t fragment_bytes(const Code& code, std::uint64_t payload_bytes) {
   return has_long_symbols(code) ? length + length % 2 : length;
 }
 
-std::vector<std::string> encode(const Code& code, std::string_view payload) {
+std::string chunk_digests(std::string_view bytes, std::size_t chunk_bytes) {
+  std::vector<std::size_t> ends;
+  for (std::size_t end = 0; end < bytes.size(); ends.push_back(end)) end += std::min(chunk_bytes, bytes.size() - end);
+  std::string digests(ends.size() * sizeof(Digest), '\0');
+  gpu::compute(*backend_for(bytes.size()),
+               gpu::DigestBatch{gpu::Hash::kSha256, {bytes_of(bytes), ends}, writable(digests.data(), digests.size())});
+  return digests;
+}
+
+Codeword codeword_of(const Code& code, std::string_view payload) {
   const std::uint64_t length = fragment_bytes(code, payload.size());
-  std::vector<std::uint8_t> data(length * code.data);
-  gpu::store_little(data.data(), std::uint64_t{payload.size()});
-  std::copy(payload.begin(), payload.end(), data.begin() + kLengthBytes);
-  std::vector<std::uint8_t> parity;
+  Codeword word{std::make_unique_for_overwrite<char[]>(length * std::max(code.data, code.fragments)), {}};
+  char* const blocks = word.storage.get();
+  gpu::store_little(writable(blocks, kLengthBytes).data(), std::uint64_t{payload.size()});
+  std::fill(std::copy(payload.begin(), payload.end(), blocks + kLengthBytes), blocks + length * code.data, '\0');
   if (code.fragments > code.data)
-    parity = with_coder(code, [&](const auto& coder) { return coder.encode(*backend_for(data.size()), data, length); });
-  std::vector<std::string> fragments;
-  for (std::uint32_t index = 0; index < code.fragments; ++index) {
-    const std::span<const std::uint8_t> all = index < code.data ? data : parity;
-    fragments.push_back(text_of(all.subspan((index < code.data ? index : index - code.data) * length, length)));
-  }
-  return fragments;
+    extend_blocks(code, with_coder(code, [](const auto& coder) { return coder.parity_matrix(); }), blocks, length);
+  for (std::size_t index = 0; index < code.fragments; ++index)
+    word.fragments.emplace_back(blocks + index * length, length);
+  return word;
+}
+
+std::optional<Codeword> codeword_from(const Code& code, std::span<const FragmentView> fragments) {
+  std::optional<Codeword> word = fragments_below(code.fragments, code, fragments);
+  if (!word) return std::nullopt;
+  const auto parts = payload_parts(std::span(word->fragments).first(code.data));
+  if (!parts) return std::nullopt;
+  std::uint64_t payload_bytes = 0;
+  for (const std::string_view part : *parts) payload_bytes += part.size();
+  if (fragment_bytes(code, payload_bytes) != fragments.front().bytes.size()) return std::nullopt;
+  return word;
+}
+
+std::vector<std::string> encode(const Code& code, std::string_view payload) {
+  const Codeword word = codeword_of(code, payload);
+  return {word.fragments.begin(), word.fragments.end()};
+}
+
+std::optional<std::string> decode_views(const Code& code, std::span<const FragmentView> fragments) {
+  const std::optional<Codeword> data = fragments_below(code.data, code, fragments);
+  return data ? payload_in(data->fragments) : std::nullopt;
 }
 
 std::optional<std::string> decode(const Code& code, std::span<const Fragment> fragments) {
-  return with_coder(code, [&](const auto& coder) -> std::optional<std::string> {
-    const auto blocks = blocks_of(coder, fragments);
-    if (!blocks || blocks->size() < code.data) return std::nullopt;
-    const auto data = coder.decode_erasures(*backend_for(bytes_in(fragments)), *blocks);
-    return data ? payload_in(*data) : std::nullopt;
-  });
+  std::vector<FragmentView> views;
+  for (const Fragment& fragment : fragments) views.push_back({fragment.index, fragment.bytes});
+  return decode_views(code, views);
 }
 
 std::optional<std::string> correct(const Code& code, std::span<const Fragment> fragments, std::uint32_t errors) {
-  return with_coder(code, [&](const auto& coder) -> std::optional<std::string> {
-    const auto blocks = blocks_of(coder, fragments);
-    if (!blocks || blocks->size() < code.data + std::uint64_t{2} * errors) return std::nullopt;
-    const auto corrected = coder.decode_errors(*backend_for(bytes_in(fragments)), *blocks);
+  if (fragments.size() < code.data + std::uint64_t{2} * errors || !fit_code(code, fragments)) return std::nullopt;
+  return with_coder(code, [&]<class Coder>(const Coder& coder) -> std::optional<std::string> {
+    std::vector<typename Coder::Block> blocks;
+    for (const Fragment& fragment : fragments) {
+      const std::span<const std::uint8_t> bytes = bytes_of(fragment.bytes);
+      blocks.push_back({fragment.index, {bytes.begin(), bytes.end()}});
+    }
+    const auto corrected = coder.decode_errors(*backend_for(bytes_in(fragments)), blocks);
     if (!corrected || corrected->wrong.size() > errors) return std::nullopt;
-    return payload_in(corrected->data);
+    return payload_in(std::array{text_of(corrected->data)});
   });
 }
 
 MerkleTree merkle_tree(std::span<const std::string> leaves) {
   std::vector<std::uint8_t> bytes;
   std::vector<std::size_t> ends;
+  if (!leaves.empty()) bytes.reserve(leaves.size() * (1 + leaves.front().size()));
   for (const std::string& leaf : leaves) {
     bytes.push_back(0);  // marks a leaf, as in merkle_leaf()
     bytes.insert(bytes.end(), bytes_of(leaf).begin(), bytes_of(leaf).end());

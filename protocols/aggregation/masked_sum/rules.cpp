@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "protocols/core/bulk_crypto.hpp"
+
 namespace parley::masked_sum {
 
 namespace {
@@ -77,13 +79,9 @@ std::vector<crypto::Mask> pair_masks(const crypto::KeyPair& mask, ProcessId user
 }
 
 std::optional<Elements> open_sum(const Config& config, const Server& server, const ProcessSet& members) {
-  Elements sum(config.length, 0);
   std::vector<crypto::Mask> masks;
   std::map<ProcessId, Key> keys;  // the members' mask keys
-  members.for_each([&](ProcessId id) {
-    sum = crypto::add(sum, server.masked.at(id));
-    keys.emplace(id, server.adverts.at(id).statement().mask);
-  });
+  members.for_each([&](ProcessId id) { keys.emplace(id, server.adverts.at(id).statement().mask); });
   for (const auto& [id, unused] : server.sealed) {
     const std::optional<Key> secret = recover(config, server, id);
     if (!secret) return std::nullopt;
@@ -95,7 +93,13 @@ std::optional<Elements> open_sum(const Config& config, const Server& server, con
       masks.insert(masks.end(), missing.begin(), missing.end());
     }
   }
-  return crypto::add_masks(sum, masks);
+  std::optional<Elements> sum;
+  members.for_each([&](ProcessId id) {
+    if (sum) return crypto::add_to(*sum, server.masked.at(id));
+    sum = crypto::add_masks(server.masked.at(id), masks);
+  });
+  if (!sum) sum = crypto::add_masks(Elements(config.length, 0), masks);
+  return sum;
 }
 
 std::optional<ProcessSet> certified_members(const Config& config, std::uint64_t round,

@@ -50,10 +50,10 @@ void hand_out_certificate(const Server& server, Context<Protocol>& context) {
   context.multicast(server.answered, std::move(certificate));
 }
 
-void publish(const Config& config, State& state, const Outcome& outcome, Context<Protocol>& context) {
+void publish(const Config& config, State& state, Outcome outcome, Context<Protocol>& context) {
   aggregation::keep(state.progress, outcome, context);
   if (!outcome.members.empty()) context.emit(SumLearned{outcome.round, outcome.members, outcome.sum});
-  context.multicast(all_users(config), outcome);
+  context.multicast(all_users(config), std::move(outcome));
   begin_round(config, state, context);
 }
 

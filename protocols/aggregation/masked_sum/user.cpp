@@ -59,8 +59,9 @@ void contribute(const Config& config, State& state, const Entrusted& entrusted, 
   std::vector<crypto::Mask> masks = pair_masks(secrets.mask, context.self(), others);
   const crypto::ScopedWipe wipe_masks(masks);
   masks.push_back({secrets.own_mask, false});
-  const Elements input =
-      aggregation::input_of(aggregation::workload_of(config), context.self(), user.round, state.progress.last());
+  aggregation::LastSum last;
+  if (config.regression) last = state.progress.last();
+  const Elements input = aggregation::input_of(aggregation::workload_of(config), context.self(), user.round, last);
   std::uint64_t name = 0;
   for (const std::uint8_t byte : crypto::derive_key(secrets.own_mask, "name").bytes) name = (name << 8) ^ byte;
   context.emit(InputHidden{user.round, aggregation::fingerprint(input), name});

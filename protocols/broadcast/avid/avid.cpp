@@ -6,6 +6,7 @@
 #include "protocols/broadcast/avid/dispersal.hpp"
 #include "protocols/broadcast/avid/thresholds.hpp"
 #include "protocols/broadcast/coded.hpp"
+#include "protocols/core/bulk_crypto.hpp"
 
 namespace parley::avid {
 
@@ -37,18 +38,18 @@ Candidate& candidate(Instance& at, const Digest& root) {
   return *place;
 }
 
-std::optional<std::string> decode(const Config& config, const Candidate& about) {
-  std::vector<crypto::Fragment> fragments;
+std::vector<crypto::FragmentView> fragments_of(const Candidate& about) {
+  std::vector<crypto::FragmentView> fragments;
   for (const auto& [owner, fragment] : about.fragments) fragments.push_back({owner.value, fragment});
-  return crypto::decode(code_of(config), fragments);
+  return fragments;
 }
 
 // Only a codeword gives everybody the same payload, from whatever fragments it decodes: the code of the payload that
 // these fragments give must have this root.
 bool is_root_of_codeword(const Config& config, const Candidate& about) {
   if (config.skip_check) return true;
-  const std::optional<std::string> payload = decode(config, about);
-  return payload && disperse(config, *payload).root == about.root;
+  const auto word = crypto::codeword_from(code_of(config), fragments_of(about));
+  return word && root_of(config, word->fragments) == about.root;
 }
 
 void support_ready(const Step& step, ProcessId from, const Digest& root);
@@ -62,11 +63,11 @@ void send_ready(const Step& step, const Digest& root) {
 
 void deliver(const Step& step, const Candidate& about) {
   if (step.at.delivered || about.readies.size() < delivery_quorum(step.config)) return;
-  const std::optional<std::string> payload = decode(step.config, about);  // nothing while there are too few fragments
-  if (!payload) return;
+  const std::optional<std::string> payload = crypto::decode_views(code_of(step.config), fragments_of(about));
+  if (!payload) return;  // there are too few fragments
   step.at.delivered = true;
   if (step.sender == step.context.self()) ++step.state.returned;
-  step.context.emit(PayloadDelivered{step.sender, step.sequence, broadcast::fingerprint(broadcast::sha256(*payload))});
+  step.context.emit(PayloadDelivered{step.sender, step.sequence, fingerprint_of(step.config, *payload)});
 }
 
 // Of a process the first echo, and the first ready, counts.
@@ -110,11 +111,13 @@ void act_on(const Config& config, Protocol::State& state, ProcessId sender, std:
 }
 
 void begin_payloads(const Config& config, Protocol::State& state, Context<Protocol>& context) {
-  broadcast::send_payloads(config, state, context, [&](std::uint64_t sequence, const std::string& payload) {
-    const Dispersal dispersal = disperse(config, payload);
+  const auto name = [&](std::string_view payload) { return fingerprint_of(config, payload); };
+  broadcast::send_payloads(config, state, context, name, [&](std::uint64_t sequence, const std::string& payload) {
+    Dispersal dispersal = disperse(config, payload);
     const ProcessId self = context.self();
     for (std::uint32_t id = 0; id < config.n; ++id)
-      if (id != self.value) context.send(ProcessId{id}, Disperse{sequence, dispersal.root, dispersal.pieces[id]});
+      if (id != self.value)
+        context.send(ProcessId{id}, Disperse{sequence, dispersal.root, std::move(dispersal.pieces[id])});
     act_on(config, state, self, sequence, context,
            [&](const Step& step) { echo(step, dispersal.root, dispersal.pieces[self.value]); });
   });

@@ -68,6 +68,8 @@ struct Config {
   std::uint32_t ready_support = 0;
   std::uint32_t delivery_quorum = 0;
   bool skip_check = false;  // is ready for a root whatever it is the root of
+  // Longer fragments and payloads are hashed in chunks of this size, side by side; 0: as a whole.
+  std::uint32_t chunk_bytes = 0;
 };
 
 // What was said of one root. Invariants: (1) every fragment has the one length of the instance and stands under the

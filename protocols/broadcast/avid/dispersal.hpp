@@ -16,6 +16,11 @@ struct Dispersal {
 
 Dispersal disperse(const Config& config, std::string_view payload);
 
+Digest root_of(const Config& config, const std::vector<std::string_view>& fragments);
+
+// How outputs name a payload.
+std::uint64_t fingerprint_of(const Config& config, std::string_view payload);
+
 // The pieces of processes below n/2 are those of `low`, the others' those of `high`, all under one root: no codeword
 // where the payloads differ. Where n/2 > t, either half of the processes can decode, and they decode different
 // payloads.

@@ -41,6 +41,19 @@ TEST(Workload, FingerprintsAddUp) {
   EXPECT_EQ(fingerprint(crypto::add(a, b)), crypto::multiply_add(fingerprint(a), 1, fingerprint(b)));
 }
 
+TEST(Workload, AFingerprintIsAPolynomialAtEveryLength) {
+  const std::uint64_t point = fingerprint({0, 1});
+  crypto::Elements elements;
+  for (std::uint64_t value = 0; elements.size() < 130;) {
+    ASSERT_EQ(fingerprint(elements), value) << elements.size();
+    elements.insert(elements.begin(), crypto::kModulus - 1 - elements.size());
+    value = crypto::multiply_add(value, point, elements.front());
+  }
+  EXPECT_TRUE(crypto::is_canonical(elements));
+  for (const std::uint64_t beyond : {crypto::kModulus, crypto::kModulus + 1, ~std::uint64_t{0}})
+    EXPECT_FALSE(crypto::is_canonical({0, beyond, 0}));
+}
+
 // Two correct users of which each has put in `1` and `2`.
 SecureSum monitor() {
   const ProcessSet users{ProcessId{0}, ProcessId{1}};

@@ -4,6 +4,8 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
+#include "protocols/core/bulk_crypto.hpp"
+
 namespace parley::crypto {
 namespace {
 
@@ -63,6 +65,36 @@ RC_GTEST_PROP(CryptoService, WrongFragmentsAreCorrectedUpToTheBound, ()) {
   for (std::uint32_t index = 0; index < most; ++index)
     for (char& byte : all[index].bytes) byte = static_cast<char>(byte ^ *rc::gen::arbitrary<char>());
   RC_ASSERT(correct(drawn.code, all, most) == drawn.payload);
+}
+
+TEST(CryptoService, ChunksAreHashedApart) {
+  const auto digest = [](std::string_view text) {
+    const Digest of_text = sha256(text);
+    return std::string(of_text.bytes.begin(), of_text.bytes.end());
+  };
+  EXPECT_EQ(chunk_digests("", 2), "");
+  EXPECT_EQ(chunk_digests("abcd", 2), digest("ab") + digest("cd"));
+  EXPECT_EQ(chunk_digests("abcde", 2), digest("ab") + digest("cd") + digest("e"));
+}
+
+// Damage to the length or the padding must be seen without building the payload.
+TEST(CryptoService, ACodewordIsWhatDecodingAndEncodingGive) {
+  const Code code{3, 5};
+  std::array<int, 2> outcomes{};
+  for (std::size_t size = 0; size < 20; ++size)
+    for (std::size_t bit = 0; bit < fragment_bytes(code, size) * 3 * 8; ++bit) {
+      std::vector<std::string> all = encode(code, std::string(size, '\0'));
+      all[bit % 3][bit / 24] ^= static_cast<char>(1 << (bit / 3 % 8));
+      for (const std::uint32_t last : {2U, 4U}) {
+        const std::vector<FragmentView> given{{last, all[last]}, {0, all[0]}, {1, all[1]}};
+        const auto payload = decode_views(code, given);
+        const auto word = codeword_from(code, given);
+        ASSERT_EQ(word.has_value(), payload && encode(code, *payload)[0] == all[0]);
+        ASSERT_TRUE(!word || std::ranges::equal(word->fragments, encode(code, *payload)));
+        ++outcomes.at(word ? 1 : 0);
+      }
+    }
+  EXPECT_GT(std::min(outcomes[0], outcomes[1]), 1000);
 }
 
 TEST(CryptoService, OneWrongFragmentTooManyGivesNothingWithinTheErrorsAllowed) {

@@ -89,6 +89,27 @@ TEST(AvidThresholds, ReadiesAreJoinedAndDeliverOnceThereAreFragments) {
   EXPECT_TRUE(process.instance().candidates.empty());
 }
 
+TEST(AvidChunks, BindEveryByteAndChangeOnlyLongerFragments) {
+  for (const std::uint32_t chunk : {1U, 18U, 35U, 36U, 37U, 63U, 64U}) {  // fragments have 36 bytes
+    Alone process(4, 1);
+    process.config.chunk_bytes = chunk;
+    const Dispersal dispersal = disperse(process.config, process.payload());
+    EXPECT_EQ(dispersal.root == disperse({}, process.payload()).root, chunk >= 36) << chunk;
+    Piece piece = dispersal.pieces[2];
+    for (char& byte : piece.fragment) {
+      byte ^= 1;
+      EXPECT_FALSE(is_piece(process.config, dispersal.root, ProcessId{2}, piece)) << chunk;
+      byte ^= 1;
+    }
+    const Dispersal torn = disperse_torn(process.config, process.payload(), process.payload(1));
+    for (const std::uint32_t from : {0U, 2U, 3U}) process.hear_echo(torn, from);
+    EXPECT_TRUE(process.instance().candidates.at(0).refused) << chunk;
+    parley::testing::Cluster<Protocol> cluster(process.config);
+    cluster.run();
+    EXPECT_TRUE(cluster.monitor().broken().empty() && cluster.monitor().unfulfilled().empty()) << chunk;
+  }
+}
+
 TEST(AvidThresholds, TheLastReadyDelivers) {
   Alone process(4, 1);
   const Dispersal dispersal = disperse(process.config, process.payload());
