@@ -2,9 +2,12 @@
 
 #include <cmath>
 #include <fmt/format.h>
+#include <numeric>
+#include <set>
 #include <unordered_map>
 
 #include "experiment/interrupt.hpp"
+#include "experiment/readers/channels/channel_timing.hpp"
 #include "experiment/readers/channels/graph_edits.hpp"
 #include "experiment/readers/network_files.hpp"
 #include "experiment/readers/network_reader.hpp"
@@ -40,6 +43,8 @@ ChannelFile channels_in_file(const std::filesystem::path& file) {
   for (const std::string& warning : graph.warnings) warn_about_file(file, warning);
   if (std::ranges::all_of(graph.channels, [](auto& ends) { return ends[0].terms.slots + ends[1].terms.slots == 0; }))
     throw InputError(file.string(), "", "expected a channel with a policy that is not disabled");
+  if (const auto unfunded = std::ranges::count(graph.channels, channels::Msat{0}, channels::capacity_of); unfunded > 0)
+    warn_about_file(file, fmt::format("{} channels have capacity 0 and carry nothing", unfunded));
   return graph;
 }
 
@@ -168,10 +173,28 @@ nlohmann::json schedule_in_file(const Place& schedule, const ChannelNodeNames& n
   return list;
 }
 
+// With one seed, a larger share includes a smaller one.
+nlohmann::json selected_nodes(const Place& selection, std::size_t n, Rng rng) {
+  selection.only({"nodes", "percent"});
+  std::set<std::uint32_t> chosen;
+  if (const auto listed = selection.find("nodes"))
+    for (const Place& node : listed->elements()) chosen.insert(whole32(node, 0));
+  const double percent = selection.has("percent") ? selection.require("percent").number(0, 100) : 0;
+  const auto count = static_cast<std::size_t>(std::round(percent * static_cast<double>(n) / 100));
+  std::vector<std::uint32_t> nodes(n);
+  std::iota(nodes.begin(), nodes.end(), 0);
+  for (std::size_t at = 0; at < count; ++at) {
+    std::swap(nodes[at], nodes[at + rng.below(n - at)]);
+    chosen.insert(nodes[at]);
+  }
+  return {{"nodes", chosen}};
+}
+
 nlohmann::json jam_with_routes(const Place& jam, ChannelFile& graph) {
   const std::uint32_t victim =
       jam.has("victim") ? whole32(jam.require("victim"), 0, graph.nodes.size() - 1) : hub_of(graph);
   nlohmann::json routed = jam.json();
+  routed.emplace("resource", "slots");
   routed["victim"] = victim;
   routed["routes"] = attach_jammer(graph, victim, jam.has("targets") ? jam.require("targets").whole(1) : SIZE_MAX);
   routed.erase("targets");
@@ -196,6 +219,9 @@ void list_channels(nlohmann::json& document, const std::filesystem::path& name) 
   const EndsAtOnce reading;
   nlohmann::json& given = *document.emplace("parameters", nlohmann::json::object()).first;
   const Place parameters = root.require("parameters");
+  if (!given.is_object()) parameters.fail("expected an object");
+  if (const auto jam = parameters.find("jam"); jam && !jam->json().is_object())
+    jam->fail(R"(expected an object such as {"resource": "slots"})");
   if (!parameters.has("channels")) given["channels"] = nlohmann::json::object();
   const Place options = parameters.require("channels");
   ChannelFile graph = source_channels(root, options, name.parent_path());
@@ -207,12 +233,15 @@ void list_channels(nlohmann::json& document, const std::filesystem::path& name) 
     names.resolve(document, name.string(), fmt::format("/parameters/{}", naming));
   if (const auto schedule = parameters.find("schedule"); schedule && schedule->json().is_object())
     given["schedule"] = schedule_in_file(*schedule, names, name.parent_path());
+  for (const auto& [fault, stream] : {std::pair{"offline", 0x6f66666cU}, std::pair{"withholding", 0x77697468U}})
+    if (const auto selection = parameters.find(fault))
+      given[fault] = selected_nodes(*selection, graph.nodes.size(), Rng::stream(graph_seed(root), stream));
   if (const auto jam = parameters.find("jam"); jam && !jam->has("routes")) given["jam"] = jam_with_routes(*jam, graph);
   nlohmann::json& rows = given["channels"] = nlohmann::json::array();
   for (const channels::ChannelEnds& ends : graph.channels) rows.push_back(row_of(ends));
   document["n"] = graph.nodes.size();
   document.erase("topology");
-  document.emplace("max_ticks", std::uint64_t{1} << 42);  // a run ends by itself, but an HTLC can last two weeks
+  add_channel_timing(document, name);
 }
 
 }  // namespace parley::cli

@@ -1,5 +1,6 @@
 // What Byzantine nodes may say in an exploration. They offer one HTLC in each channel to a correct node, for it or for
-// a neighbour of it: on the right terms, short of one msat, or without a delta. They resolve any HTLC in any way.
+// a neighbour of it: on the right terms, short of one msat, without a delta, or short of upfront fees. They resolve any
+// HTLC in any way.
 #include "protocols/channels/lightning_network/handlers.hpp"
 #include "protocols/core/enumerate.hpp"
 
@@ -25,9 +26,23 @@ struct Alphabet {
     messages.emplace_back(Settle{sign(self, Receipt{id, hop.amount})});
   }
 
-  // The invoice is the first payment's if the payee is, so a Byzantine router can also pass that payment on.
+  // The first payment's amount, or one near it that the path can carry. Any other would test only the limits.
+  Msat amount_for(const std::vector<ArcId>& path) const {
+    const Msat usual = config.schedule.empty() ? config.amount : config.schedule.front().amount;
+    const auto fits = [&](const Hop& hop) {
+      return graph[hop.arc].terms.allows(hop.amount) && hop.amount + hop.upfront <= graph[hop.arc].opening;
+    };
+    Msat least = 1;
+    for (const ArcId arc : path) least = std::max(least, graph[arc].terms.min_htlc);
+    for (Msat amount = std::max(usual, least);; amount = std::max(amount / 2, least)) {
+      if (std::ranges::all_of(route_along(config, path, amount, 0), fits)) return amount;
+      if (amount == least) return usual;
+    }
+  }
+
+  // The invoice is the first payment's if payee and amount are, so a Byzantine router can also pass that payment on.
   void add_offers(const std::vector<ArcId>& path) {
-    const Msat amount = config.schedule.empty() ? config.amount : config.schedule.front().amount;
+    const Msat amount = amount_for(path);
     const Invoice hash{graph.head(path.back()), 0, amount};
     const Route route = route_along(config, path, amount, config.final_expiry);
     const Route onward(route.begin() + 1, route.end());
@@ -35,6 +50,10 @@ struct Alphabet {
     add_offer(hash, fair, onward);
     add_offer(hash, {fair.arc, fair.amount - 1, fair.expiry, fair.upfront}, onward);
     if (!onward.empty()) add_offer(hash, {fair.arc, fair.amount, config.final_expiry, fair.upfront}, onward);
+    if (fair.upfront == 0) return;
+    Route greedy = onward;  // the router is told to pass on more upfront than it gets
+    greedy.front().upfront = fair.upfront + 1;
+    add_offer(hash, fair, greedy);
   }
 
   void add_outcomes(const Signed<Htlc>& offered) {

@@ -2,16 +2,19 @@
 
 #include <string>
 
-#include "protocols/core/random.hpp"
-
 namespace parley::lightning_network {
 namespace {
 
 constexpr std::uint64_t kMostTicks = std::uint64_t{1} << 40;
 
-bool selects(const Selection& selection, std::uint64_t stream, ProcessId node) {
-  if (selection.percent > 0 && Rng::stream(stream, node.value).below(100) < selection.percent) return true;
-  return std::ranges::find(selection.nodes, node) != selection.nodes.end();
+// Snapshots are full of nodes that have gone, and whose peers have disabled the channels to them.
+bool can_send_and_receive(const Config& config, ProcessId node) {
+  const Graph& graph = config.channels;
+  const auto is_enabled = [&](ArcId arc) {
+    return graph[arc].terms.slots > 0 && !is_jammer(config, graph.head(arc)) && !is_jammer(config, graph.tail(arc));
+  };
+  return std::ranges::any_of(graph.leaving(node), is_enabled) &&
+         std::ranges::any_of(graph.leaving(node), is_enabled, opposite);
 }
 
 std::optional<ConfigProblem> check_numbers(const Config& config) {
@@ -32,8 +35,6 @@ std::optional<ConfigProblem> check_numbers(const Config& config) {
       {"block_ticks", config.block_ticks, 1, kMostTicks},
       {"final_expiry", config.final_expiry, 2, UINT16_MAX},
       {"max_expiry", config.max_expiry, config.final_expiry, UINT16_MAX},
-      {"offline.percent", config.offline.percent, 0, 100},
-      {"withholding.percent", config.withholding.percent, 0, 100},
       {"withhold_ticks", config.withhold_ticks, 0, kMostTicks},
       {"jam.victim", config.jam.victim.value, 0, config.n - 1},
       {"jam.from_tick", config.jam.from_tick, 0, kMostTicks},
@@ -65,7 +66,8 @@ std::optional<ConfigProblem> check_graph(const Config& config) {
 
 std::optional<ConfigProblem> check_load(const Config& config) {
   if (config.schedule.empty() && users_of(config).size() < 2)
-    return ConfigProblem{"channels", "must join two nodes that are neither offline nor withholding"};
+    return ConfigProblem{"channels",
+                         "must join two nodes that can send and receive, and are not offline or withholding"};
   const auto may_pay = [&](ProcessId node) { return node.value < config.n && !is_jammer(config, node); };
   for (std::size_t at = 0; at < config.schedule.size(); ++at) {
     const ScheduledPayment& payment = config.schedule[at];
@@ -108,19 +110,17 @@ void Graph::push_back(const value_type& row) {
 }
 
 bool is_offline(const Config& config, ProcessId node) {
-  return selects(config.offline, 1, node) && !is_jammer(config, node);
+  return std::ranges::binary_search(config.offline.nodes, node) && !is_jammer(config, node);
 }
 
 bool withholds(const Config& config, ProcessId node) {
-  return selects(config.withholding, 2, node);
+  return std::ranges::binary_search(config.withholding.nodes, node);
 }
 
 std::vector<ProcessId> users_of(const Config& config) {
   std::vector<ProcessId> users;
   for (ProcessId id; id.value < config.n; ++id.value)
-    if (!config.channels.leaving(id).empty() && !is_offline(config, id) && !withholds(config, id) &&
-        !is_jammer(config, id))
-      users.push_back(id);
+    if (can_send_and_receive(config, id) && !is_offline(config, id) && !withholds(config, id)) users.push_back(id);
   return users;
 }
 
@@ -128,10 +128,13 @@ std::optional<ConfigProblem> check_config(const Config& config) {
   if (config.clients != 1) return ConfigProblem{"clients", "must be 1: the chain"};
   for (const auto check_part : {check_graph, check_numbers, check_load})
     if (auto problem = check_part(config)) return problem;
-  const auto is_unknown = [&](ProcessId node) { return node.value >= config.n; };
-  if (std::ranges::any_of(config.offline.nodes, is_unknown)) return ConfigProblem{"offline.nodes", "must be below n"};
-  if (std::ranges::any_of(config.withholding.nodes, is_unknown))
-    return ConfigProblem{"withholding.nodes", "must be below n"};
+  for (const auto& [name, nodes] :
+       {std::pair{"offline.nodes", &config.offline.nodes}, std::pair{"withholding.nodes", &config.withholding.nodes}}) {
+    if (!std::ranges::is_sorted(*nodes)) return ConfigProblem{name, "must be in ascending order"};
+    if (!nodes->empty() && nodes->back().value >= config.n) return ConfigProblem{name, "must be below n"};
+  }
+  if (config.jam.resource != Resource::kNone && config.jam.routes.empty())
+    return ConfigProblem{"jam", "must be in the top-level parameters, because it adds a node"};
   for (const std::vector<ArcId>& route : config.jam.routes)
     if (!is_jammers_circle(config, route))
       return ConfigProblem{"jam.routes", "must each lead from the last node back to it; channel c has arcs 2c, 2c + 1"};

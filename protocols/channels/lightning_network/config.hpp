@@ -4,6 +4,7 @@
 #include <span>
 
 #include "protocols/channels/channel_terms.hpp"
+#include "protocols/channels/default_pace.hpp"
 #include "protocols/channels/path_finder.hpp"
 #include "protocols/core/process.hpp"
 
@@ -56,17 +57,16 @@ struct ScheduledPayment {
   std::uint64_t tick = 0;
 };
 
-// The listed nodes, and a fixed pseudo-random share of all.
+// The experiment's reader adds any `percent` of all nodes to the list, and sorts it.
 struct Selection {
   std::vector<ProcessId> nodes;
-  std::uint32_t percent = 0;
 };
 
 enum class Resource : std::uint8_t { kNone, kSlots, kLiquidity };
 
 // The last node pays itself along `routes`, holds these HTLCs and then fails them.
 struct Jam {
-  Resource resource = Resource::kSlots;
+  Resource resource = Resource::kNone;
   ProcessId victim;
   std::uint64_t from_tick = 0;
   std::uint64_t hold_ticks = 0;      // 0: until they are about to expire
@@ -81,18 +81,18 @@ struct Config {
   Graph channels;
 
   std::vector<ScheduledPayment> schedule;  // replaces the random load
-  std::uint32_t payments = 100;
-  std::uint64_t interval_ticks = 100;
+  std::uint32_t payments = channels::kDefaultPayments;
+  std::uint64_t interval_ticks = channels::kDefaultIntervalTicks;
   Msat amount = 10'000'000;
   Msat most_amount = 0;  // if set, amounts are uniform from `amount` to this
 
   std::uint32_t attempts = 100;
   std::uint32_t splits = 2;  // times that a payer may halve its parts
-  std::uint64_t patience_ticks = 60'000;
+  std::uint64_t patience_ticks = channels::kDefaultPatienceTicks;
   Msat hop_cost = 100'000;             // what a payer would pay to save a hop
   Msat max_fee = channels::kMostMsat;  // of a payment
 
-  std::uint64_t block_ticks = 600'000;
+  std::uint64_t block_ticks = channels::kDefaultBlockTicks;
   std::uint32_t final_expiry = 18;
   std::uint32_t max_expiry = 2016;
 

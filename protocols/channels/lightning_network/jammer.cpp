@@ -5,7 +5,7 @@
 namespace parley::lightning_network {
 namespace {
 
-constexpr Msat kFinestShare = 1 << 14;  // of a route's capacity, that a jam of liquidity still takes
+constexpr Msat kFinestShare = 1 << 14;  // of a route's capacity, that a jam of liquidity always takes
 
 struct LaneLimits {
   Msat least = 1;
@@ -14,7 +14,8 @@ struct LaneLimits {
   Height deltas = 0;
 };
 
-LaneLimits limits_of(const Config& config, std::uint32_t lane) {
+LaneLimits limits_of(const Step& step, std::uint32_t lane) {
+  const Config& config = step.config;
   LaneLimits limits;
   for (const ArcId id : config.jam.routes[lane]) {
     const Arc& arc = config.channels[id];
@@ -24,13 +25,13 @@ LaneLimits limits_of(const Config& config, std::uint32_t lane) {
     limits.deltas += arc.terms.safe_delta();
   }
   if (config.jam.resource == Resource::kSlots) limits.most = limits.least;
-  limits.least = std::max(limits.least, limits.most / kFinestShare);
+  limits.least = std::max(limits.least, std::min(limits.most / kFinestShare, step.node.jammer->least_part));
   return limits;
 }
 
 // The invoice's number is twice the lane, plus one for a probe.
 bool send_jam(const Step& step, Jammer& jammer, std::uint32_t lane, Msat amount, bool is_probe) {
-  const LaneLimits limits = limits_of(step.config, lane);
+  const LaneLimits limits = limits_of(step, lane);
   if (jammer.lanes[lane].pending >= limits.slots) return false;
   const Height blocks = std::max<Height>(step.config.max_expiry, limits.deltas + 2) - limits.deltas;
   const Route route = route_along(step.config, step.config.jam.routes[lane], amount, step.node.height + blocks);
@@ -43,7 +44,7 @@ bool send_jam(const Step& step, Jammer& jammer, std::uint32_t lane, Msat amount,
 }
 
 void probe_lane(const Step& step, Jammer& jammer, std::uint32_t index, Msat amount) {
-  const LaneLimits limits = limits_of(step.config, index);
+  const LaneLimits limits = limits_of(step, index);
   Lane& lane = jammer.lanes[index];
   for (amount = std::min(amount, limits.most); amount > limits.least; amount /= 2) {
     lane.is_probing = send_jam(step, jammer, index, amount, true);
@@ -65,9 +66,13 @@ void release_jam(const Step& step, Jammer& jammer) {
 void start_jam(const Step& step, Jammer& jammer) {
   const Jam& jam = step.config.jam;
   jammer.lanes.resize(jam.routes.size());
+  const auto& schedule = step.config.schedule;
+  const Msat least =
+      schedule.empty() ? step.config.amount : std::ranges::min(schedule, {}, &ScheduledPayment::amount).amount;
+  jammer.least_part = least >> step.config.splits;
   jammer.cost.channels = step.node.ends.size();
   for (std::uint32_t lane = 0; lane < jammer.lanes.size(); ++lane) {
-    const LaneLimits limits = limits_of(step.config, lane);
+    const LaneLimits limits = limits_of(step, lane);
     probe_lane(step, jammer, lane, limits.most / 2);
     if (jam.resource != Resource::kSlots) continue;
     for (std::uint64_t slot = 1; slot < limits.slots; ++slot) send_jam(step, jammer, lane, limits.least, false);
@@ -105,7 +110,7 @@ void on_jam_failed(const Step& step, const Offered& offered, Failure failure) {
     send_jam(step, jammer, lane, sent.amount, false);
   } else if (sent.number % 2 == 1) {
     jammer.lanes[lane].is_probing = false;
-    if (sent.amount > limits_of(step.config, lane).least) probe_lane(step, jammer, lane, sent.amount / 4);
+    if (sent.amount > limits_of(step, lane).least) probe_lane(step, jammer, lane, sent.amount / 4);
   }
 }
 

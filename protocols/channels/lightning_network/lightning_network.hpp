@@ -65,6 +65,7 @@ struct Lane {
 };
 struct Jammer {
   std::vector<Lane> lanes;
+  Msat least_part = 0;  // of any payment; a jam of liquidity leaves less free
   JamCost cost;
 };
 

@@ -23,7 +23,8 @@ void count_payment(RoutedFunds::Totals& totals, const Ended& payment) {
 void check_payouts(RoutedFunds& funds, const PerProcess<Msat>& payouts) {
   Msat sum = 0;
   for (const Msat payout : payouts) sum += payout;
-  if (funds.is_settled || sum != funds.deposits || (is_faultless(funds) && funds.in_transit != 0))
+  if (funds.is_settled || funds.has_wrong_books || sum != funds.deposits ||
+      (is_faultless(funds) && funds.in_transit != 0))
     funds.violations.insert(RoutedFunds::kConservation);
   funds.correct.for_each([&](ProcessId node) {
     // A node that has spent an overpayment is owed less than nothing.
@@ -62,7 +63,7 @@ void RoutedFunds::observe(ProcessId who, const Output& output) {
                           owed[who] -= cost.upfront;
                         },
                         [&](const Closed& books) {
-                          if (is_faultless(*this) && books.funds != owed[who]) violations.insert(kConservation);
+                          if (is_faultless(*this) && books.funds != owed[who]) has_wrong_books = true;
                         },
                         [&](const PaidOut& chain) { check_payouts(*this, chain.payouts); }},
              output);
@@ -78,7 +79,10 @@ std::optional<Operation> RoutedFunds::operation_of(const Output& output) {
 
 std::vector<std::pair<std::string_view, double>> RoutedFunds::measures() const {
   std::vector<std::pair<std::string_view, double>> all;
+  // A mean of nothing would count as 0 among the runs. But `precision` learns the names from a fresh monitor.
+  const bool is_fresh = totals.started == 0 && !is_settled;
   const auto add = [&](std::string_view name, std::uint64_t sum, std::uint64_t count = 1) {
+    if (count == 0 && !is_fresh) return;
     all.emplace_back(name, count == 0 ? 0 : static_cast<double>(sum) / static_cast<double>(count));
   };
   add("success", totals.paid, totals.started);

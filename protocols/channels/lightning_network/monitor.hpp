@@ -68,6 +68,7 @@ struct RoutedFunds {
   Totals totals;
   JamCost jam;
   bool has_payment = false;
+  bool has_wrong_books = false;  // reported at the payout, lest the run end before a loss shows
   bool is_settled = false;
   PropertySet violations;
 

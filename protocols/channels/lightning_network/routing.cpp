@@ -16,11 +16,20 @@ bool could_carry(const Arc& arc, Msat amount) {
   return amount <= arc.capacity && arc.terms.allows(amount);
 }
 
+// What a search minimizes: the payer's usual mixture, or one of the sums that have a limit.
+enum class Goal : std::uint8_t { kMixture, kFee, kExpiry, kHops };
+
+Msat router_cost(const Config& config, Goal goal, const Terms& terms, Msat amount) {
+  if (goal == Goal::kHops) return 1;
+  if (goal == Goal::kExpiry) return 1 + kMostHops * terms.safe_delta();
+  if (goal == Goal::kFee) return 1 + kMostHops * std::min(terms.fee(amount), kMostArcCost);
+  return config.hop_cost + terms.fee(amount) + amount * kLockCostPerBillion / 1'000'000 * terms.expiry_delta / 1000;
+}
+
 // Every arc is priced for the delivered amount. Costs then add up, and the search can start from both ends.
-std::vector<ArcId> cheapest_path(const Step& step, const Payment& payment, Msat amount) {
+Route cheapest_route(const Step& step, const Payment& payment, Msat amount, Goal goal) {
   std::bitset<1024> may_have_failed;  // saves most look-ups
   for (const auto& [arc, refused] : payment.too_much) may_have_failed.set(arc % may_have_failed.size());
-  const Msat lock_cost = amount * kLockCostPerBillion / 1'000'000;
   const auto cost = [&](ArcId id) {
     const Arc& arc = step.graph[id];
     if (!could_carry(arc, amount) || is_jammer(step.config, {arc.to})) return channels::kUnusable;
@@ -30,24 +39,28 @@ std::vector<ArcId> cheapest_path(const Step& step, const Payment& payment, Msat 
     }
     if (step.graph.tail(id) == step.self)
       return obstacle(step, {id, amount, step.node.height + 1}) ? channels::kUnusable : step.config.hop_cost;
-    return std::min(kMostArcCost,
-                    step.config.hop_cost + arc.terms.fee(amount) + lock_cost * arc.terms.expiry_delta / 1000);
+    return std::min(kMostArcCost, router_cost(step.config, goal, arc.terms, amount));
   };
-  return thread_scratch<channels::PathFinder>().find(step.graph.adjacency(), step.graph, step.self.value,
-                                                     payment.invoice.payee.value, cost);
+  const std::vector<ArcId> path = thread_scratch<channels::PathFinder>().find(
+      step.graph.adjacency(), step.graph, step.self.value, payment.invoice.payee.value, cost);
+  return route_along(step.config, path, amount, step.node.height + step.config.final_expiry);
+}
+
+std::optional<Goal> excessive_sum(const Step& step, const Payment& payment, const Route& route) {
+  if (route.size() > kMostHops) return Goal::kHops;
+  if (route.front().expiry > step.node.height + step.config.max_expiry) return Goal::kExpiry;
+  if (route.front().amount - route.back().amount > payment.fee_budget) return Goal::kFee;
+  return std::nullopt;
 }
 
 // The arc to avoid, if the route breaks a limit once its fees and deltas are added up.
 std::optional<ArcId> unfit_arc(const Step& step, const Payment& payment, const Route& route) {
-  const Msat amount = route.back().amount;
-  const auto worst = [&](const auto& measure) {
-    const auto of_hop = [&](const Hop& hop) { return measure(step.graph[hop.arc].terms); };
+  if (const auto goal = excessive_sum(step, payment, route)) {
+    const auto of_hop = [&](const Hop& hop) {
+      return router_cost(step.config, *goal, step.graph[hop.arc].terms, route.back().amount);
+    };
     return std::ranges::max_element(route.begin() + 1, route.end(), {}, of_hop)->arc;
-  };
-  if (route.size() > kMostHops || route.front().expiry > step.node.height + step.config.max_expiry)
-    return worst([](const Terms& terms) { return terms.expiry_delta; });
-  if (route.front().amount - amount > payment.fee_budget)
-    return worst([&](const Terms& terms) { return terms.fee(amount); });
+  }
   for (std::size_t at = route.size() - 1; at > 0; --at)
     if (!could_carry(step.graph[route[at].arc], route[at].amount)) return route[at].arc;
   if (obstacle(step, route.front())) return route.front().arc;
@@ -72,10 +85,11 @@ Route route_along(const Config& config, std::span<const ArcId> path, Msat amount
 
 Route find_route(const Step& step, Payment& payment, Msat amount) {
   while (payment.routes < step.config.attempts) {
-    const std::vector<ArcId> path = cheapest_path(step, payment, amount);
-    if (path.empty()) break;
+    Route route = cheapest_route(step, payment, amount, Goal::kMixture);
+    if (route.empty()) break;
     ++payment.routes;
-    Route route = route_along(step.config, path, amount, step.node.height + step.config.final_expiry);
+    // The worst arc may be the only way to the payee, so first save on the others.
+    if (const auto goal = excessive_sum(step, payment, route)) route = cheapest_route(step, payment, amount, *goal);
     const std::optional<ArcId> unfit = unfit_arc(step, payment, route);
     if (!unfit) return route;
     payment.too_much[*unfit] = amount;

@@ -21,9 +21,12 @@ FAULTS = {
     ),
 }
 POLICY = Edit("policy.cpp", "if (htlc.upfront <", "if ((BUG && htlc.amount < 100) || htlc.upfront <")
+UPFRONT = Edit("forwarding.cpp", "return in.upfront >=", "return BUG || in.upfront >=")
+FORGETFUL = Edit("forwarding.cpp", "fulfil(step, *offered.upstream,", "if (!BUG) fulfil(step, *offered.upstream,")
+OTHERS = {"policy": POLICY, "upfront": UPFRONT, "forgetful": FORGETFUL}
 EDITS = {
     name: Bug("lightning_network", name, number, "", "", (edit,))
-    for number, (name, edit) in enumerate((FAULTS | {"policy": POLICY}).items(), 1)
+    for number, (name, edit) in enumerate((FAULTS | OTHERS).items(), 1)
 }
 
 
@@ -43,6 +46,25 @@ class Faults(PaymentCase):
         self.experiment(channels=[channel(0, 1), channel(1, 2)], schedule=[payment(0, 2, 99), payment(0, 2, 100)])
         self.edited("policy", 0, "simulate e.json")
         self.assertEqual(self.result["metrics"]["success"], 0.5)
+        self.explore_other_terms()
+        self.check_plain_experiments()
+
+    def explore_other_terms(self) -> None:
+        """The adversary's offers do not depend on whether the honest payment fits, and include upfront fees."""
+        for name, setting in (
+            ("unchecked_fee", "schedule/0/amount=31"),
+            ("unchecked_fee", "channels/1/0=[1,30,2,0,1,21]"),
+            ("upfront", "upfront_percent=50"),
+        ):
+            line = f"explore {EXAMPLE} --set explore/parameters/{setting}"
+            self.assertEqual(self.edited(name, 1, line)["no_honest_loss"], "violated", setting)
+        self.edited("", 0, line)
+
+    def check_plain_experiments(self) -> None:
+        self.experiment({"t": 1}, channels=[channel(0, 1), channel(1, 2)], schedule=[payment(0, 2, 99)])
+        self.edited("unchecked_fee", 1, "attack e.json --budget 200000")
+        for line in ("simulate e.json", "replay out/simulate-violation.trace.jsonl"):
+            self.assertEqual(self.edited("forgetful", 1, line)["no_honest_loss"], "violated")
 
 
 if __name__ == "__main__":

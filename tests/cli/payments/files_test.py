@@ -77,6 +77,14 @@ class Files(PaymentCase):
         )
         self.parley(0, "up e.json")
 
+    def test_up_has_time_for_the_default_load(self) -> None:
+        self.read(lnd(), payments=100)
+        self.assertEqual(self.trace()[0]["experiment"]["deploy"], {"tick_ms": 1, "seconds": 160})
+
+    def test_unknown_capacities_get_a_warning(self) -> None:
+        self.read(lnd().replace('"20000"', '"0"'))
+        self.assertIn("4 channels have capacity 0", self.said)
+
     def test_an_lnd_topology_is_routed_or_refused(self) -> None:
         self.write("graph", lnd())
         top = {"topology": {"type": "lnd"} | FILE}
@@ -109,10 +117,12 @@ class Files(PaymentCase):
             ("schedule/0", [payment(0, 2, 1)]),
             ("offline/nodes", {"nodes": [2]}),
             ("jam/victim", {"victim": 2}),
+            ("jam", True),
             ("final_expiry", 1),
         ):
             self.experiment(**{"channels": [channel(0, 1)], place.split("/")[0]: value})
             self.parley(2, "simulate e.json", f"/parameters/{place}:")
+        self.parley(2, "simulate e.json --set parameters=3", "/parameters: expected an object")
 
 
 if __name__ == "__main__":

@@ -42,6 +42,52 @@ class Routing(PaymentCase):
         line = [channel(node, node + 1) for node in range(21)]
         self.expect(self.simulate(channels=line, schedule=[payment(0, 20, 1), payment(0, 21, 1)]), success=0.5, hops=20)
 
+    def test_a_payer_saves_elsewhere_if_the_worst_hop_is_the_only_way(self) -> None:
+        for term, limit, least in (("base_fee", "max_fee", 120), ("expiry_delta", "max_expiry", 128)):
+            graph = [channel(0, 1), channel(1, 3, **{term: 50}), channel(1, 2), channel(2, 3)]
+            run = {"channels": [*graph, channel(3, 4, **{term: 100})], "schedule": [payment(0, 4, 100)]}
+            self.expect(self.simulate(**run, **{limit: least}), success=1, hops=4)
+            self.expect(self.simulate(**run, **{limit: least - 1}), success=0)
+        line = [channel(node, node + 1) for node in range(21)] + [channel(5, 7, base_fee=99)]
+        self.expect(self.simulate(channels=line, schedule=[payment(0, 21, 1)], hop_cost=1), success=1, hops=20)
+
+    def test_runs_without_a_success_do_not_lower_the_means(self) -> None:
+        run = {"channels": [channel(0, 1)], "payments": 1}
+        metrics = self.simulate({"runs": 40}, **run, amount=1, most_amount=20_000)
+        self.assertTrue(0 < metrics["success"] < 1)
+        self.expect(metrics, hops=1, parts=1)
+        self.assertNotIn("fee", self.simulate({"precision": {"metric": "fee", "relative": 0.1}, "runs": 40}, **run))
+
+    def test_random_payments_leave_out_nodes_that_have_gone(self) -> None:
+        graph = [channel(0, 1), channel(1, 2, slots=0), channel(3, 1, slots=0)]
+        self.expect(self.simulate(channels=graph, amount=1), success=1)
+        self.expect(self.simulate(channels=graph, amount=1, jam={"resource": "none", "victim": 1}), success=1)
+
+    def test_a_share_of_nodes_is_exact_and_follows_the_seed(self) -> None:
+        def chosen(fault: str, seed: int, percent: float) -> set[int]:
+            top = {"n": 40, "seed": seed, "topology": {"type": "ring"}}
+            self.simulate(top, payments=1, withhold_ticks=1, **{fault: {"percent": percent}})
+            return set(self.trace()[0]["experiment"]["parameters"][fault]["nodes"])
+
+        for fault in ("offline", "withholding"):
+            few, many, others = chosen(fault, 1, 2.5), chosen(fault, 1, 25), chosen(fault, 2, 25)
+            self.assertEqual([len(few), len(many), len(others)], [1, 10, 10])
+            self.assertTrue(few < many != others)
+
+    def test_searches_assume_timely_blocks_unless_told_otherwise(self) -> None:
+        run = {"channels": [channel(0, 1), channel(1, 2)], "schedule": [payment(0, 2, 99)], "max_expiry": 25}
+        self.experiment({"t": 1}, **run)
+        for line in ("attack e.json --budget 300", "explore e.json --set t=0"):
+            self.parley(0, line)
+            self.assertNotIn("warning", self.said)
+        for settings, warning in (
+            ("network/synchrony/delta=300000", "at most twice"),
+            ("network/loss=1e-9", "not sent again"),
+            ("""parameters/block_ticks=10 --set 'network/latency={"type":"uniform","min":1,"max":9}'""", "cut to 4"),
+        ):
+            self.parley(0, f"simulate e.json --set {settings}", warning)
+        self.parley(2, "explore e.json --set explore/parameters/jam/resource=slots", "top-level")
+
     def test_a_split_payment_is_all_or_nothing(self) -> None:
         load = [payment(0, 3, 15_001)]
         self.expect(self.simulate(channels=diamond(), schedule=load, splits=0), success=0)
@@ -78,6 +124,10 @@ class Routing(PaymentCase):
             for metrics in (slow, quick):
                 self.expect(metrics, success=0, victim_income=0, attacker_fees=0, attacker_channels=4)
             self.assertGreater(quick["attacker_htlcs"], 2 * slow["attacker_htlcs"])
+
+    def test_a_jam_of_liquidity_stops_tiny_payments_in_large_channels(self) -> None:
+        run = {"channels": [channel(0, 1, 10**11), channel(1, 2, 10**11)], "schedule": [payment(0, 2, 1000, 900)]}
+        self.expect(self.simulate(**run, jam={"resource": "liquidity"}, patience_ticks=50), success=0)
 
     def test_upfront_fees_charge_each_jamming_htlc(self) -> None:
         metrics = self.jammed("slots", 100, upfront_percent=10)

@@ -1,0 +1,79 @@
+#include "experiment/readers/channels/channel_timing.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+#include "experiment/document.hpp"
+#include "experiment/readers/network_files.hpp"
+#include "protocols/channels/default_pace.hpp"
+
+namespace parley::cli {
+namespace {
+
+std::uint64_t given_or(const Place& object, std::string_view name, std::uint64_t otherwise) {
+  return object.has(name) ? object.require(name).whole(0) : otherwise;
+}
+
+void set_unless_given(nlohmann::json& document, const char* section, const char* name, nlohmann::json value) {
+  nlohmann::json& members = *document.emplace(section, nlohmann::json::object()).first;
+  if (members.is_object()) members.emplace(name, std::move(value));
+}
+
+// One bound on delays serves all verbs, and the searches may have their own parameters.
+std::uint64_t shortest_block(const Place& root) {
+  std::uint64_t ticks = given_or(root.require("parameters"), "block_ticks", channels::kDefaultBlockTicks);
+  for (const char* search : {"attack", "explore"})
+    if (const auto overrides = root.require(search).find("parameters"))
+      for (const Place& one : overrides->json().is_array() ? overrides->elements() : std::vector{*overrides})
+        ticks = std::min(ticks, given_or(one, "block_ticks", ticks));
+  return ticks;
+}
+
+void bound_channel_delays(nlohmann::json& document, const Place& root) {
+  constexpr std::string_view kRisk = "so correct nodes can miss a deadline and lose funds";
+  const std::uint64_t block = shortest_block(root);
+  const bool is_given = root.has("network") && root.require("network").has("synchrony");
+  const std::uint64_t half = (std::clamp<std::uint64_t>(block, 3, UINT32_MAX) - 1) / 2;
+  set_unless_given(document, "network", "synchrony", {{"delta", half}});
+  const Place network = root.require("network");
+  if (!is_given && block < channels::kDefaultBlockTicks && (network.has("latency") || network.has("links")))
+    warn_about_file(root.file(), fmt::format("latencies are cut to {} ticks, just under half of block_ticks; "
+                                             "network/synchrony/delta sets another bound",
+                                             half));
+  if (network.require("synchrony").require("delta").whole(1) >= block - block / 2)
+    warn_about_file(root.file(), fmt::format("block_ticks is at most twice network/synchrony/delta, {}", kRisk));
+  if (network.has("partitions") || (network.has("loss") && network.require("loss").probability() > 0))
+    warn_about_file(root.file(), fmt::format("lost messages to and from the chain are not sent again, {}", kRisk));
+}
+
+std::uint64_t seconds_to_payout(const Place& root) {
+  constexpr double kSpareSeconds = 30;
+  constexpr double kLongestRun = 86'400;
+  const auto number = [](const Place& object, std::string_view name, std::uint64_t otherwise) {
+    return static_cast<double>(given_or(object, name, otherwise));
+  };
+  const Place parameters = root.require("parameters");
+  double ticks = number(parameters, "payments", channels::kDefaultPayments) *
+                 number(parameters, "interval_ticks", channels::kDefaultIntervalTicks);
+  if (const auto schedule = parameters.find("schedule"); schedule && !schedule->json().empty())
+    ticks = number(schedule->elements().back(), "tick", 0);
+  // The payer retries for this long, and then the payee waits as long for missing parts.
+  ticks += 2 * number(parameters, "patience_ticks", channels::kDefaultPatienceTicks);
+  ticks += number(parameters, "withhold_ticks", 0);
+  const double seconds = ticks * number(root.require("deploy"), "tick_ms", 1) / 1000;
+  return static_cast<std::uint64_t>(std::min(seconds + kSpareSeconds, kLongestRun));
+}
+
+}  // namespace
+
+void add_channel_timing(nlohmann::json& document, const std::filesystem::path& name) {
+  const Place root(document, name.string());
+  set_unless_given(document, "attack", "timing", "timed");
+  set_unless_given(document, "explore", "timing", "timed");
+  bound_channel_delays(document, root);
+  set_unless_given(document, "deploy", "tick_ms", 1U);
+  set_unless_given(document, "deploy", "seconds", seconds_to_payout(root));
+  document.emplace("max_ticks", std::uint64_t{1} << 42);  // a run ends by itself, but an HTLC can last two weeks
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,14 @@
+// What a lightning_network experiment assumes about time, unless it says otherwise.
+#pragma once
+
+#include <filesystem>
+
+#include <nlohmann/json.hpp>
+
+namespace parley::cli {
+
+// Makes searches timed, bounds delays by half a block, and lets runs reach the payout. Warns of a network on which
+// correct nodes can lose funds. REQUIRES: the document has parameters, and any schedule is a list. Throws InputError.
+void add_channel_timing(nlohmann::json& document, const std::filesystem::path& name);
+
+}  // namespace parley::cli
