@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "faults/impostors.hpp"
 #include "faults/value_parts.hpp"
 #include "protocols/core/hash.hpp"
 
@@ -81,6 +82,7 @@ bool SiteEditor::rejustify(Ref message) {
       drop_claims(reflect::Fields(vote)[0]);
       editor_.sign(vote, editor_.some_liar());
     });
+    if (may_pose(*site->value.type->parts[0]) && one_in(2)) fill_with_impostors(editor_, site->value, scene_.n);
   }
   sign_around(sites, static_cast<std::size_t>(site - sites.begin()));
   return true;
@@ -224,6 +226,7 @@ void SiteEditor::assemble(Ref votes, ConstRef example, const Donors& heard) {
     reflect::assign_bytes(places[index], next->second);
     if (std::next(next) != by_signer.end()) ++next;
   }
+  if (may_pose(*votes.type->parts[0]) && one_in(3)) fill_with_impostors(editor_, votes, scene_.n);
 }
 
 // Makes the outermost statements the sender's own.

@@ -39,7 +39,7 @@ const reflect::Type* type_of_data(const Schema& schema, const Call& call, const 
   if (item.kind <= ItemKind::kBroadcast) return schema.slots[value_slot::kMessage];
   if (item.kind == ItemKind::kEmit) return schema.slots[value_slot::kOutput];
   if (item.kind == ItemKind::kPersist) {
-    require_of_reply(schema.facts.has_durable, "a durable type in the schema");
+    require_of_reply(schema.facts.has_durable || schema.has_journal, "a durable type in the schema");
     return schema.slots[value_slot::kRecord];
   }
   require_of_reply(schema.facts.has_timers && item.number <= item.other, "a declared timer, with a range of ticks");

@@ -8,6 +8,7 @@
 #include "support/error.hpp"
 #include "support/failure_place.hpp"
 #include "targets/hosted/merges.hpp"
+#include "targets/hosted/schedule.hpp"
 
 namespace parley::hosted {
 namespace {
@@ -86,6 +87,8 @@ const Outcome& outcome_of(KeptCall& kept) try {
       thread_scratch<Lease>().worker().kept.carry_out(kept, host().rechecks, explains ? &printed : nullptr);
   if (host().debugs_next_step)
     debug_request(host().program.file, steps_request(0, steps_of(before), &kept.call, kExplains), true);
+  for (const Action& action : outcome.actions)
+    if (explains && action.item.kind == ItemKind::kLog) step_log_detail::add_line("{}", {action.item.data});
   for (const std::string& line : printed) step_log_detail::add_line("{}", {line});
   if (!outcome.failure) host().merges.add(kept, host().rechecks);
   return outcome;
@@ -137,7 +140,10 @@ const Outcome& call_host(Call call) {
 
 const Outcome& call_host(KeptCall& kept) {
   require_no_refusal();
-  return unless_failed(kept.call, outcome_of(kept));
+  const StepSchedule schedule(kept, hosted_schema());
+  const Outcome& outcome = outcome_of(kept);
+  schedule.record(outcome);
+  return unless_failed(kept.call, outcome);
 }
 
 bool check_merges() try {

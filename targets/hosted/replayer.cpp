@@ -4,6 +4,7 @@
 
 #include "protocols/core/codec.hpp"
 #include "support/error.hpp"
+#include "targets/hosted/schedule.hpp"
 
 namespace parley::hosted {
 namespace {
@@ -61,14 +62,18 @@ std::shared_ptr<const KeptStep> step_of(const KeptCall& kept, Outcome& outcome, 
   if (kept.history != nullptr)
     std::tie(step->from, step->shown) = std::pair(kept.history->step->to, kept.history->step->shown);
   const bool has_fingerprint = !fingerprint_in(outcome.state.ref()).empty();
-  step->shown = has_fingerprint
-                    ? hash128(std::pair(kept.self, encoding_of(outcome.state.view())))
-                    : hash128(std::tuple(step->shown, call.kind, call.number, encoding_of(call.input), call.answers));
+  step->shown = has_fingerprint ? hash128(std::pair(kept.self, encoding_of(outcome.state.view())))
+                                : hash128(std::tuple(step->shown, call.kind, without_schedule(call.number),
+                                                     encoding_of(call.input), call.answers));
   step->is_merging = has_fingerprint && merges;
   step->to = step->is_merging ? combine(step->shown, hash128(std::string(call.config)))
                               : combine(step->from, hash128(step->request));
   set_fingerprint(outcome.state.ref(), step->shown);
   return step;
+}
+
+Identity first_key_of(const KeptCall& kept) {
+  return combine(kept.history != nullptr ? kept.history->step->to : Identity{}, hash128(kept.call.head()));
 }
 
 }  // namespace
@@ -96,7 +101,14 @@ void Replayer::answer(const Item& question, Call& call) {
 
 const Transition* Replayer::recall(KeptCall& kept) {
   drawn_.clear();
-  key_ = combine(kept.history != nullptr ? kept.history->step->to : Identity{}, hash128(kept.call.head()));
+  if (const std::uint64_t number = kept.call.number; number != without_schedule(number)) {
+    kept.call.number = without_schedule(number);
+    const auto plain = known_.find(first_key_of(kept));
+    kept.call.number = number;
+    const auto* known = plain == known_.end() ? nullptr : std::get_if<Transition>(&plain->second);
+    if (known != nullptr && !schedule_matters(kept.call, known->outcome)) kept.call.number = without_schedule(number);
+  }
+  key_ = first_key_of(kept);
   for (auto at = known_.find(key_); at != known_.end(); at = known_.find(key_)) {
     if (const auto* transition = std::get_if<Transition>(&at->second)) return transition;
     answer(std::get<Item>(at->second), kept.call);
@@ -173,8 +185,12 @@ Transition Replayer::execute(KeptCall& kept, bool merges, std::vector<std::strin
   Transition made{converse(*busy, kept.call, slot, steps, printed != nullptr ? kExplains : 0)};
   if (printed != nullptr) *printed = busy->take_printed();
   first_ = std::move(busy);
-  bytes_ += kBytesPerTransition + kBytesPerNode * drawn_.size();
+  bytes_ += kBytesPerTransition + kBytesPerNode * drawn_.size() + made.outcome.ran.size();
   if (made.outcome.failure) return made;
+  if (kept.call.number != without_schedule(kept.call.number) && !schedule_matters(kept.call, made.outcome)) {
+    kept.call.number = without_schedule(kept.call.number);
+    if (drawn_.empty()) key_ = first_key_of(kept);
+  }
   made.step = step_of(kept, made.outcome, merges);
   bytes_ += made.step->request.size() + kBytesPerByteOfReply * encoding_of(made.outcome.state.view()).size();
   fill_slot(slot, made.step->to);

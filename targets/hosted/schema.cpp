@@ -7,6 +7,8 @@
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/place.hpp"
+#include "targets/hosted/container.hpp"
+#include "targets/hosted/functions.hpp"
 
 namespace parley::hosted {
 namespace {
@@ -59,23 +61,6 @@ std::size_t parts_within(const Type& type) {
   return count;
 }
 
-std::pair<std::uint32_t, std::uint32_t> read_pair(const Place& place) {
-  const std::vector<Place> two = place.elements();
-  if (two.size() != 2) place.fail("expected two numbers");
-  return {two[0].whole(0, kMostSites), two[1].whole(1, kMostSites)};
-}
-
-faults::ReportedFunction read_function(const Place& place) {
-  place.only({"file", "name", "lines", "sites"});
-  const auto [first, last] = read_pair(place.require("lines"));
-  if (first == 0 || last < first) place.fail_at("lines", "expected its first and its last line");
-  faults::ReportedFunction function{place.require("file").text(), place.require("name").text(), first, last};
-  for (const Place& site : place.require("sites").elements())
-    if (const std::uint32_t line = function.sites.emplace_back(read_pair(site)).second; line < first || line > last)
-      site.fail("expected a line of this function");
-  return function;
-}
-
 // Lists, so deeply nested, of ids or of numbers without a sign.
 bool is_list_of_naturals(const Type& type, int depth) {
   if (depth > 0) return type.kind == Kind::kSequence && is_list_of_naturals(*type.parts[0], depth - 1);
@@ -115,7 +100,10 @@ class SchemaReader {
                 "functions",
                 "calls",
                 "stake",
-                "topology"});
+                "topology",
+                "schedules",
+                "journal",
+                "sources"});
     read_options();
     for (const Place& type : root_.require("types").elements()) schema_.types.push_back(read_type(type));
     read_slots();
@@ -138,9 +126,12 @@ class SchemaReader {
     };
     schema_.code = text("code");
     schema_.limits = text("limits");
+    schema_.sources = text("sources");
     schema_.stake = text("stake");
     schema_.topology = text("topology");
     schema_.keeps_nodes = flag("keeps_nodes");
+    schema_.has_schedules = flag("schedules");
+    schema_.has_journal = root_.has("journal");
     schema_.shares_values = flag("shares_values");
     schema_.observes_anybody_alike = flag("ignores_who");
     schema_.compares = flag("compares");
@@ -241,7 +232,10 @@ class SchemaReader {
     };
     auto& slots = schema_.slots;
     slots[value_slot::kState] = struct_at(root_.require("state"));
-    slots[value_slot::kDurable] = slots[value_slot::kRecord] = optional("durable", "NoDurable");
+    const Type* durable = slots[value_slot::kDurable] = slots[value_slot::kRecord] =
+        optional(schema_.has_journal ? "journal" : "durable", "NoDurable");
+    if (schema_.has_journal && (durable->kind != Kind::kSequence || !is_described_container(*durable)))
+      root_.fail_at("journal", "expected the index of a list");
     slots[value_slot::kMessage] = type_at(root_.require("message"));
     slots[value_slot::kTimer] = optional("timer", "NoTimer");
     slots[value_slot::kOutput] = type_at(root_.require("output"));
@@ -251,6 +245,7 @@ class SchemaReader {
         with_fields(*struct_at(root_.require("monitor")), {"config", "broken", "witnessed", "unfulfilled"},
                     {kTypeOf<std::string>, set, set, set});
     if (!schema_.keeps_nodes) return;
+    schema_.nothing = Box(*schema_.store.add(Kind::kStruct, "NoDurable", {}));
     if (std::ranges::count(slots[value_slot::kState]->names, "fingerprint") > 0)
       root_.fail_at("state", "Parley adds the field fingerprint; give yours another name");
     slots[value_slot::kState] =

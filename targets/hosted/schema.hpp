@@ -26,6 +26,8 @@ struct Schema {
 
   std::string code;  // empty: the program's file is all its code
   bool keeps_nodes = false;
+  bool has_schedules = false;
+  bool has_journal = false;
   bool shares_values = false;
   bool compares = false;
   bool observes_anybody_alike = false;
@@ -33,12 +35,14 @@ struct Schema {
   bool packs_signatures = false;
   std::vector<std::string> calls;  // the optional ones
   std::vector<faults::ReportedFunction> functions;
-  std::string stake;  // these two name parameters
+  std::string sources;  // the folder of their files, from that of the program
+  std::string stake;    // these two name parameters
   std::string topology;
   std::string limits;  // for the scope of a verdict
   std::vector<const reflect::Type*> types;
   std::array<const reflect::Type*, value_slot::kCount> slots{};
   const cli::ParameterType* parameters = nullptr;
+  Box nothing;         // a struct without fields
   Box default_config;  // a struct that begins with n and t
   std::uint32_t resilience = 0;
 

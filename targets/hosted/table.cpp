@@ -8,6 +8,7 @@
 #include "protocols/core/scratch.hpp"
 #include "targets/hosted/alphabet.hpp"
 #include "targets/hosted/config.hpp"
+#include "targets/hosted/container.hpp"
 #include "targets/hosted/host.hpp"
 
 namespace parley::hosted {
@@ -110,8 +111,10 @@ const Outcome& handle_kept(Call call, const Config& config, void* state) {
 void keep_nodes(ProtocolTable& table) {
   table.initial = [](const void*, ProcessId self, const void* durable, const reflect::ValueOps& ops) {
     reflect::Value state(ops);
-    const reflect::ConstRef saved = in_slot(value_slot::kDurable, durable);
-    past_of(state.data())->durable = Box(*saved.type, durable);
+    // A node that has written nothing has the fingerprints of one without a journal, which traces hold.
+    const bool is_blank = hosted_schema().has_journal && elements_at(durable).empty();
+    const reflect::ConstRef saved = is_blank ? hosted_schema().nothing.view() : in_slot(value_slot::kDurable, durable);
+    past_of(state.data())->durable = Box(*saved.type, saved.data);
     set_fingerprint(state.ref(), hash128(std::pair(encoding_of(without_signatures(saved).view()), self)));
     return state;
   };
@@ -164,6 +167,11 @@ void add_steps(ProtocolTable& table) {
   };
 }
 
+void append_to_journal(void* journal, const void* entries) {
+  const reflect::Ref whole = in_slot(value_slot::kDurable, journal);
+  assign_value(whole, spliced(to_const(whole), elements_at(journal).size(), 0, {whole.type, entries}).value().data());
+}
+
 void add_handlers(ProtocolTable& table) {
   table.initial = [](const void* config, ProcessId self, const void* durable, const reflect::ValueOps& ops) {
     const Outcome& outcome =
@@ -175,6 +183,7 @@ void add_handlers(ProtocolTable& table) {
   };
   add_steps<false>(table);
   table.apply = [](void* durable, const void* record) { assign_value(in_slot(value_slot::kDurable, durable), record); };
+  if (hosted_schema().has_journal) table.apply = &append_to_journal;
 }
 
 template <class T, class Void>

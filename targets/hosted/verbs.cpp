@@ -43,6 +43,8 @@ void confirm_result(cli::VerbResult& result, Rechecks rechecks) {
   scope.limit("fingerprints", has_merged,
               fmt::format("trusts fingerprints (tested by walks of {} steps)", kStepsPerWalk));
   scope.limit("runtime", !hosted_schema().limits.empty(), hosted_schema().limits);
+  scope.limit("schedules", hosted_schema().has_schedules && result.verb != "attack",
+              "one schedule of goroutines within a step, and one order of each map (attack draws others)");
   add_scope(scope, result);
   if (rechecks == Rechecks::kAll && hosted_schema().keeps_nodes && !has_merged)
     result.lines.emplace_back("the nodes have no fingerprint, so each order of their inputs was another state");
@@ -88,7 +90,8 @@ parley::cli::HostedProtocol parley::cli::host_protocol(const std::filesystem::pa
   hosted::start_host(file);
   const std::string& code = hosted::hosted_schema().code;
   const ProtocolModule& module = hosted::build_module();
-  if (const faults::ReportedCode* lines = hosted::build_reported_code(absolute(file).parent_path()))
+  if (const faults::ReportedCode* lines =
+          hosted::build_reported_code(absolute(file).parent_path() / hosted::hosted_schema().sources))
     offer_probe(*module.table, *lines);
   return {&module, code.empty() ? std::to_string(hash64(read_file(file))) : code, &hosted::guard_entry,
           [](VerbResult& result) { hosted::confirm_result(result, hosted::Rechecks::kSample); },

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "checker/campaign/coverage.hpp"
+#include "checker/campaign/model/inner_schedule.hpp"
 #include "checker/campaign/model/recording.hpp"
 #include "checker/campaign/model/snapshot.hpp"
 #include "checker/campaign/schedules/ambush.hpp"
@@ -48,6 +49,7 @@ struct Controls {
   double stop_cut = 0;
   bool cuts_before_writes = false;  // restart_cut strikes only before a write that follows another effect
   bool reuses_seed = false;         // lie_seed also seeds the adversary, here and in other steps of the run
+  ScheduleLevel schedules = ScheduleLevel::kFixed;
 };
 
 struct Observers {

@@ -1,6 +1,12 @@
 // The random choices in the steps of an Execution.
+#include "checker/campaign/hosted_usage.hpp"
 #include "checker/campaign/model/execution.hpp"
 #include "faults/value_parts.hpp"
+#include "protocols/core/scratch.hpp"
+
+parley::faults::ScheduleOffer& parley::faults::schedule_offer() {
+  return thread_scratch<ScheduleOffer>();
+}
 
 namespace parley::faults::campaign {
 namespace {
@@ -11,6 +17,14 @@ std::uint64_t at_an_end(Rng& /*rng*/, std::uint64_t drawn, std::uint64_t bound) 
   constexpr std::uint64_t kSmall = 64;
   if (bound <= kSmall || bound > std::uint64_t{1} << 32) return drawn;
   return drawn % 2 == 0 ? 0 : bound - 1;
+}
+
+// Fairness needs a draw in every step. Among faults, a stretch of a run varies no steps, a few, or most.
+ScheduleLevel level_of_step(const Controls& controls, std::uint64_t drawn) {
+  constexpr std::array<std::uint64_t, 4> kSixteenths{0, 1, 4, 12};
+  if (controls.schedules < ScheduleLevel::kThreads) return controls.schedules;
+  if (drawn % 16 >= kSixteenths[controls.lie_seed % kSixteenths.size()]) return ScheduleLevel::kFixed;
+  return drawn / 16 % 4 == 0 ? ScheduleLevel::kThreads : controls.schedules;
 }
 
 }  // namespace
@@ -31,6 +45,9 @@ Choices& Execution::prepare_choices() {
     choices_ = &drawn_;
     drawn_.set_skew(world.steps == world.extreme_step && !has_adversary() ? at_an_end : nullptr);
   }
+  if (table_of_hosted_protocol != nullptr)
+    schedule_offer() = {choices_ == &taped_ || is_in_a_liars_step() ? nullptr : choices_,
+                        level_of_step(controls, jitter_ >> 32), static_cast<std::uint16_t>(jitter_ >> 16)};
   choices_->set_coins(&coins_);
   tosses_ = coins_.tosses;
   choices_->set_clock(this, [](const void* source) {

@@ -7,7 +7,7 @@ namespace parley::faults::campaign {
 HealthyNetwork::HealthyNetwork(Execution& run, const Healing& healing)
     : run_(run), world_(run.world), healing_(healing) {
   if (run.log() != nullptr) run.log()->recording.healthy_from = run.log()->items.size();
-  run.controls = {.lies = healing.lies};
+  run.controls = {.lies = healing.lies, .schedules = ScheduleLevel::kTables};
   run.inspect_all();
   run.end_pauses();
   run.start_all(healing.silences_liars ? run.config().liars : ProcessSet{});

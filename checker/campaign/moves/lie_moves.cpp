@@ -1,5 +1,6 @@
 // Lies that are aimed at the present state of their receivers. A strategy edits blindly, so most of its messages are
 // rejected, and its process does not vote for what it has made others believe.
+#include "checker/campaign/hosted_usage.hpp"
 #include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/monitors/healthy_network.hpp"
 #include "checker/campaign/monitors/side_run.hpp"
@@ -8,6 +9,7 @@
 #include "checker/campaign/moves/moves.hpp"
 #include "checker/campaign/moves/packets.hpp"
 #include "faults/contained_types.hpp"
+#include "faults/impostors.hpp"
 #include "faults/value_parts.hpp"
 
 namespace parley::faults::campaign {
@@ -97,11 +99,26 @@ bool renumber(Execution& run, const Packet& packet) {
   return false;
 }
 
+// Repeats a message with invalid signatures of the other servers. One vote more would seldom do harm.
+void impersonate(Execution& run, ProcessId liar, ProcessId to, const Erased::Message& message) {
+  bool is_possible = false;
+  reflect::for_each_signed(message.ref(),
+                           [&](const reflect::SignedView& one) { is_possible |= may_pose(*one.whole.type); });
+  if (!is_possible || run.rng.below(4) != 0) return;
+  const Forger forger(run, liar, to);
+  ValueEditor editor(forger.scene(), {}, run.rng);
+  for (ProcessId name; name.value < run.space().n && run.is_up(to) && !run.has_ended(); ++name.value) {
+    const Forger::Draft copy = std::make_shared<Erased::Message>(message);
+    if (name != liar && pose_as(editor, copy->ref(), name)) run.inject(liar, to, copy);
+  }
+}
+
 }  // namespace
 
 void Moves::tell(ProcessId liar, ProcessId to, const std::shared_ptr<const Erased::Message>& message) {
-  if (!is_byzantine(to.value) && run_.is_up(to) && !run_.is_paused(to) && !run_.has_ended())
-    run_.inject(liar, to, message);
+  if (is_byzantine(to.value) || !run_.is_up(to) || run_.is_paused(to) || run_.has_ended()) return;
+  run_.inject(liar, to, message);
+  if (is_hosted(run_.config().table())) impersonate(run_, liar, to, *message);
 }
 
 // Usually only the first vote of a process counts, so the liars' own votes must not get ahead.

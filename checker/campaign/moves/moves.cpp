@@ -200,6 +200,8 @@ bool Moves::next() {
   if (!lags_until_quiet && profile_.chase_period == 0 && rng_.chance(odds_.profile.renew)) draw_profile();
   if (profile_.calm_in > 0 && --profile_.calm_in == 0) calm_down();
   run_.controls.lies = rng_.chance(profile_.lie) ? profile_.lies : Lies::kNone;
+  // A held thread takes time, which a timed run does not grant.
+  run_.controls.schedules = model_.timed ? ScheduleLevel::kThreads : ScheduleLevel::kHolds;
   plan_cuts();
   if (lags_until_quiet && world_.in_flight.empty()) return deliver_lagging(), true;
   if (profile_.fatal_kind && world_.restarts < model_.restarts) crash_after_send();

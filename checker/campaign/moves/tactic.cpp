@@ -12,6 +12,7 @@ Tactic::Tactic(Execution& run, std::uint64_t seed, bool nags)
     : run_(run), seed_(seed), is_by_link_(coin(run.rng)), nags_(nags) {
   run.controls = {.lies = run.rng.chance(run.odds.livelock.lie) ? Lies::kRepeated : Lies::kNone, .lie_seed = seed};
   run.controls.reuses_seed = true;
+  run.controls.schedules = ScheduleLevel::kSelects;
   if (!nags && coin(run.rng)) confidant_ = below32(run.rng, run.space().n);
   if (coin(run.rng)) return;
   for (ProcessId id; id.value < run.space().n; ++id.value) {
