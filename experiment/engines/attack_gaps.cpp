@@ -14,11 +14,13 @@ void add_line_gaps(const faults::CampaignResult& found, const faults::Probe& pro
   };
   std::map<std::string, std::vector<std::uint32_t>> unreached;
   std::map<std::string, std::vector<std::string>> stretches;
+  std::map<std::string, std::size_t> sizes;
   std::size_t reached = 0;
   bool is_in_stretch = false;
   for (const auto& [place, branches] : probe.lines()) {
     const bool is_reached = std::ranges::any_of(branches, is_taken);
     const bool goes_on = std::exchange(is_in_stretch, !is_reached) && unreached.contains(place.file);
+    ++sizes[place.file];
     reached += is_reached ? 1 : 0;
     if (is_reached) continue;
     unreached[place.file].push_back(place.line);
@@ -29,8 +31,13 @@ void add_line_gaps(const faults::CampaignResult& found, const faults::Probe& pro
   result.metrics["handler_lines_reached"] = static_cast<double>(reached);
   result.details["unreached_lines"] = unreached;
   lines.push_back(fmt::format("reached {} of the handlers' {} lines", reached, probe.lines().size()));
-  for (const auto& [file, list] : stretches)
-    lines.push_back(fmt::format("never reached: {}:{}", file, fmt::join(list, ", ")));
+  constexpr std::size_t kMostStretches = 24;  // a library has hundreds
+  for (const auto& [file, list] : stretches) {
+    const std::span shown = std::span(list).first(list.size() > kMostStretches ? kMostStretches / 4 : list.size());
+    lines.push_back(fmt::format("never reached: {}:{}", file, fmt::join(shown, ", ")));
+    if (shown.size() < list.size())
+      lines.back() += fmt::format(", ... ({} of its {} lines; --json lists them)", unreached[file].size(), sizes[file]);
+  }
 }
 
 void add_run_lengths(const faults::CampaignResult& found, std::vector<std::string>& lines) {

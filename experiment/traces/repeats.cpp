@@ -7,6 +7,7 @@
 #include <set>
 
 #include "experiment/traces/causality.hpp"
+#include "experiment/traces/timer_name.hpp"
 
 namespace parley::explain {
 namespace {
@@ -38,7 +39,7 @@ std::optional<Cycle> cycle_in_tail(const std::vector<std::size_t>& kinds, std::s
 std::string action_of(const world::TraceStep& step) {
   std::string action(world::name_of(step.kind));
   if (step.kind == world::EventKind::kStart && !step.text.empty()) action = step.text;  // of a plain model
-  if (step.kind == world::EventKind::kTimer) action = fmt::format("timer {} fires", kind_of(step.text));
+  if (step.kind == world::EventKind::kTimer) action = fmt::format("timer {} fires", name_of_timer(step.text));
   if (step.kind == world::EventKind::kDeliver || step.kind == world::EventKind::kInject)
     action = fmt::format("receives {}", kind_of(step.text));
   std::set<std::string_view> sent;

@@ -33,10 +33,12 @@ LineCounter::LineCounter(const faults::ReportedCode& reported) : table_(reported
     std::string text;
     for (std::uint32_t line = 1; line <= given.last; ++line) {
       if (!std::getline(file, text)) throw EnvironmentError("cannot read the source of " + given.name);
+      for (std::size_t tab = text.find('\t'); tab != std::string::npos; tab = text.find('\t'))
+        text.replace(tab, 1, "  ");
       if (line >= given.first) function.lines.push_back(text.substr(0, text.find('\r')));
     }
     for (const auto& [site, line] : given.sites) {
-      reported_sites_[site] = static_cast<std::uint32_t>(sites_.size());
+      reported_sites_.emplace(site, static_cast<std::uint32_t>(sites_.size()));
       sites_.push_back({functions_.size(), line});
     }
     functions_.push_back(std::move(function));
@@ -81,7 +83,7 @@ SiteIds LineCounter::drain() {
   SiteIds ran;
   if (reported_ != nullptr)
     reported_->drain([&](std::uint32_t site, std::uint64_t) {
-      if (const auto known = reported_sites_.find(site); known != reported_sites_.end()) ran.push_back(known->second);
+      for (auto [line, end] = reported_sites_.equal_range(site); line != end; ++line) ran.push_back(line->second);
     });
   for (Compiled& compiled : compiled_) {
     if (std::ranges::all_of(compiled.counters, [](std::int64_t count) { return count == 0; })) continue;

@@ -59,7 +59,7 @@ class LineCounter {
   std::map<faults::SourceLine, std::uint32_t> line_sites_;
   std::vector<Compiled> compiled_;
   const faults::ReportedCode* reported_ = nullptr;
-  std::map<std::uint32_t, std::uint32_t> reported_sites_;
+  std::multimap<std::uint32_t, std::uint32_t> reported_sites_;
 };
 
 }  // namespace parley::explain

@@ -11,6 +11,7 @@
 #include "explain/steps/cycle.hpp"
 #include "explain/steps/faults.hpp"
 #include "explain/steps/safety.hpp"
+#include "explain/steps/source_places.hpp"
 #include "explain/steps/waiting.hpp"
 #include "support/error.hpp"
 
@@ -45,6 +46,7 @@ class Explainer {
     explain_waiting(trace_, rerun, index, result_);
   }
 
+  bool is_of_progress() const { return is_liveness_; }
   void note_recorded_only(const std::string& why) { why_recorded_only_ = why; }
 
   Explanation finish() {
@@ -171,6 +173,7 @@ Explanation explain_trace(const world::Trace& trace, const std::string& property
   }
   Explanation explanation = explainer.finish();
   if (!property.empty()) add_code(trace, explanation);
+  add_source_places(trace, explainer.is_of_progress(), explanation);
   return explanation;
 }
 

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "experiment/traces/timer_name.hpp"
 #include "explain/tampering.hpp"
 #include "support/contain.hpp"
 
@@ -119,7 +120,7 @@ std::optional<std::size_t> tell_wait(const world::Trace& trace, const Rerun& rer
   std::optional<std::size_t> step = last_step_of(trace, process, trace.steps.size());
   const bool is_down = !step || trace.steps[*step].kind == world::EventKind::kCrash;
   std::set<std::string_view> timers;
-  for (const std::string& timer : rerun.timers[process]) timers.insert(kind_of(timer));
+  for (const std::string& timer : rerun.timers[process]) timers.insert(name_of_timer(timer));
   const std::string armed = timers.empty() ? "no timer set" : fmt::format("timers: {}", fmt::join(timers, ", "));
   const std::string who = fmt::format("p{} ({})", process, is_down ? "down" : armed);
   if (const Emitted* request = open_operation(rerun, ProcessId{process})) {
