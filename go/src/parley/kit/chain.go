@@ -45,6 +45,12 @@ type anyChain interface {
 	endHeight()
 }
 
+func (c *Context) advanceChain() {
+	if c.chain != nil {
+		c.chain.advance()
+	}
+}
+
 // ChainProtocol describes a library that tolerates t < n/3, with the monitor Log and two heights by default.
 func ChainProtocol[Block any, Vote Seal[Block], View any](
 	name string, start func(*Chain[Block, Vote]) ChainNode[View], messages ...any,
@@ -111,6 +117,7 @@ func (c *Chain[Block, Vote]) beginHeight() {
 }
 
 func (c *Chain[Block, Vote]) endHeight() {
+	releaseHeld() // or they would decide at the next height
 	c.cancel()
 	settle()
 }

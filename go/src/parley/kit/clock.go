@@ -12,9 +12,23 @@ import (
 
 const libraryTimerPrefix = "time.Timer "
 
-type libraryTimer struct{ fire func() }
+type libraryTimer struct {
+	fire  func()
+	maker callers
+}
+
+var firing *libraryTimer
 
 type clock struct{ tick time.Duration }
+
+var ticking clock
+
+func (k clock) ticks(delay time.Duration) uint64 {
+	if delay <= 0 {
+		return 0
+	}
+	return uint64((delay-1)/k.tick) + 1
+}
 
 func (k clock) elapsed() (seconds, nanoseconds int64) {
 	if step.isViewing {
@@ -57,7 +71,7 @@ func hasAnyPrefix(text string, prefixes ...string) bool {
 
 // A timer takes the first free number, so that a node can return to an earlier state.
 func (k clock) after(delay time.Duration, fire func()) (stop func() bool) {
-	c, timer, number := step.node, &libraryTimer{fire}, 0
+	c, timer, number := step.node, &libraryTimer{fire: fire}, 0
 	if step.isClosing {
 		return func() bool { return true }
 	} else if c == nil {
@@ -70,9 +84,11 @@ func (k clock) after(delay time.Duration, fire func()) (stop func() bool) {
 		c.timers = append(c.timers, nil)
 	}
 	c.timers[number] = timer
-	name, ticks := Encode(libraryTimerPrefix+strconv.Itoa(number)), uint64(0)
-	if delay > 0 {
-		ticks = uint64((delay-1)/k.tick) + 1
+	name, ticks := Encode(libraryTimerPrefix+strconv.Itoa(number)), k.ticks(delay)
+	if firing != nil { // a ticker
+		timer.maker = firing.maker
+	} else {
+		timer.maker = callersHere()
 	}
 	c.act(itemSetTimer, ticks, ticks, name)
 	return func() bool {
@@ -95,7 +111,10 @@ func (c *Context) fireLibraryTimer(name string) {
 func (c *Context) fire(number int) {
 	if timer := c.timers[number]; timer != nil {
 		c.timers[number] = nil
+		explain("timer", "set at %v", &timer.maker)
+		firing = timer
 		timer.fire()
+		firing = nil
 	}
 }
 
@@ -104,12 +123,18 @@ func (c *Context) fire(number int) {
 func (c *Context) run(call func()) {
 	const mostRounds = 1000
 	caller, place, hasEnded, watched := goroutine(), "", false, make(chan struct{})
+	step.awaitsWatcher = true
 	go func() {
 		defer close(watched)
-		if settle(); hasEnded || len(c.timers) == 0 {
+		step.awaitsWatcher = false
+		if settle(); !hasEnded && c.hasHeld() {
+			releaseHeld()
+			settle()
+		}
+		if hasEnded || len(c.timers) == 0 {
 			return
 		}
-		place, step = placeOf(caller), stepState{node: c, now: new(uint64)}
+		place, step = placeOf(caller), stepState{node: c, now: new(uint64), forbidsHolds: true}
 		for round := 0; round < mostRounds && !hasEnded; round++ {
 			for number := range c.timers {
 				c.fire(number)

@@ -19,6 +19,8 @@ type codec struct {
 	name   string
 	encode func([]byte, reflect.Value) []byte
 	decode func(*reader, reflect.Value) // into a zero value
+
+	isNested bool // it contains a level of a type that contains itself
 }
 
 const mostElements = 1 << 20
@@ -43,10 +45,15 @@ func codecOf(t reflect.Type) *codec {
 	c, isKnown := codecs[t]
 	if !isKnown {
 		codecs[t] = nil
-		c = derive(t)
+		if levels[t] > 0 {
+			c = ofLevel(t)
+			c.isNested = true
+		} else {
+			c = derive(t)
+		}
 		codecs[t] = c
 	} else if c == nil {
-		unsupported("%v contains itself; give each level of nesting a type", t)
+		unsupported("%v contains itself; give its struct a depth with kit.Nested", t)
 	}
 	return c
 }
@@ -56,12 +63,18 @@ func unsupported(format string, arguments ...any) {
 }
 
 func declare(kind string, parts ...*codec) *codec {
-	indexes := []int{}
+	indexes, isNested := []int{}, false
 	for _, part := range parts {
-		indexes = append(indexes, part.index)
+		indexes, isNested = append(indexes, part.index), isNested || part.isNested
 	}
 	declared = append(declared, object{"kind": kind, "parts": indexes})
-	return &codec{index: len(declared) - 1}
+	return &codec{index: len(declared) - 1, isNested: isNested}
+}
+
+// For another type of Go that is the same for Parley.
+func (c *codec) alias() *codec {
+	copied := *c
+	return &copied
 }
 
 func (c *codec) named(name string, names []string) *codec {
@@ -94,6 +107,9 @@ func snakeCase(name string) string {
 }
 
 func derive(t reflect.Type) *codec {
+	if c := ofConverted(t); c != nil {
+		return c
+	}
 	switch kind := t.Kind(); {
 	case kind == reflect.Bool:
 		return declare("bool").with(
@@ -116,17 +132,17 @@ func derive(t reflect.Type) *codec {
 	case kind == reflect.Array || kind == reflect.Slice:
 		return ofSequence(t)
 	case kind == reflect.Pointer:
-		return ofPointer(t)
+		return orNil(ofTarget(t))
 	case kind == reflect.Map:
 		return ofMap(t)
 	case kind == reflect.Struct:
 		return ofStruct(t)
 	case len(unions[t]) > 0:
-		return ofUnion(unions[t])
+		return ofAlternatives(Map(unions[t], alternativeOf))
 	case kind == reflect.Interface:
 		unsupported("list the types that %v may hold with kit.OneOf", t)
 	}
-	unsupported("the type %v is not supported", t)
+	unsupported("the type %v is not supported; convert it with kit.As, or leave its field out with kit.Omit", t)
 	return nil
 }
 
@@ -185,8 +201,13 @@ func ofNumber(t reflect.Type) *codec {
 		func(in *reader, v reflect.Value) { v.SetUint(in.number()) })
 }
 
+func (c *codec) isEmpty() bool {
+	return declared[c.index]["kind"] == "struct" && len(declared[c.index]["parts"].([]int)) == 0
+}
+
 func ofSequence(t reflect.Type) *codec {
-	element, isSlice := codecOf(t.Elem()), t.Kind() == reflect.Slice
+	element, isSlice := ofElement(t.Elem()), t.Kind() == reflect.Slice
+	spare := mostElements * int(bit(t.Elem().Size() == 0 || element.isEmpty())) // such elements take no bytes
 	kind, parts := "list", []*codec{element}
 	if !isSlice {
 		for kind, parts = "tuple", nil; len(parts) < t.Len(); {
@@ -205,7 +226,7 @@ func ofSequence(t reflect.Type) *codec {
 		},
 		func(in *reader, v reflect.Value) {
 			if isSlice {
-				if count := in.below(len(in.data) + mostElements*int(bit(t.Elem().Size() == 0))); count > 0 {
+				if count := in.below(len(in.data) + spare); count > 0 {
 					v.Set(reflect.MakeSlice(t, count, count))
 				}
 			}
@@ -215,25 +236,47 @@ func ofSequence(t reflect.Type) *codec {
 		})
 }
 
-func ofPointer(t reflect.Type) *codec {
+// Of a pointer that is never nil.
+func ofTarget(t reflect.Type) *codec {
 	target := codecOf(t.Elem())
-	return declare("optional", target).with(
+	return target.alias().with(
+		func(out []byte, v reflect.Value) []byte {
+			if v.IsNil() {
+				v = reflect.New(t.Elem())
+			}
+			return target.encode(out, v.Elem())
+		},
+		func(in *reader, v reflect.Value) {
+			v.Set(reflect.New(t.Elem()))
+			target.decode(in, v.Elem())
+		})
+}
+
+// Protobuf never decodes a nil within a list or map, so the adversary must not send one.
+func ofElement(t reflect.Type) *codec {
+	if t.Kind() == reflect.Pointer && isProtobuf(t) && conversions[t] == nil {
+		return ofTarget(t)
+	}
+	return codecOf(t)
+}
+
+func orNil(present *codec) *codec {
+	return declare("optional", present).with(
 		func(out []byte, v reflect.Value) []byte {
 			if v.IsNil() {
 				return append(out, 0)
 			}
-			return target.encode(append(out, 1), v.Elem())
+			return present.encode(append(out, 1), v)
 		},
 		func(in *reader, v reflect.Value) {
 			if in.below(2) == 1 {
-				v.Set(reflect.New(t.Elem()))
-				target.decode(in, v.Elem())
+				present.decode(in, v)
 			}
 		})
 }
 
 func ofMap(t reflect.Type) *codec {
-	key, mapped := codecOf(t.Key()), codecOf(t.Elem())
+	key, mapped := codecOf(t.Key()), ofElement(t.Elem())
 	kind, parts := "map", []*codec{key, mapped}
 	if t.Elem().Size() == 0 {
 		kind, parts = "set", parts[:1]
@@ -255,68 +298,5 @@ func ofMap(t reflect.Type) *codec {
 				mapped.decode(in, m)
 				v.SetMapIndex(k, m)
 			}
-		})
-}
-
-func ofStruct(t reflect.Type) *codec {
-	parts, names := make([]*codec, t.NumField()), make([]string, t.NumField())
-	for index := range parts {
-		field := t.Field(index)
-		if place = append(place, t.Name()+"."+field.Name); !field.IsExported() {
-			unsupported("expected an exported field")
-		}
-		parts[index], names[index] = codecOf(field.Type), snakeCase(field.Name)
-		place = place[:len(place)-1]
-	}
-	var c *codec
-	var signature []byte
-	signed, isSigned := reflect.Zero(t).Interface().(interface{ signedType() reflect.Type })
-	if !isSigned || signed.signedType() != t {
-		c = declare("struct", parts...).named(t.Name(), names)
-	} else if c, signature = declare("signed", parts[0]), []byte{0}; declared[parts[0].index]["kind"] != "struct" {
-		unsupported("only a struct can be signed, not %v", t.Field(0).Type)
-	} else {
-		c.name = "Signed_" + parts[0].name
-	}
-	return c.with(
-		func(out []byte, v reflect.Value) []byte {
-			for index, part := range parts {
-				out = part.encode(out, v.Field(index))
-			}
-			return append(out, signature...)
-		},
-		func(in *reader, v reflect.Value) {
-			for index, part := range parts {
-				part.decode(in, v.Field(index))
-			}
-			if signature != nil {
-				in.blob()
-			}
-		})
-}
-
-func ofUnion(types []reflect.Type) *codec {
-	parts := make([]*codec, len(types))
-	for index, t := range types {
-		if t == nil || t.Kind() != reflect.Struct {
-			unsupported("a message or an alternative must be a struct, not %v", t)
-		}
-		parts[index] = codecOf(t)
-	}
-	return declare("union", parts...).with(
-		func(out []byte, v reflect.Value) []byte {
-			for index, t := range types {
-				if !v.IsNil() && v.Elem().Type() == t {
-					return parts[index].encode(binary.AppendUvarint(out, uint64(index)), addressable(v.Elem()))
-				}
-			}
-			refuse("expected a value of one of the types %v, found %T", types, v.Interface())
-			return nil
-		},
-		func(in *reader, v reflect.Value) {
-			index := in.below(len(types))
-			held := reflect.New(types[index]).Elem()
-			parts[index].decode(in, held)
-			v.Set(held)
 		})
 }

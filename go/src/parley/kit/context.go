@@ -15,11 +15,25 @@ type Context struct {
 	seeds   uint64
 	claims  []claim
 	chain   anyChain // nil except in a ChainProtocol
+	held    [len(holdTimers)]chan struct{}
+	disk    *disk // nil with Protocol.Durable
+
+	calls      map[callKey]chan any
+	callCounts map[ID]uint64
+	served     int // calls that it has yet to answer
+	writes     uint64
+
+	persisted       []byte
+	starts          uint64 // before this one, that have numbered a call or a write
+	hasCountedStart bool
 }
 
 type anyMessage interface{}
 
 var outputType, durableType reflect.Type
+
+// Whether Context.starts follows the durable value.
+var savesStarts bool
 
 // The step that is being taken.
 type stepState struct {
@@ -32,6 +46,12 @@ type stepState struct {
 	checksum  hasher
 
 	comparisons uint64
+
+	schedule      uint64
+	points        uint64
+	onces         int // calls of sync.Once that are under way
+	forbidsHolds  bool
+	awaitsWatcher bool // the goroutine of Context.run has yet to start
 }
 
 var step stepState
@@ -79,10 +99,14 @@ func Sign[T any](c *Context, body T) Signed[T] { return Signed[T]{body, c.ID} }
 // Send takes a value of one of the types of Protocol.Messages.
 func (c *Context) Send(to ID, message any) {
 	c.act(itemSend, uint64(to), 0, Encode[anyMessage](message))
+	schedulingPoint()
 }
 
 // Broadcast sends to every other server.
-func (c *Context) Broadcast(message any) { c.act(itemBroadcast, 0, 0, Encode[anyMessage](message)) }
+func (c *Context) Broadcast(message any) {
+	c.act(itemBroadcast, 0, 0, Encode[anyMessage](message))
+	schedulingPoint()
+}
 
 // Emit tells the monitor.
 func (c *Context) Emit(output any) { c.act(itemEmit, 0, 0, encodeAs(outputType, output, "Emit")) }
@@ -106,7 +130,26 @@ func (c *Context) Persist(value any) {
 	if durableType == nil {
 		refuse("Persist needs Protocol.Durable")
 	}
-	c.act(itemPersist, 0, 0, encodeAs(durableType, value, "Persist"))
+	c.persist(encodeAs(durableType, value, "Persist"))
+	schedulingPoint()
+}
+
+func (c *Context) persist(value []byte) {
+	if savesStarts {
+		c.persisted, value = value, append(value[:len(value):len(value)], Encode(c.starts+1)...)
+	}
+	c.act(itemPersist, 0, 0, value)
+}
+
+func (c *Context) recoverDurable() {
+	if durableType == nil {
+		c.recoverDisk(c.saved)
+	} else if savesStarts {
+		in := &reader{data: c.saved}
+		codecOf(durableType).decode(in, reflect.New(durableType).Elem())
+		c.persisted = c.saved[:len(c.saved)-len(in.data)]
+		c.starts = in.number()
+	}
 }
 
 // Saved gives Start what was last persisted, or the zero value.

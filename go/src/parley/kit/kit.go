@@ -21,13 +21,12 @@ type Signed[T any] struct {
 	Signer ID
 }
 
-func (Signed[T]) signedType() reflect.Type { return typeOf[Signed[T]]() }
-
 // Node is one process. It may also have these methods:
 //
 //	OnTimer(name string)  // for the timers of Context.SetTimer
 //	Fingerprint() Digest  // nodes with equal views and fingerprints must behave alike for ever
 //	Close()               // ends its goroutines when it is dropped; it may return an error
+//	OnCall(from ID, request any) (reply any, err error) // answers a Call, in a goroutine of its own
 type Node[View any] interface {
 	OnMessage(from ID, message any)
 	// View is a struct of what guides the search, what findings show and what invariants read. It must change nothing.
@@ -42,7 +41,11 @@ type Protocol[Config, View any] struct {
 	Messages   []any                             // a value of each type
 	Monitor    Monitor[Config]
 	Invariants []Invariant[View]
-	Durable    any // a value of the type that Context.Persist takes
+	Durable    any  // a value of the type that Context.Persist takes
+	Files      bool // in place of Durable: the node recovers from its files, also under `up`
+
+	Requests, Replies []any         // a value of each type that Call sends, and of each that OnCall returns
+	WriteEvery        time.Duration // if set, each node is a Writer with a client of its own
 
 	Defaults   Config
 	Ranges     map[string][]any                             // values from which campaigns draw parameters
@@ -50,9 +53,10 @@ type Protocol[Config, View any] struct {
 	Resilience int                                          // it needs N > Resilience*T
 	CrashOnly  bool                                         // faulty processes are not Byzantine
 
-	Tick       time.Duration // how long a tick is for package time; a millisecond by default
-	IdleTimers []string      // packages or functions that arm timers before Serve, on which no node depends
-	Locks      Locks
+	Tick        time.Duration // how long a tick is for package time; a millisecond by default
+	IdleTimers  []string      // packages or functions that arm timers before Serve, on which no node depends
+	Locks       Locks
+	OneSchedule bool // goroutines, select and maps keep one order
 
 	Fallible     func(Config) []ID           // the only processes that may be faulty
 	WithinBounds func(Config, View) bool     // explore does not go on from a state in which it is false of a process
@@ -78,7 +82,7 @@ func Encode[T any](value T) []byte {
 func Decode[T any](data []byte) (value T, ok bool) {
 	in := reader{data: data}
 	value = read[T](&in)
-	return value, !in.failed && string(Encode(value)) == string(data)
+	return value, !in.failed && !in.isImpossible && string(Encode(value)) == string(data)
 }
 
 // MustDecode is for bytes that the adapter itself has encoded. It panics on others.

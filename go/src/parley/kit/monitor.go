@@ -106,38 +106,60 @@ type Committed[Value any] struct {
 
 type logState[Value any] struct {
 	Goal      uint64
-	Behind    map[ID]struct{}
+	Reached   map[ID]bool // by correct server
 	Values    map[uint64]Value
 	HasForked bool
 }
 
+func (log *logState[Value]) isDone() bool {
+	for _, hasReached := range log.Reached {
+		if !hasReached {
+			return false
+		}
+	}
+	return true
+}
+
 // Log is the monitor of consensus on a sequence of values. Every correct process must reach the height that goal gives.
 func Log[Value, Config any](goal func(Config) uint64) Monitor[Config] {
+	return logMonitor[Value](goal, false)
+}
+
+// ConvergingLog is Log for a workload that may overshoot its goal. What one correct server reaches, all must reach.
+func ConvergingLog[Value, Config any](goal func(Config) uint64) Monitor[Config] {
+	return logMonitor[Value](goal, true)
+}
+
+func logMonitor[Value, Config any](goal func(Config) uint64, converges bool) Monitor[Config] {
 	start := func(config Config, correct []ID) logState[Value] {
-		log := logState[Value]{Goal: goal(config), Behind: map[ID]struct{}{}}
-		for _, id := range correct {
-			if uint64(id) < reflect.ValueOf(config).Field(0).Uint() { // and so no client
-				log.Behind[id] = struct{}{}
-			}
+		log := logState[Value]{Goal: goal(config), Reached: map[ID]bool{}}
+		for _, id := range serversAmong(correct, config) {
+			log.Reached[id] = false
 		}
 		return log
 	}
 	observe := func(log *logState[Value], who ID, output Committed[Value]) {
 		if first, isKnown := log.Values[output.Height]; isKnown {
-			log.HasForked = log.HasForked || !reflect.DeepEqual(first, output.Value)
+			log.HasForked = log.HasForked || string(Encode(first)) != string(Encode(output.Value))
 		} else {
 			log.Values[output.Height] = output.Value
 		}
-		if output.Height >= log.Goal {
-			delete(log.Behind, who)
+		if _, isCorrect := log.Reached[who]; !isCorrect || output.Height < log.Goal {
+			return
 		}
+		if converges && output.Height > log.Goal {
+			for id := range log.Reached {
+				log.Reached[id] = false
+			}
+			log.Goal = output.Height
+		}
+		log.Reached[who] = true
 	}
 	return Watch(start, observe,
 		Always("agreement", "no two values are committed at one height",
 			func(log *logState[Value]) bool { return !log.HasForked }),
 		Sometimes("commit", "a value is committed",
 			func(log *logState[Value]) bool { return len(log.Values) > 0 }),
-		Eventually("termination", "every correct server reaches the last height",
-			func(log *logState[Value]) bool { return len(log.Behind) == 0 }),
+		Eventually("termination", "every correct server reaches the last height", (*logState[Value]).isDone),
 	).Uniform()
 }

@@ -15,12 +15,26 @@ type slot[View any] struct {
 }
 
 func (s *slot[View]) close() {
-	defer settle()
-	defer func() { _ = recover() }() // a crash would not have called it
-	step = stepState{isClosing: true}
-	if s.context != nil && s.context.chain != nil {
+	if s.context == nil || s.context.hasHeld() { // what such a goroutine did next, even a panic, would belong to no run
+		return
+	}
+	step, diskOwner = stepState{isClosing: true}, s.context
+	if s.context.chain != nil {
 		s.context.chain.endHeight()
 	}
+	if !reflect.ValueOf(s.node).MethodByName("Close").IsValid() {
+		return
+	}
+	go s.callClose() // it may wait for its calls
+	settle()
+	for key := range s.context.calls {
+		s.context.endCall(key, nil)
+	}
+	settle()
+}
+
+func (s *slot[View]) callClose() {
+	defer func() { _ = recover() }() // a crash would not have called it
 	switch node := s.node.(type) {
 	case interface{ Close() }:
 		node.Close()
@@ -56,7 +70,9 @@ func (s *slot[View]) onTimer(name string) {
 
 func (s *slot[View]) state() []byte {
 	var fingerprint []byte
-	if node, hasFingerprint := s.node.(interface{ Fingerprint() Digest }); hasFingerprint {
+	c := s.context
+	isAtRest := !c.hasHeld() && len(c.calls) == 0 && c.served == 0 // no fingerprint sees a goroutine's stack
+	if node, hasFingerprint := s.node.(interface{ Fingerprint() Digest }); hasFingerprint && isAtRest {
 		own, chain := node.Fingerprint(), HashMemory(s.context.chain)
 		sum := hasher{}.bytes(own[:]).bytes(chain[:]).word(s.context.entropy)
 		for number, timer := range s.context.timers {
@@ -64,7 +80,11 @@ func (s *slot[View]) state() []byte {
 				sum = sum.word(uint64(number))
 			}
 		}
-		fingerprint = sum.appendTo(nil)
+		if c.hasCountedStart || c.starts > 0 || savesStarts {
+			counts := HashMemory([]any{c.starts, c.writes, c.callCounts, c.persisted})
+			sum = sum.bytes(counts[:])
+		}
+		fingerprint = c.disk.addTo(sum).appendTo(nil)
 	}
 	return appendBlob(Encode(s.node.View()), fingerprint)
 }
@@ -74,15 +94,28 @@ func (p *Protocol[Config, View]) handle(s *slot[View], r request) {
 	case callStart:
 		config := load[Config](r.config)
 		s.context.seeds = seedsOf(config)
+		s.context.recoverDurable()
 		s.node = p.Start(s.context, config)
+		if p.WriteEvery > 0 {
+			s.context.awaitWrite(p.WriteEvery)
+		}
 		requireMethod(s.node, "Close", typeOf[func()](), typeOf[func() error]())
 		requireMethod(s.node, "Fingerprint", typeOf[func() Digest]())
 	case callMessage:
-		if message := load[anyMessage](r.input); s.admits(message) {
+		in := &reader{data: r.input}
+		if message := read[anyMessage](in); in.isImpossible || in.failed || !s.admits(message) {
+			return
+		} else if sealed, isSealed := message.(envelope); isSealed {
+			s.context.onEnvelope(s.node, ID(r.number), sealed)
+		} else {
 			s.node.OnMessage(ID(r.number), message)
 		}
 	default:
-		if name := load[string](r.input); s.admits(name) {
+		if name := load[string](r.input); s.context.endHold(name) || !s.admits(name) {
+			return
+		} else if name == writeTimer && p.WriteEvery > 0 {
+			s.context.write(s.node, p.WriteEvery)
+		} else {
 			s.onTimer(name)
 		}
 	}
@@ -95,13 +128,23 @@ func (p *Protocol[Config, View]) take(s *slot[View], r request, isNew bool) (che
 		*s = slot[View]{context: &Context{ID: ID(r.number), saved: r.input}}
 	}
 	collectGarbage()
-	step = stepState{node: s.context, isNew: isNew, answers: r.answers}
+	step = stepState{node: s.context, isNew: isNew, answers: r.answers, schedule: r.number >> 32}
+	diskOwner = s.context
+	setSchedule(step.schedule)
+	if isNew {
+		forgetCoverage()
+	}
 	if isNew && isDebugged {
 		runtime.Breakpoint()
 	}
 	s.context.run(func() { p.handle(s, r) })
-	if s.context.chain != nil {
-		s.context.chain.advance()
+	step.forbidsHolds = true
+	if s.context.advanceChain(); s.context.hasHeld() { // if the view waits for one, that must go on within the step
+		s.context.run(func() { s.node.View() })
+		s.context.advanceChain()
+	}
+	if lowestChoice := setSchedule(0); isNew {
+		reportSchedule(lowestChoice)
 	}
 	s.context.requireNoDeadlock(p.Locks)
 	checksum, step, s.context.saved = step.checksum.low, stepState{}, nil
@@ -125,10 +168,11 @@ func (p *Protocol[Config, View]) takeSteps(slots map[uint64]*slot[View], r reque
 		}
 		if isNew {
 			reply.add(itemState, 0, 0, state)
+			reportCoverage()
 		}
 		reply.add(itemChecksums, effects, hasher{}.bytes(state).low, nil)
 	}
-	slots[r.number] = s
+	slots[r.number], diskOwner = s, nil
 }
 
 var (
@@ -144,7 +188,7 @@ func collectGarbage() {
 		return
 	}
 	if metrics.Read(heap); heap[0].Value.Uint64() > 2*liveBytes+leastGarbage {
-		step = stepState{isClosing: true} // for finalizers
+		step, diskOwner = stepState{isClosing: true}, nil // for finalizers
 		runtime.GC()
 		settle()
 		metrics.Read(heap)

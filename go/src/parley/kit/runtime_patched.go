@@ -5,6 +5,7 @@ package kit
 import (
 	"runtime"
 	"sync"
+	"syscall"
 	"time"
 )
 
@@ -18,9 +19,10 @@ func takeOverRuntime(k clock) (earlyTimers map[*[]uintptr]bool) {
 		}
 	}
 	sync.ParleyWaits, sync.ParleyHolds, sync.ParleyFrees = noteWaiting, noteHolding, noteFreeing
-	handlers := goroutine()
+	sync.ParleyOnce, runtime.ParleyOnBusy, syscall.ParleyCall = noteOnce, releaseHeld, onSystemCall
+	handlerGoroutine = goroutine()
 	time.ParleyOnSleep = func() {
-		if goroutine() == handlers {
+		if goroutine() == handlerGoroutine {
 			refuse("a handler sleeps, but no time passes within a step; make that call in a goroutine")
 		}
 	}
@@ -30,3 +32,15 @@ func takeOverRuntime(k clock) (earlyTimers map[*[]uintptr]bool) {
 func goroutine() uint64        { return runtime.ParleyGoroutine() }
 func isBlocked(id uint64) bool { return runtime.ParleyIsBlocked(id) }
 func settle()                  { runtime.ParleySettle() }
+func varies(level uint64) bool { return runtime.ParleyVaries(level) }
+func vary(bound uint32) uint32 { return runtime.ParleyVary(bound) }
+func runnable() uint32         { return runtime.ParleyRunnable() }
+func yield()                   { runtime.ParleyYield() }
+func setRange(number uint64)   { runtime.ParleyRange = number }
+
+// Gives the lowest level at which there was a choice since the last call.
+func setSchedule(schedule uint64) (lowestChoice uint64) {
+	lowestChoice, runtime.ParleyMatters = runtime.ParleyMatters, levelUnreached
+	runtime.ParleyLevel, runtime.ParleySeed, runtime.ParleyStream, runtime.ParleyRange = schedule>>seedBits, schedule, 0, 0
+	return lowestChoice
+}

@@ -9,6 +9,12 @@ func takeOverRuntime(clock) map[*[]uintptr]bool {
 	return nil
 }
 
-func goroutine() uint64     { return 0 }
-func isBlocked(uint64) bool { return false }
-func settle()               {}
+func goroutine() uint64         { return 0 }
+func isBlocked(uint64) bool     { return false }
+func settle()                   {}
+func varies(uint64) bool        { return false }
+func vary(uint32) uint32        { return 0 }
+func runnable() uint32          { return 0 }
+func yield()                    {}
+func setRange(uint64)           {}
+func setSchedule(uint64) uint64 { return levelUnreached }

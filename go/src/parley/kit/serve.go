@@ -49,14 +49,21 @@ func (p *Protocol[Config, View]) greeting() (text []byte) {
 			text, _ = json.Marshal(object{"interface": interfaceVersion, "error": fmt.Sprint(failure)})
 		}
 	}()
-	if p.Start == nil || len(p.Messages) == 0 || p.Monitor.call == nil {
+	if p.Start == nil || len(p.Messages)+len(p.Requests) == 0 || p.Monitor.call == nil {
 		refuse("a kit.Protocol needs Start, Messages and Monitor")
 	}
 	if p.Tick <= 0 {
 		p.Tick = time.Millisecond
 	}
-	limits := "one schedule of goroutines within a step, and one order of each map"
-	for callers := range takeOverRuntime(clock{p.Tick}) {
+	if p.Files && p.Durable != nil {
+		refuse("a kit.Protocol has either Files or Durable")
+	}
+	limits := "goroutines switch only where they synchronise, and are held only in untimed campaigns"
+	if p.OneSchedule {
+		limits = "one schedule of goroutines within a step, and one order of each map"
+	}
+	ticking = clock{p.Tick}
+	for callers := range takeOverRuntime(ticking) {
 		requireIdle(*callers, p.IdleTimers)
 	}
 	if len(p.IdleTimers) > 0 {
@@ -71,9 +78,7 @@ func (p *Protocol[Config, View]) greeting() (text []byte) {
 		}
 		limits += "; random_seeds, if set, limits the random streams"
 	}
-	for _, message := range p.Messages {
-		OneOf[anyMessage](message)
-	}
+	declareMessages(p.Messages, p.Requests, p.Replies)
 	outputType, durableType = p.Monitor.output, reflect.TypeOf(p.Durable)
 	text, err := json.Marshal(p.schema(limits))
 	if err != nil {
@@ -95,7 +100,7 @@ func (p *Protocol[Config, View]) schema(limits string) object {
 	}
 	schema := object{
 		"interface": interfaceVersion, "keeps_nodes": true, "name": p.Name,
-		"limits": limits,
+		"limits": limits, "schedules": !p.OneSchedule,
 		"config": codecOf(typeOf[Config]()).index, "defaults": defaults, "ranges": ranges,
 		"state": codecOf(typeOf[View]()).index, "message": codecOf(typeOf[anyMessage]()).index,
 		"output":     codecOf(outputType).index,
@@ -104,12 +109,24 @@ func (p *Protocol[Config, View]) schema(limits string) object {
 		"properties": p.Monitor.properties, "invariants": invariants, "uniform": p.Monitor.isUniform,
 		"resilience": p.Resilience, "tolerates_byzantine": !p.CrashOnly,
 	}
-	if durableType != nil {
-		schema["durable"] = codecOf(durableType).index
-	}
+	p.declareStorage(schema)
+	declareFunctions(schema)
 	p.declareOptions(schema)
 	schema["types"] = declared
 	return schema
+}
+
+func (p *Protocol[Config, View]) declareStorage(schema object) {
+	if durableType == nil {
+		os.Setenv("TMPDIR", ownTempDir)
+		if schema["journal"] = codecOf(typeOf[[]diskChange]()).index; p.Files {
+			schema["durable"] = schema["journal"]
+		}
+	} else if savesStarts = len(p.Requests) > 0 || p.WriteEvery > 0; savesStarts {
+		schema["durable"] = withField(codecOf(durableType), "node_starts", codecOf(typeOf[uint64]())).index
+	} else {
+		schema["durable"] = codecOf(durableType).index
+	}
 }
 
 func (p *Protocol[Config, View]) answer(slots map[uint64]*slot[View], r request) {
@@ -178,6 +195,7 @@ func reportPanic(failure any) {
 	}
 	reply.add(itemThrow, 0, 0, []byte(text))
 	step = stepState{isClosing: true}
+	setSchedule(0)
 	settle()
-	step = stepState{}
+	step, diskOwner = stepState{}, nil
 }

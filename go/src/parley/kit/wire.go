@@ -39,11 +39,13 @@ const (
 	itemEmit        = 10
 	itemDigest      = 11
 	itemResult      = 12
+	itemLog         = 13
 	itemThrow       = 14
 	itemRefuse      = 16
 	itemState       = 17
 	itemChecksums   = 18
 	itemToss        = 19
+	itemRan         = 22
 	itemCompared    = 23
 )
 
@@ -51,6 +53,8 @@ const (
 type reader struct {
 	data   []byte
 	failed bool
+
+	isImpossible bool // the bytes are well formed, but stand for no value of the library
 }
 
 func (in *reader) number() uint64 {

@@ -1,7 +1,7 @@
 // Command build is `go build` with a deterministic runtime and a virtual clock. It takes the same arguments.
 //
-// It edits copies of a few files of the standard library, and passes them as an overlay. The installation of Go is not
-// changed, and neither is the library under test.
+// It edits copies of a few files of the standard library, and passes them as an overlay. It also instruments copies of
+// the library under test. Neither the installation of Go nor the library is changed.
 package main
 
 import (
@@ -24,6 +24,12 @@ var (
 	randAddition string
 	//go:embed crypto.go.txt
 	cryptoAddition string
+	//go:embed schedule.go.txt
+	scheduleAddition string
+	//go:embed syscall.go.txt
+	syscallAddition string
+	//go:embed instrument.go
+	instrumenterSource []byte
 )
 
 const (
@@ -31,19 +37,31 @@ const (
 	randFiles  = "math/rand/rand.go math/rand/v2/rand.go"
 	lockFiles  = "sync/mutex.go sync/rwmutex.go"
 	lockMethod = `func \((\w+) \*(?:RW)?Mutex\) `
-	wholeFile  = `(?s)\A.*\z`
+	intercepts = " if result, failure, isDone := parleyIntercept(trap, [6]*uintptr{&a1, &a2, &a3, &a4, &a5, &a6}); isDone {" +
+		" return result, 0, failure };"
+	wholeFile = `(?s)\A.*\z`
 )
 
-// Each must match somewhere, so that a release of Go that differs is refused.
+// Each purpose must match somewhere, so that a release of Go that differs is refused.
 var edits = []struct{ purpose, files, pattern, replacement string }{
 	{"the seed of a map", mapFiles, `, (uintptr\(h\.hash0\)|(it\.)?m\.seed)\)`, ", 0)"},
-	{"the start of a map's iteration", mapFiles,
-		`(\br :?= uintptr\(|Offset = )(fast)?rand(64)?\(\)`, "${1}0"},
+	{"the start of a map's iteration", mapFiles, `(\br :?= uintptr\()(fast)?rand(64)?\(\)`, "${1}parleyMapStart(uint64(h.count))"},
+	{"the start of a map's iteration", mapFiles, `(?s)Offset = rand\(\)(.*)Offset = rand\(\)(.*)`,
+		"Offset = parleyMapStart(m.used)${1}Offset = it.entryOffset >> 32$2\n//go:linkname parleyMapStart\nfunc parleyMapStart(uint64) uint64\n"},
 	{"the key of the hash function", "runtime/alg.go",
 		`\b(getRandomData|bootstrapRand)\(`, "parley_${1}("},
-	{"the order of select", "runtime/select.go", `(fast|cheap)randn\(`, "parleyBelow("},
+	{"the order of select", "runtime/select.go", `(fast|cheap)randn\(`, "parleySelectBelow("},
+	{"the start of select", "runtime/select.go", `func selectgo\(.*\{`, "$0 parleyBeginSelect(cas0, nsends, nrecvs);"},
+	{"the next goroutine", "runtime/proc.go", `func runqget\((\w+) \*p\).*\{`, "$0 parleyPick($1);"},
+	{"a woken goroutine", "runtime/proc.go", `func runqput\(.*next bool\) \{`, "$0 next = next && parleyHandsOff();"},
+	{"Syscall", "syscall/syscall_linux.go", `func Syscall\(.*\{`, "$0 var a4, a5, a6 uintptr;" + intercepts},
+	{"Syscall6", "syscall/syscall_linux.go", `func Syscall6\(.*\{`, "$0" + intercepts},
+	{"the end of syscall", "syscall/syscall_linux.go", `\z`, syscallAddition},
+	{"the names of temporary files", "os/tempfile.go", `(?s)\npackage os(.*\()(?:fastrand|runtime_rand)\(\)`,
+		"\npackage os; import parleyruntime \"runtime\"${1}uint32(parleyruntime.ParleyDraw())"},
+	{"Once", "sync/once.go", `func \(o \*Once\) doSlow\(.*\{`, "var ParleyOnce = func(int) {}; $0 ParleyOnce(1); defer ParleyOnce(-1);"},
 	{"preemption", "runtime/proc.go", `func retake\(now int64\) uint32 \{`, "$0 if true { return 0 };"},
-	{"the end of a step", "runtime/select.go", `\z`, runtimeAddition},
+	{"the end of a step", "runtime/select.go", `\z`, runtimeAddition + scheduleAddition},
 	{"the runtime's sleep", "runtime/time.go", `//go:linkname timeSleep time.Sleep`, "//"},
 	{"the poller", "runtime/netpoll.go", `func poll_runtime_pollWait\(.*\{`, "$0 ParleyOnPoll();"},
 	{"the imports of rand", randFiles + " crypto/rand/util.go", `(?m)^package rand$`, `$0; import parleyruntime "runtime"`},
@@ -61,9 +79,9 @@ var edits = []struct{ purpose, files, pattern, replacement string }{
 }
 
 func editedFiles(source string) (map[string][]byte, error) {
-	edited := map[string][]byte{}
+	edited, hasMatched := map[string][]byte{}, map[string]bool{}
 	for _, edit := range edits {
-		pattern, hasMatched := regexp.MustCompile(edit.pattern), false
+		pattern := regexp.MustCompile(edit.pattern)
 		for _, glob := range strings.Fields(edit.files) {
 			files, _ := filepath.Glob(filepath.Join(source, glob))
 			for _, file := range files {
@@ -75,11 +93,13 @@ func editedFiles(source string) (map[string][]byte, error) {
 					text = earlier
 				}
 				if !strings.HasSuffix(file, "_test.go") && pattern.Match(text) {
-					edited[file], hasMatched = pattern.ReplaceAll(text, []byte(edit.replacement)), true
+					edited[file], hasMatched[edit.purpose] = pattern.ReplaceAll(text, []byte(edit.replacement)), true
 				}
 			}
 		}
-		if !hasMatched {
+	}
+	for _, edit := range edits {
+		if !hasMatched[edit.purpose] {
 			return nil, fmt.Errorf("cannot find %s in %s; Go 1.19 and 1.26 are known to work", edit.purpose, source)
 		}
 	}
@@ -127,13 +147,22 @@ func build() error {
 	if err := writeOverlay(overlay, edited); err != nil {
 		return err
 	}
-	command := exec.Command("go", append([]string{"build", "-overlay", overlay}, withTag(os.Args[1:])...)...)
+	arguments := withTag(os.Args[1:])
+	flags, err := instrumentingFlags(arguments)
+	if err != nil {
+		return err
+	}
+	command := exec.Command("go", append([]string{"build", "-overlay", overlay}, withFlags(arguments, flags)...)...)
 	command.Stdout, command.Stderr = os.Stdout, os.Stderr
 	return command.Run()
 }
 
 func main() {
-	if err := build(); err != nil {
+	work := build
+	if len(os.Args) > 2 && os.Args[1] == asTool {
+		work = func() error { return runTool(os.Args[2:]) }
+	}
+	if err := work(); err != nil {
 		fmt.Fprintln(os.Stderr, "parley/kit/build:", err)
 		os.Exit(1)
 	}

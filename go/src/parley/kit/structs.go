@@ -1,0 +1,149 @@
+package kit
+
+// Structs as a library declares them.
+
+import (
+	"reflect"
+	"strings"
+)
+
+var (
+	omitted = map[reflect.Type][]string{}
+	levels  = map[reflect.Type]int{}
+	entered = map[reflect.Type]int{} // of those with levels
+)
+
+// Omit leaves fields of the struct T out, such as a cache that its real encoding lacks. Call it before Serve.
+func Omit[T any](fields ...string) { omitted[typeOf[T]()] = append(omitted[typeOf[T]()], fields...) }
+
+// Nested lets the struct T contain itself, to so many levels in all. Call it before Serve.
+func Nested[T any](most int) { levels[typeOf[T]()] = most }
+
+func isProtobuf(t reflect.Type) bool { return t.Implements(typeOf[interface{ ProtoMessage() }]()) }
+
+func travels(owner reflect.Type, field reflect.StructField) bool {
+	for _, name := range omitted[owner] {
+		if name == field.Name {
+			return false
+		}
+	}
+	isBookkeeping := isProtobuf(reflect.PointerTo(owner)) && (!field.IsExported() || strings.HasPrefix(field.Name, "XXX_"))
+	isLock := hasAnyPrefix(field.Type.String(), "sync.Mutex", "sync.RWMutex", "sync.Once")
+	return !isBookkeeping && !isLock && field.Name != "_"
+}
+
+// Also of a private one. REQUIRES: v is addressable.
+func fieldOf(v reflect.Value, index int) reflect.Value {
+	field := v.Field(index)
+	if field.CanSet() {
+		return field
+	}
+	return reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem()
+}
+
+func fieldsOf(t reflect.Type) (indexes []int, parts []*codec, names []string) {
+	for _, name := range omitted[t] {
+		if field, exists := t.FieldByName(name); !exists || len(field.Index) > 1 {
+			unsupported("kit.Omit names %s, which is no field of %v", name, t)
+		}
+	}
+	isTaken := map[string]bool{}
+	for index := 0; index < t.NumField(); index++ {
+		field, name := t.Field(index), snakeCase(t.Field(index).Name)
+		if !travels(t, field) {
+			continue
+		}
+		if place = append(place, t.Name()+"."+field.Name); field.Tag.Get("protobuf_oneof") != "" {
+			parts = append(parts, ofOneof(t, field.Type))
+		} else {
+			parts = append(parts, codecOf(field.Type))
+		}
+		for isTaken[name] {
+			name += "_"
+		}
+		indexes, names, isTaken[name], place = append(indexes, index), append(names, name), true, place[:len(place)-1]
+	}
+	return indexes, parts, names
+}
+
+func ofStruct(t reflect.Type) *codec {
+	isOwn := t.PkgPath() == typeOf[ID]().PkgPath()
+	if isOwn && strings.HasPrefix(t.Name(), "Claimed[") {
+		return ofClaimed(t)
+	}
+	indexes, parts, names := fieldsOf(t)
+	var c *codec
+	var signature []byte
+	if !isOwn || !strings.HasPrefix(t.Name(), "Signed[") {
+		c = declare("struct", parts...).named(t.Name(), names)
+	} else if c, signature = declare("signed", parts[0]), []byte{0}; declared[parts[0].index]["kind"] != "struct" {
+		unsupported("only a struct can be signed, not %v", t.Field(0).Type)
+	} else {
+		c.name = "Signed_" + parts[0].name
+	}
+	return c.with(
+		func(out []byte, v reflect.Value) []byte {
+			v = addressable(v)
+			for at, part := range parts {
+				out = part.encode(out, fieldOf(v, indexes[at]))
+			}
+			return append(out, signature...)
+		},
+		func(in *reader, v reflect.Value) {
+			for at, part := range parts {
+				part.decode(in, fieldOf(v, indexes[at]))
+			}
+			if signature != nil {
+				in.blob()
+			}
+		})
+}
+
+// Declares a struct with the encoding of base.
+func renamed(base *codec, name string) *codec {
+	c := declare("struct", base).named(name, []string{"body"})
+	if given := declared[base.index]; given["kind"] == "struct" {
+		declared[c.named(name, given["names"].([]string)).index]["parts"] = append([]int{}, given["parts"].([]int)...)
+	}
+	return c
+}
+
+func withField(base *codec, name string, last *codec) *codec {
+	c := renamed(base, base.name)
+	made := declared[c.index]
+	made["names"], made["parts"] = append(made["names"].([]string), name), append(made["parts"].([]int), last.index)
+	return c
+}
+
+// Each level is a type of its own for Parley, and so is every type on the way to it.
+func ofLevel(t reflect.Type) *codec {
+	if entered[t] == levels[t] {
+		return declare("struct").named("TooDeep", nil).with(
+			func([]byte, reflect.Value) []byte {
+				refuse("a %v has more than the %d levels of kit.Nested", t, levels[t])
+				return nil
+			},
+			func(in *reader, _ reflect.Value) { in.isImpossible = true })
+	}
+	outer := takeNestedCodecs()
+	entered[t]++
+	c := derive(t)
+	entered[t]--
+	takeNestedCodecs()
+	for around, known := range outer {
+		codecs[around] = known
+	}
+	return c
+}
+
+// Forgets the codecs that are unfinished or contain a level.
+func takeNestedCodecs() map[reflect.Type]*codec {
+	taken := map[reflect.Type]*codec{}
+	for around, known := range codecs {
+		if known == nil || known.isNested {
+			taken[around] = known
+			delete(codecs, around)
+		}
+	}
+	return taken
+}
