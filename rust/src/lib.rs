@@ -1,20 +1,27 @@
 //! Gives a library in Rust Parley's adversary and model checker (docs/kits.md). The library's state is never copied:
 //! Parley restores a node by repeating its inputs.
 
+mod claimed;
 mod clock;
 mod context;
+mod coverage;
 mod data;
 mod digest;
+#[cfg(any(target_arch = "x86_64", target_arch = "aarch64"))]
+mod executor;
 mod hash_order;
 mod monitor;
 mod nodes;
 mod options;
+pub mod problems;
 mod schema;
 mod serve;
 pub mod testing;
 mod threads;
+mod wide;
 mod wire;
 
+pub use claimed::Claimed;
 pub use context::Context;
 pub use data::{certified, decode, encode, Data, Id, Signed};
 pub use digest::{computed, fingerprint_of, hash, Digest};
@@ -22,6 +29,7 @@ pub use monitor::{Committed, Invariant, LastHeight, Log, Monitor, Property};
 pub use options::{compare, CommonCoinName, Declaration, Domain, Operation};
 pub use schema::Types;
 pub use serve::serve;
+pub use wire::refuse;
 
 /// One process. Declare its types within [`data!`].
 pub trait Node: Sized + 'static {

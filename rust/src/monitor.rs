@@ -9,6 +9,8 @@ pub trait Monitor<Config>: Data {
     type Output: Data;
     /// It also sees the outputs of servers that later stop for good.
     const UNIFORM: bool = false;
+    /// Properties that only one variant of the output tests, each with the index of that variant.
+    const TESTED_BY: &'static [(&'static str, usize)] = &[];
 
     fn start(config: &Config, correct: BTreeSet<Id>) -> Self;
     fn observe(&mut self, who: Id, output: Self::Output);

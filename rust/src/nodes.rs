@@ -7,7 +7,7 @@ use std::panic::{catch_unwind, AssertUnwindSafe};
 use crate::context::{Step, STEP};
 use crate::digest::checksum_of;
 use crate::wire::{self, load, Item, Request};
-use crate::{clock, encode, hash_order, threads, Context, Data, Id, Node};
+use crate::{clock, coverage, encode, hash_order, threads, Context, Data, Id, Node};
 
 thread_local!(pub static IS_DROPPING: Cell<bool> = Cell::default());
 
@@ -59,6 +59,7 @@ impl<N: Node> Slot<N> {
             hash_order::fix_in_this_thread(self.hash_key);
         }
         if is_new {
+            coverage::take();
             (self.before_new_step)();
         }
         let mut node = match self.node.take() {
@@ -90,6 +91,7 @@ impl<N: Node> Slot<N> {
             wire::add(Item::Checksums, effects, checksum_of(0, &state), Vec::new());
             if is_new {
                 wire::add(Item::State, 0, 0, state);
+                coverage::report();
             }
         }
     }

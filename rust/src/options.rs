@@ -16,6 +16,8 @@ pub enum Declaration<N: Node> {
     Topology(&'static str),
     /// Strings that mean something to the handlers, for the adversary to try.
     Words(&'static [&'static str]),
+    /// Crates from a registry whose lines count for coverage. Those from a path or from git always do.
+    Libraries(&'static [&'static str]),
     /// The handlers call [`compare`].
     Compares,
     /// The only processes that may be faulty.

@@ -3,7 +3,7 @@
 use std::any::{type_name, TypeId};
 use std::collections::BTreeMap;
 
-use crate::{encode, Data, Declaration, Monitor, Node};
+use crate::{coverage, encode, Data, Declaration, Monitor, Node};
 
 const INTERFACE: u32 = 3;
 
@@ -43,24 +43,39 @@ impl Types {
         self.declared.push(format!(r#"{{"kind":"{kind}","name":"{name}","names":{names},"parts":{parts:?}}}"#));
         self.declared.len() - 1
     }
+
+    /// As `named`, but reuses an equal type. The adversary moves values only between places of one type.
+    pub fn shared(&mut self, kind: &str, name: &str, names: &[&str], parts: &[usize]) -> usize {
+        let last = self.named(kind, name, names, parts);
+        let first = self.declared.iter().position(|one| *one == self.declared[last]).unwrap_or(last);
+        self.declared.truncate(last.max(first + 1));
+        first
+    }
+
+    /// For a type that cannot be declared. Parley exits 2 with this text.
+    pub fn refuse(&mut self, why: String) -> usize {
+        self.error = Some(why);
+        0
+    }
 }
 
-fn quoted(text: &str) -> String {
+pub fn quoted(text: &str) -> String {
     let escape = |c: char| if c < ' ' || c == '"' || c == '\\' { format!("\\u{:04x}", c as u32) } else { c.into() };
     format!("\"{}\"", text.chars().map(escape).collect::<String>())
 }
 
-fn list(elements: impl IntoIterator<Item = String>) -> String {
+pub fn list(elements: impl IntoIterator<Item = String>) -> String {
     format!("[{}]", Vec::from_iter(elements).join(","))
 }
 
-fn object<'a>(members: impl IntoIterator<Item = (&'a str, String)>) -> String {
+pub fn object<'a>(members: impl IntoIterator<Item = (&'a str, String)>) -> String {
     let members: Vec<_> = members.into_iter().map(|(name, value)| format!("{}:{value}", quoted(name))).collect();
     format!("{{{}}}", members.join(","))
 }
 
-fn entry(texts: [&str; 3]) -> String {
-    object(["kind", "name", "formula"].into_iter().zip(texts.map(quoted)))
+fn entry(texts: [&str; 3], testers: &[(&str, usize)]) -> String {
+    let tester = testers.iter().find(|one| one.0 == texts[1]).map(|one| ("tested_by", one.1.to_string()));
+    object(["kind", "name", "formula"].into_iter().zip(texts.map(quoted)).chain(tester))
 }
 
 /// The types within messages have the same indexes here as in the schema.
@@ -71,12 +86,13 @@ pub fn first_types<N: Node>() -> Types {
 }
 
 fn optional_members<N: Node>() -> Vec<(&'static str, String)> {
-    let (mut members, mut calls) = (Vec::new(), Vec::new());
+    let (mut members, mut calls, mut libraries) = (Vec::new(), Vec::new(), Vec::new());
     for declaration in N::declarations() {
         match declaration {
             Declaration::Stake(name) => members.push(("stake", quoted(name))),
             Declaration::Topology(name) => members.push(("topology", quoted(name))),
             Declaration::Words(words) => members.push(("words", list(words.iter().copied().map(quoted)))),
+            Declaration::Libraries(names) => libraries.extend_from_slice(names),
             Declaration::Compares => members.push(("compares", true.to_string())),
             Declaration::Fallible(_) => calls.push("fallible"),
             Declaration::WithinBounds(_) => calls.push("within_bounds"),
@@ -86,6 +102,7 @@ fn optional_members<N: Node>() -> Vec<(&'static str, String)> {
         }
     }
     members.push(("calls", list(calls.into_iter().map(quoted))));
+    members.extend(coverage::declare(&libraries).into_iter().flatten());
     members
 }
 
@@ -109,8 +126,8 @@ pub fn schema_of<N: Node>() -> String {
         ("timer", types.of::<N::Timer>().to_string()),
         ("output", types.of::<<N::Monitor as Monitor<N::Config>>::Output>().to_string()),
         ("monitor", types.named("struct", "Monitor", &["state"], &[monitor]).to_string()),
-        ("properties", list(N::Monitor::properties().iter().map(|one| entry(one.entry())))),
-        ("invariants", list(N::invariants().iter().map(|one| entry(one.entry())))),
+        ("properties", list(N::Monitor::properties().iter().map(|one| entry(one.entry(), N::Monitor::TESTED_BY)))),
+        ("invariants", list(N::invariants().iter().map(|one| entry(one.entry(), &[])))),
         ("uniform", N::Monitor::UNIFORM.to_string()),
         ("resilience", N::RESILIENCE.to_string()),
         ("tolerates_byzantine", (!N::CRASH_ONLY).to_string()),

@@ -42,7 +42,8 @@ pub enum Item {
     State,
     Checksums,
     Toss,
-    Compared = 23,
+    Ran = 22,
+    Compared,
 }
 
 crate::data! {
@@ -80,7 +81,7 @@ pub fn await_answer() -> Vec<u8> {
     receive()
 }
 
-/// No `catch_unwind` of a library can hide a refusal.
+/// Makes Parley exit 2 with this text. No `catch_unwind` of a library can hide a refusal.
 pub fn refuse(why: &str) -> ! {
     send(&encode::<Items>(&vec![(Item::Refuse as u8, 0, 0, why.into())]));
     exit(2)

@@ -43,10 +43,26 @@ std::filesystem::path built_by_go(const std::filesystem::path& folder) {
   return folder / kProgram;
 }
 
+// With a named target, cargo keeps the flags from build scripts and macros, which would not link with counters.
+std::string rust_target(const std::filesystem::path& folder) {
+  std::istringstream words(tool_output({"env", "-C", folder, "cargo", "-vV"}, "cannot build " + folder.string()));
+  std::string word;
+  while (words >> word && word != "host:") continue;
+  words >> word;
+  return word;
+}
+
 std::filesystem::path built_by_cargo(const std::filesystem::path& folder) {
-  std::istringstream lines(
-      tool_output({"env", "-C", folder, "cargo", "build", "--message-format=json-render-diagnostics"},
-                  "cannot build " + folder.string()));
+  // Counters for coverage, and the seed of tokio's select!.
+  constexpr const char* kFlags =
+      "build.rustflags=['-Cpasses=sancov-module', '-Cllvm-args=-sanitizer-coverage-level=2 "
+      "-sanitizer-coverage-prune-blocks=0 -sanitizer-coverage-inline-bool-flag -sanitizer-coverage-pc-table', "
+      "'--cfg=tokio_unstable']";
+  std::vector<std::string> command{"env", "-C", folder, "cargo", "build", "--message-format=json-render-diagnostics"};
+  // An older copy of the kit does not take the counters.
+  if (exists(folder / "parley/src/coverage.rs"))
+    command.insert(command.end(), {"--target", rust_target(folder), "--config", kFlags});
+  std::istringstream lines(tool_output(command, "cannot build " + folder.string()));
   std::set<std::string> programs;
   for (std::string line; std::getline(lines, line);)
     programs.insert(support::text_or_empty(nlohmann::json::parse(line, nullptr, false), "executable"));

@@ -63,7 +63,7 @@ class Kinds(Case):
 
     def test_rust(self):
         self.starter("a protocol in Rust", "echo.rs", "echo.rs", ("echo.rs", "/ 2 + 1", "/ 2"))
-        self.walk("a built protocol", "target/debug/echo", (0, 1))
+        self.walk("a built protocol", next(self.folder.glob("target/*/debug/echo")).relative_to(self.folder), (0, 1))
 
     def test_node(self):
         options = dict.fromkeys(("attack", "tour"), "--budget 30 -w broadcast")

@@ -1,0 +1,123 @@
+//! Which lines a step has run. Built by Parley, a program has a flag for each block, and addr2line knows their lines.
+
+use std::collections::BTreeMap;
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+use std::process::{self, Command};
+use std::ptr::{addr_of, null_mut};
+use std::sync::atomic::{AtomicPtr, AtomicUsize, Ordering::Relaxed};
+use std::sync::Mutex;
+use std::time::Duration;
+
+use crate::schema::{list, object, quoted};
+use crate::wire::{self, Item};
+
+static FLAGS: AtomicPtr<u8> = AtomicPtr::new(null_mut());
+static ADDRESSES: AtomicPtr<[usize; 2]> = AtomicPtr::new(null_mut());
+static BLOCKS: AtomicUsize = AtomicUsize::new(0);
+/// The block of each site.
+static SITES: Mutex<Vec<usize>> = Mutex::new(Vec::new());
+
+#[no_mangle]
+extern "C" fn __sanitizer_cov_bool_flag_init(begin: *mut u8, end: *mut u8) {
+    FLAGS.store(begin, Relaxed);
+    BLOCKS.store(end as usize - begin as usize, Relaxed);
+}
+
+#[no_mangle]
+extern "C" fn __sanitizer_cov_pcs_init(begin: *mut [usize; 2], _end: *mut [usize; 2]) {
+    ADDRESSES.store(begin, Relaxed);
+}
+
+extern "C" {
+    static __executable_start: u8;
+}
+
+fn is_tested(function: &str, file: &str, libraries: &[&str]) -> bool {
+    let is_in_no_step = [" as parley::monitor::", " as parley::data::", " as core::", "::main", ">::fingerprint"];
+    let is_foreign = ["/rustc/", "/rustc-", "/rustlib/", "/rust/deps/", "/registry/", "/vendor/"];
+    let is_named = |name: &&str| file.contains(&format!("/{name}-")) || file.contains(&format!("/{name}/"));
+    (libraries.iter().any(is_named) || !is_foreign.iter().any(|part| file.contains(part)))
+        && !is_in_no_step.iter().any(|part| function.contains(part))
+        && !Path::new(file).starts_with(env!("CARGO_MANIFEST_DIR"))
+        && file.starts_with('/')
+}
+
+/// A row for each block and each call that was inlined around it: the block, its line, file and function.
+fn look_up(program: &Path, scratch: &Path, libraries: &[&str]) -> Option<String> {
+    // SAFETY: the compiler has made an address for each flag, and the linker that symbol.
+    let (start, address) = unsafe { (addr_of!(__executable_start), |block| (*ADDRESSES.load(Relaxed).add(block))[0]) };
+    let offset = |block| address(block).saturating_sub(start as usize); // a block that was optimised away has none
+    let offsets = Vec::from_iter((0..BLOCKS.load(Relaxed)).map(|block| format!("{:x}\n", offset(block))));
+    fs::write(scratch, offsets.concat()).ok()?;
+    let input = File::open(scratch).and_then(|file| fs::remove_file(scratch).map(|()| file)).ok()?;
+    let output = File::create(scratch).ok()?;
+    if let Ok(mut child) = Command::new("addr2line").arg("-afiCe").arg(program).stdin(input).stdout(output).spawn() {
+        while let Ok(None) = child.try_wait() {
+            std::thread::sleep(Duration::from_millis(2)); // Parley gives up on a program that uses no CPU at all
+        }
+    }
+    let output = fs::read(scratch).and_then(|text| fs::remove_file(scratch).map(|()| text)).ok()?;
+    let mut rows = String::new();
+    for (block, frames) in String::from_utf8_lossy(&output).split("\n0x").enumerate() {
+        for frame in Vec::from_iter(frames.lines().skip(1)).chunks_exact(2) {
+            let (file, line) = frame[1].rsplit_once(':')?;
+            let line = line.split(' ').next()?.parse().unwrap_or(0);
+            if line > 0 && is_tested(frame[0], file, libraries) {
+                rows.extend([format!("{block}\t{line}\t{file}\t{}\n", frame[0])]);
+            }
+        }
+    }
+    (!output.is_empty()).then_some(rows)
+}
+
+/// Kept beside the program, since Parley starts that several times.
+fn rows(libraries: &[&str]) -> Option<String> {
+    let program = std::env::current_exe().ok().filter(|_| BLOCKS.load(Relaxed) > 0)?;
+    let (kept, scratch) = (program.with_extension("lines"), program.with_extension(process::id().to_string()));
+    let stamp = format!("{:?}\n", fs::metadata(&program).ok()?.modified().ok()?);
+    if let Some(rows) = fs::read_to_string(&kept).unwrap_or_default().strip_prefix(&stamp) {
+        return Some(rows.into());
+    }
+    let rows = look_up(&program, &scratch, libraries)?;
+    fs::write(&scratch, stamp + &rows).and_then(|()| fs::rename(scratch, kept)).ok()?;
+    Some(rows)
+}
+
+/// Members of the schema.
+pub fn declare(libraries: &[&str]) -> Option<[(&'static str, String); 2]> {
+    let (rows, mut sites) = (rows(libraries)?, SITES.lock().unwrap());
+    let mut functions = BTreeMap::<_, Vec<[usize; 2]>>::new();
+    for row in rows.lines() {
+        let [block, line, file, name]: [&str; 4] = Vec::from_iter(row.splitn(4, '\t')).try_into().ok()?;
+        let block = block.parse().ok().filter(|block| *block < BLOCKS.load(Relaxed))?;
+        if sites.last() != Some(&block) {
+            sites.push(block);
+        }
+        let function = (Path::new(file), name.trim_end_matches("::{{closure}}"));
+        functions.entry(function).or_default().push([sites.len() - 1, line.parse().ok()?]);
+    }
+    let mut folder = PathBuf::from(functions.keys().next()?.0);
+    while folder.pop() && !functions.keys().all(|(file, _)| file.starts_with(&folder)) {}
+    let functions = functions.iter().filter_map(|((file, name), sites)| {
+        let lines = || sites.iter().map(|site| site[1]);
+        Some(object([
+            ("file", quoted(file.strip_prefix(&folder).ok()?.to_str()?)),
+            ("name", quoted(name.rsplit("::").next()?)),
+            ("lines", format!("{:?}", [lines().min()?, lines().max()?])),
+            ("sites", format!("{sites:?}")),
+        ]))
+    });
+    Some([("functions", list(functions)), ("sources", quoted(folder.to_str()?))])
+}
+
+/// The flag of each site since the last call.
+pub fn take() -> Vec<u8> {
+    let flags = FLAGS.load(Relaxed);
+    // SAFETY: each site is a block, and no other thread runs between steps.
+    SITES.lock().unwrap().iter().map(|block| unsafe { flags.add(*block).replace(0) }).collect()
+}
+
+pub fn report() {
+    wire::add(Item::Ran, 0, 0, take());
+}
