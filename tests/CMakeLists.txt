@@ -150,6 +150,9 @@ foreach(language Go Rust)
   string(TOLOWER ${language} name)
   parley_add_test(cli/kits/${name} NEEDS parley module_part_hosted module_part_scenarios module_part_code COMMAND
                   ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/kits_test.py $<TARGET_FILE:parley> ${language})
+  parley_add_test(cli/shipped/${name} NEEDS parley module_part_hosted module_part_scenarios module_part_code COMMAND
+                  ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/shipped_test.py $<TARGET_FILE:parley>
+                  ${language})
 endforeach()
 add_executable(planted_testbed cli/planted/testbed_main.cpp)
 parley_compile_as(planted_testbed test)

@@ -1,0 +1,177 @@
+//! Everyday mistakes of libraries. The parameter `kind` chooses one, and `fixed` corrects it.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::marker::PhantomData;
+use std::ops::{Bound, Range};
+use std::time::Duration;
+
+use parley::problems::*;
+use parley::{decode, encode, Claimed, Committed, Context, Id, LastHeight, Log, Monitor, Node};
+use parley_serde::Serde;
+use tokio::runtime::{Builder, Runtime};
+use tokio::sync::mpsc::{unbounded_channel, UnboundedReceiver, UnboundedSender};
+use tokio::time::{interval, sleep, timeout, Instant};
+
+type Foreign = BTreeMap<String, (Vec<Bound<i128>>, Result<Range<u8>, ()>, Option<f64>)>;
+
+parley::data! {
+    #[derive(Default)]
+    struct Config { n: u64, t: u64, kind: String, fixed: bool, script: Vec<Vec<u64>> }
+    #[derive(Clone, Copy)]
+    struct Vote { value: u64 }
+    #[derive(Debug, PartialEq)]
+    struct Entry { foreign: Serde<Foreign>, age: Duration }
+    enum Message { Vote(Claimed<Vote>), Entry(Entry) }
+    struct View { is_up: bool }
+}
+
+impl LastHeight for Config {
+    fn last_height(&self) -> u64 {
+        1
+    }
+}
+
+impl Leaders for Config {
+    fn are_replaced(&self) -> bool {
+        self.fixed
+    }
+}
+
+impl Deposits for Config {
+    fn deposits(&self) -> Vec<u64> {
+        vec![2, 2]
+    }
+}
+
+fn entry() -> Entry {
+    let parts = (vec![Bound::Unbounded, Bound::Excluded(-1 << 70)], Ok(1..200), Some(-1.5));
+    Entry { foreign: Serde([("key".into(), parts)].into()), age: Duration::new(2, 5) }
+}
+
+async fn count_votes(config: Config, mut inbox: UnboundedReceiver<Message>) -> Option<u64> {
+    let mut signers = BTreeMap::<_, BTreeSet<_>>::new();
+    loop {
+        match inbox.recv().await? {
+            Message::Vote(vote) if (vote.is_valid() || !config.fixed) && u64::from(vote.signer.0) < config.n => {
+                let alike = signers.entry(vote.body.value).or_default();
+                if alike.insert(vote.signer) && alike.len() as u64 == config.n - config.t {
+                    return Some(vote.body.value);
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+async fn decide(context: Context<Tasks>, config: Config, mut inbox: UnboundedReceiver<Message>) -> Option<u64> {
+    match config.kind.as_str() {
+        "selects" => tokio::select! {
+            value = async { 7 } => Some(value),
+            () = async {} => config.fixed.then_some(7),
+        },
+        "unverified_vote" => {
+            (0..config.n as u32).for_each(|to| context.send(Id(to), &Message::Vote(context.claim(Vote { value: 7 }))));
+            count_votes(config, inbox).await
+        }
+        "own_types" => {
+            context.broadcast(&Message::Entry(entry()));
+            matches!(inbox.recv().await?, Message::Entry(got) if got == entry()).then_some(0)
+        }
+        _ => {
+            let (begin, mut ticks) = (Instant::now(), interval(Duration::from_millis(7)));
+            for _ in 0..3 {
+                ticks.tick().await;
+            }
+            tokio::task::yield_now().await;
+            sleep(Duration::from_secs(1)).await;
+            timeout(Duration::from_secs(60), inbox.recv()).await.err()?;
+            Some(begin.elapsed().as_millis() as u64)
+        }
+    }
+}
+
+struct Tasks {
+    context: Context<Self>,
+    runtime: Runtime,
+    inbox: UnboundedSender<Message>,
+}
+
+impl Node for Tasks {
+    const NAME: &'static str = "shipped";
+    const RESILIENCE: u32 = 3;
+    const HASH_ORDERS: u64 = 4;
+    type Config = Config;
+    type Message = Message;
+    type Timer = ();
+    type Durable = ();
+    type View = View;
+    type Monitor = Log<u64>;
+
+    fn start(context: Context<Self>, config: Config, _: ()) -> Self {
+        let runtime = match config.kind.as_str() {
+            "own_runtime" => Builder::new_current_thread().enable_all().build().unwrap(),
+            _ => parley::tokio_runtime!(),
+        };
+        let (inbox, messages) = unbounded_channel();
+        runtime.spawn(async move {
+            if let Some(value) = decide(context, config, messages).await {
+                context.emit(Committed { height: 1, value });
+            }
+        });
+        runtime.block_on(context.until_idle(()));
+        Self { context, runtime, inbox }
+    }
+
+    fn on_message(&mut self, _: Id, message: Message) {
+        let _ = self.inbox.send(message);
+        self.on_timer(())
+    }
+
+    fn on_timer(&mut self, _: ()) {
+        self.runtime.block_on(self.context.until_idle(()))
+    }
+
+    fn view(&self) -> View {
+        View { is_up: true }
+    }
+}
+
+/// The twin of SCRIPTED in shipped_test.py.
+struct Scripted<M>(PhantomData<M>);
+
+impl<M: Monitor<Config>> Node for Scripted<M> {
+    const NAME: &'static str = "shipped";
+    type Config = Config;
+    type Message = Message;
+    type Timer = ();
+    type Durable = ();
+    type View = View;
+    type Monitor = M;
+
+    fn start(context: Context<Self>, config: Config, _: ()) -> Self {
+        for line in config.script.iter().filter(|line| line[0] == context.id().0.into()) {
+            let output = match line[1] {
+                0 | 1 => encode(&(line[1] == 1).then_some(Id(line[2] as u32))),
+                2 => encode(&ChannelOutput::Signed(PaymentSigned { amount: line[2] })),
+                3 => encode(&ChannelOutput::Accepted(PaymentAccepted { amount: line[2] })),
+                _ => encode(&ChannelOutput::Settled(ChannelSettled { payouts: line[2..].into() })),
+            };
+            context.emit(decode(&output).unwrap());
+        }
+        Self(PhantomData)
+    }
+
+    fn on_message(&mut self, _: Id, _: Message) {}
+
+    fn view(&self) -> View {
+        View { is_up: true }
+    }
+}
+
+fn main() {
+    match std::env::args().next().unwrap().rsplit('/').next().unwrap() {
+        "election" | "replaced" => parley::serve::<Scripted<Election>>(),
+        "channel" => parley::serve::<Scripted<Channel>>(),
+        _ => parley::serve::<Tasks>(),
+    }
+}

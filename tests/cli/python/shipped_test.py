@@ -1,0 +1,193 @@
+"""What the kits do for a library as it ships: each planted mistake is found, and its correction is quiet."""
+
+import json
+import os
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+from python_case import HERE, PARLEY, Case
+
+os.environ |= {"GOPROXY": "off", "CARGO_NET_OFFLINE": "true", "CARGO_PROFILE_DEV_OPT_LEVEL": "0"}
+os.environ.pop("CARGO_TARGET_DIR", None)
+os.environ.pop("RUSTFLAGS", None)
+
+SCRIPTED = """\
+from parley import *
+from parley.problems import *
+
+class Replaced(LeaderElection):
+    is_replaced = True
+
+class Shipped(Node):
+    monitor = {}
+    kind: Parameter[str] = ""
+    fixed: Parameter[bool] = False
+    script: Parameter[tuple[tuple[int, ...], ...]] = ()
+    deposits: Parameter[tuple[int, ...]] = (2, 2)
+    def on_voted(self, sender, voted: Voted): pass
+    def on_start(self):
+        for who, kind, *rest in self.script:
+            if who == self.id:
+                payments = PaymentSigned(rest[0]), PaymentAccepted(rest[0]), ChannelSettled(tuple(rest))
+                self.emit((None, Id(rest[0]), *payments)[kind])
+"""
+# The digits of a word are a process, the index of its output above, and the output's numbers.
+SCRIPTS = (
+    ("election", "LeaderElection", ("010 100 110 210", "010 111", "011 112", "010 000", "010 110")),
+    ("replaced", "Replaced", ("010 000 011 111 211", "011 112 211")),
+    ("channel", "PaymentChannel", ("021 131 2413", "131 2422", "2423", "2422 2422", "24220", "021")),
+)
+
+
+def place_of(file, text):
+    lines = (HERE / "shipped" / file).read_text().splitlines()
+    return f"{file}:{next(at for at, line in enumerate(lines, 1) if text in line)}"
+
+
+class Shipped:
+    @classmethod
+    def setUpClass(cls):
+        cls.programs = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        subprocess.run([PARLEY, "new", cls.main, "--quiet"], cwd=cls.programs, check=True)
+        for source in HERE.glob(f"shipped/*{Path(cls.main).suffix}"):
+            shutil.copy(source, cls.programs)
+        cls.built = cls.build()
+
+    def run_kind(self, status, kind, *texts, fixed=False, program="plain", verb="attack --budget 40", **experiment):
+        self.source = self.programs / program
+        if not self.source.exists():
+            self.source.symlink_to(self.built)
+        given = {"protocol": "shipped", "n": 3, "t": 0, "parameters": {"kind": kind, "fixed": fixed}} | experiment
+        self.write("shipped.json", given | {"attack": {"pin": ["all"]} | given.get("attack", {})})
+        shutil.rmtree(self.folder / "out", ignore_errors=True)
+        return self.parley(status, f"{verb} shipped.json --source {self.source}", *texts)
+
+    def finds(self, violated, kind, *texts, **options):
+        with self.subTest(kind):
+            verdicts = self.run_kind(1, kind, *texts, verb="attack --budget 5000", **options)
+            self.assertEqual(verdicts[violated], "violated")
+            self.parley(1, f"test {next(self.folder.glob('out/*.scenario'))} --source {self.source}")
+            self.run_kind(0, kind, fixed=True, **options)
+
+    def simulated(self, kind, **options):
+        self.run_kind(0, kind, fixed=True, verb="simulate --runs 1", **options)
+        return next(self.folder.glob("out/*.jsonl")).read_text()
+
+    def test_select_takes_any_ready_case(self):
+        self.finds("termination", "selects")
+
+    def test_a_vote_must_be_verified(self):
+        self.finds("agreement", "unverified_vote", "posing_as", program="signed", n=4, t=1, properties=["agreement"])
+
+    def test_elections_and_channels_have_the_verdicts_of_python(self):
+        violated = set()
+        for program, monitor, scripts in SCRIPTS:
+            self.write("shipped.py", SCRIPTED.format(monitor))
+            for script in scripts:
+                lines = [list(map(int, word)) for word in script.split()]
+                given = {"kind": "scripted", "fixed": program == "replaced", "script": lines}
+                verb = "simulate --runs 1 --quiet"
+                verdicts = self.run_kind((0, 1, 3), "", program=program, verb=verb, parameters=given)
+                self.assertEqual(verdicts, self.parley((0, 1, 3), f"{verb} shipped.json --source shipped.py"), script)
+                violated |= {name for name, verdict in verdicts.items() if verdict == "violated"}
+        self.assertLessEqual({"one_leader", "agreement", "conservation", "no_honest_loss"}, violated)
+
+    def test_coverage_names_the_lines_that_never_ran(self):
+        self.run_kind(0, "selects", "never reached: ", fixed=True)
+        lines = self.result["unreached_lines"]
+        unreached = {f"{file}:{line}" for file in lines for line in lines[file]}
+        self.assertIn(place_of(*self.unreached), unreached)
+        self.assertNotIn(place_of(*self.reached), unreached)
+
+
+class Go(Shipped, Case):
+    main, reached, unreached = "shipped.go", ("schedules.go", "return true"), ("schedules.go", "root *= 31")
+
+    @classmethod
+    def build(cls):
+        subprocess.run(["go", "run", "parley/kit/build", "-o", "built"], cwd=cls.programs, check=True)
+        return cls.programs / "built"
+
+    def test_maps_and_goroutines_take_any_order(self):
+        self.finds("agreement", "map_order", "another order of a map")
+        self.finds("agreement", "first_result", "another order of goroutines")
+        self.finds("handlers_return", "lock_order", "a deadlock")
+        self.run_kind(0, "map_order", "one order of each map", program="unscheduled")
+
+    def test_a_goroutine_is_held_across_an_input(self):
+        held = "held at " + place_of("schedules.go", "held here")
+        self.finds("agreement", "check_then_vote", held, properties=["agreement"])
+        self.run_kind(0, "check_then_vote", properties=["agreement"], attack={"timing": "timed"})
+
+    def test_no_schedule_is_unfair(self):
+        for kind in ("busy", "retries_select", "event_loop", "lazy_global"):
+            with self.subTest(kind):
+                self.run_kind(0, kind, fixed=True)
+        self.run_kind(0, "event_loop")
+
+    def test_a_power_cut_loses_what_was_not_synced(self):
+        options = {"properties": ["agreement"], "attack": {"crashes": 2}, "t": 1}
+        self.finds("agreement", "unsynced_data", "unsynced Write of vote.new", **options)
+        self.finds("agreement", "unsynced_name", "unsynced Rename", **options)
+        self.finds("handlers_return", "torn", "a torn record", program="files", **options)
+
+    def test_files_behave_as_the_kernels_and_stay_off_the_machine(self):
+        self.simulated("as_the_kernel", program="kernel", n=1)
+        self.run_kind(2, "overwrites", "shipped.json, which belongs to the machine")
+
+    def test_a_call_gets_its_own_reply(self):
+        faults = {"crashes": 3, "loss": True, "duplication": True}
+        for program in ("plain", "durable"):
+            self.run_kind(0, "echoes", fixed=True, program=program, attack=faults)
+        self.run_kind(2, "calls_in_handler", "a handler waits for a call at calls.go:")
+
+    def test_each_node_writes_new_values(self):
+        self.run_kind(0, "idles", program="written", attack={"crashes": 3})
+
+    def test_a_stall_names_its_messages_and_timers(self):
+        texts = ('CallFailed{error: "refused"', "set at " + place_of("calls.go", "the loop's timer"))
+        self.run_kind(1, "echoes", "The messages of", *texts, n=1, attack={"within": {"termination": 30000}})
+
+    def test_a_certificate_must_be_verified(self):
+        self.finds("agreement", "unverified_certificate", program="signed", n=4, t=1, properties=["agreement"])
+
+    def test_own_types_arrive_whole(self):
+        trace = self.simulated("own_types", program="typed")
+        self.assertIn("Entry{term: 3, amounts: [-7, 1180591620717411303424], written: Time{seconds: 17, ", trace)
+        self.run_kind(0, "own_types", fixed=True, program="typed", t=1)
+        self.run_kind(2, "own_types", "more than the 2 levels", program="typed")
+
+
+class Rust(Shipped, Case):
+    main, reached, unreached = "shipped.rs", ("shipped.rs", "fn view("), ("shipped.rs", "fn entry(")
+
+    @classmethod
+    def build(cls):
+        registry = Path("/usr/share/cargo/registry")
+        if not all(any(registry.glob(f"{crate}-1.*")) for crate in ("tokio", "serde")):
+            raise unittest.SkipTest("needs librust-tokio-dev and librust-serde-dev")
+        (cls.programs / ".cargo").mkdir()
+        source = f'[source]\ncrates-io.replace-with = "system"\nsystem.directory = "{registry}"\n'
+        (cls.programs / ".cargo/config.toml").write_text(source)
+        with (cls.programs / "Cargo.toml").open("a") as manifest:
+            manifest.write('[profile.dev.package."*"]\ndebug = false\n')
+            manifest.write('[dependencies.parley-serde]\npath = "parley/serde"\n')
+            manifest.write('[dependencies.tokio]\nversion = "1"\nfeatures = ["rt", "time", "sync", "macros"]\n')
+        (cls.programs / "experiment.json").write_text(json.dumps({"protocol": "shipped", "n": 1, "t": 0}))
+        subprocess.run([PARLEY, "simulate", cls.main, "--runs", "1", "--quiet"], cwd=cls.programs, check=True)
+        return next(cls.programs.glob("target/*/debug/shipped"))
+
+    def test_the_timers_of_tokio_are_the_nodes(self):
+        for kind in ("sleeps", "own_runtime"):
+            self.assertIn("value: 61014}", self.simulated(kind))
+        self.run_kind(0, "sleeps", properties=["termination"])
+
+    def test_own_types_arrive_whole(self):
+        trace = self.simulated("own_types")
+        self.assertIn("Excluded{value: -1180591620717411303424}], Ok{start: 1, end: 200}, -1.5]", trace)
+
+
+unittest.main()
