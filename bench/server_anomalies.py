@@ -7,6 +7,7 @@ bench/server_anomalies.py build/parley [--seeds 1,2,3] [--effort CPU_SECONDS] [-
 
 import argparse
 import json
+import os
 import subprocess
 from itertools import pairwise
 from pathlib import Path
@@ -81,6 +82,7 @@ def main() -> None:
     parser.add_argument("--replay", action="store_true", help="say whether each finding replays exactly")
     parser.add_argument("--out", default="out/server_anomalies")
     given = parser.parse_intermixed_args()
+    os.environ.setdefault("PARLEY_DATE", "2023-11-14T22:30:00Z")  # so that a seed gives the same runs on any day
     for name in given.cases:
         for seed in given.seeds.split(","):
             measure(given, name, int(seed))

@@ -52,7 +52,7 @@ class ServersVerb {
     std::map<std::string, std::string> programs = fingerprints_;
     programs.erase(servers::kEnvironmentFingerprint);
     require_same_text("the description and its programs", fmt::format("{} {}", document_.dump(), programs));
-    std::vector<std::string> kinds = servers::fault_kinds_of(testbed_.description, testbed_.is_virtual);
+    const std::vector<std::string> kinds = servers::fault_kinds_of(testbed_.description, testbed_.is_virtual);
     CommandCampaigns campaigns(command_, *testbed_.stop);
     command_.out = campaigns.command().out;
     servers::CampaignOptions options;
@@ -63,10 +63,6 @@ class ServersVerb {
     driver::Budget budget{command_.runs, command_.effort, command_.time_limit};
     if (!budget.runs && !budget.effort && !budget.seconds) budget.seconds = kCampaignSeconds;
     const servers::TestSettings& settings = testbed_.description.settings;
-    // These defaults are no choice of the user's, and the journals of release 0.6 lack them.
-    for (const std::string_view kind : servers::kLinkKinds)
-      if (!settings.nemesis && !testbed_.description.nodes[0].actions.contains(std::string(kind)))
-        std::erase(kinds, kind);
     programs["the choice of nodes, workload and faults"] = fmt::format(
         "{} {} {} {}", settings.to_json().dump(), testbed_.is_virtual, settings.latency.value_or(-1), kinds);
     VerbResult result = campaign(campaigns, options, "servers", budget, {given_.description.filename(), programs});

@@ -44,6 +44,7 @@ struct ScaleSchedule {
   bool is_plain(std::uint64_t run) const { return std::countr_zero(run / period + 1) % 2 == 0; }
 };
 constexpr ScaleSchedule kLongFaults{5, 8};
+constexpr ScaleSchedule kLinkRuns{7, 8};  // by default, only these draw from kLinkKinds
 constexpr ScaleSchedule kLongRuns{19, 32};
 constexpr ScaleSchedule kLongCalmRuns{11, 64};  // since a restart may repair a loss before the final reads
 constexpr double kLongFaultSeconds = 32;        // these two times the scale, and up to twice as much
@@ -263,8 +264,6 @@ std::vector<std::string> fault_kinds_of(const Description& description, bool is_
   std::vector<std::string> kinds(kFaultKinds.begin(), kFaultKinds.end());
   for (const char* harsh : {"partition", "freeze", "power"}) kinds.insert(kinds.end(), 2, harsh);  // thrice as likely
   kinds.emplace_back("boot");
-  for (const std::string_view kind : kLinkKinds)
-    if (!description.nodes[0].actions.contains(std::string(kind))) kinds.emplace_back(kind);
   // Many systems do not promise to survive a failing disk, so the other kinds must be asked for.
   for (const OperatorKind& task : kOperatorKinds)
     if (task.is_procedure && description.has(task.name)) kinds.emplace_back(task.name);
@@ -281,9 +280,14 @@ Plan draw_plan(const Description& description, bool is_virtual, std::uint64_t se
             draw_one<double>(rng, {0.5, 2, 10}), draw_one<double>(rng, {0, 0.4, 0.7})};
   if (Rng::stream(plan.seed, 3).chance(kOdds.bursts)) plan.burst = kBurstSeconds;
   std::vector<std::string> kinds = fault_kinds_of(description, is_virtual);
+  const bool tests_bound = settings.max_outage && run % 2 == 0;
+  if (!settings.nemesis && settings.nodes > 1 && (tests_bound || kLinkRuns.scale_of(run) > 0)) {
+    if (!tests_bound) kinds.clear();
+    kinds.insert(kinds.end(), kLinkKinds.begin(), kLinkKinds.end());
+  }
   if (!kinds.empty()) add_ordinary_faults(plan, kinds, description, is_virtual, run == 0, rng);
   std::erase(kinds, "boot");
-  if (settings.max_outage && run % 2 == 0) outlast_bound(plan, kinds, description, is_virtual, run / 2, rng);
+  if (tests_bound) outlast_bound(plan, kinds, description, is_virtual, run / 2, rng);
   if (kLongFaults.scale_of(run) > 0) add_long_fault(plan, kinds, description, is_virtual, run, rng);
   if (const std::uint32_t scale = kLongRuns.scale_of(run))
     lengthen_run(plan, kinds, description, is_virtual, scale, rng);

@@ -74,7 +74,7 @@ struct Plan {
 };
 
 std::vector<std::string> built_in_kinds();
-// The kinds that a campaign draws from. Throws InputError if one that was asked for cannot work.
+// The kinds that most runs draw from. Throws InputError if one that was asked for cannot work.
 std::vector<std::string> fault_kinds_of(const Description& description, bool is_virtual);
 Plan draw_plan(const Description& description, bool is_virtual, std::uint64_t seed, std::uint64_t run);
 

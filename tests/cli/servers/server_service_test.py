@@ -103,6 +103,11 @@ class Links(Scripted):
             self.parley(0, "attack --virtual-time --node-count 2 --nemesis reorder --budget 1")
             self.assertEqual("never struck" not in self.said, counts)
 
+    def test_the_default_faults_include_them(self):
+        self.script(rate=2)
+        struck = self.parley(0, "attack --virtual-time --node-count 2 --threads 1 --budget 16")["scope"]["faults_on"]
+        self.assertTrue({"one-way", "loss"} & {one["name"] for one in struck})
+
     def test_an_action_keeps_its_name(self):
         self.script(actions={"loss": "echo saw mine"})
         self.assertEqual(self.play(0, "virtual", fault("loss")), {"n0 mine"})
