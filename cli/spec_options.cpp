@@ -15,10 +15,10 @@ void add_finite_options(CLI::App& verify, Command& command) {
   const auto add = [&](const char* names, auto& value, const char* help) {
     return own(verify.add_option(names, value, help))->allow_extra_args(false)->check(not_empty("a name"));
   };
-  add("--inv,--invariant", given.invariants, "invariants to check, separated by commas")->delimiter(',');
+  add("--inv,--invariant", given.invariants, "invariants to check, separated by commas");
   add("--inductive,--inductive-invariant", given.inductive,
       "prove this invariant by induction, and the others from it");
-  add("--temporal", given.temporal, "temporal properties, of which the safety parts are checked")->delimiter(',');
+  add("--temporal", given.temporal, "temporal properties, separated by commas");
   add("--init", given.init, "the initial predicate (default: Init, or init)");
   add("--next,--step", given.next, "the action of a step (default: Next, or step)");
   add("--cinit", given.cinit, "a predicate that chooses the constants");

@@ -9,6 +9,7 @@ bool Machine::try_choice(const Act& act, Word taken, Visit visit) const {
   chooser->made.push_back({&act, taken});
   if (visit(taken)) return true;
   chooser->made.pop_back();
+  ++chooser->failures;
   return false;
 }
 
@@ -35,6 +36,13 @@ bool Machine::choose_branch(Act& act, Then then) {
 Word Machine::choose_element(Act& act, Code& set, Visit visit) {
   constexpr double kMostListed = 512;
   constexpr int kDraws = 16;
+  // Nested choices around a false guard would try all their combinations.
+  const auto gives_up = [this, before = chooser->failures] {
+    constexpr std::size_t kMostFailures = 2000;
+    const bool is_spent = chooser->failures - before > kMostFailures && chooser->is_hasty;
+    chooser->has_sampled |= is_spent;
+    return is_spent;
+  };
   const auto attempt = [&](Word element) {
     return element != kNoWord && member(element, set) == kTrueWord && try_choice(act, element, visit);
   };
@@ -43,7 +51,7 @@ Word Machine::choose_element(Act& act, Code& set, Visit visit) {
         std::ranges::any_of(*chooser->given, [&](Choice one) { return one.act == &act && attempt(one.taken); }));
   if (set.is_implicit && count(set) > kMostListed) {
     chooser->has_sampled = true;
-    for (int left = kDraws; left > 0; --left)
+    for (int left = kDraws; left > 0 && !gives_up(); --left)
       if (attempt(draw(set))) return kTrueWord;
     return kFalseWord;
   }
@@ -52,7 +60,7 @@ Word Machine::choose_element(Act& act, Code& set, Visit visit) {
   Word* const rest = mark();
   push(in_order(listed));
   bool is_over = false;
-  for (std::size_t left = size(listed); left > 0 && !is_over; --left) {
+  for (std::size_t left = size(listed); left > 0 && !is_over && !gives_up(); --left) {
     std::swap(rest[chooser->below(left)], rest[left - 1]);
     is_over = try_choice(act, rest[left - 1], visit);
   }

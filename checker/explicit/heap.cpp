@@ -1,6 +1,8 @@
 #include "checker/explicit/heap.hpp"
 
+#include <bit>
 #include <sys/mman.h>
+#include <sys/resource.h>
 
 #include "checker/symbolic/budget.hpp"
 
@@ -11,6 +13,14 @@ using IndexCell = std::uint64_t;
 
 std::span<IndexCell> cells_of(const Region& index) {
   return {static_cast<IndexCell*>(index.data()), index.bytes() / sizeof(IndexCell)};
+}
+
+// Under ulimit, address space must be left for the states and the stacks.
+std::size_t bytes_to_reserve() {
+  std::size_t bytes = sizeof(Word) << 32;
+  for (const auto resource : {RLIMIT_AS, RLIMIT_DATA})
+    if (rlimit limit{}; getrlimit(resource, &limit) == 0) bytes = std::min(bytes, std::bit_floor(limit.rlim_cur / 6));
+  return bytes;
 }
 
 }  // namespace
@@ -32,7 +42,7 @@ void Region::clear() const {
   madvise(data_, bytes_, MADV_DONTNEED);
 }
 
-Heap::Heap(Spec& spec) : spec_(spec), words_(sizeof(Word) << 32, 1 << 24) {
+Heap::Heap(Spec& spec) : spec_(spec), words_(bytes_to_reserve(), 1 << 24) {
   index_ = &indexes_.emplace_back(1 << 16);
   Word* const words = static_cast<Word*>(words_.data());
   words[kNoWord] = static_cast<Word>(Kind::kUndefined);

@@ -29,6 +29,8 @@ struct Chooser {
   const Choices* given = nullptr;
   Choices made = {};
   bool has_sampled = false;  // so a step may have been missed
+  std::size_t failures = 0;  // of choices in this step
+  bool is_hasty = true;      // a choice gives up after many failures
 
   std::size_t below(std::size_t bound) { return (scrambled(state += 0x9e3779b97f4a7c15) >> 32) * bound >> 32; }
 };

@@ -110,6 +110,7 @@ MaybeFlaw Model::walk(Chooser& chooser, std::vector<Row>& run) {
   machine.load_next(nullptr);
   chooser.made.clear();
   chooser.has_sampled = false;
+  chooser.failures = 0;
   const Scoped choosing(machine.chooser, &chooser);
   MaybeFlaw flaw;
   bool can_move = is_initial;
@@ -117,10 +118,21 @@ MaybeFlaw Model::walk(Chooser& chooser, std::vector<Row>& run) {
     can_move = true;
     if (!machine.is_complete()) return (flaw = undefined(is_initial ? problem_.init : problem_.next)).has_value();
     const Words next(machine.next(), machine.width());
-    if ((!admits(is_initial, flaw) || (!is_initial && std::ranges::equal(next, run.back()))) && !flaw) return false;
+    const bool stays = admits(is_initial, flaw);
+    if (!stays && !flaw) {  // as in sift()
+      const Row before(machine.now(), machine.now() + machine.width());
+      machine.load(machine.next());
+      flaw = check(Lemma::When::kEveryState);
+      machine.load(before.data());
+    }
+    if ((!stays || (!is_initial && std::ranges::equal(next, run.back()))) && !flaw) return false;
     run.emplace_back(next.begin(), next.end());
     return true;
   });
+  if (!flaw && run.size() == length && chooser.has_sampled && chooser.is_hasty) {
+    const Scoped thorough(chooser.is_hasty, false);
+    return walk(chooser, run);
+  }
   if (!can_move && !chooser.has_sampled) return check(Lemma::When::kWithinConstraints);
   if (flaw || run.size() == length) return flaw;
   machine.load(run.back().data());

@@ -157,6 +157,9 @@ void refute(Workshop& workshop, const explore::Limits& limits) {
   Formulas formulas(workshop.spec, budget);
   const std::vector<Refutation> wanted = refutations(workshop, formulas);
   if (wanted.empty()) return;
+  std::vector<Formulas::Id> fairness;
+  for (Expr fair : workshop.problem.fairness) fairness.push_back(formulas.add(fair, true));
+  const Formulas::Id is_fair = formulas.make(Formulas::Type::kAnd, fairness);
   LabelledSystem system(workshop, formulas);
   system.is_whole = !system.begin();
   explore::StateGraph graph(system);
@@ -176,6 +179,9 @@ void refute(Workshop& workshop, const explore::Limits& limits) {
   }
   if (outcome != explore::Outcome::kExhausted || !system.is_whole)
     throw Exhausted("the search for loops ended after " + std::to_string(graph.expanded_count()) + " states");
+  if (!fairness.empty() && !find_fair_cycle({graph, system.labels, system.label_of_edge}, formulas, is_fair, budget))
+    workshop.spec.warnings.emplace_back(
+        "no run is fair and stays within the constraints, so any liveness property holds");
 }
 
 }  // namespace

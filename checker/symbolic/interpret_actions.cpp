@@ -20,13 +20,20 @@ void Interpreter::load(const State& now, const State& next, Witnesses witnesses)
 std::optional<Step> Interpreter::confirm(Expr expr, bool goal) {
   const Scoped strict(seeks_undefined_, false);
   const Scoped fresh(step_, {});
-  if (search(expr, goal, [] { return true; })) return step_;
+  // A branch that the step did not take has no witnesses, and may be too wide to refute. So narrow ones come first.
+  for (const double breadth : {1000.0, HUGE_VAL}) {
+    const Scoped narrow(breadth_, breadth);
+    const Scoped whole(has_skipped_, false);
+    if (search(expr, goal, [] { return true; })) return step_;
+    if (!has_skipped_) break;
+  }
   // A quantifier that occurs twice may have had a choice in only one place.
   const bool has_changed = std::erase_if(witnesses_, [](const auto& one) { return !one.first->args[0]->is_vast; }) > 0;
   return has_changed ? confirm(expr, goal) : std::nullopt;
 }
 
 Value Interpreter::find_undefined(Expr expr, bool goal, bool is_step) {
+  const Scoped wide(breadth_, HUGE_VAL);
   const Scoped seeking(seeks_undefined_, true);
   const Scoped none_yet(undefined_, nullptr);
   const Scoped fresh(step_, {"the formula"});
@@ -148,7 +155,12 @@ bool Interpreter::search_elements(Expr chooser, Expr set, FunctionRef<bool(Value
     return std::ranges::any_of(found->second, [&](Value element) {
       return go_on(member(element, set), true, [&] { return attempt(element); });
     });
-  Value listed = expect(Kind::kSet, set);
+  Value listed = set->is_vast && breadth_ < HUGE_VAL ? nullptr : expect(Kind::kSet, set);
+  if (listed == nullptr || static_cast<double>(listed->keys.size()) > breadth_) {
+    has_skipped_ = true;
+    return false;
+  }
+  const Scoped narrower(breadth_, breadth_ / std::max(1.0, static_cast<double>(listed->keys.size())));
   return listed->kind == Kind::kUndefined ? go_on(listed, true, then) : std::ranges::any_of(listed->keys, attempt);
 }
 

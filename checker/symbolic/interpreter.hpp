@@ -1,6 +1,7 @@
 // Evaluates expressions on plain values. It confirms what the solver finds, and so uses nothing of the encoder.
 #pragma once
 
+#include <cmath>
 #include <map>
 #include <optional>
 
@@ -74,6 +75,8 @@ class Interpreter {
   boost::unordered_flat_map<std::pair<Expr, std::vector<Value>>, Value> remembered_;
   Witnesses witnesses_;
   Step step_;
+  double breadth_ = HUGE_VAL;  // how many combinations of choices without a witness may be tried
+  bool has_skipped_ = false;
   bool seeks_undefined_ = false;
   Value undefined_ = nullptr;  // the first on the way
 };

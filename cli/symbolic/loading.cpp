@@ -50,6 +50,24 @@ void refuse_other_options(const Command& command, bool is_quint) {
   refuse(!is_quint && !given.main.empty(), "--main", "Quint");
 }
 
+// At the commas outside strings and brackets, since a property of Quint may be an expression.
+std::vector<std::string> split_properties(const std::vector<std::string>& given) {
+  std::vector<std::string> parts(1);
+  int depth = 0;
+  bool is_quoted = false;
+  for (const char c : fmt::to_string(fmt::join(given, ","))) {
+    is_quoted ^= c == '"';
+    if (!is_quoted && (c == '(' || c == '[' || c == '{')) ++depth;
+    if (!is_quoted && (c == ')' || c == ']' || c == '}')) --depth;
+    if (c == ',' && depth == 0 && !is_quoted)
+      parts.emplace_back();
+    else
+      parts.back() += c;
+  }
+  std::erase(parts, "");
+  return parts;
+}
+
 // The .cfg file, and over it the options. Properties named in the options replace all of the file's.
 finite::TlcConfig configuration(const Command& command, bool is_quint, finite::Spec& spec, std::string& text) {
   const FiniteCommand& given = command.finite;
@@ -71,8 +89,8 @@ finite::TlcConfig configuration(const Command& command, bool is_quint, finite::S
   if (!given.invariants.empty() || !given.temporal.empty() || !given.inductive.empty() || !command.specs.empty()) {
     std::vector<std::string> invariants = given.invariants;
     invariants.insert(invariants.end(), command.specs.begin(), command.specs.end());
-    replace("INVARIANT", "--inv", invariants);
-    replace("PROPERTY", "--temporal", given.temporal);
+    replace("INVARIANT", "--inv", split_properties(invariants));
+    replace("PROPERTY", "--temporal", split_properties(given.temporal));
     config.checks_deadlock = false;
   }
   if (!given.inductive.empty()) replace("INDUCTIVE", "--inductive", {given.inductive});
@@ -83,19 +101,10 @@ finite::TlcConfig configuration(const Command& command, bool is_quint, finite::S
   return config;
 }
 
-// Gives each property that is an expression a name, and returns the definitions. Options are split at every comma.
+// Gives each property that is an expression a name, and returns the definitions.
 std::string name_expressions(std::vector<finite::Reference>& properties, std::string_view qualifier,
                              std::string_view stem) {
   std::string definitions;
-  std::ptrdiff_t depth = 0;
-  for (const finite::Reference& part : std::exchange(properties, {})) {
-    if (depth > 0)
-      properties.back().name += ", " + part.name;
-    else
-      properties.push_back(part);
-    for (const char* pair : {"()", "[]", "{}"})
-      depth += std::ranges::count(part.name, pair[0]) - std::ranges::count(part.name, pair[1]);
-  }
   for (std::size_t at = 0; at < properties.size(); ++at) {
     std::string& name = properties[at].name;
     const auto is_of_name = [](unsigned char c) { return std::isalnum(c) != 0 || c == '_' || c == ':'; };

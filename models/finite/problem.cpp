@@ -115,6 +115,13 @@ class Poser {
     }
   }
 
+  bool is_rigid(Expr expr) {
+    spec_.analyze();
+    return !expr->has_primes && std::ranges::all_of(spec_.variables, [&](const Variable& variable) {
+      return variable.is_constant || !std::ranges::binary_search(expr->free, variable.now);
+    });
+  }
+
   void split_property(Expr part, Lemma::When when, const std::string& name, Property& property) {
     if (part->op == Op::kNamed) {
       split_property(part->args[0], when, part->text, property);
@@ -129,7 +136,8 @@ class Poser {
       property.lemmas.push_back({name, part, when});
     } else if (part->op == Op::kNot && part->args[0]->op == Op::kNot) {
       split_property(part->args[0]->args[0], when, name, property);
-    } else if (part->op == Op::kNot && part->args[0]->op == Op::kExists) {  // \A commutes with [] and conjunction
+    } else if (part->op == Op::kNot && part->args[0]->op == Op::kExists && is_rigid(part->args[0]->args[0])) {
+      // Over a set that is the same in all states, \A commutes with [] and conjunction.
       const Builder b(spec_, part->place);
       const ExprNode& exists = *part->args[0];
       const auto quantify = [&](Expr& formula) {

@@ -252,7 +252,16 @@ Expr SanyReader::built_in(Node definition, const Meanings& args, const Builder& 
   };
   Use use{b, {}, apply};
   for (std::size_t at = skipped; at < args.size(); ++at) use.args.push_back(args[at].expr);
-  if (!has_tag(definition, "BuiltInKind")) return module_operator(module, without_instance(name_of(definition)), use);
+  if (!has_tag(definition, "BuiltInKind")) {
+    const std::string_view own = without_instance(name_of(definition));
+    Expr known = module_operator(module, own, use);
+    if (known == nullptr || !module.ends_with("Graphs")) return known;
+    // Many people have a module of that name.
+    const std::string warning =
+        fmt::format("{}!{} is that of the community modules; rename the module to use its text", module, own);
+    if (std::ranges::count(spec_.warnings, warning) == 0) spec_.warnings.push_back(warning);
+    return known;
+  }
   const std::string_view name = name_of(definition);
   if (name == "=" && bare(use[1])->text == kGenerator) {
     std::set<std::string> literals;

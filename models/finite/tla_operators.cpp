@@ -169,11 +169,24 @@ Expr reduced_fraction(const Builder& b, Expr fraction) {
   });
 }
 
+// Nothing is printed, and `printed` may be beyond Parley. It is evaluated only for the assertions in it.
+Expr after_printing(const Builder& b, Expr printed, Expr result) {
+  std::set<Expr> seen;
+  for (std::vector<Expr> open{printed}; !open.empty();) {
+    Expr part = open.back();
+    open.pop_back();
+    if (part->op == Op::kFailure)
+      return b.provided(b.at_most(b.integer(0), b.make(Op::kCardinality, {b.make(Op::kSet, {printed})})), result, "");
+    if (seen.insert(part).second) open.insert(open.end(), part->args.begin(), part->args.end());
+  }
+  return result;
+}
+
 Expr tlc_operator(std::string_view name, const Use& use) {
   const Builder& b = use.build;
   if (name == "Assert") return b.assertion(use[0]);
-  if (name == "Print") return use[1];
-  if (name == "PrintT") return b.boolean(true);
+  if (name == "Print") return after_printing(b, use[0], use[1]);
+  if (name == "PrintT") return after_printing(b, use[0], b.boolean(true));
   if (name == "ToString") return b.make(Op::kToString, {use[0]});
   if (name == "TLCGet" && use[0]->value == b.values().string("level")) return b.level();
   if (name == ":>") return b.function(Shape::kUntyped, b.make(Op::kSet, {use[0]}), [&](Expr) { return use[1]; });

@@ -245,6 +245,37 @@ class Verbs(SearchTest):
         self.check("explore", file, "--invariant and(behind,close)", 0)
 
 
+class NoFalsePass(SearchTest):
+    COUNTER = "VARIABLE x\nInit == x = 0\nSmall == x < 2\nNext == "
+
+    def test_always_stays_under_a_quantifier_whose_set_changes(self) -> None:
+        file = self.module(self.COUNTER + "x' = 1 - x\nStays == [](\\A v \\in {x} : [](x = v))")
+        for verb in ("explore", "verify"):
+            self.check(verb, file, "--temporal Stays", 3, "not constant")
+
+    def test_a_printed_assertion_counts(self) -> None:
+        for status, bound in ((0, 2), (1, 1)):
+            file = self.module(self.COUNTER + f"x' = 1 - x /\\ PrintT(Assert(x < {bound}, 0)) /\\ PrintT(JavaTime)")
+            self.check("explore", file, "--inv Small", status)
+
+    def test_random_runs_check_the_states_beyond_a_constraint(self) -> None:
+        file = self.module(self.COUNTER + "x' = x + 1", "INIT Init NEXT Next CONSTRAINT Small")
+        self.check("simulate", file, "--inv Small", 1)
+
+    def test_a_wide_branch_hides_no_other(self) -> None:
+        for wide in ("\\E f \\in [1..9 -> 0..9] : x' = -f[1]", "\\E a, b, c, d, e \\in 0..99 : x > 9 /\\ x' = a + b + c + d + e"):
+            self.check("simulate", self.module(self.COUNTER + f"({wide}) \\/ x' = 2"), "--inv Small", 1)
+
+    def test_liveness_without_a_fair_run_is_named(self) -> None:
+        body = "x' = x + 1\nSpec == Init /\\ [][Next]_x /\\ WF_x(Next)\nFalls == <>(x < 0)"
+        file = self.module(self.COUNTER + body, "SPECIFICATION Spec CONSTRAINT Small PROPERTY Falls")
+        self.check("explore", file, "", 0, "no run is fair")
+
+    def test_a_comma_stays_in_its_string(self) -> None:
+        file = self.write("q.qnt", """module q { var s: str action init = s' = "" action step = s' = "a,b" }""")
+        self.check("explore", file, '--inv true,not(s=="a,b")', 1, "invariant_2")
+
+
 class Meanings(SearchTest):
     STILL = "VARIABLE z\nInit == z = 0\nNext == z' = z\n"
 
