@@ -89,6 +89,10 @@ class Calls:
             self._others[call](instance, number, data, fields)
         if instance.mutable:
             instance.require_unchanged()
+        while store.computed:
+            name, value, before = store.computed.pop()
+            if value != before:
+                raise Mismatch(f"a step changes the result of the cached property {name}; keep it in a field")
 
     def _handle(self, instance: Instance, call: int, sender: int, data: Any, fields: Sequence[Any]) -> None:
         role = instance.only or instance.role_in(fields, 0)

@@ -3,6 +3,7 @@
 import collections
 import functools
 import itertools
+import types
 from collections.abc import Callable, Iterable
 from operator import is_, is_not
 from typing import Any
@@ -180,12 +181,31 @@ def _lending(base: Any, copy: Callable[[Any], Any]) -> Any:
         return wrapper
 
     members = {name: of_one(getattr(base, name)) for name in ("__getitem__", "get", "setdefault", "pop")}
-    for name in ("values", "items", "popitem", "copy", "__or__", "__ror__", "__reduce_ex__"):
+    for name in ("values", "items", "popitem", "copy", "__or__", "__ror__"):
         members[name] = of_all(getattr(base, name))
     members["__copy__"] = members["copy"]
+    members["__reduce_ex__"] = lambda self, _: (
+        base,
+        () if base is dict else (self.default_factory,),
+        None,
+        None,
+        iter(self.items()),
+    )
     # With this, dict(), update() and ** go through __getitem__.
     members["__iter__"] = lambda self: dict.__iter__(self)
     return type(base.__name__, (base,), members | {"_original": {}, "_parley_base": base})
+
+
+def _captures_state(factory: Any) -> bool:
+    """Whether it holds an object that may change, and so might make another value in a later step."""
+    if factory is None or isinstance(factory, (type, int, float, str, bytes, Codec)):
+        return False
+    if isinstance(factory, functools.partial):
+        return any(map(_captures_state, [factory.func, *factory.args, *factory.keywords.values()]))
+    if isinstance(factory, types.FunctionType):
+        held = [cell.cell_contents for cell in factory.__closure__ or ()] + list(factory.__defaults__ or ())
+        return any(_captures_state(one) for one in held if one is not factory)
+    return not isinstance(factory, types.MethodType) or _captures_state(factory.__self__)
 
 
 class Dictionary(Container):
@@ -222,8 +242,13 @@ class Dictionary(Container):
         if type(value) is not self.tag and getattr(value, "_parley_base", None) is not self.tag:
             expected(f"a {self.tag.__name__}", value)
         is_foreign = self._first and (factory := value.default_factory) not in (self._first[0], self._mapped.tag)
-        if is_foreign and (factory is None or self._mapped.plain(factory()) != self._mapped.empty):
-            expected("a defaultdict whose factory makes the empty value of its type", value)
+        if is_foreign and (
+            factory is None or _captures_state(factory) or self._mapped.plain(factory()) != self._mapped.empty
+        ):
+            raise Mismatch(
+                "the factory of a defaultdict must always make the empty value of its type, and not use self; "
+                "take a dict, with get() or setdefault()"
+            )
         _claim(value)
 
     def _joined(self, entries: Any) -> bytes:

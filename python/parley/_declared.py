@@ -102,7 +102,9 @@ def hints_of(cls: type) -> dict[str, Any]:
                 name = f"_{base.__name__.lstrip('_')}{name}"
             if isinstance(getattr(cls, name, None), property):
                 continue
-            if annotation and hints.get(name) is None:
+            if annotation and name_read_by(annotation) != "Final" and hints.get(name) is None:
+                if isinstance(annotation, ast.Subscript) and name_read_by(annotation.value) == "Final":
+                    annotation = annotation.slice
                 holder: Any = types.SimpleNamespace(__annotations__={name: ast.unparse(annotation)})
                 hints |= get_type_hints(holder, function.__globals__, include_extras=True)
             elif value and hints.get(name) is None:

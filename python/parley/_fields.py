@@ -1,5 +1,6 @@
 """An object's declared fields. Each call rebuilds the object from them, so nothing else in it can outlive a step."""
 
+import collections
 from collections.abc import Sequence
 from typing import Any, NoReturn
 
@@ -128,4 +129,5 @@ class Layout:
         for name in self.changes(built, constants):
             codec, before = self.fields[name].codec, built._parley_data[self.fields[name].index]
             if codec.plain(built._parley_values[name]) != codec.plain(codec.load(before)):
-                raise Mismatch(f"{by} must not change {self.cls.__name__}.{name}")
+                advice = "; read a defaultdict with get()" if codec.tag is collections.defaultdict else ""
+                raise Mismatch(f"{by} must not change {self.cls.__name__}.{name}{advice}")

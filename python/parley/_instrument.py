@@ -11,7 +11,9 @@ from typing import Any
 
 from ._comparisons import EQUALITY, MEMBERSHIP, ORDER, comparisons
 from ._purity import is_users
+from ._records import is_frozen
 from ._source import name_read_by
+from ._store import store
 
 ran = bytearray()  # by site
 
@@ -75,15 +77,34 @@ class _Rewriter(ast.NodeTransformer):
         return ast.copy_location(ast.IfExp(_name("_parley_watching"), watched, node), node)
 
 
+def _is_identical(left: object, right: object) -> bool:
+    if left is right or (cls := type(left)) is not type(right):
+        return left is right
+    return (cls in (int, float, str, bytes, frozenset) or cls in store.recursive or is_frozen(cls)) and left == right
+
+
+class _Identities(ast.NodeTransformer):
+    """A copy may replace an immutable value between two steps, so `head is GENESIS` must compare by value."""
+
+    def visit_Compare(self, node: ast.Compare) -> ast.AST:
+        self.generic_visit(node)
+        match node.ops, node.comparators:
+            case [ast.Is() | ast.IsNot() as test], [right] if not isinstance(right, ast.Constant):
+                call = ast.Call(_name("_parley_is"), [node.left, right], [])
+                return ast.copy_location(call if isinstance(test, ast.Is) else ast.UnaryOp(ast.Not(), call), node)
+        return node
+
+
 def compiled(file: str) -> types.CodeType:
     with open(file, "rb") as source:
-        tree = _Rewriter(file).visit(ast.parse(source.read(), file))
+        tree = _Rewriter(file).visit(_Identities().visit(ast.parse(source.read(), file)))
     code: types.CodeType = compile(ast.fix_missing_locations(tree), file, "exec", dont_inherit=True)
     return code
 
 
 def instrument_imports() -> None:
     vars(builtins).update(_parley_ran=ran, _parley_note=comparisons.note, _parley_watching=comparisons.watching)
+    vars(builtins).update(_parley_is=_is_identical)
     loader: Any = importlib.machinery.SourceFileLoader
     plain = loader.get_code
     loader.get_code = lambda self, name: compiled(self.path) if is_users(self.path) else plain(self, name)

@@ -116,6 +116,7 @@ class Schema:
         with self._at("on_timer"):
             self.timer = self._timer()
         self.invariants = self._invariants()
+        self._require_checked()
         self.has_clients = "clients" in self.parameters
         for cls in classes:
             self._check_parameters(cls)
@@ -197,7 +198,7 @@ class Schema:
                 if "parameter" in marks:
                     self._parameter(name, hint, bound, given, base is Node)
                     continue
-                codec = self.types.of(hint, bound, is_field=True)
+                codec = self.types.of_state(hint, bound)
                 default = codec.encode(*given) if given else codec.empty
                 shown = name if state.get(name, codec).index == codec.index else f"{cls.__name__}_{name}"
                 state[shown] = codec
@@ -318,6 +319,22 @@ class Schema:
                     self.types.problems.add(f"{role.cls.__name__}.{name}: another class gives it another kind")
         return list(found.values())
 
+    def _require_checked(self) -> None:
+        """Refuses a property that would never be evaluated."""
+        classes = [*self._classes, *([self.monitor.cls] if hasattr(self, "monitor") else [])]
+        used = {(base.__module__, base.__qualname__) for cls in classes + self.types.classes() for base in cls.__mro__}
+        checked = {entry["name"] for entry in self.invariants + getattr(self, "properties", [])}
+        for method in store.properties:
+            owner, _, name = getattr(method, "__qualname__", "").rpartition(".")
+            if (method.__module__, owner) in used and name.isidentifier() and name not in checked:
+                self.types.problems.add(
+                    f"{owner}.{name}: a property must be a method of a node or monitor, with its decorator outermost"
+                )
+        for name in [entry["name"] for entry in self.invariants if entry["kind"] == "each_pair"]:
+            match [role.cls._parley_ids for role in self.roles if name in role.hooks]:
+                case [int() | [_]]:
+                    self.types.problems.add(f"{name}: only one process has this @each_pair; put it in a common base")
+
     def _properties(self, cls: Any, kinds: dict[str, int], outputs: tuple[Any, ...]) -> list[dict[str, Any]]:
         found = {}
         for name, member in _members(cls):
@@ -341,12 +358,14 @@ class Schema:
         calls = {name for role in self.roles for name in role.hooks if name in NODE_HOOKS} | self._monitor_hooks
         calls -= {entry["name"] for entry in self.invariants}
         calls |= {"fallible" for cls in self._classes if cls._parley_is_trusted}
+        # Parley knows the operation of a standard problem by its name.
+        problem = next((cls.__name__ for cls in self.monitor.cls.__mro__ if cls.__module__ == "parley.problems"), "")
         return {
             "types": self.types.listed,
             "config": self.instance.index,
             "defaults": list(b"".join(default for _, default in self.parameters.values())),
             "state": self.types.record("State", self.state).index,
-            "monitor": self.types.record("Monitor", self._monitor_state).index,
+            "monitor": self.types.record(problem or "Monitor", self._monitor_state).index,
             "message": self.message.index,
             "output": self.output.index,
             **({"timer": self.timer.index} if self.timer.index >= 0 else {}),

@@ -18,6 +18,8 @@ class Store:
         self.recursive: set[type] = set()
         self.claims: list[object] = []  # the mutable objects that were encoded
         self.global_objects: set[int] = set()
+        self.properties: list[Any] = []  # all that were decorated
+        self.computed: list[tuple[str, object, object]] = []  # mutable results of cached properties, each with a copy
 
     def cache(self) -> dict[Any, Any]:
         self._caches.append({})

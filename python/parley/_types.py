@@ -2,9 +2,11 @@
 
 import collections
 import contextlib
+import copy
 import dataclasses
 import enum
 import functools
+import inspect
 import re
 import types
 from collections.abc import Iterator
@@ -22,6 +24,7 @@ from .values import Signed
 
 Bindings = dict[Any, Codec]  # of type variables
 
+_NONE = type(None)
 _DICTS = (dict, collections.defaultdict, collections.Counter, collections.OrderedDict)
 _COLLECTIONS = {list: "list", tuple: "list", collections.deque: "list", set: "set", frozenset: "set"}
 
@@ -59,6 +62,15 @@ def alternatives_of(hint: Any) -> tuple[Any, ...]:
     return get_args(hint) if get_origin(hint) in (Union, types.UnionType) else (hint,)
 
 
+def _recomputed(method: Any) -> property:
+    def compute(self: object) -> object:
+        if (value := method(self)).__hash__ is None:
+            store.computed.append((method.__qualname__, value, copy.copy(value)))
+        return value
+
+    return property(compute)
+
+
 class Types:
     def __init__(self) -> None:
         self.listed: list[dict[str, Any]] = []
@@ -68,6 +80,7 @@ class Types:
         self._packed_fields: set[tuple[type, str]] = set()
         self._packed: dict[object, Packed] = {}
         self._packs = False  # within a packed field
+        self._keeps_ints = False  # where a float is declared
         store.recursive.clear()
         for kind, codec in LEAVES.items():
             self.add(codec, {"int": "integer", "nat": "natural"}.get(kind, kind), [])
@@ -81,12 +94,15 @@ class Types:
         if found := self.problems.found:
             raise Mismatch("\n  ".join([f"{len(found)} problems:", *found] if found[1:] else found))
 
+    def classes(self) -> list[Any]:
+        return [cls for cls, *_ in self._classes]
+
     def uncache_properties(self) -> None:
         """Of an immutable value, they can as well be computed anew, and then add nothing to it."""
         for (cls, *_), codec in self._classes.items():
             for name in dir(cls) if codec and not codec.copy else ():
                 if isinstance(member := getattr(cls, name, None), functools.cached_property):
-                    setattr(cls, name, property(member.func))
+                    setattr(cls, name, _recomputed(member.func))
 
     def describe_packed(self) -> dict[str, Any]:
         if not self._packed:
@@ -128,6 +144,14 @@ class Types:
                 bound = self.bindings_of(base, bound) | bound
         return bound
 
+    def of_state(self, hint: Any, bound: Bindings) -> Codec:
+        """After `best = min(math.inf, 1)`, a field must still hold an int in the next step."""
+        self._keeps_ints = True
+        try:
+            return self.of(hint, bound, is_field=True)
+        finally:
+            self._keeps_ints = False
+
     def of(self, hint: Any, bound: Bindings, is_field: bool = False) -> Codec:
         if hint is None:
             raise Mismatch("annotate it with its type")
@@ -142,6 +166,8 @@ class Types:
             return self._dict(cls, key, mapped, "sorted" in marks)
         if "sorted" in marks:
             raise Mismatch("Sorted takes a dict, as in Sorted[dict[Id, int]]")
+        if cls is float and self._keeps_ints:
+            cls, arguments = Union, (float,)
         if cls in (bool, int, float, str, bytes):
             return LEAVES[next((mark for mark in marks if mark in LEAVES), cls.__name__)]
         if isinstance(hint, TypeVar) and hint in bound:
@@ -149,9 +175,11 @@ class Types:
         if (alias := getattr(hint, "__supertype__", getattr(hint, "__value__", None))) is not None:
             return self.of(alias, bound)
         if cls in (Union, types.UnionType):
-            parts = [self.of(one, bound) for one in arguments if one is not type(None)]
+            parts = [LEAVES["float"] if one is float else self.of(one, bound) for one in arguments if one is not _NONE]
+            if self._keeps_ints and float in arguments and all(part.tag is not int for part in parts):
+                parts.append(LEAVES["int"])
             whole = parts[0] if len(parts) == 1 else self.union(parts, f"one of {hint}")
-            return whole if len(parts) == len(arguments) else self.optional(whole)
+            return self.optional(whole) if _NONE in arguments else whole
         if cls is tuple and arguments and arguments[-1] is not ...:
             parts = [self.of(one, bound) for one in arguments]
             return self.add(_codec.of_tuple(parts), "tuple", parts)
@@ -170,7 +198,10 @@ class Types:
                 _codec.of_choice(list(cls), f"a {cls.__name__}"), "enum", [], name=cls.__name__, names=names
             )
         if is_record(cls):
-            return self._pack(hint, bound) if self._packs else self._class(cls, self.bindings_of(hint, bound))
+            keeps_ints, self._keeps_ints = self._keeps_ints, False  # it may be a message too
+            codec = self._pack(hint, bound) if self._packs else self._class(cls, self.bindings_of(hint, bound))
+            self._keeps_ints = keeps_ints
+            return codec
         raise Mismatch(
             f"{getattr(hint, '__name__', hint)} is not supported; expected bool, int, float, str, bytes, an enum, "
             "a Literal, a class with typed fields, a union, or a container with the type of its elements"
@@ -192,7 +223,7 @@ class Types:
         return self._packed[hint]
 
     def _key(self, hint: Any, bound: Bindings) -> Codec:
-        if (codec := self.of(hint, bound)).copy:
+        if (codec := LEAVES["float"] if hint is float else self.of(hint, bound)).copy:
             raise Mismatch("a key, or an element of a set, must be immutable")
         return codec
 
@@ -210,6 +241,11 @@ class Types:
             raise Mismatch(f"{cls.__name__} compares by identity, which a copy does not keep; leave out eq=False")
         if cls.__eq__ is object.__eq__ and cls in store.recursive:
             raise Mismatch(f"{cls.__name__} contains itself, so it must compare by value; make it a dataclass")
+        if issubclass(cls, (list, dict, set, collections.deque)):
+            raise Mismatch(f"{cls.__name__} derives from a container; give it one as a field")
+        for name, _ in inspect.getmembers_static(cls, inspect.ismemberdescriptor):
+            if name not in fields_of(cls) and not name.startswith("__"):
+                raise Mismatch(f"{cls.__name__}.{name} is not a declared field")
         parts = {}
         for name, hint in fields_of(cls).items():
             with self.problems.at(f"{cls.__name__}.{name}", is_inner=True):

@@ -3,6 +3,8 @@
 from collections.abc import Callable
 from typing import Any, TypeVar, overload
 
+from ._store import store
+
 F = TypeVar("F", bound=Callable[..., bool])
 
 
@@ -26,6 +28,7 @@ class _Kind:
                 raise TypeError(f"a property has one kind, found @{self.kind} and @{marked.__parley__['kind']}")
             given = {name: value for name, value in options.items() if value is not None}
             marked.__parley__ = given | {"kind": self.kind}
+            store.properties.append(marked)
             return marked
 
         return mark(*methods) if methods else mark

@@ -190,6 +190,34 @@ class Values(Case):
         self.pings(0, top=top, members=members, handler=handler)
         self.pings(2, "Pings.high has no empty value", top=top, members="high: Proof")
 
+    def test_a_constant_stays_itself_between_steps(self):
+        for status, test in ((0, "is"), (1, "is not")):
+            handler = f"assert self.head {test} GENESIS and self.head is not ping; self.emit(0)"
+            self.pings(status, top="GENESIS = Ping(7)", members="head: Ping = GENESIS", handler=handler)
+
+    def test_a_field_means_what_it_does_in_python(self):
+        members = """
+            def __init__(self):
+                self.best: dict[int, float] = {0: 1, 1: float("inf")}
+                self.most: typing.Final[int] = 9
+                self.lists: dict[int, list[int]] = {key: [key] for key in range(self.most)}"""
+        handler = "self.emit(pickle.loads(pickle.dumps(self.lists))[8][min(self.best.values()) - 1])"
+        self.pings(0, top="import pickle, typing", members=members, handler=handler)
+
+    def test_nothing_is_lost_silently(self):
+        made = "def __init__(self): self.next: dict[int, int] = collections.defaultdict(lambda: len(self.log))"
+        self.pings(2, "not use self", members="log: list[int]\n" + made)
+        wrapped = "@(lambda check: lambda self: check(self))\n@each_process\ndef never(self): return False"
+        self.pings(2, "decorator outermost", members=wrapped)
+        for text, top in (
+            ("Cell.never", "class Cell:\n  @each_process\n  def never(self): return False"),
+            ("Cell.votes is not", "class Cell:\n  __slots__ = ('votes',)"),
+            ("from a container", "@dataclasses.dataclass\nclass Cell(list): pass"),
+            ("Cell.votes;", "@message\nclass Cell:\n  @functools.cached_property\n  def votes(self): return set()"),
+            ("only one", "Cell = int\nclass One(Node, ids=0):\n  @each_pair\n  def never(self, other): return False"),
+        ):
+            self.pings(2, text, top=top, members="cell: Cell", handler="self.cell.votes.add(1)")
+
     def test_a_list_parameter_must_not_change(self):
         members = "sizes: Parameter[list[int]] = [1]"
         self.pings(2, "changes the parameter sizes", members=members, handler="self.sizes.append(1)")
