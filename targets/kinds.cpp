@@ -47,7 +47,8 @@ bool is_python_protocol(const Glance& file) {
     return path.extension() == ".py" && (file_mentions(path, "from parley ") || file_mentions(path, "from parley.") ||
                                          file_mentions(path, "parley.Node"));
   };
-  if (!is_directory(file.path)) return !file.start.starts_with("#!") || imports_parley(file.path);
+  if (!is_directory(file.path))
+    return imports_parley(file.path) || (!file.start.starts_with("#!") && !file.mentions("init_ok"));
   std::error_code unreadable;
   return std::ranges::any_of(std::filesystem::directory_iterator(file.path, unreadable), imports_parley);
 }
@@ -107,8 +108,9 @@ constexpr InputKind kInputKinds[] = {
        return file.is_binary() && (file.holds(".so") || (file.mentions("parley") && file.mentions("resilience")));
      }, kOfCode, "trace viewer", "--source"},
     {"a Maelstrom node", Target::kNodes, "",
-     [](const Glance& file) { return file.is_binary() || file.start.starts_with("#!"); }, "attack tour", "trace viewer",
-     "--bin"}};
+     [](const Glance& file) {
+       return file.is_binary() || file.start.starts_with("#!") || file.path.extension() == ".py";
+     }, "attack tour", "trace viewer", "--bin"}};
 // clang-format on
 
 // Sets the stem. The ending of a folder is a slash.
@@ -153,7 +155,8 @@ const InputKind* kind_of_input(const std::filesystem::path& path) {
 std::string stem_of_finding(const std::filesystem::path& file) {
   Glance seen{file};
   if (file.extension() == ".html" && is_named_as_finding(seen)) return file.parent_path() / file.stem();
-  const InputKind* kind = recognise(seen);
+  const auto may_be = [&](const InputKind& kind) { return kind.is_finding != nullptr && has_ending_of(kind, seen); };
+  const InputKind* kind = std::ranges::any_of(kInputKinds, may_be) ? recognise(seen) : nullptr;
   return kind != nullptr && kind->is_finding != nullptr && file.extension() != ".edn" && kind->is_finding(seen)
              ? seen.stem
              : "";

@@ -321,7 +321,6 @@ int with_nodes(Command command, const ForeignCommand& given, const VerbWithNodes
 }
 
 std::optional<int> run_foreign(const Command& command, const ForeignCommand& given, const std::atomic<bool>& stop) {
-  if (given.language != "c++") return write_node_starter(command, given.language);
   if (given.bin.empty()) {
     if (command.verb == "replay" && command.source.empty() && is_foreign_trace(command.files.front()))
       throw InputError(command.files.front().string(), "",
