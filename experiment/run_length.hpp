@@ -7,7 +7,7 @@ namespace parley::cli {
 
 // The run ends at the first of these.
 struct RunLength {
-  double seconds = 0;            // from the moment when every process has started
+  double seconds = 0;            // from tick 0
   std::uint64_t operations = 0;  // completed by all nodes together; 0: no limit
 };
 

@@ -17,7 +17,6 @@
 #include "deploy/simulated/costs.hpp"
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/loaded.hpp"
-#include "experiment/node/link_shape.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli {
@@ -140,14 +139,18 @@ class Agent {
     options.status = true;
     options.trace = order.traces;
     options.log_level = order.log_level;
-    if (!order.counts_outputs) options.length.emplace();
     cluster_.emplace(experiment_, order.processes, folder_, order.seed, options);
+    return {};
+  }
+
+  Json carry_out(request::Launch) {
+    prepared().launch();
     return {};
   }
 
   Json carry_out(request::Start order) {
     const Clock::time_point tick_zero = from_micros(order.tick_zero);
-    prepared().start(tick_zero);
+    prepared().begin_at(tick_zero);
     for (Json& load : load_) {
       const std::uint32_t index = load.at("generator");
       const std::filesystem::path file = folder_ / generator_file(index, "drive.json");
@@ -156,8 +159,7 @@ class Agent {
       std::vector<std::string> words = user_module_arguments(experiment_.protocol);
       words.insert(words.begin(),
                    {"agent", "--out", folder_, "--drive", file, "--with-parent", std::to_string(getpid())});
-      drivers_.try_emplace(index, words, std::vector<std::string>{"env", tick_zero_setting(tick_zero)},
-                           folder_ / generator_file(index, kLoadErrors));
+      drivers_.try_emplace(index, words, std::vector<std::string>{}, folder_ / generator_file(index, kLoadErrors));
     }
     return {};
   }
@@ -172,9 +174,8 @@ class Agent {
       ready += driver.poll_exit() || exists(folder_ / generator_file(index, kLoadReady)) ? 1 : 0;
     }
     return {{"nodes", cluster_->statuses()},
-            {"started", cluster_->all_started()},
+            {"linked", cluster_->is_linked()},
             {"has_plans", cluster_->has_plans()},
-            {"outputs", cluster_->outputs()},
             {"operations", cluster_->operations()},
             {"kills", cluster_->kills()},
             {"final_kills", cluster_->final_kills()},

@@ -100,6 +100,8 @@ class Generator {
       write_text(folder_ / kLoadReady, "");
       begin(cluster, load, timer);
     });
+    timer.expires_at(tick_zero_);
+    timer.wait();
     cluster.run(0, [&] {
       timer.cancel();
       if (begin_) load.stop();

@@ -10,6 +10,7 @@
 #include "cli/hosts/run_checks.hpp"
 #include "cli/report/html.hpp"
 #include "cli/report/tables.hpp"
+#include "cli/report/units.hpp"
 
 namespace parley::cli::hosts {
 namespace {
@@ -105,6 +106,38 @@ chart::CurveChart latency_chart(const std::vector<SweepPoint>& points, const Ver
                             intervals[kThroughput].value("high", x) - x});
   }
   return chart;
+}
+
+std::string operations_svg(const std::vector<SweepPoint>& points, const VerbResult& sweep) {
+  std::string axis;
+  for (const auto& [path, value] : points.front().at)
+    if (value.is_number() && axis != "n") axis = path;
+  chart::Chart chart{{"Median latency", "ms"}, {axis, parameter_unit(axis)}};
+  for (std::size_t at = 0; at < sweep.points.size(); ++at) {
+    SweepPoint others = points[at];
+    double x = 0;
+    for (const auto& [path, value] : std::exchange(others.at, {})) {
+      if (path == axis && value.is_number()) {
+        x = value;
+      } else {
+        others.at.emplace_back(path, value);
+      }
+    }
+    const nlohmann::json intervals = sweep.points[at].value("intervals", nlohmann::json::object());
+    for (const auto& [metric, source] :
+         {std::pair("latency_ms_p50", "measured"), std::pair("simulated_latency_ms_p50", "simulated")}) {
+      if (!intervals.contains(metric)) continue;
+      const std::string name =
+          fmt::format("{}, {}", others.at.empty() ? others.experiment.protocol : others.label(), source);
+      auto series = std::ranges::find(chart.series, name, &chart::Series::name);
+      if (series == chart.series.end()) series = chart.series.insert(series, {name, {}});
+      const double mean = intervals[metric].at("mean");
+      series->samples.push_back({x, mean, intervals[metric].value("low", mean), intervals[metric].value("high", mean)});
+      std::ranges::sort(series->samples, {}, &chart::Sample::x);
+    }
+  }
+  if (chart.series.empty()) return "";
+  return axis.empty() ? chart::dot_plot(chart) : chart::lines(chart);
 }
 
 chart::CurveChart prediction_chart(const nlohmann::json& rows, const std::string& series) {

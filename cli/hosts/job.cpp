@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <future>
 #include <unistd.h>
 
 #include "cli/hosts/bottleneck.hpp"
@@ -13,113 +12,18 @@
 #include "cli/report/live_table.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/verbs/store_cluster.hpp"
-#include "deploy/cluster/run_plan.hpp"
 #include "deploy/fleet/stored_result.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/missed_faults.hpp"
-#include "experiment/interrupt.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli::hosts {
 namespace {
 
-// Waits for the end of a run.
-class Watcher {
- public:
-  Watcher(RemoteCluster& cluster, const Job& job, const Command& command, const std::atomic<bool>& stop)
-      : cluster_(cluster), job_(job), stop_(stop), shows_(!command.quiet && isatty(STDERR_FILENO) != 0) {}
-
-  FinishedRun watch(UsageLog& usage) {
-    FinishedRun run{.files = cluster_.files(), .has_length = job_.length.has_value()};
-    if (job_.load) {
-      await_load(usage);
-      if (job_.traces) settle();
-    } else if (job_.length) {
-      if (!await_length(*job_.length)) run.unfinished = "the stop condition was not reached";
-    } else {
-      await_fulfilment();
-      if (cluster_.has_plans()) run.unfinished = "a planned crash, kill or restart was still to come";
-    }
-    run.interrupted = was_signalled();
-    run.seconds = cluster_.seconds();
-    run.active_seconds = last_output_;
-    run.kills = static_cast<std::uint32_t>(cluster_.total("kills"));
-    run.failure = cluster_.failure();
-    return run;
-  }
-
- private:
-  // Whether the run can go on.
-  bool pump() {
-    cluster_.pump();
-    if (shows_)
-      table_.show(cluster_.statuses(), cluster_.seconds(), static_cast<std::uint32_t>(cluster_.total("kills")));
-    if (const double outputs = cluster_.total("outputs"); std::exchange(outputs_, outputs) != outputs)
-      last_output_ = cluster_.seconds();
-    return !stop_ && cluster_.failure().empty();
-  }
-
-  void await_load(UsageLog& usage) {
-    for (bool is_ending = false; cluster_.total("load_ended") < cluster_.generators(); usage.sample())
-      if (!pump() && !std::exchange(is_ending, true)) cluster_.end_load();
-  }
-
-  void settle() {
-    const double end = cluster_.seconds() + settling_seconds(job_.experiment());
-    while (cluster_.seconds() < end)
-      if (!pump()) return;
-  }
-
-  bool await_length(const RunLength& length) {
-    constexpr double kMaxStartSeconds = 60;
-    while (!cluster_.all_started())
-      if (!pump() || cluster_.seconds() > kMaxStartSeconds) return false;
-    const double end = cluster_.seconds() + length.seconds;
-    const auto wanted = static_cast<double>(length.operations);
-    while (cluster_.seconds() < end && (wanted == 0 || cluster_.total("operations") < wanted))
-      if (!pump()) return false;
-    return true;
-  }
-
-  // The replay has a thread of its own, because the agents must keep hearing from the controller.
-  bool is_fulfilled() {
-    cluster_.fetch(true);
-    std::future<bool> holds = std::async(std::launch::async, [this, kills = cluster_.final_kills()] {
-      const Experiment& experiment = job_.experiment();
-      const tcp::MergedTrace merged = merge_run(cluster_.files().traces(), experiment, job_.seed, kills);
-      VerbResult result =
-          find_protocol(experiment).replay(with_recorded_faults(experiment, merged.trace), merged.trace);
-      // These traces are still on their hosts' clocks.
-      std::erase_if(result.verdicts, [](const auto& verdict) { return verdict.property == "clients_linearizable"; });
-      return exit_status(result) != kExitUndecided;
-    });
-    while (holds.wait_for(std::chrono::milliseconds(10)) != std::future_status::ready) pump();
-    return holds.get();
-  }
-
-  // Copying traces would delay a fault, so nothing is looked at while one is due.
-  void await_fulfilment() {
-    constexpr double kLastAnswers = 5;  // to clients that ask again and again
-    constexpr double kLeastPause = 0.3;
-    const bool is_endless = serves_outside(job_.experiment(), find_protocol(job_.experiment()));
-    const double limit = job_.seconds + (is_endless && job_.traces ? kLastAnswers : 0);
-    const double planned = is_endless ? job_.seconds : seconds_of_link_plan(job_.experiment(), job_.seconds);
-    for (double next_look = std::max(planned, kLeastPause); cluster_.seconds() < limit && pump();) {
-      const double now = cluster_.seconds();
-      if (!job_.traces || now < next_look || cluster_.has_plans() || cluster_.total("recovering") > 0) continue;
-      if (is_fulfilled()) return;
-      next_look = cluster_.seconds() + std::max(kLeastPause, 3 * (cluster_.seconds() - now));
-    }
-  }
-
-  RemoteCluster& cluster_;
-  const Job& job_;
-  const std::atomic<bool>& stop_;
-  bool shows_;
-  LiveTable table_;
-  double outputs_ = 0;
-  double last_output_ = 0;
-};
+void await_load(LifeCycle& life, RemoteCluster& cluster, UsageLog& usage) {
+  for (bool is_ending = false; cluster.total("load_ended") < cluster.generators(); usage.sample())
+    if (!life.pump() && !std::exchange(is_ending, true)) cluster.end_load();
+}
 
 void add_bottleneck(const UsageLog& usage, const Job& job, VerbResult& result) {
   nlohmann::json& details = result.details;
@@ -157,10 +61,22 @@ void add_load(VerbResult load, nlohmann::json& details, VerbResult& result) {
 VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const std::atomic<bool>& stop) {
   const Experiment& experiment = job.experiment();
   RemoteCluster cluster(fleet, job);
-  cluster.start();
+  LiveTable table;
+  LifeCycle life(cluster, experiment, stop, [&, shows = !command.quiet && isatty(STDERR_FILENO) != 0] {
+    if (shows) table.show(cluster.statuses(), cluster.seconds(), cluster.kills());
+  });
+  life.start();
   UsageLog usage(fleet, cluster);
-  const FinishedRun run = Watcher(cluster, job, command, stop).watch(usage);
+  if (job.load) {
+    await_load(life, cluster, usage);
+    if (job.traces && !stop) life.settle(settling_seconds(experiment));
+  } else {
+    life.run({job.seconds, serves_outside(experiment, find_protocol(experiment)), job.length});
+  }
+  FinishedRun run = life.outcome();
   nlohmann::json details = cluster.stop();
+  for (const nlohmann::json& fault : details["faults"])
+    run.faults.push_back({fault.at("kind"), fault.at("process"), fault.at("happened")});
   cluster.fetch(false);
   VerbResult result;
   if (job.traces || !job.load) {
@@ -168,6 +84,7 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
     tcp::MergedTrace merged = cluster.merged(begin);
     details["timeline"] = step_timeline(merged.trace, begin);
     result = judge_run(experiment, find_protocol(experiment), run, std::move(merged));
+    if (!job.load) add_simulated_figures(experiment, run, cluster.distances(), stop, result);
     if (job.traces && !result.traces.empty()) add_conformance(command, experiment, stop, result);
   } else {
     if (!run.failure.empty()) result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, run.failure});

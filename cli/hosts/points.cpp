@@ -7,6 +7,7 @@
 #include <set>
 
 #include "cli/hosts/driver.hpp"
+#include "cli/input/experiment_of_command.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "cli/verbs/store_batches.hpp"
 #include "cli/verbs/verb_load.hpp"
@@ -124,10 +125,9 @@ void refuse_options(const Command& command) {
 Points read_points(const Command& command, const HostsCommand& given) {
   refuse_options(command);
   const std::filesystem::path& file = command.files.front();
-  std::vector<std::string> settings = command.settings;
-  settings.insert(settings.end(), given.load_settings.begin(), given.load_settings.end());
-  const nlohmann::json document =
-      read_document(command.experiment ? *command.experiment : read_file(file), file, settings);
+  Command loaded = command;
+  loaded.settings.insert(loaded.settings.end(), given.load_settings.begin(), given.load_settings.end());
+  const nlohmann::json document = document_of(loaded);
   Points points{{}, command.verb == "up" && is_quantas(document)};
   points.all = points.is_quantas ? read_quantas(document, file, QuantasMode::kConcrete) : parse_sweep(document, file);
   select_points(command.only, points.all);

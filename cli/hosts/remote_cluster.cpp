@@ -1,11 +1,13 @@
 #include "cli/hosts/remote_cluster.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <fmt/format.h>
 
 #include "cli/hosts/driver.hpp"
 #include "deploy/cluster/cluster_folder.hpp"
 #include "experiment/node/process_groups.hpp"
+#include "experiment/node/tick_zero.hpp"
 
 namespace parley::cli::hosts {
 namespace {
@@ -88,7 +90,6 @@ nlohmann::json RemoteCluster::preparation(std::size_t host, tcp::Cluster cluster
                          .processes = static_cast<std::uint32_t>(host_of_.size()),
                          .seed = job_.seed,
                          .traces = job_.traces,
-                         .counts_outputs = !job_.load && !job_.length,
                          .log_level = job_.point->log_level};
   for (const std::uint32_t id : processes_on(host)) {
     order.keys[id] = read_bytes(job_.folder / "keys" / fmt::format("{}.key", id));
@@ -105,9 +106,16 @@ nlohmann::json RemoteCluster::preparation(std::size_t host, tcp::Cluster cluster
   return request::write(order);
 }
 
-void RemoteCluster::start() {
+void RemoteCluster::launch() {
   fleet_.synchronise();
-  tick_zero_ = Clock::now();
+  fleet_.ask_all(request::write(request::Launch{}));
+}
+
+void RemoteCluster::begin() {
+  double farthest = 0;  // half a round trip, in microseconds
+  for (std::size_t host = 0; host < fleet_.size(); ++host)
+    farthest = std::max(farthest, fleet_[host].clock.latest().error);
+  tick_zero_ = Clock::now() + 3 * kTickZeroPoll + std::chrono::microseconds(std::llround(2 * farthest));
   std::vector<nlohmann::json> requests;
   for (std::size_t host = 0; host < fleet_.size(); ++host) {
     const HostClock& clock = fleet_[host].clock;
@@ -142,7 +150,17 @@ void RemoteCluster::end_load() {
 }
 
 double RemoteCluster::seconds() const {
-  return std::chrono::duration<double>(Clock::now() - tick_zero_).count();
+  return std::chrono::duration<double>(std::max(Clock::now(), tick_zero_) - tick_zero_).count();
+}
+
+// Nobody has probed a host without servers, so its own probes stand for both directions.
+HostDistances RemoteCluster::distances() const {
+  HostDistances all{{}, std::vector(fleet_.size(), std::vector<double>(fleet_.size()))};
+  for (const std::size_t host : host_of_) all.host_of.push_back(static_cast<std::uint32_t>(host));
+  for (std::size_t from = 0; from < fleet_.size(); ++from)
+    for (const auto& [to, milliseconds] : fleet_[from].round_trips)
+      all.one_way_ms[from][to] = all.one_way_ms[to][from] = milliseconds / 2;
+  return all;
 }
 
 double RemoteCluster::total(const char* member) const {
@@ -219,7 +237,7 @@ void RemoteCluster::fetch(bool traces_only) {
   for (std::size_t host = 0; host < fleet_.size(); ++host) {
     std::vector<std::string> names;
     for (const std::uint32_t id : processes_on(host))
-      for (const std::string_view ending : {"trace.jsonl", "result", "err"})
+      for (const std::string_view ending : {"trace.jsonl", "result", "tally", "err"})
         if (!traces_only || ending == "trace.jsonl") names.push_back(fmt::format("node-{}.{}", id, ending));
     for (std::uint32_t index = 0; index < generators(); ++index)
       for (const char* name : {kLoadResult, kLoadErrors, kLoadCounterexample})

@@ -33,7 +33,7 @@ class Report {
                           "syncs", "sync_seconds", "signatures", "signatures_off_loop", "signatures_on_cuda",
                           "signature_batches", "signature_batch_max"});
     html_ += frame_html(object_) + verdict_table({object_});
-    add_latencies();
+    is_load_ ? add_latencies() : add_operations();
     add_sizes();
     add_saturation();
     html_ += setting_html(object_.value("hosts", Json()), points_, is_load_);
@@ -71,15 +71,21 @@ class Report {
     write_text(out_ / (member + ".csv"), rows_to_csv(rows, columns));
   }
 
+  void add_operations() {
+    const std::string svg = operations_svg(points_, sweep_);
+    if (svg.empty()) return;
+    write_text(out_ / "latency_p50.svg", svg);
+    html_ += "<h2>Latency of an operation</h2>" + chart::figure(svg, "latency_p50");
+  }
+
   void add_latencies() {
-    if (is_load_)
-      html_ +=
-          "<h2>Throughput and latency</h2><p class=dim>Each curve follows the offered load. Bars are 95 % confidence "
-          "intervals over the runs of a point.</p>";
+    html_ +=
+        "<h2>Throughput and latency</h2><p class=dim>Each curve follows the offered load. Bars are 95 % confidence "
+        "intervals over the runs of a point.</p>";
     for (const auto& [share, name] :
          {std::pair("p50", "Median latency"), std::pair("p99", "99th percentile latency")}) {
       const std::string stem = std::string("latency_") + share;
-      if (is_load_) add_figure(latency_chart(points_, sweep_, std::string("latency_ms_") + share, name), stem);
+      add_figure(latency_chart(points_, sweep_, std::string("latency_ms_") + share, name), stem);
     }
   }
 
@@ -149,6 +155,8 @@ class Report {
     std::vector<std::string> columns{"point",          "verdict",       "runs", "operations_per_second",
                                      "latency_ms_p50", "latency_ms_p99"};
     if (is_load_) columns.insert(columns.end(), {"overloaded", "bottleneck"});
+    if (rows.front().contains("simulated_sent"))
+      columns.insert(columns.end(), {"simulated_latency_ms_p50", "sent", "simulated_sent"});
     html_ += "<h2>Points</h2>" + rows_to_html(rows, columns);
     if (!notes.empty()) html_ += "<h3>Notes</h3>" + rows_to_html(notes, {"point", "folder", "note"});
   }

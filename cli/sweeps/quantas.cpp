@@ -51,9 +51,7 @@ void add_quantas_metrics(const std::vector<SweepPoint>& points, VerbResult& resu
   for (std::size_t index = 0; index < points.size(); ++index) {
     json& point = result.points.at(index);
     const bool concrete = result.verb == "up";
-    json metrics = point.at("metrics");
-    if (concrete) metrics["sent"] = metrics.at("messages");  // nodes count a broadcast as one message sent
-    point["quantas"] = quantas_metrics(points[index].experiment.protocol, metrics);
+    point["quantas"] = quantas_metrics(points[index].experiment.protocol, point.at("metrics"));
     if (concrete) point["quantas"].erase("latency");  // it is in rounds; see latency_ms_p50
   }
   const StudyTable table = quantas_table(result.points);

@@ -27,6 +27,7 @@ void add_test_metrics(const std::vector<VerbResult>& tests, VerbResult& point) {
   }
   for (const char* name : {"messages", "sent", "steps", "outputs", "operations"})
     point.metrics[name] = std::round(point.metrics[name] * static_cast<double>(moments[name].count()));
+  if (point.metrics.contains("simulated_sent")) point.metrics["simulated_sent"] *= static_cast<double>(tests.size());
   point.metrics["runs"] = static_cast<double>(tests.size());
 }
 

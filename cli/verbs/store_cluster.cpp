@@ -6,12 +6,13 @@
 #include <unistd.h>
 #include <utility>
 
+#include <boost/asio/post.hpp>
+
 #include "cli/input/experiment_of_command.hpp"
 #include "cli/verbs/store_batches.hpp"
 #include "deploy/cluster/cluster_experiment.hpp"
 #include "experiment/engines/missed_faults.hpp"
 #include "experiment/engines/replay_summary.hpp"
-#include "experiment/interrupt.hpp"
 #include "experiment/modules/parameters_in_effect.hpp"
 #include "experiment/node/cluster_rules.hpp"
 #include "experiment/node/link_shape.hpp"
@@ -175,26 +176,22 @@ std::size_t StoreCluster::text_bytes() const {
 
 void StoreCluster::run(double seconds, std::function<void()> on_end) {
   on_end_ = std::move(on_end);
-  begin_ = std::chrono::steady_clock::now();
   for (const std::string& setting : tcp::unsafe_overrides(cluster_))
     fmt::print(stderr, "parley: warning: unsafe override {}; acknowledged writes may be lost, or the store may stall\n",
                setting);
-  if (local_) local_->start();
+  std::optional<LifeCycle> life;
+  if (local_) life.emplace(*local_, *experiment_, stop_).start();
+  begin_ = std::chrono::steady_clock::now();
   for (tcp::SharedTransport& transport : transports_) transport.start();
   pool_.start();
   watch(seconds);
   io_.run();
-  if (local_ && traces_) settle();
-  if (local_) local_->stop();
-}
-
-// Ctrl-C is the usual end of a gateway, so only --timeout cuts this short.
-void StoreCluster::settle() {
-  const double end = local_->seconds() + settling_seconds(*experiment_);
-  while (local_->seconds() < end && seconds_left().value_or(1) > 0 && failure_.empty()) {
-    local_->pump(std::chrono::milliseconds(20));
+  if (!local_) return;
+  if (traces_ && failure_.empty()) {
+    life->settle(settling_seconds(*experiment_));
     watch_servers();
   }
+  local_->stop();
 }
 
 void StoreCluster::end() {
@@ -229,7 +226,7 @@ void StoreCluster::stop_transports(std::chrono::milliseconds limit) {
 void StoreCluster::await_sessions(std::chrono::seconds patience, std::function<void(bool)> then) {
   opening_patience_ = patience;
   on_open_ = std::move(then);
-  watch_opening(0, std::chrono::steady_clock::now());
+  boost::asio::post(io_, [this] { watch_opening(0, std::chrono::steady_clock::now()); });
 }
 
 void StoreCluster::watch_opening(std::size_t open, std::chrono::steady_clock::time_point since) {

@@ -89,7 +89,6 @@ class StoreCluster {
   void watch(double seconds);
   void watch_servers();
   void stop_sessions(std::chrono::steady_clock::time_point since);
-  void settle();
   void watch_answers();
   void watch_identity();
   void note_links();

@@ -18,18 +18,6 @@ VerbResult run_cluster(const Experiment& experiment, const ProtocolEntry& entry,
                        const std::filesystem::path& folder, double seconds,
                        const LocalClusterOptions& cluster_options = {});
 
-// How a cluster ended, wherever it ran.
-struct FinishedRun {
-  RunFolder files;
-  bool has_length = false;      // it was to end by a RunLength; its trace is kept only as a counterexample
-  bool interrupted = false;     // by a signal
-  double seconds = 0;           // from tick 0 to the stop
-  double active_seconds = 0;    // to the last output
-  std::uint32_t kills = 0;      // carried out
-  std::string failure = {};     // of a process that ended by itself
-  std::string unfinished = {};  // what was still to happen
-};
-
 // The verdicts and metrics of `up`. Throws EnvironmentError after a failure that left no trace.
 VerbResult judge_run(const Experiment& experiment, const ProtocolEntry& entry, const FinishedRun& run,
                      tcp::MergedTrace merged);

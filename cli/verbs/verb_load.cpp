@@ -187,11 +187,11 @@ int run_load(const Command& command, const std::atomic<bool>& stop) {
                      pool.submit(std::move(request), std::move(done));
                    });
   const auto start = [&](bool) { load.start([&cluster] { cluster.end(); }); };
-  // The servers' start can outlast the warm-up, but planned faults do not wait for it, and must happen under load.
+  // The first election can outlast the warm-up, but planned faults do not wait for it, and must happen under load.
   const bool awaits_servers = command.cluster.empty() && !has_timed_faults(cluster.experiment());
   // Several waves of sessions would outlast the warm-up.
   const bool has_waves = cluster.pool().size() > store::SessionPool::kOpenAtOnce;
-  awaits_servers || has_waves ? cluster.await_sessions(std::chrono::seconds(10), start) : start(true);
+  cluster.await_sessions(std::chrono::seconds(awaits_servers || has_waves ? 10 : 0), start);
   cluster.run(0, [&load] { load.stop(); });
   if (!cluster.failure().empty() && load.answered() == 0) throw EnvironmentError(cluster.failure());
   const store::LoadReport report = load.take();

@@ -15,14 +15,12 @@
 #include "cli/verbs/up.hpp"
 #include "deploy/cluster/cluster_folder.hpp"
 #include "deploy/cluster/local_cluster.hpp"
-#include "deploy/cluster/run_plan.hpp"
+#include "deploy/cluster/run_figures.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/missed_faults.hpp"
 #include "experiment/engines/read_traces.hpp"
 #include "experiment/engines/replay_summary.hpp"
-#include "experiment/interrupt.hpp"
 #include "experiment/modules/loaded.hpp"
-#include "experiment/modules/module.hpp"
 #include "experiment/node/process_groups.hpp"
 #include "experiment/sweeps/quantas/quantas.hpp"
 #include "net/cluster/shell_words.hpp"
@@ -32,35 +30,6 @@
 namespace parley::cli {
 
 namespace {
-
-double percentile(const std::vector<std::uint64_t>& sorted, double share) {
-  if (sorted.empty()) return 0;
-  const auto index = static_cast<std::size_t>(share * static_cast<double>(sorted.size() - 1) + 0.5);
-  return static_cast<double>(sorted[index]) / 1000.0;
-}
-
-// Where a problem names no operations, a process has one only if it outputs once, as a broadcast or a decision does.
-void add_metrics(const Experiment& experiment, const FinishedRun& run, double seconds, VerbResult& result) {
-  const std::vector<std::uint32_t> groups = process_groups(experiment);
-  const std::size_t nodes_per_report = groups.empty() ? 1 : std::ranges::max(groups);
-  bool outputs_repeat = false;
-  std::vector<std::uint64_t> latencies;
-  for (const NodeReport& report : run.files.reports()) {
-    outputs_repeat |= report.latencies_us.size() > nodes_per_report;
-    latencies.insert(latencies.end(), report.latencies_us.begin(), report.latencies_us.end());
-    for (const auto& [name, value] : report.metrics.items())
-      if (value.is_number() && name != "steps") result.metrics[name] += value.get<double>();  // replay counted them
-  }
-  const bool is_timed = loaded_module(experiment.protocol).table->facts.has_operations || !outputs_repeat;
-  if (!is_timed && !run.has_length) latencies.clear();  // a stop condition counts outputs
-  std::sort(latencies.begin(), latencies.end());
-  result.metrics["operations"] = static_cast<double>(latencies.size());
-  result.metrics["operations_per_second"] = seconds > 0 ? static_cast<double>(latencies.size()) / seconds : 0;
-  result.metrics["kills"] = run.kills;
-  if (!is_timed) return;
-  result.metrics["latency_ms_p50"] = percentile(latencies, 0.5);
-  result.metrics["latency_ms_p99"] = percentile(latencies, 0.99);
-}
 
 // The trace does not show these messages, so the run would pass for one with a lossy network.
 void report_refused_messages(const Experiment& experiment, VerbResult& result) {
@@ -74,89 +43,9 @@ void report_refused_messages(const Experiment& experiment, VerbResult& result) {
 }
 
 // Traces that reach their limit together show no gap in each other, but the nodes count their steps.
-bool outran_traces(const RunFolder& files, const Experiment& experiment, std::size_t traced_steps) {
+bool outran_traces(const RunFolder& files, const Experiment& experiment, double steps, std::size_t traced_steps) {
   const std::uint64_t limit = experiment.deploy.trace_mib << 20;
-  double steps = 0;
-  for (const NodeReport& report : files.reports())
-    if (report.metrics.contains("steps")) steps += report.metrics["steps"].get<double>();
   return limit > 0 && files.trace_bytes() >= limit && steps > static_cast<double>(traced_steps);
-}
-
-// Judging costs a replay of all so far. How long that takes is measured, so that there is time for it in the end.
-class Judge {
- public:
-  Judge(const LocalCluster& cluster, const Experiment& experiment, const ProtocolEntry& entry)
-      : cluster_(cluster), experiment_(experiment), entry_(entry) {}
-
-  bool is_decided() {
-    const std::uint64_t bytes = cluster_.files().trace_bytes();
-    const double before = cluster_.seconds();
-    const world::Trace trace = cluster_.merged().trace;
-    const ExitStatus status = exit_status(entry_.replay(with_recorded_faults(experiment_, trace), trace));
-    last_seconds_ = cluster_.seconds() - before;
-    seconds_a_byte_ = last_seconds_ / static_cast<double>(std::max<std::uint64_t>(bytes, 1));
-    return status != kExitUndecided;
-  }
-
-  double last_seconds() const { return last_seconds_; }
-
-  // Whether --timeout leaves no more time than stopping, judging and writing will take.
-  bool must_end() const {
-    const std::optional<double> left = seconds_left();
-    if (!left) return false;
-    constexpr double kMargin = 3;  // there are two replays, and the machine may be busier then
-    const double stopping = std::min(1.0, 0.1 * (*left + cluster_.seconds()));
-    return *left < stopping + kMargin * seconds_a_byte_ * static_cast<double>(cluster_.files().trace_bytes());
-  }
-
- private:
-  const LocalCluster& cluster_;
-  const Experiment& experiment_;
-  const ProtocolEntry& entry_;
-  double last_seconds_ = 0;
-  double seconds_a_byte_ = 1e-7;  // an estimate, until a replay has been timed
-};
-
-// Polls the cluster until everything its properties ask for has happened, or one is violated. Looks are ever rarer, as
-// they cost more and more.
-double wait_for_fulfilment(LocalCluster& cluster, const Experiment& experiment, const ProtocolEntry& entry,
-                           const VerbOptions& options, double seconds, bool whole_time) {
-  Judge judge(cluster, experiment, entry);
-  LiveTable table;
-  double next_look = 0.3;
-  const double least = whole_time ? seconds : seconds_of_link_plan(experiment, seconds);
-  constexpr double kLastAnswers = 5;  // to clients that ask again and again
-  const double limit = whole_time && experiment.deploy.trace_mib > 0 ? seconds + kLastAnswers : seconds;
-  double quiet_since = 0;
-  std::size_t outputs = 0;
-  while (cluster.seconds() < limit && !options.stop->load() && cluster.failure().empty() && !judge.must_end()) {
-    cluster.pump(std::chrono::milliseconds(50));
-    if (options.progress) table.show(cluster.statuses(), cluster.seconds(), cluster.kills());
-    if (cluster.outputs() != outputs) {
-      outputs = cluster.outputs();
-      quiet_since = cluster.seconds();
-    }
-    if (cluster.seconds() < next_look || experiment.deploy.trace_mib == 0) continue;
-    if (judge.is_decided() && !cluster.has_plans() && !cluster.is_recovering() && cluster.seconds() >= least) break;
-    next_look = cluster.seconds() + std::max(0.3, 5 * judge.last_seconds());
-    if (cluster.seconds() < least) next_look = std::min(next_look, least);
-  }
-  return quiet_since;
-}
-
-// Whether the run reached its length.
-bool wait_for_length(LocalCluster& cluster, const Judge& judge, const RunLength& length, const VerbOptions& options) {
-  constexpr double kMaxStartSeconds = 60;
-  const auto pump = [&] {
-    cluster.pump(std::chrono::milliseconds(10));
-    return !options.stop->load() && cluster.failure().empty() && !judge.must_end();
-  };
-  while (!cluster.all_started())
-    if (!pump() || cluster.seconds() > kMaxStartSeconds) return false;
-  const double end = cluster.seconds() + length.seconds;
-  while (cluster.seconds() < end && (length.operations == 0 || cluster.operations() < length.operations))
-    if (!pump()) return false;
-  return true;
 }
 
 }  // namespace
@@ -167,20 +56,17 @@ VerbResult run_cluster(const Experiment& experiment, const ProtocolEntry& entry,
   LocalClusterOptions watched = cluster_options;
   watched.status = options.progress || watched.length;
   LocalCluster cluster(experiment, entry.processes(experiment), folder, options.seed, watched);
-  cluster.start();
-  FinishedRun run{.files = cluster.files(), .has_length = watched.length.has_value()};
-  if (!watched.length) {
-    run.active_seconds = wait_for_fulfilment(cluster, experiment, entry, options, seconds, watched.whole_time);
-    if (cluster.has_plans()) run.unfinished = "a planned crash, kill or restart was still to come";
-  } else if (!wait_for_length(cluster, Judge(cluster, experiment, entry), *watched.length, options)) {
-    run.unfinished = "the stop condition was not reached";
-  }
-  run.interrupted = options.stop->load() && seconds_left().value_or(1) > 0;
-  run.seconds = cluster.seconds();
+  LiveTable table;
+  LifeCycle life(cluster, experiment, *options.stop, [&] {
+    if (options.progress) table.show(cluster.statuses(), cluster.seconds(), cluster.kills());
+  });
+  life.start();
+  life.run({seconds, watched.whole_time, watched.length});
+  FinishedRun run = life.outcome();
   cluster.stop();
-  run.kills = cluster.kills();
-  run.failure = cluster.failure();
+  run.faults = cluster.timed_faults();
   VerbResult result = judge_run(experiment, entry, run, cluster.merged());
+  add_simulated_figures(experiment, run, {}, *options.stop, result);
   report_armed_kills(experiment, cluster.armed_kills(), result);
   result.seconds = cluster.seconds();
   return result;
@@ -215,14 +101,13 @@ VerbResult judge_run(const Experiment& experiment, const ProtocolEntry& entry, c
   if (!run.failure.empty()) result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, run.failure});
   if (run.failure.empty() && !run.unfinished.empty())
     result.verdicts.push_back({"cluster", Verdict::kUnknown, 0, end + ": " + run.unfinished});
-  if (merged.unsent > 0 || outran_traces(run.files, experiment, steps))
+  ClusterTally tally = read_tallies(run.files.path, run.files.processes);
+  if (merged.unsent > 0 || outran_traces(run.files, experiment, tally.counters["steps"], steps))
     result.verdicts.push_back(
         {"trace", Verdict::kUnknown, 0,
          fmt::format("ends at its limit after {} steps: later steps were not checked; see /deploy/trace_mib", steps)});
-  const double active =
-      run.has_length && steps > 0 ? static_cast<double>(merged.trace.steps.back().tick) / 1e6 : run.active_seconds;
   report_faults_missed_by_cluster(experiment, merged.trace, run.seconds, result, run.kills);
-  add_metrics(experiment, run, active, result);
+  add_run_figures(as_run, run, tally, result);
   report_refused_messages(experiment, result);
   if (!keeps_trace) return result;
   keep_real_run("up.trace.jsonl", std::move(merged.trace), entry.properties, result);

@@ -10,10 +10,10 @@
 #include <utility>
 
 #include "deploy/cluster/cluster_folder.hpp"
-#include "deploy/cluster/run_plan.hpp"
+#include "experiment/kept_files.hpp"
 #include "experiment/modules/loaded.hpp"
-#include "experiment/node/link_shape.hpp"
 #include "experiment/node/process_groups.hpp"
+#include "experiment/node/tick_zero.hpp"
 #include "net/cluster/disk_fault_text.hpp"
 #include "net/tcp/cluster.hpp"
 #include "support/error.hpp"
@@ -60,15 +60,10 @@ LocalCluster::Clock::time_point LocalCluster::at(Ticks tick) const {
 }
 
 void LocalCluster::plan_crashes() {
-  constexpr std::chrono::hours kUntilItHappens{24 * 365};  // a disk shows its fault when it is next written to
   for (const faults::CrashFault& crash : experiment_.faults.crashes) {
     const bool killed = crash.by == faults::CrashCause::kKill;
     due_.push_back({at(crash.at_tick), crash.process.value, killed ? Act::kKill : Act::kExpectDown, {}});
     if (crash.restart_at_tick) due_.push_back({at(*crash.restart_at_tick), crash.process.value, Act::kRestart, {}});
-    if (killed) continue;
-    const bool torn = crash.by == faults::CrashCause::kTornWrite;
-    disk_faults_.push_back({crash.process.value, torn ? tcp::DiskFaultKind::kTornWrite : tcp::DiskFaultKind::kSyncError,
-                            at(crash.at_tick), at(crash.at_tick) + kUntilItHappens});
   }
   for (const sim::Join& join : experiment_.joins)
     due_.push_back({at(Ticks{join.at_tick}), join.process.value, Act::kRestart, {}});
@@ -78,11 +73,7 @@ void LocalCluster::plan_crashes() {
 
 void LocalCluster::plan_pauses() {
   for (const faults::PauseFault& pause : experiment_.faults.pauses) {
-    if (pause.by == faults::PauseCause::kFullDisk) {
-      disk_faults_.push_back(
-          {pause.process.value, tcp::DiskFaultKind::kFull, at(pause.from_tick), at(pause.until_tick)});
-      continue;
-    }
+    if (pause.by == faults::PauseCause::kFullDisk) continue;
     due_.push_back({at(pause.from_tick), pause.process.value, Act::kStop, {}});
     due_.push_back({at(pause.until_tick), pause.process.value, Act::kContinue, {}});
   }
@@ -90,7 +81,7 @@ void LocalCluster::plan_pauses() {
 
 // For as long as the cluster runs; who comes and goes keeps no cluster up.
 void LocalCluster::carry_out_churn() {
-  const auto now = static_cast<std::uint64_t>(std::max(0.0, seconds()) * 1000) / experiment_.deploy.tick_ms;
+  const auto now = static_cast<std::uint64_t>(seconds() * 1000) / experiment_.deploy.tick_ms;
   while (churn_ && churn_->next_tick() <= now) {
     const sim::Agenda::Plan plan = churn_->take();
     if (!is_here(plan.process.value)) continue;
@@ -104,15 +95,29 @@ bool LocalCluster::is_here(std::uint32_t id) const {
   return !options_.share || options_.share->contains(ProcessId{id});
 }
 
-void LocalCluster::start(Clock::time_point tick_zero) {
-  begin_ = tick_zero;
-  plan_crashes();
-  std::erase_if(due_, [&](const Due& due) { return !is_here(due.process); });
+void LocalCluster::launch() {
   ProcessSet later;
   for (const sim::Join& join : experiment_.joins) later.insert(join.process);
   const std::size_t own = options_.clients ? processes_.size() : experiment_.n;
   for (std::uint32_t id = 0; id < own; ++id)
     if (!later.contains(ProcessId{id}) && !processes_[id].is_hosted && is_here(id)) spawn(id);
+}
+
+bool LocalCluster::is_linked() const {
+  return std::ranges::none_of(processes_, [](const Process& one) { return one.is_before(Stage::kLinked); });
+}
+
+void LocalCluster::begin() {
+  begin_at(Clock::now() + 2 * kTickZeroPoll);
+}
+
+void LocalCluster::begin_at(Clock::time_point tick_zero) {
+  begin_ = tick_zero;
+  plan_crashes();
+  std::erase_if(due_, [&](const Due& due) { return !is_here(due.process); });
+  carry_out_due(begin_);  // a fault at tick 0 precedes the first step
+  write_atomically(folder_ / kTickZeroFile, std::to_string(begin_.time_since_epoch() / std::chrono::microseconds(1)),
+                   false);
 }
 
 void LocalCluster::spawn(std::uint32_t id) {
@@ -135,9 +140,7 @@ void LocalCluster::spawn(std::uint32_t id) {
   } else {
     words.emplace_back("--no-trace");
   }
-  const bool is_measured = options_.share || !options_.clients;  // nobody counts its outputs
-  const bool counts_outputs = (options_.trace && !options_.length) || (!is_measured && !kill_armed_.empty());
-  if (!counts_outputs) words.emplace_back("--quiet");
+  words.emplace_back("--quiet");
   for (const Kill& kill : experiment_.deploy.kills) words.insert(words.end(), {"--print-output", kill.on_output});
   if (!options_.log_level.empty()) words.insert(words.end(), {"--log-level", options_.log_level});
   for (std::string& word : user_module_arguments(experiment_.protocol)) words.push_back(std::move(word));
@@ -149,9 +152,10 @@ void LocalCluster::spawn(std::uint32_t id) {
   }
   for (std::string& fault : disk_faults_of(id)) words.insert(words.end(), {"--disk-fault", std::move(fault)});
   std::vector<std::string> runner = namespaces_ ? namespaces_->enter(id) : std::vector<std::string>{};
-  if (experiment_.deploy.shape) runner.insert(runner.end(), {"env", tick_zero_setting(begin_)});
-  if (!processes_[id].has_returned && begins_with_all(experiment_))
-    runner.insert(runner.end(), {"env", std::string(kAwaitLinksVariable) + "=1"});
+  const auto joining =
+      std::ranges::count_if(experiment_.joins, [&](const auto& join) { return join.process.value < experiment_.n; });
+  if (Clock::now() < begin_)
+    runner.insert(runner.end(), {"env", fmt::format("{}={}", kFirstServersVariable, experiment_.n - joining)});
   processes_[id].child.emplace(words, runner, folder_ / fmt::format("node-{}.err", id));
 }
 
@@ -173,14 +177,19 @@ void LocalCluster::retire(std::uint32_t id) {
 
 // Those that are still to come, or last: what ended a process is over when it comes back.
 std::vector<std::string> LocalCluster::disk_faults_of(std::uint32_t id) const {
+  using Kind = tcp::DiskFaultKind;
+  constexpr std::chrono::hours kUntilItHappens{24 * 365};  // a disk shows its fault when it is next written to
   std::vector<std::string> words;
-  const auto now = Clock::now();
-  for (const PlannedDiskFault& fault : disk_faults_) {
-    const bool over = fault.kind == tcp::DiskFaultKind::kFull ? fault.until <= now : fault.from <= now;
-    if (fault.process != id || over) continue;
-    const auto since = [now](Clock::time_point at) { return std::max(Clock::duration::zero(), at - now); };
-    words.push_back(to_text(tcp::DiskFault{fault.kind, since(fault.from), since(fault.until)}));
-  }
+  const auto until = [&, now = std::max(Clock::now(), begin_) - begin_](Ticks tick) {
+    return std::chrono::milliseconds(tick.count * experiment_.deploy.tick_ms) - now;
+  };
+  for (const faults::CrashFault& crash : experiment_.faults.crashes)
+    if (crash.process.value == id && crash.by != faults::CrashCause::kKill && until(crash.at_tick).count() >= 0)
+      words.push_back(to_text({crash.by == faults::CrashCause::kTornWrite ? Kind::kTornWrite : Kind::kSyncError,
+                               until(crash.at_tick), kUntilItHappens}));
+  for (const faults::PauseFault& pause : experiment_.faults.pauses)
+    if (pause.process.value == id && pause.by == faults::PauseCause::kFullDisk && until(pause.until_tick).count() > 0)
+      words.push_back(to_text({Kind::kFull, std::max(until(pause.from_tick), {}), until(pause.until_tick)}));
   return words;
 }
 
@@ -224,6 +233,7 @@ void LocalCluster::read_outputs(std::uint32_t id) {
   if (!processes_[id].child) return;
   for (const std::string& line : processes_[id].child->read_lines()) {
     if (line.starts_with("output ")) on_output(id, line.substr(7));
+    if (line == "linked") processes_[id].stage = Stage::kLinked;
     if (line == "started") on_started(id);
     if (line == "connected") processes_[id].stage = Stage::kConnected;
     if (line == "connected" && processes_[id].has_returned && !processes_[id].is_churned) last_return_ = Clock::now();
@@ -241,10 +251,11 @@ std::vector<nlohmann::json> LocalCluster::statuses() const {
   return statuses;
 }
 
-bool LocalCluster::all_started() const {
-  return std::ranges::all_of(processes_, [](const Process& process) {
-    return !process.child || process.expected_down || process.status.is_object();
-  });
+std::vector<TimedEvent> LocalCluster::timed_faults() const {
+  std::vector<TimedEvent> events;
+  for (const InjectedFault& fault : injected_)
+    events.push_back({fault.kind, fault.process, std::chrono::duration<double>(fault.happened - begin_).count()});
+  return events;
 }
 
 std::uint64_t LocalCluster::operations() const {
@@ -255,7 +266,6 @@ std::uint64_t LocalCluster::operations() const {
 }
 
 void LocalCluster::on_output(std::uint32_t id, const std::string& text) {
-  ++outputs_;
   const auto is_its_kill = [&](const Due& due) { return due.process == id && (due.is_final || due.restart_after_ms); };
   if (processes_[id].expected_down || std::ranges::any_of(due_, is_its_kill)) return;  // a second would hit nothing
   for (std::size_t index = 0; index < kill_armed_.size(); ++index) {
@@ -277,7 +287,8 @@ void LocalCluster::plan_kill(const KillTrigger& trigger) {
 void LocalCluster::carry_out(const Due& due) {
   Process& process = processes_[due.process];
   const bool runs = process.child && process.child->running();
-  const auto record = [&](const char* kind) { injected_.push_back({kind, due.process, due.at, Clock::now()}); };
+  const auto now = std::max(Clock::now(), begin_);
+  const auto record = [&](const char* kind) { injected_.push_back({kind, due.process, due.at, now}); };
   if (due.act == Act::kRestart) {
     if (runs && !process.expected_down) return;
     if (runs && process.failing_since) record("crash");
@@ -355,10 +366,11 @@ void LocalCluster::stop() {
   };
   while (any_running() && Clock::now() < limit) pump(std::chrono::milliseconds(10));
   for (std::uint32_t id = 0; id < processes_.size(); ++id) retire(id);
+  std::filesystem::remove(folder_ / kTickZeroFile);
 }
 
 double LocalCluster::seconds() const {
-  return std::chrono::duration<double>(Clock::now() - begin_).count();
+  return std::chrono::duration<double>(std::max(Clock::now(), begin_) - begin_).count();
 }
 
 bool LocalCluster::has_plans() const {

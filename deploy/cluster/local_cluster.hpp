@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-#include "deploy/cluster/run_folder.hpp"
+#include "deploy/cluster/life_cycle.hpp"
 #include "experiment/experiment.hpp"
 #include "experiment/run_length.hpp"
 #include "net/cluster/child.hpp"
@@ -57,25 +57,31 @@ struct LocalClusterOptions {
 // Of a cluster's folder, made when missing.
 PathLock lock_folder(const std::filesystem::path& folder);
 
-class LocalCluster {
+class LocalCluster : public RunningCluster {
  public:
   // Makes the folder as make_cluster_folder does. `processes` includes clients. Throws EnvironmentError, InputError.
   LocalCluster(const Experiment& experiment, std::uint32_t processes, std::filesystem::path folder, std::uint64_t seed,
                const LocalClusterOptions& options = {});
 
-  void start(std::chrono::steady_clock::time_point tick_zero = std::chrono::steady_clock::now());
+  void launch() override;
+  bool is_linked() const override;
+  void begin() override;
+  void begin_at(std::chrono::steady_clock::time_point tick_zero);
+  // Both at once, without a wait for links.
+  void start(std::chrono::steady_clock::time_point tick_zero = std::chrono::steady_clock::now()) {
+    launch();
+    begin_at(tick_zero);
+  }
+  void pump() override { pump(std::chrono::milliseconds(20)); }
   // Waits up to `limit` for news of the children or of `watched`; carries out kills and restarts that are due.
   void pump(std::chrono::milliseconds limit, std::vector<pollfd> watched = {});
   // SIGTERM, a grace period, SIGKILL. What was planned for later does not happen any more.
   void stop();
 
-  std::size_t outputs() const { return outputs_; }
   // What each process said last of how it stands (`node --status`); null where it is down or has said nothing.
   std::vector<nlohmann::json> statuses() const;
-  // Both need LocalClusterOptions::status.
-  bool all_started() const;
-  std::uint64_t operations() const;
-  std::uint32_t kills() const { return kills_done_; }
+  std::uint64_t operations() const override;  // needs LocalClusterOptions::status
+  std::uint32_t kills() const override { return kills_done_; }
   // The entries of deploy/kills that nothing has triggered.
   std::vector<std::size_t> armed_kills() const {
     std::vector<std::size_t> armed;
@@ -83,13 +89,10 @@ class LocalCluster {
       if (kill_armed_[index]) armed.push_back(index);
     return armed;
   }
-  double seconds() const;
-  // Kills that are still to come, or processes that will be back and have made no step yet.
-  bool has_plans() const;
-  // A process is starting, or has had no time to talk to the others since it came back.
-  bool is_recovering() const;
-  // What a child that ended by itself left behind; empty when none did.
-  const std::string& failure() const { return failure_; }
+  double seconds() const override;
+  bool has_plans() const override;
+  bool is_recovering() const override;
+  std::string failure() const override { return failure_; }
   // The same, for who goes on all the same: the next child that ends by itself is told of then.
   std::string take_failure() { return std::exchange(failure_, {}); }
   bool any_runs() const;
@@ -98,18 +101,19 @@ class LocalCluster {
   std::vector<KillTrigger> take_triggers() { return std::exchange(triggers_, {}); }
   void plan_kill(const KillTrigger& trigger);
   const std::vector<InjectedFault>& injected() const { return injected_; }
-  const FinalKills& final_kills() const { return final_kills_; }
+  std::vector<TimedEvent> timed_faults() const;
+  const FinalKills& final_kills() const override { return final_kills_; }
   // CPU time, traffic and syncs by name, after stop(). Needs LocalClusterOptions::status.
   const std::map<std::string, double>& usage(std::uint32_t id) const { return processes_[id].usage; }
 
   // The traces so far as one, as far as they fit together: nodes that still run, or whose traces are full, may lack
   // what others have.
   tcp::MergedTrace merged() const;
-  RunFolder files() const { return {folder_, static_cast<std::uint32_t>(processes_.size())}; }
+  RunFolder files() const override { return {folder_, static_cast<std::uint32_t>(processes_.size())}; }
 
  private:
   using Clock = std::chrono::steady_clock;
-  enum class Stage : std::uint8_t { kSpawned, kStarted, kConnected };
+  enum class Stage : std::uint8_t { kSpawned, kLinked, kStarted, kConnected };
   struct Process {
     Stage stage = Stage::kSpawned;
     bool has_returned = false;  // by a planned restart or join
@@ -142,12 +146,6 @@ class LocalCluster {
     Clock::duration delay = {};
     bool is_final = false;  // an entry of deploy/kills without a restart
   };
-  struct PlannedDiskFault {
-    std::uint32_t process;
-    tcp::DiskFaultKind kind;
-    Clock::time_point from;
-    Clock::time_point until;
-  };
 
   std::vector<tcp::Address> addresses() const;
   Clock::time_point at(Ticks tick) const;
@@ -172,17 +170,15 @@ class LocalCluster {
   std::uint64_t seed_;
   LocalClusterOptions options_;
   std::unique_ptr<Namespaces> namespaces_;
-  Clock::time_point begin_ = Clock::now();
+  Clock::time_point begin_ = Clock::time_point::max();
   Clock::time_point last_return_;
   std::vector<Process> processes_;
   std::vector<Due> due_;
-  std::vector<PlannedDiskFault> disk_faults_;
   std::optional<sim::ChurnClock> churn_;
   std::vector<bool> kill_armed_;  // by entry of the experiment's kills
   std::vector<KillTrigger> triggers_;
   std::vector<InjectedFault> injected_;
   FinalKills final_kills_;
-  std::size_t outputs_ = 0;
   std::uint32_t kills_done_ = 0;
   std::string failure_;
 };

@@ -56,18 +56,6 @@ std::uint64_t RunFolder::trace_bytes() const {
   return bytes;
 }
 
-std::vector<NodeReport> RunFolder::reports() const {
-  std::vector<NodeReport> all;
-  for (std::uint32_t id = 0; id < processes; ++id) {
-    std::ifstream in(path / fmt::format("node-{}.result", id));
-    const nlohmann::json document = nlohmann::json::parse(in, nullptr, false);
-    if (!document.is_object()) continue;  // killed and not restarted
-    all.push_back({id, document.value("latencies_us", std::vector<std::uint64_t>{}),
-                   document.value("metrics", nlohmann::json::object())});
-  }
-  return all;
-}
-
 tcp::MergedTrace merge_run(const std::vector<world::Trace>& traces, const Experiment& experiment, std::uint64_t seed,
                            const FinalKills& kills) {
   tcp::MergedTrace merged = tcp::merge_traces(traces, tcp::Unsent::kEnd);

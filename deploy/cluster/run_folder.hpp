@@ -1,4 +1,4 @@
-// What the nodes of one run left in a folder: their traces and results.
+// What the nodes of one run left in a folder: their traces.
 #pragma once
 
 #include <cstdint>
@@ -11,12 +11,6 @@
 
 namespace parley::cli {
 
-struct NodeReport {
-  std::uint32_t id = 0;
-  std::vector<std::uint64_t> latencies_us;
-  nlohmann::json metrics;
-};
-
 struct RunFolder {
   std::filesystem::path path;
   std::uint32_t processes = 0;
@@ -26,7 +20,6 @@ struct RunFolder {
   // A killed node cannot note its own end, so its plan goes from `merged` into the header of each trace.
   void record_faults(const world::Trace& merged) const;
   std::uint64_t trace_bytes() const;
-  std::vector<NodeReport> reports() const;
 };
 
 // As far as they fit together: nodes that still run, or whose traces are full, may lack what others have.

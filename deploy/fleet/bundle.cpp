@@ -21,7 +21,7 @@
 namespace parley::cli::hosts {
 namespace {
 
-constexpr const char* kUserModule = "protocol.so";
+constexpr const char* kHostedProgram = "protocol";
 
 // Arguments: the architecture, then digest, size and name of each file, then "end" and the agent's arguments. Files are
 // kept under their digests and linked into a private folder, so hosts may share a home folder, and builds cannot mix.
@@ -30,7 +30,7 @@ constexpr const char* kInstallScript =
     R"sh([ "$(uname -sm)" = "$1" ] || { echo "it is $(uname -sm), not $1" >&2; exit 2; }; )sh"
     R"sh(echo; echo '{"logged_in":true}'; IFS= read -r f || exit 2; )sh"
     R"sh(umask 077; cd; mkdir -p -- "$f/files" && cd -P -- "$f" && r=$(mktemp -d "$PWD/run-XXXXXX") || exit 2; )sh"
-    R"sh(trap 'rm -rf "$r"' EXIT; trap 'exit 2' HUP INT PIPE TERM; mkdir "$r/modules" || exit 2; shift; )sh"
+    R"sh(trap 'rm -rf "$r"' EXIT; trap 'exit 2' HUP INT PIPE TERM; shift; )sh"
     // ssh buffers megabytes, so only the host can tell that a slow copy moves. It prints a line while its folder grows.
     R"sh((while sleep 1 >/dev/null 2>&1 && s=$(ls -ln "$r" 2>/dev/null); do [ "$s" = "$o" ] || echo; o=$s; done) & )sh"
     R"sh(w=$!; z=false; command -v gzip >/dev/null && z=true; )sh"
@@ -40,7 +40,7 @@ constexpr const char* kInstallScript =
     // Hosts may share the folder, and a link to a file fails while another host replaces that file.
     R"sh({ ln "$r/part" "files/$1" 2>/dev/null || [ -f "files/$1" ] || mv "$r/part" "files/$1"; } && )sh"
     R"sh(rm -f "$r/part"; } || exit 2; )sh"
-    R"sh(ln "files/$1" "$r/$3" || exit 2; shift 3; done; )sh"
+    R"sh(d=$r/$3; { [ -d "${d%/*}" ] || mkdir -p "${d%/*}"; } && ln "files/$1" "$d" || exit 2; shift 3; done; )sh"
     R"sh(kill $w 2>/dev/null; wait $w 2>/dev/null; shift; cd "$r" && )sh"
     R"sh(LD_LIBRARY_PATH='$ORIGIN'"${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}" ./parley agent --out "$r/work" "$@")sh";
 
@@ -67,6 +67,20 @@ void add_libraries(std::map<std::string, std::filesystem::path>& files) {
   files[gpu::kCudaLibraryFile] = cuda;
   for (const char* name : {"libdl.so.2", "libpthread.so.0", "librt.so.1"})
     if (const auto part = files.at("libc.so.6").parent_path() / name; exists(part)) files[name] = part;
+}
+
+// A compiled program lies beside the libraries, which it then finds too.
+std::string name_on_hosts(const std::filesystem::path& source) {
+  if (hosted_protocol() == nullptr) return "protocol.so";
+  return source.extension() == ".py" ? "source/" + source.filename().string() : kHostedProgram;
+}
+
+// What the program imports from outside its folder must be installed on the hosts.
+void add_python(const std::filesystem::path& source, std::map<std::string, std::filesystem::path>& files) {
+  for (const std::string& name : hosted_protocol()->files)
+    if (!name.starts_with("../")) files["source/" + name] = source.parent_path() / name;
+  for (const auto& file : std::filesystem::directory_iterator(installation().data / "python/parley"))
+    if (file.path().extension() == ".py") files["python/parley/" + file.path().filename().string()] = file;
 }
 
 // An installation that can build nothing.
@@ -117,9 +131,16 @@ Bundle make_bundle(const std::vector<SweepPoint>& points, bool is_shipped) {
   const auto add_module = [&](const std::filesystem::path& file) {
     files["modules/" + file.filename().string()] = file;
   };
-  if (const auto part = file_holding(kInstallScript); part != installation().library) add_module(part);
+  const auto add_part = [&](const void* address) {
+    if (const auto part = file_holding(address); part != installation().library) add_module(part);
+  };
+  add_part(kInstallScript);
   const std::vector<std::string> source = user_module_arguments();
-  if (!source.empty()) files[kUserModule] = source[1];
+  if (!source.empty()) files[name_on_hosts(source[1])] = source[1];
+  if (const HostedProtocol* hosted = hosted_protocol()) {
+    add_part(reinterpret_cast<const void*>(hosted->guard));
+    if (source[1].ends_with(".py")) add_python(source[1], files);
+  }
   for (const SweepPoint& point : points) {
     if (!user_module_arguments(point.experiment.protocol).empty()) continue;
     const std::filesystem::path file = file_holding(loaded_module(point.experiment.protocol).table);
@@ -129,8 +150,9 @@ Bundle make_bundle(const std::vector<SweepPoint>& points, bool is_shipped) {
   if (is_shipped) add_libraries(files);
   Bundle bundle{bundle_file("parley.json", agent_settings())};
   for (const auto& [name, file] : files)
-    bundle.push_back(
-        bundle_file(name, is_shipped && name == "parley" ? with_own_loader(read_bytes(file)) : read_bytes(file)));
+    bundle.push_back(bundle_file(name, is_shipped && (name == "parley" || name == kHostedProgram)
+                                           ? with_own_loader(read_bytes(file))
+                                           : read_bytes(file)));
   return bundle;
 }
 
@@ -150,7 +172,6 @@ std::vector<std::string> launch_command(const Host& host, const HostsCommand& gi
                   {std::filesystem::read_symlink("/proc/self/exe"), "agent", "--out", out / ".parley-work"});
     return source;
   }
-  if (hosted_protocol() != nullptr) throw InputError("command line", "--source", "only C++ runs on other hosts");
   if (source.size() > 2) throw InputError("command line", "--sanitize", "cannot be used on other hosts");
   utsname system{};
   uname(&system);
@@ -159,7 +180,7 @@ std::vector<std::string> launch_command(const Host& host, const HostsCommand& gi
   for (const BundleFile& file : bundle)
     words.insert(words.end(), {file.digest, std::to_string(file.bytes.size()), file.name});
   words.emplace_back("end");
-  if (!source.empty()) words.insert(words.end(), {"--source", kUserModule});
+  if (!source.empty()) words.insert(words.end(), {"--source", name_on_hosts(source[1])});
   if (given.launcher == "ssh") {
     std::vector<std::string> login = ssh_command(host);
     login.push_back(shell_line(words));

@@ -50,14 +50,18 @@ struct Prepare {
   std::uint32_t processes = 0;
   std::uint64_t seed = 0;
   bool traces = false;
-  bool counts_outputs = false;
   std::string log_level;
   std::map<std::uint32_t, std::string> keys = {};
   std::vector<std::uint32_t> own = {};
   nlohmann::json load = {};  // an order for each of the host's generators
 };
 
-// Starts the nodes, and the load unless that was null.
+// Starts the nodes, which connect and wait.
+struct Launch {
+  static constexpr std::string_view kName = "launch";
+};
+
+// Sets tick 0, and starts the load unless that was null.
 struct Start {
   static constexpr std::string_view kName = "start";
   std::int64_t tick_zero = 0;
@@ -92,8 +96,8 @@ struct Fetch {
   std::vector<std::string> files;
 };
 
-using Any =
-    std::variant<Describe, MeasureCosts, Reserve, Prepare, Start, Kill, EndLoad, Stop, Fetch, Listen, Probe, BeginLoad>;
+using Any = std::variant<Describe, MeasureCosts, Reserve, Prepare, Start, Kill, EndLoad, Stop, Fetch, Listen, Probe,
+                         BeginLoad, Launch>;
 
 nlohmann::json write(const Any& request);
 // Throws if the request is unknown or lacks a field.

@@ -20,6 +20,7 @@ std::map<std::string, std::filesystem::path> loaded_libraries() {
 }
 
 std::string with_own_loader(std::string program) {
+  if (!program.starts_with(ELFMAG)) return program;
   ElfW(Ehdr) header{};
   program.copy(reinterpret_cast<char*>(&header), sizeof header);
   for (std::size_t index = 0; index < header.e_phnum; ++index) {
@@ -27,11 +28,11 @@ std::string with_own_loader(std::string program) {
     program.copy(reinterpret_cast<char*>(&segment), sizeof segment, header.e_phoff + index * header.e_phentsize);
     if (segment.p_type != PT_INTERP) continue;
     std::string loader = "./" + std::filesystem::path(&program.at(segment.p_offset)).filename().string();
-    if (loader.size() >= segment.p_filesz) break;
+    if (loader.size() >= segment.p_filesz) throw EnvironmentError("cannot ship a program whose loader is " + loader);
     loader.resize(segment.p_filesz);
     return program.replace(segment.p_offset, loader.size(), loader);
   }
-  throw EnvironmentError("cannot ship this program: it names no dynamic loader");
+  return program;  // it is linked statically
 }
 
 }  // namespace parley::cli::hosts

@@ -129,7 +129,9 @@ ProtocolEntry entry_of(const ProtocolModule& described) {
   entry.run_bytes = &run_bytes<Erased>;
   entry.processes = [](const Experiment& experiment) { return process_count(honest_config<Erased>(experiment)); };
   entry.simulate = [](const Experiment& experiment, const VerbOptions& verb) {
-    return without_untestable({experiment}, with_unchecked_bounds(experiment, simulate<Erased>(experiment, verb)));
+    VerbResult result = simulate<Erased>(experiment, verb);
+    simulate_before_crashes(experiment, verb, &simulate<Erased>, result);
+    return without_untestable({experiment}, with_unchecked_bounds(experiment, std::move(result)));
   };
   entry.explore = &explore_small_instance;
   entry.walk = &walk<Erased>;

@@ -2,6 +2,9 @@
 
 #include <fmt/format.h>
 
+#include "experiment/engines/instance.hpp"
+#include "experiment/engines/scope.hpp"
+
 namespace parley::cli {
 namespace {
 
@@ -15,6 +18,24 @@ std::size_t end_of_first_life(const world::Trace& trace, std::uint32_t process) 
     end = at + 1;
   }
   return end;
+}
+
+// Returns whether it has added a violation.
+bool add_broken_safety(const Experiment& experiment, const VerbResult& earlier, std::uint32_t process,
+                       VerbResult& result) {
+  const std::span<const PropertyInfo> properties = find_protocol(experiment).properties;
+  bool has_added = false;
+  for (const PropertyVerdict& found : earlier.verdicts) {
+    const auto property = std::ranges::find(properties, found.property, &PropertyInfo::name);
+    const auto verdict = std::ranges::find(result.verdicts, found.property, &PropertyVerdict::property);
+    if (found.verdict != Verdict::kViolated || property == properties.end() ||
+        property->kind != PropertyKind::kAlways || verdict == result.verdicts.end() ||
+        verdict->verdict == Verdict::kViolated)
+      continue;
+    *verdict = {found.property, Verdict::kViolated, verdict->seconds, fmt::format("before p{} crashed", process)};
+    has_added = true;
+  }
+  return has_added;
 }
 
 }  // namespace
@@ -31,7 +52,6 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
   }
   crashed.erase(0);
   if (crashed.empty()) return;
-  const std::span<const PropertyInfo> properties = find_protocol(experiment).properties;
   Experiment earlier = experiment;
   world::Trace prefix = trace;
   if (!std::exchange(prefix.violation, {}).empty()) result = replay(experiment, prefix);  // it may show only earlier
@@ -39,13 +59,42 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
     prefix.steps.resize(end);
     std::erase(prefix.faulty, process);
     std::erase_if(earlier.faults.crashes, [id = process](const auto& crash) { return crash.process.value == id; });
-    for (const PropertyVerdict& found : replay(earlier, prefix).verdicts) {
-      const auto property = std::ranges::find(properties, found.property, &PropertyInfo::name);
-      const auto verdict = std::ranges::find(result.verdicts, found.property, &PropertyVerdict::property);
-      if (found.verdict == Verdict::kViolated && property != properties.end() &&
-          property->kind == PropertyKind::kAlways && verdict != result.verdicts.end())
-        *verdict = {found.property, Verdict::kViolated, verdict->seconds, fmt::format("before p{} crashed", process)};
-    }
+    add_broken_safety(experiment, replay(earlier, prefix), process, result);
+  }
+}
+
+void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
+                             VerbResult (*simulate)(const Experiment&, const VerbOptions&), VerbResult& result) {
+  const ProtocolEntry& entry = find_protocol(experiment);
+  if (entry.has_durable || experiment.only_measures || experiment.faults.crashes.empty()) return;
+  std::map<std::uint64_t, std::uint32_t, std::greater<>> crashed;
+  for (const faults::CrashFault& crash : experiment.faults.crashes)
+    if (crash.at_tick.count > 1) crashed[crash.at_tick.count] = crash.process.value;
+  constexpr std::size_t kMostCrashes = 8;  // each costs all runs again
+  world::Scope scope;
+  scope.limit("before_crashes", crashed.size() > kMostCrashes,
+              fmt::format("outputs of processes that crash were judged only up to crash number {}", kMostCrashes));
+  add_scope(scope, result);
+  while (crashed.size() > kMostCrashes) crashed.erase(crashed.begin());
+  Experiment earlier = experiment;
+  earlier.precision.reset();
+  earlier.properties.clear();
+  for (const PropertyInfo& property : entry.properties)
+    if (property.kind == PropertyKind::kAlways && is_wanted(experiment, property.name))
+      earlier.properties.emplace_back(property.name);
+  verb.runs = static_cast<std::uint64_t>(result.metrics.at("runs"));
+  verb.sample_trace = false;
+  for (const auto& [tick, process] : crashed) {
+    if (earlier.properties.empty() || exit_status(result) == kExitViolated) return;
+    std::erase_if(earlier.faults.crashes, [end = tick](const auto& crash) { return crash.at_tick.count >= end; });
+    if (nlohmann::json& listed = earlier.document["faults"]["crashes"]; listed.is_array())
+      std::erase_if(listed.get_ref<nlohmann::json::array_t&>(),
+                    [end = tick](const nlohmann::json& crash) { return crash.value("at_tick", end) >= end; });
+    earlier.max_ticks = std::min(experiment.max_ticks, tick - 1);
+    // A pause of no length keeps the run going until then.
+    earlier.faults.pauses.push_back({ProcessId{process}, Ticks{earlier.max_ticks}, Ticks{earlier.max_ticks}});
+    VerbResult found = simulate(earlier, verb);
+    if (add_broken_safety(experiment, found, process, result)) result.traces = std::move(found.traces);
   }
 }
 

@@ -10,4 +10,8 @@ namespace parley::cli {
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
                           VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result);
 
+// The same for simulated runs, which are made again up to each such crash.
+void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
+                             VerbResult (*simulate)(const Experiment&, const VerbOptions&), VerbResult& result);
+
 }  // namespace parley::cli

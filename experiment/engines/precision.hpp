@@ -6,6 +6,7 @@
 
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/summary.hpp"
+#include "protocols/core/problems/operations.hpp"
 
 namespace parley::cli {
 
@@ -16,7 +17,8 @@ void check_precision(const Experiment& experiment) {
   using Problem = typename P::Problem;
   std::vector<std::string> known(kRunMetrics.begin(), kRunMetrics.end());
   const typename P::Config config = honest_config<P>(experiment);
-  if (facts_of<P>(config).has_operations) known.insert(known.end(), kOperationMetrics.begin(), kOperationMetrics.end());
+  if (problems::operation_rule<P>(config) != problems::OperationRule::kNone)
+    known.insert(known.end(), kOperationMetrics.begin(), kOperationMetrics.end());
   if (experiment.network.count_bytes) known.emplace_back("bytes");
   if constexpr (requires(const Problem& problem) { problem.measures(); }) {
     const Problem problem = initial_monitor<P>(config, ProcessSet{});

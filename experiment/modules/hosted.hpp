@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace parley::cli {
 
@@ -20,6 +21,7 @@ struct HostedProtocol {
   void (*confirm)(VerbResult&) = nullptr;
   // At the next handler, the program's debugger replaces this process.
   void (*debug_next_step)() = nullptr;
+  std::vector<std::string> files = {};  // that the program needs beside itself, relative to its folder
 };
 
 // Starts the program and reads its schema. A process hosts at most one protocol. Throws InputError.

@@ -1,37 +1,34 @@
 #include "experiment/node/link_shape.hpp"
 
 #include <algorithm>
-#include <charconv>
-#include <cstdlib>
 #include <memory>
 #include <utility>
 #include <vector>
 
+#include "experiment/node/tick_zero.hpp"
 #include "net/sim/links.hpp"
 #include "net/tcp/random_seed.hpp"
 
 namespace parley::cli {
 namespace {
 
-constexpr const char* kTickZeroVariable = "PARLEY_TICK_ZERO_US";
-
-tcp::TimePoint given_tick_zero() {
-  const char* const given = std::getenv(kTickZeroVariable);
-  const std::string_view text = given == nullptr ? "" : given;
-  std::int64_t micros = 0;
-  if (std::from_chars(text.data(), text.data() + text.size(), micros).ec != std::errc()) return tcp::Clock::now();
-  return std::min(tcp::TimePoint(std::chrono::microseconds(micros)), tcp::Clock::now());
-}
-
 // The links refer to the network and the generator beside them, so it stays where it is.
 class LinkShape {
  public:
-  LinkShape(sim::Network network, std::uint32_t processes, ProcessId own, std::chrono::milliseconds tick, Rng rng)
-      : network_(std::move(network)), rng_(rng), links_(network_, processes, rng_), own_(own), tick_(tick) {}
+  LinkShape(sim::Network network, std::uint32_t processes, ProcessId own, std::chrono::milliseconds tick, Rng rng,
+            std::filesystem::path cluster_file)
+      : network_(std::move(network)),
+        rng_(rng),
+        links_(network_, processes, rng_),
+        own_(own),
+        tick_(tick),
+        cluster_file_(std::move(cluster_file)) {}
   LinkShape(const LinkShape&) = delete;
   LinkShape& operator=(const LinkShape&) = delete;
 
   std::vector<tcp::Duration> send(ProcessId to) {
+    if (!cluster_file_.empty())
+      begin_ = std::min(read_tick_zero(std::exchange(cluster_file_, {})).value_or(begin_), tcp::Clock::now());
     const auto now = static_cast<std::uint64_t>((tcp::Clock::now() - begin_) / tick_);
     std::vector<tcp::Duration> delays;
     if (links_.fate(own_, to, now) != sim::Fate::kArrives) return delays;
@@ -52,7 +49,8 @@ class LinkShape {
   sim::Links links_;
   ProcessId own_;
   std::chrono::milliseconds tick_;
-  tcp::TimePoint begin_ = given_tick_zero();
+  std::filesystem::path cluster_file_;  // until the first message
+  tcp::TimePoint begin_ = tcp::Clock::now();
 };
 
 }  // namespace
@@ -68,14 +66,10 @@ void check_shape(const Experiment& experiment) {
     refuse("bandwidth", "expected messages, not bytes, where real links are shaped");
 }
 
-std::string tick_zero_setting(std::chrono::steady_clock::time_point tick_zero) {
-  const auto micros = std::chrono::duration_cast<std::chrono::microseconds>(tick_zero.time_since_epoch());
-  return std::string(kTickZeroVariable) + "=" + std::to_string(micros.count());
-}
-
 tcp::Shape make_shape(const Experiment& experiment, std::uint32_t processes, ProcessId own,
-                      std::chrono::milliseconds tick, std::uint64_t seed) {
-  auto links = std::make_shared<LinkShape>(experiment.network, processes, own, tick, Rng::stream(seed, own.value));
+                      std::chrono::milliseconds tick, std::uint64_t seed, const std::filesystem::path& cluster_file) {
+  auto links =
+      std::make_shared<LinkShape>(experiment.network, processes, own, tick, Rng::stream(seed, own.value), cluster_file);
   tcp::Shape shape = [links](ProcessId to) { return links->send(to); };
   if (experiment.network.fifo) return tcp::OrderedShape{std::move(shape)};
   return shape;
@@ -85,8 +79,8 @@ void shape_links(const tcp::Cluster& cluster, const Experiment& experiment, Node
   if (cluster.network.is_null()) return;
   check_shape(experiment);
   const std::uint64_t seed = options.seed != 0 ? options.seed : tcp::random_seed();
-  options.shape =
-      make_shape(experiment, static_cast<std::uint32_t>(cluster.size()), ProcessId{options.id}, cluster.tick, seed);
+  options.shape = make_shape(experiment, static_cast<std::uint32_t>(cluster.size()), ProcessId{options.id},
+                             cluster.tick, seed, options.cluster);
 }
 
 }  // namespace parley::cli

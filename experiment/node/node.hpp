@@ -18,21 +18,6 @@ namespace parley::cli {
 
 namespace node_detail {
 
-// Operations that this process began and ended, by what its outputs say; a protocol whose problem names no operations
-// has one a deliver, begun when the process started.
-template <class Problem, class Output>
-void count_operation(const Output& output, OperationLog& log) {
-  if constexpr (walk_detail::IsErased<Output>) {
-    if (!output.table().facts.has_operations) return log.end_of_start();
-  }
-  if constexpr (requires { Problem::operation_of(output); }) {
-    if (const auto operation = Problem::operation_of(output))
-      operation->ends ? log.end(operation->id) : log.begin(operation->id);
-  } else {
-    log.end_of_start();
-  }
-}
-
 // By name, since the protocol may be erased.
 template <Process P>
 bool is_confirmation(const typename faults::Mixed<P>::Timer& timer) {
@@ -46,11 +31,12 @@ template <Process P>
 int run_protocol_node(const Experiment& experiment, const NodeOptions& options) {
   using M = faults::Mixed<P>;
   const faults::MixedConfig<P> config = mixed_config<P>(experiment);
+  const problems::OperationRule rule = problems::operation_rule<P>(config.honest);
   return run_node_group(experiment, options, M::correct(config), process_count(config), [&](const NodeSetup& setup) {
     NodeRun& run = setup.run;
     typename tcp::Node<M>::Callbacks callbacks;
-    callbacks.on_output = [&run, &operations = setup.operations](const typename M::Output& output) {
-      node_detail::count_operation<typename P::Problem>(output, operations);
+    callbacks.on_output = [&run, rule, self = ProcessId{setup.id}](const typename M::Output& output) {
+      run.count_output(self, rule, problems::mark_of<typename P::Problem>(rule, self, output));
       if (run.tells_outputs()) return run.report_output(to_text(output));
       if (const std::size_t kind = faults::kind_index(output); run.may_print(kind))
         run.print_if_awaited(kind, to_text(output));
@@ -58,10 +44,7 @@ int run_protocol_node(const Experiment& experiment, const NodeOptions& options) 
     callbacks.on_failure = [&run](const std::string& why) { run.fail(why); };
     callbacks.on_notice = setup.on_notice;
     const auto first_start = std::make_shared<FirstStart>(experiment, setup.cluster, options, setup.id);
-    callbacks.first_choices = [first_start, &operations = setup.operations] {
-      operations = OperationLog();  // the wait for links is no part of a latency
-      return first_start->choices();
-    };
+    callbacks.first_choices = [first_start] { return first_start->choices(); };
     callbacks.may_fire = [first_start](const typename M::Timer& timer) {
       return !first_start->is_guarded() || !node_detail::is_confirmation<P>(timer) || first_start->is_confirmed();
     };
@@ -71,7 +54,9 @@ int run_protocol_node(const Experiment& experiment, const NodeOptions& options) 
         [node] { node->start(); },
         [node](std::chrono::milliseconds limit, std::function<void()> done) { node->stop(limit, std::move(done)); },
         [node] { return node->metrics(); },
-        [node](tcp::PeerIndex to, ByteView notice) { node->send_notice(to, notice); }};
+        [node](tcp::PeerIndex to, ByteView notice) { node->send_notice(to, notice); },
+        [node] { return node->linked_servers(); },
+        [node] { node->begin(); }};
   });
 }
 

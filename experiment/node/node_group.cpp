@@ -7,12 +7,14 @@
 #include "experiment/node/cluster_rules.hpp"
 #include "experiment/node/link_shape.hpp"
 #include "experiment/node/process_groups.hpp"
+#include "experiment/node/tick_zero.hpp"
 #include "experiment/result.hpp"
 #include "net/tcp/catch_up.hpp"
 #include "net/tcp/file.hpp"
 #include "net/tcp/shared_transport.hpp"
 #include "support/environment.hpp"
 #include "support/error.hpp"
+#include "support/streams.hpp"
 
 namespace parley::cli {
 
@@ -22,7 +24,7 @@ void add_node_counters(const tcp::NodeMetrics& node, tcp::NodeMetrics& total) {
   using M = tcp::NodeMetrics;
   for (const auto counter :
        {&M::steps, &M::delivered, &M::sent, &M::outputs, &M::held_steps, &M::held_bytes, &M::bad_messages,
-        &M::bad_signatures, &M::dropped_held, &M::undeliverable, &M::oversized_messages})
+        &M::bad_signatures, &M::dropped_held, &M::undeliverable, &M::oversized_messages, &M::sent_copies})
     total.*counter += node.*counter;
   using L = tcp::GroupCommitMetrics;
   for (const auto counter : {&L::entries, &L::bytes, &L::syncs, &L::full, &L::waiting})
@@ -56,6 +58,38 @@ std::optional<tcp::CatchUp> begin_catch_up(const tcp::Cluster& cluster, const No
   return tcp::CatchUp(options.id, std::move(quorum), mark, node.send_notice);
 }
 
+// Tells the launcher when the nodes have their links, and lets them make their first steps at its tick 0.
+class StartGate {
+ public:
+  StartGate(NodeRun& run, const NodeOptions& options, const std::vector<NodeControls>& nodes)
+      : options_(options), nodes_(nodes), alarm_(run.io(), [this] { look(); }) {
+    if (is_used()) alarm_.set(tcp::Clock::now());
+  }
+
+  bool is_used() const { return servers_ >= 0; }
+
+ private:
+  void look() {
+    if (!is_linked_ && nodes_.front().linked_servers() >= servers_) {
+      is_linked_ = true;
+      say("linked\n");
+      flush_output();
+    }
+    if (!tick_zero_) {
+      tick_zero_ = read_tick_zero(options_.cluster);
+      return alarm_.set(tick_zero_.value_or(tcp::Clock::now() + kTickZeroPoll));
+    }
+    for (const NodeControls& node : nodes_) node.begin();
+  }
+
+  const NodeOptions& options_;
+  const std::vector<NodeControls>& nodes_;
+  std::int64_t servers_ = std::stoll(variable_or(kFirstServersVariable, "-1"));
+  tcp::Alarm alarm_;
+  bool is_linked_ = false;
+  std::optional<tcp::TimePoint> tick_zero_;
+};
+
 }  // namespace
 
 int run_node_group(const Experiment& experiment, const NodeOptions& options, const ProcessSet& correct,
@@ -68,6 +102,7 @@ int run_node_group(const Experiment& experiment, const NodeOptions& options, con
     shared.emplace(run.io(), cluster, tcp::Identity::load(options.key.string()), options.id);
   }
   std::vector<NodeControls> nodes;
+  StartGate gate(run, options, nodes);
   std::optional<tcp::CatchUp> catch_up;
   for (NodeOptions own = options; own.id < cluster.group_end(options.id); ++own.id) {
     if (own.id != options.id) {
@@ -76,15 +111,15 @@ int run_node_group(const Experiment& experiment, const NodeOptions& options, con
     }
     tcp::NodeOptions links = transport_options(experiment, correct, processes, own);
     links.uses_kernels = cluster.groups.empty() && own.id < cluster.node_count;
-    links.awaits_links = !variable_or(kAwaitLinksVariable, "").empty();
+    links.awaits_boot = gate.is_used();
     if (shared) links.shared_transport = &*shared;
     const auto on_notice = [&, at = nodes.size()](tcp::PeerIndex from, ByteView notice) {
       if (catch_up) catch_up->take_answer(from, notice);
       const Bytes answer = tcp::answer_about_log(notice, nodes[at].metrics().gauges);
       if (!answer.empty()) nodes[at].send_notice(from, answer);
     };
-    nodes.push_back(make_node({run, run.operations(own.id - options.id), cluster, tcp::Identity::load(own.key.string()),
-                               own.id, std::move(links), on_notice}));
+    nodes.push_back(
+        make_node({run, cluster, tcp::Identity::load(own.key.string()), own.id, std::move(links), on_notice}));
   }
   catch_up = begin_catch_up(cluster, options, nodes.front());
   if (shared) shared->start();

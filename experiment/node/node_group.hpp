@@ -8,10 +8,9 @@
 
 namespace parley::cli {
 
-// What a protocol needs to construct one node. `run` and `operations` outlive the node.
+// What a protocol needs to construct one node. `run` outlives the node.
 struct NodeSetup {
   NodeRun& run;
-  OperationLog& operations;
   const tcp::Cluster& cluster;
   tcp::Identity identity;
   std::uint32_t id = 0;
@@ -25,6 +24,8 @@ struct NodeControls {
   NodeRun::Stop stop;
   std::function<tcp::NodeMetrics()> metrics;
   std::function<void(tcp::PeerIndex, ByteView)> send_notice = [](tcp::PeerIndex, ByteView) {};
+  std::function<std::uint32_t()> linked_servers = {};
+  std::function<void()> begin = {};
 };
 
 // Runs node `options.id` and the rest of its group until they are stopped, and returns the exit status. The keys of the

@@ -11,6 +11,7 @@
 
 #include "experiment/node/cluster_rules.hpp"
 #include "experiment/node/first_start.hpp"
+#include "experiment/node/tick_zero.hpp"
 #include "experiment/result.hpp"
 #include "net/http/http_server.hpp"
 #include "net/tcp/clock_watch.hpp"
@@ -45,7 +46,7 @@ nlohmann::json to_json(const tcp::NodeMetrics& metrics) {
   }
   return {{"steps", metrics.steps},
           {"delivered", metrics.delivered},
-          {"sent", metrics.sent},
+          {"sent", metrics.sent_copies},
           {"outputs", metrics.outputs},
           {"bad_messages", metrics.bad_messages},
           {"bad_signatures", metrics.bad_signatures},
@@ -66,12 +67,6 @@ nlohmann::json to_json(const tcp::NodeMetrics& metrics) {
 std::string printable(std::string text) {
   for (std::size_t at = 0; (at = text.find('\xff', at)) != std::string::npos;) text.replace(at, 1, "\\xff");
   return text;
-}
-
-std::size_t completed_operations(const std::map<std::uint32_t, OperationLog>& logs) {
-  std::size_t completed = 0;
-  for (const auto& [position, log] : logs) completed += log.latencies_us().size();
-  return completed;
 }
 
 // For whoever watches a cluster: numbers by name, those of the protocol under "state".
@@ -134,6 +129,16 @@ NodeRun::NodeRun(const NodeOptions& options)
 
 NodeRun::~NodeRun() = default;
 
+void NodeRun::count_output(ProcessId who, problems::OperationRule rule, std::optional<problems::OperationMark> mark) {
+  if (rule == problems::OperationRule::kNone) ++operations_;
+  if (!mark) return;
+  const auto now = std::chrono::steady_clock::now();
+  if (!tick_zero_) tick_zero_ = std::min(now, read_tick_zero(options_.cluster).value_or(begin_));
+  const auto micros = static_cast<std::uint64_t>((now - *tick_zero_) / std::chrono::microseconds(1));
+  if (clock_.note(who, *mark, micros)) ++operations_;
+  if (tally_) tally_->add({micros, who, *mark});
+}
+
 void NodeRun::report_output(const std::string& text) {
   log_.write_output(text);
   const auto matches = [&](const std::string& start) { return text.starts_with(start); };
@@ -151,6 +156,7 @@ void NodeRun::print_if_awaited(std::size_t kind, const std::string& text) {
 void NodeRun::observe(const tcp::Cluster& cluster, std::function<tcp::NodeMetrics()> metrics) {
   metrics_ = std::move(metrics);
   addresses_ = cluster.addresses;
+  if (options_.reports_start) tally_.emplace(options_.folder, options_.id);
   serve_metrics(cluster);
   log_.write(
       tcp::EventLevel::kInfo, "started",
@@ -181,7 +187,7 @@ void NodeRun::look() {
     log_.write(event);
   }
   if (options_.status) {
-    say("status {}\n", status_line(metrics, completed_operations(operations_)));
+    say("status {}\n", status_line(metrics, operations_));
     flush_output();
   }
   seen_ = std::move(metrics);
@@ -253,22 +259,23 @@ void NodeRun::until_stopped(const Stop& stop) {
 
 void NodeRun::poll() {
   if (options_.reports_start && metrics_ && !is_connected_) report_start();
+  if (tally_) tally_->write(to_json(metrics_()));  // before an output can trigger a kill
   std::fflush(stdout);
   look();
   const std::chrono::duration<double> used = std::chrono::steady_clock::now() - begin_;
   const bool over =
       options_.stop->load() || !failure_.empty() || (options_.seconds > 0 && used.count() >= options_.seconds);
   if (!over) return next_poll_.set(std::chrono::steady_clock::now() + kPoll);
-  if (options_.status && metrics_) say("status {}\n", status_line(metrics_(), completed_operations(operations_)));
+  if (options_.status && metrics_) say("status {}\n", status_line(metrics_(), operations_));
   log_.write(tcp::EventLevel::kInfo, "stopping", nlohmann::ordered_json::object());
   if (http_) http_->stop();
   stop_(kGrace, [this] { io_->stop(); });
 }
 
-int NodeRun::finish(const tcp::NodeMetrics& metrics) const {
+int NodeRun::finish(const tcp::NodeMetrics& metrics) {
+  if (tally_) tally_->write(to_json(metrics));
   std::vector<std::uint64_t> latencies;
-  for (const auto& [position, log] : operations_)
-    latencies.insert(latencies.end(), log.latencies_us().begin(), log.latencies_us().end());
+  for (const auto& [latency, times] : clock_.latencies()) latencies.insert(latencies.end(), times, latency);
   nlohmann::json result{{"id", options_.id}, {"metrics", to_json(metrics)}, {"latencies_us", latencies}};
   if (!failure_.empty()) result["failure"] = failure_;
   write_text(options_.folder / fmt::format("node-{}.result", options_.id), faults::write_json(result) + "\n");

@@ -12,6 +12,8 @@
 #include <vector>
 
 #include "experiment/modules/protocol_entry.hpp"
+#include "experiment/node/node_tally.hpp"
+#include "net/sim/operation_clock.hpp"
 #include "net/tcp/alarm.hpp"
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/node_core.hpp"
@@ -22,32 +24,6 @@ class HttpServer;
 }
 
 namespace parley::cli {
-
-// Latencies of operations, in microseconds of the steady clock.
-class OperationLog {
- public:
-  using Clock = std::chrono::steady_clock;
-
-  void begin(std::uint64_t id) { open_[id] = Clock::now(); }
-  void end(std::uint64_t id) {
-    const auto found = open_.find(id);
-    if (found == open_.end()) return;
-    latencies_us_.push_back(micros_since(found->second));
-    open_.erase(found);
-  }
-  void end_of_start() { latencies_us_.push_back(micros_since(start_)); }
-  const std::vector<std::uint64_t>& latencies_us() const { return latencies_us_; }
-
- private:
-  static std::uint64_t micros_since(Clock::time_point begin) {
-    return static_cast<std::uint64_t>(
-        std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - begin).count());
-  }
-
-  Clock::time_point start_ = Clock::now();
-  std::map<std::uint64_t, Clock::time_point> open_;
-  std::vector<std::uint64_t> latencies_us_;
-};
 
 // What the transport, the log and the trace of a node need to be told. `correct` are those of the `processes`.
 tcp::NodeOptions transport_options(const Experiment& experiment, const ProcessSet& correct, std::uint32_t processes,
@@ -61,8 +37,7 @@ class NodeRun {
   ~NodeRun();
 
   boost::asio::io_context& io() { return *io_; }
-  // Of the node at this position in the process's group.
-  OperationLog& operations(std::uint32_t position = 0) { return operations_[position]; }
+  void count_output(ProcessId who, problems::OperationRule rule, std::optional<problems::OperationMark> mark);
 
   // Whether anybody would read them.
   bool tells_outputs() const { return !options_.quiet || log_.tells_outputs(); }
@@ -82,7 +57,7 @@ class NodeRun {
   void until_stopped(const Stop& stop);
 
   // Writes node-<id>.json and returns the exit status.
-  int finish(const tcp::NodeMetrics& metrics) const;
+  int finish(const tcp::NodeMetrics& metrics);
 
  private:
   void poll();
@@ -96,7 +71,10 @@ class NodeRun {
   tcp::Alarm next_poll_;
   std::unique_ptr<tcp::HttpServer> http_;
   std::chrono::steady_clock::time_point begin_ = std::chrono::steady_clock::now();
-  std::map<std::uint32_t, OperationLog> operations_;
+  std::optional<std::chrono::steady_clock::time_point> tick_zero_;
+  sim::OperationClock clock_;
+  std::uint64_t operations_ = 0;    // or outputs, if the problem has none: a stop condition counts them
+  std::optional<TallyFile> tally_;  // for a launcher
   EventLog log_;
   std::set<std::size_t> unprinted_;
   std::function<tcp::NodeMetrics()> metrics_;

@@ -1,4 +1,4 @@
-// How long operations of clients take, in ticks, where the problem says which outputs begin and end one.
+// How long operations take, in simulated and in real runs. Times count from tick 0, in any one unit.
 #pragma once
 
 #include <cstdint>
@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "protocols/core/problems/operations.hpp"
 #include "protocols/core/property.hpp"
 
 namespace parley::sim {
@@ -14,24 +15,35 @@ class OperationClock {
  public:
   // The ticks that the operation took, when `output` ends one.
   template <class Problem, class Output>
-  std::optional<std::uint64_t> observe(ProcessId who, const Output& output, std::uint64_t now) {
-    if constexpr (requires { Problem::operation_of(output); }) {
-      if (const std::optional<Operation> operation = Problem::operation_of(output)) {
-        const std::pair key(who.value, operation->id);
-        if (!operation->ends) {
-          begun_.try_emplace(key, now);
-        } else if (const auto begun = begun_.find(key); begun != begun_.end()) {
-          const std::uint64_t ticks = now - begun->second;
-          begun_.erase(begun);
-          return ticks;
-        }
-      }
-    }
-    return std::nullopt;
+  std::optional<std::uint64_t> observe(ProcessId who, const Output& output, std::uint64_t now,
+                                       problems::OperationRule rule = problems::OperationRule::kDeclared) {
+    const std::optional<problems::OperationMark> mark = problems::mark_of<Problem>(rule, who, output);
+    return mark ? note(who, *mark, now) : std::nullopt;
   }
+  std::optional<std::uint64_t> note(ProcessId who, problems::OperationMark mark, std::uint64_t now);
+
+  // Leaves out the operations of faulty processes. Those of `crashing` count until they crash, and any may lead.
+  void ignore_faulty(const ProcessSet& correct, const ProcessSet& crashing);
+  void note_crash(ProcessId who, std::uint64_t now);
+  void end_warm_up() { latencies_.clear(); }
+
+  // How often each latency occurred.
+  const std::map<std::uint64_t, std::uint64_t>& latencies() const { return latencies_; }
+  std::uint64_t count() const;
+  // The latency of the nearest rank. REQUIRES: count() > 0.
+  std::uint64_t quantile(double share) const;
 
  private:
+  std::optional<std::uint64_t> begin_of(ProcessId who, problems::OperationMark mark, std::uint64_t now);
+  void step_down(ProcessId who, std::uint64_t now);
+
+  std::optional<ProcessSet> correct_;
+  ProcessSet crashing_;
   std::map<std::pair<std::uint32_t, std::uint64_t>, std::uint64_t> begun_;
+  ProcessSet finished_;
+  ProcessSet leading_;
+  std::uint64_t leader_lost_at_ = 0;
+  std::map<std::uint64_t, std::uint64_t> latencies_;
 };
 
 }  // namespace parley::sim

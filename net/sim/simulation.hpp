@@ -55,6 +55,9 @@ class Simulation {
     if (options.takes_time() && scale_.is_fine())
       stepper_.set_signing_key(processors_.emplace(options_, n_, locals_.size()).key());
     if (options.network.receive_cap) backlog_.emplace(*options.network.receive_cap);
+    ProcessSet crashing;
+    for (const Crash& crash : options.crashes) crashing.insert(crash.process);
+    operations_.ignore_faulty(options.correct, crashing);
   }
 
   Simulation(const Simulation&) = delete;
@@ -121,13 +124,25 @@ class Simulation {
       if (attendance_.begins(ProcessId{id})) start(ProcessId{id}, world::EventKind::kStart);
   }
 
-  bool ended(Ending& ending) const {
+  bool ended(Ending& ending) {
     if ((monitor_.broken().bits & options_.judged.bits) != 0) return ending = Ending::kViolation, true;
     if (options_.is_stopped() || watch_.is_full()) return ending = Ending::kStopped, true;
     if (driver_ != nullptr) return ending = Ending::kFulfilled, driver_->is_done();
     const ProtocolFacts& facts = facts_of<P>(stepper_.config());
     if (!facts.has_timers || !attendance_.settled() || !fulfilled(monitor_, facts.properties)) return false;
+    if (awaits_fault()) return false;
     return ending = Ending::kFulfilled, !tested_.empty();  // "if one delivers, all do" is fulfilled before it begins
+  }
+
+  // As a real run does, one that is fulfilled before a planned partition or pause lasts until that is over.
+  bool awaits_fault() {
+    const auto await = [this](const auto& fault) {
+      if (fault.from_tick > queue_.now() && fault.from_tick <= options_.max_ticks)
+        plan_end_ = std::max(plan_end_, fault.until_tick);
+    };
+    std::ranges::for_each(options_.network.partitions, await);
+    std::ranges::for_each(options_.pauses, await);
+    return queue_.now() < plan_end_;
   }
 
   // The queue may still hold alarms of timers that were cancelled.
@@ -146,6 +161,7 @@ class Simulation {
     if (!is_warm_ && tick >= options_.warm_up_ticks) {
       is_warm_ = true;
       warm_up_ = counters_;
+      operations_.end_warm_up();
     }
     queue_.take(tick, slot_);
     const std::uint64_t events = counters_.steps + counters_.lost;
@@ -243,6 +259,7 @@ class Simulation {
     if (plan.kind == Agenda::Kind::kRestart) return start(plan.process, world::EventKind::kRestart);
     if (is_watched()) begin({world::EventKind::kCrash, plan.process, {}, {}, {}, {}});
     world::Stepper<P>::crash(local);
+    operations_.note_crash(plan.process, queue_.now());
     if constexpr (kHasTimers) alarms_.cancel_all(plan.process);
     finish_step(world::EventKind::kCrash, plan.process, {}, no_effects_, nullptr);
     if (processors_ && processors_->abandon_work(plan.process, queue_.now())) transit_.drop_unsent(plan.process);
@@ -281,6 +298,7 @@ class Simulation {
       transit_.send(self, multicast->to, std::move(multicast->message));
     } else if (const auto* emit = std::get_if<Emit<Q>>(&effect)) {
       if (options_.correct.contains(self)) observe(self, emit->output);
+      if (driver_ == nullptr) time_operation(self, emit->output);
     } else if (std::holds_alternative<Persist<Q>>(effect)) {
       if (may_hold_) transit_.hold_until(times_.after_record);
     } else if constexpr (kHasTimers) {
@@ -295,8 +313,11 @@ class Simulation {
   void observe(ProcessId self, const typename P::Output& output) {
     observe_output(monitor_, self, output, tested_);
     ++counters_.outputs;
-    if (driver_ != nullptr) return driver_->hear(self, output, transit_.leaving_at());
-    if (const auto time = operations_.observe<typename P::Problem>(self, output, transit_.leaving_at())) {
+    if (driver_ != nullptr) driver_->hear(self, output, transit_.leaving_at());
+  }
+
+  void time_operation(ProcessId self, const typename P::Output& output) {
+    if (const auto time = operations_.observe<typename P::Problem>(self, output, transit_.leaving_at(), rule_)) {
       ++counters_.operations;
       counters_.operation_ticks += scale_.whole_ticks(*time);
       counters_.operation_parts += scale_.remainder(*time);
@@ -322,6 +343,9 @@ class Simulation {
     result.warm_up = in_ticks(result.warm_up);
     if constexpr (requires { monitor_.measures(); })
       for (const auto& [name, value] : monitor_.measures()) result.measures.emplace_back(name, value);
+    if (is_warm_ && !operations_.latencies().empty())
+      result.measures.emplace_back(
+          "latency_p50", static_cast<double>(operations_.quantile(0.5)) / static_cast<double>(scale_.time_of(1)));
     result.broken = monitor_.broken() | watch_.finish(locals_, result);
     result.witnessed = witnessed_in(monitor_);
     result.unfulfilled = unfulfilled_in(monitor_);
@@ -353,6 +377,7 @@ class Simulation {
   Transit<Message> transit_;
   Slot slot_;  // of this tick
   Attendance attendance_;
+  std::uint64_t plan_end_ = 0;
   std::optional<Processors> processors_;
   StepTimes times_;  // of this step, if may_hold_
   Driver<P>* driver_ = nullptr;
@@ -360,6 +385,7 @@ class Simulation {
   std::optional<Backlog> backlog_;
   std::vector<Delivery> over_cap_;
   OperationClock operations_;
+  problems::OperationRule rule_ = problems::operation_rule<P>(stepper_.config());
   Effects<P> no_effects_;
   Counters warm_up_;
   bool is_warm_;

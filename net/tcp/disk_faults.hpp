@@ -19,7 +19,7 @@ enum class DiskFaultKind : std::uint8_t {
 
 struct DiskFault {
   DiskFaultKind kind = DiskFaultKind::kFull;
-  Duration from{};   // since the log was opened
+  Duration from{};   // since the node's first step
   Duration until{};  // exclusive
 };
 

@@ -41,6 +41,9 @@ class GroupCommit {
   GroupCommit(const GroupCommit&) = delete;
   GroupCommit& operator=(const GroupCommit&) = delete;
 
+  // REQUIRES: nothing has been appended, so the thread is idle.
+  void suffer(DiskFaults faults) { file_.suffer(std::move(faults)); }
+
   // These return the sequence number that the callback will report. Never wait.
   std::uint64_t append(ByteView payload);
   std::uint64_t snapshot(ByteView payload);

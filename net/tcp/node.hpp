@@ -76,6 +76,8 @@ class Node : private NodeHandler {
   // Listens, dials and runs the first step, which a synchronous protocol takes once its links are up. Throws
   // EnvironmentError when the address cannot be listened on.
   void start() { core_.start(facts().is_synchronous); }
+  void begin() { core_.boot(); }  // with NodeOptions::awaits_boot
+  std::uint32_t linked_servers() const { return core_.linked_servers(); }
 
   // A frame of a process that lives in this one.
   void receive(ProcessId from, ByteView frame) { core_.receive(from.value, frame); }

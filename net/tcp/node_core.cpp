@@ -103,7 +103,6 @@ void NodeCore::open_log(const Cluster& cluster, std::string_view protocol) {
   file.pages().end_recovery();
   durable_sequence_ = recovery.next_sequence - 1;
   recovery.entries.clear();
-  file.suffer(DiskFaults(options_.disk_faults));
   log_ =
       std::make_unique<GroupCommit>(io_, std::move(file), identity, recovery,
                                     [this](WalStatus status, std::uint64_t sequence) { on_durable(status, sequence); });
@@ -126,7 +125,8 @@ void NodeCore::start(bool synchronous) {
   constexpr std::chrono::seconds kLongestWait{2};  // somebody may be down
   synchronous_ = synchronous;
   if (transport_) transport_->start();
-  if ((synchronous || options_.awaits_links) && !has_all_links())
+  if (options_.awaits_boot) return;
+  if (synchronous && linked_servers() < servers_)
     return boot_alarm_.set(std::chrono::steady_clock::now() + kLongestWait);
   post([this] { boot(); });
 }
@@ -134,6 +134,7 @@ void NodeCore::start(bool synchronous) {
 void NodeCore::boot() {
   if (stopping_ || booted_) return;
   booted_ = true;
+  if (log_) log_->suffer(DiskFaults(options_.disk_faults));
   handler_.boot();
   take_waiting();
 }
@@ -179,16 +180,16 @@ bool NodeCore::peer_up(PeerIndex peer) const {
   return transport_ ? transport_->peer_up(peer) : options_.shared_transport->peer_up(peer);
 }
 
-bool NodeCore::has_all_links() const {
-  for (PeerIndex peer = 0; peer < servers_; ++peer)
-    if (peer != self_.value && !peer_up(peer)) return false;
-  return true;
+std::uint32_t NodeCore::linked_servers() const {
+  std::uint32_t linked = 0;
+  for (PeerIndex peer = 0; peer < servers_; ++peer) linked += peer == self_.value || peer_up(peer) ? 1U : 0U;
+  return linked;
 }
 
 void NodeCore::on_peer_up(PeerIndex peer) {
   callbacks_.on_peer(peer, true);
   on_writable(peer);
-  if (!booted_ && has_all_links()) post([this] { boot(); });
+  if (!booted_ && !options_.awaits_boot && linked_servers() == servers_) post([this] { boot(); });
 }
 
 void NodeCore::post(std::function<void()> work) {
@@ -292,6 +293,7 @@ void NodeCore::transmit(const std::optional<ProcessSet>& to, ByteView frame) {
 }
 
 void NodeCore::transmit_one(ProcessId to, ByteView frame) {
+  ++metrics_.sent_copies;
   if (to == self_) return post([this, copy = Bytes(frame.begin(), frame.end())] { on_frame(self_.value, copy); });
   if (callbacks_.on_local && callbacks_.on_local(to, frame)) return;
   if (shaper_) return shaper_->send(to, frame);

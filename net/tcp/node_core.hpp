@@ -64,7 +64,7 @@ struct NodeOptions {
   std::shared_ptr<const Cluster> shared_cluster = {};  // if given, the node copies no keys from its cluster
   bool keeps_log = true;                               // false for a process that never restarts
   bool uses_kernels = false;  // as the cluster's `kernels` say; otherwise it verifies on its own thread
-  bool awaits_links = false;  // before its first step, as a synchronous protocol always does
+  bool awaits_boot = false;   // its first step waits for a call of boot()
 };
 
 struct NodeCallbacks {
@@ -171,6 +171,9 @@ class NodeCore : private TransportHandler {
   TraceFile* trace() { return trace_.get(); }  // null: none
   std::uint64_t next_payload() const { return next_payload_; }
   Transport& transport() { return *transport_; }
+  void boot();
+  std::uint32_t linked_servers() const;  // including itself
+
   NodeMetrics& counters() { return metrics_; }
   NodeMetrics metrics() const;
 
@@ -181,9 +184,7 @@ class NodeCore : private TransportHandler {
   void on_writable(PeerIndex peer) override;
 
   bool settle_signatures(bool are_valid);
-  void boot();
   bool peer_up(PeerIndex peer) const;
-  bool has_all_links() const;
   bool takes_input() const;
   void take(PeerIndex from, ByteView frame);
   void take_waiting();

@@ -53,6 +53,7 @@ struct NodeMetrics {
   std::uint64_t oversized_states = 0;  // transfers that exceeded max_state
   std::uint64_t oversized_messages = 0;  // its own, which exceeded max_frame
   SignatureMetrics signatures = {};
+  std::uint64_t sent_copies = 0;  // one for each receiver, as the simulator counts
 };
 
 }  // namespace parley::tcp

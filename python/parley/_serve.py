@@ -63,17 +63,19 @@ def _describe_code(file: str, schema: Schema) -> dict[str, Any]:
     }
 
 
-def _digest_of_code(read_files: set[str]) -> str:
+def _describe_files(program: str, read_files: set[str]) -> dict[str, Any]:
     kit = os.path.dirname(__file__)
-    files = {file for file in read_files if is_users(file) and not file.endswith(".pyc")}
-    files |= {str(module.__file__) for module in users_modules()}
-    files |= {os.path.join(kit, name) for name in os.listdir(kit)}
+    own = {file for file in read_files if is_users(file) and not file.endswith(".pyc")}
+    own = {file for file in own if os.path.isfile(file) and os.path.getsize(file) > 0}  # none of /proc
+    own |= {str(module.__file__) for module in users_modules()}
     digests = []
-    for file in files:
-        if os.path.isfile(file) and os.path.getsize(file) > 0:  # which leaves out those of /proc
-            with open(file, "rb") as source:
-                digests.append(hashlib.sha256(source.read()).digest())
-    return hashlib.sha256(b"".join(sorted(digests))).hexdigest()
+    for file in filter(os.path.isfile, own | {os.path.join(kit, name) for name in os.listdir(kit)}):
+        with open(file, "rb") as source:
+            digests.append(hashlib.sha256(source.read()).digest())
+    return {
+        "code": hashlib.sha256(b"".join(sorted(digests))).hexdigest(),
+        "files": sorted(os.path.relpath(file, os.path.dirname(program)) for file in own),
+    }
 
 
 class Server:
@@ -83,7 +85,7 @@ class Server:
         sys.stdout = self._recorder
         guard_inputs(read_files)
         schema = _load(file, True)
-        self.greeting = schema.describe() | _describe_code(file, schema) | {"code": _digest_of_code(read_files)}
+        self.greeting = schema.describe() | _describe_code(file, schema) | _describe_files(file, read_files)
         self._recorder.capture_logging()
         comparisons.constants = _source.constants()
         self._none_ran = bytes(len(ran))

@@ -72,38 +72,12 @@ class SchemaReader {
   SchemaReader(Place root, Schema& schema) : root_(std::move(root)), schema_(schema) {}
 
   void read() {
-    root_.only({"interface",
-                "name",
-                "code",
-                "types",
-                "config",
-                "defaults",
-                "state",
-                "monitor",
-                "message",
-                "output",
-                "timer",
-                "durable",
-                "properties",
-                "invariants",
-                "ranges",
-                "resilience",
-                "tolerates_byzantine",
-                "uniform",
-                "keeps_nodes",
-                "limits",
-                "shares_values",
-                "compares",
-                "packs_signatures",
-                "ignores_who",
-                "words",
-                "functions",
-                "calls",
-                "stake",
-                "topology",
-                "schedules",
-                "journal",
-                "sources"});
+    root_.only({"interface",   "name",        "code",       "files",         "types",      "config",
+                "defaults",    "state",       "monitor",    "message",       "output",     "timer",
+                "durable",     "properties",  "invariants", "ranges",        "resilience", "tolerates_byzantine",
+                "uniform",     "keeps_nodes", "limits",     "shares_values", "compares",   "packs_signatures",
+                "ignores_who", "words",       "functions",  "calls",         "stake",      "topology",
+                "schedules",   "journal",     "sources"});
     read_options();
     for (const Place& type : root_.require("types").elements()) schema_.types.push_back(read_type(type));
     read_slots();
@@ -125,6 +99,7 @@ class SchemaReader {
       return root_.has(member) ? root_.require(member).elements() : std::vector<Place>();
     };
     schema_.code = text("code");
+    for (const Place& file : list("files")) schema_.files.push_back(file.text());
     schema_.limits = text("limits");
     schema_.sources = text("sources");
     schema_.stake = text("stake");

@@ -25,6 +25,7 @@ struct Schema {
   std::deque<std::vector<const cli::ParameterType*>> parameter_parts;
 
   std::string code;  // empty: the program's file is all its code
+  std::vector<std::string> files;
   bool keeps_nodes = false;
   bool has_schedules = false;
   bool has_journal = false;

@@ -93,7 +93,10 @@ parley::cli::HostedProtocol parley::cli::host_protocol(const std::filesystem::pa
   if (const faults::ReportedCode* lines =
           hosted::build_reported_code(absolute(file).parent_path() / hosted::hosted_schema().sources))
     offer_probe(*module.table, *lines);
-  return {&module, code.empty() ? std::to_string(hash64(read_file(file))) : code, &hosted::guard_entry,
+  return {&module,
+          code.empty() ? std::to_string(hash64(read_file(file))) : code,
+          &hosted::guard_entry,
           [](VerbResult& result) { hosted::confirm_result(result, hosted::Rechecks::kSample); },
-          &hosted::debug_next_step};
+          &hosted::debug_next_step,
+          hosted::hosted_schema().files};
 }

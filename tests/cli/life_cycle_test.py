@@ -8,6 +8,12 @@ from input.input_case import Case
 CUT = {"partitions": [{"from_tick": 100, "until_tick": 600, "groups": [[2], [0, 1]]}]}
 BULLY = {"protocol": "bully", "n": 3, "t": 1}
 RAFT = {"protocol": "raft", "n": 3, "t": 1, "deploy": {"tick_ms": 2, "seconds": 60}}
+SHAPED = {
+    "n": 4,
+    "t": 1,
+    "network": {"scheduler": "events", "latency": 2},
+    "deploy": {"tick_ms": 5, "seconds": 60, "shape": True},
+}
 
 
 class RealRuns(Case):
@@ -31,10 +37,40 @@ class RealRuns(Case):
             deploy = {"tick_ms": 5, "seconds": 5, "shape": True}
             self.judge(1, BULLY | {"network": CUT, "faults": {"crashes": crashes}, "deploy": deploy})
 
+    def test_the_simulator_sees_them_too(self):
+        for crashes in ([], [{"process": 2, "at_tick": 700}]):
+            self.result(1, BULLY | {"network": CUT, "faults": {"crashes": crashes}}, "simulate")
+            self.shell(1, "parley replay out/simulate-violation.trace.jsonl", "one_leader")
+        self.result(0, BULLY | {"network": CUT, "faults": {"crashes": [{"process": 2, "at_tick": 105}]}}, "simulate")
+
+    def test_operations_take_their_message_delays(self):
+        payments = {"routers": 1, "payers": 1, "payments": 3, "block_ticks": 100, "lifetime": 6}
+        for protocol, parameters, operations, delays in (
+            ("bracha", {}, 4, 3),
+            ("bully", {"answer_ticks": 500}, 1, 2),
+            ("htlc_network", payments, 3, 6),
+        ):
+            with self.subTest(protocol):
+                experiment = SHAPED | {"protocol": protocol, "parameters": parameters}
+                real, simulated = (self.result(0, experiment, verb)["metrics"] for verb in ("up", "simulate"))
+                self.assertEqual((real["operations"], simulated["operations"]), (operations, operations))
+                self.assertEqual((simulated["latency_p50"], real["simulated_latency_ms_p50"]), (2 * delays, 10 * delays))
+                self.assertGreaterEqual(real["latency_ms_p50"], 10 * delays)
+
+    def test_a_crash_loses_no_counts(self):
+        kills = [{"on_output": "BroadcastDelivered", "after_ms": 1000}]
+        real = self.result(0, SHAPED | {"protocol": "bracha", "deploy": SHAPED["deploy"] | {"kills": kills}})["metrics"]
+        self.assertEqual([real[name] for name in ("kills", "operations", "sent", "simulated_sent")], [1, 4, 27, 27])
+
+    def test_without_an_operation_there_is_no_latency(self):
+        result = self.result((0, 3), {"protocol": "heartbeat", "n": 3, "t": 1, "deploy": {"seconds": 1}})
+        self.assertNotIn("latency_ms_p50", result["metrics"])
+
     def test_the_successor_of_a_killed_leader_is_no_second_leader(self):
         kills = [{"on_output": "LeaderLearned{leader: 2, leads: true}", "after_ms": 500}]
         result = self.judge(0, BULLY | {"deploy": {"tick_ms": 30, "seconds": 60, "kills": kills}})
-        self.assertNotIn("latency_ms_p50", result["metrics"])  # the outputs repeat, and name no operation
+        self.assertEqual(result["metrics"]["operations"], 2)
+        self.assertGreater(result["metrics"]["latency_ms_p99"], 1000)  # the followers' timeout
 
     def test_two_kills_make_two_crashes(self):
         kills = [{"on_output": "LeaderElected", "after_ms": 100, "restart_after_ms": 100}] * 2

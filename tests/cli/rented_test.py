@@ -8,6 +8,7 @@ import shutil
 import signal
 import subprocess
 import sys
+import tempfile
 import unittest
 from pathlib import Path
 
@@ -15,11 +16,15 @@ sys.dont_write_bytecode = True
 from hosts_test import (
     BRACHA,
     PROGRAM,
+    ROOT,
     STORE,
     ControllerTest,
     namespace_hosts,
     wait_until,
 )
+
+# isort: split
+from distant_hosts import set_apart
 
 
 @unittest.skipUnless(namespace_hosts.is_possible(), "needs root, namespaces, iproute2 and sshd")
@@ -43,6 +48,30 @@ class Rented(ControllerTest):
                 rig.shell("host0", f"mount --bind /dev/null {Path(word).resolve()}")
         rig.shell("host0", f"mount --bind /dev/null {shutil.which('gzip')}")
         self.run_verb("load", STORE, "--hosts=host0")
+
+    def python_protocol(self):
+        """The README's, with its message in a package, and in a folder that the hosts cannot read."""
+        code = re.search("```python\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)[1]
+        head, rest = code.split("class Broadcast")
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (folder / "wire").mkdir()
+        (folder / "wire/__init__.py").write_text("")
+        (folder / "wire/echoes.py").write_text(head)
+        (folder / "echo.py").write_text("from wire.echoes import *\nclass Broadcast" + rest)
+        return folder / "echo.py"
+
+    def test_python_on_distant_hosts_is_drawn_beside_its_simulation(self):
+        hosts = set_apart(self.rent(4), 0.08)
+        self.run_verb("up", self.python_protocol(), "--hosts", hosts, "--set", 'n={"sweep": [4, 5]}')
+        for n, point in zip((4, 5), self.result()["points"], strict=True):
+            self.assertEqual(point["metrics"]["operations"], n)
+            self.assertGreaterEqual(min(point["metrics"][f"{by}latency_ms_p50"] for by in ("", "simulated_")), 40)
+        self.assertIn("echo, simulated", (self.out / "latency_p50.svg").read_text())
+
+    def test_a_host_without_python_is_named(self):
+        self.rent(1, "SetEnv PARLEY_PYTHON=none\n")
+        said = self.run_verb("up", self.python_protocol(), "--hosts", "host0", status=2)
+        self.assertRegex(said, "host host0: .*Python 3.11")
 
     def test_a_compressed_copy_goes_below_the_home_folder_despite_a_remote_command(self):
         rig = self.rent(1, ssh_config="RemoteCommand false\nRequestTTY yes\n")

@@ -164,7 +164,8 @@ TEST(Gossip, GoesAlongTheLinks) {
   EXPECT_EQ(run.ending, Ending::kFulfilled);
   EXPECT_GE(run.counters.ticks, 29U);
   EXPECT_EQ(run.counters.unlinked, 0U);
-  ASSERT_EQ(run.measures.size(), 1U);
+  ASSERT_EQ(run.measures.size(), 2U);
+  EXPECT_EQ(run.measures[1].first, "latency_p50");
   EXPECT_EQ(run.measures[0].first, "informed");
   EXPECT_EQ(run.measures[0].second, 30);
   expect_world_agrees<gossip::Protocol>(run, config, ProcessSet::first(30));

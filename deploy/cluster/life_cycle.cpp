@@ -1,0 +1,112 @@
+#include "deploy/cluster/life_cycle.hpp"
+
+#include <algorithm>
+#include <future>
+
+#include "experiment/interrupt.hpp"
+#include "experiment/modules/protocol_entry.hpp"
+#include "support/error.hpp"
+
+namespace parley::cli {
+namespace {
+
+// Until shaped links have made their last planned change within `limit`.
+double seconds_of_link_plan(const Experiment& experiment, double limit) {
+  double last = 0;
+  const auto seconds = [&](std::uint64_t tick) {
+    return static_cast<double>(tick) * static_cast<double>(experiment.deploy.tick_ms) / 1000;
+  };
+  for (const sim::Partition& cut : experiment.network.partitions)
+    if (seconds(cut.from_tick) < limit) last = std::max(last, seconds(cut.until_tick));
+  for (const sim::LinkChange& change : experiment.network.changes)
+    if (seconds(change.at_tick) < limit) last = std::max(last, seconds(change.at_tick));
+  return experiment.deploy.shape ? std::min(last, limit) : 0;
+}
+
+}  // namespace
+
+void LifeCycle::start() {
+  cluster_.launch();
+  const auto limit = std::chrono::steady_clock::now() + std::chrono::minutes(2);
+  while (!cluster_.is_linked() && pump())
+    if (std::chrono::steady_clock::now() > limit)
+      throw EnvironmentError(
+          "the nodes did not connect within two minutes; check that they can reach each other's ports");
+  cluster_.begin();
+  while (cluster_.seconds() <= 0) cluster_.pump();
+}
+
+bool LifeCycle::pump() {
+  cluster_.pump();
+  show_();
+  return !stop_ && cluster_.failure().empty();
+}
+
+void LifeCycle::run(const RunGoal& goal) {
+  has_length_ = goal.length.has_value();
+  if (!has_length_) return await_verdicts(goal);
+  const auto [seconds, operations] = *goal.length;
+  while (unfinished_.empty() && cluster_.seconds() < seconds && (operations == 0 || cluster_.operations() < operations))
+    if (!pump() || must_end()) unfinished_ = "the stop condition was not reached";
+}
+
+// Judging costs a replay of all so far. So it gets ever rarer, and never delays a planned fault.
+void LifeCycle::await_verdicts(const RunGoal& goal) {
+  constexpr double kLastAnswers = 5;  // to clients that ask again and again
+  constexpr double kLeastPause = 0.3;
+  const bool is_traced = experiment_.deploy.trace_mib > 0;
+  const double limit = goal.seconds + (goal.whole_time && is_traced ? kLastAnswers : 0);
+  const double planned = goal.whole_time ? goal.seconds : seconds_of_link_plan(experiment_, goal.seconds);
+  for (double next_look = std::max(planned, kLeastPause); cluster_.seconds() < limit && pump() && !must_end();) {
+    const double now = cluster_.seconds();
+    if (!is_traced || now < next_look || cluster_.has_plans() || cluster_.is_recovering()) continue;
+    if (is_decided()) break;
+    const double took = cluster_.seconds() - now;
+    next_look = now + took + std::max(kLeastPause, 4 * took);
+  }
+  if (cluster_.has_plans()) unfinished_ = "a planned crash, kill or restart was still to come";
+}
+
+// The replay has a thread of its own, because churn goes on and agents must keep hearing from their controller.
+bool LifeCycle::is_decided() {
+  cluster_.fetch_traces();
+  std::future<bool> decided =
+      std::async(std::launch::async, [this, files = cluster_.files(), kills = cluster_.final_kills()] {
+        const auto begin = std::chrono::steady_clock::now();
+        const auto bytes = static_cast<double>(files.trace_bytes() + (1 << 16));  // a replay has a fixed cost too
+        const world::Trace trace = merge_run(files.traces(), experiment_, 1, kills).trace;
+        VerbResult result = find_protocol(experiment_).replay(with_recorded_faults(experiment_, trace), trace);
+        // The traces may still be on their hosts' clocks.
+        std::erase_if(result.verdicts, [](const auto& verdict) { return verdict.property == "clients_linearizable"; });
+        seconds_per_byte_ = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count() / bytes;
+        return exit_status(result) != kExitUndecided;
+      });
+  while (decided.wait_for(std::chrono::milliseconds(10)) != std::future_status::ready) pump();
+  return decided.get();
+}
+
+// Whether --timeout leaves no more time than stopping, judging and writing will take.
+bool LifeCycle::must_end() const {
+  const std::optional<double> left = seconds_left();
+  if (!left) return false;
+  constexpr double kMargin = 3;  // there are two replays, and the machine may be busier then
+  const double stopping = std::min(1.0, 0.1 * (*left + cluster_.seconds()));
+  return *left < stopping + kMargin * seconds_per_byte_ * static_cast<double>(cluster_.files().trace_bytes());
+}
+
+void LifeCycle::settle(double seconds) {
+  const double end = cluster_.seconds() + seconds;
+  while (cluster_.seconds() < end && seconds_left().value_or(1) > 0 && cluster_.failure().empty()) pump();
+}
+
+FinishedRun LifeCycle::outcome() const {
+  return {.files = cluster_.files(),
+          .has_length = has_length_,
+          .interrupted = stop_ && seconds_left().value_or(1) > 0,
+          .seconds = cluster_.seconds(),
+          .kills = cluster_.kills(),
+          .failure = cluster_.failure(),
+          .unfinished = unfinished_};
+}
+
+}  // namespace parley::cli

@@ -1,0 +1,25 @@
+// The figures of a real run, and those of a simulation of it.
+#pragma once
+
+#include "deploy/cluster/life_cycle.hpp"
+#include "experiment/node/node_tally.hpp"
+#include "experiment/result.hpp"
+
+namespace parley::cli {
+
+// Counters, operations and latencies. `experiment` has the faults that the run's trace records.
+void add_run_figures(const Experiment& experiment, const FinishedRun& run, const ClusterTally& tally,
+                     VerbResult& result);
+
+// The delays of the real network.
+struct HostDistances {
+  std::vector<std::uint32_t> host_of = {};           // by process
+  std::vector<std::vector<double>> one_way_ms = {};  // between hosts
+};
+
+// The metrics simulated_*, of a run with the same links and crashes. There are none where messages take less than half
+// a tick, since the latency is then that of the CPUs, or where both shaping and distance delay them.
+void add_simulated_figures(Experiment experiment, const FinishedRun& run, const HostDistances& distances,
+                           const std::atomic<bool>& stop, VerbResult& result);
+
+}  // namespace parley::cli

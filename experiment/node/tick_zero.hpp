@@ -1,0 +1,23 @@
+// The moment from which all nodes of a launched cluster count. Each node says "linked" once it has its links. The
+// launcher then writes the moment beside the cluster file, where restarted nodes and clients find it too.
+#pragma once
+
+#include <chrono>
+#include <filesystem>
+#include <fstream>
+#include <optional>
+
+namespace parley::cli {
+
+// For a node whose first step waits for tick 0: the number of servers that are there from the beginning.
+inline constexpr const char* kFirstServersVariable = "PARLEY_FIRST_SERVERS";
+inline constexpr const char* kTickZeroFile = "tick-zero";
+inline constexpr std::chrono::milliseconds kTickZeroPoll{20};
+
+inline std::optional<std::chrono::steady_clock::time_point> read_tick_zero(const std::filesystem::path& cluster_file) {
+  std::int64_t micros = 0;
+  if (!(std::ifstream(cluster_file.parent_path() / kTickZeroFile) >> micros)) return std::nullopt;
+  return std::chrono::steady_clock::time_point(std::chrono::microseconds(micros));
+}
+
+}  // namespace parley::cli
