@@ -106,7 +106,7 @@ find_program(PARLEY_PYTHON python3 HINTS /usr/bin)
 set(arguments_specs ${PROJECT_BINARY_DIR}/quint/node_modules/.bin/quint -v)
 set(arguments_kernels ${on_host})
 foreach(name first_steps founding hosts inventory kernels liveness overload performance rented replacement schema specs
-        stake readiness life_cycle)
+        stake readiness life_cycle front_page)
   parley_named_modules(modules tests/cli/${name}_test.py)
   parley_add_test(cli/${name} NEEDS parley ${PARLEY_PART_MODULES} ${modules}
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/${name}_test.py $<TARGET_FILE:parley>
@@ -242,7 +242,7 @@ endforeach()
 # Clusters that run against the clock fall ever further behind when other tests take the cores. A background test must
 # not depend on the clock at all.
 parley_schedule_tests(
-  REAL_TIME "net/store/.*" "cli/(founding|hosts|kernels|readiness|life_cycle|rented|replacement)"
+  REAL_TIME "net/store/.*" "cli/(founding|front_page|hosts|kernels|readiness|life_cycle|rented|replacement)"
             "cli/foreign/(clients|real_time|workloads)"
   BACKGROUND examples/ "checker/(campaign|explore|mutants|oracle)/" protocols/ studies/ gpu/
              checker/history/ "net/(pages|sim)/" models/)
