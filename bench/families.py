@@ -67,6 +67,12 @@ def run(command: list[str], experiment: Json | Path, wrap: Callable[[list[str]],
 
 def other_verdicts(real: Json, simulated: Json) -> list[str]:
     ours, theirs = ({one["property"]: one["verdict"] for one in result["verdicts"]} for result in (real, simulated))
+    for one in simulated["verdicts"]:
+        # One real run need not witness what only some simulated ones do.
+        share = re.fullmatch(r"in (\d+) of (\d+) runs", one.get("note", ""))
+        if share and share[1] != share[2] and ours.get(one["property"]) == "unknown":
+            print(f"{one['property']} is not witnessed; the simulator shows it {share[0]}")
+            del ours[one["property"]]
     return [name for name in ours | theirs if ours.get(name, "holds") != theirs.get(name, "holds")]
 
 
