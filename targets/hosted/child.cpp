@@ -20,6 +20,7 @@
 #include "support/environment.hpp"
 #include "support/error.hpp"
 #include "support/spawn.hpp"
+#include "targets/hosted/same_core.hpp"
 
 namespace parley::hosted {
 namespace {
@@ -216,6 +217,14 @@ std::optional<std::string> Child::receive(double patience) {
   received_.erase(0, sizeof size + size);
   if (resident_bytes_ == 0) account();
   return frame;
+}
+
+std::optional<std::string> Child::exchange(std::string_view frame) {
+  constexpr unsigned kTurnsPerMove = 512;  // then the kernel may wake this thread on an idle core
+  std::optional<SameCore> together;
+  if (++turns_ % kTurnsPerMove != 0) together.emplace(pid_, core_);
+  send(frame);
+  return receive();
 }
 
 void debug_request(const std::filesystem::path& file, std::string_view request, bool in_gdb) {

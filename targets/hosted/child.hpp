@@ -26,6 +26,7 @@ class Child {
   void send(std::string_view frame);
   // None if the process has ended or hangs. It is then gone, and ending() continues "the handler ...".
   std::optional<std::string> receive(double patience = kPatienceSeconds);
+  std::optional<std::string> exchange(std::string_view frame);  // both
   const std::string& ending() const { return ending_; }
   std::uint64_t resident_bytes() const { return resident_bytes_; }
   // The first lines that it has printed since the last call. Older ones may be gone. Python reports its own.
@@ -39,6 +40,8 @@ class Child {
   void account();
 
   pid_t pid_ = -1;
+  int core_ = -1;
+  unsigned turns_ = 0;
   int socket_ = -1;
   int printed_ = -1;
   off_t printed_from_ = 0;

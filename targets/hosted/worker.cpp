@@ -56,8 +56,7 @@ Reply Worker::ask(std::unique_ptr<Child>& child, const Call& call, std::uint8_t 
   if (is_first) slots_.emplace();
   const std::string request = shares ? call.shared_request(*slots_, is_first ? kForgets : 0) : call.request(flags);
   if (flags == kRechecks) rechecked_bytes_ += request.size();
-  busy->send(request);
-  const std::optional<std::string> frame = busy->receive();
+  const std::optional<std::string> frame = busy->exchange(request);
   if (!frame) return {{}, Outcome{{}, {}, Item{ItemKind::kHang, 0, 0, busy->ending()}, {}}};
   if (flags == 0) bytes_ += (shares ? kBytesPerByteOfReply / 4 : kBytesPerByteOfReply) * frame->size();
   Reply reply = read_reply(*program_.schema, call, *frame, shares ? &*slots_ : nullptr);
