@@ -62,6 +62,7 @@ std::string hint_for_option(const CLI::App& verb, const std::string& word) {
   const std::string name = word.substr(0, word.find('='));
   const std::string bare = name.substr(std::min(name.size(), name.find_first_not_of('-')));
   if (lists_word("n t f faulty byzantine", bare)) return "; a size is given as in --set n=7 --set t=2";
+  if (lists_word("duration time for minutes", bare)) return "; a duration is given as in --time-limit 90s";
   if (is_name_of_fault(bare)) return "; a fault is given as in --nemesis " + bare;
   std::vector<std::string> others;
   for (const CLI::App* other : verb.get_parent()->get_subcommands({}))
@@ -149,6 +150,11 @@ std::vector<std::string> prepare_words(int argc, char** argv, const CLI::App& ap
     if (whole.substr(0, whole.find_last_not_of("0123456789") + 1) == "--nodes=" && words[at - 1] != "--arg")
       words[at].replace(0, words[at].find('='), "--node-count");
   }
+  for (const CLI::App* verb : app.get_subcommands([&](const CLI::App* one) { return one->check_name(words[0]); }))
+    if (const CLI::Option* last = verb->get_option_no_throw(words.back());
+        last != nullptr && last->nonpositional() && last->get_items_expected_min() > 0 && words.end()[-2] != "--arg" &&
+        std::ranges::count(words, "--") == 0)
+      throw CLI::ValidationError(words.back(), "its value is missing: " + last->get_description());
   join_flag_values(words);
   std::reverse(words.begin(), words.end());
   return words;

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <fstream>
 
 #include "cli/input/nemesis.hpp"
 #include "cli/verb_table.hpp"
@@ -48,16 +49,40 @@ std::string advice_on_need(const InputKind& kind, const std::string& file, const
                                                                  {"test", "--mapping or --bin"}};
   for (const auto& [verbs, need] : kNeeds)
     if (lists_word(verbs, verb) && verb != kind.first_verb())
-      return fmt::format("{} takes {} only with {}; otherwise try: {}", verb, kind.name, need, command_for(kind, file));
+      return fmt::format("{} takes {} only with {}; {}otherwise try: {}", verb, kind.name, need,
+                         verb == "load" ? "up measures any protocol; " : "", command_for(kind, file));
+  return "";
+}
+
+// For a file of no kind that is not meant to be JSON.
+std::string advice_on_unknown(const std::filesystem::path& file) {
+  if (char first = 0; file.extension() == ".json" || (std::ifstream(file) >> first && first == '{')) return "";
+  if (file.extension() != ".cfg") return "it is of no kind that Parley knows; see parley list --kinds";
+  const std::filesystem::path module = std::filesystem::path(file).replace_extension(".tla");
+  return "name the module, and this file after --config; try: " +
+         shell_line({"parley", "verify", module, "--config", file});
+}
+
+// For values that the shell may have split or stripped of their quotes.
+std::string advice_on_values(const std::vector<std::string>& words, const CLI::App& verb) {
+  for (std::size_t at = 1; at + 1 < words.size(); ++at) {
+    const std::string value = words[at + 1].substr(words[at + 1].find('=') + 1);
+    if (words[at] == "--set" && value.find(':') != std::string::npos && value.find('"') == std::string::npos &&
+        value.find("sweep") != std::string::npos)
+      return R"(a value is JSON, in quotes for the shell, as in --set 'n={"sweep": [4, 7]}')";
+    const CLI::Option* option = words[at].starts_with('-') ? verb.get_option_no_throw(words[at]) : nullptr;
+    if (std::error_code absent; option != nullptr && option->get_delimiter() == ',' && at + 2 < words.size() &&
+                                !words[at + 2].starts_with('-') && !exists(example_or_file(words[at + 2]), absent))
+      return fmt::format("separate the values of {} with commas alone", words[at]);
+  }
   return "";
 }
 
 // For an argument of no kind, where the verb expects code or an experiment.
 std::string advice_on_stray(const std::string& word) {
-  if (is_name_of_fault(word)) return "separate the faults of --nemesis with commas alone";
+  if (is_name_of_fault(word)) return "a fault is given as in --nemesis " + word + ", and several with commas alone";
   std::error_code no_folder;
-  if (std::filesystem::is_regular_file(word, no_folder) && !file_mentions(word, "{"))
-    return "it is of no kind that Parley knows; see parley list --kinds";
+  if (std::filesystem::is_regular_file(word, no_folder)) return advice_on_unknown(word);
   const std::set<std::filesystem::path> files(std::filesystem::directory_iterator(word, no_folder), {});
   for (const std::filesystem::path& file : files)
     if (const InputKind* kind = kind_of_input(file); kind != nullptr && kind->target != Target::kProtocol)
@@ -77,7 +102,7 @@ NamedInput place_arguments(std::vector<std::string>& words, const CLI::App& app)
   const CLI::App& verb = *app.get_subcommand(words.front());
   if (verb_row(words.front()).has(VerbRow::kWritesFile)) return {};
   const bool runs_code = verb.get_option_no_throw("EXPERIMENT") != nullptr;
-  NamedInput input{runs_code ? kind_of_option(words) : nullptr};
+  NamedInput input{runs_code ? kind_of_option(words) : nullptr, advice_on_values(words, verb)};
   bool has_program = input.kind != nullptr;  // further arguments are its own
   bool is_first = true;
   bool has_code = false;

@@ -97,6 +97,11 @@ class Words(Case):
             ("new mine --language python; parley attack mine -w broadcast", "try: parley attack mine/node.py"),
             ("new store/servers.json; parley attack store", "try: parley attack store/servers.json"),
             ("attack Vote.txt; echo x >Vote.txt; parley attack Vote.txt", "list --kinds"),
+            ("explore Vote.cfg", "try: parley verify Vote.tla"),
+            ("up echo.py --hosts", "value is missing"),
+            ("up echo.py --hosts one two", "commas"),
+            ("up echo.py --set 'n={sweep:[4,7]}'", "in quotes"),
+            ("up echo.py --duration 2", "--time-limit"),
             ("new paxos.java", ".py"),
             ("new other.py --language python", "leave it out"),
         ):
