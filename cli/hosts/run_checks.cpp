@@ -23,7 +23,7 @@ void add_not_applicable(const std::string& property, const std::string& why, Ver
 
 void conform_to_file(Command command, const std::filesystem::path& file, const ProtocolEntry& entry,
                      const std::atomic<bool>& stop, VerbResult& result) {
-  const KeptTrace& kept = result.traces.front();
+  const KeptTrace& kept = result.traces.back();
   const std::string property = "conforms to " + file.filename().string();
   VerbResult found;
   if (file.extension() == ".pyv") {

@@ -101,6 +101,7 @@ int replay_trace(const Command& command) {
   }
   result.file = file.string();
   result.seed = trace.seed;
+  if (!result.traces.empty()) trace = std::exchange(result.traces, {}).front().trace;  // the part before a crash
   ExplainedTraces explained{explain_file(command, trace, command.files, replayed_violation(result, trace))};
   if (explained.front().explanation.property.empty()) explain::add_code(trace, explained.front().explanation);
   return finish_explained(command, result, explained);

@@ -77,7 +77,7 @@ VerbResult judge_run(const Experiment& experiment, const ProtocolEntry& entry, c
   const std::string end = run.interrupted ? "interrupted" : "not within the time";
   const std::size_t steps = merged.trace.steps.size();
   if (merged.trace.steps.empty() && !run.failure.empty()) throw EnvironmentError(run.failure);
-  if (merged.trace.experiment != experiment.document) run.files.record_faults(merged.trace);
+  if (merged.trace.experiment != experiment.document || experiment.churn) run.files.record_faults(merged.trace);
   count_forgetful(entry, merged.trace);
   const Experiment as_run = with_recorded_faults(experiment, merged.trace);
   VerbResult result = entry.replay(as_run, merged.trace);

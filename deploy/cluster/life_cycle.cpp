@@ -5,13 +5,12 @@
 
 #include "experiment/interrupt.hpp"
 #include "experiment/modules/protocol_entry.hpp"
-#include "support/error.hpp"
 
 namespace parley::cli {
 namespace {
 
-// Until shaped links have made their last planned change within `limit`.
-double seconds_of_link_plan(const Experiment& experiment, double limit) {
+// Until the nodes have applied the last of their own faults within `limit`, to their links and disks.
+double seconds_of_own_faults(const Experiment& experiment, double limit) {
   double last = 0;
   const auto seconds = [&](std::uint64_t tick) {
     return static_cast<double>(tick) * static_cast<double>(experiment.deploy.tick_ms) / 1000;
@@ -20,18 +19,20 @@ double seconds_of_link_plan(const Experiment& experiment, double limit) {
     if (seconds(cut.from_tick) < limit) last = std::max(last, seconds(cut.until_tick));
   for (const sim::LinkChange& change : experiment.network.changes)
     if (seconds(change.at_tick) < limit) last = std::max(last, seconds(change.at_tick));
-  return experiment.deploy.shape ? std::min(last, limit) : 0;
+  if (!experiment.deploy.shape) last = 0;
+  for (const faults::PauseFault& pause : experiment.faults.pauses)
+    if (seconds(pause.from_tick.count) < limit) last = std::max(last, seconds(pause.until_tick.count));
+  return std::min(last, limit);
 }
 
 }  // namespace
 
 void LifeCycle::start() {
   cluster_.launch();
-  const auto limit = std::chrono::steady_clock::now() + std::chrono::minutes(2);
-  while (!cluster_.is_linked() && pump())
-    if (std::chrono::steady_clock::now() > limit)
-      throw EnvironmentError(
-          "the nodes did not connect within two minutes; check that they can reach each other's ports");
+  // A server may be out of reach for good.
+  const auto limit = std::chrono::steady_clock::now() + std::chrono::seconds(10 + experiment_.n / 2);
+  while (!cluster_.is_linked() && pump() && std::chrono::steady_clock::now() < limit) continue;
+  if (!cluster_.is_linked()) unfinished_ = "some nodes were not connected at tick 0";
   cluster_.begin();
   while (cluster_.seconds() <= 0) cluster_.pump();
 }
@@ -46,8 +47,10 @@ void LifeCycle::run(const RunGoal& goal) {
   has_length_ = goal.length.has_value();
   if (!has_length_) return await_verdicts(goal);
   const auto [seconds, operations] = *goal.length;
-  while (unfinished_.empty() && cluster_.seconds() < seconds && (operations == 0 || cluster_.operations() < operations))
-    if (!pump() || must_end()) unfinished_ = "the stop condition was not reached";
+  bool can_go_on = true;
+  while (can_go_on && cluster_.seconds() < seconds && (operations == 0 || cluster_.operations() < operations))
+    can_go_on = pump() && !must_end();
+  if (!can_go_on) unfinished_ = "the stop condition was not reached";
 }
 
 // Judging costs a replay of all so far. So it gets ever rarer, and never delays a planned fault.
@@ -56,7 +59,7 @@ void LifeCycle::await_verdicts(const RunGoal& goal) {
   constexpr double kLeastPause = 0.3;
   const bool is_traced = experiment_.deploy.trace_mib > 0;
   const double limit = goal.seconds + (goal.whole_time && is_traced ? kLastAnswers : 0);
-  const double planned = goal.whole_time ? goal.seconds : seconds_of_link_plan(experiment_, goal.seconds);
+  const double planned = goal.whole_time ? goal.seconds : seconds_of_own_faults(experiment_, goal.seconds);
   for (double next_look = std::max(planned, kLeastPause); cluster_.seconds() < limit && pump() && !must_end();) {
     const double now = cluster_.seconds();
     if (!is_traced || now < next_look || cluster_.has_plans() || cluster_.is_recovering()) continue;

@@ -71,7 +71,7 @@ class LifeCycle {
       std::function<void()> show = [] {})
       : cluster_(cluster), experiment_(experiment), stop_(stop), show_(std::move(show)) {}
 
-  // Returns at tick 0. Throws EnvironmentError if the nodes cannot connect.
+  // Returns at tick 0.
   void start();
   // Waits briefly, and returns whether the run can go on.
   bool pump();

@@ -11,10 +11,8 @@
 
 #include "deploy/cluster/cluster_folder.hpp"
 #include "experiment/kept_files.hpp"
-#include "experiment/modules/loaded.hpp"
 #include "experiment/node/process_groups.hpp"
 #include "experiment/node/tick_zero.hpp"
-#include "net/cluster/disk_fault_text.hpp"
 #include "net/tcp/cluster.hpp"
 #include "support/error.hpp"
 
@@ -66,7 +64,7 @@ void LocalCluster::plan_crashes() {
     if (crash.restart_at_tick) due_.push_back({at(*crash.restart_at_tick), crash.process.value, Act::kRestart, {}});
   }
   for (const sim::Join& join : experiment_.joins)
-    due_.push_back({at(Ticks{join.at_tick}), join.process.value, Act::kRestart, {}});
+    due_.push_back({at(Ticks{join.at_tick}), join.process.value, Act::kJoin, {}});
   plan_pauses();
   if (experiment_.churn) churn_.emplace(*experiment_.churn, experiment_.joins, Rng::stream(seed_, 2));
 }
@@ -96,11 +94,9 @@ bool LocalCluster::is_here(std::uint32_t id) const {
 }
 
 void LocalCluster::launch() {
-  ProcessSet later;
-  for (const sim::Join& join : experiment_.joins) later.insert(join.process);
   const std::size_t own = options_.clients ? processes_.size() : experiment_.n;
   for (std::uint32_t id = 0; id < own; ++id)
-    if (!later.contains(ProcessId{id}) && !processes_[id].is_hosted && is_here(id)) spawn(id);
+    if (!processes_[id].is_hosted && is_here(id)) spawn(id);
 }
 
 bool LocalCluster::is_linked() const {
@@ -120,45 +116,6 @@ void LocalCluster::begin_at(Clock::time_point tick_zero) {
                    false);
 }
 
-void LocalCluster::spawn(std::uint32_t id) {
-  const std::uint64_t seed = Rng::stream(seed_, id).next();
-  processes_[id].expected_down = false;
-  processes_[id].stage = Stage::kSpawned;
-  std::vector<std::string> words{"node",
-                                 "--cluster",
-                                 (folder_ / "cluster.json").string(),
-                                 "--id",
-                                 std::to_string(id),
-                                 "--out",
-                                 folder_.string(),
-                                 "--seed",
-                                 std::to_string(seed == 0 ? 1 : seed),
-                                 "--with-parent",
-                                 std::to_string(getpid())};
-  if (options_.trace && experiment_.deploy.trace_mib > 0) {
-    words.insert(words.end(), {"--trace-mib", std::to_string(experiment_.deploy.trace_mib)});
-  } else {
-    words.emplace_back("--no-trace");
-  }
-  words.emplace_back("--quiet");
-  for (const Kill& kill : experiment_.deploy.kills) words.insert(words.end(), {"--print-output", kill.on_output});
-  if (!options_.log_level.empty()) words.insert(words.end(), {"--log-level", options_.log_level});
-  for (std::string& word : user_module_arguments(experiment_.protocol)) words.push_back(std::move(word));
-  if (options_.status) words.emplace_back("--status");
-  if (options_.metrics) {
-    tcp::Address metrics = *options_.metrics;
-    metrics.port = static_cast<std::uint16_t>(metrics.port + id);
-    words.insert(words.end(), {"--metrics", tcp::to_text(metrics)});
-  }
-  for (std::string& fault : disk_faults_of(id)) words.insert(words.end(), {"--disk-fault", std::move(fault)});
-  std::vector<std::string> runner = namespaces_ ? namespaces_->enter(id) : std::vector<std::string>{};
-  const auto joining =
-      std::ranges::count_if(experiment_.joins, [&](const auto& join) { return join.process.value < experiment_.n; });
-  if (Clock::now() < begin_)
-    runner.insert(runner.end(), {"env", fmt::format("{}={}", kFirstServersVariable, experiment_.n - joining)});
-  processes_[id].child.emplace(words, runner, folder_ / fmt::format("node-{}.err", id));
-}
-
 // A node counts from its own start, so the usage of a process is the sum over its lives.
 void LocalCluster::retire(std::uint32_t id) {
   Process& process = processes_[id];
@@ -173,24 +130,6 @@ void LocalCluster::retire(std::uint32_t id) {
   if (process.status.is_object()) largest = std::max(largest, process.status.value("signature_batch_max", 0.0));
   if (process.status.is_object()) process.status = {{"operations", process.status.value("operations", 0)}};
   process.child.reset();
-}
-
-// Those that are still to come, or last: what ended a process is over when it comes back.
-std::vector<std::string> LocalCluster::disk_faults_of(std::uint32_t id) const {
-  using Kind = tcp::DiskFaultKind;
-  constexpr std::chrono::hours kUntilItHappens{24 * 365};  // a disk shows its fault when it is next written to
-  std::vector<std::string> words;
-  const auto until = [&, now = std::max(Clock::now(), begin_) - begin_](Ticks tick) {
-    return std::chrono::milliseconds(tick.count * experiment_.deploy.tick_ms) - now;
-  };
-  for (const faults::CrashFault& crash : experiment_.faults.crashes)
-    if (crash.process.value == id && crash.by != faults::CrashCause::kKill && until(crash.at_tick).count() >= 0)
-      words.push_back(to_text({crash.by == faults::CrashCause::kTornWrite ? Kind::kTornWrite : Kind::kSyncError,
-                               until(crash.at_tick), kUntilItHappens}));
-  for (const faults::PauseFault& pause : experiment_.faults.pauses)
-    if (pause.process.value == id && pause.by == faults::PauseCause::kFullDisk && until(pause.until_tick).count() > 0)
-      words.push_back(to_text({Kind::kFull, std::max(until(pause.from_tick), {}), until(pause.until_tick)}));
-  return words;
 }
 
 void LocalCluster::pump(std::chrono::milliseconds limit, std::vector<pollfd> watched) {
@@ -258,6 +197,11 @@ std::vector<TimedEvent> LocalCluster::timed_faults() const {
   return events;
 }
 
+std::uint32_t LocalCluster::kills() const {
+  const auto is_crash = [](const InjectedFault& fault) { return fault.kind.ends_with("crash"); };
+  return static_cast<std::uint32_t>(std::ranges::count_if(injected_, is_crash));
+}
+
 std::uint64_t LocalCluster::operations() const {
   std::uint64_t total = 0;
   for (const Process& process : processes_)
@@ -289,10 +233,15 @@ void LocalCluster::carry_out(const Due& due) {
   const bool runs = process.child && process.child->running();
   const auto now = std::max(Clock::now(), begin_);
   const auto record = [&](const char* kind) { injected_.push_back({kind, due.process, due.at, now}); };
+  if (due.act == Act::kJoin) {
+    process.has_returned = true;
+    last_return_ = now;
+    return record("join");
+  }
   if (due.act == Act::kRestart) {
     if (runs && !process.expected_down) return;
     if (runs && process.failing_since) record("crash");
-    record(process.child ? "restart" : "join");
+    record("restart");
     process.has_returned = true;
     final_kills_.erase(due.process);
     process.failing_since.reset();
@@ -308,7 +257,6 @@ void LocalCluster::carry_out(const Due& due) {
     return process.child->send_signal(SIGCONT);
   }
   process.expected_down = true;
-  ++kills_done_;
   if (due.act == Act::kExpectDown) {
     process.failing_since = due.at;
     return;

@@ -81,7 +81,7 @@ class LocalCluster : public RunningCluster {
   // What each process said last of how it stands (`node --status`); null where it is down or has said nothing.
   std::vector<nlohmann::json> statuses() const;
   std::uint64_t operations() const override;  // needs LocalClusterOptions::status
-  std::uint32_t kills() const override { return kills_done_; }
+  std::uint32_t kills() const override;
   // The entries of deploy/kills that nothing has triggered.
   std::vector<std::size_t> armed_kills() const {
     std::vector<std::size_t> armed;
@@ -134,6 +134,7 @@ class LocalCluster : public RunningCluster {
   enum class Act : std::uint8_t {
     kKill,
     kRestart,
+    kJoin,  // it is connected already, and begins by itself
     kStop,
     kContinue,
     kExpectDown,  // its disk is about to end it
@@ -179,7 +180,6 @@ class LocalCluster : public RunningCluster {
   std::vector<KillTrigger> triggers_;
   std::vector<InjectedFault> injected_;
   FinalKills final_kills_;
-  std::uint32_t kills_done_ = 0;
   std::string failure_;
 };
 

@@ -24,7 +24,7 @@ std::optional<sim::Regions> regions_of(const HostDistances& distances, double ti
   return is_distant ? std::optional(regions) : std::nullopt;
 }
 
-// An entry of deploy/kills chooses its process and its time during the run.
+// An entry of deploy/kills chooses its process and its time during the run, and a disk may not fail at all.
 std::vector<faults::CrashFault> crashes_of(const FinishedRun& run, const Experiment& experiment) {
   std::vector<faults::CrashFault> crashes;
   for (const TimedEvent& event : run.faults) {
@@ -86,8 +86,8 @@ void add_simulated_figures(Experiment experiment, const FinishedRun& run, const 
     experiment.network.scheduler = sim::Scheduler::kEvents;
     experiment.network.regions = regions;
   }
-  if (!experiment.deploy.kills.empty()) experiment.faults.crashes = crashes_of(run, experiment);
-  experiment.max_ticks = static_cast<std::uint64_t>(2 * run.seconds * 1000 / tick_ms) + 1;
+  experiment.faults.crashes = crashes_of(run, experiment);
+  experiment.max_ticks = static_cast<std::uint64_t>(run.seconds * 1000 / tick_ms) + 1;
   experiment.warm_up_ticks = 0;
   experiment.precision.reset();
   VerbOptions options;

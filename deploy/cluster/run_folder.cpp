@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "experiment/kept_files.hpp"
+#include "experiment/modules/protocol_entry.hpp"
 #include "support/json_text.hpp"
 
 namespace parley::cli {
@@ -64,6 +65,10 @@ tcp::MergedTrace merge_run(const std::vector<world::Trace>& traces, const Experi
   merged.trace.seed = seed;
   merged.trace.experiment = experiment.document;
   record_final_kills(kills, experiment, merged.trace);
+  std::vector<std::uint32_t>& faulty = merged.trace.faulty;
+  experiment.faults.churned.for_each([&](ProcessId id) {  // a node knows nothing of churn
+    if (!find_protocol(experiment).has_durable && std::ranges::count(faulty, id.value) == 0) faulty.push_back(id.value);
+  });
   return merged;
 }
 

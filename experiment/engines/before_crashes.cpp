@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "experiment/engines/instance.hpp"
+#include "experiment/engines/replay_summary.hpp"
 #include "experiment/engines/scope.hpp"
 
 namespace parley::cli {
@@ -38,6 +39,21 @@ bool add_broken_safety(const Experiment& experiment, const VerbResult& earlier, 
   return has_added;
 }
 
+constexpr std::size_t kJudgedCrashes = 8;  // each costs the run again
+
+void name_unjudged(std::size_t crashes, VerbResult& result) {
+  if (crashes <= kJudgedCrashes) return;
+  world::Scope scope;
+  scope.limit("before_crashes", true,
+              fmt::format("outputs of processes that crash were judged only up to crash number {}", kJudgedCrashes));
+  add_scope(scope, result);
+}
+
+void erase_listed_crashes(nlohmann::json& document, FunctionRef<bool(const nlohmann::json&)> is_erased) {
+  if (document.contains("faults") && document["faults"].contains("crashes"))
+    std::erase_if(document["faults"]["crashes"].get_ref<nlohmann::json::array_t&>(), is_erased);
+}
+
 }  // namespace
 
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
@@ -47,35 +63,38 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
   for (const std::uint32_t process : trace.faulty) {
     const bool is_byzantine =
         std::ranges::count(experiment.faults.byzantine, ProcessId{process}, &faults::ByzantineFault::process) > 0;
-    if (!is_byzantine && !experiment.faults.churned.contains(ProcessId{process}))
-      crashed[end_of_first_life(trace, process)] = process;
+    if (!is_byzantine) crashed[end_of_first_life(trace, process)] = process;
   }
   crashed.erase(0);
   if (crashed.empty()) return;
   Experiment earlier = experiment;
   world::Trace prefix = trace;
   if (!std::exchange(prefix.violation, {}).empty()) result = replay(experiment, prefix);  // it may show only earlier
+  name_unjudged(crashed.size(), result);
+  std::size_t number = crashed.size();
   for (const auto& [end, process] : crashed) {
     prefix.steps.resize(end);
     std::erase(prefix.faulty, process);
     std::erase_if(earlier.faults.crashes, [id = process](const auto& crash) { return crash.process.value == id; });
-    add_broken_safety(experiment, replay(earlier, prefix), process, result);
+    earlier.faults.churned.erase(ProcessId{process});
+    erase_listed_crashes(prefix.experiment, [id = process](const auto& crash) { return crash.at("process") == id; });
+    if (number-- > kJudgedCrashes || !add_broken_safety(experiment, replay(earlier, prefix), process, result)) continue;
+    // Only this part of the run explains the violation.
+    if (result.traces.empty() && !experiment.churn)
+      keep_real_run("before-crash.trace.jsonl", prefix, find_protocol(experiment).properties, result);
   }
 }
 
 void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
                              VerbResult (*simulate)(const Experiment&, const VerbOptions&), VerbResult& result) {
   const ProtocolEntry& entry = find_protocol(experiment);
-  if (entry.has_durable || experiment.only_measures || experiment.faults.crashes.empty()) return;
+  if (entry.has_durable || experiment.only_measures) return;
+  if (experiment.churn) add_scope({{}, {}, {{"churn", "outputs of processes under churn are not judged"}}}, result);
   std::map<std::uint64_t, std::uint32_t, std::greater<>> crashed;
   for (const faults::CrashFault& crash : experiment.faults.crashes)
     if (crash.at_tick.count > 1) crashed[crash.at_tick.count] = crash.process.value;
-  constexpr std::size_t kMostCrashes = 8;  // each costs all runs again
-  world::Scope scope;
-  scope.limit("before_crashes", crashed.size() > kMostCrashes,
-              fmt::format("outputs of processes that crash were judged only up to crash number {}", kMostCrashes));
-  add_scope(scope, result);
-  while (crashed.size() > kMostCrashes) crashed.erase(crashed.begin());
+  name_unjudged(crashed.size(), result);
+  while (crashed.size() > kJudgedCrashes) crashed.erase(crashed.begin());
   Experiment earlier = experiment;
   earlier.precision.reset();
   earlier.properties.clear();
@@ -87,9 +106,8 @@ void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
   for (const auto& [tick, process] : crashed) {
     if (earlier.properties.empty() || exit_status(result) == kExitViolated) return;
     std::erase_if(earlier.faults.crashes, [end = tick](const auto& crash) { return crash.at_tick.count >= end; });
-    if (nlohmann::json& listed = earlier.document["faults"]["crashes"]; listed.is_array())
-      std::erase_if(listed.get_ref<nlohmann::json::array_t&>(),
-                    [end = tick](const nlohmann::json& crash) { return crash.value("at_tick", end) >= end; });
+    erase_listed_crashes(earlier.document,
+                         [end = tick](const auto& crash) { return crash.value("at_tick", std::uint64_t{0}) >= end; });
     earlier.max_ticks = std::min(experiment.max_ticks, tick - 1);
     // A pause of no length keeps the run going until then.
     earlier.faults.pauses.push_back({ProcessId{process}, Ticks{earlier.max_ticks}, Ticks{earlier.max_ticks}});

@@ -230,7 +230,7 @@ void report_faults_missed_by_cluster(const Experiment& experiment, const world::
       missed.push_back(fault.text() + " did not happen: the run ended earlier");
     } else if (fault.kind == TimedFault::Kind::kDiskCrash && !is_recorded && !trace.steps.empty()) {
       missed.push_back(fault.text() + " did not happen, as far as the trace shows");
-    } else {
+    } else if (fault.kind != TimedFault::Kind::kChurn || kills > 0) {
       struck.insert(fault.kind);
     }
   }

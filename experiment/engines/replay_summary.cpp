@@ -82,6 +82,8 @@ VerbResult summarise(const Experiment& experiment, std::span<const PropertyInfo>
 }
 
 void keep_real_run(std::string name, world::Trace trace, std::span<const PropertyInfo> properties, VerbResult& result) {
+  // The part before a crash may be the counterexample already.
+  if (!result.traces.empty()) return result.traces.push_back({std::move(name), std::move(trace), false});
   for (const PropertyVerdict& verdict : result.verdicts) {
     const std::optional<std::size_t> index = world::find_property(properties, verdict.property);
     if (trace.violation.empty() && verdict.verdict == Verdict::kViolated && index &&

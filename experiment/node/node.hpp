@@ -55,7 +55,7 @@ int run_protocol_node(const Experiment& experiment, const NodeOptions& options) 
         [node](std::chrono::milliseconds limit, std::function<void()> done) { node->stop(limit, std::move(done)); },
         [node] { return node->metrics(); },
         [node](tcp::PeerIndex to, ByteView notice) { node->send_notice(to, notice); },
-        [node] { return node->linked_servers(); },
+        [node] { return node->has_all_links(); },
         [node] { node->begin(); }};
   });
 }

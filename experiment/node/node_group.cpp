@@ -66,25 +66,25 @@ class StartGate {
     if (is_used()) alarm_.set(tcp::Clock::now());
   }
 
-  bool is_used() const { return servers_ >= 0; }
+  bool is_used() const { return delay_.count() >= 0; }
 
  private:
   void look() {
-    if (!is_linked_ && nodes_.front().linked_servers() >= servers_) {
+    if (!is_linked_ && nodes_.front().has_all_links()) {
       is_linked_ = true;
       say("linked\n");
       flush_output();
     }
     if (!tick_zero_) {
       tick_zero_ = read_tick_zero(options_.cluster);
-      return alarm_.set(tick_zero_.value_or(tcp::Clock::now() + kTickZeroPoll));
+      return alarm_.set(tick_zero_ ? *tick_zero_ + delay_ : tcp::Clock::now() + kTickZeroPoll);
     }
     for (const NodeControls& node : nodes_) node.begin();
   }
 
   const NodeOptions& options_;
   const std::vector<NodeControls>& nodes_;
-  std::int64_t servers_ = std::stoll(variable_or(kFirstServersVariable, "-1"));
+  std::chrono::milliseconds delay_{std::stoll(variable_or(kFirstStepVariable, "-1"))};
   tcp::Alarm alarm_;
   bool is_linked_ = false;
   std::optional<tcp::TimePoint> tick_zero_;

@@ -24,7 +24,7 @@ struct NodeControls {
   NodeRun::Stop stop;
   std::function<tcp::NodeMetrics()> metrics;
   std::function<void(tcp::PeerIndex, ByteView)> send_notice = [](tcp::PeerIndex, ByteView) {};
-  std::function<std::uint32_t()> linked_servers = {};
+  std::function<bool()> has_all_links = {};
   std::function<void()> begin = {};
 };
 

@@ -9,8 +9,8 @@
 
 namespace parley::cli {
 
-// For a node whose first step waits for tick 0: the number of servers that are there from the beginning.
-inline constexpr const char* kFirstServersVariable = "PARLEY_FIRST_SERVERS";
+// The milliseconds from tick 0 to the first step of a node; negative if it does not wait.
+inline constexpr const char* kFirstStepVariable = "PARLEY_FIRST_STEP_MS";
 inline constexpr const char* kTickZeroFile = "tick-zero";
 inline constexpr std::chrono::milliseconds kTickZeroPoll{20};
 

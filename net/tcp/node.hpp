@@ -77,7 +77,7 @@ class Node : private NodeHandler {
   // EnvironmentError when the address cannot be listened on.
   void start() { core_.start(facts().is_synchronous); }
   void begin() { core_.boot(); }  // with NodeOptions::awaits_boot
-  std::uint32_t linked_servers() const { return core_.linked_servers(); }
+  bool has_all_links() const { return core_.has_all_links(); }
 
   // A frame of a process that lives in this one.
   void receive(ProcessId from, ByteView frame) { core_.receive(from.value, frame); }

@@ -126,7 +126,7 @@ void NodeCore::start(bool synchronous) {
   synchronous_ = synchronous;
   if (transport_) transport_->start();
   if (options_.awaits_boot) return;
-  if (synchronous && linked_servers() < servers_)
+  if (synchronous && !has_all_links())
     return boot_alarm_.set(std::chrono::steady_clock::now() + kLongestWait);
   post([this] { boot(); });
 }
@@ -180,16 +180,16 @@ bool NodeCore::peer_up(PeerIndex peer) const {
   return transport_ ? transport_->peer_up(peer) : options_.shared_transport->peer_up(peer);
 }
 
-std::uint32_t NodeCore::linked_servers() const {
-  std::uint32_t linked = 0;
-  for (PeerIndex peer = 0; peer < servers_; ++peer) linked += peer == self_.value || peer_up(peer) ? 1U : 0U;
-  return linked;
+bool NodeCore::has_all_links() const {
+  for (PeerIndex peer = 0; peer < servers_; ++peer)
+    if (peer != self_.value && !peer_up(peer)) return false;
+  return true;
 }
 
 void NodeCore::on_peer_up(PeerIndex peer) {
   callbacks_.on_peer(peer, true);
   on_writable(peer);
-  if (!booted_ && !options_.awaits_boot && linked_servers() == servers_) post([this] { boot(); });
+  if (!booted_ && !options_.awaits_boot && has_all_links()) post([this] { boot(); });
 }
 
 void NodeCore::post(std::function<void()> work) {

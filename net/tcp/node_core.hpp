@@ -172,7 +172,7 @@ class NodeCore : private TransportHandler {
   std::uint64_t next_payload() const { return next_payload_; }
   Transport& transport() { return *transport_; }
   void boot();
-  std::uint32_t linked_servers() const;  // including itself
+  bool has_all_links() const;
 
   NodeMetrics& counters() { return metrics_; }
   NodeMetrics metrics() const;

@@ -36,6 +36,18 @@ class RealRuns(Case):
         for crashes in ([], [{"process": 2, "at_tick": 700}]):
             deploy = {"tick_ms": 5, "seconds": 5, "shape": True}
             self.judge(1, BULLY | {"network": CUT, "faults": {"crashes": crashes}, "deploy": deploy})
+        self.shell(1, "parley replay out/before-crash.trace.jsonl --out replayed", "p2 outputs")
+
+    def test_two_leaders_count_under_churn(self):
+        churn = {"processes": [2], "lifetime": 550}
+        self.judge(1, BULLY | {"network": CUT, "churn": churn, "deploy": {"tick_ms": 5, "seconds": 5, "shape": True}})
+
+    def test_a_late_joiner_has_its_links(self):
+        self.judge(0, BULLY | {"joins": [{"process": 2, "at_tick": 60}], "deploy": {"tick_ms": 30, "seconds": 60}})
+
+    def test_a_run_lasts_through_a_full_disk(self):
+        full = {"process": 1, "from_tick": 200, "until_tick": 220, "by": "full_disk"}
+        self.assertNotIn("missed_faults", self.result(0, SHAPED | {"protocol": "bracha", "faults": {"pauses": [full]}}))
 
     def test_the_simulator_sees_them_too(self):
         for crashes in ([], [{"process": 2, "at_tick": 700}]):

@@ -6,7 +6,7 @@ namespace {
 
 class RealRuns : public ScriptFixture {
  protected:
-  // With deploy/shape, nodes are started through `env`. This one does `action` first if the id matches the pattern.
+  // Nodes are started through `env`. This one does `action` first if the id matches the pattern.
   std::string before_servers(const std::string& ids, const std::string& action) const {
     folder_.write("env", "#!/bin/bash\ncase \"$*\" in *' --id '" + ids + "' '*) " + action +
                              ";; esac\nexec /usr/bin/env \"$@\"\n");

@@ -278,7 +278,7 @@ TEST(Sweep, UnusableOnesAreRefused) {
   refused(with("/t", {{"sweep", {1, 2}}}), "/n", "or set /beyond_resilience to true (where t = 2)");
   refused(with("/runs", {{"sweep", std::vector<int>(100'001, 1)}}), "/runs/sweep", "at most 100000 points");
   refused(with("/precision", {{"metric", "speed"}, {"relative", 0.1}}), "/precision/metric", "expected one of rounds");
-  refused(with("/precision", {{"metric", "latency"}, {"relative", 0.1}}), "/precision/metric", "found \"latency\"");
+  refused(with("/precision", {{"metric", "hops"}, {"relative", 0.1}}), "/precision/metric", "found \"hops\"");
   refused(with("/precision", {{"metric", "rounds"}, {"relative", 0}}), "/precision/relative", "from 1e-06 to 1");
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "protocols/channels/lightning/transactions.hpp"
+#include "protocols/core/hash.hpp"
 
 namespace parley::lightning {
 
@@ -59,6 +60,13 @@ struct ChannelFunds {
     for (const auto& [hash, amount] : fulfilled[party.value]) owed += amount;
     for (const auto& [hash, amount] : offered[party.value]) owed -= revealed.contains(hash) ? amount : 0;
     return owed - last.ledger.paid[party.value];
+  }
+
+  // A payment lasts until its payer has the preimage.
+  static std::optional<Operation> operation_of(const Output& output) {
+    if (const auto* offer = std::get_if<Offered>(&output)) return Operation{hash64(offer->hash), false};
+    if (const auto* learned = std::get_if<Learned>(&output)) return Operation{hash64(hash_of(learned->preimage)), true};
+    return std::nullopt;
   }
 
   void observe(ProcessId who, const Output& output) {
