@@ -44,13 +44,14 @@ endif()
 # can execute the very text that the library holds.
 set(object ${CMAKE_CURRENT_BINARY_DIR}/cuda_backend.o)
 set(ptxas_log ${CMAKE_CURRENT_BINARY_DIR}/cuda_backend.ptxas.log)
+file(GLOB device_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/cuda/*)
 add_custom_command(
   OUTPUT ${object} ${ptxas_log}
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/cuda/compile.sh ${ptxas_log} ${nvcc} --default-stream per-thread -Xptxas -v
           -Xfatbin -compress=false
           -DPARLEY_CUDA_INTERFACE=0x${fingerprint}ULL -MD -MF ${object}.d -c cuda/cuda_backend.cu -o ${object}
-  DEPFILE ${object}.d
-  DEPENDS cuda/cuda_backend.cu cuda/compile.sh
+  # The list from -MD is for ccache. As a DEPFILE, its relative paths would be sought in the build folder.
+  DEPENDS ${device_sources} ${interface} cpu/worker_pool.hpp
   WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
   COMMENT "Compiling the CUDA kernels for sm_75, sm_80 and sm_90"
   VERBATIM)
