@@ -19,6 +19,15 @@ void apply(Progress& progress, const Outcome& outcome) {
   progress.sums += outcome.members.empty() ? 0U : 1U;
 }
 
+void apply(Progress& progress, const KeptFrom& kept) {
+  for (std::size_t at = progress.outcomes.size(); at-- > 0;) {
+    Outcome& outcome = progress.outcomes[at];
+    if (outcome.round >= kept.round || outcome.members.empty()) continue;
+    if (outcome.sum.empty()) return;  // so are all before it
+    outcome.sum = crypto::Elements();
+  }
+}
+
 std::optional<Missed> missed_since(const Progress& progress, const Rejoin& rejoin) {
   constexpr std::size_t kMostElements = 1 << 16;  // and the outcome that goes beyond
   const std::vector<Outcome>& outcomes = progress.outcomes;

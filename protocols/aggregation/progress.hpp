@@ -25,6 +25,10 @@ struct Outcome {
   ProcessSet members;
   crypto::Elements sum;
 };
+// The sums of all earlier rounds are dropped; their members stay. Only for a process that answers no Rejoin.
+struct KeptFrom {
+  std::uint64_t round = 0;
+};
 // By who was away: it has the outcomes of so many rounds.
 struct Rejoin {
   std::uint64_t learned = 0;
@@ -48,7 +52,8 @@ struct Progress {
 
 void apply(Progress& progress, const Entered& entered);
 void apply(Progress& progress, const Outcome& outcome);
-using Record = std::variant<Entered, Outcome>;
+void apply(Progress& progress, const KeptFrom& kept);
+using Record = std::variant<Entered, Outcome, KeptFrom>;
 inline void apply(Progress& progress, const Record& record) {
   std::visit([&](const auto& what) { apply(progress, what); }, record);
 }

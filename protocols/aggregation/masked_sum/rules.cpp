@@ -31,13 +31,21 @@ std::optional<Key> recover(const Config& config, const Server& server, ProcessId
 }  // namespace
 
 Secrets secrets_of(const Key& seed) {
-  return {crypto::key_pair(crypto::derive_key(seed, "channel")), crypto::key_pair(crypto::derive_key(seed, "mask")),
-          crypto::derive_key(seed, "own mask")};
+  return secrets_of(seed, kServer, {});
+}
+
+Secrets secrets_of(const Key& seed, ProcessId self, const std::map<ProcessId, Peer>& peers) {
+  const auto own = peers.find(self);
+  const auto pair_for = [&](std::string_view purpose, Key Peer::*advertised) {
+    if (own == peers.end()) return crypto::key_pair(crypto::derive_key(seed, purpose));
+    return crypto::KeyPair{crypto::derive_key(seed, purpose), own->second.*advertised};
+  };
+  return {pair_for("channel", &Peer::channel), pair_for("mask", &Peer::mask), crypto::derive_key(seed, "own mask")};
 }
 
 SealedShares seal_shares(const Config& config, ProcessId self, const Key& seed,
                          const std::map<ProcessId, Peer>& peers) {
-  const Secrets secrets = secrets_of(seed);
+  const Secrets secrets = secrets_of(seed, self, peers);
   std::array<char, 2 * kSecretBytes> both{};
   const crypto::ScopedWipe wipe_both(both);
   std::ranges::copy(secrets.own_mask.bytes, std::ranges::copy(secrets.mask.secret.bytes, both.begin()).out);

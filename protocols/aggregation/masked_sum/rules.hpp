@@ -48,6 +48,8 @@ struct Secrets {
   }
 };
 Secrets secrets_of(const Key& seed);
+// The same, but it takes the public keys from `peers` if `self` is among them.
+Secrets secrets_of(const Key& seed, ProcessId self, const std::map<ProcessId, Peer>& peers);
 
 // What `self` entrusts to each of the peers.
 SealedShares seal_shares(const Config& config, ProcessId self, const Key& seed, const std::map<ProcessId, Peer>& peers);

@@ -9,6 +9,9 @@ namespace {
 
 constexpr std::size_t kShareBytes = 32;  // of each of the two secrets
 
+// A user needs only its latest sum. It keeps older ones up to this many elements, so that stored traces replay.
+constexpr std::uint64_t kMostKeptElements = 1 << 16;
+
 Key draw_seed(const Config& config, std::uint64_t round, Context<Protocol>& context) {
   return config.fixed_keys ? fixed_seed(context.self(), round) : aggregation::draw_key(context);
 }
@@ -40,7 +43,7 @@ void take_roster(const Config& config, User& user, const Roster& roster, Context
 void contribute(const Config& config, State& state, const Entrusted& entrusted, Context<Protocol>& context) {
   User& user = state.user;
   if (user.contributed || user.peers.empty()) return;
-  const Secrets secrets = secrets_of(user.seed);
+  const Secrets secrets = secrets_of(user.seed, context.self(), user.peers);
   std::map<ProcessId, Peer> peers{{context.self(), user.peers.at(context.self())}};
   for (const auto& [id, sealed] : entrusted.sealed) {
     const auto peer = user.peers.find(id);
@@ -94,7 +97,10 @@ bool keep(const Config& config, State& state, const Outcome& outcome, Context<Pr
   if (outcome.round != progress.next_round() || progress.sums == config.rounds) return false;
   if (!aggregation::is_outcome(outcome, config.length)) return false;
   aggregation::keep(progress, outcome, context);
-  if (!outcome.members.empty()) context.emit(SumLearned{outcome.round, outcome.members, outcome.sum});
+  if (outcome.members.empty()) return true;
+  if ((progress.sums - 1) * config.length > kMostKeptElements)
+    aggregation::keep(progress, aggregation::KeptFrom{outcome.round}, context);
+  context.emit(SumLearned{outcome.round, outcome.members, outcome.sum});
   return true;
 }
 

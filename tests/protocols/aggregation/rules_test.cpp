@@ -2,6 +2,7 @@
 // numbers of the masked sum at their boundaries.
 #include "protocols/aggregation/masked_sum/rules.hpp"
 
+#include <algorithm>
 #include <gtest/gtest.h>
 #include <set>
 
@@ -158,6 +159,33 @@ TEST(MaskedSum, WhoWasAwayCatchesUpAtOnce) {
   ASSERT_EQ(entered.size(), 1U);
   EXPECT_EQ(std::get<masked_sum::Advertise>(entered.front()).advert.statement().round, 101U);
   EXPECT_TRUE(answers(user, kUser, kServer, missed.front()).empty());  // a second one, late
+}
+
+TEST(MaskedSum, AUserDropsOlderSumsBeyondItsLimitAndRestartsWithTheLatest) {
+  using masked_sum::Protocol;
+  constexpr ProcessId kUser{1};
+  for (const auto& [length, kept] : {std::pair{16'384U, 5}, {16'385U, 1}, {100'000U, 1}}) {
+    const masked_sum::Config config{.rounds = 6, .length = length, .fixed_keys = true};
+    Rng rng(1);
+    Choices choices(rng);
+    Effects<Protocol> effects;
+    Context<Protocol> context(kUser, effects, choices);
+    masked_sum::State user;
+    for (std::uint64_t round = 1; round <= 10; ++round) {
+      const Outcome with_sum{round, ProcessSet{kUser}, crypto::Elements(length, round)};
+      const Outcome lost{round, {}, {}};
+      Protocol::on_message(config, user, masked_sum::kServer, round % 2 == 1 ? with_sum : lost, context);
+    }
+    Progress durable;
+    for (const auto& effect : effects)
+      if (const auto* persist = std::get_if<Persist<Protocol>>(&effect)) aggregation::apply(durable, persist->record);
+    for (const Progress* progress : {&user.progress, &durable}) {
+      const auto has_memory = [](const Outcome& outcome) { return outcome.sum.capacity() > 0; };
+      EXPECT_EQ(std::ranges::count_if(progress->outcomes, has_memory), kept) << length;
+      EXPECT_EQ(progress->next_round(), 11U);
+      EXPECT_EQ(progress->last().sum, crypto::Elements(length, 9));
+    }
+  }
 }
 
 }  // namespace
