@@ -89,6 +89,7 @@ class ServersVerb {
         all.verdicts.push_back(found);
       }
       for (const char* name : {"runs", "cpu_seconds"}) all.metrics[name] += one.metrics[name];
+      all.facts.insert(one.facts.extract("date"));
       all.lines.insert(all.lines.end(), one.lines.begin(), one.lines.end());
       all.files.insert(all.files.end(), one.files.begin(), one.files.end());
     }

@@ -24,6 +24,12 @@ void Outages::end(Time now) {
   ended_ = std::min(ended_, now);
 }
 
+void Outages::resume(Time now) {
+  if (successes_.empty()) return;
+  successes_.push_back(std::max(successes_.back(), std::min(resumed_, now)));  // no outage spans served final reads
+  ended_ = resumed_ = kNever;
+}
+
 void Outages::note(const Event& event) {
   if (event.kind == Event::Kind::kServed && ended_ != kNever) resumed_ = std::min(resumed_, event.time);
   if (event.kind == Event::Kind::kRequest) {

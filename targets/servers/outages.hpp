@@ -19,6 +19,8 @@ class Outages {
   // Only what happens between these two counts. Final reads then take the place of updates.
   void begin(Time now);
   void end(Time now);
+  // After the final reads, until the next end().
+  void resume(Time now);
   void note(const Event& event);
   void note(Health health, Time now);
 

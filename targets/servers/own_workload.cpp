@@ -37,7 +37,6 @@ class OwnWorkload : public Workload {
   OwnWorkload(const Description& description, const Plan& plan, const std::atomic<bool>& stop)
       : python_(description.workload_file, stop),
         nodes_(description.settings.nodes),
-        recovery_time_(description.settings.recovery_time),
         has_model_(python_.call({"load", plan.seed, description.settings.max_outage.has_value()}).get<bool>()) {}
 
   std::string ask(std::uint32_t client, Time now) override {
@@ -86,7 +85,15 @@ class OwnWorkload : public Workload {
   void end_faults(Time now) override {
     faults_end_ = now;
     reads_finally_ = true;
-    note_owed(python_.call({"end_faults", nodes_, seconds_of(now) + recovery_time_ / 2}));
+    note_owed(python_.call({"end_faults", nodes_, seconds_of(deadline_)}));
+  }
+
+  void set_deadline(Time deadline) override { deadline_ = deadline; }
+
+  bool awaits_last_round() override {
+    if (!awaits_checks_ || final_calls_ > 0) return false;
+    const nlohmann::json checks = python_.call({"check"});
+    return std::ranges::none_of(checks, [](const nlohmann::json& one) { return one["verdict"] == "violated"; });
   }
 
   void leave_out(std::uint32_t node) override { python_.call({"leave_out", node}); }
@@ -211,7 +218,6 @@ class OwnWorkload : public Workload {
 
   WorkloadProcess python_;
   std::uint32_t nodes_;
-  double recovery_time_;
   bool has_model_;
   std::vector<Time> last_turns_ = std::vector<Time>(nodes_);
   std::vector<Call> calls_;
@@ -219,6 +225,7 @@ class OwnWorkload : public Workload {
   std::set<CallId> evidence_;
   Time last_update_ = -1;  // when it was asked
   Time faults_end_ = kNever;
+  Time deadline_ = kNever;
   std::size_t final_calls_ = 0;  // that have yet to succeed
   bool reads_finally_ = false;
   bool awaits_checks_ = false;  // that must pass eventually

@@ -142,17 +142,17 @@ class Runner {
     constexpr Time kWithoutFaults = time_of(15);
     constexpr double kPreloadSpeed = 10;
     const auto preload = static_cast<double>(run_.plan.preload);
+    outages_.begin(now_);
     callers_.set_rate(kPreloadSpeed * settings_.rate);
     run_for(time_of(preload / settings_.rate), [&] { return run_.metrics["successes"] >= preload; });
     callers_.set_rate(settings_.rate);
     nemesis_.begin(now_);
-    outages_.begin(now_);
     run_for(kNever, [this] { return has_ended_faults(); });
-    const Time healed = now_;
     run_for(run_.plan.faults.empty() ? kWithoutFaults : kAftermath);
-    if (settings_.max_outage)
+    // A node that reconnects may begin an outage, and one that has begun is followed to its end or past the bound.
+    if (const Time reconnected = now_ + backoff(); settings_.max_outage)
       run_for(backoff() + time_of(*settings_.max_outage) + kLostRequest,
-              [&] { return outages_.has_updated_since(healed); });
+              [&] { return outages_.has_updated_since(reconnected); });
     if (goes_on()) outages_.end(now_);
     return goes_on();
   }
@@ -163,6 +163,7 @@ class Runner {
   void recover() {
     const Time healed = now_;
     const Time limit = time_of(settings_.recovery_time);
+    workload_->set_deadline(healed + backoff() + limit);
     workload_->end_faults(healed);
     for (std::uint32_t node = 0; node < settings_.nodes; ++node)
       if (!operator_.is_sound(node) && programs_.running_servers(node).empty()) workload_->leave_out(node);
@@ -171,6 +172,8 @@ class Runner {
     callers_.limit_pauses(now_, limit / kLeastRequests);
     const auto all_serve = [&] { return recovery_.idle_since(healed).empty(); };
     run_for(backoff() + limit, [&] { return all_serve() && workload_->has_final_replies() && now_ >= settled_; });
+    for (const Time end = now_ + limit; goes_on() && now_ < end && all_serve() && workload_->awaits_last_round();)
+      run_for(time_of(1));
     if (!goes_on()) return;
     std::vector<cli::PropertyVerdict> verdicts = workload_->verdicts(true);
     const bool is_violated = std::ranges::count(verdicts, Verdict::kViolated, &cli::PropertyVerdict::verdict) > 0;
@@ -179,8 +182,10 @@ class Runner {
     const bool awaits_update = all_served ? !workload_->has_updated_after_faults() : !recovery_.failing_node(healed);
     if (awaits_update && !is_violated) {
       workload_->end_final_reads();
+      outages_.resume(now_);
       run_for(backoff() + limit,
               [&] { return all_serve() && workload_->has_updated_after_faults() && now_ >= settled_; });
+      outages_.end(now_);
       if (!goes_on()) return;
       verdicts = workload_->verdicts(true);
     }

@@ -5,6 +5,7 @@
 
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/scope.hpp"
+#include "targets/servers/calendar.hpp"
 #include "targets/servers/outages.hpp"
 
 namespace parley::servers {
@@ -109,6 +110,7 @@ void add_campaign_scope(const Testbed& testbed, cli::VerbResult& result) {
       "length", metric("runs") > 0,
       fmt::format("faults of up to {} s, in runs of up to {:.0f} s and {} served requests",
                   metric("longest_fault_seconds"), metric("longest_run_seconds"), metric("longest_run_successes")));
+  scope.limit("date", testbed.is_virtual, "new runs began on PARLEY_DATE=" + date_text(testbed.date));
   add_successes(result, scope);
   add_bound(description.settings, result, scope);
   add_scope(scope, result);

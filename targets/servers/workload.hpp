@@ -32,6 +32,9 @@ class Workload {
   virtual void end_faults(Time now) = 0;
   // After the faults: it is outside the cluster, or has rightly refused to run.
   virtual void leave_out(std::uint32_t /*node*/) {}
+  // A check that must pass eventually fails only on a round of requests that began after the deadline.
+  virtual void set_deadline(Time /*deadline*/) {}
+  virtual bool awaits_last_round() { return false; }
   virtual bool has_final_replies() const = 0;
   // From now on, no final read takes the place of an update.
   virtual void end_final_reads() {}

@@ -144,6 +144,31 @@ class Outages(Scripted):
         ):
             self.play(status, "virtual", *faults, nodes=3, **settings)
 
+    def test_an_outage_counts_before_and_after_the_faults(self):
+        for begins, faults, plan in (
+            (2, [fault("pause")], {"preload": 300}),
+            (13, [], {}),
+            (3.2, [fault("pause", 2)], {}),
+            (9, [fault("partition", 6)], {}),
+        ):
+            for status, length in ((0, 4), (1, 7)):
+                self.script(f"{begins} < now() < {begins + length} and refuse()", max_outage=5)
+                self.play(status, "virtual", *faults, nodes=3, plan=plan)
+                self.assertEqual("bounded_outage: no update" in self.said, bool(status))
+
+    def test_an_outage_counts_after_the_final_reads(self):
+        self.write("own.py", WORKLOAD)
+        for status, ends in ((0, 18), (1, 24)):
+            flaw = f"time.sleep(0.001); 10 < now() < {ends} and refuse()"
+            self.script(flaw, "node * (now() < 14)", workload="own.py", max_outage=5)
+            self.play(status, "virtual", fault("partition", 2), nodes=2)
+
+    def test_a_long_round_does_not_shorten_the_time_to_agree(self):
+        self.write("own.py", WORKLOAD.replace("{})]", "{})] * 12").replace("[0, 1]", "[0] * 12 + [1] * 12"))
+        for status, agrees in ((0, 14.5), (1, 25)):
+            self.script(size=f"node * (now() < {agrees})", workload="own.py", recovery_time=10)
+            self.play(status, "virtual", fault("partition", 2), nodes=2)
+
     def test_rare_requests_and_followers_that_refuse_neither_convict_nor_acquit(self):
         for status, flaw in ((0, "node != 2"), (1, "node != 2 or 60 < now() < 65")):
             self.script(f"({flaw}) and refuse()", max_outage=3, rate=0.3)
@@ -190,6 +215,7 @@ class Habits(Scripted):
         date, *ages = map(int, re.search("saw (.*)", self.read("out/servers-run.log"))[1].split())
         self.assertTrue(began <= date <= time.time() + 24 * 3600, date)
         self.assertEqual(ages, [0, 60])
+        self.assertIn(time.strftime("PARLEY_DATE=%F", time.gmtime(date)), self.read("out/campaign.html"))
         self.assertEqual(self.parley(0, "replay out/servers-run.faults.json")["replay"], "exact")
 
     def test_an_interrupted_start_keeps_its_log(self):
