@@ -7,6 +7,8 @@ use crate::{encode, wire, Data, Id};
 /// Sees the outputs of correct processes. All that it remembers must be in its fields, which Parley copies.
 pub trait Monitor<Config>: Data {
     type Output: Data;
+    /// Parley times the operations of a standard problem by its name.
+    const PROBLEM: &'static str = "Monitor";
     /// It also sees the outputs of servers that later stop for good.
     const UNIFORM: bool = false;
     /// Properties that only one variant of the output tests, each with the index of that variant.

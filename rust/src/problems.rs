@@ -48,6 +48,7 @@ impl Election {
 
 impl<Config: Data + Leaders> Monitor<Config> for Election {
     type Output = Option<Id>;
+    const PROBLEM: &'static str = "LeaderElection";
 
     fn start(config: &Config, mut servers: BTreeSet<Id>) -> Self {
         let n: u32 = wire::load(&encode(config));
@@ -91,6 +92,7 @@ impl Channel {
 
 impl<Config: Deposits> Monitor<Config> for Channel {
     type Output = ChannelOutput;
+    const PROBLEM: &'static str = "PaymentChannel";
     const TESTED_BY: &'static [(&'static str, usize)] =
         &[("conservation", 2), ("no_honest_loss", 2), ("settlement", 2)];
 

@@ -125,7 +125,7 @@ pub fn schema_of<N: Node>() -> String {
         ("message", types.of::<N::Message>().to_string()),
         ("timer", types.of::<N::Timer>().to_string()),
         ("output", types.of::<<N::Monitor as Monitor<N::Config>>::Output>().to_string()),
-        ("monitor", types.named("struct", "Monitor", &["state"], &[monitor]).to_string()),
+        ("monitor", types.named("struct", N::Monitor::PROBLEM, &["state"], &[monitor]).to_string()),
         ("properties", list(N::Monitor::properties().iter().map(|one| entry(one.entry(), N::Monitor::TESTED_BY)))),
         ("invariants", list(N::invariants().iter().map(|one| entry(one.entry(), &[])))),
         ("uniform", N::Monitor::UNIFORM.to_string()),

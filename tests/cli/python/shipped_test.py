@@ -95,6 +95,12 @@ class Shipped:
                 violated |= {name for name, verdict in verdicts.items() if verdict == "violated"}
         self.assertLessEqual({"one_leader", "agreement", "conservation", "no_honest_loss"}, violated)
 
+    def test_elections_and_payments_are_timed(self):
+        for program, script, count in (("election", "010 110 210", 1), ("channel", "021 131 021 131 2404", 2)):
+            given = {"kind": "scripted", "script": [list(map(int, word)) for word in script.split()]}
+            self.run_kind(0, "", program=program, verb="simulate --runs 1", parameters=given)
+            self.assertEqual(self.result["metrics"]["operations"], count)
+
     def test_coverage_names_the_lines_that_never_ran(self):
         self.run_kind(0, "selects", "never reached: ", fixed=True)
         lines = self.result["unreached_lines"]
@@ -108,6 +114,12 @@ class Go(Shipped, Case):
 
     @classmethod
     def build(cls):
+        module = cls.programs / "raftlog"  # in an old Go, and with a name like a logger's
+        module.mkdir()
+        (module / "go.mod").write_text("module example.org/raftlog\ngo 1.13\n")
+        shutil.copy(HERE / "shipped/raftlog/raftlog.go", module)
+        with (cls.programs / "go.mod").open("a") as manifest:
+            manifest.write("require example.org/raftlog v0.0.0\nreplace example.org/raftlog => ./raftlog\n")
         subprocess.run(["go", "run", "parley/kit/build", "-o", "built"], cwd=cls.programs, check=True)
         return cls.programs / "built"
 
@@ -122,6 +134,14 @@ class Go(Shipped, Case):
         self.finds("agreement", "check_then_vote", held, properties=["agreement"])
         self.run_kind(0, "check_then_vote", properties=["agreement"], attack={"timing": "timed"})
 
+    def test_no_synchronisation_is_overlooked(self):
+        subprocess.run(["go", "run", "parley/kit/build", "-tags=library", "-o=library"], cwd=self.programs, check=True)
+        self.finds("agreement", "lost_update", program="library")
+        self.finds("agreement", "shadowed", properties=["agreement"])
+
+    def test_all_must_reach_the_greatest_height(self):
+        self.finds("termination", "overshoots", program="converging")
+
     def test_no_schedule_is_unfair(self):
         for kind in ("busy", "retries_select", "event_loop", "lazy_global"):
             with self.subTest(kind):
@@ -132,6 +152,7 @@ class Go(Shipped, Case):
         options = {"properties": ["agreement"], "attack": {"crashes": 2}, "t": 1}
         self.finds("agreement", "unsynced_data", "unsynced Write of vote.new", **options)
         self.finds("agreement", "unsynced_name", "unsynced Rename", **options)
+        self.finds("agreement", "unsynced_page", "unsynced Write of vote", **options)
         self.finds("handlers_return", "torn", "a torn record", program="files", **options)
 
     def test_files_behave_as_the_kernels_and_stay_off_the_machine(self):

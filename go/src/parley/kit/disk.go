@@ -3,7 +3,7 @@ package kit
 // A node's disk is the journal of its changes, which Parley keeps. A restart decides what a power cut has left of it, by
 // the rules of docs/virtual-time.md.
 
-const sectorBytes = 512
+const sectorBytes, pageBytes = 512, 4096
 
 type diskAction uint8
 
@@ -143,13 +143,15 @@ func (c *Context) recoverDisk(journal []byte) {
 		case diskStart:
 			c.starts++
 		case diskSync:
-			unsynced = syncChanges(unsynced, change.File)
+			unsynced = syncChanges(unsynced, change)
 		case diskPowerCut:
 			draws := reader{data: change.Data}
 			changes, unsynced = c.disk.cutPower(changes, func(uint64) uint64 { return draws.number() }, false), nil
 		default:
 			if changes = append(changes, change); !change.IsSynced {
 				unsynced = append(unsynced, change)
+			} else {
+				unsynced = syncChanges(unsynced, change)
 			}
 		}
 	}
@@ -167,9 +169,18 @@ func (c *Context) recoverDisk(journal []byte) {
 	}
 }
 
-func syncChanges(unsynced []*diskChange, file uint64) (left []*diskChange) {
+// A synced write saves the file's size, and the writes that share a page with it.
+func (c *diskChange) isSavedBy(sync *diskChange) bool {
+	if file := sync.File; sync.Action == diskSync {
+		return file == 0 || c.isOfData() && c.File == file || c.From.Folder == file || c.To.Folder == file
+	}
+	reaches := func(a, b *diskChange) bool { return a.Offset+int64(len(a.Data)) > b.Offset/pageBytes*pageBytes }
+	return c.isOfData() && c.File == sync.File && (c.Action == diskTruncate || reaches(c, sync) && reaches(sync, c))
+}
+
+func syncChanges(unsynced []*diskChange, sync *diskChange) (left []*diskChange) {
 	for _, c := range unsynced {
-		if c.IsSynced = file == 0 || c.isOfData() && c.File == file || c.From.Folder == file || c.To.Folder == file; !c.IsSynced {
+		if c.IsSynced = c.isSavedBy(sync); !c.IsSynced {
 			left = append(left, c)
 		}
 	}

@@ -4,6 +4,7 @@ import "reflect"
 
 // Monitor checks properties on the outputs of correct processes. Watch and Log make one.
 type Monitor[Config any] struct {
+	problem       string // Parley times the operations of a standard problem by its name
 	state, output reflect.Type
 	properties    []object
 	isUniform     bool
@@ -14,7 +15,7 @@ type Monitor[Config any] struct {
 func Watch[Config, State, Output any](
 	start func(config Config, correct []ID) State, observe func(*State, ID, Output), properties ...Property[State],
 ) Monitor[Config] {
-	m := Monitor[Config]{state: typeOf[State](), output: typeOf[Output](), properties: []object{}}
+	m := Monitor[Config]{problem: "Monitor", state: typeOf[State](), output: typeOf[Output](), properties: []object{}}
 	for _, property := range properties {
 		m.properties = append(m.properties, property.entry)
 	}
@@ -39,6 +40,11 @@ func Watch[Config, State, Output any](
 // Uniform also shows the monitor the outputs of servers that later stop for good.
 func (m Monitor[Config]) Uniform() Monitor[Config] {
 	m.isUniform = true
+	return m
+}
+
+func (m Monitor[Config]) named(problem string) Monitor[Config] {
+	m.problem = problem
 	return m
 }
 

@@ -126,10 +126,8 @@ func (c *Context) transfer(call *systemCall, f *openFile) (int64, syscall.Errno)
 			offset = c.disk.status(f.file).Size
 		}
 		requireSmallFile(offset + int64(count))
-		c.changeDisk(diskChange{Action: diskWrite, File: f.file, Offset: offset, Data: append([]byte(nil), call.buffer()...)})
-		if f.flags&syscall.O_DSYNC != 0 {
-			c.changeDisk(diskChange{Action: diskSync, File: f.file})
-		}
+		data := append([]byte(nil), call.buffer()...)
+		c.changeDisk(diskChange{Action: diskWrite, File: f.file, Offset: offset, Data: data, IsSynced: f.flags&syscall.O_DSYNC != 0})
 	}
 	if moves {
 		f.offset = offset + int64(count)

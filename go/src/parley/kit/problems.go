@@ -35,6 +35,8 @@ func (e *electionState) leaders() (count uint64) {
 
 // Election is the monitor of a leader election. With isReplaced, leaders may fail and others take their place.
 func Election[Config any](isReplaced bool) Monitor[Config] {
+	// Parley reads the leader from the same output in every language.
+	As(func(e Elected) *ID { return e.Leader }, func(leader *ID) (Elected, bool) { return Elected{leader}, true })
 	start := func(config Config, correct []ID) electionState {
 		return electionState{Servers: serversAmong(correct, config)}
 	}
@@ -59,7 +61,7 @@ func Election[Config any](isReplaced bool) Monitor[Config] {
 				}
 			}
 			return e.leaders() == 1
-		}))
+		})).named("LeaderElection")
 }
 
 // The outputs that Channel checks. The chain emits ChannelSettled, with a payout for each party.
@@ -142,5 +144,6 @@ func Channel[Config any](deposits func(Config) []uint64) Monitor[Config] {
 			(*channelState).paysWhatIsOwed)),
 		Sometimes("payment", "some correct party accepts a payment", func(c *channelState) bool { return c.Payments > 0 }),
 		bySettlement(Eventually("settlement", "the channel is settled, if a party is correct",
-			func(c *channelState) bool { return len(c.Settlements) > 0 || len(c.Owed) == 0 })))
+			func(c *channelState) bool { return len(c.Settlements) > 0 || len(c.Owed) == 0 })),
+	).named("PaymentChannel")
 }

@@ -105,7 +105,7 @@ func (p *Protocol[Config, View]) schema(limits string) object {
 		"state": codecOf(typeOf[View]()).index, "message": codecOf(typeOf[anyMessage]()).index,
 		"output":     codecOf(outputType).index,
 		"timer":      declare("struct", codecOf(typeOf[string]())).named("Timer", []string{"name"}).index,
-		"monitor":    declare("struct", codecOf(p.Monitor.state)).named("Monitor", []string{"state"}).index,
+		"monitor":    declare("struct", codecOf(p.Monitor.state)).named(p.Monitor.problem, []string{"state"}).index,
 		"properties": p.Monitor.properties, "invariants": invariants, "uniform": p.Monitor.isUniform,
 		"resilience": p.Resilience, "tolerates_byzantine": !p.CrashOnly,
 	}

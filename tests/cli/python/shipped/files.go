@@ -37,6 +37,23 @@ func voteInFile(n *node) {
 	})
 }
 
+// A write with O_DSYNC saves only its own pages.
+func voteBeforeHeader(n *node) {
+	file := os.TempDir() + "/vote"
+	body, header := must(os.OpenFile(file, os.O_CREATE|os.O_RDWR, 0o600)), must(os.OpenFile(file, os.O_WRONLY|syscall.O_DSYNC, 0))
+	must(0, must(os.Open(os.TempDir())).Sync())
+	offset, isAsked := map[bool]int64{true: 4095, false: 4096}[n.Fixed], false
+	n.elect(func() bool {
+		if isAsked || bytes.Contains(must(os.ReadFile(file)), []byte("v")) {
+			return false
+		}
+		isAsked = true
+		must(body.WriteAt([]byte("v"), offset))
+		must(header.WriteString("h"))
+		return true
+	})
+}
+
 func mapped(file *os.File) string {
 	memory, err := syscall.Mmap(int(file.Fd()), 0, 4096, syscall.PROT_READ, syscall.MAP_SHARED)
 	if err != nil {
@@ -91,6 +108,7 @@ func exerciseFiles() (results []string) {
 
 func init() {
 	kinds["unsynced_data"], kinds["unsynced_name"], kinds["torn"] = voteInFile, voteInFile, voteInFile
+	kinds["unsynced_page"] = voteBeforeHeader
 	kinds["overwrites"] = func(*node) { must(0, os.WriteFile("shipped.json", must(os.ReadFile("shipped.json")), 0o600)) }
 	if filepath.Base(os.Args[0]) != "kernel" {
 		return

@@ -111,6 +111,15 @@ func checkThenVote(n *node) {
 	})
 }
 
+// The flag has the name of a global.
+func shadowed(n *node) {
+	var tables atomic.Bool
+	n.elect(func() bool {
+		wasSet := tables.Load()
+		return !tables.Swap(true) || !wasSet && !n.Fixed
+	})
+}
+
 // Two goroutines wake each other, and one spins, until a fourth stops them.
 func busy(n *node) {
 	var isStopped atomic.Bool
@@ -169,11 +178,19 @@ func lazyGlobal(n *node) {
 	}()
 }
 
+// All reach the goal, and later one goes further.
+func overshoots(n *node) {
+	if n.decide(0); n.ID == 0 || n.Fixed {
+		time.AfterFunc(time.Second, func() { n.Emit(kit.Committed[uint64]{Height: 2}) })
+	}
+}
+
 func init() {
 	kinds["check_then_vote"], kinds["event_loop"] = checkThenVote, eventLoop
+	kinds["shadowed"] = shadowed
 	for name, work := range map[string]func(*node){
 		"map_order": mapOrder, "selects": selects, "retries_select": retriesSelect, "first_result": firstResult,
-		"lock_order": lockOrder, "busy": busy, "lazy_global": lazyGlobal,
+		"lock_order": lockOrder, "busy": busy, "lazy_global": lazyGlobal, "overshoots": overshoots,
 	} {
 		kinds[name] = onRequest(work)
 	}

@@ -73,6 +73,8 @@ func main() {
 		p.Messages, p.CrashOnly = declareTypes(), false
 	case "signed":
 		p.Messages, p.CrashOnly, p.Resilience = []any{kit.Claimed[Vote]{}, Certificate{}}, false, 3
+	case "converging":
+		p.Monitor = kit.ConvergingLog[uint64](func(Config) uint64 { return 1 })
 	case "election":
 		p.Monitor = kit.Election[Config](false)
 	case "replaced":

@@ -27,6 +27,7 @@ func parleyRegister(string, []byte, string)
 func parleyPoint()
 //go:linkname parleyRange parley/kit.beginRange
 func parleyRange(uint64)
+func parleyAfter[T interface{}](loaded T) T { parleyPoint(); return loaded }
 `
 
 var (
@@ -43,7 +44,7 @@ type function struct {
 
 type instrumenter struct {
 	places     *token.FileSet
-	globals    map[string]bool
+	globals    map[string]*ast.Object
 	functions  []function
 	sites      int
 	insertions map[int]string // into the current file, by offset
@@ -53,7 +54,7 @@ type instrumenter struct {
 
 // Writes the files that take the place of these into a folder.
 func instrument(path string, files []string, folder string) ([]string, error) {
-	in := instrumenter{places: token.NewFileSet(), globals: map[string]bool{}}
+	in := instrumenter{places: token.NewFileSet(), globals: map[string]*ast.Object{}}
 	trees, texts := make([]*ast.File, len(files)), make([][]byte, len(files))
 	for at, file := range files {
 		whole, _ := filepath.Abs(file)
@@ -64,7 +65,7 @@ func instrument(path string, files []string, folder string) ([]string, error) {
 		}
 		trees[at] = tree
 		for name, object := range tree.Scope.Objects {
-			in.globals[name] = object.Kind == ast.Var
+			in.globals[name] = object
 		}
 	}
 	for at, tree := range trees {
@@ -126,7 +127,7 @@ func (in *instrumenter) visit(node ast.Node) bool {
 			in.insert(literal.Body.Lbrace+1, "parleyPoint()")
 		}
 	case *ast.ForStmt:
-		if in.isPoint(node) {
+		if in.synchronisations(node) > 0 {
 			in.insert(node.Body.Lbrace+1, "parleyPoint()")
 		}
 	}
@@ -151,42 +152,89 @@ func (in *instrumenter) addStatements(list []ast.Stmt) {
 			in.sites++
 		}
 		in.current.Sites = append(in.current.Sites, [2]int{in.sites - 1, in.at(statement.Pos()).Line})
-		if beginsBlock = endsBlock; in.isPoint(statement) {
+		count := in.synchronisations(statement)
+		if beginsBlock = endsBlock; count > 0 {
 			in.insert(statement.Pos(), "parleyPoint()")
 			beginsBlock = true // the rest may run in a later step
+		}
+		if count > 1 {
+			in.splitAtLoads(statement)
 		}
 	}
 }
 
-// Whether the statement itself seems to synchronise. A point too many does no harm, since Go may preempt anywhere.
-func (in *instrumenter) isPoint(statement ast.Stmt) (isFound bool) {
+// Visits what the statement itself evaluates.
+func inspectOwn(statement ast.Stmt, visit func(ast.Node)) {
 	ast.Inspect(statement, func(node ast.Node) bool {
-		switch node := node.(type) {
+		switch node.(type) {
 		case *ast.BlockStmt, *ast.DeferStmt, *ast.GoStmt:
 			return false
-		case *ast.SelectStmt, *ast.SendStmt:
-			isFound = true
-		case *ast.UnaryExpr:
-			isFound = isFound || node.Op == token.ARROW
-		case *ast.CallExpr:
-			method, isMethod := node.Fun.(*ast.SelectorExpr)
-			if root := rootOf(node.Fun); (root == "atomic" || root == "close") && len(node.Args) > 0 {
-				isFound = isFound || !in.globals[rootOf(node.Args[0])]
-			} else if isMethod && !in.globals[root] { // a global cache would lock more often on its first use
-				isFound = isFound || synchronises.MatchString(method.Sel.Name)
-			}
 		}
+		visit(node)
 		return true
 	})
-	return isFound
 }
 
-func rootOf(expression ast.Expr) (name string) {
-	ast.Inspect(expression, func(node ast.Node) bool {
-		if word, isWord := node.(*ast.Ident); isWord && name == "" {
-			name = word.Name
+func (in *instrumenter) synchronisations(statement ast.Stmt) (count int) {
+	inspectOwn(statement, func(node ast.Node) {
+		if in.isPoint(node) {
+			count++
 		}
-		return name == ""
 	})
-	return name
+	return count
+}
+
+// Adds a point within a statement like x.Store(x.Load() + 1). Only an operand is known to have a single value.
+func (in *instrumenter) splitAtLoads(statement ast.Stmt) {
+	split := func(operand ast.Expr) {
+		if call, isCall := operand.(*ast.CallExpr); isCall && in.isPoint(call) {
+			if method, isMethod := call.Fun.(*ast.SelectorExpr); isMethod && strings.HasPrefix(method.Sel.Name, "Load") {
+				in.insertions[in.at(call.Pos()).Offset] += "parleyAfter("
+				in.insertions[in.at(call.End()).Offset] += ")"
+			}
+		}
+	}
+	inspectOwn(statement, func(node ast.Node) {
+		switch node := node.(type) {
+		case *ast.UnaryExpr:
+			split(node.X)
+		case *ast.BinaryExpr:
+			split(node.X)
+			split(node.Y)
+		}
+	})
+}
+
+// Whether it seems to synchronise. A point too many does no harm, since Go may preempt anywhere.
+func (in *instrumenter) isPoint(node ast.Node) bool {
+	switch node := node.(type) {
+	case *ast.SelectStmt, *ast.SendStmt:
+		return true
+	case *ast.UnaryExpr:
+		return node.Op == token.ARROW
+	case *ast.CallExpr:
+		if root := rootOf(node.Fun).Name; (root == "atomic" || root == "close") && len(node.Args) > 0 {
+			return !in.isGlobal(node.Args[0])
+		}
+		method, isMethod := node.Fun.(*ast.SelectorExpr)
+		return isMethod && !in.isGlobal(method) && synchronises.MatchString(method.Sel.Name)
+	}
+	return false
+}
+
+// A global cache would lock more often on its first use. The parser resolves only the names of the same file.
+func (in *instrumenter) isGlobal(expression ast.Expr) bool {
+	root := rootOf(expression)
+	global := in.globals[root.Name]
+	return global != nil && global.Kind == ast.Var && (root.Obj == nil || root.Obj == global)
+}
+
+func rootOf(expression ast.Expr) (root ast.Ident) {
+	ast.Inspect(expression, func(node ast.Node) bool {
+		if word, isWord := node.(*ast.Ident); isWord && root.Name == "" {
+			root = *word
+		}
+		return root.Name == ""
+	})
+	return root
 }

@@ -22,9 +22,12 @@ const (
 	libraryLines = `(?m)^//parley:library\b(.*)$`
 )
 
-// Their caches are shared by all nodes, and fill on first use.
-var infrastructure = regexp.MustCompile(
-	`^golang\.org/x/|protobuf|grpc|prometheus|opentelemetry|(log|logr|logrus|zap|metrics|msgpack|cbor|json)(/v\d+)?$`)
+// Their caches are shared by all nodes, and fill on first use. Only whole names count, since a raftlog is no logger.
+var infrastructure = regexp.MustCompile(`^(golang\.org/x|go\.opentelemetry\.io|github\.com/(prometheus|grpc-ecosystem))/|` +
+	`/(go-)?(protobuf|grpc|(btc|g|hc|k|s|zero)?log|logr|logrus|zap|metrics|msgpack|cbor|json)(/v\d+)?$`)
+
+// The hook parleyAfter needs them.
+var lacksGenerics = regexp.MustCompile(`^-lang=go1(\.(\d|1[0-7]))?$`)
 
 type listedPackage struct {
 	ImportPath, Dir  string
@@ -143,6 +146,9 @@ func runTool(words []string) error {
 		}
 	}
 	if isMarked {
+		for at, word := range kept {
+			kept[at] = lacksGenerics.ReplaceAllString(word, "-lang=go1.18")
+		}
 		if files, err = instrument(options["-p"], files, filepath.Dir(options["-o"])); err != nil {
 			return err
 		}

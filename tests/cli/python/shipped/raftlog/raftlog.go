@@ -1,0 +1,6 @@
+package raftlog
+
+import "sync/atomic"
+
+// Count can lose an update within a single statement.
+func Count(votes *atomic.Uint64) { votes.Store(votes.Load() + 1) }
