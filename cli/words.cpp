@@ -164,6 +164,9 @@ void check_words(const CLI::App& verb, const Command& command) {
   for (const std::string& word : verb.remaining())
     throw CLI::ValidationError(verb.get_name() + " has no option " + word + hint_for_option(verb, word));
   refuse_output_over_input(command);
+  if (std::error_code absent;
+      lists_word(".json .html .xml .csv .txt", command.out.extension().native()) && !exists(command.out, absent))
+    complain("warning: --out names a folder; --json FILE writes the result to a file");
   const auto positionals = verb.get_options([](const CLI::Option* option) { return option->get_positional(); });
   if (positionals.empty()) return;
   const std::string name = positionals.front()->get_name();

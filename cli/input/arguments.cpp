@@ -70,6 +70,9 @@ std::string advice_on_values(const std::vector<std::string>& words, const CLI::A
     if (words[at] == "--set" && value.find(':') != std::string::npos && value.find('"') == std::string::npos &&
         value.find("sweep") != std::string::npos)
       return R"(a value is JSON, in quotes for the shell, as in --set 'n={"sweep": [4, 7]}')";
+    const std::string key = words[at + 1].substr(0, words[at + 1].size() - value.size());
+    if (words[at] == "--set" && !key.empty() && at + 2 < words.size() && words[at + 2].starts_with(key))
+      return fmt::format("the shell has expanded your braces; quote them, as in --set '{}{{a, b}}'", key);
     const CLI::Option* option = words[at].starts_with('-') ? verb.get_option_no_throw(words[at]) : nullptr;
     if (std::error_code absent; option != nullptr && option->get_delimiter() == ',' && at + 2 < words.size() &&
                                 !words[at + 2].starts_with('-') && !exists(example_or_file(words[at + 2]), absent))

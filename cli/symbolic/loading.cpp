@@ -78,9 +78,12 @@ finite::TlcConfig configuration(const Command& command, bool is_quint, finite::S
   if (!is_quint)
     rank_words(fmt::format("{}\n{}", text, fmt::join(command.settings, " ")), command.files[0], spec.values);
   if (!file.empty()) config = read_tlc_config(text, file.native(), spec);
-  for (const std::string& setting : command.settings)
-    for (const finite::Override& one : read_tlc_config("CONSTANT " + setting, "--set " + setting, spec).overrides)
-      config.overrides.emplace_back(one).reaches_instances = true;
+  for (const std::string& setting : command.settings) try {
+      for (const finite::Override& one : read_tlc_config("CONSTANT " + setting, "--set " + setting, spec).overrides)
+        config.overrides.emplace_back(one).reaches_instances = true;
+    } catch (const InputError&) {
+      throw InputError("--set", setting, "expected a constant and its value, as in N=3 or 'Nodes={a, b}'");
+    }
   const auto replace = [&](const char* section, const char* option, const std::vector<std::string>& names) {
     config.sections[section].clear();
     for (const std::string& name : names)
@@ -122,7 +125,9 @@ finite::Problem read_problem(const Command& command, finite::Spec& spec, std::st
   const std::filesystem::path& file = command.files[0];
   const bool is_quint = file.extension() == ".qnt";
   if (!is_quint && file.extension() != ".tla")
-    throw InputError(file.string(), "", "expected a .tla or .qnt file, since the options describe a finite instance");
+    throw InputError(file.string(), "",
+                     "this model is checked for all sizes; leave out --set, --config, --inv and the other options of "
+                     "an instance, which need a .tla or .qnt file");
   refuse_other_options(command, is_quint);
   support::read_text_file(file, kMostSourceMib);  // for its errors, which are plainer than the parsers'
   std::vector<std::string> read{"", faults::write_json(posing_options(command))};

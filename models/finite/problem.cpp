@@ -57,7 +57,9 @@ class Poser {
  private:
   Expr definition(const Reference& reference) {
     Expr found = definitions_.find(reference.name);
-    if (found == nullptr) reference.place.refuse("expected a definition without parameters, found " + reference.name);
+    if (found == nullptr)
+      reference.place.refuse("expected a definition without parameters, found " + reference.name +
+                             "; the module has none of exactly that spelling and case");
     return found;
   }
 

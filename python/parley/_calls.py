@@ -25,6 +25,7 @@ from ._wire import (
     put,
     reply,
 )
+from .problems import ConsistentBroadcast
 from .values import Domain, Operation
 
 _head = struct.Struct("<2B4I").unpack_from
@@ -129,6 +130,9 @@ class Calls:
 
     def _validate(self, instance: Instance, number: int, data: Any, fields: Sequence[Any]) -> None:
         wrong = instance.what_is_wrong()
+        processes = instance.constants["n"] + instance.constants.get("clients", 0)
+        if issubclass(self.schema.monitor.cls, ConsistentBroadcast) and instance.constants["sender"] >= processes:
+            wrong = wrong or ("sender", f"must be one of the processes 0 to {processes - 1}")
         if wrong is None:
             return reply.items.append(item(RESULT))
         reply.items.append(item(RESULT, 1 + list(instance.constants).index(wrong[0]), str(wrong[1]).encode()))

@@ -102,6 +102,10 @@ class Words(Case):
             ("up echo.py --hosts one two", "commas"),
             ("up echo.py --set 'n={sweep:[4,7]}'", "in quotes"),
             ("up echo.py --duration 2", "--time-limit"),
+            ("simulate echo.py --set parameters/sender=4", "0 to 3"),
+            ("verify Vote.tla --set Voters=a Voters=b", "braces"),
+            ("verify Vote.tla --set Values=a,b", "{a, b}"),
+            ("verify vote.ta --set n=3", "leave out --set"),
             ("new paxos.java", ".py"),
             ("new other.py --language python", "leave it out"),
         ):
