@@ -8,6 +8,7 @@
 #include "cli/verb_table.hpp"
 #include "experiment/modules/installation.hpp"
 #include "net/cluster/shell_words.hpp"
+#include "support/streams.hpp"
 
 namespace parley::cli {
 namespace {
@@ -36,7 +37,9 @@ std::string advice_on(const InputKind& kind, const std::string& file, const CLI:
   const std::string what = fmt::format("{} is {}, whose verbs are {}", file, kind.name,
                                        fmt::join(CLI::detail::split(std::string(kind.verbs), ' '), ", "));
   const bool goes_beside = !kind.option.empty() && lists_word("replay test conform export", verb.get_name());
-  return what + (goes_beside ? fmt::format("; beside a finding, name it with {}", kind.option) : "") +
+  return what +
+         (goes_beside ? fmt::format("; {} takes a recorded run, and this file after {}", verb.get_name(), kind.option)
+                      : "") +
          "; try: " + command_for(kind, file);
 }
 
@@ -70,6 +73,8 @@ std::string advice_on_values(const std::vector<std::string>& words, const CLI::A
     if (words[at] == "--set" && value.find(':') != std::string::npos && value.find('"') == std::string::npos &&
         value.find("sweep") != std::string::npos)
       return R"(a value is JSON, in quotes for the shell, as in --set 'n={"sweep": [4, 7]}')";
+    if (words[at] == "--bin" && words[at + 1].find(' ') != std::string::npos && kind_of_input(words[at + 1]) == nullptr)
+      return "--bin takes one path; give each argument of the program with --arg";
     const std::string key = words[at + 1].substr(0, words[at + 1].size() - value.size());
     if (words[at] == "--set" && !key.empty() && at + 2 < words.size() && words[at + 2].starts_with(key))
       return fmt::format("the shell has expanded your braces; quote them, as in --set '{}{{a, b}}'", key);
@@ -97,6 +102,26 @@ const InputKind* kind_of_option(const std::vector<std::string>& words) {
   for (const InputKind& kind : input_kinds())
     if (kind.target != Target::kProtocol && !kind.option.empty() && has_word_starting(words, kind.option)) return &kind;
   return nullptr;
+}
+
+// By the requests that a node's text mentions.
+std::string likely_workload(const std::filesystem::path& node) {
+  constexpr std::pair<const char*, const char*> kRequests[] = {{"list_committed_offsets", "kafka"},
+                                                               {"txn_ok", "txn-list-append"},
+                                                               {"topology", "broadcast"},
+                                                               {"generate_ok", "unique-ids"},
+                                                               {"echo_ok", "echo"}};
+  for (const auto& [request, workload] : kRequests)
+    if (file_mentions(node, request)) return workload;
+  return "lin-kv";
+}
+
+void warn_of_workload(const std::vector<std::string>& words, const std::string& node) {
+  const bool is_default = !has_word_starting(words, "-w") && !has_word_starting(words, "--workload");
+  if (words.front() != "attack" || (!is_default && !has_word_starting(words, "lin-kv"))) return;
+  if (const std::string likely = likely_workload(node); likely != "lin-kv" && !file_mentions(node, "write_ok"))
+    complain(
+        fmt::format("warning: the workload is lin-kv, but {} seems to be written for --workload {}", node, likely));
 }
 
 }  // namespace
@@ -130,6 +155,8 @@ NamedInput place_arguments(std::vector<std::string>& words, const CLI::App& app)
     if (!kind->option.empty() && std::exchange(has_code, true))
       return {kind, fmt::format("expected one thing to check, found also {}; give each its own command", *word), true};
     if (input.kind == nullptr) input.kind = kind;
+    if (kind->target == Target::kNodes && !lacks_workload && !has_word_starting(words, "--from"))
+      warn_of_workload(words, *word);
     if (is_value) continue;
     if (words.size() == 2 && !lacks_workload) input.advice = advice_on_need(*kind, *word, verb.get_name());
     if (!kind->option.empty()) word = words.insert(word, std::string(kind->option)) + 1;
@@ -143,16 +170,8 @@ NamedInput place_arguments(std::vector<std::string>& words, const CLI::App& app)
 }
 
 std::string command_for(const InputKind& kind, const std::filesystem::path& file) {
-  std::string command = shell_line({"parley", std::string(kind.first_verb()), file});
-  if (kind.target != Target::kNodes) return command;
-  constexpr std::pair<const char*, const char*> kRequests[] = {{"list_committed_offsets", "kafka"},
-                                                               {"txn_ok", "txn-list-append"},
-                                                               {"topology", "broadcast"},
-                                                               {"generate_ok", "unique-ids"},
-                                                               {"echo_ok", "echo"}};
-  for (const auto& [request, workload] : kRequests)
-    if (file_mentions(file, request)) return command + " --workload " + workload;
-  return command + " --workload lin-kv";
+  const std::string command = shell_line({"parley", std::string(kind.first_verb()), file});
+  return kind.target == Target::kNodes ? command + " --workload " + likely_workload(file) : command;
 }
 
 }  // namespace parley::cli

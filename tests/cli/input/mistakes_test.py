@@ -106,6 +106,9 @@ class Words(Case):
             ("verify Vote.tla --set Voters=a Voters=b", "braces"),
             ("verify Vote.tla --set Values=a,b", "{a, b}"),
             ("verify vote.ta --set n=3", "leave out --set"),
+            ("attack --bin 'python3 node.py' -w broadcast", "--arg"),
+            ("attack --bin node.py --efort 1", "written for --workload broadcast"),
+            ("conform echo.py", "takes a recorded run"),
             ("new paxos.java", ".py"),
             ("new other.py --language python", "leave it out"),
         ):
