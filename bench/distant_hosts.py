@@ -30,7 +30,7 @@ def set_apart(rig: NamespaceHosts, round_trip_seconds: float) -> str:
 
     addresses = {name: f"10.79.0.{index + 1}" for index, name in enumerate(rig.names)}
     for name, address in addresses.items():
-        ours, theirs = map(rig.stack.enter_context, socket.socketpair())
+        ours, theirs = (rig.stack.enter_context(end) for end in socket.socketpair())
         subprocess.run([*rig.enter(name), sys.executable, "-c", OPEN_DEVICE], stdin=theirs.fileno(), check=True)
         device = devices[socket.inet_aton(address)] = socket.recv_fds(ours, 1, 1)[1][0]
         rig.stack.callback(os.close, device)

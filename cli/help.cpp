@@ -66,6 +66,7 @@ std::string description_of(const CLI::Option& option) {
 
 bool is_option_for(Target target, const CLI::Option& option, const CLI::App& verb) {
   if (option.get_group().find("TLA+") != std::string::npos) return target == Target::kSpecification;
+  if (option.check_lname("max-outage")) return target == Target::kServers;
   if (option.get_group().ends_with("--servers")) return target == Target::kNodes || target == Target::kServers;
   if (std::ranges::count(option.get_needs(), verb.get_option_no_throw("--bin")) > 0) return target == Target::kNodes;
   bool is_listed = false;

@@ -62,7 +62,12 @@ std::string hint_for_option(const CLI::App& verb, const std::string& word) {
   const std::string name = word.substr(0, word.find('='));
   const std::string bare = name.substr(std::min(name.size(), name.find_first_not_of('-')));
   if (lists_word("n t f faulty byzantine", bare)) return "; a size is given as in --set n=7 --set t=2";
-  if (lists_word("duration time for minutes", bare)) return "; a duration is given as in --time-limit 90s";
+  constexpr std::pair<const char*, std::string_view> kGuesses[] = {
+      {"--time-limit", "duration time for minutes"},
+      {"--spec", "property properties prop"},
+      {"--consistency-models", "isolation model level consistency"}};
+  for (const auto& [own, guesses] : kGuesses)
+    if (lists_word(guesses, bare) && verb.get_option_no_throw(own) != nullptr) return fmt::format("; it has {}", own);
   if (is_name_of_fault(bare)) return "; a fault is given as in --nemesis " + bare;
   std::vector<std::string> others;
   for (const CLI::App* other : verb.get_parent()->get_subcommands({}))

@@ -34,6 +34,7 @@ bool expects_value(const CLI::App& app, const std::string& word) {
 }
 
 std::string advice_on(const InputKind& kind, const std::string& file, const CLI::App& verb) {
+  if (file.ends_with(".py") && file_mentions(file, "def test_")) return file + " holds unit tests; run it with pytest";
   const std::string what = fmt::format("{} is {}, whose verbs are {}", file, kind.name,
                                        fmt::join(CLI::detail::split(std::string(kind.verbs), ' '), ", "));
   const bool goes_beside = !kind.option.empty() && lists_word("replay test conform export", verb.get_name());
@@ -91,6 +92,8 @@ std::string advice_on_stray(const std::string& word) {
   if (is_name_of_fault(word)) return "a fault is given as in --nemesis " + word + ", and several with commas alone";
   std::error_code no_folder;
   if (std::filesystem::is_regular_file(word, no_folder)) return advice_on_unknown(word);
+  for (const char* ending : {".py", ".json", ".go", ".rs", ".tla", ".qnt"})
+    if (kind_of_input(word + ending) != nullptr) return "did you mean " + word + ending + "?";
   const std::set<std::filesystem::path> files(std::filesystem::directory_iterator(word, no_folder), {});
   for (const std::filesystem::path& file : files)
     if (const InputKind* kind = kind_of_input(file); kind != nullptr && kind->target != Target::kProtocol)

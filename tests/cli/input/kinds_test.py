@@ -104,7 +104,8 @@ class Kinds(Case):
         self.shell(1, "parley attack e.json --set parameters/delivery_quorum=1")
         self.walk("a scenario", self.finding("*.scenario"), 1)
         needs = ("load", "gateway", "test")
-        self.walk("a trace", self.finding("*.trace.jsonl"), (0, 1, 3), SHORT | {"up": "--time-limit 2"}, needs)
+        options = SHORT | {"up": "--time-limit 2", "explore": "--max-states 1000"}
+        self.walk("a trace", self.finding("*.trace.jsonl"), (0, 1, 3), options, needs)
 
     def test_the_manual_has_the_same_table(self):
         rows = re.findall(r"^\| \[(An? [^]]*)\]\S* \|[^|]*\| (.*) \| (.*) \|$", (ROOT / "docs/engines.md").read_text(), re.MULTILINE)
