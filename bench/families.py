@@ -82,7 +82,8 @@ def on_hosts(program: str, pattern: str) -> Iterator[tuple[str, list[str]]]:
     with NamespaceHosts(4) as rig:
         hosts = set_apart(rig, 2 * DELAY_MS / 1000)
         for point in (one for one in POINTS if re.search(pattern, one.protocol)):
-            for faults in (Json(), point.fault):
+            plans: list[Json] = [{}, point.fault]
+            for faults in plans:
                 experiment = {"protocol": point.protocol, "n": 4, "t": int(point.protocol != "ring_election")}
                 experiment |= {"parameters": point.parameters, "faults": faults}
                 experiment["deploy"] = {"tick_ms": TICK_MS, "seconds": 30}

@@ -58,7 +58,7 @@ func (p *Protocol[Config, View]) greeting() (text []byte) {
 	if p.Files && p.Durable != nil {
 		refuse("a kit.Protocol has either Files or Durable")
 	}
-	limits := "goroutines switch only where they synchronise, and are held only in untimed campaigns"
+	limits := "goroutines switch only where they synchronise, mostly early in a step, and are held only in untimed campaigns"
 	if p.OneSchedule {
 		limits = "one schedule of goroutines within a step, and one order of each map"
 	}
