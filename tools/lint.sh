@@ -62,7 +62,7 @@ flags=(-std=c++20 -w -fno-caret-diagnostics -I. -Iexamples/starter -Ibuild/relea
 export GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # saves clang-tidy a fifth of its time
 printf '#include <%s>\n' cmake/precompiled.hpp fmt/format.h nlohmann/json.hpp >"$units/libraries.hpp"
 clang++-22 "${flags[@]}" -fpch-instantiate-templates -x c++-header "$units/libraries.hpp" -o "$units/libraries.pch"
-find "$units" -maxdepth 1 -name '*.cpp' -print0 | xargs -0 -P "${JOBS:-$(nproc)}" -I{} \
+find "$units" -maxdepth 1 -name '*.cpp' -print0 | xargs -0 -s 500000 -P "${JOBS:-$(nproc)}" -I{} \
   clang-tidy-22 --quiet --config-file=.clang-tidy --warnings-as-errors='*' --header-filter="$filter" \
   --line-filter="$lines" {} -- "${flags[@]}" -include-pch "$units/libraries.pch"
 echo "lint: ${#code[@]} C++ files and ${#scripts[@]} scripts pass"
