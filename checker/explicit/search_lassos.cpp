@@ -158,6 +158,7 @@ void refute(Workshop& workshop, const explore::Limits& limits) {
   const std::vector<Refutation> wanted = refutations(workshop, formulas);
   if (wanted.empty()) return;
   std::vector<Formulas::Id> fairness;
+  fairness.reserve(workshop.problem.fairness.size());
   for (Expr fair : workshop.problem.fairness) fairness.push_back(formulas.add(fair, true));
   const Formulas::Id is_fair = formulas.make(Formulas::Type::kAnd, fairness);
   LabelledSystem system(workshop, formulas);
