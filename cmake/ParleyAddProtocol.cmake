@@ -80,7 +80,7 @@ endfunction()
 function(_parley_probe target NAME FOLDER)
   _parley_module(${target} ${NAME}.probe probe ${NAME} - OFF ${ARGN})
   target_compile_options(${target} PRIVATE -w --coverage -fprofile-info-section=parley_counters
-                                           -fprofile-update=single -fwhole-program)
+                                           -fprofile-update=single -fsanitize-coverage=trace-cmp -fwhole-program)
   set(notes ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/generated/${NAME}.probe_module.cpp.gcno)
   add_custom_command(TARGET ${target} POST_BUILD VERBATIM
                      COMMAND ${CMAKE_COMMAND} -E copy ${notes} $<TARGET_FILE:${target}>.gcno)

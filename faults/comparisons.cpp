@@ -96,7 +96,8 @@ class Approach {
         from_(comparison.operands[from]),
         to_(comparison.operands[1 - from]),
         is_to_constant_(comparison.is_constant[1 - from]) {
-    if (from_ == to_ || (!comparison.is_equality && rng.below(2) == 0)) beside_ = rng.below(2) == 0 ? 1 : -1;
+    const bool may_be_order = comparison.may_be_order || !comparison.is_equality;
+    if (from_ == to_ || (may_be_order && rng.below(2) == 0)) beside_ = rng.below(2) == 0 ? 1 : -1;
   }
 
   bool is_operand(ConstRef atom) const {
@@ -178,10 +179,13 @@ bool meet_comparison(ValueEditor& editor, Ref message, const Comparison& compari
   return may_be_sum && change_some(editor, message, rng, false, is_number, move);
 }
 
-bool use_a_word(ValueEditor& editor, Ref message, Rng& rng) {
-  const auto has_words = [](ConstRef atom) { return atom.type->kind == Kind::kString && !atom.type->names.empty(); };
+bool use_a_word(ValueEditor& editor, Ref message, std::span<const std::string> words, Rng& rng) {
+  const auto has_words = [&](ConstRef atom) {
+    return atom.type->kind == Kind::kString && !(atom.type->names.empty() && words.empty());
+  };
   return change_some(editor, message, rng, false, has_words, [&](Ref atom) {
-    return write_operand(atom, std::string(atom.type->names[rng.below(atom.type->names.size())]));
+    const auto draw = [&](const auto& list) { return std::string(list[rng.below(list.size())]); };
+    return write_operand(atom, atom.type->names.empty() ? draw(words) : draw(atom.type->names));
   });
 }
 

@@ -18,6 +18,7 @@ struct Comparison {
   bool is_equality = false;
   std::array<std::string, 2> operands;  // numbers are in decimal
   std::array<bool, 2> is_constant{};    // it stands in the source
+  bool may_be_order = false;            // the relation is unknown, and is taken for an equality that may guard a secret
 };
 
 // Of this thread. A handler that fails may leave the watch on, so it holds only a bounded number.
@@ -30,7 +31,7 @@ void report_comparison(const Comparison& comparison);
 // adversary has heard. Returns whether the message has changed.
 bool meet_comparison(ValueEditor& editor, reflect::Ref message, const Comparison& comparison, Rng& rng);
 
-// Gives a string one of the words that its type lists. Returns whether there was such a string.
-bool use_a_word(ValueEditor& editor, reflect::Ref message, Rng& rng);
+// Gives a string one of the words that its type lists, or else of `words`. Returns whether there was such a string.
+bool use_a_word(ValueEditor& editor, reflect::Ref message, std::span<const std::string> words, Rng& rng);
 
 }  // namespace parley::faults

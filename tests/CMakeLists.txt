@@ -106,7 +106,7 @@ find_program(PARLEY_PYTHON python3 HINTS /usr/bin)
 set(arguments_specs ${PROJECT_BINARY_DIR}/quint/node_modules/.bin/quint -v)
 set(arguments_kernels ${on_host})
 foreach(name first_steps founding hosts inventory kernels liveness overload performance rented replacement schema specs
-        stake readiness life_cycle front_page)
+        stake readiness life_cycle front_page orders)
   parley_named_modules(modules tests/cli/${name}_test.py)
   parley_add_test(cli/${name} NEEDS parley ${PARLEY_PART_MODULES} ${modules}
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/${name}_test.py $<TARGET_FILE:parley>

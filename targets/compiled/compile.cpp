@@ -201,7 +201,7 @@ class ModuleBuild {
     if (!is_probe_) return flags;
     // As in cmake/ParleyAddProtocol.cmake.
     return flags + Words{"-w", "--coverage", "-fprofile-info-section=parley_counters", "-fprofile-update=single",
-                         "-fwhole-program"};
+                         "-fsanitize-coverage=trace-cmp", "-fwhole-program"};
   }
 
   // The cache keeps the header in place of the preprocessor's output.

@@ -57,7 +57,8 @@ void Archive::learn(std::span<const Excursion> excursions) {
       ++cell.visits;
       if (!is_new && visit.cost > cell.cost) continue;
       if (way == nullptr || way->leg.moves != visit.moves)
-        way = std::make_shared<Waypoint>(Waypoint{parents[index], {excursion.seed, visit.moves}, excursion.instance});
+        way = std::make_shared<Waypoint>(
+            Waypoint{parents[index], {excursion.seed, visit.moves, excursion.watches_probe}, excursion.instance});
       cell.way = way;
       cell.cost = visit.cost;
     }

@@ -35,6 +35,7 @@ struct Excursion {
   std::uint32_t instance = 0;
   std::uint64_t seed = 0;
   std::vector<Visit> visits = {};
+  bool watches_probe = false;
 };
 
 class Archive {

@@ -15,6 +15,7 @@ namespace parley::faults::campaign {
 struct Leg {
   std::uint64_t seed = 0;
   std::uint32_t moves = 0;
+  bool watches_probe = false;  // as in Execution
 };
 
 struct Waypoint {

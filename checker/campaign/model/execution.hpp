@@ -102,6 +102,10 @@ class Execution {
   // Tries that on `copy`, which equals the receiver before and after. Only a handler that fails leaves an event.
   Reaction rehearse(ProcessId from, ProcessId to, parley::world::LocalState<Faulty>& copy,
                     const std::shared_ptr<const Erased::Message>& message, std::uint64_t* state_hash = nullptr);
+  // The next steps take their handlers from another build of the protocol. Returns the present one.
+  const ProtocolTable& use_handlers(const ProtocolTable& table) {
+    return *std::exchange(config_.honest.protocol, &table);
+  }
   void lose(const Packet& packet);
   template <class Predicate>
   void lose_if(std::vector<Packet>& packets, const Predicate& is_lost) {
@@ -164,6 +168,7 @@ class Execution {
   Snapshot world;
   Rng rng{0};
   Controls controls;
+  bool watches_probe = false;                // Byzantine processes learn what compiled handlers compare
   std::optional<Baseline> baseline;          // measured when it is first needed
   std::optional<PropertySet> tested_lately;  // given: outputs add the properties that they test
 

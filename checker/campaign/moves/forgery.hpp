@@ -25,6 +25,7 @@ class Forger {
   Forger(Execution& run, ProcessId from, ProcessId to);
 
   const Scene& scene() const { return scene_; }
+  ProcessId receiver() const { return to_; }
   // The message of `author` in the sender's own name.
   Draft adopted(const Erased::Message& message, ProcessId author) const;
   // Of any kind, from parts of what Byzantine processes have heard.

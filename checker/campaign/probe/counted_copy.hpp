@@ -13,6 +13,7 @@ namespace parley::faults {
 struct CountedCopy {
   const char* folder = "";
   std::map<std::uint32_t, std::span<std::int64_t>> counters;  // by FlowGraph::function
+  OperandLog* operands = nullptr;
 };
 
 // Gives `table` the handlers of the copy, which stays loaded. Throws EnvironmentError.

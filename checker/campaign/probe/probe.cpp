@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "checker/campaign/probe/counted_copy.hpp"
+#include "checker/campaign/probe/source_words.hpp"
 #include "support/document_file.hpp"
 #include "support/error.hpp"
 
@@ -59,7 +60,7 @@ CountedCopy load_counted_copy(const std::filesystem::path& file, ProtocolTable& 
   const ProbeExport& exported = load_private_copy(file);
   exported.add_handlers(table);
   for (reflect::ValueOps& ops : table.values) ops.protocol = &table;
-  return {exported.folder, counters_of(*exported.counters)};
+  return {exported.folder, counters_of(*exported.counters), exported.operands};
 }
 
 void ProbeCopy::drain(FunctionRef<void(std::uint32_t, std::uint64_t)> tell) {
@@ -79,11 +80,21 @@ void ProbeCopy::clear() {
   for (Function& function : functions_) std::ranges::fill(function.counters, 0);
 }
 
+std::vector<Operands> ProbeCopy::operands_during(FunctionRef<void()> work) {
+  constexpr std::size_t kMostOperands = 4096;
+  operands_.resize(kMostOperands);
+  *log_ = {operands_.data(), operands_.data() + operands_.size()};
+  work();
+  return {operands_.data(), std::exchange(*log_, {}).next};
+}
+
 Probe::Probe(const std::filesystem::path& file, const ProtocolTable& table) : file_(file), table_(table) {
   const std::string notes = file.string() + ".gcno";
-  const auto graphs = parse_notes(read_file(notes), load_private_copy(file).folder);
+  const std::filesystem::path folder = load_private_copy(file).folder;
+  const auto graphs = parse_notes(read_file(notes), folder.native());
   if (!graphs) throw EnvironmentError(notes + " holds no coverage notes of GCC 12 or later");
   for (const FlowGraph& graph : *graphs) add_function(graph);
+  if (folder.is_absolute()) words_ = words_in_source(folder, lines_);  // that of a built-in protocol is relative
   add_copy();
 }
 
@@ -122,9 +133,10 @@ void Probe::add_copy() {
   copy.reported_ = reported_;
   if (reported_ != nullptr) return idle_.push_back(&copy);
   copy.functions_ = functions_;
-  auto counters = load_counted_copy(file_, copy.table_).counters;
+  CountedCopy loaded = load_counted_copy(file_, copy.table_);
+  copy.log_ = loaded.operands;
   for (ProbeCopy::Function& function : copy.functions_) {
-    function.counters = counters[function.id];
+    function.counters = loaded.counters[function.id];
     if (!function.counters.empty() && function.counters.size() != function.flow.counters())
       throw EnvironmentError("the coverage notes of " + file_.string() + " belong to another build");
   }

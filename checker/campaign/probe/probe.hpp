@@ -11,6 +11,7 @@
 #include <span>
 #include <vector>
 
+#include "checker/campaign/probe/export.hpp"
 #include "checker/campaign/probe/flow.hpp"
 #include "checker/campaign/probe/reported_code.hpp"
 #include "protocols/core/erased.hpp"
@@ -26,6 +27,8 @@ class ProbeCopy {
   void drain(FunctionRef<void(std::uint32_t branch, std::uint64_t times)> tell);
   // Forgets the branches taken since then.
   void clear();
+  // The first comparisons that this copy's handlers make meanwhile. REQUIRES: they are compiled, not reported.
+  std::vector<Operands> operands_during(FunctionRef<void()> work);
 
  private:
   friend class Probe;
@@ -41,6 +44,8 @@ class ProbeCopy {
   ProtocolTable table_;
   std::vector<Function> functions_;
   const ReportedCode* reported_ = nullptr;
+  OperandLog* log_ = nullptr;
+  std::vector<Operands> operands_;
 };
 
 // Thread-safe. Copies stay loaded, as modules do.
@@ -56,6 +61,8 @@ class Probe {
 
   // Each line of the handlers, with the branches that lead to it.
   const std::map<SourceLine, std::vector<std::uint32_t>>& lines() const { return lines_; }
+  // The strings that stand in the source of compiled handlers.
+  const std::vector<std::string>& words() const { return words_; }
   const std::filesystem::path& file() const { return file_; }
   const ReportedCode* reported() const { return reported_; }
 
@@ -68,6 +75,7 @@ class Probe {
   std::vector<ProbeCopy::Function> functions_;
   std::uint32_t branches_ = 0;
   std::map<SourceLine, std::vector<std::uint32_t>> lines_;
+  std::vector<std::string> words_;
   std::mutex mutex_;
   std::list<ProbeCopy> copies_;
   std::vector<ProbeCopy*> idle_;

@@ -32,8 +32,9 @@ std::vector<Time> draw_delays(Execution& run) {
 
 }  // namespace
 
-void begin_leg(Execution& run, std::uint64_t seed, bool is_first) {
+void begin_leg(Execution& run, std::uint64_t seed, bool is_first, bool watches_probe) {
   run.rng = Rng(seed);
+  run.watches_probe = watches_probe;
   if (!is_first) return;
   if (const auto& opening = run.space().options.opening) return opening(run);
   Setup setup = draw_setup(run.rng, run.space());
@@ -61,6 +62,7 @@ void play_scenario(Execution& run, std::uint64_t number) {
 Healing prepare_healing(Execution& run, std::uint64_t number) {
   constexpr std::uint64_t kLingerPerRun = 16;
   const bool is_scenario = run.space().options.twins_scenes > 0;
+  run.watches_probe = false;  // the shrinker repeats the healthy phase without it
   Healing healing;
   if (!is_scenario && run.model.loses) {
     const bool loses_all = coin(run.rng);
@@ -99,7 +101,7 @@ RecordedRun record_route(const CampaignInstance& instance, const ErasedConfig& c
   const auto play = [&] {
     if (route.legs.empty()) play_scenario(*run, route.run);
     for (const Leg& leg : route.legs) {
-      begin_leg(*run, leg.seed, &leg == &route.legs.front());
+      begin_leg(*run, leg.seed, &leg == &route.legs.front(), leg.watches_probe);
       Moves moves(*run);
       for (std::uint32_t made = 0; made < leg.moves; ++made) moves.next();
     }

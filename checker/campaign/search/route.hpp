@@ -19,7 +19,7 @@ struct Route {
 };
 
 // Seeds `run` for a leg. The first leg of a route also starts a new world.
-void begin_leg(Execution& run, std::uint64_t seed, bool is_first);
+void begin_leg(Execution& run, std::uint64_t seed, bool is_first, bool watches_probe = false);
 // The faulty phase of a route without legs.
 void play_scenario(Execution& run, std::uint64_t number);
 // Ends the faulty phase of run number `number`, losing what is lost, and draws how it heals.

@@ -9,7 +9,9 @@
 #include <unistd.h>
 
 #include "checker/campaign/hosted_usage.hpp"
+#include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/moves/draw.hpp"
+#include "checker/campaign/probe/probe.hpp"
 #include "checker/campaign/schedules/twins_scenarios.hpp"
 #include "checker/campaign/search/effort.hpp"
 #include "checker/campaign/search/livelock.hpp"
@@ -80,6 +82,12 @@ class Generations {
   CampaignResult run() {
     constexpr std::clock_t kMostShrinkSeconds = 15;
     while (!is_done()) run_generation();
+    if (may_learn_from_probe()) {
+      constexpr double kShareOfEffort = 0.15;
+      effort_ += kShareOfEffort * options_.effort;
+      shared_->watches_probe = true;
+      while (!is_done()) run_generation();
+    }
     CampaignResult result = describe();
     free_worlds();
     if (!all_.violation && !result.out_of_time && !target_.rejects) {
@@ -101,7 +109,12 @@ class Generations {
   bool has_found() const { return options_.stop_at_first && all_.violation; }
   bool is_done() const {
     return next_run_ >= options_.runs || all_.was_cut || all_.is_last || has_found() ||
-           (options_.effort > 0 && effort_of(all_.coverage) >= options_.effort);
+           (effort_ > 0 && effort_of(all_.coverage) >= effort_);
+  }
+  // Finding what a compiled handler compares takes a dry run for each part of a message, so blind edits go first.
+  bool may_learn_from_probe() const {
+    return options_.probe != nullptr && options_.probe->reported() == nullptr && !all_.violation &&
+           all_.coverage.rehearsals > 0 && odds_of(options_).lies.compare > 0;
   }
 
   // The allocator may notice a handler's stray write only when the states are freed.
@@ -246,6 +259,7 @@ class Generations {
 
   const CampaignOptions& options_;
   const SearchTarget& target_;
+  double effort_ = options_.effort;
   Deadlines deadlines_{options_};
   std::optional<SharedSearch> shared_;
   std::vector<std::unique_ptr<Worker>> workers_;  // by thread

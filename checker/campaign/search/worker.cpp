@@ -165,7 +165,7 @@ void Worker::return_to(const Waypoint& waypoint) {
   run.observe({.cutoff = observers_.cutoff, .inspection = Inspection::kNone, .heartbeat = &heartbeat_});
   for (; !missing.empty(); missing.pop_back()) {
     const Waypoint& next = *missing.back();
-    begin_leg(run, next.leg.seed, next.parent == nullptr);
+    begin_leg(run, next.leg.seed, next.parent == nullptr, next.leg.watches_probe);
     reader_.begin(run);
     Moves moves(run);
     for (std::uint32_t made = 0; made < next.leg.moves; ++made) {
@@ -188,11 +188,11 @@ void Worker::play_segment(std::optional<CellId> from, Rng& rng) {
       rng.chance(odds_.instances.drawn))
     instance_ = 0;
   if (!from && brief && instance_ > 0 && shared_.options.variants[instance_ - 1].is_drawn) instance_ = 0;
-  segment_ = {rng.next(), 0};
+  segment_ = {rng.next(), 0, shared_.watches_probe};
   Execution& run = *execution();
   if (from) return_to(*origin_);
   run.observe(observers_);
-  begin_leg(run, segment_->seed, !from);
+  begin_leg(run, segment_->seed, !from, segment_->watches_probe);
   if (!from) reader_.begin(run);
   // Beyond the fault model any state is reachable, so such worlds would fill the archive.
   const bool is_guided = shared_.options.guided && !shared_.target.instances[instance_].is_hostile;
@@ -205,7 +205,7 @@ void Worker::play_segment(std::optional<CellId> from, Rng& rng) {
   if (heals_early_) most_moves = any_magnitude(rng, most_moves);
   const bool ends_when_done = rng.chance(odds_.run.end_when_done);
   bool had_work = false;
-  Excursion excursion{from, instance_, segment_->seed};
+  Excursion excursion{from, instance_, segment_->seed, {}, segment_->watches_probe};
   keys_.assign(shared_.archive.projections().size(), {});
   Moves moves(run);
   order_ = moves.order();

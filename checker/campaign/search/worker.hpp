@@ -42,6 +42,7 @@ struct SharedSearch {
   WorldCache cache;
   std::vector<bool> taken = {};     // by branch
   std::uint64_t healthy_steps = 0;  // of a run, on average
+  bool watches_probe = false;       // in new legs
 };
 
 class Worker {

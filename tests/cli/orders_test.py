@@ -1,0 +1,47 @@
+"""The adversary follows what handlers in C++ compare, and learns no secret that way."""
+
+import json
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+PARLEY = Path(sys.argv.pop(1)).resolve()
+SOURCE = Path(__file__).resolve().parent / "orders"
+
+
+class Orders(unittest.TestCase):
+    def attack(self, status, check, *options, **attack):
+        """Returns the steps of the finding's scenario."""
+        experiment = {"protocol": "orders", "n": 2, "t": 1, "parameters": {"check": check}}
+        with tempfile.TemporaryDirectory() as folder:
+            Path(folder, "e.json").write_text(json.dumps(experiment | {"attack": {"pin": ["all"]} | attack}))
+            words = [PARLEY, "attack", "e.json", "--source", SOURCE, "--effort", "0.5", *options]
+            done = subprocess.run(words, cwd=folder, capture_output=True, text=True, check=False)
+            self.assertEqual(done.returncode, status, check + "\n" + done.stdout + done.stderr)
+            return "".join(file.read_text() for file in Path(folder).glob("out/*.scenario"))
+
+    def test_what_is_compared_is_met(self):
+        for check, value in [
+            ("word", "refund"),
+            ("constant_word", "cancel order"),
+            ("magic_number", "3735928559"),
+            ("switch", "5551212"),
+            ("agreement", "7000"),
+            ("overdraft", "price"),
+        ]:
+            self.assertIn(value, self.attack(1, check))
+
+    def test_blind_edits_miss_it(self):
+        self.attack(0, "magic_number", without=["compare"])
+
+    def test_secrets_stay_secret(self):
+        for check in ("password", "short_tag", "short_nonce"):
+            self.attack(0, check)
+
+    def test_the_finding_does_not_depend_on_threads(self):
+        self.assertEqual(*(self.attack(1, "agreement", "--threads", count) for count in "13"))
+
+
+unittest.main()
