@@ -13,10 +13,14 @@ Encoder = Callable[[Any], bytes]
 Decoder = Callable[[bytes, int], tuple[Any, int]]
 
 _MAGNITUDE = (1 << 63) - 1
-_SMALL_INTS = [put(2 * number) for number in range(1024)]
+SMALL_INTS = [put(2 * number) for number in range(1024)]
 
 
 class Codec:
+    # What _generated.py writes for a part of this type.
+    encoding = "{encode}({value})"
+    decoding = "{value}, at = {decode}(data, at)"
+
     def __init__(
         self,
         tag: Any,
@@ -84,7 +88,7 @@ def same(value: Any) -> Any:
 
 def _put_int(value: Any) -> bytes:
     if type(value) is int and 0 <= value < 1024:
-        return _SMALL_INTS[value]
+        return SMALL_INTS[value]
     if type(value) is not int and type(value) is not bool:
         expected("an int", value)
     store.conversions += type(value) is bool
@@ -152,6 +156,16 @@ LEAVES = {
     "bytes": Codec(bytes, _put_bytes, get_blob, b"\0"),
     "digest": Codec(bytes, _put_digest, lambda data, at: (data[at : at + 32], at + 32), bytes(32)),
 }
+LEAVES["int"].encoding = "SMALL_INTS[{value}] if type({value}) is int and 0 <= {value} < 1024 else {encode}({value})"
+LEAVES["int"].decoding = """\
+if ({value} := data[at]) & 129: {value}, at = {decode}(data, at)
+else: {value} >>= 1; at += 1"""
+for _leaf in LEAVES["nat"], LEAVES["id"]:
+    _leaf.encoding = "SMALL[{value}] if type({value}) is int and 0 <= {value} < 128 else {encode}({value})"
+    _leaf.decoding = "if ({value} := data[at]) < 128: at += 1\nelse: {value}, at = get(data, at)"
+LEAVES["bytes"].encoding = "SMALL[0] if type({value}) is bytes and not {value} else {encode}({value})"
+LEAVES["digest"].encoding = "{value} if type({value}) is bytes and len({value}) == 32 else {encode}({value})"
+LEAVES["digest"].decoding = "{value} = data[at : (at := at + 32)]"
 
 
 def of_choice(members: Sequence[object], what: str) -> Codec:

@@ -8,7 +8,8 @@ from collections.abc import Callable, Iterable
 from operator import is_, is_not
 from typing import Any
 
-from ._codec import Codec, expected, same
+from ._codec import LEAVES, Codec, expected, of_tuple, same
+from ._generated import Source
 from ._store import Mismatch, store
 from ._wire import get, put
 
@@ -18,8 +19,27 @@ _claim = store.claims.append
 
 
 class Container(Codec):
-    def __init__(self, cls: Any, copy: Callable[[Any], Any] | None) -> None:
+    def __init__(self, cls: Any, copy: Callable[[Any], Any] | None, *parts: Codec) -> None:
+        """`parts` are those of an entry."""
         super().__init__(cls, self._encode, self._decode, b"\0", copy, self._is_intact)
+        source, names = Source(), ["key", "value"][-len(parts) :]
+        self._read: Callable[[bytes, int], tuple[list[Any], int]] = source.function(
+            "data, at",
+            source.decoded(LEAVES["nat"], "count"),
+            "    entries = []",
+            "    while count:",
+            *[source.decoded(part, name, 2) for part, name in zip(parts, names)],
+            f"        entries.append(({', '.join(names)})); count -= 1",
+            "    return entries, at",
+        )
+        self._joined: Callable[[Any], bytes] = source.function(
+            "entries",
+            "    parts = []",
+            f"    for {', '.join(names)} in entries: parts.append({' + '.join(map(source.encoded, parts, names))})",
+            # The order of a set depends on its history.
+            "    parts.sort(); store.conversions += 1" if cls in (set, frozenset) else "",
+            "    return (SMALL[len(parts)] if len(parts) < 128 else put(len(parts))) + b''.join(parts)",
+        )
         self._entries = store.cache()  # by slot, in Parley's order
         self._make = cls
 
@@ -27,9 +47,6 @@ class Container(Codec):
         raise NotImplementedError
 
     def _is_intact(self, value: Any, original: Any) -> bool:
-        raise NotImplementedError
-
-    def _read(self, data: bytes, at: int) -> tuple[list[Any], int]:
         raise NotImplementedError
 
     def _edit(self, value: Any, original: Any) -> bytes | None:
@@ -85,7 +102,8 @@ class Collection(Container):
     def __init__(self, cls: Any, part: Codec) -> None:
         self._part, self._is_mutable, self._is_set = part, cls not in (tuple, frozenset), cls in (set, frozenset)
         copy: Any = part.copy
-        super().__init__(cls, (lambda value: cls(map(copy, value))) if copy else cls if self._is_mutable else None)
+        shallow = cls if self._is_mutable else None
+        super().__init__(cls, (lambda value: cls(map(copy, value))) if copy else shallow, part)
 
     def _accept(self, value: Any) -> None:
         if type(value) is not self.tag:
@@ -95,23 +113,10 @@ class Collection(Container):
                 expected("a deque without maxlen", value)
             _claim(value)
 
-    def _joined(self, values: Any) -> bytes:
-        encode = self._part.encode
-        store.conversions += self._is_set  # its order depends on its history
-        parts = [encode(one) for one in values]
-        return put(len(values)) + b"".join(sorted(parts) if self._is_set else parts)
-
     def _encode(self, value: Any) -> bytes:
-        self._accept(value)
+        if self._is_mutable or type(value) is not self.tag:
+            self._accept(value)
         return self._joined(value) if value else b"\0"
-
-    def _read(self, data: bytes, at: int) -> tuple[list[Any], int]:
-        count, at = (data[at], at + 1) if data[at] < 128 else get(data, at)
-        values, decode = [], self._part.decode
-        for _ in range(count):
-            value, at = decode(data, at)
-            values.append(value)
-        return values, at
 
     def _is_intact(self, value: Any, original: Any) -> bool:
         self._accept(value)
@@ -155,6 +160,26 @@ def of_bounded_deque(pair: Codec, part: Codec) -> Codec:
     codec = Codec(collections.deque, encode, decode, pair.empty, copy)
     codec.index = pair.index
     return codec
+
+
+def of_typed_dict(name: str, parts: dict[str, Codec]) -> Codec:
+    """Its keys come back in the order of their declaration."""
+    values = of_tuple(list(parts.values()))
+
+    def encode(value: Any) -> bytes:
+        if type(value) is not dict or value.keys() != parts.keys():
+            expected(f"a {name}", value)
+        _claim(value)
+        return values.encode(tuple([value[key] for key in parts]))
+
+    def decode(data: bytes, at: int) -> tuple[Any, int]:
+        found, at = values.decode(data, at)
+        return dict(zip(parts, found)), at
+
+    def copy(value: Any) -> Any:
+        return {key: (part.copy or same)(value[key]) for key, part in parts.items()}
+
+    return Codec(dict, encode, decode, values.empty, copy)
 
 
 def _lending(base: Any, copy: Callable[[Any], Any]) -> Any:
@@ -210,7 +235,7 @@ def _captures_state(factory: Any) -> bool:
 
 class Dictionary(Container):
     def __init__(self, cls: Any, key: Codec, mapped: Codec) -> None:
-        super().__init__(cls, self._copy if mapped.copy else cls.copy)
+        super().__init__(cls, self._copy if mapped.copy else cls.copy, key, mapped)
         self._key, self._mapped = key, mapped
         self._first: tuple[Any, ...] = ()  # arguments of its constructor
         if cls is collections.defaultdict:
@@ -232,6 +257,8 @@ class Dictionary(Container):
         return other
 
     def _lend(self, value: Any) -> Any:
+        if not value:
+            return value.copy()
         if len(value) < _LEAST_LENT:
             return self._copy(value)
         lent = self._lending(*self._first, value)
@@ -251,25 +278,12 @@ class Dictionary(Container):
             )
         _claim(value)
 
-    def _joined(self, entries: Any) -> bytes:
-        key, mapped = self._key.encode, self._mapped.encode
-        return put(len(entries)) + b"".join([key(one) + mapped(other) for one, other in entries])
-
     def _encode(self, value: Any) -> bytes:
-        self._accept(value)
+        _claim(value) if type(value) is dict is self.tag else self._accept(value)
         return self._joined(value.items()) if value else b"\0"
 
-    def _read(self, data: bytes, at: int) -> tuple[list[Any], int]:
-        count, at = (data[at], at + 1) if data[at] < 128 else get(data, at)
-        entries = []
-        for _ in range(count):
-            key, at = self._key.decode(data, at)
-            value, at = self._mapped.decode(data, at)
-            entries.append((key, value))
-        return entries, at
-
     def _is_intact(self, value: Any, original: Any) -> bool:
-        self._accept(value)
+        _claim(value) if type(value) is dict is self.tag else self._accept(value)
         return len(value) == len(original) and (
             not value
             or (all(map(is_, value, original)) and all(map(self._mapped.is_intact, value.values(), original.values())))

@@ -1,48 +1,40 @@
-"""The fields of a class: its annotations, and what its __init__ assigns."""
+"""The fields of a class: its annotations, and what it assigns at first."""
 
 import ast
 import collections
+import collections.abc
 import dataclasses
 import functools
 import inspect
 import types
-from typing import Annotated, Any, ClassVar, Final, get_args, get_origin, get_type_hints
+from typing import (
+    Annotated,
+    Any,
+    ClassVar,
+    Final,
+    get_args,
+    get_origin,
+    get_type_hints,
+    is_typeddict,
+)
 
+from ._evident import evident_type, type_of_value
 from ._purity import is_users
-from ._source import name_read_by, tree_of
+from ._source import attributes_assigned, name_read_by, nodes_of
 from ._store import Mismatch
+
+_NARROWED = (dict, collections.defaultdict, collections.abc.Mapping, collections.abc.MutableMapping)
 
 
 def is_constant(hint: Any) -> bool:
     return (get_origin(hint) or hint) in (ClassVar, Final)
 
 
-def _evident_type(value: ast.expr, function: Any, known: dict[str, Any]) -> Any:
-    match value:
-        case ast.Constant(value=constant) | ast.UnaryOp(op=ast.USub(), operand=ast.Constant(value=constant)):
-            return None if constant is None else type(constant)
-        case ast.Name(id=name) if name in function.__code__.co_varnames:
-            return get_type_hints(function, include_extras=True).get(name)
-        case ast.Name(id=name) if name in function.__globals__:
-            return type(function.__globals__[name])
-        case ast.Attribute(value=ast.Name(id="self"), attr=name) if name in known:
-            return known[name].__origin__ if get_origin(known[name]) is Annotated else known[name]
-        case ast.Call(func=ast.Name(id=name)) if isinstance(function.__globals__.get(name), type):
-            return function.__globals__[name]
-        case ast.Attribute(value=ast.Name(id=name), attr=member) if hasattr(function.__globals__.get(name), member):
-            return type(getattr(function.__globals__[name], member))
-        case ast.Compare() | ast.UnaryOp(op=ast.Not()):
-            return bool
-        case ast.BinOp(left=left, op=operator, right=right) if not isinstance(operator, ast.Div):
-            return int if all(_evident_type(one, function, known) is int for one in (left, right)) else None
-    return None
-
-
 def _assignments(function: Any) -> list[tuple[str, ast.expr | None, ast.expr | None]]:
     """The name, annotation and value of each attribute that it assigns."""
     code = function.__code__
     found: list[tuple[ast.expr, ast.expr | None, ast.expr | None]] = []
-    for one in ast.walk(tree_of(code.co_filename)):
+    for one in nodes_of(code.co_filename):
         if not isinstance(one, ast.FunctionDef) or [*one.decorator_list, one][0].lineno != code.co_firstlineno:
             continue
         for node in ast.walk(one):
@@ -80,9 +72,23 @@ def _narrowed(hint: Any, made: list[str]) -> Any:
         return hint
     if get_origin(hint) is Annotated:
         return hint.copy_with((_narrowed(hint.__origin__, made),))
-    if get_origin(hint) not in (dict, collections.defaultdict) or len(arguments := get_args(hint)) != 2:
+    if get_origin(hint) not in _NARROWED or len(arguments := get_args(hint)) != 2:
         return hint
     return getattr(collections, made[0])[arguments[0], _narrowed(arguments[1], made[1:])]
+
+
+def _initializers(cls: type) -> list[tuple[type, Any]]:
+    """__init__, on_start, and the methods that __init__ calls, each with its class."""
+    names, found = ["__init__"], []
+    for name in names:
+        for base in reversed(cls.__mro__):
+            function = vars(base).get(name)
+            if inspect.isfunction(function) and is_users((function := inspect.unwrap(function)).__code__.co_filename):
+                found.append((base, function))
+                called = function.__code__.co_names if name == "__init__" else ()
+                names += [one for one in called if one not in names]
+        names += [] if "on_start" in names else ["on_start"]
+    return found
 
 
 def hints_of(cls: type) -> dict[str, Any]:
@@ -91,12 +97,7 @@ def hints_of(cls: type) -> dict[str, Any]:
     hints = {
         name: _narrowed(hint, _dicts_made_by(inspect.getattr_static(cls, name, None))) for name, hint in hints.items()
     }
-    for base in reversed(cls.__mro__):
-        function = vars(base).get("__init__")
-        if not inspect.isfunction(function) or not is_users(
-            (function := inspect.unwrap(function)).__code__.co_filename
-        ):
-            continue
+    for base, function in _initializers(cls):
         for name, annotation, value in _assignments(function):
             if name.startswith("__") and not name.endswith("__"):
                 name = f"_{base.__name__.lstrip('_')}{name}"
@@ -108,15 +109,18 @@ def hints_of(cls: type) -> dict[str, Any]:
                 holder: Any = types.SimpleNamespace(__annotations__={name: ast.unparse(annotation)})
                 hints |= get_type_hints(holder, function.__globals__, include_extras=True)
             elif value and hints.get(name) is None:
-                hints[name] = _evident_type(value, function, hints)
+                hints[name] = evident_type(value, function, hints)
             hints[name] = _narrowed(hints[name], _dicts_made_by(value))
+    for name in sorted(attributes_assigned(cls)):  # as after `count = 0` in the class
+        if hints.get(name) is None and (hint := type_of_value(inspect.getattr_static(cls, name, None))):
+            hints[name] = hint
     return hints
 
 
 def is_record(cls: Any) -> bool:
     if not isinstance(cls, type) or hasattr(cls, "_parley_values"):
         return False
-    if dataclasses.is_dataclass(cls) or (issubclass(cls, tuple) and hasattr(cls, "_fields")):
+    if dataclasses.is_dataclass(cls) or is_typeddict(cls) or (issubclass(cls, tuple) and hasattr(cls, "_fields")):
         return True
     # A base from a library may hold state that no annotation shows.
     bases = [base for base in cls.__mro__[:-1] if base.__name__ not in ("Generic", "ABC")]

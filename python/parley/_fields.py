@@ -1,12 +1,14 @@
 """An object's declared fields. Each call rebuilds the object from them, so nothing else in it can outlive a step."""
 
 import collections
+import copy
+import functools
 from collections.abc import Sequence
 from typing import Any, NoReturn
 
 from ._codec import Codec
-from ._store import Mismatch, store
-from ._wire import EDIT, READ, WRITE, item, reply
+from ._store import Mismatch, address_of, store
+from ._wire import EDIT, READ, WRITE, head, item, put, reply
 
 
 class _Attributes:
@@ -18,6 +20,17 @@ _set_attributes = vars(_Attributes)["__dict__"].__set__
 
 def _refuse_reflection(*arguments: object) -> NoReturn:
     reply.refuse("a node or monitor does not support vars(), __dict__, del of a field, or copying")
+
+
+def recomputed(method: Any) -> property:
+    """In place of a cached property whose result cannot change."""
+
+    def compute(self: object) -> object:
+        if (value := method(self)).__hash__ is None:
+            store.computed.append((method.__qualname__, value, copy.copy(value)))
+        return value
+
+    return property(compute)
 
 
 class Stateful(_Attributes):
@@ -41,6 +54,7 @@ class Field:
         self.codec = codec
         self.default = default
         self.writes: dict[int, bytes] = {}  # the items for small numbers
+        self.write_head, self.edit_head = head(WRITE, index), head(EDIT, index)
         self._read, self._kept, self._lend = item(READ, index), codec.kept, codec.lend
 
     def __get__(self, owner: Stateful | None, cls: type) -> Any:
@@ -63,6 +77,14 @@ class Field:
         return value
 
 
+class _NoFields(dict[int, Any]):
+    def __init__(self, name: str) -> None:
+        self._name = name
+
+    def __missing__(self, index: int) -> NoReturn:
+        reply.refuse(f"the cached property {self._name} uses a field, so its result is state; keep it in a field")
+
+
 class Layout:
     """The fields of a node or monitor. The first, `id` or `correct`, is Parley's."""
 
@@ -73,6 +95,29 @@ class Layout:
     def install(self) -> None:
         for name, field in self.fields.items():
             setattr(self.cls, name, field)
+        for name in dir(self.cls):
+            if isinstance(member := getattr(self.cls, name, None), functools.cached_property):
+                setattr(self.cls, name, recomputed(self._without_state(member.func)))
+
+    def _without_state(self, method: Any) -> Any:
+        """It runs on an object that has only the id and the parameters."""
+
+        @functools.wraps(method)
+        def compute(owner: Any) -> Any:
+            first = next(iter(self.fields))
+            known = {name: one for name, one in owner._parley_values.items() if name not in self.fields}
+            known[first] = getattr(owner, first)
+            bare = self.build(known, _NoFields(method.__qualname__), None)
+            may_act, reply.may_act = reply.may_act, False
+            try:
+                value = method(bare)
+            finally:
+                reply.may_act = may_act
+            if self.changes(bare, known):
+                reply.refuse(f"the cached property {method.__qualname__} must not change a field")
+            return value
+
+        return compute
 
     def defaults(self, first: bytes) -> dict[int, bytes | None]:
         return {field.index: field.default for field in self.fields.values()} | {0: first}
@@ -112,11 +157,11 @@ class Layout:
                     claims.clear()
                     # An unread field counts even if it is equal: the reply also stands for states in which it differs.
                     if (data := field.codec.encode(value)) != before or name not in read:
-                        changed[name] = item(WRITE, field.index, data)
+                        changed[name] = field.write_head + put(len(data)) + data
                 elif data:
-                    changed[name] = item(EDIT, field.index, data)
+                    changed[name] = field.edit_head + put(len(data)) + data
                 while claims:  # decoding would turn an object with two owners into two objects
-                    if (address := id(one := claims.pop())) in owned or address in store.global_objects:
+                    if (address := address_of(one := claims.pop())) in owned or address in store.global_objects:
                         raise Mismatch(
                             f"this {type(one).__name__} is shared with another field, element or global; copy it"
                         )

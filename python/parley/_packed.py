@@ -9,9 +9,10 @@ import hashlib
 from collections.abc import Callable, Iterator
 from typing import Any, get_args, get_origin
 
+from ._alternatives import alternatives_of
 from ._codec import Codec, expected, tag_of
 from ._records import is_frozen
-from ._store import store
+from ._store import address_of, store
 from ._wire import get_blob, put, reply
 from .values import Certificate, Signed
 
@@ -44,16 +45,16 @@ class Packed(Codec):
         store.conversions += 1
         if self.tag is Certificate and value == Certificate():
             return bytes(_NAME_BYTES if _open else 1)
-        if id(value) not in self._by_address:
+        if address_of(value) not in self._by_address:
             if tag_of(value) != self.tag:
                 expected("a value of the declared class", value)
             entries: dict[bytes, bytes] = {}
             body = put(self.index) + self._inside(entries, self.resolve().plain, value)
             name = _name_of(body)
             entries[name] = put(_NAME_BYTES + len(body)) + name + body
-            store.frozen[id(value)] = value
-            self._by_address[id(value)] = name, entries
-        name, entries = self._by_address[id(value)]
+            store.frozen[address_of(value)] = value
+            self._by_address[address_of(value)] = name, entries
+        name, entries = self._by_address[address_of(value)]
         if _open:
             _open[-1].update(entries)
             return name
@@ -63,7 +64,7 @@ class Packed(Codec):
     def _named(self, name: bytes) -> Any:
         if name not in self._by_name:
             value = self._by_name[name] = self.resolve().load_plain(_open[-1][name][len(put(self.index)) :])
-            store.frozen[id(value)] = value
+            store.frozen[address_of(value)] = value
         return self._by_name[name]
 
     def _decode(self, data: bytes, at: int) -> tuple[Any, int]:
@@ -83,12 +84,12 @@ class Packed(Codec):
 
 
 def _mentions(hint: Any, is_signed: bool = False) -> Iterator[tuple[Any, bool]]:
-    hint = getattr(hint, "__value__", getattr(hint, "__supertype__", hint))
-    cls = get_origin(hint) or hint
-    if isinstance(cls, type) and cls not in (Signed, Certificate):
-        yield cls, is_signed
-    for argument in get_args(hint):
-        yield from _mentions(argument, is_signed or cls in (Signed, Certificate))
+    for one in alternatives_of(hint):
+        cls = get_origin(one) or one
+        if isinstance(cls, type) and cls not in (Signed, Certificate):
+            yield cls, is_signed
+        for argument in get_args(one):
+            yield from _mentions(argument, is_signed or cls in (Signed, Certificate))
 
 
 def fields_to_pack(root: type, fields_of: Callable[[type], dict[str, Any]]) -> set[tuple[type, str]]:
@@ -120,13 +121,13 @@ def freeze(cls: Any) -> None:
     hashes, plain_hash, plain_assign = store.cache(), cls.__hash__, cls.__setattr__
 
     def remembered_hash(self: object) -> Any:
-        if id(self) not in hashes:
-            store.frozen[id(self)] = self
-            hashes[id(self)] = plain_hash(self)
-        return hashes[id(self)]
+        if address_of(self) not in hashes:
+            store.frozen[address_of(self)] = self
+            hashes[address_of(self)] = plain_hash(self)
+        return hashes[address_of(self)]
 
     def assign(self: object, name: str, value: object) -> None:
-        if id(self) in store.frozen:
+        if address_of(self) in store.frozen:
             reply.refuse(f"{cls.__name__} contains itself, so its field {name} must not change; make a new one")
         plain_assign(self, name, value)
 

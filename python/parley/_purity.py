@@ -19,7 +19,8 @@ import types
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from ._store import Mismatch, store
+from ._store import Mismatch, address_of, store
+from ._versions import versions_of
 from ._wire import reply
 
 _LIBRARY = (os.path.dirname(os.__file__) + os.sep, os.path.dirname(__file__) + os.sep)
@@ -30,7 +31,8 @@ _OUTSIDE = frozenset(
     "_thread.start_new_thread _thread.start_joinable_thread".split()
 )
 # Python and its library fill these in on first use.
-_LAZY = ("__annotations__", "__slotnames__", "__warningregistry__")
+_LAZY = ("__annotations__", "__slotnames__", "__warningregistry__", "_inverted_")
+_FLAGS = "_value2member_map_"  # an enum.Flag adds each combination that is made
 
 
 _folders: set[str] = set()
@@ -115,8 +117,11 @@ class Globals:
         # Most are namespaces, and listing their values is several times quicker than comparing them as dicts.
         watched = list(zip(self._names, self._objects, self._copies))
         spaces = [one for name, one, _ in watched if name.endswith(".")]
-        self._spaces = tuple([one if type(one) is dict else gc.get_referents(one)[0] for one in spaces])
+        spaces = [one if type(one) is dict else gc.get_referents(one)[0] for one in spaces]
+        self._spaces, self._blanks = tuple([one for one in spaces if one]), [one for one in spaces if not one]
         self._contents = gc.get_referents(*self._spaces)
+        self._versions = versions_of(self._spaces)
+        self._version = b"".join(self._versions)
         self._others = [one for name, one, _ in watched if not name.endswith(".")]
         self._other_copies = [saved for name, _, saved in watched if not name.endswith(".")]
 
@@ -131,13 +136,13 @@ class Globals:
     def _attributes(self, name: str, attributes: Any) -> None:
         self._watch(name + ".", attributes, dict(attributes))
         for key, value in list(attributes.items()):
-            if not (key.startswith("__") and key.endswith("__")) or callable(value):
+            if key != _FLAGS and (not (key.startswith("__") and key.endswith("__")) or callable(value)):
                 self._visit(f"{name}.{key}", value)
 
     def _visit(self, name: str, value: Any) -> None:
-        if type(value) in (int, str, bytes, bool, float, type(None)) or id(value) in self._seen:
+        if type(value) in (int, str, bytes, bool, float, type(None)) or address_of(value) in self._seen:
             return
-        self._seen[id(value)] = value
+        self._seen[address_of(value)] = value
         if isinstance(value, types.ModuleType):
             if value.__name__ not in self._modules:
                 self._watch(value.__name__ + ".", vars(value), dict(vars(value)))
@@ -195,12 +200,15 @@ class Globals:
                     yield name + key
 
     def require_unchanged(self) -> None:
+        version = b"".join(self._versions)
         is_same = (
-            gc.get_referents(*self._spaces) == self._contents
+            ((version and version == self._version) or gc.get_referents(*self._spaces) == self._contents)
+            and not any(self._blanks)
             and self._others == self._other_copies
             and len(sys.modules) == self._module_count
         )
         if is_same and not (self._probes and any(read() != saved for _, read, saved in self._probes)):
+            self._version = version
             return
         for name in self._changes():
             raise Mismatch(f"a step changes {name}, which is hidden state; keep state in annotated fields")

@@ -2,14 +2,23 @@
 
 import contextlib
 import dataclasses
+import functools
+import inspect
 from typing import Any
 
-from ._codec import Codec, expected, joined, same
-from ._store import Mismatch, store
-from ._wire import DEFINE, get, item, put
+from ._codec import Codec, Decoder, Encoder, expected, joined
+from ._generated import Source
+from ._store import Mismatch, address_of, store
+from ._wire import DEFINE, SMALL, get, head, put
 from .values import Signed
 
-_create, _assign = object.__new__, object.__setattr__
+_FOLLOW = """\
+if not store.is_on: {value}, at = {decode}(data, at)
+else:
+    if (slot := data[at]) < 128: at += 1
+    elif (group := data[at + 1]) < 128: slot += group - 1 << 7; at += 2
+    else: slot, at = get(data, at)
+    if ({value} := {kept}.get(slot)) is None: {value} = {decode_slot}(slot)"""
 
 
 def is_frozen(cls: Any) -> bool:
@@ -29,18 +38,19 @@ class Record(Codec):
 
     def __init__(self, cls: Any, parts: dict[str, Codec]) -> None:
         self._cls, self._parts = cls, parts
-        self._encoders = [(name, part.encode) for name, part in parts.items()]
-        self._decoders = [(name, part.decode) for name, part in parts.items()]
-        self._is_tuple = issubclass(cls, tuple)
-        has_slots = any(vars(base).get("__slots__") for base in cls.__mro__)
-        self._size = 0 if self._is_tuple or has_slots else len(parts)  # of its __dict__
         self._is_frozen = is_frozen(cls) or cls in store.recursive
+        self._source = Source(cls=cls, names=parts.keys(), accept=self._accept, blame=self._blame, Mismatch=Mismatch)
+        self._variables = [f"part{index}" for index in range(len(parts))]
+        self._encode: Encoder = self._encoder()
+        self._decode: Decoder = self._decoder()
         tag = (Signed, parts["body"].tag) if cls is Signed else cls
         if self._is_frozen and not any(part.copy for part in parts.values()):
             super().__init__(tag, self._refer, self._follow, None)
-            self._by_address, self._by_definition = store.cache(), store.cache()
+            self.by_address, self._by_definition = store.cache(), store.cache()
+            self.encoding = "store.is_on and {by_address}.get(address_of({value})) or {encode}({value})"
+            self.decoding = _FOLLOW
         else:
-            super().__init__(tag, self._encode, self._decode, None, self._copy, self._is_intact)
+            super().__init__(tag, self._encode, self._decode, None, self._copier(), self._comparer())
         compares_all = all(field.compare for field in getattr(cls, "__dataclass_fields__", {}).values())
         has_own_eq = getattr(getattr(cls.__eq__, "__code__", None), "co_filename", "<")[0] != "<"
         self.is_exact = (
@@ -59,83 +69,99 @@ class Record(Codec):
         if not self._is_frozen:
             store.claims.append(value)
 
-    def _encode(self, value: Any) -> bytes:
-        if type(value) is not self._cls or not self._is_frozen or len(getattr(value, "__dict__", ())) != self._size:
-            self._accept(value)
-        data = b""
-        try:
-            for name, encode in self._encoders:
-                data += encode(getattr(value, name))
-        except (Mismatch, AttributeError) as error:
-            raise Mismatch(f"{self._cls.__name__}.{name}: {error}") from None
-        return data
-
-    def _decode(self, data: bytes, at: int) -> tuple[Any, int]:
-        if self._is_tuple:
-            values = []
-            for _, decode in self._decoders:
-                one, at = decode(data, at)
-                values.append(one)
-            return tuple.__new__(self._cls, values), at
-        value = _create(self._cls)
-        for name, decode in self._decoders:
-            one, at = decode(data, at)
-            _assign(value, name, one)
-        return value, at
-
-    def _copy(self, value: Any) -> Any:
-        if self._is_tuple:
-            return tuple.__new__(
-                self._cls, [(part.copy or same)(one) for part, one in zip(self._parts.values(), value)]
-            )
-        other = _create(self._cls)
+    def _blame(self, value: Any) -> None:
         for name, part in self._parts.items():
-            _assign(other, name, part.copy(getattr(value, name)) if part.copy else getattr(value, name))
-        return other
+            try:
+                part.encode(getattr(value, name))
+            except (Mismatch, AttributeError) as error:
+                raise Mismatch(f"{self._cls.__name__}.{name}: {error}") from None
 
-    def _is_intact(self, value: Any, original: Any) -> bool:
-        self._accept(value)
-        for name, part in self._parts.items():
-            if not part.is_intact(getattr(value, name, self), getattr(original, name)):
-                return False
-        return True
+    def _has_only_a_dict(self) -> bool:
+        members = [inspect.getattr_static(self._cls, name, None) for name in self._parts]
+        return bool(self._cls.__dictoffset__) and not any(map(inspect.isdatadescriptor, members))
+
+    def _accepted(self) -> str:
+        if not self._cls.__dictoffset__:
+            is_odd = "False"
+        elif self._is_frozen:
+            is_odd = f"len(value.__dict__) != {len(self._parts) if self._has_only_a_dict() else 0}"
+        else:
+            is_odd = "value.__dict__.keys() != names"
+        claim = "" if self._is_frozen else "\n    else: store.claims.append(value)"
+        return f"    if type(value) is not cls or {is_odd}: accept(value){claim}"
+
+    def _made(self, values: list[str]) -> list[str]:
+        if issubclass(self._cls, tuple):
+            return [f"    made = tuple.__new__(cls, [{', '.join(values)}])"]
+        if self._has_only_a_dict():
+            lines = [f"    fields[{name!r}] = {value}" for name, value in zip(self._parts, values)]
+            return ["    fields = (made := object.__new__(cls)).__dict__", *lines]
+        lines = [f"    object.__setattr__(made, {name!r}, {value})" for name, value in zip(self._parts, values)]
+        return ["    made = object.__new__(cls)", *lines]
+
+    def _encoder(self) -> Any:
+        parts = map(self._source.encoded, self._parts.values(), self._variables)
+        return self._source.function(
+            "value",
+            self._accepted(),
+            "    try:",
+            *[f"        {variable} = value.{name}" for variable, name in zip(self._variables, self._parts)],
+            f"        return {' + '.join(parts) or 'bytes()'}",
+            "    except (Mismatch, AttributeError): blame(value); raise",
+        )
+
+    def _decoder(self) -> Any:
+        lines = map(self._source.decoded, self._parts.values(), self._variables)
+        return self._source.function("data, at", *lines, *self._made(self._variables), "    return made, at")
+
+    def _copier(self) -> Any:
+        values = [self._source.copied(part, f"value.{name}") for name, part in self._parts.items()]
+        return self._source.function("value", *self._made(values), "    return made")
+
+    def _comparer(self) -> Any:
+        tests = [self._source.intact(part, f"value.{name}", f"old.{name}") for name, part in self._parts.items()]
+        return self._source.function(
+            "value, old",
+            self._accepted(),
+            f"    try: return {' and '.join(tests) or True}",
+            "    except AttributeError: return False",
+        )
 
     def _refer(self, value: Any) -> bytes:
         if not store.is_on:
             return self._encode(value)
-        reference: bytes | None = self._by_address.get(id(value))
+        reference: bytes | None = self.by_address.get(address := address_of(value))
         if reference is not None:
             return reference
         conversions = store.conversions
         if (reference := self._by_definition.get(data := b"\0" + self._encode(value))) is None:
             reference = self._by_definition[data] = put(slot := len(store.definitions))
-            store.defined.append(item(DEFINE, self.index, data))
+            store.defined.append(self._head + (SMALL[len(data)] if len(data) < 128 else put(len(data))) + data)
             store.definitions.append(data)
             if conversions == store.conversions:  # the handler's own object spares decoding one
                 self.kept[slot] = value
         if conversions == store.conversions:
-            store.frozen[address := id(value)] = value
-            self._by_address[address] = reference
+            store.frozen[address] = value
+            self.by_address[address] = reference
         return reference
+
+    @functools.cached_property
+    def _head(self) -> bytes:
+        return head(DEFINE, self.index)
 
     def _follow(self, data: bytes, at: int) -> tuple[Any, int]:
         if not store.is_on:
             value, at = self._decode(data, at)
             if self._cls in store.recursive:
-                store.frozen[id(value)] = value
+                store.frozen[address_of(value)] = value
             return value, at
-        if (slot := data[at]) > 127:
-            if (group := data[at := at + 1]) < 128:
-                slot += group - 1 << 7
-            else:
-                slot, at = get(data, at - 1)
-                at -= 1
+        slot, at = get(data, at)
         value = self.kept.get(slot)
-        return self.decode_slot(slot) if value is None else value, at + 1
+        return self.decode_slot(slot) if value is None else value, at
 
     def decode_slot(self, slot: int) -> Any:
         value = self.kept[slot] = self._decode(data := store.definitions[slot], 1)[0]
         if self.copy is None:
-            store.frozen[address := id(value)] = value
-            self._by_address[address] = self._by_definition[data] = put(slot)
+            store.frozen[address := address_of(value)] = value
+            self.by_address[address] = self._by_definition[data] = put(slot)
         return value

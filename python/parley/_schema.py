@@ -1,20 +1,21 @@
 """Reads a protocol's classes: fields, parameters, handlers and properties."""
 
 import difflib
-import dis
 import enum
 import inspect
 import types
-from typing import Any, Literal, NoReturn, get_args, get_origin, get_type_hints
+from typing import Any, Literal, NoReturn, get_args, get_origin
 
+from ._alternatives import alternatives_of
 from ._codec import LEAVES, Codec
 from ._declared import hints_of, is_constant
 from ._fields import Field, Layout
+from ._methods import arguments_of, ignores_first_argument, is_helper, last_hint
 from ._packed import freeze
 from ._roles import Instance, Role
 from ._source import names_read
 from ._store import Mismatch, store
-from ._types import Bindings, Types, alternatives_of, marks_of
+from ._types import Bindings, Types, marks_of
 from .node import SHADOWED, Monitor, Node
 from .values import Id, Nat
 
@@ -54,31 +55,6 @@ def _replaces(derived: Any, base: Any) -> bool:
 
 def _members(cls: type) -> list[tuple[str, Any]]:
     return [member for base in reversed(cls.__mro__) for member in vars(base).items()]
-
-
-def _arguments(method: Any, *counts: int) -> list[str]:
-    suspends = inspect.CO_GENERATOR | inspect.CO_COROUTINE | inspect.CO_ASYNC_GENERATOR
-    if not inspect.isfunction(method) or inspect.unwrap(method).__code__.co_flags & suspends:
-        raise Mismatch("expected an ordinary method, without async or yield")
-    names = list(inspect.signature(method).parameters)[1:]
-    if len(names) not in counts:
-        raise Mismatch(f"expected {counts[0]} arguments after self, found {len(names)}")
-    return names
-
-
-def _last_hint(method: Any, count: int) -> Any:
-    name, hints = _arguments(method, count)[-1], get_type_hints(method, include_extras=True)
-    if name not in hints:
-        raise Mismatch(f"annotate the argument {name} with its type")
-    return hints[name]
-
-
-def _ignores_first_argument(method: Any) -> bool:
-    code = method.__code__
-    if code.co_argcount < 2 or {"locals", "vars", "eval", "exec", "f_locals"}.intersection(code.co_names):
-        return False
-    used = [one.argval for one in dis.get_instructions(code)]
-    return not any(code.co_varnames[1] in (one if type(one) is tuple else [one]) for one in used)
 
 
 def _no_timer(*arguments: object) -> NoReturn:
@@ -159,7 +135,7 @@ class Schema:
         self._check_parameters(monitor)
         outputs: tuple[Any, ...] = ()
         with self._at(f"{monitor.__name__}.observe"):
-            outputs = alternatives_of(hint := _last_hint(getattr(monitor, "observe", None), 2))
+            outputs = alternatives_of(hint := last_hint(getattr(monitor, "observe", None), 2))
             self.output = self.types.of(hint, bound)
         self.properties = self._properties(monitor, _OF_MONITOR, outputs)
 
@@ -259,16 +235,19 @@ class Schema:
     def _messages(self) -> Codec:
         parts: dict[object, Codec] = {}
         for role in self.roles:
-            for name, method in dict(_members(role.cls)).items():
-                if not name.startswith("on_") or name == "on_timer" or name in role.fields:
+            methods = {name: method for name, method in _members(role.cls) if name.startswith("on_")}
+            for name, method in methods.items():
+                if name == "on_timer" or name in role.fields:
+                    continue
+                if name != "on_start" and name in self._names_read and is_helper(name, methods):
                     continue
                 with self._at(f"{role.cls.__name__}.{name}"):
                     if name == "on_start":
-                        _arguments(method, 0)
+                        arguments_of(method, 0)
                         continue
-                    for hint in alternatives_of(_last_hint(method, 2)):
+                    for hint in alternatives_of(last_hint(method, 2), is_argument=True):
                         codec = self.types.of(hint, {})
-                        if self.types.listed[codec.index]["kind"] not in ("struct", "signed"):
+                        if self.types.listed[codec.index]["kind"] not in ("struct", "signed") or codec.tag is dict:
                             raise Mismatch("a message must be a dataclass, a NamedTuple or a plain class, or be Signed")
                         if role.handlers.setdefault(codec.tag, method) is not method:
                             raise Mismatch(f"{role.handlers[codec.tag].__name__} handles that type already")
@@ -286,8 +265,8 @@ class Schema:
             with self._at(f"{role.cls.__name__}.on_timer"):
                 if (method := getattr(role.cls, "on_timer", None)) is None:
                     role.on_timer = _no_timer
-                elif _arguments(method, 1, 0):
-                    self.types.of(hint := _last_hint(method, 1), {})
+                elif arguments_of(method, 1, 0):
+                    self.types.of(hint := last_hint(method, 1), {})
                     role.on_timer = method
                     hints.append(hint)
                 else:
@@ -345,7 +324,7 @@ class Schema:
                 entry = found[name] = method.__parley__ | {"name": name}
                 if entry["kind"] not in kinds:
                     raise Mismatch(f"expected one of @{', @'.join(kinds)} in this class, found @{entry['kind']}")
-                _arguments(getattr(cls, name), kinds[entry["kind"]])
+                arguments_of(getattr(cls, name), kinds[entry["kind"]])
                 text = " ".join((getattr(cls, name).__doc__ or name).split()).removesuffix(".")
                 entry["formula"] = text[:1].lower() + text[1:]
                 if "tested_by" in entry:
@@ -376,7 +355,7 @@ class Schema:
             "resilience": self._common("resilience"),
             "tolerates_byzantine": self._common("tolerates_byzantine"),
             "uniform": self.monitor.cls.uniform,
-            "ignores_who": _ignores_first_argument(self.monitor.cls.observe),
+            "ignores_who": ignores_first_argument(self.monitor.cls.observe),
             "calls": sorted(calls),
             **self.special,
             **self.types.describe_packed(),

@@ -17,10 +17,11 @@ from ._instrument import ran
 from ._purity import Globals, add_users_folder, guard_inputs, is_users, users_modules
 from ._schema import MONITOR_HOOKS, NODE_HOOKS, Schema, roles_in
 from ._store import Mismatch, store
-from ._wire import Stop, item, put, reply, text_item
+from ._wire import Stop, head, item, put, reply, text_item
 
 _TICK_SECONDS = 0.25
 _HANG_TICKS = 8
+_PACKET_BYTES = 16384  # of all but the last of a frame, as in targets/hosted/child.cpp
 _DEEPEST_CHAIN = 50_000  # frames, for the ancestors of a block
 
 
@@ -88,8 +89,8 @@ class Server:
         self.greeting = schema.describe() | _describe_code(file, schema) | _describe_files(file, read_files)
         self._recorder.capture_logging()
         comparisons.constants = _source.constants()
-        self._none_ran = bytes(len(ran))
-        self._ran_head = item(_wire.RAN)[:-1] + put(len(ran))
+        self._none_ran = bytearray(len(ran))
+        self._ran_head = head(_wire.RAN) + put(len(ran))
         self._calls = Calls(schema)
         self._globals = Globals()
         self._ticks, self._patience = 0, _HANG_TICKS
@@ -146,13 +147,12 @@ class Server:
 
 def _serve(file: str) -> None:
     socket = os.dup(0)
-    requests = os.fdopen(socket, "rb")
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
 
     def send(frame: bytes) -> None:
-        data = len(frame).to_bytes(4, "little") + frame
-        while data:
-            data = data[os.write(socket, data) :]
+        data, sent = len(frame).to_bytes(4, "little") + frame, 0
+        while sent < len(data):
+            sent += os.write(socket, data[sent : sent + _PACKET_BYTES])
 
     try:
         server = Server(file)
@@ -161,8 +161,11 @@ def _serve(file: str) -> None:
         text = str(error) + place_of(error) if isinstance(error, (Mismatch, Stop)) else summary_of(error)
         return send(json.dumps({"interface": _wire.INTERFACE, "error": text}).encode())
     send(greeting.encode())
-    while size := requests.read(4):
-        items = server.answer(requests.read(int.from_bytes(size, "little")))
+    while packet := os.read(socket, _PACKET_BYTES):  # a request begins a packet
+        request = packet[4:]
+        if missing := int.from_bytes(packet[:4], "little") - len(request):
+            request += b"".join([os.read(socket, _PACKET_BYTES) for _ in range(0, missing, _PACKET_BYTES)])
+        items = server.answer(request)
         send(put(len(items)) + b"".join(items))
 
 

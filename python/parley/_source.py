@@ -2,8 +2,10 @@
 
 import ast
 import functools
+import inspect
+import types
 from collections.abc import Collection, Iterator
-from typing import Any
+from typing import Any, get_type_hints
 
 from ._purity import users_modules
 
@@ -15,12 +17,12 @@ def tree_of(file: str) -> ast.Module:
 
 
 @functools.cache
-def _nodes_of(file: str) -> list[ast.AST]:
+def nodes_of(file: str) -> list[ast.AST]:
     return list(ast.walk(tree_of(file))) if file.endswith(".py") else []
 
 
 def _nodes() -> Iterator[tuple[ast.AST, dict[str, Any]]]:
-    return ((node, vars(module)) for module in users_modules() for node in _nodes_of(str(module.__file__)))
+    return ((node, vars(module)) for module in users_modules() for node in nodes_of(str(module.__file__)))
 
 
 def name_read_by(node: Any) -> str:
@@ -30,6 +32,57 @@ def name_read_by(node: Any) -> str:
 
 def names_read() -> set[str]:
     return {name_read_by(node) for node, _ in _nodes()}
+
+
+@functools.cache
+def _values_of(file: str) -> set[str]:
+    hints: list[Any] = []
+    for node in nodes_of(file):
+        match node:
+            case ast.ClassDef():
+                hints += node.bases
+            case ast.Call(func=ast.Name(id="isinstance" | "issubclass")):
+                hints += node.args[1:]
+            case ast.MatchClass():
+                hints.append(node.cls)
+            case ast.Subscript():
+                hints += node.slice.elts if isinstance(node.slice, ast.Tuple) else [node.slice]
+            case ast.BinOp(op=ast.BitOr()):
+                hints += [node.left, node.right]
+        hints += [getattr(node, "annotation", None), getattr(node, "returns", None)]
+    hints += [element for one in hints if isinstance(one, ast.Tuple) for element in one.elts]
+    return set(map(name_read_by, set(nodes_of(file)).difference(hints)))
+
+
+def is_only_a_type(name: str) -> bool:
+    """Whether the source names the class only where that makes no instance of it."""
+    return all(name not in _values_of(str(module.__file__)) for module in users_modules())
+
+
+@functools.cache
+def _assigned_in(file: str) -> list[tuple[str, str]]:
+    """Each attribute of `self` with a class whose text assigns it."""
+    stored = [one for one in nodes_of(file) if isinstance(one, ast.Attribute) and isinstance(one.ctx, ast.Store)]
+    return [
+        (one.attr, cls.name)
+        for cls in nodes_of(file)
+        if isinstance(cls, ast.ClassDef)
+        for one in stored
+        if cls.lineno <= one.lineno <= (cls.end_lineno or 0) and name_read_by(one.value) == "self"
+    ]
+
+
+def attributes_assigned(cls: type) -> set[str]:
+    names = [base.__name__ for base in cls.__mro__]
+    return {one for module in users_modules() for one, owner in _assigned_in(str(module.__file__)) if owner in names}
+
+
+def hint_of(function: Any, name: str) -> Any:
+    """None if it has none. Only this one is evaluated, since the others may need what TYPE_CHECKING imports."""
+    if name not in function.__annotations__:
+        return None
+    holder: Any = types.SimpleNamespace(__annotations__={name: function.__annotations__[name]})
+    return get_type_hints(holder, inspect.unwrap(function).__globals__, include_extras=True)[name]
 
 
 def bounds_a_deque() -> bool:

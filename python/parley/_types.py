@@ -2,20 +2,22 @@
 
 import collections
 import contextlib
-import copy
 import dataclasses
 import enum
 import functools
 import inspect
+import itertools
+import operator
 import re
-import types
 from collections.abc import Iterator
-from typing import Annotated, Any, Literal, TypeVar, Union, get_args, get_origin
+from typing import Annotated, Any, Literal, TypeVar, get_args, get_origin, is_typeddict
 
 from . import _codec
+from ._alternatives import alternatives_of
 from ._codec import LEAVES, Codec
-from ._containers import Collection, Dictionary, of_bounded_deque
+from ._containers import Collection, Dictionary, of_bounded_deque, of_typed_dict
 from ._declared import fields_of, is_record
+from ._fields import recomputed
 from ._packed import Packed, fields_to_pack
 from ._records import Record
 from ._source import bounds_a_deque
@@ -25,6 +27,7 @@ from .values import Signed
 Bindings = dict[Any, Codec]  # of type variables
 
 _NONE = type(None)
+_MOST_FLAGS = 8  # each combination is a member
 _DICTS = (dict, collections.defaultdict, collections.Counter, collections.OrderedDict)
 _COLLECTIONS = {list: "list", tuple: "list", collections.deque: "list", set: "set", frozenset: "set"}
 
@@ -58,19 +61,6 @@ def marks_of(hint: Any) -> list[str]:
     return [mark.removeprefix("parley.") for mark in marks if isinstance(mark, str) and mark.startswith("parley.")]
 
 
-def alternatives_of(hint: Any) -> tuple[Any, ...]:
-    return get_args(hint) if get_origin(hint) in (Union, types.UnionType) else (hint,)
-
-
-def _recomputed(method: Any) -> property:
-    def compute(self: object) -> object:
-        if (value := method(self)).__hash__ is None:
-            store.computed.append((method.__qualname__, value, copy.copy(value)))
-        return value
-
-    return property(compute)
-
-
 class Types:
     def __init__(self) -> None:
         self.listed: list[dict[str, Any]] = []
@@ -102,7 +92,7 @@ class Types:
         for (cls, *_), codec in self._classes.items():
             for name in dir(cls) if codec and not codec.copy else ():
                 if isinstance(member := getattr(cls, name, None), functools.cached_property):
-                    setattr(cls, name, _recomputed(member.func))
+                    setattr(cls, name, recomputed(member.func))
 
     def describe_packed(self) -> dict[str, Any]:
         if not self._packed:
@@ -129,7 +119,12 @@ class Types:
         return self.add(_codec.of_tuple(codecs), "struct", codecs, name=name, names=list(parts))
 
     def union(self, parts: list[Codec], what: str) -> Codec:
-        return self.add(_codec.of_union(parts, what), "union", parts)
+        """To Parley a list and a tuple are one type, so they get names where both are alternatives."""
+        codec, indexes = _codec.of_union(parts, what), [part.index for part in parts]
+        named = [
+            self.record(part.tag.__name__, {"items": part}) if indexes.count(part.index) > 1 else part for part in parts
+        ]
+        return self.add(codec, "union", named)
 
     def optional(self, part: Codec) -> Codec:
         return self.add(_codec.of_optional(part), "optional", [part])
@@ -160,26 +155,24 @@ class Types:
             raise Mismatch("Durable and Parameter must enclose the whole type of a node's field")
         if get_origin(hint) is Annotated:
             hint = get_args(hint)[0]
+        if (alternatives := alternatives_of(hint)) != (hint,) and is_record(hint):
+            codec = self.union([self.of(one, bound) for one in alternatives], f"a subclass of {hint.__name__}")
+            codec.empty = None
+            return codec
+        if "sorted" not in marks and (alternatives[1:] or (alternatives == (float,) and self._keeps_ints)):
+            return self._one_of(alternatives, bound, f"one of {hint}")
+        if not alternatives[1:] and get_origin(hint := alternatives[0]) is Annotated:
+            return self.of(hint, bound)
         cls, arguments = get_origin(hint) or hint, get_args(hint)
         if cls in _DICTS and arguments:
             key, mapped = self._key(arguments[0], bound), self.of((*arguments, int)[1], bound)
             return self._dict(cls, key, mapped, "sorted" in marks)
         if "sorted" in marks:
             raise Mismatch("Sorted takes a dict, as in Sorted[dict[Id, int]]")
-        if cls is float and self._keeps_ints:
-            cls, arguments = Union, (float,)
         if cls in (bool, int, float, str, bytes):
             return LEAVES[next((mark for mark in marks if mark in LEAVES), cls.__name__)]
         if isinstance(hint, TypeVar) and hint in bound:
             return bound[hint]
-        if (alias := getattr(hint, "__supertype__", getattr(hint, "__value__", None))) is not None:
-            return self.of(alias, bound)
-        if cls in (Union, types.UnionType):
-            parts = [LEAVES["float"] if one is float else self.of(one, bound) for one in arguments if one is not _NONE]
-            if self._keeps_ints and float in arguments and all(part.tag is not int for part in parts):
-                parts.append(LEAVES["int"])
-            whole = parts[0] if len(parts) == 1 else self.union(parts, f"one of {hint}")
-            return self.optional(whole) if _NONE in arguments else whole
         if cls is tuple and arguments and arguments[-1] is not ...:
             parts = [self.of(one, bound) for one in arguments]
             return self.add(_codec.of_tuple(parts), "tuple", parts)
@@ -192,11 +185,8 @@ class Types:
             return self.add(Collection(cls, part), _COLLECTIONS[cls], [part])
         if cls is Literal:
             return self._literal(arguments)
-        if isinstance(cls, type) and issubclass(cls, enum.Enum) and not issubclass(cls, enum.Flag) and len(cls):
-            names = ["".join(map(str.capitalize, member.name.split("_"))) for member in cls]
-            return self.add(
-                _codec.of_choice(list(cls), f"a {cls.__name__}"), "enum", [], name=cls.__name__, names=names
-            )
+        if isinstance(cls, type) and issubclass(cls, enum.Enum) and len(cls):
+            return self._enum(cls)
         if is_record(cls):
             keeps_ints, self._keeps_ints = self._keeps_ints, False  # it may be a message too
             codec = self._pack(hint, bound) if self._packs else self._class(cls, self.bindings_of(hint, bound))
@@ -206,6 +196,23 @@ class Types:
             f"{getattr(hint, '__name__', hint)} is not supported; expected bool, int, float, str, bytes, an enum, "
             "a Literal, a class with typed fields, a union, or a container with the type of its elements"
         )
+
+    def _one_of(self, hints: tuple[Any, ...], bound: Bindings, what: str) -> Codec:
+        parts = [LEAVES["float"] if one is float else self.of(one, bound) for one in hints if one is not _NONE]
+        if self._keeps_ints and float in hints and all(part.tag is not int for part in parts):
+            parts.append(LEAVES["int"])
+        whole = parts[0] if len(parts) == 1 else self.union(parts, what)
+        return self.optional(whole) if _NONE in hints else whole
+
+    def _enum(self, cls: Any) -> Codec:
+        members = list(cls)
+        if issubclass(cls, enum.Flag):
+            if len(members) > _MOST_FLAGS:
+                raise Mismatch(f"{cls.__name__} has over {_MOST_FLAGS} flags; use a set of the members of an Enum")
+            subsets = [one for size in range(len(cls) + 1) for one in itertools.combinations(cls, size)]
+            members = [functools.reduce(operator.or_, subset, cls(0)) for subset in subsets]
+        names = ["".join(map(str.capitalize, re.split("[_|]", member.name or "none"))) for member in members]
+        return self.add(_codec.of_choice(members, f"a {cls.__name__}"), "enum", [], name=cls.__name__, names=names)
 
     def _literal(self, members: tuple[Any, ...]) -> Codec:
         names = [re.sub(r"[^A-Za-z0-9]", "_", str(member)) for member in members]
@@ -241,7 +248,9 @@ class Types:
             raise Mismatch(f"{cls.__name__} compares by identity, which a copy does not keep; leave out eq=False")
         if cls.__eq__ is object.__eq__ and cls in store.recursive:
             raise Mismatch(f"{cls.__name__} contains itself, so it must compare by value; make it a dataclass")
-        if issubclass(cls, (list, dict, set, collections.deque)):
+        if optional := getattr(cls, "__optional_keys__", None):
+            raise Mismatch(f"{cls.__name__}.{min(optional)} may be missing; require it, and allow None")
+        if issubclass(cls, (list, dict, set, collections.deque)) and not is_typeddict(cls):
             raise Mismatch(f"{cls.__name__} derives from a container; give it one as a field")
         for name, _ in inspect.getmembers_static(cls, inspect.ismemberdescriptor):
             if name not in fields_of(cls) and not name.startswith("__"):
@@ -270,7 +279,7 @@ class Types:
             raise Mismatch(f"two classes are named {cls.__name__}")
         self._classes[key] = None
         parts = self._parts(cls, bound)
-        codec = Record(cls, parts)
+        codec = of_typed_dict(cls.__name__, parts) if is_typeddict(cls) else Record(cls, parts)
         if cls is Signed:
             body = parts["body"]
             if body.copy or not isinstance(body, Record):

@@ -13,19 +13,19 @@ HASH, RESULT, LOG, THROW, HANG, REFUSE = range(11, 17)
 TOSS, DEFINE, EDIT, RAN, COMPARED = range(19, 24)
 QUESTIONS = (READ, CHOOSE, CLOCK, SIGN, TOSS)
 
-_SMALL = [bytes([number]) for number in range(128)]
+SMALL = [bytes([number]) for number in range(128)]
 _pack_small = struct.Struct("4B").pack
 _pack_two, _pack_three = struct.Struct("2B").pack, struct.Struct("3B").pack
 _LAST_GROUP = re.compile(rb"[\x00-\x7f]")
 
 
 def put(number: int) -> bytes:
-    if 0 <= number < 128:
-        return _SMALL[number]
-    if number < 0:
-        raise OverflowError("a negative number does not fit its type")
     if number < 1 << 14:
-        return _pack_two(number & 127 | 128, number >> 7)
+        if number >= 128:
+            return _pack_two(number & 127 | 128, number >> 7)
+        if number < 0:
+            raise OverflowError("a negative number does not fit its type")
+        return SMALL[number]
     if number < 1 << 21:
         return _pack_three(number & 127 | 128, number >> 7 & 127 | 128, number >> 14)
     if (half := number.bit_length() // 14 * 7) > 256:  # group by group, the time would be quadratic
@@ -79,7 +79,12 @@ def get_blobs(data: bytes, at: int) -> tuple[list[bytes], int]:
 def item(kind: int, number: int = 0, data: bytes = b"", other: int = 0) -> bytes:
     if 0 <= number | other | len(data) < 128:
         return _pack_small(kind, number, other, len(data)) + data
-    return b"".join((_SMALL[kind], put(number), put(other), put(len(data)), data))
+    return b"".join((SMALL[kind], put(number), put(other), put(len(data)), data))
+
+
+def head(kind: int, number: int = 0) -> bytes:
+    """Of an item, up to its blob."""
+    return item(kind, number)[:-1]
 
 
 def text_item(kind: int, text: str) -> bytes:

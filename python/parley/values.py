@@ -15,10 +15,11 @@ from typing import (
 )
 
 from ._declared import fields_of, is_record
-from ._store import store
-from ._wire import HASH, item, reply
+from ._store import address_of, store
+from ._wire import HASH, head, put, reply
 
 T = TypeVar("T")
+_HASH_HEAD = head(HASH) + put(32)
 _signer_of = operator.attrgetter("signer")
 
 Id: TypeAlias = Annotated[int, "parley.id"]
@@ -51,7 +52,8 @@ class Signed(Generic[T]):
 
 def _signed(body: T, signer: Id) -> Signed[T]:
     made: Signed[T] = object.__new__(Signed)
-    vars(made).update(body=body, signer=signer, signature=b"")
+    fields = made.__dict__
+    fields["body"], fields["signer"], fields["signature"] = body, signer, b""
     return made
 
 
@@ -62,7 +64,7 @@ class Certificate(Generic[T]):
     votes: tuple[Signed[T], ...] = ()
 
     def __bool__(self) -> bool:
-        return bool(self.votes)
+        return len(self.votes) > 0
 
     @property
     def body(self) -> T:
@@ -80,16 +82,23 @@ class Certificate(Generic[T]):
         """Whether it holds only votes for one statement, by at least `quorum` distinct processes below `of`."""
         if len(self.votes) < quorum:
             return False
-        return bool(self.signers(of)) or not self.votes
+        found, greatest = _signers.get(address_of(self)) or _signers_of(self)
+        return greatest < of if found else not self.votes
 
     def signers(self, of: int) -> frozenset[Id]:
         """Empty unless it holds only votes for one statement, by distinct processes below `of`."""
-        if (found := _signers.get(id(self))) is None:
-            body = self.votes and self.votes[0].body
-            found = frozenset([one.signer for one in self.votes if one.body is body or one.body == body])
-            if id(self) in store.frozen:
-                _signers[id(self)] = found
-        return found if found and len(found) == len(self.votes) and max(found) < of else frozenset()
+        found, greatest = _signers.get(address_of(self)) or _signers_of(self)
+        return found if greatest < of else frozenset()
+
+
+def _signers_of(certificate: Certificate[Any]) -> tuple[frozenset[Id], Id]:
+    """With the greatest of them."""
+    body = (votes := certificate.votes) and votes[0].body
+    signers = frozenset([one.signer for one in votes if one.body is body or one.body == body])
+    found = (signers, max(signers)) if votes and len(signers) == len(votes) else (frozenset[Id](), 0)
+    if (address := address_of(certificate)) in store.frozen:
+        _signers[address] = found
+    return found
 
 
 @message
@@ -137,13 +146,13 @@ def _text(value: Any) -> str:
     """What is hashed. A signature counts by its signer, so that a real run replays with the same digests."""
     if (cls := type(value)) is int or cls is bytes or cls is str:
         return ascii(value)
-    if (text := _texts.get(id(value))) is None:
+    if (text := _texts.get(address_of(value))) is None:
         text = _text_of_parts(value)
         if cls in store.recursive:
             text = hashlib.sha256(text.encode()).hexdigest()
-            store.frozen[id(value)] = value
-        if id(value) in store.frozen:
-            _texts[id(value)] = text
+            store.frozen[address_of(value)] = value
+        if address_of(value) in store.frozen:
+            _texts[address_of(value)] = text
     return text
 
 
@@ -176,10 +185,10 @@ def _digested(cls: Any) -> list[str]:
 
 def digest(value: object) -> Digest:
     """SHA-256 of a value. The adversary sees it being computed, and can fit its messages to it."""
-    if (result := _digests.get(id(value))) is None:
+    if (result := _digests.get(address_of(value))) is None:
         result = hashlib.sha256(_text(value).encode()).digest()
-        if id(value) in store.frozen:
-            _digests[id(value)] = result
+        if address_of(value) in store.frozen:
+            _digests[address_of(value)] = result
     if reply.is_open:
-        reply.items.append(item(HASH, 0, result))
+        reply.items.append(_HASH_HEAD + result)
     return result

@@ -26,6 +26,7 @@ namespace parley::hosted {
 namespace {
 
 constexpr std::uint32_t kLargestFrame = 64 << 20;
+constexpr std::size_t kPacketBytes = 16384;  // as in python/parley/_serve.py
 constexpr rlim_t kMostChildBytes = rlim_t{2} << 30;
 constexpr int kPollMicroseconds = 250'000;
 constexpr int kMostIdlePolls = 120;
@@ -63,7 +64,9 @@ EnvironmentError cannot_start(const std::filesystem::path& file, int error) {
 
 Child::Child(const std::filesystem::path& file, unsigned hash_seed) {
   std::array<int, 2> ends{};
-  if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) throw cannot_start(file, errno);
+  // Reading from a stream wakes its writer for nothing. Python's package, which is this release's, can take packets.
+  const int kind = file.extension() == ".py" ? SOCK_SEQPACKET : SOCK_STREAM;
+  if (socketpair(AF_UNIX, kind | SOCK_CLOEXEC, 0, ends.data()) != 0) throw cannot_start(file, errno);
   // A library's log would appear again with each repetition of a step.
   if (file.extension() != ".py") fcntl(printed_ = memfd_create("printed", MFD_CLOEXEC), F_SETFL, O_APPEND);
   const int output = printed_ >= 0 ? printed_ : STDERR_FILENO;
@@ -161,7 +164,7 @@ void Child::send(std::string_view frame) {
   std::string whole;
   for (int shift = 0; shift < 32; shift += 8) whole += static_cast<char>(frame.size() >> shift);
   for (std::string_view left = whole.append(frame); !left.empty();) {
-    const ssize_t sent = ::send(socket_, left.data(), left.size(), MSG_NOSIGNAL);
+    const ssize_t sent = ::send(socket_, left.data(), std::min(left.size(), kPacketBytes), MSG_NOSIGNAL);
     if (sent < 0 && errno != EINTR) return;
     left.remove_prefix(sent < 0 ? 0 : static_cast<std::size_t>(sent));
   }
@@ -183,7 +186,7 @@ std::optional<ssize_t> Child::read_patiently(std::span<char> buffer, double pati
 }
 
 bool Child::read_more(double patience) {
-  std::array<char, 16384> buffer;  // NOLINT(cppcoreguidelines-pro-type-member-init): read fills it
+  std::array<char, kPacketBytes> buffer;  // NOLINT(cppcoreguidelines-pro-type-member-init): read fills it
   const std::optional<ssize_t> count = read_patiently(buffer, patience);
   if (!count) {
     reap();
@@ -220,11 +223,13 @@ std::optional<std::string> Child::receive(double patience) {
 }
 
 std::optional<std::string> Child::exchange(std::string_view frame) {
-  constexpr unsigned kTurnsPerMove = 512;  // then the kernel may wake this thread on an idle core
-  std::optional<SameCore> together;
-  if (++turns_ % kTurnsPerMove != 0) together.emplace(pid_, core_);
+  constexpr unsigned kHeldTurns = 128;  // then the kernel may wake this thread on an idle core
+  const SameCore together(pid_, core_, held_turns_ > 0);
   send(frame);
-  return receive();
+  std::optional<std::string> reply = receive();
+  // Holding costs three system calls, and is needless while the other cores are busy.
+  held_turns_ = held_turns_ > 0 ? held_turns_ - 1 : sched_getcpu() != core_ ? kHeldTurns : 0;
+  return reply;
 }
 
 void debug_request(const std::filesystem::path& file, std::string_view request, bool in_gdb) {

@@ -41,7 +41,7 @@ class Child {
 
   pid_t pid_ = -1;
   int core_ = -1;
-  unsigned turns_ = 0;
+  unsigned held_turns_ = 0;
   int socket_ = -1;
   int printed_ = -1;
   off_t printed_from_ = 0;

@@ -190,6 +190,94 @@ class Values(Case):
         self.pings(0, top=top, members=members, handler=handler)
         self.pings(2, "Pings.high has no empty value", top=top, members="high: Proof")
 
+    def test_a_first_value_declares_a_field(self):
+        members = """
+            done = False
+            def __init__(self): self.reset()
+            def reset(self): self.counts, self.flags = {one: 0 for one in range(self.n)}, [False] * self.n
+            def on_start(self):
+                self.heard: set[Id] = set()
+                self.broadcast(Ping(0))"""
+        handler = """
+            self.heard.add(sender)
+            self.counts[sender] += 1
+            assert sum(self.counts.values()) == len(self.heard) == 1 + self.done == 1 + self.flags[0]
+            self.done = self.flags[0] = True
+            self.emit(0)"""
+        self.pings(0, members=members, handler=handler)
+
+    def test_a_base_class_stands_for_its_subclasses(self):
+        top = """
+            @dataclasses.dataclass
+            class Rpc: term: int
+            @dataclasses.dataclass(slots=True)
+            class Ask(Rpc): tree: "Tree"
+            class Answer(Rpc): pass
+            class Tree: pass
+            @message
+            class Leaf(Tree): pass
+            @message
+            class Fork(Tree): left: Tree
+            @dataclasses.dataclass
+            class Tally: count: int = 0
+            class Weighted(Tally): pass"""
+        members = """
+            tally: Tally
+            def on_start(self): self.broadcast(Ask(1, Fork(Leaf())))
+            def on_rpc(self, sender, rpc: Rpc):
+                assert type(self.tally) is Tally and rpc in (Ask(1, Fork(Leaf())), Answer(2))
+                self.send(sender, Answer(2) if isinstance(rpc, Ask) else self.sign(Leaf()))
+            def on_signed(self, sender, signed: Signed[Leaf | Ping]): self.emit(0)"""
+        self.pings(0, top=top, members=members, n=2)
+        self.pings(2, "Pings.tree has no empty value", top=top, members="tree: Tree")
+
+    def test_abstract_containers_flags_and_typed_dicts(self):
+        top = """
+            import typing
+            Mode = enum.Flag("Mode", "READ WRITE")
+            Unused = enum.Flag("Unused", "A B")
+            class Seen(typing.TypedDict):
+                ids: list[Id]
+                mode: Mode"""
+        members = """
+            order: typing.Sequence[int]
+            counts: typing.Mapping[Id, int] = collections.Counter()
+            seen: Seen"""
+        handler = """
+            is_second = bool(self.counts)
+            assert self.order == ([1] if is_second else ()) and len(self.seen["ids"]) == is_second
+            assert self.seen["mode"] == (Mode.READ | Mode.WRITE if is_second else Mode(0)) and ~Unused.A | Unused.A
+            self.order, self.seen["mode"] = [1], ~self.seen["mode"]
+            self.counts[sender] += 1
+            self.seen["ids"].append(sender)
+            self.emit(0)"""
+        self.pings(0, top=top, members=members, handler=handler)
+        self.pings(2, "expected a Seen", top=top, members=members, handler="self.seen['other'] = 1")
+
+    def test_a_helper_may_be_named_like_a_handler(self):
+        members = """
+            def on_start(self): self.broadcast(self.sign(Ping(0)))
+            def on_any(self, sender: "Undefined", message: Ping | Signed[Ping]): self.on_ping(sender, message.body)
+            def on_commit(self, value): self.emit(value)"""
+        self.pings(0, members=members, handler="self.on_commit(ping.value)")
+        self.pings(2, "on_commit: expected 2 arguments", members=members)
+        self.pings(2, "handles that type already", members="def on_other(self, sender, ping: Ping): pass")
+
+    def test_a_node_caches_only_what_cannot_change(self):
+        members = "count: int\n@functools.cached_property\ndef others(self): return set(range(self.n)) - {self.id}"
+        self.pings(0, members=members, handler="self.emit(self.id in self.others)")
+        self.pings(2, "changes the result", members=members, handler="self.others.clear()")
+        self.pings(2, "uses a field", members=members.replace(".id", ".count"), handler="self.count = 1; self.others")
+
+    def test_a_frame_may_fill_many_packets(self):
+        members = """
+            def on_start(self): self.broadcast(Blob(bytes(16340 + self.id)))
+            def on_blob(self, sender, blob: Blob):
+                self.send(sender, Blob(blob.data + b"ab")) if len(blob.data) < 16400 else self.emit(0)
+                self.kept = blob.data * 5
+            kept: bytes"""
+        self.pings(0, top="@message\nclass Blob: data: bytes", members=members, n=2, verb="simulate")
+
     def test_a_constant_stays_itself_between_steps(self):
         for status, test in ((0, "is"), (1, "is not")):
             handler = f"assert self.head {test} GENESIS and self.head is not ping; self.emit(0)"

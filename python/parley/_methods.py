@@ -1,0 +1,54 @@
+"""What the methods of a node or monitor take."""
+
+import dis
+import inspect
+from typing import Any
+
+from ._alternatives import alternatives_of
+from ._declared import is_record
+from ._source import hint_of
+from ._store import Mismatch
+
+
+def arguments_of(method: Any, *counts: int) -> list[str]:
+    suspends = inspect.CO_GENERATOR | inspect.CO_COROUTINE | inspect.CO_ASYNC_GENERATOR
+    if not inspect.isfunction(method) or inspect.unwrap(method).__code__.co_flags & suspends:
+        raise Mismatch("expected an ordinary method, without async or yield")
+    names = list(inspect.signature(method).parameters)[1:]
+    if len(names) not in counts:
+        raise Mismatch(f"expected {counts[0]} arguments after self, found {len(names)}")
+    return names
+
+
+def last_hint(method: Any, count: int) -> Any:
+    if (hint := hint_of(method, name := arguments_of(method, count)[-1])) is None:
+        raise Mismatch(f"annotate the argument {name} with its type")
+    return hint
+
+
+def _messages_of(method: Any) -> tuple[Any, ...]:
+    """Empty unless it has the form of a handler."""
+    try:
+        hints = alternatives_of(last_hint(method, 2), is_argument=True)
+    except (Mismatch, NameError):
+        return ()
+    return hints if all(is_record(getattr(hint, "__origin__", hint)) for hint in hints) else ()
+
+
+def is_helper(name: str, methods: dict[str, Any]) -> bool:
+    """Of a method on_NAME that the code calls: it cannot be a handler, or a handler of all its messages calls it."""
+    own = _messages_of(methods[name])
+    return not own or any(
+        other != name
+        and all(hint in _messages_of(method) for hint in own)
+        and name in inspect.unwrap(method).__code__.co_names
+        for other, method in methods.items()
+    )
+
+
+def ignores_first_argument(method: Any) -> bool:
+    code = method.__code__
+    if code.co_argcount < 2 or {"locals", "vars", "eval", "exec", "f_locals"}.intersection(code.co_names):
+        return False
+    used = [one.argval for one in dis.get_instructions(code)]
+    return not any(code.co_varnames[1] in (one if type(one) is tuple else [one]) for one in used)
