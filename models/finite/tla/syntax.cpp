@@ -8,6 +8,7 @@
 #include <tree_sitter/api.h>
 
 #include "models/finite/builder.hpp"
+#include "support/text_file.hpp"
 
 // Null in a build without the grammar.
 extern "C" [[gnu::weak]] const TSLanguage* tree_sitter_tlaplus();
@@ -102,6 +103,63 @@ OwnedTree faultless_tree(const std::string& text, const std::string& file) {
   Place{file, watch.row + 1}.refuse("cannot parse the TLA+ on this line, or the first word after it");
 }
 
+// After an operand, a /\ or \/ is no bullet.
+bool ends_with_operand(std::string_view line) {
+  const auto is_letter = [](unsigned char byte) { return std::isalnum(byte) != 0 || byte == '_' || byte == '\\'; };
+  const std::string_view word(std::find_if_not(line.rbegin(), line.rend(), is_letter).base(), line.end());
+  if (!word.empty())
+    return word.find('\\') == std::string_view::npos &&
+           !is_listed_in(" IF THEN ELSE IN CASE ENABLED UNCHANGED SUBSET UNION DOMAIN ", word);
+  return line.ends_with(">>") || (line.find_last_of(")]}\"'") + 1 == line.size() && !line.ends_with("[]"));
+}
+
+// The grammar's scanner writes its open lists and proofs to 1,024 bytes without a check, and has 16 bits for a column.
+// This errs on the side of too many.
+class ScannerLimits {
+ public:
+  void check(std::string_view line, const Place& place) {
+    constexpr std::size_t kMostBytes = 1000;
+    std::size_t column = 0;
+    std::string_view before;
+    for (std::size_t at = 0; at < line.size(); ++at) {
+      if ((line[at] & 0xc0) == 0x80) continue;
+      ++column;
+      if (line[at] == ' ' || line[at] == '\r') continue;
+      if (at == 0) is_in_list_ = false;
+      note(before, line.substr(at), column);
+      before = line.substr(0, at + 1);
+      if (is_in_list_ && column > INT16_MAX) place.refuse("expected at most 32,767 columns in a bulleted list");
+      if (3 * bullets_.size() + 4 * (levels_.size() + unnumbered_levels_) > kMostBytes)
+        place.refuse("expected bulleted lists and proofs that nest at most 250 deep");
+    }
+  }
+
+ private:
+  void note(std::string_view before, std::string_view rest, std::size_t column) {
+    const bool is_junction =
+        rest.starts_with("/\\") || rest.starts_with("\\/") || rest.starts_with("∧") || rest.starts_with("∨");
+    if (is_junction && (before.empty() || !ends_with_operand(before))) {
+      bullets_.erase(bullets_.lower_bound(column), bullets_.end());
+      bullets_.insert(column);
+      is_in_list_ = true;
+    } else if (rest.starts_with("<+>") || (rest.starts_with("<*>") && follows_proof_)) {
+      ++unnumbered_levels_;
+    } else if (rest.starts_with("QED") && unnumbered_levels_ > 0) {
+      --unnumbered_levels_;
+    } else if (rest[0] == '<' && !before.ends_with('<')) {
+      const std::string_view level = rest.substr(0, rest.find_first_not_of("0123456789", 1));
+      if (rest.substr(level.size()).starts_with('>')) levels_.insert(level);
+    }
+    follows_proof_ = rest[0] == 'F' && before.ends_with("PROO");
+  }
+
+  std::set<std::size_t> bullets_;  // columns
+  std::set<std::string_view> levels_;
+  std::size_t unnumbered_levels_ = 0;
+  bool is_in_list_ = false;
+  bool follows_proof_ = false;
+};
+
 // The end of the text if there is none.
 std::size_t next_header(std::string_view text, std::size_t from) {
   while ((from = text.find("----", from)) != std::string_view::npos) {
@@ -153,6 +211,12 @@ std::vector<Syntax> parse_tla_syntax(std::string_view text, const std::string& f
     const std::size_t count = byte == '\t' ? 8 - column % 8 : 1;
     plain.append(count, byte == '\t' ? ' ' : byte);
     column = byte == '\n' ? 0 : column + ((byte & 0xc0) == 0x80 ? 0 : count);
+  }
+  ScannerLimits limits;
+  Place place{file};
+  for (std::string_view rest = plain; !rest.empty();) {
+    ++place.line;
+    limits.check(support::take_line(rest), place);
   }
   // The grammar reserves these names, and TLA+ does not. It sees others in their place.
   std::string shown = plain;
