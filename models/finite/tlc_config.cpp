@@ -26,6 +26,8 @@ TlcConfig read_tlc_config(std::string_view text, std::string_view file, Spec& sp
       config.checks_deadlock = entry.name == "TRUE";
     } else if (entry.keyword == "CONSTANT") {
       Value value = entry.replacement.empty() ? configured_value(entry.value, spec.values) : nullptr;
+      if (entry.replacement == "TRUE" || entry.replacement == "FALSE")
+        value = spec.values.boolean(entry.replacement == "TRUE");
       config.overrides.push_back({named, entry.module, value, entry.replacement, !entry.module.empty()});
     } else {
       config.sections[entry.keyword].push_back(named);

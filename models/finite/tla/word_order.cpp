@@ -15,7 +15,8 @@ std::vector<std::string> words_in(std::string_view whole) {
   const auto is_letter = [](unsigned char byte) { return std::isalnum(byte) != 0 || byte == '_'; };
   std::vector<std::string> words;
   for (auto at = text.begin(); at != text.end();) {
-    const auto end = *at == '"' ? std::find(at + 1, text.end(), '"') : std::find_if_not(at, text.end(), is_letter);
+    auto end = *at == '"' ? at + 1 : std::find_if_not(at, text.end(), is_letter);
+    while (*at == '"' && end != text.end() && *end != '"') end += *end == '\\' && end + 1 != text.end() ? 2 : 1;
     if (*at == ',') words.emplace_back(",");
     if (end != at) words.emplace_back(at, end);
     at = end == at || (*at == '"' && end != text.end()) ? end + 1 : end;
