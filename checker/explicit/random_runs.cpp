@@ -55,7 +55,9 @@ std::optional<RandomRun> RandomRuns::make_within(std::uint64_t end, std::uint64_
     for (std::uint64_t number = 0; !workshop_.halt && (number = next++) < flawed;) {
       workshop_.with_bench([&](Workshop::Bench& bench) {
         const RandomRun run = run_on(*bench.model, number, false);
-        visited += run.states.size();
+        const std::size_t size = run.states.size();
+        visited += size;
+        for (std::size_t most = longest; size > most;) longest.compare_exchange_weak(most, size);
         for (std::uint64_t least = flawed; run.flaw && number < least;) flawed.compare_exchange_weak(least, number);
       });
       if (workshop_.heap->bytes() > bytes) break;

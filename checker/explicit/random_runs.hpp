@@ -27,6 +27,7 @@ class RandomRuns {
 
   std::uint64_t runs = 0;
   std::uint64_t states = 0;
+  std::atomic<std::size_t> longest = 0;  // in states
 
  private:
   std::optional<RandomRun> make_within(std::uint64_t end, std::uint64_t bytes);

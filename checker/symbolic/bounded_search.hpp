@@ -35,6 +35,7 @@ struct SearchResult {
   std::size_t gates = 0;
   std::uint64_t distinct = 0;  // states, if they were visited one by one
   std::uint64_t sampled = 0;   // runs, if nothing else was checked
+  std::size_t longest = 0;     // of those, in states
   Expr open_choice = nullptr;
   std::map<std::string, double> metrics;
 };

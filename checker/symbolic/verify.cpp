@@ -66,7 +66,8 @@ Finding searched_finding(const std::string& property, const SearchResult& runs, 
     return {property, Verdict::kUnknown,
             (runs.states > 0 ? "no violation up to " + steps + "; then " : "") + runs.cut_short};
   if (runs.sampled > 0)
-    return {property, Verdict::kHolds, fmt::format("not broken in {} runs", runs.sampled), "random"};
+    return {property, Verdict::kHolds,
+            fmt::format("not broken in {} runs of up to {}", runs.sampled, steps_text(runs.longest - 1)), "random"};
   if (runs.states == 0)
     return {property, Verdict::kUnknown, "no state satisfies the initial predicate and the constraints"};
   if (!runs.is_exhaustive)

@@ -117,6 +117,7 @@ class SpecCheck {
     });
     if (random.states == 0 && runs_.cut_short.empty()) runs_.cut_short = "no run found an initial state";
     runs_.sampled = random.runs;
+    runs_.longest = random.longest;
     runs_.metrics = {{"runs", random.runs}, {"steps", random.states}};
     workshop_.take_notes();
   }
