@@ -239,7 +239,8 @@ Word Machine::fold(Code& code) {
   const Word listed = eval(code.args[0]);
   if (!is_set(listed)) return kNoWord;
   spend(code, size(listed));
-  if (open_choice == nullptr && size(listed) > 1 && !has_kind(listed, Kind::kInteger)) open_choice = code.source;
+  if (open_choice == nullptr && size(listed) > 1 && !has_kind(listed, Kind::kInteger) && code.source->text != kAnyOrder)
+    open_choice = code.source;
   Word result = eval(code.args[1]);
   for (const Word element : in_order(listed)) {
     if (result == kNoWord) break;

@@ -95,7 +95,7 @@ Term Encoder::choose(Expr expr, Wire& undefined) {
 }
 
 Term Encoder::fold(Expr expr, Wire& undefined) {
-  has_used_order_ = has_used_order_ || expr->args[0]->op != Op::kRange;
+  has_used_order_ = has_used_order_ || (expr->args[0]->op != Op::kRange && expr->text != kAnyOrder);
   Term result = value(expr->args[1], undefined);
   for (const Entry& element : terms_.sorted_elements(set_value(expr->args[0], undefined))) {
     const Scoped bound(slots_[expr->binds[0]], {element.term});

@@ -24,11 +24,15 @@ pugi::xml_node body_of(pugi::xml_node definition) {
   return body.empty() ? definition.last_child() : body.first_child();
 }
 
-// An INSTANCE copies definitions, but their bodies keep their places.
-std::string_view home_module(pugi::xml_node definition) {
+pugi::xml_node own_body(pugi::xml_node definition) {
   pugi::xml_node body = has_tag(definition, "UserDefinedOpKind") ? body_of(definition) : definition;
   while (has_tag(body, "SubstInNode")) body = body_of(body);
-  return body.child("location").child_value("filename");
+  return body;
+}
+
+// An INSTANCE copies definitions, but their bodies keep their places.
+std::string_view home_module(pugi::xml_node definition) {
+  return own_body(definition).child("location").child_value("filename");
 }
 
 std::string_view without_instance(std::string_view name) {
@@ -131,29 +135,31 @@ void SanyReader::index_overrides(const std::map<std::string_view, Node>& modules
   }
 }
 
-// A standard one, or a definition or expression that makes a set from one. `depth` ends a recursive definition.
-bool SanyReader::is_infinite_set(Node node, int depth) const {
-  constexpr int kDeepest = 32;
-  constexpr std::string_view kOfAnyOperand[] = {"\\union",    "SUBSET", "$SetOfFcns",
-                                                "$SetOfRcds", "$Pair",  "$CartesianProd"};
-  if (depth > kDeepest) return false;
-  const auto is_infinite = [&](Node part) { return is_infinite_set(part, depth + 1); };
-  if (has_tag(node, "SubstInNode")) return is_infinite(body_of(node));
+// A standard one, or what may make a set from one. In doubt it is, since that only weakens a pass.
+bool SanyReader::is_infinite_set(Node node) {
+  constexpr std::string_view kOfNoSets =
+      " = /= \\in \\notin \\subseteq \\lnot \\land \\lor => \\equiv $ConjList $DisjList $BoundedExists $BoundedForall "
+      "$BoundedChoose $FcnConstructor $RecursiveFcnSpec $NonRecursiveFcnSpec ";
+  const auto is_infinite = [&](Node part) { return is_infinite_set(part); };
   if (has_tag(node, "UserDefinedOpKind")) {
     const auto [module, name] = origin_of(node);
-    if (module == "Naturals" || module == "Integers" || module == "Sequences")
-      return name == "Nat" || name == "Int" || name == "Seq";
-    return is_infinite(body_of(node));
+    if (module == "Naturals" || module == "Integers" || module == "Sequences" || module == "Reals")
+      return name == "Nat" || name == "Int" || name == "Seq" || name == "Real";
+    const auto [known, is_new] = is_infinite_.try_emplace(node, false);
+    if (is_new) known->second = is_infinite(body_of(node));
+    return known->second;
   }
-  if (!has_tag(node, "OpApplNode")) return false;
+  if (has_tag(node, "bound")) return is_infinite(node.last_child());
+  if (!has_tag(node, "OpApplNode")) return !node.child("body").empty() && is_infinite(body_of(node));
   const Node applied = referent(node.child("operator").first_child());
   const std::string_view name = name_of(applied);
   const Node operands = node.child("operands");
+  if (kOfNoSets.find(fmt::format(" {} ", name)) != std::string_view::npos) return false;
   if (name == "\\") return is_infinite(operands.first_child());
-  if (name == "$SubsetOf" || name == "$SetOfAll")
-    return is_infinite(node.child("boundSymbols").first_child().last_child());
-  if (std::ranges::count(kOfAnyOperand, name) > 0) return std::any_of(operands.begin(), operands.end(), is_infinite);
-  return name == "STRING" || is_infinite(applied);
+  if (name == "\\intersect") return std::all_of(operands.begin(), operands.end(), is_infinite);
+  const Node bounds = node.child("boundSymbols");
+  return name == "STRING" || is_infinite(applied) || std::any_of(operands.begin(), operands.end(), is_infinite) ||
+         std::any_of(bounds.begin(), bounds.end(), is_infinite);
 }
 
 SanyReader::Meaning SanyReader::overridden(const Override& given) {
@@ -256,6 +262,7 @@ Expr SanyReader::built_in(Node definition, const Meanings& args, const Builder& 
     const std::string_view own = without_instance(name_of(definition));
     Expr known = module_operator(module, own, use);
     if (known == nullptr || !module.ends_with("Graphs")) return known;
+    if (name_of(referent(own_body(definition).child("operator").first_child())) == "BuiltIn") return known;
     // Many people have a module of that name.
     const std::string warning =
         fmt::format("{}!{} is that of the community modules; rename the module to use its text", module, own);

@@ -53,7 +53,7 @@ class SanyReader final : public Definitions {
   void index_root(Node module);
   void index_overrides(const std::map<std::string_view, Node>& modules, Node root);
 
-  bool is_infinite_set(Node node, int depth = 0) const;
+  bool is_infinite_set(Node node);
   Meaning overridden(const Override& given);
   Meaning resolve(Node declaration, const Scope& scope);
   Meaning argument(Node node, const Scope& scope);
@@ -77,6 +77,7 @@ class SanyReader final : public Definitions {
   std::filesystem::path file_;
   std::vector<Override> overrides_;
   std::map<Node, const Override*> replaced_;
+  std::map<Node, bool> is_infinite_;
   pugi::xml_document document_;
   std::map<std::string_view, Node> entries_;            // by SANY's number
   std::map<std::string_view, Node> top_level_;          // of the root module, by name

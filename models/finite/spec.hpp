@@ -43,7 +43,7 @@ enum class Op : std::uint8_t {
   kRemainder,
   kPower,
   kChoose,  // the least x \in a with b
-  kFold,    // starts with y = b, and sets y to c for each x \in a, the least first
+  kFold,    // starts with y = b, and sets y to c for each x \in a, the least first; `text` may be kAnyOrder
   kCardinality,
   kSet,
   kUnion,
@@ -68,6 +68,7 @@ inline constexpr std::string_view kWeak = "$WF";
 inline constexpr std::string_view kStrong = "$SF";
 inline constexpr std::string_view kOwnVariables = "own variables";
 inline constexpr std::string_view kOverlay = "@@";
+inline constexpr std::string_view kAnyOrder = "any order";
 inline constexpr std::string_view kStuttering = "stuttering";
 
 struct Place {

@@ -53,6 +53,10 @@ Expr logic_operator(std::string_view name, const Use& use) {
   return name == "-+->" ? b.make(Op::kTemporal) : nullptr;
 }
 
+Expr without(const Builder& b, Expr set, Expr removed) {
+  return b.over(Op::kFilter, set, [&](Expr x) { return b.negation(b.make(Op::kIn, {x, removed})); });
+}
+
 Expr set_operator(std::string_view name, const Use& use) {
   const Builder& b = use.build;
   if (name == "BOOLEAN") return b.make(Op::kSet, {b.boolean(false), b.boolean(true)});
@@ -63,8 +67,7 @@ Expr set_operator(std::string_view name, const Use& use) {
   if (name == "\\subseteq") return b.make(Op::kIn, {use[0], b.make(Op::kSubsets, {use[1]})});
   if (name == "IsFiniteSet") return b.at_most(b.integer(0), b.make(Op::kCardinality, {use[0]}));
   if (name == "$CartesianProd") return b.tuple(Op::kProduct, Shape::kUntyped, use.all());
-  if (name == "\\")
-    return b.over(Op::kFilter, use[0], [&](Expr x) { return b.negation(b.make(Op::kIn, {x, use[1]})); });
+  if (name == "\\") return without(b, use[0], use[1]);
   if (name == "\\intersect") {
     const std::size_t listed = use[0]->is_vast ? 1 : 0;
     return b.over(Op::kFilter, use[listed], [&](Expr x) { return b.make(Op::kIn, {x, use[1 - listed]}); });
@@ -93,6 +96,44 @@ Expr function_operator(std::string_view name, const Use& use) {
                     "an empty sequence has no tail");
 }
 
+// The injective functions, key by key. Filtering all functions takes too long from eight keys on.
+Expr injections(const Builder& b, Expr keys, Expr values) {
+  Expr none = b.make(Op::kSet, {b.tuple(Op::kRecord, Shape::kUntyped, {})});
+  Expr made = b.fold(keys, none, [&](Expr all, Expr key) {
+    return b.over(Op::kFlatMap, all, [&](Expr part) {
+      Expr used = b.map(b.make(Op::kDomain, {part}), [&](Expr at) { return b.apply(part, at); });
+      return b.map(without(b, values, used), [&](Expr value) {
+        return b.overlay(Shape::kUntyped, part,
+                         b.function(Shape::kUntyped, b.make(Op::kSet, {key}), [&](Expr) { return value; }));
+      });
+    });
+  });
+  made->text = kAnyOrder;
+  return made;
+}
+
+// Those of a large set grow by one element at a time, or their complements do.
+Expr subsets_of_size(const Builder& b, Expr size, Expr set) {
+  constexpr int kMostFiltered = 12;
+  const auto grown = [&](Expr count) {
+    return b.fold(b.make(Op::kRange, {b.integer(1), count}), b.make(Op::kSet, {b.make(Op::kSet)}), [&](Expr all, Expr) {
+      return b.over(Op::kFlatMap, all, [&](Expr part) {
+        return b.map(without(b, set, part), [&](Expr x) { return b.make(Op::kUnion, {part, b.make(Op::kSet, {x})}); });
+      });
+    });
+  };
+  Expr total = b.make(Op::kCardinality, {set});
+  Expr rest = b.make(Op::kSubtract, {total, size});
+  Expr filtered = b.over(Op::kFilter, b.make(Op::kSubsets, {set}), [&](Expr part) {
+    return b.make(Op::kEqual, {b.make(Op::kCardinality, {part}), size});
+  });
+  Expr built = b.make(Op::kIf, {b.at_most(size, rest), grown(size),
+                                b.map(grown(rest), [&](Expr part) { return without(b, set, part); })});
+  Expr is_possible = b.make(Op::kIn, {size, b.make(Op::kRange, {b.integer(0), total})});
+  return b.make(Op::kIf, {b.at_most(total, b.integer(kMostFiltered)), filtered,
+                          b.make(Op::kIf, {is_possible, built, b.make(Op::kSet)})});
+}
+
 Expr fold_operator(std::string_view module, std::string_view name, const Use& use) {
   const Builder& b = use.build;
   const std::string whole = fmt::format("{}!{}", module, name);
@@ -101,6 +142,9 @@ Expr fold_operator(std::string_view module, std::string_view name, const Use& us
   if (whole == "Apalache!ApaFoldSeqLeft" || whole == "SequencesExt!FoldLeft")
     return b.fold_left(use[2], use[1], use.binary(0));
   if (whole == "SequencesExt!FoldRight") return b.fold_right(use[1], use[2], use.binary(0, true));
+  if (whole == "FiniteSetsExt!kSubset") return subsets_of_size(b, use[0], use[1]);
+  if (whole == "SequencesExt!SetToSeqs")
+    return injections(b, b.make(Op::kRange, {b.integer(1), b.make(Op::kCardinality, {use[0]})}), use[0]);
   if (whole == "FiniteSetsExt!FoldSet") return b.fold(use[2], use[1], use.binary(0, true));
   if (whole == "Functions!FoldFunctionOnSet")
     return b.fold(use[3], use[1], [&](Expr so_far, Expr key) { return use.invoke(0, {b.apply(use[2], key), so_far}); });
@@ -191,10 +235,7 @@ Expr tlc_operator(std::string_view name, const Use& use) {
   if (name == "TLCGet" && use[0]->value == b.values().string("level")) return b.level();
   if (name == ":>") return b.function(Shape::kUntyped, b.make(Op::kSet, {use[0]}), [&](Expr) { return use[1]; });
   if (name == "@@") return b.overlay(Shape::kUntyped, use[0], use[1]);
-  if (name != "Permutations") return nullptr;
-  return b.over(Op::kFilter, b.make(Op::kFunctions, {use[0], use[0]}), [&](Expr function) {
-    return b.make(Op::kEqual, {b.map(use[0], [&](Expr key) { return b.apply(function, key); }), use[0]});
-  });
+  return name == "Permutations" ? injections(b, use[0], use[0]) : nullptr;
 }
 
 Expr variant_operator(std::string_view name, const Use& use) {

@@ -266,6 +266,20 @@ class NoFalsePass(SearchTest):
         for wide in ("\\E f \\in [1..9 -> 0..9] : x' = -f[1]", "\\E a, b, c, d, e \\in 0..99 : x > 9 /\\ x' = a + b + c + d + e"):
             self.check("simulate", self.module(self.COUNTER + f"({wide}) \\/ x' = 2"), "--inv Small", 1)
 
+    def test_random_runs_name_their_length(self) -> None:
+        self.check("simulate", self.module(self.COUNTER + "x' = x + 1"), "--inv Small --length 1", 0, "up to 1 step")
+
+    def test_any_replaced_infinite_set_weakens_a_pass(self) -> None:
+        chain = "T0 == Nat\n" + "".join(f"T{at + 1} == T{at}\n" for at in range(40))
+        sets = dict.fromkeys(
+            ("T40", "IF TRUE THEN Nat ELSE {}", "LET F(s) == s IN F(Int)", "Nat \\cap Int", "UNION {{n} : n \\in Nat}"),
+            "bounded",
+        )
+        sets |= dict.fromkeys(("Nat \\cap {1}", "{n \\in 1..3 : n \\in Nat}"), "exhaustive")
+        for text, strength in sets.items():
+            file = self.module(f"{self.COUNTER}x' \\in {{x}}\n{chain}S == {text}\nIn == x \\in S")
+            self.check("explore", file, "--inv In --set S={0}", 0, f"holds ({strength})")
+
     def test_liveness_without_a_fair_run_is_named(self) -> None:
         body = "x' = x + 1\nSpec == Init /\\ [][Next]_x /\\ WF_x(Next)\nFalls == <>(x < 0)"
         file = self.module(self.COUNTER + body, "SPECIFICATION Spec CONSTRAINT Small PROPERTY Falls")
@@ -310,6 +324,36 @@ class Meanings(SearchTest):
             0,
             "OVERRIDE_K",
         )
+
+    def test_a_quoted_word_in_a_string_does_not_change_the_order_of_strings(self) -> None:
+        body = 'First == (CHOOSE s \\in {"p", "q"} : TRUE) = "p"\nText == "\\"q\\""'
+        self.check("explore", self.module(self.STILL + body), "--inv First", 0)
+
+    def test_a_constant_is_replaced_by_a_boolean(self) -> None:
+        file = self.module(self.STILL + "CONSTANT C\nOff == ~C", "INIT Init NEXT Next CONSTANT C <- FALSE")
+        self.check("explore", file, "--inv Off", 0)
+
+    def test_community_operators(self) -> None:
+        self.check("explore", HERE / "modules/Community.tla", "--inv Sets,Lists,Edges,Bits,Large", 0)
+        self.check("verify", HERE / "modules/Community.tla", "--inv Sets --length 3", 0)
+
+    def test_permutations_depend_on_no_order(self) -> None:
+        file = self.module(self.STILL + "CONSTANT S\nSome == Permutations(S) # {}")
+        for verb in ("explore", "verify --length 1"):
+            status, output = self.parley(*verb.split(), file, "--inv", "Some", "--set", "S={a,b,c}")
+            self.assertEqual((status, "may depend" in output), (0, False), output)
+
+    def test_what_the_scanner_cannot_hold_is_refused(self) -> None:
+        steps = "".join(f"<{at}>1. TRUE " for at in range(1, 300))
+        for text, status, message in (
+            ("/\\ " * 250 + "TRUE", 0, "holds"),
+            ("z = 0 /\\ " * 400 + "TRUE", 0, "holds"),
+            ("/\\ " * 400 + "TRUE", 2, "line 6: expected bulleted lists"),
+            ("IF TRUE THEN ∨ " * 400 + "TRUE" + " ELSE TRUE" * 400, 2, "line 6: expected bulleted lists"),
+            ("TRUE THEOREM TRUE " + steps, 2, "line 6: expected bulleted lists and proofs"),
+            ("\\/ TRUE\n     \\/ TRUE" + " " * 33000 + "/\\ FALSE", 2, "line 7: expected at most 32,767 columns"),
+        ):
+            self.check("explore", self.module(self.STILL + "A == " + text), "--inv A", status, message)
 
     def test_mistakes_are_refused_with_their_line(self) -> None:
         for text in (
