@@ -56,16 +56,25 @@ void add_files(CLI::App& app, Command& command, const std::string& name) {
   app.allow_extras();
 }
 
+void add_repeatable(CLI::App& verb, const std::string& name, std::vector<std::string>& values,
+                    const std::string& help) {
+  verb.add_option(name, values, help)->expected(1)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+}
+
 void add_settings(CLI::App& verb, Command& command) {
-  verb.add_option("--set", command.settings, "override a value of the experiment: PATH=VALUE, such as n=7")
-      ->expected(1)
-      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+  add_repeatable(verb, "--set", command.settings, "override a value of the experiment: PATH=VALUE, such as n=7");
+}
+
+CLI::App& add_verb(CLI::App& app, Command& command, const std::string& name, const std::string& files,
+                   const std::string& help) {
+  CLI::App& verb = *app.add_subcommand(name, help);
+  add_common(verb, command);
+  add_files(verb, command, files);
+  return verb;
 }
 
 CLI::App& add_experiment_verb(CLI::App& app, Command& command, const std::string& name, const std::string& help) {
-  CLI::App& verb = *app.add_subcommand(name, help);
-  add_common(verb, command);
-  add_files(verb, command, "EXPERIMENT");
+  CLI::App& verb = add_verb(app, command, name, "EXPERIMENT", help);
   add_settings(verb, command);
   return verb;
 }
@@ -149,36 +158,27 @@ void add_store_verbs(CLI::App& app, Command& command) {
       command);
   add_load_options(add_experiment_verb(app, command, "load", "benchmark a replicated store and check linearizability"),
                    command);
-  CLI::App& check = *app.add_subcommand("check", "check recorded histories for linearizability or isolation");
-  add_common(check, command);
-  add_files(check, command, "HISTORY");
+  CLI::App& check =
+      add_verb(app, command, "check", "HISTORY", "check recorded histories for linearizability or isolation");
   add_check_options(check, command);
-  CLI::App& member = *app.add_subcommand("member", "change the members of a running Raft cluster, or replace a key");
-  add_common(member, command);
-  add_files(member, command, "ACTION");
+  CLI::App& member =
+      add_verb(app, command, "member", "ACTION", "change the members of a running Raft cluster, or replace a key");
   add_member_options(member, command);
 }
 
 void add_synthesize(CLI::App& app, Command& command) {
-  CLI::App& synthesize = *app.add_subcommand("synthesize", "find values of a model's unknowns that make it correct");
-  add_common(synthesize, command);
-  add_files(synthesize, command, "MODEL");
+  CLI::App& synthesize =
+      add_verb(app, command, "synthesize", "MODEL", "find values of a model's unknowns that make it correct");
   synthesize.add_option("--spec", command.specs, "check only this specification; may be repeated");
   synthesize.add_option("--engine", command.engine, "auto, or an engine by name");
-  synthesize.add_option("--range", command.ranges, "NAME=LOW..HIGH for an unknown (default: the model's bounds)")
-      ->expected(1)
-      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-  synthesize
-      .add_option("--threshold", command.thresholds,
-                  "replace a definition with an expression over unknowns: NAME=EXPRESSION")
-      ->expected(1)
-      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+  add_repeatable(synthesize, "--range", command.ranges, "NAME=LOW..HIGH for an unknown (default: the model's bounds)");
+  add_repeatable(synthesize, "--threshold", command.thresholds,
+                 "replace a definition with an expression over unknowns: NAME=EXPRESSION");
 }
 
 void add_model_verbs(CLI::App& app, Command& command) {
-  CLI::App& verify = *app.add_subcommand("verify", "prove a model for every size, or check a TLA+ or Quint instance");
-  add_common(verify, command);
-  add_files(verify, command, "MODEL");
+  CLI::App& verify =
+      add_verb(app, command, "verify", "MODEL", "prove a model for every size, or check a TLA+ or Quint instance");
   verify.add_option("--spec", command.specs, "check only this specification; may be repeated");
   verify.add_option("--engine", command.engine, "auto, or an engine by name");
   verify.add_option("--resilience", command.resilience, "replace the resilience condition, such as \"n > 2*t\"")
@@ -193,25 +193,17 @@ void add_model_verbs(CLI::App& app, Command& command) {
   verify.add_option("--depth,--length,--max-steps", command.depth, "steps of bounded search (default 10; .pyv: 12)")
       ->check(CLI::Range(0, 10'000));
   add_synthesize(app, command);
-  CLI::App& exporter = *app.add_subcommand("export", "write a recorded run as structured data");
-  add_common(exporter, command);
-  add_files(exporter, command, "TRACE");
-  CLI::App& conform = *app.add_subcommand("conform", "check a recorded run against a model");
-  add_common(conform, command);
-  add_files(conform, command, "TRACE");
+  add_verb(app, command, "export", "TRACE", "write a recorded run as structured data");
+  CLI::App& conform = add_verb(app, command, "conform", "TRACE", "check a recorded run against a model");
   conform.add_option("--model", command.model, "a threshold automaton, or a .pyv model (default: the protocol's own)")
       ->check(path_name());
 }
 
 void add_other_verbs(CLI::App& app, Command& command) {
-  CLI::App& test = *app.add_subcommand("test", "run scenario files, or folders of them, as regression tests");
-  add_common(test, command);
-  add_files(test, command, "SCENARIO");
-  add_settings(test, command);
-  CLI::App& replay = *app.add_subcommand("replay", "re-execute a trace step by step and draw it");
-  add_common(replay, command);
-  add_files(replay, command, "TRACE");
-  add_settings(replay, command);
+  add_settings(
+      add_verb(app, command, "test", "SCENARIO", "run scenario files, or folders of them, as regression tests"),
+      command);
+  add_settings(add_verb(app, command, "replay", "TRACE", "re-execute a trace step by step and draw it"), command);
   CLI::App& node = *app.add_subcommand("node", "run one node of a cluster");
   add_common(node, command);
   node.add_option("--cluster", command.cluster, "the cluster file")->check(path_name())->required();
@@ -223,10 +215,8 @@ void add_other_verbs(CLI::App& app, Command& command) {
   node.add_option("--trace-mib", command.trace_mib, "stop tracing at this many MiB; the node keeps running")
       ->check(CLI::Range(std::uint64_t{1}, std::uint64_t{1} << 20))
       ->capture_default_str();
-  node.add_option("--disk-fault", command.disk_faults,
-                  "inject a disk fault (full, sync_error or torn_write): KIND:FROM:UNTIL, in ms from the start")
-      ->expected(1)
-      ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+  add_repeatable(node, "--disk-fault", command.disk_faults,
+                 "inject a disk fault (full, sync_error or torn_write): KIND:FROM:UNTIL, in ms from the start");
   node.add_flag("--no-trace", command.no_trace, "write no trace; the run cannot be replayed");
   node.add_option("--log-level", command.log.level,
                   "minimum level of events on standard error (default: warning, with --quiet error)")
@@ -237,15 +227,11 @@ void add_other_verbs(CLI::App& app, Command& command) {
   node.add_option("--print-output", command.printed_outputs, "with --quiet: print outputs that begin with TEXT");
   node.add_option("--with-parent", command.parent, "exit when the parent with this process id exits")
       ->check(whole_number());
-  CLI::App& keygen = *app.add_subcommand("keygen", "create an Ed25519 secret key if missing, and print its public key");
-  add_common(keygen, command);
-  add_files(keygen, command, "FILE");
+  add_verb(app, command, "keygen", "FILE", "create an Ed25519 secret key if missing, and print its public key");
   CLI::App& create = *app.add_subcommand("new", "write a starter: DIR for C++, or a file such as NAME.py or NAME.tla");
   add_files(create, command, "DIR");
   create.add_flag("--quiet", command.quiet, "print only errors");
-  CLI::App& report = *app.add_subcommand("report", "build an HTML report from a folder of results");
-  add_common(report, command);
-  add_files(report, command, "DIR");
+  CLI::App& report = add_verb(app, command, "report", "DIR", "build an HTML report from a folder of results");
   report.add_flag("--run", command.run, "run the experiment DIR, or each one in it, and write a page for each");
   CLI::App& list = *app.add_subcommand("list", "list protocols and studies, and the verbs that apply to them");
   add_common(list, command);
@@ -263,8 +249,7 @@ std::string shared_words(const CLI::App& verb) {
         name == "--threads" || name == "--max-memory" || name == "--out" || name == "--json" || name == "--quiet";
     if (is_local || name == "--junit" || option->get_positional()) continue;
     const bool is_file = name == "--source" || name == "--model" || name == "--known";
-    for (const std::string& value : option->results())
-      words += fmt::format(" {}={}", name, is_file ? "..." : value);
+    for (const std::string& value : option->results()) words += fmt::format(" {}={}", name, is_file ? "..." : value);
   }
   return words;
 }
@@ -296,8 +281,9 @@ void add_verbs(CLI::App& app, Invocation& given) {
   add_shared_words(app, command, given.foreign);
   simplify_help(app);
   add_source_options(app, given.source);
-  app.footer("Most verbs take a protocol, a node, servers, a model or a history as their file: parley list --kinds\n"
-             "Example: parley new echo.py && parley attack echo.py");
+  app.footer(
+      "Most verbs take a protocol, a node, servers, a model or a history as their file: parley list --kinds\n"
+      "Example: parley new echo.py && parley attack echo.py");
 }
 
 int run_parsed(const CLI::App& verb, const NamedInput& input, Invocation& given) {

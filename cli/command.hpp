@@ -147,6 +147,10 @@ int run_tour(const Command& command, const std::atomic<bool>& stop);
 int run_report(const Command& command, const std::atomic<bool>& stop);
 int run_list(const Command& command, const std::atomic<bool>& stop);
 
+// A result that only says what was run. The second is that of the command's verb, first file and seed.
+VerbResult empty_result(std::string_view verb, std::string file, std::uint64_t seed = 0);
+VerbResult empty_result(const Command& command);
+
 // For verbs over experiments: the options that the command and the experiment give together.
 VerbOptions verb_options(const Command& command, const Experiment& experiment, const std::atomic<bool>& stop);
 

@@ -1,7 +1,6 @@
 // The entry points of the parts that a checkout builds on first use (cmake/Library.cmake). Each loads its part and
 // calls the function of the same name there. The installed library has the parts themselves in place of this file.
 #include <dlfcn.h>
-#include <fstream>
 
 #include "cli/foreign/verbs.hpp"
 #include "cli/hosts/verbs.hpp"
@@ -49,14 +48,6 @@ auto from_part(const char* part) {
   static const auto definition =
       reinterpret_cast<decltype(kForwarder)>(definition_in(part, reinterpret_cast<void*>(kForwarder)));
   return definition;
-}
-
-// A cheap test that spares other replays the part. The part decides.
-bool may_be_foreign_trace(const std::filesystem::path& file) {
-  std::string header(std::size_t{1} << 16, '\0');
-  if (std::filesystem::is_regular_file(file))
-    std::ifstream(file).getline(header.data(), static_cast<std::streamsize>(header.size()));
-  return header.find("\"foreign\"") != std::string::npos;
 }
 
 }  // namespace
@@ -108,9 +99,7 @@ int cli::replay_first_order_run(const Command& command) {
 
 std::optional<int> cli::run_foreign(const Command& command, const ForeignCommand& given,
                                     const std::atomic<bool>& stop) {
-  const bool may_apply =
-      !given.bin.empty() || (command.verb == "replay" && may_be_foreign_trace(command.files.front()));
-  return may_apply ? from_part<run_foreign>("foreign")(command, given, stop) : std::nullopt;
+  return given.bin.empty() ? std::nullopt : from_part<run_foreign>("foreign")(command, given, stop);
 }
 
 cli::HostedProtocol cli::host_protocol(const std::filesystem::path& file) {

@@ -20,7 +20,7 @@ struct Invocation {
 };
 
 struct VerbRow {
-  enum Trait : std::uint8_t { kManyFiles = 1, kMpi = 2, kRows = 4, kMeasures = 8, kWritesFile = 16 };
+  enum Trait : std::uint8_t { kManyFiles = 1, kMpi = 2, kRows = 4, kMeasures = 8, kWritesFile = 16, kFolders = 32 };
 
   std::string_view name;
   int (*run)(const Invocation&, const std::atomic<bool>& stop) = nullptr;

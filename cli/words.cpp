@@ -64,22 +64,21 @@ std::string hint_for_option(const CLI::App& verb, const std::string& word) {
   if (lists_word("n t f faulty byzantine", bare)) return "; a size is given as in --set n=7 --set t=2";
   constexpr std::pair<const char*, std::string_view> kGuesses[] = {
       {"--time-limit", "duration time for minutes"},
-      {"--spec", "property properties prop"},
+      {"--threads", "workers jobs j parallel"},
+      {"--spec", "property properties prop k run"},
       {"--consistency-models", "isolation model level consistency"}};
   for (const auto& [own, guesses] : kGuesses)
     if (lists_word(guesses, bare) && verb.get_option_no_throw(own) != nullptr) return fmt::format("; it has {}", own);
+  if (lists_word("property properties prop k run", bare) && verb.get_option_no_throw("EXPERIMENT") != nullptr)
+    return R"(; properties are chosen as in --set 'properties=["agreement"]')";
   if (is_name_of_fault(bare)) return "; a fault is given as in --nemesis " + bare;
   std::vector<std::string> others;
   for (const CLI::App* other : verb.get_parent()->get_subcommands({}))
     if (other->get_option_no_throw(name) != nullptr) others.push_back(other->get_name());
   if (!others.empty()) return fmt::format("; it is for {}", fmt::join(others, ", "));
-  const auto letters = [](const std::string& text) { return std::multiset(text.begin(), text.end()); };
   for (const CLI::Option* option : verb.get_options())
-    for (const std::string& own : option->get_lnames()) {
-      std::string differing;
-      std::ranges::set_symmetric_difference(letters(own), letters(bare), std::back_inserter(differing));
-      if (differing.size() <= 2 || own.starts_with(bare)) others.push_back("--" + own);
-    }
+    for (const std::string& own : option->get_lnames())
+      if (has_like_letters(own, bare, 2) || own.starts_with(bare)) others.push_back("--" + own);
   return others.empty() ? "" : fmt::format("; it has {}", fmt::join(others, ", "));
 }
 
@@ -145,9 +144,9 @@ std::vector<std::string> prepare_words(int argc, char** argv, const CLI::App& ap
   const std::string known = fmt::format("expected a verb: {}", fmt::join(verbs, ", "));
   if (words.empty()) throw CLI::ValidationError(known);
   if (!words.front().starts_with("-") && std::find(verbs.begin(), verbs.end(), words.front()) == verbs.end()) {
-    const InputKind* kind = kind_of_input(words[0]);
+    const auto file = std::ranges::find_if(words, kind_of_input);
     throw CLI::ValidationError(known + "; found " + words[0] +
-                               (kind == nullptr ? "" : "; try: " + command_for(*kind, words[0])));
+                               (file == words.end() ? "" : "; try: " + command_for(*kind_of_input(*file), *file)));
   }
   // Maelstrom's --nodes takes names, but a lone number is surely a count.
   for (std::size_t at = 1; at < words.size() && std::ranges::count(words, "--node-count") == 0; ++at) {

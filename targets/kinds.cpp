@@ -66,7 +66,7 @@ constexpr std::string_view kOfSpecification = "verify tour explore attack simula
 constexpr InputKind kInputKinds[] = {
     {"a trace", Target::kProtocol, ".trace.jsonl", nullptr,
      "replay test conform export attack tour explore simulate up load gateway", "trace viewer", "", "", "",
-     records_violation},
+     records_violation, ".html"},
     {"a scenario", Target::kProtocol, ".scenario", nullptr, "test", "trace viewer"},
     {"a run of servers", Target::kServers, ".faults.json", nullptr, "replay test", "timeline", "", "", "",
      records_violation},
@@ -91,11 +91,11 @@ constexpr InputKind kInputKinds[] = {
      [](const Glance& file) { return file.mentions("ProcessesLocations"); }, "verify tour synthesize", "diagram"},
     {"a first-order model", Target::kFirstOrder, ".pyv", nullptr, "verify tour", "diagram", "", "starters/starter.pyv"},
     {"a TLA+ specification", Target::kSpecification, ".tla", nullptr, kOfSpecification, "steps", "",
-     "starters/starter.tla starters/starter.cfg"},
+     "starters/starter.tla starters/starter.cfg", "", nullptr, ".cfg"},
     {"a Quint specification", Target::kSpecification, ".qnt", nullptr, kOfSpecification, "steps", "",
      "starters/starter.qnt"},
     {"a protocol in C++", Target::kProtocol, "/ .hpp", [](const Glance& file) { return file.holds(".hpp"); }, kOfCode,
-     "trace viewer", "--source", "starter"},
+     "trace viewer", "--source", "starter", "", nullptr, ".cpp .cc .h"},
     {"a protocol in Python", Target::kProtocol, ".py /", is_python_protocol, kOfCode, "trace viewer", "--source",
      "python/starter"},
     {"a protocol in Go", Target::kProtocol, ".go /", [](const Glance& file) { return file.holds(".go"); }, kOfCode,
@@ -160,6 +160,13 @@ std::string stem_of_finding(const std::filesystem::path& file) {
   return kind != nullptr && kind->is_finding != nullptr && file.extension() != ".edn" && kind->is_finding(seen)
              ? seen.stem
              : "";
+}
+
+nlohmann::json header_of_trace(const std::filesystem::path& file) {
+  std::string line;
+  if (std::error_code absent; is_regular_file(file, absent)) std::getline(std::ifstream(file), line);
+  const nlohmann::json header = nlohmann::json::parse(line, nullptr, false);
+  return header.is_object() ? header : nullptr;
 }
 
 bool lists_word(std::string_view list, std::string_view word) {

@@ -5,6 +5,8 @@
 #include <span>
 #include <string_view>
 
+#include <nlohmann/json.hpp>
+
 namespace parley::cli {
 
 // What runs an input. Options belong to one or more of these.
@@ -33,6 +35,7 @@ struct InputKind {
   std::string_view starter = {};                // in examples/: a folder, or files
   std::string_view kit = {};                    // the library that a starter is given
   bool (*is_finding)(const Glance&) = nullptr;  // for what verbs write
+  std::string_view parts = {};                  // endings of files that belong to one, and are no input by themselves
 
   bool takes(std::string_view verb) const;
   std::string_view first_verb() const { return verbs.substr(0, verbs.find(' ')); }
@@ -45,6 +48,9 @@ const InputKind* kind_of_input(const std::filesystem::path& path);
 
 // If a verb has written this file for a violation, its path without the ending; else empty.
 std::string stem_of_finding(const std::filesystem::path& file);
+
+// The object in the first line of a file, as a trace has one; else null. It leaves pipes unread.
+nlohmann::json header_of_trace(const std::filesystem::path& file);
 
 bool lists_word(std::string_view list, std::string_view word);
 bool file_mentions(const std::filesystem::path& file, std::string_view text);

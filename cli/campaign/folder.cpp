@@ -12,16 +12,6 @@ namespace {
 
 using Paths = std::vector<std::filesystem::path>;
 
-Paths files_named(const std::filesystem::path& folder, const char* pattern) {
-  Paths files;
-  std::error_code absent;
-  for (const auto& entry : std::filesystem::directory_iterator(folder, absent))
-    if (fnmatch(pattern, entry.path().filename().c_str(), FNM_EXTMATCH) == 0 && entry.is_regular_file(absent))
-      files.push_back(entry.path());
-  std::ranges::sort(files);
-  return files;
-}
-
 bool is_unfinished(const std::filesystem::path& journal) {
   const nlohmann::json object = nlohmann::json::parse(std::ifstream(journal), nullptr, false);
   return !object.contains("is_complete") || object["is_complete"] != true;
@@ -46,6 +36,16 @@ CampaignLock::CampaignLock(const std::filesystem::path& folder) {
 
 CampaignLock::~CampaignLock() {
   if (descriptor_ >= 0) close(descriptor_);
+}
+
+Paths files_named(const std::filesystem::path& folder, const std::string& pattern) {
+  Paths files;
+  std::error_code absent;
+  for (const auto& entry : std::filesystem::directory_iterator(folder, absent))
+    if (fnmatch(pattern.c_str(), entry.path().filename().c_str(), FNM_EXTMATCH) == 0 && entry.is_regular_file(absent))
+      files.push_back(entry.path());
+  std::ranges::sort(files);
+  return files;
 }
 
 Paths journals_in(const std::filesystem::path& folder) {

@@ -22,6 +22,9 @@ class CampaignLock {
   bool is_refused_ = false;
 };
 
+// The regular files in a folder whose names match an extended pattern of fnmatch, in order.
+std::vector<std::filesystem::path> files_named(const std::filesystem::path& folder, const std::string& pattern);
+
 // The journals in a folder, by name.
 std::vector<std::filesystem::path> journals_in(const std::filesystem::path& folder);
 

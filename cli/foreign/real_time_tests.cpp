@@ -54,9 +54,7 @@ VerbResult test_real_time_traces(const Command& command, const std::vector<std::
                      "expected no --strict or --set: a run in real time has no fixed steps");
   driver::Plan plan{.budget = {command.runs, command.effort}, .stop = &stop};
   if (!command.runs && !command.effort) plan.budget.runs = kReruns;
-  VerbResult all;
-  all.verb = command.verb;
-  all.file = traces.front();
+  VerbResult all = empty_result(command.verb, traces.front());
   for (const std::filesystem::path& file : traces) {
     const world::Trace trace = world::read_trace(file);
     const Experiment experiment = experiment_of(trace, file);

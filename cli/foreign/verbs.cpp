@@ -7,7 +7,6 @@
 #include "cli/foreign/concurrency.hpp"
 #include "cli/foreign/real_time_tests.hpp"
 #include "cli/foreign/run_report.hpp"
-#include "cli/foreign/starter.hpp"
 #include "cli/output.hpp"
 #include "cli/result/settle.hpp"
 #include "cli/testing/verbs.hpp"
@@ -292,14 +291,6 @@ int test_program(Command command, const ForeignCommand& given, const std::atomic
   });
 }
 
-bool is_foreign_trace(const std::filesystem::path& file) {
-  std::string header(std::size_t{1} << 16, '\0');
-  if (std::filesystem::is_regular_file(file))
-    std::ifstream(file).getline(header.data(), static_cast<std::streamsize>(header.size()));
-  header.resize(header.find('\0'));
-  return foreign::string_of(foreign::member_of(header, "protocol")) == foreign::kProtocolName;
-}
-
 }  // namespace
 
 int with_nodes(Command command, const ForeignCommand& given, const VerbWithNodes& verb) {
@@ -321,12 +312,7 @@ int with_nodes(Command command, const ForeignCommand& given, const VerbWithNodes
 }
 
 std::optional<int> run_foreign(const Command& command, const ForeignCommand& given, const std::atomic<bool>& stop) {
-  if (given.bin.empty()) {
-    if (command.verb == "replay" && command.source.empty() && is_foreign_trace(command.files.front()))
-      throw InputError(command.files.front().string(), "",
-                       "a trace never names a program to run; add --bin PROGRAM, or view it with parley report DIR");
-    return std::nullopt;
-  }
+  if (given.bin.empty()) return std::nullopt;
   if (ranks() != nullptr)
     throw InputError("command line", "--bin",
                      "expected one process, not several MPI ranks, which would share the nodes' logs; give each job "

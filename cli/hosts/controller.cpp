@@ -1,5 +1,4 @@
 // The controller: runs every point on the fleet, keeps what is finished, and reports.
-#include <cstdlib>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <set>
@@ -17,6 +16,7 @@
 #include "cli/sweeps/run_sweep.hpp"
 #include "deploy/cluster/cluster_folder.hpp"
 #include "experiment/sweeps/quantas/quantas.hpp"
+#include "support/environment.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/streams.hpp"
@@ -33,8 +33,7 @@ std::vector<Host> read_hosts(const HostsCommand& given) {
   if (!given.hosts_file.empty())
     return read_host_file(given.hosts_file, [](const std::string& text) { complain("warning: " + text); });
   std::string list = fmt::to_string(fmt::join(given.hosts, ","));
-  const char* const allocation = std::getenv("SLURM_JOB_NODELIST");  // NOLINT(concurrency-mt-unsafe): nobody sets any
-  if (list.empty() && given.launcher == "srun" && allocation != nullptr) list = allocation;
+  if (list.empty() && given.launcher == "srun") list = variable_or("SLURM_JOB_NODELIST");
   if (list.empty() && given.launcher != "ssh")
     throw InputError("command line", "--launcher", "expected --hosts or --hosts-file, or for srun an allocation");
   if (list.empty()) return {Host()};

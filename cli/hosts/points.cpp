@@ -134,12 +134,7 @@ Points read_points(const Command& command, const HostsCommand& given) {
   if (command.verb == "load") prepare_searches(given, points.all);
   points.plain = points.all;
   for (SweepPoint& point : points.all) {
-    try {
-      check_point(command, given, point);
-    } catch (const InputError& error) {
-      if (point.at.empty()) throw;
-      throw InputError(error.file(), error.place(), fmt::format("{} (where {})", error.expectation(), point.label()));
-    }
+    check_at_point(point, [&] { check_point(command, given, point); });
     if (point.at.empty()) point.at.emplace_back("protocol", point.experiment.protocol);
     for (const std::string& note : point.notes)
       if (!command.quiet) complain("warning: " + note);

@@ -130,10 +130,7 @@ VerbResult simulate_job(const Job& job, const std::atomic<bool>& stop) {
   const Clock::time_point begin = Clock::now();
   const LoadedRun run = run_under_load(store, *job.load, job.seed, stop);
   const LoadFigures& found = run.figures;
-  VerbResult result;
-  result.verb = "load";
-  result.file = store.file.string();
-  result.seed = job.seed;
+  VerbResult result = empty_result("load", store.file, job.seed);
   add_simulated_figures(found, result);
   add_simulated_verdicts(store, run, result);
   result.seconds = std::chrono::duration<double>(Clock::now() - begin).count();

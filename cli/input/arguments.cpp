@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 #include <fstream>
 
+#include "cli/campaign/folder.hpp"
 #include "cli/input/nemesis.hpp"
 #include "cli/verb_table.hpp"
 #include "experiment/modules/installation.hpp"
@@ -58,13 +59,44 @@ std::string advice_on_need(const InputKind& kind, const std::string& file, const
   return "";
 }
 
-// For a file of no kind that is not meant to be JSON.
-std::string advice_on_unknown(const std::filesystem::path& file) {
+// For a file of no kind. Other verbs than those for code also read files that the table does not know.
+std::string advice_on_unknown(const std::filesystem::path& file, bool runs_code) {
   if (char first = 0; file.extension() == ".json" || (std::ifstream(file) >> first && first == '{')) return "";
-  if (file.extension() != ".cfg") return "it is of no kind that Parley knows; see parley list --kinds";
-  const std::filesystem::path module = std::filesystem::path(file).replace_extension(".tla");
-  return "name the module, and this file after --config; try: " +
-         shell_line({"parley", "verify", module, "--config", file});
+  for (const InputKind& kind : input_kinds()) {
+    if (!lists_word(kind.parts, file.extension().native())) continue;
+    const std::string_view ending = kind.endings.substr(kind.endings.rfind(' ') + 1);
+    const std::filesystem::path whole = std::filesystem::path(file).replace_extension(ending);
+    const std::string what = fmt::format("for {}, name its {} file", kind.name, ending);
+    if (kind_of_input(whole) != nullptr) return what + "; try: " + command_for(kind, whole);
+    if (!kind.starter.empty()) return what + ", or write a starter with parley new";
+  }
+  return runs_code ? "it is of no kind that Parley knows; see parley list --kinds" : "";
+}
+
+// The first file in the folder that the verb takes, or else any input.
+std::string advice_on_folder(const std::filesystem::path& folder, const std::string& verb) {
+  std::string other;
+  for (const std::filesystem::path& file : files_named(folder, "*")) {
+    const InputKind* kind = kind_of_input(file);
+    if (kind == nullptr || kind->option == "--source") continue;  // with a protocol, the folder would have a kind
+    if (kind->first_verb() == verb) return "name a file in it; try: " + command_for(*kind, file);
+    if (other.empty()) other = "name a file in it; try: " + command_for(*kind, file);
+  }
+  return other.empty() ? "it holds nothing that Parley knows; write a starter with parley new" : other;
+}
+
+std::string advice_on_missing(const std::filesystem::path& word) {
+  if (is_name_of_fault(word.native()))
+    return "a fault is given as in --nemesis " + word.native() + ", and several with commas alone";
+  const std::string name = word.filename();
+  if (name == "..." || name.find('*') != std::string::npos) return "name one file or folder, and no pattern";
+  for (const std::filesystem::path& file : files_named(word.has_parent_path() ? word.parent_path() : ".", "*")) {
+    const std::string own = file.filename();
+    if ((name.starts_with(own) || name == file.stem() || has_like_letters(own, name, 1)) &&
+        kind_of_input(file) != nullptr)
+      return "did you mean " + (word.parent_path() / own).native() + "?";
+  }
+  return "";
 }
 
 // For values that the shell may have split or stripped of their quotes.
@@ -87,18 +119,13 @@ std::string advice_on_values(const std::vector<std::string>& words, const CLI::A
   return "";
 }
 
-// For an argument of no kind, where the verb expects code or an experiment.
-std::string advice_on_stray(const std::string& word) {
-  if (is_name_of_fault(word)) return "a fault is given as in --nemesis " + word + ", and several with commas alone";
-  std::error_code no_folder;
-  if (std::filesystem::is_regular_file(word, no_folder)) return advice_on_unknown(word);
-  for (const char* ending : {".py", ".json", ".go", ".rs", ".tla", ".qnt"})
-    if (kind_of_input(word + ending) != nullptr) return "did you mean " + word + ending + "?";
-  const std::set<std::filesystem::path> files(std::filesystem::directory_iterator(word, no_folder), {});
-  for (const std::filesystem::path& file : files)
-    if (const InputKind* kind = kind_of_input(file); kind != nullptr && kind->target != Target::kProtocol)
-      return word + " holds no protocol; try: " + command_for(*kind, file);
-  return no_folder ? "" : word + " holds no protocol; name a file in it, or write one with parley new";
+// For an argument of no kind.
+std::string advice_on_stray(const std::string& word, const std::string& verb, bool runs_code) {
+  std::error_code absent;
+  if (std::filesystem::is_directory(word, absent))
+    return verb_row(verb).has(VerbRow::kFolders) ? "" : advice_on_folder(word, verb);
+  if (std::filesystem::is_regular_file(word, absent)) return advice_on_unknown(word, runs_code);
+  return advice_on_missing(word);
 }
 
 const InputKind* kind_of_option(const std::vector<std::string>& words) {
@@ -119,57 +146,103 @@ std::string likely_workload(const std::filesystem::path& node) {
   return "lin-kv";
 }
 
+bool names_workload(const std::vector<std::string>& words) {
+  return has_word_starting(words, "-w") || has_word_starting(words, "--workload");
+}
+
 void warn_of_workload(const std::vector<std::string>& words, const std::string& node) {
-  const bool is_default = !has_word_starting(words, "-w") && !has_word_starting(words, "--workload");
-  if (words.front() != "attack" || (!is_default && !has_word_starting(words, "lin-kv"))) return;
+  if (words.front() != "attack" || has_word_starting(words, "--from")) return;
+  if (names_workload(words) && !has_word_starting(words, "lin-kv")) return;
   if (const std::string likely = likely_workload(node); likely != "lin-kv" && !file_mentions(node, "write_ok"))
     complain(
         fmt::format("warning: the workload is lin-kv, but {} seems to be written for --workload {}", node, likely));
 }
 
+class Placement {
+ public:
+  Placement(std::vector<std::string>& words, const CLI::App& app) : words_(words), app_(app) {}
+
+  NamedInput run() {
+    for (std::size_t at = 1; at < words_.size() && words_[at] != "--" && !is_over_; ++at) {
+      if (expects_value(app_, words_[at - 1])) {
+        if (lists_word("--source --bin --servers", words_[at - 1])) take_value(words_[at - 1], words_[at]);
+      } else if (!has_program_ && !words_[at].starts_with('-') && take_argument(at)) {
+        ++at;
+      }
+    }
+    input_.wants_report =
+        !is_over_ && words_.front() == "tour" && input_.kind != nullptr && !input_.kind->takes("explore");
+    if (input_.wants_report) words_.front() = input_.kind->first_verb();
+    return input_;
+  }
+
+ private:
+  void take_value(const std::string& option, const std::string& file) {
+    const InputKind* kind = kind_of_input(file);
+    if (kind == nullptr) return;
+    if (kind->option != option && !input_.is_refused) input_.advice = advice_on(*kind, file, verb_);
+    if (kind->option == option && runs_code_) accept(*kind, file);
+  }
+
+  // Returns whether an option has been put before it.
+  bool take_argument(std::size_t at) {
+    const std::string file = words_[at] = runs_code_ ? example_or_file(words_[at]).native() : words_[at];
+    const InputKind* kind = kind_of_input(file);
+    const bool leads = std::exchange(is_first_, false);
+    if (kind == nullptr && (runs_code_ || leads) && input_.advice.empty())
+      input_.advice = advice_on_stray(file, verb_.get_name(), runs_code_);
+    if (kind == nullptr) return false;
+    const bool lacks_workload = kind->target == Target::kNodes && !names_workload(words_);
+    if (!kind->takes(verb_.get_name()) || lacks_workload) {
+      if (!input_.is_refused) input_.advice = advice_on(*kind, file, verb_);
+      input_.is_refused |= !std::filesystem::is_directory(file);  // a folder may also hold findings
+      if (lacks_workload) input_.advice.insert(0, "a node needs --workload, which says what its clients ask for; ");
+    }
+    if (!kind->takes(verb_.get_name()) || !accept(*kind, file, lacks_workload)) return false;
+    if (words_.size() == 2 && !lacks_workload) input_.advice = advice_on_need(*kind, file, verb_.get_name());
+    has_program_ = kind->target == Target::kNodes;
+    const auto word = words_.begin() + static_cast<std::ptrdiff_t>(at);
+    if (!kind->option.empty()) words_.insert(word, std::string(kind->option));
+    // Otherwise an option with several values, such as --set, would take the file for one more.
+    if (kind->option.empty() && (leads || runs_code_)) std::rotate(words_.begin() + 1, word, word + 1);
+    return !kind->option.empty();
+  }
+
+  // False if it is a second thing to check.
+  bool accept(const InputKind& kind, const std::string& file, bool lacks_workload = false) {
+    std::string found;
+    if (!kind.option.empty() && std::exchange(has_code_, true)) found = "also " + file + "; give each its own command";
+    if (runs_code_ && input_.kind != nullptr && input_.kind->target != kind.target)
+      found = fmt::format("{} and {}", input_.kind->name, kind.name);
+    is_over_ = !found.empty();
+    if (is_over_) input_ = {&kind, "expected one thing to check, found " + found, true};
+    if (input_.kind == nullptr) input_.kind = &kind;
+    if (!is_over_ && kind.target == Target::kNodes && !lacks_workload) warn_of_workload(words_, file);
+    return !is_over_;
+  }
+
+  std::vector<std::string>& words_;
+  const CLI::App& app_;
+  const CLI::App& verb_ = *app_.get_subcommand(words_.front());
+  bool runs_code_ = verb_.get_option_no_throw("EXPERIMENT") != nullptr;
+  NamedInput input_{runs_code_ ? kind_of_option(words_) : nullptr, advice_on_values(words_, verb_)};
+  bool has_program_ = input_.kind != nullptr;  // further arguments are its own
+  bool is_first_ = true;
+  bool has_code_ = false;
+  bool is_over_ = false;
+};
+
 }  // namespace
 
 NamedInput place_arguments(std::vector<std::string>& words, const CLI::App& app) {
-  const CLI::App& verb = *app.get_subcommand(words.front());
-  if (verb_row(words.front()).has(VerbRow::kWritesFile)) return {};
-  const bool runs_code = verb.get_option_no_throw("EXPERIMENT") != nullptr;
-  NamedInput input{runs_code ? kind_of_option(words) : nullptr, advice_on_values(words, verb)};
-  bool has_program = input.kind != nullptr;  // further arguments are its own
-  bool is_first = true;
-  bool has_code = false;
-  for (auto word = words.begin() + 1; word != words.end() && *word != "--"; ++word) {
-    const bool is_value = expects_value(app, word[-1]);
-    if (is_value ? !lists_word("--source --bin --servers", word[-1]) : has_program || word->starts_with('-')) continue;
-    if (runs_code && !is_value) *word = example_or_file(*word);
-    const InputKind* kind = kind_of_input(*word);
-    const bool leads = !is_value && std::exchange(is_first, false);
-    if (kind == nullptr && runs_code && !is_value && input.advice.empty()) input.advice = advice_on_stray(*word);
-    if (kind == nullptr) continue;
-    const bool lacks_workload = !is_value && kind->target == Target::kNodes && !has_word_starting(words, "-w") &&
-                                !has_word_starting(words, "--workload");
-    if (is_value ? kind->option != word[-1] : !kind->takes(verb.get_name()) || lacks_workload) {
-      if (!input.is_refused) input.advice = advice_on(*kind, *word, verb);
-      input.is_refused |= !is_value && !std::filesystem::is_directory(*word);  // a folder may also hold findings
-      if (lacks_workload) input.advice.insert(0, "a node needs --workload, which says what its clients ask for; ");
-    }
-    if (is_value ? !runs_code || kind->option != word[-1] : !kind->takes(verb.get_name())) continue;
-    if (runs_code && input.kind != nullptr && input.kind->target != kind->target)
-      return {kind, fmt::format("expected one thing to check, found {} and {}", input.kind->name, kind->name), true};
-    if (!kind->option.empty() && std::exchange(has_code, true))
-      return {kind, fmt::format("expected one thing to check, found also {}; give each its own command", *word), true};
-    if (input.kind == nullptr) input.kind = kind;
-    if (kind->target == Target::kNodes && !lacks_workload && !has_word_starting(words, "--from"))
-      warn_of_workload(words, *word);
-    if (is_value) continue;
-    if (words.size() == 2 && !lacks_workload) input.advice = advice_on_need(*kind, *word, verb.get_name());
-    if (!kind->option.empty()) word = words.insert(word, std::string(kind->option)) + 1;
-    has_program = kind->target == Target::kNodes;
-    // Otherwise an option with several values, such as --set, would take the file for one more.
-    if (kind->option.empty() && (leads || runs_code)) std::rotate(words.begin() + 1, word, word + 1);
-  }
-  input.wants_report = words.front() == "tour" && input.kind != nullptr && !input.kind->takes("explore");
-  if (input.wants_report) words.front() = input.kind->first_verb();
-  return input;
+  return verb_row(words.front()).has(VerbRow::kWritesFile) ? NamedInput() : Placement(words, app).run();
+}
+
+bool has_like_letters(const std::string& one, const std::string& other, std::size_t most_differing) {
+  std::string differing;
+  std::ranges::set_symmetric_difference(std::multiset(one.begin(), one.end()),
+                                        std::multiset(other.begin(), other.end()), std::back_inserter(differing));
+  return differing.size() <= most_differing;
 }
 
 std::string command_for(const InputKind& kind, const std::filesystem::path& file) {

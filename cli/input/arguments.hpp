@@ -17,6 +17,9 @@ struct NamedInput {
 // Puts its option before an argument that is code. `words` begin with the verb.
 NamedInput place_arguments(std::vector<std::string>& words, const CLI::App& app);
 
+// Whether one may be a misspelling of the other: in any order, they differ in no more than so many letters.
+bool has_like_letters(const std::string& one, const std::string& other, std::size_t most_differing);
+
 // A command that takes the file.
 std::string command_for(const InputKind& kind, const std::filesystem::path& file);
 

@@ -8,11 +8,7 @@
 namespace parley::cli {
 
 VerbResult SpecContext::empty_result() const {
-  VerbResult result;
-  result.verb = command.verb;
-  result.file = command.files.front().string();
-  result.seed = command.seed.value_or(1);
-  return result;
+  return cli::empty_result(command);
 }
 
 AdaptCampaign SpecContext::prepare(const Experiment& experiment) const {

@@ -1,8 +1,8 @@
 #include "cli/sweeps/earlier_sweep.hpp"
 
-#include <fnmatch.h>
 #include <fstream>
 
+#include "cli/campaign/folder.hpp"
 #include "cli/sweeps/run_sweep.hpp"
 #include "experiment/kept_files.hpp"
 
@@ -28,16 +28,9 @@ void move_sweep_aside(const std::filesystem::path& out, bool measures) {
   constexpr const char* kOfMeasured =
       "@(@(timeline|faults|nodes|prediction).csv|@(latency_p@(50|99)?(-n+([0-9]))|prediction-+([0-9])).svg)";
   const bool has_measured = stored_sweep_in(out).contains("hosts");
-  std::vector<std::filesystem::path> paths;
-  std::error_code absent;
-  for (const auto& entry : std::filesystem::directory_iterator(out, absent)) {
-    const auto is = [&](const char* names) {
-      return fnmatch(names, entry.path().filename().c_str(), FNM_EXTMATCH) == 0;
-    };
-    if (entry.is_regular_file(absent) && (is(kOfAnySweep) || ((measures || has_measured) && is(kOfMeasured))))
-      paths.push_back(entry.path());
-  }
-  if (has_measured && !exists(out / kUnfinishedRuns, absent)) paths.push_back(out / "runs");
+  std::vector<std::filesystem::path> paths = files_named(out, kOfAnySweep);
+  if (measures || has_measured) std::ranges::move(files_named(out, kOfMeasured), std::back_inserter(paths));
+  if (std::error_code absent; has_measured && !exists(out / kUnfinishedRuns, absent)) paths.push_back(out / "runs");
   move_aside_within(out, paths);
 }
 

@@ -95,15 +95,16 @@ std::vector<std::string> names_in(const json& points, const char* member) {
   return {names.begin(), names.end()};
 }
 
+void check_at_point(const SweepPoint& point, const std::function<void()>& check) try {
+  check();
+} catch (const InputError& error) {
+  if (point.at.empty()) throw;
+  throw InputError(error.file(), error.place(), fmt::format("{} (where {})", error.expectation(), point.label()));
+}
+
 void check_points(std::vector<SweepPoint>& points) {
-  for (SweepPoint& point : points) {
-    try {
-      find_protocol(point.experiment).validate(point.experiment);
-    } catch (const InputError& error) {
-      if (point.at.empty()) throw;
-      throw InputError(error.file(), error.place(), fmt::format("{} (where {})", error.expectation(), point.label()));
-    }
-  }
+  for (SweepPoint& point : points)
+    check_at_point(point, [&] { find_protocol(point.experiment).validate(point.experiment); });
 }
 
 unsigned threads_within_memory(const std::vector<SweepPoint>& points, unsigned threads) {

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -13,6 +14,9 @@
 #include "experiment/sweeps/sweep.hpp"
 
 namespace parley::cli {
+
+// Adds the label of the point, if it has one, to an InputError of `check`.
+void check_at_point(const SweepPoint& point, const std::function<void()>& check);
 
 // Throws InputError when a point is no instance of its protocol.
 void check_points(std::vector<SweepPoint>& points);

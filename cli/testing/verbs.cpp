@@ -40,10 +40,7 @@ int run_test(const Command& command, const std::atomic<bool>& stop, const Attach
         scenarios.emplace_back(load_scenario(read_scenario(file), {}, command.settings)).experiment;
     refuse_missing_links(find_protocol(experiment), experiment);
   }
-  VerbResult all;
-  all.verb = command.verb;
-  all.file = command.files.front().string();
-  all.seed = command.seed.value_or(1);
+  VerbResult all = empty_result(command);
   std::list<VerbResult> results;  // the explanations point into them
   ExplainedTraces explained;
   std::set<std::string> names;

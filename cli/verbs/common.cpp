@@ -9,6 +9,18 @@
 
 namespace parley::cli {
 
+VerbResult empty_result(std::string_view verb, std::string file, std::uint64_t seed) {
+  VerbResult result;
+  result.verb = verb;
+  result.file = std::move(file);
+  result.seed = seed;
+  return result;
+}
+
+VerbResult empty_result(const Command& command) {
+  return empty_result(command.verb, command.files.front(), command.seed.value_or(1));
+}
+
 VerbOptions verb_options(const Command& command, const Experiment& experiment, const std::atomic<bool>& stop) {
   VerbOptions options;
   options.seed = command.seed.value_or(experiment.seed.value_or(1));

@@ -14,6 +14,7 @@
 #include "cli/verbs/run_study.hpp"
 #include "experiment/kept_files.hpp"
 #include "experiment/ranks.hpp"
+#include "targets/kinds.hpp"
 
 namespace parley::cli {
 
@@ -26,17 +27,11 @@ bool is_any_or(const std::string& wanted, const nlohmann::json& found) {
 // By its name, then by its first line. Of any protocol where `protocol` is empty.
 bool is_trace_of(const std::filesystem::path& file, std::string_view verb, const std::string& protocol) {
   const std::string name = file.filename().string();
-  const bool named = name.starts_with(verb) && name.ends_with(".trace.jsonl");
-  std::error_code error;
-  if (!named || !std::filesystem::is_regular_file(file, error)) return false;
-  std::ifstream in(file);
-  std::string line;
-  std::getline(in, line);
-  const nlohmann::json header = nlohmann::json::parse(line, nullptr, false);
-  if (!header.is_object() || !header.contains("parley_trace")) return false;
-  const nlohmann::json engine = header.value("engine", nlohmann::json());
-  return (engine == verb || (verb == "explore" && engine == "attack")) &&  // explore may run a campaign
-         is_any_or(protocol, header.value("protocol", nlohmann::json()));
+  if (!name.starts_with(verb) || !name.ends_with(".trace.jsonl")) return false;
+  nlohmann::json header = header_of_trace(file);
+  const bool is_of_verb =
+      header["engine"] == verb || (verb == "explore" && header["engine"] == "attack");  // explore may run a campaign
+  return header.contains("parley_trace") && is_of_verb && is_any_or(protocol, header["protocol"]);
 }
 
 // Of any study where `study` is empty.
@@ -50,40 +45,21 @@ bool is_case_of(const std::filesystem::path& file, std::string_view verb, const 
   return experiment.is_object() && is_any_or(study, experiment.value("study", nlohmann::json()));
 }
 
-template <class Wanted>
-std::vector<std::filesystem::path> files_in(const std::filesystem::path& folder, const Wanted& is_wanted_file) {
-  std::vector<std::filesystem::path> files;
-  std::error_code error;
-  for (const auto& entry : std::filesystem::directory_iterator(folder, error))
-    if (is_wanted_file(entry.path())) files.push_back(entry.path());
-  return files;
-}
-
-// A folder tells of one simulation, be it of one experiment, a sweep or a study.
-std::vector<std::filesystem::path> simulations_in(const std::filesystem::path& folder) {
-  return files_in(folder, [](const std::filesystem::path& file) {
-    return is_trace_of(file, "simulate", "") || is_case_of(file, "simulate", "");
-  });
-}
-
-std::vector<std::filesystem::path> findings_in(const std::filesystem::path& folder, const Experiment& experiment,
-                                               std::string_view verb) {
-  const auto is_of = experiment.is_study ? is_case_of : is_trace_of;
-  return files_in(folder, [&](const std::filesystem::path& file) { return is_of(file, verb, experiment.protocol); });
-}
-
 }  // namespace
 
 void remove_earlier_findings(const Command& command, const Experiment& experiment, std::string_view verb) {
   if (ranks() != nullptr && ranks()->rank() > 0) return;
   if (verb == "attack") clear_earlier_campaign(command);
   if (verb == "simulate" && verb_of_sweep_in(command.out) == verb) move_sweep_aside(command.out);
-  const std::vector<std::filesystem::path> earlier =
-      verb == "simulate" ? simulations_in(command.out) : findings_in(command.out, experiment, verb);
+  const auto is_earlier = [&](const std::filesystem::path& file) {
+    // A folder tells of one simulation, be it of one experiment, a sweep or a study.
+    if (verb == "simulate") return is_trace_of(file, verb, "") || is_case_of(file, verb, "");
+    return (experiment.is_study ? is_case_of : is_trace_of)(file, verb, experiment.protocol);
+  };
   std::error_code error;
   std::vector<std::filesystem::path> kept;
-  for (const std::filesystem::path& file : earlier) {
-    if (std::filesystem::equivalent(file, command.files.front(), error)) continue;
+  for (const std::filesystem::path& file : files_named(command.out, "*")) {
+    if (!is_earlier(file) || std::filesystem::equivalent(file, command.files.front(), error)) continue;
     if (!is_sample_trace(file)) {
       std::ranges::move(files_of_trace(file), std::back_inserter(kept));
       continue;

@@ -56,9 +56,7 @@ std::string first_order_run_text(const std::string& model, const std::string& pr
 int replay_first_order_run(const Command& command) {
   if (command.files.size() > 1)
     throw InputError(command.files[1].string(), "", "expected one counterexample at a time");
-  VerbResult result;
-  result.verb = "replay";
-  result.file = command.files.front().string();
+  VerbResult result = empty_result("replay", command.files.front());
   const nlohmann::json document = faults::read_json_file(result.file);
   const faults::Place root(document, result.file);
   const bool is_run_1 =

@@ -1,19 +1,16 @@
 #include "cli/verbs/other_release.hpp"
 
 #include <fmt/format.h>
-#include <fstream>
 #include <string>
+
+#include "targets/kinds.hpp"
 
 namespace parley::cli {
 
 // Releases up to 0.2 do not name themselves. A pipe cannot be read again.
 bool is_of_other_release(const std::filesystem::path& trace_file) {
-  if (!std::filesystem::is_regular_file(trace_file)) return false;
-  std::ifstream in(trace_file);
-  std::string line;
-  std::getline(in, line);
-  const nlohmann::json header = nlohmann::json::parse(line, nullptr, false);
-  return header.is_object() && header.value("release", nlohmann::json()) != world::header_to_json({}).at("release");
+  nlohmann::json header = header_of_trace(trace_file);
+  return header.is_object() && header["release"] != world::header_to_json({}).at("release");
 }
 
 void report_as_recorded(const world::Trace& recorded, VerbResult& result) {

@@ -80,10 +80,7 @@ std::string cut_short(const std::string& note) {
 
 VerbResult to_result(const Experiment& experiment, const StudyEntry& entry, StudyVerb verb, std::uint64_t seed,
                      const StudyOutcome& outcome, double seconds, bool was_stopped) {
-  VerbResult result;
-  result.verb = to_string(verb);
-  result.file = experiment.file.string();
-  result.seed = seed;
+  VerbResult result = empty_result(to_string(verb), experiment.file, seed);
   result.seconds = seconds;
   result.metrics = outcome.metrics;
   for (const StudyVerdict& verdict : outcome.verdicts)

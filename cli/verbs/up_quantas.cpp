@@ -45,11 +45,7 @@ VerbResult run_tests(const Command& command, const SweepPoint& point, const std:
 
 void check_quantas_point(const SweepPoint& point, bool quiet) {
   const ProtocolEntry& entry = find_protocol(point.experiment);
-  try {
-    refuse_missing_links(entry, point.experiment);
-  } catch (const InputError& error) {
-    throw InputError(error.file(), error.place(), fmt::format("{} (where {})", error.expectation(), point.label()));
-  }
+  check_at_point(point, [&] { refuse_missing_links(entry, point.experiment); });
   if (quiet) return;
   for (const std::string& note : point.notes) complain("warning: " + note);
   if (const std::string obstacle = why_too_large(point.experiment, entry); !obstacle.empty())

@@ -72,9 +72,6 @@ class HistoryChecks {
     if (command.initial == "any") options_.initial.reset();
     if (command.max_memory_mib) options_.limits.max_bytes = *command.max_memory_mib << 20;
     options_.limits.must_stop = [&stop] { return stop.load(); };
-    result_.verb = command.verb;
-    result_.file = command.files.front().string();
-    result_.seed = command.seed.value_or(1);
   }
 
   // An unreadable file does not cost the verdicts of the others.
@@ -247,7 +244,7 @@ class HistoryChecks {
   const std::atomic<bool>& stop_;
   history::CheckOptions options_;
   std::chrono::steady_clock::time_point begin_;  // of the work for the next verdict
-  VerbResult result_;
+  VerbResult result_ = empty_result(command_);
   std::set<std::string> names_;
 };
 

@@ -133,10 +133,7 @@ VerbResult conform_trace(const world::Trace& trace, const std::string& file, con
   const bool stopped = stop.load();  // then there are none
   const conform::ConformResult found = conform::check_conformance(model, projections);
 
-  VerbResult result;
-  result.verb = "conform";
-  result.file = file;
-  result.seed = trace.seed;
+  VerbResult result = empty_result("conform", file, trace.seed);
   result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
   PropertyVerdict verdict{"conformance", found.conforms ? Verdict::kHolds : Verdict::kViolated, result.seconds, ""};
   if (!found.conforms) {

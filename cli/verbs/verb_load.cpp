@@ -120,9 +120,7 @@ void judge(const Command& command, const history::KvHistory& operations, const s
 }
 
 int judge_file(const Command& command, const std::atomic<bool>& stop) {
-  VerbResult result;
-  result.verb = command.verb;
-  result.file = command.store.judge.string();
+  VerbResult result = empty_result(command.verb, command.store.judge);
   if (const auto file = read_history_until(command.store.judge, stop)) {
     result.metrics["operations"] = static_cast<double>(file->operations.size());
     if (file->other_lines > 0) result.metrics["ignored_lines"] = static_cast<double>(file->other_lines);

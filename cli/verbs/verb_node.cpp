@@ -1,7 +1,6 @@
 // `node` and `keygen`: one process of a cluster, and its identity.
 #include <algorithm>
 #include <fmt/format.h>
-#include <fstream>
 #include <utility>
 
 #include "cli/command.hpp"
@@ -17,6 +16,7 @@
 #include "net/tcp/cluster.hpp"
 #include "net/tcp/identity.hpp"
 #include "support/error.hpp"
+#include "targets/kinds.hpp"
 
 namespace parley::cli {
 
@@ -86,9 +86,7 @@ void require_log(const NodeOptions& options) {
 // A guarded client takes steps that such a trace could not replay. Servers are guarded whatever their trace says.
 bool is_client_of_unguarded_trace(const tcp::Cluster& cluster, const NodeOptions& options) {
   if (options.id < cluster.node_count || !options.trace) return false;
-  std::string line;
-  std::getline(std::ifstream(options.folder / fmt::format("node-{}.trace.jsonl", options.id)), line);
-  const nlohmann::json header = nlohmann::json::parse(line, nullptr, false);
+  const nlohmann::json header = header_of_trace(options.folder / fmt::format("node-{}.trace.jsonl", options.id));
   const nlohmann::json::json_pointer guard(fmt::format("/experiment/parameters/{}", kGuardFolders));
   return header.is_object() && (!header.contains(guard) || header.at(guard) != true);
 }
@@ -168,9 +166,7 @@ int run_keygen(const Command& command) {
   if (!found) identity.save(file);
   if (!found) mark_key_unused(file, identity.public_key());
   if (found && !command.quiet) fmt::print(stderr, "parley: {} exists already; this is its public key\n", file);
-  VerbResult result;
-  result.verb = command.verb;
-  result.file = file;
+  VerbResult result = empty_result(command.verb, file);
   result.facts["public_key"] = tcp::to_text(identity.public_key());
   if (!command.quiet) say("{}\n", result.facts["public_key"]);
   store(result, command.out, command.json);

@@ -23,6 +23,7 @@
 #include "experiment/exploration/explore_plain.hpp"
 #include "experiment/modules/module.hpp"
 #include "experiment/settings.hpp"
+#include "experiment/traces/foreign_body.hpp"
 #include "experiment/verify/model_run.hpp"
 #include "net/world/replay.hpp"
 #include "support/error.hpp"
@@ -71,6 +72,9 @@ std::string replayed_violation(const VerbResult& result, const world::Trace& tra
 
 int replay_trace(const Command& command) {
   const std::filesystem::path& file = command.files.front();
+  if (command.program.empty() && command.source.empty() && header_of_trace(file)["protocol"] == foreign::kProtocolName)
+    throw InputError(file.string(), "",
+                     "a trace never names a program to run; add --bin PROGRAM, or view it with parley report DIR");
   FoundTrace found = read_traces(command.files);
   world::Trace& trace = found.trace;
   const nlohmann::json recorded = trace.experiment;
@@ -114,9 +118,7 @@ int replay_model_run(const Command& command) {
   const auto begin = std::chrono::steady_clock::now();
   ModelRunFile run = read_model_run(file);
   const auto refuted = refute_counterexample(run.automaton, run.specification(), run.counterexample);
-  VerbResult result;
-  result.verb = "replay";
-  result.file = file.string();
+  VerbResult result = empty_result("replay", file);
   result.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begin).count();
   if (refuted) {
     result.verdicts.push_back({"replay", Verdict::kViolated, result.seconds, "no counterexample: " + *refuted});

@@ -79,9 +79,7 @@ Page run_parts(const Command& command, const std::atomic<bool>& stop, VerbResult
 int run_report(const Command& command, const std::atomic<bool>& stop) {
   const std::filesystem::path folder = command.files.front();
   const std::filesystem::path file = (command.out_given || command.run ? command.out : folder) / "index.html";
-  VerbResult result;
-  result.verb = command.verb;
-  result.file = folder.string();
+  VerbResult result = empty_result(command.verb, folder);
   Page page = command.run ? run_parts(command, stop, result) : read_page(folder);
   if (!command.run)
     for (auto* links : {&page.links, &page.findings})

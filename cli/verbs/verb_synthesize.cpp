@@ -14,15 +14,10 @@
 #include "experiment/verify/verify_models.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
+#include "support/text_file.hpp"
 
 namespace parley::cli {
 namespace {
-
-std::string trimmed(std::string_view text) {
-  const std::size_t begin = text.find_first_not_of(' ');
-  if (begin == std::string_view::npos) return {};
-  return std::string(text.substr(begin, text.find_last_not_of(' ') - begin + 1));
-}
 
 std::optional<std::int64_t> whole_number(std::string_view text) {
   std::int64_t value = 0;
@@ -37,9 +32,9 @@ UnknownRange range_of(const std::string& text) {
   const std::size_t equals = text.find('=');
   const std::size_t dots = text.find("..", equals == std::string::npos ? 0 : equals);
   if (equals != std::string::npos && dots != std::string::npos) {
-    const auto low = whole_number(trimmed(std::string_view(text).substr(equals + 1, dots - equals - 1)));
-    const auto high = whole_number(trimmed(std::string_view(text).substr(dots + 2)));
-    if (low && high) return {.name = trimmed(std::string_view(text).substr(0, equals)), .low = *low, .high = *high};
+    const auto low = whole_number(support::trim(std::string_view(text).substr(equals + 1, dots - equals - 1)));
+    const auto high = whole_number(support::trim(std::string_view(text).substr(dots + 2)));
+    if (low && high) return {.name = std::string(support::trim(text.substr(0, equals))), .low = *low, .high = *high};
   }
   throw InputError("--range", "",
                    "expected NAME=LOW..HIGH with whole numbers from -1000000 to 1000000, found '" + text + "'");
@@ -49,9 +44,9 @@ std::map<std::string, std::string> thresholds_of(const std::vector<std::string>&
   std::map<std::string, std::string> result;
   for (const std::string& text : texts) {
     const std::size_t equals = text.find('=');
-    if (equals == std::string::npos || trimmed(text.substr(0, equals)).empty())
+    if (equals == std::string::npos || support::trim(text.substr(0, equals)).empty())
       throw InputError("--threshold", "", "expected NAME=EXPRESSION, found '" + text + "'");
-    result[trimmed(text.substr(0, equals))] = text.substr(equals + 1);
+    result[std::string(support::trim(text.substr(0, equals)))] = text.substr(equals + 1);
   }
   return result;
 }
@@ -70,9 +65,7 @@ nlohmann::json values_json(const std::vector<UnknownRange>& unknowns, const std:
 }
 
 VerbResult to_verb_result(const SynthesisResult& found, const std::string& file, double seconds) {
-  VerbResult result;
-  result.verb = "synthesize";
-  result.file = file;
+  VerbResult result = empty_result("synthesize", file);
   result.seconds = seconds;
   const bool complete = found.undecided.empty() && found.gap.empty();
   const Verdict none = complete ? Verdict::kViolated : Verdict::kUnknown;

@@ -40,16 +40,14 @@ namespace {
 class Tour {
  public:
   Tour(const Command& command, const std::atomic<bool>& stop)
-      : command_(command),
-        experiment_(experiment_of(command)),
-        options_(verb_options(command, experiment_, stop)) {
+      : command_(command), experiment_(experiment_of(command)), options_(verb_options(command, experiment_, stop)) {
     find_models(experiment_);
   }
 
   int run() {
     experiment_.is_study ? run_answers() : run_verbs(find_protocol(experiment_));
     print_table();
-    VerbResult whole;
+    VerbResult whole = result_of("tour");
     for (const VerbResult& result : results_) add(result, whole);
     if (!unstored_.empty()) throw EnvironmentError(unstored_);
     return write_page(std::move(whole));
@@ -86,34 +84,29 @@ class Tour {
            : leave_out("conform", has_model || proof_ ? "no map to a model" : "no model under /verify");
   }
 
+  VerbResult result_of(std::string_view verb) const { return empty_result(verb, experiment_.file, options_.seed); }
+
   void take(std::string_view verb, const std::function<VerbResult()>& run) {
-    VerbResult result;
+    VerbResult result = result_of(verb);
+    const auto give_up = [&](const std::string& why) { result.verdicts.push_back({"all", Verdict::kUnknown, 0, why}); };
     if (options_.stop->load()) {
-      result.verb = verb;
-      result.seed = options_.seed;
-      result.verdicts.push_back({"all", Verdict::kUnknown, 0, "not started: the tour was stopped"});
+      give_up("not started: the tour was stopped");
       return keep(std::move(result));
     }
     remove_earlier_findings(command_, experiment_, verb);
     try {
       result = run();
     } catch (const NotApplicable& refusal) {
-      result.verb = verb;
-      result.seed = options_.seed;
-      result.verdicts.push_back({"all", Verdict::kUnknown, 0, fmt::format("not applicable: {}", refusal.what())});
+      give_up(fmt::format("not applicable: {}", refusal.what()));
     } catch (const EnvironmentError& error) {  // the other verbs may do without what is missing
-      result.verb = verb;
-      result.seed = options_.seed;
-      result.verdicts.push_back({"all", Verdict::kUnknown, 0, error.what()});
+      give_up(error.what());
     }
     keep(std::move(result));
   }
 
   // A verb that has nothing to say about this experiment: neither for nor against it.
   void leave_out(std::string_view verb, std::string_view reason) {
-    VerbResult result;
-    result.verb = verb;
-    result.seed = options_.seed;
+    VerbResult result = result_of(verb);
     result.facts["not_applicable"] = reason;
     keep(std::move(result));
   }
@@ -183,9 +176,7 @@ class Tour {
 
   // What was simulated and what really ran, each held against the models that the protocol is mapped to.
   void conform_all(const ProtocolEntry& entry) {
-    VerbResult all;
-    all.verb = "conform";
-    all.seed = options_.seed;
+    VerbResult all = result_of("conform");
     for (const VerbResult& result : results_) {
       if (result.verb != "simulate" && result.verb != "up") continue;
       for (const KeptTrace& kept : result.traces) conform_one(entry, kept, result.verb, all);
@@ -255,9 +246,6 @@ class Tour {
                      ? fmt::format("Parley: {}", experiment_.protocol)
                      : fmt::format("Parley: {}, n = {}, t = {}", experiment_.protocol, experiment_.n, experiment_.t);
     page.experiment = experiment_.document;
-    whole.verb = "tour";
-    whole.file = experiment_.file.string();
-    whole.seed = options_.seed;
     whole.strength = strength_of_code();
     if (options_.stop->load() && exit_status(whole) == kExitHolds)
       whole.verdicts.push_back(unknown_verdict("all", VerdictReason::kCutShort, "the tour was stopped"));

@@ -48,11 +48,8 @@ std::vector<PyvFile> read_pyv_files(const Command& command) {
 
 class PyvVerification {
  public:
-  explicit PyvVerification(const Command& command) : command_(command) {
-    result_.verb = "verify";
-    result_.file = command.files.front().string();
-    result_.seed = command.seed.value_or(1);
-  }
+  explicit PyvVerification(const Command& command)
+      : command_(command), result_(empty_result("verify", command.files.front(), command.seed.value_or(1))) {}
 
   void verify(PyvFile& file, double seconds, const std::stop_token& stop) {
     first_order::Options options{{deadline_after(seconds), stop, command_.threads, result_.seed}, command_.specs};

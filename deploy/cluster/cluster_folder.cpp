@@ -15,6 +15,7 @@
 #include "experiment/result.hpp"
 #include "net/tcp/coin_keys.hpp"
 #include "net/tcp/identity.hpp"
+#include "net/tcp/listen.hpp"
 #include "net/tcp/random_seed.hpp"
 #include "net/tcp/signed_types.hpp"
 #include "protocols/core/coin_threshold.hpp"
@@ -22,19 +23,28 @@
 
 namespace parley::cli {
 
-std::vector<tcp::Address> loopback_addresses(std::uint32_t nodes) {
+std::vector<std::uint16_t> reserve_ports(const std::string& address, std::uint16_t first, std::size_t count) {
   using Tcp = boost::asio::ip::tcp;
+  constexpr std::size_t kLastPort = 65'535;
+  if (first + count > kLastPort + 1) throw EnvironmentError(fmt::format("there are no {} ports from {}", count, first));
   boost::asio::io_context io;
-  std::vector<tcp::Address> addresses;
-  for (std::uint32_t index = 0; index < nodes; ++index) {
-    Tcp::acceptor holder(io, Tcp::endpoint(boost::asio::ip::address_v4::loopback(), 0));
-    addresses.push_back({"127.0.0.1", holder.local_endpoint().port()});
+  std::vector<std::uint16_t> ports;
+  for (std::size_t index = 0; index < count; ++index) {
+    Tcp::acceptor holder(io);
+    tcp::open_listener(holder, {address, static_cast<std::uint16_t>(first == 0 ? 0 : first + index)});
+    ports.push_back(holder.local_endpoint().port());
     // Closing a connection first leaves the port in TIME_WAIT. For a minute the kernel then gives it to nobody who asks
     // for any port, while a listener that names it, with SO_REUSEADDR, gets it.
     Tcp::socket caller(io);
     caller.connect(holder.local_endpoint());
     holder.accept().close();
   }
+  return ports;
+}
+
+std::vector<tcp::Address> loopback_addresses(std::uint32_t nodes) {
+  std::vector<tcp::Address> addresses;
+  for (const std::uint16_t port : reserve_ports("127.0.0.1", 0, nodes)) addresses.push_back({"127.0.0.1", port});
   return addresses;
 }
 

@@ -10,6 +10,9 @@
 
 namespace parley::cli {
 
+// So many ports at which nodes can listen: from `first` on, or any if that is 0.
+std::vector<std::uint16_t> reserve_ports(const std::string& address, std::uint16_t first, std::size_t count);
+
 // Where so many nodes can be reached on 127.0.0.1: at ports that were free a moment ago.
 std::vector<tcp::Address> loopback_addresses(std::uint32_t nodes);
 

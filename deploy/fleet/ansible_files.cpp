@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdlib>
 #include <fmt/format.h>
 
 #include "deploy/fleet/yaml_tree.hpp"
+#include "support/environment.hpp"
 #include "support/table_text.hpp"
 #include "support/text_file.hpp"
 
@@ -23,11 +23,6 @@ constexpr std::array<AnsibleDefault, 3> kAnsibleDefaults{
     {{"remote_user", "ANSIBLE_REMOTE_USER", "ansible_user"},
      {"remote_port", "ANSIBLE_REMOTE_PORT", "ansible_port"},
      {"private_key_file", "ANSIBLE_PRIVATE_KEY_FILE", "ansible_private_key_file"}}};
-
-std::string environment_text(const char* name) {
-  const char* const value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): nobody sets any
-  return value == nullptr ? "" : value;
-}
 
 const std::vector<YamlNode>& mapping_at(const YamlNode& node, const std::string& file) {
   if (node.kind != YamlNode::Kind::kMapping && node.kind != YamlNode::Kind::kNull)
@@ -86,12 +81,12 @@ void add_variable_files(const std::filesystem::path& path, const Warn& warn, Var
 // Ansible does not trust a working folder that anybody can write to.
 std::optional<std::filesystem::path> find_ansible_config() {
   using std::filesystem::perms;
-  const std::string named = environment_text("ANSIBLE_CONFIG");
+  const std::string named = variable_or("ANSIBLE_CONFIG");
   const bool is_public = (std::filesystem::status(".").permissions() & perms::others_write) != perms::none;
   std::error_code unreadable;
   for (const std::string& file :
        {named, named.empty() ? "" : named + "/ansible.cfg", std::string(is_public ? "" : "ansible.cfg"),
-        environment_text("HOME") + "/.ansible.cfg", std::string("/etc/ansible/ansible.cfg")})
+        variable_or("HOME") + "/.ansible.cfg", std::string("/etc/ansible/ansible.cfg")})
     if (std::filesystem::is_regular_file(file, unreadable)) return file;
   return std::nullopt;
 }
@@ -103,7 +98,7 @@ std::string path_in_config(std::string path, const std::filesystem::path& file) 
     const std::size_t first = at + 1 + braces;
     std::size_t end = first;
     while (std::isalnum(static_cast<unsigned char>(path[end])) != 0 || path[end] == '_') ++end;
-    const std::string value = environment_text(path.substr(first, end - first).c_str());
+    const std::string value = variable_or(path.substr(first, end - first).c_str());
     if (!value.empty()) path.replace(at, end + braces - at, value);
     at += std::max<std::size_t>(value.size(), 1);
   }
@@ -165,7 +160,7 @@ Variables ansible_defaults(const Warn& warn) {
   const std::optional<std::filesystem::path> file = find_ansible_config();
   Variables variables = file ? parse_ansible_config(support::read_text_file(*file, 1), *file, warn) : Variables();
   for (const AnsibleDefault& known : kAnsibleDefaults)
-    if (const std::string value = environment_text(known.environment); !value.empty())
+    if (const std::string value = variable_or(known.environment); !value.empty())
       variables[known.variable] = {value, {known.environment}};
   return variables;
 }

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdlib>
 #include <fmt/format.h>
 #include <fstream>
 #include <numeric>
@@ -10,14 +9,11 @@
 #include <sstream>
 #include <sys/utsname.h>
 
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/ip/tcp.hpp>
-
 #include "deploy/fleet/bundle.hpp"
 #include "experiment/machine.hpp"
 #include "experiment/modules/build_cache.hpp"
 #include "experiment/modules/installation.hpp"
-#include "net/tcp/listen.hpp"
+#include "support/environment.hpp"
 #include "support/error.hpp"
 #include "support/text_file.hpp"
 
@@ -61,9 +57,8 @@ nlohmann::json describe_hardware(std::filesystem::path folder) {
 }
 
 std::string ssh_address() {
-  const char* const connection = std::getenv("SSH_CONNECTION");  // NOLINT(concurrency-mt-unsafe): nobody sets any
   std::string word;
-  return std::istringstream(connection == nullptr ? "" : connection) >> word >> word >> word ? word : "";
+  return std::istringstream(variable_or("SSH_CONNECTION")) >> word >> word >> word ? word : "";
 }
 
 // Only the cores that this process may use: an allocation is often a part of a machine.
@@ -83,24 +78,6 @@ nlohmann::json host_cpu_time() {
     idle += times[3] + times[4];
   }
   return {{"busy", all - idle}, {"clock", all}};
-}
-
-std::vector<std::uint16_t> reserve_ports(const std::string& address, std::uint16_t first, std::size_t count) {
-  using Tcp = boost::asio::ip::tcp;
-  constexpr std::size_t kLastPort = 65'535;
-  if (first + count > kLastPort + 1) throw EnvironmentError(fmt::format("there are no {} ports from {}", count, first));
-  boost::asio::io_context io;
-  std::vector<std::uint16_t> ports;
-  for (std::size_t index = 0; index < count; ++index) {
-    Tcp::acceptor holder(io);
-    tcp::open_listener(holder, {address, static_cast<std::uint16_t>(first == 0 ? 0 : first + index)});
-    ports.push_back(holder.local_endpoint().port());
-    // A connection in TIME_WAIT keeps the kernel from giving the port away, as in loopback_addresses().
-    Tcp::socket caller(io);
-    caller.connect(holder.local_endpoint());
-    holder.accept().close();
-  }
-  return ports;
 }
 
 void require_disk_space(const std::filesystem::path& folder) {

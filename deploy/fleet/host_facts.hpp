@@ -1,12 +1,13 @@
 // What an agent finds out about its host. All throw EnvironmentError.
 #pragma once
 
-#include <cstdint>
 #include <filesystem>
 #include <string>
 #include <vector>
 
 #include <nlohmann/json.hpp>
+
+#include "deploy/cluster/cluster_folder.hpp"
 
 namespace parley::cli::hosts {
 
@@ -23,8 +24,7 @@ std::string ssh_address();
 // The time of all cores since the boot, in any unit: `busy` and `clock`.
 nlohmann::json host_cpu_time();
 
-// So many ports at which nodes can listen: from `first` on, or any if that is 0.
-std::vector<std::uint16_t> reserve_ports(const std::string& address, std::uint16_t first, std::size_t count);
+using cli::reserve_ports;
 
 void require_disk_space(const std::filesystem::path& folder);
 

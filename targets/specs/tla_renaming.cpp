@@ -53,13 +53,6 @@ std::string with_variable_renamed(const SourceModule& source, const std::string&
 
 }  // namespace
 
-std::map<std::filesystem::path, std::string> rename_clashing_variables(const std::string& root,
-                                                                       std::span<const std::string> folders) {
-  SourceModules all;
-  load_source(root, folders, all);
-  return rename_loaded_variables(root, all);
-}
-
 std::map<std::filesystem::path, std::string> rename_loaded_variables(const std::string& root,
                                                                      const SourceModules& loaded) {
   SourceModules all = loaded;

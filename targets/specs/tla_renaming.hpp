@@ -4,19 +4,14 @@
 
 #include <filesystem>
 #include <map>
-#include <span>
 #include <string>
 
 #include "targets/specs/tla_sources.hpp"
 
 namespace parley::specs {
 
-// The new texts, by file, of those modules in `folders` that use such a variable of the module `root`. Lines and
-// columns stay as they are, since indentation has a meaning in TLA+.
-std::map<std::filesystem::path, std::string> rename_clashing_variables(const std::string& root,
-                                                                       std::span<const std::string> folders);
-
-// The same for modules that have been loaded from `root`.
+// The new texts, by file, of those modules that use such a variable of the module `root`, from which they were loaded.
+// Lines and columns stay as they are, since indentation has a meaning in TLA+.
 std::map<std::filesystem::path, std::string> rename_loaded_variables(const std::string& root,
                                                                      const SourceModules& loaded);
 
