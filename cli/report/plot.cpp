@@ -141,12 +141,19 @@ std::string sweep_section(const json& result) try {
   if (!layout.dependent.empty())
     html += fmt::format("<p class=dim>These vary together with the plotted parameters (see sweep.csv): {}.</p>\n",
                         escape_html(fmt::format("{}", fmt::join(layout.dependent, ", "))));
+  std::vector<std::string> links;
+  std::string figures;
   for (const SweptMetric& metric : metrics) {
     if (is_constant(metric)) continue;
-    html += "<h2>" + escape_html(metric.name + (metric.alias.empty() ? "" : " = " + metric.alias)) + "</h2>\n";
-    for (const Panel& panel : layout.panels) html += panel_figure(panel, metric);
+    // A report may show several sweeps.
+    const std::string anchor = fmt::format("figure-{:x}-{}", std::hash<json>{}(points->front()), links.size());
+    links.push_back(fmt::format("<a href=\"#{}\">{}</a>", anchor, escape_html(metric.name)));
+    figures += fmt::format("<a id={}></a><h2>{}</h2>\n", anchor,
+                           escape_html(metric.name + (metric.alias.empty() ? "" : " = " + metric.alias)));
+    for (const Panel& panel : layout.panels) figures += panel_figure(panel, metric);
   }
-  return html + constants_table(metrics);
+  if (links.size() > 1) html += fmt::format("<p>Figures: {}</p>\n", fmt::join(links, ", "));
+  return html + figures + constants_table(metrics);
 } catch (const json::exception&) {  // a file of somebody else's
   return "<p class=dim>Its points are none of a sweep.</p>\n";
 }

@@ -181,6 +181,8 @@ class Routing(PaymentCase):
         page = (self.folder / "out/sweep.html").read_text()
         for shown in ("success", "latency", "victim_income", "attacker_fees", "half reserved"):
             self.assertIn(shown, page)
+        anchor = page.partition('">success</a>')[0].rpartition("#")[2]
+        self.assertIn(f"<a id={anchor}></a><h2>success</h2>", page)
 
 
 if __name__ == "__main__":
