@@ -116,7 +116,9 @@ class Approach {
       return write_operand(atom, fmt::format("{}", beside_ == 0 ? moved : std::nextafter(moved, beside_ * HUGE_VAL)));
     }
     const auto [own, from, to] = std::array{whole_in(now), whole_in(from_), whole_in(to_)};
-    return own && from && to && write_operand(atom, fmt::format("{}", *own + sign * (*to - *from + beside_)));
+    if (!own || !from || !to) return false;
+    const Whole slope = is_operand(to_const(atom)) ? 1 : comparison_.slope;
+    return write_operand(atom, fmt::format("{}", *own + sign * ((*to - *from) / slope + beside_)));
   }
 
  private:

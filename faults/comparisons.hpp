@@ -19,6 +19,7 @@ struct Comparison {
   std::array<std::string, 2> operands;  // numbers are in decimal
   std::array<bool, 2> is_constant{};    // it stands in the source
   bool may_be_order = false;            // the relation is unknown, and is taken for an equality that may guard a secret
+  std::uint64_t slope = 1;              // how far an operand moves if a number of the message moves by one
 };
 
 // Of this thread. A handler that fails may leave the watch on, so it holds only a bounded number.

@@ -30,6 +30,7 @@ class Orders(unittest.TestCase):
             ("switch", "5551212"),
             ("agreement", "7000"),
             ("overdraft", "price"),
+            ("scaled", "700"),
         ]:
             self.assertIn(value, self.attack(1, check))
 
@@ -37,7 +38,7 @@ class Orders(unittest.TestCase):
         self.attack(0, "magic_number", without=["compare"])
 
     def test_secrets_stay_secret(self):
-        for check in ("password", "short_tag", "short_nonce"):
+        for check in ("password", "short_tag", "short_nonce", "nonce_window"):
             self.attack(0, check)
 
     def test_the_finding_does_not_depend_on_threads(self):

@@ -65,6 +65,7 @@ void Execution::count_draws(ProcessId self) {
   world.draws += readings > 0 || choices_ != &taped_ ? 1U : 0U;
   if (choices_->used() == readings || is_in_a_liars_step()) return;
   ++world.honest_draws;
+  world.has_chosen = true;
   if (!has_adversary() || !space_.options.copies_worlds || coins_.tosses != tosses_) return;
   const auto is_large = [&](std::uint64_t drawn) { return drawn >= kLeastHash && drawn != clock_of(self); };
   if (std::ranges::any_of(choices_->taken(), is_large))

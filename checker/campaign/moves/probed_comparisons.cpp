@@ -6,53 +6,79 @@
 namespace parley::faults::campaign {
 namespace {
 
+__extension__ using Wide = __int128;
+
 std::int64_t signed_operand(std::uint64_t bits, std::uint8_t bytes) {
   const int unused = 64 - 8 * bytes;
   return static_cast<std::int64_t>(bits << unused) >> unused;
 }
 
-// By the least amount. Returns whether `atom` is a number or text.
-bool nudge(reflect::Ref atom) {
-  const reflect::Type& type = *atom.type;
-  if (type.kind == reflect::Kind::kInteger || type.kind == reflect::Kind::kProcess) {
-    reflect::store(atom, reflect::load(reflect::to_const(atom)) ^ 1U);
-    return true;
+bool may_nudge(const reflect::Type& type) {
+  using enum reflect::Kind;
+  return type.kind == kInteger || type.kind == kProcess || type.kind == kString || type.kind == kBytes;
+}
+
+// Returns false if a number has wrapped around.
+bool nudge(reflect::Ref atom, int by) {
+  if (atom.type->kind <= reflect::Kind::kProcess) {
+    const std::uint64_t number = reflect::load(reflect::to_const(atom)) + static_cast<std::uint64_t>(by);
+    reflect::store(atom, number);
+    return reflect::load(reflect::to_const(atom)) == number;
   }
-  if (type.kind != reflect::Kind::kString && type.kind != reflect::Kind::kBytes) return false;
-  reflect::with_blob(atom, [](auto& blob) {
-    using Element = std::remove_reference_t<decltype(blob)>::value_type;
-    if (!blob.empty()) blob.back() = static_cast<Element>(blob.back() ^ 1);
+  reflect::with_blob(atom, [&](auto& blob) {
+    using Element = typename std::remove_reference_t<decltype(blob)>::value_type;
+    if (!blob.empty()) blob.back() = static_cast<Element>(blob.back() + by);
   });
   return true;
 }
 
+struct NudgedRun {
+  int by = 0;
+  std::vector<Operands> operands = {};  // as far as it takes the path of the unchanged message
+  std::uint64_t number = 0;             // the changed atom
+  bool is_signed = false;
+};
+
 // How one executed comparison depends on the message.
 struct Dependence {
-  bool follows = false;
+  std::uint64_t slope = 0;
   bool is_scrambled = false;  // an operand is a digest of the message, such as a MAC, which the adversary must not see
+  bool is_direct = false;     // an operand is a number of the message
   bool is_unsigned = false;
 
-  // `number` is the changed part, if that is an unsigned integer.
-  void add(const Operands& before, const Operands& after, std::optional<std::uint64_t> number) {
-    constexpr std::int64_t kSteepestSlope = 1 << 16;
-    for (std::size_t side = 0; side < 2; ++side) {
-      const std::int64_t change = signed_operand(after.bits[side] - before.bits[side], before.bytes);
-      if (change == 0) continue;
-      (change < -kSteepestSlope || change > kSteepestSlope ? is_scrambled : follows) = true;
-      is_unsigned |= number == after.bits[side];
-    }
+  // `runs` have changed the same atom. One alone cannot tell a short digest from a sum.
+  void add(const Operands& plain, std::size_t at, std::size_t side, const std::vector<NudgedRun>& runs) {
+    std::vector<const NudgedRun*> reached;
+    for (const NudgedRun& run : runs)
+      if (at < run.operands.size()) reached.push_back(&run);
+    if (reached.size() < 2) return;
+    const auto change_in = [&](const NudgedRun* run) {
+      return signed_operand(run->operands[at].bits[side] - plain.bits[side], plain.bytes);
+    };
+    const NudgedRun& first = *reached.front();
+    const auto is_in_line = [&](const NudgedRun* run) {
+      return Wide{change_in(run)} * first.by == Wide{change_in(&first)} * run->by;
+    };
+    is_scrambled |= !std::ranges::all_of(reached, is_in_line);
+    if (change_in(&first) == 0) return;
+    const Wide steepness = Wide{change_in(&first)} / first.by;
+    slope = static_cast<std::uint64_t>(steepness < 0 ? -steepness : steepness);
+    if (signed_operand(first.number - first.operands[at].bits[side], plain.bytes) != 0) return;
+    is_direct = true;
+    is_unsigned = !first.is_signed;
   }
 };
 
-Comparison comparison_of(const Operands& operands, bool is_unsigned) {
+Comparison comparison_of(const Operands& operands, const Dependence& dependence) {
   const auto text_of = [&](std::uint64_t bits) {
-    return is_unsigned ? std::to_string(bits) : std::to_string(signed_operand(bits, operands.bytes));
+    return dependence.is_unsigned ? std::to_string(bits) : std::to_string(signed_operand(bits, operands.bytes));
   };
   return {.site = reinterpret_cast<std::uintptr_t>(operands.site),
           .is_equality = true,
           .operands = {text_of(operands.bits[0]), text_of(operands.bits[1])},
           .is_constant = {operands.is_first_constant, false},
-          .may_be_order = true};
+          .may_be_order = true,
+          .slope = dependence.slope};
 }
 
 class ProbedReceiver {
@@ -87,36 +113,54 @@ class ProbedReceiver {
   world::LocalState<Faulty> state_;
 };
 
+// Changes the number or text at `index` both ways. None if the message has no more.
+std::vector<NudgedRun> nudged_runs(ProbedReceiver& receiver, ValueEditor& editor, const Erased::Message& message,
+                                   std::uint32_t index, const std::vector<Operands>& plain) {
+  std::vector<NudgedRun> runs;
+  const auto is_whole = [&](const NudgedRun& run) { return run.operands.size() == plain.size(); };
+  for (const int by : {1, -1, 2, -2}) {
+    if (std::ranges::count_if(runs, is_whole) == 2) break;  // the others are for a number at the edge of its range
+    NudgedRun run{by};
+    Erased::Message nudged = message;
+    std::uint32_t place = 0;
+    const bool is_nudged = change_atoms(editor, nudged.ref(), false, [&](reflect::Ref atom) {
+      if (!may_nudge(*atom.type) || place++ != index || !nudge(atom, by)) return false;
+      if (atom.type->kind <= reflect::Kind::kProcess) run.number = reflect::load(reflect::to_const(atom));
+      run.is_signed = atom.type->is_signed;
+      return true;
+    });
+    if (!is_nudged) continue;
+    run.operands = receiver.operands_of(nudged);
+    const auto departure = std::ranges::mismatch(run.operands, plain, {}, &Operands::site, &Operands::site).in1;
+    run.operands.erase(departure, run.operands.end());
+    runs.push_back(std::move(run));
+  }
+  return runs;
+}
+
 }  // namespace
 
 std::vector<Comparison> probed_comparisons(Execution& run, const Forger& forger, const Erased::Message& message) {
   constexpr std::uint32_t kMostAtoms = 64;
   ProbedReceiver receiver(run, forger);
   receiver.operands_of(message);  // initialises local statics, and lets buffers grow
-  const std::vector<Operands> seen = receiver.operands_of(message);
-  std::vector<Dependence> dependences(seen.size());
+  const std::vector<Operands> plain = receiver.operands_of(message);
+  std::vector<Dependence> dependences(plain.size());
   ValueEditor editor(forger.scene(), {}, run.rng);
   for (std::uint32_t index = 0; index < kMostAtoms; ++index) {
-    Erased::Message nudged = message;
-    std::optional<std::uint64_t> number;
-    std::uint32_t place = 0;
-    const bool is_changed = change_atoms(editor, nudged.ref(), false, [&](reflect::Ref atom) {
-      if (!atom.type->is_leaf() || place++ != index || !nudge(atom)) return false;
-      if (atom.type->kind == reflect::Kind::kInteger && !atom.type->is_signed)
-        number = reflect::load(reflect::to_const(atom));
-      return true;
-    });
-    if (place <= index) break;
-    if (!is_changed) continue;
-    const std::vector<Operands> other = receiver.operands_of(nudged);
-    for (std::size_t at = 0; at < std::min(seen.size(), other.size()) && seen[at].site == other[at].site; ++at)
-      dependences[at].add(seen[at], other[at], number);
+    const std::vector<NudgedRun> runs = nudged_runs(receiver, editor, message, index, plain);
+    if (runs.empty()) break;
+    for (std::size_t at = 0; at < plain.size(); ++at)
+      for (const std::size_t side : {0U, 1U}) dependences[at].add(plain[at], at, side, runs);
   }
-  const bool may_have_secrets = run.world.honest_draws > 0;  // even a short nonce must not be given away
   std::vector<Comparison> comparisons;
-  for (std::size_t at = 0; at < seen.size(); ++at)
-    if (dependences[at].follows && !dependences[at].is_scrambled && (seen[at].is_first_constant || !may_have_secrets))
-      comparisons.push_back(comparison_of(seen[at], dependences[at].is_unsigned));
+  for (std::size_t at = 0; at < plain.size(); ++at) {
+    const Dependence& dependence = dependences[at];
+    // Any other may involve a nonce, as in `sequence - nonce < 4`.
+    const bool is_public = !run.world.has_chosen || (plain[at].is_first_constant && dependence.is_direct);
+    if (dependence.slope != 0 && !dependence.is_scrambled && is_public)
+      comparisons.push_back(comparison_of(plain[at], dependence));
+  }
   return comparisons;
 }
 

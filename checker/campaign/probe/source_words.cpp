@@ -33,8 +33,12 @@ std::vector<std::string> words_in_source(const std::filesystem::path& folder,
   for (const std::string& file : files) {
     std::ifstream source(folder / file);
     SourceLine place{file, 1};
-    for (std::string text; std::getline(source, text); ++place.line)
-      if (lines.contains(place) || text.find("constexpr") != std::string::npos) add_string_literals(text, words);
+    bool is_constant = false;
+    for (std::string text; std::getline(source, text); ++place.line) {
+      is_constant |= text.find("constexpr") != std::string::npos;
+      if (is_constant || lines.contains(place)) add_string_literals(text, words);
+      is_constant &= text.find(';') >= text.find("//");
+    }
   }
   return {words.begin(), words.end()};
 }

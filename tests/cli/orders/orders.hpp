@@ -12,10 +12,12 @@ enum class Check : std::uint8_t {
   kSwitch,
   kAgreement,
   kOverdraft,
+  kScaled,
   // These need what the adversary cannot know:
   kPassword,
   kShortTag,
   kShortNonce,
+  kNonceWindow,
 };
 
 struct Monitor {
@@ -34,7 +36,9 @@ struct Order {
   std::uint32_t tag = 0;
 };
 
-inline constexpr std::string_view kCancel = "cancel order";
+inline constexpr std::array<std::string_view, 1> kReserved{
+    "cancel order",
+};
 
 struct Protocol {
   struct Config {
@@ -50,6 +54,7 @@ struct Protocol {
     std::uint32_t orders = 0;
     std::uint32_t nonce = 0;
   };
+  struct Timer {};
   using Message = std::variant<Order>;
   using Output = bool;
   using Problem = Monitor;
@@ -63,14 +68,19 @@ struct Protocol {
     if (context.self().value == 0) {
       context.broadcast(Order{"buy", 1, 2, 3});
       context.broadcast(Order{"buy", 2, 2, 4});
-    } else if (config.check == Check::kShortNonce) {
+    } else if (config.check >= Check::kShortNonce) {
       state.nonce = static_cast<std::uint32_t>(context.choose(1U << 31));
+    } else {
+      context.set_timer({}, TickRange{150, 300});  // its draw is no secret
     }
   }
 
+  static void on_timer(const Config& /*config*/, State& /*state*/, const Timer& /*timer*/,
+                       Context<Protocol>& /*context*/) {}
+
   static std::uint32_t tag_of(const Config& config, const Order& order) {
     const std::uint64_t mixed = (config.key ^ order.price) * 0x9e3779b97f4a7c15;
-    return static_cast<std::uint32_t>((mixed ^ (mixed >> 29)) * 0xbf58476d1ce4e5b9 >> 32);
+    return static_cast<std::uint32_t>((mixed ^ (mixed >> 29)) * 0xbf58476d1ce4e5b9 >> 32) % 10'000'000;
   }
 
   // It takes two orders close to the limit, and checks each alone.
@@ -99,7 +109,7 @@ struct Protocol {
       case Check::kWord:
         return order.kind == "refund";
       case Check::kConstantWord:
-        return order.kind == kCancel;
+        return order.kind == kReserved[0];
       case Check::kMagicNumber:
         return order.tag == 0xdeadbeef;
       case Check::kSwitch:
@@ -109,12 +119,16 @@ struct Protocol {
                order.fee + order.price == order.total;
       case Check::kOverdraft:
         return overdraws(config, state, order);
+      case Check::kScaled:
+        return order.price * 100 > config.limit && order.price * 100 < config.limit + 300;
       case Check::kPassword:
         return order.kind == config.password || order.price == config.key || order.fee - config.key == 0;
       case Check::kShortTag:
         return order.tag == tag_of(config, order);
       case Check::kShortNonce:
         return order.tag == state.nonce;
+      case Check::kNonceWindow:
+        return order.tag - state.nonce < 4;
     }
     return false;
   }
