@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "checker/campaign/hosted_usage.hpp"
 #include "checker/campaign/moves/forgery.hpp"
 #include "checker/campaign/moves/moves.hpp"
 #include "checker/campaign/probe/probe.hpp"
@@ -54,8 +55,9 @@ class RejectionSurvey {
 
   // For kinds whose altered messages never had an effect.
   void locate_rejections(std::uint64_t kinds) {
-    constexpr std::uint64_t kRuns = 40;
-    for_each_example(kRuns, kinds, true, [&](const Packet& packet) {
+    // These runs only find a line for the scope, and come on top of the effort.
+    const std::uint64_t runs = prefers_short_runs(run_.config().table()) ? 8 : 40;
+    for_each_example(runs, kinds, true, [&](const Packet& packet) {
       Forger forger(run_, {packet.from}, {packet.to});
       const Forger::Draft truth = std::make_shared<Erased::Message>(packet.payload->message);
       const DryRun honest = forger.dry_run(truth);
