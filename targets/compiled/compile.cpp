@@ -200,8 +200,12 @@ class ModuleBuild {
                   Words{"-iquote", cache_.entry(aliases), "-iquote", folder_.root};
     if (!is_probe_) return flags;
     // As in cmake/ParleyAddProtocol.cmake.
-    return flags + Words{"-w", "--coverage", "-fprofile-info-section=parley_counters", "-fprofile-update=single",
-                         "-fsanitize-coverage=trace-cmp", "-fwhole-program"};
+    return flags + Words{"-w",
+                         "--coverage",
+                         "-fprofile-info-section=parley_counters",
+                         "-fprofile-update=single",
+                         "-fsanitize-coverage=trace-cmp",
+                         "-fwhole-program"};
   }
 
   // The cache keeps the header in place of the preprocessor's output.
