@@ -142,9 +142,9 @@ struct Snapshot {
   std::shared_ptr<const Story> story = {};  // to which the Byzantine processes keep
   world::SignatureLog signatures = {};
   bool has_fired_shortened = false;                // a timer of a correct process
+  bool has_chosen = false;                         // a correct process has drawn a number, which may be a secret
   std::optional<std::uint32_t> extreme_step = {};  // its draws take an end of their range; two would collide
   Secrets secrets = {};
-  bool has_chosen = false;  // a correct process has drawn a number, which may be a secret however short
   Pauses pauses = {};
   std::map<std::pair<ProcessId, std::uint64_t>, ProcessSet> gossip = {};  // who has it, by author and hash
   std::vector<Packet> unspread = {};  // gossip that starts if its author is corrupted
