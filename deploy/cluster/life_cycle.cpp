@@ -60,10 +60,14 @@ void LifeCycle::await_verdicts(const RunGoal& goal) {
   const bool is_traced = experiment_.deploy.trace_mib > 0;
   const double limit = goal.seconds + (goal.whole_time && is_traced ? kLastAnswers : 0);
   const double planned = goal.whole_time ? goal.seconds : seconds_of_own_faults(experiment_, goal.seconds);
+  bool was_decided = false;
   for (double next_look = std::max(planned, kLeastPause); cluster_.seconds() < limit && pump() && !must_end();) {
     const double now = cluster_.seconds();
     if (!is_traced || now < next_look || cluster_.has_plans() || cluster_.is_recovering()) continue;
-    if (is_decided()) break;
+    // A dead client is owed no answer, but its last request may still be on its way and reopen a property.
+    const bool decided = is_decided();
+    if (decided && (was_decided || cluster_.final_kills().empty())) break;
+    was_decided = decided;
     const double took = cluster_.seconds() - now;
     next_look = now + took + std::max(kLeastPause, 4 * took);
   }
