@@ -27,11 +27,7 @@ TEST_F(SixthRelease, ACampaignsJournalOpensAndItsFindingsAreKept) {
 }
 
 TEST_F(SixthRelease, StoresKeepTheirValues) {
-  std::string expected;
-  for (int key = 0; key < 12; ++key) expected += "VALUE " + std::to_string(key) + "\n";
-  for (const char* protocol : {"raft", "pbft", "hotstuff", "tendermint", "bullshark"})
-    EXPECT_PRED_FORMAT2(testing::IsSubstring, expected,
-                        with_store(protocol, R"(printf 'GET %s\n' k{0..11} >&3; head -n 12 <&3)"));
+  expect_twelve_values_in_each_store();
 }
 
 }  // namespace

@@ -60,6 +60,14 @@ class StoredRelease : public ScriptFixture {
         until echo 'SET new value' >&3; read -r answer <&3; [ "$answer" = OK ]; do test $SECONDS -lt 90; done
         )" + commands);
   }
+
+  void expect_twelve_values_in_each_store() const {
+    std::string expected;
+    for (int key = 0; key < 12; ++key) expected += "VALUE " + std::to_string(key) + "\n";
+    for (const char* protocol : {"raft", "pbft", "hotstuff", "tendermint", "bullshark"})
+      EXPECT_PRED_FORMAT2(testing::IsSubstring, expected,
+                          with_store(protocol, R"(printf 'GET %s\n' k{0..11} >&3; head -n 12 <&3)"));
+  }
 };
 
 }  // namespace parley::cli

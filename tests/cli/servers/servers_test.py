@@ -125,6 +125,12 @@ class Verdicts(Case):
         shutil.copytree(self.folder / "stored/servers", self.folder, dirs_exist_ok=True)
         self.assertEqual(self.parley(0, "test run.faults.json --threads 1 --budget 1")["metrics"]["runs"], 1)
 
+    def test_the_starter_and_a_finding_of_release_0_7_still_work(self):
+        shutil.unpack_archive(HERE.parents[1] / "compat/data/0.7.0/stored.tar.xz", self.folder / "stored")
+        shutil.copytree(self.folder / "stored/servers", self.folder, dirs_exist_ok=True)
+        self.parley(1, "test finding.faults.json --threads 1 --set sync=never")
+        self.assertIn("linearizability: ", self.said)
+
     def test_only_a_posix_file_system_needs_the_sync_of_a_folder(self):
         line = "attack --virtual-time --node-count 1 --nemesis power --threads 1 --rate 15 --budget "
         self.describe(file_system="posix")

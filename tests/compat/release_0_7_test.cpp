@@ -1,0 +1,34 @@
+// What release 0.7.0 wrote, and what was written against it, keeps working. Nothing in compat/data/0.7.0 may be
+// regenerated. Its keys are throwaway ones, and the specification's run names a folder that does not exist.
+#include "tests/compat/stored_release.hpp"
+
+namespace parley::cli {
+namespace {
+
+class SeventhRelease : public StoredRelease {
+ protected:
+  void SetUp() override { unpack("0.7.0"); }
+};
+
+TEST_F(SeventhRelease, PaymentsReplay) {
+  expect_same_run("payments");
+}
+
+TEST_F(SeventhRelease, ItsStartersRunUnchanged) {
+  expect_same_run("relay", " --source py/relay.py");
+  expect_status(0, "parley test crier --source crier");
+}
+
+TEST_F(SeventhRelease, ARunOfASpecificationIsExecutedAgainAndReported) {
+  const std::string replayed = expect_status(1, "cd tla; parley replay out/Vote-Agreement.itf.json");
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, "step 4: Choose", replayed);
+  EXPECT_PRED_FORMAT2(testing::IsNotSubstring, "not executed again", replayed);
+  expect_output(0, "parley report tla/out", "finding: Vote-Agreement");
+}
+
+TEST_F(SeventhRelease, StoresKeepTheirValues) {
+  expect_twelve_values_in_each_store();
+}
+
+}  // namespace
+}  // namespace parley::cli
