@@ -2,12 +2,14 @@
 
 import dis
 import inspect
+from collections.abc import Container
 from typing import Any
 
 from ._alternatives import alternatives_of
 from ._declared import is_record
 from ._source import hint_of
 from ._store import Mismatch
+from .values import Id
 
 
 def arguments_of(method: Any, *counts: int) -> list[str]:
@@ -35,10 +37,28 @@ def _messages_of(method: Any) -> tuple[Any, ...]:
     return hints if all(is_record(getattr(hint, "__origin__", hint)) for hint in hints) else ()
 
 
-def is_helper(name: str, methods: dict[str, Any]) -> bool:
+def _first_argument(method: Any) -> tuple[str, Any]:
+    name = arguments_of(method, 2)[0]
+    try:
+        return name, hint_of(method, name)
+    except NameError:
+        return name, None
+
+
+def _takes_no_sender(method: Any, handlers: list[Any]) -> bool:
+    """Its first argument is annotated, and has neither the name nor the type of any handler's sender."""
+    name, hint = _first_argument(method)
+    senders = [_first_argument(one) for one in handlers]
+    return bool(senders) and hint not in (None, Id) and all(name != one and hint != sort for one, sort in senders)
+
+
+def is_helper(name: str, methods: dict[str, Any], called: Container[str]) -> bool:
     """Of a method on_NAME that the code calls: it cannot be a handler, or a handler of all its messages calls it."""
     own = _messages_of(methods[name])
-    return not own or any(
+    handlers = [method for other, method in methods.items() if other not in called and _messages_of(method)]
+    if not own or _takes_no_sender(methods[name], handlers):
+        return True
+    return any(
         other != name
         and all(hint in _messages_of(method) for hint in own)
         and name in inspect.unwrap(method).__code__.co_names

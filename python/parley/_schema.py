@@ -239,7 +239,7 @@ class Schema:
             for name, method in methods.items():
                 if name == "on_timer" or name in role.fields:
                     continue
-                if name != "on_start" and name in self._names_read and is_helper(name, methods):
+                if name != "on_start" and name in self._names_read and is_helper(name, methods, self._names_read):
                     continue
                 with self._at(f"{role.cls.__name__}.{name}"):
                     if name == "on_start":

@@ -263,6 +263,13 @@ class Values(Case):
         self.pings(2, "on_commit: expected 2 arguments", members=members)
         self.pings(2, "handles that type already", members="def on_other(self, sender, ping: Ping): pass")
 
+    def test_a_called_method_is_a_handler_only_if_it_takes_a_sender(self):
+        top = "@message\nclass Block: height: int"
+        for status, first in ((0, "view: int"), (1, "origin: Id"), (1, "origin"), (1, "sender: int")):
+            members = f"def on_commit(self, {first}, block: Block): assert block.height == 7; self.emit(0)"
+            handler = "self.on_commit(0, Block(7))"
+            self.pings(status, top=top, members=members, handler=handler, verb="attack --budget 200", t=1)
+
     def test_a_node_caches_only_what_cannot_change(self):
         members = "count: int\n@functools.cached_property\ndef others(self): return set(range(self.n)) - {self.id}"
         self.pings(0, members=members, handler="self.emit(self.id in self.others)")
