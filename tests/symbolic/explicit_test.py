@@ -329,6 +329,10 @@ class Meanings(SearchTest):
         body = 'First == (CHOOSE s \\in {"p", "q"} : TRUE) = "p"\nText == "\\"q\\""'
         self.check("explore", self.module(self.STILL + body), "--inv First", 0)
 
+    def test_a_string_may_look_like_a_comment(self) -> None:
+        self.check("explore", self.module(self.STILL + 'Differ == "(* a *)" # "(x a *)"'), "--inv Differ", 0)
+        self.check("explore", self.module(self.STILL + 'Stray == x" (* a *)'), "--inv Stray", 2, "cannot parse")
+
     def test_a_constant_is_replaced_by_a_boolean(self) -> None:
         file = self.module(self.STILL + "CONSTANT C\nOff == ~C", "INIT Init NEXT Next CONSTANT C <- FALSE")
         self.check("explore", file, "--inv Off", 0)

@@ -218,9 +218,10 @@ std::vector<Syntax> parse_tla_syntax(std::string_view text, const std::string& f
     ++place.line;
     limits.check(support::take_line(rest), place);
   }
-  // The grammar reserves these names, and TLA+ does not. It sees others in their place.
+  // The grammar sees other words in the place of these. It reserves the names, and TLA+ does not. After a stray quote
+  // it would read a comment, at whose end tree-sitter 0.20 crashes if it is stopped.
   std::string shown = plain;
-  for (const char* name : {"Nat", "Int", "Real"})
+  for (const char* name : {"Nat", "Int", "Real", "(*"})
     for (std::size_t at = 0; (at = shown.find(name, at)) != std::string::npos;) shown[++at] = 'x';
   const OwnedTree tree = faultless_tree(shown, file);
   std::vector<Syntax> modules = SyntaxCopier(plain, file).copy(ts_tree_root_node(tree.get())).parts;
