@@ -26,7 +26,7 @@ ROOT = Path(__file__).resolve().parents[2]
 MODELS = ROOT / "models/first_order"
 SHIPPED = [*sorted((ROOT / "examples/liveness").glob("*.pyv")),
            *(MODELS / f"{name}.pyv" for name in ("bracha", "multi_paxos", "tendermint"))]
-SEEDS = range(int(os.environ.get("PARLEY_RANDOM_MODELS", small_or_whole("30", "60"))))
+SEEDS = range(int(os.environ.get("PARLEY_RANDOM_MODELS", small_or_whole("20", "60"))))
 MARKING = """sort s
 immutable relation lt(s, s)
 mutable relation p(s)
@@ -62,7 +62,7 @@ class Shipped(LivenessTest):
         self.assertTrue((self.folder / "proofs/ticket-no_starvation-rank-stutter.smt2").exists())
         if not shutil.which("cvc5"):
             self.skipTest("cvc5 is not installed")
-        for file in sorted((self.folder / "proofs").iterdir())[::small_or_whole(7, 1)]:
+        for file in sorted((self.folder / "proofs").iterdir())[::small_or_whole(21, 1)]:
             self.assertEqual(subprocess.check_output(["cvc5", "--rlimit=5000000", file], text=True), "unsat\n", file)
 
     def test_each_fairness_assumption_is_needed(self):

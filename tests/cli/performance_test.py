@@ -5,9 +5,13 @@ import math
 import sys
 import unittest
 from decimal import Decimal, localcontext
+from pathlib import Path
 
 sys.dont_write_bytecode = True
 from hosts_test import ControllerTest
+
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from sample_size import small_or_whole
 
 
 def raft(n=3, latency=5, tick_ms=1, network=None, **more):
@@ -124,7 +128,7 @@ class Performance(ControllerTest):
 
     def test_a_processor_is_a_queue(self):
         store = raft(1, latency=1, processing={"receive": 2.5})
-        for load in (0.3, 0.7, 0.9):
+        for load in small_or_whole((0.7,), (0.3, 0.7, 0.9)):
             found = self.load(store, rate=load * 400, sessions=200, value_bytes=1)
             for name, share in (("latency_ms_p50", 0.5), ("latency_ms_p99", 0.99)):
                 in_server = found[name] - 2 - 2.5  # the links, and the client's own work

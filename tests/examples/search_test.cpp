@@ -27,7 +27,7 @@ CampaignOptions gallery_options(std::uint32_t faulty, bool loses) {
 template <Process P>
 void expect_told_apart(CampaignOptions options, const typename P::Config& flawed, const typename P::Config& corrected) {
   std::uint64_t steps = 0;
-  for (options.seed = 1; options.seed <= 3; ++options.seed) {
+  for (options.seed = 1; options.seed <= small_or_whole(1U, 3U); ++options.seed) {
     const CampaignResult result = run_campaign<P>(options, flawed);
     ASSERT_TRUE(result.finding) << "seed " << options.seed;
     EXPECT_EQ(result.finding->property, options.properties.front());
@@ -80,6 +80,7 @@ TEST(FlawSearch, TwoPhaseLivelock) {
   EXPECT_TRUE(result.finding.value().notes.at(0).starts_with("a livelock"));
   two_phase::Protocol::Config corrected;
   corrected.fixed = true;
+  options.effort = small_or_whole(0.5, 2.0);
   EXPECT_FALSE(run_campaign<two_phase::Protocol>(options, corrected).finding);
 }
 

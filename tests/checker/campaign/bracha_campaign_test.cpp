@@ -11,6 +11,7 @@
 #include "protocols/broadcast/bracha/bracha.hpp"
 #include "protocols/core/equal.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"
+#include "tests/sample_size.hpp"
 
 namespace parley::faults {
 namespace {
@@ -153,7 +154,7 @@ void expect_same(const CampaignResult& a, const CampaignResult& b) {
 }
 
 TEST(BrachaCampaign, the_seed_determines_the_result_whatever_the_threads) {
-  for (const std::uint64_t seed : {1U, 2U, 3U}) {
+  for (std::uint64_t seed = 1; seed <= small_or_whole(1U, 3U); ++seed) {
     for (const std::uint32_t faulty : {1U, 2U}) {
       CampaignOptions options = options_for(faulty, 6'000);  // several generations of guided runs
       options.seed = seed;

@@ -2,6 +2,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/cli/script_fixture.hpp"
+#include "tests/sample_size.hpp"
 
 namespace parley::cli {
 namespace {
@@ -15,7 +16,7 @@ std::string command(const std::string& verb, const std::string& protocol, const 
 TEST_F(Baselines, RunUnderEveryEngine) {
   for (const char* protocol : {"tendermint", "bullshark", "common_subset", "lightning"}) {
     expect_status(0, command("simulate", protocol, "--runs 20"));
-    expect_status(0, command("attack", protocol, "--effort 1"));
+    expect_status(0, command("attack", protocol, small_or_whole("--effort 0.3", "--effort 1")));
     expect_output(3, command("explore", protocol, "--set explore/max_departures=1"), "at most k = 1");
     // A busy machine may start Lightning's parties some blocks late.
     const bool is_timed = protocol == std::string("lightning");
@@ -148,7 +149,8 @@ TEST_F(Baselines, TheExplorerSaysWhenItsListsOfSignaturesWereShort) {
 
 TEST_F(Baselines, ASweepSaysThatOnlySomePointsTestedAProperty) {
   const std::string sweep = R"(--set 'faults={}' --set 'load/simulated={"sweep": [true, false]}' --seconds 0.5)";
-  expect_output(0, command("load", "tendermint", sweep), "at every point that tested it");
+  expect_output(0, command("load", "tendermint", sweep + " --set load/max_steps=20000"),
+                "at every point that tested it");
 }
 
 // Only a Byzantine twin has the value 7.

@@ -1,11 +1,16 @@
 """Stalls behind heartbeats, and elections that flap, against a plain long run."""
 
 import itertools
+import sys
 import unittest
+from pathlib import Path
 from typing import Any
 
 from plain_run import reaches_goal
 from python_case import HERE, Case
+
+sys.path.append(str(Path(__file__).resolve().parents[2]))
+from sample_size import small_or_whole
 
 # A healthy phase has at most 20,000 steps, and 2,000 more confirm a stall.
 SMALL = {"max_steps": 10, "pin": ["all"], "odds": {"run": {"confirming_steps": 32_000}}}
@@ -58,9 +63,8 @@ class Heartbeats(Family):
 
     def test_stalls_and_their_corrected_twins(self) -> None:
         speeds = ({}, {"poll": 1, "beat": 150, "patience": 160, "chore": 400})
-        for watchdog, speed, repairs in itertools.product(
-            ("timer", "flag", "clock"), speeds, (False, True)
-        ):
+        kinds = list(itertools.product(("timer", "flag", "clock"), speeds))
+        for (watchdog, speed), repairs in itertools.product(small_or_whole([kinds[0], *kinds[3:5]], kinds), (False, True)):
             self.choose(watchdog=watchdog, repairs=repairs, **speed)
             timed = SCENARIO + " --set attack/timing=timed"
             self.assertEqual(self.expect_as_plain_run(SCENARIO, timed, ATTACK), repairs)
@@ -99,7 +103,9 @@ class Elections(Family):
     name = "flaps"
 
     def test_only_endless_flapping_is_violated(self) -> None:
-        for handovers, term in itertools.product((-1, 0, 1, 30), (1, 40)):
+        for handovers, term in small_or_whole(
+            [(-1, 1), (-1, 40), (0, 1), (30, 40)], itertools.product((-1, 0, 1, 30), (1, 40))
+        ):
             self.choose(handovers=handovers, term=term)
             self.assertEqual(
                 self.expect_as_plain_run(SCENARIO, ATTACK, EXPLORE), handovers >= 0
