@@ -36,5 +36,5 @@ attack examples/pbft.json --budget 300
 explore examples/bracha.json --max-states 700000
 explore examples/bracha.json --symmetry
 explore examples/bracha.json --reduction
-explore examples/raft.json --max-states 300000
+explore examples/raft.json --max-states 300000 --set explore/faulty=0
 WORKLOADS
