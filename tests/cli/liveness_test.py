@@ -26,7 +26,7 @@ ROOT = Path(__file__).resolve().parents[2]
 MODELS = ROOT / "models/first_order"
 SHIPPED = [*sorted((ROOT / "examples/liveness").glob("*.pyv")),
            *(MODELS / f"{name}.pyv" for name in ("bracha", "multi_paxos", "tendermint"))]
-SEEDS = range(int(os.environ.get("PARLEY_RANDOM_MODELS", small_or_whole("20", "60"))))
+SEEDS = range(int(os.environ.get("PARLEY_RANDOM_MODELS", small_or_whole("30", "60"))))
 MARKING = """sort s
 immutable relation lt(s, s)
 mutable relation p(s)
