@@ -26,14 +26,15 @@ CampaignOptions gallery_options(std::uint32_t faulty, bool loses) {
 
 template <Process P>
 void expect_told_apart(CampaignOptions options, const typename P::Config& flawed, const typename P::Config& corrected) {
+  const unsigned seeds = small_or_whole(1U, 3U);
   std::uint64_t steps = 0;
-  for (options.seed = 1; options.seed <= small_or_whole(1U, 3U); ++options.seed) {
+  for (options.seed = 1; options.seed <= seeds; ++options.seed) {
     const CampaignResult result = run_campaign<P>(options, flawed);
     ASSERT_TRUE(result.finding) << "seed " << options.seed;
     EXPECT_EQ(result.finding->property, options.properties.front());
     steps += result.coverage.steps;
   }
-  EXPECT_LT(steps, 3'000'000U);
+  EXPECT_LT(steps, seeds * 1'000'000U);
   options.runs = small_or_whole(300U, 1'500U);
   EXPECT_FALSE(run_campaign<P>(options, corrected).finding);
 }
