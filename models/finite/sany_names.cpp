@@ -138,8 +138,7 @@ void SanyReader::index_overrides(const std::map<std::string_view, Node>& modules
 // A standard one, or what may make a set from one. In doubt it is, since that only weakens a pass.
 bool SanyReader::is_infinite_set(Node node) {
   constexpr std::string_view kOfNoSets =
-      " = /= \\in \\notin \\subseteq \\lnot \\land \\lor => \\equiv $ConjList $DisjList $BoundedExists $BoundedForall "
-      "$BoundedChoose $FcnConstructor $RecursiveFcnSpec $NonRecursiveFcnSpec ";
+      " = /= \\in \\notin \\subseteq \\lnot \\land \\lor => \\equiv $ConjList $DisjList $BoundedExists $BoundedForall ";
   const auto is_infinite = [&](Node part) { return is_infinite_set(part); };
   if (has_tag(node, "UserDefinedOpKind")) {
     const auto [module, name] = origin_of(node);

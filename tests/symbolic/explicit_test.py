@@ -275,6 +275,7 @@ class NoFalsePass(SearchTest):
             ("T40", "IF TRUE THEN Nat ELSE {}", "LET F(s) == s IN F(Int)", "Nat \\cap Int", "UNION {{n} : n \\in Nat}"),
             "bounded",
         )
+        sets |= dict.fromkeys(("[i \\in 1..2 |-> Nat][1]", "CHOOSE s \\in {Nat} : TRUE"), "bounded")
         sets |= dict.fromkeys(("Nat \\cap {1}", "{n \\in 1..3 : n \\in Nat}"), "exhaustive")
         for text, strength in sets.items():
             file = self.module(f"{self.COUNTER}x' \\in {{x}}\n{chain}S == {text}\nIn == x \\in S")
