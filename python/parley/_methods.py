@@ -28,7 +28,7 @@ def last_hint(method: Any, count: int) -> Any:
     return hint
 
 
-def _messages_of(method: Any) -> tuple[Any, ...]:
+def messages_of(method: Any) -> tuple[Any, ...]:
     """Empty unless it has the form of a handler."""
     try:
         hints = alternatives_of(last_hint(method, 2), is_argument=True)
@@ -54,13 +54,13 @@ def _takes_no_sender(method: Any, handlers: list[Any]) -> bool:
 
 def is_helper(name: str, methods: dict[str, Any], called: Container[str]) -> bool:
     """Of a method on_NAME that the code calls: it cannot be a handler, or a handler of all its messages calls it."""
-    own = _messages_of(methods[name])
-    handlers = [method for other, method in methods.items() if other not in called and _messages_of(method)]
+    own = messages_of(methods[name])
+    handlers = [method for other, method in methods.items() if other not in called and messages_of(method)]
     if not own or _takes_no_sender(methods[name], handlers):
         return True
     return any(
         other != name
-        and all(hint in _messages_of(method) for hint in own)
+        and all(hint in messages_of(method) for hint in own)
         and name in inspect.unwrap(method).__code__.co_names
         for other, method in methods.items()
     )

@@ -10,7 +10,7 @@ from ._alternatives import alternatives_of
 from ._codec import LEAVES, Codec
 from ._declared import hints_of, is_constant
 from ._fields import Field, Layout
-from ._methods import arguments_of, ignores_first_argument, is_helper, last_hint
+from ._methods import arguments_of, ignores_first_argument, is_helper, last_hint, messages_of
 from ._packed import freeze
 from ._roles import Instance, Role
 from ._source import names_read
@@ -234,12 +234,15 @@ class Schema:
 
     def _messages(self) -> Codec:
         parts: dict[object, Codec] = {}
+        tags: dict[object, object] = {}
+        helpers = []
         for role in self.roles:
             methods = {name: method for name, method in _members(role.cls) if name.startswith("on_")}
             for name, method in methods.items():
                 if name == "on_timer" or name in role.fields:
                     continue
                 if name != "on_start" and name in self._names_read and is_helper(name, methods, self._names_read):
+                    helpers.append((role, name, method))
                     continue
                 with self._at(f"{role.cls.__name__}.{name}"):
                     if name == "on_start":
@@ -251,10 +254,14 @@ class Schema:
                             raise Mismatch("a message must be a dataclass, a NamedTuple or a plain class, or be Signed")
                         if role.handlers.setdefault(codec.tag, method) is not method:
                             raise Mismatch(f"{role.handlers[codec.tag].__name__} handles that type already")
-                        parts[codec.tag] = codec
+                        parts[codec.tag], tags[hint] = codec, codec.tag
         if not parts:
             text = f"{self._classes[0].__name__}: expected a handler, such as on_vote(self, sender, vote: Vote)"
             raise Mismatch("" if self.types.problems.found else text)
+        for role, name, method in helpers:  # had it been meant as a handler, its messages would vanish
+            with self._at(f"{role.cls.__name__}.{name}"):
+                if any(hint in tags and tags[hint] not in role.handlers for hint in messages_of(method)):
+                    raise Mismatch("annotate the sender with Id if this is a handler, or else rename the method")
         for role in self.roles:  # a broadcast reaches every role
             role.handlers = dict.fromkeys(parts, lambda *arguments: None) | role.handlers
         return self.types.union(list(parts.values()), "a message with a handler")

@@ -270,6 +270,18 @@ class Values(Case):
             handler = "self.on_commit(0, Block(7))"
             self.pings(status, top=top, members=members, handler=handler, verb="attack --budget 200", t=1)
 
+    def test_a_role_does_not_ignore_a_message_because_its_handler_looks_like_a_helper(self):
+        top = """
+            @message
+            class Block: height: int
+            class Other(Node, ids=0):
+                monitor = Agreement[int]
+                def on_start(self): self.on_own(self.id, Ping(0))
+                def on_own(self, voter: %s, ping: Ping): self.emit(0)
+                def on_block(self, sender, block: Block): pass"""
+        self.pings(2, "Other.on_own", "annotate the sender with Id", top=top % "int")
+        self.pings(0, top=top % "Id", properties=["agreement"])
+
     def test_a_node_caches_only_what_cannot_change(self):
         members = "count: int\n@functools.cached_property\ndef others(self): return set(range(self.n)) - {self.id}"
         self.pings(0, members=members, handler="self.emit(self.id in self.others)")
