@@ -35,11 +35,13 @@ constexpr std::size_t kBytesPerAccount = 256 * kBytesPerFrame;
 
 std::vector<std::string> command_of(const std::filesystem::path& file) {
   if (file.extension() != ".py") return {file};
-  // The installation's own package comes first, since it speaks this release's interface.
+  // The installation's own package comes first, since it speaks this release's interface. Compiling it is half of a
+  // child's start, so Python may keep its bytecode, except among the system's files. The user's folder gets none.
   constexpr const char* kStart =
       "import sys; sys.version_info >= (3, 11) or sys.exit('Parley needs Python 3.11; set PARLEY_PYTHON'); "
-      "sys.path[0] = sys.argv.pop(1); import parley._serve; parley._serve.main()";
-  return {variable_or("PARLEY_PYTHON", "python3"), "-B", "-c", kStart, cli::installation().data / "python", file};
+      "sys.path[0] = sys.argv.pop(1); sys.dont_write_bytecode |= sys.path[0].startswith('/usr/'); "
+      "import parley._serve, parley.problems; sys.dont_write_bytecode = True; parley._serve.main()";
+  return {variable_or("PARLEY_PYTHON", "python3"), "-c", kStart, cli::installation().data / "python", file};
 }
 
 // PYTHONOPTIMIZE would remove a handler's assertions.

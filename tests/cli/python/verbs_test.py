@@ -82,6 +82,7 @@ class Starter(Case):
         line = "attack experiment.json --source . --budget 50 --resume"
         self.parley(0, line)
         self.parley(0, line)
+        self.assertFalse((self.folder / "__pycache__").exists())
         self.write("helper.py", "SIZE = 2")
         self.parley(2, line, "is not the same")
 
