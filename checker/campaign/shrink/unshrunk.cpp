@@ -21,7 +21,11 @@ void report_unshrunk(const CampaignOptions& options, const CampaignInstance& ins
 Finding beginning_of(const CampaignInstance& instance, const Route& route) {
   constexpr std::size_t kHealthySteps = 500;
   std::size_t steps = 0;
-  Cutoff cutoff([&] { return (steps += Cutoff::kAskEvery) > kMostUnshrunkSteps; });
+  std::size_t waited = 0;  // only in the healthy phase is anything awaited
+  Cutoff cutoff([&] {
+    waited += waited > 0 || !cutoff.long_awaited.empty() ? Cutoff::kAskEvery : 0;
+    return (steps += Cutoff::kAskEvery) > kMostUnshrunkSteps || waited > kHealthySteps + Cutoff::kAskEvery;
+  });
   RecordedRun recorded = record_route(instance, instance.config, route, &cutoff);
   std::vector<Item>& items = recorded.log.items;
   if (recorded.failure) items.pop_back();
