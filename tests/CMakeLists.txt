@@ -200,6 +200,7 @@ parley_mark_tests("cli/(docs|scenarios|smoke)|docs/(tutorial|foreign|histories|t
 parley_mark_tests("cli/schema|docs/(protocols|studies)|targets/compiled/(hot_loops|source)" LABELS parley_dist)
 parley_mark_tests("docs/(applications|histories|transactions)|cli/smoke" LABELS module_part_stores)
 parley_mark_tests("docs/(applications|deploy)" LABELS module_raft)
+parley_mark_tests(cli/front_page LABELS property_test)
 parley_mark_tests(docs/python LABELS module_part_hosted)
 parley_mark_tests(docs/foreign LABELS module_part_foreign)
 parley_mark_tests(cli/smoke LABELS module_part_first_order module_part_plain)

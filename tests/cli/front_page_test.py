@@ -22,9 +22,12 @@ class FrontPage(Case):
         for name, target in (("build", PARLEY.parent), ("examples", ROOT / "examples"), ("models", ROOT / "models")):
             (self.folder / name).symlink_to(target)
         rig = self.enterContext(namespace_hosts.NamespaceHosts(4))
-        commands = re.findall(r"(build/parley [^#`\n]*)(?:# (exit 1: )?(.*))?", page)
-        self.assertGreaterEqual(len(commands), 5)
+        commands = re.findall(r"((?:build/parley|\./test -R) [^#`\n]*)(?:# (exit 1: )?(.*))?", page)
+        self.assertGreaterEqual(len(commands), 6)
         for command, fails, result in commands:
+            if command.startswith("./test"):  # which must not build in the folder of the running tests
+                self.shell(0, command.replace("./test -R examples", "build"), "passed 100 tests")
+                continue
             words = rig.beside(["env", "-C", self.folder, *shlex.split(command)])
             self.shell(int(bool(fails)), shlex.join(words), result)
 
