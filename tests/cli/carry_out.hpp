@@ -7,24 +7,33 @@
 
 #include "experiment/modules/protocol_entry.hpp"
 #include "experiment/sweeps/sweep.hpp"
+#include "tests/sample_size.hpp"
 #include "tests/source_dir.hpp"
 
 namespace parley::cli {
 
 using Verb = VerbResult (*ProtocolEntry::*)(const Experiment&, const VerbOptions&);
 
-inline VerbResult carry_out(Verb verb, Experiment experiment) {
+inline VerbResult carry_out(Verb verb, Experiment experiment, const VerbOptions& options = {}) {
   const ProtocolEntry& entry = find_protocol(experiment);
   entry.validate(experiment);
-  return (entry.*verb)(experiment, VerbOptions{});
+  return (entry.*verb)(experiment, options);
 }
 
 // Each point of an experiment in examples/.
-inline std::vector<VerbResult> carry_out(Verb verb, const std::string& example, const std::vector<std::string>& set) {
+inline std::vector<VerbResult> carry_out(Verb verb, const std::string& example, const std::vector<std::string>& set,
+                                         const VerbOptions& options = {}) {
   std::vector<VerbResult> results;
   for (const SweepPoint& point : read_sweep(std::filesystem::path(source_dir()) / "examples" / example, set))
-    results.push_back(carry_out(verb, point.experiment));
+    results.push_back(carry_out(verb, point.experiment, options));
   return results;
+}
+
+// A campaign that should find nothing, and so uses all of its effort.
+inline VerbResult control_campaign(const std::string& example, const std::vector<std::string>& set) {
+  VerbOptions options;
+  options.effort = small_or_whole(1.0, kDefaultEffort);
+  return carry_out(&ProtocolEntry::attack, example, set, options).at(0);
 }
 
 inline Verdict verdict_on(const VerbResult& result, const std::string& property) {

@@ -8,6 +8,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from sample_size import small_or_whole
+
 PARLEY = sys.argv.pop(1)
 GALLERY = Path(__file__).resolve().parents[2] / "examples" / "bounds"
 
@@ -29,7 +32,7 @@ class Bounds(unittest.TestCase):
             options += ["--effort", effort] if engine == "attack" else []
             return self.parley(status, folder, out, engine, experiment, *options)["verdicts"]
 
-        run(0, row["at_the_bound"], "0.5")
+        run(0, row["at_the_bound"], small_or_whole("0.15", "0.5"))
         verdicts = run(1, f"{row['at_the_bound']} {row['past_the_bound']}", "10")
         self.assertEqual([one["property"] for one in verdicts], json.loads(experiment.read_text())["properties"])
         (trace,) = out.glob("*counterexample.trace.jsonl")

@@ -4,6 +4,7 @@
 #include "checker/explore/explore.hpp"
 #include "compat/campaign/campaign.hpp"
 #include "protocols/core/problems/consensus.hpp"
+#include "tests/sample_size.hpp"
 
 namespace parley::faults {
 namespace {
@@ -104,10 +105,11 @@ Verdict exhaustive_verdict(const Generated::Config& config, const CampaignOption
 }
 
 TEST(Soundness, ACampaignFindsOnlyWhatExhaustiveSearchFinds) {
+  const std::uint64_t seeds = small_or_whole(60U, 150U);
   for (const std::size_t property : {problems::Consensus::kAgreement, problems::Consensus::kTermination}) {
     std::map<Verdict, int> verdicts;
     int found = 0;
-    for (std::uint64_t seed = 0; seed < 150; ++seed) {
+    for (std::uint64_t seed = 0; seed < seeds; ++seed) {
       Rng rng(seed);
       const Generated::Config config = generate_protocol(rng);
       CampaignOptions options;
@@ -123,8 +125,8 @@ TEST(Soundness, ACampaignFindsOnlyWhatExhaustiveSearchFinds) {
       ++verdicts[verdict];
       found += has_finding && verdict == Verdict::kViolated ? 1 : 0;
     }
-    EXPECT_GE(verdicts[Verdict::kHolds], 25);
-    EXPECT_GE(verdicts[Verdict::kViolated], 25);
+    EXPECT_GE(verdicts[Verdict::kHolds], static_cast<int>(seeds / 6));
+    EXPECT_GE(verdicts[Verdict::kViolated], static_cast<int>(seeds / 6));
     EXPECT_GE(10 * found, 9 * verdicts[Verdict::kViolated]);
   }
 }

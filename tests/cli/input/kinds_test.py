@@ -100,7 +100,7 @@ class Kinds(Case):
 
     def test_experiment_and_its_findings(self):
         (self.folder / "e.json").write_text('{"protocol": "bracha", "n": 4, "t": 1, "explore": {"faulty": 0}}')
-        self.walk("an experiment", "e.json", 0)
+        self.walk("an experiment", "e.json", 0, SHORT | {"explore": "--partial-order"})
         self.shell(1, "parley attack e.json --set parameters/delivery_quorum=1")
         self.walk("a scenario", self.finding("*.scenario"), 1)
         needs = ("load", "gateway", "test")

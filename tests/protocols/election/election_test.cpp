@@ -64,7 +64,8 @@ TEST(RingElection, SendsAsManyMessagesAsTheLiteratureSays) {
 
 TEST(Bully, ReplacesLeadersThatCrash) {
   expect_all_hold(kSimulate, "bully.json", {"runs=200"});
-  expect_all_hold(kAttack, "bully.json", {});
+  for (const PropertyVerdict& verdict : control_campaign("bully.json", {}).verdicts)
+    EXPECT_EQ(verdict.verdict, Verdict::kHolds) << verdict.property << " " << verdict.note;
   expect_all_hold(kExplore, "bully.json", {"n=3", "t=2", "faults={}", R"(properties=["one_leader","election"])"});
 }
 

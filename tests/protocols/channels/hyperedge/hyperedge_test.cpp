@@ -41,7 +41,7 @@ TEST(Hyperedge, AnOldRootIsAnswered) {
 TEST(Hyperedge, AForkBuysNothing) {
   EXPECT_EQ(loss(&ProtocolEntry::simulate, {}), Verdict::kHolds);
   EXPECT_EQ(loss(&ProtocolEntry::simulate, {"parameters/accepts_final=true"}), Verdict::kViolated);
-  EXPECT_EQ(loss(&ProtocolEntry::attack, {}), Verdict::kHolds);
+  EXPECT_EQ(verdict_on(control_campaign("hyperedge.json", {}), "no_honest_loss"), Verdict::kHolds);
 }
 
 double success(const Settings& settings) {

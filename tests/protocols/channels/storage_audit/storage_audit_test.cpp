@@ -81,7 +81,7 @@ TEST(StorageAudit, AGrantOpensItsChunksAlone) {
 TEST(StorageAudit, OneCheaterOrLiarTooManyLosesTheFile) {
   EXPECT_EQ(verdict_on(audited(&ProtocolEntry::explore, {"parameters/cheaters=2"}), "availability"),
             Verdict::kViolated);
-  expect_all_hold(audited(&ProtocolEntry::attack, {"parameters/cheaters=0", "attack/faulty=1"}));
+  expect_all_hold(control_campaign("storage_audit.json", {"parameters/cheaters=0", "attack/faulty=1"}));
   EXPECT_EQ(verdict_on(audited(&ProtocolEntry::attack, {"attack/faulty=1"}), "availability"), Verdict::kViolated);
 }
 

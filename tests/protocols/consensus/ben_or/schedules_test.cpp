@@ -5,6 +5,7 @@
 #include "checker/explore/explore.hpp"
 #include "protocols/consensus/ben_or/ben_or.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"
+#include "tests/sample_size.hpp"
 #include "tests/simulated.hpp"
 
 namespace parley::ben_or {
@@ -100,10 +101,11 @@ void expect_nothing(const faults::CampaignResult& result, std::uint64_t runs) {
 }
 
 TEST(BenOrCampaign, NothingIsFoundWithinTheBound) {
-  expect_nothing(campaign(instance(6, 1, true, 3), 1, 2'000), 2'000);
-  expect_nothing(campaign(instance(11, 2, true, 5), 2, 500), 500);
-  expect_nothing(campaign(instance(3, 1, false, 1), 1, 2'000), 2'000);
-  expect_nothing(campaign(instance(5, 2, false, 2), 2, 2'000), 2'000);
+  const std::uint64_t runs = small_or_whole(400U, 2'000U);
+  expect_nothing(campaign(instance(6, 1, true, 3), 1, runs), runs);
+  expect_nothing(campaign(instance(11, 2, true, 5), 2, runs / 4), runs / 4);
+  expect_nothing(campaign(instance(3, 1, false, 1), 1, runs), runs);
+  expect_nothing(campaign(instance(5, 2, false, 2), 2, runs), runs);
 }
 
 void expect_found(const Config& config, std::uint32_t faulty, const std::string& property) {

@@ -12,7 +12,6 @@ using Settings = std::vector<std::string>;
 
 constexpr auto kExplore = &ProtocolEntry::explore;
 constexpr auto kSimulate = &ProtocolEntry::simulate;
-constexpr auto kAttack = &ProtocolEntry::attack;
 
 const std::string kComplete = R"(topology={"type": "complete"})";
 
@@ -36,12 +35,12 @@ TEST(DirectedConsensus, StandsEveryLieOfOneOfThree) {
 
 TEST(DirectedConsensus, NothingIsFoundWhereTheConditionHolds) {
   expect_safe(consensus(kSimulate, {"runs=200"}));
-  expect_safe(consensus(kAttack, {"runs=500"}));
+  expect_safe(control_campaign("directed_consensus.json", {"runs=500"}));
   const Settings approximate{"runs=200", kComplete, "parameters/algorithm=approximate"};
   expect_safe(consensus(kSimulate, approximate));
   Settings long_runs = approximate;
   long_runs.emplace_back("attack/max_steps=200");
-  expect_safe(consensus(kAttack, long_runs));
+  expect_safe(control_campaign("directed_consensus.json", long_runs));
 }
 
 // One way round, each hears the others through one process alone, which may be the liar.

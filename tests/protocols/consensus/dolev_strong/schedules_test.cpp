@@ -5,6 +5,7 @@
 #include "checker/explore/explore.hpp"
 #include "protocols/consensus/dolev_strong/dolev_strong.hpp"
 #include "tests/checker/campaign/campaign_fixture.hpp"
+#include "tests/sample_size.hpp"
 #include "tests/simulated.hpp"
 
 namespace parley::dolev_strong {
@@ -76,10 +77,11 @@ faults::CampaignOptions synchronous(const Config& config, std::uint64_t runs) {
 }
 
 TEST(DolevStrongCampaign, NothingIsFoundAmongAnyNumberOfLiars) {
+  const std::uint64_t runs = small_or_whole(400U, 2'000U);
   for (const Config& config : {instance(4, 1), instance(4, 3), instance(7, 5)}) {
-    const auto result = faults::run_campaign<Protocol>(synchronous(config, 2'000), config);
+    const auto result = faults::run_campaign<Protocol>(synchronous(config, runs), config);
     EXPECT_FALSE(result.finding) << result.finding->property << " in run " << result.finding->run;
-    EXPECT_GT(faults::counter(result, result.coverage.witnessed, "delivery"), 1'900U);
+    EXPECT_GT(faults::counter(result, result.coverage.witnessed, "delivery"), runs * 19 / 20);
   }
 }
 

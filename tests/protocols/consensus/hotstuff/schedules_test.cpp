@@ -4,6 +4,7 @@
 
 #include "protocols/consensus/hotstuff/hotstuff.hpp"
 #include "tests/protocols/consensus/pbft/instance.hpp"
+#include "tests/sample_size.hpp"
 
 namespace parley::hotstuff::testing {
 namespace {
@@ -147,11 +148,11 @@ std::string run(std::uint64_t seed, Seen& seen) {
 
 TEST(HotstuffSchedules, HoldUnderFaultsAndConvergeAfterThem) {
   Seen seen;
-  constexpr std::uint64_t kRuns = 1000;
-  for (std::uint64_t seed = 0; seed < kRuns; ++seed) ASSERT_EQ(run(seed, seen), "") << "seed " << seed;
+  const std::uint64_t runs = small_or_whole(200U, 1000U);
+  for (std::uint64_t seed = 0; seed < runs; ++seed) ASSERT_EQ(run(seed, seen), "") << "seed " << seed;
   // So that the safe runs were not idle ones.
-  EXPECT_GT(seen.answered, kRuns / 4);
-  EXPECT_GT(seen.tenures, kRuns / 4);
+  EXPECT_GT(seen.answered, runs / 4);
+  EXPECT_GT(seen.tenures, runs / 4);
   RecordProperty("answered", static_cast<int>(seen.answered));
   RecordProperty("tenures", static_cast<int>(seen.tenures));
 }

@@ -32,7 +32,7 @@ TEST(TorrentSwarm, OwnChunksWithoutCoverAreNoticed) {
 
 TEST(TorrentSwarm, OnlyWhoLooksAtContentsIsSafeFromLiars) {
   const Settings liar = {"attack/faulty=1", R"(properties=["integrity"])"};
-  EXPECT_EQ(verdict_on(swarmed(&ProtocolEntry::attack, liar), "integrity"), Verdict::kHolds);
+  EXPECT_EQ(verdict_on(control_campaign("torrent_swarm.json", liar), "integrity"), Verdict::kHolds);
   Settings trusting = liar;
   trusting.emplace_back("parameters/trusts_contents=true");
   EXPECT_EQ(verdict_on(swarmed(&ProtocolEntry::attack, trusting), "integrity"), Verdict::kViolated);
