@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from . import _wire
+from ._cached import require_unchanged_results
 from ._fields import Layout
 from ._packed import Garbled
 from ._roles import Instance
@@ -62,6 +63,8 @@ class Calls:
         }
 
     def run(self, request: bytes) -> None:
+        if store.computed:
+            store.computed, store.computed_parts = {}, {}
         if request[1] & (FORGETS | _wire.RECHECKS):
             store.forget()
         if request[1] & SHARES:
@@ -90,10 +93,8 @@ class Calls:
             self._others[call](instance, number, data, fields)
         if instance.mutable:
             instance.require_unchanged()
-        while store.computed:
-            name, value, before = store.computed.pop()
-            if value != before:
-                raise Mismatch(f"a step changes the result of the cached property {name}; keep it in a field")
+        if store.computed:
+            require_unchanged_results()
 
     def _handle(self, instance: Instance, call: int, sender: int, data: Any, fields: Sequence[Any]) -> None:
         role = instance.only or instance.role_in(fields, 0)

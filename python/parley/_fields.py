@@ -1,11 +1,11 @@
 """An object's declared fields. Each call rebuilds the object from them, so nothing else in it can outlive a step."""
 
 import collections
-import copy
 import functools
 from collections.abc import Sequence
 from typing import Any, NoReturn
 
+from ._cached import recomputed
 from ._codec import Codec
 from ._store import Mismatch, address_of, store
 from ._wire import EDIT, READ, WRITE, head, item, put, reply
@@ -20,17 +20,6 @@ _set_attributes = vars(_Attributes)["__dict__"].__set__
 
 def _refuse_reflection(*arguments: object) -> NoReturn:
     reply.refuse("a node or monitor does not support vars(), __dict__, del of a field, or copying")
-
-
-def recomputed(method: Any) -> property:
-    """In place of a cached property whose result cannot change."""
-
-    def compute(self: object) -> object:
-        if (value := method(self)).__hash__ is None:
-            store.computed.append((method.__qualname__, value, copy.copy(value)))
-        return value
-
-    return property(compute)
 
 
 class Stateful(_Attributes):
@@ -104,16 +93,17 @@ class Layout:
 
         @functools.wraps(method)
         def compute(owner: Any) -> Any:
-            first = next(iter(self.fields))
-            known = {name: one for name, one in owner._parley_values.items() if name not in self.fields}
+            layout = getattr(type(owner), "_parley_role", self)  # a role may derive from this one
+            first = next(iter(layout.fields))
+            known = {name: one for name, one in owner._parley_values.items() if name not in layout.fields}
             known[first] = getattr(owner, first)
-            bare = self.build(known, _NoFields(method.__qualname__), None)
+            bare = layout.build(known, _NoFields(method.__qualname__), None)
             may_act, reply.may_act = reply.may_act, False
             try:
                 value = method(bare)
             finally:
                 reply.may_act = may_act
-            if self.changes(bare, known):
+            if layout.changes(bare, known):
                 reply.refuse(f"the cached property {method.__qualname__} must not change a field")
             return value
 
@@ -161,10 +151,9 @@ class Layout:
                 elif data:
                     changed[name] = field.edit_head + put(len(data)) + data
                 while claims:  # decoding would turn an object with two owners into two objects
-                    if (address := address_of(one := claims.pop())) in owned or address in store.global_objects:
-                        raise Mismatch(
-                            f"this {type(one).__name__} is shared with another field, element or global; copy it"
-                        )
+                    if (address := address_of(one := claims.pop())) in owned or store.is_outside_fields(address):
+                        others = "another field, element or global, a parameter or a cached result"
+                        raise Mismatch(f"this {type(one).__name__} is shared with {others}; copy it")
                     owned.add(address)
         except (Mismatch, OverflowError) as error:
             raise type(error)(f"{self.cls.__name__}.{name}: {error}") from None

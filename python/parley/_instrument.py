@@ -13,7 +13,8 @@ from ._comparisons import EQUALITY, MEMBERSHIP, ORDER, comparisons
 from ._purity import is_users
 from ._records import is_frozen
 from ._source import name_read_by
-from ._store import store
+from ._store import address_of, store
+from ._wire import reply
 
 ran = bytearray()  # by site
 
@@ -80,7 +81,11 @@ class _Rewriter(ast.NodeTransformer):
 def _is_identical(left: object, right: object) -> bool:
     if left is right or (cls := type(left)) is not type(right):
         return left is right
-    return (cls in (int, float, str, bytes, frozenset) or cls in store.recursive or is_frozen(cls)) and left == right
+    if cls in (int, float, str, bytes, frozenset) or cls in store.recursive or is_frozen(cls):
+        return left == right
+    if address_of(left) in store.copied_defaults or address_of(right) in store.copied_defaults:
+        reply.refuse(f"each process gets a copy of a field's default, so `is` cannot find it; freeze {cls.__name__}")
+    return False
 
 
 class _Identities(ast.NodeTransformer):

@@ -52,10 +52,27 @@ def _takes_no_sender(method: Any, handlers: list[Any]) -> bool:
     return bool(senders) and hint not in (None, Id) and all(name != one and hint != sort for one, sort in senders)
 
 
+def _takes_a_sender(method: Any) -> bool:
+    name, hint = _first_argument(method)
+    return name == "sender" or hint in (None, Id)
+
+
+def could_take_a_message(method: Any) -> bool:
+    try:
+        inspect.signature(method).bind("self", "sender", "message")
+    except TypeError:
+        return False
+    return True
+
+
 def is_helper(name: str, methods: dict[str, Any], called: Container[str]) -> bool:
     """Of a method on_NAME that the code calls: it cannot be a handler, or a handler of all its messages calls it."""
     own = messages_of(methods[name])
-    handlers = [method for other, method in methods.items() if other not in called and messages_of(method)]
+    handlers = [
+        method
+        for other, method in methods.items()
+        if messages_of(method) and (other not in called or _takes_a_sender(method))
+    ]
     if not own or _takes_no_sender(methods[name], handlers):
         return True
     return any(

@@ -5,9 +5,10 @@ import functools
 from collections.abc import Sequence
 from typing import Any
 
+from ._cached import parts_of
 from ._codec import LEAVES
 from ._fields import Field, Layout
-from ._store import Mismatch
+from ._store import Mismatch, store
 from ._wire import READ, item, put, reply
 
 
@@ -32,6 +33,7 @@ class Instance:
 
     def watch(self, name: str) -> None:
         self.mutable[name] = copy.deepcopy(self.constants[name])
+        store.parameter_parts |= parts_of(self.constants[name])
 
     def require_unchanged(self) -> None:
         for name, value in self.mutable.items():

@@ -8,13 +8,20 @@ from typing import Any, Literal, NoReturn, get_args, get_origin
 
 from ._alternatives import alternatives_of
 from ._codec import LEAVES, Codec
-from ._declared import hints_of, is_constant
+from ._declared import hints_of, is_constant, is_record
 from ._fields import Field, Layout
-from ._methods import arguments_of, ignores_first_argument, is_helper, last_hint, messages_of
+from ._methods import (
+    arguments_of,
+    could_take_a_message,
+    ignores_first_argument,
+    is_helper,
+    last_hint,
+    messages_of,
+)
 from ._packed import freeze
 from ._roles import Instance, Role
 from ._source import names_read
-from ._store import Mismatch, store
+from ._store import Mismatch, address_of, store
 from ._types import Bindings, Types, marks_of
 from .node import SHADOWED, Monitor, Node
 from .values import Id, Nat
@@ -176,6 +183,7 @@ class Schema:
                     continue
                 codec = self.types.of_state(hint, bound)
                 default = codec.encode(*given) if given else codec.empty
+                store.copied_defaults |= {address_of(one): one for one in given if codec.copy and is_record(type(one))}
                 shown = name if state.get(name, codec).index == codec.index else f"{cls.__name__}_{name}"
                 state[shown] = codec
                 fields.append(Field(name, list(state).index(shown), codec, default))
@@ -259,9 +267,11 @@ class Schema:
             text = f"{self._classes[0].__name__}: expected a handler, such as on_vote(self, sender, vote: Vote)"
             raise Mismatch("" if self.types.problems.found else text)
         for role, name, method in helpers:  # had it been meant as a handler, its messages would vanish
+            namesakes = [one for other in self.roles for key, one in _members(other.cls) if key == name]
+            known = [tags[hint] for one in namesakes for hint in messages_of(one) if hint in tags]
             with self._at(f"{role.cls.__name__}.{name}"):
-                if any(hint in tags and tags[hint] not in role.handlers for hint in messages_of(method)):
-                    raise Mismatch("annotate the sender with Id if this is a handler, or else rename the method")
+                if any(tag not in role.handlers for tag in known) and could_take_a_message(method):
+                    raise Mismatch("if this is a handler, annotate the sender with Id and the message; else rename it")
         for role in self.roles:  # a broadcast reaches every role
             role.handlers = dict.fromkeys(parts, lambda *arguments: None) | role.handlers
         return self.types.union(list(parts.values()), "a message with a handler")

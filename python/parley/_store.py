@@ -22,11 +22,19 @@ class Store:
         self.claims: list[object] = []  # the mutable objects that were encoded
         self.global_objects: set[int] = set()
         self.properties: list[Any] = []  # all that were decorated
-        self.computed: list[tuple[str, object, object]] = []  # mutable results of cached properties, each with a copy
+        # This call's cached properties, by the owner's address and the method: the owner, the result and its contents.
+        self.computed: dict[tuple[int, Any], tuple[object, object, object]] = {}
+        # By address:
+        self.computed_parts: dict[int, object] = {}  # what those results hold
+        self.parameter_parts: dict[int, object] = {}
+        self.copied_defaults: dict[int, object] = {}  # the mutable defaults of fields
 
     def cache(self) -> dict[Any, Any]:
         self._caches.append({})
         return self._caches[-1]
+
+    def is_outside_fields(self, address: int) -> bool:
+        return address in self.global_objects or address in self.parameter_parts or address in self.computed_parts
 
     def forget(self) -> None:
         self.definitions.clear()

@@ -14,10 +14,10 @@ from typing import Annotated, Any, Literal, TypeVar, get_args, get_origin, is_ty
 
 from . import _codec
 from ._alternatives import alternatives_of
+from ._cached import recomputed
 from ._codec import LEAVES, Codec
 from ._containers import Collection, Dictionary, of_bounded_deque, of_typed_dict
 from ._declared import fields_of, is_record
-from ._fields import recomputed
 from ._packed import Packed, fields_to_pack
 from ._records import Record
 from ._source import bounds_a_deque

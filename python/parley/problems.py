@@ -3,8 +3,9 @@
 Derive from one to add properties.
 """
 
-from typing import ClassVar, Generic, TypeVar
+from typing import Any, ClassVar, Generic, TypeVar
 
+from . import _declared
 from .node import Monitor
 from .properties import always, eventually, eventually_always, sometimes
 from .values import Id, Parameter, Sorted, message
@@ -15,6 +16,18 @@ V = TypeVar("V")
 def _all_servers_in(monitor: Monitor, done: set[Id]) -> bool:
     """A client need not have an output."""
     return all(who >= monitor.n for who in monitor.correct - done)
+
+
+def _are_alike(one: Any, other: Any) -> bool:
+    """Equal, but for the identity of plain classes, which their copies do not keep."""
+    if one == other or type(one) is not type(other):
+        return bool(one == other)
+    if isinstance(one, (tuple, list)):
+        return len(one) == len(other) and all(map(_are_alike, one, other))
+    if type(one) is dict:
+        return one.keys() == other.keys() and all(_are_alike(one[key], other[key]) for key in one)
+    names = _declared.fields_of(one.__class__)
+    return _declared.is_record(type(one)) and all(_are_alike(getattr(one, at), getattr(other, at)) for at in names)
 
 
 class Agreement(Monitor, Generic[V]):
@@ -105,7 +118,7 @@ class ReplicatedLog(Monitor, Generic[V]):
     has_forked: bool
 
     def observe(self, who: Id, output: tuple[int, V]) -> None:
-        self.has_forked |= self.committed.setdefault(*output) != output[1]
+        self.has_forked |= not _are_alike(self.committed.setdefault(*output), output[1])
 
     @always
     def agreement(self) -> bool:

@@ -2,6 +2,7 @@
 
 import dataclasses
 import enum
+import functools
 import hashlib
 import operator
 from typing import (
@@ -137,7 +138,8 @@ class Domain:
         return [one for one in self.known if type(one.body) is cls and one.signer not in self.signers]
 
 
-_layouts: dict[type, tuple[str, list[str]]] = {}  # of records: how their text begins, and their fields
+# Of records: how their text begins, their fields, and those of them that may hold a list or a tuple.
+_layouts: dict[type, tuple[str, list[str], list[str]]] = {}
 # By the address of a frozen value.
 _signers, _texts, _digests = store.cache(), store.cache(), store.cache()
 
@@ -158,11 +160,13 @@ def _text(value: Any) -> str:
 
 def _text_of_parts(value: Any) -> str:
     if layout := _layouts.get(type(value)):
-        return layout[0] + ", ".join([_text(getattr(value, name)) for name in layout[1]]) + "]}"
+        text = layout[0] + ", ".join([_text(getattr(value, name)) for name in layout[1]]) + "]}"
+        return text + "".join([_brackets(getattr(value, name)) for name in layout[2]]) if layout[2] else text
     if isinstance(value, int):
         return ascii(int(value))
     if isinstance(value, (tuple, list)):
-        return f"({', '.join([_text(one) for one in value])}{',' if len(value) == 1 else ''})"
+        text = f"({', '.join([_text(one) for one in value])}{',' if len(value) == 1 else ''})"
+        return text + _brackets(value) if _is_named_with_sequence(type(value)) else text
     if isinstance(value, enum.Enum):
         return ascii(value.value if isinstance(value, str) else {type(value).__name__: value.name})
     if value is None or isinstance(value, (str, bytes)):
@@ -171,16 +175,33 @@ def _text_of_parts(value: Any) -> str:
         return ascii(int(value) if value.is_integer() else value)
     if isinstance(value, (set, frozenset, dict)):
         return ascii(sorted(map(_text, value.items() if isinstance(value, dict) else value)))
-    _layouts[type(value)] = f"{{{type(value).__name__!a}: [", _digested(type(value))
+    hints = _digested(type(value))
+    loose = [name for name, hint in hints.items() if "Sequence[" in str(hint)]
+    _layouts[type(value)] = f"{{{type(value).__name__!a}: [", list(hints), loose
     return _text_of_parts(value)
 
 
-def _digested(cls: Any) -> list[str]:
+@functools.cache
+def _is_named_with_sequence(cls: type) -> bool:
+    return "Sequence[" in str(getattr(cls, "__annotations__", ""))
+
+
+def _brackets(value: object) -> str:
+    """A list does not equal a tuple. A Byzantine process that may send either must not get a collision."""
+    if isinstance(value, dict):
+        return "".join([_brackets(value[key]) for key in sorted(value, key=_text)])
+    if not isinstance(value, (list, tuple)):
+        return ""
+    return ("[{}]" if isinstance(value, list) else "({})").format("".join(map(_brackets, value)))
+
+
+def _digested(cls: Any) -> dict[str, object]:
+    """With their annotations, which may still be text while the module loads."""
     if dataclasses.is_dataclass(cls):
-        return ["body", "signer"] if cls is Signed else [field.name for field in dataclasses.fields(cls)]
+        return {one.name: one.type for one in dataclasses.fields(cls) if cls is not Signed or one.name != "signature"}
     if not is_record(cls):
         reply.refuse(f"digest() cannot take a {cls.__name__}")
-    return list(fields_of(cls))
+    return fields_of(cls)
 
 
 def digest(value: object) -> Digest:

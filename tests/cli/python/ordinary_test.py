@@ -281,12 +281,94 @@ class Values(Case):
                 def on_block(self, sender, block: Block): pass"""
         self.pings(2, "Other.on_own", "annotate the sender with Id", top=top % "int")
         self.pings(0, top=top % "Id", properties=["agreement"])
+        top = """
+            class Base(Node):
+                monitor = Agreement[int]
+                def on_ping(self, sender, ping: Ping): self.emit(0)
+            class Other(Base, ids=0):
+                def on_ping(self, sender, ping): super().on_ping(sender, ping)"""
+        self.pings(2, "Other.on_ping", "if this is a handler", top=top)
+
+    def test_a_helper_is_known_although_every_handler_is_called_too(self):
+        members = """
+            def on_start(self): self.broadcast(Ping(0)); self.on_ping(self.id, Ping(0))
+            def on_commit(self, view: int, block: Block): self.emit(block.height)"""
+        top, handler = "@message\nclass Block: height: int", "self.on_commit(0, Block(7))"
+        self.pings(0, top=top, members=members, handler=handler, verb="attack --budget 200", t=1)
+
+    def test_a_list_and_a_tuple_in_a_sequence_do_not_collide(self):
+        top = "import typing\n%s: rows: typing.Sequence[typing.Sequence[int]]"
+        handler = """
+            rows = ([[1]], [(1,)], ([1],), ((1,),))
+            assert len({digest(Block(one)) for one in rows * 2}) == 4 and digest([1]) == digest((1,))
+            self.emit(0)"""
+        for header in ("@message\nclass Block", "class Block(typing.NamedTuple)"):
+            self.pings(0, top=top % header, handler=handler)
 
     def test_a_node_caches_only_what_cannot_change(self):
         members = "count: int\n@functools.cached_property\ndef others(self): return set(range(self.n)) - {self.id}"
         self.pings(0, members=members, handler="self.emit(self.id in self.others)")
         self.pings(2, "changes the result", members=members, handler="self.others.clear()")
         self.pings(2, "uses a field", members=members.replace(".id", ".count"), handler="self.count = 1; self.others")
+
+    def test_any_change_within_a_cached_result_is_refused(self):
+        top = "import itertools, random, re\nclass Tally:\n  def __init__(self): self.votes, self.me = [], self"
+        members = "count: int\n@functools.cached_property\ndef kept(self): return "
+        results = {
+            "{0: set()}": "self.kept[0].add(1)",
+            "(Tally(),)": "self.kept[0].votes.append(1)",
+            "random.Random(self.id)": "self.kept.random()",
+            "itertools.cycle([1, 2])": "next(self.kept)",
+            "collections.deque()": "self.kept.append(1)",
+            "[lambda: setattr(self, 'count', 1)]": "self.kept[0]()",
+        }
+        for result, handler in results.items():
+            self.pings(2, "cached property Pings.kept", top=top, members=members + result, handler=handler)
+        self.pings(2, "may hide state", members=members + "(one for one in [1])", handler="next(self.kept)")
+        constant = "{0: set()}, Tally(), random.Random(1), re.compile('a'), Ping(1), collections.Counter(), lambda: 1"
+        self.pings(0, top=top, members=members + constant, handler="self.emit(len(self.kept))")
+
+    def test_a_step_computes_a_cached_property_once(self):
+        top = """
+            @message
+            class Block:
+                parent: "Block | None"
+                @functools.cached_property
+                def paths(self): return self.parent.paths + self.parent.paths if self.parent else 1"""
+        handler = """
+            for _ in range(25): self.head = Block(self.head)
+            self.emit(self.head.paths > 1)"""
+        self.pings(0, top=top, members="head: Block = Block(None)", handler=handler)
+
+    def test_a_field_shares_no_list_with_a_parameter_or_a_cached_result(self):
+        for members in ("ids: Parameter[list[int]] = [1]", "@functools.cached_property\ndef ids(self): return [1]"):
+            members += "\nleft: list[int]"
+            self.pings(2, "Pings.left", "copy it", members=members, handler="self.left = self.ids")
+            self.pings(0, members=members, handler="self.left = list(self.ids); self.emit(0)")
+
+    def test_a_mutable_default_is_not_compared_by_identity(self):
+        top = "@dataclasses.dataclass\nclass Block: height: int\nROOT = Block(0)"
+        given = {"top": top, "members": "head: Block = ROOT"}
+        self.pings(2, "freeze Block", handler="self.emit(self.head is ROOT)", **given)
+        self.pings(0, handler="self.emit(self.head == ROOT)", **given)
+
+    def test_a_log_compares_plain_entries_by_their_fields(self):
+        top = "class Entry:\n  def __init__(self, command: int): self.command = command"
+        for status, command in ((0, "7"), (1, "self.id")):
+            handler = f"self.emit((0, Entry({command})))"
+            self.pings(status, top=top, members="monitor = ReplicatedLog[Entry]", handler=handler)
+
+    def test_a_derived_role_computes_its_own_cached_property(self):
+        top = """
+            class First(Node, ids=0):
+                monitor, VALUE = Agreement[int], 0
+                @functools.cached_property
+                def choice(self): return self.VALUE
+                def on_start(self): self.emit(self.choice)
+            class Second(First, ids=1):
+                VALUE = %d"""
+        for value in (0, 1):
+            self.pings(value, top=top % value, properties=["agreement"])
 
     def test_a_frame_may_fill_many_packets(self):
         members = """
