@@ -84,8 +84,7 @@ fn answer<N: Node>(request: &Request) {
     let (result, text) = match request.call {
         wire::VALIDATE => validate::<N>(&load(&request.config)),
         wire::INVARIANT => {
-            let fields = request.fields.chunks(N::View::FIELDS.len() + 1); // with the fingerprint
-            let views: Vec<N::View> = fields.map(|state| load(&state.concat())).collect();
+            let views = views_in::<N>(&request.fields.concat());
             (N::invariants()[request.number as usize].holds(&views).into(), "")
         }
         wire::MONITOR => (check::<N>(Monitor::start(&load(&request.config), load(&request.input))), ""),
@@ -97,6 +96,16 @@ fn answer<N: Node>(request: &Request) {
         }
     };
     wire::add(Item::Result, result, 0, text.into());
+}
+
+/// Each is followed by its fingerprint.
+fn views_in<N: Node>(mut states: &[u8]) -> Vec<N::View> {
+    let mut views = Vec::new();
+    while !states.is_empty() {
+        let state = <(N::View, Vec<u8>)>::read(&mut states);
+        views.push(state.unwrap_or_else(|| wire::refuse("cannot decode a view")).0);
+    }
+    views
 }
 
 fn validate<N: Node>(config: &N::Config) -> (u64, &'static str) {

@@ -1,5 +1,7 @@
 //! Encodes a value as its shape says.
 
+use std::any::type_name;
+
 use parley::Data;
 use serde::de::value::Error;
 use serde::ser::{self, Serialize, Serializer};
@@ -15,6 +17,25 @@ impl Writer<'_> {
     fn after(self, value: impl Data) -> Self {
         value.write(self.0);
         self
+    }
+
+    /// Those of a hash table are sorted, so that equal tables have one encoding.
+    fn entries<C>(self, entries: impl Iterator<Item = impl Serialize>) -> Done {
+        let mut all = Vec::new();
+        for entry in entries {
+            let mut bytes = Vec::new();
+            entry.serialize(Writer(&mut bytes))?;
+            all.push(bytes);
+        }
+        if type_name::<C>()
+            .split('<')
+            .next()
+            .map_or(false, |name| name.ends_with("HashMap") || name.ends_with("HashSet"))
+        {
+            all.sort();
+        }
+        self.after(all.len()).0.extend(all.concat());
+        Ok(())
     }
 }
 
@@ -73,6 +94,17 @@ impl Serializer for Writer<'_> {
 
     fn is_human_readable(&self) -> bool {
         false
+    }
+
+    fn collect_seq<C: IntoIterator>(self, list: C) -> Done
+    where
+        C::Item: Serialize,
+    {
+        self.entries::<C>(list.into_iter())
+    }
+
+    fn collect_map<K: Serialize, V: Serialize, C: IntoIterator<Item = (K, V)>>(self, map: C) -> Done {
+        self.entries::<C>(map.into_iter())
     }
 
     fn serialize_some<T: Serialize + ?Sized>(self, value: &T) -> Done {

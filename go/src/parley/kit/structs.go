@@ -21,15 +21,52 @@ func Nested[T any](most int) { levels[typeOf[T]()] = most }
 
 func isProtobuf(t reflect.Type) bool { return t.Implements(typeOf[interface{ ProtoMessage() }]()) }
 
+// A struct that embeds a message inherits its methods, but not its generator's private fields.
+func isBookkeeping(owner reflect.Type, field reflect.StructField) bool {
+	if !isProtobuf(reflect.PointerTo(owner)) {
+		return false
+	}
+	switch field.Name {
+	case "state", "sizeCache", "unknownFields", "weakFields", "extensionFields":
+		for index := 0; index < owner.NumField(); index++ {
+			if owner.Field(index).Anonymous {
+				return false
+			}
+		}
+		return true
+	}
+	if strings.HasPrefix(field.Name, "xxx_hidden_") {
+		unsupported("%v has Protobuf's opaque API; convert it with kit.As", owner)
+	}
+	return strings.HasPrefix(field.Name, "XXX_")
+}
+
+// As Protobuf's decoders leave the field, so that the adversary sends nothing else.
+func ofField(owner reflect.Type, field reflect.StructField) *codec {
+	tag := field.Tag.Get("protobuf") + ","
+	isOneof := strings.Contains(tag, ",oneof,") // so is a field that proto3 declares optional
+	switch {
+	case field.Tag.Get("protobuf_oneof") != "":
+		return ofOneof(owner, field.Type)
+	case isOneof && !isProtobuf(reflect.PointerTo(owner)):
+		return ofElement(field.Type)
+	case field.Type == typeOf[[]byte]() && strings.Contains(tag, ",opt,") && (isOneof || !strings.Contains(tag, ",proto3,")):
+		plain := codecOf(field.Type)
+		return orNil(plain.alias().with(plain.encode, func(in *reader, v reflect.Value) {
+			v.SetBytes(append([]byte{}, in.blob()...))
+		}))
+	}
+	return codecOf(field.Type)
+}
+
 func travels(owner reflect.Type, field reflect.StructField) bool {
 	for _, name := range omitted[owner] {
 		if name == field.Name {
 			return false
 		}
 	}
-	isBookkeeping := isProtobuf(reflect.PointerTo(owner)) && (!field.IsExported() || strings.HasPrefix(field.Name, "XXX_"))
 	isLock := hasAnyPrefix(field.Type.String(), "sync.Mutex", "sync.RWMutex", "sync.Once")
-	return !isBookkeeping && !isLock && field.Name != "_"
+	return !isBookkeeping(owner, field) && !isLock && field.Name != "_"
 }
 
 // Also of a private one. REQUIRES: v is addressable.
@@ -53,11 +90,8 @@ func fieldsOf(t reflect.Type) (indexes []int, parts []*codec, names []string) {
 		if !travels(t, field) {
 			continue
 		}
-		if place = append(place, t.Name()+"."+field.Name); field.Tag.Get("protobuf_oneof") != "" {
-			parts = append(parts, ofOneof(t, field.Type))
-		} else {
-			parts = append(parts, codecOf(field.Type))
-		}
+		place = append(place, t.Name()+"."+field.Name)
+		parts = append(parts, ofField(t, field))
 		for isTaken[name] {
 			name += "_"
 		}

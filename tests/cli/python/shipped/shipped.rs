@@ -1,12 +1,12 @@
 //! Everyday mistakes of libraries. The parameter `kind` chooses one, and `fixed` corrects it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::marker::PhantomData;
 use std::ops::{Bound, Range};
 use std::time::Duration;
 
 use parley::problems::*;
-use parley::{decode, encode, Claimed, Committed, Context, Id, LastHeight, Log, Monitor, Node};
+use parley::{decode, encode, Claimed, Committed, Context, Id, Invariant, LastHeight, Log, Monitor, Node};
 use parley_serde::Serde;
 use tokio::runtime::{Builder, Runtime};
 use tokio::sync::mpsc::{unbounded_channel, UnboundedReceiver, UnboundedSender};
@@ -74,6 +74,8 @@ async fn decide(context: Context<Tasks>, config: Config, mut inbox: UnboundedRec
             count_votes(config, inbox).await
         }
         "own_types" => {
+            let tables = || Serde((HashSet::<u8>::from_iter(0..20), HashMap::<u8, u8>::from_iter((0..20).zip(1..))));
+            assert_eq!(encode(&tables()), encode(&tables()));
             context.broadcast(&Message::Entry(entry()));
             matches!(inbox.recv().await?, Message::Entry(got) if got == entry()).then_some(0)
         }
@@ -104,7 +106,7 @@ impl Node for Tasks {
     type Message = Message;
     type Timer = ();
     type Durable = ();
-    type View = View;
+    type View = Serde<Range<u64>>;
     type Monitor = Log<u64>;
 
     fn start(context: Context<Self>, config: Config, _: ()) -> Self {
@@ -131,8 +133,12 @@ impl Node for Tasks {
         self.runtime.block_on(self.context.until_idle(()))
     }
 
-    fn view(&self) -> View {
-        View { is_up: true }
+    fn view(&self) -> Self::View {
+        Serde(1..2)
+    }
+
+    fn invariants() -> Vec<Invariant<Self::View>> {
+        vec![Invariant::EachPair("are_whole", "", |one, other| one.0 == (1..2) && one == other)]
     }
 }
 

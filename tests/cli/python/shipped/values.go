@@ -21,11 +21,27 @@ type (
 	}
 	isSum         interface{ isSum() }
 	GeneratedText struct{ Text string }
+	GeneratedLeaf struct {
+		Leaf *Leaf `protobuf:"bytes,2,opt,name=leaf,proto3,oneof"`
+	}
+	Leaf struct {
+		Present []byte `protobuf:"bytes,1,opt,name=present,proto3,oneof"`
+		Absent  []byte `protobuf:"bytes,2,opt,name=absent"`
+	}
 )
 
-func (*Generated) ProtoMessage()            {}
-func (*Generated) XXX_OneofWrappers() []any { return []any{(*GeneratedText)(nil)} }
-func (*GeneratedText) isSum()               {}
+type Embedding struct {
+	Leaf
+	state, payload uint64
+}
+
+func (*Generated) ProtoMessage() {}
+func (*Generated) XXX_OneofWrappers() []any {
+	return []any{(*GeneratedText)(nil), (*GeneratedLeaf)(nil)}
+}
+func (*GeneratedText) isSum() {}
+func (*GeneratedLeaf) isSum() {}
+func (*Leaf) ProtoMessage()   {}
 
 type even uint64
 
@@ -39,6 +55,7 @@ type Entry struct {
 	Address        netip.Addr
 	Even           even
 	Generated      *Generated
+	Embedding      Embedding
 }
 
 func declareTypes() []any {
@@ -52,7 +69,9 @@ func ownTypes(n *node) {
 	sent := &Entry{
 		term: 3, Amounts: []*big.Int{big.NewInt(-7), new(big.Int).Lsh(big.NewInt(1), 70)}, Written: time.Unix(17, 5), Share: -1.5,
 		Address: netip.MustParseAddr("127.0.0.1"), Generated: &Generated{Parts: []*Generated{{Sum: &GeneratedText{"inner"}}}},
+		Embedding: Embedding{Leaf{Present: []byte{}}, 1, 2},
 	}
+	sent.Generated.Sum = &GeneratedLeaf{&Leaf{}}
 	if !n.Fixed {
 		sent.Generated = &Generated{Parts: []*Generated{sent.Generated}}
 	}
@@ -60,6 +79,10 @@ func ownTypes(n *node) {
 	n.onMessage = func(_ kit.ID, message any) {
 		if entry := message.(*Entry); entry.Even%2 != 0 || n.T == 0 && !reflect.DeepEqual(entry, sent) {
 			panic(fmt.Sprint("it has changed: ", entry))
+		} else if entry.Generated != nil {
+			if sum, isLeaf := entry.Generated.Sum.(*GeneratedLeaf); isLeaf && sum.Leaf == nil {
+				panic("no decoder leaves this nil")
+			}
 		}
 		n.decide(0)
 	}
