@@ -37,10 +37,14 @@ double real_in(std::string_view text) {
   return reflect::float_of_word(reflect::parse_number(text, reflect::float_type()).value_or(0));
 }
 
+bool is_small(Whole number) {
+  return (number < 0 ? -number : number) < Whole{kLeastHash};
+}
+
 // It has few digits before its trailing zeros, as amounts have and keys have not.
 bool is_guessable(Whole number) {
   while (number != 0 && number % 10 == 0) number /= 10;
-  return (number < 0 ? -number : number) < Whole{kLeastHash};
+  return is_small(number);
 }
 
 bool is_of_sort(const reflect::Type& type, Sort sort) {
@@ -128,7 +132,7 @@ class Approach {
     if (!comparison_.is_equality && comparison_.sort != Sort::kText) return true;
     const auto [from, to] = std::array{whole_in(from_), whole_in(to_)};
     const bool are_whole = comparison_.sort == Sort::kWhole && from && to;
-    if (are_whole && is_guessable(*to - *from)) return true;
+    if (are_whole && is_small(*to - *from)) return true;
     if (!is_operand(atom) && !(are_whole && is_guessable(*from))) return false;  // the rest of it may be the secret
     if (is_to_constant_ || (are_whole && is_guessable(*to))) return true;
     return std::ranges::any_of(editor_.known_values(atom.type),

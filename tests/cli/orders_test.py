@@ -31,6 +31,7 @@ class Orders(unittest.TestCase):
             ("agreement", "7000"),
             ("overdraft", "price"),
             ("scaled", "700"),
+            ("table", "price"),
         ]:
             self.assertIn(value, self.attack(1, check))
 
@@ -40,6 +41,7 @@ class Orders(unittest.TestCase):
     def test_secrets_stay_secret(self):
         for check in ("password", "short_tag", "short_nonce", "nonce_window"):
             self.attack(0, check)
+        self.attack(0, "password", "--set", "parameters/key=1234567801")  # 1 less has eight digits and two zeros
 
     def test_the_finding_does_not_depend_on_threads(self):
         self.assertEqual(*(self.attack(1, "agreement", "--threads", count) for count in "13"))

@@ -37,7 +37,24 @@ struct NudgedRun {
   std::vector<Operands> operands = {};  // as far as it takes the path of the unchanged message
   std::uint64_t number = 0;             // the changed atom
   bool is_signed = false;
+  bool is_process = false;
 };
+
+// Whether the changed atom may select an element of a table: a process, or a number that is tested for a low limit.
+bool is_index(const std::vector<NudgedRun>& runs, const std::vector<Operands>& plain) {
+  constexpr std::uint64_t kMostElements = 256;
+  for (const NudgedRun& run : runs) {
+    if (run.is_process) return true;
+    const std::uint64_t index = run.number - static_cast<std::uint64_t>(run.by);
+    for (std::size_t at = 0; at < run.operands.size(); ++at)
+      for (const std::size_t side : {0U, 1U}) {
+        const std::uint64_t limit = plain[at].bits[1 - side];
+        const bool is_operand = plain[at].bits[side] == index && run.operands[at].bits[side] == run.number;
+        if (is_operand && index <= limit && limit <= kMostElements) return true;
+      }
+  }
+  return false;
+}
 
 // How one executed comparison depends on the message.
 struct Dependence {
@@ -47,7 +64,7 @@ struct Dependence {
   bool is_unsigned = false;
 
   // `runs` have changed the same atom. One alone cannot tell a short digest from a sum.
-  void add(const Operands& plain, std::size_t at, std::size_t side, const std::vector<NudgedRun>& runs) {
+  void add(const Operands& plain, std::size_t at, std::size_t side, const std::vector<NudgedRun>& runs, bool selects) {
     std::vector<const NudgedRun*> reached;
     for (const NudgedRun& run : runs)
       if (at < run.operands.size()) reached.push_back(&run);
@@ -59,8 +76,9 @@ struct Dependence {
     const auto is_in_line = [&](const NudgedRun* run) {
       return Wide{change_in(run)} * first.by == Wide{change_in(&first)} * run->by;
     };
-    is_scrambled |= !std::ranges::all_of(reached, is_in_line);
-    if (change_in(&first) == 0) return;
+    const bool is_linear = std::ranges::all_of(reached, is_in_line);
+    is_scrambled |= !is_linear && !selects;
+    if (!is_linear || change_in(&first) == 0) return;
     const Wide steepness = Wide{change_in(&first)} / first.by;
     slope = static_cast<std::uint64_t>(steepness < 0 ? -steepness : steepness);
     if (signed_operand(first.number - first.operands[at].bits[side], plain.bytes) != 0) return;
@@ -127,6 +145,7 @@ std::vector<NudgedRun> nudged_runs(ProbedReceiver& receiver, ValueEditor& editor
       if (!may_nudge(*atom.type) || place++ != index || !nudge(atom, by)) return false;
       if (atom.type->kind <= reflect::Kind::kProcess) run.number = reflect::load(reflect::to_const(atom));
       run.is_signed = atom.type->is_signed;
+      run.is_process = atom.type->kind == reflect::Kind::kProcess;
       return true;
     });
     if (!is_nudged) continue;
@@ -150,8 +169,9 @@ std::vector<Comparison> probed_comparisons(Execution& run, const Forger& forger,
   for (std::uint32_t index = 0; index < kMostAtoms; ++index) {
     const std::vector<NudgedRun> runs = nudged_runs(receiver, editor, message, index, plain);
     if (runs.empty()) break;
+    const bool selects = is_index(runs, plain);
     for (std::size_t at = 0; at < plain.size(); ++at)
-      for (const std::size_t side : {0U, 1U}) dependences[at].add(plain[at], at, side, runs);
+      for (const std::size_t side : {0U, 1U}) dependences[at].add(plain[at], at, side, runs, selects);
   }
   std::vector<Comparison> comparisons;
   for (std::size_t at = 0; at < plain.size(); ++at) {

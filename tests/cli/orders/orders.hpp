@@ -13,6 +13,7 @@ enum class Check : std::uint8_t {
   kAgreement,
   kOverdraft,
   kScaled,
+  kTable,
   // These need what the adversary cannot know:
   kPassword,
   kShortTag,
@@ -39,6 +40,8 @@ struct Order {
 inline constexpr std::array<std::string_view, 1> kReserved{
     "cancel order",
 };
+
+inline constexpr std::array<std::uint64_t, 5> kDeposits{700'001, 123'457, 950'003, 310'007, 640'009};
 
 struct Protocol {
   struct Config {
@@ -121,6 +124,8 @@ struct Protocol {
         return overdraws(config, state, order);
       case Check::kScaled:
         return order.price * 100 > config.limit && order.price * 100 < config.limit + 300;
+      case Check::kTable:
+        return order.fee < kDeposits.size() && order.price == kDeposits[order.fee];
       case Check::kPassword:
         return order.kind == config.password || order.price == config.key || order.fee - config.key == 0;
       case Check::kShortTag:
