@@ -35,6 +35,7 @@ bool Machine::choose_branch(Act& act, Then then) {
 
 Word Machine::choose_element(Act& act, Code& set, Visit visit) {
   constexpr double kMostListed = 512;
+  constexpr double kMostCases = 65'536;  // where a run would otherwise end
   constexpr int kDraws = 16;
   // Nested choices around a false guard would try all their combinations.
   const auto gives_up = [this, before = chooser->failures] {
@@ -49,14 +50,17 @@ Word Machine::choose_element(Act& act, Code& set, Visit visit) {
   if (chooser->given != nullptr)
     return truth_word(
         std::ranges::any_of(*chooser->given, [&](Choice one) { return one.act == &act && attempt(one.taken); }));
-  if (set.is_implicit && count(set) > kMostListed) {
+  const double elements = set.is_implicit ? count(set) : 0;
+  if (elements > kMostListed && (chooser->is_hasty || chooser->cases * elements > kMostCases)) {
     chooser->has_sampled = true;
+    const Scoped within(chooser->cases, chooser->cases * kDraws);
     for (int left = kDraws; left > 0 && !gives_up(); --left)
       if (attempt(draw(set))) return kTrueWord;
     return kFalseWord;
   }
   const Word listed = eval(&set);
   if (!is_set(listed)) return kNoWord;
+  const Scoped within(chooser->cases, chooser->cases * static_cast<double>(size(listed)));
   Word* const rest = mark();
   push(in_order(listed));
   bool is_over = false;

@@ -28,9 +28,11 @@ struct Chooser {
   std::uint64_t state = 0;
   const Choices* given = nullptr;
   Choices made = {};
-  bool has_sampled = false;  // so a step may have been missed
-  std::size_t failures = 0;  // of choices in this step
-  bool is_hasty = true;      // a choice gives up after many failures
+  bool has_sampled = false;   // so a step may have been missed
+  std::size_t failures = 0;   // of choices in this step
+  bool is_hasty = true;       // a choice gives up after many failures
+  double cases = 1;           // the product of the sizes of the sets that are being chosen from
+  bool may_be_stuck = false;  // no step was found, but one may have been missed
 
   std::size_t below(std::size_t bound) { return (scrambled(state += 0x9e3779b97f4a7c15) >> 32) * bound >> 32; }
 };

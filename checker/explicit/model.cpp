@@ -134,6 +134,7 @@ MaybeFlaw Model::walk(Chooser& chooser, std::vector<Row>& run) {
     return walk(chooser, run);
   }
   if (!can_move && !chooser.has_sampled) return check(Lemma::When::kWithinConstraints);
+  chooser.may_be_stuck = !can_move;
   if (flaw || run.size() == length) return flaw;
   machine.load(run.back().data());
   if (is_initial) flaw = check(Lemma::When::kInitially);

@@ -28,6 +28,7 @@ RandomRun RandomRuns::run_on(Model& model, std::uint64_t number, bool keeps_choi
     run.flaw = model.walk(chooser, run.states);
     if (keeps_choices) run.choices.push_back(chooser.made);
   }
+  run.may_be_stuck = chooser.may_be_stuck;
   return run;
 }
 
@@ -57,6 +58,7 @@ std::optional<RandomRun> RandomRuns::make_within(std::uint64_t end, std::uint64_
         const RandomRun run = run_on(*bench.model, number, false);
         const std::size_t size = run.states.size();
         visited += size;
+        if (run.may_be_stuck) may_be_stuck = true;
         for (std::size_t most = longest; size > most;) longest.compare_exchange_weak(most, size);
         for (std::uint64_t least = flawed; run.flaw && number < least;) flawed.compare_exchange_weak(least, number);
       });

@@ -9,6 +9,7 @@ struct RandomRun {
   std::vector<Row> states;
   std::vector<Choices> choices;  // that led to each state, and then those of an attempt at one more
   MaybeFlaw flaw;
+  bool may_be_stuck = false;  // its last state may be a deadlock
 };
 
 // Runs are numbered, and each follows from its number and the seed. All throw what the machine throws.
@@ -28,6 +29,7 @@ class RandomRuns {
   std::uint64_t runs = 0;
   std::uint64_t states = 0;
   std::atomic<std::size_t> longest = 0;  // in states
+  std::atomic<bool> may_be_stuck = false;
 
  private:
   std::optional<RandomRun> make_within(std::uint64_t end, std::uint64_t bytes);

@@ -36,6 +36,7 @@ struct SearchResult {
   std::uint64_t distinct = 0;  // states, if they were visited one by one
   std::uint64_t sampled = 0;   // runs, if nothing else was checked
   std::size_t longest = 0;     // of those, in states
+  bool may_be_stuck = false;   // one of them may have ended in a deadlock
   Expr open_choice = nullptr;
   std::map<std::string, double> metrics;
 };

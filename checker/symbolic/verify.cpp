@@ -65,6 +65,8 @@ Finding searched_finding(const std::string& property, const SearchResult& runs, 
   if (!runs.cut_short.empty())
     return {property, Verdict::kUnknown,
             (runs.states > 0 ? "no violation up to " + steps + "; then " : "") + runs.cut_short};
+  if (runs.may_be_stuck && property == "no_deadlock")
+    return {property, Verdict::kUnknown, "a run found no next step, but had too many choices to try them all"};
   if (runs.sampled > 0)
     return {property, Verdict::kHolds,
             fmt::format("not broken in {} runs of up to {}", runs.sampled, steps_text(runs.longest - 1)), "random"};

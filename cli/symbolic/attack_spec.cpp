@@ -39,6 +39,7 @@ class SpecAttack {
     if (random.states == 0 && runs.cut_short.empty()) runs.cut_short = "no run found an initial state";
     runs.sampled = random.runs;
     runs.longest = random.longest;
+    runs.may_be_stuck = random.may_be_stuck;
     metrics["steps"] = static_cast<double>(random.states);
     for (std::size_t at = 0; at < properties.size(); ++at)
       if (task.unchecked.contains(properties[at].name)) runs.properties[at] = {};

@@ -118,6 +118,7 @@ class SpecCheck {
     if (random.states == 0 && runs_.cut_short.empty()) runs_.cut_short = "no run found an initial state";
     runs_.sampled = random.runs;
     runs_.longest = random.longest;
+    runs_.may_be_stuck = random.may_be_stuck;
     runs_.metrics = {{"runs", random.runs}, {"steps", random.states}};
     workshop_.take_notes();
   }

@@ -22,6 +22,7 @@ void classify_set(ExprNode& node) {
 void classify_formula(ExprNode& node) {
   const Op op = node.op;
   node.is_temporal = op == Op::kAlways || op == Op::kTemporal || std::ranges::any_of(node.args, &ExprNode::is_temporal);
+  node.shows_prime = op == Op::kPrime || (op != Op::kEnabled && std::ranges::any_of(node.args, &ExprNode::shows_prime));
   if (op != Op::kNamed && op != Op::kNot && op != Op::kAnd && op != Op::kOr && op != Op::kExists && op != Op::kIf)
     return;
   node.needs_witness[1] = op == Op::kExists && node.args[0]->is_vast;
@@ -70,6 +71,13 @@ Expr Builder::variable(std::string_view name, bool is_constant) const {
   spec_.symbols[now->symbol] = spec_.symbols[next] = {std::string(name), next, true};
   spec_.variables.push_back({now->symbol, next, is_constant, place_});
   return now;
+}
+
+// An action's disjuncts are all tried, but a condition must guard its action, as in TLC.
+Expr Builder::implies(Expr a, Expr b) const {
+  const bool is_condition = !a->shows_prime && !a->is_temporal && !a->needs_witness[0] && !a->needs_witness[1];
+  if (is_condition && b->shows_prime && !b->is_temporal) return make(Op::kIf, {a, b, boolean(true)});
+  return make(Op::kOr, {negation(a), b});
 }
 
 Expr Builder::call(Expr routine, std::vector<Expr> args) const {

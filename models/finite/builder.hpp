@@ -30,7 +30,7 @@ class Builder {
   Expr over(Op op, Expr set, Body body, std::string_view name = "") const;
 
   Expr negation(Expr a) const { return make(Op::kNot, {a}); }
-  Expr implies(Expr a, Expr b) const { return make(Op::kOr, {negation(a), b}); }
+  Expr implies(Expr a, Expr b) const;
   Expr at_most(Expr a, Expr b) const { return negation(make(Op::kLess, {b, a})); }
   Expr plus(Expr a, std::int64_t b) const { return make(Op::kAdd, {a, integer(b)}); }
   Expr provided(Expr condition, Expr result, std::string_view otherwise) const;

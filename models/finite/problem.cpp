@@ -49,6 +49,7 @@ class Poser {
       for (Lemma& lemma : property.lemmas)
         if (lemma.formula->has_primes) lemma.when = Lemma::When::kEveryStep;
     mark_actions(problem_.next, true, false);
+    if (problem_.view != nullptr) add_constants_to_view();
     if (spec_.level != nullptr) count_levels();
     spec_.analyze();
     return std::move(problem_);
@@ -179,6 +180,14 @@ class Poser {
     for (const std::string section : {"POSTCONDITION", "_POSSIBLE"})
       for (const Reference& reference : config_.sections[section])
         problem_.notes.push_back(fmt::format("{} {} is not checked", section, reference.name));
+  }
+
+  // Each value that --cinit allows is another instance, whose states must not merge with those of the others.
+  void add_constants_to_view() {
+    std::vector<Expr> parts{problem_.view};
+    for (const Variable& variable : spec_.variables)
+      if (variable.is_constant) parts.emplace_back(b_.make(Op::kSymbol))->symbol = variable.now;
+    if (parts.size() > 1) problem_.view = Builder(spec_, parts[0]->place).tuple(Op::kRecord, Shape::kUntyped, parts);
   }
 
   // The level is a variable that the view leaves out, so a state has that of its shortest run, as in TLC.

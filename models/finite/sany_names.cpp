@@ -148,7 +148,14 @@ bool SanyReader::is_infinite_set(Node node) {
     if (is_new) known->second = is_infinite(body_of(node));
     return known->second;
   }
+  if (const auto given = replaced_.find(node); given != replaced_.end() && has_tag(node, "OpDeclNode")) {
+    const auto replacement = top_level_.find(given->second->replacement);
+    return replacement != top_level_.end() && has_tag(replacement->second, "UserDefinedOpKind") &&
+           is_infinite(replacement->second);
+  }
   if (has_tag(node, "bound")) return is_infinite(node.last_child());
+  for (const Node substitution : node.child("substs"))
+    if (is_infinite(substitution.last_child())) return true;
   if (!has_tag(node, "OpApplNode")) return !node.child("body").empty() && is_infinite(body_of(node));
   const Node applied = referent(node.child("operator").first_child());
   const std::string_view name = name_of(applied);
@@ -175,7 +182,9 @@ SanyReader::Meaning SanyReader::resolve(Node declaration, const Scope& scope) {
   for (const Scope* outer = &scope; outer != nullptr; outer = outer->parent)
     if (const auto found = outer->names.find(declaration); found != outer->names.end()) return found->second;
   if (const auto given = replaced_.find(declaration); given != replaced_.end()) {
-    if (is_infinite_set(declaration)) spec_.cut_sets.insert(given->second->target.name);
+    for (const auto& [copy, by] : replaced_)  // only an instance's copy has the substitutions
+      if (by == given->second && !has_tag(copy, "OpDeclNode") && is_infinite_set(copy))
+        spec_.cut_sets.insert(by->target.name);
     return overridden(*given->second);
   }
   const std::string_view name = name_of(declaration);

@@ -266,6 +266,26 @@ class NoFalsePass(SearchTest):
         for wide in ("\\E f \\in [1..9 -> 0..9] : x' = -f[1]", "\\E a, b, c, d, e \\in 0..99 : x > 9 /\\ x' = a + b + c + d + e"):
             self.check("simulate", self.module(self.COUNTER + f"({wide}) \\/ x' = 2"), "--inv Small", 1)
 
+    def test_a_wide_choice_hides_no_deadlock(self) -> None:
+        for values, status, text in (("1..513", 1, "no step is possible"), ("Nat", 3, "too many choices")):
+            file = self.module(f"{self.COUNTER}\\E n \\in {values} : x + n < n + 3 /\\ x' = x + 1")
+            self.check("simulate", file, "--runs 20", status, text)
+            self.check("attack", file, "--budget 20", status, text)
+        file = self.module(self.COUNTER + "\\E n \\in 1..9000 : n * n = 81 * 81 /\\ x' = 1 - x")
+        self.check("simulate", file, "--runs 20", 0)
+
+    def test_a_view_does_not_merge_instances(self) -> None:
+        body = f"CONSTANT N\n{self.COUNTER}x' = IF x < N THEN x + 1 ELSE x\nView == x"
+        for most, status in ((1, 0), (2, 1)):
+            file = self.module(f"{body}\nSizes == N \\in 0..{most}", "INIT Init NEXT Next VIEW View")
+            self.check("explore", file, "--inv Small --cinit Sizes", status)
+
+    def test_an_implication_guards_its_action(self) -> None:
+        for guarded in ("x' = (1 \\div x) - 1", "Assert(x > 0, 0) /\\ x' = 0"):
+            file = self.module(f"{self.COUNTER}(x > 0 => {guarded}) /\\ (x = 0 => x' = 1)")
+            for verb, options in (("explore", ""), ("simulate", "--runs 20"), ("verify", "--length 3")):
+                self.check(verb, file, f"--inv Small {options}", 0)
+
     def test_random_runs_name_their_length(self) -> None:
         self.check("simulate", self.module(self.COUNTER + "x' = x + 1"), "--inv Small --length 1", 0, "up to 1 step")
 
@@ -279,6 +299,15 @@ class NoFalsePass(SearchTest):
         sets |= dict.fromkeys(("Nat \\cap {1}", "{n \\in 1..3 : n \\in Nat}"), "exhaustive")
         for text, strength in sets.items():
             file = self.module(f"{self.COUNTER}x' \\in {{x}}\n{chain}S == {text}\nIn == x \\in S")
+            self.check("explore", file, "--inv In --set S={0}", 0, f"holds ({strength})")
+
+    def test_an_infinite_set_may_come_from_an_instance_or_the_configuration(self) -> None:
+        body = f"CONSTANT Values\n{self.COUNTER}x' \\in {{x}}\nS == Values\nIn == x \\in S"
+        self.module(body, name="Base")
+        for values, strength in (("Nat", "bounded"), ("0..3", "exhaustive")):
+            file = self.module(f"VARIABLE x\nINSTANCE Base WITH Values <- {values}")
+            self.check("explore", file, "--inv In --set S={0}", 0, f"holds ({strength})")
+            file = self.module(f"{body}\nAll == {values}", "INIT Init NEXT Next CONSTANT Values <- All")
             self.check("explore", file, "--inv In --set S={0}", 0, f"holds ({strength})")
 
     def test_liveness_without_a_fair_run_is_named(self) -> None:
