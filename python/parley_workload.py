@@ -22,7 +22,7 @@ import sys
 import traceback
 from collections.abc import Callable, Hashable, Iterable
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from types import ModuleType
 from typing import Any, TypeVar
@@ -244,8 +244,12 @@ class _Session:
             operation.error = json.loads(result)
         return self._owed()
 
-    def note_fault(self, *fields: Any) -> None:
-        self.history.faults.append(Fault(*fields))
+    def note_fault(self, kind: str, nodes: list[int], others: list[int], began: float, ended: float | None) -> None:
+        self.history.faults.append(Fault(kind, nodes, others, began, math.inf if ended is None else ended))
+
+    def finish_fault(self, ended: float) -> None:
+        faults = self.history.faults
+        faults[:] = [replace(one, ended=ended) if one.ended == math.inf else one for one in faults]
 
     def end_faults(self, nodes: int, overdue: float) -> dict[str, Any]:
         if "final" in self.names:

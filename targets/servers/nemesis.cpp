@@ -153,6 +153,12 @@ void Nemesis::strike(const Fault& fault, Time now) {
   endings_.emplace(struck.until, struck_.size() - 1);
 }
 
+std::optional<std::size_t> Nemesis::unfinished() const {
+  for (std::size_t at = struck_.size(); !operator_.is_done() && at-- > 0;)
+    if (plan_.faults[at].is_for_operator() && !plan_.faults[at].task.fails_calls) return at;
+  return std::nullopt;
+}
+
 void Nemesis::apply_to_links(std::size_t index, std::uint32_t node, bool begins) {
   const Fault& fault = plan_.faults[index];
   const StruckFault& struck = struck_[index];

@@ -44,6 +44,8 @@ class Nemesis {
   const Backoff& backoff() const { return backoff_; }
   // In the order of the plan.
   const std::vector<StruckFault>& struck() const { return struck_; }
+  // The index of the one that the operator is still carrying out, such as an upgrade.
+  std::optional<std::size_t> unfinished() const;
 
  private:
   enum class Stage : std::uint8_t { kWaiting, kWatching, kStalling };

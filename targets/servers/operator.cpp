@@ -159,11 +159,15 @@ void Operator::join(std::uint32_t node) {
 void Operator::leave(std::uint32_t node) {
   then([this, node] {
     std::erase(members_, node);
+    leaving_ = 1U << node;
     run_.callers.set_absent(node, true);
     if (nodes_[node].state != State::kDown) set_state(node, State::kStopping);
   });
   then_repeat(node, &NodeDescription::leave);
-  then([this, node] { set_state(node, State::kDown); });
+  then([this, node] {
+    leaving_ = 0;
+    set_state(node, State::kDown);
+  });
 }
 
 // A spare only gets the new version.
@@ -225,7 +229,8 @@ void Operator::act() {
 }
 
 Health Operator::health() const {
-  Health health{0, run_.nemesis.impaired_at(run_.now)};
+  Health health{leaving_, run_.nemesis.impaired_at(run_.now)};
+  if (leaving_ != 0) health.impaired.insert(leaving_);
   for (const std::uint32_t node : members_) {
     health.members |= 1U << node;
     if (nodes_[node].state != State::kUp || nodes_[node].is_harmed) health.impaired.insert(1U << node);

@@ -83,6 +83,7 @@ class Operator {
   Parts run_;
   std::vector<Node> nodes_;
   std::vector<std::uint32_t> members_;  // in the order of joining
+  NodeMask leaving_ = 0;                // the cluster counts it as a member until its command has succeeded
   std::deque<Step> steps_;
   Time acted_ = 0;
   Time step_began_ = 0;

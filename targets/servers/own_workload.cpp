@@ -98,10 +98,13 @@ class OwnWorkload : public Workload {
 
   void leave_out(std::uint32_t node) override { python_.call({"leave_out", node}); }
 
-  void note_faults(const std::vector<StruckFault>& faults) override {
-    for (const StruckFault& one : std::span(faults).subspan(std::exchange(faults_told_, faults.size())))
-      if (!one.nodes.empty())
-        python_.call({"note_fault", one.kind, one.nodes, one.others, seconds_of(one.from), seconds_of(one.until)});
+  void note_faults(const std::vector<StruckFault>& faults, std::optional<std::size_t> unfinished, Time now) override {
+    if (unfinished_ && unfinished_ != unfinished) python_.call({"finish_fault", seconds_of(now)});
+    unfinished_ = unfinished;
+    for (; faults_told_ < faults.size(); ++faults_told_)
+      if (const StruckFault& one = faults[faults_told_]; !one.nodes.empty())
+        python_.call({"note_fault", one.kind, one.nodes, one.others, seconds_of(one.from),
+                      faults_told_ == unfinished ? nlohmann::json() : nlohmann::json(seconds_of(one.until))});
   }
 
   std::vector<cli::PropertyVerdict> verdicts(bool has_ended) override {
@@ -230,6 +233,7 @@ class OwnWorkload : public Workload {
   bool reads_finally_ = false;
   bool awaits_checks_ = false;  // that must pass eventually
   std::size_t faults_told_ = 0;
+  std::optional<std::size_t> unfinished_;
 };
 
 }  // namespace

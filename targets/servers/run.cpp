@@ -237,7 +237,7 @@ class Runner {
       run_.gap = fmt::format("a change of members did not succeed within {} s without faults; {}",
                              seconds_of(patience_), account);
     programs_.act(now_);
-    workload_->note_faults(nemesis_.struck());
+    workload_->note_faults(nemesis_.struck(), nemesis_.unfinished(), now_);
     outages_.note(operator_.health(), now_);
     callers_.set_probing(outages_.needs_probes(now_), now_);
     callers_.act(now_);

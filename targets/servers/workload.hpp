@@ -27,7 +27,8 @@ class Workload {
   virtual bool has_updated() const = 0;
   virtual void note_crash() {}
   // All that have struck so far.
-  virtual void note_faults(const std::vector<StruckFault>& /*faults*/) {}
+  virtual void note_faults(const std::vector<StruckFault>& /*faults*/, std::optional<std::size_t> /*unfinished*/,
+                           Time /*now*/) {}
   // From now on, requests find out what has survived.
   virtual void end_faults(Time now) = 0;
   // After the faults: it is outside the cluster, or has rightly refused to run.

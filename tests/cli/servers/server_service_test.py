@@ -144,6 +144,17 @@ class Outages(Scripted):
         ):
             self.play(status, "virtual", *faults, nodes=3, **settings)
 
+    def test_a_member_counts_until_it_has_left(self):
+        for status, seconds in ((0, 12), (1, 0)):
+            self.script("3 < now() < 11 and refuse()", max_outage=5, leave=f"sleep {seconds}")
+            self.play(status, "virtual", fault("leave", 0, nodes=["n3"]), fault("pause", 10), nodes=4)
+
+    def test_a_fault_lasts_until_its_command_has_succeeded(self):
+        check = "def check_long(history): assert 5 < history.faults[0].ended - history.faults[0].began < 6"
+        self.write("own.py", WORKLOAD.partition("@eventually")[0] + check)
+        self.script(workload="own.py", leave="sleep 5")
+        self.play(0, "virtual", fault("leave", 0, nodes=["n3"]), nodes=4)
+
     def test_an_outage_counts_before_and_after_the_faults(self):
         for begins, faults, plan in (
             (2, [fault("pause")], {"preload": 300}),
