@@ -18,7 +18,7 @@ double seconds_of_own_faults(const Experiment& experiment, double limit) {
   for (const sim::Partition& cut : experiment.network.partitions)
     if (seconds(cut.from_tick) < limit) last = std::max(last, seconds(cut.until_tick));
   for (const sim::LinkChange& change : experiment.network.changes)
-    if (seconds(change.at_tick) < limit) last = std::max(last, seconds(change.at_tick));
+    if (seconds(change.at_tick) < limit) last = limit;  // as a partition without an end
   if (!experiment.deploy.shape) last = 0;
   for (const faults::PauseFault& pause : experiment.faults.pauses)
     if (seconds(pause.from_tick.count) < limit) last = std::max(last, seconds(pause.until_tick.count));
@@ -59,14 +59,15 @@ void LifeCycle::await_verdicts(const RunGoal& goal) {
   constexpr double kLeastPause = 0.3;
   const bool is_traced = experiment_.deploy.trace_mib > 0;
   const double limit = goal.seconds + (goal.whole_time && is_traced ? kLastAnswers : 0);
-  const double planned = goal.whole_time ? goal.seconds : seconds_of_own_faults(experiment_, goal.seconds);
+  const double planned =
+      goal.whole_time ? goal.seconds : seconds_of_own_faults(experiment_, goal.seconds) + kLeastPause;  // for healing
   bool was_decided = false;
   for (double next_look = std::max(planned, kLeastPause); cluster_.seconds() < limit && pump() && !must_end();) {
     const double now = cluster_.seconds();
     if (!is_traced || now < next_look || cluster_.has_plans() || cluster_.is_recovering()) continue;
     // A dead client is owed no answer, but its last request may still be on its way and reopen a property.
     const bool decided = is_decided();
-    if (decided && (was_decided || cluster_.final_kills().empty())) break;
+    if (decided && (was_decided || (cluster_.kills() == 0 && cluster_.final_kills().empty()))) break;
     was_decided = decided;
     const double took = cluster_.seconds() - now;
     next_look = now + took + std::max(kLeastPause, 4 * took);

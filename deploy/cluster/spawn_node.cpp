@@ -10,6 +10,14 @@
 #include "net/tcp/cluster.hpp"
 
 namespace parley::cli {
+namespace {
+
+std::chrono::milliseconds time_of_join(const Experiment& experiment, std::uint32_t id) {
+  const auto join = std::ranges::find(experiment.joins, ProcessId{id}, &sim::Join::process);
+  return std::chrono::milliseconds(join == experiment.joins.end() ? 0 : join->at_tick * experiment.deploy.tick_ms);
+}
+
+}  // namespace
 
 void LocalCluster::spawn(std::uint32_t id) {
   const std::uint64_t seed = Rng::stream(seed_, id).next();
@@ -43,8 +51,7 @@ void LocalCluster::spawn(std::uint32_t id) {
   }
   for (std::string& fault : disk_faults_of(id)) words.insert(words.end(), {"--disk-fault", std::move(fault)});
   std::vector<std::string> runner = namespaces_ ? namespaces_->enter(id) : std::vector<std::string>{};
-  const auto join = std::ranges::find(experiment_.joins, ProcessId{id}, &sim::Join::process);
-  const std::uint64_t delay = join == experiment_.joins.end() ? 0 : join->at_tick * experiment_.deploy.tick_ms;
+  const auto delay = time_of_join(experiment_, id).count();
   runner.insert(runner.end(), {"env", fmt::format("{}={}", kFirstStepVariable,
                                                   Clock::now() < begin_ ? std::to_string(delay) : "-1")});
   processes_[id].child.emplace(words, runner, folder_ / fmt::format("node-{}.err", id));
@@ -55,7 +62,8 @@ std::vector<std::string> LocalCluster::disk_faults_of(std::uint32_t id) const {
   using Kind = tcp::DiskFaultKind;
   constexpr std::chrono::hours kUntilItHappens{24 * 365};  // a disk shows its fault when it is next written to
   std::vector<std::string> words;
-  const auto until = [&, now = std::max(Clock::now(), begin_) - begin_](Ticks tick) {
+  const auto first_step = std::max(Clock::now(), begin_ + time_of_join(experiment_, id));  // the node counts from it
+  const auto until = [&, now = first_step - begin_](Ticks tick) {
     return std::chrono::milliseconds(tick.count * experiment_.deploy.tick_ms) - now;
   };
   for (const faults::CrashFault& crash : experiment_.faults.crashes)

@@ -42,6 +42,10 @@ class RealRuns(Case):
         churn = {"processes": [2], "lifetime": 550}
         self.judge(1, BULLY | {"network": CUT, "churn": churn, "deploy": {"tick_ms": 5, "seconds": 5, "shape": True}})
 
+    def test_a_run_goes_on_after_a_link_is_removed(self):
+        network = {"link_changes": [{"at_tick": 100, "remove": [[2, 0], [2, 1]]}]}
+        self.judge(1, BULLY | {"network": network, "deploy": {"tick_ms": 5, "seconds": 4, "shape": True}})
+
     def test_a_late_joiner_has_its_links(self):
         self.judge(0, BULLY | {"joins": [{"process": 2, "at_tick": 60}], "deploy": {"tick_ms": 30, "seconds": 60}})
 
