@@ -215,6 +215,8 @@ class Verification {
         finding.note = fmt::format("starting from {}, {}", invariant.property, undefined_text(*doubt));
       } else if (!result.cut_short.empty()) {
         finding.note = result.cut_short;
+      } else if (result.states == 0) {
+        finding.note = fmt::format("no state of {} was found; its integers may exceed 32 bits", invariant.property);
       } else {
         finding.verdict = Verdict::kHolds;
         finding.note =

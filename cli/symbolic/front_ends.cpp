@@ -83,15 +83,16 @@ std::vector<std::size_t> imports_in(std::string_view text) {
   return starts;
 }
 
+std::filesystem::path imported_file(const std::filesystem::path& file, std::string_view text, std::size_t at) {
+  const std::string_view name = text.substr(at, text.find('"', at) - at);
+  return std::filesystem::path(fmt::format("{}/{}.qnt", file.parent_path().native(), name)).lexically_normal();
+}
+
 void add_quint_sources(const std::filesystem::path& file, std::vector<std::string>& parts) {
   if (std::error_code ignored; std::ranges::count(parts, file.native()) > 0 || !is_regular_file(file, ignored)) return;
   const std::string text = support::read_text_file(file, kMostTreeMib);
   parts.insert(parts.end(), {file.native(), text});
-  for (const std::size_t at : imports_in(text))
-    add_quint_sources(std::filesystem::path(fmt::format("{}/{}.qnt", file.parent_path().native(),
-                                                        text.substr(at, text.find('"', at) - at)))
-                          .lexically_normal(),
-                      parts);
+  for (const std::size_t at : imports_in(text)) add_quint_sources(imported_file(file, text, at), parts);
 }
 
 // It changes when the program is installed anew.
@@ -109,7 +110,8 @@ std::string with_definitions(const std::filesystem::path& file, const std::strin
   std::string text = support::read_text_file(file, kMostTreeMib);
   const std::vector<std::size_t> imports = imports_in(text);
   for (std::size_t at = imports.size(); at-- > 0;)
-    text.insert(imports[at], file.parent_path().lexically_relative(folder).native() + "/");
+    if (std::error_code absent; is_regular_file(imported_file(file, text, imports[at]), absent))  // else it is a string
+      text.insert(imports[at], file.parent_path().lexically_relative(folder).native() + "/");
   std::size_t place = 0;
   for (std::size_t at = 0; (at = text.find("module ", at)) != std::string::npos; ++at) {
     const std::size_t brace = text.find('{', at);

@@ -83,19 +83,30 @@ class RunCheck {
         return step == 0 ? "its first state is no initial state"
                          : fmt::format("step {} is no step of the specification", step);
     const bool is_named = std::ranges::count(problem_.properties, finding_.property, &finite::Property::name) > 0;
+    const bool is_assertion = finding_.property == "assertions";
+    if (!is_named && !is_assertion) throw EnvironmentError("the specification no longer checks " + finding_.property);
     const Verdict stored = std::exchange(finding_.verdict, Verdict::kHolds);
     for (const finite::Property& property : problem_.properties)
       if (!is_named || property.name == finding_.property) check(property);
-    if (finding_.verdict == Verdict::kHolds && !problem_.next->needs_witness[1]) {
-      interpreter_.load(run_.back().state, {}, {});
-      doubt(interpreter_.find_undefined(problem_.next, true, true));
-    }
+    // A step may have infinitely many cases, so those are tried only if the finding may lie there.
+    if (is_assertion || stored == Verdict::kUnknown || !problem_.next->needs_witness[1]) check_way_on();
     if (finding_.verdict == Verdict::kHolds)
       finding_.note = stored == Verdict::kViolated ? "this run no longer violates it" : "in this run";
     return "";
   }
 
  private:
+  void check_way_on() {
+    const auto check_defined = [&](finite::Expr formula, const finite::State& now, const finite::State& next) {
+      if (finding_.verdict != Verdict::kHolds) return;
+      interpreter_.load(now, next, {});
+      doubt(interpreter_.find_undefined(formula, true, formula == problem_.next));
+    };
+    check_defined(problem_.constraint, run_.back().state, {});
+    if (run_.size() > 1) check_defined(problem_.action_constraint, run_[run_.size() - 2].state, run_.back().state);
+    check_defined(problem_.next, run_.back().state, {});
+  }
+
   bool is_step(std::size_t step) {
     finite::Witnesses witnesses;
     for (finite::ExprNode& node : job_.spec.nodes)

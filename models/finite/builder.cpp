@@ -22,12 +22,17 @@ void classify_set(ExprNode& node) {
 void classify_formula(ExprNode& node) {
   const Op op = node.op;
   node.is_temporal = op == Op::kAlways || op == Op::kTemporal || std::ranges::any_of(node.args, &ExprNode::is_temporal);
-  node.shows_prime = op == Op::kPrime || (op != Op::kEnabled && std::ranges::any_of(node.args, &ExprNode::shows_prime));
   if (op != Op::kNamed && op != Op::kNot && op != Op::kAnd && op != Op::kOr && op != Op::kExists && op != Op::kIf)
     return;
   node.needs_witness[1] = op == Op::kExists && node.args[0]->is_vast;
   for (Expr arg : node.args)
     for (const bool goal : {false, true}) node.needs_witness[goal] |= arg->needs_witness[goal != (op == Op::kNot)];
+}
+
+bool may_assign(const Spec& spec, const ExprNode& node) {
+  if (node.op == Op::kEqual || node.op == Op::kIn)
+    if (Expr left = bare(node.args[0]); left->op == Op::kSymbol && spec.symbols[left->symbol].is_variable) return true;
+  return node.op == Op::kPrime || (node.op != Op::kEnabled && std::ranges::any_of(node.args, &ExprNode::may_assign));
 }
 
 }  // namespace
@@ -43,6 +48,7 @@ Expr Builder::make(Op op, std::vector<Expr> args, std::vector<Symbol> binds) con
   ExprNode& node = spec_.nodes.emplace_back(ExprNode{op, place_, id, std::move(args), std::move(binds)});
   classify_set(node);
   classify_formula(node);
+  node.may_assign = may_assign(spec_, node);
   return &node;
 }
 
@@ -75,8 +81,8 @@ Expr Builder::variable(std::string_view name, bool is_constant) const {
 
 // An action's disjuncts are all tried, but a condition must guard its action, as in TLC.
 Expr Builder::implies(Expr a, Expr b) const {
-  const bool is_condition = !a->shows_prime && !a->is_temporal && !a->needs_witness[0] && !a->needs_witness[1];
-  if (is_condition && b->shows_prime && !b->is_temporal) return make(Op::kIf, {a, b, boolean(true)});
+  const bool is_condition = !a->is_temporal && !a->needs_witness[0] && !a->needs_witness[1];
+  if (is_condition && b->may_assign && !b->is_temporal) return make(Op::kIf, {a, b, boolean(true)});
   return make(Op::kOr, {negation(a), b});
 }
 

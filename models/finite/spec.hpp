@@ -100,7 +100,7 @@ struct ExprNode {
   bool is_implicit = false;  // a set whose membership is decided without listing it
   bool is_vast = false;      // and whose size may be exponential or infinite
   bool is_temporal = false;
-  bool shows_prime = false;       // as written; `has_primes` is exact, but is set later
+  bool may_assign = false;        // it has a prime, or a part `x = e` or `x \in S`
   bool needs_like_kinds = false;  // an = or \in that the user wrote in TLA+; it is undefined on what is not comparable
   // Whether making it false, or true, takes an element of a vast set as a witness.
   std::array<bool, 2> needs_witness = {};

@@ -286,6 +286,34 @@ class NoFalsePass(SearchTest):
             for verb, options in (("explore", ""), ("simulate", "--runs 20"), ("verify", "--length 3")):
                 self.check(verb, file, f"--inv Small {options}", 0)
 
+    def test_a_primed_or_initial_condition_guards_too(self) -> None:
+        start = "x \\in 0..1 /\\ (x > 0 => y = 1 \\div x) /\\ (x = 0 => y = 0)"
+        step = "x' \\in 0..1 /\\ (x' > 0 => Assert(x' > 0, 0) /\\ y' = 1) /\\ (x' = 0 => y' = 0)"
+        file = self.module(f"VARIABLES x, y\nInit == {start}\nNext == {step}\nSame == x = y")
+        for verb, options in (("explore", ""), ("verify", "--length 3")):
+            self.check(verb, file, f"--inv Same {options}", 0)
+
+    def test_a_replay_passes_only_what_it_has_checked(self) -> None:
+        def finding(step, config):
+            file = self.module(self.COUNTER + step, "INIT Init NEXT Next " + config)
+            verdicts = self.check("explore", file, "", 1)["verdicts"]
+            return next(one["evidence"] for one in verdicts if one["verdict"] == "violated")
+
+        wide = "\\E s \\in SUBSET {1, 2} : Assert(x < 2, 0) /\\ x' = x + 1"
+        self.check("replay", finding(wide, ""), "", 1)
+        self.check("replay", finding("x' = x + 1\nSure == Assert(x < 2, 0)", "CONSTRAINT Sure"), "", 1)
+        trace = finding("x' = x + 1", "INVARIANT Small")
+        self.write("M.cfg", "INIT Init NEXT Next")
+        self.check("replay", trace, "", 1, "no longer checks Small")
+
+    def test_an_induction_without_a_state_proves_nothing(self) -> None:
+        body = "VARIABLE x\nInit == x = 5000000000\nNext == x' = x - 1\nHigh == x \\in Int /\\ x >= 5000000000"
+        self.check("verify", self.module(body), "--inductive High", 3, "no state of High")
+
+    def test_a_string_of_quint_is_no_import(self) -> None:
+        text = """module q {\nvar s: str\naction init = s' = "vote from "\naction step = s' = s\n}"""
+        self.check("explore", self.write("q.qnt", text), '--invariant s!=""', 0)
+
     def test_random_runs_name_their_length(self) -> None:
         self.check("simulate", self.module(self.COUNTER + "x' = x + 1"), "--inv Small --length 1", 0, "up to 1 step")
 
