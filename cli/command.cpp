@@ -299,7 +299,12 @@ int run_parsed(const CLI::App& verb, const NamedInput& input, Invocation& given)
   Command report = command;
   report.files = {command.out};
   report.json.reset();
-  return status_after_storing(static_cast<ExitStatus>(status), [&] { run_report(report, stop_flag()); });
+  try {
+    return status_after_storing(static_cast<ExitStatus>(status), [&] { run_report(report, stop_flag()); });
+  } catch (const InputError& error) {  // about some other file in that folder
+    complain(std::string("warning: no page was written: ") + error.what());
+    return status;
+  }
 }
 
 }  // namespace

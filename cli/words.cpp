@@ -100,6 +100,14 @@ void refuse_output_over_input(const Command& command) {
     for (const std::filesystem::path& output : {command.json.value_or(""), command.junit})
       if (std::error_code absent; is_regular_file(input, absent) && equivalent(input, output, absent))
         throw InputError(input.string(), "", "it is an input; choose another file for --json or --junit");
+  // Typed as a flag, either option takes the next file for its value.
+  for (const std::filesystem::path& output : {command.json.value_or(""), command.junit}) {
+    if (std::error_code absent; !is_regular_file(output, absent) || output.native().starts_with("/dev/")) continue;
+    const InputKind* kind = kind_of_input(output);
+    if (kind != nullptr && !file_mentions(output, "\"verdicts\"") && std::filesystem::file_size(output) > 0)
+      throw InputError(output.string(), "",
+                       fmt::format("it is {}; choose another file for --json or --junit", kind->name));
+  }
 }
 
 // `verify` has rules of its own, since a threshold automaton may also be a finite instance.
@@ -208,6 +216,9 @@ void interpret_attack_words(const CLI::App& verb, ForeignCommand& foreign, Comma
   }
   if (attacks && !foreign.bin.empty()) {
     if (foreign.nemesis == std::vector<std::string>{"none"}) foreign.nemesis.clear();
+    for (const std::string name : {"--workload", "--nemesis", "--node-count", "--rate"})
+      if (!command.from.empty() && verb.count(name) > 0)
+        complain("warning: " + name + " has no effect with --from, since the scenario states its own");
     for (const std::filesystem::path& word : command.files) warn_of_stray_word(word, verb);
     return;
   }

@@ -56,7 +56,7 @@ std::filesystem::path clear_earlier_campaign(const Command& command) {
   Paths files = files_named(command.out,
                             "@(attack|servers)-?(onward-|point+([0-9])-)?(unshrunk-+([0-9])-|+([0-9])-*-)"
                             "@(counterexample|undecided)?(-+([0-9]))"
-                            ".@(trace.jsonl|scenario|faults.json|html|log|edn|history.edn)");
+                            ".@(trace.jsonl|scenario|faults.json|itf.json|html|log|edn|history.edn)");
   std::error_code ignored;
   std::erase_if(files, [&](const std::filesystem::path& file) {
     const auto is_it = [&](const std::filesystem::path& input) { return equivalent(file, input, ignored); };

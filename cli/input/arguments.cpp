@@ -192,7 +192,8 @@ class Placement {
     if (kind == nullptr && (runs_code_ || leads) && input_.advice.empty())
       input_.advice = advice_on_stray(file, verb_.get_name(), runs_code_);
     if (kind == nullptr) return false;
-    const bool lacks_workload = kind->target == Target::kNodes && !names_workload(words_);
+    const bool lacks_workload =
+        kind->target == Target::kNodes && !names_workload(words_) && !has_word_starting(words_, "--from");
     if (!kind->takes(verb_.get_name()) || lacks_workload) {
       if (!input_.is_refused) input_.advice = advice_on(*kind, file, verb_);
       input_.is_refused |= !std::filesystem::is_directory(file);  // a folder may also hold findings

@@ -4,6 +4,7 @@
 
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/loaded.hpp"
+#include "experiment/sweeps/sweep.hpp"
 #include "support/error.hpp"
 
 namespace parley::cli {
@@ -11,9 +12,12 @@ namespace {
 
 bool accepts_size(Command& command, std::uint64_t n, std::uint64_t t) try {
   command.experiment = nlohmann::json{{"protocol", user_protocol()}, {"n", n}, {"t", t}}.dump();
-  Experiment experiment = experiment_of(command);
-  find_protocol(experiment).validate(experiment);
-  return experiment.n != n || n > 2 * experiment.t;  // a protocol may state no resilience
+  for (SweepPoint& point : parse_sweep(document_of(command), command.files.front())) {
+    Experiment& experiment = point.experiment;
+    find_protocol(experiment).validate(experiment);
+    if (experiment.n == n && n <= 2 * experiment.t) return false;  // a protocol may state no resilience
+  }
+  return true;
 } catch (const InputError&) {
   return false;
 }

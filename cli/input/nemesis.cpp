@@ -82,6 +82,8 @@ void add_faults_of_nemesis(const std::vector<std::string>& faults, Command& comm
       const bool has_own_amount =
           amount.is_number() ? amount != 0 || setting.ends_with("auto") : amount.is_structured() && !amount.empty();
       if (!has_own_amount) added.push_back(setting);
+      if (amount.contains("type") && amount["type"] == "constant")
+        complain("warning: --nemesis " + name + " adds no uneven delays, since network/latency is constant");
     }
   }
   command.settings.insert(command.settings.begin(), added.begin(), added.end());

@@ -39,7 +39,10 @@ Groups::Groups(const Route& route, const Plan& plan, Journal& journal, Recorder&
 // A run that has not been shrunk may need none of what it has.
 bool Groups::is_known(const Group& group) const {
   const Cause certain = group.is_shrunk ? group.cause : Cause{group.cause.property};
-  return group.is_violation &&
+  const auto is_listed = [&](const std::string& property) {
+    return std::ranges::count(plan_.known, property, &Cause::property) > 0;
+  };
+  return group.is_violation && std::ranges::all_of(group.violated, is_listed) &&
          std::ranges::any_of(plan_.known, [&](const Cause& line) { return line.covers(certain); });
 }
 

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <fstream>
 #include <set>
 #include <sstream>
 #include <unistd.h>
@@ -72,6 +73,22 @@ std::filesystem::path built_by_cargo(const std::filesystem::path& folder) {
                    fmt::format("expected one program, found [{}]; name one", fmt::join(programs, ", ")));
 }
 
+// Cargo builds the folder's crate, which need not contain the file that was named.
+void require_compiled(const std::filesystem::path& file, std::filesystem::path program) {
+  std::ifstream in(program += ".d");  // a rule of make, with the program's local sources
+  std::string name;
+  for (std::string word; in >> word;) {
+    if ((name += word).ends_with('\\')) {
+      name.back() = ' ';
+    } else if (std::error_code absent; equivalent(file, name, absent)) {
+      return;
+    } else {
+      name.clear();
+    }
+  }
+  if (in.is_open()) throw InputError(file.string(), "", "Cargo.toml builds a program without this file");
+}
+
 // The Python file or the program; none for C++.
 std::optional<std::filesystem::path> hosted_source(const std::filesystem::path& source) {
   if (!exists(source)) throw InputError(source.string(), "", "cannot open it: no such file");
@@ -80,7 +97,11 @@ std::optional<std::filesystem::path> hosted_source(const std::filesystem::path& 
     if (auto file = python_protocol_in(source)) return file;
   const std::filesystem::path folder = is_directory(source) ? source : absolute(source).parent_path();
   if (source.extension() == ".go" || exists(source / "go.mod")) return built_by_go(folder);
-  if (source.extension() == ".rs" || exists(source / "Cargo.toml")) return built_by_cargo(folder);
+  if (source.extension() == ".rs" || exists(source / "Cargo.toml")) {
+    std::filesystem::path program = built_by_cargo(folder);
+    if (!is_directory(source)) require_compiled(source, program);
+    return program;
+  }
   return is_directory(source) ? std::nullopt : std::optional(source);
 }
 

@@ -66,6 +66,15 @@ class Protocols(KnownCase):
         self.accept(FLAWED.replace("--budget 2", "--nemesis loss") + "none")
         self.expect(False, FLAWED + "one_waits")
 
+    def test_a_resumed_finding_is_known_only_with_all_that_it_violates(self):
+        source = self.read("flawed.py").replace("Agreement", "Consensus")
+        source = source.replace("    heard: set", "    proposals: Parameter[tuple[Id, ...]] = (0,)\n    heard: set")
+        self.write("flawed.py", source.replace("self.emit(max(self.heard))", "self.emit(0); self.emit(1)"))
+        self.accept(FLAWED + "none")
+        self.assertEqual(len(self.journal()["groups"][0]["violated"]), 2)
+        self.start(FLAWED + "none --resume --known known").wait()
+        self.assertFalse(json.loads(self.read("result"))["findings"][0]["known"], self.read("said"))
+
     def test_a_loose_line_gets_a_warning(self):
         self.write("known", "handlers_return: threw AssertionError at flawed.py:N in on_hello")
         self.expect(True, FLAWED + "first_assertion")

@@ -63,6 +63,7 @@ class Kinds(Case):
 
     def test_rust(self):
         self.starter("a protocol in Rust", "echo.rs", "echo.rs", ("echo.rs", "/ 2 + 1", "/ 2"))
+        self.shell(2, "cp echo.rs copy.rs && parley attack copy.rs", "without this file")
         self.walk("a built protocol", next(self.folder.glob("target/*/debug/echo")).relative_to(self.folder), (0, 1))
 
     def test_node(self):

@@ -20,6 +20,8 @@ class Words(Case):
     def test_code_alone_runs_at_the_smallest_size_with_a_fault(self):
         for options, size in (("", "4, t = 1"), ("--set t=2", "7, t = 2"), ("--nodes 5", "5, t = 1")):
             self.assertIn("n = " + size, self.scope("simulate echo.py " + options, "limits"))
+        sweep = """--set t=2 'network/loss={"sweep": [0, 0.01]}' --runs 1"""
+        self.shell((0, 1, 3), "parley simulate echo.py " + sweep, "n = 7, t = 2")
         self.edit("echo.py", "resilience = 3", "resilience = 5")
         self.assertIn("n = 6, t = 1", self.scope("simulate --source echo.py", "limits"))
 
@@ -68,6 +70,30 @@ class Words(Case):
     def test_options_without_a_use_stay_accepted(self):
         self.result(0, "up echo.py --threads 1")
         self.result(0, "replay out/up.trace.jsonl --source echo.py --seed 1")
+
+    def test_json_as_a_flag_overwrites_no_input(self):
+        self.shell(0, "parley new a.edn && cp a.edn b.edn && cp experiment.json kept")
+        self.shell(2, "parley check --json a.edn b.edn", "is a history")
+        self.shell(2, "parley simulate --json experiment.json echo.py", "is an experiment")
+        self.shell(0, "cmp a.edn b.edn && cmp experiment.json kept")
+        for sizes in ("4", '{"sweep": [4, 5]}', "4"):
+            self.shell(0, f"parley simulate echo.py --runs 1 --set 'n={sizes}' --json result.json")
+
+    def test_a_stray_file_does_not_replace_a_verdict(self):
+        self.shell(0, "mkdir out && touch out/notes.json && parley tour vote.ta", "notes.json")
+        self.edit("vote.ta", "== n - t", "== n - t - 1")
+        self.shell(1, "parley tour vote.ta")
+
+    def test_a_mended_specification_leaves_no_current_finding(self):
+        self.shell(1, "sed -i.good 's/2 + 1/2/' Vote.tla && parley attack Vote.tla --budget 500")
+        self.shell(0, "mv Vote.tla.good Vote.tla && parley attack Vote.tla --budget 5")
+        self.assertEqual([one.parent.name for one in self.folder.glob("out/**/*.itf.json")], ["1"])
+
+    def test_an_option_without_effect_is_named(self):
+        network = {"scheduler": "events", "latency": {"type": "constant", "ticks": 5}}
+        (self.folder / "e.json").write_text(json.dumps({"protocol": "bracha", "n": 4, "t": 1, "network": network}))
+        self.shell(0, "parley simulate e.json --nemesis reorder", "adds no uneven delays")
+        self.shell(2, "parley attack node.py --from none.scenario --nemesis kill", "--nemesis has no effect")
 
     def test_mistakes(self):
         for line, answer in (
