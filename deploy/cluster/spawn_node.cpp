@@ -62,8 +62,9 @@ std::vector<std::string> LocalCluster::disk_faults_of(std::uint32_t id) const {
   using Kind = tcp::DiskFaultKind;
   constexpr std::chrono::hours kUntilItHappens{24 * 365};  // a disk shows its fault when it is next written to
   std::vector<std::string> words;
-  const auto first_step = std::max(Clock::now(), begin_ + time_of_join(experiment_, id));  // the node counts from it
-  const auto until = [&, now = first_step - begin_](Ticks tick) {
+  // The node counts from its first step.
+  const auto now = std::max<Clock::duration>(std::max(Clock::now(), begin_) - begin_, time_of_join(experiment_, id));
+  const auto until = [&](Ticks tick) {
     return std::chrono::milliseconds(tick.count * experiment_.deploy.tick_ms) - now;
   };
   for (const faults::CrashFault& crash : experiment_.faults.crashes)
