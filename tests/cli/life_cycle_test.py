@@ -54,7 +54,7 @@ class RealRuns(Case):
         self.assertNotIn("missed_faults", self.result(0, SHAPED | {"protocol": "bracha", "faults": {"pauses": [full]}}))
 
     def test_the_disk_of_a_joiner_fills_at_its_tick(self):
-        full = {"process": 2, "from_tick": 1001, "until_tick": 1900, "by": "full_disk"}
+        full = {"process": 2, "from_tick": 1000, "until_tick": 1900, "by": "full_disk"}
         self.result(0, RAFT | {"joins": [{"process": 2, "at_tick": 1000}], "faults": {"pauses": [full]}})
         self.assertIn("disk_full", (self.folder / "out/up/node-2.err").read_text())
 
