@@ -137,6 +137,9 @@ class Go(Shipped, Case):
     def test_no_synchronisation_is_overlooked(self):
         subprocess.run(["go", "run", "parley/kit/build", "-tags=library", "-o=library"], cwd=self.programs, check=True)
         self.finds("agreement", "lost_update", program="library")
+        self.run_kind(0, "lost_update", "example.org/raftlog", fixed=True, program="library")
+        self.finds("agreement", "stores_result")
+        self.finds("agreement", "deletes_twice")
         self.finds("agreement", "shadowed", properties=["agreement"])
 
     def test_all_must_reach_the_greatest_height(self):

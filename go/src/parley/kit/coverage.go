@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"sort"
 	"strings"
 	_ "unsafe" // for linkname
 )
@@ -24,6 +25,21 @@ func registerPackage(path string, ran []byte, functions string) {
 	if path != "main" || len(testedPackages) == 0 { // an adapter counts only if it is all there is
 		testedPackages = append(testedPackages, testedPackage{path, ran, functions})
 	}
+}
+
+// Packages below another are left out.
+func describeTested() string {
+	var paths, roots []string
+	for _, tested := range testedPackages {
+		paths = append(paths, tested.path)
+	}
+	sort.Strings(paths)
+	for _, path := range paths {
+		if len(roots) == 0 || !strings.HasPrefix(path, roots[len(roots)-1]+"/") {
+			roots = append(roots, path)
+		}
+	}
+	return "goroutines are preempted only in the adapter and in [" + strings.Join(roots, " ") + "]"
 }
 
 func declareFunctions(schema object) {

@@ -59,6 +59,7 @@ func (p *Protocol[Config, View]) greeting() (text []byte) {
 		refuse("a kit.Protocol has either Files or Durable")
 	}
 	limits := "goroutines switch only where they synchronise, mostly early in a step, and are held only in untimed campaigns"
+	limits += "; within a step, one range statement has one order; " + describeTested()
 	if p.OneSchedule {
 		limits = "one schedule of goroutines within a step, and one order of each map"
 	}

@@ -86,6 +86,43 @@ func firstResult(n *node) {
 	}
 }
 
+func twice(work func()) {
+	done := make(chan bool)
+	for i := 0; i < 2; i++ {
+		go func() { work(); done <- true }()
+	}
+	<-done
+	<-done
+}
+
+func successor(count uint64) uint64 { return count + 1 }
+
+func storesResult(n *node) {
+	var count atomic.Uint64
+	twice(func() {
+		if n.Fixed {
+			count.Add(1)
+		} else {
+			count.Store(successor(count.Load()))
+		}
+	})
+	n.decide(count.Load())
+}
+
+func deletesTwice(n *node) {
+	var pending sync.Map
+	pending.Store(1, true)
+	taken := uint64(0)
+	twice(func() {
+		if _, isThere := pending.Load(1); isThere {
+			if _, wasThere := pending.LoadAndDelete(1); wasThere || !n.Fixed {
+				taken++
+			}
+		}
+	})
+	n.decide(taken)
+}
+
 func lockOrder(n *node) {
 	var a, b sync.Mutex
 	both := func(first, second *sync.Mutex) {
@@ -191,6 +228,7 @@ func init() {
 	for name, work := range map[string]func(*node){
 		"map_order": mapOrder, "selects": selects, "retries_select": retriesSelect, "first_result": firstResult,
 		"lock_order": lockOrder, "busy": busy, "lazy_global": lazyGlobal, "overshoots": overshoots,
+		"stores_result": storesResult, "deletes_twice": deletesTwice,
 	} {
 		kinds[name] = onRequest(work)
 	}

@@ -9,6 +9,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"hash/crc32"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -32,7 +33,7 @@ func parleyAfter[T interface{}](loaded T) T { parleyPoint(); return loaded }
 
 var (
 	generated    = regexp.MustCompile(`(?m)^// Code generated .*DO NOT EDIT`)
-	synchronises = regexp.MustCompile(`^((Try)?R?Lock|Wait|Signal|Load|LoadOrStore|Store|Swap|CompareAndSwap|Add)$`)
+	synchronises = regexp.MustCompile(`^((Try)?R?Lock|Wait|Signal|Load|LoadOrStore|Store|Swap|CompareAndSwap|CAS|Add|And|Or|(LoadAnd|CompareAnd)?Delete)$`)
 )
 
 type function struct {
@@ -143,7 +144,7 @@ func (in *instrumenter) addStatements(list []ast.Stmt) {
 			return
 		case *ast.RangeStmt:
 			in.ranges, endsBlock = in.ranges+1, true
-			in.insert(statement.Pos(), fmt.Sprintf("parleyRange(%d)", len(in.current.Name)<<8+in.ranges))
+			in.insert(statement.Pos(), fmt.Sprintf("parleyRange(%d)", int(crc32.ChecksumIEEE([]byte(in.current.Name)))<<8+in.ranges))
 		case *ast.IfStmt, *ast.ForStmt, *ast.SwitchStmt, *ast.TypeSwitchStmt, *ast.SelectStmt, *ast.LabeledStmt, *ast.BlockStmt:
 			endsBlock = true
 		}
@@ -184,14 +185,25 @@ func (in *instrumenter) synchronisations(statement ast.Stmt) (count int) {
 	return count
 }
 
-// Adds a point within a statement like x.Store(x.Load() + 1). Only an operand is known to have a single value.
+func (in *instrumenter) synchronisesBy(node ast.Node, prefix string) bool {
+	call, isCall := node.(*ast.CallExpr)
+	if !isCall || !in.isPoint(call) {
+		return false
+	}
+	method, isMethod := call.Fun.(*ast.SelectorExpr)
+	return isMethod && strings.HasPrefix(method.Sel.Name, prefix)
+}
+
+// Adds a point within x.Store(x.Load() + 1) or x.Store(next(x.Load())). Only an operand and what is stored are known to
+// have a single value.
 func (in *instrumenter) splitAtLoads(statement ast.Stmt) {
+	follow := func(value ast.Expr) {
+		in.insertions[in.at(value.Pos()).Offset] += "parleyAfter("
+		in.insertions[in.at(value.End()).Offset] += ")"
+	}
 	split := func(operand ast.Expr) {
-		if call, isCall := operand.(*ast.CallExpr); isCall && in.isPoint(call) {
-			if method, isMethod := call.Fun.(*ast.SelectorExpr); isMethod && strings.HasPrefix(method.Sel.Name, "Load") {
-				in.insertions[in.at(call.Pos()).Offset] += "parleyAfter("
-				in.insertions[in.at(call.End()).Offset] += ")"
-			}
+		if in.synchronisesBy(operand, "Load") {
+			follow(operand)
 		}
 	}
 	inspectOwn(statement, func(node ast.Node) {
@@ -201,6 +213,14 @@ func (in *instrumenter) splitAtLoads(statement ast.Stmt) {
 		case *ast.BinaryExpr:
 			split(node.X)
 			split(node.Y)
+		case *ast.CallExpr:
+			if !in.synchronisesBy(node, "Store") || len(node.Args) == 0 {
+				return
+			}
+			stored, isCall := node.Args[len(node.Args)-1].(*ast.CallExpr)
+			if isCall && in.synchronisations(&ast.ExprStmt{X: stored}) > 0 {
+				follow(stored)
+			}
 		}
 	})
 }
