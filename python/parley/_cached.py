@@ -3,6 +3,7 @@
 import contextlib
 import copyreg
 import enum
+import functools
 import types
 from typing import Any
 
@@ -18,6 +19,10 @@ def _held_by(cell: types.CellType) -> object:
     return None
 
 
+def _is_cached(cls: type, name: object) -> bool:
+    return isinstance(getattr(cls, str(name), None), functools.cached_property)
+
+
 def _contents(value: Any, seen: dict[int, object]) -> object:
     """All that a step could change in it. Raises TypeError if that cannot be read."""
     if isinstance(value, _CONSTANT) or type(value) in store.recursive:
@@ -28,7 +33,8 @@ def _contents(value: Any, seen: dict[int, object]) -> object:
     if type(value) in (dict, types.MappingProxyType):
         return [[_contents(key, seen), _contents(one, seen)] for key, one in value.items()]
     if type(value) in (tuple, list, set, frozenset):
-        return list(value) if set(map(type, value)) <= {int} else [_contents(one, seen) for one in value]
+        is_flat = set(map(type, value)) - store.recursive <= {int, str, bytes}
+        return list(value) if is_flat else [_contents(one, seen) for one in value]
     if type(value) is types.FunctionType:
         return _contents([value.__defaults__, *map(_held_by, value.__closure__ or ())], seen)
     if hasattr(type(value), "_parley_values"):  # the node itself
@@ -36,7 +42,10 @@ def _contents(value: Any, seen: dict[int, object]) -> object:
     # As pickle takes it apart: arguments, state, and iterators over its elements and items.
     reduce = copyreg.dispatch_table.get(type(value))
     parts: Any = reduce(value) if reduce else value.__reduce_ex__(2)
-    return _contents([*parts[1:3], *(list(one or ()) for one in parts[3:5])], seen)
+    state = parts[2] if parts[2:] else None
+    if type(state) is dict:  # reading its own cached property is no change
+        state = {name: one for name, one in state.items() if not _is_cached(type(value), name)} or None
+    return _contents([parts[1:2], state, *(list(one or ()) for one in parts[3:5])], seen)
 
 
 def parts_of(value: object) -> dict[int, object]:

@@ -65,22 +65,24 @@ def could_take_a_message(method: Any) -> bool:
     return True
 
 
-def is_helper(name: str, methods: dict[str, Any], called: Container[str]) -> bool:
-    """Of a method on_NAME that the code calls: it cannot be a handler, or a handler of all its messages calls it."""
-    own = messages_of(methods[name])
-    handlers = [
-        method
-        for other, method in methods.items()
-        if messages_of(method) and (other not in called or _takes_a_sender(method))
-    ]
-    if not own or _takes_no_sender(methods[name], handlers):
-        return True
+def _serves_a_handler(name: str, methods: dict[str, Any]) -> bool:
     return any(
         other != name
-        and all(hint in messages_of(method) for hint in own)
+        and all(hint in messages_of(method) for hint in messages_of(methods[name]))
         and name in inspect.unwrap(method).__code__.co_names
         for other, method in methods.items()
     )
+
+
+def is_helper(name: str, methods: dict[str, Any], called: Container[str]) -> bool:
+    """Of a method on_NAME that the code calls: it cannot be a handler, or a handler of all its messages calls it."""
+    handlers = [
+        method
+        for other, method in methods.items()
+        if messages_of(method)
+        and (other not in called or (_takes_a_sender(method) and not _serves_a_handler(other, methods)))
+    ]
+    return not messages_of(own := methods[name]) or _takes_no_sender(own, handlers) or _serves_a_handler(name, methods)
 
 
 def ignores_first_argument(method: Any) -> bool:

@@ -296,6 +296,18 @@ class Values(Case):
         top, handler = "@message\nclass Block: height: int", "self.on_commit(0, Block(7))"
         self.pings(0, top=top, members=members, handler=handler, verb="attack --budget 200", t=1)
 
+    def test_one_helper_does_not_make_a_handler_of_another(self):
+        members = """
+            def on_seen(self, view, ping: Ping): self.on_commit(view, Block(7))
+            def on_commit(self, view: int, block: Block): self.emit(block.height)"""
+        top, handler = "@message\nclass Block: height: int", "self.on_seen(0, ping)"
+        self.pings(0, top=top, members=members, handler=handler, verb="attack --budget 200", t=1)
+
+    def test_a_cached_result_may_cache_too(self):
+        top = "class Committee:\n  @functools.cached_property\n  def quorum(self): return 2"
+        members = "@functools.cached_property\ndef committee(self): return Committee()"
+        self.pings(0, top=top, members=members, handler="self.emit(self.committee.quorum)")
+
     def test_a_list_and_a_tuple_in_a_sequence_do_not_collide(self):
         top = "import typing\n%s: rows: typing.Sequence[typing.Sequence[int]]"
         handler = """
