@@ -104,9 +104,12 @@ void refuse_output_over_input(const Command& command) {
   for (const std::filesystem::path& output : {command.json.value_or(""), command.junit}) {
     if (std::error_code absent; !is_regular_file(output, absent) || output.native().starts_with("/dev/")) continue;
     const InputKind* kind = kind_of_input(output);
-    if (kind != nullptr && !file_mentions(output, "\"verdicts\"") && std::filesystem::file_size(output) > 0)
+    const bool is_history = file_mentions(output, "\"invoke\"");  // one in JSON may have any name
+    if ((kind != nullptr || is_history) && std::filesystem::file_size(output) > 0 &&
+        !file_mentions(output, "\"verdicts\"") && !file_mentions(output, "<testsuite"))
       throw InputError(output.string(), "",
-                       fmt::format("it is {}; choose another file for --json or --junit", kind->name));
+                       fmt::format("it is {}; choose another file for --json or --junit",
+                                   kind == nullptr ? "a history" : kind->name));
   }
 }
 
