@@ -35,7 +35,7 @@ bool Machine::choose_branch(Act& act, Then then) {
 
 Word Machine::choose_element(Act& act, Code& set, Visit visit) {
   constexpr double kMostListed = 512;
-  constexpr double kMostCases = 65'536;  // where a run would otherwise end
+  constexpr double kMostCases = 65'536;
   constexpr int kDraws = 16;
   // Nested choices around a false guard would try all their combinations.
   const auto gives_up = [this, before = chooser->failures] {

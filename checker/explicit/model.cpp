@@ -131,6 +131,10 @@ MaybeFlaw Model::walk(Chooser& chooser, std::vector<Row>& run) {
   });
   if (!flaw && run.size() == length && chooser.has_sampled && chooser.is_hasty) {
     const Scoped thorough(chooser.is_hasty, false);
+    // Listing a wide set is slow, so it is done only to decide a deadlock.
+    const bool seeks_deadlock =
+        !can_move && !checks_[static_cast<std::size_t>(Lemma::When::kWithinConstraints)].empty();
+    const Scoped listing(chooser.cases, seeks_deadlock ? 1 : HUGE_VAL);
     return walk(chooser, run);
   }
   if (!can_move && !chooser.has_sampled) return check(Lemma::When::kWithinConstraints);

@@ -29,12 +29,6 @@ void classify_formula(ExprNode& node) {
     for (const bool goal : {false, true}) node.needs_witness[goal] |= arg->needs_witness[goal != (op == Op::kNot)];
 }
 
-bool may_assign(const Spec& spec, const ExprNode& node) {
-  if (node.op == Op::kEqual || node.op == Op::kIn)
-    if (Expr left = bare(node.args[0]); left->op == Op::kSymbol && spec.symbols[left->symbol].is_variable) return true;
-  return node.op == Op::kPrime || (node.op != Op::kEnabled && std::ranges::any_of(node.args, &ExprNode::may_assign));
-}
-
 }  // namespace
 
 Nesting::Nesting(std::size_t& depth, const Place& place) : depth_(depth) {
@@ -48,7 +42,6 @@ Expr Builder::make(Op op, std::vector<Expr> args, std::vector<Symbol> binds) con
   ExprNode& node = spec_.nodes.emplace_back(ExprNode{op, place_, id, std::move(args), std::move(binds)});
   classify_set(node);
   classify_formula(node);
-  node.may_assign = may_assign(spec_, node);
   return &node;
 }
 
@@ -79,11 +72,41 @@ Expr Builder::variable(std::string_view name, bool is_constant) const {
   return now;
 }
 
-// An action's disjuncts are all tried, but a condition must guard its action, as in TLC.
-Expr Builder::implies(Expr a, Expr b) const {
-  const bool is_condition = !a->is_temporal && !a->needs_witness[0] && !a->needs_witness[1];
-  if (is_condition && b->may_assign && !b->is_temporal) return make(Op::kIf, {a, b, boolean(true)});
-  return make(Op::kOr, {negation(a), b});
+void Builder::guard_implications(Expr init) const {
+  const std::size_t count = spec_.nodes.size();
+  std::vector<bool> is_initial(count);
+  for (std::vector<Expr> open{init}; !open.empty();) {
+    Expr part = open.back();
+    open.pop_back();
+    if (is_initial[part->id]) continue;
+    is_initial[part->id] = true;
+    open.insert(open.end(), part->args.begin(), part->args.end());
+  }
+  for (std::size_t id = 0; id < count; ++id) {
+    ExprNode& node = spec_.nodes[id];
+    if (node.is_temporal || (node.op != Op::kNamed && node.op != Op::kIf && !is_formula(node.op))) continue;
+    if (node.op == Op::kOr && node.text == kImplication &&
+        (node.args[1]->has_primes || (is_initial[id] && !node.args[1]->free.empty())))
+      node.args[1] = Builder(spec_, node.place).make(Op::kAnd, {node.args[0]->args[0], node.args[1]});
+    classify_formula(node);
+  }
+  if (spec_.nodes.size() > count) spec_.analyze();
+}
+
+Expr Builder::without_assignments(Expr formula) const {
+  const Op op = formula->op;
+  if (!formula->has_primes || op == Op::kAlways || op == Op::kTemporal) return formula;
+  const bool assigns = op == Op::kEqual && formula->text == kAssignment;
+  if (!assigns && op != Op::kNamed && op != Op::kNot && op != Op::kAnd && op != Op::kOr && op != Op::kExists &&
+      op != Op::kIf)
+    return formula;
+  std::vector<Expr> args = formula->args;
+  for (Expr& arg : args) arg = without_assignments(arg);
+  if (assigns) args[0] = args[0]->args[0];
+  if (args == formula->args) return formula;
+  Expr made = Builder(spec_, formula->place).make(op, args, formula->binds);
+  made->text = formula->text;
+  return made;
 }
 
 Expr Builder::call(Expr routine, std::vector<Expr> args) const {

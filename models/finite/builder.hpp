@@ -30,7 +30,11 @@ class Builder {
   Expr over(Op op, Expr set, Body body, std::string_view name = "") const;
 
   Expr negation(Expr a) const { return make(Op::kNot, {a}); }
-  Expr implies(Expr a, Expr b) const;
+  Expr implies(Expr a, Expr b) const { return with_text(Op::kOr, kImplication, {negation(a), b}); }
+  // After Spec::analyze(). All disjuncts of an action are tried, but a condition must guard its action, as in TLC.
+  void guard_implications(Expr init) const;
+  // Quint writes an initial predicate as an action. This reads those outside temporal operators as predicates again.
+  Expr without_assignments(Expr formula) const;
   Expr at_most(Expr a, Expr b) const { return negation(make(Op::kLess, {b, a})); }
   Expr plus(Expr a, std::int64_t b) const { return make(Op::kAdd, {a, integer(b)}); }
   Expr provided(Expr condition, Expr result, std::string_view otherwise) const;

@@ -32,6 +32,7 @@ class Poser {
     problem_.assumptions = definitions_.assumptions();
     problem_.constants = definitions_.constants();
     spec_.analyze();
+    b_.guard_implications(problem_.init);
     require_constants(choose_constants);
     std::erase_if(problem_.constants, [](const auto& one) { return !one.second->free.empty() || one.second->is_vast; });
     std::vector<Expr> first{choose_constants};
@@ -161,6 +162,10 @@ class Poser {
         if (std::ranges::count(problem_.properties, reference.name, &Property::name) > 0) continue;
         Expr formula = definition(reference);
         if (section == "INDUCTIVE") problem_.inductive = formula;
+        if (section == "PROPERTY" && spec_.is_quint) {
+          spec_.analyze();
+          formula = b_.without_assignments(formula);
+        }
         if (section != "PROPERTY" && formula->is_temporal)
           formula = Builder(spec_, formula->place).make(Op::kAlways, {formula});
         split_property(formula, section == "PROPERTY" ? Lemma::When::kInitially : Lemma::When::kEveryState,

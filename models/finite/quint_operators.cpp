@@ -162,7 +162,7 @@ Expr matched(const Use& use, std::size_t at) {
 
 Expr other_quint_operator(std::string_view name, const Use& use) {
   const Builder& b = use.build;
-  if (name == "assign") return b.make(Op::kEqual, {b.make(Op::kPrime, {use[0]}), use[1]});
+  if (name == "assign") return b.with_text(Op::kEqual, kAssignment, {b.make(Op::kPrime, {use[0]}), use[1]});
   if (name == "assert") return b.assertion(use[0]);
   if (name == "q::debug") return use.all(1).back();
   if (name == "idiv") return b.make(Op::kQuotient, {use[0], use[1]});

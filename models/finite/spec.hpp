@@ -28,10 +28,10 @@ enum class Op : std::uint8_t {
   kIf,
   kNot,
   kAnd,
-  kOr,       // `text` is kStuttering for [a]_v
+  kOr,       // `text` is kStuttering for [a]_v, and kImplication for ~a \/ b
   kExists,   // \E x \in a : b
   kEnabled,  // `text` is kOwnVariables if it binds the variables of an instance
-  kEqual,
+  kEqual,    // `text` is kAssignment for Quint's x' = e
   kIn,
   kLess,
   kAdd,
@@ -70,6 +70,8 @@ inline constexpr std::string_view kOwnVariables = "own variables";
 inline constexpr std::string_view kOverlay = "@@";
 inline constexpr std::string_view kAnyOrder = "any order";
 inline constexpr std::string_view kStuttering = "stuttering";
+inline constexpr std::string_view kImplication = "=>";
+inline constexpr std::string_view kAssignment = "assign";
 
 struct Place {
   std::string_view file;
@@ -100,7 +102,6 @@ struct ExprNode {
   bool is_implicit = false;  // a set whose membership is decided without listing it
   bool is_vast = false;      // and whose size may be exponential or infinite
   bool is_temporal = false;
-  bool may_assign = false;        // it has a prime, or a part `x = e` or `x \in S`
   bool needs_like_kinds = false;  // an = or \in that the user wrote in TLA+; it is undefined on what is not comparable
   // Whether making it false, or true, takes an element of a vast set as a witness.
   std::array<bool, 2> needs_witness = {};

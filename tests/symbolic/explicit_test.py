@@ -293,6 +293,20 @@ class NoFalsePass(SearchTest):
         for verb, options in (("explore", ""), ("verify", "--length 3")):
             self.check(verb, file, f"--inv Same {options}", 0)
 
+    def test_a_wide_condition_guards_and_an_invariant_stays_a_disjunction(self) -> None:
+        step = "((\\E s \\in SUBSET {1} : x \\in s) => x' = (1 \\div x) - 1) /\\ (x = 0 => x' = 1)"
+        file = self.module(f"{self.COUNTER}{step}\nPartial == 1 \\div x > 1 => x = 0")
+        self.check("explore", file, "--inv Partial", 0)
+
+    def test_an_initial_action_of_quint_is_a_predicate_in_a_property(self) -> None:
+        text = """module q { var x: int
+            action init = x' = 0  action other = x' = 1  action step = x' = (x + 1) % 3
+            temporal itself = init and always(step.orKeep(x))
+            temporal shifted = other and always(step.orKeep(x))
+            temporal given = init implies eventually(x == 3) }"""
+        for name, status in (("itself", 0), ("shifted", 1), ("given", 1)):
+            self.check("explore", self.write("q.qnt", text), "--temporal " + name, status)
+
     def test_a_replay_passes_only_what_it_has_checked(self) -> None:
         def finding(step, config):
             file = self.module(self.COUNTER + step, "INIT Init NEXT Next " + config)
