@@ -1,4 +1,4 @@
-"""Cached properties. Only a field outlives a step, so each step computes them anew, and must not be changed."""
+"""Cached properties. Only a field outlives a step, so each step computes them anew and must not change them."""
 
 import contextlib
 import copyreg
