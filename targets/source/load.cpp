@@ -2,17 +2,18 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <fstream>
 #include <set>
 #include <sstream>
 #include <unistd.h>
 
+#include "experiment/modules/build_cache.hpp"
 #include "experiment/modules/hosted.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/loaded.hpp"
 #include "experiment/modules/module.hpp"
 #include "experiment/modules/probes.hpp"
 #include "experiment/modules/tool.hpp"
+#include "support/document_file.hpp"
 #include "support/error.hpp"
 #include "support/lenient_json.hpp"
 #include "targets/compiled/compile.hpp"
@@ -75,18 +76,10 @@ std::filesystem::path built_by_cargo(const std::filesystem::path& folder) {
 
 // Cargo builds the folder's crate, which need not contain the file that was named.
 void require_compiled(const std::filesystem::path& file, std::filesystem::path program) {
-  std::ifstream in(program += ".d");  // a rule of make, with the program's local sources
-  std::string name;
-  for (std::string word; in >> word;) {
-    if ((name += word).ends_with('\\')) {
-      name.back() = ' ';
-    } else if (std::error_code absent; equivalent(file, name, absent)) {
-      return;
-    } else {
-      name.clear();
-    }
-  }
-  if (in.is_open()) throw InputError(file.string(), "", "Cargo.toml builds a program without this file");
+  if (!exists(program += ".d")) return;  // a rule of make, with the program's local sources
+  for (const std::string& source : parse_dependencies(faults::read_file(program)))
+    if (std::error_code absent; equivalent(file, source, absent)) return;
+  throw InputError(file.string(), "", "Cargo.toml builds a program without this file");
 }
 
 // The Python file or the program; none for C++.
