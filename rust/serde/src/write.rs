@@ -21,12 +21,12 @@ impl Writer<'_> {
 
     /// Those of a hash table are sorted, so that equal tables have one encoding.
     fn entries<C>(self, entries: impl Iterator<Item = impl Serialize>) -> Done {
-        let mut all = Vec::new();
+        let (mut bytes, mut bounds) = (Vec::new(), vec![0]);
         for entry in entries {
-            let mut bytes = Vec::new();
             entry.serialize(Writer(&mut bytes))?;
-            all.push(bytes);
+            bounds.push(bytes.len());
         }
+        let mut all = Vec::from_iter(bounds.windows(2).map(|ends| &bytes[ends[0]..ends[1]]));
         if type_name::<C>()
             .split('<')
             .next()
