@@ -93,6 +93,13 @@ void warn_of_stray_word(const std::string& word, const CLI::App& verb) {
              "right, pass it with --arg");
 }
 
+// Empty if it does not look like an input. A history in JSON may have any name.
+std::string_view name_as_input(const std::filesystem::path& file) {
+  if (const InputKind* kind = kind_of_input(file)) return kind->name;
+  if (file.extension() == ".cfg") return "a configuration";
+  return file_mentions(file, "\"invoke\"") ? "a history" : "";
+}
+
 void refuse_output_over_input(const Command& command) {
   std::vector<std::filesystem::path> inputs = command.files;
   inputs.insert(inputs.end(), {command.source, command.from, command.known, command.model, command.cluster});
@@ -103,13 +110,10 @@ void refuse_output_over_input(const Command& command) {
   // Typed as a flag, either option takes the next file for its value.
   for (const std::filesystem::path& output : {command.json.value_or(""), command.junit}) {
     if (std::error_code absent; !is_regular_file(output, absent) || output.native().starts_with("/dev/")) continue;
-    const InputKind* kind = kind_of_input(output);
-    const bool is_history = file_mentions(output, "\"invoke\"");  // one in JSON may have any name
-    if ((kind != nullptr || is_history) && std::filesystem::file_size(output) > 0 &&
-        !file_mentions(output, "\"verdicts\"") && !file_mentions(output, "<testsuite"))
-      throw InputError(output.string(), "",
-                       fmt::format("it is {}; choose another file for --json or --junit",
-                                   kind == nullptr ? "a history" : kind->name));
+    const std::string_view input = name_as_input(output);
+    if (!input.empty() && std::filesystem::file_size(output) > 0 && !file_mentions(output, "\"verdicts\"") &&
+        !file_mentions(output, "<testsuite"))
+      throw InputError(output.string(), "", fmt::format("it is {}; choose another file for --json or --junit", input));
   }
 }
 

@@ -77,6 +77,7 @@ class Words(Case):
         self.shell(2, "parley simulate --json experiment.json echo.py", "is an experiment")
         (self.folder / "a.json").write_text('[{"process": 0, "type": "invoke", "f": "read", "value": null}]')
         self.shell(2, "parley check --json a.json b.edn", "is a history")
+        self.shell(2, "parley explore Vote.tla --json Vote.cfg", "is a configuration")
         self.shell(0, "cmp a.edn b.edn && cmp experiment.json kept")
         for sizes in ("4", '{"sweep": [4, 5]}', "4"):
             self.shell(0, f"parley simulate echo.py --runs 1 --set 'n={sizes}' --json result.json")
