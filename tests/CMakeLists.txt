@@ -111,6 +111,7 @@ parley_released_program(api_0_6 Parley::parley compat/api/release_0_6.cpp)
 target_link_libraries(api_0_6 PRIVATE ${libraries_protocols/broadcast/bracha})
 parley_released_program(api_0_7 Parley::parley compat/api/release_0_7.cpp)
 target_link_libraries(api_0_7 PRIVATE ${libraries_protocols/broadcast/bracha})
+parley_released_program(api_0_8 Parley::parley compat/api/release_0_8.cpp)
 # The distribution's interpreter comes first: it is the one that has python3-jsonschema.
 find_program(PARLEY_PYTHON python3 HINTS /usr/bin)
 set(arguments_specs ${PROJECT_BINARY_DIR}/quint/node_modules/.bin/quint -v)

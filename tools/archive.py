@@ -76,7 +76,9 @@ def add_libraries(root: Path) -> None:
 def pack_wheel(root: Path, release: str, out: Path) -> None:
     """Uses up `root`. The wheel has the name of the one without a program, so that pip replaces one by the other."""
     project = tomllib.loads((SOURCE / "python/pyproject.toml").read_text())["project"]
-    version = f"{project['version']}+{release}"
+    # The interface's number comes first, so that pip takes this for later than the package without a program. An index
+    # would refuse the release as a local version, after a plus sign.
+    version = f"{project['version'].partition('.')[0]}.{release}"
     wheel = root.parent / "wheel"
     shutil.copytree(root / "share/parley/python/parley", wheel / "parley")
     shutil.rmtree(root / "bin")  # a wheel holds no links

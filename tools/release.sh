@@ -6,6 +6,7 @@
 #     packages     builds the Debian packages in build/, lints them and uses them
 #     archive      builds the relocatable archive and the wheel in build/
 #     minimal      uses those two in minimal Debian 12 and 13 systems; needs root
+#     fetched      builds the starter in a project that gets this commit through CMake's FetchContent, and uses it
 #     site         builds the manual in build/site, with a counterexample for each entry of the gallery
 #     benchmarks   compiles bench/
 #     clang        runs two protocols that Clang has compiled
@@ -49,6 +50,10 @@ step_minimal() {
   parley_install mmdebstrap
   tools/check_archive.sh build bookworm
   tools/check_archive.sh build trixie
+}
+
+step_fetched() {
+  tools/check_fetch_content.sh build/fetched
 }
 
 step_site() {
@@ -98,9 +103,9 @@ step_fuzz() {
   PATH=/usr/lib/llvm-19/bin:$PATH tools/sanitize.sh fuzz
 }
 
-(($# > 0)) || set -- tests lint packages archive minimal site benchmarks clang newest sanitizers fuzz
+(($# > 0)) || set -- tests lint packages archive minimal fetched site benchmarks clang newest sanitizers fuzz
 for name in "$@"; do
-  declare -F "step_$name" >/dev/null || parley_fail "$(echo "no step $name" && sed -n '3,14s/^# //p' tools/release.sh)"
+  declare -F "step_$name" >/dev/null || parley_fail "$(echo "no step $name" && sed -n '3,15s/^# //p' tools/release.sh)"
 done
 parley_install
 parley_configure -DPARLEY_WERROR=ON
