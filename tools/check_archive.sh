@@ -17,6 +17,7 @@ try() {
   sed -i 's|// 2 + 1|// 2|' "$2/echo.py"
   "$1" attack "$2/experiment.json" --source "$2/echo.py" >said || (($? == 1))
   grep 'agreement .*violated' said
+  "$1" simulate "$3/share/parley/examples/python/dispersal" --runs 1 # Python loads Parley's library for the kernels
   "$1" tour "$3/share/parley/examples/bracha.json"
   echo "check_archive: the $2 took $SECONDS s"
   SECONDS=0

@@ -7,7 +7,6 @@ namespace {
 
 // Stops past all of Parley's own functions that are named like a handler, so that a debugger can break on that name.
 struct StoppingTable {
-  ProtocolTable table;
   const ProtocolTable* inner = nullptr;
   const FunctionRef<void()>* stop = nullptr;  // for the next handler
 };
@@ -23,13 +22,16 @@ void stop_and_call(Arguments... arguments) {
 
 void run_to_breakpoint(const cli::Experiment& experiment, const world::Trace& trace, std::size_t step,
                        FunctionRef<void()> stop) {
+  // Not thread-local: Python loads the library late, when glibc has little room left for such variables.
+  ProtocolTable table{};
   Script script = script_of(experiment, trace);
+  table = script.config.table();
   auto& stopping = thread_scratch<StoppingTable>();
-  stopping = {script.config.table(), &script.config.table()};
-  stopping.table.on_start = &stop_and_call<&ProtocolTable::on_start>;
-  stopping.table.on_message = &stop_and_call<&ProtocolTable::on_message>;
-  stopping.table.on_timer = &stop_and_call<&ProtocolTable::on_timer>;
-  script.use_handlers_of(stopping.table);
+  stopping = {&script.config.table()};
+  table.on_start = &stop_and_call<&ProtocolTable::on_start>;
+  table.on_message = &stop_and_call<&ProtocolTable::on_message>;
+  table.on_timer = &stop_and_call<&ProtocolTable::on_timer>;
+  script.use_handlers_of(table);
   ScriptWorld run(script.config, script.correct);
   std::size_t at = 0;
   for (; at < script.events.size() && run.refusal(script.events[at]) == world::Refusal::kNone; ++at) {
