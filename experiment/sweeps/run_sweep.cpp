@@ -65,6 +65,16 @@ void add_metrics(const VerbResult& one, VerbResult& all) {
   if (one.metrics.contains("rounds")) all.metrics["rounds"] += one.metrics.at("rounds") * one.metrics.at("runs");
 }
 
+// A point that a finding ended has hardly tested its other properties.
+void note_early_end(const VerbResult& one, const std::string& label, VerbResult& all) {
+  if (!one.metrics.contains("first_violation_run")) return;
+  for (PropertyVerdict& verdict : all.verdicts) {
+    const auto there = std::ranges::find(one.verdicts, verdict.property, &PropertyVerdict::property);
+    if (verdict.verdict == Verdict::kHolds && there != one.verdicts.end() && there->reason == VerdictReason::kSampled)
+      verdict.note = fmt::format("at every point, but where {}: {}", label, there->note);
+  }
+}
+
 std::string csv_value(const json& value) {
   if (value.is_number()) return value.dump();
   return csv_field(value.is_string() ? value.get<std::string>() : value.dump());
@@ -191,6 +201,7 @@ VerbResult summarise_sweep(const std::vector<SweepPoint>& points, std::vector<Ve
     if (verdict.verdict == Verdict::kHolds && std::ranges::any_of(results, skips))
       verdict.note = "at every point that tested it";
   }
+  for (std::size_t index = points.size(); index-- > 0;) note_early_end(results[index], points[index].label(), all);
   return all;
 }
 

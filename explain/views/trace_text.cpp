@@ -72,7 +72,11 @@ std::string note_beside(const std::string& property, std::string note) {
 }
 
 std::string verdict_summary(const VerbResult& result) {
-  const bool has_finding = result.metrics.contains("first_violation_run");
+  const auto point_has_finding = [](const nlohmann::json& point) {
+    return point.contains("/metrics/first_violation_run"_json_pointer);
+  };
+  const bool has_finding = result.metrics.contains("first_violation_run") ||
+                           std::any_of(result.points.begin(), result.points.end(), point_has_finding);
   std::string text;
   for (const Verdict verdict : {Verdict::kViolated, Verdict::kUnknown, Verdict::kHolds}) {
     std::map<std::pair<std::string, VerdictReason>, std::vector<std::string>> by_note;

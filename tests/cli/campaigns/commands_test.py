@@ -15,6 +15,14 @@ def causes(result):
     return [(one["cause"], one["count"]) for one in result["findings"]]
 
 
+class Sweeps(Case):
+    def test_a_pass_names_the_point_that_a_finding_ended(self):
+        line = 'attack bracha.json --budget 100 --set properties=["totality","integrity"]'
+        verdicts = self.parley(1, line + ' --set attack/faulty={"sweep":[1,2]}')["verdicts"]
+        note = next(one["note"] for one in verdicts if one["property"] == "integrity")
+        self.assertRegex(note, "where attack/faulty = 2: .*the campaign ended at its finding")
+
+
 class KnownFindings(Case):
     def test_only_a_new_one_fails(self):
         line = BROKEN + ' --set properties=["agreement","validity"] --effort 1'

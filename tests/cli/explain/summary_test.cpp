@@ -14,6 +14,8 @@ TEST(Summary, SaysSoFarBesideAFinding) {
   EXPECT_TRUE(summary_text(result).starts_with("holds")) << summary_text(result);
   result.metrics["first_violation_run"] = 3;
   EXPECT_TRUE(summary_text(result).starts_with("so far")) << summary_text(result);
+  result.points = nlohmann::json::array({{{"metrics", std::exchange(result.metrics, {})}}});
+  EXPECT_TRUE(summary_text(result).starts_with("so far")) << "nor has a point of a sweep gone on";
   result.verdicts = {{"delivery", Verdict::kHolds, 0, "in 4 of 4 runs"}};
   EXPECT_TRUE(summary_text(result).starts_with("holds")) << "one witness is enough";
 }
