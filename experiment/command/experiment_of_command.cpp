@@ -10,16 +10,32 @@
 namespace parley::cli {
 namespace {
 
-bool accepts_size(Command& command, std::uint64_t n, std::uint64_t t) try {
-  command.experiment = nlohmann::json{{"protocol", user_protocol()}, {"n", n}, {"t", t}}.dump();
+// A majority of `n` must be correct, since a protocol may state no resilience.
+bool is_accepted(const Command& command, std::uint64_t n) try {
   for (SweepPoint& point : parse_sweep(document_of(command), command.files.front())) {
     Experiment& experiment = point.experiment;
     find_protocol(experiment).validate(experiment);
-    if (experiment.n == n && n <= 2 * experiment.t) return false;  // a protocol may state no resilience
+    if (experiment.n == n && n <= 2 * experiment.t) return false;
   }
   return true;
 } catch (const InputError&) {
   return false;
+}
+
+bool accepts_size(Command& command, std::uint64_t n, std::uint64_t t) {
+  command.experiment = nlohmann::json{{"protocol", user_protocol()}, {"n", n}, {"t", t}}.dump();
+  return is_accepted(command, n);
+}
+
+// Options that the protocol accepts for a size with one more fault, if it has one.
+std::string hint_at_larger_size(Command command, std::uint64_t n, std::uint64_t t) {
+  constexpr std::uint64_t kMostAdded = 12;  // processes for one fault; the least resilient protocols need 5 or 7
+  command.settings.insert(command.settings.end(), {fmt::format("t={}", t + 1), ""});
+  for (std::uint64_t larger = n + 1; larger <= n + kMostAdded; ++larger) {
+    command.settings.back() = fmt::format("n={}", larger);
+    if (is_accepted(command, larger)) return fmt::format("; --set n={} --set t={} chooses another size", larger, t + 1);
+  }
+  return {};
 }
 
 }  // namespace
@@ -41,8 +57,10 @@ void note_implied_size(Command& command) {
   const nlohmann::json document = document_of(command);
   if (!document.contains("n") || !document.contains("t")) return;
   command.implied_size = fmt::format("n = {}, t = {}", document["n"].dump(), document["t"].dump());
-  note_build(fmt::format("checking {} with {}{}; --set n=7 --set t=2 chooses another size", user_protocol(),
-                         command.implied_size, command.experiment ? "" : " from " + command.files.front().string()));
+  const bool is_one_size = document["n"].is_number_unsigned() && document["t"].is_number_unsigned();
+  note_build(fmt::format("checking {} with {}{}{}", user_protocol(), command.implied_size,
+                         command.experiment ? "" : " from " + command.files.front().string(),
+                         is_one_size ? hint_at_larger_size(command, document["n"], document["t"]) : ""));
 }
 
 nlohmann::json document_of(const Command& command) {
