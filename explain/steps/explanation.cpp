@@ -45,7 +45,7 @@ class Explainer {
       return add_parting_timeout();
     }
     is_liveness_ = true;
-    result_.cycle = find_cycle(trace_);
+    result_.cycle = cycle_of_stall(trace_, rerun);
     explain_waiting(trace_, rerun, index, result_);
   }
 

@@ -114,6 +114,12 @@ std::optional<std::size_t> last_step_of(const world::Trace& trace, std::uint32_t
   return std::nullopt;
 }
 
+std::string state_after(const world::Trace& trace, const Rerun& rerun, std::size_t step) {
+  ValueTable values(rerun.typed.get());
+  const ValueId state = values.add_state(trace.steps[step].state_text);
+  return std::string(values.nodes()[state].text);
+}
+
 // Returns the step that shows it best.
 std::optional<std::size_t> tell_wait(const world::Trace& trace, const Rerun& rerun, std::size_t property,
                                      std::uint32_t process, Section& section) {
@@ -133,12 +139,13 @@ std::optional<std::size_t> tell_wait(const world::Trace& trace, const Rerun& rer
     section.facts.push_back(
         {step, fmt::format("{} never outputs what p{} does at step {}:", who, missing->process.value, missing->step),
          missing->text()});
+    // Without a timer it can only wait for messages, and its state says for which.
+    if (!is_down && timers.empty())
+      section.facts.push_back({step, fmt::format("p{} is left in", process), state_after(trace, rerun, *step)});
   } else if (is_down) {
     section.facts.push_back({step, who});
   } else {
-    ValueTable values(rerun.typed.get());
-    const ValueId state = values.add_state(trace.steps[*step].state_text);
-    section.facts.push_back({step, who + " is left in", std::string(values.nodes()[state].text)});
+    section.facts.push_back({step, who + " is left in", state_after(trace, rerun, *step)});
   }
   return step;
 }
@@ -202,6 +209,21 @@ Section relapses(const Rerun& rerun, std::size_t property) {
 
 }  // namespace
 
+std::optional<Cycle> cycle_of_stall(const world::Trace& trace, const Rerun& rerun) {
+  const std::optional<Cycle> cycle = find_cycle(trace);
+  const bool has_timer = std::ranges::any_of(rerun.timers, [](const auto& armed) { return !armed.empty(); });
+  if (!cycle || trace.loop_from || trace.repeats_from || trace.owed_from || has_timer) return cycle;
+  std::set<std::array<std::uint32_t, 3>> in_flight;  // sender, sequence and receiver
+  for (const world::TraceStep& step : std::span(trace.steps).subspan(cycle->from)) {
+    if (step.sent > 0) return cycle;  // a terse step does not say what it sent
+    if (step.kind == world::EventKind::kDeliver) in_flight.erase({step.from, step.sequence, step.process});
+    for (const world::TraceSend& send : step.sends)
+      for (const std::uint32_t to : receivers_of(send, step.process, rerun.servers))
+        if (rerun.correct.contains(ProcessId{to})) in_flight.insert({step.process, send.sequence, to});
+  }
+  return in_flight.empty() ? std::nullopt : cycle;
+}
+
 void explain_waiting(const world::Trace& trace, const Rerun& rerun, std::size_t property, Explanation& explanation) {
   const std::optional<Cycle>& cycle = explanation.cycle;
   const std::size_t size = trace.steps.size();
@@ -217,12 +239,13 @@ void explain_waiting(const world::Trace& trace, const Rerun& rerun, std::size_t 
   Section section{cycle ? "Who waits for what"
                         : fmt::format("Who waits for what when the run ends after {} steps", size)};
   for (std::size_t at = 0; at < waiting.size() && at < kMaxWaiting; ++at) {
+    const std::size_t first_fact = section.facts.size();
     const std::optional<std::size_t> step = tell_wait(trace, rerun, property, waiting[at], section);
     // A later step of the cycle would show only the same again.
     const auto key = step && cycle && *step >= cycle->until ? last_step_of(trace, waiting[at], cycle->until) : step;
     if (!key) continue;
     explanation.key_steps.push_back(*key);
-    section.facts.back().step = key;
+    section.facts[first_fact].step = key;
   }
   if (waiting.size() > kMaxWaiting)
     section.facts.push_back(

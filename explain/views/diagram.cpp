@@ -157,6 +157,7 @@ std::string cause_of(const Trace& trace, const TraceStep& step) {
     case EventKind::kDeliver:
       return fmt::format("<- {} {}", explain::process_name(trace, step.from), explain::with_body_type(step.text));
     case EventKind::kInject:
+      if (step.from == step.process && std::ranges::count(trace.faulty, step.from) == 0) return "request " + step.text;
       return fmt::format("<- p{} {} (made up by p{})", step.from, step.text, step.from);
     case EventKind::kTimer:
       return "timer " + step.text;
