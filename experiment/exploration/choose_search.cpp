@@ -18,12 +18,6 @@
 namespace parley::cli {
 namespace {
 
-// Its threshold may be any, up to all servers.
-bool has_threshold_signature(reflect::ConstRef message) {
-  return std::ranges::any_of(tcp::types_within(message),
-                             [](const reflect::Type* type) { return type->name == "ThresholdSignature"; });
-}
-
 class SearchChoice {
  public:
   SearchChoice(Experiment experiment, const VerbOptions& verb, const ErasedConfig& config)
@@ -35,9 +29,11 @@ class SearchChoice {
     // With lists of one vote, the adversary could show no certificate, and any check of one would "hold".
     const auto example = Erased::Message::default_of(config.table());
     if (!experiment_.document.contains("/explore/max_sequence"_json_pointer) &&
-        tcp::may_hold_certificates(example.ref()))
-      options_.max_sequence =
-          server_weights(config).empty() && !has_threshold_signature(example.ref()) ? 2 * config.n / 3 + 1 : config.n;
+        tcp::may_hold_certificates(example.ref())) {
+      // A quorum by weight, or the threshold of such a signature, may take up to all servers.
+      const bool may_need_all = !server_weights(config).empty() || tcp::may_hold_threshold_signatures(example.ref());
+      options_.max_sequence = may_need_all ? config.n : 2 * config.n / 3 + 1;
+    }
     assumptions_.fifo = experiment_.network.fifo;
     if (!settings_.is_timed) return;
     const auto& synchrony = experiment_.network.synchrony;

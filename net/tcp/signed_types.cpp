@@ -43,6 +43,11 @@ bool may_hold_certificates(reflect::ConstRef example) {
   });
 }
 
+bool may_hold_threshold_signatures(reflect::ConstRef example) {
+  return std::ranges::any_of(types_within(example),
+                             [](const reflect::Type* type) { return type->name == "ThresholdSignature"; });
+}
+
 bool may_hold_signature_lists(reflect::ConstRef example) {
   return std::ranges::any_of(types_within(example), is_signature_list);
 }
