@@ -2,6 +2,7 @@
 
 #include "faults/site_editor.hpp"
 #include "faults/strategies/craft.hpp"
+#include "faults/value_parts.hpp"
 #include "protocols/core/reflect/access.hpp"
 
 namespace parley::faults {
@@ -26,7 +27,8 @@ ProcessSet some_of(const ProcessSet& all, Rng& rng) {
   return some.empty() ? all : some;
 }
 
-std::size_t draw_kind(const Craft& craft, const ProtocolFacts& facts, Rng& rng) {
+std::size_t draw_kind(const Craft& craft, const ProtocolFacts& facts, const reflect::Type& message, Rng& rng) {
+  if (craft.messages.empty()) return rng.below(drawn_alternatives(message));
   InlineVector<std::size_t, 16> kinds;
   for (std::size_t kind = 0; kind < facts.message_kinds.size(); ++kind)
     if (selects_kind(craft.messages, facts.message_kinds[kind])) kinds.push_back(kind);
@@ -92,7 +94,7 @@ ProcessSet invent_message(const Craft& craft, const Scene& scene, const KnownMes
   Rng rng(seed);
   reflect::Ref content = content_of(message);
   if (content.type->kind == reflect::Kind::kVariant) {
-    content.type->reset(content.data, draw_kind(craft, *scene.facts, rng));
+    content.type->reset(content.data, draw_kind(craft, *scene.facts, *content.type, rng));
     content = reflect::active_alternative(content);
   }
   const std::span donors(known.all.data(), known.all.size());

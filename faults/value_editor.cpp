@@ -92,7 +92,7 @@ void ValueEditor::build(Ref value, std::string_view field) {
   if (type.kind == Kind::kEnum) return change_leaf(value, field);  // 0 need not be an enumerator
   if (is_atom(type)) return one_in(2) ? change_leaf(value, field) : void();
   if (type.kind == Kind::kVariant) {
-    type.reset(value.data, rng_.below(type.parts.size()));
+    type.reset(value.data, rng_.below(drawn_alternatives(type)));
   } else if (type.reset != nullptr) {
     const std::size_t most = type.kind == Kind::kOptional ? 1 : scene_.n;
     const std::size_t drawn = type.kind == Kind::kPerProcess || one_in(4) ? most : rng_.below(most + 1);
@@ -234,7 +234,7 @@ void ValueEditor::change_entries(Ref container, std::string_view field) {
 void ValueEditor::change_alternative(Ref variant) {
   const Type& before = *reflect::active_alternative(variant).type;
   const Bytes fields = encoding(reflect::active_alternative(variant));
-  variant.type->reset(variant.data, rng_.below(variant.type->parts.size()));
+  variant.type->reset(variant.data, rng_.below(drawn_alternatives(*variant.type)));
   const Ref now = reflect::active_alternative(variant);
   const bool fits = before.kind == Kind::kStruct && now.type->kind == Kind::kStruct &&
                     std::ranges::equal(before.parts, now.type->parts);

@@ -24,6 +24,14 @@ inline bool has_choice(const reflect::Type& type) {
   return type.is_leaf() || !type.parts.empty();
 }
 
+// How many alternatives of a variant the adversary draws from. A released protocol takes offered requests through a
+// last alternative without fields, and one more alternative would change what the seeds in its stored traces stand for.
+inline std::size_t drawn_alternatives(const reflect::Type& variant) {
+  const reflect::Type& last = *variant.parts.back();
+  const bool is_appended = variant.parts.size() > 1 && last.name == "OfferedRequest" && !has_choice(last);
+  return variant.parts.size() - (is_appended ? 1 : 0);
+}
+
 inline Bytes encoding(reflect::Ref value) {
   return reflect::bytes_of(reflect::to_const(value));
 }

@@ -14,6 +14,17 @@ TEST_F(SeventhRelease, PaymentsReplay) {
   expect_same_run("payments");
 }
 
+// These traces come from the protocol folders of that release, compiled with --source. Both protocols have since got a
+// message for offered requests, which must not change what the seeds of `craft` stand for.
+TEST_F(SeventhRelease, ProtocolsThatGotAMessageReplay) {
+  expect_status(0, R"(
+      cmake -E tar xf "$SOURCE"/tests/compat/data/0.7.0-handlers/traces.tar.xz
+      for trace in {hashed_bracha,htlc_network}-{craft,up}.trace.jsonl; do parley replay --quiet $trace || exit; done)");
+  expect_status(1, "parley replay --quiet --json result.json finding.trace.jsonl");
+  EXPECT_TRUE(has_violated("no_honest_loss"));
+  EXPECT_FALSE(has_violated("replay"));
+}
+
 TEST_F(SeventhRelease, ItsStartersRunUnchanged) {
   expect_same_run("relay", " --source py/relay.py");
   expect_status(0, "parley test crier --source crier");
