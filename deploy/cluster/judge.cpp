@@ -46,6 +46,12 @@ class RunJudge {
  private:
   std::string why_ended() const { return run_.interrupted ? "interrupted" : "not within the time"; }
 
+  // More time would not decide it.
+  bool is_invariant(const PropertyVerdict& verdict) const {
+    const std::optional<std::size_t> index = world::find_property(entry_.properties, verdict.property);
+    return index && honest_config<Erased>(experiment_).table().facts.invariants().contains(*index);
+  }
+
   // A sweep keeps only counterexamples.
   bool keeps_trace() const { return !run_.has_length || exit_status(result_) == kExitViolated; }
 
@@ -67,7 +73,7 @@ class RunJudge {
     const bool untraced = experiment_.deploy.trace_mib == 0;
     for (PropertyVerdict& verdict : result_.verdicts) {
       if (untraced) verdict.verdict = Verdict::kUnknown;
-      if (verdict.verdict == Verdict::kUnknown && (untraced || !is_untested(verdict)))
+      if (verdict.verdict == Verdict::kUnknown && (untraced || (!is_untested(verdict) && !is_invariant(verdict))))
         verdict.note = untraced ? "there is no trace" : why_ended();
     }
   }

@@ -11,6 +11,7 @@
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/missed_faults.hpp"
+#include "experiment/engines/scope.hpp"
 
 namespace parley::cli {
 
@@ -47,6 +48,22 @@ void judge_clients(const world::Trace& trace, const history::RegisterHistory& se
   result.metrics["client_operations"] = static_cast<double>(seen.size());
 }
 
+// An invariant may be false for a single step, so one that missed some steps has not been shown to hold.
+void withhold_sampled(const Experiment& experiment, std::span<const PropertyInfo> properties,
+                      const world::ReplayResult& found, VerbResult& result) {
+  for (std::size_t index = 0; index < properties.size(); ++index) {
+    const std::string name(properties[index].name);
+    const auto verdict = std::ranges::find(result.verdicts, name, &PropertyVerdict::property);
+    if (!found.sampled.contains(index) || verdict == result.verdicts.end() || verdict->verdict != Verdict::kHolds)
+      continue;
+    verdict->verdict = Verdict::kUnknown;
+    verdict->note = fmt::format("the states are too large to check {} of the {} steps; it holds at the others",
+                                found.uninspected, found.step);
+    if (experiment.properties.empty()) set_aside(name, result);
+    add_scope({{}, {}, {{"invariants", "invariants at only some steps of a long run"}}}, result);
+  }
+}
+
 }  // namespace
 
 VerbResult summarise(const Experiment& experiment, std::span<const PropertyInfo> properties, const world::Trace& trace,
@@ -64,6 +81,7 @@ VerbResult summarise(const Experiment& experiment, std::span<const PropertyInfo>
       result.verdicts.back().note = "where the trace ends, which does not show that it stays so";
     require_evidence(properties[index], found.tested.contains(index), result.verdicts.back());
   }
+  withhold_sampled(experiment, properties, found, result);
   if (found.failure)
     result.verdicts.push_back({std::string(kHandlersReturn.name), Verdict::kViolated, result.seconds,
                                fmt::format("at step {} the handler {}", found.step, found.failure->text)});

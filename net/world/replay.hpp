@@ -40,6 +40,8 @@ struct ReplayResult {
   PropertySet tested = {};
   std::uint64_t dormant_stops = 0;  // faults/dormant.hpp
   std::size_t untested_from = 0;    // with Trace::owed_from: the step after the last that tested the violated property
+  PropertySet sampled = {};         // the invariants, if so many steps were not held against them:
+  std::size_t uninspected = 0;
 
   bool agrees() const { return divergence == Divergence::kNone; }
 };
@@ -129,8 +131,7 @@ class Replayer {
     const Refusal refusal = world_.refusal(*event);
     if (refusal != Refusal::kNone) return diverge(Divergence::kImpossible, std::string(to_string(refusal)));
     Choices choices = Choices::lenient(recorded.choices);
-    // Invariants cost as much as the state is large, so they are judged where the trace has paid that already.
-    watch_.apply(world_, *event, choices, !recorded.state.empty() || recorded.digest != 0);
+    watch_.apply(world_, *event, choices, inspects(recorded, event->process));
     if (event->kind != EventKind::kCrash &&
         (choices.used() != recorded.choices.size() || choices.taken() != recorded.choices))
       return diverge(Divergence::kChoices, "recorded " + std::to_string(recorded.choices.size()) +
@@ -142,6 +143,21 @@ class Replayer {
       return diverge(Divergence::kState, "the state is " + text_of<P>(state) + ", of another digest than was recorded");
     const bool terse = recorded.state.empty() && trace_.engine == "node";
     if (!terse) compare_states(state, recorded);
+  }
+
+  // Invariants cost as much as the state is large, and a log grows with the run. So beyond a budget they are judged
+  // only where the trace has paid that already.
+  bool inspects(const TraceStep& recorded, ProcessId process) {
+    constexpr std::size_t kMostBytes = std::size_t{64} << 20;  // of states; they take about a second
+    if (!recorded.state.empty() || recorded.digest != 0) return true;
+    if (watch_.is_idle() || !world_.correct().contains(process)) return false;
+    if (inspected_bytes_ <= kMostBytes) {
+      inspected_bytes_ += encode(world_.local(process).state).size();
+      return true;
+    }
+    result_.sampled = facts_of<P>(world_.config()).invariants();
+    ++result_.uninspected;
+    return false;
   }
 
   void compare_states(const typename P::State& state, const TraceStep& recorded) {
@@ -174,6 +190,7 @@ class Replayer {
   World<P> world_;
   InvariantWatch<P> watch_;
   std::uint32_t progress_ = 0;
+  std::size_t inspected_bytes_ = 0;
   std::optional<Loop<P>> loop_;  // once it has begun
   ReplayResult result_;
 };
