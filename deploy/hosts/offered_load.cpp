@@ -119,6 +119,7 @@ VerbResult result_of_offer(const Job& job, const FinishedRun& run) {
     if (const auto counter = tally.counters.find(name); counter != tally.counters.end())
       result.metrics.insert(*counter);
   note_failures(offered, result);
+  add_repeated(offered.repeated, result);
   result.details = {{"timeline", load_timeline(report, 0, warm_up + report.seconds)},
                     {"operations", describe_load(report, 0, warm_up)},
                     {"measured_from", warm_up},

@@ -4,6 +4,7 @@
 #include "deploy/hosts/bottleneck.hpp"
 #include "deploy/hosts/job.hpp"
 #include "deploy/simulated/loaded_simulation.hpp"
+#include "deploy/simulated/offer_report.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/missed_faults.hpp"
@@ -149,6 +150,7 @@ VerbResult simulate_job(const Job& job, const std::atomic<bool>& stop) {
   if (found.per_second <= 0) return result;
   if (job.offer) {  // it lasts as long as a real run, and seeks no steady state
     for (const char* name : {"steady", "uncertainty_percent"}) result.metrics.erase(name);
+    add_repeated(found.repeated, result);
     if (found.is_overloaded) result.lines.emplace_back("overloaded, so the latencies depend on the run's length");
   }
   if (!found.is_steady && !job.offer) result.lines.push_back("no steady state: " + why_not_steady(store, found));

@@ -183,12 +183,12 @@ class OfferDriver final : public LoadDriver {
   double ask(double now) override {
     has_time_left_ = now + 1 < limit_;  // a wake is rounded
     if (is_measured_) return limit_;
-    std::erase_if(open_, [this](const auto& one) { return one.second.empty() || !simulation_.local(one.first).up; });
+    std::erase_if(open_, [this](const auto& one) { return !simulation_.local(one.first).up; });
     for (; arrivals_.next(); arrivals_.advance()) {
       const DueRequest& request = *arrivals_.next();
       if (const double due = 1e3 * static_cast<double>(request.micros); due > now) return due;
       if (!simulation_.local(request.process).up) continue;
-      open_.try_emplace(request.process, completion_).first->second.take(request.number);
+      open_.try_emplace(request.process, completion_, offer_.payload_bytes).first->second.take(request.number);
       simulation_.submit(request.process, make_request(table_, request.number, offer_.payload_bytes));
     }
     const bool has_open = std::ranges::any_of(open_, [](const auto& one) { return !one.second.empty(); });
@@ -209,6 +209,7 @@ class OfferDriver final : public LoadDriver {
     const auto in_ms = [&](double share) { return static_cast<double>(latency.quantile(share)) / 1e6; };
     LoadFigures found{.from = warm_up_, .to = offer_.seconds};
     found.unanswered = report.unanswered;
+    found.repeated = offered.repeated;
     found.requests = latency.count() + report.unanswered;
     if (const std::size_t all = report.history.size() + offered.failed; all > 0)
       found.completed_percent = 100 * static_cast<double>(report.answered) / static_cast<double>(all);

@@ -1,20 +1,23 @@
 #include "deploy/simulated/offer_report.hpp"
 
 #include <algorithm>
+#include <fmt/format.h>
 #include <map>
 #include <unordered_map>
 
 namespace parley::cli::hosts {
 
 OfferReport report_offer(const Offer& offer, double warm_up, std::span<const TimedRequest> ends) {
+  OfferReport all;
   std::unordered_map<std::uint64_t, TimedRequest> end_of;
-  for (const TimedRequest& end : ends)
+  for (const TimedRequest& end : ends) {
+    all.repeated += end_of.count(end.number);
     if (static_cast<double>(end.micros) <= 1e6 * (offer.seconds + kOfferPatience)) end_of.emplace(end.number, end);
+  }
   const auto is_measured = [&](std::uint64_t nanoseconds) {
     const double seconds = static_cast<double>(nanoseconds) / 1e9;
     return seconds >= warm_up && seconds < offer.seconds;
   };
-  OfferReport all;
   store::LoadReport& report = all.report;
   report.seconds = std::max(0.0, offer.seconds - warm_up);
   std::map<std::uint32_t, bool> has_only_failed;
@@ -37,6 +40,14 @@ OfferReport report_offer(const Offer& offer, double warm_up, std::span<const Tim
   for (const auto& [process, is_so] : has_only_failed)
     if (is_so) all.only_failing.push_back(process);
   return all;
+}
+
+void add_repeated(std::uint64_t repeated, VerbResult& result) {
+  result.metrics["repeated"] = static_cast<double>(repeated);
+  if (repeated == 0) return;
+  result.lines.push_back(fmt::format(
+      "note: {} of the requests were output twice by the process that took them; the figures count the first time",
+      repeated));
 }
 
 }  // namespace parley::cli::hosts

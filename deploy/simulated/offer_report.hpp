@@ -6,6 +6,7 @@
 
 #include "experiment/node/node_tally.hpp"
 #include "experiment/node/offer.hpp"
+#include "experiment/result.hpp"
 #include "net/store/load.hpp"
 
 namespace parley::cli::hosts {
@@ -16,10 +17,14 @@ inline constexpr double kOfferPatience = 10;
 struct OfferReport {
   store::LoadReport report;  // without the requests that the protocol gave up: they wait in no queue
   std::uint64_t failed = 0;
+  std::uint64_t repeated = 0;               // they ended twice, and count once
   std::vector<std::uint32_t> only_failing;  // the processes that gave up all of theirs
 };
 
 // A request that ends after the patience has no answer.
 OfferReport report_offer(const Offer& offer, double warm_up, std::span<const TimedRequest> ends);
+
+// Sets the metric `repeated`, with a note unless it is 0.
+void add_repeated(std::uint64_t repeated, VerbResult& result);
 
 }  // namespace parley::cli::hosts

@@ -37,6 +37,7 @@ struct LoadFigures {
   std::optional<double> completed_percent = {};  // of an offer, with its warm-up
   std::uint64_t turned_away = 0;                 // due in that time, but never sent
   std::uint64_t without_session = 0;             // sent late, because all sessions were busy
+  std::uint64_t repeated = 0;                    // of an offer: requests that ended twice
   bool is_steady = false;
   bool is_overloaded = false;
   bool has_spare_capacity = false;  // see net/store/load_signs.hpp

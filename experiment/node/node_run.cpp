@@ -148,8 +148,8 @@ void NodeRun::count_applied(ProcessId who, const problems::Applied& entry) {
   if (tally_ && keeps_digests_) tally_->add_applied(who, entry.index, static_cast<std::uint32_t>(hash64(entry)));
 }
 
-void NodeRun::count_request(const TimedRequest& ended) {
-  ++requests_;
+void NodeRun::count_request(const TimedRequest& ended, bool is_repeated) {
+  if (!is_repeated) ++requests_;
   if (tally_) tally_->add(ended);
 }
 

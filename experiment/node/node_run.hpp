@@ -41,7 +41,7 @@ class NodeRun {
   void count_output(ProcessId who, problems::OperationRule rule, std::optional<problems::OperationMark> mark);
   // For a launcher, which compares the replicas in the end.
   void count_applied(ProcessId who, const problems::Applied& entry);
-  void count_request(const TimedRequest& ended);
+  void count_request(const TimedRequest& ended, bool is_repeated);
   faults::ActsByStrategy& acts() { return acts_; }
   // Tells the launcher, and ends the program at once.
   [[noreturn]] void end_at(const world::FailedStep& failed);

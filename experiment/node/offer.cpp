@@ -34,6 +34,13 @@ std::optional<std::size_t> payload_field(const reflect::Type& request) {
   return bytes ? bytes : request_field(request, "payload", reflect::Kind::kString);
 }
 
+// Payloads differ, as far as they are long enough.
+std::string payload_of(std::uint64_t number, std::uint32_t bytes) {
+  std::string text = std::to_string(number);
+  text.resize(bytes, '.');
+  return text;
+}
+
 bool may_hold_request(const reflect::Type& type, std::set<const reflect::Type*>& seen) {
   if (is_request_type(type)) return number_field(type).has_value();
   return seen.insert(&type).second &&
@@ -95,9 +102,7 @@ Erased::Message make_request(const ProtocolTable& table, std::uint64_t number, s
   const reflect::Fields fields(request);
   if (const auto at = number_field(type)) reflect::store(fields[*at], number);
   if (const auto at = payload_field(type)) {
-    std::string text =
-        fmt::format("{:.<{}}", number, payload_bytes);  // payloads differ, as far as they are long enough
-    text.resize(payload_bytes);
+    const std::string text = payload_of(number, payload_bytes);
     reflect::with_blob(fields[*at], [&](auto& blob) { blob.assign(text.begin(), text.end()); });
   }
   return message;
@@ -116,14 +121,26 @@ void OpenRequests::end_those_within(reflect::ConstRef value, std::vector<EndedRe
     return reflect::for_each_part(value, [&](reflect::ConstRef part) { end_those_within(part, ended); });
   const std::optional<std::size_t> at = number_field(*value.type);
   if (!at) return;
-  const std::uint64_t number = reflect::load(reflect::Fields(value)[*at]);
-  if (waiting_.erase(number) > 0) ended.push_back({number});
+  const reflect::Fields fields(value);
+  const std::uint64_t number = reflect::load(fields[*at]);
+  if (!waiting_.contains(number) && !held_once_.contains(number)) return;
+  // A Byzantine leader can have another payload committed under this number. The request itself is then still open.
+  bool is_intact = true;
+  if (const auto payload = payload_field(*value.type))
+    reflect::with_blob(fields[*payload], [&](const auto& blob) {
+      is_intact = std::ranges::equal(blob, payload_of(number, payload_bytes_),
+                                     [](auto held, char sent) { return static_cast<char>(held) == sent; });
+    });
+  if (!is_intact) return;
+  const bool is_repeated = held_once_.erase(number) > 0;
+  if (!is_repeated) held_once_.insert(waiting_.extract(number));
+  ended.push_back({number, false, is_repeated});
 }
 
 std::vector<EndedRequest> OpenRequests::observe(const Erased::Output& output) {
   using Mark = problems::OperationMark::Kind;
   std::vector<EndedRequest> ended;
-  if (empty()) return ended;
+  if (empty() && held_once_.empty()) return ended;
   if (completion_ == Completion::kHeld) {
     end_those_within(output.ref(), ended);
   } else if (completion_ == Completion::kPayment) {

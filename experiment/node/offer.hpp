@@ -68,7 +68,7 @@ Erased::Message make_request(const ProtocolTable& table, std::uint64_t number, s
 // When a request is done. Only the outputs of the process that took it count.
 enum class Completion : std::uint8_t {
   kUndefined,
-  kHeld,       // an output holds the request, as a committed entry of a log does
+  kHeld,       // an output holds the request unaltered, as a committed entry of a log does
   kOperation,  // the operation ends that the process began next, by the problem's operation_of
   kPayment,    // the payer has signed a payment; each one that it gives up is a failed request
 };
@@ -77,16 +77,18 @@ Completion completion_of(const ErasedConfig& config);
 struct EndedRequest {
   std::uint64_t number = 0;
   bool has_failed = false;
+  bool is_repeated = false;  // it had ended, and a second output holds it
 };
 
 // The requests that one process has taken since its last start, and that have not ended.
 class OpenRequests {
  public:
-  explicit OpenRequests(Completion completion) : completion_(completion) {}
+  OpenRequests(Completion completion, std::uint32_t payload_bytes)
+      : completion_(completion), payload_bytes_(payload_bytes) {}
 
   // Before the step that takes it. REQUIRES: numbers rise.
   void take(std::uint64_t number) { waiting_.insert(waiting_.end(), number); }
-  // Those that this output of the process ends.
+  // Those that this output of the process ends, or is the first to repeat.
   std::vector<EndedRequest> observe(const Erased::Output& output);
   bool empty() const { return waiting_.empty() && begun_.empty(); }
 
@@ -95,7 +97,9 @@ class OpenRequests {
   void end_those_within(reflect::ConstRef value, std::vector<EndedRequest>& ended);
 
   Completion completion_;
+  std::uint32_t payload_bytes_;
   std::set<std::uint64_t> waiting_;
+  std::set<std::uint64_t> held_once_;
   std::multimap<std::uint64_t, std::uint64_t> begun_;  // by the id of their operation
 };
 

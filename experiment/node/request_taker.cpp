@@ -14,7 +14,7 @@ RequestTaker::RequestTaker(NodeRun& run, std::filesystem::path cluster_file, con
       self_(self),
       payload_bytes_(offer.payload_bytes),
       arrivals_(offer),
-      open_(completion_of(config)),
+      open_(completion_of(config), offer.payload_bytes),
       alarm_(run.io(), [this] { take_due(); }) {}
 
 void RequestTaker::start(std::function<bool()> has_room, std::function<void(Erased::Message)> submit) {
@@ -44,7 +44,7 @@ void RequestTaker::take_due() {
 void RequestTaker::observe(const Erased::Output& output) {
   for (const EndedRequest& ended : open_.observe(output)) {
     const auto micros = static_cast<std::uint64_t>((tcp::Clock::now() - *tick_zero_) / std::chrono::microseconds(1));
-    run_.count_request({ended.number, micros, ended.has_failed});
+    run_.count_request({ended.number, micros, ended.has_failed}, ended.is_repeated);
   }
 }
 

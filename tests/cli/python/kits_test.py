@@ -34,7 +34,7 @@ class Kit(DeclaredCases):
             shutil.copy(source, cls.programs)
         subprocess.run(cls.build.split(), cwd=cls.programs, check=True)
         cls.declared_source = cls.programs / "declared"
-        for name in ("ruled", "declared", "probe", "recursive", "limited", "early", "chain", "probe.v2"):
+        for name in ("ruled", "declared", "probe", "recursive", "limited", "early", "chain", "relay", "probe.v2"):
             os.link(cls.programs / cls.built, cls.programs / name)
 
     def probe(self, status, kind, *texts, verb="explore", program="probe", merges=False):
@@ -95,6 +95,13 @@ class Kit(DeclaredCases):
         self.assertGreater(self.result["metrics"]["signatures"], 0)
         self.assertEqual(self.result["metrics"]["bad_signatures"], 0)
         self.parley(0, f"replay out/up.trace.jsonl --source {self.programs}/probe")
+
+    def test_offered_requests_arrive_and_are_done(self):
+        self.write("relay.json", {"protocol": "relay", "n": 2, "t": 0, "load": {"rate": 50, "seconds": 0.2, "warm_up": 0}})
+        self.parley(0, f"load relay.json --source {self.programs}/relay --value-bytes 3")
+        metrics = self.result["metrics"]
+        self.assertEqual((metrics["completed_percent"], metrics["outputs"]), (100, 2 * metrics["operations"]))
+        self.assertIn("312e2e", (self.folder / "out/runs/0-0/up.trace.jsonl").read_text())  # the payload of request 1
 
     def test_a_failing_handler_is_a_finding(self):
         self.probe(1, "panics", "handlers_return", "planted", f"probe.{self.extension}:", "last words")

@@ -70,6 +70,18 @@ class Real(RealCase):
         self.assertLess(self.relay(3, "forgets", load=RELAY["load"] | {"simulated": True})["metrics"]["completed_percent"], 60)
         self.assertEqual(self.verdicts["answers"], "unknown")
 
+    def test_another_payload_under_its_number_is_not_the_request(self):
+        metrics = self.relay(3, "swaps", load=RELAY["load"] | {"simulated": True})["metrics"]
+        self.assertEqual((self.verdicts["intact"], self.verdicts["answers"], metrics["unanswered"]), ("holds", "unknown", 1))
+
+    def test_a_request_that_is_done_again_counts_once(self):
+        once = self.relay(0, load=RELAY["load"] | {"simulated": True})["metrics"]
+        self.assertEqual(once["repeated"], 0)
+        for is_simulated in (True, False):
+            metrics = self.relay(0, "repeats", load=RELAY["load"] | {"simulated": is_simulated})["metrics"]
+            self.assertEqual((metrics["repeated"], metrics["operations"]), (2, once["operations"]))
+            self.assertIn("2 of the requests were output twice", self.said)
+
     def test_what_a_protocol_gives_up_is_counted(self):
         short = PAYMENTS | {"parameters": STAR | {"block_ticks": 20, "lifetime": 3, "payers": 1}, "deploy": {"tick_ms": 10}}
         metrics = self.result((0, 1, 3), "load --rate 40 --seconds 0.3 --warm-up 0 --set 'load/processes=[0]'", short)["metrics"]

@@ -40,4 +40,7 @@ class Relay(Node):
         self.send(sender, Pong(OfferedRequest(3, b"") if is_cut else ping.request))
 
     def on_pong(self, sender: Id, pong: Pong) -> None:
-        self.emit(pong.request)
+        if self.flaw == "swaps" and pong.request.number == 3:
+            return self.emit(OfferedRequest(3, b"another"))
+        for _ in range(3 if self.flaw == "repeats" and pong.request.number in (3, 4) else 1):
+            self.emit(pong.request)

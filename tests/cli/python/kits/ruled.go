@@ -131,6 +131,10 @@ func main() {
 		serveDeclared()
 		return
 	}
+	if strings.HasSuffix(os.Args[0], "relay") {
+		serveRelay()
+		return
+	}
 	if !strings.HasSuffix(os.Args[0], "ruled") {
 		serveProbe()
 		return

@@ -2,6 +2,7 @@
 
 mod declared;
 mod probe;
+mod relay;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -141,6 +142,7 @@ fn main() {
     match std::env::args().next().unwrap().rsplit('/').next().unwrap() {
         "ruled" => parley::serve::<Ruled>(),
         "declared" => parley::serve::<declared::Declared>(),
+        "relay" => parley::serve::<relay::Relay>(),
         "recursive" => parley::serve::<probe::Probe<probe::Tree, false>>(),
         "limited" => parley::serve::<probe::Probe<(), true>>(),
         "early" => {
