@@ -26,7 +26,7 @@ std::string verb_of_sweep_in(const std::filesystem::path& out) {
 void move_sweep_aside(const std::filesystem::path& out, bool measures) {
   constexpr const char* kOfAnySweep = "sweep.@(csv|json|html)";
   constexpr const char* kOfMeasured =
-      "@(@(timeline|faults|nodes|prediction).csv|@(completed|throughput|bytes).svg|"
+      "@(@(timeline|faults|nodes|prediction).csv|@(completed|throughput|bytes|latency_by_n).svg|"
       "@(latency_p@(50|99)?(-n+([0-9]))|prediction-+([0-9])).svg)";
   const bool has_measured = stored_sweep_in(out).contains("hosts");
   std::vector<std::filesystem::path> paths = files_named(out, kOfAnySweep);

@@ -105,6 +105,10 @@ class Report {
       const std::string stem = std::string("latency_") + share;
       add_figure(latency_chart(points_, sweep_, std::string("latency_ms_") + share, name), stem);
     }
+    // At one rate, the sizes of a sweep lie on top of each other in those figures.
+    const auto has_other_size = [&](const SweepPoint& point) { return point.experiment.n != points_[0].experiment.n; };
+    if (std::ranges::any_of(points_, has_other_size))
+      add_metric("latency_ms_p50", "latency_by_n", "Latency and size", {"Median latency", "ms"});
   }
 
   // Several protocols at several sizes are too many curves to compare in one figure.

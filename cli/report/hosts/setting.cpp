@@ -83,8 +83,11 @@ std::string setting_html(const nlohmann::json& hosts, const std::vector<SweepPoi
   std::vector<nlohmann::json> rows;
   for (const SweepPoint& point : points)
     if (nlohmann::json row = workload_of(point); std::ranges::count(rows, row) == 0) rows.push_back(std::move(row));
-  return html + "<h3>Workload</h3>" +
-         rows_to_html(rows, {"curve", "servers", "value_bytes", "get:set:cas", "keys", "generators", "note"});
+  std::vector<std::string> columns{"curve", "servers", "value_bytes", "get:set:cas", "keys", "generators", "note"};
+  std::erase_if(columns, [&](const std::string& name) {
+    return std::ranges::none_of(rows, [&](const nlohmann::json& row) { return row.contains(name); });
+  });
+  return html + "<h3>Workload</h3>" + rows_to_html(rows, columns);
 }
 
 }  // namespace parley::cli::hosts
