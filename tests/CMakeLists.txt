@@ -254,6 +254,7 @@ parley_mark_tests("cli/(docs|scenarios|smoke)|docs/(tutorial|foreign|histories|t
 # What a test's text does not tell about its needs.
 parley_mark_tests("cli/schema|docs/(protocols|studies)|targets/compiled/(hot_loops|source)" LABELS parley_dist)
 parley_mark_tests("docs/(applications|histories)|cli/smoke" LABELS module_part_stores)
+parley_mark_tests("docs/applications|cli/(smoke|kits/(go|rust))" LABELS module_part_hosts)
 parley_mark_tests("docs/(histories|transactions)|cli/(smoke|server.*)" LABELS module_part_histories)
 parley_mark_tests("docs/(applications|deploy)" LABELS module_raft)
 parley_mark_tests(cli/front_page LABELS property_test module_part_hosted module_part_derive)

@@ -40,9 +40,9 @@ LocalCluster::LocalCluster(const Experiment& experiment, std::uint32_t processes
     experiment.place().require("deploy").fail_at("peers_per_process", "expected 1: only `up` runs groups of nodes");
   raise_open_file_limit();
   if (options_.netns) namespaces_ = std::make_unique<Namespaces>(processes);
-  const tcp::Cluster cluster =
-      options_.share ? tcp::read_cluster((folder_ / "cluster.json").string())
-                     : make_cluster_folder(experiment_, processes, addresses(), folder_, seed_, options_.generators);
+  const tcp::Cluster cluster = options_.share
+                                   ? tcp::read_cluster((folder_ / "cluster.json").string())
+                                   : make_cluster_folder(experiment_, processes, addresses(), folder_, seed_);
   for (std::uint32_t id = 1; id < processes; ++id) processes_[id].is_hosted = id < cluster.group_end(id - 1);
 }
 

@@ -51,8 +51,7 @@ struct LocalClusterOptions {
   std::string log_level;            // empty: the default of `node`
   // This host's processes, of a cluster on several. The folder has the cluster file and their keys already.
   std::optional<ProcessSet> share;
-  std::uint32_t generators = 0;  // of load, see make_cluster_folder()
-  bool serves = false;           // without an end, so its nodes keep no digests of their logs
+  bool serves = false;   // without an end, so its nodes keep no digests of their logs
   bool follows = false;  // its nodes step only on cues
   std::string offer;     // of which its nodes take their shares (experiment/node/offer.hpp); empty: none
 };

@@ -271,8 +271,7 @@ class Controller {
         tell(fmt::format("  {} {} {:.3f} s", fault_text(fault), fault.contains("happened") ? "at" : "planned for",
                          fault_seconds(fault)));
     for (const std::string& line : run->lines) tell("  " + line);
-    if (const nlohmann::json limit = run->details["run"].value("bottleneck", nlohmann::json()); !limit.is_null())
-      tell(fmt::format("  bottleneck: {} ({})", limit.value("kind", ""), limit.value("evidence", "")));
+    if (const std::string line = bottleneck_line(run->details["run"]); !line.empty()) tell("  " + line);
     return std::move(*run);
   }
 

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "deploy/cluster/cluster_folder.hpp"
+#include "deploy/cluster/store_history.hpp"
 #include "deploy/fleet/channel.hpp"
 #include "deploy/fleet/stored_result.hpp"
 #include "deploy/store/load.hpp"
@@ -64,6 +65,8 @@ class Generator {
         folder_(std::filesystem::path(order.file()).parent_path()),
         command_(generator_command(order, index_, generators_)) {
     command_.out = folder_;
+    if (order.require("history").flag()) command_.store.history = folder_ / kLoadHistory;
+    if (const auto patience = order.find("patience")) patience_.emplace(patience->json().get<std::int64_t>());
     command_.cluster = (index_ == 0 ? folder_ : folder_.parent_path()) / "cluster.json";
   }
 
@@ -76,9 +79,9 @@ class Generator {
                        cluster.pool().submit(std::move(request), std::move(done));
                      });
     boost::asio::steady_timer timer(cluster.io());
-    cluster.await_sessions(kMaxSilence, [&](bool are_open) {
-      if (!are_open) return cluster.end();
-      time_lone_request(cluster.pool());
+    cluster.await_sessions(patience_.value_or(kMaxSilence), [&](bool are_open) {
+      if (!are_open && !patience_) return cluster.end();
+      if (are_open) time_lone_request(cluster.pool());
       write_text(folder_ / kLoadReady, "");
       begin(cluster, load, timer);
     });
@@ -92,10 +95,19 @@ class Generator {
       throw EnvironmentError(
           fmt::format("no quorum answered within {} seconds; check the protocol's timeouts against the round trips",
                       kMaxSilence.count()));
-    return judge(cluster, load.take());
+    const store::LoadReport report = load.take();
+    keep_history(report.history);
+    return judge(cluster, report);
   }
 
  private:
+  // A full disk must not cost the verdicts. The controller finds that the file is missing.
+  void keep_history(const StoreHistory& history) const try {
+    if (!command_.store.history.empty()) write_history(history, command_.store.history);
+  } catch (const EnvironmentError&) {
+    std::filesystem::remove(command_.store.history);
+  }
+
   // A closed loop starts all sessions at once, so none of its requests shows the latency without a queue.
   void time_lone_request(store::SessionPool& pool) {
     if (command_.store.rate > 0) return;
@@ -156,6 +168,7 @@ class Generator {
   Clock::time_point tick_zero_;
   std::filesystem::path folder_;
   Command command_;
+  std::optional<std::chrono::seconds> patience_;
   std::optional<Clock::time_point> begin_;
   Clock::time_point not_before_;
   std::uint64_t lone_latency_ = UINT64_MAX;
@@ -208,6 +221,7 @@ int drive_load(const std::filesystem::path& file, const std::atomic<bool>& stop)
   raise_open_file_limit();
   const nlohmann::json order = read_json_file(file);
   const VerbResult result = Generator(Place(order, file.string()), stop).run();
+  for (const KeptFile& page : result.files) write_text(file.parent_path() / page.name, page.text);
   write_text(file.parent_path() / kLoadResult, faults::write_json(pack_result(result)));
   return kExitHolds;
 }

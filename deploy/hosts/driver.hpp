@@ -13,7 +13,7 @@ namespace parley::cli::hosts {
 
 inline constexpr const char* kLoadResult = "load.json";
 inline constexpr const char* kLoadErrors = "load.err";
-inline constexpr const char* kLoadCounterexample = "load-counterexample.history.jsonl";
+inline constexpr const char* kLoadHistory = "load.history.jsonl";
 inline constexpr const char* kLoadReady = "load.ready";    // its sessions are open
 inline constexpr const char* kLoadBegins = "load.begins";  // so are those of all generators
 inline constexpr double kBucketSeconds = 0.1;              // of a timeline
@@ -29,8 +29,9 @@ std::string generator_file(std::uint32_t index, const std::string& name);
 // The options that the section stands for.
 Command load_command(const LoadSection& load);
 
-// `file` has `load`, `generator`, its `first` client, `sessions`, `seed`, `traces` and `tick_zero`, and is a
-// generator_file(). The load begins when all sessions are open. Leaves kLoadResult beside it.
+// `file` has `load`, `generator`, its `first` client, `sessions`, `seed`, `traces`, `history` and `tick_zero`, and is
+// a generator_file(). The load begins when all sessions are open or, if the file has a `patience`, when none has opened
+// for so many seconds. Leaves kLoadResult beside it.
 int drive_load(const std::filesystem::path& file, const std::atomic<bool>& stop);
 
 }  // namespace parley::cli::hosts

@@ -27,13 +27,12 @@ void await_generators(LifeCycle& life, RemoteCluster& cluster, UsageLog& usage) 
 }
 
 // The work of a run is the protocol's own, offered requests, or what generators ask of a store.
-void await_work(LifeCycle& life, RemoteCluster& cluster, const Job& job, UsageLog& usage,
-                const std::atomic<bool>& stop) {
+void await_work(LifeCycle& life, RemoteCluster& cluster, const Job& job, UsageLog& usage) {
   const Experiment& experiment = job.experiment();
   if (job.offer) return await_offer(life, cluster, job, usage);
   if (job.load) {
     await_generators(life, cluster, usage);
-    if (job.traces && !stop) life.settle(settling_seconds(experiment));
+    if (job.traces) life.settle(settling_seconds(experiment));
     return;
   }
   RunGoal goal = goal_of(experiment, job.seconds);
@@ -60,7 +59,9 @@ void add_bottleneck(const UsageLog& usage, const Job& job, const FinishedRun& ru
 void add_load(VerbResult load, nlohmann::json& details, VerbResult& result) {
   result.verdicts.insert(result.verdicts.end(), load.verdicts.begin(), load.verdicts.end());
   result.lines.insert(result.lines.end(), load.lines.begin(), load.lines.end());
+  load.metrics.merge(result.metrics);  // the replay's, where the load has none of that name
   result.metrics = std::move(load.metrics);
+  details["measured_seconds"] = load.seconds;
   for (nlohmann::json& node : details["nodes"])
     node.update(load.details.at("traffic").value(node.at("node").get<std::string>(), nlohmann::json::object()));
   load.details.erase("traffic");
@@ -74,8 +75,8 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
   const Experiment& experiment = job.experiment();
   RemoteCluster cluster(fleet, job);
   UsageLog usage(fleet, cluster);
-  const FinishedRun run = carry_out_run(cluster, experiment, stop, watch,
-                                        [&](LifeCycle& life) { await_work(life, cluster, job, usage, stop); });
+  const FinishedRun run =
+      carry_out_run(cluster, experiment, stop, watch, [&](LifeCycle& life) { await_work(life, cluster, job, usage); });
   nlohmann::json details = cluster.take_details();
   std::optional<tcp::MergedTrace> merged;
   if (job.traces || !job.has_generators()) {
@@ -83,9 +84,10 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
     merged = cluster.merged(begin);
     details["timeline"] = step_timeline(merged->trace, begin);
   }
-  VerbResult result = judge_run(experiment, find_protocol(experiment), run, std::move(merged));
+  VerbResult result = judge_run(experiment, find_protocol(experiment), run, std::move(merged),
+                                job.alone ? "store.trace.jsonl" : "up.trace.jsonl");
   if (!job.load) add_simulated_figures(experiment, run, cluster.distances(), stop, result);
-  const bool conforms = job.traces && (!job.load || command.store.traces);
+  const bool conforms = job.traces && !job.alone && (!job.load || command.store.traces);
   if (conforms && !result.traces.empty()) add_conformance(command, experiment, stop, result);
   if (result.details.contains("operations")) {
     details["operations"] = std::move(result.details["operations"]);
@@ -98,9 +100,8 @@ VerbResult run_job(Fleet& fleet, const Job& job, const Command& command, const s
   } else if (job.load && !has_failed) {
     VerbResult load = job.offer ? result_of_offer(job, run) : result_of_load(fleet, cluster, run);
     add_bottleneck(usage, job, run, load);
-    const double measured = load.seconds;
     add_load(std::move(load), details, result);
-    note_unmeasured_faults(experiment, run, details.at("measured_from"), measured, result);
+    note_unmeasured_faults(experiment, run, details.at("measured_from"), details.at("measured_seconds"), result);
     report_stall(details.at("operations"), experiment, run, result);
     add_simulated_load(job, run, cluster.distances(), stop, result);
   }

@@ -25,6 +25,8 @@ struct Job {
   std::uint64_t seed = 1;
   std::filesystem::path folder = {};       // for its logs and traces; emptied
   const StagedFinding* finding = nullptr;  // which the nodes are to follow
+  // The options of a command that makes only this run, on this machine. Such a load begins even without a quorum.
+  std::optional<StoreCommand> alone = {};
 
   const Experiment& experiment() const { return point->experiment; }
   bool has_generators() const { return load && !offer; }

@@ -21,6 +21,8 @@ VerbResult result_of_generator(const Fleet& fleet, const RemoteCluster& cluster,
     std::ifstream errors(folder / kLoadErrors);
     std::string last;
     for (std::string line; std::getline(errors, line);) last = line;
+    constexpr std::string_view kName = "parley: ";
+    if (last.starts_with(kName)) last.erase(0, kName.size());
     fleet.fail(cluster.generator_host(index), "the load generator failed: " + last);
   }
   VerbResult result = unpack_result(read_json_file(folder / kLoadResult));

@@ -5,7 +5,9 @@
 #include <fmt/format.h>
 
 #include "deploy/cluster/cluster_folder.hpp"
+#include "deploy/cluster/timed_faults.hpp"
 #include "deploy/hosts/driver.hpp"
+#include "deploy/store/load.hpp"
 #include "experiment/node/cue.hpp"
 #include "experiment/node/process_groups.hpp"
 #include "experiment/node/tick_zero.hpp"
@@ -48,7 +50,7 @@ RemoteCluster::RemoteCluster(Fleet& fleet, const Job& job)
   requests.reserve(fleet.size());
   for (std::size_t host = 0; host < fleet.size(); ++host) requests.push_back(preparation(host, cluster));
   if (job.finding != nullptr) faulty_keys_ = load_faulty_keys(job.folder, job.finding->faulty);
-  std::filesystem::remove_all(job.folder / "keys");
+  if (!job.alone) std::filesystem::remove_all(job.folder / "keys");
   fleet.ask(requests);
 }
 
@@ -100,14 +102,25 @@ nlohmann::json RemoteCluster::preparation(std::size_t host, tcp::Cluster cluster
     if (id < experiment.n || !job_.has_generators()) order.own.push_back(id);
   }
   for (std::uint32_t index = 0; index < generators(); ++index)
-    if (generator_host(index) == host)
-      order.load.push_back({{"load", experiment.document.value("load", nlohmann::json::object())},
-                            {"generator", index},
-                            {"first", first_client_of(index)},
-                            {"sessions", first_client_of(index + 1) - first_client_of(index)},
-                            {"seed", job_.seed},
-                            {"traces", job_.traces}});
+    if (generator_host(index) == host) order.load.push_back(order_of_generator(index));
   return request::write(order);
+}
+
+nlohmann::json RemoteCluster::order_of_generator(std::uint32_t index) const {
+  const Experiment& experiment = job_.experiment();
+  const StoreCommand given = job_.alone.value_or(StoreCommand());
+  const std::uint32_t first = given.first.value_or(first_client_of(index));
+  const std::uint32_t sessions = given.sessions.value_or(std::max(first_client_of(index + 1), first) - first);
+  nlohmann::json order{{"load", experiment.document.value("load", nlohmann::json::object())},
+                       {"generator", index},
+                       {"first", first},
+                       {"sessions", sessions},
+                       {"seed", job_.seed},
+                       {"traces", job_.traces},
+                       {"history", !given.history.empty()}};
+  // Planned faults do not wait for the first election, and must happen under load.
+  if (job_.alone) order["patience"] = opening_patience(sessions, !has_timed_faults(experiment)).count();
+  return order;
 }
 
 void RemoteCluster::launch() {
@@ -264,7 +277,7 @@ void RemoteCluster::fetch(bool traces_only) {
       for (const std::string_view ending : {"trace.jsonl", "result", "tally", "err"})
         if (!traces_only || ending == "trace.jsonl") names.push_back(fmt::format("node-{}.{}", id, ending));
     for (std::uint32_t index = 0; index < generators(); ++index)
-      for (const char* name : {kLoadResult, kLoadErrors, kLoadCounterexample})
+      for (const char* name : {kLoadResult, kLoadErrors, kLoadHistory, kLoadCounterexample, kLoadCounterexamplePage})
         if (generator_host(index) == host) names.push_back(generator_file(index, name));
     requests.push_back(request::write(request::Fetch{names}));
   }

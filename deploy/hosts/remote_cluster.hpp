@@ -12,7 +12,7 @@ namespace parley::cli::hosts {
 class RemoteCluster : public RunningCluster {
  public:
   // Gives each host the cluster file and the keys of its own processes. No key stays on the controller, but
-  // those of a finding's faulty processes, in memory.
+  // those of a finding's faulty processes, in memory, and those of a job that runs alone.
   RemoteCluster(Fleet& fleet, const Job& job);
 
   void launch() override;
@@ -58,6 +58,7 @@ class RemoteCluster : public RunningCluster {
  private:
   std::vector<tcp::Address> reserve_addresses();
   nlohmann::json preparation(std::size_t host, tcp::Cluster cluster) const;
+  nlohmann::json order_of_generator(std::uint32_t index) const;
   std::uint32_t first_client_of(std::uint32_t generator) const;
   std::vector<std::uint32_t> processes_on(std::size_t host) const;
   nlohmann::json timed_fault(std::size_t host, const nlohmann::json& fault) const;

@@ -89,6 +89,12 @@ void add_faults_of_nodes(const Experiment& experiment, double seconds, double st
   std::ranges::stable_sort(all, {}, fault_seconds);
 }
 
+std::string bottleneck_line(const nlohmann::json& run) {
+  const nlohmann::json limit = run.value("bottleneck", nlohmann::json());
+  if (limit.is_null()) return "";
+  return fmt::format("bottleneck: {} ({})", limit.value("kind", ""), limit.value("evidence", ""));
+}
+
 std::string fault_text(const nlohmann::json& fault) {
   const std::string kind = fault.at("kind");
   return fault.at("process").is_null() ? kind : kind + " of " + fault["process"].dump();

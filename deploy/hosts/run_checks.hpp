@@ -22,9 +22,10 @@ double fault_seconds(const nlohmann::json& fault);
 // `start_error`: the seconds by which a host's tick 0 may be off.
 void add_faults_of_nodes(const Experiment& experiment, double seconds, double start_error, nlohmann::json& list);
 
+// "bottleneck: CPU (...)", from the details of a run; empty if it has none.
+std::string bottleneck_line(const nlohmann::json& run);
+
 // "crash of 0"
 std::string fault_text(const nlohmann::json& fault);
-
-// Objects as rows. A column such as "predicted/latency_ms_p50" is a path in the object.
 
 }  // namespace parley::cli::hosts

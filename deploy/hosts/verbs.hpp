@@ -22,10 +22,15 @@ struct MeasuredSweep {
   std::function<void()> close = {};
 };
 
-// Both throw InputError and EnvironmentError.
+// All throw InputError and EnvironmentError.
 MeasuredSweep measure_on_hosts(const VerbCall& call, const HostsCommand& given);
 VerbResult follow_on_hosts(const Command& command, const HostsCommand& given, const StagedFinding& finding,
                            const std::atomic<bool>& stop);
+
+// One run of `load` on this machine, with a result that is no sweep. Afterwards, deliver_history() fills the file of
+// --history.
+VerbResult measure_once(const VerbCall& call, const HostsCommand& given);
+void deliver_history(const Command& command);
 
 // Returns the exit status.
 int run_agent(const Command& command, const HostsCommand& given, const std::atomic<bool>& stop);

@@ -7,11 +7,9 @@
 #include <functional>
 #include <set>
 
-#include "deploy/cluster/judge.hpp"
 #include "deploy/cluster/operation_times.hpp"
 #include "deploy/cluster/run_figures.hpp"
 #include "deploy/cluster/store_history.hpp"
-#include "deploy/cluster/timed_faults.hpp"
 #include "deploy/store/store_cluster.hpp"
 #include "experiment/command/command.hpp"
 #include "experiment/engines/scope.hpp"
@@ -93,11 +91,9 @@ bool shows_other_writers(const history::KeyOperations& key) {
 void keep_load_violation(const Command& command, const history::KeyOperations& key,
                          const history::CheckOptions& options, VerbResult& result) {
   const history::Violation violation = history::minimize_violation(key, options);
-  const std::filesystem::path path = command.out / "load-counterexample.history.jsonl";
-  const std::string text = history::to_json_lines(history::shortest_violating_prefix(key, options));
-  if (has_other_text(path, text)) move_aside({path, command.out / "load-counterexample.html"});
-  write_text(path, text);
-  result.files.push_back({"load-counterexample.html", timeline_html(violation, result.file)});
+  const std::filesystem::path path = command.out / kLoadCounterexample;
+  keep_load_counterexample(command.out, history::to_json_lines(history::shortest_violating_prefix(key, options)));
+  result.files.push_back({kLoadCounterexamplePage, timeline_html(violation, result.file)});
   result.lines.push_back(timeline_text(violation));
   result.lines.push_back(
       fmt::format("counterexample: {}, again with parley load --judge {}", path.string(), path.string()));
@@ -123,6 +119,12 @@ void judge(const Command& command, const history::KvHistory& operations, const s
 }
 
 }  // namespace
+
+void keep_load_counterexample(const std::filesystem::path& out, const std::string& history) {
+  const std::filesystem::path path = out / kLoadCounterexample;
+  if (has_other_text(path, history)) move_aside({path, out / kLoadCounterexamplePage});
+  write_text(path, history);
+}
 
 void add_latencies(const store::Histogram& latency, std::map<std::string, double>& metrics) {
   constexpr double kNanoseconds = 1e6;  // in a millisecond
@@ -153,6 +155,11 @@ store::LoadOptions load_options(const Command& command, const StoreCluster& clus
   return options;
 }
 
+// Several waves of sessions would outlast the warm-up, and so can a first election.
+std::chrono::seconds opening_patience(std::size_t sessions, bool awaits_election) {
+  return std::chrono::seconds(awaits_election || sessions > store::SessionPool::kOpenAtOnce ? 10 : 0);
+}
+
 void add_answers(const Command& command, const store::LoadReport& report, VerbResult& result) {
   result.seconds = report.seconds;
   result.verdicts.push_back(judge_answers(command, report));
@@ -166,7 +173,6 @@ void judge_load(const Command& command, const store::LoadReport& report, const s
   // A store that was started here is empty. Without a real answer, the operations that say so would pass for a test.
   const bool adds_start = command.cluster.empty() && report.answered > 0;
   judge(command, to_kv_history(adds_start ? with_empty_start(report.history) : report.history), stop, result);
-  merge_repeated_verdicts(result);  // the servers' traces may have been judged too
 }
 
 nlohmann::json describe_load(const store::LoadReport& report, double begin, double warm_up) {
@@ -193,46 +199,30 @@ VerbResult judge_recorded_load(const Command& command, const std::optional<histo
   return result;
 }
 
-MeasuredLoad measure_load(const Command& command, const std::atomic<bool>& stop) {
-  static_cast<void>(read_mix(command.store));  // before a cluster is started
-  if (!command.store.history.empty()) require_writable(command.store.history);
-  StoreCluster cluster(command, stop, command.cluster.empty());
+MeasuredLoad load_running_store(const Command& command, const std::atomic<bool>& stop) {
+  static_cast<void>(read_mix(command.store));  // before a key is locked
+  StoreCluster cluster(command, stop);
   store::Load load(cluster.io(), load_options(command, cluster, cluster.pool().size()),
                    [&pool = cluster.pool()](store::Request request, auto done) {
                      request.text.name.insert(0, kLoadKeyPrefix);
                      pool.submit(std::move(request), std::move(done));
                    });
-  double begin = 0;
-  const auto start = [&](bool) {
-    begin = cluster.seconds();
-    load.start([&cluster] { cluster.end(); });
-  };
-  // The first election can outlast the warm-up, but planned faults do not wait for it, and must happen under load.
-  const bool awaits_servers = command.cluster.empty() && !has_timed_faults(cluster.experiment());
-  // Several waves of sessions would outlast the warm-up.
-  const bool has_waves = cluster.pool().size() > store::SessionPool::kOpenAtOnce;
-  cluster.await_sessions(std::chrono::seconds(awaits_servers || has_waves ? 10 : 0), start);
+  cluster.await_sessions(opening_patience(cluster.pool().size(), false),
+                         [&](bool) { load.start([&cluster] { cluster.end(); }); });
   cluster.run(0, [&load] { load.stop(); });
-  VerbResult result = cluster.judge();
-  const bool is_violated = exit_status(result) == kExitViolated;
-  if (!cluster.failure().empty() && load.answered() == 0 && !is_violated) throw EnvironmentError(cluster.failure());
+  if (!cluster.failure().empty() && load.answered() == 0) throw EnvironmentError(cluster.failure());
   store::LoadReport report = load.take();
+  VerbResult result;
   result.verb = command.verb;
   result.file = cluster.experiment().file.string();
   result.seed = command.seed.value_or(cluster.experiment().seed.value_or(1));
-  judge_load(command, report, cluster.finished() ? "" : cluster.failure(), stop, result);
+  judge_load(command, report, cluster.failure(), stop, result);
   result.metrics["sessions"] = static_cast<double>(cluster.pool().size());
   cluster.report_unreachable(result);
-  const FinishedRun run = cluster.finished().value_or(FinishedRun());
-  result.details["operations"] = describe_load(report, begin, command.store.warm_up);
-  report_stall(result.details["operations"], cluster.experiment(), run, result);
-  if (cluster.finished()) {
-    note_unmeasured_faults(cluster.experiment(), run, begin + command.store.warm_up, report.seconds, result);
-    add_timed_faults(all_faults(cluster.experiment(), run), result);
-  } else {
-    add_scope({{}, {}, {{"replicas", "only the answers to this run's requests; the replicas were not compared"}}},
-              result);
-  }
+  result.details["operations"] = describe_load(report, 0, command.store.warm_up);
+  report_stall(result.details["operations"], cluster.experiment(), {}, result);
+  add_scope({{}, {}, {{"replicas", "only the answers to this run's requests; the replicas were not compared"}}},
+            result);
   return {std::move(result), std::move(report)};
 }
 

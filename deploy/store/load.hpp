@@ -1,4 +1,4 @@
-// A replicated store under load, and the parts of that which a generator on another host needs.
+// The load on a replicated store: its figures, its verdicts, and `load` on a store that runs already.
 #pragma once
 
 #include <atomic>
@@ -9,13 +9,16 @@
 
 namespace parley::cli {
 
+inline constexpr const char* kLoadCounterexample = "load-counterexample.history.jsonl";
+inline constexpr const char* kLoadCounterexamplePage = "load-counterexample.html";
+
 struct MeasuredLoad {
   VerbResult result;
   store::LoadReport report;
 };
 
-// One run from this machine. Throws InputError and EnvironmentError.
-MeasuredLoad measure_load(const Command& command, const std::atomic<bool>& stop);
+// For --cluster. Throws InputError and EnvironmentError.
+MeasuredLoad load_running_store(const Command& command, const std::atomic<bool>& stop);
 
 // For --judge. There is no file if the reading was stopped.
 VerbResult judge_recorded_load(const Command& command, const std::optional<history::HistoryFile>& file,
@@ -24,6 +27,12 @@ VerbResult judge_recorded_load(const Command& command, const std::optional<histo
 // Both throw InputError.
 store::Mix read_mix(const StoreCommand& command);
 store::LoadOptions load_options(const Command& command, const StoreCluster& cluster, std::size_t sessions);
+
+// For StoreCluster::await_sessions(), where the load begins even if they do not open.
+std::chrono::seconds opening_patience(std::size_t sessions, bool awaits_election);
+
+// Writes kLoadCounterexample. An earlier one moves aside, with its page.
+void keep_load_counterexample(const std::filesystem::path& out, const std::string& history);
 
 // Adds the verdict `answers` and the metrics, of any protocol's load.
 void add_answers(const Command& command, const store::LoadReport& report, VerbResult& result);

@@ -11,7 +11,6 @@
 #include "deploy/cluster/cluster_experiment.hpp"
 #include "deploy/cluster/judge.hpp"
 #include "deploy/cluster/run_cluster.hpp"
-#include "deploy/store/store_batches.hpp"
 #include "experiment/command/experiment_of_command.hpp"
 #include "experiment/modules/parameters_in_effect.hpp"
 #include "experiment/node/cluster_rules.hpp"
@@ -85,7 +84,7 @@ MemoryFolder::~MemoryFolder() {
 
 StoreCluster::StoreCluster(const Command& command, const std::atomic<bool>& stop, bool is_transient)
     : stop_(stop),
-      outlives_servers_(!command.http.empty() || !command.lines.empty()),
+      is_gateway_(!command.http.empty() || !command.lines.empty()),
       traces_(command.store.traces),
       is_transient_(is_transient) {
   if (!command.cluster.empty() && !command.files.empty())
@@ -113,9 +112,7 @@ void StoreCluster::use_cluster(const Command& command) {
 }
 
 void StoreCluster::start_cluster(const Command& command) {
-  const Experiment plain = experiment_of(command);
-  experiment_ = as_store(plain, with_enough_sessions(plain, command.store), command.settings);
-  if (command.verb_has(VerbRow::kOffersLoad)) experiment_ = with_equal_batches(*experiment_);
+  experiment_ = as_store(experiment_of(command), command.store, command.settings);
   const ProtocolEntry& entry = find_protocol(*experiment_);
   entry.validate(*experiment_);
   refuse_missing_links(entry, *experiment_);
@@ -124,12 +121,11 @@ void StoreCluster::start_cluster(const Command& command) {
   LocalClusterOptions options;
   options.clients = false;
   options.trace = traces_;
-  options.serves = outlives_servers_;
-  options.generators = is_transient_ ? 1 : 0;
+  options.serves = true;
   local_ = std::make_unique<LocalCluster>(*experiment_, entry.processes(*experiment_), folder_, seed_, options);
   cluster_ = tcp::read_cluster((folder_ / "cluster.json").string());
   // What these sessions keep need not outlast the program, and to wait for a disk would be charged to the servers.
-  if (!traces_ && !is_transient_) memory_.emplace();
+  if (!traces_) memory_.emplace();
 }
 
 void StoreCluster::open_sessions(const Command& command) {
@@ -143,7 +139,7 @@ void StoreCluster::open_sessions(const Command& command) {
                                  std::max(count, 1U), servers, size - 1));
   const ProtocolEntry& entry = find_protocol(*experiment_);
   // A closed loop states its own limit.
-  if (outlives_servers_ || command.store.rate > 0) pool_.admit_by(store::AdmissionLimit(retry_seconds(*experiment_)));
+  if (is_gateway_ || command.store.rate > 0) pool_.admit_by(store::AdmissionLimit(retry_seconds(*experiment_)));
   const auto shared_cluster = std::make_shared<const tcp::Cluster>(cluster_);
   for (std::uint32_t id = first; id < first + count; ++id) {
     NodeOptions options;
@@ -297,7 +293,7 @@ void StoreCluster::watch_servers() {
   local_->pump(std::chrono::milliseconds(0));
   const std::string ended = local_->take_failure();
   if (ended.empty()) return;
-  if (outlives_servers_ && local_->any_runs()) {
+  if (local_->any_runs()) {
     fmt::print(stderr, "parley: {}; the others go on\n", ended);
   } else if (failure_.empty()) {
     failure_ = ended;

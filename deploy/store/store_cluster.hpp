@@ -1,5 +1,5 @@
 // A replicated store, and the client processes through which this program uses it. The store's servers run elsewhere,
-// by a cluster file, or are started here from an experiment.
+// by a cluster file, or a gateway starts them here from an experiment.
 #pragma once
 
 #include <filesystem>
@@ -74,10 +74,6 @@ class StoreCluster {
   // Names the servers to which no session had a link at the end: the figures are then those of a smaller cluster.
   void report_unreachable(VerbResult& result) const;
 
-  // Of a cluster that was started here, after run(); else none.
-  const std::optional<FinishedRun>& finished() const { return finished_; }
-  double seconds() const { return local_ ? local_->seconds() : 0; }  // from its tick 0
-
   // What the judge of real runs says of it; nothing for a cluster that runs elsewhere.
   VerbResult judge() const;
 
@@ -95,7 +91,7 @@ class StoreCluster {
   void note_links();
 
   const std::atomic<bool>& stop_;
-  const bool outlives_servers_;         // serves on with those that are left: `load` would measure something else
+  const bool is_gateway_;
   std::optional<MemoryFolder> memory_;  // of sessions that end with the cluster
   boost::asio::io_context io_;
   boost::asio::steady_timer timer_{io_};
@@ -114,9 +110,9 @@ class StoreCluster {
   std::chrono::seconds opening_patience_{};
   bool is_transient_;  // the store ends with these sessions, so they need no logs
   std::chrono::steady_clock::time_point begin_;
-  bool silent_ = false;  // as last reported
-  ProcessSet reached_;   // the servers to which a session ever had a link
-  ProcessSet linked_;    // and still had one at the end
+  bool silent_ = false;      // as last reported
+  ProcessSet reached_;       // the servers to which a session ever had a link
+  ProcessSet linked_;        // and still had one at the end
   std::size_t watched_ = 0;  // the session that watch_identity() looked at last
   bool ended_ = false;
   double served_seconds_ = 0;  // of the local cluster, until end()

@@ -12,8 +12,8 @@ LoadSection read_load(const Place& experiment) {
               "generators", "saturate", "max_steps", "processes"});
   if (const auto rate = load->find("rate")) section.rate = rate->number(0, 1e7);
   if (const auto sessions = load->find("sessions")) section.sessions = whole32(*sessions, 1, 10'000);
-  if (const auto seconds = load->find("seconds")) section.seconds = seconds->number(0.1, 86'400);
-  if (const auto warm_up = load->find("warm_up")) section.warm_up = warm_up->number(0, 86'400);
+  if (const auto seconds = load->find("seconds")) section.seconds = seconds->number(0.1, 1e9);
+  if (const auto warm_up = load->find("warm_up")) section.warm_up = warm_up->number(0, 1e6);
   if (const auto runs = load->find("runs")) section.runs = runs->whole(1, 1'000'000);
   if (const auto mix = load->find("mix")) section.mix = mix->text();
   if (const auto keys = load->find("keys")) section.keys = whole32(*keys, 1, 10'000'000);

@@ -10,28 +10,34 @@
 namespace parley::cli {
 namespace {
 
-template <VerbOutcome (*kHere)(const VerbCall&)>
-VerbOutcome here_or_on_hosts(const VerbCall& call) {
-  return needs_controller(call.command, call.command.own<HostsCommand>()) ? run_on_hosts(call) : kHere(call);
+VerbOutcome up_here_or_on_hosts(const VerbCall& call) {
+  return is_single_local_run(call.command) ? up_protocol(call) : run_on_hosts(call);
+}
+
+VerbOutcome load_protocol(const VerbCall& call) {
+  const Command& command = call.command;
+  const bool starts_nodes = !command.files.empty() && command.cluster.empty() && command.store.judge.empty();
+  return starts_nodes ? run_on_hosts(call) : load_store(call);
 }
 
 }  // namespace
 
-bool needs_controller(const Command& command, const HostsCommand& given) {
+bool is_single_local_run(const Command& command) {
+  const HostsCommand& given = command.own<HostsCommand>();
   const bool is_load = command.verb_has(VerbRow::kOffersLoad);
-  if (!given.hosts.empty() || !given.hosts_file.empty() || given.launcher != "ssh") return true;
+  if (!given.hosts.empty() || !given.hosts_file.empty() || given.launcher != "ssh") return false;
   for (const std::string& setting : given.load_settings)
-    if (setting.starts_with("load/saturate") || setting.starts_with("load/generators")) return true;
-  if (is_load && (command.runs || !command.only.empty() || given.predict)) return true;
-  if (command.files.empty() || !command.cluster.empty() || !command.store.judge.empty()) return false;
+    if (setting.starts_with("load/saturate") || setting.starts_with("load/generators")) return false;
+  if (is_load && (command.runs || !command.only.empty() || given.predict)) return false;
+  if (command.files.empty()) return true;
   const std::filesystem::path& file = command.files.front();
   // A pipe can be read only once.
-  if ((!command.experiment && !is_regular_file(file)) || file.string().ends_with(".trace.jsonl")) return false;
-  if (!is_load && names_finding(command)) return false;
+  if ((!command.experiment && !is_regular_file(file)) || file.string().ends_with(".trace.jsonl")) return true;
+  if (!is_load && names_finding(command)) return true;
   const nlohmann::json document = document_of(command);
-  if (is_quantas(document)) return false;
-  // Only a store's requests can come from this program. Any other protocol's nodes take them under an agent.
-  return first_sweep(document) || (is_load && (document.contains("load") || !is_store(experiment_of(command))));
+  if (is_quantas(document)) return true;
+  // Any other load is reported as a sweep of one point.
+  return !first_sweep(document) && (!is_load || (!document.contains("load") && is_store(experiment_of(command))));
 }
 
 Target open_protocol(Command command) {
@@ -39,13 +45,13 @@ Target open_protocol(Command command) {
                                             {"conform", conform_protocol},
                                             {"explore", explore_protocol},
                                             {"gateway", serve_store},
-                                            {"load", here_or_on_hosts<load_store>},
+                                            {"load", load_protocol},
                                             {"member", manage_members},
                                             {"replay", replay_protocol},
                                             {"simulate", simulate_protocol},
                                             {"test", [](const VerbCall& call) { return test_scenarios(call); }},
                                             {"tour", tour_protocol},
-                                            {"up", here_or_on_hosts<up_protocol>},
+                                            {"up", up_here_or_on_hosts},
                                             {"verify", verify_handlers}};
   if (command.names_code_alone() && !command.verb_has(VerbRow::kTakesRuns)) {
     imply_experiment(command);

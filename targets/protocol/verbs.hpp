@@ -24,8 +24,8 @@ VerbOutcome up_quantas(const VerbCall& call, const nlohmann::json& document);
 VerbResult attack_instance(Campaigns& campaigns, const Experiment& experiment, const VerbOptions& options,
                            const std::string& tag = {});
 
-// Whether `up` or `load` has more to do than one run on this machine. Throws InputError.
-bool needs_controller(const Command& command, const HostsCommand& given);
+// Whether `up` or `load` makes one run on this machine, and reports it as such. Throws InputError.
+bool is_single_local_run(const Command& command);
 VerbOutcome run_on_hosts(const VerbCall& call);
 
 // `replay --break`: executes the trace once and traps before the step. Without a debugger, starts gdb to do that.

@@ -41,8 +41,9 @@ TEST_F(RealRuns, LoadDoesNotMeasureTheStartOfItsServers) {
 
 TEST_F(RealRuns, LoadWithoutAnAnswerHasNotTestedLinearizability) {
   // Requests are sent at once, because a fault is planned.
-  const std::string said =
-      expect_status(3, before_servers("[012]", "exec sleep 60") + "parley load e.json --timeout 3" + kRestart);
+  folder_.write("e.json", R"({"protocol": "raft", "n": 3, "t": 1,
+      "faults": {"crashes": [{"count": 3, "at_tick": 0}]}})");
+  const std::string said = expect_status(3, "parley load e.json --warm-up 0 --seconds 0.1");
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "8 requests have no answer", said);
   EXPECT_PRED_FORMAT2(testing::IsSubstring, "never tested: no operation succeeded", said);
 }

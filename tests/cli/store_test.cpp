@@ -318,7 +318,7 @@ TEST_F(StoreVerbs, WhatCannotServeIsRefusedInOneLine) {
   refused({"gateway", example("store.json")}, "expected --http HOST:PORT");
   refused({"gateway", example("bracha.json"), "--lines", "127.0.0.1:1"}, "/protocol: expected a replicated store");
   refused({"load", example("store.json"), "--mix", "1:2"}, "expected shares GET:SET:CAS");
-  refused({"load", example("store.json"), "--value-bytes", "5000"}, "expected at most 1024");
+  refused({"load", example("store.json"), "--value-bytes", "5000"}, "expected at least the 5000 bytes of a value");
   refused({"load", example("store.json"), "--set", "parameters/think_ticks=0"}, "/parameters/think_ticks");
   refused({"load", "--judge", file("bad.jsonl", "{\"client\": 0}\n")}, "bad.jsonl: line 1");
   refused({"load", "--judge", path("none.jsonl")}, "none.jsonl");

@@ -1,11 +1,23 @@
-// `up` and `load` on several hosts or over a sweep.
+// `load` on any experiment, and `up` on several hosts or over a sweep.
 #include "deploy/hosts/verbs.hpp"
 
+#include "deploy/cluster/store_history.hpp"
 #include "experiment/sweeps/run_sweep.hpp"
 #include "targets/protocol/up_finding.hpp"
 #include "targets/protocol/verbs.hpp"
 
 namespace parley::cli {
+namespace {
+
+VerbOutcome load_once(const VerbCall& call, const HostsCommand& given) {
+  const std::filesystem::path& history = call.command.store.history;
+  if (!history.empty()) require_writable(history);
+  VerbOutcome outcome{.result = measure_once(call, given), .page = VerbOutcome::Page::kRealRun};
+  if (!history.empty()) outcome.attempt([&] { deliver_history(call.command); });
+  return outcome;
+}
+
+}  // namespace
 
 VerbOutcome run_on_hosts(const VerbCall& call) {
   const Command& command = call.command;
@@ -13,6 +25,7 @@ VerbOutcome run_on_hosts(const VerbCall& call) {
   const auto follow = [&](const StagedFinding& finding) { return follow_on_hosts(command, given, finding, call.stop); };
   if (!command.verb_has(VerbRow::kOffersLoad) && names_finding(command))
     return {run_up_finding(command, call.stop, follow)};
+  if (command.verb_has(VerbRow::kOffersLoad) && is_single_local_run(command)) return load_once(call, given);
   MeasuredSweep measured = measure_on_hosts(call, given);
   // Without its page, the same command still finds the finished runs.
   const auto close = [close = measured.close, page = command.out / kSweepPage](int status) {

@@ -26,6 +26,10 @@ def attack(name):
     return {"type": "protocol", "attack": name}
 
 
+def children_of(process):
+    return Path(f"/proc/{process}/task/{process}/children").read_text().split()
+
+
 class RealCase(Case):
     def result(self, status, words, experiment=None):
         if experiment:
@@ -61,6 +65,23 @@ class Verdicts(RealCase):
         self.result(3, "up --time-limit 600 --timeout 2", BRACHA)
         self.assertIn("of 600 seconds", self.said)
 
+    def test_an_invariant_is_checked_at_every_step_or_does_not_hold(self):
+        def replay(status, **parameters):
+            header = {"parley_trace": 1, "engine": "node", "protocol": "blink", "seed": 1, "faulty": []}
+            header["experiment"] = {"protocol": "blink", "n": 1, "t": 0, "parameters": parameters}
+            steps = [{"kind": "start", "process": 0, "sent": 1, "tick": 0}]
+            steps += [{"kind": "deliver", "process": 0, "from": 0, "sequence": at, "sent": 1, "tick": at} for at in range(80)]
+            (self.folder / "t.trace.jsonl").write_text("".join(json.dumps(line) + "\n" for line in [header, *steps]))
+            return self.result(status, f"replay t.trace.jsonl --source {HERE}/blink.py --quiet")
+
+        # A node's trace has the state of few steps, and this one of none.
+        replay(0, size=1)
+        self.assertEqual(self.verdicts["is_right"], "holds")
+        replay(1, size=1, wrong_at=70)
+        self.assertEqual(self.verdicts["is_right"], "violated")
+        self.assertIn("too large to check", replay(0, size=2**20, wrong_at=79)["not_checked"]["is_right"])
+        self.assertNotIn("is_right", self.verdicts)
+
     def test_a_failing_handler_is_a_violation(self):
         text = (HERE / "counter_log.py").read_text()
         (self.folder / "log.py").write_text(text.replace("(append.index, append.index)", "(1 // (3 - append.index), 0)"))
@@ -71,6 +92,14 @@ class Verdicts(RealCase):
 
 
 class Figures(RealCase):
+    def test_a_single_load_of_a_store_is_reported_as_one_run(self):
+        raft = {"protocol": "raft", "n": 3, "t": 1, "deploy": {"tick_ms": 1}}
+        result = self.result(0, "load --rate 50 --sessions 2 --warm-up 0 --seconds 0.5 --history h.jsonl", raft)
+        self.assertEqual((result["seconds"], result["metrics"]["sessions"], "points" in result), (0.5, 2, False))
+        self.assertEqual(len((self.folder / "h.jsonl").read_text().splitlines()), result["metrics"]["operations"])
+        self.assertEqual(self.verdicts, dict.fromkeys(["state_machine_safety", "answers", "linearizability"], "holds"))
+        self.assertIn("Distribution of latency", (self.folder / "out/load-run.html").read_text())
+
     def test_commits_are_the_throughput_of_a_log(self):
         log = HERE / "counter_log.py"
         real = self.result(0, f"up {log} --set deploy/seconds=60")
@@ -96,14 +125,15 @@ class Figures(RealCase):
         words = ["parley", "load", "e.json", "--rate=50", "--sessions=2", "--warm-up=0", "--seconds=600"]
         with subprocess.Popen(words, cwd=self.folder, stdout=subprocess.PIPE, text=True) as load:
             self.addCleanup(load.kill)
-            tally = self.folder / "out/load/node-0.tally"
+            tally = self.folder / "out/.parley-work/cluster/node-0.tally"
 
             def await_entries():
                 size = tally.stat().st_size if tally.exists() else 1024
                 wait_until(lambda: tally.exists() and tally.stat().st_size > size + 200, "entries")
 
             await_entries()
-            server = Path(f"/proc/{load.pid}/task/{load.pid}/children").read_text().strip()
+            (agent,) = children_of(load.pid)
+            server = children_of(agent)[0]  # the generator is started after it
             self.shell(0, f"kill -STOP {server}; sleep 2; kill -CONT {server}")
             await_entries()
             load.send_signal(signal.SIGINT)
