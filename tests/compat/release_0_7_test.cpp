@@ -19,7 +19,9 @@ TEST_F(SeventhRelease, PaymentsReplay) {
 TEST_F(SeventhRelease, ProtocolsThatGotAMessageReplay) {
   expect_status(0, R"(
       cmake -E tar xf "$SOURCE"/tests/compat/data/0.7.0-handlers/traces.tar.xz
-      for trace in {hashed_bracha,htlc_network}-{craft,up}.trace.jsonl; do parley replay --quiet $trace || exit; done)");
+      for trace in {hashed_bracha,htlc_network}-{craft,up}.trace.jsonl; do
+        parley replay --quiet $trace || exit
+      done)");
   expect_status(1, "parley replay --quiet --json result.json finding.trace.jsonl");
   EXPECT_TRUE(has_violated("no_honest_loss"));
   EXPECT_FALSE(has_violated("replay"));

@@ -70,7 +70,7 @@ class Verdicts(RealCase):
             header = {"parley_trace": 1, "engine": "node", "protocol": "blink", "seed": 1, "faulty": []}
             header["experiment"] = {"protocol": "blink", "n": 1, "t": 0, "parameters": parameters}
             steps = [{"kind": "start", "process": 0, "sent": 1, "tick": 0}]
-            steps += [{"kind": "deliver", "process": 0, "from": 0, "sequence": at, "sent": 1, "tick": at} for at in range(80)]
+            steps += [steps[0] | {"kind": "deliver", "from": 0, "sequence": at, "tick": at} for at in range(80)]
             (self.folder / "t.trace.jsonl").write_text("".join(json.dumps(line) + "\n" for line in [header, *steps]))
             return self.result(status, f"replay t.trace.jsonl --source {HERE}/blink.py --quiet")
 

@@ -72,7 +72,8 @@ class Real(RealCase):
 
     def test_another_payload_under_its_number_is_not_the_request(self):
         metrics = self.relay(3, "swaps", load=RELAY["load"] | {"simulated": True})["metrics"]
-        self.assertEqual((self.verdicts["intact"], self.verdicts["answers"], metrics["unanswered"]), ("holds", "unknown", 1))
+        self.assertEqual((self.verdicts["intact"], self.verdicts["answers"]), ("holds", "unknown"))
+        self.assertEqual(metrics["unanswered"], 1)
 
     def test_a_request_that_is_done_again_counts_once(self):
         once = self.relay(0, load=RELAY["load"] | {"simulated": True})["metrics"]
