@@ -1,9 +1,11 @@
 // `conform --tla`: a trace, or a sample of a campaign, against a TLA+ specification.
 #include <chrono>
 #include <fmt/format.h>
+#include <set>
 
 #include "experiment/conformance/safety_monitor.hpp"
 #include "support/error.hpp"
+#include "support/streams.hpp"
 #include "support/text_file.hpp"
 #include "targets/mappings/context.hpp"
 #include "targets/mappings/mapping.hpp"
@@ -40,7 +42,12 @@ class TlaCheck {
     if (!job_.mapping.empty()) check_module_name(job_.mapping);
     spec_text_ = support::read_text_file(job_.spec, 16);
     if (!job_.class_path.empty()) return;
-    job_.follow = [listener = context.listener](const auto&... given) { return follow_in_spec(given..., listener); };
+    job_.follow = [listener = context.listener, told = std::set<std::string>()](const auto&... given) mutable {
+      finite::FollowedRuns found = follow_in_spec(given..., listener);
+      for (const std::string& warning : found.warnings)
+        if (told.insert(warning).second) complain("warning: " + warning);
+      return found;
+    };
     if (const char* path = secure_getenv("PARLEY_TLC")) job_.class_path = path;  // for its folders of modules
   }
 

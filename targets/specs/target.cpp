@@ -56,6 +56,8 @@ finite::FollowedRuns follow_in_spec(const std::filesystem::path& module, const s
     SpecJob job({command, stop, listener == nullptr ? silent : *listener});
     const finite::Turn turn(job.workshop);
     found = follow_runs(job.workshop, runs);
+    found.warnings = job.report.warnings;
+    found.warnings.insert(found.warnings.end(), job.spec.warnings.begin(), job.spec.warnings.end());
   });
   return found;
 } catch (const BuildInterrupted&) {

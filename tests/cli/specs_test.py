@@ -471,6 +471,12 @@ class OwnEvaluator(TlaTest):
             Unlucky == [][action' = {}]_action
             Never == ~<>(parley = 3)
             Slow == [][parley' < 3]_parley
+            Guarded == Init => []Small
+            Stable == [](parley = 1 => []Small)
+            Frozen == \A k \in {2, 99} : [](parley = k => [][FALSE]_parley)
+            Either == [](0 \notin action) \/ []Small
+            Ordered == [](0 \in action => [](1 \notin action)) /\ (parley = 1 ~> FALSE)
+            Hidden == \EE k : [](k = parley)
             ====""")
         (self.folder / "Count.tla").unlink(missing_ok=True)
         (self.folder / "Count.tla").symlink_to("elsewhere/Count.tla")
@@ -490,6 +496,18 @@ class OwnEvaluator(TlaTest):
                                    ("the property Slow", "PROPERTY Slow", "Toss(TRUE)")):
             result = self.counted(1, "breaks " + text, COMMIT, "--runs=2", config=config, take=take)
             self.assertEqual(self.rejected_event(result)["step"], 2)
+
+    def test_nested_temporal_safety_is_checked(self):
+        for name in ("Guarded", "Stable", "Frozen", "Either"):
+            result = self.counted(1, "breaks the property " + name, COMMIT, "--runs=1", config="PROPERTY " + name,
+                                  take="Toss(TRUE)")
+            self.assertEqual(self.rejected_event(result)["step"], 2)
+        self.counted(1, "property Ordered", COMMIT, "--runs=1", config="PROPERTY Ordered", take="Toss(TRUE)")
+        self.counted(0, "", COMMIT, "--runs=1", config="PROPERTY Either Ordered")
+        self.counted(3, "cannot check", COMMIT, "--runs=1", config="PROPERTY Hidden")
+
+    def test_warnings_about_the_specification_are_told(self):
+        self.counted(0, "the specification has no Spare", COMMIT, "--runs=1", config="CONSTANT Spare = 1")
 
     def test_a_property_with_several_behaviours(self):
         self.counted(1, "breaks the property Slow", COMMIT, "--runs=1", config="PROPERTY Slow")
@@ -557,6 +575,9 @@ class OwnEvaluator(TlaTest):
 
 @unittest.skipUnless(os.environ.get("PARLEY_TLC"), "TLC is absent: set PARLEY_TLC to its tla2tools.jar")
 class WithTlc(OwnEvaluator):
+    # These concern only Parley's own evaluator.
+    test_nested_temporal_safety_is_checked = test_warnings_about_the_specification_are_told = None
+
     def parley(self, status, text, *words, **environment):
         chosen = ["--tlc", os.environ["PARLEY_TLC"]] if words[0] == "conform" else []
         return super().parley(status, text, *words, *chosen, **environment)

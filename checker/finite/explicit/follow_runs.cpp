@@ -6,15 +6,43 @@
 #include <boost/unordered/unordered_flat_set.hpp>
 
 #include "checker/finite/explicit/searches.hpp"
+#include "checker/finite/explicit/temporal.hpp"
 #include "models/finite/notation.hpp"
+#include "support/error.hpp"
 
 namespace parley::finite {
 namespace {
 
+// The temporal conjuncts of the properties that a finite run may refute, such as [](P => []Q).
+struct TemporalSafety {
+  TemporalSafety(Workshop& workshop, Budget& budget) : formulas(workshop.spec, budget) {
+    for (std::size_t at = 0; at < workshop.problem.properties.size(); ++at)
+      for (Expr conjunct : workshop.problem.properties[at].temporal) add(at, conjunct);
+  }
+
+  void add(std::size_t property, Expr conjunct) try {
+    const Formulas::Id formula = formulas.add(conjunct, true);
+    std::set<std::size_t> own;
+    formulas.add_safety_atoms(formula, own);
+    if (own.empty()) return;
+    atoms.merge(own);
+    demands.push_back(formula);
+    properties.push_back(property);
+  } catch (const InputError& error) {
+    throw Exhausted(error.what());
+  }
+
+  Formulas formulas;
+  std::vector<Formulas::Id> demands;
+  std::vector<std::size_t> properties;  // of each demand
+  std::set<std::size_t> atoms;
+};
+
 class RunFollower {
  public:
-  RunFollower(Workshop& workshop, Model& model, const RunsToFollow& given)
+  RunFollower(Workshop& workshop, Model& model, TemporalSafety& safety, const RunsToFollow& given)
       : workshop_(workshop),
+        safety_(safety),
         spec_(workshop.spec),
         model_(model),
         machine_(model.machine),
@@ -22,6 +50,8 @@ class RunFollower {
         actions_(place_of(given.actions)),
         init_(machine_.plan(model.compiler.compile(workshop.problem.init, true))),
         successors_(machine_, model.compiler, workshop.problem.next) {
+    for (const std::size_t atom : safety.atoms)
+      atoms_[atom] = model.compiler.compile(safety.formulas.atoms()[atom].formula);
     // All runs start from the same states, apart from their line, so those are computed once.
     machine_.begin(Workshop::kLargeStack);
     machine_.load_next(Row(machine_.width()).data());
@@ -39,7 +69,7 @@ class RunFollower {
     for (Row row : first_) {
       row[line_] = small_word(start);
       machine_.load(row.data());
-      add({row}, broken_by(Lemma::When::kInitially, row, {}));
+      add({row, safety_.demands}, broken_by(Lemma::When::kInitially, row, {}));
     }
     // One path to the end is enough. Only a run that is rejected costs a visit of all states that match its events.
     explore::StateList steps(machine_.width());
@@ -59,6 +89,7 @@ class RunFollower {
  private:
   struct Visit {
     Row row;
+    std::vector<Formulas::Id> demands;  // what is left of those of `safety_`
     std::size_t taken = 0;  // these two tell the caller whether a run that conforms has exercised the specification
     bool has_moved = false;
     std::size_t broken = kNone;  // the property that ends this path
@@ -101,19 +132,40 @@ class RunFollower {
     return flaw ? flaw->property : kNone;
   }
 
+  // Takes the visit's demands over the step from `now` to its state, and returns the property that this refutes.
+  std::size_t refuted_by(const Row& now, Visit& visit) {
+    const auto is_true = [&](std::size_t atom) {
+      machine_.load(now.data());
+      machine_.load_next(visit.row.data());
+      const Word truth = machine_.eval(atoms_.at(atom));
+      if (truth != kTrueWord && truth != kFalseWord) fail(safety_.formulas.atoms()[atom].formula, now, visit.row);
+      return truth == kTrueWord;
+    };
+    for (std::size_t at = 0; at < visit.demands.size(); ++at) {
+      visit.demands[at] = safety_.formulas.rest(visit.demands[at], is_true);
+      if (visit.demands[at] == safety_.formulas.constant(false)) return safety_.properties[at];
+    }
+    return kNone;
+  }
+
   void add_step(const Visit& from, Row row) {
-    Visit to{std::move(row), from.taken, from.has_moved};
+    Visit to{std::move(row), from.demands, from.taken, from.has_moved};
     if (to.row[line_] == from.row[line_]) ++to.taken;  // a step either takes an action or moves on to the next event
     for (std::size_t at = 0; at < to.row.size(); ++at) to.has_moved |= to.row[at] != from.row[at] && !is_own(at);
     machine_.load(from.row.data());
     machine_.load_next(to.row.data());
-    const std::size_t broken = broken_by(Lemma::When::kEveryStep, from.row, to.row);
+    std::size_t broken = broken_by(Lemma::When::kEveryStep, from.row, to.row);
+    if (broken == kNone) broken = refuted_by(from.row, to);
     add(std::move(to), broken);
   }
 
   void add(Visit visit, std::size_t broken) {
+    // An atom is about a step's first state, so a stuttering step shows the new state to the formulas.
+    if (broken == kNone) broken = refuted_by(visit.row, visit);
+    Row key = visit.row;
+    key.insert(key.end(), visit.demands.begin(), visit.demands.end());
     // A step that breaks a property does not mark its state as seen, since a sound step may lead there too.
-    if (broken == kNone && !seen_.insert(visit.row).second) return;
+    if (broken == kNone && !seen_.insert(std::move(key)).second) return;
     machine_.load(visit.row.data());
     visit.broken = broken != kNone ? broken : broken_by(Lemma::When::kEveryState, visit.row, {});
     if (!machine_.is_sequence(visit.row[actions_])) throw Exhausted("TraceActions gives no sequence for some event");
@@ -147,6 +199,7 @@ class RunFollower {
   }
 
   Workshop& workshop_;
+  TemporalSafety& safety_;
   Spec& spec_;
   Model& model_;
   Machine& machine_;
@@ -155,6 +208,7 @@ class RunFollower {
   std::size_t actions_;
   Act* init_;
   Successors successors_;
+  std::map<std::size_t, Code*> atoms_;
   std::vector<Row> first_;
   boost::unordered_flat_set<Row> seen_;
   std::vector<Visit> open_;
@@ -166,9 +220,11 @@ class RunFollower {
 FollowedRuns follow_runs(Workshop& workshop, const RunsToFollow& given) {
   FollowedRuns all;
   all.obstacle = obstacle_of([&] {
+    Budget budget(workshop.stop, workshop.max_bytes);
+    TemporalSafety safety(workshop, budget);
     workshop.with_model([&](Model& model) {
       all.runs.clear();  // the workshop may begin again, on a larger stack
-      RunFollower follower(workshop, model, given);
+      RunFollower follower(workshop, model, safety, given);
       for (std::size_t at = 0; at + 1 < given.starts.size(); ++at)
         all.runs.push_back(follower.follow(given.starts[at], given.starts[at + 1]));
     });

@@ -32,6 +32,7 @@ struct FollowedRun {
 struct FollowedRuns {
   std::vector<FollowedRun> runs;
   std::string obstacle;  // if it is not empty, `runs` says nothing
+  std::vector<std::string> warnings = {};
 };
 
 // Needs a Turn. Throws InputError.

@@ -148,4 +148,25 @@ bool Formulas::holds(Id id, const std::vector<Step>& run, std::size_t loop) cons
   return truths(id, labels, loop)[0];
 }
 
+Formulas::Id Formulas::rest(Id id, FunctionRef<bool(std::size_t atom)> is_true) {
+  const Formula formula = formulas_[id];  // a copy, since make() moves them
+  if (formula.type < Type::kAnd) return constant(is_true(formula.parts[0]) == (formula.type == Type::kAtom));
+  if (formula.type == Type::kEventually) return constant(true);
+  const bool needs_one = formula.type == Type::kOr;
+  std::vector<Id> parts;
+  parts.reserve(formula.parts.size() + 1);
+  for (const Id part : formula.parts)
+    if (parts.emplace_back(rest(part, is_true)) == constant(needs_one)) return parts.back();
+  if (formula.type == Type::kAlways) parts.push_back(id);
+  return make(needs_one ? Type::kOr : Type::kAnd, parts);
+}
+
+void Formulas::add_safety_atoms(Id id, std::set<std::size_t>& all) const {
+  const Formula& formula = formulas_[id];
+  if (formula.type < Type::kAnd)
+    all.insert(formula.parts[0]);
+  else if (formula.type != Type::kEventually)
+    for (const Id part : formula.parts) add_safety_atoms(part, all);
+}
+
 }  // namespace parley::finite

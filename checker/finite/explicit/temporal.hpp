@@ -7,6 +7,7 @@
 #include <boost/dynamic_bitset.hpp>
 
 #include "checker/finite/symbolic/interpreter.hpp"
+#include "support/function_ref.hpp"
 
 namespace parley::finite {
 
@@ -43,6 +44,13 @@ class Formulas {
   bool holds(Id id, const Label& label) const;
   // By the Interpreter and the definitions of [] and <>, on the run that goes on after its end as it does after `loop`.
   bool holds(Id id, const std::vector<Step>& run, std::size_t loop) const;
+
+  // For finite runs, by progression: what the formula still demands after one step, whose atoms `is_true` gives. A part
+  // under <> counts as true, since a later step may yet meet it.
+  Id rest(Id id, FunctionRef<bool(std::size_t atom)> is_true);
+  // The atoms that rest() may ask for.
+  void add_safety_atoms(Id id, std::set<std::size_t>& all) const;
+  Id constant(bool truth) { return make(truth ? Type::kAnd : Type::kOr, {}); }
 
  private:
   Id convert(Expr expr, bool goal);
