@@ -36,6 +36,7 @@ class Poser {
     problem_.assumptions = definitions_.assumptions();
     problem_.constants = definitions_.constants();
     spec_.analyze();
+    refuse_primes();
     mark_printing_constants(spec_);
     b_.guard_implications(problem_.init);
     require_constants(choose_constants);
@@ -81,6 +82,7 @@ class Poser {
     problem_.init = problem_.next = b_.boolean(false);
     problem_.constraint = problem_.action_constraint = b_.make(Op::kAnd);
     problem_.behavior = "only the assumptions";
+    for (const Reference& reference : config_.sections["SPECIFICATION"]) definition(reference);  // it must exist
     problem_.postconditions = {{"assumptions", b_.make(Op::kAnd, definitions_.assumptions())}};
     problem_.constants = definitions_.constants();
     spec_.analyze();
@@ -136,12 +138,21 @@ class Poser {
   }
 
   // Null if the section is empty.
-  Expr single(const std::string& section) {
+  Expr single(const std::string& section, bool is_behavior = true) {
     const std::vector<Reference>& given = config_.sections[section];
     if (given.size() > 1) given[1].place.refuse(fmt::format("expected one {}, found also {}", section, given[1].name));
     if (given.empty()) return nullptr;
-    problem_.behavior.append(problem_.behavior.empty() ? "" : " and ").append(given[0].name);
+    if (is_behavior) problem_.behavior.append(problem_.behavior.empty() ? "" : " and ").append(given[0].name);
     return definition(given[0]);
+  }
+
+  // These are evaluated in one state, where x' would be read as x.
+  void refuse_primes() {
+    for (const std::string section : {"CONSTRAINT", "VIEW"})
+      for (const Reference& reference : config_.sections[section])
+        if (definition(reference)->has_primes)
+          reference.place.refuse(fmt::format("expected a {} without primes, found the action {}{}", section,
+                                             reference.name, section == "VIEW" ? "" : "; use ACTION_CONSTRAINT"));
   }
 
   void read_behavior() {
@@ -156,6 +167,8 @@ class Poser {
           b_.place().refuse(fmt::format("expected a definition of {}, or another name after {}", usual, option));
         config_.sections[section].push_back({usual, b_.place()});
       }
+      if (formula != nullptr && config_.is_for_tlc && !config_.sections[section].empty())
+        config_.sections[section][0].place.refuse(fmt::format("expected SPECIFICATION or {}, found both", section));
       if (Expr given = single(section)) formula = given;
     };
     choose(problem_.init, "INIT", spec_.is_quint ? "init" : "Init", "--init");
@@ -243,8 +256,8 @@ class Poser {
       problem_.properties.push_back({"steps_are_defined", {{"steps_are_defined", b_.boolean(true)}}});
     if (problem_.properties.empty())
       b_.place().refuse("expected something to check; name an invariant with --inv, or check runs with conform --tla");
-    for (const Reference& reference : config_.sections["VIEW"]) problem_.view = definition(reference);
-    for (const Reference& reference : config_.sections["SYMMETRY"]) problem_.symmetry = definition(reference);
+    problem_.view = single("VIEW", false);
+    problem_.symmetry = single("SYMMETRY", false);
     for (const Reference& reference : config_.sections["ALIAS"]) problem_.alias = definition(reference);
   }
 

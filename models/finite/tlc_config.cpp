@@ -1,5 +1,7 @@
 #include "models/finite/tlc_config.hpp"
 
+#include <algorithm>
+
 #include "models/readers/cfg_reader.hpp"
 
 namespace parley::finite {
@@ -33,6 +35,8 @@ TlcConfig read_tlc_config(std::string_view text, std::string_view file, Spec& sp
       config.sections[entry.keyword].push_back(named);
     }
   }
+  // The last one for a name counts. As in TLC, a replacement prevails over a value, wherever it stands.
+  std::ranges::stable_partition(config.overrides, [](const Override& one) { return one.replacement.empty(); });
   return config;
 }
 

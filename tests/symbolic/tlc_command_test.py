@@ -69,6 +69,11 @@ OUTCOMES = [
     (SPEC + "INVARIANT PartialAtOnce", "", 75, 2186),
     (SPEC + "INVARIANT Partial", "", 76, 2111),
     (SPEC + "INVARIANT Missing", "", 151, 2186),
+    (SPEC + "NEXT Up", "", 151, 2186),
+    (SPEC + "CONSTRAINT Up", "", 151, 2186),
+    (SPEC + "VIEW Up", "", 151, 2186),
+    (SPEC + "VIEW Small Positive", "", 151, 2186),
+    (SPEC + "CONSTANT Small <- Positive Small = TRUE INVARIANT Small", "", 12, 2107),
     ("SPECIFICATON Spec", "", 255, 2186),
     (SPEC, "-config missing", 255, 2186),
     (SPEC, "-simulate num=3 -depth 5", 0, 2210),
@@ -117,6 +122,10 @@ class Outcomes(CommandTest):
                 self.assertIn(code, codes)
                 self.assertEqual(2193 in codes, code == 2193)
                 self.assertEqual(codes[-1], 2186)
+
+    def test_a_missing_specification_is_no_pass(self):
+        (self.folder / "M.tla").write_text("---- MODULE M ----\nOne == 1\n====\n")
+        self.tlc(SPEC, "", 151, "found Spec")
 
     def test_counts(self):
         counts = "10 states generated, 5 distinct states found, 0 states left on queue."
