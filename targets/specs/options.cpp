@@ -25,6 +25,9 @@ void add_finite_options(CLI::App& verify, Command& command) {
   const auto lacks = [&](const char* name) { return verify.get_option_no_throw(name) == nullptr; };
   if (lacks("--set")) add("--set", command.settings, "a constant as in a .cfg file, such as N=4");
   if (lacks("--depth")) add("--depth,--length,--max-steps", command.depth, "the most steps")->check(whole_number());
+  if (verify.get_name() == "simulate")
+    add("--liveness", command.liveness, "search for fair loops among the states of the runs: on (default) or off")
+        ->check(CLI::IsMember({"on", "off"}));
   add("--main", given.main, "Quint's main module");
   const auto set_deadlock = [&given](std::int64_t count) { given.deadlock = count > 0; };
   own(verify.add_flag_function("--deadlock,!--no-deadlock", set_deadlock,

@@ -157,10 +157,19 @@ class Findings(AlgorithmTest):
         (self.folder / "M.cfg").unlink()
         self.explore("", 1, "no_deadlock violated")
 
+    def test_simulate_can_leave_out_the_search_for_loops(self):
+        self.write(BANK, "SPECIFICATION Spec PROPERTY Termination")
+        self.run_verb("simulate M.tla --runs 5", 1, "Termination violated")
+        self.run_verb("simulate M.tla --runs 5 --liveness off", 3, "not checked")
+
     def test_prose_is_no_algorithm(self):
         body = "VARIABLE x\nSpec == x = 0 /\\ [][x' = x]_x\n(* No --algorithm here. *)"
         self.write(body)
         self.assertNotIn("PlusCal", self.explore("", 0))
+
+    def test_an_algorithm_may_follow_prose(self):
+        self.write("(* A draft: --algorithm A { variable x; { assert x = 1 } } *)")
+        self.explore("", 1, "assertions violated")
 
     def test_mistakes_have_their_place(self):
         for statements, column, expectation in (
@@ -168,6 +177,7 @@ class Findings(AlgorithmTest):
             ("a: x := 1; x := 2", 12, "expected a label on this statement"),
             ("a: skip; while (x < 1) skip", 10, "expected a label on this statement"),
             ("a: with (i \\in {1}) b: skip", 21, "expected no label within `with`"),
+            ("a: with (y = 1) x := y", 10, "expected a new name after `with`"),
             ("a: goto b", 9, "expected a label of this process"),
             ("a: skip; a: skip", 10, "expected a new name, found a second label a"),
             ("a: z := 1", 4, "expected a variable of the algorithm, found z"),

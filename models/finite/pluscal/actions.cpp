@@ -215,6 +215,9 @@ void Translator::add_branches(const Statement& statement, std::vector<Path> bran
     for (const Declaration& one : statement.bindings) {
       const Text bound = value(one.value, path);
       const std::string& name = one.name.text;
+      // Its uses would get the variable's prime and subscript.
+      if (std::ranges::count(variables_, name, &Token::text) > 0)
+        throw Mistake(one.name.at, "expected a new name after `with`, found the variable " + name);
       made.add_below(margin +
                      (one.is_choice ? "\\E " + name + " \\in " + bound + ":" : "LET " + name + " == " + bound + " IN"));
       margin += "  ";

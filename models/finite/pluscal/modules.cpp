@@ -46,7 +46,15 @@ struct Region {
   bool is_marked() const { return end != kNowhere; }
 };
 
-// Prose may mention --algorithm too. So it should open a line or a comment, unless the module has a translation.
+// `text` begins with the word algorithm.
+bool goes_on_as_algorithm(std::string_view text) {
+  Tokens tokens(text, 0);
+  return tokens.peek(1).is_name() &&
+         tokens.peek(2).is_among(" { variable variables define macro procedure fair process begin ");
+}
+
+// Prose may mention --algorithm too. So one that opens a line or a comment comes first. Another counts only if the
+// module has a translation, or if the next words are those of an algorithm.
 std::size_t find_algorithm(std::string_view text, bool is_marked) {
   std::size_t mention = kNowhere;
   for (std::size_t at = 0; (at = text.find("--", at)) != kNowhere; ++at) {
@@ -58,7 +66,7 @@ std::size_t find_algorithm(std::string_view text, bool is_marked) {
     if (before.find("\\*") != kNowhere) continue;
     const bool is_in_module = text.find("MODULE") < at && text.find("====", at) != kNowhere;
     if ((before.empty() || before.ends_with('*')) && (is_marked || is_in_module)) return at;
-    if (is_marked) mention = std::min(mention, at);
+    if (is_marked || (is_in_module && goes_on_as_algorithm(rest))) mention = std::min(mention, at);
   }
   return mention;
 }
@@ -108,7 +116,7 @@ void require_valid(const Text& units, std::string_view what) {
 [[noreturn]] void refuse_syntax(const Algorithm& algorithm, const Text& translation, const InputError& error) {
   if (!algorithm.definitions.empty()) require_valid(laid_out(algorithm.definitions), "this definition");
   for (const Expression& one : algorithm.expressions) require_valid("E == " + laid_out(one), "this expression");
-  require_valid(translation, "the translation of this");
+  require_valid(translation, "the translation of this, which may bind the name of a variable,");
   throw Mistake(algorithm.at, error.expectation());
 }
 
