@@ -50,7 +50,10 @@ class AlwaysStopped : public Transport {
  public:
   explicit AlwaysStopped(std::shared_ptr<Transport> inner) : inner_(std::move(inner)) {}
   ~AlwaysStopped() override {
-    if (is_running_) inner_->stop(std::chrono::milliseconds(0), [] {});
+    try {
+      if (is_running_) inner_->stop(std::chrono::milliseconds(0), [] {});
+    } catch (...) {  // NOLINT(bugprone-empty-catch): the node is ending for another reason, which is the one reported
+    }
   }
   AlwaysStopped(const AlwaysStopped&) = delete;
   AlwaysStopped& operator=(const AlwaysStopped&) = delete;

@@ -300,6 +300,8 @@ void NodeCore::hand_over(ProcessId to, ByteView frame) {
 
 void NodeCore::on_durable(WalStatus status, std::uint64_t sequence) {
   if (status == WalStatus::kFull) return;  // counted by the log, which tries again
+  // The time for stopping is over and the transport has been stopped, so what is held back stays unsent.
+  if (status == WalStatus::kOk && stopping_ && !stopped_) return;
   if (status == WalStatus::kFailed) {
     stopping_ = true;
     handler_.disarm();

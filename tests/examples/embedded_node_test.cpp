@@ -265,6 +265,45 @@ TEST_F(Embedded, StoppingSaysIfRecordsAreUnwritten) {
   EXPECT_EQ(await(result.get_future()), asio::error::timed_out);
 }
 
+TEST_F(Embedded, NothingIsSentToAStoppedTransport) {
+  struct Lingering : Tap {
+    using Tap::Tap;
+    void stop(std::chrono::milliseconds /*limit*/, const std::function<void()>& done) override { finish = done; }
+    std::function<void()> finish;
+  };
+  const auto transport = std::make_shared<Lingering>(memory.transport());
+  const auto storage = std::make_shared<SlowStorage>();
+  NodeOptions own = options(0);
+  own.transport = transport;
+  own.storage = storage;
+  own.stop_limit = std::chrono::milliseconds(1);
+  Notary node(io.get_executor(), own);
+  await(node.async_submit(notary::Request{1}, asio::use_future));
+  std::promise<error_code> result;
+  node.async_stop([&](error_code error) { result.set_value(error); });
+  while (!transport->finish) io.run_one();
+  storage->finish({});
+  settle();
+  transport->finish();
+  EXPECT_EQ(await(result.get_future()), asio::error::timed_out);
+  EXPECT_EQ(transport->sent, 0);
+}
+
+TEST_F(Embedded, ATransportThatKeepsThrowingEndsOnlyTheNode) {
+  struct Broken : Transport {
+    void start(ProcessId /*self*/, Inbox /*inbox*/) override {}
+    SendResult send(ProcessId /*to*/, std::span<const std::byte> /*frame*/) override { throw std::domain_error(""); }
+    void stop(std::chrono::milliseconds /*limit*/, const std::function<void()>& /*done*/) override {
+      throw std::bad_cast();
+    }
+  };
+  NodeOptions own = options(0);
+  own.transport = std::make_shared<Broken>();
+  Notary node(io.get_executor(), own);
+  node.async_submit(notary::Request{1}, asio::detached);
+  EXPECT_THROW(io.run(), std::domain_error);
+}
+
 TEST_F(Embedded, ATransportIsStoppedOnceHoweverTheNodeEnds) {
   for (const bool is_graceful : {true, false}) {
     const auto tap = std::make_shared<Tap>(memory.transport());
