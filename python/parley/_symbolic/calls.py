@@ -10,7 +10,7 @@ import logging
 import math
 import sys
 import types
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, ValuesView
 from typing import Any
 
 from .._declared import is_record
@@ -19,11 +19,12 @@ from .._instrument import _is_identical
 from .._wire import reply
 from ..values import Certificate, Signed
 from .certificates import Gathered
-from .fields import Keyed
+from .fields import Keyed, KeyedView
 from .ids import MEMBER
+from .integers import Computed
+from .lookups import HASHED, container, indexed, searched
 from .numbers import Number
-from .plain import Formed, parts_of, walk
-from .rewrite import copying_fields
+from .plain import Formed, parts_of, size_of_keys, walk
 from .step import Symbolic, refuse, rewritten, step
 from .tallies import Bag, Few, as_set, holds_id
 from .words import words
@@ -42,6 +43,10 @@ _CONSTANTS = (int, float, str, bytes, range, types.NoneType, enum.Enum, type, ty
 
 class _Last(Symbolic):
     _advice = "the variable of a loop over a tally is used after the loop; which element was last is not known"
+
+
+class _Text(Symbolic):
+    _advice = "n, t, a count, an id or an integer from a message is put into a text; only print or log that"
 
 
 def _is_concrete(value: object) -> bool:
@@ -82,8 +87,10 @@ def _of_bag(function: Any, bag: Bag, arguments: tuple[Any, ...], named: dict[str
 
 def _of_symbolic(function: Any, first: Symbolic, arguments: tuple[Any, ...]) -> Any:
     """NotImplemented if the function needs no help."""
-    if function is len and isinstance(first, Keyed):
+    if function is len and isinstance(first, (Keyed, KeyedView)):
         return first.size()
+    if isinstance(first, Computed) and function in (int, type, isinstance):
+        return first if function is int and not arguments else function(0, *arguments)
     if function is int and isinstance(first, Number) and not arguments:
         return math.floor(first) if first >= 0 else math.ceil(first)
     if function is isinstance:
@@ -114,6 +121,11 @@ def call(function: Any, /, *arguments: Any, **named: Any) -> Any:
             return result
         if isinstance(first, Bag) and function in _BLIND:
             return _of_bag(function, first, arguments[1:], named)
+    if words.has_unlisted:
+        searched(owner, *arguments)
+        step.hashed_keys += arguments[:1] if isinstance(owner, HASHED) else ()
+        if function is len and len(arguments) == 1 and isinstance(sized := arguments[0], (*HASHED, ValuesView)):
+            return size_of_keys(list(getattr(sized, "mapping", sized)))
     is_method = type(owner) in (*_CONTAINERS, Certificate)
     if function not in _BLIND and function not in (isinstance, type):
         if not is_method or function.__name__ not in _READERS:
@@ -122,7 +134,7 @@ def call(function: Any, /, *arguments: Any, **named: Any) -> Any:
         if not is_blind and not (_is_plain_function(function) and _is_concrete([owner, *arguments, *named.values()])):
             name = getattr(function, "__name__", "a function")
             refuse(f"{name}() is not followed on n, t, counts, ids or tallies; write it with operators")
-    return function(*arguments, **named)
+    return searched(function(*arguments, **named))
 
 
 def _is_plain_function(function: object) -> bool:
@@ -132,9 +144,18 @@ def _is_plain_function(function: object) -> bool:
     )
 
 
+def _holds_iterator(cell: types.CellType) -> bool:
+    try:
+        return isinstance(cell.cell_contents, Iterator)
+    except ValueError:  # it has no value yet
+        return False
+
+
 def each(comprehension: Callable[[Any], Any], source: object) -> Any:
     if not isinstance(source, Bag):
         return comprehension(source)
+    if any(map(_holds_iterator, comprehension.__closure__ or ())):
+        refuse("a loop over a tally uses up an iterator; make a list of that first")
     step.for_all += 1
     made = [(result, pattern) for element, pattern in source.rows for result in comprehension([element])]
     step.for_all -= 1
@@ -158,7 +179,7 @@ def set_of(elements: Any) -> Any:
         return as_set(elements)
     if any(one is MEMBER for one in walk(elements)):
         MEMBER._refuse()
-    return Few(elements) if any(map(holds_id, elements)) else set(elements)
+    return Few(elements) if any(map(holds_id, elements)) else searched(set(elements))
 
 
 def is_identical(left: object, right: object) -> bool:
@@ -169,29 +190,15 @@ def is_identical(left: object, right: object) -> bool:
     return _is_identical(left, right)
 
 
-def compared(value: Any, literals: object, side: int, expression: str, field: str = "") -> Any:
-    """Gives messages the integers that it takes to get both results. `side` is where the other result begins."""
-    if not reply.is_open or not words.has_integers or type(value) is not int or value not in words.values:
-        return value
-    if field and (side != 0 or field not in copying_fields):  # most likely a phase or a round
-        return value
-    integers = {one for one in walk(literals) if type(one) is int}
-    if side == 0:
-        tested = step.equated[expression] = step.equated.get(expression, set()) | integers
-        step.new_values |= integers | ({max(tested) + 1} if tested.issuperset(words.values) else set())
-    for literal in integers:
-        low, high = min(literal, literal + side), max(literal, literal + side)
-        step.new_values |= {low} if min(words.values) > low else set()
-        step.new_values |= {high} if max(words.values) < high else set()
-    return value
+def text(make: Callable[[Any], str], *parts: object) -> Any:
+    return _Text() if any(isinstance(one, Symbolic) for one in walk(parts)) else make(parts)
 
 
-def subject(value: object, literals: list[object]) -> object:
+def subject(value: object, tests_for_int: bool) -> object:
     for part in walk(value):
-        if isinstance(part, Symbolic):
-            refuse("`match` looks at a count, an id, a signature or a certificate; use `if`")
-        compared(part, literals, 0, "")
-    return value
+        if isinstance(part, Symbolic) and (tests_for_int or not isinstance(part, Computed)):
+            refuse("`match` looks at a count, an id, a signature, a certificate or an integer's type; use `if`")
+    return searched(value)
 
 
 def fresh(value: object) -> object:
@@ -206,8 +213,10 @@ def install_hooks() -> None:
         "rows": rows,
         "set": set_of,
         "is": is_identical,
-        "compared": compared,
-        "parameter": lambda name: words.parameters.get(name),
+        "searched": searched,
+        "container": container,
+        "indexed": indexed,
+        "text": text,
         "subject": subject,
         "fresh": fresh,
         "change": step.change,

@@ -16,6 +16,7 @@ from .numbers import at_least_zero
 from .plain import (
     MOST_VALUES,
     Formed,
+    as_decoded,
     key_of,
     settled,
     statement_number,
@@ -121,7 +122,13 @@ def _send_all(node: Node, message: object) -> None:
     step.subject = subject
 
 
-def _timer_number(timer: object) -> int:
+def _as_given(codec: Any, value: object) -> Any:
+    key_of(value := settled(value))
+    return value if any(isinstance(part, Formed) for part in walk(value)) else as_decoded(codec, value)
+
+
+def _timer_number(node: Node, timer: object) -> int:
+    timer = _as_given(node._parley_schema.timer, timer)
     return words.timers.number(key_of(timer), copy.deepcopy(timer), lambda: "" if timer == () else text_of(timer))
 
 
@@ -129,19 +136,16 @@ def _set_timer(node: Node, ticks: Any, timer: object = ()) -> None:
     least, most = ticks if isinstance(ticks, tuple) else (ticks, ticks)
     if not 0 <= least <= most:
         raise ValueError
-    _act(SET_TIMER, _timer_number(timer))
+    _act(SET_TIMER, _timer_number(node, timer))
 
 
 def _cancel_timer(node: Node, timer: object = ()) -> None:
-    _act(CANCEL_TIMER, _timer_number(timer))
+    _act(CANCEL_TIMER, _timer_number(node, timer))
 
 
 def _emit(node: Node, output: object) -> None:
-    output = settled(output)
-    key = key_of(output)
-    if not any(isinstance(part, Formed) for part in walk(output)):
-        output = (codec := node._parley_schema.output).load_plain(codec.plain(output))
-    _act(EMIT, words.outputs.number(key, output, lambda: text_of(output)))
+    output = _as_given(node._parley_schema.output, output)
+    _act(EMIT, words.outputs.number(key_of(output), output, lambda: text_of(output)))
 
 
 def _choose(node: Node, bound: int) -> int:

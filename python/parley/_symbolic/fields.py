@@ -9,7 +9,7 @@ from .._types import marks_of
 from ..values import Certificate
 from .cells import PRESENT, cell_of, count, entry_of, excess, having, write
 from .certificates import Gathered
-from .plain import bare, is_id, key_of, values_of
+from .plain import bare, is_id, size_of_keys, use_key, values_of
 from .step import Symbolic, refuse, step
 from .tallies import (
     Few,
@@ -47,10 +47,15 @@ class Shape:
             if self.cls is Keyed:
                 step.views[name] = Keyed(name, self)
             elif self.cls is Votes:
-                step.views[name] = Votes(name, self.detail())
+                step.views[name] = Votes(name, self._values(slot[0]))
             else:
                 step.views[name] = Pairs(name, self.detail) if self.cls is Pairs else self.cls(name)
         return step.views[name]
+
+    def _values(self, field: str) -> list[Any]:
+        if (key := (field, self.detail)) not in words.tally_values:
+            words.tally_values[key] = values_of(self.detail, None, f"{field}.")
+        return words.tally_values[key]
 
     def is_empty_value(self, value: object) -> bool:
         if self.cls in (int, Gathered):
@@ -126,7 +131,7 @@ class Keyed(Symbolic):
         self._name, self._class, self._inner = name, shape.detail, shape.inner
 
     def _slot(self, key: object) -> Name:
-        key_of(key)
+        use_key(self._name, key)
         return (*self._name, key)
 
     def _has_members(self, slot: Name) -> bool:
@@ -145,7 +150,10 @@ class Keyed(Symbolic):
 
     def _create(self, key: object) -> Name:
         words.learn_key(self._name, key)
-        if (slot := self._slot(key)) not in step.keys:
+        if (slot := self._slot(key)) not in step.keys and step.for_all:  # the element may have no member
+            words.learn_may_be_empty(slot[0])
+            step.missing.discard(slot)
+        elif slot not in step.keys:
             step.keys.add(slot)
             step.created.add(slot)
         return slot
@@ -184,8 +192,8 @@ class Keyed(Symbolic):
     def _present(self) -> list[Any]:
         return [key for key in words.keys_of(self._name) if key in self]
 
-    def size(self) -> int:
-        return len(self._present())
+    def size(self) -> Any:
+        return size_of_keys(self._present())
 
     def __bool__(self) -> bool:
         return any(key in self for key in words.keys_of(self._name))
@@ -217,8 +225,12 @@ class KeyedView(Symbolic):
     def __contains__(self, element: object) -> bool:
         return element in iter(self)
 
-    def __len__(self) -> int:
+    def size(self) -> Any:
         return self._keyed.size()
+
+    def __len__(self) -> int:
+        """For list() and the like. The code's own len() gets size()."""
+        return len(self._keyed._present())
 
     def __bool__(self) -> bool:
         return bool(self._keyed)
@@ -246,24 +258,11 @@ def shape_of(hint: Any, counts: bool, gathers: bool, bound: dict[Any, Any]) -> S
         positions = [at for at, part in enumerate(get_args(arguments[0])) if is_id(part)]
         return Shape(Pairs, positions[0]) if len(positions) == 1 and ... not in get_args(arguments[0]) else None
     if cls is dict and arguments and is_id(arguments[0]):
-        return Shape(Votes, _Values(arguments[1]))
+        return Shape(Votes, arguments[1])
     if cls in _DICTS and arguments:
         inner = shape_of(int if cls is collections.Counter else arguments[1], counts, gathers, bound)
         return Shape(Keyed, cls, inner) if inner else None
     return None
-
-
-class _Values:
-    """Those of a type, as long as the integers stay the same."""
-
-    def __init__(self, hint: Any) -> None:
-        self._hint = hint
-        self._known: dict[int, list[Any]] = {}
-
-    def __call__(self) -> list[Any]:
-        if len(words.values) not in self._known:
-            self._known[len(words.values)] = values_of(self._hint, None)
-        return self._known[len(words.values)]
 
 
 class TallyField:

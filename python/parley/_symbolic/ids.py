@@ -1,7 +1,9 @@
 """Ids of the processes that have no name. A named process has its ordinary integer."""
 
+import operator
 from typing import Any
 
+from .integers import Computed
 from .step import Symbolic, refuse, step
 from .words import ANONYMOUS, SELF, words
 
@@ -27,7 +29,7 @@ class Anonymous(Symbolic):
         self.who = who
 
     def __eq__(self, other: object) -> Any:
-        if isinstance(other, (Forwarder, Member)):
+        if isinstance(other, (Forwarder, Member, Computed)):
             return NotImplemented
         if isinstance(other, int) and other >= 0:
             step.tell_apart([self.who], [int(other)])
@@ -91,6 +93,8 @@ class Forwarder(Symbolic):
     def __eq__(self, other: object) -> Any:
         if other is self or other is None:
             return other is self
+        if isinstance(other, Computed):
+            return NotImplemented
         if (signer := self.as_signer()) is not None:
             return signer == other
         if (who := who_of(other)) not in self._answers:
@@ -117,6 +121,8 @@ def who_of(process: Any) -> int:
         return process.who
     if process is MEMBER:
         MEMBER._refuse()
+    if isinstance(process, Computed):
+        process = operator.index(process)
     if type(process) is not int:
         refuse("a process is chosen by n or by something that is no id; name it with a Parameter[Id]")
     name_process(process)

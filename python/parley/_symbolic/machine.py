@@ -16,8 +16,10 @@ from ..values import Signed
 from .effects import EMIT, SEND, SIGN, alphabet
 from .fields import Shape, TallyField, note_empty_tallies, shape_of
 from .ids import id_of
+from .integers import Unlisted
+from .lookups import compare_hashed
 from .numbers import N, T
-from .plain import key_of, settled, walk
+from .plain import as_decoded, key_of, settled, walk
 from .rewrite import gathering_fields
 from .step import NotFollowed, Symbolic, place_in, refuse, shown, step
 from .words import ABSENT, ANONYMOUS, SELF, Numbering, words
@@ -25,8 +27,6 @@ from .words import ABSENT, ANONYMOUS, SELF, Numbering, words
 START, TIMER, MESSAGE, MONITOR_START, OUTPUT, PROPERTY = range(6)
 RETURNS, LEAVES_BOUNDS, THROWS, NOT_FOLLOWED = range(4)
 
-# More than these, and a message has too many values.
-_MOST_INTEGERS = 6
 _MOST_PATHS = 2000  # for one input
 
 
@@ -146,6 +146,7 @@ class Machine:
             built = part.layout.build(self._constants, {0: b""}, None)
             built._parley_values.update({"id": id_of(SELF)} if kind < MONITOR_START else {})
             if self._run(part, built, kind, item) is True and kind == PROPERTY and not step.problem:
+                compare_hashed()
                 return None
             if kind < MONITOR_START and "within_bounds" in self._hooks(part) and not built.within_bounds():
                 step.effects = [effect for effect in step.effects if effect[0] in (SEND, SIGN, EMIT)]
@@ -155,8 +156,9 @@ class Machine:
             else:
                 fields = self._fields_after(part, built, kind)
                 control = self._control_after(part, before.fields | fields if kind >= MONITOR_START else {})
+            compare_hashed()
             if ending == RETURNS:
-                self._learn_values()
+                self._instance.require_unchanged()
         except NotFollowed:
             pass
         except BaseException as error:  # noqa: BLE001 - sys.exit() in a handler is a finding too
@@ -210,10 +212,14 @@ class Machine:
                     refuse(f"{name} is assigned, which is no field of the state; annotate it in the class")
                 continue
             old = part.contents.things[part.entry_of(name)] or field.default
-            if any(isinstance(one, (Symbolic, Signed)) for one in walk(value)):
+            symbolic = {type(one) for one in walk(value) if isinstance(one, (Symbolic, Signed))}
+            if symbolic == {Unlisted}:
+                fields[name] = part.contents.number((key_of(value := as_decoded(field.codec, value)),), (value,))
+            elif symbolic:
+                key = key_of(value := settled(value), True)
                 if "sorted" in marks_of(part.hints[name]):
                     refuse(f"{name} is Sorted and holds certificates or thresholds; leave Sorted out")
-                fields[name] = part.contents.number((key_of(value := settled(value), True),), (value,))
+                fields[name] = part.contents.number((key,), (value,))
             else:
                 new = field.codec.plain(value)
                 was = field.codec.load_plain(old) if kind == MESSAGE and type(old) is bytes and old != new else None
@@ -230,16 +236,6 @@ class Machine:
         key: Hashable = (part, frozenset(fields.items()), frozenset(step.epochs.items()), after.keys)
         return self._controls.number(key, after)
 
-    def _learn_values(self) -> None:
-        self._instance.require_unchanged()
-        if len({*words.values, *step.new_values}) > _MOST_INTEGERS:
-            refuse(
-                f"messages hold more than {_MOST_INTEGERS} integers; limit rounds and views with within_bounds, "
-                "and other fields with Literal"
-            )
-        for value in sorted(step.new_values):
-            words.learn(words.values, value)
-
 
 def ids_in(ids: Any) -> list[int]:
     if callable(ids) or isinstance(ids, str):
@@ -252,7 +248,7 @@ def _counts_messages(old: Any, new: Any) -> bool:
     olds, news = (list(one.values()) if isinstance(one, dict) else [one] for one in (old, new))
     if step.effects or any(type(one) is not int for one in olds + news):
         return False
-    return bool(sum(news) == sum(olds) + 1 and max(news, default=0) > max(*words.values, 1))
+    return bool(sum(news) == sum(olds) + 1 and max(news, default=0) > max(*words.given, *words.in_messages, 1))
 
 
 def _describe_path(ending: int, control: int, problem: str, fields: dict[int, int]) -> dict[str, Any]:

@@ -2,10 +2,12 @@
 
 import functools
 import math
+import operator
 from fractions import Fraction
 from typing import Any
 
 from .ids import name_process
+from .integers import Computed
 from .step import Symbolic, refuse, step
 from .words import COUNTER, PARAMETER, Constraint, words
 
@@ -40,8 +42,8 @@ def _normalised(parts: tuple[tuple[int, Any], ...], is_strict: bool) -> Constrai
 def terms_of(value: object) -> Terms:
     if isinstance(value, Number):
         return value.terms
-    if isinstance(value, int):
-        return {ONE: int(value)}
+    if isinstance(value, (int, Computed)):
+        return {ONE: int(operator.index(value))}
     if isinstance(value, float) and math.isfinite(value) and (value * 1024).is_integer():
         return {ONE: Fraction(value)}
     refuse("a threshold has a part that is no integer; multiply the comparison out, as in 3 * count > 2 * self.n")
@@ -128,6 +130,9 @@ class Number(Symbolic):
 
     def __neg__(self) -> Any:
         return number(_sum({}, self.terms, -1), self._is_rounded)
+
+    def __abs__(self) -> Any:
+        return self if self >= 0 else -self
 
     def __mul__(self, other: object) -> Any:
         return self._times(_constant(other))

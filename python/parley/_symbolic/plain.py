@@ -15,9 +15,10 @@ from .._records import is_frozen
 from .._types import marks_of
 from ..values import Certificate, Signed
 from .ids import ITSELF
+from .integers import Distinct, Unlisted, admit, integers_for
 from .numbers import Number
 from .step import Symbolic, refuse, step
-from .words import SELF, words
+from .words import SELF, Name, words
 
 _ATOMS = (int, bool, str, bytes, float, types.NoneType)
 # A location has a path for each message, and a tally a counter for each value.
@@ -53,6 +54,8 @@ def key_of(value: Any, is_kept: bool = False) -> Hashable:
         return type(value), value
     if isinstance(value, Formed):
         return key_of(value.body), value.quorums
+    if isinstance(value, Unlisted):
+        return words.sorts[value.field].fields, value.number
     if is_kept and (value is ITSELF or (isinstance(value, Number) and not value.has_counts())):
         step.tell_apart([SELF] if value is ITSELF else [])
         return None if value is ITSELF else frozenset(value.terms.items())
@@ -92,19 +95,75 @@ def settled(value: Any) -> Any:
     return new if type(value) is list else record(type(value), new)
 
 
-def widen_to(value: object) -> None:
+def _with_integers(value: Any, replace: Callable[[Any], Any]) -> Any:
+    if type(value) in (int, Unlisted):
+        return replace(value)
+    if not (parts := [_with_integers(part, replace) for part in parts_of(value)]):
+        return value
+    if isinstance(value, dict):
+        made = copy.copy(value)
+        made.clear()
+        dict.update(made, zip(parts[: len(value)], parts[len(value) :]))
+        return made
+    if isinstance(value, collections.deque):
+        return collections.deque(parts, value.maxlen)
+    return type(value)(parts) if type(value) in (list, set, frozenset) else record(type(value), parts)
+
+
+def as_decoded(codec: Any, value: Any) -> Any:
+    """What the codec makes of it, which may be in another order. Nothing in it is symbolic but unlisted integers."""
+    taken = {part for part in walk(value) if type(part) is int}
+    numbers: dict[Hashable, int] = {}
+    unlisted: dict[int, Unlisted] = {}
+    for part in walk(value):
+        if isinstance(part, Unlisted) and key_of(part) not in numbers:
+            number = part.number if part.number not in taken else max(taken) + 1
+            numbers[key_of(part)], unlisted[number] = number, part
+            taken.add(number)
+    if not numbers:
+        return codec.load_plain(codec.plain(value))
+    data = codec.plain(_with_integers(value, lambda one: numbers.get(key_of(one), one)))
+    return _with_integers(codec.load_plain(data), lambda one: unlisted.get(one, one))
+
+
+def size_of_keys(keys: Sequence[Any]) -> Any:
+    unlisted = [part for key in keys for part in walk(key) if isinstance(part, Unlisted)]
+    return Distinct(len(keys), unlisted) if unlisted else len(keys)
+
+
+def use_key(name: Name, key: object) -> None:
+    """In a tally. An unlisted integer may be any other key that the code uses there, so it is compared with them."""
+    known = key_of(key)
+    if words.has_unlisted and known not in (used := words.keys_used.setdefault((name[0], len(name)), {})):
+        list(used.values()).count(key)
+        used[known] = key
+
+
+def _integers_in(value: Any, prefix: str, field: str = "") -> Iterator[tuple[str, Any]]:
+    """Each with its field, as values_of() names it."""
+    if type(value) in (int, Unlisted):
+        yield prefix + field, value
+    elif isinstance(value, Formed):
+        yield from _integers_in(value.body, prefix, field)
+    else:
+        names = fields_of(type(value)) if is_record(type(value)) else itertools.repeat(field)
+        for name, part in zip(names, parts_of(value)):
+            yield from _integers_in(part, prefix, name)
+
+
+def widen_to(value: object, prefix: str = "") -> None:
     """Call it for a message or an entry that is not among those listed."""
-    missing = {part for part in walk(value) if type(part) is int} - set(words.values)
-    if not missing and not words.is_stale:
+    for field, integer in _integers_in(value, prefix):
+        admit(field, integer)
+    for _, integer in _integers_in(value, prefix):
+        if not words.is_stale and isinstance(integer, Unlisted):  # it may be meant for a Literal
+            integer.make_exact()
+    if not words.is_stale:
         refuse("this value does not fit the annotation of its message or tally")
-    step.new_values |= missing
 
 
-def entry_number(value: object, allowed: Sequence[int] | None = None) -> int:
-    number = words.entries.number(key_of(value), value)
-    if allowed is not None and number not in allowed:
-        widen_to(value)
-    return number
+def entry_number(value: object) -> int:
+    return words.entries.number(key_of(value), value)
 
 
 def bare(hint: Any) -> Any:
@@ -118,21 +177,33 @@ def is_id(hint: Any) -> bool:
     return "id" in marks_of(hint)
 
 
-def values_of(hint: Any, certify: Callable[[Any], list[Any]] | None, within: tuple[Any, ...] = ()) -> list[Any]:
-    """All of a type. `certify` gives the certificates for a statement; without it, values must be immutable."""
+def values_of(
+    hint: Any,
+    certify: Callable[[Any], list[Any]] | None,
+    prefix: str = "",
+    field: str = "",
+    within: tuple[Any, ...] = (),
+) -> list[Any]:
+    """All of a type. For a message, `certify` gives the certificates for a statement.
+
+    A tally gives its name as `prefix`, and its values must be immutable.
+    """
     hint = bare(hint)
     if (alternatives := alternatives_of(hint)) != (hint,):
-        return [value for one in alternatives for value in values_of(one, certify, within)]
+        return [value for one in alternatives for value in values_of(one, certify, prefix, field, within)]
     cls, arguments = get_origin(hint), get_args(hint)
     if hint is int or "nat" in marks_of(hint):
-        words.has_integers = True
-        return [value for value in words.values if value >= 0 or hint is int]
+        numbered = [(one if type(one) is int else one.number, one) for one in integers_for(prefix + field, not prefix)]
+        numbered = [(number, one) for number, one in numbered if number >= 0 or hint is int]
+        words.in_messages.update(number for number, _ in numbered if not prefix)
+        return [one for _, one in numbered]
     if hint in (bool, None, types.NoneType):
         return [False, True] if hint is bool else [None]
     if cls is Literal or (isinstance(hint, enum.EnumType) and not issubclass(hint, enum.Flag)):
         return list(arguments or hint)
     if cls is Certificate and certify:
-        return [Certificate()] + [one for body in values_of(arguments[0], certify, within) for one in certify(body)]
+        bodies = values_of(arguments[0], certify, prefix, field, within)
+        return [Certificate()] + [one for body in bodies for one in certify(body)]
     is_tuple = cls is tuple and ... not in arguments
     is_plain = cls is None and is_record(hint) and not issubclass(hint, dict) and (certify or is_frozen(hint))
     if not is_tuple and (not is_plain or hint in within):
@@ -141,7 +212,8 @@ def values_of(hint: Any, certify: Callable[[Any], list[Any]] | None, within: tup
             f"a message or a tally holds {what}"
             + ("" if is_id(hint) else " bool, int, Literal, enums, certificates, and frozen classes of those")
         )
-    parts = [values_of(one, certify, (*within, hint)) for one in (arguments if is_tuple else fields_of(hint).values())]
+    named = [(field, one) for one in arguments] if is_tuple else fields_of(hint).items()
+    parts = [values_of(one, certify, prefix, name, (*within, hint)) for name, one in named]
     found = list(itertools.islice(itertools.product(*parts), MOST_VALUES + 1))
     if len(found) > MOST_VALUES:
         refuse(f"a message has more than {MOST_VALUES} values; narrow its fields with Literal")
@@ -160,6 +232,8 @@ def text_of(value: Any, in_full: bool = False) -> str:
         return f"{{votes: [{votes if value.quorums else forged}]}}" if in_full else "_"
     if type(value) is Signed:
         return text_of(value.body, in_full) + " signed by $signer" * in_full
+    if isinstance(value, Unlisted):
+        return str(value.number)
     if isinstance(value, enum.Enum):
         return "".join(word[:1].upper() + word[1:].lower() for word in value.name.split("_"))
     if type(value) in _ATOMS:

@@ -5,7 +5,6 @@ Whatever is not rewritten is safe by default: a tally refuses to be iterated, an
 
 import ast
 import copy
-import re
 import types
 from typing import Any
 
@@ -14,9 +13,9 @@ from .step import rewritten
 
 _CONSUMERS = {"len", "list", "tuple", "sum", "set", "frozenset", "any", "all", "min", "max", "Counter"}
 _CONTAINERS = {"set", "frozenset", "dict", "list", "defaultdict", "Counter", "Certificate"}
+_OF_SETS = (ast.BitOr, ast.BitAnd, ast.BitXor, ast.Sub)
 
 gathering_fields: set[str] = set()  # that are assigned the result of plus()
-copying_fields: set[str] = set()  # that are assigned something other than a constant, or whose methods are called
 
 
 def _hook(name: str, *arguments: ast.expr) -> ast.Call:
@@ -25,6 +24,10 @@ def _hook(name: str, *arguments: ast.expr) -> ast.Call:
 
 def _refusal(why: str) -> ast.Call:
     return _hook("refuse", ast.Constant(why))
+
+
+def _of_source(body: ast.expr) -> ast.Lambda:
+    return ast.Lambda(ast.arguments([], [ast.arg("_parley_source")], None, [], [], None, []), body)
 
 
 def _is_fresh(node: ast.expr) -> bool:
@@ -38,29 +41,6 @@ def _is_fresh(node: ast.expr) -> bool:
             name = name_read_by(node.func)
             return name in _CONTAINERS and not node.keywords and len(node.args) <= (name == "defaultdict")
     return isinstance(node, (ast.Constant, ast.Set, ast.List))
-
-
-def _is_literal(node: ast.expr) -> bool:
-    match node:
-        case ast.Tuple() | ast.List() | ast.Set():
-            return all(map(_is_literal, node.elts))
-        case ast.UnaryOp():
-            return _is_literal(node.operand)
-    return name_read_by(node).isupper() or (isinstance(node, ast.Constant) and type(node.value) is int)
-
-
-def _constant_in(node: ast.expr) -> ast.expr | None:
-    """What gives its value, if it is a literal or may be a parameter."""
-    match node:
-        case ast.Attribute(value=ast.Name(id="self"), attr=name) if not name.isupper():
-            return _hook("parameter", ast.Constant(name))
-    return copy.deepcopy(node) if _is_literal(node) else None
-
-
-def _field_in(text: str) -> str:
-    """The field with which an expression begins. A size counts as a field that copies nothing."""
-    found = re.match(r"self\.(\w+)|(len)\(", text)
-    return found[1] or found[2] if found else ""
 
 
 def _additions(body: list[ast.stmt]) -> list[tuple[ast.expr, Any, str]] | None:
@@ -137,8 +117,6 @@ class _Rewriter(ast.NodeTransformer):
         name = name_read_by(node.func)
         if name == "super" and not node.args:
             return node
-        if node.args:
-            copying_fields.add(_field_in(ast.unparse(node.func)))
         is_default = name == "setdefault" and len(node.args) == 2 and _is_fresh(node.args[1])
         self.generic_visit(node)
         if is_default:
@@ -151,8 +129,7 @@ class _Rewriter(ast.NodeTransformer):
         if any(isinstance(one, ast.NamedExpr) for one in ast.walk(node)):
             return node
         source, node.generators[0].iter = node.generators[0].iter, ast.Name("_parley_source", ast.Load())
-        arguments = ast.arguments([], [ast.arg("_parley_source")], None, [], [], None, [])
-        return ast.copy_location(_hook("each", ast.Lambda(arguments, ast.copy_location(node, place)), source), place)
+        return ast.copy_location(_hook("each", _of_source(ast.copy_location(node, place)), source), place)
 
     def visit_ListComp(self, node: ast.ListComp) -> ast.AST:
         self.generic_visit(node)
@@ -164,14 +141,45 @@ class _Rewriter(ast.NodeTransformer):
 
     def visit_Set(self, node: ast.Set) -> ast.AST:
         self.generic_visit(node)
-        return node if all(map(_is_literal, node.elts)) else _hook("set", ast.List(node.elts, ast.Load()))
+        return _hook("set", ast.List(node.elts, ast.Load()))
+
+    def visit_Dict(self, node: ast.Dict | ast.DictComp) -> ast.AST:
+        self.generic_visit(node)
+        return _hook("searched", node)
+
+    visit_DictComp = visit_Dict
+
+    def visit_Subscript(self, node: ast.Subscript) -> ast.AST:
+        self.generic_visit(node)
+        node.value = _hook("indexed", node.value, ast.Constant(isinstance(node.ctx, ast.Load)))
+        return node
+
+    def visit_BinOp(self, node: ast.BinOp) -> ast.AST:
+        self.generic_visit(node)
+        if isinstance(node.op, _OF_SETS):
+            node.left, node.right = _hook("searched", node.left), _hook("searched", node.right)
+        return node
+
+    def visit_AugAssign(self, node: ast.AugAssign) -> ast.AST:
+        target = copy.copy(node.target)
+        self.generic_visit(node)
+        if isinstance(node.op, _OF_SETS):
+            target.ctx = ast.Load()
+            is_plain = all(isinstance(one, (ast.Name, ast.Attribute, ast.expr_context)) for one in ast.walk(target))
+            node.value = _hook("searched", node.value, *[target] * is_plain)
+        return node
+
+    def visit_JoinedStr(self, node: ast.JoinedStr) -> ast.AST:
+        parts = [one for one in node.values if isinstance(one, ast.FormattedValue)]
+        values = [self.visit(one.value) for one in parts]
+        for at, part in enumerate(parts):
+            part.value = ast.Subscript(ast.Name("_parley_source", ast.Load()), ast.Constant(at), ast.Load())
+        return _hook("text", _of_source(node), *values)
 
     def visit_Assign(self, node: ast.Assign | ast.AnnAssign) -> ast.AST:
         targets = node.targets if isinstance(node, ast.Assign) else [node.target]
         if node.value and any(name_read_by(one) == "plus" for one in ast.walk(node.value)):
             gathering_fields.update(one.attr for at in targets for one in ast.walk(at) if isinstance(one, ast.Attribute))
-        if node.value and not _is_literal(node.value) and not _is_fresh(node.value):
-            copying_fields.update(_field_in(ast.unparse(one)) for at in targets for one in getattr(at, "elts", [at]))
         is_fresh = node.value and len(targets) == 1 and not isinstance(targets[0], ast.Name) and _is_fresh(node.value)
         self.generic_visit(node)
         if is_fresh and node.value:
@@ -187,8 +195,8 @@ class _Rewriter(ast.NodeTransformer):
         return node
 
     def visit_Match(self, node: ast.Match) -> ast.AST:
-        values = [one.value for one in ast.walk(node) if isinstance(one, ast.MatchValue) and _is_literal(one.value)]
-        node.subject = _hook("subject", self.visit(node.subject), ast.List(copy.deepcopy(values), ast.Load()))
+        has_int = any(isinstance(one, ast.MatchClass) and name_read_by(one.cls) == "int" for one in ast.walk(node))
+        node.subject = _hook("subject", self.visit(node.subject), ast.Constant(has_int))
         for case in node.cases:
             pattern, case.pattern = case.pattern, ast.MatchAs()
             self.generic_visit(case)
@@ -196,9 +204,6 @@ class _Rewriter(ast.NodeTransformer):
         return node
 
     def visit_Compare(self, node: ast.Compare) -> ast.AST:
-        operands = [node.left, *node.comparators]
-        constants = [_constant_in(one) for one in operands]
-        texts = ["" if _is_literal(one) else ast.unparse(one) for one in operands]
         self.generic_visit(node)
         operands = [node.left, *node.comparators]
         if any(isinstance(one, (ast.Is, ast.IsNot)) for one in node.ops):
@@ -206,15 +211,9 @@ class _Rewriter(ast.NodeTransformer):
                 return _refusal("`is` in a chain of comparisons is not followed; join them with `and`")
             same = _hook("is", *operands)
             return same if isinstance(node.ops[0], ast.Is) else ast.UnaryOp(ast.Not(), same)
-        for at, relation in enumerate(node.ops):
-            for own, other in ((at, at + 1), (at + 1, at)):
-                if (literal := constants[other]) and texts[own]:
-                    # Of two neighbours with different results, one is the literal.
-                    above = isinstance(relation, (ast.Gt, ast.LtE) if own == at else (ast.Lt, ast.GtE))
-                    side = 0 if isinstance(relation, (ast.Eq, ast.NotEq, ast.In, ast.NotIn)) else 1 if above else -1
-                    details = map(ast.Constant, (side, texts[own], _field_in(texts[own])))
-                    operands[own] = _hook("compared", operands[own], literal, *details)
-        return ast.Compare(operands[0], node.ops, operands[1:])
+        last = _hook("container" if isinstance(node.ops[-1], (ast.In, ast.NotIn)) else "searched", operands.pop())
+        operands = [_hook("searched", one) for one in operands]
+        return ast.Compare(operands[0], node.ops, [*operands[1:], last])
 
     def visit_For(self, node: ast.For) -> ast.AST:
         if (node.lineno, node.col_offset) not in self._summations:

@@ -18,8 +18,9 @@ from .._wire import Stop
 from .calls import install_hooks
 from .cells import PRESENT, cell_of
 from .effects import alphabet, install_effects
+from .integers import Unlisted
 from .machine import Machine, ids_in
-from .plain import is_id
+from .plain import is_id, walk
 from .rewrite import compiled
 from .step import NotFollowed, refuse, shown, step
 from .words import ANONYMOUS, SELF, words
@@ -74,9 +75,7 @@ class Prover:
         self._machine = Machine(schema, self._instance)
         self._described = schema.describe()
         self._globals = Globals()
-        hints = [one for layout in (*schema.roles, schema.monitor) for one in hints_of(layout.cls).items()]
-        sizes_and_ids = {"n", "t", *[name for name, hint in hints if is_id(hint)]}
-        words.parameters = {name: one for name, one in self._instance.constants.items() if name not in sizes_and_ids}
+        words.is_byzantine = self._described["tolerates_byzantine"]
         # A protocol without a resilience still has a few processes.
         words.most_names = max(self._described["resilience"] + 1, 3)
 
@@ -98,7 +97,9 @@ class Prover:
 
     def _begin(self, values: list[int]) -> dict[str, Any]:
         schema, trusted = self._schema, self._name_processes()
-        words.values = words.values or list(dict.fromkeys(values)) or [0, 1]
+        words.given = list(dict.fromkeys(values)) or [0, 1]
+        for keys in words.keys.values():  # they are learned again, as plain integers
+            keys[:] = [key for key in keys if not any(type(one) is Unlisted and one.is_exact() for one in walk(key))]
         words.begin()
         self._machine.begin()
         self._globals = Globals()  # with the tallies in their classes
@@ -109,7 +110,7 @@ class Prover:
             "resilience": self._described["resilience"],
             "byzantine": self._described["tolerates_byzantine"],
             "uniform": self._described["uniform"],
-            "values": sorted(words.values) if words.has_integers else [],
+            "values": sorted(words.in_messages),
             "properties": [[one["name"], one["kind"] == "always", _obstacle(one)] for one in schema.properties],
             "left_out": [one["name"] for one in schema.properties if one["kind"] == "sometimes"],
             "correct": [[cell_of(("monitor correct", 0)), PRESENT]],

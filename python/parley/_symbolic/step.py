@@ -78,8 +78,8 @@ class Step:
         self.effects: list[tuple[int, int, int]] = []
         self.draws: list[int] = []
         self.route = 0
-        self.new_values: set[int] = set()
-        self.equated: dict[str, set[int]] = {}  # by expression, the constants for which it was tested
+        self.hashed: dict[tuple[str, int], Any] = {}  # unlisted integers, and the keys that they may equal (lookups.py)
+        self.hashed_keys: list[Any] = []
         self.place: tuple[str, int] | None = None
         self.problem = ""
 

@@ -17,7 +17,7 @@ from .cells import (
     write,
 )
 from .ids import MEMBER, Anonymous, Forwarder, who_of
-from .plain import entry_number, key_of, walk
+from .plain import entry_number, key_of, use_key, walk, widen_to
 from .step import Symbolic, Writes, refuse, step
 from .words import ABSENT, Name, Pattern, words
 
@@ -49,6 +49,13 @@ def elements_of(others: object) -> list[Any]:
     if not isinstance(others, (set, frozenset, list, tuple)):
         refuse("a tally is merged with another; keep them apart, and take len(one | other)")
     return list(others)
+
+
+def _operand(others: object) -> object:
+    """Unlike a method, an operator takes only a set."""
+    if isinstance(others, (list, tuple)):
+        raise TypeError
+    return others
 
 
 class Bag(Symbolic):
@@ -189,7 +196,7 @@ class Senders(Members, Stored):
 
     def _with(self, others: object, entry: int) -> Any:
         made = self.copy()
-        for process in elements_of(others):
+        for process in elements_of(_operand(others)):
             write(who_of(process), self._cell, entry, made.writes)
         return made
 
@@ -214,11 +221,11 @@ class SenderSet(Senders):
             self.add(process)
 
     def __ior__(self, others: object) -> Any:
-        self.update(others)
+        self.update(_operand(others))
         return self
 
     def __isub__(self, others: object) -> Any:
-        for process in elements_of(others):
+        for process in elements_of(_operand(others)):
             self.discard(process)
         return self
 
@@ -255,7 +262,9 @@ class Votes(Stored):
         return self.get(process)
 
     def __setitem__(self, process: object, value: object) -> None:
-        self._put(process, self._cell, entry_number(value, self._entries))
+        if (entry := entry_number(value)) not in self._entries:
+            widen_to(value, f"{self.name[0]}.")
+        self._put(process, self._cell, entry)
 
     def setdefault(self, process: object, value: object = None) -> Any:
         if process not in self:
@@ -288,7 +297,7 @@ class Pairs(Stored):
     def _cell_for(self, element: Any) -> int:
         if type(element) is not tuple:
             self._refuse()
-        key_of(rest := element[: self._position] + element[self._position + 1 :])
+        use_key(self.name, rest := element[: self._position] + element[self._position + 1 :])
         words.learn_key(self.name, rest)
         return cell_of((*self.name, rest))
 
@@ -304,7 +313,7 @@ class Pairs(Stored):
             self.add(element)
 
     def __ior__(self, others: object) -> Any:
-        self.update(others)
+        self.update(_operand(others))
         return self
 
 

@@ -1,7 +1,7 @@
 """The numbers by which the engine knows things, and what has been learned about the code."""
 
 from collections.abc import Callable, Hashable
-from typing import Any
+from typing import Any, NamedTuple
 
 SELF, ANONYMOUS, ALL_OTHERS = -2, -1, -3
 ABSENT = 0
@@ -11,6 +11,15 @@ Constraint = tuple[tuple[tuple[int, int], ...], int]  # terms + constant >= 0
 Test = tuple[int, int, bool]  # a cell, a value, and whether they must be equal
 Pattern = frozenset[frozenset[Test]]
 Name = tuple[Any, ...]  # of a tally: its field, its keys, and how often each part has been emptied
+
+
+class Sort(NamedTuple):
+    """What the code tells apart among the integers of some fields, which it mixes (integers.py)."""
+
+    fields: frozenset[str]
+    is_open: bool  # they may hold any integer, and not only the exact ones
+    exact: frozenset[int]
+    cuts: frozenset[int]  # at which a range begins
 
 
 class Numbering:
@@ -49,7 +58,7 @@ class Words:
         # Lessons. Paths that were found without one are wrong, so the search then begins anew.
         self.is_stale = False
         self.names: list[int] = []
-        self.values: list[int] = []
+        self.sorts: dict[str, Sort] = {}  # by field
         self.counts: list[str] = []  # the integer fields that count messages
         self.compounds: list[Pattern] = []  # of counters that span several cells
         self.quorums: list[Any] = []  # for which certificates in messages are tested
@@ -59,10 +68,15 @@ class Words:
         # What the paths so far rely on.
         self.listed: set[Name] = set()
         self.taken_for_filled: set[str] = set()
+        self.integers: dict[str, list[Any]] = {}  # by field
+        self.in_messages: set[int] = set()
+        self.tally_values: dict[Any, list[Any]] = {}  # that the entries of a field may have
+        self.keys_used: dict[Name, dict[Hashable, Any]] = {}
 
         self.most_names = 0
-        self.has_integers = False
-        self.parameters: dict[str, Any] = {}  # but for n, t and ids
+        self.given: list[int] = []  # the integers with which each field begins
+        self.is_byzantine = True
+        self.has_unlisted = False
         self.ask: Callable[[list[list[Constraint]]], list[bool]] = lambda conditions: []
 
     def learn(self, lessons: list[Any], lesson: object) -> None:
@@ -85,6 +99,7 @@ class Words:
 
     def begin(self) -> None:
         self.is_stale, self.listed, self.taken_for_filled, self.comparisons = False, set(), set(), Numbering()
+        self.integers, self.in_messages, self.tally_values, self.keys_used = {}, set(), {}, {}
         for numbering in (self.variables, self.statements, self.outputs, self.timers, self.facts):
             numbering.told = 0
 

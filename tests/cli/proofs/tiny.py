@@ -52,6 +52,8 @@ KEYED = "by: collections.defaultdict[int, set[Id]]"
 CRASHES = "\ntolerates_byzantine = False"
 TIMER = "late: bool\ndef on_timer(self):\n    self.late = True"
 BOUNDED = "view: int\ndef within_bounds(self):\n    return self.view < 1"
+VOTES = "votes: dict[Id, int]"
+LARGE = "bad = self.t > 1 and "  # so that the runs after a proof do not show it
 ON_PONG = "\ndef on_pong(self, sender, pong: Pong):\n    self.emit(0)"
 
 # A name, the property, the members and the handler.
@@ -61,6 +63,11 @@ RIGHT = [
     ("views_of_a_dict", "quiet", KEYED, "self.by[value].add(sender)\nbad = not self.by.values() or value not in self.by.keys()"),
     ("cancelled_timer", "quiet", TIMER, "self.set_timer(5)\nself.cancel_timer()\nbad = self.late"),
     ("endless_views", "quiet", BOUNDED, "bad = self.view < 0\nself.view += 1"),
+    ("arithmetic_in_a_range", "quiet", "", "bad = 0 <= value < 3 and value % 3 + (1 - value) != 1"),
+    ("arithmetic_without_lies", "quiet", CRASHES, "bad = value % 4 == 3"),
+    ("sum_of_bits", "quiet", VOTES, "if value in (0, 1):\n    self.votes[sender] = value\nbad = sum(self.votes.values()) > self.t"),
+    ("leader_of_any_view", "quiet", "", "bad = sender == value % self.n and value == 0 and sender != 0"),
+    ("logged_text", "quiet", SEEN, ADD + "logging.info(f'{sender} sends {value}, which makes {len(self.seen)}')"),
     ("all_correct_others", "loud", SEEN, ADD + "bad = len(self.seen) >= self.n - self.t - 1"),
     ("all_that_stay_up", "loud", SEEN + CRASHES, ADD + "bad = len(self.seen) >= self.n - self.t - 1"),
 ]
@@ -88,6 +95,28 @@ FLAWED = [
     ("negative_value", "quiet", "", "bad = value < -5"),
     ("value_of_a_parameter", "quiet", "key: Parameter[int] = 4711", "bad = value == self.key"),
     ("value_in_a_field", "quiet", "last: int", "bad = self.last == 4711\nself.last = value"),
+    ("value_above_n", "quiet", "", LARGE + "value > self.n"),
+    ("residue", "quiet", "", LARGE + "value % 4 == 3"),
+    ("quotient_above_n", "quiet", "", LARGE + "value // 20 > self.n"),
+    ("value_as_a_divisor", "quiet", "", LARGE + "1 // (value - 9) > 5"),
+    ("leader_of_a_late_view", "quiet", "", LARGE + "sender == value % self.n and sender not in (0, 1)"),
+    ("bound_in_a_variable", "quiet", "", "limit = 9\n" + LARGE + "value > limit"),
+    ("bound_in_a_field", "quiet", "limit: int = 9", LARGE + "value > self.limit"),
+    ("bound_of_a_kept_value", "quiet", "last: int", LARGE + "self.last > 9\nself.last = value"),
+    ("bound_in_a_builtin", "quiet", "", LARGE + "max(value, 9) != 9"),
+    ("value_in_a_range", "quiet", "", LARGE + "value in range(5, 8)"),
+    ("value_in_a_dict", "quiet", "", LARGE + "{5: True}.get(value, False)"),
+    ("value_in_two_sets", "quiet", "", "some = {7, 8}\nsome &= {value}\n" + LARGE + "bool(some)"),
+    ("constant_among_values", "quiet", "values: set[int]", LARGE + "7 in self.values\nself.values.add(value)"),
+    ("constant_among_keys", "quiet", KEYED, "self.by[value].add(sender)\n" + LARGE + "len(self.by[7]) > 0"),
+    ("constant_among_votes", "quiet", VOTES, "self.votes[sender] = value\n" + LARGE + "9 in self.votes.values()"),
+    ("three_values", "quiet", "values: set[int]", "self.values.add(value)\n" + LARGE + "len(self.values) > 2"),
+    ("two_large_values", "quiet", "last: int", LARGE + "min(value, self.last) > 5 and value != self.last\nself.last = value"),
+    ("key_of_no_member", "quiet", VOTES + "\nd: collections.defaultdict[int, bool]", "sum(1 for one in self.votes.values() if self.d[one])\n" + LARGE + "not self.d"),
+    ("tally_of_no_member", "quiet", VOTES + "\n" + KEYED, "any(len(self.by[one]) > self.t for one in self.votes.values())\n" + LARGE + "1 not in self.by"),
+    ("iterator_in_a_loop", "quiet", VOTES, "once = iter([1])\nself.votes[sender] = value\n" + LARGE + "sum(1 for _ in self.votes.values() for _ in once) == 1 < len(self.votes)"),
+    ("union_with_a_list", "quiet", SEEN, "if self.t > 1:\n    self.seen = self.seen | [sender]"),
+    ("timer_by_an_equal_name", "loud", "on: bool\ndef on_timer(self, which: int):\n    self.emit(0)", "if not self.on:\n    self.on = True\n    self.set_timer(5, 1)\n    self.cancel_timer(True if self.t > 1 else 0)"),
     ("value_as_an_index", "quiet", "", "[0, 1][value]"),
     ("timer", "quiet", TIMER, "self.set_timer(5)\nbad = self.late"),
     ("negative_delay", "quiet", TIMER, "self.set_timer(3 - self.t)"),

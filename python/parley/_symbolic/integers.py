@@ -1,0 +1,232 @@
+"""The integers that a Byzantine process can put into messages: a few exact ones, and one for each range of the others.
+
+Whatever the code compares an unlisted integer with divides its range, until each comparison has one result for the
+whole range. Other results are left open. Two unlisted integers of one range count as equal, which is why a verdict
+lists the integers.
+"""
+
+import itertools
+import math
+import operator
+from collections.abc import Callable
+from typing import Any
+
+from .step import Symbolic, refuse, step
+from .words import Sort, words
+
+# Of one field. Each multiplies the messages and the locations.
+_MOST_INTEGERS = 6
+
+
+def sort_of(field: str, is_open: bool = False) -> Sort:
+    """`is_open` is for a field of a message, as opposed to one of a tally."""
+    if field not in words.sorts:
+        is_open = is_open and words.is_byzantine
+        exact = words.given[1:] if words.is_byzantine else words.given
+        words.sorts[field] = Sort(frozenset([field]), is_open, frozenset(exact), frozenset())
+        words.has_unlisted |= is_open
+    return words.sorts[field]
+
+
+def _range_of(sort: Sort, member: int) -> tuple[float, float]:
+    """Without its end."""
+    low = max([cut for cut in sort.cuts if cut <= member], default=-math.inf)
+    return low, min([cut for cut in sort.cuts if cut > member], default=math.inf)
+
+
+def _unlisted_in(sort: Sort, low: float, high: float) -> float:
+    return high - low - sum(low <= one < high for one in sort.exact)
+
+
+def _integers_of(sort: Sort) -> list[int]:
+    """The choice for a range stays while that range shrinks around it."""
+    found, bounds = list(sort.exact), [-math.inf, *sorted(sort.cuts), math.inf]
+    tries = range(len(sort.exact) + 1)
+    for low, high in itertools.pairwise(bounds) if sort.is_open else ():
+        near = [words.given[0], *[int(max(low, 0)) + at for at in tries], *[int(min(high, 0)) - 1 - at for at in tries]]
+        found += [one for one in near if low <= one < high and one not in sort.exact][:1]
+    return sorted(found)
+
+
+def integers_for(field: str, is_open: bool) -> list[Any]:
+    """They stay the same until the search begins anew."""
+    if field not in words.integers:
+        ones = [Unlisted(field, one) for one in _integers_of(sort_of(field, is_open))]
+        words.integers[field] = [one.number if one.is_exact() else one for one in ones]
+    return words.integers[field]
+
+
+def _learn(sort: Sort) -> None:
+    if len(_integers_of(sort)) > _MOST_INTEGERS:
+        refuse(
+            f"the code tells more than {_MOST_INTEGERS} integers in messages apart; limit rounds and views with "
+            "within_bounds, and other fields with Literal"
+        )
+    words.is_stale |= any(words.sorts[field] != sort for field in sort.fields)
+    words.sorts.update(dict.fromkeys(sort.fields, sort))
+
+
+def _learn_exact(field: str, *integers: int) -> None:
+    _learn((sort := words.sorts[field])._replace(exact=sort.exact.union(integers)))
+
+
+def _join(field: str, other: str) -> None:
+    if (one := words.sorts[field]) != (two := words.sorts[other]):
+        _learn(Sort(one.fields | two.fields, one.is_open or two.is_open, one.exact | two.exact, one.cuts | two.cuts))
+
+
+def admit(field: str, integer: Any) -> None:
+    """Makes it one of those that the field may hold."""
+    if field not in words.sorts:
+        return
+    if isinstance(integer, Unlisted) and not integer.is_exact():
+        _join(field, integer.field)
+    elif not any(type(one) is int and one == integer for one in words.integers.get(field, ())):
+        _learn_exact(field, operator.index(integer))
+
+
+class Computed(Symbolic):
+    """Any integer. Each comparison goes both ways."""
+
+    _advice = (
+        "an integer that a Byzantine process may choose is computed with, or used as an index; first test that it is "
+        "one of a few, or annotate its field with Literal"
+    )
+
+    def _compare(self, other: Any, relation: Callable[[Any, Any], Any]) -> Any:
+        if not isinstance(other, (int, float, Symbolic)):
+            return NotImplemented
+        if step.for_all and isinstance(other, Symbolic) and not isinstance(other, Computed):  # it may be each member
+            self._refuse()
+        return step.fork([False, True])
+
+    def _compute(self, function: Callable[..., Any], *others: Any) -> Any:
+        return Computed() if all(isinstance(one, (int, Symbolic)) for one in others) else self._refuse()
+
+    def __bool__(self) -> bool:
+        return bool(self != 0)
+
+    __hash__ = Symbolic._refuse
+
+
+class Unlisted(Computed):
+    """Each integer of its range that is not exact. A scenario has `number` in its place."""
+
+    def __init__(self, field: str, number: int) -> None:
+        self.field, self.number = field, number
+
+    def _range(self) -> tuple[float, float]:
+        return _range_of(words.sorts[self.field], self.number)
+
+    def is_exact(self) -> bool:
+        sort = words.sorts[self.field]
+        return self.number in sort.exact or _unlisted_in(sort, *self._range()) == 1
+
+    def make_exact(self) -> bool:
+        """False if its range has too many."""
+        sort, (low, high) = words.sorts[self.field], self._range()
+        if not self.is_exact() and _unlisted_in(sort, low, high) - 1 + len(_integers_of(sort)) <= _MOST_INTEGERS:
+            _learn_exact(self.field, *range(int(low), int(high)))
+        return self.is_exact()
+
+    def require_neighbours(self, least: int) -> None:
+        """So many integers of its range get listed, if it has them."""
+        sort, (low, high) = words.sorts[self.field], self._range()
+        if not self.is_exact() and sum(low <= one < high for one in _integers_of(sort)) < least:
+            _learn_exact(self.field, self.number)
+
+    def _divide(self, other: float, relation: Callable[[Any, Any], Any]) -> None:
+        sort, (low, high) = words.sorts[self.field], self._range()
+        if relation is operator.eq:
+            if low <= other < high and other == int(other):
+                _learn_exact(self.field, int(other))
+            return
+        cut = math.ceil(other) if relation in (operator.lt, operator.ge) else math.floor(other) + 1
+        if low < cut < high and _unlisted_in(sort, low, cut) and _unlisted_in(sort, cut, high):
+            _learn(sort._replace(cuts=sort.cuts | {cut}))
+
+    def _compare(self, other: Any, relation: Callable[[Any, Any], Any]) -> Any:
+        if self.is_exact():
+            return relation(self.number, other)
+        if isinstance(other, Unlisted) and other.is_exact():
+            other = other.number
+        if isinstance(other, Unlisted):
+            _join(self.field, other.field)
+            if self.number != other.number:
+                return relation(self.number, other.number)
+            self.require_neighbours(2)
+            return relation is operator.eq or step.fork([False, True])
+        if isinstance(other, (int, float)):
+            if math.isfinite(other):
+                self._divide(other, relation)
+            return relation(self.number, other)
+        if isinstance(other, Symbolic) and self.make_exact():
+            return relation(self.number, other)
+        return super()._compare(other, relation)
+
+    def _compute(self, function: Callable[..., Any], *others: Any) -> Any:
+        return function(self.number, *others) if self.make_exact() else super()._compute(function, *others)
+
+    def __index__(self) -> int:
+        return self.number if self.make_exact() else int(self._refuse())
+
+    def __hash__(self) -> int:
+        step.hashed[self.field, self.number] = self
+        return hash(self.number)
+
+
+class Distinct(Symbolic):
+    """The size of a set or dict that holds unlisted integers. It takes enough integers to reach each bound."""
+
+    _advice = "the number of different integers from messages is used; compare it only with a small constant"
+
+    def __init__(self, size: int, unlisted: list[Unlisted]) -> None:
+        self.size, self._unlisted = size, unlisted
+
+    def _compare(self, other: Any, relation: Callable[[Any, Any], Any]) -> Any:
+        if isinstance(other, Distinct):
+            return relation(self.size, other.size)
+        if not isinstance(other, int):
+            self._refuse()
+        for one in self._unlisted:
+            one.require_neighbours(other + (relation not in (operator.lt, operator.ge)))
+        return relation(self.size, other)
+
+    def __bool__(self) -> bool:
+        return True
+
+
+def _comparing(relation: Callable[[Any, Any], Any]) -> Callable[..., Any]:
+    return lambda self, other: self._compare(other, relation)
+
+
+def _computing(function: Callable[..., Any]) -> Callable[..., Any]:
+    return lambda self, *others: self._compute(function, *others)
+
+
+def _install(name: str, is_refused: Callable[[Any], Any], error: type[Exception]) -> None:
+    """An operator, which raises for some right operands."""
+
+    def apply(left: Any, right: Any) -> Any:
+        if is_refused(right):
+            raise error
+        function = getattr(operator, f"__{name}__")
+        if isinstance(left, Computed):
+            return left._compute(function, right)
+        return right._compute(lambda own, other: function(other, own), left)
+
+    setattr(Computed, f"__{name}__", apply)
+    setattr(Computed, f"__r{name}__", lambda self, other: apply(other, self))
+
+
+for _name in ("eq", "lt", "le", "gt", "ge"):
+    for _class in (Computed, Distinct):
+        setattr(_class, f"__{_name}__", _comparing(getattr(operator, _name)))
+for _name in ("neg", "abs", "invert"):
+    setattr(Computed, f"__{_name}__", _computing(getattr(operator, _name)))
+for _name in ("add", "sub", "mul", "and", "or", "xor"):
+    _install(_name, lambda right: False, ValueError)
+for _name in ("floordiv", "mod"):
+    _install(_name, lambda right: right == 0, ZeroDivisionError)
+for _name in ("lshift", "rshift"):
+    _install(_name, lambda right: right < 0, ValueError)

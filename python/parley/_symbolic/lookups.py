@@ -1,0 +1,68 @@
+"""Sets and dicts compare no keys with different hashes, so an unlisted integer would not learn which it may equal.
+
+Rewritten code therefore notes the keys of those that it uses, and the end of the step compares them.
+"""
+
+import collections
+from collections.abc import ItemsView, KeysView
+from typing import Any
+
+from .integers import Computed, Unlisted
+from .plain import walk
+from .step import step
+from .words import words
+
+HASHED = (set, frozenset, dict, KeysView, ItemsView)
+
+
+class _Lookup:
+    """In the place of a container, for one `in` or [] of the code."""
+
+    def __init__(self, whole: Any) -> None:
+        self._whole = searched(whole)
+
+    def __contains__(self, key: Any) -> bool:
+        if type(whole := self._whole) is range:
+            return whole.start <= key < whole.stop if isinstance(key, Computed) and whole.step == 1 else key in whole
+        step.hashed_keys.append(key)
+        return key in whole
+
+    def __getitem__(self, key: object) -> Any:
+        # A loop over a tally also runs for elements that have no member.
+        if key not in self and type(self._whole) is collections.defaultdict:
+            step.change()
+        return self._whole[key]
+
+    def __setitem__(self, key: object, value: object) -> None:
+        step.hashed_keys.append(key)
+        self._whole[key] = value
+
+    def __delitem__(self, key: object) -> None:
+        step.hashed_keys.append(key)
+        del self._whole[key]
+
+
+def searched(value: Any, *others: Any) -> Any:
+    """Returns the first."""
+    if words.has_unlisted:
+        for part in walk([value, *others]):
+            if isinstance(part, HASHED):
+                step.hashed_keys += part
+    return value
+
+
+def container(value: Any) -> Any:
+    return _Lookup(value) if words.has_unlisted and isinstance(value, (*HASHED, range)) else searched(value)
+
+
+def indexed(value: Any, is_read: bool) -> Any:
+    if not (words.has_unlisted or step.for_all) or not isinstance(value, dict):
+        return value
+    return _Lookup(value) if is_read or not step.for_all else searched(value)  # a summation adds under its own keys
+
+
+def compare_hashed() -> None:
+    if step.hashed:
+        numbers = [part for part in walk(step.hashed_keys) if isinstance(part, (int, float, Unlisted))]
+        for unlisted in list(step.hashed.values()):
+            numbers.count(unlisted)
