@@ -207,15 +207,29 @@ std::optional<std::string> decode(const Code& code, std::span<const Fragment> fr
 }
 
 std::optional<std::string> correct(const Code& code, std::span<const Fragment> fragments, std::uint32_t errors) {
-  if (fragments.size() < code.data + std::uint64_t{2} * errors || !fit_code(code, fragments)) return std::nullopt;
+  if (fragments.empty() || fragments.size() < code.data + std::uint64_t{2} * errors) return std::nullopt;
+  // Most fragments are right, so one of another length than the median is just a wrong one.
+  std::vector<Fragment> sized(fragments.begin(), fragments.end());
+  std::vector<std::size_t> lengths;
+  for (const Fragment& fragment : fragments) lengths.push_back(fragment.bytes.size());
+  std::ranges::sort(lengths);
+  const std::size_t length = lengths[lengths.size() / 2];
+  std::set<std::size_t> wrong;
+  for (Fragment& fragment : sized) {
+    if (fragment.bytes.size() != length) wrong.insert(fragment.index);
+    fragment.bytes.resize(length);
+  }
+  if (!fit_code(code, std::span<const Fragment>(sized))) return std::nullopt;
   return with_coder(code, [&]<class Coder>(const Coder& coder) -> std::optional<std::string> {
     std::vector<typename Coder::Block> blocks;
-    for (const Fragment& fragment : fragments) {
+    for (const Fragment& fragment : sized) {
       const std::span<const std::uint8_t> bytes = bytes_of(fragment.bytes);
       blocks.push_back({fragment.index, {bytes.begin(), bytes.end()}});
     }
-    const auto corrected = coder.decode_errors(*backend_for(bytes_in(fragments)), blocks);
-    if (!corrected || corrected->wrong.size() > errors) return std::nullopt;
+    const auto corrected = coder.decode_errors(*backend_for(bytes_in(sized)), blocks);
+    if (!corrected) return std::nullopt;
+    wrong.insert(corrected->wrong.begin(), corrected->wrong.end());
+    if (wrong.size() > errors) return std::nullopt;
     return payload_in(std::array{text_of(corrected->data)});
   });
 }

@@ -104,9 +104,6 @@ def decode(known: Mapping[int, bytes], data: int, fragments: int, errors: int = 
     if len(known) < data + 2 * errors or not all(0 <= index < fragments for index in known):
         return None
     parts = [(index, _bytes(one)) for index, one in known.items()]
-    if errors > 0:  # most fragments are right, so one of another length is just a wrong one
-        size = sorted(len(one) for _, one in parts)[len(parts) // 2]
-        parts = [(index, one if len(one) == size else bytes(size)) for index, one in parts]
     found = _run("decode", parts, data, fragments, errors)
     return found[0] if found else None
 

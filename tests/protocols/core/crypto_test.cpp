@@ -110,6 +110,17 @@ TEST(CryptoService, OneWrongFragmentTooManyGivesNothingWithinTheErrorsAllowed) {
   EXPECT_EQ(correct(code, all, 2), std::nullopt);
 }
 
+TEST(CryptoService, AFragmentOfAnotherLengthIsAWrongOne) {
+  const Code code{2, 7};
+  const std::vector<std::string> bytes = encode(code, "a payload of some bytes");
+  std::vector<Fragment> all;
+  for (std::uint32_t index = 0; index < 7; ++index) all.push_back({index, bytes[index]});
+  all[0].bytes.clear();
+  all[3].bytes += "more";
+  EXPECT_EQ(correct(code, all, 2), "a payload of some bytes");
+  EXPECT_EQ(correct(code, all, 1), std::nullopt);
+}
+
 // Where a byte no longer tells the fragments apart.
 TEST(CryptoService, MoreThan256FragmentsTakeSymbolsOfTwoBytes) {
   const Code code{86, 257};
