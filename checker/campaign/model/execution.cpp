@@ -163,6 +163,7 @@ Choices& Execution::begin_step(ProcessId self, std::optional<std::size_t> kind) 
   if (inspects_) watch_.before(world.locals[self.value]);
   prepare_cut(self);
   hurry_contained_step(world.taken_over.contains(self));
+  secret_detail::watch().was_read = false;
   return prepare_choices();
 }
 
@@ -177,6 +178,10 @@ void Execution::end_step(ProcessId self, Effects<Q>& effects) {
   coverage().byzantine_steps += is_in_a_liars_step() ? 1U : 0U;
   world.activity[self.value].last_step = ++world.steps;
   if (choices_->used() > 0) count_draws(self);
+  if (const bool has_read = secret_detail::watch().was_read; (has_read || world.secrets.has_keys()) &&
+                                                             has_adversary() && space_.options.copies_worlds &&
+                                                             !is_in_a_liars_step())
+    world.secrets.add_derived(std::as_const(world.locals[self.value].state.honest).ref(), has_read);
   last_step_ = {};
   for (Effect<Q>& effect : effects) {
     if constexpr (std::is_same_v<Q, Faulty>)
@@ -235,7 +240,8 @@ void Execution::send(const std::shared_ptr<const Payload>& payload, std::uint32_
   const std::size_t most = kFewPackets + kMostPerLink * space_.processes * space_.processes;
   if (world.in_flight.size() + world.held.size() > most && config_.liars.contains({from}))
     return void(++coverage().omitted);
-  if (!world.secrets.empty() && config_.liars.contains({to})) world.secrets.reveal(payload->message.ref());
+  if ((!world.secrets.empty() || world.secrets.has_keys()) && config_.liars.contains({to}))
+    world.secrets.reveal(payload->message.ref());
   world.in_flight.push_back({payload, from, to, world.activity[from].last_sent_kind - 1, world.packets++});
   Packet& packet = world.in_flight.back();
   if (model.fifo) packet.place = world.links[link_of(packet)].sent++;
@@ -270,12 +276,7 @@ void Execution::start(ProcessId self) {
   coverage().restarts += is_restart && !is_rewound(self) ? 1U : 0U;
   if (is_recorded(self)) record(is_restart ? EventKind::kRestart : EventKind::kStart, self);
   Choices& choices = begin_step(self, std::nullopt);
-  secret_detail::watch().was_read = false;
-  auto& effects = stepper_.start(self, world.locals[self.value], choices);
-  // It may have stored keys that follow from its own secret.
-  if (secret_detail::watch().was_read && has_adversary() && space_.options.copies_worlds && !is_in_a_liars_step())
-    world.secrets.add(std::as_const(world.locals[self.value].state.honest).ref());
-  end_step(self, effects);
+  end_step(self, stepper_.start(self, world.locals[self.value], choices));
 }
 
 void Execution::start_all(const ProcessSet& staying_down) {
@@ -308,6 +309,7 @@ void Execution::deliver(const Packet& packet) {
     item.again = packet.is_duplicate;
     item.variety = packet.kind;
   }
+  if (world.secrets.has_keys() && config_.liars.contains(payload.key.from)) world.secrets.reveal(payload.message.ref());
   Choices& choices = begin_step(to, packet.kind);
   if (observers_.effects != nullptr)  // the quick way below has another type of effects
     return end_step(to, stepper_.deliver(to, world.locals[packet.to], payload.key.from, payload.message, choices));
@@ -319,6 +321,7 @@ void Execution::inject(ProcessId from, ProcessId to, const std::shared_ptr<const
   ++coverage().deliveries;
   ++coverage().delivered_kinds[message->index()];
   if (model.gossips) pass_on(from, to, *message);
+  if (world.secrets.has_keys()) world.secrets.reveal(message->ref());
   end_step(to, begin_injection(from, to, world.locals[to.value], message));
 }
 

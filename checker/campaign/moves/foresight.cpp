@@ -37,10 +37,11 @@ std::vector<crypto::HashValue> hashes_of(const Execution& run, const Arrival& ar
 }
 
 // A correct process may store public values beside its keys. What a Byzantine process holds too is no secret.
-Secrets hidden_secrets(const Execution& run) {
-  Secrets hidden = run.world.secrets;
+const Secrets& hidden_secrets(Execution& run) {
+  Secrets& hidden = run.world.secrets;
+  if (std::exchange(hidden.compared_at, run.world.steps) == run.world.steps) return hidden;
   run.config().liars.for_each([&](ProcessId liar) {
-    if (run.is_up(liar)) hidden.reveal(run.world.locals[liar.value].state.honest.ref());
+    if (run.is_up(liar)) hidden.reveal(std::as_const(run.world.locals[liar.value].state.honest).ref());
   });
   return hidden;
 }

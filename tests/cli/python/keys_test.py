@@ -186,10 +186,24 @@ class Tell(Node):
         self.assertEqual(len(self.outputs_in(symbolic) | self.outputs_in(real)), 4)
         self.parley(1, f"replay {real} --source keyed.py")
 
-    def test_hundreds_of_keys_stay_secret(self):
-        stored = "[digest((secret, at)) for secret in [self.own_secret()] for at in range(300)]"
+    def test_a_thousand_keys_stay_secret(self):
+        stored = "[digest((secret, at)) for secret in [self.own_secret()] for at in range(1100)]"
         text = COOKIES.replace("key: bytes", "key: list[bytes]").replace("STORED", stored)
         self.run_protocol(0, text.replace("USED", "self.key[-1]"), "attack --budget 10", t=1)
+
+    def test_a_key_that_is_derived_after_the_start_stays_secret(self):
+        later = """
+    def on_timer(self):
+        self.key, self.is_ready = KEY, True
+"""
+        for status, stored, key in [
+            (0, "b''", "digest(self.own_secret())"),
+            (0, "digest(self.own_secret())", "digest(self.key)"),
+            (1, "digest(self.own_secret())", "digest('a public key')"),
+        ]:
+            text = COOKIES.replace("STORED", stored + "; self.set_timer(1)").replace("USED", "self.key")
+            text = text.replace("key: bytes", "key: bytes\n    is_ready: bool").replace("if show", "if self.is_ready and show")
+            self.run_protocol(status, text + later.replace("KEY", key), f"attack --budget {1000 if status else 60}", t=1)
 
     def test_real_nodes_follow_the_rfc(self):
         self.run_protocol(0, PROOFS.replace("TAMPER", ""), "up --out real")
