@@ -196,6 +196,9 @@ class HandlerProver {
   bool is_real(const std::string& spec, const derive::ModelRun& run) {
     std::optional<VerbResult> finding = runs_.play(spec, run);
     if (!finding) return false;
+    const std::string& violated = finding->traces.front().trace.violation;
+    const bool is_wanted = std::ranges::count(result_.verdicts, violated, &PropertyVerdict::property) > 0;
+    if (!is_wanted && violated != derive::kAllFollowed) return false;
     convict(*std::move(finding), result_);
     return true;
   }

@@ -54,20 +54,23 @@ std::optional<VerbResult> RealRuns::play(const std::string& property, const deri
 }
 
 std::optional<VerbResult> RealRuns::attack(const Size& size, const std::vector<std::string>& properties,
-                                           std::uint64_t runs) const try {
+                                           std::uint64_t runs) const {
   if (size.n > kLargestRun || options_.is_over()) return std::nullopt;
   nlohmann::json document = document_at(size);
   document["properties"] = properties;
   document["attack"]["pin"] = nlohmann::json::array({"all"});
-  Experiment instance = parse_experiment(std::move(document), experiment_.file);
-  const ProtocolEntry& entry = find_protocol(instance);
-  entry.validate(instance);
+  std::optional<Experiment> instance;
+  try {
+    instance = parse_experiment(std::move(document), experiment_.file);
+    find_protocol(*instance).validate(*instance);
+  } catch (const InputError&) {  // the protocol may refuse this size
+    return std::nullopt;
+  }
   VerbOptions brief = verb_;
   brief.runs = runs;
   brief.effort.reset();
-  return as_finding(entry.attack(instance, brief), size);
-} catch (const InputError&) {  // the protocol may refuse this size
-  return std::nullopt;
+  // What the runs refuse, such as a list in two fields, ends the command: no proof is about code that cannot run.
+  return as_finding(find_protocol(*instance).attack(*instance, brief), size);
 }
 
 bool is_violated(const VerbResult& result, std::string_view property) {

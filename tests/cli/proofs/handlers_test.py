@@ -16,7 +16,7 @@ from variants import VARIANTS
 HERE = Path(__file__).resolve().parent
 STARTER = ROOT / "examples/python/starter/starter.py"
 SAMPLE = ("bracha", "certified_small", "majority", "counter", "output_at_the_bounds", "length_of_a_generator", "sender == 5")
-SAMPLE += ("last_of_a_range",)
+SAMPLE += ("last_of_a_range", "value_above_n", "constant_among_values", "arithmetic_in_a_range")
 BEFORE_QUORUM = "        # Two quorums"
 
 # Each line lets the starter deliver too early, in a way that a careless abstraction would not see.
@@ -79,7 +79,8 @@ class Handlers(Case):
                 self.write("tiny.py", tiny(members, handler))
                 verdicts = self.parley(0 if case in RIGHT else (1, 3), f"verify tiny.py --spec {wanted}")
                 self.assertEqual(verdicts[wanted] == "holds", case in RIGHT)
-                if name not in ("value_as_an_index", "length_of_a_generator"):  # only the runs after a proof show these
+                self.assertLessEqual(set(verdicts), {wanted, "handlers_return"})
+                if name != "length_of_a_generator":  # only the runs after a proof show it
                     self.assertNotIn("automaton lacks", self.said)
 
     def test_a_violation_has_the_smallest_size(self):
@@ -119,6 +120,14 @@ class Handlers(Case):
         self.edit("echo.py", "class Broadcast(", "from parley import always\n" + monitor)
         self.edit("echo.py", "monitor = ConsistentBroadcast[int]", "monitor = Few")
         self.parley(1, "verify echo.py --spec few", "n = 6")
+
+    def test_code_that_cannot_run_is_refused(self):
+        self.write("tiny.py", tiny("a: list[int]\nb: list[int]", "self.a = self.b = [0]"))
+        self.parley(2, "verify tiny.py --spec quiet", "this list is shared")
+
+    def test_a_property_that_was_not_asked_for_is_not_reported(self):
+        self.write("tiny.py", tiny("", "str(sender)"))
+        self.assertEqual(self.parley(3, "verify tiny.py --spec quiet"), {"quiet": "unknown"})
 
     def test_hidden_state_is_not_proved(self):
         self.edit("echo.py", "class Broadcast(", "seen = []\nclass Broadcast(")
