@@ -6,135 +6,307 @@
 #include <limits>
 
 #include "checker/derive/process.hpp"
+#include "protocols/core/reflect/access.hpp"
 
 namespace parley::derive::cpp {
 namespace {
 
-// It fits every type, and few protocols mention it.
-constexpr std::int64_t kMark = 113;
-// What the code computes from the mark, such as the next round, is not a constant.
-constexpr std::int64_t kNearMark = 8;
-// A bound such as `value > 9` keeps the mark from the tests behind it, so the bound becomes a mark too. Smaller numbers
-// are everywhere, as indexes and sizes, and the integers around such a bound are about all that pass it.
-constexpr std::int64_t kLeastMark = 5;
+using Integers = std::set<std::int64_t>;
+
+// From the first integer of a gap to the second. A prime changes every small remainder, and a loop up to it is short.
+constexpr std::uint64_t kStride = 101;
 // Of one pass, which has no deadline and so must be short.
 constexpr std::size_t kMostScoutedPaths = 50'000;
-// Each pass may teach the next one names, integers and entries of tallies.
+// Each pass may teach the next one names and entries of tallies.
 constexpr int kMostPasses = 8;
+
+constexpr const char* kClaimAdvice =
+    "an integer from a message meets n, t, a count or an id; count the senders of messages instead";
+constexpr const char* kComputedAdvice =
+    "an integer from a message is computed with; first test that it is one of a few, or use an enumeration";
+
+std::uint64_t bits_of(std::int64_t integer) {
+  return static_cast<std::uint64_t>(integer);
+}
+
+// Integers that fit the same fields, and of which none is listed. All have one sign.
+struct Gap {
+  std::int64_t low = 0;
+  std::int64_t high = 0;
+
+  bool contains(std::int64_t integer) const { return low <= integer && integer <= high; }
+  std::uint64_t span() const { return bits_of(high) - bits_of(low); }
+  // Outwards from 0.
+  std::vector<std::int64_t> samples() const {
+    const auto stride = static_cast<std::int64_t>(span() > kStride ? kStride : 1);
+    std::vector found = low < 0 ? std::vector{high, high - stride, low} : std::vector{low, low + stride, high};
+    found.resize(std::min<std::uint64_t>(found.size(), span() + 1));
+    return found;
+  }
+  friend auto operator<=>(const Gap&, const Gap&) = default;
+};
+
+// Where the ranges of the fields begin and end. An unsigned field of 64 bits ends early, with the signed ones.
+void add_ranges(const reflect::Type& type, std::set<Gap>& ranges) {
+  if (type.is_number()) {
+    const auto most =
+        static_cast<std::int64_t>(std::min(reflect::max_of(type), bits_of(std::numeric_limits<std::int64_t>::max())));
+    ranges.insert({0, most});
+    if (type.is_signed) ranges.insert({-most - 1, -1});
+  }
+  for (const reflect::Type* part : type.parts) add_ranges(*part, ranges);
+}
+
+std::vector<Gap> gaps_between(const Integers& listed, const std::set<Gap>& ranges) {
+  Integers starts = listed;
+  std::int64_t last = 0;
+  for (const Gap& range : ranges) last = std::max(last, range.high);
+  for (const Gap& range : ranges) {
+    starts.insert(range.low);
+    if (range.high < last) starts.insert(range.high + 1);
+  }
+  for (const std::int64_t one : listed)
+    if (one < last) starts.insert(one + 1);
+  std::vector<Gap> gaps;
+  for (auto one = starts.lower_bound(ranges.begin()->low); one != starts.end() && *one <= last; ++one) {
+    const auto next = std::next(one);
+    if (!listed.contains(*one)) gaps.push_back({*one, next == starts.end() ? last : std::min(*next - 1, last)});
+  }
+  return gaps;
+}
+
+struct Lessons {
+  Integers listed;
+  Integers met = {};  // those of them with which an unlisted integer is compared
+};
+
+// One of each gap beside an integer that was met, unless a listed one that was not met stands for it.
+Integers with_neighbours(const Lessons& lessons, const std::set<Gap>& ranges) {
+  Integers all = lessons.listed;
+  const auto fits = [&](std::int64_t one) {
+    return std::ranges::any_of(ranges, [&](const Gap& range) { return range.contains(one); });
+  };
+  for (auto one = lessons.met.begin(); one != lessons.met.end(); ++one) {
+    const auto next = std::next(one);
+    const auto above = all.upper_bound(*one);
+    const bool is_alone = above == all.end() || (next != lessons.met.end() && *above == *next);
+    if (is_alone && *one != std::numeric_limits<std::int64_t>::max() && (*one < 0 || fits(*one + 1)))
+      all.insert(*one + 1);
+    if (*one == *all.begin() && *one != std::numeric_limits<std::int64_t>::min() && (*one < 0 || fits(*one - 1)))
+      all.insert(*one - 1);
+  }
+  return all;
+}
 
 void add_inputs(Input::Kind kind, std::size_t items, std::vector<Input>& inputs, Who origin = kSelf) {
   for (Item item = 0; item < items; ++item) inputs.push_back({kind, item, origin});
 }
 
-// Breadth first, with every path that its own condition allows.
-void scout_once(Machine& machine, Arithmetic& arithmetic) {
-  const Vocabulary& words = machine.vocabulary();
-  const auto is_feasible = [&](const Constraints& one) { return arithmetic.is_feasible(joined(facts_of(words), one)); };
-  std::vector<Who> names = words.names;
-  names.push_back(kAnonymous);
-  using State = std::tuple<Who, Item, Record>;
-  std::set<State> seen;
-  std::deque<State> open;
-  std::size_t paths = 0;
-  const auto expand = [&](const State& state, const std::vector<Input>& inputs) {
-    if (paths > kMostScoutedPaths) return;
-    const auto& [name, control, own] = state;
-    for (const Path& path : machine.paths(name, control, own, inputs, is_feasible)) {
-      ++paths;
-      const bool moves = path.ending == Path::Ending::kReturns && path.input.kind != Input::Kind::kProperty;
-      if (moves && seen.emplace(name, path.control, path.own).second) open.emplace_back(name, path.control, path.own);
-    }
+bool are_alike(const Path& one, const Path& other) {
+  const auto parts = [](const Path& path) {
+    return std::tie(path.ending, path.control, path.own, path.before, path.after, path.condition, path.draws);
   };
-  for (const Who name : names) expand({name, 0, {}}, {{Input::Kind::kStart}});
-  for (; !open.empty(); open.pop_front()) {
-    std::vector<Input> inputs;
-    add_inputs(Input::Kind::kTimer, words.timers.size(), inputs);
-    for (const Who origin : names)
-      if (origin == kAnonymous || origin != std::get<0>(open.front()))
-        add_inputs(Input::Kind::kMessage, words.messages.size(), inputs, origin);
-    expand(open.front(), inputs);
+  const auto deed = [](const Effect& effect) { return std::tuple(effect.kind, effect.item, effect.to); };
+  return parts(one) == parts(other) && std::ranges::equal(one.effects, other.effects, {}, deed, deed);
+}
+
+// Breadth first, with every path that its own condition allows. It ends as soon as it has listed an integer.
+class GapSearch final : public Observer {
+ public:
+  // Messages hold the `others` too.
+  GapSearch(const Code& code, Gap gap, const Integers& others, Lessons& lessons)
+      : code_(code), gap_(gap), others_(others), lessons_(lessons) {
+    for (const std::int64_t sample : samples_) {
+      Integers integers = others;
+      integers.insert(sample);
+      machines_.emplace_back(code, std::move(integers), this);
+    }
   }
-  paths = 0;
-  for (expand({kAnonymous, 0, words.correct}, {{Input::Kind::kMonitorStart}}); !open.empty(); open.pop_front()) {
-    std::vector<Input> inputs;
-    add_inputs(Input::Kind::kOutput, words.outputs.size(), inputs);
-    add_inputs(Input::Kind::kProperty, words.properties.size(), inputs);
-    expand(open.front(), inputs);
+
+  void run() {
+    const Vocabulary& words = machines_.front().vocabulary();
+    for (int pass = 0; pass < kMostPasses && (pass == 0 || words.is_stale) && !is_over(); ++pass) {
+      for (Machine& machine : machines_) machine.begin();
+      seen_.clear();
+      search_process(words);
+      search_monitor(words);
+    }
   }
-}
 
-NotDerivable obstacle_of_misuse(const Code& code, const Refusal& misuse) {
-  return code.places->obstacle_at(code.places->of_stack(misuse.stack).value_or(code.places->of_word("Message")),
-                                  misuse.advice);
-}
-
-void scout(const Code& code, std::set<std::int64_t> integers, Mark& mark) {
-  Machine machine(code, std::move(integers), &mark);
-  Arithmetic arithmetic;
-  for (int pass = 0; pass < kMostPasses && (pass == 0 || machine.vocabulary().is_stale); ++pass) {
-    machine.begin();
-    scout_once(machine, arithmetic);
+  void see(const Operands& operands) override {
+    if (turn_ == 0) return first_.push_back(operands);
+    if (is_over()) return;
+    if (position_ == first_.size() || first_[position_].bytes != operands.bytes) return differ(kComputedAdvice);
+    const Operands& first = first_[position_++];
+    if (first.left == operands.left && first.right == operands.right) return;
+    if (operands.bytes == 0) return differ(kClaimAdvice);
+    const std::uint64_t mask = ~std::uint64_t{0} >> (64 - 8 * operands.bytes);
+    const std::uint64_t distance = bits_of(samples_[turn_]) - bits_of(samples_.front());
+    const auto is_followed = [&](std::uint64_t one, std::uint64_t other) {
+      return one == other || ((gap_.low < 0 ? -distance : distance) <= mask && ((other - one - distance) & mask) == 0);
+    };
+    if (!is_followed(first.left, operands.left) || !is_followed(first.right, operands.right))
+      return differ(kComputedAdvice);
+    if (first.left == operands.left) meet(first.right, first.left, mask);
+    if (first.right == operands.right) meet(first.left, first.right, mask);
   }
-  if (mark.misuse) throw obstacle_of_misuse(code, *mark.misuse);
-}
 
-// As in `2 * claimed > config.n`. A number that meets a count even without the mark is the code's own.
-void refuse_computed_claims(const Code& code, const std::set<std::int64_t>& given, const Mark& sent) {
-  if (sent.suspects.empty()) return;
-  Mark unsent{kMark};
-  scout(code, given, unsent);
-  for (const auto& [bits, misuse] : sent.suspects)
-    if (!unsent.suspects.contains(bits)) throw obstacle_of_misuse(code, misuse);
-}
+ private:
+  using State = std::tuple<Who, Item, Record>;
 
-std::set<std::int64_t> with_integer(std::set<std::int64_t> integers, std::int64_t added) {
-  integers.insert(added);
-  return integers;
-}
+  bool is_over() const { return misuse_ || lessons_.listed.size() > listed_before_; }
+  void differ(const char* advice) { misuse_ = Refusal{advice, present_stack(), ""}; }
 
-// What a common integer meets even though no message has it, is about a parameter or a size.
-void scout_behind(const Code& code, const std::set<std::int64_t>& given, std::int64_t passing, Mark& all) {
-  Mark sent{passing, false};
-  Mark unsent = sent;
-  scout(code, with_integer(given, passing), sent);
-  if (!given.contains(passing)) scout(code, given, unsent);
-  for (const std::int64_t constant : sent.constants)
-    if (!unsent.constants.contains(constant)) all.met.insert(constant);
-}
+  void list_as_met(std::int64_t integer) {
+    lessons_.listed.insert(integer);
+    lessons_.met.insert(integer);
+  }
+
+  // The first one from the gap's start that has these low bits.
+  std::optional<std::int64_t> integer_with(std::uint64_t bits, std::uint64_t mask) const {
+    const std::uint64_t offset = (bits - bits_of(gap_.low)) & mask;
+    const auto integer = static_cast<std::int64_t>(bits_of(gap_.low) + offset);
+    // The upper half of an unsigned field of 64 bits is in no gap.
+    const bool is_in_upper_half = gap_.high == std::numeric_limits<std::int64_t>::max() && integer < 0;
+    return offset <= gap_.span() || is_in_upper_half ? std::optional(integer) : std::nullopt;
+  }
+
+  // `operand` is the first sample plus a constant.
+  void meet(std::uint64_t operand, std::uint64_t other, std::uint64_t mask) {
+    const std::uint64_t zero = bits_of(samples_.front()) - operand;
+    for (const std::int64_t one : lessons_.listed)
+      if (((bits_of(one) - zero - other) & mask) == 0) lessons_.met.insert(one);
+    if (const auto integer = integer_with(zero + other, mask)) list_as_met(*integer);
+    if (const auto integer = integer_with(zero, mask); integer && gap_.contains(*integer)) wrap_ = integer;
+  }
+
+  void divide_gap_or_give_up() {
+    if (wrap_) return list_as_met(*wrap_);
+    if (gap_.span() >= kMostIntegers || lessons_.listed.size() + gap_.span() >= kMostIntegers)
+      throw code_.places->obstacle_at(code_.places->of_stack(misuse_->stack).value_or(code_.places->of_word("Message")),
+                                      misuse_->advice);
+    for (std::uint64_t offset = 0; offset <= gap_.span(); ++offset)
+      list_as_met(gap_.low + static_cast<std::int64_t>(offset));
+  }
+
+  // Those that the machine has learned from the code's own messages.
+  Integers sent_in(std::size_t turn) const {
+    Integers sent = machines_[turn].integers();
+    std::erase_if(sent, [&](std::int64_t one) { return one == samples_[turn] || others_.contains(one); });
+    return sent;
+  }
+
+  std::vector<Path> paths_in_all(const State& state, const std::vector<Input>& inputs) {
+    const auto is_feasible = [&](const Constraints& one) {
+      return arithmetic_.is_feasible(joined(facts_of(machines_[turn_].vocabulary()), one));
+    };
+    const auto& [name, control, own] = state;
+    first_.clear();
+    wrap_.reset();
+    turn_ = 0;
+    std::vector<Path> found = machines_.front().paths(name, control, own, inputs, is_feasible);
+    for (turn_ = 1; turn_ < machines_.size() && !is_over(); ++turn_) {
+      position_ = 0;
+      const std::vector<Path> again = machines_[turn_].paths(name, control, own, inputs, is_feasible);
+      if (misuse_) divide_gap_or_give_up();
+      // The code may keep or send the first sample as a constant of its own. If it computes, this repeats to the limit.
+      const bool is_alike =
+          position_ == first_.size() && sent_in(turn_) == sent_in(0) && std::ranges::equal(found, again, are_alike);
+      if (is_alike || is_over()) continue;
+      if (wrap_) {
+        list_as_met(*wrap_);
+      } else {
+        lessons_.listed.insert(samples_.front());
+      }
+    }
+    if (!is_over()) lessons_.listed.merge(sent_in(0));
+    return found;
+  }
+
+  void expand(const State& state, const std::vector<Input>& inputs) {
+    if (paths_ > kMostScoutedPaths || is_over()) return;
+    for (const Path& path : paths_in_all(state, inputs)) {
+      ++paths_;
+      const bool moves = path.ending == Path::Ending::kReturns && path.input.kind != Input::Kind::kProperty;
+      if (const State next{std::get<0>(state), path.control, path.own}; moves && seen_.insert(next).second)
+        open_.push_back(next);
+    }
+  }
+
+  void search_process(const Vocabulary& words) {
+    std::vector<Who> names = words.names;
+    names.push_back(kAnonymous);
+    paths_ = 0;
+    for (const Who name : names) expand({name, 0, {}}, {{Input::Kind::kStart}});
+    for (; !open_.empty(); open_.pop_front()) {
+      std::vector<Input> inputs;
+      add_inputs(Input::Kind::kTimer, words.timers.size(), inputs);
+      for (const Who origin : names)
+        if (origin == kAnonymous || origin != std::get<0>(open_.front()))
+          add_inputs(Input::Kind::kMessage, words.messages.size(), inputs, origin);
+      expand(open_.front(), inputs);
+    }
+  }
+
+  void search_monitor(const Vocabulary& words) {
+    paths_ = 0;
+    for (expand({kAnonymous, 0, words.correct}, {{Input::Kind::kMonitorStart}}); !open_.empty(); open_.pop_front()) {
+      std::vector<Input> inputs;
+      add_inputs(Input::Kind::kOutput, words.outputs.size(), inputs);
+      add_inputs(Input::Kind::kProperty, words.properties.size(), inputs);
+      expand(open_.front(), inputs);
+    }
+  }
+
+  const Code& code_;
+  Gap gap_;
+  const Integers& others_;
+  Lessons& lessons_;
+  std::size_t listed_before_ = lessons_.listed.size();
+  std::vector<std::int64_t> samples_ = gap_.samples();
+  std::deque<Machine> machines_;  // one for each sample
+  Arithmetic arithmetic_;
+  std::set<State> seen_;
+  std::deque<State> open_;
+  std::size_t paths_ = 0;
+
+  std::size_t turn_ = 0;         // the machine that runs
+  std::vector<Operands> first_;  // of the first one's comparisons
+  std::size_t position_ = 0;     // among those
+  std::optional<Refusal> misuse_;
+  // Where the last operand wraps around, which may explain a difference: GCC tests `x / 8 == 5` as `x - 40 <= 7`.
+  std::optional<std::int64_t> wrap_;
+};
 
 }  // namespace
 
 std::set<std::int64_t> integers_to_cover(const Code& code, std::set<std::int64_t> given) {
-  const reflect::Type& message = *code.exported->message->type;
-  if (!has_integers(message)) return given;
-  Mark mark{kMark};
-  scout(code, with_integer(given, kMark), mark);
-  refuse_computed_claims(code, given, mark);
-  std::erase_if(mark.met, [&](std::int64_t one) {
-    return one > kMark - kNearMark && one < kMark + kNearMark && !mark.constants.contains(one);
-  });
-  for (const std::int64_t bound : std::set(mark.met))
-    if (bound >= kLeastMark && mark.met.size() <= kMostIntegers)
-      for (const std::int64_t passing : {bound, bound - 1}) scout_behind(code, given, passing, mark);
-
-  // Each of them, and one integer in each gap between them.
-  given.insert(mark.met.begin(), mark.met.end());
-  using Range = std::numeric_limits<std::int64_t>;
-  for (auto one = mark.met.begin(); one != mark.met.end(); ++one) {
-    const auto next = std::next(one);
-    const auto above = given.upper_bound(*one);
-    if (*one != Range::max() && (above == given.end() || (next != mark.met.end() && *above == *next)))
-      given.insert(*one + 1);
-    const bool may_be_below = *one != 0 || (mark.constants.contains(0) && has_integers(message, true));
-    if (*one == *given.begin() && *one != Range::min() && may_be_below) given.insert(*one - 1);
+  std::set<Gap> ranges;
+  add_ranges(*code.exported->message->type, ranges);
+  // Without Byzantine processes, messages hold only what the code sends.
+  if (ranges.empty() || !code.facts->tolerates_byzantine) return given;
+  Lessons lessons{std::move(given)};
+  std::set<std::pair<Gap, Integers>> searched;
+  for (bool has_searched = true; std::exchange(has_searched, false);) {
+    const Integers all = with_neighbours(lessons, ranges);
+    if (all.size() > kMostIntegers)
+      throw code.places->obstacle_at(
+          code.places->of_word("Message"),
+          fmt::format("the code tells more than {} integers in messages apart, among them {}; use enumerations, and "
+                      "limit rounds and views with within_bounds",
+                      kMostIntegers, fmt::join(lessons.listed, ", ")));
+    for (const Gap& gap : gaps_between(lessons.listed, ranges)) {
+      Integers others = all;
+      std::erase_if(others, [&](std::int64_t one) { return gap.contains(one); });
+      if (gap.span() == 0 && all.contains(gap.low)) continue;
+      if (!searched.emplace(gap, others).second) continue;
+      if (gap.span() == 0) lessons.listed.insert(gap.low);
+      if (gap.span() > 0) GapSearch(code, gap, others, lessons).run();
+      has_searched = true;
+      break;
+    }
   }
-  if (given.size() > kMostIntegers)
-    throw code.places->obstacle_at(
-        code.places->of_word("Message"),
-        fmt::format(
-            "the code tells more than {} integers in messages apart, by comparing them with {}; use enumerations",
-            kMostIntegers, fmt::join(mark.met, ", ")));
-  return given;
+  return with_neighbours(lessons, ranges);
 }
 
 }  // namespace parley::derive::cpp

@@ -29,12 +29,17 @@ std::string_view field_with(const reflect::Type& type, std::string_view field,
   return {};
 }
 
+bool has_integers(const reflect::Type& type) {
+  return !field_with(type, "any", [](const reflect::Type& part) { return part.is_number(); }).empty();
+}
+
 // Replaces each integer, which is a position in `integers`. False if one does not fit its field.
 bool fill_integers(reflect::Ref value, const std::vector<std::int64_t>& integers) {
   if (value.type->is_number()) {
     const std::int64_t integer = integers.at(reflect::load(reflect::to_const(value)));
     reflect::store(value, static_cast<std::uint64_t>(integer));
-    return static_cast<std::uint64_t>(integer < 0 ? ~integer : integer) <= reflect::max_of(*value.type);
+    return static_cast<std::uint64_t>(integer < 0 && value.type->is_signed ? ~integer : integer) <=
+           reflect::max_of(*value.type);
   }
   bool fits = true;
   reflect::for_each_part(value, [&](reflect::Ref part) { fits = fill_integers(part, integers) && fits; });
@@ -75,12 +80,8 @@ void require_plain_values(const reflect::Type& message, const reflect::Type& tim
     throw places.obstacle_at(places.of_word(field), "not all enumerators are known; base the type on std::uint8_t");
 }
 
-bool has_integers(const reflect::Type& type, bool only_signed) {
-  const auto is_one = [&](const reflect::Type& part) { return part.is_number() && (part.is_signed || !only_signed); };
-  return !field_with(type, "any", is_one).empty();
-}
-
-Machine::Machine(const Code& code, std::set<std::int64_t> integers, Mark* mark) : code_(code), mark_(mark) {
+Machine::Machine(const Code& code, std::set<std::int64_t> integers, Observer* observer)
+    : code_(code), observer_(observer) {
   Vocabulary& words = words_.vocabulary;
   words_.integers = std::move(integers);
   words_.names = code.names;
@@ -221,7 +222,7 @@ bool Machine::follow(Step& step, Item control) {
     path.ending = Path::Ending::kNotFollowed;
     path.problem = step.refusal->advice;
     if (!step.refusal->field.empty()) path.place = places.of_word(step.refusal->field);
-    if (mark_ == nullptr) path.place = places.of_stack(step.refusal->stack).value_or(path.place);
+    if (observer_ == nullptr) path.place = places.of_stack(step.refusal->stack).value_or(path.place);
   }
   path.place = places.shown(path.place);
   if (path.ending == Path::Ending::kReturns) {
@@ -245,7 +246,8 @@ std::vector<Path> Machine::paths(Who name, Item control, const Record& own, cons
             place_of_handler(input.kind),
             fmt::format("a handler has more than {} paths; test only the tallies that the message changes",
                         kMostPaths));
-      Step step(exported_, words_, {name, &controls_.at(control), &own, input, &is_feasible, scripts.back()}, mark_);
+      Step step(exported_, words_, {name, &controls_.at(control), &own, input, &is_feasible, scripts.back()},
+                observer_);
       scripts.pop_back();
       const bool is_given = follow(step, control);
       if (step.path.ending != Path::Ending::kReturns) step.path.own = own;

@@ -36,13 +36,13 @@ struct Code {
 // Throws NotDerivable unless the engine can list the messages, and print the timers and outputs.
 void require_plain_values(const reflect::Type& message, const reflect::Type& timer, const reflect::Type& output,
                           Places& places);
-bool has_integers(const reflect::Type& type, bool only_signed = false);
 
 class Machine final : public Handlers {
  public:
-  // `integers` are those with which messages begin. The comparisons of `mark` are noted in it.
-  Machine(const Code& code, std::set<std::int64_t> integers, Mark* mark = nullptr);
+  // `integers` are those with which messages begin. The observer sees the comparisons of its paths.
+  Machine(const Code& code, std::set<std::int64_t> integers, Observer* observer = nullptr);
 
+  const std::set<std::int64_t>& integers() const { return words_.integers; }
   void begin() override;
   const Vocabulary& vocabulary() const override { return words_.vocabulary; }
   std::vector<Path> paths(Who name, Item control, const Record& own, const std::vector<Input>& inputs,
@@ -59,7 +59,7 @@ class Machine final : public Handlers {
 
   const Code& code_;
   const Export& exported_ = *code_.exported;
-  Mark* mark_;
+  Observer* observer_;
   Words words_;
   reflect::Value config_;
   std::deque<Control> controls_;

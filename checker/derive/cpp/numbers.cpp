@@ -11,13 +11,9 @@ namespace {
 // With these, no Count exceeds 32 bits while n is at most a million.
 constexpr std::int64_t kLargestConstant = std::int64_t{1} << 30;
 constexpr std::int64_t kLargestFactors = 1000;
-// Thresholds are full of such numbers, and they say nothing about a mark.
-constexpr std::uint64_t kLargestCommon = 8;
 
 constexpr const char* kIdAdvice =
     "an id is ordered or computed with; compare ids with == and !=, and keep them in a ProcessSet or a PerProcess";
-constexpr const char* kClaimAdvice =
-    "an integer from a message meets n, t, a count or an id; count the senders of messages instead";
 constexpr const char* kTooLarge = "a Count meets a huge number, so it may overflow; use smaller constants";
 
 bool is_id(Operand operand) {
@@ -54,13 +50,8 @@ void Step::require_n(Operand size) {
 
 // No few integers stand for all that a message could claim about a count or an id.
 void Step::watch(Operand left, Operand right) {
-  if (mark_ == nullptr) return;
-  if (left.handle == kConstant && right.handle == kConstant) return note_comparison(left.bits, right.bits, 8, false);
-  if (!mark_->is_rare) return;
-  const std::uint64_t bits = left.handle == kConstant ? left.bits : right.bits;
-  if (std::cmp_equal(bits, mark_->integer)) mark_->misuse = Refusal{kClaimAdvice, present_stack(), ""};
-  if (bits > kLargestCommon && !mark_->suspects.contains(bits))
-    mark_->suspects.emplace(bits, Refusal{kClaimAdvice, present_stack(), ""});
+  if (left.handle == kConstant && right.handle == kConstant) return note_comparison(left.bits, right.bits, 8);
+  note_comparison(left.handle == kConstant ? left.bits : right.bits, 0, 0);
 }
 
 Linear Step::quotient(const Linear& dividend, const Linear& divisor) {
@@ -77,13 +68,13 @@ Linear Step::quotient(const Linear& dividend, const Linear& divisor) {
 }
 
 Operand Step::compute(Operation operation, Operand left, Operand right) {
+  if (left.handle != kConstant || right.handle != kConstant) watch(left, right);
   const Linear one = linear_of(left);
   const Linear other = linear_of(right);
   if (operation == Operation::kRemainder && is_n(other) && one.terms.empty()) {
     name_process(one.constant);  // as in view % n. A process with a name exists
     return {left.bits};
   }
-  if (left.handle != kConstant || right.handle != kConstant) watch(left, right);
   Linear result;
   if (operation == Operation::kMultiply) {
     if (!one.terms.empty() && !other.terms.empty())

@@ -33,8 +33,12 @@ std::vector<void*> present_stack() {
   return stack;
 }
 
-Step::Step(const Export& code, Words& words, Start start, Mark* mark)
-    : code_(code), words_(words), start_(std::move(start)), mark_(mark), outer_(std::exchange(*code.runtime, this)) {
+Step::Step(const Export& code, Words& words, Start start, Observer* observer)
+    : code_(code),
+      words_(words),
+      start_(std::move(start)),
+      observer_(observer),
+      outer_(std::exchange(*code.runtime, this)) {
   path.input = start_.input;
   path.own = *start_.own;
   path.condition = start_.control->condition;
@@ -146,15 +150,8 @@ std::uint64_t Step::choose(std::uint64_t bound) {
   return path.draws.emplace_back(fork(bound));
 }
 
-void Step::note_comparison(std::uint64_t first, std::uint64_t second, unsigned bytes, bool is_constant) {
-  if (mark_ == nullptr || (!is_constant && (first == second || !mark_->is_rare))) return;
-  const auto mark = static_cast<std::uint64_t>(mark_->integer);
-  if (!is_constant && first == mark) std::swap(first, second);
-  if (second != mark) return;
-  const unsigned unused = 64 - 8 * bytes;
-  const std::int64_t other = static_cast<std::int64_t>(first << unused) >> unused;
-  mark_->met.insert(other);
-  if (is_constant) mark_->constants.insert(other);
+void Step::note_comparison(std::uint64_t first, std::uint64_t second, unsigned bytes) {
+  if (observer_ != nullptr) observer_->see({first, second, bytes});
 }
 
 }  // namespace parley::derive::cpp

@@ -28,15 +28,18 @@ struct Control {
   std::map<Who, Record> before = {};
 };
 
-// An integer that only messages have, so that whatever the code compares it with tells values of messages apart.
-struct Mark {
-  std::int64_t integer = 0;
-  bool is_rare = true;                    // otherwise only comparisons with constants of the code count
-  std::set<std::int64_t> met = {};        // in any comparison
-  std::set<std::int64_t> constants = {};  // those of them that are written in the code
-  std::optional<Refusal> misuse = {};
-  // The larger numbers that have met n, t, a count or an id. They may have been computed from the mark.
-  std::map<std::uint64_t, Refusal> suspects = {};
+// Of a comparison of built-in integers. With 0 bytes, `left` is a number that meets n, t, a count or an id.
+struct Operands {
+  std::uint64_t left = 0;
+  std::uint64_t right = 0;
+  unsigned bytes = 0;
+};
+
+class Observer {
+ public:
+  virtual ~Observer() = default;
+  // It may be called where nothing must be thrown.
+  virtual void see(const Operands& operands) = 0;
 };
 
 class Step final : public Runtime {
@@ -50,7 +53,7 @@ class Step final : public Runtime {
     Script script = {};
   };
 
-  Step(const Export& code, Words& words, Start start, Mark* mark);
+  Step(const Export& code, Words& words, Start start, Observer* observer);
   ~Step() override;
   Step(const Step&) = delete;
   Step& operator=(const Step&) = delete;
@@ -75,7 +78,7 @@ class Step final : public Runtime {
   Operand count(const Tally& table, FunctionRef<bool(const void*)> is_counted) override;
   void act(Act act, void* value, Operand to, const char* file, int line) override;
   std::uint64_t choose(std::uint64_t bound) override;
-  void note_comparison(std::uint64_t first, std::uint64_t second, unsigned bytes, bool is_constant) override;
+  void note_comparison(std::uint64_t first, std::uint64_t second, unsigned bytes) override;
 
   // Turns what the path has read of the picked member into the condition that some process is like it.
   void require_member();
@@ -112,7 +115,7 @@ class Step final : public Runtime {
   const Export& code_;
   Words& words_;
   Start start_;
-  Mark* mark_;
+  Observer* observer_;
   Runtime* outer_;
   Script taken_;
   std::set<Item> settled_;

@@ -29,6 +29,9 @@ ONE_STAGE = ["agreement", "integrity", "validity"]
 FOLLOWED = ["ignores_one", "two_ignores_sender", "low_ids_flip", "waits_for_echo", "delivers_two", "delivers_seven"]
 FOLLOWED += ["delivers_behind_bound", "trusts_sender", "stops_after_delivery", "delivers_by_chance"]
 FOLLOWED += ["delivers_at_timeout", "replies_to_sender", "forgets_all", "throws"]
+SINGLED_OUT = [("delivers_seven", 7), ("delivers_behind_bound", 8), ("delivers_before_ten", 9), ("delivers_largest", 2**64 - 1)]
+SINGLED_OUT += [("delivers_in_range", 4)]  # 40 or 41
+COMPUTED = {"residue_of_value": "value % 4", "divided_claim": "value / 20", "high_bit_of_value": "0x10000U"}
 # Each slip, with the advice and a part of the line that the note must name.
 NOT_FOLLOWED = {
     "remainder_of_id": ("an id is ordered or computed with", "from.value % 7"),
@@ -113,7 +116,7 @@ class Cpp(Case):
         self.assertIn("context.emit(Output{value})", (self.folder / "out/verify-broadcasts.html").read_text())
 
     def test_an_integer_that_the_code_singles_out_is_covered(self):
-        for slip, value in small_or_whole([("delivers_seven", 7)], [("delivers_seven", 7), ("delivers_behind_bound", 8)]):
+        for slip, value in small_or_whole([("delivers_seven", 7)], SINGLED_OUT):
             with self.subTest(slip):
                 self.verify(1, properties=["integrity"], echoes={"style": "by_bit", "slip": slip})
                 self.assertIn(f"value: {value}", (self.folder / "out/verify-integrity-counterexample.scenario").read_text())
@@ -134,6 +137,15 @@ class Cpp(Case):
 
     def test_a_number_that_is_computed_from_a_message_may_not_meet_n(self):
         self.verify(3, "an integer from a message meets n", properties=["integrity"], echoes={"style": "by_bit", "slip": "doubled_claim"})
+
+    def test_a_number_that_is_computed_from_a_message_is_not_followed(self):
+        for slip in small_or_whole(["residue_of_value", "divided_claim"], COMPUTED):
+            with self.subTest(slip):
+                line = next(number for number, text in enumerate(LINES, 1) if COMPUTED[slip] in text)
+                self.verify(3, properties=["integrity"], echoes={"style": "by_bit", "slip": slip})
+                self.assertRegex(self.notes()["integrity"], f"broadcasts.hpp:{line}: an integer from a message")
+        if IS_WHOLE:
+            self.verify(3, "more than 6 integers", properties=["integrity"], echoes={"style": "by_bit", "slip": "low_byte_of_value"})
 
     @unittest.skipUnless(IS_WHOLE, "each case is a compilation")
     def test_what_gets_past_the_symbolic_types_is_unknown(self):

@@ -48,6 +48,9 @@ enum class Slip : std::uint8_t {
   kDeliversTwo,
   kDeliversSeven,
   kDeliversBehindBound,
+  kDeliversBeforeTen,
+  kDeliversLargest,
+  kDeliversInRange,
   kTrustsSender,
   kStopsAfterDelivery,
   kDeliversByChance,
@@ -72,6 +75,10 @@ enum class Slip : std::uint8_t {
   kKeepsCount,
   kClaimedCount,
   kDoubledClaim,
+  kDividedClaim,
+  kResidueOfValue,
+  kHighBitOfValue,
+  kLowByteOfValue,
   kReadsClock,
 };
 
@@ -289,6 +296,9 @@ struct Protocol {
       case Slip::kDeliversTwo: return value == 2;
       case Slip::kDeliversSeven: return std::optional(value) == Value{7};
       case Slip::kDeliversBehindBound: return std::min<Value>(value, 9) == 8;
+      case Slip::kDeliversBeforeTen: return config.t > 1 && value + 1 == 10;
+      case Slip::kDeliversLargest: return config.t > 1 && value == ~Value{0};
+      case Slip::kDeliversInRange: return config.t > 1 && value - 40 <= 1;
       case Slip::kTrustsSender: return from == config.sender;
       case Slip::kDeliversByChance: return context.choose(3) == 2;
       case Slip::kRemainderOfId: return from.value % 7 == 5;
@@ -301,6 +311,10 @@ struct Protocol {
       case Slip::kOverflows: return config.t * 0x80000000U == 0;
       case Slip::kClaimedCount: return value > config.n;
       case Slip::kDoubledClaim: return config.t > 1 && 2 * value > config.n;
+      case Slip::kDividedClaim: return config.t > 1 && value / 20 > config.n;
+      case Slip::kResidueOfValue: return config.t > 1 && value % 4 == 3;
+      case Slip::kHighBitOfValue: return config.t > 1 && (value & 0x10000U) != 0;
+      case Slip::kLowByteOfValue: return config.t > 1 && value > 1 && static_cast<std::uint8_t>(value) == 0;
       case Slip::kReadsClock: return config.t > 1 && context.now().count > 3;
       default: return found > 6;
     }
