@@ -62,6 +62,8 @@ class GmlReader {
   std::string_view key() {
     const std::string_view word = token();
     if (word == "[" || word.starts_with('"')) fail("expected a key, found " + std::string(word));
+    // Unknown keys are skipped, so a whole edge would be lost with it.
+    if (word.find("\u00a0") != std::string_view::npos) fail("expected a key, found a no-break space");
     return word == "]" ? std::string_view() : word;
   }
 

@@ -20,10 +20,11 @@ constexpr TermNames kSimlnTerms{"base_fee",           "fee_rate_prop",  "cltv_ex
                                 "max_htlc_size_msat", "max_htlc_count", "max_in_flight_msat"};
 
 constexpr TermNames kGossipTerms{"fee_base_msat", "fee_proportional_millionths", "cltv_expiry_delta",
-                                 "htlc_minimim_msat", "htlc_maximum_msat"};  // spelt as in the snapshots
+                                 "htlc_minimum_msat", "htlc_maximum_msat"};
 
-// gRPC clients write the names in camel case.
+// gRPC clients write the names in camel case, and lnresearch's snapshots misspell one.
 std::string spelling_in(const Place& object, std::string_view name) {
+  if (name == "htlc_minimum_msat" && object.has("htlc_minimim_msat")) return "htlc_minimim_msat";
   std::string camel;
   for (std::size_t at = 0; at < name.size(); ++at)
     camel += name[at] == '_' && name[at + 1] >= 'a' ? static_cast<char>(name[++at] - 'a' + 'A') : name[at];

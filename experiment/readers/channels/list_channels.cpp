@@ -148,7 +148,8 @@ class ChannelNodeNames {
     const std::size_t count = found == nodes_.end() ? 0 : found->second.size();
     if (count == 1) return found->second.front();
     throw InputError(file, place,
-                     fmt::format("expected the id or alias of one node; {} names {}", faults::write_json(name), count));
+                     fmt::format("expected the id or alias of one node, but {} nodes are called {}", count,
+                                 faults::write_json(name)));
   }
 
   // Replaces every string at or below `path`.

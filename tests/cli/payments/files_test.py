@@ -46,6 +46,7 @@ class Files(PaymentCase):
             (core_lightning, core_lightning().replace('"amount_msat": 20000000', '"satoshis": 20000')),
             (core_lightning, '{"result": ' + core_lightning() + "}"),
             (simln, simln().replace("20000000,", "20000000.0,")),
+            (gossip_json, gossip_json().replace("minimim", "minimum")),
             (cloth, cloth().replace("10000000", "1e+07").replace(",7,", ",7.0,")),
             (cloth, "\ufeffA title\r\n" + reversed_columns.replace("balance", "Balance(millisat)")),
         ):
@@ -111,6 +112,7 @@ class Files(PaymentCase):
             (gossip_json().replace("1x1x0", "0x1x0"), "/adjacency/1/1/scid: expected each direction"),
             (gossip_gml().replace("msat 200 ", "msat -1 "), "line 8/fee_base_msat: expected a whole number"),
             (gossip_gml().replace("target 3", "target 4"), "line 11"),
+            (gossip_gml().replace("edge [ source 0", "edge\u00a0 [ source 0"), "line 7: expected a key"),
             (cloth().replace(",1000,", ",1.000,"), "line 2: expected fee_proportional"),
             (cloth().replace(",1000,", ",1,000,"), "line 2: expected 10 fields"),
             (cloth().rsplit("\n", 2)[0], "line 8: expected the opposite edge"),
