@@ -203,7 +203,7 @@ foreach(name kinds mistakes)
 endforeach()
 parley_add_test(cli/byzantine_nodes NEEDS parley module_part_foreign module_part_scenarios module_part_code COMMAND
                 ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/byzantine_nodes_test.py $<TARGET_FILE:parley>)
-foreach(name chain commitments deadlines faults figures files routing)
+foreach(name chain commitments deadlines faults figures files paths routing)
   parley_add_test(cli/payments/${name} NEEDS parley module_lightning_network module_lightning_routed
                   probe_lightning_network probe_lightning_routed module_part_scenarios module_part_code
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/payments/${name}_test.py $<TARGET_FILE:parley>)

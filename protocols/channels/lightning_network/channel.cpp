@@ -61,7 +61,7 @@ std::optional<Reason> objection(const Step& step, const Htlc& htlc) {
 // `arc` leaves this node.
 void close_by_force(const Step& step, ArcId arc) {
   if (std::exchange(step.sending(arc).is_closed, true)) return;
-  step.context.emit(problems::ForcedClose{step.graph.head(arc)});
+  step.context.emit(problems::ForcedClose{step.graph.head(arc), arc / 2});
   step.tally(&NodeRow::forced_closes);
 }
 
@@ -229,8 +229,10 @@ void fail(const Step& step, HtlcId id, Failure failure) {
 void on_add(const Step& step, ProcessId from, const Add& add) {
   const Htlc& htlc = add.htlc.statement();
   if (add.htlc.signer() != from || !step.graph.joins(htlc.id.arc, from, step.self) || !take_id(step, htlc.id)) return;
-  if (const auto reason = objection(step, htlc))
+  if (const auto reason = objection(step, htlc)) {
+    if (!add.onward.empty()) step.tally(&NodeRow::failed);
     return step.context.send(from, Fail{step.context.sign(Release{htlc.id}), {htlc.id.arc, *reason}});
+  }
   End& end = step.receiving(htlc.id.arc);
   ++end.incoming.count;
   end.incoming.amount += htlc.amount;

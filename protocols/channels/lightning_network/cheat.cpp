@@ -1,9 +1,9 @@
 // Byzantine nodes that know the rules of payments, but no flaw. Generic strategies edit one field at a time, and rarely
 // make an HTLC whose amounts, expiries and route all fit, or keep one act up for long.
 //
-// Cheats pool their preimages and are greedy: they cash each preimage that they learn, and outbid each claim against
-// them. Beyond that they pick at random among the moves that the rules offer. They hold an answer back or give another,
-// and offer any invoice that they know over any short route.
+// Cheats pool their preimages and are greedy: they cash each preimage that they learn, some at the last moment, and
+// outbid each claim against them. Beyond that they pick at random among the moves that the rules offer. They hold an
+// answer back or give another, and offer a known or a new invoice over any short route, with terms near their limits.
 #include "protocols/channels/lightning_network/handlers.hpp"
 #include "support/overloaded.hpp"
 
@@ -12,6 +12,9 @@ namespace {
 
 // After the first. Most checks are those of a router, so most offers ask the peer to forward.
 constexpr std::array<std::uint64_t, 4> kFurtherHops{1, 1, 0, 2};
+
+// The number of an invoice that a cheat asks for. The chain never hands it out.
+constexpr std::uint32_t kOwnInvoice = UINT32_MAX;
 
 bool is_kept(const Cheat& habits, const Protocol::Message& message) {
   const std::uint32_t habit = std::visit(
@@ -44,7 +47,7 @@ class CheatStep {
     const bool is_habit = is_kept(habits, honest.message);
     if (is_close || (!is_habit && !one_in(2))) return context_.send(honest.to, honest.message);
     if (const auto* add = std::get_if<Add>(&honest.message)) {
-      offer(add->htlc.statement().id, !invoices_.empty() && one_in(4) ? any_of(invoices_) : add->htlc.statement().hash);
+      offer(add->htlc.statement().id, one_in(4) ? any_invoice() : add->htlc.statement().hash);
     } else if (const auto* fulfilled = std::get_if<Fulfil>(&honest.message)) {
       if (one_in(2)) give_up(fulfilled->id);
       // It does not know who else cheats. A correct node ignores the preimage of another channel's HTLC.
@@ -52,18 +55,20 @@ class CheatStep {
     }
   }
 
-  void act() {
+  void act(const Cheat& habits) {
     const std::span<const ArcId> arcs = graph_.leaving(context_.self());
-    if (!arcs.empty() && !invoices_.empty() && one_in(8)) {
+    if (!arcs.empty() && node_.phase == Phase::kOpen && one_in(8)) {
       const ArcId arc = any_of(arcs);
-      const HtlcId id{arc, node_.ends[graph_[arc].position].next_outgoing + context_.choose(2)};
-      offer(id, any_of(invoices_));
+      offer({arc, node_.ends[graph_[arc].position].next_outgoing + context_.choose(2)}, any_invoice());
     }
     // One at a time, so that the messages between two cheats die out.
     const std::vector<Claim> claims = possible_claims();
     const auto fresh = std::ranges::find_if(claims, [&](const Claim& claim) { return is_news(claim); });
     if (fresh != claims.end()) {
       cash(*fresh);
+    } else if (habits.keeps_preimages % 2 == 1) {
+      for (const Claim& claim : claims)
+        if (block_ != nullptr && is_last_chance(claim.htlc.statement())) cash(claim);
     } else if (!claims.empty() && one_in(4)) {
       cash(any_of(claims));
     }
@@ -110,18 +115,38 @@ class CheatStep {
     return graph_.tail(news_->id.arc) != context_.self() && held != node_.accepted.end() && !held->second.preimage;
   }
 
+  // On a chain that can be raced, the offerer sends its timeout only after the grace period.
+  bool is_last_chance(const Htlc& htlc) const {
+    const Height next = node_.height + 1;
+    return next == htlc.expiry || (config_.chain.is_raced() && next == htlc.expiry + grace_of(config_));
+  }
+
+  // None stands for a new one.
+  std::optional<Invoice> any_invoice() {
+    if (invoices_.empty() || one_in(2)) return std::nullopt;
+    return any_of(invoices_);
+  }
+
+  // For the route's last hop: mostly the nearest that a payee takes, but also any nearer one, or the farthest.
+  Height any_expiry() {
+    if (!one_in(4)) return node_.height + config_.final_expiry + context_.choose(2);
+    return node_.height + (one_in(4) ? config_.max_expiry + context_.choose(2) : context_.choose(config_.final_expiry));
+  }
+
   void give_up(HtlcId id) {
     context_.send(graph_.tail(id.arc), Fail{context_.sign(Release{id}), {id.arc, Reason::kHeld}});
   }
 
-  // The route may turn back, and need not end at the payee. The first hop may fall short in one term.
-  void offer(HtlcId id, const Invoice& hash) {
+  // The route may turn back, and need not end at the payee of a known invoice. The first hop may fall short in one
+  // term.
+  void offer(HtlcId id, const std::optional<Invoice>& known) {
     std::vector<ArcId> path{id.arc};
     for (std::uint64_t more = any_of(kFurtherHops); more > 0; --more)
       path.push_back(any_of(graph_.leaving(graph_.head(path.back()))));
-    const Msat amount = any_of(std::array{graph_[path.back()].terms.min_htlc, (hash.amount + 1) / 2, hash.amount});
-    const Height expiry = node_.height + config_.final_expiry + context_.choose(2);
-    const Route route = route_along(config_, path, std::min(amount, channels::kMostMsat), expiry);
+    const Msat least = std::max<Msat>(graph_[path.back()].terms.min_htlc, 1);
+    const Invoice hash = known ? *known : Invoice{graph_.head(path.back()), kOwnInvoice, 2 * least};
+    const Msat amount = one_in(2) ? any_of(std::array{least, (hash.amount + 1) / 2}) : hash.amount;
+    const Route route = route_along(config_, path, std::min(amount, channels::kMostMsat), any_expiry());
     Htlc htlc{id, hash, route.front().amount, route.front().expiry, route.front().upfront};
     if (one_in(3)) {
       std::uint64_t& term = *any_of(std::array{&htlc.amount, &htlc.expiry, &htlc.upfront});
@@ -188,7 +213,7 @@ void Cheat::rewrite(const Config& config, const std::variant<Node, Chain>& state
       effects.push_back(std::move(effect));
     }
   }
-  cheat.act();
+  cheat.act(*this);
 }
 
 }  // namespace parley::lightning_network

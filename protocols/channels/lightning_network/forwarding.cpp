@@ -103,6 +103,7 @@ void on_accepted(const Step& step, const Add& add) {
     on_jam_arrived(step, htlc);
   } else if (withholds(step.config, step.self)) {
     if (step.config.withhold_ticks > 0) step.context.set_timer(HoldOver{htlc.id}, Ticks{step.config.withhold_ticks});
+    if (!add.onward.empty()) step.tally(&NodeRow::failed);
   } else if (add.onward.empty()) {
     collect(step, htlc);
   } else if (const auto reason = try_forwarding(step, add)) {

@@ -122,7 +122,8 @@ struct Protocol;
 struct Cheat {
   static constexpr std::string_view kName = "cheat";
   static constexpr std::size_t kMemory = 24;  // enough for a few payments; blocks push older messages out
-  // If one of these is odd, it never gives that kind of answer. A campaign draws them below n.
+  // If one of these is odd, it keeps that kind of answer back: a preimage until its last chance, the others for good.
+  // A campaign draws them below n.
   std::uint32_t keeps_receipts = 0;
   std::uint32_t keeps_preimages = 0;
   std::uint32_t keeps_failures = 0;

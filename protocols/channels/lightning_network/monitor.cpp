@@ -100,7 +100,7 @@ std::vector<std::pair<std::string_view, double>> RoutedFunds::measures() const {
   add("attempts", totals.attempts, totals.ended);
   add("parts", totals.parts, totals.paid);
   add("hops", totals.hops, totals.parts);
-  add("forced_closes", payments.forced_closes);
+  add("forced_closes", payments.closed.size());
   add("load_ticks", load_ticks);
   if (!victim) return all;
   add("victim_income", totals.victim_income);

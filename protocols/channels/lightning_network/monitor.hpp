@@ -62,7 +62,8 @@ struct RoutedFunds {
       PropertyInfo{"settlement", PropertyKind::kEventually, "the chain pays out", "a settlement"},
       Routed::kProperties[Routed::kPayeePaid],
       Routed::kProperties[Routed::kRoutersPaid],
-      Routed::kProperties[Routed::kNoForcedClose]};
+      Routed::kProperties[Routed::kNoForcedClose],
+      Routed::kProperties[Routed::kPaidOnce]};
   static constexpr PropertySet renumbered(PropertySet routed) { return {routed.bits << kFirstRouted}; }
 
   struct Totals {

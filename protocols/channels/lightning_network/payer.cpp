@@ -123,7 +123,8 @@ void on_part_paid(const Step& step, const Offered& part) {
   payment.result.fees += fees_of(part.route);
   payment.result.hops += static_cast<std::uint32_t>(part.route.size());
   ++payment.result.parts;
-  step.context.emit(problems::InvoicePaid{id_of(payment.invoice), fees_by_router(step, part.route)});
+  step.context.emit(
+      problems::InvoicePaid{id_of(payment.invoice), fees_by_router(step, part.route), part.route.back().amount});
   if (payment.row) add_route(step, part.route, *payment.row);
   advance_payment(step, payment);
 }

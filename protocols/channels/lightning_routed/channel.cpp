@@ -121,7 +121,7 @@ void stop_using(const Link& link) {
 
 void close_by_force(const Link& link) {
   stop_using(link);
-  link.step.reports.emplace_back(problems::ForcedClose{link.peer});
+  link.step.reports.emplace_back(problems::ForcedClose{link.peer, channel_of(link.arc)});
   if (auto& row = link.step.node().router.row) ++row->forced_closes;
 }
 

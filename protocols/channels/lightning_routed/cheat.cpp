@@ -1,18 +1,80 @@
 // Byzantine nodes that know the rules of channels, but no flaw. A cheat may stall a channel in the middle of an
-// exchange, and then keeps its revocation. It is greedy: it publishes its commitment if it has gained in that channel,
-// and otherwise leaves the closing to its peer. Beyond that it picks moves at random in each block. It keeps its
+// exchange, and then keeps its revocation or its preimage. It is greedy: it publishes its commitment if it has gained
+// in that channel, and otherwise leaves the closing to its peer. Beyond that it picks moves at random. It keeps its
 // transactions back, outbids the others, or publishes any commitment that it was ever given. Its honest handlers then
-// take what they can of that commitment.
+// take what they can of that commitment. It also offers more than it has, and makes bursts of tiny payments.
 #include "protocols/channels/lightning_routed/handlers.hpp"
 
 namespace parley::lightning_routed {
 namespace {
 
+enum class Stall : std::uint8_t {
+  kAtNumber,        // at the commitment `stalls_at`
+  kAfterPreimage,   // once a preimage has reached its commitment; in a flood, once all HTLCs have left it
+  kBeforePreimage,  // also before it gives one, which it then shows only on the chain
+};
+
+Stall stall_of(const Cheat& habits) {
+  return static_cast<Stall>(habits.stall % 3);
+}
+
 bool is_stalled(const Cheat& habits, const Channel& channel) {
-  if (habits.never_settles % 2 == 0) return habits.stalls_at > 0 && channel.local.number >= habits.stalls_at;
+  const Stall stall = stall_of(habits);
+  if (stall == Stall::kAtNumber) return habits.stalls_at > 0 && channel.local.number >= habits.stalls_at;
+  const bool has_htlcs = channel.commitment && !channel.commitment->statement().htlcs.empty();
+  if (stall == Stall::kAfterPreimage && habits.floods % 2 == 1 && has_htlcs) return false;
+  const std::size_t given = stall == Stall::kBeforePreimage ? channel.ours.size() : channel.local.ours;
   const auto is_preimage = [](const Change& change) { return std::holds_alternative<network::Fulfil>(change); };
-  return std::ranges::any_of(std::span(channel.ours).first(channel.local.ours), is_preimage) ||
+  return std::ranges::any_of(std::span(channel.ours).first(given), is_preimage) ||
          std::ranges::any_of(std::span(channel.theirs).first(channel.local.theirs), is_preimage);
+}
+
+// It shows a preimage only when the peer can time the HTLC out, and outbids the peer.
+void race_at_expiry(const Node& node, Submit& submit) {
+  std::erase_if(submit.transactions, [&](const Transaction& transaction) {
+    const auto* spend = std::get_if<Spend>(&transaction.action);
+    if (spend == nullptr || !spend->preimage) return false;
+    const auto held = node.router.accepted.find(spend->preimage->id);
+    return held != node.router.accepted.end() && submit.height < held->second.htlc.statement().expiry;
+  });
+  for (Transaction& transaction : submit.transactions) ++transaction.fee;
+}
+
+// Its honest handlers make these payments, so that they can sign the commitments.
+void flood(const Config& config, const Node& node, Context<Protocol>& context) {
+  constexpr std::uint64_t kLongestBurst = 6;  // a run's cost grows with the square of its payments
+  const std::span<const ArcId> arcs = config.channels.leaving(context.self());
+  if (arcs.empty() || node.router.phase != network::Phase::kOpen || context.choose(2) == 0) return;
+  const ArcId arc = arcs[context.choose(arcs.size())];
+  const std::span<const ArcId> onward = config.channels.leaving(config.channels.head(arc));
+  ProcessId payee = config.channels.head(onward[context.choose(onward.size())]);
+  if (payee == context.self()) payee = config.channels.head(arc);
+  const Msat least = std::max<Msat>(config.channels[arc].terms.min_htlc, 1);
+  const Msat dust_limit = config.commitments.dust_limit;
+  const Msat amount = std::max(least, dust_limit - std::min<Msat>(dust_limit, context.choose(2)));
+  // Downwards from the largest number, which the chain never hands out.
+  const auto first = static_cast<std::uint32_t>(UINT32_MAX - kLongestBurst * node.router.height);
+  for (auto left = static_cast<std::uint32_t>(1 + context.choose(kLongestBurst)); left-- > 0;)
+    context.send(context.self(), network::Pay{{payee, first - left, amount}});
+}
+
+// It raises a new HTLC above its balance, in both the offer and the commitment that it signs with it.
+void overdraw(Effects<Protocol>& effects, Context<Protocol>& context) {
+  network::Add* offer = nullptr;
+  for (Effect<Protocol>& effect : effects) {
+    auto* send = std::get_if<Send<Protocol>>(&effect);
+    if (send == nullptr) continue;
+    if (auto* update = std::get_if<Update>(&send->message)) offer = std::get_if<network::Add>(&update->change);
+    auto* signature = std::get_if<CommitmentSigned>(&send->message);
+    if (offer == nullptr || signature == nullptr) continue;
+    Commitment commitment = signature->commitment.statement();
+    const auto htlc = std::ranges::find(commitment.htlcs, offer->htlc.statement().id, &Htlc::id);
+    if (htlc == commitment.htlcs.end() || context.choose(8) != 1) continue;
+    Msat& balance = commitment.balances[side_of(htlc->id.arc)];
+    htlc->amount += std::exchange(balance, UINT64_MAX) + 1;
+    offer->htlc = context.sign(*htlc);
+    signature->commitment = context.sign(commitment);
+  }
 }
 
 void close_if_gained(const Config& config, ArcId arc, const Channel& channel, Submit& submit) {
@@ -34,6 +96,7 @@ std::vector<Close> closes_of(const Channel& channel, std::uint32_t number, const
 
 void change_answer(const Cheat& habits, const Config& config, const Node& node, const Heard<Protocol>& heard,
                    Submit& submit, Context<Protocol>& context) {
+  if (stall_of(habits) == Stall::kBeforePreimage) race_at_expiry(node, submit);
   if (!submit.transactions.empty() && context.choose(2) == 1) {
     std::vector<Transaction> evictions;
     for (Transaction& transaction : submit.transactions) {
@@ -47,9 +110,10 @@ void change_answer(const Cheat& habits, const Config& config, const Node& node, 
   }
   for (const ArcId arc : config.channels.leaving(context.self())) {
     const Channel& channel = node.channels[config.channels[arc].position];
-    if (channel.is_published || channel.local.number == 0) continue;
-    if (is_stalled(habits, channel)) close_if_gained(config, arc, channel, submit);
-    if (context.choose(8) != 1) continue;
+    if (channel.is_published) continue;
+    if (is_stalled(habits, channel) || (channel.is_closing && stall_of(habits) != Stall::kAtNumber))
+      close_if_gained(config, arc, channel, submit);
+    if (channel.local.number == 0 || context.choose(8) != 1) continue;
     const std::vector<Close> closes = closes_of(channel, channel_of(arc), heard);
     submit.transactions.push_back({channel_of(arc), closes[context.choose(closes.size())], config.chain.fee + 2});
   }
@@ -72,10 +136,16 @@ void Cheat::rewrite(const Config& config, const State& state, Effects<Protocol>&
     const auto* send = std::get_if<Send<Protocol>>(&effect);
     return send != nullptr && std::visit(is_withheld, send->message);
   });
-  for (Effect<Protocol>& effect : effects)
-    if (auto* send = std::get_if<Send<Protocol>>(&effect))
-      if (auto* submit = std::get_if<Submit>(&send->message))
-        change_answer(*this, config, *node, heard, *submit, context);
+  overdraw(effects, context);
+  bool has_seen_block = false;
+  for (Effect<Protocol>& effect : effects) {
+    auto* send = std::get_if<Send<Protocol>>(&effect);
+    auto* submit = send == nullptr ? nullptr : std::get_if<Submit>(&send->message);
+    if (submit == nullptr) continue;
+    change_answer(*this, config, *node, heard, *submit, context);
+    has_seen_block = true;
+  }
+  if (has_seen_block && floods % 2 == 1) flood(config, *node, context);
 }
 
 }  // namespace parley::lightning_routed

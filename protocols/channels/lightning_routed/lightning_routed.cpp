@@ -73,9 +73,9 @@ void Protocol::on_message(const Config& config, State& state, ProcessId from, co
   Step step{config, state, context};
   if (auto* chain = std::get_if<Chain>(&state.disk.role)) {
     if (const auto* submit = std::get_if<Submit>(&message)) on_submit(step, *chain, from, *submit);
-  } else if (from != chain_of(config)) {
+  } else if (from != chain_of(config) && from != step.self) {  // a node may also hand itself an invoice
     on_peer_message(step, from, message);
-  } else if (const auto* block = std::get_if<Block>(&message)) {
+  } else if (const auto* block = std::get_if<Block>(&message); block != nullptr && from != step.self) {
     on_block(step, *block);
   } else if (const auto* pay = std::get_if<network::Pay>(&message)) {
     with_router(step, [&](const network::Step& router) { start_payment(router, pay->invoice); });

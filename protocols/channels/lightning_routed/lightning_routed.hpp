@@ -123,8 +123,9 @@ struct Cheat {
   static constexpr std::string_view kName = "cheat";
   static constexpr std::size_t kMemory = 24;  // enough for a few payments; blocks push older messages out
   // A campaign draws these below n.
-  std::uint32_t never_settles = 0;  // if odd, it stalls a channel once a preimage has reached its commitment
-  std::uint32_t stalls_at = 0;      // or else at the commitment with this number, unless that is 0
+  std::uint32_t stall = 0;      // modulo 3, when it stalls a channel; see Stall in cheat.cpp
+  std::uint32_t stalls_at = 0;  // the number of a commitment; 0: none
+  std::uint32_t floods = 0;     // if odd, it makes payments of its own
   void rewrite(const Config& config, const State& state, Effects<Protocol>& effects, Context<Protocol>& context,
                const Heard<Protocol>& heard) const;
 };

@@ -20,7 +20,9 @@ void note(CommittedFunds& monitor, ProcessId who, const DustBurnt& dust) {
 
 void note(CommittedFunds& monitor, ProcessId /*who*/, const Reckoning& end) {
   network::RoutedFunds& funds = monitor.funds;
-  end.absent.for_each([&](ProcessId node) {
+  // If nothing can make an answer late, a correct node is absent only through a fault of its own.
+  const ProcessSet excused = funds.payments.is_timely ? ProcessSet() : end.absent;
+  excused.for_each([&](ProcessId node) {
     monitor.has_absentee = monitor.has_absentee || funds.correct.contains(node);
     funds.correct.erase(node);
     funds.payments.excuse(node);

@@ -124,6 +124,16 @@ void read_ledgers(Step& step, const Block& block) {
   });
 }
 
+// The router's books know neither burnt dust nor penalties, so the node's row takes its balance from the chain.
+void close_books(Step& step, const Block& block) {
+  with_router(step, [](const network::Step& router) { close_if_idle(router); });
+  auto* row = step.reports.empty() ? nullptr : std::get_if<network::NodeRow>(&step.reports.back());
+  if (row == nullptr) return;
+  row->balance = 0;
+  for (const auto& [channel, ledger] : block.ledgers)
+    if (const auto paid = ledger.paid.find(step.self.value); paid != ledger.paid.end()) row->balance += paid->second;
+}
+
 }  // namespace
 
 void on_block(Step& step, const Block& block) {
@@ -142,7 +152,7 @@ void on_block(Step& step, const Block& block) {
     if (!link.channel.is_closing && is_new) lightning::watch_connection(link);
     add_transactions(link, block, submit);
   }
-  if (submit.is_done) with_router(step, [](const network::Step& inner) { close_if_idle(inner); });
+  if (submit.is_done) close_books(step, block);
   step.sends.push_back({chain_of(step.config), std::move(submit)});
 }
 

@@ -33,6 +33,7 @@ struct RouterFee {
 struct InvoicePaid {
   InvoiceId invoice;
   std::vector<RouterFee> fees = {};
+  std::uint64_t amount = 0;  // of that part, without the fees
 };
 // A payee's balance has grown by a payment for its invoice.
 struct InvoiceIncome {
@@ -47,6 +48,7 @@ struct RelayEnded {
 // A node has closed a channel on the chain, without its peer's consent.
 struct ForcedClose {
   ProcessId peer;
+  std::uint32_t channel = 0;  // both ends give the same number, which tells parallel channels apart
 };
 // A node has learned of a claim so late that it cannot wait for the peer's answer. That is a cause for closing.
 struct NoTimeToWait {
@@ -58,7 +60,7 @@ using RoutedOutput = std::variant<InvoicePaid, InvoiceIncome, RelayEnded, Forced
 
 // Funds are compared only at the end, because reports of different nodes may be observed in any order.
 struct RoutedPayments {
-  enum Property : std::uint8_t { kPayeePaid, kRoutersPaid, kNoForcedClose };
+  enum Property : std::uint8_t { kPayeePaid, kRoutersPaid, kNoForcedClose, kPaidOnce };
   static constexpr std::array kProperties{
       PropertyInfo{"payee_paid", PropertyKind::kAlways,
                    "if a correct payer pays for an invoice, or its payee accepts any of it, a correct payee gets all",
@@ -68,7 +70,12 @@ struct RoutedPayments {
                    "a settlement after a correct node has paid through a correct router"},
       PropertyInfo{"no_forced_close", PropertyKind::kAlways,
                    "a channel between correct nodes is not closed by force while there is time to wait for the peer",
-                   "a settlement"}};
+                   "a settlement"},
+      PropertyInfo{"paid_once", PropertyKind::kAlways,
+                   "correct payers pay no more for an invoice than it asks, beside the fees",
+                   "a settlement after a correct node has paid"}};
+  // Many thefts close a channel on the way. A campaign that finds only this violated goes on to look for a loss.
+  static constexpr PropertyInfo kEarlySign = kProperties[kNoForcedClose];
 
   struct Relay {
     ProcessId router;
@@ -77,6 +84,7 @@ struct RoutedPayments {
     bool has_locked_funds = false;
   };
   struct Account {
+    std::uint64_t paid = 0;
     std::uint64_t income = 0;
     bool is_due = false;
     std::vector<Relay> relays = {};
@@ -86,7 +94,7 @@ struct RoutedPayments {
   bool is_timely = true;  // every message arrives before its sender gives up; otherwise any close may have a cause
   std::map<InvoiceId, Account> accounts = {};
   std::set<std::pair<ProcessId, ProcessId>> excused = {};  // a node, and a peer that it cannot wait for
-  std::uint64_t forced_closes = 0;
+  std::set<std::array<std::uint32_t, 3>> closed = {};      // by force: the lower node, the higher, and the channel
   PropertySet exercised = {};
   PropertySet violations = {};
   std::vector<std::string> reasons = {};  // for the explanation of a violation
@@ -98,12 +106,16 @@ struct RoutedPayments {
   PropertySet tested_by(ProcessId /*who*/, const RoutedOutput& output) const {
     return std::holds_alternative<AllSettled>(output) ? exercised | PropertySet::of(kNoForcedClose) : PropertySet{};
   }
-  static PropertySet untestable() { return PropertySet::of_if(true, kPayeePaid, kRoutersPaid); }
+  static PropertySet untestable() { return PropertySet::of_if(true, kPayeePaid, kRoutersPaid, kPaidOnce); }
   PropertySet unpromised() const { return PropertySet::of_if(!is_timely, kNoForcedClose); }
 
   void note(ProcessId who, const InvoicePaid& paid) {
     if (!correct.contains(who)) return;
     owe_payee(paid.invoice);
+    if (paid.amount > 0) exercised.insert(kPaidOnce);
+    if (const std::uint64_t sum = accounts[paid.invoice].paid += paid.amount; sum > paid.invoice.amount)
+      violate(kPaidOnce, "the payer " + name_of(who) + " pays " + std::to_string(sum) + " for an invoice of " +
+                             std::to_string(paid.invoice.amount));
     for (const auto& [router, fee] : paid.fees) {
       if (!correct.contains(router)) continue;
       relay_of(paid.invoice, router).due += fee;
@@ -120,7 +132,7 @@ struct RoutedPayments {
     relay.has_locked_funds = true;
   }
   void note(ProcessId who, const ForcedClose& close) {
-    ++forced_closes;
+    closed.insert({std::min(who, close.peer).value, std::max(who, close.peer).value, close.channel});
     if (is_timely && correct.contains(who) && correct.contains(close.peer) && !excused.contains({who, close.peer}))
       violate(kNoForcedClose, name_of(who) + " has to close its channel with the correct node " + name_of(close.peer));
   }

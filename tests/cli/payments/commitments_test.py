@@ -94,9 +94,17 @@ class Commitments(PaymentCase):
             self.assertEqual(self.payouts(ROUTED, **ONE_PAYMENT, commitments=terms), paid)
         stalled = ROUTED | {"t": 1, "faults": {"crashes": [{"process": 0, "at_tick": 6}]}}
         for limit, burnt in ((110, 0), (111, 110)):
-            self.assertEqual(
-                self.payouts(stalled, **ONE_PAYMENT, commitments={"dust_limit": limit})[1], PAID[1] - burnt
-            )
+            paid = self.payouts(stalled, **ONE_PAYMENT, commitments={"dust_limit": limit}, tables=True)
+            balances = {row.split(",")[0]: int(row.split(",")[3]) for row in self.rows("nodes")}
+            self.assertEqual((paid[1], balances["1"]), (PAID[1] - burnt,) * 2)
+
+    def test_a_silent_node_is_excused_only_if_answers_may_be_late(self):
+        self.experiment(
+            ROUTED | {"faults": {"pauses": [{"process": 1, "from_tick": 6, "until_tick": 9000}]}}, **ONE_PAYMENT
+        )
+        self.assertEqual(self.parley(3, "simulate e.json")["no_honest_loss"], "holds")  # nothing is paid
+        line = """simulate e.json --set parameters/timely=true --set 'properties=["no_honest_loss"]'"""
+        self.parley(1, line, "p1 loses")
 
     def test_a_revoked_commitment_costs_its_publisher_everything(self):
         self.experiment(ROUTED | {"t": 1}, **ONE_PAYMENT | {"channels": LINE[:1], "schedule": [payment(0, 1, 7)]})
@@ -121,6 +129,15 @@ class Commitments(PaymentCase):
         self.experiment(ROUTED | {"t": 1}, **ONE_PAYMENT | terms)
         line = f"""attack e.json {CHEATS} --set 'properties=["no_honest_loss"]' --budget 50000"""
         self.parley(1, line, "The harm:", "msat: it is owed")
+
+    def test_attack_finds_the_least_safe_delta(self):
+        """A router that misses no block needs the grace period, and two blocks in each of its channels."""
+        line = f"""attack e.json {CHEATS} --set 'properties=["no_honest_loss"]'"""
+        for delta, status, budget in ((2 + 3, 1, 50_000), (2 + 4, 0, small_or_whole(500, 20_000))):
+            graph = [channel(0, 1), channel(1, 2, expiry_delta=delta)]
+            terms = {"channels": graph, "final_expiry": 5, "max_expiry": 12}
+            self.experiment(ROUTED | {"t": 2, "attack": {"pin": ["n", "t"]}}, **ONE_PAYMENT | terms)
+            self.parley(status, f"{line} --budget {budget}")
 
     def test_the_excessive_failback_can_be_planted(self):
         """bench/mutants/thefts.py compiles and attacks that copy."""

@@ -49,6 +49,14 @@ class Deadlines(PaymentCase):
         self.assertNotIn("no_forced_close", [one["property"] for one in self.result["verdicts"]])
         self.assertEqual(self.parley(1, "simulate e.json --set parameters/timely=true")["no_forced_close"], "violated")
 
+    def test_a_channel_that_both_ends_close_counts_once(self):
+        cut = {"partitions": [{"groups": [[0], [1]], "from_tick": 1, "until_tick": 1000}]}
+        top = {"network": {"scheduler": "events"} | cut}
+        load = [payment(0, 1, 99), payment(1, 0, 99)]
+        self.assertEqual(self.simulate(top, channels=[channel(0, 1)], schedule=load)["forced_closes"], 1)
+        one_way_each = [channel(0, 1, 0), channel(1, 0, 0)]
+        self.assertEqual(self.simulate(top, channels=one_way_each, schedule=load)["forced_closes"], 2)
+
     def test_restarts_are_refused(self):
         for top, place in (
             ({"faults": {"crashes": [{"process": 1, "at_tick": 5, "restart_at_tick": 9}]}}, "/faults/crashes/0"),

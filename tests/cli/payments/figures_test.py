@@ -139,6 +139,14 @@ class Figures(PaymentCase):
             self.assertEqual(row["balance"], row["deposit"] - row["spent"] + income)
         self.assertEqual([row["fee_income"] for row in nodes], [0, 10, 30, 0, 0])
 
+    def test_a_router_counts_each_htlc_that_it_does_not_pass_on(self):
+        """Node 1 holds the HTLC, or refuses it because its channel to node 2 is down."""
+        for fault in ({"withholding": {"nodes": [1]}}, {"offline": {"nodes": [2]}}):
+            self.simulate(channels=LINE, schedule=[payment(0, 2, 100)], splits=0, tables=True, **fault)
+            with (self.folder / "out/nodes.csv").open() as table:
+                failed = {row["node"]: row["failed"] for row in csv.DictReader(table)}
+            self.assertEqual(failed, {"0": "0", "1": "1", "2": "0"})
+
     def test_a_slow_htlc_costs_a_channel_its_endorsement(self):
         """Node 3 holds an HTLC of node 0. Then node 0 needs a reserved slot, of which node 1 has only those."""
         graph = [channel(0, 1), channel(1, 2), channel(1, 3)]
