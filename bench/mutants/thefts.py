@@ -95,6 +95,44 @@ THEFTS = [
             ),
         ),
     ),
+    Bug(
+        "lightning_routed",
+        "no_penalty",
+        5,
+        "https://github.com/lightning/bolts/blob/master/05-onchain.md",
+        "no_honest_loss",
+        (Edit("on_chain.cpp", "  const auto held = output", "  if (BUG) ways.clear();\n  const auto held = output"),),
+    ),
+    Bug(
+        "lightning_routed",
+        "dust_inflation",
+        6,
+        "https://github.com/lightning/bolts/blob/master/02-peer-protocol.md",
+        "no_honest_loss",
+        (
+            Edit(
+                "router.cpp",
+                "    handlers({step.config, router,",
+                """    std::optional<Config> unbounded;
+    if (BUG) unbounded.emplace(step.config).commitments.max_dust = channels::kMostMsat;
+    handlers({unbounded ? *unbounded : step.config, router,""",
+            ),
+        ),
+    ),
+    Bug(
+        "lightning_routed",
+        "overdraft",
+        7,
+        "https://github.com/lightning/bolts/blob/master/02-peer-protocol.md",
+        "no_honest_loss",
+        (
+            Edit(
+                "channel.cpp",
+                "  const Msat balance = link.commitment(",
+                "  const Msat balance = BUG ? channels::kMostMsat : link.commitment(",
+            ),
+        ),
+    ),
 ]
 
 
@@ -111,9 +149,7 @@ def main() -> int:
         attack(source, ["--budget=1"], {"MUTANT": "0"})  # keeps the compiler out of the times
         trials = [(bug.name, bug.number, bug.harms) for bug in THEFTS if bug.protocol == protocol]
         for seed, (name, number, harms) in itertools.product(options.seeds, [*trials, (f"mended_{protocol}", 0, "")]):
-            # This bug also closes channels without cause, and a campaign ends at its first finding.
-            judged = ["--set", f'properties=["{harms}"]'] if name == "preimage_extraction" else []
-            outcome = attack(source, [f"--seed={seed}", *judged], {"MUTANT": str(number)})
+            outcome = attack(source, [f"--seed={seed}"], {"MUTANT": str(number)})
             for file in source.parent.glob("out/attack-*"):
                 file.replace(source.parent / f"{name}-{seed}-{file.name}")
             rows.writerow([name, seed, " ".join(outcome.violated), f"{outcome.cpu_seconds:.1f}"])

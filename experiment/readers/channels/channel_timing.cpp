@@ -86,6 +86,22 @@ std::uint64_t seconds_to_payout(const Place& root) {
   return static_cast<std::uint64_t>(std::min(seconds + kSpareSeconds, kLongestRun));
 }
 
+// A theft needs a long exchange to succeed first, then a cheat that keeps one act up for many blocks, and perhaps a
+// restart among them. With the usual odds, the protocol's own attack gets one run in twenty, most runs hold one of its
+// messages back for good, and their restarts are spent before the first block. The values were tuned on the bugs of
+// docs/lightning-attacks.md.
+void favour_long_cheats(nlohmann::json& document) {
+  nlohmann::json odds = nlohmann::json::parse(R"({
+      "plans": {"own_attack_alone": 0.75}, "setup": {"unconstrained_plan": 0.25},
+      "run": {"fresh_run": 0.5}, "projection": {"any_plan": 0.5},
+      "lies": {"rush": 0.1}, "profile": {"isolate_most_advanced": 0.05, "crash_after_send": 0.1},
+      "levels": {"bad_round": [0, 0, 0, 0.25], "new_partition": [0, 0, 0, 0.1], "crash": [0, 0.01, 0.02, 0.05]}})");
+  nlohmann::json& attack = document["attack"];
+  if (!attack.is_object()) return;
+  if (attack.contains("odds")) odds.merge_patch(attack["odds"]);
+  attack["odds"] = std::move(odds);
+}
+
 }  // namespace
 
 bool routes_over_channels(const Place& root) {
@@ -107,6 +123,7 @@ void add_channel_timing(nlohmann::json& document, const std::filesystem::path& n
   set_unless_given(document, "attack", "timing", "timed");
   set_unless_given(document, "explore", "timing", "timed");
   bound_channel_delays(document, root);
+  favour_long_cheats(document);
   set_unless_given(document, "deploy", "tick_ms", 1U);
   set_unless_given(document, "deploy", "seconds", seconds_to_payout(root));
   document.emplace("max_ticks", std::uint64_t{1} << 42);  // a run ends by itself, but an HTLC can last two weeks

@@ -5,7 +5,7 @@ import sys
 import unittest
 from pathlib import Path
 
-from payment_case import CHEATS, ROOT, PaymentCase, channel, payment
+from payment_case import ROOT, PaymentCase, channel, payment
 from python_case import PARLEY
 from reported import Bug, Edit, seeded_copy
 from sample_size import small_or_whole
@@ -30,7 +30,14 @@ FAULTS = {
 POLICY = Edit("policy.cpp", "if (htlc.upfront <", "if ((BUG && htlc.amount < 100) || htlc.upfront <")
 UPFRONT = Edit("forwarding.cpp", "return in.upfront >=", "return BUG || in.upfront >=")
 FORGETFUL = Edit("forwarding.cpp", "fulfil(step, *offered.upstream,", "if (!BUG) fulfil(step, *offered.upstream,")
-OTHERS = {"policy": POLICY, "upfront": UPFRONT, "forgetful": FORGETFUL}
+TWICE = Edit(
+    "payer.cpp",
+    "  step.node.payments.erase(number);",
+    """const Payment ended = payment;
+       step.node.payments.erase(number);
+       if (BUG && ended.result.delivered > 0 && ended.result.attempts > 1) start_payment(step, ended.invoice);""",
+)
+OTHERS = {"policy": POLICY, "upfront": UPFRONT, "forgetful": FORGETFUL, "twice": TWICE}
 EDITS = {bug.name: bug for bug in THEFTS} | {
     name: Bug("lightning_network", name, number, "", "", (edit,))
     for number, (name, edit) in enumerate((FAULTS | OTHERS).items(), len(THEFTS) + 1)
@@ -54,16 +61,14 @@ class Faults(PaymentCase):
         for name in FAULTS:
             with self.subTest(name=name):
                 self.assertEqual(self.edited(name, 1, f"explore {EXAMPLE}")["no_honest_loss"], "violated")
-                # Without a delta, another property breaks long before a run has the loss.
-                harm = only("no_honest_loss")
-                judged = small_or_whole("", harm) if name == "unchecked_delta" else harm
-                self.edited(name, 1, f"attack {EXAMPLE} --budget 200000 {judged}")
+                verdicts = self.edited(name, 1, f"attack {EXAMPLE} --budget 200000 {only('no_honest_loss')}")
+                self.assertEqual(verdicts["no_honest_loss"], "violated")
         self.experiment(channels=[channel(0, 1), channel(1, 2)], schedule=[payment(0, 2, 99), payment(0, 2, 100)])
         self.edited("policy", 0, "simulate e.json")
         self.assertEqual(self.result["metrics"]["success"], 0.5)
-        for name in ("underpayment", "missing_failback"):
-            self.assertEqual(self.edited(name, 1, f"attack {EXAMPLE} --budget 200000")[EDITS[name].harms], "violated")
-        self.edited("preimage_extraction", 1, f"attack {EXAMPLE} --budget 200000 {CHEATS} {only('payee_paid')}")
+        # After a forced close, the rest of the budget goes to the search for a loss. The failback causes none.
+        for name, budget in (("missing_failback", 500), ("underpayment", 200_000), ("preimage_extraction", 200_000)):
+            self.assertEqual(self.edited(name, 1, f"attack {EXAMPLE} --budget {budget}")[EDITS[name].harms], "violated")
         self.assertRegex(self.said, r"The harm:\s+the payee p\d gets 0 of the \d+ that its invoice")
         theft = f"test {ROOT}/examples/flaws/lightning/preimage_extraction.scenario --budget 1"
         self.edited("preimage_extraction", 1, theft)
@@ -72,6 +77,7 @@ class Faults(PaymentCase):
         self.assertEqual(self.edited("underpayment", 1, f"explore {EXAMPLE}")["payee_paid"], "violated")
         self.explore_other_terms()
         self.check_plain_experiments()
+        self.check_second_payment()
 
     def explore_other_terms(self) -> None:
         """The adversary's offers do not depend on whether the honest payment fits, and include upfront fees."""
@@ -85,11 +91,24 @@ class Faults(PaymentCase):
         self.edited("", 0, line)
 
     def check_plain_experiments(self) -> None:
-        top = {"t": 1, "properties": ["no_honest_loss"]}  # a forced close would end the run before the loss shows
-        self.experiment(top, channels=[channel(0, 1), channel(1, 2)], schedule=[payment(0, 2, 99)])
+        run = {"channels": [channel(0, 1), channel(1, 2)], "schedule": [payment(0, 2, 99)]}
+        # A forced close ends each run before the loss shows, so it takes the campaign's further search to find that.
+        self.experiment(**run)
+        verdicts = self.edited("forgetful", 1, "attack e.json --budget 200000")
+        self.assertEqual((verdicts["no_forced_close"], verdicts["no_honest_loss"]), ("violated", "violated"))
+        self.assertIn("p1 loses", self.said)
+        self.experiment({"t": 1, "properties": ["no_honest_loss"]}, **run)
         self.edited("unchecked_fee", 1, "attack e.json --budget 200000")
         for line in ("simulate e.json", "replay out/simulate-violation.trace.jsonl"):
             self.assertEqual(self.edited("forgetful", 1, line)["no_honest_loss"], "violated")
+
+    def check_second_payment(self) -> None:
+        """The cheaper route has no funds, so the payment takes two attempts."""
+        graph = [channel(0, 1), channel(1, 3, 0), channel(0, 2), channel(2, 3, base_fee=30)]
+        self.experiment(channels=graph, schedule=[payment(0, 3, 100)])
+        self.assertEqual(self.edited("", 0, "simulate e.json")["paid_once"], "holds")
+        self.assertEqual(self.edited("twice", 1, "simulate e.json")["paid_once"], "violated")
+        self.assertIn("the payer p0 pays 200 for an invoice of 100", self.said)
 
 
 if __name__ == "__main__":

@@ -21,7 +21,7 @@ TERMS = {
     "max_in_flight": 10**15,
 }
 
-# The protocol's own attack alone. It makes about an eighth of a default campaign.
+# The protocol's own attack alone. It is in about two fifths of a default campaign's runs.
 CHEATS = """--set 'attack/strategies=["protocol"]'"""
 
 
