@@ -29,7 +29,7 @@ function(parley_adapter name)
   add_executable(${name} ${ARGN})
   file(APPEND ${CMAKE_BINARY_DIR}/adapters.txt "${name}\n")
   set_target_properties(${name} PROPERTIES ENABLE_EXPORTS ON RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/adapters)
-  target_compile_options(${name} PRIVATE -g1)
+  target_compile_options(${name} PRIVATE -g1 -UNDEBUG) # as for the library, whose headers may depend on it
   parley_fill_variables(${name})
   target_link_libraries(${name} PRIVATE parley_kit)
   add_custom_command(TARGET ${name} POST_BUILD COMMAND ${name} --write-lines VERBATIM)

@@ -54,7 +54,7 @@ class Adapted final : public AnyNode {
   void on_message(Id from, std::string_view bytes) override {
     Reader in{bytes};
     auto message = take<typename Node::Message>(in);
-    if (!in.has_failed) std::visit([&](auto& one) { node_.on_message(from, one); }, message);
+    if (!in.has_failed && !in.is_impossible) std::visit([&](auto& one) { node_.on_message(from, one); }, message);
   }
   void on_timer([[maybe_unused]] const std::string& name) override {
     if constexpr (requires { node_.on_timer(name); }) {

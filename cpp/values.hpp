@@ -172,7 +172,7 @@ struct Codec<T> {
   static void read(Reader& in, T& value) {
     const std::int64_t bits = ordered(take<std::int64_t>(in));
     value = static_cast<T>(std::bit_cast<double>(bits));
-    in.has_failed |= std::bit_cast<std::int64_t>(double{value}) != bits;
+    in.is_impossible |= std::bit_cast<std::int64_t>(double{value}) != bits;
   }
 };
 
@@ -315,7 +315,7 @@ struct Codec<Claimed<T>> {
     get_all(in, std::tie(value.body, posing_as, value.key));
     in.blob();
     value.signer = posing_as.value_or(value.key);
-    in.has_failed |= posing_as == value.key;  // it could not be sent on as it came
+    in.is_impossible |= posing_as == value.key;  // it could not be sent on as it came
   }
 };
 

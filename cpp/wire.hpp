@@ -29,6 +29,7 @@ void put_blob(std::string& out, std::string_view blob);
 struct Reader {
   std::string_view rest;
   bool has_failed = false;
+  bool is_impossible = false;  // no encoder would give a value that was read, but the rest can still be read
 
   std::string_view take(std::uint64_t size);
   std::uint8_t byte();

@@ -72,7 +72,7 @@ void on_block() {
   const auto address = reinterpret_cast<std::uintptr_t>(__builtin_return_address(0));
   if (site_at != nullptr && own_code.contains(address))
     has_run[site_at[(address - own_code.begin) / kBytesPerCall]] = 1;
-  if (--blocks_left == 0) end_time_slice();
+  if (--blocks_left < kWatchedBlocks) watch_block(__builtin_frame_address(0));
 }
 
 // A row has a block's offset, line, file and function.

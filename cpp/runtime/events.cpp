@@ -84,8 +84,9 @@ int eventfd(unsigned count, int flags) noexcept {
   return open_descriptor("eventfd", {Kind::kEvent, (flags & EFD_NONBLOCK) == 0, (flags & EFD_SEMAPHORE) != 0, count});
 }
 
-int timerfd_create(int /*clock*/, int flags) noexcept {
-  return open_descriptor("timerfd_create", {Kind::kTimer, (flags & TFD_NONBLOCK) == 0});
+int timerfd_create(int clock, int flags) noexcept {
+  return open_descriptor("timerfd_create",
+                         {.kind = Kind::kTimer, .blocks = (flags & TFD_NONBLOCK) == 0, .clock = clock});
 }
 
 int epoll_create1(int /*flags*/) noexcept {
@@ -99,7 +100,7 @@ int epoll_create(int /*size*/) noexcept {
 int timerfd_settime(int number, int flags, const itimerspec* setting, itimerspec* before) noexcept {
   Descriptor* timer = find_descriptor(number);
   if (timer == nullptr || timer->kind != Kind::kTimer) return fails_with(EBADF);
-  const Nanoseconds now = clock_now();
+  const Nanoseconds now = clock_now(timer->clock);
   const Nanoseconds value = nanoseconds_of(setting->it_value);
   const Nanoseconds due = value + ((flags & TFD_TIMER_ABSTIME) != 0 ? 0 : now);
   const Nanoseconds period = std::exchange(timer->period, nanoseconds_of(setting->it_interval));
@@ -107,7 +108,7 @@ int timerfd_settime(int number, int flags, const itimerspec* setting, itimerspec
     *before = {timespec_of(period), timespec_of(std::max<Nanoseconds>(timer->due.value_or(0) - now, 0))};
   if (timer->due) disarm_timer(timer_of_descriptor(number));
   timer->count = 0;
-  timer->due = value == 0 ? std::nullopt : std::optional(due);
+  timer->due = value == 0 || due - now >= kLongestWait ? std::nullopt : std::optional(due);
   if (timer->due) due <= now ? expire(number, *timer) : arm_timer(timer_of_descriptor(number), due - now);
   return 0;
 }
@@ -129,10 +130,11 @@ int epoll_ctl(int poller_number, int operation, int number, epoll_event* event) 
 int epoll_wait(int number, epoll_event* events, int most, int milliseconds) {
   if (find_descriptor(number) == nullptr) return fails_with(EBADF);
   poll_again(&step.node->descriptors);
-  const Nanoseconds deadline = milliseconds > 0 ? clock_now() + Nanoseconds{milliseconds} * 1'000'000 : 0;
+  const Nanoseconds deadline =
+      milliseconds > 0 ? clock_now(CLOCK_MONOTONIC) + Nanoseconds{milliseconds} * 1'000'000 : 0;
   while (Descriptor* poller = find_descriptor(number)) {
     if (const int count = take_events(*poller, events, most); count > 0 || milliseconds == 0) return count;
-    const auto left = milliseconds < 0 ? std::nullopt : std::optional(deadline - clock_now());
+    const auto left = milliseconds < 0 ? std::nullopt : std::optional(deadline - clock_now(CLOCK_MONOTONIC));
     if (!await(&step.node->descriptors, "epoll", left)) return 0;
   }
   return fails_with(EBADF);
@@ -167,6 +169,7 @@ ssize_t write(int number, const void* buffer, std::size_t size) {
   if (target->kind != Kind::kEvent || size < sizeof count) return fails_with(EINVAL);
   std::memcpy(&count, buffer, sizeof count);
   raise_count(number, count);
+  point_after_effect();
   return sizeof count;
 }
 

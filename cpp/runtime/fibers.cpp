@@ -1,6 +1,7 @@
 // Gives each thread a stack and its own thread-local values, and switches between them.
 #include <algorithm>
 #include <cerrno>
+#include <csetjmp>
 #include <cstring>
 #include <link.h>
 #include <pthread.h>
@@ -120,6 +121,27 @@ bool is_global(const void* address) {
   const auto number = reinterpret_cast<std::uintptr_t>(address);
   return std::ranges::any_of(fibers().globals,
                              [&](auto range) { return range.first <= number && number < range.second; });
+}
+
+bool is_thread_local(const void* address) {
+  return std::ranges::any_of(fibers().blocks, [&](std::span<char> block) {
+    return reinterpret_cast<std::uintptr_t>(address) - reinterpret_cast<std::uintptr_t>(block.data()) < block.size();
+  });
+}
+
+// A loop keeps its variables in the innermost frames. On a stack of the library's own, only the registers count.
+std::uint64_t shape_above(const void* frame) {
+  constexpr std::size_t kMostBytes = 1024;
+  std::jmp_buf registers{};
+  setjmp(registers);  // NOLINT(cert-err52-cpp,modernize-avoid-setjmp-longjmp): nothing jumps there
+  const auto* const from = static_cast<const char*>(frame);
+  const std::size_t below =
+      reinterpret_cast<std::uintptr_t>(from) - reinterpret_cast<std::uintptr_t>(step.thread->stack);
+  std::uint64_t sum = checksum_of(0, {reinterpret_cast<const char*>(registers), sizeof registers[0].__jmpbuf});
+  // Word by word, since a sanitizer would report memcpy between the variables.
+  for (std::size_t at = 0; at < kMostBytes && below + at < kStackBytes; at += sizeof sum)
+    sum = mixed(sum ^ *reinterpret_cast<const volatile std::uint64_t*>(from + at));
+  return sum;
 }
 
 void prepare_fiber(Thread& thread, void (*entry)()) {

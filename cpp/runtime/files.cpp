@@ -217,9 +217,12 @@ long on_machine(const SystemCall& call) {
 
 std::optional<long> answer_file_call(const SystemCall& call) {
   const bool has_disk = step.thread != nullptr && step.node->disk != nullptr && fatal_signal == 0;
+  if (const std::optional<long> result = answer_device_call(call)) return result;
   const std::optional<SystemCall> on_path = with_folders(call);
   if (!on_path) return has_disk ? answer_descriptor_call(call) : std::nullopt;
   const char* path = text_at(*on_path, 1);
+  if (const std::optional<long> device = on_path->number == SYS_openat ? open_device(path) : std::nullopt)
+    return device;
   const int base = static_cast<int>(on_path->words[0]);
   const bool is_of_descriptor = base != AT_FDCWD && (path == nullptr || *path == '\0');
   // A sanitizer's report reads these, and must not allocate. What a global's initialisation does belongs to no node.

@@ -29,6 +29,10 @@ std::optional<long> answer_file_call(const SystemCall& call);
 long on_machine(const SystemCall& call);
 Disk& own_disk();
 
+// machine.cpp. These give none unless the call is on /dev/null or a random device, which all nodes have.
+std::optional<long> open_device(const char* path);
+std::optional<long> answer_device_call(const SystemCall& call);
+
 // open_files.cpp
 std::optional<long> answer_descriptor_call(const SystemCall& call);
 long add_descriptor(std::shared_ptr<OpenFile> file);

@@ -97,7 +97,7 @@ void* take_fingerprint(void* /*unused*/) {
   if (node.threads.size() > 1 || node.threads.front().awaited != &node.inbox) return nullptr;
   if (const std::optional<std::string> own = node.adapter->fingerprint()) {
     std::string all = *own + (node.disk != nullptr ? node.disk->fingerprint() : node.durable);
-    put_all(all, std::tie(node.entropy, node.earlier_starts, node.writes));
+    put_all(all, std::tie(node.entropy, node.seeded, node.earlier_starts, node.writes));
     node.fingerprint = encoding_of(digest_of(all));
   }
   return nullptr;

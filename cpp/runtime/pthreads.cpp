@@ -23,13 +23,8 @@ struct Wish {
   bool is_shared = false;
   Relock relock = Relock::kWaits;
   bool waits = true;
-  const timespec* deadline = nullptr;
+  Deadline deadline = {};
 };
-
-// A global cache locks more often on its first use, which must not shift the schedule.
-void point_at(const void* object) {
-  if (step.thread != nullptr && !is_global(object)) scheduling_point();
-}
 
 const Claim* obstacle_to(const void* lock, const Wish& wish) {
   for (const Claim& claim : step.node->claims)
@@ -59,7 +54,7 @@ int acquire(const void* lock, const Wish& wish) {
       return EBUSY;
     }
     if (obstacle->owner == step.thread && wish.relock == Relock::kFails) return EDEADLK;
-    if (wish.deadline == nullptr && waits_for_itself(obstacle))
+    if (wish.deadline.time == nullptr && waits_for_itself(obstacle))
       fail("a deadlock: a thread waits for a lock whose holder can never unlock it");
     if (!await(lock, "lock", time_until(wish.deadline))) return ETIMEDOUT;
   }
@@ -67,7 +62,8 @@ int acquire(const void* lock, const Wish& wish) {
   return 0;
 }
 
-int lock_at_point(const void* lock, const Wish& wish) {
+[[gnu::noinline]] int lock_at_point(const void* lock, const Wish& wish) {
+  if (step.thread != nullptr && step.thread->number != 0) watch_call(__builtin_frame_address(0));
   point_at(lock);
   return acquire(lock, wish);
 }
@@ -85,12 +81,24 @@ int release(const void* lock) {
   return 0;
 }
 
-Wish wish_for(const pthread_mutex_t* mutex, bool waits = true, const timespec* deadline = nullptr) {
+// What follows may be an effect, or a use of what the lock has guarded.
+int unlock_at_point(const void* lock) {
+  const int error = release(lock);
+  point_at(lock);
+  return error;
+}
+
+Wish wish_for(const pthread_mutex_t* mutex, bool waits = true, Deadline deadline = {}) {
   constexpr std::array kRelocks{Relock::kWaits, Relock::kSucceeds, Relock::kFails, Relock::kWaits};  // by glibc's kind
   return {false, kRelocks[static_cast<std::size_t>(mutex->__data.__kind) % kRelocks.size()], waits, deadline};
 }
 
-int wait_for_signal(pthread_cond_t* condition, pthread_mutex_t* mutex, const timespec* deadline) {
+clockid_t clock_of(const pthread_cond_t* condition) {
+  constexpr unsigned kIsMonotonic = 2;  // as glibc's pthread_cond_init sets it
+  return (condition->__data.__wrefs & kIsMonotonic) != 0 ? CLOCK_MONOTONIC : CLOCK_REALTIME;
+}
+
+int wait_for_signal(pthread_cond_t* condition, pthread_mutex_t* mutex, Deadline deadline) {
   point_at(mutex);  // a signal that is sent without the mutex can be lost here
   release(mutex);
   const bool was_signalled = await(condition, "condition", time_until(deadline));
@@ -107,7 +115,7 @@ unsigned& count_of(sem_t* semaphore) {
   return *reinterpret_cast<unsigned*>(semaphore);
 }
 
-int lower(sem_t* semaphore, const timespec* deadline) {
+int lower(sem_t* semaphore, Deadline deadline) {
   point_at(semaphore);
   while (count_of(semaphore) == 0)
     if (!await(semaphore, "semaphore", time_until(deadline))) return failed_with(ETIMEDOUT);
@@ -122,7 +130,8 @@ long use_futex(const int* word, long operation, int value, const timespec* time)
   if (command != FUTEX_WAIT && command != FUTEX_WAIT_BITSET) refuse_call("futex, with neither wait nor wake");
   if (*word != value) return failed_with(EAGAIN);
   const bool is_relative = command == FUTEX_WAIT && time != nullptr;
-  return await(word, "futex", is_relative ? nanoseconds_of(*time) : time_until(time)) ? 0 : failed_with(ETIMEDOUT);
+  const Deadline deadline{time, (operation & FUTEX_CLOCK_REALTIME) != 0 ? CLOCK_REALTIME : CLOCK_MONOTONIC};
+  return await(word, "futex", is_relative ? nanoseconds_of(*time) : time_until(deadline)) ? 0 : failed_with(ETIMEDOUT);
 }
 
 // The same in every process, and not 0.
@@ -164,11 +173,15 @@ pthread_t pthread_self() noexcept {
 
 void pthread_exit(void* result) {
   if (step.thread == nullptr || step.thread->number == 0) refuse_call("pthread_exit in a handler or in main");
+  if (step.thread->cleanups > 0) refuse_call("pthread_exit within pthread_cleanup_push");
   exit_thread(result);
 }
 
 int pthread_key_create(pthread_key_t* key, void (*destructor)(void*)) noexcept {
   const int error = replaced<int(pthread_key_t*, void (*)(void*))>("pthread_key_create")(key, destructor);
+  if (error == EAGAIN && step.thread != nullptr)
+    refuse("each node makes a key at " + places_in(stack_here()) +
+           ", and none is left, since a node's destructor never runs; make it once, with pthread_once");
   if (error == 0 && are_keys_noted) note_key(*key, destructor);
   return error;
 }
@@ -191,39 +204,38 @@ int sched_yield() noexcept {
 }
 
 // clang-format off
-// All clocks agree, so it does not matter which one a deadline is of.
 int pthread_mutex_lock(pthread_mutex_t* m) noexcept { return lock_at_point(m, wish_for(m)); }
 int pthread_mutex_trylock(pthread_mutex_t* m) noexcept { return lock_at_point(m, wish_for(m, false)); }
-int pthread_mutex_timedlock(pthread_mutex_t* m, const timespec* t) noexcept { return lock_at_point(m, wish_for(m, true, t)); }
-int pthread_mutex_clocklock(pthread_mutex_t* m, clockid_t, const timespec* t) noexcept { return pthread_mutex_timedlock(m, t); }
-int pthread_mutex_unlock(pthread_mutex_t* m) noexcept { return release(m); }
+int pthread_mutex_timedlock(pthread_mutex_t* m, const timespec* t) noexcept { return lock_at_point(m, wish_for(m, true, {t})); }
+int pthread_mutex_clocklock(pthread_mutex_t* m, clockid_t k, const timespec* t) noexcept { return lock_at_point(m, wish_for(m, true, {t, k})); }
+int pthread_mutex_unlock(pthread_mutex_t* m) noexcept { return unlock_at_point(m); }
 
 int pthread_rwlock_rdlock(pthread_rwlock_t* l) noexcept { return lock_at_point(l, {true, Relock::kFails}); }
 int pthread_rwlock_wrlock(pthread_rwlock_t* l) noexcept { return lock_at_point(l, {}); }
 int pthread_rwlock_tryrdlock(pthread_rwlock_t* l) noexcept { return lock_at_point(l, {.is_shared = true, .waits = false}); }
 int pthread_rwlock_trywrlock(pthread_rwlock_t* l) noexcept { return lock_at_point(l, {.waits = false}); }
-int pthread_rwlock_timedrdlock(pthread_rwlock_t* l, const timespec* t) noexcept { return lock_at_point(l, {.is_shared = true, .deadline = t}); }
-int pthread_rwlock_timedwrlock(pthread_rwlock_t* l, const timespec* t) noexcept { return lock_at_point(l, {.deadline = t}); }
-int pthread_rwlock_clockrdlock(pthread_rwlock_t* l, clockid_t, const timespec* t) noexcept { return pthread_rwlock_timedrdlock(l, t); }
-int pthread_rwlock_clockwrlock(pthread_rwlock_t* l, clockid_t, const timespec* t) noexcept { return pthread_rwlock_timedwrlock(l, t); }
-int pthread_rwlock_unlock(pthread_rwlock_t* l) noexcept { return release(l); }
+int pthread_rwlock_timedrdlock(pthread_rwlock_t* l, const timespec* t) noexcept { return pthread_rwlock_clockrdlock(l, CLOCK_REALTIME, t); }
+int pthread_rwlock_timedwrlock(pthread_rwlock_t* l, const timespec* t) noexcept { return pthread_rwlock_clockwrlock(l, CLOCK_REALTIME, t); }
+int pthread_rwlock_clockrdlock(pthread_rwlock_t* l, clockid_t k, const timespec* t) noexcept { return lock_at_point(l, {.is_shared = true, .deadline = {t, k}}); }
+int pthread_rwlock_clockwrlock(pthread_rwlock_t* l, clockid_t k, const timespec* t) noexcept { return lock_at_point(l, {.deadline = {t, k}}); }
+int pthread_rwlock_unlock(pthread_rwlock_t* l) noexcept { return unlock_at_point(l); }
 
 int pthread_spin_lock(pthread_spinlock_t* l) noexcept { return lock_at_point((const void*)l, {}); }
 int pthread_spin_trylock(pthread_spinlock_t* l) noexcept { return lock_at_point((const void*)l, {.waits = false}); }
-int pthread_spin_unlock(pthread_spinlock_t* l) noexcept { return release((const void*)l); }
+int pthread_spin_unlock(pthread_spinlock_t* l) noexcept { return unlock_at_point((const void*)l); }
 
-int pthread_cond_wait(pthread_cond_t* c, pthread_mutex_t* m) { return wait_for_signal(c, m, nullptr); }
-int pthread_cond_timedwait(pthread_cond_t* c, pthread_mutex_t* m, const timespec* t) { return wait_for_signal(c, m, t); }
-int pthread_cond_clockwait(pthread_cond_t* c, pthread_mutex_t* m, clockid_t, const timespec* t) { return wait_for_signal(c, m, t); }
+int pthread_cond_wait(pthread_cond_t* c, pthread_mutex_t* m) { return wait_for_signal(c, m, {}); }
+int pthread_cond_timedwait(pthread_cond_t* c, pthread_mutex_t* m, const timespec* t) { return wait_for_signal(c, m, {t, clock_of(c)}); }
+int pthread_cond_clockwait(pthread_cond_t* c, pthread_mutex_t* m, clockid_t k, const timespec* t) { return wait_for_signal(c, m, {t, k}); }
 int pthread_cond_signal(pthread_cond_t* c) noexcept { point_at(c); wake(c, 1); return 0; }
 int pthread_cond_broadcast(pthread_cond_t* c) noexcept { point_at(c); wake(c); return 0; }
 
 int sem_init(sem_t* s, int, unsigned count) noexcept { count_of(s) = count; return 0; }
-int sem_post(sem_t* s) noexcept { point_at(s); ++count_of(s); wake(s); return 0; }
-int sem_wait(sem_t* s) { return lower(s, nullptr); }
-int sem_timedwait(sem_t* s, const timespec* t) { return lower(s, t); }
-int sem_clockwait(sem_t* s, clockid_t, const timespec* t) { return lower(s, t); }
-int sem_trywait(sem_t* s) noexcept { const timespec past{}; return lower(s, &past) == 0 ? 0 : failed_with(EAGAIN); }
+int sem_post(sem_t* s) noexcept { point_at(s); ++count_of(s); wake(s); point_at(s); return 0; }
+int sem_wait(sem_t* s) { return lower(s, {}); }
+int sem_timedwait(sem_t* s, const timespec* t) { return lower(s, {t}); }
+int sem_clockwait(sem_t* s, clockid_t k, const timespec* t) { return lower(s, {t, k}); }
+int sem_trywait(sem_t* s) noexcept { const timespec past{}; return lower(s, {&past}) == 0 ? 0 : failed_with(EAGAIN); }
 int sem_getvalue(sem_t* s, int* count) noexcept { *count = static_cast<int>(count_of(s)); return 0; }
 
 // These change nothing that a node can see.
@@ -263,6 +275,7 @@ long syscall(long number, ...) noexcept {
   if (number == SYS_futex)
     return use_futex(static_cast<int*>(words[0]), value(1), value(2), static_cast<timespec*>(words[3]));
   if (number == SYS_gettid) return gettid();
+  if (number == SYS_getpid) return getpid();
   if (number == SYS_getrandom) return getrandom(words[0], static_cast<std::size_t>(value(1)), 0);
   if (number == SYS_clock_gettime) return clock_gettime(value(0), static_cast<timespec*>(words[1]));
   return replaced<long(long, ...)>("syscall")(number, words[0], words[1], words[2], words[3], words[4], words[5]);
@@ -275,6 +288,8 @@ int acquire_guard(const char* guard) asm("__cxa_guard_acquire");
 void release_guard(char* guard) asm("__cxa_guard_release");
 void abort_guard(char* guard) asm("__cxa_guard_abort");
 int at_thread_exit(void (*destructor)(void*), void* object, void* module) asm("__cxa_thread_atexit_impl");
+void push_cleanup(void* buffer) asm("__pthread_register_cancel");
+void pop_cleanup(void* buffer) asm("__pthread_unregister_cancel");
 
 int acquire_guard(const char* guard) {
   if (*guard != 0) return 0;
@@ -294,6 +309,14 @@ void abort_guard(char* /*guard*/) {
 int at_thread_exit(void (*destructor)(void*), void* object, void* /*module*/) {
   if (step.thread != nullptr) step.thread->destructors.emplace_back(destructor, object);
   return 0;
+}
+
+void push_cleanup(void* /*buffer*/) {
+  if (step.thread != nullptr) ++step.thread->cleanups;
+}
+
+void pop_cleanup(void* /*buffer*/) {
+  if (step.thread != nullptr) --step.thread->cleanups;
 }
 
 }  // namespace parley::kit::detail

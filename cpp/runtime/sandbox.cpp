@@ -3,7 +3,6 @@
 #include <csignal>
 #include <cstddef>
 #include <cstring>
-#include <fcntl.h>
 #include <linux/filter.h>
 #include <linux/futex.h>
 #include <linux/seccomp.h>
@@ -19,19 +18,15 @@ namespace {
 
 // clang-format off
 // Memory, signal masks, the end of the process, and facts about the machine. If a step depends on one that varies, such
-// as the id of the process, its repetition shows that.
+// as the free memory, its repetition shows that.
 constexpr std::uint32_t kHarmless[] = {
     SYS_rt_sigprocmask, SYS_brk, SYS_munmap, SYS_mprotect, SYS_madvise, SYS_mremap, SYS_rt_sigaction, SYS_rt_sigreturn,
     SYS_sigaltstack, SYS_tgkill, SYS_exit_group, SYS_restart_syscall, SYS_getpid, SYS_gettid, SYS_getuid, SYS_geteuid,
     SYS_getgid, SYS_getegid, SYS_uname, SYS_sysinfo, SYS_sched_getaffinity, SYS_prlimit64, SYS_prctl, SYS_getrandom,
     SYS_getcwd};
-// Harmless unless the nodes have disks, which then answer them.
+// The kit makes these itself, once it has seen that they only read the machine's files.
 constexpr std::uint32_t kReadingPaths[] = {
-    SYS_newfstatat, SYS_statx, SYS_readlinkat, SYS_faccessat, SYS_faccessat2,
-#ifdef SYS_stat
-    SYS_stat, SYS_lstat, SYS_readlink, SYS_access,
-#endif
-};
+    SYS_openat, SYS_newfstatat, SYS_statx, SYS_readlinkat, SYS_faccessat, SYS_faccessat2};
 // Harmless on a real descriptor, since no file of the machine can be opened for writing.
 constexpr std::uint32_t kOnRealDescriptors[] = {
     SYS_read, SYS_write, SYS_writev, SYS_pread64, SYS_lseek, SYS_close, SYS_fstat, SYS_fcntl, SYS_ioctl,
@@ -119,7 +114,7 @@ bool answer_from_disk(int number, mcontext_t& registers) {
 }
 
 void on_forbidden_call(int /*number*/, siginfo_t* call, void* context) {
-  if (!program->durable && answer_from_disk(call->si_syscall, static_cast<ucontext_t*>(context)->uc_mcontext)) return;
+  if (answer_from_disk(call->si_syscall, static_cast<ucontext_t*>(context)->uc_mcontext)) return;
   if (fatal_signal != 0) std::raise(fatal_signal);  // the report of a crash in malloc waits for its lock
   refuse_call(called_function(stack_here()) + " (system call " + std::to_string(call->si_syscall) + ")");
 }
@@ -149,7 +144,6 @@ int set_process_signal_mask(int how, const sigset_t* signals, sigset_t* before) 
 }
 
 void forbid_other_calls() {
-  constexpr std::uint32_t kChangesFile = O_WRONLY | O_RDWR | O_CREAT | O_TRUNC;
   struct sigaction action {};
   action.sa_sigaction = &on_forbidden_call;
   action.sa_flags = SA_SIGINFO | SA_NODEFER;  // a thread may give up its turn within a sync
@@ -160,16 +154,7 @@ void forbid_other_calls() {
   filter.allow(SYS_futex, 1, BPF_JEQ, FUTEX_WAKE_PRIVATE,
                true);  // by the C library itself; a wait would stop all nodes
   filter.allow_mappings();
-  if (program->durable) {
-    for (const std::uint32_t call : kReadingPaths) filter.allow(call);
-    filter.allow(SYS_openat, 2, BPF_JSET, kChangesFile);
-#ifdef SYS_open
-    filter.allow(SYS_open, 1, BPF_JSET, kChangesFile);
-#endif
-  } else {
-    for (const std::uint32_t call : kReadingPaths) filter.allow(call, 5, BPF_JEQ, kOnTheMachine, true);
-    filter.allow(SYS_openat, 5, BPF_JEQ, kOnTheMachine, true);
-  }
+  for (const std::uint32_t call : kReadingPaths) filter.allow(call, 5, BPF_JEQ, kOnTheMachine, true);
   if (!filter.install()) refuse("the kit needs seccomp, to refuse the system calls that it does not control");
 }
 

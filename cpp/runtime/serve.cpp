@@ -38,8 +38,9 @@ std::string schema_of(Program& given) {
   const auto add_type = [&](const char* member, std::size_t index) { add(member, std::to_string(index)); };
   given.output = given.monitor.declare_output(types);
   add("name", json_of(given.name));
-  add("limits", json_of("threads switch only at locks, waits, sends and writes, not at atomics, mostly early in a "
-                        "step, and are held only in untimed campaigns; memory is sequentially consistent"));
+  add("limits", json_of("threads switch only at locks, waits, sends and writes, not at atomics or global locks, mostly "
+                        "early in a step, and at most two are held, only in untimed campaigns; memory is sequentially "
+                        "consistent, no wakeup is spurious, and no thread reaches another's thread-local variables"));
   add("defaults", json_list(given.defaults, [](unsigned char byte) { return std::to_string(byte); }));
   add("properties", json_list(given.monitor.properties, &json_of_entry));
   add("invariants", json_list(given.invariants, [](const AnyInvariant& one) { return json_of_entry(one.entry); }));

@@ -3,6 +3,7 @@
 // The C library calls into the kit before any constructor has run, so every global here is constant-initialised.
 #pragma once
 
+#include <ctime>
 #include <deque>
 #include <dlfcn.h>
 #include <list>
@@ -70,7 +71,11 @@ struct Thread {
   bool is_held = false;
   bool has_ended = false;
   std::uint64_t last_step = 0;  // of its node, in which it ran
-  std::uint64_t polls = 0;      // within that step
+  std::uint64_t polls = 0;      // these two are within that step
+  std::uint64_t watched_calls = 0;
+  bool has_spun = false;                // in its last time slice
+  std::set<std::uint64_t> shapes = {};  // checksums of its stack and registers, while it is watched for spinning
+  std::uint64_t cleanups = 0;           // of pthread_cleanup_push in C
 
   bool can_run() const { return awaited == nullptr && !is_held; }
 };
@@ -95,6 +100,7 @@ struct Descriptor {
   bool blocks = true;
   bool is_semaphore = false;
   std::uint64_t count = 0;
+  clockid_t clock = CLOCK_MONOTONIC;
   std::optional<Nanoseconds> due = {};
   Nanoseconds period = 0;
   std::map<int, Watch> watches = {};
@@ -116,7 +122,8 @@ struct Node {
   std::map<int, Descriptor> descriptors = {};
 
   std::uint64_t seeds = 0;
-  std::uint64_t entropy = 0;  // 0 until the first draw
+  std::uint64_t entropy = 0;                 // 0 until the first draw
+  std::array<std::uint64_t, 2> seeded = {};  // the streams of srand and srand48; 0 until they have a seed
   std::string durable = {};
   std::unique_ptr<Disk> disk = {};   // null with a Durable
   std::uint64_t earlier_starts = 0;  // in which the client has written
@@ -177,11 +184,17 @@ void explain(const char* topic, const std::string& text);
 void take_steps(const Request& request);
 
 // clock.cpp
-Nanoseconds clock_now();
+struct Deadline {
+  const timespec* time = nullptr;  // null for none
+  clockid_t clock = CLOCK_REALTIME;
+};
+// A longer wait means one without a timeout, as with time_point::max() or a deadline from the wrong clock.
+inline constexpr Nanoseconds kLongestWait = Nanoseconds{20} * 365 * 86'400 * 1'000'000'000;
+Nanoseconds clock_now(clockid_t clock);
 Nanoseconds nanoseconds_of(const timespec& time);
 timespec timespec_of(Nanoseconds time);
-// None for a null pointer.
-std::optional<Nanoseconds> time_until(const timespec* deadline);
+std::optional<Nanoseconds> time_until(Deadline deadline);
+void fill_randomly(void* buffer, std::size_t size);
 
 // events.cpp: false if it is no timer of a descriptor.
 inline constexpr int kFirstDescriptor = 512;  // above the program's real ones, and within an fd_set

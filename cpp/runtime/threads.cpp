@@ -72,6 +72,20 @@ bool can_switch() {
   return step.thread != nullptr && !step.is_viewing && quiet_depth == 0;
 }
 
+// It may be spinning until another thread has run.
+void end_time_slice() {
+  blocks_left = kBlocksPerTimeSlice;
+  if (!can_switch()) return;
+  release_held();
+  leave_fiber();
+}
+
+// A loop that changes neither its stack nor its registers most likely waits for another thread or the clock. If it
+// works on the heap instead, it only gets slower.
+bool is_spinning(const void* frame) {
+  return !step.thread->shapes.insert(shape_above(frame)).second;
+}
+
 }  // namespace
 
 Quiet::Quiet() {
@@ -94,7 +108,7 @@ void run_threads() {
     const auto next = pick([](const Thread& one) { return one.can_run(); });
     if (next == node.threads.end()) return;
     node.threads.splice(node.threads.end(), node.threads, next);
-    if (std::exchange(next->last_step, node.steps) != node.steps) next->polls = 0;
+    if (std::exchange(next->last_step, node.steps) != node.steps) next->polls = next->watched_calls = 0;
     enter_fiber(*next);
     if (!next->has_ended) continue;
     wake(&*next);
@@ -129,8 +143,6 @@ void exit_thread(void* result) {
 }
 
 bool await(const void* object, const char* reason, std::optional<Nanoseconds> timeout) {
-  // Such a deadline means none, as with time_point::max().
-  constexpr Nanoseconds kCentury = Nanoseconds{100} * 365 * 86'400 * 1'000'000'000;
   if (timeout && *timeout <= 0) {
     poll_again(object);
     return false;
@@ -138,11 +150,14 @@ bool await(const void* object, const char* reason, std::optional<Nanoseconds> ti
   if (!can_switch())
     refuse(std::string(quiet_depth > 0 ? "the initialisation of a global" : "a view, a monitor or main") + " waits (" +
            reason + ") at " + places_in(stack_here()) + ", but only the threads of a node can");
+  if (is_thread_local(object))
+    refuse("a thread waits on a thread-local variable at " + places_in(stack_here()) +
+           ", but no other can reach that, since all threads' variables have the same addresses; put it on the heap");
   Thread& self = *step.thread;
   self.awaited = object;
   self.reason = reason;
   self.has_timed_out = false;
-  self.has_timer = timeout && *timeout < kCentury;
+  self.has_timer = timeout && *timeout < kLongestWait;
   if (self.has_timer) arm_timer(timer_of(self), *timeout);
   leave_fiber();
   return !self.has_timed_out;
@@ -185,24 +200,46 @@ void scheduling_point() {
   }
 }
 
+void point_at(const void* object) {
+  if (step.thread != nullptr && !is_global(object)) scheduling_point();
+}
+
 void point_after_effect() {
   if (step.node->expects_threads) scheduling_point();
 }
 
-// No time passes within a step, so a loop that polls until a deadline or the next input would never end.
+// No time passes within a step, so a loop that polls until a deadline or the next input would never end. A view that
+// polls waits for a thread, and so gives up as it does at a lock.
 void poll_again(const void* object) {
   constexpr std::uint64_t kPollsPerTick = 256;
-  if (!can_switch()) return;
-  if (++step.thread->polls < kPollsPerTick) return leave_fiber();
+  if (step.thread == nullptr || quiet_depth > 0) return;
+  const bool has_polled_long = ++step.thread->polls >= kPollsPerTick;
+  if (step.is_viewing) return has_polled_long ? abandon_thread() : void();
+  if (!has_polled_long) return leave_fiber();
   await(object, "polling", 1);
 }
 
-// It may be spinning until another thread has run.
-void end_time_slice() {
-  blocks_left = kBlocksPerTimeSlice;
-  if (!can_switch()) return;
-  release_held();
-  leave_fiber();
+// The handlers' thread must return, so it never sleeps for spinning. The end of a short slice does not switch threads,
+// since a logger or a cache could move it.
+void watch_block(const void* frame) {
+  constexpr std::uint64_t kBlocksPerPoll = 1024;
+  if (step.thread == nullptr || quiet_depth > 0) return end_time_slice();
+  Thread& self = *step.thread;
+  const bool spins = (self.number != 0 || step.is_viewing) && is_spinning(frame);
+  if (!spins && blocks_left > 0) return;
+  self.shapes.clear();
+  if (!std::exchange(self.has_spun, spins) && !spins) return end_time_slice();
+  if (spins) poll_again(&step);
+  blocks_left = spins ? kBlocksPerPoll : kBlocksPerTimeSlice;
+}
+
+void watch_call(const void* frame) {
+  constexpr std::uint64_t kUnwatchedCalls = 1024;  // more than ordinary steps have
+  constexpr std::size_t kMostShapes = 64;          // calls in one turn of a loop
+  if (!can_switch() || ++step.thread->watched_calls < kUnwatchedCalls) return;
+  const bool spins = is_spinning(frame);
+  if (spins || step.thread->shapes.size() > kMostShapes) step.thread->shapes.clear();
+  if (spins) await(&step, "polling", 1);
 }
 
 bool fire_thread(const std::string& timer) {

@@ -21,12 +21,17 @@ bool await(const void* object, const char* reason, std::optional<Nanoseconds> ti
 // Returns how many it has woken.
 int wake(const void* object, int most = INT32_MAX);
 void scheduling_point();
+// None at a global, since a global cache locks more often on its first use, which must not shift the schedule.
+void point_at(const void* object);
 // One only if the node expects threads. The client's would otherwise race with a library that has none.
 void point_after_effect();
 // For a thread that looks for something to change. One that keeps doing so sleeps for a tick.
 void poll_again(const void* object);
-// For a thread that has computed for long.
-void end_time_slice();
+// For a thread that has computed for long, in each of the last blocks of its time slice. `frame` is that of the kit's
+// function which its code has called.
+void watch_block(const void* frame);
+// The same for a thread that reads the clock or takes a lock, which it may be doing in a loop until that changes.
+void watch_call(const void* frame);
 // Leaves the thread for good.
 [[noreturn]] void abandon_thread();
 // Unwinds the thread, and ends it.
@@ -41,6 +46,9 @@ void note_key(unsigned key, void (*destructor)(void*));
 void destroy_thread_locals();
 // Whether the address is that of a global or static variable.
 bool is_global(const void* address);
+bool is_thread_local(const void* address);
+// Of the running thread's registers, and of the part of its stack that is next above `frame`.
+std::uint64_t shape_above(const void* frame);
 void prepare_fiber(Thread& thread, void (*entry)());
 void release_fiber(Thread& thread);
 void enter_fiber(Thread& thread);
@@ -50,6 +58,7 @@ Stack stack_of(Thread& thread);
 
 // coverage.cpp counts this down in the code under test.
 inline constexpr std::uint64_t kBlocksPerTimeSlice = 1 << 22;  // some milliseconds, which no ordinary handler takes
+inline constexpr std::uint64_t kWatchedBlocks = 256;           // more than a loop takes that only waits
 inline constinit std::uint64_t blocks_left = kBlocksPerTimeSlice;
 
 }  // namespace parley::kit::detail

@@ -58,6 +58,32 @@ class Cpp(PlantedKinds, Case):
         for kind in ("random_device", "rand"):
             self.assertEqual(self.run_kind(1, kind, n=2)["agreement"], "violated")
 
+    def test_threads_switch_after_an_unlock_and_at_locks_of_c11(self):
+        self.finds("handlers_return", "after_unlock", "out of order", program="machine")
+        self.finds("handlers_return", "c11_lock", "two votes", program="machine")
+        self.assertIn("value: 133}", self.simulated("c11_primitives", program="machine"))
+        self.run_kind(0, "c11_primitives", program="machine")
+
+    def test_a_thread_may_spin_until_a_later_step(self):
+        for kind in ("spins", "spins_with_lock", "spins_on_clock", "view_spins"):
+            self.run_kind(0, kind, program="machine", verb="attack --budget 2")
+
+    def test_a_deadline_is_of_one_clock(self):
+        self.finds("termination", "wrong_clock", program="machine")
+
+    def test_nodes_draw_alike_only_from_equal_seeds(self):
+        self.run_kind(0, "srand", fixed=True, n=2, program="machine")
+        for kind in ("srand", "clock_seed", "pid_seed", "urandom"):
+            verdicts = self.run_kind(1, kind, n=2, program="machine", verb="simulate --runs 1")
+            self.assertEqual(verdicts["agreement"], "violated", kind)
+
+    def test_every_machine_looks_the_same(self):
+        self.assertIn("value: 445}", self.simulated("machine", program="machine"))
+
+    def test_a_rounded_parameter_keeps_the_later_ones(self):
+        given = {"kind": "share", "fixed": False, "share": 0.1, "heights": 2}
+        self.assertEqual(self.run_kind(1, "", program="machine", parameters=given)["termination"], "violated")
+
     def test_a_vote_must_be_verified_and_saved(self):
         self.finds("agreement", "unverified_vote", "posing_as", n=4, t=1, properties=["agreement"])
         self.finds("agreement", "forgets_vote", n=3, properties=["agreement"], attack={"crashes": 1})
@@ -104,6 +130,7 @@ class Cpp(PlantedKinds, Case):
         for kind in ("poll", "pthread_cancel"):
             self.run_kind(2, kind, "does not control " + kind)
         self.run_kind(2, "global_thread", "a thread that belongs to no node")
+        self.run_kind(2, "own_condition", "waits on a thread-local variable", program="machine")
         self.run_kind(2, "timed_view", "reads the clock")
         self.run_kind(2, "undeclared", "send expects", "Vote")
         self.run_kind(2, "global", "gave another result when it ran again")

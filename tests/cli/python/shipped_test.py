@@ -147,6 +147,7 @@ class Go(Shipped, Case):
         self.run_kind(0, "lost_update", "example.org/raftlog", fixed=True, program="library")
         self.finds("agreement", "stores_result")
         self.finds("agreement", "deletes_twice")
+        self.finds("agreement", "after_unlock")
         self.finds("agreement", "shadowed", properties=["agreement"])
 
     def test_all_must_reach_the_greatest_height(self):

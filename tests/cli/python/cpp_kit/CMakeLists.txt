@@ -18,3 +18,5 @@ target_compile_options(sanitized_library PRIVATE -fsanitize=address)
 target_link_options(sanitized PRIVATE -fsanitize=address)
 
 parley_adapter(files files.cc)
+parley_adapter(machine machine.cc)
+target_link_libraries(machine PRIVATE probe_library)

@@ -126,6 +126,26 @@ func storesResult(n *node) {
 	n.decide(count.Load())
 }
 
+// Each takes a number under the lock, and may use it only after unlocking.
+func afterUnlock(n *node) {
+	var lock sync.Mutex
+	taken, digits := uint64(0), uint64(0)
+	take := func() uint64 {
+		lock.Lock()
+		defer lock.Unlock()
+		if taken++; n.Fixed {
+			digits = 10*digits + taken
+		}
+		return taken
+	}
+	twice(func() {
+		if next := take(); !n.Fixed {
+			digits = 10*digits + next
+		}
+	})
+	n.decide(digits)
+}
+
 func deletesTwice(n *node) {
 	var pending sync.Map
 	pending.Store(1, true)
@@ -246,6 +266,7 @@ func init() {
 		"map_order": mapOrder, "selects": selects, "retries_select": retriesSelect, "first_result": firstResult,
 		"lock_order": lockOrder, "busy": busy, "lazy_global": lazyGlobal, "overshoots": overshoots,
 		"stores_result": storesResult, "deletes_twice": deletesTwice, "sync_map_order": syncMapOrder,
+		"after_unlock": afterUnlock,
 	} {
 		kinds[name] = onRequest(work)
 	}

@@ -1,7 +1,7 @@
 package main
 
-// Adds to a package's source a mark in each block, for coverage, and a scheduling point before each synchronisation.
-// Every statement stays on its line.
+// Adds to a package's source a mark in each block, for coverage, and a scheduling point before each synchronisation and
+// after each unlock. Every statement stays on its line.
 
 import (
 	"encoding/json"
@@ -161,7 +161,23 @@ func (in *instrumenter) addStatements(list []ast.Stmt) {
 		if count > 1 {
 			in.splitAtLoads(statement)
 		}
+		// What follows an unlock may be an effect, or a use of what the lock has guarded.
+		if call, isCall := statement.(*ast.ExprStmt); isCall && in.unlocks(call.X) {
+			in.insert(statement.End(), ";parleyPoint()")
+			beginsBlock = true
+		} else if deferred, isDeferred := statement.(*ast.DeferStmt); isDeferred && in.unlocks(deferred.Call) {
+			in.insert(statement.Pos(), "defer parleyPoint()")
+		}
 	}
+}
+
+func (in *instrumenter) unlocks(expression ast.Expr) bool {
+	call, isCall := expression.(*ast.CallExpr)
+	if !isCall {
+		return false
+	}
+	method, isMethod := call.Fun.(*ast.SelectorExpr)
+	return isMethod && !in.isGlobal(method) && (method.Sel.Name == "Unlock" || method.Sel.Name == "RUnlock")
 }
 
 // Visits what the statement itself evaluates.
