@@ -35,6 +35,8 @@ struct Protocol {
   std::chrono::nanoseconds write_every{};  // if set, each node has a client
   std::chrono::nanoseconds tick = std::chrono::milliseconds(1);
   bool files = false;  // in place of Durable: the node recovers from its files
+  // The names of global or static variables of which each node needs its own. None may own memory when main begins.
+  std::vector<std::string> node_globals = {};
 };
 
 namespace detail {
@@ -114,6 +116,7 @@ template <class Node>
   detail::Program made{protocol.name, protocol.resilience,  protocol.crash_only,
                        protocol.tick, protocol.write_every, protocol.monitor.erased};
   made.has_files = protocol.files;
+  made.node_globals = protocol.node_globals;
   detail::declare_types<Node>(made);
   for (const auto& invariant : protocol.invariants) made.invariants.push_back(detail::erased(invariant));
   made.start = [](std::string_view config) -> std::unique_ptr<detail::AnyNode> {

@@ -73,6 +73,7 @@ struct Program {
   AnyMonitor monitor;
   std::vector<AnyInvariant> invariants = {};
   bool has_files = false;
+  std::vector<std::string> node_globals = {};
 
   Types types = {};
   std::size_t config = 0;

@@ -77,7 +77,9 @@ int thrd_join(thrd_t id, int* status) {
 // clang-format off
 int pthread_barrier_destroy(pthread_barrier_t*) noexcept { return 0; }
 
-int thrd_create(thrd_t* id, thrd_start_t work, void* argument) { return status_in_c(pthread_create(id, nullptr, &run_start, new Start{work, argument})); }
+int thrd_create(thrd_t* id, thrd_start_t work, void* argument) {
+  return status_in_c(pthread_create(id, nullptr, &run_start, new Start{work, argument}));
+}
 int thrd_detach(thrd_t) { return thrd_success; }
 thrd_t thrd_current() { return pthread_self(); }
 void thrd_exit(int status) { pthread_exit(as_result(status)); }
@@ -92,7 +94,9 @@ int mtx_timedlock(mtx_t* m, const timespec* t) { return status_in_c(pthread_mute
 int mtx_unlock(mtx_t* m) { return status_in_c(pthread_mutex_unlock(of_posix(m))); }
 
 int cnd_wait(cnd_t* c, mtx_t* m) { return status_in_c(pthread_cond_wait(of_posix(c), of_posix(m))); }
-int cnd_timedwait(cnd_t* c, mtx_t* m, const timespec* t) { return status_in_c(pthread_cond_timedwait(of_posix(c), of_posix(m), t)); }
+int cnd_timedwait(cnd_t* c, mtx_t* m, const timespec* t) {
+  return status_in_c(pthread_cond_timedwait(of_posix(c), of_posix(m), t));
+}
 int cnd_signal(cnd_t* c) { return status_in_c(pthread_cond_signal(of_posix(c))); }
 int cnd_broadcast(cnd_t* c) { return status_in_c(pthread_cond_broadcast(of_posix(c))); }
 // clang-format on

@@ -115,7 +115,9 @@ int clock_nanosleep(clockid_t clock, int flags, const timespec* time, timespec* 
 }
 
 // clang-format off
-clock_t clock() noexcept { return static_cast<clock_t>(nanoseconds_of(read_clock(CLOCK_MONOTONIC)) / (kSecond / CLOCKS_PER_SEC)); }
+clock_t clock() noexcept {
+  return static_cast<clock_t>(nanoseconds_of(read_clock(CLOCK_MONOTONIC)) / (kSecond / CLOCKS_PER_SEC));
+}
 int nanosleep(const timespec* time, timespec*) { return sleep_for(nanoseconds_of(*time)); }
 int usleep(useconds_t microseconds) { return sleep_for(Nanoseconds{microseconds} * 1000); }
 unsigned sleep(unsigned seconds) { return static_cast<unsigned>(sleep_for(seconds * kSecond)); }
@@ -129,10 +131,14 @@ long lrand48() noexcept { return static_cast<long>(generated_word(kRand48) >> 33
 long mrand48() noexcept { return static_cast<std::int32_t>(generated_word(kRand48)); }
 double drand48() noexcept { return static_cast<double>(generated_word(kRand48) >> 11) * 0x1p-53; }
 std::uint32_t arc4random() noexcept { return static_cast<std::uint32_t>(random_word()); }
-std::uint32_t arc4random_uniform(std::uint32_t bound) noexcept { return bound == 0 ? 0 : static_cast<std::uint32_t>(random_word() % bound); }
+std::uint32_t arc4random_uniform(std::uint32_t bound) noexcept {
+  return bound == 0 ? 0 : static_cast<std::uint32_t>(random_word() % bound);
+}
 void arc4random_buf(void* buffer, std::size_t size) noexcept { fill_randomly(buffer, size); }
 int getentropy(void* buffer, std::size_t size) { fill_randomly(buffer, size); return 0; }
-ssize_t getrandom(void* buffer, std::size_t size, unsigned) { fill_randomly(buffer, size); return static_cast<ssize_t>(size); }
+ssize_t getrandom(void* buffer, std::size_t size, unsigned) {
+  fill_randomly(buffer, size); return static_cast<ssize_t>(size);
+}
 // clang-format on
 
 }  // extern "C"

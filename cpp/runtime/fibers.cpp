@@ -119,14 +119,13 @@ void destroy_thread_locals() {
 
 bool is_global(const void* address) {
   const auto number = reinterpret_cast<std::uintptr_t>(address);
-  return std::ranges::any_of(fibers().globals,
-                             [&](auto range) { return range.first <= number && number < range.second; });
+  return !is_node_global(address) && std::ranges::any_of(fibers().globals, [&](auto range) {
+    return range.first <= number && number < range.second;
+  });
 }
 
 bool is_thread_local(const void* address) {
-  return std::ranges::any_of(fibers().blocks, [&](std::span<char> block) {
-    return reinterpret_cast<std::uintptr_t>(address) - reinterpret_cast<std::uintptr_t>(block.data()) < block.size();
-  });
+  return std::ranges::any_of(fibers().blocks, [&](std::span<char> block) { return lies_within(address, block); });
 }
 
 // A loop keeps its variables in the innermost frames. On a stack of the library's own, only the registers count.

@@ -122,10 +122,12 @@ void take_step(Node& node, const Request& input, bool is_new, bool shows_state) 
   ++node.steps;
   if (is_new) forget_coverage();
   if (is_new && is_debugged) std::raise(SIGTRAP);
+  restore_globals(node.globals);
   take_input(node, input);
   run_threads();
   node.fingerprint.clear();
   if (!step.has_failed && node.adapter != nullptr && run_view(&take_view) && shows_state) run_view(&take_fingerprint);
+  save_globals(node.globals);
   if (step.has_failed) return;
   const std::string state = shows_state ? node.view + encoding_of(node.fingerprint) : "";
   add_item(Item::kChecksums, step.checksum, checksum_of(0, state));

@@ -206,18 +206,32 @@ int sched_yield() noexcept {
 // clang-format off
 int pthread_mutex_lock(pthread_mutex_t* m) noexcept { return lock_at_point(m, wish_for(m)); }
 int pthread_mutex_trylock(pthread_mutex_t* m) noexcept { return lock_at_point(m, wish_for(m, false)); }
-int pthread_mutex_timedlock(pthread_mutex_t* m, const timespec* t) noexcept { return lock_at_point(m, wish_for(m, true, {t})); }
-int pthread_mutex_clocklock(pthread_mutex_t* m, clockid_t k, const timespec* t) noexcept { return lock_at_point(m, wish_for(m, true, {t, k})); }
+int pthread_mutex_timedlock(pthread_mutex_t* m, const timespec* t) noexcept {
+  return lock_at_point(m, wish_for(m, true, {t}));
+}
+int pthread_mutex_clocklock(pthread_mutex_t* m, clockid_t k, const timespec* t) noexcept {
+  return lock_at_point(m, wish_for(m, true, {t, k}));
+}
 int pthread_mutex_unlock(pthread_mutex_t* m) noexcept { return unlock_at_point(m); }
 
 int pthread_rwlock_rdlock(pthread_rwlock_t* l) noexcept { return lock_at_point(l, {true, Relock::kFails}); }
 int pthread_rwlock_wrlock(pthread_rwlock_t* l) noexcept { return lock_at_point(l, {}); }
-int pthread_rwlock_tryrdlock(pthread_rwlock_t* l) noexcept { return lock_at_point(l, {.is_shared = true, .waits = false}); }
+int pthread_rwlock_tryrdlock(pthread_rwlock_t* l) noexcept {
+  return lock_at_point(l, {.is_shared = true, .waits = false});
+}
 int pthread_rwlock_trywrlock(pthread_rwlock_t* l) noexcept { return lock_at_point(l, {.waits = false}); }
-int pthread_rwlock_timedrdlock(pthread_rwlock_t* l, const timespec* t) noexcept { return pthread_rwlock_clockrdlock(l, CLOCK_REALTIME, t); }
-int pthread_rwlock_timedwrlock(pthread_rwlock_t* l, const timespec* t) noexcept { return pthread_rwlock_clockwrlock(l, CLOCK_REALTIME, t); }
-int pthread_rwlock_clockrdlock(pthread_rwlock_t* l, clockid_t k, const timespec* t) noexcept { return lock_at_point(l, {.is_shared = true, .deadline = {t, k}}); }
-int pthread_rwlock_clockwrlock(pthread_rwlock_t* l, clockid_t k, const timespec* t) noexcept { return lock_at_point(l, {.deadline = {t, k}}); }
+int pthread_rwlock_timedrdlock(pthread_rwlock_t* l, const timespec* t) noexcept {
+  return pthread_rwlock_clockrdlock(l, CLOCK_REALTIME, t);
+}
+int pthread_rwlock_timedwrlock(pthread_rwlock_t* l, const timespec* t) noexcept {
+  return pthread_rwlock_clockwrlock(l, CLOCK_REALTIME, t);
+}
+int pthread_rwlock_clockrdlock(pthread_rwlock_t* l, clockid_t k, const timespec* t) noexcept {
+  return lock_at_point(l, {.is_shared = true, .deadline = {t, k}});
+}
+int pthread_rwlock_clockwrlock(pthread_rwlock_t* l, clockid_t k, const timespec* t) noexcept {
+  return lock_at_point(l, {.deadline = {t, k}});
+}
 int pthread_rwlock_unlock(pthread_rwlock_t* l) noexcept { return unlock_at_point(l); }
 
 int pthread_spin_lock(pthread_spinlock_t* l) noexcept { return lock_at_point((const void*)l, {}); }
@@ -225,8 +239,12 @@ int pthread_spin_trylock(pthread_spinlock_t* l) noexcept { return lock_at_point(
 int pthread_spin_unlock(pthread_spinlock_t* l) noexcept { return unlock_at_point((const void*)l); }
 
 int pthread_cond_wait(pthread_cond_t* c, pthread_mutex_t* m) { return wait_for_signal(c, m, {}); }
-int pthread_cond_timedwait(pthread_cond_t* c, pthread_mutex_t* m, const timespec* t) { return wait_for_signal(c, m, {t, clock_of(c)}); }
-int pthread_cond_clockwait(pthread_cond_t* c, pthread_mutex_t* m, clockid_t k, const timespec* t) { return wait_for_signal(c, m, {t, k}); }
+int pthread_cond_timedwait(pthread_cond_t* c, pthread_mutex_t* m, const timespec* t) {
+  return wait_for_signal(c, m, {t, clock_of(c)});
+}
+int pthread_cond_clockwait(pthread_cond_t* c, pthread_mutex_t* m, clockid_t k, const timespec* t) {
+  return wait_for_signal(c, m, {t, k});
+}
 int pthread_cond_signal(pthread_cond_t* c) noexcept { point_at(c); wake(c, 1); return 0; }
 int pthread_cond_broadcast(pthread_cond_t* c) noexcept { point_at(c); wake(c); return 0; }
 
@@ -283,7 +301,7 @@ long syscall(long number, ...) noexcept {
 
 }  // extern "C"
 
-// A static variable is initialised in one step of a process, and not in the repetitions of that step.
+// A static variable that nodes share is initialised in one step of a process, and not in the repetitions of that step.
 int acquire_guard(const char* guard) asm("__cxa_guard_acquire");
 void release_guard(char* guard) asm("__cxa_guard_release");
 void abort_guard(char* guard) asm("__cxa_guard_abort");
@@ -293,17 +311,23 @@ void pop_cleanup(void* buffer) asm("__pthread_unregister_cancel");
 
 int acquire_guard(const char* guard) {
   if (*guard != 0) return 0;
-  ++quiet_depth;
-  return 1;
+  if (!is_node_global(guard)) {
+    ++quiet_depth;
+    return 1;
+  }
+  acquire(guard, {});
+  if (*guard == 0) return 1;
+  release(guard);
+  return 0;
 }
 
 void release_guard(char* guard) {
   *guard = 1;
-  --quiet_depth;
+  abort_guard(guard);
 }
 
-void abort_guard(char* /*guard*/) {
-  --quiet_depth;
+void abort_guard(char* guard) {
+  is_node_global(guard) ? void(release(guard)) : void(--quiet_depth);
 }
 
 int at_thread_exit(void (*destructor)(void*), void* object, void* /*module*/) {

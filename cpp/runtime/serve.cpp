@@ -115,6 +115,7 @@ void serve_program(Program given, int argc, char** argv) {
   const std::string schema = schema_of(given);
   program = &given;
   find_thread_locals();
+  find_node_globals(given.node_globals);
   catch_failures();
   if (is_debugged) {
     std::ifstream file(argv[2], std::ios::binary);

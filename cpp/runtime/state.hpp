@@ -112,6 +112,7 @@ struct Node {
   AnyNode* adapter = nullptr;  // null until its constructor has returned
   std::string view = {};       // the last one that could be taken
   std::string fingerprint = {};
+  std::string globals = {};  // its values of Protocol::node_globals, between its steps
   std::deque<Request> inbox = {};
 
   std::list<Thread> threads = {};  // in the order of their last turns

@@ -4,6 +4,8 @@
 // step a level and a seed, from which the order of threads is drawn, and whether one is held across later inputs.
 #pragma once
 
+#include <span>
+
 #include "state.hpp"
 
 namespace parley::kit::detail {
@@ -44,7 +46,7 @@ void explain_blocked();
 void find_thread_locals();
 void note_key(unsigned key, void (*destructor)(void*));
 void destroy_thread_locals();
-// Whether the address is that of a global or static variable.
+// Whether the address is that of a global or static variable that all nodes share.
 bool is_global(const void* address);
 bool is_thread_local(const void* address);
 // Of the running thread's registers, and of the part of its stack that is next above `frame`.
@@ -55,6 +57,17 @@ void enter_fiber(Thread& thread);
 void begin_fiber();
 void leave_fiber();
 Stack stack_of(Thread& thread);
+
+// globals.cpp
+void find_node_globals(const std::vector<std::string>& names);
+void save_globals(std::string& saved);
+// Their first values if `saved` is empty.
+void restore_globals(std::string_view saved);
+bool is_node_global(const void* address);
+
+inline bool lies_within(const void* address, std::span<const char> bytes) {
+  return reinterpret_cast<std::uintptr_t>(address) - reinterpret_cast<std::uintptr_t>(bytes.data()) < bytes.size();
+}
 
 // coverage.cpp counts this down in the code under test.
 inline constexpr std::uint64_t kBlocksPerTimeSlice = 1 << 22;  // some milliseconds, which no ordinary handler takes

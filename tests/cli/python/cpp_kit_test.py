@@ -29,6 +29,8 @@ class Cpp(PlantedKinds, Case):
         (cls.programs / "written").symlink_to("probe")
         for name in ("kernel", "logged"):
             (cls.programs / name).symlink_to("files")
+        for name in ("apart", "misspelt"):
+            (cls.programs / name).symlink_to("machine")
 
     def path_of(self, program):
         return self.programs / program
@@ -76,6 +78,12 @@ class Cpp(PlantedKinds, Case):
         for kind in ("srand", "clock_seed", "pid_seed", "urandom"):
             verdicts = self.run_kind(1, kind, n=2, program="machine", verb="simulate --runs 1")
             self.assertEqual(verdicts["agreement"], "violated", kind)
+
+    def test_each_node_has_its_own_copy_of_named_globals(self):
+        self.run_kind(2, "counted", "gave another result when it ran again", n=2, program="machine")
+        self.run_kind(0, "counted", n=2, program="apart")
+        self.assertEqual(self.run_kind(1, "static_engine", n=2, program="apart")["agreement"], "violated")
+        self.run_kind(2, "counted", "so_far, which is no global", program="misspelt")
 
     def test_every_machine_looks_the_same(self):
         self.assertIn("value: 445}", self.simulated("machine", program="machine"))

@@ -25,6 +25,11 @@ void spin_until(const int* flag) {
   while (__atomic_load_n(flag, __ATOMIC_SEQ_CST) == 0) continue;
 }
 
+int count_calls(void) {
+  static int calls_so_far = 0;
+  return ++calls_so_far;
+}
+
 static pthread_key_t key;
 static pthread_once_t once = PTHREAD_ONCE_INIT;
 

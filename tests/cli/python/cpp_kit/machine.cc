@@ -10,6 +10,7 @@
 #include "parley/kit.hpp"
 
 extern "C" void spin_until(const int* flag);
+extern "C" int count_calls();
 
 namespace {
 
@@ -182,6 +183,11 @@ struct Node {
     if (is("pid_seed")) decide(std::mt19937(getpid())());
     if (u64 word = 0; is("urandom") && std::fread(&word, sizeof word, 1, std::fopen("/dev/urandom", "rb")) == 1)
       decide(word);
+    if (is("counted")) decide(static_cast<u64>(count_calls()));
+    if (is("static_engine")) {
+      static std::mt19937 engine(std::random_device{}());
+      decide(engine());
+    }
     if (is("machine"))
       decide(100 * std::thread::hardware_concurrency() + 10 * sysconf(_SC_NPROCESSORS_ONLN) +
              std::fprintf(std::fopen("/dev/null", "w"), "quiet"));
@@ -191,5 +197,8 @@ struct Node {
 }  // namespace
 
 int main(int argc, char** argv) {
-  kit::serve(argc, argv, kit::Protocol<Node>{"probe", kit::log<u64>(&Node::Config::heights)});
+  kit::Protocol<Node> protocol{"probe", kit::log<u64>(&Node::Config::heights)};
+  if (std::string_view(argv[0]).ends_with("apart")) protocol.node_globals = {"calls_so_far", "engine"};
+  if (std::string_view(argv[0]).ends_with("misspelt")) protocol.node_globals = {"so_far"};
+  kit::serve(argc, argv, protocol);
 }
