@@ -1,5 +1,6 @@
 #include "explain/code/blocking_fields.hpp"
 
+#include "experiment/interrupt.hpp"
 #include "explain/code/neighbour_run.hpp"
 #include "explain/code/state_fields.hpp"
 #include "protocols/core/reflect/access.hpp"
@@ -76,7 +77,7 @@ class UndoExperiments {
     return is_fulfilled;
   }
 
-  bool may_go_on(std::size_t budget) const { return spent_ < budget && !is_damaged_; }
+  bool may_go_on(std::size_t budget) const { return spent_ < budget && !is_damaged_ && !cli::was_signalled(); }
 
  private:
   static reflect::Ref state_in(NeighbourRun& run, ProcessId id) {

@@ -5,6 +5,7 @@
 
 #include "checker/campaign/hosted_usage.hpp"
 #include "experiment/engines/instance.hpp"
+#include "experiment/interrupt.hpp"
 #include "experiment/modules/loaded.hpp"
 #include "experiment/modules/probes.hpp"
 #include "experiment/traces/causality.hpp"
@@ -176,7 +177,9 @@ CodeReport report_code(const cli::Experiment& experiment, const world::Trace& tr
   const bool is_known_to_hang = trace.failure && trace.failure->what == "did not return";
   const bool is_whole =
       CodeFollower(counter, report).follow(script, is_known_to_hang ? kHangSeconds / 8 : kHangSeconds);
-  if (is_whole && counter != nullptr) compare_runs(experiment, trace, explanation, script, *counter, report);
+  // Comparing takes seconds for a library, and `replay` makes up for it.
+  if (is_whole && counter != nullptr && !cli::was_signalled())
+    compare_runs(experiment, trace, explanation, script, *counter, report);
   show_steps(trace, explanation, report);
   return report;
 }

@@ -2,6 +2,7 @@
 
 #include <ctime>
 
+#include "experiment/interrupt.hpp"
 #include "explain/code/neighbour_run.hpp"
 #include "support/contain.hpp"
 
@@ -45,7 +46,7 @@ class CalmEndings {
   }
 
   void with_run(FunctionRef<void(NeighbourRun&)> work) {
-    if (spent_ >= budget_ || std::clock() > deadline_) return;
+    if (spent_ >= budget_ || std::clock() > deadline_ || cli::was_signalled()) return;
     auto run = std::make_unique<NeighbourRun>(script_, symptom_, nullptr, unused_);
     const std::optional<Failure> failure = contain([&] { work(*run); }, run->progress, kHangSeconds / 8);
     spent_ += run->progress;

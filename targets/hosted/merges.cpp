@@ -1,6 +1,5 @@
 #include "targets/hosted/merges.hpp"
 
-#include "experiment/interrupt.hpp"
 #include "protocols/core/random.hpp"
 
 namespace parley::hosted {
@@ -25,12 +24,8 @@ void Merges::add(const KeptCall& kept, Rechecks rechecks) {
 void Merges::check(const Program& program, Rechecks rechecks) {
   const std::lock_guard lock(mutex_);
   for (const auto& [process, sample] : std::exchange(samples_, {})) {
-    // After an interrupt, the history of a long stall would take nearly as long again.
-    constexpr std::size_t kStepsAfterStop = 500;
-    const bool is_stopped = cli::was_signalled() || cli::seconds_left().value_or(1) <= 0;
     Replayer alone(program);
-    const std::vector<const KeptStep*> longest = steps_of(sample.longest.get());
-    alone.recheck(std::span(longest).first(is_stopped ? std::min(longest.size(), kStepsAfterStop) : longest.size()));
+    alone.recheck(steps_of(sample.longest.get()));
     for (const std::shared_ptr<History>& history : sample.first) alone.recheck(steps_of(history.get()));
   }
   take_walks(Replayer(program), rechecks);

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "experiment/interrupt.hpp"
 #include "protocols/core/codec.hpp"
 #include "support/error.hpp"
 #include "targets/hosted/schedule.hpp"
@@ -20,6 +21,10 @@ constexpr double kSecondsPerRepeatedStep = 0.002;
 
 // After the first calls, rechecks add about one step in so many.
 constexpr std::uint64_t kCallsPerRecheckedStep = 16;
+
+// A node gets further only in a long wait or simulation. That is played once, and remembering it would cost a fifth
+// more time and push out the steps of the search.
+constexpr std::size_t kLongestRemembered = 4096;
 
 using Steps = std::span<const KeptStep* const>;
 
@@ -150,7 +155,7 @@ Outcome Replayer::converse(Child& child, Call& call, std::size_t slot, Steps ste
     if (!frame) return {.failure = Item{ItemKind::kHang, 0, 0, child.ending()}};
     Reply reply = read_reply(*program_.schema, call, *frame);
     if (!reply.outcome) {
-      known_.insert_or_assign(key_, reply.questions.back());
+      if (remembers_) known_.insert_or_assign(key_, reply.questions.back());
       answer(reply.questions.back(), call);
       continue;
     }
@@ -197,9 +202,14 @@ Transition Replayer::execute(KeptCall& kept, bool merges, std::vector<std::strin
   return made;
 }
 
+// In portions, since the history of a long stall takes seconds, and an interrupt must not wait for that.
 void Replayer::recheck(Steps steps) {
+  constexpr std::size_t kPortion = 500;
   if (!is_usable(second_)) second_ = greeted_child(program_, 1);
-  repeat(*second_, 0, steps, kRechecks);
+  for (std::size_t done = 0; done < steps.size(); done += kPortion) {
+    if (done > 0 && (cli::was_signalled() || cli::seconds_left().value_or(1) <= 0)) return;
+    repeat(*second_, 0, steps.subspan(done, std::min(kPortion, steps.size() - done)), kRechecks);
+  }
 }
 
 const Outcome& Replayer::carry_out(KeptCall& kept, Rechecks rechecks, std::vector<std::string>* printed) {
@@ -211,8 +221,12 @@ const Outcome& Replayer::carry_out(KeptCall& kept, Rechecks rechecks, std::vecto
   const Transition* transition = recall(kept);
   kept.is_new = transition == nullptr;
   if (kept.is_new || printed != nullptr) {
-    Transition made = execute(kept, rechecks != Rechecks::kNone, printed);
-    transition = &std::get<Transition>(known_.insert_or_assign(key_, std::move(made)).first->second);
+    remembers_ = kept.history == nullptr || kept.history->length < kLongestRemembered || kept.history->step->is_merging;
+    const std::size_t bytes = bytes_;
+    latest_ = execute(kept, rechecks != Rechecks::kNone, printed);
+    transition =
+        remembers_ ? &std::get<Transition>(known_.insert_or_assign(key_, std::move(latest_)).first->second) : &latest_;
+    if (!remembers_) bytes_ = bytes;
   }
   if (transition->step == nullptr) return transition->outcome;
   kept.history = std::make_shared<History>(std::move(kept.history), transition->step);

@@ -28,7 +28,8 @@ class Replayer {
 
   // Valid until the next call. With Rechecks::kNone no fingerprint is trusted. `printed` may be null.
   const Outcome& carry_out(KeptCall& kept, Rechecks rechecks, std::vector<std::string>* printed);
-  // Takes these steps from the start in the second process, and compares all their effects and states.
+  // Takes these steps from the start in the second process, and compares all their effects and states. After an
+  // interrupt or at the time limit it takes only the first few hundred.
   void recheck(std::span<const KeptStep* const> steps);
 
  private:
@@ -52,6 +53,8 @@ class Replayer {
   std::vector<Slot> slots_;  // of the first process
   std::unordered_map<Identity, std::size_t, HashOfIdentity> live_;
   std::unordered_map<Identity, std::variant<Item, Transition>, HashOfIdentity> known_;
+  bool remembers_ = true;  // the current call; else it is only in `latest_`
+  Transition latest_;
   Identity key_;             // of the current call: its node, its head and its answers so far
   std::vector<Item> drawn_;  // its questions
   Rechecks rechecks_ = Rechecks::kSample;

@@ -87,7 +87,7 @@ func (k clock) after(delay time.Duration, fire func()) (stop func() bool) {
 	name, ticks := Encode(libraryTimerPrefix+strconv.Itoa(number)), k.ticks(delay)
 	if firing != nil { // a ticker
 		timer.maker = firing.maker
-	} else {
+	} else if isExplaining { // then so is every step of the run, and walking a stack is slow
 		timer.maker = callersHere()
 	}
 	c.act(itemSetTimer, ticks, ticks, name)
