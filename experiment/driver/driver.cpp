@@ -194,7 +194,7 @@ class Driver {
     }
   }
 
-  // A confirmation that has begun is worth finishing, so it gets twice the usual cap on CPU time.
+  // A confirmation that has begun is worth finishing, so it gets three times the usual cap on CPU time.
   void settle() {
     constexpr double kSecondsPerLook = 0.25;  // at that cap, which reads files of the system
     double next_look = 0;
@@ -206,7 +206,7 @@ class Driver {
       if (!cut && plan_.budget.seconds && seconds > *plan_.budget.seconds + kGraceSeconds) cut = Ending::kTime;
       if (cut || now < next_look) return cut.has_value();
       next_look = now + kSecondsPerLook;
-      if (has_overrun(2 * kMostOverrun)) cut = Ending::kCpuCap;
+      if (has_overrun(3 * kMostOverrun)) cut = Ending::kCpuCap;
       return cut.has_value();
     };
     const std::optional<Ending> earlier = ending_;
@@ -222,9 +222,12 @@ class Driver {
     if (!ending_) ending_ = earlier;
   }
 
-  // The budget has ended the search, but not the runs that it has begun.
+  // The budget has ended the search, but not the runs that it has begun. One confirmation in a library takes about as
+  // long as the whole default effort, so the usual cap would leave no time for a second cause.
   void settle_the_rest() {
-    const auto may_tell_more = [&] { return suspects_.is_any_promising() && !plan_.budget.seconds && !has_overrun(); };
+    const auto may_tell_more = [&] {
+      return suspects_.is_any_promising() && !plan_.budget.seconds && !has_overrun(2 * kMostOverrun);
+    };
     while (uses_up_budget(*ending_) && !has_open_suspect_ && (suspects_.is_any_needed() || may_tell_more())) settle();
     if (ending_ == Ending::kFinding) suspects_.drop_needless();
   }

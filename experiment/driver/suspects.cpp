@@ -38,7 +38,7 @@ bool Suspects::is_needed(const Alike& alike) const {
 }
 
 bool Suspects::is_promising(const Alike& alike) const {
-  return alike.front().names_places && !new_needs(alike.front().example.cause).empty();
+  return !new_needs(alike.front().example.cause).empty();
 }
 
 bool Suspects::is_any_needed() const {
@@ -57,14 +57,16 @@ std::set<std::string> Suspects::new_needs(const Cause& look) const {
 }
 
 Batch Suspects::settle(const std::function<bool()>& is_over) {
-  // A look with fewer needs is more likely to be one stall alone.
+  // Blocked threads say more than messages do. A look with fewer needs is more likely to be one stall alone.
   const auto next = std::ranges::min_element(waiting_, {}, [this](const Alike& alike) {
-    return std::tuple(!is_needed(alike), !is_promising(alike), alike.front().example.cause.needs.size());
+    return std::tuple(!is_needed(alike), !is_promising(alike), !alike.front().names_places,
+                      alike.front().example.cause.needs.size());
   });
   const Suspect& suspect = next->front();
   const Cause look = suspect.example.cause;
   // Shrinking must not turn a new stall into a more common one.
-  const std::set<std::string> kept = suspect.names_places ? new_needs(look) : std::set<std::string>{};
+  const std::set<std::string> kept =
+      suspect.names_places || groups_.collects() ? new_needs(look) : std::set<std::string>{};
   const auto is_alike = [&](const Cause& shorter) {
     return kept.empty() || std::ranges::any_of(kept, [&](const auto& need) { return shorter.needs.contains(need); });
   };

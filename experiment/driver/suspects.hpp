@@ -32,7 +32,8 @@ class Suspects {
   void note_search(double effort) { searched_ += effort; }
   // Whether searching has had its share of the effort.
   bool is_due() const;
-  // Whether a verdict depends on one, or else whether one has threads blocked at a new place.
+  // Whether a verdict depends on one, or else whether one has a blocked place or a repeated kind of message that no
+  // confirmed one has.
   bool is_any_needed() const;
   bool is_any_promising() const;
   // Of the most useful one. REQUIRES: one is due, needed or promising.

@@ -1,6 +1,7 @@
 #include "explain/cause/trace_cause.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "checker/campaign/hosted_usage.hpp"
 #include "experiment/driver/source_places.hpp"
@@ -13,6 +14,8 @@
 
 namespace parley::driver {
 namespace {
+
+constexpr const char* kRepeats = "repeats ";  // begins the need of a kind of message in a stall's loop
 
 std::string kind_of_step(const world::TraceStep& step) {
   return std::string(step.text.empty() ? world::name_of(step.kind) : explain::kind_of(step.text));
@@ -29,6 +32,12 @@ std::string name_in_protocol(const SourcePlace& place, const explain::CodeReport
   return name_place({folder / place.file, place.line});
 }
 
+// A panic in a goroutine ends the process, and Go prints the stack with each place on an indented line of its own.
+bool is_frame_of_go(std::string_view line) {
+  const auto has = [&](const char* part) { return line.find(part) != std::string_view::npos; };
+  return line.starts_with(' ') && has(".go:") && !has("/parley/kit/") && !has("/src/runtime/");
+}
+
 // The place that the failure names, and the calls that were under way. A sanitizer names one itself.
 std::vector<std::string> places_of_failure(const world::Trace& trace) {
   explain::CodeReport code;
@@ -37,7 +46,7 @@ std::vector<std::string> places_of_failure(const world::Trace& trace) {
   for (const explain::Suspect& call : code.suspects)
     if (call.failing == 0 && !call.is_earlier_check) places.push_back({code.functions[call.function].file, call.line});
   for (const std::string& line : code.logs[trace.steps.size()])
-    if (line.starts_with("traceback: ") || line.starts_with("in "))
+    if (line.starts_with("traceback: ") || line.starts_with("in ") || is_frame_of_go(line))
       std::ranges::move(source_places_in(line), std::back_inserter(places));
   std::vector<std::string> names;
   for (const SourcePlace& place : places)
@@ -60,6 +69,21 @@ std::set<std::string> needs_of_blocked_threads(const world::Trace& trace) {
     if (!wait.is_usual && !names.empty()) needs.insert("blocked " + need_of_places(names));
   }
   return needs;
+}
+
+// The kinds of message that correct processes keep sending. A shrunk trace may be too short for find_cycle, and then
+// has those that one process sends in several steps of its second half.
+std::set<std::string> repeated_kinds(const world::Trace& trace) {
+  constexpr std::size_t kSeveral = 3;
+  const std::optional<explain::Cycle> cycle = explain::find_cycle(trace);
+  std::map<std::pair<std::uint32_t, std::string_view>, std::set<std::size_t>> steps;  // by sender and kind
+  for (std::size_t at = cycle ? cycle->from : trace.steps.size() / 2; at < trace.steps.size(); ++at)
+    if (const world::TraceStep& step = trace.steps[at]; std::ranges::count(trace.faulty, step.process) == 0)
+      for (const world::TraceSend& send : step.sends) steps[{step.process, explain::kind_of(send.text)}].insert(at);
+  std::set<std::string> kinds;
+  for (const auto& [sent, all] : steps)
+    if (cycle || all.size() >= kSeveral) kinds.emplace(sent.second);
+  return kinds;
 }
 
 // The correct servers that never crash.
@@ -116,10 +140,13 @@ LookOfStall look_of_stall(const world::Trace& trace) {
   LookOfStall look{{trace.violation}};
   for (const std::string& need : needs_of_blocked_threads(trace)) look.cause.add_need(need);
   look.names_places = !look.cause.needs.empty();
-  const std::optional<explain::Cycle> cycle = explain::find_cycle(trace);
-  for (const world::TraceStep& step : std::span(trace.steps).subspan(cycle ? cycle->from : trace.steps.size() / 2))
-    if (!look.names_places && std::ranges::count(trace.faulty, step.process) == 0)
-      for (const world::TraceSend& send : step.sends) look.cause.add_need(explain::kind_of(send.text));
+  look.text = fmt::format("it is {}", fmt::join(look.cause.needs, ", "));
+  if (!look.names_places) {
+    std::set<std::string> kinds = repeated_kinds(trace);
+    if (kinds.empty()) kinds.emplace("only timers");
+    for (const std::string& kind : kinds) look.cause.add_need(kRepeats + kind);
+    look.text = fmt::format("it repeats {}", fmt::join(kinds, ", "));
+  }
   look.cause.add_need(kNothingElse);
   return look;
 }
@@ -142,6 +169,9 @@ Cause cause_of_finding(const cli::VerbResult& result, std::span<const PropertyIn
     for (const std::string& need : blocked) cause.add_need(need);
     cause.add_need(kNothingElse);
     if (trace.protocol != foreign::kProtocolName && blocked.empty()) add_shape_of_stall(trace, cause);
+    // A library's stalls all come after nearly every kind of message, but differ in those that go on.
+    if (faults::hosted_keeps_nodes && blocked.empty())
+      for (const std::string& kind : repeated_kinds(trace)) cause.add_need(kRepeats + kind);
     if (result.details.contains("last_error")) cause.add_last_error(result.details["last_error"].get<std::string>());
   }
   return cause;

@@ -17,6 +17,7 @@ Cause cause_of_finding(const cli::VerbResult& result, std::span<const PropertyIn
 struct LookOfStall {
   Cause cause;
   bool names_places = false;
+  std::string text = {};  // such as "it repeats Ask, Grant"
 };
 LookOfStall look_of_stall(const world::Trace& trace);
 

@@ -1,7 +1,6 @@
 #include "targets/search/search_route.hpp"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "checker/campaign/hosted_usage.hpp"
 #include "checker/campaign/search/suspects.hpp"
@@ -91,11 +90,7 @@ Batch batch_of_settled(cli::VerbResult result, std::span<const PropertyInfo> pro
 Suspect suspect_of(cli::SuspectedRun run, std::uint32_t patience, std::span<const PropertyInfo> properties) {
   LookOfStall look = look_of_stall(run.trace);
   const std::uint32_t processes = run.trace.experiment.value("n", 0U);
-  std::vector<std::string> needs(look.cause.needs.begin(), look.cause.needs.end());
-  std::erase(needs, kNothingElse);
-  const std::string text = fmt::format("a stall of {} that is not confirmed; {} {}", look.cause.property,
-                                       look.names_places ? "it is" : "it repeats",
-                                       needs.empty() ? "only timers" : fmt::format("{}", fmt::join(needs, ", ")));
+  const std::string text = fmt::format("a stall of {} that is not confirmed; {}", look.cause.property, look.text);
   run.trace.violation.clear();
   const auto present = [text, trace = std::move(run.trace)](const std::string& stem) {
     cli::VerbResult shown;

@@ -166,6 +166,10 @@ class Go(Kit, Case):
             self.probe(2, kind, "waits at probe.go:", "no time passes")
         self.probe(1, "ticks", "deadlock")
 
+    def test_a_panic_in_a_goroutine_is_known_by_its_place(self):
+        self.probe(1, "panics_aside", verb="attack --budget 1")
+        self.assertRegex(self.result["findings"][0]["cause"], r'at \w+ `go func\(\) { panic\("planted"\) }\(\)`')
+
     def test_a_method_of_the_wrong_type_is_refused(self):
         self.probe(2, "misnamed", "Close of main.misnamed must be a func()")
 

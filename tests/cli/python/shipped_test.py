@@ -195,6 +195,12 @@ class Go(Shipped, Case):
         self.assertEqual(self.run_kind(0, "polls", fixed=True, **options)["termination"], "holds")
         self.assertFalse(list(self.folder.glob("out/attack-undecided*")))
 
+    def test_stalls_differ_in_the_messages_that_repeat(self):
+        options = {"n": 1, "attack": {"odds": {"run": {"confirming_steps": 16_000}}}}
+        self.run_kind(1, "two_loops", verb="attack --budget 12 --keep-going", **options)
+        loops = sorted(re.findall(r"repeats (\w+)", finding["cause"]) for finding in self.result["findings"])
+        self.assertEqual(loops, [["Ask"], ["Grant"]], self.said)
+
     def test_an_interrupt_ends_a_confirmation(self):
         endless = {"odds": {"run": {"confirming_steps": 64_000_000}}}  # four million steps
         given = {"protocol": "shipped", "n": 1, "t": 0, "parameters": {"kind": "polls"}, "attack": endless}

@@ -83,7 +83,19 @@ func polls(n *node) {
 	}()
 }
 
+// It gets both kinds of message, and then repeats one of them for ever.
+func twoLoops(n *node) {
+	repeated := []any{Ask{}, Grant{}}[n.Choose(2)]
+	n.Send(n.ID, Ask{})
+	n.Send(n.ID, Grant{})
+	n.onMessage = func(_ kit.ID, message any) {
+		if message == repeated {
+			time.AfterFunc(time.Second, func() { n.Send(n.ID, repeated) })
+		}
+	}
+}
+
 func init() {
-	kinds["polls"] = polls
+	kinds["polls"], kinds["two_loops"] = polls, twoLoops
 	kinds["hands_over"], kinds["asks_again"], kinds["transfers"] = handsOver, asksAgain, transfers
 }
