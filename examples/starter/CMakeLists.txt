@@ -1,4 +1,4 @@
-# Only the property test needs CMake; `parley VERB experiment.json --source .` compiles the protocol by itself.
+# Only the property test needs CMake; `parley VERB .` compiles the protocol by itself.
 #   cmake -B build && cmake --build build && ctest --test-dir build
 cmake_minimum_required(VERSION 3.25)
 project(starter LANGUAGES CXX)
