@@ -20,34 +20,38 @@ void read_blobs(Reader& reader, PyObject* list) {
 }
 
 // Null if a Byzantine process has garbled it.
-Ref event_at(PyObject* calls, PyObject* sort, PyObject* slot) try {
-  const Codec& codec = codec_of(attribute(attribute(calls, "schema"_py), sort));
-  return copy_of(codec, value_at(codec, slot));
+Ref message_at(PyObject* slot) try {
+  return copy_of(*package.message, value_at(*package.message, slot));
 } catch (const Raised&) {
-  if (sort != "message"_py || PyErr_ExceptionMatches(package.garbled) == 0) throw;
+  if (PyErr_ExceptionMatches(package.garbled) == 0) throw;
   PyErr_Clear();
   return {};
 }
 
-void handle(PyObject* calls, PyObject* instance, std::uint8_t kind, PyObject* sender, PyObject* slot,
-            PyObject* fields) {
+void deliver(const Layout& role, PyObject* node, PyObject* sender, PyObject* message) {
+  const std::optional<Py_ssize_t> index = alternative_of(*package.message, message);
+  PyObject* handler = index && !role.handlers.empty() ? role.handlers[static_cast<std::size_t>(*index)] : nullptr;
+  handler != nullptr ? call(handler, node, sender, message) : call_method(node, "receive"_py, sender, message);
+}
+
+void handle(PyObject* instance, std::uint8_t kind, PyObject* sender, PyObject* slot, PyObject* fields) {
   const Ref zero = integer(0);
-  Ref role = attribute(instance, "only"_py);
-  if (role == none()) role = call_method(instance, "role_in"_py, fields, zero);
+  Ref pure_role = attribute(instance, "only"_py);
+  if (pure_role == none()) pure_role = call_method(instance, "role_in"_py, fields, zero);
+  const Layout& role = layout_of(pure_role);
   const Ref constants = attribute(instance, "constants"_py);
-  const Ref node = build(role, constants, fields, zero);
-  assign(package.reply, "may_act"_py, truth(true));
+  const Ref node = build_from_slots(role, constants, fields, zero);
+  package.may_act.set(package.reply, truth(true));
   if (kind == kMessage) {
-    const Ref message = event_at(calls, "message"_py, slot);
+    const Ref message = message_at(slot);
     if (message == nullptr) return;
-    call_method(node, "receive"_py, sender, message);
+    deliver(role, node, sender, message);
   } else if (kind == kTimer) {
-    call_method(role, "on_timer"_py, node, event_at(calls, "timer"_py, slot));
+    call_method(pure_role, "on_timer"_py, node, copy_of(*package.timer, value_at(*package.timer, slot)));
   } else {
     call_method(node, "on_start"_py);
   }
-  const Ref changed = changes(role, node, constants);
-  for (Entries entries(changed); entries.next();) add_item(entries.value);
+  add_changes(role, node, constants);
 }
 
 }  // namespace
@@ -55,8 +59,8 @@ void handle(PyObject* calls, PyObject* instance, std::uint8_t kind, PyObject* se
 Ref run_shared(PyObject* calls, PyObject* request) {
   Reader reader(Ref::share(request), 0);
   const std::uint8_t kind = reader.byte();
-  assign(package.store, "is_on"_py, truth(true));
-  assign(package.reply, "flags"_py, integer(reader.byte()));
+  package.is_on.set(package.store, truth(true));
+  package.flags.set(package.reply, integer(reader.byte()));
   const Ref number = integer(read_word(reader));
   const std::int64_t config = read_word(reader);
   const Ref input = integer(read_word(reader));
@@ -64,11 +68,11 @@ Ref run_shared(PyObject* calls, PyObject* request) {
   read_blobs(reader, package.definitions);
   const Ref answers = Ref::steal(PyList_New(0));
   read_blobs(reader, answers);
-  assign(package.reply, "answers"_py, answers);
-  assign(package.reply, "may_act"_py, truth(false));
+  package.answers.set(package.reply, answers);
+  package.may_act.set(package.reply, truth(false));
   const Ref instance = call_method(calls, "_instance_of"_py, list_item(package.definitions, config));
   if (kind >= kStart && kind <= kTimer) {
-    handle(calls, instance, kind, number, input, fields);
+    handle(instance, kind, number, input, fields);
   } else {
     call_method(calls, "_ask"_py, instance, integer(kind), number, input, fields);
   }

@@ -34,6 +34,15 @@ Codec described(PyObject* pure) {
   return codec;
 }
 
+// Asking for an object's dict makes one, and slows its attributes down. Null unless it has none yet, and holds as many
+// values as it should, which is all that the pure code asks of a frozen one.
+Ref inline_fields_of(const Codec& codec, PyObject* value) {
+  Py_ssize_t count = 0;
+  const auto is_no_dict = [&](PyObject* one) { return ++count, type_of(one) != &PyDict_Type; };
+  if (!all_referents(value, is_no_dict) || count != codec.size() + 1) return {};  // the class is one of them
+  return tuple_of(codec.size(), [&](Py_ssize_t index) { return attribute(value, codec.detail(index)); });
+}
+
 }  // namespace
 
 const Codec& codec_of(PyObject* pure) {
@@ -56,7 +65,9 @@ std::optional<Py_ssize_t> alternative_of(const Codec& codec, PyObject* value) {
 Ref fields_of(const Codec& codec, PyObject* value) {
   if (type_of(value) != codec.cls) return {};
   if (codec.kind != Kind::kRecord) return PyTuple_Size(value) == codec.size() ? Ref::share(value) : Ref();
-  const Ref dict = Ref::steal(PyObject_GenericGetDict(value, nullptr));
+  if (!codec.is_claimed)
+    if (Ref fields = inline_fields_of(codec, value)) return fields;
+  const Ref dict = dict_of(value);
   if (type_of(dict) != &PyDict_Type || PyDict_Size(dict) != codec.size()) return {};
   bool has_all = true;
   Py_ssize_t at = 0;

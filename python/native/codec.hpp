@@ -99,10 +99,10 @@ class Encoder {
 
 // What the pure codec claims and converts counts as if this encoder had done it.
 Ref Encoder::ask_pure(const Codec& codec, PyObject* method, const auto&... arguments) {
-  const std::int64_t conversions = integer_in(attribute(package.store, "conversions"_py));
+  const std::int64_t conversions = integer_in(package.conversions.of(package.store));
   const Py_ssize_t first = PyList_Size(package.claims);
   Ref result = call_method(codec.pure, method, arguments...);
-  conversions_ += conversions != integer_in(attribute(package.store, "conversions"_py)) ? 1U : 0U;
+  conversions_ += conversions != integer_in(package.conversions.of(package.store)) ? 1U : 0U;
   const Py_ssize_t last = PyList_Size(package.claims);
   for (Py_ssize_t at = first; at < last; ++at) claims.push_back(PyList_GetItem(package.claims, at));
   checked(PyList_SetSlice(package.claims, first, last, nullptr));

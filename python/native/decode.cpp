@@ -119,8 +119,18 @@ Ref copy_of_dict(const Codec& codec, PyObject* value) {
   return other;
 }
 
+// REQUIRES: it was decoded, so it has just the declared fields.
+Ref copy_of_record(const Codec& codec, PyObject* value) {
+  const Ref fields = Ref::steal(PyDict_Copy(dict_of(value)));
+  for (Py_ssize_t index = 0; index < codec.size(); ++index)
+    if (const Codec& part = codec.part(index); part.is_copied)
+      insert(fields, codec.detail(index), copy_of(part, attribute(value, codec.detail(index))));
+  return object_with(codec.cls, fields);
+}
+
 Ref copy_of_collection(const Codec& codec, PyObject* value) {
-  if (!codec.part(0).is_copied) return call(codec.cls, value);
+  if (!codec.part(0).is_copied)
+    return codec.cls == &PyList_Type ? Ref::steal(PyList_GetSlice(value, 0, size_of(value))) : call(codec.cls, value);
   const Ref elements = Ref::steal(PySequence_List(value));
   return call(codec.cls, tuple_of(size_of(elements), [&](Py_ssize_t index) {
                 return copy_of(codec.part(0), list_item(elements, index));
@@ -145,9 +155,10 @@ Ref copy_of(const Codec& codec, PyObject* value) {
     case Kind::kUnion:
       if (const auto index = alternative_of(codec, value)) return copy_of(codec.part(*index), value);
       break;
+    case Kind::kRecord:
+      return copy_of_record(codec, value);
     case Kind::kTuple:
     case Kind::kNamedTuple:
-    case Kind::kRecord:
       if (const Ref fields = fields_of(codec, value))
         return record_of(codec, [&](Py_ssize_t at) { return copy_of(codec.part(at), tuple_item(fields, at)); });
       break;

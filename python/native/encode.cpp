@@ -84,7 +84,7 @@ bool Encoder::refer(const Codec& codec, PyObject* value, std::string& out) {
     put(number, slot);
     reference = bytes(number);
     insert(codec.by_definition, definition, reference);
-    append(attribute(package.store, "defined"_py), item_with(codec.define_head, data));
+    append(package.defined.of(package.store), item_with(codec.define_head, data));
     append(package.definitions, definition);
     if (decodes_as_it_is) insert(codec.kept, integer(slot), value);
   }

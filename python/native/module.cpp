@@ -2,18 +2,58 @@
 #include "python/native/calls.hpp"
 #include "python/native/codec.hpp"
 #include "python/native/fields.hpp"
+#include "python/native/methods.hpp"
+#include "python/native/namespaces.hpp"
+#include "python/native/serve.hpp"
+#include "python/native/text.hpp"
 
 namespace parley::native {
 namespace {
 
-// Takes an object with the members of Package.
-Ref bind(PyObject* given) {
-  const auto member = [&](PyObject* name) { return attribute(given, name).release(); };
-  package = {member("store"_py),   member("reply"_py),       member("shape_of"_py),    member("stop"_py),
-             member("garbled"_py), member("pure_layout"_py), member("pure_encoded"_py)};
-  package.definitions = attribute(package.store, "definitions"_py).release();
-  package.frozen = attribute(package.store, "frozen"_py).release();
-  package.claims = attribute(package.store, "claims"_py).release();
+void find_members() {
+  PyObject* store = type_of(package.store);
+  package.is_on = {store, "is_on"};
+  package.defined = {store, "defined"};
+  package.conversions = {store, "conversions"};
+  package.global_objects = {store, "global_objects"};
+  package.parameter_parts = {store, "parameter_parts"};
+  package.computed_parts = {store, "computed_parts"};
+  PyObject* reply = type_of(package.reply);
+  package.items = {reply, "items"};
+  package.flags = {reply, "flags"};
+  package.answers = {reply, "answers"};
+  package.may_act = {reply, "may_act"};
+  package.data = {package.stateful_class, "_parley_data"};
+  package.first = {package.stateful_class, "_parley_first"};
+  package.read = {package.stateful_class, "_parley_read"};
+  package.values = {package.stateful_class, "_parley_values"};
+}
+
+// Takes an object with the first members of Package, and the class Node.
+Ref bind_package(PyObject* given, PyObject* node_class) {
+  const auto kept = [](PyObject* owner, PyObject* name) { return attribute(owner, name).release(); };
+  package.store = kept(given, "store"_py);
+  package.reply = kept(given, "reply"_py);
+  package.schema = kept(given, "schema"_py);
+  package.shape_of = kept(given, "shape_of"_py);
+  package.stop = kept(given, "stop"_py);
+  package.garbled = kept(given, "garbled"_py);
+  package.signed_class = kept(given, "signed_class"_py);
+  package.stateful_class = kept(given, "stateful_class"_py);
+  package.text_layouts = kept(given, "text_layouts"_py);
+  package.pure_layout = kept(given, "pure_layout"_py);
+  package.pure_encoded = kept(given, "pure_encoded"_py);
+  package.pure_text = kept(given, "pure_text"_py);
+  package.pure_receive = kept(given, "pure_receive"_py);
+  package.definitions = kept(package.store, "definitions"_py);
+  package.frozen = kept(package.store, "frozen"_py);
+  package.claims = kept(package.store, "claims"_py);
+  find_members();
+  package.statements = kept(attribute(package.schema, "types"_py), "statements"_py);
+  package.message = &codec_of(attribute(package.schema, "message"_py));
+  package.timer = &codec_of(attribute(package.schema, "timer"_py));
+  package.output = &codec_of(attribute(package.schema, "output"_py));
+  replace_effects(node_class);
   return Ref::share(none());
 }
 
@@ -28,7 +68,7 @@ Ref encoded(PyObject* codec, PyObject* value) {
 }
 
 template <auto kWork, std::size_t... kIndex>
-PyObject* called(PyObject*, PyObject* const* given, Py_ssize_t count) {
+PyObject* called(PyObject*, [[maybe_unused]] PyObject* const* given, Py_ssize_t count) {
   return for_python([&] {
     if (count != Py_ssize_t{sizeof...(kIndex)}) raise(PyExc_TypeError, "wrong number of arguments");
     return kWork(given[kIndex]...);
@@ -40,12 +80,17 @@ PyMethodDef exported(const char* name, PyObject* (*function)(PyObject*, PyObject
 }
 
 PyObject* new_module() {
-  static PyMethodDef functions[] = {exported("bind", &called<&bind, 0>),
+  static PyMethodDef functions[] = {exported("bind", &called<&bind_package, 0, 1>),
                                     exported("encoded", &called<&encoded, 0, 1>),
                                     exported("descriptor", &called<&new_descriptor, 0>),
                                     exported("build", &called<&build, 0, 1, 2, 3>),
                                     exported("changes", &called<&changes, 0, 1, 2>),
                                     exported("run_shared", &called<&run_shared, 0, 1>),
+                                    exported("digested_text", &called<&digested_text, 0>),
+                                    exported("watch_namespaces", &called<&watch_namespaces, 0>),
+                                    exported("are_namespaces_untouched", &called<&are_namespaces_untouched>),
+                                    exported("open_mailboxes", &called<&open_mailboxes, 0>),
+                                    exported("relay", &called<&relay, 0, 1>),
                                     {}};
   static PyModuleDef definition{};
   definition.ob_base.ob_refcnt = 1;

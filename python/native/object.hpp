@@ -1,6 +1,7 @@
 // Python's objects with owners, and its errors as an exception.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <new>
 #include <string_view>
@@ -88,10 +89,48 @@ inline void assign(PyObject* object, PyObject* name, PyObject* value) {
   checked(PyObject_SetAttr(object, name, value));
 }
 Ref call(PyObject* function, const auto&... arguments) {
-  return Ref::steal(PyObject_CallFunctionObjArgs(function, static_cast<PyObject*>(arguments)..., nullptr));
+  const std::array<PyObject*, sizeof...(arguments)> all{static_cast<PyObject*>(arguments)...};
+  return Ref::steal(PyObject_Vectorcall(function, all.data(), all.size(), nullptr));
 }
 Ref call_method(PyObject* object, PyObject* name, const auto&... arguments) {
-  return Ref::steal(PyObject_CallMethodObjArgs(object, name, static_cast<PyObject*>(arguments)..., nullptr));
+  const std::array<PyObject*, 1 + sizeof...(arguments)> all{object, static_cast<PyObject*>(arguments)...};
+  return Ref::steal(PyObject_VectorcallMethod(name, all.data(), all.size(), nullptr));
+}
+
+// One of the __slots__ of a class. It is reached without a look-up. REQUIRES: each owner is of that class.
+class Member {
+ public:
+  Member() = default;
+  Member(PyObject* cls, std::string_view name) {
+    const auto* member = static_cast<const PyMemberDef*>(PyType_GetSlot(cls, Py_tp_members));
+    while (member != nullptr && member->name != nullptr && member->name != name) ++member;
+    if (member == nullptr || member->name == nullptr) raise(PyExc_AttributeError, "the package lacks a member");
+    offset_ = member->offset;
+  }
+
+  // Null until it is assigned.
+  PyObject*& in(PyObject* owner) const {
+    return *reinterpret_cast<PyObject**>(reinterpret_cast<char*>(owner) + offset_);
+  }
+  Ref of(PyObject* owner) const {
+    if (in(owner) == nullptr) raise(PyExc_AttributeError, "a member is not assigned");
+    return Ref::share(in(owner));
+  }
+  void set(PyObject* owner, PyObject* value) const {
+    Py_DecRef(std::exchange(in(owner), Ref::share(value).release()));
+  }
+
+ private:
+  Py_ssize_t offset_ = 0;
+};
+
+// Whether `holds` is true of each object that gc.get_referents lists. It must not throw.
+template <class Holds>
+bool all_referents(PyObject* object, Holds holds) {
+  using Traverse = int (*)(PyObject*, int (*)(PyObject*, void*), void*);
+  const auto visit = [](PyObject* one, void* test) { return (*static_cast<Holds*>(test))(one) ? 0 : 1; };
+  const auto traverse = reinterpret_cast<Traverse>(PyType_GetSlot(type_of(object), Py_tp_traverse));
+  return traverse != nullptr && traverse(object, visit, &holds) == 0;
 }
 
 inline Ref integer(std::int64_t number) {
@@ -182,6 +221,16 @@ inline Ref new_object(PyObject* cls) {
   static const auto make = reinterpret_cast<New>(PyType_GetSlot(&PyBaseObject_Type, Py_tp_new));
   static PyObject* const no_arguments = Ref::steal(PyTuple_New(0)).release();
   return Ref::steal(make(cls, no_arguments, nullptr));
+}
+
+inline Ref dict_of(PyObject* object) {
+  return Ref::steal(PyObject_GenericGetDict(object, nullptr));
+}
+// REQUIRES: the class is not abstract, and keeps its attributes in a dict.
+inline Ref object_with(PyObject* cls, PyObject* dict) {
+  Ref made = Ref::steal(PyType_GenericAlloc(cls, 0));
+  checked(PyObject_GenericSetDict(made, dict, nullptr));
+  return made;
 }
 
 // Where Python calls in. `work` returns a Ref.

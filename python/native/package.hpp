@@ -10,28 +10,47 @@
 
 namespace parley::native {
 
+struct Codec;
+
 // These live as long as the process.
 struct Package {
   PyObject* store = nullptr;
   PyObject* reply = nullptr;
+  PyObject* schema = nullptr;
   PyObject* shape_of = nullptr;
   PyObject* stop = nullptr;
   PyObject* garbled = nullptr;
+  PyObject* signed_class = nullptr;
+  PyObject* stateful_class = nullptr;
+  PyObject* text_layouts = nullptr;
   PyObject* pure_layout = nullptr;
   PyObject* pure_encoded = nullptr;
-  PyObject* definitions = nullptr;  // these three are of the store
+  PyObject* pure_receive = nullptr;
+  PyObject* pure_text = nullptr;
+  // Of the store:
+  PyObject* definitions = nullptr;
   PyObject* frozen = nullptr;
   PyObject* claims = nullptr;
+  Member is_on, defined, conversions, global_objects, parameter_parts, computed_parts;
+  // Of the reply:
+  Member items, flags, answers, may_act;
+  // Of a node or monitor:
+  Member data, first, read, values;
+  // Of the schema:
+  PyObject* statements = nullptr;
+  const Codec* message = nullptr;
+  const Codec* timer = nullptr;
+  const Codec* output = nullptr;
 };
 
 inline Package package;
 
 inline bool shares_values() {
-  return attribute(package.store, "is_on"_py) == truth(true);
+  return package.is_on.in(package.store) == truth(true);
 }
 
 inline void add_item(PyObject* item) {
-  append(attribute(package.reply, "items"_py), item);
+  append(package.items.of(package.reply), item);
 }
 
 // Returns the result of `quick`, unless that is null or raises an error. Only the end of the call passes through.

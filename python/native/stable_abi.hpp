@@ -1,5 +1,6 @@
 // The part of CPython's stable ABI (PEP 384), as of 3.11, that this module uses. With these declarations it needs no
-// Python at build time, and one binary serves every later release.
+// Python at build time, and one binary serves every later release. The vectorcalls joined that ABI in 3.12, and 3.11
+// exports them too.
 #pragma once
 
 #include <cstddef>
@@ -20,6 +21,14 @@ struct PyMethodDef {
   void* ml_meth;
   int ml_flags;
   const char* ml_doc;
+};
+
+struct PyMemberDef {
+  const char* name;
+  int type;
+  Py_ssize_t offset;
+  int flags;
+  const char* doc;
 };
 
 struct PyModuleDef {
@@ -51,17 +60,21 @@ struct PyType_Spec {
 };
 
 inline constexpr int PYTHON_ABI_VERSION = 3;
+inline constexpr int METH_KEYWORDS = 0x2;
 inline constexpr int METH_FASTCALL = 0x80;
 inline constexpr int Py_tp_descr_get = 54;
 inline constexpr int Py_tp_hash = 59;
 inline constexpr int Py_tp_new = 65;
+inline constexpr int Py_tp_traverse = 71;
+inline constexpr int Py_tp_members = 72;
 inline constexpr unsigned Py_TPFLAGS_DISALLOW_INSTANTIATION = 1U << 7;
 inline constexpr unsigned Py_TPFLAGS_IMMUTABLETYPE = 1U << 8;
 inline constexpr int Py_EQ = 2;
 
 extern PyObject _Py_NoneStruct, _Py_TrueStruct, _Py_FalseStruct;
 extern PyObject PyBaseObject_Type, PyBytes_Type, PyDict_Type, PyList_Type, PyLong_Type, PyTuple_Type, PyUnicode_Type;
-extern PyObject *PyExc_IndexError, *PyExc_TypeError;
+extern PyObject *PyExc_AttributeError, *PyExc_IndexError, *PyExc_TypeError;
+extern const unsigned long Py_Version;
 
 void Py_IncRef(PyObject*);
 void Py_DecRef(PyObject*);
@@ -76,14 +89,16 @@ PyObject* PyModule_Create2(PyModuleDef*, int);
 PyObject* PyType_FromSpec(PyType_Spec*);
 void* PyType_GetSlot(PyObject*, int);
 PyObject* PyType_GenericAlloc(PyObject*, Py_ssize_t);
+int PyType_IsSubtype(PyObject*, PyObject*);
+PyObject* PyDescr_NewMethod(PyObject*, PyMethodDef*);
 
 PyObject* PyObject_GetAttr(PyObject*, PyObject*);
 int PyObject_SetAttr(PyObject*, PyObject*, PyObject*);
 int PyObject_GenericSetAttr(PyObject*, PyObject*, PyObject*);
 PyObject* PyObject_GenericGetDict(PyObject*, void*);
 int PyObject_GenericSetDict(PyObject*, PyObject*, void*);
-PyObject* PyObject_CallFunctionObjArgs(PyObject*, ...);
-PyObject* PyObject_CallMethodObjArgs(PyObject*, PyObject*, ...);
+PyObject* PyObject_Vectorcall(PyObject*, PyObject* const*, std::size_t, PyObject*);
+PyObject* PyObject_VectorcallMethod(PyObject*, PyObject* const*, std::size_t, PyObject*);
 int PyObject_IsTrue(PyObject*);
 int PyObject_RichCompareBool(PyObject*, PyObject*, int);
 Py_ssize_t PyObject_Size(PyObject*);
@@ -95,6 +110,8 @@ long long PyLong_AsLongLongAndOverflow(PyObject*, int*);
 PyObject* PyBytes_FromStringAndSize(const char*, Py_ssize_t);
 int PyBytes_AsStringAndSize(PyObject*, char**, Py_ssize_t*);
 PyObject* PyUnicode_InternFromString(const char*);
+void PyUnicode_InternInPlace(PyObject**);
+const char* PyUnicode_AsUTF8AndSize(PyObject*, Py_ssize_t*);
 
 PyObject* PyTuple_New(Py_ssize_t);
 Py_ssize_t PyTuple_Size(PyObject*);
@@ -104,6 +121,7 @@ int PyTuple_SetItem(PyObject*, Py_ssize_t, PyObject*);
 PyObject* PyList_New(Py_ssize_t);
 Py_ssize_t PyList_Size(PyObject*);
 PyObject* PyList_GetItem(PyObject*, Py_ssize_t);
+int PyList_SetItem(PyObject*, Py_ssize_t, PyObject*);
 int PyList_Append(PyObject*, PyObject*);
 PyObject* PyList_GetSlice(PyObject*, Py_ssize_t, Py_ssize_t);
 int PyList_SetSlice(PyObject*, Py_ssize_t, Py_ssize_t, PyObject*);

@@ -11,11 +11,11 @@ import sys
 import types
 from typing import Any, NamedTuple
 
-from . import node
+from . import node, values
 from ._calls import Calls
 from ._codec import LEAVES, Codec
 from ._containers import Collection, Dictionary
-from ._fields import Layout
+from ._fields import Layout, Stateful
 from ._packed import Garbled
 from ._records import Record
 from ._store import store
@@ -63,7 +63,7 @@ def shape_of(codec: Codec) -> Shape:
     return Shape(KINDS.index(name), codec.tag, tuple(codec.parts), tuple(codec.members))
 
 
-def _load() -> Any:
+def load() -> Any:
     """Raises ImportError with the reason."""
     if not (file := os.environ.get("PARLEY_PYTHON_NATIVE")) or file == "off":
         raise ImportError("PARLEY_PYTHON_NATIVE is off" if file else "this build has none")
@@ -75,19 +75,28 @@ def _load() -> Any:
     return module
 
 
-def accelerate(calls: Calls) -> str:
-    """Returns why it cannot, if so."""
-    try:
-        native = _load()
-    except ImportError as error:
-        return str(error)
-    shared = {"store": store, "reply": reply, "shape_of": shape_of, "stop": Stop, "garbled": Garbled}
-    native.bind(types.SimpleNamespace(**shared, pure_layout=Layout, pure_encoded=node._encoded))
+def accelerate(native: Any, calls: Calls) -> None:
+    shared = types.SimpleNamespace(
+        store=store,
+        reply=reply,
+        schema=calls.schema,
+        shape_of=shape_of,
+        stop=Stop,
+        garbled=Garbled,
+        signed_class=Signed,
+        stateful_class=Stateful,
+        text_layouts=values._layouts,
+        pure_layout=Layout,
+        pure_encoded=node._encoded,
+        pure_receive=node.Node.receive,
+        pure_text=values._text,
+    )
+    native.bind(shared, node.Node)
     vars(node)["_encoded"] = native.encoded
+    vars(values)["_digested_text"] = native.digested_text
     vars(calls)["_run_shared"] = functools.partial(native.run_shared, calls)
     for layout in (*calls.schema.roles, calls.schema.monitor):
         vars(layout)["build"] = functools.partial(native.build, layout)
         vars(layout)["changes"] = functools.partial(native.changes, layout)
         for name, field in layout.fields.items():
             setattr(layout.cls, name, native.descriptor(field))
-    return ""

@@ -20,7 +20,6 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 from ._store import Mismatch, address_of, store
-from ._versions import versions_of
 from ._wire import reply
 
 _LIBRARY = (os.path.dirname(os.__file__) + os.sep, os.path.dirname(__file__) + os.sep)
@@ -101,7 +100,10 @@ def guard_inputs(read_files: set[str]) -> None:
 class Globals:
     """A shallow copy of each mutable object that the user's modules reach. One comparison of lists checks them all."""
 
-    def __init__(self) -> None:
+    def __init__(self, native: Any) -> None:
+        """The native code, if there is any, spares most of these comparisons."""
+        self._watch_namespaces = native.watch_namespaces if native else lambda spaces: None
+        self._are_namespaces_untouched = native.are_namespaces_untouched if native else lambda: False
         self._modules = {module.__name__ for module in users_modules()}
         self._record()
 
@@ -123,8 +125,7 @@ class Globals:
         spaces = [one if type(one) is dict else gc.get_referents(one)[0] for one in spaces]
         self._spaces, self._blanks = tuple([one for one in spaces if one]), [one for one in spaces if not one]
         self._contents = gc.get_referents(*self._spaces)
-        self._versions = versions_of(self._spaces)
-        self._version = b"".join(self._versions)
+        self._watch_namespaces(spaces)
         self._others = [one for name, one, _ in watched if not name.endswith(".")]
         self._other_copies = [saved for name, _, saved in watched if not name.endswith(".")]
 
@@ -203,15 +204,15 @@ class Globals:
                     yield name + key
 
     def require_unchanged(self) -> None:
-        version = b"".join(self._versions)
+        are_untouched = self._are_namespaces_untouched()
         is_same = (
-            ((version and version == self._version) or gc.get_referents(*self._spaces) == self._contents)
-            and not any(self._blanks)
+            (are_untouched or (gc.get_referents(*self._spaces) == self._contents and not any(self._blanks)))
             and self._others == self._other_copies
             and len(sys.modules) == self._module_count
         )
         if is_same and not (self._probes and any(read() != saved for _, read, saved in self._probes)):
-            self._version = version
+            if not are_untouched:
+                self._watch_namespaces([*self._spaces, *self._blanks])
             return
         for name in self._changes():
             raise Mismatch(f"a step changes {name}, which is hidden state; keep state in annotated fields")

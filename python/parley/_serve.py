@@ -97,10 +97,15 @@ class Server:
         self._none_ran = bytearray(len(ran))
         self._ran_head = head(_wire.RAN) + put(len(ran))
         self._calls = Calls(schema)
-        if why := _native.accelerate(self._calls):
+        try:
+            self.native = _native.load()
+        except ImportError as why:
+            self.native = None
             limits = [self.greeting.get("limits"), f"Python ran without Parley's native code ({why})"]
             self.greeting["limits"] = "; ".join(filter(None, limits))
-        self._globals = Globals()
+        else:
+            _native.accelerate(self.native, self._calls)
+        self._globals = Globals(self.native)
         self._ticks, self._patience = 0, _HANG_TICKS
         gc.freeze()
         gc.set_threshold(100_000)  # the caches hold many small objects, and no cycles
@@ -130,7 +135,7 @@ class Server:
         error = self._run(request)
         return [text_item(_wire.LOG, line) for line in self._recorder.take() + (traceback_of(error) if error else [])]
 
-    def answer(self, request: bytes) -> list[bytes]:
+    def _items_for(self, request: bytes) -> list[bytes]:
         if request[1] & _wire.EXPLAINS:
             return self._explain(request)
         if request[1] & _wire.COMPARES or comparisons.watching:
@@ -152,6 +157,10 @@ class Server:
             items.append(self._ran_head + ran)
         return [*items, text_item(_wire.THROW, summary_of(error))] if error else items
 
+    def answer(self, request: bytes) -> bytes:
+        items = self._items_for(request)
+        return put(len(items)) + b"".join(items)
+
 
 def _serve(file: str) -> None:
     socket = os.dup(0)
@@ -169,12 +178,16 @@ def _serve(file: str) -> None:
         text = str(error) + place_of(error) if isinstance(error, (Mismatch, Stop)) else summary_of(error)
         return send(json.dumps({"interface": _wire.INTERFACE, "error": text}).encode())
     send(greeting.encode())
+    if native := server.native:
+        native.open_mailboxes(socket)
     while packet := os.read(socket, _PACKET_BYTES):  # a request begins a packet
         request = packet[4:]
         if missing := int.from_bytes(packet[:4], "little") - len(request):
             request += b"".join([os.read(socket, _PACKET_BYTES) for _ in range(0, missing, _PACKET_BYTES)])
-        items = server.answer(request)
-        send(put(len(items)) + b"".join(items))
+        frame: bytes | None = server.answer(request)
+        while (unsent := native.relay(server.answer, frame) if native else frame) is not None:
+            send(unsent)
+            frame = None
 
 
 def _debug(file: str, request_file: str) -> None:

@@ -11,6 +11,9 @@ class Mismatch(BaseException):
 
 
 class Store:
+    # The native code reaches these without a look-up.
+    __slots__ = ("__dict__", "computed_parts", "conversions", "defined", "global_objects", "is_on", "parameter_parts")
+
     def __init__(self) -> None:
         self.is_on = False  # else encodings are plain
         self.definitions: list[bytes] = []  # by slot

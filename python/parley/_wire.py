@@ -97,6 +97,8 @@ class Stop(BaseException):
 
 
 class Reply:
+    __slots__ = ("answers", "flags", "is_open", "items", "may_act", "refusal", "settled")  # for the native code
+
     def __init__(self) -> None:
         self.items: list[bytes] = []
         self.settled: list[bytes] | None = None

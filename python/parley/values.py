@@ -203,6 +203,10 @@ def _text(value: Any) -> str:
     return text
 
 
+def _digested_text(value: object) -> bytes:
+    return _text(value).encode()
+
+
 def _text_of_parts(value: Any) -> str:
     if layout := _layouts.get(type(value)):
         text = layout[0] + ", ".join([_text(getattr(value, name)) for name in layout[1]]) + "]}"
@@ -252,7 +256,7 @@ def _digested(cls: Any) -> dict[str, object]:
 def digest(value: object) -> Digest:
     """SHA-256 of a value. The adversary sees it being computed, and can fit its messages to it."""
     if (result := _digests.get(address_of(value))) is None:
-        result = hashlib.sha256(_text(value).encode()).digest()
+        result = hashlib.sha256(_digested_text(value)).digest()
         if address_of(value) in store.frozen:
             _digests[address_of(value)] = result
     if reply.is_open:

@@ -23,6 +23,7 @@
 #include "support/environment.hpp"
 #include "support/error.hpp"
 #include "support/spawn.hpp"
+#include "targets/hosted/mailbox.hpp"
 #include "targets/hosted/same_core.hpp"
 
 namespace parley::hosted {
@@ -83,6 +84,16 @@ EnvironmentError cannot_start(const std::filesystem::path& file, int error) {
                                       file.extension() == ".py" ? "; name Python 3.11 or later in PARLEY_PYTHON" : "")};
 }
 
+// Null if there are none, and the socket then carries every frame.
+Mailboxes* new_mailboxes(int& file) {
+  rlimit largest_file{};
+  if (getrlimit(RLIMIT_FSIZE, &largest_file) != 0 || largest_file.rlim_cur < sizeof(Mailboxes)) return nullptr;
+  file = memfd_create("mailboxes", MFD_CLOEXEC);
+  Mailboxes* made = ftruncate(file, sizeof(Mailboxes)) == 0 ? Mailboxes::of_file(file) : nullptr;
+  if (made == nullptr) close(std::exchange(file, -1));
+  return made;
+}
+
 }  // namespace
 
 Child::Child(const std::filesystem::path& file, unsigned hash_seed, std::string_view server) {
@@ -93,6 +104,7 @@ Child::Child(const std::filesystem::path& file, unsigned hash_seed, std::string_
   // A library's log would appear again with each repetition of a step.
   if (file.extension() != ".py") fcntl(printed_ = memfd_create("printed", MFD_CLOEXEC), F_SETFL, O_APPEND);
   const int output = printed_ >= 0 ? printed_ : STDERR_FILENO;
+  leave_core();
   const int error = spawn_process(
       with_room(file, command_of(file, server)),
       {.input = ends[1], .output = output, .errors = output, .environment = environment_of(hash_seed)}, pid_);
@@ -103,6 +115,7 @@ Child::Child(const std::filesystem::path& file, unsigned hash_seed, std::string_
     throw cannot_start(file, error);
   }
   socket_ = ends[0];
+  if (file.extension() == ".py" && server == "_serve") mailboxes_ = new_mailboxes(unsent_file_);
   const timeval pause{0, kPollMicroseconds};
   setsockopt(socket_, SOL_SOCKET, SO_RCVTIMEO, &pause, sizeof pause);
   if (has_shadow_memory(file)) return;
@@ -116,6 +129,8 @@ Child::~Child() {
   if (pid_ > 0) reap();
   close(socket_);
   close(printed_);
+  close(unsent_file_);
+  if (mailboxes_ != nullptr) munmap(mailboxes_, sizeof(Mailboxes));
 }
 
 int Child::reap() {
@@ -185,11 +200,19 @@ void Child::send(std::string_view frame) {
     take_printed();
   }
   sent_bytes_ += kBytesPerFrame + frame.size();
+  if (mailboxes_ != nullptr) mailboxes_->replies.reset(mailboxes_->requests.is_open());
+  if (mailboxes_ == nullptr || !mailboxes_->requests.post(frame)) write_frame(frame);
+}
+
+void Child::write_frame(std::string_view frame) {
   std::string whole;
   for (int shift = 0; shift < 32; shift += 8) whole += static_cast<char>(frame.size() >> shift);
   for (std::string_view left = whole.append(frame); !left.empty();) {
-    const ssize_t sent = ::send(socket_, left.data(), std::min(left.size(), kPacketBytes), MSG_NOSIGNAL);
-    if (sent < 0 && errno != EINTR) return;
+    const std::size_t size = std::min(left.size(), kPacketBytes);
+    const ssize_t sent = unsent_file_ < 0 ? ::send(socket_, left.data(), size, MSG_NOSIGNAL)
+                                          : PacketWithFile(whole.data(), size).send(socket_, unsent_file_);
+    if (sent < 0 && errno != EINTR && unsent_file_ < 0) return;
+    if (unsent_file_ >= 0) close(std::exchange(unsent_file_, -1));
     left.remove_prefix(sent < 0 ? 0 : static_cast<std::size_t>(sent));
   }
 }
@@ -231,6 +254,8 @@ bool Child::read_more(double patience) {
 }
 
 std::optional<std::string> Child::receive(double patience) {
+  if (mailboxes_ != nullptr)
+    if (const std::optional<std::string_view> frame = mailboxes_->replies.take()) return std::string(*frame);
   std::uint32_t size = 0;
   while (received_.size() < sizeof size)
     if (!read_more(patience)) return std::nullopt;
@@ -247,13 +272,9 @@ std::optional<std::string> Child::receive(double patience) {
 }
 
 std::optional<std::string> Child::exchange(std::string_view frame) {
-  constexpr unsigned kHeldTurns = 128;  // then the kernel may wake this thread on an idle core
-  const SameCore together(pid_, core_, held_turns_ > 0);
+  const SameCore together(pid_, core_);
   send(frame);
-  std::optional<std::string> reply = receive();
-  // Holding costs three system calls, and is needless while the other cores are busy.
-  held_turns_ = held_turns_ > 0 ? held_turns_ - 1 : sched_getcpu() != core_ ? kHeldTurns : 0;
-  return reply;
+  return receive();
 }
 
 void debug_request(const std::filesystem::path& file, std::string_view request, bool in_gdb) {

@@ -12,6 +12,8 @@
 
 namespace parley::hosted {
 
+struct Mailboxes;
+
 inline constexpr std::string_view kHangs = "did not return";
 inline constexpr double kPatienceSeconds = 2 * kHangSeconds;  // of CPU time
 
@@ -33,6 +35,7 @@ class Child {
   std::vector<std::string> take_printed();
 
  private:
+  void write_frame(std::string_view frame);
   bool read_more(double patience);
   std::optional<ssize_t> read_patiently(std::span<char> buffer, double patience);
   int reap();
@@ -41,8 +44,9 @@ class Child {
 
   pid_t pid_ = -1;
   int core_ = -1;
-  unsigned held_turns_ = 0;
   int socket_ = -1;
+  Mailboxes* mailboxes_ = nullptr;
+  int unsent_file_ = -1;  // of the mailboxes
   int printed_ = -1;
   off_t printed_from_ = 0;
   std::string received_;

@@ -13,6 +13,7 @@
 #include "targets/hosted/config.hpp"
 #include "targets/hosted/host.hpp"
 #include "targets/hosted/merges.hpp"
+#include "targets/hosted/same_core.hpp"
 #include "targets/hosted/table.hpp"
 
 namespace parley::hosted {
@@ -68,6 +69,8 @@ void confirm_result(cli::VerbResult& result, Rechecks rechecks) {
 template <auto kVerb, Rechecks kChecks>
 cli::VerbResult run_confirmed(const cli::Experiment& experiment, const cli::VerbOptions& verb) {
   set_rechecks(kChecks);
+  std::optional<LastingHolds> holds;
+  if (!hosted_schema().keeps_nodes) holds.emplace();
   cli::VerbResult result = (plain_entry.*kVerb)(experiment, verb);
   confirm_result(result, kChecks);
   return result;
