@@ -273,7 +273,7 @@ class Schema:
                 if any(tag not in role.handlers for tag in known) and could_take_a_message(method):
                     raise Mismatch("if this is a handler, annotate the sender with Id and the message; else rename it")
         for role in self.roles:  # a broadcast reaches every role
-            role.handlers = dict.fromkeys(parts, lambda *arguments: None) | role.handlers
+            role.handlers = dict.fromkeys(parts, lambda node, sender, message: None) | role.handlers
         return self.types.union(list(parts.values()), "a message with a handler")
 
     def _timer(self) -> Codec:
@@ -350,6 +350,11 @@ class Schema:
                     entry["tested_by"] = outputs.index(entry["tested_by"])
         return list(found.values())
 
+    def _ignores_sender(self, tag: object) -> bool:
+        return all(
+            role.cls.receive is Node.receive and ignores_first_argument(role.handlers[tag]) for role in self.roles
+        )
+
     def describe(self) -> dict[str, Any]:
         calls = {name for role in self.roles for name in role.hooks if name in NODE_HOOKS} | self._monitor_hooks
         calls -= {entry["name"] for entry in self.invariants}
@@ -373,6 +378,7 @@ class Schema:
             "tolerates_byzantine": self._common("tolerates_byzantine"),
             "uniform": self.monitor.cls.uniform,
             "ignores_who": ignores_first_argument(self.monitor.cls.observe),
+            "ignores_sender": [at for at, part in enumerate(self.message.parts) if self._ignores_sender(part.tag)],
             "calls": sorted(calls),
             **self.special,
             **self.types.describe_packed(),

@@ -8,7 +8,7 @@
 #include "protocols/core/own_secret.hpp"
 #include "protocols/core/print.hpp"
 #include "protocols/core/vrf.hpp"
-#include "targets/hosted/container.hpp"
+#include "targets/hosted/parts.hpp"
 #include "targets/hosted/signatures.hpp"
 
 namespace parley::hosted {
@@ -123,6 +123,26 @@ faults::Comparison comparison_in(const Item& item) {
   return made;
 }
 
+// Most sites have not run, so it skips whole words.
+PooledVector<std::uint32_t> sites_in(std::string_view marks) {
+  constexpr std::size_t kUsualSites = 16;
+  require_of_reply(marks.size() <= kMostSites, "at most a million sites");
+  PooledVector<std::uint32_t> sites;
+  sites.reserve(kUsualSites);
+  for (std::size_t first = 0; first < marks.size(); first += sizeof(std::uint64_t)) {
+    std::uint64_t word = 1;
+    if (marks.size() - first >= sizeof word) std::memcpy(&word, &marks[first], sizeof word);
+    for (std::size_t site = first; word != 0 && site < std::min(first + sizeof word, marks.size()); ++site)
+      if (marks[site] != 0) sites.push_back(static_cast<std::uint32_t>(site));
+  }
+  return sites;
+}
+
+// Its item keeps no copy of the blob.
+bool is_parsed_at_once(ItemKind kind) {
+  return kind <= ItemKind::kEmit || kind == ItemKind::kState || (kind >= ItemKind::kDefine && kind <= ItemKind::kRan);
+}
+
 class ReplyReader {
  public:
   ReplyReader(const Schema& schema, const Call& call, Slots* slots) : schema_(schema), call_(call), slots_(slots) {}
@@ -134,12 +154,14 @@ class ReplyReader {
     reply_.questions.reserve(std::min<std::size_t>(left, call_.fields.size()));
     for (std::size_t asked = 0; left > 0; --left) {
       const std::uint64_t kind = reader.number();
-      Item item{static_cast<ItemKind>(kind), reader.number(), reader.number(), std::string(reader.blob())};
+      Item item{static_cast<ItemKind>(kind), reader.number(), reader.number()};
+      const std::string_view data = reader.blob();
       require_of_reply(!reader.has_failed() && kind <= static_cast<std::uint64_t>(ItemKind::kCompared), "an item");
       if (item.kind > ItemKind::kSign && item.kind != ItemKind::kToss) {
-        add(std::move(item));
+        add(std::move(item), data);
         continue;
       }
+      if (!data.empty()) item.data = data;
       check_question(schema_, call_, item);
       if (reply_.questions.emplace_back(std::move(item)).kind != ItemKind::kRead && ++asked > call_.answers.size())
         return std::move(reply_);
@@ -159,6 +181,7 @@ class ReplyReader {
  private:
   struct Edit {
     std::size_t action;
+    std::size_t front;
     Box added;
   };
 
@@ -171,11 +194,13 @@ class ReplyReader {
   }
 
   bool has_read(std::uint64_t field) const {
-    return std::ranges::count(reply_.questions, Item{ItemKind::kRead, field}) > 0;
+    return std::ranges::any_of(reply_.questions,
+                               [&](const Item& one) { return one.kind == ItemKind::kRead && one.number == field; });
   }
 
-  void add(Item item) {
-    WireReader reader(item.data, slots_);
+  void add(Item item, std::string_view data) {
+    WireReader reader(data, slots_);
+    if (!is_parsed_at_once(item.kind)) item.data = data;
     switch (item.kind) {
       case ItemKind::kRefuse:
         throw Refusal(item.data);
@@ -187,8 +212,7 @@ class ReplyReader {
       case ItemKind::kChecksums:
         return void(outcome_.checksums.emplace_back(item.number, item.other));
       case ItemKind::kRan:
-        require_of_reply(item.data.size() <= kMostSites, "at most a million sites");
-        return outcome_.ran.swap(item.data);
+        return void(outcome_.ran = sites_in(data));
       case ItemKind::kCompared:
         return outcome_.comparisons.push_back(comparison_in(item));
       case ItemKind::kState:
@@ -218,27 +242,34 @@ class ReplyReader {
     Box added = last_value(reader, type);
     std::optional<Box> whole = spliced(call_.fields[write.number], front, back, added.view());
     require_of_reply(whole.has_value(), "an edit that fits its container");
-    edits_.push_back({outcome_.actions.size(), std::move(added)});
+    edits_.push_back({outcome_.actions.size(), front, std::move(added)});
     outcome_.actions.push_back({write, *std::move(whole)});
   }
 
   // Only fields that were read count as seen, since the outcome stands for every state that agrees in those.
   void find_new_signers() {
+    const auto may_be_signed = [](const Action& action) {
+      return action.value.data() != nullptr && holds_kind(*action.value.view().type, reflect::Kind::kSigned);
+    };
+    if (std::ranges::none_of(outcome_.actions, may_be_signed)) return;
     std::optional<ProcessId> own;
     if (call_.sink != nullptr && has_read(0) && call_.fields[0].type->kind == reflect::Kind::kProcess &&
         schema_.slots[value_slot::kState]->names[0] == "id" &&
         reflect::as<ProcessId>(call_.fields[0]) == call_.sink->self)
       own = call_.sink->self;
-    UnseenSignatures unseen;
-    for (std::size_t at = 0; at < outcome_.actions.size(); ++at) {
-      const auto edit = std::ranges::find(edits_, at, &Edit::action);
-      const Box& value = edit != edits_.end() ? edit->added : outcome_.actions[at].value;
-      if (value.data() != nullptr) unseen.add(value.view(), own);
-    }
-    if (call_.input.type != nullptr) unseen.remove(call_.input);
+    UnseenSignatures unseen(own);
+    if (call_.input.type != nullptr) unseen.give(call_.input);
     for (const Item& question : reply_.questions)
-      if (question.kind == ItemKind::kRead) unseen.remove(call_.fields[question.number]);
-    for (const auto& [value, signer] : unseen.all()) {
+      if (question.kind == ItemKind::kRead) unseen.give(call_.fields[question.number]);
+    for (std::size_t at = 0; at < outcome_.actions.size(); ++at) {
+      const auto& [item, value] = outcome_.actions[at];
+      const bool replaces = item.kind == ItemKind::kWrite && has_read(item.number);
+      const void* before = replaces ? call_.fields[item.number].data : nullptr;
+      const auto edit = std::ranges::find(edits_, at, &Edit::action);
+      if (edit != edits_.end()) unseen.add(edit->added.view(), before, edit->front);
+      if (edit == edits_.end() && value.data() != nullptr) unseen.add(value.view(), before);
+    }
+    for (const ProcessId signer : unseen.signers()) {
       require_of_reply(signer.value < kMostHostedProcesses, "a signer that is a process");
       outcome_.signers.insert(signer);
     }
@@ -249,7 +280,7 @@ class ReplyReader {
   Slots* slots_;
   Reply reply_;
   Outcome outcome_;
-  std::vector<Edit> edits_;
+  PooledVector<Edit> edits_;
 };
 
 // The effects in order, then the fields that have changed.
@@ -288,24 +319,6 @@ std::string Call::request(std::uint8_t flags) const {
   std::string out = head(flags);
   append_number(out, fields.size());
   for (const reflect::ConstRef field : fields) append_blob(out, encoding_of(field));
-  append_number(out, answers.size());
-  for (const std::string& answer : answers) append_blob(out, answer);
-  return out;
-}
-
-std::string Call::shared_request(Slots& slots, std::uint8_t flags) const {
-  constexpr std::size_t kUsualBytes = 256;
-  std::string out{static_cast<char>(kind), static_cast<char>(flags | own_flags() | kShares)};
-  out.reserve(kUsualBytes);
-  const auto append_word = [&](std::uint64_t word) {
-    for (int shift = 0; shift < 32; shift += 8) out += static_cast<char>(word >> shift);
-  };
-  append_word(number);
-  append_word(slots.slot_of_config(config));
-  append_word(input.type != nullptr ? slots.slot_of(input) : 0);
-  append_word(fields.size());
-  for (const reflect::ConstRef field : fields) append_word(slots.slot_of(field));
-  slots.take_definitions(out);
   append_number(out, answers.size());
   for (const std::string& answer : answers) append_blob(out, answer);
   return out;

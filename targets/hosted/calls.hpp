@@ -69,20 +69,20 @@ struct Call {
   std::string_view config;
   std::uint64_t number = 0;
   reflect::ConstRef input = {};
-  std::vector<reflect::ConstRef> fields = {};
+  PooledVector<reflect::ConstRef> fields = {};
   EffectSink* sink = nullptr;             // of a handler
   std::vector<std::string> answers = {};  // so far, to questions other than reads
   ServerWeights stake = {};               // these three are for the coin
   std::uint32_t n = 0;
   std::uint64_t t = 0;
-  bool compares = false;  // the adversary watches
+  bool compares = false;        // the adversary watches
+  bool ignores_number = false;  // so one remembered outcome serves every sender
 
   // Those that follow from where it is made.
   std::uint8_t own_flags() const;
   // The request without its fields and answers.
   std::string head(std::uint8_t flags = 0) const;
   std::string request(std::uint8_t flags = 0) const;
-  std::string shared_request(Slots& slots, std::uint8_t flags) const;
   // For an error, as in "the step on Vote{round: 1}".
   std::string text() const;
 };
@@ -102,18 +102,18 @@ struct Action {
 };
 
 struct Outcome {
-  std::vector<Action> actions = {};  // writes, effects, digests and lines of the log
+  PooledVector<Action> actions = {};  // writes, effects, digests and lines of the log
   std::optional<Item> result = {};
   std::optional<Item> failure = {};
   ProcessSet signers = {};  // of the signed values that the call made without having seen them
   Box state = {};
   std::vector<std::pair<std::uint64_t, std::uint64_t>> checksums = {};  // of each step's effects and state
-  std::string ran = {};                                                 // by site, whether it has run
+  PooledVector<std::uint32_t> ran = {};                                 // the sites that it has reached
   std::vector<faults::Comparison> comparisons = {};
 };
 
 struct Reply {
-  std::vector<Item> questions;
+  PooledVector<Item> questions;
   std::optional<Outcome> outcome;  // none if the last question has no answer yet
 };
 

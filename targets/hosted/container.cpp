@@ -102,6 +102,10 @@ void* append_element(void* list) {
   return own_elements(list).emplace_back(default_element(list)).thaw().value.data();
 }
 
+void reserve_elements(void* container, std::size_t count) {
+  own_elements(container).reserve(count);
+}
+
 void clear_elements(void* list) {
   static_cast<Container*>(list)->list = {};
 }

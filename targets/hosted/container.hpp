@@ -24,7 +24,7 @@ class Shared {
   Shared() = default;
   Shared(const Shared& other) : node_(other.node_) {
     if (node_ == nullptr || node_->hash) return;
-    node_ = std::make_shared<Node>(*node_);
+    node_ = new_node(*node_);
     freeze();
   }
   Shared(Shared&&) noexcept = default;
@@ -37,7 +37,7 @@ class Shared {
   // Null until it is written.
   const Content* get() const { return node_ == nullptr ? nullptr : &node_->content; }
   Content& thaw() {
-    if (node_.use_count() != 1) node_ = node_ == nullptr ? std::make_shared<Node>() : std::make_shared<Node>(*node_);
+    if (node_.use_count() != 1) node_ = node_ == nullptr ? new_node() : new_node(*node_);
     node_->hash.reset();
     return node_->content;
   }
@@ -54,6 +54,10 @@ class Shared {
     std::optional<Hash128> hash;
     Content content;
   };
+  static std::shared_ptr<Node> new_node(const auto&... source) {
+    return std::allocate_shared<Node>(Pooled<Node>(), source...);
+  }
+
   std::shared_ptr<Node> node_;
 };
 
@@ -66,7 +70,7 @@ struct Entry {
 };
 using Element = Shared<Entry>;
 
-struct ElementList : std::vector<Element> {
+struct ElementList : PooledVector<Element> {
   void freeze();
   Hash128 hash() const;
 };
@@ -86,6 +90,7 @@ inline std::span<const Element> elements_at(const void* container) {
   return list == nullptr ? std::span<const Element>() : std::span<const Element>(*list);
 }
 
+void reserve_elements(void* container, std::size_t count);
 void describe_container(reflect::Type& type);
 bool is_described_container(const reflect::Type& type);
 

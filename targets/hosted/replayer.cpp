@@ -155,7 +155,7 @@ Outcome Replayer::converse(Child& child, Call& call, std::size_t slot, Steps ste
       continue;
     }
     compare_checksums(steps, *reply.outcome, flags, *program_.schema);
-    if (reply.questions != drawn_) throw not_repeatable(call.text(), true);
+    if (!std::ranges::equal(reply.questions, drawn_)) throw not_repeatable(call.text(), true);
     if (!reply.outcome->failure &&
         (reply.outcome->state.data() == nullptr || reply.outcome->checksums.size() <= steps.size()))
       throw Refusal("a reply breaks the interface: expected the state and the checksums of a new step");
@@ -185,7 +185,7 @@ Transition Replayer::execute(KeptCall& kept, bool merges, std::vector<std::strin
   Transition made{converse(*busy, kept.call, slot, steps, printed != nullptr ? kExplains : 0)};
   if (printed != nullptr) *printed = busy->take_printed();
   first_ = std::move(busy);
-  bytes_ += kBytesPerTransition + kBytesPerNode * drawn_.size() + made.outcome.ran.size();
+  bytes_ += kBytesPerTransition + kBytesPerNode * drawn_.size() + sizeof(std::uint32_t) * made.outcome.ran.size();
   if (made.outcome.failure) return made;
   if (kept.call.number != without_schedule(kept.call.number) && !schedule_matters(kept.call, made.outcome)) {
     kept.call.number = without_schedule(kept.call.number);

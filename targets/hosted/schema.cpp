@@ -73,7 +73,7 @@ class SchemaReader {
                 "durable",     "properties",  "invariants", "ranges",        "resilience", "tolerates_byzantine",
                 "uniform",     "keeps_nodes", "limits",     "shares_values", "compares",   "packs_signatures",
                 "ignores_who", "words",       "functions",  "calls",         "stake",      "topology",
-                "schedules",   "journal",     "sources"});
+                "schedules",   "journal",     "sources",    "ignores_sender"});
     read_options();
     for (const Place& type : root_.require("types").elements()) schema_.types.push_back(read_type(type));
     read_slots();
@@ -185,18 +185,21 @@ class SchemaReader {
     if (shape.kind == Kind::kSequence && shape.name == "dict" &&
         (parts[0]->kind != Kind::kPair || parts[0]->parts.size() != 2))
       place.fail_at("parts", "expected a tuple of a key and a value");
+    if (parts_within(parts) > kLargestType)
+      place.fail(fmt::format("{} has over {} fields and elements at all depths together", shape.name, kLargestType));
     RuntimeType* type = schema_.store.add(shape.kind, shape.name, std::move(parts), std::move(names));
     type->is_shared = place.has("shared") && place.require("shared").flag();
-    if (parts_within(*type) > kLargestType)
-      place.fail(fmt::format("{} has over {} fields and elements at all depths together", type->name, kLargestType));
     return type;
   }
 
-  std::size_t parts_within(const Type& type) {
-    if (const auto known = sizes_.find(&type); known != sizes_.end()) return known->second;
+  // Of a type with these parts.
+  std::size_t parts_within(std::span<const Type* const> parts) {
     std::size_t count = 1;
-    for (const Type* part : type.parts) count += parts_within(*part);
-    return sizes_[&type] = count;
+    for (const Type* part : parts) {
+      if (!sizes_.contains(part)) sizes_[part] = parts_within(part->parts);
+      count += sizes_[part];
+    }
+    return count;
   }
 
   const Type* with_fields(const Type& given, std::vector<std::string_view> names, std::vector<const Type*> parts) {
@@ -331,6 +334,10 @@ class SchemaReader {
       schema_.message_kinds.push_back(collide && message->kind == Kind::kSigned
                                           ? keep(fmt::format("Signed_{}", message->statement))
                                           : message->name);
+    if (const auto listed = root_.find("ignores_sender")) {
+      schema_.ignores_sender.resize(messages.size());
+      for (const Place& index : listed->elements()) schema_.ignores_sender[index.whole(0, messages.size() - 1)] = true;
+    }
     schema_.resilience = static_cast<std::uint32_t>(root_.require("resilience").whole(0, 1000));
     ProtocolFacts& facts = schema_.facts;
     facts.name = read_name(root_.require("name"));

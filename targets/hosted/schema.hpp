@@ -32,6 +32,7 @@ struct Schema {
   bool shares_values = false;
   bool compares = false;
   bool observes_anybody_alike = false;
+  std::vector<bool> ignores_sender;  // by alternative of the message; empty if none does
   bool has_words = false;
   bool packs_signatures = false;
   std::vector<std::string> calls;  // the optional ones

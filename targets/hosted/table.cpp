@@ -10,8 +10,8 @@
 #include "protocols/core/scratch.hpp"
 #include "targets/hosted/alphabet.hpp"
 #include "targets/hosted/config.hpp"
-#include "targets/hosted/container.hpp"
 #include "targets/hosted/host.hpp"
+#include "targets/hosted/parts.hpp"
 #include "targets/hosted/past.hpp"
 #include "targets/hosted/seal.hpp"
 
@@ -32,9 +32,9 @@ reflect::BasicRef<Void> in_slot(std::size_t slot, Void* value) {
 }
 
 void add_fields(std::size_t slot, const void* value, Call& call) {
-  const reflect::Fields fields(in_slot(slot, value));
-  call.fields.reserve(call.fields.size() + fields.size());
-  for (std::size_t index = 0; index < fields.size(); ++index) call.fields.push_back(fields[index]);
+  const reflect::ConstRef whole = in_slot(slot, value);
+  if (call.fields.empty()) call.fields.reserve(whole.type->parts.size());
+  for_each_inline_part(whole, [&](reflect::ConstRef field) { call.fields.push_back(field); });
 }
 
 void write_fields(const Outcome& outcome, reflect::Ref target) {
@@ -156,13 +156,15 @@ void handle(Call call, const Config& config, void* state, bool counts) {
     refuse_program(
         "real nodes cannot verify the signatures within a class that contains itself; refer to it by its digest");
   std::tie(call.config, call.stake, call.n, call.t) = std::tie(config.bytes, config.stake, config.n, config.t);
+  call.ignores_number = call.kind == CallKind::kMessage && !schema.ignores_sender.empty() &&
+                        schema.ignores_sender[call.input.type->count(call.input.data)];
   call.compares = schema.compares && !schema.keeps_nodes && faults::are_comparisons_watched();
   const Outcome& outcome = (schema.keeps_nodes ? handle_kept : handle_declared)(std::move(call), config, state);
   for (const faults::Comparison& comparison : outcome.comparisons) report_comparison(comparison);
   if (!counts) return;
   auto& times = thread_scratch<SiteCounts>();
-  times.resize(std::max(times.size(), outcome.ran.size()));
-  for (std::size_t site = 0; site < outcome.ran.size(); ++site) times[site] += outcome.ran[site] != 0 ? 1U : 0U;
+  if (!outcome.ran.empty() && outcome.ran.back() >= times.size()) times.resize(outcome.ran.back() + 1);
+  for (const std::uint32_t site : outcome.ran) ++times[site];
 }
 
 template <bool kCounts>

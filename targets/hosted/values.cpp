@@ -37,30 +37,45 @@ void construct_as(void* place, const void* source, const T& fallback = {}) {
   std::construct_at(static_cast<T*>(place), source != nullptr ? *static_cast<const T*>(source) : fallback);
 }
 
-void construct(const Type& type, void* place, const void* source, std::size_t alternative = 0) {
+void construct(const Type& type, void* place, const void* source, std::size_t alternative = 0);
+
+void construct_owner(const Type& type, void* place, const void* source) {
+  if (is_container(type)) return construct_as<Container>(place, source, {static_cast<const RuntimeType*>(&type), {}});
+  type.kind == Kind::kBytes ? construct_as<Blob>(place, source) : construct(type, place, source);
+}
+
+void construct(const Type& type, void* place, const void* source, std::size_t alternative) {
+  const auto source_at = [&](std::uint32_t at) {
+    return source != nullptr ? static_cast<const char*>(source) + at : nullptr;
+  };
   if (is_flat(type))
     return void(source != nullptr ? std::memcpy(place, source, type.size) : std::memset(place, 0, type.size));
   if (type.kind == Kind::kString) return construct_as<std::string>(place, source);
-  if (type.kind == Kind::kBytes) return construct_as<Blob>(place, source);
+  if (type.kind == Kind::kBytes || is_container(type)) return construct_owner(type, place, source);
   const auto& own = static_cast<const RuntimeType&>(type);
-  if (is_container(type)) return construct_as<Container>(place, source, {&own, {}});
-  construct_as(place, nullptr, &own);
-  const auto construct_part = [&](std::size_t part, std::uint32_t at) {
-    construct(*type.parts[part], static_cast<char*>(place) + at,
-              source != nullptr ? static_cast<const char*>(source) + at : nullptr);
-  };
   if (type.kind == Kind::kVariant) {
+    construct_as(place, nullptr, &own);
     static_cast<std::uint64_t*>(place)[1] = source != nullptr ? index_at(source) : alternative;
-    return construct_part(index_at(place), kAlternativeAt);
+    return construct(*type.parts[index_at(place)], static_cast<char*>(place) + kAlternativeAt, source_at(kAlternativeAt));
   }
-  for (std::size_t part = 0; part < type.parts.size(); ++part) construct_part(part, own.own_offsets[part]);
+  std::memcpy(place, source != nullptr ? source : own.blank.data(), type.size);
+  for (const auto& [at, part] : own.owners) construct_owner(*part, static_cast<char*>(place) + at, source_at(at));
+}
+
+// Of a variant or a value with fields: the parts that may own memory.
+template <class Void, class Visit>
+void for_each_owner(reflect::BasicRef<Void> value, const Visit& visit) {
+  if (value.type->kind == Kind::kVariant)
+    return visit(reflect::at_offset(value.type->parts[index_at(value.data)], value.data, kAlternativeAt));
+  for (const auto& [at, part] : static_cast<const RuntimeType*>(value.type)->owners)
+    visit(reflect::at_offset(part, value.data, at));
 }
 
 void destruct(reflect::Ref value) {
   if (is_flat(*value.type)) return;
   if (value.type->is_leaf()) return with_blob(value, [](auto& blob) { std::destroy_at(&blob); });
   if (is_container(*value.type)) return std::destroy_at(static_cast<Container*>(value.data));
-  for_each_inline_part(value, [](reflect::Ref part) { destruct(part); });
+  for_each_owner(value, [](reflect::Ref part) { destruct(part); });
 }
 
 Hash128 chain_value(Hash128 chain, ConstRef value) {
@@ -77,9 +92,17 @@ Hash128 chain_value(Hash128 chain, ConstRef value) {
     const Hash128 elements = static_cast<const Container*>(value.data)->list.hash();
     return chained(chain, elements.low, elements.high);
   }
+  const auto chain_part = [&](ConstRef part) { chain = chain_value(chain, part); };
+  if (has_described_fields(type)) {
+    for (const std::uint32_t at : static_cast<const RuntimeType&>(type).words) {
+      std::uint64_t word = 0;
+      std::memcpy(&word, static_cast<const char*>(value.data) + at, kWord);
+      chain = chained(chain, word, word);
+    }
+    return for_each_owner(value, chain_part), chain;
+  }
   if (type.count != nullptr) chain = chained(chain, type.count(value.data), type.count(value.data));
-  for_each_inline_part(value, [&](ConstRef part) { chain = chain_value(chain, part); });
-  return chain;
+  return for_each_part(value, chain_part), chain;
 }
 
 std::size_t padded_size(const Type* type) {
@@ -97,12 +120,28 @@ void describe_variant(Type& type) {
   };
 }
 
-void describe_fields(RuntimeType& type) {
-  type.size = kWord;
-  for (const Type* part : type.parts) {
-    type.own_offsets.push_back(static_cast<std::uint32_t>(type.size));
-    type.size += padded_size(part);
+void append_field(RuntimeType& type, const Type& part) {
+  const auto first = static_cast<std::uint32_t>(type.size);
+  type.own_offsets.push_back(first);
+  type.size += padded_size(&part);
+  type.blank.resize(type.size);
+  if (has_described_fields(part)) {
+    const auto& nested = static_cast<const RuntimeType&>(part);
+    std::ranges::copy(nested.blank, &type.blank[first]);
+    for (const std::uint32_t at : nested.words) type.words.push_back(first + at);
+    for (const auto& [at, owner] : nested.owners) type.owners.push_back({first + at, owner});
+  } else if (is_flat(part)) {
+    for (std::uint32_t at = first; at < type.size; at += kWord) type.words.push_back(at);
+  } else {
+    type.owners.push_back({first, &part});
   }
+}
+
+void describe_fields(RuntimeType& type) {
+  type.blank.resize(type.size = kWord);
+  const auto address = reinterpret_cast<std::uintptr_t>(&type);
+  std::memcpy(type.blank.data(), &address, sizeof address);
+  for (const Type* part : type.parts) append_field(type, *part);
   type.offsets = &copy_offsets;
 }
 
@@ -133,14 +172,14 @@ Box::~Box() {
 }
 
 void* create_value(const Type& type, const void* source, std::size_t spare) {
-  void* value = std::allocator<char>().allocate(type.size + spare);
+  void* value = take_block(type.size + spare);
   construct(type, value, source);
   return value;
 }
 
 void destroy_value(const Type& type, void* value, std::size_t spare) {
   destruct({&type, value});
-  std::allocator<char>().deallocate(static_cast<char*>(value), type.size + spare);
+  give_block(value, type.size + spare);
 }
 
 void assign_value(reflect::Ref target, const void* source) {
@@ -160,7 +199,7 @@ bool has_described_fields(const Type& type) {
 void freeze_value(reflect::Ref value) {
   if (value.type->is_leaf() || is_flat(*value.type)) return;
   if (is_container(*value.type)) return static_cast<Container*>(value.data)->list.freeze();
-  for_each_inline_part(value, [](reflect::Ref part) { freeze_value(part); });
+  for_each_owner(value, [](reflect::Ref part) { freeze_value(part); });
 }
 
 Hash128 hash_of(ConstRef value) {

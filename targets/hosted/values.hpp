@@ -10,6 +10,7 @@
 
 #include "protocols/core/hash.hpp"
 #include "protocols/core/reflect/access.hpp"
+#include "targets/hosted/pool.hpp"
 
 namespace parley::hosted {
 
@@ -52,10 +53,20 @@ Hash128 hash_of(reflect::ConstRef value);
 Hash128 hash_of_bytes(Hash128 chain, std::string_view bytes);
 
 struct RuntimeType : reflect::Type {
+  // A container, text, blob or variant.
+  struct Owner {
+    std::uint32_t offset;
+    const reflect::Type* type;
+  };
+
   std::vector<const reflect::Type*> own_parts;
   std::vector<std::string_view> own_names;
   std::vector<std::uint64_t> own_values;
   std::vector<std::uint32_t> own_offsets;
+  // Of a type with fields, through all that are nested in it. These spare a walk for each copy and hash.
+  std::vector<Owner> owners;
+  std::vector<std::uint32_t> words;  // the offsets of its numbers and digests, which zeros pad to whole words
+  std::vector<char> blank;           // its default value, but for the owners
   std::uint32_t kinds = 0;  // of it and its parts at any depth, a bit each
   bool is_shared = false;   // it travels as the number of its slot (wire.hpp)
 };

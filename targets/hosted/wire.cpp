@@ -54,8 +54,7 @@ std::uint32_t Slots::add(Hash128 hash, std::string_view definition, Box value) {
   return by_hash_[hash] = static_cast<std::uint32_t>(values_.size() - 1);
 }
 
-std::uint32_t Slots::slot_of(ConstRef value) {
-  const Hash128 hash = hash_of(value);
+std::uint32_t Slots::slot_of(ConstRef value, const Hash128& hash) {
   if (const auto known = by_hash_.find(hash); known != by_hash_.end()) return known->second;
   std::string definition(1, '\0');
   append_encoding(definition, value, this, true);
@@ -155,6 +154,7 @@ void WireReader::read_elements(reflect::Ref container) {
   require(count <= room_ / charge && (type.kind != Kind::kOptional || count <= 1));
   if (has_failed_) return;
   room_ -= count * charge;
+  if (count > 1) reserve_elements(container.data, std::min<std::size_t>(count, rest_.size()));
   const auto fill = [&](void* key, void* mapped) {
     read({type.parts[0], key});
     if (mapped != nullptr) read({type.parts[1], mapped});

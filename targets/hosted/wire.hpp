@@ -15,7 +15,8 @@ struct LowWord {
 class Slots {
  public:
   // Defines it first, if the program does not have it.
-  std::uint32_t slot_of(reflect::ConstRef value);
+  std::uint32_t slot_of(reflect::ConstRef value) { return slot_of(value, hash_of(value)); }
+  std::uint32_t slot_of(reflect::ConstRef value, const Hash128& hash);
   std::uint32_t slot_of_config(std::string_view encoding);
   // Defines a container as its difference from one that has a slot.
   void add_edited(reflect::ConstRef before, reflect::ConstRef after);

@@ -1,33 +1,41 @@
 #include "targets/hosted/worker.hpp"
 
-#include <fmt/format.h>
-
-#include "checker/campaign/search/hosted_calls.hpp"
 #include "experiment/modules/installation.hpp"
 #include "protocols/core/hash.hpp"
 
 namespace parley::hosted {
 namespace {
 
-constexpr std::size_t kMostAnswers = 256;   // each costs another execution
-constexpr std::size_t kPartsPerAnswer = 8;  // so it counts as a usual call does
 constexpr double kStartSeconds = 30;
 
 // A recheck decodes and encodes whole states. Each executed call pays for so many of their bytes.
 constexpr std::uint64_t kRecheckedBytesPerMiss = 12;
 constexpr std::uint64_t kFirstRecheckedBytes = 200'000;
 
-// An invariant sees how many states it is given without reading any.
-Hash128 root_key(const Call& call) {
-  const Hash128 head{
-      call.number, call.fields.size() << 16 | std::size_t{call.own_flags()} << 8 | static_cast<std::size_t>(call.kind)};
-  return hash_of_bytes(combine(head, call.input.type != nullptr ? hash_of(call.input) : Hash128{}), call.config);
-}
-
 Refusal not_deterministic(const Call& call) {
   return Refusal{call.text() +
                  " gave another result when it ran again; look for state outside the declared fields, a changed "
                  "frozen value, the order of a set, hash(), id(), `is`, or the time of day"};
+}
+
+std::string shared_request(const Call& call, CallHashes& hashes, Slots& slots, bool forgets) {
+  constexpr std::size_t kUsualBytes = 256;
+  const int flags = call.own_flags() | kShares | (forgets ? kForgets : 0);
+  std::string out{static_cast<char>(call.kind), static_cast<char>(flags)};
+  out.reserve(kUsualBytes);
+  const auto append_word = [&](std::uint64_t word) {
+    for (int shift = 0; shift < 32; shift += 8) out += static_cast<char>(word >> shift);
+  };
+  append_word(call.number);
+  append_word(slots.slot_of_config(call.config));
+  append_word(call.input.type != nullptr ? slots.slot_of(call.input, hashes.of_input()) : 0);
+  append_word(call.fields.size());
+  for (std::size_t at = 0; at < call.fields.size(); ++at)
+    append_word(slots.slot_of(call.fields[at], hashes.of_field(at)));
+  slots.take_definitions(out);
+  append_number(out, call.answers.size());
+  for (const std::string& answer : call.answers) append_blob(out, answer);
+  return out;
 }
 
 }  // namespace
@@ -49,14 +57,14 @@ std::unique_ptr<Child> greeted_child(const Program& program, unsigned hash_seed)
 }
 
 // A process that ends gives a failure, and `child` is then null.
-Reply Worker::ask(std::unique_ptr<Child>& child, const Call& call, std::uint8_t flags) {
+Reply Worker::ask(std::unique_ptr<Child>& child, const Call& call, std::uint8_t flags, CallHashes* hashes) {
   std::unique_ptr<Child> busy = std::move(child);  // after an exception, its next reply would be to this request
   if (busy == nullptr && flags != kRechecks) slots_.reset();
   if (busy == nullptr) busy = greeted_child(program_, flags == kRechecks ? 1 : 0);
-  const bool shares = program_.schema->shares_values && flags == 0 && !call.fields.empty();
+  const bool shares = program_.schema->shares_values && hashes != nullptr && !call.fields.empty();
   const bool is_first = shares && !slots_;
   if (is_first) slots_.emplace();
-  const std::string request = shares ? call.shared_request(*slots_, is_first ? kForgets : 0) : call.request(flags);
+  const std::string request = shares ? shared_request(call, *hashes, *slots_, is_first) : call.request(flags);
   if (flags == kRechecks) rechecked_bytes_ += request.size();
   const std::optional<std::string> frame = busy->exchange(request);
   if (!frame) return {{}, Outcome{{}, {}, Item{ItemKind::kHang, 0, 0, busy->ending()}, {}}};
@@ -69,57 +77,14 @@ Reply Worker::ask(std::unique_ptr<Child>& child, const Call& call, std::uint8_t 
   return reply;
 }
 
-const Outcome* Worker::recall(Call& call) {
-  drawn_.clear();
-  std::size_t parts = 0;
-  for (auto at = tree_.find(root_key(call)); at != tree_.end();) {
-    const auto [kind, index] = at->second;
-    if (kind == Node::Kind::kOutcome) {
-      faults::note_hosted_call({at->first.low, static_cast<std::uint32_t>(parts + outcomes_[index].actions.size())});
-      return &outcomes_[index];
-    }
-    parts += kind == Node::Kind::kRead ? 1 : kPartsPerAnswer;
-    if (kind == Node::Kind::kRead) {
-      at = tree_.find(combine(at->first, hash_of(call.fields[index])));
-      continue;
-    }
-    drawn_.push_back(questions_[index]);
-    if (drawn_.size() > kMostAnswers)
-      throw Refusal(fmt::format("{} draws, signs or reads the clock, its secret or a VRF output over {} times",
-                                call.text(), kMostAnswers));
-    if (drawn_.size() > call.answers.size()) call.answers.push_back(answer_to(drawn_.back(), *program_.schema, call));
-    at = tree_.find(hash_of_bytes(at->first, call.answers[drawn_.size() - 1]));
-  }
+const Outcome* Worker::recall(Call& call, CallHashes& hashes) {
+  if (const Outcome* known = outcomes_.recall(*program_.schema, call, hashes, drawn_)) return known;
   const auto fatal = fatal_.empty() ? fatal_.end() : fatal_.find(call.request());
   return fatal == fatal_.end() ? nullptr : &fatal->second;
 }
 
-void Worker::remember(const Call& call, Reply reply) {
-  constexpr std::size_t kBytesPerQuestion = 64;
-  Hash128 key = root_key(call);
-  std::size_t answered = 0;
-  for (const Item& question : reply.questions) {
-    const bool is_read = question.kind == ItemKind::kRead;
-    const Node node{is_read ? Node::Kind::kRead : Node::Kind::kAsk, is_read ? question.number : questions_.size()};
-    const auto [at, is_new] = tree_.try_emplace(key, node);
-    if (is_new) bytes_ += kBytesPerQuestion;
-    if (is_new && !is_read) questions_.push_back(question);
-    const auto [kind, index] = at->second;
-    if (kind != node.kind || (is_read ? index != node.index : questions_[index] != question))
-      throw not_deterministic(call);
-    if (!is_read && answered == call.answers.size()) return;
-    key = is_read ? combine(key, hash_of(call.fields[index])) : hash_of_bytes(key, call.answers[answered++]);
-  }
-  bytes_ += kBytesPerNode;
-  if (tree_.contains(key)) throw not_deterministic(call);
-  outcomes_.push_back(*std::move(reply.outcome));
-  tree_.emplace(key, Node{Node::Kind::kOutcome, outcomes_.size() - 1});
-}
-
 void Worker::forget() {
   are_all_rechecked_ = true;
-  tree_.clear();
-  questions_.clear();
   outcomes_.clear();
   fatal_.clear();
   slots_.reset();
@@ -137,20 +102,21 @@ void Worker::recheck(const Call& call, const Outcome& outcome) {
   if (outcome.failure && outcome.failure->kind == ItemKind::kHang) return;  // too slow; a finding is replayed anyway
   Reply again = ask(second_, call, kRechecks);
   std::erase_if(again.questions, [](const Item& question) { return question.kind == ItemKind::kRead; });
-  if (!again.outcome || again.questions != drawn_ || !same_outcome(call, outcome, *again.outcome))
+  if (!again.outcome || !std::ranges::equal(again.questions, drawn_) || !same_outcome(call, outcome, *again.outcome))
     throw not_deterministic(call);
 }
 
 const Outcome& Worker::carry_out(Call& call, Rechecks rechecks) {
-  if (bytes_ + (slots_ ? slots_->bytes() : 0) > kMostRememberedBytes ||
+  if (bytes_ + outcomes_.bytes() + (slots_ ? slots_->bytes() : 0) > kMostRememberedBytes ||
       (rechecks == Rechecks::kAll && !are_all_rechecked_))
     forget();
-  const Outcome* outcome = recall(call);
+  CallHashes hashes(call);
+  const Outcome* outcome = recall(call, hashes);
   const bool is_new = outcome == nullptr;
-  for (; outcome == nullptr; outcome = recall(call)) {
-    Reply reply = ask(first_, call, 0);
+  for (; outcome == nullptr; outcome = recall(call, hashes)) {
+    Reply reply = ask(first_, call, 0, &hashes);
     if (first_ == nullptr) return fatal_[call.request()] = *std::move(reply.outcome);
-    remember(call, std::move(reply));
+    if (!outcomes_.remember(call, hashes, reply)) throw not_deterministic(call);
   }
   if (rechecks != Rechecks::kNone && (is_recheck_due(is_new) || (is_new && rechecks == Rechecks::kAll))) {
     recheck(call, *outcome);

@@ -1,19 +1,14 @@
 // Carries out one thread's calls. It remembers their outcomes, and repeats some in a second process as a check.
-//
-// A deterministic call depends only on its head and on the answers to its questions: the fields that it reads, its
-// draws, its clock and its signatures. The memory is therefore a decision tree, and one outcome serves all states that
-// agree in the fields that were read.
 #pragma once
 
 #include <unordered_map>
 
-#include "targets/hosted/calls.hpp"
 #include "targets/hosted/child.hpp"
+#include "targets/hosted/outcomes.hpp"
 
 namespace parley::hosted {
 
 inline constexpr std::size_t kMostRememberedBytes = 64 << 20;
-inline constexpr std::size_t kBytesPerNode = 300;
 inline constexpr std::size_t kBytesPerByteOfReply = 16;
 
 // So many first calls are checked, and then one in so many.
@@ -46,27 +41,18 @@ class Worker {
   std::vector<std::string> explain(const Call& call);
 
  private:
-  // An index into the fields, into `questions_` or into `outcomes_`.
-  struct Node {
-    enum class Kind : std::uint8_t { kRead, kAsk, kOutcome };
-    Kind kind;
-    std::size_t index;
-  };
-
   void forget();
   bool is_recheck_due(bool is_new);
-  const Outcome* recall(Call& call);
-  void remember(const Call& call, Reply reply);
+  const Outcome* recall(Call& call, CallHashes& hashes);
   void recheck(const Call& call, const Outcome& outcome);
-  Reply ask(std::unique_ptr<Child>& child, const Call& call, std::uint8_t flags);
+  // Values are shared only if it is given their hashes.
+  Reply ask(std::unique_ptr<Child>& child, const Call& call, std::uint8_t flags, CallHashes* hashes = nullptr);
 
   const Program& program_;
   std::unique_ptr<Child> first_;
   std::unique_ptr<Child> second_;
-  std::optional<Slots> slots_;                              // of the first process
-  boost::unordered_flat_map<Hash128, Node, LowWord> tree_;  // by the head and the answers so far
-  std::vector<Item> questions_;
-  std::deque<Outcome> outcomes_;
+  std::optional<Slots> slots_;  // of the first process
+  Outcomes outcomes_;
   std::unordered_map<std::string, Outcome> fatal_;  // by request: a process that ends does not say what it has read
   std::vector<Item> drawn_;                         // the current call's questions, other than reads
   std::size_t bytes_ = 0;
