@@ -20,7 +20,7 @@ void read_blobs(Reader& reader, PyObject* list) {
 }
 
 // Null if a Byzantine process has garbled it.
-Ref message_at(PyObject* slot) try {
+Ref message_at(std::int64_t slot) try {
   return copy_of(*package.message, value_at(*package.message, slot));
 } catch (const Raised&) {
   if (PyErr_ExceptionMatches(package.garbled) == 0) throw;
@@ -34,7 +34,7 @@ void deliver(const Layout& role, PyObject* node, PyObject* sender, PyObject* mes
   handler != nullptr ? call(handler, node, sender, message) : call_method(node, "receive"_py, sender, message);
 }
 
-void handle(PyObject* instance, std::uint8_t kind, PyObject* sender, PyObject* slot, PyObject* fields) {
+void handle(PyObject* instance, std::uint8_t kind, PyObject* sender, std::int64_t slot, PyObject* fields) {
   const Ref zero = integer(0);
   Ref pure_role = attribute(instance, "only"_py);
   if (pure_role == none()) pure_role = call_method(instance, "role_in"_py, fields, zero);
@@ -63,7 +63,7 @@ Ref run_shared(PyObject* calls, PyObject* request) {
   package.flags.set(package.reply, integer(reader.byte()));
   const Ref number = integer(read_word(reader));
   const std::int64_t config = read_word(reader);
-  const Ref input = integer(read_word(reader));
+  const std::int64_t input = read_word(reader);
   const Ref fields = tuple_of(read_word(reader), [&](Py_ssize_t) { return integer(read_word(reader)); });
   read_blobs(reader, package.definitions);
   const Ref answers = Ref::steal(PyList_New(0));
@@ -74,7 +74,7 @@ Ref run_shared(PyObject* calls, PyObject* request) {
   if (kind >= kStart && kind <= kTimer) {
     handle(instance, kind, number, input, fields);
   } else {
-    call_method(calls, "_ask"_py, instance, integer(kind), number, input, fields);
+    call_method(calls, "_ask"_py, instance, integer(kind), number, integer(input), fields);
   }
   if (is_true(attribute(instance, "mutable"_py))) call_method(instance, "require_unchanged"_py);
   return Ref::share(none());

@@ -19,16 +19,16 @@ Codec described(PyObject* pure) {
   for (Py_ssize_t at = 0; at < size_of(details); ++at) codec.details.push_back(tuple_item(details, at).release());
   codec.is_claimed = is_true(attribute(shape, "is_claimed"_py));
   codec.is_copied = attribute(pure, "copy"_py) != none();
-  codec.kept = kept("kept"_py);
+  codec.kept = &table_in(kept("kept"_py));
   if (const Ref tag = attribute(pure, "tag"_py); type_of(tag) == &PyTuple_Type)
     codec.body_class = tuple_item(tag, 1).release();
   if ((codec.kind == Kind::kRecord || codec.kind == Kind::kNamedTuple) && !codec.is_copied) {
-    codec.by_address = kept("by_address"_py);
+    codec.by_address = &table_in(kept("by_address"_py));
     codec.by_definition = kept("_by_definition"_py);
     codec.define_head = bytes_in(attribute(pure, "_head"_py));
   }
   if (codec.is_container()) {
-    codec.entries = kept("_entries"_py);
+    codec.entries = &table_in(kept("_entries"_py));
     codec.make = kept("_make"_py);
   }
   return codec;

@@ -40,12 +40,12 @@ struct Codec {
   std::vector<PyObject*> details;
   bool is_claimed = false;  // the value itself is mutable, so it must have one owner
   bool is_copied = false;   // it or a part is
-  PyObject* kept = nullptr;
+  Table* kept = nullptr;
   PyObject* body_class = nullptr;  // of a Signed
-  PyObject* by_address = nullptr;  // these three are of a record that travels as its slot
+  Table* by_address = nullptr;     // these three are of a record that travels as its slot
   PyObject* by_definition = nullptr;
   std::string define_head;
-  PyObject* entries = nullptr;  // these two are of a container
+  Table* entries = nullptr;  // these two are of a container
   PyObject* make = nullptr;
 
   bool is_container() const { return kind >= Kind::kList; }
@@ -65,7 +65,7 @@ Ref fields_of(const Codec& codec, PyObject* value);
 bool is_usual_container(const Codec& codec, PyObject* value);
 
 // The value of a slot. It is shared, so a handler may only get a copy.
-Ref value_at(const Codec& codec, PyObject* slot);
+Ref value_at(const Codec& codec, std::int64_t slot);
 Ref copy_of(const Codec& codec, PyObject* value);
 Ref lent_copy_of(const Codec& codec, PyObject* value);
 
@@ -74,7 +74,7 @@ class Encoder {
  public:
   void encode(const Codec& codec, PyObject* value, std::string& out);
   // Appends nothing if the value is unchanged. False if it must be written whole.
-  bool edit(const Codec& codec, PyObject* value, PyObject* original, PyObject* slot, std::string& out);
+  bool edit(const Codec& codec, PyObject* value, PyObject* original, std::int64_t slot, std::string& out);
 
   // The mutable objects that it has met. They only serve as addresses.
   std::vector<PyObject*> claims;

@@ -62,7 +62,7 @@ Ref decode(const Codec& codec, Reader& reader) {
     case Kind::kTuple:
     case Kind::kNamedTuple:
     case Kind::kRecord:
-      return codec.is_shared() ? value_at(codec, integer(reader.number())) : decode_fields(codec, reader);
+      return codec.is_shared() ? value_at(codec, reader.number()) : decode_fields(codec, reader);
     case Kind::kList:
     case Kind::kSet:
     case Kind::kDict:
@@ -74,13 +74,14 @@ Ref decode(const Codec& codec, Reader& reader) {
 }
 
 // A definition may be an edit of another slot, which may be an edit in turn.
-Ref entries_at(const Codec& codec, PyObject* slot) {
+Ref entries_at(const Codec& codec, std::int64_t slot) {
   std::vector<Reader> edits;
   Ref entries;
-  for (std::int64_t at = integer_in(slot); entries == nullptr;) {
+  for (std::int64_t at = slot; entries == nullptr;) {
     Reader reader(list_item(package.definitions, at), 0);
     at = reader.number() - 1;
-    entries = at < 0 ? read_entries(codec, reader) : find(codec.entries, integer(at));
+    if (at < 0) entries = read_entries(codec, reader);
+    if (PyObject* known = codec.entries->find(at)) entries = Ref::share(known);
     if (at >= 0) edits.push_back(std::move(reader));
   }
   for (; !edits.empty(); edits.pop_back()) {
@@ -93,21 +94,20 @@ Ref entries_at(const Codec& codec, PyObject* slot) {
   return entries;
 }
 
-Ref decode_slot(const Codec& codec, PyObject* slot) {
+Ref decode_slot(const Codec& codec, std::int64_t slot) {
   if (codec.is_container()) {
     const Ref entries = entries_at(codec, slot);
-    insert(codec.entries, slot, entries);
+    codec.entries->insert(slot, entries);
     return call(codec.make, entries);
   }
-  Reader reader(list_item(package.definitions, integer_in(slot)), 1);
+  Reader reader(list_item(package.definitions, slot), 1);
   if (!codec.is_shared()) return decode(codec, reader);
   Ref value = decode_fields(codec, reader);
   std::string number;
-  put(number, integer_in(slot));
+  put(number, slot);
   const Ref reference = bytes(number);
-  const Ref address = address_of(value);
-  insert(package.frozen, address, value);
-  insert(codec.by_address, address, reference);
+  package.frozen->insert(address_of(value), value);
+  codec.by_address->insert(address_of(value), reference);
   insert(codec.by_definition, reader.data(), reference);
   return value;
 }
@@ -139,11 +139,11 @@ Ref copy_of_collection(const Codec& codec, PyObject* value) {
 
 }  // namespace
 
-Ref value_at(const Codec& codec, PyObject* slot) {
-  if (Ref known = find(codec.kept, slot)) return known;
-  if (codec.kind == Kind::kOther) return call_method(codec.pure, "decode_slot"_py, slot);
+Ref value_at(const Codec& codec, std::int64_t slot) {
+  if (PyObject* known = codec.kept->find(slot)) return Ref::share(known);
+  if (codec.kind == Kind::kOther) return call_method(codec.pure, "decode_slot"_py, integer(slot));
   Ref value = decode_slot(codec, slot);
-  insert(codec.kept, slot, value);
+  codec.kept->insert(slot, value);
   return value;
 }
 

@@ -97,13 +97,13 @@ void Encoder::edit_sequence(const Codec& codec, PyObject* value, PyObject* origi
     for (Py_ssize_t part = 0; part < codec.size(); ++part) encode(codec.part(part), list_item(now[part], index), out);
 }
 
-bool Encoder::edit(const Codec& codec, PyObject* value, PyObject* original, PyObject* slot, std::string& out) {
+bool Encoder::edit(const Codec& codec, PyObject* value, PyObject* original, std::int64_t slot, std::string& out) {
   if (codec.kind == Kind::kOther || (codec.is_container() && !is_usual_container(codec, value))) {
-    const Ref data = ask_pure(codec, "edit"_py, value, original, slot);
+    const Ref data = ask_pure(codec, "edit"_py, value, original, integer(slot));
     return data != none() && (out += bytes_in(data), true);
   }
   const Py_ssize_t size = codec.is_container() ? size_of(original) : 0;
-  const Ref entries = size >= kLeastEdited ? find(codec.entries, slot) : Ref();
+  PyObject* entries = size >= kLeastEdited ? codec.entries->find(slot) : nullptr;
   // Python may have merged elements that Parley tells apart, and positions then differ.
   if (entries == nullptr || size_of(entries) != size) return is_intact(codec, value, original);
   if (codec.is_claimed) claims.push_back(value);

@@ -70,8 +70,8 @@ bool Encoder::encode_fields(const Codec& codec, PyObject* value, std::string& ou
 }
 
 bool Encoder::refer(const Codec& codec, PyObject* value, std::string& out) {
-  const Ref address = address_of(value);
-  if (const Ref known = find(codec.by_address, address)) return out += bytes_in(known), true;
+  const std::int64_t address = address_of(value);
+  if (PyObject* known = codec.by_address->find(address)) return out += bytes_in(known), true;
   const std::uint64_t conversions = conversions_;
   std::string data(1, '\0');
   if (!encode_fields(codec, value, data)) return false;
@@ -86,11 +86,11 @@ bool Encoder::refer(const Codec& codec, PyObject* value, std::string& out) {
     insert(codec.by_definition, definition, reference);
     append(package.defined.of(package.store), item_with(codec.define_head, data));
     append(package.definitions, definition);
-    if (decodes_as_it_is) insert(codec.kept, integer(slot), value);
+    if (decodes_as_it_is) codec.kept->insert(slot, value);
   }
   if (decodes_as_it_is) {
-    insert(package.frozen, address, value);
-    insert(codec.by_address, address, reference);
+    package.frozen->insert(address, value);
+    codec.by_address->insert(address, reference);
   }
   return out += bytes_in(reference), true;
 }

@@ -55,7 +55,7 @@ Ref read_field(const Field& field, PyObject* owner) {
     put(item, first + field.index);
     add_item(item_with(item + '\0', {}));
   }
-  Ref original = value_at(*field.codec, tuple_item(package.data.of(owner), field.index));
+  Ref original = value_at(*field.codec, integer_in(tuple_item(package.data.of(owner), field.index)));
   Ref value = lent_copy_of(*field.codec, original);
   checked(PyList_SetItem(package.read.of(owner), field.index, original.release()));
   insert(package.values.of(owner), field.name, value);
@@ -72,7 +72,7 @@ PyObject* get_field(PyObject* descriptor, PyObject* owner, PyObject* cls) {
 }
 
 // Null if it is unchanged. `original` is null if it was not read.
-Ref item_for(const Field& field, PyObject* value, PyObject* original, PyObject* slot, Encoder& encoder) {
+Ref item_for(const Field& field, PyObject* value, PyObject* original, std::int64_t slot, Encoder& encoder) {
   std::string data;
   std::int64_t number = 0;
   const bool is_small = read_integer(value, number) && number >= 0 && number < kSmallNumbers;
@@ -92,7 +92,7 @@ bool has_one_owner_each(std::vector<PyObject*>& claims) {
   const Ref parameters = package.parameter_parts.of(package.store);
   const Ref results = package.computed_parts.of(package.store);
   return std::ranges::none_of(claims, [&](PyObject* claim) {
-    const Ref address = address_of(claim);
+    const Ref address = integer(address_of(claim));
     return checked(PySet_Contains(globals, address)) != 0 || find(parameters, address) != nullptr ||
            find(results, address) != nullptr;
   });
@@ -118,7 +118,7 @@ bool find_usual_changes(const Layout& layout, PyObject* built, PyObject* constan
     const auto at = std::ranges::find(layout.fields, static_cast<PyObject*>(entries.key), &Field::name);
     if (at == layout.fields.end()) return false;
     const Field& field = **at;
-    const Ref slot = tuple_item(slots, field.index);
+    const std::int64_t slot = integer_in(tuple_item(slots, field.index));
     PyObject* original = PyList_GetItem(read, field.index);
     if (original == entries.value) continue;
     if (field.index == 0) return false;

@@ -67,6 +67,29 @@ Ref sign(PyObject* node, Arguments given) {
 
 }  // namespace
 
+Arguments positional(Arguments given, PyObject* keywords, PyObject* names) {
+  if (keywords == nullptr) return given;
+  const Py_ssize_t count = PyTuple_Size(keywords);
+  if (std::ssize(given) + count > PyTuple_Size(names)) return {};
+  for (Py_ssize_t at = 0; at < count; ++at)
+    if (PyTuple_GetItem(keywords, at) != PyTuple_GetItem(names, std::ssize(given) + at)) return {};
+  return {given.data(), given.size() + static_cast<std::size_t>(count)};
+}
+
+Ref call_bound(PyObject* function, PyObject* self, Arguments given, PyObject* keywords) {
+  std::vector<PyObject*> all{self};
+  const Py_ssize_t count = std::ssize(given) + (keywords != nullptr ? PyTuple_Size(keywords) : 0);
+  all.insert(all.end(), given.data(), given.data() + count);
+  return Ref::steal(PyObject_Vectorcall(function, all.data(), 1 + given.size(), keywords));
+}
+
+Ref parameters_of(PyObject* function) {
+  const Ref code = attribute(function, "__code__"_py);
+  const Ref names = attribute(code, "co_varnames"_py);
+  return tuple_of(integer_in(attribute(code, "co_argcount"_py)) - 1,
+                  [&](Py_ssize_t at) { return tuple_item(names, at + 1); });
+}
+
 void replace_effects(PyObject* cls) {
   replace_method<&send_to>(cls, "send");
   replace_method<&broadcast>(cls, "broadcast");

@@ -4,6 +4,7 @@
 #include "python/native/fields.hpp"
 #include "python/native/methods.hpp"
 #include "python/native/namespaces.hpp"
+#include "python/native/records.hpp"
 #include "python/native/serve.hpp"
 #include "python/native/text.hpp"
 
@@ -29,8 +30,8 @@ void find_members() {
   package.values = {package.stateful_class, "_parley_values"};
 }
 
-// Takes an object with the first members of Package, and the class Node.
-Ref bind_package(PyObject* given, PyObject* node_class) {
+// Takes an object with the first members of Package, and the classes whose methods are replaced.
+Ref bind_package(PyObject* given) {
   const auto kept = [](PyObject* owner, PyObject* name) { return attribute(owner, name).release(); };
   package.store = kept(given, "store"_py);
   package.reply = kept(given, "reply"_py);
@@ -46,14 +47,15 @@ Ref bind_package(PyObject* given, PyObject* node_class) {
   package.pure_text = kept(given, "pure_text"_py);
   package.pure_receive = kept(given, "pure_receive"_py);
   package.definitions = kept(package.store, "definitions"_py);
-  package.frozen = kept(package.store, "frozen"_py);
+  package.frozen = &table_in(kept(package.store, "frozen"_py));
   package.claims = kept(package.store, "claims"_py);
   find_members();
   package.statements = kept(attribute(package.schema, "types"_py), "statements"_py);
   package.message = &codec_of(attribute(package.schema, "message"_py));
   package.timer = &codec_of(attribute(package.schema, "timer"_py));
   package.output = &codec_of(attribute(package.schema, "output"_py));
-  replace_effects(node_class);
+  replace_effects(attribute(given, "node_class"_py));
+  replace_certificate_methods(attribute(given, "certificate_class"_py), kept(given, "known_signers"_py));
   return Ref::share(none());
 }
 
@@ -80,7 +82,9 @@ PyMethodDef exported(const char* name, PyObject* (*function)(PyObject*, PyObject
 }
 
 PyObject* new_module() {
-  static PyMethodDef functions[] = {exported("bind", &called<&bind_package, 0, 1>),
+  static PyMethodDef functions[] = {exported("bind", &called<&bind_package, 0>),
+                                    exported("new_table", &called<&new_table>),
+                                    exported("replace_init", &called<&replace_init, 0, 1>),
                                     exported("encoded", &called<&encoded, 0, 1>),
                                     exported("descriptor", &called<&new_descriptor, 0>),
                                     exported("build", &called<&build, 0, 1, 2, 3>),

@@ -116,9 +116,7 @@ class Member {
     if (in(owner) == nullptr) raise(PyExc_AttributeError, "a member is not assigned");
     return Ref::share(in(owner));
   }
-  void set(PyObject* owner, PyObject* value) const {
-    Py_DecRef(std::exchange(in(owner), Ref::share(value).release()));
-  }
+  void set(PyObject* owner, PyObject* value) const { Py_DecRef(std::exchange(in(owner), Ref::share(value).release())); }
 
  private:
   Py_ssize_t offset_ = 0;
@@ -210,9 +208,9 @@ class Entries {
 };
 
 // As address_of in _store.py.
-inline Ref address_of(PyObject* object) {
+inline std::int64_t address_of(PyObject* object) {
   static const auto hash = reinterpret_cast<Py_ssize_t (*)(PyObject*)>(PyType_GetSlot(&PyBaseObject_Type, Py_tp_hash));
-  return integer(hash(object));
+  return hash(object);
 }
 
 // As object.__new__(cls).

@@ -6,7 +6,7 @@
 
 #include <string>
 
-#include "python/native/object.hpp"
+#include "python/native/table.hpp"
 
 namespace parley::native {
 
@@ -29,7 +29,7 @@ struct Package {
   PyObject* pure_text = nullptr;
   // Of the store:
   PyObject* definitions = nullptr;
-  PyObject* frozen = nullptr;
+  Table* frozen = nullptr;
   PyObject* claims = nullptr;
   Member is_on, defined, conversions, global_objects, parameter_parts, computed_parts;
   // Of the reply:

@@ -31,6 +31,14 @@ struct PyMemberDef {
   const char* doc;
 };
 
+struct PyGetSetDef {
+  const char* name;
+  PyObject* (*get)(PyObject*, void*);
+  void* set;
+  const char* doc;
+  void* closure;
+};
+
 struct PyModuleDef {
   PyObject ob_base;
   PyObject* (*m_init)();
@@ -62,8 +70,14 @@ struct PyType_Spec {
 inline constexpr int PYTHON_ABI_VERSION = 3;
 inline constexpr int METH_KEYWORDS = 0x2;
 inline constexpr int METH_FASTCALL = 0x80;
+inline constexpr int METH_METHOD = 0x200;
+inline constexpr int Py_mp_ass_subscript = 3;
+inline constexpr int Py_mp_length = 4;
+inline constexpr int Py_mp_subscript = 5;
+inline constexpr int Py_sq_contains = 41;
 inline constexpr int Py_tp_descr_get = 54;
 inline constexpr int Py_tp_hash = 59;
+inline constexpr int Py_tp_methods = 64;
 inline constexpr int Py_tp_new = 65;
 inline constexpr int Py_tp_traverse = 71;
 inline constexpr int Py_tp_members = 72;
@@ -73,7 +87,7 @@ inline constexpr int Py_EQ = 2;
 
 extern PyObject _Py_NoneStruct, _Py_TrueStruct, _Py_FalseStruct;
 extern PyObject PyBaseObject_Type, PyBytes_Type, PyDict_Type, PyList_Type, PyLong_Type, PyTuple_Type, PyUnicode_Type;
-extern PyObject *PyExc_AttributeError, *PyExc_IndexError, *PyExc_TypeError;
+extern PyObject *PyExc_AttributeError, *PyExc_IndexError, *PyExc_KeyError, *PyExc_TypeError;
 extern const unsigned long Py_Version;
 
 void Py_IncRef(PyObject*);
@@ -90,6 +104,7 @@ PyObject* PyType_FromSpec(PyType_Spec*);
 void* PyType_GetSlot(PyObject*, int);
 PyObject* PyType_GenericAlloc(PyObject*, Py_ssize_t);
 int PyType_IsSubtype(PyObject*, PyObject*);
+PyObject* PyDescr_NewGetSet(PyObject*, PyGetSetDef*);
 PyObject* PyDescr_NewMethod(PyObject*, PyMethodDef*);
 
 PyObject* PyObject_GetAttr(PyObject*, PyObject*);
@@ -99,6 +114,7 @@ PyObject* PyObject_GenericGetDict(PyObject*, void*);
 int PyObject_GenericSetDict(PyObject*, PyObject*, void*);
 PyObject* PyObject_Vectorcall(PyObject*, PyObject* const*, std::size_t, PyObject*);
 PyObject* PyObject_VectorcallMethod(PyObject*, PyObject* const*, std::size_t, PyObject*);
+PyObject* PyObject_GetItem(PyObject*, PyObject*);
 int PyObject_IsTrue(PyObject*);
 int PyObject_RichCompareBool(PyObject*, PyObject*, int);
 Py_ssize_t PyObject_Size(PyObject*);

@@ -76,7 +76,8 @@ bool write_compound(PyObject* value, int depth, std::string& out) {
     const auto item = cls == &PyList_Type ? &list_item : &tuple_item;
     const Py_ssize_t size = size_of(value);
     out += '(';
-    write_parts(size, [&](Py_ssize_t at) { return item(value, at); }, depth, out);
+    write_parts(
+        size, [&](Py_ssize_t at) { return item(value, at); }, depth, out);
     return out += size == 1 ? ",)" : ")", true;
   }
   const RecordText* record = record_text_of(type_of(value));

@@ -1,5 +1,6 @@
 """Tells the adversary what a handler compares in a dry run (docs/adversary.md)."""
 
+import builtins
 import itertools
 from typing import Any
 
@@ -19,7 +20,7 @@ def _blob(value: Any) -> bytes:
 
 class Comparisons:
     def __init__(self) -> None:
-        self.watching: list[bool] = []  # true if it is not empty
+        self.watching = False
         self.constants: set[object] = set()
         self._operands: list[object] = []  # the latest, by site
         self._counts: dict[int, int] = {}
@@ -29,7 +30,7 @@ class Comparisons:
         return len(self._operands) - count
 
     def watch(self, is_on: bool) -> None:
-        self.watching[:] = [True] if is_on else []
+        self.watching = vars(builtins)["_parley_watching"] = is_on
         self._counts.clear()
 
     def note(self, site: int, relation: int | None, value: Any) -> Any:

@@ -40,7 +40,7 @@ class Container(Codec):
             "    parts.sort(); store.conversions += 1" if cls in (set, frozenset) else "",
             "    return (SMALL[len(parts)] if len(parts) < 128 else put(len(parts))) + b''.join(parts)",
         )
-        self._entries = store.cache()  # by slot, in Parley's order
+        self._entries = store.table()  # by slot, in Parley's order
         self._make = cls
 
     def _encode(self, value: Any) -> bytes:

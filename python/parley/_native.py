@@ -4,6 +4,7 @@ Replies are the same with and without it. A call that is repeated as a check use
 """
 
 import collections
+import dataclasses
 import functools
 import importlib.machinery
 import os
@@ -17,10 +18,10 @@ from ._codec import LEAVES, Codec
 from ._containers import Collection, Dictionary
 from ._fields import Layout, Stateful
 from ._packed import Garbled
-from ._records import Record
+from ._records import Record, is_frozen
 from ._store import store
 from ._wire import Stop, reply
-from .values import Signed
+from .values import Certificate, Signed
 
 # As Kind in python/native/codec.hpp.
 _LEAF_KINDS = ("other", "bool", "int", "nat", "id", "bytes", "digest", "choice")
@@ -64,7 +65,7 @@ def shape_of(codec: Codec) -> Shape:
 
 
 def load() -> Any:
-    """Raises ImportError with the reason."""
+    """Call it before any schema is read. Raises ImportError with the reason."""
     if not (file := os.environ.get("PARLEY_PYTHON_NATIVE")) or file == "off":
         raise ImportError("PARLEY_PYTHON_NATIVE is off" if file else "this build has none")
     if sys.implementation.name != "cpython" or "t" in sys.abiflags or hasattr(sys, "getobjects"):
@@ -72,7 +73,23 @@ def load() -> Any:
     loader = importlib.machinery.ExtensionFileLoader(_NAME, file)
     module = loader.create_module(importlib.machinery.ModuleSpec(_NAME, loader, origin=file))
     sys.modules.pop(_NAME, None)  # there it would count as one of the user's
+    store.new_table = module.new_table
+    store.frozen = store.table()
+    vars(values)["_signers"] = store.table()
+    for leaf in LEAVES.values():
+        leaf.kept = store.table()
     return module
+
+
+def _assigned_fields(cls: Any) -> tuple[str, ...]:
+    """Empty unless it is a frozen dataclass whose own, generated __init__ does nothing but assign its arguments."""
+    code = getattr(vars(cls).get("__init__"), "__code__", None)
+    if not code or code.co_filename != "<string>" or not code.co_qualname.startswith("__create_fn__."):
+        return ()
+    if "__dataclass_params__" not in vars(cls) or not is_frozen(cls) or hasattr(cls, "__post_init__"):
+        return ()
+    fields, names = dataclasses.fields(cls), code.co_varnames[1 : code.co_argcount]
+    return names if names == tuple([field.name for field in fields]) and not code.co_kwonlyargcount else ()
 
 
 def accelerate(native: Any, calls: Calls) -> None:
@@ -90,8 +107,14 @@ def accelerate(native: Any, calls: Calls) -> None:
         pure_encoded=node._encoded,
         pure_receive=node.Node.receive,
         pure_text=values._text,
+        node_class=node.Node,
+        certificate_class=Certificate,
+        known_signers=values._signers,
     )
-    native.bind(shared, node.Node)
+    native.bind(shared)
+    for cls in calls.schema.types.classes():
+        if names := _assigned_fields(cls):
+            native.replace_init(cls, names)
     vars(node)["_encoded"] = native.encoded
     vars(values)["_digested_text"] = native.digested_text
     vars(calls)["_run_shared"] = functools.partial(native.run_shared, calls)

@@ -31,6 +31,7 @@ _OUTSIDE = frozenset(
 )
 # Python and its library fill these in on first use.
 _LAZY = ("__annotations__", "__annotations_cache__", "__slotnames__", "__warningregistry__", "_inverted_")
+_LAZY += ("_parley_watching",)  # and the package sets this built-in between steps
 _UNWATCHED = (
     "_value2member_map_",  # an enum.Flag adds each combination that is made
     "__annotate_func__",  # in a dataclass with slots it holds the discarded class's dict, which the collector empties

@@ -89,6 +89,10 @@ class Server:
         read_files: set[str] = set()
         self._recorder: Any = Recorder()
         sys.stdout = self._recorder
+        try:
+            self.native, fallback = _native.load(), ""
+        except ImportError as why:
+            self.native, fallback = None, f"Python ran without Parley's native code ({why})"
         guard_inputs(read_files)
         schema = _load(file, True)
         self.greeting = schema.describe() | _describe_code(file, schema) | _describe_files(file, read_files)
@@ -97,14 +101,9 @@ class Server:
         self._none_ran = bytearray(len(ran))
         self._ran_head = head(_wire.RAN) + put(len(ran))
         self._calls = Calls(schema)
-        try:
-            self.native = _native.load()
-        except ImportError as why:
-            self.native = None
-            limits = [self.greeting.get("limits"), f"Python ran without Parley's native code ({why})"]
-            self.greeting["limits"] = "; ".join(filter(None, limits))
-        else:
+        if self.native:
             _native.accelerate(self.native, self._calls)
+        self.greeting["limits"] = "; ".join(filter(None, [self.greeting.get("limits"), fallback]))
         self._globals = Globals(self.native)
         self._ticks, self._patience = 0, _HANG_TICKS
         gc.freeze()

@@ -1,5 +1,6 @@
 """The values that this process shares with Parley (docs/hosted.md), and what is remembered about them."""
 
+from collections.abc import Callable
 from typing import Any
 
 # Tells living objects apart as id() does, but without a call of the audit hook, which takes four times as long.
@@ -19,7 +20,8 @@ class Store:
         self.definitions: list[bytes] = []  # by slot
         self.defined: list[bytes] = []  # the items with which this call has added some
         self._caches: list[dict[Any, Any]] = []
-        self.frozen = self.cache()  # by address. It keeps them alive, so that other caches can go by address too
+        self.new_table: Callable[[], Any] = dict
+        self.frozen = self.table()  # by address. It keeps them alive, so that other caches can go by address too
         self.conversions = 0  # counts the encoded values that will not decode exactly as they are, such as True for 1
         self.recursive: set[type] = set()
         self.claims: list[object] = []  # the mutable objects that were encoded
@@ -34,6 +36,11 @@ class Store:
 
     def cache(self) -> dict[Any, Any]:
         self._caches.append({})
+        return self._caches[-1]
+
+    def table(self) -> dict[Any, Any]:
+        """A cache whose keys are slots or addresses."""
+        self._caches.append(self.new_table())
         return self._caches[-1]
 
     def is_outside_fields(self, address: int) -> bool:

@@ -70,7 +70,7 @@ FreeBlock* withdraw(std::size_t index) {
   shelf.open = shelf.full != nullptr ? std::exchange(shelf.full, nullptr) : withdraw(index);
   if (shelf.open != nullptr) return;
   const std::size_t size = (index + 1) * kBlockGrain;
-  auto* const blocks = static_cast<char*>(::operator new(size * kBlocksPerBatch));
+  auto* const blocks = static_cast<char*>(::operator new(size* kBlocksPerBatch));
   for (std::size_t at = kBlocksPerBatch; at-- > 0;)
     shelf.open = new (blocks + at * size) FreeBlock{shelf.open, nullptr};
 }

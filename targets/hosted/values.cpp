@@ -56,7 +56,8 @@ void construct(const Type& type, void* place, const void* source, std::size_t al
   if (type.kind == Kind::kVariant) {
     construct_as(place, nullptr, &own);
     static_cast<std::uint64_t*>(place)[1] = source != nullptr ? index_at(source) : alternative;
-    return construct(*type.parts[index_at(place)], static_cast<char*>(place) + kAlternativeAt, source_at(kAlternativeAt));
+    return construct(*type.parts[index_at(place)], static_cast<char*>(place) + kAlternativeAt,
+                     source_at(kAlternativeAt));
   }
   std::memcpy(place, source != nullptr ? source : own.blank.data(), type.size);
   for (const auto& [at, part] : own.owners) construct_owner(*part, static_cast<char*>(place) + at, source_at(at));

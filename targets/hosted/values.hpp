@@ -67,8 +67,8 @@ struct RuntimeType : reflect::Type {
   std::vector<Owner> owners;
   std::vector<std::uint32_t> words;  // the offsets of its numbers and digests, which zeros pad to whole words
   std::vector<char> blank;           // its default value, but for the owners
-  std::uint32_t kinds = 0;  // of it and its parts at any depth, a bit each
-  bool is_shared = false;   // it travels as the number of its slot (wire.hpp)
+  std::uint32_t kinds = 0;           // of it and its parts at any depth, a bit each
+  bool is_shared = false;            // it travels as the number of its slot (wire.hpp)
 };
 
 inline constexpr std::size_t kMostSignedTypes = 32;

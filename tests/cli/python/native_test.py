@@ -6,13 +6,20 @@ import unittest
 
 from python_case import HERE, Case
 
-# Starts Python as Parley asks, and keeps what the process writes to its socket after the greeting.
+# Starts Python as Parley asks. It keeps the replies, and a byte for each packet that comes through the socket.
 RECORDER = f"""#!{sys.executable}
 import os, sys
-def write(file, data, frames=[], write=os.write, log=open("replies" + os.environ["PYTHONHASHSEED"], "ab", 0)):
-    frames.append(log.write(data) if frames else 0)
-    return write(file, data)
-os.write, code, sys.argv = write, sys.argv[2], ["-c", *sys.argv[3:]]
+code, sys.argv = sys.argv[2], ["-c", *sys.argv[3:]]
+sys.path[0], sys.dont_write_bytecode = sys.argv[1], True
+from parley._serve import Server
+replies, packets = [open(name + os.environ["PYTHONHASHSEED"], "ab", 0) for name in ("replies", "packets")]
+def answer(self, request, answer=Server.answer):
+    replies.write(frame := answer(self, request))
+    return frame
+def read(file, size, read=os.read):
+    packets.write(b".")
+    return read(file, size)
+Server.answer, os.read = answer, read
 del __file__
 exec(code)
 """
@@ -99,6 +106,43 @@ def on_timer(self):
 @each_process
 def is_sane(self): return len(self.rows) + len(self.by) >= 0
 """
+CALLS = """
+@message
+class Pair:
+    left: int
+    right: bytes = b"default"
+
+@message
+class Checked:
+    value: int
+    def __post_init__(self): assert self.value >= 0
+
+def fails(call):
+    try: call()
+    except (AssertionError, IndexError, RecursionError, TypeError): return True
+    return False
+"""
+CALLERS = """
+pair: Pair | None
+checked: Checked | None
+votes: Certificate[Ping]
+def on_start(self):
+    self.votes = self.votes.plus(self.sign(body=Ping(0)))
+    self.set_timer(ticks=1)
+def on_timer(self):
+    for data in (bytes(range(256)), b"'", b'"', b"", b"\\\\'"):
+        for value in (data, (data,), [None, True, -1 << 63, 1 << 63], Pair(-1, data), (self.votes, "'", 0.5, ())):
+            digest(value), digest(value)
+    (endless := []).append(endless)
+    assert fails(lambda: digest(endless))
+    assert Pair(1, b"a") == Pair(1, right=b"a") == Pair(right=b"a", left=1) != Pair(1) == Pair(1, b"default")
+    assert fails(lambda: Pair(1, left=1)) and fails(lambda: Pair(1, b"", 2)) and fails(lambda: Checked(-1))
+    for _ in range(2):
+        assert self.votes and self.votes.body == Ping(0) and self.votes.has(1, of=self.id + 1)
+        assert not self.votes.has(of=self.id, quorum=1) and not self.votes.has(1, self.id) and not self.votes.has(2, 3)
+    assert not Certificate() and Certificate().has(0, of=0) and fails(lambda: Certificate().body)
+    self.send(message=Ping(0), to=self.id)
+"""
 FALLBACK = "Python ran without Parley's native code"
 
 
@@ -108,13 +152,15 @@ class Native(Case):
         self.write("recorder", RECORDER)
         (self.folder / "recorder").chmod(0o755)
         self.addCleanup(os.environ.update, PARLEY_PYTHON=sys.executable, PARLEY_PYTHON_NATIVE="")
-        found = []
+        found, self.packets = [], []
         for native in ("", "off"):
             os.environ.update(PARLEY_PYTHON=str(self.folder / "recorder"), PARLEY_PYTHON_NATIVE=native)
             run()
             self.assertEqual(FALLBACK in str(self.result), bool(native and self.result.get("verdicts")))
             found.append((self.folder / "replies0").read_bytes())
+            self.packets.append((self.folder / "packets0").stat().st_size)
             (self.folder / "replies0").unlink()
+            (self.folder / "packets0").unlink()
         self.assertTrue(found[0] == found[1])
         return found[0]
 
@@ -126,6 +172,19 @@ class Native(Case):
         self.write("e.json", {"protocol": "autobahn", "n": 4, "t": 1})
         line = f"attack e.json --source '{HERE}/drafts/autobahn.py' --budget 12"
         self.assertGreater(len(self.both(lambda: self.parley(0, line))), 100_000)
+        self.assertLess(self.packets[0], self.packets[1], "the native code takes no request from the mailbox")
+
+    def test_frames_that_leave_the_mailbox(self):
+        """Some are too large for it, and some come after their receiver has stopped waiting there."""
+        handler = """
+            self.send(sender, Bulk(bytes([ping.value]) * (15_980 + 5_000 * ping.value)))
+            sum(range(3_000_000 if (self.id, sender) == (0, 1) else 0))"""
+        members = "def on_bulk(self, sender, bulk: Bulk): self.emit(bulk.data.count(self.id) - 5_000 * self.id)"
+        given = {"top": "@message\nclass Bulk: data: bytes", "handler": handler, "members": members}
+        self.both(lambda: self.pings(0, verb="simulate --runs 1", **given))
+
+    def test_digests_constructors_and_certificates(self):
+        self.both(lambda: self.pings(0, top=CALLS, members=CALLERS, handler="self.emit(0)", verb="simulate --runs 1"))
 
     def test_refusals(self):
         top = "SHARED = []\n@dataclasses.dataclass\nclass Cell:\n    marks: list[int]"

@@ -90,6 +90,22 @@ class Sharing(Case):
             top = f"class Nosy(Agreement):\n    def observe(self, who, value: int): self.decisions.add({who})"
             self.pings(1, top=top, members="monitor = Nosy", properties=["agreement"])
 
+    def test_a_handler_sees_the_sender_however_it_looks(self):
+        """Two processes send the same message to p0, whose handler reads no field."""
+        start = "def on_start(self): self.id and self.send(0, Ping(0))\n"
+        given = {"properties": ["agreement"], "verb": "simulate --runs 1"}
+        for who in ("sender", "(lambda: sender)()", "locals()['s' + str('ender')]"):
+            self.pings(1, members=start, handler=f"self.emit({who})", **given)
+        self.pings(1, members=start + "def receive(self, who, message): self.emit(who)", handler="pass", **given)
+
+    def test_a_step_that_ignores_the_sender_is_executed_once(self):
+        counts = []
+        for handler in ("self.emit(0 * sender)", "self.emit(0)"):
+            start = "def on_start(self): self.broadcast(Ping(0))"
+            self.pings((0, 3), members=start, handler=handler, verb="attack --budget 5")
+            counts.append(self.result["metrics"]["new_calls"])
+        self.assertEqual(counts[0] - counts[1], 2)
+
     def test_digests_are_those_of_earlier_releases(self):
         text = "(1, {'Ping': [2]}, ('\\\\xe9',), (), ['1', '2'], [\\\"(None, b'a')\\\"])"
         value = "[True, Ping(2), ('\\xe9',), [], {2, 1}, {None: b'a'}]"

@@ -110,6 +110,26 @@ def on_start(self):
     self.broadcast(vote)""",
         )
 
+    def test_a_forged_signature_is_found_among_received_ones(self):
+        members = """
+            rows: list[tuple[Signed[Ping], ...]]
+            def on_start(self):
+                for value in range(3): self.broadcast(self.sign(Ping(value)))
+            def on_vote(self, sender, vote: Signed[Ping]):
+                if len(self.rows) < 5: return self.rows.append((vote, vote))
+                other = object.__new__(Signed)
+                vars(other).update(body=Ping({}), signer=sender, signature=b"")
+                {}
+                self.emit(0)"""
+        for change in (
+            "self.rows.insert(2, (vote, other))",
+            "self.rows[3] = (self.rows[3][0], other)",
+            "self.rows = [*reversed(self.rows), (other,)]",
+        ):
+            with self.subTest(change):
+                self.pings(2, "that it has not received", members=members.format(7, change), verb="simulate --runs 1")
+                self.pings(0, members=members.format("vote.body.value", change), verb="simulate --runs 1")
+
     def test_a_failing_handler_is_a_finding(self):
         for handler, *texts in [
             ("{}[sender]", "threw KeyError", "pings.py:14 in on_ping: {}[sender]"),
