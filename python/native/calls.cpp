@@ -34,12 +34,35 @@ void deliver(const Layout& role, PyObject* node, PyObject* sender, PyObject* mes
   handler != nullptr ? call(handler, node, sender, message) : call_method(node, "receive"_py, sender, message);
 }
 
-void handle(PyObject* instance, std::uint8_t kind, PyObject* sender, std::int64_t slot, PyObject* fields) {
+// Of _roles.py. Most calls have the config of the one before.
+struct Instance {
+  PyObject* config = nullptr;
+  PyObject* pure = nullptr;
+  PyObject* constants = nullptr;  // which `pure` keeps alive
+  const Layout* only = nullptr;
+  bool has_mutable = false;
+};
+
+const Instance& instance_of(PyObject* calls, Ref config) {
+  static Instance last;
+  if (last.config == config) return last;
+  Ref pure = call_method(calls, "_instance_of"_py, config);
+  const Ref only = attribute(pure, "only"_py);
+  Instance next{nullptr, nullptr, attribute(pure, "constants"_py), only != none() ? &layout_of(only) : nullptr,
+                is_true(attribute(pure, "mutable"_py))};
+  next.config = config.release();
+  next.pure = pure.release();
+  const Instance old = std::exchange(last, next);
+  Py_DecRef(old.config);
+  Py_DecRef(old.pure);
+  return last;
+}
+
+void handle(const Instance& instance, std::uint8_t kind, PyObject* sender, std::int64_t slot, PyObject* fields) {
   const Ref zero = integer(0);
-  Ref pure_role = attribute(instance, "only"_py);
-  if (pure_role == none()) pure_role = call_method(instance, "role_in"_py, fields, zero);
-  const Layout& role = layout_of(pure_role);
-  const Ref constants = attribute(instance, "constants"_py);
+  const Layout& role =
+      instance.only != nullptr ? *instance.only : layout_of(call_method(instance.pure, "role_in"_py, fields, zero));
+  PyObject* constants = instance.constants;
   const Ref node = build_from_slots(role, constants, fields, zero);
   package.may_act.set(package.reply, truth(true));
   if (kind == kMessage) {
@@ -47,7 +70,7 @@ void handle(PyObject* instance, std::uint8_t kind, PyObject* sender, std::int64_
     if (message == nullptr) return;
     deliver(role, node, sender, message);
   } else if (kind == kTimer) {
-    call_method(pure_role, "on_timer"_py, node, copy_of(*package.timer, value_at(*package.timer, slot)));
+    call_method(role.pure, "on_timer"_py, node, copy_of(*package.timer, value_at(*package.timer, slot)));
   } else {
     call_method(node, "on_start"_py);
   }
@@ -70,13 +93,13 @@ Ref run_shared(PyObject* calls, PyObject* request) {
   read_blobs(reader, answers);
   package.answers.set(package.reply, answers);
   package.may_act.set(package.reply, truth(false));
-  const Ref instance = call_method(calls, "_instance_of"_py, list_item(package.definitions, config));
+  const Instance& instance = instance_of(calls, list_item(package.definitions, config));
   if (kind >= kStart && kind <= kTimer) {
     handle(instance, kind, number, input, fields);
   } else {
-    call_method(calls, "_ask"_py, instance, integer(kind), number, integer(input), fields);
+    call_method(calls, "_ask"_py, instance.pure, integer(kind), number, integer(input), fields);
   }
-  if (is_true(attribute(instance, "mutable"_py))) call_method(instance, "require_unchanged"_py);
+  if (instance.has_mutable) call_method(instance.pure, "require_unchanged"_py);
   return Ref::share(none());
 }
 

@@ -15,6 +15,7 @@ void find_members() {
   PyObject* store = type_of(package.store);
   package.is_on = {store, "is_on"};
   package.defined = {store, "defined"};
+  package.computed = {store, "computed"};
   package.conversions = {store, "conversions"};
   package.global_objects = {store, "global_objects"};
   package.parameter_parts = {store, "parameter_parts"};
@@ -24,6 +25,10 @@ void find_members() {
   package.flags = {reply, "flags"};
   package.answers = {reply, "answers"};
   package.may_act = {reply, "may_act"};
+  package.is_open = {reply, "is_open"};
+  package.settled = {reply, "settled"};
+  package.refusal = {reply, "refusal"};
+  package.ticks = {reply, "ticks"};
   package.data = {package.stateful_class, "_parley_data"};
   package.first = {package.stateful_class, "_parley_first"};
   package.read = {package.stateful_class, "_parley_read"};
@@ -45,6 +50,9 @@ Ref bind_package(PyObject* given) {
   package.pure_layout = kept(given, "pure_layout"_py);
   package.pure_encoded = kept(given, "pure_encoded"_py);
   package.pure_text = kept(given, "pure_text"_py);
+  package.ran = kept(given, "ran"_py);
+  package.comparisons = kept(given, "comparisons"_py);
+  package.require_unchanged_results = kept(given, "require_unchanged_results"_py);
   package.pure_receive = kept(given, "pure_receive"_py);
   package.definitions = kept(package.store, "definitions"_py);
   package.frozen = &table_in(kept(package.store, "frozen"_py));
@@ -83,7 +91,7 @@ PyMethodDef exported(const char* name, PyObject* (*function)(PyObject*, PyObject
 
 PyObject* new_module() {
   static PyMethodDef functions[] = {exported("bind", &called<&bind_package, 0>),
-                                    exported("new_table", &called<&new_table>),
+                                    exported("new_table", &called<&new_table, 0>),
                                     exported("replace_init", &called<&replace_init, 0, 1>),
                                     exported("encoded", &called<&encoded, 0, 1>),
                                     exported("descriptor", &called<&new_descriptor, 0>),
@@ -95,6 +103,7 @@ PyObject* new_module() {
                                     exported("are_namespaces_untouched", &called<&are_namespaces_untouched>),
                                     exported("open_mailboxes", &called<&open_mailboxes, 0>),
                                     exported("relay", &called<&relay, 0, 1>),
+                                    exported("answer", &called<&answer, 0, 1>),
                                     {}};
   static PyModuleDef definition{};
   definition.ob_base.ob_refcnt = 1;

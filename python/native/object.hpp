@@ -68,6 +68,19 @@ inline bool is_true(PyObject* object) {
   throw Raised{};
 }
 
+// Clears Python's error indicator.
+inline Ref take_error() {
+  PyObject* type = nullptr;
+  PyObject* error = nullptr;
+  PyObject* traceback = nullptr;
+  PyErr_Fetch(&type, &error, &traceback);
+  PyErr_NormalizeException(&type, &error, &traceback);
+  if (traceback != nullptr) PyException_SetTraceback(error, traceback);
+  Py_DecRef(type);
+  Py_DecRef(traceback);
+  return Ref::steal(error);
+}
+
 // The name of an attribute, as in "items"_py. It is interned at its first use.
 template <std::size_t kSize>
 struct Spelling {

@@ -23,6 +23,9 @@ struct Package {
   PyObject* signed_class = nullptr;
   PyObject* stateful_class = nullptr;
   PyObject* text_layouts = nullptr;
+  PyObject* ran = nullptr;
+  PyObject* comparisons = nullptr;
+  PyObject* require_unchanged_results = nullptr;
   PyObject* pure_layout = nullptr;
   PyObject* pure_encoded = nullptr;
   PyObject* pure_receive = nullptr;
@@ -31,9 +34,9 @@ struct Package {
   PyObject* definitions = nullptr;
   Table* frozen = nullptr;
   PyObject* claims = nullptr;
-  Member is_on, defined, conversions, global_objects, parameter_parts, computed_parts;
+  Member is_on, defined, computed, conversions, global_objects, parameter_parts, computed_parts;
   // Of the reply:
-  Member items, flags, answers, may_act;
+  Member items, flags, answers, may_act, is_open, settled, refusal, ticks;
   // Of a node or monitor:
   Member data, first, read, values;
   // Of the schema:

@@ -47,8 +47,8 @@ int has_entry(PyObject* self, PyObject* key) {
   return found_in(self, key) != nullptr ? 1 : 0;
 }
 
-Py_ssize_t count_entries(PyObject* self) {
-  return static_cast<Py_ssize_t>(own_table(self).size());
+int has_entries(PyObject* self) {
+  return own_table(self).is_empty() ? 0 : 1;
 }
 
 PyObject* clear_entries(PyObject* self, PyObject* const*, Py_ssize_t) {
@@ -63,7 +63,7 @@ PyObject* table_type() {
   static PyType_Slot slots[] = {{Py_mp_subscript, reinterpret_cast<void*>(&get_entry)},
                                 {Py_mp_ass_subscript, reinterpret_cast<void*>(&set_entry)},
                                 {Py_sq_contains, reinterpret_cast<void*>(&has_entry)},
-                                {Py_mp_length, reinterpret_cast<void*>(&count_entries)},
+                                {Py_nb_bool, reinterpret_cast<void*>(&has_entries)},
                                 {Py_tp_methods, methods},
                                 {}};
   static PyType_Spec spec{"parley._native.Table", sizeof(TableObject), 0,
@@ -76,6 +76,14 @@ PyObject* table_type() {
 
 void Table::insert(std::int64_t key, PyObject* value) {
   constexpr std::size_t kLeastEntries = 16;
+  owned_.push_back(Ref::share(value));
+  if (column_ != nullptr) {
+    const auto slot = static_cast<std::size_t>(key);
+    if (slot > UINT32_MAX) raise(PyExc_IndexError, "expected a slot");
+    if (slot >= column_->size()) column_->resize(slot + 1);
+    if (auto& first = (*column_)[slot]; first.first == nullptr || first.first == this)
+      return void(first = {this, value});
+  }
   if (2 * size_ >= entries_.size()) {
     const std::vector<Entry> old =
         std::exchange(entries_, std::vector<Entry>(std::max(kLeastEntries, 2 * entries_.size())));
@@ -83,7 +91,6 @@ void Table::insert(std::int64_t key, PyObject* value) {
     for (const Entry& entry : old)
       if (entry.value != nullptr) entries_[place_of(entry.key)] = entry;
   }
-  owned_.push_back(Ref::share(value));
   Entry& entry = entries_[place_of(key)];
   size_ += entry.value == nullptr ? 1U : 0U;
   entry = {key, value};
@@ -93,12 +100,17 @@ void Table::insert(std::int64_t key, PyObject* value) {
 void Table::clear() {
   std::ranges::fill(entries_, Entry{});
   size_ = 0;
+  if (column_ != nullptr) column_->clear();
   std::exchange(owned_, {}).clear();
 }
 
-Ref new_table() {
+Ref new_table(PyObject* keys) {
+  static Table::Column values;
+  static Table::Column entries;
+  const std::array<Table::Column*, 3> columns{nullptr, &values, &entries};
+  Table::Column* column = columns[static_cast<std::size_t>(integer_in(keys)) % columns.size()];
   Ref made = Ref::steal(PyType_GenericAlloc(table_type(), 0));
-  reinterpret_cast<TableObject*>(static_cast<PyObject*>(made))->table = std::make_unique<Table>().release();
+  reinterpret_cast<TableObject*>(static_cast<PyObject*>(made))->table = std::make_unique<Table>(column).release();
   return made;
 }
 

@@ -5,7 +5,7 @@ import struct
 from collections.abc import Callable, Sequence
 from typing import Any, NoReturn
 
-from ._store import Mismatch, store
+from ._store import SLOTS_OF_VALUES, Mismatch, store
 from ._wire import get, get_blob, put
 from .values import Signed
 
@@ -42,7 +42,7 @@ class Codec:
         self.lend = copy  # makes the copy that a handler gets of a field
         self.index = -1  # in the schema
         self.is_exact = tag in (bool, int, str, bytes)  # whether equal values are known to have one encoding
-        self.kept = store.table()  # by slot
+        self.kept = store.table(SLOTS_OF_VALUES)
         # Whether a copy still holds the very objects of its original, which spares encoding it.
         self.is_intact: Callable[[Any, Any], bool] = operator.is_ if copy is None else is_intact
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from ._codec import LEAVES, Codec, expected, of_tuple, same
 from ._generated import Source
-from ._store import Mismatch, store
+from ._store import SLOTS_OF_ENTRIES, Mismatch, store
 from ._wire import get, put
 
 _LEAST_EDITED = 4  # elements
@@ -40,7 +40,7 @@ class Container(Codec):
             "    parts.sort(); store.conversions += 1" if cls in (set, frozenset) else "",
             "    return (SMALL[len(parts)] if len(parts) < 128 else put(len(parts))) + b''.join(parts)",
         )
-        self._entries = store.table()  # by slot, in Parley's order
+        self._entries = store.table(SLOTS_OF_ENTRIES)  # in Parley's order
         self._make = cls
 
     def _encode(self, value: Any) -> bytes:

@@ -13,13 +13,16 @@ import types
 from typing import Any, NamedTuple
 
 from . import node, values
+from ._cached import require_unchanged_results
 from ._calls import Calls
 from ._codec import LEAVES, Codec
+from ._comparisons import comparisons
 from ._containers import Collection, Dictionary
 from ._fields import Layout, Stateful
+from ._instrument import ran
 from ._packed import Garbled
 from ._records import Record, is_frozen
-from ._store import store
+from ._store import ADDRESSES, SLOTS_OF_VALUES, store
 from ._wire import Stop, reply
 from .values import Certificate, Signed
 
@@ -74,10 +77,10 @@ def load() -> Any:
     module = loader.create_module(importlib.machinery.ModuleSpec(_NAME, loader, origin=file))
     sys.modules.pop(_NAME, None)  # there it would count as one of the user's
     store.new_table = module.new_table
-    store.frozen = store.table()
-    vars(values)["_signers"] = store.table()
+    store.frozen = store.table(ADDRESSES)
+    vars(values)["_signers"] = store.table(ADDRESSES)
     for leaf in LEAVES.values():
-        leaf.kept = store.table()
+        leaf.kept = store.table(SLOTS_OF_VALUES)
     return module
 
 
@@ -103,6 +106,9 @@ def accelerate(native: Any, calls: Calls) -> None:
         signed_class=Signed,
         stateful_class=Stateful,
         text_layouts=values._layouts,
+        ran=ran,
+        comparisons=comparisons,
+        require_unchanged_results=require_unchanged_results,
         pure_layout=Layout,
         pure_encoded=node._encoded,
         pure_receive=node.Node.receive,

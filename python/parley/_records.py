@@ -8,7 +8,7 @@ from typing import Any
 
 from ._codec import Codec, Decoder, Encoder, expected, joined
 from ._generated import Source
-from ._store import Mismatch, address_of, store
+from ._store import ADDRESSES, Mismatch, address_of, store
 from ._wire import DEFINE, SMALL, get, head, put
 from .values import Signed
 
@@ -46,7 +46,7 @@ class Record(Codec):
         tag = (Signed, parts["body"].tag) if cls is Signed else cls
         if self._is_frozen and not any(part.copy for part in parts.values()):
             super().__init__(tag, self._refer, self._follow, None)
-            self.by_address, self._by_definition = store.table(), store.cache()
+            self.by_address, self._by_definition = store.table(ADDRESSES), store.cache()
             self.encoding = "store.is_on and {by_address}.get(address_of({value})) or {encode}({value})"
             self.decoding = _FOLLOW
         else:

@@ -1,5 +1,6 @@
 """The process that Parley starts for `--source FILE.py`. It speaks the interface of docs/hosted.md."""
 
+import functools
 import gc
 import hashlib
 import json
@@ -7,6 +8,7 @@ import os
 import signal
 import sys
 import types
+from collections.abc import Callable
 from typing import Any
 
 from . import _instrument, _native, _source, _wire
@@ -84,6 +86,10 @@ def _describe_files(program: str, read_files: set[str]) -> dict[str, Any]:
     }
 
 
+def _frame_of(items: list[bytes]) -> bytes:
+    return put(len(items)) + b"".join(items)
+
+
 class Server:
     def __init__(self, file: str) -> None:
         read_files: set[str] = set()
@@ -100,20 +106,20 @@ class Server:
         comparisons.constants = _source.constants()
         self._none_ran = bytearray(len(ran))
         self._ran_head = head(_wire.RAN) + put(len(ran))
-        self._calls = Calls(schema)
+        self.calls = Calls(schema)
         if self.native:
-            _native.accelerate(self.native, self._calls)
+            _native.accelerate(self.native, self.calls)
         self.greeting["limits"] = "; ".join(filter(None, [self.greeting.get("limits"), fallback]))
-        self._globals = Globals(self.native)
-        self._ticks, self._patience = 0, _HANG_TICKS
+        self.globals = Globals(self.native)
+        self._patience = _HANG_TICKS
         gc.freeze()
-        gc.set_threshold(100_000)  # the caches hold many small objects, and no cycles
+        gc.set_threshold(300_000)  # about as many objects fill the caches, which hold no cycles
         signal.signal(signal.SIGVTALRM, self._tick)
         signal.setitimer(signal.ITIMER_VIRTUAL, _TICK_SECONDS, _TICK_SECONDS)
 
     def _tick(self, number: int, frame: object) -> None:
-        self._ticks += 1
-        if reply.is_open and self._ticks > self._patience:
+        reply.ticks += 1
+        if reply.is_open and reply.ticks > self._patience:
             # Shrinking meets the same hang many times. A fresh process confirms the finding with full patience.
             self._patience = 1
             reply.items = [one for one in reply.items if one[0] in _wire.QUESTIONS] + [item(_wire.HANG)]
@@ -121,9 +127,9 @@ class Server:
 
     def _run(self, request: bytes) -> BaseException | None:
         try:
-            self._ticks = 0
+            reply.ticks = 0
             reply.items, reply.settled, reply.refusal, reply.is_open = [], None, "", True
-            self._calls.run(request)
+            self.calls.run(request)
             reply.is_open = False
         except BaseException as error:  # noqa: BLE001 - sys.exit() in a handler is a finding too
             reply.is_open = False
@@ -134,31 +140,36 @@ class Server:
         error = self._run(request)
         return [text_item(_wire.LOG, line) for line in self._recorder.take() + (traceback_of(error) if error else [])]
 
-    def _items_for(self, request: bytes) -> list[bytes]:
+    def answer(self, request: bytes) -> bytes:
         if request[1] & _wire.EXPLAINS:
-            return self._explain(request)
+            return _frame_of(self._explain(request))
         if request[1] & _wire.COMPARES or comparisons.watching:
             comparisons.watch(bool(request[1] & _wire.COMPARES))
         ran[:] = self._none_ran
-        items = store.defined = []
-        error = self._run(request)
+        store.defined = []
+        return self.frame_after(self._run(request))
+
+    def frame_after(self, error: BaseException | None) -> bytes:
+        return _frame_of(self._items_after(error))
+
+    def _items_after(self, error: BaseException | None) -> list[bytes]:
         if reply.refusal or (isinstance(error, Mismatch) and reply.settled is None):
             place = place_of(error) if error else ""
             return [text_item(_wire.REFUSE, (reply.refusal or str(error)) + (place and "," + place))]
         try:
-            self._globals.require_unchanged()
+            self.globals.require_unchanged()
         except Mismatch as change:
             return [text_item(_wire.REFUSE, str(change))]
         if reply.settled is not None:
-            return items + reply.settled
-        items += reply.items
+            return store.defined + reply.settled
+        items = store.defined + reply.items
         if reply.may_act:
             items.append(self._ran_head + ran)
         return [*items, text_item(_wire.THROW, summary_of(error))] if error else items
 
-    def answer(self, request: bytes) -> bytes:
-        items = self._items_for(request)
-        return put(len(items)) + b"".join(items)
+
+def _answerer(server: Server) -> Callable[[bytes], bytes]:
+    return functools.partial(server.native.answer, server) if server.native else server.answer
 
 
 def _serve(file: str) -> None:
@@ -177,14 +188,15 @@ def _serve(file: str) -> None:
         text = str(error) + place_of(error) if isinstance(error, (Mismatch, Stop)) else summary_of(error)
         return send(json.dumps({"interface": _wire.INTERFACE, "error": text}).encode())
     send(greeting.encode())
+    answer = _answerer(server)
     if native := server.native:
         native.open_mailboxes(socket)
     while packet := os.read(socket, _PACKET_BYTES):  # a request begins a packet
         request = packet[4:]
         if missing := int.from_bytes(packet[:4], "little") - len(request):
             request += b"".join([os.read(socket, _PACKET_BYTES) for _ in range(0, missing, _PACKET_BYTES)])
-        frame: bytes | None = server.answer(request)
-        while (unsent := native.relay(server.answer, frame) if native else frame) is not None:
+        frame: bytes | None = answer(request)
+        while (unsent := native.relay(answer, frame) if native else frame) is not None:
             send(unsent)
             frame = None
 

@@ -5,6 +5,7 @@ from typing import Any
 
 # Tells living objects apart as id() does, but without a call of the audit hook, which takes four times as long.
 address_of = object.__hash__
+ADDRESSES, SLOTS_OF_VALUES, SLOTS_OF_ENTRIES = range(3)  # the keys of a table
 
 
 class Mismatch(BaseException):
@@ -13,15 +14,16 @@ class Mismatch(BaseException):
 
 class Store:
     # The native code reaches these without a look-up.
-    __slots__ = ("__dict__", "computed_parts", "conversions", "defined", "global_objects", "is_on", "parameter_parts")
+    __slots__ = ("computed", "computed_parts", "conversions", "defined", "global_objects", "is_on", "parameter_parts")
+    __slots__ += ("__dict__",)
 
     def __init__(self) -> None:
         self.is_on = False  # else encodings are plain
         self.definitions: list[bytes] = []  # by slot
         self.defined: list[bytes] = []  # the items with which this call has added some
         self._caches: list[dict[Any, Any]] = []
-        self.new_table: Callable[[], Any] = dict
-        self.frozen = self.table()  # by address. It keeps them alive, so that other caches can go by address too
+        self.new_table: Callable[[int], Any] = lambda keys: {}
+        self.frozen = self.table(ADDRESSES)  # It keeps them alive, so that other caches can go by address too
         self.conversions = 0  # counts the encoded values that will not decode exactly as they are, such as True for 1
         self.recursive: set[type] = set()
         self.claims: list[object] = []  # the mutable objects that were encoded
@@ -38,9 +40,9 @@ class Store:
         self._caches.append({})
         return self._caches[-1]
 
-    def table(self) -> dict[Any, Any]:
+    def table(self, keys: int) -> dict[Any, Any]:
         """A cache whose keys are slots or addresses."""
-        self._caches.append(self.new_table())
+        self._caches.append(self.new_table(keys))
         return self._caches[-1]
 
     def is_outside_fields(self, address: int) -> bool:

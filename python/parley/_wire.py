@@ -97,7 +97,8 @@ class Stop(BaseException):
 
 
 class Reply:
-    __slots__ = ("answers", "flags", "is_open", "items", "may_act", "refusal", "settled")  # for the native code
+    # The native code reaches these without a look-up.
+    __slots__ = ("answers", "flags", "is_open", "items", "may_act", "refusal", "settled", "ticks")
 
     def __init__(self) -> None:
         self.items: list[bytes] = []
@@ -107,6 +108,7 @@ class Reply:
         self.flags = 0
         self.is_open = False
         self.may_act = False
+        self.ticks = 0  # of CPU time, since the call began
 
     def stop(self) -> NoReturn:
         if self.settled is None:

@@ -129,11 +129,16 @@ PooledVector<std::uint32_t> sites_in(std::string_view marks) {
   require_of_reply(marks.size() <= kMostSites, "at most a million sites");
   PooledVector<std::uint32_t> sites;
   sites.reserve(kUsualSites);
-  for (std::size_t first = 0; first < marks.size(); first += sizeof(std::uint64_t)) {
-    std::uint64_t word = 1;
-    if (marks.size() - first >= sizeof word) std::memcpy(&word, &marks[first], sizeof word);
-    for (std::size_t site = first; word != 0 && site < std::min(first + sizeof word, marks.size()); ++site)
-      if (marks[site] != 0) sites.push_back(static_cast<std::uint32_t>(site));
+  for (std::size_t first = 0; first < marks.size(); first += 8) {
+    std::uint64_t word = 0;
+    marks.size() - first >= 8 ? std::memcpy(&word, &marks[first], 8)
+                              : std::memcpy(&word, &marks[first], marks.size() - first);
+    if constexpr (std::endian::native == std::endian::big) word = __builtin_bswap64(word);
+    while (word != 0) {
+      const auto at = static_cast<std::uint32_t>(std::countr_zero(word) / 8);
+      sites.push_back(static_cast<std::uint32_t>(first) + at);
+      word &= ~(std::uint64_t{0xff} << 8 * at);
+    }
   }
   return sites;
 }

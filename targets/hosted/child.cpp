@@ -255,7 +255,8 @@ bool Child::read_more(double patience) {
 
 std::optional<std::string> Child::receive(double patience) {
   if (mailboxes_ != nullptr)
-    if (const std::optional<std::string_view> frame = mailboxes_->replies.take()) return std::string(*frame);
+    if (const std::optional<std::string_view> frame = mailboxes_->replies.take(mailboxes_->yields))
+      return std::string(*frame);
   std::uint32_t size = 0;
   while (received_.size() < sizeof size)
     if (!read_more(patience)) return std::nullopt;
@@ -273,8 +274,11 @@ std::optional<std::string> Child::receive(double patience) {
 
 std::optional<std::string> Child::exchange(std::string_view frame) {
   const SameCore together(pid_, core_);
+  if (mailboxes_ != nullptr) mailboxes_->yields.store(yielding_.begin_turn(), std::memory_order_relaxed);
   send(frame);
-  return receive();
+  std::optional<std::string> reply = receive();
+  if (mailboxes_ != nullptr) yielding_.end_turn();
+  return reply;
 }
 
 void debug_request(const std::filesystem::path& file, std::string_view request, bool in_gdb) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "support/contain.hpp"
+#include "targets/hosted/yielding.hpp"
 
 namespace parley::hosted {
 
@@ -47,6 +48,7 @@ class Child {
   int socket_ = -1;
   Mailboxes* mailboxes_ = nullptr;
   int unsent_file_ = -1;  // of the mailboxes
+  Yielding yielding_;
   int printed_ = -1;
   off_t printed_from_ = 0;
   std::string received_;

@@ -62,6 +62,14 @@ bool insert_filled(void* container, Element element, reflect::WriteEntry fill) {
   return insert_in_order(own_elements(container), std::move(element));
 }
 
+Hash128 chain_elements(Hash128 chain, std::span<const Element> elements) {
+  for (const Element& element : elements) {
+    const Hash128 next = element.hash();
+    chain = chained(chain, next.low, next.high);
+  }
+  return chain;
+}
+
 void describe_entries(Type& type) {
   type.read_entries = [](const void* value, reflect::ReadEntry visit) {
     for (const Element& entry : elements_at(value)) visit(entry.get()->value.data(), entry.get()->mapped.data());
@@ -90,12 +98,7 @@ void ElementList::freeze() {
 }
 
 Hash128 ElementList::hash() const {
-  Hash128 chain;
-  for (const Element& element : *this) {
-    const Hash128 next = element.hash();
-    chain = chained(chain, next.low, next.high);
-  }
-  return chain;
+  return chain_elements({}, *this);
 }
 
 void* append_element(void* list) {
@@ -150,7 +153,10 @@ std::optional<Box> spliced(ConstRef base, std::size_t front, std::size_t back, C
   if (is_ordered)
     for (const Element& element : added) insert_in_order(elements, element);
   if (elements.size() != front + added.size() + back) return std::nullopt;
-  freeze_value(result.ref());
+  // Copying has frozen the elements. The hash of a list that only grows continues the old one.
+  Shared<ElementList>& list = reflect::as<Container>(result.ref()).list;
+  const bool is_appended = !is_ordered && front == old.size();
+  list.freeze_as(is_appended ? chain_elements(reflect::as<Container>(base).list.hash(), added) : elements.hash());
   return result;
 }
 

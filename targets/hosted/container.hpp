@@ -47,6 +47,8 @@ class Shared {
     node_->content.freeze();
     node_->hash = node_->content.hash();
   }
+  // REQUIRES: its parts are frozen, and `known` is its hash.
+  void freeze_as(const Hash128& known) { node_->hash = known; }
   Hash128 hash() const { return node_ == nullptr ? Hash128{} : node_->hash ? *node_->hash : node_->content.hash(); }
 
  private:

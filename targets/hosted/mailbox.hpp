@@ -13,6 +13,7 @@
 #include <ctime>
 #include <linux/futex.h>
 #include <optional>
+#include <sched.h>
 #include <string_view>
 #include <sys/mman.h>
 #include <sys/socket.h>
@@ -39,9 +40,10 @@ class Mailbox {
   }
 
   // None if the frame comes through the socket.
-  std::optional<std::string_view> take() {
+  std::optional<std::string_view> take(bool yields) {
     // Longer than a tick of the kernel, so that it need not program the hardware's timer.
     constexpr timespec kLongestWait{0, 25'000'000};
+    if (yields && state_.load() == kEmpty) sched_yield();
     for (std::uint32_t state = state_.load(); state != kFull; state = state_.load()) {
       if (state != kEmpty && state != kAwaited) return std::nullopt;
       if (!state_.compare_exchange_strong(state, kAwaited)) continue;
@@ -60,6 +62,7 @@ class Mailbox {
 };
 
 struct Mailboxes {
+  std::atomic<bool> yields;  // Parley decides for both (yielding.hpp)
   Mailbox requests;
   Mailbox replies;
 

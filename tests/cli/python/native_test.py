@@ -11,15 +11,15 @@ RECORDER = f"""#!{sys.executable}
 import os, sys
 code, sys.argv = sys.argv[2], ["-c", *sys.argv[3:]]
 sys.path[0], sys.dont_write_bytecode = sys.argv[1], True
-from parley._serve import Server
+from parley import _serve
 replies, packets = [open(name + os.environ["PYTHONHASHSEED"], "ab", 0) for name in ("replies", "packets")]
-def answer(self, request, answer=Server.answer):
-    replies.write(frame := answer(self, request))
-    return frame
+def answerer(server, answerer=_serve._answerer):
+    answer = answerer(server)
+    return lambda request: replies.write(frame := answer(request)) and frame
 def read(file, size, read=os.read):
     packets.write(b".")
     return read(file, size)
-Server.answer, os.read = answer, read
+_serve._answerer, os.read = answerer, read
 del __file__
 exec(code)
 """
@@ -192,6 +192,9 @@ class Native(Case):
         for handler, text in [
             ("self.cell.marks = self.one", "Pings.one: this list is shared"),
             ("self.one = SHARED", "Pings.one: this list is shared"),
+            ("SHARED.append(1)", "pings.SHARED, which is hidden"),
+            ("Ping.last = sender", "Ping.last, which is hidden"),
+            ("self.n += 1", "a parameter must not be assigned"),
             ("self.cell.extra = 1", "Cell.extra is not a declared field"),
             ("self.send(sender, Ping('a'))", "Ping.value: expected an int"),
         ]:

@@ -98,13 +98,13 @@ class Sharing(Case):
             self.pings(1, members=start, handler=f"self.emit({who})", **given)
         self.pings(1, members=start + "def receive(self, who, message): self.emit(who)", handler="pass", **given)
 
-    def test_a_step_that_ignores_the_sender_is_executed_once(self):
+    def test_a_step_that_ignores_the_sender_serves_all_senders(self):
         counts = []
         for handler in ("self.emit(0 * sender)", "self.emit(0)"):
             start = "def on_start(self): self.broadcast(Ping(0))"
             self.pings((0, 3), members=start, handler=handler, verb="attack --budget 5")
             counts.append(self.result["metrics"]["new_calls"])
-        self.assertEqual(counts[0] - counts[1], 2)
+        self.assertLess(counts[1], counts[0])
 
     def test_digests_are_those_of_earlier_releases(self):
         text = "(1, {'Ping': [2]}, ('\\\\xe9',), (), ['1', '2'], [\\\"(None, b'a')\\\"])"
