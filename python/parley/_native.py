@@ -31,6 +31,7 @@ _LEAF_KINDS = ("other", "bool", "int", "nat", "id", "bytes", "digest", "choice")
 KINDS = (*_LEAF_KINDS, "optional", "union", "tuple", "named_tuple", "record", "list", "set", "dict")
 _NAME = "parley_native"
 _COLLECTIONS = {list: "list", tuple: "list", set: "set", frozenset: "set"}
+_MEMBERS = {cls: dict(vars(cls)) for cls in (node.Node, Certificate)}  # before a protocol can patch them
 
 
 class Shape(NamedTuple):
@@ -95,6 +96,17 @@ def _assigned_fields(cls: Any) -> tuple[str, ...]:
     return names if names == tuple([field.name for field in fields]) and not code.co_kwonlyargcount else ()
 
 
+def _bind(native: Any, shared: types.SimpleNamespace) -> None:
+    """It replaces some methods of the package. One that the protocol has patched must stay in force."""
+    members = [(cls, *member) for cls in _MEMBERS for member in vars(cls).items()]
+    patches = [(cls, name, one) for cls, name, one in members if _MEMBERS[cls].get(name, one) is not one]
+    for cls, name, _ in patches:
+        setattr(cls, name, _MEMBERS[cls][name])
+    native.bind(shared)
+    for cls, name, patch in patches:
+        setattr(cls, name, patch)
+
+
 def accelerate(native: Any, calls: Calls) -> None:
     shared = types.SimpleNamespace(
         store=store,
@@ -111,13 +123,13 @@ def accelerate(native: Any, calls: Calls) -> None:
         require_unchanged_results=require_unchanged_results,
         pure_layout=Layout,
         pure_encoded=node._encoded,
-        pure_receive=node.Node.receive,
+        pure_receive=_MEMBERS[node.Node]["receive"],
         pure_text=values._text,
         node_class=node.Node,
         certificate_class=Certificate,
         known_signers=values._signers,
     )
-    native.bind(shared)
+    _bind(native, shared)
     for cls in calls.schema.types.classes():
         if names := _assigned_fields(cls):
             native.replace_init(cls, names)

@@ -36,6 +36,7 @@ _READ_FROM: dict[type, tuple[str, ...]] = {
     Node: (*NODE_HOOKS, "monitor", "resilience", "tolerates_byzantine", "ranges", "validate", "receive", "on_start"),
     Monitor: (*MONITOR_HOOKS, "uniform", "observe"),
 }
+_RECEIVE = Node.receive  # before a protocol can patch it
 _UNREAD = ("second_face", "lose_folder", "live_with_quorum", "features", "unpromised", "trusted", "ids")
 
 
@@ -351,9 +352,7 @@ class Schema:
         return list(found.values())
 
     def _ignores_sender(self, tag: object) -> bool:
-        return all(
-            role.cls.receive is Node.receive and ignores_first_argument(role.handlers[tag]) for role in self.roles
-        )
+        return all(role.cls.receive is _RECEIVE and ignores_first_argument(role.handlers[tag]) for role in self.roles)
 
     def describe(self) -> dict[str, Any]:
         calls = {name for role in self.roles for name in role.hooks if name in NODE_HOOKS} | self._monitor_hooks

@@ -1,11 +1,13 @@
 #include "targets/hosted/pool.hpp"
 
 #include <array>
+#include <memory>
 #include <mutex>
 #include <new>
 #include <pthread.h>
 #include <utility>
 
+#include "protocols/core/scratch.hpp"
 #include "support/sanitized.hpp"
 
 namespace parley::hosted {
@@ -27,9 +29,16 @@ struct Shelf {
   FreeBlock* full = nullptr;  // keeps a thread at the edge of a batch away from the depot
 };
 
-constinit thread_local std::array<Shelf, kBlockSizes> shelves{};
 constinit std::mutex depot_mutex;
 constinit std::array<FreeBlock*, kBlockSizes> depot{};
+
+Shelf& shelf_at(std::size_t index) {
+  return thread_scratch<std::array<Shelf, kBlockSizes>>()[index];
+}
+
+FreeBlock* freed(void* block, FreeBlock* next) {
+  return std::construct_at(static_cast<FreeBlock*>(block), FreeBlock{next, nullptr});
+}
 
 bool is_pooled(std::size_t size) {
   return !kIsSanitized && size > 0 && size <= kBlockSizes * kBlockGrain;
@@ -43,7 +52,7 @@ void deposit(FreeBlock* batch, std::size_t index) {
 
 void empty_shelves(void*) {
   for (std::size_t index = 0; index < kBlockSizes; ++index) {
-    const Shelf shelf = std::exchange(shelves[index], {});
+    const Shelf shelf = std::exchange(shelf_at(index), {});
     deposit(shelf.open, index);
     deposit(shelf.full, index);
   }
@@ -56,7 +65,7 @@ void empty_shelves(void*) {
     pthread_key_create(&made, &empty_shelves);
     return made;
   }();
-  pthread_setspecific(key, &shelves);
+  pthread_setspecific(key, &depot);
 }
 
 FreeBlock* withdraw(std::size_t index) {
@@ -71,15 +80,14 @@ FreeBlock* withdraw(std::size_t index) {
   if (shelf.open != nullptr) return;
   const std::size_t size = (index + 1) * kBlockGrain;
   auto* const blocks = static_cast<char*>(::operator new(size* kBlocksPerBatch));
-  for (std::size_t at = kBlocksPerBatch; at-- > 0;)
-    shelf.open = new (blocks + at * size) FreeBlock{shelf.open, nullptr};
+  for (std::size_t at = kBlocksPerBatch; at-- > 0;) shelf.open = freed(blocks + at * size, shelf.open);
 }
 
 }  // namespace
 
 void* take_block(std::size_t size) {
   if (!is_pooled(size)) return ::operator new(size);
-  Shelf& shelf = shelves[(size - 1) / kBlockGrain];
+  Shelf& shelf = shelf_at((size - 1) / kBlockGrain);
   if (shelf.open == nullptr) refill(shelf, (size - 1) / kBlockGrain);
   --shelf.count;
   __builtin_prefetch(shelf.open->next, 1);
@@ -88,14 +96,14 @@ void* take_block(std::size_t size) {
 
 void give_block(void* block, std::size_t size) noexcept {
   if (!is_pooled(size)) return ::operator delete(block);
-  Shelf& shelf = shelves[(size - 1) / kBlockGrain];
+  Shelf& shelf = shelf_at((size - 1) / kBlockGrain);
   if (shelf.count == 0) empty_shelves_at_exit();
   if (shelf.count == kBlocksPerBatch) {
     deposit(std::exchange(shelf.full, std::exchange(shelf.open, nullptr)), (size - 1) / kBlockGrain);
     shelf.count = 0;
   }
   ++shelf.count;
-  shelf.open = new (block) FreeBlock{shelf.open, nullptr};
+  shelf.open = freed(block, shelf.open);
 }
 
 }  // namespace parley::hosted

@@ -52,8 +52,10 @@ SameCore::~SameCore() {
 }
 
 LastingHolds::LastingHolds() {
-  if (cpu_set_t all{}; lasting_holds++ == 0 && sched_getaffinity(0, sizeof all, &all) == 0)
-    set_cores_of_new_threads(&all);
+  cpu_set_t all{};
+  if (lasting_holds++ > 0 || sched_getaffinity(0, sizeof all, &all) != 0) return;
+  // Where a sandbox forbids this call, a thread with such a default could not start.
+  if (sched_setaffinity(0, sizeof all, &all) == 0) set_cores_of_new_threads(&all);
 }
 
 LastingHolds::~LastingHolds() {

@@ -186,6 +186,15 @@ class Native(Case):
     def test_digests_constructors_and_certificates(self):
         self.both(lambda: self.pings(0, top=CALLS, members=CALLERS, handler="self.emit(0)", verb="simulate --runs 1"))
 
+    def test_a_patched_method_of_the_package_stays_in_force(self):
+        for top, handler in [
+            ("Node.emit = lambda self, value, emit=Node.emit: emit(self, self.id)", "self.emit(0)"),
+            ("Node.receive = lambda self, sender, message: self.emit(sender)", "self.emit(0)"),
+            ("Certificate.has = lambda self, quorum, of: True", "self.emit(Certificate().has(1, 3) * sender)"),
+        ]:
+            with self.subTest(top):
+                self.pings(1, "agreement", top=top, handler=handler, properties=["agreement"], verb="simulate --runs 1")
+
     def test_refusals(self):
         top = "SHARED = []\n@dataclasses.dataclass\nclass Cell:\n    marks: list[int]"
         members = "one: list[int]\ncell: Cell"
