@@ -121,6 +121,9 @@ Ref copy_of_dict(const Codec& codec, PyObject* value) {
 
 // REQUIRES: it was decoded, so it has just the declared fields.
 Ref copy_of_record(const Codec& codec, PyObject* value) {
+  // Copying the dict is quicker. But CPython 3.13.0 would go on using the new object's inline values instead of it.
+  if (Py_Version >> 16 >= 0x030d)
+    return record_of(codec, [&](Py_ssize_t at) { return copy_of(codec.part(at), attribute(value, codec.detail(at))); });
   const Ref fields = Ref::steal(PyDict_Copy(dict_of(value)));
   for (Py_ssize_t index = 0; index < codec.size(); ++index)
     if (const Codec& part = codec.part(index); part.is_copied)
