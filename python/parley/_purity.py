@@ -10,6 +10,7 @@ import copy
 import functools
 import gc
 import io
+import itertools
 import os
 import random
 import sys
@@ -101,7 +102,7 @@ def guard_inputs(read_files: set[str]) -> None:
 class Globals:
     """A shallow copy of each mutable object that the user's modules reach. One comparison of lists checks them all."""
 
-    def __init__(self, native: Any) -> None:
+    def __init__(self, native: Any = None) -> None:
         """The native code, if there is any, spares most of these comparisons."""
         self._watch_namespaces = native.watch_namespaces if native else lambda spaces: None
         self._are_namespaces_untouched = native.are_namespaces_untouched if native else lambda: False
@@ -114,6 +115,7 @@ class Globals:
         self._copies: list[Any] = []
         self._probes: list[tuple[str, Callable[[], object], object]] = []
         self._seen: dict[int, object] = {}
+        self._unlisted: set[int] = set()  # the addresses of namespaces whose values the collector may not list
         self._module_count = len(sys.modules)
         for module in users_modules():
             if module.__name__ not in self._modules:
@@ -121,14 +123,15 @@ class Globals:
             self._attributes(module.__name__, vars(module))
         store.global_objects = set(self._seen)
         # Most are namespaces, and listing their values is several times quicker than comparing them as dicts.
-        watched = list(zip(self._names, self._objects, self._copies))
-        spaces = [one for name, one, _ in watched if name.endswith(".")]
+        watched = zip(self._names, self._objects)
+        is_listed = [name.endswith(".") and address_of(one) not in self._unlisted for name, one in watched]
+        spaces = list(itertools.compress(self._objects, is_listed))
         spaces = [one if type(one) is dict else gc.get_referents(one)[0] for one in spaces]
         self._spaces, self._blanks = tuple([one for one in spaces if one]), [one for one in spaces if not one]
         self._contents = gc.get_referents(*self._spaces)
         self._watch_namespaces(spaces)
-        self._others = [one for name, one, _ in watched if not name.endswith(".")]
-        self._other_copies = [saved for name, _, saved in watched if not name.endswith(".")]
+        self._others = [one for one, listed in zip(self._objects, is_listed) if not listed]
+        self._other_copies = [saved for saved, listed in zip(self._copies, is_listed) if not listed]
 
     def _watch(self, name: str, value: object, saved: object) -> None:
         self._names.append(name)
@@ -191,6 +194,8 @@ class Globals:
                     self._probe(f"{name}.{slot}", functools.partial(getattr, value, slot, None))
                     self._visit(f"{name}.{slot}", getattr(value, slot, None))
         if type(getattr(value, "__dict__", None)) is dict:
+            if sys.version_info >= (3, 13):  # its values may lie in the object itself
+                self._unlisted.add(address_of(vars(value)))
             self._attributes(name, vars(value))
 
     def _changes(self) -> Iterator[str]:
