@@ -9,8 +9,11 @@
 #include <vector>
 
 #include "support/contain.hpp"
+#include "targets/hosted/yielding.hpp"
 
 namespace parley::hosted {
+
+struct Mailboxes;
 
 inline constexpr std::string_view kHangs = "did not return";
 inline constexpr double kPatienceSeconds = 2 * kHangSeconds;  // of CPU time
@@ -33,6 +36,7 @@ class Child {
   std::vector<std::string> take_printed();
 
  private:
+  void write_frame(std::string_view frame);
   bool read_more(double patience);
   std::optional<ssize_t> read_patiently(std::span<char> buffer, double patience);
   int reap();
@@ -41,8 +45,10 @@ class Child {
 
   pid_t pid_ = -1;
   int core_ = -1;
-  unsigned held_turns_ = 0;
   int socket_ = -1;
+  Mailboxes* mailboxes_ = nullptr;
+  int unsent_file_ = -1;  // of the mailboxes
+  Yielding yielding_;
   int printed_ = -1;
   off_t printed_from_ = 0;
   std::string received_;
