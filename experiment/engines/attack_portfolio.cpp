@@ -121,8 +121,9 @@ class Portfolio {
     add(std::move(found), index);
   }
 
-  // Each search has named its own runs and effort.
-  faults::CampaignResult result() && {
+  // Each search has named only its own runs and effort, and what those runs reached.
+  faults::CampaignResult result(const faults::CampaignInstance& given) && {
+    faults::campaign::update_reached(given, all_.coverage, all_.scope);
     auto& [name, text] = all_.scope.limits.front();
     text.erase(0, text.find("ended by"));
     if (name == "effort") text = fmt::format("ended by --effort {}", options_.effort);
@@ -183,9 +184,7 @@ faults::CampaignResult run_portfolio(std::vector<Experiment>& instances, const f
   const bool is_systematic = faults::campaign::suits_systematic_search(first);
   const std::optional<SecondSize> second = second_size_of(given, config, alone, configure);
   constexpr double kMostDrilled = 0.5;
-  const double drilled = faults::campaign::suits_drills(first.space) && !options.opening
-                             ? std::min(faults::campaign::odds_of(options).drills.share, kMostDrilled)
-                             : 0;
+  const double drilled = std::min(faults::campaign::share_of_drills(first), kMostDrilled);
   if (!is_systematic && drilled == 0 && !second) return run_campaign(given, options);
 
   Portfolio portfolio(options, run_campaign);
@@ -196,7 +195,7 @@ faults::CampaignResult run_portfolio(std::vector<Experiment>& instances, const f
     instances.push_back(second->experiment);
     portfolio.sample_second_size(*second, instances.size() - 1);
   }
-  return std::move(portfolio).result();
+  return std::move(portfolio).result(first);
 }
 
 }  // namespace parley::cli

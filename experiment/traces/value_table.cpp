@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "checker/campaign/hosted_usage.hpp"
 #include "experiment/traces/foreign_body.hpp"
 #include "experiment/traces/typed_values.hpp"
 
@@ -293,9 +294,11 @@ ValueId ValueTable::add(std::string_view text, int depth) {
 }
 
 ValueId ValueTable::add_state(std::string_view text) {
-  if (!text.starts_with("MixedState{honest: ")) return add(text);
-  const ValueLayout wrapper = find_layout(text, typed_);
-  return add(wrapper.parts.empty() ? text : wrapper.parts.front().text);
+  if (text.starts_with("MixedState{honest: "))
+    if (const ValueLayout wrapper = find_layout(text, typed_); !wrapper.parts.empty())
+      text = wrapper.parts.front().text;
+  if (faults::hosted_keeps_nodes) text = own_texts_.emplace_front(without_fields_from(text, "fingerprint"));
+  return add(text);
 }
 
 std::string ValueTable::brief(ValueId id, std::size_t width) const {
@@ -311,6 +314,15 @@ std::vector<Difference> ValueTable::compare(ValueId before, ValueId after, std::
 std::string brief(std::string_view text, std::size_t width, const TypedValues* typed) {
   ValueTable table(typed);
   return table.brief(table.add(text), width);
+}
+
+std::string without_fields_from(std::string_view text, std::string_view field) {
+  std::string_view kept = text;
+  const ValueLayout layout = parse_layout(text);
+  for (const ValueLayout::Part& part : layout.parts)
+    if (part.key == field) kept = text.substr(0, static_cast<std::size_t>(part.key.data() - text.data()));
+  if (kept.size() == text.size()) return std::string(text);
+  return std::string(kept.substr(0, kept.find_last_not_of(", ") + 1)) + "}";
 }
 
 std::string_view kind_of(std::string_view text) {

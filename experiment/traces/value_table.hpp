@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <forward_list>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -47,7 +48,7 @@ class ValueTable {
 
   // `text` must outlive the table.
   ValueId add(std::string_view text) { return add(text, 0); }
-  // A process's own state, without the fault wrapper around it.
+  // A process's own state, without the fault wrapper around it, and without the fingerprint of a kit's node.
   ValueId add_state(std::string_view text);
 
   const std::vector<ValueNode>& nodes() const { return nodes_; }
@@ -64,9 +65,13 @@ class ValueTable {
   const TypedValues* typed_ = nullptr;
   std::vector<ValueNode> nodes_;
   std::unordered_map<std::string_view, ValueId> ids_;
+  std::forward_list<std::string> own_texts_;
 };
 
 std::string brief(std::string_view text, std::size_t width, const TypedValues* typed = nullptr);
+
+// The text of a struct without the named field and those after it, such as the fields that Parley has appended.
+std::string without_fields_from(std::string_view text, std::string_view field);
 
 // The name of the value's type; of a JSON message, its "type".
 std::string_view kind_of(std::string_view text);

@@ -111,13 +111,13 @@ Clues unsaved_writers(const RunCode& code, const std::vector<BlockingField>& bre
   return clues;
 }
 
-Clues lost_writers(const RunCode& code, std::size_t decisive) {
+Clues lost_writers(const RunCode& code, std::size_t crash) {
   const RunRecord& record = code.record();
-  if (code.step(decisive).kind != world::EventKind::kCrash) return {};
-  std::size_t restart = decisive + 1;
-  while (restart < record.steps.size() && code.step(restart).process != code.step(decisive).process) ++restart;
+  if (code.step(crash).kind != world::EventKind::kCrash) return {};
+  std::size_t restart = crash + 1;
+  while (restart < record.steps.size() && code.step(restart).process != code.step(crash).process) ++restart;
   if (restart == record.steps.size()) return {};
-  const std::string ending = fmt::format(" without persisting it, and the crash in step {} loses that", decisive);
+  const std::string ending = fmt::format(" without persisting it, and the crash in step {} loses that", crash);
   const auto is_durable = [&](const std::string& name) { return record.durable_names.contains(name); };
   Clues clues;
   for (const FieldId field : code.step(restart).changed) {

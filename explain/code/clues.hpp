@@ -15,8 +15,8 @@ Clues decisive_origins(const RunCode& code, std::size_t decisive);
 
 // Those that set a breaking field and leave it unsaved.
 Clues unsaved_writers(const RunCode& code, const std::vector<BlockingField>& breaking);
-// If the decisive step is a crash: those that made a change to a durable field which it loses.
-Clues lost_writers(const RunCode& code, std::size_t decisive);
+// If the step is a crash: those that made a change to a durable field which it loses.
+Clues lost_writers(const RunCode& code, std::size_t crash);
 
 // If the decisive step involves an altered or made-up message: its handler, and the rules that take a part of it.
 Clues checks_of_lie(const RunCode& code, std::size_t decisive, const reflect::Type& message);

@@ -17,6 +17,12 @@ std::string_view enumerator_name(const reflect::Type& type, std::size_t index) {
   return index < type.names.size() ? type.names[index] : "?";
 }
 
+// Other types have the names of their implementation, such as basic_string.
+bool has_own_name(const reflect::Type& type) {
+  return type.kind == reflect::Kind::kStruct || type.kind == reflect::Kind::kEnum ||
+         type.kind == reflect::Kind::kSigned;
+}
+
 }  // namespace
 
 std::uint32_t Conditions::part_of(std::uint32_t whole, std::string_view name) {
@@ -60,7 +66,7 @@ void Conditions::read(reflect::ConstRef value, std::uint32_t field, int depth) {
     read(reflect::Fields(value)[1], part_of(field, "signer"), depth);
   } else if (type.kind == Kind::kVariant) {
     const reflect::ConstRef active = reflect::active_alternative(value);
-    read(active, part_of(field, active.type->name), depth + 1);
+    read(active, has_own_name(*active.type) ? part_of(field, active.type->name) : field, depth + 1);
   } else if (!type.is_leaf() && type.count != nullptr) {
     read_container(value, field, depth + 1);
   }
@@ -99,6 +105,7 @@ void Conditions::begin(reflect::ConstRef event, ProcessId from, ProcessId self, 
   if (event.type != nullptr) {
     if (event.type->kind == Kind::kVariant) event = reflect::active_alternative(event);
     name = (event.type->kind == Kind::kSigned ? event.type->parts[0] : event.type)->name;
+    if (!has_own_name(*event.type)) name = "the event";
     if (event.type->kind == Kind::kEnum)
       name = enumerator_name(*event.type, event.type->enumerator_index(reflect::load(event)));
   }

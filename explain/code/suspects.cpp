@@ -145,7 +145,6 @@ bool concerns_durable(const Script& script, PropertySet broken) {
 
 void weigh_decisive_step(const Script& script, const RunCode& code, std::size_t step, Candidates& candidates) {
   const auto message = default_value<Erased::Message>(script.config.honest);
-  weigh_clues(kUnsavedWeight, lost_writers(code, step), candidates);
   weigh_clues(kChecksLieWeight, checks_of_lie(code, step, *message.ref().type), candidates);
   weigh_clues(kDecisiveSliceWeight, slice_back(code, decisive_origins(code, step)), candidates);
 }
@@ -203,6 +202,11 @@ void rank_suspects(Script script, RunRecord record, Symptom symptom, std::size_t
     weigh_clues(kUnsavedWeight, unsaved_writers(code, report.breaking), candidates);
   if (const std::optional<std::size_t> step = find_decisive_step(script, symptom, kUnobservedSpeedup * budget))
     weigh_decisive_step(script, code, *step, candidates);
+  // Shrinking has left only the crashes that matter, although the run may need further faults after one.
+  Clues lost;
+  for (std::size_t step = 0; step < run.steps.size(); ++step)
+    std::ranges::move(lost_writers(code, step), std::back_inserter(lost));
+  weigh_clues(kUnsavedWeight, std::move(lost), candidates);
   weigh_clues(kReadsLieWeight, readers_of_lies(code), candidates);
   if (symptom.eventually.empty() || !run.broken_invariants.empty()) {
     weigh_clues(kViolationSliceWeight, slice_back(code, violation_origins(code, report.breaking)), candidates);

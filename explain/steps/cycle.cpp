@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "checker/campaign/hosted_usage.hpp"
 #include "experiment/traces/causality.hpp"
 #include "explain/steps/faults.hpp"
 
@@ -63,7 +64,8 @@ std::vector<Fact> drift_after(const world::Trace& trace, std::size_t from, const
                      values.compare(first, last, kValueWidth / 2)});
   }
   if (!others.empty()) facts.push_back({std::nullopt, "also changed: " + process_names(others)});
-  if (!unchanged.empty()) facts.push_back({std::nullopt, "in the same state at the end: " + process_names(unchanged)});
+  const char* same = faults::hosted_keeps_nodes ? "with the same view at the end: " : "in the same state at the end: ";
+  if (!unchanged.empty()) facts.push_back({std::nullopt, same + process_names(unchanged)});
   return facts;
 }
 

@@ -5,6 +5,7 @@
 #include <numeric>
 #include <set>
 
+#include "checker/campaign/hosted_usage.hpp"
 #include "protocols/core/print.hpp"
 #include "protocols/core/reflect/access.hpp"
 #include "support/contain.hpp"
@@ -174,6 +175,12 @@ bool add_reasons(const ErasedProblem& monitor, Explanation& explanation) {
   return !reasons.empty();
 }
 
+// The fields of a hosted monitor end with Parley's own, from `config` on (targets/hosted/schema.cpp).
+std::string monitor_text(const ErasedProblem& monitor) {
+  const std::string text = to_text(monitor);
+  return faults::table_of_hosted_protocol == nullptr ? text : without_fields_from(text, "config");
+}
+
 Fact contrast(const Emitted& rival, const Emitted& last, const TypedValues* typed) {
   const std::string first = rival.text();
   const std::string second = last.text();
@@ -242,7 +249,7 @@ void explain_outputs(const Rerun& rerun, std::size_t property, Explanation& expl
   }
   // One output can conflict only with what the monitor was told of the instance, or with the lack of other outputs.
   if (needed.empty() && uncounted == nullptr && !has_reasons)
-    section.facts.push_back({std::nullopt, "the monitor starts as", to_text(rerun.new_monitor(rerun.correct))});
+    section.facts.push_back({std::nullopt, "the monitor starts as", monitor_text(rerun.new_monitor(rerun.correct))});
   explanation.sections.push_back(std::move(section));
 }
 

@@ -177,11 +177,18 @@ struct Odds {
 
   // Of drills (moves/drill.hpp).
   struct OfDrills {
-    double share = 0.1;       // of the campaign's effort
-    double beside = 0;        // per fresh run outside that share
-    double blackout = 0.3;    // where processes restart; else a decision is lost
-    double equivocate = 0.6;  // before that decision
-    double take = 0.75;       // per decision or proposal: it is the one that a fault hits
+    double share = 0.1;                // of the campaign's effort
+    double beside = 0;                 // per fresh run outside that share
+    double blackout = 0.3;             // where processes restart; else a decision is lost
+    double more_if_slow = 2.5;         // times that share, in a campaign of short runs
+    double equivocate = 0.35;          // before that decision
+    double propose_twice = 0.3;        // in such an equivocation, all servers get both proposals
+    std::uint32_t most_attempts = 2;   // that are abandoned before the decision, if nobody equivocates
+    std::uint32_t most_rounds = 10;    // of such an attempt
+    double decider_stays = 0.3;        // it is not cut off, and only the messages of its deciding step are held
+    double overturn = 0.6;             // after the decision, a Byzantine leader alters its proposal
+    std::uint32_t most_overturns = 2;  // broadcasts with which it tries that
+    double take = 0.75;                // per decision or proposal: it is the one that a fault hits
     std::uint32_t most_failed_leaders = 2;
   } drills;
 };

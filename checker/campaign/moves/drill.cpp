@@ -1,5 +1,6 @@
 #include "checker/campaign/moves/drill.hpp"
 
+#include "checker/campaign/hosted_usage.hpp"
 #include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/moves/draw.hpp"
 #include "checker/campaign/moves/forgery.hpp"
@@ -9,9 +10,18 @@
 namespace parley::faults::campaign {
 namespace {
 
-// Its Byzantine servers follow the protocol unless a move makes them lie.
+bool has_byzantine_servers(const SwarmSpace& space) {
+  return space.stands_liars && space.options.faulty > 0 && may_draw<Craft>(space);
+}
+
+// Its Byzantine servers follow the protocol unless a move makes them lie. Others need not stop, since they may be slow.
 Setup setup_of_drill(Execution& run) {
   constexpr int kMostDraws = 8;  // about every second one suits
+  if (!has_byzantine_servers(run.space())) {
+    Setup faultless;
+    faultless.coins.seed = run.rng.next();
+    return faultless;
+  }
   Setup setup = draw_setup(run.rng, run.space());
   for (int drawn = 1; drawn < kMostDraws && !setup.rewinds; ++drawn) setup = draw_setup(run.rng, run.space());
   return setup;
@@ -22,12 +32,25 @@ class Drill {
   explicit Drill(Execution& run) : run_(run) {}
 
   void lose_a_decision() {
-    awaits_decision_ = true;
-    will_deceive_ = rng_.chance(odds_.equivocate);
+    const bool has_liars = !run_.config().liars.empty();
+    will_deceive_ = has_liars && rng_.chance(odds_.equivocate);
+    awaits_decision_ = coin(rng_);
+    for (std::uint64_t left = will_deceive_ ? 0 : rng_.below(odds_.most_attempts + 1); left > 0; --left)
+      abandon_an_attempt();
+    awaits_decision_ = !decider_;
     play_until([&] { return decider_.has_value(); });
     if (!decider_) return;
     failing_leaders_ = below32(rng_, odds_.most_failed_leaders + 1);
-    if (deceived_ || coin(rng_)) forget_locks();
+    if (has_liars && !deceived_ && rng_.chance(odds_.overturn)) {
+      failing_leaders_ = servers() - 1;  // until it is the turn of a Byzantine one
+      overturns_ = odds_.most_overturns;
+    } else if (deceived_ || coin(rng_)) {
+      forget_locks();
+    }
+    if (run_.space().durable && run_.model.restarts > 0 && coin(rng_)) {
+      run_.controls.restart_cut = kEven;
+      run_.controls.cuts_before_writes = true;
+    }
     play_until([&] { return most_outputs_of_others(*decider_) >= outputs_of(*decider_); });
   }
 
@@ -41,19 +64,14 @@ class Drill {
     has_timed_out_ = false;
     if (awaits_timeout) play_until([&] { return has_timed_out_; });
     const std::uint32_t first = below32(rng_, servers());
-    for (std::uint32_t step = 0; step < servers() && world_.restarts < run_.model.restarts; ++step) {
-      const ProcessId victim{(first + step) % servers()};
-      if (!is_correct(victim.value) || !run_.is_up(victim) || run_.has_ended()) continue;
-      ++world_.restarts;
-      run_.crash(victim);
-      run_.start(victim);
-    }
+    for (std::uint32_t step = 0; step < servers(); ++step) restart({(first + step) % servers()});
   }
 
  private:
   std::uint32_t servers() const { return run_.space().n; }
   bool is_byzantine(std::uint32_t id) const { return run_.config().liars.contains({id}); }
   bool is_correct(std::uint32_t id) const { return id < servers() && run_.correct().contains({id}); }
+  bool listens(std::uint32_t id) const { return is_correct(id) && id != hermit_ && run_.is_up({id}); }
   std::uint32_t outputs_of(std::uint32_t id) const { return world_.activity[id].outputs; }
   std::uint32_t most_outputs_of_others(std::uint32_t id) const {
     std::uint32_t most = 0;
@@ -62,11 +80,62 @@ class Drill {
     return most;
   }
 
+  void restart(ProcessId victim) {
+    if (world_.restarts >= run_.model.restarts || !is_correct(victim.value) || !run_.is_up(victim) || run_.has_ended())
+      return;
+    ++world_.restarts;
+    run_.crash(victim);
+    run_.start(victim);
+  }
+
+  // At a drawn round, one kind of message reaches nobody, or only a server that is then cut off, or its sender is cut
+  // off. So that server alone may hold a certificate or an entry, which the others later contradict.
+  void abandon_an_attempt() {
+    const auto is_open = [&](const Packet& packet) {
+      return std::max(packet.from, packet.to) < servers() && packet.from != packet.to && !is_cut_off(packet);
+    };
+    std::uint64_t rounds = rng_.below(odds_.most_rounds);
+    play_until([&] { return decider_ || (std::ranges::any_of(world_.in_flight, is_open) && rounds-- == 0); });
+    const Packet* drawn = draw_by_kind(rng_, world_.in_flight, is_open);
+    if (decider_ || drawn == nullptr || run_.has_ended()) return;
+    const Packet example = *drawn;
+    if (coin(rng_)) {
+      hold(world_.in_flight, [&](const Packet& packet) { return is_cut_off(packet); });
+      return isolate(example.from, 0);
+    }
+    const std::optional<std::uint32_t> witness = rng_.below(3) == 0 ? std::nullopt : std::optional(example.to);
+    hold(world_.in_flight, [&](const Packet& one) { return one.kind == example.kind && one.to != witness; });
+    play_round();
+    if (decider_) return;
+    if (coin(rng_)) restart({example.from});
+    isolate(witness, Barrier::bit(example.kind));
+  }
+
+  // The previous hermit returns. The messages that were held may arrive now, but for the latest ones of these kinds.
+  void isolate(std::optional<std::uint32_t> server, std::uint64_t kinds) {
+    const std::optional<std::uint32_t> previous = std::exchange(hermit_, server);
+    const std::uint32_t before = std::exchange(isolated_at_, world_.packets);
+    first_sender_ = below32(rng_, servers());
+    if (coin(rng_)) return;
+    const bool catches_up = coin(rng_);
+    move_packets(world_.held, world_.in_flight, [&](const Packet& packet) {
+      const bool is_of_kinds = (kinds & Barrier::bit(packet.kind)) != 0;
+      return packet.serial < before || (packet.from == previous && !is_of_kinds) || (catches_up && !is_of_kinds);
+    });
+  }
+
+  template <class Predicate>
+  void hold(std::vector<Packet>& packets, const Predicate& is_held) {
+    move_packets(packets, world_.held,
+                 [&](const Packet& packet) { return !run_.is_spared(packet) && is_held(packet); });
+  }
+
   void play_until(FunctionRef<bool()> is_done) {
     const std::uint32_t last_step = std::min(world_.steps + run_.model.usual_steps, run_.model.most_steps);
     while (!run_.has_ended() && world_.steps < last_step && world_.now < kLastFault && !is_done()) {
       if (world_.in_flight.empty() && world_.timers.empty()) return;
       world_.in_flight.empty() ? time_out() : play_round();
+      run_.start_all();  // whoever has crashed within a step
     }
   }
 
@@ -79,15 +148,19 @@ class Drill {
   }
 
   void play_round() {
+    overhear();
     batch_ = std::exchange(world_.in_flight, {});
-    move_packets(batch_, world_.held, [&](const Packet& packet) { return is_cut_off(packet); });
+    hold(batch_, [&](const Packet& packet) { return is_cut_off(packet); });
     if (will_deceive_) deceive();
+    if (overturns_ > 0) overturn();
     if (failing_leaders_ > 0) fail_a_leader();
     if (decider_ && deceived_) imitate_the_deceived();
-    // The deceived server comes last, so that another one decides first.
+    // The deceived server comes last, so that another one decides first. Each hears the others in the same order as in
+    // the last round, so most steps of a drill are those of earlier drills, and a hosted protocol need not repeat them.
     const std::uint64_t order = rng_.next();
     std::ranges::sort(batch_, {}, [&](const Packet& packet) {
-      return std::tuple(packet.to == deceived_, blend(blend(order, packet.to), 0), packet.serial);
+      const std::uint32_t turn = (packet.from + first_sender_) % run_.space().processes;
+      return std::tuple(packet.to == deceived_, blend(blend(order, packet.to), 0), turn, packet.serial);
     });
     std::uint64_t held_kinds = 0;
     for (Packet& packet : batch_) {
@@ -99,23 +172,40 @@ class Drill {
         held_kinds = Barrier::bit(packet.kind);
       }
     }
+    if (second_proposal_ != nullptr) tell_all(proposer_, std::exchange(second_proposal_, nullptr));
     world_.now += kTick;
     run_.fire_due_timers();
   }
 
+  // Lies are made from these messages. The most frequent kind makes room, so that old certificates stay.
+  void overhear() {
+    std::vector<Packet>& heard = world_.heard;
+    for (const Packet& packet : world_.in_flight) {
+      if (!is_byzantine(packet.to) && !is_byzantine(packet.from)) continue;
+      if (std::ranges::count(heard, packet.payload, &Packet::payload) > 0) continue;
+      if (heard.size() >= run_.odds.setup.most_heard && !heard.empty())
+        heard.erase(std::ranges::max_element(
+            heard, {}, [&](const Packet& one) { return std::ranges::count(heard, one.kind, &Packet::kind); }));
+      heard.push_back(packet);
+    }
+  }
+
   bool is_cut_off(const Packet& packet) const {
-    const bool is_of_decider = packet.from == decider_ || packet.to == decider_;
-    return (is_of_decider || (silent_ & Barrier::bit(packet.from)) != 0) && !run_.is_spared(packet);
+    const bool is_of_hermit = packet.from == hermit_ || packet.to == hermit_;
+    return (is_of_hermit || (silent_ & Barrier::bit(packet.from)) != 0) && !run_.is_spared(packet);
   }
 
   // Returns whether its receiver has made the decision that is to be lost.
   bool deliver(const Packet& packet) {
     const std::uint32_t before = outputs_of(packet.to);
+    const std::uint32_t sent = world_.packets;
     run_.deliver(packet);
     if (!awaits_decision_ || will_deceive_ || !is_correct(packet.to) || outputs_of(packet.to) == before) return false;
     if (outputs_of(packet.to) <= most_outputs_of_others(packet.to) || !rng_.chance(odds_.take)) return false;
     awaits_decision_ = false;
     decider_ = packet.to;
+    isolate(rng_.chance(odds_.decider_stays) ? std::nullopt : decider_, Barrier::bit(packet.kind));
+    hold(world_.in_flight, [&](const Packet& one) { return one.serial >= sent; });
     return true;
   }
 
@@ -124,40 +214,79 @@ class Drill {
     const auto found = std::ranges::find_if(batch_, [&](const Packet& first) {
       if (first.from >= servers() || (must_be_byzantine && !is_byzantine(first.from))) return false;
       const auto is_of_another = [&](const Packet& any) { return any.kind == first.kind && any.from != first.from; };
-      const std::uint32_t others = servers() - (decider_ ? 2 : 1);
+      const std::uint32_t others = servers() - (hermit_ ? 2 : 1);
       return std::ranges::none_of(batch_, is_of_another) &&
              std::ranges::count(batch_, first.kind, &Packet::kind) >= others;
     });
     return found == batch_.end() ? nullptr : &*found;
   }
 
-  void fail_a_leader() {
-    const Packet* proposal = find_lone_broadcast(false);
-    if (proposal == nullptr || !rng_.chance(odds_.take)) return;
-    --failing_leaders_;
-    move_packets(batch_, world_.held,
-                 [&, kind = proposal->kind](const Packet& one) { return one.kind == kind && !run_.is_spared(one); });
+  // One copy of a Byzantine leader's broadcast.
+  std::optional<Packet> draw_byzantine_proposal() {
+    const Packet* proposal = find_lone_broadcast(true);
+    if (proposal == nullptr) return std::nullopt;
+    const Packet* drawn = draw_by_kind(
+        rng_, batch_, [&](const Packet& packet) { return packet.kind == proposal->kind && listens(packet.to); });
+    return drawn == nullptr ? std::nullopt : std::optional(*drawn);
   }
 
-  void deceive() {
-    const Packet* proposal = find_lone_broadcast(true);
-    if (proposal == nullptr) return;
-    const Packet* drawn = draw_by_kind(rng_, batch_, [&](const Packet& packet) {
-      return packet.kind == proposal->kind && is_correct(packet.to) && run_.is_up({packet.to});
-    });
-    if (drawn == nullptr || !rng_.chance(odds_.take)) return;
-    const Packet truth = *drawn;
+  void fail_a_leader() {
+    const Packet* proposal = find_lone_broadcast(false);
+    if (proposal == nullptr || (overturns_ > 0 && is_byzantine(proposal->from)) || !rng_.chance(odds_.take)) return;
+    --failing_leaders_;
+    hold(batch_, [kind = proposal->kind](const Packet& one) { return one.kind == kind; });
+  }
+
+  // Null if no version is found that as many correct servers answer, the packet's receiver among them.
+  Forger::Draft other_version(const Packet& truth, std::uint64_t servers_wanted) {
     constexpr int kMostAttempts = 4;  // a drill without its lie is wasted, and costs more than these dry runs
-    Forger::Draft lie;
-    for (int attempt = 0; attempt < kMostAttempts && lie == nullptr && !run_.has_ended(); ++attempt) {
+    for (int attempt = 0; attempt < kMostAttempts && !run_.has_ended(); ++attempt) {
       Story story;
-      lie = Forger(run_, {truth.from}, {truth.to}).substitute(truth, story);
+      Forger::Draft lie = Forger(run_, {truth.from}, {truth.to}).substitute(truth, story);
+      std::uint64_t answers = 1;
+      for (std::uint32_t to = 0; lie != nullptr && to < servers() && answers < servers_wanted; ++to)
+        if (to != truth.to && listens(to) && Forger(run_, {truth.from}, {to}).dry_run(lie).reaction.answer != 0)
+          ++answers;
+      if (lie != nullptr && answers >= servers_wanted && !run_.has_ended()) return lie;
     }
-    if (lie == nullptr || run_.has_ended()) return;
-    run_.lose_if(batch_, [&](const Packet& packet) { return packet.serial == truth.serial; });
-    run_.inject({truth.from}, {truth.to}, lie);
+    return nullptr;
+  }
+
+  void tell_all(ProcessId liar, const std::shared_ptr<const Erased::Message>& lie) {
+    for (ProcessId to; to.value < servers() && !run_.has_ended(); ++to.value)
+      if (listens(to.value)) run_.inject(liar, to, lie);
+  }
+
+  // One server gets another proposal in place of the true one, or all get it after the true one.
+  void deceive() {
+    const std::optional<Packet> truth = draw_byzantine_proposal();
+    if (!truth || !rng_.chance(odds_.take)) return;
+    const Forger::Draft lie = other_version(*truth, 1);
+    if (lie == nullptr) return;
     will_deceive_ = false;
-    deceived_ = truth.to;
+    if (rng_.chance(odds_.propose_twice)) {
+      proposer_ = {truth->from};
+      second_proposal_ = lie;
+      return;
+    }
+    run_.lose_if(batch_, [&](const Packet& packet) { return packet.serial == truth->serial; });
+    run_.inject({truth->from}, {truth->to}, lie);
+    deceived_ = truth->to;
+  }
+
+  // After a decision, locks must keep a Byzantine leader from winning a quorum for anything else. So an altered
+  // proposal that enough servers answer is likely to do harm.
+  void overturn() {
+    const std::optional<Packet> truth = draw_byzantine_proposal();
+    if (!truth) return;
+    --overturns_;
+    failing_leaders_ = 0;
+    const Forger::Draft lie = other_version(*truth, run_.config().liars.size() + 1);
+    if (lie == nullptr) return;
+    overturns_ = 0;
+    run_.lose_if(batch_, [&](const Packet& packet) { return packet.payload == truth->payload; });
+    tell_all({truth->from}, lie);
+    deceived_ = truth->to;
   }
 
   // A Byzantine server that restarts supports whatever it is shown next.
@@ -170,13 +299,15 @@ class Drill {
     });
   }
 
-  // Usually only the first vote of a server counts, so the copies go ahead of what the Byzantine handlers say.
+  // Usually only the first vote of a server counts, so the copies go ahead of what the Byzantine handlers say. A
+  // leader that alone collects the votes needs its own.
   void imitate_the_deceived() {
     for (const Packet& heard : batch_) {
       if (heard.from != deceived_ || !is_byzantine(heard.to) || !run_.is_up({heard.to}) || run_.must_wait(heard))
         continue;
+      const bool is_private = std::ranges::count(batch_, heard.payload, &Packet::payload) == 1;
       for (ProcessId to; to.value < servers() && !run_.has_ended(); ++to.value)
-        if (is_correct(to.value) && to.value != decider_ && run_.is_up(to))
+        if (is_private ? to.value == heard.to : listens(to.value))
           run_.inject({heard.to}, to, Forger(run_, {heard.to}, to).adopted(heard.payload->message, {heard.from}));
     }
   }
@@ -189,19 +320,30 @@ class Drill {
   bool awaits_decision_ = false;
   bool will_deceive_ = false;
   bool has_timed_out_ = false;
+  Forger::Draft second_proposal_;
+  ProcessId proposer_;
   std::optional<std::uint32_t> deceived_;
   std::optional<std::uint32_t> decider_;
+  std::optional<std::uint32_t> hermit_;  // it is cut off
+  std::uint32_t isolated_at_ = 0;        // the packets of the run until then
+  std::uint32_t first_sender_ = 0;
   std::uint32_t failing_leaders_ = 0;
-  std::uint64_t silent_ = 0;  // a bit each
+  std::uint32_t overturns_ = 0;  // broadcasts of a Byzantine leader that are still to be altered
+  std::uint64_t silent_ = 0;     // a bit each
 };
 
 }  // namespace
 
 bool suits_drills(const SwarmSpace& space) {
   const FaultModel model = fault_model_of(space);
-  const CampaignOptions& options = space.options;
-  return space.has_timers && model.holds && !model.timed && space.stands_liars && options.faulty > 0 &&
-         may_draw<Craft>(space) && !options.plan && options.copies_worlds;
+  return space.has_timers && model.holds && !model.timed && !space.options.plan && space.options.copies_worlds;
+}
+
+double share_of_drills(const CampaignInstance& instance) {
+  const Odds::OfDrills& odds = odds_of(instance.space.options).drills;
+  if (!suits_drills(instance.space) || instance.space.options.opening) return 0;
+  if (prefers_short_runs(instance.config.table())) return odds.share * odds.more_if_slow;
+  return has_byzantine_servers(instance.space) ? odds.share : 0;
 }
 
 void play_drill(Execution& run) {
@@ -209,7 +351,9 @@ void play_drill(Execution& run) {
   run.controls = {.lies = Lies::kNone};
   run.start_all();
   Drill drill(run);
-  run.model.restarts > 0 && run.rng.chance(run.odds.drills.blackout) ? drill.black_out() : drill.lose_a_decision();
+  const bool may_black_out = run.model.restarts > 0 && has_byzantine_servers(run.space());
+  may_black_out&& run.rng.chance(run.odds.drills.blackout) ? drill.black_out() : drill.lose_a_decision();
+  run.controls = {.lies = Lies::kNone};
   run.world.is_deserted = true;
 }
 

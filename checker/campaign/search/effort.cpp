@@ -1,5 +1,7 @@
 #include "checker/campaign/search/effort.hpp"
 
+#include "checker/campaign/hosted_usage.hpp"
+
 namespace parley::faults {
 
 // The weights are rough, for a 2 GHz Xeon. Time in libraries, such as cryptography, is not seen.
@@ -22,11 +24,12 @@ double engine_effort_of(const Coverage& coverage) {
 // docs/search-benchmark.md compares these prices with the CPU time of protocols in Python.
 double effort_of(const Coverage& coverage) {
   constexpr double kPerCall = 3e-6;
-  constexpr double kPerNewCall = 4e-5;
-  constexpr double kPerPart = 1.2e-5;
+  // A program that keeps its nodes runs whole libraries, and often has to repeat a history first.
+  const double per_new_call = hosted_keeps_nodes ? 4e-5 : 3e-5;
+  const double per_part = hosted_keeps_nodes ? 1.2e-5 : 3e-6;
   return engine_effort_of(coverage) + kPerCall * static_cast<double>(coverage.hosted_calls) +
-         kPerNewCall * static_cast<double>(coverage.new_calls) +
-         kPerPart * static_cast<double>(coverage.new_call_parts);
+         per_new_call * static_cast<double>(coverage.new_calls) +
+         per_part * static_cast<double>(coverage.new_call_parts);
 }
 
 }  // namespace parley::faults

@@ -129,28 +129,10 @@ void add_extensions(const CampaignInstance& instance, const FaultModel& model, c
                               properties[index].name, coverage.witnessed[index]));
 }
 
-}  // namespace
-
-world::Scope scope_of(const CampaignInstance& instance, const Coverage& coverage) {
-  constexpr std::uint32_t kDistinctIds = 64;  // Barrier
+void add_reached(const CampaignInstance& instance, const FaultModel& model, const Coverage& coverage,
+                 world::Scope& scope) {
   const SwarmSpace& space = instance.space;
-  const FaultModel model = fault_model_of(space);
-  world::Scope scope;
-  if (space.options.twins_scenes > 0) {
-    add_twins(space.options, scope);
-  } else {
-    add_process_faults(instance, scope);
-    add_network_faults(space, model, scope);
-  }
-  add_extensions(instance, model, coverage, scope);
-  add_fixed_limits(space, coverage, scope);
-  add_progress_limits(instance, coverage, scope);
-  add_brief_runs(space, coverage, scope);
   const bool has_timers = coverage.timers > 0;
-  if (const auto steps = short_steps(instance.config.table(), instance.space, 0))
-    scope.limit(
-        "short_runs", coverage.longest_run >= *steps,
-        fmt::format("most runs were short, at first {} steps of faults; set attack/max_steps to change that", *steps));
   scope.limit("steps", has_timers || coverage.longest_run >= model.most_steps,
               fmt::format("faults in the first {} steps, and runs of up to {}", coverage.longest_faulty_phase,
                           coverage.longest_run));
@@ -172,12 +154,45 @@ world::Scope scope_of(const CampaignInstance& instance, const Coverage& coverage
   scope.limit("workload", coverage.serving_runs > 0,
               fmt::format("{} runs ended with operations unanswered", coverage.serving_runs));
   scope.limit("undecided", coverage.undecided_runs > 0, fmt::format("{} runs undecided", coverage.undecided_runs));
-  scope.limit("odds", space.options.odds != nullptr, "attack/odds or attack/without has changed the search");
   scope.limit("flood", coverage.omitted > 0, "floods of Byzantine messages were cut short");
   scope.limit("longest_flood", coverage.endless_floods > 0,
               "memory was still growing at the end of a flood (attack/odds/lies/longest_flood)");
+}
+
+}  // namespace
+
+world::Scope scope_of(const CampaignInstance& instance, const Coverage& coverage) {
+  constexpr std::uint32_t kDistinctIds = 64;  // Barrier
+  const SwarmSpace& space = instance.space;
+  const FaultModel model = fault_model_of(space);
+  world::Scope scope;
+  if (space.options.twins_scenes > 0) {
+    add_twins(space.options, scope);
+  } else {
+    add_process_faults(instance, scope);
+    add_network_faults(space, model, scope);
+  }
+  add_extensions(instance, model, coverage, scope);
+  add_fixed_limits(space, coverage, scope);
+  add_progress_limits(instance, coverage, scope);
+  add_brief_runs(space, coverage, scope);
+  if (const auto steps = short_steps(instance.config.table(), instance.space, 0))
+    scope.limit(
+        "short_runs", coverage.longest_run >= *steps,
+        fmt::format("most runs were short, at first {} steps of faults; set attack/max_steps to change that", *steps));
+  add_reached(instance, model, coverage, scope);
+  scope.limit("odds", space.options.odds != nullptr, "attack/odds or attack/without has changed the search");
   scope.limit("partitions", space.processes > kDistinctIds, "partitions treat ids alike modulo 64");
   return scope;
+}
+
+void update_reached(const CampaignInstance& instance, const Coverage& coverage, world::Scope& scope) {
+  world::Scope reached;
+  add_reached(instance, fault_model_of(instance.space), coverage, reached);
+  for (world::Scope::Item& item : reached.limits) {
+    const auto old = std::ranges::find(scope.limits, item.name, &world::Scope::Item::name);
+    old == scope.limits.end() ? scope.limits.push_back(std::move(item)) : void(*old = std::move(item));
+  }
 }
 
 }  // namespace parley::faults::campaign
