@@ -26,6 +26,9 @@ constexpr double kUnreachedWeight = 1.8;
 constexpr double kLatenessWeight = 2.2;  // of its first step
 constexpr double kTestsWeight = 0.7;     // times the logarithm of its tests
 constexpr double kDispatchWeight = -1.1;
+// In Python, helpers of one line run in most steps, and inherit the evidence against their callers. This weight is
+// fitted to bench/python_suspects.py.
+constexpr double kUntriedWeight = 0.5;  // times the logarithm of its lines per step in which it ran
 
 // These only choose the line and the condition that are shown for a function.
 constexpr double kConditionCost = 0.02;
@@ -155,6 +158,11 @@ double score_of(const Candidate& candidate, const RunCode& code, const ObservedR
   score += kLatenessWeight * static_cast<double>(candidate.first_step) / static_cast<double>(run.steps.size());
   score += kTestsWeight * std::log1p(code.words(function).tests + (code.is_rule(function) ? 1 : 0));
   if (only_dispatches(code.words(function))) score += kDispatchWeight;
+  if (const SourceFunction& source = code.source(function); source.file.ends_with(".py")) {
+    double steps = 0;
+    for (std::size_t at = 0; at < run.steps.size(); ++at) steps += code.path(at).contains(function) ? 1 : 0;
+    score += kUntriedWeight * std::log(static_cast<double>(source.lines.size()) / std::max(steps, 1.0));
+  }
   return score;
 }
 

@@ -179,6 +179,7 @@ struct Odds {
   struct OfDrills {
     double share = 0.1;                // of the campaign's effort
     double beside = 0;                 // per fresh run outside that share
+    double bare_quorum = 0.15;         // where liveness is checked
     double blackout = 0.3;             // where processes restart; else a decision is lost
     double more_if_slow = 2.5;         // times that share, in a campaign of short runs
     double equivocate = 0.35;          // before that decision

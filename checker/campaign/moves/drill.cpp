@@ -3,6 +3,7 @@
 #include "checker/campaign/hosted_usage.hpp"
 #include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/moves/draw.hpp"
+#include "checker/campaign/moves/drill_lies.hpp"
 #include "checker/campaign/moves/forgery.hpp"
 #include "checker/campaign/moves/moves.hpp"
 #include "checker/campaign/moves/packets.hpp"
@@ -14,13 +15,17 @@ bool has_byzantine_servers(const SwarmSpace& space) {
   return space.stands_liars && space.options.faulty > 0 && may_draw<Craft>(space);
 }
 
-// Its Byzantine servers follow the protocol unless a move makes them lie. Others need not stop, since they may be slow.
-Setup setup_of_drill(Execution& run) {
+// Its Byzantine servers follow the protocol unless a move makes them lie. For safety, no other server need stop,
+// since it may be slow.
+Setup setup_of_drill(Execution& run, bool has_stop) {
   constexpr int kMostDraws = 8;  // about every second one suits
   if (!has_byzantine_servers(run.space())) {
-    Setup faultless;
-    faultless.coins.seed = run.rng.next();
-    return faultless;
+    Setup setup{.plan = {}, .times_crashes = false};
+    setup.coins.seed = run.rng.next();
+    const std::vector<ProcessId> fallible = corruptible(run.space(), {});
+    if (has_stop && may_draw<Crash>(run.space()) && !fallible.empty() && !run.model.corrupts)
+      setup.plan.crashes.push_back({fallible[run.rng.below(fallible.size())], {}, std::nullopt});
+    return setup;
   }
   Setup setup = draw_setup(run.rng, run.space());
   for (int drawn = 1; drawn < kMostDraws && !setup.rewinds; ++drawn) setup = draw_setup(run.rng, run.space());
@@ -38,7 +43,7 @@ class Drill {
     for (std::uint64_t left = will_deceive_ ? 0 : rng_.below(odds_.most_attempts + 1); left > 0; --left)
       abandon_an_attempt();
     awaits_decision_ = !decider_;
-    play_until([&] { return decider_.has_value(); });
+    play_until([&, begin = world_.steps] { return decider_ || has_stopped_deciding(begin); });
     if (!decider_) return;
     failing_leaders_ = below32(rng_, odds_.most_failed_leaders + 1);
     if (has_liars && !deceived_ && rng_.chance(odds_.overturn)) {
@@ -51,7 +56,21 @@ class Drill {
       run_.controls.restart_cut = kEven;
       run_.controls.cuts_before_writes = true;
     }
-    play_until([&] { return most_outputs_of_others(*decider_) >= outputs_of(*decider_); });
+    const auto has_caught_up = [&] { return most_outputs_of_others(*decider_) >= outputs_of(*decider_); };
+    // In a log, a Byzantine leader may also fork what the others have learned meanwhile.
+    const bool awaits_overturn = overturns_ > 0 && coin(rng_);
+    play_until([&] { return awaits_overturn ? overturns_ == 0 : has_caught_up(); });
+    if (awaits_overturn && deceived_)
+      play_until(
+          [&, begin = world_.steps] { return has_caught_up() && (output_at_ > begin || has_stopped_deciding(begin)); });
+  }
+
+  // The servers are left as far apart as a few attempts can drive them, and then need each other for a quorum.
+  void leave_a_bare_quorum() {
+    for (std::uint64_t left = 1 + rng_.below(odds_.most_attempts + 1); left > 0; --left) abandon_an_attempt();
+    run_.doomed().for_each([&](ProcessId id) {
+      if (run_.is_up(id) && !run_.has_ended()) run_.crash(id);
+    });
   }
 
   // Mostly just after a timeout: what the servers then know of each other is in no certificate yet.
@@ -80,9 +99,15 @@ class Drill {
     return most;
   }
 
+  // A protocol that decides only once would otherwise go on changing views until the phase ends.
+  bool has_stopped_deciding(std::uint32_t since) const {
+    const std::uint32_t patience = std::max(2 * first_output_at_, run_.model.usual_steps / 5);
+    return output_at_ > 0 && world_.steps > std::max(since, output_at_) + patience;
+  }
+
   void restart(ProcessId victim) {
-    if (world_.restarts >= run_.model.restarts || !is_correct(victim.value) || !run_.is_up(victim) || run_.has_ended())
-      return;
+    if (world_.restarts >= run_.model.restarts || run_.has_ended()) return;
+    if (!is_correct(victim.value) || !run_.is_up(victim) || run_.is_gone(victim)) return;
     ++world_.restarts;
     run_.crash(victim);
     run_.start(victim);
@@ -148,7 +173,7 @@ class Drill {
   }
 
   void play_round() {
-    overhear();
+    overhear(run_);
     batch_ = std::exchange(world_.in_flight, {});
     hold(batch_, [&](const Packet& packet) { return is_cut_off(packet); });
     if (will_deceive_) deceive();
@@ -177,19 +202,6 @@ class Drill {
     run_.fire_due_timers();
   }
 
-  // Lies are made from these messages. The most frequent kind makes room, so that old certificates stay.
-  void overhear() {
-    std::vector<Packet>& heard = world_.heard;
-    for (const Packet& packet : world_.in_flight) {
-      if (!is_byzantine(packet.to) && !is_byzantine(packet.from)) continue;
-      if (std::ranges::count(heard, packet.payload, &Packet::payload) > 0) continue;
-      if (heard.size() >= run_.odds.setup.most_heard && !heard.empty())
-        heard.erase(std::ranges::max_element(
-            heard, {}, [&](const Packet& one) { return std::ranges::count(heard, one.kind, &Packet::kind); }));
-      heard.push_back(packet);
-    }
-  }
-
   bool is_cut_off(const Packet& packet) const {
     const bool is_of_hermit = packet.from == hermit_ || packet.to == hermit_;
     return (is_of_hermit || (silent_ & Barrier::bit(packet.from)) != 0) && !run_.is_spared(packet);
@@ -200,7 +212,9 @@ class Drill {
     const std::uint32_t before = outputs_of(packet.to);
     const std::uint32_t sent = world_.packets;
     run_.deliver(packet);
-    if (!awaits_decision_ || will_deceive_ || !is_correct(packet.to) || outputs_of(packet.to) == before) return false;
+    if (!is_correct(packet.to) || outputs_of(packet.to) == before) return false;
+    if (std::exchange(output_at_, world_.steps) == 0) first_output_at_ = output_at_;
+    if (!awaits_decision_ || will_deceive_) return false;
     if (outputs_of(packet.to) <= most_outputs_of_others(packet.to) || !rng_.chance(odds_.take)) return false;
     awaits_decision_ = false;
     decider_ = packet.to;
@@ -237,56 +251,51 @@ class Drill {
     hold(batch_, [kind = proposal->kind](const Packet& one) { return one.kind == kind; });
   }
 
-  // Null if no version is found that as many correct servers answer, the packet's receiver among them.
-  Forger::Draft other_version(const Packet& truth, std::uint64_t servers_wanted) {
-    constexpr int kMostAttempts = 4;  // a drill without its lie is wasted, and costs more than these dry runs
-    for (int attempt = 0; attempt < kMostAttempts && !run_.has_ended(); ++attempt) {
-      Story story;
-      Forger::Draft lie = Forger(run_, {truth.from}, {truth.to}).substitute(truth, story);
-      std::uint64_t answers = 1;
-      for (std::uint32_t to = 0; lie != nullptr && to < servers() && answers < servers_wanted; ++to)
-        if (to != truth.to && listens(to) && Forger(run_, {truth.from}, {to}).dry_run(lie).reaction.answer != 0)
-          ++answers;
-      if (lie != nullptr && answers >= servers_wanted && !run_.has_ended()) return lie;
-    }
-    return nullptr;
+  ProcessSet listeners() const {
+    ProcessSet all;
+    for (ProcessId id; id.value < servers(); ++id.value)
+      if (listens(id.value)) all.insert(id);
+    return all;
   }
 
-  void tell_all(ProcessId liar, const std::shared_ptr<const Erased::Message>& lie) {
-    for (ProcessId to; to.value < servers() && !run_.has_ended(); ++to.value)
-      if (listens(to.value)) run_.inject(liar, to, lie);
+  void tell_all(ProcessId liar, const std::shared_ptr<const Erased::Message>& lie, double chance = 1) {
+    listeners().for_each([&](ProcessId to) {
+      if (!run_.has_ended() && rng_.chance(chance)) run_.inject(liar, to, lie);
+    });
   }
 
-  // One server gets another proposal in place of the true one, or all get it after the true one.
+  // One server gets another proposal in place of the true one, or all get both, in either order.
   void deceive() {
     const std::optional<Packet> truth = draw_byzantine_proposal();
     if (!truth || !rng_.chance(odds_.take)) return;
-    const Forger::Draft lie = other_version(*truth, 1);
+    const Forger::Draft lie = other_proposal(run_, *truth);
     if (lie == nullptr) return;
     will_deceive_ = false;
     if (rng_.chance(odds_.propose_twice)) {
       proposer_ = {truth->from};
       second_proposal_ = lie;
-      return;
+      return tell_all(proposer_, lie, kEven);
     }
     run_.lose_if(batch_, [&](const Packet& packet) { return packet.serial == truth->serial; });
     run_.inject({truth->from}, {truth->to}, lie);
     deceived_ = truth->to;
   }
 
-  // After a decision, locks must keep a Byzantine leader from winning a quorum for anything else. So an altered
-  // proposal that enough servers answer is likely to do harm.
   void overturn() {
     const std::optional<Packet> truth = draw_byzantine_proposal();
     if (!truth) return;
     --overturns_;
     failing_leaders_ = 0;
-    const Forger::Draft lie = other_version(*truth, run_.config().liars.size() + 1);
+    const Forger::Draft lie = overturning_proposal(run_, *truth, listeners());
     if (lie == nullptr) return;
     overturns_ = 0;
     run_.lose_if(batch_, [&](const Packet& packet) { return packet.payload == truth->payload; });
     tell_all({truth->from}, lie);
     deceived_ = truth->to;
+    if (coin(rng_)) return;
+    // Where votes go to the next leader, it hears none to imitate. So its own handlers must vote for the lie.
+    forget_locks();
+    if (run_.is_up({truth->from}) && !run_.has_ended()) run_.inject({truth->from}, {truth->from}, lie);
   }
 
   // A Byzantine server that restarts supports whatever it is shown next.
@@ -327,6 +336,8 @@ class Drill {
   std::optional<std::uint32_t> hermit_;  // it is cut off
   std::uint32_t isolated_at_ = 0;        // the packets of the run until then
   std::uint32_t first_sender_ = 0;
+  std::uint32_t first_output_at_ = 0;  // a step
+  std::uint32_t output_at_ = 0;        // the latest
   std::uint32_t failing_leaders_ = 0;
   std::uint32_t overturns_ = 0;  // broadcasts of a Byzantine leader that are still to be altered
   std::uint64_t silent_ = 0;     // a bit each
@@ -347,12 +358,18 @@ double share_of_drills(const CampaignInstance& instance) {
 }
 
 void play_drill(Execution& run) {
-  run.reset(setup_of_drill(run));
+  const bool is_of_progress = checks_liveness(run) && run.rng.chance(run.odds.drills.bare_quorum);
+  run.reset(setup_of_drill(run, is_of_progress));
   run.controls = {.lies = Lies::kNone};
   run.start_all();
   Drill drill(run);
-  const bool may_black_out = run.model.restarts > 0 && has_byzantine_servers(run.space());
-  may_black_out&& run.rng.chance(run.odds.drills.blackout) ? drill.black_out() : drill.lose_a_decision();
+  if (is_of_progress) {
+    drill.leave_a_bare_quorum();
+  } else if (run.model.restarts > 0 && has_byzantine_servers(run.space()) && run.rng.chance(run.odds.drills.blackout)) {
+    drill.black_out();
+  } else {
+    drill.lose_a_decision();
+  }
   run.controls = {.lies = Lies::kNone};
   run.world.is_deserted = true;
 }

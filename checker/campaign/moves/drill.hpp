@@ -5,6 +5,7 @@
 //   after further leaders have failed. Before that, a Byzantine leader may deceive one server, and then keep up that
 //   version: from the decision on, it says whatever that server says. Or earlier attempts are abandoned halfway, and
 //   what they left behind returns after the decision, by itself or in the proposal of a Byzantine leader.
+// - A bare quorum: after some abandoned attempts, the faulty servers stop or fall silent.
 // - A blackout: the Byzantine servers fall silent, and then all others restart at once.
 #pragma once
 

@@ -72,6 +72,8 @@ class Kit(DeclaredCases):
     def test_without_a_fingerprint_no_state_is_hidden(self):
         for verb in ("explore", "attack --budget 20 --threads 2"):
             self.assertEqual(self.probe(1, "counts", verb=verb)["agreement"], "violated")
+            self.assertIn("Key steps", self.said)
+            self.assertNotIn("fingerprint:", self.said)
             self.assertNotIn("trusts fingerprints", self.said)
         self.parley(1, f"replay out/attack-counterexample.trace.jsonl --source {self.programs}/probe")
         self.probe(0, "waits", verb="attack --budget 3")

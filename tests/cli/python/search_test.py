@@ -1,5 +1,6 @@
 """What a campaign convicts, what its scope claims, and how it counts and shares its effort."""
 
+import json
 import os
 import re
 import shutil
@@ -84,6 +85,17 @@ class Verdicts(Search):
             def on_timer(self, name: str): self.set_timer(2, name)"""
         self.pings(1, "timer poll fires", "timers: poll, view)", members=members, verb="attack --budget 1", n=2)
 
+    def test_an_explanation_shows_no_internal_name(self):
+        members = """
+            def on_start(self): self.broadcast(Ping(self.id)); self.set_timer(1, "poll")
+            def on_timer(self, name: str): self.emit(self.heard)
+            heard: int = 1"""
+        self.pings(1, "Suspect lines", handler="self.heard = 2", members=members, verb="attack --budget 50")
+        self.assertNotIn("basic_string", self.said)
+        given = {"members": "monitor = Consensus[int]\nproposals: Parameter[tuple[int, ...]] = (1,)"}
+        self.pings(1, "the monitor starts as", verb="attack --budget 1", **given)
+        self.assertNotIn("witnessed", self.said)
+
     def test_a_folder_may_keep_a_base_class_in_its_own_file(self):
         self.write("pings.py", DERIVED)
         self.write("plot.py", "import parley, pings\nraise SystemExit('a script must not be imported')")
@@ -125,7 +137,7 @@ class Effort(Search):
 class Shares(Search):
     def test_the_systematic_search_finds_a_rare_order_of_timeouts(self):
         given = {"parameters": {"flaw": "forgets_vote"}, "attack": {"pin": ["all"]}, "properties": ["one_leader"]}
-        given["attack"]["without"] = ["bad_rounds", "partitions", "continuations"]  # so that sampling misses it
+        given["attack"]["without"] = ["bad_rounds", "partitions", "continuations", "drills"]  # so that others miss it
         self.draft(1, "kraft", "one_leader is violated", options="--effort 7", **given)
         self.assertIn("2 departures", self.limits()["systematic"])
         self.parley(1, "test out/attack-counterexample.scenario --source kraft.py --strict", "one_leader is violated")
@@ -146,10 +158,30 @@ class Shares(Search):
         self.pings(1, "has raised t to 2", "its configuration: n=5 t=2", "of up to 2 of 5 servers", **given)
         self.pings(0, "ended by --effort 4", attack={"pin": ["t"]}, **given)
 
-    def drill(self, status, flaw, *texts):
+    def test_the_scope_covers_the_runs_of_every_share(self):
+        members = "tolerates_byzantine, resilience = False, 2"
+        members += "\ndef on_start(self): self.broadcast(Ping(0)); self.set_timer(1)\ndef on_timer(self): pass"
+        self.pings(0, "at (5, 2)", members=members, verb="attack --effort 4", t=1, properties=["agreement"])
+        self.assertTrue(self.limits()["steps"].endswith(f" {self.result['metrics']['longest_run']:.0f}"))
+
+    def drill(self, status, flaw, *texts, name="autobahn"):
+        given = json.loads((HERE / f"drafts/{name}.json").read_text()) | {"parameters": {"flaw": flaw}}
         odds = {"drills": {"beside": 1}, "run": {"fresh_run": 1}}
-        given = {"n": 4, "parameters": {"flaw": flaw}, "attack": {"odds": odds, "pin": ["all"]}}
-        self.draft(status, "autobahn", *texts, options=f"--budget {400 if status else 30}", **given)
+        given["attack"] = given.get("attack", {}) | {"odds": odds, "pin": ["all"]}
+        self.draft(status, name, *texts, options=f"--budget {5000 if status else 30}", **given)
+
+    def test_a_drill_brings_back_an_abandoned_attempt(self):
+        self.drill(1, "two_in_a_row", "agreement is violated", name="streamlet")
+        self.drill(0, "none", name="streamlet")
+
+    def test_a_drill_overturns_a_decision_with_an_older_certificate(self):
+        self.drill(1, "older_unlocks", "agreement is violated", "a made-up Proposal", name="basic_hotstuff")
+        self.parley(1, "test out/attack-counterexample.scenario --source basic_hotstuff.py --strict")
+        self.drill(0, "none", name="basic_hotstuff")
+
+    def test_a_drill_crashes_between_two_writes_where_nobody_lies(self):
+        self.drill(1, "epoch_before_history", "agreement is violated", name="zab")
+        self.drill(0, "none", name="zab")
 
     def test_a_drill_loses_a_decision_and_a_further_leader(self):
         self.drill(1, "drops_lock", "agreement is violated")
