@@ -1,5 +1,6 @@
 #include "checker/campaign/moves/drill_lies.hpp"
 
+#include "checker/campaign/model/odds.hpp"
 #include "checker/campaign/moves/draw.hpp"
 #include "faults/value_editor.hpp"
 #include "faults/value_parts.hpp"
