@@ -92,7 +92,8 @@ def _assigned_fields(cls: Any) -> tuple[str, ...]:
         return ()
     if "__dataclass_params__" not in vars(cls) or not is_frozen(cls) or hasattr(cls, "__post_init__"):
         return ()
-    fields, names = dataclasses.fields(cls), code.co_varnames[1 : code.co_argcount]
+    fields = dataclasses.fields(cls)
+    names: tuple[str, ...] = code.co_varnames[1 : code.co_argcount]
     return names if names == tuple([field.name for field in fields]) and not code.co_kwonlyargcount else ()
 
 

@@ -31,6 +31,7 @@ _OUTSIDE = frozenset(
     "_thread.start_new_thread _thread.start_joinable_thread".split()
 )
 # Python and its library fill these in on first use.
+_LAZY: tuple[str, ...]
 _LAZY = ("__annotations__", "__annotations_cache__", "__slotnames__", "__warningregistry__", "_inverted_")
 _LAZY += ("_parley_watching",)  # and the package sets this built-in between steps
 _UNWATCHED = (

@@ -169,7 +169,9 @@ class Server:
 
 
 def _answerer(server: Server) -> Callable[[bytes], bytes]:
-    return functools.partial(server.native.answer, server) if server.native else server.answer
+    if not server.native:
+        return server.answer
+    return functools.partial(server.native.answer, server)
 
 
 def _serve(file: str) -> None:

@@ -14,8 +14,16 @@ class Mismatch(BaseException):
 
 class Store:
     # The native code reaches these without a look-up.
-    __slots__ = ("computed", "computed_parts", "conversions", "defined", "global_objects", "is_on", "parameter_parts")
-    __slots__ += ("__dict__",)
+    __slots__ = (
+        "__dict__",
+        "computed",
+        "computed_parts",
+        "conversions",
+        "defined",
+        "global_objects",
+        "is_on",
+        "parameter_parts",
+    )
 
     def __init__(self) -> None:
         self.is_on = False  # else encodings are plain

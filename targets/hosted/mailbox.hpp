@@ -47,8 +47,9 @@ class Mailbox {
     for (std::uint32_t state = state_.load(); state != kFull; state = state_.load()) {
       if (state != kEmpty && state != kAwaited) return std::nullopt;
       if (!state_.compare_exchange_strong(state, kAwaited)) continue;
+      std::uint32_t awaited = kAwaited;
       if (syscall(SYS_futex, &state_, FUTEX_WAIT, kAwaited, &kLongestWait) != 0)
-        state_.compare_exchange_strong(state = kAwaited, kClosed);
+        state_.compare_exchange_strong(awaited, kClosed);
     }
     return std::string_view(bytes_.data(), std::min<std::size_t>(size_, bytes_.size()));
   }

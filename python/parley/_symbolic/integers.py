@@ -104,7 +104,7 @@ class Computed(Symbolic):
         return Computed() if all(isinstance(one, (int, Symbolic)) for one in others) else self._refuse()
 
     def __bool__(self) -> bool:
-        return bool(self != 0)
+        return bool(self.__ne__(0))
 
     __hash__ = Symbolic._refuse
 
@@ -170,7 +170,7 @@ class Unlisted(Computed):
     def __index__(self) -> int:
         return self.number if self.make_exact() else int(self._refuse())
 
-    def __hash__(self) -> int:
+    def __hash__(self) -> int:  # type: ignore[override]
         step.hashed[self.field, self.number] = self
         return hash(self.number)
 

@@ -23,7 +23,8 @@ class _Lookup:
 
     def __contains__(self, key: Any) -> bool:
         if type(whole := self._whole) is range:
-            return whole.start <= key < whole.stop if isinstance(key, Computed) and whole.step == 1 else key in whole
+            is_interval = isinstance(key, Computed) and whole.step == 1
+            return bool(whole.start <= key < whole.stop) if is_interval else key in whole
         step.hashed_keys.append(key)
         return key in whole
 

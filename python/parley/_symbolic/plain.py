@@ -146,7 +146,8 @@ def _integers_in(value: Any, prefix: str, field: str = "") -> Iterator[tuple[str
     elif isinstance(value, Formed):
         yield from _integers_in(value.body, prefix, field)
     else:
-        names = fields_of(type(value)) if is_record(type(value)) else itertools.repeat(field)
+        kind: Any = type(value)
+        names = fields_of(kind) if is_record(kind) else itertools.repeat(field)
         for name, part in zip(names, parts_of(value)):
             yield from _integers_in(part, prefix, name)
 
