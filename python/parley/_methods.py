@@ -7,7 +7,7 @@ from typing import Any
 
 from ._alternatives import alternatives_of
 from ._declared import is_record
-from ._source import hint_of
+from ._source import SEE_LOCALS, hint_of, may_see_any_variable
 from ._store import Mismatch
 from .values import Id
 
@@ -87,7 +87,7 @@ def is_helper(name: str, methods: dict[str, Any], called: Container[str]) -> boo
 
 def ignores_first_argument(method: Any) -> bool:
     code = method.__code__
-    if code.co_argcount < 2 or {"locals", "vars", "eval", "exec", "f_locals"}.intersection(code.co_names):
+    if code.co_argcount < 2 or SEE_LOCALS.intersection(code.co_names) or may_see_any_variable():
         return False
     used = [one.argval for one in dis.get_instructions(code)]
     return not any(code.co_varnames[1] in (one if type(one) is tuple else [one]) for one in used)

@@ -22,6 +22,7 @@ from ._fields import Layout, Stateful
 from ._instrument import ran
 from ._packed import Garbled
 from ._records import Record, is_frozen
+from ._source import may_inspect_methods
 from ._store import ADDRESSES, SLOTS_OF_VALUES, store
 from ._wire import Stop, reply
 from .values import Certificate, Signed
@@ -96,15 +97,16 @@ def _assigned_fields(cls: Any) -> tuple[str, ...]:
     return names if names == tuple([field.name for field in fields]) and not code.co_kwonlyargcount else ()
 
 
-def _bind(native: Any, shared: types.SimpleNamespace) -> None:
+def _bind(native: Any, shared: types.SimpleNamespace, keeps_all: bool) -> None:
     """It replaces some methods of the package. One that the protocol has patched must stay in force."""
     members = [(cls, *member) for cls in _MEMBERS for member in vars(cls).items()]
     patches = [(cls, name, one) for cls, name, one in members if _MEMBERS[cls].get(name, one) is not one]
     for cls, name, _ in patches:
         setattr(cls, name, _MEMBERS[cls][name])
     native.bind(shared)
-    for cls, name, patch in patches:
-        setattr(cls, name, patch)
+    for cls, name, kept in members if keeps_all else patches:
+        if vars(cls)[name] is not kept:
+            setattr(cls, name, kept)
 
 
 def accelerate(native: Any, calls: Calls) -> None:
@@ -129,9 +131,10 @@ def accelerate(native: Any, calls: Calls) -> None:
         certificate_class=Certificate,
         known_signers=values._signers,
     )
-    _bind(native, shared)
+    keeps_methods = may_inspect_methods()  # native ones have no signature, code or annotations
+    _bind(native, shared, keeps_methods)
     for cls in calls.schema.types.classes():
-        if names := _assigned_fields(cls):
+        if not keeps_methods and (names := _assigned_fields(cls)):
             native.replace_init(cls, names)
     vars(node)["_encoded"] = native.encoded
     vars(values)["_digested_text"] = native.digested_text

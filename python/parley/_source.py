@@ -9,6 +9,8 @@ from typing import Any, get_type_hints
 
 from ._purity import users_modules
 
+SEE_LOCALS = frozenset(["locals", "vars", "eval", "exec"])  # of their caller
+
 
 @functools.cache
 def tree_of(file: str) -> ast.Module:
@@ -32,6 +34,37 @@ def name_read_by(node: Any) -> str:
 
 def names_read() -> set[str]:
     return {name_read_by(node) for node, _ in _nodes()}
+
+
+@functools.cache
+def _mentions(file: str) -> set[tuple[str, bool]]:
+    """The names that it reads, imports, passes as keywords or quotes, each with whether it is called there."""
+    callees = {node.func for node in nodes_of(file) if isinstance(node, ast.Call)}
+    found = set()
+    for node in nodes_of(file):
+        match node:
+            case ast.alias(name=name) | ast.ImportFrom(module=str(name)) | ast.keyword(arg=str(name)):
+                found.add((name, False))
+            case ast.Constant(value=str(name)):
+                found.add((name, False))
+            case ast.Name() | ast.Attribute():
+                found.add((name_read_by(node), node in callees))
+    return found
+
+
+def _is_mentioned(anyhow: Collection[str], uncalled: Collection[str]) -> bool:
+    wanted = {(name, False) for name in (*anyhow, *uncalled)} | {(name, True) for name in anyhow}
+    return any(wanted & _mentions(str(module.__file__)) for module in users_modules())
+
+
+def may_see_any_variable() -> bool:
+    """Whether the source looks into frames, or may call locals() or its like by another name."""
+    return _is_mentioned(("f_locals", "getargvalues", "capture_locals"), SEE_LOCALS)
+
+
+def may_inspect_methods() -> bool:
+    """Whether it may ask a method for its parameters or annotations."""
+    return _is_mentioned(("inspect", "__code__", "__defaults__"), ("__init__",))
 
 
 @functools.cache

@@ -195,6 +195,16 @@ class Native(Case):
             with self.subTest(top):
                 self.pings(1, "agreement", top=top, handler=handler, properties=["agreement"], verb="simulate --runs 1")
 
+    def test_a_protocol_may_inspect_methods(self):
+        for top, names, name in [
+            ("import inspect", "inspect.signature(Ping).parameters", "value"),
+            ("from inspect import signature", "signature(self.send).parameters", "to"),
+            ("import typing", "typing.get_type_hints(Ping.__init__)", "value"),
+            ("", "Certificate.has.__code__.co_varnames", "quorum"),
+        ]:
+            with self.subTest(names):
+                self.pings(0, top=top, handler=f"assert {name!r} in {names}; self.emit(0)", verb="simulate --runs 1")
+
     def test_refusals(self):
         top = "SHARED = []\n@dataclasses.dataclass\nclass Cell:\n    marks: list[int]"
         members = "one: list[int]\ncell: Cell"

@@ -98,6 +98,23 @@ class Sharing(Case):
             self.pings(1, members=start, handler=f"self.emit({who})", **given)
         self.pings(1, members=start + "def receive(self, who, message): self.emit(who)", handler="pass", **given)
 
+    def test_an_argument_that_is_read_without_its_name(self):
+        """p0 gets equal messages from p1 and p2. Or p1 and p2 give equal outputs."""
+        given = {"properties": ["agreement"], "verb": "simulate --runs 1"}
+        for top, variables in [
+            ("import sys\ndef here(): return sys._getframe(1).f_locals", "here()"),
+            ("from builtins import locals as here", "here()"),
+            ("here = vars", "here()"),
+            ("import inspect", "inspect.getargvalues(inspect.currentframe()).locals"),
+        ]:
+            with self.subTest(top):
+                second = f"list({variables}.values())[1]"
+                members = "def on_start(self): self.id and self.send(0, Ping(0))"
+                self.pings(1, top=top, members=members, handler=f"self.emit({second})", **given)
+                top += "\nclass Nosy(Agreement):"
+                top += f"\n    def observe(self, who, value: int): self.decisions.add({second})"
+                self.pings(1, top=top, members="monitor = Nosy", **given)
+
     def test_a_step_that_ignores_the_sender_serves_all_senders(self):
         counts = []
         for handler in ("self.emit(0 * sender)", "self.emit(0)"):
