@@ -10,7 +10,7 @@ import logging
 import math
 import sys
 import types
-from collections.abc import Callable, Iterator, ValuesView
+from collections.abc import Callable, Iterator, Set, ValuesView
 from typing import Any
 
 from .._declared import is_record
@@ -108,6 +108,8 @@ def _no_types() -> Any:
 def call(function: Any, /, *arguments: Any, **named: Any) -> Any:
     owner = getattr(function, "__self__", None) if callable(function) else None
     is_ours = isinstance(owner, (Symbolic, Stateful)) and type(function) is types.MethodType
+    if words.has_unlisted and isinstance(function, enum.EnumType):  # it looks the value up in a dict
+        step.hashed_keys += [member.value for member in function]
     if not reply.is_open or _is_rewritten(function) or (is_ours and function.__module__.startswith("parley.")):
         return function(*arguments, **named)
     if function is logging.getLogger:
@@ -123,7 +125,10 @@ def call(function: Any, /, *arguments: Any, **named: Any) -> Any:
             return _of_bag(function, first, arguments[1:], named)
     if words.has_unlisted:
         searched(owner, *arguments)
-        step.hashed_keys += arguments[:1] if isinstance(owner, HASHED) else ()
+        if isinstance(owner, Set) and function.__name__ not in ("add", "discard", "remove"):
+            step.hashed_keys += (arguments := tuple(map(list, arguments)))
+        elif isinstance(owner, HASHED):
+            step.hashed_keys += arguments[:1]
         if function is len and len(arguments) == 1 and isinstance(sized := arguments[0], (*HASHED, ValuesView)):
             return size_of_keys(list(getattr(sized, "mapping", sized)))
     is_method = type(owner) in (*_CONTAINERS, Certificate)

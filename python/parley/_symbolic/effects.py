@@ -21,9 +21,11 @@ from .plain import (
     settled,
     statement_number,
     text_of,
+    use_key,
     values_of,
     walk,
     widen_to,
+    with_holders,
 )
 from .step import current_place, refuse, refusing, shown, step
 from .words import ALL_OTHERS, ANONYMOUS, SELF, SIGNERS, words
@@ -80,6 +82,7 @@ class Alphabet:
         origin = id_of(step.origin)
         if self.is_mutable:
             value = copy.deepcopy(value)
+        value = with_holders(value)
         return (Forwarder(origin), _signed(value, origin)) if is_signed else (origin, value)
 
     is_mutable = True
@@ -128,7 +131,7 @@ def _as_given(codec: Any, value: object) -> Any:
 
 
 def _timer_number(node: Node, timer: object) -> int:
-    timer = _as_given(node._parley_schema.timer, timer)
+    use_key(("the timers",), timer := _as_given(node._parley_schema.timer, timer))
     return words.timers.number(key_of(timer), copy.deepcopy(timer), lambda: "" if timer == () else text_of(timer))
 
 

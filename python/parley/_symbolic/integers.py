@@ -1,12 +1,14 @@
-"""The integers that a Byzantine process can put into messages: a few exact ones, and one for each range of the others.
+"""The integers that a Byzantine process can put into messages: a few exact ones, and some for each range of the others.
 
 Whatever the code compares an unlisted integer with divides its range, until each comparison has one result for the
-whole range. Other results are left open. Two unlisted integers of one range count as equal, which is why a verdict
-lists the integers.
+whole range. Other results are left open. A range has as many unlisted integers as one step compares with each other.
+An exact one cannot serve for that, since the code may treat it otherwise.
 """
 
+import functools
 import itertools
 import math
+import numbers
 import operator
 from collections.abc import Callable
 from typing import Any
@@ -38,14 +40,24 @@ def _unlisted_in(sort: Sort, low: float, high: float) -> float:
     return high - low - sum(low <= one < high for one in sort.exact)
 
 
-def _integers_of(sort: Sort) -> list[int]:
+@functools.cache
+def _stand_ins(sort: Sort, low: float, high: float) -> list[int]:
     """The choice for a range stays while that range shrinks around it."""
-    found, bounds = list(sort.exact), [-math.inf, *sorted(sort.cuts), math.inf]
-    tries = range(len(sort.exact) + 1)
-    for low, high in itertools.pairwise(bounds) if sort.is_open else ():
-        near = [words.given[0], *[int(max(low, 0)) + at for at in tries], *[int(min(high, 0)) - 1 - at for at in tries]]
-        found += [one for one in near if low <= one < high and one not in sort.exact][:1]
-    return sorted(found)
+    needed = max([least for member, least in sort.needs if low <= member < high], default=1)
+    tries = range(len(sort.exact) + needed)
+    near = [words.given[0], *[int(max(low, 0)) + at for at in tries], *[int(min(high, 0)) - 1 - at for at in tries]]
+    return [one for one in dict.fromkeys(near) if low <= one < high and one not in sort.exact][:needed]
+
+
+@functools.cache
+def _is_exact(sort: Sort, number: int) -> bool:
+    low, high = _range_of(sort, number)
+    return number in sort.exact or _unlisted_in(sort, low, high) <= len(_stand_ins(sort, low, high))
+
+
+def _integers_of(sort: Sort) -> list[int]:
+    ranges = itertools.pairwise([-math.inf, *sorted(sort.cuts), math.inf]) if sort.is_open else ()
+    return sorted([*sort.exact, *[one for low, high in ranges for one in _stand_ins(sort, low, high)]])
 
 
 def integers_for(field: str, is_open: bool) -> list[Any]:
@@ -72,7 +84,7 @@ def _learn_exact(field: str, *integers: int) -> None:
 
 def _join(field: str, other: str) -> None:
     if (one := words.sorts[field]) != (two := words.sorts[other]):
-        _learn(Sort(one.fields | two.fields, one.is_open or two.is_open, one.exact | two.exact, one.cuts | two.cuts))
+        _learn(Sort._make(map(operator.or_, one, two)))
 
 
 def admit(field: str, integer: Any) -> None:
@@ -95,8 +107,8 @@ class Computed(Symbolic):
 
     def _compare(self, other: Any, relation: Callable[[Any, Any], Any]) -> Any:
         if not isinstance(other, (int, float, Symbolic)):
-            return NotImplemented
-        if step.for_all and isinstance(other, Symbolic) and not isinstance(other, Computed):  # it may be each member
+            return self._refuse() if isinstance(other, numbers.Number) else NotImplemented
+        if step.for_all:  # each member of the tally may have another result
             self._refuse()
         return step.fork([False, True])
 
@@ -110,30 +122,45 @@ class Computed(Symbolic):
 
 
 class Unlisted(Computed):
-    """Each integer of its range that is not exact. A scenario has `number` in its place."""
+    """Any integer of its range that is not exact. A scenario has `number` in its place."""
 
-    def __init__(self, field: str, number: int) -> None:
-        self.field, self.number = field, number
+    def __init__(self, field: str, number: int, holder: object = None) -> None:
+        self.field, self.number, self.holder = field, number, holder
 
     def _range(self) -> tuple[float, float]:
         return _range_of(words.sorts[self.field], self.number)
 
     def is_exact(self) -> bool:
-        sort = words.sorts[self.field]
-        return self.number in sort.exact or _unlisted_in(sort, *self._range()) == 1
+        return _is_exact(words.sorts[self.field], self.number)
+
+    def stand_ins(self) -> list[int]:
+        """The numbers of its range."""
+        return _stand_ins(words.sorts[self.field], *self._range())
+
+    def is_among_all(self, shown: set[int]) -> bool:
+        """Whether these numbers leave none for a further integer of its range."""
+        return not self.is_exact() and len(self.stand_ins()) > 1 and shown.issuperset(self.stand_ins())
+
+    def is_beside(self, other: "Unlisted") -> bool:
+        return other.field in words.sorts[self.field].fields and other.number in self.stand_ins()
 
     def make_exact(self) -> bool:
         """False if its range has too many."""
         sort, (low, high) = words.sorts[self.field], self._range()
-        if not self.is_exact() and _unlisted_in(sort, low, high) - 1 + len(_integers_of(sort)) <= _MOST_INTEGERS:
+        more = _unlisted_in(sort, low, high) - len(self.stand_ins())
+        if not self.is_exact() and more + len(_integers_of(sort)) <= _MOST_INTEGERS:
             _learn_exact(self.field, *range(int(low), int(high)))
         return self.is_exact()
 
     def require_neighbours(self, least: int) -> None:
-        """So many integers of its range get listed, if it has them."""
-        sort, (low, high) = words.sorts[self.field], self._range()
-        if not self.is_exact() and sum(low <= one < high for one in _integers_of(sort)) < least:
-            _learn_exact(self.field, self.number)
+        """Its range gets so many unlisted integers, if it has them."""
+        if not self.is_exact() and len(self.stand_ins()) < least:
+            _learn((sort := words.sorts[self.field])._replace(needs=sort.needs | {(self.number, least)}))
+
+    def _meet(self, other: "Unlisted") -> None:
+        """Those in tallies have no holder."""
+        step.compared.update({one.holder: one for one in (self, other) if one.holder in step.holders})
+        self.require_neighbours(max(2, sum(map(self.is_beside, step.compared.values()))))
 
     def _divide(self, other: float, relation: Callable[[Any, Any], Any]) -> None:
         sort, (low, high) = words.sorts[self.field], self._range()
@@ -152,9 +179,10 @@ class Unlisted(Computed):
             other = other.number
         if isinstance(other, Unlisted):
             _join(self.field, other.field)
+            if self.is_beside(other):
+                self._meet(other)
             if self.number != other.number:
                 return relation(self.number, other.number)
-            self.require_neighbours(2)
             return relation is operator.eq or step.fork([False, True])
         if isinstance(other, (int, float)):
             if math.isfinite(other):

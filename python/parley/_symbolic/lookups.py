@@ -4,15 +4,15 @@ Rewritten code therefore notes the keys of those that it uses, and the end of th
 """
 
 import collections
-from collections.abc import ItemsView, KeysView
+from collections.abc import Mapping, Set
 from typing import Any
 
 from .integers import Computed, Unlisted
 from .plain import walk
-from .step import step
+from .step import current_place, step
 from .words import words
 
-HASHED = (set, frozenset, dict, KeysView, ItemsView)
+HASHED = (Set, Mapping)
 
 
 class _Lookup:
@@ -25,11 +25,20 @@ class _Lookup:
         if type(whole := self._whole) is range:
             return whole.start <= key < whole.stop if isinstance(key, Computed) and whole.step == 1 else key in whole
         step.hashed_keys.append(key)
-        return key in whole
+        return key in whole and not (self._may_be_further(key) and step.fork([False, True]))
+
+    def _may_be_further(self, key: object) -> bool:
+        """A container may take in more integers than a proof lists. A test that comes round again finds it added."""
+        held = {part.number for part in walk(list(self._whole)) if isinstance(part, Unlisted)}
+        tests = {(one.holder, current_place()) for one in walk(key) if type(one) is Unlisted and one.is_among_all(held)}
+        is_new = not tests <= step.missed
+        step.missed |= tests
+        return is_new
 
     def __getitem__(self, key: object) -> Any:
+        step.hashed_keys.append(key)
         # A loop over a tally also runs for elements that have no member.
-        if key not in self and type(self._whole) is collections.defaultdict:
+        if key not in self._whole and type(self._whole) is collections.defaultdict:
             step.change()
         return self._whole[key]
 
@@ -56,7 +65,7 @@ def container(value: Any) -> Any:
 
 
 def indexed(value: Any, is_read: bool) -> Any:
-    if not (words.has_unlisted or step.for_all) or not isinstance(value, dict):
+    if not (words.has_unlisted or step.for_all) or not isinstance(value, Mapping):
         return value
     return _Lookup(value) if is_read or not step.for_all else searched(value)  # a summation adds under its own keys
 

@@ -19,8 +19,9 @@ from .ids import id_of
 from .integers import Unlisted
 from .lookups import compare_hashed
 from .numbers import N, T
-from .plain import as_decoded, key_of, settled, walk
+from .plain import as_decoded, key_of, settled, walk, with_holders
 from .rewrite import gathering_fields
+from .splits import with_new_outcomes
 from .step import NotFollowed, Symbolic, place_in, refuse, shown, step
 from .words import ABSENT, ANONYMOUS, SELF, Numbering, words
 
@@ -40,6 +41,10 @@ class Control(NamedTuple):
 _OUTSIDE = Control({}, {}, frozenset())
 
 
+def _read(value: object) -> Any:
+    return with_holders(copy.deepcopy(value))
+
+
 class PlainField(Field):
     """Reads its contents only when the code asks for them, so that a path depends on few fields."""
 
@@ -51,7 +56,7 @@ class PlainField(Field):
         if owner is not None:
             contents = self._part.contents.things[self._part.entry_of(self.name)]
             if type(contents) is tuple:
-                return owner._parley_values.setdefault(self.name, copy.deepcopy(contents[0]))
+                return owner._parley_values.setdefault(self.name, _read(contents[0]))
             owner._parley_data[self.index] = self.default if contents is None else contents
         return super().__get__(owner, cls)
 
@@ -121,18 +126,19 @@ class Machine:
         kind, item, origin = given
         part = self._monitor if kind >= MONITOR_START else self._part_of(name)
         found: list[dict[str, Any]] = []
+        split: list[dict[str, Any]] = []
         scripts: list[list[int]] = [[]]
         step.own_reads, step.unlike = {}, {}
         step.tell_apart([SELF] if kind == START else [])  # the role may differ
         while scripts:
             step.begin(scripts.pop(), name, own, origin)
             if path := self._follow(part, self._controls.things[control], kind, item):
-                found.append(path)
+                (split if step.is_split else found).append(path)
                 step.tell_apart([SELF, ANONYMOUS] if path["ending"] in (THROWS, NOT_FOLLOWED) else [])
             scripts += step.other_scripts
-            if len(found) > _MOST_PATHS:
+            if len(found) + len(split) > _MOST_PATHS:
                 refuse(f"a handler has more than {_MOST_PATHS} paths; test only the tallies that the message changes")
-        return found
+        return found + with_new_outcomes(split, found)
 
     def _follow(self, part: Part, before: Control, kind: int, item: int) -> dict[str, Any] | None:
         if before is _OUTSIDE:
@@ -191,13 +197,13 @@ class Machine:
             return built.on_start() if kind == START else None
         if kind == TIMER:
             enter(getattr(built, "on_timer", None))
-            return built._parley_role.on_timer(built, copy.deepcopy(words.timers.things[item]))
+            return built._parley_role.on_timer(built, _read(words.timers.things[item]))
         if kind == MESSAGE:
             value, is_signed = alphabet.messages[item]
             enter(built._parley_role.handlers.get((Signed, type(value)) if is_signed else type(value)))
             return built.receive(*alphabet.arrival(item))
         if kind == OUTPUT:
-            return enter(built.observe)(id_of(SELF), copy.deepcopy(words.outputs.things[item]))
+            return enter(built.observe)(id_of(SELF), _read(words.outputs.things[item]))
         return enter(getattr(built, self._schema.properties[item]["name"]))()
 
     def _fields_after(self, part: Part, built: Any, kind: int) -> dict[str, int]:

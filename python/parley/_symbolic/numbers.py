@@ -8,6 +8,7 @@ from typing import Any
 
 from .ids import name_process
 from .integers import Computed
+from .splits import after_split
 from .step import Symbolic, refuse, step
 from .words import COUNTER, PARAMETER, Constraint, words
 
@@ -83,11 +84,12 @@ class Number(Symbolic):
         return number(_sum({}, self.terms, factor), is_rounded)
 
     def _is_positive(self, is_strict: bool) -> bool:
-        if any(variable >= 0 and words.variables.things[variable] == COUNTER for variable in self.terms):
-            written = at_least_zero({key: value for key, value in self.terms.items() if key != GROWTH}, is_strict)
-            if not step.is_of_monitor:
-                words.comparisons.add(written)
-        return step.decide(at_least_zero(self.terms, is_strict))
+        is_true = step.decide(at_least_zero(self.terms, is_strict))
+        if step.is_of_monitor or not any(one >= 0 and words.variables.things[one] == COUNTER for one in self.terms):
+            return is_true
+        written = at_least_zero({key: value for key, value in self.terms.items() if key != GROWTH}, is_strict)
+        words.comparisons.add(written)
+        return after_split(written, is_true)
 
     def _exceeds(self, other: object, is_strict: bool) -> Any:
         if isinstance(other, Symbolic) and not isinstance(other, Number):

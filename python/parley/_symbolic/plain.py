@@ -98,8 +98,11 @@ def settled(value: Any) -> Any:
 def _with_integers(value: Any, replace: Callable[[Any], Any]) -> Any:
     if type(value) in (int, Unlisted):
         return replace(value)
-    if not (parts := [_with_integers(part, replace) for part in parts_of(value)]):
-        return value
+    parts = [_with_integers(part, replace) for part in parts_of(value)]
+    return _rebuilt(value, parts) if parts else value
+
+
+def _rebuilt(value: Any, parts: list[Any]) -> Any:
     if isinstance(value, dict):
         made = copy.copy(value)
         made.clear()
@@ -108,6 +111,19 @@ def _with_integers(value: Any, replace: Callable[[Any], Any]) -> Any:
     if isinstance(value, collections.deque):
         return collections.deque(parts, value.maxlen)
     return type(value)(parts) if type(value) in (list, set, frozenset) else record(type(value), parts)
+
+
+def with_holders(value: Any, holder: object = None) -> Any:
+    """Each place gets its own unlisted integers, as tuples take one object for equal to itself. A set is one place."""
+    if not words.has_unlisted or not any(type(part) is Unlisted for part in walk(value)):
+        return value
+    if type(value) is Unlisted:
+        step.holders.add(holder := holder or object())
+        return Unlisted(value.field, value.number, holder)
+    if isinstance(value, Formed):
+        return type(value)(with_holders(value.body, holder), value.quorums)
+    keys, shared = len(value) if isinstance(value, (set, frozenset, dict)) else 0, holder or object()
+    return _rebuilt(value, [with_holders(one, shared if at < keys else holder) for at, one in enumerate(parts_of(value))])
 
 
 def as_decoded(codec: Any, value: Any) -> Any:

@@ -80,6 +80,11 @@ class Step:
         self.route = 0
         self.hashed: dict[tuple[str, int], Any] = {}  # unlisted integers, and the keys that they may equal (lookups.py)
         self.hashed_keys: list[Any] = []
+        self.holders: set[object] = set()  # the places in which this step has found unlisted integers
+        self.compared: dict[object, Any] = {}  # by holder, those that it has compared with each other
+        self.missed: set[object] = set()  # the lookups of them that have gone both ways
+        self.counted: dict[Any, set[int]] = {}  # by field, those whose counts it has compared (splits.py)
+        self.is_split = False
         self.place: tuple[str, int] | None = None
         self.problem = ""
 

@@ -20,6 +20,7 @@ class Sort(NamedTuple):
     is_open: bool  # they may hold any integer, and not only the exact ones
     exact: frozenset[int]
     cuts: frozenset[int]  # at which a range begins
+    needs: frozenset[tuple[int, int]] = frozenset()  # a member of a range, and how many unlisted ones it must show
 
 
 class Numbering:
