@@ -139,6 +139,8 @@ def call(function: Any, /, *arguments: Any, **named: Any) -> Any:
         if not is_blind and not (_is_plain_function(function) and _is_concrete([owner, *arguments, *named.values()])):
             name = getattr(function, "__name__", "a function")
             refuse(f"{name}() is not followed on n, t, counts, ids or tallies; write it with operators")
+    if is_method and function.__name__ in ("get", "setdefault"):
+        function = getattr(container(owner), function.__name__)
     return searched(function(*arguments, **named))
 
 

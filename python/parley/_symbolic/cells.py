@@ -65,7 +65,6 @@ def write(who: int, cell: int, entry: int, writes: Writes) -> None:
         words.learn_may_be_empty(words.cells.things[cell][0])
 
 
-@functools.cache
 def _unlisted_in(pattern: Pattern) -> list[Unlisted]:
     tested = [(words.cells.things[cell], words.entries.things[entry]) for tests in pattern for cell, entry, _ in tests]
     return [part for part in walk(tested) if isinstance(part, Unlisted)]
@@ -82,8 +81,8 @@ def count(pattern: Pattern, writes: Writes) -> Any:
     variable = words.variables.number(
         pattern, COUNTER, lambda: {"kind": COUNTER, "pattern": [list(tests) for tests in pattern]}
     )
-    if words.has_unlisted and variable not in integers_counted and (integers := _unlisted_in(pattern)):
-        integers_counted[variable] = words.cells.things[cells[0]][0], integers
+    if words.has_unlisted and variable not in integers_counted:
+        integers_counted[variable] = _unlisted_in(pattern)
     changed = sorted({who for who, cell in writes if cell in cells})
     growth = sum(matches(who, pattern, writes) - matches(who, pattern, {}) for who in changed)
     known = [SELF] + [who for who, record in step.before.items() if all(cell in record for cell in cells)]

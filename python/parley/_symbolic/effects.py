@@ -12,6 +12,7 @@ from ..node import Node
 from ..values import Signed, _signed
 from .certificates import Received
 from .ids import Forwarder, id_of, who_of
+from .integers import Unlisted
 from .numbers import at_least_zero
 from .plain import (
     MOST_VALUES,
@@ -132,6 +133,9 @@ def _as_given(codec: Any, value: object) -> Any:
 
 def _timer_number(node: Node, timer: object) -> int:
     use_key(("the timers",), timer := _as_given(node._parley_schema.timer, timer))
+    for part in walk(timer):
+        if isinstance(part, Unlisted):  # arming it with another integer leaves this one armed
+            part.require_neighbours(2)
     return words.timers.number(key_of(timer), copy.deepcopy(timer), lambda: "" if timer == () else text_of(timer))
 
 

@@ -34,8 +34,8 @@ def name_now(slot: Name) -> Name:
 class Shape:
     """The type of a tally. A slot is a field, or a key of a dict of tallies."""
 
-    def __init__(self, cls: Any, detail: Any = None, inner: "Shape | None" = None) -> None:
-        self.cls, self.detail, self.inner = cls, detail, inner
+    def __init__(self, cls: Any, detail: Any = None, inner: "Shape | None" = None, has_nat_keys: bool = False) -> None:
+        self.cls, self.detail, self.inner, self.has_nat_keys = cls, detail, inner, has_nat_keys
 
     def read(self, slot: Name) -> Any:
         name = name_now(slot)
@@ -129,6 +129,7 @@ class Keyed(Symbolic):
     def __init__(self, name: Name, shape: Shape) -> None:
         assert shape.inner
         self._name, self._class, self._inner = name, shape.detail, shape.inner
+        self._has_nat_keys = shape.has_nat_keys
 
     def _slot(self, key: object) -> Name:
         use_key(self._name, key)
@@ -148,7 +149,9 @@ class Keyed(Symbolic):
                 step.views.pop(name_now(slot), None)
         return slot in step.keys
 
-    def _create(self, key: object) -> Name:
+    def _create(self, key: Any) -> Name:
+        if self._has_nat_keys and key < 0:
+            raise OverflowError
         words.learn_key(self._name, key)
         if (slot := self._slot(key)) not in step.keys and step.for_all:  # the element may have no member
             words.learn_may_be_empty(slot[0])
@@ -261,7 +264,7 @@ def shape_of(hint: Any, counts: bool, gathers: bool, bound: dict[Any, Any]) -> S
         return Shape(Votes, arguments[1])
     if cls in _DICTS and arguments:
         inner = shape_of(int if cls is collections.Counter else arguments[1], counts, gathers, bound)
-        return Shape(Keyed, cls, inner) if inner else None
+        return Shape(Keyed, cls, inner, "nat" in marks_of(arguments[0])) if inner else None
     return None
 
 

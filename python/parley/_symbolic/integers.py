@@ -137,9 +137,15 @@ class Unlisted(Computed):
         """The numbers of its range."""
         return _stand_ins(words.sorts[self.field], *self._range())
 
-    def is_among_all(self, shown: set[int]) -> bool:
-        """Whether these numbers leave none for a further integer of its range."""
-        return not self.is_exact() and len(self.stand_ins()) > 1 and shown.issuperset(self.stand_ins())
+    def may_be_negative(self) -> bool:
+        return not self.is_exact() and self._range()[0] < 0
+
+    def divide_at_zero(self) -> None:
+        self._divide(0, operator.lt)
+
+    def is_last(self) -> bool:
+        """Among several of its range. It then also stands for all further ones (splits.py)."""
+        return not self.is_exact() and self.stand_ins()[1:][-1:] == [self.number]
 
     def is_beside(self, other: "Unlisted") -> bool:
         return other.field in words.sorts[self.field].fields and other.number in self.stand_ins()
@@ -181,6 +187,8 @@ class Unlisted(Computed):
             _join(self.field, other.field)
             if self.is_beside(other):
                 self._meet(other)
+                if relation is not operator.eq:
+                    words.learn(words.orders_unlisted, True)
             if self.number != other.number:
                 return relation(self.number, other.number)
             return relation is operator.eq or step.fork([False, True])

@@ -29,17 +29,29 @@ class _Lookup:
 
     def _may_be_further(self, key: object) -> bool:
         """A container may take in more integers than a proof lists. A test that comes round again finds it added."""
+        if not (lasts := [part for part in walk(key) if isinstance(part, Unlisted) and part.is_last()]):
+            return False
         held = {part.number for part in walk(list(self._whole)) if isinstance(part, Unlisted)}
-        tests = {(one.holder, current_place()) for one in walk(key) if type(one) is Unlisted and one.is_among_all(held)}
+        tests = {(one.holder, current_place()) for one in lasts if held.issuperset(one.stand_ins())}
         is_new = not tests <= step.missed
         step.missed |= tests
         return is_new
 
     def __getitem__(self, key: object) -> Any:
         step.hashed_keys.append(key)
+        if not hasattr(whole := self._whole, "__missing__") or key in self:
+            return whole[key]
         # A loop over a tally also runs for elements that have no member.
-        if key not in self._whole and type(self._whole) is collections.defaultdict:
+        if type(whole) is collections.defaultdict:
             step.change()
+        return whole.__missing__(key)
+
+    def get(self, key: object, default: object = None) -> Any:
+        return self._whole[key] if key in self else default
+
+    def setdefault(self, key: object, default: object = None) -> Any:
+        if key not in self:
+            self._whole[key] = default
         return self._whole[key]
 
     def __setitem__(self, key: object, value: object) -> None:

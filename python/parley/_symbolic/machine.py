@@ -21,7 +21,7 @@ from .lookups import compare_hashed
 from .numbers import N, T
 from .plain import as_decoded, key_of, settled, walk, with_holders
 from .rewrite import gathering_fields
-from .splits import with_new_outcomes
+from .splits import ORDER, RENAMED, order_after, telling
 from .step import NotFollowed, Symbolic, place_in, refuse, shown, step
 from .words import ABSENT, ANONYMOUS, SELF, Numbering, words
 
@@ -109,6 +109,8 @@ class Machine:
         declared = schema.roles[0].cls.monitor
         bound = dict(zip(getattr(get_origin(declared), "__parameters__", ()), get_args(declared)))
         self._monitor = Part(schema.monitor, "monitor ", bound)
+        # The engine demands that a uniform monitor fails alike in all its states.
+        self._may_rename = not schema.describe()["uniform"]
         self._controls = Numbering()
 
     def begin(self) -> None:
@@ -138,7 +140,7 @@ class Machine:
             scripts += step.other_scripts
             if len(found) + len(split) > _MOST_PATHS:
                 refuse(f"a handler has more than {_MOST_PATHS} paths; test only the tallies that the message changes")
-        return found + with_new_outcomes(split, found)
+        return found + telling(split, found)
 
     def _follow(self, part: Part, before: Control, kind: int, item: int) -> dict[str, Any] | None:
         if before is _OUTSIDE:
@@ -151,6 +153,8 @@ class Machine:
         try:
             built = part.layout.build(self._constants, {0: b""}, None)
             built._parley_values.update({"id": id_of(SELF)} if kind < MONITOR_START else {})
+            if kind == PROPERTY and before.fields.get(ORDER) == RENAMED and not self._is_safety(item):
+                return None
             if self._run(part, built, kind, item) is True and kind == PROPERTY and not step.problem:
                 compare_hashed()
                 return None
@@ -161,6 +165,8 @@ class Machine:
                 fields = part.forget_fields() if step.effects else {}
             else:
                 fields = self._fields_after(part, built, kind)
+                if kind == OUTPUT and self._may_rename:
+                    fields |= order_after(before.fields, list(walk(words.outputs.things[item])))
                 control = self._control_after(part, before.fields | fields if kind >= MONITOR_START else {})
             compare_hashed()
             if ending == RETURNS:
@@ -179,6 +185,9 @@ class Machine:
             ending, problem = NOT_FOLLOWED, step.problem
         cells = {part.cell_of(name): entry for name, entry in fields.items() if kind < MONITOR_START}
         return _describe_path(ending, control, problem, cells)
+
+    def _is_safety(self, item: int) -> bool:
+        return bool(self._schema.properties[item]["kind"] == "always")
 
     @staticmethod
     def _hooks(part: Part) -> set[str]:
@@ -222,6 +231,8 @@ class Machine:
             if symbolic == {Unlisted}:
                 fields[name] = part.contents.number((key_of(value := as_decoded(field.codec, value)),), (value,))
             elif symbolic:
+                if "nat" in marks_of(part.hints[name]) and value < 0:
+                    raise OverflowError
                 key = key_of(value := settled(value), True)
                 if "sorted" in marks_of(part.hints[name]):
                     refuse(f"{name} is Sorted and holds certificates or thresholds; leave Sorted out")

@@ -139,6 +139,12 @@ def as_decoded(codec: Any, value: Any) -> Any:
     if not numbers:
         return codec.load_plain(codec.plain(value))
     data = codec.plain(_with_integers(value, lambda one: numbers.get(key_of(one), one)))
+    for key, number in numbers.items():
+        if unlisted[number].may_be_negative():
+            try:
+                codec.plain(_with_integers(value, lambda one: (numbers | {key: -1}).get(key_of(one), one)))  # noqa: B023
+            except OverflowError:  # it is a Nat
+                unlisted[number].divide_at_zero()
     return _with_integers(codec.load_plain(data), lambda one: unlisted.get(one, one))
 
 
@@ -210,6 +216,9 @@ def values_of(
     cls, arguments = get_origin(hint), get_args(hint)
     if hint is int or "nat" in marks_of(hint):
         numbered = [(one if type(one) is int else one.number, one) for one in integers_for(prefix + field, not prefix)]
+        for _, one in numbered if hint is not int else ():
+            if isinstance(one, Unlisted):
+                one.divide_at_zero()
         numbered = [(number, one) for number, one in numbered if number >= 0 or hint is int]
         words.in_messages.update(number for number, _ in numbered if not prefix)
         return [one for _, one in numbered]

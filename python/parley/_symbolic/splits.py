@@ -1,7 +1,8 @@
 """Votes may be split among more integers than a proof lists, so that none reaches a threshold.
 
-That shows only in a step that looks at the counts of all unlisted integers of a range. There, a count that has reached
-its threshold may also stand for several that have not.
+The last unlisted integer of a range therefore stands for all further ones: when its count has reached a threshold,
+theirs may not have. No progress follows from that count. It need not, since the code treats the unlisted integers of a
+range alike, and so the first one can stand for whichever is emitted first.
 """
 
 from typing import Any
@@ -10,35 +11,38 @@ from .integers import Unlisted
 from .step import step
 from .words import COUNTER, Constraint, words
 
-# By counter: its field, and the unlisted integers for which it counts.
-integers_counted: dict[int, tuple[str, list[Unlisted]]] = {}
+integers_counted: dict[int, list[Unlisted]] = {}  # by counter
+
+# An entry among the monitor's fields, with its values. A renamed run has a twin that emits the first integer first.
+ORDER, IN_ORDER, RENAMED = "the order of outputs", 1, 2
 
 
 def after_split(constraint: Constraint, is_true: bool) -> bool:
     """The result of a comparison of counts, as the code has written it."""
     terms, constant = constraint
-    counts = [term for term in terms if term[0] in integers_counted]
+    counts = [term for term in terms if words.variables.things[term[0]] == COUNTER]
     tests_for_members = len(terms) == 1 and constant in (0, -1)
-    is_total = len(counts) > 1 and len({factor for _, factor in counts}) == 1
-    if not counts or tests_for_members or is_total:
+    if len(counts) != 1 or tests_for_members or is_true != (counts[0][1] > 0):
         return is_true
-    are_all_counted = False
-    for variable, _ in counts:
-        field, integers = integers_counted[variable]
-        (counted := step.counted.setdefault(field, set())).update(one.number for one in integers)
-        are_all_counted |= any(one.is_among_all(counted) for one in integers)
-    is_threshold = sum(words.variables.things[variable] == COUNTER for variable, _ in terms) == 1
-    if not (are_all_counted and is_threshold) or is_true != (counts[0][1] > 0):
+    if not any(one.is_last() for one in integers_counted.get(counts[0][0], ())):
         return is_true
     step.is_split = step.is_split or step.fork([False, True])
     return is_true != step.is_split
 
 
-def with_new_outcomes(split: list[dict[str, Any]], others: list[dict[str, Any]]) -> list[dict[str, Any]]:
-    """The listed integers show the rest, and with conditions from which progress can be proved."""
+def telling(split: list[dict[str, Any]], others: list[dict[str, Any]]) -> list[dict[str, Any]]:
+    """Those that wait, or that act as no other path does. A test for `count == quorum` must not succeed twice."""
 
     def outcome(path: dict[str, Any]) -> object:
         return path["effects"], sorted(path["own"]), path["control"], path["ending"]
 
     known = list(map(outcome, others)) if split else []
-    return [path for path in split if outcome(path) not in known]
+    return [path for path in split if not path["effects"] or outcome(path) not in known]
+
+
+def order_after(fields: dict[str, int], parts: list[Any]) -> dict[str, int]:
+    """What the monitor notes of an output with these parts."""
+    unlisted = [part for part in parts if isinstance(part, Unlisted) and not part.is_exact()]
+    if ORDER in fields or not unlisted or words.orders_unlisted:
+        return {}
+    return {ORDER: RENAMED if unlisted[0].is_last() else IN_ORDER}

@@ -83,8 +83,7 @@ class Step:
         self.holders: set[object] = set()  # the places in which this step has found unlisted integers
         self.compared: dict[object, Any] = {}  # by holder, those that it has compared with each other
         self.missed: set[object] = set()  # the lookups of them that have gone both ways
-        self.counted: dict[Any, set[int]] = {}  # by field, those whose counts it has compared (splits.py)
-        self.is_split = False
+        self.is_split = False  # see splits.py
         self.place: tuple[str, int] | None = None
         self.problem = ""
 

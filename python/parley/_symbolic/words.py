@@ -65,6 +65,7 @@ class Words:
         self.quorums: list[Any] = []  # for which certificates in messages are tested
         self.keys: dict[Name, list[Any]] = {}  # that a dict of tallies has had
         self.may_be_empty: set[str] = set()  # the fields in which a key may have an empty tally
+        self.orders_unlisted: list[bool] = []  # not empty if the code orders two unlisted integers of one range
 
         # What the paths so far rely on.
         self.listed: set[Name] = set()

@@ -16,7 +16,7 @@ from variants import VARIANTS
 HERE = Path(__file__).resolve().parent
 STARTER = ROOT / "examples/python/starter/starter.py"
 SAMPLE = ("bracha", "certified_small", "majority", "counter", "output_at_the_bounds", "length_of_a_generator", "sender == 5")
-SAMPLE += ("last_of_a_range", "value_above_n", "constant_among_values", "arithmetic_in_a_range")
+SAMPLE += ("last_of_a_range", "value_above_n", "constant_among_values", "arithmetic_in_a_range", "two_further_values")
 BEFORE_QUORUM = "        # Two quorums"
 
 # Each line lets the starter deliver too early, in a way that a careless abstraction would not see.
@@ -110,7 +110,14 @@ class Handlers(Case):
 
     def test_messages_get_the_integers_that_the_code_tests_for(self):
         self.deliver_early_if("echo.value == 77")
-        self.assertEqual(self.parley(1, "verify echo.py", "the integers 0, 1, 77")["agreement"], "violated")
+        self.assertEqual(self.parley(1, "verify echo.py", "the integers 0, 1, 2, 77")["agreement"], "violated")
+
+    def test_progress_does_not_follow_from_the_few_integers_that_are_listed(self):
+        # Among 5t + 1 echoes of up to five values, one has t + 1. A Byzantine sender can hand out more.
+        self.write("echo.py", (HERE / "protocols/plurality.py").read_text())
+        self.assertNotEqual(self.parley((1, 3), "verify echo.py --spec termination")["termination"], "holds")
+        self.edit("echo.py", "if sender == 0 and", "if sender == 0 and 0 <= announce.value < 3 and")
+        self.parley(0, "verify echo.py --spec termination")
 
     def test_a_monitor_may_count_processes(self):
         monitor = (
@@ -135,7 +142,7 @@ class Handlers(Case):
         self.parley(3, "verify echo.py", "hidden state")
 
     def test_the_scope_the_page_and_the_saved_automaton(self):
-        self.parley(0, "verify echo.py --set parameters/value=7", "n > 3t", "the integers 0, 1, 7", "not checked: delivery")
+        self.parley(0, "verify echo.py --set parameters/value=7", "n > 3t", "the integers 0, 1, 2, 7", "not checked: delivery")
         page = (self.folder / "out/verify-echo.html").read_text()
         links = set(re.findall(r'href="#([\w-]+)"', page))
         self.assertIn("file0-line39", links)  # self.emit(value)

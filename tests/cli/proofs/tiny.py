@@ -6,7 +6,7 @@ Every process broadcasts Ping(0). A process emits if its handler sets `bad`, and
 import textwrap
 
 TEMPLATE = """\
-import collections, logging
+import collections, enum, fractions, logging, types
 from parley import *
 
 class Quiet(Monitor):
@@ -30,6 +30,23 @@ class Ping:
 @message
 class Pong:
     pass
+
+@message
+class Pair:
+    values: tuple[int, int]
+
+@message
+class Natural:
+    value: Nat
+
+class Lenient(enum.Enum):
+    OTHER, SEVEN = 0, 7
+
+    @classmethod
+    def _missing_(cls, value):
+        return cls.OTHER
+
+TABLE, SEVEN = types.MappingProxyType({{7: True}}), fractions.Fraction(7)
 
 class Tiny(Node):
     monitor = Quiet
@@ -55,6 +72,7 @@ BOUNDED = "view: int\ndef within_bounds(self):\n    return self.view < 1"
 VOTES = "votes: dict[Id, int]"
 LARGE = "bad = self.t > 1 and "  # so that the runs after a proof do not show it
 ON_PONG = "\ndef on_pong(self, sender, pong: Pong):\n    self.emit(0)"
+ON_PAIR = "def on_pair(self, sender, pair: Pair):\n    one, two = pair.values\n    if self.t > 1 and {}:\n        self.emit(0)"
 
 # A name, the property, the members and the handler.
 RIGHT = [
@@ -68,6 +86,7 @@ RIGHT = [
     ("sum_of_bits", "quiet", VOTES, "if value in (0, 1):\n    self.votes[sender] = value\nbad = sum(self.votes.values()) > self.t"),
     ("leader_of_any_view", "quiet", "", "bad = sender == value % self.n and value == 0 and sender != 0"),
     ("logged_text", "quiet", SEEN, ADD + "logging.info(f'{sender} sends {value}, which makes {len(self.seen)}')"),
+    ("most_common_value", "quiet", VOTES, "self.votes[sender] = value\nbest, count = collections.Counter(self.votes.values()).most_common(1)[0]\nbad = count > self.t and best != 0"),
     ("all_correct_others", "loud", SEEN, ADD + "bad = len(self.seen) >= self.n - self.t - 1"),
     ("all_that_stay_up", "loud", SEEN + CRASHES, ADD + "bad = len(self.seen) >= self.n - self.t - 1"),
 ]
@@ -112,6 +131,21 @@ FLAWED = [
     ("constant_among_votes", "quiet", VOTES, "self.votes[sender] = value\n" + LARGE + "9 in self.votes.values()"),
     ("three_values", "quiet", "values: set[int]", "self.values.add(value)\n" + LARGE + "len(self.values) > 2"),
     ("two_large_values", "quiet", "last: int", LARGE + "min(value, self.last) > 5 and value != self.last\nself.last = value"),
+    ("two_further_values", "quiet", ON_PAIR.format("one not in (0, 1) and two not in (0, 1) and one != two"), ""),
+    ("further_values_in_tuples", "quiet", ON_PAIR.format("one > 1 and two > 1 and (one,) != (two,)"), ""),
+    ("three_further_values", "quiet", "a: int\nb: int", "if value not in (0, 1):\n    " + LARGE + "self.b != 0 and value != self.a != self.b != value\n    self.a, self.b = value, self.a"),
+    ("ever_new_values", "quiet", "known: dict[int, bool]\nlevel: int", "if not self.known.get(value) and self.level < 5:\n    self.known[value] = True\n    self.level += 1\n    self.broadcast(Ping(0))\n" + LARGE + "self.level == 5"),
+    ("split_votes", "quiet", VOTES, "self.votes[sender] = value\nbad = len(self.votes) > 8 and max(collections.Counter(self.votes.values()).values()) < 2"),
+    ("residues_of_votes", "quiet", VOTES, "self.votes[sender] = value\n" + LARGE + "0 < sum(1 for one in self.votes.values() if one > 5 and one % 2) < sum(1 for one in self.votes.values() if one > 5)"),
+    ("value_in_a_mapping", "quiet", "", LARGE + "value in TABLE"),
+    ("value_of_an_enum", "quiet", "", LARGE + "Lenient(value) == Lenient.SEVEN"),
+    ("value_of_a_fraction", "quiet", "", LARGE + "value == SEVEN"),
+    ("set_and_range", "quiet", "", LARGE + "not {value}.isdisjoint(range(5, 7))"),
+    ("negative_in_a_field", "quiet", "last: Nat", "if self.t > 1:\n    self.last = value"),
+    ("negative_in_a_message", "quiet", "def on_natural(self, sender, natural: Natural):\n    pass", "if self.t > 1:\n    self.broadcast(Natural(value))"),
+    ("negative_key", "quiet", "by: collections.defaultdict[Nat, set[Id]]", "if self.t > 1:\n    self.by[value].add(sender)"),
+    ("negative_threshold", "quiet", "spare: Nat", "self.spare = 1 - self.t"),
+    ("timer_of_a_value", "loud", "on: bool\ndef on_timer(self, which: int):\n    self.emit(0)", "if not self.on:\n    self.on = True\n    self.set_timer(5, 7)\nif self.t > 1:\n    self.cancel_timer(value)"),
     ("key_of_no_member", "quiet", VOTES + "\nd: collections.defaultdict[int, bool]", "sum(1 for one in self.votes.values() if self.d[one])\n" + LARGE + "not self.d"),
     ("tally_of_no_member", "quiet", VOTES + "\n" + KEYED, "any(len(self.by[one]) > self.t for one in self.votes.values())\n" + LARGE + "1 not in self.by"),
     ("iterator_in_a_loop", "quiet", VOTES, "once = iter([1])\nself.votes[sender] = value\n" + LARGE + "sum(1 for _ in self.votes.values() for _ in once) == 1 < len(self.votes)"),
