@@ -10,7 +10,8 @@ import logging
 import math
 import sys
 import types
-from collections.abc import Callable, Iterator, Set, ValuesView
+from collections.abc import Callable, Iterator, ValuesView
+from collections.abc import Set as AbstractSet
 from typing import Any
 
 from .._declared import is_record
@@ -125,7 +126,7 @@ def call(function: Any, /, *arguments: Any, **named: Any) -> Any:
             return _of_bag(function, first, arguments[1:], named)
     if words.has_unlisted:
         searched(owner, *arguments)
-        if isinstance(owner, Set) and function.__name__ not in ("add", "discard", "remove"):
+        if isinstance(owner, AbstractSet) and function.__name__ not in ("add", "discard", "remove"):
             step.hashed_keys += (arguments := tuple(map(list, arguments)))
         elif isinstance(owner, HASHED):
             step.hashed_keys += arguments[:1]

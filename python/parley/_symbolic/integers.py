@@ -17,7 +17,7 @@ from .step import Symbolic, refuse, step
 from .words import Sort, words
 
 # Of one field. Each multiplies the messages and the locations.
-_MOST_INTEGERS = 6
+_MOST_INTEGERS = 8
 
 
 def sort_of(field: str, is_open: bool = False) -> Sort:

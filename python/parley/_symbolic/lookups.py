@@ -4,7 +4,8 @@ Rewritten code therefore notes the keys of those that it uses, and the end of th
 """
 
 import collections
-from collections.abc import Mapping, Set
+from collections.abc import Mapping
+from collections.abc import Set as AbstractSet
 from typing import Any
 
 from .integers import Computed, Unlisted
@@ -12,7 +13,7 @@ from .plain import walk
 from .step import current_place, step
 from .words import words
 
-HASHED = (Set, Mapping)
+HASHED = (AbstractSet, Mapping)
 
 
 class _Lookup:
