@@ -28,7 +28,7 @@ from .words import ABSENT, ANONYMOUS, SELF, Numbering, words
 START, TIMER, MESSAGE, MONITOR_START, OUTPUT, PROPERTY = range(6)
 RETURNS, LEAVES_BOUNDS, THROWS, NOT_FOLLOWED = range(4)
 
-_MOST_PATHS = 2000  # for one input
+_MOST_PATHS = 8000  # for one input
 
 
 class Control(NamedTuple):

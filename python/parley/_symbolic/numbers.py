@@ -89,7 +89,7 @@ class Number(Symbolic):
             return is_true
         written = at_least_zero({key: value for key, value in self.terms.items() if key != GROWTH}, is_strict)
         words.comparisons.add(written)
-        return after_split(written, is_true)
+        return after_split(self, written, is_true, is_strict)
 
     def _exceeds(self, other: object, is_strict: bool) -> Any:
         if isinstance(other, Symbolic) and not isinstance(other, Number):

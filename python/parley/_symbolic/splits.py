@@ -17,17 +17,26 @@ integers_counted: dict[int, list[Unlisted]] = {}  # by counter
 ORDER, IN_ORDER, RENAMED = "the order of outputs", 1, 2
 
 
-def after_split(constraint: Constraint, is_true: bool) -> bool:
-    """The result of a comparison of counts, as the code has written it."""
-    terms, constant = constraint
-    counts = [term for term in terms if words.variables.things[term[0]] == COUNTER]
+def after_split(difference: Any, written: Constraint, is_true: bool, is_strict: bool) -> bool:
+    """Whether the difference is positive. `is_true` says so for the listed integers alone."""
+    terms, constant = written
+    counts = [variable for variable, _ in terms if words.variables.things[variable] == COUNTER]
+    larger = [one for one in counts if (difference.terms[one] > 0) == is_true]
     tests_for_members = len(terms) == 1 and constant in (0, -1)
-    if len(counts) != 1 or tests_for_members or is_true != (counts[0][1] > 0):
+    if len(larger) != 1 or tests_for_members or not any(one.is_last() for one in integers_counted.get(larger[0], ())):
         return is_true
-    if not any(one.is_last() for one in integers_counted.get(counts[0][0], ())):
+    factor, leads = difference.terms[larger[0]], step.leads.setdefault(larger[0], [])
+    if len(counts) > 1:
+        if len(terms) == 2 and sorted(difference.terms[one] for one in counts) == [-1, 1]:
+            leads.append(difference * int(factor))
         return is_true
-    step.is_split = step.is_split or step.fork([False, True])
-    return is_true != step.is_split
+    if not (step.is_split or step.fork([False, True])):
+        return is_true
+    # It may be the result of max(), which is no less than the other counts.
+    if any((difference - lead * int(factor))._is_positive(is_strict) == is_true for lead in leads if factor == int(factor)):
+        return is_true
+    step.is_split = True
+    return not is_true
 
 
 def telling(split: list[dict[str, Any]], others: list[dict[str, Any]]) -> list[dict[str, Any]]:

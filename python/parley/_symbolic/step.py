@@ -73,6 +73,7 @@ class Step:
         self.created: set[Name] = set()  # those of them that may have an empty tally
         self.missing: set[Name] = set()
         self.views: dict[Name, Any] = {}
+        self.orders: dict[int, tuple[object, Writes, list[Any]]] = {}  # in which a tally has shown its values
         self.fresh: object = None  # a container to which the code has no other reference
 
         self.effects: list[tuple[int, int, int]] = []
@@ -84,6 +85,7 @@ class Step:
         self.compared: dict[object, Any] = {}  # by holder, those that it has compared with each other
         self.missed: set[object] = set()  # the lookups of them that have gone both ways
         self.is_split = False  # see splits.py
+        self.leads: dict[int, list[Any]] = {}  # by counter, its differences to the counts that it has reached
         self.place: tuple[str, int] | None = None
         self.problem = ""
 

@@ -109,7 +109,20 @@ class Bag(Symbolic):
         """Its distinct elements. `is_ordered` asks for every order of them."""
         distinct = {key_of(element): element for element, _ in self.rows}
         found = [element for element in distinct.values() if element in self]
-        return list(step.fork(list(itertools.permutations(found)))) if is_ordered else found
+        if not is_ordered:
+            return found
+        first = self._known_order()
+        rest = [one for one in found if key_of(one) not in map(key_of, first)]
+        order = [*first, *step.fork(list(itertools.permutations(rest)))]
+        if self._owner is not None:
+            step.orders[id(self._owner)] = self._owner, self.copied_writes(), order
+        return order
+
+    def _known_order(self) -> list[Any]:
+        """The values of a dict keep their order while it only grows."""
+        _, before, order = step.orders.get(id(self._owner), (None, {}, []))
+        changed = [key for key, entry in self.copied_writes().items() if before.get(key) != entry]
+        return order if order and all(entry_of(*key, before) == ABSENT for key in changed) else []
 
 
 class Listed(Bag):
