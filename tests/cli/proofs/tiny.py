@@ -135,7 +135,7 @@ FLAWED = [
     ("further_values_in_tuples", "quiet", ON_PAIR.format("one > 1 and two > 1 and (one,) != (two,)"), ""),
     ("three_further_values", "quiet", "a: int\nb: int", "if value not in (0, 1):\n    " + LARGE + "self.b != 0 and value != self.a != self.b != value\n    self.a, self.b = value, self.a"),
     ("ever_new_values", "quiet", "known: dict[int, bool]\nlevel: int", "if not self.known.get(value) and self.level < 5:\n    self.known[value] = True\n    self.level += 1\n    self.broadcast(Ping(0))\n" + LARGE + "self.level == 5"),
-    ("split_votes", "quiet", VOTES, "self.votes[sender] = value\nbad = len(self.votes) > 8 and max(collections.Counter(self.votes.values()).values()) < 2"),
+    ("split_votes", "quiet", SEEN + "\n" + KEYED, "if value in (0, 1) or sender in self.seen:\n    return\n" + ADD + "self.by[value].add(sender)\nbad = len(self.seen) > 2 and all(len(one) < 2 for one in self.by.values())"),
     ("residues_of_votes", "quiet", VOTES, "self.votes[sender] = value\n" + LARGE + "0 < sum(1 for one in self.votes.values() if one > 5 and one % 2) < sum(1 for one in self.votes.values() if one > 5)"),
     ("value_in_a_mapping", "quiet", "", LARGE + "value in TABLE"),
     ("value_of_an_enum", "quiet", "", LARGE + "Lenient(value) == Lenient.SEVEN"),
