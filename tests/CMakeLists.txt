@@ -111,6 +111,7 @@ parley_released_program(api_0_6 Parley::parley compat/api/release_0_6.cpp)
 target_link_libraries(api_0_6 PRIVATE ${libraries_protocols/broadcast/bracha})
 parley_released_program(api_0_7 Parley::parley compat/api/release_0_7.cpp)
 target_link_libraries(api_0_7 PRIVATE ${libraries_protocols/broadcast/bracha})
+parley_released_program(api_0_8 Parley::parley compat/api/release_0_8.cpp)
 # The distribution's interpreter comes first: it is the one that has python3-jsonschema.
 find_program(PARLEY_PYTHON python3 HINTS /usr/bin)
 set(arguments_specs ${PROJECT_BINARY_DIR}/quint/node_modules/.bin/quint -v)
@@ -203,7 +204,7 @@ foreach(name kinds mistakes)
 endforeach()
 parley_add_test(cli/byzantine_nodes NEEDS parley module_part_foreign module_part_scenarios module_part_code COMMAND
                 ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/python/byzantine_nodes_test.py $<TARGET_FILE:parley>)
-foreach(name chain commitments deadlines faults figures files routing)
+foreach(name chain commitments deadlines faults figures files paths routing)
   parley_add_test(cli/payments/${name} NEEDS parley module_lightning_network module_lightning_routed
                   probe_lightning_network probe_lightning_routed module_part_scenarios module_part_code
                   COMMAND ${PARLEY_PYTHON} ${CMAKE_CURRENT_SOURCE_DIR}/cli/payments/${name}_test.py $<TARGET_FILE:parley>)
@@ -254,9 +255,11 @@ parley_mark_tests("cli/(docs|scenarios|smoke)|docs/(tutorial|foreign|histories|t
 # What a test's text does not tell about its needs.
 parley_mark_tests("cli/schema|docs/(protocols|studies)|targets/compiled/(hot_loops|source)" LABELS parley_dist)
 parley_mark_tests("docs/(applications|histories)|cli/smoke" LABELS module_part_stores)
+parley_mark_tests("docs/applications|cli/(smoke|kits/(go|rust))" LABELS module_part_hosts)
 parley_mark_tests("docs/(histories|transactions)|cli/(smoke|server.*)" LABELS module_part_histories)
 parley_mark_tests("docs/(applications|deploy)" LABELS module_raft)
 parley_mark_tests(cli/front_page LABELS property_test module_part_hosted module_part_derive)
+parley_mark_tests(cli/python/kernels LABELS parley_library)
 parley_mark_tests(docs/python LABELS module_part_hosted)
 parley_mark_tests("docs/(explore|handler-proofs)" LABELS module_part_hosted module_part_derive)
 parley_mark_tests(docs/tutorial LABELS module_part_derive)

@@ -97,7 +97,7 @@ void* take_fingerprint(void* /*unused*/) {
   if (node.threads.size() > 1 || node.threads.front().awaited != &node.inbox) return nullptr;
   if (const std::optional<std::string> own = node.adapter->fingerprint()) {
     std::string all = *own + (node.disk != nullptr ? node.disk->fingerprint() : node.durable);
-    put_all(all, std::tie(node.entropy, node.earlier_starts, node.writes));
+    put_all(all, std::tie(node.entropy, node.seeded, node.earlier_starts, node.writes));
     node.fingerprint = encoding_of(digest_of(all));
   }
   return nullptr;
@@ -122,10 +122,12 @@ void take_step(Node& node, const Request& input, bool is_new, bool shows_state) 
   ++node.steps;
   if (is_new) forget_coverage();
   if (is_new && is_debugged) std::raise(SIGTRAP);
+  restore_globals(node.globals);
   take_input(node, input);
   run_threads();
   node.fingerprint.clear();
   if (!step.has_failed && node.adapter != nullptr && run_view(&take_view) && shows_state) run_view(&take_fingerprint);
+  save_globals(node.globals);
   if (step.has_failed) return;
   const std::string state = shows_state ? node.view + encoding_of(node.fingerprint) : "";
   add_item(Item::kChecksums, step.checksum, checksum_of(0, state));

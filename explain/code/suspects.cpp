@@ -26,6 +26,9 @@ constexpr double kUnreachedWeight = 1.8;
 constexpr double kLatenessWeight = 2.2;  // of its first step
 constexpr double kTestsWeight = 0.7;     // times the logarithm of its tests
 constexpr double kDispatchWeight = -1.1;
+// In Python, helpers of one line run in most steps, and inherit the evidence against their callers. This weight is
+// fitted to bench/python_suspects.py.
+constexpr double kUntriedWeight = 0.5;  // times the logarithm of its lines per step in which it ran
 
 // These only choose the line and the condition that are shown for a function.
 constexpr double kConditionCost = 0.02;
@@ -145,7 +148,6 @@ bool concerns_durable(const Script& script, PropertySet broken) {
 
 void weigh_decisive_step(const Script& script, const RunCode& code, std::size_t step, Candidates& candidates) {
   const auto message = default_value<Erased::Message>(script.config.honest);
-  weigh_clues(kUnsavedWeight, lost_writers(code, step), candidates);
   weigh_clues(kChecksLieWeight, checks_of_lie(code, step, *message.ref().type), candidates);
   weigh_clues(kDecisiveSliceWeight, slice_back(code, decisive_origins(code, step)), candidates);
 }
@@ -156,6 +158,11 @@ double score_of(const Candidate& candidate, const RunCode& code, const ObservedR
   score += kLatenessWeight * static_cast<double>(candidate.first_step) / static_cast<double>(run.steps.size());
   score += kTestsWeight * std::log1p(code.words(function).tests + (code.is_rule(function) ? 1 : 0));
   if (only_dispatches(code.words(function))) score += kDispatchWeight;
+  if (const SourceFunction& source = code.source(function); source.file.ends_with(".py")) {
+    double steps = 0;
+    for (std::size_t at = 0; at < run.steps.size(); ++at) steps += code.path(at).contains(function) ? 1 : 0;
+    score += kUntriedWeight * std::log(static_cast<double>(source.lines.size()) / std::max(steps, 1.0));
+  }
   return score;
 }
 
@@ -203,6 +210,11 @@ void rank_suspects(Script script, RunRecord record, Symptom symptom, std::size_t
     weigh_clues(kUnsavedWeight, unsaved_writers(code, report.breaking), candidates);
   if (const std::optional<std::size_t> step = find_decisive_step(script, symptom, kUnobservedSpeedup * budget))
     weigh_decisive_step(script, code, *step, candidates);
+  // Shrinking has left only the crashes that matter, although the run may need further faults after one.
+  Clues lost;
+  for (std::size_t step = 0; step < run.steps.size(); ++step)
+    std::ranges::move(lost_writers(code, step), std::back_inserter(lost));
+  weigh_clues(kUnsavedWeight, std::move(lost), candidates);
   weigh_clues(kReadsLieWeight, readers_of_lies(code), candidates);
   if (symptom.eventually.empty() || !run.broken_invariants.empty()) {
     weigh_clues(kViolationSliceWeight, slice_back(code, violation_origins(code, report.breaking)), candidates);

@@ -19,19 +19,28 @@ Codec described(PyObject* pure) {
   for (Py_ssize_t at = 0; at < size_of(details); ++at) codec.details.push_back(tuple_item(details, at).release());
   codec.is_claimed = is_true(attribute(shape, "is_claimed"_py));
   codec.is_copied = attribute(pure, "copy"_py) != none();
-  codec.kept = kept("kept"_py);
+  codec.kept = &table_in(kept("kept"_py));
   if (const Ref tag = attribute(pure, "tag"_py); type_of(tag) == &PyTuple_Type)
     codec.body_class = tuple_item(tag, 1).release();
   if ((codec.kind == Kind::kRecord || codec.kind == Kind::kNamedTuple) && !codec.is_copied) {
-    codec.by_address = kept("by_address"_py);
+    codec.by_address = &table_in(kept("by_address"_py));
     codec.by_definition = kept("_by_definition"_py);
     codec.define_head = bytes_in(attribute(pure, "_head"_py));
   }
   if (codec.is_container()) {
-    codec.entries = kept("_entries"_py);
+    codec.entries = &table_in(kept("_entries"_py));
     codec.make = kept("_make"_py);
   }
   return codec;
+}
+
+// Asking for an object's dict makes one, and slows its attributes down. Null unless it has none yet, and holds as many
+// values as it should, which is all that the pure code asks of a frozen one.
+Ref inline_fields_of(const Codec& codec, PyObject* value) {
+  Py_ssize_t count = 0;
+  const auto is_no_dict = [&](PyObject* one) { return ++count, type_of(one) != &PyDict_Type; };
+  if (!all_referents(value, is_no_dict) || count != codec.size() + 1) return {};  // the class is one of them
+  return tuple_of(codec.size(), [&](Py_ssize_t index) { return attribute(value, codec.detail(index)); });
 }
 
 }  // namespace
@@ -56,7 +65,9 @@ std::optional<Py_ssize_t> alternative_of(const Codec& codec, PyObject* value) {
 Ref fields_of(const Codec& codec, PyObject* value) {
   if (type_of(value) != codec.cls) return {};
   if (codec.kind != Kind::kRecord) return PyTuple_Size(value) == codec.size() ? Ref::share(value) : Ref();
-  const Ref dict = Ref::steal(PyObject_GenericGetDict(value, nullptr));
+  if (!codec.is_claimed)
+    if (Ref fields = inline_fields_of(codec, value)) return fields;
+  const Ref dict = dict_of(value);
   if (type_of(dict) != &PyDict_Type || PyDict_Size(dict) != codec.size()) return {};
   bool has_all = true;
   Py_ssize_t at = 0;

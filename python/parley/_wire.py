@@ -97,6 +97,9 @@ class Stop(BaseException):
 
 
 class Reply:
+    # The native code reaches these without a look-up.
+    __slots__ = ("answers", "flags", "is_open", "items", "may_act", "refusal", "settled", "ticks")
+
     def __init__(self) -> None:
         self.items: list[bytes] = []
         self.settled: list[bytes] | None = None
@@ -105,6 +108,7 @@ class Reply:
         self.flags = 0
         self.is_open = False
         self.may_act = False
+        self.ticks = 0  # of CPU time, since the call began
 
     def stop(self) -> NoReturn:
         if self.settled is None:
