@@ -123,7 +123,8 @@ def with_holders(value: Any, holder: object = None) -> Any:
     if isinstance(value, Formed):
         return type(value)(with_holders(value.body, holder), value.quorums)
     keys, shared = len(value) if isinstance(value, (set, frozenset, dict)) else 0, holder or object()
-    return _rebuilt(value, [with_holders(one, shared if at < keys else holder) for at, one in enumerate(parts_of(value))])
+    parts = [with_holders(one, shared if at < keys else holder) for at, one in enumerate(parts_of(value))]
+    return _rebuilt(value, parts)
 
 
 def as_decoded(codec: Any, value: Any) -> Any:
@@ -141,8 +142,9 @@ def as_decoded(codec: Any, value: Any) -> Any:
     data = codec.plain(_with_integers(value, lambda one: numbers.get(key_of(one), one)))
     for key, number in numbers.items():
         if unlisted[number].may_be_negative():
+            lowered = numbers | {key: -1}
             try:
-                codec.plain(_with_integers(value, lambda one: (numbers | {key: -1}).get(key_of(one), one)))  # noqa: B023
+                codec.plain(_with_integers(value, lambda one: lowered.get(key_of(one), one)))  # noqa: B023
             except OverflowError:  # it is a Nat
                 unlisted[number].divide_at_zero()
     return _with_integers(codec.load_plain(data), lambda one: unlisted.get(one, one))

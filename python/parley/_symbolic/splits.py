@@ -33,7 +33,8 @@ def after_split(difference: Any, written: Constraint, is_true: bool, is_strict: 
     if not (step.is_split or step.fork([False, True])):
         return is_true
     # It may be the result of max(), which is no less than the other counts.
-    if any((difference - lead * int(factor))._is_positive(is_strict) == is_true for lead in leads if factor == int(factor)):
+    others = [difference - lead * int(factor) for lead in leads if factor == int(factor)]
+    if any(one._is_positive(is_strict) == is_true for one in others):
         return is_true
     step.is_split = True
     return not is_true
