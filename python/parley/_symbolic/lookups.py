@@ -4,15 +4,16 @@ Rewritten code therefore notes the keys of those that it uses, and the end of th
 """
 
 import collections
-from collections.abc import ItemsView, KeysView
+from collections.abc import Mapping
+from collections.abc import Set as AbstractSet
 from typing import Any
 
 from .integers import Computed, Unlisted
 from .plain import walk
-from .step import step
+from .step import current_place, step
 from .words import words
 
-HASHED = (set, frozenset, dict, KeysView, ItemsView)
+HASHED = (AbstractSet, Mapping)
 
 
 class _Lookup:
@@ -26,12 +27,33 @@ class _Lookup:
             is_interval = isinstance(key, Computed) and whole.step == 1
             return bool(whole.start <= key < whole.stop) if is_interval else key in whole
         step.hashed_keys.append(key)
-        return key in whole
+        return key in whole and not (self._may_be_further(key) and step.fork([False, True]))
+
+    def _may_be_further(self, key: object) -> bool:
+        """A container may take in more integers than a proof lists. A test that comes round again finds it added."""
+        if not (lasts := [part for part in walk(key) if isinstance(part, Unlisted) and part.is_last()]):
+            return False
+        held = {part.number for part in walk(list(self._whole)) if isinstance(part, Unlisted)}
+        tests = {(one.holder, current_place()) for one in lasts if held.issuperset(one.stand_ins())}
+        is_new = not tests <= step.missed
+        step.missed |= tests
+        return is_new
 
     def __getitem__(self, key: object) -> Any:
+        step.hashed_keys.append(key)
+        if not hasattr(whole := self._whole, "__missing__") or key in self:
+            return whole[key]
         # A loop over a tally also runs for elements that have no member.
-        if key not in self and type(self._whole) is collections.defaultdict:
+        if type(whole) is collections.defaultdict:
             step.change()
+        return whole.__missing__(key)
+
+    def get(self, key: object, default: object = None) -> Any:
+        return self._whole[key] if key in self else default
+
+    def setdefault(self, key: object, default: object = None) -> Any:
+        if key not in self:
+            self._whole[key] = default
         return self._whole[key]
 
     def __setitem__(self, key: object, value: object) -> None:
@@ -57,7 +79,7 @@ def container(value: Any) -> Any:
 
 
 def indexed(value: Any, is_read: bool) -> Any:
-    if not (words.has_unlisted or step.for_all) or not isinstance(value, dict):
+    if not (words.has_unlisted or step.for_all) or not isinstance(value, Mapping):
         return value
     return _Lookup(value) if is_read or not step.for_all else searched(value)  # a summation adds under its own keys
 

@@ -19,15 +19,16 @@ from .ids import id_of
 from .integers import Unlisted
 from .lookups import compare_hashed
 from .numbers import N, T
-from .plain import as_decoded, key_of, settled, walk
+from .plain import as_decoded, key_of, settled, walk, with_holders
 from .rewrite import gathering_fields
+from .splits import ORDER, RENAMED, order_after, telling
 from .step import NotFollowed, Symbolic, place_in, refuse, shown, step
 from .words import ABSENT, ANONYMOUS, SELF, Numbering, words
 
 START, TIMER, MESSAGE, MONITOR_START, OUTPUT, PROPERTY = range(6)
 RETURNS, LEAVES_BOUNDS, THROWS, NOT_FOLLOWED = range(4)
 
-_MOST_PATHS = 2000  # for one input
+_MOST_PATHS = 8000  # for one input
 
 
 class Control(NamedTuple):
@@ -38,6 +39,10 @@ class Control(NamedTuple):
 
 # Of a process that has left within_bounds. As in `explore`, its last step counts.
 _OUTSIDE = Control({}, {}, frozenset())
+
+
+def _read(value: object) -> Any:
+    return with_holders(copy.deepcopy(value))
 
 
 class PlainField(Field):
@@ -51,7 +56,7 @@ class PlainField(Field):
         if owner is not None:
             contents = self._part.contents.things[self._part.entry_of(self.name)]
             if type(contents) is tuple:
-                return owner._parley_values.setdefault(self.name, copy.deepcopy(contents[0]))
+                return owner._parley_values.setdefault(self.name, _read(contents[0]))
             owner._parley_data[self.index] = self.default if contents is None else contents
         return super().__get__(owner, cls)
 
@@ -104,6 +109,8 @@ class Machine:
         declared = schema.roles[0].cls.monitor
         bound = dict(zip(getattr(get_origin(declared), "__parameters__", ()), get_args(declared)))
         self._monitor = Part(schema.monitor, "monitor ", bound)
+        # The engine demands that a uniform monitor fails alike in all its states.
+        self._may_rename = not schema.describe()["uniform"]
         self._controls = Numbering()
 
     def begin(self) -> None:
@@ -121,18 +128,19 @@ class Machine:
         kind, item, origin = given
         part = self._monitor if kind >= MONITOR_START else self._part_of(name)
         found: list[dict[str, Any]] = []
+        split: list[dict[str, Any]] = []
         scripts: list[list[int]] = [[]]
         step.own_reads, step.unlike = {}, {}
         step.tell_apart([SELF] if kind == START else [])  # the role may differ
         while scripts:
             step.begin(scripts.pop(), name, own, origin)
             if path := self._follow(part, self._controls.things[control], kind, item):
-                found.append(path)
+                (split if step.is_split else found).append(path)
                 step.tell_apart([SELF, ANONYMOUS] if path["ending"] in (THROWS, NOT_FOLLOWED) else [])
             scripts += step.other_scripts
-            if len(found) > _MOST_PATHS:
+            if len(found) + len(split) > _MOST_PATHS:
                 refuse(f"a handler has more than {_MOST_PATHS} paths; test only the tallies that the message changes")
-        return found
+        return found + telling(split, found)
 
     def _follow(self, part: Part, before: Control, kind: int, item: int) -> dict[str, Any] | None:
         if before is _OUTSIDE:
@@ -145,6 +153,8 @@ class Machine:
         try:
             built = part.layout.build(self._constants, {0: b""}, None)
             built._parley_values.update({"id": id_of(SELF)} if kind < MONITOR_START else {})
+            if kind == PROPERTY and before.fields.get(ORDER) == RENAMED and not self._is_safety(item):
+                return None
             if self._run(part, built, kind, item) is True and kind == PROPERTY and not step.problem:
                 compare_hashed()
                 return None
@@ -155,6 +165,8 @@ class Machine:
                 fields = part.forget_fields() if step.effects else {}
             else:
                 fields = self._fields_after(part, built, kind)
+                if kind == OUTPUT and self._may_rename:
+                    fields |= order_after(before.fields, list(walk(words.outputs.things[item])))
                 control = self._control_after(part, before.fields | fields if kind >= MONITOR_START else {})
             compare_hashed()
             if ending == RETURNS:
@@ -174,6 +186,9 @@ class Machine:
         cells = {part.cell_of(name): entry for name, entry in fields.items() if kind < MONITOR_START}
         return _describe_path(ending, control, problem, cells)
 
+    def _is_safety(self, item: int) -> bool:
+        return bool(self._schema.properties[item]["kind"] == "always")
+
     @staticmethod
     def _hooks(part: Part) -> set[str]:
         return set(getattr(part.layout, "hooks", ()))
@@ -191,13 +206,13 @@ class Machine:
             return built.on_start() if kind == START else None
         if kind == TIMER:
             enter(getattr(built, "on_timer", None))
-            return built._parley_role.on_timer(built, copy.deepcopy(words.timers.things[item]))
+            return built._parley_role.on_timer(built, _read(words.timers.things[item]))
         if kind == MESSAGE:
             value, is_signed = alphabet.messages[item]
             enter(built._parley_role.handlers.get((Signed, type(value)) if is_signed else type(value)))
             return built.receive(*alphabet.arrival(item))
         if kind == OUTPUT:
-            return enter(built.observe)(id_of(SELF), copy.deepcopy(words.outputs.things[item]))
+            return enter(built.observe)(id_of(SELF), _read(words.outputs.things[item]))
         return enter(getattr(built, self._schema.properties[item]["name"]))()
 
     def _fields_after(self, part: Part, built: Any, kind: int) -> dict[str, int]:
@@ -216,6 +231,8 @@ class Machine:
             if symbolic == {Unlisted}:
                 fields[name] = part.contents.number((key_of(value := as_decoded(field.codec, value)),), (value,))
             elif symbolic:
+                if "nat" in marks_of(part.hints[name]) and value < 0:
+                    raise OverflowError
                 key = key_of(value := settled(value), True)
                 if "sorted" in marks_of(part.hints[name]):
                     refuse(f"{name} is Sorted and holds certificates or thresholds; leave Sorted out")

@@ -98,8 +98,11 @@ def settled(value: Any) -> Any:
 def _with_integers(value: Any, replace: Callable[[Any], Any]) -> Any:
     if type(value) in (int, Unlisted):
         return replace(value)
-    if not (parts := [_with_integers(part, replace) for part in parts_of(value)]):
-        return value
+    parts = [_with_integers(part, replace) for part in parts_of(value)]
+    return _rebuilt(value, parts) if parts else value
+
+
+def _rebuilt(value: Any, parts: list[Any]) -> Any:
     if isinstance(value, dict):
         made = copy.copy(value)
         made.clear()
@@ -108,6 +111,20 @@ def _with_integers(value: Any, replace: Callable[[Any], Any]) -> Any:
     if isinstance(value, collections.deque):
         return collections.deque(parts, value.maxlen)
     return type(value)(parts) if type(value) in (list, set, frozenset) else record(type(value), parts)
+
+
+def with_holders(value: Any, holder: object = None) -> Any:
+    """Each place gets its own unlisted integers, as tuples take one object for equal to itself. A set is one place."""
+    if not words.has_unlisted or not any(type(part) is Unlisted for part in walk(value)):
+        return value
+    if type(value) is Unlisted:
+        step.holders.add(holder := holder or object())
+        return Unlisted(value.field, value.number, holder)
+    if isinstance(value, Formed):
+        return type(value)(with_holders(value.body, holder), value.quorums)
+    keys, shared = len(value) if isinstance(value, (set, frozenset, dict)) else 0, holder or object()
+    parts = [with_holders(one, shared if at < keys else holder) for at, one in enumerate(parts_of(value))]
+    return _rebuilt(value, parts)
 
 
 def as_decoded(codec: Any, value: Any) -> Any:
@@ -123,6 +140,13 @@ def as_decoded(codec: Any, value: Any) -> Any:
     if not numbers:
         return codec.load_plain(codec.plain(value))
     data = codec.plain(_with_integers(value, lambda one: numbers.get(key_of(one), one)))
+    for key, number in numbers.items():
+        if unlisted[number].may_be_negative():
+            lowered = numbers | {key: -1}
+            try:
+                codec.plain(_with_integers(value, lambda one: lowered.get(key_of(one), one)))  # noqa: B023
+            except OverflowError:  # it is a Nat
+                unlisted[number].divide_at_zero()
     return _with_integers(codec.load_plain(data), lambda one: unlisted.get(one, one))
 
 
@@ -195,6 +219,9 @@ def values_of(
     cls, arguments = get_origin(hint), get_args(hint)
     if hint is int or "nat" in marks_of(hint):
         numbered = [(one if type(one) is int else one.number, one) for one in integers_for(prefix + field, not prefix)]
+        for _, one in numbered if hint is not int else ():
+            if isinstance(one, Unlisted):
+                one.divide_at_zero()
         numbered = [(number, one) for number, one in numbered if number >= 0 or hint is int]
         words.in_messages.update(number for number, _ in numbered if not prefix)
         return [one for _, one in numbered]
