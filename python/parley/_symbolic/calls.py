@@ -110,7 +110,8 @@ def call(function: Any, /, *arguments: Any, **named: Any) -> Any:
     owner = getattr(function, "__self__", None) if callable(function) else None
     is_ours = isinstance(owner, (Symbolic, Stateful)) and type(function) is types.MethodType
     if words.has_unlisted and isinstance(function, enum.EnumType):  # it looks the value up in a dict
-        step.hashed_keys += [member.value for member in function]
+        members: list[enum.Enum] = list(function)
+        step.hashed_keys += [member.value for member in members]
     if not reply.is_open or _is_rewritten(function) or (is_ours and function.__module__.startswith("parley.")):
         return function(*arguments, **named)
     if function is logging.getLogger:

@@ -120,7 +120,9 @@ class Bag(Symbolic):
 
     def _known_order(self) -> list[Any]:
         """The values of a dict keep their order while it only grows."""
-        _, before, order = step.orders.get(id(self._owner), (None, {}, []))
+        if id(self._owner) not in step.orders:
+            return []
+        _, before, order = step.orders[id(self._owner)]
         changed = [key for key, entry in self.copied_writes().items() if before.get(key) != entry]
         return order if order and all(entry_of(*key, before) == ABSENT for key in changed) else []
 
