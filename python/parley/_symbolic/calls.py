@@ -28,6 +28,7 @@ from .numbers import Number
 from .plain import Formed, parts_of, size_of_keys, walk
 from .step import Symbolic, refuse, rewritten, step
 from .tallies import Bag, Few, as_set, holds_id
+from .turns import act, arguments_for, copied_turns, extension, listed, shrunk, turns
 from .words import words
 
 # These use their arguments only through operators, and change nothing.
@@ -141,6 +142,8 @@ def call(function: Any, /, *arguments: Any, **named: Any) -> Any:
         if not is_blind and not (_is_plain_function(function) and _is_concrete([owner, *arguments, *named.values()])):
             name = getattr(function, "__name__", "a function")
             refuse(f"{name}() is not followed on n, t, counts, ids or tallies; write it with operators")
+    if words.has_unlisted:
+        arguments = arguments_for(function, arguments, "key" in named)
     if is_method and function.__name__ in ("get", "setdefault"):
         function = getattr(container(owner), function.__name__)
     return searched(function(*arguments, **named))
@@ -220,6 +223,12 @@ def install_hooks() -> None:
         "call": call,
         "each": each,
         "rows": rows,
+        "turns": turns,
+        "copied_turns": functools.partial(copied_turns, call),
+        "listed": listed,
+        "extension": extension,
+        "act": act,
+        "shrunk": shrunk,
         "set": set_of,
         "is": is_identical,
         "searched": searched,

@@ -12,16 +12,17 @@ from ..node import Node
 from ..values import Signed, _signed
 from .certificates import Received
 from .ids import Forwarder, id_of, who_of
-from .integers import Unlisted
 from .numbers import at_least_zero
 from .plain import (
     MOST_VALUES,
     Formed,
     as_decoded,
     key_of,
+    require_one_of_a_range,
     settled,
     statement_number,
     text_of,
+    unlisted_in,
     use_key,
     values_of,
     walk,
@@ -29,10 +30,11 @@ from .plain import (
     with_holders,
 )
 from .step import current_place, refuse, refusing, shown, step
-from .words import ALL_OTHERS, ANONYMOUS, SELF, SIGNERS, words
+from .words import ABSENT, ALL_OTHERS, ANONYMOUS, SELF, SIGNERS, words
 
 SEND, SIGN, EMIT, SET_TIMER, CANCEL_TIMER = range(5)
 _MOST_DRAWS = 8  # of one call, each of which is a path
+_ARMED = (None, "the armed timers")  # a cell
 
 
 def _certificates_for(body: object) -> list[Any]:
@@ -133,21 +135,38 @@ def _as_given(codec: Any, value: object) -> Any:
 
 def _timer_number(node: Node, timer: object) -> int:
     use_key(("the timers",), timer := _as_given(node._parley_schema.timer, timer))
-    for part in walk(timer):
-        if isinstance(part, Unlisted):  # arming it with another integer leaves this one armed
-            part.require_neighbours(2)
+    for part in unlisted_in(timer):  # arming it with another integer leaves this one armed
+        part.require_neighbours(2)
     return words.timers.number(key_of(timer), copy.deepcopy(timer), lambda: "" if timer == () else text_of(timer))
+
+
+def note_timer(number: int, is_armed: bool) -> None:
+    """The process's own record holds the armed timers that have unlisted integers, since their firings can be counted."""
+    if not unlisted_in(words.timers.things[number]):
+        return
+    cell = words.cells.number(_ARMED, _ARMED)
+    entry = step.writes.get((SELF, cell), step.first_entry(SELF, cell, ()))
+    before = words.entries.things[entry] or frozenset()
+    armed = before | {number} if is_armed else before - {number}
+    require_one_of_a_range(
+        [words.timers.things[one] for one in armed],
+        "timers are armed for several integers that a Byzantine process may choose; cancel the earlier one, or "
+        "annotate their field with Literal",
+    )
+    step.writes[SELF, cell] = words.entries.number((_ARMED, armed), armed) if armed else ABSENT
 
 
 def _set_timer(node: Node, ticks: Any, timer: object = ()) -> None:
     least, most = ticks if isinstance(ticks, tuple) else (ticks, ticks)
     if not 0 <= least <= most:
         raise ValueError
-    _act(SET_TIMER, _timer_number(node, timer))
+    _act(SET_TIMER, number := _timer_number(node, timer))
+    note_timer(number, True)
 
 
 def _cancel_timer(node: Node, timer: object = ()) -> None:
-    _act(CANCEL_TIMER, _timer_number(node, timer))
+    _act(CANCEL_TIMER, number := _timer_number(node, timer))
+    note_timer(number, False)
 
 
 def _emit(node: Node, output: object) -> None:

@@ -225,6 +225,10 @@ class KeyedView(Symbolic):
     def __iter__(self) -> Iterator[Any]:
         return map(self._element_of, self._keyed)
 
+    def entries(self, is_ordered: bool) -> Iterator[tuple[Any, Any]]:
+        """Each key with its element. `is_ordered` asks for every order of them."""
+        return ((key, self._element_of(key)) for key in (self._keyed if is_ordered else self._keyed._present()))
+
     def __contains__(self, element: object) -> bool:
         return element in iter(self)
 

@@ -5,7 +5,7 @@ import traceback
 from collections.abc import Hashable
 from typing import Any, NamedTuple, get_args, get_origin
 
-from .._declared import hints_of
+from .._declared import fields_of, hints_of, is_record
 from .._fields import Field, Layout, Stateful
 from .._roles import Instance
 from .._schema import Schema
@@ -13,13 +13,13 @@ from .._store import Mismatch
 from .._types import marks_of
 from .._wire import Stop, reply
 from ..values import Signed
-from .effects import EMIT, SEND, SIGN, alphabet
+from .effects import EMIT, SEND, SIGN, alphabet, note_timer
 from .fields import Shape, TallyField, note_empty_tallies, shape_of
 from .ids import id_of
 from .integers import Unlisted
 from .lookups import compare_hashed
 from .numbers import N, T
-from .plain import as_decoded, key_of, settled, walk, with_holders
+from .plain import as_decoded, key_of, reordered, settled, walk, with_holders
 from .rewrite import gathering_fields
 from .splits import ORDER, RENAMED, order_after, telling
 from .step import NotFollowed, Symbolic, place_in, refuse, shown, step
@@ -45,18 +45,26 @@ def _read(value: object) -> Any:
     return with_holders(copy.deepcopy(value))
 
 
+def _has_sorted(hint: Any, within: tuple[Any, ...] = ()) -> bool:
+    cls = get_origin(hint) or hint
+    parts = [*get_args(hint), *(fields_of(cls).values() if is_record(cls) and cls not in within else ())]
+    return "sorted" in marks_of(hint) or any(_has_sorted(part, (*within, cls)) for part in parts)
+
+
 class PlainField(Field):
     """Reads its contents only when the code asks for them, so that a path depends on few fields."""
 
     def __init__(self, field: Field, part: "Part") -> None:
         vars(self).update(vars(field))
-        self._part = part
+        self._part, self._is_sorted = part, _has_sorted(part.hints[self.name])
 
     def __get__(self, owner: Stateful | None, cls: type) -> Any:
         if owner is not None:
             contents = self._part.contents.things[self._part.entry_of(self.name)]
             if type(contents) is tuple:
-                return owner._parley_values.setdefault(self.name, _read(contents[0]))
+                if self.name not in owner._parley_values:
+                    owner._parley_values[self.name] = _read(reordered(contents[0]) if self._is_sorted else contents[0])
+                return owner._parley_values[self.name]
             owner._parley_data[self.index] = self.default if contents is None else contents
         return super().__get__(owner, cls)
 
@@ -127,20 +135,23 @@ class Machine:
     def paths(self, name: int, control: int, own: dict[int, int], given: list[int]) -> list[dict[str, Any]]:
         kind, item, origin = given
         part = self._monitor if kind >= MONITOR_START else self._part_of(name)
-        found: list[dict[str, Any]] = []
-        split: list[dict[str, Any]] = []
+        # By their contents, as many orders of a loop give the same path.
+        found: dict[Hashable, dict[str, Any]] = {}
+        split: dict[Hashable, dict[str, Any]] = {}
+        runs = 0
         scripts: list[list[int]] = [[]]
         step.own_reads, step.unlike = {}, {}
         step.tell_apart([SELF] if kind == START else [])  # the role may differ
         while scripts:
             step.begin(scripts.pop(), name, own, origin)
             if path := self._follow(part, self._controls.things[control], kind, item):
-                (split if step.is_split else found).append(path)
+                runs += 1
+                (split if step.is_split else found).setdefault((step.condition, repr(path | {"condition": 0})), path)
                 step.tell_apart([SELF, ANONYMOUS] if path["ending"] in (THROWS, NOT_FOLLOWED) else [])
             scripts += step.other_scripts
-            if len(found) + len(split) > _MOST_PATHS:
+            if runs > _MOST_PATHS:
                 refuse(f"a handler has more than {_MOST_PATHS} paths; test only the tallies that the message changes")
-        return found + telling(split, found)
+        return [*found.values(), *telling(list(split.values()), list(found.values()))]
 
     def _follow(self, part: Part, before: Control, kind: int, item: int) -> dict[str, Any] | None:
         if before is _OUTSIDE:
@@ -206,6 +217,7 @@ class Machine:
             return built.on_start() if kind == START else None
         if kind == TIMER:
             enter(getattr(built, "on_timer", None))
+            note_timer(item, False)
             return built._parley_role.on_timer(built, _read(words.timers.things[item]))
         if kind == MESSAGE:
             value, is_signed = alphabet.messages[item]

@@ -155,6 +155,36 @@ def size_of_keys(keys: Sequence[Any]) -> Any:
     return Distinct(len(keys), unlisted) if unlisted else len(keys)
 
 
+def unlisted_in(value: object) -> list[Unlisted]:
+    return [part for part in walk(value) if isinstance(part, Unlisted) and not part.is_exact()]
+
+
+def require_one_of_a_range(value: object, advice: str) -> None:
+    """Where two unlisted integers of a range can be, any number can. That is not followed."""
+    for one in (found := unlisted_in(value)):
+        one.require_neighbours(2)
+        if any(one.number != other.number and one.is_beside(other) for other in found) and not one.make_exact():
+            refuse(advice)
+
+
+def some_order(keys: list[Any]) -> Sequence[Any]:
+    """Of keys whose order depends on the numbers of the unlisted integers among them."""
+    if len(keys) > 4:
+        refuse("many integers from messages may come in any order; annotate their field with Literal")
+    return step.fork(list(itertools.permutations(keys)))
+
+
+def reordered(value: Any) -> Any:
+    """With each dict that has unlisted keys in some order."""
+    if not unlisted_in(value) or isinstance(value, Symbolic):
+        return value
+    made = _rebuilt(value, [reordered(part) for part in parts_of(value)])
+    if isinstance(made, dict) and unlisted_in(list(made)):
+        for key in some_order(list(made)):
+            made[key] = made.pop(key)
+    return made
+
+
 def use_key(name: Name, key: object) -> None:
     """In a tally. An unlisted integer may be any other key that the code uses there, so it is compared with them."""
     known = key_of(key)

@@ -12,6 +12,7 @@ from .._source import name_read_by
 from .step import rewritten
 
 _CONSUMERS = {"len", "list", "tuple", "sum", "set", "frozenset", "any", "all", "min", "max", "Counter"}
+_UNCOUNTING = {"any", "all", "min", "max", "set", "frozenset"}  # equal elements make no difference to these
 _CONTAINERS = {"set", "frozenset", "dict", "list", "defaultdict", "Counter", "Certificate"}
 _OF_SETS = (ast.BitOr, ast.BitAnd, ast.BitXor, ast.Sub)
 
@@ -85,11 +86,41 @@ def _is_summation(loop: ast.For, function: ast.AST) -> bool:
     return not is_shared and not any(isinstance(one, (ast.Attribute, ast.Subscript)) for one in parts)
 
 
+def _turns(source: ast.expr, site: int | None = None) -> ast.Call:
+    """What a loop runs over, given its rewritten source."""
+    match source:
+        case ast.Call(
+            func=ast.Name(id="_parley_call"), args=[ast.Name(id="list" | "tuple" | "sorted"), whole], keywords=[]
+        ) if not isinstance(whole, ast.Starred):
+            return _hook("copied_turns", *source.args, ast.Constant(site))
+    return _hook("turns", source, ast.Constant(site))
+
+
+def _names(node: ast.AST, use: type[ast.expr_context]) -> set[str]:
+    return {one.id for one in ast.walk(node) if isinstance(one, ast.Name) and isinstance(one.ctx, use)}
+
+
+def _inherited(body: list[ast.stmt], assigned: set[str]) -> set[str]:
+    """The variables that the body may read before it has assigned them."""
+    found: set[str] = set()
+    for node in body:
+        if isinstance(node, ast.If):
+            found |= _names(node.test, ast.Load) - assigned
+            found |= _inherited(node.body, assigned) | _inherited(node.orelse, assigned)
+        else:
+            found |= _names(node, ast.Load) - assigned
+        if isinstance(node, (ast.Assign, ast.AnnAssign)):
+            assigned = assigned | _names(node, ast.Store)
+    return found
+
+
 class _Rewriter(ast.NodeTransformer):
     def __init__(self) -> None:
         self._functions: list[ast.AST] = []  # as they were written
         self._summations: set[tuple[int, int]] = set()
         self._is_summing = False
+        self._carried: set[str] = set()  # the variables through which a turn of a loop may affect later ones
+        self._uncounted: list[ast.AST] = []  # the comprehensions of which only the different results matter
 
     def visit(self, node: ast.AST) -> Any:
         if isinstance(node, (ast.FunctionDef, ast.Lambda)):
@@ -111,13 +142,16 @@ class _Rewriter(ast.NodeTransformer):
         targets = [*getattr(node, "targets", ()), *filter(None, [getattr(node, "target", None)])]
         stores = any(isinstance(part, (ast.Attribute, ast.Subscript)) for one in targets for part in ast.walk(one))
         changes = stores or isinstance(node, (ast.AugAssign, ast.Nonlocal, ast.Global))
-        return _hook("change") if changes and not self._is_summing else None
+        if changes and not self._is_summing:
+            return _hook("change")
+        return _hook("act") if any(_names(one, ast.Store) & self._carried for one in targets) else None
 
     def visit_Call(self, node: ast.Call) -> ast.AST:
         name = name_read_by(node.func)
         if name == "super" and not node.args:
             return node
         is_default = name == "setdefault" and len(node.args) == 2 and _is_fresh(node.args[1])
+        self._uncounted += node.args if name in _UNCOUNTING and len(node.args) == 1 else []
         self.generic_visit(node)
         if is_default:
             node.args[1] = _hook("fresh", node.args[1])
@@ -131,23 +165,56 @@ class _Rewriter(ast.NodeTransformer):
         source, node.generators[0].iter = node.generators[0].iter, ast.Name("_parley_source", ast.Load())
         return ast.copy_location(_hook("each", _of_source(ast.copy_location(node, place)), source), place)
 
-    def visit_ListComp(self, node: ast.ListComp) -> ast.AST:
+    def _visit_comprehension(self, node: ast.ListComp | ast.GeneratorExp | ast.SetComp | ast.DictComp) -> ast.expr:
         self.generic_visit(node)
+        for generator in node.generators:
+            generator.iter = _turns(generator.iter, id(node))
+        if isinstance(node, (ast.ListComp, ast.GeneratorExp)) and node not in self._uncounted:
+            node.elt = _hook("act", node.elt, ast.Constant(id(node)))
+        return node
+
+    visit_GeneratorExp = _visit_comprehension
+
+    def visit_ListComp(self, node: ast.ListComp) -> ast.AST:
+        self._visit_comprehension(node)
         return self._over_each(node, node)
 
     def visit_SetComp(self, node: ast.SetComp) -> ast.AST:
-        self.generic_visit(node)
+        self._visit_comprehension(node)
         return _hook("set", self._over_each(ast.ListComp(node.elt, node.generators), node))
 
     def visit_Set(self, node: ast.Set) -> ast.AST:
         self.generic_visit(node)
         return _hook("set", ast.List(node.elts, ast.Load()))
 
-    def visit_Dict(self, node: ast.Dict | ast.DictComp) -> ast.AST:
+    def visit_Dict(self, node: ast.Dict) -> ast.AST:
         self.generic_visit(node)
         return _hook("searched", node)
 
-    visit_DictComp = visit_Dict
+    def visit_DictComp(self, node: ast.DictComp) -> ast.AST:
+        return _hook("searched", self._visit_comprehension(node))
+
+    def visit_Starred(self, node: ast.Starred | ast.YieldFrom) -> ast.AST:
+        self.generic_visit(node)
+        if not isinstance(getattr(node, "ctx", None), ast.Store):
+            node.value = _hook("listed", node.value)
+        return node
+
+    visit_YieldFrom = visit_Starred
+
+    def visit_Yield(self, node: ast.Yield | ast.NamedExpr) -> ast.AST:
+        self.generic_visit(node)
+        node.value = _hook("act", *filter(None, [node.value]))
+        return node
+
+    visit_NamedExpr = visit_Yield
+
+    def visit_Delete(self, node: ast.Delete) -> ast.AST:
+        self.generic_visit(node)
+        for target in node.targets:
+            if isinstance(target, ast.Subscript) and isinstance(indexed := target.value, ast.Call):
+                indexed.args[0] = _hook("shrunk", indexed.args[0])
+        return node
 
     def visit_Subscript(self, node: ast.Subscript) -> ast.AST:
         self.generic_visit(node)
@@ -157,7 +224,8 @@ class _Rewriter(ast.NodeTransformer):
     def visit_BinOp(self, node: ast.BinOp) -> ast.AST:
         self.generic_visit(node)
         if isinstance(node.op, _OF_SETS):
-            node.left, node.right = _hook("searched", node.left), _hook("searched", node.right)
+            left = _hook("shrunk", node.left) if isinstance(node.op, ast.Sub) else node.left
+            node.left, node.right = _hook("searched", left), _hook("searched", node.right)
         return node
 
     def visit_AugAssign(self, node: ast.AugAssign) -> ast.AST:
@@ -166,7 +234,10 @@ class _Rewriter(ast.NodeTransformer):
         if isinstance(node.op, _OF_SETS):
             target.ctx = ast.Load()
             is_plain = all(isinstance(one, (ast.Name, ast.Attribute, ast.expr_context)) for one in ast.walk(target))
-            node.value = _hook("searched", node.value, *[target] * is_plain)
+            whole = _hook("shrunk", target) if isinstance(node.op, ast.Sub) else target
+            node.value = _hook("searched", node.value, *[whole] * is_plain)
+        elif isinstance(node.op, ast.Add):
+            node.value = _hook("extension", node.value)
         return node
 
     def visit_JoinedStr(self, node: ast.JoinedStr) -> ast.AST:
@@ -184,6 +255,8 @@ class _Rewriter(ast.NodeTransformer):
         self.generic_visit(node)
         if is_fresh and node.value:
             node.value = _hook("fresh", node.value)
+        if node.value and any(isinstance(one, (ast.Tuple, ast.List)) for one in targets):
+            node.value = _hook("listed", node.value)
         return node
 
     visit_AnnAssign = visit_Assign
@@ -215,9 +288,16 @@ class _Rewriter(ast.NodeTransformer):
         operands = [_hook("searched", one) for one in operands]
         return ast.Compare(operands[0], node.ops, [*operands[1:], last])
 
+    def _visit_loop(self, node: ast.For) -> ast.For:
+        outer, self._carried = self._carried, self._carried | _inherited(node.body, _names(node.target, ast.Store))
+        self.generic_visit(node)
+        self._carried = outer
+        return node
+
     def visit_For(self, node: ast.For) -> ast.AST:
         if (node.lineno, node.col_offset) not in self._summations:
-            return self.generic_visit(node)
+            node.iter = _turns(self._visit_loop(node).iter)
+            return node
         summing = copy.deepcopy(node)
         additions = _additions(summing.body) or []
         for _, holder, name in additions:
@@ -225,11 +305,11 @@ class _Rewriter(ast.NodeTransformer):
         self._is_summing = True
         self.generic_visit(summing)
         self._is_summing = False
-        self.generic_visit(node)
+        self._visit_loop(node)
         test = _hook("is_bag", ast.NamedExpr(ast.Name("_parley_looped", ast.Store()), node.iter))
-        node.iter = ast.Name("_parley_looped", ast.Load())
+        node.iter = _turns(looped := ast.Name("_parley_looped", ast.Load()))
         is_keyed = any(isinstance(one, ast.Subscript) for one, _, _ in additions)
-        summing.iter = _hook("rows", node.iter, ast.Constant(is_keyed))
+        summing.iter = _hook("rows", looped, ast.Constant(is_keyed))
         names = [ast.Name(one.id, ast.Store()) for one in ast.walk(node.target) if isinstance(one, ast.Name)]
         summing.target = ast.Tuple([summing.target, ast.Name("_parley_times", ast.Store())], ast.Store())
         return ast.If(test, [summing, ast.Assign(list(names), _hook("last_element"))], [node])

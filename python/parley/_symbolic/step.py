@@ -1,5 +1,6 @@
 """One path through a handler. The handler runs once for each path, and repeats the decisions of a script."""
 
+import collections
 import os
 import sys
 import types
@@ -84,6 +85,8 @@ class Step:
         self.holders: set[object] = set()  # the places in which this step has found unlisted integers
         self.compared: dict[object, Any] = {}  # by holder, those that it has compared with each other
         self.missed: set[object] = set()  # the lookups of them that have gone both ways
+        self.acts: collections.Counter[object] = collections.Counter()  # changes, and results by comprehension (turns.py)
+        self.has_looped = False
         self.is_split = False  # see splits.py
         self.leads: dict[int, list[Any]] = {}  # by counter, its differences to the counts that it has reached
         self.place: tuple[str, int] | None = None
@@ -130,6 +133,7 @@ class Step:
             self.unlike.setdefault(who, set()).update(words.names if names is None else names)
 
     def change(self) -> None:
+        self.acts[None] += 1
         if self.for_all:
             refuse("a loop over a tally changes something; count first, as with sum(...), and act afterwards")
 

@@ -17,6 +17,7 @@ HERE = Path(__file__).resolve().parent
 STARTER = ROOT / "examples/python/starter/starter.py"
 SAMPLE = ("bracha", "certified_small", "majority", "counter", "output_at_the_bounds", "length_of_a_generator", "sender == 5")
 SAMPLE += ("last_of_a_range", "value_above_n", "constant_among_values", "arithmetic_in_a_range", "two_further_values")
+SAMPLE += ("order_of_a_set", "counted_bits")
 BEFORE_QUORUM = "        # Two quorums"
 
 # Each line lets the starter deliver too early, in a way that a careless abstraction would not see.
@@ -118,6 +119,14 @@ class Handlers(Case):
         self.assertNotEqual(self.parley((1, 3), "verify echo.py --spec termination")["termination"], "holds")
         self.edit("echo.py", "if sender == 0 and", "if sender == 0 and 0 <= announce.value < 3 and")
         self.parley(0, "verify echo.py --spec termination")
+
+    def test_integers_that_may_be_counted_are_refused_with_the_line_and_the_remedy(self):
+        for name, code in [("counted_in_a_loop", "for _ in"), ("counted_timers", "set_timer")]:
+            with self.subTest(name):
+                self.write("tiny.py", text := tiny(*next(case[2:] for case in FLAWED if case[0] == name)))
+                self.parley(3, "verify tiny.py --spec quiet")
+                line = text[: text.index(code)].count("\n") + 1
+                self.assertRegex(self.notes()["quiet"], rf"^tiny.py:{line}: .*several integers.*Literal")
 
     def test_a_monitor_may_count_processes(self):
         monitor = (

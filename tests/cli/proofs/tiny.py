@@ -70,6 +70,7 @@ CRASHES = "\ntolerates_byzantine = False"
 TIMER = "late: bool\ndef on_timer(self):\n    self.late = True"
 BOUNDED = "view: int\ndef within_bounds(self):\n    return self.view < 1"
 VOTES = "votes: dict[Id, int]"
+VALUES, KEEP = "values: set[int]", "self.values.add(value)\n"
 LARGE = "bad = self.t > 1 and "  # so that the runs after a proof do not show it
 ON_PONG = "\ndef on_pong(self, sender, pong: Pong):\n    self.emit(0)"
 ON_PAIR = "def on_pair(self, sender, pair: Pair):\n    one, two = pair.values\n    if self.t > 1 and {}:\n        self.emit(0)"
@@ -87,6 +88,11 @@ RIGHT = [
     ("leader_of_any_view", "quiet", "", "bad = sender == value % self.n and value == 0 and sender != 0"),
     ("logged_text", "quiet", SEEN, ADD + "logging.info(f'{sender} sends {value}, which makes {len(self.seen)}')"),
     ("most_common_value", "quiet", VOTES, "self.votes[sender] = value\nbest, count = collections.Counter(self.votes.values()).most_common(1)[0]\nbad = count > self.t and best != 0"),
+    ("loop_over_values", "quiet", KEYED, "self.by[value].add(sender)\nfor one, who in list(self.by.items()):\n    size = len(who)\n    if size > self.t and one != 0:\n        bad = True"),
+    ("values_with_a_quorum", "quiet", KEYED, "self.by[value].add(sender)\nbad = len([one for one in self.by if len(self.by[one]) > self.t]) > 1"),
+    ("any_of_a_set", "quiet", "values: set[int]", "self.values.add(value)\nbad = not any(one == value for one in self.values)"),
+    ("counted_bits", "quiet", KEYED, "if value in (0, 1):\n    self.by[value].add(sender)\nbad = sum(1 for _ in self.by) > 2"),
+    ("one_timer_at_a_time", "quiet", "on: bool\ndef on_timer(self, which: int):\n    self.on = False", "if not self.on:\n    self.on = True\n    self.set_timer(5, value)"),
     ("all_correct_others", "loud", SEEN, ADD + "bad = len(self.seen) >= self.n - self.t - 1"),
     ("all_that_stay_up", "loud", SEEN + CRASHES, ADD + "bad = len(self.seen) >= self.n - self.t - 1"),
 ]
@@ -136,6 +142,19 @@ FLAWED = [
     ("three_further_values", "quiet", "a: int\nb: int", "if value not in (0, 1):\n    " + LARGE + "self.b != 0 and value != self.a != self.b != value\n    self.a, self.b = value, self.a"),
     ("ever_new_values", "quiet", "known: dict[int, bool]\nlevel: int", "if not self.known.get(value) and self.level < 5:\n    self.known[value] = True\n    self.level += 1\n    self.broadcast(Ping(0))\n" + LARGE + "self.level == 5"),
     ("split_votes", "quiet", SEEN + "\n" + KEYED, "if value in (0, 1) or sender in self.seen:\n    return\n" + ADD + "self.by[value].add(sender)\nbad = len(self.seen) > 2 and all(len(one) < 2 for one in self.by.values())"),
+    ("counted_keys", "quiet", KEYED, "self.by[value].add(sender)\n" + LARGE + "sum(1 for _ in self.by) > 4"),
+    ("votes_for_all_keys", "quiet", KEYED, "self.by[value].add(sender)\n" + LARGE + "sum(len(who) for who in self.by.values()) > 4 * self.n"),
+    ("counted_in_a_loop", "quiet", VALUES, KEEP + "k = 0\nfor _ in self.values:\n    k += 1\n" + LARGE + "k > 4"),
+    ("counted_by_assignments", "quiet", VALUES, KEEP + "k = 0\nfor _ in list(self.values):\n    k = k + 1\n" + LARGE + "k > 4"),
+    ("counted_in_a_list", "quiet", VALUES, KEEP + LARGE + "len([*self.values]) > 4"),
+    ("counted_by_enumerate", "quiet", VALUES, KEEP + LARGE + "any(at > 3 for at, _ in enumerate(self.values))"),
+    ("counted_by_removal", "quiet", VALUES, KEEP + "rest, k = set(self.values), 0\nwhile rest:\n    rest.remove(next(iter(rest)))\n    k += 1\n" + LARGE + "k > 4"),
+    ("counted_in_a_counter", "quiet", VOTES, "self.votes[sender] = value\n" + LARGE + "len(collections.Counter(self.votes.values()).most_common()) > 4"),
+    ("counted_timers", "quiet", "armed: int\nfired: int\ndef on_timer(self, which: int):\n    self.fired += 1\n    if self.fired == 4 and self.t > 1:\n        self.emit(0)", "if self.armed < 4 and not self.fired:\n    self.armed += 1\n    self.set_timer(5, value)"),
+    ("order_of_a_set", "quiet", "", LARGE + "value > 1 and next(iter({value, 1})) != 1"),
+    ("tie_in_a_set", "quiet", "", LARGE + "value > 1 and max({value, 1}, key=lambda one: 0) != 1"),
+    ("popped_from_a_set", "quiet", "", LARGE + "value > 1 and {value, 1}.pop() != 1"),
+    ("order_of_a_sorted_dict", "quiet", "d: Sorted[dict[int, bool]]", "if not self.d and value not in (0, 1):\n    self.d = {1: True, value: True}\nelif self.d:\n    " + LARGE + "next(iter(self.d)) != 1"),
     ("residues_of_votes", "quiet", VOTES, "self.votes[sender] = value\n" + LARGE + "0 < sum(1 for one in self.votes.values() if one > 5 and one % 2) < sum(1 for one in self.votes.values() if one > 5)"),
     ("value_in_a_mapping", "quiet", "", LARGE + "value in TABLE"),
     ("value_of_an_enum", "quiet", "", LARGE + "Lenient(value) == Lenient.SEVEN"),
