@@ -141,7 +141,7 @@ def _timer_number(node: Node, timer: object) -> int:
 
 
 def note_timer(number: int, is_armed: bool) -> None:
-    """The process's own record holds the armed timers that have unlisted integers, since their firings can be counted."""
+    """The process's own record holds the armed timers with unlisted integers, as their firings can be counted."""
     if not unlisted_in(words.timers.things[number]):
         return
     cell = words.cells.number(_ARMED, _ARMED)

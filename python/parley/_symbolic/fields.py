@@ -227,7 +227,8 @@ class KeyedView(Symbolic):
 
     def entries(self, is_ordered: bool) -> Iterator[tuple[Any, Any]]:
         """Each key with its element. `is_ordered` asks for every order of them."""
-        return ((key, self._element_of(key)) for key in (self._keyed if is_ordered else self._keyed._present()))
+        keys = list(iter(self._keyed)) if is_ordered else self._keyed._present()
+        return ((key, self._element_of(key)) for key in keys)
 
     def __contains__(self, element: object) -> bool:
         return element in iter(self)

@@ -85,8 +85,9 @@ class Step:
         self.holders: set[object] = set()  # the places in which this step has found unlisted integers
         self.compared: dict[object, Any] = {}  # by holder, those that it has compared with each other
         self.missed: set[object] = set()  # the lookups of them that have gone both ways
-        self.acts: collections.Counter[object] = collections.Counter()  # changes, and results by comprehension (turns.py)
+        self.acts: collections.Counter[object] = collections.Counter()  # changes, and results by site (turns.py)
         self.has_looped = False
+        self.staying: dict[object, list[Any]] = {}  # by loop, the unlisted integers of a turn that has not ended
         self.is_split = False  # see splits.py
         self.leads: dict[int, list[Any]] = {}  # by counter, its differences to the counts that it has reached
         self.place: tuple[str, int] | None = None

@@ -6,7 +6,8 @@ that is so. An order that depends on their numbers is replaced by every order.
 
 import collections
 import itertools
-from collections.abc import Iterable, Iterator, Mapping, MappingView
+import operator
+from collections.abc import Iterable, Iterator, Mapping, ValuesView
 from collections.abc import Set as AbstractSet
 from typing import Any
 
@@ -31,7 +32,7 @@ def _entries(source: Any, is_ordered: bool = True) -> Iterable[tuple[Any, Any]] 
         return None
     if isinstance(source, (Keyed, KeyedView)):
         return (source.keys() if isinstance(source, Keyed) else source).entries(is_ordered)
-    if not isinstance(source, (AbstractSet, Mapping, MappingView)):
+    if not isinstance(source, (AbstractSet, Mapping, ValuesView)):
         return None
     keys = list(getattr(source, "mapping", source))
     if not unlisted_in(keys):
@@ -43,10 +44,15 @@ def _entries(source: Any, is_ordered: bool = True) -> Iterable[tuple[Any, Any]] 
 
 def _watched(entries: Iterable[tuple[Any, Any]], site: object, is_listed: bool) -> Iterator[Any]:
     acting: list[Any] = []
-    step.has_looped = True
+    step.has_looped, token = True, object()
     for key, element in entries:
         before = step.acts[None], step.acts[site]
+        # An outer loop, or one that has ended early, stays at its key. Each may need another integer.
+        staying = step.staying[token] = unlisted_in(key)
+        for one in staying:
+            one.require_neighbours(sum(any(map(one.is_beside, others)) for others in step.staying.values()))
         yield element
+        del step.staying[token]
         if is_listed or before != (step.acts[None], step.acts[site]):
             require_one_of_a_range(acting := [*acting, key], _ADVICE)
 
@@ -60,7 +66,8 @@ def copied_turns(call: Any, function: Any, source: Any, site: object) -> Any:
     """For a loop over `function(source)`, which the code cannot see as a whole."""
     if function not in (list, tuple, sorted) or (entries := _entries(source, function is not sorted)) is None:
         return turns(call(function, source), site)
-    return _watched(sorted(entries, key=lambda one: one[1]) if function is sorted else list(entries), site, False)
+    copied = sorted(entries, key=operator.itemgetter(1)) if function is sorted else list(entries)
+    return _watched(copied, site, False)
 
 
 def listed(source: Any) -> Any:
@@ -98,7 +105,7 @@ def arguments_for(function: Any, arguments: tuple[Any, ...], has_key: bool) -> t
             shrunk(owner)
         if name == "pop" and isinstance(owner, set) and len(owner) > 1 and unlisted_in(list(owner)):
             refuse("pop() picks among integers that a Byzantine process may choose; use min(), or Literal")
-        if isinstance(owner, collections.Counter) and name in ("most_common", "total", "elements") and arguments != (1,):
+        if name in ("most_common", "total", "elements") and arguments != (1,):
             require_one_of_a_range(list(owner), _ADVICE)
     if function is reversed:
         return tuple(one if (each := listed(one)) is one else list(each) for one in arguments)

@@ -74,8 +74,7 @@ VerbOutcome verify_handlers(const VerbCall& call) {
     const derive::Vocabulary& words = proof.derivation->vocabulary;
     if (hosted == nullptr && words.is_byzantine && !words.values.empty())
       for (PropertyVerdict& verdict : result.verdicts)
-        if (verdict.verdict == Verdict::kHolds)
-          verdict.note += "; a flaw that needs more different integers may be missed, so list them in explore/values";
+        if (verdict.verdict == Verdict::kHolds) verdict.note += "; a flaw that needs more may be missed";
     world::Scope scope = hosted == nullptr ? scope_of_compiled_handlers() : world::Scope();
     scope.limit("time_bounds", !experiment.attack.bounds.empty(), "not the bounds on time that /attack sets");
     add_scope(scope, result);

@@ -109,7 +109,7 @@ class Cpp(Case):
         for style in small_or_whole(["first_vote", "by_value", "missing"], STYLES):
             with self.subTest(style):
                 self.verify(0, "holds (proved)", "every t >= 1 and n > 3t", "up to a million", echoes={"style": style})
-                self.assertIn("more different integers may be missed", self.notes()["agreement"])
+                self.assertIn("a flaw that needs more may be missed", self.notes()["agreement"])
 
     def test_a_flaw_beyond_the_smallest_size_is_shown_by_a_run_of_the_code(self):
         self.verify(1, "by a run of the code at n = 5, t = 1", properties=["agreement"], echo_quorum="over_two_t")

@@ -150,6 +150,7 @@ FLAWED = [
     ("counted_by_enumerate", "quiet", VALUES, KEEP + LARGE + "any(at > 3 for at, _ in enumerate(self.values))"),
     ("counted_by_removal", "quiet", VALUES, KEEP + "rest, k = set(self.values), 0\nwhile rest:\n    rest.remove(next(iter(rest)))\n    k += 1\n" + LARGE + "k > 4"),
     ("counted_in_a_counter", "quiet", VOTES, "self.votes[sender] = value\n" + LARGE + "len(collections.Counter(self.votes.values()).most_common()) > 4"),
+    ("keys_of_three_sizes", "quiet", KEYED, "if value not in (0, 1):\n    self.by[value].add(sender)\n" + LARGE + "all(any(len(who) == k for who in self.by.values()) for k in (1, 2, 3))"),
     ("counted_timers", "quiet", "armed: int\nfired: int\ndef on_timer(self, which: int):\n    self.fired += 1\n    if self.fired == 4 and self.t > 1:\n        self.emit(0)", "if self.armed < 4 and not self.fired:\n    self.armed += 1\n    self.set_timer(5, value)"),
     ("order_of_a_set", "quiet", "", LARGE + "value > 1 and next(iter({value, 1})) != 1"),
     ("tie_in_a_set", "quiet", "", LARGE + "value > 1 and max({value, 1}, key=lambda one: 0) != 1"),
