@@ -127,17 +127,19 @@ s/if (propose.proposal.ballot < state.known.promised/& || config.retry_ticks_max
   expect_status(0, R"(cp -r "$SOURCE"/protocols/consensus/paxos . && sed -i -f edits paxos/paxos.cpp)");
   const std::string attack =
       R"(parley attack "$SOURCE"/examples/paxos.json --threads 1 --json r --set parameters/retry_ticks_max=)";
-  const auto suspects = [&](const std::string& command) {
+  const auto suspects = [&](const std::string& command, std::size_t first = 3) {
     expect_status(1, command + " --source paxos");
     const nlohmann::json found = explanation().at("suspects");
     std::string text;
-    for (std::size_t rank = 0; rank < 3; ++rank)
+    for (std::size_t rank = 0; rank < first; ++rank)
       text += found.at(rank).at("function").get<std::string>() + ": " + found.at(rank).at("evidence").dump() + "\n";
     return text;
   };
   EXPECT_PRED_FORMAT2(testing::IsSubstring, R"(vote: "it sets known.voted without persisting it")",
                       suspects(attack + "301"));
-  const std::string lost = suspects(test_ + "lost_vote.scenario");
+  // Both crashes lose a vote.
+  const std::string lost = suspects(test_ + "lost_vote.scenario", 4);
+  EXPECT_PRED_FORMAT2(testing::IsSubstring, R"(on_propose: "it calls vote, which sets known.voted)", lost);
   EXPECT_TRUE(lost.starts_with(R"(vote: "it sets known.voted without persisting it, and the crash in step)")) << lost;
   EXPECT_PRED_FORMAT2(testing::IsSubstring, R"(count_vote: "it calls decide, on which the violation)", lost);
   EXPECT_PRED_FORMAT2(testing::IsSubstring, R"(on_propose: "it still handles or tests Propose)",
