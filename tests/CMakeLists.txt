@@ -259,7 +259,7 @@ parley_mark_tests("docs/applications|cli/(smoke|kits/(go|rust))" LABELS module_p
 parley_mark_tests("docs/(histories|transactions)|cli/(smoke|server.*)" LABELS module_part_histories)
 parley_mark_tests("docs/(applications|deploy)" LABELS module_raft)
 parley_mark_tests(cli/front_page LABELS property_test module_part_hosted module_part_derive)
-parley_mark_tests(cli/python/kernels LABELS parley_library)
+parley_mark_tests(cli/python/kernels LABELS parley_library parley_runtime)
 parley_mark_tests(docs/python LABELS module_part_hosted)
 parley_mark_tests("docs/(explore|handler-proofs)" LABELS module_part_hosted module_part_derive)
 parley_mark_tests(docs/tutorial LABELS module_part_derive)

@@ -81,6 +81,9 @@ void add_python(const std::filesystem::path& source, std::map<std::string, std::
     if (!name.starts_with("../")) files["source/" + name] = source.parent_path() / name;
   for (const auto& file : std::filesystem::directory_iterator(installation().data / "python/parley"))
     if (file.path().extension() == ".py") files["python/parley/" + file.path().filename().string()] = file;
+  // An installation's parley.kernels loads this.
+  if (const auto runtime = installation().library.parent_path() / "libparley_runtime.so"; exists(runtime))
+    files[runtime.filename().string()] = runtime;
 }
 
 // An installation that can build nothing.

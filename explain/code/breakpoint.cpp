@@ -22,8 +22,7 @@ void stop_and_call(Arguments... arguments) {
 
 void run_to_breakpoint(const cli::Experiment& experiment, const world::Trace& trace, std::size_t step,
                        FunctionRef<void()> stop) {
-  // Not thread-local: Python loads the library late, when glibc has little room left for such variables.
-  ProtocolTable table{};
+  ProtocolTable table{};  // outlives the script, whose values refer to it
   Script script = script_of(experiment, trace);
   table = script.config.table();
   auto& stopping = thread_scratch<StoppingTable>();

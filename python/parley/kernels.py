@@ -8,6 +8,7 @@ import array
 import ctypes
 import hashlib
 from collections.abc import Iterable, Mapping, Sequence
+from pathlib import Path
 from typing import NamedTuple
 
 from ._program import find_library
@@ -53,7 +54,10 @@ class _Call(ctypes.Structure):
 def _load() -> ctypes.CDLL:
     if (file := find_library()) is None:
         raise ImportError("cannot find libparley.so; put parley on the path, or name the library in PARLEY_LIBRARY")
-    library = ctypes.CDLL(file)
+    # The whole library of an installation has more thread-local data than glibc reserves for one that is loaded late.
+    # The runtime beside it has the same kernels.
+    runtime = Path(file).with_name("libparley_runtime.so")
+    library = ctypes.CDLL(str(runtime) if runtime.exists() else file)
     for name in ("encode", "decode", "hash_leaves", "add_masks", "add_vectors", "agree"):
         getattr(library, "parley_" + name).restype = ctypes.c_bool
     return library
