@@ -116,12 +116,15 @@ void Fleet::check_code(const Bundle& bundle, const HostsCommand& given) {
   }
 }
 
-// An sshd with too many logins under way closes the next before it has greeted.
+// Launchers that start together can hinder each other. An sshd with too many logins under way closes the next before
+// it has greeted. Two of Open MPI 4's processes may both find that their shared folder is missing, and one then fails.
 bool Fleet::retries_login(Member& member) {
   constexpr int kMostRetries = 4;
-  if (member.is_logged_in || read_bytes(member.errors).find("exchange_identification") == std::string::npos ||
-      ++member.refused_logins > kMostRetries)
-    return false;
+  const std::string errors = read_bytes(member.errors);
+  const auto was_said = [&](std::string_view words) { return errors.find(words) != std::string::npos; };
+  const bool was_hindered =
+      was_said("exchange_identification") || was_said("orte_session_dir") || was_said("A call to mkdir was unable");
+  if (member.is_logged_in || !was_hindered || ++member.refused_logins > kMostRetries) return false;
   kill(member.launcher, SIGKILL);
   waitpid(std::exchange(member.launcher, -1), nullptr, 0);
   member.channel.reset();

@@ -12,6 +12,7 @@ import subprocess
 import sys
 import tempfile
 import unittest
+import unittest.mock
 from contextlib import suppress
 from pathlib import Path
 from xml.etree import ElementTree
@@ -357,7 +358,14 @@ class OnHosts(ControllerTest):
 
     @unittest.skipUnless(shutil.which("mpirun"), "needs mpirun")
     def test_through_mpirun(self):
+        # The first mpirun loses the race for Open MPI's folder, as it may on a machine that has never run one.
+        (self.folder / "mpirun").write_text(
+            f'#!/bin/sh\nmkdir "$0.lost" 2>/dev/null || exec {shutil.which("mpirun")} "$@"\n'
+            "printf '%s\\n' ------ 'A call to mkdir was unable to create the desired directory:' ------ >&2; exit 1\n")
+        (self.folder / "mpirun").chmod(0o755)
+        self.enterContext(unittest.mock.patch.dict(os.environ, PATH=f"{self.folder}:{os.environ['PATH']}"))
         said = self.run_verb("up", BRACHA, "--hosts=host0,host1", "--launcher=mpirun", "--hosts-folder=by mpirun")
+        self.assertTrue((self.folder / "mpirun.lost").exists())
         self.assertNotIn(" 0.0 MB were shipped", said)
         self.assertIn(" 0.0 MB were shipped", self.run_verb("up", BRACHA, "--hosts=host1", "--hosts-folder=by mpirun"))
 
