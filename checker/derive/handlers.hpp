@@ -78,9 +78,10 @@ struct Vocabulary {
   std::vector<Who> names;
   std::vector<Who> trusted;
   std::int64_t resilience = 0;
-  bool is_byzantine = true;          // otherwise faulty processes only crash
-  bool is_uniform = false;           // the monitor also sees the outputs of processes that crash
-  std::vector<std::int64_t> values;  // of the integers in messages
+  bool is_byzantine = true;           // otherwise faulty processes only crash
+  bool is_uniform = false;            // the monitor also sees the outputs of processes that crash
+  std::vector<std::int64_t> values;   // of the integers in messages
+  bool may_need_more_values = false;  // the language could not show that those stand for all others
   std::vector<MessageInfo> messages;
   std::vector<PropertyOfMonitor> properties;
   std::vector<std::string> left_out;  // properties that are about some run, and not about all

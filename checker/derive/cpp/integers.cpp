@@ -5,20 +5,11 @@
 #include <fmt/ranges.h>
 #include <limits>
 
-#include "checker/derive/process.hpp"
+#include "checker/derive/cpp/further_integers.hpp"
 #include "protocols/core/reflect/access.hpp"
 
 namespace parley::derive::cpp {
 namespace {
-
-using Integers = std::set<std::int64_t>;
-
-// From the first integer of a gap to the second. A prime changes every small remainder, and a loop up to it is short.
-constexpr std::uint64_t kStride = 101;
-// Of one pass, which has no deadline and so must be short.
-constexpr std::size_t kMostScoutedPaths = 50'000;
-// Each pass may teach the next one names and entries of tallies.
-constexpr int kMostPasses = 8;
 
 constexpr const char* kClaimAdvice =
     "an integer from a message meets n, t, a count or an id; count the senders of messages instead";
@@ -29,22 +20,11 @@ std::uint64_t bits_of(std::int64_t integer) {
   return static_cast<std::uint64_t>(integer);
 }
 
-// Integers that fit the same fields, and of which none is listed. All have one sign.
-struct Gap {
-  std::int64_t low = 0;
-  std::int64_t high = 0;
-
-  bool contains(std::int64_t integer) const { return low <= integer && integer <= high; }
-  std::uint64_t span() const { return bits_of(high) - bits_of(low); }
-  // Outwards from 0.
-  std::vector<std::int64_t> samples() const {
-    const auto stride = static_cast<std::int64_t>(span() > kStride ? kStride : 1);
-    std::vector found = low < 0 ? std::vector{high, high - stride, low} : std::vector{low, low + stride, high};
-    found.resize(std::min<std::uint64_t>(found.size(), span() + 1));
-    return found;
-  }
-  friend auto operator<=>(const Gap&, const Gap&) = default;
-};
+std::vector<std::int64_t> samples_of(const Gap& gap) {
+  std::vector found{gap.at(0), gap.at(gap.span() > Gap::kStride ? Gap::kStride : 1), gap.at(gap.span())};
+  found.resize(std::min<std::uint64_t>(found.size(), gap.span() + 1));
+  return found;
+}
 
 // Where the ranges of the fields begin and end. An unsigned field of 64 bits ends early, with the signed ones.
 void add_ranges(const reflect::Type& type, std::set<Gap>& ranges) {
@@ -77,7 +57,8 @@ std::vector<Gap> gaps_between(const Integers& listed, const std::set<Gap>& range
 
 struct Lessons {
   Integers listed;
-  Integers met = {};  // those of them with which an unlisted integer is compared
+  Integers met = {};            // those of them with which an unlisted integer is compared
+  std::set<Gap> compared = {};  // whose integers are compared with each other
 };
 
 // One of each gap beside an integer that was met, unless a listed one that was not met stands for it.
@@ -98,38 +79,16 @@ Integers with_neighbours(const Lessons& lessons, const std::set<Gap>& ranges) {
   return all;
 }
 
-void add_inputs(Input::Kind kind, std::size_t items, std::vector<Input>& inputs, Who origin = kSelf) {
-  for (Item item = 0; item < items; ++item) inputs.push_back({kind, item, origin});
-}
-
-bool are_alike(const Path& one, const Path& other) {
-  const auto parts = [](const Path& path) {
-    return std::tie(path.ending, path.control, path.own, path.before, path.after, path.condition, path.draws);
-  };
-  const auto deed = [](const Effect& effect) { return std::tuple(effect.kind, effect.item, effect.to); };
-  return parts(one) == parts(other) && std::ranges::equal(one.effects, other.effects, {}, deed, deed);
-}
-
-// Breadth first, with every path that its own condition allows. It ends as soon as it has listed an integer.
-class GapSearch final : public Observer {
+// It ends as soon as it has listed an integer.
+class GapSearch final : public Scout, public Observer {
  public:
   // Messages hold the `others` too.
   GapSearch(const Code& code, Gap gap, const Integers& others, Lessons& lessons)
       : code_(code), gap_(gap), others_(others), lessons_(lessons) {
     for (const std::int64_t sample : samples_) {
-      Integers integers = others;
-      integers.insert(sample);
-      machines_.emplace_back(code, std::move(integers), this);
-    }
-  }
-
-  void run() {
-    const Vocabulary& words = machines_.front().vocabulary();
-    for (int pass = 0; pass < kMostPasses && (pass == 0 || words.is_stale) && !is_over(); ++pass) {
-      for (Machine& machine : machines_) machine.begin();
-      seen_.clear();
-      search_process(words);
-      search_monitor(words);
+      std::vector integers(others.begin(), others.end());
+      integers.push_back(sample);
+      machines_.emplace_back(code, Coverage{std::move(integers)}, this);
     }
   }
 
@@ -147,14 +106,13 @@ class GapSearch final : public Observer {
     };
     if (!is_followed(first.left, operands.left) || !is_followed(first.right, operands.right))
       return differ(kComputedAdvice);
+    if (first.left != operands.left && first.right != operands.right) lessons_.compared.insert(gap_);
     if (first.left == operands.left) meet(first.right, first.left, mask);
     if (first.right == operands.right) meet(first.left, first.right, mask);
   }
 
  private:
-  using State = std::tuple<Who, Item, Record>;
-
-  bool is_over() const { return misuse_ || lessons_.listed.size() > listed_before_; }
+  bool is_over() const override { return misuse_ || lessons_.listed.size() > listed_before_; }
   void differ(const char* advice) { misuse_ = Refusal{advice, present_stack(), ""}; }
 
   void list_as_met(std::int64_t integer) {
@@ -196,18 +154,14 @@ class GapSearch final : public Observer {
     return sent;
   }
 
-  std::vector<Path> paths_in_all(const State& state, const std::vector<Input>& inputs) {
-    const auto is_feasible = [&](const Constraints& one) {
-      return arithmetic_.is_feasible(joined(facts_of(machines_[turn_].vocabulary()), one));
-    };
-    const auto& [name, control, own] = state;
+  std::vector<Path> paths_from(const State& state, const std::vector<Input>& inputs) override {
     first_.clear();
     wrap_.reset();
     turn_ = 0;
-    std::vector<Path> found = machines_.front().paths(name, control, own, inputs, is_feasible);
+    std::vector<Path> found = paths_of(machines_.front(), state, inputs);
     for (turn_ = 1; turn_ < machines_.size() && !is_over(); ++turn_) {
       position_ = 0;
-      const std::vector<Path> again = machines_[turn_].paths(name, control, own, inputs, is_feasible);
+      const std::vector<Path> again = paths_of(machines_[turn_], state, inputs);
       if (misuse_) divide_gap_or_give_up();
       // The code may keep or send the first sample as a constant of its own. If it computes, this repeats to the limit.
       const bool is_alike =
@@ -223,52 +177,12 @@ class GapSearch final : public Observer {
     return found;
   }
 
-  void expand(const State& state, const std::vector<Input>& inputs) {
-    if (paths_ > kMostScoutedPaths || is_over()) return;
-    for (const Path& path : paths_in_all(state, inputs)) {
-      ++paths_;
-      const bool moves = path.ending == Path::Ending::kReturns && path.input.kind != Input::Kind::kProperty;
-      if (const State next{std::get<0>(state), path.control, path.own}; moves && seen_.insert(next).second)
-        open_.push_back(next);
-    }
-  }
-
-  void search_process(const Vocabulary& words) {
-    std::vector<Who> names = words.names;
-    names.push_back(kAnonymous);
-    paths_ = 0;
-    for (const Who name : names) expand({name, 0, {}}, {{Input::Kind::kStart}});
-    for (; !open_.empty(); open_.pop_front()) {
-      std::vector<Input> inputs;
-      add_inputs(Input::Kind::kTimer, words.timers.size(), inputs);
-      for (const Who origin : names)
-        if (origin == kAnonymous || origin != std::get<0>(open_.front()))
-          add_inputs(Input::Kind::kMessage, words.messages.size(), inputs, origin);
-      expand(open_.front(), inputs);
-    }
-  }
-
-  void search_monitor(const Vocabulary& words) {
-    paths_ = 0;
-    for (expand({kAnonymous, 0, words.correct}, {{Input::Kind::kMonitorStart}}); !open_.empty(); open_.pop_front()) {
-      std::vector<Input> inputs;
-      add_inputs(Input::Kind::kOutput, words.outputs.size(), inputs);
-      add_inputs(Input::Kind::kProperty, words.properties.size(), inputs);
-      expand(open_.front(), inputs);
-    }
-  }
-
   const Code& code_;
   Gap gap_;
   const Integers& others_;
   Lessons& lessons_;
   std::size_t listed_before_ = lessons_.listed.size();
-  std::vector<std::int64_t> samples_ = gap_.samples();
-  std::deque<Machine> machines_;  // one for each sample
-  Arithmetic arithmetic_;
-  std::set<State> seen_;
-  std::deque<State> open_;
-  std::size_t paths_ = 0;
+  std::vector<std::int64_t> samples_ = samples_of(gap_);  // each has a machine
 
   std::size_t turn_ = 0;         // the machine that runs
   std::vector<Operands> first_;  // of the first one's comparisons
@@ -280,11 +194,11 @@ class GapSearch final : public Observer {
 
 }  // namespace
 
-std::set<std::int64_t> integers_to_cover(const Code& code, std::set<std::int64_t> given) {
+Coverage integers_to_cover(const Code& code, std::set<std::int64_t> given) {
   std::set<Gap> ranges;
   add_ranges(*code.exported->message->type, ranges);
   // Without Byzantine processes, messages hold only what the code sends.
-  if (ranges.empty() || !code.facts->tolerates_byzantine) return given;
+  if (ranges.empty() || !code.facts->tolerates_byzantine) return {{given.begin(), given.end()}};
   Lessons lessons{std::move(given)};
   std::set<std::pair<Gap, Integers>> searched;
   for (bool has_searched = true; std::exchange(has_searched, false);) {
@@ -306,7 +220,10 @@ std::set<std::int64_t> integers_to_cover(const Code& code, std::set<std::int64_t
       break;
     }
   }
-  return with_neighbours(lessons, ranges);
+  Integers all = with_neighbours(lessons, ranges);
+  std::vector<Gap> gaps = gaps_between(lessons.listed, ranges);
+  std::erase_if(gaps, [&](const Gap& gap) { return !lessons.compared.contains(gap) || !all.contains(gap.at(0)); });
+  return with_further_integers(code, std::move(all), gaps);
 }
 
 }  // namespace parley::derive::cpp

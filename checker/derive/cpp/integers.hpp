@@ -10,6 +10,6 @@
 namespace parley::derive::cpp {
 
 // Adds to `given`. Throws NotDerivable.
-std::set<std::int64_t> integers_to_cover(const Code& code, std::set<std::int64_t> given);
+Coverage integers_to_cover(const Code& code, std::set<std::int64_t> given);
 
 }  // namespace parley::derive::cpp

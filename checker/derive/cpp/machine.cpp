@@ -54,6 +54,12 @@ std::string obstacle_of(const PropertyInfo& property) {
 
 }  // namespace
 
+bool have_same_outcome(const Path& one, const Path& other) {
+  const auto parts = [](const Path& path) { return std::tie(path.ending, path.control, path.own); };
+  const auto deed = [](const Effect& effect) { return std::tuple(effect.kind, effect.item, effect.to); };
+  return parts(one) == parts(other) && std::ranges::equal(one.effects, other.effects, {}, deed, deed);
+}
+
 NotDerivable Places::obstacle_at(const SourceLine& place, std::string_view advice) {
   const SourceLine known = shown(place);
   return NotDerivable{fmt::format("{}:{}: {}", known.file, known.line, advice)};
@@ -80,10 +86,12 @@ void require_plain_values(const reflect::Type& message, const reflect::Type& tim
     throw places.obstacle_at(places.of_word(field), "not all enumerators are known; base the type on std::uint8_t");
 }
 
-Machine::Machine(const Code& code, std::set<std::int64_t> integers, Observer* observer)
-    : code_(code), observer_(observer) {
+Machine::Machine(const Code& code, Coverage coverage, Observer* observer)
+    : code_(code), observer_(observer), order_(std::move(coverage.integers)) {
   Vocabulary& words = words_.vocabulary;
-  words_.integers = std::move(integers);
+  words_.integers = {order_.begin(), order_.end()};
+  words_.twins = std::move(coverage.twins);
+  words.may_need_more_values = coverage.may_need_more;
   words_.names = code.names;
   words.resilience = code.resilience;
   words.is_byzantine = code.facts->tolerates_byzantine;
@@ -118,10 +126,11 @@ void Machine::list_messages() {
         code_.places->of_word("Message"),
         fmt::format("there are more than {} messages; use bool or enumerations for their fields", kMostMessages));
   };
-  const std::vector integers(words_.integers.begin(), words_.integers.end());
+  for (const std::int64_t integer : words_.integers)
+    if (std::ranges::count(order_, integer) == 0) order_.push_back(integer);
   Domain domain;
   domain.values.clear();
-  for (std::size_t position = 0; position < integers.size(); ++position) domain.values.push_back(position);
+  for (std::size_t position = 0; position < order_.size(); ++position) domain.values.push_back(position);
   std::vector<Bytes> encodings;
   try {
     encodings = reflect::enumerate_encodings(*exported_.message->type, domain);
@@ -136,7 +145,7 @@ void Machine::list_messages() {
     reflect::Value message(*exported_.message);
     reflect::assign_bytes(message.ref(), bytes);
     const reflect::ConstRef made = reflect::to_const(message.ref());
-    if (!fill_integers(message.ref(), integers)) continue;
+    if (!fill_integers(message.ref(), order_)) continue;
     if (words_.messages.number_of(step.key_of(made), message) == words_.vocabulary.messages.size())
       words_.vocabulary.messages.push_back({reflect::text_of(made), reflect::text_of(made), std::nullopt});
   }
@@ -166,6 +175,13 @@ SourceLine Machine::place_of_handler(Input::Kind kind) const {
   return code_.places->of_word(kNames.at(static_cast<std::size_t>(kind)));
 }
 
+void Machine::note_order(Item output, Control& after) const {
+  const std::string& text = words_.vocabulary.outputs[output];
+  for (const Twins& pair : words_.twins)
+    if (const auto led = pair.is_led_by_last.find(text); led != pair.is_led_by_last.end())
+      after.is_renamed.emplace(pair.last, led->second);
+}
+
 // False for a property that is true.
 bool Machine::run(Step& step, Control& after) {
   const auto [kind, item, origin] = step.path.input;
@@ -175,6 +191,7 @@ bool Machine::run(Step& step, Control& after) {
   if (kind == Input::Kind::kMonitorStart) after.state = reflect::Value(*exported_.monitor);
   void* state = after.state.data();
   if (kind == Input::Kind::kProperty) {
+    if (std::ranges::any_of(after.is_renamed, [](const auto& pair) { return pair.second; })) return false;
     if (exported_.unpromised(state).contains(item)) step.refuse("this instance does not promise the property");
     const bool fails = exported_.failing(state, !words_.vocabulary.properties[item].is_safety).contains(item);
     step.require_member();
@@ -184,7 +201,10 @@ bool Machine::run(Step& step, Control& after) {
   if (kind == Input::Kind::kTimer) exported_.on_timer(config, state, self, words_.timers[item].data());
   if (kind == Input::Kind::kMessage)
     exported_.on_message(config, state, self, step.id_of(origin), words_.messages[item].data());
-  if (kind == Input::Kind::kOutput) exported_.observe(state, self, words_.outputs[item].data());
+  if (kind == Input::Kind::kOutput) {
+    exported_.observe(state, self, words_.outputs[item].data());
+    note_order(item, after);
+  }
   if (kind == Input::Kind::kMonitorStart) {
     exported_.start_monitor(config, state);
     after.condition = step.path.condition;
@@ -240,6 +260,8 @@ std::vector<Path> Machine::paths(Who name, Item control, const Record& own, cons
   std::vector<Path> found;
   for (const Input& input : inputs) {
     std::size_t runs = 0;
+    const std::size_t first = found.size();
+    std::vector<Path> split;
     for (std::vector<Script> scripts(1); !scripts.empty();) {
       if (++runs > kMostPaths)
         throw code_.places->obstacle_at(
@@ -251,9 +273,16 @@ std::vector<Path> Machine::paths(Who name, Item control, const Record& own, cons
       scripts.pop_back();
       const bool is_given = follow(step, control);
       if (step.path.ending != Path::Ending::kReturns) step.path.own = own;
-      if (is_given) found.push_back(std::move(step.path));
+      if (is_given) (step.is_split ? split : found).push_back(std::move(step.path));
       std::ranges::move(step.other_scripts, std::back_inserter(scripts));
     }
+    // A test for `count == quorum` must not succeed twice.
+    std::erase_if(split, [&](const Path& path) {
+      return !path.effects.empty() && std::ranges::any_of(std::span(found).subspan(first), [&](const Path& other) {
+        return have_same_outcome(path, other);
+      });
+    });
+    std::ranges::move(split, std::back_inserter(found));
   }
   return found;
 }

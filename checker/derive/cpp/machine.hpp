@@ -37,12 +37,16 @@ struct Code {
 void require_plain_values(const reflect::Type& message, const reflect::Type& timer, const reflect::Type& output,
                           Places& places);
 
+// For the process itself and for those that it sends to.
+bool have_same_outcome(const Path& one, const Path& other);
+
 class Machine final : public Handlers {
  public:
-  // `integers` are those with which messages begin. The observer sees the comparisons of its paths.
-  Machine(const Code& code, std::set<std::int64_t> integers, Observer* observer = nullptr);
+  // The observer sees the comparisons of its paths.
+  Machine(const Code& code, Coverage coverage, Observer* observer = nullptr);
 
   const std::set<std::int64_t>& integers() const { return words_.integers; }
+  std::vector<std::int64_t> integers_in_output(Item item) const { return integers_in(words_.outputs[item].ref()); }
   void begin() override;
   const Vocabulary& vocabulary() const override { return words_.vocabulary; }
   std::vector<Path> paths(Who name, Item control, const Record& own, const std::vector<Input>& inputs,
@@ -54,12 +58,14 @@ class Machine final : public Handlers {
   // Whether the path is to be given.
   bool follow(Step& step, Item control);
   bool run(Step& step, Control& after);
+  void note_order(Item output, Control& after) const;
   Item number_of(const std::string& key, Control after);
   SourceLine place_of_handler(Input::Kind kind) const;
 
   const Code& code_;
   const Export& exported_ = *code_.exported;
   Observer* observer_;
+  std::vector<std::int64_t> order_;  // of the integers
   Words words_;
   reflect::Value config_;
   std::deque<Control> controls_;

@@ -50,8 +50,8 @@ void Step::require_n(Operand size) {
 
 // No few integers stand for all that a message could claim about a count or an id.
 void Step::watch(Operand left, Operand right) {
-  if (left.handle == kConstant && right.handle == kConstant) return note_comparison(left.bits, right.bits, 8);
-  note_comparison(left.handle == kConstant ? left.bits : right.bits, 0, 0);
+  if (left.handle == kConstant && right.handle == kConstant) return note_comparison(left.bits, right.bits, 8, nullptr);
+  note_comparison(left.handle == kConstant ? left.bits : right.bits, 0, 0, nullptr);
 }
 
 Linear Step::quotient(const Linear& dividend, const Linear& divisor) {
@@ -113,6 +113,20 @@ bool Step::is_id_below(Operand bound) {
   return is_n(limit);
 }
 
+// A count of votes for the last integer of Twins may be the sum of several counts, which all stay below the threshold.
+bool Step::is_nonnegative_after_split(const Linear& linear) {
+  const bool is_true = is_nonnegative(linear);
+  std::vector<Variable> counters;
+  for (const auto& term : linear.terms)
+    if (words_.vocabulary.variables[term.first].kind == VariableInfo::Kind::kCounter) counters.push_back(term.first);
+  const bool asks_for_any_vote = linear.terms.size() == 1 && (linear.constant == 0 || linear.constant == -1);
+  if (is_of_monitor() || counters.size() != 1 || asks_for_any_vote ||
+      (linear.terms.at(counters.front()) > 0) != is_true || !words_.counts_last(counters.front()))
+    return is_true;
+  is_split = is_split || fork(2) == 1;
+  return is_true != is_split;
+}
+
 bool Step::is_less(Operand left, Operand right) {
   watch(left, right);
   if (is_negative(left) || is_negative(right)) give_up("a Count is compared with a negative number; it is unsigned");
@@ -120,7 +134,7 @@ bool Step::is_less(Operand left, Operand right) {
   if (left.handle == right.handle) return false;
   if (is_id(left)) return is_id_below(right);
   if (is_id(right)) return !is_id_below(left.handle == kConstant ? compute(Operation::kAdd, left, {1}) : left);
-  return !is_nonnegative(plus(linear_of(left), linear_of(right), -1));
+  return !is_nonnegative_after_split(plus(linear_of(left), linear_of(right), -1));
 }
 
 bool Step::is_equal(Operand left, Operand right) {

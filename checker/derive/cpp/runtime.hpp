@@ -86,8 +86,8 @@ class Runtime {
   virtual void act(Act act, void* value, Operand to, const char* file, int line) = 0;
   virtual std::uint64_t choose(std::uint64_t bound) = 0;
 
-  // The code has compared two built-in integers of so many bytes.
-  virtual void note_comparison(std::uint64_t first, std::uint64_t second, unsigned bytes) = 0;
+  // The code has compared two built-in integers of so many bytes. `site` is the return address of its report.
+  virtual void note_comparison(std::uint64_t first, std::uint64_t second, unsigned bytes, void* site) = 0;
 };
 
 // The symbol `parley_symbolic` of a symbolic build.

@@ -19,11 +19,6 @@ constexpr const char* kLoopAdvice =
 // Of one call, each of which is a path.
 constexpr std::uint64_t kMostDraws = 8;
 
-void collect_integers(reflect::ConstRef value, std::set<std::int64_t>& integers) {
-  if (value.type->is_number()) integers.insert(static_cast<std::int64_t>(reflect::load(value)));
-  reflect::for_each_part(value, [&](reflect::ConstRef part) { collect_integers(part, integers); });
-}
-
 }  // namespace
 
 std::vector<void*> present_stack() {
@@ -122,7 +117,7 @@ void Step::act(Act act, void* value, Operand to, const char* file, int line) {
     if (const std::optional<Item> item = words_.messages.find(key_of(message)))
       return path.effects.push_back({Effect::Kind::kSend, *item, receiver});
     std::set<std::int64_t> integers = words_.integers;
-    collect_integers(message, integers);
+    for (const std::int64_t integer : integers_in(message)) integers.insert(integer);
     if (integers == words_.integers && !words_.vocabulary.is_stale)
       give_up("a message holds a value that is no enumerator of its type; add it to the enumeration");
     integers.merge(new_integers);
@@ -150,8 +145,8 @@ std::uint64_t Step::choose(std::uint64_t bound) {
   return path.draws.emplace_back(fork(bound));
 }
 
-void Step::note_comparison(std::uint64_t first, std::uint64_t second, unsigned bytes) {
-  if (observer_ != nullptr) observer_->see({first, second, bytes});
+void Step::note_comparison(std::uint64_t first, std::uint64_t second, unsigned bytes, void* site) {
+  if (observer_ != nullptr) observer_->see({first, second, bytes, site});
 }
 
 }  // namespace parley::derive::cpp

@@ -26,6 +26,8 @@ struct Control {
   // What the start of a monitor has found about the instance. The engine sees that only in the paths of properties.
   Constraints condition = {};
   std::map<Who, Record> before = {};
+  // Of a monitor, by the last integer of Twins: whether it was emitted before its twin.
+  std::map<std::int64_t, bool> is_renamed = {};
 };
 
 // Of a comparison of built-in integers. With 0 bytes, `left` is a number that meets n, t, a count or an id.
@@ -33,6 +35,7 @@ struct Operands {
   std::uint64_t left = 0;
   std::uint64_t right = 0;
   unsigned bytes = 0;
+  void* site = nullptr;  // in the code, unless a symbolic type has compared them
 };
 
 class Observer {
@@ -78,7 +81,7 @@ class Step final : public Runtime {
   Operand count(const Tally& table, FunctionRef<bool(const void*)> is_counted) override;
   void act(Act act, void* value, Operand to, const char* file, int line) override;
   std::uint64_t choose(std::uint64_t bound) override;
-  void note_comparison(std::uint64_t first, std::uint64_t second, unsigned bytes) override;
+  void note_comparison(std::uint64_t first, std::uint64_t second, unsigned bytes, void* site) override;
 
   // Turns what the path has read of the picked member into the condition that some process is like it.
   void require_member();
@@ -88,6 +91,7 @@ class Step final : public Runtime {
   std::optional<Refusal> refusal;
   std::set<std::int64_t> new_integers;  // that it has sent
   bool is_void = false;                 // no run takes this path
+  bool is_split = false;                // see Twins
   std::uint32_t progress = 0;           // for the watchdog
 
  private:
@@ -97,6 +101,7 @@ class Step final : public Runtime {
   [[noreturn]] void give_up(std::string advice, std::string_view field = {});
   std::size_t fork(std::size_t options);
   bool is_nonnegative(const Linear& linear);
+  bool is_nonnegative_after_split(const Linear& linear);
 
   Linear linear_of(Operand operand);
   Linear quotient(const Linear& dividend, const Linear& divisor);
@@ -109,7 +114,8 @@ class Step final : public Runtime {
   bool is_member(const Tally& set, Who who, Item entry);
   Linear counter(const std::vector<CellTest>& tests);
   const reflect::Value& value_of(const Tally& table, Item entry) const;
-  void settle_parts(reflect::ConstRef value, const std::string& position, std::string_view field, Control& after);
+  void settle_parts(reflect::ConstRef value, const std::string& position, std::string_view field, bool is_for_last,
+                    Control& after);
   void settle_tally(const Tally& tally, bool is_new, std::string_view field);
 
   const Export& code_;

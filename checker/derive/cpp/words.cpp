@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "protocols/core/reflect/access.hpp"
+
 namespace parley::derive::cpp {
 
 Linear plus(Linear one, const Linear& other, std::int64_t factor) {
@@ -21,6 +23,15 @@ Item Numbering::number_of(const std::string& key, const reflect::Value& value) {
   const auto [entry, is_new] = numbers_.emplace(key, static_cast<Item>(values_.size()));
   if (is_new) values_.push_back(value);
   return entry->second;
+}
+
+std::vector<std::int64_t> integers_in(reflect::ConstRef value) {
+  std::vector<std::int64_t> found;
+  if (value.type->is_number()) found.push_back(static_cast<std::int64_t>(reflect::load(value)));
+  if (value.type->kind == reflect::Kind::kErased) return found;
+  reflect::for_each_part(
+      value, [&](reflect::ConstRef part) { std::ranges::copy(integers_in(part), std::back_inserter(found)); });
+  return found;
 }
 
 Words::Words() {
@@ -62,6 +73,17 @@ Variable Words::quotient_of(const Linear& dividend, std::int64_t divisor) {
 
 Item Words::cell_of(const std::string& name) {
   return cells_.emplace(name, static_cast<Item>(cells_.size())).first->second;
+}
+
+bool Words::holds_last(reflect::ConstRef value) const {
+  return std::ranges::any_of(twins,
+                             [&](const Twins& pair) { return std::ranges::count(integers_in(value), pair.last) > 0; });
+}
+
+bool Words::counts_last(Variable counter) const {
+  return std::ranges::any_of(vocabulary.variables[counter].pattern.front(), [&](const CellTest& test) {
+    return cells_for_last.contains(test.cell) || (test.value > kOut && holds_last(table_entries[test.value].ref()));
+  });
 }
 
 void Words::learn_name(Who name) {

@@ -44,6 +44,24 @@ class Numbering {
   std::deque<reflect::Value> values_;
 };
 
+// In the order of its parts.
+std::vector<std::int64_t> integers_in(reflect::ConstRef value);
+
+// Two integers that the code treats alike. Votes may be split among more integers than a proof lists, so the last of
+// the two stands for all further ones, and no progress follows from its count. None is needed: a run in which it is
+// emitted first is only a renaming of one in which its twin is, and no property is tested on it.
+struct Twins {
+  std::int64_t last = 0;
+  std::map<std::string, bool> is_led_by_last;  // by the text of each output that holds one of the two
+};
+
+// The integers with which messages begin.
+struct Coverage {
+  std::vector<std::int64_t> integers;  // in the order in which their messages are numbered
+  std::vector<Twins> twins = {};
+  bool may_need_more = false;
+};
+
 class Words {
  public:
   Words();
@@ -55,6 +73,8 @@ class Words {
   // A further parameter, which the engine takes for a natural number. REQUIRES: it is one, and divisor > 0.
   Variable quotient_of(const Linear& dividend, std::int64_t divisor);
   Item cell_of(const std::string& name);
+  bool holds_last(reflect::ConstRef value) const;
+  bool counts_last(Variable counter) const;
 
   // Paths that were found without a lesson are wrong, so each makes the vocabulary stale.
   void learn_name(Who name);
@@ -64,6 +84,8 @@ class Words {
   Vocabulary vocabulary;
   std::set<Who> names;
   std::set<std::int64_t> integers;
+  std::vector<Twins> twins;
+  std::set<Item> cells_for_last;           // whose key in a map or list holds the last of some twins
   std::map<Item, std::set<Item>> entries;  // that each cell has been given
   Numbering table_entries;
   Numbering messages;

@@ -70,11 +70,6 @@ VerbOutcome verify_handlers(const VerbCall& call) {
     for (const KeptTrace& kept : result.traces)
       if (kept.trace.violation == verdict.property) verdict.evidence = (command.out / kept.name).string();
   if (proof.derivation) {
-    // In C++ one integer stands for a whole gap, so two from that gap count as equal.
-    const derive::Vocabulary& words = proof.derivation->vocabulary;
-    if (hosted == nullptr && words.is_byzantine && !words.values.empty())
-      for (PropertyVerdict& verdict : result.verdicts)
-        if (verdict.verdict == Verdict::kHolds) verdict.note += "; a flaw that needs more may be missed";
     world::Scope scope = hosted == nullptr ? scope_of_compiled_handlers() : world::Scope();
     scope.limit("time_bounds", !experiment.attack.bounds.empty(), "not the bounds on time that /attack sets");
     add_scope(scope, result);

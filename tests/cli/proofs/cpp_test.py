@@ -31,6 +31,7 @@ FOLLOWED += ["delivers_behind_bound", "trusts_sender", "stops_after_delivery", "
 FOLLOWED += ["delivers_at_timeout", "replies_to_sender", "forgets_all", "throws"]
 SINGLED_OUT = [("delivers_seven", 7), ("delivers_behind_bound", 8), ("delivers_before_ten", 9), ("delivers_largest", 2**64 - 1)]
 SINGLED_OUT += [("delivers_in_range", 4)]  # 40 or 41
+NEED_SEVERAL = ["delivers_unlike_echo", "delivers_after_three", "delivers_fifth_value"]
 COMPUTED = {"residue_of_value": "value % 4", "divided_claim": "value / 20", "high_bit_of_value": "0x10000U"}
 # Each slip, with the advice and a part of the line that the note must name.
 NOT_FOLLOWED = {
@@ -109,7 +110,33 @@ class Cpp(Case):
         for style in small_or_whole(["first_vote", "by_value", "missing"], STYLES):
             with self.subTest(style):
                 self.verify(0, "holds (proved)", "every t >= 1 and n > 3t", "up to a million", echoes={"style": style})
-                self.assertIn("a flaw that needs more may be missed", self.notes()["agreement"])
+                self.assertRegex(self.notes()["agreement"], "with the integers 0, 1, 2$")
+
+    def test_a_flaw_that_needs_several_unlisted_integers_is_found(self):
+        self.verify(0, "0, 1, 2, 3", properties=["agreement"], echoes={"slip": "ignores_small"})
+        self.verify(1, properties=["agreement"], echoes={"slip": "ignores_small"}, echo_quorum="over_two_t")
+        for slip in small_or_whole(["delivers_unlike_echo"], NEED_SEVERAL):
+            with self.subTest(slip):
+                self.verify(1, "by a run of the code at n = 7", properties=["agreement"], echoes={"slip": slip})
+
+    def test_code_that_counts_different_integers_is_unknown(self):
+        for slip in ["more_values_than_t", "delivers_twentieth_value"]:
+            with self.subTest(slip):
+                self.verify(3, "counts the different integers", properties=["agreement"], echoes={"slip": slip})
+
+    @unittest.skipUnless(IS_WHOLE, "a second compilation")
+    def test_progress_does_not_follow_from_the_number_of_listed_integers(self):
+        """With n > 4t, one of three values has t + 1 echoes of correct processes, but none of four need have."""
+        self.run_words(0, [PARLEY, "new", "demo"])
+        self.edit("demo/demo.hpp", "(config.n + config.t) / 2 + 1", "config.t + 1")
+        self.edit("demo/demo.hpp", "config.t, 3)", "config.t, 5)")
+        self.edit("demo/demo.hpp", "  context.broadcast(Echo{value});", "  context.broadcast(Echo{value});\n    context.emit({value, true});")
+        self.edit("demo/properties.hpp", "  Value value = 0;", "  Value value = 0;\n  bool is_echo = false;")
+        self.edit("demo/properties.hpp", "    if (!first)", "    if (output.is_echo) return void(silent.erase(who));\n    if (!first)")
+        self.edit("demo/properties.hpp", "  PropertySet violations;", "  ProcessSet silent;\n  PropertySet violations;")
+        self.edit("demo/properties.hpp", "sent && !waiting.empty()", "silent.empty() && !waiting.empty()")
+        self.edit("demo/demo.hpp", "properties.waiting =", "properties.silent = properties.waiting =")
+        self.assertNotEqual(self.parley((1, 3), "verify demo --spec validity --set n=6")["validity"], "holds")
 
     def test_a_flaw_beyond_the_smallest_size_is_shown_by_a_run_of_the_code(self):
         self.verify(1, "by a run of the code at n = 5, t = 1", properties=["agreement"], echo_quorum="over_two_t")

@@ -2,6 +2,8 @@
 // pen, so that hundreds of protocols need one compilation. The default is Bracha's, and is right.
 #pragma once
 
+#include <set>
+
 #include "parley/count.hpp"
 #include "parley/protocol.hpp"
 
@@ -58,6 +60,10 @@ enum class Slip : std::uint8_t {
   kRepliesToSender,
   kForgetsAll,
   kThrows,
+  kIgnoresSmall,
+  kDeliversUnlikeEcho,
+  kDeliversAfterThree,
+  kDeliversFifthValue,
   // The others deliver too early only beyond the smallest instances, and are not followed.
   kRemainderOfId,
   kIdFive,
@@ -80,6 +86,8 @@ enum class Slip : std::uint8_t {
   kHighBitOfValue,
   kLowByteOfValue,
   kReadsClock,
+  kDeliversTwentiethValue,
+  kMoreValuesThanT,
 };
 
 struct Stage {
@@ -128,6 +136,8 @@ struct State {
   bool has_delivered = false;
   std::optional<ProcessId> last;
   Count kept = 0;
+  Value echoed = 0;
+  std::set<Value> seen;
 };
 
 struct Initial {
@@ -222,12 +232,14 @@ struct Protocol {
     if (std::holds_alternative<Initial>(message)) {
       if ((from != config.sender && !config.echoes_anybody) || (state.has_echoed && !config.echoes_again)) return;
       state.has_echoed = true;
+      if (config.echoes.slip == Slip::kDeliversUnlikeEcho) state.echoed = value;
       return send_all(config, state, Echo{value}, context);
     }
     const bool is_echo = std::holds_alternative<Echo>(message);
     const Stage& stage = is_echo ? config.echoes : config.readies;
     Votes& votes = is_echo ? state.echoes : state.readies;
     if ((!is_echo && !config.has_readies) || ignores(config, stage.slip, state, from, context.self())) return;
+    if (stage.slip == Slip::kIgnoresSmall && value <= 1) return;
     if (stage.slip == Slip::kLowIdsFlip && context.self().value < 2 && value == 0) value = 1;
     if (is_hasty(config, stage.slip, state, from, value, context)) deliver(config, state, value, context);
     const Count count = add_vote(config, stage.style, votes, from, value);
@@ -286,6 +298,9 @@ struct Protocol {
       const ProcessSet taken = std::move(some);
       return some.size() == taken.size();  // NOLINT(bugprone-use-after-move): this is the slip
     }
+    if (slip == Slip::kDeliversFifthValue || slip == Slip::kDeliversTwentiethValue || slip == Slip::kMoreValuesThanT ||
+        (slip == Slip::kDeliversAfterThree && value > 1))
+      state.seen.insert(value);
     std::uint32_t found = 0;
     if (slip == Slip::kLoopOverSet) state.echoes.missing[0].for_each([&](ProcessId) { ++found; });
     if (slip == Slip::kLoopOverTable)
@@ -299,6 +314,11 @@ struct Protocol {
       case Slip::kDeliversBeforeTen: return config.t > 1 && value + 1 == 10;
       case Slip::kDeliversLargest: return config.t > 1 && value == ~Value{0};
       case Slip::kDeliversInRange: return config.t > 1 && value - 40 <= 1;
+      case Slip::kDeliversUnlikeEcho: return config.t > 1 && state.echoed > 1 && value > 1 && value != state.echoed;
+      case Slip::kDeliversAfterThree: return config.t > 1 && state.seen.size() == 3;
+      case Slip::kDeliversFifthValue: return config.t > 1 && state.seen.size() >= 5;
+      case Slip::kDeliversTwentiethValue: return config.t > 1 && state.seen.size() >= 20;
+      case Slip::kMoreValuesThanT: return state.seen.size() > config.t + 9;
       case Slip::kTrustsSender: return from == config.sender;
       case Slip::kDeliversByChance: return context.choose(3) == 2;
       case Slip::kRemainderOfId: return from.value % 7 == 5;

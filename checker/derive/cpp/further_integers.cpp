@@ -1,0 +1,211 @@
+#include "checker/derive/cpp/further_integers.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <limits>
+
+namespace parley::derive::cpp {
+namespace {
+
+// With those that the code tells apart. Each multiplies the messages and the locations.
+constexpr std::size_t kMostWithFurther = kMostIntegers + 2;
+// A search of so many paths leaves time for one with kBoldTrial further integers, and not just one.
+constexpr std::size_t kFewPaths = 3000;
+constexpr std::uint64_t kBoldTrial = 3;
+// No run has so many different integers, so a bound beyond this is one against overflow.
+constexpr std::uint64_t kOutOfReach = 1'000'000;
+
+using Order = std::vector<std::int64_t>;
+
+NotDerivable too_many_at(const Code& code, const SourceLine& line) {
+  return code.places->obstacle_at(
+      line, fmt::format("the code counts the different integers in messages, or needs more than {} of them at once; "
+                        "use an enumeration",
+                        kMostWithFurther));
+}
+
+// A comparison that gets further with more integers.
+struct Advance {
+  SourceLine line;
+  bool is_endless = false;  // no few integers get it to its bound
+};
+
+// Whether the code does the same with other integers in the same positions.
+class Exchange final : public Scout {
+ public:
+  // `guest` takes the position of `host`, and `host` that of `guest` if it has one.
+  Exchange(const Code& code, const Integers& listed, std::int64_t host, std::int64_t guest) {
+    Order order(listed.begin(), listed.end());
+    machines_.emplace_back(code, Coverage{order});
+    for (std::int64_t& one : order) one = one == host ? guest : one == guest ? host : one;
+    machines_.emplace_back(code, Coverage{order});
+    run();
+  }
+
+  bool is_alike() const { return is_alike_; }
+
+  // The outputs of one number are each other's images. Only the integers of messages differ in them.
+  std::map<std::string, bool> outputs_led_by(std::int64_t last) const {
+    std::map<std::string, bool> led;
+    for (Item item = 0; item < machines_.front().vocabulary().outputs.size(); ++item) {
+      const Order one = machines_.front().integers_in_output(item);
+      const Order image = machines_.back().integers_in_output(item);
+      const auto [own, other] = std::ranges::mismatch(one, image);
+      if (own == one.end() || other == image.end()) continue;
+      led[machines_.front().vocabulary().outputs[item]] = *own == last;
+      led[machines_.back().vocabulary().outputs[item]] = *own != last;
+    }
+    return led;
+  }
+
+ private:
+  bool is_over() const override { return !is_alike_; }
+  std::vector<Path> paths_from(const State& state, const std::vector<Input>& inputs) override {
+    // They differ at once if one of the two integers does not fit a field.
+    is_alike_ = machines_.front().vocabulary().messages.size() == machines_.back().vocabulary().messages.size();
+    if (!is_alike_) return {};
+    std::vector<Path> found = paths_of(machines_.front(), state, inputs);
+    is_alike_ = std::ranges::equal(found, paths_of(machines_.back(), state, inputs), are_alike);
+    return found;
+  }
+
+  bool is_alike_ = true;
+};
+
+// How each comparison of the code can end. It goes on first where one got further, since it may not see every state.
+class Outcomes final : public Scout, Observer {
+ public:
+  Outcomes(const Code& code, const Integers& listed) : code_(code) {
+    machines_.emplace_back(code, Coverage{{listed.begin(), listed.end()}}, static_cast<Observer*>(this));
+    run();
+  }
+
+  std::optional<Advance> advance_on(const Outcomes& fewer) const {
+    if (!std::ranges::includes(fewer.met_by_counts_, met_by_counts_))
+      return Advance{code_.places->of_word("Message"), true};
+    for (const auto& [site, now] : sites_) {
+      const auto known = fewer.sites_.find(site);
+      const Site before = known == fewer.sites_.end() ? Site() : known->second;
+      const bool comes_nearer =
+          now.signs.size() == 1 && now.distance < before.distance && before.distance < kOutOfReach;
+      if (!comes_nearer && std::ranges::includes(before.signs, now.signs)) continue;
+      if (auto line = code_.places->of_stack({&site, 1}))
+        return Advance{*line, comes_nearer && now.distance / (before.distance - now.distance) >= kMostWithFurther};
+    }
+    return std::nullopt;
+  }
+
+ private:
+  struct Site {
+    std::set<int> signs;  // of the difference of its operands
+    std::uint64_t distance = std::numeric_limits<std::uint64_t>::max();
+  };
+
+  void see(const Operands& operands) override {
+    const auto& [left, right, bytes, address] = operands;
+    if (bytes == 0) is_promising_ |= met_by_counts_.insert(left).second;
+    if (address == nullptr) return;
+    Site& site = sites_[address];
+    const std::uint64_t distance = std::max(left, right) - std::min(left, right);
+    is_promising_ |= site.signs.insert(left < right ? -1 : left > right ? 1 : 0).second || distance < site.distance;
+    site.distance = std::min(site.distance, distance);
+  }
+  bool is_over() const override { return false; }
+  std::vector<Path> paths_from(const State& state, const std::vector<Input>& inputs) override {
+    return paths_of(machines_.front(), state, inputs);
+  }
+
+  const Code& code_;
+  std::map<void*, Site> sites_;
+  std::set<std::uint64_t> met_by_counts_;
+};
+
+class Chooser {
+ public:
+  Chooser(const Code& code, Integers listed) : code_(code), listed_(std::move(listed)) {}
+
+  void add_second(const Gap& gap) {
+    if (!has_more(gap)) return;
+    const auto serves = [&](std::int64_t one) {
+      return !gap.contains(one) && Exchange(code_, listed_, one, gap.at(1)).is_alike();
+    };
+    if (std::ranges::none_of(listed_, serves)) add_next(gap, code_.places->of_word("Message"));
+  }
+
+  void add_those_told_apart(const Gap& gap) {
+    while (has_more(gap)) {
+      if (!outcomes_) outcomes_.emplace(code_, listed_);
+      const std::optional<Advance> advance = advance_with_more(gap);
+      if (!advance) return;
+      if (advance->is_endless && gap.span() >= kMostWithFurther) throw too_many_at(code_, advance->line);
+      add_next(gap, advance->line);
+    }
+  }
+
+  void find_twins(const Gap& gap) {
+    if (!has_more(gap)) return;
+    const std::int64_t last = gap.at(taken(gap) - 1);
+    for (const std::int64_t first : listed_) {
+      if (first == last || paired_.contains(last)) continue;
+      const Exchange exchange(code_, listed_, first, last);
+      if (!exchange.is_alike()) continue;
+      // The renaming drops runs, so it must be seen to hold in every state.
+      if (!exchange.is_whole() || code_.facts->is_uniform) break;
+      // Otherwise the last of the other pair stands for this gap too.
+      if (paired_.insert(first).second) twins_.push_back({last, exchange.outputs_led_by(last)});
+      paired_.insert(last);
+    }
+    may_need_more_ = may_need_more_ || !paired_.contains(last);
+  }
+
+  Coverage coverage() && { return {{listed_.begin(), listed_.end()}, std::move(twins_), may_need_more_}; }
+
+ private:
+  std::uint64_t taken(const Gap& gap) const {
+    return static_cast<std::uint64_t>(std::distance(listed_.lower_bound(gap.low), listed_.upper_bound(gap.high)));
+  }
+  bool has_more(const Gap& gap) const { return taken(gap) <= gap.span(); }
+
+  void add_next(const Gap& gap, const SourceLine& line) {
+    if (listed_.size() >= kMostWithFurther) throw too_many_at(code_, line);
+    listed_.insert(gap.at(taken(gap)));
+    outcomes_.reset();
+  }
+
+  std::optional<Advance> advance_with_more(const Gap& gap) {
+    for (const std::uint64_t further : {std::uint64_t{1}, kBoldTrial}) try {
+        // They lie far apart, so that a comparison of two of them does not seem to come nearer.
+        const std::uint64_t stride = gap.span() > further * Gap::kStride + kMostWithFurther ? Gap::kStride : 1;
+        Integers more = listed_;
+        for (std::uint64_t count = 1; count <= further; ++count)
+          more.insert(gap.at(std::min(taken(gap) - 1 + count * stride, gap.span())));
+        const Outcomes outcomes(code_, more);
+        if (auto advance = outcomes.advance_on(*outcomes_)) return advance;
+        may_need_more_ = may_need_more_ || (further == 1 && !outcomes.is_whole());
+        if (outcomes.paths_seen() > kFewPaths) break;
+      } catch (const NotDerivable&) {  // so many integers make too many messages or paths
+        may_need_more_ = may_need_more_ || further == 1;
+        break;
+      }
+    return std::nullopt;
+  }
+
+  const Code& code_;
+  Integers listed_;
+  std::optional<Outcomes> outcomes_;  // with those
+  Integers paired_;
+  std::vector<Twins> twins_;
+  bool may_need_more_ = false;
+};
+
+}  // namespace
+
+Coverage with_further_integers(const Code& code, Integers listed, const std::vector<Gap>& gaps) {
+  Chooser chooser(code, std::move(listed));
+  for (const Gap& gap : gaps) chooser.add_second(gap);
+  for (const Gap& gap : gaps) chooser.add_those_told_apart(gap);
+  for (const Gap& gap : gaps) chooser.find_twins(gap);
+  return std::move(chooser).coverage();
+}
+
+}  // namespace parley::derive::cpp
