@@ -14,6 +14,8 @@ namespace {
 
 constexpr std::string_view kByOperation = "successes_of_";
 constexpr std::string_view kByNode = "successes_at_";
+constexpr const char* kShrunk = "shrunk_faults";
+constexpr const char* kShrunkByKind = "shrunk_faults_of_";
 constexpr const char* kUnsupported = "unsupported_";
 constexpr const char* kError = "error_of_";
 
@@ -56,6 +58,13 @@ void add_bound(const TestSettings& settings, cli::VerbResult& result, world::Sco
       fmt::format("{} outlasted --max-outage {} with a healthy quorum", fmt::join(kinds, ", "), *settings.max_outage));
 }
 
+// Faults are counted in all runs, and before shrinking takes them out of a finding.
+std::string struck_text(const std::string& kind, double count, const std::map<std::string, double>& metrics) {
+  const std::map<std::string, double> kept = metrics_after(kShrunkByKind, metrics);
+  const bool knows_kept = !kept.empty() || (metrics.contains(kShrunk) && metrics.at(kShrunk) == 0);
+  return fmt::format("{} ({}{})", kind, count, knows_kept && !kept.contains(kind) ? ", needed by no finding" : "");
+}
+
 }  // namespace
 
 std::vector<std::string> outage_lines(const std::map<std::string, double>& metrics) {
@@ -91,6 +100,12 @@ void count_for_scope(const Run& run, cli::VerbResult& result) {
   }
 }
 
+void count_in_finding(const Run& run, cli::VerbResult& shown) {
+  shown.metrics[kShrunk] = static_cast<double>(run.faults.size());
+  for (const Fault& fault : std::span(run.plan.faults).first(run.faults.size()))
+    ++shown.metrics[kShrunkByKind + drawn_kind(fault)];
+}
+
 void add_campaign_scope(const Testbed& testbed, cli::VerbResult& result) {
   const Description& description = testbed.description;
   const auto metric = [&](const std::string& name) { return result.metrics.contains(name) ? result.metrics[name] : 0; };
@@ -100,7 +115,7 @@ void add_campaign_scope(const Testbed& testbed, cli::VerbResult& result) {
   world::Scope scope;
   for (const std::string& kind : kinds) {
     const double count = metric("faults_of_" + kind);
-    scope.fault(kind, count > 0, fmt::format("{} ({})", kind, count), kind);
+    scope.fault(kind, count > 0, struck_text(kind, count, result.metrics), kind);
     const auto& asked = description.settings.nemesis;
     if (count > 0 || !cli::verb_row(result.verb).has(cli::VerbRow::kCampaign) || metric("findings") > 0) continue;
     if (!asked || std::ranges::count(*asked, kind) == 0) continue;

@@ -10,6 +10,8 @@ std::string drawn_kind(const Fault& fault);
 
 // Adds the metrics from which add_campaign_scope() works.
 void count_for_scope(const Run& run, cli::VerbResult& result);
+// The same for a run that is saved as a finding.
+void count_in_finding(const Run& run, cli::VerbResult& shown);
 
 // A fault is on only if it has struck.
 void add_campaign_scope(const Testbed& testbed, cli::VerbResult& result);

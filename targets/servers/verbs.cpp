@@ -246,8 +246,9 @@ class ServersVerb {
     shown.lines = summary;
     shown.verdicts = run.verdicts;
     shown.facts["replay"] = command_to_replay(shown.files.front().name);
-    if (!property.empty())
-      shown.metrics = {{"shrunk_faults", run.faults.size()}, {"replay_cpu_seconds", run.metrics.at("cpu_seconds")}};
+    if (property.empty()) return shown;
+    shown.metrics["replay_cpu_seconds"] = run.metrics.at("cpu_seconds");
+    count_in_finding(run, shown);
     return shown;
   }
 

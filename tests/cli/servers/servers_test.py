@@ -256,6 +256,8 @@ run(Client)"""
             found = self.parley(1, line + " --recovery-time 5 --threads 1")
             self.assertEqual(found["findings"][0]["cause"], cause)
             self.assertLessEqual(found["metrics"]["shrunk_faults"], 1)
+            (struck,) = found["scope"]["faults_on"]
+            self.assertEqual(struck["text"].endswith(", needed by no finding)"), not cause.endswith("kill"))
 
     def test_some_fault_outlasts_a_timeout_of_30_seconds(self):
         line = "attack --virtual-time --node-count 1 --nemesis pause --rate 5 --threads 1 --budget 6"
