@@ -4,6 +4,8 @@
 #include <charconv>
 #include <set>
 
+#include "support/lenient_json.hpp"
+
 namespace parley::explain {
 namespace {
 
@@ -48,19 +50,24 @@ bool make_public(const world::Trace& trace, Fact& fact) {
 
 }  // namespace
 
+bool is_foreign(const world::Trace& trace) {
+  return trace.protocol == "foreign";
+}
+
+bool is_network(const world::Trace& trace, std::uint32_t process) {
+  const nlohmann::json& nodes = support::member_or_null(trace.experiment, "n");
+  const nlohmann::json& parameters = support::member_or_null(trace.experiment, "parameters");
+  return is_foreign(trace) && nodes.is_number_integer() && process >= nodes.get<std::uint32_t>() &&
+         support::member_or_null(parameters, "concurrency") == process - nodes.get<std::uint32_t>();
+}
+
 std::string process_name(const world::Trace& trace, std::uint32_t process) {
-  const auto member = [](const nlohmann::json& object, const char* name) -> const nlohmann::json& {
-    static const nlohmann::json none;
-    return object.contains(name) ? object.at(name) : none;
-  };
-  const nlohmann::json& parameters = member(trace.experiment, "parameters");
-  const nlohmann::json& nodes = member(trace.experiment, "n");
-  if (trace.protocol != "foreign" || !nodes.is_number_integer()) return 'p' + std::to_string(process);
-  if (process >= nodes.get<std::uint32_t>()) {
-    const std::uint32_t client = process - nodes.get<std::uint32_t>();
-    return member(parameters, "concurrency") == client ? "net" : 'c' + std::to_string(client + 1);
-  }
-  const nlohmann::json& names = member(parameters, "node_names");
+  const nlohmann::json& parameters = support::member_or_null(trace.experiment, "parameters");
+  const nlohmann::json& nodes = support::member_or_null(trace.experiment, "n");
+  if (!is_foreign(trace) || !nodes.is_number_integer()) return 'p' + std::to_string(process);
+  if (is_network(trace, process)) return "net";
+  if (process >= nodes.get<std::uint32_t>()) return 'c' + std::to_string(process - nodes.get<std::uint32_t>() + 1);
+  const nlohmann::json& names = support::member_or_null(parameters, "node_names");
   const bool is_named = names.is_array() && process < names.size() && names[process].is_string();
   return is_named ? names[process].get<std::string>() : 'n' + std::to_string(process);
 }
@@ -79,7 +86,7 @@ std::string with_names(const world::Trace& trace, std::string_view text) {
 }
 
 std::optional<world::Trace> without_internals(const world::Trace& trace) {
-  if (trace.protocol != "foreign") return std::nullopt;
+  if (!is_foreign(trace)) return std::nullopt;
   world::Trace shown = trace;
   std::set<std::pair<std::uint32_t, std::uint32_t>> arrived;
   const auto clean = [&](world::TraceStep& step) {
@@ -100,7 +107,7 @@ std::optional<world::Trace> without_internals(const world::Trace& trace) {
 }
 
 void use_own_names(const world::Trace& trace, Explanation& explanation) {
-  if (trace.protocol == "foreign") {
+  if (is_foreign(trace)) {
     for (Section& section : explanation.sections)
       for (Fact& fact : std::exchange(section.facts, {}))
         if (make_public(trace, fact)) section.facts.push_back(std::move(fact));

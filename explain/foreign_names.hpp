@@ -9,6 +9,12 @@ namespace parley::explain {
 
 std::string process_name(const world::Trace& trace, std::uint32_t process);
 
+// Whether the trace is one of `attack --bin`.
+bool is_foreign(const world::Trace& trace);
+
+// Whether this is Parley's own process beside the nodes and their clients.
+bool is_network(const world::Trace& trace, std::uint32_t process);
+
 // Replaces each word such as p3.
 std::string with_names(const world::Trace& trace, std::string_view text);
 

@@ -7,8 +7,10 @@
 #include <set>
 
 #include "experiment/traces/timer_name.hpp"
+#include "explain/foreign_names.hpp"
 #include "explain/tampering.hpp"
 #include "support/contain.hpp"
+#include "support/counted.hpp"
 
 namespace parley::explain {
 namespace {
@@ -83,7 +85,7 @@ const Emitted* unfulfilled_since(const Rerun& rerun, ProcessId process, std::siz
 
 // An output of its peers that `process` lacks and could emit now without breaking anything: the most common one.
 // Servers and clients are no peers of each other.
-const Emitted* missing_output(const Rerun& rerun, ProcessId process) {
+const Emitted* missing_output(const world::Trace& trace, const Rerun& rerun, ProcessId process) {
   constexpr std::size_t kMaxTried = 200;
   std::map<std::string, std::pair<const Emitted*, ProcessSet>> emitters;
   for (const Emitted& emitted : rerun.outputs)
@@ -91,7 +93,8 @@ const Emitted* missing_output(const Rerun& rerun, ProcessId process) {
       emitters.try_emplace(emitted.text(), &emitted, ProcessSet{}).first->second.second.insert(emitted.process);
   std::vector<std::pair<std::int64_t, const Emitted*>> candidates;
   for (const auto& [text, by] : emitters)
-    if (!by.second.contains(process) && !ErasedProblem::operation_of(by.first->output))
+    if (!by.second.contains(process) && !ErasedProblem::operation_of(by.first->output) &&
+        (!is_foreign(trace) || text.starts_with("Claim{")))  // a Maelstrom node's other outputs are Parley's own
       candidates.emplace_back(-std::int64_t{by.second.size()}, by.first);
   std::ranges::sort(candidates);
   candidates.resize(std::min(candidates.size(), kMaxTried));
@@ -120,6 +123,17 @@ std::string state_after(const world::Trace& trace, const Rerun& rerun, std::size
   return std::string(values.nodes()[state].text);
 }
 
+// The clients of Maelstrom nodes ask again and again, each for something else, so only the counts say anything.
+std::string exchanges_of(const Rerun& rerun, ProcessId client) {
+  const auto count = [&](std::string_view kind) {
+    return static_cast<std::size_t>(std::ranges::count_if(
+        rerun.outputs, [&](const Emitted& one) { return one.process == client && one.text().starts_with(kind); }));
+  };
+  const std::size_t answers = count("Response{");
+  return fmt::format("p{} sends {} and receives {}", client.value, counted(count("Request{"), "request"),
+                     answers == 0 ? "no answer" : counted(answers, "answer"));
+}
+
 // Returns the step that shows it best.
 std::optional<std::size_t> tell_wait(const world::Trace& trace, const Rerun& rerun, std::size_t property,
                                      std::uint32_t process, Section& section) {
@@ -129,13 +143,15 @@ std::optional<std::size_t> tell_wait(const world::Trace& trace, const Rerun& rer
   for (const std::string& timer : rerun.timers[process]) timers.insert(name_of_timer(timer));
   const std::string armed = timers.empty() ? "no timer set" : fmt::format("timers: {}", fmt::join(timers, ", "));
   const std::string who = fmt::format("p{} ({})", process, is_down ? "down" : armed);
-  if (const Emitted* request = open_operation(rerun, ProcessId{process})) {
+  if (is_foreign(trace) && process >= rerun.servers) {
+    section.facts.push_back({step, exchanges_of(rerun, ProcessId{process})});
+  } else if (const Emitted* request = open_operation(rerun, ProcessId{process})) {
     step = request->step;
     section.facts.push_back({step, who + " waits for the answer to", request->text()});
   } else if (const Emitted* since = unfulfilled_since(rerun, ProcessId{process}, property)) {
     step = since->step;
     section.facts.push_back({step, who + " has waited since its output", since->text()});
-  } else if (const Emitted* missing = missing_output(rerun, ProcessId{process})) {
+  } else if (const Emitted* missing = missing_output(trace, rerun, ProcessId{process})) {
     section.facts.push_back(
         {step, fmt::format("{} never outputs what p{} does at step {}:", who, missing->process.value, missing->step),
          missing->text()});
@@ -235,7 +251,8 @@ void explain_waiting(const world::Trace& trace, const Rerun& rerun, std::size_t 
     explanation.sections.push_back(std::move(lapses));
     if (flaps) return;
   }
-  const std::vector<std::uint32_t> waiting = waiting_processes(rerun, property);
+  std::vector<std::uint32_t> waiting = waiting_processes(rerun, property);
+  std::erase_if(waiting, [&](std::uint32_t process) { return is_network(trace, process); });
   Section section{cycle ? "Who waits for what"
                         : fmt::format("Who waits for what when the run ends after {} steps", size)};
   for (std::size_t at = 0; at < waiting.size() && at < kMaxWaiting; ++at) {
