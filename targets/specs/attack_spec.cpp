@@ -78,8 +78,7 @@ class SpecAttack {
     const bool is_violation = shown != findings.end();
     for (PropertyVerdict& verdict : batch.result.verdicts)
       if (verdict.verdict == Verdict::kHolds) verdict.reason = VerdictReason::kSampled;
-    for (const std::string& warning : job_.report.warnings)
-      if (!is_violation) batch.result.lines.push_back("warning: " + warning);
+    for (const std::string& warning : job_.report.warnings) batch.result.lines.push_back("warning: " + warning);
     if (!is_violation && !batch.ending)
       batch.ending = workshop_.stop ? driver::Ending::kInterrupt : driver::Ending::kUndecided;
     if (!is_violation)

@@ -49,7 +49,7 @@ class SpecCheck {
     end_progress();
     for (const std::string& warning : report.warnings)
       if (is_first_rank()) complain("warning: " + warning);
-    for (const finite::Finding& finding : report.findings) tell(finding);
+    tell_remaining();
     if (search_ == Search::kStates && result.metrics.contains("states"))
       call_.tell("{:.0f} states and {:.0f} transitions\n", result.metrics["states"], result.metrics["transitions"]);
     VerbOutcome outcome = told(std::move(result));
@@ -66,8 +66,20 @@ class SpecCheck {
     if (command_.quiet || !told_.insert(finding.property).second) return;
     end_progress();
     call_.listener.decided(command_.files[0], {finding.property, finding.verdict, job_.seconds(), finding.note});
-    if (shown_.insert(finding.note).second)
-      call_.listener.tell(run_text(job_.spec, finding, culprits_of(job_.spec, finding, job_.budget)));
+    const std::string steps = run_text(job_.spec, finding, {});
+    std::string text = run_text(job_.spec, finding, culprits_of(job_.spec, finding, job_.budget));
+    const std::string& owner = owners_of_runs_.try_emplace(steps, finding.property).first->second;
+    if (!steps.empty() && owner != finding.property)
+      text.replace(0, steps.size(), fmt::format("  the same steps as for {}\n", owner));
+    call_.listener.tell(text);
+  }
+
+  // A run that several verdicts share is printed once, under a violated property if there is one.
+  void tell_remaining() {
+    for (const finite::Finding& finding : job_.report.findings)
+      if (!command_.quiet && finding.verdict == Verdict::kViolated && !told_.contains(finding.property))
+        owners_of_runs_.try_emplace(run_text(job_.spec, finding, {}), finding.property);
+    for (const finite::Finding& finding : job_.report.findings) tell(finding);
   }
 
   // What the constants have read from files and the environment. A checkpoint is of no use with other inputs.
@@ -198,7 +210,7 @@ class SpecCheck {
   finite::SearchResult& runs_ = workshop_.result;
   std::vector<finite::Step> sample_;
   std::set<std::string> told_;
-  std::set<std::string> shown_;
+  std::map<std::string, std::string> owners_of_runs_;  // by the text of the run
   bool shows_progress_ = false;
 };
 

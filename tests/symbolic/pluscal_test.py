@@ -144,6 +144,16 @@ class StoredTranslation(AlgorithmTest):
 
 
 class Findings(AlgorithmTest):
+    def test_a_run_of_several_verdicts_is_printed_once_under_the_violated_one(self):
+        self.write(BANK.replace("if balance > 0 then", "assert balance > 0; if TRUE then"))
+        output = self.explore("--inv Solvent", 1, "Solvent unknown", "  the same steps as for assertions\n")
+        self.assertEqual(output.count("first state"), 1)
+        self.assertRegex(output, "assertions violated .*\n  first state")
+
+    def test_a_campaign_warns_beside_a_violation_too(self):
+        self.write(BANK.replace("balance > 0 then", "TRUE then") + "\nTrivial == 1 = 1")
+        self.run_verb("attack M.tla --threads 1 --budget 20 --inv Solvent,Trivial", 1, "Trivial mentions no variable")
+
     def test_they_name_labels_and_lines_of_the_file(self):
         self.write(BANK.replace(">", ">=", 1), "SPECIFICATION Spec INVARIANT Solvent")
         self.explore("", 1, "Solvent (M.tla:13)", "step 2: Pay, self = ")
