@@ -26,6 +26,7 @@
 #include "net/cluster/shell_words.hpp"
 #include "support/error.hpp"
 #include "targets/core/option_checks.hpp"
+#include "targets/core/require_file.hpp"
 #include "targets/source/same_job.hpp"
 
 namespace parley::cli {
@@ -213,8 +214,7 @@ std::string shared_words(const CLI::App& verb) {
 // A missing file is the plainer error, so it comes first.
 void require_same_command(const CLI::App& verb, const Command& command) {
   on_all_ranks([&] {
-    for (const std::filesystem::path& file : command.files)
-      if (!std::filesystem::exists(file)) throw InputError(file.string(), "", "expected a readable file, found none");
+    for (const std::filesystem::path& file : command.files) require_file(file);
     return true;
   });
   require_same_text("the command", shared_words(verb));

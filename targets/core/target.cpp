@@ -3,28 +3,20 @@
 #include <algorithm>
 
 #include "experiment/machine.hpp"
+#include "targets/core/require_file.hpp"
 
 namespace parley::cli {
-namespace {
-
-// The target of a missing file is only a guess, so the other errors would mislead.
-void require_first_file(const Command& command) {
-  if (std::error_code absent; !command.files.empty() && !exists(command.files.front(), absent))
-    throw InputError(command.files.front().string(), "", "expected a readable file, found none");
-}
-
-}  // namespace
 
 VerbOutcome Target::run(Listener& listener, const std::atomic<bool>& stop) const {
   const auto verb = std::ranges::find(verbs_, command_.verb, &Verb::name);
   if (verb != verbs_.end()) return verb->run({command_, stop, listener});
-  require_first_file(command_);
+  if (!command_.files.empty()) require_file(command_.files.front());  // or else this target is only a guess
   throw InputError(command_.files.empty() ? "command line" : command_.files.front().string(), "",
                    "expected something that " + command_.verb + " takes");
 }
 
 const std::filesystem::path& file_to_replay(const Command& command, std::string_view noun) {
-  require_first_file(command);
+  require_file(command.files.front());
   if (!command.settings.empty())
     throw InputError(command.files.front().string(), "", "expected the trace of a protocol with --set");
   if (command.files.size() > 1)
