@@ -1,7 +1,9 @@
 #include "experiment/command/experiment_of_command.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 
+#include "experiment/engines/attack_instances.hpp"
 #include "experiment/modules/installation.hpp"
 #include "experiment/modules/loaded.hpp"
 #include "experiment/sweeps/sweep.hpp"
@@ -27,15 +29,20 @@ bool accepts_size(Command& command, std::uint64_t n, std::uint64_t t) {
   return is_accepted(command, n);
 }
 
-// Options that the protocol accepts for a size with one more fault, if it has one.
-std::string hint_at_larger_size(Command command, std::uint64_t n, std::uint64_t t) {
-  constexpr std::uint64_t kMostAdded = 12;  // processes for one fault; the least resilient protocols need 5 or 7
-  command.settings.insert(command.settings.end(), {fmt::format("t={}", t + 1), ""});
-  for (std::uint64_t larger = n + 1; larger <= n + kMostAdded; ++larger) {
-    command.settings.back() = fmt::format("n={}", larger);
-    if (is_accepted(command, larger)) return fmt::format("; --set n={} --set t={} chooses another size", larger, t + 1);
+// Options that the protocol accepts for a size with one more fault, if it has one. Whoever set a size knows them.
+std::string hint_at_larger_size(const Command& command) try {
+  const auto sets_size = [](const std::string& one) { return one.starts_with("n=") || one.starts_with("t="); };
+  if (std::ranges::any_of(command.settings, sets_size)) return {};
+  const std::vector<SweepPoint> points = parse_sweep(document_of(command), command.files.front());
+  for (const Experiment& larger : instances_with_next_t(points.front().experiment, {})) {
+    Command resized = command;
+    resized.settings.insert(resized.settings.end(), {fmt::format("n={}", larger.n), fmt::format("t={}", larger.t)});
+    if (is_accepted(resized, larger.n))
+      return fmt::format("; --set n={} --set t={} chooses another size", larger.n, larger.t);
   }
   return {};
+} catch (const InputError&) {
+  return {};  // the verb says what is wrong with the experiment
 }
 
 }  // namespace
@@ -57,10 +64,11 @@ void note_implied_size(Command& command) {
   const nlohmann::json document = document_of(command);
   if (!document.contains("n") || !document.contains("t")) return;
   command.implied_size = fmt::format("n = {}, t = {}", document["n"].dump(), document["t"].dump());
+  if (command.quiet) return;
   const bool is_one_size = document["n"].is_number_unsigned() && document["t"].is_number_unsigned();
   note_build(fmt::format("checking {} with {}{}{}", user_protocol(), command.implied_size,
                          command.experiment ? "" : " from " + command.files.front().string(),
-                         is_one_size ? hint_at_larger_size(command, document["n"], document["t"]) : ""));
+                         is_one_size ? hint_at_larger_size(command) : ""));
 }
 
 nlohmann::json document_of(const Command& command) {

@@ -34,6 +34,10 @@ class Results(Case):
             self.assertEqual(self.result["metrics"]["states"], states)
             self.assertIn("byzantine", self.scope("faults_off"))
 
+    def test_a_larger_size_is_suggested_until_one_is_set(self):
+        self.parley(0, "simulate echo.py --runs 1", "with n = 4, t = 1; --set n=7 --set t=2 chooses another size\n")
+        self.parley(0, "simulate echo.py --runs 1 --set n=7 --set t=2", "with n = 7, t = 2\n")
+
     def test_a_protocol_for_crashes_gets_crashes(self):
         protocol = {"members": "tolerates_byzantine = False\nheard: set[Id]", "t": 1}
         self.assertEqual(self.pings(1, handler=WAITS_FOR_ALL, **protocol)["termination"], "violated")
