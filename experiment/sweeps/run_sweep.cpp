@@ -5,6 +5,7 @@
 #include <atomic>
 #include <chrono>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <set>
 #include <string_view>
 #include <utility>
@@ -14,6 +15,7 @@
 #include "experiment/machine.hpp"
 #include "experiment/sweeps/tables.hpp"
 #include "protocols/core/hash.hpp"
+#include "support/counted.hpp"
 #include "support/error.hpp"
 #include "support/json_text.hpp"
 #include "support/parallel.hpp"
@@ -65,14 +67,28 @@ void add_metrics(const VerbResult& one, VerbResult& all) {
   if (one.metrics.contains("rounds")) all.metrics["rounds"] += one.metrics.at("rounds") * one.metrics.at("runs");
 }
 
-// A point that a finding ended has hardly tested its other properties.
-void note_early_end(const VerbResult& one, const std::string& label, VerbResult& all) {
-  if (!one.metrics.contains("first_violation_run")) return;
-  for (PropertyVerdict& verdict : all.verdicts) {
-    const auto there = std::ranges::find(one.verdicts, verdict.property, &PropertyVerdict::property);
-    if (verdict.verdict == Verdict::kHolds && there != one.verdicts.end() && there->reason == VerdictReason::kSampled)
-      verdict.note = fmt::format("at every point, but where {}: {}", label, there->note);
+// Says at which points a property holds. A point that a finding ended has hardly tested its other properties.
+std::string note_of_pass(const std::string& property, const std::vector<SweepPoint>& points,
+                         const std::vector<VerbResult>& results) {
+  std::set<std::string_view> conditions;
+  std::string first_early_end;
+  std::size_t early_ends = 0;
+  for (std::size_t index = 0; index < points.size(); ++index) {
+    const VerbResult& one = results[index];
+    const auto there = std::ranges::find(one.verdicts, property, &PropertyVerdict::property);
+    if (one.metrics.at("runs") == 0) {
+      conditions.insert("ran");
+    } else if (there == one.verdicts.end()) {
+      conditions.insert("tested it");
+    } else if (one.metrics.contains("first_violation_run") && there->reason == VerdictReason::kSampled) {
+      if (early_ends++ == 0) first_early_end = fmt::format(", but where {}: {}", points[index].label(), there->note);
+    }
   }
+  std::string note = "at every point";
+  if (!conditions.empty()) note += fmt::format(" that {}", fmt::join(conditions, " and "));
+  note += first_early_end;
+  if (early_ends > 1) note += fmt::format("; a finding ended {} too", counted(early_ends - 1, "other point"));
+  return note;
 }
 
 std::string csv_value(const json& value) {
@@ -190,18 +206,7 @@ VerbResult summarise_sweep(const std::vector<SweepPoint>& points, std::vector<Ve
   if (all.metrics["runs"] > 0 && all.metrics.contains("rounds")) all.metrics["rounds"] /= all.metrics["runs"];
   all.metrics["messages_per_second"] = all.seconds > 0 ? all.metrics["messages"] / all.seconds : 0;
   for (PropertyVerdict& verdict : all.verdicts)
-    if (verdict.verdict == Verdict::kHolds &&
-        std::ranges::any_of(results, [](const VerbResult& one) { return one.metrics.at("runs") == 0; }))
-      verdict.note = "at every point that ran";
-  for (PropertyVerdict& verdict : all.verdicts) {
-    const auto skips = [&](const VerbResult& one) {
-      return one.metrics.at("runs") > 0 &&
-             std::ranges::count(one.verdicts, verdict.property, &PropertyVerdict::property) == 0;
-    };
-    if (verdict.verdict == Verdict::kHolds && std::ranges::any_of(results, skips))
-      verdict.note = "at every point that tested it";
-  }
-  for (std::size_t index = points.size(); index-- > 0;) note_early_end(results[index], points[index].label(), all);
+    if (verdict.verdict == Verdict::kHolds) verdict.note = note_of_pass(verdict.property, points, results);
   return all;
 }
 
