@@ -108,6 +108,13 @@ void require_corruption(const std::string& event, const faults::CampaignResult& 
                  fmt::format("nobody was corrupted, because {} held in no run", event)};
 }
 
+// The shrinker minimises faults and the steps that set up a finding. It then lets a stalled run go on anew.
+std::string why_longer(std::size_t kept, std::size_t shrunk) {
+  const std::string line = "the shrunk run is longer than the recorded one: ";
+  if (kept >= shrunk) return line + "it has simpler faults or choices, which take more steps";
+  return line + fmt::format("the last {} of its {} steps only let it finish", shrunk - kept, shrunk);
+}
+
 void add_finding(const Experiment& experiment, const ErasedConfig& config, faults::Finding finding,
                  VerbResult& result) {
   result.lines.push_back("the counterexample violates " + finding.property);
@@ -116,10 +123,14 @@ void add_finding(const Experiment& experiment, const ErasedConfig& config, fault
     result.verdicts.push_back({finding.property, Verdict::kViolated, result.seconds,
                                fmt::format("the handler of p{} {}", failure->step.process, failure->what)});
   result.metrics["first_violation_run"] = static_cast<double>(finding.run);
-  result.metrics["recorded_events"] = static_cast<double>(finding.recorded_events);
+  const std::size_t recorded = finding.recorded_events;
+  const std::size_t kept = finding.events - finding.completing_events;
   const std::shared_ptr<const faults::Circumstances> circumstances = finding.circumstances;
   world::Trace trace = trace_of_finding(experiment, config, std::move(finding));
-  result.metrics["shrunk_events"] = static_cast<double>(trace.steps.size() + (trace.failure ? 1 : 0));
+  const std::size_t shrunk = trace.steps.size() + (trace.failure ? 1 : 0);
+  result.metrics["recorded_events"] = static_cast<double>(recorded);
+  result.metrics["shrunk_events"] = static_cast<double>(shrunk);
+  if (shrunk > recorded) result.lines.push_back(why_longer(kept, shrunk));
   result.traces.push_back({"attack-counterexample.trace.jsonl", std::move(trace), true});
   if (circumstances != nullptr) add_scenario(result.traces.back(), result, &config, circumstances.get());
 }
@@ -237,8 +248,7 @@ std::optional<faults::CampaignResult> run_if_valid(const RunCampaign& run_campai
 // Replaces the finding by one of the same property in an instance of fewer processes, if a short campaign comes upon
 // it, and returns that instance.
 Experiment shrink_instance(const RunCampaign& run_campaign, const Experiment& experiment,
-                           faults::CampaignOptions options, faults::Finding& finding,
-                           const ProtocolTable& table) {
+                           faults::CampaignOptions options, faults::Finding& finding, const ProtocolTable& table) {
   constexpr std::uint64_t kMostRuns = 1'000;
   options.runs = std::min(options.runs, kMostRuns);
   options.effort = std::min(options.effort, 0.5 * faults::patience_with(table));
@@ -272,9 +282,9 @@ void check_faulty_stake(const Experiment& experiment, ServerWeights weights) {
   const std::uint64_t budget = experiment.attack.faulty.value_or(experiment.t);
   if (weights.empty() || (budget == 0 && experiment.attack.twins_scenes == 0)) return;
   if (const std::uint64_t least = std::ranges::min(weights); least > budget)
-    throw InputError(experiment.file.string(), experiment.attack.faulty ? "/attack/faulty" : "/t",
-                     fmt::format("expected at least {}, the stake of the lightest server; otherwise none can be faulty",
-                                 least));
+    throw InputError(
+        experiment.file.string(), experiment.attack.faulty ? "/attack/faulty" : "/t",
+        fmt::format("expected at least {}, the stake of the lightest server; otherwise none can be faulty", least));
 }
 
 // Adds the drawn instances to the given ones, and returns all but the first.

@@ -22,6 +22,33 @@ class Sweeps(Case):
         note = next(one["note"] for one in verdicts if one["property"] == "integrity")
         self.assertRegex(note, "where attack/faulty = 2: .*the campaign ended at its finding")
 
+    def test_a_pass_keeps_all_its_limits(self):
+        line = 'attack bracha.json --budget 100 --set attack/faulty={"sweep":[1,2,3]}'
+        verdicts = self.parley(1, line + ' --set properties={"sweep":[["totality"],["totality","integrity"]]}')
+        note = next(one["note"] for one in verdicts["verdicts"] if one["property"] == "integrity")
+        self.assertRegex(note, "^at every point that tested it, but where .*; a finding ended 1 other point too$")
+
+
+class Findings(Case):
+    def test_a_shrunk_run_that_grew_says_why(self):
+        seen = set()
+        for seed in range(1, 200):
+            line = f"attack bracha.json --set parameters/ready_support=4 --budget 5000 --seed {seed}"
+            metrics = self.parley(1, line)["metrics"]
+            has_grown = metrics["shrunk_events"] > metrics["recorded_events"]
+            self.assertEqual(f"of its {metrics['shrunk_events']:.0f} steps only let it finish" in self.said, has_grown)
+            seen.add(has_grown)
+            if len(seen) == 2:
+                break
+        self.assertEqual(seen, {True, False})
+
+    def test_a_stall_of_nodes_counts_the_answers_to_their_clients(self):
+        node = self.read("stepped_ids.py")
+        self.write("stepped_ids.py", node.replace("self.reply(", "self.count > 1 or self.reply("))
+        self.parley(1, "attack --bin stepped_ids.py -w unique-ids --node-count 1 --concurrency 1 --budget 1")
+        self.assertRegex(self.said, r"c1 sends \d+ requests and receives 1 answer\n")
+        self.assertNotRegex(self.said, r"\bnet\b|never asks")
+
 
 class KnownFindings(Case):
     def test_only_a_new_one_fails(self):
