@@ -190,6 +190,7 @@ class HandlerProver {
     for (const Size& size : std::exchange(suspect_sizes_, {})) search(size);
     result_.metrics["locations"] = static_cast<double>(made.rules.reachable.size());
     result_.metrics["rules"] = static_cast<double>(made.rules.rules.size());
+    result_.metrics.erase("local_states");
     if (made.histories) result_.metrics["local_states"] = static_cast<double>(made.histories->graph.nodes.size());
     add_scope(scope_of_proof(made, experiment_), result_);
   }

@@ -254,12 +254,14 @@ class Cpp(Case):
                 verdicts = self.verify((0, 1, 3), source=source, seconds=30, **parameters)
                 self.assertNotIn("automaton lacks", self.said)
                 seen[self.result["verdict"]] += 1
+                # Its locations do not say all that was sent, so no run can be laid beside it.
+                is_condensed = "local_states" in self.result["metrics"]
                 seen.update(f"property {one}" for one in verdicts.values())
                 notes = {note for name, note in self.notes().items() if verdicts[name] == "unknown"}
                 print(seed, self.result["verdict"], round(self.result["seconds"], 1), *notes, flush=True)
                 if proved := [name for name, verdict in verdicts.items() if verdict == "holds"]:
                     self.search_for_violation(source, proved, is_byzantine)
-                if model.exists() and "handlers_return" not in (text := model.read_text()):
+                if model.exists() and not is_condensed and "handlers_return" not in (text := model.read_text()):
                     seen["moves"] += self.count_moves_of_a_run(source, Automaton(text), 1 + seed % 3 // 2, seed, is_byzantine)
         print(dict(seen))
         self.assertTrue(seen["property holds"] and seen["property violated"] and seen["moves"], seen)
