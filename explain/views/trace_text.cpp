@@ -1,6 +1,7 @@
 #include "explain/views/trace_text.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <cmath>
 #include <fmt/format.h>
 
@@ -23,6 +24,20 @@ std::vector<std::string> difference_lines(const std::vector<explain::Difference>
   for (std::size_t at = 0; at < shown; ++at) lines.push_back(explain::to_line(differences[at], is_contrast));
   if (shown < differences.size()) lines.push_back(fmt::format("and {} more", differences.size() - shown));
   return lines;
+}
+
+// Python keeps the field `__x` of the class Base as `_Base__x`, and so does a trace.
+std::string with_written_names(std::string text) {
+  const auto is_in_name = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_'; };
+  for (std::size_t at = 0; at + 1 < text.size(); ++at) {
+    const bool is_start = text[at] == '_' && (at == 0 || !is_in_name(text[at - 1]));
+    if (!is_start || std::isupper(static_cast<unsigned char>(text[at + 1])) == 0) continue;
+    std::size_t end = at;
+    while (end < text.size() && is_in_name(text[end])) ++end;
+    const std::string_view name = std::string_view(text).substr(at, end - at);
+    if (name.find("__") != std::string_view::npos && !name.ends_with("__")) text.erase(at, name.find("__"));
+  }
+  return text;
 }
 
 std::string step_note(std::string_view mark, const std::string& text) {
@@ -140,6 +155,7 @@ std::vector<std::string> explanation_lines(const explain::Explanation& explanati
     }
   }
   add_code_lines(explanation.code, lines);
+  for (std::string& line : lines) line = with_written_names(std::move(line));
   lines.push_back("  Configuration: " + explanation.configuration);
   if (!replay.empty()) lines.push_back("  Replay: " + replay);
   for (std::string& line : lines) line = printable(line);
@@ -175,7 +191,7 @@ std::string steps_text(const world::Trace& trace, const explain::Explanation& ex
   std::string text =
       list_steps(listed, is_short ? DiagramLimits{60} : DiagramLimits{}, lines_of, mentioned_steps(explanation));
   if (listed < count) text += fmt::format("      ... {} further steps of these kinds ...\n", count - listed);
-  return text;
+  return with_written_names(std::move(text));
 }
 
 std::string verdict_text(const PropertyVerdict& verdict) {

@@ -2,7 +2,12 @@
 'use strict';
 
 const byId = (id) => document.getElementById(id);
-const data = JSON.parse(byId('data').textContent);
+// Python keeps the field `__x` of the class Base as `_Base__x`, and so does a trace.
+const withWrittenNames = (key, value) =>
+  typeof value === 'string' && key !== 'replay' && key !== 'experiment'
+    ? value.replace(/\b_[A-Z]\w*?(?=__\w)/g, '')
+    : value;
+const data = JSON.parse(byId('data').textContent, withWrittenNames);
 
 function element(tag, className, ...children) {
   const node = document.createElement(tag);

@@ -129,6 +129,11 @@ class Results(Case):
         opening = (self.folder / "out/index.html").read_text().partition(">Findings<")[0]
         self.assertRegex(opening, r"(?s)<p>&lt;b&gt;planted</p>.*A run that violates agreement.*<svg")
 
+    def test_a_private_field_has_its_written_name(self):
+        self.write("echo.py", STARTER.replace(*SMALL_QUORUM).replace("delivered", "__delivered"))
+        self.parley(1, f"explore {ECHO}", " __delivered: false -> true")
+        self.assertNotIn("_Broadcast__", self.said)
+
     def test_a_result_of_another_command_moves_aside(self):
         for seed in (1, 2, 2):
             self.parley(0, f"simulate {ECHO} --seed {seed}")
