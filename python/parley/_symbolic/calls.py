@@ -20,16 +20,19 @@ from .._instrument import _is_identical
 from .._wire import reply
 from ..values import Certificate, Signed
 from .certificates import Gathered
+from .counters import counted
 from .fields import Keyed, KeyedView
+from .further import Sought, apart, apart_in_place
 from .ids import MEMBER
 from .integers import Computed
-from .lookups import HASHED, container, indexed, searched
-from .numbers import Number
-from .plain import Formed, parts_of, size_of_keys, walk
+from .lookups import HASHED, container, indexed, operand, searched
+from .numbers import Number, is_filled
+from .plain import Formed, lasts_in, parts_of, size_of_keys, walk
+from .splits import FEWER, doubts_of, with_doubts
 from .step import Symbolic, refuse, rewritten, step
 from .tallies import Bag, Few, as_set, holds_id
 from .turns import act, arguments_for, copied_turns, extension, listed, shrunk, turns
-from .words import words
+from .words import Pattern, words
 
 # These use their arguments only through operators, and change nothing.
 _BLIND = {
@@ -128,10 +131,21 @@ def call(function: Any, /, *arguments: Any, **named: Any) -> Any:
             return _of_bag(function, first, arguments[1:], named)
     if words.has_unlisted:
         searched(owner, *arguments)
+        if isinstance(owner, AbstractSet) and function.__name__ == "add":
+            step.added.update(one.holder for one in lasts_in(arguments))
         if isinstance(owner, AbstractSet) and function.__name__ not in ("add", "discard", "remove"):
+            if function.__name__ == "issuperset" and len(arguments) == 1:
+                return operand(owner) >= operand(set(arguments[0]))
+            arguments = tuple(apart(owner, one) for one in arguments)
             step.hashed_keys += (arguments := tuple(map(list, arguments)))
         elif isinstance(owner, HASHED):
             step.hashed_keys += arguments[:1]
+        elif type(owner) in _CONTAINERS and function.__name__ in ("count", "index", "remove") and lasts_in(arguments):
+            arguments = (Sought(arguments[0]), *arguments[1:])
+        if function is collections.Counter and not isinstance(next(iter(arguments), {}), HASHED):
+            arguments = (list(listed(arguments[0])), *arguments[1:])
+            if len(lasts_in(arguments[0])) > 1:
+                refuse("a Counter takes in several integers that a Byzantine process may choose; use Literal")
         if function is len and len(arguments) == 1 and isinstance(sized := arguments[0], (*HASHED, ValuesView)):
             return size_of_keys(list(getattr(sized, "mapping", sized)))
     is_method = type(owner) in (*_CONTAINERS, Certificate)
@@ -169,20 +183,43 @@ def each(comprehension: Callable[[Any], Any], source: object) -> Any:
     if any(map(_holds_iterator, comprehension.__closure__ or ())):
         refuse("a loop over a tally uses up an iterator; make a list of that first")
     step.for_all += 1
-    made = [(result, pattern) for element, pattern in source.rows for result in comprehension([element])]
+    made = []
+    for element, pattern in source.rows:
+        asked = len(step.further)
+        results = list(comprehension([element]))
+        made += [(result, _selected(element, pattern, asked)) for result in results]
     step.for_all -= 1
     return source.with_rows(made)
 
 
+def _selected(element: object, pattern: Pattern, asked: int) -> Pattern:
+    """If the code has asked which integer the last one is, the answer holds only for some members of the row."""
+    if not lasts_in(element) or not (answers := list(step.further.values())[asked:]):
+        return pattern
+    return with_doubts(pattern, {FEWER, *(doubts_of(pattern) if any(answers) else ())})
+
+
+class _Times(Symbolic):
+    """How often a turn of a summation counts, given what it has asked so far."""
+
+    def __init__(self, bag: Bag, element: object, pattern: Pattern) -> None:
+        self._bag, self._element, self._pattern, self._asked = bag, element, pattern, len(step.further)
+
+    def __rmul__(self, amount: Any) -> Any:
+        pattern = _selected(self._element, self._pattern, self._asked)
+        return amount * self._bag.with_rows([(self._element, pattern)]).size()
+
+
 def rows(bag: Bag, is_keyed: bool) -> Iterator[tuple[Any, Any]]:
     """Each element with its number. Adding under keys also creates them, and in some order."""
-    found = [(row[0], bag.with_rows([row]).size()) for row in bag.rows]
+    found = bag.rows
     if is_keyed:
-        if len(found := [one for one in found if one[1] > 0]) > 4:
+        found = [(one, with_doubts(pattern, [FEWER]) if lasts_in(one) else pattern) for one, pattern in found]
+        if len(found := [row for row in found if is_filled(bag.with_rows([row]).size())]) > 4:
             refuse("a loop adds up many kinds of entry under keys; use count() for the one that matters")
         found = list(step.fork(list(itertools.permutations(found))))
     step.for_all += 1
-    yield from found
+    yield from ((element, _Times(bag, element, pattern)) for element, pattern in found)
     step.for_all -= 1
 
 
@@ -225,6 +262,7 @@ def install_hooks() -> None:
         "rows": rows,
         "turns": turns,
         "copied_turns": functools.partial(copied_turns, call),
+        "counted": functools.partial(counted, call),
         "listed": listed,
         "extension": extension,
         "act": act,
@@ -233,6 +271,8 @@ def install_hooks() -> None:
         "is": is_identical,
         "searched": searched,
         "container": container,
+        "operand": operand,
+        "apart": apart_in_place,
         "indexed": indexed,
         "text": text,
         "subject": subject,

@@ -2,13 +2,13 @@
 
 import functools
 import itertools
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import Any
 
 from .integers import Unlisted
 from .numbers import GROWTH, Number, number
-from .plain import walk
-from .splits import integers_counted
+from .plain import lasts_in, walk
+from .splits import FEWER, doubts_of, term_for, with_doubts
 from .step import Writes, refuse, step
 from .words import ABSENT, COUNTER, SELF, Name, Pattern, words
 
@@ -23,7 +23,18 @@ def cell_of(name: Name, entries: Sequence[int] = (PRESENT,)) -> int:
 
 
 def having(cell: int, entry: int = PRESENT) -> Pattern:
-    return frozenset([frozenset([(cell, entry, True)])])
+    pattern = frozenset([frozenset([(cell, entry, True)])])
+    return with_doubts(pattern, [FEWER]) if is_merged(cell) else pattern
+
+
+def is_merged(cell: int) -> bool:
+    """Whether it is under the last integer of a range, and so stands for many cells."""
+    return _may_be_merged(cell) and bool(lasts_in(words.cells.things[cell]))
+
+
+@functools.cache
+def _may_be_merged(cell: int) -> bool:
+    return any(type(part) is Unlisted for part in walk(words.cells.things[cell]))
 
 
 def both(one: Pattern, other: Pattern) -> Pattern:
@@ -49,8 +60,15 @@ def entry_of(who: int, cell: int, writes: Writes) -> int:
     return writes[who, cell] if (who, cell) in writes else step.first_entry(who, cell, _entries[cell])
 
 
-def matches(who: int, pattern: Pattern, writes: Writes) -> bool:
-    record = {cell: entry_of(who, cell, writes) for cell in cells_in(pattern)}
+def looked_up(who: int, cell: int, writes: Writes) -> int:
+    """The entry that the code finds."""
+    entry = entry_of(who, cell, writes)
+    is_doubtful = entry != ABSENT and (who, cell) not in writes and step.knows_first and is_merged(cell)
+    return ABSENT if is_doubtful and step.takes_further((who, cell)) else entry
+
+
+def matches(who: int, pattern: Pattern, writes: Writes, read: Callable[[int, int, Writes], int] = entry_of) -> bool:
+    record = {cell: read(who, cell, writes) for cell in cells_in(pattern)}
     return any(all((record[cell] == entry) == is_equal for cell, entry, is_equal in tests) for tests in pattern)
 
 
@@ -60,35 +78,33 @@ def write(who: int, cell: int, entry: int, writes: Writes) -> None:
     # The engine works out how each counter changes, for which it needs all of the counter's cells.
     for other in [cell] + [one for pattern in words.compounds if cell in cells_in(pattern) for one in cells_in(pattern)]:
         entry_of(who, other, {})
+    if entry == ABSENT and is_merged(cell) and step.takes_further():
+        return  # it is still there under another integer
     writes[who, cell] = entry
     if entry == ABSENT:
         words.learn_may_be_empty(words.cells.things[cell][0])
 
 
-def _unlisted_in(pattern: Pattern) -> list[Unlisted]:
-    tested = [(words.cells.things[cell], words.entries.things[entry]) for tests in pattern for cell, entry, _ in tests]
-    return [part for part in walk(tested) if isinstance(part, Unlisted)]
-
-
 def count(pattern: Pattern, writes: Writes) -> Any:
-    cells = cells_in(pattern)
+    cells, doubts = cells_in(pattern), doubts_of(pattern)
     if not pattern:
         return 0
     if len(pattern) > 1 and len(cells) == 1 and all(len(tests) == 1 for tests in pattern):
-        return sum(count(frozenset([tests]), writes) for tests in sorted(pattern, key=sorted))
+        return sum(count(with_doubts(frozenset([tests]), doubts), writes) for tests in sorted(pattern, key=sorted))
     if len(cells) > 1 and not step.is_of_monitor:
         words.learn(words.compounds, pattern)
     variable = words.variables.number(
         pattern, COUNTER, lambda: {"kind": COUNTER, "pattern": [list(tests) for tests in pattern]}
     )
-    if words.has_unlisted and variable not in integers_counted:
-        integers_counted[variable] = _unlisted_in(pattern)
     changed = sorted({who for who, cell in writes if cell in cells})
     growth = sum(matches(who, pattern, writes) - matches(who, pattern, {}) for who in changed)
     known = [SELF] + [who for who, record in step.before.items() if all(cell in record for cell in cells)]
     if least := sum(matches(who, pattern, {}) for who in known):
         step.condition |= {(((variable, 1),), -least)}
-    return number({variable: 1, GROWTH: growth})
+    if FEWER in doubts and any(matches(who, pattern, writes) and matches(who, pattern, {}) for who in changed):
+        step.merged.add(variable)  # if the process was counted only for another integer, it is now for this one too
+        step.real |= {(((variable, 1),), -1)}
+    return number({variable: 1, GROWTH: growth} | {term_for(variable, doubt): 1 for doubt in doubts})
 
 
 def excess(one: object, other: Number) -> int | None:

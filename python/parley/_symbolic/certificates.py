@@ -5,8 +5,9 @@ from typing import Any
 from ..values import Certificate, Signed
 from .cells import PRESENT, cell_of, count, having, write
 from .ids import who_of
-from .numbers import N, Number, terms_of
-from .plain import Formed, key_of
+from .numbers import N, Number, is_filled, terms_of
+from .plain import Formed, key_of, lasts_in
+from .splits import doubts_of, with_doubts
 from .step import Symbolic, Writes, refuse
 from .tallies import Bag, Members
 from .words import Name, words
@@ -55,16 +56,20 @@ class Gathered(Symbolic):
     def _sizes(self) -> list[tuple[Any, Any]]:
         return [(body, count(having(cell_of((*self.name, body))), self.writes)) for body in words.keys_of(self.name)]
 
+    def _is_filled(self, size: Any) -> bool:
+        """Under the last integer of a range, a dict has many certificates, of which some may be empty."""
+        return bool(size > 0) if lasts_in(self.name) else is_filled(size)
+
     def size(self) -> Any:
         return sum(size for _, size in self._sizes())
 
     def __bool__(self) -> bool:
-        return any(size > 0 for _, size in self._sizes())
+        return any(self._is_filled(size) for _, size in self._sizes())
 
     @property
     def body(self) -> Any:
         for body, size in self._sizes():
-            if size > 0:
+            if self._is_filled(size):
                 return body
         raise IndexError
 
@@ -77,7 +82,7 @@ class Gathered(Symbolic):
             self._refuse()
         key_of(vote.body)
         words.learn_key(self.name, vote.body)
-        if any(body != vote.body and size > 0 for body, size in self._sizes()):
+        if any(body != vote.body and self._is_filled(size) for body, size in self._sizes()):
             return self
         made = Gathered(self.name, self.writes)
         write(who_of(vote.signer), cell_of((*self.name, vote.body)), PRESENT, made.writes)
@@ -90,11 +95,12 @@ class Gathered(Symbolic):
     def signers(self, of: object) -> Members:
         _require_all_servers(of)
         patterns = [having(cell_of((*self.name, body))) for body in words.keys_of(self.name)]
-        return Members(frozenset().union(*patterns), self.writes)
+        doubts = [doubt for pattern in patterns for doubt in doubts_of(pattern)]
+        return Members(with_doubts(frozenset().union(*patterns), doubts), self.writes)
 
     def formed(self) -> Any:
         for body, size in self._sizes():
-            if size > 0:
+            if self._is_filled(size):
                 met = [index for index, terms in enumerate(words.quorums) if size >= Number(terms)]
                 return Received(body, frozenset(met))
         return Certificate()

@@ -18,6 +18,7 @@ from .plain import (
     Formed,
     as_decoded,
     key_of,
+    lasts_in,
     require_one_of_a_range,
     settled,
     statement_number,
@@ -30,11 +31,11 @@ from .plain import (
     with_holders,
 )
 from .step import current_place, refuse, refusing, shown, step
-from .words import ABSENT, ALL_OTHERS, ANONYMOUS, SELF, SIGNERS, words
+from .words import ABSENT, ALL_OTHERS, ANONYMOUS, SELF, SIGNERS, Name, words
 
 SEND, SIGN, EMIT, SET_TIMER, CANCEL_TIMER = range(5)
 _MOST_DRAWS = 8  # of one call, each of which is a path
-_ARMED = (None, "the armed timers")  # a cell
+_ARMED, _EMITTED = (None, "the armed timers"), (None, "the outputs so far")  # cells
 
 
 def _certificates_for(body: object) -> list[Any]:
@@ -140,20 +141,26 @@ def _timer_number(node: Node, timer: object) -> int:
     return words.timers.number(key_of(timer), copy.deepcopy(timer), lambda: "" if timer == () else text_of(timer))
 
 
+def _noted(name: Name) -> frozenset[int]:
+    cell = words.cells.number(name, name)
+    return words.entries.things[step.writes.get((SELF, cell), step.first_entry(SELF, cell, ()))] or frozenset()
+
+
+def _note(name: Name, items: frozenset[int]) -> None:
+    step.writes[SELF, words.cells.number(name, name)] = words.entries.number((name, items), items) if items else ABSENT
+
+
 def note_timer(number: int, is_armed: bool) -> None:
     """The process's own record holds the armed timers with unlisted integers, as their firings can be counted."""
     if not unlisted_in(words.timers.things[number]):
         return
-    cell = words.cells.number(_ARMED, _ARMED)
-    entry = step.writes.get((SELF, cell), step.first_entry(SELF, cell, ()))
-    before = words.entries.things[entry] or frozenset()
-    armed = before | {number} if is_armed else before - {number}
+    armed = _noted(_ARMED) | {number} if is_armed else _noted(_ARMED) - {number}
     require_one_of_a_range(
         [words.timers.things[one] for one in armed],
         "timers are armed for several integers that a Byzantine process may choose; cancel the earlier one, or "
         "annotate their field with Literal",
     )
-    step.writes[SELF, cell] = words.entries.number((_ARMED, armed), armed) if armed else ABSENT
+    _note(_ARMED, armed)
 
 
 def _set_timer(node: Node, ticks: Any, timer: object = ()) -> None:
@@ -171,7 +178,22 @@ def _cancel_timer(node: Node, timer: object = ()) -> None:
 
 def _emit(node: Node, output: object) -> None:
     output = _as_given(node._parley_schema.output, output)
-    _act(EMIT, words.outputs.number(key_of(output), output, lambda: text_of(output)))
+    _act(EMIT, number := words.outputs.number(key_of(output), output, lambda: text_of(output)))
+    if unlisted_in(output):
+        step.repeats_last |= number in _noted(_EMITTED) and bool(lasts_in(output)) and any(step.further.values())
+        _note(_EMITTED, _noted(_EMITTED) | {number})
+
+
+def require_one_emitted() -> None:
+    """Call it instead of following a step that emits for a further integer as it has for the last one.
+
+    If a process can emit for two, it can do so for the first and the last one. Unless it has, there is no such step.
+    """
+    require_one_of_a_range(
+        [words.outputs.things[one] for one in _noted(_EMITTED)],
+        "a process emits once for each of several integers that a Byzantine process may choose; keep a flag, or "
+        "annotate their field with Literal",
+    )
 
 
 def _choose(node: Node, bound: int) -> int:

@@ -7,9 +7,10 @@ from typing import Any, get_args, get_origin
 
 from .._types import marks_of
 from ..values import Certificate
-from .cells import PRESENT, cell_of, count, entry_of, excess, having, write
+from .cells import PRESENT, cell_of, count, entry_of, excess, having, is_merged, write
 from .certificates import Gathered
-from .plain import bare, is_id, size_of_keys, use_key, values_of
+from .numbers import is_filled
+from .plain import bare, is_id, lasts_in, size_of_keys, use_key, values_of
 from .step import Symbolic, refuse, step
 from .tallies import (
     Few,
@@ -76,7 +77,8 @@ class Shape:
         if not is_fresh and type(value) not in (int, frozenset, Certificate):
             refuse("a tally is assigned from a variable; assign set() or {} directly, or use setdefault()")
         is_untouched = not any(words.cells.things[cell][: len(name)] == name for _, cell in step.writes)
-        if not (is_untouched and (step.is_first or slot in step.missing) and name not in step.views):
+        is_new = is_untouched and (step.is_first or slot in step.missing) and name not in step.views
+        if not is_new and not (lasts_in(slot) and step.takes_further()):  # other integers may keep their members
             step.epochs[slot] = name[-1] + 1
         self._fill(slot, value)
 
@@ -101,7 +103,7 @@ def _add_to_count(name: Name, more: int) -> None:
     """A count is the number of processes for whose messages it was raised."""
     if more not in (0, 1):
         refuse("a count of messages changes by something other than + 1; take len() of a set[Id]")
-    if more and entry_of(step.subject, cell_of(name), step.writes) != ABSENT:
+    if more and entry_of(step.subject, cell_of(name), step.writes) != ABSENT and not is_merged(cell_of(name)):
         refuse("this may count a process twice; first test and add its id in a set[Id]")
     if more:
         write(step.subject, cell_of(name), PRESENT, step.writes)
@@ -137,9 +139,18 @@ class Keyed(Symbolic):
 
     def _has_members(self, slot: Name) -> bool:
         tally = self._inner.read(slot) if self._inner.cls is not Keyed else Keyed(name_now(slot), self._inner)
-        return bool(tally > 0 if self._inner.cls is int else tally)
+        return bool(tally) if self._inner.cls is Keyed else is_filled(tally if self._inner.cls is int else tally.size())
 
     def __contains__(self, key: object) -> bool:
+        is_known = (slot := self._slot(key)) in step.keys or slot in step.missing
+        if self._holds(key) and not is_known and lasts_in(slot) and step.knows_first and step.takes_further():
+            step.keys.discard(slot)
+            step.missing.add(slot)
+            step.missed.add(slot)
+        return slot in step.keys
+
+    def _holds(self, key: object) -> bool:
+        """Under any of the integers that it stands for."""
         if (slot := self._slot(key)) not in step.keys and slot not in step.missing:
             words.taken_for_filled.add(slot[0])
             had_view = name_now(slot) in step.views
@@ -147,7 +158,7 @@ class Keyed(Symbolic):
             (step.keys if is_there else step.missing).add(slot)
             if not had_view:
                 step.views.pop(name_now(slot), None)
-        return slot in step.keys
+        return slot in step.keys or slot in step.missed
 
     def _create(self, key: Any) -> Name:
         if self._has_nat_keys and key < 0:
@@ -162,7 +173,7 @@ class Keyed(Symbolic):
         return slot
 
     def __getitem__(self, key: object) -> Any:
-        if self._class is dict and key not in self:
+        if self._class is dict and not self._holds(key):
             raise KeyError
         return self._inner.read(self._create(key) if self._class is collections.defaultdict else self._slot(key))
 
@@ -193,13 +204,13 @@ class Keyed(Symbolic):
         return self[key]
 
     def _present(self) -> list[Any]:
-        return [key for key in words.keys_of(self._name) if key in self]
+        return [key for key in words.keys_of(self._name) if self._holds(key)]
 
     def size(self) -> Any:
         return size_of_keys(self._present())
 
     def __bool__(self) -> bool:
-        return any(key in self for key in words.keys_of(self._name))
+        return any(map(self._holds, words.keys_of(self._name)))
 
     def __iter__(self) -> Iterator[Any]:
         if len(keys := self._present()) > 4:

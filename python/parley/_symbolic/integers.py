@@ -30,6 +30,7 @@ def sort_of(field: str, is_open: bool = False) -> Sort:
     return words.sorts[field]
 
 
+@functools.cache
 def _range_of(sort: Sort, member: int) -> tuple[float, float]:
     """Without its end."""
     low = max([cut for cut in sort.cuts if cut <= member], default=-math.inf)
@@ -144,7 +145,7 @@ class Unlisted(Computed):
         self._divide(0, operator.lt)
 
     def is_last(self) -> bool:
-        """Among several of its range. It then also stands for all further ones (splits.py)."""
+        """Among several of its range. It then also stands for all further ones (further.py)."""
         return not self.is_exact() and self.stand_ins()[1:][-1:] == [self.number]
 
     def is_beside(self, other: "Unlisted") -> bool:
@@ -171,7 +172,7 @@ class Unlisted(Computed):
     def _divide(self, other: float, relation: Callable[[Any, Any], Any]) -> None:
         sort, (low, high) = words.sorts[self.field], self._range()
         if relation is operator.eq:
-            if low <= other < high and other == int(other):
+            if low <= other < high and other == int(other) and other not in sort.exact:
                 _learn_exact(self.field, int(other))
             return
         cut = math.ceil(other) if relation in (operator.lt, operator.ge) else math.floor(other) + 1
@@ -217,16 +218,25 @@ class Distinct(Symbolic):
     _advice = "the number of different integers from messages is used; compare it only with a small constant"
 
     def __init__(self, size: int, unlisted: list[Unlisted]) -> None:
-        self.size, self._unlisted = size, unlisted
+        self.size, self._unlisted, self._token = size, unlisted, object()
 
     def _compare(self, other: Any, relation: Callable[[Any, Any], Any]) -> Any:
         if isinstance(other, Distinct):
-            return relation(self.size, other.size)
+            return relation(self._real_size(other.size + 1), other._real_size(self.size + 1))
         if not isinstance(other, int):
             self._refuse()
+        bound = other + (relation not in (operator.lt, operator.ge))
         for one in self._unlisted:
-            one.require_neighbours(other + (relation not in (operator.lt, operator.ge)))
-        return relation(self.size, other)
+            one.require_neighbours(bound)
+        return relation(self.size if step.is_of_monitor else self._real_size(bound), other)
+
+    def _real_size(self, most: int) -> int:
+        for one in self._unlisted:
+            one.require_neighbours(2)
+        size = self.size
+        while size < most and any(one.is_last() for one in self._unlisted) and step.takes_further((self._token, size)):
+            size += 1
+        return size
 
     def __bool__(self) -> bool:
         return True

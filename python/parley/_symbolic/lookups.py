@@ -4,12 +4,15 @@ Rewritten code therefore notes the keys of those that it uses, and the end of th
 """
 
 import collections
-from collections.abc import Mapping
+from collections.abc import Mapping, ValuesView
 from collections.abc import Set as AbstractSet
 from typing import Any
 
+from .further import Operand, may_differ
+from .ids import Anonymous
 from .integers import Computed, Unlisted
-from .plain import walk
+from .numbers import Number
+from .plain import lasts_in, walk
 from .step import current_place, step
 from .words import words
 
@@ -26,15 +29,17 @@ class _Lookup:
         if type(whole := self._whole) is range:
             is_interval = isinstance(key, Computed) and whole.step == 1
             return bool(whole.start <= key < whole.stop) if is_interval else key in whole
+        if isinstance(whole, (list, tuple, collections.deque, ValuesView)):
+            return any((one is key or one == key) and not may_differ(one, key) for one in whole)
         step.hashed_keys.append(key)
-        return key in whole and not (self._may_be_further(key) and step.fork([False, True]))
+        return key in whole and not (self._may_be_further(key) and step.takes_further())
 
     def _may_be_further(self, key: object) -> bool:
         """A container may take in more integers than a proof lists. A test that comes round again finds it added."""
-        if not (lasts := [part for part in walk(key) if isinstance(part, Unlisted) and part.is_last()]):
-            return False
-        held = {part.number for part in walk(list(self._whole)) if isinstance(part, Unlisted)}
-        tests = {(one.holder, current_place()) for one in lasts if held.issuperset(one.stand_ins())}
+        if (lasts := lasts_in(key)) and step.is_of_monitor:  # see knows_first
+            held = {part.number for part in walk(list(self._whole)) if isinstance(part, Unlisted)}
+            lasts = [one for one in lasts if held.issuperset(one.stand_ins())]
+        tests = {(one.holder, current_place(), id(self._whole)) for one in lasts}
         is_new = not tests <= step.missed
         step.missed |= tests
         return is_new
@@ -67,7 +72,7 @@ class _Lookup:
 
 def searched(value: Any, *others: Any) -> Any:
     """Returns the first."""
-    if words.has_unlisted:
+    if words.has_unlisted and (others or not isinstance(value, (int, Number, Computed, Anonymous))):
         for part in walk([value, *others]):
             if isinstance(part, HASHED):
                 step.hashed_keys += part
@@ -75,7 +80,12 @@ def searched(value: Any, *others: Any) -> Any:
 
 
 def container(value: Any) -> Any:
-    return _Lookup(value) if words.has_unlisted and isinstance(value, (*HASHED, range)) else searched(value)
+    kinds = (*HASHED, range, list, tuple, collections.deque, ValuesView)
+    return _Lookup(value) if words.has_unlisted and isinstance(value, kinds) else searched(value)
+
+
+def operand(value: Any) -> Any:
+    return Operand(searched(value)) if words.has_unlisted else value
 
 
 def indexed(value: Any, is_read: bool) -> Any:

@@ -13,22 +13,25 @@ from .._store import Mismatch
 from .._types import marks_of
 from .._wire import Stop, reply
 from ..values import Signed
-from .effects import EMIT, SEND, SIGN, alphabet, note_timer
+from .effects import EMIT, SEND, SIGN, alphabet, note_timer, require_one_emitted
 from .fields import Shape, TallyField, note_empty_tallies, shape_of
+from .further import hidden_after, require_one_for_each_place, with_entry
 from .ids import id_of
 from .integers import Unlisted
 from .lookups import compare_hashed
 from .numbers import N, T
 from .plain import as_decoded, key_of, reordered, settled, walk, with_holders
 from .rewrite import gathering_fields
-from .splits import ORDER, RENAMED, order_after, telling
-from .step import NotFollowed, Symbolic, place_in, refuse, shown, step
+from .splits import has_met_first, has_twin, order_after
+from .step import NotFollowed, Redundant, Symbolic, place_in, refuse, shown, step
 from .words import ABSENT, ANONYMOUS, SELF, Numbering, words
 
 START, TIMER, MESSAGE, MONITOR_START, OUTPUT, PROPERTY = range(6)
 RETURNS, LEAVES_BOUNDS, THROWS, NOT_FOLLOWED = range(4)
 
 _MOST_PATHS = 8000  # for one input
+_MOST_STALE_PATHS = 40  # after a lesson, further paths serve only to learn more before the search begins anew
+_HIDDEN = " under further integers"  # after the name of a field, for the entries that it does not show
 
 
 class Control(NamedTuple):
@@ -61,9 +64,14 @@ class PlainField(Field):
     def __get__(self, owner: Stateful | None, cls: type) -> Any:
         if owner is not None:
             contents = self._part.contents.things[self._part.entry_of(self.name)]
-            if type(contents) is tuple:
-                if self.name not in owner._parley_values:
-                    owner._parley_values[self.name] = _read(reordered(contents[0]) if self._is_sorted else contents[0])
+            if self.name in owner._parley_values:
+                return owner._parley_values[self.name]
+            entry = step.fork([None, *self._part.hidden_in(self.name)])
+            if type(contents) is tuple or entry:
+                data: Any = self.default if contents is None else contents
+                value = data[0] if type(data) is tuple else self.codec.load_plain(data)
+                value = with_entry(value, entry) if entry else value
+                owner._parley_values[self.name] = _read(reordered(value) if self._is_sorted else value)
                 return owner._parley_values[self.name]
             owner._parley_data[self.index] = self.default if contents is None else contents
         return super().__get__(owner, cls)
@@ -89,8 +97,23 @@ class Part:
             return self.control.fields.get(field, ABSENT)
         return step.first_entry(SELF, self.cell_of(field), ())
 
+    def contents_of(self, fields: dict[str, int]) -> list[Any]:
+        return [self.contents.things[entry] for name, entry in fields.items() if name in self.layout.fields]
+
+    def hidden_in(self, field: str) -> Any:
+        return field in words.hiding and self.contents.things[self.entry_of(field + _HIDDEN)] or ()
+
+    def hidden_after(self, field: str, value: object) -> dict[str, int]:
+        before = self.contents.things[self.entry_of(field)]
+        entries = hidden_after(self.hidden_in(field), before[0] if type(before) is tuple else None, value)
+        if entries:
+            words.learn(words.hiding, field)
+        entry = self.contents.number(frozenset(entries), list(entries.values())) if entries else ABSENT
+        return {field + _HIDDEN: entry} if field in words.hiding else {}
+
     def forget_fields(self) -> dict[str, int]:
         plain = [name for name, field in self.layout.fields.items() if field.index and name not in self.tallies]
+        plain += [name + _HIDDEN for name in words.hiding]
         return {name: ABSENT for name in plain if self.entry_of(name) != ABSENT}
 
     def install_fields(self) -> None:
@@ -137,21 +160,21 @@ class Machine:
         part = self._monitor if kind >= MONITOR_START else self._part_of(name)
         # By their contents, as many orders of a loop give the same path.
         found: dict[Hashable, dict[str, Any]] = {}
-        split: dict[Hashable, dict[str, Any]] = {}
-        runs = 0
+        runs = tries = 0
         scripts: list[list[int]] = [[]]
         step.own_reads, step.unlike = {}, {}
         step.tell_apart([SELF] if kind == START else [])  # the role may differ
-        while scripts:
+        while scripts and not (words.is_stale and tries > _MOST_STALE_PATHS):
             step.begin(scripts.pop(), name, own, origin)
+            tries += 1
             if path := self._follow(part, self._controls.things[control], kind, item):
                 runs += 1
-                (split if step.is_split else found).setdefault((step.condition, repr(path | {"condition": 0})), path)
+                found.setdefault((step.condition, repr(path | {"condition": 0})), path)
                 step.tell_apart([SELF, ANONYMOUS] if path["ending"] in (THROWS, NOT_FOLLOWED) else [])
             scripts += step.other_scripts
             if runs > _MOST_PATHS:
                 refuse(f"a handler has more than {_MOST_PATHS} paths; test only the tallies that the message changes")
-        return [*found.values(), *telling(list(split.values()), list(found.values()))]
+        return list(found.values())
 
     def _follow(self, part: Part, before: Control, kind: int, item: int) -> dict[str, Any] | None:
         if before is _OUTSIDE:
@@ -159,12 +182,15 @@ class Machine:
         ending, control, problem, part.control = RETURNS, 0, "", before
         fields: dict[str, int] = {}
         step.is_first, step.is_of_monitor = kind in (START, MONITOR_START), kind >= MONITOR_START
+        step.may_split = kind not in (MONITOR_START, OUTPUT)
+        if step.is_of_monitor and words.has_unlisted:
+            step.knows_first = has_met_first(before.fields, list(walk(part.contents_of(before.fields))))
         step.epochs, step.keys = dict(before.epochs), set(before.keys)
         reply.items, reply.settled, reply.refusal, reply.is_open = [], None, "", True
         try:
             built = part.layout.build(self._constants, {0: b""}, None)
             built._parley_values.update({"id": id_of(SELF)} if kind < MONITOR_START else {})
-            if kind == PROPERTY and before.fields.get(ORDER) == RENAMED and not self._is_safety(item):
+            if kind == PROPERTY and has_twin(before.fields, self._is_safety(item)):
                 return None
             if self._run(part, built, kind, item) is True and kind == PROPERTY and not step.problem:
                 compare_hashed()
@@ -176,14 +202,23 @@ class Machine:
                 fields = part.forget_fields() if step.effects else {}
             else:
                 fields = self._fields_after(part, built, kind)
+                is_unchanged = step.repeats_last and all(part.entry_of(name) == fields[name] for name in fields)
+                if is_unchanged and not words.orders_unlisted:
+                    require_one_emitted()
+                    raise Redundant
                 if kind == OUTPUT and self._may_rename:
                     fields |= order_after(before.fields, list(walk(words.outputs.things[item])))
+                if kind == OUTPUT and words.has_unlisted:
+                    require_one_for_each_place(part.contents_of(before.fields | fields))
                 control = self._control_after(part, before.fields | fields if kind >= MONITOR_START else {})
             compare_hashed()
             if ending == RETURNS:
                 self._instance.require_unchanged()
         except NotFollowed:
             pass
+        except Redundant:
+            if not step.problem:
+                return None
         except BaseException as error:  # noqa: BLE001 - sys.exit() in a handler is a finding too
             frames = list(traceback.walk_tb(error.__traceback__))
             step.place = step.place if step.problem else place_in(frames[::-1]) or step.place
@@ -194,6 +229,8 @@ class Machine:
             reply.is_open = False
         if step.problem:
             ending, problem = NOT_FOLLOWED, step.problem
+        if ending == THROWS and sum(step.further.values()) == 1 and not (words.orders_unlisted or step.is_of_monitor):
+            return None  # if it is real, it also throws with the first integer in the place of the further one
         cells = {part.cell_of(name): entry for name, entry in fields.items() if kind < MONITOR_START}
         return _describe_path(ending, control, problem, cells)
 
@@ -231,7 +268,7 @@ class Machine:
         """Those that the step has read or assigned."""
         if type(built) is not part.layout.cls:
             refuse("the class of the node is changed; keep a role in a field")
-        fields = {}
+        fields: dict[str, int] = {}
         for name, value in built._parley_values.items():
             field = part.layout.fields.get(name)
             if field is None or field.index == 0:
@@ -239,6 +276,7 @@ class Machine:
                     refuse(f"{name} is assigned, which is no field of the state; annotate it in the class")
                 continue
             old = part.contents.things[part.entry_of(name)] or field.default
+            fields |= part.hidden_after(name, value) if words.has_unlisted else {}
             symbolic = {type(one) for one in walk(value) if isinstance(one, (Symbolic, Signed))}
             if symbolic == {Unlisted}:
                 fields[name] = part.contents.number((key_of(value := as_decoded(field.codec, value)),), (value,))

@@ -8,11 +8,12 @@ from typing import Any
 
 from .ids import name_process
 from .integers import Computed
-from .splits import after_split
-from .step import Symbolic, refuse, step
+from .splits import is_upset
+from .step import Symbolic, negation, refuse, step
 from .words import COUNTER, PARAMETER, Constraint, words
 
 # Beside the variables: the constant, and how much the step has added to the counts. The code's threshold lacks that.
+# Lower keys mark the counts that may differ from the real ones (splits.py).
 ONE, GROWTH = -1, -2
 Terms = dict[int, Any]
 
@@ -53,7 +54,7 @@ def terms_of(value: object) -> Terms:
 def number(terms: Terms, is_rounded: bool = False) -> Any:
     if any(variable >= 0 for variable in terms):
         return Number(terms, is_rounded)
-    constant = sum(terms.values())
+    constant = terms.get(ONE, 0) + terms.get(GROWTH, 0)
     return int(constant) if constant == int(constant) else float(constant)
 
 
@@ -83,13 +84,20 @@ class Number(Symbolic):
             refuse("a quotient is multiplied or divided, which may round; divide last, as in 2 * self.n / 3")
         return number(_sum({}, self.terms, factor), is_rounded)
 
+    def is_positive_as_listed(self, is_strict: bool) -> bool:
+        if not (constraint := at_least_zero(self.terms, is_strict))[0]:
+            return constraint[1] >= 0
+        if not step.is_of_monitor and any(one >= 0 and words.variables.things[one] == COUNTER for one in self.terms):
+            written = {key: value for key, value in self.terms.items() if key != GROWTH}
+            words.comparisons.add(at_least_zero(written, is_strict))
+        return step.decide(constraint)
+
     def _is_positive(self, is_strict: bool) -> bool:
-        is_true = step.decide(at_least_zero(self.terms, is_strict))
-        if step.is_of_monitor or not any(one >= 0 and words.variables.things[one] == COUNTER for one in self.terms):
+        is_true = self.is_positive_as_listed(is_strict)
+        if not (words.has_unlisted and step.may_split):
             return is_true
-        written = at_least_zero({key: value for key, value in self.terms.items() if key != GROWTH}, is_strict)
-        words.comparisons.add(written)
-        return after_split(self, written, is_true, is_strict)
+        met = at_least_zero(self.terms, is_strict)
+        return is_true != is_upset(self.terms, is_true, met if is_true else negation(met))
 
     def _exceeds(self, other: object, is_strict: bool) -> Any:
         if isinstance(other, Symbolic) and not isinstance(other, Number):
@@ -170,6 +178,11 @@ class Number(Symbolic):
 
     def __ceil__(self) -> Any:
         return -math.floor(-self)
+
+
+def is_filled(size: Any) -> bool:
+    """Whether a tally has a member under any of the integers that its key stands for."""
+    return size.is_positive_as_listed(True) if isinstance(size, Number) else bool(size > 0)
 
 
 def _quotient_of(exact: Terms) -> int:

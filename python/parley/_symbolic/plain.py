@@ -32,6 +32,10 @@ class Formed(Symbolic):
         self.body, self.quorums = body, quorums
 
 
+class Keys:
+    """The holder of all keys of one set or dict."""
+
+
 def parts_of(value: Any) -> Sequence[Any]:
     if type(value) in _ATOMS or isinstance(value, (enum.Enum, Symbolic, type)):
         return ()
@@ -44,6 +48,8 @@ def parts_of(value: Any) -> Sequence[Any]:
 
 def walk(value: object) -> Iterator[Any]:
     yield value
+    if type(value) in _ATOMS:
+        return
     for part in [value.body] if isinstance(value, Formed) else parts_of(value):
         yield from walk(part)
 
@@ -99,10 +105,10 @@ def _with_integers(value: Any, replace: Callable[[Any], Any]) -> Any:
     if type(value) in (int, Unlisted):
         return replace(value)
     parts = [_with_integers(part, replace) for part in parts_of(value)]
-    return _rebuilt(value, parts) if parts else value
+    return rebuilt(value, parts) if parts else value
 
 
-def _rebuilt(value: Any, parts: list[Any]) -> Any:
+def rebuilt(value: Any, parts: list[Any]) -> Any:
     if isinstance(value, dict):
         made = copy.copy(value)
         made.clear()
@@ -118,13 +124,14 @@ def with_holders(value: Any, holder: object = None) -> Any:
     if not words.has_unlisted or not any(type(part) is Unlisted for part in walk(value)):
         return value
     if type(value) is Unlisted:
+        step.last_holders += holder is None and value.is_last()
         step.holders.add(holder := holder or object())
         return Unlisted(value.field, value.number, holder)
     if isinstance(value, Formed):
         return type(value)(with_holders(value.body, holder), value.quorums)
-    keys, shared = len(value) if isinstance(value, (set, frozenset, dict)) else 0, holder or object()
+    keys, shared = len(value) if isinstance(value, (set, frozenset, dict)) else 0, holder or Keys()
     parts = [with_holders(one, shared if at < keys else holder) for at, one in enumerate(parts_of(value))]
-    return _rebuilt(value, parts)
+    return rebuilt(value, parts)
 
 
 def as_decoded(codec: Any, value: Any) -> Any:
@@ -159,6 +166,10 @@ def unlisted_in(value: object) -> list[Unlisted]:
     return [part for part in walk(value) if isinstance(part, Unlisted) and not part.is_exact()]
 
 
+def lasts_in(value: object) -> list[Unlisted]:
+    return [part for part in walk(value) if type(part) is Unlisted and part.is_last()] if words.has_unlisted else []
+
+
 def require_one_of_a_range(value: object, advice: str) -> None:
     """Where two unlisted integers of a range can be, any number can. That is not followed."""
     for one in (found := unlisted_in(value)):
@@ -178,7 +189,7 @@ def reordered(value: Any) -> Any:
     """With each dict that has unlisted keys in some order."""
     if not unlisted_in(value) or isinstance(value, Symbolic):
         return value
-    made = _rebuilt(value, [reordered(part) for part in parts_of(value)])
+    made = rebuilt(value, [reordered(part) for part in parts_of(value)])
     if isinstance(made, dict) and unlisted_in(list(made)):
         for key in some_order(list(made)):
             made[key] = made.pop(key)
@@ -190,6 +201,8 @@ def use_key(name: Name, key: object) -> None:
     known = key_of(key)
     if words.has_unlisted and known not in (used := words.keys_used.setdefault((name[0], len(name)), {})):
         list(used.values()).count(key)
+        for part in unlisted_in(key):
+            part.require_neighbours(2)
         used[known] = key
 
 

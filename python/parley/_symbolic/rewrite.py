@@ -9,6 +9,7 @@ import types
 from typing import Any
 
 from .._source import name_read_by
+from .counters import little_used_counters
 from .step import rewritten
 
 _CONSUMERS = {"len", "list", "tuple", "sum", "set", "frozenset", "any", "all", "min", "max", "Counter"}
@@ -118,6 +119,7 @@ class _Rewriter(ast.NodeTransformer):
     def __init__(self) -> None:
         self._functions: list[ast.AST] = []  # as they were written
         self._summations: set[tuple[int, int]] = set()
+        self._counters: list[ast.AST] = []
         self._is_summing = False
         self._carried: set[str] = set()  # the variables through which a turn of a loop may affect later ones
         self._uncounted: list[ast.AST] = []  # the comprehensions of which only the different results matter
@@ -127,6 +129,7 @@ class _Rewriter(ast.NodeTransformer):
             if not self._functions:
                 loops = [one for one in ast.walk(node) if isinstance(one, ast.For)]
                 self._summations = {(one.lineno, one.col_offset) for one in loops if _is_summation(one, node)}
+                self._counters = little_used_counters(node)
             self._functions.append(node)
             self.generic_visit(node)
             return self._functions.pop()
@@ -157,6 +160,8 @@ class _Rewriter(ast.NodeTransformer):
             node.args[1] = _hook("fresh", node.args[1])
         if name in _CONSUMERS and node.args and isinstance(first := node.args[0], ast.GeneratorExp):
             node.args[0] = self._over_each(first, first)
+        if node in self._counters and not isinstance(node.args[0], ast.Starred):
+            return _hook("counted", node.func, *node.args)
         return ast.Call(ast.Name("_parley_call", ast.Load()), [node.func, *node.args], node.keywords)
 
     def _over_each(self, node: ast.ListComp | ast.GeneratorExp, place: ast.AST) -> ast.expr:
@@ -225,7 +230,7 @@ class _Rewriter(ast.NodeTransformer):
         self.generic_visit(node)
         if isinstance(node.op, _OF_SETS):
             left = _hook("shrunk", node.left) if isinstance(node.op, ast.Sub) else node.left
-            node.left, node.right = _hook("searched", left), _hook("searched", node.right)
+            node.left, node.right = _hook("operand", left), _hook("operand", node.right)
         return node
 
     def visit_AugAssign(self, node: ast.AugAssign) -> ast.AST:
@@ -236,6 +241,7 @@ class _Rewriter(ast.NodeTransformer):
             is_plain = all(isinstance(one, (ast.Name, ast.Attribute, ast.expr_context)) for one in ast.walk(target))
             whole = _hook("shrunk", target) if isinstance(node.op, ast.Sub) else target
             node.value = _hook("searched", node.value, *[whole] * is_plain)
+            node.value = node.value if isinstance(node.op, ast.BitOr) else _hook("apart", node.value)
         elif isinstance(node.op, ast.Add):
             node.value = _hook("extension", node.value)
         return node
@@ -284,6 +290,8 @@ class _Rewriter(ast.NodeTransformer):
                 return _refusal("`is` in a chain of comparisons is not followed; join them with `and`")
             same = _hook("is", *operands)
             return same if isinstance(node.ops[0], ast.Is) else ast.UnaryOp(ast.Not(), same)
+        if not any(isinstance(one, (ast.In, ast.NotIn)) for one in node.ops):
+            return ast.Compare(_hook("operand", node.left), node.ops, [_hook("operand", one) for one in operands[1:]])
         last = _hook("container" if isinstance(node.ops[-1], (ast.In, ast.NotIn)) else "searched", operands.pop())
         operands = [_hook("searched", one) for one in operands]
         return ast.Compare(operands[0], node.ops, [*operands[1:], last])

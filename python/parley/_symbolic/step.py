@@ -4,7 +4,7 @@ import collections
 import os
 import sys
 import types
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Sequence
 from typing import Any, NoReturn, TypeVar
 
 from .._purity import is_users
@@ -24,8 +24,22 @@ class NotFollowed(BaseException):
     pass
 
 
+class Redundant(BaseException):
+    """Ends a path for whose steps there are others."""
+
+
 def negation(constraint: Constraint) -> Constraint:
     return tuple([(variable, -factor) for variable, factor in constraint[0]]), -constraint[1] - 1
+
+
+def possible_sides(constraint: Constraint, known: frozenset[Constraint]) -> list[Constraint]:
+    opposite = negation(constraint)
+    if constraint in known or opposite in known:
+        return [constraint if constraint in known else opposite]
+    if (sides := _sides.get(key := (known, constraint))) is None:
+        answers = words.ask([[*known, one] for one in (constraint, opposite)])
+        sides = _sides[key] = [one for one, can in zip((constraint, opposite), answers) if can] or [constraint]
+    return sides
 
 
 def place_in(frames: Sequence[tuple[types.FrameType, int]]) -> tuple[str, int] | None:
@@ -85,11 +99,19 @@ class Step:
         self.holders: set[object] = set()  # the places in which this step has found unlisted integers
         self.compared: dict[object, Any] = {}  # by holder, those that it has compared with each other
         self.missed: set[object] = set()  # the lookups of them that have gone both ways
+        self.added: set[object] = set()  # the holders of those that it has put into a set
         self.acts: collections.Counter[object] = collections.Counter()  # changes, and results by site (turns.py)
         self.has_looped = False
+        self.is_idle = False  # a path that changes something now is redundant (counters.py)
         self.staying: dict[object, list[Any]] = {}  # by loop, the unlisted integers of a turn that has not ended
-        self.is_split = False  # see splits.py
-        self.leads: dict[int, list[Any]] = {}  # by counter, its differences to the counts that it has reached
+        self.further: dict[Hashable, bool] = {}  # the answers of takes_further()
+        self.entries: dict[tuple[int, int, int], object] = {}  # as the code has written them, with their holders
+        self.repeats_last = False  # it emits for a further integer what the process has emitted for the last one
+        self.knows_first = True  # a monitor sees the whole run, and can give the first integer to whichever comes first
+        self.may_split = True  # whether counts of the last integer may differ from the real ones (splits.py)
+        self.merged: set[int] = set()  # the counters that have been compared for a further integer
+        self.real: frozenset[Constraint] = frozenset()  # with those counters in the place of its real counts
+        self.last_holders = 0  # the places outside sets in which it has found the last integer of a range
         self.place: tuple[str, int] | None = None
         self.problem = ""
 
@@ -106,17 +128,24 @@ class Step:
         self._taken.append(index)
         return options[index]
 
+    def takes_further(self, question: Hashable = None) -> bool:
+        """Whether the last integer of a range is, this time, another one of those that it stands for (further.py)."""
+        if (question := question or object()) not in self.further:
+            self.further[question] = self.fork([False, True])
+        return self.further[question]
+
     def decide(self, constraint: Constraint) -> bool:
-        opposite = negation(constraint)
-        if constraint in self.condition or opposite in self.condition:
-            return constraint in self.condition
-        if (sides := _sides.get(key := (self.condition, constraint))) is None:
-            answers = words.ask([[*self.condition, one] for one in (constraint, opposite)])
-            sides = _sides[key] = [one for one, can in zip((constraint, opposite), answers) if can] or [constraint]
-        side = self.fork(sides)
+        side = self.fork(sides := possible_sides(constraint, self.condition))
         if len(sides) > 1:
             self.condition |= {side}
         return side == constraint
+
+    def require(self, constraint: Constraint) -> None:
+        """For one without which the path would be redundant."""
+        if constraint not in (sides := possible_sides(constraint, self.condition)):
+            raise Redundant
+        if len(sides) > 1:
+            self.condition |= {constraint}
 
     def first_entry(self, who: int, cell: int, entries: Sequence[int]) -> int:
         """Before the step. That of another process may be any, and is drawn when it is first needed."""
@@ -133,8 +162,13 @@ class Step:
         for who in whom:
             self.unlike.setdefault(who, set()).update(words.names if names is None else names)
 
+    def act(self, site: object = None) -> None:
+        if self.is_idle and site is None:
+            raise Redundant
+        self.acts[site] += 1
+
     def change(self) -> None:
-        self.acts[None] += 1
+        self.act()
         if self.for_all:
             refuse("a loop over a tally changes something; count first, as with sum(...), and act afterwards")
 

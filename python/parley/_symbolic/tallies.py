@@ -12,12 +12,15 @@ from .cells import (
     count,
     entry_of,
     having,
+    looked_up,
     matches,
     without,
     write,
 )
 from .ids import MEMBER, Anonymous, Forwarder, who_of
-from .plain import entry_number, key_of, use_key, walk, widen_to
+from .numbers import is_filled
+from .plain import entry_number, key_of, lasts_in, use_key, walk, widen_to
+from .splits import FEWER, MORE, doubts_of, with_doubts
 from .step import Symbolic, Writes, refuse, step
 from .words import ABSENT, Name, Pattern, words
 
@@ -49,6 +52,12 @@ def elements_of(others: object) -> list[Any]:
     if not isinstance(others, (set, frozenset, list, tuple)):
         refuse("a tally is merged with another; keep them apart, and take len(one | other)")
     return list(others)
+
+
+def _union_of(rows: list[Row]) -> Pattern:
+    """It counts each process once."""
+    doubts = [doubt for _, pattern in rows for doubt in doubts_of(pattern) if doubt != MORE]
+    return with_doubts(frozenset().union(*[pattern for _, pattern in rows]), doubts)
 
 
 def _operand(others: object) -> object:
@@ -97,7 +106,9 @@ class Bag(Symbolic):
     def number_of(self, element: object) -> Any:
         if any(part is MEMBER for part in walk(element)):  # tuples would take it for the same process
             MEMBER._refuse()
-        return self.with_rows([row for row in self.rows if row[0] == element]).size()
+        doubts = [FEWER] if lasts_in(element) else None
+        rows = [row for row in self.rows if row[0] == element]
+        return self.with_rows([(one, with_doubts(tests, doubts or doubts_of(tests))) for one, tests in rows]).size()
 
     def __contains__(self, element: object) -> bool:
         return bool(self.number_of(element) > 0)
@@ -108,7 +119,7 @@ class Bag(Symbolic):
     def present(self, is_ordered: bool) -> list[Any]:
         """Its distinct elements. `is_ordered` asks for every order of them."""
         distinct = {key_of(element): element for element, _ in self.rows}
-        found = [element for element in distinct.values() if element in self]
+        found = [element for element in distinct.values() if is_filled(self.number_of(element))]
         if not is_ordered:
             return found
         first = self._known_order()
@@ -141,9 +152,9 @@ class Members(Bag):
         self.pattern = pattern
 
     def __contains__(self, process: object) -> bool:
-        return process is not None and matches(who_of(process), self.pattern, self.now())
+        return process is not None and matches(who_of(process), self.pattern, self.now(), looked_up)
 
-    def _combined(self, other: object, combine: Any) -> "Members":
+    def _combined(self, other: object, combine: Any, signs: tuple[int, int] = (1, 1)) -> "Members":
         if isinstance(other, (set, frozenset)) and not other:
             other = Members(frozenset(), {})
         if not isinstance(other, Members) or isinstance(other, SenderList):
@@ -151,7 +162,8 @@ class Members(Bag):
         mine, theirs, common = self.copied_writes(), other.copied_writes(), self.cells() & other.cells()
         if any(mine.get(key) != theirs.get(key) for key in mine | theirs if key[1] in common):
             refuse("a tally is combined with an earlier copy of itself; test `sender in tally` before adding")
-        return Members(combine(self.pattern, other.pattern), mine | theirs)
+        doubts = [sign * doubt for sign, one in zip(signs, (self, other)) for doubt in doubts_of(one.pattern)]
+        return Members(with_doubts(combine(self.pattern, other.pattern), doubts), mine | theirs)
 
     def __or__(self, other: object) -> Any:
         return self._combined(other, frozenset.union)
@@ -160,13 +172,13 @@ class Members(Bag):
         return self._combined(other, both)
 
     def __sub__(self, other: object) -> Any:
-        return self._combined(other, without)
+        return self._combined(other, without, (1, -1))
 
     def __le__(self, other: object) -> bool:
-        return not self._combined(other, without)
+        return not self._combined(other, without, (1, -1))
 
     def __ge__(self, other: object) -> bool:
-        return not self._combined(other, lambda mine, theirs: without(theirs, mine))
+        return not self._combined(other, lambda mine, theirs: without(theirs, mine), (-1, 1))
 
     def __eq__(self, other: object) -> bool:
         return other is not None and self <= other and self >= other
@@ -265,11 +277,12 @@ class Votes(Stored):
         super().__init__([(MEMBER, having(self._cell, entry)) for entry in self._entries], None)
 
     def __contains__(self, process: object) -> bool:
-        return process is not None and entry_of(who_of(process), self._cell, self.now()) != ABSENT
+        return process is not None and looked_up(who_of(process), self._cell, self.now()) != ABSENT
 
     def get(self, process: object, default: object = None) -> Any:
-        entry = entry_of(who_of(process), self._cell, self.now())
-        return default if entry == ABSENT else words.entries.things[entry]
+        if (entry := looked_up(who := who_of(process), self._cell, self.now())) == ABSENT:
+            return default
+        return step.entries.get((who, self._cell, entry), words.entries.things[entry])
 
     def __getitem__(self, process: object) -> Any:
         if process not in self:
@@ -280,6 +293,7 @@ class Votes(Stored):
         if (entry := entry_number(value)) not in self._entries:
             widen_to(value, f"{self.name[0]}.")
         self._put(process, self._cell, entry)
+        step.entries[who_of(process), self._cell, entry] = value if lasts_in(value) else words.entries.things[entry]
 
     def setdefault(self, process: object, value: object = None) -> Any:
         if process not in self:
@@ -287,7 +301,7 @@ class Votes(Stored):
         return self[process]
 
     def keys(self) -> Members:
-        return Members(frozenset().union(*[pattern for _, pattern in self.rows]), None, self)
+        return Members(_union_of(self.rows), None, self)
 
     def values(self) -> Bag:
         return Bag([(words.entries.things[entry], having(self._cell, entry)) for entry in self._entries], None, self)
@@ -307,7 +321,10 @@ class Pairs(Stored):
     def rows(self) -> list[Row]:  # type: ignore[override]
         at = self._position
         rests = words.keys_of(self.name)
-        return [((*rest[:at], MEMBER, *rest[at:]), having(cell_of((*self.name, rest)))) for rest in rests]
+        # A process may have a pair for each of the integers that the last one stands for.
+        doubts = [[FEWER] * bool(lasts_in(self.name)) + [MORE] * bool(lasts_in(rest)) for rest in rests]
+        patterns = [with_doubts(having(cell_of((*self.name, rest))), one) for rest, one in zip(rests, doubts)]
+        return [((*rest[:at], MEMBER, *rest[at:]), pattern) for rest, pattern in zip(rests, patterns)]
 
     def _cell_for(self, element: Any) -> int:
         if type(element) is not tuple:
@@ -318,7 +335,7 @@ class Pairs(Stored):
 
     def __contains__(self, element: Any) -> bool:
         cell = self._cell_for(element)
-        return entry_of(who_of(element[self._position]), cell, self.now()) != ABSENT
+        return looked_up(who_of(element[self._position]), cell, self.now()) != ABSENT
 
     def add(self, element: Any) -> None:
         self._put(element[self._position], self._cell_for(element), PRESENT)
@@ -336,6 +353,6 @@ def as_set(bag: Bag) -> Any:
     if isinstance(bag, (SenderSet, Pairs)):
         return bag.copy()
     if all(element is MEMBER for element, _ in bag.rows):
-        return Members(frozenset().union(*[pattern for _, pattern in bag.rows]), bag.copied_writes())
+        return Members(_union_of(bag.rows), bag.copied_writes())
     # The order of a set depends on that of its filling only where hashes collide.
     return set(bag.present(not all(isinstance(element, int) and 0 <= element < 8 for element, _ in bag.rows)))

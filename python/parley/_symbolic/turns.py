@@ -9,7 +9,7 @@ import itertools
 import operator
 from collections.abc import Iterable, Iterator, Mapping, ValuesView
 from collections.abc import Set as AbstractSet
-from typing import Any
+from typing import Any, NamedTuple
 
 from .fields import Keyed, KeyedView
 from .plain import require_one_of_a_range, some_order, unlisted_in
@@ -26,10 +26,18 @@ _ADVICE = (
 )
 
 
+class Turns(NamedTuple):
+    """For a loop whose source has chosen the order already."""
+
+    entries: Iterable[tuple[Any, Any]]
+
+
 def _entries(source: Any, is_ordered: bool = True) -> Iterable[tuple[Any, Any]] | None:
     """Each key with what a loop yields for it. None unless the keys may be unlisted integers."""
     if not words.has_unlisted:
         return None
+    if isinstance(source, Turns):
+        return source.entries
     if isinstance(source, (Keyed, KeyedView)):
         return (source.keys() if isinstance(source, Keyed) else source).entries(is_ordered)
     if not isinstance(source, (AbstractSet, Mapping, ValuesView)):
@@ -82,7 +90,7 @@ def extension(value: Any) -> Any:
 
 def act(value: Any = None, site: object = None) -> Any:
     """Returns `value`, which is a result of the present turn."""
-    step.acts[site] += 1
+    step.act(site)
     return value
 
 

@@ -61,6 +61,7 @@ class Words:
         self.names: list[int] = []
         self.sorts: dict[str, Sort] = {}  # by field
         self.counts: list[str] = []  # the integer fields that count messages
+        self.hiding: list[str] = []  # the fields that lose entries under the last integer of a range (further.py)
         self.compounds: list[Pattern] = []  # of counters that span several cells
         self.quorums: list[Any] = []  # for which certificates in messages are tested
         self.keys: dict[Name, list[Any]] = {}  # that a dict of tallies has had

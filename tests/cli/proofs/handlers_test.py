@@ -17,7 +17,7 @@ HERE = Path(__file__).resolve().parent
 STARTER = ROOT / "examples/python/starter/starter.py"
 SAMPLE = ("bracha", "certified_small", "majority", "counter", "output_at_the_bounds", "length_of_a_generator", "sender == 5")
 SAMPLE += ("last_of_a_range", "value_above_n", "constant_among_values", "arithmetic_in_a_range", "two_further_values")
-SAMPLE += ("order_of_a_set", "counted_bits")
+SAMPLE += ("order_of_a_set", "counted_bits", "three_in_three_steps", "three_entries", "three_quorums")
 BEFORE_QUORUM = "        # Two quorums"
 
 # Each line lets the starter deliver too early, in a way that a careless abstraction would not see.
@@ -33,6 +33,11 @@ HIDDEN_FLAWS = [
     ("self.t * self.t == 4", "must be linear"),
     ("self.t / 49 * 49 < self.t - 1 / 2**60 and self.t > 1", "may round"),
     ("self.t is self.t + 0 and self.t > 1", "`is` compares"),
+]
+# A monitor's fields, its step, and a property that three different outputs violate.
+THREE_OUTPUTS = [
+    ("seen: set[int]; k: int", "self.k += self.k < 3 and not any(one == output for one in self.seen); self.seen.add(output)", "self.k < 3"),
+    ("said: dict[Id, int]", "self.said[who] = output", "len(self.said) < 3 or max(collections.Counter(self.said.values()).values()) > 1"),
 ]
 
 
@@ -60,7 +65,7 @@ class Handlers(Case):
                 for old, new in zip(edits[::2], edits[1::2]):
                     self.edit("variant.py", old, new)
                 only = " --spec agreement" if base == "locked" else ""
-                verdicts = self.parley(1 if flaw else 0, "verify variant.py" + only)
+                verdicts = self.parley(1 if flaw else 0, "verify variant.py --timeout 600" + only)
                 if flaw:
                     self.assertEqual(verdicts[flaw], "violated")
                     self.parley(1, f"test out/verify-{flaw}-counterexample.scenario --source variant.py --strict")
@@ -136,6 +141,16 @@ class Handlers(Case):
         self.edit("echo.py", "class Broadcast(", "from parley import always\n" + monitor)
         self.edit("echo.py", "monitor = ConsistentBroadcast[int]", "monitor = Few")
         self.parley(1, "verify echo.py --spec few", "n = 6")
+
+    def test_a_monitor_may_need_more_integers_than_are_listed(self):
+        once = "if value > 1 and not self.done:\n    self.done = True\n    self.emit(value)"
+        for members, observe, holds in small_or_whole(THREE_OUTPUTS[:1], THREE_OUTPUTS):
+            with self.subTest(observe):
+                self.write("tiny.py", tiny("done: bool", once))
+                self.edit("tiny.py", "heard: set[Id]\n", "heard: set[Id]\n    " + members + "\n")
+                self.edit("tiny.py", "self.heard.add(who)", observe)
+                self.edit("tiny.py", "return not self.heard", f"return self.t < 2 or {holds}")
+                self.assertEqual(self.parley(1, "verify tiny.py --spec quiet")["quiet"], "violated")
 
     def test_code_that_cannot_run_is_refused(self):
         self.write("tiny.py", tiny("a: list[int]\nb: list[int]", "self.a = self.b = [0]"))

@@ -74,6 +74,25 @@ VALUES, KEEP = "values: set[int]", "self.values.add(value)\n"
 LARGE = "bad = self.t > 1 and "  # so that the runs after a proof do not show it
 ON_PONG = "\ndef on_pong(self, sender, pong: Pong):\n    self.emit(0)"
 ON_PAIR = "def on_pair(self, sender, pair: Pair):\n    one, two = pair.values\n    if self.t > 1 and {}:\n        self.emit(0)"
+PAIRS = "pairs: set[tuple[Id, int]]"
+CLOSED, CLOSE = "\nk: int\nclosed: bool", "self.closed |= value == 1\nif value < 2:\n    return\n"
+TAKE = "    self.k += 1\n    self.broadcast(Ping(0))\n"  # without a message, k would be taken for a count of senders
+TOLD = "\nk: int\ndef on_natural(self, sender, natural: Natural):\n    pass"
+COUNTS = "self.votes[sender] = value\ncounts = collections.Counter(self.votes.values())\n"
+
+
+def thrice(test, then=""):
+    """It takes three integers above 1. Each is passed on, so that a location tells which they were."""
+    step = f"if self.k < 3 and {test}:\n    self.k += 1\n    self.broadcast(Natural(value))\n"
+    return "if value < 2:\n    return\n" + step + then + LARGE + "self.k == 3"
+
+
+def in_three_steps(differ):
+    """No step compares more than two of the three integers."""
+    lines = ["if value < 2:\n    return", "if not self.a:\n    self.a = value"]
+    lines += [f"elif not self.{new}:\n    self.{new} = value if {differ.format('value', 'self.' + old)} else 0" for old, new in ("ab", "bc")]
+    return "a: int\nb: int\nc: int", "\n".join([*lines, "else:\n    " + LARGE + differ.format("self.c", "self.a")])
+
 
 # A name, the property, the members and the handler.
 RIGHT = [
@@ -93,6 +112,8 @@ RIGHT = [
     ("any_of_a_set", "quiet", "values: set[int]", "self.values.add(value)\nbad = not any(one == value for one in self.values)"),
     ("counted_bits", "quiet", KEYED, "if value in (0, 1):\n    self.by[value].add(sender)\nbad = sum(1 for _ in self.by) > 2"),
     ("one_timer_at_a_time", "quiet", "on: bool\ndef on_timer(self, which: int):\n    self.on = False", "if not self.on:\n    self.on = True\n    self.set_timer(5, value)"),
+    ("loop_over_a_counter", "quiet", VOTES, COUNTS + "for one, count in counts.items():\n    if count > self.t and one != 0:\n        self.emit(0)"),
+    ("higher_threshold_first", "quiet", KEYED, "self.by[value].add(sender)\nsize = len(self.by[value])\nbad = size > 2 * self.t and not size > self.t or size < 1"),
     ("all_correct_others", "loud", SEEN, ADD + "bad = len(self.seen) >= self.n - self.t - 1"),
     ("all_that_stay_up", "loud", SEEN + CRASHES, ADD + "bad = len(self.seen) >= self.n - self.t - 1"),
 ]
@@ -142,6 +163,22 @@ FLAWED = [
     ("three_further_values", "quiet", "a: int\nb: int", "if value not in (0, 1):\n    " + LARGE + "self.b != 0 and value != self.a != self.b != value\n    self.a, self.b = value, self.a"),
     ("ever_new_values", "quiet", "known: dict[int, bool]\nlevel: int", "if not self.known.get(value) and self.level < 5:\n    self.known[value] = True\n    self.level += 1\n    self.broadcast(Ping(0))\n" + LARGE + "self.level == 5"),
     ("split_votes", "quiet", SEEN + "\n" + KEYED, "if value in (0, 1) or sender in self.seen:\n    return\n" + ADD + "self.by[value].add(sender)\nbad = len(self.seen) > 2 and all(len(one) < 2 for one in self.by.values())"),
+    ("three_in_three_steps", "quiet", *in_three_steps("{} != {}")),
+    ("three_by_a_list", "quiet", *in_three_steps("not [{}].count({})")),
+    ("three_by_a_set", "quiet", *in_three_steps("len({{{}, {}}}) == 2")),
+    ("three_by_removal", "quiet", VALUES + TOLD, "old = set(self.values)\nif value > 1:\n    " + KEEP + "old &= {value}\n" + thrice("not old")),
+    ("emptied_one_by_one", "quiet", VALUES + CLOSED, CLOSE + "if not self.closed:\n    " + KEEP + "elif self.k < 3 and value in self.values:\n    self.values.remove(value)\n" + TAKE + LARGE + "self.k == 3"),
+    ("three_entries", "quiet", "d: dict[int, int]" + CLOSED, CLOSE + "if not self.closed and value not in self.d and self.k < 3:\n    self.d[value] = self.k\n" + TAKE + "elif self.closed and 3 <= self.k < 6 and self.d.get(value) == self.k - 3:\n" + TAKE + LARGE + "self.k == 6"),
+    ("three_quorums", "quiet", KEYED + TOLD, "if sender in self.by[value]:\n    return\nself.by[value].add(sender)\n" + thrice("len(self.by[value]) == self.t")),
+    ("three_new_keys", "quiet", KEYED + TOLD, thrice("value not in self.by", "self.by[value].add(sender)\n")),
+    ("three_new_pairs", "quiet", PAIRS + TOLD, thrice("sender == 1 and (sender, value) not in self.pairs", "self.pairs.add((sender, value))\n")),
+    ("three_by_any", "quiet", VALUES + TOLD, thrice("not any(one == value for one in self.values)", KEEP)),
+    ("three_by_intersection", "quiet", VALUES + TOLD, thrice("not self.values & {value}", KEEP)),
+    ("three_by_growth", "quiet", VALUES + TOLD, "before = len(self.values)\nif value > 1:\n    " + KEEP + thrice("before != 0 and len(self.values) > before")),
+    ("number_of_pairs", "quiet", PAIRS, "self.pairs.add((sender, value))\n" + LARGE + "len(self.pairs) > 4 * self.n"),
+    ("second_turn_of_a_counter", "quiet", VOTES + "\non: bool", COUNTS + "for one, count in counts.items():\n    if one == 0 and self.on and value == 1 and self.t > 1:\n        self.emit(0)\n    if one == 1:\n        self.on = True\nself.on = False"),
+    ("variable_of_a_counter", "quiet", VOTES, COUNTS + "for one, count in counts.items():\n    last = one\n" + LARGE + "len(self.votes) > count and last == 0"),
+    ("tie_in_a_counter", "quiet", VOTES, COUNTS + "best, count = counts.most_common(1)[0]\n" + LARGE + "best > 1 and count == counts[0] == counts[1]"),
     ("counted_keys", "quiet", KEYED, "self.by[value].add(sender)\n" + LARGE + "sum(1 for _ in self.by) > 4"),
     ("votes_for_all_keys", "quiet", KEYED, "self.by[value].add(sender)\n" + LARGE + "sum(len(who) for who in self.by.values()) > 4 * self.n"),
     ("counted_in_a_loop", "quiet", VALUES, KEEP + "k = 0\nfor _ in self.values:\n    k += 1\n" + LARGE + "k > 4"),

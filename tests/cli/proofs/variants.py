@@ -12,6 +12,8 @@ VARIANTS = [
     ("starter_capped", "starter", "agreement", QUORUM, f"min({QUORUM}, 20)"),
     ("starter_two_thirds", "starter", None, QUORUM, "2 * self.n // 3 + 1"),
     ("starter_n_t", "starter", None, QUORUM, "self.n - self.t"),
+    ("starter_commonest", "starter", None, "from parley import", "from collections import Counter\nfrom parley import", "if not self.delivered and list(self.echoes.values()).count(value)", "value, count = Counter(self.echoes.values()).most_common(1)[0]\n        if not self.delivered and count"),
+    ("starter_flag_by_value", "starter", None, "delivered: bool = False", "delivered: set[int]", "not self.delivered", "value not in self.delivered", "delivered = True", "delivered.add(value)"),
     ("starter_n_1", "starter", "validity", QUORUM, "self.n - 1"),
     ("starter_echo_twice", "starter", "agreement", " and self.id not in self.echoes", ""),
     ("starter_any_sender", "starter", "integrity", "sender == self.sender and ", ""),

@@ -1,0 +1,136 @@
+"""The last unlisted integer of a range stands for all further ones, and each earlier one for a single integer.
+
+So two occurrences of the last one may differ. Whatever relies on their being equal also goes the other way: a
+comparison, a lookup (lookups.py, cells.py) or a count (splits.py). And an entry that a set or dict loses under the last
+integer may still be there, under a further one.
+"""
+
+import copy
+import operator
+from collections.abc import Callable, Hashable, Iterator, Sequence
+from collections.abc import Set as AbstractSet
+from typing import Any
+
+from .integers import Unlisted
+from .plain import Keys, key_of, lasts_in, parts_of, rebuilt, settled, walk
+from .step import step
+from .words import words
+
+Entry = tuple[tuple[Hashable, ...], Any, Any]  # the way to a set or dict, a key, and its value
+
+
+def may_differ(left: object, right: object) -> bool:
+    """For two values that are equal as listed."""
+    if not (words.has_unlisted and step.knows_first):
+        return False
+    for one, other in zip(lasts_in(left), lasts_in(right)):
+        holders = frozenset([one.holder, other.holder])
+        was_added = any(type(holder) is Keys for holder in holders) and not holders.isdisjoint(step.added)
+        is_itself = len(holders) == 1 and one.holder is not None and type(one.holder) is not Keys
+        is_listed = step.is_of_monitor and None not in holders and Keys not in map(type, holders)
+        question = None if step.for_all or None in holders else holders
+        if not (was_added or is_itself or is_listed) and step.takes_further(question):
+            return True
+    return False
+
+
+def apart(left: object, right: Any) -> Any:
+    """The right operand of an operation on sets, perhaps without the further integers that it seems to share."""
+    if not (words.has_unlisted and isinstance(left, AbstractSet) and isinstance(right, AbstractSet)):
+        return right
+    others = [one for one in right for twin in left if lasts_in(one) and one == twin and may_differ(one, twin)]
+    return right - set(others) if others else right
+
+
+def apart_in_place(right: Any) -> Any:
+    """The same for &=, -= and ^=."""
+    if not (isinstance(right, AbstractSet) and step.knows_first):
+        return right
+    others = {one for one in right if lasts_in(one) and step.takes_further()}
+    return right - others if others else right
+
+
+class Sought:
+    """In the place of the argument of count(), index() or remove()."""
+
+    def __init__(self, value: object) -> None:
+        self._value = value
+
+    def __eq__(self, other: object) -> bool:
+        return other == self._value and not may_differ(other, self._value)
+
+
+class Operand:
+    """In the place of each operand of a comparison, or of an operator that sets have."""
+
+    def __init__(self, value: Any) -> None:
+        self._value = value
+
+    def __eq__(self, other: object) -> Any:
+        assert isinstance(other, Operand)
+        return self._value == other._value and not may_differ(self._value, other._value)
+
+    def __ne__(self, other: object) -> Any:
+        assert isinstance(other, Operand)
+        return self._value != other._value or may_differ(self._value, other._value)
+
+    def __ge__(self, other: Any) -> Any:
+        return apart(other._value, self._value) >= other._value
+
+    def __gt__(self, other: Any) -> Any:
+        return apart(other._value, self._value) > other._value
+
+
+def _on_sets(function: Callable[[Any, Any], Any]) -> Callable[[Any, Any], Any]:
+    return lambda self, other: function(self._value, apart(self._value, other._value))
+
+
+for _name in ("lt", "le", "and", "or", "xor", "sub"):
+    setattr(Operand, f"__{_name}__", _on_sets(getattr(operator, f"__{_name}__")))
+
+
+def _ways_into(value: Any) -> Sequence[Hashable]:
+    """One for each part. None is for a key."""
+    if isinstance(value, dict):
+        return [None] * len(value) + [key_of(key, True) for key in value]
+    return [None] * len(value) if isinstance(value, (set, frozenset)) else range(len(parts_of(value)))
+
+
+def _further_entries(value: Any, way: tuple[Hashable, ...] = ()) -> Iterator[Entry]:
+    for turn, part in zip(_ways_into(value), parts_of(value)):
+        if turn is not None:
+            yield from _further_entries(part, (*way, turn))
+        elif lasts_in(part):
+            yield way, part, value[part] if isinstance(value, dict) else None
+
+
+def _by_contents(entries: Iterator[Entry] | Sequence[Entry]) -> dict[Hashable, Entry]:
+    return {(way, key_of((key, value), True)): (way, key, value) for way, key, value in entries}
+
+
+def hidden_after(hidden: Sequence[Entry], before: object, after: object) -> dict[Hashable, Entry]:
+    """The entries that a field has under further integers, beside those that it shows."""
+    # Without a lookup, the step has treated all of them alike.
+    if not hidden and all(type(one.holder) is Keys for one in lasts_in(step.hashed_keys)):
+        return {}
+    shown = _by_contents(_further_entries(settled(after)))
+    return {key: one for key, one in _by_contents([*hidden, *_further_entries(before)]).items() if key not in shown}
+
+
+def with_entry(whole: Any, entry: Entry) -> Any:
+    way, key, value = entry
+    if way:
+        ways, parts = _ways_into(whole), parts_of(whole)
+        inner = [with_entry(part, (way[1:], key, value)) if at == way[0] else part for at, part in zip(ways, parts)]
+        return rebuilt(whole, inner) if way[0] in ways else whole
+    if isinstance(whole, dict):
+        (whole := copy.copy(whole))[key] = value
+    return whole | {key} if isinstance(whole, (set, frozenset)) else whole
+
+
+def require_one_for_each_place(fields: Sequence[Any]) -> None:
+    """A monitor takes the last integer for a single one outside sets, and so gets one for each such place."""
+    keys = [key for part in walk(fields) if isinstance(part, (set, frozenset, dict)) for key in walk(list(part))]
+    for one in (kept := [part for part in walk(fields) if isinstance(part, Unlisted)]):
+        in_keys = sum(isinstance(key, Unlisted) and one.is_beside(key) for key in keys)
+        one.require_neighbours(sum(map(one.is_beside, kept)) - in_keys)
