@@ -22,7 +22,7 @@ from ..values import Certificate, Signed
 from .certificates import Gathered
 from .counters import counted
 from .fields import Keyed, KeyedView
-from .further import Sought, apart, apart_in_place
+from .further import Sought, apart, apart_in_place, merged, require_one_holder, unpacked
 from .ids import MEMBER
 from .integers import Computed
 from .lookups import HASHED, container, indexed, operand, searched
@@ -136,16 +136,22 @@ def call(function: Any, /, *arguments: Any, **named: Any) -> Any:
         if isinstance(owner, AbstractSet) and function.__name__ not in ("add", "discard", "remove"):
             if function.__name__ == "issuperset" and len(arguments) == 1:
                 return operand(owner) >= operand(set(arguments[0]))
-            arguments = tuple(apart(owner, one) for one in arguments)
+            lists = [list(one) for one in arguments]
+            arguments = tuple(apart(owner, set(one)) if lasts_in(one) else one for one in lists)
             step.hashed_keys += (arguments := tuple(map(list, arguments)))
         elif isinstance(owner, HASHED):
             step.hashed_keys += arguments[:1]
         elif type(owner) in _CONTAINERS and function.__name__ in ("count", "index", "remove") and lasts_in(arguments):
             arguments = (Sought(arguments[0]), *arguments[1:])
-        if function is collections.Counter and not isinstance(next(iter(arguments), {}), HASHED):
-            arguments = (list(listed(arguments[0])), *arguments[1:])
-            if len(lasts_in(arguments[0])) > 1:
-                refuse("a Counter takes in several integers that a Byzantine process may choose; use Literal")
+        if id(owner) in step.overwritten and function.__name__ in ("values", "items"):
+            refuse("all entries of a dict are read after one was changed for any integer; use Literal for its keys")
+        if isinstance(owner, dict) and function.__name__ == "update":
+            arguments = tuple(one if isinstance(one, HASHED) else dict(listed(one)) for one in arguments)
+            merged(owner, *arguments)
+        if function in (collections.Counter, dict) and not isinstance(next(iter(arguments), {}), (*HASHED, Keyed)):
+            arguments, place = (list(listed(arguments[0])), *arguments[1:]), object()
+            for element in arguments[0]:
+                require_one_holder(parts_of(element)[:1] if function is dict else element, place)
         if function is len and len(arguments) == 1 and isinstance(sized := arguments[0], (*HASHED, ValuesView)):
             return size_of_keys(list(getattr(sized, "mapping", sized)))
     is_method = type(owner) in (*_CONTAINERS, Certificate)
@@ -158,7 +164,8 @@ def call(function: Any, /, *arguments: Any, **named: Any) -> Any:
             refuse(f"{name}() is not followed on n, t, counts, ids or tallies; write it with operators")
     if words.has_unlisted:
         arguments = arguments_for(function, arguments, "key" in named)
-    if is_method and function.__name__ in ("get", "setdefault"):
+    takes_key = isinstance(owner, HASHED) and bool(arguments)
+    if is_method and takes_key and function.__name__ in ("get", "setdefault", "pop", "remove", "discard"):
         function = getattr(container(owner), function.__name__)
     return searched(function(*arguments, **named))
 
@@ -272,6 +279,9 @@ def install_hooks() -> None:
         "searched": searched,
         "container": container,
         "operand": operand,
+        "key": require_one_holder,
+        "keys": unpacked,
+        "merged": merged,
         "apart": apart_in_place,
         "indexed": indexed,
         "text": text,

@@ -13,7 +13,7 @@ from typing import Any
 
 from .integers import Unlisted
 from .plain import Keys, key_of, lasts_in, parts_of, rebuilt, settled, walk
-from .step import step
+from .step import refuse, step
 from .words import words
 
 Entry = tuple[tuple[Hashable, ...], Any, Any]  # the way to a set or dict, a key, and its value
@@ -23,6 +23,7 @@ def may_differ(left: object, right: object) -> bool:
     """For two values that are equal as listed."""
     if not (words.has_unlisted and step.knows_first):
         return False
+    left, right = (list(side) if isinstance(side, AbstractSet) else side for side in (left, right))
     for one, other in zip(lasts_in(left), lasts_in(right)):
         holders = frozenset([one.holder, other.holder])
         was_added = any(type(holder) is Keys for holder in holders) and not holders.isdisjoint(step.added)
@@ -50,6 +51,29 @@ def apart_in_place(right: Any) -> Any:
     return right - others if others else right
 
 
+def require_one_holder(key: Any, place: object, is_stored: bool = True) -> Any:
+    """Returns the key. Within a step, a dict has room for only one entry under the last integer."""
+    holders: list[object] = [one.holder for one in lasts_in(key)]
+    if holders and (step.stored.setdefault if is_stored else step.stored.get)(place, holders) != holders:
+        refuse("a dict is used with several integers that a Byzantine process may choose; use Literal")
+    return key
+
+
+def unpacked(whole: Any, place: object) -> Any:
+    """Returns the dict, whose keys go into another."""
+    for key in whole if words.has_unlisted and isinstance(whole, dict) else ():
+        require_one_holder(key, place)
+    return whole
+
+
+def merged(*dicts: Any) -> Any:
+    """Call it before they become one. Returns the first."""
+    place = object()
+    for one in dicts:
+        unpacked(one, place)
+    return dicts[0]
+
+
 class Sought:
     """In the place of the argument of count(), index() or remove()."""
 
@@ -74,6 +98,10 @@ class Operand:
         assert isinstance(other, Operand)
         return self._value != other._value or may_differ(self._value, other._value)
 
+    def __or__(self, other: Any) -> Any:
+        merged(self._value, other._value)
+        return self._value | other._value
+
     def __ge__(self, other: Any) -> Any:
         return apart(other._value, self._value) >= other._value
 
@@ -85,7 +113,7 @@ def _on_sets(function: Callable[[Any, Any], Any]) -> Callable[[Any, Any], Any]:
     return lambda self, other: function(self._value, apart(self._value, other._value))
 
 
-for _name in ("lt", "le", "and", "or", "xor", "sub"):
+for _name in ("lt", "le", "and", "xor", "sub"):
     setattr(Operand, f"__{_name}__", _on_sets(getattr(operator, f"__{_name}__")))
 
 

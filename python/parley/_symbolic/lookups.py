@@ -8,7 +8,7 @@ from collections.abc import Mapping, ValuesView
 from collections.abc import Set as AbstractSet
 from typing import Any
 
-from .further import Operand, may_differ
+from .further import Operand, may_differ, require_one_holder
 from .ids import Anonymous
 from .integers import Computed, Unlisted
 from .numbers import Number
@@ -45,7 +45,7 @@ class _Lookup:
         return is_new
 
     def __getitem__(self, key: object) -> Any:
-        step.hashed_keys.append(key)
+        step.hashed_keys.append(require_one_holder(key, id(self._whole), False))
         if not hasattr(whole := self._whole, "__missing__") or key in self:
             return whole[key]
         # A loop over a tally also runs for elements that have no member.
@@ -54,20 +54,44 @@ class _Lookup:
         return whole.__missing__(key)
 
     def get(self, key: object, default: object = None) -> Any:
-        return self._whole[key] if key in self else default
+        return self[key] if key in self else default  # noqa: SIM401 - this is get()
 
     def setdefault(self, key: object, default: object = None) -> Any:
         if key not in self:
-            self._whole[key] = default
-        return self._whole[key]
+            self[key] = default
+        return self[key]
 
     def __setitem__(self, key: object, value: object) -> None:
-        step.hashed_keys.append(key)
+        step.hashed_keys.append(require_one_holder(key, id(self._whole)))
+        if lasts_in(key) and key in self._whole and self._whole[key] is not value:
+            step.overwritten.add(id(self._whole))
         self._whole[key] = value
 
     def __delitem__(self, key: object) -> None:
         step.hashed_keys.append(key)
-        del self._whole[key]
+        if not self._may_stay(key):
+            del self._whole[key]
+
+    def _may_stay(self, key: object) -> bool:
+        """Once is enough, since a step may not remove several keys that it has found (turns.py)."""
+        if not (lasts := lasts_in(key)) or not step.knows_first or key not in self._whole:
+            return False
+        is_new = (removal := (lasts[0].holder, id(self._whole))) not in step.missed
+        step.missed.add(removal)
+        return is_new and step.takes_further()
+
+    def pop(self, key: object, *default: object) -> Any:
+        if default and key not in self:
+            return default[0]
+        return self[key] if self._may_stay(key) else self._whole.pop(key)
+
+    def remove(self, key: object) -> None:
+        if not self._may_stay(key):
+            self._whole.remove(key)
+
+    def discard(self, key: object) -> None:
+        if not self._may_stay(key):
+            self._whole.discard(key)
 
 
 def searched(value: Any, *others: Any) -> Any:

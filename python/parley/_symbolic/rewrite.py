@@ -194,10 +194,15 @@ class _Rewriter(ast.NodeTransformer):
 
     def visit_Dict(self, node: ast.Dict) -> ast.AST:
         self.generic_visit(node)
+        site = ast.Constant(id(node))
+        node.values = [value if key else _hook("keys", value, site) for key, value in zip(node.keys, node.values)]
+        node.keys = [key and _hook("key", key, site) for key in node.keys]
         return _hook("searched", node)
 
     def visit_DictComp(self, node: ast.DictComp) -> ast.AST:
-        return _hook("searched", self._visit_comprehension(node))
+        self._visit_comprehension(node)
+        node.key = _hook("key", node.key, ast.Constant(id(node)))
+        return _hook("searched", node)
 
     def visit_Starred(self, node: ast.Starred | ast.YieldFrom) -> ast.AST:
         self.generic_visit(node)
@@ -241,7 +246,10 @@ class _Rewriter(ast.NodeTransformer):
             is_plain = all(isinstance(one, (ast.Name, ast.Attribute, ast.expr_context)) for one in ast.walk(target))
             whole = _hook("shrunk", target) if isinstance(node.op, ast.Sub) else target
             node.value = _hook("searched", node.value, *[whole] * is_plain)
-            node.value = node.value if isinstance(node.op, ast.BitOr) else _hook("apart", node.value)
+            if not isinstance(node.op, ast.BitOr):
+                node.value = _hook("apart", node.value)
+            elif is_plain:
+                node.value = _hook("merged", node.value, target)
         elif isinstance(node.op, ast.Add):
             node.value = _hook("extension", node.value)
         return node

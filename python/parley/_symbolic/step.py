@@ -99,6 +99,8 @@ class Step:
         self.holders: set[object] = set()  # the places in which this step has found unlisted integers
         self.compared: dict[object, Any] = {}  # by holder, those that it has compared with each other
         self.missed: set[object] = set()  # the lookups of them that have gone both ways
+        self.stored: dict[object, list[object]] = {}  # by dict, the holders of the last integer that it got as a key
+        self.overwritten: set[int] = set()  # the dicts that have lost an entry under it
         self.added: set[object] = set()  # the holders of those that it has put into a set
         self.acts: collections.Counter[object] = collections.Counter()  # changes, and results by site (turns.py)
         self.has_looped = False
