@@ -77,7 +77,7 @@ class CompiledHandlers final : public derive::Handlers {
     if (!machine_) throw derive::NotDerivable(obstacle_);
     machine_->begin();
   }
-  const derive::Vocabulary& vocabulary() const override { return machine_->vocabulary(); }
+  const derive::Vocabulary& vocabulary() const override { return machine_ ? machine_->vocabulary() : no_words_; }
   std::vector<derive::Path> paths(derive::Who name, derive::Item control, const derive::Record& own,
                                   const std::vector<derive::Input>& inputs, derive::Feasibility is_feasible) override {
     return machine_->paths(name, control, own, inputs, is_feasible);
@@ -116,7 +116,8 @@ class CompiledHandlers final : public derive::Handlers {
   WithoutProbe without_probe_;
   derive::cpp::Code code_;
   std::optional<derive::cpp::Machine> machine_;
-  std::string obstacle_;
+  std::string obstacle_;  // why there is no machine
+  derive::Vocabulary no_words_;
 };
 
 }  // namespace

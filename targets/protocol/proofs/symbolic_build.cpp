@@ -53,6 +53,7 @@ class SymbolicBuild {
  private:
   std::vector<std::string> with_flags(const std::vector<std::string>& more) const {
     std::vector<std::string> command = flags_;
+    command.emplace_back("-fno-sanitize=all");  // its checks would count as calls and comparisons of the handlers
     command.insert(command.end(), more.begin(), more.end());
     return command;
   }
