@@ -3,6 +3,7 @@
 use std::cell::Cell;
 use std::io::Error;
 use std::sync::atomic::{AtomicBool, Ordering::Relaxed};
+use std::time::Duration;
 
 use crate::wire::refuse;
 use crate::{Context, Id, Node};
@@ -32,6 +33,10 @@ pub fn begin_serving() {
     IS_SERVING.store(true, Relaxed);
 }
 
+pub fn is_serving() -> bool {
+    IS_SERVING.load(Relaxed)
+}
+
 /// For this thread. A node could compare the real time with its own.
 pub fn allow_real_time(allows: bool) {
     ALLOWS_REAL_TIME.with(|kept| kept.set(allows));
@@ -52,6 +57,24 @@ pub fn begin_step<N: Node>(node: Id) {
 
 pub fn end_step() {
     CLOCK.with(Cell::take);
+}
+
+/// Whether this thread is in a handler.
+pub fn is_running() -> bool {
+    CLOCK.with(Cell::get).is_some()
+}
+
+/// For the kit's own work within a step, which may sleep and read the real time.
+pub fn stopped<T>(work: impl FnOnce() -> T) -> T {
+    let clock = CLOCK.with(Cell::take);
+    let result = work();
+    CLOCK.with(|kept| kept.set(clock));
+    result
+}
+
+/// Whether the node's monotonic clock has reached that time.
+pub fn has_reached(time: Duration) -> bool {
+    CLOCK.with(Cell::get).map_or(false, |clock| stopped(|| (clock.nanoseconds)(clock.node)) >= time.as_nanos())
 }
 
 extern "C" {

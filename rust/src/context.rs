@@ -31,6 +31,10 @@ pub fn fail(why: &str) -> ! {
     panic!("{why}")
 }
 
+pub fn is_in_step() -> bool {
+    STEP.with(|step| step.borrow().is_some())
+}
+
 pub fn is_step_new() -> bool {
     STEP.with(|step| matches!(*step.borrow(), Some(Step { is_new: true, .. })))
 }

@@ -35,15 +35,30 @@ extern "C" {
     static __executable_start: u8;
 }
 
-fn is_tested(function: &str, file: &str, libraries: &[&str]) -> bool {
-    let is_in_no_step =
-        [" as parley::monitor::", " as parley::data::", " as core::", "::main", ">::fingerprint", "drop_in_place"];
-    let is_foreign = ["/rustc/", "/rustc-", "/rustlib/", "/rust/deps/", "/registry/", "/vendor/"];
+fn is_tested(file: &str, libraries: &[&str]) -> bool {
+    let is_foreign =
+        ["/rustc/", "/rustc-", "/rustlib/", "/rust/deps/", "/registry/src/", "cargo/registry/", "/vendor/"];
     let is_named = |name: &&str| file.contains(&format!("/{name}-")) || file.contains(&format!("/{name}/"));
     (libraries.iter().any(is_named) || !is_foreign.iter().any(|part| file.contains(part)))
-        && !is_in_no_step.iter().any(|part| function.contains(part))
         && !Path::new(file).starts_with(env!("CARGO_MANIFEST_DIR"))
         && file.starts_with('/')
+}
+
+/// Leaves out what no step runs, and the traits that are usually derived.
+fn counts_for_coverage(function: &str) -> bool {
+    let of_parley = [" as parley::monitor::", " as parley::data::", ">::fingerprint", "drop_in_place"];
+    let derived = ["fmt", "clone", "cmp", "hash", "default", "ops::drop"];
+    let is_main = function.split("::").nth(1) == Some("main");
+    let module = function.split_once(" as core::").map_or("", |(_, rest)| rest);
+    !is_main
+        && !of_parley.iter().any(|part| function.contains(part))
+        && !derived.iter().any(|one| module.starts_with(one))
+}
+
+/// A file's name, with enough of its folders to tell one `mod.rs` or `lib.rs` from another.
+pub fn short_name(file: &str) -> &str {
+    let is_telling = |rest: &&str| !["mod.rs", "lib.rs", "main.rs", "src/"].iter().any(|one| rest.starts_with(one));
+    file.rmatch_indices('/').map(|(at, _)| &file[at + 1..]).find(is_telling).unwrap_or(file)
 }
 
 /// A row for each address and each call that was inlined around it: its index, line, file and function.
@@ -68,7 +83,7 @@ fn look_up(program: &Path, addresses: impl Iterator<Item = usize>) -> Option<Str
         for frame in Vec::from_iter(frames.lines().skip(1)).chunks_exact(2) {
             let (file, line) = frame[1].rsplit_once(':')?;
             let line = line.split(' ').next()?.parse().unwrap_or(0);
-            if line > 0 && is_tested(frame[0], file, &libraries) {
+            if line > 0 && is_tested(file, &libraries) {
                 rows.extend([format!("{index}\t{line}\t{file}\t{}\n", frame[0])]);
             }
         }
@@ -98,6 +113,9 @@ pub fn declare(libraries: &[&'static str]) -> Option<[(&'static str, String); 2]
     let mut functions = BTreeMap::<_, Vec<[usize; 2]>>::new();
     for row in rows.lines() {
         let [block, line, file, name]: [&str; 4] = Vec::from_iter(row.splitn(4, '\t')).try_into().ok()?;
+        if !counts_for_coverage(name) {
+            continue;
+        }
         let block = block.parse().ok().filter(|block| *block < BLOCKS.load(Relaxed))?;
         if sites.last() != Some(&block) {
             sites.push(block);
@@ -137,7 +155,7 @@ pub fn place_of(stack: &[usize]) -> Option<String> {
         let rows = look_up(&std::env::current_exe().ok()?, stack.iter().map(|after_call| after_call - 1))?;
         let place = |row: &str| {
             let [_, line, file, _]: [&str; 4] = Vec::from_iter(row.splitn(4, '\t')).try_into().ok()?;
-            Some(format!("{}:{line}", file.rsplit('/').next()?))
+            Some(format!("{}:{line}", short_name(file)))
         };
         let mut places = Vec::from_iter(rows.lines().filter_map(place));
         places.dedup();

@@ -1,18 +1,23 @@
 //! Runs an executor of one thread, such as tokio's, until it has nothing to do. It shows that by going to sleep, and
-//! its timeout is its next deadline. So the kit replaces the two functions of C in which executors sleep.
+//! its timeout is its next deadline. So the kit replaces the two functions of C in which executors sleep. It also
+//! takes the system calls for randomness and sockets.
 
 use std::arch::asm;
 use std::cell::Cell;
 use std::future::Future;
 use std::mem::ManuallyDrop;
 use std::pin::Pin;
+use std::sync::atomic::{AtomicU32, Ordering::Acquire};
 use std::task::{self, Poll, Waker};
 use std::time::Duration;
 
-use crate::{Context, Node};
+use crate::wire::refuse;
+use crate::{clock, hash_order, threads, Context, Node};
 
 const FUTEX: i64 = if cfg!(target_arch = "x86_64") { 202 } else { 98 };
 const EPOLL_PWAIT: i64 = if cfg!(target_arch = "x86_64") { 281 } else { 22 };
+const GETRANDOM: i64 = if cfg!(target_arch = "x86_64") { 318 } else { 278 };
+const SOCKET: i64 = if cfg!(target_arch = "x86_64") { 41 } else { 198 };
 
 #[derive(Clone, Copy)]
 enum Sleep {
@@ -78,6 +83,36 @@ fn wakes_instead(sleep: Sleep) -> bool {
     waker.map(Waker::wake).is_some()
 }
 
+fn awaits_idleness() -> bool {
+    let waker = replace_waker(None);
+    let is_set = waker.is_some();
+    replace_waker(waker);
+    is_set
+}
+
+/// Other threads take no time, so they finish first. One of them may end the wait, or wake a task.
+fn let_threads_finish() {
+    let waker = replace_waker(None); // the kit's own waits are not those of an executor
+    clock::stopped(threads::settle);
+    replace_waker(waker);
+}
+
+/// Whether a handler's wait on a futex returns at once.
+fn skips_wait(word: &AtomicU32, expected: u32, sleep: Sleep) -> bool {
+    if matches!(sleep, Sleep::Forever) && !awaits_idleness() {
+        return false;
+    }
+    let_threads_finish();
+    if word.load(Acquire) != expected || wakes_instead(sleep) {
+        return true;
+    }
+    match sleep {
+        Sleep::For(length) if length.is_zero() => false,
+        Sleep::Until(end) if clock::has_reached(end) => false,
+        _ => refuse("a handler waits for a timeout, but no time passes within a step; use a timer"),
+    }
+}
+
 extern "C" {
     fn __errno_location() -> *mut i32;
 }
@@ -87,9 +122,13 @@ extern "C" {
 unsafe extern "C" fn syscall(number: i64, a: i64, b: i64, c: i64, d: i64, e: i64, f: i64) -> i64 {
     const WAIT: i64 = 0;
     const WAIT_BITSET: i64 = 9;
-    if number == FUTEX && matches!(b & 0x7f, WAIT | WAIT_BITSET) {
+    if number == GETRANDOM {
+        return hash_order::getrandom(a as *mut u8, b as usize, c as u32) as i64;
+    }
+    if number == FUTEX && matches!(b & 0x7f, WAIT | WAIT_BITSET) && clock::is_running() {
         let time = (d as *const [u64; 2]).as_ref().map(|time| Duration::new(time[0], time[1] as u32));
-        if wakes_instead(time.map_or(Sleep::Forever, if b & 0x7f == WAIT { Sleep::For } else { Sleep::Until })) {
+        let sleep = time.map_or(Sleep::Forever, if b & 0x7f == WAIT { Sleep::For } else { Sleep::Until });
+        if skips_wait(&*(a as *const AtomicU32), c as u32, sleep) {
             return 0;
         }
     }
@@ -111,8 +150,20 @@ unsafe extern "C" fn syscall(number: i64, a: i64, b: i64, c: i64, d: i64, e: i64
 unsafe extern "C" fn epoll_wait(poll: i32, events: *mut u8, most: i32, milliseconds: i32) -> i32 {
     let wait = |time: i32| syscall(EPOLL_PWAIT, poll.into(), events as i64, most.into(), time.into(), 0, 0) as i32;
     let sleep = u64::try_from(milliseconds).map_or(Sleep::Forever, |time| Sleep::For(Duration::from_millis(time)));
+    if milliseconds != 0 && awaits_idleness() {
+        let_threads_finish();
+    }
     match wait(0) {
         0 if milliseconds != 0 && !wakes_instead(sleep) => wait(milliseconds),
         ready => ready,
     }
+}
+
+/// What passed through a socket would escape the adversary.
+#[no_mangle]
+unsafe extern "C" fn socket(domain: i32, kind: i32, protocol: i32) -> i32 {
+    if clock::is_serving() {
+        refuse("Parley does not control socket, which the program calls; let the library send through the Context");
+    }
+    syscall(SOCKET, domain.into(), kind.into(), protocol.into(), 0, 0, 0) as i32
 }

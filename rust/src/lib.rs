@@ -40,7 +40,8 @@ pub trait Node: Sized + 'static {
     const RESILIENCE: u32 = 0;
     /// Faulty processes are not Byzantine.
     const CRASH_ONLY: bool = false;
-    /// A node draws one of so many keys for the order of `HashMap` and `HashSet`, and gets a thread. 0 refuses those.
+    /// A node draws one of so many seeds for the order of `HashMap` and `HashSet` and for `getrandom`, and gets a
+    /// thread. 0 refuses those.
     const HASH_ORDERS: u64 = 0;
     /// How long a tick is for `Instant` and `SystemTime`.
     const TICK: std::time::Duration = std::time::Duration::from_millis(1);

@@ -60,6 +60,7 @@ impl<N: Node> Slot<N> {
         if request.call == wire::START && N::HASH_ORDERS > 0 {
             self.hash_key = checksum_of(Context::<N>::of(self.id).choose(N::HASH_ORDERS), &self.id.0);
             hash_order::fix_in_this_thread(self.hash_key);
+            hash_order::begin_stream(self.hash_key, &request.input);
         }
         if is_new {
             coverage::take();
@@ -91,7 +92,8 @@ impl<N: Node> Slot<N> {
             let mut state = Vec::new();
             if is_new || request.flags & wire::RECHECKS != 0 {
                 clock::allow_real_time(false);
-                let fingerprint = node.fingerprint().map_or_else(Vec::new, |own| encode(&(own, self.hash_key)));
+                let own = node.fingerprint().filter(|_| !hash_order::has_drawn());
+                let fingerprint = own.map_or_else(Vec::new, |own| encode(&(own, self.hash_key)));
                 state = encode(&(node.view(), fingerprint));
                 clock::allow_real_time(true);
             }

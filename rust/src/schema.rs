@@ -111,7 +111,7 @@ pub fn schema_of<N: Node>() -> String {
     let monitor = types.of::<N::Monitor>();
     let mut limits = String::from("one schedule of threads within a step");
     if N::HASH_ORDERS > 0 {
-        limits = format!("{limits}; orders of hash tables per node: {}", N::HASH_ORDERS);
+        limits = format!("{limits}; random seeds and orders of hash tables per node: {}", N::HASH_ORDERS);
     }
     let mut members = vec![
         ("interface", INTERFACE.to_string()),

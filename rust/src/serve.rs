@@ -2,19 +2,41 @@
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
-use std::panic::{self, AssertUnwindSafe};
+use std::panic::{self, AssertUnwindSafe, Location};
 use std::process::exit;
 use std::sync::Mutex;
 
 use crate::nodes::{end_step, Slot, IS_DROPPING};
 use crate::wire::{self, load, Item, Request};
-use crate::{clock, encode, hash_order, options, schema, threads, Data, Id, Monitor, Node};
+use crate::{clock, coverage, encode, hash_order, options, schema, threads, Data, Id, Monitor, Node};
 
 /// Replies to the requests for one node.
 pub type Responder = Box<dyn FnMut(Request)>;
 
 /// Of any thread, and also if it is caught: an executor would hide the panic of a task.
 static FIRST_PANIC: Mutex<Option<String>> = Mutex::new(None);
+
+/// Lives as long as the kit's hook does.
+struct PanicHook;
+
+impl PanicHook {
+    fn note(&self, mut text: String, place: Option<&Location>) {
+        if IS_DROPPING.with(Cell::get) {
+            return;
+        }
+        // The text becomes a cause, which `--known` must recognise on another machine.
+        if let Some(file) = place.map(Location::file).filter(|file| file.starts_with('/')) {
+            text = text.replace(file, coverage::short_name(file));
+        }
+        FIRST_PANIC.lock().unwrap().get_or_insert(text.replace('\n', " ").replacen("panicked", "a panic", 1));
+    }
+}
+
+impl Drop for PanicHook {
+    fn drop(&mut self) {
+        wire::refuse("the program drops Parley's panic hook, which would hide the panics of tasks; keep and call it")
+    }
+}
 
 /// Answers Parley's requests until Parley ends. Call it from `main`.
 pub fn serve<N: Node>() -> ! {
@@ -27,12 +49,8 @@ pub fn serve<N: Node>() -> ! {
         exit(2);
     }
     wire::send(schema::schema_of::<N>().as_bytes());
-    panic::set_hook(Box::new(|info| {
-        if !IS_DROPPING.with(Cell::get) {
-            let text = info.to_string().replace('\n', " ").replacen("panicked", "a panic", 1);
-            FIRST_PANIC.lock().unwrap().get_or_insert(text);
-        }
-    }));
+    let hook = PanicHook;
+    panic::set_hook(Box::new(move |info| hook.note(info.to_string(), info.location())));
     clock::begin_serving();
     in_new_thread(answer_all::<N>)
 }

@@ -1,10 +1,23 @@
 //! The form of a type, as its `Deserialize` reveals it when it is fed made-up values.
 
+use std::sync::Mutex;
+
 use parley::Types;
 use serde::de::{value::Error, DeserializeOwned};
 
 use crate::failure;
 use crate::read::Reader;
+
+/// Each enum that has been learned, with the variants that it reads.
+static ENUMS: Mutex<Vec<(&str, &[&str])>> = Mutex::new(Vec::new());
+
+/// serde counts a skipped variant when it writes but not when it reads, so a later one would arrive as another.
+pub fn is_shifted(name: &str, index: u32, variant: &str) -> bool {
+    let enums = ENUMS.lock().unwrap();
+    let alike = enums.iter().filter(|one| one.0 == name);
+    let mut indexes = alike.filter_map(|one| one.1.iter().position(|known| *known == variant)).peekable();
+    indexes.peek().is_some() && indexes.all(|read_as| read_as != index as usize)
+}
 
 #[derive(Clone, Default)]
 pub struct Shape {
@@ -47,6 +60,9 @@ impl Shape {
     }
 
     pub fn declare(&self, types: &mut Types) -> usize {
+        if self.kind == "union" {
+            ENUMS.lock().unwrap().push((self.name, self.names));
+        }
         let has_bytes = self.parts.iter().all(|part| part.kind == "nat8");
         let parts = match self.kind {
             "list" if has_bytes => return types.of::<Vec<u8>>(),

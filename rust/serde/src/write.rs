@@ -6,7 +6,7 @@ use parley::Data;
 use serde::de::value::Error;
 use serde::ser::{self, Serialize, Serializer};
 
-use crate::failure;
+use crate::{failure, shape};
 
 type Name = &'static str;
 type Done = Result<(), Error>;
@@ -37,6 +37,13 @@ impl Writer<'_> {
         self.after(all.len()).0.extend(all.concat());
         Ok(())
     }
+}
+
+fn checked(name: Name, index: u32, variant: Name) -> Result<u32, Error> {
+    if shape::is_shifted(name, index, variant) {
+        return Err(failure(&format!("{name} skips a variant before {variant}; put the skipped one last")));
+    }
+    Ok(index)
 }
 
 /// Methods that write one value, and then return nothing or the writer of the parts.
@@ -79,7 +86,7 @@ impl Serializer for Writer<'_> {
         serialize_none() false;
         serialize_unit() ();
         serialize_unit_struct(_: Name) ();
-        serialize_unit_variant(_: Name, index: u32, _: Name) index;
+        serialize_unit_variant(name: Name, index: u32, variant: Name) checked(name, index, variant)?;
     }
 
     writes! { Self, Self::from,
@@ -88,8 +95,8 @@ impl Serializer for Writer<'_> {
         serialize_tuple(_: usize) ();
         serialize_tuple_struct(_: Name, _: usize) ();
         serialize_struct(_: Name, _: usize) ();
-        serialize_tuple_variant(_: Name, index: u32, _: Name, _: usize) index;
-        serialize_struct_variant(_: Name, index: u32, _: Name, _: usize) index;
+        serialize_tuple_variant(name: Name, index: u32, variant: Name, _: usize) checked(name, index, variant)?;
+        serialize_struct_variant(name: Name, index: u32, variant: Name, _: usize) checked(name, index, variant)?;
     }
 
     fn is_human_readable(&self) -> bool {
@@ -115,8 +122,14 @@ impl Serializer for Writer<'_> {
         value.serialize(self)
     }
 
-    fn serialize_newtype_variant<T: Serialize + ?Sized>(self, _: Name, index: u32, _: Name, value: &T) -> Done {
-        value.serialize(self.after(index))
+    fn serialize_newtype_variant<T: Serialize + ?Sized>(
+        self,
+        name: Name,
+        index: u32,
+        variant: Name,
+        value: &T,
+    ) -> Done {
+        value.serialize(self.after(checked(name, index, variant)?))
     }
 }
 

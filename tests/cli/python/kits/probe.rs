@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{mpsc::channel, Once};
+use std::sync::{mpsc::channel, Arc, Condvar, Mutex, Once};
 use std::time::{Duration, Instant};
 
 use parley::{
@@ -46,6 +46,16 @@ pub struct Probe<Durable, const ORDERED: bool> {
 fn deep() -> u64 {
     let large = [0u8; 3 << 20];
     large.iter().take(1).count() as u64
+}
+
+/// As the crate getrandom gets it for `rand::thread_rng`.
+fn entropy() -> u64 {
+    extern "C" {
+        fn syscall(number: i64, ...) -> i64;
+    }
+    let mut word = 0u64;
+    unsafe { syscall(if cfg!(target_arch = "x86_64") { 318 } else { 278 }, &mut word as *mut u64, 8usize, 0usize) };
+    word
 }
 
 /// `decode` must not panic, nor accept another spelling.
@@ -107,6 +117,16 @@ impl<Durable: Data, const ORDERED: bool> Node for Probe<Durable, ORDERED> {
                 POOL.call_once(|| drop(std::thread::spawn(std::thread::park)));
                 commit(0)
             }
+            ("asks_thread" | "waits_in_vain", _) => {
+                let (shared, asks) = (Arc::new((Mutex::new(()), Condvar::new())), self.config.kind == "asks_thread");
+                let (lock, theirs) = (shared.0.lock().unwrap(), shared.clone());
+                std::thread::spawn(move || theirs.0.lock().map(|_lock| asks.then(|| theirs.1.notify_one())).is_ok());
+                assert!(!shared.1.wait_timeout(lock, Duration::from_secs(60)).unwrap().1.timed_out());
+                commit(0)
+            }
+            ("entropy", _) => commit(entropy()),
+            ("socket", _) => drop(std::net::UdpSocket::bind("127.0.0.1:0")),
+            ("own_hook", _) => std::panic::set_hook(Box::new(|_| {})),
             ("stack", _) => commit(deep()),
             ("memory", _) => commit(vec![0u8; 3 << 30].len() as u64),
             ("quorum", _) => {
