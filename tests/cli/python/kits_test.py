@@ -121,6 +121,9 @@ class Kit(DeclaredCases):
         self.probe(2, "memory", "ran out of memory")
         self.probe(2, "sleeps", "no time passes", verb="simulate --runs 1")
 
+    def test_a_socket_is_refused(self):
+        self.probe(2, "socket", "does not control socket")
+
     def test_mistakes_name_their_place(self):
         self.probe(2, "forwards", "no such file", program="absent")
         self.probe(2, "forwards", "Tree contains itself", program="recursive")
@@ -158,6 +161,19 @@ class Go(Kit, Case):
         self.probe(1, "rand", "random_seeds", verb="explore --set parameters/random_seeds=2 --threads 1")
         self.probe(2, "rand", "RandomSeeds")
         self.assertIn("value: 41}", self.simulated("stale"))  # go.mod asks for the timers of Go 1.19
+
+    def test_equal_seeds_agree_unless_they_are_the_time(self):
+        version = subprocess.check_output(["go", "env", "GOVERSION"], text=True)
+        if int(version.split(".")[1]) < 24:  # from then on, Go itself ignores rand.Seed
+            self.probe(0, "seeded", verb="simulate --runs 1")
+        self.write("probe.json", {"protocol": "probe", "n": 2, "t": 0, "parameters": {"kind": "seeded_by_clock"}})
+        self.assertEqual(self.parley(1, f"simulate probe.json --source {self.programs}/probe")["agreement"], "violated")
+
+    def test_a_failure_counts_even_if_it_is_recovered(self):
+        self.probe(1, "recovers", "planted at probe.go:", "which was recovered")
+
+    def test_time_passes_for_a_goroutine_that_polls(self):
+        self.assertEqual(self.probe(0, "yields", verb="simulate --runs 1")["termination"], "holds")
 
     def test_a_timer_of_no_node_is_refused_unless_declared_idle(self):
         self.probe(2, "forwards", "probe.go:", '"main.serveProbe" to Protocol.IdleTimers', program="early")
@@ -203,6 +219,17 @@ class Rust(Kit, Case):
         self.probe(2, "orders", "set Node::HASH_ORDERS")
         self.assertEqual(self.probe(1, "orders", program="limited")["agreement"], "violated")
         self.probe(0, "stack", "orders of hash tables per node: 2", program="limited")
+
+    def test_entropy_is_refused_or_drawn(self):
+        self.probe(2, "entropy", "calls getrandom", "set Node::HASH_ORDERS")
+        self.assertEqual(self.probe(1, "entropy", program="limited")["agreement"], "violated")
+
+    def test_other_threads_finish_before_a_timeout(self):
+        self.probe(0, "asks_thread")
+        self.probe(2, "waits_in_vain", "waits for a timeout")
+
+    def test_a_library_cannot_hide_panics(self):
+        self.probe(2, "own_hook", "panic hook")
 
     def test_only_an_idle_thread_may_outlive_a_step(self):
         self.probe(2, "late", "a thread outlives a step")

@@ -41,6 +41,17 @@ func (k clock) elapsed() (seconds, nanoseconds int64) {
 	return ticks/giga*tick + ticks%giga*(tick/giga), ticks % giga * (tick % giga)
 }
 
+// A goroutine that polls with runtime.Gosched may wait for a timer or a message, which only a later step can bring.
+func onYield() {
+	const mostYields = 256
+	if step.node == nil || goroutine() == handlerGoroutine {
+		return
+	}
+	if step.yields++; step.yields > mostYields {
+		time.Sleep(ticking.tick)
+	}
+}
+
 // Whether Stop and Reset take back a value that nobody has received. Go does so from 1.23 on, unless go.mod is older.
 func drainsTimers() bool {
 	info, hasInfo := debug.ReadBuildInfo()

@@ -15,6 +15,7 @@ type Context struct {
 	timers  []*libraryTimer // nil where none is armed
 	entropy uint64          // 0 until the first draw
 	seeds   uint64
+	seeded  uint64 // the state of math/rand after rand.Seed, or 0
 	claims  []claim
 	chain   anyChain // nil except in a ChainProtocol
 	held    [len(holdTimers)]chan struct{}
@@ -49,6 +50,8 @@ type stepState struct {
 	checksum  hasher
 
 	comparisons uint64
+	yields      uint64
+	failure     verbatim // of the first Fail
 
 	schedule      uint64
 	points        uint64
@@ -180,8 +183,13 @@ func (c *Context) Now() uint64 {
 	return *step.now
 }
 
-// Fail violates handlers_return.
-func Fail(why string) { panic(why) }
+// Fail violates handlers_return, even if the library recovers from its panic.
+func Fail(why string) {
+	if step.failure == "" {
+		step.failure = verbatim("panic: " + why + " at " + callersHere().String() + ", which was recovered")
+	}
+	panic(why)
+}
 
 // IsExplaining tells whether a finding will show what this step prints. A logger can save its work otherwise.
 func IsExplaining() bool { return isExplaining }

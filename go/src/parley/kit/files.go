@@ -43,8 +43,23 @@ func (s *systemCall) text(at int) string {
 
 func (s *systemCall) buffer() []byte { return unsafe.Slice((*byte)(s.pointers[1]), s.words[2]) }
 
+// What passed through a socket or another process would escape the adversary. Netlink only describes the machine.
+func (s *systemCall) refuseOutsideWorld() {
+	switch s.trap {
+	case syscall.SYS_BIND, syscall.SYS_CONNECT:
+		if s.pointers[1] != nil && *(*uint16)(s.pointers[1]) != syscall.AF_NETLINK {
+			refuse("Parley does not control sockets, which a step uses; let the library send through the Context")
+		}
+	case syscall.SYS_WAITID, syscall.SYS_WAIT4:
+		refuse("Parley does not control other processes, for which a step waits")
+	}
+}
+
 func onSystemCall(trap uintptr, words [6]uintptr, pointers [6]unsafe.Pointer) (uintptr, syscall.Errno, bool) {
 	c, call := diskOwner, systemCall{trap, words, pointers}
+	if step.node != nil {
+		call.refuseOutsideWorld()
+	}
 	if c == nil || c.disk == nil {
 		return 0, 0, false
 	}

@@ -25,8 +25,6 @@ type claim struct {
 	isHeld    bool // and not awaited
 }
 
-type deadlock string
-
 // Prefers the claim of this goroutine. Another's is dropped only if it is held.
 func (c *Context) dropClaim(lock any, isHeld bool) {
 	found, self := -1, goroutine()
@@ -99,7 +97,7 @@ func (c *Context) requireNoDeadlock(locks Locks) {
 		}
 		text := "a goroutine waits at " + placeOf(one.goroutine) + " for a mutex whose holder can never unlock it"
 		if locks == OwnedLocks {
-			panic(deadlock("a deadlock: " + text))
+			panic(verbatim("a deadlock: " + text))
 		}
 		refuse("%s; set Protocol.Locks to kit.OwnedLocks to get this deadlock as a finding, "+
 			"or to kit.PassedLocks if another goroutine may unlock it", text)

@@ -92,6 +92,9 @@ func (s *slot[View]) state() []byte {
 	if node, hasFingerprint := s.node.(interface{ Fingerprint() Digest }); hasFingerprint && isAtRest {
 		own, chain := node.Fingerprint(), HashMemory(s.context.chain)
 		sum := hasher{}.bytes(own[:]).bytes(chain[:]).word(s.context.entropy)
+		if c.seeded != 0 {
+			sum = sum.word(c.seeded)
+		}
 		for number, timer := range s.context.timers {
 			if timer != nil {
 				sum = sum.word(uint64(number))
@@ -169,6 +172,9 @@ func (p *Protocol[Config, View]) take(s *slot[View], r request, isNew bool) (che
 	}
 	if lowestChoice := setSchedule(0); isNew {
 		reportSchedule(lowestChoice)
+	}
+	if step.failure != "" {
+		panic(step.failure)
 	}
 	s.context.requireNoDeadlock(p.Locks)
 	if isNew && isExplaining {

@@ -12,7 +12,8 @@ import (
 func takeOverRuntime(k clock) (earlyTimers map[*[]uintptr]bool) {
 	settle()
 	time.ParleyElapsed, time.ParleyAfter, time.ParleyDrains = k.elapsed, k.after, drainsTimers()
-	runtime.ParleyDraw = draw
+	runtime.ParleyDraw, runtime.ParleyDrawSeeded, runtime.ParleyOnSeed = draw, drawSeeded, onSeed
+	runtime.ParleyOwnSeed, runtime.ParleyOnYield = ownSeed, onYield
 	runtime.ParleyOnPoll = func() {
 		if step.node != nil {
 			refuse("a step waits for a pipe or socket, which Parley cannot schedule")

@@ -176,6 +176,9 @@ func (p *Protocol[Config, View]) validate(config Config) {
 	}
 }
 
+// The whole text of a failure, with its place.
+type verbatim string
+
 func reportPanic(failure any) {
 	callers := make([]uintptr, 32)
 	frames, where := runtime.CallersFrames(callers[:runtime.Callers(0, callers)]), ""
@@ -191,7 +194,7 @@ func reportPanic(failure any) {
 		}
 	}
 	text := fmt.Sprintf("panic: %v%s", failure, where)
-	if own, isDeadlock := failure.(deadlock); isDeadlock {
+	if own, isWhole := failure.(verbatim); isWhole {
 		text = string(own)
 	}
 	reply.add(itemThrow, 0, 0, []byte(text))

@@ -8,9 +8,11 @@ import (
 	"math"
 	"math/rand"
 	"os"
+	"runtime"
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"parley/kit"
@@ -143,6 +145,26 @@ func (n *probe) OnMessage(from kit.ID, message any) {
 		n.commit(shared.Uint64())
 	case "rand":
 		n.commit(rand.Uint64())
+	case "seeded":
+		rand.Seed(7)
+		n.commit(rand.Uint64())
+	case "seeded_by_clock":
+		n.commit(rand.New(rand.NewSource(time.Now().UnixNano())).Uint64())
+	case "recovers":
+		defer func() { _ = recover() }()
+		kit.Fail("planted")
+	case "socket":
+		socket, _ := syscall.Socket(syscall.AF_INET, syscall.SOCK_DGRAM, 0)
+		_ = syscall.Bind(socket, &syscall.SockaddrInet4{Addr: [4]byte{127, 0, 0, 1}})
+	case "yields":
+		var isDue atomic.Bool
+		time.AfterFunc(3*time.Millisecond, func() { isDue.Store(true) })
+		go func() {
+			for !isDue.Load() {
+				runtime.Gosched()
+			}
+			n.commit(0)
+		}()
 	case "registry":
 		n.commit(1 - registry)
 	case "unsafe":
