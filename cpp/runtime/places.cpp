@@ -43,7 +43,7 @@ void* start_on_demand(void* given) {
   std::string options = "-afiCe";
   const std::array words{name.data(), options.data(), tool.file.data(), static_cast<char*>(nullptr)};
   pid_t child = 0;
-  posix_spawnp(&child, name.c_str(), &actions, nullptr, words.data(), environ);
+  replaced<decltype(posix_spawnp)>("posix_spawnp")(&child, name.c_str(), &actions, nullptr, words.data(), environ);
   close(tool.questions[0]);
   close(tool.answers[1]);
   return nullptr;

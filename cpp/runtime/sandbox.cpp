@@ -143,6 +143,31 @@ int set_process_signal_mask(int how, const sigset_t* signals, sigset_t* before) 
   return error != 0 ? -1 : 0;
 }
 
+// Before these start a process or a thread, the C library blocks all signals or takes the locks of malloc. The filter
+// would then end the program, which looks like a crash.
+#define PARLEY_REFUSES(name)                      \
+  [[gnu::weak]] void refused_##name() asm(#name); \
+  void refused_##name() {                         \
+    refuse_call(#name);                           \
+  }
+PARLEY_REFUSES(fork)
+PARLEY_REFUSES(daemon)
+PARLEY_REFUSES(system)
+PARLEY_REFUSES(popen)
+PARLEY_REFUSES(posix_spawn)
+PARLEY_REFUSES(posix_spawnp)
+PARLEY_REFUSES(timer_create)
+PARLEY_REFUSES(getaddrinfo_a)
+PARLEY_REFUSES(aio_read)
+PARLEY_REFUSES(aio_read64)
+PARLEY_REFUSES(aio_write)
+PARLEY_REFUSES(aio_write64)
+PARLEY_REFUSES(aio_fsync)
+PARLEY_REFUSES(aio_fsync64)
+PARLEY_REFUSES(lio_listio)
+PARLEY_REFUSES(lio_listio64)
+#undef PARLEY_REFUSES
+
 void forbid_other_calls() {
   struct sigaction action {};
   action.sa_sigaction = &on_forbidden_call;

@@ -135,7 +135,7 @@ class Cpp(PlantedKinds, Case):
         self.run_kind(2, "socket", "does not control socket", place_of("probe.cc", "a socket"))
         self.run_kind(2, "ofstream", "does not control std::basic_ofstream")
         self.assertFalse((self.folder / "written").exists())
-        for kind in ("poll", "pthread_cancel"):
+        for kind in ("poll", "pthread_cancel", "system", "fork"):
             self.run_kind(2, kind, "does not control " + kind)
         self.run_kind(2, "global_thread", "a thread that belongs to no node")
         self.run_kind(2, "own_condition", "waits on a thread-local variable", program="machine")

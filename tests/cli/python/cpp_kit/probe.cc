@@ -294,6 +294,8 @@ struct Node {
     if (is("global")) decide(++global / 4);
     if (is("socket")) socket(AF_UNIX, SOCK_STREAM, 0);  // a socket
     if (is("ofstream")) std::ofstream("written") << 1;
+    if (is("system")) decide(static_cast<u64>(std::system("true")));
+    if (is("fork")) decide(static_cast<u64>(fork()));
     if (is("poll")) poll(nullptr, 0, 1);
     if (is("pthread_cancel")) pthread_cancel(pthread_self());
     if (is("global_thread")) static std::jthread shared([] {});
