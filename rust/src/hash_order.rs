@@ -9,9 +9,11 @@ use std::sync::mpsc::channel;
 use crate::digest::checksum_of;
 use crate::serve::Responder;
 use crate::wire::refuse;
-use crate::{context, threads};
+use crate::{clock, context, threads};
 
 const MOST_OF_GETENTROPY: usize = 256;
+/// Another thread may make tables, since most are never iterated. The checks of determinism watch the rest.
+const SIZE_OF_HASH_KEYS: usize = 16;
 
 /// The random bytes of a node.
 struct Stream {
@@ -51,6 +53,8 @@ pub unsafe extern "C" fn getrandom(buffer: *mut u8, size: usize, _flags: u32) ->
             "the program makes a HashMap or HashSet, whose order is random, or calls getrandom, as rand does; \
              set Node::HASH_ORDERS to the number of orders and seeds to try, and draw only in a handler",
         );
+    } else if clock::is_serving() && size != SIZE_OF_HASH_KEYS {
+        refuse("another thread calls getrandom, as rand does; draw in a handler, and pass the number or a seed on");
     } else if getentropy(buffer, size) != 0 {
         return -1;
     }

@@ -222,6 +222,7 @@ class Rust(Kit, Case):
 
     def test_entropy_is_refused_or_drawn(self):
         self.probe(2, "entropy", "calls getrandom", "set Node::HASH_ORDERS")
+        self.probe(2, "entropy_aside", "another thread calls getrandom", program="limited")
         self.assertEqual(self.probe(1, "entropy", program="limited")["agreement"], "violated")
 
     def test_other_threads_finish_before_a_timeout(self):

@@ -125,6 +125,7 @@ impl<Durable: Data, const ORDERED: bool> Node for Probe<Durable, ORDERED> {
                 commit(0)
             }
             ("entropy", _) => commit(entropy()),
+            ("entropy_aside", _) => commit(std::thread::spawn(entropy).join().unwrap()),
             ("socket", _) => drop(std::net::UdpSocket::bind("127.0.0.1:0")),
             ("own_hook", _) => std::panic::set_hook(Box::new(|_| {})),
             ("stack", _) => commit(deep()),
