@@ -101,7 +101,9 @@ class Driver {
   }
 
   Job job_of(std::uint64_t number) const {
-    return {number, number == first_job_, [this](const Cause& cause) { return groups_.is_familiar(cause); }};
+    Job job{number, number == first_job_, [this](const Cause& cause) { return groups_.is_familiar(cause); }};
+    job.is_old = [this](const Cause& cause) { return groups_.is_old(cause); };
+    return job;
   }
 
   // By rank. This one's are as they were given.

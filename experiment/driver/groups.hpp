@@ -18,6 +18,8 @@ class Groups {
   bool add(const Batch& batch, unsigned owner);
   // Whether a run with all these faults can join a group without being shrunk.
   bool is_familiar(const Cause& cause) const;
+  // Whether a shrunk finding with this cause would be a repeat or a known one.
+  bool is_old(const Cause& cause) const { return group_of({cause}) != nullptr || is_known({cause}); }
   // Whether there may be several findings.
   bool collects() const { return collects_; }
   // Whether a finding was taken for a known one before it was fully shrunk.

@@ -37,6 +37,8 @@ struct Job {
   std::function<void(const Spent& more, const Features&)> advanced = {};
   std::function<void(const Example&)> keep = {};  // a violation before it is shrunk, or an undecided run
   Suspects* suspects = nullptr;                   // given: the search may leave long waits to them
+  // Whether a finding with this cause would be a repeat or a known one.
+  std::function<bool(const Cause&)> is_old = {};
 };
 
 // What came of a job.

@@ -1,5 +1,6 @@
 #include "explain/cause/trace_cause.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -21,12 +22,23 @@ std::string kind_of_step(const world::TraceStep& step) {
   return std::string(step.text.empty() ? world::name_of(step.kind) : explain::kind_of(step.text));
 }
 
-// A hosted protocol names its files without their folder.
+// How many characters two paths share at their ends.
+std::size_t shared_ending(std::string_view one, std::string_view other) {
+  return static_cast<std::size_t>(std::mismatch(one.rbegin(), one.rend(), other.rbegin(), other.rend()).first -
+                                  one.rbegin());
+}
+
+// A hosted protocol names its files without their folder, or with a part of it, as in "log/mod.rs".
 std::string name_in_protocol(const SourcePlace& place, const explain::CodeReport& code) {
-  for (const explain::SourceFunction& function : code.functions)
-    if (std::filesystem::path(function.file).filename() == place.file.filename() &&
-        place.line - function.first < function.lines.size())
-      return quote_place(function.name, function.lines, place.line - function.first);
+  const auto fit = [&](const explain::SourceFunction& function) -> std::size_t {
+    const std::filesystem::path file(function.file);
+    if (file.filename() != place.file.filename() || place.line - function.first >= function.lines.size()) return 0;
+    const std::string folders = place.file.has_parent_path() ? "/" : "";
+    return shared_ending("/" + file.string(), folders + place.file.string());
+  };
+  if (const auto best = std::ranges::max_element(code.functions, {}, fit);
+      best != code.functions.end() && fit(*best) > 0)
+    return quote_place(best->name, best->lines, place.line - best->first);
   const std::vector<std::string> source = cli::user_module_arguments();
   const std::filesystem::path folder = std::filesystem::path(source.empty() ? "" : source[1]).parent_path();
   return name_place({folder / place.file, place.line});

@@ -87,6 +87,23 @@ Batch batch_of_settled(cli::VerbResult result, std::span<const PropertyInfo> pro
   return batch;
 }
 
+// Shrinking keeps only the property, so it can turn a new stall into one that the campaign has or accepts. The run is
+// then reported as it was found.
+void undo_slip(world::Trace unshrunk, const Job& job, Batch& batch) {
+  const Cause& shrunk = batch.example->cause;
+  if (!shrunk.needs.contains(kNothingElse) || shrunk.property != unshrunk.violation || !job.is_old(shrunk)) return;
+  batch.spent.effort += kEffortOfExplaining;
+  LookOfStall look = look_of_stall(unshrunk);
+  const auto is_kept = [&](const std::string& need) { return need != kNothingElse && shrunk.needs.contains(need); };
+  if (!look.names_places || std::ranges::any_of(look.cause.needs, is_kept)) return;
+  cli::VerbResult found;
+  found.verdicts = batch.result.verdicts;
+  found.lines = {"the counterexample violates " + unshrunk.violation,
+                 "it is not shrunk, because shorter runs stall in another way"};
+  found.traces.push_back({"", std::move(unshrunk), true});
+  batch.example = example_of(std::move(look.cause), true, std::move(found));
+}
+
 Suspect suspect_of(cli::SuspectedRun run, std::uint32_t patience, std::span<const PropertyInfo> properties) {
   LookOfStall look = look_of_stall(run.trace);
   const std::uint32_t processes = run.trace.experiment.value("n", 0U);
@@ -132,7 +149,10 @@ Batch run_search(const cli::Experiment& experiment, cli::VerbOptions verb, const
     if (is_measured) counted += effort = cpu.read() - counted;
     job.advanced({runs, effort}, features);
   };
+  std::optional<world::Trace> unshrunk;
   control.found = [&](const std::string& property, world::Trace trace) {
+    // Under MPI only one rank would have it.
+    if (faults::hosted_keeps_nodes && verb.ranks == nullptr) unshrunk = trace;
     job.keep(early_example(property, std::move(trace), true));
   };
   control.undecided = [&](const std::string& property, world::Trace trace) {
@@ -158,6 +178,7 @@ Batch run_search(const cli::Experiment& experiment, cli::VerbOptions verb, const
   if (const cli::HostedProtocol* hosted = cli::hosted_protocol()) hosted->confirm(result);
   Batch batch = batch_of(std::move(result), properties);
   if (faults::hosted_keeps_nodes && batch.example) batch.spent.effort += shrinking + kEffortOfExplaining;
+  if (unshrunk && batch.example) undo_slip(*std::move(unshrunk), job, batch);
   if (is_measured) batch.spent.effort = cpu.read() - begun;
   return batch;
 }

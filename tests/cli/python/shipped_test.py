@@ -84,6 +84,16 @@ class Shipped(PlantedKinds):
         self.run_kind(0, "hands_over", n=1, verb="attack --budget 200 --known known")
         self.run_kind(0, "hands_over", n=1, fixed=True)
 
+    def test_shrinking_hides_no_stall_behind_a_known_one(self):
+        options = {"n": 1, "properties": ["termination"]}
+        self.run_kind(1, "stalls_apart", *self.places_apart, verb="attack --budget 12 --keep-going", **options)
+        causes = sorted(set(re.findall(r"termination: blocked at .*nothing else", self.said)))
+        self.assertEqual(len(causes), 3, self.said)
+        for trace in self.folder.glob("out/*counterexample.trace.jsonl"):
+            self.parley(1, f"replay {trace} --source {self.source} --quiet")
+        self.write("known", "\n".join(causes[1:]))
+        self.run_kind(1, "stalls_apart", causes[0], verb="attack --budget 12 --known known", **options)
+
     def test_a_vote_must_be_verified(self):
         self.finds("agreement", "unverified_vote", "posing_as", program="signed", n=4, t=1, properties=["agreement"])
 
@@ -117,6 +127,7 @@ class Shipped(PlantedKinds):
 class Go(Shipped, Case):
     main, reached, unreached = "shipped.go", ("schedules.go", "return true"), ("schedules.go", "root *= 31")
     stalls = "stalls.go", "goroutine"
+    places_apart = tuple(place_of("stalls.go", text) for text in ("<-never", "never <- true", "select {}"))
 
     @classmethod
     def build(cls):
@@ -259,12 +270,17 @@ class Go(Shipped, Case):
 class Rust(Shipped, Case):
     main, reached, unreached = "shipped.rs", ("shipped.rs", "fn view("), ("shipped.rs", "fn entry(")
     stalls = "shipped.rs", "task"
+    places_apart = "left/mod.rs:2", "registry/mod.rs:2", place_of("shipped.rs", "the third stall")
 
     @classmethod
     def build(cls):
         registry = Path("/usr/share/cargo/registry")
         if not all(any(registry.glob(f"{crate}-1.*")) for crate in ("tokio", "serde")):
             raise unittest.SkipTest("needs librust-tokio-dev and librust-serde-dev")
+        for module, name in (("left", "receive"), ("registry", "receive_too")):
+            (cls.programs / module).mkdir()
+            head = f"pub async fn {name}(mut inbox: tokio::sync::mpsc::Receiver<u64>) -> Option<u64>"
+            (cls.programs / module / "mod.rs").write_text(head + " {\n    inbox.recv().await\n}\n")
         (cls.programs / ".cargo").mkdir()
         source = f'[source]\ncrates-io.replace-with = "system"\nsystem.directory = "{registry}"\n'
         # The user's own flags must arrive, and must not hide those that coverage and tokio's seed need.
@@ -275,6 +291,7 @@ class Rust(Shipped, Case):
         with (cls.programs / "Cargo.toml").open("a") as manifest:
             manifest.write('[profile.dev.package."*"]\ndebug = false\n')
             manifest.write('[dependencies.parley-serde]\npath = "parley/serde"\n')
+            manifest.write('[dependencies.serde]\nversion = "1"\n')
             manifest.write('[dependencies.tokio]\nversion = "1"\nfeatures = ["rt", "time", "sync", "macros"]\n')
         (cls.programs / "experiment.json").write_text(json.dumps({"protocol": "shipped", "n": 1, "t": 0}))
         subprocess.run([PARLEY, "simulate", cls.main, "--runs", "1", "--quiet"], cwd=cls.programs, check=True)
@@ -287,6 +304,13 @@ class Rust(Shipped, Case):
         for status, last in ((1, 1), (0, 2)):
             script = [[0, 5, 2], [1, 5, 2], [2, 5, last]]
             self.run_kind(status, "", program="converging", parameters={"kind": "scripted", "script": script})
+
+    def test_a_task_may_wait_for_a_thread(self):
+        for kind in ("offloads", "own_offloads"):
+            self.run_kind(0, kind, verb="attack --budget 5")
+
+    def test_a_variant_that_would_arrive_as_another_is_refused(self):
+        self.run_kind(2, "skips_variant", "Bound skips a variant before Unbounded")
 
     def test_the_timers_of_tokio_are_the_nodes(self):
         for kind in ("sleeps", "own_runtime"):

@@ -13,6 +13,9 @@ use tokio::runtime::{Builder, Runtime};
 use tokio::sync::mpsc::{channel, unbounded_channel, UnboundedReceiver, UnboundedSender};
 use tokio::time::{interval, sleep, timeout, Instant};
 
+mod left;
+mod registry;
+
 type Foreign = BTreeMap<String, (Vec<Bound<i128>>, Result<Range<u8>, ()>, Option<f64>)>;
 
 parley::data! {
@@ -88,6 +91,39 @@ async fn hand_over(context: Context<Tasks>, is_fixed: bool) -> Option<u64> {
     Some(0)
 }
 
+/// Three stalls that differ only in a draw, which shrinking would change. Two are at the same line of a `mod.rs`.
+async fn main_loop(context: Context<Tasks>) -> Option<u64> {
+    sleep(Duration::from_millis(1)).await;
+    let (_sender, mut never) = channel(1);
+    match context.choose(3) {
+        0 => left::receive(never).await,
+        1 => registry::receive_too(never).await,
+        _ => never.recv().await, // the third stall
+    }
+}
+
+/// A task waits for a thread that is still at work when the executor has nothing to do.
+async fn offload() -> Option<u64> {
+    let (results, mut result) = unbounded_channel();
+    std::thread::spawn(move || results.send((0..100_000).fold(0, |sum, one| sum ^ one)));
+    result.recv().await
+}
+
+/// It writes what serde derives for an enum with a skipped first variant.
+struct Shifted;
+
+impl serde::Serialize for Shifted {
+    fn serialize<S: serde::Serializer>(&self, writer: S) -> Result<S::Ok, S::Error> {
+        writer.serialize_unit_variant("Bound", 1, "Unbounded")
+    }
+}
+
+impl<'de> serde::Deserialize<'de> for Shifted {
+    fn deserialize<D: serde::Deserializer<'de>>(reader: D) -> Result<Self, D::Error> {
+        Bound::<u8>::deserialize(reader).map(|_| Self)
+    }
+}
+
 async fn decide(context: Context<Tasks>, config: Config, mut inbox: UnboundedReceiver<Message>) -> Option<u64> {
     match config.kind.as_str() {
         "selects" => tokio::select! {
@@ -95,6 +131,9 @@ async fn decide(context: Context<Tasks>, config: Config, mut inbox: UnboundedRec
             () = async {} => config.fixed.then_some(7),
         },
         "hands_over" => hand_over(context, config.fixed).await,
+        "stalls_apart" => main_loop(context).await,
+        "offloads" | "own_offloads" => offload().await,
+        "skips_variant" => Some(encode(&Serde(Shifted)).len() as u64),
         "verifies" => {
             let signature = encode(&context.claim(Vote { value: 7 }));
             let posing = encode(&Claimed { body: Vote { value: 7 }, signer: Id(9), key: context.id() });
@@ -146,7 +185,7 @@ impl Node for Tasks {
 
     fn start(context: Context<Self>, config: Config, _: ()) -> Self {
         let runtime = match config.kind.as_str() {
-            "own_runtime" => Builder::new_current_thread().enable_all().build().unwrap(),
+            "own_runtime" | "own_offloads" => Builder::new_current_thread().enable_all().build().unwrap(),
             _ => parley::tokio_runtime!(),
         };
         let (inbox, messages) = unbounded_channel();

@@ -95,7 +95,23 @@ func twoLoops(n *node) {
 	}
 }
 
+// Three stalls that differ only in a draw, which shrinking would change.
+func stallsApart(n *node) {
+	never := make(chan bool)
+	time.AfterFunc(time.Millisecond, func() {
+		switch n.Choose(3) {
+		case 0:
+			<-never
+		case 1:
+			never <- true
+		default:
+			select {}
+		}
+	})
+}
+
 func init() {
+	kinds["stalls_apart"] = stallsApart
 	kinds["polls"], kinds["two_loops"] = polls, twoLoops
 	kinds["hands_over"], kinds["asks_again"], kinds["transfers"] = handsOver, asksAgain, transfers
 }
