@@ -226,7 +226,7 @@ class Rust(Kit, Case):
         self.assertEqual(self.probe(1, "entropy", program="limited")["agreement"], "violated")
 
     def test_other_threads_finish_before_a_timeout(self):
-        self.probe(0, "asks_thread")
+        self.probe(0, "asks_thread", verb="simulate --runs 1")
         self.probe(2, "waits_in_vain", "waits for a timeout")
 
     def test_a_library_cannot_hide_panics(self):

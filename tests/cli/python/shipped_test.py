@@ -156,6 +156,7 @@ class Go(Shipped, Case):
         subprocess.run(["go", "run", "parley/kit/build", "-tags=library", "-o=library"], cwd=self.programs, check=True)
         self.finds("agreement", "lost_update", program="library")
         self.run_kind(0, "lost_update", "example.org/raftlog", fixed=True, program="library")
+        self.run_kind(1, "awaits_library", "at " + place_of("raftlog/raftlog.go", "<-done"), program="library", n=1)
         self.finds("agreement", "stores_result")
         self.finds("agreement", "deletes_twice")
         self.finds("agreement", "after_unlock")

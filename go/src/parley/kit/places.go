@@ -27,7 +27,11 @@ func placesIn(stack []uintptr) string {
 	frames := runtime.CallersFrames(stack)
 	for frame, _ := frames.Next(); frame.File != "" && len(places) < 2; frame, _ = frames.Next() {
 		if !hasAnyPrefix(frame.Function, "runtime.", "sync.", "time.", "context.", "os.", "syscall.", "internal/", "parley/kit.") {
-			places = append(places, fmt.Sprintf("%s:%d", filepath.Base(frame.File), frame.Line))
+			name := filepath.Base(frame.File)
+			if !strings.HasPrefix(frame.Function, "main.") { // packages often have files of one name
+				name = filepath.Base(filepath.Dir(frame.File)) + "/" + name
+			}
+			places = append(places, fmt.Sprintf("%s:%d", name, frame.Line))
 		}
 	}
 	if len(places) == 0 {

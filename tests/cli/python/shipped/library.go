@@ -4,6 +4,7 @@ package main
 
 import (
 	"sync/atomic"
+	"time"
 
 	"example.org/raftlog"
 )
@@ -26,4 +27,7 @@ func lostUpdate(n *node) {
 	n.decide(votes.Load())
 }
 
-func init() { kinds["lost_update"] = onRequest(lostUpdate) }
+func init() {
+	kinds["lost_update"] = onRequest(lostUpdate)
+	kinds["awaits_library"] = func(*node) { time.AfterFunc(time.Millisecond, func() { raftlog.Await(nil) }) }
+}
