@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "checker/campaign/hosted_usage.hpp"
 #include "experiment/readers/section_reader.hpp"
 #include "protocols/core/random.hpp"
 #include "support/error.hpp"
@@ -82,6 +83,14 @@ Experiment draw_instance(const Experiment& given, std::span<const ParameterRange
 }
 
 }  // namespace
+
+void add_default_restarts(const ProtocolTable& table, std::span<Experiment> instances) {
+  constexpr std::uint32_t kRestarts = 2;  // the second may find what the first recovery has written
+  if (!faults::hosted_keeps_nodes || !faults::is_hosted(table) || !table.facts.has_durable) return;
+  for (Experiment& instance : instances)
+    if (!instance.document.contains("/attack/crashes"_json_pointer) && instance.attack.twins_scenes == 0)
+      instance.document["attack"]["crashes"] = instance.attack.crashes = kRestarts;
+}
 
 std::vector<Experiment> drawn_instances(std::span<const Experiment> given, std::span<const ParameterRange> ranges,
                                         std::uint64_t seed, FunctionRef<bool(const Experiment&)> accepts) {

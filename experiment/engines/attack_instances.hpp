@@ -11,7 +11,15 @@
 #include "protocols/core/range.hpp"
 #include "support/function_ref.hpp"
 
+namespace parley {
+struct ProtocolTable;
+}
+
 namespace parley::cli {
+
+// A kit's adapter declares a durable state or files only to have its library's recovery tested. So its nodes restart
+// unless the experiment gives attack/crashes. The documents get the number too, for traces and scenarios.
+void add_default_restarts(const ProtocolTable& table, std::span<Experiment> instances);
 
 // Different instances, each one of `given` with parameters drawn from `ranges`, of those that `accepts` accepts.
 // Throws InputError if the experiment pins what is not drawn.

@@ -349,6 +349,8 @@ VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, st
   std::vector<Experiment> instances = experiment.attacked();
   const Configure make_config = configure ? configure : Configure(&honest_config<Erased>);
   const ErasedConfig honest = make_config(instances.front());
+  const Experiment asked = instances.front();
+  if (searches == AttackSearches::kPortfolio) add_default_restarts(honest.table(), instances);
   std::vector<faults::Variant> variants = add_variants(instances, make_config, admits, verb.seed);
   const FoundProbe probe = configure ? FoundProbe{nullptr, "it is not a module"} : probe_of(experiment.protocol);
   faults::CampaignOptions options = attack_options(instances.front(), verb);
@@ -371,7 +373,7 @@ VerbResult attack_with(const Experiment& experiment, const VerbOptions& verb, st
   const ErasedConfig config = found.finding ? make_config(least) : honest;
   if (found.finding) seek_shorter(run_counted, least, config, faults::effort_of(found.coverage), *found.finding);
   if (verb.control != nullptr && verb.control->shrunk) verb.control->shrunk(shrinking);
-  VerbResult result = summarise(instances.front(), verb, properties, std::move(found), least, config, probe);
+  VerbResult result = summarise(asked, verb, properties, std::move(found), least, config, probe);
   note_sampled(honest.table().facts, result);
   if (experiment.attack.properties.empty() && experiment.document.contains("/attack/properties"_json_pointer))
     result.lines.emplace_back("/attack/properties is empty, so the experiment's own properties were checked");

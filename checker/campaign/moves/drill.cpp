@@ -5,6 +5,7 @@
 #include "checker/campaign/moves/draw.hpp"
 #include "checker/campaign/moves/drill_lies.hpp"
 #include "checker/campaign/moves/forgery.hpp"
+#include "checker/campaign/moves/laggard.hpp"
 #include "checker/campaign/moves/moves.hpp"
 #include "checker/campaign/moves/packets.hpp"
 
@@ -357,13 +358,22 @@ double share_of_drills(const CampaignInstance& instance) {
   return has_byzantine_servers(instance.space) ? odds.share : 0;
 }
 
-void play_drill(Execution& run) {
-  const bool is_of_progress = checks_liveness(run) && run.rng.chance(run.odds.drills.bare_quorum);
+bool try_drill(Execution& run) {
+  const auto is_drawn = [&](double chance) {
+    return chance > 0 && suits_drills(run.space()) && run.rng.chance(chance);
+  };
+  // A library gets so few runs that the share of drills would have room for only one or two of these.
+  const bool has_laggard =
+      hosted_keeps_nodes && run.space().durable && run.model.restarts > 0 && is_drawn(run.odds.drills.laggard);
+  if (!has_laggard && !is_drawn(run.odds.drills.beside)) return false;
+  const bool is_of_progress = !has_laggard && checks_liveness(run) && run.rng.chance(run.odds.drills.bare_quorum);
   run.reset(setup_of_drill(run, is_of_progress));
   run.controls = {.lies = Lies::kNone};
   run.start_all();
   Drill drill(run);
-  if (is_of_progress) {
+  if (has_laggard) {
+    restart_a_laggard(run);
+  } else if (is_of_progress) {
     drill.leave_a_bare_quorum();
   } else if (run.model.restarts > 0 && has_byzantine_servers(run.space()) && run.rng.chance(run.odds.drills.blackout)) {
     drill.black_out();
@@ -372,6 +382,7 @@ void play_drill(Execution& run) {
   }
   run.controls = {.lies = Lies::kNone};
   run.world.is_deserted = true;
+  return true;
 }
 
 }  // namespace parley::faults::campaign

@@ -7,6 +7,7 @@
 //   what they left behind returns after the decision, by itself or in the proposal of a Byzantine leader.
 // - A bare quorum: after some abandoned attempts, the faulty servers stop or fall silent.
 // - A blackout: the Byzantine servers fall silent, and then all others restart at once.
+// - A laggard (laggard.hpp).
 #pragma once
 
 #include "checker/campaign/model/execution.hpp"
@@ -20,7 +21,7 @@ bool suits_drills(const SwarmSpace& space);
 // Of a campaign's effort. Where steps are fast and nobody lies, sampling makes enough runs to need no plan.
 double share_of_drills(const CampaignInstance& instance);
 
-// Begins a run, and plays its whole faulty phase. REQUIRES: suits_drills.
-void play_drill(Execution& run);
+// Draws whether a new run is a drill. If so, it begins the run and plays its whole faulty phase.
+bool try_drill(Execution& run);
 
 }  // namespace parley::faults::campaign

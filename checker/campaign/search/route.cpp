@@ -38,8 +38,7 @@ void begin_leg(Execution& run, std::uint64_t seed, bool is_first, bool watches_p
   run.watches_probe = watches_probe;
   if (!is_first) return;
   if (const auto& opening = run.space().options.opening) return opening(run);
-  if (const double drills = run.odds.drills.beside; drills > 0 && suits_drills(run.space()) && run.rng.chance(drills))
-    return play_drill(run);
+  if (try_drill(run)) return;
   Setup setup = draw_setup(run.rng, run.space());
   if (run.model.loses && is_live_with_quorum<Faulty>(run.config()) && run.rng.chance(run.odds.run.only_quorum_heals)) {
     // Servers outside the quorum may stay cut off. As of those that churn, no progress is expected of them.
