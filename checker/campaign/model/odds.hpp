@@ -191,7 +191,7 @@ struct Odds {
     std::uint32_t most_overturns = 2;  // broadcasts with which it tries that
     double take = 0.75;                // per decision or proposal: it is the one that a fault hits
     std::uint32_t most_failed_leaders = 2;
-    double laggard = 0.25;            // per fresh run of a kit's nodes, if they restart (moves/laggard.hpp)
+    double laggard = 0.4;             // per fresh run of a kit's nodes, if they restart (moves/laggard.hpp)
     std::uint32_t most_timeouts = 4;  // before its restart, and one less after it
   } drills;
 };

@@ -216,6 +216,25 @@ class Go(Shipped, Case):
         self.assertEqual(attack.returncode, 3)
         self.parley((0, 1, 3), f"replay out/attack-undecided.trace.jsonl --source {self.path_of('plain')}")
 
+    def test_only_durable_nodes_restart_by_default(self):
+        for program, attack, restarts in (
+            ("durable", {}, True),
+            ("files", {}, True),
+            ("plain", {}, False),
+            ("durable", {"crashes": 0}, False),
+        ):
+            with self.subTest(program=program, attack=attack):
+                self.run_kind(0, "echoes", fixed=True, program=program, attack=attack)
+                self.assertEqual(self.result["metrics"]["restarts"] > 0, restarts)
+                self.assertEqual("restarts, up to 2 per run" in self.said, restarts)
+
+    def test_a_laggard_restarts_after_several_timeouts(self):
+        only_drills = {"odds": {"run": {"fresh_run": 1}, "drills": {"laggard": 1}}}
+        options = {"program": "durable", "properties": ["agreement"], "attack": only_drills}
+        self.run_kind(1, "lags", "crashes and restarts", verb="attack --budget 60", **options)
+        self.parley(1, f"test {next(self.folder.glob('out/*.scenario'))} --source {self.source}")
+        self.run_kind(0, "lags", fixed=True, verb="attack --budget 12", **options)
+
     def test_a_ledger_recovers_and_catches_up(self):
         self.write("ledger.json", {"protocol": "ledger", "n": 4, "t": 1, "attack": {"pin": ["all"], "crashes": 2}})
         words = f"ledger.json --source {self.path_of('ledger')}"
