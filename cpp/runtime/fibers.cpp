@@ -117,11 +117,15 @@ void destroy_thread_locals() {
     }
 }
 
-bool is_global(const void* address) {
+std::pair<std::uintptr_t, std::uintptr_t> segment_of(const void* address) {
   const auto number = reinterpret_cast<std::uintptr_t>(address);
-  return !is_node_global(address) && std::ranges::any_of(fibers().globals, [&](auto range) {
-    return range.first <= number && number < range.second;
-  });
+  for (const auto& range : fibers().globals)
+    if (range.first <= number && number < range.second) return range;
+  return {};
+}
+
+bool is_global(const void* address) {
+  return !is_node_global(address) && segment_of(address).second != 0;
 }
 
 bool is_thread_local(const void* address) {

@@ -134,6 +134,13 @@ long use_futex(const int* word, long operation, int value, const timespec* time)
   return await(word, "futex", is_relative ? nanoseconds_of(*time) : time_until(deadline)) ? 0 : failed_with(ETIMEDOUT);
 }
 
+struct FirstUse {
+  FirstUse() { begin_first_use(); }
+  ~FirstUse() { end_first_use(); }
+  FirstUse(const FirstUse&) = delete;
+  FirstUse& operator=(const FirstUse&) = delete;
+};
+
 // The same in every process, and not 0.
 pthread_t id_of(const Thread& thread) {
   return thread.number + 1;
@@ -189,8 +196,8 @@ int pthread_key_create(pthread_key_t* key, void (*destructor)(void*)) noexcept {
 int pthread_once(pthread_once_t* once, void (*work)()) {
   constexpr pthread_once_t kDone = 2;  // as in glibc
   if (*once == kDone) return 0;
-  std::optional<Quiet> quiet;
-  if (step.thread == nullptr || is_global(once)) quiet.emplace();
+  std::optional<FirstUse> first_use;
+  if (step.thread == nullptr || is_global(once)) first_use.emplace();
   lock_at_point(once, {});
   const std::unique_ptr<void, int (*)(const void*)> held(once, &release);
   if (*once != kDone) work();
@@ -312,7 +319,7 @@ void pop_cleanup(void* buffer) asm("__pthread_unregister_cancel");
 int acquire_guard(const char* guard) {
   if (*guard != 0) return 0;
   if (!is_node_global(guard)) {
-    ++quiet_depth;
+    begin_first_use();
     return 1;
   }
   acquire(guard, {});
@@ -327,7 +334,7 @@ void release_guard(char* guard) {
 }
 
 void abort_guard(char* guard) {
-  is_node_global(guard) ? void(release(guard)) : void(--quiet_depth);
+  is_node_global(guard) ? void(release(guard)) : end_first_use();
 }
 
 int at_thread_exit(void (*destructor)(void*), void* object, void* /*module*/) {

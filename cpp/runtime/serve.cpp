@@ -79,6 +79,7 @@ void validate(std::string_view config) {
 
 void answer(const Request& request) {
   is_explained = (request.flags & kExplains) != 0;
+  if (request.call == Call::kSteps && request.fields.empty()) return explain_changed_globals();
   if (request.call == Call::kSteps) return take_steps(request);
   if (request.call == Call::kValidate) return validate(request.config);
   std::string fields;
@@ -126,6 +127,7 @@ void serve_program(Program given, int argc, char** argv) {
     _exit(0);
   }
   forbid_other_calls();
+  watch_globals();
   for (send_greeting(schema);; send_items()) answer(load<Request>(receive_frame()));
 }
 

@@ -48,6 +48,8 @@ void note_key(unsigned key, void (*destructor)(void*));
 void destroy_thread_locals();
 // Whether the address is that of a global or static variable that all nodes share.
 bool is_global(const void* address);
+// Where the loaded segment with that address begins and ends; both are 0 if there is none.
+std::pair<std::uintptr_t, std::uintptr_t> segment_of(const void* address);
 bool is_thread_local(const void* address);
 // Of the running thread's registers, and of the part of its stack that is next above `frame`.
 std::uint64_t shape_above(const void* frame);
@@ -64,6 +66,11 @@ void save_globals(std::string& saved);
 // Their first values if `saved` is empty.
 void restore_globals(std::string_view saved);
 bool is_node_global(const void* address);
+void watch_globals();
+// Around the initialisation of a global that nodes share. That is quiet, and does not count as a change.
+void begin_first_use();
+void end_first_use();
+void explain_changed_globals();
 
 inline bool lies_within(const void* address, std::span<const char> bytes) {
   return reinterpret_cast<std::uintptr_t>(address) - reinterpret_cast<std::uintptr_t>(bytes.data()) < bytes.size();

@@ -40,18 +40,34 @@ std::string text_of_step(const KeptStep& step, const Schema& schema) {
   return kind == CallKind::kStart || !input ? "the start" : Call{kind, {}, 0, input->view()}.text();
 }
 
-Refusal not_repeatable(const std::string& step, bool has_fingerprint) {
-  return Refusal{fmt::format(
-      "{} gave another result when it ran again; look for {}a global that nodes share, randomness, the time of day, "
-      "addresses, uninitialised memory, threads, the order of a hash table, or a view that changes its node",
-      step, has_fingerprint ? "state that the fingerprint leaves out, " : "")};
+// What the program itself suspects, as further lines. It is asked to explain no steps, which it need not support.
+std::string suspicions_of(Child& child, const Schema& schema) {
+  child.send(steps_request(0, {}, nullptr, kExplains));
+  const std::optional<std::string> frame = child.receive(kPatienceSeconds);
+  std::string lines;
+  try {
+    const Reply reply = frame ? read_reply(schema, {CallKind::kStart, {}}, *frame) : Reply{};
+    if (!reply.outcome) return {};
+    for (const Action& action : reply.outcome->actions)
+      if (action.item.kind == ItemKind::kLog) lines += "\n  " + action.item.data;
+  } catch (const Refusal&) {
+    return {};
+  }
+  return lines;
 }
 
-void compare_checksums(Steps steps, const Outcome& outcome, std::uint8_t flags, const Schema& schema) {
+Refusal not_repeatable(const std::string& step, bool has_fingerprint, const std::string& suspicions = {}) {
+  return Refusal{fmt::format(
+      "{} gave another result when it ran again; look for {}a global that nodes share, randomness, the time of day, "
+      "addresses, uninitialised memory, threads, the order of a hash table, or a view that changes its node{}",
+      step, has_fingerprint ? "state that the fingerprint leaves out, " : "", suspicions)};
+}
+
+void compare_checksums(Child& child, Steps steps, const Outcome& outcome, std::uint8_t flags, const Schema& schema) {
   for (std::size_t at = 0; at < steps.size(); ++at)
     if (at >= outcome.checksums.size() || outcome.checksums[at].first != steps[at]->effects ||
         (flags == kRechecks && outcome.checksums[at].second != steps[at]->state))
-      throw not_repeatable(text_of_step(*steps[at], schema), steps[at]->is_merging);
+      throw not_repeatable(text_of_step(*steps[at], schema), steps[at]->is_merging, suspicions_of(child, schema));
 }
 
 bool is_usable(const std::unique_ptr<Child>& child) {
@@ -142,7 +158,7 @@ void Replayer::repeat(Child& child, std::size_t slot, Steps steps, std::uint8_t 
   const auto frame = child.receive(kPatienceSeconds + kSecondsPerRepeatedStep * static_cast<double>(steps.size()));
   if (!frame) throw not_repeatable(fmt::format("a step, which {},", child.ending()), steps.back()->is_merging);
   const Reply reply = read_reply(*program_.schema, {CallKind::kStart, {}}, *frame);
-  compare_checksums(steps, reply.outcome.value_or(Outcome{}), flags, *program_.schema);
+  compare_checksums(child, steps, reply.outcome.value_or(Outcome{}), flags, *program_.schema);
 }
 
 Outcome Replayer::converse(Child& child, Call& call, std::size_t slot, Steps steps, std::uint8_t flags) {
@@ -159,8 +175,9 @@ Outcome Replayer::converse(Child& child, Call& call, std::size_t slot, Steps ste
       answer(reply.questions.back(), call);
       continue;
     }
-    compare_checksums(steps, *reply.outcome, flags, *program_.schema);
-    if (!std::ranges::equal(reply.questions, drawn_)) throw not_repeatable(call.text(), true);
+    compare_checksums(child, steps, *reply.outcome, flags, *program_.schema);
+    if (!std::ranges::equal(reply.questions, drawn_))
+      throw not_repeatable(call.text(), true, suspicions_of(child, *program_.schema));
     if (!reply.outcome->failure &&
         (reply.outcome->state.data() == nullptr || reply.outcome->checksums.size() <= steps.size()))
       throw Refusal("a reply breaks the interface: expected the state and the checksums of a new step");

@@ -85,6 +85,14 @@ class Cpp(PlantedKinds, Case):
         self.assertEqual(self.run_kind(1, "static_engine", n=2, program="apart")["agreement"], "violated")
         self.run_kind(2, "counted", "so_far, which is no global", program="misspelt")
 
+    def test_a_step_that_differs_names_the_changed_globals(self):
+        for kind, program, name in (
+            ("counted", "machine", "calls_so_far"),
+            ("static_engine", "machine", "engine"),  # and none that was only initialised
+            ("global", "sanitized", "global"),
+        ):
+            self.run_kind(2, kind, f"Protocol::node_globals names them: {name}\n", n=2, program=program)
+
     def test_every_machine_looks_the_same(self):
         self.assertIn("value: 445}", self.simulated("machine", program="machine"))
 

@@ -185,8 +185,12 @@ struct Node {
       decide(word);
     if (is("counted")) decide(static_cast<u64>(count_calls()));
     if (is("static_engine")) {
+      static const std::string constant(100, 'x');
+      static std::once_flag once;
+      static std::size_t set_once = 0;
+      std::call_once(once, [] { set_once = constant.size(); });
       static std::mt19937 engine(std::random_device{}());
-      decide(engine());
+      decide(engine() + set_once);
     }
     if (is("machine"))
       decide(100 * std::thread::hardware_concurrency() + 10 * sysconf(_SC_NPROCESSORS_ONLN) +
