@@ -23,6 +23,13 @@ std::uint64_t vary(std::uint64_t bound) {
   return mixed((step.schedule << 32) + ++step.draws) % bound;
 }
 
+// A step holds at most one thread. Unless some were passed over, a long handler would nearly always be that one, and
+// hardly ever a thread that it wakes at its end.
+bool is_spared(const Thread& thread) {
+  constexpr std::uint64_t kOneIn = 3;
+  return mixed(mixed(step.schedule) + thread.number) % kOneIn == 0;
+}
+
 std::string name_of_thread(const Thread& thread) {
   return thread.number == 0 ? "handler" : "thread " + std::to_string(thread.number);
 }
@@ -189,7 +196,7 @@ void scheduling_point() {
   const std::uint64_t rarity = std::uint64_t{2} << step.schedule % 7;  // a step may have two points or hundreds
   const bool may_hold = !step.forbids_holds && step.node->adapter != nullptr &&
                         std::ranges::count_if(threads, &Thread::is_held) < kMostHeld;
-  if (may_hold && varies(kVariesHolds) && vary(rarity) == 0) {
+  if (may_hold && varies(kVariesHolds) && !is_spared(*step.thread) && vary(rarity) == 0) {
     explain_here("a thread is held at ");
     step.forbids_holds = step.thread->is_held = true;
     arm_timer(timer_of(*step.thread), 1);

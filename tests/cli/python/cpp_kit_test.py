@@ -66,6 +66,9 @@ class Cpp(PlantedKinds, Case):
         self.assertIn("value: 133}", self.simulated("c11_primitives", program="machine"))
         self.run_kind(0, "c11_primitives", program="machine")
 
+    def test_a_thread_that_a_long_handler_wakes_can_be_held(self):
+        self.finds("handlers_return", "woken_late", "changed meanwhile", program="machine")
+
     def test_a_thread_may_spin_until_a_later_step(self):
         for kind in ("spins", "spins_with_lock", "spins_on_clock", "view_spins"):
             self.run_kind(0, kind, program="machine", verb="attack --budget 2")

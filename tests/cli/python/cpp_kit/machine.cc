@@ -70,6 +70,7 @@ struct Node {
 
   const Config& config;
   std::mutex mutex;
+  std::condition_variable has_work;
   mtx_t c_mutex{};
   int taken = 0, applied = 0, flag = 0, is_free = 1;
 
@@ -89,6 +90,7 @@ struct Node {
       if (is("after_unlock")) detach([this] { apply_next(); });
       if (is("c11_lock")) detach([this] { vote(); });
     }
+    if (is("woken_late")) hand_over();
     if (is("c11_primitives")) use_c11();
     if (config.kind.find("spins") != std::string::npos) {
       kit::set_timer("later", 3);
@@ -109,6 +111,26 @@ struct Node {
     const int next = ++taken;
     if (!config.fixed) lock.unlock();
     if (++applied != next) kit::fail("out of order");
+    decide(0);
+  }
+
+  // The worker goes wrong only if it is held until the next message, though the handler has many more chances of that.
+  void hand_over() {
+    const bool is_first = taken == 0;
+    if (is_first) detach([this] { work(); });
+    for (int left = is_first ? 1000 : 0; left > 0; --left) mutex.lock(), mutex.unlock();
+    const std::lock_guard lock(mutex);
+    ++taken;
+    has_work.notify_one();
+    if (is_first) kit::send(kit::self(), Begin{});
+  }
+
+  void work() {
+    std::unique_lock lock(mutex);
+    has_work.wait(lock, [this] { return taken > 0; });
+    const int seen = taken;
+    if (!config.fixed) lock.unlock(), lock.lock();
+    if (taken != seen) kit::fail("changed meanwhile");
     decide(0);
   }
 
