@@ -66,6 +66,9 @@ class Cpp(PlantedKinds, Case):
         self.assertIn("value: 133}", self.simulated("c11_primitives", program="machine"))
         self.run_kind(0, "c11_primitives", program="machine")
 
+    def test_a_thread_that_a_long_handler_wakes_can_be_held(self):
+        self.finds("handlers_return", "woken_late", "changed meanwhile", program="machine")
+
     def test_a_thread_may_spin_until_a_later_step(self):
         for kind in ("spins", "spins_with_lock", "spins_on_clock", "view_spins"):
             self.run_kind(0, kind, program="machine", verb="attack --budget 2")
@@ -84,6 +87,14 @@ class Cpp(PlantedKinds, Case):
         self.run_kind(0, "counted", n=2, program="apart")
         self.assertEqual(self.run_kind(1, "static_engine", n=2, program="apart")["agreement"], "violated")
         self.run_kind(2, "counted", "so_far, which is no global", program="misspelt")
+
+    def test_a_step_that_differs_names_the_changed_globals(self):
+        for kind, program, name in (
+            ("counted", "machine", "calls_so_far"),
+            ("static_engine", "machine", "engine"),  # and none that was only initialised
+            ("global", "sanitized", "global"),
+        ):
+            self.run_kind(2, kind, f"Protocol::node_globals names them: {name}\n", n=2, program=program)
 
     def test_every_machine_looks_the_same(self):
         self.assertIn("value: 445}", self.simulated("machine", program="machine"))
