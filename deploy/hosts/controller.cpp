@@ -89,6 +89,17 @@ bool is_beyond_capacity(const VerbResult& run) {
   return !run.metrics.contains("latency_ms_p50") || run.metrics.at("overloaded") > 0;
 }
 
+// No queue shows that requests were given up, and that of a run with few requests is too short to show overload.
+bool has_served(const VerbResult& run, const LoadSection& load) {
+  constexpr double kLeastPercent = 95;
+  constexpr double kEnoughRequests = 100;
+  constexpr double kLeastShare = 0.75;  // of the rate; the search is no more exact
+  const auto completed = run.metrics.find("completed_percent");
+  if (completed != run.metrics.end() && completed->second < kLeastPercent) return false;
+  return load.rate * load.seconds >= kEnoughRequests ||
+         run.metrics.at("operations_per_second") >= kLeastShare * load.rate;
+}
+
 std::string saturation_line(const nlohmann::json& found) {
   const double overloaded = found.at("overloaded");
   return fmt::format("{} serves {} requests per second, and is overloaded at {}", found.value("series", ""),
@@ -208,21 +219,24 @@ class Controller {
     search_ = {};
   }
 
-  // A rate is served only if all its runs served it, and all lower rates.
+  // A rate is served only if all its runs served it, and no lower rate was an overload.
   nlohmann::json saturation_of(const std::string& series) const {
-    std::map<double, const std::vector<VerbResult>*> by_rate;
+    std::map<double, std::size_t> by_rate;
     for (std::size_t at = 0; at < runs_.size(); ++at)
       if (const LoadSection load = read_load(points_.all[at].experiment.place());
           load.saturate && series_of(points_.all[at]) == series)
-        by_rate[load.rate] = &runs_[at];
+        by_rate[load.rate] = at;
     nlohmann::json found{{"series", series}, {"served", 0.0}, {"overloaded", 0.0}, {"bottleneck", nullptr}};
-    for (const auto& [rate, runs] : by_rate) {
-      if (const auto run = std::ranges::find_if(*runs, is_beyond_capacity); run != runs->end()) {
+    for (const auto& [rate, at] : by_rate) {
+      const std::vector<VerbResult>& runs = runs_[at];
+      if (const auto run = std::ranges::find_if(runs, is_beyond_capacity); run != runs.end()) {
         found["overloaded"] = rate;
         found["bottleneck"] = run->details.at("run").value("bottleneck", nlohmann::json());
         break;
       }
-      found["served"] = rate;
+      const LoadSection load = read_load(points_.all[at].experiment.place());
+      if (std::ranges::all_of(runs, [&](const VerbResult& run) { return has_served(run, load); }))
+        found["served"] = rate;
     }
     return found;
   }

@@ -1,6 +1,7 @@
 #include "net/store/load_signs.hpp"
 
 #include <algorithm>
+#include <limits>
 
 namespace parley::store {
 namespace {
@@ -19,6 +20,15 @@ double mean_outstanding(std::span<const Exchange> history, std::span<const Excha
   return sum / static_cast<double>(to - from);
 }
 
+double mean_latency(std::span<const Exchange> part) {
+  double sum = 0;
+  for (const Exchange& one : part) {
+    if (!one.answer) return std::numeric_limits<double>::infinity();
+    sum += static_cast<double>(one.answered - one.due);
+  }
+  return sum / static_cast<double>(part.size());
+}
+
 }  // namespace
 
 // Compares the queue in the second quarter with that in the last. Counting answers would take the first round trips of
@@ -30,12 +40,18 @@ bool is_overloaded(std::span<const Exchange> history, std::uint64_t from) {
   const std::span<const Exchange> measured = due_from(history, from);
   const auto waited = [&](const Exchange& one) { return one.asked > measured.back().due; };
   if (std::ranges::count_if(measured, waited) > std::max(kBurst, std::ssize(measured) / 10)) return true;
-  if (std::ssize(measured) < 4 * kBurst) return false;
   const std::size_t quarter = measured.size() / 4;
+  if (quarter == 0) return false;
   const double before = mean_outstanding(history, measured.subspan(quarter, quarter));
   const double after = mean_outstanding(history, measured.last(quarter));
-  return after >= kBeyondJitter * before &&
-         after - before > std::max<double>(kBurst, kExcess * static_cast<double>(2 * quarter));
+  const auto between = static_cast<double>(2 * quarter);
+  if (after - before <= std::max(std::min<double>(kBurst, between / 2), kExcess * between)) return false;
+  if (after >= kBeyondJitter * before && after - before > kBurst) return true;
+  // Beside a queue that has grown all through a long warm-up, further growth looks like jitter. A long link also fills
+  // during the warm-up, but its latency stays the same.
+  const std::span<const Exchange> early = history.subspan(history.size() / 4, history.size() / 4);
+  return after - mean_outstanding(history, early) > kBurst &&
+         mean_latency(measured.last(quarter)) >= kBeyondJitter * mean_latency(early);
 }
 
 // The quickest may be of the warm-up, when no queue had formed yet.

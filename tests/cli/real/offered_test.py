@@ -40,6 +40,25 @@ class Simulated(RealCase):
         self.assertGreater(busy["latency_ms_p50"], 5000)
         self.assertLess(busy["operations_per_second"], 1000 / (6 * DELAY_MS))
 
+    def queue(self, words, service):
+        """One server that takes `service` milliseconds for each request."""
+        queue = {"protocol": "one_by_one", "n": 1, "t": 0, "parameters": {"service": service}}
+        queue |= {"deploy": {"tick_ms": 1}, "load": {"simulated": True, "value_bytes": 1}}
+        return self.result((0, 3), f"load --source {HERE}/one_by_one.py {words}", queue)
+
+    def test_neither_a_long_warm_up_nor_a_low_rate_hides_overload(self):
+        for words, service in (("--rate 30 --warm-up 10 --seconds 3", 100), ("--rate 8 --warm-up 1 --seconds 3", 400)):
+            for ticks, overloaded in ((service, 1), (service // 5, 0)):
+                self.assertEqual(self.queue(words, ticks)["metrics"]["overloaded"], overloaded, (words, ticks))
+
+    def test_a_long_link_that_fills_during_the_warm_up_is_no_overload(self):
+        far = BROADCAST | simulated(60, 1, warm_up=1, runs=30) | {"network": {"scheduler": "events", "latency": 30}}
+        self.assertEqual(self.result(0, "load", far)["metrics"]["overloaded"], 0)
+
+    def test_short_runs_do_not_raise_the_rate_that_is_served(self):
+        (found,) = self.queue("--saturate --rate 1 --warm-up 0 --seconds 3", 400)["saturation"]
+        self.assertTrue(1 <= found["served"] <= 2.5 < found["overloaded"], found)
+
     def test_simplex_commits_a_request_in_its_takers_next_slot(self):
         simplex = {"protocol": "simplex", "n": 4, "t": 1} | simulated(50, 4, value_bytes=1)
         metrics = self.result(0, f"load --source {EXAMPLES}/python/papers/simplex", simplex)["metrics"]
