@@ -7,6 +7,7 @@ peer has sent return None or False; the others raise ValueError.
 import array
 import ctypes
 import hashlib
+import os
 from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
@@ -51,13 +52,36 @@ class _Call(ctypes.Structure):
     )
 
 
+def _is_loaded(name: str) -> bool:
+    try:
+        ctypes.CDLL(name, os.RTLD_NOLOAD)
+    except OSError:
+        return False
+    return True
+
+
+def _open(file: Path) -> ctypes.CDLL:
+    """On a host of `up`, the libraries that it needs lie beside it, where Python's loader does not look."""
+    supplied = {file}
+    while True:
+        try:
+            return ctypes.CDLL(str(file))
+        except OSError as error:
+            needed = file.parent / Path(str(error).partition(": ")[0]).name
+            # A process cannot have a second C library.
+            if needed in supplied or not needed.is_file() or _is_loaded(needed.name):
+                raise
+            supplied.add(needed)
+            _open(needed)
+
+
 def _load() -> ctypes.CDLL:
     if (file := find_library()) is None:
         raise ImportError("cannot find libparley.so; put parley on the path, or name the library in PARLEY_LIBRARY")
     # The whole library of an installation has more thread-local data than glibc reserves for one that is loaded late.
     # The runtime beside it has the same kernels.
     runtime = Path(file).with_name("libparley_runtime.so")
-    library = ctypes.CDLL(str(runtime) if runtime.exists() else file)
+    library = _open(runtime if runtime.exists() else Path(file))
     for name in ("encode", "decode", "hash_leaves", "add_masks", "add_vectors", "agree"):
         getattr(library, "parley_" + name).restype = ctypes.c_bool
     return library

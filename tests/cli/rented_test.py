@@ -26,6 +26,17 @@ from hosts_test import (
 # isort: split
 from distant_hosts import set_apart
 
+CODED = """
+from parley import Node, kernels
+from parley.problems import Agreement
+
+class Coded(Node):
+    monitor = Agreement[bytes]
+
+    def on_start(self) -> None:
+        self.emit(kernels.encode(b"payload", 1, 2)[1])
+"""
+
 
 @unittest.skipUnless(namespace_hosts.is_possible(), "needs root, namespaces, iproute2 and sshd")
 class Rented(ControllerTest):
@@ -48,6 +59,8 @@ class Rented(ControllerTest):
                 rig.shell("host0", f"mount --bind /dev/null {Path(word).resolve()}")
         rig.shell("host0", f"mount --bind /dev/null {shutil.which('gzip')}")
         self.run_verb("load", STORE, "--hosts=host0")
+        (self.folder / "coded.py").write_text(CODED)
+        self.run_verb("up", self.folder / "coded.py", "--hosts=host0", "--set", "n=1", "--set", "t=0")
 
     def python_protocol(self):
         """The README's, with its message in a package, and in a folder that the hosts cannot read."""
