@@ -97,7 +97,8 @@ class OnThisMachine(ControllerTest):
         for row in rows:
             self.assertEqual((row["linearizability"], row["parameters"]), ("holds", "'=<b>&"))
             self.assertGreaterEqual(float(row["latency_ms_p99_low"]), 0)
-            self.assertLess(float(row["latency_ms_p99_low"]), float(row["latency_ms_p99_high"]))
+            # The quantiles of two runs may fall into one bucket, but their means are exact.
+            self.assertLess(float(row["latency_ms_mean_low"]), float(row["latency_ms_mean_high"]))
         figure = ElementTree.parse(self.out / "latency_p99.svg")
         self.assertEqual(len(figure.find("{*}polyline").get("points").split()), 2)
         self.assertIn("=<b>&", [text.text for text in figure.findall("{*}text")])
@@ -196,15 +197,16 @@ class OnThisMachine(ControllerTest):
         self.assertIn("the protocol of --source", self.run_verb("load", others, *own, status=2))
 
     def test_finished_runs_are_resumed_once(self):
-        sweep = STORE | {"load": STORE["load"] | {"seconds": {"sweep": [0.2, 3]}}}
+        sweep = STORE | {"load": STORE["load"] | {"seconds": {"sweep": [0.2, 300]}}}
         for number in (signal.SIGINT, signal.SIGKILL):
             process = self.start("load", sweep)
-            self.assertIn("point 1 of 2", process.stdout.readline())
+            self.assertRegex(process.stdout.readline(), "point 1 of 2.*" + "kept" * (number == signal.SIGKILL))
             wait_until(lambda: nodes_in(self.folder), "the second point starts")
             process.send_signal(number)
             self.finish(process, 3 if number == signal.SIGINT else -number)
             wait_until(lambda: not processes_in(self.folder), "the nodes end")
         self.assertEqual(len(self.result()["points"]), 1)
+        sweep["load"]["seconds"]["sweep"][1] = 0.3  # only now may it end before a signal comes
         self.assertEqual(self.run_verb("load", sweep).count("kept from before"), 1)
         self.assertNotIn("kept from before", self.run_verb("load", sweep, "--only", "0.2"))
 
