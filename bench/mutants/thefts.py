@@ -133,6 +133,20 @@ THEFTS = [
             ),
         ),
     ),
+    Bug(
+        "lightning_routed",
+        "deaf_after_gap",
+        8,
+        "https://github.com/lightning/bolts/blob/master/05-onchain.md",
+        "no_honest_loss",
+        (
+            Edit(
+                "on_chain.cpp",
+                "  const bool is_new =",
+                "  if (BUG && block.height > router.height + 1) return;\n  const bool is_new =",
+            ),
+        ),
+    ),
 ]
 
 

@@ -43,6 +43,31 @@ bool take_id(const Step& step, HtlcId id) {
   return true;
 }
 
+// The offerer's, on an arc that enters this node.
+Msat peers_balance(const Step& step, ArcId arc) {
+  const End& end = step.receiving(arc);
+  return step.graph[arc].capacity - end.balance - end.outgoing.amount - end.incoming.amount;
+}
+
+void take_upfront(const Step& step, const Signed<Htlc>& offer) {
+  const Htlc& htlc = offer.statement();
+  step.receiving(htlc.id.arc).balance += htlc.upfront;
+  if (htlc.upfront > 0) step.node.evidence.prepaid.push_back(offer);
+}
+
+// The offerer has paid the upfront fee, whatever the outcome. A node takes it if it can still claim it.
+void refuse(const Step& step, const Add& add, Reason reason) {
+  const Htlc& htlc = add.htlc.statement();
+  const bool can_claim = htlc.upfront <= peers_balance(step, htlc.id.arc) && step.node.phase != Phase::kClosed;
+  if (step.config.charges_refused && htlc.upfront > 0 && can_claim) {
+    take_upfront(step, add.htlc);
+    step.context.emit(KeptUpfront{htlc.upfront});
+    step.tally(&NodeRow::upfront_income, htlc.upfront);
+  }
+  if (!add.onward.empty()) step.tally(&NodeRow::failed);
+  step.context.send(add.htlc.signer(), Fail{step.context.sign(Release{htlc.id}), {htlc.id.arc, reason}});
+}
+
 std::optional<Reason> objection(const Step& step, const Htlc& htlc) {
   const End& end = step.receiving(htlc.id.arc);
   const Arc& arc = step.graph[htlc.id.arc];
@@ -54,7 +79,7 @@ std::optional<Reason> objection(const Step& step, const Htlc& htlc) {
   if (htlc.expiry < step.node.height + margin || htlc.expiry > step.node.height + step.config.max_expiry)
     return Reason::kHeight;
   if (is_too_much_dust(step, htlc.id.arc, htlc.amount)) return Reason::kPolicy;
-  const Msat theirs = arc.capacity - end.balance - end.outgoing.amount - end.incoming.amount;
+  const Msat theirs = peers_balance(step, htlc.id.arc);
   return broken_limit(arc.terms, end.incoming, above_reserve(step.config, theirs), htlc.amount, htlc.upfront);
 }
 
@@ -229,15 +254,11 @@ void fail(const Step& step, HtlcId id, Failure failure) {
 void on_add(const Step& step, ProcessId from, const Add& add) {
   const Htlc& htlc = add.htlc.statement();
   if (add.htlc.signer() != from || !step.graph.joins(htlc.id.arc, from, step.self) || !take_id(step, htlc.id)) return;
-  if (const auto reason = objection(step, htlc)) {
-    if (!add.onward.empty()) step.tally(&NodeRow::failed);
-    return step.context.send(from, Fail{step.context.sign(Release{htlc.id}), {htlc.id.arc, *reason}});
-  }
+  if (const auto reason = objection(step, htlc)) return refuse(step, add, *reason);
   End& end = step.receiving(htlc.id.arc);
   ++end.incoming.count;
   end.incoming.amount += htlc.amount;
-  end.balance += htlc.upfront;
-  if (htlc.upfront > 0) step.node.evidence.prepaid.push_back(add.htlc);
+  take_upfront(step, add.htlc);
   step.node.accepted.emplace(htlc.id, Accepted{add.htlc});
   on_accepted(step, add);
 }

@@ -142,6 +142,9 @@ struct Config {
   ChainTerms chain;
   Msat reserve = 0;  // BOLT 2: no HTLC may take its offerer's balance in the channel below this
   CommitmentTerms commitments;
+  // The experiment's reader sets these where they matter. Traces of release 0.7 have neither.
+  bool duplicates = false;       // a message may arrive twice
+  bool charges_refused = false;  // an offer that the channel refuses still costs its upfront fee
 };
 
 inline ProcessId chain_of(const Config& config) {

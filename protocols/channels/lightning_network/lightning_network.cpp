@@ -28,6 +28,7 @@ Protocol::State Protocol::initial(const Config& config, ProcessId self, const Du
     // A peer sees that the connection is down. Payers elsewhere learn it only from a failure.
     end.is_closed = is_offline(config, self) || is_offline(config, config.channels.head(arc));
   }
+  if (config.duplicates) node.started.emplace();
   if (config.tables) {
     node.row = NodeRow{self, node.ends.size()};
     for (const End& end : node.ends) node.row->deposit += end.balance;
@@ -58,7 +59,9 @@ void Protocol::on_message(const Config& config, State& state, ProcessId from, co
   }
   const Step step{config, std::get<Node>(state), context};
   if (from == chain_of(config)) {
-    if (const auto* block = std::get_if<Block>(&message)) on_block(step, *block);
+    const auto* block = std::get_if<Block>(&message);
+    // A second copy would use up a block of the peers' grace period.
+    if (block != nullptr && !(config.duplicates && block->height == step.node.height)) on_block(step, *block);
     if (const auto* pay = std::get_if<Pay>(&message)) start_payment(step, pay->invoice);
     if (std::holds_alternative<Shutdown>(message)) on_shutdown(step);
   } else {

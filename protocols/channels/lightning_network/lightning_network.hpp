@@ -82,7 +82,8 @@ struct Node {
   Added<PolicyMemory> policy;
   Phase phase = Phase::kOpen;
   Added<NodeRow> row;
-  std::vector<End> ends;  // by Arc::position
+  std::vector<End> ends;                   // by Arc::position
+  Added<std::set<std::uint32_t>> started;  // its payments, if an invoice may arrive again after it was paid
   std::map<HtlcId, Offered> offered;
   std::map<HtlcId, Accepted> accepted;
   std::set<HtlcId> early;  // HTLCs that have overtaken an earlier one

@@ -102,6 +102,7 @@ void learn_from(const Step& step, Payment& payment, const Route& route, Failure 
 
 void start_payment(const Step& step, const Invoice& invoice) {
   if (step.node.jammer || invoice.amount > channels::kMostMsat) return;
+  if (step.node.started && !step.node.started->insert(invoice.number).second) return;
   const auto [entry, is_new] =
       step.node.payments.try_emplace(invoice.number, Payment{invoice, invoice.amount, step.config.max_fee});
   if (!is_new) return;

@@ -34,6 +34,21 @@ void start_node(Step& step) {
       step.context.set_timer(network::HoldOver{id}, hold);
 }
 
+// The chain sees only that answers are missing, and an outage would excuse that. A fault of the node's own must not.
+void note_if_ignored(Step& step, const Block& block) {
+  const bool is_answered = std::ranges::any_of(step.sends, [&](const Send<Protocol>& send) {
+    const auto* submit = std::get_if<Submit>(&send.message);
+    return submit != nullptr && submit->height == block.height && send.to == chain_of(step.config);
+  });
+  std::uint32_t& ignored = step.state.ignored_blocks;
+  if (is_answered) {
+    ignored = 0;
+  } else if (ignored++ == step.config.commitments.offline_blocks) {
+    step.reports.emplace_back(IgnoredBlocks{});
+    step.must_save = true;
+  }
+}
+
 void on_router_timer(const network::Step& router, const Protocol::Timer& timer) {
   if (const auto* over = std::get_if<network::HoldOver>(&timer))
     return fail(router, over->id, {over->id.arc, network::Reason::kHeld});
@@ -77,6 +92,7 @@ void Protocol::on_message(const Config& config, State& state, ProcessId from, co
     on_peer_message(step, from, message);
   } else if (const auto* block = std::get_if<Block>(&message); block != nullptr && from != step.self) {
     on_block(step, *block);
+    note_if_ignored(step, *block);
   } else if (const auto* pay = std::get_if<network::Pay>(&message)) {
     with_router(step, [&](const network::Step& router) { start_payment(router, pay->invoice); });
   }

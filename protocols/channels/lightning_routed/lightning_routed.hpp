@@ -114,6 +114,7 @@ struct Connection {
 struct State {
   Disk disk;
   std::vector<Connection> connections = {};  // by Arc::position
+  std::uint32_t ignored_blocks = 0;          // in a row since it started, of those that reached it
 };
 
 struct Protocol;

@@ -18,11 +18,16 @@ void note(CommittedFunds& monitor, ProcessId who, const DustBurnt& dust) {
   monitor.funds.owed[who] -= dust.is_revoked ? dust.amount : std::min(dust.amount, monitor.max_dust);
 }
 
+void note(CommittedFunds& monitor, ProcessId who, const IgnoredBlocks& /*report*/) {
+  monitor.inexcusable.insert(who);
+}
+
 void note(CommittedFunds& monitor, ProcessId /*who*/, const Reckoning& end) {
   network::RoutedFunds& funds = monitor.funds;
   // If nothing can make an answer late, a correct node is absent only through a fault of its own.
   const ProcessSet excused = funds.payments.is_timely ? ProcessSet() : end.absent;
   excused.for_each([&](ProcessId node) {
+    if (monitor.inexcusable.contains(node)) return;
     monitor.has_absentee = monitor.has_absentee || funds.correct.contains(node);
     funds.correct.erase(node);
     funds.payments.excuse(node);

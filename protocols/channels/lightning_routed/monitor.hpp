@@ -14,6 +14,8 @@ struct DustBurnt {
   Msat amount = 0;
   bool is_revoked = false;  // it was in a commitment that the peer had revoked
 };
+// It got more than offline_blocks blocks in a row and answered none, so no outage explains its absence.
+struct IgnoredBlocks {};
 // By the chain, just before it pays out.
 struct Reckoning {
   ProcessSet absent;  // those who have left more than offline_blocks blocks in a row unanswered
@@ -28,7 +30,7 @@ struct Extended<std::variant<Known...>, More...> {
   using Type = std::variant<Known..., More...>;
 };
 
-using Report = Extended<network::Output, PeerRejected, DustBurnt, Reckoning>::Type;
+using Report = Extended<network::Output, PeerRejected, DustBurnt, Reckoning, IgnoredBlocks>::Type;
 
 // The reports of a process's last step that changed its disk. A crash may have come between the write and these, so
 // the process repeats them when it restarts.
@@ -58,6 +60,7 @@ struct CommittedFunds {
   PerProcess<std::uint64_t> reports;      // that were observed
   std::vector<std::string> reasons = {};  // one, once a correct node has rejected a correct peer
   bool has_absentee = false;              // among the correct nodes
+  ProcessSet inexcusable = {};            // they have ignored blocks that reached them
 
   void observe(ProcessId who, const Output& output);
   PropertySet broken() const { return funds.broken() | PropertySet::of_if(!reasons.empty(), kCooperation); }

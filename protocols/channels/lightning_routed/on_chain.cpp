@@ -138,7 +138,7 @@ void close_books(Step& step, const Block& block) {
 
 void on_block(Step& step, const Block& block) {
   network::Node& router = step.node().router;
-  if (block.height < router.height) return;
+  if (block.height < router.height) return step.sends.push_back({chain_of(step.config), Submit{block.height}});
   const bool is_new = std::exchange(router.height, block.height) < block.height;
   if (block.is_last_call) router.phase = std::max(router.phase, network::Phase::kClosing);
   read_ledgers(step, block);

@@ -42,12 +42,45 @@ class Deadlines(PaymentCase):
             metrics = self.simulate(top, channels=[channel(0, 1), channel(1, 2)], schedule=[payment(0, 2, 99, tick)])
             self.assertEqual((metrics["success"], metrics["attempts"], metrics["forced_closes"]), (1, attempts, 0))
 
+    def test_an_offer_that_the_channel_refuses_costs_its_upfront_fee(self):
+        """With one slot, the next offer may overtake the message that frees it."""
+        top = {"network": {"scheduler": "events", "latency": {"type": "uniform", "min": 1, "max": 40}}}
+        run = {"channels": [channel(0, 1, slots=1), channel(1, 2)], "upfront_percent": 50, "tables": True}
+        run["schedule"] = [payment(0, 2, 9, 10 * at) for at in range(100)]
+        paid = self.simulate(top, **run)["upfront_fee"] * 100
+        nodes = list(csv.DictReader((self.folder / "out/nodes.csv").read_text().splitlines()))
+        self.assertGreater(int(nodes[1]["failed"]), 0)
+        self.assertAlmostEqual(int(nodes[1]["upfront_income"]), paid)
+        self.assertEqual(sum(int(node["balance"]) for node in nodes), 40_000)
+
     def test_a_lost_message_is_a_cause_for_closing(self):
         cut = {"partitions": [{"groups": [[0], [1, 2]], "from_tick": 1, "until_tick": 1000}]}
         run = {"channels": [channel(0, 1), channel(1, 2)], "schedule": [payment(0, 2, 99)]}
         self.assertEqual(self.simulate({"network": {"scheduler": "events"} | cut}, **run)["forced_closes"], 1)
         self.assertNotIn("no_forced_close", [one["property"] for one in self.result["verdicts"]])
         self.assertEqual(self.parley(1, "simulate e.json --set parameters/timely=true")["no_forced_close"], "violated")
+
+    def test_so_are_changing_links_queues_and_slow_work(self):
+        run = {"channels": [channel(0, 1), channel(1, 2)], "schedule": [payment(0, 2, 99)] * 3, "block_ticks": 100}
+        network = {"scheduler": "events", "latency": 3, "synchrony": {"delta": 40}}
+        changes = [{"at_tick": 8, "remove": [[0, 1]]}, {"at_tick": 3000, "add": [[0, 1]]}]
+        for top in (
+            {"network": network | {"link_changes": changes}},
+            {"network": network | {"bandwidth": {"messages": 1, "ticks": 2, "queue": 1}}},
+            {"network": network, "crypto": {"sign": 80, "verify": 80}},
+        ):
+            self.experiment(top, **run, patience_ticks=300, final_expiry=6, claim_deadline=4)
+            self.assertNotIn("no_forced_close", self.parley((0, 1, 3), "simulate e.json"), top)  # a claim may be lost
+            self.assertGreater(self.result["metrics"]["forced_closes"], 0, top)
+
+    def test_an_invoice_that_arrives_twice_is_paid_once(self):
+        latency = {"type": "exponential", "mean": 10}
+        network = {"scheduler": "events", "latency": latency, "duplication": 0.5}
+        for protocol in ("lightning_network", "lightning_routed"):
+            top = {"protocol": protocol, "network": network, "runs": 10}
+            metrics = self.simulate(top, channels=[channel(0, 1)], schedule=[payment(0, 1, 99)] * 10)
+            self.assertEqual((metrics["success"], metrics["operations"]), (1, 100))
+            self.parley(0, "replay out/simulate.trace.jsonl --out again")
 
     def test_a_channel_that_both_ends_close_counts_once(self):
         cut = {"partitions": [{"groups": [[0], [1]], "from_tick": 1, "until_tick": 1000}]}
@@ -62,6 +95,7 @@ class Deadlines(PaymentCase):
             ({"faults": {"crashes": [{"process": 1, "at_tick": 5, "restart_at_tick": 9}]}}, "/faults/crashes/0"),
             ({"attack": {"crashes": 1}}, "/attack/crashes"),
             ({"explore": {"crashes": 1, "restarts": 1}}, "/explore/restarts"),
+            ({"deploy": {"kills": [{"on_output": "Forwarded", "restart_after_ms": 9}]}}, "/deploy/kills/0"),
         ):
             self.experiment({"t": 1} | top, channels=[channel(0, 1)])
             self.parley(2, "simulate e.json", f"{place}: expected no restart")
