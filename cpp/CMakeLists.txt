@@ -16,10 +16,16 @@ function(parley_fill_variables target)
   endif()
 endfunction()
 
+# With DWARF 5, addr2line 2.40 puts the lines of a header's functions into the file that includes it.
+function(parley_keep_lines target)
+  target_compile_options(${target} PRIVATE -gdwarf-4 -g1)
+endfunction()
+
 # parley_instrument(TARGET...): the code under test, which gets coverage and keeps its assertions. Link it statically.
 function(parley_instrument)
   foreach(target ${ARGN})
-    target_compile_options(${target} PRIVATE -g1 -UNDEBUG -fsanitize-coverage=trace-pc)
+    target_compile_options(${target} PRIVATE -UNDEBUG -fsanitize-coverage=trace-pc)
+    parley_keep_lines(${target})
     parley_fill_variables(${target})
   endforeach()
 endfunction()
@@ -29,7 +35,8 @@ function(parley_adapter name)
   add_executable(${name} ${ARGN})
   file(APPEND ${CMAKE_BINARY_DIR}/adapters.txt "${name}\n")
   set_target_properties(${name} PROPERTIES ENABLE_EXPORTS ON RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/adapters)
-  target_compile_options(${name} PRIVATE -g1 -UNDEBUG) # as for the library, whose headers may depend on it
+  target_compile_options(${name} PRIVATE -UNDEBUG) # as for the library, whose headers may depend on it
+  parley_keep_lines(${name})
   parley_fill_variables(${name})
   target_link_libraries(${name} PRIVATE parley_kit)
   add_custom_command(TARGET ${name} POST_BUILD COMMAND ${name} --write-lines VERBATIM)

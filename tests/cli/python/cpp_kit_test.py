@@ -162,6 +162,10 @@ class Cpp(PlantedKinds, Case):
         texts = ("AddressSanitizer: heap-buffer-overflow", place_of("library.c", "out of bounds"))
         self.finds("handlers_return", "overflows", *texts, program="sanitized")
 
+    def test_a_line_of_a_header_is_in_that_header(self):
+        self.run_kind(1, "null_in_header", place_of("shelf.hpp", "null in a header"), program="machine")
+        self.assertNotIn("No line coverage", self.said)
+
     @unittest.skipUnless(shutil.which("gdb"), "needs gdb")
     def test_a_finding_replays_under_gdb(self):
         self.run_kind(1, "null")

@@ -19,4 +19,6 @@ target_link_options(sanitized PRIVATE -fsanitize=address)
 
 parley_adapter(files files.cc)
 parley_adapter(machine machine.cc)
-target_link_libraries(machine PRIVATE probe_library)
+add_library(shelf STATIC shelf.cc)
+parley_instrument(shelf)
+target_link_libraries(machine PRIVATE probe_library shelf)

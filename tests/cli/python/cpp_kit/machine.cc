@@ -11,6 +11,7 @@
 
 extern "C" void spin_until(const int* flag);
 extern "C" int count_calls();
+extern "C" int read_shelf(const int* values);
 
 namespace {
 
@@ -102,6 +103,7 @@ struct Node {
       std::unique_lock lock(mutex);
       own.wait(lock);
     }
+    if (is("null_in_header")) decide(static_cast<u64>(read_shelf(nullptr)));
     if (is("share")) decide(0);
     draw();
   }
