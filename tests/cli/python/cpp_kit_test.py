@@ -67,7 +67,9 @@ class Cpp(PlantedKinds, Case):
         self.run_kind(0, "c11_primitives", program="machine")
 
     def test_a_thread_that_a_long_handler_wakes_can_be_held(self):
-        self.finds("handlers_return", "woken_late", "changed meanwhile", program="machine")
+        # Two lucky holds in a row also show it, but only after about 1,500 runs.
+        self.run_kind(1, "woken_late", "changed meanwhile", program="machine", verb="attack --budget 400")
+        self.run_kind(0, "woken_late", fixed=True, program="machine", verb="attack --budget 400")
 
     def test_a_thread_may_spin_until_a_later_step(self):
         for kind in ("spins", "spins_with_lock", "spins_on_clock", "view_spins"):
