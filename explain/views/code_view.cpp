@@ -1,10 +1,15 @@
 #include "explain/views/code_view.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "support/counted.hpp"
+
 namespace parley::cli {
 namespace {
+
+constexpr std::size_t kMaxItems = 16;  // lines under one label of a step
 
 std::string quoted_line(const explain::CodeReport& code, const explain::Suspect& suspect) {
   const explain::SourceFunction& function = code.functions[suspect.function];
@@ -33,12 +38,11 @@ std::string line_ranges(const std::set<std::uint32_t>& lines) {
   return text.substr(1);
 }
 
-std::vector<std::string> path_lines(const explain::CodeReport& code, std::size_t step) {
+std::vector<std::string> path_lines(const explain::CodeReport& code, const explain::CodePath& path) {
   constexpr std::size_t kColumns = 90;
-  if (step >= code.path_of.size()) return {};
   std::vector<std::string> lines;
   std::string_view file;
-  for (const auto& [index, ran] : code.paths[code.path_of[step]]) {
+  for (const auto& [index, ran] : path) {
     const explain::SourceFunction& function = code.functions[index];
     const std::string item = line_ranges(ran) + " " + function.name;
     if (std::exchange(file, function.file) != function.file || lines.back().size() + item.size() > kColumns) {
@@ -50,15 +54,51 @@ std::vector<std::string> path_lines(const explain::CodeReport& code, std::size_t
   return lines;
 }
 
+// The step's functions: its suspects first, and then those whose lines the other steps run least.
+std::vector<std::size_t> most_telling_first(const explain::CodeReport& code, std::size_t step) {
+  const explain::CodePath& path = code.paths[code.path_of[step]];
+  std::map<std::size_t, double> weights;
+  for (const auto& [function, ran] : path) {
+    std::map<std::uint32_t, std::size_t> paths_with;
+    for (const explain::CodePath& other : code.paths)
+      if (const auto found = other.find(function); found != other.end())
+        for (const std::uint32_t line : found->second) ++paths_with[line];
+    for (const std::uint32_t line : ran) weights[function] += 1.0 / static_cast<double>(paths_with[line]);
+  }
+  std::vector<std::size_t> functions;
+  for (const auto& [function, ran] : path) functions.push_back(function);
+  std::ranges::stable_sort(functions, std::greater{}, [&](std::size_t function) {
+    const auto is_here = [&](const explain::Suspect& one) { return one.function == function && one.step == step; };
+    return std::pair(std::ranges::any_of(code.suspects, is_here), weights[function]);
+  });
+  return functions;
+}
+
+// A step of a library runs a hundred functions, and most are accessors.
+std::vector<std::string> lines_that_ran(const explain::CodeReport& code, std::size_t step) {
+  if (step >= code.path_of.size()) return {};
+  const explain::CodePath& path = code.paths[code.path_of[step]];
+  if (std::vector<std::string> all = path_lines(code, path); all.size() <= kMaxItems) return all;
+  explain::CodePath kept;
+  std::vector<std::string> lines;
+  for (const std::size_t function : most_telling_first(code, step)) {
+    kept.emplace(function, path.at(function));
+    std::vector<std::string> longer = path_lines(code, kept);
+    if (longer.size() >= kMaxItems) break;
+    lines = std::move(longer);
+  }
+  lines.push_back("and " + counted(path.size() - kept.size() + 1, "more function"));
+  return lines;
+}
+
 void add_shown_step(const explain::CodeReport& code, const explain::ShownStep& shown, std::vector<std::string>& lines) {
-  constexpr std::size_t kMaxItems = 16;
   const auto add = [&](std::string_view label, const std::vector<std::string>& items) {
     for (std::size_t at = 0; at < items.size() && at < kMaxItems; ++at)
       lines.push_back(fmt::format("{:16}{:8}{}", "", at == 0 ? label : "", items[at]));
     if (items.size() > kMaxItems) lines.push_back(fmt::format("{:24}and {} more", "", items.size() - kMaxItems));
   };
   lines.push_back(fmt::format("    {:<10}{}", fmt::format("step {} ", shown.step), shown.event));
-  add("runs", path_lines(code, shown.step));
+  add("runs", lines_that_ran(code, shown.step));
   if (const auto logged = code.logs.find(shown.step); logged != code.logs.end()) add("logs", logged->second);
   std::vector<std::string> changes(shown.changes.size());
   std::ranges::transform(shown.changes, changes.begin(), [](const auto& change) { return explain::to_line(change); });
