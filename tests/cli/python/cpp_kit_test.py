@@ -36,8 +36,8 @@ class Cpp(PlantedKinds, Case):
         return self.programs / program
 
     def test_threads_take_any_order(self):
-        held = "held at " + place_of("probe.cc", "held here")
-        self.finds("agreement", "check_then_vote", held, n=3, properties=["agreement"])
+        switch = " at " + place_of("probe.cc", "held here")  # a yield there shows it too
+        self.finds("agreement", "check_then_vote", switch, n=3, properties=["agreement"])
         self.finds("handlers_return", "lock_order", "a deadlock")
 
     def test_a_stall_names_its_blocked_thread(self):
@@ -49,7 +49,7 @@ class Cpp(PlantedKinds, Case):
 
     def test_every_wait_takes_its_time(self):
         self.assertIn("value: 11111}", self.simulated("clocks"))
-        self.run_kind(0, "clocks")
+        self.run_kind(0, "clocks", attack={"crashes": 0})  # a restarted node would output a second duration
 
     def test_every_primitive_works_in_every_schedule(self):
         self.assertIn("value: 1324}", self.simulated("primitives"))  # with a thread that spins
@@ -68,7 +68,8 @@ class Cpp(PlantedKinds, Case):
 
     def test_a_thread_that_a_long_handler_wakes_can_be_held(self):
         # Two lucky holds in a row also show it, but only after about 1,500 runs.
-        self.run_kind(1, "woken_late", "changed meanwhile", program="machine", verb="attack --budget 400")
+        held = "held at " + place_of("machine.cc", "held here")
+        self.run_kind(1, "woken_late", "changed meanwhile", held, program="machine", verb="attack --budget 400")
         self.run_kind(0, "woken_late", fixed=True, program="machine", verb="attack --budget 400")
 
     def test_a_thread_may_spin_until_a_later_step(self):

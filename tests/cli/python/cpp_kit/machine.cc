@@ -131,7 +131,7 @@ struct Node {
     std::unique_lock lock(mutex);
     has_work.wait(lock, [this] { return taken > 0; });
     const int seen = taken;
-    if (!config.fixed) lock.unlock(), lock.lock();
+    if (!config.fixed) lock.unlock(), lock.lock();  // held here
     if (taken != seen) kit::fail("changed meanwhile");
     decide(0);
   }

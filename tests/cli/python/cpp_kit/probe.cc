@@ -145,7 +145,7 @@ struct Node {
       if (has_voted) return;
       if (!config.fixed && loop != nullptr) lock.unlock(), lock.lock();  // held here
       has_voted = true;
-      if (config.fixed) kit::persist(Durable{true});
+      if (config.fixed || !is("forgets_vote")) kit::persist(Durable{true});
       kit::send(from, Grant{});
     };
     if (is("check_then_vote")) boost::asio::post(loop->io, vote);
