@@ -36,8 +36,8 @@ class Cpp(PlantedKinds, Case):
         return self.programs / program
 
     def test_threads_take_any_order(self):
-        held = "held at " + place_of("probe.cc", "held here")
-        self.finds("agreement", "check_then_vote", held, n=3, properties=["agreement"])
+        switch = " at " + place_of("probe.cc", "held here")  # a yield there shows it too
+        self.finds("agreement", "check_then_vote", switch, n=3, properties=["agreement"])
         self.finds("handlers_return", "lock_order", "a deadlock")
 
     def test_a_stall_names_its_blocked_thread(self):
@@ -49,7 +49,7 @@ class Cpp(PlantedKinds, Case):
 
     def test_every_wait_takes_its_time(self):
         self.assertIn("value: 11111}", self.simulated("clocks"))
-        self.run_kind(0, "clocks")
+        self.run_kind(0, "clocks", attack={"crashes": 0})  # a restarted node would output a second duration
 
     def test_every_primitive_works_in_every_schedule(self):
         self.assertIn("value: 1324}", self.simulated("primitives"))  # with a thread that spins
@@ -67,7 +67,10 @@ class Cpp(PlantedKinds, Case):
         self.run_kind(0, "c11_primitives", program="machine")
 
     def test_a_thread_that_a_long_handler_wakes_can_be_held(self):
-        self.finds("handlers_return", "woken_late", "changed meanwhile", program="machine")
+        # Two lucky holds in a row also show it, but only after about 1,500 runs.
+        held = "held at " + place_of("machine.cc", "held here")
+        self.run_kind(1, "woken_late", "changed meanwhile", held, program="machine", verb="attack --budget 400")
+        self.run_kind(0, "woken_late", fixed=True, program="machine", verb="attack --budget 400")
 
     def test_a_thread_may_spin_until_a_later_step(self):
         for kind in ("spins", "spins_with_lock", "spins_on_clock", "view_spins"):
@@ -161,6 +164,10 @@ class Cpp(PlantedKinds, Case):
         self.finds("handlers_return", "recurses", "Segmentation fault")
         texts = ("AddressSanitizer: heap-buffer-overflow", place_of("library.c", "out of bounds"))
         self.finds("handlers_return", "overflows", *texts, program="sanitized")
+
+    def test_a_line_of_a_header_is_in_that_header(self):
+        self.run_kind(1, "null_in_header", place_of("shelf.hpp", "null in a header"), program="machine")
+        self.assertNotIn("No line coverage", self.said)
 
     @unittest.skipUnless(shutil.which("gdb"), "needs gdb")
     def test_a_finding_replays_under_gdb(self):
