@@ -207,6 +207,8 @@ cli::VerbResult result_of(const Route& route, const Plan& plan, const Journal& j
     result.verdicts.push_back(unknown_verdict("runs_complete", VerdictReason::kCutShort,
                                               runs == 0 ? "stopped before the first run ended" : "stopped early"));
   add_groups(plan, journal, result);
+  if (route.is_search && plan.keeps_going && journal.batches > 1 && !journal.lines.empty())
+    result.lines.emplace_back("the search began again after each finding; what follows is from its longest part");
   result.lines.insert(result.lines.end(), journal.lines.begin(), journal.lines.end());
 
   world::Scope own;
