@@ -75,7 +75,8 @@ class Exchange final : public Scout {
 // How each comparison of the code can end. It goes on first where one got further, since it may not see every state.
 class Outcomes final : public Scout, Observer {
  public:
-  Outcomes(const Code& code, const Integers& listed) : code_(code) {
+  // The `trial` integers are among those listed, and are not taken for counts.
+  Outcomes(const Code& code, const Integers& listed, Integers trial = {}) : code_(code), trial_(std::move(trial)) {
     machines_.emplace_back(code, Coverage{{listed.begin(), listed.end()}}, static_cast<Observer*>(this));
     run();
   }
@@ -83,32 +84,89 @@ class Outcomes final : public Scout, Observer {
   std::optional<Advance> advance_on(const Outcomes& fewer) const {
     if (!std::ranges::includes(fewer.met_by_counts_, met_by_counts_))
       return Advance{code_.places->of_word("Message"), true};
+    std::optional<Advance> found;
+    for (const auto& [bound, now] : bounds_) {
+      const auto known = fewer.bounds_.find(bound);
+      if (known == fewer.bounds_.end()) continue;
+      const Site& before = known->second;
+      // A count has had several values on one side of its bound, unlike a flag in a container.
+      const bool passes = before.signs.size() == 2 && before.distance == 0 && now.signs.size() == 3;
+      const bool nears = before.signs.size() == 1 && before.farthest > before.distance && now.is_nearer_than(before);
+      if (!passes && !nears) continue;
+      if (auto line = code_.places->of_comparison(now.stack)) found = {*line, now.is_endless_after(before)};
+      if (found && found->is_endless) return found;
+    }
     for (const auto& [site, now] : sites_) {
       const auto known = fewer.sites_.find(site);
       const Site before = known == fewer.sites_.end() ? Site() : known->second;
-      const bool comes_nearer =
-          now.signs.size() == 1 && now.distance < before.distance && before.distance < kOutOfReach;
+      const bool comes_nearer = now.signs.size() == 1 && now.is_nearer_than(before);
       if (!comes_nearer && std::ranges::includes(before.signs, now.signs)) continue;
       if (auto line = code_.places->of_stack({&site, 1}))
-        return Advance{*line, comes_nearer && now.distance / (before.distance - now.distance) >= kMostWithFurther};
+        return Advance{*line, comes_nearer && now.is_endless_after(before)};
     }
-    return std::nullopt;
+    return found;
+  }
+
+  // Whether the code's own comparison gets a new number that does not come nearer, as that of `size % 9 == 0` does.
+  bool counts_beyond(const Outcomes& fewer) const {
+    return std::ranges::any_of(bounds_, [&](const auto& entry) {
+      const auto& [bound, now] = entry;
+      const auto known = fewer.bounds_.find(bound);
+      if (known == fewer.bounds_.end() || now.distance == 0 || now.farthest <= known->second.farthest) return false;
+      return std::get<0>(bound) == nullptr || code_.places->of_stack({&std::get<0>(bound), 1});
+    });
   }
 
  private:
   struct Site {
     std::set<int> signs;  // of the difference of its operands
     std::uint64_t distance = std::numeric_limits<std::uint64_t>::max();
+    std::uint64_t farthest = 0;
+    std::vector<void*> stack;  // of a Bound, at which it last got further
+
+    // Returns whether it has got further.
+    bool add(std::uint64_t left, std::uint64_t right) {
+      const std::uint64_t apart = std::max(left, right) - std::min(left, right);
+      const bool is_further = signs.insert(left < right ? -1 : left > right ? 1 : 0).second || apart < distance;
+      distance = std::min(distance, apart);
+      farthest = std::max(farthest, apart);
+      return is_further;
+    }
+    bool is_nearer_than(const Site& before) const {
+      return distance < before.distance && before.distance < kOutOfReach;
+    }
+    bool is_endless_after(const Site& before) const {
+      return is_nearer_than(before) && distance / (before.distance - distance) >= kMostWithFurther;
+    }
   };
+  // A site, whether its left operand is meant, and that operand. One site may serve many, as that of std::min does.
+  using Bound = std::tuple<void*, bool, std::uint64_t>;
+
+  // Or one of them with a small constant added.
+  bool is_on_trial(std::uint64_t operand, unsigned bytes) const {
+    const std::uint64_t mask = ~std::uint64_t{0} >> (64 - 8 * bytes);
+    return std::ranges::any_of(trial_, [&](std::int64_t integer) {
+      const auto bits = static_cast<std::uint64_t>(integer);
+      const std::uint64_t margin = bits < Gap::kStride ? 0 : Gap::kStride / 4;
+      return ((operand - bits + margin) & mask) <= 2 * margin;
+    });
+  }
 
   void see(const Operands& operands) override {
     const auto& [left, right, bytes, address] = operands;
-    if (bytes == 0) is_promising_ |= met_by_counts_.insert(left).second;
-    if (address == nullptr) return;
-    Site& site = sites_[address];
-    const std::uint64_t distance = std::max(left, right) - std::min(left, right);
-    is_promising_ |= site.signs.insert(left < right ? -1 : left > right ? 1 : 0).second || distance < site.distance;
-    site.distance = std::min(site.distance, distance);
+    if (bytes == 0) {
+      is_promising_ |= met_by_counts_.insert(left).second;
+      return;
+    }
+    if (address != nullptr) is_promising_ |= sites_[address].add(left, right);
+    for (const bool is_left : {false, true}) {
+      if (is_on_trial(is_left ? right : left, bytes)) continue;
+      Site& site = bounds_[{address, is_left, is_left ? left : right}];
+      if (!site.add(left, right)) continue;
+      is_promising_ = true;
+      site.stack = present_stack();
+      if (address != nullptr) site.stack.erase(site.stack.begin(), std::ranges::find(site.stack, address));
+    }
   }
   bool is_over() const override { return false; }
   std::vector<Path> paths_from(const State& state, const std::vector<Input>& inputs) override {
@@ -116,18 +174,30 @@ class Outcomes final : public Scout, Observer {
   }
 
   const Code& code_;
+  Integers trial_;
   std::map<void*, Site> sites_;
+  std::map<Bound, Site> bounds_;
   std::set<std::uint64_t> met_by_counts_;
 };
+
+// They lie far from the start, so that they are not taken for counts, and apart, so that a comparison of two of them
+// does not seem to come nearer.
+Integers far_ones(const Gap& gap, std::uint64_t count) {
+  Integers found;
+  for (std::uint64_t index = 0; index < std::min(count, gap.span() + 1); ++index)
+    found.insert(gap.at(gap.span() > count * Gap::kStride ? (index + 1) * Gap::kStride - 1 : gap.span() - index));
+  return found;
+}
 
 class Chooser {
  public:
   Chooser(const Code& code, Integers listed) : code_(code), listed_(std::move(listed)) {}
 
-  void add_second(const Gap& gap) {
+  // Unless the code treats a listed integer exactly like it.
+  void add_one(const Gap& gap) {
     if (!has_more(gap)) return;
     const auto serves = [&](std::int64_t one) {
-      return !gap.contains(one) && Exchange(code_, listed_, one, gap.at(1)).is_alike();
+      return !gap.contains(one) && Exchange(code_, listed_, one, gap.at(taken(gap))).is_alike();
     };
     if (std::ranges::none_of(listed_, serves)) add_next(gap, code_.places->of_word("Message"));
   }
@@ -152,7 +222,7 @@ class Chooser {
       // The renaming drops runs, so it must be seen to hold in every state.
       if (!exchange.is_whole() || code_.facts->is_uniform) break;
       // Otherwise the last of the other pair stands for this gap too.
-      if (paired_.insert(first).second) twins_.push_back({last, exchange.outputs_led_by(last)});
+      if (paired_.insert(first).second) twins_.push_back({first, last, exchange.outputs_led_by(last)});
       paired_.insert(last);
     }
     may_need_more_ = may_need_more_ || !paired_.contains(last);
@@ -161,9 +231,7 @@ class Chooser {
   Coverage coverage() && { return {{listed_.begin(), listed_.end()}, std::move(twins_), may_need_more_}; }
 
  private:
-  std::uint64_t taken(const Gap& gap) const {
-    return static_cast<std::uint64_t>(std::distance(listed_.lower_bound(gap.low), listed_.upper_bound(gap.high)));
-  }
+  std::uint64_t taken(const Gap& gap) const { return gap.members_in(listed_); }
   bool has_more(const Gap& gap) const { return taken(gap) <= gap.span(); }
 
   void add_next(const Gap& gap, const SourceLine& line) {
@@ -174,14 +242,12 @@ class Chooser {
 
   std::optional<Advance> advance_with_more(const Gap& gap) {
     for (const std::uint64_t further : {std::uint64_t{1}, kBoldTrial}) try {
-        // They lie far apart, so that a comparison of two of them does not seem to come nearer.
-        const std::uint64_t stride = gap.span() > further * Gap::kStride + kMostWithFurther ? Gap::kStride : 1;
+        const Integers trial = far_ones(gap.after(taken(gap)), further);
         Integers more = listed_;
-        for (std::uint64_t count = 1; count <= further; ++count)
-          more.insert(gap.at(std::min(taken(gap) - 1 + count * stride, gap.span())));
-        const Outcomes outcomes(code_, more);
+        more.insert(trial.begin(), trial.end());
+        const Outcomes outcomes(code_, more, trial);
         if (auto advance = outcomes.advance_on(*outcomes_)) return advance;
-        may_need_more_ = may_need_more_ || (further == 1 && !outcomes.is_whole());
+        may_need_more_ = may_need_more_ || (further == 1 && !outcomes.is_whole()) || outcomes.counts_beyond(*outcomes_);
         if (outcomes.paths_seen() > kFewPaths) break;
       } catch (const NotDerivable&) {  // so many integers make too many messages or paths
         may_need_more_ = may_need_more_ || further == 1;
@@ -200,11 +266,13 @@ class Chooser {
 
 }  // namespace
 
-Coverage with_further_integers(const Code& code, Integers listed, const std::vector<Gap>& gaps) {
+Coverage with_further_integers(const Code& code, Integers listed, const OpenGaps& gaps) {
   Chooser chooser(code, std::move(listed));
-  for (const Gap& gap : gaps) chooser.add_second(gap);
-  for (const Gap& gap : gaps) chooser.add_those_told_apart(gap);
-  for (const Gap& gap : gaps) chooser.find_twins(gap);
+  if (gaps.negative) chooser.add_one(*gaps.negative);
+  for (const Gap& gap : gaps.compared) chooser.add_one(gap);
+  for (const Gap& gap : gaps.compared) chooser.add_those_told_apart(gap);
+  for (const Gap& gap : gaps.indexes) chooser.add_those_told_apart(gap);
+  for (const Gap& gap : gaps.compared) chooser.find_twins(gap);
   return std::move(chooser).coverage();
 }
 

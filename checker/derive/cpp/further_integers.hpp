@@ -10,7 +10,14 @@
 
 namespace parley::derive::cpp {
 
-// `listed` has the first integer of each gap. Throws NotDerivable.
-Coverage with_further_integers(const Code& code, Integers listed, const std::vector<Gap>& gaps);
+struct OpenGaps {
+  std::vector<Gap> compared;  // with each other. The first integer of each is listed
+  std::vector<Gap> indexes;   // an array may tell their integers apart with no comparison, so step 2 applies
+  // No integer of it is listed, and the small ones may not stand for it: as an index, it lies above all bounds.
+  std::optional<Gap> negative;
+};
+
+// Throws NotDerivable.
+Coverage with_further_integers(const Code& code, Integers listed, const OpenGaps& gaps);
 
 }  // namespace parley::derive::cpp

@@ -16,13 +16,28 @@ constexpr const char* kClaimAdvice =
 constexpr const char* kComputedAdvice =
     "an integer from a message is computed with; first test that it is one of a few, or use an enumeration";
 
+// A gap of fewer integers below a bound of the code may index a table or a mask, which no comparison shows.
+constexpr std::uint64_t kLongestTable = 1024;
+// For all integers of such a gap together. These take about a second.
+constexpr std::size_t kMostPathsForTable = 150'000;
+
 std::uint64_t bits_of(std::int64_t integer) {
   return static_cast<std::uint64_t>(integer);
 }
 
-std::vector<std::int64_t> samples_of(const Gap& gap) {
+std::vector<std::int64_t> samples_of(const Gap& gap, const Integers& others, const std::set<Gap>& ranges) {
+  constexpr std::int64_t kLargest = std::numeric_limits<std::int64_t>::max();
   std::vector found{gap.at(0), gap.at(gap.span() > Gap::kStride ? Gap::kStride : 1), gap.at(gap.span())};
+  // The upper half of an unsigned field of 64 bits has the bits of negative integers. Sums overflow only there.
+  const std::int64_t least = others.empty() ? 0 : std::min<std::int64_t>(*others.begin(), 0);
+  if (gap.high == kLargest && ranges.begin()->low == 0 && least > -kLargest) found.back() = least - 1;
   found.resize(std::min<std::uint64_t>(found.size(), gap.span() + 1));
+  return found;
+}
+
+std::vector<std::int64_t> members_of(const Gap& gap) {
+  std::vector<std::int64_t> found;
+  for (std::uint64_t offset = 0; offset <= gap.span(); ++offset) found.push_back(gap.at(offset));
   return found;
 }
 
@@ -57,8 +72,9 @@ std::vector<Gap> gaps_between(const Integers& listed, const std::set<Gap>& range
 
 struct Lessons {
   Integers listed;
-  Integers met = {};            // those of them with which an unlisted integer is compared
-  std::set<Gap> compared = {};  // whose integers are compared with each other
+  Integers met = {};                           // those of them with which an unlisted integer is compared
+  std::set<Gap> compared = {};                 // whose integers are compared with each other
+  std::map<Gap, std::set<void*>> tested = {};  // the sites at which they are compared with anything
 };
 
 // One of each gap beside an integer that was met, unless a listed one that was not met stands for it.
@@ -83,8 +99,8 @@ Integers with_neighbours(const Lessons& lessons, const std::set<Gap>& ranges) {
 class GapSearch final : public Scout, public Observer {
  public:
   // Messages hold the `others` too.
-  GapSearch(const Code& code, Gap gap, const Integers& others, Lessons& lessons)
-      : code_(code), gap_(gap), others_(others), lessons_(lessons) {
+  GapSearch(const Code& code, Gap gap, std::vector<std::int64_t> samples, const Integers& others, Lessons& lessons)
+      : code_(code), gap_(gap), others_(others), lessons_(lessons), samples_(std::move(samples)) {
     for (const std::int64_t sample : samples_) {
       std::vector integers(others.begin(), others.end());
       integers.push_back(sample);
@@ -106,6 +122,7 @@ class GapSearch final : public Scout, public Observer {
     };
     if (!is_followed(first.left, operands.left) || !is_followed(first.right, operands.right))
       return differ(kComputedAdvice);
+    lessons_.tested[gap_].insert(operands.site);
     if (first.left != operands.left && first.right != operands.right) lessons_.compared.insert(gap_);
     if (first.left == operands.left) meet(first.right, first.left, mask);
     if (first.right == operands.right) meet(first.left, first.right, mask);
@@ -135,7 +152,8 @@ class GapSearch final : public Scout, public Observer {
     for (const std::int64_t one : lessons_.listed)
       if (((bits_of(one) - zero - other) & mask) == 0) lessons_.met.insert(one);
     if (const auto integer = integer_with(zero + other, mask)) list_as_met(*integer);
-    if (const auto integer = integer_with(zero, mask); integer && gap_.contains(*integer)) wrap_ = integer;
+    const auto wrap = integer_with(zero, mask);
+    if (wrap && (gap_.contains(*wrap) || (*wrap <= samples_[turn_] && samples_[turn_] < 0))) wrap_ = wrap;
   }
 
   void divide_gap_or_give_up() {
@@ -182,7 +200,7 @@ class GapSearch final : public Scout, public Observer {
   const Integers& others_;
   Lessons& lessons_;
   std::size_t listed_before_ = lessons_.listed.size();
-  std::vector<std::int64_t> samples_ = samples_of(gap_);  // each has a machine
+  std::vector<std::int64_t> samples_;  // each has a machine
 
   std::size_t turn_ = 0;         // the machine that runs
   std::vector<Operands> first_;  // of the first one's comparisons
@@ -192,6 +210,110 @@ class GapSearch final : public Scout, public Observer {
   std::optional<std::int64_t> wrap_;
 };
 
+class Lister {
+ public:
+  Lister(const Code& code, std::set<Gap> ranges, Integers given)
+      : code_(code), ranges_(std::move(ranges)), lessons_{std::move(given)} {}
+
+  Coverage run() {
+    for (;;) {
+      while (search_next_gap()) {
+      }
+      const Integers all = with_neighbours(lessons_, ranges_);
+      const std::vector<Gap> gaps = gaps_between(lessons_.listed, ranges_);
+      Coverage coverage = with_further_integers(code_, all, open_ones(gaps, all));
+      const std::size_t listed = lessons_.listed.size();
+      for (const Gap& gap : gaps)
+        if (lessons_.listed.size() == listed && !confirm(gap, all, coverage)) coverage.may_need_more = true;
+      if (lessons_.listed.size() == listed) return coverage;
+    }
+  }
+
+ private:
+  struct Extent {
+    bool is_whole = true;
+    std::size_t paths = 0;
+  };
+
+  static Integers without(const Gap& gap, Integers integers) {
+    std::erase_if(integers, [&](std::int64_t one) { return gap.contains(one); });
+    return integers;
+  }
+
+  Extent search(const Gap& gap, std::vector<std::int64_t> samples, const Integers& others) {
+    GapSearch search(code_, gap, std::move(samples), others, lessons_);
+    search.run();
+    return {search.is_whole(), search.paths_seen()};
+  }
+
+  Extent search_once(const Gap& gap, const Integers& others) {
+    const auto [entry, is_new] = searched_.try_emplace({gap, others});
+    if (is_new && gap.span() > 0) entry->second = search(gap, samples_of(gap, others, ranges_), others);
+    return entry->second;
+  }
+
+  // False if none is left.
+  bool search_next_gap() {
+    const Integers all = with_neighbours(lessons_, ranges_);
+    if (all.size() > kMostIntegers)
+      throw code_.places->obstacle_at(
+          code_.places->of_word("Message"),
+          fmt::format("the code tells more than {} integers in messages apart, among them {}; use enumerations, and "
+                      "limit rounds and views with within_bounds",
+                      kMostIntegers, fmt::join(lessons_.listed, ", ")));
+    for (const Gap& gap : gaps_between(lessons_.listed, ranges_)) {
+      const Integers others = without(gap, all);
+      if ((gap.span() == 0 && all.contains(gap.low)) || searched_.contains({gap, others})) continue;
+      if (gap.span() == 0) lessons_.listed.insert(gap.low);
+      search_once(gap, others);
+      return true;
+    }
+    return false;
+  }
+
+  bool may_be_index(const Gap& gap) const {
+    return gap.low >= 0 && gap.span() < kLongestTable && gap.high < std::numeric_limits<std::int64_t>::max() &&
+           lessons_.met.contains(gap.high + 1);
+  }
+
+  OpenGaps open_ones(const std::vector<Gap>& gaps, const Integers& all) const {
+    OpenGaps open;
+    for (const Gap& gap : gaps) {
+      const bool has_member = all.contains(gap.at(0));
+      if (gap.high == -1 && !has_member && lessons_.tested.contains(gap)) open.negative = gap;
+      if (has_member && lessons_.compared.contains(gap)) {
+        open.compared.push_back(gap);
+      } else if (may_be_index(gap)) {
+        open.indexes.push_back(gap);
+      }
+    }
+    return open;
+  }
+
+  // Whether all that the coverage leaves of the gap was seen to be treated alike, unless this lists an integer.
+  // The further integers may lead to code that the `first` ones did not reach.
+  bool confirm(const Gap& gap, const Integers& first, const Coverage& coverage) {
+    const Integers covered(coverage.integers.begin(), coverage.integers.end());
+    const std::uint64_t members = gap.members_in(covered);
+    if (members > gap.span()) return true;
+    const Gap rest = members == 0 ? gap : gap.after(members - 1);
+    const Integers others = without(rest, members == 0 ? first : covered);
+    const std::size_t listed = lessons_.listed.size();
+    const Extent extent = search_once(rest, others);
+    if (!may_be_index(gap) || rest.span() < 3 || lessons_.listed.size() > listed) return extent.is_whole;
+    if (extent.paths * rest.span() <= kMostPathsForTable) return search(rest, members_of(rest), others).is_whole;
+    // A constant that the code only tests for, such as the sender's value, is no bound: both sides get the same tests.
+    const std::vector<Gap> gaps = gaps_between(lessons_.listed, ranges_);
+    const auto above = std::ranges::upper_bound(gaps, gap);
+    return extent.is_whole && above != gaps.end() && lessons_.tested[gap] == lessons_.tested[*above];
+  }
+
+  const Code& code_;
+  std::set<Gap> ranges_;
+  Lessons lessons_;
+  std::map<std::pair<Gap, Integers>, Extent> searched_;  // by the other integers in messages
+};
+
 }  // namespace
 
 Coverage integers_to_cover(const Code& code, std::set<std::int64_t> given) {
@@ -199,31 +321,7 @@ Coverage integers_to_cover(const Code& code, std::set<std::int64_t> given) {
   add_ranges(*code.exported->message->type, ranges);
   // Without Byzantine processes, messages hold only what the code sends.
   if (ranges.empty() || !code.facts->tolerates_byzantine) return {{given.begin(), given.end()}};
-  Lessons lessons{std::move(given)};
-  std::set<std::pair<Gap, Integers>> searched;
-  for (bool has_searched = true; std::exchange(has_searched, false);) {
-    const Integers all = with_neighbours(lessons, ranges);
-    if (all.size() > kMostIntegers)
-      throw code.places->obstacle_at(
-          code.places->of_word("Message"),
-          fmt::format("the code tells more than {} integers in messages apart, among them {}; use enumerations, and "
-                      "limit rounds and views with within_bounds",
-                      kMostIntegers, fmt::join(lessons.listed, ", ")));
-    for (const Gap& gap : gaps_between(lessons.listed, ranges)) {
-      Integers others = all;
-      std::erase_if(others, [&](std::int64_t one) { return gap.contains(one); });
-      if (gap.span() == 0 && all.contains(gap.low)) continue;
-      if (!searched.emplace(gap, others).second) continue;
-      if (gap.span() == 0) lessons.listed.insert(gap.low);
-      if (gap.span() > 0) GapSearch(code, gap, others, lessons).run();
-      has_searched = true;
-      break;
-    }
-  }
-  Integers all = with_neighbours(lessons, ranges);
-  std::vector<Gap> gaps = gaps_between(lessons.listed, ranges);
-  std::erase_if(gaps, [&](const Gap& gap) { return !lessons.compared.contains(gap) || !all.contains(gap.at(0)); });
-  return with_further_integers(code, std::move(all), gaps);
+  return Lister(code, std::move(ranges), std::move(given)).run();
 }
 
 }  // namespace parley::derive::cpp

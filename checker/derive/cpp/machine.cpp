@@ -156,6 +156,7 @@ void Machine::begin() {
   Vocabulary& words = words_.vocabulary;
   controls_.assign(kOutside + 1, {});
   numbers_.clear();
+  matching_cells_.clear();
   words.is_stale = false;
   words.comparisons.clear();
   words.names.assign(words_.names.begin(), words_.names.end());
@@ -255,8 +256,47 @@ bool Machine::follow(Step& step, Item control) {
   return true;
 }
 
+// A tally may be for an integer in another field, as that of the votes which match a proposal is. That shows in which
+// messages it takes. Returns whether there are new ones.
+bool Machine::learn_matching_cells(const Control& control, const std::vector<Path>& paths, Items& cells) {
+  const std::size_t size_before = cells.size();
+  for (const Twins& pair : words_.twins) {
+    const std::vector<std::int64_t> held = integers_in(control.state.ref());
+    if (std::ranges::count(held, pair.last) == 0) continue;
+    std::map<Item, std::set<bool>> takes;  // whether a message with only one of the two was for the last
+    for (const Path& path : paths) {
+      if (path.input.kind != Input::Kind::kMessage || path.after.empty()) continue;
+      const std::vector<std::int64_t> integers = integers_in(words_.messages[path.input.item].ref());
+      const bool is_for_last = std::ranges::count(integers, pair.last) > 0;
+      if (is_for_last == (std::ranges::count(integers, pair.first) > 0)) continue;
+      for (const auto& [cell, entry] : path.after)
+        if (entry != entry_of(path.before.at(path.input.origin), cell)) takes[cell].insert(is_for_last);
+    }
+    for (const auto& [cell, taken] : takes) {
+      const auto key = words_.keys.find(cell);
+      const auto is_twin = [&](std::int64_t one) { return one == pair.first || one == pair.last; };
+      if (taken.size() > 1 || (key != words_.keys.end() && std::ranges::any_of(key->second, is_twin))) continue;
+      if (*taken.begin()) cells.insert(cell);
+      // It takes the votes that differ, of which further integers would make more.
+      const bool is_of_dissent = !*taken.begin() && std::ranges::count(held, pair.first) == 0;
+      words_.vocabulary.may_need_more_values |= is_of_dissent && control.cells.contains(cell);
+    }
+  }
+  return cells.size() > size_before;
+}
+
 std::vector<Path> Machine::paths(Who name, Item control, const Record& own, const std::vector<Input>& inputs,
                                  Feasibility is_feasible) {
+  Step::Start start{name, &controls_.at(control), &own, {}, &is_feasible};
+  if (words_.twins.empty() || control <= kOutside) return paths_with(start, control, inputs);
+  Items& cells = matching_cells_[{name, control, own}];
+  start.matching_cells = &cells;
+  std::vector<Path> found = paths_with(start, control, inputs);
+  if (learn_matching_cells(*start.control, found, cells)) found = paths_with(start, control, inputs);
+  return found;
+}
+
+std::vector<Path> Machine::paths_with(Step::Start start, Item control, const std::vector<Input>& inputs) {
   std::vector<Path> found;
   for (const Input& input : inputs) {
     std::size_t runs = 0;
@@ -268,11 +308,12 @@ std::vector<Path> Machine::paths(Who name, Item control, const Record& own, cons
             place_of_handler(input.kind),
             fmt::format("a handler has more than {} paths; test only the tallies that the message changes",
                         kMostPaths));
-      Step step(exported_, words_, {name, &controls_.at(control), &own, input, &is_feasible, scripts.back()},
-                observer_);
+      start.input = input;
+      start.script = std::move(scripts.back());
+      Step step(exported_, words_, start, observer_);
       scripts.pop_back();
       const bool is_given = follow(step, control);
-      if (step.path.ending != Path::Ending::kReturns) step.path.own = own;
+      if (step.path.ending != Path::Ending::kReturns) step.path.own = *start.own;
       if (is_given) (step.is_split ? split : found).push_back(std::move(step.path));
       std::ranges::move(step.other_scripts, std::back_inserter(scripts));
     }

@@ -17,6 +17,8 @@ class Places {
   virtual SourceLine of_word(std::string_view word) = 0;
   // The innermost one, if there is any.
   virtual std::optional<SourceLine> of_stack(std::span<void* const> stack) = 0;
+  // The same, unless a container or an algorithm that does the same at any size lies in between.
+  virtual std::optional<SourceLine> of_comparison(std::span<void* const> stack) = 0;
   // As the user would write its file.
   virtual SourceLine shown(SourceLine place) = 0;
 
@@ -54,6 +56,8 @@ class Machine final : public Handlers {
 
  private:
   void configure();
+  std::vector<Path> paths_with(Step::Start start, Item control, const std::vector<Input>& inputs);
+  bool learn_matching_cells(const Control& control, const std::vector<Path>& paths, Items& cells);
   void list_messages();
   // Whether the path is to be given.
   bool follow(Step& step, Item control);
@@ -70,6 +74,7 @@ class Machine final : public Handlers {
   reflect::Value config_;
   std::deque<Control> controls_;
   std::map<std::tuple<std::string, Constraints, std::map<Who, Record>>, Item> numbers_;
+  std::map<std::tuple<Who, Item, Record>, Items> matching_cells_;  // see Step::Start
 };
 
 }  // namespace parley::derive::cpp

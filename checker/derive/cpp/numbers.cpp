@@ -113,16 +113,30 @@ bool Step::is_id_below(Operand bound) {
   return is_n(limit);
 }
 
+bool Step::counts_last(Variable counter) const {
+  const Item cell = words_.vocabulary.variables[counter].pattern.front().front().cell;
+  return words_.has_last(words_.integers_of(counter)) ||
+         (start_.matching_cells != nullptr && start_.matching_cells->contains(cell));
+}
+
 // A count of votes for the last integer of Twins may be the sum of several counts, which all stay below the threshold.
 bool Step::is_nonnegative_after_split(const Linear& linear) {
   const bool is_true = is_nonnegative(linear);
-  std::vector<Variable> counters;
-  for (const auto& term : linear.terms)
-    if (words_.vocabulary.variables[term.first].kind == VariableInfo::Kind::kCounter) counters.push_back(term.first);
   const bool asks_for_any_vote = linear.terms.size() == 1 && (linear.constant == 0 || linear.constant == -1);
-  if (is_of_monitor() || counters.size() != 1 || asks_for_any_vote ||
-      (linear.terms.at(counters.front()) > 0) != is_true || !words_.counts_last(counters.front()))
-    return is_true;
+  if (is_of_monitor() || words_.twins.empty() || asks_for_any_vote) return is_true;
+  // By their factors. Votes that weigh as much as those for another integer are part of a total, which no split
+  // changes.
+  std::set<std::int64_t> for_last;
+  std::set<std::int64_t> for_others;
+  for (const auto& [variable, factor] : linear.terms) {
+    if (words_.vocabulary.variables[variable].kind != VariableInfo::Kind::kCounter || (factor > 0) != is_true) continue;
+    if (counts_last(variable)) {
+      for_last.insert(factor);
+    } else if (!words_.integers_of(variable).empty()) {
+      for_others.insert(factor);
+    }
+  }
+  if (std::ranges::includes(for_others, for_last)) return is_true;
   is_split = is_split || fork(2) == 1;
   return is_true != is_split;
 }

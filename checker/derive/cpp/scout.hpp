@@ -24,6 +24,11 @@ struct Gap {
     return static_cast<std::int64_t>(low < 0 ? static_cast<std::uint64_t>(high) - offset
                                              : static_cast<std::uint64_t>(low) + offset);
   }
+  // What is left without the first `count` of those. REQUIRES: count <= span().
+  Gap after(std::uint64_t count) const { return low < 0 ? Gap{low, at(count)} : Gap{at(count), high}; }
+  std::uint64_t members_in(const Integers& integers) const {
+    return static_cast<std::uint64_t>(std::distance(integers.lower_bound(low), integers.upper_bound(high)));
+  }
   friend auto operator<=>(const Gap&, const Gap&) = default;
 };
 
@@ -52,6 +57,8 @@ class Scout {
 
  private:
   void expand(const State& state, const std::vector<Input>& inputs);
+  void reach(const State& state);
+  void note_own_inputs(const Path& path);
   State take_next();
   void search_process(const Vocabulary& words);
   void search_monitor(const Vocabulary& words);
@@ -59,7 +66,8 @@ class Scout {
   Arithmetic arithmetic_;
   std::set<State> seen_;
   std::deque<State> open_;
-  std::size_t paths_ = 0;  // of the process, or of the monitor
+  std::vector<Input> own_inputs_;  // the timers and the messages to itself that some step has caused
+  std::size_t paths_ = 0;          // of the process, or of the monitor
   std::size_t paths_seen_ = 0;
   bool is_whole_ = true;
 };

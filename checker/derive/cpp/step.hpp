@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "checker/derive/cpp/words.hpp"
+#include "checker/derive/records.hpp"
 
 namespace parley::derive::cpp {
 
@@ -54,6 +55,8 @@ class Step final : public Runtime {
     Input input;
     const Feasibility* is_feasible = nullptr;
     Script script = {};
+    // The cells that take votes for the last of some Twins alone, because the control holds that integer.
+    const Items* matching_cells = nullptr;
   };
 
   Step(const Export& code, Words& words, Start start, Observer* observer);
@@ -101,6 +104,7 @@ class Step final : public Runtime {
   [[noreturn]] void give_up(std::string advice, std::string_view field = {});
   std::size_t fork(std::size_t options);
   bool is_nonnegative(const Linear& linear);
+  bool counts_last(Variable counter) const;
   bool is_nonnegative_after_split(const Linear& linear);
 
   Linear linear_of(Operand operand);
@@ -114,8 +118,8 @@ class Step final : public Runtime {
   bool is_member(const Tally& set, Who who, Item entry);
   Linear counter(const std::vector<CellTest>& tests);
   const reflect::Value& value_of(const Tally& table, Item entry) const;
-  void settle_parts(reflect::ConstRef value, const std::string& position, std::string_view field, bool is_for_last,
-                    Control& after);
+  void settle_parts(reflect::ConstRef value, const std::string& position, std::string_view field,
+                    const std::vector<std::int64_t>& keys, Control& after);
   void settle_tally(const Tally& tally, bool is_new, std::string_view field);
 
   const Export& code_;

@@ -146,8 +146,8 @@ void Step::settle_tally(const Tally& tally, bool is_new, std::string_view field)
 
 // A new tally gets the cell of its position, which is the same in all processes if it is there for the same votes.
 // So an element of a list is known by its content, such as the value that its tally is for, and not by its index.
-void Step::settle_parts(reflect::ConstRef value, const std::string& position, std::string_view field, bool is_for_last,
-                        Control& after) {
+void Step::settle_parts(reflect::ConstRef value, const std::string& position, std::string_view field,
+                        const std::vector<std::int64_t>& keys, Control& after) {
   const reflect::Type& type = *value.type;
   if (type.kind == reflect::Kind::kErased) {
     if (type.slot < slot::kSet) return;
@@ -157,7 +157,7 @@ void Step::settle_parts(reflect::ConstRef value, const std::string& position, st
     for (std::size_t epoch = 0; tally.cell == 0; ++epoch)
       if (const Item cell = words_.cell_of(std::to_string(epoch) + position); after.cells.insert(cell).second)
         tally.cell = cell;
-    if (is_for_last) words_.cells_for_last.insert(tally.cell);
+    if (!keys.empty()) words_.keys.try_emplace(tally.cell, keys);
     // To learn it later would mean to begin anew.
     if (type.slot == slot::kSet)
       words_.entries.try_emplace(tally.cell, Items{tally.base == Tally::Base::kNobody ? kIn : kOut});
@@ -165,29 +165,32 @@ void Step::settle_parts(reflect::ConstRef value, const std::string& position, st
   }
   std::size_t index = 0;
   std::string label;
-  bool has_last = false;  // in the label
+  std::vector<std::int64_t> inner_keys = keys;
+  const auto label_by = [&](reflect::ConstRef part, bool is_state) {
+    label = key_of(part, is_state, field);
+    inner_keys = keys;
+    std::ranges::copy(integers_in(part), std::back_inserter(inner_keys));
+  };
   reflect::for_each_part(value, [&](reflect::ConstRef part) {
     if (type.kind == reflect::Kind::kOrdered && index % type.parts.size() == 0) {
-      label = key_of(part, false, field);
-      has_last = words_.holds_last(part);
-    } else if (type.kind == reflect::Kind::kSequence && part.type->kind == reflect::Kind::kStruct) {
-      label = key_of(part, true, field);
-      has_last = words_.holds_last(part);
+      label_by(part, false);
+    } else if (type.kind == reflect::Kind::kSequence &&
+               (part.type->kind == reflect::Kind::kStruct || part.type->kind == reflect::Kind::kPair)) {
+      label_by(part, true);
     } else if (type.kind != reflect::Kind::kOrdered) {
       label = std::to_string(type.kind == reflect::Kind::kVariant ? type.count(value.data) : index);
     }
     const std::string_view name = type.kind == reflect::Kind::kStruct ? type.names[index] : field;
     ++index;
     if (!part.type->is_leaf())
-      settle_parts(part, position + '/' + std::to_string(label.size()) + ':' + label, name, is_for_last || has_last,
-                   after);
+      settle_parts(part, position + '/' + std::to_string(label.size()) + ':' + label, name, inner_keys, after);
   });
 }
 
 std::string Step::settle(Control& after) {
   const reflect::ConstRef state = std::as_const(after.state).ref();
   const std::string_view whole = is_of_monitor() ? "Problem" : "State";
-  settle_parts(state, std::string(whole), whole, false, after);
+  settle_parts(state, std::string(whole), whole, {}, after);
   std::string key = std::string(whole) + key_of(state, true, whole);
   for (const Item cell : after.cells) key += ' ' + std::to_string(cell);
   for (const auto& [last, is_renamed] : after.is_renamed) key += (is_renamed ? '<' : '>') + std::to_string(last);

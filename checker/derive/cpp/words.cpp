@@ -75,15 +75,18 @@ Item Words::cell_of(const std::string& name) {
   return cells_.emplace(name, static_cast<Item>(cells_.size())).first->second;
 }
 
-bool Words::holds_last(reflect::ConstRef value) const {
-  return std::ranges::any_of(twins,
-                             [&](const Twins& pair) { return std::ranges::count(integers_in(value), pair.last) > 0; });
+bool Words::has_last(const std::vector<std::int64_t>& some) const {
+  return std::ranges::any_of(twins, [&](const Twins& pair) { return std::ranges::count(some, pair.last) > 0; });
 }
 
-bool Words::counts_last(Variable counter) const {
-  return std::ranges::any_of(vocabulary.variables[counter].pattern.front(), [&](const CellTest& test) {
-    return cells_for_last.contains(test.cell) || (test.value > kOut && holds_last(table_entries[test.value].ref()));
-  });
+std::vector<std::int64_t> Words::integers_of(Variable counter) const {
+  std::vector<std::int64_t> found;
+  for (const CellTest& test : vocabulary.variables[counter].pattern.front()) {
+    if (const auto key = keys.find(test.cell); key != keys.end())
+      std::ranges::copy(key->second, std::back_inserter(found));
+    if (test.value > kOut) std::ranges::copy(integers_in(table_entries[test.value].ref()), std::back_inserter(found));
+  }
+  return found;
 }
 
 void Words::learn_name(Who name) {

@@ -51,6 +51,7 @@ std::vector<std::int64_t> integers_in(reflect::ConstRef value);
 // the two stands for all further ones, and no progress follows from its count. None is needed: a run in which it is
 // emitted first is only a renaming of one in which its twin is, and no property is tested on it.
 struct Twins {
+  std::int64_t first = 0;
   std::int64_t last = 0;
   std::map<std::string, bool> is_led_by_last;  // by the text of each output that holds one of the two
 };
@@ -73,8 +74,9 @@ class Words {
   // A further parameter, which the engine takes for a natural number. REQUIRES: it is one, and divisor > 0.
   Variable quotient_of(const Linear& dividend, std::int64_t divisor);
   Item cell_of(const std::string& name);
-  bool holds_last(reflect::ConstRef value) const;
-  bool counts_last(Variable counter) const;
+  bool has_last(const std::vector<std::int64_t>& some) const;
+  // Those that its votes are for, by the key or the entry under which they are kept.
+  std::vector<std::int64_t> integers_of(Variable counter) const;
 
   // Paths that were found without a lesson are wrong, so each makes the vocabulary stale.
   void learn_name(Who name);
@@ -85,8 +87,8 @@ class Words {
   std::set<Who> names;
   std::set<std::int64_t> integers;
   std::vector<Twins> twins;
-  std::set<Item> cells_for_last;           // whose key in a map or list holds the last of some twins
-  std::map<Item, std::set<Item>> entries;  // that each cell has been given
+  std::map<Item, std::vector<std::int64_t>> keys;  // the integers under which a cell lies in maps and lists
+  std::map<Item, std::set<Item>> entries;          // that each cell has been given
   Numbering table_entries;
   Numbering messages;
   Numbering outputs;

@@ -1,8 +1,10 @@
 #include "targets/protocol/proofs/source_places.hpp"
 
+#include <algorithm>
 #include <charconv>
 #include <dlfcn.h>
 #include <fstream>
+#include <sstream>
 
 #include "experiment/modules/tool.hpp"
 #include "targets/compiled/cpp_tokens.hpp"
@@ -42,17 +44,32 @@ derive::SourceLine SourcePlaces::of_word(std::string_view word) {
   return words_[std::string(word)] = best;
 }
 
-std::optional<derive::SourceLine> SourcePlaces::of_stack(std::span<void* const> stack) {
+const std::string& SourcePlaces::lines_of(std::span<void* const> stack) {
   std::vector<std::string> command{"addr2line", "--inlines", "--exe", build};
   const std::size_t without_addresses = command.size();
   for (void* const address : stack)
     // One byte back is within the call, and not after it.
     if (Dl_info module{}; dladdr(address, &module) != 0 && build == module.dli_fname)
       command.push_back(fmt::format("{:#x}", static_cast<char*>(address) - static_cast<char*>(module.dli_fbase) - 1));
-  if (command.size() == without_addresses) return std::nullopt;
   const auto [entry, is_new] = stacks_.try_emplace(command);
-  if (is_new) entry->second = first_in(run_until_stopped(command, nullptr).output);
+  if (is_new && command.size() > without_addresses) entry->second = run_until_stopped(command, nullptr).output;
   return entry->second;
+}
+
+std::optional<derive::SourceLine> SourcePlaces::of_stack(std::span<void* const> stack) {
+  return first_in(lines_of(stack));
+}
+
+std::optional<derive::SourceLine> SourcePlaces::of_comparison(std::span<void* const> stack) {
+  // These choose a method or a capacity by size.
+  constexpr std::array kScalable{"/stl_algo.h", "/stl_heap.h", "deque", "bvector", "hashtable", "basic_string"};
+  std::istringstream lines(lines_of(stack));
+  for (std::string line; std::getline(lines, line);) {
+    if (auto place = first_in(line)) return place;
+    const auto has = [&](const char* part) { return line.find(part) != std::string::npos; };
+    if (std::ranges::any_of(kScalable, has) || !(has("/c++/") || has("/boost/") || has("/derive/cpp/"))) break;
+  }
+  return std::nullopt;
 }
 
 derive::SourceLine SourcePlaces::shown(derive::SourceLine place) {

@@ -1,0 +1,254 @@
+// Ways to treat the integers that other processes claim. Each is a parameter, so that all need one compilation.
+// A process fails where its way says so, but only for t > 1, which the runs after a proof do not try.
+#pragma once
+
+#include <set>
+
+#include "parley/count.hpp"
+#include "parley/protocol.hpp"
+
+namespace parley::claims {
+
+using Value = std::uint64_t;
+
+enum class Way : std::uint8_t {
+  // These single out an integer.
+  kAfterOwnMessage,
+  kAfterTimer,
+  kAfterFourValues,
+  kAfterManySteps,
+  kEqualArrays,
+  kRealNumber,
+  kInTable,
+  kInMask,
+  kOverflows,
+  kTurnsNegative,
+  kAsIndex,
+  kInMonitor,
+  kForLeader,
+  // These count different integers.
+  kCountsInCount,
+  kCountsUpToLimit,
+  kCountsInHelper,
+  kCountsInSwitch,
+  kCountsSlots,
+  kFillsArray,
+  kCountsInMonitor,
+  // These need votes for more than three integers.
+  kNoMatches,
+  kNoShare,
+  kNoneInPairs,
+  kAllDissent,
+  // These never fail.
+  kKeepsLargest,
+  kKeepsSet,
+  kChecksIndex,
+};
+
+struct Config {
+  Count n = 4;
+  Count t = 1;
+  ProcessId leader{0};
+  Way way = Way::kKeepsSet;
+};
+
+struct State {
+  bool is_open = false;
+  bool has_emitted = false;
+  std::uint16_t steps = 0;
+  std::optional<Value> kept;
+  std::set<Value> seen;
+  std::array<Value, 6> list{};
+  std::array<bool, 12> slots{};
+  ProcessSet voters;
+  PerProcess<std::optional<Value>> votes;
+  std::vector<std::pair<Value, ProcessSet>> pairs;
+};
+
+struct Claim {
+  Value value = 0;
+};
+struct Vote {
+  Value value = 0;
+};
+struct Next {};
+
+struct Event {
+  enum class Kind : std::uint8_t { kFails, kVotes, kDecides };
+  Kind kind = Kind::kFails;
+  Value value = 0;
+};
+
+struct Monitor {
+  static constexpr std::array kProperties{
+      PropertyInfo{"safety", PropertyKind::kAlways, "no process fails"},
+      PropertyInfo{"progress", PropertyKind::kEventually, "if all correct processes vote, the votes have a result"},
+  };
+
+  Way way = Way::kKeepsSet;
+  ProcessId leader{0};
+  bool is_large = false;
+  bool has_failed = false;
+  bool has_decided = false;
+  std::set<Value> values;
+  ProcessSet silent;
+  ProcessSet undecided;
+
+  void observe(ProcessId who, const Event& event) {
+    has_failed = has_failed || event.kind == Event::Kind::kFails;
+    has_decided = has_decided || event.kind == Event::Kind::kDecides;
+    if (way == Way::kAllDissent && event.kind == Event::Kind::kDecides) undecided.erase(who);
+    if (event.kind != Event::Kind::kVotes || !silent.contains(who)) return;
+    silent.erase(who);
+    if (way == Way::kForLeader && who == leader && event.value == 77) has_failed = true;
+    if (way == Way::kInMonitor && !values.empty() && event.value == 77) has_failed = true;
+    if (way == Way::kInMonitor) values.insert(0);
+    if (way == Way::kCountsInMonitor) values.insert(event.value);
+    if (values.size() > 3) has_failed = true;
+  }
+  PropertySet broken() const { return is_large && has_failed ? PropertySet::of(0) : PropertySet{}; }
+  PropertySet unfulfilled() const {
+    const bool has_result = way == Way::kAllDissent ? !undecided.empty() : has_decided;
+    return is_large && silent.empty() && !has_result ? PropertySet::of(1) : PropertySet{};
+  }
+};
+
+inline bool reaches(std::size_t size, std::size_t bound) {
+  return size >= bound;
+}
+
+struct Protocol {
+  using Config = claims::Config;
+  using State = claims::State;
+  using Message = std::variant<Claim, Vote, Next>;
+  using Timer = Next;
+  using Output = Event;
+  using Problem = Monitor;
+
+  static constexpr std::string_view kName = "claims";
+
+  static State initial(const Config& config, ProcessId, NoDurable) {
+    State state;
+    state.votes = PerProcess<std::optional<Value>>(config.n);
+    return state;
+  }
+  static std::optional<ConfigProblem> validate(const Config& config) { return check_resilience(config.n, config.t, 5); }
+  static Problem problem(const Config& config, const ProcessSet& correct) {
+    return {config.way, config.leader, config.t > 1, false, false, {}, correct, correct};
+  }
+
+  static void on_start(const Config& config, State&, Context<Protocol>& context) {
+    if (config.way == Way::kAfterOwnMessage) context.send(context.self(), Next{});
+  }
+  static void on_timer(const Config&, State& state, const Timer&, Context<Protocol>&) { state.is_open = true; }
+
+  static void on_message(const Config& config, State& state, ProcessId from, const Message& message,
+                         Context<Protocol>& context) {
+    if (const auto* vote = std::get_if<Vote>(&message)) return count_vote(config, state, from, vote->value, context);
+    if (const auto* claim = std::get_if<Claim>(&message)) return hear(config, state, claim->value, context);
+    if (config.way == Way::kAfterOwnMessage && from == context.self()) state.is_open = true;
+    if (config.way == Way::kAfterTimer && !state.is_open) context.set_timer(Next{}, Ticks{5});
+    if (config.way == Way::kAfterManySteps && state.steps < 2000) ++state.steps;
+  }
+
+ private:
+  static bool has_votes(Way way) { return way >= Way::kNoMatches && way <= Way::kAllDissent; }
+
+  static void hear(const Config& config, State& state, Value value, Context<Protocol>& context) {
+    const Way way = config.way;
+    if (has_votes(way) || way == Way::kInMonitor || way == Way::kForLeader || way == Way::kCountsInMonitor) {
+      if (std::exchange(state.is_open, true)) return;
+      context.emit({Event::Kind::kVotes, value});
+      if (way == Way::kNoMatches || way == Way::kAllDissent) state.kept = value;
+      if (has_votes(way)) context.broadcast(Vote{value});
+      count_vote(config, state, context.self(), value, context);
+    } else if (config.t > 1 && !state.has_emitted && fails(way, state, value)) {
+      state.has_emitted = true;
+      context.emit({Event::Kind::kFails});
+    }
+  }
+
+  static void count_vote(const Config& config, State& state, ProcessId from, Value value, Context<Protocol>& context) {
+    if (!has_votes(config.way) || state.has_emitted || !decides(config, state, from, value)) return;
+    state.has_emitted = true;
+    context.emit({Event::Kind::kDecides});
+  }
+
+  static bool decides(const Config& config, State& state, ProcessId from, Value value) {
+    if (config.way == Way::kNoShare) {
+      if (!state.votes[from]) state.votes[from] = value;
+      const auto votes = [&](std::optional<Value> one) {
+        return std::count(state.votes.begin(), state.votes.end(), one);
+      };
+      return 6 * votes(value) + votes(std::nullopt) > config.n + config.t + 3;
+    }
+    if (config.way == Way::kNoneInPairs) {
+      auto entry = std::ranges::find(state.pairs, value, &std::pair<Value, ProcessSet>::first);
+      if (entry == state.pairs.end()) entry = state.pairs.insert(entry, {value, {}});
+      entry->second.insert(from);
+      return entry->second.size() > config.t;
+    }
+    // A vote that comes before the own one counts as a match.
+    if ((!state.kept || state.kept == value) == (config.way == Way::kNoMatches)) state.voters.insert(from);
+    return config.way == Way::kNoMatches ? state.voters.size() > config.t : state.voters.size() + config.t >= config.n;
+  }
+
+  static bool fails(Way way, State& state, Value value) {
+    if (way == Way::kAfterFourValues && state.seen.size() < 4) state.seen.insert(value);
+    if ((way >= Way::kCountsInCount && way <= Way::kCountsInSwitch) || way == Way::kKeepsSet) state.seen.insert(value);
+    if (way == Way::kKeepsLargest) state.kept = std::max(state.kept.value_or(0), value);
+    // clang-format off
+    switch (way) {
+      case Way::kAfterOwnMessage: case Way::kAfterTimer: return state.is_open && value == 77;
+      case Way::kAfterFourValues: return state.seen.size() == 4 && value == 123456789;
+      case Way::kAfterManySteps: return state.steps == 2000 && value == 77;
+      case Way::kEqualArrays: return std::array<Value, 2>{value, 1} == std::array<Value, 2>{77, 1};
+      case Way::kRealNumber: return static_cast<double>(value) / 2 == 38.5;
+      case Way::kInTable: return value >= 0 && value < 8 && std::array{0, 0, 0, 0, 0, 1, 0, 0}[static_cast<std::size_t>(value)] != 0;
+      case Way::kInMask: return value >= 0 && value < 32 && ((0x400U >> value) & 1U) != 0;
+      case Way::kOverflows: return is_too_large(value + 16, 100) != is_too_large(value, 84);
+      case Way::kTurnsNegative: return static_cast<std::int64_t>(value) < 0;
+      case Way::kAsIndex: return value <= 1 && state.slots.at(static_cast<std::size_t>(value));
+      case Way::kCountsInCount: return Count(state.seen.size()) >= 9;
+      case Way::kCountsUpToLimit: return &std::min<std::size_t>(kLimit, state.seen.size()) == &kLimit;
+      case Way::kCountsInHelper: return reaches(state.seen.size(), 2) && reaches(state.seen.size(), 9);
+      case Way::kCountsInSwitch: return is_ninth(state.seen.size());
+      case Way::kCountsSlots: return fills_slot(state, value) && ++state.steps == 7;
+      case Way::kFillsArray: return append(state, value);
+      case Way::kKeepsLargest: return state.kept < value;
+      case Way::kKeepsSet: return !state.seen.contains(value);
+      case Way::kChecksIndex: return value >= 0 && value < 2 && state.slots.at(static_cast<std::size_t>(value));
+      default: return false;
+    }
+    // clang-format on
+  }
+
+  static constexpr std::size_t kLimit = 9;
+
+  static bool is_too_large(Value size, Value most) { return size > most; }
+
+  static bool is_ninth(std::size_t size) {
+    switch (size) {
+      case 1:
+      case 2:
+        return false;
+      case 9:
+        return true;
+      default:
+        return false;
+    }
+  }
+
+  static bool fills_slot(State& state, Value value) {
+    const auto index = static_cast<std::size_t>(value);
+    return index < state.slots.size() && !std::exchange(state.slots[index], true);
+  }
+
+  static bool append(State& state, Value value) {
+    if (std::count(state.list.begin(), state.list.begin() + state.steps, value) == 0)
+      state.list.at(state.steps++) = value;
+    return false;
+  }
+};
+
+}  // namespace parley::claims
