@@ -84,6 +84,11 @@ class Outcomes final : public Scout, Observer {
   std::optional<Advance> advance_on(const Outcomes& fewer) const {
     if (!std::ranges::includes(fewer.met_by_counts_, met_by_counts_))
       return Advance{code_.places->of_word("Message"), true};
+    // The search gives each timer and output any number of times, so no comparison shows that there are more of them.
+    if (timers() > fewer.timers() && counts_repeats(Input::Kind::kTimer))
+      return Advance{code_.places->of_word("on_timer"), true};
+    if (most_emitted_ > fewer.most_emitted_ && counts_repeats(Input::Kind::kOutput))
+      return Advance{code_.places->of_word("observe"), true};
     std::optional<Advance> found;
     for (const auto& [bound, now] : bounds_) {
       const auto known = fewer.bounds_.find(bound);
@@ -101,8 +106,9 @@ class Outcomes final : public Scout, Observer {
       const Site before = known == fewer.sites_.end() ? Site() : known->second;
       const bool comes_nearer = now.signs.size() == 1 && now.is_nearer_than(before);
       if (!comes_nearer && std::ranges::includes(before.signs, now.signs)) continue;
-      if (auto line = code_.places->of_stack({&site, 1}))
-        return Advance{*line, comes_nearer && now.is_endless_after(before)};
+      const bool is_endless = comes_nearer && now.is_endless_after(before);
+      if (auto line = code_.places->of_stack({&site, 1}); line && (is_endless || !found))
+        return Advance{*line, is_endless};
     }
     return found;
   }
@@ -170,7 +176,35 @@ class Outcomes final : public Scout, Observer {
   }
   bool is_over() const override { return false; }
   std::vector<Path> paths_from(const State& state, const std::vector<Input>& inputs) override {
-    return paths_of(machines_.front(), state, inputs);
+    std::vector<Path> found = paths_of(machines_.front(), state, inputs);
+    const std::ptrdiff_t before = emitted_[state];
+    for (const Path& path : found) {
+      const State next{std::get<0>(state), path.control, path.own};
+      if (path.ending != Path::Ending::kReturns) continue;
+      const std::ptrdiff_t emitted = before + std::ranges::count(path.effects, Effect::Kind::kEmit, &Effect::kind);
+      emitted_.emplace(next, emitted);
+      most_emitted_ = std::max(most_emitted_, emitted);
+      if (next != state && (path.input.kind == Input::Kind::kTimer || path.input.kind == Input::Kind::kOutput))
+        moves_[path.input].emplace(state, next);
+    }
+    return found;
+  }
+  void forget_states() override {
+    emitted_.clear();
+    moves_.clear();
+  }
+
+  std::size_t timers() const { return machines_.front().vocabulary().timers.size(); }
+
+  // Whether some such input changes the state three times in a row. A gap has enough integers for two.
+  bool counts_repeats(Input::Kind kind) const {
+    for (const auto& [input, moves] : moves_) {
+      std::set<State> targets;
+      for (const auto& move : moves) targets.insert(move.second);
+      for (const auto& [state, next] : moves)
+        if (input.kind == kind && targets.contains(state) && moves.contains(next)) return true;
+    }
+    return false;
   }
 
   const Code& code_;
@@ -178,6 +212,9 @@ class Outcomes final : public Scout, Observer {
   std::map<void*, Site> sites_;
   std::map<Bound, Site> bounds_;
   std::set<std::uint64_t> met_by_counts_;
+  std::map<State, std::ptrdiff_t> emitted_;  // on the first way there
+  std::ptrdiff_t most_emitted_ = 0;
+  std::map<Input, std::multimap<State, State>> moves_;  // by timers and outputs
 };
 
 // They lie far from the start, so that they are not taken for counts, and apart, so that a comparison of two of them
@@ -215,6 +252,7 @@ class Chooser {
   void find_twins(const Gap& gap) {
     if (!has_more(gap)) return;
     const std::int64_t last = gap.at(taken(gap) - 1);
+    lasts_.insert(last);
     for (const std::int64_t first : listed_) {
       if (first == last || paired_.contains(last)) continue;
       const Exchange exchange(code_, listed_, first, last);
@@ -228,7 +266,7 @@ class Chooser {
     may_need_more_ = may_need_more_ || !paired_.contains(last);
   }
 
-  Coverage coverage() && { return {{listed_.begin(), listed_.end()}, std::move(twins_), may_need_more_}; }
+  Coverage coverage() && { return {{listed_.begin(), listed_.end()}, std::move(twins_), may_need_more_, lasts_}; }
 
  private:
   std::uint64_t taken(const Gap& gap) const { return gap.members_in(listed_); }
@@ -259,6 +297,7 @@ class Chooser {
   const Code& code_;
   Integers listed_;
   std::optional<Outcomes> outcomes_;  // with those
+  Integers lasts_;
   Integers paired_;
   std::vector<Twins> twins_;
   bool may_need_more_ = false;

@@ -91,6 +91,7 @@ Machine::Machine(const Code& code, Coverage coverage, Observer* observer)
   Vocabulary& words = words_.vocabulary;
   words_.integers = {order_.begin(), order_.end()};
   words_.twins = std::move(coverage.twins);
+  words_.lasts = std::move(coverage.lasts);
   words.may_need_more_values = coverage.may_need_more;
   words_.names = code.names;
   words.resilience = code.resilience;

@@ -119,11 +119,33 @@ bool Step::counts_last(Variable counter) const {
          (start_.matching_cells != nullptr && start_.matching_cells->contains(cell));
 }
 
+// One sender may be in the tallies of any number of integers, so their sum may be larger than that of the listed ones.
+// Two tallies are taken for such a sum only if they are of twins, since the other may be that of a constant.
+bool Step::lacks_further_tallies(const Linear& linear, bool is_true) const {
+  std::map<std::int64_t, std::set<std::vector<std::int64_t>>> keys;  // by the factor
+  for (const auto& [variable, factor] : linear.terms) {
+    const Pattern& pattern = words_.vocabulary.variables[variable].pattern;
+    if (pattern.empty() || (factor > 0) == is_true) continue;
+    if (const auto key = words_.keys.find(pattern.front().front().cell); key != words_.keys.end())
+      keys[factor].insert(key->second);
+  }
+  return std::ranges::any_of(keys, [&](const auto& sum) {
+    const auto has = [&](std::int64_t one) {
+      return std::ranges::any_of(sum.second, [&](const auto& key) { return std::ranges::count(key, one) > 0; });
+    };
+    if (sum.second.size() > 2) return std::ranges::any_of(words_.lasts, has);
+    return sum.second.size() == 2 &&
+           std::ranges::any_of(words_.twins, [&](const Twins& pair) { return has(pair.first) && has(pair.last); });
+  });
+}
+
 // A count of votes for the last integer of Twins may be the sum of several counts, which all stay below the threshold.
 bool Step::is_nonnegative_after_split(const Linear& linear) {
   const bool is_true = is_nonnegative(linear);
+  if (is_of_monitor() || words_.lasts.empty()) return is_true;
+  if (lacks_further_tallies(linear, is_true) && fork(2) == 1) return !is_true;
   const bool asks_for_any_vote = linear.terms.size() == 1 && (linear.constant == 0 || linear.constant == -1);
-  if (is_of_monitor() || words_.twins.empty() || asks_for_any_vote) return is_true;
+  if (words_.twins.empty() || asks_for_any_vote) return is_true;
   // By their factors. Votes that weigh as much as those for another integer are part of a total, which no split
   // changes.
   std::set<std::int64_t> for_last;

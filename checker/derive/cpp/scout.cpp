@@ -27,6 +27,7 @@ void Scout::run() {
   const Vocabulary& words = machines_.front().vocabulary();
   for (int pass = 0; pass < kMostPasses && (pass == 0 || words.is_stale) && !is_over(); ++pass) {
     for (Machine& machine : machines_) machine.begin();
+    forget_states();
     seen_.clear();
     own_inputs_.clear();
     paths_seen_ = 0;

@@ -48,6 +48,8 @@ class Scout {
   using State = std::tuple<Who, Item, Record>;
 
   virtual bool is_over() const = 0;
+  // Before each pass, in which the controls are numbered anew.
+  virtual void forget_states() {}
   // Those of the first machine.
   virtual std::vector<Path> paths_from(const State& state, const std::vector<Input>& inputs) = 0;
   std::vector<Path> paths_of(Machine& machine, const State& state, const std::vector<Input>& inputs);

@@ -105,6 +105,7 @@ class Step final : public Runtime {
   std::size_t fork(std::size_t options);
   bool is_nonnegative(const Linear& linear);
   bool counts_last(Variable counter) const;
+  bool lacks_further_tallies(const Linear& linear, bool is_true) const;
   bool is_nonnegative_after_split(const Linear& linear);
 
   Linear linear_of(Operand operand);

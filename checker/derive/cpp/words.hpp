@@ -61,6 +61,7 @@ struct Coverage {
   std::vector<std::int64_t> integers;  // in the order in which their messages are numbered
   std::vector<Twins> twins = {};
   bool may_need_more = false;
+  std::set<std::int64_t> lasts = {};  // of the gaps that have further integers, whether or not they have a twin
 };
 
 class Words {
@@ -87,6 +88,7 @@ class Words {
   std::set<Who> names;
   std::set<std::int64_t> integers;
   std::vector<Twins> twins;
+  std::set<std::int64_t> lasts;                    // see Coverage
   std::map<Item, std::vector<std::int64_t>> keys;  // the integers under which a cell lies in maps and lists
   std::map<Item, std::set<Item>> entries;          // that each cell has been given
   Numbering table_entries;
