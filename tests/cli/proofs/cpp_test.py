@@ -1,6 +1,6 @@
 """`verify` on handlers in C++, also against explore and attack: cpp_test.py PROGRAM [unittest options].
 
-The variants are parameters of broadcasts/broadcasts.hpp. PARLEY_GENERATED_PROTOCOLS gives the seeds, as in 0:500.
+The variants are parameters of broadcasts/ and claims/. PARLEY_GENERATED_PROTOCOLS gives the seeds, as in 0:500.
 """
 
 import collections
@@ -64,6 +64,38 @@ UNSEEN = [
     ("", "(config.t > 1 ? config.n : 0) > 1", "give both sides of ?:"),
     ("inline std::uint32_t cached = 0;", "cached > 1", "`cached` is a global"),
 ]
+
+CLAIMS = SOURCE.with_name("claims")
+
+
+def claims_to_leader(*values):
+    return [f"send p10 -> p0 Claim{{value: {value}}}" for value in values]
+
+
+def claims_to_each(values):
+    return [f"send p10 -> p{who} Claim{{value: {value}}}" for who, value in enumerate(values)]
+
+
+# Each flawed way of claims.hpp, with the steps in which one Byzantine process of eleven shows its flaw.
+UNSAFE_WAYS = {
+    "after_own_message": ["run", *claims_to_leader(77)],
+    "after_timer": ["send p10 -> p0 Next{}", "fire p0", *claims_to_leader(77)],
+    "after_four_values": claims_to_leader(0, 1, 2, 123456789),
+    "in_table": claims_to_leader(5),
+    "in_mask": claims_to_leader(10),
+    "in_monitor": claims_to_each([0, 77]),
+    "counts_in_monitor": claims_to_each(range(4)),
+    "counts_slots": claims_to_leader(*range(7)),
+    "fills_array": claims_to_leader(*range(7)),
+    "counts_outputs": claims_to_leader(*range(5)),
+    "counts_timers": claims_to_leader(*range(5)) + ["fire p0"] * 5,
+}
+UNSAFE_WAYS |= dict.fromkeys(["equal_arrays", "real_number", "for_leader"], claims_to_leader(77))
+UNSAFE_WAYS |= dict.fromkeys(["overflows", "turns_negative"], claims_to_leader(2**64 - 1))
+UNSAFE_WAYS |= dict.fromkeys(
+    ["counts_in_count", "counts_up_to_limit", "counts_in_helper", "counts_in_switch", "adds_tallies"], claims_to_leader(*range(9))
+)
+STUCK_WAYS = dict.fromkeys(["no_matches", "no_share", "none_in_pairs", "all_dissent"], claims_to_each(range(10)))
 
 
 def generated(seed):
@@ -137,6 +169,43 @@ class Cpp(Case):
         self.edit("demo/properties.hpp", "sent && !waiting.empty()", "silent.empty() && !waiting.empty()")
         self.edit("demo/demo.hpp", "properties.waiting =", "properties.silent = properties.waiting =")
         self.assertNotEqual(self.parley((1, 3), "verify demo --spec validity --set n=6")["validity"], "holds")
+
+    def verify_way(self, status, way, name="safety", source=CLAIMS):
+        return self.parley(status, f"verify '{source}' --spec {name} --set n=6 --set parameters/way={way} --timeout 600")[name]
+
+    def show_flaw(self, way, steps, name="safety", source=CLAIMS):
+        head = ["set protocol=claims", "set n=11", "set t=2", f"set parameters/way={way}", f'set properties=["{name}"]']
+        self.write("flaw.scenario", "\n".join([*head, "byzantine p10", *steps, ""]))
+        self.parley(1, f"test flaw.scenario --source '{source}'", "violated")
+
+    def test_no_flaw_is_proved_that_needs_other_integers(self):
+        sample = ["after_own_message", "in_table", "overflows", "counts_in_helper", "counts_in_monitor", "adds_tallies", "no_matches"]
+        for way in small_or_whole(sample, UNSAFE_WAYS | STUCK_WAYS):
+            with self.subTest(way):
+                name = "progress" if way in STUCK_WAYS else "safety"
+                self.assertNotEqual(self.verify_way((1, 3), way, name), "holds")
+                if IS_WHOLE:
+                    self.show_flaw(way, (UNSAFE_WAYS | STUCK_WAYS)[way], name)
+
+    def test_code_that_only_keeps_integers_is_proved(self):
+        for way in ["keeps_set", "checks_index", "adds_first_votes"]:
+            with self.subTest(way):
+                self.verify_way(0, way)
+                self.assertNotIn("may be missed", self.said)
+
+    def test_the_verdict_says_if_the_choice_of_integers_is_in_doubt(self):
+        for way in small_or_whole(["keeps_largest"], ["keeps_largest", "after_many_steps"]):
+            with self.subTest(way):
+                self.verify_way(0, way)
+                self.assertIn("a flaw that needs more integers may be missed", self.notes()["safety"])
+
+    @unittest.skipUnless(IS_WHOLE, "a second compilation")
+    def test_a_negative_index_is_covered(self):
+        signed = shutil.copytree(CLAIMS, self.folder / "signed")
+        self.edit("signed/claims.hpp", "Value = std::uint64_t", "Value = std::int32_t")
+        self.assertNotEqual(self.verify_way(1, "as_index", source=signed), "holds")
+        self.show_flaw("as_index", claims_to_leader(-1), source=signed)
+        self.verify_way(0, "checks_index", source=signed)
 
     def test_a_flaw_beyond_the_smallest_size_is_shown_by_a_run_of_the_code(self):
         self.verify(1, "by a run of the code at n = 5, t = 1", properties=["agreement"], echo_quorum="over_two_t")

@@ -34,6 +34,9 @@ enum class Way : std::uint8_t {
   kCountsSlots,
   kFillsArray,
   kCountsInMonitor,
+  kCountsOutputs,
+  kCountsTimers,
+  kAddsTallies,
   // These need votes for more than three integers.
   kNoMatches,
   kNoShare,
@@ -43,6 +46,7 @@ enum class Way : std::uint8_t {
   kKeepsLargest,
   kKeepsSet,
   kChecksIndex,
+  kAddsFirstVotes,
 };
 
 struct Config {
@@ -63,6 +67,7 @@ struct State {
   ProcessSet voters;
   PerProcess<std::optional<Value>> votes;
   std::vector<std::pair<Value, ProcessSet>> pairs;
+  std::map<Value, ProcessSet> by_value;
 };
 
 struct Claim {
@@ -74,7 +79,7 @@ struct Vote {
 struct Next {};
 
 struct Event {
-  enum class Kind : std::uint8_t { kFails, kVotes, kDecides };
+  enum class Kind : std::uint8_t { kFails, kVotes, kDecides, kHears };
   Kind kind = Kind::kFails;
   Value value = 0;
 };
@@ -93,11 +98,13 @@ struct Monitor {
   std::set<Value> values;
   ProcessSet silent;
   ProcessSet undecided;
+  std::uint8_t heard = 0;
 
   void observe(ProcessId who, const Event& event) {
     has_failed = has_failed || event.kind == Event::Kind::kFails;
     has_decided = has_decided || event.kind == Event::Kind::kDecides;
     if (way == Way::kAllDissent && event.kind == Event::Kind::kDecides) undecided.erase(who);
+    if (event.kind == Event::Kind::kHears && who == leader && !has_failed) has_failed = ++heard == 5;
     if (event.kind != Event::Kind::kVotes || !silent.contains(who)) return;
     silent.erase(who);
     if (way == Way::kForLeader && who == leader && event.value == 77) has_failed = true;
@@ -121,7 +128,7 @@ struct Protocol {
   using Config = claims::Config;
   using State = claims::State;
   using Message = std::variant<Claim, Vote, Next>;
-  using Timer = Next;
+  using Timer = Claim;
   using Output = Event;
   using Problem = Monitor;
 
@@ -134,27 +141,30 @@ struct Protocol {
   }
   static std::optional<ConfigProblem> validate(const Config& config) { return check_resilience(config.n, config.t, 5); }
   static Problem problem(const Config& config, const ProcessSet& correct) {
-    return {config.way, config.leader, config.t > 1, false, false, {}, correct, correct};
+    return {config.way, config.leader, config.t > 1, false, false, {}, correct, correct, 0};
   }
 
   static void on_start(const Config& config, State&, Context<Protocol>& context) {
     if (config.way == Way::kAfterOwnMessage) context.send(context.self(), Next{});
   }
-  static void on_timer(const Config&, State& state, const Timer&, Context<Protocol>&) { state.is_open = true; }
+  static void on_timer(const Config& config, State& state, const Timer&, Context<Protocol>& context) {
+    state.is_open = true;
+    if (config.way == Way::kCountsTimers && state.steps < 5 && ++state.steps == 5) context.emit({Event::Kind::kFails});
+  }
 
   static void on_message(const Config& config, State& state, ProcessId from, const Message& message,
                          Context<Protocol>& context) {
     if (const auto* vote = std::get_if<Vote>(&message)) return count_vote(config, state, from, vote->value, context);
-    if (const auto* claim = std::get_if<Claim>(&message)) return hear(config, state, claim->value, context);
+    if (const auto* claim = std::get_if<Claim>(&message)) return hear(config, state, from, claim->value, context);
     if (config.way == Way::kAfterOwnMessage && from == context.self()) state.is_open = true;
-    if (config.way == Way::kAfterTimer && !state.is_open) context.set_timer(Next{}, Ticks{5});
+    if (config.way == Way::kAfterTimer && !state.is_open) context.set_timer(Claim{}, Ticks{5});
     if (config.way == Way::kAfterManySteps && state.steps < 2000) ++state.steps;
   }
 
  private:
   static bool has_votes(Way way) { return way >= Way::kNoMatches && way <= Way::kAllDissent; }
 
-  static void hear(const Config& config, State& state, Value value, Context<Protocol>& context) {
+  static void hear(const Config& config, State& state, ProcessId from, Value value, Context<Protocol>& context) {
     const Way way = config.way;
     if (has_votes(way) || way == Way::kInMonitor || way == Way::kForLeader || way == Way::kCountsInMonitor) {
       if (std::exchange(state.is_open, true)) return;
@@ -162,7 +172,12 @@ struct Protocol {
       if (way == Way::kNoMatches || way == Way::kAllDissent) state.kept = value;
       if (has_votes(way)) context.broadcast(Vote{value});
       count_vote(config, state, context.self(), value, context);
-    } else if (config.t > 1 && !state.has_emitted && fails(way, state, value)) {
+    } else if (way == Way::kCountsOutputs) {
+      if (context.self() == config.leader && state.seen.insert(value).second) context.emit({Event::Kind::kHears});
+    } else if (way == Way::kCountsTimers) {
+      if (state.seen.insert(value).second) context.set_timer(Claim{value}, Ticks{5});
+    } else if (config.t > 1 && !state.has_emitted &&
+               (fails(way, state, value) || has_enough(config, state, from, value))) {
       state.has_emitted = true;
       context.emit({Event::Kind::kFails});
     }
@@ -193,10 +208,21 @@ struct Protocol {
     return config.way == Way::kNoMatches ? state.voters.size() > config.t : state.voters.size() + config.t >= config.n;
   }
 
+  // No correct process claims anything.
+  static bool has_enough(const Config& config, State& state, ProcessId from, Value value) {
+    if (config.way != Way::kAddsTallies && (config.way != Way::kAddsFirstVotes || !state.voters.insert(from)))
+      return false;
+    state.by_value[value].insert(from);
+    Count total = 0;
+    for (const auto& tally : state.by_value) total += tally.second.size();
+    return total >= config.n - config.t && (config.way == Way::kAddsTallies || state.by_value[value].size() > config.t);
+  }
+
   static bool fails(Way way, State& state, Value value) {
     if (way == Way::kAfterFourValues && state.seen.size() < 4) state.seen.insert(value);
     if ((way >= Way::kCountsInCount && way <= Way::kCountsInSwitch) || way == Way::kKeepsSet) state.seen.insert(value);
     if (way == Way::kKeepsLargest) state.kept = std::max(state.kept.value_or(0), value);
+    const auto index = static_cast<std::size_t>(value);
     // clang-format off
     switch (way) {
       case Way::kAfterOwnMessage: case Way::kAfterTimer: return state.is_open && value == 77;
@@ -204,20 +230,20 @@ struct Protocol {
       case Way::kAfterManySteps: return state.steps == 2000 && value == 77;
       case Way::kEqualArrays: return std::array<Value, 2>{value, 1} == std::array<Value, 2>{77, 1};
       case Way::kRealNumber: return static_cast<double>(value) / 2 == 38.5;
-      case Way::kInTable: return value >= 0 && value < 8 && std::array{0, 0, 0, 0, 0, 1, 0, 0}[static_cast<std::size_t>(value)] != 0;
-      case Way::kInMask: return value >= 0 && value < 32 && ((0x400U >> value) & 1U) != 0;
+      case Way::kInTable: return value < 8 && std::array{0, 0, 0, 0, 0, 1, 0, 0}[index] != 0;
+      case Way::kInMask: return value < 32 && ((0x400U >> value) & 1U) != 0;
       case Way::kOverflows: return is_too_large(value + 16, 100) != is_too_large(value, 84);
       case Way::kTurnsNegative: return static_cast<std::int64_t>(value) < 0;
-      case Way::kAsIndex: return value <= 1 && state.slots.at(static_cast<std::size_t>(value));
+      case Way::kAsIndex: return value <= 1 && state.slots.at(index);
       case Way::kCountsInCount: return Count(state.seen.size()) >= 9;
       case Way::kCountsUpToLimit: return &std::min<std::size_t>(kLimit, state.seen.size()) == &kLimit;
       case Way::kCountsInHelper: return reaches(state.seen.size(), 2) && reaches(state.seen.size(), 9);
       case Way::kCountsInSwitch: return is_ninth(state.seen.size());
-      case Way::kCountsSlots: return fills_slot(state, value) && ++state.steps == 7;
+      case Way::kCountsSlots: return fills_slot(state, index) && ++state.steps == 7;
       case Way::kFillsArray: return append(state, value);
       case Way::kKeepsLargest: return state.kept < value;
       case Way::kKeepsSet: return !state.seen.contains(value);
-      case Way::kChecksIndex: return value >= 0 && value < 2 && state.slots.at(static_cast<std::size_t>(value));
+      case Way::kChecksIndex: return index < 2 && state.slots.at(index);
       default: return false;
     }
     // clang-format on
@@ -239,8 +265,7 @@ struct Protocol {
     }
   }
 
-  static bool fills_slot(State& state, Value value) {
-    const auto index = static_cast<std::size_t>(value);
+  static bool fills_slot(State& state, std::size_t index) {
     return index < state.slots.size() && !std::exchange(state.slots[index], true);
   }
 
