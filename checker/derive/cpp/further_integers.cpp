@@ -97,7 +97,7 @@ class Outcomes final : public Scout, Observer {
       // A count has had several values on one side of its bound, unlike a flag in a container.
       const bool passes = before.signs.size() == 2 && before.distance == 0 && now.signs.size() == 3;
       const bool nears = before.signs.size() == 1 && before.farthest > before.distance && now.is_nearer_than(before);
-      if (!passes && !nears) continue;
+      if ((!passes && !nears) || is_growing(bound, fewer)) continue;
       if (auto line = code_.places->of_comparison(now.stack)) found = {*line, now.is_endless_after(before)};
       if (found && found->is_endless) return found;
     }
@@ -119,7 +119,8 @@ class Outcomes final : public Scout, Observer {
       const auto& [bound, now] = entry;
       const auto known = fewer.bounds_.find(bound);
       if (known == fewer.bounds_.end() || now.distance == 0 || now.farthest <= known->second.farthest) return false;
-      return std::get<0>(bound) == nullptr || code_.places->of_stack({&std::get<0>(bound), 1});
+      void* const site = std::get<0>(bound);
+      return !is_growing(bound, fewer) && (site == nullptr || code_.places->of_stack({&site, 1}));
     });
   }
 
@@ -147,6 +148,12 @@ class Outcomes final : public Scout, Observer {
   };
   // A site, whether its left operand is meant, and that operand. One site may serve many, as that of std::min does.
   using Bound = std::tuple<void*, bool, std::uint64_t>;
+
+  // What counts up further with more integers, as the end of a loop over them does, is no bound.
+  bool is_growing(Bound bound, const Outcomes& fewer) const {
+    while (fewer.bounds_.contains(bound)) ++std::get<2>(bound);
+    return bounds_.contains(bound);
+  }
 
   // Or one of them with a small constant added.
   bool is_on_trial(std::uint64_t operand, unsigned bytes) const {

@@ -188,7 +188,7 @@ class Cpp(Case):
                     self.show_flaw(way, (UNSAFE_WAYS | STUCK_WAYS)[way], name)
 
     def test_code_that_only_keeps_integers_is_proved(self):
-        for way in ["keeps_set", "checks_index", "adds_first_votes"]:
+        for way in ["keeps_set", "checks_index", "searches_list", "adds_first_votes"]:
             with self.subTest(way):
                 self.verify_way(0, way)
                 self.assertNotIn("may be missed", self.said)

@@ -46,6 +46,7 @@ enum class Way : std::uint8_t {
   kKeepsLargest,
   kKeepsSet,
   kChecksIndex,
+  kSearchesList,
   kAddsFirstVotes,
 };
 
@@ -63,6 +64,7 @@ struct State {
   std::optional<Value> kept;
   std::set<Value> seen;
   std::array<Value, 6> list{};
+  std::vector<Value> found;
   std::array<bool, 12> slots{};
   ProcessSet voters;
   PerProcess<std::optional<Value>> votes;
@@ -241,6 +243,7 @@ struct Protocol {
       case Way::kCountsInSwitch: return is_ninth(state.seen.size());
       case Way::kCountsSlots: return fills_slot(state, index) && ++state.steps == 7;
       case Way::kFillsArray: return append(state, value);
+      case Way::kSearchesList: return place_in(state.found, value) >= state.found.size();
       case Way::kKeepsLargest: return state.kept < value;
       case Way::kKeepsSet: return !state.seen.contains(value);
       case Way::kChecksIndex: return index < 2 && state.slots.at(index);
@@ -267,6 +270,13 @@ struct Protocol {
 
   static bool fills_slot(State& state, std::size_t index) {
     return index < state.slots.size() && !std::exchange(state.slots[index], true);
+  }
+
+  static std::size_t place_in(std::vector<Value>& list, Value value) {
+    std::size_t place = 0;
+    while (place < list.size() && list[place] != value) ++place;
+    if (place == list.size()) list.push_back(value);
+    return place;
   }
 
   static bool append(State& state, Value value) {
