@@ -34,6 +34,20 @@ std::optional<Cycle> cycle_in_tail(const std::vector<std::size_t>& kinds, std::s
   return Cycle{from, until};
 }
 
+// Under a growing timeout a kind may first come late, so that no turn from the beginning of the repetitions fits twice.
+// A shorter tail could then lie within a pause, and show only the timers. So a turn may also begin with the tail, if
+// all its kinds come again after it.
+std::optional<Cycle> cycle_from_tail(const std::vector<std::size_t>& kinds, std::size_t tail) {
+  const std::size_t from = kinds.size() - tail;
+  std::set<std::size_t> seen;
+  std::size_t until = from;
+  for (std::size_t at = from; at < kinds.size(); ++at)
+    if (seen.insert(kinds[at]).second) until = at + 1;
+  for (std::size_t at = until; at < kinds.size(); ++at) seen.erase(kinds[at]);
+  if (!seen.empty() || (until - from) * 2 > tail) return std::nullopt;
+  return Cycle{from, until};
+}
+
 }  // namespace
 
 std::string action_of(const world::TraceStep& step) {
@@ -61,8 +75,10 @@ std::optional<Cycle> find_cycle(const world::Trace& trace) {
   kinds.reserve(size);
   for (const world::TraceStep& step : trace.steps)
     kinds.push_back(numbers.try_emplace({step.process, action_of(step)}, numbers.size()).first->second);
-  for (std::size_t tail = size / 2; tail >= kMinTail; tail /= 2)
+  for (std::size_t tail = size / 2; tail >= kMinTail; tail /= 2) {
     if (const std::optional<Cycle> cycle = cycle_in_tail(kinds, tail)) return cycle;
+    if (const std::optional<Cycle> cycle = cycle_from_tail(kinds, tail)) return cycle;
+  }
   return std::nullopt;
 }
 

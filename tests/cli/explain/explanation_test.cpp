@@ -228,6 +228,14 @@ TEST(Cycle, StartsWhereOnlyTheSameKindsRepeat) {
   EXPECT_FALSE(cycle.is_exact);
 }
 
+TEST(Cycle, IsNoPauseBetweenKindsThatBeganLate) {
+  std::string letters;
+  for (int round = 0; round < 40; ++round) letters += (round > 20 && round % 8 == 6 ? 'c' : 'b') + std::string(39, 'a');
+  const Cycle cycle = find_cycle(timers_named(letters)).value_or(Cycle{});
+  const std::string turn = letters.substr(cycle.from, cycle.until - cycle.from);
+  EXPECT_EQ(std::set(turn.begin(), turn.end()), (std::set{'a', 'b', 'c'}));
+}
+
 TEST(Cycle, ARunThatKeepsDoingNewThingsHasNone) {
   std::string letters;
   for (char letter = 'a'; letter <= 'z'; ++letter) letters.append(4, letter);
