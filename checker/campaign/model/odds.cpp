@@ -34,7 +34,10 @@ std::span<const MoveKind> move_kinds() {
       MoveKind{"restart_all", [](Odds& odds) { odds.crashes.restart_all = 0; }},
       MoveKind{"heal_early", [](Odds& odds) { odds.run.heal_early = 0; }},
       MoveKind{"livelocks", [](Odds& odds) { odds.livelock.share = 0; }},
-      MoveKind{"drills", [](Odds& odds) { odds.drills.share = odds.drills.beside = odds.drills.laggard = 0; }},
+      MoveKind{"drills",
+               [](Odds& odds) {
+                 odds.drills.share = odds.drills.beside = odds.drills.laggard = odds.drills.close_call = 0;
+               }},
       MoveKind{"continuations", [](Odds& odds) { odds.run.fresh_run = 1; }},
   };
   return kAll;

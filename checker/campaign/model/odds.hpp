@@ -193,6 +193,8 @@ struct Odds {
     std::uint32_t most_failed_leaders = 2;
     double laggard = 0.4;             // per fresh run of a kit's nodes, if they restart (moves/laggard.hpp)
     std::uint32_t most_timeouts = 4;  // before its restart, and one less after it
+    double close_call = 0.3;          // per other fresh run of a kit's nodes
+    double slow_decider = 0.75;       // per correct server in such a run
   } drills;
 };
 

@@ -365,14 +365,18 @@ bool try_drill(Execution& run) {
   // A library gets so few runs that the share of drills would have room for only one or two of these.
   const bool has_laggard =
       hosted_keeps_nodes && run.space().durable && run.model.restarts > 0 && is_drawn(run.odds.drills.laggard);
-  if (!has_laggard && !is_drawn(run.odds.drills.beside)) return false;
-  const bool is_of_progress = !has_laggard && checks_liveness(run) && run.rng.chance(run.odds.drills.bare_quorum);
+  const bool is_close_call = hosted_keeps_nodes && !has_laggard && is_drawn(run.odds.drills.close_call);
+  const bool is_of_library = has_laggard || is_close_call;
+  if (!is_of_library && !is_drawn(run.odds.drills.beside)) return false;
+  const bool is_of_progress = !is_of_library && checks_liveness(run) && run.rng.chance(run.odds.drills.bare_quorum);
   run.reset(setup_of_drill(run, is_of_progress));
   run.controls = {.lies = Lies::kNone};
   run.start_all();
   Drill drill(run);
   if (has_laggard) {
     restart_a_laggard(run);
+  } else if (is_close_call) {
+    time_out_while_deciding(run);
   } else if (is_of_progress) {
     drill.leave_a_bare_quorum();
   } else if (run.model.restarts > 0 && has_byzantine_servers(run.space()) && run.rng.chance(run.odds.drills.blackout)) {

@@ -7,7 +7,7 @@
 //   what they left behind returns after the decision, by itself or in the proposal of a Byzantine leader.
 // - A bare quorum: after some abandoned attempts, the faulty servers stop or fall silent.
 // - A blackout: the Byzantine servers fall silent, and then all others restart at once.
-// - A laggard (laggard.hpp).
+// - A laggard, and a close call (laggard.hpp).
 #pragma once
 
 #include "checker/campaign/model/execution.hpp"

@@ -12,14 +12,20 @@ struct Rehearsal {
   CoinSource coins;
   Rng rng{0};
   Choices choices{rng};
+  std::uint64_t now = 0;
 };
+
+std::unique_ptr<Rehearsal> stage_for(const Execution& run, ProcessId to, const world::LocalState<Faulty>& receiver) {
+  auto stage = std::make_unique<Rehearsal>(receiver, world::Stepper<Faulty>(run.config()), run.coins());
+  stage->now = run.clock_of(to);
+  stage->choices.set_coins(&stage->coins);
+  stage->choices.set_clock(&stage->now, [](const void* clock) { return *static_cast<const std::uint64_t*>(clock); });
+  return stage;
+}
 
 std::vector<crypto::HashValue> hashes_of(const Execution& run, const Arrival& arrival, bool fires_timers,
                                          const world::LocalState<Faulty>& receiver) {
-  auto stage = std::make_unique<Rehearsal>(receiver, world::Stepper<Faulty>(run.config()), run.coins());
-  const std::uint64_t now = run.clock_of(arrival.to);
-  stage->choices.set_coins(&stage->coins);
-  stage->choices.set_clock(&now, [](const void* clock) { return *static_cast<const std::uint64_t*>(clock); });
+  std::unique_ptr<Rehearsal> stage = stage_for(run, arrival.to, receiver);
   std::vector<Faulty::Timer> timers;
   for (const ArmedTimer& armed : run.world.timers)
     if (armed.process == arrival.to) timers.push_back(armed.timer);
@@ -61,6 +67,26 @@ std::vector<crypto::HashValue> foreseen_hashes(Execution& run, const Arrival& ar
   for (crypto::HashValue& hash : hashes)
     if (std::ranges::count(garbled, hash) == 0) hash = {};
   return hashes;
+}
+
+ForeseenStep foreseen_step(Execution& run, const Arrival& arrival, ScheduleLevel level) {
+  ++run.coverage().rehearsals;
+  std::unique_ptr<Rehearsal> stage = stage_for(run, arrival.to, run.world.locals[arrival.to.value]);
+  stage->rng = Rng(run.rng.next());
+  schedule_offer() = {&stage->choices, level, static_cast<std::uint16_t>(run.rng.next())};
+  ForeseenStep step;
+  const auto work = [&] {
+    for (const Effect<Faulty>& effect :
+         stage->stepper.deliver(arrival.to, stage->local, arrival.from, *arrival.message, stage->choices))
+      step.has_output |= std::holds_alternative<Emit<Faulty>>(effect);
+  };
+  const std::uint32_t progress = 0;
+  const std::optional<Failure> failure = contain(work, progress);
+  schedule_offer() = {};
+  step.script.choices = stage->choices.taken();
+  step.script.jitter = run.rng.next();
+  if (failure) discard(stage, *failure);
+  return step;
 }
 
 }  // namespace parley::faults::campaign

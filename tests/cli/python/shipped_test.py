@@ -247,6 +247,18 @@ class Go(Shipped, Case):
         self.parley(1, f"test {next(self.folder.glob('out/*.scenario'))} --source {self.source}")
         self.run_kind(0, "lags", fixed=True, verb="attack --budget 12", **options)
 
+    def test_timeouts_overtake_a_thread_that_is_about_to_decide(self):
+        options = {"attack": {"odds": {"run": {"fresh_run": 1}, "drills": {"close_call": 1}}}}
+        blocked = f"blocked from here on, a goroutine at {place_of('laggard.go', 'the round blocks')}"
+        self.run_kind(1, "aborts_a_round", blocked, "a goroutine is held", verb="attack --budget 20", **options)
+        self.parley(1, f"test {next(self.folder.glob('out/*.scenario'))} --source {self.source}")
+        self.run_kind(0, "aborts_a_round", fixed=True, verb="attack --budget 20", **options)
+
+    def test_the_lines_of_a_view_belong_to_no_step(self):
+        self.run_kind(0, "views_alone", verb="attack --budget 2")
+        line = int(place_of("laggard.go", "only the view runs").split(":")[1])
+        self.assertIn(line, self.result["unreached_lines"]["laggard.go"])
+
     def test_a_ledger_recovers_and_catches_up(self):
         self.write("ledger.json", {"protocol": "ledger", "n": 4, "t": 1, "attack": {"pin": ["all"], "crashes": 2}})
         words = f"ledger.json --source {self.path_of('ledger')}"

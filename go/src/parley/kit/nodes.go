@@ -193,6 +193,9 @@ func (p *Protocol[Config, View]) takeSteps(slots map[uint64]*slot[View], r reque
 	for index, one := range r.fields {
 		isNew := r.flags&flagEndsWithNew != 0 && index == len(r.fields)-1
 		effects := p.take(s, requestOf(one), isNew)
+		if isNew {
+			reportCoverage() // before the view runs, whose lines are no part of the step
+		}
 		var state []byte
 		if isNew || r.flags&flagRechecks != 0 {
 			step.isViewing = true
@@ -201,7 +204,6 @@ func (p *Protocol[Config, View]) takeSteps(slots map[uint64]*slot[View], r reque
 		}
 		if isNew {
 			reply.add(itemState, 0, 0, state)
-			reportCoverage()
 		}
 		reply.add(itemChecksums, effects, hasher{}.bytes(state).low, nil)
 	}

@@ -39,4 +39,53 @@ func lags(n *node) {
 	}
 }
 
-func init() { kinds["lags"] = lags }
+// A round hands its decision to the manager. After a minute the manager aborts the round, and waits for its end.
+func abortsARound(n *node) {
+	const quorum = 6
+	votes, aborts, ended := make(chan bool, 100), make(chan bool), make(chan bool)
+	decisions := make(chan bool)
+	if n.Fixed {
+		decisions = make(chan bool, 1)
+	}
+	n.onMessage = func(kit.ID, any) { votes <- true }
+	go func() {
+		defer close(ended)
+		for count := 0; count < quorum; count++ {
+			select {
+			case <-votes:
+			case <-aborts:
+				return
+			}
+		}
+		decisions <- true // the round blocks
+	}()
+	go func() {
+		ticks, began := time.NewTicker(time.Second), time.Now()
+		defer ticks.Stop()
+		for time.Since(began) < time.Minute {
+			select {
+			case <-decisions:
+				n.decide(1)
+				return
+			case <-ticks.C:
+			}
+		}
+		close(aborts)
+		<-ended
+		n.decide(1)
+	}()
+	for count := 0; count < quorum; count++ {
+		n.Send(n.ID, Grant{uint64(count)})
+	}
+}
+
+func viewsAlone(n *node) {
+	n.onView = func() {
+		_ = n.decisions // only the view runs this
+	}
+	n.decide(1)
+}
+
+func init() {
+	kinds["lags"], kinds["aborts_a_round"], kinds["views_alone"] = lags, abortsARound, viewsAlone
+}
