@@ -37,7 +37,8 @@ class Cpp(PlantedKinds, Case):
 
     def test_threads_take_any_order(self):
         held = "held at " + place_of("probe.cc", "held here")
-        self.finds("agreement", "check_then_vote", held, n=3, properties=["agreement"])
+        no_restart = {"crashes": 0}  # which would also lose the vote
+        self.finds("agreement", "check_then_vote", held, n=3, properties=["agreement"], attack=no_restart)
         self.finds("handlers_return", "lock_order", "a deadlock")
 
     def test_a_stall_names_its_blocked_thread(self):
@@ -49,7 +50,7 @@ class Cpp(PlantedKinds, Case):
 
     def test_every_wait_takes_its_time(self):
         self.assertIn("value: 11111}", self.simulated("clocks"))
-        self.run_kind(0, "clocks")
+        self.run_kind(0, "clocks", attack={"crashes": 0})  # after a restart it would measure, and decide, again
 
     def test_every_primitive_works_in_every_schedule(self):
         self.assertIn("value: 1324}", self.simulated("primitives"))  # with a thread that spins
