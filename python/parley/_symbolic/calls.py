@@ -22,14 +22,22 @@ from ..values import Certificate, Signed
 from .certificates import Gathered
 from .counters import counted
 from .fields import Keyed, KeyedView
-from .further import Sought, apart, apart_in_place, merged, require_one_holder, unpacked
+from .further import (
+    Sought,
+    apart,
+    apart_in_place,
+    may_differ,
+    merged,
+    require_one_holder,
+    unpacked,
+)
 from .ids import MEMBER
 from .integers import Computed
 from .lookups import HASHED, container, indexed, operand, searched
 from .numbers import Number, is_filled
 from .plain import Formed, lasts_in, parts_of, size_of_keys, walk
 from .splits import FEWER, doubts_of, with_doubts
-from .step import Symbolic, refuse, rewritten, step
+from .step import Symbolic, natively, refuse, rewritten, step
 from .tallies import Bag, Few, as_set, holds_id
 from .turns import act, arguments_for, copied_turns, extension, listed, shrunk, turns
 from .words import Pattern, words
@@ -71,7 +79,7 @@ def _is_rewritten(function: Any) -> bool:
 
 def _of_bag(function: Any, bag: Bag, arguments: tuple[Any, ...], named: dict[str, Any]) -> Any:
     if function in (min, max):
-        return function(bag.present("key" in named), *arguments, **named)
+        return natively(function, bag.present("key" in named), *arguments, **named)
     if function is sum:
         return sum([bag.with_rows([row]).size() * row[0] for row in bag.rows], *arguments, **named)
     if arguments or named:
@@ -131,13 +139,11 @@ def call(function: Any, /, *arguments: Any, **named: Any) -> Any:
             return _of_bag(function, first, arguments[1:], named)
     if words.has_unlisted:
         searched(owner, *arguments)
-        if isinstance(owner, AbstractSet) and function.__name__ == "add":
-            step.added.update(one.holder for one in lasts_in(arguments))
         if isinstance(owner, AbstractSet) and function.__name__ not in ("add", "discard", "remove"):
             if function.__name__ == "issuperset" and len(arguments) == 1:
-                return operand(owner) >= operand(set(arguments[0]))
+                return operand(owner) >= operand(natively(set, arguments[0]))
             lists = [list(one) for one in arguments]
-            arguments = tuple(apart(owner, set(one)) if lasts_in(one) else one for one in lists)
+            arguments = tuple(apart(owner, natively(set, one)) if lasts_in(one) else one for one in lists)
             step.hashed_keys += (arguments := tuple(map(list, arguments)))
         elif isinstance(owner, HASHED):
             step.hashed_keys += arguments[:1]
@@ -167,7 +173,10 @@ def call(function: Any, /, *arguments: Any, **named: Any) -> Any:
     takes_key = isinstance(owner, HASHED) and bool(arguments)
     if is_method and takes_key and function.__name__ in ("get", "setdefault", "pop", "remove", "discard"):
         function = getattr(container(owner), function.__name__)
-    return searched(function(*arguments, **named))
+    step.is_adding = type(owner) is set and function.__name__ == "add"
+    result = natively(function, *arguments, **named)
+    step.is_adding = False
+    return searched(result)
 
 
 def _is_plain_function(function: object) -> bool:
@@ -192,6 +201,7 @@ def each(comprehension: Callable[[Any], Any], source: object) -> Any:
     step.for_all += 1
     made = []
     for element, pattern in source.rows:
+        step.next_row()
         asked = len(step.further)
         results = list(comprehension([element]))
         made += [(result, _selected(element, pattern, asked)) for result in results]
@@ -226,7 +236,9 @@ def rows(bag: Bag, is_keyed: bool) -> Iterator[tuple[Any, Any]]:
             refuse("a loop adds up many kinds of entry under keys; use count() for the one that matters")
         found = list(step.fork(list(itertools.permutations(found))))
     step.for_all += 1
-    yield from ((element, _Times(bag, element, pattern)) for element, pattern in found)
+    for element, pattern in found:
+        step.next_row()
+        yield element, _Times(bag, element, pattern)
     step.for_all -= 1
 
 
@@ -235,7 +247,7 @@ def set_of(elements: Any) -> Any:
         return as_set(elements)
     if any(one is MEMBER for one in walk(elements)):
         MEMBER._refuse()
-    return Few(elements) if any(map(holds_id, elements)) else searched(set(elements))
+    return Few(elements) if any(map(holds_id, elements)) else searched(natively(set, elements))
 
 
 def is_identical(left: object, right: object) -> bool:
@@ -243,7 +255,7 @@ def is_identical(left: object, right: object) -> bool:
         refuse(_Last._advice)
     if left is not None and right is not None and (isinstance(left, Symbolic) or isinstance(right, Symbolic)):
         refuse("`is` compares a count, an id or a tally; use ==")
-    return _is_identical(left, right)
+    return _is_identical(left, right) and not may_differ(left, right)
 
 
 def text(make: Callable[[Any], str], *parts: object) -> Any:

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from .integers import Unlisted
-from .numbers import GROWTH, Number, number
+from .numbers import GROWTH, Number, number, terms_of
 from .plain import lasts_in, walk
 from .splits import FEWER, doubts_of, term_for, with_doubts
 from .step import Writes, refuse, step
@@ -63,7 +63,12 @@ def entry_of(who: int, cell: int, writes: Writes) -> int:
 def looked_up(who: int, cell: int, writes: Writes) -> int:
     """The entry that the code finds."""
     entry = entry_of(who, cell, writes)
-    is_doubtful = entry != ABSENT and (who, cell) not in writes and step.knows_first and is_merged(cell)
+    if not (step.knows_first and is_merged(cell)):
+        return entry
+    if step.mixes_keys and step.is_new((who, cell)):  # the entry may have been written under the other key
+        others = [one for one in dict.fromkeys([ABSENT, entry_of(who, cell, {})]) if one != entry]
+        return step.fork(others) if others and step.takes_further() else entry
+    is_doubtful = entry != ABSENT and (who, cell) not in writes
     return ABSENT if is_doubtful and step.takes_further((who, cell)) else entry
 
 
@@ -109,5 +114,5 @@ def count(pattern: Pattern, writes: Writes) -> Any:
 
 def excess(one: object, other: Number) -> int | None:
     """By how much the first exceeds the second, if it is a constant."""
-    difference = one - other if isinstance(one, Number) else None
+    difference = one.plus_as_listed(terms_of(other), -1) if isinstance(one, Number) else None
     return difference if type(difference) is int else None

@@ -6,7 +6,7 @@ from ..values import Certificate, Signed
 from .cells import PRESENT, cell_of, count, having, write
 from .ids import who_of
 from .numbers import N, Number, is_filled, terms_of
-from .plain import Formed, key_of, lasts_in
+from .plain import Formed, drawn, key_of, lasts_in
 from .splits import doubts_of, with_doubts
 from .step import Symbolic, Writes, refuse
 from .tallies import Bag, Members
@@ -70,7 +70,7 @@ class Gathered(Symbolic):
     def body(self) -> Any:
         for body, size in self._sizes():
             if self._is_filled(size):
-                return body
+                return drawn(body)
         raise IndexError
 
     @property
@@ -102,7 +102,7 @@ class Gathered(Symbolic):
         for body, size in self._sizes():
             if self._is_filled(size):
                 met = [index for index, terms in enumerate(words.quorums) if size >= Number(terms)]
-                return Received(body, frozenset(met))
+                return Received(drawn(body), frozenset(met))
         return Certificate()
 
 

@@ -7,7 +7,7 @@ from typing import Any
 
 from .._source import name_read_by
 from .numbers import Number, at_least_zero, is_filled
-from .plain import key_of, unlisted_in
+from .plain import drawn, key_of, unlisted_in
 from .step import Redundant, Symbolic, step
 from .tallies import Bag
 from .turns import Turns
@@ -38,7 +38,7 @@ class Counted(Symbolic):
         self._require_key(best := step.fork(self._keys))
         if not all(self[best] >= self[key] for key in self._keys if key is not best):
             raise Redundant
-        return [(best, self[best])]
+        return [(drawn(best), self[best])]
 
     def items(self) -> Turns:
         return Turns(self._turns())
@@ -47,13 +47,13 @@ class Counted(Symbolic):
         """Either no turn has an effect, or some have, in any order. The others are then left out, which allows more."""
         left, was_idle = dict(enumerate(self._keys)), step.is_idle
         while (at := step.fork([None, *left])) is not None:
-            key, before = left.pop(at), step.acts[None]
+            key, before = drawn(left.pop(at)), step.acts[None]
             self._require_key(key)
             yield key, (key, self[key])
             if step.acts[None] == before:
                 raise Redundant
         if len(left) == len(self._keys):
-            for key in self._keys:
+            for key in map(drawn, self._keys):
                 if is_filled(self[key]):
                     step.is_idle = True  # also after a turn that leaves the loop, since that turn can come first
                     yield key, (key, self[key])

@@ -2,7 +2,8 @@
 
 import collections
 import itertools
-from collections.abc import Callable, Iterator
+import operator
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any, get_args, get_origin
 
 from .._types import marks_of
@@ -10,8 +11,17 @@ from ..values import Certificate
 from .cells import PRESENT, cell_of, count, entry_of, excess, having, is_merged, write
 from .certificates import Gathered
 from .numbers import is_filled
-from .plain import bare, is_id, lasts_in, size_of_keys, use_key, values_of
-from .step import Symbolic, refuse, step
+from .plain import (
+    bare,
+    drawn,
+    is_id,
+    lasts_in,
+    note_holders,
+    size_of_keys,
+    use_key,
+    values_of,
+)
+from .step import Symbolic, natively, refuse, step
 from .tallies import (
     Few,
     Pairs,
@@ -135,6 +145,7 @@ class Keyed(Symbolic):
 
     def _slot(self, key: object) -> Name:
         use_key(self._name, key)
+        note_holders(self._name, key)
         return (*self._name, key)
 
     def _has_members(self, slot: Name) -> bool:
@@ -143,6 +154,10 @@ class Keyed(Symbolic):
 
     def __contains__(self, key: object) -> bool:
         is_known = (slot := self._slot(key)) in step.keys or slot in step.missing
+        if step.mixes_keys and lasts_in(slot) and self._holds(key) and step.is_new(slot):
+            is_known = False
+            step.keys.add(slot)
+            step.missing.discard(slot)
         if self._holds(key) and not is_known and lasts_in(slot) and step.knows_first and step.takes_further():
             step.keys.discard(slot)
             step.missing.add(slot)
@@ -151,7 +166,8 @@ class Keyed(Symbolic):
 
     def _holds(self, key: object) -> bool:
         """Under any of the integers that it stands for."""
-        if (slot := self._slot(key)) not in step.keys and slot not in step.missing:
+        use_key(self._name, key)
+        if (slot := (*self._name, key)) not in step.keys and slot not in step.missing:
             words.taken_for_filled.add(slot[0])
             had_view = name_now(slot) in step.views
             is_there = self._has_members(slot) or (slot[0] in words.may_be_empty and step.fork([False, True]))
@@ -213,18 +229,32 @@ class Keyed(Symbolic):
         return any(map(self._holds, words.keys_of(self._name)))
 
     def __iter__(self) -> Iterator[Any]:
-        if len(keys := self._present()) > 4:
+        return self._keys(True)
+
+    def _keys(self, is_ordered: bool) -> Iterator[Any]:
+        """`is_ordered` asks for every order of them."""
+        if len(keys := self._present()) > 4 and is_ordered:
             refuse("a loop runs over many keys, in every order; loop over range() or a tuple of the keys instead")
-        return iter(step.fork(list(itertools.permutations(keys))))
+        return self._unless_grown(step.fork(list(itertools.permutations(keys))) if is_ordered else keys)
+
+    def _unless_grown(self, keys: Sequence[Any]) -> Iterator[Any]:
+        for key in keys:
+            yield drawn(key, True)
+            if sum(slot[:-1] == self._name for slot in step.keys) > len(keys):
+                raise RuntimeError
 
     def keys(self) -> "KeyedView":
-        return KeyedView(self, lambda key: key)
+        return KeyedView(self, _itself)
 
     def values(self) -> "KeyedView":
         return KeyedView(self, self.__getitem__)
 
     def items(self) -> "KeyedView":
         return KeyedView(self, lambda key: (key, self[key]))
+
+
+def _itself(key: Any) -> Any:
+    return key
 
 
 class KeyedView(Symbolic):
@@ -238,11 +268,10 @@ class KeyedView(Symbolic):
 
     def entries(self, is_ordered: bool) -> Iterator[tuple[Any, Any]]:
         """Each key with its element. `is_ordered` asks for every order of them."""
-        keys = list(iter(self._keyed)) if is_ordered else self._keyed._present()
-        return ((key, self._element_of(key)) for key in keys)
+        return ((key, self._element_of(key)) for key in self._keyed._keys(is_ordered))
 
     def __contains__(self, element: object) -> bool:
-        return element in iter(self)
+        return natively(operator.contains, self._keyed if self._element_of is _itself else iter(self), element)
 
     def size(self) -> Any:
         return self._keyed.size()

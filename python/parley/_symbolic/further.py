@@ -1,19 +1,21 @@
 """The last unlisted integer of a range stands for all further ones, and each earlier one for a single integer.
 
 So two occurrences of the last one may differ. Whatever relies on their being equal also goes the other way: a
-comparison, a lookup (lookups.py, cells.py) or a count (splits.py). And an entry that a set or dict loses under the last
-integer may still be there, under a further one.
+comparison, a lookup (lookups.py, cells.py) or a count (splits.py). So does each comparison that Python makes by itself,
+as within a tuple, a sort or a set (natively() in step.py). And an entry that a set or dict loses under the last integer
+may still be there, under a further one.
 """
 
 import copy
+import functools
 import operator
 from collections.abc import Callable, Hashable, Iterator, Sequence
 from collections.abc import Set as AbstractSet
 from typing import Any
 
-from .integers import Unlisted
-from .plain import Keys, key_of, lasts_in, parts_of, rebuilt, settled, walk
-from .step import refuse, step
+from .integers import Keys, Unlisted
+from .plain import anew, key_of, lasts_in, parts_of, rebuilt, settled, walk
+from .step import natively, refuse, step
 from .words import words
 
 Entry = tuple[tuple[Hashable, ...], Any, Any]  # the way to a set or dict, a key, and its value
@@ -21,26 +23,23 @@ Entry = tuple[tuple[Hashable, ...], Any, Any]  # the way to a set or dict, a key
 
 def may_differ(left: object, right: object) -> bool:
     """For two values that are equal as listed."""
-    if not (words.has_unlisted and step.knows_first):
-        return False
     left, right = (list(side) if isinstance(side, AbstractSet) else side for side in (left, right))
-    for one, other in zip(lasts_in(left), lasts_in(right)):
-        holders = frozenset([one.holder, other.holder])
-        was_added = any(type(holder) is Keys for holder in holders) and not holders.isdisjoint(step.added)
-        is_itself = len(holders) == 1 and one.holder is not None and type(one.holder) is not Keys
-        is_listed = step.is_of_monitor and None not in holders and Keys not in map(type, holders)
-        question = None if step.for_all or None in holders else holders
-        if not (was_added or is_itself or is_listed) and step.takes_further(question):
-            return True
-    return False
+    return any(map(Unlisted.may_differ, lasts_in(left), lasts_in(right)))
+
+
+def _shared_may_differ(left: object, right: object) -> bool:
+    """Python does not compare an object with itself, but one that has come from a set or tally stands for several."""
+    left, right = (list(side) if isinstance(side, AbstractSet) else side for side in (left, right))
+    others = set(map(id, lasts_in(right)))
+    return any(one.may_differ(one) for one in lasts_in(left) if id(one) in others)
 
 
 def apart(left: object, right: Any) -> Any:
     """The right operand of an operation on sets, perhaps without the further integers that it seems to share."""
     if not (words.has_unlisted and isinstance(left, AbstractSet) and isinstance(right, AbstractSet)):
         return right
-    others = [one for one in right for twin in left if lasts_in(one) and one == twin and may_differ(one, twin)]
-    return right - set(others) if others else right
+    kept = [one for one in right if not _shared_may_differ(one, left)]
+    return natively(set, kept) if len(kept) < len(right) else right
 
 
 def apart_in_place(right: Any) -> Any:
@@ -56,6 +55,7 @@ def require_one_holder(key: Any, place: object, is_stored: bool = True) -> Any:
     holders: list[object] = [one.holder for one in lasts_in(key)]
     if holders and (step.stored.setdefault if is_stored else step.stored.get)(place, holders) != holders:
         refuse("a dict is used with several integers that a Byzantine process may choose; use Literal")
+    step.has_many_lasts |= is_stored and None in holders  # the entry is for a whole row of a tally
     return key
 
 
@@ -92,29 +92,30 @@ class Operand:
 
     def __eq__(self, other: object) -> Any:
         assert isinstance(other, Operand)
-        return self._value == other._value and not may_differ(self._value, other._value)
+        return natively(operator.eq, self._value, other._value) and not _shared_may_differ(self._value, other._value)
 
     def __ne__(self, other: object) -> Any:
         assert isinstance(other, Operand)
-        return self._value != other._value or may_differ(self._value, other._value)
+        return natively(operator.ne, self._value, other._value) or _shared_may_differ(self._value, other._value)
 
     def __or__(self, other: Any) -> Any:
         merged(self._value, other._value)
-        return self._value | other._value
+        return natively(operator.or_, self._value, other._value)
 
-    def __ge__(self, other: Any) -> Any:
-        return apart(other._value, self._value) >= other._value
+    def apply(self, function: Callable[[Any, Any], Any], other: "Operand") -> Any:
+        left, right = self._value, other._value
+        if not (isinstance(left, AbstractSet) and isinstance(right, AbstractSet)):
+            return natively(function, left, anew(right, lambda one: one.holder))
+        if function in (operator.ge, operator.gt):
+            return other.apply(operator.le if function is operator.ge else operator.lt, self)
+        if function is operator.lt:  # the greater one may hold further integers
+            is_open = step.knows_first and bool(lasts_in(list(right)))
+            return self.apply(operator.le, other) and (len(left) < len(right) or (is_open and step.takes_further()))
+        return natively(function, left, apart(left, right))
 
-    def __gt__(self, other: Any) -> Any:
-        return apart(other._value, self._value) > other._value
 
-
-def _on_sets(function: Callable[[Any, Any], Any]) -> Callable[[Any, Any], Any]:
-    return lambda self, other: function(self._value, apart(self._value, other._value))
-
-
-for _name in ("lt", "le", "and", "xor", "sub"):
-    setattr(Operand, f"__{_name}__", _on_sets(getattr(operator, f"__{_name}__")))
+for _name in ("lt", "le", "gt", "ge", "and", "xor", "sub"):
+    setattr(Operand, f"__{_name}__", functools.partialmethod(Operand.apply, getattr(operator, f"__{_name}__")))
 
 
 def _ways_into(value: Any) -> Sequence[Hashable]:

@@ -10,10 +10,11 @@ import itertools
 import math
 import numbers
 import operator
+import sys
 from collections.abc import Callable
 from typing import Any
 
-from .step import Symbolic, refuse, step
+from .step import Symbolic, is_native, refuse, step
 from .words import Sort, words
 
 # Of one field. Each multiplies the messages and the locations.
@@ -98,6 +99,14 @@ def admit(field: str, integer: Any) -> None:
         _learn_exact(field, operator.index(integer))
 
 
+class Keys:
+    """The holder of all keys of one set or dict."""
+
+
+class Drawn:
+    """The holder of one that the code has taken out of a tally. It may go into a set, and stand for several there."""
+
+
 class Computed(Symbolic):
     """Any integer. Each comparison goes both ways."""
 
@@ -164,10 +173,25 @@ class Unlisted(Computed):
         if not self.is_exact() and len(self.stand_ins()) < least:
             _learn((sort := words.sorts[self.field])._replace(needs=sort.needs | {(self.number, least)}))
 
-    def _meet(self, other: "Unlisted") -> None:
+    def may_differ(self, other: "Unlisted") -> bool:
+        """For two occurrences of the last one."""
+        holders = frozenset([self.holder, other.holder])
+        are_single = all(type(holder) is object for holder in holders)
+        if not step.knows_first or (are_single and (len(holders) == 1 or step.is_of_monitor)):
+            return False
+        # One that stands for several may equal the other and also differ from it. add() settles which it does.
+        is_settled = are_single or step.is_adding or holders in step.further
+        return step.takes_further(holders if is_settled and not step.for_all and None not in holders else None)
+
+    def _meet(self, other: "Unlisted", is_ordered: bool) -> None:
         """Those in tallies have no holder."""
         step.compared.update({one.holder: one for one in (self, other) if one.holder in step.holders})
         self.require_neighbours(max(2, sum(map(self.is_beside, step.compared.values()))))
+        if step.for_all and None in (self.holder, other.holder):
+            step.has_many_lasts |= self.holder is other.holder and self.is_last() and other.is_last()
+            # All members with one integer take the same branch, so each way to lie among the pivots needs its own.
+            step.pivots.update({one.holder: one for one in (self, other) if one.holder})
+            self.require_neighbours((1 + is_ordered) * sum(map(self.is_beside, step.pivots.values())) + 1)
 
     def _divide(self, other: float, relation: Callable[[Any, Any], Any]) -> None:
         sort, (low, high) = words.sorts[self.field], self._range()
@@ -187,12 +211,15 @@ class Unlisted(Computed):
         if isinstance(other, Unlisted):
             _join(self.field, other.field)
             if self.is_beside(other):
-                self._meet(other)
+                self._meet(other, relation is not operator.eq)
                 if relation is not operator.eq:
                     words.learn(words.orders_unlisted, True)
             if self.number != other.number:
                 return relation(self.number, other.number)
-            return relation is operator.eq or step.fork([False, True])
+            if relation is not operator.eq:
+                return step.takes_further() if self.is_last() else step.fork([False, True])
+            # The frame is that of whoever has called __eq__.
+            return not (self.is_last() and is_native(sys._getframe(2)) and self.may_differ(other))
         if isinstance(other, (int, float)):
             if math.isfinite(other):
                 self._divide(other, relation)

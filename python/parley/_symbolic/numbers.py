@@ -77,6 +77,11 @@ class Number(Symbolic):
         is_rounded = isinstance(other, Number) and other._is_rounded
         if (self._is_rounded and not Number(terms)._is_whole()) or (is_rounded and not self._is_whole()):
             refuse("floats are combined, which may round; multiply the comparison out")
+        if any(key < GROWTH and value * factor * self.terms.get(key, 0) < 0 for key, value in terms.items()):
+            return Computed()  # the two counts may be those of different integers, and so do not cancel
+        return self.plus_as_listed(terms, factor, is_rounded)
+
+    def plus_as_listed(self, terms: Terms, factor: int, is_rounded: bool = False) -> Any:
         return number(_sum(self.terms, terms, factor), self._is_rounded or is_rounded)
 
     def _times(self, factor: Any, is_rounded: bool = False) -> Any:

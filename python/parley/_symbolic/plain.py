@@ -15,7 +15,7 @@ from .._records import is_frozen
 from .._types import marks_of
 from ..values import Certificate, Signed
 from .ids import ITSELF
-from .integers import Distinct, Unlisted, admit, integers_for
+from .integers import Distinct, Drawn, Keys, Unlisted, admit, integers_for
 from .numbers import Number
 from .step import Symbolic, refuse, step
 from .words import SELF, Name, words
@@ -30,10 +30,6 @@ class Formed(Symbolic):
 
     def __init__(self, body: object, quorums: frozenset[int]) -> None:
         self.body, self.quorums = body, quorums
-
-
-class Keys:
-    """The holder of all keys of one set or dict."""
 
 
 def parts_of(value: Any) -> Sequence[Any]:
@@ -125,6 +121,7 @@ def with_holders(value: Any, holder: object = None) -> Any:
         return value
     if type(value) is Unlisted:
         step.last_holders += holder is None and value.is_last()
+        step.has_many_lasts |= holder is not None and value.is_last()
         step.holders.add(holder := holder or object())
         return Unlisted(value.field, value.number, holder)
     if isinstance(value, Formed):
@@ -132,6 +129,24 @@ def with_holders(value: Any, holder: object = None) -> Any:
     keys, shared = len(value) if isinstance(value, (set, frozenset, dict)) else 0, holder or Keys()
     parts = [with_holders(one, shared if at < keys else holder) for at, one in enumerate(parts_of(value))]
     return rebuilt(value, parts)
+
+
+def anew(value: Any, holder_of: Callable[[Unlisted], object]) -> Any:
+    """With new objects for its unlisted integers, since Python's containers do not compare an object with itself."""
+    if type(value) is Unlisted:
+        return Unlisted(value.field, value.number, holder_of(value))
+    if isinstance(value, Symbolic) or not unlisted_in(value):
+        return value
+    return rebuilt(value, [anew(part, holder_of) for part in parts_of(value)])
+
+
+def drawn(value: Any, is_of_many: bool = False) -> Any:
+    """An entry or a key of a tally, as the code gets it. Each time, the last integer may be another one."""
+    if not words.has_unlisted:
+        return value
+    step.last_holders += len(lasts := lasts_in(value))
+    step.has_many_lasts |= is_of_many and bool(lasts)
+    return anew(value, lambda one: Drawn())
 
 
 def as_decoded(codec: Any, value: Any) -> Any:
@@ -204,6 +219,13 @@ def use_key(name: Name, key: object) -> None:
         for part in unlisted_in(key):
             part.require_neighbours(2)
         used[known] = key
+
+
+def note_holders(name: Name, key: object) -> None:
+    """Of a key that the code gives to a tally, which has only one place for all further integers."""
+    if holders := [one.holder for one in lasts_in(key)]:
+        is_single = all(type(one) in (object, Drawn) for one in holders)
+        step.mixes_keys |= not is_single or step.key_holders.setdefault(name, holders) != holders
 
 
 def _integers_in(value: Any, prefix: str, field: str = "") -> Iterator[tuple[str, Any]]:

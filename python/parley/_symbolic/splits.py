@@ -46,7 +46,8 @@ def is_upset(terms: dict[int, Any], is_true: bool, met: Constraint) -> bool:
         return False
     may_fail = any((factor * doubt > 0) == is_true for _, doubt, factor in doubts)
     merged = {counter for counter, doubt, factor in doubts if doubt == FEWER and terms.get(counter) == factor}
-    if len(merged) < len(doubts) or not merged.issuperset(step.merged.intersection(terms)) or step.last_holders > 1:
+    has_several = step.last_holders > 1 or step.has_many_lasts or step.mixes_keys
+    if has_several or len(merged) < len(doubts) or not merged.issuperset(step.merged.intersection(terms)):
         return may_fail and step.takes_further()
     # These counts are all under one further integer, so the answers must fit together.
     if any(not (merged - step.merged).isdisjoint(dict(one[0])) for one in step.real):

@@ -3,6 +3,7 @@
 import collections
 import os
 import sys
+import traceback
 import types
 from collections.abc import Callable, Hashable, Iterable, Sequence
 from typing import Any, NoReturn, TypeVar
@@ -15,6 +16,8 @@ Writes = dict[tuple[int, int], int]  # by process and cell
 
 # Only a loop up to a count or up to n makes so many.
 _MOST_DECISIONS = 60
+
+_PACKAGE = os.path.dirname(__file__) + os.sep
 
 rewritten: set[str] = set()  # files
 _sides: dict[tuple[frozenset[Constraint], Constraint], list[Constraint]] = {}
@@ -63,6 +66,20 @@ def current_place() -> tuple[str, int] | None:
     return place_in(frames)
 
 
+def natively(function: Callable[..., T], /, *arguments: Any, **named: Any) -> T:
+    """Leaves an operation of the code to Python, with no rule for the comparisons that it makes."""
+    return function(*arguments, **named)
+
+
+def is_native(frame: types.FrameType | None) -> bool:
+    """Whether it runs for an operation of the code that Python does by itself, and not for this package."""
+    while frame and (file := frame.f_code.co_filename) not in rewritten:
+        if file.startswith(_PACKAGE):
+            return frame.f_code is natively.__code__
+        frame = frame.f_back
+    return True
+
+
 class Step:
     def __init__(self) -> None:
         # Of all paths for one input. The engine reuses them wherever these make no difference.
@@ -101,19 +118,23 @@ class Step:
         self.missed: set[object] = set()  # the lookups of them that have gone both ways
         self.stored: dict[object, list[object]] = {}  # by dict, the holders of the last integer that it got as a key
         self.overwritten: set[int] = set()  # the dicts that have lost an entry under it
-        self.added: set[object] = set()  # the holders of those that it has put into a set
+        self.pivots: dict[object, Any] = {}  # by holder, those with which a loop over a tally compares one entry
         self.acts: collections.Counter[object] = collections.Counter()  # changes, and results by site (turns.py)
         self.has_looped = False
+        self.is_adding = False  # to a set
         self.is_idle = False  # a path that changes something now is redundant (counters.py)
         self.staying: dict[object, list[Any]] = {}  # by loop, the unlisted integers of a turn that has not ended
         self.further: dict[Hashable, bool] = {}  # the answers of takes_further()
-        self.entries: dict[tuple[int, int, int], object] = {}  # as the code has written them, with their holders
+        self.entries: dict[tuple[int, int, int, bool], object] = {}  # with holders, and by whether it wrote them
         self.repeats_last = False  # it emits for a further integer what the process has emitted for the last one
         self.knows_first = True  # a monitor sees the whole run, and can give the first integer to whichever comes first
         self.may_split = True  # whether counts of the last integer may differ from the real ones (splits.py)
         self.merged: set[int] = set()  # the counters that have been compared for a further integer
         self.real: frozenset[Constraint] = frozenset()  # with those counters in the place of its real counts
-        self.last_holders = 0  # the places outside sets in which it has found the last integer of a range
+        self.last_holders = 0  # the single places in which it has found the last integer of a range
+        self.has_many_lasts = False  # it has found that integer where it stands for several at once, as in a set
+        self.key_holders: dict[Name, list[object]] = {}  # by tally, those of the last integer among its keys
+        self.mixes_keys = False  # it has used one tally under two keys that may be different further integers
         self.place: tuple[str, int] | None = None
         self.problem = ""
 
@@ -163,6 +184,18 @@ class Step:
         """By default from all named processes."""
         for who in whom:
             self.unlike.setdefault(who, set()).update(words.names if names is None else names)
+
+    def next_row(self) -> None:
+        """Of a loop over a tally."""
+        if self.for_all == 1:
+            self.pivots = {}
+
+    def is_new(self, test: Hashable) -> bool:
+        """False if a loop or a recursion has come round to it again, so that those end."""
+        calls = frozenset((frame.f_code, frame.f_lasti) for frame, _ in traceback.walk_stack(sys._getframe()))
+        is_new = (test := (test, calls)) not in self.missed
+        self.missed.add(test)
+        return is_new
 
     def act(self, site: object = None) -> None:
         if self.is_idle and site is None:

@@ -1,6 +1,7 @@
 """Collections with an element for each of some processes. Only single entries and sizes can be known of them."""
 
 import itertools
+import operator
 from collections.abc import Sequence
 from typing import Any
 
@@ -12,6 +13,7 @@ from .cells import (
     count,
     entry_of,
     having,
+    is_merged,
     looked_up,
     matches,
     without,
@@ -19,9 +21,19 @@ from .cells import (
 )
 from .ids import MEMBER, Anonymous, Forwarder, who_of
 from .numbers import is_filled
-from .plain import entry_number, key_of, lasts_in, use_key, walk, widen_to
+from .plain import (
+    drawn,
+    entry_number,
+    key_of,
+    lasts_in,
+    note_holders,
+    unlisted_in,
+    use_key,
+    walk,
+    widen_to,
+)
 from .splits import FEWER, MORE, doubts_of, with_doubts
-from .step import Symbolic, Writes, refuse, step
+from .step import Symbolic, Writes, natively, refuse, step
 from .words import ABSENT, Name, Pattern, words
 
 Row = tuple[Any, Pattern]  # an element, which occurs once for each process that matches
@@ -36,7 +48,7 @@ class Few(Symbolic):
         self.elements = elements
 
     def __contains__(self, element: object) -> bool:
-        return element in self.elements
+        return natively(operator.contains, self.elements, element)
 
     def __or__(self, other: object) -> Any:
         return other | self if isinstance(other, Senders) else self._refuse()
@@ -119,12 +131,12 @@ class Bag(Symbolic):
     def present(self, is_ordered: bool) -> list[Any]:
         """Its distinct elements. `is_ordered` asks for every order of them."""
         distinct = {key_of(element): element for element, _ in self.rows}
-        found = [element for element in distinct.values() if is_filled(self.number_of(element))]
+        found = [drawn(element, True) for element in distinct.values() if is_filled(self.number_of(element))]
         if not is_ordered:
             return found
         first = self._known_order()
         rest = [one for one in found if key_of(one) not in map(key_of, first)]
-        order = [*first, *step.fork(list(itertools.permutations(rest)))]
+        order = [*map(drawn, first), *step.fork(list(itertools.permutations(rest)))]
         if self._owner is not None:
             step.orders[id(self._owner)] = self._owner, self.copied_writes(), order
         return order
@@ -162,6 +174,8 @@ class Members(Bag):
         mine, theirs, common = self.copied_writes(), other.copied_writes(), self.cells() & other.cells()
         if any(mine.get(key) != theirs.get(key) for key in mine | theirs if key[1] in common):
             refuse("a tally is combined with an earlier copy of itself; test `sender in tally` before adding")
+        if step.mixes_keys and -1 in signs and any(map(is_merged, common)):
+            refuse("the tallies of two integers that a Byzantine process may choose are compared; use Literal")
         doubts = [sign * doubt for sign, one in zip(signs, (self, other)) for doubt in doubts_of(one.pattern)]
         return Members(with_doubts(combine(self.pattern, other.pattern), doubts), mine | theirs)
 
@@ -274,6 +288,8 @@ class Votes(Stored):
     def __init__(self, name: Name, values: Sequence[Any]) -> None:
         self.name, self._entries = name, [entry_number(value) for value in values]
         self._cell = cell_of(name, self._entries)
+        for one in unlisted_in(values):  # its rows share their objects, so a comparison would not always learn this
+            one.require_neighbours(2)
         super().__init__([(MEMBER, having(self._cell, entry)) for entry in self._entries], None)
 
     def __contains__(self, process: object) -> bool:
@@ -282,7 +298,9 @@ class Votes(Stored):
     def get(self, process: object, default: object = None) -> Any:
         if (entry := looked_up(who := who_of(process), self._cell, self.now())) == ABSENT:
             return default
-        return step.entries.get((who, self._cell, entry), words.entries.things[entry])
+        if (place := (who, self._cell, entry, (who, self._cell) in self.now())) not in step.entries:
+            step.entries[place] = drawn(words.entries.things[entry])
+        return step.entries[place]
 
     def __getitem__(self, process: object) -> Any:
         if process not in self:
@@ -293,7 +311,9 @@ class Votes(Stored):
         if (entry := entry_number(value)) not in self._entries:
             widen_to(value, f"{self.name[0]}.")
         self._put(process, self._cell, entry)
-        step.entries[who_of(process), self._cell, entry] = value if lasts_in(value) else words.entries.things[entry]
+        if (place := (who_of(process), self._cell, entry, True)) in step.entries:
+            value = drawn(value, True)  # a copy of the tally may still have the earlier one
+        step.entries[place] = value if unlisted_in(value) else words.entries.things[entry]
 
     def setdefault(self, process: object, value: object = None) -> Any:
         if process not in self:
@@ -330,6 +350,7 @@ class Pairs(Stored):
         if type(element) is not tuple:
             self._refuse()
         use_key(self.name, rest := element[: self._position] + element[self._position + 1 :])
+        note_holders(self.name, rest)
         words.learn_key(self.name, rest)
         return cell_of((*self.name, rest))
 

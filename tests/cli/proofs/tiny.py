@@ -78,6 +78,9 @@ PAIRS = "pairs: set[tuple[Id, int]]"
 CLOSED, CLOSE = "\nk: int\nclosed: bool", "self.closed |= value == 1\nif value < 2:\n    return\n"
 TAKE = "    self.k += 1\n    self.broadcast(Ping(0))\n"  # without a message, k would be taken for a count of senders
 TOLD = "\nk: int\ndef on_natural(self, sender, natural: Natural):\n    pass"
+BIG = "if value < 2:\n    return\n"
+PINGS, BY = "votes: dict[Id, Ping]", "self.by[x].add(sender)"
+BITS = "by: collections.defaultdict[bool, set[Id]]"
 COUNTS = "self.votes[sender] = value\ncounts = collections.Counter(self.votes.values())\n"
 
 
@@ -92,6 +95,28 @@ def in_three_steps(differ):
     lines = ["if value < 2:\n    return", "if not self.a:\n    self.a = value"]
     lines += [f"elif not self.{new}:\n    self.{new} = value if {differ.format('value', 'self.' + old)} else 0" for old, new in ("ab", "bc")]
     return "a: int\nb: int\nc: int", "\n".join([*lines, "else:\n    " + LARGE + differ.format("self.c", "self.a")])
+
+
+def by_method(*body):
+    """The same, where these lines return whether x and y differ."""
+    members, handler = in_three_steps("self.differ({}, {})")
+    return "\n    ".join([members + "\ndef differ(self, x, y):", *body]), handler
+
+
+def under_two_keys(members, store, differ):
+    """Three steps each use a tally under two of three integers, x and y. Process k sends the message for step k."""
+    members += TOLD + "\na: int\nb: int\ndef differ(self, sender, x, y):\n    " + store + "\n    return " + differ
+    lines = ["if value < 2 or sender != self.k:\n    return", "x, y = (self.b, self.a) if self.k == 3 else (value, self.b or self.a)"]
+    lines += ["if not self.k:\n    self.a, self.k = value, 1", "elif self.k < 3 and self.differ(sender, x, y):\n    self.b = value\n" + TAKE[:-1]]
+    return members, "\n".join([*lines, "elif self.k == 3:\n    " + LARGE + "self.differ(sender, x, y)"])
+
+
+def in_a_kept_set(differ):
+    """Each pair of three integers is put into a set, and one of them into y. A later step looks at the set."""
+    members = VALUES + "\na: int\nb: int\ny: int\nk: int\ndef on_pong(self, sender, pong: Pong):\n"
+    look = f"if self.k < 3 and {differ}:\n    self.values = set()\n{TAKE}if self.k == 3 and self.t > 1:\n    self.emit(0)"
+    fill = "x, y = (self.b, self.a) if self.k == 2 else (value, self.b or self.a)\n    self.values, self.y, self.b = {x, y}, y, x"
+    return members + textwrap.indent(look, " " * 4), BIG + "if not self.a:\n    self.a = value\nelif not self.values:\n    " + fill
 
 
 # A name, the property, the members and the handler.
@@ -114,6 +139,9 @@ RIGHT = [
     ("one_timer_at_a_time", "quiet", "on: bool\ndef on_timer(self, which: int):\n    self.on = False", "if not self.on:\n    self.on = True\n    self.set_timer(5, value)"),
     ("loop_over_a_counter", "quiet", VOTES, COUNTS + "for one, count in counts.items():\n    if count > self.t and one != 0:\n        self.emit(0)"),
     ("higher_threshold_first", "quiet", KEYED, "self.by[value].add(sender)\nsize = len(self.by[value])\nbad = size > 2 * self.t and not size > self.t or size < 1"),
+    ("messages_as_votes", "quiet", PINGS, "kept = self.votes.setdefault(sender, ping)\nbad = kept.value != 0 and list(self.votes.values()).count(kept) > self.t"),
+    ("votes_above_a_value", "quiet", VOTES, "self.votes.setdefault(sender, value)\nbad = value > 0 and sum(one >= value for one in self.votes.values()) > self.t"),
+    ("loop_over_a_copy", "quiet", BITS, "self.by[value == 1].add(sender)\nfor bit, who in list(self.by.items()):\n    bad |= len(self.by[not bit]) >= 0 and bit and len(who) > self.t"),
     ("all_correct_others", "loud", SEEN, ADD + "bad = len(self.seen) >= self.n - self.t - 1"),
     ("all_that_stay_up", "loud", SEEN + CRASHES, ADD + "bad = len(self.seen) >= self.n - self.t - 1"),
 ]
@@ -171,6 +199,28 @@ FLAWED = [
     ("three_by_keys", "quiet", *in_three_steps("{{{}: 0}}.keys() != {{{}: 0}}.keys()")),
     ("three_by_pop", "quiet", *in_three_steps("{{{}: False}}.pop({}, True)")),
     ("three_by_values", "quiet", in_three_steps("")[0] + "\ndef differ(self, x, y):\n    d = {x: 0}\n    d[y] = 1\n    return 0 in d.values()", in_three_steps("self.differ({}, {})")[1]),
+    ("three_by_tuples", "quiet", *in_three_steps("({}, 0) > ({}, 0)")),
+    ("three_by_messages", "quiet", *in_three_steps("Ping({}) > Ping({})")),
+    ("three_by_sorting", "quiet", *in_three_steps("sorted([({}, 0), ({}, 1)])[0][1]")),
+    ("three_by_an_iterator", "quiet", *in_three_steps("{} not in reversed([{}])")),
+    ("three_by_match", "quiet", *by_method("y = Ping(y)", "match x:", "    case y.value:", "        return False", "return True")),
+    ("three_by_the_ends_of_a_set", "quiet", *by_method("return min({x, y}) != max({x, y})")),
+    ("three_by_a_proper_subset", "quiet", *by_method("return {x} < {x, y}")),
+    ("three_by_the_rest_of_a_set", "quiet", *by_method("return {x, y} - {x} == {y}")),
+    ("member_and_another", "quiet", *in_a_kept_set("any(one == self.y for one in self.values) and any(one != self.y for one in self.values)")),
+    ("entry_of_an_earlier_copy", "quiet", *under_two_keys(VOTES, "self.votes[sender] = x\n    old = self.votes.copy()\n    self.votes[sender] = y", "old[sender] != self.votes[sender]")),
+    ("member_under_another_key", "quiet", *under_two_keys(KEYED, BY, "sender in self.by[x] and sender not in self.by[y]")),
+    ("difference_of_two_keys", "quiet", *under_two_keys(KEYED, BY, "bool(self.by[x] - self.by[y])")),
+    ("another_key_is_missing", "quiet", *under_two_keys(KEYED, "self.by[y].add(sender)", "x not in self.by")),
+    ("pair_under_another_key", "quiet", *under_two_keys(PAIRS, "self.pairs.add((sender, x))", "(sender, y) not in self.pairs")),
+    ("sizes_of_two_keys", "quiet", *under_two_keys(KEYED, "self.by[x].update([sender, self.id] if sender == 2 else [sender])", "len(self.by[x]) != len(self.by[y])")),
+    ("count_of_a_kept_message", "quiet", PINGS, BIG + "kept = self.votes.setdefault(sender, ping)\n" + LARGE + "list(self.votes.values()).count(kept) < len(self.votes)"),
+    ("counter_of_messages", "quiet", PINGS, "self.votes[sender] = ping\n" + LARGE + "len(self.votes) > 3 and collections.Counter(self.votes.values()).most_common(1)[0][1] == 1"),
+    ("entries_in_a_tuple", "quiet", VOTES, BIG + "self.votes.setdefault(sender, value)\n" + LARGE + "1 in self.votes and 2 in self.votes and self.votes[1] not in (self.votes[2], 0)"),
+    ("votes_around_a_value", "quiet", VOTES, BIG + "self.votes.setdefault(sender, value)\nlow = 0\nhigh = 0\nfor one in self.votes.values():\n    if one < value:\n        low += 1\n    elif one > value:\n        high += 1\n" + LARGE + "(low, high, len(self.votes)) == (1, 3, 6)"),
+    ("least_and_greatest_size", "quiet", KEYED, BIG + "self.by[value].add(sender)\n" + LARGE + "max(len(who) for who in self.by.values()) == 3 and min(len(who) for who in self.by.values()) == 1 and len(self.by[value]) == 2"),
+    ("counts_of_a_kept_set", "quiet", VOTES + "\n" + VALUES + "\ndef on_pong(self, sender, pong: Pong):\n    count = list(self.votes.values()).count\n    if self.t > 1 and self.values and max(count(one) for one in self.values) == 3 and min(count(one) for one in self.values) == 1 and any(count(one) == 2 for one in self.values):\n        self.emit(0)", BIG + KEEP + "self.votes.setdefault(sender, value)"),
+    ("dict_grows_in_its_loop", "quiet", BITS, "self.by[value == 1].add(sender)\nfor bit in self.by if self.t > 1 else ():\n    bad = len(self.by[not bit]) < 0"),
     ("three_by_removal", "quiet", VALUES + TOLD, "old = set(self.values)\nif value > 1:\n    " + KEEP + "old &= {value}\n" + thrice("not old")),
     ("emptied_one_by_one", "quiet", VALUES + CLOSED, CLOSE + "if not self.closed:\n    " + KEEP + "elif self.k < 3 and value in self.values:\n    self.values.remove(value)\n" + TAKE + LARGE + "self.k == 3"),
     ("three_entries", "quiet", "d: dict[int, int]" + CLOSED, CLOSE + "if not self.closed and value not in self.d and self.k < 3:\n    self.d[value] = self.k\n" + TAKE + "elif self.closed and 3 <= self.k < 6 and self.d.get(value) == self.k - 3:\n" + TAKE + LARGE + "self.k == 6"),
