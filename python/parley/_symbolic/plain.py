@@ -195,7 +195,7 @@ def require_one_of_a_range(value: object, advice: str) -> None:
 
 def some_order(keys: list[Any]) -> Sequence[Any]:
     """Of keys whose order depends on the numbers of the unlisted integers among them."""
-    if len(keys) > 4:
+    if len(set(map(key_of, keys))) > 4 or len(keys) > 5:  # within a step, a set may hold the last integer twice
         refuse("many integers from messages may come in any order; annotate their field with Literal")
     return step.fork(list(itertools.permutations(keys)))
 
@@ -300,7 +300,8 @@ def values_of(
     is_tuple = cls is tuple and ... not in arguments
     is_plain = cls is None and is_record(hint) and not issubclass(hint, dict) and (certify or is_frozen(hint))
     if not is_tuple and (not is_plain or hint in within):
-        what = "an Id; use the sender or the signer" if is_id(hint) else f"{getattr(hint, '__name__', hint)}; use"
+        name = "a Digest" if "digest" in marks_of(hint) else getattr(hint, "__name__", hint)
+        what = "an Id; use the sender or the signer" if is_id(hint) else f"{name}; use"
         refuse(
             f"a message or a tally holds {what}"
             + ("" if is_id(hint) else " bool, int, Literal, enums, certificates, and frozen classes of those")
