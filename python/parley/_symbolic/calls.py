@@ -20,7 +20,7 @@ from .._instrument import _is_identical
 from .._wire import reply
 from ..values import Certificate, Signed
 from .certificates import Gathered
-from .counters import counted
+from .counters import Greatest, counted
 from .fields import Keyed, KeyedView
 from .further import (
     Sought,
@@ -135,6 +135,8 @@ def call(function: Any, /, *arguments: Any, **named: Any) -> Any:
     if arguments and isinstance(first := arguments[0], Symbolic):
         if (result := _of_symbolic(function, first, arguments[1:])) is not NotImplemented:
             return result
+        if isinstance(first, Greatest) and function is max:
+            return max(first.counts, **named)
         if isinstance(first, Bag) and function in _BLIND:
             return _of_bag(function, first, arguments[1:], named)
     if words.has_unlisted:

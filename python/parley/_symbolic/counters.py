@@ -13,6 +13,15 @@ from .tallies import Bag
 from .turns import Turns
 
 
+class Greatest(Symbolic):
+    """The values of a Counter, for max()."""
+
+    _advice = "the counts of a Counter go to a function of your own named max; rename it"
+
+    def __init__(self, counts: list[Any]) -> None:
+        self.counts = counts
+
+
 class Counted(Symbolic):
     _advice = "this use of a Counter is not followed; use [], most_common(1) or a loop over items()"
 
@@ -39,6 +48,9 @@ class Counted(Symbolic):
         if not all(self[best] >= self[key] for key in self._keys if key is not best):
             raise Redundant
         return [(drawn(best), self[best])]
+
+    def values(self) -> Greatest:
+        return Greatest([count for _, count in self.most_common(1)])
 
     def items(self) -> Turns:
         return Turns(self._turns())
@@ -95,6 +107,8 @@ def little_used_counters(function: ast.AST) -> list[ast.AST]:
                 return whole is use
             case ast.Attribute(attr="most_common"), ast.Call(args=[ast.Constant(value=1)], keywords=[]), _:
                 return True
+            case ast.Attribute(attr="values"), ast.Call(args=[]), ast.Call(func=ast.Name(id="max"), args=[only]) as top:
+                return only is call and all(one.arg == "default" for one in top.keywords)
             case ast.Attribute(attr="items"), ast.Call(args=[], keywords=[]), ast.For() as loop:
                 return loop.iter is call and _keeps_its_variables(loop, function)
             case ast.Assign(targets=[ast.Name() as target]) | ast.AnnAssign(target=ast.Name() as target), _, _:

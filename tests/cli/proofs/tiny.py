@@ -139,6 +139,7 @@ RIGHT = [
     ("one_timer_at_a_time", "quiet", "on: bool\ndef on_timer(self, which: int):\n    self.on = False", "if not self.on:\n    self.on = True\n    self.set_timer(5, value)"),
     ("loop_over_a_counter", "quiet", VOTES, COUNTS + "for one, count in counts.items():\n    if count > self.t and one != 0:\n        self.emit(0)"),
     ("higher_threshold_first", "quiet", KEYED, "self.by[value].add(sender)\nsize = len(self.by[value])\nbad = size > 2 * self.t and not size > self.t or size < 1"),
+    ("greatest_count", "quiet", VOTES, COUNTS + "bad = max(counts.values()) > max(self.t, counts[0])"),
     ("messages_as_votes", "quiet", PINGS, "kept = self.votes.setdefault(sender, ping)\nbad = kept.value != 0 and list(self.votes.values()).count(kept) > self.t"),
     ("votes_above_a_value", "quiet", VOTES, "self.votes.setdefault(sender, value)\nbad = value > 0 and sum(one >= value for one in self.votes.values()) > self.t"),
     ("loop_over_a_copy", "quiet", BITS, "self.by[value == 1].add(sender)\nfor bit, who in list(self.by.items()):\n    bad |= len(self.by[not bit]) >= 0 and bit and len(who) > self.t"),
