@@ -300,8 +300,8 @@ def values_of(
     is_tuple = cls is tuple and ... not in arguments
     is_plain = cls is None and is_record(hint) and not issubclass(hint, dict) and (certify or is_frozen(hint))
     if not is_tuple and (not is_plain or hint in within):
-        name = "a Digest" if "digest" in marks_of(hint) else getattr(hint, "__name__", hint)
-        what = "an Id; use the sender or the signer" if is_id(hint) else f"{name}; use"
+        kind = "a Digest" if "digest" in marks_of(hint) else f"{getattr(hint, '__name__', hint)}"
+        what = "an Id; use the sender or the signer" if is_id(hint) else f"{kind}; use"
         refuse(
             f"a message or a tally holds {what}"
             + ("" if is_id(hint) else " bool, int, Literal, enums, certificates, and frozen classes of those")
