@@ -90,17 +90,34 @@ class SolverRuns {
 
   const ThresholdAutomaton& automaton() const { return automaton_; }
 
+  // Once no run is known to take them, they only slow the solver down.
+  void drop_rules_to_stuck() {
+    automaton_.rules.clear();
+    for (std::uint32_t index = 0; index < whole_.rules.size(); ++index) {
+      if (made_.process.locations[made_.rules.rules[index].to].stage == derive::Location::Stage::kStuck) continue;
+      automaton_.rules.push_back(whole_.rules[index]);
+      kept_rules_.push_back(index);
+    }
+  }
+
   // Returns the one with the fewest processes. If `is_real` refuses that, it is offered a few larger ones.
   derive::ModelRun offer(const SpecResult& violated, FunctionRef<bool(const derive::ModelRun&)> is_real) const {
     Counterexample least = *violated.counterexample;
     while (auto smaller = another(violated.spec, Relation::kLess, least)) least = *std::move(smaller);
     std::optional<Counterexample> next = least;
-    for (int tries = 1; next && !is_real(model_run(made_, automaton_, *next)) && tries < kSizesToTry; ++tries)
+    for (int tries = 1; next && !is_real(run_of(*next)) && tries < kSizesToTry; ++tries)
       next = another(violated.spec, Relation::kGreater, *next);
-    return model_run(made_, automaton_, least);
+    return run_of(least);
   }
 
  private:
+  derive::ModelRun run_of(Counterexample found) const {
+    if (!kept_rules_.empty())
+      for (auto* steps : {&found.steps, &found.loop})
+        for (AcceleratedStep& step : *steps) step.rule = kept_rules_.at(step.rule);
+    return model_run(made_, whole_, found);
+  }
+
   std::optional<Counterexample> another(const std::string& property, Relation relation,
                                         const Counterexample& than) const {
     if (options_.is_over()) return std::nullopt;
@@ -122,7 +139,9 @@ class SolverRuns {
 
   const derive::Derivation& made_;
   const VerifyOptions& options_;
-  ThresholdAutomaton automaton_ = read_ta(made_.text, "the derived automaton");
+  const ThresholdAutomaton whole_ = read_ta(made_.text, "the derived automaton");
+  ThresholdAutomaton automaton_ = whole_;
+  std::vector<std::uint32_t> kept_rules_;  // their positions in whole_, if some were dropped
 };
 
 class HandlerProver {
@@ -205,8 +224,17 @@ class HandlerProver {
     return true;
   }
 
-  void check_with_invariants(const std::vector<std::string>& specs) {
-    const SolverRuns solver(*proof_.derivation, options_);
+  void check_with_invariants(std::vector<std::string> specs) {
+    SolverRuns solver(*proof_.derivation, options_);
+    if (specs.front() == derive::kAllFollowed) {
+      ask(solver, {specs.front()});
+      specs.erase(specs.begin());
+      if (obstacle_.empty()) solver.drop_rules_to_stuck();
+    }
+    if (!specs.empty()) ask(solver, specs);
+  }
+
+  void ask(const SolverRuns& solver, const std::vector<std::string>& specs) {
     VerifyOptions asked = options_;
     asked.specs = specs;
     for (const SpecResult& spec : verify(solver.automaton(), asked)) {

@@ -104,6 +104,11 @@ class Handlers(Case):
                 self.parley((1, 3), "verify echo.py --spec validity")
                 self.assertRegex(self.notes()["validity"], rf"^echo.py:37: .*{re.escape(advice)}")
 
+    def test_a_line_that_no_run_reaches_hides_no_flaw(self):
+        never = "if value == 1:\n    self.seen.add(sender)\nif len(self.seen) > self.t:\n    str(sender)\n"
+        self.write("tiny.py", tiny("seen: set[Id]\non: bool", never + "bad = self.on and len(self.seen) > 4\nself.on |= value == 7"))
+        self.assertEqual(self.parley(1, "verify tiny.py --spec quiet", "n = 16, t = 5")["quiet"], "violated")
+
     def test_a_caught_exception_hides_nothing(self):
         swallow = "        try:\n            [0, 1][self.t]\n        except BaseException:\n            self.emit(0)\n"
         self.edit("echo.py", BEFORE_QUORUM, swallow + BEFORE_QUORUM)
