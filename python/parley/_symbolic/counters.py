@@ -7,10 +7,19 @@ from typing import Any
 
 from .._source import name_read_by
 from .numbers import Number, at_least_zero, is_filled
-from .plain import key_of, unlisted_in
+from .plain import drawn, key_of, unlisted_in
 from .step import Redundant, Symbolic, step
 from .tallies import Bag
 from .turns import Turns
+
+
+class Greatest(Symbolic):
+    """The values of a Counter, for max()."""
+
+    _advice = "the counts of a Counter go to a function of your own named max; rename it"
+
+    def __init__(self, counts: list[Any]) -> None:
+        self.counts = counts
 
 
 class Counted(Symbolic):
@@ -38,7 +47,10 @@ class Counted(Symbolic):
         self._require_key(best := step.fork(self._keys))
         if not all(self[best] >= self[key] for key in self._keys if key is not best):
             raise Redundant
-        return [(best, self[best])]
+        return [(drawn(best), self[best])]
+
+    def values(self) -> Greatest:
+        return Greatest([count for _, count in self.most_common(1)])
 
     def items(self) -> Turns:
         return Turns(self._turns())
@@ -47,13 +59,13 @@ class Counted(Symbolic):
         """Either no turn has an effect, or some have, in any order. The others are then left out, which allows more."""
         left, was_idle = dict(enumerate(self._keys)), step.is_idle
         while (at := step.fork([None, *left])) is not None:
-            key, before = left.pop(at), step.acts[None]
+            key, before = drawn(left.pop(at)), step.acts[None]
             self._require_key(key)
             yield key, (key, self[key])
             if step.acts[None] == before:
                 raise Redundant
         if len(left) == len(self._keys):
-            for key in self._keys:
+            for key in map(drawn, self._keys):
                 if is_filled(self[key]):
                     step.is_idle = True  # also after a turn that leaves the loop, since that turn can come first
                     yield key, (key, self[key])
@@ -95,6 +107,8 @@ def little_used_counters(function: ast.AST) -> list[ast.AST]:
                 return whole is use
             case ast.Attribute(attr="most_common"), ast.Call(args=[ast.Constant(value=1)], keywords=[]), _:
                 return True
+            case ast.Attribute(attr="values"), ast.Call(args=[]), ast.Call(func=ast.Name(id="max"), args=[only]) as top:
+                return only is call and all(one.arg == "default" for one in top.keywords)
             case ast.Attribute(attr="items"), ast.Call(args=[], keywords=[]), ast.For() as loop:
                 return loop.iter is call and _keeps_its_variables(loop, function)
             case ast.Assign(targets=[ast.Name() as target]) | ast.AnnAssign(target=ast.Name() as target), _, _:

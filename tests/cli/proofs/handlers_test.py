@@ -18,6 +18,7 @@ STARTER = ROOT / "examples/python/starter/starter.py"
 SAMPLE = ("bracha", "certified_small", "majority", "counter", "output_at_the_bounds", "length_of_a_generator", "sender == 5")
 SAMPLE += ("last_of_a_range", "value_above_n", "constant_among_values", "arithmetic_in_a_range", "two_further_values")
 SAMPLE += ("order_of_a_set", "counted_bits", "three_in_three_steps", "three_entries", "three_quorums")
+SAMPLE += ("three_by_tuples", "count_of_a_kept_message", "member_under_another_key", "dict_grows_in_its_loop")
 BEFORE_QUORUM = "        # Two quorums"
 
 # Each line lets the starter deliver too early, in a way that a careless abstraction would not see.
@@ -102,6 +103,11 @@ class Handlers(Case):
                 self.deliver_early_if(condition)
                 self.parley((1, 3), "verify echo.py --spec validity")
                 self.assertRegex(self.notes()["validity"], rf"^echo.py:37: .*{re.escape(advice)}")
+
+    def test_a_line_that_no_run_reaches_hides_no_flaw(self):
+        never = "if value == 1:\n    self.seen.add(sender)\nif len(self.seen) > self.t:\n    str(sender)\n"
+        self.write("tiny.py", tiny("seen: set[Id]\non: bool", never + "bad = self.on and len(self.seen) > 4\nself.on |= value == 7"))
+        self.assertEqual(self.parley(1, "verify tiny.py --spec quiet", "n = 16, t = 5")["quiet"], "violated")
 
     def test_a_caught_exception_hides_nothing(self):
         swallow = "        try:\n            [0, 1][self.t]\n        except BaseException:\n            self.emit(0)\n"
