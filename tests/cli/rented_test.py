@@ -27,14 +27,21 @@ from hosts_test import (
 from distant_hosts import set_apart
 
 CODED = """
-from parley import Node, kernels
+from parley import Id, Node, kernels, message
 from parley.problems import Agreement
+
+@message
+class Fragment:
+    data: bytes
 
 class Coded(Node):
     monitor = Agreement[bytes]
 
     def on_start(self) -> None:
-        self.emit(kernels.encode(b"payload", 1, 2)[1])
+        self.send_all(Fragment(kernels.encode(b"payload", 1, 2)[1]))
+
+    def on_fragment(self, sender: Id, fragment: Fragment) -> None:
+        self.emit(fragment.data)
 """
 
 
