@@ -1,6 +1,7 @@
 #include "net/store/load_signs.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 
 namespace parley::store {
@@ -37,6 +38,8 @@ bool is_overloaded(std::span<const Exchange> history, std::uint64_t from) {
   constexpr std::ptrdiff_t kBurst = 10;  // so many can wait by chance
   constexpr double kExcess = 0.05;       // of the arrivals in between
   constexpr double kBeyondJitter = 1.2;
+  constexpr double kSlower = 1.1;    // less than kBeyondJitter, as part of a queue's growth can be chance
+  constexpr double kDeviations = 4;  // of a Poisson count
   const std::span<const Exchange> measured = due_from(history, from);
   const auto waited = [&](const Exchange& one) { return one.asked > measured.back().due; };
   if (std::ranges::count_if(measured, waited) > std::max(kBurst, std::ssize(measured) / 10)) return true;
@@ -46,12 +49,15 @@ bool is_overloaded(std::span<const Exchange> history, std::uint64_t from) {
   const double after = mean_outstanding(history, measured.last(quarter));
   const auto between = static_cast<double>(2 * quarter);
   if (after - before <= std::max(std::min<double>(kBurst, between / 2), kExcess * between)) return false;
-  if (after >= kBeyondJitter * before && after - before > kBurst) return true;
+  // The number of requests on a long link varies with their random arrivals, but then their latency stays the same.
+  const double latency = mean_latency(measured.last(quarter));
+  const bool is_beyond_chance = after - before > kDeviations * std::sqrt(after + before) ||
+                                latency >= kSlower * mean_latency(measured.subspan(quarter, quarter));
+  if (after >= kBeyondJitter * before && after - before > kBurst && is_beyond_chance) return true;
   // Beside a queue that has grown all through a long warm-up, further growth looks like jitter. A long link also fills
   // during the warm-up, but its latency stays the same.
   const std::span<const Exchange> early = history.subspan(history.size() / 4, history.size() / 4);
-  return after - mean_outstanding(history, early) > kBurst &&
-         mean_latency(measured.last(quarter)) >= kBeyondJitter * mean_latency(early);
+  return after - mean_outstanding(history, early) > kBurst && latency >= kBeyondJitter * mean_latency(early);
 }
 
 // The quickest may be of the warm-up, when no queue had formed yet.

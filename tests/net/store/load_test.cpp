@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 #include <map>
+#include <random>
 #include <set>
 #include <string>
 
@@ -31,6 +32,22 @@ TEST(LoadSigns, AGrowingQueueIsOverloadAndALongLinkIsNot) {
   for (std::size_t at = 0; at < starved.size(); at += 5) starved[at].answered = 130'000;
   EXPECT_TRUE(is_overloaded(starved, 0));
   EXPECT_FALSE(is_overloaded({}, 0));
+}
+
+// About 60 requests are on the link at a time. The server is either all but idle, or offered twice what it serves.
+TEST(LoadSigns, RandomArrivalsOnALongLinkAreNoOverload) {
+  for (std::uint64_t seed = 0; seed < 200; ++seed) {
+    for (const std::uint64_t service : {1, 2000}) {
+      std::mt19937_64 random(seed);
+      std::exponential_distribution gap(1.0 / 1000);
+      std::vector<Exchange> history;
+      for (std::uint64_t due = 0, free = 0; due < 300'000; due += static_cast<std::uint64_t>(gap(random))) {
+        free = std::max(free, due) + service;
+        history.push_back({0, {}, Answer{}, due, free + 60'000, due});
+      }
+      EXPECT_EQ(is_overloaded(history, 100'000), service > 1) << seed;
+    }
+  }
 }
 
 TEST(LoadSigns, SessionsLackOnlyIfRequestsWaitForThem) {
