@@ -254,7 +254,10 @@ parley_jobs() {
 # build.ninja.
 parley_build() {
   if [[ -f build/build.ninja ]]; then parley_install_grammar; else parley_configure; fi
-  ninja -C build -j "$(parley_jobs)" "$@" || parley_fail "the build failed; the errors are above"
+  # The program takes this lock when it builds a part on first use. Two builds in one tree would corrupt it.
+  mkdir -p build/modules
+  flock --close build/modules/lock ninja -C build -j "$(parley_jobs)" "$@" ||
+    parley_fail "the build failed; the errors are above"
 }
 
 # parley_test_targets FOLDER [OPTION of ctest...]: prints the targets that the selected tests need (cmake/Tests.cmake).
