@@ -7,7 +7,7 @@ import unittest
 from pathlib import Path
 
 SOURCE = Path(__file__).resolve().parents[2]
-REAL = ("bash", "sh", "sed", "awk", "grep", "env", "mkdir", "xargs", "cat", "rm", "cp", "id", "flock", "nproc")
+REAL = ("bash", "sh", "sed", "awk", "grep", "env", "mkdir", "xargs", "cat", "rm", "cp", "id", "flock")
 # Has every package but those in the file `absent`.
 DPKG_QUERY = 'shift 3; for name; do grep -qxF "$name" absent || echo "installed $name"; done'
 # The package `newer` conflicts with the user's `older`.
@@ -84,7 +84,8 @@ class Setup(unittest.TestCase):
 
     def test_a_build_keeps_the_program_from_building_in_the_same_tree(self):
         self.mock("ninja", "flock --nonblock build/modules/lock sh -c : || echo locked")
-        self.assertEqual(self.call(0, "parley_configure() { :; }; parley_build parley"), "locked\n")
+        stubs = "parley_configure() { :; }; parley_jobs() { echo 1; }"
+        self.assertEqual(self.call(0, f"{stubs}; parley_build parley"), "locked\n")
 
 
 unittest.main()
