@@ -30,6 +30,13 @@ double mean_latency(std::span<const Exchange> part) {
   return sum / static_cast<double>(part.size());
 }
 
+double quickest_latency(std::span<const Exchange> history) {
+  std::uint64_t quickest = UINT64_MAX;
+  for (const Exchange& one : history)
+    if (one.answer) quickest = std::min(quickest, one.answered - one.due);
+  return static_cast<double>(quickest);
+}
+
 }  // namespace
 
 // Compares the queue in the second quarter with that in the last. Counting answers would take the first round trips of
@@ -51,6 +58,7 @@ bool is_overloaded(std::span<const Exchange> history, std::uint64_t from) {
   if (after - before <= std::max(std::min<double>(kBurst, between / 2), kExcess * between)) return false;
   // The number of requests on a long link varies with their random arrivals, but then their latency stays the same.
   const double latency = mean_latency(measured.last(quarter));
+  if (latency < kSlower * quickest_latency(history)) return false;  // a link that is longer than the run still fills
   const bool is_beyond_chance = after - before > kDeviations * std::sqrt(after + before) ||
                                 latency >= kSlower * mean_latency(measured.subspan(quarter, quarter));
   if (after >= kBeyondJitter * before && after - before > kBurst && is_beyond_chance) return true;

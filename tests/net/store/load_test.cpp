@@ -34,6 +34,12 @@ TEST(LoadSigns, AGrowingQueueIsOverloadAndALongLinkIsNot) {
   EXPECT_FALSE(is_overloaded({}, 0));
 }
 
+TEST(LoadSigns, ALinkThatIsLongerThanTheRunIsNoOverload) {
+  std::vector<Exchange> history = through_one_queue(1);
+  for (Exchange& one : history) one.answered += 150'000;
+  EXPECT_FALSE(is_overloaded(history, 0));
+}
+
 // About 60 requests are on the link at a time. The server is either all but idle, or offered twice what it serves.
 TEST(LoadSigns, RandomArrivalsOnALongLinkAreNoOverload) {
   for (std::uint64_t seed = 0; seed < 200; ++seed) {
