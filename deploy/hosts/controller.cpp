@@ -85,27 +85,6 @@ std::string run_line(const VerbResult& run) {
   return line;
 }
 
-bool is_beyond_capacity(const VerbResult& run) {
-  return !run.metrics.contains("latency_ms_p50") || run.metrics.at("overloaded") > 0;
-}
-
-// No queue shows that requests were given up, and that of a run with few requests is too short to show overload.
-bool has_served(const VerbResult& run, const LoadSection& load) {
-  constexpr double kLeastPercent = 95;
-  constexpr double kEnoughRequests = 100;
-  constexpr double kLeastShare = 0.75;  // of the rate; the search is no more exact
-  const auto completed = run.metrics.find("completed_percent");
-  if (completed != run.metrics.end() && completed->second < kLeastPercent) return false;
-  return load.rate * load.seconds >= kEnoughRequests ||
-         run.metrics.at("operations_per_second") >= kLeastShare * load.rate;
-}
-
-std::string saturation_line(const nlohmann::json& found) {
-  const double overloaded = found.at("overloaded");
-  return fmt::format("{} serves {} requests per second, and is overloaded at {}", found.value("series", ""),
-                     found.value("served", 0.0), overloaded > 0 ? fmt::to_string(overloaded) : "none of the rates");
-}
-
 VerbResult summarise_point(std::vector<VerbResult> runs) {
   nlohmann::json records = nlohmann::json::array();
   for (VerbResult& run : runs) {
@@ -213,7 +192,7 @@ class Controller {
   void continue_search(std::size_t at, const VerbResult& run) {
     const LoadSection load = read_load(points_.all[at].experiment.place());
     if (!load.saturate || !is_load_) return;
-    if (const auto rate = search_.next(load.rate, is_beyond_capacity(run)))
+    if (const auto rate = search_.next(load.rate, is_beyond_capacity(run)); rate && !was_ended_by_violation(run))
       return insert_rate(command_, points_, at, *rate);
     searched_.push_back(series_of(points_.all[at]));
     search_ = {};
@@ -229,6 +208,10 @@ class Controller {
     nlohmann::json found{{"series", series}, {"served", 0.0}, {"overloaded", 0.0}, {"bottleneck", nullptr}};
     for (const auto& [rate, at] : by_rate) {
       const std::vector<VerbResult>& runs = runs_[at];
+      if (std::ranges::any_of(runs, was_ended_by_violation)) {
+        found["violated"] = rate;
+        break;
+      }
       if (const auto run = std::ranges::find_if(runs, is_beyond_capacity); run != runs.end()) {
         found["overloaded"] = rate;
         found["bottleneck"] = run->details.at("run").value("bottleneck", nlohmann::json());

@@ -90,7 +90,6 @@ Offer offer_of(const Experiment& experiment, std::uint64_t seed) {
 
 // The traces are not looked at before the end, since a replay would take the nodes' cores.
 void await_offer(LifeCycle& life, const RemoteCluster& cluster, const Job& job, UsageLog& usage) {
-  constexpr double kToDecide = 5;  // seconds for what the last requests have begun
   std::uint64_t offered = 0;
   for (RequestArrivals arrivals(*job.offer); arrivals.next(); arrivals.advance()) ++offered;
   const auto is_over = [&] {
@@ -101,7 +100,7 @@ void await_offer(LifeCycle& life, const RemoteCluster& cluster, const Job& job, 
   };
   while (!is_over() && life.pump()) usage.sample();
   const auto given = static_cast<double>(job.experiment().deploy.seconds);
-  if (job.traces) life.run({.seconds = std::max(given, cluster.seconds() + kToDecide)});
+  if (job.traces) life.run({.seconds = std::max(given, cluster.seconds() + kSecondsToDecide)});
 }
 
 VerbResult result_of_offer(const Job& job, const FinishedRun& run) {
@@ -120,6 +119,7 @@ VerbResult result_of_offer(const Job& job, const FinishedRun& run) {
       result.metrics.insert(*counter);
   note_failures(offered, result);
   add_repeated(offered.repeated, result);
+  note_short_warm_up(offer, warm_up, result);
   result.details = {{"timeline", load_timeline(report, 0, warm_up + report.seconds)},
                     {"operations", describe_load(report, 0, warm_up)},
                     {"measured_from", warm_up},

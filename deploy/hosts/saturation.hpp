@@ -5,6 +5,9 @@
 #include <cmath>
 #include <optional>
 
+#include "experiment/readers/load_reader.hpp"
+#include "experiment/result.hpp"
+
 namespace parley::cli::hosts {
 
 struct SaturationSearch {
@@ -22,5 +25,14 @@ struct SaturationSearch {
     return std::round((served + overloaded) / 2);
   }
 };
+
+// Such a run says nothing about capacity.
+bool was_ended_by_violation(const VerbResult& run);
+bool is_beyond_capacity(const VerbResult& run);
+// REQUIRES: the run is within capacity.
+bool has_served(const VerbResult& run, const LoadSection& load);
+
+// For an element of the member `saturation`.
+std::string saturation_line(const nlohmann::json& found);
 
 }  // namespace parley::cli::hosts

@@ -5,6 +5,7 @@
 #include "deploy/hosts/job.hpp"
 #include "deploy/simulated/loaded_simulation.hpp"
 #include "deploy/simulated/offer_report.hpp"
+#include "experiment/engines/before_crashes.hpp"
 #include "experiment/engines/evidence.hpp"
 #include "experiment/engines/instance.hpp"
 #include "experiment/engines/missed_faults.hpp"
@@ -56,9 +57,8 @@ void add_simulated_figures(const LoadFigures& found, VerbResult& result) {
                     {"turned_away", static_cast<double>(found.turned_away)},
                     {"steady", found.is_steady ? 1 : 0}};
   if (found.completed_percent) result.metrics["completed_percent"] = *found.completed_percent;
-  if (found.per_second <= 0) return;
-  result.metrics.insert({{"operations_per_second", found.per_second},
-                         {"latency_ms_mean", found.latency_ms.mean},
+  if (!found.has_answers()) return;
+  result.metrics.insert({{"latency_ms_mean", found.latency_ms.mean},
                          {"latency_ms_p50", found.latency_ms.p50},
                          {"latency_ms_p99", found.latency_ms.p99},
                          {"uncertainty_percent", 100 * found.uncertainty},
@@ -80,20 +80,50 @@ std::string why_not_steady(const Experiment& store, const LoadFigures& found) {
       100 * found.uncertainty);
 }
 
-void add_simulated_verdicts(const Experiment& store, const LoadedRun& loaded, VerbResult& result) {
+PropertyVerdict judged_verdict(const Experiment& store, const LoadedRun& loaded, std::size_t at) {
+  const PropertyInfo& property = find_protocol(store).properties[at];
+  PropertyVerdict found{std::string(property.name), Verdict::kHolds, 0, "simulated"};
+  if (loaded.sampled.contains(at)) found.note += ", at sampled steps";
+  if (loaded.run.broken.contains(at)) {
+    found.verdict = Verdict::kViolated;
+  } else if (property.kind != PropertyKind::kAlways && loaded.run.unfulfilled.contains(at)) {
+    found.verdict = Verdict::kUnknown;
+    found.note = "simulated: not within the time";
+  }
+  require_evidence(property, loaded.run.tested.contains(at), found);
+  return found;
+}
+
+void add_property_verdicts(const Experiment& store, const LoadedRun& loaded, VerbResult& result) {
   const auto properties = find_protocol(store).properties;
   for (std::size_t at = 0; at < properties.size(); ++at)
     if (loaded.judged.contains(at)) {
-      result.verdicts.push_back({std::string(properties[at].name),
-                                 loaded.run.broken.contains(at) ? Verdict::kViolated : Verdict::kHolds, 0,
-                                 "simulated"});
-      require_evidence(properties[at], loaded.run.tested.contains(at), result.verdicts.back());
+      result.verdicts.push_back(judged_verdict(store, loaded, at));
+    } else if (store.document.contains("properties") && is_wanted(store, properties[at].name)) {
+      result.verdicts.push_back(
+          {std::string(properties[at].name), Verdict::kUnknown, 0, "a simulated load cannot test it"});
     }
+}
+
+void judge_before_planned_crashes(const Job& job, LoadPlan plan, const std::atomic<bool>& stop, VerbResult& result) {
+  Experiment endless = job.experiment();
+  endless.max_ticks = sim::kNoLimit;
+  const auto run_until_crash = [&](const Experiment& earlier) {
+    plan.last_tick = earlier.max_ticks;
+    VerbResult found;
+    add_property_verdicts(earlier, run_load_plan(earlier, plan, job.seed, stop), found);
+    return found;
+  };
+  simulate_before_crashes(endless, run_until_crash, result);
+}
+
+void add_simulated_verdicts(const Experiment& store, const LoadedRun& loaded, VerbResult& result) {
+  add_property_verdicts(store, loaded, result);
   if (!loaded.run.failure.empty())
     result.verdicts.push_back(
         {std::string(kHandlersReturn.name), Verdict::kViolated, 0, "simulated: the handler " + loaded.run.failure});
   if (loaded.run.ending == sim::Ending::kViolation) return;
-  if (loaded.figures.per_second <= 0 || loaded.figures.unanswered > 0)
+  if (!loaded.figures.has_answers() || loaded.figures.unanswered > 0)
     result.verdicts.push_back({"answers", Verdict::kUnknown, 0,
                                is_store(store) ? "the simulated store stalled; check its timeouts"
                                                : "some requests, or all, were never done"});
@@ -137,20 +167,24 @@ void check_simulated(const Experiment& store) {
 VerbResult simulate_job(const Job& job, const std::atomic<bool>& stop) {
   const Experiment& store = job.experiment();
   const Clock::time_point begin = Clock::now();
-  const LoadedRun run = run_load_plan(
-      store, {.load = *job.load, .has_fixed_length = has_timed_faults(store), .offer = job.offer}, job.seed, stop);
+  const LoadPlan plan{.load = *job.load, .has_fixed_length = has_timed_faults(store), .offer = job.offer};
+  const LoadedRun run = run_load_plan(store, plan, job.seed, stop);
   const LoadFigures& found = run.figures;
   VerbResult result = empty_result("load", store.file, job.seed);
   add_simulated_figures(found, result);
   add_simulated_verdicts(store, run, result);
+  judge_before_planned_crashes(job, plan, stop, result);
   result.seconds = std::chrono::duration<double>(Clock::now() - begin).count();
   const nlohmann::json none = nlohmann::json::array();
   result.details["run"] = {{"seconds", found.to}, {"faults", none}, {"nodes", none}, {"timeline", none}};
-  result.metrics["overloaded"] = job.load->rate > 0 && (found.is_overloaded || found.per_second <= 0) ? 1 : 0;
-  if (found.per_second <= 0) return result;
+  if (run.run.ending == sim::Ending::kViolation && !found.has_answers()) return result;  // it has measured nothing
+  result.metrics["operations_per_second"] = found.per_second;
+  result.metrics["overloaded"] = job.load->rate > 0 && (found.is_overloaded || !found.has_answers()) ? 1 : 0;
+  if (!found.has_answers()) return result;
   if (job.offer) {  // it lasts as long as a real run, and seeks no steady state
     for (const char* name : {"steady", "uncertainty_percent"}) result.metrics.erase(name);
     add_repeated(found.repeated, result);
+    note_short_warm_up(*job.offer, job.load->warm_up, result);
     if (found.is_overloaded) result.lines.emplace_back("overloaded, so the latencies depend on the run's length");
   }
   if (!found.is_steady && !job.offer) result.lines.push_back("no steady state: " + why_not_steady(store, found));
@@ -169,7 +203,7 @@ void add_simulated_load(const Job& job, const FinishedRun& run, const HostDistan
   const LoadPlan plan{.load = *job.load, .has_fixed_length = true, .repeats_real_run = true, .offer = job.offer};
   const LoadedRun simulated = run_load_plan(*same, plan, job.seed, stop);
   const LoadFigures& found = simulated.figures;
-  if (found.per_second > 0) {
+  if (found.has_answers()) {
     result.metrics["simulated_operations_per_second"] = found.per_second;
     result.metrics["simulated_latency_ms_p50"] = found.latency_ms.p50;
     result.metrics["simulated_latency_ms_p99"] = found.latency_ms.p99;

@@ -194,7 +194,10 @@ class OfferDriver final : public LoadDriver {
     const bool has_open = std::ranges::any_of(open_, [](const auto& one) { return !one.second.empty(); });
     const double end = 1e9 * (offer_.seconds + (has_open ? kOfferPatience : 0));
     is_measured_ = now + 1 >= end;
-    return is_measured_ ? limit_ : end;
+    if (!is_measured_) return end;
+    if (limit_ > 0) limit_ = std::max(limit_, now + 1e9 * kSecondsToDecide);
+    has_time_left_ = now + 1 < limit_;
+    return limit_;
   }
 
   bool has_begun() const override { return true; }
@@ -223,7 +226,7 @@ class OfferDriver final : public LoadDriver {
   const ProtocolTable& table_;
   Offer offer_;
   double warm_up_;
-  double limit_;  // of the wait for properties
+  double limit_;  // of the wait for properties; 0: there is none
   Completion completion_;
   RequestArrivals arrivals_;
   std::map<ProcessId, OpenRequests> open_;
@@ -243,6 +246,20 @@ LoadedRun run_offer(std::unique_ptr<LoadDriver> driver) {
   return result;
 }
 
+// A store's load never ends by itself, so liveness means nothing there. Its states grow too large for invariants that
+// nobody has asked for.
+PropertySet judged_under_load(const Experiment& experiment, const LoadPlan& plan, const ProtocolFacts& facts) {
+  PropertySet judged;
+  for (std::size_t at = 0; at < facts.properties.size(); ++at) {
+    const PropertyKind kind = facts.properties[at].kind;
+    const bool is_judged = facts.invariants().contains(at)
+                               ? !plan.repeats_real_run && (plan.offer || !samples_invariants(experiment))
+                               : kind == PropertyKind::kAlways || (plan.offer && kind != PropertyKind::kSometimes);
+    if (is_judged && is_wanted(experiment, facts.properties[at].name)) judged.insert(at);
+  }
+  return judged;
+}
+
 }  // namespace
 
 LoadedRun run_under_load(const Experiment& store, const LoadSection& load, std::uint64_t seed,
@@ -259,12 +276,10 @@ LoadedRun run_load_plan(const Experiment& store, const LoadPlan& plan, std::uint
   sim::Options options = environment_of(store);
   options.seed = seed;
   options.stop = &stop;
-  options.max_ticks = sim::kNoLimit;
+  options.max_ticks = plan.last_tick;
   options.correct = LoadedStore::correct(config);
-  options.judged = {};
-  for (std::size_t at = 0; at < facts.first_invariant; ++at)
-    if (facts.properties[at].kind == PropertyKind::kAlways && is_wanted(store, facts.properties[at].name))
-      options.judged.insert(at);
+  options.judged = judged_under_load(store, plan, facts);
+  options.inspections = inspections_of(store, process_count(config), true);
   if (!options.processing) options.processing.emplace();
   if (!store.document.contains(nlohmann::json::json_pointer("/processing/verify_once")))
     options.processing->verify_once = true;
@@ -272,6 +287,7 @@ LoadedRun run_load_plan(const Experiment& store, const LoadPlan& plan, std::uint
                                 : StoreDriver(store, config, options, plan).run();
   result.run.acts = std::move(acts);
   result.judged.bits = (result.judged | result.run.broken).bits & options.judged.bits;
+  if (samples_invariants(store)) result.sampled = facts.invariants();
   return result;
 }
 

@@ -12,7 +12,8 @@ namespace parley::cli::hosts {
 struct LoadedRun {
   LoadFigures figures = {};
   sim::RunResult run = {};
-  PropertySet judged = {};                     // the monitor's `always` properties that such a run can test
+  PropertySet judged = {};                     // the properties that such a run can test
+  PropertySet sampled = {};                    // those that were checked at only some steps
   std::vector<std::string> missed_kills = {};  // their outputs
   // Under load, of the server with the most.
   double cpu_share = 0;

@@ -50,4 +50,14 @@ void add_repeated(std::uint64_t repeated, VerbResult& result) {
       repeated));
 }
 
+void note_short_warm_up(const Offer& offer, double warm_up, VerbResult& result) {
+  constexpr double kLeastShare = 0.1;  // of the measured time
+  const auto median = result.metrics.find("latency_ms_p50");
+  if (median == result.metrics.end() || result.metrics.at("overloaded") > 0) return;
+  if (median->second / 1000 - warm_up > kLeastShare * (offer.seconds - warm_up))
+    result.lines.emplace_back(
+        "note: a request takes longer than the warm-up, so the throughput is too low; "
+        "raise --warm-up");
+}
+
 }  // namespace parley::cli::hosts

@@ -13,6 +13,8 @@ namespace parley::cli::hosts {
 
 // How many seconds the last requests are awaited, as those of a store are.
 inline constexpr double kOfferPatience = 10;
+// How many more the properties get at least, for what those requests have begun.
+inline constexpr double kSecondsToDecide = 5;
 
 struct OfferReport {
   store::LoadReport report;  // without the requests that the protocol gave up: they wait in no queue
@@ -26,5 +28,8 @@ OfferReport report_offer(const Offer& offer, double warm_up, std::span<const Tim
 
 // Sets the metric `repeated`, with a note unless it is 0.
 void add_repeated(std::uint64_t repeated, VerbResult& result);
+
+// Warns if the first answers come so long after the warm-up that the throughput in the result's metrics is too low.
+void note_short_warm_up(const Offer& offer, double warm_up, VerbResult& result);
 
 }  // namespace parley::cli::hosts

@@ -18,14 +18,15 @@ namespace parley::cli::hosts {
 
 struct LoadPlan {
   LoadSection load;
-  bool has_fixed_length = false;    // measures `seconds`, as a real run does; otherwise until a steady state
-  double tolerance = 0.05;          // of a steady state, see relative_uncertainty()
-  bool repeats_real_run = false;    // it has the arrivals of the real generator, and is given up at `max_steps`
-  std::optional<Offer> offer = {};  // in place of a store's clients; its length is fixed
+  bool has_fixed_length = false;         // measures `seconds`, as a real run does; otherwise until a steady state
+  double tolerance = 0.05;               // of a steady state, see relative_uncertainty()
+  bool repeats_real_run = false;         // it has the arrivals of the real generator, and is given up at `max_steps`
+  std::optional<Offer> offer = {};       // in place of a store's clients; its length is fixed
+  std::uint64_t last_tick = UINT64_MAX;  // where it is cut short, without figures
 };
 
 struct LoadFigures {
-  double per_second = 0;  // 0: the store stalled before anything was measured
+  double per_second = 0;
   LatencySummary latency_ms = {};
   double uncertainty = 1;
   double quickest_ms = 0;      // of any request, once it was sent
@@ -41,6 +42,9 @@ struct LoadFigures {
   bool is_steady = false;
   bool is_overloaded = false;
   bool has_spare_capacity = false;  // see net/store/load_signs.hpp
+
+  // Answers that all come after the measured time have latencies, but no throughput.
+  bool has_answers() const { return per_second > 0 || latency_ms.p99 > 0; }
 };
 
 class SimulatedClients {

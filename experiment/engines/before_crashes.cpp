@@ -9,8 +9,17 @@
 namespace parley::cli {
 namespace {
 
-// How many steps the run has until the last one of this process's first life.
-std::size_t end_of_first_life(const world::Trace& trace, std::uint32_t process) {
+// In microseconds, as the ticks of a real run's steps are. 0: the plan does not say.
+std::uint64_t time_of_first_crash(const Experiment& experiment, std::uint32_t process) {
+  std::uint64_t first = 0;
+  for (const faults::CrashFault& crash : experiment.faults.crashes)
+    if (crash.process.value == process && (first == 0 || crash.at_tick.count < first)) first = crash.at_tick.count;
+  return static_cast<std::uint64_t>(
+      std::min(1e18, 1e3 * static_cast<double>(first) * static_cast<double>(experiment.deploy.tick_ms)));
+}
+
+// How many steps the run has before this process crashes; 0 if it took none. It may have been idle for long by then.
+std::size_t end_of_first_life(const world::Trace& trace, std::uint32_t process, std::uint64_t crash_time) {
   std::size_t end = 0;
   for (std::size_t at = 0; at < trace.steps.size(); ++at) {
     const world::TraceStep& step = trace.steps[at];
@@ -18,6 +27,9 @@ std::size_t end_of_first_life(const world::Trace& trace, std::uint32_t process) 
     if (step.kind == world::EventKind::kCrash || step.kind == world::EventKind::kRestart) break;
     end = at + 1;
   }
+  while (end > 0 && end < trace.steps.size() && trace.steps[end].process != process &&
+         trace.steps[end].tick < crash_time)
+    ++end;
   return end;
 }
 
@@ -59,11 +71,15 @@ void erase_listed_crashes(nlohmann::json& document, FunctionRef<bool(const nlohm
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
                           VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result) {
   if (trace.engine != "node") return;
-  std::map<std::size_t, std::uint32_t, std::greater<>> crashed;
+  std::multimap<std::size_t, std::uint32_t, std::greater<>> crashed;
+  bool has_unknown_time = false;
   for (const std::uint32_t process : trace.faulty) {
     const bool is_byzantine =
         std::ranges::count(experiment.faults.byzantine, ProcessId{process}, &faults::ByzantineFault::process) > 0;
-    if (!is_byzantine) crashed[end_of_first_life(trace, process)] = process;
+    if (is_byzantine) continue;
+    crashed.emplace(end_of_first_life(trace, process, time_of_first_crash(experiment, process)), process);
+    has_unknown_time |=
+        std::ranges::count(experiment.faults.crashes, ProcessId{process}, &faults::CrashFault::process) == 0;
   }
   crashed.erase(0);
   if (crashed.empty()) return;
@@ -71,6 +87,9 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
   world::Trace prefix = trace;
   if (!std::exchange(prefix.violation, {}).empty()) result = replay(experiment, prefix);  // it may show only earlier
   name_unjudged(crashed.size(), result);
+  if (has_unknown_time)
+    add_scope({{}, {}, {{"last_step", "a process that is killed and restarted is judged only up to its last step"}}},
+              result);
   std::size_t number = crashed.size();
   for (const auto& [end, process] : crashed) {
     prefix.steps.resize(end);
@@ -85,8 +104,8 @@ void judge_before_crashes(const Experiment& experiment, const world::Trace& trac
   }
 }
 
-void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
-                             VerbResult (*simulate)(const Experiment&, const VerbOptions&), VerbResult& result) {
+void simulate_before_crashes(const Experiment& experiment, FunctionRef<VerbResult(const Experiment&)> simulate,
+                             VerbResult& result) {
   const ProtocolEntry& entry = find_protocol(experiment);
   if (entry.has_durable || experiment.only_measures) return;
   if (experiment.churn) add_scope({{}, {}, {{"churn", "outputs of processes under churn are not judged"}}}, result);
@@ -101,8 +120,6 @@ void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
   for (const PropertyInfo& property : entry.properties)
     if (property.kind == PropertyKind::kAlways && is_wanted(experiment, property.name))
       earlier.properties.emplace_back(property.name);
-  verb.runs = static_cast<std::uint64_t>(result.metrics.at("runs"));
-  verb.sample_trace = false;
   for (const auto& [tick, process] : crashed) {
     if (earlier.properties.empty() || exit_status(result) == kExitViolated) return;
     std::erase_if(earlier.faults.crashes, [end = tick](const auto& crash) { return crash.at_tick.count >= end; });
@@ -111,7 +128,7 @@ void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
     earlier.max_ticks = std::min(experiment.max_ticks, tick - 1);
     // A pause of no length keeps the run going until then.
     earlier.faults.pauses.push_back({ProcessId{process}, Ticks{earlier.max_ticks}, Ticks{earlier.max_ticks}});
-    VerbResult found = simulate(earlier, verb);
+    VerbResult found = simulate(earlier);
     if (add_broken_safety(experiment, found, process, result)) result.traces = std::move(found.traces);
   }
 }

@@ -1,8 +1,9 @@
-// A monitor ignores a process that crashes and keeps nothing. But up to its last step, the run is also one in which it
+// A monitor ignores a process that crashes and keeps nothing. But up to its crash, the run is also one in which it
 // never crashes, and a safety property that fails there has failed for good.
 #pragma once
 
 #include "experiment/modules/protocol_entry.hpp"
+#include "support/function_ref.hpp"
 
 namespace parley::cli {
 
@@ -10,8 +11,8 @@ namespace parley::cli {
 void judge_before_crashes(const Experiment& experiment, const world::Trace& trace,
                           VerbResult (*replay)(const Experiment&, const world::Trace&), VerbResult& result);
 
-// The same for simulated runs, which are made again up to each such crash.
-void simulate_before_crashes(const Experiment& experiment, VerbOptions verb,
-                             VerbResult (*simulate)(const Experiment&, const VerbOptions&), VerbResult& result);
+// The same for simulated runs, which are made again up to each such crash: to the `max_ticks` that `simulate` gets.
+void simulate_before_crashes(const Experiment& experiment, FunctionRef<VerbResult(const Experiment&)> simulate,
+                             VerbResult& result);
 
 }  // namespace parley::cli

@@ -31,18 +31,6 @@ constexpr std::uint32_t kLargestTraced = 64;  // processes
 constexpr std::uint64_t kMostSampleBytes = std::uint64_t{16} << 20;
 constexpr std::uint64_t kMostViolationBytes = std::uint64_t{1} << 30;
 
-// Invariants that the document names are checked at every step, others at a sample.
-bool samples_invariants(const Experiment& experiment) {
-  return !experiment.document.contains("properties");
-}
-
-// The first run is inspected closely, at a cost that does not depend on the number of processes.
-std::uint64_t inspections_of(const Experiment& experiment, const Runnable& runnable, bool is_first) {
-  constexpr std::uint64_t kFirstRunPairs = 1024;
-  if (!samples_invariants(experiment)) return ~std::uint64_t{0};
-  return is_first ? 1 + kFirstRunPairs / runnable.processes : 1;
-}
-
 // Strategies that begin later are waited for, as other planned faults are.
 std::uint64_t least_ticks(const Experiment& experiment, const Runnable& runnable) {
   if (lasts_whole_time(experiment, runnable.properties, experiment.document.contains("max_ticks")))
@@ -63,7 +51,7 @@ sim::Options run_options(const Experiment& experiment, const Runnable& runnable,
   options.min_ticks = least_ticks(experiment, runnable);
   options.warm_up_ticks = experiment.warm_up_ticks;
   options.stop = verb.stop;
-  options.inspections = inspections_of(experiment, runnable, seed == verb.seed);
+  options.inspections = inspections_of(experiment, runnable.processes, seed == verb.seed);
   // In a large instance the simulator's own work between two steps can look like a hang.
   options.contains_failures = runnable.processes <= kLargestTraced;
   return options;
@@ -181,6 +169,17 @@ world::Scope simulation_scope(const Experiment& experiment, const RunTally& tall
 }
 
 }  // namespace
+
+bool samples_invariants(const Experiment& experiment) {
+  return !experiment.document.contains("properties");
+}
+
+// The first run is inspected closely, at a cost that does not depend on the number of processes.
+std::uint64_t inspections_of(const Experiment& experiment, std::uint32_t processes, bool is_first) {
+  constexpr std::uint64_t kFirstRunPairs = 1024;
+  if (!samples_invariants(experiment)) return ~std::uint64_t{0};
+  return is_first ? 1 + kFirstRunPairs / processes : 1;
+}
 
 sim::Options environment_of(const Experiment& experiment) {
   sim::Options options;

@@ -26,6 +26,11 @@ struct Runnable {
 // The experiment's network, costs and timed faults.
 sim::Options environment_of(const Experiment& experiment);
 
+// Invariants that the document names are checked at every step, others at a sample.
+bool samples_invariants(const Experiment& experiment);
+// For sim::Options.
+std::uint64_t inspections_of(const Experiment& experiment, std::uint32_t processes, bool is_first);
+
 VerbResult make_runs(const Experiment& experiment, const VerbOptions& verb, const Runnable& runnable);
 
 }  // namespace parley::cli

@@ -299,7 +299,8 @@ class Simulation {
       transit_.send(self, multicast->to, std::move(multicast->message));
     } else if (const auto* emit = std::get_if<Emit<Q>>(&effect)) {
       if (options_.correct.contains(self)) observe(self, emit->output);
-      if (driver_ == nullptr) time_operation(self, emit->output);
+      if (driver_ == nullptr) return time_operation(self, emit->output);
+      driver_->hear(self, emit->output, transit_.leaving_at());  // an answer counts even if its process crashes later
     } else if (std::holds_alternative<Persist<Q>>(effect)) {
       if (may_hold_) transit_.hold_until(times_.after_record);
     } else if constexpr (kHasTimers) {
@@ -314,7 +315,6 @@ class Simulation {
   void observe(ProcessId self, const typename P::Output& output) {
     observe_output(monitor_, self, output, tested_);
     ++counters_.outputs;
-    if (driver_ != nullptr) driver_->hear(self, output, transit_.leaving_at());
   }
 
   void time_operation(ProcessId self, const typename P::Output& output) {

@@ -137,9 +137,11 @@ class Report {
 
   void add_saturation() {
     Json rows = object_.value("saturation", Json::array());
-    for (Json& row : rows)
+    for (Json& row : rows) {
       if (const Json limit = row.at("bottleneck"); limit.is_object())
         row.update({{"bottleneck", limit.at("kind")}, {"note", limit.at("evidence")}});
+      if (row.contains("violated")) row["note"] = "a violation has ended the search at " + row["violated"].dump();
+    }
     if (rows.empty()) return;
     html_ +=
         "<h2>Saturation</h2><p class=dim>The highest offered rate that was served, and the lowest that was not, in "

@@ -61,6 +61,13 @@ class Verdicts(RealCase):
         self.result(0, f"simulate {ring} --set max_ticks=1000 --set until=fulfilled")
         self.assertIn("as soon as the properties were fulfilled", self.said)
 
+    def test_a_process_that_idles_is_judged_until_its_crash(self):
+        for status, crash, delay in ((1, 200, 20), (0, 60, 220)):
+            claims = {"protocol": "claims", "n": 3, "t": 1, "parameters": {"delay": delay}, "deploy": {"tick_ms": 10}}
+            claims["faults"] = {"crashes": [{"process": 0, "at_tick": crash}]}
+            self.result(status, f"up --source {HERE}/claims.py --time-limit 3", claims)
+            self.assertEqual(self.verdicts["one_answers"], "violated" if status else "holds")
+
     def test_a_run_that_is_cut_short_is_no_pass(self):
         self.result(3, "up --time-limit 600 --timeout 2", BRACHA)
         self.assertIn("of 600 seconds", self.said)

@@ -59,6 +59,43 @@ class Simulated(RealCase):
         (found,) = self.queue("--saturate --rate 1 --warm-up 0 --seconds 3", 400)["saturation"]
         self.assertTrue(1 <= found["served"] <= 2.5 < found["overloaded"], found)
 
+    def claims(self, status, words="", processes=(0,), crash=None, **parameters):
+        claims = {"protocol": "claims", "n": 3, "t": 1, "parameters": parameters}
+        claims |= simulated(40, 2, processes=processes)
+        claims["faults"] = {"crashes": [{"process": 0, "at_tick": crash}] if crash else []}
+        return self.result(status, f"load --source {HERE}/claims.py {words}", claims)
+
+    def test_a_process_that_crashes_later_is_heard_and_judged_until_then(self):
+        metrics = self.claims((0, 3), crash=5000)["metrics"]
+        self.assertEqual(metrics["completed_percent"], 100)
+        self.claims(1, processes=(0, 1), crash=150)
+        self.assertEqual(self.verdicts["one_answers"], "violated")
+        self.claims(3, processes=(0, 1), crash=50, delay=60)  # it crashes before its first answer
+        self.assertEqual(self.verdicts["one_answers"], "holds")
+
+    def test_invariants_and_liveness_are_judged(self):
+        for words in ("", "--set 'properties=[\"takes_few\"]'"):
+            for status, most in ((0, 1000), (1, 20)):
+                self.claims(status, words, most=most)
+                self.assertEqual(self.verdicts["takes_few"], "violated" if status else "holds")
+        for status, delay in ((0, 1), (3, 10**6)):
+            self.claims(status, delay=delay)
+            self.assertEqual(self.verdicts["is_answered"], "unknown" if status else "holds")
+
+    def test_a_run_that_serves_nothing_has_a_throughput(self):
+        self.assertEqual(self.claims(3, delay=10**6)["metrics"]["operations_per_second"], 0)
+
+    def test_a_latency_beyond_the_run_is_no_overload(self):
+        far = BROADCAST | simulated(100, 1) | {"network": {"scheduler": "events", "latency": 50}}
+        metrics = self.result(0, "load", far)["metrics"]
+        self.assertEqual((metrics["overloaded"], metrics["completed_percent"]), (0, 100))
+        self.assertAlmostEqual(metrics["latency_ms_p50"], 1500, delta=10)
+        self.assertIn("raise --warm-up", self.said)
+
+    def test_a_violation_ends_the_search_and_is_no_overload(self):
+        (found,) = self.claims(1, "--saturate", processes=(0, 1))["saturation"]
+        self.assertEqual((found["violated"], found["overloaded"]), (40, 0))
+
     def test_simplex_commits_a_request_in_its_takers_next_slot(self):
         simplex = {"protocol": "simplex", "n": 4, "t": 1} | simulated(50, 4, value_bytes=1)
         metrics = self.result(0, f"load --source {EXAMPLES}/python/papers/simplex", simplex)["metrics"]
