@@ -133,13 +133,7 @@ ProtocolEntry entry_of(const ProtocolModule& described) {
   entry.processes = [](const Experiment& experiment) { return process_count(honest_config<Erased>(experiment)); };
   entry.simulate = [](const Experiment& experiment, const VerbOptions& verb) {
     VerbResult result = simulate<Erased>(experiment, verb);
-    const auto simulate_again = [&](const Experiment& earlier) {
-      VerbOptions again = verb;
-      again.runs = static_cast<std::uint64_t>(result.metrics.at("runs"));
-      again.sample_trace = false;
-      return simulate<Erased>(earlier, again);
-    };
-    simulate_before_crashes(experiment, simulate_again, result);
+    simulate_before_crashes(experiment, verb, &simulate<Erased>, result);
     add_output_tables(experiment, verb, result);
     return without_untestable({experiment}, with_unchecked_bounds(experiment, std::move(result)));
   };

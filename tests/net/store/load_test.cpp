@@ -1,9 +1,9 @@
 // What is asked at what time, and what counts.
 #include "net/store/load.hpp"
 
+#include <cmath>
 #include <gtest/gtest.h>
 #include <map>
-#include <random>
 #include <set>
 #include <string>
 
@@ -43,11 +43,11 @@ TEST(LoadSigns, ALinkThatIsLongerThanTheRunIsNoOverload) {
 // About 60 requests are on the link at a time. The server is either all but idle, or offered twice what it serves.
 TEST(LoadSigns, RandomArrivalsOnALongLinkAreNoOverload) {
   for (std::uint64_t seed = 0; seed < 200; ++seed) {
-    for (const std::uint64_t service : {1, 2000}) {
-      std::mt19937_64 random(seed);
-      std::exponential_distribution gap(1.0 / 1000);
+    for (const std::uint64_t service : {1U, 2000U}) {
+      Rng random(seed);
+      const auto gap = [&] { return -1000 * std::log(static_cast<double>(1 + random.below(1'000'000)) / 1e6); };
       std::vector<Exchange> history;
-      for (std::uint64_t due = 0, free = 0; due < 300'000; due += static_cast<std::uint64_t>(gap(random))) {
+      for (std::uint64_t due = 0, free = 0; due < 300'000; due += static_cast<std::uint64_t>(gap())) {
         free = std::max(free, due) + service;
         history.push_back({0, {}, Answer{}, due, free + 60'000, due});
       }
