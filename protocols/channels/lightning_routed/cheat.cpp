@@ -2,7 +2,8 @@
 // exchange, and then keeps its revocation or its preimage. It is greedy: it publishes its commitment if it has gained
 // in that channel, and otherwise leaves the closing to its peer. Beyond that it picks moves at random. It keeps its
 // transactions back, outbids the others, or publishes any commitment that it was ever given. Its honest handlers then
-// take what they can of that commitment. It also offers more than it has, and makes bursts of tiny payments.
+// take what they can of that commitment, and it tries every preimage that it has seen. It also fails an HTLC that it
+// will claim on the chain, offers more than it has, and makes bursts of tiny payments.
 #include "protocols/channels/lightning_routed/handlers.hpp"
 
 namespace parley::lightning_routed {
@@ -77,6 +78,34 @@ void overdraw(Effects<Protocol>& effects, Context<Protocol>& context) {
   }
 }
 
+// In place of the preimage that it is about to keep back, with nothing to commit that change.
+std::optional<Send<Protocol>> false_failure(const Effects<Protocol>& effects, Context<Protocol>& context) {
+  for (const Effect<Protocol>& effect : effects) {
+    const auto* send = std::get_if<Send<Protocol>>(&effect);
+    const auto* update = send == nullptr ? nullptr : std::get_if<Update>(&send->message);
+    const auto* fulfil = update == nullptr ? nullptr : std::get_if<network::Fulfil>(&update->change);
+    if (fulfil == nullptr || context.choose(2) == 0) continue;
+    const network::Fail fail{context.sign(network::Release{fulfil->id}), {fulfil->id.arc, network::Reason::kHeld}};
+    return Send<Protocol>{send->to, Update{update->header, fail, update->channel}};
+  }
+  return std::nullopt;
+}
+
+// Its honest handlers have forgotten the HTLCs of a revoked commitment.
+void claim_settled(const Config& config, const Channel& channel, std::uint32_t number, const Heard<Protocol>& heard,
+                   Submit& submit) {
+  const auto is_block = [](const Protocol::Message* message) { return std::holds_alternative<Block>(*message); };
+  const auto latest = std::find_if(heard.messages.rbegin(), heard.messages.rend(), is_block);
+  if (latest == heard.messages.rend()) return;
+  const auto& ledgers = std::get<Block>(**latest).ledgers;
+  const auto ledger = ledgers.find(number);
+  if (ledger == ledgers.end() || ledger->second.number >= channel.local.number) return;
+  for (const auto& [index, output] : ledger->second.outputs)
+    for (const Change& change : channel.ours)
+      if (const auto* fulfil = std::get_if<network::Fulfil>(&change); fulfil != nullptr && opens(*fulfil, output))
+        submit.transactions.push_back({number, Spend{index, *fulfil}, config.chain.fee + 2});
+}
+
 void close_if_gained(const Config& config, ArcId arc, const Channel& channel, Submit& submit) {
   std::erase_if(submit.transactions, [&](const Transaction& transaction) {
     return transaction.channel == channel_of(arc) && std::holds_alternative<Close>(transaction.action);
@@ -110,7 +139,10 @@ void change_answer(const Cheat& habits, const Config& config, const Node& node, 
   }
   for (const ArcId arc : config.channels.leaving(context.self())) {
     const Channel& channel = node.channels[config.channels[arc].position];
-    if (channel.is_published) continue;
+    if (channel.is_published) {
+      claim_settled(config, channel, channel_of(arc), heard, submit);
+      continue;
+    }
     if (is_stalled(habits, channel) || (channel.is_closing && stall_of(habits) != Stall::kAtNumber))
       close_if_gained(config, arc, channel, submit);
     if (channel.local.number == 0 || context.choose(8) != 1) continue;
@@ -132,10 +164,13 @@ void Cheat::rewrite(const Config& config, const State& state, Effects<Protocol>&
     }
     return false;
   };
+  std::optional<Send<Protocol>> lie;
+  if (stall_of(*this) == Stall::kBeforePreimage) lie = false_failure(effects, context);
   std::erase_if(effects, [&](const Effect<Protocol>& effect) {
     const auto* send = std::get_if<Send<Protocol>>(&effect);
     return send != nullptr && std::visit(is_withheld, send->message);
   });
+  if (lie) context.send(lie->to, std::move(lie->message));
   overdraw(effects, context);
   bool has_seen_block = false;
   for (Effect<Protocol>& effect : effects) {

@@ -28,10 +28,11 @@ void note(CommittedFunds& monitor, ProcessId /*who*/, const Reckoning& end) {
   const ProcessSet excused = funds.payments.is_timely ? ProcessSet() : end.absent;
   excused.for_each([&](ProcessId node) {
     if (monitor.inexcusable.contains(node)) return;
-    monitor.has_absentee = monitor.has_absentee || funds.correct.contains(node);
+    if (funds.correct.contains(node)) ++monitor.absentees;
     funds.correct.erase(node);
     funds.payments.excuse(node);
   });
+  monitor.burnt_dust = end.dust;
   funds.deposits -= end.dust + end.unclaimed;
   if (end.dust == 0 && end.absent.empty()) return;
   // The nodes' books no longer add up.
@@ -65,6 +66,13 @@ PropertySet CommittedFunds::tested_by(ProcessId who, const Output& output) const
   if (!std::holds_alternative<network::PaidOut>(output)) return PropertySet::of(Funds::kPaymentsEnd);
   const PropertySet tested = funds.tested_by(who, network::PaidOut{}) | PropertySet::of(kCooperation);
   return tested.without(PropertySet::of_if(funds.correct.empty(), Funds::kNoHonestLoss));
+}
+
+std::vector<std::pair<std::string_view, double>> CommittedFunds::measures() const {
+  auto all = funds.measures();
+  all.emplace_back("excused_nodes", absentees);
+  all.emplace_back("burnt_dust", static_cast<double>(burnt_dust));
+  return all;
 }
 
 std::optional<Operation> CommittedFunds::operation_of(const Output& output) {

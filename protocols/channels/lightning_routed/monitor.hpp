@@ -59,8 +59,9 @@ struct CommittedFunds {
   Msat max_dust = 0;
   PerProcess<std::uint64_t> reports;      // that were observed
   std::vector<std::string> reasons = {};  // one, once a correct node has rejected a correct peer
-  bool has_absentee = false;              // among the correct nodes
-  ProcessSet inexcusable = {};            // they have ignored blocks that reached them
+  std::uint32_t absentees = 0;            // among the correct nodes
+  Msat burnt_dust = 0;
+  ProcessSet inexcusable = {};  // they have ignored blocks that reached them
 
   void observe(ProcessId who, const Output& output);
   PropertySet broken() const { return funds.broken() | PropertySet::of_if(!reasons.empty(), kCooperation); }
@@ -68,11 +69,11 @@ struct CommittedFunds {
   PropertySet unpromised() const { return funds.unpromised(); }
   PropertySet witnessed() const { return funds.witnessed(); }
   PropertySet unfulfilled() const {
-    return funds.unfulfilled().without(PropertySet::of_if(has_absentee, Funds::kPaymentsEnd));
+    return funds.unfulfilled().without(PropertySet::of_if(absentees > 0, Funds::kPaymentsEnd));
   }
   PropertySet tested_by(ProcessId who, const Output& output) const;
   static std::optional<Operation> operation_of(const Output& output);
-  std::vector<std::pair<std::string_view, double>> measures() const { return funds.measures(); }
+  std::vector<std::pair<std::string_view, double>> measures() const;
 };
 
 }  // namespace parley::lightning_routed

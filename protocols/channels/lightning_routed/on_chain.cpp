@@ -40,13 +40,28 @@ void resolve_offered(const Link& link, const Ledger& ledger, const network::Step
   }
 }
 
+// Of a revoked commitment, the node no longer knows the HTLCs.
+bool is_burnt(const Link& link, const Ledger& ledger, const Htlc& htlc) {
+  const Channel& channel = link.channel;
+  const bool is_awaited = channel.awaited && channel.awaited->number == ledger.number;
+  const Cursor cursor = ledger.holder == link.step.self ? channel.local
+                        : is_awaited                    ? *channel.awaited
+                                                        : channel.remote;
+  return htlc.amount < link.step.config.commitments.dust_limit && cursor.number == ledger.number &&
+         std::ranges::count(link.commitment(cursor).htlcs, htlc.id, &Htlc::id) > 0;
+}
+
 // A fulfilled HTLC without an output was claimed, was punished, was dust, or is in the node's balance already.
 void resolve_accepted(const Link& link, const Ledger& ledger, const network::Step& router) {
   for (const HtlcId id : ids_on(channels::opposite(link.arc), router.node.accepted)) {
     if (ledger.timeouts.contains(id) && !is_revoked(link, ledger)) {
       remove_accepted(router, id, false);
     } else if (router.node.accepted.at(id).preimage && !has_output(ledger, id)) {
+      auto& row = router.node.row;
+      const bool is_lost = row && is_burnt(link, ledger, router.node.accepted.at(id).htlc.statement());
+      const Msat received = row ? row->received : 0;
       remove_accepted(router, id, true);
+      if (is_lost) row->received = received;
     }
   }
 }

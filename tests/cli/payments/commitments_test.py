@@ -97,12 +97,23 @@ class Commitments(PaymentCase):
             paid = self.payouts(stalled, **ONE_PAYMENT, commitments={"dust_limit": limit}, tables=True)
             balances = {row.split(",")[0]: int(row.split(",")[3]) for row in self.rows("nodes")}
             self.assertEqual((paid[1], balances["1"]), (PAID[1] - burnt,) * 2)
+            self.assertEqual((self.result["metrics"]["burnt_dust"], "dust was burnt" in self.said), (burnt, burnt > 0))
+
+    def test_a_payee_has_not_received_dust_that_is_burnt(self):
+        """The payee must close at the first block, while its preimage is still on the way."""
+        late = {"channels": [channel(0, 1)], "schedule": [payment(0, 1, 90, 70)], "block_ticks": 100, "final_expiry": 5}
+        slow = ROUTED | {"network": {"scheduler": "events", "latency": 7}}
+        for limit, received in ((90, 90), (91, 0)):
+            paid = self.payouts(slow, **late, commitments={"dust_limit": limit}, tables=True)
+            (payee,) = (row.split(",") for row in self.rows("nodes") if row.startswith("1,"))
+            self.assertEqual((paid[1] - 10_000, int(payee[5]), payee[-1]), (received, received, "1"))
 
     def test_a_silent_node_is_excused_only_if_answers_may_be_late(self):
         self.experiment(
             ROUTED | {"faults": {"pauses": [{"process": 1, "from_tick": 6, "until_tick": 9000}]}}, **ONE_PAYMENT
         )
         self.assertEqual(self.parley(3, "simulate e.json")["no_honest_loss"], "holds")  # nothing is paid
+        self.assertEqual((self.result["metrics"]["excused_nodes"], "offline for too long" in self.said), (1, True))
         line = """simulate e.json --set parameters/timely=true --set 'properties=["no_honest_loss"]'"""
         self.parley(1, line, "p1 loses")
 
